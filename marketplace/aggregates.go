@@ -103,6 +103,10 @@ type Booking struct {
 	RightToRent []RightToRentSeen
 	Trail       []Step
 
+	Earlier []EarlierRent // the rents before Week, oldest first
+	Late    []LateNights  // nights that were over when they were written down
+	known   Range         // the stay as written down so far
+
 	waits bool // the keeper's acceptance holds nights and rests on entries that are not here
 }
 
@@ -133,6 +137,8 @@ type BookingChange struct {
 	Facts ChangeProposed
 	By    ID // the person who proposed it
 	State ChangeState
+
+	AgreedOn Date // its rent holds from this night on
 }
 
 // Arrival is the fold of an arrival's entries.

@@ -72,7 +72,7 @@ func (f *roomFold) answerChange(e *Entry, fact *ChangeAnswered) (Outcome, string
 		return Void, "late"
 	}
 	if c.State = ChangeRefused; fact.Agree {
-		c.State = ChangeAgreed
+		c.State, c.AgreedOn = ChangeAgreed, e.date()
 		b.step(e, actor.Person, "agreed to the change")
 	} else {
 		b.step(e, actor.Person, "said no to the change")
@@ -119,7 +119,8 @@ func (f *roomFold) keepChange(e *Entry, fact *KeeperChanged) (Outcome, string) {
 		return Applied, ""
 	}
 	c.State = ChangeInEffect
-	b.Dates = fact.Dates
+	b.Dates, b.Earlier = fact.Dates, b.rentsBefore(c.Facts.Week, c.AgreedOn)
+	f.dateNights(e, b)
 	if policy, had := f.room.capOf(c.Facts.Week); had && c.Facts.Week != b.Week {
 		b.Cap = policy
 	}

@@ -71,6 +71,7 @@ func (f *roomFold) act(e *Entry, booking ID, side Side, do func(*Booking, Actor)
 	if why := do(b, actor); why != "" {
 		return Void, why
 	}
+	f.dateNights(e, b)
 	return Applied, ""
 }
 

@@ -35,7 +35,7 @@ func (r *NightsReport) Add(s *Stay) {
 // Rows is what the stays come to.
 func (r *NightsReport) Rows() []NightsRow { return r.groups.rows() }
 
-// SelectStays is the stays behind a figure, clipped to the filter's dates, so that their nights add up to it. Limit and
+// SelectStays is the stays behind a figure, clipped to the filter's dates, so that their nights and money add up to it. Limit and
 // Offset are left to the caller.
 func SelectStays(stays []Stay, f NightsFilter, sys *System) []Stay {
 	follow := follower{sys: sys, f: f, to: map[string]string{}}
@@ -45,6 +45,7 @@ func SelectStays(stays []Stay, f NightsFilter, sys *System) []Stay {
 		if !f.admits(&s, follow.org(s.HostOrg), follow.org(s.GuestOrg)) {
 			continue
 		}
+		s.Began = s.firstNight()
 		s.Slept, s.Planned = some(s.Slept.Clip(window)), some(s.Planned.Clip(window))
 		if s.Slept.Nights() > 0 || s.Planned.Nights() > 0 {
 			selected = append(selected, s)

@@ -25,6 +25,7 @@ type nightsGroup struct {
 type grouping struct {
 	by     NightsBy
 	window Range
+	end    Date             // of the period; zero is open
 	words  map[string]int32 // 0 is none
 	keys   map[nightsKey]int32
 	groups map[groupKey]*nightsGroup
@@ -35,7 +36,7 @@ type grouping struct {
 }
 
 func newGrouping(f NightsFilter) grouping {
-	return grouping{by: f.By, window: f.window(), words: map[string]int32{"": 0}, keys: map[nightsKey]int32{}, groups: map[groupKey]*nightsGroup{}, ids: map[ID]int32{}}
+	return grouping{by: f.By, window: f.window(), end: f.To, words: map[string]int32{"": 0}, keys: map[nightsKey]int32{}, groups: map[groupKey]*nightsGroup{}, ids: map[ID]int32{}}
 }
 
 func (g *grouping) add(s *Stay, host, guest string) {
@@ -119,11 +120,8 @@ func (g *grouping) count(key groupKey, s *Stay, slept, planned Range) {
 		return
 	}
 	row.Nights += slept.Nights()
-	rent := part(s.Week, s.Slept.From, slept)
-	average := rent
-	if s.AvgWeek > 0 {
-		average = part(s.AvgWeek, s.Slept.From, slept)
-	}
+	row.NotedLater += s.notedLater(slept, g.end)
+	rent, average := s.cost(slept)
 	row.Rent += rent
 	row.Average += average
 	row.Saving += average - rent
@@ -167,9 +165,4 @@ func (d *distinct) of(numbers []int32) (n int) {
 		}
 	}
 	return n
-}
-
-// part is what some nights add to the rent of a stay that began on a date.
-func part(week Pence, began Date, nights Range) Pence {
-	return Rent(week, int(nights.To-began)) - Rent(week, int(nights.From-began))
 }

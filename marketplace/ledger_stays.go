@@ -32,8 +32,10 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 		if len(b.Facts.Groups) > 0 {
 			s.Group = b.Facts.Groups[0]
 		}
-		if policy, ok := sys.CapByRef(b.Cap); ok {
-			s.AvgWeek = policy.Areas[b.Area].Average
+		s.AvgWeek, s.Late = sys.averageUnder(b.Cap, b.Area), b.Late
+		for _, was := range b.Earlier {
+			was.AvgWeek = sys.averageUnder(was.Cap, b.Area)
+			s.Earlier = append(s.Earlier, was)
 		}
 		if b.Noted != nil {
 			s.NotedOn = b.Noted.On
@@ -45,6 +47,14 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 			}
 		}
 	}
+}
+
+// averageUnder is an area's average in a version of the cap policy; zero where that is not known.
+func (s *System) averageUnder(version Ref, area string) Pence {
+	if policy, ok := s.CapByRef(version); ok {
+		return policy.Areas[area].Average
+	}
+	return 0
 }
 
 // slept is the nights slept so far, of those that were noted the first that lie together; the zero range where there are

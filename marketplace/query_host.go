@@ -1,7 +1,5 @@
 package marketplace
 
-import "fmt"
-
 // HostYear is a host's income in one tax year.
 type HostYear struct {
 	Year       string // "2026-27"
@@ -16,16 +14,7 @@ type HostYear struct {
 }
 
 // Late says in a sentence how many nights of the year were noted after it was over; empty where none was.
-func (y *HostYear) Late() string {
-	if y.NotedLater == 0 {
-		return ""
-	}
-	were := "were"
-	if y.NotedLater == 1 {
-		were = "was"
-	}
-	return fmt.Sprintf("%d of the nights of %s %s noted or corrected after %s.", y.NotedLater, y.Year, were, (y.To - 1).Long())
-}
+func (y *HostYear) Late() string { return NotedLaterWords(y.NotedLater, y.To) }
 
 // HostIncome is one booking's part of a year.
 type HostIncome struct {

@@ -43,6 +43,7 @@ type NightsRow struct {
 	Saving   Pence // Average − Rent
 
 	PlannedPeople int // different people behind the nights planned
+	NotedLater    int // nights slept that were noted after the period; where it has no end, after their month
 }
 
 // Stay is the nights of one booking: what stands behind a figure.
@@ -65,4 +66,8 @@ type Stay struct {
 	Home     ID
 	HostID   ID
 	NotedOn  Date // the day on which its nights were last noted or corrected afterwards; zero where they were not
+
+	Earlier []EarlierRent // the rents before Week
+	Late    []LateNights
+	Began   Date // its first night, where a filter has clipped it
 }

@@ -56,14 +56,12 @@ func hostYear(stays []Stay, year Range, limit Pence) HostYear {
 		if nights == 0 {
 			continue
 		}
-		earned := s.income(s.Slept, slept)
-		amount := earned + s.income(s.Planned, planned)
+		earned := s.income(slept)
+		amount := earned + s.income(planned)
 		h.Earned += earned
 		h.Expected += amount
 		h.Nights += slept.Nights()
-		if s.NotedOn >= year.To {
-			h.NotedLater += slept.Nights()
-		}
+		h.NotedLater += s.notedLater(slept, year.To)
 		h.PerBooking = append(h.PerBooking, HostIncome{Booking: s.Booking, Title: s.Title, Nights: nights, Amount: amount})
 	}
 	slices.SortStableFunc(h.PerBooking, func(a, b HostIncome) int {
@@ -81,7 +79,7 @@ func crossing(stays []Stay, year Range, limit Pence) Date {
 		upTo := Range{year.From, night + 1}
 		for i := range stays {
 			s := &stays[i]
-			sum += s.income(s.Slept, some(s.Slept.Clip(upTo))) + s.income(s.Planned, some(s.Planned.Clip(upTo)))
+			sum += s.income(s.Slept.Clip(upTo)) + s.income(s.Planned.Clip(upTo))
 		}
 		return sum
 	}
@@ -90,15 +88,9 @@ func crossing(stays []Stay, year Range, limit Pence) Date {
 }
 
 // income is what some of the nights of a stay come to. Planned nights go on counting where the nights slept end.
-func (s *Stay) income(of, nights Range) Pence {
-	if nights.Nights() <= 0 {
-		return 0
-	}
-	began := of.From
-	if s.Slept.Nights() > 0 {
-		began = s.Slept.From
-	}
-	return part(s.Week, began, nights)
+func (s *Stay) income(nights Range) Pence {
+	rent, _ := s.cost(nights)
+	return rent
 }
 
 func earlier(a, b Range) Range {

@@ -103,6 +103,7 @@ func (f *roomFold) answer(e *Entry, b *Booking, fact *StayNoted) {
 	}
 	n.on = max(n.on, e.date())
 	f.noted = append(f.noted, noteAt{b, *n})
+	f.dateNights(e, b)
 }
 
 // noteAt is what was noted of a booking by then.

@@ -105,6 +105,8 @@ type bookingCmd struct {
 type bookingDetailOut struct {
 	bookingOut
 	Total     marketplace.Pence `json:"total_pence"`
+	Slept     int               `json:"nights_slept"`
+	SleptRent marketplace.Pence `json:"slept_pence"`
 	Names     []string          `json:"names"`
 	Lead      string            `json:"lead,omitempty"`
 	Note      string            `json:"note,omitempty"`
@@ -156,6 +158,8 @@ func (c *bookingCmd) Run(e *env) error {
 			DoorNotes: d.DoorNotes, Occupier: d.Occupier.String(), RTRFrom: d.RTRFrom.String(), RTRNeeded: d.RTRNeeded, Actions: []string{},
 			Keeper: d.KeeperName, KeptHere: d.KeptHere, Waiting: d.Turn.Sentence(marketplace.InstantOf(e.time())), Steps: []stepOut{}, Messages: []letterOut{},
 		}
+		out.Slept, out.SleptRent = d.Fold.SleptBy(marketplace.DateOf(e.time()))
+		slept := known(out.Slept > 0, countOf(out.Slept, "night", "nights")+", "+out.SleptRent.String())
 		for _, a := range d.Actions {
 			out.Actions = append(out.Actions, string(a))
 		}
@@ -165,11 +169,11 @@ func (c *bookingCmd) Run(e *env) error {
 		for _, l := range letters {
 			out.Messages = append(out.Messages, letterOut{instant(l.At), l.From, l.Text})
 		}
-		return e.answer(out, func(p *paper) { showBooking(p, &d, letters, out.Waiting) })
+		return e.answer(out, func(p *paper) { showBooking(p, &d, letters, out.Waiting, slept) })
 	})
 }
 
-func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.Letter, waiting string) {
+func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.Letter, waiting, slept string) {
 	deadline := ""
 	if !d.Deadline.IsZero() {
 		deadline = d.Deadline.String()
@@ -177,7 +181,7 @@ func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 	title, note := marketplace.OccupierNote(d.Occupier)
 	lines(p, "Booking", d.Booking.String(), "State", d.State.Label(), "Deadline", deadline, "Now", waiting, "Room", d.RoomTitle+", "+d.Outcode,
 		"Guest", strings.Join(d.Names, ", "), "Guest of", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host of", d.HostOrg,
-		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in all", d.Week.Week(), d.Total),
+		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in all", d.Fold.Rents(), d.Total), "Slept", slept,
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "Note", d.Note,
 		title, note)
 	if len(d.Steps) > 0 {

@@ -46,7 +46,7 @@ func (c *taxCmd) Run(e *env) error {
 			table(p, "TAX YEAR|NIGHTS|EARNED|WITH WHAT IS AGREED|LIMIT|CROSSED ON", cells)
 			for _, y := range years {
 				if late := y.Late(); late != "" {
-					p.f("%s\n", late)
+					p.f("%s: %s\n", y.Year, late)
 				}
 			}
 		})

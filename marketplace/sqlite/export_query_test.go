@@ -124,7 +124,7 @@ func dump(ctx context.Context, q querier, table string) ([]string, error) {
 func Pack(r *marketplace.Room) []byte {
 	p := packRoom(r)
 	for _, b := range r.Bookings {
-		p = packBooking(p, b, 7)
+		p, _ = packPast(packBooking(p, b, 7), b, func(marketplace.Ref) (int64, error) { return 7, nil })
 	}
 	return p
 }

@@ -46,11 +46,12 @@ func hasNights(b *marketplace.Booking) bool {
 // packStays is what StaysOf reads of a room and those of its bookings that have nights; nothing where none has. held is
 // from the first night that is held to the last.
 func packStays(ctx context.Context, t *tx, r *marketplace.Room) (held marketplace.Range, bookings int, packed []byte, err error) {
+	rowOf := func(policy marketplace.Ref) (int64, error) { return entryRow(ctx, t, policy) }
 	for _, b := range r.Bookings {
 		if !hasNights(b) {
 			continue
 		}
-		policy, err := entryRow(ctx, t, b.Cap)
+		policy, err := rowOf(b.Cap)
 		if err != nil {
 			return held, 0, nil, err
 		}
@@ -61,7 +62,9 @@ func packStays(ctx context.Context, t *tx, r *marketplace.Room) (held marketplac
 		if packed == nil {
 			packed = packRoom(r)
 		}
-		packed = packBooking(packed, b, policy)
+		if packed, err = packPast(packBooking(packed, b, policy), b, rowOf); err != nil {
+			return held, 0, nil, err
+		}
 		bookings++
 		for _, n := range nights {
 			if held.Nights() == 0 {
@@ -86,12 +89,9 @@ func packRoom(r *marketplace.Room) []byte {
 // packBooking appends a booking. policy is the row of the cap policy under which its rent was set.
 func packBooking(p []byte, b *marketplace.Booking, policy int64) []byte {
 	p = append(p, b.ID[:]...)
-	for _, n := range [...]int64{
+	p = packNumbers(p,
 		int64(b.Dates.From), int64(b.Dates.To), int64(b.Held.From), int64(b.Held.To), int64(b.ArrivedOn), int64(b.LeftOn), int64(b.State),
-		int64(b.ConfirmBy), int64(b.Week), policy,
-	} {
-		p = binary.AppendVarint(p, n)
-	}
+		int64(b.ConfirmBy), int64(b.Week), policy)
 	group := ""
 	if len(b.Facts.Groups) > 0 {
 		group = b.Facts.Groups[0]
@@ -109,6 +109,30 @@ func packBooking(p []byte, b *marketplace.Booking, policy int64) []byte {
 	p = binary.AppendVarint(binary.AppendVarint(p, int64(b.Noted.On)), int64(len(b.Noted.Nights)))
 	for _, n := range b.Noted.Nights {
 		p = binary.AppendVarint(binary.AppendVarint(p, int64(n.From)), int64(n.To))
+	}
+	return p
+}
+
+// packPast appends a booking's earlier rents and its late nights.
+func packPast(p []byte, b *marketplace.Booking, rowOf func(marketplace.Ref) (int64, error)) ([]byte, error) {
+	p = packNumbers(p, int64(len(b.Earlier)))
+	for _, was := range b.Earlier {
+		policy, err := rowOf(was.Cap)
+		if err != nil {
+			return nil, err
+		}
+		p = packNumbers(p, int64(was.Until), int64(was.Week), policy)
+	}
+	p = packNumbers(p, int64(len(b.Late)))
+	for _, l := range b.Late {
+		p = packNumbers(p, int64(l.From), int64(l.To), int64(l.On))
+	}
+	return p, nil
+}
+
+func packNumbers(p []byte, numbers ...int64) []byte {
+	for _, n := range numbers {
+		p = binary.AppendVarint(p, n)
 	}
 	return p
 }

@@ -34,6 +34,11 @@ func drawStay(t *rapid.T, policy marketplace.Ref) *marketplace.Booking {
 	for range rapid.IntRange(0, 4).Draw(t, "people") {
 		b.Facts.People = append(b.Facts.People, drawID(t, "person"))
 	}
+	for range rapid.IntRange(0, 2).Draw(t, "past") {
+		r := drawRange(t, "late")
+		b.Earlier = append(b.Earlier, marketplace.EarlierRent{Until: r.To, Week: b.Week / 2, Cap: policy})
+		b.Late = append(b.Late, marketplace.LateNights{Range: r, On: r.To + 3})
+	}
 	return b
 }
 

@@ -37,7 +37,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 			return notHere("booking")
 		}
 		d.BookingRow, d.Fold = rows[0], *b
-		d.Total = marketplace.Rent(b.Week, b.Dates.Nights())
+		d.Total = b.Total()
 		d.Occupier = f.room.Facts.Shared
 		check := f.room.RightToRent(b, a.now)
 		d.RTRFrom, d.RTRNeeded = check.From, check.Needed

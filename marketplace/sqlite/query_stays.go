@@ -34,6 +34,9 @@ func (a *asking) eachStay(ctx context.Context, condition string, args []any, tak
 		if err := u.room(packed, policies, &room); err != nil {
 			return err
 		}
+		for _, b := range room.Bookings {
+			b.State = b.StateAt(a.now) // a yes that lapsed earlier today plans no nights
+		}
 		marketplace.EachStay(a.sys, &room, a.today, take)
 		return nil
 	})

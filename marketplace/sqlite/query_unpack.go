@@ -40,9 +40,9 @@ func (u *unpacker) room(packed []byte, policies map[int64]marketplace.Ref, r *ma
 
 func (u *unpacker) booking(policies map[int64]marketplace.Ref, b *marketplace.Booking) {
 	b.ID = u.id()
-	b.Dates.From, b.Dates.To = marketplace.Date(u.number()), marketplace.Date(u.number())
-	b.Held.From, b.Held.To = marketplace.Date(u.number()), marketplace.Date(u.number())
-	b.ArrivedOn, b.LeftOn = marketplace.Date(u.number()), marketplace.Date(u.number())
+	b.Dates.From, b.Dates.To = u.date(), u.date()
+	b.Held.From, b.Held.To = u.date(), u.date()
+	b.ArrivedOn, b.LeftOn = u.date(), u.date()
 	b.State, b.ConfirmBy = marketplace.BookingState(u.number()), marketplace.Instant(u.number())
 	b.Week = marketplace.Pence(u.number())
 	b.Cap = policies[u.number()]
@@ -55,6 +55,13 @@ func (u *unpacker) booking(policies map[int64]marketplace.Ref, b *marketplace.Bo
 	}
 	b.Facts.People = u.people[first:len(u.people):len(u.people)]
 	b.Noted = u.notes()
+	b.Earlier, b.Late = nil, nil
+	for n := u.number(); n > 0 && !u.bad; n-- {
+		b.Earlier = append(b.Earlier, marketplace.EarlierRent{Until: u.date(), Week: marketplace.Pence(u.number()), Cap: policies[u.number()]})
+	}
+	for n := u.number(); n > 0 && !u.bad; n-- {
+		b.Late = append(b.Late, marketplace.LateNights{Range: marketplace.Range{From: u.date(), To: u.date()}, On: u.date()})
+	}
 }
 
 // notes is what was noted of a stay; nil where nothing was.
@@ -65,10 +72,12 @@ func (u *unpacker) notes() *marketplace.StayNotes {
 	}
 	notes := &marketplace.StayNotes{On: marketplace.Date(on)}
 	for n := u.number(); n > 0 && !u.bad; n-- {
-		notes.Nights = append(notes.Nights, marketplace.Range{From: marketplace.Date(u.number()), To: marketplace.Date(u.number())})
+		notes.Nights = append(notes.Nights, marketplace.Range{From: u.date(), To: u.date()})
 	}
 	return notes
 }
+
+func (u *unpacker) date() marketplace.Date { return marketplace.Date(u.number()) }
 
 func (u *unpacker) number() int64 {
 	v, n := binary.Varint(u.rest)

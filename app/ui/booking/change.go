@@ -29,7 +29,7 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 		}
 		return xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Muted, label), paragraph(is), t)
 	}
-	rent := marketplace.Rent(c.Facts.Week, c.Facts.Dates.Nights())
+	rent := s.b.Fold.TotalIf(c.Facts.Dates, c.Facts.Week, s.today())
 	who := "The guest’s side proposes"
 	if c.Facts.Side == marketplace.SideHost {
 		who = "The host’s side proposes"
@@ -40,7 +40,7 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 	parts := xwidget.VBox(look.Space8, xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Caption, ""), xwidget.NewText(xwidget.Caption, "Agreed now"), xwidget.NewText(xwidget.Caption, who)),
 		xwidget.NewRule(),
 		line("Nights", listing.Dates(s.b.Dates), listing.Dates(c.Facts.Dates)), line("Rent", s.b.Week.Week(), c.Facts.Week.Week()), line("In all", s.b.Total.String(), rent.String()))
-	text := fmt.Sprintf("Until somebody agrees, the booking goes on as it is. The proposal ends by itself on %s.", standing.By(s.desk.Now(), c.Facts.Deadline))
+	text := fmt.Sprintf("Until somebody agrees, the booking goes on as it is. The proposal ends by itself on %s.", standing.By(s.desk.Now(), c.Facts.Deadline)) + s.rentFrom(c.Facts.Week)
 	parts.Add(xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.NewText(xwidget.Muted, text)))
 	buttons := xwidget.Flow(look.Space8)
 	if s.can(marketplace.ActAgree) {
@@ -57,10 +57,18 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 	return xwidget.NewTitledCard("A change is proposed", parts, xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline))), true
 }
 
+// rentFrom says when another rent begins, once nights of the stay are over.
+func (s *screen) rentFrom(week marketplace.Pence) string {
+	if week == s.b.Week || s.today() <= s.b.Dates.From {
+		return ""
+	}
+	return " The new rent holds from the day on which it is agreed; earlier nights keep theirs."
+}
+
 func (s *screen) agree(c *marketplace.BookingChange) {
 	s.ask(question{
 		title: "Agree to the change?", verb: "Agree", kind: xwidget.Primary, keep: "Not yet", toast: "Agreed. The booking changes as soon as the room’s calendar has it.",
-		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay is then %s, at %s.", listing.Dates(c.Facts.Dates), c.Facts.Week.Week()))},
+		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay is then %s, at %s.", listing.Dates(c.Facts.Dates), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
 		command: always(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}),
 	})
 }
@@ -86,7 +94,7 @@ func (s *screen) propose() {
 	tell := func() {
 		r, week, ok := s.proposed(dates, rent)
 		sum.Hidden = !ok
-		sum.SetContent(fmt.Sprintf("%s in all; agreed now is %s.", marketplace.Rent(week, r.Nights()), s.b.Total))
+		sum.SetContent(fmt.Sprintf("%s in all; agreed now is %s.", s.b.Fold.TotalIf(r, week, s.today()), s.b.Total) + s.rentFrom(week))
 	}
 	dates.OnRange = func(time.Time, time.Time) { tell() }
 	rent.OnChanged = func(string) { tell() }

@@ -58,7 +58,7 @@ func (s *screen) arrivalPage() report.Report {
 		s.b.RoomTitle + ". Your host is " + s.host() + ".",
 		"You arrive on " + d.From.Time().Format("Monday 2 January 2006") + " and leave on " + d.To.Time().Format("Monday 2 January 2006") + ": " +
 			xwidget.CountOf(d.Nights(), "night", "nights") + ".",
-		"The rent is " + s.b.Week.Week() + ", " + s.b.Total.String() + " for the whole stay.",
+		"The rent is " + s.b.Fold.Rents() + ", " + s.b.Total.String() + " for the whole stay.",
 	}}
 	if rules := strings.TrimSpace(s.b.room.Rules); rules != "" {
 		room.Paragraphs = append(room.Paragraphs, "House rules: "+rules)

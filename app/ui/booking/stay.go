@@ -25,6 +25,12 @@ func (s *screen) stay() fyne.CanvasObject {
 			rows.Add(xwidget.TopRow(look.Space16, rowLabel(label), xwidget.Grow(paragraph(value))))
 		}
 	}
+	if rents := s.b.Fold.Rents(); rents != s.b.Fold.Week.Week() {
+		add("Rent", rents)
+	}
+	if nights, rent := s.b.Fold.SleptBy(s.today()); nights > 0 {
+		add("Slept", xwidget.CountOf(nights, "night", "nights")+", "+rent.String())
+	}
 	add("For", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", of "+s.orgName(s.b.GuestOrg))
 	if site, ok := s.desk.Reference().Site(s.b.Fold.Facts.Site); ok {
 		add("Works at", site.Name)

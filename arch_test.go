@@ -42,8 +42,8 @@ var rules = []rule{
 		why:    "only main.go may bring OpenGL in, so that every test builds and runs without it",
 	},
 	{
-		from: []string{"~/marketplace"}, only: []string{"std", written},
-		why: "the rules of the market need nothing but the standard library: what they decide must not hang on a library's version",
+		from: []string{"~/marketplace"}, only: []string{"std", written, "~/assets"},
+		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},
 	{
 		from: []string{written}, only: []string{"std"},

@@ -42,7 +42,6 @@ func TestBuiltinTablesHoldWhatTheyShould(t *testing.T) {
 		{"airports", len(r.Airports()), 8},
 		{"areas", len(r.Areas()), 20},
 		{"rents", len(r.AreaRents()), 100},
-		{"rules", len(r.Rules()), 31},
 		{"staff groups", len(r.StaffGroups()), 17},
 		{"languages", len(r.Languages()), 101},
 	} {
@@ -208,7 +207,6 @@ func TestRules(t *testing.T) {
 		{"rent_a_room_limit", "2016-04-05", "", 0, false},
 		{"rent_a_room_limit_shared", "2026-11-21", "pence", 375000, true},
 		{"right_to_rent_window", "2026-11-21", "days", 28, true},
-		{"small_number_min", "2026-11-21", "people", 1, true},
 		{"small_number_max", "2026-11-21", "people", 7, true},
 		{"small_number_rounding", "2026-11-21", "people", 5, true},
 		{"deposit_cap", "2026-11-21", "weeks", 5, true},

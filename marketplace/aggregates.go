@@ -37,6 +37,8 @@ type Room struct {
 
 	Kept      Epoch    // the epoch of the calendar that lasts, of which Epoch is the number
 	ClaimedOn DeviceID // the device on which its host claimed it
+
+	Declarations []Declaration // in the order of their days; see Declared and PremisesOn
 }
 
 // Photo is one photo of a room.

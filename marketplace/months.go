@@ -37,11 +37,11 @@ func monthOf(d Date) Range {
 	return Range{monthStart(i), monthStart(i + 1)}
 }
 
-// taxYearOf is the tax year of a date: 6 April to 5 April (gov.uk HS223).
+// taxYearOf is the tax year of a date.
 func taxYearOf(d Date) Range {
-	y, _, _ := d.Time().Date()
-	if d < NewDate(y, time.April, 6) {
+	starts, y := RuleOn("tax_year_starts", d), d.Time().Year()
+	if d < DateOf(starts.In(y)) {
 		y--
 	}
-	return Range{NewDate(y, time.April, 6), NewDate(y+1, time.April, 6)}
+	return Range{DateOf(starts.In(y)), DateOf(starts.In(y + 1))}
 }

@@ -49,7 +49,7 @@ func (f *roomFold) applyListing(e *Entry) (outcome Outcome, why string, mine boo
 		f.consents[e.Ref] = e
 	case *RoomListed:
 		return Void, "born_already", true
-	case *RoomChanged, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomClaimed, *RoomPhotoAdded, *RoomPhotoRemoved, *RoomBlockAsked:
+	case *RoomChanged, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomPhotoAdded, *RoomPhotoRemoved, *RoomBlockAsked:
 	default:
 		return Applied, "", false
 	}
@@ -128,6 +128,8 @@ func (f *roomFold) changeListing(e *Entry, actor Actor) (Outcome, string) {
 	switch fact := e.Fact.(type) {
 	case *RoomRules:
 		return r.setRules(e, actor, fact)
+	case *RoomDeclared:
+		return r.declare(fact.Declaration, on)
 	case *RoomChanged:
 		return f.change(e, &fact.Facts, on)
 	case *RoomPriced:

@@ -41,6 +41,7 @@ type cli struct {
 
 	Listing listingCmd `cmd:"" group:"host" help:"List rooms, price them and keep their calendars."`
 	Tax     taxCmd     `cmd:"" group:"host" help:"Show your own income against the Rent a Room limit."`
+	About   aboutCmd   `cmd:"" group:"host" help:"List the rules of law and tax that Settle goes by."`
 
 	Offers   offersCmd   `cmd:"" group:"welcome" help:"List what volunteers offer."`
 	Offer    offerCmd    `cmd:"" group:"welcome" help:"Show an offer."`

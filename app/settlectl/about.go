@@ -1,0 +1,51 @@
+package main
+
+import (
+	"time"
+
+	"settle.example/settle/marketplace"
+)
+
+// aboutCmd tells what Settle goes by. It needs no data folder.
+type aboutCmd struct {
+	Rules aboutRulesCmd `cmd:"" help:"List the rules of law and tax that Settle goes by, each with its source and the day on which it was checked."`
+}
+
+// aboutRulesCmd lists the rules.
+type aboutRulesCmd struct{}
+
+// ruleOut is a rule as it stands today.
+type ruleOut struct {
+	Rule       string `json:"rule"`
+	About      string `json:"about"`
+	Says       string `json:"says"`
+	Number     int64  `json:"number,omitempty"`
+	Unit       string `json:"unit"`
+	From       string `json:"applies_from,omitempty"`
+	Source     string `json:"source"`
+	Confidence string `json:"confidence"`
+	Checked    string `json:"checked"`
+	Stale      bool   `json:"stale"`
+}
+
+// Run lists them.
+func (c *aboutRulesCmd) Run(e *env) error {
+	today := marketplace.DateOf(e.time())
+	rules := marketplace.RulesInForce(today)
+	out := make([]ruleOut, len(rules))
+	for i, r := range rules {
+		out[i] = ruleOut{
+			Rule: r.Key, About: r.About, Says: r.String(), Number: r.Number, Unit: r.Unit, Source: r.Source, Confidence: r.Confidence,
+			Checked: r.Checked.Format(time.DateOnly), Stale: marketplace.StaleNote(today, r.Key) != "",
+		}
+		if !r.From.IsZero() {
+			out[i].From = r.From.Format(time.DateOnly)
+		}
+	}
+	return e.answer(out, func(p *paper) {
+		p.f("The rules for England that Settle goes by. This is not legal or tax advice.\n")
+		for _, r := range rules {
+			p.f("\n%s\n  %s\n  %s\n", r.About, r, marketplace.RuleSource(today, r.Key))
+		}
+	})
+}

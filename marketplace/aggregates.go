@@ -6,6 +6,8 @@ type Home struct {
 	Facts HomeAdded
 	Last  Ref     // the entry whose private part holds the address
 	Said  Instant // when it was written
+
+	Merged *Merged
 }
 
 // Room is the fold of a room's entries: the listing, its calendar and its bookings.
@@ -24,7 +26,7 @@ type Room struct {
 	Keeper       DeviceID
 	Epoch        int
 	Instant      InstantRules
-	Text         Ref // the entry whose private part describes it now
+	Text         Ref // the entry whose private part holds its title; see Words
 	Photos       []Photo
 	Sealed       []Ref     // the entries whose private parts may hold sealed fields, oldest first; a later one wins, field by field
 	Removed      []Photo   // the photos that were taken away last, newest last, so that it can be undone
@@ -39,6 +41,7 @@ type Room struct {
 	ClaimedOn DeviceID // the device on which its host claimed it
 
 	Declarations []Declaration // in the order of their days; see Declared and PremisesOn
+	Merged       *Merged
 }
 
 // Photo is one photo of a room.
@@ -157,6 +160,7 @@ type Arrival struct {
 	AirportSince Instant // and the airport
 
 	Replaced []Replaced // changes that others replaced without having seen them, the newest last
+	Heads    []Ref      // see [Merged]
 }
 
 // Offer is the fold of a pastoral offer's entries with its pairings.
@@ -174,6 +178,8 @@ type Offer struct {
 
 	Kept  Epoch // the epoch of the offer's places that lasts
 	Epoch int   // its number
+
+	Merged *Merged
 
 	holds int // places that the keeper holds, also for pairings that have not arrived
 }

@@ -12,8 +12,7 @@ const (
 // FoldArrival folds an arrival's entries. The arrival is nil while no birth is in effect.
 func FoldArrival(sys *System, entries []*Entry) (*Arrival, []Verdict) {
 	var a *Arrival
-	edits := editsOf(sys, entries)
-	var wrote writers
+	m := newMerger(&arrivalShape, sys, entries)
 	verdicts := foldEach(sys, entries, func(e *Entry, actor Actor) (Outcome, string) {
 		if birth, ok := e.Fact.(*ArrivalRecorded); ok {
 			return recordArrival(sys, &a, e, actor, birth)
@@ -26,19 +25,9 @@ func FoldArrival(sys *System, entries []*Entry) (*Arrival, []Verdict) {
 		}
 		switch fact := e.Fact.(type) {
 		case *ArrivalChanged:
-			outcome, why := a.change(sys, e, actor, &fact.Facts, edits[e.Ref])
-			if outcome == Applied {
-				a.Replaced = append(a.Replaced, wrote.note(e, actor.Person, edits[e.Ref])...)
-				a.Replaced = a.Replaced[max(0, len(a.Replaced)-maxReplaced):]
-				delete(edits, e.Ref)
-			}
-			return outcome, why
+			return a.change(sys, e, actor, &fact.Facts, &m)
 		case *RecordEdited:
-			change := Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 1}
-			if edits[change] != nil { // else the change has taken it
-				return Void, "misplaced"
-			}
-			return Applied, ""
+			return m.judge(e)
 		case *ArrivalClosed:
 			if a.Closed {
 				return Void, "closed"
@@ -72,18 +61,19 @@ func recordArrival(sys *System, a **Arrival, e *Entry, actor Actor, fact *Arriva
 
 // change replaces what its writer meant to change, and all that was recorded where an older version wrote it, which does not
 // say. Where the arrival came from in an import stays.
-func (a *Arrival) change(sys *System, e *Entry, actor Actor, next *ArrivalFacts, edited *RecordEdited) (Outcome, string) {
+func (a *Arrival) change(sys *System, e *Entry, actor Actor, next *ArrivalFacts, m *merger) (Outcome, string) {
 	switch {
 	case !next.valid():
 		return Void, "invalid"
 	case !sys.speaks(actor, next.Org, e.date()):
 		return Void, "not_allowed"
 	}
-	var apart []HeldField
-	if edited != nil {
-		merged := a.Facts.with(next, edited.Facts)
-		next, apart = &merged, a.apartFrom(edited)
-	}
+	m.begin(a.Last)
+	facts := mergeChange(m, e, actor.Person, a.Facts, *next, func(merged *ArrivalFacts) bool {
+		merged.Org = next.Org
+		return true
+	})
+	next = &facts
 	if next.At != a.Facts.At {
 		a.LandsSince = e.Clock.Instant()
 	}
@@ -91,7 +81,8 @@ func (a *Arrival) change(sys *System, e *Entry, actor Actor, next *ArrivalFacts,
 		a.AirportSince = e.Clock.Instant()
 	}
 	key := a.Facts.Import
-	a.Facts, a.Last, a.Apart = next.clone(), e.Ref, apart
+	beside := m.beside(e.Ref).Value()
+	a.Facts, a.Last, a.Apart, a.Heads, a.Replaced = next.clone(), e.Ref, beside.Apart, beside.Heads, beside.Replaced
 	a.Facts.Import = key
 	return Applied, ""
 }

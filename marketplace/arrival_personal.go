@@ -16,13 +16,14 @@ type Personal struct {
 	Flight        string
 	Note          string
 	Reference     string // by which their own spreadsheet knows them
+	Terminal      string
 }
 
 // PersonalOf reads what [Personal] sealed.
 func PersonalOf(fields map[Field]string) Personal {
 	return Personal{
 		Given: fields[FieldGivenName], Family: fields[FieldFamilyName], Email: fields[FieldEmail], Phone: fields[FieldPhone],
-		Flight: fields[FieldFlight], Note: fields[FieldNote], Reference: fields[FieldReference],
+		Flight: fields[FieldFlight], Note: fields[FieldNote], Reference: fields[FieldReference], Terminal: fields[FieldTerminal],
 	}
 }
 
@@ -31,7 +32,7 @@ func (p Personal) fields() (map[Field]string, error) {
 		fieldText{"given name", p.Given, MaxName, FieldGivenName}, fieldText{"family name", p.Family, MaxName, FieldFamilyName},
 		fieldText{"email", p.Email, MaxName, FieldEmail}, fieldText{"telephone number", p.Phone, MaxName, FieldPhone},
 		fieldText{"flight", p.Flight, MaxName, FieldFlight}, fieldText{"note", p.Note, MaxProse, FieldNote},
-		fieldText{"reference", p.Reference, MaxName, FieldReference},
+		fieldText{"reference", p.Reference, MaxName, FieldReference}, fieldText{"terminal", p.Terminal, MaxName, FieldTerminal},
 	)
 	if err == nil {
 		// Always there, so that a part that opens is told from one that is sealed for others.

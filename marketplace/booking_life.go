@@ -4,7 +4,7 @@ package marketplace
 // entry's own time, so that an entry past a deadline has no effect whenever it arrives.
 func (f *roomFold) applyLife(e *Entry) (outcome Outcome, why string, mine bool) {
 	switch fact := e.Fact.(type) {
-	case nil, *RoomListed, *RoomChanged, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomRules, *RoomPhotoAdded, *RoomPhotoRemoved,
+	case nil, *RoomListed, *RoomChanged, *RecordEdited, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomRules, *RoomPhotoAdded, *RoomPhotoRemoved,
 		*RoomBlockAsked, *KeeperHanded, *KeeperTaken, *KeeperBegan, *KeeperBlocked, *KeeperOpened, *BookingDrafted, *BookingRequested:
 		return Applied, "", false
 	case *KeeperAccepted:

@@ -158,4 +158,5 @@ const (
 	FieldReference   Field = 23 // the reference that a person's own spreadsheet gave
 	FieldHouseRules  Field = 24
 	FieldOffers      Field = 25 // what a volunteer wrote of an offer
+	FieldTerminal    Field = 40 // of the airport
 )

@@ -4,10 +4,10 @@ package marketplace
 // holds the whole record. What is not named here stays as it is, whoever wrote it. It is attached to its record.
 type RecordEdited struct {
 	Of     ID          `cbor:"1,keyasint"`
-	Facts  []uint      `cbor:"2,keyasint,omitempty"` // the keys of the facts that were changed
+	Facts  []uint      `cbor:"2,keyasint,omitempty"` // the keys of the facts that were changed, and of their parts
 	Fields []Field     `cbor:"3,keyasint,omitempty"` // the texts and sealed fields that were changed
 	Last   Ref         `cbor:"4,keyasint,omitzero"`  // the entry whose private part the writer had read; zero where it did not open
-	Apart  []HeldField `cbor:"5,keyasint,omitempty"` // the fields that the writer had read in others
+	Apart  []HeldField `cbor:"5,keyasint,omitempty"` // the fields that the writer had read in others; without a field, further changes that they had seen
 }
 
 // HeldField is a text or sealed field, and the entry whose private part holds it.

@@ -49,6 +49,7 @@ type ChangeHome struct {
 	LodgerLimit int
 	Allowance   Pence
 	Address     string
+	Was         *HomeRow // what a form had loaded: what was left as it was keeps what stands now
 }
 
 // Decide implements [Command].
@@ -59,6 +60,11 @@ func (c ChangeHome) Decide(v View) ([]Draft, error) {
 	}
 	if !h.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
 		return nil, Errorf(NotAllowed, "Only its host, or a lead of %s, changes this home.", h.Facts.Org)
+	}
+	if c.Was != nil {
+		c.LodgerLimit = rebase(h.Facts.LodgerLimit, c.Was.Facts.LodgerLimit, c.LodgerLimit)
+		c.Allowance = rebase(h.Facts.Allowance, c.Was.Facts.Allowance, c.Allowance)
+		c.Address = rebase("", c.Was.Address, c.Address)
 	}
 	next := h.Facts
 	next.LodgerLimit, next.Allowance = c.LodgerLimit, c.Allowance
@@ -85,7 +91,11 @@ func (c ChangeHome) Decide(v View) ([]Draft, error) {
 		}
 	}
 	fact := HomeChanged(next)
-	return []Draft{{Subject: h.ID, Fact: &fact, Private: next.sealed(address)}}, nil
+	edited := &RecordEdited{Of: h.ID, Facts: changedFacts(&h.Facts, &next)}
+	if err := homeShape.describe(edited, h.Last, h.Merged.Value(), v.Opened, map[Field]string{FieldAddress: address}); err != nil {
+		return nil, err
+	}
+	return []Draft{{Subject: h.ID, Fact: &fact, Private: next.sealed(address)}, {Fact: edited}}, nil
 }
 
 // check says in a sentence what is wrong with what a person gave.

@@ -6,15 +6,23 @@ const (
 	maxAllowance = Pence(100_000_00)
 )
 
+var homeShape = recordShape{fields: []Field{FieldAddress}, facts: map[uint]string{3: "number of lodgers", 4: "Rent a Room limit"}}
+
 // FoldHome folds a home's entries. The home is nil while no birth is in effect.
 func FoldHome(sys *System, entries []*Entry) (*Home, []Verdict) {
 	var h *Home
+	m := newMerger(&homeShape, sys, entries)
 	verdicts := foldEach(sys, entries, func(e *Entry, actor Actor) (Outcome, string) {
 		switch fact := e.Fact.(type) {
 		case *HomeAdded:
 			return addHome(sys, &h, e, actor, fact)
 		case *HomeChanged:
-			return changeHome(sys, h, e, actor, fact)
+			return changeHome(sys, h, e, actor, fact, &m)
+		case *RecordEdited:
+			if h == nil {
+				return Waiting, "birth"
+			}
+			return m.judge(e)
 		}
 		return Void, "misplaced"
 	})
@@ -34,7 +42,7 @@ func addHome(sys *System, h **Home, e *Entry, actor Actor, fact *HomeAdded) (Out
 	return Applied, ""
 }
 
-func changeHome(sys *System, h *Home, e *Entry, actor Actor, fact *HomeChanged) (Outcome, string) {
+func changeHome(sys *System, h *Home, e *Entry, actor Actor, fact *HomeChanged, m *merger) (Outcome, string) {
 	next := HomeAdded(*fact)
 	switch {
 	case h == nil:
@@ -44,7 +52,14 @@ func changeHome(sys *System, h *Home, e *Entry, actor Actor, fact *HomeChanged) 
 	case !h.MayChange(sys, actor, e.date()) || !next.mayBeWrittenBy(sys, actor, e.date()):
 		return Void, "not_allowed"
 	}
-	h.Facts, h.Last, h.Said = next, e.Ref, e.Clock.Instant()
+	m.begin(h.Last)
+	h.Facts = mergeChange(m, e, actor.Person, h.Facts, next, func(merged *HomeAdded) bool {
+		merged.Host, merged.Org = next.Host, next.Org
+		return true
+	})
+	if h.Last, h.Merged = m.result(); h.Last == e.Ref {
+		h.Said = e.Clock.Instant()
+	}
 	return Applied, ""
 }
 

@@ -158,7 +158,7 @@ func (u *undoing) offer(v View) ([]Draft, error) {
 	if was == nil {
 		return nil, errTouched
 	}
-	text, err := v.Text(was.Text)
+	text, err := was.Words(v.Text)
 	if err != nil {
 		return nil, err
 	}
@@ -176,7 +176,7 @@ func (u *undoing) room(v View) ([]Draft, error) {
 	if was == nil {
 		return nil, errTouched
 	}
-	text, err := v.Text(was.Text)
+	text, err := was.Words(v.Text)
 	if err != nil {
 		return nil, err
 	}

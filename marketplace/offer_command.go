@@ -42,8 +42,9 @@ func (c MakeOffer) Decide(v View) ([]Draft, error) {
 type ChangeOffer struct {
 	Offer ID
 	Facts OfferFacts
-	Title string  // empty keeps the one that stands
-	Note  *string // nil keeps the one that stands; an empty one takes it away
+	Title string    // empty keeps the one that stands
+	Note  *string   // nil keeps the one that stands; an empty one takes it away
+	Was   *OfferRow // what a form had loaded: what was left as it was keeps what stands now
 }
 
 // Decide implements [Command].
@@ -51,6 +52,12 @@ func (c ChangeOffer) Decide(v View) ([]Draft, error) {
 	o, err := mayChangeOffer(v, c.Offer)
 	if err != nil {
 		return nil, err
+	}
+	if c.Was != nil {
+		c.Facts, c.Title = rebaseFacts(o.Facts, c.Was.Facts, c.Facts), rebase("", c.Was.Title, c.Title)
+		if c.Note != nil && *c.Note == c.Was.Note {
+			c.Note = nil
+		}
 	}
 	c.Facts.Kind, c.Facts.Volunteer, c.Facts.Import = o.Facts.Kind, o.Facts.Volunteer, o.Facts.Import
 	if c.Facts.Org == "" {
@@ -66,7 +73,7 @@ func (c ChangeOffer) Decide(v View) ([]Draft, error) {
 	if facts.Capacity != o.Facts.Capacity && o.Keeper != v.Actor().Device {
 		return nil, Errorf(Refused, "How many people this offer takes is kept on another computer. Change the number there.").On("capacity")
 	}
-	old, err := v.Text(o.Text)
+	old, err := o.Words(v.Text)
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +88,11 @@ func (c ChangeOffer) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []Draft{{Subject: o.ID, Fact: &OfferChanged{Facts: facts}, Private: Private{Text: text}}}, nil
+	edited := &RecordEdited{Of: o.ID, Facts: changedFacts(&o.Facts, &facts)}
+	if err := offerShape.describe(edited, o.Text, o.Merged.Value(), v.Text, text); err != nil {
+		return nil, err
+	}
+	return []Draft{{Subject: o.ID, Fact: &OfferChanged{Facts: facts}, Private: Private{Text: text}}, {Fact: edited}}, nil
 }
 
 // MoveOffer opens, pauses or closes an offer. Opening one that is open says that it is still true, for 90 days.

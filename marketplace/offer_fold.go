@@ -5,8 +5,22 @@ import "slices"
 // Bounds on what an offer may say.
 const (
 	maxCapacity = 100
+	keyCapacity = 8   // in [OfferFacts]
 	maxPlaces   = 100 // outcodes, airports
 )
+
+var offerShape = recordShape{
+	fields: []Field{FieldTitle, FieldOffers},
+	facts:  map[uint]string{3: "organisation", 4: "languages", 5: "places", 6: "airports", 7: "days", 9: "first day", 10: "last day"},
+}
+
+// Words is the offer's title and note, put together from the entries that hold them.
+func (o *Offer) Words(text func(Ref) (map[Field]string, error)) (map[Field]string, error) {
+	return gatherFields(o.Text, o.Merged.Value().Apart, text)
+}
+
+// NoteIn is the entry whose text holds the offer's note.
+func (o *Offer) NoteIn() Ref { return heldIn(o.Text, o.Merged.Value().Apart, FieldOffers) }
 
 // FoldOffer folds a pastoral offer's entries and its pairings. The offer is nil while no birth is in effect.
 //
@@ -14,7 +28,7 @@ const (
 // places and free them. What others write asks (a pairing, a place handed back) but never takes, frees or voids an acceptance, so that no
 // entry that arrives late can put a volunteer beyond what they offered.
 func FoldOffer(sys *System, entries []*Entry) (*Offer, []Verdict) {
-	f := &offerFold{sys: sys, held: map[ID]bool{}}
+	f := &offerFold{sys: sys, held: map[ID]bool{}, merger: newMerger(&offerShape, sys, entries)}
 	birth := slices.IndexFunc(entries, func(e *Entry) bool {
 		_, ok := e.Fact.(*OfferMade)
 		return ok && e.Subject == SubjectOf(e.Ref)
@@ -59,6 +73,7 @@ type offerFold struct {
 	sys     *System
 	offer   *Offer
 	keepers *succession
+	merger  merger
 	held    map[ID]bool // pairings whose place the keeper holds
 }
 
@@ -72,6 +87,8 @@ func (f *offerFold) apply(e *Entry, actor Actor) (Outcome, string) {
 	switch fact := e.Fact.(type) {
 	case *OfferChanged:
 		return f.change(e, actor, &fact.Facts)
+	case *RecordEdited:
+		return f.merger.judge(e)
 	case *OfferMoved:
 		return f.move(e, actor, fact)
 	case *PairingAskedFor:
@@ -115,10 +132,22 @@ func (f *offerFold) change(e *Entry, actor Actor, next *OfferFacts) (Outcome, st
 	case !next.valid() || next.Kind != o.Facts.Kind || next.Volunteer != o.Facts.Volunteer:
 		return Void, "invalid"
 	case next.Capacity != o.Facts.Capacity && !f.keepers.counts(e.Ref):
-		return Void, "not_keeper"
+		if edited := f.merger.edits[e.Ref]; edited == nil || slices.Contains(edited.Facts, keyCapacity) || next.Org != o.Facts.Org {
+			return Void, "not_keeper"
+		}
+		// The keeper changed the capacity meanwhile. This writer only copied the old one.
+		kept := *next
+		kept.Capacity = o.Facts.Capacity
+		next = &kept
 	}
 	key := o.Facts.Import
-	o.Facts, o.Text, o.ConfirmedAt = next.clone(), e.Ref, e.Clock.Instant()
+	f.merger.begin(o.Text)
+	o.Facts = mergeChange(&f.merger, e, actor.Person, o.Facts, next.clone(), func(merged *OfferFacts) bool {
+		merged.Org, merged.Capacity = next.Org, next.Capacity
+		return merged.Until.IsZero() || merged.From <= merged.Until
+	})
+	o.Text, o.Merged = f.merger.result()
+	o.ConfirmedAt = e.Clock.Instant()
 	o.Facts.Import = key
 	if next.Capacity < maxCapacity {
 		o.Means = next.Capacity

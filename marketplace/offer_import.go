@@ -42,7 +42,7 @@ func (c ImportOffer) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := v.Text(o.Text)
+	text, err := o.Words(v.Text)
 	if err != nil {
 		return nil, err
 	}

@@ -46,6 +46,7 @@ type ArrivalDetail struct {
 	Given, Family string
 	Email, Phone  string
 	Flight        string
+	Terminal      string
 	Note          string
 	Languages     []string
 	Bookings      []BookingRow

@@ -26,6 +26,9 @@ const (
 	TaskAwaitAddress   TaskKind = "await_address"   // a lead: somebody comes soon, and the address is not known yet
 	TaskNameLead       TaskKind = "name_lead"       // a coordinator or registrar: nobody answers for a trust's newcomers
 	TaskSeeReplaced    TaskKind = "see_replaced"    // a lead: somebody replaced what they wrote without having seen it
+
+	TaskSeeRoomReplaced  TaskKind = "see_room_replaced"  // the same of a room or its home
+	TaskSeeOfferReplaced TaskKind = "see_offer_replaced" // and of an offer
 )
 
 // Task is one thing that needs this person.

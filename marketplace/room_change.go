@@ -14,6 +14,7 @@ type ChangeRoom struct {
 	Words   *RoomWords     // nil keeps what stands
 	Contact *ContactChange // likewise, field by field
 	Safety  *RoomSafety    // likewise; an empty field removes what stood
+	Was     *RoomDetail    // what a form had loaded: what was left as it was keeps what stands now
 }
 
 // Decide implements [Command].
@@ -23,6 +24,11 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	today := DateOf(v.Now())
+	standing, err := r.Words(v.Text)
+	if err != nil {
+		return nil, err
+	}
+	c.keepNews(r, standing)
 	facts := c.facts(r)
 	if err := facts.check(v); err != nil {
 		return nil, err
@@ -34,10 +40,6 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 	}
 	if r.State == RoomLive && !facts.ready() {
 		return nil, Errorf(Refused, "The room is live and must keep what it promised. Pause it first, or confirm: %s.", strings.Join(facts.Guards.Missing(), "; ")).On("guards")
-	}
-	standing, err := v.Text(r.Text)
-	if err != nil {
-		return nil, err
 	}
 	text := standing
 	if c.Words != nil {
@@ -58,14 +60,19 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 		blank(safety, FieldVouchedBy, FieldGasSafety, FieldSmokeAlarm, FieldCOAlarm, FieldElectrical)
+		if err := c.dropUnchanged(v, r, safety); err != nil {
+			return nil, err
+		}
 	}
 	if len(contact) == 0 && safety == nil && maps.Equal(text, standing) && reflect.DeepEqual(facts, r.Facts.clone()) {
 		return nil, nil
 	}
-	drafts := []Draft{{
-		Subject: r.ID, Fact: &RoomChanged{Facts: facts},
-		Private: Private{Text: text, Seal: facts.sealed(contact, safety)},
-	}}
+	private := Private{Text: text, Seal: facts.sealed(contact, safety)}
+	edited, err := r.edited(v, &facts, private)
+	if err != nil {
+		return nil, err
+	}
+	drafts := []Draft{{Subject: r.ID, Fact: &RoomChanged{Facts: facts}, Private: private}, edited}
 	if c.Safety != nil {
 		drafts = append(drafts, checkedDrafts(r.ID, r.CheckedUntil, *c.Safety)...)
 	}

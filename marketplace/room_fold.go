@@ -13,7 +13,7 @@ func FoldRoom(sys *System, entries []*Entry) (*Room, []Verdict) {
 	f := &roomFold{
 		sys: sys, entries: entries, outcomes: make([]judgement, len(entries)),
 		bookings: map[ID]*Booking{}, changes: map[ID]changeOf{}, freed: map[ID]bool{}, consents: map[Ref]*Entry{}, unproven: map[Pence]bool{}, hosts: map[ID]bool{}, once: map[Pence]Ref{},
-		instead: map[lostConsent]*Entry{}, judged: map[ID]uint8{},
+		instead: map[lostConsent]*Entry{}, judged: map[ID]uint8{}, merger: newMerger(&roomShape, sys, entries),
 	}
 	birth := f.findBirth()
 	if birth < 0 || !f.born(birth) {
@@ -40,6 +40,7 @@ type roomFold struct {
 	entries  []*Entry
 	outcomes []judgement
 	room     *Room
+	merger   merger
 	occ      *occupancy
 	bookings map[ID]*Booking
 	changes  map[ID]changeOf

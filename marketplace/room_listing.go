@@ -49,7 +49,7 @@ func (f *roomFold) applyListing(e *Entry) (outcome Outcome, why string, mine boo
 		f.consents[e.Ref] = e
 	case *RoomListed:
 		return Void, "born_already", true
-	case *RoomChanged, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomPhotoAdded, *RoomPhotoRemoved, *RoomBlockAsked:
+	case *RoomChanged, *RecordEdited, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomPhotoAdded, *RoomPhotoRemoved, *RoomBlockAsked:
 	default:
 		return Applied, "", false
 	}
@@ -131,7 +131,9 @@ func (f *roomFold) changeListing(e *Entry, actor Actor) (Outcome, string) {
 	case *RoomDeclared:
 		return r.declare(fact.Declaration, on)
 	case *RoomChanged:
-		return f.change(e, &fact.Facts, on)
+		return f.change(e, actor, &fact.Facts, on)
+	case *RecordEdited:
+		return f.merger.judge(e)
 	case *RoomPriced:
 		if fact.Week <= 0 {
 			return Void, "no_price"
@@ -155,9 +157,9 @@ func (f *roomFold) changeListing(e *Entry, actor Actor) (Outcome, string) {
 	return Applied, ""
 }
 
-// change replaces what the listing says. Whose room it is, what kind of supply and where an import brought it from
+// change replaces what its writer changed. Whose room it is, what kind of supply and where an import brought it from
 // stay as they are; a live listing keeps its guards, and its rent must pass in its new area.
-func (f *roomFold) change(e *Entry, next *RoomFacts, on Date) (Outcome, string) {
+func (f *roomFold) change(e *Entry, actor Actor, next *RoomFacts, on Date) (Outcome, string) {
 	r := f.room
 	if !next.valid() {
 		return Void, "invalid"
@@ -174,7 +176,9 @@ func (f *roomFold) change(e *Entry, next *RoomFacts, on Date) (Outcome, string) 
 			return outcome, why
 		}
 	}
-	r.Facts, r.Text = facts, e.Ref
+	f.merger.begin(r.Text)
+	r.Facts = mergeChange(&f.merger, e, actor.Person, r.Facts, facts, func(merged *RoomFacts) bool { return merged.takeRules(&facts) })
+	r.Text, r.Merged = f.merger.result()
 	r.Sealed = append(r.Sealed, e.Ref)
 	r.ConfirmedOn = max(r.ConfirmedOn, on)
 	return Applied, ""

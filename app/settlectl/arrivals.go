@@ -101,6 +101,7 @@ type arrivalDetailOut struct {
 	Email     string       `json:"email,omitempty"`
 	Phone     string       `json:"phone,omitempty"`
 	Flight    string       `json:"flight,omitempty"`
+	Terminal  string       `json:"terminal,omitempty"`
 	Note      string       `json:"note,omitempty"`
 	Languages []string     `json:"languages"`
 	Bookings  []bookingOut `json:"bookings"`
@@ -124,7 +125,7 @@ func (c *arrivalCmd) Run(e *env) error {
 			return err
 		}
 		out := arrivalDetailOut{
-			arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Note: d.Note,
+			arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
 			Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
 		}
 		for i := range d.Bookings {
@@ -135,7 +136,7 @@ func (c *arrivalCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", d.Org, "Site", d.Site, "Staff group", d.Group,
-				"Route", d.Route.Label(), "Lands", d.At.String(), "Airport", d.Airport, "Flight", d.Flight, "Nights wanted", fmt.Sprint(d.Nights),
+				"Route", d.Route.Label(), "Lands", d.At.String(), "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights wanted", fmt.Sprint(d.Nights),
 				"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Telephone", d.Phone, "Note", d.Note)
 			if len(d.Bookings) > 0 {
 				p.f("\n")

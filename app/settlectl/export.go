@@ -203,7 +203,7 @@ func exportArrivals(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, e
 		groups[g.Code] = g.Label
 	}
 	table := &sheet{name: "arrivals.csv"}
-	table.add("ref", "given_name", "family_name", "profession", "trust_ods", "work_site", "arrival_airport", "arrival_local", "nights_wanted", "need", "budget_week", "email", "phone", "flight", "note")
+	table.add("ref", "given_name", "family_name", "profession", "trust_ods", "work_site", "arrival_airport", "arrival_local", "nights_wanted", "need", "budget_week", "email", "phone", "flight", "note", "terminal")
 	var after []marketplace.Command
 	for _, r := range rows {
 		d, err := s.ArrivalDetail(e.ctx, r.Arrival)
@@ -218,7 +218,7 @@ func exportArrivals(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, e
 			budget = pounds(d.Budget)
 		}
 		table.add(r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport, d.At.Time().In(marketplace.London).Format("2006-01-02T15:04"),
-			orNothing(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note)
+			orNothing(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note, d.Terminal)
 		after = append(after, marketplace.CloseArrival{Arrival: r.Arrival, Reason: marketplace.ReasonPlansChanged})
 	}
 	return []*sheet{table}, after, nil

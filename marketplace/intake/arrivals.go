@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -132,10 +133,22 @@ func (r *arrivalReader) group() (code, label string) {
 	return r.o.StaffGroup(said)
 }
 
+// terminalIn finds the terminal in "Heathrow T5", "LHR Terminal 3" and "Gatwick North".
+var terminalIn = regexp.MustCompile(`(?i)\b(?:t|terminal) ?([1-5])\b|\b(north|south)\b`)
+
+// terminal is what its own column says, else what stands beside the airport.
+func (r *arrivalReader) terminal() string {
+	said := r.text("terminal")
+	if found := terminalIn.FindStringSubmatch(cmp.Or(said, r.text("arrival_airport"))); found != nil {
+		return found[1] + found[2]
+	}
+	return said
+}
+
 func (r *arrivalReader) personal(ref string) marketplace.Personal {
 	p := marketplace.Personal{
 		Given: r.name("given_name"), Family: r.name("family_name"), Email: strings.TrimPrefix(r.text("email"), "mailto:"),
-		Phone: r.phone(), Flight: r.text("flight"), Reference: ref,
+		Phone: r.phone(), Flight: r.text("flight"), Terminal: r.terminal(), Reference: ref,
 	}
 	if full := r.name("name"); full != "" {
 		given, family := written.Person(full)

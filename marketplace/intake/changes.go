@@ -120,6 +120,7 @@ func (c *Change) person(was, is *marketplace.Personal) {
 	c.text("e-mail", was.Email, is.Email)
 	c.text("telephone", was.Phone, is.Phone)
 	c.text("flight", was.Flight, is.Flight)
+	c.text("terminal", was.Terminal, is.Terminal)
 	c.text("reference", was.Reference, is.Reference)
 	if was.Note != is.Note {
 		c.add("has another note")

@@ -71,6 +71,7 @@ var (
 		{"phone", "Telephone", []string{"telephone", "mobile", "phone number", "whatsapp"}, false},
 		{"flight", "Flight", []string{"flight number", "flight no"}, false},
 		{"note", "Note", []string{"notes", "comments", "comment", "remarks"}, false},
+		{"terminal", "Terminal", []string{"arrival terminal", "airport terminal"}, false},
 	}
 	OfferColumns = []Column{
 		{"ref", "Reference", []string{"reference", "id", "offer ref", "offer id"}, false},

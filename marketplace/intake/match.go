@@ -47,7 +47,7 @@ func (v *vocabulary) match(t *Table, samples []*sample) (Mapping, []float64) {
 }
 
 // fromFlight are the keys of which a list of several flights has several columns.
-var fromFlight = map[string]bool{"arrival_local": true, "arrival_local:time": true, "arrival_airport": true, "flight": true}
+var fromFlight = map[string]bool{"arrival_local": true, "arrival_local:time": true, "arrival_airport": true, "flight": true, "terminal": true}
 
 // further are the fields that may stand in several columns, since all of their text is kept.
 var further = map[string]bool{"need": true, "note": true, "description": true}

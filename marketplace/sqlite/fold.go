@@ -318,6 +318,9 @@ func (f *folded) lay(sys *marketplace.System) {
 
 // project makes an aggregate's projection what its fold came to; bare tells that there is none yet.
 func (t *tx) project(ctx context.Context, a *aggregate, f folded, bare bool) error {
+	if err := projectReplaced(ctx, t, a, &f, bare); err != nil {
+		return err
+	}
 	if err := t.awaits(ctx, a.subject, &f); err != nil {
 		return err
 	}

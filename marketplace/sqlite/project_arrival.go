@@ -2,7 +2,6 @@ package sqlite
 
 import (
 	"context"
-	"strings"
 
 	"settle.example/settle/marketplace"
 )
@@ -10,17 +9,13 @@ import (
 var arrivals = newProjection("arrival", "arrival", "arrival", "id", "org", "site", "staff_group", "route", "at", "airport", "nights", "needs", "budget", "closed",
 	"last_entry", "import_key", "lands_since", "airport_since", "alias_entry")
 
-var (
-	apartInsert    = newInsert("apart", "last", "field", "entry")
-	replacedInsert = newInsert("replaced", "arrival", "place", "whose", "writer", "at", "what")
-)
+var apartInsert = newInsert("apart", "last", "field", "entry")
 
 // projectArrival replaces the row of an arrival; nil removes it.
 func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.Arrival, bare bool) error {
 	t.replan(a.subject)
 	if !bare {
-		if err := t.execEach(ctx, a.id, "DELETE FROM apart WHERE last = (SELECT last_entry FROM arrival WHERE arrival = ?)",
-			"DELETE FROM replaced WHERE arrival = ?"); err != nil {
+		if err := t.exec(ctx, "DELETE FROM apart WHERE last = (SELECT last_entry FROM arrival WHERE arrival = ?)", a.id); err != nil {
 			return err
 		}
 	}
@@ -33,11 +28,6 @@ func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketpla
 			return err
 		}
 		if err := t.gather(apartInsert, r...); err != nil {
-			return err
-		}
-	}
-	for i, r := range arrival.Replaced {
-		if err := t.gather(replacedInsert, a.id, int64(i), r.Whose[:], r.By[:], int64(r.At), strings.Join(r.What, ", ")); err != nil {
 			return err
 		}
 	}

@@ -44,6 +44,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	}
 	p := marketplace.PersonalOf(fields)
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Note
+	d.Terminal = p.Terminal
 	var with where
 	with.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?)", d.Arrival)
 	if d.Bookings, err = a.bookingsWhere(ctx, with); err != nil {

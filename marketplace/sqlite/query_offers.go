@@ -109,7 +109,7 @@ func weekdayBit(d marketplace.Date) marketplace.Weekdays {
 
 func (a *asking) offers(ctx context.Context, w where, limit, offset int) ([]marketplace.OfferRow, error) {
 	query := `SELECT o.id, o.kind, o.volunteer, o.org, o.languages, o.outcodes, o.airports, o.days, o.capacity, o.starts, o.until, o.taken, ` + offerStateAt +
-		`, t.value, n.value FROM offer o LEFT JOIN text t ON t.entry = o.text_entry AND t.field = 1 LEFT JOIN text n ON n.entry = o.text_entry AND n.field = 25` +
+		`, t.value, n.value FROM offer o LEFT JOIN text t ON t.entry = o.text_entry AND t.field = 1 LEFT JOIN text n ON n.entry = o.note_entry AND n.field = 25` +
 		w.String() + " ORDER BY o.kind, o.id LIMIT ? OFFSET ?"
 	args := append([]any{a.today, a.today}, w.args...)
 	rows := []marketplace.OfferRow{}

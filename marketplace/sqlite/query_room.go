@@ -41,7 +41,9 @@ func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.
 
 // fillWords adds what everyone may read.
 func (a *asking) fillWords(ctx context.Context, d *marketplace.RoomDetail) error {
-	text, err := a.s.text(ctx, a.querier, d.Text)
+	text, err := d.Words(func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+		return a.s.text(ctx, a.querier, ref)
+	})
 	d.Title = titleOf(text[marketplace.FieldTitle], d.Facts.Outcode)
 	d.Description, d.Rules = text[marketplace.FieldDescription], text[marketplace.FieldHouseRules]
 	for _, p := range d.Photos {

@@ -46,6 +46,9 @@ var urgency = map[marketplace.TaskKind]int{
 	marketplace.TaskReprice:        4,
 	marketplace.TaskCompleteRoom:   5,
 	marketplace.TaskSeeReplaced:    6,
+
+	marketplace.TaskSeeRoomReplaced:  6,
+	marketplace.TaskSeeOfferReplaced: 6,
 }
 
 // How far a person looks ahead, and back, for what needs them; in days.

@@ -14,26 +14,27 @@ import (
 
 // form records an arrival or changes one.
 type form struct {
-	s       *screen
-	was     marketplace.ArrivalDetail // zero for a new one
-	touched bool
-	given   *xwidget.TextField
-	family  *xwidget.TextField
-	group   *xwidget.Select
-	route   *xwidget.Select
-	site    *xwidget.Select
-	airport *xwidget.Select
-	on      *xwidget.DateField
-	at      *xwidget.ClockField
-	nights  *xwidget.NumberField
-	budget  *xwidget.MoneyField
-	needs   *xwidget.CheckGroup
-	flight  *xwidget.TextField
-	phone   *xwidget.TextField
-	email   *xwidget.TextField
-	note    *xwidget.TextField
-	fields  map[string]*xwidget.Field
-	summary *xwidget.ErrorSummary
+	s        *screen
+	was      marketplace.ArrivalDetail // zero for a new one
+	touched  bool
+	given    *xwidget.TextField
+	family   *xwidget.TextField
+	group    *xwidget.Select
+	route    *xwidget.Select
+	site     *xwidget.Select
+	airport  *xwidget.Select
+	on       *xwidget.DateField
+	at       *xwidget.ClockField
+	nights   *xwidget.NumberField
+	budget   *xwidget.MoneyField
+	needs    *xwidget.CheckGroup
+	flight   *xwidget.TextField
+	terminal *xwidget.TextField
+	phone    *xwidget.TextField
+	email    *xwidget.TextField
+	note     *xwidget.TextField
+	fields   map[string]*xwidget.Field
+	summary  *xwidget.ErrorSummary
 }
 
 // edit shows the form.
@@ -51,7 +52,8 @@ func (s *screen) edit(d marketplace.ArrivalDetail) {
 		xwidget.NewTitledCard("Who", xwidget.VBox(look.Space24, xwidget.Columns(2, 280, look.Space16, f.fields["given"], f.fields["family"]),
 			xwidget.Columns(2, 280, look.Space16, f.fields["group"], f.fields["route"]))),
 		xwidget.NewTitledCard("When and where", xwidget.VBox(look.Space24, xwidget.Columns(2, 280, look.Space16, f.fields["on"], f.fields["at"]),
-			xwidget.Columns(2, 280, look.Space16, f.fields["airport"], f.fields["flight"]), f.fields["site"])),
+			xwidget.Columns(2, 280, look.Space16, f.fields["airport"], f.fields["flight"]),
+			xwidget.Columns(2, 280, look.Space16, f.fields["terminal"], f.fields["site"]))),
 		xwidget.NewTitledCard("The room", xwidget.VBox(look.Space24, xwidget.Columns(2, 280, look.Space16, f.fields["nights"], f.fields["budget"]), f.fields["needs"])),
 		xwidget.NewTitledCard("Contact", xwidget.VBox(look.Space24, xwidget.Columns(2, 280, look.Space16, f.fields["phone"], f.fields["email"]), f.fields["note"])),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, verb, f.save), xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel)))))))
@@ -74,6 +76,7 @@ func (f *form) build() {
 		return t
 	}
 	f.given, f.family, f.flight, f.phone, f.email = text(80), text(80), text(20), text(40), text(120)
+	f.terminal = text(20)
 	f.at = xwidget.NewClockField()
 	f.at.OnChanged = func(string) { f.touched = true }
 	f.note = xwidget.NewTextArea(3, 1000)
@@ -118,7 +121,8 @@ func (f *form) build() {
 	add("at", "At", "UK time, for example 06:05", f.at)
 	add("airport", "Airport", "", f.airport)
 	add("flight", "Flight number", "If you know it", f.flight)
-	add("site", "Works at", "", f.site)
+	add("terminal", "Terminal", "For whoever meets them", f.terminal)
+	add("site", "Works at", "Rooms are found near it", f.site)
 	add("nights", "Nights wanted", "", f.nights)
 	add("budget", "Rent at most", "Leave it empty if they did not say", f.budget)
 	add("needs", "What the room needs", "", f.needs)
@@ -153,6 +157,7 @@ func (f *form) fill() {
 	}
 	f.needs.SetValues(d.Needs.Names()...)
 	f.flight.SetText(d.Flight)
+	f.terminal.SetText(d.Terminal)
 	f.phone.SetText(d.Phone)
 	f.email.SetText(d.Email)
 	f.note.SetText(d.Note)
@@ -237,6 +242,6 @@ func (f *form) read() (marketplace.ArrivalFacts, marketplace.Personal, bool) {
 	trim := strings.TrimSpace
 	return facts, marketplace.Personal{
 		Given: trim(f.given.Text()), Family: trim(f.family.Text()), Email: trim(f.email.Text()), Phone: trim(f.phone.Text()),
-		Flight: trim(f.flight.Text()), Note: trim(f.note.Text()), Reference: f.was.Ref,
+		Flight: trim(f.flight.Text()), Terminal: trim(f.terminal.Text()), Note: trim(f.note.Text()), Reference: f.was.Ref,
 	}, true
 }

@@ -123,7 +123,7 @@ func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	if len(d.Languages) > 0 {
 		facts = append(facts, [2]string{"Languages", s.languages(d.Languages)})
 	}
-	sealed := [][2]string{{"Flight", d.Flight}, {"Phone", d.Phone}, {"Email", d.Email}, {"Note", d.Note}, {"Your reference", d.Ref}}
+	sealed := [][2]string{{"Flight", d.Flight}, {"Terminal", d.Terminal}, {"Phone", d.Phone}, {"Email", d.Email}, {"Note", d.Note}, {"Your reference", d.Ref}}
 	for _, f := range sealed {
 		if f[1] != "" {
 			facts = append(facts, f)

@@ -45,6 +45,9 @@ var works = map[marketplace.TaskKind]work{
 	marketplace.TaskTypeAddress:    {look.IconHome, "Type it", ui.PageMyRooms},
 	marketplace.TaskAwaitAddress:   {look.IconHome, "See", ui.PageBooking},
 	marketplace.TaskNameLead:       {look.IconPeople, "See", ui.PagePeople},
+
+	marketplace.TaskSeeRoomReplaced:  {look.IconRooms, "See", ui.PageListRoom},
+	marketplace.TaskSeeOfferReplaced: {look.IconWelcome, "See", ui.PageOffer},
 }
 
 // tasks is the list of what needs the person: late and pressing things first, then the rest.

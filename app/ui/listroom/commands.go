@@ -95,7 +95,7 @@ func (c changeInHome) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 func (a *answers) changes(ref *assets.Reference, d *marketplace.RoomDetail, was *answers, homes []marketplace.HomeRow, live bool) []marketplace.Command {
 	var all []marketplace.Command
 	if h, ok := homeIn(homes, a.Home); ok && (h.Address != a.Address || h.Facts.LodgerLimit != a.Lodgers || h.Facts.Allowance != a.Allowance) {
-		all = append(all, marketplace.ChangeHome{Home: a.Home, LodgerLimit: a.Lodgers, Allowance: a.Allowance, Address: a.Address})
+		all = append(all, marketplace.ChangeHome{Home: a.Home, LodgerLimit: a.Lodgers, Allowance: a.Allowance, Address: a.Address, Was: &h})
 	}
 	price := a.Week > 0 && a.Week != d.Week
 	if price && a.Week < d.Week {
@@ -119,7 +119,7 @@ func (a *answers) changes(ref *assets.Reference, d *marketplace.RoomDetail, was 
 
 // change is the change of the listing itself, or nil where it stays as it is.
 func (a *answers) change(ref *assets.Reference, d *marketplace.RoomDetail, was *answers) marketplace.Command {
-	c := marketplace.ChangeRoom{Room: d.ID, Facts: a.facts(ref, d.Facts)}
+	c := marketplace.ChangeRoom{Room: d.ID, Facts: a.facts(ref, d.Facts), Was: d}
 	words := a.words()
 	c.Words = &words
 	c.Contact = a.contact().Changed(was.contact())

@@ -183,7 +183,7 @@ func (f *form) save() {
 	if title == "" {
 		title = f.was.Facts.Kind.Label() // an empty one would keep what stands
 	}
-	s.desk.Try(marketplace.ChangeOffer{Offer: f.was.Offer, Facts: facts, Title: title, Note: &note}, "The changes are saved.", func(marketplace.Receipt) {
+	s.desk.Try(marketplace.ChangeOffer{Offer: f.was.Offer, Facts: facts, Title: title, Note: &note, Was: &f.was.OfferRow}, "The changes are saved.", func(marketplace.Receipt) {
 		s.form = nil
 		s.load()
 	}, failed)

@@ -1,0 +1,127 @@
+package marketplace_test
+
+import (
+	"slices"
+	"testing"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+// whileApart does two commands on computers that do not hear of each other, the second one later.
+func whileApart(w *markettest.World, a, b *markettest.Device, first, second marketplace.Command) {
+	b.Offline()
+	w.Later()
+	a.Do(first)
+	w.Later()
+	b.Do(second)
+	b.Online()
+	w.Later()
+	w.CheckRefold(1, 3)
+}
+
+func replacedIn(m *marketplace.Merged) (what []string) {
+	for _, r := range m.Value().Replaced {
+		what = append(what, r.What...)
+	}
+	return what
+}
+
+func TestTwoComputersOneRoom(t *testing.T) {
+	w := markettest.NewWorld(t)
+	one := w.Join("Siân Rees", "RA2", marketplace.RoleHost)
+	two, id := one.Second(), one.Room()
+	a, b := w.Room(id).Facts, w.Room(id).Facts
+	a.Features, a.Household.Adults, a.NoticeDays, a.GapDays = a.Features&^marketplace.Desk, 3, 2, 1
+	b.Features, b.Household.Children, b.NoticeDays = b.Features&^marketplace.Lock, 1, 5
+	whileApart(w, one, two,
+		marketplace.ChangeRoom{Room: id, Facts: a, Words: &marketplace.RoomWords{Title: "Garden room", Description: "At the back of the house.", HouseRules: "No smoking."}},
+		marketplace.ChangeRoom{Room: id, Facts: b, Words: &marketplace.RoomWords{Title: "Quiet double room near the hospital", HouseRules: "Shoes off."}})
+	check := func() {
+		t.Helper()
+		r := w.Room(id)
+		if f := r.Facts; f.Features != marketplace.Wifi || f.Household.Adults != 3 || f.Household.Children != 1 || f.NoticeDays != 5 {
+			t.Errorf("the facts are %+v", f)
+		}
+		words, _ := r.Words(one.View().Text)
+		if words[marketplace.FieldTitle] != "Garden room" || words[marketplace.FieldDescription] != "" || words[marketplace.FieldHouseRules] != "Shoes off." {
+			t.Errorf("the words are %v", words)
+		}
+		if got := replacedIn(r.Merged); !slices.Equal(got, []string{"notice"}) {
+			t.Errorf("told of %q, want the notice alone", got)
+		}
+	}
+	check()
+	// A writer who has seen both replaces nothing unseen.
+	b = w.Room(id).Facts
+	b.GapDays = 3
+	two.Do(marketplace.ChangeRoom{Room: id, Facts: b})
+	check()
+}
+
+func TestAMergeThatIsNotValidLeavesTheLaterChange(t *testing.T) {
+	w := markettest.NewWorld(t)
+	two, id := w.Founder.Second(), w.Founder.Room()
+	a, b := w.Room(id).Facts, w.Room(id).Facts
+	a.MinNights, b.MaxNights = 28, 14
+	whileApart(w, w.Founder, two, marketplace.ChangeRoom{Room: id, Facts: a}, marketplace.ChangeRoom{Room: id, Facts: b})
+	if r := w.Room(id); r.Facts.MinNights != 0 || r.Facts.MaxNights != 14 || !slices.Equal(replacedIn(r.Merged), []string{"least nights"}) {
+		t.Errorf("%d to %d nights, told of %q", r.Facts.MinNights, r.Facts.MaxNights, replacedIn(r.Merged))
+	}
+}
+
+func TestTwoComputersOneHome(t *testing.T) {
+	w := markettest.NewWorld(t)
+	two, id := w.Founder.Second(), w.Founder.Home()
+	whileApart(w, w.Founder, two, marketplace.ChangeHome{Home: id, LodgerLimit: 2, Address: "2 Mill Lane"}, marketplace.ChangeHome{Home: id, LodgerLimit: 1})
+	h := w.Home(id)
+	if opened, _ := two.View().Opened(h.Last); opened[marketplace.FieldAddress] != "2 Mill Lane" || h.Facts.LodgerLimit != 1 || replacedIn(h.Merged) != nil {
+		t.Errorf("%v for %d, told of %q", opened, h.Facts.LodgerLimit, replacedIn(h.Merged))
+	}
+}
+
+func TestVolunteerAndLeadOneOffer(t *testing.T) {
+	w := markettest.NewWorld(t)
+	driver := w.Join("Kofi Mensah", "RA2", marketplace.RoleVolunteer)
+	id := driver.Offer()
+	a, b := w.Offer(id).Facts, w.Offer(id).Facts
+	a.Capacity, b.Airports = 2, []string{"LGW"}
+	whileApart(w, driver, w.Founder, marketplace.ChangeOffer{Offer: id, Facts: a, Note: new("A large boot")}, marketplace.ChangeOffer{Offer: id, Facts: b, Title: "Gatwick"})
+	o := w.Offer(id)
+	words, _ := o.Words(driver.View().Text)
+	if o.Means != 2 || o.Facts.Airports[0] != "LGW" || words[marketplace.FieldTitle] != "Gatwick" || words[marketplace.FieldOffers] != "A large boot" {
+		t.Errorf("%+v, %v", o.Facts, words)
+	}
+}
+
+func TestARoomFormKeepsWhatCameInMeanwhile(t *testing.T) {
+	w := markettest.NewWorld(t)
+	id := w.Founder.Room()
+	loaded := &marketplace.RoomDetail{Room: *w.Room(id), Title: "Quiet double room near the hospital"}
+	a, b := loaded.Facts, loaded.Facts
+	a.NoticeDays, b.GapDays = 2, 1
+	w.Founder.Do(marketplace.ChangeRoom{Room: id, Facts: a, Words: &marketplace.RoomWords{Title: "Garden room"}})
+	w.Founder.Do(marketplace.ChangeRoom{Room: id, Facts: b, Words: &marketplace.RoomWords{Title: loaded.Title, HouseRules: "Shoes off."}, Was: loaded})
+	r := w.Room(id)
+	words, _ := r.Words(w.Founder.View().Text)
+	if r.Facts.NoticeDays != 2 || r.Facts.GapDays != 1 || words[marketplace.FieldTitle] != "Garden room" || words[marketplace.FieldHouseRules] != "Shoes off." {
+		t.Errorf("%+v, %v", r.Facts, words)
+	}
+}
+
+func TestAVersionWithoutTerminalsKeepsThem(t *testing.T) {
+	for _, entries := range []int{1, 2} { // the change alone, and with what it means
+		w := markettest.NewWorld(t)
+		id := w.Founder.Arrival(func(c *marketplace.RecordArrival) { c.Personal.Terminal = "5" })
+		drafts, err := marketplace.ChangeArrival{Arrival: id, Facts: w.Arrival(id).Facts}.Decide(w.Founder.View())
+		if err != nil {
+			t.Fatal(err)
+		}
+		delete(drafts[0].Private.Seal[0].Fields, marketplace.FieldTerminal)
+		drafts[1].Fact.(*marketplace.RecordEdited).Apart = nil
+		w.Founder.Write(drafts[:entries]...)
+		if got := personalOf(t, w.Founder, id).Terminal; got != "5" {
+			t.Errorf("after %d entries the terminal is %q, want 5", entries, got)
+		}
+	}
+}

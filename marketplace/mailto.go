@@ -3,6 +3,8 @@ package marketplace
 import (
 	"fmt"
 	"strings"
+
+	"settle.example/settle/marketplace/written"
 )
 
 // MailRequest is what a message to a host who rarely opens Settle says of a request. It holds nothing personal of the
@@ -41,8 +43,15 @@ func MailtoRequest(m MailRequest) string {
 		"Thank you", m.Lead, m.LeadOrg,
 	}, "\r\n")
 	subject := fmt.Sprintf("A guest for your room from %s?", m.Dates.From.Long())
-	return "mailto:" + mailEscape(m.To, "@") + "?subject=" + mailEscape(subject, "") + "&body=" + mailEscape(body, "")
+	return "mailto:" + mailEscape(m.To, "@") + "?subject=" + mailText(subject) + "&body=" + mailText(body)
 }
+
+// plainSigns are the signs that have an ASCII form. Outlook may read a link in the computer's code page, and garbles them.
+var plainSigns = strings.NewReplacer("“", `"`, "”", `"`, "„", `"`, "‘", "'", "’", "'", "–", "-", "—", "-", "−", "-", "·", "-", "…", "...",
+	"\u00a0", " ", "\u202f", " ", "£", "GBP ", "€", "EUR ")
+
+// mailText is a subject or a body in a link. Names keep their letters.
+func mailText(s string) string { return mailEscape(written.InOrder(plainSigns.Replace(s)), "") }
 
 // mailEscape percent-encodes all but the unreserved characters of RFC 3986 and those in keep.
 func mailEscape(s, keep string) string {

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/marketplace/written"
 )
 
 // ButtonKind is how much a button asks to be pressed.
@@ -176,7 +177,7 @@ func (r *buttonRenderer) Layout(size fyne.Size) {
 func (r *buttonRenderer) Refresh() {
 	b := r.b
 	face, edge, words := r.colours()
-	r.text.Text, r.text.Color = b.Text, words
+	r.text.Text, r.text.Color = written.AsDrawn(b.Text), words
 	r.text.Refresh()
 	drawIcon(r.icon, b.Icon, words)
 	r.under.CornerRadius, r.face.CornerRadius, r.inner.CornerRadius = look.ControlRadius, look.ControlRadius, look.ControlRadius-1

@@ -304,7 +304,7 @@ func (x *axes) layout(p *plot, size fyne.Size) {
 	}
 	for i, t := range x.labels {
 		t.Hidden = i%every != 0
-		t.Text = axisPen.cut(p.Labels[i], step*float32(every))
+		t.Text = axisPen.drawn(p.Labels[i], step*float32(every))
 		mid := a.x + step*(float32(i)+0.5)
 		placeText(t, mid-step*float32(every)/2, size.Height-plotFoot+4, step*float32(every), 20)
 		t.Refresh()

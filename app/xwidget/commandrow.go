@@ -70,8 +70,8 @@ func (rr *commandRowRenderer) Layout(size fyne.Size) {
 		right -= look.Space16
 	}
 	hint := min((right-x)/2, ceil(caption.advance(c.Hint)))
-	r.title.Text = pen{look.TextBody, false}.cut(c.Title, right-hint-look.Space16-x)
-	r.hint.Text = caption.cut(c.Hint, hint)
+	r.title.Text = pen{look.TextBody, false}.drawn(c.Title, right-hint-look.Space16-x)
+	r.hint.Text = caption.drawn(c.Hint, hint)
 	r.keys.Text = c.Keys
 	placeText(r.title, x, 0, right-hint-look.Space16-x, size.Height)
 	placeText(r.hint, right-hint, 0, hint, size.Height)

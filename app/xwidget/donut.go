@@ -258,7 +258,7 @@ func (r *donutRenderer) Layout(size fyne.Size) {
 	mid := ring.y + ring.h/2
 	placeText(r.big, ring.x, mid-26, ring.w, 32)
 	_, small := d.middle()
-	r.small.Text = cellQuietPen.cut(small, ring.w*donutHole-12)
+	r.small.Text = cellQuietPen.drawn(small, ring.w*donutHole-12)
 	placeText(r.small, ring.x, mid+4, ring.w, 20)
 	x := ring.w + look.Space24
 	room := max(0, min(300, size.Width-x))
@@ -266,7 +266,7 @@ func (r *donutRenderer) Layout(size fyne.Size) {
 		y := d.legendTop() + float32(i)*donutLine
 		place(r.keys[i], x, y+7, 14, 14)
 		w := ceil(r.figures[i].MinSize().Width) + donutShare
-		r.names[i].Text = pen{look.TextBody, i == d.at}.cut(d.Slices[i].Name, room-22-w-8)
+		r.names[i].Text = pen{look.TextBody, i == d.at}.drawn(d.Slices[i].Name, room-22-w-8)
 		placeText(r.names[i], x+22, y, room-22-w-8, donutLine)
 		placeText(r.figures[i], x+room-w, y, w-donutShare, donutLine)
 		placeText(r.shares[i], x+room-donutShare, y, donutShare, donutLine)

@@ -175,7 +175,7 @@ func (r *gridHeaderRenderer) Layout(size fyne.Size) {
 			}
 		}
 		t.Alignment = c.Align
-		t.Text = cellTagPen.cut(c.Title, room)
+		t.Text = cellTagPen.drawn(c.Title, room)
 		placeText(t, x, 0, room, size.Height)
 	}
 }

@@ -130,7 +130,7 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 			p = cellBoldPen
 		}
 		c.text.TextStyle.Bold, c.text.Alignment = v.Bold, align
-		c.text.Text, c.text.Color = p.cut(v.Text, s.width), words
+		c.text.Text, c.text.Color = p.drawn(v.Text, s.width), words
 		y, room := float32(0), h
 		if v.Secondary != "" {
 			y, room = h/2-21, 22
@@ -140,14 +140,14 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 	}
 	if v.Secondary != "" {
 		c.second.Alignment = align
-		c.second.Text, c.second.Color = cellQuietPen.cut(v.Secondary, s.width), quiet
+		c.second.Text, c.second.Color = cellQuietPen.drawn(v.Secondary, s.width), quiet
 		placeText(c.second, s.x, h/2+1, s.width, 20)
 		c.second.Refresh()
 	}
 }
 
 func (r *gridRow) drawTag(c *gridCell, s columnSpan, h float32, align fyne.TextAlign) {
-	c.tag.Text = cellTagPen.cut(c.shows.Tag, s.width-2*tagSide)
+	c.tag.Text = cellTagPen.drawn(c.shows.Tag, s.width-2*tagSide)
 	w := ceil(cellTagPen.advance(c.tag.Text)) + 2*tagSide
 	x := s.x
 	if align == fyne.TextAlignTrailing {

@@ -82,7 +82,7 @@ func (r *limitBarRenderer) Layout(size fyne.Size) {
 	x := max(0, min(size.Width-w, limit-w/2))
 	placeText(r.limit, x, y+limitBarHeight+6, w, limitBarMarks-6)
 	placeText(r.nowWords, 0, y+limitBarHeight+6, max(0, x-8), limitBarMarks-6)
-	r.nowWords.Text = pen{look.TextCaption, true}.cut(r.words(), max(0, x-8))
+	r.nowWords.Text = pen{look.TextCaption, true}.drawn(r.words(), max(0, x-8))
 }
 
 func (r *limitBarRenderer) words() string {

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/marketplace/written"
 )
 
 var (
@@ -102,7 +103,7 @@ func (r *linkRenderer) Layout(size fyne.Size) {
 		p, y := r.parts[i], float32(i)*linkHeight
 		w := ceil(linkPen.advance(words))
 		widest = max(widest, w)
-		p.text.Text = words
+		p.text.Text = written.AsDrawn(words)
 		placeText(p.text, 0, y, w, linkHeight-1)
 		x, long := float32(0), w
 		if r.l.focused {

@@ -201,7 +201,7 @@ func (l *Lookup) wantedWidth() float32 { return 280 }
 func (r *lookupRenderer) Layout(size fyne.Size) {
 	r.frame.layout(0, 0, size.Width, size.Height)
 	room := size.Width - 38 - 36
-	r.text.Text = pen{look.TextBody, false}.cut(r.l.AccessibilityLabel(), room)
+	r.text.Text = pen{look.TextBody, false}.drawn(r.l.AccessibilityLabel(), room)
 	place(r.glyph, 11, (size.Height-18)/2, 18, 18)
 	placeText(r.text, 38, 0, room, size.Height)
 	place(r.cross, size.Width-28, (size.Height-16)/2, 16, 16)

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"fyne.io/fyne/v2"
+
+	"settle.example/settle/marketplace/written"
 )
 
 // WidthAware is a widget whose height depends on the width it is given.
@@ -97,6 +99,9 @@ func (p pen) cut(s string, width float32) string {
 	}
 	return s
 }
+
+// drawn is cut for a canvas text: right-to-left names stand in the order in which they are read.
+func (p pen) drawn(s string, width float32) string { return written.AsDrawn(p.cut(s, width)) }
 
 // wrap breaks s into lines no wider than width: at line breaks, then at
 // spaces, then inside a word that is wider than a line.

@@ -175,5 +175,5 @@ func (r *navRenderer) cutLabel(width float32) {
 	} else if r.n.Count > 0 {
 		room -= 36
 	}
-	t.Text = pen{t.TextSize, t.TextStyle.Bold}.cut(words, room)
+	t.Text = pen{t.TextSize, t.TextStyle.Bold}.drawn(words, room)
 }

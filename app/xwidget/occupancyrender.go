@@ -203,7 +203,7 @@ func (r *occupancyRenderer) layoutFoot(y, width float32) {
 		placeText(k.words, x+20, y+8, w, 20)
 		x += 20 + w + look.Space16
 	}
-	r.summary.Text = pen{look.TextBody, true}.cut(r.c.Summary(), width)
+	r.summary.Text = pen{look.TextBody, true}.drawn(r.c.Summary(), width)
 	placeText(r.summary, 0, y+32, width, 24)
 }
 

@@ -165,8 +165,8 @@ func (rr *optionRowRenderer) Layout(size fyne.Size) {
 	}
 	o := r.of.options[r.of.shown[r.index]]
 	note := min(room/2, ceil(pen{look.TextCaption, false}.advance(o.Note)))
-	r.note.Text = pen{look.TextCaption, false}.cut(o.Note, note)
-	r.label.Text = pen{look.TextBody, false}.cut(o.Label, room-note-8)
+	r.note.Text = pen{look.TextCaption, false}.drawn(o.Note, note)
+	r.label.Text = pen{look.TextBody, false}.drawn(o.Label, room-note-8)
 	placeText(r.label, 14, 0, room-note-8, size.Height)
 	placeText(r.note, 12+room-note, 0, note, size.Height)
 }

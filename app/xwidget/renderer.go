@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/marketplace/written"
 )
 
 // objects is what every renderer here answers alike: it holds the canvas
@@ -74,6 +75,7 @@ func paint(r *canvas.Rectangle, fill, stroke color.Color, width float32) {
 
 // write sets a text's words and colour, and redraws it only when one changed.
 func write(t *canvas.Text, s string, c color.Color) {
+	s = written.AsDrawn(s)
 	if t.Text == s && t.Color == c {
 		return
 	}

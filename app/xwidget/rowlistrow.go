@@ -179,16 +179,16 @@ func (r *itemRow) arrange(size fyne.Size) {
 		room -= figure + gridSide
 	}
 	at := size.Width - gridSide - figure
-	r.figure.Text = itemFigurePen.cut(v.Figure, figure)
-	r.note.Text = cellQuietPen.cut(v.FigureNote, figure)
+	r.figure.Text = itemFigurePen.drawn(v.Figure, figure)
+	r.note.Text = cellQuietPen.drawn(v.FigureNote, figure)
 	placeText(r.figure, at, 15, figure, 24)
 	placeText(r.note, at, 41, figure, 20)
 
 	tags := r.arrangeTags(x, room)
-	r.title.Text = itemTitlePen.cut(v.Title, room-tags)
+	r.title.Text = itemTitlePen.drawn(v.Title, room-tags)
 	r.moveTags(x + ceil(itemTitlePen.advance(r.title.Text)) + 12)
-	r.subtitle.Text = cellPen.cut(v.Subtitle, room)
-	r.detail.Text = cellQuietPen.cut(v.Detail, room)
+	r.subtitle.Text = cellPen.drawn(v.Subtitle, room)
+	r.detail.Text = cellQuietPen.drawn(v.Detail, room)
 	placeText(r.title, x, 15, room-tags, 24)
 	placeText(r.subtitle, x, 41, room, 22)
 	placeText(r.detail, x, 65, room, 20)

@@ -223,7 +223,7 @@ func (s *Select) wantedWidth() float32 {
 
 func (r *selectRenderer) Layout(size fyne.Size) {
 	r.frame.layout(0, 0, size.Width, size.Height)
-	r.text.Text = pen{look.TextBody, false}.cut(r.s.AccessibilityLabel(), size.Width-12-40)
+	r.text.Text = pen{look.TextBody, false}.drawn(r.s.AccessibilityLabel(), size.Width-12-40)
 	placeText(r.text, 12, 0, size.Width-52, size.Height)
 	place(r.chevron, size.Width-32, (size.Height-18)/2, 18, 18)
 }

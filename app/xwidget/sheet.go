@@ -33,6 +33,11 @@ type Sheet struct {
 // NewSheet returns a sheet that is not shown yet.
 func NewSheet(title string, content fyne.CanvasObject) *Sheet {
 	s := &Sheet{Title: title, Content: content, MaxWidth: 440}
+	if c, ok := content.(*fyne.Container); ok {
+		if _, ok := c.Layout.(wide); ok {
+			s.MaxWidth = 1000
+		}
+	}
 	s.ground = newPanel(0)
 	s.title = NewText(Heading, title)
 	s.cross = NewGlyphButton(look.IconClose, "Close", s.Close)
@@ -40,6 +45,18 @@ func NewSheet(title string, content fyne.CanvasObject) *Sheet {
 	s.scroll = NewScroll(Inset(look.Space24, look.Space24, look.Space24, look.Space24, content))
 	s.extend(s)
 	return s
+}
+
+type (
+	anyLayout = fyne.Layout
+	wide      struct{ anyLayout }
+)
+
+// Wide marks the content of a sheet that needs the width of a table.
+func Wide(content fyne.CanvasObject) fyne.CanvasObject {
+	c := Stack(content)
+	c.Layout = wide{c.Layout}
+	return c
 }
 
 // ShowIn shows the sheet and gives the keyboard to the first part of its

@@ -96,8 +96,8 @@ func (r *statRenderer) Layout(size fyne.Size) {
 	if !s.Disabled() {
 		label -= 20
 	}
-	r.label.Text = pen{look.TextBody, false}.cut(s.Label, label)
-	r.note.Text = pen{look.TextCaption, false}.cut(s.Note, inner)
+	r.label.Text = pen{look.TextBody, false}.drawn(s.Label, label)
+	r.note.Text = pen{look.TextCaption, false}.drawn(s.Note, inner)
 	placeText(r.label, statSide, 16, inner, 22)
 	placeText(r.figure, statSide, 38, inner, 48)
 	placeText(r.note, statSide, 86, inner, 20)

@@ -66,7 +66,7 @@ type stepperRenderer struct {
 func (r *stepperRenderer) MinSize() fyne.Size { return fyne.NewSize(160, 36) }
 
 func (r *stepperRenderer) Layout(size fyne.Size) {
-	r.words.Text = pen{look.TextBody, true}.cut(r.s.AccessibilityLabel(), size.Width)
+	r.words.Text = pen{look.TextBody, true}.drawn(r.s.AccessibilityLabel(), size.Width)
 	placeText(r.words, 0, 0, size.Width, 24)
 	w := (size.Width - float32(len(r.parts)-1)*4) / float32(max(1, len(r.parts)))
 	for i, p := range r.parts {

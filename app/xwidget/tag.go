@@ -71,7 +71,7 @@ func (r *tagRenderer) MinSize() fyne.Size {
 func (r *tagRenderer) Layout(size fyne.Size) {
 	r.ground.Resize(size)
 	if size.Width > 0 {
-		r.text.Text = tagPen.cut(r.t.Text, size.Width-2*tagSide)
+		r.text.Text = tagPen.drawn(r.t.Text, size.Width-2*tagSide)
 	}
 	placeText(r.text, tagSide, 0, size.Width-2*tagSide, size.Height)
 }

@@ -4,6 +4,8 @@ import (
 	_ "embed"
 	"html/template"
 	"io"
+
+	"settle.example/settle/marketplace/written"
 )
 
 //go:embed report.html.tmpl
@@ -27,6 +29,7 @@ func WriteHTML(w io.Writer, r Report) error {
 	if err != nil {
 		return err
 	}
+	r = r.withTexts(written.InOrder)
 	return htmlTemplate.Execute(w, struct {
 		Report
 		Byline, Mark string

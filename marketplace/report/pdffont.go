@@ -60,37 +60,7 @@ func (f *fonts) fit(r Report) Report {
 			return '?'
 		}, s)
 	}
-	row := func(cells []Cell) {
-		for i := range cells {
-			cells[i].text = text(cells[i].text)
-		}
-	}
-	r.Title, r.Subtitle, r.System = text(r.Title), text(r.Subtitle), text(r.System)
-	for i := range r.Notes {
-		r.Notes[i] = text(r.Notes[i])
-	}
-	for i, s := range r.Sections {
-		r.Sections[i].Heading = text(s.Heading)
-		for j := range s.Paragraphs {
-			s.Paragraphs[j] = text(s.Paragraphs[j])
-		}
-		if t := s.Table; t != nil {
-			t.Caption = text(t.Caption)
-			for j, c := range t.Columns {
-				t.Columns[j].Title, t.Columns[j].Unit = text(c.Title), text(c.Unit)
-			}
-			for _, cells := range t.all() {
-				row(cells)
-			}
-		}
-		if c := s.Chart; c != nil {
-			c.Title, c.Unit = text(c.Title), text(c.Unit)
-			for j, b := range c.Bars {
-				c.Bars[j].Label, c.Bars[j].Value.text = text(b.Label), text(b.Value.text)
-			}
-		}
-	}
-	return r
+	return r.withTexts(text)
 }
 
 // font chooses style ("" or "B"), size in points and colour (RRGGBB).

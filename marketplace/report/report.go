@@ -212,3 +212,38 @@ func (r Report) byline() string {
 	}
 	return strings.Join(parts, ", ")
 }
+
+// withTexts passes every text of a ready report through text.
+func (r Report) withTexts(text func(string) string) Report {
+	row := func(cells []Cell) {
+		for i := range cells {
+			cells[i].text = text(cells[i].text)
+		}
+	}
+	r.Title, r.Subtitle, r.System = text(r.Title), text(r.Subtitle), text(r.System)
+	for i := range r.Notes {
+		r.Notes[i] = text(r.Notes[i])
+	}
+	for i, s := range r.Sections {
+		r.Sections[i].Heading = text(s.Heading)
+		for j := range s.Paragraphs {
+			s.Paragraphs[j] = text(s.Paragraphs[j])
+		}
+		if t := s.Table; t != nil {
+			t.Caption = text(t.Caption)
+			for j, c := range t.Columns {
+				t.Columns[j].Title, t.Columns[j].Unit = text(c.Title), text(c.Unit)
+			}
+			for _, cells := range t.all() {
+				row(cells)
+			}
+		}
+		if c := s.Chart; c != nil {
+			c.Title, c.Unit = text(c.Title), text(c.Unit)
+			for j, b := range c.Bars {
+				c.Bars[j].Label, c.Bars[j].Value.text = text(b.Label), text(b.Value.text)
+			}
+		}
+	}
+	return r
+}

@@ -17,7 +17,7 @@ import (
 // paper asks in which format to save the page for the arrival, and where.
 func (s *screen) paper() {
 	choose := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: "pdf", Label: "PDF", Note: "to print or to send"}, {Value: "html", Label: "Web page", Note: "reads well on a phone and with a screen reader"},
+		{Value: "pdf", Label: "PDF", Note: "to print or to send; has no Arabic or Asian letters"}, {Value: "html", Label: "Web page", Note: "reads well on a phone and with a screen reader"},
 	}, nil)
 	choose.SetValue("pdf")
 	s.desk.Dialog("A page for the arrival", xwidget.VBox(look.Space16, paragraph("One page with the room, the nights, the rent, the way in and whom to ask. It is not sealed: send it to the guest alone."),

@@ -107,6 +107,9 @@ func later(a, b Range) Range {
 	return a
 }
 
+// TaxYear is the tax year that the date lies in.
+func (d Date) TaxYear() Range { return taxYearOf(d) }
+
 // yearName is a tax year as people write it: 2026-27.
 func yearName(year Range) string {
 	y := year.From.Time().Year()

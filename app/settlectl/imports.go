@@ -99,7 +99,7 @@ func (c *importing) run(e *env, columns []intake.Column, plan func(*sqlite.Store
 			}
 		}
 		if c.Rejects != "" {
-			if err := writeFile(c.Rejects, p.WriteRejects); err != nil {
+			if err := writeFile(c.Rejects, p.RejectsAs(c.Rejects)); err != nil {
 				return err
 			}
 		}

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"os"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -15,13 +16,17 @@ type nightsCmd struct {
 	To       marketplace.Date     `placeholder:"DATE" help:"Nights before this day."`
 	By       marketplace.NightsBy `placeholder:"WHAT" help:"Group by month, host_org, guest_org, area and staff_group, with commas between."`
 	Follow   bool                 `help:"Count an organisation that ended under its successor."`
-	Format   string               `enum:"table,csv,json,xlsx,pdf,html" default:"table" help:"table, csv, json, xlsx, pdf or html."`
+	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"table, csv, json, xlsx, pdf or html; auto goes by the name after --out, and else is table."`
 	Out      string               `placeholder:"FILE" type:"path" help:"Write to this file; needed for xlsx and pdf."`
 	Internal bool                 `help:"Show small numbers too; for a coordinator alone, and marked on every page."`
 }
 
 // Run reports them.
 func (c *nightsCmd) Run(e *env) error {
+	named := report.FormatOf(c.Out)
+	if c.Format == "auto" {
+		c.Format = or(named, "table")
+	}
 	if e.json && c.Format == "table" {
 		c.Format = "json"
 	}
@@ -39,6 +44,9 @@ func (c *nightsCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		if late := l.Late(); late != "" && c.Format == "csv" { // which holds the table alone
+			e.say("%s", late)
+		}
 		if c.Out == "" {
 			return c.write(e.out, l)
 		}
@@ -46,16 +54,19 @@ func (c *nightsCmd) Run(e *env) error {
 			return err
 		}
 		e.say("The report is in %s.", c.Out)
+		if named != "" && named != c.Format {
+			e.say("It is written as %s, though its name says %s. Rename it, or leave --format out.", c.Format, named)
+		}
+		if l.Withheld() {
+			e.say("%s", report.AllWithheld)
+		}
 		return nil
 	})
 }
 
 // ledger reads what the report is made of.
 func (c *nightsCmd) ledger(e *env, s *sqlite.Store, me marketplace.Me) (report.Ledger, error) {
-	l := report.Ledger{By: c.By, From: c.From, To: c.To, System: me.System, Made: e.time(), Internal: c.Internal}
-	if me.Rehearsal {
-		l.System += " (rehearsal)"
-	}
+	l := report.Ledger{By: c.By, From: c.From, To: c.To, System: me.System, Made: e.time(), Internal: c.Internal, Rehearsal: me.Rehearsal}
 	f := marketplace.NightsFilter{From: c.From, To: c.To, By: c.By, Follow: c.Follow}
 	var err error
 	if l.Rows, err = s.Nights(e.ctx, f); err != nil {
@@ -97,7 +108,7 @@ func (c *nightsCmd) write(w io.Writer, l report.Ledger) error {
 	case "json":
 		return writeNights(w, l)
 	case "csv":
-		return report.WriteCSV(w, report.Nights(l), report.CSV{BOM: c.Out != ""}) // other programs read what is printed
+		return report.WriteCSV(w, report.Nights(l), report.CSV{BOM: isFile(w)}) // other programs read what is piped
 	case "xlsx":
 		return report.WriteXLSX(w, report.Nights(l))
 	case "pdf":
@@ -108,6 +119,16 @@ func (c *nightsCmd) write(w io.Writer, l report.Ledger) error {
 	return report.WriteTable(w, report.Nights(l))
 }
 
+// isFile tells whether w is a file on a disk, also one that the shell opened.
+func isFile(w io.Writer) bool {
+	f, ok := w.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode().IsRegular()
+}
+
 // nightsOut is the report in JSON. A figure that is withheld is null.
 type nightsOut struct {
 	Rows       []nightsRowOut `json:"rows"`
@@ -116,6 +137,7 @@ type nightsOut struct {
 	Saving     *int64         `json:"total_saving_pence"`
 	Suppressed int            `json:"suppressed"`
 	Internal   bool           `json:"internal"`
+	Later      *int           `json:"noted_later"`
 }
 
 type nightsRowOut struct {
@@ -136,6 +158,9 @@ func writeNights(w io.Writer, l report.Ledger) error {
 	out := nightsOut{
 		Rows: []nightsRowOut{}, Total: number(total.Nights), Planned: number(total.Planned), Saving: number(total.Saving), Suppressed: suppressed,
 		Internal: l.Internal,
+	}
+	if l.Internal || l.Whole.NotedLater == 0 {
+		out.Later = &l.Whole.NotedLater
 	}
 	for _, r := range rows {
 		o := nightsRowOut{

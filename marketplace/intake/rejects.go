@@ -1,9 +1,15 @@
 package intake
 
 import (
+	"errors"
 	"io"
+	"path/filepath"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
+
+	"github.com/xuri/excelize/v2"
 
 	"settle.example/settle/marketplace/written"
 )
@@ -14,15 +20,36 @@ import (
 // was.
 func (p *Plan) WriteRejects(w io.Writer) error {
 	out := written.NewCSV(w, written.CSVForm{Separator: p.table.Separator, Mark: true})
+	p.eachReject(out.Text)
+	return out.Close()
+}
+
+// RejectsAs is what writes the refused rows to a file of this name: a workbook of texts for .xlsx, else WriteRejects.
+func (p *Plan) RejectsAs(name string) func(io.Writer) error {
+	if !strings.EqualFold(filepath.Ext(name), ".xlsx") {
+		return p.WriteRejects
+	}
+	return func(w io.Writer) (err error) {
+		book, line := excelize.NewFile(), 0
+		p.eachReject(func(cells []string) {
+			if line++; err == nil {
+				err = book.SetSheetRow(book.GetSheetName(0), "A"+strconv.Itoa(line), &cells)
+			}
+		})
+		return errors.Join(err, book.Write(w), book.Close())
+	}
+}
+
+// eachReject goes over the headings and the refused rows.
+func (p *Plan) eachReject(row func([]string)) {
 	// A file that came out of here before has the column already.
 	old := slices.IndexFunc(p.table.Header, func(h string) bool { return written.Fold(h) == ReasonColumn })
-	out.Text(withReason(p.table.Header, old, ReasonColumn))
+	row(withReason(p.table.Header, old, ReasonColumn))
 	rows := slices.Clone(p.Rejected)
 	slices.SortStableFunc(rows, func(a, b Reject) int { return a.Line - b.Line })
 	for _, r := range rows {
-		out.Text(withReason(p.written(r.Cells), old, r.Reason))
+		row(withReason(p.written(r.Cells), old, r.Reason))
 	}
-	return out.Close()
 }
 
 // written is a row as text: a workbook's dates, which are numbers within it, as people write them.

@@ -19,6 +19,9 @@ type Ledger struct {
 	Internal bool
 	Org      func(code string) string // an organisation's name
 	Group    func(code string) string // a staff group's label
+
+	HostOrg, GuestOrg string // the organisations that it is restricted to, by code
+	Rehearsal         bool
 }
 
 // NightsRow is a row of the ledger as it may leave the machine.
@@ -68,6 +71,9 @@ func traceable(r marketplace.NightsRow) Count {
 	return c
 }
 
+// AllWithheld is what to say of a ledger that is Withheld.
+const AllWithheld = "Fewer than eight people, or a single room, stand behind each figure of this period, so the report holds nothing but stars. Choose a longer period, or fewer groups."
+
 // Withheld reports whether nothing but stars is left of the nights when the
 // report leaves the machine.
 func (l Ledger) Withheld() bool {
@@ -83,12 +89,28 @@ func (l Ledger) Withheld() bool {
 	return !tells(total) && !slices.ContainsFunc(rows, func(r NightsRow) bool { return tells(r.Published) })
 }
 
+// Late says that nights were noted after the period; empty where none was. They
+// are often one person's, so only an internal report has their number.
+func (l Ledger) Late() string {
+	n := l.Whole.NotedLater
+	if n > 0 && !l.Internal {
+		n = -1
+	}
+	return marketplace.NotedLaterWords(n, l.To)
+}
+
 // FileName is what a file of the report is called, without what follows the
 // dot: what it is, and the days that it covers.
 func (l Ledger) FileName() string {
 	name := "nights"
 	if l.Internal {
 		name = "internal-nights"
+	}
+	if l.HostOrg != "" {
+		name += "-hosts-" + l.HostOrg
+	}
+	if l.GuestOrg != "" {
+		name += "-guests-" + l.GuestOrg
 	}
 	last := l.To - 1
 	if l.To.IsZero() {
@@ -103,7 +125,7 @@ func (l Ledger) FileName() string {
 // Nights is the report of nights provided: one table, grouped as the ledger is, and a bar a month where it is by month
 // alone.
 func Nights(l Ledger) Report {
-	rows, total, suppressed := l.Published()
+	rows, total, _ := l.Published()
 	columns := l.columns()
 	t := &Table{Caption: "Nights provided", Columns: append(columns,
 		Column{Title: "Nights slept", Align: AlignRight}, Column{Title: "Nights planned", Align: AlignRight}, Column{Title: "People", Align: AlignRight},
@@ -119,14 +141,20 @@ func Nights(l Ledger) Report {
 		t.Rows = [][]Cell{figures(total)}
 	}
 	r := Report{
-		Title: "Nights provided", Subtitle: l.period(), System: l.System, Made: l.Made, Internal: l.Internal,
+		Title: "Nights provided", Subtitle: l.period() + l.scope(), System: l.System, Made: l.Made.In(marketplace.London), Internal: l.Internal,
 		Notes: []string{
 			"Nights slept are nights on which a guest was there, up to the day of this report. Planned nights are agreed and still to come. Several people in one room are one night.",
 			"The saving is the estimated area average for a shared room less the rent agreed, for nights slept. The average is an estimate: the Local Housing Allowance shared rate times median over 30th percentile of the list of rents.",
 		},
 		Sections: []Section{{Table: t}},
 	}
-	if !l.Internal && suppressed > 0 {
+	if l.Rehearsal {
+		r.System += " (rehearsal)"
+	}
+	if late := l.Late(); late != "" {
+		r.Sections[0].Paragraphs = []string{late}
+	}
+	if !l.Internal { // people are rounded also where nothing is withheld
 		r.Notes = append(r.Notes, SuppressionNote)
 	}
 	if l.By == marketplace.ByMonth {
@@ -181,6 +209,16 @@ func (l Ledger) keys(r marketplace.NightsRow) []Cell {
 		out = append(out, Text(l.Group(r.Group)))
 	}
 	return out
+}
+
+func (l Ledger) scope() (words string) {
+	if l.HostOrg != "" {
+		words += ", hosts of " + l.Org(l.HostOrg)
+	}
+	if l.GuestOrg != "" {
+		words += ", guests of " + l.Org(l.GuestOrg)
+	}
+	return words
 }
 
 func (l Ledger) period() string {

@@ -34,7 +34,6 @@ func (s *Store) Today(ctx context.Context) (marketplace.Today, error) {
 
 // tally fills in the four figures of the home page.
 func (a *asking) tally(ctx context.Context, today *marketplace.Today) error {
-	orgs := list(a.myOrgs())
 	w, err := a.whereArrivals(ctx, marketplace.ArrivalFilter{Within7: true})
 	if err != nil {
 		return err
@@ -42,8 +41,10 @@ func (a *asking) tally(ctx context.Context, today *marketplace.Today) error {
 	if _, err := one(ctx, a, "SELECT count(*) FROM arrival a"+w.String(), w.args, &today.ArrivingIn7); err != nil {
 		return err
 	}
-	if _, err := one(ctx, a, "SELECT sum(people) FROM booking WHERE state = 4 AND (host = ? OR guest_org IN (SELECT value FROM json_each(?)))",
-		[]any{a.me.Person, orgs}, &today.StayingNow); err != nil {
+	var staying where
+	staying.and("b.state = ?", marketplace.StateArrived)
+	staying.either(a.ownBookings()...)
+	if _, err := one(ctx, a, "SELECT sum(b.people) FROM booking b"+staying.String(), staying.args, &today.StayingNow); err != nil {
 		return err
 	}
 	if today.FreeTonight, err = a.freeTonight(ctx); err != nil {

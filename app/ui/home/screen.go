@@ -69,9 +69,9 @@ func (s *screen) load() {
 			return
 		}
 		s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date()+" · "+matters(t.Today))
-		s.tiles.staying.Set(look.Info, xwidget.FormatCount(t.StayingNow), "")
+		s.tiles.staying.Set(look.Info, xwidget.FormatCount(t.StayingNow), "people, in your bookings")
 		s.tiles.arriving.Set(look.Info, xwidget.FormatCount(t.ArrivingIn7), "")
-		s.tiles.free.Set(look.Success, xwidget.FormatCount(t.FreeTonight), "")
+		s.tiles.free.Set(look.Success, xwidget.FormatCount(t.FreeTonight), "not all take a single night")
 		s.tiles.nights.Set(look.Info, xwidget.FormatCount(t.NightsMonth), "slept, in the whole system")
 		s.put(s.tasks(t))
 	})
@@ -156,6 +156,8 @@ func (s *screen) figures() *fyne.Container {
 	tonight := marketplace.DateOf(s.desk.Now())
 	s.tiles.free = xwidget.NewStatTile(look.Success, "Rooms free tonight", "–", "",
 		open(ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())))
-	s.tiles.nights = xwidget.NewStatTile(look.Info, "Nights this month", "–", "slept, in the whole system", open(ui.To(ui.PageNights)))
+	y, m, _ := tonight.Time().Date()
+	s.tiles.nights = xwidget.NewStatTile(look.Info, "Nights this month", "–", "slept, in the whole system",
+		open(ui.To(ui.PageNights).Set("from", marketplace.NewDate(y, m, 1).String()).Set("to", marketplace.NewDate(y, m+1, 1).String())))
 	return xwidget.VBox(look.Space16, s.tiles.staying, s.tiles.arriving, s.tiles.free, s.tiles.nights)
 }

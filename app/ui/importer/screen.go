@@ -267,7 +267,7 @@ func (s *screen) saveRejects() {
 	name := strings.TrimSuffix(filepath.Base(s.b.table.Name), filepath.Ext(s.b.table.Name)) + "-rejects.csv"
 	s.desk.Save("Save the refused rows", name, func(path string) {
 		s.desk.Long("Saving the refused rows", func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteWhole(ctx, path, "The list of refused rows", plan.WriteRejects)
+			return ui.WriteWhole(ctx, path, "The list of refused rows", plan.RejectsAs(path))
 		}, func(err error) {
 			if err != nil {
 				s.desk.Fail(err)

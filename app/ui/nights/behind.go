@@ -2,6 +2,8 @@ package nights
 
 import (
 	"context"
+	"fmt"
+	"slices"
 	"strconv"
 
 	"fyne.io/fyne/v2"
@@ -11,9 +13,6 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
-
-// behindMost is how many stays a sheet lists.
-const behindMost = 5000
 
 // openRow shows the stays behind a group.
 func (s *screen) openRow(r marketplace.NightsRow) {
@@ -30,24 +29,27 @@ func (s *screen) openRow(r marketplace.NightsRow) {
 	default:
 		f.WithMonth = r.Month
 	}
-	s.open(s.keyOf(r), f)
+	s.open(s.keyOf(r), f, func(marketplace.Stay) bool { return false })
 }
 
-// open shows the stays that a filter leaves.
-func (s *screen) open(title string, f marketplace.NightsFilter) {
-	f.By, f.Limit = 0, behindMost
+// open shows the stays that a filter leaves, but for those that add nothing to the figure.
+func (s *screen) open(title string, f marketplace.NightsFilter, addsNothing func(marketplace.Stay) bool) {
+	f.By = 0
 	ui.Load(s.desk.Work(), &s.behind, func(ctx context.Context) ([]marketplace.Stay, error) { return s.data.Stays(ctx, f) }, func(stays []marketplace.Stay, err error) {
 		if err != nil {
 			s.desk.Fail(err)
 			return
 		}
+		stays = slices.DeleteFunc(stays, addsNothing)
 		list := &behind{s: s, stays: stays}
 		grid := xwidget.NewTwoLineGrid([]xwidget.Column{
-			{Title: "Stay", Flex: 2}, {Title: "Slept", Width: 80, Align: fyne.TextAlignTrailing}, {Title: "Planned", Width: 90, Align: fyne.TextAlignTrailing},
+			{Title: "Guest", Flex: 1}, {Title: "Room", Flex: 1},
+			{Title: "Slept", Width: 80, Align: fyne.TextAlignTrailing}, {Title: "Planned", Width: 90, Align: fyne.TextAlignTrailing},
+			{Title: "Rent", Width: 110, Align: fyne.TextAlignTrailing}, {Title: "Saved", Width: 100, Align: fyne.TextAlignTrailing},
 		}, list, nil)
-		list.close = s.desk.Sheet(title, xwidget.Frame(xwidget.Edges{
-			Top: xwidget.Inset(0, 0, look.Space16, 0, xwidget.NewText(xwidget.Muted, plural(len(stays), "stay")+" behind this figure. Each opens its booking.")),
-		}, grid))
+		list.close = s.desk.Sheet(title, xwidget.Wide(xwidget.Frame(xwidget.Edges{
+			Top: xwidget.Inset(0, 0, look.Space16, 0, xwidget.NewText(xwidget.Body, sumOf(stays))),
+		}, grid)))
 		grid.OnActivated = func(i int) {
 			if i < len(stays) {
 				list.close()
@@ -55,6 +57,18 @@ func (s *screen) open(title string, f marketplace.NightsFilter) {
 			}
 		}
 	})
+}
+
+// sumOf says what the stays add up to.
+func sumOf(stays []marketplace.Stay) string {
+	var sum marketplace.NightsRow
+	for i := range stays {
+		s := &stays[i]
+		sum.Nights, sum.Planned = sum.Nights+s.Slept.Nights(), sum.Planned+s.Planned.Nights()
+		sum.Rent, sum.Saving = sum.Rent+s.Rent(), sum.Saving+s.Saving()
+	}
+	return fmt.Sprintf("%s: %s slept for %s, %s saved, and %s planned. Each opens its booking.",
+		plural(len(stays), "stay"), plural(sum.Nights, "night"), sum.Rent, sum.Saving, plural(sum.Planned, "night"))
 }
 
 // behind is the stays behind a figure, as rows.
@@ -78,8 +92,11 @@ func (b *behind) Row(i int, cells []xwidget.Cell) (string, bool) {
 	if when.Nights() <= 0 {
 		when = st.Planned
 	}
-	cells[0] = xwidget.Cell{Text: who + ", " + st.Title, Secondary: when.From.Short() + " to " + when.To.Short() + " · " + b.s.orgName(st.GuestOrg), Bold: true}
-	cells[1] = xwidget.Cell{Text: strconv.Itoa(max(0, st.Slept.Nights()))}
-	cells[2] = xwidget.Cell{Text: strconv.Itoa(max(0, st.Planned.Nights()))}
+	when.To = max(when.To, st.Planned.To)
+	cells[0] = xwidget.Cell{Text: who, Secondary: when.From.Short() + " to " + when.To.Short(), Bold: true}
+	cells[1] = xwidget.Cell{Text: st.Title, Secondary: st.Area}
+	for j, text := range []string{strconv.Itoa(st.Slept.Nights()), strconv.Itoa(st.Planned.Nights()), st.Rent().String(), st.Saving().String()} {
+		cells[j+2] = xwidget.Cell{Text: text}
+	}
 	return "", true
 }

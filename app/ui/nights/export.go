@@ -2,9 +2,10 @@ package nights
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"path/filepath"
-	"strings"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -43,6 +44,9 @@ func (s *screen) export() {
 	}
 	parts = append(parts, xwidget.NewInsetText("Figures with fewer than eight people, or a single room, behind them are written as a star, so that nobody can be recognised. "+
 		"An internal report has them all, and says so on every page."))
+	if stars := s.stars(); stars != "" {
+		parts = append(parts, xwidget.NewText(xwidget.Strong, stars))
+	}
 	s.desk.Dialog("Export the nights", xwidget.VBox(look.Space16, parts...),
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			for _, f := range formats {
@@ -55,15 +59,22 @@ func (s *screen) export() {
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary, Do: func() bool { return true }})
 }
 
+// stars says how many rows of a report to be shared would have one.
+func (s *screen) stars() string {
+	rows, _, n := s.ledger(false).Published()
+	if n == 0 {
+		return ""
+	}
+	return fmt.Sprintf("In this period that puts stars in %d of %s.", n, plural(len(rows), "row"))
+}
+
 // warn says before a place is chosen that a report would be of stars alone.
 func (s *screen) warn(f format, internal bool) {
-	ledger := s.ledger(internal)
-	ledger.Rows, ledger.Whole = s.got.rows, s.got.whole
-	if internal || !ledger.Withheld() {
+	if !s.ledger(internal).Withheld() {
 		s.save(f, internal)
 		return
 	}
-	words := "Fewer than eight people, or a single room, stand behind each figure of this period, so this report would hold nothing but stars. Choose a longer period, or fewer groups."
+	words := report.AllWithheld
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		words += " An internal report has every figure."
 	}
@@ -77,7 +88,9 @@ func (s *screen) warn(f format, internal bool) {
 
 func (s *screen) save(f format, internal bool) {
 	s.desk.Save("Save the report", s.ledger(internal).FileName()+"."+f.name, func(path string) {
-		if !strings.EqualFold(filepath.Ext(path), "."+f.name) {
+		if i := slices.IndexFunc(formats, func(o format) bool { return o.name == report.FormatOf(path) }); i >= 0 {
+			f = formats[i] // the name that was typed decides
+		} else {
 			path += "." + f.name
 		}
 		ledger := s.ledger(internal)
@@ -100,9 +113,10 @@ func (s *screen) save(f format, internal bool) {
 	})
 }
 
-// ledger is what the report says of itself; its figures are read when it is written.
+// ledger is the report of what the page shows; its figures are read again when it is written.
 func (s *screen) ledger(internal bool) report.Ledger {
 	return report.Ledger{
 		By: s.by, From: s.f.From, To: s.f.To, System: s.desk.Me().System, Made: s.desk.Now(), Internal: internal, Org: s.orgName, Group: s.groupName,
+		HostOrg: s.f.HostOrg, GuestOrg: s.f.GuestOrg, Rehearsal: s.desk.Me().Rehearsal, Rows: s.got.rows, Whole: s.got.whole,
 	}
 }

@@ -82,7 +82,8 @@ func newFilters(s *screen) *filters {
 	f.root = xwidget.NewCard(xwidget.VBox(look.Space16,
 		xwidget.Columns(4, 200, look.Space16, xwidget.NewField("From", "", f.from), xwidget.NewField("Up to and including", "", f.to),
 			xwidget.NewField("Hosts of", "", f.host), xwidget.NewField("Guests of", "", f.guest)),
-		xwidget.Flow(look.Space16, f.follow, xwidget.NewButton(xwidget.Quiet, "This tax year", func() { f.period(taxYear(s.today())) }),
+		xwidget.Flow(look.Space16, f.follow, xwidget.NewButton(xwidget.Quiet, "Last quarter", func() { f.period(lastQuarter(s.today())) }),
+			xwidget.NewButton(xwidget.Quiet, "This tax year", func() { f.period(s.today().TaxYear()) }),
 			xwidget.NewButton(xwidget.Quiet, "The last 12 months", func() { f.period(lastYear(s.today())) }),
 			xwidget.NewButton(xwidget.Quiet, "All nights", f.clear))))
 	return f
@@ -161,17 +162,15 @@ func (s *screen) note() {
 
 func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
 
-// taxYear is the tax year, 6 April to 5 April, that a date lies in.
-func taxYear(d marketplace.Date) marketplace.Range {
-	year := d.Time().Year()
-	if d < marketplace.NewDate(year, time.April, 6) {
-		year--
-	}
-	return marketplace.Range{From: marketplace.NewDate(year, time.April, 6), To: marketplace.NewDate(year+1, time.April, 6)}
+// lastQuarter is the last quarter that is over.
+func lastQuarter(d marketplace.Date) marketplace.Range {
+	y, m, _ := d.Time().Date()
+	m -= (m - 1) % 3
+	return marketplace.Range{From: marketplace.NewDate(y, m-3, 1), To: marketplace.NewDate(y, m, 1)}
 }
 
-// lastYear is the twelve whole months before the present one, and it.
+// lastYear is the present month and the eleven before it.
 func lastYear(d marketplace.Date) marketplace.Range {
 	y, m, _ := d.Time().Date()
-	return marketplace.Range{From: marketplace.NewDate(y-1, m, 1), To: marketplace.NewDate(y, m+1, 1)}
+	return marketplace.Range{From: marketplace.NewDate(y-1, m+1, 1), To: marketplace.NewDate(y, m+1, 1)}
 }

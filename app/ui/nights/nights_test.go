@@ -65,7 +65,7 @@ func (d *data) Stays(_ context.Context, f marketplace.NightsFilter) ([]marketpla
 	first := marketplace.NewDate(2026, time.October, 3)
 	return []marketplace.Stay{{
 		Booking: marketplace.ID{9}, Title: "Quiet room in Merrow", Guest: "Amara Osei", GuestOrg: "RA2", Group: "nurse",
-		Slept: marketplace.Range{From: first, To: first + 28},
+		Slept: marketplace.Range{From: first, To: first + 28}, Week: 11000, AvgWeek: 13000,
 	}}, nil
 }
 
@@ -125,6 +125,10 @@ func TestAFigureOpensToItsStaysAndAStayToItsBooking(t *testing.T) {
 	if len(desk.Sheets) != 1 {
 		t.Fatal("no sheet was shown")
 	}
+	const sum = "1 stay: 28 nights slept for £440.00, £80.00 saved"
+	if uitest.Find(desk.Sheets[0].Content, func(x *xwidget.Text) bool { return strings.HasPrefix(x.Content, sum) }) == nil {
+		t.Errorf("the sheet does not say %q", sum)
+	}
 	uitest.Find(desk.Sheets[0].Content, func(*xwidget.Grid) bool { return true }).OnActivated(0)
 	if want := ui.ToID(ui.PageBooking, marketplace.ID{9}); len(desk.Routes) != 1 || desk.Routes[0] != want {
 		t.Fatalf("went to %v", desk.Routes)
@@ -165,6 +169,20 @@ func TestExportsAreSuppressedUnlessInternal(t *testing.T) {
 				t.Fatalf("internal %v:\n%s", internal, got)
 			}
 		})
+	}
+}
+
+func TestAnExportSaysWhatItCovers(t *testing.T) {
+	for button, period := range map[string]string{"Last quarter": "1 July 2026 to 30 September 2026", "The last 12 months": "1 December 2025 to 30 November 2026"} {
+		desk := put(t, &data{}, ui.To(ui.PageNights).Set("host", "RA2"))
+		desk.Pick = filepath.Join(t.TempDir(), "board.html") // a workbook was chosen, and the name decides
+		uitest.Press(t, desk, button)
+		uitest.Press(t, desk, "Export")
+		desk.Dialogs[0].Verbs[0].Do()
+		got, err := os.ReadFile(desk.Pick)
+		if want := period + ", hosts of Royal Surrey"; !strings.Contains(string(got), want) {
+			t.Errorf("%s: the report does not say %q (%v)", button, want, err)
+		}
 	}
 }
 

@@ -98,6 +98,7 @@ func (s *screen) load() {
 			s.put(xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err), xwidget.NewButton(xwidget.Secondary, "Try again", s.load)))
 		case got.whole.Nights+got.whole.Planned == 0:
 			s.got = got
+			s.header.SetTitle("Nights", matters(got.whole))
 			s.put(s.empty())
 		default:
 			s.show(got)
@@ -136,7 +137,9 @@ func (s *screen) show(got figures) {
 	s.chart.SetData(labels, xwidget.Series{Name: "Slept", Values: slept})
 	s.chart.SetGhost(xwidget.Series{Name: "With those planned", Values: planned})
 	s.table.reload()
-	s.put(xwidget.VBox(look.PageGap, s.tiles.root,
+	late := xwidget.NewText(xwidget.Muted, marketplace.NotedLaterWords(got.whole.NotedLater, s.f.To))
+	late.Hidden = late.Content == ""
+	s.put(xwidget.VBox(look.PageGap, s.tiles.root, late,
 		xwidget.NewTitledCard("By month", s.chart), s.table.root))
 }
 

@@ -15,19 +15,22 @@ type tiles struct {
 }
 
 func newTiles(s *screen) *tiles {
-	all := func() { s.open("All stays", s.f) }
+	slept := func() { s.open("Nights slept", s.f, func(st marketplace.Stay) bool { return st.Slept.Nights() <= 0 }) }
+	planned := func() {
+		s.open("Nights planned", s.f, func(st marketplace.Stay) bool { return st.Planned.Nights() <= 0 })
+	}
 	t := &tiles{
-		slept:   xwidget.NewStatTile(look.Info, "Nights slept", "–", "", all),
-		planned: xwidget.NewStatTile(look.Purple, "Nights planned", "–", "agreed, still to come", all),
-		rent:    xwidget.NewStatTile(look.Neutral, "Rent agreed", "–", "for the nights slept", all),
-		saving:  xwidget.NewStatTile(look.Success, "Saved", "–", "against the area average", all),
+		slept:   xwidget.NewStatTile(look.Info, "Nights slept", "–", "", slept),
+		planned: xwidget.NewStatTile(look.Purple, "Nights planned", "–", "agreed, still to come", planned),
+		rent:    xwidget.NewStatTile(look.Neutral, "Rent agreed", "–", "for the nights slept", slept),
+		saving:  xwidget.NewStatTile(look.Success, "Saved", "–", "against the area average", slept),
 	}
 	t.root = xwidget.Columns(4, 200, look.PageGap, t.slept, t.planned, t.rent, t.saving)
 	return t
 }
 
 func (t *tiles) set(whole marketplace.NightsRow) {
-	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), plural(whole.Stays, "stay")+", "+people(whole.People))
+	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "by "+people(whole.People))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed, still to come")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for the nights slept")
 	t.saving.Set(look.Success, whole.Saving.String(), "against the area average")

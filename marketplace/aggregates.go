@@ -8,6 +8,8 @@ type Home struct {
 	Said  Instant // when it was written
 
 	Merged *Merged
+
+	Letting *SharedLetting // nil while nobody else has had income from it
 }
 
 // Room is the fold of a room's entries: the listing, its calendar and its bookings.

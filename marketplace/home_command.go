@@ -1,6 +1,6 @@
 package marketplace
 
-// The two limits of the Rent a Room scheme for a tax year (gov.uk, HS223).
+// The two values by which entries say whether a home has the whole Rent a Room limit. [RentARoomLimit] is the amount.
 const (
 	AllowanceFull   Pence = 7_500_00 // nobody else has income from letting in the home
 	AllowanceShared Pence = 3_750_00 // somebody else has

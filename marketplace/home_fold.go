@@ -18,6 +18,8 @@ func FoldHome(sys *System, entries []*Entry) (*Home, []Verdict) {
 			return addHome(sys, &h, e, actor, fact)
 		case *HomeChanged:
 			return changeHome(sys, h, e, actor, fact, &m)
+		case *HomeShared:
+			return shareHome(sys, h, e, actor, fact)
 		case *RecordEdited:
 			if h == nil {
 				return Waiting, "birth"
@@ -39,6 +41,7 @@ func addHome(sys *System, h **Home, e *Entry, actor Actor, fact *HomeAdded) (Out
 		return Void, "not_allowed"
 	}
 	*h = &Home{ID: e.Subject, Facts: *fact, Last: e.Ref, Said: e.Clock.Instant()}
+	(*h).share(fact.halved(), e.date())
 	return Applied, ""
 }
 
@@ -53,10 +56,14 @@ func changeHome(sys *System, h *Home, e *Entry, actor Actor, fact *HomeChanged, 
 		return Void, "not_allowed"
 	}
 	m.begin(h.Last)
+	halved := h.Facts.halved()
 	h.Facts = mergeChange(m, e, actor.Person, h.Facts, next, func(merged *HomeAdded) bool {
 		merged.Host, merged.Org = next.Host, next.Org
 		return true
 	})
+	if h.Facts.halved() != halved {
+		h.share(!halved, e.date())
+	}
 	if h.Last, h.Merged = m.result(); h.Last == e.Ref {
 		h.Said = e.Clock.Instant()
 	}

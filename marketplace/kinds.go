@@ -53,6 +53,7 @@ var kinds = func() map[string]kind {
 	add(of[CapSet](AggregateSystem, false))
 	add(of[HomeAdded](AggregateHome, true))
 	add(of[HomeChanged](AggregateHome, false))
+	add(of[HomeShared](AggregateHome, false))
 	add(of[RoomListed](AggregateRoom, true))
 	add(of[RoomChanged](AggregateRoom, false))
 	add(of[RoomPriced](AggregateRoom, false))

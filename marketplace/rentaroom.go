@@ -19,20 +19,41 @@ func AllowanceOf(homes []HomeAdded) Pence {
 	return limit
 }
 
-// HostYearsOf is a host's income by tax year (6 April to 5 April) against the Rent a Room limit, from the earliest year
-// with a night to the latest, the present one always among them. Stays are those of the host's rooms.
+// RentARoomLimit is the limit in the tax year of a day: halved where somebody else has income from letting in the home.
+func RentARoomLimit(shared bool, on Date) Pence {
+	key := "rent_a_room_limit"
+	if shared {
+		key = "rent_a_room_limit_shared"
+	}
+	return Pence(RuleOn(key, on).Number)
+}
+
+// HostYearsOf is [Lettings.Years] for stays in a main home with one limit for all years; zero is the whole limit.
+func HostYearsOf(stays []Stay, allowance Pence, today Date) []HostYear {
+	return (&Lettings{Stays: stays, limit: max(allowance, 0)}).Years(today)
+}
+
+// Lettings is all that one host lets.
+type Lettings struct {
+	Homes []*Home
+	Rooms []*Room
+	Stays []Stay
+
+	limit Pence // replaces the limit of every year
+}
+
+// Years is the host's income by tax year against the Rent a Room limit, from the earliest year with a night to the
+// latest, the present one always among them.
 //
 // Income is counted by night: what the nights slept add to the rent of their stay is earned, the nights agreed and
 // still to come are expected on top of it. The scheme counts receipts before expenses, on the day on which they are
 // paid; a host whose guests pay in advance or in arrears goes by their own book at the edges of a year.
-func HostYearsOf(stays []Stay, allowance Pence, today Date) []HostYear {
-	if allowance <= 0 {
-		allowance = AllowanceFull
-	}
+func (l *Lettings) Years(today Date) []HostYear {
+	main, other := l.byPremises()
 	present := taxYearOf(today)
 	first, last := present, present
-	for i := range stays {
-		s := &stays[i]
+	for i := range l.Stays {
+		s := &l.Stays[i]
 		for _, nights := range []Range{s.Slept, s.Planned} {
 			if nights.Nights() > 0 {
 				first = earlier(first, taxYearOf(nights.From))
@@ -42,35 +63,103 @@ func HostYearsOf(stays []Stay, allowance Pence, today Date) []HostYear {
 	}
 	var years []HostYear
 	for y := first; y.From <= last.From; y = taxYearOf(y.To) {
-		years = append(years, hostYear(stays, y, allowance))
+		years = append(years, l.year(y, main, other))
 	}
 	return years
 }
 
-func hostYear(stays []Stay, year Range, limit Pence) HostYear {
-	h := HostYear{Year: yearName(year), From: year.From, To: year.To, Limit: limit}
-	for i := range stays {
-		s := &stays[i]
-		slept, planned := some(s.Slept.Clip(year)), some(s.Planned.Clip(year))
-		nights := slept.Nights() + planned.Nights()
-		if nights == 0 {
-			continue
+// byPremises parts the stays into nights in the main home and nights elsewhere. A host may move out during a stay.
+func (l *Lettings) byPremises() (main, other []Stay) {
+	for _, s := range l.Stays {
+		r := l.room(s.Room)
+		s.Began = s.firstNight()
+		from := MinDate
+		for _, next := range append(slices.Clip(r.Declarations), Declaration{Since: MaxDate}) {
+			part, days := s, Range{from, next.Since}
+			part.Slept, part.Planned = some(s.Slept.Clip(days)), some(s.Planned.Clip(days))
+			if r.PremisesOn(from).RentARoom() {
+				main = append(main, part)
+			} else {
+				other = append(other, part)
+			}
+			from = max(from, next.Since)
 		}
-		earned := s.income(slept)
-		amount := earned + s.income(planned)
-		h.Earned += earned
-		h.Expected += amount
-		h.Nights += slept.Nights()
-		h.NotedLater += s.notedLater(slept, year.To)
-		h.PerBooking = append(h.PerBooking, HostIncome{Booking: s.Booking, Title: s.Title, Nights: nights, Amount: amount})
+	}
+	return main, other
+}
+
+func (l *Lettings) room(id ID) *Room {
+	if i := slices.IndexFunc(l.Rooms, func(r *Room) bool { return r.ID == id }); i >= 0 {
+		return l.Rooms[i]
+	}
+	return &Room{}
+}
+
+func (l *Lettings) year(year Range, main, other []Stay) HostYear {
+	h := HostYear{Year: yearName(year), From: year.From, To: year.To}
+	let := map[ID]bool{}
+	for i := range main {
+		if s := &main[i]; h.add(s, false) {
+			let[s.Home] = true
+			h.Unsaid = h.Unsaid || l.room(s.Room).Declared().Premises == PremisesUnknown
+		}
+	}
+	for i := range other {
+		h.add(&other[i], true)
 	}
 	slices.SortStableFunc(h.PerBooking, func(a, b HostIncome) int {
 		return cmp.Or(-cmp.Compare(a.Amount, b.Amount), slices.Compare(a.Booking[:], b.Booking[:]))
 	})
-	if h.Expected > limit {
-		h.CrossesOn = crossing(stays, year, limit)
+	for _, home := range l.Homes {
+		if !let[home.ID] && !l.mayBeMain(home, year.To-1) {
+			continue
+		}
+		if shared := overlapsAny(home.sharedDays(), year); shared || !h.Shared && !let[h.Home] {
+			h.Home, h.Shared = home.ID, shared
+		}
+	}
+	if h.Limit = cmp.Or(l.limit, RentARoomLimit(h.Shared, year.From)); h.Expected > h.Limit {
+		h.CrossesOn = crossing(main, year, h.Limit)
 	}
 	return h
+}
+
+// mayBeMain is false for a home whose rooms are all retired or declared to be in no main home.
+func (l *Lettings) mayBeMain(h *Home, on Date) bool {
+	may := true
+	for _, r := range l.Rooms {
+		if r.Facts.Home != h.ID {
+			continue
+		}
+		if may = r.State != RoomRetired && r.PremisesOn(on).RentARoom(); may {
+			break
+		}
+	}
+	return may
+}
+
+// add counts a stay's nights of the year, and tells whether it has any.
+func (y *HostYear) add(s *Stay, other bool) bool {
+	year := Range{y.From, y.To}
+	slept, planned := some(s.Slept.Clip(year)), some(s.Planned.Clip(year))
+	nights := slept.Nights() + planned.Nights()
+	if nights == 0 {
+		return false
+	}
+	earned := s.income(slept)
+	amount := earned + s.income(planned)
+	if other {
+		y.OtherEarned, y.OtherExpected, y.OtherNights = y.OtherEarned+earned, y.OtherExpected+amount, y.OtherNights+slept.Nights()
+	} else {
+		y.Earned, y.Expected, y.Nights = y.Earned+earned, y.Expected+amount, y.Nights+slept.Nights()
+	}
+	y.NotedLater += s.notedLater(slept, year.To)
+	if n := len(y.PerBooking); n == 0 || y.PerBooking[n-1].Booking != s.Booking || y.PerBooking[n-1].Other != other {
+		y.PerBooking = append(y.PerBooking, HostIncome{Booking: s.Booking, Title: s.Title, Other: other})
+	}
+	row := &y.PerBooking[len(y.PerBooking)-1]
+	row.Nights, row.Amount, row.Earned = row.Nights+nights, row.Amount+amount, row.Earned+earned
+	return true
 }
 
 // crossing is the first night of the year with which income passes the limit.

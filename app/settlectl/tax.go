@@ -2,13 +2,18 @@ package main
 
 import (
 	"fmt"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // taxCmd shows a host's own income against the Rent a Room limit.
-type taxCmd struct{}
+type taxCmd struct {
+	SharedSince marketplace.Date `xor:"share" placeholder:"DATE" help:"Somebody else has had income from letting in your home since this day: half the limit from that tax year on."`
+	AloneSince  marketplace.Date `xor:"share" placeholder:"DATE" help:"Nobody else has had since this day."`
+	Home        string           `placeholder:"HOME" help:"Id of the home that this is about; the one that decides that year's limit when left out."`
+}
 
 // taxOut is a tax year.
 type taxOut struct {
@@ -21,18 +26,32 @@ type taxOut struct {
 	Nights   int               `json:"nights"`
 	Later    int               `json:"noted_later,omitempty"`
 	Crosses  string            `json:"crosses_on,omitempty"`
+
+	Shared        bool              `json:"shared"`
+	ChooseBy      string            `json:"choose_by"`
+	OtherEarned   marketplace.Pence `json:"other_earned_pence"`
+	OtherExpected marketplace.Pence `json:"other_expected_pence"`
+	OtherNights   int               `json:"other_nights"`
+	Notes         []string          `json:"notes"`
 }
 
 // Run shows it.
 func (c *taxCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		if err := c.share(e, s); err != nil {
+			return err
+		}
+		today := marketplace.DateOf(e.time())
 		years, err := s.HostYears(e.ctx, marketplace.ID{})
 		if err != nil {
 			return err
 		}
 		out := []taxOut{}
 		for _, y := range years {
-			out = append(out, taxOut{y.Year, y.From.String(), y.To.String(), y.Limit, y.Earned, y.Expected, y.Nights, y.NotedLater, y.CrossesOn.String()})
+			out = append(out, taxOut{
+				y.Year, y.From.String(), y.To.String(), y.Limit, y.Earned, y.Expected, y.Nights, y.NotedLater, y.CrossesOn.String(),
+				y.Shared, y.ChooseBy().String(), y.OtherEarned, y.OtherExpected, y.OtherNights, list(y.Notes(today)),
+			})
 		}
 		return e.answer(out, func(p *paper) {
 			var cells [][]string
@@ -45,10 +64,38 @@ func (c *taxCmd) Run(e *env) error {
 			}
 			table(p, "TAX YEAR|NIGHTS|EARNED|WITH WHAT IS AGREED|LIMIT|CROSSED ON", cells)
 			for _, y := range years {
-				if late := y.Late(); late != "" {
-					p.f("%s: %s\n", y.Year, late)
+				for _, note := range y.Notes(today) {
+					p.f("%s: %s\n", y.Year, note)
 				}
 			}
+			p.f("\n%s\n", strings.Join(marketplace.TaxNotes(today), "\n"))
 		})
 	})
+}
+
+// share records what the flags say of somebody else's income.
+func (c *taxCmd) share(e *env, s *sqlite.Store) error {
+	do := marketplace.ShareHome{Shared: c.SharedSince != 0, Since: max(c.SharedSince, c.AloneSince)}
+	if do.Since.IsZero() {
+		return nil
+	}
+	years, err := s.HostYears(e.ctx, marketplace.ID{})
+	if err != nil {
+		return err
+	}
+	for _, y := range years {
+		if do.Home.IsZero() || y.From <= do.Since {
+			do.Home = y.Home
+		}
+	}
+	if c.Home != "" {
+		if do.Home, err = e.home(s, c.Home); err != nil {
+			return err
+		}
+	}
+	if do.Home.IsZero() {
+		return marketplace.Errorf(marketplace.NotFound, "You have no main home here yet. Add one with settlectl listing home.")
+	}
+	_, err = e.do(s, do)
+	return err
 }

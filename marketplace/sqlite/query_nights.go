@@ -55,19 +55,41 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 		if err := a.describe(ctx, stays); err != nil {
 			return err
 		}
-		var homes []marketplace.HomeAdded
-		if err := a.each(ctx, "SELECT allowance FROM home WHERE host = ?", []any{person}, func(scan scanner) error {
-			var h marketplace.HomeAdded
-			err := scan(&h.Allowance)
-			homes = append(homes, h)
-			return err
-		}); err != nil {
-			return err
-		}
-		years = marketplace.HostYearsOf(stays, marketplace.AllowanceOf(homes), a.today)
-		return nil
+		l := marketplace.Lettings{Stays: stays}
+		err = a.fillLettings(ctx, &l, person)
+		years = l.Years(a.today)
+		return err
 	})
 	return years, err
+}
+
+// fillLettings adds a host's homes and rooms. They are folded, since projections hold only what is so today.
+func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host marketplace.ID) error {
+	type record struct {
+		id   marketplace.ID
+		kind marketplace.AggregateKind
+	}
+	var records []record
+	if err := a.each(ctx, "SELECT id, ?2 FROM home WHERE host = ?1 UNION ALL SELECT id, ?3 FROM room WHERE host = ?1 ORDER BY 1",
+		[]any{host, marketplace.AggregateHome, marketplace.AggregateRoom}, func(scan scanner) error {
+			var r record
+			err := scan(&r.id, &r.kind)
+			records = append(records, r)
+			return err
+		}); err != nil {
+		return err
+	}
+	for _, r := range records {
+		switch f, err := a.fold(ctx, r.id, r.kind); {
+		case err != nil:
+			return err
+		case f.home != nil:
+			l.Homes = append(l.Homes, f.home)
+		case f.room != nil:
+			l.Rooms = append(l.Rooms, f.room)
+		}
+	}
+	return nil
 }
 
 // describe fills in the titles, and the guests as far as they may be named.

@@ -142,7 +142,7 @@ func busy() *fake {
 			PerBooking: []marketplace.HostIncome{{Booking: marketplace.ID{60}, Title: "Box room", Nights: 14, Amount: 210_00}},
 		},
 		{
-			Year: "2026-27", From: marketplace.NewDate(2026, 4, 6), To: marketplace.NewDate(2027, 4, 6), Limit: marketplace.AllowanceShared, Earned: 2_640_00, Expected: 4_180_00, Nights: 168,
+			Year: "2026-27", From: marketplace.NewDate(2026, 4, 6), To: marketplace.NewDate(2027, 4, 6), Limit: marketplace.AllowanceShared, Shared: true, Home: marketplace.ID{7}, Earned: 2_640_00, Expected: 4_180_00, Nights: 168,
 			CrossesOn: marketplace.NewDate(2027, 2, 12), PerBooking: []marketplace.HostIncome{
 				{Booking: marketplace.ID{51}, Title: "Quiet room in Merrow", Nights: 112, Amount: 2_200_00}, {Booking: marketplace.ID{52}, Title: "Attic with a view", Nights: 84, Amount: 1_980_00},
 			},

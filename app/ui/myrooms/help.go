@@ -1,6 +1,9 @@
 package myrooms
 
-import "settle.example/settle/app/ui"
+import (
+	"settle.example/settle/app/ui"
+	"settle.example/settle/marketplace"
+)
 
 // Help says what the page is for.
 func (s *list) Help() []ui.HelpSection {
@@ -28,9 +31,10 @@ func (s *one) Help() []ui.HelpSection {
 func (s *tax) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "What counts", Body: "The rent of the nights that guests slept is earned. Nights agreed and still to come are expected on top of it."},
-		{Heading: "The limit", Body: "£7,500 for each tax year, from 6 April to 5 April; £3,750 where somebody else also has income from letting in the home (HS223). You say which at the home, when you list or change a room."},
-		{Heading: "Passing the limit", Body: "Nothing is wrong with that. You then tell HMRC, and choose between tax on what lies above the limit and tax on your profit."},
+		{Heading: "The limit", Body: marketplace.RentARoomLimit(false, s.today()).String() + " for each tax year; " + marketplace.RentARoomLimit(true, s.today()).String() +
+			" in a year in which somebody else also has income from letting in the home. Choose the year in which that began, and say so below the bar."},
+		{Heading: "Passing the limit", Body: "Nothing is wrong with that. " + marketplace.RuleText(s.today(), "rent_a_room_methods") + " The page then names the last day to choose."},
 		{Heading: "What this is not", Body: "This is not tax advice. The scheme counts what you were paid and when; go by your own book at the edges of a year, and add what you charge for meals or cleaning."},
-		{Heading: "Who sees it", Body: "Only you."},
+		{Heading: "Who sees it", Body: "Settle shows this page to you alone. The dates and rents of bookings, from which it is worked out, are on every computer of the system."},
 	}
 }

@@ -247,7 +247,7 @@ func TestSomebodyElsesRoomIsNotChangedHere(t *testing.T) {
 func TestTheTaxYearSaysWhenTheLimitIsPassed(t *testing.T) {
 	d := start(t, busy(), taxes)
 	mustSay(t, d, "Earned so far £2,640.00", "Expected in the year £4,180.00", "Above the limit £430.00", "At the present bookings you pass your limit of £3,750.00 on 12 February 2027.",
-		"HS223", "This is not tax advice.", "somebody else also has income")
+		"HS223", "This is not tax advice.", "somebody else also has income", "It taxes your whole profit", "tell HMRC by 31 January 2029", "council tax", "capital gains tax")
 	grid := uitest.Find(d.Window().Content(), func(*xwidget.Grid) bool { return true })
 	grid.OnActivated(1)
 	if d.Routes[0] != ui.ToID(ui.PageBooking, marketplace.ID{52}) {

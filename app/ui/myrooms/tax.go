@@ -36,7 +36,7 @@ var (
 
 // Content builds the page and begins to load it.
 func (s *tax) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Income and tax", "What your rooms earn against the Rent a Room limit. Only you see this.")
+	s.header = xwidget.NewPageHeader("Income and tax", "What your rooms earn against the Rent a Room limit. Settle shows this page to you alone.")
 	s.year = xwidget.NewSelect("Tax year", nil, func(o xwidget.Option) {
 		s.route = s.route.Set("year", o.Value)
 		s.desk.Replace(s.route)
@@ -68,7 +68,7 @@ func (s *tax) load() {
 
 // choose finds the year of the route, or else the present one.
 func (s *tax) choose() {
-	today := marketplace.DateOf(s.desk.Now())
+	today := s.today()
 	options := make([]xwidget.Option, len(s.years))
 	s.at = len(s.years) - 1
 	for i, y := range s.years {
@@ -90,17 +90,17 @@ func (s *tax) choose() {
 
 func (s *tax) show() {
 	s.choose()
-	if s.at < 0 || len(s.years) == 1 && s.years[0].Expected == 0 {
+	if s.at < 0 || len(s.years) == 1 && s.years[0].Expected+s.years[0].OtherExpected == 0 {
 		s.body.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No income yet",
 			"When a guest has booked one of your rooms, you see here what it earns, and when you come near the limit up to which rent is free of tax.",
-			xwidget.NewButton(xwidget.Secondary, "See my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) })))}
+			xwidget.NewButton(xwidget.Secondary, "See my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))), s.rules()}
 		s.page.Refresh()
 		return
 	}
 	y := s.years[s.at]
 	s.body.Objects = []fyne.CanvasObject{
 		xwidget.Row(look.Space16, xwidget.NewLink("All my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }), xwidget.Grow(xwidget.NewText(xwidget.Body, "")), s.year),
-		s.tiles(y), s.limit(y), s.table(y),
+		s.tiles(y), s.limit(y), s.table(y), s.rules(),
 	}
 	s.page.Refresh()
 }
@@ -123,27 +123,54 @@ func (s *tax) limit(y marketplace.HostYear) fyne.CanvasObject {
 	words := "At the present bookings you stay within your limit of " + y.Limit.String() + "."
 	if !y.CrossesOn.IsZero() {
 		words = "At the present bookings you pass your limit of " + y.Limit.String() + " on " + y.CrossesOn.Long() + "."
-		if y.CrossesOn <= marketplace.DateOf(s.desk.Now()) {
+		if y.CrossesOn <= s.today() {
 			words = "You passed your limit of " + y.Limit.String() + " on " + y.CrossesOn.Long() + "."
 		}
-		words += " What lies above it is taxed: tell HMRC in your tax return."
 	}
-	share := "Nobody else has income from letting in your home, so the whole limit is yours. You can change that at the home, in “Change the listing”."
-	if y.Limit <= marketplace.AllowanceShared {
-		share = "The limit is halved, because somebody else also has income from letting in your home. You can change that at the home, in “Change the listing”."
+	parts := xwidget.VBox(look.Space16, bar, xwidget.NewText(xwidget.Strong, words))
+	for _, note := range y.Notes(s.today()) {
+		parts.Add(xwidget.NewText(xwidget.Body, note))
 	}
-	if late := y.Late(); late != "" {
-		share += " " + late
+	if !y.Home.IsZero() && y.From <= s.today() {
+		parts.Add(xwidget.Row(0, s.share(y)))
 	}
-	return xwidget.NewTitledCard("Rent a Room limit, "+y.From.Long()+" to "+(y.To-1).Long(), xwidget.VBox(look.Space16, bar,
-		xwidget.NewText(xwidget.Strong, words), xwidget.NewText(xwidget.Body, share),
-		xwidget.NewText(xwidget.Caption, "Source: HMRC helpsheet HS223, Rent a Room Scheme. Counted by night; the scheme counts what you were paid, and when. This is not tax advice.")))
+	parts.Add(xwidget.NewText(xwidget.Caption, marketplace.RuleSource(s.today(), "rent_a_room_limit")))
+	return xwidget.NewTitledCard("Rent a Room limit, "+y.From.Long()+" to "+(y.To-1).Long(), parts)
+}
+
+// share is the button that halves the limit from this year on, or makes it whole again.
+func (s *tax) share(y marketplace.HostYear) fyne.CanvasObject {
+	label := "Somebody else has income from my home"
+	if y.Shared {
+		label = "Nobody else has income from my home"
+	}
+	limit := marketplace.RentARoomLimit(!y.Shared, y.From).String()
+	q := ui.Question{
+		Title: "Change the limit from " + y.Year + " on?", Verb: "Change the limit", Keep: "Leave it",
+		Body: "The limit is halved in each tax year in which somebody else, such as a joint owner, has income from letting in your home. Yours becomes " +
+			limit + " for " + y.Year + " and later years. Earlier years keep theirs.",
+	}
+	return xwidget.NewButton(xwidget.Secondary, label, func() {
+		s.desk.Ask(q, func() {
+			s.desk.Act(marketplace.ShareHome{Home: y.Home, Shared: !y.Shared, Since: y.From}, "Your limit is "+limit+" from "+y.Year+" on.", nil)
+		})
+	})
+}
+
+// rules is what holds in every year.
+func (s *tax) rules() fyne.CanvasObject {
+	parts := xwidget.VBox(look.Space16)
+	for _, note := range marketplace.TaxNotes(s.today()) {
+		parts.Add(xwidget.NewText(xwidget.Body, note))
+	}
+	return xwidget.NewTitledCard("Good to know", parts)
 }
 
 // table lists what each booking adds to the year.
 func (s *tax) table(y marketplace.HostYear) fyne.CanvasObject {
 	grid := xwidget.NewGrid([]xwidget.Column{
-		{Title: "Room", Flex: 2}, {Title: "Nights", Width: 110, Align: fyne.TextAlignTrailing}, {Title: "Rent", Width: 140, Align: fyne.TextAlignTrailing},
+		{Title: "Room", Flex: 2}, {Title: "Nights", Width: 110, Align: fyne.TextAlignTrailing},
+		{Title: "Earned", Width: 140, Align: fyne.TextAlignTrailing}, {Title: "Expected", Width: 140, Align: fyne.TextAlignTrailing},
 	}, s)
 	grid.OnActivated = func(i int) {
 		if rows := s.years[s.at].PerBooking; i < len(rows) {
@@ -168,6 +195,11 @@ func (s *tax) Len() int {
 func (s *tax) Row(i int, cells []xwidget.Cell) (string, bool) {
 	b := s.years[s.at].PerBooking[i]
 	cells[0] = xwidget.Cell{Text: b.Title, Bold: true}
-	cells[1], cells[2] = xwidget.Cell{Text: xwidget.FormatCount(b.Nights)}, xwidget.Cell{Text: b.Amount.String()}
+	if b.Other {
+		cells[0] = xwidget.Cell{Text: "Outside Rent a Room: " + b.Title}
+	}
+	cells[1], cells[2], cells[3] = xwidget.Cell{Text: xwidget.FormatCount(b.Nights)}, xwidget.Cell{Text: b.Earned.String()}, xwidget.Cell{Text: b.Amount.String()}
 	return "", true
 }
+
+func (s *tax) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }

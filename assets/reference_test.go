@@ -37,13 +37,13 @@ func TestBuiltinTablesHoldWhatTheyShould(t *testing.T) {
 		got  int
 		want int
 	}{
-		{"organisations", len(r.Organisations()), 19},
+		{"organisations", len(r.Organisations()), 21},
 		{"sites", len(r.Sites()), 20},
 		{"airports", len(r.Airports()), 8},
 		{"areas", len(r.Areas()), 20},
 		{"rents", len(r.AreaRents()), 100},
-		{"staff groups", len(r.StaffGroups()), 17},
-		{"languages", len(r.Languages()), 101},
+		{"staff groups", len(r.StaffGroups()), 18},
+		{"languages", len(r.Languages()), 107},
 	} {
 		if c.got != c.want {
 			t.Errorf("%s: %d rows, want %d", c.name, c.got, c.want)
@@ -225,6 +225,7 @@ func TestStaffGroupOf(t *testing.T) {
 	r := builtin(t)
 	for profession, want := range map[string]string{
 		"Registered nurse (OSCE pending)":     "nurse",
+		"Trainee nursing associate":           "associate",
 		"STAFF NURSES":                        "nurse",
 		"Nurse consultant":                    "nurse",
 		"Midwife":                             "midwife",

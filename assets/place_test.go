@@ -33,7 +33,7 @@ func TestFindPlace(t *testing.T) {
 		{"town", "guildford", assets.PlaceTown, "Guildford (GU)"},
 		{"town of another system's", "reading", assets.PlaceTown, "Reading (RG)"},
 		{"city before its airport", "birmingham", assets.PlaceTown, "Birmingham (B)"},
-		{"the near town before a far one of its name", "ashford", assets.PlaceTown, "Ashford (TW)"},
+		{"site before a far town of its name", "ashford", assets.PlaceSite, "RTK02"},
 		{"whole word before part of one", "london", assets.PlaceAirport, "LCY"},
 		{"town with a site", "Epsom", assets.PlaceTown, "Epsom (KT)"},
 		{"site with its town", "St Peter's Hospital, Chertsey", assets.PlaceSite, "RTK01"},
@@ -190,7 +190,7 @@ func BenchmarkFindPlace(b *testing.B) {
 func TestPostTowns(t *testing.T) {
 	r := builtin(t)
 	for outcode, want := range map[string]string{
-		"TW15": "Ashford", "TW16": "Sunbury-on-Thames", "TW17": "Shepperton", "RH8": "Oxted", "GU18": "Lightwater", "GU19": "Bagshot",
+		"TW15": "Ashford (Surrey)", "TW16": "Sunbury-on-Thames", "TW17": "Shepperton", "RH8": "Oxted", "GU18": "Lightwater", "GU19": "Bagshot",
 		"KT6": "Surbiton", "TW1": "Twickenham", "BN3": "Hove",
 	} {
 		if got, _ := r.OutcodeTown(outcode); got != want {

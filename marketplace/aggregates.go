@@ -85,8 +85,9 @@ type Booking struct {
 	Dates       Range // as agreed now
 	Week        Pence // as agreed now
 	Area        string
-	Cap         Ref   // the cap policy version under which that rent was set
-	Held        Range // the nights that the keeper blocks for it; zero when none
+	Included    Included // in the rent, when the room was asked for
+	Cap         Ref      // the cap policy version under which that rent was set
+	Held        Range    // the nights that the keeper blocks for it; zero when none
 	RequestedAt Instant
 	AcceptedAt  Instant
 	AcceptedBy  ID

@@ -18,7 +18,7 @@ func (f *roomFold) beginBooking(e *Entry, facts *BookingFacts, state BookingStat
 	if outcome != Applied && !promised {
 		return outcome, why
 	}
-	b := &Booking{ID: id, Began: e.Ref, Area: f.room.Facts.Area}
+	b := &Booking{ID: id, Began: e.Ref, Area: f.room.Facts.Area, Included: f.room.Facts.Included}
 	b.ask(e, facts, policy, state)
 	f.bookings[id] = b
 	f.room.Bookings = append(f.room.Bookings, b)
@@ -72,7 +72,7 @@ func (f *roomFold) sendDraft(e *Entry, fact *BookingRequested) (Outcome, string)
 	if outcome != Applied && !promised || outcome == Void && why == "price" {
 		return outcome, why
 	}
-	b.Began = e.Ref
+	b.Began, b.Included = e.Ref, f.room.Facts.Included
 	b.ask(e, facts, policy, StateRequested)
 	return outcome, why
 }

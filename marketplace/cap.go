@@ -21,14 +21,14 @@ func (s *System) CapByRef(ref Ref) (*Cap, bool) {
 func (s *System) CapOn(d Date) (*Cap, bool) {
 	var found *Cap
 	for i := range s.Caps {
-		if c := &s.Caps[i]; c.From <= d && (found == nil || c.From >= found.From) {
+		if c := &s.Caps[i]; c.CeilingOf.IsZero() && c.From <= d && (found == nil || c.From >= found.From) {
 			found = c
 		}
 	}
 	return found, found != nil
 }
 
-// Limit is the highest weekly rent that the policy allows in a rental area: its percentage of the area's average, in
+// Limit is the highest weekly rent without services that the policy allows in a rental area: its percentage of the area's average, in
 // whole pence rounded down. ok is false for an area that the policy does not name.
 func (c *Cap) Limit(area string) (limit Pence, a CapArea, ok bool) {
 	a, ok = c.Areas[area]

@@ -9,6 +9,8 @@ type SetCap struct {
 	From    Date
 	Areas   []CapArea
 	Source  string // where the figures come from
+
+	Services Services // zero adds nothing for bills and meals
 }
 
 // Decide implements [Command].
@@ -34,7 +36,10 @@ func (c SetCap) Decide(v View) ([]Draft, error) {
 	if err := c.checkAreas(); err != nil {
 		return nil, err
 	}
-	return []Draft{c.draft(sys.ID)}, nil
+	if !c.Services.valid() {
+		return nil, Errorf(Invalid, "Give the sums for bills, breakfast and meals for a week, with meals no less than breakfast.").On("services")
+	}
+	return c.drafts(sys.ID, v.Next(0)), nil
 }
 
 func (c SetCap) checkAreas() error {

@@ -51,6 +51,7 @@ var kinds = func() map[string]kind {
 	add(of[RingGranted](AggregateSystem, false))
 	add(of[OrgRecorded](AggregateSystem, false))
 	add(of[CapSet](AggregateSystem, false))
+	add(of[CapServiced](AggregateSystem, false))
 	add(of[HomeAdded](AggregateHome, true))
 	add(of[HomeChanged](AggregateHome, false))
 	add(of[HomeShared](AggregateHome, false))

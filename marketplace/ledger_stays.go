@@ -32,9 +32,9 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 		if len(b.Facts.Groups) > 0 {
 			s.Group = b.Facts.Groups[0]
 		}
-		s.AvgWeek, s.Late = sys.averageUnder(b.Cap, b.Area), b.Late
+		s.AvgWeek, s.Late = sys.AverageUnder(b.Cap, b.Area, b.Included), b.Late
 		for _, was := range b.Earlier {
-			was.AvgWeek = sys.averageUnder(was.Cap, b.Area)
+			was.AvgWeek = sys.AverageUnder(was.Cap, b.Area, b.Included)
 			s.Earlier = append(s.Earlier, was)
 		}
 		if b.Noted != nil {
@@ -47,14 +47,6 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 			}
 		}
 	}
-}
-
-// averageUnder is an area's average in a version of the cap policy; zero where that is not known.
-func (s *System) averageUnder(version Ref, area string) Pence {
-	if policy, ok := s.CapByRef(version); ok {
-		return policy.Areas[area].Average
-	}
-	return 0
 }
 
 // slept is the nights slept so far, of those that were noted the first that lie together; the zero range where there are

@@ -59,6 +59,7 @@ type BookingDetail struct {
 	BookingRow
 	Fold       Booking // all that the entries say
 	Total      Pence   // rent for all nights
+	AvgWeek    Pence   // what its rent is compared with, as in reports
 	Address    string
 	Phone      string
 	DoorNotes  string

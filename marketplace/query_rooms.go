@@ -45,6 +45,7 @@ type RoomDetail struct {
 	AvgWeek     Pence
 	CapArea     CapArea
 	CapPercent  int
+	CapBasis    string // see Cap.Basis
 	CapSource   string
 	HostName    string
 	HostOrgName string

@@ -1,19 +1,21 @@
 package marketplace
 
 import (
+	"cmp"
 	"maps"
 	"reflect"
 	"strings"
 )
 
 // ChangeRoom replaces what a listing says: its facts as a whole, and its words, contacts and safety dates where they
-// are given. Host, organisation, supply and import stay as they are; rent and state have commands of their own.
+// are given. Host, organisation, supply and import stay as they are; the state has a command of its own.
 type ChangeRoom struct {
 	Room    ID
 	Facts   RoomFacts
 	Words   *RoomWords     // nil keeps what stands
 	Contact *ContactChange // likewise, field by field
 	Safety  *RoomSafety    // likewise; an empty field removes what stood
+	Week    Pence          // a rent that changes together with what it includes or with the area; zero keeps it
 	Was     *RoomDetail    // what a form had loaded: what was left as it was keeps what stands now
 }
 
@@ -33,10 +35,9 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 	if err := facts.check(v); err != nil {
 		return nil, err
 	}
-	if r.Week > 0 && facts.Area != r.Facts.Area {
-		if err := c.checkNewArea(v.System(), r, facts.Area, today); err != nil {
-			return nil, err
-		}
+	priced, err := c.price(v.System(), r, &facts, today)
+	if err != nil {
+		return nil, err
 	}
 	if r.State == RoomLive && !facts.ready() {
 		return nil, Errorf(Refused, "The room is live and must keep what it promised. Pause it first, or confirm: %s.", strings.Join(facts.Guards.Missing(), "; ")).On("guards")
@@ -65,7 +66,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		}
 	}
 	if len(contact) == 0 && safety == nil && maps.Equal(text, standing) && reflect.DeepEqual(facts, r.Facts.clone()) {
-		return nil, nil
+		return priced, nil
 	}
 	private := Private{Text: text, Seal: facts.sealed(contact, safety)}
 	edited, err := r.edited(v, &facts, private)
@@ -76,7 +77,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 	if c.Safety != nil {
 		drafts = append(drafts, checkedDrafts(r.ID, r.CheckedUntil, *c.Safety)...)
 	}
-	return drafts, nil
+	return orderPrice(v.System(), r, facts.Area, priced, drafts, today)
 }
 
 // facts is what the listing will say.
@@ -94,15 +95,36 @@ func (c ChangeRoom) facts(r *Room) RoomFacts {
 	return facts
 }
 
-// checkNewArea makes sure that the rent passes in the area that the room moves to.
-func (c ChangeRoom) checkNewArea(sys *System, r *Room, area string, today Date) error {
-	if _, err := sys.checkRent(r.Week, area, today); err != nil {
-		return err
+// price makes sure that the rent passes once the room has moved or its rent includes less. It sets the rent anew where
+// another one is given, or where the version of the cap that it names would not pass in the new area.
+func (c ChangeRoom) price(sys *System, r *Room, next *RoomFacts, today Date) ([]Draft, error) {
+	week, fewer := cmp.Or(c.Week, r.Week), r.Facts.Included&^next.Included&PricedServices != 0
+	if week == 0 || c.Week == 0 && next.Area == r.Facts.Area && !fewer {
+		return nil, nil
 	}
-	if outcome, _ := underCap(sys, r.Cap, area, r.Week, today); outcome != Applied {
-		return Errorf(Refused, "The rent was set under an earlier cap, which does not allow it in %s. Set the rent again first.", clip(area)).On("area")
+	policy, err := sys.checkRent(week, next, today)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	if outcome, _ := underCap(sys, r.Cap, next.Area, week, today); outcome == Applied && week == r.Week {
+		return nil, nil
+	}
+	return []Draft{{Subject: r.ID, Fact: &RoomPriced{Week: week, Cap: policy}}}, nil
+}
+
+// orderPrice puts a new rent before the change where it passes in the area that the room leaves, else after it.
+func orderPrice(sys *System, r *Room, area string, priced, change []Draft, today Date) ([]Draft, error) {
+	if len(priced) == 0 {
+		return change, nil
+	}
+	p := priced[0].Fact.(*RoomPriced)
+	if outcome, _ := underCap(sys, p.Cap, r.Facts.Area, p.Week, today); outcome == Applied {
+		return append(priced, change...), nil
+	}
+	if outcome, _ := underCap(sys, r.Cap, area, r.Week, today); r.Week > 0 && outcome != Applied {
+		return nil, Errorf(Refused, "The rent was set under an earlier cap, which does not allow it in %s. Set the rent again first.", clip(area)).On("area")
+	}
+	return append(change, priced...), nil
 }
 
 // blank puts an empty value where there is none, so that what stood before no longer counts.
@@ -124,7 +146,7 @@ func (c PriceRoom) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	policy, err := v.System().checkRent(c.Week, r.Facts.Area, DateOf(v.Now()))
+	policy, err := v.System().checkRent(c.Week, &r.Facts, DateOf(v.Now()))
 	if err != nil {
 		return nil, err
 	}

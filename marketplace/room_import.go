@@ -9,6 +9,7 @@ import "cmp"
 type ImportRoom struct {
 	Facts       RoomFacts // Import is zero where the list has no reference; Host, Home, Guards and Pending are not read
 	Known       Features  // the features that the import tells of; others stay as they stand
+	Includes    Included  // likewise, of what a rent includes
 	Words       RoomWords // an empty title makes one at first, and keeps the one that stands later
 	Reference   string    // sealed for the organisation's leads
 	Safety      string    // what is said of alarms, without dates: sealed likewise
@@ -68,25 +69,15 @@ func (c ImportRoom) update(v View, id ID) ([]Draft, error) {
 	if !r.Facts.Host.IsZero() {
 		return nil, nil
 	}
-	change := ChangeRoom{Room: id, Facts: c.over(&r.Facts)}
+	change := ChangeRoom{Room: id, Facts: c.over(&r.Facts), Week: c.Week}
 	if c.Words.Title != "" {
 		change.Words = &c.Words
 	}
-	var drafts []Draft
-	// Rent and facts in this order, so that a room that moves to another area has the rent that passes there.
-	if c.Week != r.Week {
-		drafts, err = PriceRoom{Room: id, Week: c.Week}.Decide(v)
-	} else {
-		_, err = v.System().checkRent(c.Week, r.Facts.Area, DateOf(v.Now()))
-	}
+	drafts, err := change.Decide(v)
 	if err != nil {
 		return nil, err
 	}
-	changed, err := change.Decide(v)
-	if err != nil {
-		return nil, err
-	}
-	drafts = append(append(drafts, changed...), c.blocks(v, r)...)
+	drafts = append(drafts, c.blocks(v, r)...)
 	if r.State == RoomRetired && r.Reason == ReasonAddedByMistake { // its import was undone
 		drafts = append(drafts, Draft{Subject: id, Fact: &RoomMoved{To: RoomLive}})
 	}
@@ -100,6 +91,7 @@ func (c ImportRoom) over(old *RoomFacts) RoomFacts {
 	f.Bed, f.Bathroom = cmp.Or(c.Facts.Bed, f.Bed), cmp.Or(c.Facts.Bathroom, f.Bathroom)
 	f.Guests, f.MinNights, f.MaxNights = c.Facts.Guests, c.Facts.MinNights, c.Facts.MaxNights
 	f.Features = f.Features&^c.Known | c.Facts.Features&c.Known
+	f.Included = f.Included&^c.Includes | c.Facts.Included&c.Includes
 	return f
 }
 

@@ -49,7 +49,7 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 	}
 	fact := &RoomListed{Facts: facts, Week: c.Week, Live: c.Live}
 	if c.Week != 0 {
-		if fact.Cap, err = sys.checkRent(c.Week, facts.Area, today); err != nil {
+		if fact.Cap, err = sys.checkRent(c.Week, &facts, today); err != nil {
 			return nil, err
 		}
 	}

@@ -57,7 +57,7 @@ func TestListRoomOverTheCap(t *testing.T) {
 		want string
 	}{
 		{"over", 13000, "£130.00 a week is over the cap for Guildford: £117.71 a week, which is 90 % of an estimated average of £130.79 " +
-			"(Local Housing Allowance of 1 April 2026, 106 rents). List it at £117.71 or less."},
+			"(Local Housing Allowance as set on 31 January 2024, from rents up to September 2023; 106 rents). List it at £117.71 or less."},
 		{"a penny over", 11772, "£117.72 a week is over the cap for Guildford: £117.71 a week"},
 		{"at the cap", 11771, ""},
 	} {

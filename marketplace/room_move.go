@@ -38,7 +38,7 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 		if err := r.refuseOverdue(now.Date()); err != nil {
 			return nil, err
 		}
-		if _, err := sys.checkRent(r.Week, r.Facts.Area, now.Date()); err != nil {
+		if _, err := sys.checkRent(r.Week, &r.Facts, now.Date()); err != nil {
 			return nil, err
 		}
 	case RoomRetired:

@@ -45,7 +45,7 @@ func (f *roomFold) noteStay(e *Entry, fact *StayNoted) (Outcome, string) {
 	case len(f.room.Prices) == 0 || facts.Week > slices.Max(f.room.Prices):
 		return Void, "price"
 	}
-	b := &Booking{ID: SubjectOf(e.Ref), Began: e.Ref, Area: f.room.Facts.Area}
+	b := &Booking{ID: SubjectOf(e.Ref), Began: e.Ref, Area: f.room.Facts.Area, Included: f.room.Facts.Included}
 	b.ask(e, &facts, f.room.Cap, StateCompleted)
 	b.Trail[0].What = "noted that the guest stayed from " + facts.Dates.String()
 	f.bookings[b.ID] = b

@@ -95,6 +95,10 @@ type Cap struct {
 	Percent int
 	From    Date
 	Areas   map[string]CapArea
+
+	Services  Services
+	Ceiling   Ref // what a rent above the plain limit names; see CapServiced
+	CeilingOf Ref // set where this is no version but the ceiling of one
 }
 
 // Standing says how an entry's device stood when it wrote.

@@ -52,7 +52,7 @@ func FoundingDrafts(f Founding) []Draft {
 		drafts = append(drafts, o.draft(system))
 	}
 	if len(f.Cap.Areas) > 0 {
-		drafts = append(drafts, f.Cap.draft(system))
+		drafts = append(drafts, f.Cap.drafts(system, Ref{Device: f.Device, Seq: uint64(len(drafts)) + 1})...)
 	}
 	return drafts
 }

@@ -24,6 +24,10 @@ type capOut struct {
 	Source  string       `json:"source"`
 	Over    int          `json:"listings_over"`
 	Areas   []capAreaOut `json:"areas"`
+
+	Bills     marketplace.Pence `json:"bills_week_pence"`
+	Breakfast marketplace.Pence `json:"breakfast_week_pence"`
+	Meals     marketplace.Pence `json:"meals_week_pence"`
 }
 
 type capAreaOut struct {
@@ -34,6 +38,8 @@ type capAreaOut struct {
 	Percentile int               `json:"percentile,omitempty"`
 	Sample     int               `json:"sample_size,omitempty"`
 	Effective  string            `json:"effective,omitempty"`
+	Origin     string            `json:"origin,omitempty"`
+	WithBills  marketplace.Pence `json:"cap_with_bills_week_pence"`
 }
 
 // Run shows it.
@@ -54,17 +60,20 @@ func (c *capShowCmd) Run(e *env) error {
 
 func (e *env) answerCap(c *marketplace.CapPolicy) error {
 	out := capOut{Percent: c.Percent, From: c.From.String(), Source: c.Source, Over: c.Over, Areas: []capAreaOut{}}
+	out.Bills, out.Breakfast, out.Meals = c.Services.Bills, c.Services.Breakfast, c.Services.Meals
+	today := marketplace.DateOf(e.time())
 	for _, area := range sortedKeys(c.Areas) {
 		limit, a, _ := c.Limit(area)
-		out.Areas = append(out.Areas, capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String()})
+		withBills, _ := c.LimitWith(area, marketplace.IncludesBills)
+		out.Areas = append(out.Areas, capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String(), a.Origin(), withBills})
 	}
 	return e.answer(out, func(p *paper) {
-		p.f("%d per cent of the estimated average, from %s.\n%s\n\n", c.Percent, c.From.Long(), line(c.Source))
+		p.f("%d per cent of the estimated average, from %s.\n%s %s\n%s\n\n", c.Percent, c.From.Long(), line(c.Source), c.Age(today), c.Services.Note(today))
 		var cells [][]string
 		for _, a := range out.Areas {
-			cells = append(cells, []string{a.Area, a.CapWeek.String(), a.AvgWeek.String(), fmt.Sprint(a.Percentile), fmt.Sprint(a.Sample), a.Effective})
+			cells = append(cells, []string{a.Area, a.CapWeek.String(), a.AvgWeek.String(), fmt.Sprint(a.Percentile), fmt.Sprint(a.Sample), a.Effective, a.WithBills.String()})
 		}
-		table(p, "AREA|CAP A WEEK|AVERAGE|PERCENTILE|SAMPLE|RATE FROM", cells)
+		table(p, "AREA|CAP A WEEK|AVERAGE|PERCENTILE|SAMPLE|RATE FROM|CAP WITH BILLS", cells)
 	})
 }
 

@@ -126,7 +126,7 @@ func exportRooms(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, erro
 	for _, f := range exportedFeatures {
 		head = append(head, f.name)
 	}
-	rooms.add(head...)
+	rooms.add(append(head, "rent_includes")...)
 	taken.add("ref", "from", "to")
 	var after []marketplace.Command
 	today := marketplace.DateOf(e.time())
@@ -146,7 +146,7 @@ func exportRooms(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, erro
 		for _, feature := range exportedFeatures {
 			row = append(row, yesNo(f.Features.Has(feature.feature) == feature.there))
 		}
-		rooms.add(row...)
+		rooms.add(append(row, strings.Join(f.Included.Names(), "; "))...)
 		for _, b := range d.Busy {
 			if b.To > today {
 				taken.add(ref, b.From.String(), b.To.String())

@@ -54,6 +54,7 @@ type listingAddCmd struct {
 	Title       string               `required:"" help:"What the room is called."`
 	Outcode     string               `required:"" placeholder:"OUTCODE" help:"First half of the postcode, such as GU2; of a whole one only that is kept."`
 	Rent        marketplace.Pence    `placeholder:"AMOUNT" help:"Rent a week: £115, or 11500 in pence; a draft when left out."`
+	Includes    string               `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. Bills and meals raise the cap."`
 	Area        string               `help:"Rental area; that of the outcode when left out."`
 	Home        string               `placeholder:"HOME" help:"Id of your home; the only one when left out."`
 	Description string               `help:"What people should know."`
@@ -129,7 +130,8 @@ func (c *listingAddCmd) facts(e *env) (marketplace.RoomFacts, error) {
 	if c.Furnished {
 		f.Guards = marketplace.Furnished
 	}
-	return f, nil
+	f.Included, err = marketplace.ParseIncluded(c.Includes)
+	return f, err
 }
 
 // home is the home that was named, else the person's only one; none where they have none.
@@ -179,12 +181,21 @@ type roomArg struct {
 }
 
 func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
+	return r.change(e, func(d *marketplace.RoomDetail) marketplace.Command { return command(d.ID) })
+}
+
+// change is act for a command that builds on what the room says.
+func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketplace.Command) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		id, err := e.room(s, r.Room)
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, command(id)); err != nil {
+		d, err := s.RoomDetail(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, command(&d)); err != nil {
 			return err
 		}
 		return e.listed(s, id)
@@ -194,12 +205,23 @@ func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Comman
 // listingPriceCmd sets the rent.
 type listingPriceCmd struct {
 	roomArg
-	Rent marketplace.Pence `required:"" placeholder:"AMOUNT" help:"Rent a week: £115, or 11500 in pence."`
+	Rent     marketplace.Pence `required:"" placeholder:"AMOUNT" help:"Rent a week: £115, or 11500 in pence."`
+	Includes string            `placeholder:"LIST" help:"What it includes, such as bills,meals or nothing; as before when left out."`
 }
 
 // Run sets it.
 func (c *listingPriceCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command { return marketplace.PriceRoom{Room: id, Week: c.Rent} })
+	in, err := marketplace.ParseIncluded(c.Includes)
+	if err != nil {
+		return err
+	}
+	return c.change(e, func(d *marketplace.RoomDetail) marketplace.Command {
+		if c.Includes == "" || c.Rent == 0 {
+			return marketplace.PriceRoom{Room: d.ID, Week: c.Rent}
+		}
+		d.Facts.Included = in
+		return marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Week: c.Rent}
+	})
 }
 
 // datesFlags are nights.

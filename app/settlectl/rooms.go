@@ -90,6 +90,7 @@ type roomDetailOut struct {
 	Week        marketplace.Pence `json:"rent_week_pence"`
 	CapWeek     marketplace.Pence `json:"cap_week_pence"`
 	AvgWeek     marketplace.Pence `json:"average_week_pence"`
+	Includes    []string          `json:"rent_includes"`
 	CapSource   string            `json:"cap_source,omitempty"`
 	Reprice     bool              `json:"reprice"`
 	Pending     bool              `json:"pending"`
@@ -145,6 +146,7 @@ func (c *roomCmd) Run(e *env) error {
 			Guests: max(f.Guests, 1), MinNights: f.MinNights, MaxNights: f.MaxNights, NoticeDays: f.NoticeDays, GapDays: f.GapDays, HostOrg: f.HostOrg,
 			Host: d.HostName, Address: d.Address, Phone: d.Phone, DoorNotes: d.DoorNotes, Photos: len(d.Photos), Confirmed: d.ConfirmedOn.String(),
 			Keeper: d.Keeper.String(), KeptHere: d.KeptHere, Instant: instantOf(&d.Instant.RoomRules), Busy: []busyOut{},
+			Includes: list(f.Included.Names()),
 		}
 		for _, b := range d.Busy {
 			o := busyOut{From: b.From.String(), To: b.To.String(), Booking: idText(b.Booking), Who: b.Who}
@@ -161,7 +163,7 @@ func showRoom(p *paper, d *marketplace.RoomDetail) {
 	f := &d.Facts
 	lines(p,
 		"Room", d.ID.String(), "Title", d.Title, "State", d.StateNow.Label(), "Place", f.Outcode+", "+f.Area,
-		"Rent", d.Week.Week(), "Cap", fmt.Sprintf("%s (average %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", or(d.HostName, d.HostOrgName),
+		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", or(d.HostName, d.HostOrgName),
 		"Organisation", d.HostOrgName, "Supply", f.Supply.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
 		"Features", strings.Join(f.Features.Labels(), ", "), "Still to complete", strings.Join(f.Guards.Missing(), "; "),
 		"Over the cap", yes(d.Reprice), "Answers", d.Instant.Label(), "House rules", d.Rules, "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "About", d.Description,

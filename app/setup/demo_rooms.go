@@ -137,6 +137,9 @@ func (s *stage) facts(r *demoRoom) marketplace.RoomFacts {
 		Included:  marketplace.IncludesBills | marketplace.IncludesCouncilTax | marketplace.IncludesInternet,
 		MinNights: 7, NoticeDays: 2, Guards: marketplace.Furnished,
 	}
+	if r.supply == trustOwned {
+		f.Included &^= marketplace.IncludesBills // metered
+	}
 	if r.bed == marketplace.BedTwin || r.features.Has(marketplace.CouplesWelcome) {
 		f.Guests = 2
 	}

@@ -10,10 +10,6 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// DefaultPercent is the cap that a system begins with: rent at most this much of the estimated area average. A
-// coordinator can change it.
-const DefaultPercent = 90
-
 // Founding is what a person gives to found a system.
 type Founding struct {
 	System    string
@@ -54,7 +50,7 @@ func Organisations(ref *assets.Reference) []marketplace.RecordOrganisation {
 // FirstCap is the cap policy that a system begins with, from the averages in force on a day.
 func FirstCap(ref *assets.Reference, on marketplace.Date) marketplace.SetCap {
 	c := marketplace.SetCap{
-		Percent: DefaultPercent, From: on,
+		Percent: int(marketplace.RuleOn("cap_percent", on).Number), From: on, Services: marketplace.PublishedServices(on),
 		Source: "Local Housing Allowance, shared accommodation rate (Valuation Office Agency and DWP), times median over 30th percentile of the 2020 list of rents: an estimate. Open Government Licence v3.0.",
 	}
 	for _, area := range ref.Areas() {

@@ -41,6 +41,7 @@ var (
 		{"desk", "Desk", []string{"workspace"}, false},
 		{"washer", "Washing machine", []string{"washing machine", "laundry"}, false},
 		{"parking", "Parking", []string{"car parking"}, false},
+		{"rent_includes", "The rent includes", []string{"rent includes", "included in rent", "included in the rent"}, false},
 		{"linen", "Bed linen", []string{"bed linen", "bedding"}, false},
 		{"step_free", "Step-free", []string{"stepfree", "accessible", "step free access"}, false},
 		{"pets_in_home", "Pets in the home", []string{"pets", "pets in home"}, false},

@@ -71,7 +71,7 @@ func TestImportRooms(t *testing.T) {
 		t.Fatal("the plan changed something")
 	}
 	want := map[int]string{
-		4: "£117.72 a week is over the cap for Guildford: £117.71 a week, which is 90 % of an estimated average of £130.79 (Local Housing Allowance of 1 April 2026, 106 rents). List it at £117.71 or less.",
+		4: "£117.72 a week is over the cap for Guildford: £117.71 a week, which is 90 % of an estimated average of £130.79 (Local Housing Allowance as set on 31 January 2024, from rents up to September 2023; 106 rents). List it at £117.71 or less.",
 		5: "There is no price. Fill in the rent a week in pounds.",
 		7: "The reference Q1 stands in line 3 already. Give each room a reference of its own.",
 	}

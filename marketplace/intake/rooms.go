@@ -93,6 +93,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	}
 	c.Facts.Cell = r.cell(c.Facts.Outcode, o.Position)
 	c.Facts.Features, c.Known = r.features()
+	c.Facts.Included, c.Includes = r.included()
 	c.Safety = r.alarms()
 	c.Words = marketplace.RoomWords{
 		Title: r.text("title"), HouseRules: r.text("house_rules"),
@@ -275,6 +276,39 @@ func (r *reader) features() (has, known marketplace.Features) {
 		}
 	}
 	return has, known
+}
+
+// withBills finds "£130 incl. bills" and "Rent (all inclusive)" in folded text; withoutBills finds their denials.
+var (
+	withBills    = regexp.MustCompile(`\b(inc|incl|including)\b.*\b(bills|utilities)\b|\b(bills|utilities) inc|\ball inc|\binclusive( of (all )?(bills|utilities)|$)`)
+	withoutBills = regexp.MustCompile(`\b(no|non|not|excl?|excluding|plus|extra)\b`)
+)
+
+// included is what the rent includes, and what the row tells of at all. A yes or no is about bills.
+func (r *reader) included() (in, known marketplace.Included) {
+	said := r.text("rent_includes")
+	if yes, ok := written.YesNo(said); ok && said != "" {
+		if yes {
+			in = marketplace.IncludesBills
+		}
+		return in, marketplace.IncludesBills
+	}
+	if said != "" {
+		if in, err := marketplace.ParseIncluded(said); err == nil {
+			return in, ^marketplace.Included(0)
+		}
+		r.keep("rent_includes", said)
+	}
+	texts := []string{r.text("rent_week")}
+	if r.m.has("rent_week") {
+		texts = append(texts, r.t.Header[r.m["rent_week"]])
+	}
+	for _, text := range texts {
+		if text = written.Fold(text); withBills.MatchString(text) && !withoutBills.MatchString(text) {
+			return marketplace.IncludesBills, marketplace.IncludesBills
+		}
+	}
+	return 0, 0
 }
 
 // alarms is what the row says of alarms, in words: a yes without a date is worth knowing and is no safety check.

@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-var rooms = newProjection("room", "room", "room", "id", "sum", "ranges_sum", "home", "host", "host_org", "supply", "outcode", "lat", "lon", "area",
+var rooms = newProjection("room", "room", "room", "id", "sum", "ranges_sum", "home", "host", "host_org", "supply", "outcode", "lat", "lon", "area", "included",
 	"bed", "bathroom", "shared", "features", "guests", "min_nights", "max_nights", "notice_days", "gap_days", "week", "state",
 	"lapses", "pending", "photo", "text_entry", "sealed", "import_key", "host_left")
 
@@ -126,7 +126,7 @@ func roomRow(r *marketplace.Room) row {
 	}
 	f := &r.Facts
 	return row{
-		orNull(f.Home), orNull(f.Host), f.HostOrg, f.Supply, f.Outcode, f.Cell.Lat, f.Cell.Lon, f.Area,
+		orNull(f.Home), orNull(f.Host), f.HostOrg, f.Supply, f.Outcode, f.Cell.Lat, f.Cell.Lon, f.Area, f.Included & marketplace.PricedServices,
 		f.Bed, f.Bathroom, f.Shared, f.Features, max(f.Guests, 1), f.MinNights, f.MaxNights, f.NoticeDays, f.GapDays, r.Week, r.State,
 		r.ConfirmedUntil() + 1, f.Pending, photo, r.Text, r.Sealed, orNull(f.Import),
 	}

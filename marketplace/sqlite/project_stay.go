@@ -91,7 +91,7 @@ func packBooking(p []byte, b *marketplace.Booking, policy int64) []byte {
 	p = append(p, b.ID[:]...)
 	p = packNumbers(p,
 		int64(b.Dates.From), int64(b.Dates.To), int64(b.Held.From), int64(b.Held.To), int64(b.ArrivedOn), int64(b.LeftOn), int64(b.State),
-		int64(b.ConfirmBy), int64(b.Week), policy)
+		int64(b.ConfirmBy), int64(b.Week), policy, int64(b.Included))
 	group := ""
 	if len(b.Facts.Groups) > 0 {
 		group = b.Facts.Groups[0]

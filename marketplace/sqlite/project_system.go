@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"fmt"
 
 	"settle.example/settle/marketplace"
 )
@@ -29,25 +30,30 @@ func projectSystem(ctx context.Context, t *tx, sys *marketplace.System) error {
 	return projectCaps(ctx, t, sys)
 }
 
-// projectCaps writes the versions of the cap policy. What a version says never changes, since the entry that set it
-// does not; only whether it is in effect may.
+// projectCaps writes the versions of the cap policy. Of a version only its sums for services change, which come in an
+// entry of their own, and whether it is in effect.
 func projectCaps(ctx context.Context, t *tx, sys *marketplace.System) error {
-	stands := map[int64]bool{}
-	if err := t.each(ctx, "SELECT entry FROM cap", nil, func(scan scanner) error {
+	stands := map[int64]string{}
+	if err := t.each(ctx, "SELECT entry, services FROM cap", nil, func(scan scanner) error {
 		var entry int64
-		err := scan(&entry)
-		stands[entry] = true
+		var services string
+		err := scan(&entry, &services)
+		stands[entry] = services
 		return err
 	}); err != nil {
 		return err
 	}
 	for i := range sys.Caps {
-		entry, err := entryRow(ctx, t, sys.Caps[i].Ref)
+		c := &sys.Caps[i]
+		if !c.CeilingOf.IsZero() {
+			continue
+		}
+		entry, err := entryRow(ctx, t, c.Ref)
 		if err != nil {
 			return err
 		}
-		if !stands[entry] {
-			if err := projectCap(ctx, t, entry, &sys.Caps[i]); err != nil {
+		if services := fmt.Sprintf("%d", c.Services); stands[entry] != services {
+			if err := projectCap(ctx, t, entry, c, services); err != nil {
 				return err
 			}
 		}
@@ -61,14 +67,19 @@ func projectCaps(ctx context.Context, t *tx, sys *marketplace.System) error {
 	return nil
 }
 
-func projectCap(ctx context.Context, t *tx, entry int64, c *marketplace.Cap) error {
-	if err := t.exec(ctx, "INSERT INTO cap (entry, percent, starts) VALUES (?, ?, ?)", entry, c.Percent, c.From); err != nil {
+func projectCap(ctx context.Context, t *tx, entry int64, c *marketplace.Cap, services string) error {
+	if err := t.exec(ctx, "INSERT OR REPLACE INTO cap (entry, percent, starts, services) VALUES (?, ?, ?, ?)", entry, c.Percent, c.From, services); err != nil {
 		return err
 	}
-	for area := range c.Areas {
-		most, a, _ := c.Limit(area)
-		if err := t.exec(ctx, "INSERT INTO cap_area (cap, area, average, most) VALUES (?, ?, ?, ?)", entry, area, a.Average, most); err != nil {
-			return err
+	for in := range marketplace.PricedServices + 1 {
+		if in&^marketplace.PricedServices != 0 {
+			continue
+		}
+		for area := range c.Areas {
+			most, _ := c.LimitWith(area, in)
+			if err := t.exec(ctx, "INSERT OR REPLACE INTO cap_area (cap, area, included, most) VALUES (?, ?, ?, ?)", entry, area, in, most); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

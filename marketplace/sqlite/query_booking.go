@@ -38,6 +38,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		}
 		d.BookingRow, d.Fold = rows[0], *b
 		d.Total = b.Total()
+		d.AvgWeek = a.sys.AverageUnder(b.Cap, b.Area, b.Included)
 		d.Occupier = f.room.Facts.Shared
 		check := f.room.RightToRent(b, a.now)
 		d.RTRFrom, d.RTRNeeded = check.From, check.Needed

@@ -16,6 +16,9 @@ func (s *Store) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error
 		current, _ := a.sys.CapOn(a.today)
 		for i := range a.sys.Caps {
 			c := &a.sys.Caps[i]
+			if !c.CeilingOf.IsZero() {
+				continue
+			}
 			p, err := a.capPolicy(ctx, c)
 			if err != nil {
 				return err
@@ -30,7 +33,7 @@ func (s *Store) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error
 	return rows, err
 }
 
-// CapPreview implements marketplace.Queries.
+// CapPreview implements marketplace.Queries, with the published sums for services.
 func (s *Store) CapPreview(ctx context.Context, percent int, areas []marketplace.CapArea) (marketplace.CapPreview, error) {
 	policy := marketplace.Cap{Percent: percent, Areas: map[string]marketplace.CapArea{}}
 	for _, a := range areas {
@@ -38,15 +41,16 @@ func (s *Store) CapPreview(ctx context.Context, percent int, areas []marketplace
 	}
 	p := marketplace.CapPreview{In: []marketplace.AreaCount{}}
 	err := s.ask(ctx, func(a *asking) error {
-		// A cap is the same for every room of an area, so each rent of an area is looked at once.
+		policy.Services = marketplace.PublishedServices(a.today)
 		over := map[string]int{}
-		err := a.each(ctx, "SELECT r.area, r.week, count(*) FROM room r WHERE "+roomStateAt+" = 1 GROUP BY r.area, r.week", []any{a.today}, func(scan scanner) error {
+		err := a.each(ctx, "SELECT r.area, r.included, r.week, count(*) FROM room r WHERE "+roomStateAt+" = 1 GROUP BY r.area, r.included, r.week", []any{a.today}, func(scan scanner) error {
 			var area string
 			var week marketplace.Pence
+			var in marketplace.Included
 			var n int
-			err := scan(&area, &week, &n)
+			err := scan(&area, &in, &week, &n)
 			p.Live += n
-			if limit, _, ok := policy.Limit(area); ok && week > limit {
+			if limit, average := policy.LimitWith(area, in); average > 0 && week > limit {
 				over[area] += n
 				p.Over += n
 			}
@@ -86,6 +90,6 @@ func (a *asking) capPolicy(ctx context.Context, c *marketplace.Cap) (marketplace
 	if p.By, err = a.person(ctx, author.Person); err != nil {
 		return p, err
 	}
-	_, err = one(ctx, a, "SELECT count(*) FROM cap_area c CROSS JOIN room r ON r.area = c.area AND r.week > c.most WHERE c.cap = ? AND r.state = 1", []any{entry}, &p.Over)
+	_, err = one(ctx, a, "SELECT count(*) FROM cap_area c CROSS JOIN room r ON r.area = c.area AND r.included = c.included AND r.week > c.most WHERE c.cap = ? AND r.state = 1", []any{entry}, &p.Over)
 	return p, err
 }

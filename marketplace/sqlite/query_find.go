@@ -64,7 +64,8 @@ type finder struct {
 // another table come last.
 const spotSuits = `s.features & ?2 = ?2 AND s.lapses > ?3 AND s.guests >= ?4 AND (?5 = 0 OR s.bathroom = ?5) AND ?6 >> s.supply & 1
 	AND (?7 = '' OR s.host_org = ?7) AND s.min_nights <= ?8 AND s.max_nights >= ?9 AND s.notice_days <= ?10 AND s.week <= ?11
-	AND s.week <= ifnull((SELECT c.most FROM cap_area c WHERE c.cap = ?12 AND c.area = s.area), s.week)
+	AND (s.week <= ifnull((SELECT c.most FROM cap_area c WHERE c.cap = ?12 AND c.area = s.area AND c.included = 0), s.week)
+		OR s.week <= (SELECT c.most FROM room r CROSS JOIN cap_area c ON c.cap = ?12 AND c.area = r.area AND c.included = r.included WHERE r.room = s.room))
 	AND ifnull((SELECT b.ends FROM busy b WHERE b.room = s.room AND b.starts < ?13 ORDER BY b.starts DESC LIMIT 1), 0) <= ?14`
 
 // cellSuits are the conditions on a row of cell: no room in another cell suits.

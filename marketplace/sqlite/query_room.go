@@ -63,8 +63,8 @@ func (a *asking) fillCap(ctx context.Context, d *marketplace.RoomDetail) error {
 		return nil
 	}
 	d.CapPercent = policy.Percent
-	d.CapWeek, d.CapArea, _ = policy.Limit(d.Facts.Area)
-	d.AvgWeek = d.CapArea.Average
+	d.CapArea, d.CapBasis = policy.Areas[d.Facts.Area], policy.Basis(d.Facts.Area, d.Facts.Included)
+	d.CapWeek, d.AvgWeek = policy.LimitWith(d.Facts.Area, d.Facts.Included)
 	d.Reprice = d.State != marketplace.RoomRetired && d.Room.Reprice(a.sys, a.today)
 	text, err := a.s.text(ctx, a.querier, policy.Ref)
 	d.CapSource = text[marketplace.FieldSource]

@@ -12,7 +12,7 @@ import (
 const roomStateAt = "iif(r.state = 1 AND r.lapses <= ?, 5, r.state)"
 
 // overCap tells whether a room's rent is over the cap, with the policy's row as its argument.
-const overCap = "r.week > (SELECT c.most FROM cap_area c WHERE c.cap = ? AND c.area = r.area)"
+const overCap = "r.week > (SELECT c.most FROM cap_area c WHERE c.cap = ? AND c.area = r.area AND c.included = r.included)"
 
 // roomFrom is the tables of a room list; the host's name is joined for what people search by.
 const roomFrom = ` FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = 1
@@ -102,7 +102,7 @@ func (a *asking) policy(ctx context.Context) (int64, error) {
 	return entryRow(ctx, a.querier, c.Ref)
 }
 
-const roomColumns = `r.room, r.id, t.value, r.outcode, r.area, r.week, ` + roomStateAt + `, r.pending, r.host_org, r.host, n.value, r.supply, r.photo,
+const roomColumns = `r.room, r.id, t.value, r.outcode, r.area, r.included, r.week, ` + roomStateAt + `, r.pending, r.host_org, r.host, n.value, r.supply, r.photo,
 	r.home, r.sealed, r.state,
 	(SELECT count(*) FROM booking b WHERE b.room = r.room AND ` + bookingStateAt + ` IN (1, 2, 3, 4, 13)),
 	(SELECT min(b.starts) FROM booking b WHERE b.room = r.room AND b.starts >= ? AND b.held_to > 0)`
@@ -118,10 +118,11 @@ func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]marke
 		var stored marketplace.RoomState
 		var host marketplace.ID
 		var sealed string
-		err := scan(nil, &r.Room, &r.Title, &r.Outcode, &r.Area, &r.Week, &r.State, &r.Pending, &r.HostOrg, &host, &r.HostName, &r.Supply, &r.Photo,
+		var in marketplace.Included
+		err := scan(nil, &r.Room, &r.Title, &r.Outcode, &r.Area, &in, &r.Week, &r.State, &r.Pending, &r.HostOrg, &host, &r.HostName, &r.Supply, &r.Photo,
 			&r.Home, &sealed, &stored, &r.Open, &r.NextFrom)
 		r.Title = titleOf(r.Title, r.Outcode)
-		r.CapWeek, _ = a.capOf(r.Area)
+		r.CapWeek, _ = a.capOf(r.Area, in)
 		r.Reprice = stored != marketplace.RoomRetired && r.CapWeek > 0 && r.Week > r.CapWeek
 		rows, entries = append(rows, r), append(entries, sealed)
 		return err

@@ -122,15 +122,16 @@ func (t task) pairingWords(ctx context.Context, a *asking) (title, detail string
 func (t task) listingWords(ctx context.Context, a *asking) (title, detail string, err error) {
 	var name, outcode, area string
 	var week marketplace.Pence
+	var in marketplace.Included
 	var lapses marketplace.Date
-	if _, err := one(ctx, a, "SELECT t.value, r.outcode, r.area, r.week, r.lapses FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = 1 WHERE r.room = ?",
-		[]any{t.row}, &name, &outcode, &area, &week, &lapses); err != nil {
+	if _, err := one(ctx, a, "SELECT t.value, r.outcode, r.area, r.included, r.week, r.lapses FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = 1 WHERE r.room = ?",
+		[]any{t.row}, &name, &outcode, &area, &in, &week, &lapses); err != nil {
 		return "", "", err
 	}
 	name = titleOf(name, outcode)
 	switch t.kind {
 	case marketplace.TaskReprice:
-		most, _ := a.capOf(area)
+		most, _ := a.capOf(area, in)
 		return fmt.Sprintf("%s is over the cap: %s", name, week.Week()),
 			fmt.Sprintf("The cap for %s is %s now. Lower the rent, so that leads find the room again. Agreed bookings keep theirs.", area, most.Week()), nil
 	case marketplace.TaskReconfirm:

@@ -195,7 +195,7 @@ func (a *asking) listingTasks(ctx context.Context) ([]task, error) {
 		own    = " WHERE r.host = ? AND r.state = 1 AND "
 		looked = ` WHERE (r.host IS NULL AND r.host_org IN (SELECT value FROM json_each(?)) OR r.host IN (SELECT unhex(value) FROM json_each(?)) AND r.host_left = 0)
 			AND r.state = 1 AND `
-		over = "SELECT r.room, r.id, 0 FROM cap_area c CROSS JOIN room r ON r.area = c.area AND r.week > c.most"
+		over = "SELECT r.room, r.id, 0 FROM cap_area c CROSS JOIN room r ON r.area = c.area AND r.included = c.included AND r.week > c.most"
 	)
 	soon := a.today + reconfirmSoon
 	var all []task

@@ -46,6 +46,7 @@ func (u *unpacker) booking(policies map[int64]marketplace.Ref, b *marketplace.Bo
 	b.State, b.ConfirmBy = marketplace.BookingState(u.number()), marketplace.Instant(u.number())
 	b.Week = marketplace.Pence(u.number())
 	b.Cap = policies[u.number()]
+	b.Included = marketplace.Included(u.number())
 	b.Area = u.text()
 	b.Facts.GuestOrg = u.text()
 	b.Facts.Groups = append(b.Facts.Groups[:0], u.text())

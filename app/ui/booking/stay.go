@@ -37,7 +37,7 @@ func (s *screen) stay() fyne.CanvasObject {
 	}
 	add("Asked by", s.lead())
 	add("Host", s.host()+hostOrg(s.b.HostName, s.orgName(s.b.HostOrg)))
-	if note, _ := listing.PriceNote(s.b.Week, s.b.room.AvgWeek); note != "" {
+	if note, _ := listing.PriceNote(s.b.Week, s.b.AvgWeek); note != "" {
 		add("Fair price", "About "+s.b.Week.Week()+", "+note)
 	}
 	add("Note to the host", s.b.Note)

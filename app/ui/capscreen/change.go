@@ -24,9 +24,6 @@ const (
 	averagesOwn       = "own"
 )
 
-// firstPercent is what a first cap is suggested at: the product's default.
-const firstPercent = 90
-
 // form is the change of the cap, while it is filled in.
 type form struct {
 	s       *screen
@@ -66,7 +63,7 @@ func (f *form) build() {
 	s := f.s
 	percent := f.base.Percent
 	if percent == 0 {
-		percent = firstPercent
+		percent = int(marketplace.RuleOn("cap_percent", s.today()).Number)
 	}
 	f.percent = xwidget.NewNumberField(1, 100)
 	f.percent.Suffix = "%"
@@ -105,7 +102,7 @@ func (f *form) build() {
 	ground.Radius = look.CardRadius
 	f.content = xwidget.VBox(look.Space16, f.wrong, xwidget.Columns(2, 220, look.Space16, f.percentField, f.fromField),
 		xwidget.Stack(ground, xwidget.Pad(12, f.preview)),
-		xwidget.NewField("The averages", "", f.which), f.ownBox, f.sourceField)
+		xwidget.NewField("The averages", "Without bills and meals: Settle adds those where a rent includes them.", f.which), f.ownBox, f.sourceField)
 }
 
 // names is the areas that can be given an average.
@@ -141,7 +138,7 @@ func (f *form) read() (c marketplace.SetCap, ok bool) {
 		err = xwidget.ErrNoDay
 	}
 	fine = f.fromField.Check(err) && fine
-	c = marketplace.SetCap{Percent: percent, Source: f.source.Text()}
+	c = marketplace.SetCap{Percent: percent, Source: f.source.Text(), Services: marketplace.PublishedServices(f.s.today())}
 	if !on.IsZero() {
 		c.From = marketplace.NewDate(on.Date())
 	}

@@ -80,7 +80,11 @@ func (s *screen) show() {
 		return
 	}
 	s.header.SetTitle("Rent cap", s.matters())
-	s.put(s.tiles(p), s.table(p), xwidget.Columns(2, 360, look.PageGap, s.source(p), s.history()))
+	var services fyne.CanvasObject = xwidget.NewInsetText(p.Services.Note(s.today()))
+	if p.Now && p.Services == (marketplace.Services{}) {
+		services = xwidget.NewBanner(xwidget.BannerInfo, "", p.Services.Note(s.today()))
+	}
+	s.put(s.tiles(p), services, s.table(p), xwidget.Columns(2, 360, look.PageGap, s.source(p), s.history()))
 }
 
 // mayChange tells whether this person sets the cap.
@@ -145,6 +149,9 @@ func (s *screen) tiles(p marketplace.CapPolicy) fyne.CanvasObject {
 func (s *screen) source(p marketplace.CapPolicy) fyne.CanvasObject {
 	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Body, p.Source),
 		xwidget.NewText(xwidget.Body, "The estimated average of an area is its published base rate times the factor by which the middle rent of a list of rents exceeds the rent at that percentile. The cap is a percentage of it, rounded down to a penny."))
+	if age := p.Age(s.today()); age != "" {
+		parts.Add(xwidget.NewText(xwidget.Body, age))
+	}
 	if p.By != "" {
 		parts.Add(xwidget.NewText(xwidget.Muted, "Set by "+p.By+" on "+p.At.Date().Long()+"."))
 	}

@@ -50,13 +50,14 @@ func (a *areas) Len() int { return len(a.names) }
 // Row fills the cells of an area.
 func (a *areas) Row(i int, cells []xwidget.Cell) (string, bool) {
 	limit, area, _ := a.policy.Limit(a.names[i])
-	text := []string{a.names[i], "", "", "", "", "", area.Average.String(), limit.String()}
+	withBills, _ := a.policy.LimitWith(a.names[i], marketplace.IncludesBills)
+	text := []string{a.names[i], "", "", "", "", "", area.Average.String(), limit.String(), withBills.String()}
 	if area.Base > 0 {
 		text[1], text[2], text[3] = area.Base.String(), area.Effective.Short(), ordinal(area.Percentile)
 		text[4], text[5] = xwidget.FormatCount(area.Sample), fmt.Sprintf("%.4f", float64(area.Factor)/10000)
 	}
 	for j := range text {
-		cells[j] = xwidget.Cell{Text: text[j], Bold: j == 0 || j == len(text)-1}
+		cells[j] = xwidget.Cell{Text: text[j], Bold: j == 0 || j >= len(text)-2}
 	}
 	return "", true
 }
@@ -87,12 +88,13 @@ func (s *screen) table(p marketplace.CapPolicy) fyne.CanvasObject {
 	grid := xwidget.NewGrid([]xwidget.Column{
 		{Title: "Area", Flex: 2},
 		{Title: "Base rate", Width: 88, Align: right},
-		{Title: "Since", Width: 108, Align: right, HideBelow: 960},
-		{Title: "Percentile", Width: 92, Align: right, HideBelow: 880},
-		{Title: "Rents", Width: 64, Align: right, HideBelow: 600},
-		{Title: "Factor", Width: 76, Align: right, HideBelow: 700},
+		{Title: "Paid from", Width: 108, Align: right, HideBelow: 1060},
+		{Title: "Percentile", Width: 92, Align: right, HideBelow: 940},
+		{Title: "Rents", Width: 64, Align: right, HideBelow: 700},
+		{Title: "Factor", Width: 76, Align: right, HideBelow: 800},
 		{Title: "Average", Width: 92, Align: right},
 		{Title: "Cap a week", Width: 104, Align: right},
+		{Title: "With bills", Width: 96, Align: right},
 	}, source)
 	room := xwidget.NewSurface("")
 	room.Least = fyne.NewSize(1, float32(min(tableRows, max(1, len(source.names)))+1)*44+8)

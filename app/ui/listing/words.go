@@ -117,3 +117,11 @@ func Lower(label string) string {
 func Dates(r marketplace.Range) string {
 	return r.String() + ", " + xwidget.CountOf(r.Nights(), "night", "nights")
 }
+
+// CapNote says how a room's cap comes about. source is the policy's, which counts for an average that was entered.
+func CapNote(basis string, area marketplace.CapArea, source string, today marketplace.Date) string {
+	if area.Origin() != "" {
+		source = fmt.Sprintf("%d in 100 rents lay below that allowance, %s. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
+	}
+	return strings.TrimSpace("The cap is " + basis + ". " + source)
+}

@@ -304,7 +304,7 @@ func areaOptions(policy *marketplace.CapPolicy) []xwidget.Option {
 	var all []xwidget.Option
 	for name := range policy.Areas {
 		limit, _, _ := policy.Limit(name)
-		all = append(all, xwidget.Option{Value: name, Label: name, Note: "cap " + limit.String()})
+		all = append(all, xwidget.Option{Value: name, Label: name, Note: "cap " + limit.String() + " without bills"})
 	}
 	slices.SortFunc(all, func(a, b xwidget.Option) int { return strings.Compare(a.Label, b.Label) })
 	return all

@@ -1,20 +1,20 @@
 package listroom
 
 import (
-	"fmt"
-
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
 // priceStep asks for the rent, with the fair-price meter beside it while one types.
 type priceStep struct {
-	s    *screen
-	area string
+	s        *screen
+	area     string
+	included marketplace.Included
 
 	week   *xwidget.MoneyField
 	fWeek  *xwidget.Field
@@ -70,14 +70,13 @@ func (p *priceStep) now() marketplace.Pence {
 	return marketplace.Pence(pence)
 }
 
-// limit is the cap of the room's area under the policy in force, with its figures.
-func (p *priceStep) limit() (marketplace.Pence, marketplace.CapArea) {
-	limit, area, _ := p.s.policy.Limit(p.area)
-	return limit, area
+// limit is the room's cap under the policy in force, and the average that its rent is compared with.
+func (p *priceStep) limit() (limit, average marketplace.Pence) {
+	return p.s.policy.LimitWith(p.area, p.included)
 }
 
 func (p *priceStep) check(a *answers, how strict) []string {
-	p.area = a.Area
+	p.area, p.included = a.Area, a.Included
 	limit, _ := p.limit()
 	_, err := p.week.Pence()
 	kept := p.s.room != nil && a.Week == p.s.room.Week && how == forDraft // an agreed price is not set anew
@@ -96,36 +95,19 @@ func (p *priceStep) check(a *answers, how strict) []string {
 	return nil
 }
 
-// overCap says what the cap is, where it comes from and which rent would pass.
+// overCap is the refusal of a rent over the cap.
 func (p *priceStep) overCap(week marketplace.Pence) string {
-	limit, area := p.limit()
-	return fmt.Sprintf("%s is over the cap for %s: %s, which is %d %% of the average of %s (%s). List it at %s or less.",
-		week.Week(), p.area, limit.Week(), p.s.policy.Percent, area.Average, sourceOf(p.s.policy, area), limit)
-}
-
-// sourceOf says in a few words where an area's average comes from.
-func sourceOf(policy *marketplace.CapPolicy, a marketplace.CapArea) string {
-	source := policy.Source
-	if a.Base > 0 && !a.Effective.IsZero() {
-		source = "estimated from the Local Housing Allowance of " + a.Effective.Long()
-	}
-	if source == "" {
-		source = "the cap policy of " + policy.From.Long()
-	}
-	if a.Sample > 0 {
-		source += ", " + xwidget.CountOf(a.Sample, "rent", "rents") + " in the list"
-	}
-	return source
+	return marketplace.Sentence(p.s.policy.Check(week, p.area, p.included))
 }
 
 func (p *priceStep) shown(a *answers) {
-	p.area = a.Area
+	p.area, p.included = a.Area, a.Included
 	p.typed()
 }
 
 // typed shows what the price that stands in the field means. What was wrong with the one before is not said of it.
 func (p *priceStep) typed() {
-	limit, area := p.limit()
+	limit, average := p.limit()
 	if week := p.now(); p.fWeek.Error != "" && week > 0 {
 		if limit > 0 && week > limit {
 			p.fWeek.SetError(p.overCap(week))
@@ -134,7 +116,7 @@ func (p *priceStep) typed() {
 			p.s.summary.Update()
 		}
 	}
-	p.meter.Area, p.meter.Cap, p.meter.Average, p.meter.Price = p.area, int64(limit), int64(area.Average), int64(p.now())
+	p.meter.Area, p.meter.Cap, p.meter.Average, p.meter.Price = p.area, int64(limit), int64(average), int64(p.now())
 	p.meter.Refresh()
 	p.meter.Hidden = limit <= 0
 	p.atCap.Hidden = limit <= 0 || p.now() == limit
@@ -143,8 +125,7 @@ func (p *priceStep) typed() {
 	p.means.Hidden = p.means.Content == ""
 	p.source.Content = "Choose the rental area in the first step to see its cap."
 	if limit > 0 {
-		p.source.Content = fmt.Sprintf("The cap is %d %% of the average weekly rent of a shared room in %s, %s: %s.",
-			p.s.policy.Percent, p.area, area.Average, sourceOf(p.s.policy, area))
+		p.source.Content = listing.CapNote(p.s.policy.Basis(p.area, p.included), p.s.policy.Areas[p.area], p.s.policy.Source, p.s.today())
 	}
 	p.box.Refresh()
 	if p.s.ready {
@@ -174,6 +155,8 @@ func (p *priceStep) meaning() string {
 func (p *priceStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Why is there a cap?", Body: "A colleague who has just arrived cannot compare. The cap keeps every room below the average of its area, and the same for everybody."},
+		{Heading: "Bills and meals", Body: p.s.policy.Services.Note(p.s.today())},
+		{Heading: "Nothing on top", Body: p.s.rule("fees")},
 		{Heading: "Bookings already agreed", Body: "They keep their price, whatever you set here and however the cap changes."},
 		{Heading: "Tax", Body: "Rent up to the Rent a Room limit of the tax year is free of income tax (HS223). This is not tax advice."},
 	}

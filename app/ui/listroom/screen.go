@@ -251,3 +251,8 @@ func (s *screen) Leave() string {
 	}
 	return "What you have filled in is not saved yet. Choose “Save as a draft” to keep it for later."
 }
+
+func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
+
+// rule is what the law says today.
+func (s *screen) rule(keys ...string) string { return marketplace.RuleText(s.today(), keys...) }

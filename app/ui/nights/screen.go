@@ -200,7 +200,7 @@ func (s *screen) groupName(code string) string {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "What counts as a night", Body: "A night on which a guest was there: from the day marked as arrived up to the day marked as left, and never after today. Two people in one room are one night. Planned nights are agreed and still to come; they are shown apart."},
-		{Heading: "The saving", Body: "The estimated area average for a shared room, less the rent agreed, for the nights slept. The average is an estimate: the rent cap page shows where each comes from."},
+		{Heading: "The saving", Body: "The estimated area average for a shared room, with the cap’s sums for bills and meals where the rent includes them, less the rent agreed, for the nights slept. The average is an estimate: the rent cap page shows where each comes from."},
 		{Heading: "Behind a figure", Body: "Choose a tile, or a row with Enter or a click, to see the stays behind it. Each opens its booking."},
 		{Heading: "Exports", Body: "What leaves this computer hides small numbers: figures with fewer than eight people, or one room, behind them become a star, and so do others that would give them away. A coordinator can make an internal report with every figure; each page of it says so."},
 		{Heading: "Organisations that changed", Body: "Follow successors counts the nights of an organisation that ended under the one that followed it, so that a series does not break."},

@@ -112,7 +112,7 @@ func quietRoom() *fake {
 		StateNow: marketplace.RoomLive, Title: "Quiet double room near the hospital",
 		Description: "A calm, light room at the back of the house, ten minutes on foot from the Royal Surrey. You have a desk, a lock on your door and your own shelf in the fridge.",
 		Rules:       "No smoking in the house. Please be quiet after 22:00. Guests by arrangement.",
-		CapWeek:     11771, AvgWeek: 13079, CapPercent: 90, CapSource: "LHA shared rate",
+		CapWeek:     11771, AvgWeek: 13079, CapPercent: 90, CapBasis: "90 % of an estimated average", CapSource: "LHA shared rate",
 		CapArea:  marketplace.CapArea{Area: "Guildford", Average: 13079, Base: 11507, Percentile: 30, Sample: 217, Effective: marketplace.NewDate(2026, time.April, 1)},
 		HostName: "Amara Obi", HostOrgName: "Royal Surrey NHS Foundation Trust",
 		Busy: []marketplace.Busy{

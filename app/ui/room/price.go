@@ -1,11 +1,10 @@
 package room
 
 import (
-	"fmt"
-
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -52,7 +51,7 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, today ma
 		}
 	}
 	p.meter.Area, p.meter.Price, p.meter.Cap, p.meter.Average = d.Facts.Area, int64(d.Week), int64(d.CapWeek), int64(d.AvgWeek)
-	p.source.Content = sourceOf(&d)
+	p.source.Content = sourceOf(&d, today)
 	p.card.Refresh()
 }
 
@@ -103,41 +102,9 @@ func asked(d *marketplace.RoomDetail, dates marketplace.Range) string {
 }
 
 // sourceOf says where the cap and the average come from.
-func sourceOf(d *marketplace.RoomDetail) string {
-	a := d.CapArea
+func sourceOf(d *marketplace.RoomDetail, today marketplace.Date) string {
 	if d.CapWeek == 0 {
 		return "There is no figure for this area yet. A coordinator can add it on the page Rent cap."
 	}
-	s := fmt.Sprintf("The cap is %d %% of the estimated average.", d.CapPercent)
-	source := d.CapSource
-	if a.Base > 0 && !a.Effective.IsZero() {
-		source = fmt.Sprintf("Local Housing Allowance of %s, %s", a.Effective.Long(), a.Base.Week())
-		if a.Percentile > 0 {
-			source += fmt.Sprintf(" (the %s percentile)", ordinal(a.Percentile))
-		}
-	}
-	if source != "" {
-		s += " The average comes from: " + source
-		if a.Sample > 0 {
-			s += ", and " + xwidget.CountOf(a.Sample, "rent", "rents") + " in the area"
-		}
-		s += "."
-	}
-	return s
-}
-
-// ordinal is a number as 30th.
-func ordinal(n int) string {
-	ending := "th"
-	if n/10%10 != 1 {
-		switch n % 10 {
-		case 1:
-			ending = "st"
-		case 2:
-			ending = "nd"
-		case 3:
-			ending = "rd"
-		}
-	}
-	return fmt.Sprintf("%d%s", n, ending)
+	return listing.CapNote(d.CapBasis, d.CapArea, d.CapSource, today)
 }

@@ -30,8 +30,8 @@ func TestThePageSaysWhatTheRoomIs(t *testing.T) {
 	_, _, page := open(t, quietRoom(), route)
 	wants(t, page, "Quiet double room near the hospital", "£96.00 a week, £192.00 for 14 nights. About 1 km from Royal Surrey County Hospital. GU2, Guildford.",
 		"or £13.71 a night", "7 December 2026 to 21 December 2026", "£192.00 for 14 nights", "Free on these nights",
-		"Another request for some of them waits", "£21.71 a week under the cap for Guildford", "The cap is 90 % of the estimated average.",
-		"Local Housing Allowance of 1 April 2026, £115.07 a week (the 30th percentile), and 217 rents", "Lock on the door", "Double bed",
+		"Another request for some of them waits", "£21.71 a week under the cap for Guildford", "The cap is 90 % of an estimated average",
+		"30 in 100 rents lay below that allowance, £115.07 a week", "Lock on the door", "Double bed",
 		"2 adults, who speak English and", "Bills, council tax and internet", "From 7 nights to 90 nights", "No smoking in the house.",
 		"Excluded occupier", "reasonable notice", "Right to rent", "9 November 2026", "never a document", "Amara Obi", "Royal Surrey NHS Foundation Trust",
 		"The address and the phone number are shown", "Suspend this room")

@@ -115,7 +115,8 @@ type Booking struct {
 	Late    []LateNights  // nights that were over when they were written down
 	known   Range         // the stay as written down so far
 
-	waits bool // the keeper's acceptance holds nights and rests on entries that are not here
+	ending Ref  // the entry that ended it
+	waits  bool // the keeper's acceptance holds nights and rests on entries that are not here
 }
 
 // Step is one step of a booking's history: who did what, when.
@@ -162,6 +163,8 @@ type Arrival struct {
 	LandsSince   Instant // when the time of the landing was last changed
 	AirportSince Instant // and the airport
 
+	Arranged []Arrangement
+
 	Replaced []Replaced // changes that others replaced without having seen them, the newest last
 	Heads    []Ref      // see [Merged]
 }
@@ -199,7 +202,8 @@ type Pairing struct {
 	FinishedOn Date
 	Contacts   []ContactLogged
 
-	TakenBackBy Side // who ended it: SideHost is the volunteer's
+	TakenBackBy Side    // who ended it: SideHost is the volunteer's
+	CalledOff   Instant // when a lead took back what the volunteer had accepted
 
 	Held bool // the keeper holds a place for it; a pairing that others ended holds it until the keeper's next entry
 

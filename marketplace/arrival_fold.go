@@ -28,6 +28,8 @@ func FoldArrival(sys *System, entries []*Entry) (*Arrival, []Verdict) {
 			return a.change(sys, e, actor, &fact.Facts, &m)
 		case *RecordEdited:
 			return m.judge(e)
+		case *ArrivalStep:
+			return a.takeStep(e, fact)
 		case *ArrivalClosed:
 			if a.Closed {
 				return Void, "closed"

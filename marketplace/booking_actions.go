@@ -2,6 +2,9 @@ package marketplace
 
 import "slices"
 
+// comesEarly is how many days before the first night an arrival is offered to be marked.
+const comesEarly = 14
+
 // Actions is what one side may do with the booking now, the most likely first.
 func (b *Booking) Actions(now Instant, side Side) []BookingAction {
 	var can []BookingAction
@@ -25,6 +28,7 @@ func (b *Booking) Actions(now Instant, side Side) []BookingAction {
 		offer(host && b.State == StateAccepted && b.Held.Nights() > 0, ActRelease)
 	case StateConfirmed:
 		offer(today >= b.Dates.From, ActArrived, ActNoShow)
+		offer(today < b.Dates.From && today >= b.Dates.From-comesEarly, ActArrived)
 		offer(host || guest, ActCancel)
 		offer(guest, ActMove)
 	case StateArrived:
@@ -40,6 +44,10 @@ func (b *Booking) Actions(now Instant, side Side) []BookingAction {
 	}
 	offer(state == StateArrived, ActArrived) // to put the date right
 	offer(state == StateCompleted || state == StateEndedEarly, ActArrived, ActLeft)
+	if state == StateExpired || state == StateNoShow || state == StateCancelled { // the guest may have come all the same
+		offer(today > b.Dates.From, ActArrived)
+		offer(!b.ArrivedOn.IsZero(), ActLeft)
+	}
 	if !host && !guest {
 		return nil
 	}

@@ -1,5 +1,7 @@
 package marketplace
 
+import "slices"
+
 // bookingOf is a booking with its room.
 func bookingOf(v View, id ID) (*Room, *Booking, error) {
 	r, err := v.RoomOfBooking(id)
@@ -191,21 +193,22 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 	if b.StateAt(now) != StateAccepted {
 		return nil, b.refuse(v, r)
 	}
-	for _, person := range b.Facts.People {
-		other, err := v.BookedElsewhere(person, b.Dates, b.ID)
+	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}
+	for i, person := range b.Facts.People {
+		elsewhere, void, err := bedElsewhere(v, person, b.Dates, b.ID)
 		if err != nil {
 			return nil, err
 		}
-		if other.IsZero() {
-			continue
-		}
-		_, elsewhere, err := bookingOf(v, other)
-		if err != nil {
-			return nil, err
-		}
-		if elsewhere.State == StateConfirmed {
+		if elsewhere != nil && elsewhere.State == StateConfirmed {
 			return nil, Errorf(Refused, "Another room is confirmed for the same nights, from %s. Cancel one of the two.", elsewhere.Dates)
 		}
+		// The new bed takes the place of those in rooms that take nobody, where the guest has not moved in.
+		for _, old := range void {
+			ended, err := CancelBooking{Booking: old.ID, Side: SideGuest, Reason: ReasonAlreadyPlaced}.Decide(trying{v})
+			if err == nil && i == 0 && slices.Equal(old.Facts.People, b.Facts.People) {
+				drafts = append(drafts, ended...)
+			}
+		}
 	}
-	return []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}, nil
+	return drafts, nil
 }

@@ -131,15 +131,41 @@ func (p *party) checkPeople(v View, r *Room, c RequestBooking, now Instant) erro
 				return Errorf(Refused, "You have asked for this room for %s already, from %s. Wait for the answer or withdraw it.", p.names[i], b.Facts.Dates)
 			}
 		}
-		other, err := v.BookedElsewhere(id, c.Dates, c.Instead)
+		other, _, err := bedElsewhere(v, id, c.Dates, c.Instead)
 		if err != nil {
 			return err
 		}
-		if !other.IsZero() && other != c.Booking {
+		if other != nil && other.ID != c.Booking {
 			return Errorf(Refused, "%s has a room on some of these nights already. Cancel or shorten that booking first.", p.names[i]).On("arrivals")
 		}
 	}
 	return nil
+}
+
+// bedElsewhere is a booking that gives the person a bed on some of the nights, leaving one out. It passes over those in rooms
+// that take nobody, and answers them as void.
+func bedElsewhere(v View, person ID, dates Range, except ID) (bed *Booking, void []*Booking, err error) {
+	for rest := []Range{dates}; len(rest) > 0; {
+		id, err := v.BookedElsewhere(person, rest[0], except)
+		if err != nil {
+			return nil, nil, err
+		}
+		if id.IsZero() {
+			rest = rest[1:]
+			continue
+		}
+		r, b, err := bookingOf(v, id)
+		if err != nil || r.BedOf(v.System(), b).Out == CauseNone {
+			return b, void, err
+		}
+		void = append(void, b)
+		if except.IsZero() {
+			except = id
+		} else {
+			rest = subtractRanges(rest, []Range{b.Dates})
+		}
+	}
+	return nil, void, nil
 }
 
 // count is a number with its noun: 1 night, 28 nights.

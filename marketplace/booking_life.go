@@ -371,7 +371,7 @@ func (f *roomFold) cancel(e *Entry, b *Booking, a Actor, fact *BookingCancelled)
 }
 
 func (b *Booking) end(e *Entry, state BookingState, by Side, why Reason) {
-	b.State, b.By, b.Reason, b.EndedAt = state, by, why, e.Clock.Instant()
+	b.State, b.By, b.Reason, b.EndedAt, b.ending = state, by, why, e.Clock.Instant(), e.Ref
 }
 
 // writer is the person behind an entry, as far as they are known here.

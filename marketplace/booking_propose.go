@@ -29,7 +29,7 @@ func (c ProposeChange) Decide(v View) ([]Draft, error) {
 	}
 	deadline := now + Instant(answerTime.Seconds())
 	if c.Dates.From > now.Date() {
-		deadline = answerBy(now, min(c.Dates.From, b.Dates.From))
+		deadline = answerBy(now, min(c.Dates.From, max(b.Dates.From, now.Date()+1)))
 	}
 	return []Draft{{Subject: r.ID, Fact: &ChangeProposed{Booking: b.ID, Side: c.Side, Dates: c.Dates, Week: c.Week, Deadline: deadline}}}, nil
 }

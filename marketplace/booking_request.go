@@ -58,6 +58,10 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	over, ahead := c.split(DateOf(v.Now()))
+	if over.Nights() > 0 && ahead.Nights() <= 0 {
+		return NoteStay{Room: r.ID, Arrivals: c.Arrivals, Nights: over, Note: c.Note}.Decide(v)
+	}
 	p, err := newParty(v, c.Arrivals)
 	if err != nil {
 		return nil, err
@@ -65,7 +69,6 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 	if err := checkDates(c.Dates); err != nil {
 		return nil, err
 	}
-	over, ahead := c.split(DateOf(v.Now()))
 	var drafts []Draft
 	if ahead.Nights() > 0 { // first, since its id is the one to go on with
 		c.Dates = ahead
@@ -125,18 +128,32 @@ type party struct {
 
 // newParty gathers the arrivals of a request: of one organisation that the actor answers for, each once.
 func newParty(v View, ids []ID) (*party, error) {
+	return gatherParty(v, ids, func(id ID) (*Arrival, error) {
+		a, err := speaksForArrival(v, id)
+		if err == nil && a.Closed {
+			return nil, a.refuseClosed(v).On("arrivals")
+		}
+		return a, err
+	})
+}
+
+func (a *Arrival) refuseClosed(v View) *Error {
+	return Errorf(Refused, "This arrival is closed: %s. Open it again first.", lowerFirst(a.Reason.Label())).
+		Offering(v, Way{Label: "Open it again", Do: ReopenArrival{Arrival: a.ID}})
+}
+
+// gatherParty is newParty for the arrivals that find lets through.
+func gatherParty(v View, ids []ID, find func(ID) (*Arrival, error)) (*party, error) {
 	if len(ids) == 0 || len(ids) > maxPeople {
 		return nil, Errorf(Invalid, "Choose who will stay: from 1 to %d people.", maxPeople).On("arrivals")
 	}
 	p := &party{facts: BookingFacts{Lead: v.Actor().Person}}
 	for _, id := range ids {
-		a, err := speaksForArrival(v, id)
+		a, err := find(id)
 		if err != nil {
 			return nil, err
 		}
 		switch {
-		case a.Closed:
-			return nil, Errorf(Refused, "This arrival is closed: %s. Open it again first.", lowerFirst(a.Reason.Label())).On("arrivals")
 		case slices.Contains(p.facts.People, id):
 			return nil, Errorf(Invalid, "The same person is there twice. Name everybody once.").On("arrivals")
 		case p.facts.GuestOrg != "" && p.facts.GuestOrg != a.Facts.Org:

@@ -76,7 +76,7 @@ func (c ErasePerson) Decide(v View) ([]Draft, error) {
 	}
 	return erase(v, c.Person, func(e *Entry) bool {
 		switch e.Fact.(type) {
-		case *BookingDrafted, *BookingRequested, *PairingAskedFor:
+		case *BookingDrafted, *BookingRequested, *StayNoted, *PairingAskedFor:
 			return false // who is meant to come
 		}
 		return e.Subject != sys.ID || e.Ref == p.Name
@@ -99,6 +99,8 @@ func (c EraseSubject) Decide(v View) ([]Draft, error) {
 		case *BookingDrafted:
 			return e.Subject == c.Subject || slices.Contains(fact.Facts.People, c.Subject)
 		case *BookingRequested:
+			return e.Subject == c.Subject || slices.Contains(fact.Facts.People, c.Subject)
+		case *StayNoted:
 			return e.Subject == c.Subject || slices.Contains(fact.Facts.People, c.Subject)
 		case *PairingAskedFor:
 			return e.Subject == c.Subject || fact.Arrival == c.Subject

@@ -3,7 +3,6 @@ package marketplace
 import (
 	"math"
 	"slices"
-	"time"
 )
 
 // How long before a newcomer needs something its want is shown, in days. What somebody had promised, and broke, shows at
@@ -19,10 +18,13 @@ type GapKind uint8
 
 // The kinds of gap, the worst first.
 const (
-	GapBed    GapKind = iota + 1 // nights without a bed
-	GapDouble                    // two beds for the same nights
-	GapClosed                    // will not come, and is still booked or met
-	GapPickup                    // nobody to meet them
+	GapBed          GapKind = iota + 1 // nights without a bed
+	GapDouble                          // two beds for the same nights
+	GapClosed                          // will not come, and is still booked or met
+	GapPickup                          // nobody to meet them
+	GapAstray                          // a bed for nights on which they are not here
+	GapTwoDrivers                      // somebody expects them who is not needed
+	GapCountedTwice                    // noted in two rooms for one night
 )
 
 // GapCause says what broke a plan that once held.
@@ -64,15 +66,17 @@ type Gap struct {
 
 // PlannedBed is a booking as far as a newcomer's plan rests on it.
 type PlannedBed struct {
-	Booking  ID
-	State    BookingState // as the entries say
-	Deadline Instant      // of an acceptance
-	Dates    Range
-	LeftOn   Date
-	By       Side // who ended it
-	Reason   Reason
-	Ended    Instant
-	Out      GapCause // why its room takes nobody, whatever was promised: suspended or gone
+	Booking   ID
+	State     BookingState // as the entries say
+	Deadline  Instant      // of an acceptance
+	Dates     Range
+	Room      ID
+	ArrivedOn Date
+	LeftOn    Date
+	By        Side // who ended it
+	Reason    Reason
+	Ended     Instant
+	Out       GapCause // why its room takes nobody, whatever was promised: suspended or gone
 }
 
 // PlannedPickup is a pairing with somebody who meets newcomers, as far as a plan rests on it.
@@ -90,7 +94,7 @@ type PlannedPickup struct {
 func (r *Room) BedOf(sys *System, b *Booking) PlannedBed {
 	return PlannedBed{
 		Booking: b.ID, State: b.State, Deadline: b.Lapses(), Dates: b.Dates, LeftOn: b.LeftOn, By: b.By, Reason: b.Reason, Ended: b.EndedAt,
-		Out: RoomOut(r.State, sys.HasLeft(r.Facts.Host, RoleHost)),
+		Room: r.ID, ArrivedOn: b.ArrivedOn, Out: RoomOut(r.State, sys.HasLeft(r.Facts.Host, RoleHost)),
 	}
 }
 
@@ -126,6 +130,12 @@ func (f *ArrivalFacts) Wanted() Range {
 // no time of day: each gap says when it is there.
 func GapsOf(a *Arrival, beds []PlannedBed, pickups []PlannedPickup) []Gap {
 	p := plan{arrival: a, beds: beds, pickups: pickups, wanted: a.Facts.Wanted()}
+	// A stay that is under way says how long a bed is needed, whatever the record says.
+	for _, b := range beds {
+		if b.State == StateArrived && b.Out != CauseNone || a.Facts.Nights == 0 && b.State == StateEndedEarly {
+			p.wanted.To = max(p.wanted.To, b.Dates.To)
+		}
+	}
 	// A guest who found a home of their own wants no more nights from then on.
 	for _, b := range beds {
 		if b.Reason != ReasonFoundOwnHome {
@@ -190,9 +200,9 @@ func (p *plan) spans() []Span {
 
 func (p *plan) during(s Span) []Gap {
 	if p.arrival.Closed {
-		return p.closed(s)
+		return append(p.closed(s), p.countedTwice()...)
 	}
-	return append(p.bedGaps(s), p.pickupGaps(s)...)
+	return slices.Concat(p.bedGaps(s), p.pickupGaps(s), p.countedTwice())
 }
 
 // closed is what still stands for somebody who will not come.
@@ -203,131 +213,11 @@ func (p *plan) closed(s Span) []Gap {
 		}
 	}
 	for _, h := range p.pickups {
-		if h.State == PairingAccepted {
+		if h.expects(s) {
 			return []Gap{{Kind: GapClosed, About: h.Pairing, Shows: Span{math.MinInt64, h.At}}}
 		}
 	}
 	return nil
-}
-
-func (p *plan) bedGaps(s Span) []Gap {
-	var held []Range
-	var all []Gap
-	for i, b := range p.beds {
-		if !b.holds(s) {
-			continue
-		}
-		held = append(held, b.nights())
-		for _, other := range p.beds[:i] {
-			if both := b.Dates.Clip(other.Dates); both.Nights() > 0 && b.promised(s) && other.promised(s) && other.holds(s) {
-				all = append(all, Gap{Kind: GapDouble, About: b.Booking, Nights: both, Shows: Span{math.MinInt64, startOf(both.To)}})
-			}
-		}
-	}
-	for _, missing := range subtractRanges([]Range{p.wanted}, joinRanges(held)) {
-		g := Gap{Kind: GapBed, Nights: missing, All: missing == p.wanted, Shows: Span{math.MinInt64, startOf(missing.To)}}
-		if g.Cause, g.About = p.broke(missing, s); g.Cause == CauseNone {
-			g.Shows.From = startOf(missing.From - BedAhead)
-		}
-		if g.All {
-			g.Shows.Until = max(g.Shows.Until, p.arrival.Facts.At+bedBehind*24*60*60)
-		}
-		all = append(all, g)
-	}
-	return all
-}
-
-// broke is what was to give the nights a bed and does not, the last of several.
-func (p *plan) broke(missing Range, s Span) (cause GapCause, about ID) {
-	var last Instant
-	for _, b := range p.beds {
-		if c := b.broke(missing, s); c != CauseNone && (cause == CauseNone || b.Ended >= last) {
-			cause, about, last = c, b.Booking, b.Ended
-		}
-	}
-	if cause != CauseNone || missing.From != p.wanted.From {
-		return cause, about
-	}
-	for _, b := range p.beds {
-		if b.State != StateArrived && b.promised(s) && b.holds(s) {
-			return CauseMoved, b.Booking
-		}
-	}
-	return CauseNone, ID{}
-}
-
-// promised tells whether the guest still counts on the booking.
-func (b *PlannedBed) promised(s Span) bool {
-	return b.State == StateAccepted && s.From <= b.Deadline || b.State == StateConfirmed || b.State == StateArrived
-}
-
-// holds tells whether its nights have a bed.
-func (b *PlannedBed) holds(s Span) bool {
-	return b.promised(s) && b.Out == CauseNone || b.State == StateCompleted || b.State == StateEndedEarly || b.State == StateMoved
-}
-
-// nights is those that had or have a bed.
-func (b *PlannedBed) nights() Range {
-	if b.State == StateEndedEarly || b.State == StateMoved {
-		return Range{b.Dates.From, b.LeftOn}
-	}
-	return b.Dates
-}
-
-func (b *PlannedBed) broke(missing Range, s Span) GapCause {
-	if !b.Dates.Overlaps(missing) {
-		return CauseNone
-	}
-	switch {
-	case b.promised(s):
-		return b.Out
-	case b.State == StateConflict:
-		return CauseConflict
-	case b.State == StateNoShow:
-		return CauseNotCome
-	case b.State == StateCancelled && b.By == SideHost:
-		return CauseCancelled
-	case b.State == StateEndedEarly:
-		return CauseLeft
-	case b.State == StateAccepted, b.State == StateExpired:
-		return CauseLapsed
-	}
-	return CauseNone
-}
-
-// late is how far a landing may move before whoever meets it has to know.
-const late = Instant(15 * time.Minute / time.Second)
-
-func (p *plan) pickupGaps(s Span) []Gap {
-	f := &p.arrival.Facts
-	if f.Airport == "" || f.Route == RouteDomestic {
-		return nil
-	}
-	g := Gap{Kind: GapPickup, Shows: Span{startOf(f.At.Date() - PickupAhead), f.At}}
-	for _, h := range p.pickups {
-		switch {
-		case h.State == PairingDone, h.State == PairingAsked && s.From <= h.Deadline && !h.Gone && !p.elsewhere(&h):
-			return nil
-		case h.State == PairingAccepted && h.Gone:
-			g.Cause, g.About = CauseGone, h.Pairing
-		case h.State == PairingAccepted && p.elsewhere(&h):
-			g.Cause, g.About = CauseMoved, h.Pairing
-		case h.State == PairingAccepted:
-			return nil
-		case h.State == PairingWithdrawn && h.By == SideHost && g.Cause == CauseNone:
-			g.Cause, g.About = CauseCancelled, h.Pairing
-		}
-	}
-	if g.Cause != CauseNone {
-		g.Shows.From = math.MinInt64
-	}
-	return []Gap{g}
-}
-
-// elsewhere tells whether somebody was asked to be at another time or airport than that of the landing now.
-func (p *plan) elsewhere(h *PlannedPickup) bool {
-	moved := h.At - p.arrival.Facts.At
-	return h.Asked < p.arrival.AirportSince || h.Asked < p.arrival.LandsSince && max(moved, -moved) > late
 }
 
 // startOf is the instant at which a date begins in the United Kingdom.

@@ -77,7 +77,7 @@ func TestAPlanThatNoLongerHolds(t *testing.T) {
 			p.Founder.Do(marketplace.RevokeDevice{Device: p.host.ID, Reason: marketplace.ReasonLost})
 		}},
 		"the landing moves by two weeks": {
-			func(p *planned) { p.lands(14 * 24) }, marketplace.GapBed, marketplace.CauseNone,
+			func(p *planned) { p.lands(14 * 24) }, marketplace.GapBed, marketplace.CauseMoved,
 			func(p *planned) marketplace.Range { return marketplace.Range{From: p.dates.To, To: p.dates.To + 14} },
 		},
 		"the landing moves before the bed": {

@@ -97,6 +97,7 @@ var kinds = func() map[string]kind {
 	add(of[ArrivalChanged](AggregateArrival, false))
 	add(of[ArrivalClosed](AggregateArrival, false))
 	add(of[ArrivalReopened](AggregateArrival, false))
+	add(of[ArrivalStep](AggregateArrival, false))
 	add(of[RecordEdited](AggregateUnknown, false)) // its record says what it is
 	add(of[OfferMade](AggregateOffer, true))
 	add(of[OfferChanged](AggregateOffer, false))

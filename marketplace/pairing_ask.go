@@ -49,7 +49,7 @@ func (c AskVolunteer) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if a.Closed {
-		return nil, Errorf(Refused, "This arrival is closed. Open it again first.")
+		return nil, a.refuseClosed(v)
 	}
 	if c.At.IsZero() && o.Facts.Kind == OfferPickup {
 		c.At = a.Facts.At

@@ -80,7 +80,9 @@ func (f *offerFold) accept(e *Entry, fact *PairingAnswered) (Outcome, string) {
 		p.State, p.Reason, p.AnsweredAt, p.Held, p.Claim = PairingAccepted, ReasonOther, e.Clock.Instant(), true, Ref{}
 		return Applied, ""
 	}
-	p.Held = true
+	if p.Held = true; p.TakenBackBy == SideGuest { // the volunteer had not heard of that
+		p.CalledOff = e.Clock.Instant()
+	}
 	return Void, "over"
 }
 
@@ -99,6 +101,9 @@ func (f *offerFold) takeBack(e *Entry, actor Actor, fact *PairingTakenBack) (Out
 		p.TakenBackBy = SideHost
 		if f.sys.speaks(actor, p.Facts.GuestOrg, e.date()) && f.offer.Facts.Volunteer != actor.Person {
 			p.TakenBackBy = SideGuest
+			if p.State == PairingAccepted {
+				p.CalledOff = e.Clock.Instant()
+			}
 		}
 		p.State, p.Reason, p.Claim = PairingWithdrawn, fact.Reason, Ref{}
 		return Applied, ""

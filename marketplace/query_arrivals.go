@@ -38,6 +38,9 @@ type ArrivalRow struct {
 	HasBuddy  bool
 	Buddy     PairingState
 	Ref       string
+
+	BedGap, PickupGap           Gap  // the worst that shows now; Kind is zero where none does
+	BedArranged, PickupArranged bool // outside Settle, for some of the nights or for the landing
 }
 
 // ArrivalDetail is an arrival's page.
@@ -52,4 +55,6 @@ type ArrivalDetail struct {
 	Bookings      []BookingRow
 	Pairings      []PairingRow
 	Mine          bool
+	Tasks         []Task // one for each gap that shows now
+	Arranged      []Arrangement
 }

@@ -43,6 +43,7 @@ type BookingRow struct {
 	HasChange bool
 	RTRSeen   bool
 	Via       Via // by which way the host's yes came; it means nothing before that
+	Gap       Gap // why the guest cannot count on it as it stands; Kind is zero where they can
 }
 
 // Agreed tells whether the host's side said yes to the booking as it stands or went on.

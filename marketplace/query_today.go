@@ -29,6 +29,11 @@ const (
 
 	TaskSeeRoomReplaced  TaskKind = "see_room_replaced"  // the same of a room or its home
 	TaskSeeOfferReplaced TaskKind = "see_offer_replaced" // and of an offer
+	TaskSeeBooking       TaskKind = "see_booking"        // either side: the other ended it, or noted other nights
+	TaskSeePairing       TaskKind = "see_pairing"        // a volunteer: not needed after all
+	TaskAwaitKeeper      TaskKind = "await_keeper"       // a host or registrar: a yes waits for the computer that keeps the calendar
+	TaskRenewCheck       TaskKind = "renew_check"        // a host: a safety check runs out
+	TaskCorrectStay      TaskKind = "correct_stay"       // a lead: a night counts in two rooms
 )
 
 // Task is one thing that needs this person.

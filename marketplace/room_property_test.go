@@ -354,7 +354,7 @@ func checkRoom(t fataler, sys *marketplace.System, r *marketplace.Room, today ma
 				t.Fatalf("accepted and %v", b.State)
 			}
 		}
-		if !b.ConfirmedAt.IsZero() && b.AcceptedAt.IsZero() || !b.ArrivedOn.IsZero() && b.ConfirmedAt.IsZero() {
+		if !b.ConfirmedAt.IsZero() && b.AcceptedAt.IsZero() || !b.ArrivedOn.IsZero() && b.ConfirmedAt.IsZero() && b.Noted == nil {
 			t.Fatalf("a step was left out: %+v", b)
 		}
 	}

@@ -144,6 +144,9 @@ func (r *Room) checkNobodyElse(booking ID, nights Range) error {
 			continue
 		}
 		theirs := []Range{b.Held}
+		if !b.ArrivedOn.IsZero() { // a keeper that is off has not let go of the others yet
+			theirs[0] = b.stay(nil).Clip(b.Held)
+		}
 		if b.Noted != nil {
 			theirs = b.Noted.Nights
 		}
@@ -157,6 +160,50 @@ func (r *Room) checkNobodyElse(booking ID, nights Range) error {
 		}
 	}
 	return nil
+}
+
+// NoteStay writes down nights that were slept without a booking. It is the host's side's, or the guests' leads'.
+type NoteStay struct {
+	Room     ID
+	Arrivals []ID
+	Nights   Range
+	Note     string
+}
+
+// Decide implements [Command].
+func (c NoteStay) Decide(v View) ([]Draft, error) {
+	r, err := v.Room(c.Room)
+	if err != nil {
+		return nil, err
+	}
+	today := DateOf(v.Now())
+	if err := checkDates(c.Nights); err != nil {
+		return nil, err
+	}
+	if c.Nights.To > today {
+		return nil, Errorf(Invalid, "Only nights that are over can be noted. For those from %s on a lead asks for the room.", today.Long()).On("dates")
+	}
+	find := v.Arrival
+	if !r.mayAnswer(v.System(), v.Actor(), today) {
+		find = func(id ID) (*Arrival, error) { return speaksForArrival(v, id) }
+	}
+	p, err := gatherParty(v, c.Arrivals, find)
+	if err != nil {
+		return nil, err
+	}
+	d, err := p.note(v, r, c.Nights, c.Note)
+	if err != nil {
+		return nil, err
+	}
+	if !v.System().speaks(v.Actor(), p.facts.GuestOrg, today) {
+		delete(d.Private.Seal[0].Fields, FieldName) // only aliases: the leads read the names from the arrivals
+	}
+	return []Draft{d}, nil
+}
+
+// Undo implements [Undoable].
+func (c NoteStay) Undo(r Receipt) (Command, bool) {
+	return MarkLeft{Booking: r.Began[0], On: c.Nights.From}, true
 }
 
 // split parts the dates of a request into nights that are over, which can only be noted, and those to be asked for.
@@ -175,6 +222,11 @@ func (p *party) note(v View, r *Room, nights Range, text string) (Draft, error) 
 		return Draft{}, checkOver(nights.From, today, "arrival")
 	case r.Week == 0:
 		return Draft{}, Errorf(Refused, "This room has no rent yet, so nights in it cannot be noted. Ask its host to set one.")
+	}
+	for _, b := range r.Bookings {
+		if both := b.stay(nil).Clip(nights); both.Nights() > 0 && slices.Equal(b.Facts.People, p.facts.People) {
+			return Draft{}, Errorf(NotFree, "The nights from %s are noted for this guest already.", both).On("dates")
+		}
 	}
 	if err := r.checkNobodyElse(ID{}, nights); err != nil {
 		return Draft{}, err

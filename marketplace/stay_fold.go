@@ -47,7 +47,7 @@ func (f *roomFold) noteStay(e *Entry, fact *StayNoted) (Outcome, string) {
 	}
 	b := &Booking{ID: SubjectOf(e.Ref), Began: e.Ref, Area: f.room.Facts.Area, Included: f.room.Facts.Included}
 	b.ask(e, &facts, f.room.Cap, StateCompleted)
-	b.Trail[0].What = "noted that the guest stayed from " + facts.Dates.String()
+	b.Trail[0].What = notedStep + "stayed from " + facts.Dates.String()
 	f.bookings[b.ID] = b
 	f.room.Bookings = append(f.room.Bookings, b)
 	return Applied, ""
@@ -75,10 +75,10 @@ func (f *roomFold) note(e *Entry, b *Booking, a Actor, fact *StayNoted) string {
 		return why
 	}
 	f.answer(e, b, fact)
-	what := "noted that the guest came on " + fact.Came.Long()
+	what := notedStep + "came on " + fact.Came.Long()
 	switch {
 	case fact.Came.IsZero():
-		what = "noted that the guest left on " + fact.Left.Long()
+		what = notedStep + "left on " + fact.Left.Long()
 	case !fact.Left.IsZero():
 		what += " and left on " + fact.Left.Long()
 	}

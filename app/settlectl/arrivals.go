@@ -21,24 +21,25 @@ type arrivalsCmd struct {
 
 // arrivalOut is an arrival in a list.
 type arrivalOut struct {
-	Arrival string            `json:"arrival"`
-	Name    string            `json:"name"`
-	Alias   string            `json:"alias"`
-	Org     string            `json:"org"`
-	Site    string            `json:"site,omitempty"`
-	Group   string            `json:"staff_group"`
-	Route   string            `json:"route"`
-	At      string            `json:"arrives_at"`
-	Airport string            `json:"airport,omitempty"`
-	Nights  int               `json:"nights_wanted"`
-	Needs   []string          `json:"needs"`
-	Budget  marketplace.Pence `json:"budget_week_pence,omitempty"`
-	Closed  bool              `json:"closed"`
-	Booking string            `json:"booking,omitempty"`
-	Bed     string            `json:"bed_state,omitempty"`
-	Room    string            `json:"room,omitempty"`
-	Title   string            `json:"room_title,omitempty"`
-	Ref     string            `json:"ref,omitempty"`
+	Arrival  string            `json:"arrival"`
+	Name     string            `json:"name"`
+	Alias    string            `json:"alias"`
+	Org      string            `json:"org"`
+	Site     string            `json:"site,omitempty"`
+	Group    string            `json:"staff_group"`
+	Route    string            `json:"route"`
+	At       string            `json:"arrives_at"`
+	Airport  string            `json:"airport,omitempty"`
+	Nights   int               `json:"nights_wanted"`
+	Needs    []string          `json:"needs"`
+	Budget   marketplace.Pence `json:"budget_week_pence,omitempty"`
+	Closed   bool              `json:"closed"`
+	Booking  string            `json:"booking,omitempty"`
+	Bed      string            `json:"bed_state,omitempty"`
+	Room     string            `json:"room,omitempty"`
+	Title    string            `json:"room_title,omitempty"`
+	Ref      string            `json:"ref,omitempty"`
+	Problems []string          `json:"problems,omitempty"` // what the plan lacks
 }
 
 func arrivalRow(r *marketplace.ArrivalRow) arrivalOut {
@@ -50,12 +51,22 @@ func arrivalRow(r *marketplace.ArrivalRow) arrivalOut {
 	if !r.Booking.IsZero() {
 		o.Bed = r.BedState.String()
 	}
+	for _, g := range []marketplace.Gap{r.BedGap, r.PickupGap} {
+		if g.Kind != 0 {
+			o.Problems = append(o.Problems, g.Label())
+		}
+	}
 	return o
 }
 
 // bedWords says how an arrival stands for a bed.
 func bedWords(r *marketplace.ArrivalRow) string {
-	if r.Booking.IsZero() {
+	switch {
+	case r.BedGap.Kind != 0 && r.BedState != marketplace.StateRequested:
+		return r.BedGap.Label()
+	case r.Booking.IsZero() && r.BedArranged:
+		return "Taken care of"
+	case r.Booking.IsZero():
 		return "No bed"
 	}
 	return r.BedState.Label()
@@ -106,6 +117,7 @@ type arrivalDetailOut struct {
 	Languages []string     `json:"languages"`
 	Bookings  []bookingOut `json:"bookings"`
 	Pairings  []pairingOut `json:"pairings"`
+	Arranged  []string     `json:"arranged,omitempty"` // outside Settle
 }
 
 // Run shows it.
@@ -120,32 +132,46 @@ func (c *arrivalCmd) Run(e *env) error {
 				return err
 			}
 		}
-		d, err := s.ArrivalDetail(e.ctx, id)
-		if err != nil {
-			return err
+		return e.showArrival(s, id)
+	})
+}
+
+func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
+	d, err := s.ArrivalDetail(e.ctx, id)
+	if err != nil {
+		return err
+	}
+	out := arrivalDetailOut{
+		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
+		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
+	}
+	for _, a := range d.Arranged {
+		out.Arranged = append(out.Arranged, a.Label())
+	}
+	for i := range d.Bookings {
+		out.Bookings = append(out.Bookings, bookingRow(&d.Bookings[i]))
+	}
+	for i := range d.Pairings {
+		out.Pairings = append(out.Pairings, pairingRow(&d.Pairings[i]))
+	}
+	return e.answer(out, func(p *paper) {
+		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", d.Org, "Site", d.Site, "Staff group", d.Group,
+			"Route", d.Route.Label(), "Lands", d.At.String(), "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights wanted", fmt.Sprint(d.Nights),
+			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Telephone", d.Phone, "Note", d.Note)
+		for _, said := range out.Arranged {
+			p.f("%s.\n", said)
 		}
-		out := arrivalDetailOut{
-			arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
-			Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
+		if len(d.Tasks) > 0 {
+			p.f("\n")
+			showTasks(p, d.Tasks)
 		}
-		for i := range d.Bookings {
-			out.Bookings = append(out.Bookings, bookingRow(&d.Bookings[i]))
+		if len(d.Bookings) > 0 {
+			p.f("\n")
+			showBookings(p, d.Bookings)
 		}
-		for i := range d.Pairings {
-			out.Pairings = append(out.Pairings, pairingRow(&d.Pairings[i]))
+		if len(d.Pairings) > 0 {
+			p.f("\n")
+			showPairings(p, d.Pairings)
 		}
-		return e.answer(out, func(p *paper) {
-			lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", d.Org, "Site", d.Site, "Staff group", d.Group,
-				"Route", d.Route.Label(), "Lands", d.At.String(), "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights wanted", fmt.Sprint(d.Nights),
-				"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Telephone", d.Phone, "Note", d.Note)
-			if len(d.Bookings) > 0 {
-				p.f("\n")
-				showBookings(p, d.Bookings)
-			}
-			if len(d.Pairings) > 0 {
-				p.f("\n")
-				showPairings(p, d.Pairings)
-			}
-		})
 	})
 }

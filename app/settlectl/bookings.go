@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -43,6 +44,7 @@ type bookingOut struct {
 	Arrived  string            `json:"arrived_on,omitempty"`
 	Left     string            `json:"left_on,omitempty"`
 	Via      string            `json:"accepted_via,omitempty"` // app, phone or rules, once it is accepted
+	Problem  string            `json:"problem,omitempty"`      // why the guest cannot count on it
 }
 
 func bookingRow(r *marketplace.BookingRow) bookingOut {
@@ -54,7 +56,7 @@ func bookingRow(r *marketplace.BookingRow) bookingOut {
 		Booking: r.Booking.String(), State: r.State.String(), Room: r.Room.String(), Title: r.RoomTitle, Outcode: r.Outcode, Arrival: idText(r.Arrival),
 		Guest: r.Guest, People: r.People, Arrive: r.Dates.From.String(), Leave: r.Dates.To.String(), Nights: r.Dates.Nights(), Week: r.Week,
 		HostOrg: r.HostOrg, Host: r.HostName, GuestOrg: r.GuestOrg, Group: r.Group, Deadline: instant(r.Deadline), Arrived: r.ArrivedOn.String(),
-		Left: r.LeftOn.String(), Via: via,
+		Left: r.LeftOn.String(), Via: via, Problem: r.Gap.Label(),
 	}
 }
 
@@ -91,7 +93,7 @@ func (c *bookingsCmd) Run(e *env) error {
 func showBookings(p *paper, rows []marketplace.BookingRow) {
 	var cells [][]string
 	for _, r := range rows {
-		cells = append(cells, []string{short(r.Booking), r.State.Label(), r.Dates.From.Short(), r.Dates.To.Short(), r.Guest, r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
+		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Label(), r.State.Label()), r.Dates.From.Short(), r.Dates.To.Short(), r.Guest, r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
 	table(p, "BOOKING|STATE|FIRST NIGHT|LEAVES|GUEST|GUEST OF|HOST OF|A WEEK|ROOM", cells)
 }
@@ -179,7 +181,7 @@ func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 		deadline = d.Deadline.String()
 	}
 	title, note := marketplace.OccupierNote(d.Occupier)
-	lines(p, "Booking", d.Booking.String(), "State", d.State.Label(), "Deadline", deadline, "Now", waiting, "Room", d.RoomTitle+", "+d.Outcode,
+	lines(p, "Booking", d.Booking.String(), "State", d.State.Label(), "Problem", d.Gap.Label(), "Deadline", deadline, "Now", waiting, "Room", d.RoomTitle+", "+d.Outcode,
 		"Guest", strings.Join(d.Names, ", "), "Guest of", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host of", d.HostOrg,
 		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in all", d.Fold.Rents(), d.Total), "Slept", slept,
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "Note", d.Note,

@@ -34,6 +34,8 @@ type cli struct {
 	Arrivals arrivalsCmd `cmd:"" group:"work" help:"List arrivals."`
 	Arrival  arrivalCmd  `cmd:"" group:"work" help:"Show an arrival."`
 	Close    closeCmd    `cmd:"" group:"work" help:"Say that an arrival will not come, and give back what was asked and agreed."`
+	Arranged arrangedCmd `cmd:"" group:"work" help:"Say that a bed or pickup is taken care of outside Settle."`
+	Reopen   reopenCmd   `cmd:"" group:"work" help:"Open a closed arrival again."`
 	Bookings bookingsCmd `cmd:"" group:"work" help:"List bookings."`
 	Booking  bookingCmd  `cmd:"" group:"work" help:"Show a booking."`
 	Book     bookCmd     `cmd:"" group:"work" help:"Ask for a room, answer, and see a stay through."`

@@ -40,3 +40,22 @@ func (c *closeCmd) Run(e *env) error {
 		})
 	})
 }
+
+// reopenCmd says that somebody comes after all.
+type reopenCmd struct {
+	Arrival string `arg:"" help:"Id of the arrival, or its first digits."`
+}
+
+// Run opens the arrival and shows it.
+func (c *reopenCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.arrival(s, c.Arrival)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, marketplace.ReopenArrival{Arrival: id}); err != nil {
+			return err
+		}
+		return e.showArrival(s, id)
+	})
+}

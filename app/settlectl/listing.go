@@ -322,8 +322,10 @@ func (c *listingSuspendCmd) Run(e *env) error { return c.move(e, marketplace.Roo
 
 // listingAddressCmd gives the address anew.
 type listingAddressCmd struct {
-	Address string `required:"" help:"The address: shown to a guest's leads once a booking is confirmed."`
-	Home    string `placeholder:"HOME" help:"Id of your home; the only one when left out."`
+	Phone     string `help:"Telephone, for all rooms of the home."`
+	DoorNotes string `help:"How to get in, for all rooms of the home."`
+	Address   string `required:"" help:"The address: shown to a guest's leads once a booking is confirmed."`
+	Home      string `placeholder:"HOME" help:"Id of your home; the only one when left out."`
 }
 
 // Run gives it.
@@ -333,23 +335,26 @@ func (c *listingAddressCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		homes, err := s.Homes(e.ctx)
+		if id.IsZero() {
+			return marketplace.Errorf(marketplace.NotFound, "You have no home here yet. Add one with settlectl listing home.")
+		}
+		rooms, err := s.Rooms(e.ctx, marketplace.RoomFilter{Mine: true})
 		if err != nil {
 			return err
 		}
-		for _, h := range homes {
-			if h.Home != id {
-				continue
+		give := marketplace.GiveAddress{Home: id, Address: c.Address, Phone: c.Phone, DoorNotes: c.DoorNotes}
+		for _, r := range rooms {
+			if r.Home == id {
+				give.Rooms = append(give.Rooms, r.Room)
 			}
-			if _, err := e.do(s, marketplace.ChangeHome{Home: id, LodgerLimit: h.Facts.LodgerLimit, Allowance: h.Facts.Allowance, Address: c.Address}); err != nil {
-				return err
-			}
-			return e.answer(struct {
-				Home string `json:"home"`
-			}{id.String()}, func(p *paper) {
-				p.f("The address is changed. The leads of guests who are booked here read it as well.\n")
-			})
 		}
-		return marketplace.Errorf(marketplace.NotFound, "You have no home here yet. Add one with settlectl listing home.")
+		if _, err := e.do(s, give); err != nil {
+			return err
+		}
+		return e.answer(struct {
+			Home string `json:"home"`
+		}{id.String()}, func(p *paper) {
+			p.f("The address is changed. The leads of guests who are booked here read it as well.\n")
+		})
 	})
 }

@@ -46,13 +46,17 @@ func (c *todayCmd) Run(e *env) error {
 			if len(t.Tasks) == 0 {
 				p.f("Nothing needs you today.\n")
 			}
-			for _, x := range t.Tasks {
-				p.f("%s\n    %s\n", line(x.Title), line(strings.TrimSpace(x.Detail+" "+x.Also)))
-				showWays(p, x.Ways())
-			}
+			showTasks(p, t.Tasks)
 		})
 	})
 }
 
 // sortedKeys is the keys of a map in order.
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
+
+func showTasks(p *paper, tasks []marketplace.Task) {
+	for _, x := range tasks {
+		p.f("%s\n    %s\n", line(x.Title), line(strings.TrimSpace(x.Detail+" "+x.Also)))
+		showWays(p, x.Ways())
+	}
+}

@@ -74,7 +74,28 @@ func typed(c marketplace.Command) string {
 		return words("pair ask --arrival", short(c.Arrival), "--offer", orWord(c.Offer, "OFFER"))
 	case marketplace.TakeBackPairing:
 		return words("pair take-back", short(c.Pairing), "--reason "+c.Reason.String())
-	case marketplace.ChangeHome:
+	case marketplace.Arrange:
+		if c.Gap != marketplace.GapBed {
+			c.Nights = marketplace.Range{}
+		}
+		return words("arranged", short(c.Arrival), arrangedWords[c.Gap], flag("from", c.Nights.From), flag("to", c.Nights.To))
+	case marketplace.ReopenArrival:
+		return words("reopen", short(c.Arrival))
+	case marketplace.HandKeeper:
+		return words("keeper", short(c.Room), "--hand-to", c.To.String())
+	case marketplace.HandOffer:
+		return words("keeper", short(c.Offer), "--hand-to", c.To.String())
+	case marketplace.TakeKeeper:
+		return words("keeper", short(c.Room), "--take-over")
+	case marketplace.TakeOffer:
+		return words("keeper", short(c.Offer), "--take-over")
+	case marketplace.MoveRoom:
+		if c.To == marketplace.RoomPaused {
+			return words("listing pause", short(c.Room))
+		}
+	case marketplace.ChangeRoom:
+		return words("listing checks", short(c.Room), "--gas DATE")
+	case marketplace.GiveAddress:
 		return words("listing address --home", short(c.Home), "--address ADDRESS")
 	case marketplace.CloseArrival:
 		return words("close", short(c.Arrival), "--reason "+c.Reason.String())
@@ -90,6 +111,9 @@ func typed(c marketplace.Command) string {
 }
 
 func requestLine(c marketplace.RequestBooking) string {
+	if !c.Booking.IsZero() {
+		return words("book send", short(c.Booking))
+	}
 	if c.Room.IsZero() {
 		return words("search rooms", flag("arrive", c.Dates.From), flag("leave", c.Dates.To))
 	}

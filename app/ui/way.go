@@ -3,21 +3,31 @@ package ui
 import (
 	"fmt"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
-// WayButton is the button for an act that mends something: it does it, asking first where that cannot be undone, or goes to
-// the page on which the rest of it is chosen.
-func WayButton(desk Desk, kind xwidget.ButtonKind, w marketplace.Way) *xwidget.Button {
-	b := xwidget.NewButton(kind, w.Label, func() { follow(desk, w) })
-	b.Compact = true
-	return b
+// WayButtons is the buttons for acts that mend something, the best first. Each does its act, asking first where that cannot be
+// undone, or leads to where the rest of it is chosen.
+func WayButtons(desk Desk, ways []marketplace.Way) (all []fyne.CanvasObject) {
+	kind := xwidget.Secondary
+	for _, w := range ways {
+		b := xwidget.NewButton(kind, w.Label, func() { follow(desk, w) })
+		b.Compact = true
+		all, kind = append(all, b), xwidget.Quiet
+	}
+	return all
 }
 
 func follow(desk Desk, w marketplace.Way) {
 	if to, ok := chosenAt(w.Do); ok {
 		desk.Go(to)
+		return
+	}
+	if form, ok := formFor(desk, w.Do); ok {
+		form.Show(desk)
 		return
 	}
 	act := func() { desk.Act(w.Do, done(w.Do), nil) }
@@ -41,6 +51,8 @@ func chosenAt(c marketplace.Command) (Route, bool) {
 		}
 	case marketplace.ChangeArrival:
 		return ToID(PageArrival, c.Arrival), true
+	case marketplace.ChangeRoom:
+		return ToID(PageListRoom, c.Room).Set("step", "safety"), true
 	case marketplace.InvitePerson:
 		return To(PagePeople), true
 	}
@@ -55,6 +67,8 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body = "The booking ends, and the host is told."
 	case marketplace.TakeBackPairing:
 		q.Body = "The volunteer is told that nobody needs to come."
+	case marketplace.TakeKeeper, marketplace.TakeOffer:
+		q.Body = "This computer answers for it from now on. Do this where the other one is lost or stays off."
 	case marketplace.CloseArrival:
 		q.Body = fmt.Sprintf("The arrival is closed: %s. You can open it again.", c.Reason.Label())
 	default:
@@ -66,6 +80,8 @@ func question(w marketplace.Way) (Question, bool) {
 // done says in passing what came of an act.
 func done(c marketplace.Command) string {
 	switch c.(type) {
+	case marketplace.Arrange:
+		return "Noted. The arrival’s page says so."
 	case marketplace.ProposeChange:
 		return "Proposed. The host answers."
 	case marketplace.AskVolunteer:

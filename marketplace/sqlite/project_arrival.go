@@ -7,7 +7,7 @@ import (
 )
 
 var arrivals = newProjection("arrival", "arrival", "arrival", "id", "org", "site", "staff_group", "route", "at", "airport", "nights", "needs", "budget", "closed",
-	"last_entry", "import_key", "lands_since", "airport_since", "alias_entry")
+	"last_entry", "import_key", "lands_since", "airport_since", "alias_entry", "arranged")
 
 var apartInsert = newInsert("apart", "last", "field", "entry")
 
@@ -31,9 +31,13 @@ func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketpla
 			return err
 		}
 	}
+	arranged := ""
+	if len(arrival.Arranged) > 0 {
+		arranged = list(arrival.Arranged)
+	}
 	f := &arrival.Facts
 	return arrivals.write(ctx, t, bare, row{
 		a.id, a.subject, f.Org, f.Site, f.Group, f.Route, f.At, f.Airport, f.Nights, f.Needs, f.Budget, arrival.Closed, arrival.Last, orNull(f.Import),
-		arrival.LandsSince, arrival.AirportSince, arrival.AliasIn(),
+		arrival.LandsSince, arrival.AirportSince, arrival.AliasIn(), arranged,
 	})
 }

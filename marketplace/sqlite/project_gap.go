@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -44,15 +45,11 @@ func (t *tx) projectGaps(ctx context.Context) error {
 var gapInsert = newInsert("gap", "arrival", "place", "org", "kind", "cause", "about", "starts", "ends", "every", "holds", "held", "shows", "shown")
 
 func (t *tx) projectGapsOf(ctx context.Context, id marketplace.ID) error {
-	a := marketplace.Arrival{ID: id}
-	f := &a.Facts
-	var row int64
-	found, err := one(ctx, t, `SELECT arrival, org, route, at, airport, nights, closed, lands_since, airport_since FROM arrival WHERE arrival = `+numberOf, []any{id},
-		&row, &f.Org, &f.Route, &f.At, &f.Airport, &f.Nights, &a.Closed, &a.LandsSince, &a.AirportSince)
+	a, row, err := plannedArrival(ctx, t, id)
 	if err != nil {
 		return err
 	}
-	if !found {
+	if row == 0 {
 		return t.exec(ctx, "DELETE FROM gap WHERE arrival = "+numberOf, id)
 	}
 	beds, err := plannedBeds(ctx, t, id)
@@ -76,7 +73,7 @@ func (t *tx) projectGapsOf(ctx context.Context, id marketplace.ID) error {
 	}
 	for i := range gaps {
 		g := &gaps[i]
-		if err := t.gather(gapInsert, row, int64(i), f.Org, int64(g.Kind), int64(g.Cause), orNull(g.About), int64(g.Nights.From), int64(g.Nights.To), g.All,
+		if err := t.gather(gapInsert, row, int64(i), a.Facts.Org, int64(g.Kind), int64(g.Cause), orNull(g.About), int64(g.Nights.From), int64(g.Nights.To), g.All,
 			int64(g.Holds.From), int64(g.Holds.Until), int64(g.Shows.From), int64(g.Shows.Until)); err != nil {
 			return err
 		}
@@ -103,14 +100,26 @@ func scanGap(scan scanner, more ...any) (g marketplace.Gap, err error) {
 	return g, err
 }
 
+// plannedArrival is an arrival as far as its plan rests on it, and its row; zero where there is none.
+func plannedArrival(ctx context.Context, q querier, id marketplace.ID) (a marketplace.Arrival, row int64, err error) {
+	var arranged string
+	f := &a.Facts
+	_, err = one(ctx, q, `SELECT arrival, org, route, at, airport, nights, closed, lands_since, airport_since, arranged FROM arrival WHERE arrival = `+numberOf, []any{id},
+		&row, &f.Org, &f.Route, &f.At, &f.Airport, &f.Nights, &a.Closed, &a.LandsSince, &a.AirportSince, &arranged)
+	if err == nil && arranged != "" {
+		err = json.Unmarshal([]byte(arranged), &a.Arranged)
+	}
+	return a, row, err
+}
+
 func plannedBeds(ctx context.Context, q querier, arrival marketplace.ID) (all []marketplace.PlannedBed, err error) {
-	err = q.each(ctx, `SELECT b.id, b.state, b.deadline, b.starts, b.ends, b.left_on, b.ended_by, b.reason, b.ended_at, r.state, r.host_left
+	err = q.each(ctx, `SELECT b.id, b.state, b.deadline, b.starts, b.ends, b.left_on, b.ended_by, b.reason, b.ended_at, r.state, r.host_left, r.id, b.arrived_on
 		FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room WHERE p.arrival = ? ORDER BY b.id`,
 		[]any{arrival}, func(scan scanner) error {
 			var b marketplace.PlannedBed
 			var room marketplace.RoomState
 			var left bool
-			err := scan(&b.Booking, &b.State, &b.Deadline, &b.Dates.From, &b.Dates.To, &b.LeftOn, &b.By, &b.Reason, &b.Ended, &room, &left)
+			err := scan(&b.Booking, &b.State, &b.Deadline, &b.Dates.From, &b.Dates.To, &b.LeftOn, &b.By, &b.Reason, &b.Ended, &room, &left, &b.Room, &b.ArrivedOn)
 			b.Out = marketplace.RoomOut(room, left)
 			all = append(all, b)
 			return err

@@ -37,7 +37,7 @@ func (a *asking) addressTasks(ctx context.Context) ([]task, error) {
 	}
 	coming, err := a.gather(ctx, marketplace.TaskAwaitAddress, `SELECT b.booking, b.id, b.starts FROM booking b
 		WHERE b.state = 3 AND b.starts BETWEEN ? AND ? AND b.guest_org IN (SELECT value FROM json_each(?))`,
-		a.today, a.today+marketplace.BedAhead, list(a.affairs().Orgs))
+		a.today-1, a.today+marketplace.BedAhead, list(a.affairs().Orgs))
 	if err != nil {
 		return nil, err
 	}
@@ -74,9 +74,14 @@ func (a *asking) addressTold(ctx context.Context, booking marketplace.ID) (bool,
 
 func (t task) addressWords(ctx context.Context, a *asking) (title, detail string, ways []marketplace.Way, err error) {
 	if t.kind == marketplace.TaskTypeAddress {
+		give := marketplace.GiveAddress{Home: t.about}
+		rooms, err := a.gather(ctx, t.kind, "SELECT room, id, 0 FROM room WHERE home = ? AND host = ?", t.about, a.me.Person)
+		for _, r := range rooms {
+			give.Rooms = append(give.Rooms, r.about)
+		}
 		return "Your address is missing on this computer",
 			"It was sealed for a computer that is gone. Type it again, so that those who lead your guests can read it.",
-			[]marketplace.Way{{Label: "Type it again", Do: marketplace.ChangeHome{Home: t.about}}}, nil
+			[]marketplace.Way{{Label: "Type it again", Do: give, Open: true}}, err
 	}
 	var w where
 	w.and("b.booking = ?", t.row)

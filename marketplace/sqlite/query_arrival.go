@@ -23,7 +23,11 @@ func (s *Store) ArrivalDetail(ctx context.Context, id marketplace.ID) (marketpla
 			return err
 		}
 		d.ArrivalRow = rows[0]
-		d.Mine = a.speaks(d.Org)
+		if d.Mine = a.speaks(d.Org); d.Mine {
+			if d.Tasks, err = a.arrivalTasks(ctx, row, id); err != nil {
+				return err
+			}
+		}
 		return a.fillArrivalDetail(ctx, &d)
 	})
 	return d, err
@@ -45,6 +49,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	p := marketplace.PersonalOf(fields)
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Note
 	d.Terminal = p.Terminal
+	d.Arranged = f.arrival.Arranged
 	var with where
 	with.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?)", d.Arrival)
 	if d.Bookings, err = a.bookingsWhere(ctx, with); err != nil {

@@ -195,6 +195,9 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 		}
 		r.BedTitle = titleOf(r.BedTitle, outcode)
 	}
+	if err := a.markArrival(ctx, r); err != nil {
+		return err
+	}
 	if r.Pickup, r.HasPickup, err = a.pairedAs(ctx, r.Arrival, marketplace.OfferPickup); err != nil {
 		return err
 	}

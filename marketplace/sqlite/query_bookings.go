@@ -177,6 +177,9 @@ func (a *asking) bookings(ctx context.Context, found []int64) ([]marketplace.Boo
 		if err != nil {
 			return nil, err
 		}
+		if err := a.markBooking(ctx, &rows[i]); err != nil {
+			return nil, err
+		}
 		rows[i].Guest, err = a.guest(ctx, began[i], rows[i].Arrival)
 	}
 	return rows, err

@@ -33,8 +33,10 @@ func (a *asking) gapTasks(ctx context.Context) ([]task, error) {
 	var all []task
 	at := map[int64]int{}
 	err = a.each(ctx, "SELECT "+gapColumns+`, a.arrival, a.id, a.at, a.airport FROM gap g CROSS JOIN arrival a ON a.arrival = g.arrival
-		WHERE g.shown > ? AND g.shows <= ? AND (g.org IN (SELECT value FROM json_each(?)) OR g.kind = 1 AND g.starts < ?) ORDER BY g.arrival, g.kind, g.place`,
-		[]any{a.now, a.now, list(orgs), urgent}, func(scan scanner) error {
+		WHERE g.shown > ?1 AND g.shows <= ?1 AND (g.org IN (SELECT value FROM json_each(?2)) OR g.kind = 1 AND g.starts < ?3 OR g.cause > 0 AND a.at < ?4 AND a.at > ?1
+			OR g.about IS NOT NULL AND g.kind NOT IN (1, 4) AND EXISTS (`+agreedBy+`))
+		ORDER BY g.arrival, g.cause = 0 AND g.kind IN (1, 4) AND g.every = 0, g.kind, g.place`,
+		[]any{a.now, list(orgs), urgent, startOf(urgent)}, func(scan scanner) error {
 			var t task
 			var lands marketplace.Instant
 			var airport string
@@ -57,6 +59,60 @@ func (a *asking) gapTasks(ctx context.Context) ([]task, error) {
 			all = append(all, t)
 			return nil
 		})
+	return all, err
+}
+
+// agreedBy finds a gap's booking or pairing among those of some organisations. Their leads see it through, also for a
+// newcomer who has gone to another.
+const agreedBy = `SELECT 1 FROM booking WHERE id = g.about AND guest_org IN (SELECT value FROM json_each(?2))
+	UNION ALL SELECT 1 FROM pairing WHERE id = g.about AND guest_org IN (SELECT value FROM json_each(?2))`
+
+// shownGaps is the gaps of an arrival that show now, the worst first.
+func (a *asking) shownGaps(ctx context.Context, row int64) ([]marketplace.Gap, error) {
+	all, err := gapsOf(ctx, a, row)
+	slices.SortStableFunc(all, func(x, y marketplace.Gap) int { return int(x.Kind) - int(y.Kind) })
+	return slices.DeleteFunc(all, func(g marketplace.Gap) bool { return !g.Shows.Has(a.now) }), err
+}
+
+// markArrival adds to a row what its plan lacks.
+func (a *asking) markArrival(ctx context.Context, r *marketplace.ArrivalRow) error {
+	planned, row, err := plannedArrival(ctx, a, r.Arrival)
+	if err != nil {
+		return err
+	}
+	r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
+	gaps, err := a.shownGaps(ctx, row)
+	for _, g := range slices.Backward(gaps) {
+		if g.OfPickup() {
+			r.PickupGap = g
+		} else {
+			r.BedGap = g
+		}
+	}
+	return err
+}
+
+// markBooking adds to a booking that is agreed why it no longer holds.
+func (a *asking) markBooking(ctx context.Context, r *marketplace.BookingRow) error {
+	if r.State < marketplace.StateAccepted || r.State > marketplace.StateArrived {
+		return nil
+	}
+	return a.each(ctx, "SELECT "+gapColumns+" FROM gap g WHERE g.arrival = "+numberOf+" AND g.about = ? AND g.shows <= ? AND g.shown > ? ORDER BY g.kind LIMIT 1",
+		[]any{r.Arrival, r.Booking, a.now, a.now}, func(scan scanner) (err error) {
+			r.Gap, err = scanGap(scan)
+			return err
+		})
+}
+
+// arrivalTasks is one task for each gap of an arrival that shows now.
+func (a *asking) arrivalTasks(ctx context.Context, row int64, id marketplace.ID) ([]marketplace.Task, error) {
+	gaps, err := a.shownGaps(ctx, row)
+	all := make([]marketplace.Task, len(gaps))
+	for i, g := range gaps {
+		if err == nil {
+			all[i], err = task{kind: gapTask[g.Kind], about: id, row: row, gaps: gaps[i : i+1]}.words(ctx, a)
+		}
+	}
 	return all, err
 }
 
@@ -87,12 +143,13 @@ func (t task) unledWords(ctx context.Context, a *asking) (title, detail string, 
 		coming = fmt.Sprintf("%d newcomers are", t.together)
 	}
 	return fmt.Sprintf("%s has no lead, and %s to come", name, coming), "Invite a lead, or give the role to a colleague there. Until then they are yours to look after.",
-		[]marketplace.Way{{Label: "Name a lead", Do: marketplace.InvitePerson{Org: t.org, Roles: marketplace.RoleLead}}}, err
+		[]marketplace.Way{{Label: "Name a lead", Do: marketplace.InvitePerson{Org: t.org, Roles: marketplace.RoleLead}, Open: true}}, err
 }
 
 var gapTask = map[marketplace.GapKind]marketplace.TaskKind{
 	marketplace.GapBed: marketplace.TaskPlaceArrival, marketplace.GapPickup: marketplace.TaskMeetArrival, marketplace.GapDouble: marketplace.TaskTwoBeds,
-	marketplace.GapClosed: marketplace.TaskGiveBack,
+	marketplace.GapClosed: marketplace.TaskGiveBack, marketplace.GapAstray: marketplace.TaskPlaceArrival, marketplace.GapTwoDrivers: marketplace.TaskGiveBack,
+	marketplace.GapCountedTwice: marketplace.TaskCorrectStay,
 }
 
 // airportsServed tells for which airports somebody offers to meet newcomers now.
@@ -110,185 +167,4 @@ func (a *asking) airportsServed(ctx context.Context) (func(airport string) bool,
 			return err
 		})
 	return func(airport string) bool { return everywhere || served[airport] }, err
-}
-
-// gapWords says what is missing, and how it is mended.
-func (t task) gapWords(ctx context.Context, a *asking) (title, detail, also string, ways []marketplace.Way, err error) {
-	rows, err := a.arrivals(ctx, []int64{t.row})
-	if err != nil || len(rows) == 0 {
-		return "", "", "", nil, err
-	}
-	r, g := rows[0], t.gaps[0]
-	about := marketplace.BookingRow{}
-	if !g.About.IsZero() && g.Kind != marketplace.GapPickup {
-		var w where
-		w.and("b.id = ?", g.About)
-		w.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?)", r.Arrival)
-		found, err := a.bookingsWhere(ctx, w)
-		if err != nil {
-			return "", "", "", nil, err
-		}
-		if len(found) > 0 {
-			about = found[0]
-		}
-	}
-	switch g.Kind {
-	case marketplace.GapPickup:
-		title, detail, ways = a.pickupWords(&r, &g)
-	case marketplace.GapDouble:
-		title = fmt.Sprintf("%s has two rooms from %s", r.Name, g.Nights)
-		detail = fmt.Sprintf("Give one of them back: %s, or the other.", about.RoomTitle)
-		ways = []marketplace.Way{{Label: "Give it back", Do: marketplace.CancelBooking{Booking: about.Booking, Side: marketplace.SideGuest, Reason: marketplace.ReasonAlreadyPlaced}}}
-	case marketplace.GapClosed:
-		title, detail, ways = a.closedWords(&r, &g, &about)
-	default:
-		title, detail, ways = a.bedWords(&r, &g, &about)
-		for _, more := range t.gaps[1:] {
-			if more.Kind != marketplace.GapPickup {
-				continue
-			}
-			nobody := "Nobody meets them at " + r.Airport + " either."
-			if more.Cause == marketplace.CauseNone {
-				also = nobody
-			} else { // somebody had promised it
-				detail += " " + nobody
-			}
-			break
-		}
-	}
-	return title, detail, also, ways, nil
-}
-
-// bedWords is about nights without a bed; about is the booking that was to give them one.
-func (a *asking) bedWords(r *marketplace.ArrivalRow, g *marketplace.Gap, about *marketplace.BookingRow) (title, detail string, ways []marketplace.Way) {
-	nights := g.Nights
-	nights.From = max(nights.From, a.today) // those that are over need none
-	find := marketplace.Way{Label: "Find a room", Do: marketplace.RequestBooking{Arrivals: []marketplace.ID{r.Arrival}, Dates: nights}}
-	ways = []marketplace.Way{find}
-	title = fmt.Sprintf("%s needs another bed from %s", r.Name, nights)
-	room := orElse(about.RoomTitle, "The room")
-	switch g.Cause {
-	case marketplace.CauseCancelled:
-		detail = fmt.Sprintf("%s was cancelled by its host.", room)
-	case marketplace.CauseSuspended:
-		detail = fmt.Sprintf("%s, where they are booked, is suspended.", room)
-	case marketplace.CauseGone:
-		detail = fmt.Sprintf("The host of %s no longer takes part.", room)
-	case marketplace.CauseLapsed:
-		detail = fmt.Sprintf("%s was accepted, and nobody confirmed it in time.", room)
-	case marketplace.CauseLeft:
-		title = fmt.Sprintf("%s has no bed from %s", r.Name, nights)
-		detail = fmt.Sprintf("They left %s on %s, sooner than planned.", room, about.LeftOn.Long())
-	case marketplace.CauseNotCome:
-		title = fmt.Sprintf("%s did not come on %s", r.Name, about.Dates.From.Long())
-		return title, "Record the new landing, or say that they will not come.", []marketplace.Way{
-			{Label: "See the arrival", Do: marketplace.ChangeArrival{Arrival: r.Arrival}},
-			{Label: "They will not come", Do: marketplace.CloseArrival{Arrival: r.Arrival, Reason: marketplace.ReasonArrivalCancelled}},
-		}
-	case marketplace.CauseMoved:
-		title = fmt.Sprintf("%s lands on %s, and the bed is from %s", r.Name, r.At.Date().Long(), about.Dates)
-		if about.HasChange {
-			return title, fmt.Sprintf("Other dates are proposed for %s. If the answer is no, find another room.", room), ways
-		}
-		move := marketplace.ProposeChange{Booking: about.Booking, Side: marketplace.SideGuest, Dates: marketplace.Range{From: nights.From, To: nights.From + marketplace.Date(about.Dates.Nights())}}
-		return title, fmt.Sprintf("Propose the new dates to the host of %s, or find another room.", room), append([]marketplace.Way{{Label: "Propose the new dates", Do: move}}, find)
-	default:
-		title = fmt.Sprintf("%s has no bed from %s", r.Name, nights)
-		if g.All {
-			verb := "arrives"
-			if r.At < a.now {
-				verb = "arrived"
-			}
-			title = fmt.Sprintf("%s %s on %s without a bed", r.Name, verb, r.At.Date().Long())
-			asked := r.BedState == marketplace.StateRequested && !r.Booking.IsZero()
-			if r.Nights > 0 && !asked {
-				detail = fmt.Sprintf("%d nights wanted.", r.Nights)
-			}
-		}
-	}
-	if r.BedState == marketplace.StateRequested && !r.Booking.IsZero() {
-		return title, joinWords(detail, r.BedTitle+" is asked for and not answered yet."), ways
-	}
-	return title, joinWords(detail, "Find a room."), ways
-}
-
-func joinWords(first, second string) string {
-	if first == "" {
-		return second
-	}
-	return first + " " + second
-}
-
-func (a *asking) pickupWords(r *marketplace.ArrivalRow, g *marketplace.Gap) (title, detail string, ways []marketplace.Way) {
-	lands := fmt.Sprintf("%s lands at %s on %s", r.Name, r.Airport, r.At)
-	ask := marketplace.Way{Label: "Ask a volunteer", Do: marketplace.AskVolunteer{Arrival: r.Arrival}}
-	switch g.Cause {
-	case marketplace.CauseMoved:
-		return lands + ", and their driver expects them at another time or place", "Ask the driver for the new landing, or ask another.",
-			[]marketplace.Way{{Label: "Ask for the new time", Do: marketplace.AskVolunteer{Arrival: r.Arrival, Instead: g.About}}, ask}
-	case marketplace.CauseGone, marketplace.CauseCancelled:
-		return lands + ", and their driver can no longer come", "Ask another volunteer.", []marketplace.Way{ask}
-	}
-	return lands + ", and nobody meets them", "Ask a volunteer.", []marketplace.Way{ask}
-}
-
-func (a *asking) closedWords(r *marketplace.ArrivalRow, g *marketplace.Gap, about *marketplace.BookingRow) (title, detail string, ways []marketplace.Way) {
-	if about.Booking.IsZero() {
-		return fmt.Sprintf("%s will not come, and a volunteer still expects them", r.Name), "Tell the volunteer.",
-			[]marketplace.Way{{Label: "Tell them", Do: marketplace.TakeBackPairing{Pairing: g.About, Reason: marketplace.ReasonArrivalCancelled}}}
-	}
-	return fmt.Sprintf("%s will not come, and %s is still held for them from %s", r.Name, about.RoomTitle, about.Dates), "Give it back, so that others find it.",
-		[]marketplace.Way{{Label: "Give it back", Do: marketplace.CancelBooking{Booking: about.Booking, Side: marketplace.SideGuest, Reason: marketplace.ReasonArrivalCancelled}}}
-}
-
-// maxBroken is how many people an act names whose plans it broke.
-const maxBroken = 20
-
-// tellBroken puts into words whose plans an act broke. The act stands whether they are found or not.
-func (s *Store) tellBroken(ctx context.Context, broken []brokenPlan) []marketplace.BrokenPlan {
-	var all []marketplace.BrokenPlan
-	_ = s.ask(ctx, func(a *asking) error {
-		for _, b := range part(broken, maxBroken, 0) {
-			if !b.gap.Shows.Has(a.now) {
-				continue
-			}
-			sentence, err := a.brokenWords(ctx, b)
-			if err != nil {
-				return err
-			}
-			all = append(all, marketplace.BrokenPlan{Arrival: b.arrival, Gap: b.gap, Sentence: sentence})
-		}
-		return nil
-	})
-	return all
-}
-
-func (a *asking) brokenWords(ctx context.Context, b brokenPlan) (string, error) {
-	var began int64
-	var from marketplace.Date
-	var org string
-	if _, err := one(ctx, a, "SELECT org FROM arrival WHERE arrival = "+numberOf, []any{b.arrival}, &org); err != nil {
-		return "", err
-	}
-	if _, err := one(ctx, a, "SELECT b.began_entry, b.starts FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ? AND b.id = ?",
-		[]any{b.arrival, b.gap.About}, &began, &from); err != nil {
-		return "", err
-	}
-	name, err := a.guest(ctx, began, b.arrival)
-	if err != nil {
-		return "", err
-	}
-	who := "The leads of " + org + " see it."
-	if slices.Contains(a.affairs().Orgs, org) {
-		who = "You find it under Today."
-	}
-	switch {
-	case b.gap.Kind == marketplace.GapPickup:
-		return fmt.Sprintf("%s has to be met by somebody else, or at another time. %s", name, who), nil
-	case b.gap.Cause == marketplace.CauseNotCome:
-		return fmt.Sprintf("%s did not come. %s", name, who), nil
-	case b.gap.Cause == marketplace.CauseMoved:
-		return fmt.Sprintf("%s has a bed from %s, which does not fit the landing. %s", name, from.Long(), who), nil
-	}
-	return fmt.Sprintf("%s, booked from %s, needs another bed. %s", name, from.Long(), who), nil
 }

@@ -7,9 +7,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// newsShown is for how many days somebody reads what others did to what was theirs.
-const newsShown = 14
-
 // replacedTasks are this person's changes that others replaced without having seen them. A home is shown by one of its rooms.
 func (a *asking) replacedTasks(ctx context.Context) ([]task, error) {
 	var all []task

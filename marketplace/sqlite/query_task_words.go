@@ -17,14 +17,14 @@ func (t task) words(ctx context.Context, a *asking) (marketplace.Task, error) {
 	case t.kind == marketplace.TaskTypeAddress || t.kind == marketplace.TaskAwaitAddress:
 		out.Title, out.Detail, ways, err = t.addressWords(ctx, a)
 	case t.title != "":
-		out.Title, out.Detail = t.title, t.detail
+		out.Title, out.Detail, ways = t.title, t.detail, t.ways
 	case t.org != "":
 		out.Title, out.Detail, ways, err = t.unledWords(ctx, a)
 	case t.together > 0:
 		out.Title, out.Detail = t.togetherWords()
 	case len(t.gaps) > 0:
 		out.Title, out.Detail, out.Also, ways, err = t.gapWords(ctx, a)
-	case t.kind == marketplace.TaskAnswerPairing || t.kind == marketplace.TaskFinishPairing:
+	case t.kind == marketplace.TaskAnswerPairing || t.kind == marketplace.TaskFinishPairing || t.kind == marketplace.TaskSeePairing:
 		out.Title, out.Detail, err = t.pairingWords(ctx, a)
 	case t.kind == marketplace.TaskCompleteRoom || t.kind == marketplace.TaskReprice || t.kind == marketplace.TaskReconfirm:
 		out.Title, out.Detail, err = t.listingWords(ctx, a)
@@ -112,6 +112,9 @@ func (t task) pairingWords(ctx context.Context, a *asking) (title, detail string
 	when := ""
 	if at > 0 {
 		when = " on " + at.String()
+	}
+	if t.kind == marketplace.TaskSeePairing {
+		return fmt.Sprintf("%s for %s%s is called off", kind.Label(), guest, when), "Their lead says that it is not needed after all. Thank you for saying yes.", err
 	}
 	if t.kind == marketplace.TaskFinishPairing {
 		return fmt.Sprintf("%s for %s: did it happen?", kind.Label(), guest), fmt.Sprintf("It was planned%s. Say how it ended.", when), err

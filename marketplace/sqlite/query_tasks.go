@@ -21,6 +21,7 @@ type task struct {
 	row      int64               // of the booking, arrival, room, change or pairing
 
 	title, detail string // where it is put into words already
+	ways          []marketplace.Way
 }
 
 // urgency orders the kinds of task: conflicts, deadlines, what should have been noted, listings.
@@ -49,6 +50,11 @@ var urgency = map[marketplace.TaskKind]int{
 
 	marketplace.TaskSeeRoomReplaced:  6,
 	marketplace.TaskSeeOfferReplaced: 6,
+	marketplace.TaskSeeBooking:       6,
+	marketplace.TaskSeePairing:       6,
+	marketplace.TaskAwaitKeeper:      1,
+	marketplace.TaskRenewCheck:       2,
+	marketplace.TaskCorrectStay:      2,
 }
 
 // How far a person looks ahead, and back, for what needs them; in days.
@@ -64,7 +70,8 @@ func (a *asking) tasks(ctx context.Context) ([]task, error) {
 		return nil, nil
 	}
 	var all []task
-	for _, gather := range []func(context.Context) ([]task, error){a.bookingTasks, a.changeTasks, a.gapTasks, a.unledTasks, a.replacedTasks, a.addressTasks, a.pairingTasks, a.listingTasks} {
+	for _, gather := range []func(context.Context) ([]task, error){a.bookingTasks, a.changeTasks, a.gapTasks, a.unledTasks, a.replacedTasks, a.addressTasks, a.pairingTasks, a.listingTasks,
+		a.bookingNews, a.pairingNews, a.keeperTasks, a.checkTasks, a.suspendedTasks} {
 		more, err := gather(ctx)
 		if err != nil {
 			return nil, err
@@ -213,7 +220,7 @@ func (a *asking) listingTasks(ctx context.Context) ([]task, error) {
 		{marketplace.TaskReprice, over, over, "c.cap = ?", policy},
 		{
 			marketplace.TaskReconfirm, "SELECT r.room, r.id, r.lapses FROM room r INDEXED BY room_host",
-			"SELECT r.room, r.id, r.lapses FROM room r INDEXED BY room_lapses", "r.lapses <= ?", soon,
+			"SELECT r.room, r.id, r.lapses FROM room r INDEXED BY room_lapses", "r.lapses <= ? AND r.lapses <> r.checked_until + 1", soon,
 		},
 	} {
 		found, err := a.gather(ctx, q.kind, q.own+own+q.condition, a.me.Person, q.arg)

@@ -41,7 +41,9 @@ func (s *screen) journey(d marketplace.ArrivalDetail) []xwidget.JourneyStep {
 	}
 	return []xwidget.JourneyStep{
 		{Title: "Recorded", Note: "by " + s.orgName(d.Org), State: xwidget.StepDone},
-		bed, pairingStep("Pickup", d.HasPickup, d.Pickup), pairingStep("Buddy", d.HasBuddy, d.Buddy), came,
+		marked(bed, d.BedGap, d.BedArranged && d.Booking.IsZero()),
+		marked(pairingStep("Pickup", d.HasPickup, d.Pickup), d.PickupGap, d.PickupArranged),
+		pairingStep("Buddy", d.HasBuddy, d.Buddy), came,
 	}
 }
 
@@ -70,7 +72,7 @@ func (s *screen) beds(d marketplace.ArrivalDetail) fyne.CanvasObject {
 		open := xwidget.NewButton(xwidget.Secondary, "Open", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		open.Compact = true
 		rows = append(rows, xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, b.RoomTitle),
-			xwidget.NewText(xwidget.Muted, b.Dates.From.Short()+" to "+b.Dates.To.Short()+" · "+b.Week.Week()))), xwidget.NewTag(standing.Tone(b.State), b.State.Label()), open))
+			xwidget.NewText(xwidget.Muted, b.Dates.From.Short()+" to "+b.Dates.To.Short()+" · "+b.Week.Week()))), xwidget.NewTag(standing.Mark(b)), open))
 	}
 	return xwidget.NewTitledCard("Beds", xwidget.Ruled(rows...))
 }

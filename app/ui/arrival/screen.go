@@ -98,7 +98,7 @@ func (s *screen) show() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This arrival is closed. Reopen it if they come after all."))
 	}
 	parts = append(parts, xwidget.NewCard(xwidget.NewJourneyStrip(s.journey(d)...)),
-		xwidget.MainAside(480, 340, look.PageGap, xwidget.VBox(look.PageGap, s.beds(d), s.welcome(d)), s.known(d)))
+		xwidget.MainAside(480, 340, look.PageGap, xwidget.VBox(look.PageGap, append(s.plan(d), s.beds(d), s.welcome(d))...), s.known(d)))
 	s.put(xwidget.NewPage(header, xwidget.VBox(look.PageGap, parts...)))
 }
 
@@ -138,7 +138,7 @@ func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 		xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Change", func() { s.edit(d) }),
 	}
 	switch {
-	case d.Booking.IsZero():
+	case d.Booking.IsZero() && !d.BedArranged:
 		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconFind, "Find a room", s.findRoom))
 	case (!d.HasPickup || !d.HasBuddy) && !over(d.BedState):
 		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconWelcome, "Find a welcome", s.findWelcome))

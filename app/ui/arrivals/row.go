@@ -68,12 +68,19 @@ func (s *screen) org(code string) string {
 
 // bed says where they sleep, or how long is left to find somewhere.
 func (s *screen) bed(r marketplace.ArrivalRow) xwidget.Cell {
+	if g := r.BedGap; g.Kind != 0 && r.BedState != marketplace.StateRequested && (!g.All || g.Cause != marketplace.CauseNone) {
+		return xwidget.Cell{Tag: g.Label(), Tone: look.Danger}
+	}
 	if r.Closed {
 		return xwidget.Cell{Tag: "Closed", Tone: look.Neutral}
 	}
 	if r.Booking.IsZero() {
 		left := days(s.desk.Now(), r.At)
 		switch {
+		case r.BedArranged:
+			return xwidget.Cell{Tag: "Taken care of", Tone: look.Success}
+		case left < 0 && r.BedGap.Kind != 0:
+			return xwidget.Cell{Tag: "No bed", Tone: look.Danger}
 		case left < 0:
 			return xwidget.Cell{Tag: "No bed", Tone: look.Neutral}
 		case left == 0:
@@ -89,6 +96,10 @@ func (s *screen) bed(r marketplace.ArrivalRow) xwidget.Cell {
 // welcome says where the pickup stands, or without one the buddy.
 func welcome(r marketplace.ArrivalRow) xwidget.Cell {
 	switch {
+	case !r.PickupGap.About.IsZero():
+		return xwidget.Cell{Tag: r.PickupGap.Label(), Tone: look.Danger}
+	case r.PickupGap.Kind != 0:
+		return xwidget.Cell{Tag: r.PickupGap.Label(), Tone: look.Warning}
 	case r.HasPickup:
 		return pairing("Pickup", r.Pickup)
 	case r.HasBuddy:
@@ -111,7 +122,7 @@ func pairing(what string, state marketplace.PairingState) xwidget.Cell {
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "The cohort", Body: "Everybody who is recorded as coming, the next to land first. A red tag says that somebody lands within 21 days and has no bed."},
+		{Heading: "The cohort", Body: "Everybody who is recorded as coming, the next to land first. A red tag says that somebody lands within 21 days and has no bed, or that what was agreed no longer holds."},
 		{Heading: "From your spreadsheet", Body: "Copy rows with their headings and paste them here with Ctrl and V, drop a file on the window, or import one. You see what was understood before anything is saved."},
 		{Heading: "From a row to a room", Body: "Choose a row and press Find a room: the search opens with their nights, near where they will work. Enter opens the arrival itself."},
 		{Heading: "Names", Body: "Names, contacts and flights are sealed for the leads of the organisation. Everybody else sees an alias."},

@@ -62,6 +62,9 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		}
 		all = append(all, xwidget.NewButton(kind, "Find another room", s.find))
 	}
+	if _, guest := s.sides(); guest && s.b.Gap.Kind != 0 {
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "See what to do", func() { s.desk.Go(ui.ToID(ui.PageArrival, s.b.Arrival)) }))
+	}
 	if !s.b.Fold.MovedTo.IsZero() {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "See the other booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.MovedTo)) }))
 	}
@@ -77,6 +80,12 @@ func (s *screen) buttons() []fyne.CanvasObject {
 // corrects is what an act is called that puts right what was said already; empty for any other.
 func (s *screen) corrects(a marketplace.BookingAction) string {
 	switch {
+	case a == marketplace.ActArrived && s.b.State == marketplace.StateConfirmed && s.today() < s.b.Dates.From:
+		return "They came early"
+	case a == marketplace.ActArrived && !s.b.State.Open() && s.b.ArrivedOn.IsZero():
+		return "They came after all"
+	case a == marketplace.ActLeft && s.b.LeftOn.IsZero():
+		return ""
 	case a == marketplace.ActArrived && s.b.State == marketplace.StateArrived:
 		return "Correct the date"
 	case a == marketplace.ActArrived && s.b.State != marketplace.StateConfirmed:

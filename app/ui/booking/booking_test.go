@@ -174,7 +174,7 @@ func TestTheTextForTheHostNamesNobody(t *testing.T) {
 	d, _ := open(t, requested(marketplace.SideGuest))
 	uitest.Press(t, d, "Text for the host")
 	shown := dialog(t, d, "Text for the host")
-	wants(t, shown.Content, "Hello Amara Obi,", "May a nurse stay in your room", "£96.00 a week")
+	wants(t, shown.Content, "Hello Amara Obi,", "May a nurse stay in your room", "GBP 96.00 a week")
 	lacks(t, shown.Content, guest)
 	say(t, d, "Copy the text")
 	if !strings.Contains(fyne.CurrentApp().Clipboard().Content(), "Please answer by") {

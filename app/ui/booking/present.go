@@ -51,7 +51,7 @@ const notedBack = 731
 func (s *screen) arrived() {
 	last := s.today()
 	d, on := s.dayField("When did they come?", "The evening of the first night, also where they came after midnight.", last-notedBack, last,
-		min(cmp.Or(s.b.ArrivedOn, s.b.Dates.From), last))
+		cmp.Or(s.b.ArrivedOn, min(s.b.Dates.From, marketplace.NightOf(s.now()))))
 	s.ask(question{
 		title: s.guest() + " arrived", verb: "They arrived", kind: xwidget.Primary, keep: "Not yet", toast: "Noted: " + s.guest() + " has arrived.",
 		body: []fyne.CanvasObject{paragraph("Nights are counted from this day on. The date can be put right later, with “Correct the date”."), on}, fields: []field{{"on", on}},

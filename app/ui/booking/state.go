@@ -23,7 +23,7 @@ func (s *screen) state() fyne.CanvasObject {
 		words.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(line.icon, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, line.words))))
 	}
 	parts := xwidget.VBox(look.Space16,
-		xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Heading, s.heading())), xwidget.NewTag(standing.Tone(s.b.State), s.b.State.Label())),
+		xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Heading, s.heading())), xwidget.NewTag(standing.Mark(s.b.BookingRow))),
 		xwidget.NewJourneyStrip(s.journey()...), words)
 	if buttons := s.buttons(); len(buttons) > 0 {
 		parts.Add(xwidget.Flow(look.Space8, buttons...))

@@ -143,8 +143,8 @@ func (b *board) card(col column, r marketplace.BookingRow, turn marketplace.Turn
 	if waits := turn.Sentence(marketplace.InstantOf(b.s.desk.Now())); waits != "" {
 		c.Note += "\n" + waits
 	}
-	if len(col.states) > 1 && r.State.Label() != col.title {
-		c.Tags = append(c.Tags, xwidget.BoardTag{Tone: standing.Tone(r.State), Text: r.State.Label()})
+	if tone, tag := standing.Mark(r); r.Gap.Kind != 0 || len(col.states) > 1 && tag != col.title {
+		c.Tags = append(c.Tags, xwidget.BoardTag{Tone: tone, Text: tag})
 	}
 	if turn.For == marketplace.WaitsForKeeper && !turn.Keeper.Here {
 		c.Tags = append(c.Tags, xwidget.BoardTag{Tone: look.Neutral, Text: calendarAnswers})

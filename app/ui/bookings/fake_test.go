@@ -231,3 +231,11 @@ func find[W fyne.CanvasObject](t *testing.T, d *uitest.Desk) W {
 	}
 	return found
 }
+
+func (f *fake) Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
+	return []marketplace.RoomRow{{Room: marketplace.ID{1}, Title: "Garden room"}}, nil
+}
+
+func (f *fake) Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
+	return []marketplace.ArrivalRow{{Arrival: marketplace.ID{2}, Name: "Ada Nwosu"}}, nil
+}

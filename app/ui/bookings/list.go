@@ -166,7 +166,8 @@ func (l *list) Row(i int, cells []xwidget.Cell) (string, bool) {
 	cells[1] = xwidget.Cell{Text: r.RoomTitle, Secondary: r.Outcode + ", " + host}
 	cells[2] = xwidget.Cell{Text: nights(r.Dates, now), Secondary: xwidget.CountOf(r.Dates.Nights(), "night", "nights")}
 	cells[3] = xwidget.Cell{Text: r.Week.String()}
-	cells[4] = xwidget.Cell{Tag: r.State.Label(), Tone: standing.Tone(r.State), Secondary: listing.Lower(standing.How(r.BookingRow))}
+	tone, tag := standing.Mark(r.BookingRow)
+	cells[4] = xwidget.Cell{Tag: tag, Tone: tone, Secondary: listing.Lower(standing.How(r.BookingRow))}
 	cells[5] = next(r, now)
 	return "", true
 }

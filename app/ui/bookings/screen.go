@@ -19,17 +19,20 @@ type Data interface {
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	CountBookings(ctx context.Context, f marketplace.BookingFilter) (int, error)
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
+	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
 	// Turns is where bookings stand between the computers.
 	Turns(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]marketplace.Turn, error)
 	standing.ConflictData
 }
 
 type screen struct {
-	desk  ui.Desk
-	data  Data
-	route ui.Route
-	c     choices
-	orgs  map[string]string
+	desk   ui.Desk
+	data   Data
+	route  ui.Route
+	c      choices
+	noting ui.Latest
+	orgs   map[string]string
 
 	names, latest ui.Latest
 
@@ -58,7 +61,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	var actions []fyne.CanvasObject
+	actions := []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Note a past stay", s.noteStay)}
 	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		actions = append(actions, xwidget.NewButton(xwidget.Primary, "Find a room", func() { s.desk.Go(ui.To(ui.PageFind)) }))
 	}

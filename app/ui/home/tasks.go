@@ -48,6 +48,11 @@ var works = map[marketplace.TaskKind]work{
 
 	marketplace.TaskSeeRoomReplaced:  {look.IconRooms, "See", ui.PageListRoom},
 	marketplace.TaskSeeOfferReplaced: {look.IconWelcome, "See", ui.PageOffer},
+	marketplace.TaskSeeBooking:       {look.IconBookings, "See", ui.PageBooking},
+	marketplace.TaskSeePairing:       {look.IconWelcome, "See", ui.PageWelcome},
+	marketplace.TaskAwaitKeeper:      {look.IconClock, "See", ui.PageBooking},
+	marketplace.TaskRenewCheck:       {look.IconWarning, "See", ui.PageRoom},
+	marketplace.TaskCorrectStay:      {look.IconCalendar, "See", ui.PageArrival},
 }
 
 // tasks is the list of what needs the person: late and pressing things first, then the rest.
@@ -103,15 +108,7 @@ func (s *screen) buttons(t marketplace.Task, w work) fyne.CanvasObject {
 		button.Compact = true
 		return button
 	}
-	all := []fyne.CanvasObject{}
-	for i, way := range t.Ways() {
-		kind := xwidget.Secondary
-		if i > 0 {
-			kind = xwidget.Quiet
-		}
-		all = append(all, ui.WayButton(s.desk, kind, way))
-	}
-	return xwidget.VBox(2, all...)
+	return xwidget.VBox(2, ui.WayButtons(s.desk, t.Ways())...)
 }
 
 // conflict is a conflict's task with what happened, who has the nights and what else is free.

@@ -319,7 +319,7 @@ func TestChangingAnOfferKeepsWhatIsNotChanged(t *testing.T) {
 	facts := lift().offer.Facts
 	facts.Capacity, facts.Languages = 3, []string{"en"}
 	note := "Room for two large suitcases."
-	want := marketplace.ChangeOffer{Offer: id(11), Facts: facts, Title: "A lift from Heathrow", Note: &note}
+	want := marketplace.ChangeOffer{Offer: id(11), Facts: facts, Title: "A lift from Heathrow", Note: &note, Was: &lift().offer.OfferRow}
 	if len(desk.Done) != 1 || !reflect.DeepEqual(desk.Done[0], want) {
 		t.Fatalf("did %+v", desk.Done)
 	}

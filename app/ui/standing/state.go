@@ -103,3 +103,11 @@ func soon(days marketplace.Date) look.Tone {
 	}
 	return look.Neutral
 }
+
+// Mark is a booking's tag: its state, or why the guest cannot count on it.
+func Mark(b marketplace.BookingRow) (look.Tone, string) {
+	if b.Gap.Kind != 0 {
+		return look.Danger, b.Gap.Label()
+	}
+	return Tone(b.State), b.State.Label()
+}

@@ -177,7 +177,7 @@ func (f *finder) preset() {
 	a := f.arrival
 	kind := marketplace.OfferBuddy
 	switch now := marketplace.InstantOf(f.s.desk.Now()); {
-	case !a.HasPickup && a.Airport != "" && a.At > now:
+	case (!a.HasPickup || a.PickupGap.Kind == marketplace.GapPickup) && !a.PickupArranged && a.Airport != "" && a.At > now:
 		kind, f.f.On = marketplace.OfferPickup, a.At.Date()
 	case a.HasBuddy:
 		return

@@ -1,0 +1,78 @@
+package bookings
+
+import (
+	"context"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// How many rooms and people the form offers, and how many days before their landing somebody may have stayed.
+const (
+	mostChoices = 2000
+	earlyDays   = 14
+)
+
+// stayChoices is where, and for whom, a stay can be noted.
+type stayChoices struct{ rooms, people []xwidget.Option }
+
+// noteStay asks for nights that were slept without a booking.
+func (s *screen) noteStay() {
+	today := marketplace.DateOf(s.desk.Now())
+	own := !s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	ui.Load(s.desk.Work(), &s.noting, func(ctx context.Context) (c stayChoices, err error) {
+		rooms, err := s.data.Rooms(ctx, marketplace.RoomFilter{Mine: own, Limit: mostChoices})
+		if err != nil {
+			return c, err
+		}
+		for _, r := range rooms {
+			c.rooms = append(c.rooms, xwidget.Option{Value: r.Room.String(), Label: r.Title, Note: r.HostName + " " + r.Outcode})
+		}
+		people, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{To: today + earlyDays, Closed: true, Desc: true, Limit: mostChoices})
+		for _, a := range people {
+			c.people = append(c.people, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: a.Org + ", " + a.At.String()})
+		}
+		return c, err
+	}, func(c stayChoices, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		s.stayForm(c, today).Show(s.desk)
+	})
+}
+
+func (s *screen) stayForm(c stayChoices, today marketplace.Date) ui.ActForm {
+	who, person := choice("Who stayed", "Choose who stayed", "Hosts see no names here: go by the landing, or ask the lead to note it.", c.people)
+	where, room := choice("In which room", "Choose the room", "", c.rooms)
+	when, nights := ui.NightsField(s.desk, marketplace.Range{From: today - 1, To: today})
+	return ui.ActForm{
+		Title: "Note a past stay", Verb: "Note the nights", Toast: "Noted. The nights are counted.", Fields: []*xwidget.Field{who, where, when},
+		Body: "For nights that were agreed by telephone or at the door. Where there is a booking, correct its dates instead.",
+		Command: func() marketplace.Command {
+			slept, ok := nights()
+			note := marketplace.NoteStay{Room: room(), Arrivals: []marketplace.ID{person()}, Nights: slept}
+			if !ok || note.Room.IsZero() || note.Arrivals[0].IsZero() {
+				return nil
+			}
+			return note
+		},
+	}
+}
+
+// choice asks for one id. read answers zero after it has set an error on the field.
+func choice(label, ask, hint string, options []xwidget.Option) (field *xwidget.Field, read func() marketplace.ID) {
+	list := xwidget.NewSelect(ask, options, nil)
+	if len(options) == 1 {
+		list.SetValue(options[0].Value)
+	}
+	field = xwidget.NewField(label, hint, list)
+	return field, func() marketplace.ID {
+		id, err := marketplace.ParseID(list.Value())
+		if err != nil {
+			field.SetError(ask)
+		}
+		return id
+	}
+}

@@ -1,0 +1,102 @@
+package ui
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// ActForm is a dialog that ends in a command.
+type ActForm struct {
+	Title, Body, Verb, Toast string
+	Fields                   []*xwidget.Field
+	// Command reads the fields. It answers nil after it has set an error on one.
+	Command func() marketplace.Command
+}
+
+// Show puts the dialog up. It stays, with the refusal, until the command is accepted.
+func (f ActForm) Show(desk Desk) {
+	wrong := xwidget.NewErrorSummary(f.Fields...)
+	parts := []fyne.CanvasObject{wrong, xwidget.NewText(xwidget.Body, f.Body)}
+	for _, field := range f.Fields {
+		parts = append(parts, field)
+	}
+	var dismiss func()
+	busy := false
+	dismiss = desk.Dialog(f.Title, xwidget.VBox(look.Space16, parts...), Verb{Text: "Not now", Kind: xwidget.Secondary},
+		Verb{Text: f.Verb, Kind: xwidget.Primary, Do: func() bool {
+			for _, field := range f.Fields {
+				field.SetError("")
+			}
+			if c := f.Command(); wrong.Update() && !busy {
+				busy = true
+				desk.Try(c, f.Toast, func(marketplace.Receipt) { dismiss() }, func(err error) {
+					busy = false
+					wrong.Update(marketplace.Sentence(err))
+				})
+			}
+			return false
+		}})
+}
+
+// NightsField asks for nights. read answers false after it has set an error on the field.
+func NightsField(desk Desk, proposed marketplace.Range) (field *xwidget.Field, read func() (marketplace.Range, bool)) {
+	dates := xwidget.NewDateRangeField(nil)
+	dates.SetNow(desk.Now)
+	dates.SetValue(proposed.From.Time(), proposed.To.Time())
+	field = xwidget.NewField("Which nights", "", dates)
+	return field, func() (marketplace.Range, bool) {
+		from, to, err := dates.Value()
+		if err == nil && from.IsZero() {
+			err = marketplace.Errorf(marketplace.Invalid, "Enter the nights.")
+		}
+		return marketplace.Range{From: marketplace.NewDate(from.Date()), To: marketplace.NewDate(to.Date())}, field.Check(err)
+	}
+}
+
+// formFor is the dialog in which a person fills in what a command lacks.
+func formFor(desk Desk, c marketplace.Command) (ActForm, bool) {
+	switch c := c.(type) {
+	case marketplace.Arrange:
+		if c.Gap == marketplace.GapBed {
+			return arrangeForm(desk, c), true
+		}
+	case marketplace.GiveAddress:
+		return addressForm(c), true
+	}
+	return ActForm{}, false
+}
+
+func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
+	field, read := NightsField(desk, c.Nights)
+	return ActForm{
+		Title: "They have a bed elsewhere", Verb: "It is taken care of", Toast: done(c), Fields: []*xwidget.Field{field},
+		Body: "In a hotel, say, or with family. Settle stops asking about these nights and does not count them. It still tells you of any others.",
+		Command: func() marketplace.Command {
+			var ok bool
+			if c.Nights, ok = read(); !ok {
+				return nil
+			}
+			return c
+		},
+	}
+}
+
+func addressForm(c marketplace.GiveAddress) ActForm {
+	address, phone, door := xwidget.NewTextField(""), xwidget.NewTextField(""), xwidget.NewTextField("")
+	needed := xwidget.NewField("Address", "With the postcode", address)
+	return ActForm{
+		Title: "How guests find you", Verb: "Save", Toast: "Saved. The leads of your guests read it as well.",
+		Body:   "This is sealed for you, and for a guest’s leads once the booking is confirmed.",
+		Fields: []*xwidget.Field{needed, xwidget.NewField("Telephone", "", phone), xwidget.NewField("How to get in", "", door)},
+		Command: func() marketplace.Command {
+			if c.Address, c.Phone, c.DoorNotes = address.Text(), phone.Text(), door.Text(); c.Address == "" {
+				needed.SetError("Enter the address")
+				return nil
+			}
+			return c
+		},
+	}
+}

@@ -14,7 +14,7 @@ func (c RecordArrival) Decide(v View) ([]Draft, error) {
 	if c.Facts.Org == "" {
 		c.Facts.Org = v.Actor().Org
 	}
-	facts, private, err := arrivalDraft(v, c.Facts, c.Alias, c.Personal)
+	facts, private, err := arrivalDraft(v, c.Facts, c.Alias, c.Personal, ArrivalFacts{}, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -26,7 +26,7 @@ type ChangeArrival struct {
 	Arrival  ID
 	Facts    ArrivalFacts
 	Alias    string       // empty keeps the one that stands
-	Personal *Personal    // nil keeps what stands
+	Personal *Personal    // nil keeps what stands; without Was, also the sealed facts that Facts leaves out
 	Was      *ArrivalSeen // where a form was open for a while, what it had loaded: what was left as it was keeps what stands now
 }
 
@@ -36,10 +36,14 @@ func (c ChangeArrival) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if c.Was != nil {
-		if err := c.keepNews(v, a); err != nil {
-			return nil, err
-		}
+	opened, err := a.Opened(v.Opened)
+	switch {
+	case err != nil:
+		return nil, err
+	case c.Was != nil:
+		c.keepNews(a, opened)
+	case c.Personal == nil:
+		c.Facts.keepSealed(a.Facts, opened)
 	}
 	c.Facts.Import = a.Facts.Import
 	if c.Facts.Org == "" {
@@ -55,17 +59,13 @@ func (c ChangeArrival) Decide(v View) ([]Draft, error) {
 		}
 	}
 	if c.Personal == nil {
-		opened, err := a.Opened(v.Opened)
-		if err != nil {
-			return nil, err
-		}
 		if _, open := opened[FieldGivenName]; !open {
 			return nil, Errorf(Refused, "The name of this arrival is sealed for the leads of %s and would be lost. Ask one of them to make the change.", a.Facts.Org)
 		}
 		p := PersonalOf(opened)
 		c.Personal = &p
 	}
-	facts, private, err := arrivalDraft(v, c.Facts, c.Alias, *c.Personal)
+	facts, private, err := arrivalDraft(v, c.Facts, c.Alias, *c.Personal, a.Facts, opened)
 	if err != nil {
 		return nil, err
 	}
@@ -104,8 +104,9 @@ func speaksForArrival(v View, id ID) (*Arrival, error) {
 	return a, nil
 }
 
-// arrivalDraft checks what a person gave and makes the facts and the private part of it.
-func arrivalDraft(v View, facts ArrivalFacts, alias string, p Personal) (ArrivalFacts, Private, error) {
+// arrivalDraft checks what a person gave and makes the facts and the private part of it. before and opened are
+// the record that it replaces.
+func arrivalDraft(v View, facts ArrivalFacts, alias string, p Personal, before ArrivalFacts, opened map[Field]string) (ArrivalFacts, Private, error) {
 	none := Private{}
 	facts = facts.clone()
 	facts.Airport = strings.ToUpper(strings.TrimSpace(facts.Airport))
@@ -122,12 +123,13 @@ func arrivalDraft(v View, facts ArrivalFacts, alias string, p Personal) (Arrival
 	if err != nil {
 		return facts, none, err
 	}
-	if alias == "" {
-		alias = facts.Alias()
-	}
 	fields, err := p.fields()
 	if err != nil {
 		return facts, none, err
+	}
+	facts = facts.seal(fields, before, opened)
+	if alias == "" || strings.Contains(strings.ToLower(alias), groupRefugee) {
+		alias = facts.Alias()
 	}
 	return facts, facts.private(alias, fields), nil
 }

@@ -1,12 +1,20 @@
 package marketplace
 
-import "maps"
+import (
+	"maps"
+	"slices"
+)
+
+const routeKey = 4
 
 var arrivalShape = recordShape{
-	fields: []Field{FieldGivenName, FieldFamilyName, FieldPhone, FieldEmail, FieldFlight, FieldTerminal, FieldNote, FieldReference, FieldAlias},
-	added:  []Field{FieldTerminal},
+	fields: []Field{
+		FieldGivenName, FieldFamilyName, FieldPhone, FieldEmail, FieldFlight, FieldTerminal, FieldNote, FieldReference, FieldAlias,
+		FieldNeeds, FieldLanguages, FieldRoute,
+	},
+	added: []Field{FieldTerminal, FieldNeeds, FieldLanguages, FieldRoute},
 	facts: map[uint]string{
-		1: "organisation", 2: "site", 3: "staff group", 4: "route", 5: "landing", 6: "airport", 7: "nights", 8: "needs", 9: "budget", 10: "languages",
+		1: "organisation", 2: "site", 3: "staff group", routeKey: "route", 5: "landing", 6: "airport", 7: "nights", 8: "needs", 9: "budget", 10: "languages",
 	},
 }
 
@@ -35,6 +43,9 @@ func (a *Arrival) edited(v View, next *ArrivalFacts, private Private) (Draft, er
 	}
 	fact := &RecordEdited{Of: a.ID, Facts: changedFacts(&a.Facts, next)}
 	err := arrivalShape.describe(fact, a.Last, Merged{Apart: a.Apart, Heads: a.Heads}, read, both(private.Text, private.Seal[0].Fields))
+	if a.Facts.Route == next.Route && slices.Contains(fact.Fields, FieldRoute) {
+		fact.Facts = append(fact.Facts, routeKey) // else a plain route that was written meanwhile would hide this one
+	}
 	return Draft{Fact: fact}, err
 }
 
@@ -56,14 +67,10 @@ func (d *ArrivalDetail) Seen() *ArrivalSeen {
 }
 
 // keepNews puts what stands now where the person left what they saw as it was.
-func (c *ChangeArrival) keepNews(v View, a *Arrival) error {
-	c.Facts = rebaseFacts(a.Facts, c.Was.Facts, c.Facts)
+func (c *ChangeArrival) keepNews(a *Arrival, opened map[Field]string) {
+	c.Facts = rebaseFacts(a.Facts.Unsealed(opened), c.Was.Facts, c.Facts)
 	if c.Personal == nil {
-		return nil
-	}
-	opened, err := a.Opened(v.Opened)
-	if err != nil {
-		return err
+		return
 	}
 	stands, was, now := PersonalOf(opened), c.Was.Personal, *c.Personal
 	for _, f := range []struct{ now, was, stands *string }{
@@ -79,5 +86,4 @@ func (c *ChangeArrival) keepNews(v View, a *Arrival) error {
 		*f.now = rebase(*f.stands, *f.was, *f.now)
 	}
 	c.Personal = &now
-	return nil
 }

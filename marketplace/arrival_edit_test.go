@@ -11,11 +11,7 @@ import (
 // edit changes an arrival as somebody does who sees it on the device.
 func edit(t *testing.T, d *markettest.Device, id marketplace.ID, change func(*marketplace.ArrivalFacts, *marketplace.Personal)) []marketplace.Ref {
 	t.Helper()
-	a, err := d.View().Arrival(id)
-	if err != nil {
-		t.Fatal(err)
-	}
-	facts, personal := a.Facts, personalOf(t, d, id)
+	facts, personal := factsOf(t, d, id), personalOf(t, d, id)
 	change(&facts, &personal)
 	return d.Do(marketplace.ChangeArrival{Arrival: id, Facts: facts, Personal: &personal}).Refs
 }
@@ -101,7 +97,7 @@ func TestTwoLeadsOneArrival(t *testing.T) {
 				t.Errorf("the leads read %+v", got)
 			}
 			if a.Facts.Nights != wantFacts.Nights || a.Facts.Budget != wantFacts.Budget || a.Facts.Airport != wantFacts.Airport ||
-				!slices.Equal(a.Facts.Languages, wantFacts.Languages) {
+				!slices.Equal(factsOf(t, one, id).Languages, wantFacts.Languages) {
 				t.Errorf("the facts are %+v", a.Facts)
 			}
 			if text, _ := one.View().Text(a.AliasIn()); text[marketplace.FieldAlias] != c.alias {

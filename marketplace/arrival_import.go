@@ -36,10 +36,10 @@ func (c ImportArrival) Decide(v View) ([]Draft, error) {
 	if c.DayOnly && c.Facts.At.Date() == a.Facts.At.Date() {
 		c.Facts.At = a.Facts.At
 	}
-	facts, personal := c.Facts.over(a.Facts), c.Personal.over(PersonalOf(opened))
+	facts, personal := c.Facts.over(a.Facts.Unsealed(opened)), c.Personal.over(PersonalOf(opened))
 	change := ChangeArrival{Arrival: id, Facts: facts, Personal: &personal}
 	again := a.comesAfterAll(facts.At)
-	if again || facts.At != a.Facts.At || facts.Airport != a.Facts.Airport || facts.Group != a.Facts.Group {
+	if again || facts.At != a.Facts.At || facts.Airport != a.Facts.Airport || PlainGroup(facts.Group) != PlainGroup(a.Facts.Group) {
 		change.Alias = c.Alias
 	}
 	drafts, err := change.Decide(v)

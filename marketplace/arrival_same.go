@@ -35,7 +35,7 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 	if first.written > last.written {
 		last, first = first, last
 	}
-	facts := last.Facts.over(first.Facts)
+	facts := last.whole.over(first.whole)
 	facts.Org = kept.Facts.Org
 	personal := last.personal.over(first.personal)
 	personal.Reference = cmp.Or(kept.personal.Reference, gone.personal.Reference)
@@ -53,6 +53,7 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 // twin is one of two arrivals that are one person.
 type twin struct {
 	*Arrival
+	whole    ArrivalFacts // with the sealed ones
 	personal Personal
 	alias    string
 	written  Clock // when what it says was written
@@ -79,7 +80,7 @@ func twinOf(v View, id ID) (twin, error) {
 	if err != nil {
 		return twin{}, err
 	}
-	t := twin{Arrival: a, personal: PersonalOf(opened), alias: text[FieldAlias]}
+	t := twin{Arrival: a, whole: a.Facts.Unsealed(opened), personal: PersonalOf(opened), alias: text[FieldAlias]}
 	if t.alias == a.Facts.Alias() {
 		t.alias = "" // made of the facts, so made anew
 	}

@@ -79,6 +79,9 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 		if err != nil {
 			return nil, err
 		}
+		if p.needs != 0 { // not in a draft or a note: only a host who is asked needs to know
+			d.Private.Seal[0].Fields[FieldNeeds] = p.needs.field()
+		}
 		d.Fact = &BookingRequested{Booking: c.Booking, Facts: p.facts}
 		drafts = append([]Draft{d}, p.withdrawals(r, InstantOf(v.Now()))...)
 	}
@@ -124,6 +127,7 @@ func (c *RequestBooking) fill(v View) (*Room, error) {
 type party struct {
 	facts BookingFacts
 	names []string
+	needs Needs
 }
 
 // newParty gathers the arrivals of a request: of one organisation that the actor answers for, each once.
@@ -166,7 +170,11 @@ func gatherParty(v View, ids []ID, find func(ID) (*Arrival, error)) (*party, err
 		if err != nil {
 			return nil, err
 		}
-		p.names = append(p.names, name)
+		opened, err := a.Opened(v.Opened)
+		if err != nil {
+			return nil, err
+		}
+		p.names, p.needs = append(p.names, name), p.needs|a.Facts.Unsealed(opened).Needs
 	}
 	return p, nil
 }

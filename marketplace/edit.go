@@ -41,6 +41,7 @@ var fieldNames = map[Field]string{
 	FieldTerminal: "terminal", FieldNote: "note", FieldReference: "reference", FieldTitle: "title", FieldDescription: "description",
 	FieldHouseRules: "house rules", FieldAddress: "address", FieldDoorNotes: "door notes", FieldOffers: "note", FieldVouchedBy: "who vouches",
 	FieldGasSafety: "gas check", FieldSmokeAlarm: "smoke alarm", FieldCOAlarm: "carbon monoxide alarm", FieldElectrical: "electrical check",
+	FieldNeeds: "needs", FieldLanguages: "languages", FieldRoute: "route",
 }
 
 // partReader reads the texts or the sealed fields of an entry.

@@ -1,8 +1,8 @@
 package marketplace
 
 // ArrivalFacts is what is recorded of a colleague who comes from overseas. Given and family name, contacts and flight
-// number are sealed to the organisation's leads; the alias is text. Nationality, passport, visa and health are never
-// recorded.
+// number are sealed to the organisation's leads; the alias is text. Route, needs and languages are sealed too, so an
+// entry or a fold lacks them: see [ArrivalFacts.Unsealed].
 type ArrivalFacts struct {
 	Org       string   `cbor:"1,keyasint"`
 	Site      string   `cbor:"2,keyasint,omitempty"`

@@ -146,7 +146,7 @@ func (u *undoing) arrival(v PastView) ([]Draft, error) {
 		return nil, err
 	}
 	personal := PersonalOf(opened)
-	drafts, err := ChangeArrival{Arrival: u.id, Facts: was.Facts, Alias: text[FieldAlias], Personal: &personal}.Decide(v)
+	drafts, err := ChangeArrival{Arrival: u.id, Facts: was.Facts.Unsealed(opened), Alias: text[FieldAlias], Personal: &personal}.Decide(v)
 	if err != nil || !was.Closed {
 		return drafts, err
 	}

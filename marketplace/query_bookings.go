@@ -30,6 +30,7 @@ type BookingRow struct {
 	Week      Pence
 	Guest     string // name where it may be opened, else the alias
 	People    int
+	Needs     Needs // of the party when the host was asked; sealed for both sides
 	Group     string
 	GuestOrg  string
 	HostOrg   string

@@ -32,6 +32,7 @@ type bookingOut struct {
 	Arrival  string            `json:"arrival"`
 	Guest    string            `json:"guest"`
 	People   int               `json:"people"`
+	Needs    []string          `json:"needs,omitempty"`
 	Arrive   string            `json:"arrive"`
 	Leave    string            `json:"leave"`
 	Nights   int               `json:"nights"`
@@ -54,7 +55,7 @@ func bookingRow(r *marketplace.BookingRow) bookingOut {
 	}
 	return bookingOut{
 		Booking: r.Booking.String(), State: r.State.String(), Room: r.Room.String(), Title: r.RoomTitle, Outcode: r.Outcode, Arrival: idText(r.Arrival),
-		Guest: r.Guest, People: r.People, Arrive: r.Dates.From.String(), Leave: r.Dates.To.String(), Nights: r.Dates.Nights(), Week: r.Week,
+		Guest: r.Guest, People: r.People, Needs: r.Needs.Names(), Arrive: r.Dates.From.String(), Leave: r.Dates.To.String(), Nights: r.Dates.Nights(), Week: r.Week,
 		HostOrg: r.HostOrg, Host: r.HostName, GuestOrg: r.GuestOrg, Group: r.Group, Deadline: instant(r.Deadline), Arrived: r.ArrivedOn.String(),
 		Left: r.LeftOn.String(), Via: via, Problem: r.Gap.Label(),
 	}
@@ -182,7 +183,7 @@ func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 	}
 	title, note := marketplace.OccupierNote(d.Occupier)
 	lines(p, "Booking", d.Booking.String(), "State", d.State.Label(), "Problem", d.Gap.Label(), "Deadline", deadline, "Now", waiting, "Room", d.RoomTitle+", "+d.Outcode,
-		"Guest", strings.Join(d.Names, ", "), "Guest of", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host of", d.HostOrg,
+		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest of", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host of", d.HostOrg,
 		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in all", d.Fold.Rents(), d.Total), "Slept", slept,
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "Note", d.Note,
 		title, note)

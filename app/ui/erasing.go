@@ -30,7 +30,7 @@ func OwnWords(me marketplace.Me) string {
 func (e Erasing) Ask(desk Desk, done func()) {
 	wrong := xwidget.NewErrorSummary()
 	content := xwidget.VBox(look.Space16, wrong,
-		xwidget.NewText(xwidget.Body, "It cannot be undone, and it does not come back from another computer."),
+		xwidget.NewText(xwidget.Body, "It cannot be undone, and it does not come back from another computer. Backups and files that were saved before keep what they hold."),
 		lines("What goes, on every computer as soon as it hears of this", e.Goes), lines("What stays", e.Stays))
 	if e.Note != "" {
 		content.Add(xwidget.NewText(xwidget.Muted, e.Note))

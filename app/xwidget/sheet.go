@@ -35,7 +35,7 @@ func NewSheet(title string, content fyne.CanvasObject) *Sheet {
 	s := &Sheet{Title: title, Content: content, MaxWidth: 440}
 	if c, ok := content.(*fyne.Container); ok {
 		if _, ok := c.Layout.(wide); ok {
-			s.MaxWidth = 1000
+			s.MaxWidth = 1100
 		}
 	}
 	s.ground = newPanel(0)

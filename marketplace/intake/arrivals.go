@@ -130,7 +130,11 @@ func (r *arrivalReader) group() (code, label string) {
 	case r.read.says("profession"):
 		r.needed("profession")
 	}
-	return r.o.StaffGroup(said)
+	code, label = r.o.StaffGroup(said)
+	if plain := marketplace.PlainGroup(code); plain != code {
+		_, label = r.o.StaffGroup(plain) // the label goes into the alias, which everybody reads
+	}
+	return code, label
 }
 
 // terminalIn finds the terminal in "Heathrow T5", "LHR Terminal 3" and "Gatwick North".

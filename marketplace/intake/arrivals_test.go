@@ -58,7 +58,8 @@ func TestImportArrivals(t *testing.T) {
 	ids := w.ArrivalIDs()
 
 	first := w.Arrival(ids[0])
-	if f := first.Facts; f.Org != "RA2" || f.Site != "RA201" || f.Group != "nurse" || f.Airport != "LHR" || f.At.String() != "22 March 2027, 17:55" ||
+	sealed, _ := w.Founder.View().Opened(first.Last)
+	if f := first.Facts.Unsealed(sealed); f.Org != "RA2" || f.Site != "RA201" || f.Group != "nurse" || f.Airport != "LHR" || f.At.String() != "22 March 2027, 17:55" ||
 		f.Nights != 30 || f.Needs != marketplace.NeedHalalKitchen|marketplace.NeedCouple|marketplace.NeedChildren || !slices.Equal(f.Languages, []string{"yo"}) {
 		t.Errorf("the first is %+v", f)
 	}
@@ -71,7 +72,7 @@ func TestImportArrivals(t *testing.T) {
 		got.Note != "Postcode of the place of work: KT1 1AA\nLanguages: Klingon\nNeeds: a cot" {
 		t.Errorf("the second seals %+v", got)
 	}
-	if f := second.Facts; f.Route != marketplace.RouteMSW || f.Needs != marketplace.NeedStepFree || f.Site != "" {
+	if f := second.Facts.Unsealed(opened); f.Route != marketplace.RouteMSW || f.Needs != marketplace.NeedStepFree || f.Site != "" {
 		t.Errorf("the second is %+v", f)
 	}
 	if f := w.Arrival(ids[2]).Facts; f.At.String() != "7 December 2026, 12:00" || f.Airport != "" || f.Needs != 0 {

@@ -57,7 +57,7 @@ func (c *Change) note(v marketplace.View, d *marketplace.Draft) error {
 		if c.Name = nameOf(&was); c.Name == "" {
 			c.Name = fact.Facts.Alias()
 		}
-		c.arrival(&a.Facts, &fact.Facts)
+		c.arrival(new(a.Facts.Unsealed(opened)), new(fact.Facts.Unsealed(d.Private.Seal[0].Fields)))
 		c.person(&was, &is)
 	case *marketplace.RoomPriced:
 		r, err := v.Room(d.Subject)

@@ -162,8 +162,8 @@ func Nights(l Ledger) Report {
 		for _, row := range rows {
 			chart.Bars = append(chart.Bars, Bar{Label: row.Month.Time().Format("Jan 2006"), Value: row.Published.Nights})
 		}
-		// A chart of stars alone shows nothing.
-		if slices.ContainsFunc(chart.Bars, func(b Bar) bool { return b.Value.kind != KindSuppressed }) {
+		// A chart of stars and zeros shows nothing.
+		if slices.ContainsFunc(chart.Bars, func(b Bar) bool { return b.length() > 0 }) {
 			r.Sections[0].Chart = chart
 		}
 	}

@@ -41,11 +41,11 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	if f.arrival == nil {
 		return notHere("arrival")
 	}
-	d.Languages = f.arrival.Facts.Languages
 	fields, err := f.arrival.Opened(a.open(ctx))
 	if err != nil {
 		return err
 	}
+	d.Languages = f.arrival.Facts.Unsealed(fields).Languages
 	p := marketplace.PersonalOf(fields)
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Note
 	d.Terminal = p.Terminal

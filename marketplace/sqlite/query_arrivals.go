@@ -184,6 +184,8 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 	if r.Alias == "" { // erased, or not here yet
 		r.Alias = (&marketplace.ArrivalFacts{Group: r.Group, At: r.At, Airport: r.Airport}).Alias()
 	}
+	whole := marketplace.ArrivalFacts{Group: r.Group, Route: r.Route, Needs: r.Needs}.Unsealed(fields)
+	r.Group, r.Route, r.Needs = whole.Group, whole.Route, whole.Needs
 	if r.Name = nameIn(fields); r.Name == "" {
 		r.Name = r.Alias
 	}

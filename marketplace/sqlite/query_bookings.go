@@ -180,7 +180,7 @@ func (a *asking) bookings(ctx context.Context, found []int64) ([]marketplace.Boo
 		if err := a.markBooking(ctx, &rows[i]); err != nil {
 			return nil, err
 		}
-		rows[i].Guest, err = a.guest(ctx, began[i], rows[i].Arrival)
+		err = a.fillGuest(ctx, &rows[i], began[i])
 	}
 	return rows, err
 }

@@ -31,6 +31,18 @@ func (a *asking) guest(ctx context.Context, began int64, arrival marketplace.ID)
 	return someone, nil
 }
 
+// fillGuest adds to a booking what its request sealed of the party.
+func (a *asking) fillGuest(ctx context.Context, r *marketplace.BookingRow, began int64) error {
+	fields, err := a.opened(ctx, began)
+	if err != nil {
+		return err
+	}
+	if r.Guest, r.Needs = nameIn(fields), marketplace.NeedsOf(fields); r.Guest == "" {
+		r.Guest, err = a.guest(ctx, began, r.Arrival)
+	}
+	return err
+}
+
 // arrivalNames is an arrival's name, as far as it may be opened, and alias.
 func (a *asking) arrivalNames(ctx context.Context, arrival marketplace.ID) (name, alias string, err error) {
 	var last int64
@@ -65,8 +77,8 @@ func namesIn(fields map[marketplace.Field]string) []string {
 	return names
 }
 
-// arrivalsNamed is the arrivals of this person's organisation whose name, or reference in their own spreadsheet, holds
-// the words of a search. Both are sealed: they are opened and compared in memory.
+// arrivalsNamed is the arrivals of this person's organisation whose name, reference or sealed staff group holds
+// the words of a search. They are opened and compared in memory.
 func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]marketplace.ID, error) {
 	orgs := a.myOrgs()
 	if len(orgs) == 0 {
@@ -88,7 +100,7 @@ func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]marketplace.
 		return nil, err
 	}
 	for i, fields := range opened {
-		if written.Holds(written.Fold(nameIn(fields)+" "+fields[marketplace.FieldReference]), text) {
+		if written.Holds(written.Fold(nameIn(fields)+" "+fields[marketplace.FieldReference]+" "+marketplace.SealedGroup(fields)), text) {
 			named = append(named, ids[i])
 		}
 	}

@@ -185,7 +185,7 @@ func TestErasing(t *testing.T) {
 			says := func(words string) bool {
 				return uitest.Find(shown.Content, func(x *xwidget.Text) bool { return strings.Contains(x.Content, words) }) != nil
 			}
-			for _, words := range []string{"It cannot be undone", "What goes, on every computer", "their name, telephone number and email", "What stays", "counted without a name"} {
+			for _, words := range []string{"It cannot be undone", "What goes, on every computer", "their needs, languages and route", "What stays", "place of work, staff group, landing, airport, nights, budget"} {
 				if !says(words) {
 					t.Errorf("it does not say %q", words)
 				}

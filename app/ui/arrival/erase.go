@@ -11,11 +11,14 @@ func (s *screen) erase() {
 	ui.Erasing{
 		Note:  ui.OwnWords(s.desk.Me()),
 		Title: "Erase the personal details of " + name(d) + "?", Verb: "Erase their details",
-		Goes: []string{"their name, telephone number and email", "the flight, the note and your reference", "their name in bookings and welcomes, with what was written when those were asked for"},
+		Goes: []string{
+			"their name, contacts, flight, note and your reference", "their needs, languages and route, and that they are a refugee",
+			"their name, needs and your note in requests to hosts and volunteers",
+		},
 		Stays: []string{
-			"dates, rents, staff group and nights, counted without a name: others agreed to them",
-			"messages in bookings: they belong to those who wrote them",
-			"their bookings and welcomes: end those first where they are not needed",
+			"for ever, without a name: trust, place of work, staff group, landing, airport, nights, budget, and a move within the UK",
+			"needs, languages, route or “refugee” that an older Settle recorded: the page still shows those afterwards",
+			"their bookings and welcomes, with rents and messages: end those first where they are not needed",
 		},
 		Command: marketplace.EraseSubject{Subject: d.Arrival},
 	}.Ask(s.desk, s.load)

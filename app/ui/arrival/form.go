@@ -116,7 +116,7 @@ func (f *form) build() {
 	add("given", "Given name", "", f.given)
 	add("family", "Family name", "", f.family)
 	add("group", "Staff group", "", f.group)
-	add("route", "Route", "Nationality is never recorded", f.route)
+	add("route", "Route", "Sealed for your leads", f.route)
 	add("on", "Lands on", "For example 7 12 2026", f.on)
 	add("at", "At", "UK time, for example 06:05", f.at)
 	add("airport", "Airport", "", f.airport)
@@ -125,7 +125,8 @@ func (f *form) build() {
 	add("site", "Works at", "Rooms are found near it", f.site)
 	add("nights", "Nights wanted", "", f.nights)
 	add("budget", "Rent at most", "Leave it empty if they did not say", f.budget)
-	add("needs", "What the room needs", "", f.needs)
+	add("needs", "What the room needs", "These can reveal faith or health: tick them only with the person’s clear consent. They are sealed for your leads, "+
+		"and go to the host with each request. A host who was asked already is not told of a change: write to them in the booking.", f.needs)
 	add("phone", "Phone", "", f.phone)
 	add("email", "Email", "", f.email)
 	add("note", "Note for the leads", "Nothing about health, faith or papers", f.note)

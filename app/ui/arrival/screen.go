@@ -196,8 +196,9 @@ func (s *screen) closeArrival() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The way", Body: "Each step shows how far this arrival has got: a bed asked for, accepted and confirmed, somebody at the airport, a buddy. The green button is the next step."},
-		{Heading: "Who sees what", Body: "Names, contacts, flight and note are sealed for the leads of the organisation. Hosts and volunteers see a name only of somebody they have a booking or pairing with."},
-		{Heading: "Erasing personal details", Body: "Names, contacts, flight and note go for good, on every computer. Dates and nights stay, without a name. You erase what you wrote yourself, and a coordinator anybody’s."},
-		{Heading: "What is never recorded", Body: "Nationality, passport, visa, health, religion and ethnicity. Write nothing of these in the note."},
+		{Heading: "Who sees what", Body: "Names, contacts, flight, note, needs, languages, route and being a refugee are sealed for the leads of the organisation. Hosts and volunteers see a name only of somebody they have a booking or pairing with. A host who is asked also reads what the room needs."},
+		{Heading: "Erasing personal details", Body: "What is sealed goes for good, on every computer. Trust, place of work, staff group, landing, airport, nights and budget stay, without a name, and so does what an older Settle recorded unsealed. You erase what you wrote yourself, and a coordinator anybody’s."},
+		{Heading: "Faith, health and origin", Body: "Needs, languages and route can reveal them. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
+			" Write nothing of nationality, passport or visa in the note."},
 	}
 }

@@ -1,6 +1,8 @@
 package booking
 
 import (
+	"strings"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -35,6 +37,7 @@ func (s *screen) stay() fyne.CanvasObject {
 	if site, ok := s.desk.Reference().Site(s.b.Fold.Facts.Site); ok {
 		add("Works at", site.Name)
 	}
+	add("Needs", strings.Join(s.b.Needs.Labels(), ", "))
 	add("Asked by", s.lead())
 	add("Host", s.host()+hostOrg(s.b.HostName, s.orgName(s.b.HostOrg)))
 	if note, _ := listing.PriceNote(s.b.Week, s.b.AvgWeek); note != "" {

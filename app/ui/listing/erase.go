@@ -26,9 +26,12 @@ func Erasures(desk ui.Desk, d *marketplace.RoomDetail, done func()) fyne.CanvasO
 func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 	e := ui.Erasing{
 		Title: "Erase what “" + d.Title + "” says?", Verb: "Erase it",
-		Goes: []string{"its name, description, house rules, and what its photos say", "the telephone number, email, door notes and who vouched for the room"},
+		Goes: []string{
+			"its name, description, house rules, and what its photos say", "the telephone number, email, door notes and who vouched for the room",
+			"in its bookings, the way in and the guests’ names and needs",
+		},
 		Stays: []string{
-			"dates, rents and nights: others agreed to them", "the names of guests in bookings: those are theirs",
+			"dates, rents and nights: others agreed to them", "its postcode district, what it has, and the household’s size and languages",
 			"the photos themselves, and the room without words: take it off the lists first where it is offered",
 		},
 		Command: marketplace.EraseSubject{Subject: d.ID},
@@ -42,8 +45,11 @@ func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 func eraseHome(home marketplace.ID) ui.Erasing {
 	return ui.Erasing{
 		Title: "Erase the address?", Verb: "Erase the address",
-		Goes:    []string{"the address of the home, for all its rooms: who is booked there does not see it any more either"},
-		Stays:   []string{"the rooms, with what they say", "dates, rents and nights: others agreed to them"},
+		Goes: []string{"the address of the home, for all its rooms"},
+		Stays: []string{
+			"the copy in each accepted booking, until a year after the stay: “Erase words and contacts” takes that too",
+			"the rooms, with what they say", "dates, rents and nights: others agreed to them",
+		},
 		Command: marketplace.EraseSubject{Subject: home},
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -29,21 +30,24 @@ func (s *screen) openRow(r marketplace.NightsRow) {
 	default:
 		f.WithMonth = r.Month
 	}
-	s.open(s.keyOf(r), f, func(marketplace.Stay) bool { return false })
+	s.open(s.keyOf(r), f, func(*marketplace.Stay) {})
 }
 
-// open shows the stays that a filter leaves, but for those that add nothing to the figure.
-func (s *screen) open(title string, f marketplace.NightsFilter, addsNothing func(marketplace.Stay) bool) {
+// open shows the stays that a filter leaves. trim takes from a stay the nights that the figure does not count.
+func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marketplace.Stay)) {
 	f.By = 0
 	ui.Load(s.desk.Work(), &s.behind, func(ctx context.Context) ([]marketplace.Stay, error) { return s.data.Stays(ctx, f) }, func(stays []marketplace.Stay, err error) {
 		if err != nil {
 			s.desk.Fail(err)
 			return
 		}
-		stays = slices.DeleteFunc(stays, addsNothing)
+		for i := range stays {
+			trim(&stays[i])
+		}
+		stays = slices.DeleteFunc(stays, func(st marketplace.Stay) bool { return st.Slept.Nights()+st.Planned.Nights() == 0 })
 		list := &behind{s: s, stays: stays}
 		grid := xwidget.NewTwoLineGrid([]xwidget.Column{
-			{Title: "Guest", Flex: 1}, {Title: "Room", Flex: 1},
+			{Title: "Guest", Flex: 1}, {Title: "Room", Flex: 1.4},
 			{Title: "Slept", Width: 80, Align: fyne.TextAlignTrailing}, {Title: "Planned", Width: 90, Align: fyne.TextAlignTrailing},
 			{Title: "Rent", Width: 110, Align: fyne.TextAlignTrailing}, {Title: "Saved", Width: 100, Align: fyne.TextAlignTrailing},
 		}, list, nil)
@@ -67,8 +71,17 @@ func sumOf(stays []marketplace.Stay) string {
 		sum.Nights, sum.Planned = sum.Nights+s.Slept.Nights(), sum.Planned+s.Planned.Nights()
 		sum.Rent, sum.Saving = sum.Rent+s.Rent(), sum.Saving+s.Saving()
 	}
-	return fmt.Sprintf("%s: %s slept for %s, %s saved, and %s planned. Each opens its booking.",
-		plural(len(stays), "stay"), plural(sum.Nights, "night"), sum.Rent, sum.Saving, plural(sum.Planned, "night"))
+	var parts []string
+	if sum.Nights > 0 {
+		parts = append(parts, fmt.Sprintf("%s slept for %s, %s saved", plural(sum.Nights, "night"), sum.Rent, sum.Saving))
+	}
+	if sum.Planned > 0 {
+		parts = append(parts, plural(sum.Planned, "night")+" planned")
+	}
+	if len(parts) == 0 {
+		return "No stay has such nights."
+	}
+	return plural(len(stays), "stay") + ": " + strings.Join(parts, "; ") + ". Each opens its booking."
 }
 
 // behind is the stays behind a figure, as rows.

@@ -15,9 +15,9 @@ type tiles struct {
 }
 
 func newTiles(s *screen) *tiles {
-	slept := func() { s.open("Nights slept", s.f, func(st marketplace.Stay) bool { return st.Slept.Nights() <= 0 }) }
+	slept := func() { s.open("Nights slept", s.f, func(st *marketplace.Stay) { st.Planned = marketplace.Range{} }) }
 	planned := func() {
-		s.open("Nights planned", s.f, func(st marketplace.Stay) bool { return st.Planned.Nights() <= 0 })
+		s.open("Nights planned", s.f, func(st *marketplace.Stay) { st.Slept = marketplace.Range{} })
 	}
 	t := &tiles{
 		slept:   xwidget.NewStatTile(look.Info, "Nights slept", "–", "", slept),

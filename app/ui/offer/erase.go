@@ -11,9 +11,9 @@ func (s *screen) erase() {
 	ui.Erasing{
 		Note:  ui.OwnWords(s.desk.Me()),
 		Title: "Erase what “" + d.Title + "” says?", Verb: "Erase it",
-		Goes: []string{"its name, and the volunteer’s own words"},
+		Goes: []string{"its name, and the volunteer’s own words", "the names and flights in its requests"},
 		Stays: []string{
-			"whom it looked after and when: others agreed to it", "the names of those who arrive: those are theirs",
+			"whom it looked after and when: others agreed to it", "its kind, places and languages",
 			"the offer without words: close it first where it is open",
 		},
 		Command: marketplace.EraseSubject{Subject: d.Offer},

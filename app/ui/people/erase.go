@@ -17,6 +17,7 @@ func (s *screen) erase(r marketplace.MemberRow) {
 		Goes: []string{whose + " name, address, telephone number and email", "what " + their + " rooms and offers say in words", their + " messages"},
 		Stays: []string{
 			"dates, rents and nights, without a name: others agreed to them", "the names of guests in bookings: those are theirs",
+			"photos, postcode districts, and the languages of " + their + " household and offers",
 			their + " part in Settle, and the computers: remove those as well where nobody uses them",
 		},
 		Command: marketplace.ErasePerson{Person: r.Person.ID},

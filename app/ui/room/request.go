@@ -133,7 +133,7 @@ func (f *request) chosen(o xwidget.Option) {
 
 // noteHint says what a host may want to know, from the needs that no listing answers.
 func (f *request) noteHint() string {
-	hint := "Say what helps the host to say yes. Leave out health and other private matters."
+	hint := "The host reads their name and what the room needs. Say what helps them to say yes. Leave out health and other private matters."
 	if a := f.s.arrival; a != nil && a.Needs&marketplace.NeedQuiet != 0 {
 		hint = "They need quiet by day after night shifts: ask whether that is possible. " + hint
 	}

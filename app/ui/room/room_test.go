@@ -304,7 +304,7 @@ func TestTheLetterToTheHost(t *testing.T) {
 	}
 	tap(t, page, "Copy the text")
 	text := before.Clipboard().Content()
-	for _, want := range []string{"Hello Amara Obi,\n\nMay a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "£96.00 a week", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
+	for _, want := range []string{"Hello Amara Obi,\n\nMay a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "GBP 96.00 a week", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the text does not say %q: %s", want, text)
 		}

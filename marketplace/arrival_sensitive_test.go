@@ -1,0 +1,127 @@
+package marketplace_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+// factsOf is an arrival's facts as somebody reads them on the device.
+func factsOf(t *testing.T, d *markettest.Device, id marketplace.ID) marketplace.ArrivalFacts {
+	t.Helper()
+	a, err := d.View().Arrival(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	opened, err := a.Opened(d.View().Opened)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return a.Facts.Unsealed(opened)
+}
+
+func sensitive(f marketplace.ArrivalFacts) string {
+	return fmt.Sprint(f.Needs.Names(), f.Languages, f.Route, " ", f.Group)
+}
+
+func refugee(c *marketplace.RecordArrival) {
+	f := &c.Facts
+	f.Needs, f.Languages, f.Route, f.Group = marketplace.NeedHalalKitchen, []string{"ar", "en"}, marketplace.RouteRefugee, "refugee"
+}
+
+func TestSensitiveFactsStaySealedAndWhole(t *testing.T) {
+	type (
+		id    = marketplace.ID
+		facts = marketplace.ArrivalFacts
+		lead  = *markettest.Device
+	)
+	const stands = "[halal-kitchen] [ar en] refugee refugee"
+	listed := func(f facts, a id) marketplace.Command {
+		return marketplace.ImportArrival{Arrival: a, Facts: facts{Group: "refugee", At: f.At + 3600, Needs: marketplace.NeedParking}}
+	}
+	for name, c := range map[string]struct {
+		do   func(t *testing.T, d lead, a id, plain facts) id
+		want string
+	}{
+		"recorded": {func(_ *testing.T, _ lead, a id, _ facts) id { return a }, stands},
+		"changed from the plain facts": {func(_ *testing.T, d lead, a id, f facts) id {
+			f.Nights++
+			return d.Do(marketplace.ChangeArrival{Arrival: a, Facts: f}).Subjects[0]
+		}, stands},
+		"changed by an older version": {func(_ *testing.T, d lead, a id, f facts) id {
+			d.Write(marketplace.Draft{Subject: a, Fact: &marketplace.ArrivalChanged{Facts: f}})
+			return a
+		}, stands},
+		"changed by a list": {func(t *testing.T, d lead, a id, f facts) id {
+			d.Do(listed(f, a))
+			if again, err := listed(f, a).Decide(d.View()); len(again) > 0 || err != nil {
+				t.Errorf("the same list again writes %d entries (%v)", len(again), err)
+			}
+			return a
+		}, "[parking] [ar en] refugee refugee"},
+		"joined with a twin": {func(_ *testing.T, d lead, a id, _ facts) id {
+			twin := d.Arrival(func(c *marketplace.RecordArrival) { c.Facts.Group, c.Facts.Route = "refugee", 0 })
+			return d.Do(marketplace.SamePerson{Arrival: a, Other: twin}).Subjects[0]
+		}, stands},
+		"taken away": {func(t *testing.T, d lead, a id, _ facts) id {
+			edit(t, d, a, func(f *facts, _ *marketplace.Personal) { f.Needs, f.Languages, f.Route, f.Group = 0, nil, 0, "other" })
+			return a
+		}, "[] [] unknown other"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := markettest.NewWorld(t)
+			a := w.Founder.Arrival(refugee)
+			w.Later()
+			a = c.do(t, w.Founder, a, w.Arrival(a).Facts)
+			if got := sensitive(factsOf(t, w.Founder, a)); got != c.want {
+				t.Errorf("the lead reads %s, want %s", got, c.want)
+			}
+			if got := sensitive(w.Arrival(a).Facts); got != "[] [] unknown other" {
+				t.Errorf("everybody reads %s", got)
+			}
+		})
+	}
+}
+
+func TestTwoLeadsChangeSensitiveFacts(t *testing.T) {
+	for _, older := range []bool{false, true} { // an older version wrote them in the plain
+		w := markettest.NewWorld(t)
+		one, two := w.Join("Tom Price", "RXX", marketplace.RoleLead), w.Join("Ann Lee", "RXX", marketplace.RoleLead)
+		id := one.Arrival(refugee)
+		a, p := factsOf(t, one, id), personalOf(t, one, id)
+		if older {
+			drafts, err := marketplace.RecordArrival{Facts: w.Arrival(id).Facts, Personal: p}.Decide(one.View())
+			if err != nil {
+				t.Fatal(err)
+			}
+			drafts[0].Fact = &marketplace.ArrivalRecorded{Facts: a}
+			id = marketplace.SubjectOf(one.Write(drafts...)[0])
+		}
+		b := a
+		a.Needs, a.Route = marketplace.NeedStepFree, marketplace.RouteDomestic
+		b.Languages, b.Route = []string{"fa"}, marketplace.RouteStudent
+		whileApart(w, one, two, marketplace.ChangeArrival{Arrival: id, Facts: a, Personal: &p}, marketplace.ChangeArrival{Arrival: id, Facts: b, Personal: &p})
+		if got := sensitive(factsOf(t, one, id)); got != "[step-free] [fa] student refugee" {
+			t.Errorf("older %v: the leads read %s", older, got)
+		}
+		if got := w.Arrival(id).Replaced; len(got) != 1 || !slices.Equal(got[0].What, []string{"route"}) {
+			t.Errorf("older %v: told of %v, want the route alone", older, got)
+		}
+	}
+}
+
+func FuzzUnsealed(f *testing.F) {
+	f.Add("5", "ar,en", "3 refugee")
+	f.Add("99999", ",", "-1 doctor")
+	f.Fuzz(func(t *testing.T, needs, languages, route string) {
+		got := marketplace.ArrivalFacts{Group: "other"}.Unsealed(map[marketplace.Field]string{
+			marketplace.FieldNeeds: needs, marketplace.FieldLanguages: languages, marketplace.FieldRoute: route,
+		})
+		if marketplace.PlainGroup(got.Group) != "other" || len(got.Languages) > 24 || slices.Contains(got.Languages, "") || got.Route.Label() == "" {
+			t.Errorf("it reads %s", sensitive(got))
+		}
+	})
+}

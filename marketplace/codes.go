@@ -125,8 +125,8 @@ var guardLabels = []string{"Your employer vouches for you", "The room is furnish
 // Missing lists, as people say them, the guards that are not met.
 func (g Guards) Missing() []string { return bitNames(uint64(AllGuards&^g), guardLabels) }
 
-// Shared says which space the lodger shares with the host's household. It decides what kind of occupier the lodger is
-// (gov.uk, Rent a room in your home: types of tenancy).
+// Shared says which space the lodger shares with the host's household. With the [Premises] it decides what kind of
+// occupier the lodger is.
 type Shared uint8
 
 // The answers.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"settle.example/settle/assets"
 )
@@ -11,6 +12,15 @@ import (
 // RuleOn is a rule of assets/reference/uk_rules.csv as it stands on a day. Commands, queries and texts read rules. A
 // fold does not: machines of different versions must come to the same result.
 func RuleOn(key string, on Date) assets.Rule { return assets.MustRule(key, on.Time()) }
+
+// afterRule is the day that lies a rule's months or years after another.
+func afterRule(from Date, key string) Date {
+	rule := RuleOn(key, from)
+	if rule.Unit == "years" {
+		rule.Number *= 12
+	}
+	return addMonths(from, time.Month(rule.Number))
+}
 
 // RuleText is the sentences of some rules, then their sources, then the [StaleNote].
 func RuleText(today Date, keys ...string) string {

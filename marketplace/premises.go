@@ -145,8 +145,17 @@ func (c DeclareRoom) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := c.check(r.Facts.Supply, DateOf(v.Now())); err != nil {
-		return nil, err
+	return ChangeRoom{Room: r.ID, Facts: r.Facts, Declared: &c.Declaration}.Decide(v)
+}
+
+// Undeclared lists what the host has yet to declare.
+func (r *Room) Undeclared() []string {
+	var missing []string
+	if r.Declared().Premises == PremisesUnknown {
+		missing = append(missing, "Which kind of home or housing it is")
 	}
-	return c.drafts(r.ID, r.Declared()), nil
+	if r.Facts.Supply == SupplyHome && !r.Declared().Consents {
+		missing = append(missing, "Lender, freeholder or landlord agree, and the insurer is told")
+	}
+	return missing
 }

@@ -60,6 +60,28 @@ type RoomDetail struct {
 	Address     string
 	Safety      map[Field]string
 	Busy        []Busy
+	LodgerLimit int // of its home; zero without one
+}
+
+// Cautions is what the host must know because of what the listing says.
+func (d *RoomDetail) Cautions(today Date) []LawNote {
+	return d.Facts.Cautions(d.Declared().Premises, d.LodgerLimit, today)
+}
+
+// SafetyAnswers is the answers that stand. Nothing is stored for what a home does not have: the guard tells, which is
+// met all the same.
+func (d *RoomDetail) SafetyAnswers() RoomSafety {
+	date := func(f Field) Date {
+		on, _ := ParseDate(d.Safety[f]) // zero where there is none
+		return on
+	}
+	s := RoomSafety{
+		VouchedBy: d.Safety[FieldVouchedBy], Gas: date(FieldGasSafety), SmokeAlarm: date(FieldSmokeAlarm), COAlarm: date(FieldCOAlarm),
+		Electrical: date(FieldElectrical),
+	}
+	met := d.Facts.Guards&SafetyDated != 0 && !s.SmokeAlarm.IsZero()
+	s.NoGas, s.NoBurner = met && s.Gas.IsZero(), met && s.COAlarm.IsZero()
+	return s
 }
 
 // Busy is a range of nights that is taken or asked for.

@@ -10,13 +10,14 @@ import (
 // ChangeRoom replaces what a listing says: its facts as a whole, and its words, contacts and safety dates where they
 // are given. Host, organisation, supply and import stay as they are; the state has a command of its own.
 type ChangeRoom struct {
-	Room    ID
-	Facts   RoomFacts
-	Words   *RoomWords     // nil keeps what stands
-	Contact *ContactChange // likewise, field by field
-	Safety  *RoomSafety    // likewise; an empty field removes what stood
-	Week    Pence          // a rent that changes together with what it includes or with the area; zero keeps it
-	Was     *RoomDetail    // what a form had loaded: what was left as it was keeps what stands now
+	Room     ID
+	Facts    RoomFacts
+	Words    *RoomWords     // nil keeps what stands
+	Contact  *ContactChange // likewise, field by field
+	Safety   *RoomSafety    // likewise; an empty field removes what stood
+	Declared *Declaration   // nil keeps what stands
+	Week     Pence          // a rent that changes together with what it includes or with the area; zero keeps it
+	Was      *RoomDetail    // what a form had loaded: what was left as it was keeps what stands now
 }
 
 // Decide implements [Command].
@@ -31,8 +32,15 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	c.keepNews(r, standing)
-	facts := c.facts(r)
-	if err := facts.check(v); err != nil {
+	declared := r.Declared()
+	if c.Declared != nil {
+		declared = *c.Declared
+	}
+	facts, err := c.facts(v, r, declared.Premises)
+	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(facts.check(v), declared.check(facts.Supply, today)); err != nil {
 		return nil, err
 	}
 	priced, err := c.price(v.System(), r, &facts, today)
@@ -57,7 +65,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		}
 	}
 	if c.Safety != nil {
-		if safety, err = c.Safety.fields(today); err != nil {
+		if safety, err = c.Safety.fields(facts.NeedsElectricalReport(declared.Premises), today); err != nil {
 			return nil, err
 		}
 		blank(safety, FieldVouchedBy, FieldGasSafety, FieldSmokeAlarm, FieldCOAlarm, FieldElectrical)
@@ -66,7 +74,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		}
 	}
 	if len(contact) == 0 && safety == nil && maps.Equal(text, standing) && reflect.DeepEqual(facts, r.Facts.clone()) {
-		return priced, nil
+		return append(priced, declared.drafts(r.ID, r.Declared())...), nil
 	}
 	private := Private{Text: text, Seal: facts.sealed(contact, safety)}
 	edited, err := r.edited(v, &facts, private)
@@ -77,22 +85,31 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 	if c.Safety != nil {
 		drafts = append(drafts, checkedDrafts(r.ID, r.CheckedUntil, *c.Safety)...)
 	}
+	drafts = append(drafts, declared.drafts(r.ID, r.Declared())...)
 	return orderPrice(v.System(), r, facts.Area, priced, drafts, today)
 }
 
 // facts is what the listing will say.
-func (c ChangeRoom) facts(r *Room) RoomFacts {
+func (c ChangeRoom) facts(v View, r *Room, p Premises) (RoomFacts, error) {
 	facts := c.Facts.clone()
 	was := &r.Facts
 	facts.Host, facts.HostOrg, facts.Supply, facts.Import = was.Host, was.HostOrg, was.Supply, was.Import
 	facts.Outcode = strings.ToUpper(strings.TrimSpace(facts.Outcode))
 	safety := was.Guards & (Vouched | SafetyDated)
-	if c.Safety != nil {
-		safety = c.Safety.guards()
+	if report := facts.NeedsElectricalReport(p); c.Safety != nil {
+		safety = c.Safety.guards(report)
+	} else if report && !was.NeedsElectricalReport(r.Declared().Premises) {
+		stands, err := r.Opened(v.Opened)
+		if err != nil {
+			return facts, err
+		}
+		if stands[FieldElectrical] == "" {
+			safety &^= SafetyDated
+		}
 	}
-	facts.Guards = facts.answered(RoomSafety{}) | safety
+	facts.Guards = facts.answered() | safety
 	facts.Pending = was.Pending && facts.Guards != AllGuards
-	return facts
+	return facts, nil
 }
 
 // price makes sure that the rent passes once the room has moved or its rent includes less. It sets the rent anew where

@@ -1,14 +1,11 @@
 package marketplace
 
-// gasMonths is how long a gas check holds: whoever lets a room has gas checked every 12 months.
-const gasMonths = 12
-
 // until is the last day on which the checks hold; zero where none of them runs out. Alarm tests never do.
 func (s RoomSafety) until() Date {
 	if s.NoGas || s.Gas.IsZero() {
 		return 0
 	}
-	return addMonths(s.Gas, gasMonths)
+	return afterRule(s.Gas, "gas_check_every")
 }
 
 // checkedDrafts says until when the checks of a room hold, where that is not what stands.

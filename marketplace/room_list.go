@@ -1,6 +1,10 @@
 package marketplace
 
-import "strings"
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
 
 // ListRoom lists a room: as a draft, or live at once. A host lists their own; whoever answers for an organisation lists
 // its rooms, and with an import key those that a host has yet to claim. The issuing device keeps its calendar.
@@ -13,6 +17,8 @@ type ListRoom struct {
 	Safety  RoomSafety
 	Week    Pence // zero: a draft without a rent
 	Live    bool
+
+	Declared Declaration
 }
 
 // Decide implements [Command].
@@ -28,8 +34,9 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 	}
 	facts.Outcode = strings.ToUpper(strings.TrimSpace(facts.Outcode))
 	facts.Pending = facts.Pending && imported
-	facts.Guards = facts.answered(c.Safety)
-	if err := facts.check(v); err != nil {
+	report := facts.NeedsElectricalReport(c.Declared.Premises)
+	facts.Guards = facts.answered() | c.Safety.guards(report)
+	if err := cmp.Or(facts.check(v), c.Declared.check(facts.Supply, today)); err != nil {
 		return nil, err
 	}
 	if !facts.mayList(sys, actor, today) {
@@ -43,7 +50,7 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	safety, err := c.Safety.fields(today)
+	safety, err := c.Safety.fields(report, today)
 	if err != nil {
 		return nil, err
 	}
@@ -59,12 +66,13 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 		}
 	}
 	listed := Draft{Fact: fact, Private: Private{Text: text, Seal: facts.sealed(contact, safety)}}
-	return append([]Draft{listed}, checkedDrafts(SubjectOf(v.Next(0)), 0, c.Safety)...), nil
+	id := SubjectOf(v.Next(0))
+	return slices.Concat([]Draft{listed}, checkedDrafts(id, 0, c.Safety), c.Declared.drafts(id, Declaration{})), nil
 }
 
-// answered is the guards that the facts and the safety answers meet. An organisation vouches for its own rooms.
-func (f *RoomFacts) answered(s RoomSafety) Guards {
-	g := f.Guards&Furnished | s.guards()
+// answered is the guards that the facts meet. An organisation vouches for its own rooms.
+func (f *RoomFacts) answered() Guards {
+	g := f.Guards & Furnished
 	if f.Shared != SharedUnknown {
 		g |= SharedAnswered
 	}

@@ -93,20 +93,42 @@ type RoomSafety struct {
 	SmokeAlarm Date   // tested
 	COAlarm    Date   // tested
 	Electrical Date   // the last check
+
+	// Whether a boiler, stove or fire burns fuel in a lived-in room. With neither set, one does where there is gas.
+	Burner, NoBurner bool
 }
 
-// guards is the conditions to go live that it meets.
-func (s RoomSafety) guards() (g Guards) {
+// NeedsCOAlarm tells whether fuel is burnt in a room that people live in.
+func (s RoomSafety) NeedsCOAlarm() bool { return s.Burner || !s.NoGas && !s.NoBurner }
+
+// NeedsElectricalReport tells whether the law asks for an electrician's report: see the rule electrical_report.
+func (f *RoomFacts) NeedsElectricalReport(p Premises) bool {
+	return p != StudentHall && (f.Supply != SupplyHome || f.Shared != SharedYes || p == ConvertedFlat)
+}
+
+// guards is the conditions to go live that it meets. report tells whether an electrician's report is needed.
+func (s RoomSafety) guards(report bool) (g Guards) {
 	if s.VouchedBy != "" {
 		g |= Vouched
 	}
-	if (s.NoGas || s.Gas.Valid()) && s.SmokeAlarm.Valid() && s.COAlarm.Valid() && s.Electrical.Valid() {
+	if (s.NoGas || s.Gas.Valid()) && s.SmokeAlarm.Valid() && (!s.NeedsCOAlarm() || s.COAlarm.Valid()) && (!report || s.Electrical.Valid()) {
 		g |= SafetyDated
 	}
 	return g
 }
 
-func (s RoomSafety) fields(today Date) (map[Field]string, error) {
+// CheckAge refuses a gas check that has run out, and an electrician's report likewise where one is needed.
+func (s RoomSafety) CheckAge(report bool, today Date) error {
+	if until := s.until(); !until.IsZero() && until < today {
+		return Errorf(Invalid, "The gas check of %s is more than a year old. A Gas Safe engineer checks gas every year: give the date of the new check.", s.Gas.Long()).On("gas check")
+	}
+	if every := RuleOn("electrical_check_every", today); report && s.Electrical.Valid() && afterRule(s.Electrical, every.Key) < today {
+		return Errorf(Invalid, "The electrician’s report of %s is more than %s old. Give the date of a new one.", s.Electrical.Long(), every).On("electrical check")
+	}
+	return nil
+}
+
+func (s RoomSafety) fields(report bool, today Date) (map[Field]string, error) {
 	fields, err := tidyAll(fieldText{"name of who vouches", s.VouchedBy, MaxName, FieldVouchedBy})
 	if err != nil {
 		return nil, err
@@ -129,11 +151,7 @@ func (s RoomSafety) fields(today Date) (map[Field]string, error) {
 		}
 		fields[item.field] = item.date.String()
 	}
-	// A gas appliance is checked every year (Shelter, lodgers: gas safety).
-	if !s.NoGas && s.Gas.Valid() && s.Gas+366 < today {
-		return nil, Errorf(Invalid, "The gas check of %s is more than a year old. A Gas Safe engineer checks gas every year: give the date of the new check.", s.Gas.Long()).On("gas check")
-	}
-	return fields, nil
+	return fields, s.CheckAge(report, today)
 }
 
 // keepers is those who look after the listing: the host, or while there is none the leads of the host's organisation.

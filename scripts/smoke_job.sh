@@ -81,7 +81,7 @@ press Tab
 type_text '12 Example Road, Guildford'
 press Tab
 type_text 'GU2 7XX'
-press Tab
+press Tab Tab Return Return # the main home
 bottom
 press_green 'go on from the home'
 type_text 'Quiet room near the hospital'
@@ -94,7 +94,7 @@ type_text 130
 bottom
 press_green 'go on from a price over the cap'
 # The cap, where it comes from, and the price that would pass.
-see 'over the cap for Guildford' 'Local Housing Allowance of 1 April 2026' 'List it at £117.71 or less'
+see 'over the cap for Guildford' '31 January 2024' 'List it at £117.71 or less'
 expect 'refused a room over the cap' 0 'length' rooms
 press ctrl+a
 type_text 110
@@ -109,6 +109,7 @@ for day in 3 4 5; do
   type_text "$day/11/2026"
   press Tab
 done
+press Tab Tab space # those who must agree do
 bottom
 press_green 'go on from the safety checks'
 bottom

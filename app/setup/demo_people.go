@@ -117,6 +117,9 @@ func (s *stage) host(h demoHost) error {
 	})
 }
 
+// mainHome is what every host of the demo declares.
+var mainHome = marketplace.Declaration{Premises: marketplace.MainHome, Consents: true}
+
 // ownRoom lists a room in the founder's home.
 func (s *stage) ownRoom(r *demoRoom, h demoHost) marketplace.Command {
 	f := s.facts(r)
@@ -125,7 +128,7 @@ func (s *stage) ownRoom(r *demoRoom, h demoHost) marketplace.Command {
 	return marketplace.ListRoom{
 		Facts: f, Words: marketplace.RoomWords{Title: r.title, Description: r.about, HouseRules: h.rules},
 		Contact: marketplace.RoomContact{Phone: "01632 960101", Email: "megan.ellis@example.org", DoorNotes: h.door},
-		Safety:  s.safety("Ward manager"), Week: s.rent(f.Area, r.share), Live: !r.draft,
+		Safety:  s.safety("Ward manager"), Week: s.rent(f.Area, r.share), Live: !r.draft, Declared: mainHome,
 	}
 }
 
@@ -141,6 +144,7 @@ func (s *stage) complete(p *player, h demoHost, rooms []*demoRoom) error {
 		commands = append(commands, marketplace.ChangeRoom{
 			Room: r.id, Facts: f, Words: &marketplace.RoomWords{Title: r.title, Description: r.about, HouseRules: h.rules},
 			Contact: marketplace.RoomContact{Phone: "01632 960" + phoneEnd(h.name), Email: "host@example.org", DoorNotes: h.door}.Changed(marketplace.RoomContact{}), Safety: &safety,
+			Declared: &mainHome,
 		})
 	}
 	return second(p.do(s.ctx, commands...))

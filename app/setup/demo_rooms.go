@@ -162,6 +162,7 @@ func (s *stage) list() error {
 			c.Facts.Guards = 0
 		} else {
 			c.Safety = s.safety("Estates team")
+			c.Declared.Premises = r.supply.Premises()[0]
 		}
 		commands, listed = append(commands, c), append(listed, r)
 	}

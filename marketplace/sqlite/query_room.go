@@ -75,6 +75,9 @@ func (a *asking) fillHost(ctx context.Context, d *marketplace.RoomDetail) (err e
 	if d.HostName, err = a.person(ctx, d.Facts.Host); err != nil {
 		return err
 	}
+	if _, err := one(ctx, a, "SELECT lodger_limit FROM home WHERE home = "+numberOf, []any{d.Facts.Home}, &d.LodgerLimit); err != nil {
+		return err
+	}
 	d.HostOrgName, err = a.org(ctx, d.Facts.HostOrg)
 	return err
 }

@@ -105,7 +105,7 @@ func (s *screen) decline() {
 	choose, why := reasonField("Why?", "The lead sees it, so that they can look for another room.", declineReasons)
 	s.ask(question{
 		title: "Decline the request?", verb: "Decline", kind: xwidget.Destructive, keep: "Go back", toast: "Declined. " + s.lead() + " sees it and looks further.",
-		body: []fyne.CanvasObject{paragraph("You need not take anybody. " + s.guest() + " gets another room."), why}, fields: []field{{"reason", why}},
+		body: []fyne.CanvasObject{listing.Declining(s.guest(), s.today()), why}, fields: []field{{"reason", why}},
 		command: func() (marketplace.Command, bool) {
 			r, ok := reasonIn(choose, why)
 			return marketplace.DeclineBooking{Booking: s.b.Booking, Reason: r}, ok

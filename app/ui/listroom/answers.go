@@ -20,6 +20,7 @@ type answers struct {
 	Area      string
 	Phone     string
 	Email     string
+	Declared  marketplace.Declaration
 	Door      string
 
 	Title       string
@@ -43,7 +44,7 @@ type answers struct {
 	Blocks                            []marketplace.Range   // of a new room
 
 	VouchedBy              string
-	NoGas                  bool
+	NoGas, NoBurner        bool
 	Gas, Smoke, CO, Wiring marketplace.Date
 	Photos                 []picture
 }
@@ -61,18 +62,15 @@ type picture struct {
 
 // answersOf is what an existing room says, with what this person may read of its home.
 func answersOf(d *marketplace.RoomDetail, homes []marketplace.HomeRow) answers {
-	f := &d.Facts
+	f, safe := &d.Facts, d.SafetyAnswers()
 	a := answers{
 		Supply: f.Supply, Org: f.HostOrg, Home: f.Home, Outcode: f.Outcode, Area: f.Area, Phone: d.Phone, Email: d.Email, Door: d.DoorNotes,
 		Title: d.Title, Description: d.Description, Bed: f.Bed, Bathroom: f.Bathroom, Shared: f.Shared, Furnished: f.Guards&marketplace.Furnished != 0,
 		Features: f.Features, Included: f.Included, Guests: max(1, f.Guests), Adults: f.Household.Adults, Children: f.Household.Children,
 		Languages: slices.Clone(f.Household.Languages), Week: d.Week, MinNights: f.MinNights, MaxNights: f.MaxNights, Notice: f.NoticeDays, Gap: f.GapDays,
-		Rules: d.Rules, Instant: d.Instant.RoomRules, VouchedBy: d.Safety[marketplace.FieldVouchedBy],
-		Gas: dateIn(d, marketplace.FieldGasSafety), Smoke: dateIn(d, marketplace.FieldSmokeAlarm), CO: dateIn(d, marketplace.FieldCOAlarm),
-		Wiring: dateIn(d, marketplace.FieldElectrical),
+		Rules: d.Rules, Instant: d.Instant.RoomRules, VouchedBy: safe.VouchedBy, Declared: d.Declared(),
+		Gas: safe.Gas, NoGas: safe.NoGas, Smoke: safe.SmokeAlarm, CO: safe.COAlarm, NoBurner: safe.NoBurner, Wiring: safe.Electrical,
 	}
-	// Nothing is stored for a home without gas; the guard that is met all the same tells.
-	a.NoGas = a.Gas.IsZero() && f.Guards&marketplace.SafetyDated != 0 && !a.Smoke.IsZero()
 	for i, p := range d.Photos {
 		one := picture{Blob: p.Blob, Width: p.Width, Height: p.Height, Size: p.Size}
 		if i < len(d.Captions) {
@@ -103,14 +101,6 @@ func homeIn(homes []marketplace.HomeRow, id marketplace.ID) (marketplace.HomeRow
 		}
 	}
 	return marketplace.HomeRow{}, false
-}
-
-func dateIn(d *marketplace.RoomDetail, f marketplace.Field) marketplace.Date {
-	date, err := marketplace.ParseDate(d.Safety[f])
-	if err != nil {
-		return 0
-	}
-	return date
 }
 
 // facts is what the listing will say, where was is what it said before.
@@ -157,8 +147,18 @@ func (a *answers) contact() marketplace.RoomContact {
 }
 
 func (a *answers) safety() marketplace.RoomSafety {
-	return marketplace.RoomSafety{VouchedBy: a.VouchedBy, Gas: a.Gas, NoGas: a.NoGas, SmokeAlarm: a.Smoke, COAlarm: a.CO, Electrical: a.Wiring}
+	return marketplace.RoomSafety{
+		VouchedBy: a.VouchedBy, Gas: a.Gas, NoGas: a.NoGas, SmokeAlarm: a.Smoke, COAlarm: a.CO, Electrical: a.Wiring,
+		Burner: !a.NoBurner, NoBurner: a.NoBurner,
+	}
 }
+
+// lawFacts is the answers that the law depends on.
+func (a *answers) lawFacts() *marketplace.RoomFacts {
+	return &marketplace.RoomFacts{Supply: a.Supply, Shared: a.Shared, Guests: a.Guests, Features: a.Features}
+}
+
+func (a *answers) needsReport() bool { return a.lawFacts().NeedsElectricalReport(a.Declared.Premises) }
 
 // missing lists what still keeps the room from going live, as people say it, with the step at which it is said. claimed
 // is false for an imported room whose host has yet to claim it.
@@ -174,6 +174,7 @@ func (a *answers) missing(claimed bool) []lack {
 	add(a.Outcode == "", stepHome, "outcode", "The first half of the postcode")
 	add(a.Area == "", stepHome, "area", "The rental area")
 	add(home && claimed && a.Home.IsZero() && a.Address == "", stepHome, "address", "The address of your home")
+	add(claimed && a.Declared.Premises == marketplace.PremisesUnknown, stepHome, "premises", "What the room is part of")
 	add(a.Title == "", stepRoom, "title", "A title")
 	add(!a.Furnished, stepRoom, "furnished", "That the room is furnished")
 	add(a.Shared == marketplace.SharedUnknown, stepRoom, "shared", "Which space is shared")
@@ -181,8 +182,9 @@ func (a *answers) missing(claimed bool) []lack {
 	add(home && a.VouchedBy == "", stepSafety, "name of who vouches", "Who vouches for you")
 	add(!a.NoGas && safety.Gas.IsZero(), stepSafety, "gas check", "The date of the gas check")
 	add(safety.SmokeAlarm.IsZero(), stepSafety, "smoke alarm test", "The test of the smoke alarm")
-	add(safety.COAlarm.IsZero(), stepSafety, "carbon monoxide alarm test", "The test of the carbon monoxide alarm")
-	add(safety.Electrical.IsZero(), stepSafety, "electrical check", "The electrical check")
+	add(safety.NeedsCOAlarm() && safety.COAlarm.IsZero(), stepSafety, "carbon monoxide alarm test", "The test of the carbon monoxide alarm")
+	add(a.needsReport() && safety.Electrical.IsZero(), stepSafety, "electrical check", "The electrical check")
+	add(home && claimed && !a.Declared.Consents, stepSafety, "consents", "That those who must agree do")
 	return all
 }
 

@@ -30,6 +30,9 @@ func (c *checkStep) write(*answers)                  {}
 func (c *checkStep) shown(a *answers) {
 	c.box.Objects = nil
 	c.box.Add(c.verdict(a))
+	law := newCautions()
+	law.show(a.lawFacts().Cautions(a.Declared.Premises, a.Lodgers, c.s.today()))
+	c.box.Add(law.box)
 	c.box.Add(c.row(stepHome, "Where", where(c.s, a)))
 	c.box.Add(xwidget.NewRule())
 	c.box.Add(c.row(stepRoom, a.Title, c.room(a)))
@@ -85,6 +88,9 @@ func where(s *screen, a *answers) string {
 	if a.Area != "" {
 		words += ". Rental area " + a.Area
 	}
+	if a.Declared.Premises != marketplace.PremisesUnknown {
+		words += ". " + a.Declared.Premises.Label()
+	}
 	if a.Address != "" {
 		words += ". Address, sealed: " + a.Address
 	}
@@ -128,13 +134,19 @@ func (c *checkStep) rules(a *answers) string {
 }
 
 func (c *checkStep) safety(a *answers) string {
-	done := 0
-	for _, ok := range []bool{a.NoGas || a.Gas.Valid(), a.Smoke.Valid(), a.CO.Valid(), a.Wiring.Valid()} {
-		if ok {
+	done, all := 0, 0
+	for _, check := range []struct {
+		needed bool
+		on     marketplace.Date
+	}{{!a.NoGas, a.Gas}, {true, a.Smoke}, {!a.NoBurner, a.CO}, {a.needsReport(), a.Wiring}} {
+		if check.on.Valid() {
 			done++
 		}
+		if check.on.Valid() || check.needed {
+			all++
+		}
 	}
-	words := strconv.Itoa(done) + " of 4 checks dated."
+	words := strconv.Itoa(done) + " of " + xwidget.CountOf(all, "check", "checks") + " dated."
 	switch {
 	case a.Supply != marketplace.SupplyHome:
 	case a.VouchedBy != "":

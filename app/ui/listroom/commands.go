@@ -22,6 +22,7 @@ func (a *answers) newListing(ref *assets.Reference, live bool) newRoom {
 	l := newRoom{home: a.newHome(), rules: a.Instant, blocks: a.Blocks, photos: a.Photos}
 	l.room = marketplace.ListRoom{
 		Facts: a.facts(ref, marketplace.RoomFacts{}), Words: a.words(), Contact: a.contact(), Safety: a.safety(), Week: a.Week, Live: live,
+		Declared: a.Declared,
 	}
 	return l
 }
@@ -98,13 +99,15 @@ func (a *answers) changes(ref *assets.Reference, d *marketplace.RoomDetail, was 
 		all = append(all, marketplace.ChangeHome{Home: a.Home, LodgerLimit: a.Lodgers, Allowance: a.Allowance, Address: a.Address, Was: &h})
 	}
 	price := a.Week > 0 && a.Week != d.Week
-	if price && a.Week < d.Week {
+	// A rent that passes only with what it now includes comes after the change.
+	first := a.Week < d.Week && (a.Week <= d.CapWeek || a.Included == was.Included)
+	if price && first {
 		all = append(all, marketplace.PriceRoom{Room: d.ID, Week: a.Week})
 	}
 	if c := a.change(ref, d, was); c != nil {
 		all = append(all, c)
 	}
-	if price && a.Week > d.Week {
+	if price && !first {
 		all = append(all, marketplace.PriceRoom{Room: d.ID, Week: a.Week})
 	}
 	if a.Instant != was.Instant {
@@ -123,8 +126,11 @@ func (a *answers) change(ref *assets.Reference, d *marketplace.RoomDetail, was *
 	words := a.words()
 	c.Words = &words
 	c.Contact = a.contact().Changed(was.contact())
-	if safety := a.safety(); safety != was.safety() {
+	if safety := a.safety(); safety != was.safety() || was.needsReport() && !a.needsReport() && !a.Smoke.IsZero() {
 		c.Safety = &safety
+	}
+	if a.Declared != was.Declared {
+		c.Declared = &a.Declared
 	}
 	home := a.newHome()
 	if d.Facts.Host.IsZero() && d.Facts.Supply == marketplace.SupplyHome {
@@ -133,7 +139,7 @@ func (a *answers) change(ref *assets.Reference, d *marketplace.RoomDetail, was *
 	if home != nil {
 		return changeInHome{*home, c}
 	}
-	if c.Contact == nil && c.Safety == nil && words == was.words() && reflect.DeepEqual(c.Facts, was.facts(ref, d.Facts)) {
+	if c.Contact == nil && c.Safety == nil && c.Declared == nil && words == was.words() && reflect.DeepEqual(c.Facts, was.facts(ref, d.Facts)) {
 		return nil
 	}
 	return c

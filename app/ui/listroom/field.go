@@ -65,3 +65,11 @@ func writeDate(f *xwidget.DateField, d marketplace.Date) {
 	}
 	f.SetValue(d.Time())
 }
+
+// tick sets a group of one box.
+func tick(g *xwidget.CheckGroup, value string, on bool) {
+	g.SetValues()
+	if on {
+		g.SetValues(value)
+	}
+}

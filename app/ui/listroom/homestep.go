@@ -35,6 +35,9 @@ type homeStep struct {
 	door    *xwidget.TextField
 	found   *xwidget.Text
 
+	premises *premisesPart
+	law      cautions
+
 	fSupply, fOrg, fHome, fAddress, fLodgers, fTax, fOutcode, fArea, fPhone, fEmail, fDoor *xwidget.Field
 	box                                                                                    *fyne.Container
 }
@@ -68,8 +71,11 @@ func newHomeStep(s *screen) *homeStep {
 	h.fPhone = xwidget.NewField("Telephone (optional)", "Sealed like the address.", h.phone)
 	h.fEmail = xwidget.NewField("Email (optional)", "Only for messages to you. No guest sees it.", h.email)
 	h.fDoor = xwidget.NewField("How to get in (optional)", "Where the key is, which bell to ring. Sealed like the address.", h.door)
+	h.premises, h.law = newPremisesPart(s, h.arrange), newCautions()
+	h.lodgers.OnChanged = func(string) { h.arrange() }
 	h.found.Hide()
-	h.box = xwidget.VBox(look.Space24, h.fSupply, h.fOrg, h.fHome, h.fAddress, xwidget.VBox(look.Space8, h.fOutcode, h.found), h.fArea, h.fLodgers, h.fTax,
+	h.box = xwidget.VBox(look.Space24, h.fSupply, h.fOrg, h.fHome, h.fAddress, xwidget.VBox(look.Space8, h.fOutcode, h.found), h.fArea,
+		h.premises.fWhich, h.premises.fSince, h.fLodgers, h.law.box, h.fTax,
 		xwidget.NewRule(), xwidget.Columns(2, 240, look.Space16, h.fPhone, h.fEmail), h.fDoor)
 	return h
 }
@@ -77,14 +83,14 @@ func newHomeStep(s *screen) *homeStep {
 func (h *homeStep) content() fyne.CanvasObject { return h.box }
 
 func (h *homeStep) fields() []*xwidget.Field {
-	all := []*xwidget.Field{h.fSupply, h.fOrg, h.fHome, h.fAddress, h.fOutcode, h.fArea, h.fLodgers, h.fTax, h.fPhone, h.fEmail, h.fDoor}
+	all := []*xwidget.Field{h.fSupply, h.fOrg, h.fHome, h.fAddress, h.fOutcode, h.fArea, h.premises.fWhich, h.premises.fSince, h.fLodgers, h.fTax, h.fPhone, h.fEmail, h.fDoor}
 	return slices.DeleteFunc(all, func(f *xwidget.Field) bool { return f.Hidden })
 }
 
 func (h *homeStep) named(field string) *xwidget.Field {
 	return map[string]*xwidget.Field{
 		"outcode": h.fOutcode, "area": h.fArea, "address": h.fAddress, "lodger_limit": h.fLodgers, "allowance": h.fTax, "home": h.fHome,
-		"telephone number": h.fPhone, "email": h.fEmail, "door notes": h.fDoor,
+		"telephone number": h.fPhone, "email": h.fEmail, "door notes": h.fDoor, "premises": h.premises.fWhich, "since": h.premises.fSince,
 	}[field]
 }
 
@@ -98,6 +104,7 @@ func (h *homeStep) write(a *answers) {
 	h.phone.SetText(a.Phone)
 	h.email.SetText(a.Email)
 	h.door.SetText(a.Door)
+	h.premises.write(a)
 	h.writeHome(a)
 	h.listHomes()
 	h.arrange()
@@ -118,6 +125,7 @@ func (h *homeStep) writeHome(a *answers) {
 
 func (h *homeStep) read(a *answers) {
 	a.Supply = h.supplyNow()
+	h.premises.read(a)
 	a.Org = ""
 	if a.Supply != marketplace.SupplyHome {
 		a.Org = h.org.Value()
@@ -142,6 +150,7 @@ func (h *homeStep) check(a *answers, how strict) []string {
 	set(h.fOrg, !h.fOrg.Hidden && a.Org == "", "Choose the organisation that offers the room.")
 	needsAddress := how == forLive && a.Supply == marketplace.SupplyHome || how == forNext
 	set(h.fAddress, !h.fAddress.Hidden && needsAddress && a.Address == "" && a.Home.IsZero(), "Enter the address, so that a guest finds the door.")
+	h.premises.check(how > forDraft && h.s.claimed())
 	checkNumber(h.fLodgers, h.lodgers)
 	_, _, known := h.s.desk.Reference().OutcodePosition(a.Outcode)
 	same := h.s.room != nil && h.s.room.Facts.Outcode == a.Outcode
@@ -224,6 +233,8 @@ func (h *homeStep) arrange() {
 	if !own {
 		h.fHome.Label, h.fLodgers.Hint = "Which building?", "In the whole building, all its rooms together."
 	}
+	h.premises.arrange(h.supplyNow())
+	h.law.show((&marketplace.RoomFacts{Supply: h.supplyNow()}).Cautions(h.premises.chosen(), number(h.lodgers), h.s.today()))
 	h.box.Refresh()
 	if h.s.ready {
 		h.s.page.Refresh()
@@ -277,6 +288,8 @@ func (h *homeStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Who sees the address?", Body: "You, and the lead of a guest whose booking is agreed. Everybody else sees the first half of the postcode and the place to about a kilometre."},
 		{Heading: "Why the rental area?", Body: "Rents in Settle are capped below the average of their area, so that arriving colleagues pay a fair price wherever they work."},
+		{Heading: "Council tax and benefits", Body: h.s.rule("council_tax", "benefits")},
+		{Heading: "More than one lodger", Body: h.s.rule("capital_gains")},
 	}
 }
 

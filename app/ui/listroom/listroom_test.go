@@ -104,6 +104,9 @@ func fill(t *testing.T, d *uitest.Desk, label, value string) {
 		c.SetValue(value)
 	case *xwidget.RadioGroup:
 		c.SetValue(value)
+		if c.OnChanged != nil {
+			c.OnChanged(xwidget.Option{Value: value})
+		}
 	case *xwidget.CheckGroup:
 		c.SetValues(strings.Split(value, ",")...)
 	default:
@@ -156,6 +159,7 @@ func fillHome(t *testing.T, d *uitest.Desk) {
 	t.Helper()
 	fill(t, d, "Address", "4 Invented Lane, Guildford")
 	fill(t, d, "First half", "GU2")
+	fill(t, d, "What is the room part of", field(t, d, "What is the room part of").Control.(*xwidget.Select).Options[0].Value)
 	uitest.Press(t, d, "Continue")
 }
 
@@ -173,6 +177,7 @@ func fillRoom(t *testing.T, d *uitest.Desk) {
 func fillSafety(t *testing.T, d *uitest.Desk) {
 	t.Helper()
 	fill(t, d, "Who at your employer", "Ward manager, Onslow ward")
+	fill(t, d, "May you let", "yes")
 	for _, label := range []string{"Last gas check", "Smoke alarm", "Carbon monoxide", "Last electrical"} {
 		fill(t, d, label, "1 November 2026")
 	}
@@ -291,6 +296,7 @@ func TestEnterGoesOn(t *testing.T) {
 	start(t, d, market(), ui.To(ui.PageListRoom))
 	fill(t, d, "Address", "4 Invented Lane")
 	fill(t, d, "First half", "GU2")
+	fill(t, d, "What is the room part of", "main-home")
 	for _, label := range []string{"Most lodgers", "Title"} {
 		field(t, d, label).Control.FocusTarget().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	}

@@ -141,7 +141,7 @@ func (p *priceStep) meaning() string {
 	}
 	words := "That is " + week.Night().String() + " a night."
 	home := p.s.gather()
-	if home.Supply != marketplace.SupplyHome {
+	if home.Supply != marketplace.SupplyHome || !home.Declared.Premises.RentARoom() {
 		return words
 	}
 	year := marketplace.Rent(week, 365)
@@ -158,6 +158,6 @@ func (p *priceStep) about() []ui.HelpSection {
 		{Heading: "Bills and meals", Body: p.s.policy.Services.Note(p.s.today())},
 		{Heading: "Nothing on top", Body: p.s.rule("fees")},
 		{Heading: "Bookings already agreed", Body: "They keep their price, whatever you set here and however the cap changes."},
-		{Heading: "Tax", Body: "Rent up to the Rent a Room limit of the tax year is free of income tax (HS223). This is not tax advice."},
+		{Heading: "Tax", Body: "Rent up to the Rent a Room limit of the tax year is free of income tax. " + p.s.rule("rent_a_room_requires") + " This is not tax advice."},
 	}
 }

@@ -53,7 +53,7 @@ func newRoomStep(s *screen) *roomStep {
 	r.fGuests = xwidget.NewField("People who may share the room", "", r.guests)
 	r.fShared = xwidget.NewField("Does the guest share space with your household?", "It decides which rules protect the guest, and how much notice they get.", r.shared)
 	r.fFurnished = xwidget.NewField("Is it furnished?", "The Rent a Room scheme is for furnished rooms: a bed, somewhere for clothes, a lamp.", r.furnished)
-	r.fFeatures, r.fIncluded = xwidget.NewField("What there is", "", r.features), xwidget.NewField("What the rent includes", "", r.included)
+	r.fFeatures, r.fIncluded = xwidget.NewField("What there is", "", r.features), xwidget.NewField("What the rent includes", "Bills and meals raise the cap.", r.included)
 	r.fAdults, r.fChildren = xwidget.NewField("Adults in the household", "", r.adults), xwidget.NewField("Children", "", r.children)
 	r.fLanguage = xwidget.NewField("Languages spoken at home (optional)", "", r.language)
 	r.box = xwidget.VBox(look.Space24, r.fTitle, r.fDescription, xwidget.Columns(3, 180, look.Space16, r.fBed, r.fBathroom), r.fGuests, r.fShared, r.fFurnished,
@@ -221,7 +221,8 @@ func (r *roomStep) showSpoken() {
 func (r *roomStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "What guests look for", Body: "A lock on the door, a desk, Wi-Fi, and a kitchen that they may use. Say only what is there."},
-		{Heading: "Sharing space", Body: "A guest who shares your kitchen, bathroom or living room is an excluded occupier: reasonable notice is enough. One who shares nothing has basic protection (gov.uk, Rent a room in your home)."},
+		{Heading: "Sharing space", Body: r.s.rule("occupier_excluded", "occupier_basic", "notice_fixed")},
+		{Heading: "Furniture and television", Body: r.s.rule("furniture", "television")},
 		{Heading: "Your household", Body: "Only counts and languages are stored, never names."},
 	}
 }

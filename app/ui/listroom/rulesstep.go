@@ -40,7 +40,7 @@ func newRulesStep(s *screen) *rulesStep {
 	r.fMost = xwidget.NewField("Most nights (optional)", "", r.most)
 	r.fNotice = xwidget.NewField("Days of notice (optional)", "Before the first night.", r.notice)
 	r.fGap = xwidget.NewField("Days between guests (optional)", "To change the bed.", r.gap)
-	r.fRules = xwidget.NewField("House rules (optional)", "Quiet hours, visitors, the kitchen. A guest agrees to them with the booking.", r.rules)
+	r.fRules = xwidget.NewField("House rules (optional)", "Quiet hours, visitors, the kitchen. They go into the agreement that you and your guest can sign.", r.rules)
 	r.instant = listing.NewInstant(r.grown)
 	r.box = xwidget.VBox(look.Space24, xwidget.Columns(2, 220, look.Space16, r.fLeast, r.fMost), xwidget.Columns(2, 220, look.Space16, r.fNotice, r.fGap), r.fRules, r.instant.Content())
 	if s.room != nil {

@@ -7,11 +7,16 @@ import (
 
 // Help says what the page is for.
 func (s *list) Help() []ui.HelpSection {
+	today := marketplace.DateOf(s.desk.Now())
 	return []ui.HelpSection{
 		{Heading: "Requests", Body: "A lead asks for nights for a colleague who is about to arrive. Accept holds the nights; the lead then confirms. Decline takes one reason. Without an answer by the deadline the request lapses by itself."},
 		{Heading: "Your rooms", Body: "Each shows whether it is live, who comes next and what it lacks. “Calendar and guests” opens everything about one room."},
 		{Heading: "Over the cap", Body: "When the cap of your area falls below your price, nobody can ask for the room until you lower it. Bookings already agreed keep their price."},
 		{Heading: "A room from a list", Body: "If your organisation listed your room before you joined, claim it at the foot of the page. You then add your address and the safety dates."},
+		{Heading: "Whom to tell", Body: marketplace.RuleText(today, "consents", "council_tax", "benefits")},
+		{Heading: "Several lodgers", Body: marketplace.RuleText(today, "hmo", "capital_gains")},
+		{Heading: "Deposit and fees", Body: marketplace.RuleText(today, "fees")},
+		{Heading: "Criminal record checks", Body: marketplace.RuleText(today, "dbs_for_hosts")},
 	}
 }
 

@@ -136,7 +136,7 @@ func decline(desk ui.Desk, b marketplace.BookingRow) {
 	}
 	reasons := xwidget.NewSelect("Choose a reason", options, nil)
 	why := xwidget.NewField("Why?", "The lead sees it, so that they can look for another room.", reasons)
-	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "You need not take anybody. "+guest(b)+" gets another room."), why)
+	content := xwidget.VBox(look.Space16, listing.Declining(guest(b), marketplace.DateOf(desk.Now())), why)
 	var closing func()
 	closing = desk.Dialog("Decline the request?", content,
 		ui.Verb{Text: "Go back", Kind: xwidget.Secondary, Do: func() bool { return true }},

@@ -120,6 +120,9 @@ func (s *one) show() {
 	if c := s.guests(); c != nil {
 		main.Add(c)
 	}
+	if notes := s.d.Cautions(marketplace.DateOf(s.desk.Now())); len(notes) > 0 {
+		main.Add(xwidget.NewTitledCard("What the law says of this room", listing.Notes(notes...)))
+	}
 	aside := xwidget.VBox(look.PageGap, s.state(), s.price.card, s.instant(), s.keeper(), s.personal())
 	s.body.Objects = []fyne.CanvasObject{xwidget.NewLink("All my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }), xwidget.MainAside(460, 320, look.PageGap, main, aside)}
 	s.page.Refresh()
@@ -142,17 +145,26 @@ func (s *one) standing() string {
 	return d.StateNow.Label() + "."
 }
 
+// complete opens the listing where something is missing.
+func (s *one) complete() {
+	to := ui.ToID(ui.PageListRoom, s.d.ID)
+	if len(s.d.Facts.Guards.Missing()) > 0 {
+		to = to.Set("step", "safety")
+	}
+	s.desk.Go(to)
+}
+
 // state is the card that says how the listing stands, and moves it.
 func (s *one) state() fyne.CanvasObject {
 	d := &s.d
 	content := xwidget.VBox(look.Space16, xwidget.Row(0, xwidget.NewTag(stateTone(d.StateNow), d.StateNow.Label())), xwidget.NewText(xwidget.Body, s.explain()))
-	if missing := d.Facts.Guards.Missing(); len(missing) > 0 && d.StateNow != marketplace.RoomRetired {
+	if missing := append(d.Facts.Guards.Missing(), d.Undeclared()...); len(missing) > 0 && d.StateNow != marketplace.RoomRetired {
 		lines := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Still to confirm"))
 		for _, m := range missing {
 			lines.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(look.IconMinus, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, m))))
 		}
 		if d.StateNow != marketplace.RoomDraft { // a draft is finished as a whole
-			lines.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Complete it", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "safety")) })))
+			lines.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Complete it", s.complete)))
 		}
 		content.Add(lines)
 	}

@@ -26,7 +26,7 @@ func (s *screen) home() fyne.CanvasObject {
 	} else {
 		facts = append(facts, fact("Offered as", f.Supply.Label()))
 	}
-	facts = append(facts, fact("The rent includes", notSaid(included(f.Included))),
+	facts = append(facts, fact("Part of", s.d.Declared().Premises.Label()), fact("The rent includes", notSaid(included(f.Included))),
 		fact("Terms", strings.Join(listing.Terms(*f), ". ")+"."))
 	if s.d.Instant.On {
 		facts = append(facts, fact("Accepts by itself", s.d.Instant.Label()+"."))
@@ -53,37 +53,26 @@ func included(v marketplace.Included) string {
 	return listing.And(labels)
 }
 
-// lodger says which rules apply to whoever lives there. It is shown for rooms in homes; residences have their own.
+// lodger says which rules apply to whoever lives there.
 func (s *screen) lodger() fyne.CanvasObject {
-	d := &s.d
-	content := xwidget.VBox(look.Space16)
-	if d.Facts.Supply == marketplace.SupplyHome {
-		title, text := marketplace.OccupierNote(d.Facts.Shared)
-		content.Add(noteOf(title, text))
-		content.Add(noteOf("Notice", marketplace.NoticeNote(d.Facts.Shared)))
-	}
-	content.Add(noteOf("Right to rent", s.rightToRent()))
-	return xwidget.NewTitledCard("What the lodger needs to know", content)
+	today := marketplace.DateOf(s.desk.Now())
+	occupier, notice := s.d.Tenure(today)
+	notes := []marketplace.LawNote{occupier, notice, {Title: "Right to rent", Text: s.rightToRent(today)}}
+	notes = append(notes, s.d.Facts.Cautions(marketplace.PremisesUnknown, s.d.LodgerLimit, today)...) // the premises are told above
+	return xwidget.NewTitledCard("What the lodger needs to know", listing.Notes(notes...))
 }
 
-func noteOf(title, text string) fyne.CanvasObject {
-	return xwidget.VBox(2, xwidget.NewText(xwidget.Strong, title), xwidget.NewText(xwidget.Body, text))
-}
-
-// rightToRent says when the host checks the right to rent, for the chosen nights where there are any.
-func (s *screen) rightToRent() string {
-	if s.stay.Whole() || s.d.Facts.Supply != marketplace.SupplyHome {
-		stay := &marketplace.Booking{Dates: s.stay.Dates, Facts: marketplace.BookingFacts{GuestOrg: s.desk.Me().Org}}
-		return s.d.RightToRentNote(stay, marketplace.InstantOf(s.desk.Now())) + s.neverADocument()
+// rightToRent says who checks the right to rent and when, or why nobody has to.
+func (s *screen) rightToRent(today marketplace.Date) string {
+	stay := &marketplace.Booking{Dates: s.stay.Dates, Facts: marketplace.BookingFacts{GuestOrg: s.desk.Me().Org}}
+	now := marketplace.InstantOf(s.desk.Now())
+	switch {
+	case !s.d.RightToRent(stay, now).Needed:
+		return s.d.RightToRentNote(stay, now)
+	case s.stay.Whole():
+		return s.d.RightToRentNote(stay, now) + " " + marketplace.RuleText(today, "right_to_rent_who")
 	}
-	return "The host checks every adult's right to rent within the 28 days before the first night, everyone alike (gov.uk, Check your tenant's right to rent)." + s.neverADocument()
-}
-
-func (s *screen) neverADocument() string {
-	if s.d.Facts.Supply == marketplace.SupplyUniversity {
-		return ""
-	}
-	return " Settle reminds both sides, and keeps the date and who saw it, never a document."
+	return marketplace.RuleText(today, "right_to_rent_who", "right_to_rent_when")
 }
 
 // host says whose room it is. The address is for those who have booked.

@@ -33,7 +33,7 @@ func TestThePageSaysWhatTheRoomIs(t *testing.T) {
 		"Another request for some of them waits", "£21.71 a week under the cap for Guildford", "The cap is 90 % of an estimated average",
 		"30 in 100 rents lay below that allowance, £115.07 a week", "Lock on the door", "Double bed",
 		"2 adults, who speak English and", "Bills, council tax and internet", "From 7 nights to 90 nights", "No smoking in the house.",
-		"Excluded occupier", "reasonable notice", "Right to rent", "9 November 2026", "never a document", "Amara Obi", "Royal Surrey NHS Foundation Trust",
+		"Excluded occupier", "reasonable notice", "Right to rent", "9 November 2026", "The host checks each adult", "Amara Obi", "Royal Surrey NHS Foundation Trust",
 		"The address and the phone number are shown", "Suspend this room")
 	lacks(t, page, "Edit", "Host to complete")
 }

@@ -173,8 +173,10 @@ func (s *screen) about() fyne.CanvasObject {
 	return xwidget.NewTitledCard("About", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Settle "+s.machine.Version()+". You are "+me.Name+" of "+me.OrgName+", in "+me.System+"."),
 		xwidget.NewText(xwidget.Muted, "Rents, places, organisations and rules come from public sources, each with its date."),
-		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "See the sources", func() {
+		xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "See the sources", func() {
 			s.desk.Sheet("Sources", xwidget.NewScroll(sources(assets.Sources())))
+		}), xwidget.NewButton(xwidget.Secondary, "See the rules of law and tax", func() {
+			s.desk.Sheet("Rules of law and tax", xwidget.NewScroll(rules(marketplace.DateOf(s.desk.Now()))))
 		}))))
 }
 

@@ -7,7 +7,18 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
 )
+
+// rules shows each rule that Settle goes by with its source.
+func rules(today marketplace.Date) fyne.CanvasObject {
+	box := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "For England. This is not legal or tax advice."))
+	for _, r := range marketplace.RulesInForce(today) {
+		box.Add(xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.About), xwidget.NewText(xwidget.Body, r.String()),
+			xwidget.NewText(xwidget.Caption, marketplace.RuleSource(today, r.Key))))
+	}
+	return box
+}
 
 // sources shows the Markdown in which the sources are written: its headings, paragraphs, lists and tables as text. The
 // title is left out, since the sheet has one.

@@ -1,0 +1,47 @@
+package listroom_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+func TestAnAllElectricSecondHomeGoesLiveOnceThoseWhoMustAgreeDo(t *testing.T) {
+	d, w := host(t), markettest.NewWorld(t)
+	h := w.Join("Siân Rees", "RA2", marketplace.RoleHost)
+	d.Time, d.Do = w.Now(), h.Try
+	start(t, d, market(), ui.To(ui.PageListRoom))
+	next := func() { uitest.Press(t, d, "Continue") }
+	fill(t, d, "Address", "4 Invented Lane")
+	fill(t, d, "First half", "GU2")
+	fill(t, d, "Most lodgers", "3")
+	next()
+	mustSay(t, d, "Choose what the room is part of.")
+	fill(t, d, "What is the room part of", "second-home")
+	next()
+	fillRoom(t, d)
+	fill(t, d, "Rent for a week", "100")
+	next()
+	next()
+	fill(t, d, "Who at your employer", "Ward manager")
+	fill(t, d, "Gas", "none")
+	fill(t, d, "Boilers", "none")
+	fill(t, d, "Smoke alarm", "1 November 2026")
+	next()
+	next()
+	mustSay(t, d, "still needs 1 thing", "may be an assured tenant", "house in multiple occupation")
+	uitest.Press(t, d, "Go live")
+	fill(t, d, "May you let", "yes")
+	next()
+	next()
+	uitest.Press(t, d, "Go live")
+	if len(d.Routes) != 1 {
+		t.Fatalf("it says:\n%s", said(d))
+	}
+	if r := w.Room(d.Routes[0].ID); r.State != marketplace.RoomLive || r.Declared() != (marketplace.Declaration{Premises: marketplace.SecondHome, Consents: true}) {
+		t.Errorf("%s, declared %+v", r.State, r.Declared())
+	}
+}

@@ -1,0 +1,82 @@
+package listroom
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// premisesPart asks what the room is part of and, where that changes, since when.
+type premisesPart struct {
+	stands         marketplace.Declaration
+	offered        []marketplace.Premises
+	which          *xwidget.Select
+	since          *xwidget.DateField
+	fWhich, fSince *xwidget.Field
+}
+
+func newPremisesPart(s *screen, changed func()) *premisesPart {
+	p := &premisesPart{which: xwidget.NewSelect("Choose", nil, func(xwidget.Option) { changed() }), since: xwidget.NewDateField(nil)}
+	if s.room != nil {
+		p.stands = s.room.Declared()
+	}
+	p.since.Now, p.since.Max = s.desk.Now, s.today().Time()
+	p.fWhich = xwidget.NewField("What is the room part of?", "It decides whether the guest is a lodger or a tenant.", p.which)
+	p.fSince = xwidget.NewField("Since when? (optional)", "Leave it empty if it always was so. Earlier nights keep how they count for tax.", p.since)
+	return p
+}
+
+func (p *premisesPart) chosen() marketplace.Premises {
+	return marketplace.ParsePremises(p.which.Value())
+}
+
+// arrange offers the premises of a supply.
+func (p *premisesPart) arrange(supply marketplace.Supply) {
+	if offered := supply.Premises(); !slices.Equal(offered, p.offered) {
+		p.offered = offered
+		options := make([]xwidget.Option, len(offered))
+		for i, v := range offered {
+			options[i] = choice(v)
+		}
+		p.which.SetOptions(options)
+	}
+	p.fSince.Hidden = p.stands.Premises == marketplace.PremisesUnknown || p.chosen() == p.stands.Premises
+}
+
+func (p *premisesPart) write(a *answers) {
+	p.arrange(a.Supply)
+	p.which.SetValue(a.Declared.Premises.String())
+}
+
+func (p *premisesPart) read(a *answers) {
+	a.Declared.Premises, a.Declared.Since = p.chosen(), p.stands.Since
+	if !p.fSince.Hidden {
+		a.Declared.Since = dateOf(p.since)
+	}
+}
+
+func (p *premisesPart) check(needed bool) {
+	set(p.fWhich, needed && p.chosen() == marketplace.PremisesUnknown, "Choose what the room is part of.")
+	_, err := p.since.Value()
+	p.fSince.Check(err)
+}
+
+// cautions shows what the law says because of an answer, and takes no room where it says nothing.
+type cautions struct{ box *fyne.Container }
+
+func newCautions() cautions {
+	c := cautions{xwidget.VBox(look.Space16)}
+	c.show(nil)
+	return c
+}
+
+func (c cautions) show(notes []marketplace.LawNote) {
+	c.box.Objects, c.box.Hidden = nil, len(notes) == 0
+	for _, n := range notes {
+		c.box.Add(xwidget.NewInsetText(n.Text))
+	}
+}

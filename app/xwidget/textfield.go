@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/marketplace/written"
 )
 
 var (
@@ -226,8 +227,9 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		f: f, frame: newInputFrame(), icon: newIconImage(),
 		before: canvas.NewRectangle(noColour), after: canvas.NewRectangle(noColour),
 		prefix: newText(look.TextBody, false), suffix: newText(look.TextBody, false), count: newText(look.TextCaption, false),
+		cover: canvas.NewRectangle(noColour), ordered: newText(look.TextBody, false),
 	}
-	r.objects = append(r.frame.below(), f.bare, r.before, r.after, r.prefix, r.suffix, r.icon, r.frame.border.Raster, r.count, f.wheel)
+	r.objects = append(r.frame.below(), f.bare, r.cover, r.ordered, r.before, r.after, r.prefix, r.suffix, r.icon, r.frame.border.Raster, r.count, f.wheel)
 	if f.trailing != nil {
 		r.objects = append(r.objects, f.trailing)
 	}
@@ -242,6 +244,10 @@ type textFieldRenderer struct {
 	before, after         *canvas.Rectangle
 	icon                  *canvas.Image
 	prefix, suffix, count *canvas.Text
+
+	// Fyne's entry jumbles a right-to-left name. These show it in order while it is not edited.
+	cover   *canvas.Rectangle
+	ordered *canvas.Text
 }
 
 const countHeight float32 = 24
@@ -271,6 +277,12 @@ func (r *textFieldRenderer) Layout(size fyne.Size) {
 	r.frame.layout(0, 0, size.Width, h)
 	place(r.f.bare, 0, 0, size.Width, h)
 	b := look.InputBorder
+	if !r.ordered.Hidden {
+		room := max(0, size.Width-s.left-s.right-2*look.Space8)
+		place(r.cover, s.left+look.Space8, 2*b, room, h-4*b)
+		write(r.ordered, pen{look.TextBody, false}.cut(r.f.Text(), room-look.Space4), look.Colour(r.f.Theme(), look.ColorText))
+		placeText(r.ordered, s.left+look.Space8+look.Space4, 0, room, h)
+	}
 	place(r.before, b, b, max(0, s.left-b), h-2*b)
 	place(r.after, size.Width-s.right, b, max(0, s.right-b), h-2*b)
 	placeText(r.prefix, 0, 0, s.left, h)
@@ -301,6 +313,10 @@ func (r *textFieldRenderer) Refresh() {
 	write(r.prefix, f.Prefix, quiet)
 	write(r.suffix, f.Suffix, quiet)
 	drawIcon(r.icon, f.Icon, quiet)
+	r.ordered.Hidden = f.focused || f.lines > 1 || f.entry.Password || written.AsDrawn(f.Text()) == f.Text()
+	if r.cover.Hidden = r.ordered.Hidden; !r.cover.Hidden {
+		paint(r.cover, look.Colour(th, look.ColorInput), nil, 0)
+	}
 	r.count.Hidden = !f.counts()
 	if f.counts() {
 		write(r.count, f.left(), quiet)

@@ -59,13 +59,13 @@ func TestEveryFigureOfTheDemoAgreesWithARecount(t *testing.T) {
 	now = scriptNow()
 
 	y := &demoYear{store: s, today: marketplace.DateOf(now), late: early.ArrivedOn - 1}
-	areas := map[marketplace.Ref]map[string]marketplace.CapArea{}
+	policies := map[marketplace.Ref]marketplace.Cap{}
 	for _, policy := range must(s.CapPolicies(ctx)) {
-		areas[policy.Ref] = policy.Areas
+		policies[policy.Ref] = policy.Cap
 	}
 	for _, row := range must(s.Bookings(ctx, marketplace.BookingFilter{Limit: 500})) {
 		b := must(s.BookingDetail(ctx, row.Booking))
-		nights := nightsOf(&b, agreed[b.Booking], areas[b.Fold.Cap][b.Fold.Area].Average, y.today)
+		nights := nightsOf(&b, agreed[b.Booking], averageOf(policies[b.Fold.Cap], must(s.RoomDetail(ctx, b.Room)).Facts), y.today)
 		y.nights = append(y.nights, nights...)
 		if n, rent := b.Fold.SleptBy(y.today); n != total(nights).Nights || int(rent) != total(nights).Rent {
 			t.Errorf("the booking of %s says %d nights for %s, want %+v", b.Guest, n, rent, total(nights))
@@ -137,7 +137,7 @@ func (y *demoYear) reports(t *testing.T) {
 					}
 				}
 				if r.tally != want {
-					t.Errorf("by %s, %v: %+v, want %+v", by, c, r, want)
+					t.Fatalf("by %s, %v: %+v, want %+v", by, c, r, want)
 				}
 			}
 		}

@@ -25,6 +25,21 @@ type rate struct {
 	week marketplace.Pence
 }
 
+// averageOf is the area's average with what the room's rent includes.
+func averageOf(policy marketplace.Cap, room marketplace.RoomFacts) marketplace.Pence {
+	average := policy.Areas[room.Area].Average
+	if room.Included&marketplace.IncludesBills != 0 {
+		average += policy.Services.Bills
+	}
+	switch {
+	case room.Included&marketplace.IncludesMeals != 0:
+		average += policy.Services.Meals
+	case room.Included&marketplace.IncludesBreakfast != 0:
+		average += policy.Services.Breakfast
+	}
+	return average
+}
+
 func nightsOf(b *marketplace.BookingDetail, agreed rate, average marketplace.Pence, today marketplace.Date) []night {
 	holds := b.State == marketplace.StateAccepted || b.State == marketplace.StateConfirmed || b.State == marketplace.StateArrived
 	nth := func(week marketplace.Pence, n int) int { // what the n-th night at a rent adds

@@ -66,3 +66,6 @@ func mailEscape(s, keep string) string {
 	}
 	return b.String()
 }
+
+// GroupInMail tells whether mail names a staff group: not one that is sealed, nor the one that stands in for it.
+func GroupInMail(group string) bool { return PlainGroup(group) != groupOther }

@@ -130,7 +130,7 @@ func (e *env) mailto(s *sqlite.Store, me marketplace.Me, booking marketplace.ID)
 		return "", err
 	}
 	group := ""
-	if g, ok := ref.StaffGroup(d.Group); ok {
+	if g, ok := ref.StaffGroup(d.Group); ok && marketplace.GroupInMail(g.Code) {
 		group = "a colleague (" + g.Label + ")"
 	}
 	return marketplace.MailtoRequest(marketplace.MailRequest{

@@ -17,7 +17,7 @@ func (s *screen) erase() {
 		},
 		Stays: []string{
 			"for ever, without a name: trust, place of work, staff group, landing, airport, nights, budget, and a move within the UK",
-			"needs, languages, route or “refugee” that an older Settle recorded: the page still shows those afterwards",
+			"needs, languages, route or “refugee” that an older Settle recorded unsealed",
 			"their bookings and welcomes, with rents and messages: end those first where they are not needed",
 		},
 		Command: marketplace.EraseSubject{Subject: d.Arrival},

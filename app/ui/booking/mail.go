@@ -18,7 +18,7 @@ import (
 func (s *screen) mail() {
 	me := s.desk.Me()
 	group := ""
-	if g, ok := s.desk.Reference().StaffGroup(s.b.Group); ok {
+	if g, ok := s.desk.Reference().StaffGroup(s.b.Group); ok && marketplace.GroupInMail(g.Code) {
 		group = article(listing.Lower(g.Label))
 	}
 	link := marketplace.MailtoRequest(marketplace.MailRequest{

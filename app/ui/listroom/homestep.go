@@ -50,8 +50,8 @@ func newHomeStep(s *screen) *homeStep {
 	h.address = line(marketplace.MaxLine)
 	h.lodgers = xwidget.NewNumberField(1, 12)
 	h.tax = xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: "full", Label: "Only me", Note: "up to " + marketplace.AllowanceFull.String() + " a year free of tax"},
-		{Value: "shared", Label: "Somebody else too", Note: "up to " + marketplace.AllowanceShared.String() + " for each of you"},
+		{Value: "full", Label: "Only me", Note: "up to " + marketplace.RentARoomLimit(false, s.today()).String() + " a year free of tax"},
+		{Value: "shared", Label: "Somebody else too", Note: "up to " + marketplace.RentARoomLimit(true, s.today()).String() + " for each of you"},
 	}, nil)
 	h.outcode = line(10)
 	h.outcode.Chars, h.outcode.Placeholder = 10, "GU2"
@@ -65,7 +65,7 @@ func newHomeStep(s *screen) *homeStep {
 	h.fHome = xwidget.NewField("Which home?", "", h.home)
 	h.fAddress = xwidget.NewField("Address", "Sealed. A guest’s lead sees it once their booking is agreed, nobody else.", h.address)
 	h.fLodgers = xwidget.NewField("Most lodgers at one time", "In the whole home, all its rooms together.", h.lodgers)
-	h.fTax = xwidget.NewField("Who has income from letting in this home?", "It decides your Rent a Room limit (HS223).", h.tax)
+	h.fTax = xwidget.NewField("Who has income from letting in this home?", "It decides your Rent a Room limit, which is for your main home only. Earlier tax years keep theirs.", h.tax)
 	h.fOutcode = xwidget.NewField("First half of the postcode", "All that others see of where you live.", h.outcode)
 	h.fArea = xwidget.NewField("Rental area", "Its average rent decides the cap. Change it if the border runs the other way.", h.areas)
 	h.fPhone = xwidget.NewField("Telephone (optional)", "Sealed like the address.", h.phone)

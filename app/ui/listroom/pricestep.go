@@ -146,10 +146,11 @@ func (p *priceStep) meaning() string {
 	}
 	year := marketplace.Rent(week, 365)
 	words += " Taken all year round it comes to " + year.String()
-	if year <= home.Allowance {
-		return words + ", within your Rent a Room limit of " + home.Allowance.String() + "."
+	free := marketplace.RentARoomLimit(home.Allowance == marketplace.AllowanceShared, p.s.today())
+	if year <= free {
+		return words + ", within your Rent a Room limit of " + free.String() + "."
 	}
-	return words + ", more than your Rent a Room limit of " + home.Allowance.String() + ". My rooms tells you when you come near it."
+	return words + ", more than your Rent a Room limit of " + free.String() + ". My rooms tells you when you come near it."
 }
 
 func (p *priceStep) about() []ui.HelpSection {

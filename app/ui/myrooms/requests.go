@@ -2,6 +2,7 @@ package myrooms
 
 import (
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -81,6 +82,9 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, orgs
 		detail += " Asked by " + name + "."
 	}
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, title), xwidget.NewText(xwidget.Muted, detail))
+	if b.Needs != 0 {
+		words.Add(xwidget.NewText(xwidget.Body, "Needs: "+strings.Join(b.Needs.Labels(), ", ")+"."))
+	}
 	if answered(turn) {
 		waits := turn.Sentence(marketplace.InstantOf(desk.Now()))
 		if waits == "" {

@@ -57,7 +57,7 @@ func (s *screen) letter(b *marketplace.BookingDetail) string {
 		To: b.HostEmail, Host: b.HostName, Room: s.d.Title, People: b.People, Dates: b.Dates, Week: b.Week, Deadline: b.Deadline,
 		Lead: me.Name, LeadOrg: me.OrgName,
 	}
-	if g, ok := s.desk.Reference().StaffGroup(b.Group); ok {
+	if g, ok := s.desk.Reference().StaffGroup(b.Group); ok && marketplace.GroupInMail(g.Code) {
 		m.Group = withArticle(listing.Lower(g.Label))
 	}
 	return marketplace.MailtoRequest(m)

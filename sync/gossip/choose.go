@@ -43,7 +43,7 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	// A place is busy from the call to the end of the link that it gave.
-	dialled, answered, calling, always, outside := 0, 0, 0, 0, 0
+	dialled, answered, calling, always, outside, abroad := 0, 0, 0, 0, 0, 0
 	busy := map[oplog.DeviceID]bool{}
 	count := func(d *known) {
 		if d.alwaysOn {
@@ -51,6 +51,9 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 		}
 		if d.pooled == "" {
 			outside++
+		}
+		if d.alwaysOn && d.pooled == "" {
+			abroad++
 		}
 	}
 	for _, at := range p.places {
@@ -61,7 +64,9 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 			answered++
 		} else {
 			calling++
-			busy[at.device] = !at.device.IsZero()
+			if now.Sub(at.called) < slowCall { // after that its next address has its turn
+				busy[at.device] = !at.device.IsZero()
+			}
 		}
 		if at.answered || now.Sub(at.called) < slowCall {
 			dialled++
@@ -105,6 +110,7 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 			calling++
 		}
 	}
+	take(1-abroad, func(d *known) bool { return d.alwaysOn && d.pooled == "" }) // another trust's node
 	take(spare-always, func(d *known) bool { return d.alwaysOn })
 	take(spare-outside, func(d *known) bool { return d.pooled == "" })
 	if answered < most(degree) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/sync/gossip"
+	"settle.example/settle/sync/gossip/memnet"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -22,14 +23,14 @@ func TestFindsTheFewThatAnswer(t *testing.T) {
 
 func findTheFew(t *testing.T, met bool, within time.Duration) {
 	bubble(t, func(t *testing.T) {
-		network := newMemNet()
+		network := memnet.New()
 		const dead = 200
 		all := newMembers(upTo(dead + 3)...)
 		var nodes []*gossip.Node
 		for _, i := range []int{1, 2} {
 			nodes = append(nodes, start(t, configOf(network, i, all)))
 		}
-		network.cut(func(a, b string) bool { return b > hostOf(2) && b != hostOf(0) }) // packets to the rest are lost
+		network.Cut(func(a, b string) bool { return b > hostOf(2) && b != hostOf(0) }) // packets to the rest are lost
 		c := configOf(network, 0, all)
 		c.Listen = ""
 		for i := 1; i < dead+3; i++ {
@@ -48,7 +49,7 @@ func findTheFew(t *testing.T, met bool, within time.Duration) {
 // Always-on machines come first, and a lost link is made good elsewhere.
 func TestChoosesAlwaysOnFirst(t *testing.T) {
 	bubble(t, func(t *testing.T) {
-		network := newMemNet()
+		network := memnet.New()
 		const n = 20
 		all := newMembers(upTo(n)...)
 		nodes := map[int]*gossip.Node{}

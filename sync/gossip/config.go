@@ -31,6 +31,10 @@ type Config struct {
 	// AlwaysOn says that this machine is up day and night: others prefer it, and
 	// it fetches photos in advance.
 	AlwaysOn bool
+	// GivesWay, Shared and Clock are the engine's: see replica.Config.
+	GivesWay bool
+	Shared   uint64
+	Clock    func() time.Time
 
 	// Listen is the address to accept connections at, as ":7946". Empty means
 	// that no port is opened: this machine dials others and takes full part
@@ -70,6 +74,8 @@ type Config struct {
 	// Twin is called when another machine shows this device's own key, as after a
 	// copy of the disk. It must not wait.
 	Twin func()
+	// Removed is called when a device is refused because it was revoked. It must not wait.
+	Removed func(oplog.DeviceID)
 	// Notice is called with what the engine has to tell. It must not wait.
 	Notice func(Notice)
 	// Logger takes what is worth a line. Devices appear as the first eight digits

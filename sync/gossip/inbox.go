@@ -21,6 +21,8 @@ type inbox struct {
 	opened []*connection
 	judge  bool
 	asked  []chan view
+
+	unshared *replica.Unshared
 }
 
 // view is what the engine shows of itself.
@@ -41,7 +43,7 @@ func newInbox() *inbox {
 func (i *inbox) clear() {
 	i.grown, i.hinted = map[oplog.DeviceID]replica.Held{}, map[oplog.DeviceID]uint64{}
 	i.wanted = map[replica.BlobID]struct{}{}
-	i.forks, i.opened, i.judge, i.asked = nil, nil, false, nil
+	i.forks, i.opened, i.judge, i.asked, i.unshared = nil, nil, false, nil, nil
 }
 
 // put leaves something, by way of one of the methods below.
@@ -61,7 +63,7 @@ func (i *inbox) take() *inbox {
 	defer i.mu.Unlock()
 	took := &inbox{
 		grown: i.grown, hinted: i.hinted, forks: i.forks, wanted: i.wanted,
-		opened: i.opened, judge: i.judge, asked: i.asked,
+		opened: i.opened, judge: i.judge, asked: i.asked, unshared: i.unshared,
 	}
 	i.clear()
 	return took

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"settle.example/settle/sync/gossip"
+	"settle.example/settle/sync/gossip/memnet"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 	"settle.example/settle/sync/replica/replicatest"
@@ -276,7 +277,7 @@ func (b *memoryBook) Save(_ context.Context, all []gossip.Address) error {
 // others when the one it was invited by is gone.
 func TestAddressBook(t *testing.T) {
 	bubble(t, func(t *testing.T) {
-		net := newMemNet()
+		net := memnet.New()
 		all := newMembers(upTo(4)...)
 		book := &memoryBook{}
 		var sites []*site
@@ -314,7 +315,7 @@ func TestAddressBook(t *testing.T) {
 // sides go on, and are equal within a minute of its healing.
 func TestTrustsCutAndHeal(t *testing.T) {
 	bubble(t, func(t *testing.T) {
-		net := newMemNet()
+		net := memnet.New()
 		const n = 6 // 0, 1, 2 of one trust, 3, 4, 5 of another
 		all := newMembers(upTo(n)...)
 		var sites []*site
@@ -342,14 +343,14 @@ func TestTrustsCutAndHeal(t *testing.T) {
 		eventually(t, time.Minute, "a pool of three, and one of the two others that listen", func() bool {
 			return sites[0].node.Status(t.Context()).Pool == 3 && sites[3].node.Status(t.Context()).Pool == 2
 		})
-		net.cut(func(a, b string) bool { return (a <= hostOf(2)) != (b <= hostOf(2)) })
+		net.Cut(func(a, b string) bool { return (a <= hostOf(2)) != (b <= hostOf(2)) })
 		<-time.After(5 * time.Minute)
 		act()
 		eventually(t, time.Minute, "each side equal in itself", func() bool {
 			return equal(acts-n/2, sites[:3]...) && equal(acts-n/2, sites[3:]...)
 		})
 		<-time.After(time.Hour)
-		net.heal()
+		net.Heal()
 		t.Log("healed after", eventually(t, time.Minute, "all equal again", func() bool { return equal(acts, sites...) }))
 		var nodes []*gossip.Node
 		for _, s := range sites {

@@ -160,6 +160,9 @@ func (l *loop) inbox(i *inbox) {
 	for blob := range i.wanted {
 		l.step(replica.Wanted{Blob: blob})
 	}
+	if i.unshared != nil {
+		l.step(*i.unshared)
+	}
 	if i.judge {
 		l.judge()
 	}
@@ -331,6 +334,9 @@ func (l *loop) do(effect replica.Effect) {
 			return
 		}
 		n.counters.linksRefused.Add(1)
+		if k.standing == replica.Revoked && n.config.Removed != nil {
+			n.config.Removed(e.Peer)
+		}
 		if k.standing == replica.Member || l.refused.mayTell(time.Now()) {
 			n.logger.LogAttrs(n.ctx, slog.LevelWarn, "link closed", device("peer", e.Peer), slog.String("reason", e.Reason.String()))
 		}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -85,6 +86,7 @@ func Start(ctx context.Context, config Config) (*Node, error) {
 	}
 	engine := replica.New(replica.Config{
 		System: config.System, Self: self, AlwaysOn: config.AlwaysOn, Proof: config.Proof, Limits: config.Engine, Knows: n.member,
+		GivesWay: config.GivesWay, Shared: config.Shared, Clock: config.Clock,
 	}, held, cuts)
 	n.running.Go(newLoop(n, engine).run)
 	n.running.Go(n.seek)
@@ -149,6 +151,11 @@ func (n *Node) Forked(fork replica.Forked) {
 
 // Want asks for a photo.
 func (n *Node) Want(blob replica.BlobID) { n.inbox.put(func(i *inbox) { i.want(blob) }) }
+
+// Unshared tells which photos of this device no other is known to hold.
+func (n *Node) Unshared(photos []replica.Photo) {
+	n.inbox.put(func(i *inbox) { i.unshared = &replica.Unshared{Photos: slices.Clone(photos)} })
+}
 
 // MembersChanged tells that Admission.Standing answers otherwise than before.
 // Links of devices that are members no more are closed at once.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/sync/gossip"
+	"settle.example/settle/sync/gossip/memnet"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 	"settle.example/settle/sync/replica/replicatest"
@@ -77,10 +78,10 @@ func hostOf(i int) string { return fmt.Sprintf("10.0.%d.%d", i/200, 1+i%200) }
 func addressOf(i int) string { return hostOf(i) + ":7946" }
 
 // configOf is the i-th machine of a network in memory.
-func configOf(net *memNet, i int, admission gossip.Admission) gossip.Config {
+func configOf(net *memnet.Net, i int, admission gossip.Admission) gossip.Config {
 	c := gossip.LAN()
 	c.System, c.Key, c.Log, c.Admission = replicatest.System, keyOf(i), replicatest.New(oplog.VerifyRun), admission
-	c.Network, c.Discover = net.machine(hostOf(i)), false
+	c.Network, c.Discover = net.Machine(hostOf(i)), false
 	return c
 }
 

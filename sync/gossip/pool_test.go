@@ -5,10 +5,11 @@ import (
 	"time"
 
 	"settle.example/settle/sync/gossip"
+	"settle.example/settle/sync/gossip/memnet"
 )
 
 // together starts n machines at once, which know the address of the first alone.
-func together(t *testing.T, net *memNet, n int) []*gossip.Node {
+func together(t *testing.T, net *memnet.Net, n int) []*gossip.Node {
 	t.Helper()
 	all := newMembers(upTo(n)...)
 	var nodes []*gossip.Node
@@ -27,7 +28,7 @@ func together(t *testing.T, net *memNet, n int) []*gossip.Node {
 func TestPoolSplitsAndHeals(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		const n = 8
-		net := newMemNet()
+		net := memnet.New()
 		nodes := together(t, net, n)
 		pools := func(want int) func() bool {
 			return func() bool {
@@ -41,11 +42,11 @@ func TestPoolSplitsAndHeals(t *testing.T) {
 		}
 		t.Log("whole after", eventually(t, 30*time.Second, "one pool of eight", pools(n)))
 
-		net.cut(func(a, b string) bool { return (a <= hostOf(3)) != (b <= hostOf(3)) })
+		net.Cut(func(a, b string) bool { return (a <= hostOf(3)) != (b <= hostOf(3)) })
 		t.Log("split after", eventually(t, 2*time.Minute, "two pools of four", pools(n/2)))
 		<-time.After(10 * time.Minute) // of the bubble's time: the dead are forgotten
 
-		net.heal()
+		net.Heal()
 		t.Log("healed after", eventually(t, time.Minute, "one pool of eight again", pools(n)))
 		stopAll(t, nodes)
 	})
@@ -57,7 +58,7 @@ func TestPoolSplitsAndHeals(t *testing.T) {
 func TestManyJoin(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		const n = 24
-		net := newMemNet()
+		net := memnet.New()
 		nodes := together(t, net, n)
 		t.Log("joined after", eventually(t, 15*time.Second, "one pool of all, linked", func() bool {
 			for _, node := range nodes {

@@ -36,13 +36,18 @@ func (n *Node) Know(peers ...Address) { n.peers.add(false, peers...) }
 // maxSilent bounds the addresses that are named as silent.
 const maxSilent = 8
 
+// silent reports whether the last call there failed, or has waited for a while.
+func (at *place) silent() bool {
+	return !at.called.IsZero() && !at.answered && !at.own && (at.dial.fails > 0 || time.Since(at.called) > slowCall)
+}
+
 // silent is where this machine has called since it started and nobody ever answered, the latest call first.
 func (p *peers) silent() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var all []*place
 	for _, at := range p.places {
-		if !at.called.IsZero() && !at.answered && !at.own && at.dial.fails > 0 {
+		if at.silent() {
 			all = append(all, at)
 		}
 	}

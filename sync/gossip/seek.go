@@ -68,11 +68,12 @@ func (n *Node) seek() {
 // dial opens a link.
 func (n *Node) dial(address string, want oplog.DeviceID) {
 	conn, err := n.dialler.dial(n.ctx, address, protocolLog, want)
+	if errors.Is(err, errOtherDevice) { // who answers there now is found out by asking without expecting anybody
+		n.peers.moved(address)
+		want = oplog.DeviceID{}
+		conn, err = n.dialler.dial(n.ctx, address, protocolLog, want)
+	}
 	if err != nil {
-		// Who answers there now is found out by asking without expecting anybody.
-		if errors.Is(err, errOtherDevice) {
-			n.peers.moved(address)
-		}
 		n.peers.missed(address, time.Now())
 		return
 	}

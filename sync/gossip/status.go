@@ -26,6 +26,7 @@ type Peer struct {
 	Address  string // where it was last reached; empty: it came to us
 	AlwaysOn bool
 	InPool   bool
+	Silent   bool      // it was called somewhere and did not answer
 	Seen     time.Time // when it was last connected with; zero: never
 	// Link is the state of the link with it; nil if there is none.
 	Link *replica.PeerState
@@ -73,12 +74,15 @@ func (p *peers) all(now time.Time) []Peer {
 	}
 	slices.SortFunc(all, func(a, b Peer) int { return a.Device.Compare(b.Device) })
 	best := map[oplog.DeviceID]*place{}
+	silent := map[oplog.DeviceID]bool{}
 	for _, at := range p.places {
+		silent[at.device] = silent[at.device] || at.silent()
 		if at.before(best[at.device]) {
 			best[at.device] = at
 		}
 	}
 	for i := range all {
+		all[i].Silent = silent[all[i].Device]
 		if b := best[all[i].Device]; b != nil && all[i].Address == "" {
 			all[i].Address = b.address
 		}
@@ -105,7 +109,9 @@ func (n *Node) notice(e replica.Notice, k *link) {
 	case replica.RunRefused:
 		n.counters.runsRefused.Add(1)
 		level = slog.LevelWarn
-	case replica.LogForked, replica.OwnLogAhead:
+	case replica.PhotoHeld, replica.PeerClock:
+		level = slog.LevelDebug
+	case replica.LogForked, replica.OwnLogAhead, replica.OwnLogGaveWay:
 		level = slog.LevelWarn
 	case replica.LogLacking:
 		n.peers.lacks(e.Device, time.Now())

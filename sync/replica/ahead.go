@@ -38,7 +38,7 @@ func (e *Engine) claimed(l *link, c *chase) Reason {
 		e.suspect(l, c.device, known.Seq)
 	case err != nil:
 		return Faulty
-	default:
+	case !e.yield(l, oplog.Tip{Seq: known.Seq, Hash: known.Hash}):
 		e.emit(Notice{Kind: OwnLogAhead, Link: l.id, Peer: l.peer, Device: c.device, Seq: run.Last()})
 	}
 	return NoReason

@@ -112,7 +112,7 @@ func (e *Engine) tookWantBlob(l *link, b []byte) Reason {
 func (e *Engine) answerBlob(l *link) {
 	a := &l.answers
 	id := a.blob.id
-	if e.shown.id == id && a.blob.offset > 0 {
+	if e.shown.id == id && e.shown.bytes != nil && a.blob.offset > 0 {
 		e.show(l)
 		return
 	}
@@ -121,6 +121,9 @@ func (e *Engine) answerBlob(l *link) {
 		a.reading = false
 		if done.Err != nil || len(done.Blob) > MaxBlob || sha256.Sum256(done.Blob) != id {
 			done.Blob = nil
+		}
+		if done.Blob == nil && a.blob.offset > 0 {
+			e.offered(id)
 		}
 		e.shown = shown{id: id, bytes: done.Blob, at: e.now}
 		e.show(l)
@@ -135,6 +138,9 @@ func (e *Engine) show(l *link) {
 		s.total, s.offset = 0, 0
 	} else {
 		s.bytes = all[s.offset:min(s.offset+maxSlice, s.total)]
+		if len(s.bytes) > 1 && s.offset+len(s.bytes) == s.total {
+			e.probeSoon(l) // the peer is about to store it
+		}
 	}
 	l.first = append(l.first, s.frame())
 }

@@ -79,6 +79,8 @@ func (e *Engine) ask() {
 		case !l.speaks():
 		case len(l.asked.spans) > 0:
 			e.grant(l)
+		case e.unsure(l):
+			e.fetchOwn(l)
 		case len(l.asked.todo) > 0 && e.free() >= maxCost:
 			e.askOf(l)
 		}
@@ -109,6 +111,12 @@ func (e *Engine) askOf(l *link) {
 		return
 	}
 	slices.SortFunc(w.ranges, func(a, b oplog.Range) int { return a.Device.Compare(b.Device) })
+	e.want(l, w)
+}
+
+// want asks for ranges, with as much of a window as there is room for.
+func (e *Engine) want(l *link, w want) {
+	a := &l.asked
 	w.window = min(a.window, e.free())
 	l.asked.granted = w.window
 	e.granted += w.window
@@ -177,20 +185,28 @@ func (e *Engine) tookRuns(l *link, b []byte) Reason {
 			return OutOfPlace
 		}
 		s.next = run.Last() + 1
+		if run.Device == e.c.Self {
+			if why := e.tookOwn(run); why != NoReason {
+				return why
+			}
+		}
 		kept = !l.suspects[run.Device] && e.keep(l.id, run) || kept
 	}
 	if kept {
 		e.pendCost += r.cost
 	}
 	if r.end {
-		e.finish(l)
+		own := l.asked.spans[e.c.Self] != nil
+		if e.finish(l); own {
+			return e.giveWay()
+		}
 	}
 	return NoReason
 }
 
 func (e *Engine) tookPushed(l *link, r runs) {
 	kept := false
-	room := r.cost <= e.free()
+	room := r.cost <= e.free() && !e.unsure(l)
 	for _, run := range r.runs {
 		d := run.Device
 		if _, elsewhere := e.asks[d]; room && !elsewhere && !l.suspects[d] {

@@ -171,6 +171,10 @@ func (e *Engine) tookBlob(l *link, b []byte) Reason {
 		return OutOfPlace
 	}
 	l.blobAsked = nil
+	if l.probing.asked != nil {
+		e.probed(l, s)
+		return NoReason
+	}
 	at := slices.IndexFunc(e.blobs.fetches, func(f *fetch) bool { return f.id == s.id && f.link == l })
 	if at < 0 {
 		return NoReason // it came too late, and another was asked

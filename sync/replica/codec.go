@@ -9,7 +9,7 @@ import (
 
 // version is the protocol's version. A peer that speaks a later one speaks this
 // one too, until a version says otherwise.
-const version = 1
+const version = 2
 
 // kind is a frame's type.
 type kind byte

@@ -3,6 +3,7 @@ package replica
 import (
 	"encoding/binary"
 	"slices"
+	"time"
 
 	"settle.example/settle/sync/oplog"
 )
@@ -12,12 +13,33 @@ type hello struct {
 	version byte
 	system  oplog.Hash
 	digest  Digest
+	at      time.Time // by the speaker's clock; zero in version 1
 }
 
 func (h hello) frame() []byte {
-	b := append(newFrame(kindHello, 65), h.version)
+	b := append(newFrame(kindHello, 73), h.version)
 	b = append(b, h.system[:]...)
-	return seal(append(b, h.digest[:]...))
+	b = append(b, h.digest[:]...)
+	if h.version > 1 {
+		b = appendTime(b, h.at)
+	}
+	return seal(b)
+}
+
+// maxTime bounds a time, in seconds since 1970, so that the difference of two fits a time.Duration.
+const maxTime = 1 << 33
+
+func appendTime(b []byte, at time.Time) []byte {
+	return binary.BigEndian.AppendUint64(b, uint64(min(max(at.Unix(), 0), maxTime)))
+}
+
+func (p *parser) time() time.Time {
+	seconds := p.u64()
+	if seconds > maxTime {
+		p.fail("a time that no clock shows")
+		return time.Time{}
+	}
+	return time.Unix(int64(seconds), 0)
 }
 
 // parseHello lets a later version add to the end.
@@ -28,6 +50,9 @@ func parseHello(b []byte) (h hello, err error) {
 	p.fill(h.digest[:])
 	if p.err == nil && h.version < 1 {
 		p.fail("no version of the protocol")
+	}
+	if h.version > 1 {
+		h.at = p.time()
 	}
 	if h.version > version {
 		return h, p.err
@@ -80,16 +105,19 @@ func parseProof(b []byte) ([]*oplog.Run, error) {
 
 func refusedFrame(r Reason) []byte { return seal(append(newFrame(kindRefused, 1), byte(r))) }
 
-func parseRefused(b []byte) (Reason, error) {
+// parseRefused returns the reason, and the peer's time where it told it.
+func parseRefused(b []byte) (r Reason, at time.Time, err error) {
 	p := parser{b: b}
-	r := Reason(p.u8())
+	if r = Reason(p.u8()); r == NotAMember && p.more() {
+		at = p.time()
+	}
 	if err := p.done(); err != nil {
-		return NoReason, err
+		return NoReason, at, err
 	}
 	if r < NotAMember || r > ProofUsed {
-		return NoReason, malformed("a refusal for no reason")
+		return NoReason, at, malformed("a refusal for no reason")
 	}
-	return r, nil
+	return r, at, nil
 }
 
 // check compares what both ends hold when nothing is on its way.

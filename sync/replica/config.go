@@ -23,6 +23,13 @@ type Config struct {
 	// Knows tells whether a device takes part, by what is here. A stranger that was called and whose proof rests on what is
 	// not here is asked for the logs of those who do, until it shows who let it in. Nil knows nobody: strangers are refused.
 	Knows func(oplog.DeviceID) bool
+	// GivesWay is for a Log that is a [Yielder]. Where a peer holds another history of this device's log, as after a folder
+	// was set back, the own end gives way instead of proving a fork.
+	GivesWay bool
+	// Shared is how far others have confirmed this device's log. What lies before that never gives way.
+	Shared uint64
+	// Clock is the time that peers are told and compared with; nil is that of each step.
+	Clock func() time.Time
 	// Limits bounds memory and patience; the zero value stands for
 	// DefaultLimits.
 	Limits Limits

@@ -51,8 +51,10 @@ type Notice struct {
 	Peer   oplog.DeviceID // the device at its other end
 	Device oplog.DeviceID // whose log is meant
 	Seq    uint64
-	Reason Reason // of PeerRefused
-	Err    error  // of RunRefused and DiskFailed
+	Reason Reason        // of PeerRefused
+	Blob   BlobID        // of PhotoHeld
+	Ahead  time.Duration // of PeerClock
+	Err    error         // of RunRefused and DiskFailed
 }
 
 // NoticeKind says what a Notice tells.
@@ -80,12 +82,19 @@ const (
 	LogLacking
 	// DiskFailed: a task failed with Err; it is tried again later.
 	DiskFailed
+	// OwnLogGaveWay: the log has taken in the peer's history of this device's log, up to Seq, and goes on under a new key.
+	// The engine has to be replaced.
+	OwnLogGaveWay
+	// PhotoHeld: the peer has stored the unshared photo Blob.
+	PhotoHeld
+	// PeerClock: this device's clock is Ahead of a member's, or behind it.
+	PeerClock
 )
 
 // String returns words for logs.
 func (k NoticeKind) String() string {
 	return name(k, "nothing", "peer in step", "refused by peer", "peer of another system", "entries refused", "log forked",
-		"own log ahead elsewhere", "log lacking", "disk failed")
+		"own log ahead elsewhere", "log lacking", "disk failed", "own log gave way", "photo held", "clocks compared")
 }
 
 func (Send) effect()   {}

@@ -40,6 +40,9 @@ type Engine struct {
 	shown   shown
 	parts   partsWalk
 	blobs   blobWalk
+
+	yielding *yielding // nil unless this device's own log gives way
+	unshared []Photo
 }
 
 // batch is what of a log was received and is not stored.
@@ -107,6 +110,8 @@ func (e *Engine) take(ev Event) {
 		e.hinted(ev)
 	case Wanted:
 		e.wanted(ev.Blob)
+	case Unshared:
+		e.tookUnshared(ev)
 	case Forked:
 		e.cut(ev.Cut, ev.Held)
 	case Tick:
@@ -150,6 +155,9 @@ func (e *Engine) answered(ev Event) {
 func (e *Engine) settle() {
 	e.expire()
 	e.lookAgain()
+	for _, l := range e.links {
+		e.vet(l)
+	}
 	e.ask()
 	e.store()
 	e.read()
@@ -158,6 +166,7 @@ func (e *Engine) settle() {
 	e.fetchBlobs()
 	for _, l := range e.links {
 		e.answer(l)
+		e.probe(l)
 		e.write(l)
 	}
 	e.wake()
@@ -199,6 +208,9 @@ func (e *Engine) drop(l *link) {
 	l.chases = nil
 	e.dropParts(l)
 	e.dropBlob(l)
+	if y := e.yielding; y != nil && y.link == l && !y.given {
+		e.stopYielding()
+	}
 }
 
 // close drops a link and tells the driver.
@@ -212,7 +224,11 @@ func (e *Engine) close(l *link, r Reason) {
 // refuse tells the peer why, then closes. It does not wait for what is being sent:
 // who is refused would not learn why.
 func (e *Engine) refuse(l *link, r Reason) {
-	e.emit(Send{Link: l.id, Frame: refusedFrame(r)})
+	frame := refusedFrame(r)
+	if r == NotAMember && l.sawProof && l.hello != nil && !l.hello.at.IsZero() {
+		frame = seal(appendTime(frame, e.clock())) // a wrong clock may be why its proof does not hold
+	}
+	e.emit(Send{Link: l.id, Frame: frame})
 	e.close(l, r)
 }
 

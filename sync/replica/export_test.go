@@ -5,7 +5,7 @@ import "settle.example/settle/sync/oplog"
 // Frames for tests that pretend to be a peer.
 var (
 	HelloFrame = func(system oplog.Hash, d Digest) []byte {
-		return hello{version: version, system: system, digest: d}.frame()
+		return hello{version: 1, system: system, digest: d}.frame()
 	}
 	WhoFrame     = whoFrame
 	ProofFrame   = proofFrame
@@ -89,7 +89,7 @@ func Decode(frame []byte) error {
 	case kindProof:
 		_, err = parseProof(b)
 	case kindRefused:
-		_, err = parseRefused(b)
+		_, _, err = parseRefused(b)
 	case kindCuts:
 		_, err = parseCuts(b)
 	case kindHeads:

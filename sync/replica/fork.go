@@ -134,7 +134,9 @@ func (e *Engine) compare(l *link, c *chase) Reason {
 		if ours[i] != theirs[i] {
 			a, b := suffix(c.ours, ours, i), suffix(c.theirs, theirs, i)
 			e.endChase(l)
-			e.fork(l, a, b)
+			if c.device != e.c.Self || !e.yield(l, oplog.Tip{Seq: b.First - 1, Hash: b.Prev}) {
+				e.fork(l, a, b)
+			}
 			return NoReason
 		}
 		c.low = c.at + uint64(i)
@@ -225,6 +227,9 @@ func (e *Engine) cut(c Cut, held Held) {
 	old := e.logs.held[c.Device]
 	if !e.logs.cut(c, held) {
 		return
+	}
+	if c.Device == e.c.Self {
+		e.c.Shared = oplog.MaxSeq // nothing is left to give way
 	}
 	e.emit(Notice{Kind: LogForked, Device: c.Device, Seq: c.At})
 	delete(e.got, c.Device)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	"settle.example/settle/sync/oplog"
 )
@@ -68,7 +69,7 @@ func (e *Engine) greet(l *link) {
 	l.greeted = true
 	l.sentDigest, l.sentOwn = e.logs.sum(), e.logs.held[e.c.Self].Seq
 	l.view.whole = true
-	l.first = append(l.first, hello{version: version, system: e.c.System, digest: l.sentDigest}.frame())
+	l.first = append(l.first, hello{version: version, system: e.c.System, digest: l.sentDigest, at: e.clock()}.frame())
 	e.agree(l)
 }
 
@@ -101,7 +102,8 @@ func (e *Engine) agree(l *link) {
 			l.view.cuts[d] = c.At
 		}
 		l.outlook.told, l.outlook.checked = l.sentDigest, e.now
-		l.view.own = l.sentOwn
+		l.vetted = true
+		e.holdsOwn(l, l.sentOwn)
 		e.inStep(l)
 	} else {
 		l.view.whole = false
@@ -110,6 +112,21 @@ func (e *Engine) agree(l *link) {
 	}
 	e.parts.due, e.parts.after = true, e.now
 	e.met(l)
+	e.compareClocks(l, l.hello.at)
+}
+
+func (e *Engine) clock() time.Time {
+	if e.c.Clock != nil {
+		return e.c.Clock()
+	}
+	return e.now
+}
+
+// compareClocks tells the driver how this device's clock stands to a member's.
+func (e *Engine) compareClocks(l *link, theirs time.Time) {
+	if !theirs.IsZero() && l.standing == Member {
+		e.emit(Notice{Kind: PeerClock, Link: l.id, Peer: l.peer, Ahead: e.clock().Sub(theirs)})
+	}
 }
 
 // inStep tells the driver once.
@@ -173,10 +190,11 @@ func (e *Engine) tookProof(l *link, b []byte) Reason {
 }
 
 func (e *Engine) tookRefused(l *link, b []byte) Reason {
-	r, err := parseRefused(b)
+	r, at, err := parseRefused(b)
 	if err != nil {
 		return Malformed
 	}
+	e.compareClocks(l, at)
 	e.emit(Notice{Kind: PeerRefused, Link: l.id, Peer: l.peer, Reason: r})
 	return r
 }

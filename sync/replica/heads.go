@@ -63,8 +63,15 @@ func (e *Engine) nextList(l *link) []byte {
 		rest = rest[:maxHeads]
 	}
 	for _, d := range rest {
-		h.records = append(h.records, e.record(d))
 		o.from = d
+		if d != e.c.Self || !e.withholds(l) {
+			h.records = append(h.records, e.record(d))
+			continue
+		}
+		l.withheld = true
+		if l.peer == d && e.c.Shared > 0 { // of two copies the one that has not shared gives way
+			h.records = append(h.records, headRecord{device: d, seq: e.c.Shared})
+		}
 	}
 	o.flags &^= firstFlag
 	return h.frame()
@@ -78,6 +85,10 @@ func (e *Engine) record(d oplog.DeviceID) headRecord {
 // nextNews returns the logs that grew since the peer was last told.
 func (e *Engine) nextNews(l *link) []byte {
 	o := &l.outlook
+	if _, grew := o.news[e.c.Self]; grew && e.withholds(l) {
+		delete(o.news, e.c.Self)
+		l.withheld, o.push = true, false
+	}
 	if len(o.news) == 0 || o.listing {
 		return nil
 	}
@@ -157,7 +168,7 @@ func (e *Engine) tell(l *link, old, h Held, own bool, from LinkID) {
 			e.queue(l, h.Device)
 		}
 	}
-	if own && l.member() && l.view.whole && (even || l.outlook.push) {
+	if own && l.member() && l.view.whole && !e.withholds(l) && (even || l.outlook.push) {
 		l.outlook.push = true
 	}
 	// Whoever sent it is told, too, if without haste: only then do they know that it is stored.
@@ -180,8 +191,13 @@ func (e *Engine) same(l *link, d oplog.DeviceID) {
 // confirm takes the peer's word on how far it holds a log, and reports whether there is more to learn from it: what was sent
 // since is on its way.
 func (e *Engine) confirm(l *link, r *headRecord) bool {
-	if r.device == e.c.Self && r.seq <= e.logs.held[r.device].Seq {
-		l.view.own = r.seq
+	if ours := e.logs.held[r.device]; r.device == e.c.Self {
+		switch {
+		case r.seq > ours.Seq, r.seq == ours.Seq && r.short != short(ours.Hash):
+			l.vetted = false
+		case !e.unsure(l) && !l.reading:
+			e.holdsOwn(l, r.seq)
+		}
 	}
 	sent, waits := l.view.sent[r.device]
 	if waits && r.seq >= sent {
@@ -351,7 +367,8 @@ func (e *Engine) tookCheck(l *link, b []byte) Reason {
 	case d == e.logs.sum():
 		clear(l.view.differ)
 		clear(l.view.sent)
-		l.view.whole, l.view.own = true, e.logs.held[e.c.Self].Seq
+		l.view.whole = true
+		e.holdsOwn(l, e.logs.held[e.c.Self].Seq)
 		e.inStep(l)
 	case l.outlook.listing:
 	case list:

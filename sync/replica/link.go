@@ -35,6 +35,12 @@ type link struct {
 	agreed     bool   // both hellos are here and fit
 	reading    bool   // a stranger that was called is asked who let it in; it is given nothing
 
+	// This device's own log: see own.go.
+	vetted   bool // the peer holds no other history of it
+	compared bool // its history was looked into
+	withheld bool // it is still to be told how far the log goes
+
+	probing probing
 	view    view
 	outlook outlook
 	asked   asked

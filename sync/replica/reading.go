@@ -10,7 +10,7 @@ func (e *Engine) readFrom(l *link, why Reason) bool {
 		return false
 	}
 	l.reading, l.greeted = true, true
-	l.first = append(l.first, hello{version: version, system: e.c.System}.frame())
+	l.first = append(l.first, hello{version: version, system: e.c.System, at: e.clock()}.frame())
 	e.agree(l)
 	return true
 }
@@ -19,7 +19,11 @@ func (e *Engine) readFrom(l *link, why Reason) bool {
 func (e *Engine) readEnough(l *link) {
 	l.reading = false
 	if l.agreed {
+		e.compareClocks(l, l.hello.at)
 		e.list(l, 0)
+		if m, known := l.view.differ[e.c.Self]; known {
+			e.put(l, e.c.Self, m.seq, m.short)
+		}
 		for _, d := range inOrder(l.view.differ) {
 			e.queue(l, d)
 		}
@@ -29,7 +33,9 @@ func (e *Engine) readEnough(l *link) {
 // mayShow tells whether a stranger that is asked who let it in may send such a frame.
 func mayShow(k kind) bool {
 	switch k {
-	case kindCuts, kindHeads, kindCheck, kindRuns:
+	case kindCuts, kindHeads, kindCheck, kindRuns, kindFork:
+		return true
+	case kindWantParts, kindWantBlob: // answered once it takes part
 		return true
 	}
 	return false

@@ -62,6 +62,10 @@ func TestAStrangerThatWasCalledIsAskedWhoLetItIn(t *testing.T) {
 
 	d = begin(true)
 	d.receive(replica.HelloFrame(replicatest.System, replica.Digest{7}))
+	if d.receive(replica.WantBlob(replica.BlobID{1}, 0)); d.closed() != replica.NoReason {
+		t.Error("a new node that lacks a photo is dropped")
+	}
+	d.wantSent()
 	d.receive(replica.WantFrame(1000, oplog.Range{Device: author.Device, From: 1, To: 5}))
 	if closed, ok := find[replica.Close](d.out); !ok || closed.Reason != replica.OutOfPlace {
 		t.Error("a stranger is given entries")

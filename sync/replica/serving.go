@@ -46,6 +46,9 @@ func (e *Engine) read() {
 		if !s.active || s.reading || len(s.ready) > 0 || len(s.ranges) == 0 || s.window <= 0 || e.now.Before(s.retry) {
 			continue
 		}
+		if e.withholds(l) && slices.ContainsFunc(s.ranges, func(r oplog.Range) bool { return r.Device == e.c.Self }) {
+			continue // a run may reach past what was asked for
+		}
 		s.reading = true
 		e.reading++
 		size := e.c.Limits.ReadBytes
@@ -177,7 +180,7 @@ const (
 func (e *Engine) pushTo(l *link, p packed, from, to uint64) {
 	l.outlook.push = false
 	m, behind := l.view.differ[e.c.Self]
-	if !behind || p.frame == nil || m.seq != from || !l.view.whole || len(l.pushes) >= maxPushes {
+	if !behind || e.withholds(l) || p.frame == nil || m.seq != from || !l.view.whole || len(l.pushes) >= maxPushes {
 		return
 	}
 	l.pushes = append(l.pushes, p.frame)

@@ -135,6 +135,9 @@ func (e *Engine) wake() {
 			due(l.outlook.check)
 		}
 		due(l.outlook.again)
+		if len(e.unshared) > 0 {
+			due(l.probing.next)
+		}
 		if l.serving.active {
 			due(l.serving.retry)
 		}

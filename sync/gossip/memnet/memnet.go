@@ -1,4 +1,5 @@
-package gossip_test
+// Package memnet is a gossip.Network in memory, for tests.
+package memnet
 
 import (
 	"context"
@@ -10,10 +11,10 @@ import (
 	"time"
 )
 
-// memNet is a network in memory, for tests inside a synctest bubble: buffered
+// Net is a network in memory, for tests inside a synctest bubble: buffered
 // both ways (memberlist's own mock is not, and deadlocks there), with deadlines,
 // and with cuts between machines.
-type memNet struct {
+type Net struct {
 	mu        sync.Mutex
 	listeners map[string]*memListener
 	conns     map[*memConn]struct{}
@@ -21,21 +22,23 @@ type memNet struct {
 	next      int
 }
 
-func newMemNet() *memNet {
-	return &memNet{listeners: map[string]*memListener{}, conns: map[*memConn]struct{}{}, apart: func(a, b string) bool { return false }}
+// New returns a network in which everybody reaches everybody.
+func New() *Net {
+	return &Net{listeners: map[string]*memListener{}, conns: map[*memConn]struct{}{}, apart: func(a, b string) bool { return false }}
 }
 
-// machine is one host's view of the network.
-type machine struct {
-	net  *memNet
+// Machine is one host's view of the network.
+type Machine struct {
+	net  *Net
 	host string
 }
 
-func (n *memNet) machine(host string) *machine { return &machine{n, host} }
+// Machine returns the network as the host with that IP address has it.
+func (n *Net) Machine(host string) *Machine { return &Machine{n, host} }
 
-// cut lets no byte pass between hosts that are apart, from now on. What was on
+// Cut lets no byte pass between hosts that are apart, from now on. What was on
 // its way is lost with its connection once somebody gives up on it.
-func (n *memNet) cut(apart func(a, b string) bool) {
+func (n *Net) Cut(apart func(a, b string) bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.apart = apart
@@ -44,12 +47,13 @@ func (n *memNet) cut(apart func(a, b string) bool) {
 	}
 }
 
-// heal lets everybody reach everybody.
-func (n *memNet) heal() { n.cut(func(a, b string) bool { return false }) }
+// Heal lets everybody reach everybody.
+func (n *Net) Heal() { n.Cut(func(a, b string) bool { return false }) }
 
 var errUnreachable = errors.New("nobody listens there")
 
-func (m *machine) Dial(ctx context.Context, address string) (net.Conn, error) {
+// Dial implements gossip.Network.
+func (m *Machine) Dial(ctx context.Context, address string) (net.Conn, error) {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, err
@@ -87,7 +91,8 @@ func (m *machine) Dial(ctx context.Context, address string) (net.Conn, error) {
 	}
 }
 
-func (m *machine) Listen(address string) (net.Listener, error) {
+// Listen implements gossip.Network.
+func (m *Machine) Listen(address string) (net.Listener, error) {
 	_, port, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, err
@@ -105,7 +110,7 @@ func (m *machine) Listen(address string) (net.Listener, error) {
 }
 
 type memListener struct {
-	net     *memNet
+	net     *Net
 	address string
 	addr    *net.TCPAddr
 	backlog chan net.Conn
@@ -137,7 +142,7 @@ func (l *memListener) Close() error {
 func (l *memListener) Addr() net.Addr { return l.addr }
 
 type memConn struct {
-	net           *memNet
+	net           *Net
 	local, remote string
 	in, out       *memBuffer
 	la, ra        net.Addr

@@ -1,0 +1,165 @@
+package replica
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"settle.example/settle/sync/oplog"
+)
+
+// Yielder is a [Log] whose own end can give way: see [Config.GivesWay].
+type Yielder interface {
+	// GiveWay takes in the history of this device's log that others hold, and writes the own end again under a new key. The
+	// engine is out of date afterwards. It fails with an *oplog.ChainError where this log can never give way.
+	GiveWay(ctx context.Context, theirs []*oplog.Run) error
+}
+
+// GiveWay is the task that lets the own log give way. [StoreDone] answers it.
+type GiveWay struct {
+	ID   TaskID
+	Runs []*oplog.Run
+}
+
+// Do implements Task.
+func (t GiveWay) Do(ctx context.Context, log Log) Event {
+	if y, ok := log.(Yielder); ok {
+		return StoreDone{ID: t.ID, Err: y.GiveWay(ctx, t.Runs)}
+	}
+	return StoreDone{ID: t.ID, Err: &oplog.ChainError{Device: t.Runs[0].Device, Seq: t.Runs[0].First, Err: oplog.ErrFork}}
+}
+
+// Writes implements Task.
+func (GiveWay) Writes() bool { return true }
+
+func (GiveWay) effect() {}
+
+// yielding is another history of this device's own log on its way here.
+type yielding struct {
+	link  *link // brings it
+	tip   oplog.Tip
+	runs  []*oplog.Run
+	size  int
+	given bool // the log has it
+}
+
+// maxYielded bounds the bytes of the other history that are kept in memory. The rest comes later, as any log does.
+const maxYielded = 64 << 20
+
+// unsure reports whether the peer may hold another history of this device's log. Until that is known it is not asked for
+// entries: those that rest on its history would be folded with ours.
+func (e *Engine) unsure(l *link) bool {
+	return e.c.GivesWay && !l.reading && (!l.vetted || e.yielding != nil)
+}
+
+// withholds reports whether the peer must not hear of the end of this device's log: it would prove a fork, and a fork cuts
+// both histories.
+func (e *Engine) withholds(l *link) bool {
+	return e.unsure(l) && e.logs.held[e.c.Self].Seq > e.c.Shared
+}
+
+// vet compares the peer's history of this device's log with ours, once the peer has listed what it holds.
+func (e *Engine) vet(l *link) {
+	self := e.c.Self
+	if !e.c.GivesWay || l.vetted || !l.member() || !l.view.whole || e.yielding != nil ||
+		slices.ContainsFunc(l.chases, func(c *chase) bool { return c.device == self }) {
+		return
+	}
+	ours := e.logs.held[self].Seq
+	m, differs := l.view.differ[self]
+	if differs && m.seq > e.c.Shared && m.seq < ours && !l.compared {
+		l.compared = true
+		delete(l.suspects, self)
+		e.suspect(l, self, m.seq)
+		return
+	}
+	l.vetted = true
+	switch {
+	case l.view.sent[self] > 0: // its word on that is still to come
+	case !differs:
+		e.holdsOwn(l, ours)
+	case m.seq < ours && !l.suspects[self]:
+		e.holdsOwn(l, m.seq)
+	}
+	if l.withheld {
+		l.withheld, l.outlook.news[self] = false, true
+	}
+}
+
+// holdsOwn notes how far the peer has confirmed this device's log.
+func (e *Engine) holdsOwn(l *link, seq uint64) {
+	l.view.own = seq
+	e.c.Shared = max(e.c.Shared, seq)
+}
+
+// yield begins to fetch the peer's history of this device's log, which goes on from common. It reports false where the own
+// end does not give way, since others hold it too.
+func (e *Engine) yield(l *link, common oplog.Tip) bool {
+	if !e.c.GivesWay || common.Seq == 0 || common.Seq < e.c.Shared {
+		return false
+	}
+	if e.yielding == nil {
+		e.yielding = &yielding{link: l, tip: common}
+		delete(l.suspects, e.c.Self)
+	}
+	return true
+}
+
+// fetchOwn asks for the other history.
+func (e *Engine) fetchOwn(l *link) {
+	y, a, self := e.yielding, &l.asked, e.c.Self
+	if y == nil || y.link != l || y.given || e.free() < maxCost {
+		return
+	}
+	r := oplog.Range{Device: self, From: y.tip.Seq + 1, To: max(l.view.differ[self].seq, y.tip.Seq+1)}
+	a.spans[self] = &span{next: r.From, to: r.To}
+	e.want(l, want{ranges: []oplog.Range{r}})
+}
+
+// tookOwn keeps a run of the other history.
+func (e *Engine) tookOwn(run *oplog.Run) Reason {
+	y := e.yielding
+	if y.size >= maxYielded {
+		return NoReason
+	}
+	v, err := oplog.VerifyRun(e.c.System, y.tip, run)
+	if err != nil {
+		return Faulty
+	}
+	y.tip, y.runs = v.Tip, append(y.runs, run)
+	for _, r := range run.Records {
+		y.size += len(r.Body) + len(r.Private) + recordCost
+	}
+	return NoReason
+}
+
+// giveWay hands the other history to the log.
+func (e *Engine) giveWay() Reason {
+	y := e.yielding
+	if len(y.runs) == 0 {
+		return Faulty
+	}
+	runs := y.runs
+	y.given, y.runs = true, nil
+	task(e, func(id TaskID) Task { return GiveWay{ID: id, Runs: runs} }, func(done StoreDone) {
+		switch _, never := errors.AsType[*oplog.ChainError](done.Err); {
+		case done.Err == nil:
+			e.emit(Notice{Kind: OwnLogGaveWay, Peer: y.link.peer, Device: e.c.Self, Seq: y.tip.Seq})
+			return
+		case never:
+			e.c.GivesWay = false
+		default:
+			e.emit(Notice{Kind: DiskFailed, Err: done.Err})
+		}
+		e.stopYielding()
+	})
+	return NoReason
+}
+
+// stopYielding closes every link, so that each is vetted anew.
+func (e *Engine) stopYielding() {
+	e.yielding = nil
+	for _, l := range slices.Clone(e.links) {
+		e.close(l, Stalled)
+	}
+}

@@ -1,0 +1,74 @@
+package replica
+
+import (
+	"slices"
+	"time"
+)
+
+// Photo is a photo with its size in bytes.
+type Photo struct {
+	ID   BlobID
+	Size int
+}
+
+// Unshared lists the photos of this device that no other is known to hold. It replaces the list before. A [PhotoHeld] tells
+// of each that a peer turns out to hold.
+type Unshared struct{ Photos []Photo }
+
+func (Unshared) event() {}
+
+// probing asks a peer for the last byte of each unshared photo, round after round. A peer of any version answers with it
+// only where it has stored the photo.
+type probing struct {
+	todo  []Photo // the rest of this round
+	asked *Photo
+	pause time.Duration // between rounds; it doubles while nothing comes of them
+	next  time.Time
+}
+
+func (e *Engine) tookUnshared(ev Unshared) {
+	e.unshared = slices.DeleteFunc(ev.Photos, func(p Photo) bool { return p.Size < 1 || p.Size > MaxBlob })
+	for _, l := range e.links {
+		e.probeSoon(l)
+	}
+}
+
+func (e *Engine) probeSoon(l *link) { l.probing.pause, l.probing.next = 0, e.now.Add(lazyNews) }
+
+// probe asks for the next photo, once the peer has the entries that name it.
+func (e *Engine) probe(l *link) {
+	p := &l.probing
+	if len(e.unshared) == 0 || !l.member() || l.blobAsked != nil || l.view.own < e.logs.held[e.c.Self].Seq {
+		return
+	}
+	if len(p.todo) == 0 {
+		if e.now.Before(p.next) {
+			return
+		}
+		// An older peer remembers its last answer. A photo that nobody has makes it look again in the next round.
+		p.todo = append(slices.Clone(e.unshared), Photo{Size: 1})
+	}
+	p.asked, p.todo = &p.todo[0], p.todo[1:]
+	l.blobAsked = &p.asked.ID
+	l.first = append(l.first, wantBlobFrame(p.asked.ID, p.asked.Size-1))
+}
+
+// probed takes the peer's answer.
+func (e *Engine) probed(l *link, s slice) {
+	p := &l.probing
+	if at := slices.Index(e.unshared, *p.asked); at >= 0 && s.total == p.asked.Size {
+		e.unshared = slices.Delete(e.unshared, at, at+1)
+		e.emit(Notice{Kind: PhotoHeld, Link: l.id, Peer: l.peer, Blob: s.id})
+	}
+	if p.asked = nil; len(p.todo) == 0 {
+		p.pause = min(max(2*p.pause, lazyNews), recheck*e.c.Limits.Retry)
+		p.next = e.now.Add(p.pause)
+	}
+}
+
+// offered fetches a photo that a peer probed for and that is not here: its owner knows nobody who holds it.
+func (e *Engine) offered(id BlobID) {
+	if w := &e.blobs; len(w.queue) < maxQueue && !w.fetching(id) && !slices.Contains(w.queue, id) {
+		w.queue = append(w.queue, id)
+	}
+}

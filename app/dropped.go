@@ -30,14 +30,14 @@ func invitation(path, system string) error {
 	if _, err := identity.ParseInvitation(text); err != nil {
 		return nil
 	}
-	to := "another system"
+	to, also := "another system", "To move this one there with its rooms and arrivals: settlectl export, join in another folder, import."
 	switch i, err := replication.ParseInvitation(string(text)); {
 	case err != nil:
 		return err // it ran out
 	case i.Name == system:
-		to = "this system"
+		to, also = "this system", "A computer that was removed takes it up under Sharing."
 	case i.Name != "":
 		to = i.Name
 	}
-	return marketplace.Errorf(marketplace.Refused, "This is an invitation to %.80s, and this computer takes part in %.80s already. Open it on the computer that is to join.", to, system)
+	return marketplace.Errorf(marketplace.Refused, "This is an invitation to %.80s, and this computer takes part in %.80s already. Open it on the computer that is to join. %s", to, system, also)
 }

@@ -90,7 +90,12 @@ func (a *App) joined(ctx context.Context) {
 
 func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	j := firstrun.Joining{Linked: now.Linked, Entries: whole(st.Entries), Lacks: now.Coming, Problem: st.Problem}
+	if !st.Device.IsZero() {
+		j.Digits = st.Device.String()[:4]
+	}
 	switch {
+	case j.Problem == "" && st.Clock.Ahead != 0:
+		j.Problem = st.Clock.Sentence() + " Settle then goes on by itself."
 	case j.Problem != "" || st.Linked() > 0:
 	case st.Trouble == replication.TroubleStranger:
 		j.Problem = "The computer that answered does not let this one in yet. If you were invited just now, leave this open: it does as soon as it hears of your invitation. If it stays so, the invitation may have been withdrawn: ask your registrar for a new one."

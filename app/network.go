@@ -27,6 +27,7 @@ func (n network) State(ctx context.Context) (sharing.State, error) {
 	c.watched = time.Now()
 	s := sharing.State{Connection: c.how, Problem: status.Problem, Elsewhere: status.Elsewhere, Listens: reachable(status), PortTaken: status.PortTaken, TroubleAt: status.TroubleAt}
 	c.mu.Unlock()
+	s.Digits = n.a.store.Device().String()[:4]
 	var err error
 	if s.Sharing, err = c.sharing(ctx, status); err != nil {
 		return s, err
@@ -135,6 +136,24 @@ func (n network) NewKey(ctx context.Context) (string, error) {
 	return reissued(done.Entries, done.Left), nil
 }
 
+// JoinAgain takes an invitation up, from a file or else as it was typed.
+func (n network) JoinAgain(ctx context.Context, file, code string) error {
+	i, err := replication.ParseInvitation(code)
+	if file != "" {
+		i, err = replication.ReadInvitation(file)
+	}
+	if err != nil {
+		return err
+	}
+	if err := replication.JoinAgain(ctx, n.a.store, i); err != nil {
+		return err
+	}
+	for _, at := range i.Addresses {
+		_ = n.a.connection.add(at.HostPort) // the running connection saves its own address book over the store's
+	}
+	return nil
+}
+
 // reissued says what going on under a new key came to: how many entries were written again, and how many could not be.
 func reissued(entries, left int) string {
 	said := "This computer goes on under a new key."
@@ -188,6 +207,12 @@ func brought(done replication.Imported) string {
 		said = "The bundle brought " + xwidget.CountOf(done.NewPhotos, "photo", "photos") + "."
 	case done.NewParts > 0:
 		said = "The bundle brought what was missing of " + xwidget.CountOf(done.NewParts, "change", "changes") + "."
+	}
+	if done.GaveWay {
+		said = "The bundle shows that this computer’s data were set back or copied. What the others had is back: Home says more."
+	}
+	if done.Gaps > 0 {
+		said = "This bundle goes on from one that is not here. Ask for a whole one."
 	}
 	if done.Faults > 0 {
 		said += " Part of it does not hold and was left out."

@@ -26,3 +26,21 @@ func (LogHeld) Kind() string     { return "log.held" }
 func (MemberDated) Version() uint { return 1 }
 func (NodePlaced) Version() uint  { return 1 }
 func (LogHeld) Version() uint     { return 1 }
+
+// LogRewritten says that its writer has written again what was set aside of a log, so that nobody does so twice.
+type LogRewritten struct {
+	Device  DeviceID `cbor:"1,keyasint"` // whose log
+	First   [32]byte `cbor:"2,keyasint"` // SHA-256 of the first entry's body: it tells two histories apart
+	Through uint64   `cbor:"3,keyasint"` // the last seq
+}
+
+// MemberCalled says that a removed computer called the writer.
+type MemberCalled struct {
+	Device DeviceID `cbor:"1,keyasint"`
+}
+
+func (LogRewritten) Kind() string { return "log.rewritten" }
+func (MemberCalled) Kind() string { return "member.called" }
+
+func (LogRewritten) Version() uint { return 1 }
+func (MemberCalled) Version() uint { return 1 }

@@ -47,6 +47,8 @@ var kinds = func() map[string]kind {
 	add(of[MemberDated](AggregateSystem, true))
 	add(of[LogHeld](AggregateSystem, true))
 	add(of[NodePlaced](AggregateSystem, true))
+	add(of[LogRewritten](AggregateSystem, true))
+	add(of[MemberCalled](AggregateSystem, true))
 	add(of[RingMade](AggregateSystem, false))
 	add(of[RingGranted](AggregateSystem, false))
 	add(of[OrgRecorded](AggregateSystem, false))

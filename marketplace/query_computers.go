@@ -9,6 +9,7 @@ type ComputerRow struct {
 	Person   ID // whose it is; zero where it is not let in
 	Here     bool
 	AlwaysOn bool // up day and night, by its own word
+	Lost     bool // removed as lost: an invitation may say that it is found
 	Revoked  bool
 	Joined   Instant // by its own clock
 	Seen     Instant // when it was last heard of here; zero: never

@@ -69,3 +69,14 @@ func (s *System) Follows(f Fact) []Ref {
 	}
 	return refs
 }
+
+// Empowers is the entries that gave a device's person their roles, where the fact needs a registrar or coordinator. An act
+// that came before them in the order would be void.
+func (s *System) Empowers(device DeviceID, f Fact) []Ref {
+	switch f.(type) {
+	case *MemberInvited, *MemberRoles, *MemberRevokedV2, *MemberUninvited, *MemberUpheld, *OrgRecorded, *CapSet:
+		actor, _ := s.ActorOf(device)
+		return s.Follows(&MemberRoles{Person: actor.Person})
+	}
+	return nil
+}

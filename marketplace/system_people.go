@@ -12,6 +12,9 @@ type InvitePerson struct {
 
 	Key   [32]byte // the one-use ed25519 key that the invitation holds
 	Until Instant  // when the invitation runs out; zero is never
+
+	// Found says that a computer of Person that was removed as lost is back, and that nobody else has had it.
+	Found bool
 }
 
 // Decide implements [Command].
@@ -95,20 +98,35 @@ func (c InvitePerson) anotherDevice(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "This person takes part already. An invitation for another computer of theirs needs a key.")
 	}
 	drafts := []Draft{{Subject: v.System().ID, Fact: &MemberInvited{Person: p.ID, Org: p.Org, Roles: p.Roles, Key: c.Key, Until: c.Until}}}
-	return append(drafts, v.System().trustAgain(p.ID)...), nil
+	return append(drafts, v.System().trustAgain(p.ID, c.Found)...), nil
 }
 
 // trustAgain dates the removals of a person's computers anew, so that what these wrote and shared with nobody counts once
-// they take an invitation up. One that was lost may be somebody else's by now.
-func (s *System) trustAgain(person ID) []Draft {
+// they take an invitation up. One that was lost may be somebody else's by now, unless it is found: that is the
+// one removed last.
+func (s *System) trustAgain(person ID, found bool) []Draft {
 	var drafts []Draft
+	lost := s.LostBy(person)
 	for i := range s.removals {
 		r := &s.removals[i]
-		if d := s.Devices[r.Device]; d != nil && d.Person == person && !r.Dated.IsZero() && !r.Trusted && r.Reason != ReasonLost {
+		if d := s.Devices[r.Device]; d != nil && d.Person == person && !r.Dated.IsZero() && !r.Trusted && (r.Reason != ReasonLost || found && r.Device == lost) {
 			drafts = append(drafts, Draft{Fact: &MemberDated{Of: r.Ref, Since: r.Since, Trusted: true}})
 		}
 	}
 	return drafts
+}
+
+// LostBy is the computer of a person that was last removed as lost and is not trusted again; zero for none.
+func (s *System) LostBy(person ID) DeviceID {
+	for _, r := range slices.Backward(s.removals) {
+		if d := s.Devices[r.Device]; d != nil && d.Person == person && r.Reason == ReasonLost && !r.Dated.IsZero() {
+			if r.Trusted {
+				break
+			}
+			return r.Device
+		}
+	}
+	return DeviceID{}
 }
 
 // ChangeRoles gives a person other roles or another organisation. What they wrote before keeps its weight. It is a
@@ -138,7 +156,7 @@ func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 	if p.Org == c.Org && p.Roles == c.Roles {
 		return nil, nil
 	}
-	if p.Roles.Has(RoleRegistrar) && !c.Roles.Has(RoleRegistrar) && sys.registrars() == 1 {
+	if p.Roles.Has(RoleRegistrar) && !c.Roles.Has(RoleRegistrar) && sys.Registrars() == 1 {
 		return nil, Errorf(Refused, "This is the only registrar, and a system needs one. Make somebody else a registrar first.").On("roles")
 	}
 	var until, gone []Ref
@@ -169,8 +187,8 @@ func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 	return append(drafts, Draft{Fact: &MemberDated{Of: v.Next(0), Since: InstantOf(v.Now()), Trusted: true}}), nil
 }
 
-// registrars counts the registrars who have a device.
-func (s *System) registrars() int {
+// Registrars counts the registrars who have a device.
+func (s *System) Registrars() int {
 	with := map[ID]bool{}
 	for _, d := range s.Devices {
 		if p := s.Persons[d.Person]; p != nil && !d.Revoked && p.Roles.Has(RoleRegistrar) {

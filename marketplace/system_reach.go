@@ -27,7 +27,7 @@ func (r *Removal) reach() uint64 { return max(r.LastGood, r.held[r.Device]) }
 // where somebody is reached.
 func comesLate(f Fact) bool {
 	switch f.(type) {
-	case *MemberDated, *LogHeld, *NodePlaced:
+	case *MemberDated, *LogHeld, *NodePlaced, *LogRewritten, *MemberCalled:
 		return true
 	}
 	return false
@@ -61,6 +61,14 @@ func (f *systemFold) date(late []*Entry) []Verdict {
 		s.reachOut()
 	}
 	s.endTerms()
+	for i, e := range late {
+		switch fact := e.Fact.(type) {
+		case *LogRewritten:
+			judged[i] = s.rewritten(e, fact)
+		case *MemberCalled:
+			_, judged[i].outcome, judged[i].why = s.Author(e)
+		}
+	}
 	var verdicts []Verdict
 	for i, j := range judged {
 		if j.outcome != Applied {
@@ -262,6 +270,9 @@ func (s *System) known(r *Removal, id DeviceID, next Ref, m Memory) uint64 {
 	}
 	return m.Held(id, r.Since)
 }
+
+// Removals is the revocations and changes of roles in effect, in the order of their entries.
+func (s *System) Removals() []Removal { return slices.Clone(s.removals) }
 
 // Undated is the removals of computers that nobody dated, and that no other removal goes beyond.
 func (s *System) Undated() []Removal {

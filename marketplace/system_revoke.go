@@ -59,6 +59,11 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 		}
 	}
 	if d.Revoked && d.LastGood <= last {
+		for _, r := range sys.removals {
+			if r.Device == c.Device && r.LastGood == d.LastGood && !c.Since.IsZero() && c.Since != r.Since && actor.manages() {
+				return []Draft{{Fact: &MemberDated{Of: r.Ref, Since: c.Since}}}, nil // it is dated anew
+			}
+		}
 		return nil, Errorf(Refused, "This computer is revoked already, from its entry %d on.", d.LastGood+1)
 	}
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberRevokedV2{Device: c.Device, LastGood: last, Reason: c.Reason, Successors: successors}}}

@@ -151,7 +151,13 @@ func (e *exporter) plan() error {
 			return errForeign
 		}
 		for _, h := range e.o.Since.Held {
-			theirs[h.Device] = h.Seq
+			here, err := e.store.HashAt(e.ctx, sqlite.Place{Device: h.Device, Seq: h.Seq})
+			if err != nil {
+				return err
+			}
+			if here.IsZero() || here == h.Hash { // of another history it gets all, to find where the two part
+				theirs[h.Device] = h.Seq
+			}
 		}
 		seen = e.o.Since.Shown
 	}

@@ -31,6 +31,8 @@ type Imported struct {
 	Faults    int // runs that did not verify and were left out
 	Forks     int // logs that are now known to have two histories
 	Gaps      int // runs that go on from entries which are not here: another bundle brings those
+
+	GaveWay bool // it brought another history of this device's log: see sqlite.Store.GiveWay
 }
 
 // Import takes in what a bundle holds and is not here, with the same checks as from the network. What was stored before
@@ -38,8 +40,20 @@ type Imported struct {
 // for this device.
 func Import(ctx context.Context, store *sqlite.Store, file string, o Importing) (Imported, error) {
 	var done Imported
-	err := withBundle(ctx, store, file, o.With, func(r *bufio.Reader, c Contents) error {
-		i := importer{ctx: ctx, store: store, r: r, o: o}
+	keys, err := keysOf(ctx, store, o.With)
+	if err != nil {
+		return done, err
+	}
+	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() { // it can be read twice
+		if err := withBundle(ctx, store, file, keys, func(r *bufio.Reader, c Contents) (err error) {
+			done.GaveWay, err = giveWay(ctx, store, r, c)
+			return err
+		}); err != nil {
+			return done, err
+		}
+	}
+	err = withBundle(ctx, store, file, keys, func(r *bufio.Reader, c Contents) error {
+		i := importer{ctx: ctx, store: store, r: r, o: o, done: done}
 		i.done.Contents = c
 		err := i.run()
 		done = i.done
@@ -52,18 +66,18 @@ func Import(ctx context.Context, store *sqlite.Store, file string, o Importing) 
 // beginning.
 func Inspect(ctx context.Context, store *sqlite.Store, file string, with *Invitation) (Contents, error) {
 	var contents Contents
-	err := withBundle(ctx, store, file, with, func(_ *bufio.Reader, c Contents) error {
+	keys, err := keysOf(ctx, store, with)
+	if err != nil {
+		return contents, err
+	}
+	err = withBundle(ctx, store, file, keys, func(_ *bufio.Reader, c Contents) error {
 		contents = c
 		return nil
 	})
 	return contents, err
 }
 
-func withBundle(ctx context.Context, store *sqlite.Store, file string, with *Invitation, f func(*bufio.Reader, Contents) error) error {
-	keys, err := keysOf(ctx, store, with)
-	if err != nil {
-		return err
-	}
+func withBundle(ctx context.Context, store *sqlite.Store, file string, keys []identity.Key, f func(*bufio.Reader, Contents) error) error {
 	in, err := os.Open(file)
 	if err != nil {
 		return unreadable(err, "The bundle cannot be read. Look whether the stick is in, then choose the file again.")
@@ -98,6 +112,7 @@ func keysOf(ctx context.Context, store *sqlite.Store, with *Invitation) ([]ident
 	if self != nil {
 		keys = append(keys, self.Key())
 	}
+	keys = append(keys, store.FormerKeys()...) // its maker may not have heard of the new one
 	if with != nil {
 		opening, err := with.OneUse.Opening()
 		if err != nil {

@@ -209,6 +209,8 @@ func TestACancelledBundleLeavesNoFile(t *testing.T) {
 func TestABundleShowsThatADiskWasCopied(t *testing.T) {
 	first, twins := twins(t)
 	file, _ := bundle(t, twins[1], replication.Exporting{})
+	take(t, first, must(bundle(t, twins[0], replication.Exporting{})))
+	take(t, twins[0], must(bundle(t, first, replication.Exporting{}))) // its end is shared, so it does not give way
 	if done := take(t, twins[0], file); done.Forks != 1 {
 		t.Errorf("at the first meeting: %+v", done)
 	}

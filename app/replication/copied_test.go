@@ -2,6 +2,7 @@ package replication_test
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"testing"
 	"time"
@@ -31,6 +32,9 @@ func twins(t *testing.T) (founder *sqlite.Store, copies [2]*sqlite.Store) {
 
 func TestACopiedDiskIsNoticedAndBothGoOn(t *testing.T) {
 	founder, copies := twins(t)
+	for _, s := range copies { // both ends get out
+		take(t, founder, must(bundle(t, s, replication.Exporting{})))
+	}
 	a := start(t, founder)
 	defer stop(t, a)
 	var sessions [2]*replication.Session
@@ -84,28 +88,40 @@ func reopen(t *testing.T, dir string) *sqlite.Store {
 	return s
 }
 
-// TestAnOldCopyIsNoticedBeforeItWrites: others show it what its own key signed since.
-func TestAnOldCopyIsNoticedBeforeItWrites(t *testing.T) {
-	founder, second, a, b := pair(t)
-	stop(t, b)
-	fresh, old := copyOf(t, second)
-	do(t, fresh, anArrival())
-	take(t, founder, must(bundle(t, fresh, replication.Exporting{})))
-	c := start(t, old, at(founder, a))
-	eventually(t, "it knows", func() bool { return c.Status().Trouble == replication.TroubleCopied })
-	stop(t, c)
-	if now, err := replication.Now(t.Context(), old); err != nil || now.Trouble != replication.TroubleCopied {
-		t.Errorf("once nobody is connected it says %q (%v)", now.Trouble, err)
-	}
-	renew(t, old, 1)
-	if now, err := replication.Now(t.Context(), old); err != nil || now.Trouble != replication.TroubleNone {
-		t.Errorf("under a new key it says %q (%v)", now.Trouble, err)
-	}
-	c = start(t, old, at(founder, a))
-	defer stop(t, c)
-	equal(t, founder, old)
-	if now := c.Look(t.Context()); now.Trouble != replication.TroubleNone {
-		t.Errorf("in step it says %q", now.Trouble)
+// TestAFolderThatWasSetBackGivesWay: however much either history holds, by network or by stick, both are there in the end.
+func TestAFolderThatWasSetBackGivesWay(t *testing.T) {
+	for _, stick := range []bool{false, true} {
+		for _, since := range []int{0, 1, 2, 5} {
+			t.Run(fmt.Sprintf("%d written since, by stick %v", since, stick), func(t *testing.T) {
+				t.Parallel()
+				founder := found(t)
+				member := join(t, invited(t, founder, lead))
+				carry(t, member, founder, member)
+				do(t, member, anArrival())
+				fresh, old := copyOf(t, member)
+				do(t, fresh, anArrival())
+				do(t, fresh, anArrival())
+				carry(t, fresh, founder)
+				for range since {
+					do(t, old, anArrival())
+				}
+				if stick {
+					carry(t, founder, old, founder, old)
+				} else {
+					a := start(t, founder)
+					defer stop(t, a)
+					once(t, old, at(founder, a))
+				}
+				cuts, err := founder.Cuts(t.Context())
+				if n := arrivals(t, founder); n != 3+since || len(cuts) > 0 || err != nil || old.Device() == fresh.Device() {
+					t.Errorf("%d arrivals and %d cuts (%v)", n, len(cuts), err)
+				}
+				equal(t, founder, old)
+				if report, err := old.Verify(t.Context(), nil); err != nil || len(report.Problems) > 0 {
+					t.Error(report.Problems, err)
+				}
+			})
+		}
 	}
 }
 

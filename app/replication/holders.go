@@ -68,6 +68,9 @@ func showHeld(ctx context.Context, store *sqlite.Store, c *Contents) error {
 	if !shown || c.From == self {
 		return nil
 	}
+	if err := showPhotos(ctx, store, c); err != nil {
+		return err
+	}
 	held := c.Held[at]
 	if here, err := store.HashAt(ctx, sqlite.Place{Device: self, Seq: held.Seq}); err != nil || here != held.Hash {
 		return err
@@ -83,4 +86,35 @@ func showHeld(ctx context.Context, store *sqlite.Store, c *Contents) error {
 		return err
 	}
 	return store.SetSetting(ctx, bundledSetting, string(text))
+}
+
+// replaced is the nodes in whose place another has been reached since they were last heard of. What they held went with them.
+func replaced(ctx context.Context, store *sqlite.Store, peers []Peer) (map[oplog.DeviceID]bool, error) {
+	placed, err := store.Nodes(ctx)
+	seen := map[oplog.DeviceID]Peer{}
+	for _, p := range peers {
+		seen[p.Device] = p
+	}
+	gone := map[oplog.DeviceID]bool{}
+	for _, old := range placed {
+		for _, next := range placed {
+			was, is := seen[old.Device], seen[next.Device]
+			if next.Address == old.Address && is.Address == old.Address && next.At.After(old.At) && !was.Linked && !is.Seen.Before(was.Seen) && !is.Seen.IsZero() {
+				gone[old.Device] = true
+			}
+		}
+	}
+	return gone, err
+}
+
+// dropForeign forgets what a status says is shared where it tells of another history: the data file alone was set back.
+func (s *Status) dropForeign(ctx context.Context, store *sqlite.Store) error {
+	if s.Tip == "" {
+		return nil
+	}
+	here, err := store.HashAt(ctx, sqlite.Place{Device: s.Device, Seq: s.Own})
+	if here.String() != s.Tip {
+		s.Shared, s.Holders = 0, nil
+	}
+	return err
 }

@@ -32,7 +32,8 @@ func ParseInvitation(text string) (Invitation, error) {
 	case err != nil:
 		return Invitation{}, wrong(err, "%s.", firstUpper(err.Error()))
 	case !i.Until.IsZero() && time.Now().After(i.Until) && !i.Rehearsal:
-		return Invitation{}, wrong(nil, "This invitation ran out on %s. Ask for a new one.", marketplace.DateOf(i.Until).Long())
+		return Invitation{}, wrong(nil, "This invitation ran out on %s, and by this computer's clock today is %s. If that is right, ask for a new one.",
+			marketplace.DateOf(i.Until).Long(), marketplace.DateOf(time.Now()).Long())
 	}
 	i.Person, i.Name = wordsOf(text)
 	return Invitation{i, text}, nil
@@ -111,7 +112,7 @@ type kept struct {
 func Join(ctx context.Context, dir string, i Invitation, o sqlite.Options) (*sqlite.Store, error) {
 	store, err := sqlite.Join(ctx, dir, i.Invitation, o)
 	if errors.Is(err, marketplace.ErrRefused) {
-		store, err = joinAgain(ctx, dir, i, o, err)
+		return joinAgain(ctx, dir, i, o, err)
 	}
 	if err != nil {
 		return nil, err
@@ -129,24 +130,54 @@ func joinAgain(ctx context.Context, dir string, i Invitation, o sqlite.Options, 
 	if err != nil {
 		return nil, refused
 	}
-	system, _, err := store.Identity(ctx)
-	if err == nil && system != i.System {
-		me, _ := store.Me(ctx)
-		err = marketplace.Errorf(marketplace.Refused, "You take part in %s already, and %s is another system. To bring your rooms, arrivals and offers along, write them out with settlectl export, join in another folder, and import them there.",
-			orWord(me.System, "a system"), orWord(i.Name, "this one"))
-	} else if err == nil {
-		var now Status
-		if now, err = Now(ctx, store); err == nil && now.Trouble != TroubleRevoked {
+	if err := JoinAgain(ctx, store, i); err != nil {
+		if errors.Is(err, errTakesPart) {
 			err = refused
 		}
-	}
-	if err == nil {
-		err = store.JoinAgain(ctx, i.Invitation)
-	}
-	if err != nil {
 		return nil, errors.Join(err, store.Close())
 	}
 	return store, nil
+}
+
+var errTakesPart = errors.New("this computer needs no such invitation")
+
+// JoinAgain takes an invitation up in an open store whose device takes no part any more.
+func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
+	system, _, err := store.Identity(ctx)
+	if err != nil {
+		return err
+	}
+	if system != i.System {
+		me, _ := store.Me(ctx)
+		return marketplace.Errorf(marketplace.Refused, "You take part in %s already, and %s is another system. To bring your rooms, arrivals and offers along, write them out with settlectl export, join in another folder, and import them there.",
+			orWord(me.System, "a system"), orWord(i.Name, "this one"))
+	}
+	switch out, err := shutOut(ctx, store, i); {
+	case err != nil:
+		return err
+	case !out:
+		return wrong(errTakesPart, "This computer takes part already, or has used this invitation before. Nothing was changed.")
+	}
+	if err := store.JoinAgain(ctx, i.Invitation); err != nil {
+		return err
+	}
+	return note(ctx, store, i)
+}
+
+// shutOut tells whether this computer needs the invitation: it has read or been told that it takes no part, and it has not
+// used this one before.
+func shutOut(ctx context.Context, store *sqlite.Store, i Invitation) (bool, error) {
+	now, err := Now(ctx, store)
+	if err != nil {
+		return false, err
+	}
+	admission, err := store.Admission(ctx, now.Device)
+	if err != nil {
+		return false, err
+	}
+	used, err := store.Used(ctx, i.Invitation)
+	told := now.Trouble == TroubleRevoked || now.Trouble == TroubleStranger || now.Trouble == TroubleUsed
+	return !used && (told || admission == sqlite.AdmissionRevoked || admission == sqlite.AdmissionUnknown && now.Own > 1), err
 }
 
 func orWord(name, otherwise string) string {
@@ -181,7 +212,11 @@ func note(ctx context.Context, store *sqlite.Store, i Invitation) error {
 		addresses[n] = sqlite.Address{Device: a.Device, Address: a.HostPort}
 		k.Addresses = append(k.Addresses, a.HostPort)
 	}
-	if err := store.SaveAddresses(ctx, addresses); err != nil {
+	known, err := store.Addresses(ctx)
+	if err != nil {
+		return err
+	}
+	if err := store.SaveAddresses(ctx, append(known, addresses...)); err != nil {
 		return err
 	}
 	text, err := json.Marshal(k)

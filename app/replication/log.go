@@ -112,4 +112,15 @@ func (l log) Blob(ctx context.Context, id replica.BlobID) ([]byte, bool, error) 
 }
 
 // StoreBlob implements replica.Log.
-func (l log) StoreBlob(ctx context.Context, blob []byte) error { return l.store.PutBlob(ctx, blob) }
+func (l log) StoreBlob(ctx context.Context, blob []byte) error {
+	if err := l.store.PutBlob(ctx, blob); !errors.Is(err, marketplace.ErrRefused) {
+		return err
+	}
+	return nil // no room shows it: that is no fault of the disk
+}
+
+// GiveWay implements replica.Yielder. The engine knows how far the log is shared.
+func (l log) GiveWay(ctx context.Context, theirs []*oplog.Run) error {
+	_, err := l.store.GiveWay(ctx, theirs, 0)
+	return err
+}

@@ -79,6 +79,7 @@ func (s *Service) place(ctx context.Context) {
 	if err != nil {
 		return
 	}
+	slices.SortStableFunc(nodes, func(a, b sqlite.Address) int { return a.At.Compare(b.At) }) // of two at one address the later stands
 	at := make([]gossip.Address, len(nodes))
 	for i, n := range nodes {
 		at[i] = gossip.Address{Device: n.Device, Address: n.Address, AlwaysOn: true}

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -28,6 +29,8 @@ type Options struct {
 	// Outbound lets the machine only dial where the port of Listen is taken by another program.
 	Outbound bool
 	Logger   *slog.Logger
+	// Clock is this computer's own clock, never a rehearsal's time; nil is the system's.
+	Clock func() time.Time
 	// Tune changes the node's configuration last; nil leaves it. For tests and demonstrations.
 	Tune func(*gossip.Config)
 }
@@ -53,8 +56,18 @@ type Service struct {
 	status    Status
 	trouble   Trouble
 	troubleAt string
-	twinAt    time.Time // when a machine with this device's key was last met
+	twinAt    time.Time         // when a machine with this device's key was last met
+	held      []sqlite.OwnPhoto // confirmed, and not noted yet
+	readings  map[oplog.DeviceID]reading
+	callers   []oplog.DeviceID // removed, and refused since the last look
 
+	looking sync.Mutex // held during a look; it guards what follows
+	probed  []sqlite.OwnPhoto
+	found   findings
+
+	self      marketplace.DeviceID
+	now       func() time.Time
+	clockSet  atomic.Bool
 	portTaken bool
 	alwaysOn  bool
 }
@@ -84,6 +97,13 @@ func (s *Service) start(ctx context.Context, o Options) error {
 	if self == nil {
 		return marketplace.Errorf(marketplace.NotAMember, "This computer only reads, so it cannot be connected to the others. Ask a registrar to invite you.")
 	}
+	if _, err := s.store.Redate(ctx); err != nil {
+		return err
+	}
+	s.self, s.readings, s.found.callers = marketplace.DeviceID(self.ID()), map[oplog.DeviceID]reading{}, map[oplog.DeviceID]time.Time{}
+	if s.now = o.Clock; s.now == nil {
+		s.now = time.Now
+	}
 	// Subscribed first: what is written while the node starts is told to it afterwards.
 	s.cancel = s.store.Subscribe(s.heard)
 	if err := s.connect(ctx, o, system, self); err != nil {
@@ -109,13 +129,17 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	config.System, config.Key, config.Log, config.Admission, config.Proof = system, self, log{s.store}, s.admission, proof
 	config.Listen, config.Advertise, config.Pool, config.Peers = o.Listen, o.Advertise, o.Pool, o.Peers
 	config.AlwaysOn, config.Discover, config.Logger, config.Book = o.AlwaysOn, o.Discover, o.Logger, book{s.store}
-	config.Twin = s.twin
-	config.Notice = s.notice
+	config.Twin, config.Notice, config.Removed, config.Clock = s.twin, s.notice, s.removed, s.now
+	if s.status, err = Now(ctx, s.store); err != nil {
+		return err
+	}
+	due, err := s.store.RenewalDue(ctx)
+	if err != nil {
+		return err
+	}
+	config.GivesWay, config.Shared = due == sqlite.RenewalNotDue, s.status.Shared
 	if o.Tune != nil {
 		o.Tune(&config)
-	}
-	if s.status = load(s.store.Dir()); s.status.Device != self.ID() {
-		s.status.Shared, s.status.Ahead, s.status.Holders = 0, 0, nil // that was of another key
 	}
 	s.node, err = gossip.Start(ctx, config)
 	at, failed := errors.AsType[*net.OpError](err)
@@ -136,6 +160,9 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	return nil
 }
 
+// Outdated tells that the service has to be closed and started anew: the device goes on under another key, or its clock was set.
+func (s *Service) Outdated() bool { return s.store.Device() != s.self || s.clockSet.Load() }
+
 // Want asks the others for a photo that is not here.
 func (s *Service) Want(id marketplace.BlobID) { s.node.Want(replica.BlobID(id)) }
 
@@ -153,6 +180,7 @@ func (s *Service) Close(ctx context.Context) error {
 	s.cancel()
 	s.end()
 	s.running.Wait()
+	s.look(ctx) // what was confirmed last counts
 	err := s.node.Close(ctx)
 	s.leave()
 	s.release()

@@ -134,7 +134,6 @@ func (s *Session) begin(ctx context.Context) {
 // follow passes the status on until it is time to begin anew.
 func (s *Session) follow(ctx context.Context, tick <-chan time.Time) {
 	running := s.service // this goroutine alone sets it
-	self := s.store.Device()
 	for {
 		if running != nil {
 			s.say(running.Status())
@@ -146,7 +145,7 @@ func (s *Session) follow(ctx context.Context, tick <-chan time.Time) {
 			return
 		case <-tick:
 		}
-		if running == nil || s.store.Device() != self {
+		if running == nil || running.Outdated() {
 			return
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -45,13 +47,21 @@ type Status struct {
 	Ahead     uint64         `json:"ahead,omitzero"`      // entries that this device's key signed, as somebody showed who held more of them than are here
 	Peers     []Peer         `json:"peers"`
 
+	Tip         string               `json:"tip,omitzero"`          // the hash of entry Own
+	Photos      int                  `json:"photos,omitzero"`       // added here, that no other machine is known to hold
+	PhotosAlone int                  `json:"photos_alone,omitzero"` // of those, how many whose entries are shared
+	Clock       marketplace.ClockOff `json:"clock,omitzero"`
+
 	// Elsewhere is true where another process on the folder is connected; Problem is the sentence on why none is.
 	Elsewhere bool   `json:"-"`
 	Problem   string `json:"-"`
 }
 
-// Waits is how many entries of this device wait to be shared.
-func (s Status) Waits() uint64 {
+// Waits is how many entries of this device wait to be shared. One that adds a photo waits until the photo is shared too.
+func (s Status) Waits() uint64 { return s.Changes() + uint64(s.PhotosAlone) }
+
+// Changes is how many entries no other machine is known to hold.
+func (s Status) Changes() uint64 {
 	if s.Shared >= s.Own {
 		return 0
 	}
@@ -160,7 +170,14 @@ func (s *Service) watch(ctx context.Context) {
 
 // look takes a new status. This device's own length is read first: a peer that lacks nothing afterwards has all of it.
 func (s *Service) look(ctx context.Context) {
+	s.looking.Lock()
+	defer s.looking.Unlock()
+	s.lookAtCallers(ctx)
 	own, err := s.store.Length(ctx)
+	if err != nil || s.store.Device() != s.self {
+		return
+	}
+	tip, err := s.store.HashAt(ctx, sqlite.Place{Device: oplog.DeviceID(s.self), Seq: own})
 	if err != nil {
 		return
 	}
@@ -170,7 +187,7 @@ func (s *Service) look(ctx context.Context) {
 	}
 	n := s.node.Status(ctx)
 	now := Status{At: time.Now().UTC().Truncate(time.Second), Connected: true, Device: n.Self, Listens: n.Address, Pool: n.Pool, Own: own}
-	now.Silent = n.Silent
+	now.Silent, now.Tip = n.Silent, tip.String()
 	var confirmed []Holder
 	was := map[oplog.DeviceID]Peer{}
 	for _, p := range s.Status().Peers {
@@ -179,9 +196,9 @@ func (s *Service) look(ctx context.Context) {
 	for _, p := range n.Peers {
 		peer := Peer{Device: p.Device, Address: p.Address, AlwaysOn: p.AlwaysOn, InPool: p.InPool, Seen: p.Seen.UTC().Truncate(time.Second)}
 		if l := p.Link; l != nil && l.Standing == replica.Member {
-			peer.Linked, peer.InStep, peer.Lacks, peer.Owes = true, l.InStep, l.Lacks, l.Owes
+			peer.Linked, peer.InStep, peer.Lacks, peer.Owes = true, l.InStep && !l.Fetching, l.Lacks, l.Owes
 			peer.In, peer.Out, peer.InSpeed, peer.OutSpeed = l.In, l.Out, l.InSpeed, l.OutSpeed
-			if l.InStep {
+			if peer.InStep {
 				now.InStep++
 			}
 			confirmed = append(confirmed, Holder{p.Device, l.Own})
@@ -193,12 +210,26 @@ func (s *Service) look(ctx context.Context) {
 	if err != nil {
 		return
 	}
+	gone, err := replaced(ctx, s.store, now.Peers)
+	if err != nil {
+		return
+	}
+	counts := func(id oplog.DeviceID) bool { return s.admission.Standing(id) == replica.Member && !gone[id] }
+	photos, err := s.lookAtPhotos(ctx, counts)
+	if err != nil {
+		return
+	}
+	if now.Clock, err = s.lookAtClock(ctx, now.Peers); err != nil {
+		return
+	}
+	s.lookAtNodes(ctx, n.Peers)
 	s.mu.Lock()
 	now.Entries, now.PortTaken = s.entries, s.portTaken
 	now.Trouble, now.TroubleAt = s.trouble, s.troubleAt
 	now.SharedAt, now.SharedBy, now.Ahead = s.status.SharedAt, s.status.SharedBy, s.status.Ahead
 	now.Shared, now.Holders = s.status.Shared, s.status.Holders
-	now.holdsUp(append(confirmed, brought...), func(id oplog.DeviceID) bool { return s.admission.Standing(id) == replica.Member })
+	now.holdsUp(append(confirmed, brought...), counts)
+	now.countPhotos(photos)
 	if now.copied(due, s.twinAt, time.Now()) {
 		now.Trouble, now.TroubleAt = TroubleCopied, ""
 	}
@@ -220,7 +251,7 @@ func (s *Service) look(ctx context.Context) {
 // same tells whether two say the same but for when, and how much passed.
 func (s Status) same(o Status) bool {
 	return s.Connected == o.Connected && s.Device == o.Device && s.Listens == o.Listens && s.PortTaken == o.PortTaken && s.Elsewhere == o.Elsewhere && s.Problem == o.Problem && s.Entries == o.Entries && s.Pool == o.Pool && s.InStep == o.InStep && s.Own == o.Own &&
-		s.Shared == o.Shared && s.Trouble == o.Trouble && s.TroubleAt == o.TroubleAt && s.Ahead == o.Ahead && slices.EqualFunc(s.Peers, o.Peers, func(a, b Peer) bool {
+		s.Photos == o.Photos && s.Clock == o.Clock && s.Shared == o.Shared && s.Trouble == o.Trouble && s.TroubleAt == o.TroubleAt && s.Ahead == o.Ahead && slices.EqualFunc(s.Peers, o.Peers, func(a, b Peer) bool {
 		a.Seen, a.In, a.Out, a.InSpeed, a.OutSpeed = b.Seen, b.In, b.Out, b.InSpeed, b.OutSpeed
 		return a == b
 	})

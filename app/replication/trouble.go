@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
@@ -47,6 +48,14 @@ func (s *Service) notice(n gossip.Notice) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.status.Ahead = max(s.status.Ahead, n.Seq)
+	case replica.PhotoHeld:
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.held = append(s.held, sqlite.OwnPhoto{ID: marketplace.BlobID(n.Blob), Holder: n.Peer})
+	case replica.PeerClock:
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.readings[n.Peer] = reading{n.Ahead, time.Now()}
 	case replica.DiskFailed:
 		s.note(TroubleDisk, "")
 	case replica.PeerForeign:
@@ -112,7 +121,23 @@ func Now(ctx context.Context, store *sqlite.Store) (Status, error) {
 	if err != nil {
 		return s, err
 	}
-	s.holdsUp(brought, func(id oplog.DeviceID) bool { return standings[id] == sqlite.AdmissionMember })
+	gone, err := replaced(ctx, store, s.Peers)
+	if err != nil {
+		return s, err
+	}
+	counts := func(id oplog.DeviceID) bool { return standings[id] == sqlite.AdmissionMember && !gone[id] }
+	if err := s.dropForeign(ctx, store); err != nil {
+		return s, err
+	}
+	s.holdsUp(brought, counts)
+	photos, err := unshared(ctx, store, counts)
+	if err != nil {
+		return s, err
+	}
+	s.countPhotos(photos)
+	if s.Clock, err = store.ClockOff(ctx); err != nil {
+		return s, err
+	}
 	if s.Own, err = store.Length(ctx); err != nil { // it may have grown since anybody was connected
 		return s, err
 	}

@@ -161,3 +161,21 @@ func equal(t testing.TB, a, b *sqlite.Store) {
 		return err == nil && again == nil && x == y
 	})
 }
+
+// carry takes a bundle from each store to the next.
+func carry(t testing.TB, stores ...*sqlite.Store) {
+	t.Helper()
+	for i, to := range stores[1:] {
+		take(t, to, must(bundle(t, stores[i], replication.Exporting{})))
+	}
+}
+
+// once shares until nothing waits.
+func once(t testing.TB, s *sqlite.Store, peers ...gossip.Address) {
+	t.Helper()
+	o := loopback()
+	o.Listen, o.Peers = "", peers
+	if status, done, err := replication.Once(t.Context(), s, o, 30*time.Second); err != nil || !done {
+		t.Fatalf("not in step: %+v, %v", status, err)
+	}
+}

@@ -56,6 +56,9 @@ func (c *foundCmd) Run(e *env) error {
 	if recovery == "" {
 		recovery = filepath.Join(dir, sqlite.RecoveryName)
 	}
+	if !me.Rehearsal {
+		e.say("If a trust nearby has Settle already, ask for an invitation there before you enter anything: two systems cannot share rooms.")
+	}
 	e.say("The recovery file is %s: keep it apart from this computer, and let nobody else have it.", recovery)
 	return e.answer(struct {
 		System    string `json:"system"`

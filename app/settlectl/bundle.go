@@ -89,10 +89,15 @@ func (c *bundleImportCmd) Run(e *env) error {
 		}
 		out := importedOut{
 			marketplace.DeviceID(done.From).String(), instant(marketplace.InstantOf(done.Made)), done.Entries, done.Photos,
-			done.New, done.NewPhotos, done.NewParts, done.New+done.NewPhotos+done.NewParts+done.Faults+done.Forks+done.Gaps == 0, done.Faults, done.Forks, !waits,
+			done.New, done.NewPhotos, done.NewParts, done.New+done.NewPhotos+done.NewParts+done.Faults+done.Forks+done.Gaps == 0 && !done.GaveWay, done.Faults, done.Forks, !waits,
 		}
 		if err := e.answer(out, func(p *paper) { out.show(p) }); err != nil {
 			return err
+		}
+		if done.GaveWay {
+			if err := e.gaveWay(s); err != nil {
+				return err
+			}
 		}
 		if out.Copied > 0 {
 			e.say("The bundle shows that the disk of %s was copied: what was done there since the copy counts once that computer has written it again.", countOf(out.Copied, "computer", "computers"))

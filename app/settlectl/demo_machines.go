@@ -249,3 +249,6 @@ func (e *env) until(holds func() (bool, error)) error {
 		}
 	}
 }
+
+// lookEvery is how often the demo looks how far things are.
+const lookEvery = 100 * time.Millisecond

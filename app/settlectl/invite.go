@@ -22,6 +22,7 @@ type inviteCmd struct {
 	Person  string            `placeholder:"NAME" help:"Their name, as colleagues know them."`
 	Roles   marketplace.Roles `placeholder:"ROLES" help:"Their roles, with commas between."`
 	For     string            `placeholder:"ID" help:"Instead of these three: somebody who takes part already, for another computer of theirs."`
+	Found   bool              `help:"With --for: their lost computer is back and nobody else has had it, so what it shared with nobody counts."`
 	Out     string            `required:"" placeholder:"FILE" help:"File to write the invitation to. It must not exist."`
 	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"Where they reach the system: at this computer or, as DEVICE@HOST:PORT, at another. Where you name none: the always-on computers known here."`
 	Days    int               `default:"14" help:"How many days it can be used; 0 for no end."`
@@ -45,7 +46,7 @@ func (c *inviteCmd) Run(e *env) error {
 		return err
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		command := marketplace.InvitePerson{Name: c.Person, Org: string(c.Org), Roles: c.Roles}
+		command := marketplace.InvitePerson{Name: c.Person, Org: string(c.Org), Roles: c.Roles, Found: c.Found}
 		if c.Days > 0 {
 			command.Until = marketplace.InstantOf(e.time().AddDate(0, 0, c.Days))
 		}
@@ -61,6 +62,9 @@ func (c *inviteCmd) Run(e *env) error {
 		}
 		i, err := s.Invite(e.ctx, command, addresses...)
 		if err != nil {
+			return err
+		}
+		if err := e.stillLost(s, command.Person); err != nil {
 			return err
 		}
 		code, err := i.Code()
@@ -88,6 +92,17 @@ func (c *inviteCmd) Run(e *env) error {
 		}
 		return errPart
 	})
+}
+
+// stillLost says that inviting somebody does not make their lost computer trusted.
+func (e *env) stillLost(s *sqlite.Store, person marketplace.ID) error {
+	all, err := s.Computers(e.ctx)
+	for _, c := range all {
+		if c.Lost && c.Person == person {
+			e.say("What their lost computer shared with nobody stays left out. If it is back and nobody else has had it, invite with --found.")
+		}
+	}
+	return err
 }
 
 // invited is whom an invitation is for, and says where they had been invited before.

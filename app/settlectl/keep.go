@@ -178,18 +178,24 @@ func (c *statusCmd) Run(e *env) error {
 			SharedAt   string   `json:"shared_at,omitempty"`
 			Trouble    string   `json:"trouble,omitempty"`
 			TroubleAt  string   `json:"trouble_at,omitempty"`
+			Photos     int      `json:"photos_to_be_shared"`
+			Clock      int64    `json:"clock_ahead_seconds,omitempty"`
 		}{
 			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, list(me.Roles.Names()), me.Device.String(), s.Dir(), size, len(vector),
 			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], lost == nil,
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
+			shared.Photos, int64(shared.Clock.Ahead.Seconds()),
 		}
 		return e.answer(out, func(p *paper) {
 			lines(p, "System", out.System, "You", fmt.Sprintf("%s, %s (%s)", me.Name, me.OrgName, strings.Join(out.Roles, ", ")), "Data", out.Folder,
+				"This computer", s.Device().String()[:shortDigits],
 				"Size", fmt.Sprintf("%.1f MiB", float64(size)/(1<<20)), "Devices", fmt.Sprint(out.Devices), "Entries", fmt.Sprint(out.Entries),
 				"Waiting", fmt.Sprint(out.Waiting), "Needs a newer Settle", fmt.Sprint(out.Unreadable), "Without effect", fmt.Sprint(out.NoEffect),
 				"Connected", yes(out.Connected), "Computers", fmt.Sprintf("%d connected, %d in step", out.Linked, out.InStep), "Waits to be shared", fmt.Sprint(out.Waits))
-			if sentence := trouble(shared); sentence != "" {
-				p.f("%s\n", sentence)
+			for _, sentence := range []string{sharedWords(shared), shared.Clock.Sentence(), trouble(shared)} {
+				if sentence != "" {
+					p.f("%s\n", sentence)
+				}
 			}
 			for _, peer := range shared.Peers {
 				if idle, told := peer.TakesNothing(time.Now()); told {
@@ -201,4 +207,15 @@ func (c *statusCmd) Run(e *env) error {
 			}
 		})
 	})
+}
+
+// sharedWords says what would be lost with this computer.
+func sharedWords(s replication.Status) string {
+	switch {
+	case s.Waits() > 0:
+		return marketplace.OnlyHere(int(s.Changes()), s.Photos) + "."
+	case s.SharedAt.IsZero():
+		return "All shared."
+	}
+	return "All shared, " + marketplace.InstantOf(s.SharedAt).String() + "."
 }

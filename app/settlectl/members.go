@@ -111,13 +111,10 @@ func (e *env) members(s *sqlite.Store, text string) error {
 
 // seen is when this computer last heard of others.
 func (e *env) seen(s *sqlite.Store) (map[marketplace.DeviceID]marketplace.Instant, error) {
-	known, err := s.Addresses(e.ctx)
+	known, err := s.Computers(e.ctx)
 	at := map[marketplace.DeviceID]marketplace.Instant{}
 	for _, k := range known {
-		if !k.At.IsZero() {
-			id := marketplace.DeviceID(k.Device)
-			at[id] = max(at[id], marketplace.InstantOf(k.At))
-		}
+		at[k.Device] = k.Seen
 	}
 	return at, err
 }
@@ -231,6 +228,7 @@ type revokeCmd struct {
 	Device   string             `arg:"" help:"Id of the computer, or its first digits."`
 	Reason   marketplace.Reason `default:"other" placeholder:"REASON" help:"${reasons}"`
 	LastGood *uint64            `placeholder:"N" help:"The last of its entries that counts: the last that is here when left out. Name an earlier one where somebody else has written with it; then a new key that it named is out as well."`
+	Since    string             `placeholder:"WHEN" help:"Since when it is lost or stolen: what others had of it by then counts, and nothing later."`
 }
 
 // Run ends it.
@@ -240,7 +238,11 @@ func (c *revokeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, marketplace.RevokeDevice{Device: id, Reason: c.Reason, LastGood: c.LastGood}); err != nil {
+		revoke, err := c.command(e, s, id)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, revoke); err != nil {
 			return err
 		}
 		rows, err := s.Members(e.ctx)
@@ -262,12 +264,28 @@ func (c *revokeCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			p.f("The computer %s takes part no more. ", id.String()[:shortDigits])
-			if c.LastGood == nil {
+			switch {
+			case c.Since != "":
+				p.f("What others had of it by %s counts, and nothing later.\n", revoke.Since)
+			case c.LastGood == nil:
 				p.f("What others had of it by now counts, also what has not come here yet; what it writes from now on does not.\n")
-			} else {
+			default:
 				p.f("What it wrote up to its entry %d counts, and nothing after that.\n", out.LastGood)
 			}
 			p.f("Guests whom it accepted keep their nights. Where it kept a room's calendar, a registrar takes that over: settlectl keeper ROOM --take-over\n")
 		})
 	})
+}
+
+func (c *revokeCmd) command(e *env, s *sqlite.Store, id marketplace.DeviceID) (revoke marketplace.RevokeDevice, err error) {
+	revoke = marketplace.RevokeDevice{Device: id, Reason: c.Reason, LastGood: c.LastGood}
+	if c.Since == "" {
+		return revoke, nil
+	}
+	if revoke.Since, err = e.since(c.Since); err != nil || c.LastGood != nil {
+		return revoke, err
+	}
+	last, err := s.WrittenBefore(e.ctx, id, revoke.Since)
+	revoke.LastGood = &last
+	return revoke, err
 }

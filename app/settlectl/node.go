@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net"
 	"net/http"
@@ -70,7 +71,7 @@ func (n *node) run(e *env, o replication.Options) error {
 		self := n.store.Device()
 		n.live.set(service)
 		n.log.Info("connected", slog.String("device", self.String()[:8]), slog.String("listens", service.Address()))
-		ended := n.stay(e.ctx, self)
+		ended := stay(e.ctx, service)
 		n.live.set(nil)
 		err = service.CloseSoon()
 		if ended || err != nil {
@@ -80,8 +81,8 @@ func (n *node) run(e *env, o replication.Options) error {
 	}
 }
 
-// stay waits for the end, or for another identity.
-func (n *node) stay(ctx context.Context, self marketplace.DeviceID) (ended bool) {
+// stay waits for the end, or until the service is out of date.
+func stay(ctx context.Context, service *replication.Service) (ended bool) {
 	tick := time.NewTicker(sameEvery)
 	defer tick.Stop()
 	for {
@@ -89,7 +90,7 @@ func (n *node) stay(ctx context.Context, self marketplace.DeviceID) (ended bool)
 		case <-ctx.Done():
 			return true
 		case <-tick.C:
-			if n.store.Device() != self {
+			if service.Outdated() {
 				return false
 			}
 		}
@@ -139,5 +140,17 @@ func (n *node) health(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, line(err.Error()), http.StatusServiceUnavailable)
 		return
 	}
-	_, _ = w.Write([]byte("ok\n")) // whoever asked has gone
+	said := "ok\n"
+	if free, err := n.store.FreeSpace(); err == nil {
+		said += spaceWarning(free)
+	}
+	_, _ = w.Write([]byte(said)) // whoever asked has gone
+}
+
+// spaceWarning is a line where less than 1 GB is free.
+func spaceWarning(free uint64) string {
+	if free >= 1e9 {
+		return ""
+	}
+	return fmt.Sprintf("warning: only %d MB are free on the disk\n", free/1e6)
 }

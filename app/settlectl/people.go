@@ -13,7 +13,9 @@ type memberCmd struct {
 	Roles  memberRolesCmd  `cmd:"" help:"Give a person other roles, or another organisation."`
 	Choose memberChooseCmd `cmd:"" help:"Say which of the computers that used one invitation is the right one, the others are out; or let one in that used an invitation before its withdrawal was known, or went on under a new key before its revocation was."`
 
-	Withdraw memberWithdrawCmd `cmd:"" help:"Withdraw an invitation that nobody has used, such as one that went to the wrong person."`
+	Withdraw   memberWithdrawCmd   `cmd:"" help:"Withdraw an invitation that nobody has used, such as one that went to the wrong person."`
+	TakeOver   memberTakeOverCmd   `cmd:"" help:"Keep on this computer all calendars and offers that a lost one kept."`
+	WriteAgain memberWriteAgainCmd `cmd:"" help:"Write again what went missing when two computers wrote with one key, as today offers it."`
 }
 
 // memberAddCmd adds a person.
@@ -42,6 +44,7 @@ type memberRolesCmd struct {
 	Person string            `arg:"" help:"Id of the person, or its first digits."`
 	Roles  marketplace.Roles `required:"" placeholder:"ROLES" help:"All their roles from now on, with commas between."`
 	Org    organisation      `placeholder:"TRUST" help:"Their organisation; as it is when left out."`
+	AtOnce bool              `help:"For somebody who is not trusted: the old roles end now, and not when their computer hears of it."`
 }
 
 // Run changes it.
@@ -55,7 +58,7 @@ func (c *memberRolesCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		change := marketplace.ChangeRoles{Person: id, Org: string(c.Org), Roles: c.Roles}
+		change := marketplace.ChangeRoles{Person: id, Org: string(c.Org), Roles: c.Roles, AtOnce: c.AtOnce}
 		for _, r := range rows {
 			if r.Person.ID == id && change.Org == "" {
 				change.Org = r.Person.Org

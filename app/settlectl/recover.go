@@ -9,6 +9,8 @@ import (
 type recoverCmd struct {
 	File           string `arg:"" type:"path" help:"The recovery file."`
 	PassphraseFile string `placeholder:"FILE" type:"path" help:"File whose first line is the passphrase of the recovery file."`
+	Stolen         string `and:"stolen" placeholder:"DEVICE" help:"Remove this computer first, and undo all that was done with it since it was stolen."`
+	Since          string `and:"stolen" placeholder:"WHEN" help:"Since when it is stolen."`
 }
 
 // Run recovers.
@@ -18,7 +20,17 @@ func (c *recoverCmd) Run(e *env) error {
 		return err
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		if err := s.Recover(e.ctx, c.File, passphrase); err != nil {
+		var stolen marketplace.DeviceID
+		var since marketplace.Instant
+		if c.Stolen != "" {
+			if stolen, err = e.device(s, c.Stolen); err != nil {
+				return err
+			}
+			if since, err = e.since(c.Since); err != nil {
+				return err
+			}
+		}
+		if err := s.RecoverFrom(e.ctx, c.File, passphrase, stolen, since); err != nil {
 			return err
 		}
 		me, err := s.Me(e.ctx)
@@ -30,6 +42,9 @@ func (c *recoverCmd) Run(e *env) error {
 			Name   string   `json:"name"`
 			Roles  []string `json:"roles"`
 		}{me.Person.String(), me.Name, list(me.Roles.Names())}, func(p *paper) {
+			if !stolen.IsZero() {
+				p.f("The computer %s is removed as of %s.\n", stolen.String()[:shortDigits], since)
+			}
 			p.f("%s is a registrar now. The other registrars and the coordinators read it under today. Invite a second registrar, and put the recovery file back where it is safe.\n", line(me.Name))
 		})
 	})

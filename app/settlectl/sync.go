@@ -27,6 +27,7 @@ type syncOut struct {
 	Entries uint64 `json:"entries"`
 	New     uint64 `json:"new_entries"`
 	Waits   uint64 `json:"waits_to_be_shared"`
+	Photos  int    `json:"photos_to_be_shared"` // of those that wait
 }
 
 // Run talks.
@@ -46,35 +47,21 @@ func (c *syncCmd) Run(e *env) error {
 	})
 }
 
-// lookEvery is how often a waiting command looks how far things are.
-const lookEvery = 100 * time.Millisecond
-
 // catchUp connects until this computer is in step with all that it reaches, and tells how far it came.
 func (e *env) catchUp(s *sqlite.Store, o replication.Options, timeout time.Duration) error {
 	before, err := s.Vector(e.ctx)
 	if err != nil {
 		return err
 	}
-	service, err := replication.Start(e.ctx, s, o)
-	look := func() replication.Status { return replication.Read(s.Dir()) }
-	switch {
-	case errors.Is(err, replication.ErrElsewhere): // it is connected already: look how far that is
-	case err != nil:
+	status, done, err := e.once(s, o, timeout)
+	if err != nil {
 		return err
-	default:
-		look = func() replication.Status { return service.Look(e.ctx) }
-	}
-	status, done := e.untilInStep(look, timeout)
-	if service != nil {
-		if err := service.CloseSoon(); err != nil {
-			return err
-		}
 	}
 	after, err := s.Vector(e.ctx)
 	if err != nil {
 		return err
 	}
-	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits()}
+	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
 	if err := e.answer(out, func(p *paper) {
 		p.f("%s here, %d of them new. In step with %s.\n", countOf(int(out.Entries), "entry", "entries"), out.New, countOf(out.Peers, "other computer", "other computers"))
 	}); err != nil || done {
@@ -82,6 +69,26 @@ func (e *env) catchUp(s *sqlite.Store, o replication.Options, timeout time.Durat
 	}
 	e.say("%s", notInStep(status))
 	return errTold
+}
+
+// once shares until all is shared, and tells what that showed of this computer.
+func (e *env) once(s *sqlite.Store, o replication.Options, timeout time.Duration) (replication.Status, bool, error) {
+	was := s.Device()
+	status, done, err := replication.Once(e.ctx, s, o, timeout)
+	if err == nil && s.Device() != was {
+		err = e.gaveWay(s)
+	}
+	if sentence := status.Clock.Sentence(); sentence != "" {
+		e.say("%s", sentence)
+	}
+	return status, done, err
+}
+
+// gaveWay tells that this computer's log gave way.
+func (e *env) gaveWay(s *sqlite.Store) error {
+	said, err := s.WrittenAgain(e.ctx)
+	e.say("This computer's data were set back or copied. %s", said)
+	return err
 }
 
 // notInStep says why this computer is not in step: who refused it, what is still to come or to go, or who did not answer.
@@ -93,6 +100,10 @@ func notInStep(s replication.Status) string {
 		}
 	}
 	switch sentence := trouble(s); {
+	case s.Trouble == replication.TroubleCopied, s.Trouble == replication.TroubleDisk:
+		return sentence
+	case s.InStep > 0 && s.Changes() == 0 && s.Photos > 0:
+		return marketplace.OnlyHere(0, s.Photos) + ": the changes are shared. It goes on when you connect again."
 	case s.Linked() > 0 && lacks > 0:
 		return fmt.Sprintf("%d of %d changes are here. It goes on when you connect again.", s.Entries, s.Entries+lacks)
 	case s.Linked() > 0 && owes > 0:
@@ -131,65 +142,6 @@ func nobodyAnswered(s replication.Status) string {
 		called += "; somebody was last heard of on " + marketplace.InstantOf(last).String()
 	}
 	return called + ". Nothing is lost; try again when the network is there."
-}
-
-// othersTime is how long others have to answer where a computer of another system did.
-const othersTime = 3 * time.Second
-
-// moved tells silence from a slow line: more has come or gone since. What two computers in step say to each other is less
-// than this.
-func moved(was, now replication.Status) bool {
-	const little = 1 << 10
-	passed := func(s replication.Status) (n uint64) {
-		for _, p := range s.Peers {
-			n += p.In + p.Out
-		}
-		return n
-	}
-	return now.Entries != was.Entries || passed(now) > passed(was)+little || passed(now) < passed(was)
-}
-
-// untilInStep waits until everything is shared with all that are linked, twice in a row: links come one after another. It
-// gives up once nothing has come or gone for the time given.
-func (e *env) untilInStep(look func() replication.Status, timeout time.Duration) (replication.Status, bool) {
-	deadline := time.NewTimer(timeout)
-	defer deadline.Stop()
-	was := look()
-	tick := time.NewTicker(lookEvery)
-	defer tick.Stop()
-	var foreign time.Time // when only another system's computer had answered
-	for well := 0; ; {
-		s := look()
-		if moved(was, s) {
-			was = s
-			deadline.Reset(timeout)
-		}
-		if s.InStep > 0 && s.InStep == s.Linked() {
-			well++
-		} else {
-			well = 0
-		}
-		if well > 1 {
-			return s, true
-		}
-		switch t := s.Trouble; {
-		case t == replication.TroubleRevoked, t == replication.TroubleCopied, t == replication.TroubleUsed:
-			return s, false // waiting mends none of these
-		case t != replication.TroubleSystem || s.Linked() > 0:
-			foreign = time.Time{}
-		case foreign.IsZero():
-			foreign = time.Now()
-		case time.Since(foreign) > othersTime:
-			return s, false
-		}
-		select {
-		case <-tick.C:
-		case <-deadline.C:
-			return s, false
-		case <-e.ctx.Done():
-			return s, false
-		}
-	}
 }
 
 // joinCmd takes an invitation up.
@@ -241,12 +193,8 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
-	service, err := e.start(s, o)
+	status, inStep, err := e.once(s, o, c.Timeout)
 	if err != nil {
-		return err
-	}
-	status, inStep := e.untilInStep(func() replication.Status { return service.Look(e.ctx) }, c.Timeout)
-	if err := service.CloseSoon(); err != nil {
 		return err
 	}
 	_, waits, err := replication.Waits(e.ctx, s)

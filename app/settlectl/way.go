@@ -17,6 +17,9 @@ type wayOut struct {
 // do does a command, and tells whose plans it broke.
 func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
 	r, err := s.Do(e.ctx, c)
+	if off, failed := s.ClockOff(e.ctx); failed == nil && off.Endangers(c) {
+		e.say("%s Deadlines here go by this clock.", off.Sentence())
+	}
 	for _, b := range r.Broke {
 		e.say("%s", line(b.Sentence))
 	}
@@ -104,8 +107,19 @@ func typed(c marketplace.Command) string {
 			return words("pair accept", short(c.Pairing))
 		}
 		return words("pair decline", short(c.Pairing))
+	case marketplace.TakeKept:
+		return words("member take-over", c.Device.String()[:shortDigits])
+	case marketplace.WriteAgain:
+		return words("member write-again", c.Device.String()[:shortDigits])
+	case marketplace.ChangeRoles:
+		return words("member roles", short(c.Person), "--org", c.Org, "--roles", orText(c.Roles.String(), `""`))
+	case marketplace.RevokeDevice:
+		return words("revoke", c.Device.String()[:shortDigits], "--reason", c.Reason.String(), "--since", orText(instant(c.Since), "WHEN"))
 	case marketplace.InvitePerson:
-		return words("invite --org", orText(c.Org, "TRUST"), "--person NAME --roles", orText(c.Roles.String(), "ROLES"))
+		if !c.Person.IsZero() {
+			return words("invite --for", short(c.Person), "--out FILE")
+		}
+		return words("invite --org", orText(c.Org, "TRUST"), "--person NAME --roles", orText(c.Roles.String(), "ROLES"), "--out FILE")
 	}
 	return ""
 }

@@ -15,6 +15,14 @@ func (s *Shell) Act(c marketplace.Command, toast string, done func(marketplace.R
 // Try does a command beside the UI; a refusal goes to failed. The toast offers Undo where the act has an inverse: an
 // undo is a new act, never a delayed save.
 func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
+	if s.clock.Endangers(c) {
+		s.askOfClock(func() { s.try(c, toast, done, failed) }, failed)
+		return
+	}
+	s.try(c, toast, done, failed)
+}
+
+func (s *Shell) try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
 	s.o.Work.Start(func(ctx context.Context) {
 		receipt, err := s.o.Store.Do(ctx, c)
 		s.o.Work.Deliver(func() {

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
 )
 
 func TestTheLineAtTheFoot(t *testing.T) {
@@ -22,12 +23,15 @@ func TestTheLineAtTheFoot(t *testing.T) {
 		"alone":              {ui.Sharing{Alone: true, Waits: 9}, "Saved here.", look.IconCheck},
 		"shared":             {ui.Sharing{Linked: 3, With: 3, At: at(2 * time.Minute)}, "Saved here. Shared with 3 machines 2 minutes ago.", look.IconSynced},
 		"shared with one":    {ui.Sharing{Linked: 1, With: 1, At: at(10 * time.Second)}, "Saved here. Shared with 1 machine just now.", look.IconSynced},
-		"offline":            {ui.Sharing{Waits: 4, With: 3, At: at(time.Hour)}, "Working offline: 4 changes wait to be shared", look.IconOffline},
-		"offline, one":       {ui.Sharing{Waits: 1}, "Working offline: 1 change waits to be shared", look.IconOffline},
+		"offline":            {ui.Sharing{Waits: 4, With: 3, At: at(time.Hour)}, "Working offline: 4 changes are on this computer only.", look.IconOffline},
+		"offline, one":       {ui.Sharing{Waits: 1}, "Working offline: 1 change is on this computer only.", look.IconOffline},
 		"offline, all there": {ui.Sharing{With: 3, At: at(3 * time.Hour)}, "Working offline. Saved here, and shared 3 hours ago.", look.IconOffline},
 		"offline from ever":  {ui.Sharing{}, "Working offline. Saved here.", look.IconOffline},
 		"catching up":        {ui.Sharing{Linked: 1, Coming: 1204, With: 2, At: at(time.Hour)}, "Saved here. Fetching 1,204 changes of others.", look.IconRefresh},
-		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Saved here. Sharing: 2 changes wait.", look.IconRefresh},
+		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Sharing: 2 changes are on this computer only.", look.IconRefresh},
+		"photos":             {ui.Sharing{Waits: 3, Photos: 2}, "Working offline: 3 changes and 2 photos are on this computer only.", look.IconOffline},
+		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing: 1 photo is on this computer only.", look.IconRefresh},
+		"a fast clock":       {ui.Sharing{Linked: 2, Clock: marketplace.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast: put it right.", look.IconWarning},
 		"comparing":          {ui.Sharing{Linked: 2}, "Saved here. Comparing with 2 machines.", look.IconRefresh},
 		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved here, but not shared: look why.", look.IconWarning},
 		"removed":            {ui.Sharing{Trouble: true, Removed: true, Waits: 2}, "This computer was removed: look why.", look.IconWarning},
@@ -76,7 +80,7 @@ func TestTheLineIsAlwaysThereAndOpensItsPage(t *testing.T) {
 	}
 	line := lines[0]
 	b.Share(ui.Sharing{Waits: 4}, time.Now())
-	if line.Content != "Working offline: 4 changes wait to be shared" {
+	if line.Content != "Working offline: 4 changes are on this computer only." {
 		t.Errorf("it says %q", line.Content)
 	}
 	line.Tapped(nil)

@@ -53,6 +53,7 @@ type Shell struct {
 	finding Latest // what the palette looks for
 	falling Latest // a file that was dropped on the window
 	unsub   func()
+	clock   marketplace.ClockOff
 }
 
 var _ Desk = (*Shell)(nil)

@@ -54,7 +54,10 @@ func chosenAt(c marketplace.Command) (Route, bool) {
 	case marketplace.ChangeRoom:
 		return ToID(PageListRoom, c.Room).Set("step", "safety"), true
 	case marketplace.InvitePerson:
-		return To(PagePeople), true
+		if !c.Person.IsZero() {
+			return To(PagePeople).Set("text", c.Name), true
+		}
+		return To(PagePeople).Set("add", c.Roles.String()).Set("name", c.Name).Set("org", c.Org), true
 	}
 	return Route{}, false
 }
@@ -71,6 +74,8 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body = "This computer answers for it from now on. Do this where the other one is lost or stays off."
 	case marketplace.CloseArrival:
 		q.Body = fmt.Sprintf("The arrival is closed: %s. You can open it again.", c.Reason.Label())
+	case marketplace.RevokeDevice:
+		q.Body = "It is not let in any more. What others had of it when it was first removed stays."
 	default:
 		return q, false
 	}

@@ -21,6 +21,9 @@ func (s *Store) PutPhoto(ctx context.Context, jpeg []byte) (marketplace.BlobID, 
 	}
 	id := marketplace.BlobID(sha256.Sum256(jpeg))
 	err := s.write(ctx, func(t *tx) error {
+		if err := t.exec(ctx, `INSERT OR IGNORE INTO own_photo (blob) VALUES (?)`, id); err != nil {
+			return err
+		}
 		return t.exec(ctx, `INSERT INTO blob (id, bytes) VALUES (?, ?) ON CONFLICT (id) DO NOTHING`, id, jpeg)
 	})
 	return id, err
@@ -72,11 +75,12 @@ func (t *tx) tellOfPhoto(ctx context.Context, id marketplace.BlobID) error {
 	})
 }
 
-// MissingBlobs is up to limit photos that rooms show and that are not here.
+// MissingBlobs is up to limit photos that rooms show and that are not here. They are drawn at random, so that those which
+// nobody has do not stand before the rest.
 func (s *Store) MissingBlobs(ctx context.Context, limit int) ([]marketplace.BlobID, error) {
 	var all []marketplace.BlobID
 	err := s.readers.look(ctx, func(q querier) error {
-		return q.each(ctx, `SELECT DISTINCT blob FROM photo WHERE NOT EXISTS (SELECT 1 FROM blob WHERE id = photo.blob) LIMIT ?`, []any{limit},
+		return q.each(ctx, `SELECT DISTINCT blob FROM photo WHERE NOT EXISTS (SELECT 1 FROM blob WHERE id = photo.blob) ORDER BY random() LIMIT ?`, []any{limit},
 			func(scan scanner) error {
 				var id marketplace.BlobID
 				err := scan(&id)

@@ -14,7 +14,7 @@ func (t *tx) clockBefore(ctx context.Context, d marketplace.Draft) (oplog.Clock,
 	subject := marketplace.RecordOf(d.Subject, d.Fact)
 	if refs := t.sys.Follows(d.Fact); len(refs) > 0 || subject.IsZero() || subject == t.sys.ID {
 		var last oplog.Clock
-		for _, ref := range refs {
+		for _, ref := range append(refs, t.sys.Empowers(t.meta.self, d.Fact)...) {
 			row, err := entryRow(ctx, t, ref)
 			if err != nil {
 				return 0, err

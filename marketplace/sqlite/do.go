@@ -37,6 +37,11 @@ func (s *Store) Do(ctx context.Context, c marketplace.Command) (marketplace.Rece
 		if r, err = w.act(ctx, drafts); err != nil {
 			return err
 		}
+		if again, ok := c.(marketplace.WriteAgain); ok {
+			if err := w.writeAgain(ctx, again.Device); err != nil {
+				return err
+			}
+		}
 		return w.close(ctx)
 	})
 	if err != nil {

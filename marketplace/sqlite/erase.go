@@ -43,6 +43,10 @@ func (t *tx) erase(ctx context.Context, e *marketplace.Erasure) error {
 }
 
 func (t *tx) erasePart(ctx context.Context, row int64) error {
+	if err := t.dropTaken(ctx, `device = ?1 >> 40 AND seq = ?2 OR EXISTS (SELECT 1 FROM entry JOIN aggregate a ON a.id = entry.aggregate
+		WHERE entry.id = ?1 AND (a.subject = taken.subject OR instr(taken.body, a.subject)))`, row, seqOfRow(row)); err != nil {
+		return err
+	}
 	var aggregate int64
 	e, here, err := entryAt(ctx, t, row)
 	if err != nil || !here || !erasable(e.entry.Kind) {

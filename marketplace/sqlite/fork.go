@@ -97,6 +97,9 @@ func (t *tx) cutLog(ctx context.Context, log deviceLog, cut Cut) error {
 	if err := t.keepTail(ctx, log.number, cut); err != nil {
 		return err
 	}
+	if err := t.keepTaken(ctx, log.number, cut); err != nil {
+		return err
+	}
 	var touched []int64
 	if err := t.each(ctx, `SELECT DISTINCT aggregate FROM entry WHERE id BETWEEN ? AND ?`, []any{from, to}, func(scan scanner) error {
 		var id int64

@@ -16,6 +16,9 @@ type keyring struct {
 	members int64 // meta.members for which it was filled
 	filled  bool
 	keys    map[oplog.RingID]identity.Key
+
+	of         *identity.Device
+	successors int
 }
 
 func (k *keyring) forget() {
@@ -70,6 +73,10 @@ func (s *Store) fillRing(ctx context.Context, q querier, sys *marketplace.System
 	known := s.keyring.keys
 	s.keyring.keys = map[oplog.RingID]identity.Key{}
 	s.fields.clear() // what was opened by a ring that may be theirs no longer
+	if n := len(sys.SuccessorsOf(marketplace.DeviceID(self.ID()))); n != s.keyring.successors || self != s.keyring.of {
+		s.keyring.of, s.keyring.successors = self, n
+		s.people.clear() // the log may have given way in another process: its places hold other entries then
+	}
 	actor, _ := sys.ActorOf(marketplace.DeviceID(self.ID()))
 	rings, err := s.readableRings(ctx, q, sys)
 	if err != nil {

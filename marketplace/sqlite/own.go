@@ -25,3 +25,13 @@ func (s *Store) Length(ctx context.Context) (seq uint64, err error) {
 	})
 	return seq, err
 }
+
+// FormerKeys opens what was encrypted to this machine under the keys that it had before.
+func (s *Store) FormerKeys() (keys []identity.Key) {
+	for _, path := range formers(s.dir) {
+		if d, err := s.locks.open(path); err == nil {
+			keys = append(keys, d.Key())
+		}
+	}
+	return keys
+}

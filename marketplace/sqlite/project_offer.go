@@ -9,7 +9,7 @@ import (
 
 var (
 	offerWrite = upsert("offer", "offer", "offer", "id", "kind", "volunteer", "org", "languages", "outcodes", "airports", "days", "capacity", "starts", "until",
-		"state", "lapses", "taken", "text_entry", "import_key", "volunteer_left", "note_entry")
+		"state", "lapses", "taken", "text_entry", "import_key", "keeper", "volunteer_left", "note_entry")
 	pairingWrite = upsert("pairing", "id", "id", "offer", "asked_entry", "arrival", "guest_org", "lead", "at", "deadline", "state", "reason",
 		"finished_on", "asked_at", "ended_by", "called_off")
 )
@@ -32,7 +32,7 @@ func projectOffer(ctx context.Context, t *tx, a *aggregate, o *marketplace.Offer
 	}
 	f := &o.Facts
 	if err := t.exec(ctx, offerWrite, a.id, a.subject, f.Kind, f.Volunteer, f.Org, between(f.Languages), between(f.Outcodes), between(f.Airports), f.Days,
-		o.Means, f.From, f.Until, o.State, o.ConfirmedAt.Date()+marketplace.OfferLasts+1, o.Taken(), text, orNull(f.Import), t.sys.HasLeft(f.Volunteer, 0), note); err != nil {
+		o.Means, f.From, f.Until, o.State, o.ConfirmedAt.Date()+marketplace.OfferLasts+1, o.Taken(), text, orNull(f.Import), o.Keeper, t.sys.HasLeft(f.Volunteer, 0), note); err != nil {
 		return err
 	}
 	return projectPairings(ctx, t, a.id, o)

@@ -14,7 +14,7 @@ func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error
 	rows := []marketplace.ComputerRow{}
 	err := s.ask(ctx, func(a *asking) error {
 		for _, d := range a.sys.Devices {
-			rows = append(rows, marketplace.ComputerRow{Device: d.ID, Person: d.Person, Revoked: d.Revoked})
+			rows = append(rows, marketplace.ComputerRow{Device: d.ID, Person: d.Person, Revoked: d.Revoked, Lost: d.Revoked && a.sys.LostBy(d.Person) == d.ID})
 		}
 		for _, i := range a.sys.Invitations {
 			for _, id := range i.Uses {
@@ -53,38 +53,17 @@ func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error
 }
 
 // KeptRooms is the rooms whose calendar a device keeps, by postcode, rent and id: those that it wrote to, and those that
-// were given to it and that it has not taken up yet. It reads every entry for its name, and folds each room of these.
+// were given to it and that it has not taken up yet.
 func (s *Store) KeptRooms(ctx context.Context, device marketplace.DeviceID) ([]marketplace.RoomRow, error) {
 	rows := []marketplace.RoomRow{}
 	err := s.ask(ctx, func(a *asking) error {
-		number, err := deviceNumber(ctx, a.querier, device)
-		if err != nil || number == 0 {
-			return err
-		}
-		rooms, err := mayKeep(ctx, a, device, number)
-		if err != nil {
-			return err
-		}
-		var kept []marketplace.ID
-		for _, id := range rooms {
-			f, err := a.fold(ctx, id, marketplace.AggregateRoom)
-			if err != nil {
-				return err
-			}
-			if f.room != nil && f.room.Keeper == device && f.room.State != marketplace.RoomRetired {
-				kept = append(kept, id)
-			}
-		}
-		if len(kept) == 0 {
-			return nil
-		}
 		var w where
-		var ids []string
-		for _, id := range kept {
-			ids = append(ids, id.String())
+		w.and("r.keeper = ? AND r.state <> ?", device, marketplace.RoomRetired)
+		var n int
+		_, err := one(ctx, a, "SELECT count(*) FROM room r"+w.String(), w.args, &n)
+		if err == nil && n > 0 {
+			rows, err = a.rooms(ctx, w, n, 0)
 		}
-		w.and("lower(hex(r.id)) IN (SELECT value FROM json_each(?))", list(ids))
-		rows, err = a.rooms(ctx, w, len(kept), 0)
 		return err
 	})
 	return rows, err

@@ -29,11 +29,11 @@ func TestComputersSayWhenTheyJoinedAndWereSeen(t *testing.T) {
 		t.Fatalf("the computers are %+v (%v)", rows, err)
 	}
 	now := marketplace.InstantOf(c.now)
-	if r := rows[1]; r.Device != host.Device() || r.Person != me.Person || !r.AlwaysOn || r.Here || r.Revoked || r.Joined != now || r.Seen != now-7200 {
+	if r := rows[1]; r.Device != host.Device() || r.Person != me.Person || !r.AlwaysOn || r.Here || r.Revoked || r.Joined != now || r.Seen != now { // its newest entry is later than the meeting
 		t.Errorf("the host's is %+v", r)
 	}
 	for want, row := range map[string]marketplace.ComputerRow{"This computer": rows[0], "Last seen 2 hours ago": rows[1], "Not heard of here yet": {}} {
-		if got := row.SeenAt(now); got != want {
+		if got := row.SeenAt(now + 7200); got != want {
 			t.Errorf("it says %q, want %q", got, want)
 		}
 	}

@@ -27,12 +27,34 @@ func (a *asking) keeper(ctx context.Context, id marketplace.DeviceID, owner mark
 			return k, err
 		}
 	}
-	k.Seen, k.AlwaysOn, err = a.heard(ctx, id)
+	k.Seen, k.AlwaysOn, err = a.seen(ctx, id)
 	return k, err
 }
 
-// heard is when this computer last heard of a device, and whether that says that it is always on.
+// heard is when this computer last heard of a device, by a meeting or by its newest entry, and whether that says that it is
+// always on.
 func (a *asking) heard(ctx context.Context, id marketplace.DeviceID) (at marketplace.Instant, alwaysOn bool, err error) {
+	at, alwaysOn, err = a.met(ctx, id)
+	if err != nil || id == a.self {
+		return at, alwaysOn, err
+	}
+	var newest marketplace.Clock
+	if _, err = one(ctx, a, `SELECT clock FROM device WHERE key = ?`, []any{id}, &newest); newest.Instant() <= a.now {
+		at = max(at, newest.Instant())
+	}
+	return at, alwaysOn, err
+}
+
+// seen is heard for a device that has been met. A host who only reads writes nothing, so entries alone would make them seem away.
+func (a *asking) seen(ctx context.Context, id marketplace.DeviceID) (marketplace.Instant, bool, error) {
+	if at, alwaysOn, err := a.met(ctx, id); err != nil || at.IsZero() {
+		return at, alwaysOn, err
+	}
+	return a.heard(ctx, id)
+}
+
+// met is heard by meetings alone.
+func (a *asking) met(ctx context.Context, id marketplace.DeviceID) (at marketplace.Instant, alwaysOn bool, err error) {
 	_, err = one(ctx, a, `SELECT coalesce(max(at), 0), coalesce(max(always_on), 0) FROM address WHERE device = ?`, []any{id}, &at, &alwaysOn)
 	return at, alwaysOn, err
 }
@@ -55,7 +77,7 @@ func (a *asking) turn(ctx context.Context, r *marketplace.Room, b *marketplace.B
 			continue
 		}
 		s.HostHere, s.HostDevices = s.HostHere || id == a.self, append(s.HostDevices, id)
-		at, _, err := a.heard(ctx, id)
+		at, _, err := a.seen(ctx, id)
 		if err != nil {
 			return s, err
 		}

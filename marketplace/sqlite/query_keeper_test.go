@@ -39,6 +39,7 @@ func TestWhereARequestStands(t *testing.T) {
 		}
 		return d.Turn
 	}
+	c.now = c.now.Add(3 * time.Hour)
 	now := marketplace.InstantOf(c.now)
 	if got, want := at(s).Sentence(now), "Waiting for Siân Rees to answer."; got != want {
 		t.Errorf("it says %q", got)
@@ -62,7 +63,7 @@ func TestWhereARequestStands(t *testing.T) {
 		t.Errorf("at the host's it stands at %+v", got)
 	}
 	d, err := s.RoomDetail(ctx, room)
-	if err != nil || d.KeptBy.Label() != "the host’s computer" || d.KeptBy.Seen != now-7200 || d.KeptBy.Person != "Siân Rees" {
+	if err != nil || d.KeptBy.Label() != "the host’s computer" || d.KeptBy.Seen != now || d.KeptBy.Person != "Siân Rees" {
 		t.Errorf("the room is kept by %+v (%v)", d.KeptBy, err)
 	}
 }

@@ -55,6 +55,8 @@ var urgency = map[marketplace.TaskKind]int{
 	marketplace.TaskAwaitKeeper:      1,
 	marketplace.TaskRenewCheck:       2,
 	marketplace.TaskCorrectStay:      2,
+
+	marketplace.TaskSecondRegistrar: 7,
 }
 
 // How far a person looks ahead, and back, for what needs them; in days.

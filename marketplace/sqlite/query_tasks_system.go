@@ -6,16 +6,31 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/sync/oplog"
 )
 
-// toldFor is how long registrars read that somebody was made one by the recovery file.
+// toldFor is how long people read of what has happened and needs no act.
 const toldFor = 14 * day
 
-// systemTasks is what registrars and coordinators have to see to among those who take part.
+// systemTasks is what anybody has to see to about their computer, and registrars and coordinators among those who take part.
 func (a *asking) systemTasks(ctx context.Context) ([]task, error) {
-	if !a.me.Roles.Has(marketplace.RoleRegistrar) && !a.me.Roles.Has(marketplace.RoleCoordinator) {
-		return nil, nil
+	gathers := []func(context.Context) ([]task, error){a.clockTasks, a.writtenAgainTasks, a.takenTasks}
+	if a.me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
+		gathers = append(gathers, a.admissionTasks, a.leftOut, a.registrarTasks, a.voidActTasks, a.outsiderTasks, a.callTasks, a.goneKeeperTasks, a.nodeTasks)
 	}
+	var all []task
+	for _, gather := range gathers {
+		more, err := gather(ctx)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, more...)
+	}
+	return all, nil
+}
+
+// admissionTasks are invitations that were used twice, and uses of the recovery file.
+func (a *asking) admissionTasks(ctx context.Context) ([]task, error) {
 	var all []task
 	for i := range a.sys.Invitations {
 		invitation := &a.sys.Invitations[i]
@@ -49,8 +64,7 @@ func (a *asking) systemTasks(ctx context.Context) ([]task, error) {
 			})
 		}
 	}
-	undated, err := a.leftOut(ctx)
-	return append(all, undated...), err
+	return all, nil
 }
 
 // leftOut is the removals by which work of a lost computer does not count although it is here: an older Settle removed it
@@ -72,8 +86,97 @@ func (a *asking) leftOut(ctx context.Context) ([]task, error) {
 		all = append(all, task{
 			kind: marketplace.TaskDateRemoval, about: a.sys.Devices[r.Device].Person,
 			title: fmt.Sprintf("Removing a computer of %s left out %d of its changes", orElse(name, "somebody"), here-r.LastGood),
-			detail: fmt.Sprintf("Others had them, and whoever removed it did not. If they were made before %s, remove the computer %s once more: then what others had by then counts.",
+			detail: fmt.Sprintf("Others had them, and whoever removed it did not. If they were made before %s, remove the computer %s once more, or date it under People: then what others had by then counts.",
 				r.At, r.Device.String()[:8]),
+		})
+	}
+	return all, nil
+}
+
+// registrarTasks ask for a second registrar, and tell where somebody else removed a registrar's computer.
+func (a *asking) registrarTasks(ctx context.Context) ([]task, error) {
+	var all []task
+	shares, err := one(ctx, a, `SELECT 1 FROM address WHERE at > 0`, nil, nil) // a rehearsal on one computer needs none
+	if err != nil {
+		return nil, err
+	}
+	if a.sys.Registrars() == 1 && a.me.Roles.Has(marketplace.RoleRegistrar) && (!a.sys.Rehearsal || shares) {
+		all = append(all, task{
+			kind: marketplace.TaskSecondRegistrar, title: "Name a second registrar",
+			detail: "You are the only one, so everything hangs on your computer and the recovery file. Give a colleague the role, or invite one.",
+			ways:   []marketplace.Way{{Label: "Invite a registrar", Do: marketplace.InvitePerson{Roles: marketplace.RoleRegistrar}, Open: true}},
+		})
+	}
+	for _, r := range a.sys.Removals() {
+		_, was := a.sys.StandingOf(marketplace.Ref{Device: r.Device, Seq: r.LastGood})
+		if !was.Roles.Has(marketplace.RoleRegistrar) || r.At+toldFor < a.now || r.Ref.Device == a.self || r.Ref.Device == r.Device {
+			continue
+		}
+		names, err := a.owners(ctx, r.Device, r.Ref.Device)
+		if err != nil {
+			return nil, err
+		}
+		how := fmt.Sprintf("with the computer %s of %s. If that one is in the wrong hands, remove it as of the day on which it went: that undoes all it did since.", digitsOf(r.Ref.Device), names[1])
+		if by := a.sys.Devices[r.Ref.Device]; by != nil && by.Root && by.Revoked {
+			how = "with the recovery file. If nobody of you did it, somebody else has the file."
+		}
+		all = append(all, task{
+			kind: marketplace.TaskRegistrarRemoved, about: was.Person,
+			title: fmt.Sprintf("A computer of %s, a registrar, was removed", names[0]), detail: fmt.Sprintf("That was done on %s %s", r.At, how),
+		})
+	}
+	return all, nil
+}
+
+// owners is the names of the people whose computers these are.
+func (a *asking) owners(ctx context.Context, devices ...marketplace.DeviceID) ([]string, error) {
+	var names []string
+	for _, id := range devices {
+		name, err := a.person(ctx, a.ownerOf(id))
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, orElse(name, "somebody"))
+	}
+	return names, nil
+}
+
+func (a *asking) ownerOf(id marketplace.DeviceID) marketplace.ID {
+	if d := a.sys.Devices[id]; d != nil {
+		return d.Person
+	}
+	return marketplace.ID{}
+}
+
+// digitsOf is how people tell computers apart.
+func digitsOf(id marketplace.DeviceID) string { return id.String()[:8] }
+
+// nodeSilence is how long a node may not answer until registrars read of it.
+const nodeSilence = 2 * day
+
+// nodeTasks are the nodes that this computer has met, calls in vain, and has heard nothing of.
+func (a *asking) nodeTasks(ctx context.Context) ([]task, error) {
+	silent, err := readNote[[]oplog.DeviceID](ctx, a, settingSilent)
+	if err != nil {
+		return nil, err
+	}
+	var all []task
+	for _, node := range silent.What {
+		id := marketplace.DeviceID(node)
+		heard, _, err := a.heard(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		if _, member := a.sys.ActorOf(id); !member || silent.at() < heard+nodeSilence {
+			continue
+		}
+		names, err := a.owners(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, task{
+			kind: marketplace.TaskNodeSilent, about: a.ownerOf(id), title: fmt.Sprintf("The always-on computer of %s does not answer", names[0]),
+			detail: fmt.Sprintf("It was last heard of here on %s. Ask who looks after it. If it is gone for good, remove the computer %s and invite a new one.", heard, digitsOf(id)),
 		})
 	}
 	return all, nil

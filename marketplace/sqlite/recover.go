@@ -15,6 +15,12 @@ import (
 // removes itself. Every version of Settle reads these. It fails with Refused where this person is one already, with Invalid
 // where the file does not serve, and with NotAMember where this device does not take part.
 func (s *Store) Recover(ctx context.Context, file, passphrase string) error {
+	return s.RecoverFrom(ctx, file, passphrase, marketplace.DeviceID{}, 0)
+}
+
+// RecoverFrom is Recover that first removes a stolen computer as of a time, which undoes all that was done with it since.
+// The file's key takes part as that computer's owner, who may always remove it.
+func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen marketplace.DeviceID, since marketplace.Instant) error {
 	rec, err := identity.ReadRecovery(file, passphrase)
 	if err != nil {
 		return recoveryUnread(err)
@@ -23,19 +29,21 @@ func (s *Store) Recover(ctx context.Context, file, passphrase string) error {
 		if rec.System != t.meta.system {
 			return marketplace.Errorf(marketplace.Invalid, "This recovery file belongs to another system. Find the one that was made when this system was founded.")
 		}
+		if !stolen.IsZero() {
+			if err := t.removeStolen(ctx, rec, stolen, since); err != nil {
+				return err
+			}
+		}
 		me, ok := t.sys.ActorOf(t.meta.self)
 		switch {
 		case !ok:
 			return errReadOnlyCopy
+		case me.Roles.Has(marketplace.RoleRegistrar) && !stolen.IsZero():
+			return nil
 		case me.Roles.Has(marketplace.RoleRegistrar):
 			return marketplace.Errorf(marketplace.Refused, "You are a registrar already. Invite and remove people as you need.")
 		}
-		run, err := t.nameRegistrar(ctx, rec, me)
-		if err != nil {
-			return err
-		}
-		done, err := t.appendRuns(ctx, []*oplog.Run{run})
-		if err = errors.Join(err, errors.Join(done.Faults...)); err != nil {
+		if err := t.nameRegistrar(ctx, rec, me); err != nil {
 			return err
 		}
 		if now, _ := t.sys.ActorOf(t.meta.self); !now.Roles.Has(marketplace.RoleRegistrar) {
@@ -45,8 +53,8 @@ func (s *Store) Recover(ctx context.Context, file, passphrase string) error {
 	})
 }
 
-// nameRegistrar is the log by which the recovery file makes somebody a registrar.
-func (t *tx) nameRegistrar(ctx context.Context, rec identity.Recovery, me marketplace.Actor) (*oplog.Run, error) {
+// nameRegistrar writes the log by which the recovery file makes somebody a registrar.
+func (t *tx) nameRegistrar(ctx context.Context, rec identity.Recovery, me marketplace.Actor) error {
 	p := &proof{root: rec}
 	for id, person := range t.sys.Persons { // any of them will do: the least id, so that it is always the same
 		if person.Roles.Has(marketplace.RoleRegistrar) && (p.person.IsZero() || slices.Compare(id[:], p.person[:]) < 0) {
@@ -54,48 +62,76 @@ func (t *tx) nameRegistrar(ctx context.Context, rec identity.Recovery, me market
 		}
 	}
 	if p.person.IsZero() {
-		return nil, marketplace.Errorf(marketplace.Refused, "This system has never had a registrar, so nobody can be made one. Found a new system.")
-	}
-	d, err := identity.New()
-	if err != nil {
-		return nil, err
+		return marketplace.Errorf(marketplace.Refused, "This system has never had a registrar, so nobody can be made one. Found a new system.")
 	}
 	until := []marketplace.Ref{}
 	for id, other := range t.sys.Devices {
 		if other.Person == me.Person && !other.Revoked {
 			log, err := t.findLog(ctx, id)
 			if err != nil {
-				return nil, err
+				return err
 			}
 			until = append(until, marketplace.Ref{Device: id, Seq: log.tip.Seq})
 		}
 	}
 	slices.SortFunc(until, marketplace.Ref.Compare)
+	return t.rootAct(ctx, p, func(marketplace.Ref) []marketplace.Draft {
+		return []marketplace.Draft{{Subject: t.sys.ID, Fact: &marketplace.MemberRoles{Person: me.Person, Org: me.Org, Roles: me.Roles | marketplace.RoleRegistrar, Until: until}}}
+	})
+}
+
+// removeStolen writes the log by which the recovery file removes a computer.
+func (t *tx) removeStolen(ctx context.Context, rec identity.Recovery, stolen marketplace.DeviceID, since marketplace.Instant) error {
+	d := t.sys.Devices[stolen]
+	if d == nil || stolen == t.meta.self {
+		return marketplace.Errorf(marketplace.NotFound, "That is no other computer that takes part. Choose one from the list of members.")
+	}
+	last, err := heldBy(ctx, t, stolen, since)
+	if err != nil {
+		return err
+	}
+	return t.rootAct(ctx, &proof{root: rec, person: d.Person}, func(first marketplace.Ref) []marketplace.Draft {
+		return []marketplace.Draft{
+			{Subject: t.sys.ID, Fact: &marketplace.MemberRevokedV2{Device: stolen, LastGood: max(last, 1), Reason: marketplace.ReasonLost}},
+			{Fact: &marketplace.MemberDated{Of: first, Since: since}},
+		}
+	})
+}
+
+// rootAct lets a device in by the recovery file, which writes some entries and removes itself.
+func (t *tx) rootAct(ctx context.Context, p *proof, act func(first marketplace.Ref) []marketplace.Draft) error {
+	d, err := identity.New()
+	if err != nil {
+		return err
+	}
+	id := marketplace.DeviceID(d.ID())
+	drafts := append([]marketplace.Draft{{Subject: t.sys.ID, Fact: p.joined(t.meta.system, d)}}, act(marketplace.Ref{Device: id, Seq: 2})...)
+	drafts = append(drafts, marketplace.Draft{
+		Subject: t.sys.ID, Fact: &marketplace.MemberRevokedV2{Device: id, LastGood: uint64(len(drafts) + 1), Reason: marketplace.ReasonReplaced},
+	})
 	w, err := oplog.NewWriter(d, t.meta.system, oplog.Tip{}, t.meta.clock)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	run := &oplog.Run{Device: d.ID(), First: 1, Prev: t.meta.system}
-	for _, fact := range []marketplace.Fact{
-		p.joined(t.meta.system, d),
-		&marketplace.MemberRoles{Person: me.Person, Org: me.Org, Roles: me.Roles | marketplace.RoleRegistrar, Until: until},
-		&marketplace.MemberRevokedV2{Device: marketplace.DeviceID(d.ID()), LastGood: 3, Reason: marketplace.ReasonReplaced},
-	} {
+	for _, draft := range drafts {
+		fact := draft.Fact
 		facts, err := oplog.Marshal(fact)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		l, err := w.Append(t.now, oplog.Draft{Kind: fact.Kind(), Version: uint32(fact.Version()), Subject: oplog.ID(t.sys.ID), Facts: facts})
+		l, err := w.Append(t.now, oplog.Draft{Kind: fact.Kind(), Version: uint32(fact.Version()), Subject: oplog.ID(draft.Subject), Facts: facts})
 		if err != nil {
-			return nil, err
+			return err
 		}
 		run.Records = append(run.Records, oplog.Record{Body: l.Body})
 	}
 	heads, err := w.Heads()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	last := heads[len(heads)-1]
 	run.Hash, run.Signature = last.Hash, last.Signature
-	return run, nil
+	done, err := t.appendRuns(ctx, []*oplog.Run{run})
+	return errors.Join(err, errors.Join(done.Faults...))
 }

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -51,8 +52,12 @@ type Reissued struct {
 // log, on another machine, or where Renew is wanted for its clock. What it wrote past the cut of a forked log it writes
 // again, with the times of then; what was born there gets other ids. It keeps the calendars and offers that the old device kept.
 func (s *Store) Reissue(ctx context.Context) (Reissued, error) {
-	old := s.device()
-	if old == nil {
+	return s.renew(ctx, &proof{old: s.device()})
+}
+
+// renew makes a key and goes on under it.
+func (s *Store) renew(ctx context.Context, p *proof) (Reissued, error) {
+	if s.device() == nil {
 		return Reissued{}, errReadOnlyCopy
 	}
 	release, err := alone(s.dir)
@@ -67,7 +72,6 @@ func (s *Store) Reissue(ctx context.Context) (Reissued, error) {
 	if err != nil {
 		return Reissued{}, said(err)
 	}
-	p := &proof{old: old}
 	if err := s.goOnAs(ctx, next, p); err != nil {
 		return Reissued{}, errors.Join(err, os.RemoveAll(filepath.Join(s.dir, nextKeys)))
 	}
@@ -81,17 +85,17 @@ var errNothingShared = marketplace.Errorf(marketplace.NotAMember,
 	"This computer's key was copied before anything was written with it, so it cannot name another. Ask a registrar to invite you again.")
 
 // continueFrom sets the writer back to the time of the cut of the log that this device goes on from: what is written
-// again keeps its place among what others wrote. It does nothing for a log that was not cut.
-func (w *logWriter) continueFrom(ctx context.Context, was marketplace.DeviceID) error {
+// again keeps its place among what others wrote. It does nothing for a log that was not cut and did not give way.
+func (w *logWriter) continueFrom(ctx context.Context, was marketplace.DeviceID, gaveWay bool) error {
 	log, err := w.t.log(ctx, was)
 	if err != nil {
 		return err
 	}
 	cut, ok, err := w.t.cutOf(ctx, log.number)
 	switch {
-	case err != nil || !ok:
+	case err != nil || !ok && !gaveWay:
 		return err
-	case cut.At == 0:
+	case ok && cut.At == 0:
 		return errNothingShared
 	}
 	w.at = log.tip.Clock.Time()
@@ -116,11 +120,20 @@ func (w *logWriter) succeed(ctx context.Context, was marketplace.DeviceID, p *pr
 	if err != nil {
 		return err
 	}
-	if err := w.t.exec(ctx, `INSERT OR REPLACE INTO former (device, last) VALUES (?, ?)`, old.number, old.tip.Seq); err != nil {
+	if err := w.t.exec(ctx, `INSERT OR REPLACE INTO former (device, last) VALUES (?, ?)`, old.number, cmp.Or(p.wrote, old.tip.Seq)); err != nil {
 		return err
 	}
-	if p.reissued.Cut, p.reissued.Entries, p.reissued.Left, err = w.reissue(ctx, p.old, old.number, openings); err != nil {
+	r := w.reissuing(p.old.ID(), p.old.Key())
+	r.openings = openings
+	if err := r.tail(ctx, old.number); err != nil {
 		return err
+	}
+	p.reissued.Cut, p.reissued.Entries, p.reissued.Left = r.cut, r.done.Again, r.done.Left
+	if p.theirs != nil {
+		r.done.SetBack = true
+		if err := w.t.writeNote(ctx, settingAgain, r.done); err != nil {
+			return err
+		}
 	}
 	if w.at.IsZero() {
 		return nil
@@ -153,7 +166,7 @@ func (w *logWriter) sayAgain(ctx context.Context) error {
 			continue
 		}
 		if number, ok := waiting[marketplace.DeviceID(old.ID())]; ok {
-			if _, _, _, err := w.reissue(ctx, old, number, nil); err != nil {
+			if err := w.reissuing(old.ID(), old.Key()).tail(ctx, number); err != nil {
 				return err
 			}
 		}

@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"crypto/sha256"
 	"slices"
 	"time"
 
@@ -15,42 +16,82 @@ import (
 // again for the same readers, since a box names its author.
 type reissue struct {
 	*logWriter
-	old      *identity.Device
+	old      oplog.DeviceID
+	key      identity.Key
+	another  bool                               // the log was another computer's
 	openings map[marketplace.ID]marketplace.Ref // of the epochs in which this device keeps the old one's calendars and offers
 	ids      map[marketplace.ID]marketplace.ID
 	refs     map[marketplace.Ref]marketplace.Ref
 	rings    []identity.Key // of the rings that were made past the cut, and are made again
 	withheld int            // letters that are written again for this computer alone
+
+	cut  int
+	done rewriting
 }
 
-// reissue takes what is kept of the old device's log in its order, and forgets it. It answers how many entries that was,
-// how many of them were written again, and how many could not be.
-func (w *logWriter) reissue(ctx context.Context, old *identity.Device, device int64, openings map[marketplace.ID]marketplace.Ref) (cut, again, left int, err error) {
-	r := &reissue{logWriter: w, old: old, openings: openings, ids: map[marketplace.ID]marketplace.ID{}, refs: map[marketplace.Ref]marketplace.Ref{}}
-	var tail []stored
-	var parts [][]byte
-	err = r.t.each(ctx, `SELECT seq, body, private FROM tail WHERE device = ? ORDER BY seq`, []any{device}, func(scan scanner) error {
+// rewriting is what writing entries again came to.
+type rewriting struct {
+	Again, Left int
+	About       []string // what those that are left were about
+	SetBack     bool     // the own log gave way
+}
+
+// reissuing begins to write a device's entries again; key opens what was sealed to that device.
+func (w *logWriter) reissuing(old oplog.DeviceID, key identity.Key) *reissue {
+	return &reissue{logWriter: w, old: old, key: key, ids: map[marketplace.ID]marketplace.ID{}, refs: map[marketplace.Ref]marketplace.Ref{}}
+}
+
+// cutEntry is an entry that was taken out of its log.
+type cutEntry struct {
+	stored
+	body, part []byte
+}
+
+// readCut reads rows of seq, body and private part.
+func readCut(ctx context.Context, q querier, device oplog.DeviceID, query string, args ...any) (all []cutEntry, err error) {
+	err = q.each(ctx, query, args, func(scan scanner) error {
 		var seq uint64
-		var body, private []byte
-		if err := scan(&seq, &body, &private); err != nil {
+		var s cutEntry
+		if err := scan(&seq, &s.body, &s.part); err != nil {
 			return err
 		}
-		e, err := oplog.DecodeBody(oplog.Position{Device: r.old.ID(), Seq: seq}, body)
+		e, err := oplog.DecodeBody(oplog.Position{Device: device, Seq: seq}, s.body)
 		if err != nil {
 			return errDamagedEntry
 		}
-		s := read(&e)
+		s.stored = read(&e)
 		s.deleteAfter = marketplace.Date(e.DeleteAfter)
-		tail, parts = append(tail, s), append(parts, private)
+		all = append(all, s)
 		return nil
 	})
-	if err != nil {
-		return 0, 0, 0, err
+	return all, err
+}
+
+// tail writes again what is kept of this machine's own log, and forgets it.
+func (r *reissue) tail(ctx context.Context, device int64) error {
+	tail, err := readCut(ctx, r.t, r.old, `SELECT seq, body, private FROM tail WHERE device = ? ORDER BY seq`, device)
+	if err != nil || len(tail) == 0 {
+		return err
 	}
-	for i := range tail { // what was sealed to a ring comes before the entry that makes it
-		if fact, ok := tail[i].entry.Fact.(*marketplace.RingMade); ok {
+	r.cut = len(tail)
+	first := sha256.Sum256(tail[0].body)
+	through, err := rewrittenThrough(ctx, r.t, marketplace.DeviceID(r.old), first)
+	if err != nil {
+		return err
+	}
+	if err := r.all(ctx, tail, first, through); err != nil {
+		return err
+	}
+	return r.t.exec(ctx, `DELETE FROM tail WHERE device = ?`, device)
+}
+
+// all writes entries of the history that begins with first again, in their order, and says so in the log. Somebody else
+// has seen to the ordinary work among those up to through.
+func (r *reissue) all(ctx context.Context, all []cutEntry, first [32]byte, through uint64) error {
+	for _, e := range all { // what was sealed to a ring comes before the entry that makes it
+		if fact, ok := e.entry.Fact.(*marketplace.RingMade); ok {
 			var p oplog.Private
-			if p.UnmarshalBinary(parts[i]) != nil {
+			if p.UnmarshalBinary(e.part) != nil {
 				continue // it has gone
 			}
 			if key, ok := r.ringKey(fact, &p); ok {
@@ -58,39 +99,47 @@ func (w *logWriter) reissue(ctx context.Context, old *identity.Device, device in
 			}
 		}
 	}
-	for i := range tail {
-		if ofTheOldIdentity(tail[i].entry.Fact) {
+	for _, e := range all {
+		if ofTheOldIdentity(e.entry.Fact) || e.entry.Ref.Seq <= through && anybodys(e.entry) {
 			continue
 		}
-		written, err := r.entry(ctx, &tail[i], parts[i])
-		switch {
+		withheld := r.withheld
+		switch written, err := r.entry(ctx, &e.stored, e.part); {
 		case err != nil:
-			return 0, 0, 0, err
-		case written:
-			again++
+			return err
+		case written && r.withheld == withheld:
+			r.done.Again++
 		default:
-			left++
+			r.done.Left++
+			r.done.About = withTopic(r.done.About, e.entry.Kind)
 		}
 	}
-	again, left = again-r.withheld, left+r.withheld
-	return len(tail), again, left, r.t.exec(ctx, `DELETE FROM tail WHERE device = ?`, device)
+	fact := &marketplace.LogRewritten{Device: marketplace.DeviceID(r.old), First: first, Through: all[len(all)-1].entry.Ref.Seq}
+	if _, err := r.append(ctx, ready{draft: marketplace.Draft{Fact: fact}}); err != nil {
+		return err
+	}
+	return r.t.fold(ctx)
 }
 
 // ofTheOldIdentity tells whether an entry means nothing under another identity, or is a duty that this device has done,
 // or will do, by itself.
 func ofTheOldIdentity(fact marketplace.Fact) bool {
 	switch fact.(type) {
-	case *marketplace.SystemFounded, *marketplace.MemberJoined, *marketplace.KeeperBegan, *marketplace.OfferBegan, *marketplace.RingGranted, *marketplace.LogHeld, *marketplace.NodePlaced:
+	case *marketplace.SystemFounded, *marketplace.MemberJoined, *marketplace.KeeperBegan, *marketplace.OfferBegan, *marketplace.RingGranted, *marketplace.LogHeld, *marketplace.NodePlaced,
+		*marketplace.MemberCalled:
 		return true
 	}
 	return false
 }
 
-// entry writes one entry again; false where it cannot be.
+// entry writes one entry again; false where it cannot be, or no longer fits.
 func (r *reissue) entry(ctx context.Context, e *stored, part []byte) (bool, error) {
 	fact := e.entry.Fact
 	if fact == nil {
 		return false, nil // a newer Settle wrote it: what of it to rewrite is not known
+	}
+	if r.another && !anybodys(e.entry) {
+		return false, nil
 	}
 	f, handed := fact.(*marketplace.KeeperHanded)
 	if of, ok := fact.(*marketplace.OfferHanded); ok {
@@ -112,6 +161,7 @@ func (r *reissue) entry(ctx context.Context, e *stored, part []byte) (bool, erro
 		return false, err
 	}
 	r.at = later(r.at, e.entry.Clock.Time())
+	r.w.Follow(oplog.Clock(e.entry.Clock))
 	l, err := r.append(ctx, ready{d, private})
 	if err != nil {
 		return false, err
@@ -120,7 +170,10 @@ func (r *reissue) entry(ctx context.Context, e *stored, part []byte) (bool, erro
 	r.refs[e.entry.Ref] = now
 	r.ids[marketplace.SubjectOf(e.entry.Ref)] = marketplace.SubjectOf(now)
 	r.ids[marketplace.PersonOf(e.entry.Ref)] = marketplace.PersonOf(now)
-	return true, r.t.fold(ctx)
+	if err := r.t.fold(ctx); err != nil {
+		return false, err
+	}
+	return one(ctx, r.t, `SELECT 1 FROM entry WHERE id = ? AND outcome <> ?`, []any{rowID(r.log.number, l.Seq), marketplace.Void}, nil)
 }
 
 func later(a, b time.Time) time.Time {
@@ -150,8 +203,11 @@ func (r *reissue) private(ctx context.Context, e *stored, fact marketplace.Fact,
 		return nil, false, err
 	}
 	for _, box := range p.Sealed {
-		fields, err := identity.Unseal(box, r.old.ID(), keys...)
+		fields, err := identity.Unseal(box, r.old, keys...)
 		if err != nil {
+			if r.another {
+				return nil, false, nil // it was not sealed for this person
+			}
 			continue // whoever wrote it could read it: it was damaged
 		}
 		again, err := sealBox(r.self, box.Class, fields, r.readersOf(box.Rings))
@@ -169,9 +225,9 @@ func (r *reissue) private(ctx context.Context, e *stored, fact marketplace.Fact,
 
 // keys is all that opens what the old device sealed: it could always read its own.
 func (r *reissue) keys(ctx context.Context) ([]identity.Key, error) {
-	keys := append([]identity.Key{r.old.Key(), r.self.Key()}, r.rings...)
+	keys := append([]identity.Key{r.key, r.self.Key()}, r.rings...)
 	for i := range r.t.sys.Rings {
-		key, ok, err := r.t.s.openRing(ctx, r.t, &r.t.sys.Rings[i], r.old.Key(), r.self.Key())
+		key, ok, err := r.t.s.openRing(ctx, r.t, &r.t.sys.Rings[i], r.key, r.self.Key())
 		if err != nil {
 			return nil, err
 		}
@@ -207,7 +263,7 @@ func (r *reissue) readersOf(rings []oplog.RingID) []identity.Recipient {
 		}
 	}
 	for id, d := range r.t.sys.Devices {
-		if _, ok := r.t.sys.ActorOf(id); ok && id != marketplace.DeviceID(r.old.ID()) && slices.Contains(rings, identity.RingIDOf(identity.Recipient(d.Recipient))) {
+		if _, ok := r.t.sys.ActorOf(id); ok && id != marketplace.DeviceID(r.old) && slices.Contains(rings, identity.RingIDOf(identity.Recipient(d.Recipient))) {
 			add(identity.Recipient(d.Recipient))
 		}
 	}
@@ -229,7 +285,7 @@ func (r *reissue) ring(fact *marketplace.RingMade, p *oplog.Private) ([]byte, bo
 func (r *reissue) ringKey(fact *marketplace.RingMade, p *oplog.Private) (identity.Key, bool) {
 	ring := identity.Ring{Public: identity.Recipient(fact.Recipient)}
 	for _, box := range p.Sealed {
-		if key, err := identity.OpenRingKey(box.Ciphertext, ring, r.old.Key()); err == nil {
+		if key, err := identity.OpenRingKey(box.Ciphertext, ring, r.key); err == nil {
 			return key, true
 		}
 	}
@@ -245,7 +301,7 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 		return nil, false, err
 	}
 	for _, box := range p.Sealed {
-		fields, err := identity.Unseal(box, r.old.ID(), keys...)
+		fields, err := identity.Unseal(box, r.old, keys...)
 		if err != nil {
 			continue
 		}

@@ -13,6 +13,9 @@ func (t *tx) ripen(ctx context.Context) error {
 	if err := t.admit(ctx, oplog.ClockAt(t.now.Add(oplog.FutureLimit))); err != nil {
 		return err
 	}
+	if err := t.dropTaken(ctx, `until < ?`, int64(oplog.DayOf(t.now))); err != nil {
+		return err
+	}
 	erased, err := t.erasePast(ctx)
 	t.truncate = t.truncate || erased
 	if err != nil {

@@ -62,6 +62,10 @@ type proof struct {
 	invitation *identity.Invitation // ProofInvitation
 	removed    *identity.Device     // whose folder it is, where that was removed
 
+	theirs []*oplog.Run // the history that old's log gives way to, if it does
+	shared uint64       // how far it must not
+	wrote  uint64       // the last entry that both histories have
+
 	reissued Reissued // what became of the old device's part
 }
 
@@ -165,6 +169,11 @@ var errNotYetIn = marketplace.Errorf(marketplace.NotAMember,
 // can open.
 func (s *Store) goOnAs(ctx context.Context, next *identity.Device, p *proof) error {
 	return s.write(ctx, func(t *tx) error {
+		if p.theirs != nil {
+			if err := t.giveWay(ctx, p); err != nil {
+				return err
+			}
+		}
 		if err := t.inheritRings(ctx, next, p); err != nil {
 			return err
 		}
@@ -193,7 +202,7 @@ func (s *Store) goOnAs(ctx context.Context, next *identity.Device, p *proof) err
 			return err
 		}
 		if p.old != nil && marketplace.DeviceID(p.old.ID()) == was {
-			if err := w.continueFrom(ctx, was); err != nil {
+			if err := w.continueFrom(ctx, was, p.theirs != nil); err != nil {
 				return err
 			}
 		}

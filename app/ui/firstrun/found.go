@@ -60,6 +60,8 @@ func (p *page) found() {
 	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
 		xwidget.NewText(xwidget.Title, "Found a system"),
 		xwidget.NewText(xwidget.Muted, "You become its first coordinator and registrar. Others join later by invitation."),
+		xwidget.NewBanner(xwidget.BannerInfo, "Does a trust nearby have Settle already?", "Then ask there for an invitation: two systems cannot share rooms.",
+			xwidget.NewButton(xwidget.Secondary, "Join instead", p.join)),
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24, f.systemField, f.personField, f.orgField,
 			xwidget.NewField("What else do you do?", "You can change this later", f.roles), xwidget.NewField("What is it for?", "", f.kind))),

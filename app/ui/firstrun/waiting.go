@@ -18,6 +18,7 @@ type Joining struct {
 	Entries int    // that are here
 	Lacks   int    // that those who answer still have for this one
 	Problem string // a sentence on what is in the way; empty where nothing is
+	Digits  string // that this computer's id begins with
 }
 
 // Waiting stands in the window from the moment that this computer joined until it takes part.
@@ -84,6 +85,9 @@ func (w *Waiting) build() {
 // Show says how far it has come.
 func (w *Waiting) Show(j Joining) {
 	now, next := w.words(j)
+	if j.Digits != "" {
+		next += " If your registrar asks: this computer’s digits are " + j.Digits + "."
+	}
 	w.now.SetContent(now)
 	w.next.SetContent(next)
 	w.panel.Hidden = j.Linked == 0 || j.Lacks == 0

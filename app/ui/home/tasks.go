@@ -53,6 +53,13 @@ var works = map[marketplace.TaskKind]work{
 	marketplace.TaskAwaitKeeper:      {look.IconClock, "See", ui.PageBooking},
 	marketplace.TaskRenewCheck:       {look.IconWarning, "See", ui.PageRoom},
 	marketplace.TaskCorrectStay:      {look.IconCalendar, "See", ui.PageArrival},
+
+	marketplace.TaskRegistrarRemoved: {look.IconPeople, "See", ui.PagePeople},
+	marketplace.TaskLeftOut:          {look.IconPeople, "See", ui.PagePeople},
+	marketplace.TaskStillCalls:       {look.IconPeople, "See", ui.PagePeople},
+	marketplace.TaskNodeSilent:       {look.IconOffline, "See", ui.PageSharing},
+	marketplace.TaskClock:            {look.IconWarning, "See", ui.PageSharing},
+	marketplace.TaskWrittenAgain:     {look.IconWarning, "See", ui.PageSharing},
 }
 
 // tasks is the list of what needs the person: late and pressing things first, then the rest.
@@ -123,6 +130,9 @@ func (s *screen) conflict(t marketplace.Task, c standing.Conflict) fyne.CanvasOb
 
 // where a task is done: about one thing, or in a list where it stands for several.
 func where(t marketplace.Task, w work) ui.Route {
+	if w.page == ui.PagePeople || w.page == ui.PageSharing {
+		return ui.To(w.page)
+	}
 	if t.About.IsZero() {
 		return ui.To(ui.PageMyRooms)
 	}

@@ -91,6 +91,27 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 		})
 }
 
+// date says anew since when a removed computer is gone.
+func (s *screen) date(c marketplace.ComputerRow) {
+	since := xwidget.NewDateField(nil)
+	since.Now = s.desk.Now
+	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
+	day := xwidget.NewField("Since when is it gone?", "What others had of it before this day counts. Leave it empty for the moment at which it was removed.", since)
+	s.ask(form{
+		title: "Date the removal", verb: "Save", toast: "The removal is dated.", fields: []field{{"last_good", day}},
+		command: func() (marketplace.Command, bool) {
+			revoke := marketplace.RevokeDevice{Device: c.Device, Reason: marketplace.ReasonLost}
+			from, err := since.Value()
+			if err == nil && !from.IsZero() {
+				var last uint64
+				last, err = s.lastBefore(c.Device, from)
+				revoke.LastGood, revoke.Since = &last, startOf(from)
+			}
+			return revoke, day.Check(err)
+		},
+	})
+}
+
 // lastBefore is the last entry of a computer that had come here before a day began. It is one look into an index.
 func (s *screen) lastBefore(device marketplace.DeviceID, day time.Time) (uint64, error) {
 	return s.data.WrittenBefore(context.Background(), device, startOf(day))

@@ -167,7 +167,7 @@ func (v *invitations) open(at int) {
 	parts := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, about))
 	switch r.State {
 	case marketplace.InvitationUsedTwice:
-		parts.Add(xwidget.NewText(xwidget.Body, "Two computers used this invitation, so neither takes part. Ask "+invitee(r)+" when they joined, and say which computer is theirs. The other one is shut out."))
+		parts.Add(xwidget.NewText(xwidget.Body, "Two computers used this invitation, so neither takes part. Ask "+invitee(r)+" which digits theirs shows, and say which computer is theirs. The other one is shut out."))
 		parts.Add(v.candidates(r, func() { closing() }))
 		parts.Add(xwidget.NewText(xwidget.Caption, "If it is neither, withdraw the invitation and invite them again."))
 		parts.Add(xwidget.Row(0, withdraw))
@@ -257,5 +257,6 @@ func (v *invitations) candidate(r marketplace.InvitationRow, id marketplace.Devi
 		v.s.desk.Act(marketplace.ChooseInvitee{Device: id}, toast, nil)
 	})
 	choose.Compact = true
-	return xwidget.Row(12, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Body, title), xwidget.NewText(xwidget.Caption, c.SeenAt(v.s.now())))), choose)
+	return xwidget.Row(12, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Body, title), xwidget.NewText(xwidget.Caption, c.SeenAt(v.s.now())),
+		xwidget.NewText(xwidget.Strong, "Digits "+id.String()[:4]))), choose)
 }

@@ -1,8 +1,10 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -86,12 +88,18 @@ func (s *screen) invite(r *marketplace.MemberRow) {
 	if r.This {
 		title = "Invite another computer of yours"
 	}
+	found := xwidget.NewCheckBox("The lost computer is back, and nobody else has had it", nil)
+	var after []fyne.CanvasObject
+	if slices.ContainsFunc(s.all.computers, func(c marketplace.ComputerRow) bool { return c.Lost && c.Person == r.Person.ID }) {
+		after = append(after, found, xwidget.NewText(xwidget.Caption, "Then what it shared with nobody counts, once it takes this invitation up."))
+	}
 	s.ask(form{
+		after: after,
 		title: title, verb: "Invite", intro: "It takes part as " + nameOf(*r) + ", in the same roles. The invitation works while this computer is off.", fields: v.fields(),
 		do: func(done func(), failed func(error)) bool {
 			until, at, ok := v.read()
 			if ok {
-				s.send(marketplace.InvitePerson{Person: r.Person.ID, Until: until}, nameOf(*r), at, done, failed)
+				s.send(marketplace.InvitePerson{Person: r.Person.ID, Until: until, Found: found.Checked}, nameOf(*r), at, done, failed)
 			}
 			return ok
 		},
@@ -99,11 +107,15 @@ func (s *screen) invite(r *marketplace.MemberRow) {
 }
 
 // add takes a new person.
-func (m *members) add() {
+func (m *members) add() { m.addAs(marketplace.InvitePerson{Roles: marketplace.RoleHost}) }
+
+// addAs is add with what is known of them filled in.
+func (m *members) addAs(known marketplace.InvitePerson) {
 	name := xwidget.NewTextField("")
 	name.MaxLength = marketplace.MaxName
-	org, held := m.orgs(""), newRoleGroup(marketplace.RoleHost)
-	org.SetValue(m.s.desk.Me().Org)
+	org, held := m.orgs(""), newRoleGroup(known.Roles)
+	name.SetText(known.Name)
+	org.SetValue(cmp.Or(known.Org, m.s.desk.Me().Org))
 	v := m.s.newInvitation()
 	named, at, as := xwidget.NewField("Name", "As colleagues know them.", name), xwidget.NewField("Organisation", "", org), xwidget.NewField("Roles", "", held)
 	how := xwidget.NewRadioGroup([]xwidget.Option{
@@ -146,6 +158,18 @@ func (m *members) add() {
 		return fine
 	}
 	m.s.ask(f)
+}
+
+// addAsked opens the form for the person whom the route names, once.
+func (s *screen) addAsked() {
+	roles, err := marketplace.ParseRoles(s.route.Get("add"))
+	if err != nil || roles == 0 || !s.manages() {
+		return
+	}
+	known := marketplace.InvitePerson{Name: s.route.Get("name"), Org: s.route.Get("org"), Roles: roles}
+	s.route = s.route.Set("add", "").Set("name", "").Set("org", "")
+	s.desk.Replace(s.route)
+	s.members.addAs(known)
 }
 
 // orgs is a choice of the organisations that stand today, and one that somebody is of already.

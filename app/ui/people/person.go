@@ -79,6 +79,7 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 	if c.Revoked {
 		title, note = "Removed", "Took part from "+c.Joined.Date().Long()
 	}
+	note += ". Digits " + c.Device.String()[:4]
 	row := []fyne.CanvasObject{
 		xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Body, title), xwidget.NewText(xwidget.Caption, note))),
 	}
@@ -87,18 +88,25 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 		remove.Compact = true
 		row = append(row, remove)
 	}
+	if c.Revoked && m.s.manages() {
+		date := xwidget.NewButton(xwidget.Quiet, "Date it", then(func() { m.s.date(c) }))
+		date.Compact = true
+		row = append(row, date)
+	}
 	return xwidget.Row(12, row...)
 }
 
 // change takes other roles or another organisation.
 func (m *members) change(r marketplace.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
+	atOnce := xwidget.NewCheckBox("At once: do not wait until their computer hears of it", nil)
 	m.s.ask(form{
+		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "For somebody who is not trusted. Work of theirs that has not come here yet may then not count.")},
 		title: nameOf(r), verb: "Save", toast: "The roles of " + nameOf(r) + " are saved.",
 		intro:  m.takesPart(r) + ". What they did under other roles keeps its weight.",
 		fields: []field{{"org", xwidget.NewField("Organisation", "", org)}, {"roles", xwidget.NewField("Roles", "", held)}},
 		command: func() (marketplace.Command, bool) {
-			return marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held)}, true
+			return marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}, true
 		},
 	})
 }

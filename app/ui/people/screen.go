@@ -124,6 +124,7 @@ func (s *screen) load() {
 		}
 		s.all = got
 		s.fill()
+		s.addAsked()
 	})
 }
 

@@ -21,6 +21,8 @@ type Network interface {
 	AddAddress(ctx context.Context, address string) error
 	// NewKey lets this computer go on under a new key and answers with a sentence on what that came to.
 	NewKey(ctx context.Context) (string, error)
+	// JoinAgain takes an invitation up where this computer takes no part any more: its file, or else its code.
+	JoinAgain(ctx context.Context, file, code string) error
 	// Export saves a bundle in a new file and answers with a sentence on what is in it.
 	Export(ctx context.Context, file string, what Bundle, progress func(done, total int)) (string, error)
 	// Import takes a bundle in and answers with a sentence on what it brought.
@@ -43,7 +45,8 @@ type State struct {
 	Elsewhere bool   // another program on this folder is connected in its place
 	Listens   string // where it is called at; empty: it is not
 	PortTaken bool
-	Joined    int // entries of all computers that are here
+	Digits    string // that this computer's id begins with
+	Joined    int    // entries of all computers that are here
 	Machines  []Machine
 }
 

@@ -24,7 +24,7 @@ type screen struct {
 	header                       *xwidget.PageHeader
 	troubles, machines, setAside *fyne.Container
 	conflicts                    *fyne.Container
-	share, where, result         *xwidget.Text
+	share, where, result, digits *xwidget.Text
 	listen, discover             *xwidget.CheckBox
 	port                         *xwidget.NumberField
 	address                      *xwidget.TextField
@@ -56,11 +56,11 @@ func (s *screen) Title() string { return "Sharing" }
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Sharing", "Looking how this computer stands among the others…")
 	s.troubles, s.machines = xwidget.VBox(look.Space16), xwidget.VBox(0, xwidget.NewText(xwidget.Muted, "Looking who is there…"))
-	s.share = xwidget.NewText(xwidget.Body, "")
+	s.share, s.digits = xwidget.NewText(xwidget.Body, ""), xwidget.NewText(xwidget.Caption, "")
 	s.setAside, s.conflicts = xwidget.VBox(look.Space8), xwidget.VBox(look.Space8)
 	s.troubles.Hide()
 	main := xwidget.VBox(look.PageGap,
-		xwidget.NewTitledCard("Computers", s.machines),
+		xwidget.NewTitledCard("Computers", xwidget.VBox(look.Space8, s.machines, s.digits)),
 		xwidget.NewTitledCard("What waits", xwidget.VBox(look.Space16, s.share, s.conflicts, s.setAside)))
 	aside := xwidget.VBox(look.PageGap, s.stick(), s.connection())
 	s.load()
@@ -92,6 +92,7 @@ func (s *screen) load() {
 		_, line, _ := now.Line(s.now())
 		s.header.SetTitle("Sharing", line)
 		s.share.SetContent(now.waits())
+		s.digits.SetContent("If your registrar asks: this computer’s digits are " + now.Digits + ".")
 		s.showTroubles()
 		s.showMachines()
 		s.showConnection(first)
@@ -105,6 +106,8 @@ func (s State) waits() string {
 		return "Everything is saved on this computer. Nobody else takes part yet, so nothing waits to be shared."
 	case s.Removed && s.Waits > 0:
 		return xwidget.CountOf(s.Waits, "change", "changes") + " made here reached nobody, and the others take nothing from this computer any more. What you wrote can be read and copied here."
+	case s.Photos > 0:
+		return marketplace.OnlyHere(s.Waits, s.Photos) + ", until another says that it has stored everything. Nothing is lost when you close Settle."
 	case s.Waits > 0 && s.Coming > 0:
 		return xwidget.CountOf(s.Waits, "change", "changes") + " made here wait to be shared, and " + xwidget.CountOf(s.Coming, "change", "changes") + " of others are on their way."
 	case s.Waits == 1:
@@ -120,7 +123,7 @@ func (s State) waits() string {
 // troubleWords is what is wrong and what to do.
 var troubleWords = map[Trouble]struct{ title, body string }{
 	Removed:  {"This computer was removed from the system", "A registrar removed it, so others no longer take its changes and send it nothing. What is here stays. If that is a mistake, ask your registrar to invite you again."},
-	Stranger: {"Your invitation has not reached the computer that answered", "It knows nothing of you yet. Leave Settle open: as soon as that computer hears from the one that invited you, it lets you in."},
+	Stranger: {"Your invitation has not reached the computer that answered", "It knows nothing of you yet. Leave Settle open: as soon as that computer hears from the one that invited you, it lets you in. If it stays so, ask your registrar for a new invitation."},
 	Foreign:  {"The computer that answered belongs to another system", "Nothing is exchanged with it. Look at the address that was typed in, or ask your registrar for that of a computer of your own system."},
 	Copied: {"Another computer works with a copy of this one’s key", "A disk or folder was copied, or an old backup was put back. To keep both apart this computer has to go on under a new key. " +
 		"What was done here and not shared is written again under it; nothing is lost."},
@@ -143,7 +146,10 @@ func (s *screen) showTroubles() {
 			words.title = "The computer at " + now.TroubleAt + " belongs to another system"
 		}
 		var acts []fyne.CanvasObject
-		if t == Copied {
+		switch t {
+		case Removed, Stranger, Used:
+			acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Take up a new invitation", s.joinAgain))
+		case Copied:
 			acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Go on under a new key", s.newKey))
 		}
 		s.troubles.Add(xwidget.NewBanner(xwidget.BannerWarning, words.title, words.body, acts...))

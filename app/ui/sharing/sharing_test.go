@@ -43,6 +43,11 @@ func (n *network) AddAddress(_ context.Context, a string) error {
 	return nil
 }
 
+func (n *network) JoinAgain(_ context.Context, file, code string) error {
+	n.files = append(n.files, file+code)
+	return n.err
+}
+
 func (n *network) NewKey(context.Context) (string, error) {
 	n.keys++
 	return "This computer goes on under a new key.", n.err

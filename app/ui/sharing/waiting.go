@@ -121,6 +121,7 @@ func (s *screen) sheet(title string, rows []marketplace.AuditRow) {
 var kinds = map[string]string{
 	"room": "a room", "home": "a home", "booking": "a booking", "arrival": "an arrival", "offer": "an offer of welcome", "pairing": "a welcome",
 	"member": "who takes part", "ring": "who may read what", "org": "an organisation", "organisation": "an organisation", "cap": "the rent cap",
+	"log": "what a computer held", "node": "where a computer is reached",
 	"keeper": "who keeps a room’s calendar", "letter": "a message", "system": "the system itself", "erased": "personal details that were erased",
 }
 

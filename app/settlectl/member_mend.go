@@ -1,0 +1,70 @@
+package main
+
+import (
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/written"
+)
+
+// memberTakeOverCmd takes over all that a computer keeps.
+type memberTakeOverCmd struct {
+	Device string `arg:"" help:"Id of the lost computer, or its first digits."`
+}
+
+// Run takes it over.
+func (c *memberTakeOverCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.device(s, c.Device)
+		if err != nil {
+			return err
+		}
+		kept, err := s.KeptBy(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, kept); err != nil {
+			return err
+		}
+		return e.answer(struct {
+			Rooms  int `json:"rooms"`
+			Offers int `json:"offers"`
+		}{len(kept.Rooms), len(kept.Offers)}, func(p *paper) {
+			p.f("This computer took over %s and %s.\n", countOf(len(kept.Rooms), "calendar", "calendars"), countOf(len(kept.Offers), "offer", "offers"))
+		})
+	})
+}
+
+// memberWriteAgainCmd writes again what a fork cut.
+type memberWriteAgainCmd struct {
+	Device string `arg:"" help:"Id of the computer whose work it was, or its first digits."`
+}
+
+// Run writes it.
+func (c *memberWriteAgainCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.device(s, c.Device)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, marketplace.WriteAgain{Device: id}); err != nil {
+			return err
+		}
+		said, err := s.WrittenAgain(e.ctx)
+		if err != nil {
+			return err
+		}
+		return e.answer(struct {
+			Device  string `json:"device"`
+			Outcome string `json:"outcome"`
+		}{id.String(), said}, func(p *paper) { p.f("%s\n", said) })
+	})
+}
+
+// since reads when a computer was lost. A day without a time counts from its beginning.
+func (e *env) since(typed string) (marketplace.Instant, error) {
+	at, _, err := written.Moment(typed, written.Open, e.time().In(marketplace.London))
+	if err != nil || at.After(e.time()) || !marketplace.InstantOf(at).Valid() {
+		return 0, marketplace.Errorf(marketplace.Invalid, "--since is a day or time in the past, with its year, such as 2026-12-07 or \"7 December 2026, 14:00\".")
+	}
+	return marketplace.InstantOf(at), nil
+}

@@ -1,0 +1,174 @@
+package sqlite_test
+
+import (
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func readsToday(t *testing.T, s *sqlite.Store, kind marketplace.TaskKind, want int) []marketplace.Task {
+	t.Helper()
+	today, err := s.Today(t.Context())
+	of := slices.DeleteFunc(today.Tasks, func(task marketplace.Task) bool { return task.Kind != kind })
+	if err != nil || len(of) != want {
+		t.Fatalf("%s stands there %d times, not %d: %+v (%v)", kind, len(of), want, of, err)
+	}
+	return of
+}
+
+func personAt(t *testing.T, s *sqlite.Store) marketplace.ID {
+	t.Helper()
+	me, err := s.Me(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return me.Person
+}
+
+func inviteBack(t *testing.T, by, s *sqlite.Store, who marketplace.InvitePerson) {
+	t.Helper()
+	i, err := by.Invite(t.Context(), who)
+	if err == nil {
+		err = s.JoinAgain(t.Context(), i)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	even(t, by, s)
+}
+
+func TestASecondRegistrarIsAskedForAndCanActAtOnce(t *testing.T) {
+	founder, c := found(t)
+	slow := &clock{now: c.now}
+	second := invite(t, founder, slow, t.TempDir(), "Reg Second", "RA2", marketplace.RoleLead)
+	even(t, founder, second)
+	if err := founder.SaveAddresses(t.Context(), []sqlite.Address{{Address: "10.0.0.1:7946", At: c.now}}); err != nil {
+		t.Fatal(err)
+	}
+	readsToday(t, founder, marketplace.TaskSecondRegistrar, 1)
+	c.now = c.now.Add(time.Hour)
+	do(t, founder, marketplace.ChangeRoles{Person: personAt(t, second), Org: "RA2", Roles: marketplace.RoleRegistrar})
+	readsToday(t, founder, marketplace.TaskSecondRegistrar, 0)
+	even(t, founder, second)
+	do(t, second, marketplace.InvitePerson{Name: "Hal Host", Org: "RA2", Roles: marketplace.RoleHost})
+}
+
+func TestWhatALostRegistrarDidIsDoneAgain(t *testing.T) {
+	founder, c := found(t)
+	lost := invite(t, founder, c, t.TempDir(), "Reg Lost", "RA2", marketplace.RoleRegistrar)
+	witness := invite(t, founder, c, t.TempDir(), "Wit Ness", "RA2", marketplace.RoleHost)
+	leaver := invite(t, founder, c, t.TempDir(), "Lee Ver", "RA2", marketplace.RoleHost)
+	evenAll(t, founder, lost, witness, leaver)
+	c.now = c.now.Add(time.Hour)
+	lead := invite(t, lost, c, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead|marketplace.RoleHost)
+	even(t, lost, lead)
+	arrival(t, lead, c, "RA2")
+	do(t, lead, marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"})
+	do(t, lost, marketplace.ChangeRoles{Person: personAt(t, witness), Org: "RA2", Roles: marketplace.RoleVolunteer})
+	do(t, lost, marketplace.RevokeDevice{Device: leaver.Device()})
+	evenAll(t, lost, lead, witness)
+	c.now = c.now.Add(time.Hour)
+	do(t, founder, marketplace.RevokeDevice{Device: lost.Device(), Reason: marketplace.ReasonLost})
+	even(t, founder, witness)
+
+	readsToday(t, founder, marketplace.TaskLeftOut, 1)
+	for _, task := range readsToday(t, founder, marketplace.TaskDoAgain, 3) {
+		if who, ok := task.Ways()[0].Do.(marketplace.InvitePerson); ok {
+			inviteBack(t, founder, lead, who)
+		} else {
+			do(t, founder, task.Ways()[0].Do)
+		}
+	}
+	readsToday(t, founder, marketplace.TaskDoAgain, 0)
+	readsToday(t, founder, marketplace.TaskLeftOut, 0)
+	readsToday(t, lead, marketplace.TaskWrittenAgain, 0) // nothing was left
+	if rows, err := founder.Arrivals(t.Context(), marketplace.ArrivalFilter{}); err != nil || len(rows) != 1 || rows[0].Name == rows[0].Alias {
+		t.Errorf("the newcomer is not back with her name: %+v (%v)", rows, err)
+	}
+}
+
+func TestALostComputerThatIsFoundBringsItsWork(t *testing.T) {
+	founder, c := found(t)
+	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", marketplace.RoleLead)
+	even(t, founder, lead)
+	arrival(t, lead, c, "RA2")
+	do(t, founder, marketplace.RevokeDevice{Device: lead.Device(), Reason: marketplace.ReasonLost})
+	c.now = c.now.Add(time.Hour)
+	inviteBack(t, founder, lead, marketplace.InvitePerson{Person: personAt(t, lead), Found: true})
+	if n := countArrivals(t, founder); n != 1 {
+		t.Errorf("%d newcomers are there", n)
+	}
+}
+
+func TestTheRecoveryFileUndoesAThief(t *testing.T) {
+	founder, c := found(t)
+	stolen := invite(t, founder, c, t.TempDir(), "Reg Stolen", "RA2", marketplace.RoleRegistrar)
+	other := invite(t, founder, c, t.TempDir(), "Co Ordinator", "RA2", marketplace.RoleCoordinator)
+	evenAll(t, founder, stolen, other)
+	since := marketplace.InstantOf(c.now)
+	c.now = c.now.Add(time.Hour)
+	do(t, stolen, marketplace.RevokeDevice{Device: founder.Device()})
+	even(t, stolen, other)
+	readsToday(t, other, marketplace.TaskRegistrarRemoved, 1)
+	do(t, stolen, marketplace.RevokeDevice{Device: other.Device()})
+	even(t, stolen, other)
+	if err := other.RecoverFrom(t.Context(), filepath.Join(founder.Dir(), sqlite.RecoveryName), "", stolen.Device(), since); err != nil {
+		t.Fatal(err)
+	}
+	even(t, other, founder)
+	all, err := founder.Standings(t.Context())
+	for s, want := range map[*sqlite.Store]sqlite.Admission{founder: sqlite.AdmissionMember, other: sqlite.AdmissionMember, stolen: sqlite.AdmissionRevoked} {
+		if got := all[[32]byte(s.Device())]; got != want {
+			t.Errorf("%s stands as %d, not %d (%v)", s.Device(), got, want, err)
+		}
+	}
+	readsToday(t, founder, marketplace.TaskDoAgain, 0) // nothing of the thief's is offered
+}
+
+func TestWhatAForkCutIsOfferedUntilItIsWrittenAgain(t *testing.T) {
+	for _, by := range []string{"the copy", "a lead", "nobody"} {
+		founder, one, _, c, proof := copiedAs(t, marketplace.RoleLead|marketplace.RoleHost)
+		arrival(t, one, c, "RA2")
+		even(t, founder, one)
+		want := countArrivals(t, founder)
+		for _, s := range []*sqlite.Store{founder, one} {
+			if _, _, err := s.Fork(t.Context(), proof[0], proof[1]); err != nil {
+				t.Fatal(err)
+			}
+		}
+		readsToday(t, founder, marketplace.TaskWriteAgain, 0)
+		c.now = c.now.Add(25 * time.Hour)
+		task := readsToday(t, founder, marketplace.TaskWriteAgain, 1)[0]
+		switch by {
+		case "a lead":
+			do(t, founder, task.Ways()[0].Do)
+			even(t, founder, one)
+		case "nobody":
+			c.now = c.now.AddDate(0, 0, 61)
+			if err := founder.Ripen(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+			readsToday(t, founder, marketplace.TaskWriteAgain, 0)
+			continue
+		}
+		if _, err := one.Reissue(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		even(t, founder, one)
+		readsToday(t, founder, marketplace.TaskWriteAgain, 0)
+		if n := countArrivals(t, founder); n != want {
+			t.Errorf("written again by %s, there are %d newcomers, not %d", by, n, want)
+		}
+	}
+}
+
+func evenAll(t *testing.T, hub *sqlite.Store, others ...*sqlite.Store) {
+	t.Helper()
+	for _, s := range slices.Repeat(others, 2) {
+		even(t, hub, s)
+	}
+}

@@ -1,0 +1,29 @@
+package marketplace_test
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/marketplace"
+)
+
+func TestWhatAnOwnerIsToldOfTheClock(t *testing.T) {
+	const h, m = time.Hour, time.Minute
+	for name, c := range map[string]struct {
+		ahead []time.Duration
+		told  string
+		asks  bool
+	}{
+		"nobody met":         {nil, "", false},
+		"nearly right":       {[]time.Duration{4 * m, -5 * m}, "", false},
+		"two agree":          {[]time.Duration{20 * h, 20*h + m}, "This computer's clock is 20 hours fast: put it right.", true},
+		"a little slow":      {[]time.Duration{-7 * m, -7 * m}, "This computer's clock is 7 minutes slow: put it right.", false},
+		"one against one":    {[]time.Duration{-72 * h}, "This computer's clock is 3 days behind another's: look which is right.", true},
+		"the other is wrong": {[]time.Duration{0, 20 * h}, "", false},
+	} {
+		off := marketplace.JudgeClock(c.ahead)
+		if off.Sentence() != c.told || off.Endangers(marketplace.AcceptBooking{}) != c.asks || off.Endangers(marketplace.AddHome{}) {
+			t.Errorf("%s: %q", name, off.Sentence())
+		}
+	}
+}

@@ -2,6 +2,7 @@ package simulation_test
 
 import (
 	"reflect"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/sync/oplog"
@@ -79,6 +80,7 @@ func (w *world) checkEnd() {
 	}
 	w.checkAuthority(first)
 	w.checkAfresh(first)
+	w.checkOlder(first)
 	w.checkLost(first)
 	w.checkWaiting(first)
 	for _, m := range all {
@@ -119,6 +121,35 @@ func (w *world) checkAfresh(m *machine) {
 	for _, h := range m.book.order {
 		if h.kind != marketplace.AggregateSystem && !reflect.DeepEqual(fold(sys, h.kind, h.entries), h.folded) {
 			w.fail("folded afresh %s (kind %d) is another", h.subject, h.kind)
+		}
+	}
+}
+
+// checkOlder folds as a version does that knows neither dates nor witnesses: it must agree on who takes part, who keeps each
+// calendar, and who has each night.
+func (w *world) checkOlder(m *machine) {
+	older := foldSystem(slices.DeleteFunc(slices.Clone(m.book.system.entries), func(e *entry) bool { return e.Subject != m.book.sys.ID }), newMemo(nil))
+	for _, id := range m.book.sys.Known() {
+		then, was := older.ActorOf(id)
+		if now, is := m.book.sys.ActorOf(id); now != then || is != was {
+			w.fail("an older version takes %s for %+v, this one for %+v", id, then, now)
+		}
+	}
+	for _, h := range m.book.order {
+		if h.kind != marketplace.AggregateRoom {
+			continue
+		}
+		then, now := fold(older, h.kind, h.entries).room, h.folded.room
+		if then == nil || now == nil {
+			continue // it was listed in the stretch that the older one leaves out
+		}
+		if then.Keeper != now.Keeper {
+			w.fail("an older version has another keeper of %s", h.subject)
+		}
+		for _, b := range now.Bookings {
+			if b.Held.Nights() > 0 && then.Free(b.Held) {
+				w.fail("an older version takes the nights of %s for free", b.ID)
+			}
 		}
 	}
 }

@@ -1,0 +1,313 @@
+package simulation_test
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"settle.example/settle/app/replication"
+	"settle.example/settle/marketplace"
+)
+
+// mishap is something that happens so many times in a whole year, to a desktop or while it works.
+type mishap struct {
+	name  string
+	times int
+	play  func(*year, *computer)
+}
+
+var mishaps = []mishap{
+	{"a laptop is lost", 4, (*year).lost},
+	{"a laptop is stolen", 1, (*year).stolen},
+	{"a computer is removed by mistake", 2, (*year).mistaken},
+	{"a folder is set back", 3, (*year).setBack},
+	{"a folder is set back and meets a node that is behind", 1, (*year).forked},
+	{"a disk is copied", 1, (*year).copied},
+	{"a role is taken and given back", 10, (*year).roles},
+	{"a node dies", 2, (*year).nodeDies},
+	{"a node moves", 2, (*year).nodeMoves},
+	{"a node is replaced", 1, (*year).nodeReplaced},
+	{"the nodes' disks are full", 2, (*year).diskFull},
+	{"a clock is hours off", 3, (*year).hoursOff},
+	{"somebody joins with a clock that is years off", 1, (*year).yearsOff},
+	{"an invitation is used twice", 3, (*year).usedTwice},
+	{"the last registrar's laptop is lost", 1, (*year).registrarLost},
+}
+
+// remove lets the registrar remove a computer, half of the time without being up to date.
+func (y *year) remove(c marketplace.RevokeDevice) {
+	if y.rand.IntN(2) == 0 {
+		y.share(y.registrar)
+	} else {
+		y.tell("the registrar is not up to date")
+	}
+	if !c.Since.IsZero() {
+		last, err := y.store(y.registrar).WrittenBefore(y.Context(), c.Device, c.Since)
+		y.ok(err)
+		c.LastGood = &last
+	}
+	y.do(y.registrar, c)
+	y.share(y.registrar)
+}
+
+// mend does what a task offers.
+func (y *year) mend(c *computer, kind marketplace.TaskKind) {
+	task := y.mustRead(c, kind)
+	y.do(c, task.Ways()[0].Do)
+	y.share(c)
+}
+
+// goes lets a computer work and share until nothing waits, and takes it away at that moment.
+func (y *year) goes(c *computer) marketplace.Me {
+	y.share(y.registrar)
+	y.record(c)
+	y.list(c)
+	y.share(c)
+	defer y.destroy(c)
+	return y.me(c)
+}
+
+func (y *year) lost(c *computer) {
+	was := y.goes(c)
+	y.remove(marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonLost})
+	y.mend(y.registrar, marketplace.TaskKeeperGone)
+	y.newDesk(marketplace.InvitePerson{Person: was.Person})
+}
+
+func (y *year) stolen(c *computer) {
+	was, since := y.goes(c), marketplace.InstantOf(time.Now())
+	y.later(time.Hour)
+	c.skew = -2 * time.Hour // the thief backdates
+	y.enter(c, 0)
+	y.share(c)
+	y.remove(marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonLost, Since: since})
+	y.later(time.Hour)
+	y.enter(c, 0)
+	y.refused(c, replication.TroubleRevoked)
+	pass(time.Second)
+	y.newDesk(marketplace.InvitePerson{Person: was.Person})
+	y.mustRead(y.registrar, marketplace.TaskStillCalls)
+	y.mend(y.registrar, marketplace.TaskKeeperGone)
+}
+
+func (y *year) mistaken(c *computer) {
+	y.share(y.registrar)
+	y.record(c)
+	y.share(c)
+	y.record(c)
+	room, was := y.list(c), y.me(c)
+	y.remove(marketplace.RevokeDevice{Device: was.Device})
+	y.refused(c, replication.TroubleRevoked)
+	y.join(c, y.invite(marketplace.InvitePerson{Person: was.Person}))
+	y.share(c)
+	y.agree(c, y.request(room)) // the calendar came along
+}
+
+func (y *year) setBack(c *computer) {
+	room := y.list(c)
+	y.share(c)
+	first, second := y.request(room), y.request(room)
+	y.share(c)
+	morning := y.image(c)
+	y.record(c)
+	y.agree(c, first)
+	c.dir = morning
+	for range 1 + y.rand.IntN(4) {
+		y.record(c)
+	}
+	y.do(c, marketplace.AcceptBooking{Booking: second})
+	y.share(c)
+	if told := y.mustRead(c, marketplace.TaskWrittenAgain); !strings.Contains(told.Detail, "no longer fit") {
+		y.Errorf("nothing is said of the second yes for one bed: %s", told.Detail)
+	}
+}
+
+// only keeps the nodes apart from each other, and a computer from all but one of them.
+func (y *year) only(c, node *computer) {
+	y.net.Cut(func(a, b string) bool {
+		return a != b && (a != c.host || b != node.host) && (b != c.host || a != node.host)
+	})
+}
+
+func (y *year) forked(c *computer) {
+	y.share(c)
+	morning := y.image(c)
+	y.only(c, y.nodes[0])
+	y.record(c)
+	y.share(c)
+	y.only(y.registrar, y.nodes[0])
+	y.share(y.registrar, at(y.nodes[0]))
+	c.dir = morning
+	y.only(c, y.nodes[1])
+	y.record(c)
+	y.share(c)
+	y.net.Heal()
+	y.later(time.Minute)
+	y.sync(c)
+	if status, err := replication.Now(y.Context(), y.store(c)); err != nil || status.Trouble != replication.TroubleCopied {
+		y.Fatalf("%s is not told of the copy: %+v, %v", c.name, status, err)
+	}
+	_, err := y.store(c).Reissue(y.Context())
+	y.ok(err)
+	y.share(c)
+	y.share(y.registrar)
+	y.later(25 * time.Hour)
+	y.mend(y.registrar, marketplace.TaskWriteAgain)
+}
+
+func (y *year) copied(c *computer) {
+	y.record(c)
+	twin := y.newComputer("copy")
+	twin.dir = y.image(c)
+	y.desks = append(y.desks, twin)
+	for range 2 {
+		for _, either := range []*computer{c, twin} {
+			y.record(either)
+			y.share(either)
+		}
+	}
+}
+
+func (y *year) roles(c *computer) {
+	y.share(c)
+	y.share(y.registrar)
+	was := y.me(c)
+	for i, roles := range []marketplace.Roles{marketplace.RoleHost, was.Roles} {
+		y.do(y.registrar, marketplace.ChangeRoles{Person: was.Person, Org: was.Org, Roles: roles})
+		y.share(y.registrar)
+		if i == 0 {
+			y.record(c) // before it hears
+		}
+		y.share(c)
+	}
+}
+
+func (y *year) laterNode() *computer { return y.nodes[1+y.rand.IntN(len(y.nodes)-1)] }
+
+func (y *year) nodeDies(c *computer) {
+	n := y.laterNode()
+	y.share(y.registrar, at(n))
+	was := y.me(n)
+	y.destroy(n)
+	y.later(3 * 24 * time.Hour)
+	y.record(c)
+	y.share(c)
+	y.share(y.registrar)
+	y.mustRead(y.registrar, marketplace.TaskNodeSilent)
+	y.remove(marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonReplaced})
+	y.newNode(y.newHost())
+}
+
+func (y *year) nodeMoves(c *computer) {
+	n := y.laterNode()
+	y.shut(n)
+	n.host = y.newHost()
+	y.later(time.Hour)
+	y.share(c)
+	y.only(c, n)
+	defer y.net.Heal()
+	y.record(c)
+	y.share(c)
+}
+
+func (y *year) nodeReplaced(c *computer) {
+	y.share(c)
+	y.share(y.registrar)
+	old := y.nodes[0]
+	y.destroy(old)
+	y.only(c, old)
+	y.record(c)
+	if status := y.refused(c, replication.TroubleNone); !slices.Contains(status.Silent, old.address()) {
+		y.Errorf("%s is not told where nobody answered: %+v", c.name, status)
+	}
+	y.net.Heal()
+	y.newNode(old.host)
+	slices.Reverse(y.nodes)
+	y.only(c, old)
+	defer y.net.Heal()
+	y.share(c)
+}
+
+func (y *year) diskFull(c *computer) {
+	for _, n := range y.nodes {
+		n.full.Store(true)
+	}
+	y.record(c)
+	if status := y.refused(c, replication.TroubleNone); status.Waits() == 0 || status.Linked() == 0 {
+		y.Errorf("%s takes its work for shared, or the nodes for silent: %+v", c.name, status)
+	}
+	for _, n := range y.nodes {
+		n.full.Store(false)
+	}
+	y.later(time.Hour)
+	y.share(c)
+}
+
+func (y *year) hoursOff(c *computer) {
+	y.share(c)
+	c.skew = time.Duration(2+y.rand.IntN(19)) * time.Hour * time.Duration(1-2*y.rand.IntN(2))
+	y.record(c)
+	if status := y.share(c); status.Clock != (marketplace.ClockOff{Ahead: c.skew, Sure: true}) {
+		y.Errorf("%s is %v off and is told %+v", c.name, c.skew, status.Clock)
+	}
+	y.mustRead(c, marketplace.TaskClock)
+	y.shut(c)
+	c.skew = 0
+	for _, right := range []*computer{y.registrar, c} {
+		if status := y.share(right); status.Clock.Ahead != 0 {
+			y.Errorf("%s has the right time and is told %+v", right.name, status.Clock)
+		}
+	}
+}
+
+func (y *year) yearsOff(*computer) {
+	c := y.newComputer("desktop")
+	c.skew = 3 * 365 * 24 * time.Hour
+	y.join(c, y.invite(y.colleague()))
+	if status := y.refused(c, replication.TroubleStranger); !strings.Contains(status.Clock.Sentence(), "3 years") {
+		y.Errorf("%s is told %q", c.name, status.Clock.Sentence())
+	}
+	c.skew = 0
+	y.share(c)
+	y.record(c)
+	y.share(c)
+	y.desks = append(y.desks, c)
+}
+
+func (y *year) usedTwice(*computer) {
+	first, second := y.newComputer("desktop"), y.newComputer("desktop")
+	i := y.invite(y.colleague())
+	for n, c := range []*computer{first, second} { // each at a node that has not heard of the other
+		y.only(c, y.nodes[n])
+		y.join(c, i)
+		y.share(c, at(y.nodes[n]))
+	}
+	y.record(second)
+	y.share(second)
+	y.net.Heal()
+	y.later(time.Hour)
+	y.share(y.registrar)
+	y.mustRead(y.registrar, marketplace.TaskChooseInvitee)
+	y.do(y.registrar, marketplace.ChooseInvitee{Device: y.me(first).Device})
+	y.mustRead(y.registrar, marketplace.TaskLeftOut)
+	again := y.invite(marketplace.InvitePerson{Person: y.me(second).Person})
+	y.refused(second, replication.TroubleRevoked)
+	y.join(second, again)
+	y.share(second)
+	y.desks = append(y.desks, second)
+	y.shut(first)
+}
+
+func (y *year) registrarLost(c *computer) {
+	y.record(y.registrar)
+	y.share(y.registrar)
+	was := y.me(y.registrar)
+	y.destroy(y.registrar)
+	y.share(c)
+	y.destroy(c) // it is no ordinary desktop any more
+	y.ok(y.store(c).Recover(y.Context(), y.recovery, ""))
+	y.registrar = c
+	y.mustRead(c, marketplace.TaskRecovered)
+	y.remove(marketplace.RevokeDevice{Device: was.Device, Reason: marketplace.ReasonLost})
+	y.newDesk(y.colleague())
+}

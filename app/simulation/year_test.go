@@ -1,0 +1,188 @@
+package simulation_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/gossip/memnet"
+)
+
+var (
+	wholeYears = flag.Uint64("years", 0, "how many whole years to play; without it, a small one with each mishap once")
+	firstYear  = flag.Uint64("year", 1, "the seed of the first")
+	yearDesks  = flag.Int("computers", 100, "how many desktops take part in a whole year")
+)
+
+// year is a system of real folders and connections, on a network and a clock that are simulated. The seed chooses who does
+// what when. Keys and the order of goroutines are new in each run.
+type year struct {
+	*testing.T
+	rand      *rand.Rand
+	net       *memnet.Net
+	recovery  string
+	registrar *computer
+	desks     []*computer // of people who lead and host
+	nodes     []*computer // the first keeps its address
+	all       []*computer // those that are gone too
+	hosts     int         // addresses given out
+
+	diary    []string
+	arrivals map[marketplace.Instant]int // by landing: how often each must be there in the end
+	landings int
+	stays    []marketplace.ID
+	photos   []marketplace.BlobID
+}
+
+// TestAYearOfSharing plays what befalls computers, in an order that the seed chooses. Nothing that was confirmed may be lost
+// or be there twice, nothing of a thief's may count, and each sync either succeeds or names the right cause.
+func TestAYearOfSharing(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // the race detector cannot bear a bubble's timers on two processors
+	for n := range max(*wholeYears, 1) {
+		seed := *firstYear + n
+		t.Run(fmt.Sprint("year ", seed), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) { playYear(t, seed, *wholeYears > 0) })
+		})
+	}
+}
+
+func playYear(t *testing.T, seed uint64, whole bool) {
+	y := &year{T: t, rand: rand.New(rand.NewPCG(seed, 0)), net: memnet.New(), arrivals: map[marketplace.Instant]int{}}
+	defer func() {
+		y.switchOff()
+		pass(time.Minute) // memberlist ends its last probes
+		if t.Failed() {
+			t.Log("\n" + strings.Join(y.diary, "\n"))
+		}
+	}()
+	var days []mishap
+	desks, nodes := 2, 2
+	if days = slices.Clone(mishaps); whole {
+		desks, nodes = *yearDesks, 4
+		for _, m := range mishaps {
+			days = append(days, slices.Repeat([]mishap{m}, m.times-1)...)
+		}
+	}
+	y.rand.Shuffle(len(days), func(i, j int) { days[i], days[j] = days[j], days[i] })
+	pass(time.Until(markettest.Start))
+	y.found(desks, nodes)
+	for _, m := range days {
+		y.later(365 * 24 * time.Hour / time.Duration(len(days)))
+		for range desks / 10 {
+			c := y.anyDesk()
+			y.record(c)
+			y.share(c)
+		}
+		c := y.anyDesk()
+		y.tell("%s (%s)", m.name, c.name)
+		m.play(y, c)
+	}
+	y.check()
+	t.Logf("%d computers, %d mishaps, %d arrivals, %d stays, %d photos", len(y.all), len(days), len(y.arrivals), len(y.stays), len(y.photos))
+}
+
+// pass lets simulated time go by.
+func pass(d time.Duration) { <-time.After(d) }
+
+func (y *year) tell(format string, args ...any) {
+	y.diary = append(y.diary, marketplace.InstantOf(time.Now()).String()+": "+fmt.Sprintf(format, args...))
+}
+
+func (y *year) ok(err error) {
+	y.Helper()
+	if err != nil {
+		y.Fatal(err)
+	}
+}
+
+func (y *year) anyDesk() *computer { return y.desks[y.rand.IntN(len(y.desks))] }
+
+func (y *year) found(desks, nodes int) {
+	f, c := markettest.Founding(marketplace.DateOf(time.Now())), y.newComputer("the founder")
+	var err error
+	c.open, err = sqlite.Found(y.Context(), c.dir, sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Orgs: f.Orgs, Cap: f.Cap}, c.options())
+	y.ok(err)
+	y.registrar, y.recovery = c, c.dir+"/"+sqlite.RecoveryName
+	y.mustRead(c, marketplace.TaskSecondRegistrar)
+	for range nodes {
+		y.newNode(y.newHost())
+	}
+	for range desks {
+		y.newDesk(y.colleague())
+	}
+}
+
+// check lets everybody meet, and holds what they have against the diary.
+func (y *year) check() {
+	y.later(time.Hour)
+	everybody := append(slices.Clone(y.desks), y.registrar)
+	for before := ""; before != y.digest(y.nodes[0]); {
+		before = y.digest(y.nodes[0])
+		for _, c := range everybody {
+			y.share(c)
+		}
+	}
+	for _, c := range append(everybody, y.nodes...) {
+		if y.digest(c) != y.digest(y.nodes[0]) {
+			y.Errorf("%s holds something else than the first node", c.name)
+		}
+		if report, err := y.store(c).Verify(y.Context(), nil); err != nil || len(report.Problems) > 0 {
+			y.Errorf("%s: %v, %v", c.name, report.Problems, err)
+		}
+		y.shut(c)
+	}
+	s, there := y.store(y.registrar), map[marketplace.Instant]int{}
+	for offset := 0; offset <= 2*y.landings; offset += 100 {
+		rows, err := s.Arrivals(y.Context(), marketplace.ArrivalFilter{Closed: true, Offset: offset, Limit: 100})
+		y.ok(err)
+		for _, r := range rows {
+			there[r.At]++
+		}
+	}
+	for at, want := range y.arrivals {
+		if there[at] != want {
+			y.Errorf("who lands on %s is there %d times, not %d", at, there[at], want)
+		}
+	}
+	for _, id := range y.stays {
+		if b, err := s.BookingDetail(y.Context(), id); err != nil || b.State != marketplace.StateConfirmed || b.Fold.Held != b.Dates {
+			y.Errorf("the stay %s is %v and holds %v (%v)", id, b.State, b.Fold.Held, err)
+		}
+	}
+	for _, id := range y.photos {
+		if !slices.ContainsFunc(y.nodes, func(n *computer) bool {
+			_, here, err := y.store(n).Blob(y.Context(), id)
+			return here && err == nil
+		}) {
+			y.Errorf("no node has the photo %s", id)
+		}
+	}
+}
+
+func (y *year) digest(c *computer) string {
+	d, err := y.store(c).Digest(y.Context())
+	y.ok(err)
+	return d
+}
+
+// mustRead is a task of that kind among today's.
+func (y *year) mustRead(c *computer, kind marketplace.TaskKind) marketplace.Task {
+	y.Helper()
+	today, err := y.store(c).Today(y.Context())
+	y.ok(err)
+	at := slices.IndexFunc(today.Tasks, func(t marketplace.Task) bool { return t.Kind == kind })
+	if at < 0 {
+		y.Fatalf("%s reads nothing of %s", c.name, kind)
+	}
+	y.tell("%s reads: %s. %s", c.name, today.Tasks[at].Title, today.Tasks[at].Detail)
+	return today.Tasks[at]
+}

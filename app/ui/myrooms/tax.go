@@ -169,8 +169,10 @@ func (s *tax) rules() fyne.CanvasObject {
 // table lists what each booking adds to the year.
 func (s *tax) table(y marketplace.HostYear) fyne.CanvasObject {
 	grid := xwidget.NewGrid([]xwidget.Column{
-		{Title: "Room", Flex: 2}, {Title: "Nights", Width: 110, Align: fyne.TextAlignTrailing},
-		{Title: "Earned", Width: 140, Align: fyne.TextAlignTrailing}, {Title: "Expected", Width: 140, Align: fyne.TextAlignTrailing},
+		{Title: "Room", Flex: 2},
+		{Title: "Nights", Width: 110, Align: fyne.TextAlignTrailing},
+		{Title: "Earned", Width: 140, Align: fyne.TextAlignTrailing},
+		{Title: "Expected", Width: 140, Align: fyne.TextAlignTrailing},
 	}, s)
 	grid.OnActivated = func(i int) {
 		if rows := s.years[s.at].PerBooking; i < len(rows) {

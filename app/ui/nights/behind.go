@@ -47,9 +47,12 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 		stays = slices.DeleteFunc(stays, func(st marketplace.Stay) bool { return st.Slept.Nights()+st.Planned.Nights() == 0 })
 		list := &behind{s: s, stays: stays}
 		grid := xwidget.NewTwoLineGrid([]xwidget.Column{
-			{Title: "Guest", Flex: 1}, {Title: "Room", Flex: 1.4},
-			{Title: "Slept", Width: 80, Align: fyne.TextAlignTrailing}, {Title: "Planned", Width: 90, Align: fyne.TextAlignTrailing},
-			{Title: "Rent", Width: 110, Align: fyne.TextAlignTrailing}, {Title: "Saved", Width: 100, Align: fyne.TextAlignTrailing},
+			{Title: "Guest", Flex: 1},
+			{Title: "Room", Flex: 1.4},
+			{Title: "Slept", Width: 80, Align: fyne.TextAlignTrailing},
+			{Title: "Planned", Width: 90, Align: fyne.TextAlignTrailing},
+			{Title: "Rent", Width: 110, Align: fyne.TextAlignTrailing},
+			{Title: "Saved", Width: 100, Align: fyne.TextAlignTrailing},
 		}, list, nil)
 		list.close = s.desk.Sheet(title, xwidget.Wide(xwidget.Frame(xwidget.Edges{
 			Top: xwidget.Inset(0, 0, look.Space16, 0, xwidget.NewText(xwidget.Body, sumOf(stays))),

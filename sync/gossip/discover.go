@@ -40,17 +40,20 @@ func (n *Node) discover() {
 	var announced announcer
 	defer announced.stop()
 	announced.renew(n)
-	tick, look := time.NewTicker(n.config.Pace.Discover), time.NewTicker(discoverLook)
+	pause := min(discoverTime, n.config.Pace.Discover) // it doubles: a question may be lost, or come before the other is ready
+	tick, look := time.NewTimer(0), time.NewTicker(discoverLook)
 	defer tick.Stop()
 	defer look.Stop()
-	n.browse()
 	for {
 		select {
 		case <-tick.C:
 			n.browse()
+			tick.Reset(pause)
+			pause = min(2*pause, n.config.Pace.Discover)
 		case <-look.C:
 			if announced.renew(n) {
-				n.browse()
+				pause = min(discoverTime, pause)
+				tick.Reset(0)
 			}
 		case <-n.ctx.Done():
 			return

@@ -96,11 +96,11 @@ func (a *asking) leftOut(ctx context.Context) ([]task, error) {
 // registrarTasks ask for a second registrar, and tell where somebody else removed a registrar's computer.
 func (a *asking) registrarTasks(ctx context.Context) ([]task, error) {
 	var all []task
-	shares, err := one(ctx, a, `SELECT 1 FROM address WHERE at > 0`, nil, nil) // a rehearsal on one computer needs none
+	greeted, err := readNote[marketplace.ClockOff](ctx, a, settingClock) // a rehearsal that was never connected needs none
 	if err != nil {
 		return nil, err
 	}
-	if a.sys.Registrars() == 1 && a.me.Roles.Has(marketplace.RoleRegistrar) && (!a.sys.Rehearsal || shares) {
+	if a.sys.Registrars() == 1 && a.me.Roles.Has(marketplace.RoleRegistrar) && (!a.sys.Rehearsal || greeted.At > 0) {
 		all = append(all, task{
 			kind: marketplace.TaskSecondRegistrar, title: "Name a second registrar",
 			detail: "You are the only one, so everything hangs on your computer and the recovery file. Give a colleague the role, or invite one.",

@@ -23,7 +23,7 @@ type reissue struct {
 	ids      map[marketplace.ID]marketplace.ID
 	refs     map[marketplace.Ref]marketplace.Ref
 	rings    []identity.Key // of the rings that were made past the cut, and are made again
-	withheld int            // letters that are written again for this computer alone
+	withheld int            // entries that are written again and no longer do what they did
 
 	cut  int
 	done rewriting
@@ -140,6 +140,9 @@ func (r *reissue) entry(ctx context.Context, e *stored, part []byte) (bool, erro
 	}
 	if r.another && !anybodys(e.entry) {
 		return false, nil
+	}
+	if i, ok := fact.(*marketplace.MemberInvited); ok && i.Key != [32]byte{} {
+		r.withheld++ // the person stays, but the file that they were given names the old place
 	}
 	f, handed := fact.(*marketplace.KeeperHanded)
 	if of, ok := fact.(*marketplace.OfferHanded); ok {

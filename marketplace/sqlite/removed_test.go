@@ -46,7 +46,7 @@ func TestASecondRegistrarIsAskedForAndCanActAtOnce(t *testing.T) {
 	slow := &clock{now: c.now}
 	second := invite(t, founder, slow, t.TempDir(), "Reg Second", "RA2", marketplace.RoleLead)
 	even(t, founder, second)
-	if err := founder.SaveAddresses(t.Context(), []sqlite.Address{{Address: "10.0.0.1:7946", At: c.now}}); err != nil {
+	if err := founder.NoteClock(t.Context(), marketplace.ClockOff{}); err != nil { // it has been connected
 		t.Fatal(err)
 	}
 	readsToday(t, founder, marketplace.TaskSecondRegistrar, 1)

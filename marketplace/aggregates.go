@@ -115,6 +115,7 @@ type Booking struct {
 	Late    []LateNights  // nights that were over when they were written down
 	known   Range         // the stay as written down so far
 
+	brief  briefing
 	ending Ref  // the entry that ended it
 	waits  bool // the keeper's acceptance holds nights and rests on entries that are not here
 }
@@ -165,6 +166,9 @@ type Arrival struct {
 
 	Arranged []Arrangement
 
+	changes  int     // in effect
+	orgSince Instant // when it went to another organisation
+
 	Replaced []Replaced // changes that others replaced without having seen them, the newest last
 	Heads    []Ref      // see [Merged]
 }
@@ -209,5 +213,6 @@ type Pairing struct {
 
 	Claim Ref // an earlier keeper's yes that the keeper has yet to answer
 
+	brief        briefing
 	keeperSaidNo bool
 }

@@ -82,6 +82,10 @@ func (a *Arrival) change(sys *System, e *Entry, actor Actor, next *ArrivalFacts,
 	if next.Airport != a.Facts.Airport {
 		a.AirportSince = e.Clock.Instant()
 	}
+	if next.Org != a.Facts.Org {
+		a.orgSince = e.Clock.Instant()
+	}
+	a.changes++
 	key := a.Facts.Import
 	beside := m.beside(e.Ref).Value()
 	a.Facts, a.Last, a.Apart, a.Heads, a.Replaced = next.clone(), e.Ref, beside.Apart, beside.Heads, beside.Replaced

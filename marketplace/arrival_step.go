@@ -39,7 +39,7 @@ const maxArrangements = 32
 type Arrangement struct {
 	Gap  GapKind
 	Days Range // nights with a bed; for the others the day of the landing, so that it lapses when the flight moves
-	Said Ref   `json:"-"`
+	Said Ref
 }
 
 // Label says it to a person.

@@ -37,12 +37,38 @@ func onSide(v View, id ID, side Side) (*Room, *Booking, error) {
 func (b *Booking) refuse(v View, r *Room) *Error {
 	now := InstantOf(v.Now())
 	e := b.stands(now)
-	if b.StateAt(now) != StateExpired {
+	_, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
+	ahead := Range{max(b.Dates.From, now.Date()), b.Dates.To}
+	switch state := b.StateAt(now); {
+	case state == StateDraft:
+		return e.Instead(v, Way{Label: "Send it", Say: "Send it first.", Do: RequestBooking{Booking: b.ID}})
+	case state == StateRequested:
+		return e.Instead(v, Way{Say: "The host answers first.", Open: true})
+	case state.Open() || state == StateCompleted || state == StateMoved || ahead.Nights() <= 0:
 		return e
+	case !guest:
+		return e.Instead(v, Way{Say: "The guest’s lead can ask again.", Open: true})
 	}
-	again := Way{Label: "Ask again", Say: "Ask for the room again.", Do: RequestBooking{Room: r.ID, Arrivals: b.Facts.People, Dates: b.Dates}}
-	another := Way{Label: "Find another room", Say: "Ask for another room.", Do: RequestBooking{Arrivals: b.Facts.People, Dates: b.Dates}, Open: true}
-	return e.Instead(v, again, another)
+	another := findRoom("Find another room", b.Facts.People, ahead)
+	another.Say = "Ask for another room."
+	return e.Instead(v, Way{Label: "Ask again", Say: "Ask for the room again.", Do: RequestBooking{Room: r.ID, Arrivals: b.Facts.People, Dates: ahead}}, another)
+}
+
+// endings is the ways to end a booking. Which one is open depends on how far it has got.
+func (b *Booking) endings(why Reason) []Way {
+	return []Way{
+		{Label: "Cancel it", Say: "Cancel it instead.", Do: CancelBooking{Booking: b.ID, Reason: why}},
+		{Label: "Withdraw it", Say: "Withdraw it instead.", Do: WithdrawBooking{Booking: b.ID}},
+		{Label: "Decline it", Say: "Decline it instead.", Do: DeclineBooking{Booking: b.ID, Reason: why}},
+	}
+}
+
+// refuseEnd names the way to end the booking that is open.
+func (b *Booking) refuseEnd(v View, why Reason) *Error {
+	if b.State == StateArrived {
+		return Errorf(Refused, "The guest has arrived.").Instead(v, Way{Label: "Mark the departure", Say: "Mark the day on which they leave instead.", Do: MarkLeft{Booking: b.ID}})
+	}
+	return b.stands(InstantOf(v.Now())).Instead(v, b.endings(why)...)
 }
 
 // stands says that a booking cannot be acted on like that where it stands now.
@@ -53,7 +79,7 @@ func (b *Booking) stands(now Instant) *Error {
 	case state == StateExpired && b.State == StateAccepted:
 		return Errorf(Refused, "The booking was not confirmed by %s, so it lapsed.", b.ConfirmBy)
 	case state == StateDraft:
-		return Errorf(Refused, "This request has not been sent yet. Send it first.")
+		return Errorf(Refused, "This request has not been sent yet.")
 	default:
 		return Errorf(Refused, "This cannot be done now. The booking stands at: %s.", lowerFirst(state.Label()))
 	}
@@ -75,7 +101,7 @@ func (c WithdrawBooking) Decide(v View) ([]Draft, error) {
 	case StateDraft, StateRequested, StateAccepted:
 		return []Draft{{Subject: r.ID, Fact: &BookingWithdrawn{Booking: b.ID}}}, nil
 	}
-	return nil, b.refuse(v, r)
+	return nil, b.refuseEnd(v, ReasonOther)
 }
 
 // DeclineBooking is the host's no.
@@ -91,7 +117,7 @@ func (c DeclineBooking) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if now := InstantOf(v.Now()); b.StateAt(now) != StateRequested {
-		return nil, b.refuse(v, r)
+		return nil, b.refuseEnd(v, c.Reason)
 	}
 	return []Draft{{Subject: r.ID, Fact: &BookingDeclined{Booking: b.ID, Reason: c.Reason}}}, nil
 }
@@ -114,7 +140,7 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 	case b.StateAt(now) != StateRequested:
 		return nil, b.refuse(v, r)
 	case !b.Consent.IsZero():
-		return nil, Errorf(Refused, "You have said yes. The computer that keeps the calendar of this room has yet to answer.")
+		return nil, Errorf(Refused, "You have said yes. The computer that keeps the calendar of this room has yet to answer.").Offering(v, r.KeeperWays(v)...)
 	case b.waits:
 		return nil, Errorf(Refused, "The calendar holds these nights for this guest already, and who said yes has not reached this computer. Connect it to the others, then look again.")
 	case r.NeedsNewer:

@@ -120,6 +120,9 @@ func (f *roomFold) keepChange(e *Entry, fact *KeeperChanged) (Outcome, string) {
 	}
 	c.State = ChangeInEffect
 	b.Dates, b.Earlier = fact.Dates, b.rentsBefore(c.Facts.Week, c.AgreedOn)
+	if came := b.stay(f.notes[b.ID]).From; !came.IsZero() && came < b.Dates.From { // the guest came while the change waited
+		f.answer(e, b, &StayNoted{Came: came})
+	}
 	f.dateNights(e, b)
 	if policy, had := f.room.capOf(c.Facts.Week); had && c.Facts.Week != b.Week {
 		b.Cap = policy

@@ -33,9 +33,9 @@ func (r *Room) checkOffered(sys *System, now Instant) error {
 	case RoomLive:
 	case RoomLapsed:
 		if r.ChecksOver(now.Date()) {
-			return Errorf(Refused, "The gas check of this room ran out on %s. Ask the host for the new one, or choose another room.", r.CheckedUntil.Long())
+			return Errorf(Refused, "The gas check or electrician’s report of this room ran out on %s. Ask the host for the new one, or choose another room.", r.CheckedUntil.Long())
 		}
-		return Errorf(Refused, "The host has not confirmed this room for six months. Write to them, or choose another room.")
+		return Errorf(Refused, "The host has not confirmed this room for six months. Ask them to confirm it, or choose another room.")
 	case RoomDraft:
 		return Errorf(Refused, "This room is not listed yet. Choose another room.")
 	case RoomPaused:
@@ -78,10 +78,22 @@ func (r *Room) checkFree(dates Range, except ID, today Date) error {
 	if r.freeBut(dates, except) {
 		return r.checkGap(dates, except)
 	}
-	if from, ok := r.FreeFrom(max(dates.From, today), dates.Nights()); ok {
+	if from, ok := r.spaced(except).FreeFrom(max(dates.From, today), dates.Nights()); ok {
 		return Errorf(NotFree, "The room is not free for all nights from %s. It is free for so many nights from %s.", dates, from.Long()).On("dates")
 	}
 	return Errorf(NotFree, "The room is not free for all nights from %s. Choose other dates or another room.", dates).On("dates")
+}
+
+// spaced is the room without one booking, and with the days between guests taken around all others.
+func (r *Room) spaced(except ID) *Room {
+	wide, gap := *r, Date(r.Facts.GapDays)
+	wide.Bookings = nil
+	for _, b := range r.Bookings {
+		if b.ID != except && b.Held.Nights() > 0 {
+			wide.Bookings = append(wide.Bookings, &Booking{Held: Range{b.Held.From - gap, b.Held.To + gap}})
+		}
+	}
+	return &wide
 }
 
 // checkGap keeps the days that the host wants between two guests.
@@ -112,6 +124,9 @@ func (r *Room) checkHomeHasRoom(v View, dates Range, people int, except ID) erro
 	if err != nil {
 		return err
 	}
+	if people > h.Facts.LodgerLimit {
+		return Errorf(Refused, "This home takes %s at one time. Choose another room, or ask the host to raise that number.", count(h.Facts.LodgerLimit, "lodger")).On("arrivals")
+	}
 	there, err := v.LodgersIn(h.ID, dates, except)
 	if err != nil {
 		return err
@@ -128,7 +143,8 @@ func (p *party) checkPeople(v View, r *Room, c RequestBooking, now Instant) erro
 	for i, id := range p.facts.People {
 		for _, b := range r.Bookings {
 			if b.ID != c.Booking && b.StateAt(now) == StateRequested && b.Facts.Dates.Overlaps(c.Dates) && b.Facts.People[0] == id {
-				return Errorf(Refused, "You have asked for this room for %s already, from %s. Wait for the answer or withdraw it.", p.names[i], b.Facts.Dates)
+				return Errorf(Refused, "You have asked for this room for %s already, from %s. Wait for the answer or withdraw it.", p.names[i], b.Facts.Dates).
+					Offering(v, Way{Label: "Withdraw it", Do: WithdrawBooking{Booking: b.ID}})
 			}
 		}
 		other, _, err := bedElsewhere(v, id, c.Dates, c.Instead)
@@ -176,12 +192,9 @@ func count(n int, noun string) string {
 	return thousands(n) + " " + noun + "s"
 }
 
-// are is how many there are: "1 is", "2 are", "none is".
+// are is how many there are: "1 is", "2 are".
 func are(n int) string {
-	switch n {
-	case 0:
-		return "none is"
-	case 1:
+	if n == 1 {
 		return "1 is"
 	}
 	return thousands(n) + " are"

@@ -45,10 +45,8 @@ func (c CancelBooking) Decide(v View) ([]Draft, error) {
 	}
 	switch b.StateAt(now) {
 	case StateAccepted, StateConfirmed, StateConflict:
-	case StateArrived:
-		return nil, Errorf(Refused, "The guest has arrived.").Instead(v, Way{Label: "Mark the departure", Say: "Mark the day on which they leave instead.", Do: MarkLeft{Booking: b.ID}})
 	default:
-		return nil, b.refuse(v, r)
+		return nil, b.refuseEnd(v, c.Reason)
 	}
 	return []Draft{{Subject: r.ID, Fact: &BookingCancelled{Booking: b.ID, Side: c.Side, Reason: c.Reason, Notice: b.notice(now)}}}, nil
 }
@@ -90,15 +88,17 @@ func (c MoveBooking) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, to, err := bookingOf(v, c.To)
+	other, to, err := bookingOf(v, c.To)
 	if err != nil {
 		return nil, err
 	}
 	now := InstantOf(v.Now())
 	switch to.StateAt(now) {
 	case StateAccepted, StateConfirmed, StateArrived:
-	default:
+	case StateRequested:
 		return nil, Errorf(Refused, "The other booking is not agreed yet. Wait for the host to accept it.")
+	default:
+		return nil, to.refuse(v, other)
 	}
 	switch {
 	case to.ID == b.ID || to.Facts.People[0] != b.Facts.People[0]:

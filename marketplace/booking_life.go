@@ -28,13 +28,19 @@ func (f *roomFold) applyLife(e *Entry) (outcome Outcome, why string, mine bool) 
 	case *BookingCancelled:
 		outcome, why = f.act(e, fact.Booking, fact.Side, func(b *Booking, a Actor) string { return f.cancel(e, b, a, fact) })
 	case *BookingArrivedOn:
-		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return b.arrive(e, a, fact.On) })
+		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string {
+			return f.orNote(e, b, a, b.arrive(e, a, fact.On), &StayNoted{Came: fact.On})
+		})
 	case *BookingLeftOn:
-		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return b.leave(e, a, fact) })
+		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string {
+			return f.orNote(e, b, a, b.leave(e, a, fact), &StayNoted{Left: fact.On})
+		})
 	case *BookingNoShowed:
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return b.noShow(e, a) })
 	case *BookingMovedTo:
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return b.moveOn(e, a, fact) })
+	case *PartyBriefed:
+		outcome, why = f.act(e, fact.About, SideGuest, func(b *Booking, _ Actor) string { b.brief.take(e, fact); return "" })
 	case *BookingWayIn:
 		outcome, why = f.act(e, fact.Booking, SideHost, func(b *Booking, _ Actor) string { return b.tellWayIn(e) })
 	case *RightToRentSeen:

@@ -52,11 +52,15 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 	case state == StateArrived && c.Dates.From != b.Dates.From:
 		return Errorf(Refused, "The guest has arrived, so the first night stays %s. Change the day of leaving.", b.Dates.From.Long()).On("dates")
 	case state == StateArrived && c.Dates.To <= max(b.ArrivedOn, now.Date()-1):
-		return Errorf(Refused, "That day is past. Mark the departure instead.").On("dates")
+		return Errorf(Refused, "That day is past. Mark the departure instead.").On("dates").
+			Offering(v, Way{Label: "Mark the departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
 	case state != StateArrived && c.Dates != b.Dates && c.Dates.From < now.Date():
 		return Errorf(Invalid, "The first night, %s, is in the past. Choose a date from today on.", c.Dates.From.Long()).On("dates")
 	case c.Week <= 0, c.Week > b.Week && !had:
-		return Errorf(Refused, "The rent can be lowered, or set to one that the room was listed at. List the room at %s first.", c.Week.Week()).On("rent")
+		if _, err := v.System().checkRent(c.Week, &r.Facts, now.Date()); CodeOf(err) == OverCap {
+			return err
+		}
+		return Errorf(Refused, "The rent can be lowered, or set to one that the room was listed at. Its host has to list the room at %s first.", c.Week.Week()).On("rent")
 	}
 	if err := r.checkFree(c.Dates, b.ID, now.Date()); err != nil {
 		return err

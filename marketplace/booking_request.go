@@ -31,7 +31,7 @@ func (c DraftBooking) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if r.Week == 0 {
-		return nil, Errorf(Refused, "This room has no rent yet, so it cannot be asked for.")
+		return nil, Errorf(Refused, "This room has no rent yet, so it cannot be asked for. Ask its host to set one.")
 	}
 	d, err := p.draft(v, r, c.Dates, c.Note)
 	if err != nil {

@@ -76,7 +76,7 @@ func (c ErasePerson) Decide(v View) ([]Draft, error) {
 	}
 	return erase(v, c.Person, func(e *Entry) bool {
 		switch e.Fact.(type) {
-		case *BookingDrafted, *BookingRequested, *StayNoted, *PairingAskedFor:
+		case *BookingDrafted, *BookingRequested, *StayNoted, *PartyBriefed, *PairingAskedFor:
 			return false // who is meant to come
 		}
 		return e.Subject != sys.ID || e.Ref == p.Name
@@ -100,6 +100,8 @@ func (c EraseSubject) Decide(v View) ([]Draft, error) {
 			return e.Subject == c.Subject || slices.Contains(fact.Facts.People, c.Subject)
 		case *BookingRequested:
 			return e.Subject == c.Subject || slices.Contains(fact.Facts.People, c.Subject)
+		case *PartyBriefed:
+			return e.Subject == c.Subject || slices.Contains(fact.People, c.Subject)
 		case *StayNoted:
 			return e.Subject == c.Subject || slices.Contains(fact.Facts.People, c.Subject)
 		case *PairingAskedFor:

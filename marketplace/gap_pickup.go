@@ -13,7 +13,7 @@ func (p *plan) pickupGaps(s Span) []Gap {
 	var meets *PlannedPickup
 	for i := range p.pickups {
 		switch h := &p.pickups[i]; {
-		case h.State == PairingDone:
+		case h.State == PairingDone && (h.At >= f.At || !p.elsewhere(h)):
 			return nil
 		case h.expects(s) && !p.elsewhere(h):
 			if meets == nil || meets.State != PairingAccepted {

@@ -235,3 +235,17 @@ func TestWhatSomebodyWroteOutlivesTheirPart(t *testing.T) {
 		t.Errorf("the newcomer of a lead who has left is %+v", a)
 	}
 }
+
+func TestChecksOfAnOlderVersionRunOut(t *testing.T) {
+	p := newPlanned(t)
+	first := p.Room(p.RoomIDs()[0])
+	for _, w := range p.Written() {
+		if w.Entry.Ref != first.Text {
+			continue
+		}
+		alone := p.host.Write(marketplace.Draft{Fact: w.Entry.Fact, Private: w.Private})[0] // without room.checked
+		if got := p.Room(marketplace.SubjectOf(alone)).CheckedUntil; got.IsZero() || got != first.CheckedUntil {
+			t.Errorf("got %s, want %s", got, first.CheckedUntil)
+		}
+	}
+}

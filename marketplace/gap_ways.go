@@ -46,7 +46,8 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 	case CauseNotCome:
 		return []Way{
 			{Label: "See the arrival", Do: ChangeArrival{Arrival: a.ID}, Open: true},
-			{Label: "They will not come", Do: CloseArrival{Arrival: a.ID, Reason: ReasonArrivalCancelled}}, arranged,
+			{Label: "They will not come", Do: CloseArrival{Arrival: a.ID, Reason: ReasonArrivalCancelled}},
+			arranged,
 		}
 	case CauseMoved:
 		return append(g.proposal(v, a), ways...)

@@ -101,6 +101,7 @@ var kinds = func() map[string]kind {
 	add(of[ArrivalReopened](AggregateArrival, false))
 	add(of[ArrivalStep](AggregateArrival, false))
 	add(of[RecordEdited](AggregateUnknown, false)) // its record says what it is
+	add(of[PartyBriefed](AggregateUnknown, false))
 	add(of[OfferMade](AggregateOffer, true))
 	add(of[OfferChanged](AggregateOffer, false))
 	add(of[OfferMoved](AggregateOffer, false))

@@ -89,6 +89,8 @@ func (f *offerFold) apply(e *Entry, actor Actor) (Outcome, string) {
 		return f.change(e, actor, &fact.Facts)
 	case *RecordEdited:
 		return f.merger.judge(e)
+	case *PartyBriefed:
+		return f.brief(e, actor, fact)
 	case *OfferMoved:
 		return f.move(e, actor, fact)
 	case *PairingAskedFor:

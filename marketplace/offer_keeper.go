@@ -103,33 +103,45 @@ func (f *offerFold) claim(e *Entry, p *Pairing) (Outcome, string) {
 // yields tells whether a no stands that a keeper's yes outweighs.
 func (p *Pairing) yields() bool { return p.State == PairingDeclined && !p.keeperSaidNo }
 
-// Duties is what this device, where it keeps the offer's places, must log by itself now: that it has taken them up, and
+// Duties is what this device must log by itself about the offer now: as its keeper, and for the leads of its guests.
+func (o *Offer) Duties(v View) ([]Draft, error) {
+	if inherits(v, o.Keeper) {
+		return HandOffer{Offer: o.ID, To: v.Actor().Device}.Decide(v)
+	}
+	if due := o.keeperDuties(v); len(due) > 0 {
+		return due, nil
+	}
+	return o.briefsDue(v)
+}
+
+// keeperDuties is what this device, where it keeps the offer's places, must log by itself now: that it has taken them up, and
 // answers to what earlier keepers accepted. It is empty when nothing is due. While the offer holds entries that this
 // version cannot read, no place is taken.
-func (o *Offer) Duties(v View) ([]Draft, error) {
+func (o *Offer) keeperDuties(v View) []Draft {
 	if v.Actor().Device != o.Keeper {
-		return nil, nil
+		return nil
 	}
 	if !o.Kept.Begun {
 		if !o.Kept.mayBegin(v) {
-			return nil, nil
+			return nil
 		}
-		return []Draft{{Subject: o.ID, Fact: &OfferBegan{Opened: o.Kept.Opened}}}, nil
+		return []Draft{{Subject: o.ID, Fact: &OfferBegan{Opened: o.Kept.Opened}}}
 	}
 	if o.NeedsNewer {
-		return nil, nil
+		return nil
 	}
 	for _, p := range o.Pairings {
 		if p.Claim.IsZero() {
 			continue
 		}
 		// One at a time: each takes a place that decides the next.
-		if freed := o.freeEnded(); o.holds-len(freed) < o.Facts.Capacity {
-			return append(freed, Draft{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Accept: true}}), nil
+		freed := o.freeEnded()
+		if raised, err := o.raise(v, len(freed)); err == nil && !o.fullFor(v, p) {
+			return append(append(freed, raised...), Draft{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Accept: true}})
 		}
-		return []Draft{{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Reason: ReasonTooBusy}}}, nil
+		return []Draft{{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Reason: ReasonTooBusy}}}
 	}
-	return nil, nil
+	return nil
 }
 
 // HandOffer lets another device keep an offer's places: one of the same person's, of the volunteer's, or of somebody of

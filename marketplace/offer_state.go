@@ -45,10 +45,37 @@ func (o *Offer) Busy(at Instant, except ID) bool {
 	return n >= o.Means
 }
 
+// BuddyDays is how far apart two newcomers must begin for one place of a buddy to serve both: twelve weeks.
+const BuddyDays = 12 * 7
+
+// fullFor tells whether the volunteer has no place at the time of a pairing. A buddy's time begins with the landing, or with
+// the question where that is later.
+func (o *Offer) fullFor(v View, p *Pairing) bool {
+	if o.Facts.Kind != OfferBuddy {
+		return o.Busy(p.Facts.At, p.ID)
+	}
+	begins := func(p *Pairing) Date {
+		if a, err := v.Arrival(p.Facts.Arrival); err == nil {
+			return max(a.Facts.At, p.AskedAt).Date()
+		}
+		return p.AskedAt.Date()
+	}
+	n, on := 0, begins(p)
+	for _, other := range o.Pairings {
+		if other.ID == p.ID || other.State != PairingAccepted {
+			continue
+		}
+		if apart := begins(other) - on; max(apart, -apart) < BuddyDays {
+			n++
+		}
+	}
+	return n >= o.Means
+}
+
 // raise makes room for a yes at another time than those before it. Every version counts places all at once, so where they
 // are taken the keeper first raises the capacity to the most there is; the last smaller number is what the volunteer meant.
 func (o *Offer) raise(v View, freed int) ([]Draft, error) {
-	if !o.Facts.Kind.OneOff() || o.holds-freed < o.Facts.Capacity {
+	if o.holds-freed < o.Facts.Capacity {
 		return nil, nil
 	}
 	facts := o.Facts.clone()

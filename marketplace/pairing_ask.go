@@ -54,20 +54,14 @@ func (c AskVolunteer) Decide(v View) ([]Draft, error) {
 	if c.At.IsZero() && o.Facts.Kind == OfferPickup {
 		c.At = a.Facts.At
 	}
-	if err := c.fits(o, a, v.Now()); err != nil {
+	if err := c.fits(v, o, a); err != nil {
 		return nil, err
 	}
 	note, err := tidy("note", c.Note, MaxProse)
 	if err != nil {
 		return nil, err
 	}
-	opened, err := a.Opened(v.Opened)
-	if err != nil {
-		return nil, err
-	}
-	p := PersonalOf(opened)
-	p.Note, p.Reference = note, ""
-	fields, err := p.fields()
+	fields, _, err := a.forVolunteer(v, note)
 	if err != nil {
 		return nil, err
 	}
@@ -76,11 +70,7 @@ func (c AskVolunteer) Decide(v View) ([]Draft, error) {
 		Fact: &PairingAskedFor{
 			Arrival: a.ID, GuestOrg: a.Facts.Org, Lead: v.Actor().Person, At: c.At, Deadline: c.deadline(a, v.Now()),
 		},
-		Private: Private{Seal: []Seal{{
-			Class:  ClassB,
-			To:     []Audience{{Ring: RingPerson, Person: o.Facts.Volunteer}, {Ring: RingLeads, Org: a.Facts.Org}},
-			Fields: fields,
-		}}},
+		Private:     o.sealed(a.Facts.Org, fields),
 		DeleteAfter: DateOf(v.Now()) + PairingKept,
 	}), nil
 }
@@ -97,13 +87,19 @@ func (c AskVolunteer) deadline(a *Arrival, now time.Time) Instant {
 }
 
 // fits says in a sentence where the question is more than what the volunteer offers.
-func (c AskVolunteer) fits(o *Offer, a *Arrival, now time.Time) error {
+func (c AskVolunteer) fits(v View, o *Offer, a *Arrival) error {
+	now := v.Now()
+	if v.System().HasLeft(o.Facts.Volunteer, 0) {
+		return Errorf(Refused, "This volunteer no longer takes part. Ask another.")
+	}
 	o = o.without(c.Instead)
 	f := &o.Facts
 	switch state := o.StateAt(InstantOf(now)); state {
 	case OfferOpen:
 	case OfferFull:
-		return Errorf(Refused, "This volunteer already looks after as many people as they can. Ask another.")
+		if o.fullFor(v, &Pairing{Facts: PairingAskedFor{Arrival: a.ID}, AskedAt: InstantOf(now)}) {
+			return Errorf(Refused, "This volunteer already looks after as many people as they can. Ask another.")
+		}
 	case OfferLapsed:
 		return Errorf(Refused, "The volunteer has not confirmed this offer for %d days. Ask another, or ask them to confirm it.", OfferLasts)
 	default:
@@ -111,7 +107,8 @@ func (c AskVolunteer) fits(o *Offer, a *Arrival, now time.Time) error {
 	}
 	for _, p := range o.Pairings {
 		if s := p.StateAt(InstantOf(now)); p.Facts.Arrival == a.ID && (s == PairingAsked || s == PairingAccepted) {
-			return Errorf(Refused, "This volunteer was asked for this arrival already. Wait for the answer, or take the question back.")
+			return Errorf(Refused, "This volunteer was asked for this arrival already. Wait for the answer, or take the question back.").
+				Offering(v, p.takingBack(ReasonPlansChanged))
 		}
 	}
 	at := c.At

@@ -24,7 +24,11 @@ func (c AnswerPairing) Decide(v View) ([]Draft, error) {
 	case PairingExpired:
 		return nil, Errorf(Refused, "The answer was due by %s, so the lead will have asked somebody else. There is nothing to do.", p.Facts.Deadline)
 	default:
-		return nil, Errorf(Refused, "This was answered already: %s.", state.Label())
+		e := Errorf(Refused, "This was answered already: %s.", state.Label())
+		if c.Accept {
+			return nil, e
+		}
+		return nil, e.Instead(v, p.takingBack(c.Reason))
 	}
 	if !p.Claim.IsZero() {
 		return nil, Errorf(Refused, "This was accepted on the computer that kept the offer before. The one that keeps it now looks by itself whether there is a place.")
@@ -35,14 +39,17 @@ func (c AnswerPairing) Decide(v View) ([]Draft, error) {
 		return []Draft{answer}, nil
 	}
 	if o.Keeper != v.Actor().Device {
-		return nil, Errorf(Refused, "This offer is kept on another computer. Say yes there, or hand the offer to this one first.")
+		return nil, Errorf(Refused, "This offer is kept on another computer.").Instead(v,
+			Way{Label: "Keep it on this computer", Say: "Say yes there, or hand the offer to this one first.", Do: HandOffer{Offer: o.ID, To: v.Actor().Device}},
+			Way{Label: "Take the offer over", Say: "Say yes there, or take the offer over first.", Do: TakeOffer{Offer: o.ID}},
+			Way{Say: "Say yes there. Where that computer is lost, ask a registrar to take the offer over.", Open: true})
 	}
 	if !o.Kept.Begun {
 		return nil, Errorf(Refused, "What the computer that kept this offer before said yes to has not all come here yet. Connect this computer to the others, then answer.")
 	}
 	freed := o.freeEnded()
 	switch {
-	case !o.Busy(p.Facts.At, p.ID):
+	case !o.fullFor(v, p):
 	case o.Facts.Kind.OneOff():
 		return nil, Errorf(Refused, "You said yes to %d at about that time already, as many as you offered. Raise the number first, or say no.", o.Means)
 	default:
@@ -69,6 +76,10 @@ func (o *Offer) freeEnded() []Draft {
 		drafts = append(drafts, d)
 	}
 	return drafts
+}
+
+func (p *Pairing) takingBack(why Reason) Way {
+	return Way{Label: "Take it back", Say: "You can take it back.", Do: TakeBackPairing{Pairing: p.ID, Reason: why}}
 }
 
 // TakeBackPairing withdraws the question, or a pairing that was accepted: the lead's or the volunteer's.
@@ -108,7 +119,7 @@ func (c FinishPairing) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case p.State != PairingAccepted:
-		return nil, Errorf(Refused, "Only what was accepted can end. This stands at: %s.", p.StateAt(InstantOf(v.Now())).Label())
+		return nil, Errorf(Refused, "Only what was accepted can end. This stands at: %s.", p.StateAt(InstantOf(v.Now())).Label()).Instead(v, p.takingBack(ReasonOther))
 	case !slices.Contains(o.Facts.Kind.Endings(), c.To):
 		return nil, Errorf(Invalid, "%s cannot end like that. Choose %s.", o.Facts.Kind.Label(), labelsOf(o.Facts.Kind.Endings())).On("to")
 	case !c.On.Valid() || c.On > today:
@@ -146,7 +157,8 @@ func (c LogContact) Decide(v View) ([]Draft, error) {
 	case o.Facts.Kind.OneOff():
 		return nil, Errorf(Refused, "%s happens once: say that it is done instead.", o.Facts.Kind.Label())
 	case p.State != PairingAccepted && p.State != PairingEnded:
-		return nil, Errorf(Refused, "The volunteer has not accepted, so there is no contact to record.")
+		return nil, Errorf(Refused, "The volunteer has not accepted, so there is no contact to record.").
+			Instead(v, Way{Label: "Say yes", Say: "Say yes first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
 	case !c.On.Valid() || c.On > today:
 		return nil, Errorf(Invalid, "Give the day of the contact, today or earlier.").On("on")
 	case c.How > ContactMissed:

@@ -6,6 +6,7 @@ type OfferFilter struct {
 	Mine     bool
 	Language string
 	On       Date // available on that date
+	Begins   Date // the landing of the newcomer, around which a buddy must have a place
 	Outcode  string
 	Airport  string
 	OpenOnly bool
@@ -51,6 +52,10 @@ type PairingRow struct {
 	Arrival   ID
 	Guest     string
 	Flight    string
+	Airport   string
+	Terminal  string
+	Phone     string // the guest's
+	Note      string // from the lead
 	Volunteer string
 	State     PairingState
 	Reason    Reason
@@ -58,4 +63,21 @@ type PairingRow struct {
 	Deadline  Instant
 	Contacts  []ContactLogged
 	Side      Side // SideHost: the volunteer; SideGuest: the lead
+}
+
+// Details is what a volunteer needs in order to meet the guest, beside name and time.
+func (p *PairingRow) Details() (all []string) {
+	add := func(label, value string) {
+		if value != "" {
+			all = append(all, label+value)
+		}
+	}
+	if p.Kind == OfferPickup {
+		add("flight ", p.Flight)
+		add("", p.Airport)
+		add("terminal ", p.Terminal)
+	}
+	add("telephone ", p.Phone)
+	add("note: ", p.Note)
+	return all
 }

@@ -34,6 +34,7 @@ const (
 	TaskAwaitKeeper      TaskKind = "await_keeper"       // a host or registrar: a yes waits for the computer that keeps the calendar
 	TaskRenewCheck       TaskKind = "renew_check"        // a host: a safety check runs out
 	TaskCorrectStay      TaskKind = "correct_stay"       // a lead: a night counts in two rooms
+	TaskImportedTwice    TaskKind = "imported_twice"     // a lead: one room has two guests, or one guest two beds
 )
 
 // Task is one thing that needs this person.

@@ -83,7 +83,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 	}
 	drafts := []Draft{{Subject: r.ID, Fact: &RoomChanged{Facts: facts}, Private: private}, edited}
 	if c.Safety != nil {
-		drafts = append(drafts, checkedDrafts(r.ID, r.CheckedUntil, *c.Safety)...)
+		drafts = append(drafts, checkedDrafts(r.ID, r.CheckedUntil, c.Safety.until(facts.NeedsElectricalReport(declared.Premises)))...)
 	}
 	drafts = append(drafts, declared.drafts(r.ID, r.Declared())...)
 	return orderPrice(v.System(), r, facts.Area, priced, drafts, today)
@@ -139,7 +139,7 @@ func orderPrice(sys *System, r *Room, area string, priced, change []Draft, today
 		return append(priced, change...), nil
 	}
 	if outcome, _ := underCap(sys, r.Cap, area, r.Week, today); r.Week > 0 && outcome != Applied {
-		return nil, Errorf(Refused, "The rent was set under an earlier cap, which does not allow it in %s. Set the rent again first.", clip(area)).On("area")
+		return nil, Errorf(Refused, "The rent was set under an earlier cap, which does not allow it in %s. Set the rent again first, within the present cap of the area that the room leaves.", clip(area)).On("area")
 	}
 	return append(change, priced...), nil
 }
@@ -183,7 +183,7 @@ func roomToChange(v View, id ID) (*Room, error) {
 		if r.Facts.Host.IsZero() {
 			return nil, Errorf(NotAllowed, "Only a lead of %s or a coordinator changes this room until its host claims it.", r.Facts.HostOrg)
 		}
-		return nil, Errorf(NotAllowed, "Only its host changes this room. Write to them.")
+		return nil, Errorf(NotAllowed, "Only its host changes this room. Ask them or, where they cannot be reached, a coordinator to suspend it.")
 	}
 	return r, nil
 }

@@ -4,6 +4,9 @@ package marketplace
 // and for its host. It is empty when nothing is due; what is due may make more due once it is folded.
 func (r *Room) Duties(v View) ([]Draft, error) {
 	device := v.Actor().Device
+	if inherits(v, r.Keeper) {
+		return HandKeeper{Room: r.ID, To: device}.Decide(v)
+	}
 	if device == r.Keeper && !r.Kept.Begun && !r.Kept.mayBegin(v) {
 		return nil, nil
 	}
@@ -20,24 +23,38 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 			return due, err
 		}
 	}
+	if due, err := r.checksDue(v); err != nil || len(due) > 0 {
+		return due, err
+	}
+	if due, err := r.briefsDue(v); err != nil || len(due) > 0 {
+		return due, err
+	}
 	return r.wayInDue(v)
 }
 
 // wayInDue tells the guest's side how to come to the door, where whoever accepted could not, and again once the host has
-// given another address.
+// given another address or the guest has gone to another trust.
 func (r *Room) wayInDue(v View) ([]Draft, error) {
 	var due []Draft
 	var said Instant // when the address was last given
-	if !r.Facts.Home.IsZero() && r.Facts.Host == v.Actor().Person {
+	changed, mine := false, !r.Facts.Host.IsZero() && r.Facts.Host == v.Actor().Person
+	if !r.Facts.Home.IsZero() && mine {
 		switch h, err := v.Home(r.Facts.Home); {
 		case err == nil:
-			said = h.Said
+			said, changed = h.Said, SubjectOf(h.Last) != h.ID
 		case CodeOf(err) != NotFound:
 			return nil, err
 		}
 	}
 	for _, b := range r.Bookings {
-		anew := b.promised() && said > max(b.AcceptedAt, b.ConsentAt, b.WayInAt) && b.Dates.To > DateOf(v.Now())
+		anew, org := false, b.Facts.GuestOrg
+		if mine && b.promised() && b.Dates.To > DateOf(v.Now()) {
+			since, told := said, max(b.AcceptedAt, b.ConsentAt, b.WayInAt)
+			if a, err := v.Arrival(b.Facts.People[0]); err == nil && a.Facts.Org != org {
+				org, since, anew = a.Facts.Org, max(since, a.orgSince), b.WayIn.IsZero()
+			}
+			anew = anew || min(since, InstantOf(v.Now())) > told || changed && said == told && b.WayIn.IsZero()
+		}
 		if !anew && !r.owesWayIn(v.System(), b, v.Actor()) {
 			continue
 		}
@@ -47,6 +64,9 @@ func (r *Room) wayInDue(v View) ([]Draft, error) {
 		}
 		if len(private.Seal) == 0 {
 			return nil, nil // nothing is known here either
+		}
+		if org != b.Facts.GuestOrg {
+			private.Seal[0].To = append(private.Seal[0].To, Audience{Ring: RingLeads, Org: org})
 		}
 		due = append(due, Draft{
 			Subject: r.ID, Fact: &BookingWayIn{Booking: b.ID}, Private: private, DeleteAfter: min(b.Facts.Dates.To+BookingKept, MaxDate),

@@ -208,7 +208,7 @@ func TestSetInstantRulesIsRefused(t *testing.T) {
 		rules marketplace.RoomRules
 		want  string
 	}{
-		{"by a lead", m.lead, marketplace.RoomRules{}, "Only its host changes this room. Write to them."},
+		{"by a lead", m.lead, marketplace.RoomRules{}, "Only its host changes this room. Ask them or, where they cannot be reached, a coordinator to suspend it."},
 		{"the wrong way round", m.host, marketplace.RoomRules{MinNights: 9, MaxNights: 8}, "The least number of nights, 9, is more than the most, 8. Correct one of them."},
 		{"nights below none", m.host, marketplace.RoomRules{MinNights: -1}, "A stay has from 1 to 1,200 nights. Choose numbers within that, or none."},
 		{"notice of years", m.host, marketplace.RoomRules{NoticeDays: 1000}, "Notice is from 0 to 366 days. Choose a number within that."},

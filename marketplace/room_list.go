@@ -67,7 +67,7 @@ func (c ListRoom) Decide(v View) ([]Draft, error) {
 	}
 	listed := Draft{Fact: fact, Private: Private{Text: text, Seal: facts.sealed(contact, safety)}}
 	id := SubjectOf(v.Next(0))
-	return slices.Concat([]Draft{listed}, checkedDrafts(id, 0, c.Safety), c.Declared.drafts(id, Declaration{})), nil
+	return slices.Concat([]Draft{listed}, checkedDrafts(id, 0, c.Safety.until(report)), c.Declared.drafts(id, Declaration{})), nil
 }
 
 // answered is the guards that the facts meet. An organisation vouches for its own rooms.

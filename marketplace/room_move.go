@@ -90,9 +90,9 @@ func (c ClaimRoom) Decide(v View) ([]Draft, error) {
 	sys, actor, today := v.System(), v.Actor(), DateOf(v.Now())
 	switch {
 	case !r.Facts.Host.IsZero():
-		return nil, Errorf(Refused, "This room has a host already. If it is yours, ask your coordinator.")
+		return nil, Errorf(Refused, "This room has a host already. If it is yours, ask your coordinator to suspend this listing, and list the room yourself.")
 	case r.Facts.Supply != SupplyHome:
-		return nil, Errorf(Refused, "This room is %s's own and has no host.", r.Facts.HostOrg)
+		return nil, Errorf(Refused, "This room is %s's own and has no host, so there is nothing to claim.", r.Facts.HostOrg)
 	case !actor.Roles.Has(RoleHost):
 		return nil, Errorf(NotAllowed, "You are not recorded as a host yet. Ask your registrar to add that role.")
 	case !sys.belongs(actor, r.Facts.HostOrg, today):

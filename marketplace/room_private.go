@@ -119,7 +119,7 @@ func (s RoomSafety) guards(report bool) (g Guards) {
 
 // CheckAge refuses a gas check that has run out, and an electrician's report likewise where one is needed.
 func (s RoomSafety) CheckAge(report bool, today Date) error {
-	if until := s.until(); !until.IsZero() && until < today {
+	if until := s.until(false); !until.IsZero() && until < today {
 		return Errorf(Invalid, "The gas check of %s is more than a year old. A Gas Safe engineer checks gas every year: give the date of the new check.", s.Gas.Long()).On("gas check")
 	}
 	if every := RuleOn("electrical_check_every", today); report && s.Electrical.Valid() && afterRule(s.Electrical, every.Key) < today {

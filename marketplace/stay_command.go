@@ -93,7 +93,8 @@ func (c MarkLeft) Decide(v View) ([]Draft, error) {
 	switch {
 	case b.ArrivedOn.IsZero() && (b.State == StateConfirmed || b.State != StateDraft && b.Dates.From <= today):
 		return nil, Errorf(Refused, "Nobody has said that the guest arrived.").Instead(v,
-			Way{Label: "Mark the arrival", Say: "Mark the arrival first.", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}})
+			Way{Label: "Mark the arrival", Say: "Mark the arrival first.", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}},
+			Way{Label: "Cancel it", Say: "Cancel it if they will not come.", Do: CancelBooking{Booking: b.ID, Reason: c.Reason}})
 	case b.ArrivedOn.IsZero():
 		return nil, b.refuse(v, r)
 	case c.On < b.ArrivedOn:

@@ -24,6 +24,8 @@ type marked struct {
 type noted struct {
 	came, left Date
 	on         Date
+	by         Ref // the newest note
+	at         Instant
 	extra      []Range // nights beyond those that the calendar held for it
 }
 
@@ -86,6 +88,21 @@ func (f *roomFold) note(e *Entry, b *Booking, a Actor, fact *StayNoted) string {
 	return ""
 }
 
+// orNote takes a mark as a note where it failed, with why, because the booking was ended or moved meanwhile on another computer.
+// The guest was there all the same.
+func (f *roomFold) orNote(e *Entry, b *Booking, a Actor, why string, fact *StayNoted) string {
+	moved := b.Dates != b.Facts.Dates
+	ended := b.State == StateCancelled || b.State == StateNoShow || b.State == StateConflict
+	if why == "" || !moved && !ended || b.ConfirmedAt.IsZero() || fact.Came.IsZero() && b.stay(f.notes[b.ID]).Nights() <= 0 {
+		return why
+	}
+	// A note by the same act stands right before the mark, and has the real day.
+	if n := f.notes[b.ID]; n != nil && n.by.Device == e.Ref.Device && n.by.Seq+2 >= e.Ref.Seq && n.at == e.Clock.Instant() || f.note(e, b, a, fact) != "" {
+		return why
+	}
+	return ""
+}
+
 func (f *roomFold) answer(e *Entry, b *Booking, fact *StayNoted) {
 	n := f.notes[b.ID]
 	if n == nil {
@@ -101,7 +118,7 @@ func (f *roomFold) answer(e *Entry, b *Booking, fact *StayNoted) {
 	if !fact.Left.IsZero() {
 		n.left = fact.Left
 	}
-	n.on = max(n.on, e.date())
+	n.on, n.by, n.at = max(n.on, e.date()), e.Ref, e.Clock.Instant()
 	f.noted = append(f.noted, noteAt{b, *n})
 	f.dateNights(e, b)
 }

@@ -169,3 +169,35 @@ func TestEachNightOnce(t *testing.T) {
 	l.refused(l.lead, marketplace.RequestBooking{Room: l.room, Arrivals: []marketplace.ID{ada}, Dates: night}, marketplace.NotFree)
 	l.CheckRefold(3, 10)
 }
+
+func TestAnArrivalOutlastsAChangeOfPlanMadeApart(t *testing.T) {
+	for name, change := range map[string]func(*planned){
+		"cancelled": func(p *planned) { p.host.Do(marketplace.CancelBooking{Booking: p.booking}) },
+		"moved":     func(p *planned) { p.host.Do(marketplace.AnswerChange{Booking: p.booking, Agree: true}) },
+	} {
+		for _, first := range []bool{true, false} {
+			p := newPlanned(t)
+			p.AdvanceTo(p.dates.From)
+			p.lead.Do(marketplace.ProposeChange{Booking: p.booking, Dates: marketplace.Range{From: p.dates.From + 1, To: p.dates.To}})
+			p.lead.Offline()
+			if p.Later(); first {
+				change(p)
+			}
+			p.Later()
+			p.lead.Do(marketplace.MarkArrived{Booking: p.booking})
+			if p.Later(); !first {
+				change(p)
+			}
+			p.AdvanceTo(p.dates.From + 3)
+			p.lead.Do(marketplace.MarkLeft{Booking: p.booking})
+			p.lead.Online()
+			nights := 0
+			for _, s := range marketplace.StaysOf(p.System(), p.Room(p.RoomIDs()[0]), p.Today()+9) {
+				nights += s.Slept.Nights()
+			}
+			if nights != 3 {
+				t.Errorf("%s, before the arrival %v: got %d nights, want 3", name, first, nights)
+			}
+		}
+	}
+}

@@ -14,7 +14,7 @@ type Way struct {
 // Instead says what to do instead of what was refused: the first of the ways that would be accepted as things stand. So no
 // refusal sends anybody to another.
 func (e *Error) Instead(v View, ways ...Way) *Error {
-	if e.Offering(v, ways...); e.Way != nil {
+	if e.Offering(v, ways...).Way != nil {
 		e.Way.Say = cmp.Or(e.Way.Say, e.Way.Label+".")
 		e.Message += " " + e.Way.Say
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -29,12 +30,18 @@ type pairingOut struct {
 	At        string `json:"at,omitempty"`
 	Deadline  string `json:"deadline,omitempty"`
 	Contacts  int    `json:"contacts"`
+	Flight    string `json:"flight,omitempty"`
+	Airport   string `json:"airport,omitempty"`
+	Terminal  string `json:"terminal,omitempty"`
+	Phone     string `json:"phone,omitempty"`
+	Note      string `json:"note,omitempty"`
 }
 
 func pairingRow(r *marketplace.PairingRow) pairingOut {
 	return pairingOut{
 		Pairing: r.Pairing.String(), Offer: r.Offer.String(), Kind: r.Kind.String(), State: r.State.String(), Arrival: idText(r.Arrival), Guest: r.Guest,
 		Volunteer: r.Volunteer, At: instant(r.At), Deadline: instant(r.Deadline), Contacts: len(r.Contacts),
+		Flight: r.Flight, Airport: r.Airport, Terminal: r.Terminal, Phone: r.Phone, Note: r.Note,
 	}
 }
 
@@ -45,9 +52,9 @@ func showPairings(p *paper, rows []marketplace.PairingRow) {
 		if !r.At.IsZero() {
 			at = r.At.String()
 		}
-		cells = append(cells, []string{short(r.Pairing), r.Kind.Label(), r.State.Label(), r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts))})
+		cells = append(cells, []string{short(r.Pairing), r.Kind.Label(), r.State.Label(), r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts)), strings.Join(r.Details(), ", ")})
 	}
-	table(p, "PAIRING|KIND|STATE|GUEST|VOLUNTEER|WHEN|CONTACTS", cells)
+	table(p, "PAIRING|KIND|STATE|GUEST|VOLUNTEER|WHEN|CONTACTS|DETAILS", cells)
 }
 
 // Run lists them.

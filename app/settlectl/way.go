@@ -60,6 +60,8 @@ func typed(c marketplace.Command) string {
 		return words("book accept", short(c.Booking))
 	case marketplace.ConfirmBooking:
 		return words("book confirm", short(c.Booking))
+	case marketplace.DeclineBooking:
+		return words("book decline", short(c.Booking), "--reason "+c.Reason.String())
 	case marketplace.WithdrawBooking:
 		return words("book withdraw", short(c.Booking))
 	case marketplace.CancelBooking:

@@ -30,7 +30,7 @@ func (w *world) checkRoom(r *marketplace.Room) {
 		if accepted(b) && (b.Held.From > b.Dates.From || b.Held.To < b.Dates.To) {
 			w.fail("%v for %v, but holding %v", b.State, b.Dates, b.Held)
 		}
-		if !b.ConfirmedAt.IsZero() && b.AcceptedAt.IsZero() || !b.ArrivedOn.IsZero() && b.ConfirmedAt.IsZero() {
+		if !b.ConfirmedAt.IsZero() && b.AcceptedAt.IsZero() || !b.ArrivedOn.IsZero() && b.ConfirmedAt.IsZero() && b.Noted == nil {
 			w.fail("a step was left out: %+v", b)
 		}
 	}

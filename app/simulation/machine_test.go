@@ -299,6 +299,9 @@ func (m *machine) settle() {
 // concerned tells whether the machine may have duties about a room: asking them is
 // much of the work otherwise.
 func (m *machine) concerned(r *marketplace.Room) bool {
+	if !m.book.sys.Replacement(r.Facts.Host).IsZero() || m.book.sys.Devices[r.Keeper] != nil && m.book.sys.Devices[r.Keeper].Revoked {
+		return true
+	}
 	a, _ := m.book.sys.ActorOf(m.id())
 	return r.Keeper == m.id() || r.Facts.Host == a.Person || slices.ContainsFunc(r.Bookings, func(b *marketplace.Booking) bool { return b.AcceptedBy == a.Person })
 }

@@ -250,6 +250,7 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	}
 	bare := a.was == marketplace.AggregateUnknown
 	a.was = f.kind
+	t.watchTwins(ctx, &f, bare)
 	if f.room != nil {
 		t.kept[a.subject] = f.room
 	}

@@ -86,6 +86,9 @@ func (s *Store) fillRing(ctx context.Context, q querier, sys *marketplace.System
 		r := &rings[i]
 		id := ringID(r)
 		if !belongs(actor, r.For) {
+			if _, had := known[id]; had {
+				s.people.clear()
+			}
 			continue
 		}
 		if key, open := known[id]; open {
@@ -170,7 +173,7 @@ func (s *Store) opened(ctx context.Context, q querier, ref marketplace.Ref) (map
 			return fields, err
 		}
 	}
-	p, ok, err := s.private(ctx, q, row)
+	p, ok, err := s.openable(ctx, q, row)
 	if err != nil || !ok {
 		return map[marketplace.Field]string{}, err
 	}

@@ -108,7 +108,7 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 	}
 	news, _ := b.News()
 	rows = bookingRows{id: b.ID, people: b.Facts.People, row: row{
-		b.Began, orNull(r.Facts.Host), r.Facts.HostOrg, b.Facts.GuestOrg, group, b.Facts.Lead, first,
+		b.NamesIn(), orNull(r.Facts.Host), r.Facts.HostOrg, b.Facts.GuestOrg, group, b.Facts.Lead, first,
 		max(len(b.Facts.People), 1), b.Dates.From, b.Dates.To, b.Week, b.State, b.Lapses(), b.Held.From, b.Held.To, b.ArrivedOn, b.LeftOn,
 		len(b.RightToRent) > 0, b.Via, b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt,
 	}}

@@ -2,8 +2,9 @@ package sqlite
 
 import (
 	"context"
-	"encoding/json"
+	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 )
@@ -106,8 +107,12 @@ func plannedArrival(ctx context.Context, q querier, id marketplace.ID) (a market
 	f := &a.Facts
 	_, err = one(ctx, q, `SELECT arrival, org, route, at, airport, nights, closed, lands_since, airport_since, arranged FROM arrival WHERE arrival = `+numberOf, []any{id},
 		&row, &f.Org, &f.Route, &f.At, &f.Airport, &f.Nights, &a.Closed, &a.LandsSince, &a.AirportSince, &arranged)
-	if err == nil && arranged != "" {
-		err = json.Unmarshal([]byte(arranged), &a.Arranged)
+	for line := range strings.Lines(arranged) {
+		var x marketplace.Arrangement
+		if _, err := fmt.Sscan(line, &x.Gap, &x.Days.From, &x.Days.To); err != nil {
+			return a, row, err
+		}
+		a.Arranged = append(a.Arranged, x)
 	}
 	return a, row, err
 }
@@ -156,15 +161,17 @@ func newlyBroken(arrival marketplace.ID, before, after []marketplace.Gap) (all [
 	return all
 }
 
-// replanOf notes the plans that rest on people who have left with this change of members, or are back.
+// touchLeavers marks the rooms and offers of people who have left with this change of members, are back, or have replaced a
+// computer.
 func (t *tx) touchLeavers(ctx context.Context, before, after *marketplace.System) error {
 	for id := range after.Persons {
-		if before.HasLeft(id, marketplace.RoleHost) != after.HasLeft(id, marketplace.RoleHost) {
+		replaced := before.Replacement(id) != after.Replacement(id)
+		if replaced || before.HasLeft(id, marketplace.RoleHost) != after.HasLeft(id, marketplace.RoleHost) {
 			if err := t.touchWhere(ctx, "SELECT room FROM room WHERE host = ?", id); err != nil {
 				return err
 			}
 		}
-		if before.HasLeft(id, 0) != after.HasLeft(id, 0) {
+		if replaced || before.HasLeft(id, 0) != after.HasLeft(id, 0) {
 			if err := t.touchWhere(ctx, "SELECT offer FROM offer WHERE volunteer = ?", id); err != nil {
 				return err
 			}

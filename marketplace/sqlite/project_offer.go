@@ -49,7 +49,7 @@ func projectPairings(ctx context.Context, t *tx, offer int64, o *marketplace.Off
 		return err
 	}
 	for _, p := range o.Pairings {
-		asked, err := entryRow(ctx, t, p.Asked)
+		asked, err := entryRow(ctx, t, p.NamesIn())
 		if err != nil {
 			return err
 		}

@@ -72,7 +72,7 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 			return err
 		}
 	}
-	fields, err := a.s.opened(ctx, a.querier, b.Began)
+	fields, err := a.s.opened(ctx, a.querier, b.NamesIn())
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,11 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 	if a.me.Person.IsZero() {
 		return nil
 	}
-	if guest && !b.ConfirmedAt.IsZero() {
+	now, _, err := plannedArrival(ctx, a, d.Arrival) // who may have gone to another trust
+	if err != nil {
+		return err
+	}
+	if (guest || a.speaks(now.Facts.Org)) && !b.ConfirmedAt.IsZero() {
 		told, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted, b.WayIn})
 		if err != nil {
 			return err

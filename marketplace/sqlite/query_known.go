@@ -72,7 +72,7 @@ func (a *asking) openedAll(ctx context.Context, rows []int64) ([]map[marketplace
 				return nil, err
 			}
 			authors[n] = ref.Device
-			if boxes[n], here[n], err = a.s.private(ctx, a.querier, rows[i]); err != nil {
+			if boxes[n], here[n], err = a.s.openable(ctx, a.querier, rows[i]); err != nil {
 				return nil, err
 			}
 		}

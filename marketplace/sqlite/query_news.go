@@ -58,7 +58,7 @@ func (a *asking) bookingNews(ctx context.Context) ([]task, error) {
 }
 
 func (a *asking) guestOf(ctx context.Context, b *marketplace.Booking) (string, error) {
-	began, err := entryRow(ctx, a.querier, b.Began)
+	began, err := entryRow(ctx, a.querier, b.NamesIn())
 	if err != nil {
 		return "", err
 	}

@@ -2,15 +2,19 @@ package sqlite
 
 import (
 	"context"
+	"fmt"
 	"strconv"
 	"strings"
 
 	"settle.example/settle/marketplace"
 )
 
-// offerStateAt is an offer's state as Offer.StateAt has it, with the date as its argument, twice.
-var offerStateAt = `CASE WHEN o.state <> 0 THEN o.state WHEN o.until > 0 AND ? > o.until THEN 2 WHEN ? >= o.lapses THEN 4
-	WHEN o.taken >= o.capacity AND o.kind IN (` + goingOn() + `) THEN 3 ELSE 0 END`
+// offerStateAt is an offer's state. Its arguments are today twice, and the day for which a buddy is wanted.
+var offerStateAt = fmt.Sprintf(`CASE WHEN o.state <> 0 THEN o.state WHEN o.volunteer_left OR o.until > 0 AND ? > o.until THEN 2 WHEN ? >= o.lapses THEN 4
+	WHEN o.taken >= o.capacity AND o.kind IN (%s) AND (o.kind <> %d OR o.capacity <= (SELECT count(*) FROM pairing p
+		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival a ON a.arrival = g.id
+		WHERE p.offer = o.offer AND p.state = 1 AND abs(max(ifnull(a.at, 0), p.asked_at) / %d - ?) < %d)) THEN 3 ELSE 0 END`,
+	goingOn(), marketplace.OfferBuddy, day, marketplace.BuddyDays)
 
 // goingOn is the kinds of offer that go on, and so take a place all the time.
 func goingOn() string {
@@ -30,7 +34,7 @@ func (s *Store) Offers(ctx context.Context, f marketplace.OfferFilter) ([]market
 	err := s.ask(ctx, func(a *asking) error {
 		limit, offset := page(f.Limit, f.Offset)
 		var err error
-		rows, err = a.offers(ctx, a.whereOffers(f), limit, offset)
+		rows, err = a.offers(ctx, a.whereOffers(f), max(f.On, f.Begins), limit, offset)
 		return err
 	})
 	return rows, err
@@ -53,7 +57,7 @@ func (s *Store) OfferDetail(ctx context.Context, id marketplace.ID) (marketplace
 	err := s.ask(ctx, func(a *asking) error {
 		var w where
 		w.and("o.offer = "+numberOf, id)
-		rows, err := a.offers(ctx, w, 1, 0)
+		rows, err := a.offers(ctx, w, 0, 1, 0)
 		if err != nil {
 			return err
 		}
@@ -96,7 +100,7 @@ func (a *asking) whereOffers(f marketplace.OfferFilter) where {
 		w.and("o.starts <= ? AND (o.until = 0 OR o.until >= ?) AND (o.days = 0 OR o.days & ? <> 0)", f.On, f.On, weekdayBit(f.On))
 	}
 	if f.OpenOnly {
-		w.and(offerStateAt+" = 0", a.today, a.today)
+		w.and(offerStateAt+" = 0", a.today, a.today, max(a.today, f.On, f.Begins))
 	}
 	return w
 }
@@ -107,11 +111,11 @@ func weekdayBit(d marketplace.Date) marketplace.Weekdays {
 	return 1 << (((int(d)+3)%7 + 7) % 7)
 }
 
-func (a *asking) offers(ctx context.Context, w where, limit, offset int) ([]marketplace.OfferRow, error) {
+func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit, offset int) ([]marketplace.OfferRow, error) {
 	query := `SELECT o.id, o.kind, o.volunteer, o.org, o.languages, o.outcodes, o.airports, o.days, o.capacity, o.starts, o.until, o.taken, ` + offerStateAt +
 		`, t.value, n.value FROM offer o LEFT JOIN text t ON t.entry = o.text_entry AND t.field = 1 LEFT JOIN text n ON n.entry = o.note_entry AND n.field = 25` +
 		w.String() + " ORDER BY o.kind, o.id LIMIT ? OFFSET ?"
-	args := append([]any{a.today, a.today}, w.args...)
+	args := append([]any{a.today, a.today, max(a.today, on)}, w.args...)
 	rows := []marketplace.OfferRow{}
 	err := a.each(ctx, query, append(args, limit, offset), func(scan scanner) error {
 		var r marketplace.OfferRow

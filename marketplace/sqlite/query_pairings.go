@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 
 	"settle.example/settle/marketplace"
@@ -79,7 +80,7 @@ func (a *asking) pairings(ctx context.Context, f marketplace.PairingFilter) ([]m
 		if r.Guest, err = a.guest(ctx, h.asked, r.Arrival); err != nil {
 			return nil, err
 		}
-		if r.Flight, err = a.flight(ctx, h.asked, r.Arrival); err != nil {
+		if err = a.fillMeeting(ctx, r, h.asked); err != nil {
 			return nil, err
 		}
 		r.Contacts, err = a.contacts(ctx, h.pairing, r.Pairing)
@@ -103,18 +104,23 @@ func (a *asking) pairingSide(volunteer marketplace.ID, org, guestOrg string) mar
 	return marketplace.SideNone
 }
 
-// flight is the flight to meet, where it may be opened: as the volunteer was told, else as the arrival has it.
-func (a *asking) flight(ctx context.Context, asked int64, arrival marketplace.ID) (string, error) {
-	fields, err := a.opened(ctx, asked)
-	if flight := fields[marketplace.FieldFlight]; flight != "" || err != nil {
-		return flight, err
+// fillMeeting adds how the guest is met, where it may be opened: as the arrival has it, else as the volunteer was told.
+func (a *asking) fillMeeting(ctx context.Context, r *marketplace.PairingRow, asked int64) error {
+	told, err := a.opened(ctx, asked)
+	if err != nil {
+		return err
 	}
 	var last int64
-	if _, err := one(ctx, a, "SELECT last_entry FROM arrival WHERE arrival = "+numberOf, []any{arrival}, &last); err != nil {
-		return "", err
+	if _, err := one(ctx, a, "SELECT last_entry, airport FROM arrival WHERE arrival = "+numberOf, []any{r.Arrival}, &last, &r.Airport); err != nil {
+		return err
 	}
-	fields, err = a.personal(ctx, last)
-	return fields[marketplace.FieldFlight], err
+	stands, err := a.personal(ctx, last)
+	field := func(f marketplace.Field) string { return cmp.Or(stands[f], told[f]) }
+	r.Flight, r.Terminal, r.Note = field(marketplace.FieldFlight), field(marketplace.FieldTerminal), told[marketplace.FieldNote]
+	if r.State == marketplace.PairingAccepted {
+		r.Phone = field(marketplace.FieldPhone)
+	}
+	return err
 }
 
 func (a *asking) contacts(ctx context.Context, pairing int64, id marketplace.ID) ([]marketplace.ContactLogged, error) {

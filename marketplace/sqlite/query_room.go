@@ -126,7 +126,7 @@ func (a *asking) fillBusy(ctx context.Context, d *marketplace.RoomDetail) error 
 		if !ok || a.sideOf(d.Facts.Host, d.Facts.HostOrg, b.Facts.GuestOrg) == marketplace.SideNone {
 			continue
 		}
-		began, err := entryRow(ctx, a.querier, b.Began)
+		began, err := entryRow(ctx, a.querier, b.NamesIn())
 		if err != nil {
 			return err
 		}

@@ -7,9 +7,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// checkAhead is how many days before a safety check runs out its host hears of it.
-const checkAhead = 30
-
 // checkTasks are the rooms whose safety checks run out: for the host's side ahead of time, and once they have run out also
 // for the leads of those who are booked there.
 func (a *asking) checkTasks(ctx context.Context) ([]task, error) {
@@ -19,7 +16,7 @@ func (a *asking) checkTasks(ctx context.Context) ([]task, error) {
 		WHERE r.checked_until > 0 AND r.checked_until <= ?1 + ?2 AND r.host_left = 0 AND (r.state = 1 OR EXISTS (`+booked+`))
 		AND (r.host IN (SELECT unhex(value) FROM json_each(?3)) OR r.host IS NULL AND r.host_org IN (SELECT value FROM json_each(?4))
 			OR r.checked_until < ?1 AND EXISTS (`+booked+` AND b.guest_org IN (SELECT value FROM json_each(?4))))`,
-		[]any{a.today, checkAhead, list(a.affairs().People), list(a.affairs().Orgs)}, func(scan scanner) error {
+		[]any{a.today, marketplace.CheckAhead, list(a.affairs().People), list(a.affairs().Orgs)}, func(scan scanner) error {
 			var r marketplace.Room
 			var title string
 			err := scan(&r.ID, &title, &r.Facts.Outcode, &r.CheckedUntil, &r.Facts.Host, &r.Facts.HostOrg)

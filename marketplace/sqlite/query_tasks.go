@@ -54,6 +54,7 @@ var urgency = map[marketplace.TaskKind]int{
 	marketplace.TaskSeePairing:       6,
 	marketplace.TaskAwaitKeeper:      1,
 	marketplace.TaskRenewCheck:       2,
+	marketplace.TaskImportedTwice:    0,
 	marketplace.TaskCorrectStay:      2,
 
 	marketplace.TaskSecondRegistrar: 7,
@@ -72,8 +73,10 @@ func (a *asking) tasks(ctx context.Context) ([]task, error) {
 		return nil, nil
 	}
 	var all []task
-	for _, gather := range []func(context.Context) ([]task, error){a.bookingTasks, a.changeTasks, a.gapTasks, a.unledTasks, a.replacedTasks, a.addressTasks, a.pairingTasks, a.listingTasks,
-		a.bookingNews, a.pairingNews, a.keeperTasks, a.checkTasks, a.suspendedTasks} {
+	for _, gather := range []func(context.Context) ([]task, error){
+		a.bookingTasks, a.changeTasks, a.gapTasks, a.unledTasks, a.replacedTasks, a.addressTasks, a.pairingTasks, a.listingTasks,
+		a.bookingNews, a.pairingNews, a.keeperTasks, a.checkTasks, a.suspendedTasks, a.twinTasks,
+	} {
 		more, err := gather(ctx)
 		if err != nil {
 			return nil, err
@@ -144,7 +147,7 @@ func (a *asking) bookingTasks(ctx context.Context) ([]task, error) {
 			append([]any{a.today}, both...),
 		},
 		{
-			marketplace.TaskMarkLeft, from + "b.ends FROM booking b WHERE b.state = 4 AND b.ends <= ? AND (" + hostSide + " OR " + guestSide + ")",
+			marketplace.TaskMarkLeft, from + "b.ends FROM booking b WHERE b.state IN (1, 2, 4, 8, 9, 10) AND b.arrived_on > 0 AND b.left_on = 0 AND b.ends <= ? AND (" + hostSide + " OR " + guestSide + ")",
 			append([]any{a.today}, both...),
 		},
 		{marketplace.TaskConflict, from + "b.starts FROM booking b WHERE b.state = 13 AND (" + hostSide + " OR " + guestSide + ")", both},

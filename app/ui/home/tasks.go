@@ -52,6 +52,7 @@ var works = map[marketplace.TaskKind]work{
 	marketplace.TaskSeePairing:       {look.IconWelcome, "See", ui.PageWelcome},
 	marketplace.TaskAwaitKeeper:      {look.IconClock, "See", ui.PageBooking},
 	marketplace.TaskRenewCheck:       {look.IconWarning, "See", ui.PageRoom},
+	marketplace.TaskImportedTwice:    {look.IconWarning, "See", ui.PageBooking},
 	marketplace.TaskCorrectStay:      {look.IconCalendar, "See", ui.PageArrival},
 
 	marketplace.TaskRegistrarRemoved: {look.IconPeople, "See", ui.PagePeople},

@@ -47,6 +47,7 @@ func (s *screen) pairing(p marketplace.PairingRow) fyne.CanvasObject {
 	if !p.At.IsZero() {
 		line = append(line, p.At.String())
 	}
+	line = append(line, p.Details()...)
 	switch {
 	case p.State == marketplace.PairingAsked:
 		line = append(line, "answer due by "+standing.By(s.desk.Now(), p.Deadline))

@@ -184,7 +184,8 @@ func (s *screen) actions(d marketplace.OfferDetail) []fyne.CanvasObject {
 			return append(out, open(xwidget.Primary, "It is still true"))
 		}
 	}
-	if d.State == marketplace.OfferOpen && s.desk.Me().Roles&(marketplace.RoleLead|marketplace.RoleCoordinator) != 0 && (!s.own(d) || s.arrival != nil) {
+	later := d.State == marketplace.OfferFull && d.Facts.Kind == marketplace.OfferBuddy // may have a place by the landing
+	if (d.State == marketplace.OfferOpen || later) && s.desk.Me().Roles&(marketplace.RoleLead|marketplace.RoleCoordinator) != 0 && (!s.own(d) || s.arrival != nil) {
 		verb := "Ask for an arrival"
 		if s.arrival != nil {
 			verb = "Ask for " + s.arrival.Name

@@ -190,6 +190,9 @@ func (f *finder) preset() {
 // look asks for the offers that match.
 func (f *finder) look() {
 	asked := f.f
+	if f.arrival != nil {
+		asked.Begins = f.arrival.At.Date()
+	}
 	if f.arrival != nil && asked.Kind != nil && *asked.Kind == marketplace.OfferPickup {
 		asked.Airport = f.arrival.Airport
 	}

@@ -54,9 +54,7 @@ func (s *screen) about(p marketplace.PairingRow) string {
 	if !p.At.IsZero() {
 		line = append(line, p.At.String())
 	}
-	if p.Flight != "" && p.Kind == marketplace.OfferPickup {
-		line = append(line, "flight "+p.Flight)
-	}
+	line = append(line, p.Details()...)
 	if p.Side != marketplace.SideHost && p.Volunteer != "" {
 		line = append(line, "by "+p.Volunteer)
 	}

@@ -1,4 +1,4 @@
--- What is taken care of outside Settle, as JSON; empty where nothing is.
+-- What is taken care of outside Settle, a line each: kind of gap, first day, end.
 ALTER TABLE arrival ADD COLUMN arranged TEXT NOT NULL DEFAULT '';
 
 -- When somebody last ended a booking or noted its stay.

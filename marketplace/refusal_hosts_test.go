@@ -1,0 +1,259 @@
+package marketplace_test
+
+import (
+	"slices"
+	"time"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+// listing is a draft of a room like the host's, in no home.
+func (s *refusal) listing(edit func(*m.RoomFacts)) m.ListRoom {
+	c := m.ListRoom{Facts: s.Room(s.room).Facts, Words: m.RoomWords{Title: "Garden room"}, Week: 9000, Safety: *s.newChecks().Safety}
+	c.Facts.Home, c.Facts.Host, c.Facts.HostOrg = m.ID{}, m.ID{}, ""
+	edit(&c.Facts)
+	return c
+}
+
+func (s *refusal) unclaimed() m.ID {
+	return s.Founder.Do(s.listing(func(f *m.RoomFacts) { f.Import = [16]byte{1} })).Began[0]
+}
+
+func (s *refusal) photo(n byte) m.AddPhoto {
+	return m.AddPhoto{Room: s.room, Photo: m.BlobID{n}, Width: 8, Height: 8, Size: 8}
+}
+
+var roomRefusals = refusals{
+	"add your own home": func(s *refusal) {
+		s.no(s.driver, m.AddHome{OfOrganisation: true, LodgerLimit: 1, Address: "2 Mill Lane"}).by(s.lead)
+	},
+	"changes this home": func(s *refusal) {
+		s.no(s.driver, m.ChangeHome{Home: s.Room(s.room).Facts.Home, LodgerLimit: 1, Address: "2 Mill Lane"}).by(s.host, s.hostsLead())
+	},
+	"address cannot be read": func(s *refusal) {
+		home := s.Room(s.room).Facts.Home
+		s.no(s.hostsLead(), m.ChangeHome{Home: home, LodgerLimit: 1}).may(s.who, m.ChangeHome{Home: home, LodgerLimit: 1, Address: "2 Mill Lane"})
+	},
+	"keeps the calendar of this room. Ask": func(s *refusal) {
+		lead := s.hostsLead()
+		s.no(lead, m.HandKeeper{Room: s.room, To: lead.ID}).may(s.Founder, m.TakeKeeper{Room: s.room}).by(s.host)
+	},
+	"Hand the calendar to": func(s *refusal) {
+		s.no(s.host, m.HandKeeper{Room: s.room, To: s.lead.ID})
+		s.may(s.host, m.HandKeeper{Room: s.room, To: s.host.Second().ID}).may(s.host, m.HandKeeper{Room: s.room, To: s.hostsLead().ID})
+	},
+	"takes a calendar over": func(s *refusal) { s.no(s.lead, m.TakeKeeper{Room: s.room}).by(s.Founder) },
+	"of this room already":  func(s *refusal) { s.no(s.host, m.HandKeeper{Room: s.room, To: s.host.ID}).final() },
+	"end that booking first": func(s *refusal) {
+		s.no(s.host, m.BlockDates{Room: s.room, Ranges: []m.Range{s.dates}}).do(s.host, m.CancelBooking{Booking: s.booking}).again()
+	},
+	"no cap on rents": func(s *refusal) {
+		c := s.listing(func(*m.RoomFacts) {})
+		s.World = markettest.NewWorldWith(s.t, markettest.Options{Founding: func(f *m.Founding) { f.Cap.From += 30 }})
+		s.no(s.Founder, c).do(s.Founder, s.capOf(90)).again()
+	},
+	"has no figure": func(s *refusal) {
+		s.no(s.host, s.listing(func(f *m.RoomFacts) { f.Area = "Dover" })).do(s.Founder, s.capOf(90, m.CapArea{Area: "Dover", Average: 13000})).again()
+	},
+	"at £117.71 or less": func(s *refusal) {
+		s.no(s.host, m.PriceRoom{Room: s.room, Week: 20000}).may(s.host, m.PriceRoom{Room: s.room, Week: 11771})
+	},
+	"Set the rent again": func(s *refusal) {
+		c := s.capOf(100)
+		c.Areas[0].Average = 10000
+		s.do(s.Founder, c).no(s.host, s.changing(func(f *m.RoomFacts) { f.Area = "Crawley and Reigate" }))
+		s.do(s.host, m.PriceRoom{Room: s.room, Week: 10000}).again()
+	},
+	"Pause it first": func(s *refusal) {
+		s.no(s.host, s.changing(func(f *m.RoomFacts) { f.Guards = 0 })).do(s.host, m.MoveRoom{Room: s.room, To: m.RoomPaused}).again()
+	},
+	"Type title and description": func(s *refusal) {
+		c := s.changing(func(f *m.RoomFacts) { f.GapDays = 1 })
+		s.host.Write(m.Draft{Subject: s.room, Fact: &m.RoomChanged{Facts: c.Facts}})
+		s.no(s.host, c)
+		c.Words = &m.RoomWords{Title: "Garden room"}
+		s.may(s.host, c)
+	},
+	"until its host claims it": func(s *refusal) { s.no(s.host, m.ReconfirmRoom{Room: s.unclaimed()}).by(s.Founder) },
+	"Only its host changes": func(s *refusal) {
+		s.no(s.lead, m.ReconfirmRoom{Room: s.room}).may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.host)
+	},
+	"is offered again": func(s *refusal) {
+		s.AdvanceTo(s.Today() + 320)
+		s.no(s.host, m.ReconfirmRoom{Room: s.room}).do(s.host, s.newChecks()).may(s.lead, s.request(5, 7))
+	},
+	"then it can go live": func(s *refusal) {
+		s.draftRoom()
+		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, m.PriceRoom{Room: s.room, Week: 9000}).again()
+	},
+	"Still to confirm": func(s *refusal) {
+		s.room = s.host.Room(func(l *m.ListRoom) { l.Live, l.Safety = false, m.RoomSafety{} })
+		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, s.newChecks()).again()
+	},
+	"Add your home first": func(s *refusal) {
+		c := s.listing(func(*m.RoomFacts) {})
+		c.Live = true
+		c.Facts.Home = s.no(s.host, c).host.Home()
+		s.may(s.host, c)
+	},
+	"are listed by its leads": func(s *refusal) {
+		s.no(s.driver, s.listing(func(f *m.RoomFacts) { f.Supply = m.SupplyTrust })).by(s.lead, s.Founder)
+	},
+	"Only hosts themselves": func(s *refusal) { s.no(s.lead, s.listing(func(f *m.RoomFacts) { f.Host = s.host.Person })).by(s.host) },
+	"add that role": func(s *refusal) {
+		s.no(s.driver, s.listing(func(*m.RoomFacts) {})).do(s.Founder, m.ChangeRoles{Person: s.driver.Person, Org: "RXX", Roles: m.RoleHost}).again()
+	},
+	"own organisation, RTP": func(s *refusal) {
+		s.no(s.host, s.listing(func(f *m.RoomFacts) { f.HostOrg = "RXX" })).may(s.host, s.listing(func(f *m.RoomFacts) { f.HostOrg = "RTP" }))
+	},
+	"belongs to somebody else": func(s *refusal) {
+		s.no(s.host, s.listing(func(f *m.RoomFacts) { f.Home = s.Founder.Home() })).may(s.host, s.listing(func(f *m.RoomFacts) { f.Home = s.host.Home() }))
+	},
+	"suspends a room":      func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.Founder) },
+	"stands there already": func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).final() },
+	"cannot be retired":    func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomRetired}).way() },
+	"has a host already": func(s *refusal) {
+		s.no(s.Join("Jo Marsh", "RTP", m.RoleHost), m.ClaimRoom{Room: s.room})
+		s.do(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).may(s.who, s.listing(func(*m.RoomFacts) {}))
+	},
+	"has no host": func(s *refusal) {
+		s.no(s.host, m.ClaimRoom{Room: s.lead.Do(s.listing(func(f *m.RoomFacts) { f.Supply = m.SupplyTrust })).Began[0]}).final()
+	},
+	"Only staff of RA2": func(s *refusal) { s.no(s.host, m.ClaimRoom{Room: s.unclaimed()}).by(s.Founder) },
+	"photo already":     func(s *refusal) { s.do(s.host, s.photo(1)).no(s.host, s.photo(1)).final() },
+	"Remove one first": func(s *refusal) {
+		for n := range byte(m.MaxPhotos) {
+			s.do(s.host, s.photo(n+1))
+		}
+		s.no(s.host, s.photo(99)).do(s.host, m.RemovePhoto{Room: s.room, Photo: m.BlobID{1}}).again()
+	},
+}
+
+// question asks the driver for the second newcomer, who lands on a Monday, so many days after the landing.
+func (s *refusal) question(days int) m.AskVolunteer {
+	return m.AskVolunteer{Offer: s.offer, Arrival: s.other, At: s.Arrival(s.other).Facts.At + m.Instant(days*86400)}
+}
+
+func (s *refusal) yes() m.AnswerPairing {
+	return m.AnswerPairing{Pairing: s.lead.Ask(s.offer, s.lead.Arrival()), Accept: true}
+}
+
+func (s *refusal) offering(edit func(*m.OfferFacts)) m.ChangeOffer {
+	facts := s.Offer(s.offer).Facts
+	edit(&facts)
+	return m.ChangeOffer{Offer: s.offer, Facts: facts}
+}
+
+func (s *refusal) offers(edit func(*m.OfferFacts)) *refusal { return s.do(s.driver, s.offering(edit)) }
+
+func (s *refusal) anotherVolunteer() *refusal {
+	c := s.command.(m.AskVolunteer)
+	c.Offer = s.Founder.Offer(func(o *m.MakeOffer) { o.Facts.Kind = s.Offer(s.offer).Facts.Kind })
+	return s.may(s.who, c)
+}
+
+func (s *refusal) asBuddy() { s.offer = s.driver.Offer(buddy(1)) }
+
+func (s *refusal) overbooked() {
+	first, second := s.yes(), s.yes()
+	s.do(s.driver, first).no(s.driver, second).may(s.driver, m.AnswerPairing{Pairing: second.Pairing}).offers(func(f *m.OfferFacts) { f.Capacity = 2 }).again()
+}
+
+func (s *refusal) reimported(edit func(*m.OfferFacts)) {
+	c := m.ImportOffer{Facts: s.Offer(s.offer).Facts}
+	c.Facts.Import = [16]byte{1}
+	s.do(s.lead, c)
+	edit(&c.Facts)
+	s.no(s.lead, c)
+	c.Facts.Import = [16]byte{2}
+	s.may(s.lead, c)
+}
+
+var welcomeRefusals = refusals{
+	"offers of your own":      func(s *refusal) { s.no(s.host, m.MakeOffer{Facts: s.Offer(s.offer).Facts}).by(s.lead, s.driver) },
+	"Change the number there": func(s *refusal) { s.no(s.lead, s.offering(func(f *m.OfferFacts) { f.Capacity = 2 })).by(s.driver) },
+	"changes this offer":      func(s *refusal) { s.no(s.host, m.MoveOffer{Offer: s.offer}).by(s.driver, s.lead) },
+	"a later last day": func(s *refusal) {
+		s.offers(func(f *m.OfferFacts) { f.Until = s.Today() - 1 })
+		s.no(s.driver, m.MoveOffer{Offer: s.offer}).offers(func(f *m.OfferFacts) { f.Until += 9 }).again()
+	},
+	"of another kind":        func(s *refusal) { s.reimported(func(f *m.OfferFacts) { f.Kind = m.OfferBuddy }) },
+	"offer of somebody else": func(s *refusal) { s.reimported(func(f *m.OfferFacts) { f.Volunteer = s.lead.Person }) },
+	"keeps this offer. Ask": func(s *refusal) {
+		s.no(s.lead, m.HandOffer{Offer: s.offer, To: s.lead.ID}).may(s.Founder, m.TakeOffer{Offer: s.offer}).by(s.driver)
+	},
+	"Hand the offer to": func(s *refusal) {
+		s.no(s.driver, m.HandOffer{Offer: s.offer, To: s.host.ID}).may(s.driver, m.HandOffer{Offer: s.offer, To: s.lead.ID})
+	},
+	"takes an offer over": func(s *refusal) { s.no(s.lead, m.TakeOffer{Offer: s.offer}).by(s.Founder) },
+	"volunteer no longer takes part": func(s *refusal) {
+		s.do(s.Founder, m.RevokeDevice{Device: s.driver.ID, Reason: m.ReasonLeft}).no(s.lead, s.question(0)).anotherVolunteer()
+	},
+	"as many people as they can": func(s *refusal) { s.asBuddy(); s.do(s.driver, s.yes()).no(s.lead, s.question(0)).anotherVolunteer() },
+	"ask them to confirm it": func(s *refusal) {
+		s.AdvanceTo(s.Today() + 100)
+		s.no(s.lead, s.question(100)).anotherVolunteer().do(s.driver, m.MoveOffer{Offer: s.offer}).again()
+	},
+	"offer is paused": func(s *refusal) {
+		s.do(s.driver, m.MoveOffer{Offer: s.offer, To: m.OfferPaused}).no(s.lead, s.question(0)).anotherVolunteer()
+	},
+	"take the question back": func(s *refusal) { s.do(s.lead, s.question(0)).no(s.lead, s.question(0)).way().again() },
+	"Choose a time to come":  func(s *refusal) { s.no(s.lead, s.question(-40)).may(s.lead, s.question(0)) },
+	"or choose another time": func(s *refusal) {
+		s.do(s.driver, s.yes()).no(s.lead, s.question(0)).anotherVolunteer().may(s.lead, s.question(1))
+	},
+	"Choose a later day": func(s *refusal) {
+		s.offers(func(f *m.OfferFacts) { f.From = s.Today() + 36 }).no(s.lead, s.question(0)).anotherVolunteer().may(s.lead, s.question(1))
+	},
+	"Choose an earlier day": func(s *refusal) {
+		s.offers(func(f *m.OfferFacts) { f.Until = s.Today() + 34 }).no(s.lead, s.question(0)).anotherVolunteer().may(s.lead, s.question(-1))
+	},
+	"not free on a Monday": func(s *refusal) {
+		s.offers(func(f *m.OfferFacts) { f.Days = 2 }).no(s.lead, s.question(0)).anotherVolunteer().may(s.lead, s.question(1))
+	},
+	"drives to LGW": func(s *refusal) {
+		s.offers(func(f *m.OfferFacts) { f.Airports = []string{"LGW"} }).no(s.lead, s.question(0)).anotherVolunteer()
+	},
+	"answers this":      func(s *refusal) { s.no(s.host, m.AnswerPairing{Pairing: s.yes().Pairing}).by(s.driver, s.lead) },
+	"answer was due":    func(s *refusal) { yes := s.yes(); s.Advance(96 * time.Hour); s.no(s.driver, yes).final() },
+	"answered already":  func(s *refusal) { s.no(s.driver, m.AnswerPairing{Pairing: s.pairing}).way() },
+	"to this one first": func(s *refusal) { s.no(s.driver.Second(), s.yes()).way().again() },
+	"ask a registrar to": func(s *refusal) {
+		s.no(s.lead, s.yes()).do(s.Founder, m.TakeOffer{Offer: s.offer, To: s.lead.ID}).again()
+	},
+	"looks by itself": func(s *refusal) {
+		laptop, yes := s.driver.Second(), s.yes()
+		s.driver.Offline()
+		s.do(s.driver, yes).do(s.Founder, m.TakeOffer{Offer: s.offer, To: laptop.ID})
+		laptop.Offline()
+		s.driver.Online()
+		s.no(s.driver, yes)
+		laptop.Online()
+		s.holds(s.Pairing(yes.Pairing).State == m.PairingAccepted)
+	},
+	"has not all come here": func(s *refusal) {
+		laptop, yes := s.driver.Second(), s.yes()
+		s.driver.Offline()
+		last := s.driver.Do(m.MoveOffer{Offer: s.offer}).Refs[0]
+		s.Founder.Write(m.Draft{Subject: s.offer, Fact: &m.OfferTaken{To: laptop.ID, Ends: s.Offer(s.offer).Kept.Opened, Last: last}})
+		s.no(laptop, yes).driver.Online()
+		s.again()
+	},
+	"about that time already":  (*refusal).overbooked,
+	"You look after 1 already": func(s *refusal) { s.asBuddy(); s.overbooked() },
+	"is over already":          func(s *refusal) { c := m.TakeBackPairing{Pairing: s.pairing}; s.do(s.lead, c).no(s.lead, c).final() },
+	"accepted can end":         func(s *refusal) { s.no(s.lead, m.FinishPairing{Pairing: s.yes().Pairing, To: m.PairingDone}).way() },
+	"it is done instead": func(s *refusal) {
+		s.no(s.driver, m.LogContact{Pairing: s.pairing}).may(s.driver, m.FinishPairing{Pairing: s.pairing, To: m.PairingDone})
+	},
+	"no contact to record":     func(s *refusal) { s.asBuddy(); s.no(s.driver, m.LogContact{Pairing: s.yes().Pairing}).way().again() },
+	"is between the volunteer": func(s *refusal) { s.no(s.host, m.TakeBackPairing{Pairing: s.pairing}).by(s.driver, s.lead) },
+	"End it and ask again": func(s *refusal) {
+		s.asBuddy()
+		p := s.lead.Ask(s.offer, s.other)
+		s.do(s.driver, m.AnswerPairing{Pairing: p, Accept: true})
+		s.driver.Write(slices.Repeat([]m.Draft{{Subject: s.offer, Fact: &m.ContactLogged{Pairing: p, On: s.Today()}}}, 2000)...)
+		s.no(s.driver, m.LogContact{Pairing: p}).do(s.driver, m.FinishPairing{Pairing: p, To: m.PairingEnded}).may(s.lead, s.question(0))
+	},
+}

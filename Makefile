@@ -12,7 +12,7 @@ help:
 		'make lint       check the code and the scripts' \
 		'make fmt        format the code' \
 		'make sim        simulate the whole system through 10,000 storms (SEEDS=N: so many; SEED=N: that one again)' \
-		'make soak       play 1,000 years of the market, with all that goes wrong in them (YEARS=N: so many; YEAR=N: that one again)' \
+		'make soak       play 1,000 years of the market in memory and 50 on real stores (YEARS=N, STORES=N: so many; YEAR=N: that one again)' \
 		'make fuzz       run every fuzz target for ten minutes (TIME=T: so long; JOBS=N: so many at once)' \
 		'make bench      measure, and write the medians to docs/bench.md' \
 		'make smoke      do the main job in the real window with mouse and keyboard' \
@@ -56,6 +56,7 @@ sim:
 
 soak:
 	go test ./marketplace/markettest -run TestYears -v -count=1 -timeout 0 $(if $(YEAR),-year $(YEAR) -years 1,-years $(or $(YEARS),1000))
+	go test ./marketplace/sqlite -run TestYearsOnStores -v -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR),-years $(or $(STORES),50))
 
 fuzz:
 	@scripts/deps.sh cgo

@@ -14,6 +14,9 @@ type Device struct {
 	world *World
 	alone *replica             // its own view while offline
 	kept  []*marketplace.Entry // what it wrote while offline
+
+	store  Computer // nil in memory
+	synced int      // how many entries the node had at the last exchange; −1 while this has news
 }
 
 func (w *World) newDevice() *Device {
@@ -90,6 +93,9 @@ func (d *Device) Do(c marketplace.Command) marketplace.Receipt {
 
 // Try is Do for a command that may be refused.
 func (d *Device) Try(c marketplace.Command) (marketplace.Receipt, error) {
+	if d.store != nil {
+		return d.tryOnStore(c)
+	}
 	drafts, err := c.Decide(d.View())
 	if err != nil {
 		return marketplace.Receipt{}, err
@@ -179,6 +185,7 @@ func (d *Device) Offline() {
 	if d.alone != nil {
 		return
 	}
+	d.exchange()
 	d.alone = newReplica()
 	var all []*marketplace.Entry
 	all = append(all, d.world.shared.system...)
@@ -190,6 +197,10 @@ func (d *Device) Offline() {
 
 // Online joins it up again: what it wrote reaches all, and what they wrote reaches it.
 func (d *Device) Online() {
+	if d.store != nil {
+		d.alone = nil
+		d.exchange()
+	}
 	if d.alone == nil {
 		return
 	}

@@ -44,6 +44,9 @@ type World struct {
 	private map[marketplace.Ref]marketplace.Private
 	byID    map[marketplace.DeviceID]*Device
 	invited int
+
+	cluster Cluster // nil in memory
+	node    *Device
 }
 
 // Written is an entry of a world with the private part that it was drafted with.

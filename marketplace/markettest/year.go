@@ -1,6 +1,7 @@
 package markettest
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -15,6 +16,10 @@ type YearOptions struct {
 	Seed uint64
 	// Without leaves out events, by their numbers in the story.
 	Without map[int]bool
+	// Days shortens the year, to 100 at least. Zero is 365.
+	Days int
+	// On plays it on real stores; a story is then told whole. Nil plays it in memory.
+	On Cluster
 }
 
 // Year plays a year as it really goes: flights move, hosts fall ill, people leave, laptops get lost, guests come early
@@ -23,13 +28,17 @@ type YearOptions struct {
 //
 //   - whoever needs something that their plan lacks stands in the list of somebody who is there and may mend it,
 //   - what a refusal advises is accepted when followed,
-//   - each night slept is counted once, and no other.
+//   - each night slept is counted once, and no other,
+//   - only the parties can open a name, a telephone number or an address.
 //
 // It answers the first promise that is broken, with the events that led there as far as they are needed for it.
 func Year(o YearOptions) error {
 	broken := play(o)
 	if broken == nil {
 		return nil
+	}
+	if o.On != nil {
+		return broken
 	}
 	// Events that make no difference are left out of the story, first many at a time, then one by one.
 	without := map[int]bool{}
@@ -48,7 +57,7 @@ func Year(o YearOptions) error {
 			if len(trial) == len(without) {
 				continue
 			}
-			if again := play(YearOptions{Seed: o.Seed, Without: trial}); again != nil && again.promise == broken.promise {
+			if again := play(YearOptions{Seed: o.Seed, Days: o.Days, Without: trial}); again != nil && again.promise == broken.promise {
 				without, broken = trial, again
 			}
 		}
@@ -76,6 +85,7 @@ func (b *brokenPromise) Error() string {
 type year struct {
 	*World
 	seed   uint64
+	days   int
 	events []event
 	story  []string
 
@@ -101,7 +111,7 @@ const (
 )
 
 func play(o YearOptions) (broken *brokenPromise) {
-	y := &year{seed: o.Seed, hosts: map[marketplace.ID]*colleague{}, drivers: map[marketplace.ID]*colleague{}, slept: map[night]marketplace.ID{}}
+	y := &year{seed: o.Seed, days: max(100, cmp.Or(o.Days, yearDays)), hosts: map[marketplace.ID]*colleague{}, drivers: map[marketplace.ID]*colleague{}, slept: map[night]marketplace.ID{}}
 	defer func() {
 		switch r := recover().(type) {
 		case nil:
@@ -114,11 +124,15 @@ func play(o YearOptions) (broken *brokenPromise) {
 			panic(r)
 		}
 	}()
-	y.World = NewWorldWith(halting{}, Options{Now: time.Date(2026, time.January, 5, 9, 0, 0, 0, time.UTC)})
+	if start := time.Date(2026, time.January, 5, 9, 0, 0, 0, time.UTC); o.On != nil {
+		y.World = newClusterWorld(halting{}, start, o.On)
+	} else {
+		y.World = NewWorldWith(halting{}, Options{Now: start})
+	}
 	y.begin()
 	y.draw()
-	first := y.Today()
-	for day := first; day < first+yearDays; day++ {
+	end := y.Today() + marketplace.Date(y.days)
+	for day := y.Today(); day < end; day++ {
 		y.AdvanceTo(day)
 		for i := range y.events {
 			if e := &y.events[i]; e.on == day && !o.Without[e.n] {
@@ -128,11 +142,15 @@ func play(o YearOptions) (broken *brokenPromise) {
 		}
 		y.work()
 		y.sleep(day)
+		y.spread()
 		y.checkPlans()
+		y.checkNights()
+		y.checkSecrets()
 	}
-	y.AdvanceTo(first + yearDays) // the last night is over in the morning
+	y.AdvanceTo(end) // the last night is over in the morning
 	y.meet()
 	y.checkNights()
+	y.checkEdits()
 	y.CheckRefold(o.Seed, 1)
 	return nil
 }
@@ -167,7 +185,20 @@ func oneOf[T any](r *rand.Rand, from []T) T { return from[r.IntN(len(from))] }
 // meet joins all computers up again.
 func (y *year) meet() {
 	for _, c := range y.staff {
-		c.d.Online()
+		if !c.out {
+			c.d.Online()
+		}
+	}
+	y.spread()
+}
+
+// spread lets the real stores that are online exchange until none has news.
+func (y *year) spread() {
+	for had := -1; had != len(y.written); {
+		had = len(y.written)
+		for _, c := range y.staff {
+			c.d.exchange()
+		}
 	}
 }
 

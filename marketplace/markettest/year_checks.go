@@ -1,6 +1,8 @@
 package markettest
 
 import (
+	"cmp"
+	"context"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -11,7 +13,7 @@ func (y *year) writeNotes() {
 	// Who writes down that somebody left says first when they came.
 	for i := range y.noted {
 		for _, n := range y.noted[i+1:] {
-			if n.booking == y.noted[i].booking {
+			if n.booking == y.noted[i].booking && n.room.IsZero() {
 				y.noted[i].on = min(y.noted[i].on, n.on)
 			}
 		}
@@ -30,10 +32,14 @@ func (y *year) writeNotes() {
 // write answers whether somebody could write the note down. Whoever can has to be believed: the night is over.
 func (y *year) write(n note) bool {
 	var c *colleague
-	host := y.hosts[y.shared.bookings[n.booking]]
+	host := y.hosts[cmp.Or(n.room, y.shared.bookings[n.booking])]
+	org := n.who.org
+	if n.room.IsZero() {
+		org = y.Booking(n.booking).Facts.GuestOrg
+	}
 	if _, ok := y.System().ActorOf(host.d.ID); ok && y.here(host) && host.cut <= y.Today() && chance(y.random(host.n, 7), 50) {
 		c = host
-	} else if lead := y.leadOf(n.who.org); lead.cut <= y.Today() && lead.knows(n.who) {
+	} else if lead := y.leadOf(org); lead.cut <= y.Today() && lead.knows(n.who) {
 		c = lead
 	}
 	if c == nil {
@@ -43,6 +49,15 @@ func (y *year) write(n note) bool {
 	var cmd marketplace.Command = marketplace.MarkArrived{Booking: n.booking, On: n.day}
 	if n.left {
 		cmd = marketplace.MarkLeft{Booking: n.booking, On: n.day, Reason: n.reason}
+	}
+	switch {
+	case !n.room.IsZero():
+		cmd = marketplace.NoteStay{Room: n.room, Arrivals: []marketplace.ID{n.who.id}, Nights: marketplace.Range{From: n.day, To: n.day + 1}}
+	case !chance(y.random(n.who.n+40, 3), 5):
+	case n.left: // first wrongly
+		y.try(c, marketplace.MarkLeft{Booking: n.booking, On: n.day - 1, Reason: n.reason})
+	default:
+		y.try(c, marketplace.MarkArrived{Booking: n.booking, On: n.day + 1})
 	}
 	if y.try(c, cmd) {
 		return true
@@ -67,7 +82,7 @@ func (y *year) checkPlans() {
 			}
 			if !slices.ContainsFunc(y.staff, func(c *colleague) bool {
 				actor, ok := sys.ActorOf(c.d.ID)
-				return ok && !c.gone && slices.Contains(sys.StandsFor(actor, y.Today()).Orgs, a.Facts.Org) && y.mayMend(c, id)
+				return ok && !c.gone && y.shownTo(c, actor, a, g) && len(g.Ways(view{c.d, y.shared}, id)) > 0
 			}) {
 				y.breaks("forgotten", "%s’s newcomer who lands on %s lacks something, and nobody who is there may mend it: %+v", a.Facts.Org, a.Facts.At, g)
 			}
@@ -75,17 +90,53 @@ func (y *year) checkPlans() {
 	}
 	for _, n := range y.newcomers {
 		y.checkBed(n)
+		y.checkPickup(n)
 	}
 }
 
-// mayMend tells whether a colleague may change the newcomer's plan, once their computer has heard of everything.
-func (y *year) mayMend(c *colleague, arrival marketplace.ID) bool {
-	var cmd marketplace.Command = marketplace.CloseArrival{Arrival: arrival}
-	if y.Arrival(arrival).Closed {
-		cmd = marketplace.ReopenArrival{Arrival: arrival}
+// shownTo tells whether a gap stands under a colleague's today. A real store that is online is asked. Elsewhere it is theirs
+// where they stand for the newcomer's trust.
+func (y *year) shownTo(c *colleague, actor marketplace.Actor, a *marketplace.Arrival, g marketplace.Gap) bool {
+	orgs := y.System().StandsFor(actor, y.Today()).Orgs
+	if !slices.Contains(orgs, a.Facts.Org) && !slices.Contains(orgs, y.newcomerOf(a.ID).firstOrg) {
+		return false
 	}
-	_, err := cmd.Decide(view{c.d, y.shared})
-	return err == nil
+	if c.d.store == nil || c.d.alone != nil {
+		return true
+	}
+	today, err := c.d.store.Today(context.Background())
+	if err != nil {
+		y.breaks("world", "%s has no list of today: %v", c.name, err)
+	}
+	return slices.ContainsFunc(today.Tasks, func(t marketplace.Task) bool { return t.About == a.ID || !g.About.IsZero() && t.About == g.About })
+}
+
+// checkPickup looks whether somebody who lands within two weeks, and whom nobody is asked to meet then, is missed.
+func (y *year) checkPickup(n *newcomer) {
+	a, now := y.shared.arrivals[n.id], y.Instant()
+	if a == nil || a.Closed || a.Facts.At <= now || a.Facts.At.Date() > y.Today()+marketplace.PickupAhead || a.ArrangedFor(marketplace.GapPickup) {
+		return
+	}
+	for id, driver := range y.drivers {
+		for _, p := range y.Offer(id).Pairings {
+			state := p.StateAt(now)
+			if p.Facts.Arrival == n.id && p.Facts.At == a.Facts.At && !driver.gone && (state == marketplace.PairingAsked || state == marketplace.PairingAccepted) {
+				return
+			}
+		}
+	}
+	if !slices.ContainsFunc(y.Gaps(n.id), func(g marketplace.Gap) bool { return g.Kind == marketplace.GapPickup && g.Shows.Has(now) }) {
+		y.breaks("missed", "%s lands on %s, nobody meets them then, and nobody is told", n.name, a.Facts.At)
+	}
+}
+
+// checkEdits looks whether what two leads changed apart from each other is all there.
+func (y *year) checkEdits() {
+	for _, n := range y.newcomers {
+		if n.edited && (y.Arrival(n.id).Facts.Budget == 0 || y.Arrival(n.id).Facts.Site == "") {
+			y.breaks("merged", "one of two changes of %s is lost", n.name)
+		}
+	}
 }
 
 // checkBed looks whether somebody who lands within three weeks and has no bed is missed, by what the diary knows.
@@ -98,11 +149,16 @@ func (y *year) checkBed(n *newcomer) {
 	if a.Closed || night > y.Today()+marketplace.BedAhead-1 || night >= a.Facts.Wanted().To {
 		return
 	}
+	if slices.ContainsFunc(a.Arranged, func(x marketplace.Arrangement) bool {
+		return x.Gap == marketplace.GapBed && x.Days.From <= night && night < x.Days.To
+	}) {
+		return
+	}
 	for id, b := range y.shared.stays[n.id] {
 		room := y.Room(y.shared.bookings[id])
 		switch b.StateAt(y.Instant()) {
 		case marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived:
-			if b.Dates.From <= night && night < b.Dates.To && room.State != marketplace.RoomSuspended {
+			if min(b.Dates.From, cmp.Or(b.ArrivedOn, b.Dates.From)) <= night && night < b.Dates.To && room.State != marketplace.RoomSuspended && !y.hosts[room.ID].gone {
 				return
 			}
 		case marketplace.StateEndedEarly, marketplace.StateCompleted:
@@ -129,6 +185,9 @@ func (y *year) checkNights() {
 		for _, s := range marketplace.StaysOf(y.System(), y.Room(id), y.Today()) {
 			for _, person := range s.Persons {
 				n := byID[person]
+				if y.unwritten(n) {
+					continue
+				}
 				for on := s.Slept.From; on < s.Slept.To; on++ {
 					if _, twice := counted[night{on, n.n}]; twice {
 						y.breaks("nights", "%s’s night of %s counts twice", n.name, on.Long())
@@ -144,13 +203,13 @@ func (y *year) checkNights() {
 		}
 	}
 	for at := range y.slept {
-		if _, ok := counted[at]; !ok && !y.unwritten(at) {
+		if _, ok := counted[at]; !ok && !y.unwritten(y.newcomers[at.who]) && y.newcomers[at.who].booking.IsZero() {
 			y.breaks("nights", "%s slept in a room on %s, and the report does not count it", y.newcomers[at.who].name, at.on.Long())
 		}
 	}
 }
 
-// unwritten tells whether nobody has got round to the note about a night yet.
-func (y *year) unwritten(at night) bool {
-	return slices.ContainsFunc(y.noted, func(n note) bool { return n.who.n == at.who })
+// unwritten tells whether nobody has got round to a note about a newcomer yet.
+func (y *year) unwritten(who *newcomer) bool {
+	return slices.ContainsFunc(y.noted, func(n note) bool { return n.who == who })
 }

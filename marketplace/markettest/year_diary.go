@@ -13,6 +13,7 @@ type note struct {
 	on      marketplace.Date // when they get round to it
 	who     *newcomer
 	booking marketplace.ID
+	room    marketplace.ID // of a night without a booking
 	left    bool
 	came    marketplace.Date
 	day     marketplace.Date
@@ -32,12 +33,27 @@ func (y *year) sleep(day marketplace.Date) {
 		if n.habit == dayEarly {
 			first--
 		}
+		if n.habit == byTelephone && day == first-1 {
+			y.ringRound(n, day)
+		}
 		if day < first || n.until != 0 && day >= n.until {
 			continue
 		}
 		y.lieDown(n, day, first)
 	}
 	y.writeNotes()
+}
+
+// ringRound finds a bed for tonight by telephone. Somebody notes it later.
+func (y *year) ringRound(n *newcomer, day marketplace.Date) {
+	for _, room := range shuffled(y.random(n.n+40, 2), sorted(y.hosts)) {
+		if y.here(y.hosts[room]) && y.hosts[room].d.alone == nil && y.shared.arrivals[n.id] != nil && y.empty(room, n, &marketplace.Booking{}, day) {
+			y.tell("%s sleeps at %s’s, agreed by telephone", n.name, y.hosts[room].name)
+			y.slept[night{day, n.n}] = room
+			y.noted = append(y.noted, note{on: y.writesOn(n, day, 0), who: n, room: room, day: day})
+			return
+		}
+	}
 }
 
 func (y *year) lieDown(n *newcomer, day, first marketplace.Date) {

@@ -23,6 +23,10 @@ type newcomer struct {
 	booking marketplace.ID   // under which they sleep
 	came    marketplace.Date
 	barred  marketplace.ID // the room out of which they were put
+
+	firstOrg       string
+	hosts, drivers []*colleague // who were asked for them
+	edited         bool         // two leads changed their record apart from each other
 }
 
 // habit is how somebody's stay goes.
@@ -35,6 +39,7 @@ const (
 	daysLate
 	endsEarly
 	putOut
+	byTelephone // a night before the landing that was recorded, in whatever room is free
 )
 
 // draw decides all that will happen, before anything does.
@@ -44,7 +49,7 @@ func (y *year) draw() {
 	add := func(on marketplace.Date, text string, happen func(*year, *rand.Rand)) {
 		y.events = append(y.events, event{n: len(y.events), on: on, text: text, happen: happen})
 	}
-	for i := range 26 {
+	for i := range max(10, 26*y.days/yearDays) {
 		n := y.newcomer(r, i, first)
 		recorded := n.lands.Date() - marketplace.Date(14+r.IntN(36))
 		add(max(recorded, first+2), fmt.Sprintf("%s of %s is to land on %s and wants %d nights", n.name, n.org, n.lands, n.nights), func(y *year, _ *rand.Rand) { y.record(n) })
@@ -58,25 +63,29 @@ func (y *year) draw() {
 			add(before(), fmt.Sprintf("%s’s flight moves by %d days", n.name, days), func(y *year, _ *rand.Rand) { y.moveFlight(n, time.Duration(days)*24*time.Hour) })
 		case p < 36:
 			add(before(), n.name+" will not come", func(y *year, _ *rand.Rand) { y.stayAway(n) })
+		case p < 39:
+			add(before(), n.name+" goes to another trust", func(y *year, r *rand.Rand) { y.transfer(n, oneOf(r, trusts)) })
+		case p < 46:
+			add(before(), "Two leads who are apart change the record of "+n.name, func(y *year, _ *rand.Rand) { y.editApart(n) })
 		}
 	}
 	for i := range len(y.hosts) {
-		on := first + marketplace.Date(yearStart+r.IntN(yearDays-yearStart))
+		on := first + marketplace.Date(yearStart+r.IntN(y.days-yearStart))
 		add(on, "A host goes on holiday", func(y *year, r *rand.Rand) { y.leaveFor(y.someone(r, marketplace.RoleHost), 7+r.IntN(14)) })
 		if i%3 == 0 {
 			add(on+20, "A host falls ill and takes nobody for two weeks", func(y *year, r *rand.Rand) { y.fallIll(y.someone(r, marketplace.RoleHost)) })
 		}
 	}
 	for range 2 {
-		on := first + marketplace.Date(yearStart+r.IntN(yearDays-yearStart))
+		on := first + marketplace.Date(yearStart+r.IntN(y.days-yearStart))
 		add(on, "A laptop is lost", func(y *year, r *rand.Rand) { y.loseLaptop(r) })
 		add(on+9, "A colleague leaves", func(y *year, r *rand.Rand) { y.quit(r) })
 		add(on+17, "A room is suspended", func(y *year, r *rand.Rand) { y.suspend(r) })
 		add(on+25, "A lead goes to another trust", func(y *year, r *rand.Rand) { y.moveLead(r) })
 		add(on+31, "A lead goes on holiday", func(y *year, r *rand.Rand) { y.leaveFor(y.someone(r, marketplace.RoleLead), 14) })
 	}
-	for range 40 {
-		on, days := first+marketplace.Date(yearStart+r.IntN(yearDays-yearStart)), 1+r.IntN(10)
+	for range 40 * y.days / yearDays {
+		on, days := first+marketplace.Date(yearStart+r.IntN(y.days-yearStart)), 1+r.IntN(10)
 		add(on, fmt.Sprintf("A computer is cut off for %d days", days), func(y *year, r *rand.Rand) {
 			if c := oneOf(r, y.staff); !c.gone {
 				c.cut = y.Today() + marketplace.Date(days)
@@ -88,7 +97,7 @@ func (y *year) draw() {
 
 func (y *year) newcomer(r *rand.Rand, i int, first marketplace.Date) *newcomer {
 	names := []string{"Adaeze", "Anju", "Jomar", "Thiri", "Ewa", "Kwame", "Li", "Maria", "Noor", "Omar", "Pilar", "Ravi", "Sana"}
-	day := first + marketplace.Date(yearStart+20+r.IntN(yearDays-yearStart-60))
+	day := first + marketplace.Date(yearStart+20+r.IntN(y.days-yearStart-60))
 	n := &newcomer{n: i, name: fmt.Sprintf("%s %c.", names[i%len(names)], 'A'+rune(i)), org: oneOf(r, trusts), nights: oneOf(r, []int{7, 14, 28, 28, 56}), comes: true}
 	hour := 6 + r.IntN(16)
 	switch p := r.IntN(100); {
@@ -102,7 +111,10 @@ func (y *year) newcomer(r *rand.Rand, i int, first marketplace.Date) *newcomer {
 		n.habit = endsEarly
 	case p < 39:
 		n.habit = putOut
+	case p < 45:
+		n.habit = byTelephone
 	}
+	n.firstOrg = n.org
 	y1, m, d := day.Time().Date()
 	n.lands = marketplace.InstantOf(time.Date(y1, m, d, hour, 10*r.IntN(6), 0, 0, marketplace.London))
 	y.newcomers = append(y.newcomers, n)
@@ -139,7 +151,7 @@ func (y *year) record(n *newcomer) {
 	y.Later()
 	r, err := lead.d.Try(marketplace.RecordArrival{
 		Facts:    marketplace.ArrivalFacts{Org: n.org, Group: "nurse", Route: marketplace.RouteInternational, At: n.lands, Airport: "LHR", Nights: n.nights},
-		Personal: marketplace.Personal{Given: n.name, Phone: "+234 800 000 0001"},
+		Personal: marketplace.Personal{Given: n.name, Phone: n.phone()},
 	})
 	if err != nil {
 		y.breaks("record", "%s cannot record %s: %s", lead.name, n.name, marketplace.Sentence(err))
@@ -210,9 +222,64 @@ func (y *year) loseLaptop(r *rand.Rand) {
 		return
 	}
 	y.tell("It is %s’s", c.name)
-	c.d.Online()
-	y.manage(marketplace.RevokeDevice{Device: c.d.ID, Reason: marketplace.ReasonLost})
+	y.revoke(c, marketplace.ReasonLost)
 	c.away = y.Today() + marketplace.Date(7)
+}
+
+func (y *year) revoke(c *colleague, why marketplace.Reason) {
+	c.d.Online()
+	c.d.Offline()
+	c.out, c.lost = true, true
+	y.manage(marketplace.RevokeDevice{Device: c.d.ID, Reason: why})
+}
+
+// newLaptop invites somebody again. Their calendars have to follow without anybody's help.
+func (y *year) newLaptop(c *colleague) {
+	y.tell("%s has a new laptop", c.name)
+	y.staff[0].d.Online()
+	y.Later()
+	c.d, c.out = y.admit(marketplace.InvitePerson{Person: c.d.Person}), false
+	for _, id := range append(sorted(y.hosts), sorted(y.drivers)...) {
+		if y.hosts[id] != c && y.drivers[id] != c {
+			continue
+		}
+		if due, _ := y.shared.keeps(id); y.cluster == nil { // in memory only keepers do their duties unasked
+			drafts, _ := due(c.d.View())
+			c.d.Write(drafts...)
+		}
+		if _, keeper := y.shared.keeps(id); keeper != c.d.ID {
+			y.breaks("keeper", "a room or offer of %s is still kept by the lost laptop", c.name)
+		}
+	}
+	if !c.home.IsZero() {
+		y.Later()
+		c.d.Do(marketplace.GiveAddress{Home: c.home, Address: c.address()})
+	}
+}
+
+func (y *year) transfer(n *newcomer, org string) {
+	y.staff[0].d.Online()
+	if a := y.shared.arrivals[n.id]; a != nil {
+		facts := a.Facts
+		facts.Org, n.org = org, org
+		y.manage(marketplace.ChangeArrival{Arrival: n.id, Facts: facts, Personal: &marketplace.Personal{Given: n.name, Phone: n.phone()}})
+	}
+}
+
+// editApart has one lead add a budget, and another who is cut off a place of work.
+func (y *year) editApart(n *newcomer) {
+	one, two := y.leadOf(n.org), y.staff[1]
+	if one == two {
+		two = y.staff[0]
+	}
+	if !one.knows(n) || !two.knows(n) || one.d.alone != nil {
+		return
+	}
+	two.d.Offline()
+	a, b := one.d.replica().arrivals[n.id].Facts, two.d.replica().arrivals[n.id].Facts
+	a.Budget, b.Site = 12000, "RA201"
+	who := &marketplace.Personal{Given: n.name, Phone: n.phone()}
+	n.edited = y.try(one, marketplace.ChangeArrival{Arrival: n.id, Facts: a, Personal: who}) && y.try(two, marketplace.ChangeArrival{Arrival: n.id, Facts: b, Personal: who})
 }
 
 // quit has a colleague leave the trust.
@@ -223,7 +290,7 @@ func (y *year) quit(r *rand.Rand) {
 	}
 	y.tell("It is %s", c.name)
 	c.gone = true
-	y.manage(marketplace.RevokeDevice{Device: c.d.ID, Reason: marketplace.ReasonLeft})
+	y.revoke(c, marketplace.ReasonLeft)
 }
 
 func (y *year) suspend(r *rand.Rand) {

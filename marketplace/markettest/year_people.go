@@ -15,9 +15,16 @@ type colleague struct {
 	org  string
 	d    *Device
 
-	away marketplace.Date // on holiday or ill up to here
-	cut  marketplace.Date // their computer is cut off up to here
-	gone bool             // no longer works there
+	away   marketplace.Date // on holiday or ill up to here
+	cut    marketplace.Date // their computer is cut off up to here
+	gone   bool             // no longer works there
+	out    bool             // their computer is revoked, and they have no other yet
+	lost   bool             // that was so at some time
+	home   marketplace.ID
+	guests []*newcomer // to whom they said yes
+
+	read   int // how many entries they have tried to open
+	readAs marketplace.Actor
 }
 
 // begin brings in the staff of three trusts: registrars, leads, hosts with their rooms, and drivers.
@@ -29,9 +36,11 @@ func (y *year) begin() {
 	}
 	for i, name := range []string{"Siân", "Kofi", "Ines", "Jo", "Amir", "Ruth", "Lena", "Dev"} {
 		host := y.join(name, trusts[i%3], marketplace.RoleHost|marketplace.RoleVolunteer)
-		home := host.d.Home()
+		host.home = host.d.Home(func(c *marketplace.AddHome) { c.Address = host.address() })
 		for range 1 + i%2 {
-			room := host.d.Room(func(c *marketplace.ListRoom) { c.Facts.Home = home })
+			room := host.d.Room(func(c *marketplace.ListRoom) {
+				c.Facts.Home, c.Contact.Phone, c.Safety.Gas = host.home, host.phone(), y.Today()-marketplace.Date(i*45)
+			})
 			y.hosts[room] = host
 		}
 		if i%2 == 0 {
@@ -44,19 +53,32 @@ var trusts = []string{"RA2", "RXX", "RTP"}
 
 func (y *year) join(name, org string, roles marketplace.Roles) *colleague {
 	y.Later()
-	c := &colleague{n: len(y.staff), name: name, org: org, d: y.Join(name, org, roles)}
+	who := marketplace.InvitePerson{Name: name, Org: org, Roles: roles, Key: madeUpKey(-len(y.staff), true)}
+	people := len(y.System().Persons)
+	if chance(y.random(len(y.staff), 0), 10) {
+		y.tell("The first invitation of %s gets lost", name)
+		y.Founder.Do(who)
+		y.Later()
+	}
+	c := &colleague{n: len(y.staff), name: name, org: org, d: y.admit(who)}
+	if len(y.System().Persons) != people+1 {
+		y.breaks("twice", "%s stands twice among the people", name)
+	}
 	y.staff = append(y.staff, c)
 	return c
 }
 
 // here tells whether somebody works today.
-func (y *year) here(c *colleague) bool { return !c.gone && c.away <= y.Today() }
+func (y *year) here(c *colleague) bool { return !c.out && c.away <= y.Today() }
 
 // work has everybody who is there do what their own computer shows them.
 func (y *year) work() {
 	for _, c := range y.staff {
-		switch cut := c.cut > y.Today(); {
-		case cut:
+		if c.out && !c.gone && c.away <= y.Today() {
+			y.newLaptop(c)
+		}
+		switch {
+		case c.out || c.cut > y.Today():
 			c.d.Offline()
 		default:
 			c.d.Online()
@@ -78,11 +100,13 @@ func (y *year) try(c *colleague, cmd marketplace.Command) bool {
 	y.Later()
 	_, err := c.d.Try(cmd)
 	if err == nil {
+		y.confide(c, cmd)
 		return true
 	}
 	var e *marketplace.Error
 	if errors.As(err, &e) && e.Way != nil && !e.Way.Open {
-		if _, again := e.Way.Do.Decide(c.d.View()); again != nil {
+		var again error
+		if c.d.look(func(v marketplace.View) { _, again = e.Way.Do.Decide(v) }); again != nil {
 			y.breaks("advice", "%s was told “%s”, and that is refused: %s", c.name, marketplace.Sentence(err), marketplace.Sentence(again))
 		}
 	}
@@ -116,42 +140,43 @@ func (y *year) lead(c *colleague, affairs marketplace.Affairs) {
 	}
 }
 
-// mend does what the list proposes for a gap.
+// mend takes the best way that the list offers for a gap. A way that lacks nothing has to be accepted.
 func (y *year) mend(c *colleague, arrival marketplace.ID, g marketplace.Gap) {
-	random := y.random(c.n, int(arrival[0]))
 	r := c.d.replica()
-	switch g.Kind {
-	case marketplace.GapDouble:
-		y.try(c, marketplace.CancelBooking{Booking: g.About, Side: marketplace.SideGuest, Reason: marketplace.ReasonAlreadyPlaced})
-	case marketplace.GapClosed:
-		if _, ok := r.bookings[g.About]; ok {
-			y.try(c, marketplace.CancelBooking{Booking: g.About, Side: marketplace.SideGuest, Reason: marketplace.ReasonArrivalCancelled})
+	if b := r.stays[arrival][g.About]; b != nil {
+		if _, waits := b.OpenChange(y.Instant()); waits || g.Kind == marketplace.GapCountedTwice { // the diary's notes mend that
 			return
 		}
-		y.try(c, marketplace.TakeBackPairing{Pairing: g.About, Reason: marketplace.ReasonArrivalCancelled})
-	case marketplace.GapPickup:
-		for _, offer := range shuffled(random, sorted(y.drivers)) {
-			if r.offers[offer] != nil && y.try(c, marketplace.AskVolunteer{Offer: offer, Arrival: arrival}) {
-				return
+	}
+	var ways []marketplace.Way
+	c.d.look(func(v marketplace.View) { ways = g.Ways(v, arrival) })
+	random := y.random(c.n, y.newcomerOf(arrival).n)
+	for _, w := range ways {
+		switch do := w.Do.(type) {
+		case marketplace.RequestBooking:
+			for _, do.Room = range shuffled(random, sorted(y.hosts)) {
+				if r.rooms[do.Room].Free(do.Dates) && y.try(c, do) {
+					return
+				}
 			}
-		}
-	case marketplace.GapBed:
-		nights := marketplace.Range{From: max(g.Nights.From, y.Today()), To: g.Nights.To}
-		if g.Cause == marketplace.CauseMoved && chance(random, 50) {
-			b := r.stays[arrival][g.About]
-			moved := marketplace.Range{From: nights.From, To: nights.From + marketplace.Date(b.Dates.Nights())}
-			if _, open := b.OpenChange(y.Instant()); open || y.try(c, marketplace.ProposeChange{Booking: g.About, Side: marketplace.SideGuest, Dates: moved}) {
-				return
+		case marketplace.AskVolunteer:
+			for _, do.Offer = range shuffled(random, sorted(y.drivers)) {
+				if w.Open && y.try(c, do) {
+					return
+				}
 			}
-		}
-		for _, room := range shuffled(random, sorted(y.hosts)) {
-			if r.rooms[room] == nil || r.rooms[room].StateAt(y.Instant()) != marketplace.RoomLive || !r.rooms[room].Free(nights) {
+		case marketplace.Arrange:
+			if !chance(random, 20) {
 				continue
 			}
-			if y.try(c, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival}, Dates: nights}) {
-				return
-			}
 		}
+		if w.Open {
+			continue
+		}
+		if _, err := c.d.Try(w.Do); err != nil {
+			y.breaks("advice", "%s is offered “%s”, and that is refused: %s", c.name, w.Label, marketplace.Sentence(err))
+		}
+		return
 	}
 }
 
@@ -164,6 +189,12 @@ func (y *year) host(c *colleague, affairs marketplace.Affairs) {
 			continue
 		}
 		random := y.random(c.n, int(id[0]))
+		if room.Facts.Host == c.d.Person && room.CheckedUntil < y.Today()+10 && chance(random, 15) { // one in five is late
+			today := y.Today()
+			y.try(c, marketplace.ChangeRoom{Room: id, Facts: room.Facts, Safety: &marketplace.RoomSafety{
+				VouchedBy: "Ward manager", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today,
+			}})
+		}
 		if room.State == marketplace.RoomLive && room.ConfirmedUntil() < y.Today()+7 {
 			y.try(c, marketplace.ReconfirmRoom{Room: id})
 		}

@@ -16,8 +16,7 @@ var (
 func TestYears(t *testing.T) {
 	for n := range *years {
 		if err := markettest.Year(markettest.YearOptions{Seed: *yearSeed + n}); err != nil {
-			t.Error(err)
-			return
+			t.Fatal(err)
 		}
 	}
 }

@@ -1,0 +1,107 @@
+package markettest
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// Each secret of a year is a text of its own, so the diary knows whose it is wherever it turns up.
+
+func (n *newcomer) phone() string    { return fmt.Sprintf("+234 800 000 %04d", n.n) }
+func (c *colleague) phone() string   { return fmt.Sprintf("07700 900%03d", c.n) }
+func (c *colleague) address() string { return fmt.Sprintf("No. %d Mill Lane", c.n) }
+
+// checkSecrets has everybody try to open every entry that is new to them, and all again once their roles have changed.
+func (y *year) checkSecrets() {
+	for _, c := range y.staff {
+		actor, ok := y.System().ActorOf(c.d.ID)
+		if !ok || c.d.alone != nil {
+			continue
+		}
+		if actor != c.readAs {
+			c.readAs, c.read = actor, 0
+		}
+		if c.read == len(y.written) {
+			continue
+		}
+		var texts []string
+		c.d.look(func(v marketplace.View) {
+			for _, w := range y.written[c.read:] {
+				texts = append(texts, y.readable(v, w)...)
+			}
+		})
+		c.read = len(y.written)
+		y.judgeReader(c, actor, strings.Join(texts, "\n"))
+	}
+}
+
+// readable is all texts of an entry that can be read at a view: with real keys, or in memory by whom the seals are for.
+func (y *year) readable(v marketplace.View, w Written) []string {
+	plain, err := v.Text(w.Entry.Ref)
+	sealed := map[marketplace.Field]string{}
+	if memory, ok := v.(view); ok {
+		for _, s := range w.Private.Seal {
+			if slices.ContainsFunc(s.To, memory.hears) {
+				maps.Copy(sealed, s.Fields)
+			}
+		}
+	} else if err == nil {
+		sealed, err = v.Opened(w.Entry.Ref)
+	}
+	if err != nil {
+		y.breaks("world", "an entry cannot be read: %v", err)
+	}
+	return slices.AppendSeq(slices.Collect(maps.Values(plain)), maps.Values(sealed))
+}
+
+func (y *year) judgeReader(c *colleague, actor marketplace.Actor, text string) {
+	for _, n := range y.newcomers {
+		if actor.Speaks(n.org) || actor.Speaks(n.firstOrg) {
+			continue
+		}
+		// The leads stand in for a colleague who was asked while they had no computer.
+		asked := func(h *colleague) bool { return h == c || h.lost && actor.Speaks(h.org) }
+		drives := slices.ContainsFunc(n.drivers, asked)
+		if strings.Contains(text, n.name) && !drives && !slices.ContainsFunc(n.hosts, asked) {
+			y.breaks("secret", "%s can read the name of %s", c.name, n.name)
+		}
+		if strings.Contains(text, n.phone()) && !drives {
+			y.breaks("secret", "%s can read the telephone number of %s", c.name, n.name)
+		}
+	}
+	for _, h := range y.staff {
+		if h != c && (strings.Contains(text, h.address()) || strings.Contains(text, h.phone())) &&
+			!slices.ContainsFunc(h.guests, func(n *newcomer) bool { return actor.Speaks(n.org) || actor.Speaks(n.firstOrg) }) {
+			y.breaks("secret", "%s can read address or telephone number of %s", c.name, h.name)
+		}
+	}
+}
+
+// confide notes in the diary whom an act makes a party.
+func (y *year) confide(c *colleague, cmd marketplace.Command) {
+	r := c.d.replica()
+	switch cmd := cmd.(type) {
+	case marketplace.RequestBooking:
+		n := y.newcomerOf(cmd.Arrivals[0])
+		n.hosts = append(n.hosts, y.hosts[cmd.Room])
+	case marketplace.NoteStay:
+		n := y.newcomerOf(cmd.Arrivals[0])
+		n.hosts = append(n.hosts, y.hosts[cmd.Room])
+	case marketplace.AskVolunteer:
+		if n := y.newcomerOf(cmd.Arrival); !cmd.Offer.IsZero() {
+			n.drivers = append(n.drivers, y.drivers[cmd.Offer])
+		}
+	case marketplace.AcceptBooking:
+		room := r.rooms[r.bookings[cmd.Booking]]
+		b, _ := room.BookingByID(cmd.Booking)
+		y.hosts[room.ID].guests = append(y.hosts[room.ID].guests, y.newcomerOf(b.Facts.People[0]))
+	}
+}
+
+func (y *year) newcomerOf(id marketplace.ID) *newcomer {
+	return y.newcomers[slices.IndexFunc(y.newcomers, func(n *newcomer) bool { return n.id == id })]
+}

@@ -1,0 +1,229 @@
+package sqlite_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// plan is a newcomer of RXX with a bed and a lift, both by one host, on three computers.
+type plan struct {
+	t                   *testing.T
+	c                   *clock
+	founder, lead, host *sqlite.Store
+	room, offer         m.ID
+	guest, booking      m.ID
+	dates               m.Range
+}
+
+func newPlan(t *testing.T) *plan {
+	p := &plan{t: t}
+	p.founder, p.c = found(t)
+	p.lead = invite(t, p.founder, p.c, t.TempDir(), "Tom Price", "RXX", m.RoleLead)
+	p.host = invite(t, p.founder, p.c, t.TempDir(), "Siân Rees", "RA2", m.RoleHost|m.RoleVolunteer)
+	p.meet()
+	p.room, p.guest = live(t, p.host, p.c, 0), arrival(t, p.lead, p.c, "RXX")
+	p.offer = p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1}})
+	p.dates = m.Range{From: m.DateOf(p.c.now) + 35, To: m.DateOf(p.c.now) + 63}
+	p.booking = p.book(p.host, p.room)
+	p.do(p.host, m.AnswerPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: p.guest, Note: "Two suitcases"}), Accept: true})
+	return p
+}
+
+func (p *plan) meet() {
+	for _, s := range []*sqlite.Store{p.lead, p.host, p.lead, p.host} {
+		even(p.t, p.founder, s)
+	}
+	p.c.now = p.c.now.Add(time.Minute)
+}
+
+func (p *plan) do(s *sqlite.Store, c m.Command) m.ID {
+	p.t.Helper()
+	defer p.meet()
+	return do(p.t, s, c).Began[0]
+}
+
+func (p *plan) book(host *sqlite.Store, room m.ID) m.ID {
+	p.meet()
+	id := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+	p.do(host, m.AcceptBooking{Booking: id})
+	p.do(p.lead, m.ConfirmBooking{Booking: id})
+	return id
+}
+
+func sure[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// reads expects a task with these words, and answers its ways.
+func (p *plan) reads(s *sqlite.Store, words string) []m.Way {
+	p.t.Helper()
+	tasks := sure(s.Today(p.t.Context())).Tasks
+	i := slices.IndexFunc(tasks, func(t m.Task) bool { return strings.Contains(t.Title+" "+t.Detail, words) })
+	if i < 0 {
+		p.t.Fatalf("got %+v, want a task with %q", tasks, words)
+	}
+	return tasks[i].Ways()
+}
+
+func (p *plan) page(s *sqlite.Store) m.ArrivalDetail {
+	return sure(s.ArrivalDetail(p.t.Context(), p.guest))
+}
+
+func (p *plan) stay(s *sqlite.Store) m.BookingDetail {
+	return sure(s.BookingDetail(p.t.Context(), p.booking))
+}
+
+func (p *plan) lift() *m.PairingRow {
+	return &sure(p.host.Pairings(p.t.Context(), m.PairingFilter{}))[0]
+}
+
+func (p *plan) change(by *sqlite.Store, edit func(*m.ArrivalSeen)) {
+	d := p.page(by)
+	seen := d.Seen()
+	edit(seen)
+	p.do(by, m.ChangeArrival{Arrival: p.guest, Facts: seen.Facts, Personal: &seen.Personal})
+}
+
+func (p *plan) equal(got, want any) {
+	p.t.Helper()
+	if got != want {
+		p.t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func (p *plan) anotherLaptop() *sqlite.Store {
+	cluster := stores{p.t, sqlite.Options{Now: p.c.Now}}
+	return cluster.Join(p.founder, m.InvitePerson{Person: sure(p.host.Me(p.t.Context())).Person}).(*sqlite.Store)
+}
+
+var plans = map[string]func(*plan){
+	"a hotel covers its own nights alone": func(p *plan) {
+		p.do(p.host, m.CancelBooking{Booking: p.booking})
+		p.equal(p.page(p.lead).BedGap.Label(), "Host cancelled")
+		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: m.Range{To: p.dates.From + 3}})
+		p.do(p.lead, p.reads(p.lead, "another bed from 10 December")[1].Do)
+		p.equal(len(p.page(p.lead).Tasks), 0)
+		p.do(p.lead, m.Unarrange{Arrival: p.guest, Gap: m.GapBed})
+		p.reads(p.lead, "another bed from 7 December")
+	},
+	"a new bed replaces a suspended one": func(p *plan) {
+		p.do(p.founder, m.MoveRoom{Room: p.room, To: m.RoomSuspended})
+		p.reads(p.host, "is suspended")
+		p.equal(p.stay(p.lead).Gap.Label(), "Room suspended")
+		p.book(p.founder, live(p.t, p.founder, p.c, 1))
+		p.reads(p.host, "Tom Price cancelled")
+	},
+	"a later flight takes bed and driver along": func(p *plan) {
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 86400 })
+		ways := p.reads(p.lead, "lands on 8 December 2026, and the bed is from 7")
+		p.do(p.lead, ways[0].Do)
+		p.do(p.lead, ways[len(ways)-1].Do)
+		p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})
+		p.equal(len(p.page(p.lead).Tasks), 0)
+	},
+	"a driver who is not needed is told": func(p *plan) {
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
+		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapPickup})
+		p.do(p.lead, p.reads(p.lead, "who is not needed")[0].Do)
+		p.reads(p.host, "is called off")
+	},
+	"a driver reads the flight that came later": func(p *plan) {
+		p.change(p.lead, func(a *m.ArrivalSeen) {
+			a.Personal.Flight, a.Personal.Terminal, a.Personal.Note = "BA 76", "5", "For leads"
+		})
+		p.equal(strings.Join(p.lift().Details(), ", "), "flight BA 76, LHR, terminal 5, note: Two suitcases")
+		p.do(p.lead, m.EraseSubject{Subject: p.guest})
+		p.equal(p.lift().Flight, "")
+	},
+	"a new laptop gets calendar and names": func(p *plan) {
+		do(p.t, p.founder, m.RevokeDevice{Device: p.host.Device(), Reason: m.ReasonLost})
+		p.host = p.anotherLaptop()
+		p.meet()
+		p.equal(p.stay(p.host).KeptHere, true)
+		p.equal(p.stay(p.host).Guest+", "+p.lift().Guest, "Adaeze Nwosu, Adaeze Nwosu")
+		give := p.reads(p.host, "address is missing")[0].Do.(m.GiveAddress)
+		give.Address, give.Phone = "2 Mill Lane", "07700 900123"
+		p.do(p.host, give)
+		p.equal(p.stay(p.lead).Address+", "+p.stay(p.lead).Phone, "2 Mill Lane, 07700 900123")
+	},
+	"a yes waits for a computer that is off": func(p *plan) {
+		p.host = p.anotherLaptop()
+		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: p.dates.To + 7}})
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.c.now = p.c.now.AddDate(0, 0, 1)
+		p.reads(p.founder, "waits for the computer")
+		p.do(p.host, p.reads(p.host, "waits for the computer")[0].Do)
+		p.equal(p.stay(p.lead).State, m.StateAccepted)
+	},
+	"a lead who moves reads no more what they wrote": func(p *plan) {
+		p.equal(len(sure(p.lead.Arrivals(p.t.Context(), m.ArrivalFilter{Text: "nwosu"}))), 1)
+		p.do(p.founder, m.ChangeRoles{Person: sure(p.lead.Me(p.t.Context())).Person, Org: "RTP", Roles: m.RoleLead})
+		d := p.page(p.lead)
+		p.equal(d.Given+d.Bookings[0].Guest+d.Pairings[0].Guest, d.Alias+d.Alias)
+	},
+	"the address follows a newcomer to another trust": func(p *plan) {
+		p.lead = invite(p.t, p.founder, p.c, p.t.TempDir(), "Ola Berg", "RTP", m.RoleLead)
+		p.meet()
+		p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.Org = "RTP" })
+		p.equal(p.stay(p.lead).Address, "1 Mill Lane, Guildford")
+	},
+	"a host notes a night, and a lead another guest for it": func(p *plan) {
+		night := m.Range{From: m.DateOf(p.c.now) - 1, To: m.DateOf(p.c.now)}
+		do(p.t, p.host, m.NoteStay{Room: p.room, Arrivals: []m.ID{p.guest}, Nights: night})
+		p.c.now = p.c.now.Add(time.Minute)
+		p.do(p.lead, m.NoteStay{Room: p.room, Arrivals: []m.ID{arrival(p.t, p.lead, p.c, "RXX")}, Nights: night})
+		p.reads(p.lead, "Adaeze Nwosu: Siân Rees noted")
+		p.reads(p.host, "are both noted for 1 November")
+		p.equal(sure(p.founder.Today(p.t.Context())).NightsMonth, 1)
+	},
+	"a guest is noted in two rooms": func(p *plan) {
+		p.c.now = p.c.now.AddDate(0, 0, 40)
+		other := live(p.t, p.founder, p.c, 1)
+		p.do(p.host, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+		p.do(p.lead, m.NoteStay{Room: other, Arrivals: []m.ID{p.guest}, Nights: m.Range{From: p.dates.From + 3, To: p.dates.From + 5}})
+		p.do(p.lead, p.reads(p.lead, "noted in two rooms")[0].Do)
+		p.equal(sure(p.founder.Today(p.t.Context())).NightsMonth, 5)
+	},
+	"a buddy has a place again twelve weeks on": func(p *plan) {
+		offer := p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
+		for _, guest := range []m.ID{p.guest, arrival(p.t, p.lead, &clock{p.c.now.AddDate(0, 0, 90)}, "RXX")} {
+			p.do(p.host, m.AnswerPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: guest}), Accept: true})
+		}
+		for days, want := range map[m.Date]int{30: 0, 180: 1} {
+			p.equal(len(sure(p.lead.Offers(p.t.Context(), m.OfferFilter{Kind: new(m.OfferBuddy), OpenOnly: true, Begins: p.dates.From + days}))), want)
+		}
+	},
+	"one list on two computers": func(p *plan) {
+		d := p.page(p.lead)
+		facts, room := d.Seen().Facts, m.RoomFacts{HostOrg: "RXX", Outcode: "GU1", Area: "Guildford"}
+		for i, s := range []*sqlite.Store{p.lead, p.founder} {
+			var guest, bed m.ID
+			for n, name := range []string{"Ewa", []string{"Li", "Omar"}[i]} { // the second rows only number alike
+				facts.Import, room.Import = [16]byte{1, byte(n)}, [16]byte{2, byte(n)}
+				guest = do(p.t, s, m.ImportArrival{Facts: facts, Personal: m.Personal{Given: name}}).Began[0]
+				bed = do(p.t, s, m.ImportRoom{Facts: room, Words: m.RoomWords{Title: "Annexe"}, Week: 9000}).Began[0]
+			}
+			dates := m.Range{From: p.dates.From + m.Date(i), To: p.dates.To + m.Date(i)}
+			do(p.t, s, m.AcceptBooking{Booking: do(p.t, s, m.RequestBooking{Room: bed, Arrivals: []m.ID{guest}, Dates: dates}).Began[0]})
+		}
+		p.meet()
+		p.equal(sure(p.lead.CountArrivals(p.t.Context(), m.ArrivalFilter{})), 4)
+		p.equal(sure(p.lead.CountRooms(p.t.Context(), m.RoomFilter{HostOrg: "RXX", State: new(m.RoomLive)})), 2)
+		p.do(p.lead, p.reads(p.lead, "are both booked for Annexe")[0].Do)
+	},
+}
+
+// TestPlansAsTheyReallyGo follows each turn of events to the person who has to hear of it, and takes the act offered.
+func TestPlansAsTheyReallyGo(t *testing.T) {
+	for name, play := range plans {
+		t.Run(name, func(t *testing.T) { play(newPlan(t)) })
+	}
+}

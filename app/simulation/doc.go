@@ -10,6 +10,10 @@
 // torn-off journal standing for its disk, and folds as the store does; what the
 // store does beside that, sealing above all, is tested there.
 //
+// A second test plays a year of mishaps with real stores and connections, on a
+// network and a clock in memory: laptops are lost, folders set back, nodes die.
+//
+//	go test ./app/simulation -run AYear -years 1 -timeout 0  # with 100 desktops
 //	go test ./app/simulation -seeds 10000   # what make sim does
 //	go test ./app/simulation -seed 4711 -v  # one seed again, event for event
 package simulation

@@ -117,8 +117,11 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	return j
 }
 
-// ReadBundle takes a bundle in while this computer joins.
+// ReadBundle takes a bundle in while this computer joins, or a new invitation in the place of one that does not hold.
 func (f *first) ReadBundle(ctx context.Context, file string, progress func(done, total int)) (string, error) {
+	if _, err := replication.ReadInvitation(file); err == nil {
+		return "The new invitation is taken up.", network{f.a}.JoinAgain(ctx, file, "")
+	}
 	done, err := replication.Import(ctx, f.a.store, file, replication.Importing{With: f.invited, Progress: progress})
 	f.a.connection.look()
 	return brought(done), err

@@ -2,9 +2,11 @@ package replication_test
 
 import (
 	"testing"
+	"time"
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 func TestAPhotoWaitsUntilAnotherComputerHasIt(t *testing.T) {
@@ -35,4 +37,26 @@ func TestAPhotoWaitsUntilAnotherComputerHasIt(t *testing.T) {
 		t.Errorf("the sync ended before the desktop had the photo (%v)", err)
 	}
 	waits("a desktop has fetched it", 0)
+}
+
+func TestAHolderIsReplacedOnceAnotherAnswersInItsPlace(t *testing.T) {
+	owner := found(t)
+	var peers []replication.Peer
+	for i, who := range []marketplace.InvitePerson{lead, host} {
+		when := now().Add(time.Duration(i) * time.Hour)
+		node, err := replication.Join(t.Context(), t.TempDir(), invited(t, owner, who), sqlite.Options{Now: func() time.Time { return when }})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(closing(t, node))
+		carry(t, node, owner, node)
+		do(t, node, marketplace.PlaceNode{Addresses: []string{"node.example:7946"}})
+		carry(t, node, owner)
+		peers = append(peers, replication.Peer{Device: [32]byte(node.Device()), Address: "node.example:7946", Seen: when})
+	}
+	for met := 1; met <= 2; met++ {
+		if gone, err := replication.Replaced(t.Context(), owner, peers[:met]); err != nil || gone[peers[0].Device] != (met == 2) || gone[peers[1].Device] {
+			t.Errorf("with %d nodes met, these are replaced: %v (%v)", met, gone, err)
+		}
+	}
 }

@@ -88,3 +88,19 @@ func TestTheLineIsAlwaysThereAndOpensItsPage(t *testing.T) {
 		t.Errorf("it opened %q", b.page.route.Page)
 	}
 }
+
+func TestAnActWithADeadlineAsksFirstWhereTheClockIsFarOff(t *testing.T) {
+	b := newBench(t, everything, ui.InlineWork())
+	b.Share(ui.Sharing{Clock: marketplace.ClockOff{Ahead: 2 * time.Hour, Sure: true}}, time.Now())
+	for _, answer := range []string{"Not now", "Go on anyway"} {
+		var done, failed bool
+		b.Try(marketplace.ConfirmBooking{}, "", func(marketplace.Receipt) { done = true }, func(error) { failed = true })
+		if done || failed {
+			t.Fatal("it does not ask")
+		}
+		b.click(answer)
+		if done != (answer == "Go on anyway") || done == failed {
+			t.Errorf("after %q: done %v, failed %v", answer, done, failed)
+		}
+	}
+}

@@ -24,6 +24,16 @@ func (s *Store) Abandon(ctx context.Context) error {
 	if admission != AdmissionUnknown || seq != 1 || s.Device().IsZero() {
 		return marketplace.Errorf(marketplace.Refused, "This computer takes part in the system already. Nothing was taken away.")
 	}
+	var worked bool
+	if err := s.readers.look(ctx, func(q querier) (err error) {
+		worked, err = one(ctx, q, `SELECT 1 FROM former WHERE last > 1`, nil, nil)
+		return err
+	}); err != nil {
+		return err
+	}
+	if worked {
+		return marketplace.Errorf(marketplace.Refused, "This computer holds work from before it was removed, so nothing was taken away. Let it go on joining, or ask your registrar for a new invitation.")
+	}
 	if err := s.Close(); err != nil {
 		return err
 	}

@@ -34,6 +34,9 @@ func TestRemovedByMistake(t *testing.T) {
 		if err := lead.JoinAgain(ctx, i); err != nil {
 			t.Fatal(err)
 		}
+		if err := lead.Abandon(ctx); marketplace.CodeOf(err) != marketplace.Refused {
+			t.Fatalf("to stop joining takes her work away: %v", err)
+		}
 		even(t, founder, lead)
 		if again, err := lead.Me(ctx); err != nil || again.Person != me.Person || again.Device == old {
 			t.Errorf("she is %+v now (%v)", again.Actor, err)

@@ -26,6 +26,9 @@ func (e *Engine) claimed(l *link, c *chase) Reason {
 	known, run := e.logs.held[c.device], c.theirs
 	e.endChase(l)
 	delete(l.suspects, c.device) // what is written here from now on may be a fork
+	if run != nil && known.Seq >= c.at && e.c.GivesWay {
+		e.suspect(l, c.device, c.at) // what was written here meanwhile may have to give way
+	}
 	if run == nil || c.ours != nil || known.Seq != c.at-1 {
 		return NoReason // it has nothing there, or the log has grown here meanwhile
 	}

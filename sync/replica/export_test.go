@@ -1,12 +1,20 @@
 package replica
 
-import "settle.example/settle/sync/oplog"
+import (
+	"time"
+
+	"settle.example/settle/sync/oplog"
+)
 
 // Frames for tests that pretend to be a peer.
 var (
 	HelloFrame = func(system oplog.Hash, d Digest) []byte {
 		return hello{version: 1, system: system, digest: d}.frame()
 	}
+	TimedHello = func(system oplog.Hash, at time.Time) []byte {
+		return hello{version: version, system: system, at: at}.frame()
+	}
+	TimedRefusal = func(at time.Time) []byte { return seal(appendTime(refusedFrame(NotAMember), at)) }
 	WhoFrame     = whoFrame
 	ProofFrame   = proofFrame
 	RefusedFrame = refusedFrame

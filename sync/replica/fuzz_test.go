@@ -74,7 +74,7 @@ func FuzzStep(f *testing.F) {
 		if len(script)%3 == 0 { // its own log is among those that are spoken of
 			self = replicatest.ID("device 0")
 		}
-		e := replica.New(replica.Config{System: replicatest.System, Self: self, AlwaysOn: len(script)%2 == 0}, held, nil)
+		e := replica.New(replica.Config{System: replicatest.System, Self: self, AlwaysOn: len(script)%2 == 0, GivesWay: len(script)%5 < 2}, held, nil)
 		now := replicatest.Noon
 		var tasks []replica.Task
 		step := func(ev replica.Event) {
@@ -88,6 +88,7 @@ func FuzzStep(f *testing.F) {
 			}
 			wantBounded(t, e)
 		}
+		step(replica.Unshared{Photos: []replica.Photo{{ID: replica.BlobID{1}, Size: len(script) % 4}}})
 		links := replica.LinkID(0)
 		open := func() {
 			links++

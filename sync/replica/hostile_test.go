@@ -39,6 +39,7 @@ func corpus(t testing.TB) [][]byte {
 	side0, _ := replica.ForkFrame(0, runs[0])
 	side1, _ := replica.ForkFrame(1, &forged)
 	frames := [][]byte{
+		replica.TimedHello(replicatest.System, replicatest.Noon), replica.TimedRefusal(replicatest.Noon),
 		replica.HelloFrame(replicatest.System, replica.Digest{1}), replica.WhoFrame(), proof, realProof, replica.RefusedFrame(replica.NotAMember),
 		replica.CutsFrame([]replica.Cut{{Device: held[0].Device, At: 1}}),
 		replica.HeadsFrame(true, held...), replica.HeadsFrame(false, held...), replica.HeadsFrame(true), replica.HeadsFrame(false, other),

@@ -72,7 +72,7 @@ func (w *Waiting) build() {
 		xwidget.NewText(xwidget.Muted, hello),
 		xwidget.NewCard(xwidget.VBox(look.Space16, w.now, w.panel, w.next, w.problem)),
 		xwidget.NewTitledCard("Nobody answers?", xwidget.VBox(look.Space16,
-			xwidget.NewText(xwidget.Body, "Read a bundle that somebody who takes part saved for you on a stick, or drop it on this window. Where it has to know you first, save one of yours for them."),
+			xwidget.NewText(xwidget.Body, "Read a bundle that somebody who takes part saved for you on a stick, or drop it on this window. Where it has to know you first, save one of yours for them. A new invitation is read in the same way."),
 			w.said,
 			xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Read a bundle", w.choose),
 				xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a bundle for them", w.save)),

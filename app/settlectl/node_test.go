@@ -1,0 +1,11 @@
+package main
+
+import "testing"
+
+func TestHealthWarnsBelowAGigabyte(t *testing.T) {
+	for free, want := range map[uint64]string{1e9: "", 999e6: "warning: only 999 MB are free on the disk\n"} {
+		if got := spaceWarning(free); got != want {
+			t.Errorf("with %d bytes free it says %q", free, got)
+		}
+	}
+}

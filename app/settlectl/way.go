@@ -99,7 +99,7 @@ func typed(c marketplace.Command) string {
 			return words("listing pause", short(c.Room))
 		}
 	case marketplace.ChangeRoom:
-		return words("listing checks", short(c.Room), "--gas DATE")
+		return words("listing declare", short(c.Room), "--gas DATE")
 	case marketplace.GiveAddress:
 		return words("listing address --home", short(c.Home), "--address ADDRESS")
 	case marketplace.CloseArrival:

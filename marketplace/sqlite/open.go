@@ -185,14 +185,6 @@ func (s *Store) start(ctx context.Context) error {
 	}
 	err = s.write(ctx, func(t *tx) error {
 		t.regroup = m.rules != rules // what an older version had no word for may be due
-		if actor, ok := t.sys.ActorOf(m.self); ok && t.regroup {
-			if err := t.touchWhere(ctx, "SELECT room FROM room WHERE host = ?", actor.Person); err != nil {
-				return err
-			}
-			if err := t.fold(ctx); err != nil {
-				return err
-			}
-		}
 		if err := t.ripen(ctx); err != nil {
 			return err
 		}

@@ -54,6 +54,7 @@ func (s *screen) showHits(hits []marketplace.RoomHit, limit int, fromTop bool) {
 	if s.loaded && top < len(s.hits) {
 		seen = s.hits[top].Room
 	}
+	slices.SortStableFunc(hits, func(a, b marketplace.RoomHit) int { return strings.Compare(s.turnedDown(a.Room), s.turnedDown(b.Room)) })
 	s.hits, s.asked, s.loaded = hits, limit, true
 	s.showCount()
 	if len(hits) == 0 {
@@ -153,13 +154,25 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 	item.Figure = h.Week.Week()
 	item.FigureNote, item.FigureTone = listing.PriceNote(h.Week, h.AvgWeek)
 	item.Photo = listing.PhotoKey(h.Photo)
-	for j, t := range tagsOf(h) {
-		item.Tags[j] = t
+	tags := tagsOf(h)
+	if said := s.turnedDown(h.Room); said != "" {
+		tags = slices.Insert(tags, 0, xwidget.ItemTag{Text: said, Tone: look.Danger})
 	}
+	copy(item.Tags[:], tags)
 	for _, id := range s.picked {
 		item.Ticked = item.Ticked || id == h.Room
 	}
 	return true
+}
+
+// turnedDown says why a room came to nothing for this arrival before; empty where it did not. Such rooms stand last.
+func (s *screen) turnedDown(room marketplace.ID) string {
+	for _, b := range s.before {
+		if b.Room == room && (b.State == marketplace.StateDeclined || b.State == marketplace.StateCancelled || b.State == marketplace.StateEndedEarly) {
+			return b.State.Label() + " before"
+		}
+	}
+	return ""
 }
 
 // where says how far the room is.

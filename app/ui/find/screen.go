@@ -42,6 +42,7 @@ type screen struct {
 	picked  []marketplace.ID
 	orgs    map[string]string
 	arrival *marketplace.ArrivalRow
+	before  []marketplace.BookingRow // of that arrival
 	waiting []marketplace.ArrivalRow // without a bed, soonest first
 
 	rooms, whom, one, names, ways ui.Latest

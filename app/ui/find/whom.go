@@ -66,7 +66,7 @@ func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
 			if sites := s.desk.Reference().SitesOf(a.Org); a.Site == "" && len(sites) > 0 {
 				a.Site = sites[0].Code // the list that they came from named the trust alone
 			}
-			s.arrival = &a.ArrivalRow
+			s.arrival, s.before = &a.ArrivalRow, a.Bookings
 			s.showWhom()
 			s.apply(s.c.presetFrom(a.ArrivalRow, r))
 		})
@@ -76,7 +76,7 @@ func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
 func (s *screen) chooseWhom(value string) {
 	id, err := marketplace.ParseID(value)
 	if err != nil {
-		s.arrival = nil
+		s.arrival, s.before = nil, nil
 		s.c.Arrival = marketplace.ID{}
 		s.note()
 		s.showHeader()

@@ -120,13 +120,13 @@ func (f *request) addPerson(i int) {
 
 // chosen fills in the nights of who was chosen where none are said yet.
 func (f *request) chosen(o xwidget.Option) {
+	defer f.reckon()
 	if from, to, err := f.dates.Value(); err != nil || !from.IsZero() || !to.IsZero() {
 		return
 	}
 	for _, a := range f.s.choices() {
 		if need := listing.For(a); a.Arrival.String() == o.Value && need.Whole() {
 			f.dates.SetValue(need.Dates.From.Time(), need.Dates.To.Time())
-			f.reckon()
 		}
 	}
 }
@@ -152,7 +152,18 @@ func (f *request) reckon() {
 		rent := marketplace.Rent(f.s.d.Week, xwidget.Nights(from, to))
 		f.total.Content = rent.String() + " in all, at " + f.s.d.Week.Week() + ". " + f.total.Content
 	}
+	f.total.Content = f.tooSmall() + f.total.Content
 	f.refresh()
+}
+
+// tooSmall warns where somebody who brings a partner or children is to have a room for one.
+func (f *request) tooSmall() string {
+	for _, a := range f.s.choices() {
+		if a.Arrival.String() == f.people[0].Value() && a.Needs&(marketplace.NeedCouple|marketplace.NeedChildren) != 0 && f.s.d.Facts.Guests <= 1 {
+			return "This room is for one, and " + a.Name + " comes with family. Ask the host first, or choose a larger room. "
+		}
+	}
+	return ""
 }
 
 func (f *request) refresh() {

@@ -109,6 +109,8 @@ type Booking struct {
 	Changes     []BookingChange
 	Noted       *StayNotes // what was noted of the stay later; nil where nothing was
 	RightToRent []RightToRentSeen
+	Checks      []RentCheck // those that cover the host
+	AdultsSaid  int         // see Adults
 	Trail       []Step
 
 	Earlier []EarlierRent // the rents before Week, oldest first

@@ -18,7 +18,7 @@ func (c RecordArrival) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []Draft{{Fact: &ArrivalRecorded{Facts: facts}, Private: private, DeleteAfter: facts.keptUntil()}}, nil
+	return []Draft{{Fact: &ArrivalRecorded{Facts: facts}, Private: private, DeleteAfter: facts.keptUntil(v.System())}}, nil
 }
 
 // ChangeArrival replaces what was recorded of an arrival.
@@ -73,7 +73,7 @@ func (c ChangeArrival) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []Draft{{Subject: a.ID, Fact: &ArrivalChanged{Facts: facts}, Private: private, DeleteAfter: facts.keptUntil()}, edited}, nil
+	return []Draft{{Subject: a.ID, Fact: &ArrivalChanged{Facts: facts}, Private: private, DeleteAfter: facts.keptUntil(v.System())}, edited}, nil
 }
 
 // ReopenArrival undoes [CloseArrival].

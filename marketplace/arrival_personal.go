@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// ArrivalKept is how long after the arrival the names and contacts of an arrival are kept, in days: two years, within
-// which nights and support are accounted for.
+// ArrivalKept is how long after the arrival the names and contacts of an arrival are kept, in days, until their
+// organisation sets its own: see [SetRetention]. No law sets it.
 const ArrivalKept = 730
 
 // Personal is what is recorded of an arrival for their own organisation's leads alone. Everything may be empty.
@@ -67,6 +67,6 @@ func (f *ArrivalFacts) Alias() string {
 	return alias
 }
 
-func (f *ArrivalFacts) keptUntil() Date {
-	return min(f.At.Date()+Date(f.Nights)+ArrivalKept, MaxDate)
+func (f *ArrivalFacts) keptUntil(sys *System) Date {
+	return min(f.At.Date()+Date(f.Nights+sys.Retention(f.Org)), MaxDate)
 }

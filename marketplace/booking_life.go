@@ -45,6 +45,8 @@ func (f *roomFold) applyLife(e *Entry) (outcome Outcome, why string, mine bool) 
 		outcome, why = f.act(e, fact.Booking, SideHost, func(b *Booking, _ Actor) string { return b.tellWayIn(e) })
 	case *RightToRentSeen:
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.seeRightToRent(e, b, a, fact) })
+	case *RightToRentChecked:
+		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.checkRightToRent(e, b, a, fact) })
 	case *StayNoted:
 		if fact.Booking.IsZero() {
 			return Applied, "", false

@@ -75,21 +75,6 @@ func (b *Booking) moveOn(e *Entry, a Actor, fact *BookingMovedTo) string {
 	return ""
 }
 
-// seeRightToRent records that the writer or the host saw a right to rent check. Never what it said.
-func (f *roomFold) seeRightToRent(e *Entry, b *Booking, a Actor, fact *RightToRentSeen) string {
-	switch {
-	case fact.By.IsZero() || fact.By != a.Person && fact.By != f.room.Facts.Host, !fact.On.Valid() || fact.On > e.Clock.Instant().Date():
-		return "invalid"
-	case b.State == StateDraft:
-		return "not_accepted"
-	case len(b.RightToRent) >= maxRTRSeen:
-		return "full"
-	}
-	b.RightToRent = append(b.RightToRent, *fact)
-	b.step(e, fact.By, "saw the right to rent check on "+fact.On.Long())
-	return ""
-}
-
 // notThere says why a booking in a state cannot be arrived at: it is not confirmed yet, or over.
 func notThere(s BookingState) string {
 	if s <= StateAccepted {

@@ -102,6 +102,8 @@ func (c EraseSubject) Decide(v View) ([]Draft, error) {
 			return e.Subject == c.Subject || slices.Contains(fact.Facts.People, c.Subject)
 		case *PartyBriefed:
 			return e.Subject == c.Subject || slices.Contains(fact.People, c.Subject)
+		case *RightToRentChecked:
+			return e.Subject == c.Subject || fact.Arrival == c.Subject
 		case *StayNoted:
 			return e.Subject == c.Subject || slices.Contains(fact.Facts.People, c.Subject)
 		case *PairingAskedFor:

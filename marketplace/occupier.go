@@ -57,6 +57,12 @@ func NoticeNote(s Shared) string {
 	return notice.Text
 }
 
+// TakesLodgers is false where a guest may be a tenant, or stays on an organisation's own agreement.
+func (r *Room) TakesLodgers() bool {
+	p := r.Declared().Premises
+	return r.Facts.Supply == SupplyHome && p != Annexe && p != SecondHome
+}
+
 // MoneyNote says what a guest at a weekly rent may be asked to pay.
 func (r *Room) MoneyNote(week Pence, today Date) LawNote {
 	keys := []string{"fees", "rent_book", "deposit_scheme_for_tenant"}

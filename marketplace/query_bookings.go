@@ -67,6 +67,8 @@ type BookingDetail struct {
 	DoorNotes  string
 	Names      []string
 	Note       string
+	Guardians  []string // of the guest's organisation
+	KeptDays   int      // likewise; see System.Retention
 	LeadName   string
 	RecordedBy string // who wrote the host's yes down
 	Occupier   Shared // what kind of occupier: from the shared space

@@ -4,6 +4,7 @@ package marketplace
 type OrgRow struct {
 	Org
 	NameText string
+	KeptDays int // see System.Retention
 }
 
 // MemberRow is a person who takes part, with devices.

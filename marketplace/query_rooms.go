@@ -68,6 +68,12 @@ func (d *RoomDetail) Cautions(today Date) []LawNote {
 	return d.Facts.Cautions(d.Declared().Premises, d.LodgerLimit, today)
 }
 
+// LawNotes is what a guest's side must know: the tenure, and the cautions that it does not hold already.
+func (d *RoomDetail) LawNotes(today Date) []LawNote {
+	occupier, notice := d.Tenure(today)
+	return append([]LawNote{occupier, notice}, d.Facts.Cautions(PremisesUnknown, d.LodgerLimit, today)...)
+}
+
 // SafetyAnswers is the answers that stand. Nothing is stored for what a home does not have: the guard tells, which is
 // met all the same.
 func (d *RoomDetail) SafetyAnswers() RoomSafety {

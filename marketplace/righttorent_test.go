@@ -1,10 +1,12 @@
 package marketplace_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
 )
 
 func TestRightToRent(t *testing.T) {
@@ -80,6 +82,57 @@ func TestOccupier(t *testing.T) {
 		}
 		if !strings.Contains(text, "gov.uk") || !strings.Contains(notice, "gov.uk") {
 			t.Errorf("%v: a note without its source: %q, %q", c.shared, text, notice)
+		}
+	}
+}
+
+func TestRightToRentForEachAdult(t *testing.T) {
+	m := newMarket(t)
+	id := m.booked()
+	m.AdvanceTo(day(11, 20))
+	due := func(after string, want bool, forOlder int) {
+		t.Helper()
+		b := m.Booking(id)
+		if c := m.Room(m.room).RightToRent(b, m.Instant()); c.Due != want || len(b.RightToRent) != forOlder {
+			t.Errorf("after %s: %+v, %d records for older versions", after, c, len(b.RightToRent))
+		}
+	}
+	_, err := m.host.Try(marketplace.RecordRightToRent{Booking: id, Adult: 2})
+	sentence(t, err, marketplace.Invalid, "This booking has 1 adult")
+	m.lead.Do(marketplace.CountAdults{Booking: id, Adults: 2})
+	m.host.Do(marketplace.RecordRightToRent{Booking: id})
+	due("one of two", true, 0)
+	m.Later()
+	ref := m.lead.Do(marketplace.RecordRightToRent{Booking: id, ByAgent: true, Until: day(12, 31)}).Refs[0]
+	due("both", false, 1)
+	for d, want := range map[*markettest.Device]string{m.host: "2026-12-31", m.Join("Bo Example", "RA2", marketplace.RoleLead): ""} {
+		if fields, err := d.View().Opened(ref); err != nil || fields[marketplace.FieldPermission] != want {
+			t.Errorf("opened %v, %v; want %q", fields, err, want)
+		}
+	}
+	drafts, err := marketplace.EraseSubject{Subject: m.arrival}.Decide(m.Founder.View())
+	if err != nil || !slices.Contains(drafts[0].Fact.(*marketplace.PartsErased).Refs, ref) {
+		t.Errorf("the end of permission is not erased with the arrival: %v", err)
+	}
+}
+
+func TestALeadsWordDoesNotCoverTheHost(t *testing.T) {
+	m := newMarket(t)
+	id := m.booked()
+	m.AdvanceTo(day(11, 20))
+	m.lead.Do(marketplace.RecordRightToRent{Booking: id})
+	r, b := m.Room(m.room), m.Booking(id)
+	if note := r.RightToRentNote(b, m.Instant()); !r.RightToRent(b, m.Instant()).Due || !strings.Contains(note, "does not cover the host") {
+		t.Error(note)
+	}
+}
+
+func TestAUniversitysFlatNeedsTheCheck(t *testing.T) {
+	b := &marketplace.Booking{Facts: marketplace.BookingFacts{GuestOrg: "RTP"}}
+	for p, want := range map[marketplace.Premises]bool{marketplace.StudentHall: false, marketplace.LetOnTenancy: true} {
+		r := marketplace.Room{Facts: marketplace.RoomFacts{Supply: marketplace.SupplyUniversity, HostOrg: "UNIS"}, Declarations: []marketplace.Declaration{{Premises: p}}}
+		if r.NeedsRightToRent(b) != want {
+			t.Errorf("%s: want %v", p, want)
 		}
 	}
 }

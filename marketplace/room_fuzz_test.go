@@ -90,7 +90,7 @@ var roomFacts = []marketplace.Fact{
 	&marketplace.KeeperOpened{}, &marketplace.BookingDrafted{}, &marketplace.BookingRequested{}, &marketplace.BookingWithdrawn{}, &marketplace.BookingDeclined{},
 	&marketplace.BookingConsented{}, &marketplace.KeeperAccepted{}, &marketplace.KeeperReleased{}, &marketplace.BookingConfirmed{}, &marketplace.BookingCancelled{},
 	&marketplace.BookingArrivedOn{}, &marketplace.BookingLeftOn{}, &marketplace.BookingNoShowed{}, &marketplace.BookingMovedTo{}, &marketplace.ChangeProposed{},
-	&marketplace.ChangeAnswered{}, &marketplace.KeeperChanged{}, &marketplace.RightToRentSeen{}, &marketplace.HomeAdded{},
+	&marketplace.ChangeAnswered{}, &marketplace.KeeperChanged{}, &marketplace.RightToRentSeen{}, &marketplace.RightToRentChecked{}, &marketplace.RoomDeclared{}, &marketplace.HomeAdded{},
 	&marketplace.KeeperHanded{}, &marketplace.KeeperTaken{}, &marketplace.KeeperBegan{}, &marketplace.KeeperAdopted{}, &marketplace.BookingConflicted{},
 	&marketplace.RoomRules{}, &marketplace.BookingWayIn{},
 }

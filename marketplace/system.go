@@ -13,6 +13,8 @@ type System struct {
 	Orgs      map[string]*Org
 	Caps      []Cap // in the order of their entries
 
+	retention map[string]int // days, by organisation
+
 	Invitations []Invitation // that a device can use, in the order of their entries
 	Gone        []Device     // devices that joined and were revoked from their first entry, by their ids
 

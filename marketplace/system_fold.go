@@ -166,6 +166,8 @@ func (f *systemFold) apply(e *Entry) (Outcome, string) {
 		return f.cur.recordOrg(e, actor, fact)
 	case *CapSet:
 		return f.cur.setCap(e, actor, fact)
+	case *RetentionSet:
+		return f.cur.setRetention(actor, fact)
 	case *CapServiced:
 		return f.cur.serviceCap(actor, fact)
 	}

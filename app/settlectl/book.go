@@ -7,21 +7,23 @@ import (
 
 // bookCmd is the booking state machine.
 type bookCmd struct {
-	Request  bookRequestCmd  `cmd:"" help:"Ask the host for a room."`
-	Send     bookSendCmd     `cmd:"" help:"Send a request that was drafted."`
-	Accept   bookAcceptCmd   `cmd:"" help:"The host's yes: the nights are held."`
-	Decline  bookDeclineCmd  `cmd:"" help:"The host's no."`
-	Confirm  bookConfirmCmd  `cmd:"" help:"The lead's last word: it is booked, and the address is shown."`
-	Withdraw bookWithdrawCmd `cmd:"" help:"Take a request back."`
-	Cancel   bookCancelCmd   `cmd:"" help:"End a booking before the arrival."`
-	Release  bookReleaseCmd  `cmd:"" help:"Give back nights that were not confirmed in time."`
-	Arrived  bookArrivedCmd  `cmd:"" help:"Say that the guest came."`
-	Left     bookLeftCmd     `cmd:"" help:"Say that the guest left, at the end or early."`
-	NoShow   bookNoShowCmd   `cmd:"" help:"Say that the guest did not come."`
-	Move     bookMoveCmd     `cmd:"" help:"Say that the guest goes on to another booking."`
-	Change   bookChangeCmd   `cmd:"" help:"Propose other dates or another rent, agree or say no."`
-	Checked  bookCheckedCmd  `cmd:"" help:"Record that a right to rent check was seen; never a document."`
-	Message  bookMessageCmd  `cmd:"" help:"Write a message to the other side."`
+	Request   bookRequestCmd   `cmd:"" help:"Ask the host for a room."`
+	Send      bookSendCmd      `cmd:"" help:"Send a request that was drafted."`
+	Accept    bookAcceptCmd    `cmd:"" help:"The host's yes: the nights are held."`
+	Decline   bookDeclineCmd   `cmd:"" help:"The host's no. Never for race, colour, nationality or origin: see about rules."`
+	Confirm   bookConfirmCmd   `cmd:"" help:"The lead's last word: it is booked, and the address is shown."`
+	Withdraw  bookWithdrawCmd  `cmd:"" help:"Take a request back."`
+	Cancel    bookCancelCmd    `cmd:"" help:"End a booking before the arrival."`
+	Release   bookReleaseCmd   `cmd:"" help:"Give back nights that were not confirmed in time."`
+	Arrived   bookArrivedCmd   `cmd:"" help:"Say that the guest came."`
+	Left      bookLeftCmd      `cmd:"" help:"Say that the guest left, at the end or early."`
+	NoShow    bookNoShowCmd    `cmd:"" help:"Say that the guest did not come."`
+	Move      bookMoveCmd      `cmd:"" help:"Say that the guest goes on to another booking."`
+	Change    bookChangeCmd    `cmd:"" help:"Propose other dates or another rent, agree or say no."`
+	Checked   bookCheckedCmd   `cmd:"" help:"Record the right to rent check of one adult. The host keeps the dated copy."`
+	Adults    bookAdultsCmd    `cmd:"" help:"Say how many adults move in: each needs a right to rent check."`
+	Agreement bookAgreementCmd `cmd:"" help:"Write a lodger's agreement for host and guest to sign."`
+	Message   bookMessageCmd   `cmd:"" help:"Write a message to the other side."`
 }
 
 // bookingArg is the booking that a command is about.
@@ -331,32 +333,6 @@ func btoi(b bool) int {
 		return 1
 	}
 	return 0
-}
-
-// bookCheckedCmd records a right to rent check.
-type bookCheckedCmd struct {
-	bookingArg
-	onFlag
-	ByHost bool `help:"The host saw it; you did when left out."`
-}
-
-// Run records it.
-func (c *bookCheckedCmd) Run(e *env) error {
-	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
-		command := marketplace.RecordRightToRent{Booking: id, On: c.On}
-		if c.ByHost {
-			d, err := s.BookingDetail(e.ctx, id)
-			if err != nil {
-				return nil, err
-			}
-			room, err := s.RoomDetail(e.ctx, d.Room)
-			if err != nil {
-				return nil, err
-			}
-			command.By = room.Facts.Host
-		}
-		return command, nil
-	})
 }
 
 // bookMessageCmd writes a message.

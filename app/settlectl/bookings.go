@@ -119,6 +119,7 @@ type bookingDetailOut struct {
 	Occupier  string            `json:"shared_space"`
 	RTRFrom   string            `json:"right_to_rent_from,omitempty"`
 	RTRNeeded bool              `json:"right_to_rent_due"`
+	Law       lawOut            `json:"law"`
 	Actions   []string          `json:"actions"`
 	Keeper    string            `json:"keeper,omitempty"`
 	KeptHere  bool              `json:"kept_here"`
@@ -148,7 +149,7 @@ func (c *bookingCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		d, err := s.BookingDetail(e.ctx, id)
+		d, room, err := e.stay(s, id)
 		if err != nil {
 			return err
 		}
@@ -163,6 +164,7 @@ func (c *bookingCmd) Run(e *env) error {
 		}
 		out.Slept, out.SleptRent = d.Fold.SleptBy(marketplace.DateOf(e.time()))
 		slept := known(out.Slept > 0, countOf(out.Slept, "night", "nights")+", "+out.SleptRent.String())
+		out.Law = e.lawOf(d, room)
 		for _, a := range d.Actions {
 			out.Actions = append(out.Actions, string(a))
 		}
@@ -172,7 +174,10 @@ func (c *bookingCmd) Run(e *env) error {
 		for _, l := range letters {
 			out.Messages = append(out.Messages, letterOut{instant(l.At), l.From, l.Text})
 		}
-		return e.answer(out, func(p *paper) { showBooking(p, &d, letters, out.Waiting, slept) })
+		return e.answer(out, func(p *paper) {
+			showBooking(p, d, letters, out.Waiting, slept)
+			out.Law.show(p)
+		})
 	})
 }
 
@@ -181,12 +186,10 @@ func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 	if !d.Deadline.IsZero() {
 		deadline = d.Deadline.String()
 	}
-	title, note := marketplace.OccupierNote(d.Occupier)
 	lines(p, "Booking", d.Booking.String(), "State", d.State.Label(), "Problem", d.Gap.Label(), "Deadline", deadline, "Now", waiting, "Room", d.RoomTitle+", "+d.Outcode,
 		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest of", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host of", d.HostOrg,
 		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in all", d.Fold.Rents(), d.Total), "Slept", slept,
-		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "Note", d.Note,
-		title, note)
+		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "Note", d.Note)
 	if len(d.Steps) > 0 {
 		p.f("\n")
 	}

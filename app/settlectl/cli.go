@@ -61,6 +61,7 @@ type cli struct {
 	Revoke        revokeCmd        `cmd:"" group:"answer" help:"End a computer's part: it was lost, or its person has left."`
 	Recover       recoverCmd       `cmd:"" group:"answer" help:"Make yourself a registrar by the recovery file, when no registrar is left."`
 	Organisations organisationsCmd `cmd:"" group:"answer" help:"List the organisations of the system."`
+	Retention     retentionCmd     `cmd:"" group:"answer" help:"Show or set how long an organisation keeps the details of its arrivals."`
 
 	Node  nodeCmd  `cmd:"" group:"connect" help:"Keep this computer connected with the others until it is told to end."`
 	Sync  syncCmd  `cmd:"" group:"connect" help:"Share with the others until all is in step."`

@@ -14,6 +14,7 @@ type listingCmd struct {
 	Address   listingAddressCmd   `cmd:"" help:"Give the address of your home anew: you have moved, or a lost computer took it along."`
 	Add       listingAddCmd       `cmd:"" help:"List a room in your home."`
 	Price     listingPriceCmd     `cmd:"" help:"Set the rent of a room, under the cap."`
+	Declare   listingDeclareCmd   `cmd:"" help:"Say which home a room is in, that those who must agree do, and new safety dates."`
 	Block     listingBlockCmd     `cmd:"" help:"Block nights of a room's calendar."`
 	Open      listingOpenCmd      `cmd:"" help:"Open blocked nights again."`
 	Instant   listingInstantCmd   `cmd:"" help:"Say which requests are accepted at once, without asking you."`
@@ -43,6 +44,11 @@ func (c *homeAddCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		today := marketplace.DateOf(e.time())
+		e.say("%s", marketplace.RuleText(today, "council_tax", "benefits", "capital_gains"))
+		if marketplace.IsHMO(c.Lodgers, today) {
+			e.say("%s", marketplace.RuleText(today, "hmo"))
+		}
 		return e.answer(struct {
 			Home string `json:"home"`
 		}{receipt.Began[0].String()}, func(p *paper) { p.f("Added your home: %s\n", receipt.Began[0]) })
@@ -65,17 +71,13 @@ type listingAddCmd struct {
 	Bathroom    string               `enum:"unknown,shared,private" default:"unknown" help:"shared or private."`
 	SharedSpace string               `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether kitchen, bathroom or living room is shared: shared or not_shared."`
 	Furnished   bool                 `help:"The room is furnished."`
-	VouchedBy   string               `placeholder:"NAME" help:"Who at your employer vouches for you."`
-	Gas         marketplace.Date     `placeholder:"DATE" help:"Day of the last gas check."`
-	NoGas       bool                 `help:"There is no gas in the home."`
-	SmokeAlarm  marketplace.Date     `placeholder:"DATE" help:"Day on which the smoke alarm was tested."`
-	COAlarm     marketplace.Date     `name:"co-alarm" placeholder:"DATE" help:"Day on which the carbon monoxide alarm was tested."`
-	Electrical  marketplace.Date     `placeholder:"DATE" help:"Day of the last electrical check."`
 	Phone       string               `help:"Telephone: sealed for you and your guests' leads."`
 	DoorNotes   string               `help:"How to get in: sealed for you and your guests' leads."`
 	MinNights   int                  `help:"Least nights."`
 	MaxNights   int                  `help:"Most nights."`
 	Draft       bool                 `help:"Only prepare it."`
+	declareFlags
+	safetyFlags
 }
 
 // Run lists it.
@@ -91,15 +93,13 @@ func (c *listingAddCmd) Run(e *env) error {
 		receipt, err := e.do(s, marketplace.ListRoom{
 			Facts: facts, Words: marketplace.RoomWords{Title: c.Title, Description: c.Description, HouseRules: c.Rules},
 			Contact: marketplace.RoomContact{Phone: c.Phone, DoorNotes: c.DoorNotes},
-			Safety: marketplace.RoomSafety{
-				VouchedBy: c.VouchedBy, Gas: c.Gas, NoGas: c.NoGas, SmokeAlarm: c.SmokeAlarm, COAlarm: c.COAlarm, Electrical: c.Electrical,
-			},
+			Safety:  c.safetyFlags.over(marketplace.RoomSafety{}), Declared: c.declareFlags.over(marketplace.Declaration{}),
 			Week: c.Rent, Live: c.Rent > 0 && !c.Draft,
 		})
 		if err != nil {
 			return err
 		}
-		return e.listed(s, receipt.Began[0])
+		return e.listed(s, receipt.Began[0], e.caution)
 	})
 }
 
@@ -160,11 +160,14 @@ func (e *env) home(s *sqlite.Store, typed string) (marketplace.ID, error) {
 	return marketplace.ID{}, marketplace.Errorf(marketplace.Invalid, "You have more than one home. Say with --home which one the room is in.")
 }
 
-// listed answers where a listing stands.
-func (e *env) listed(s *sqlite.Store, id marketplace.ID) error {
+// listed answers where a listing stands, after any remarks on it.
+func (e *env) listed(s *sqlite.Store, id marketplace.ID, remarks ...func(*marketplace.RoomDetail)) error {
 	d, err := s.RoomDetail(e.ctx, id)
 	if err != nil {
 		return err
+	}
+	for _, remark := range remarks {
+		remark(&d)
 	}
 	return e.answer(struct {
 		Room  string            `json:"room"`
@@ -185,7 +188,7 @@ func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Comman
 }
 
 // change is act for a command that builds on what the room says.
-func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketplace.Command) error {
+func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketplace.Command, remarks ...func(*marketplace.RoomDetail)) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		id, err := e.room(s, r.Room)
 		if err != nil {
@@ -198,7 +201,7 @@ func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketpla
 		if _, err := e.do(s, command(&d)); err != nil {
 			return err
 		}
-		return e.listed(s, id)
+		return e.listed(s, id, remarks...)
 	})
 }
 
@@ -288,7 +291,7 @@ func (c *listingClaimCmd) Run(e *env) error {
 		if _, err := e.do(s, marketplace.ClaimRoom{Room: id, Home: home}); err != nil {
 			return err
 		}
-		return e.listed(s, id)
+		return e.listed(s, id, e.caution)
 	})
 }
 

@@ -91,6 +91,8 @@ type roomDetailOut struct {
 	CapWeek     marketplace.Pence `json:"cap_week_pence"`
 	AvgWeek     marketplace.Pence `json:"average_week_pence"`
 	Includes    []string          `json:"rent_includes"`
+	Premises    string            `json:"premises"`
+	Consents    bool              `json:"consents"`
 	CapSource   string            `json:"cap_source,omitempty"`
 	Reprice     bool              `json:"reprice"`
 	Pending     bool              `json:"pending"`
@@ -146,7 +148,7 @@ func (c *roomCmd) Run(e *env) error {
 			Guests: max(f.Guests, 1), MinNights: f.MinNights, MaxNights: f.MaxNights, NoticeDays: f.NoticeDays, GapDays: f.GapDays, HostOrg: f.HostOrg,
 			Host: d.HostName, Address: d.Address, Phone: d.Phone, DoorNotes: d.DoorNotes, Photos: len(d.Photos), Confirmed: d.ConfirmedOn.String(),
 			Keeper: d.Keeper.String(), KeptHere: d.KeptHere, Instant: instantOf(&d.Instant.RoomRules), Busy: []busyOut{},
-			Includes: list(f.Included.Names()),
+			Includes: list(f.Included.Names()), Premises: d.Declared().Premises.String(), Consents: d.Declared().Consents,
 		}
 		for _, b := range d.Busy {
 			o := busyOut{From: b.From.String(), To: b.To.String(), Booking: idText(b.Booking), Who: b.Who}
@@ -155,7 +157,12 @@ func (c *roomCmd) Run(e *env) error {
 			}
 			out.Busy = append(out.Busy, o)
 		}
-		return e.answer(out, func(p *paper) { showRoom(p, &d) })
+		return e.answer(out, func(p *paper) {
+			showRoom(p, &d)
+			for _, n := range d.LawNotes(marketplace.DateOf(e.time())) {
+				p.f("\n%s\n  %s\n", n.Title, n.Text)
+			}
+		})
 	})
 }
 
@@ -164,8 +171,8 @@ func showRoom(p *paper, d *marketplace.RoomDetail) {
 	lines(p,
 		"Room", d.ID.String(), "Title", d.Title, "State", d.StateNow.Label(), "Place", f.Outcode+", "+f.Area,
 		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", or(d.HostName, d.HostOrgName),
-		"Organisation", d.HostOrgName, "Supply", f.Supply.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
-		"Features", strings.Join(f.Features.Labels(), ", "), "Still to complete", strings.Join(f.Guards.Missing(), "; "),
+		"Organisation", d.HostOrgName, "Supply", f.Supply.Label(), "Part of", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
+		"Features", strings.Join(f.Features.Labels(), ", "), "Still to complete", strings.Join(append(f.Guards.Missing(), d.Undeclared()...), "; "),
 		"Over the cap", yes(d.Reprice), "Answers", d.Instant.Label(), "House rules", d.Rules, "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "About", d.Description,
 	)
 	var cells [][]string

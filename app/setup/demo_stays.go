@@ -204,7 +204,7 @@ func (s *stage) plan(p *plot) {
 		return
 	}
 	if p.from < 7 { // nobody has seen the check yet of those who come later
-		step(min(p.from, 0)-2, 10, founderName, func() marketplace.Command { return marketplace.RecordRightToRent{Booking: p.booking} })
+		step(min(p.from, 0)-2, 10, founderName, func() marketplace.Command { return marketplace.RecordRightToRent{Booking: p.booking, ByHost: true} })
 	}
 	switch p.until {
 	case confirmOnly:

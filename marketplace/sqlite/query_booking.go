@@ -11,20 +11,9 @@ import (
 func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error) {
 	var d marketplace.BookingDetail
 	err := s.ask(ctx, func(a *asking) error {
-		room, err := roomOfBooking(ctx, a.querier, id)
+		r, b, err := a.booking(ctx, id)
 		if err != nil {
 			return err
-		}
-		f, err := a.fold(ctx, room, marketplace.AggregateRoom)
-		if err != nil {
-			return err
-		}
-		if f.room == nil {
-			return notHere("booking")
-		}
-		b, ok := f.room.BookingByID(id)
-		if !ok {
-			return notHere("booking")
 		}
 		var w where
 		w.and("b.id = ?", id)
@@ -39,17 +28,17 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		d.BookingRow, d.Fold = rows[0], *b
 		d.Total = b.Total()
 		d.AvgWeek = a.sys.AverageUnder(b.Cap, b.Area, b.Included)
-		d.Occupier = f.room.Facts.Shared
-		check := f.room.RightToRent(b, a.now)
+		d.Occupier = r.Facts.Shared
+		check := r.RightToRent(b, a.now)
 		d.RTRFrom, d.RTRNeeded = check.From, check.Needed
 		if !a.me.Person.IsZero() {
-			d.Actions = f.room.ActionsFor(a.sys, b, a.me, a.now)
+			d.Actions = r.ActionsFor(a.sys, b, a.me, a.now)
 		}
-		d.KeptHere = f.room.Keeper == a.self && !a.self.IsZero()
-		if d.Turn, err = a.turn(ctx, f.room, b); err != nil {
+		d.KeptHere = r.Keeper == a.self && !a.self.IsZero()
+		if d.Turn, err = a.turn(ctx, r, b); err != nil {
 			return err
 		}
-		if err := a.fillParties(ctx, &d, f.room); err != nil {
+		if err := a.fillParties(ctx, &d, r); err != nil {
 			return err
 		}
 		return a.fillSteps(ctx, &d)
@@ -62,6 +51,10 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 	b := &d.Fold
 	var err error
 	if d.LeadName, err = a.person(ctx, b.Facts.Lead); err != nil {
+		return err
+	}
+	d.KeptDays = a.sys.Retention(b.Facts.GuestOrg)
+	if d.Guardians, err = a.guardians(ctx, b.Facts.GuestOrg); err != nil {
 		return err
 	}
 	if d.RecordedBy, err = a.person(ctx, b.RecordedBy); err != nil {

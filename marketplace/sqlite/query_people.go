@@ -39,7 +39,7 @@ func (s *Store) Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
 			}
 			o := *a.sys.Orgs[code]
 			o.Successors = slices.Clone(o.Successors)
-			rows = append(rows, marketplace.OrgRow{Org: o, NameText: name})
+			rows = append(rows, marketplace.OrgRow{Org: o, NameText: name, KeptDays: a.sys.Retention(o.Code)})
 		}
 		return nil
 	})
@@ -76,4 +76,23 @@ func (s *Store) Members(ctx context.Context) ([]marketplace.MemberRow, error) {
 		return slices.Compare(a.Person.ID[:], b.Person.ID[:])
 	})
 	return rows, err
+}
+
+// guardians is the names of an organisation's Freedom to Speak Up guardians, sorted.
+func (a *asking) guardians(ctx context.Context, org string) ([]string, error) {
+	var names []string
+	for id, p := range a.sys.Persons {
+		if p.Org != org || a.sys.HasLeft(id, marketplace.RoleGuardian) {
+			continue
+		}
+		name, err := a.person(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		if name != "" {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names, nil
 }

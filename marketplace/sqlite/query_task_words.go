@@ -71,8 +71,7 @@ func (t task) bookingWords(ctx context.Context, a *asking) (title, detail string
 		return fmt.Sprintf("Did %s leave on %s?", b.Guest, b.Dates.To.Long()),
 			fmt.Sprintf("%s. Say when they left, so that the nights are right.", b.RoomTitle), nil
 	case marketplace.TaskRightToRent:
-		return fmt.Sprintf("See %s’s right to rent before %s", b.Guest, b.Dates.From.Long()),
-			"The check belongs within the 28 days before they move in. Record that you saw it, never a document.", nil
+		return a.rightToRentWords(ctx, b)
 	case marketplace.TaskAnswerChange:
 		return a.changeWords(ctx, t, b)
 	}

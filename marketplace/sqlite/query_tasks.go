@@ -62,7 +62,6 @@ var urgency = map[marketplace.TaskKind]int{
 
 // How far a person looks ahead, and back, for what needs them; in days.
 const (
-	rtrWindow     = 28 // before the first night (gov.uk, check a tenant's right to rent)
 	reconfirmSoon = 14
 	fewListings   = 3 // of an organisation's rooms: more of one kind stand together
 )
@@ -74,7 +73,7 @@ func (a *asking) tasks(ctx context.Context) ([]task, error) {
 	}
 	var all []task
 	for _, gather := range []func(context.Context) ([]task, error){
-		a.bookingTasks, a.changeTasks, a.gapTasks, a.unledTasks, a.replacedTasks, a.addressTasks, a.pairingTasks, a.listingTasks,
+		a.bookingTasks, a.rightToRentTasks, a.changeTasks, a.gapTasks, a.unledTasks, a.replacedTasks, a.addressTasks, a.pairingTasks, a.listingTasks,
 		a.bookingNews, a.pairingNews, a.keeperTasks, a.checkTasks, a.suspendedTasks, a.twinTasks,
 	} {
 		more, err := gather(ctx)
@@ -151,19 +150,13 @@ func (a *asking) bookingTasks(ctx context.Context) ([]task, error) {
 			append([]any{a.today}, both...),
 		},
 		{marketplace.TaskConflict, from + "b.starts FROM booking b WHERE b.state = 13 AND (" + hostSide + " OR " + guestSide + ")", both},
-		{
-			marketplace.TaskRightToRent, from + `b.starts FROM booking b JOIN room r ON r.room = b.room
-				WHERE b.state IN (3, 4) AND b.starts <= ? AND b.ends > ? AND b.rtr_seen = 0
-				AND (r.supply = 0 OR r.supply = 2 AND b.host_org <> b.guest_org) AND ` + hostSide,
-			append([]any{a.today + rtrWindow, a.today}, host...),
-		},
 	} {
 		found, err := a.gather(ctx, q.kind, q.query, q.args...)
 		if err != nil {
 			return nil, err
 		}
 		switch q.kind {
-		case marketplace.TaskMarkArrived, marketplace.TaskMarkLeft, marketplace.TaskConflict, marketplace.TaskRightToRent:
+		case marketplace.TaskMarkArrived, marketplace.TaskMarkLeft, marketplace.TaskConflict:
 			for i := range found { // a date so far
 				found[i].due = startOf(marketplace.Date(found[i].due))
 			}

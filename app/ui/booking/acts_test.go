@@ -241,7 +241,7 @@ func TestARightToRentCheckIsRecordedWithoutADocument(t *testing.T) {
 	shown := dialog(t, d, "Right to rent check")
 	in[*xwidget.RadioGroup](t, shown.Content).SetValue("host")
 	say(t, d, "Record it")
-	if got, want := last(t, d), (marketplace.RecordRightToRent{Booking: id(9), On: date(2026, 11, 21), By: id(7)}); got != want {
+	if got, want := last(t, d), (marketplace.RecordRightToRent{Booking: id(9), On: date(2026, 11, 21), ByHost: true, Adult: 1}); got != want {
 		t.Fatalf("did %v, want %v", got, want)
 	}
 }

@@ -88,7 +88,7 @@ func TestTheWayInIsShownOnceItIsConfirmed(t *testing.T) {
 
 func TestWhatALodgersStayAsks(t *testing.T) {
 	_, page := open(t, accepted(marketplace.SideGuest))
-	wants(t, page, "Excluded occupier", "reasonable notice", "A deposit may be 5 weeks’ rent at most, here £480.00")
+	wants(t, page, "Excluded occupier", "reasonable notice", "Here a deposit is £480.00 at most")
 	residence := accepted(marketplace.SideGuest)
 	residence.room.Facts.Supply = marketplace.SupplyUniversity
 	_, page = open(t, residence)

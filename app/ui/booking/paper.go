@@ -14,28 +14,38 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-// paper asks in which format to save the page for the arrival, and where.
+// paper offers the page for the arrival.
 func (s *screen) paper() {
+	s.offerPaper("A page for the arrival", "The room, the nights, the rent, the way in and whom to ask.", "your-room", s.arrivalPage())
+}
+
+// agreement offers the agreement to sign.
+func (s *screen) agreement() {
+	s.offerPaper("An agreement to sign", marketplace.RuleText(s.today(), "agreement"), "agreement",
+		report.Agreement(&s.b.BookingDetail, &s.b.room, s.desk.Me().System, s.desk.Now()))
+}
+
+// offerPaper asks in which format to save a page, and where.
+func (s *screen) offerPaper(title, about, name string, page report.Report) {
 	choose := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: "pdf", Label: "PDF", Note: "to print or to send; has no Arabic or Asian letters"}, {Value: "html", Label: "Web page", Note: "reads well on a phone and with a screen reader"},
 	}, nil)
 	choose.SetValue("pdf")
-	s.desk.Dialog("A page for the arrival", xwidget.VBox(look.Space16, paragraph("One page with the room, the nights, the rent, the way in and whom to ask. It is not sealed: send it to the guest alone."),
+	s.desk.Dialog(title, xwidget.VBox(look.Space16, paragraph(about+" It is not sealed: send it to the guest alone."),
 		xwidget.NewField("Write it as", "", choose)),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
-			s.savePaper(choose.Value())
+			s.savePaper(page, name, choose.Value())
 			return true
 		}})
 }
 
-func (s *screen) savePaper(format string) {
+func (s *screen) savePaper(page report.Report, name, format string) {
 	write := report.WritePDF
 	if format == "html" {
 		write = report.WriteHTML
 	}
-	page := s.arrivalPage()
-	s.desk.Save("Save the page for the arrival", "your-room-"+s.b.Dates.From.String()+"."+format, func(path string) {
+	s.desk.Save("Save the page", name+"-"+s.b.Dates.From.String()+"."+format, func(path string) {
 		if !strings.EqualFold(filepath.Ext(path), "."+format) {
 			path += "." + format
 		}
@@ -74,21 +84,43 @@ func (s *screen) arrivalPage() report.Report {
 	}
 	ask := report.Section{Heading: "If you need help", Paragraphs: []string{
 		s.lead() + " of " + s.orgName(s.b.GuestOrg) + " booked this room for you and helps with any question. If you are delayed, tell them as soon as you can.",
-		"In an emergency ring 999. For medical advice that cannot wait ring 111.",
+		s.guardian(), marketplace.RuleText(s.today(), "urgent_help"),
 	}}
-	sections := []report.Section{room, way, ask}
-	if s.b.room.Facts.Supply == marketplace.SupplyHome {
-		title, text := marketplace.OccupierNote(s.b.Occupier)
-		living := report.Section{Heading: "Living in somebody’s home", Paragraphs: []string{title + ". " + text, marketplace.NoticeNote(s.b.Occupier)}}
-		if s.b.RTRNeeded {
-			living.Paragraphs = append(living.Paragraphs, "Before you move in, your host must see that you may rent a home in England. Bring your eVisa share code or the document that proves it.")
-		}
-		sections = append(sections, living)
-	}
 	return report.Report{
 		Title: "Welcome, " + listing.And(firsts(s.b.Names, s.guest())), Subtitle: "Your room from " + d.From.Long(), System: s.desk.Me().System,
-		Made: s.desk.Now(), Sections: sections,
+		Made: s.desk.Now(), Sections: []report.Section{room, way, ask, s.rights(), s.kept()},
 	}
+}
+
+// guardian says who hears a concern.
+func (s *screen) guardian() string {
+	who := "the Freedom to Speak Up guardian of " + s.orgName(s.b.GuestOrg)
+	if len(s.b.Guardians) > 0 {
+		who = listing.And(s.b.Guardians) + ", " + who
+	}
+	return "If something worries you that you would rather not tell your lead or your host, speak to " + who + ". Ask the switchboard for them, or look on the staff intranet."
+}
+
+// rights is what the law gives the arrival and asks of them.
+func (s *screen) rights() report.Section {
+	today := s.today()
+	occupier, notice := s.b.room.Tenure(today)
+	all := []string{occupier.Title + ". " + occupier.Text, notice.Text, s.b.room.MoneyNote(s.b.Week, today).Text}
+	if s.b.RTRNeeded {
+		all = append(all, "Before you move in, your host must check that each adult may rent a home in England. Give them your eVisa share code and your date of birth. "+
+			marketplace.RuleText(today, "right_to_rent_how"))
+	}
+	all = append(all, "Where the home has gas: "+marketplace.RuleText(today, "gas_record"), marketplace.RuleText(today, "television"))
+	return report.Section{Heading: "Your rights and duties", Paragraphs: all}
+}
+
+// kept tells the arrival, who has no account, what is kept of them.
+func (s *screen) kept() report.Section {
+	return report.Section{Heading: "What is kept about you", Paragraphs: []string{
+		s.orgName(s.b.GuestOrg) + " keeps your name, contacts, flight and the needs that you told them, encrypted, for " + xwidget.CountOf(s.b.KeptDays, "day", "days") +
+			" after the nights that you asked for, unless another period was set when they were recorded. Your name in this booking and the end of your permission to stay, if your host notes it, are kept for a year after the stay, messages for a year." +
+			" Your place of work, staff group, landing, budget, dates and rent stay without your name. Ask " + s.lead() + " to see, correct or erase your details.",
+	}}
 }
 
 // firsts is the first names, or whatever the guest is called where there are none.

@@ -191,6 +191,13 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 		{"valid_to", untilField},
 		{"successors", xwidget.NewField("Followed by", "Where it ended: the codes of those that came after it, the main one first.", next)},
 	}
+	kept := xwidget.NewNumberField(marketplace.MinRetention, marketplace.MaxRetention)
+	keptField := xwidget.NewField("Days for which arrivals’ details are kept", "After the nights wanted, by its own schedule. What is written already keeps its date.", kept)
+	keeps := r != nil && r.KeptDays > 0
+	if keeps {
+		kept.SetValue(r.KeptDays)
+		f.fields = append(f.fields, field{"days", keptField})
+	}
 	f.command = func() (marketplace.Command, bool) {
 		first, err := from.Value()
 		fine := fromField.Check(err)
@@ -201,6 +208,9 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 			if t.value == kind.Value() {
 				c.Type = t.kind
 			}
+		}
+		if days, err := kept.Value(); keeps && days != r.KeptDays {
+			return marketplace.Batch{Commands: []marketplace.Command{c, marketplace.SetRetention{Org: r.Code, Days: days}}}, keptField.Check(err) && fine
 		}
 		return c, fine
 	}

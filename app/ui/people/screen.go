@@ -251,7 +251,7 @@ func matches(text string, words ...string) bool {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who may do what", Body: "A host offers rooms. A volunteer offers a welcome. A recruitment lead books for the arrivals of their organisation, and speaks for its rooms. A coordinator answers for the whole system. A registrar adds people and changes roles. A guardian hears concerns."},
+		{Heading: "Who may do what", Body: "A host offers rooms. A volunteer offers a welcome. A recruitment lead books for the arrivals of their organisation, and speaks for its rooms. A coordinator answers for the whole system. A registrar adds people and changes roles. A guardian is named on the page for each arrival of their organisation, and hears concerns outside Settle."},
 		{Heading: "Adding a person", Body: "A registrar or coordinator adds somebody by name, organisation and roles. With a computer of their own they get an invitation: a file, or a code to read out or to show. Without one, a lead records what they say by phone."},
 		{Heading: "Invitations", Body: "An invitation is used once, also while your computer is off. Where two computers used the same one, neither takes part until you say which is right. An invitation that nobody used runs out by itself, and one that went to the wrong place can be withdrawn."},
 		{Heading: "Computers", Body: "Open a person to see their computers and when each was last heard of. Remove one that is lost or not used any more: it is refused everywhere, and what was done with it before still counts. Guests whom it accepted keep their nights."},

@@ -56,9 +56,7 @@ func included(v marketplace.Included) string {
 // lodger says which rules apply to whoever lives there.
 func (s *screen) lodger() fyne.CanvasObject {
 	today := marketplace.DateOf(s.desk.Now())
-	occupier, notice := s.d.Tenure(today)
-	notes := []marketplace.LawNote{occupier, notice, {Title: "Right to rent", Text: s.rightToRent(today)}}
-	notes = append(notes, s.d.Facts.Cautions(marketplace.PremisesUnknown, s.d.LodgerLimit, today)...) // the premises are told above
+	notes := append(s.d.LawNotes(today), marketplace.LawNote{Title: "Right to rent", Text: s.rightToRent(today)})
 	return xwidget.NewTitledCard("What the lodger needs to know", listing.Notes(notes...))
 }
 

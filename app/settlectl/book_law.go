@@ -1,0 +1,150 @@
+package main
+
+import (
+	"errors"
+	"io"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// bookCheckedCmd records a right to rent check.
+type bookCheckedCmd struct {
+	bookingArg
+	onFlag
+	ByHost    bool             `xor:"by" help:"The host made it; you did when left out, which covers no other host."`
+	ByAgent   bool             `xor:"by" help:"An agent made it who took that on for the host in writing."`
+	Adult     int              `placeholder:"N" help:"Which adult, from 1 as the booking lists them; the next that needs one when left out."`
+	Unlimited bool             `xor:"end" help:"Their right to rent has no end."`
+	Until     marketplace.Date `xor:"end" placeholder:"DATE" help:"Last day of their permission to stay: sealed, and used for the follow-up."`
+}
+
+// Run records it.
+func (c *bookCheckedCmd) Run(e *env) error {
+	return c.check(e, func(id marketplace.ID) marketplace.Command {
+		return marketplace.RecordRightToRent{Booking: id, On: c.On, ByHost: c.ByHost, ByAgent: c.ByAgent, Adult: c.Adult, Unlimited: c.Unlimited, Until: c.Until}
+	})
+}
+
+// bookAdultsCmd says how many adults move in.
+type bookAdultsCmd struct {
+	bookingArg
+	Adults int `arg:"" help:"Everybody of 18 or more, also a partner who is on no list."`
+}
+
+// Run says it.
+func (c *bookAdultsCmd) Run(e *env) error {
+	return c.check(e, func(id marketplace.ID) marketplace.Command {
+		return marketplace.CountAdults{Booking: id, Adults: c.Adults}
+	})
+}
+
+// check does a command and says where the right to rent then stands.
+func (b *bookingArg) check(e *env, command func(marketplace.ID) marketplace.Command) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.booking(s, b.Booking)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, command(id)); err != nil {
+			return err
+		}
+		d, r, err := e.stay(s, id)
+		if err != nil {
+			return err
+		}
+		law := e.lawOf(d, r)
+		e.say("%s", law.RightToRent)
+		for _, adult := range law.Adults {
+			e.say("%s", line(adult.Note))
+		}
+		return e.stands(s, id, "")
+	})
+}
+
+// stay reads a booking with its room.
+func (e *env) stay(s *sqlite.Store, id marketplace.ID) (*marketplace.BookingDetail, *marketplace.RoomDetail, error) {
+	d, err := s.BookingDetail(e.ctx, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	r, err := s.RoomDetail(e.ctx, d.Room)
+	return &d, &r, err
+}
+
+// lawOut is what the law says of a booking.
+type lawOut struct {
+	Occupier    string     `json:"occupier"`
+	Notice      string     `json:"notice"`
+	Money       string     `json:"deposit_and_fees"`
+	RightToRent string     `json:"right_to_rent"`
+	Adults      []adultOut `json:"adults"`
+}
+
+// adultOut is the right to rent check of one adult.
+type adultOut struct {
+	Adult    int    `json:"adult"`
+	On       string `json:"checked_on,omitempty"`
+	Counts   bool   `json:"counts"`
+	FollowUp string `json:"follow_up_by,omitempty"`
+	Note     string `json:"note"`
+}
+
+func (e *env) lawOf(d *marketplace.BookingDetail, r *marketplace.RoomDetail) lawOut {
+	now := marketplace.InstantOf(e.time())
+	today := now.Date()
+	occupier, notice := r.Tenure(today)
+	out := lawOut{occupier.Title + ". " + occupier.Text, notice.Text, r.MoneyNote(d.Week, today).Text, r.RightToRentNote(&d.Fold, now), []adultOut{}}
+	if !d.RTRNeeded {
+		return out
+	}
+	if !r.RightToRent(&d.Fold, now).Seen {
+		out.RightToRent += " " + marketplace.RuleText(today, "right_to_rent_who", "right_to_rent_copy")
+	}
+	notes := d.Fold.AdultNotes(d.Names, today)
+	for i, c := range d.Fold.AdultChecks(today) {
+		out.Adults = append(out.Adults, adultOut{c.Adult, c.On.String(), c.Counts, c.FollowUp.String(), notes[i]})
+	}
+	return out
+}
+
+func (l lawOut) show(p *paper) {
+	p.f("\n%s\n%s\n%s\n\n%s\n", l.Occupier, l.Notice, l.Money, l.RightToRent)
+	for _, adult := range l.Adults {
+		p.f("%d. %s\n", adult.Adult, line(adult.Note))
+	}
+}
+
+// bookAgreementCmd writes an agreement to sign.
+type bookAgreementCmd struct {
+	bookingArg
+	Out string `required:"" placeholder:"FILE" type:"path" help:"A name that ends in .pdf or .html."`
+}
+
+// Run writes it.
+func (c *bookAgreementCmd) Run(e *env) error {
+	write := map[string]func(io.Writer, report.Report) error{"pdf": report.WritePDF, "html": report.WriteHTML}[report.FormatOf(c.Out)]
+	if write == nil {
+		return usageError{errors.New("--out takes a name that ends in .pdf or .html")}
+	}
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+		id, err := e.booking(s, c.Booking)
+		if err != nil {
+			return err
+		}
+		d, r, err := e.stay(s, id)
+		if err != nil {
+			return err
+		}
+		if !r.TakesLodgers() {
+			occupier, _ := r.Tenure(marketplace.DateOf(e.time()))
+			return marketplace.Errorf(marketplace.Refused, "A lodger’s agreement does not fit this room. %s", occupier.Text)
+		}
+		if err := writeFile(c.Out, func(w io.Writer) error { return write(w, report.Agreement(d, r, me.System, e.time())) }); err != nil {
+			return err
+		}
+		e.say("The agreement is in %s. It is not sealed: give it to host and guest alone.", line(c.Out))
+		return e.stands(s, id, "")
+	})
+}

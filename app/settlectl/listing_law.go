@@ -1,0 +1,91 @@
+package main
+
+import (
+	"cmp"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// declareFlags are what a host declares of a room.
+type declareFlags struct {
+	Premises string `enum:"unknown,main-home,converted-flat,annexe,second-home,student-hall,licence,tenancy" default:"unknown" help:"What the room is part of: main-home, converted-flat, annexe or second-home; of an organisation student-hall, licence or tenancy."`
+	Consents *bool  `negatable:"" help:"Your lender, freeholder or landlord agree, and your insurer is told."`
+}
+
+// over is the declaration that stands with the flags over it.
+func (f declareFlags) over(d marketplace.Declaration) marketplace.Declaration {
+	if p := marketplace.ParsePremises(f.Premises); p != marketplace.PremisesUnknown && p != d.Premises {
+		d.Premises, d.Since = p, 0
+	}
+	if f.Consents != nil {
+		d.Consents = *f.Consents
+	}
+	return d
+}
+
+// safetyFlags are who vouches, and the safety checks.
+type safetyFlags struct {
+	VouchedBy  string           `placeholder:"NAME" help:"Who at your employer vouches for you."`
+	Gas        marketplace.Date `placeholder:"DATE" help:"Day of the last gas check. Your guest gets a copy of the record."`
+	NoGas      bool             `help:"There is no gas in the home."`
+	Burner     *bool            `negatable:"" help:"A boiler, stove or fire burns fuel in a lived-in room; taken to be so where there is gas."`
+	SmokeAlarm marketplace.Date `placeholder:"DATE" help:"Day on which the smoke alarm was tested."`
+	COAlarm    marketplace.Date `name:"co-alarm" placeholder:"DATE" help:"Day on which the carbon monoxide alarm was tested; needed with a burner."`
+	Electrical marketplace.Date `placeholder:"DATE" help:"Day of the electrician's report; needed where nothing is shared with you."`
+}
+
+// over is the answers that stand with the flags over them.
+func (f safetyFlags) over(s marketplace.RoomSafety) marketplace.RoomSafety {
+	s.VouchedBy, s.SmokeAlarm = cmp.Or(f.VouchedBy, s.VouchedBy), cmp.Or(f.SmokeAlarm, s.SmokeAlarm)
+	s.COAlarm, s.Electrical = cmp.Or(f.COAlarm, s.COAlarm), cmp.Or(f.Electrical, s.Electrical)
+	if f.NoGas || !f.Gas.IsZero() {
+		s.Gas, s.NoGas, s.NoBurner = f.Gas, f.NoGas, s.NoBurner && !s.NoGas
+	}
+	if f.Burner != nil {
+		s.Burner, s.NoBurner = *f.Burner, !*f.Burner
+	}
+	return s
+}
+
+// listingDeclareCmd changes what is declared of a room.
+type listingDeclareCmd struct {
+	roomArg
+	declareFlags
+	Since marketplace.Date `placeholder:"DATE" help:"Since when the premises are these; always when left out."`
+	safetyFlags
+}
+
+// Run changes it.
+func (c *listingDeclareCmd) Run(e *env) error {
+	return c.change(e, func(d *marketplace.RoomDetail) marketplace.Command {
+		declared := c.declareFlags.over(d.Declared())
+		declared.Since = cmp.Or(c.Since, declared.Since)
+		change := marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
+		if c.safetyFlags != (safetyFlags{}) {
+			safety := c.safetyFlags.over(d.SafetyAnswers())
+			change.Safety = &safety
+		}
+		return change
+	}, e.caution)
+}
+
+// caution tells a host what the law says of their room, and what they have yet to declare.
+func (e *env) caution(d *marketplace.RoomDetail) {
+	today := marketplace.DateOf(e.time())
+	for _, n := range d.Cautions(today) {
+		e.say("%s", n.Text)
+	}
+	var flags []string
+	if d.Declared().Premises == marketplace.PremisesUnknown {
+		e.say("Say which home or housing it is: outside a host’s main home the guest may be a tenant.")
+		flags = append(flags, "--premises "+d.Facts.Supply.Premises()[0].String())
+	}
+	if d.Facts.Supply == marketplace.SupplyHome && !d.Declared().Consents {
+		e.say("%s", marketplace.RuleText(today, "consents"))
+		flags = append(flags, "--consents")
+	}
+	if len(flags) > 0 {
+		e.say("Where that is so: settlectl listing declare %s %s", short(d.ID), strings.Join(flags, " "))
+	}
+}

@@ -1,0 +1,40 @@
+package main
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// retentionCmd shows or sets how long arrivals' details are kept.
+type retentionCmd struct {
+	Org  organisation `placeholder:"ODS" help:"The organisation; yours when left out."`
+	Days *int         `placeholder:"N" help:"Days after the nights wanted. What is written already keeps its date."`
+}
+
+// Run shows or sets it.
+func (c *retentionCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+		org := or(string(c.Org), me.Org)
+		if c.Days != nil {
+			if _, err := e.do(s, marketplace.SetRetention{Org: org, Days: *c.Days}); err != nil {
+				return err
+			}
+		}
+		rows, err := s.Organisations(e.ctx)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(rows, func(r marketplace.OrgRow) bool { return r.Code == org })
+		if i < 0 {
+			return marketplace.Errorf(marketplace.NotFound, "There is no organisation %s here. See settlectl organisations.", line(org))
+		}
+		return e.answer(struct {
+			Org  string `json:"org"`
+			Days int    `json:"days"`
+		}{org, rows[i].KeptDays}, func(p *paper) {
+			p.f("%s keeps what is written of an arrival from now on for %d days after the nights wanted.\n", line(rows[i].NameText), rows[i].KeptDays)
+		})
+	})
+}

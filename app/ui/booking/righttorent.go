@@ -1,0 +1,113 @@
+package booking
+
+import (
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// rightToRent is the card of the checks. After the stay it says until when the copies are kept.
+func (s *screen) rightToRent() (fyne.CanvasObject, bool) {
+	st, b := s.b.State, &s.b.Fold
+	agreed := st == marketplace.StateAccepted || st == marketplace.StateConfirmed || st == marketplace.StateArrived
+	check := s.b.room.RightToRent(b, s.now())
+	if s.b.room.ID.IsZero() || !agreed && (!check.Seen || b.ArrivedOn.IsZero()) {
+		return nil, false
+	}
+	parts := xwidget.VBox(12, paragraph(s.b.room.RightToRentNote(b, s.now())))
+	if check.Needed {
+		for _, note := range b.AdultNotes(s.b.Names, s.today()) {
+			parts.Add(xwidget.NewText(xwidget.Strong, note))
+		}
+	}
+	if s.can(marketplace.ActRTR) && check.Needed {
+		label := "Record that it was seen"
+		if check.Seen {
+			label = "Record another check"
+		}
+		parts.Add(xwidget.Flow(look.Space8, compact(label, s.seen), compact("Who else moves in?", s.adults)))
+	}
+	if check.Needed && !check.Seen {
+		parts.Add(xwidget.NewText(xwidget.Caption, marketplace.RuleText(s.today(), "right_to_rent_who", "right_to_rent_how")))
+	}
+	var tags []fyne.CanvasObject
+	switch {
+	case check.Due && s.today() >= check.DueBy:
+		tags = append(tags, xwidget.NewTag(look.Danger, "Late"))
+	case check.Due:
+		tags = append(tags, xwidget.NewTag(look.Warning, "Due"))
+	case check.Seen:
+		tags = append(tags, xwidget.NewTag(look.Success, "Seen"))
+	}
+	return xwidget.NewTitledCard("Right to rent", parts, tags...), true
+}
+
+func compact(label string, do func()) *xwidget.Button {
+	b := xwidget.NewButton(xwidget.Secondary, label, do)
+	b.Compact = true
+	return b
+}
+
+// seen takes the check of one adult. Never a document.
+func (s *screen) seen() {
+	b := &s.b.Fold
+	var names []xwidget.Option
+	for i := range b.Adults() {
+		names = append(names, xwidget.Option{Value: strconv.Itoa(i + 1), Label: b.AdultName(i+1, s.b.Names)})
+	}
+	adult := xwidget.NewSelect("Choose", names, nil)
+	adult.SetValue(strconv.Itoa(b.NextAdult(s.today())))
+	who := xwidget.NewRadioGroup([]xwidget.Option{{Value: "host", Label: s.host()}, {Value: "agent", Label: "An agent", Note: "who took it on in writing"}}, nil)
+	if s.isHost() {
+		who.SetValue("host")
+	}
+	ends := xwidget.NewDateField(nil)
+	ends.Now = s.desk.Now
+	unlimited := xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "Their right to rent has no end"}}, false, nil)
+	d, on := s.dayField("When was it made?", "", s.today()-400, s.today(), s.today())
+	whose, by := xwidget.NewField("Whose?", "", adult), xwidget.NewField("Who made it?", "What a lead saw does not cover the host.", who)
+	until := xwidget.NewField("Permission ends (optional)", "", ends)
+	whose.Hidden = len(names) == 1
+	s.ask(question{
+		title: "Right to rent check", verb: "Record it", kind: xwidget.Primary, keep: "Not yet", toast: "Recorded. The host keeps the dated copy.",
+		body: []fyne.CanvasObject{
+			whose, by, xwidget.Columns(2, 200, look.Space16, on, until), unlimited, xwidget.NewInsetText(marketplace.RuleText(s.today(), "right_to_rent_copy")),
+		},
+		fields: []field{{"adult", whose}, {"by", by}, {"on", on}, {"until", until}},
+		command: func() (marketplace.Command, bool) {
+			day, ok := dayIn(d, on)
+			last, err := ends.Value()
+			by.SetError("")
+			if who.Value() == "" {
+				by.SetError("Say who made the check. If neither did, ask the host to make it.")
+			}
+			n, _ := strconv.Atoi(adult.Value()) // zero is the next
+			return marketplace.RecordRightToRent{
+				Booking: s.b.Booking, On: day, Adult: n, ByHost: who.Value() == "host", ByAgent: who.Value() == "agent",
+				Unlimited: len(unlimited.Values()) > 0, Until: dateOf(last),
+			}, until.Check(err) && ok && who.Value() != ""
+		},
+	})
+}
+
+// adults takes how many adults move in.
+func (s *screen) adults() {
+	n := xwidget.NewNumberField(1, 20)
+	n.SetValue(s.b.Fold.Adults())
+	f := xwidget.NewField("Adults who move in", "Everybody of 18 or more, also a partner who is on no list. Each needs a check.", n)
+	body := []fyne.CanvasObject{f}
+	if s.b.room.Facts.Supply == marketplace.SupplyHome {
+		body = append(body, xwidget.NewInsetText(marketplace.RuleText(s.today(), "hmo")))
+	}
+	s.ask(question{
+		title: "Who else moves in?", verb: "Save", kind: xwidget.Primary, keep: "Go back", toast: "Saved.", body: body, fields: []field{{"adults", f}},
+		command: func() (marketplace.Command, bool) {
+			adults, err := n.Value()
+			return marketplace.CountAdults{Booking: s.b.Booking, Adults: adults}, f.Check(err)
+		},
+	})
+}

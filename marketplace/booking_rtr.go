@@ -37,7 +37,7 @@ func (c RecordRightToRent) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "This booking has %s. Choose one of them, or say first that more move in.", count(b.Adults(), "adult")).On("adult")
 	case !c.Until.IsZero() && (c.Unlimited || !c.Until.Valid() || c.Until < c.On):
 		return nil, Errorf(Invalid, "Give the last day of their permission, not before the check, or say that it has no end.").On("until")
-	case len(b.Checks) >= maxRentChecks, !covers && len(b.RightToRent) >= maxRTRSeen:
+	case len(b.Checks) >= maxRTRSeen*b.Adults(), !covers && len(b.RightToRent) >= maxRTRSeen:
 		return nil, Errorf(Refused, "The check is recorded %d times for this booking already.", max(len(b.Checks), len(b.RightToRent)))
 	}
 	seen := Draft{Subject: r.ID, Fact: &RightToRentSeen{Booking: b.ID, On: c.On, By: c.By}}

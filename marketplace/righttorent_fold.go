@@ -12,8 +12,6 @@ const (
 	permissionUnsaid    = "not stated"
 )
 
-const maxRentChecks = 10 * maxPeople
-
 // RightToRentChecked records the check of one adult by the host or their agent, or how many adults move in, or both. How
 // long the adult may stay is sealed. It is attached to its room.
 type RightToRentChecked struct {
@@ -86,7 +84,7 @@ func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightTo
 		return "invalid"
 	case b.State == StateDraft:
 		return "not_accepted"
-	case len(b.Checks) >= maxRentChecks:
+	case len(b.Checks) >= maxRTRSeen*maxPeople:
 		return "full"
 	}
 	if fact.Adults > 0 {

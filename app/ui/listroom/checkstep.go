@@ -179,6 +179,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "One step at a time", Body: "Continue goes on, Back goes back, and the steps at the side take you anywhere. Enter in a field is the same as Continue."},
 		{Heading: "Drafts", Body: "“Save as a draft” keeps what you have. Only you see a draft; you find it in My rooms. Until you save, nothing is stored."},
 		{Heading: "The cap", Body: "No room in Settle costs more than the cap of its area. The meter shows where your price stands; a price over the cap is refused, with the one that would pass."},
+		{Heading: "Bills and meals", Body: s.rule("average_bare") + " Say what your rent includes: it is then compared with an average that has the same."},
+		{Heading: "Alarm and electrics", Body: s.rule("co_alarm", "electrical_report")},
 		{Heading: "What is sealed", Body: "Address, telephone, door notes and safety dates are encrypted on this computer for those who need them, and for nobody else."},
 		{Heading: "Changing a live room", Body: "Changes show at once. Bookings already agreed keep their price and their dates."},
 	}

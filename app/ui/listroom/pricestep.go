@@ -37,7 +37,8 @@ func newPriceStep(s *screen) *priceStep {
 		p.week.SetPence(int64(limit))
 		p.typed()
 	})
-	p.box = xwidget.VBox(look.Space24, p.fWeek, p.meter, xwidget.Row(0, p.atCap), p.means, xwidget.NewRule(), p.source)
+	p.box = xwidget.VBox(look.Space24, p.fWeek, p.meter, xwidget.Row(0, p.atCap), p.means, xwidget.NewRule(), p.source,
+		xwidget.NewText(xwidget.Caption, s.rule("fees")))
 	return p
 }
 
@@ -156,8 +157,6 @@ func (p *priceStep) meaning() string {
 func (p *priceStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Why is there a cap?", Body: "A colleague who has just arrived cannot compare. The cap keeps every room below the average of its area, and the same for everybody."},
-		{Heading: "Bills and meals", Body: p.s.policy.Services.Note(p.s.today())},
-		{Heading: "Nothing on top", Body: p.s.rule("fees")},
 		{Heading: "Bookings already agreed", Body: "They keep their price, whatever you set here and however the cap changes."},
 		{Heading: "Tax", Body: "Rent up to the Rent a Room limit of the tax year is free of income tax. " + p.s.rule("rent_a_room_requires") + " This is not tax advice."},
 	}

@@ -141,7 +141,6 @@ func (f *safetyStep) about() []ui.HelpSection {
 		{Heading: "Not to hand?", Body: "Go on and come back later: the room stays a draft until the dates are there."},
 		{Heading: "Who sees this?", Body: "You and the coordinator. Guests see only that the checks are dated. Settle stores no certificates."},
 		{Heading: "Your guest gets the gas record", Body: f.s.rule("gas_record")},
-		{Heading: "Alarm and electrics", Body: f.s.rule("co_alarm", "electrical_report")},
 		{Heading: "Why vouching?", Body: "Somebody whom your employer knows says that you are who you say. It takes one name."},
 	}
 }

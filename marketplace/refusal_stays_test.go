@@ -267,6 +267,10 @@ var bookingRefusals = refusals{
 	"the room at £115.00": func(s *refusal) {
 		s.no(s.lead, m.ProposeChange{Booking: s.booking, Week: 11500}).do(s.host, m.PriceRoom{Room: s.room, Week: 11500}).again()
 	},
+	"how long it keeps details": func(s *refusal) {
+		c := m.SetRetention{Org: "RA2", Days: 90}
+		s.no(s.host, c).may(s.Founder, c)
+	},
 	"times for this booking already": func(s *refusal) {
 		c := m.RecordRightToRent{Booking: s.booking}
 		s.AdvanceTo(s.dates.From)

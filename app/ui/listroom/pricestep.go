@@ -31,7 +31,7 @@ func newPriceStep(s *screen) *priceStep {
 		means: xwidget.NewText(xwidget.Body, ""), source: xwidget.NewText(xwidget.Caption, ""),
 	}
 	p.week.OnChanged = func(string) { p.typed() }
-	p.fWeek = xwidget.NewField("Rent for a week", "All that the room costs, with what the rent includes.", p.week)
+	p.fWeek = xwidget.NewField("Rent for a week", "All that the room costs. Tick what it includes in the step before.", p.week)
 	p.atCap = xwidget.NewButton(xwidget.Secondary, "", func() {
 		limit, _ := p.limit()
 		p.week.SetPence(int64(limit))

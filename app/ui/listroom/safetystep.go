@@ -28,7 +28,7 @@ func newSafetyStep(s *screen) *safetyStep {
 	f.noGas = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no gas in the home"}}, false, func([]string) { f.arrange() })
 	f.noBurner = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "None burns fuel in a lived-in room"}}, false, func([]string) { f.arrange() })
 	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "Those who must agree do, and the insurer is told"}}, false, nil)
-	f.fNoBurner = xwidget.NewField("Boilers, stoves and fires", "", f.noBurner)
+	f.fNoBurner = xwidget.NewField("Boilers, stoves and fires", "Without any, no carbon monoxide alarm is needed.", f.noBurner)
 	f.fConsents = xwidget.NewField("May you let the room?", s.rule("consents"), f.consents)
 	today := marketplace.DateOf(s.desk.Now()).Time()
 	for _, d := range []**xwidget.DateField{&f.gas, &f.smoke, &f.co, &f.wiring} {

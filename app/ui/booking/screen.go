@@ -161,7 +161,7 @@ func (s *screen) show() {
 		aside.Add(check)
 	}
 	if note, ok := s.lodger(); ok {
-		aside.Add(note)
+		main.Add(note)
 	}
 	s.put(xwidget.MainAside(480, 320, look.PageGap, main, aside))
 }

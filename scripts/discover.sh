@@ -12,7 +12,7 @@ export SETTLE_KEYRING=off
 unset HTTPS_PROXY https_proxy
 
 [ "$(id -u)" -eq 0 ] || {
-  echo 'This makes network namespaces, which takes root: sudo make netns' >&2
+  echo 'This makes network namespaces, which takes root: sudo scripts/discover.sh' >&2
   exit 2
 }
 work=$(mktemp -d "${TMPDIR:-/tmp}/settle-discover.XXXXXX")

@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
@@ -32,6 +33,7 @@ type year struct {
 	recovery  string
 	registrar *computer
 	desks     []*computer // of people who lead and host
+	homes     []*computer // of people who only host, and seldom connect
 	nodes     []*computer // the first keeps its address
 	all       []*computer // those that are gone too
 	hosts     int         // addresses given out
@@ -65,9 +67,10 @@ func playYear(t *testing.T, seed uint64, whole bool) {
 		}
 	}()
 	var days []mishap
-	desks, nodes := 2, 2
+	desks, homes, nodes := 2, 0, 2
 	if days = slices.Clone(mishaps); whole {
-		desks, nodes = *yearDesks, 4
+		desks, nodes = max(*yearDesks/8, 2), 4
+		homes = max(*yearDesks-desks, 0)
 		for _, m := range mishaps {
 			days = append(days, slices.Repeat([]mishap{m}, m.times-1)...)
 		}
@@ -75,11 +78,13 @@ func playYear(t *testing.T, seed uint64, whole bool) {
 	y.rand.Shuffle(len(days), func(i, j int) { days[i], days[j] = days[j], days[i] })
 	pass(time.Until(markettest.Start))
 	y.found(desks, nodes)
+	y.inviteHosts(homes)
 	for _, m := range days {
 		y.later(365 * 24 * time.Hour / time.Duration(len(days)))
-		for range desks / 10 {
-			c := y.anyDesk()
-			y.record(c)
+		for range homes / 40 {
+			c := y.homes[y.rand.IntN(homes)]
+			y.share(c)
+			y.list(c)
 			y.share(c)
 		}
 		c := y.anyDesk()
@@ -121,10 +126,28 @@ func (y *year) found(desks, nodes int) {
 	}
 }
 
+// inviteHosts invites many at once. Then each joins.
+func (y *year) inviteHosts(n int) {
+	nodes, err := replication.Nodes(y.Context(), y.store(y.registrar), time.Now())
+	y.ok(err)
+	for range n {
+		c := y.newComputer("host")
+		i, err := y.store(y.registrar).Invite(y.Context(), marketplace.InvitePerson{Name: c.name, Org: "RXX", Roles: marketplace.RoleHost}, nodes...)
+		y.ok(err)
+		y.join(c, replication.Invitation{Invitation: i})
+		y.shut(c)
+		y.homes = append(y.homes, c)
+	}
+	y.share(y.registrar)
+	for _, c := range y.homes {
+		y.share(c)
+	}
+}
+
 // check lets everybody meet, and holds what they have against the diary.
 func (y *year) check() {
 	y.later(time.Hour)
-	everybody := append(slices.Clone(y.desks), y.registrar)
+	everybody := slices.Concat(y.desks, []*computer{y.registrar}, y.homes)
 	for before := ""; before != y.digest(y.nodes[0]); {
 		before = y.digest(y.nodes[0])
 		for _, c := range everybody {

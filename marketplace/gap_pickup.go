@@ -3,8 +3,8 @@ package marketplace
 import "math"
 
 const (
-	late        = Instant(15 * 60)     // how far a landing may move before whoever meets it has to know
-	meetsWithin = Instant(4 * 60 * 60) // how far from the landing a pickup may be agreed
+	late      = Instant(15 * 60)     // how far a landing may move before whoever meets it has to know
+	atTheGate = Instant(2 * 60 * 60) // how long after a landing a pickup may be meant
 )
 
 func (p *plan) pickupGaps(s Span) []Gap {
@@ -56,6 +56,14 @@ func (h *PlannedPickup) expects(s Span) bool {
 
 // elsewhere tells whether somebody was asked to be at another time or airport than that of the landing now.
 func (p *plan) elsewhere(h *PlannedPickup) bool {
-	apart := max(h.At-p.arrival.Facts.At, p.arrival.Facts.At-h.At)
-	return h.Asked < p.arrival.AirportSince || h.Asked <= p.arrival.LandsSince && apart > late || apart > meetsWithin
+	after, since := h.At-p.arrival.Facts.At, p.arrival.LandsSince
+	switch {
+	case h.Asked < p.arrival.AirportSince:
+		return true
+	case since.IsZero():
+		return max(after, -after) > clash
+	case h.Asked <= since:
+		return max(after, -after) > late
+	}
+	return after < -late || after > atTheGate // whoever asked may not have heard of the move
 }

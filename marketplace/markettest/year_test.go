@@ -12,11 +12,20 @@ var (
 	yearSeed = flag.Uint64("year", 0, "the first of them")
 )
 
+// TestYearsThatBroke plays again an arrival that new dates overtook, and a driver asked for a landing that had moved.
+func TestYearsThatBroke(t *testing.T) {
+	for _, seed := range []uint64{62, 261} {
+		if err := markettest.Year(markettest.YearOptions{Seed: seed}); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
 // TestYears plays years as they really go. A broken one prints its story; -year and -years 1 play it again.
 func TestYears(t *testing.T) {
 	for n := range *years {
 		if err := markettest.Year(markettest.YearOptions{Seed: *yearSeed + n}); err != nil {
-			t.Fatal(err)
+			t.Error(err)
 		}
 	}
 }

@@ -54,6 +54,15 @@ func (c CloseArrival) Decide(v View) ([]Draft, error) {
 	if a.Closed {
 		return nil, Errorf(Refused, "This arrival is closed already.")
 	}
+	if today := DateOf(v.Now()); c.Reason == ReasonArrivalCancelled {
+		id, err := v.BookedElsewhere(a.ID, Range{today, today + comesEarly}, ID{})
+		if err != nil {
+			return nil, err
+		}
+		if _, b, err := bookingOf(v, id); err == nil && b.State == StateArrived && len(b.Facts.People) == 1 {
+			return nil, b.refuseEnd(v, c.Reason)
+		}
+	}
 	open := Agreed{}
 	if c.Open != nil {
 		open = *c.Open

@@ -65,7 +65,7 @@ func (b *Booking) endings(why Reason) []Way {
 
 // refuseEnd names the way to end the booking that is open.
 func (b *Booking) refuseEnd(v View, why Reason) *Error {
-	if b.State == StateArrived {
+	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.State != StateConflict {
 		return Errorf(Refused, "The guest has arrived.").Instead(v, Way{Label: "Mark the departure", Say: "Mark the day on which they leave instead.", Do: MarkLeft{Booking: b.ID}})
 	}
 	return b.stands(InstantOf(v.Now())).Instead(v, b.endings(why)...)
@@ -218,6 +218,9 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 	now := InstantOf(v.Now())
 	if b.StateAt(now) != StateAccepted {
 		return nil, b.refuse(v, r)
+	}
+	if r.BedOf(v.System(), b).Out != CauseNone {
+		return nil, Errorf(Refused, "This room takes nobody now: it is suspended, or its host has left.").Instead(v, findRoom("Find another room", b.Facts.People, b.Dates))
 	}
 	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}
 	for i, person := range b.Facts.People {

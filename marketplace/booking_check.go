@@ -21,7 +21,11 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	if err := p.giveUp(r, now).checkFree(c.Dates, c.Booking, now.Date()); err != nil {
 		return err
 	}
-	if err := r.checkHomeHasRoom(v, c.Dates, len(p.facts.People), c.Booking); err != nil {
+	own := c.Booking
+	for _, b := range p.lapsed(r, now) {
+		own = b.ID
+	}
+	if err := r.checkHomeHasRoom(v, c.Dates, len(p.facts.People), own); err != nil {
 		return err
 	}
 	return p.checkPeople(v, r, c, now)
@@ -89,8 +93,10 @@ func (r *Room) spaced(except ID) *Room {
 	wide, gap := *r, Date(r.Facts.GapDays)
 	wide.Bookings = nil
 	for _, b := range r.Bookings {
-		if b.ID != except && b.Held.Nights() > 0 {
-			wide.Bookings = append(wide.Bookings, &Booking{Held: Range{b.Held.From - gap, b.Held.To + gap}})
+		for _, n := range append(b.Unheld(), b.Held) {
+			if b.ID != except && n.Nights() > 0 {
+				wide.Bookings = append(wide.Bookings, &Booking{Held: Range{n.From - gap, n.To + gap}})
+			}
 		}
 	}
 	return &wide
@@ -201,10 +207,11 @@ func are(n int) string {
 }
 
 // lapsed is the party's own bookings of the room that were accepted and not confirmed in time. Their nights are held until
-// somebody lets go of them.
+// somebody lets go of them. So are those of a booking that had ended when the party came all the same.
 func (p *party) lapsed(r *Room, now Instant) []*Booking {
 	return slices.DeleteFunc(slices.Clone(r.Bookings), func(b *Booking) bool {
-		return b.State != StateAccepted || b.StateAt(now) != StateExpired || b.Held.Nights() <= 0 || !slices.Equal(b.Facts.People, p.facts.People)
+		held := b.State == StateAccepted && b.StateAt(now) == StateExpired && b.Held.Nights() > 0
+		return !held && !b.overstays(now) || !slices.Equal(b.Facts.People, p.facts.People)
 	})
 }
 
@@ -220,10 +227,15 @@ func (p *party) giveUp(r *Room, now Instant) *Room {
 }
 
 // withdrawals let go of what lapsed of the party's own.
-func (p *party) withdrawals(r *Room, now Instant) []Draft {
+func (p *party) withdrawals(r *Room, now Instant, asked Range) []Draft {
 	var drafts []Draft
 	for _, b := range p.lapsed(r, now) {
-		drafts = append(drafts, Draft{Subject: r.ID, Fact: &BookingWithdrawn{Booking: b.ID}})
+		if b.overstays(now) && asked.Overlaps(b.Dates) { // from today on the nights count for the new booking
+			drafts = append(drafts, Draft{Fact: &StayNoted{Room: r.ID, Booking: b.ID, Left: now.Date()}})
+		}
+		if b.State == StateAccepted {
+			drafts = append(drafts, Draft{Subject: r.ID, Fact: &BookingWithdrawn{Booking: b.ID}})
+		}
 	}
 	return drafts
 }

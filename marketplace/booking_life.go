@@ -356,6 +356,9 @@ func (f *roomFold) release(e *Entry, fact *KeeperReleased) (Outcome, string) {
 		b.step(e, by, "took the nights back"+because(fact.Reason))
 		b.settle(e)
 	}
+	if slept := b.stay(f.notes[b.ID]); !b.LeftOn.IsZero() && slept.Nights() > 0 && slept.To > b.Held.To && f.notes[b.ID] == nil {
+		f.answer(e, b, &StayNoted{Came: slept.From, Left: slept.To}) // the keeper had not heard of the stay
+	}
 	return Applied, ""
 }
 

@@ -83,7 +83,7 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 			d.Private.Seal[0].Fields[FieldNeeds] = p.needs.field()
 		}
 		d.Fact = &BookingRequested{Booking: c.Booking, Facts: p.facts}
-		drafts = append([]Draft{d}, p.withdrawals(r, InstantOf(v.Now()))...)
+		drafts = append([]Draft{d}, p.withdrawals(r, InstantOf(v.Now()), ahead)...)
 	}
 	if over.Nights() > 0 {
 		d, err := p.note(v, r, over, c.Note)

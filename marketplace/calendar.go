@@ -15,6 +15,9 @@ func (r *Room) Busy(now Instant) []Busy {
 		busy = append(busy, Busy{Range: b.Range})
 	}
 	for _, b := range r.Bookings {
+		for _, nights := range b.Unheld() {
+			busy = append(busy, Busy{Range: nights, Booking: b.ID, State: b.StateAt(now)})
+		}
 		switch state := b.StateAt(now); {
 		case b.Held.Nights() > 0:
 			busy = append(busy, Busy{Range: b.Held, Booking: b.ID, State: state})

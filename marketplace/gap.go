@@ -41,6 +41,7 @@ const (
 	CauseNotCome                   // the guest did not come
 	CauseLapsed                    // accepted, and not confirmed in time
 	CauseConflict                  // the nights were given to somebody else
+	CauseStaying                   // the guest came although the booking had ended
 )
 
 // Span is a time from an instant up to another one, which is not part of it.
@@ -208,6 +209,9 @@ func (p *plan) during(s Span) []Gap {
 // closed is what still stands for somebody who will not come.
 func (p *plan) closed(s Span) []Gap {
 	for _, b := range p.beds {
+		if b.State == StateArrived && b.Out != CauseNone {
+			return []Gap{{Kind: GapBed, Cause: b.Out, About: b.Booking, Nights: b.Dates, Shows: Span{math.MinInt64, startOf(b.Dates.To)}}}
+		}
 		if b.State != StateArrived && b.promised(s) {
 			return []Gap{{Kind: GapClosed, About: b.Booking, Nights: b.Dates, Shows: Span{math.MinInt64, startOf(b.Dates.To)}}}
 		}

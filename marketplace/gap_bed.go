@@ -10,6 +10,9 @@ func (p *plan) bedGaps(s Span) []Gap {
 	var all []Gap
 	for i, b := range p.beds {
 		if !b.holds(s) {
+			if !b.LeftOn.IsZero() {
+				held = append(held, b.stayed())
+			}
 			continue
 		}
 		held = append(held, b.nights())
@@ -36,7 +39,7 @@ func (p *plan) bedGaps(s Span) []Gap {
 		if g.Cause, g.About = p.broke(missing, s); g.Cause == CauseNone {
 			g.Shows.From = startOf(missing.From - BedAhead)
 		}
-		if g.All {
+		if g.All && !overlapsAny(held, Range{missing.To, missing.To + bedBehind}) {
 			g.Shows.Until = max(g.Shows.Until, p.arrival.Facts.At+bedBehind*24*60*60)
 		}
 		all = append(all, g)
@@ -65,7 +68,7 @@ func (p *plan) early(b *PlannedBed) bool {
 
 // stranded tells whether a bed lies after all nights wanted and goes on from no other.
 func (p *plan) stranded(b *PlannedBed, held []Range) bool {
-	return p.arrival.Facts.Nights > 0 && b.Dates.From > p.wanted.To && !overlapsAny(held, Range{b.Dates.From - 1, b.Dates.From}) &&
+	return p.arrival.Facts.Nights > 0 && b.Dates.From > p.wanted.To+bedBehind && !overlapsAny(held, Range{b.Dates.From - 1, b.Dates.From}) &&
 		!p.arrival.ArrangedFor(GapAstray)
 }
 
@@ -144,6 +147,8 @@ func (b *PlannedBed) broke(missing Range, s Span) GapCause {
 		return b.Out
 	case b.State == StateConflict:
 		return CauseConflict
+	case !b.ArrivedOn.IsZero() && b.LeftOn.IsZero():
+		return CauseStaying
 	case b.State == StateNoShow && b.ArrivedOn.IsZero():
 		return CauseNotCome
 	case b.State == StateCancelled && b.By == SideHost:

@@ -49,6 +49,11 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 			{Label: "They will not come", Do: CloseArrival{Arrival: a.ID, Reason: ReasonArrivalCancelled}},
 			arranged,
 		}
+	case CauseStaying:
+		if r, b, err := bookingOf(v, g.About); err == nil {
+			on := RequestBooking{Room: r.ID, Arrivals: b.Facts.People, Dates: Range{DateOf(v.Now()), b.Dates.To}}
+			return append([]Way{{Label: "Ask to stay on", Do: on}}, ways...)
+		}
 	case CauseMoved:
 		return append(g.proposal(v, a), ways...)
 	}
@@ -74,6 +79,9 @@ func (g *Gap) proposal(v View, a *Arrival) []Way {
 		}
 	}
 	for _, to := range ends {
+		if slices.ContainsFunc(b.Changes, func(c BookingChange) bool { return c.State == ChangeRefused && c.Facts.Dates.From == from }) {
+			break
+		}
 		if w := (Way{Label: "Propose the new dates", Do: ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{from, to}}}); w.passes(v) {
 			return []Way{w}
 		}
@@ -108,6 +116,8 @@ func (g Gap) Label() string {
 		return "Host cancelled"
 	case g.Cause == CauseNotCome:
 		return "Did not come"
+	case g.Cause == CauseStaying:
+		return "Staying, not booked"
 	case g.All:
 		return "No bed"
 	}

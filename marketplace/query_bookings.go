@@ -78,6 +78,7 @@ type BookingDetail struct {
 	Actions    []BookingAction // what this person may do now
 	HostEmail  string
 	KeptHere   bool
+	Pickups    []PairingRow // accepted, for the guest's side
 	KeeperName string
 	Turn       Turn
 }

@@ -53,6 +53,7 @@ type PairingRow struct {
 	Guest     string
 	Flight    string
 	Airport   string
+	Lands     Instant // where the landing has moved away from a pickup that is open
 	Terminal  string
 	Phone     string // the guest's
 	Note      string // from the lead
@@ -73,6 +74,9 @@ func (p *PairingRow) Details() (all []string) {
 		}
 	}
 	if p.Kind == OfferPickup {
+		if !p.Lands.IsZero() {
+			add("the landing has moved to ", p.Lands.String())
+		}
 		add("flight ", p.Flight)
 		add("", p.Airport)
 		add("terminal ", p.Terminal)

@@ -169,6 +169,15 @@ var requestRefusals = refusals{
 }
 
 var bookingRefusals = refusals{
+	"takes nobody now": func(s *refusal) {
+		b := s.accepted()
+		s.do(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended})
+		s.command = s.no(s.lead, m.ConfirmBooking{Booking: b}).err.Way.Do
+		s.anotherRoom()
+	},
+	"The guest has arrived. Mark": func(s *refusal) {
+		s.arrived().no(s.lead, m.CloseArrival{Arrival: s.arrival, Reason: m.ReasonArrivalCancelled}).way().again()
+	},
 	"Only the host, or a lead":  func(s *refusal) { s.no(s.lead, m.AcceptBooking{Booking: s.requested()}).by(s.host, s.hostsLead()) },
 	"a coordinator can do this": func(s *refusal) { s.no(s.host, m.ConfirmBooking{Booking: s.accepted()}).by(s.lead, s.Founder) },
 	"Only the two sides":        func(s *refusal) { s.no(s.driver, m.CancelBooking{Booking: s.booking}).by(s.lead, s.host) },

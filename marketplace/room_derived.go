@@ -1,6 +1,9 @@
 package marketplace
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // reconfirmMonths is how long a listing is taken to be true after somebody last said so.
 const reconfirmMonths = 6
@@ -39,6 +42,9 @@ func (r *Room) Free(dates Range) bool { return r.freeBut(dates, ID{}) }
 
 // freeBut is Free, leaving the nights held for one booking out.
 func (r *Room) freeBut(dates Range, except ID) bool {
+	if slices.ContainsFunc(r.Bookings, func(b *Booking) bool { return b.ID != except && overlapsAny(b.Unheld(), dates) }) {
+		return false
+	}
 	for _, b := range r.Blocks {
 		if b.Overlaps(dates) {
 			return false

@@ -91,16 +91,19 @@ func (f *roomFold) note(e *Entry, b *Booking, a Actor, fact *StayNoted) string {
 // orNote takes a mark as a note where it failed, with why, because the booking was ended or moved meanwhile on another computer.
 // The guest was there all the same.
 func (f *roomFold) orNote(e *Entry, b *Booking, a Actor, why string, fact *StayNoted) string {
-	moved := b.Dates != b.Facts.Dates
-	ended := b.State == StateCancelled || b.State == StateNoShow || b.State == StateConflict
-	if why == "" || !moved && !ended || b.ConfirmedAt.IsZero() || fact.Came.IsZero() && b.stay(f.notes[b.ID]).Nights() <= 0 {
+	// A note by the same act stands right before the mark. It has the real day, so the history shows it alone.
+	if n := f.notes[b.ID]; n != nil && n.by.Device == e.Ref.Device && n.by.Seq+2 >= e.Ref.Seq && n.at == e.Clock.Instant() {
+		if why == "" {
+			b.Trail = b.Trail[:len(b.Trail)-1]
+		}
 		return why
 	}
-	// A note by the same act stands right before the mark, and has the real day.
-	if n := f.notes[b.ID]; n != nil && n.by.Device == e.Ref.Device && n.by.Seq+2 >= e.Ref.Seq && n.at == e.Clock.Instant() || f.note(e, b, a, fact) != "" {
-		return why
+	overtaken := b.Dates != b.Facts.Dates || b.State == StateCancelled || b.State == StateNoShow || b.State == StateConflict
+	came := !fact.Came.IsZero() || b.stay(f.notes[b.ID]).Nights() > 0
+	if why != "" && overtaken && came && !b.ConfirmedAt.IsZero() && f.note(e, b, a, fact) == "" {
+		return ""
 	}
-	return ""
+	return why
 }
 
 func (f *roomFold) answer(e *Entry, b *Booking, fact *StayNoted) {
@@ -202,4 +205,18 @@ func (b *Booking) marked() marked {
 		return b.Noted.marked
 	}
 	return marked{b.State, b.ArrivedOn, b.LeftOn}
+}
+
+// Unheld is the nights on which the guest is noted to be in the room although the calendar does not hold them. Nobody else is
+// offered these.
+func (b *Booking) Unheld() []Range {
+	if b.Noted == nil {
+		return nil
+	}
+	return subtractRanges(b.Noted.Nights, joinRanges([]Range{b.Held}))
+}
+
+// overstays tells whether the guest is noted to be in the room although the booking has ended.
+func (b *Booking) overstays(now Instant) bool {
+	return !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && !b.StateAt(now).Open() && now.Date() < b.Dates.To
 }

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -65,7 +67,10 @@ func (e *env) stands(s *sqlite.Store, id marketplace.ID, mailto string) error {
 		State   string `json:"state"`
 		Mailto  string `json:"mailto,omitempty"`
 	}{id.String(), d.State.String(), mailto}, func(p *paper) {
-		p.f("%s  %s: %s, from %s\n", short(id), d.State.Label(), line(d.RoomTitle), d.Dates)
+		p.f("%s  %s: %s, from %s\n", short(id), cmp.Or(d.Gap.Label(), d.State.Label()), line(d.RoomTitle), d.Dates)
+		if n := len(d.Steps); n > 0 && d.State != marketplace.StateDraft {
+			p.f("%s %s.\n", line(d.Steps[n-1].Who), d.Steps[n-1].What)
+		}
 		if mailto != "" {
 			p.f("For a host who rarely opens Settle:\n%s\n", mailto)
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
@@ -58,7 +59,7 @@ func withBroken(said string, broke []marketplace.BrokenPlan) string {
 	}
 	said += broke[0].Sentence
 	if more := len(broke) - 1; more > 0 {
-		said += fmt.Sprintf(" So it is for %d more.", more)
+		said += fmt.Sprintf(" It breaks %s as well.", xwidget.CountOf(more, "other arrangement", "other arrangements"))
 	}
 	return said
 }

@@ -10,9 +10,11 @@ const (
 	SettingPort         = "share.port"     // the port it is called at; empty is 7946
 	SettingDiscover     = "share.discover" // "off": it neither looks nor shows itself on the local network
 	SettingApart        = "share.apart"    // "yes": it is not connected at all, as a demo is not
+
+	SettingPhone = "lead.phone" // the number that this lead gives to guests
 )
 
 // SettingKeys lists every preference, to be read when the window opens.
 func SettingKeys() []string {
-	return []string{SettingTheme, SettingBookingsView, SettingNightsBy, SettingFolder, SettingListen, SettingPort, SettingDiscover, SettingApart}
+	return []string{SettingTheme, SettingPhone, SettingBookingsView, SettingNightsBy, SettingFolder, SettingListen, SettingPort, SettingDiscover, SettingApart}
 }

@@ -125,7 +125,13 @@ func (s *Select) show(query string) {
 	}
 	list := newOptionList(s.Options, s.Selected, s.choose)
 	list.list.focused = true
-	list.list.typed = func(r rune) { jump(list, r) }
+	word := query
+	list.list.typed = func(r rune) {
+		if word += string(r); !jump(list, word) { // a word that goes on, else the first letter of another
+			word = string(r)
+			jump(list, word)
+		}
+	}
 	panel := Pad(look.Space4, list.root)
 	var search *TextField
 	if s.searches() {
@@ -144,7 +150,7 @@ func (s *Select) show(query string) {
 	if search == nil {
 		focusOn(list.list)
 		if query != "" {
-			jump(list, []rune(query)[0])
+			jump(list, query)
 		}
 		return
 	}
@@ -167,16 +173,17 @@ func (s *Select) listWidth() float32 {
 	return max(s.Size().Width, min(w, most))
 }
 
-// jump makes the next option current that begins with r.
-func jump(o *optionList, r rune) {
-	for step := 1; step <= len(o.shown); step++ {
+// jump makes the next option current that begins with a word. The current one stays while the word goes on.
+func jump(o *optionList, word string) bool {
+	for step := max(0, 2-len([]rune(word))); step <= len(o.shown); step++ {
 		at := (max(0, o.list.current) + step) % len(o.shown)
 		label := strings.ToLower(o.options[o.shown[at]].Label)
-		if strings.HasPrefix(label, strings.ToLower(string(r))) {
+		if strings.HasPrefix(label, strings.ToLower(word)) {
 			o.list.setCurrent(at)
-			return
+			return true
 		}
 	}
+	return false
 }
 
 func (s *Select) choose(i int) {

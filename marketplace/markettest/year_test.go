@@ -2,6 +2,7 @@ package markettest_test
 
 import (
 	"flag"
+	"fmt"
 	"testing"
 
 	"settle.example/settle/marketplace/markettest"
@@ -12,9 +13,10 @@ var (
 	yearSeed = flag.Uint64("year", 0, "the first of them")
 )
 
-// TestYearsThatBroke plays again an arrival that new dates overtook, and a driver asked for a landing that had moved.
+// TestYearsThatBroke plays again an arrival that new dates overtook, a driver asked for a landing that had moved, and a
+// cancellation by a host who had not heard of the stay.
 func TestYearsThatBroke(t *testing.T) {
-	for _, seed := range []uint64{62, 261} {
+	for _, seed := range []uint64{62, 261, 554} {
 		if err := markettest.Year(markettest.YearOptions{Seed: seed}); err != nil {
 			t.Error(err)
 		}
@@ -24,8 +26,11 @@ func TestYearsThatBroke(t *testing.T) {
 // TestYears plays years as they really go. A broken one prints its story; -year and -years 1 play it again.
 func TestYears(t *testing.T) {
 	for n := range *years {
-		if err := markettest.Year(markettest.YearOptions{Seed: *yearSeed + n}); err != nil {
-			t.Error(err)
-		}
+		t.Run(fmt.Sprint(*yearSeed+n), func(t *testing.T) {
+			t.Parallel()
+			if err := markettest.Year(markettest.YearOptions{Seed: *yearSeed + n}); err != nil {
+				t.Error(err)
+			}
+		})
 	}
 }

@@ -105,6 +105,34 @@ func (p *plan) anotherLaptop() *sqlite.Store {
 }
 
 var plans = map[string]func(*plan){
+	"an early guest's bed is offered to nobody else": func(p *plan) {
+		p.c.now = p.c.now.AddDate(0, 0, 33)
+		p.do(p.host, m.MarkArrived{Booking: p.booking})
+		before := m.Range{From: p.dates.From - 2, To: p.dates.From}
+		p.equal(len(sure(p.lead.FindRooms(p.t.Context(), m.RoomSearch{Dates: before, Limit: 9}))), 0)
+		_, err := p.lead.Do(p.t.Context(), m.RequestBooking{Room: p.room, Arrivals: []m.ID{arrival(p.t, p.lead, p.c, "RXX")}, Dates: before})
+		p.equal(m.CodeOf(err), m.NotFree)
+	},
+	"who did not come, and came after all, stays on": func(p *plan) {
+		p.c.now = p.c.now.AddDate(0, 0, 37)
+		p.do(p.host, m.MarkNoShow{Booking: p.booking})
+		p.do(p.host, m.MarkArrived{Booking: p.booking, On: p.dates.From + 1})
+		p.equal(p.stay(p.host).Gap.Label(), "Staying, not booked")
+		again := p.do(p.lead, p.reads(p.lead, "the booking had ended")[0].Do)
+		p.do(p.host, m.AcceptBooking{Booking: again})
+		p.do(p.lead, m.ConfirmBooking{Booking: again})
+		p.do(p.lead, m.MarkArrived{Booking: again})
+		p.c.now = p.c.now.AddDate(0, 0, 2)
+		p.equal(len(p.page(p.lead).Tasks), 0)
+		p.equal(sure(p.founder.Today(p.t.Context())).NightsMonth, 3)
+	},
+	"dates to which the host said no are not proposed again": func(p *plan) {
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At -= 86400 })
+		p.equal(p.lift().Lands, p.page(p.lead).At)
+		p.do(p.lead, p.reads(p.lead, "Propose the new dates")[0].Do)
+		p.do(p.host, m.AnswerChange{Booking: p.booking})
+		p.equal(p.reads(p.lead, "its host said no")[0].Label, "Find a room")
+	},
 	"a hotel covers its own nights alone": func(p *plan) {
 		p.do(p.host, m.CancelBooking{Booking: p.booking})
 		p.equal(p.page(p.lead).BedGap.Label(), "Host cancelled")
@@ -126,6 +154,7 @@ var plans = map[string]func(*plan){
 		ways := p.reads(p.lead, "lands on 8 December 2026, and the bed is from 7")
 		p.do(p.lead, ways[0].Do)
 		p.do(p.lead, ways[len(ways)-1].Do)
+		p.equal(p.lift().Note, "Two suitcases")
 		p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})
 		p.equal(len(p.page(p.lead).Tasks), 0)
 	},

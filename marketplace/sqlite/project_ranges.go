@@ -50,6 +50,7 @@ func busyRanges(r *marketplace.Room) []marketplace.Range {
 	}
 	gap := marketplace.Date(max(r.Facts.GapDays, 0))
 	for _, b := range r.Bookings {
+		all = append(all, b.Unheld()...)
 		if b.Held.Nights() > 0 {
 			all = append(all, marketplace.Range{From: b.Held.From - gap, To: b.Held.To + gap})
 		}

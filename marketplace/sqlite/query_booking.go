@@ -90,6 +90,17 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 		}
 		d.Address, d.Phone, d.DoorNotes = told[marketplace.FieldAddress], told[marketplace.FieldPhone], told[marketplace.FieldDoorNotes]
 	}
+	if guest {
+		all, err := a.pairings(ctx, marketplace.PairingFilter{Arrival: d.Arrival, Open: true})
+		if err != nil {
+			return err
+		}
+		for _, p := range all {
+			if p.Kind == marketplace.OfferPickup && p.State == marketplace.PairingAccepted && p.Lands.IsZero() {
+				d.Pickups = append(d.Pickups, p)
+			}
+		}
+	}
 	if host {
 		return a.fillOwn(ctx, d, r)
 	}

@@ -90,6 +90,8 @@ func (a *asking) bedWords(r *marketplace.ArrivalRow, g *marketplace.Gap, about *
 		detail = fmt.Sprintf("The host of %s no longer takes part.", room)
 	case marketplace.CauseLapsed:
 		detail = fmt.Sprintf("%s was accepted, and nobody confirmed it in time.", room)
+	case marketplace.CauseStaying:
+		return fmt.Sprintf("%s is staying in %s, and the booking had ended", r.Name, room), "Ask the host for the nights to come, so that they are promised again."
 	case marketplace.CauseLeft:
 		title = fmt.Sprintf("%s has no bed from %s", r.Name, nights)
 		detail = fmt.Sprintf("They left %s on %s, sooner than planned.", room, about.LeftOn.Long())
@@ -106,7 +108,7 @@ func (a *asking) bedWords(r *marketplace.ArrivalRow, g *marketplace.Gap, about *
 		case g.Kind == marketplace.GapAstray:
 			return title, fmt.Sprintf("Give %s back, unless these dates are meant.", room)
 		}
-		detail = fmt.Sprintf("%s cannot be moved to the nights from %s.", room, nights)
+		detail = fmt.Sprintf("%s is not to be had for the new dates: its host said no, or it is taken.", room)
 	default:
 		title = fmt.Sprintf("%s has no bed from %s", r.Name, nights)
 		if g.All {
@@ -116,7 +118,7 @@ func (a *asking) bedWords(r *marketplace.ArrivalRow, g *marketplace.Gap, about *
 			}
 			title = fmt.Sprintf("%s %s on %s without a bed", r.Name, verb, r.At.Date().Long())
 			asked := r.BedState == marketplace.StateRequested && !r.Booking.IsZero()
-			if r.Nights > 0 && !asked {
+			if r.Nights > 1 && !asked {
 				detail = fmt.Sprintf("%d nights wanted.", r.Nights)
 			}
 		}
@@ -193,13 +195,19 @@ func (a *asking) brokenWords(ctx context.Context, b brokenPlan) (string, error) 
 	if err != nil {
 		return "", err
 	}
-	who := "The leads of " + org + " see it."
+	trust, err := a.org(ctx, org)
+	if err != nil {
+		return "", err
+	}
+	who := "The leads of " + trust + " see it."
 	if slices.Contains(a.affairs().Orgs, org) {
-		who = "You find it under Today."
+		who = "It is on your list for today."
 	}
 	switch {
 	case b.gap.Kind == marketplace.GapPickup:
 		return fmt.Sprintf("%s has to be met by somebody else, or at another time. %s", name, who), nil
+	case b.gap.Cause == marketplace.CauseStaying:
+		return fmt.Sprintf("The booking of %s had ended: the nights to come have to be asked for again. %s", name, who), nil
 	case b.gap.Cause == marketplace.CauseNotCome:
 		return fmt.Sprintf("%s did not come. %s", name, who), nil
 	case b.gap.Cause == marketplace.CauseMoved:

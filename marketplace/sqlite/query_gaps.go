@@ -94,7 +94,7 @@ func (a *asking) markArrival(ctx context.Context, r *marketplace.ArrivalRow) err
 
 // markBooking adds to a booking that is agreed why it no longer holds.
 func (a *asking) markBooking(ctx context.Context, r *marketplace.BookingRow) error {
-	if r.State < marketplace.StateAccepted || r.State > marketplace.StateArrived {
+	if staying := !r.ArrivedOn.IsZero() && r.LeftOn.IsZero(); !staying && r.State != marketplace.StateAccepted && r.State != marketplace.StateConfirmed {
 		return nil
 	}
 	return a.each(ctx, "SELECT "+gapColumns+" FROM gap g WHERE g.arrival = "+numberOf+" AND g.about = ? AND g.shows <= ? AND g.shown > ? ORDER BY g.kind LIMIT 1",

@@ -52,7 +52,7 @@ func (a *asking) bookingNews(ctx context.Context) ([]task, error) {
 		}
 		who, err := a.person(ctx, step.By)
 		t.title = fmt.Sprintf("%s: %s %s", row.Guest, orElse(who, "somebody"), step.What)
-		t.detail = fmt.Sprintf("%s, booked from %s. If that is not right, open the booking.", row.RoomTitle, row.Dates)
+		t.detail = fmt.Sprintf("%s. If that is not right, open the booking.", row.RoomTitle)
 		return err
 	})
 }
@@ -65,11 +65,11 @@ func (a *asking) guestOf(ctx context.Context, b *marketplace.Booking) (string, e
 	return a.guest(ctx, began, firstOf(b.Facts.People))
 }
 
-// pairingNews are what this volunteer had said yes to and a lead called off, unless they were asked again.
+// pairingNews are what this volunteer had said yes to and a lead called off, until they say yes to another time.
 func (a *asking) pairingNews(ctx context.Context) ([]task, error) {
 	return a.gather(ctx, marketplace.TaskSeePairing, `SELECT p.pairing, p.id, 0 FROM offer o JOIN pairing p ON p.offer = o.offer
 		WHERE o.volunteer IN (SELECT unhex(value) FROM json_each(?)) AND o.volunteer_left = 0 AND p.called_off > 0 AND (p.called_off > ? OR p.at > ?)
-		AND NOT EXISTS (SELECT 1 FROM pairing n WHERE n.offer = p.offer AND n.arrival = p.arrival AND n.id <> p.id AND n.asked_at >= p.called_off)`,
+		AND NOT EXISTS (SELECT 1 FROM pairing n WHERE n.offer = p.offer AND n.arrival = p.arrival AND n.id <> p.id AND n.asked_at >= p.called_off AND n.state = 1)`,
 		list(a.affairs().People), a.now-newsShown*day, a.now)
 }
 

@@ -111,7 +111,8 @@ func (a *asking) fillMeeting(ctx context.Context, r *marketplace.PairingRow, ask
 		return err
 	}
 	var last int64
-	if _, err := one(ctx, a, "SELECT last_entry, airport FROM arrival WHERE arrival = "+numberOf, []any{r.Arrival}, &last, &r.Airport); err != nil {
+	if _, err := one(ctx, a, `SELECT last_entry, airport, iif(EXISTS (SELECT 1 FROM gap g WHERE g.arrival = a.arrival AND g.about = ? AND g.cause = ?), at, 0)
+		FROM arrival a WHERE arrival = `+numberOf, []any{r.Pairing, marketplace.CauseMoved, r.Arrival}, &last, &r.Airport, &r.Lands); err != nil {
 		return err
 	}
 	stands, err := a.personal(ctx, last)

@@ -10,7 +10,7 @@ import (
 // checkTasks are the rooms whose safety checks run out: for the host's side ahead of time, and once they have run out also
 // for the leads of those who are booked there.
 func (a *asking) checkTasks(ctx context.Context) ([]task, error) {
-	const booked = "SELECT 1 FROM booking b WHERE b.room = r.room AND b.state IN (2, 3, 4) AND b.ends > ?1"
+	const booked = "SELECT 1 FROM booking b WHERE b.room = r.room AND (b.state = 4 OR b.state IN (2, 3) AND b.ends > ?1)"
 	var all []task
 	err := a.each(ctx, `SELECT r.id, t.value, r.outcode, r.checked_until, r.host, r.host_org FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = 1
 		WHERE r.checked_until > 0 AND r.checked_until <= ?1 + ?2 AND r.host_left = 0 AND (r.state = 1 OR EXISTS (`+booked+`))

@@ -113,7 +113,7 @@ func (t task) pairingWords(ctx context.Context, a *asking) (title, detail string
 		when = " on " + at.String()
 	}
 	if t.kind == marketplace.TaskSeePairing {
-		return fmt.Sprintf("%s for %s%s is called off", kind.Label(), guest, when), "Their lead says that it is not needed after all. Thank you for saying yes.", err
+		return fmt.Sprintf("%s for %s%s is called off", kind.Label(), guest, when), "Their lead says that it is not needed as agreed. Thank you for saying yes.", err
 	}
 	if t.kind == marketplace.TaskFinishPairing {
 		return fmt.Sprintf("%s for %s: did it happen?", kind.Label(), guest), fmt.Sprintf("It was planned%s. Say how it ended.", when), err

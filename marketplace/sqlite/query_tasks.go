@@ -121,6 +121,7 @@ func (a *asking) gatherFew(ctx context.Context, kind marketplace.TaskKind, query
 // somebody who answers for the guest's organisation. Their arguments are the people and organisations of affairs.
 const (
 	hostSide  = "(b.host IN (SELECT unhex(value) FROM json_each(?)) OR b.host IS NULL AND b.host_org IN (SELECT value FROM json_each(?)))"
+	roomTakes = "EXISTS (SELECT 1 FROM room r WHERE r.room = b.room AND r.host_left = 0 AND r.state <> 3)" // not suspended
 	guestSide = "b.guest_org IN (SELECT value FROM json_each(?))"
 )
 
@@ -136,7 +137,7 @@ func (a *asking) bookingTasks(ctx context.Context) ([]task, error) {
 		args  []any
 	}{
 		{marketplace.TaskAnswerRequest, from + "b.deadline FROM booking b WHERE b.state = 1 AND b.deadline >= ? AND " + hostSide, append([]any{a.now}, host...)},
-		{marketplace.TaskConfirmBooking, from + "b.deadline FROM booking b WHERE b.state = 2 AND b.deadline >= ? AND " + guestSide, append([]any{a.now}, guest...)},
+		{marketplace.TaskConfirmBooking, from + "b.deadline FROM booking b WHERE b.state = 2 AND b.deadline >= ? AND " + roomTakes + " AND " + guestSide, append([]any{a.now}, guest...)},
 		{
 			marketplace.TaskReleaseNights, from + "b.deadline FROM booking b WHERE b.state = 2 AND b.deadline < ? AND b.held_to > 0 AND " + hostSide,
 			append([]any{a.now}, host...),
@@ -179,7 +180,7 @@ func (a *asking) changeTasks(ctx context.Context) ([]task, error) {
 func (a *asking) pairingTasks(ctx context.Context) ([]task, error) {
 	people := list(a.affairs().People)
 	asked, err := a.gather(ctx, marketplace.TaskAnswerPairing, `SELECT p.pairing, p.id, p.deadline FROM offer o JOIN pairing p ON p.offer = o.offer
-		WHERE o.volunteer IN (SELECT unhex(value) FROM json_each(?)) AND p.state = 0 AND p.deadline >= ?`, people, a.now)
+		WHERE o.volunteer IN (SELECT unhex(value) FROM json_each(?)) AND o.volunteer_left = 0 AND p.state = 0 AND p.deadline >= ?`, people, a.now)
 	if err != nil {
 		return nil, err
 	}

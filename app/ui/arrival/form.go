@@ -148,7 +148,9 @@ func (f *form) fill() {
 		t := d.At.Time().In(marketplace.London)
 		f.on.SetValue(d.At.Date().Time())
 		f.at.SetText(t.Format("15:04"))
-		f.nights.SetValue(d.Nights)
+		if d.Nights > 0 {
+			f.nights.SetValue(d.Nights)
+		}
 	}
 	f.route.SetValue(strconv.Itoa(int(route)))
 	f.airport.SetValue(d.Airport)
@@ -219,8 +221,8 @@ func (f *form) read() (marketplace.ArrivalFacts, marketplace.Personal, bool) {
 	set("group", f.group.Value() == "", "Choose a staff group")
 	set("on", errOn != nil || on.IsZero(), "Enter the day on which they land, such as 7 12 2026")
 	set("at", errAt != nil, "Enter the time at which they land, such as 06:05")
-	set("site", f.site.Value() == "", "Choose where they will work")
-	set("nights", errNights != nil || count < 1, "Enter how many nights they need, from 1 to 1,200")
+	set("site", f.site.Value() == "" && f.was.Arrival.IsZero(), "Choose where they will work")
+	set("nights", (errNights != nil || count < 1) && (f.was.Arrival.IsZero() || f.was.Nights > 0 || f.nights.Text() != ""), "Enter how many nights they need, from 1 to 1,200")
 	set("budget", errBudget != nil && strings.TrimSpace(f.budget.Text()) != "", "Enter an amount such as 110 or 110.50")
 	if !f.summary.Update() {
 		return marketplace.ArrivalFacts{}, marketplace.Personal{}, false

@@ -138,7 +138,7 @@ func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 		xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Change", func() { s.edit(d) }),
 	}
 	switch {
-	case d.Booking.IsZero() && !d.BedArranged:
+	case d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0):
 		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconFind, "Find a room", s.findRoom))
 	case (!d.HasPickup || !d.HasBuddy) && !over(d.BedState):
 		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconWelcome, "Find a welcome", s.findWelcome))
@@ -158,8 +158,12 @@ func over(bed marketplace.BookingState) bool {
 func (s *screen) findRoom() {
 	d := s.detail
 	arrive := marketplace.NightOf(d.At)
+	leave := arrive + marketplace.Date(max(1, d.Nights))
+	if d.BedGap.Kind == marketplace.GapBed && !d.BedGap.All {
+		arrive, leave = d.BedGap.Nights.From, d.BedGap.Nights.To
+	}
 	s.desk.Go(ui.To(ui.PageFind).Set("arrival", d.Arrival.String()).Set("arrive", arrive.String()).
-		Set("leave", (arrive+marketplace.Date(max(1, d.Nights))).String()).Set("near", d.Site))
+		Set("leave", leave.String()).Set("near", d.Site))
 }
 
 func (s *screen) findWelcome() {

@@ -193,6 +193,7 @@ func TestAPageForTheArrivalIsWritten(t *testing.T) {
 			d.Pick = filepath.Join(t.TempDir(), "page")
 			uitest.Press(t, d, "Page for the arrival")
 			in[*xwidget.RadioGroup](t, dialog(t, d, "A page for the arrival").Content).SetValue(format)
+			in[*xwidget.TextField](t, dialog(t, d, "A page for the arrival").Content).SetText("+44 7700 900555")
 			say(t, d, "Choose where to save")
 			got, err := os.ReadFile(d.Pick + "." + format)
 			if err != nil {
@@ -202,7 +203,7 @@ func TestAPageForTheArrivalIsWritten(t *testing.T) {
 				t.Errorf("it begins with %q", got[:20])
 			}
 			if format == "html" {
-				for _, want := range []string{"Welcome, Ngozi", "14 Elm Road", "No smoking indoors."} {
+				for _, want := range []string{"Welcome, Ngozi", "44 7700 900555", "14 Elm Road", "No smoking indoors."} {
 					if !bytes.Contains(got, []byte(want)) {
 						t.Errorf("it does not say %q", want)
 					}

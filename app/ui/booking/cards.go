@@ -67,6 +67,8 @@ func (s *screen) wayIn() fyne.CanvasObject {
 		})
 		b.Compact = true
 		parts.Add(xwidget.Row(0, b))
+	case confirmed && s.isHost():
+		parts.Add(paragraph("Your address is not on this computer. Type it again: Home has the button."))
 	case confirmed:
 		parts.Add(paragraph("The host has not written an address into Settle. Ask them in a message."))
 	case !s.b.State.Open():

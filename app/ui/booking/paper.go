@@ -1,10 +1,13 @@
 package booking
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"path/filepath"
 	"strings"
+
+	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -16,26 +19,37 @@ import (
 
 // paper offers the page for the arrival.
 func (s *screen) paper() {
-	s.offerPaper("A page for the arrival", "The room, the nights, the rent, the way in and whom to ask.", "your-room", s.arrivalPage())
+	phone := xwidget.NewTextField("")
+	phone.MaxLength = 40
+	phone.SetText(s.desk.Setting(ui.SettingPhone))
+	s.offerPaper("A page for the arrival", "The room, the nights, the rent, the way in and whom to ask.", "your-room", func() report.Report {
+		number := strings.TrimSpace(phone.Text())
+		s.desk.SetSetting(ui.SettingPhone, number)
+		return s.arrivalPage(number)
+	}, xwidget.NewField("A number to ring if they are delayed", "With +44, so that it works from abroad. It is kept on this computer.", phone))
 }
 
 // agreement offers the agreement to sign.
 func (s *screen) agreement() {
 	s.offerPaper("An agreement to sign", marketplace.RuleText(s.today(), "agreement"), "agreement",
-		report.Agreement(&s.b.BookingDetail, &s.b.room, s.desk.Me().System, s.desk.Now()))
+		func() report.Report {
+			return report.Agreement(&s.b.BookingDetail, &s.b.room, s.desk.Me().System, s.desk.Now())
+		})
 }
 
 // offerPaper asks in which format to save a page, and where.
-func (s *screen) offerPaper(title, about, name string, page report.Report) {
+func (s *screen) offerPaper(title, about, name string, page func() report.Report, more ...fyne.CanvasObject) {
 	choose := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: "pdf", Label: "PDF", Note: "to print or to send; has no Arabic or Asian letters"}, {Value: "html", Label: "Web page", Note: "reads well on a phone and with a screen reader"},
 	}, nil)
 	choose.SetValue("pdf")
-	s.desk.Dialog(title, xwidget.VBox(look.Space16, paragraph(about+" It is not sealed: send it to the guest alone."),
-		xwidget.NewField("Write it as", "", choose)),
+	content := xwidget.VBox(look.Space16, paragraph(about+" It is not sealed: send it to the guest alone."),
+		xwidget.NewField("Write it as", "", choose))
+	content.Objects = append(content.Objects, more...)
+	s.desk.Dialog(title, content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
-			s.savePaper(page, name, choose.Value())
+			s.savePaper(page(), name, choose.Value())
 			return true
 		}})
 }
@@ -62,7 +76,7 @@ func (s *screen) savePaper(page report.Report, name, format string) {
 }
 
 // arrivalPage is what the arrival needs to know, in plain words.
-func (s *screen) arrivalPage() report.Report {
+func (s *screen) arrivalPage(phone string) report.Report {
 	d := s.b.Dates
 	room := report.Section{Heading: "Your room", Paragraphs: []string{
 		s.b.RoomTitle + ". Your host is " + s.host() + ".",
@@ -86,9 +100,12 @@ func (s *screen) arrivalPage() report.Report {
 		s.lead() + " of " + s.orgName(s.b.GuestOrg) + " booked this room for you and helps with any question. If you are delayed, tell them as soon as you can.",
 		s.guardian(), marketplace.RuleText(s.today(), "urgent_help"),
 	}}
+	if phone != "" {
+		ask.Paragraphs[0] += " Ring " + phone + "."
+	}
 	return report.Report{
 		Title: "Welcome, " + listing.And(firsts(s.b.Names, s.guest())), Subtitle: "Your room from " + d.From.Long(), System: s.desk.Me().System,
-		Made: s.desk.Now(), Sections: []report.Section{room, way, ask, s.rights(), s.kept()},
+		Made: s.desk.Now(), Sections: []report.Section{room, s.met(), way, ask, s.rights(), s.kept()},
 	}
 }
 
@@ -133,4 +150,20 @@ func firsts(names []string, guest string) []string {
 		out[i], _, _ = strings.Cut(n, " ")
 	}
 	return out
+}
+
+// met says who meets the guest at the airport.
+func (s *screen) met() report.Section {
+	words := "Ask your recruitment lead how you get to your room."
+	for _, p := range s.b.Pickups {
+		at := cmp.Or(p.Airport, "the airport")
+		if airport, ok := s.desk.Reference().Airport(p.Airport); ok {
+			at = airport.Name
+		}
+		if p.Terminal != "" {
+			at += ", terminal " + p.Terminal + ","
+		}
+		words = p.Volunteer + " meets you at " + at + " on " + p.At.String() + " UK time."
+	}
+	return report.Section{Heading: "Getting there", Paragraphs: []string{words}}
 }

@@ -2,6 +2,7 @@ package booking
 
 import (
 	"fmt"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -121,6 +122,9 @@ func (s *screen) next() string {
 	now, mine := s.desk.Now(), s.b.Side
 	deadline := func(at marketplace.Instant) string {
 		return fmt.Sprintf("%s (%s)", standing.By(now, at), standing.Left(now, at))
+	}
+	if s.b.Gap.Kind != 0 && !s.b.HasChange {
+		return "This booking does not hold as it stands: " + strings.ToLower(s.b.Gap.Label()) + ". The guest’s lead sees what to do."
 	}
 	switch s.b.State {
 	case marketplace.StateDraft:

@@ -2,6 +2,7 @@ package bookings
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -30,6 +31,8 @@ func (s *screen) noteStay() {
 			c.rooms = append(c.rooms, xwidget.Option{Value: r.Room.String(), Label: r.Title, Note: r.HostName + " " + r.Outcode})
 		}
 		people, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{To: today + earlyDays, Closed: true, Desc: true, Limit: mostChoices})
+		away := func(a marketplace.ArrivalRow) marketplace.Date { return max(a.At.Date()-today, today-a.At.Date()) }
+		slices.SortStableFunc(people, func(a, b marketplace.ArrivalRow) int { return int(away(a) - away(b)) })
 		for _, a := range people {
 			c.people = append(c.people, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: a.Org + ", " + a.At.String()})
 		}
@@ -44,7 +47,7 @@ func (s *screen) noteStay() {
 }
 
 func (s *screen) stayForm(c stayChoices, today marketplace.Date) ui.ActForm {
-	who, person := choice("Who stayed", "Choose who stayed", "Hosts see no names here: go by the landing, or ask the lead to note it.", c.people)
+	who, person := choice("Who stayed", "Choose who stayed", "Where no name shows, go by the landing or ask their lead to note it.", c.people)
 	where, room := choice("In which room", "Choose the room", "", c.rooms)
 	when, nights := ui.NightsField(s.desk, marketplace.Range{From: today - 1, To: today})
 	return ui.ActForm{

@@ -10,6 +10,6 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "A host who rarely opens Settle", Body: "After sending, press Write to the host: a ready message opens in your mail program. It holds nothing personal about your colleague. You can record their answer for them if they ring you."},
 		{Heading: "The rent", Body: "The meter shows the rent, the cap in force and the estimated area average. A new cap never changes a booking that is agreed."},
 		{Heading: "The address", Body: "The address, phone number and door notes are sealed. They are shown to the lead and to coordinators of the guest's organisation once the booking is confirmed, and to nobody else."},
-		{Heading: "Suspend a room", Body: "A coordinator can suspend a room with a reason. It can then not be asked for; bookings that are agreed stay as they are."},
+		{Heading: "Suspend a room", Body: "A coordinator can suspend a room with a reason. It can then not be asked for; the leads of guests who are booked are told to find another bed."},
 	}
 }

@@ -31,7 +31,7 @@ func (s *screen) coordination() fyne.CanvasObject {
 		add("The room is suspended. When the reason is gone, offer it again.", "Offer it again", s.liftSuspension)
 	case marketplace.RoomRetired, marketplace.RoomDraft:
 	default:
-		add("Suspend the room when it must not be offered for now. Bookings that are agreed stay as they are.", "Suspend this room", s.openSuspend)
+		add("Suspend the room when it must not be offered for now. The leads of guests who are booked are told to find another bed.", "Suspend this room", s.openSuspend)
 	}
 	card.Add(listing.Erasures(s.desk, &s.d, s.load))
 	return xwidget.NewTitledCard("For coordinators", card)

@@ -16,6 +16,8 @@ import (
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip/memnet"
+	"settle.example/settle/sync/oplog"
+	"settle.example/settle/sync/replica"
 )
 
 var (
@@ -49,11 +51,29 @@ type year struct {
 // or be there twice, nothing of a thief's may count, and each sync either succeeds or names the right cause.
 func TestAYearOfSharing(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // the race detector cannot bear a bubble's timers on two processors
+	startCodec(t)
 	for n := range max(*wholeYears, 1) {
 		seed := *firstYear + n
 		t.Run(fmt.Sprint("year ", seed), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { playYear(t, seed, *wholeYears > 0) })
 		})
+	}
+}
+
+// startCodec compresses something outside any bubble. The codec makes its channels at its first use, and those that are made
+// in one bubble serve nowhere else.
+func startCodec(t *testing.T) {
+	founder := before().world.machines[0]
+	runs, err := founder.Disk.Read(t.Context(), []oplog.Range{{Device: founder.Config.Self, From: 1, To: oplog.MaxRunEntries}}, oplog.MaxRun)
+	if err != nil {
+		t.Fatal(err)
+	}
+	frames, err := replica.PackRuns(runs)
+	if err == nil {
+		_, err = replica.UnpackRuns(frames[0])
+	}
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 

@@ -174,7 +174,18 @@ hundred times a second and counts the pictures that stood there, while a wheel t
 all that is resident, with the libraries that stand in for a graphics card (some 70 MiB). A virtual machine's disk may
 answer a flush before it is durable.
 The large system is written as projections, without a log: what it shows is what a log would come to.
-What was tried, and what it came to, is in [tried.md](tried.md).
+Compare two trees within minutes: a virtual machine's speed changes by half from one quarter of an hour to the next.
+A catch-up spends about 30 % in SQLite, 20 % in the system, 16 % on Go's memory, 6 % on compression and 5 % on signatures.
+
+Measured, and not worth it:
+
+- Verifying during the previous write: 7 % slower. Inserting on another goroutine: no gain. More threads: 9 to 20 % slower.
+- A heap two to four times as large: 5 to 9 % faster, for 1.5 to 2 times the memory or more.
+- Profile-guided builds, SQLite with -O3, 8 KiB pages: 3 % at most.
+- Folds that yield to the writer: fifty stores fall from 200 acts a second to 42.
+- A 32 MiB write-ahead log at all times: 31 acts a second instead of 75 on a busy disk.
+- Seals without the writer's own ring: 5 to 10 % more acts, but what they hold could be lost.
+- Sorting rooms by id as they are read: 79 ms instead of 1.7 for a late page of 100,000.
 END
   awk -F '\t' '
     function flush() {

@@ -39,13 +39,9 @@ windows:
 wine:
 	@scripts/wine.sh
 
-# The race detector makes these libraries many times slower, and they only compute on what one goroutine hands them.
-COMPUTING := crypto/internal/fips140/edwards25519/... crypto/ecdh golang.org/x/crypto/... compress/... image/... regexp/... encoding/xml \
-	github.com/klauspost/compress/... golang.org/x/image/... github.com/srwiley/... github.com/go-text/...
-
 test:
 	@scripts/deps.sh window
-	LANG=en_GB.UTF-8 go test -race $(patsubst %,-gcflags=%=-race=false,$(COMPUTING)) -timeout 20m ./...
+	LANG=en_GB.UTF-8 go test -race -timeout 20m ./...
 
 lint:
 	@scripts/deps.sh window shell
@@ -57,6 +53,7 @@ fmt:
 
 sim:
 	go test ./app/simulation -run TestSimulation -v -count=1 -timeout 0 $(if $(SEED),-seed $(SEED),-seeds $(or $(SEEDS),10000))
+	$(if $(SEED),,go test ./app/simulation -run TestAYear -v -count=1 -timeout 0 -years 1)
 
 soak:
 	go test ./marketplace/markettest -run TestYears -count=1 -timeout 0 $(if $(YEAR),-year $(YEAR) -years 1,-years $(or $(YEARS),1000))
@@ -89,6 +86,7 @@ keyring:
 netns:
 	@scripts/deps.sh cgo data netns
 	scripts/netns.sh
+	scripts/discover.sh
 
 clean:
 	rm -rf bin .bin

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/look"
 )
 
-// plot is what bar and line charts share: labels below, an axis at the left, a
+// plot is the frame of a chart: labels below, an axis at the left, a
 // legend above, and one highlighted place that the pointer or the arrow keys
 // move.
 type plot struct {

@@ -18,6 +18,7 @@ func TestScripts(t *testing.T) {
 		Cmds: scriptCommands(),
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("SETTLE_KEYRING", "off")
+			env.Setenv("GORACE", "atexit_sleep_ms=0") // else each command waits a second before it exits
 			env.Setenv("XDG_DATA_HOME", filepath.Join(env.WorkDir, "share"))
 			return nil
 		},

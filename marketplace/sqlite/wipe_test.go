@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"settle.example/settle/marketplace"
@@ -41,7 +42,8 @@ func leftovers(t *testing.T, dir, mark string, salts map[uint64]bool) (found []s
 }
 
 // meanwhile has others write to a folder and read there, beside the store that has it open: an act and a list for each call
-// of again, in their own time.
+// of again, in their own time. Every twentieth call waits for them: SQLite does not queue writers, so one that never
+// pauses would starve the other.
 func meanwhile(t *testing.T, dir string, c *clock) (again, stop func()) {
 	t.Helper()
 	s, err := sqlite.Open(t.Context(), dir, sqlite.Options{Now: c.Now})
@@ -52,6 +54,8 @@ func meanwhile(t *testing.T, dir string, c *clock) (again, stop func()) {
 		t.Fatal(err)
 	}
 	asked, errs := make(chan struct{}, 1), make(chan error, 2)
+	var open sync.WaitGroup
+	calls := 0
 	for _, act := range []func() error{
 		func() error { _, err := s.Do(t.Context(), pair()); return err },
 		func() error { _, err := s.Arrivals(t.Context(), marketplace.ArrivalFilter{Limit: 50}); return err },
@@ -62,14 +66,20 @@ func meanwhile(t *testing.T, dir string, c *clock) (again, stop func()) {
 				if err == nil {
 					err = act()
 				}
+				open.Done()
 			}
 			errs <- err
 		}()
 	}
 	again = func() {
+		if calls++; calls%20 == 0 {
+			open.Wait()
+		}
+		open.Add(1)
 		select {
 		case asked <- struct{}{}:
 		default:
+			open.Done()
 		}
 	}
 	return again, func() {

@@ -187,3 +187,15 @@ func TestDetailsAreErased(t *testing.T) {
 		t.Errorf("it asks %q with %q", got.Title, got.Verbs[1].Text)
 	}
 }
+
+func TestARemovalIsDatedLater(t *testing.T) {
+	d, f := uitest.New(t), withComputers()
+	f.computers[2].Revoked = true
+	press(t, sheetOf(t, d, f, 0), "Date it")
+	at[*xwidget.DateField](t, d, "Since when is it gone?").SetValue(time.Date(2026, 11, 17, 0, 0, 0, 0, time.UTC))
+	say(d)
+	want := marketplace.RevokeDevice{Device: marketplace.DeviceID{7, 0}, Reason: marketplace.ReasonLost, LastGood: new(uint64(41)), Since: moment(17, 0)}
+	if !reflect.DeepEqual(d.Done[0], want) {
+		t.Errorf("did %+v, want %+v", d.Done[0], want)
+	}
+}

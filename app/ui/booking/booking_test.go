@@ -189,7 +189,9 @@ func TestTheTextForTheHostNamesNobody(t *testing.T) {
 func TestAPageForTheArrivalIsWritten(t *testing.T) {
 	for format, head := range map[string]string{"pdf": "%PDF", "html": "<!doctype html>"} {
 		t.Run(format, func(t *testing.T) {
-			d, _ := open(t, confirmed(marketplace.SideGuest, december.From))
+			f := confirmed(marketplace.SideGuest, december.From)
+			f.detail.Pickups = []marketplace.PairingRow{{Volunteer: "Vera Lake", Airport: "LHR", Terminal: "5"}}
+			d, _ := open(t, f)
 			d.Pick = filepath.Join(t.TempDir(), "page")
 			uitest.Press(t, d, "Page for the arrival")
 			in[*xwidget.RadioGroup](t, dialog(t, d, "A page for the arrival").Content).SetValue(format)
@@ -203,7 +205,7 @@ func TestAPageForTheArrivalIsWritten(t *testing.T) {
 				t.Errorf("it begins with %q", got[:20])
 			}
 			if format == "html" {
-				for _, want := range []string{"Welcome, Ngozi", "44 7700 900555", "14 Elm Road", "No smoking indoors."} {
+				for _, want := range []string{"Welcome, Ngozi", "44 7700 900555", "Vera Lake meets you at London Heathrow, terminal 5", "14 Elm Road", "No smoking indoors."} {
 					if !bytes.Contains(got, []byte(want)) {
 						t.Errorf("it does not say %q", want)
 					}

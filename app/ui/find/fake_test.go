@@ -21,6 +21,7 @@ import (
 
 // fake is a small marketplace of invented rooms that finds them as the store does.
 type fake struct {
+	before   []marketplace.BookingRow
 	rooms    []room
 	arrivals []marketplace.ArrivalRow
 	searches []marketplace.RoomSearch
@@ -62,7 +63,7 @@ func (f *fake) Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketpla
 func (f *fake) ArrivalDetail(_ context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error) {
 	for _, a := range f.arrivals {
 		if a.Arrival == id {
-			return marketplace.ArrivalDetail{ArrivalRow: a}, nil
+			return marketplace.ArrivalDetail{ArrivalRow: a, Bookings: f.before}, nil
 		}
 	}
 	return marketplace.ArrivalDetail{}, marketplace.Errorf(marketplace.NotFound, "This arrival is not here (yet). Look at the list again.")

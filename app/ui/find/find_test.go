@@ -492,3 +492,13 @@ func TestHelpAndNames(t *testing.T) {
 		}
 	}
 }
+
+func TestARoomThatSaidNoIsMarked(t *testing.T) {
+	m := market()
+	m.arrivals[0].Needs = 0
+	for n := range byte(8) {
+		m.before = append(m.before, marketplace.BookingRow{Room: id(n), State: marketplace.StateDeclined})
+	}
+	_, page := open(t, m, stay.Set("arrival", m.arrivals[0].Arrival.String()))
+	wants(t, page, marketplace.StateDeclined.Label()+" before")
+}

@@ -16,6 +16,9 @@ import (
 	"settle.example/settle/sync/replica"
 )
 
+// wholeList is the flags of a list of logs that fits one frame.
+const wholeList = 1 | 2 | 4
+
 // frameTime is how long a frame may take once it is begun, and a bit.
 const frameTime = 75 * time.Second
 
@@ -118,7 +121,8 @@ func misdeeds(k *key, node oplog.DeviceID) ([]strange, error) {
 		{"a length of two gigabytes", claim(1<<31, kindRuns, nil)},
 		{"a megabyte in a frame", claim(1<<20, kindRuns, make([]byte, 1<<20))},
 		{"a frame of no kind", frame(99, nil)},
-		{"entries in another's name", runs[0]},
+		// A node drops pushed entries unread until it has the sender's list of logs, so an empty one comes first.
+		{"entries in another's name", append(frame(kindHeads, []byte{wholeList}), runs[0]...)},
 		{"entries that nobody asked for", asked},
 		{"a frame that grows to four gigabytes", frame(kindRuns, append(binary.BigEndian.AppendUint32([]byte{1}, math.MaxUint32), bomb...))},
 		{"a frame that grows to more than it says", frame(kindRuns, append(binary.BigEndian.AppendUint32([]byte{1}, 100), bomb...))},

@@ -116,9 +116,6 @@ type restoreCmd struct {
 
 // Run restores it.
 func (c *restoreCmd) Run(e *env) error {
-	if !e.now.IsZero() {
-		return usageError{errors.New("--now is not for restore: a restore is always of this moment")}
-	}
 	dir, err := e.folder()
 	if err != nil {
 		return err
@@ -130,7 +127,7 @@ func (c *restoreCmd) Run(e *env) error {
 	var s *sqlite.Store
 	var done sqlite.Restored
 	if err := e.unlocking(func(o sqlite.Options) (err error) {
-		s, done, err = sqlite.Restore(e.ctx, c.File, dir, sqlite.Restoring{Recovery: c.Recovery, Passphrase: passphrase, Options: o})
+		s, done, err = sqlite.Restore(e.ctx, c.File, dir, sqlite.Restoring{Recovery: c.Recovery, Passphrase: passphrase, Options: nowAsUsage(o)})
 		return err
 	}); err != nil {
 		return err

@@ -153,9 +153,6 @@ type joinCmd struct {
 
 // Run joins and waits for admission.
 func (c *joinCmd) Run(e *env) error {
-	if !e.now.IsZero() {
-		return usageError{errors.New("--now is not for join: joining is always of this moment")}
-	}
 	if c.Timeout <= 0 {
 		return usageError{errors.New("--timeout is a time such as 30s")}
 	}
@@ -169,7 +166,7 @@ func (c *joinCmd) Run(e *env) error {
 	}
 	var s *sqlite.Store
 	if err := e.unlocking(func(o sqlite.Options) (err error) {
-		s, err = replication.Join(e.ctx, dir, invitation, o)
+		s, err = replication.Join(e.ctx, dir, invitation, nowAsUsage(o))
 		return err
 	}); err != nil {
 		return err

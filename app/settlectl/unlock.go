@@ -34,6 +34,14 @@ func (e *env) unlocking(open func(o sqlite.Options) error) error {
 	return marketplace.Errorf(marketplace.Locked, "%s Put it on the first line of a file that only you can read, and name that file in %s.", marketplace.Sentence(err), passphraseFile)
 }
 
+// nowAsUsage makes --now on a real system a usage error, the exit code that scripts expect of join and restore.
+func nowAsUsage(o sqlite.Options) sqlite.Options {
+	if o.RefuseReal != nil {
+		o.RefuseReal = marketplace.Errorf(marketplace.Invalid, "%s", marketplace.Sentence(o.RefuseReal))
+	}
+	return o
+}
+
 func atTerminal() bool { return term.IsTerminal(int(os.Stdin.Fd())) }
 
 // ask reads a line from the terminal without showing it.

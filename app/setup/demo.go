@@ -42,7 +42,7 @@ func Demo(ctx context.Context, dir string, ref *assets.Reference, now time.Time,
 	if progress == nil {
 		progress = func(int, int) {}
 	}
-	if err := vacantFolder(ctx, dir); err != nil {
+	if err := vacantFolder(ctx, dir, now); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
@@ -69,8 +69,8 @@ func Demo(ctx context.Context, dir string, ref *assets.Reference, now time.Time,
 }
 
 // vacantFolder refuses a folder that holds a system or its remains.
-func vacantFolder(ctx context.Context, dir string) error {
-	store, err := sqlite.Open(ctx, dir, sqlite.Options{})
+func vacantFolder(ctx context.Context, dir string, now time.Time) error {
+	store, err := sqlite.Open(ctx, dir, sqlite.Options{Now: func() time.Time { return now }, RefuseReal: systemThere(dir)})
 	switch {
 	case err == nil:
 		return errors.Join(store.Close(), systemThere(dir))

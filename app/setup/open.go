@@ -2,7 +2,6 @@ package setup
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"settle.example/settle/app/keychain"
@@ -21,7 +20,7 @@ func Options(now time.Time, passphrase string) sqlite.Options {
 		o.Folder = dir
 	}
 	if !now.IsZero() {
-		o.Now = func() time.Time { return now }
+		o.Now, o.RefuseReal = func() time.Time { return now }, NotRehearsal()
 	}
 	return o
 }
@@ -29,23 +28,13 @@ func Options(now time.Time, passphrase string) sqlite.Options {
 // Open opens the system in dir. Only a rehearsal accepts a set time; a real system is refused before anything is
 // written. It fails as sqlite.Open does, and with Refused.
 func Open(ctx context.Context, dir string, o sqlite.Options) (*sqlite.Store, error) {
-	clock := o
-	clock.Now = nil
-	s, err := sqlite.Open(ctx, dir, clock)
-	if err != nil || o.Now == nil {
-		return s, err
-	}
-	me, err := s.Me(ctx)
-	if err = errors.Join(err, s.Close()); err != nil {
-		return nil, err
-	}
-	if !me.Rehearsal {
-		return nil, NotRehearsal()
+	if o.Now != nil {
+		o.RefuseReal = NotRehearsal()
 	}
 	return sqlite.Open(ctx, dir, o)
 }
 
 // NotRehearsal says that the time of a real system cannot be set.
 func NotRehearsal() error {
-	return marketplace.Errorf(marketplace.Refused, "Only a rehearsal system lets the time be set, and this one is real. Leave --now out.")
+	return marketplace.Errorf(marketplace.Refused, "You can only set the time in a practice system, and this system is real. Remove --now.")
 }

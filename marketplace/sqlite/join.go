@@ -215,6 +215,9 @@ func Join(ctx context.Context, dir string, i identity.Invitation, o Options) (*S
 }
 
 func join(ctx context.Context, dir string, i identity.Invitation, o Options) (*Store, error) {
+	if !i.Rehearsal && o.RefuseReal != nil {
+		return nil, o.RefuseReal
+	}
 	s, err := follow(ctx, dir, i.System, i.Rehearsal, o)
 	if err != nil {
 		return nil, err

@@ -35,7 +35,7 @@ func Open(ctx context.Context, dir string, o Options) (*Store, error) {
 	if err != nil {
 		return nil, db.Explain(err)
 	}
-	if err := s.start(ctx); err != nil {
+	if err := s.start(ctx, o); err != nil {
 		return nil, errors.Join(db.Explain(err), s.Close())
 	}
 	return s, nil
@@ -80,7 +80,7 @@ func openAt(path, dir string, o Options) (*Store, error) {
 }
 
 // start loads the device key, rebuilds the projections of another version, and does what has become due.
-func (s *Store) start(ctx context.Context) error {
+func (s *Store) start(ctx context.Context, o Options) error {
 	var m meta
 	err := s.readers.look(ctx, func(q querier) (err error) {
 		if m, err = readMeta(ctx, q); err != nil {
@@ -93,6 +93,9 @@ func (s *Store) start(ctx context.Context) error {
 	}
 	if err != nil {
 		return err
+	}
+	if !m.rehearsal && o.RefuseReal != nil {
+		return o.RefuseReal
 	}
 	if err := s.openKeys(m.self); err != nil {
 		return err
@@ -109,7 +112,7 @@ func (s *Store) start(ctx context.Context) error {
 	}
 	err = s.write(ctx, func(t *tx) error {
 		t.membersChanged = m.rules != rules // duties that the older version did not know may be due
-		// A rehearsal is opened by the real clock before its time is set. That must end no host's turn.
+		// Merely opening a rehearsal without its set time must end no host's turn.
 		t.holdCalls = m.rehearsal && !s.timeSet
 		if err := t.advanceTime(ctx); err != nil {
 			return err

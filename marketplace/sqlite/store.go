@@ -31,6 +31,9 @@ type Options struct {
 	MachineID string
 	// Folder is this computer's folder for application data. Messages suggest it when a folder is unsuitable.
 	Folder string
+	// RefuseReal, if not nil, is the error with which Open, Join and Restore refuse a system that is no rehearsal,
+	// before they write any entry. It keeps a set time away from real data.
+	RefuseReal error
 }
 
 // Store holds one system in one folder and implements marketplace.Store. It is safe for concurrent use. Call Close when

@@ -3,13 +3,14 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: soak wine keyring netns fuzz help run settlectl windows quick test lint fmt sim bench shots smoke trial cohort clean
+.PHONY: future race soak wine keyring netns fuzz help run settlectl windows quick test lint fmt sim bench shots smoke trial cohort clean
 
 help:
 	@printf '%s\n' \
 		'make run        build and open Settle (without a display: show the main job here)' \
-		'make quick      run every test with fewer random trials, in about two minutes' \
-		'make test       run every test, with the race detector' \
+		'make test       run every test once' \
+		'make race       run the long random trials, then every test with the race detector' \
+		'make future     run the tests with the clock three years ahead' \
 		'make lint       check the code and the scripts' \
 		'make fmt        format the code' \
 		'make sim        simulate the whole system through 10,000 storms (SEEDS=N: so many; SEED=N: that one again)' \
@@ -48,16 +49,20 @@ GO_TEST := LANG=en_GB.UTF-8 GOGC=400 go test -p $$((2 * $$(getconf _NPROCESSORS_
 LONGEST := ./marketplace/sqlite ./app/settlectl ./app/xwidget ./app/simulation ./sync/gossip
 WITH_TRIALS = $(sort $(dir $(shell grep -rl --include='*_test.go' expect.Rounds .)))
 
-quick:
+test quick:
 	@scripts/deps.sh window
 	$(GO_TEST) -short -count=1 $(LONGEST) ./...
 
 # The race detector makes a trial about eight times slower, so all trials run without it, and a tenth again with it.
 # Without no_emoji Fyne copies a font of 4 MB for each text field. The root has no goroutines to check, but OpenGL to build.
-test:
+race:
 	@scripts/deps.sh window
-	$(GO_TEST) . $(WITH_TRIALS)
+	$(GO_TEST) $(WITH_TRIALS)
 	GORACE=atexit_sleep_ms=0 $(GO_TEST) -short -race -tags no_emoji $(LONGEST) $$(go list ./... | grep -vxF "$$(go list .)")
+
+future:
+	@scripts/deps.sh window
+	scripts/future.sh
 
 lint:
 	@scripts/deps.sh window shell

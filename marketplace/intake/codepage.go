@@ -1,8 +1,13 @@
 package intake
 
 import (
+	"fmt"
+	"iter"
+	"regexp"
+	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // otherCodePage is the error for an unsupported code page. Its value is a garbled word from the text.
@@ -15,12 +20,8 @@ func (word otherCodePage) Error() string { return "another code page: " + string
 // returns "" if most non-ASCII words look normal. It cannot distinguish Turkish from Icelandic.
 func foreign(text string) string {
 	first, odd, fine := "", 0, 0
-	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return r < 0x80 && !unicode.IsLetter(r) }) {
-		letters := []rune(word)
-		if len(letters) == len(word) || strings.IndexFunc(word, unicode.IsLetter) < 0 {
-			continue // ASCII alone, or a sign
-		}
-		if !garbled(letters) {
+	for word := range accentedWords(text) {
+		if !garbled([]rune(word)) {
 			fine++
 			continue
 		}
@@ -61,4 +62,37 @@ func garbled(word []rune) bool {
 		}
 	}
 	return ascii == 0 && beyond > 2
+}
+
+// accentedWords returns the words that have a letter and are not all ASCII.
+func accentedWords(text string) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return r < 0x80 && !unicode.IsLetter(r) }) {
+			if utf8.RuneCountInString(word) < len(word) && strings.ContainsFunc(word, unicode.IsLetter) && !yield(clip(word, maxHeading)) {
+				return
+			}
+		}
+	}
+}
+
+var plausibleLetter = regexp.MustCompile(`\pL[à-ÿ][^A-Z]|\pL’([A-Z]|[st]\b)|[a-z ]–[A-Z ]|\PL[À-Ý][a-z]`)
+
+// plausibleLetters counts the accents, apostrophes and dashes that are where a reader expects them.
+func plausibleLetters(text []byte) int { return len(plausibleLetter.FindAllIndex(text, -1)) }
+
+// encodingWarning quotes the first words whose spelling depends on the code page that was assumed.
+func encodingWarning(text, assumed string) []string {
+	var words []string
+	for word := range accentedWords(text) {
+		if word = short(word); !strings.HasPrefix(word, "£p") && !slices.Contains(words, word) {
+			if words = append(words, word); len(words) == 3 {
+				break
+			}
+		}
+	}
+	if len(words) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("The file was read as %s text. Check the letters in “%s”. If they are wrong, save the file as .xlsx or “CSV UTF-8”.",
+		assumed, strings.Join(words, "”, “"))}
 }

@@ -1,137 +1,195 @@
 package intake
 
 import (
-	"bytes"
-	"encoding/csv"
-	"errors"
-	"io"
+	"fmt"
+	"slices"
 	"strings"
 )
 
 // separators are those that a text file may have, the more usual first.
-var separators = []rune{',', ';', '\t', '|'}
+const separators = ",;\t|"
 
-// readCSV reads decoded text. Quotes are read leniently, as people type them.
-func (f *finder) readCSV(text []byte) (*Table, error) {
-	if bytes.IndexByte(text, '\n') < 0 {
-		text = bytes.ReplaceAll(text, []byte("\r"), []byte("\n"))
+func (f *finder) readCSV(t *Table, text string) error {
+	for _, lineEnd := range []string{"\r\r\n", "\r\n", "\r"} {
+		text = strings.ReplaceAll(text, lineEnd, "\n")
 	}
-	if n := countLines(text) - 1; n > MaxRows+headerWithin {
-		return nil, tooManyRows(n)
+	r := csvReader{rest: strings.TrimSuffix(text, "\x1a")}
+	if r.readDeclaration(); r.separator == "" {
+		r.separator = separatorOf(r.rest)
 	}
-	t := &Table{Name: f.name}
-	skipped := 0
-	if said, after, ok := declaredSeparator(text); ok {
-		t.Separator, text, skipped = said, after, 1
+	t.Separator = rune(r.separator[0])
+	g := grid{name: f.name, text: len(text)}
+	for r.rest != "" {
+		l, ok := r.next()
+		if !ok {
+			return tooManyColumns(f.name, l.number)
+		}
+		if err := g.add(l); err != nil {
+			return err
+		}
 	}
-	text, comments := skipComments(text)
-	skipped += comments
-	if t.Separator == 0 {
-		t.Separator = separator(text)
+	if r.unclosed > 0 {
+		t.warnings = append(t.warnings, fmt.Sprintf(
+			"Line %d has a quotation mark that is not closed. The lines below it were read as separate rows.", r.unclosed))
 	}
-	var lines []line
-	r := newCSVReader(text, t.Separator)
-	for {
-		cells, err := r.Read()
-		if errors.Is(err, io.EOF) {
+	return f.find(t, g.lines)
+}
+
+// A csvReader reads RFC 4180, and quotation marks as people type them: a stray one is text and never swallows rows.
+type csvReader struct {
+	rest      string
+	separator string
+	lines     int    // read so far
+	width     int    // of the widest record so far
+	first     string // the first line of the current record
+	gaps      int    // the separators in that line
+	unclosed  int    // the first line with an unclosed quotation mark
+	cells     []string
+}
+
+// readDeclaration reads a first line such as sep=; which spreadsheets write and obey.
+func (r *csvReader) readDeclaration() {
+	first, after, _ := strings.Cut(r.rest, "\n")
+	first = strings.TrimPrefix(first, `"`)
+	if len(first) > 4 && strings.EqualFold(first[:4], "sep=") && strings.Contains(separators, first[4:5]) {
+		r.separator, r.rest, r.lines = first[4:5], after, 1
+	}
+}
+
+// next returns a record, which is valid until the next call. It fails at a value beyond the last column allowed.
+func (r *csvReader) next() (l line, ok bool) {
+	r.lines++
+	l.number, r.cells = r.lines, r.cells[:0]
+	r.first, _, _ = strings.Cut(r.rest, "\n")
+	r.gaps = strings.Count(r.first, r.separator)
+	for more := true; more; {
+		if cell := r.cell(); len(r.cells) < MaxColumns {
+			r.cells = append(r.cells, cell)
+		} else if strings.TrimSpace(cell) != "" {
+			return l, false
+		}
+		r.rest, more = strings.CutPrefix(r.rest, r.separator)
+	}
+	r.rest = strings.TrimPrefix(r.rest, "\n")
+	l.cells, l.wide = r.cells, len(r.cells)
+	if !isComment(&l) {
+		r.width = max(r.width, l.wide)
+	}
+	return l, true
+}
+
+func (r *csvReader) cell() string {
+	r.rest = strings.TrimLeft(r.rest, " ")
+	end := 0
+	if body, quoted := strings.CutPrefix(r.rest, `"`); quoted && !r.isDitto(body) {
+		closing := r.closingQuote(body)
+		inner := body[:max(closing, 0)]
+		switch {
+		case closing >= 0 && r.endsCell(body[closing+1:]) && !r.swallowsRows(body, closing):
+			r.lines += strings.Count(inner, "\n")
+			r.rest = strings.TrimLeft(body[closing+1:], " ")
+			return strings.ReplaceAll(inner, `""`, `"`)
+		case closing >= 0 && !strings.Contains(inner, "\n") && r.countGaps(inner) == 0: // "Annie" to her friends
+			end = closing + 1
+		case r.unclosed == 0:
+			r.unclosed = r.lines
+		}
+	}
+	for end < len(r.rest) && r.rest[end] != '\n' && r.rest[end] != r.separator[0] {
+		end++
+	}
+	cell := r.rest[:end]
+	r.rest = r.rest[end:]
+	return cell
+}
+
+// isDitto reports whether the quotation mark before body is a whole cell of a complete row.
+func (r *csvReader) isDitto(body string) bool {
+	return r.gaps == r.width-1 && strings.HasPrefix(body, r.separator)
+}
+
+func (r *csvReader) endsCell(rest string) bool {
+	rest = strings.TrimLeft(rest, " ")
+	return rest == "" || rest[0] == '\n' || rest[0] == r.separator[0]
+}
+
+// closingQuote returns the index of the mark that ends a quoted cell, or -1. It passes over doubled marks, and over a
+// pair that should have been doubled: "known as "Annie" at work".
+func (r *csvReader) closingQuote(body string) int {
+	for at, nested := 0, false; ; at++ {
+		i := strings.IndexByte(body[at:], '"')
+		switch at += i; {
+		case i < 0:
+			return -1
+		case nested:
+			nested = false
+		case strings.HasPrefix(body[at+1:], `"`):
+			at++
+		case at > 0 && at < len(r.first) && body[at-1] == ' ' && !r.endsCell(body[at+1:]):
+			nested = true
+		default:
+			return at
+		}
+	}
+}
+
+// swallowsRows reports whether the marks around a text of several lines are two stray ones, because one of the further
+// lines looks like a row of its own.
+func (r *csvReader) swallowsRows(body string, closing int) bool {
+	_, further, several := strings.Cut(body[:closing], "\n")
+	if !several || r.width < 2 {
+		return false
+	}
+	for text := range strings.Lines(body[closing-len(further):]) {
+		if gaps := r.countGaps(text); gaps <= r.width && gaps >= max(r.width/2, min(2, r.width-1)) && r.looksLikeRow(text, gaps) {
+			return true
+		}
+		if len(text) > len(further) {
 			break
 		}
-		if err != nil {
-			e := invalidError("%s cannot be read as CSV. Save it as CSV (UTF-8) again, and try once more.", f.name)
-			e.Err = err
-			return nil, e
-		}
-		number, _ := r.FieldPos(0)
-		if lines, err = f.add(lines, newLine(number+skipped, cells)); err != nil {
-			return nil, err
-		}
+		further = further[len(text):]
 	}
-	return t, f.find(t, lines)
+	return false
 }
 
-func newCSVReader(text []byte, separator rune) *csv.Reader {
-	r := csv.NewReader(bytes.NewReader(text))
-	r.Comma = separator
-	r.FieldsPerRecord = -1
-	r.LazyQuotes = true
-	return r
-}
-
-// countLines counts the non-empty lines, ignoring line breaks in quotes.
-func countLines(text []byte) int {
-	n, quoted, said := 0, false, false
-	for _, c := range text {
-		switch {
-		case c == '"':
-			quoted = !quoted
-			said = true
-		case c == '\n' && !quoted:
-			if said {
-				n++
-			}
-			said = false
-		case c > ' ' && c != ',' && c != ';':
-			said = true
+// looksLikeRow compares a line with the first of the record: it must have a date or number in the same column.
+func (r *csvReader) looksLikeRow(text string, gaps int) bool {
+	if len(r.first) > MaxCell || r.countGaps(r.first)+gaps < r.width+min(1, r.width-2) { // together they are one row
+		return false
+	}
+	above := strings.Split(r.first, r.separator)
+	for i, cell := range strings.SplitN(text, r.separator, len(above)) {
+		if looksLikeData(cell) && looksLikeData(above[i]) {
+			return true
 		}
 	}
-	if said {
-		n++
-	}
-	return n
+	return gaps == r.width-1 && gaps == r.gaps && gaps > 1 && !slices.ContainsFunc(above, looksLikeData)
 }
 
-// declaredSeparator reads a first line such as sep=; which spreadsheets write and obey.
-func declaredSeparator(text []byte) (sep rune, after []byte, ok bool) {
-	first, after, _ := bytes.Cut(text, []byte("\n"))
-	said := strings.ToLower(strings.Trim(string(bytes.TrimRight(first, "\r")), `"`))
-	rest, ok := strings.CutPrefix(said, "sep=")
-	if !ok {
-		return 0, nil, false
-	}
-	for _, s := range separators {
-		if strings.HasPrefix(rest, string(s)) {
-			return s, after, true
-		}
-	}
-	return 0, nil, false
+// countGaps counts the separators in a text, but not the commas of prose, which have a space after them.
+func (r *csvReader) countGaps(text string) int {
+	return strings.Count(text, r.separator) - strings.Count(text, r.separator+" ")
 }
 
-// skipComments removes leading comment lines and blank lines, and counts them. A single # is the heading of a column of
-// numbers.
-func skipComments(text []byte) (rest []byte, lines int) {
-	for {
-		line, after, found := bytes.Cut(text, []byte("\n"))
-		trimmed := bytes.TrimLeft(bytes.TrimSpace(line), `"`) // a spreadsheet may have quoted it
-		if !found || len(trimmed) > 0 && (trimmed[0] != '#' || len(trimmed) > 1 && strings.ContainsRune(`,;|"`+"\t", rune(trimmed[1]))) {
-			return text, lines
-		}
-		text = after
-		lines++
-	}
-}
-
-// separatorWithin is how many lines are looked at for the separator.
-const separatorWithin = 200
-
-// separator returns the one that gives the most lines of one width, and of those the one that gives the widest; a comma
-// where none gives more than one cell.
-func separator(text []byte) rune {
-	best, most, widest := separators[0], 0, 0
-	for _, s := range separators {
+// separatorOf returns the separator that gives the most lines of one width at the start of a text, and of those the
+// widest. It is a comma if none gives more than one cell.
+func separatorOf(text string) string {
+	const lines, bytes = 200, 1 << 20
+	best, most, widest := ",", 0, 0
+	for separator := range strings.SplitSeq(separators, "") {
 		widths := map[int]int{}
-		r := newCSVReader(text, s)
-		for range separatorWithin {
-			cells, err := r.Read()
-			if err != nil {
-				break
-			}
-			if len(cells) > 1 {
-				widths[len(cells)]++
+		r := csvReader{rest: strings.TrimLeft(text[:min(len(text), bytes)], "\n"), separator: separator}
+		for n := 0; n < lines && r.rest != ""; n++ {
+			l, ok := r.next()
+			if !ok {
+				widths[MaxColumns]++
+			} else if l.wide > 1 && !isComment(&l) {
+				widths[l.wide]++
 			}
 		}
 		for width, n := range widths {
 			if n > most || n == most && width > widest {
-				best, most, widest = s, n, width
+				best, most, widest = separator, n, width
 			}
 		}
 	}

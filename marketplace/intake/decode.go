@@ -13,51 +13,72 @@ var errNotText = errors.New("not text")
 
 var utf8Mark = []byte("\xef\xbb\xbf")
 
-// decode converts a file to UTF-8. It follows a byte-order mark that matches the content. Other text that is not UTF-8
-// is read as Windows-1252, which Windows spreadsheets write and which includes Latin-1.
-func decode(data []byte) ([]byte, error) {
+// decode converts a file to UTF-8. It follows a byte-order mark that matches the content. For text that is not Unicode
+// it also returns the kind of computer whose code page it assumed.
+func decode(data []byte) (text []byte, assumed string, err error) {
 	switch {
-	case bytes.HasPrefix(data, []byte("\xff\xfe")), bytes.HasPrefix(data, []byte("\xfe\xff")):
-		return decodeUTF16(data, unicode.LittleEndian)
-	case len(data) >= 4 && data[0] != 0 && data[1] == 0 && data[2] != 0 && data[3] == 0:
-		return decodeUTF16(data, unicode.LittleEndian)
+	case bytes.HasPrefix(data, []byte("\xff\xfe")), bytes.HasPrefix(data, []byte("\xfe\xff")),
+		len(data) >= 4 && data[0] != 0 && data[1] == 0 && data[2] != 0 && data[3] == 0:
+		text, err = decodeUTF16(data, unicode.LittleEndian)
+		return text, "", err
 	case len(data) >= 4 && data[0] == 0 && data[1] != 0 && data[2] == 0 && data[3] != 0:
-		return decodeUTF16(data, unicode.BigEndian)
+		text, err = decodeUTF16(data, unicode.BigEndian)
+		return text, "", err
 	}
 	data = bytes.TrimPrefix(data, utf8Mark)
-	if bytes.IndexByte(data, 0) >= 0 {
-		return nil, errNotText
+	switch {
+	case bytes.IndexByte(data, 0) >= 0:
+		return nil, "", errNotText
+	case utf8.Valid(data):
+		return data, "", nil
 	}
-	if utf8.Valid(data) {
-		return data, nil
+	right, wrong := countUTF8(data)
+	if wrong > MaxBytes/8 { // no list has so many accents, and each may take 3 bytes
+		return nil, "", errNotText
 	}
-	if text, ok := mostlyUTF8(data); ok {
-		return text, nil
+	if right > wrong { // UTF-8 into which some text from Windows was pasted
+		return fromCodePage(data, charmap.Windows1252, true), "Windows", nil
 	}
-	text, err := charmap.Windows1252.NewDecoder().Bytes(data)
+	page, assumed := charmap.Windows1252, "Windows"
+	if savedOnMac(data[:min(len(data), 1<<20)]) {
+		page, assumed = charmap.Macintosh, "Mac"
+	}
+	text = fromCodePage(data, page, false)
 	if word := foreign(string(text)); word != "" {
-		return nil, otherCodePage(word)
+		return nil, "", otherCodePage(word)
 	}
-	return text, err
+	return text, assumed, nil
 }
 
-// mostlyUTF8 reads a text in UTF-8 into which some bytes of Windows-1252 were pasted. In a text that is Windows-1252 as a
-// whole hardly any letters look like UTF-8.
-func mostlyUTF8(data []byte) ([]byte, bool) {
-	text, right, wrong := make([]byte, 0, len(data)+16), 0, 0
-	for i := 0; i < len(data); {
-		r, n := utf8.DecodeRune(data[i:])
-		switch {
-		case r == utf8.RuneError && n == 1:
-			wrong++
-			r = charmap.Windows1252.DecodeByte(data[i])
-		case n > 1:
+// savedOnMac recognises "CSV (Macintosh)" by its line ends, and by giving more small letters in Mac Roman.
+func savedOnMac(data []byte) bool {
+	return bytes.Count(data, []byte("\r")) > bytes.Count(data, []byte("\n")) &&
+		plausibleLetters(fromCodePage(data, charmap.Macintosh, false)) > plausibleLetters(fromCodePage(data, charmap.Windows1252, false))
+}
+
+// countUTF8 counts the characters beyond ASCII that are valid UTF-8, and the bytes that are not.
+func countUTF8(data []byte) (right, wrong int) {
+	for len(data) > 0 {
+		r, n := utf8.DecodeRune(data)
+		if data = data[n:]; n > 1 {
 			right++
+		} else if r == utf8.RuneError {
+			wrong++
 		}
-		text = utf8.AppendRune(text, r)
-		i += n
 	}
-	return text, right > wrong
+	return right, wrong
+}
+
+func fromCodePage(data []byte, page *charmap.Charmap, keepUTF8 bool) []byte {
+	text := make([]byte, 0, len(data)+len(data)/4)
+	for len(data) > 0 {
+		r, n := utf8.DecodeRune(data)
+		if n == 1 || !keepUTF8 {
+			r, n = page.DecodeByte(data[0]), 1
+		}
+		text, data = utf8.AppendRune(text, r), data[n:]
+	}
+	return text
 }
 
 func decodeUTF16(data []byte, order unicode.Endianness) ([]byte, error) {

@@ -20,20 +20,23 @@ type finder struct {
 	lists []*vocabulary
 }
 
-// add appends a line unless it is empty. An error rejects the whole file.
-func (f *finder) add(lines []line, l line) ([]line, error) {
-	if len(l.cells) == 0 {
-		return lines, nil
+// isComment reports whether a line starts with # and a text. A single # is the heading of a column of numbers.
+func isComment(l *line) bool { return len(l.cell(0)) > 1 && l.cells[0][0] == '#' }
+
+// skipComments drops the comments that start a file, but not headings such as "# of nights" or a row such as "#17".
+func (f *finder) skipComments(lines []line) []line {
+	for n := 0; len(lines) > 0 && isComment(&lines[0]); n++ {
+		if l := &lines[0]; n < headerWithin && len(l.cells) > 1 && len(l.cells[0]) < 16 && (looksLikeData(l.cells[0]) || f.points(l) > 2) {
+			break
+		}
+		lines = lines[1:]
 	}
-	if len(l.cells) > MaxColumns {
-		return nil, invalid("Line %d of %s has %d columns; up to %d can be read. Remove those that are not needed.", l.number, f.name, len(l.cells), MaxColumns)
-	}
-	return append(lines, l), nil
+	return lines
 }
 
 // find fills the table from the lines of a file.
 func (f *finder) find(t *Table, lines []line) error {
-	if len(lines) == 0 {
+	if lines = f.skipComments(lines); len(lines) == 0 {
 		return invalid("%s holds no table. Choose a file with a header line and at least one row.", f.name)
 	}
 	head, _ := f.heading(lines)
@@ -50,10 +53,7 @@ func (f *finder) find(t *Table, lines []line) error {
 			width = max(width, len(l.cells))
 		}
 	}
-	for len(t.Header) < width {
-		t.Header = append(t.Header, "")
-	}
-	t.upper = append(t.upper, make([]string, max(0, width-len(t.upper)))...)
+	t.Header, t.upper, t.hidden = padded(t.Header, width), padded(t.upper, width), padded(t.hidden, width)[:width]
 	if err := t.readBody(f, body); err != nil {
 		return err
 	}
@@ -228,7 +228,7 @@ func groups(above, names *line) bool {
 
 func (t *Table) leaveOut(l *line, why string) {
 	_, first := l.filled()
-	t.LeftOut = append(t.LeftOut, LeftOut{l.number, first, why})
+	t.LeftOut = append(t.LeftOut, LeftOut{l.number, clip(first, MaxCell), why})
 }
 
 // readBody reads the data rows and skips other lines.
@@ -237,7 +237,7 @@ func (t *Table) readBody(f *finder, body []line) error {
 	for i, h := range t.Header {
 		heading[i] = written.Fold(h)
 	}
-	before, other := t.HeaderLine, ""
+	before, other, size := t.HeaderLine, "", 0
 	for i := range body {
 		l := &body[i]
 		again := t.repeats(l, heading)
@@ -256,9 +256,15 @@ func (t *Table) readBody(f *finder, body []line) error {
 				break
 			}
 			if len(t.Rows) == MaxRows {
-				return tooManyRows(len(t.Rows) + len(body) - i)
+				return tooManyRows()
 			}
-			t.Rows = append(t.Rows, t.row(l))
+			t.Rows, l.cells = append(t.Rows, t.row(l)), nil
+			for _, cell := range t.Rows[len(t.Rows)-1].Cells { // padding and ditto marks make a row grow
+				size += cellBytes + len(cell)
+			}
+			if size > maxTable {
+				return tooMuchData(t.Name)
+			}
 		}
 		before = l.number
 	}
@@ -275,7 +281,9 @@ func (t *Table) repeats(l *line, heading []string) bool {
 		if c == "" {
 			continue
 		}
-		filled++
+		if filled++; len(c) > MaxCell || (filled-same-1)*5 > len(l.cells) {
+			return false
+		}
 		if i < len(heading) && heading[i] != "" && (strings.EqualFold(c, t.Header[i]) || written.Fold(c) == heading[i]) {
 			same++
 		}
@@ -326,13 +334,14 @@ func numbersFollow(l *line) bool {
 
 // row converts a line to a row, expanding ditto marks.
 func (t *Table) row(l *line) Row {
-	r := Row{Line: l.number, Cells: l.cells}
+	r := Row{Line: l.number, Cells: l.cells, markup: l.markup}
 	width := len(t.Header)
 	if len(r.Cells) > width {
 		r.Problem = fmt.Sprintf("The row has %d cells, but the header names %d columns. Look for a separator too many, or quote the text that holds it.", len(l.cells), width)
 	}
-	for len(r.Cells) < width {
-		r.Cells = append(r.Cells, "")
+	if len(r.Cells) < width {
+		r.Cells = make([]string, width)
+		copy(r.Cells, l.cells)
 	}
 	for i, c := range r.Cells {
 		if n := utf8.RuneCountInString(c); n > MaxCell {
@@ -348,7 +357,7 @@ func (t *Table) row(l *line) Row {
 
 // isDitto reports whether a cell means "same as above".
 func isDitto(cell string) bool {
-	switch strings.ToLower(cell) {
+	switch strings.ToLower(clip(cell, 14)) {
 	case `"`, `''`, "”", "“", "〃", "ditto", "as above", "same as above":
 		return true
 	}
@@ -366,15 +375,20 @@ func (t *Table) dropEmptyColumns() {
 	if len(keep) == len(t.Header) {
 		return
 	}
-	pick := func(cells []string) []string {
-		out := make([]string, 0, max(len(keep), len(cells)-len(t.Header)+len(keep)))
-		for _, i := range keep {
-			out = append(out, cells[i])
-		}
-		return append(out, cells[min(len(cells), len(t.Header)):]...)
-	}
+	width := len(t.Header)
 	for i := range t.Rows {
-		t.Rows[i].Cells = pick(t.Rows[i].Cells)
+		r := &t.Rows[i]
+		if r.Cells = keepColumns(r.Cells, keep, width); r.struck != nil {
+			r.struck = keepColumns(padded(r.struck, width), keep, width)
+		}
 	}
-	t.Header, t.upper = pick(t.Header), pick(t.upper)
+	t.Header, t.upper, t.hidden = keepColumns(t.Header, keep, width), keepColumns(t.upper, keep, width), keepColumns(t.hidden, keep, width)
+}
+
+// keepColumns removes the other columns of a table's row, in place. Cells beyond the table's width stay.
+func keepColumns[T any](row []T, keep []int, width int) []T {
+	for to, from := range keep {
+		row[to] = row[from]
+	}
+	return append(row[:len(keep)], row[width:]...)
 }

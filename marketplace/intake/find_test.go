@@ -120,7 +120,7 @@ func TestAMergedCellHoldsForAllItsRows(t *testing.T) {
 }
 
 func TestTooManyRowsAreRefusedBeforeTheyAreParsed(t *testing.T) {
-	const want = "This list has 180,000 rows; 100,000 can be read. Split it."
+	const want = "This list has more than 100,000 rows. Split it, or delete any formulas below the last row."
 	_, err := intake.Read("x.csv", []byte("Name,Landing\n"+strings.Repeat("Ada,2027-01-14\n", 180_000)), "")
 	if err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)

@@ -130,7 +130,7 @@ func (s *sample) fits(k kind, cell string) bool {
 		return ok || looksLikeACode(cell)
 	case isSite:
 		_, ok := s.names.site(cell)
-		return ok || isPostcode(cell)
+		return ok || isPostcode(cell) || looksLikeACode(cell)
 	case isMoment:
 		return s.moment(cell)
 	case isClock:
@@ -242,17 +242,19 @@ func looksLikeAnAirport(cell string) bool {
 	return len(cell) == 3 && strings.ToUpper(cell) == cell && !strings.ContainsAny(cell, "0123456789.-/")
 }
 
-// looksLikeACode reports whether a cell may be the ODS code of an organisation.
+var codeForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9-]{1,22}[A-Za-z0-9]$`)
+
+// looksLikeACode reports whether a cell may be the code of an organisation or site: an ODS code such as RA2, RTP or
+// 8HV48, or one that Settle made, of up to 24 letters, digits and hyphens. Words, numbers and dates are not codes.
 func looksLikeACode(cell string) bool {
-	if len(cell) < 3 || len(cell) > 6 || !strings.ContainsAny(cell, "0123456789") && len(cell) != 3 {
+	if _, flag := written.YesNo(cell); flag || !codeForm.MatchString(cell) || !strings.ContainsFunc(cell, unicode.IsLetter) {
 		return false
 	}
-	for _, r := range strings.ToUpper(cell) {
-		if (r < 'A' || r > 'Z') && (r < '0' || r > '9') {
-			return false
-		}
+	if _, _, err := written.Moment(cell, written.Open, time.Time{}); err == nil && len(cell) > 5 {
+		return false
 	}
-	return cell[0] > '9'
+	return len(cell) == 3 && !written.NoName(cell) || strings.ContainsAny(cell, "0123456789") ||
+		strings.Contains(cell, "-") && cell == strings.ToUpper(cell)
 }
 
 func isPostcode(cell string) bool {

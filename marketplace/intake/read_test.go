@@ -100,9 +100,9 @@ func TestReadRefuses(t *testing.T) {
 		{"a picture", []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR"), "people.csv is not a text file that can be read. Save it as CSV (UTF-8) or .xlsx, and try again."},
 		{"a PDF", []byte("%PDF-1.7"), "people.csv is a PDF. Bring the spreadsheet that it was made from, as .xlsx or CSV."},
 		{"an old workbook", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), "people.csv is an old Excel file or protected by a password. Save it as .xlsx or CSV without a password, and try again."},
-		{"a broken workbook", []byte("PK\x03\x04 and no more"), "people.csv cannot be read as a workbook: it is damaged, too large when unpacked, or of another kind. Save it as .xlsx or CSV again, and try once more."},
-		{"many columns", []byte(strings.Repeat("a,", 200) + "a\n"), "Line 1 of people.csv has 201 columns; up to 200 can be read. Remove those that are not needed."},
-		{"many rows", []byte("a\n" + strings.Repeat("1\n", intake.MaxRows+1)), "This list has 100,001 rows; 100,000 can be read. Split it."},
+		{"a broken workbook", []byte("PK\x03\x04 and no more"), "people.csv is damaged or is not an Excel workbook. Save it as .xlsx or CSV and try again."},
+		{"many columns", []byte(strings.Repeat("a,", 200) + "a\n"), "Line 1 of people.csv has more than 200 columns. Remove the columns you do not need."},
+		{"many rows", []byte("a\n" + strings.Repeat("1\n", intake.MaxRows+1)), "This list has more than 100,000 rows. Split it, or delete any formulas below the last row."},
 		{"many bytes", bytes.Repeat([]byte("a"), intake.MaxBytes+1), "people.csv is larger than 32 MiB. Split it, and bring the parts one after the other."},
 	}
 	for _, c := range cases {

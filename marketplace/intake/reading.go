@@ -288,6 +288,9 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 	say := func(format string, args ...any) {
 		all = append(all, Remark{0, fmt.Sprintf(format, args...)})
 	}
+	for _, warning := range t.warnings {
+		say("%s", warning)
+	}
 	for _, o := range t.Others {
 		say("Sheet %s was read; %s holds a table too.", t.Sheet, o)
 	}

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"regexp"
@@ -9,101 +10,150 @@ import (
 	"time"
 )
 
-// shownRows is how many rows are also read with their formatting, which reveals the type of each column's numbers.
-const shownRows = 200
+// A numberFormat is how a cell shows its number. It has a section for each range of values.
+type numberFormat []formatSection
 
-// A look is how the numbers of a column are shown.
-type look struct {
-	day, clock  bool
-	width       int // of numbers with zeros in front
-	before, end string
+type formatSection struct {
+	test          string // of a condition such as [>=200]
+	bound         float64
+	dateCodes     string // the letters d, m, y, h and s that it has
+	before, after string // literal text
+	digits        string // placeholders before the decimal point, and the text between them
+	decimals      int
 }
 
-// asShown writes numbers as a spreadsheet shows them: days as 2027-01-14, times as 20:35, 123 as 00123. Everything else
-// stays as it is, since what is shown may be rounded.
-func asShown(lines, shown []line, from1904 bool) {
-	looks := map[int]look{}
-	at := 0
-	for _, s := range shown {
-		for at < len(lines) && lines[at].number < s.number {
-			at++
-		}
-		if at == len(lines) {
-			break
-		}
-		if lines[at].number != s.number {
-			continue
-		}
-		for i, text := range s.cells {
-			if l, ok := lookOf(lines[at].cell(i), text); ok {
-				looks[i] = looks[i].with(l)
-			}
-		}
+// builtinFormat returns the code of a format that workbooks name only by number, as far as it affects the meaning.
+func builtinFormat(id int) string {
+	switch {
+	case id == 2 || id == 4 || id == 39 || id == 40 || id == 43:
+		return "0.00"
+	case id == 17:
+		return "mmm-yy"
+	case id >= 18 && id <= 21, id == 32, id == 33, id >= 45 && id <= 47:
+		return "hh:mm"
+	case id >= 14 && id <= 22, id >= 27 && id <= 36, id >= 50 && id <= 58:
+		return "dd/mm/yyyy"
 	}
-	for _, l := range lines {
-		for i, c := range l.cells {
-			l.cells[i] = looks[i].write(c, from1904)
-		}
-	}
+	return "General"
 }
 
 var (
-	dayShown   = regexp.MustCompile(`(?i)\d[-/.]\d{1,2}[-/.]\d|\b(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)`)
-	exponent   = regexp.MustCompile(`[0-9][Ee][+-]?[0-9]`)
-	clockShown = regexp.MustCompile(`\d{1,2}:\d{2}`)
-	textAround = regexp.MustCompile(`^(\p{L}[\p{L} -]*)?\d[\d,.]*( *\p{L}[\p{L} ]*)?$`)
+	formatToken     = regexp.MustCompile(`(?i)"[^"]*"|[\\_*].|\[[^\]]*\]|general|am/pm|a/p|e[+-]0+|\.[0#?]+|p[cp]?[mw]\b|per [a-z]+|.`)
+	formatCondition = regexp.MustCompile(`^\[([<>=]+)([0-9.]+)\]$`)
 )
 
-// lookOf compares a number with what is shown of it.
-func lookOf(raw, shown string) (l look, ok bool) {
-	f, err := strconv.ParseFloat(raw, 64)
-	if err != nil || raw == shown || shown == "" {
-		return look{}, false
+func parseFormat(code string) numberFormat {
+	const longest, sections = 255, 4 // Excel's limits
+	format := numberFormat{{}}
+	for _, token := range formatToken.FindAllString(clip(code, longest), -1) {
+		if token != ";" {
+			format[len(format)-1].add(token)
+		} else if len(format) < sections {
+			format = append(format, formatSection{})
+		}
 	}
-	l.day, l.clock = f >= 1 && dayShown.MatchString(shown), clockShown.MatchString(shown)
-	if l.day || l.clock {
-		return l, true
-	}
-	if n, err := strconv.Atoi(shown); err == nil && float64(n) == f && len(shown) > len(raw) && len(shown) <= 20 {
-		return look{width: len(shown)}, true
-	}
-	if m := textAround.FindStringSubmatch(shown); m != nil && !exponent.MatchString(shown) {
-		return look{before: m[1], end: m[2]}, m[1] != "" || m[2] != ""
-	}
-	return look{}, false
+	return format
 }
 
-func (l look) with(o look) look {
-	l.day, l.clock, l.width = l.day || o.day, l.clock || o.clock, max(l.width, o.width)
-	if l.before == "" && l.end == "" {
-		l.before, l.end = o.before, o.end
+func (s *formatSection) add(token string) {
+	switch lower := strings.ToLower(token); {
+	case token[0] == '"' || token[0] == '\\':
+		s.after += strings.Trim(token, `"\`)
+	case strings.HasPrefix(token, "[$"):
+		currency, _, _ := strings.Cut(token[2:len(token)-1], "-")
+		s.after += currency
+	case strings.Trim(lower, "[dmyhs]") == "":
+		s.dateCodes += lower
+	case token[0] == '[':
+		if m := formatCondition.FindStringSubmatch(token); m != nil {
+			s.test = m[1]
+			s.bound, _ = strconv.ParseFloat(m[2], 64) // 0 if it is malformed
+		}
+	case token[0] == '.' && len(token) > 1:
+		s.digits, s.decimals = cmp.Or(s.digits, "#"), strings.Count(token, "0")
+	case lower == "general" || strings.Contains("0#?@", token):
+		if s.digits == "" {
+			s.before, s.after = s.after, ""
+		}
+		if token != "0" {
+			token = "#"
+		}
+		s.digits, s.after = s.digits+s.after+token, ""
+	case token[0] == '_' || token[0] == '*' || token == "," || token == "%" || lower[0] == 'e' && len(token) > 1:
+	default:
+		s.after += token
 	}
-	return l
 }
 
-// write returns a number as it is shown.
-func (l look) write(cell string, from1904 bool) string {
-	if cell == "" || cell[0] != '-' && (cell[0] < '0' || cell[0] > '9') {
-		return cell
-	}
-	f, err := strconv.ParseFloat(cell, 64)
+// show writes a number with what its format adds to its meaning: 2027-01-14, 20:35, 00123, 425 pcm. It never rounds.
+func (f numberFormat) show(cell string, from1904 bool) string {
+	n, err := strconv.ParseFloat(cell, 64)
 	if err != nil {
 		return cell
 	}
-	switch {
-	case l.clock && f >= 0 && f < 1:
-		minutes := int(math.Round(f*24*60)) % (24 * 60)
-		return fmt.Sprintf("%02d:%02d", minutes/60, minutes%60)
-	case l.day || l.clock:
-		if at, timed, ok := fromDays(cell, from1904); ok {
-			return writtenDay(at, timed)
+	for _, s := range f {
+		switch {
+		case n < 0 || s.test != "" && strings.IndexByte(s.test, "<=>"[cmp.Compare(n, s.bound)+1]) < 0:
+		case s.dateCodes != "":
+			return s.showMoment(cell, n, from1904)
+		default:
+			return s.showNumber(exactNumber(cell, n))
 		}
-	case l.width > 0:
-		return fmt.Sprintf("%0*.0f", l.width, f)
-	case l.before != "" || l.end != "":
-		return l.before + exactNumber(cell, f) + l.end
 	}
-	return exactNumber(cell, f)
+	return exactNumber(cell, n)
+}
+
+func (s *formatSection) showMoment(cell string, days float64, from1904 bool) string {
+	zone := ""
+	if name := zoneName.FindString(s.after); name != "" {
+		zone = " " + name
+	}
+	at, timed, ok := fromDays(cell, from1904)
+	switch {
+	case days < 2 && strings.ContainsAny(s.dateCodes, "hs"):
+		minutes := int(math.Round(days * 24 * 60))
+		return fmt.Sprintf("%02d:%02d%s", minutes/60%24, minutes%60, strings.Repeat(" +1", minutes/(24*60))+zone)
+	case !ok || days < 2400: // 2035 typed into a cell for times
+		return exactNumber(cell, days)
+	case at.Day() == 1 && !strings.ContainsAny(s.dateCodes, "dh"): // only a month was typed, and Excel added the day
+		return at.Format("January 2006")
+	}
+	return writtenDay(at, timed) + zone
+}
+
+func (s *formatSection) showNumber(number string) string {
+	if s.digits == "" || strings.ContainsAny(number, "eE") {
+		return number
+	}
+	whole, fraction, _ := strings.Cut(number, ".")
+	shown := ""
+	if fraction != "" {
+		shown = "." + fraction + strings.Repeat("0", max(0, s.decimals-len(fraction)))
+	}
+	for i := len(s.digits) - 1; i >= 0 && !strings.Contains(s.digits, "#/"); i-- { // a fraction stays decimal
+		switch c := s.digits[i : i+1]; {
+		case (c == "0" || c == "#") && whole != "":
+			whole, shown = whole[:len(whole)-1], whole[len(whole)-1:]+shown
+		case c != "#" && (whole != "" || strings.Contains(s.digits[:i+1], "0")):
+			shown = c + shown
+		}
+	}
+	return strings.ReplaceAll(s.before, "£", "") + whole + shown + s.after
+}
+
+// isoMoment writes a date of a strict workbook like any other. Excel shows it as written, even with a final Z.
+func isoMoment(cell string) string {
+	for _, layout := range []string{"2006-01-02T15:04:05", time.TimeOnly} {
+		at, err := time.Parse(layout, strings.Trim(cell, "TZ"))
+		if err != nil {
+			continue
+		}
+		if at = at.Round(time.Minute); at.Year() <= 1904 {
+			return at.Format("15:04")
+		}
+		return writtenDay(at, at.Hour()+at.Minute() > 0)
+	}
+	return cell
 }
 
 // exactNumber formats a number without floating-point noise, and without an exponent if no digits are lost.

@@ -7,8 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strings"
-	"unicode/utf8"
+	"regexp"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
@@ -37,6 +36,8 @@ type Table struct {
 	upper     []string // the upper line of a two-line header
 	dates1904 bool     // days in the workbook count from 1904
 	workbook  bool
+	hidden    []bool   // by column
+	warnings  []string // about how the file was decoded
 }
 
 // Row is one row beneath the header. It has as many cells as the header.
@@ -44,6 +45,7 @@ type Row struct {
 	Line    int // in the file, from 1
 	Cells   []string
 	Problem string // why the row is rejected, if it is
+	markup
 }
 
 // fromText takes the marks away by which cells stay text in a spreadsheet.
@@ -60,7 +62,7 @@ type LeftOut struct {
 	Why  string // as "a total"
 }
 
-// Read parses a file as CSV (UTF-8, UTF-16 or Windows-1252, with comma, semicolon or tab) or XLSX, detected by content.
+// Read parses a file as CSV (UTF-8, UTF-16, Windows-1252 or Mac Roman, with comma, semicolon or tab) or XLSX, detected by content.
 // The table may be anywhere in it. From a workbook it reads the named sheet or, without a name, the one with the most
 // known headings. Other files fail with ErrInvalid.
 func Read(name string, data []byte, sheet string) (*Table, error) {
@@ -84,15 +86,29 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	case bytes.HasPrefix(data, []byte("%PDF")):
 		return nil, invalid("%s is a PDF. Bring the spreadsheet that it was made from, as .xlsx or CSV.", name)
 	}
-	text, err := decode(data)
+	text, assumed, err := decode(data)
 	if other, ok := errors.AsType[otherCodePage](err); ok {
 		return nil, invalid("%s is in another code page than Windows-1252, and its letters would come in wrong, such as “%s”. Save it as .xlsx or as “CSV UTF-8”, and try again.", name, short(string(other)))
 	}
 	if err != nil {
 		return nil, invalid("%s is not a text file that can be read. Save it as CSV (UTF-8) or .xlsx, and try again.", name)
 	}
-	return f.readCSV(text)
+	if markupLanguage.Match(text[:min(len(text), 1024)]) {
+		return nil, invalid("%s is a web page, XML or another kind of document. Open it in Excel, save it as .xlsx or CSV and try again.", name)
+	}
+	t, decoded := &Table{Name: name}, string(text)
+	if assumed != "" {
+		t.warnings = encodingWarning(decoded, assumed)
+	}
+	if err := f.readCSV(t, decoded); err != nil {
+		return nil, err
+	}
+	return t, nil
 }
+
+// markupLanguage matches the start of what some systems "export to Excel": HTML, XML, MHTML, RTF, SYLK or JSON.
+var markupLanguage = regexp.MustCompile(`(?i)^\s*(<[?!]|<(\w+:)?(html|head|body|meta|table|style|div|link|workbook)\b|` +
+	`<\w+[^>]*>[^<]*</?\w|mime-version:|\{\\rtf|id;p(wxl|calc)|\[?\s*\{\s*")`)
 
 // ReadFile is Read for a file on disk.
 func ReadFile(path, sheet string) (*Table, error) { return ReadListFile(path, sheet, nil) }
@@ -121,10 +137,6 @@ func tooLarge(name string) error {
 	return invalid("%s is larger than %d MiB. Split it, and bring the parts one after the other.", name, MaxBytes>>20)
 }
 
-func tooManyRows(rows int) error {
-	return invalid("This list has %s rows; %s can be read. Split it.", thousands(rows), thousands(MaxRows))
-}
-
 func invalid(format string, args ...any) error { return invalidError(format, args...) }
 
 func invalidError(format string, args ...any) *marketplace.Error {
@@ -140,53 +152,14 @@ func thousands(n int) string {
 	return s
 }
 
-// line is one line of a file, or one row of a sheet, as it was read.
-type line struct {
-	number int
-	cells  []string // without spaces around them and without empty ones at the end
-	wide   int      // how many cells it had with those
-}
-
-// newLine tidies the cells of a line.
-func newLine(number int, cells []string) line {
-	last := 0
-	for i, c := range cells {
-		cells[i] = narrow(strings.TrimSpace(c))
-		if cells[i] != "" {
-			last = i + 1
-		}
-	}
-	return line{number: number, cells: cells[:last], wide: len(cells)}
-}
-
-// cell returns the line's value in a column.
-func (l *line) cell(i int) string {
-	if i < len(l.cells) {
-		return l.cells[i]
-	}
-	return ""
-}
-
-// filled returns the number of non-empty cells and the first of them.
-func (l *line) filled() (n int, first string) {
-	for _, c := range l.cells {
-		if c == "" {
-			continue
-		}
-		if n == 0 {
-			first = c
-		}
-		n++
-	}
-	return n, first
-}
-
 // clip returns the first n characters.
 func clip(s string, n int) string {
-	if utf8.RuneCountInString(s) <= n {
-		return s
+	for i := range s {
+		if n--; n < 0 {
+			return s[:i]
+		}
 	}
-	return string([]rune(s)[:n])
+	return s
 }
 
 func ordinal(n int) string {

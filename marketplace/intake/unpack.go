@@ -2,127 +2,172 @@ package intake
 
 import (
 	"archive/zip"
-	"bufio"
 	"bytes"
-	"encoding/xml"
+	"cmp"
+	"errors"
 	"io"
+	"io/fs"
 	"path"
-	"regexp"
 	"strings"
 )
 
-// part is what a workbook's package says of a sheet before it is parsed.
-type part struct {
-	rows   int      // that hold anything
-	merged []string // ranges such as A1:H1
+// Limits on a workbook.
+const (
+	maxUnpacked = 256 << 20
+	maxIndex    = 2 << 20  // bytes of a part that lists sheets or other parts
+	maxStyles   = 32 << 20 // bytes
+	maxShared   = 40 << 20 // bytes of memory for the texts that cells share
+	maxFormats  = 1 << 16  // Excel allows no more cell formats
+)
+
+// A workbook is an XLSX file, in the transitional or the strict form. Its parts are streamed, never unpacked whole.
+type workbook struct {
+	files    map[string]*zip.File
+	unread   int64             // bytes that may still be unpacked, since many sheets can name one part
+	parts    map[string]string // paths, by the ID and by the type of their relationship
+	sheets   []sheet
+	from1904 bool
+	styles   []cellStyle
+	shared   []cellText
 }
 
-// maxRowBytes is how long one row of a sheet may be. A longer one is left to the limits on cells.
-const maxRowBytes = 8 << 20
+type sheet struct {
+	name, part string
+	hidden     bool
+}
 
-// unpack checks the declared sizes in a workbook's zip and counts each sheet's rows while streaming, so that an
-// oversized file is refused before parsing. The parser reports any damage.
-func unpack(name string, data []byte) (map[string]part, error) {
+type cellStyle struct {
+	format numberFormat
+	struck bool
+}
+
+// openWorkbook checks a workbook's size and lists its sheets.
+func openWorkbook(name string, data []byte) (*workbook, error) {
 	z, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
 	if err != nil {
 		return nil, notAWorkbook(name, err)
 	}
-	files, total := map[string]*zip.File{}, uint64(0)
+	w := &workbook{files: map[string]*zip.File{}, parts: map[string]string{}, unread: 2 * maxUnpacked}
+	total := uint64(0)
 	for _, f := range z.File {
 		if total += min(f.UncompressedSize64, maxUnpacked+1); total > maxUnpacked {
-			return nil, invalid("%s unpacks to more than %d MiB, which is more than can be read. Copy the rows that are needed into a new workbook, and bring that.", name, maxUnpacked>>20)
+			return nil, tooMuchData(name)
 		}
-		files[strings.TrimPrefix(f.Name, "/")] = f
+		w.files[partName(f.Name)] = f
 	}
-	parts := map[string]part{}
-	for sheet, at := range sheetParts(files) {
-		if f := files[at]; f != nil {
-			parts[sheet] = scan(f)
-		}
+	if err := w.readIndex(); err != nil || len(w.sheets) == 0 {
+		return nil, notAWorkbook(name, err)
 	}
-	return parts, nil
+	return w, nil
 }
 
-// sheetParts maps the names of the sheets to their parts in the package.
-func sheetParts(files map[string]*zip.File) map[string]string {
-	var book struct {
-		Sheets []struct {
-			Name string `xml:"name,attr"`
-			ID   string `xml:"http://schemas.openxmlformats.org/officeDocument/2006/relationships id,attr"`
-		} `xml:"sheets>sheet"`
+func partName(name string) string {
+	return strings.ToLower(strings.TrimPrefix(strings.ReplaceAll(name, `\`, "/"), "/"))
+}
+
+// scan visits the tags of a part of at most limit bytes. The zip reader refuses a part that is longer than declared.
+func (w *workbook) scan(part string, limit uint64, visit func(*tag) error) error {
+	f := w.files[partName(part)]
+	if f == nil {
+		return fs.ErrNotExist
 	}
-	var links struct {
-		All []struct {
-			ID     string `xml:"Id,attr"`
-			Target string `xml:"Target,attr"`
-		} `xml:"Relationship"`
+	if f.UncompressedSize64 > min(limit, uint64(w.unread)) {
+		return errTooMuchData
 	}
-	if !readXML(files["xl/workbook.xml"], &book) || !readXML(files["xl/_rels/workbook.xml.rels"], &links) {
+	r, err := f.Open()
+	if err != nil {
+		return err
+	}
+	counted := &io.LimitedReader{R: r, N: w.unread}
+	err = eachTag(counted, visit)
+	w.unread = counted.N
+	return cmp.Or(err, r.Close())
+}
+
+// optional ignores that a part is missing.
+func optional(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	targets, sheets := map[string]string{}, map[string]string{}
-	for _, l := range links.All {
-		if whole, ok := strings.CutPrefix(l.Target, "/"); ok {
-			targets[l.ID] = whole
-		} else {
-			targets[l.ID] = path.Join("xl", l.Target)
-		}
-	}
-	for _, s := range book.Sheets {
-		sheets[s.Name] = targets[s.ID]
-	}
-	return sheets
+	return err
 }
 
-func readXML(f *zip.File, into any) bool {
-	if f == nil {
-		return false
-	}
-	r, err := f.Open()
-	if err != nil {
-		return false
-	}
-	defer func() { _ = r.Close() }() // it was only read
-	return xml.NewDecoder(io.LimitReader(r, MaxBytes)).Decode(into) == nil
-}
-
-var mergedRange = regexp.MustCompile(`<mergeCell ref="([A-Z]+[0-9]+:[A-Z]+[0-9]+)"`)
-
-// maxMerged is how many merged ranges are looked at.
-const maxMerged = 10_000
-
-// scan counts the rows of a sheet that hold anything and finds its merged ranges. It stops where there are too many rows.
-func scan(f *zip.File) (p part) {
-	r, err := f.Open()
-	if err != nil {
-		return p
-	}
-	defer func() { _ = r.Close() }() // it was only read
-	s := bufio.NewScanner(io.LimitReader(r, maxUnpacked))
-	s.Buffer(make([]byte, 0, 64<<10), maxRowBytes)
-	s.Split(splitRows)
-	for s.Scan() {
-		row := s.Bytes()
-		if bytes.Contains(row, []byte("<v>")) || bytes.Contains(row, []byte("<is>")) || bytes.Contains(row, []byte("<v ")) {
-			p.rows++
-		}
-		if bytes.Contains(row, []byte("<mergeCell ")) {
-			for _, m := range mergedRange.FindAllSubmatch(row, maxMerged) {
-				p.merged = append(p.merged, string(m[1]))
+// readLinks records the parts that a part refers to.
+func (w *workbook) readLinks(from string) error {
+	folder, file := path.Split(from)
+	return w.scan(folder+"_rels/"+file+".rels", maxIndex, func(t *tag) error {
+		if t.starts("Relationship") {
+			target := t.attr("Target")
+			if !path.IsAbs(target) {
+				target = path.Join(clip(folder, maxHeading), target)
 			}
+			w.parts[t.attr("Id")], w.parts[path.Base(t.attr("Type"))] = target, target
 		}
-	}
-	return p
+		return nil
+	})
 }
 
-// splitRows splits a sheet's XML after each row.
-func splitRows(data []byte, atEOF bool) (advance int, token []byte, err error) {
-	end := []byte("</row>")
-	if i := bytes.Index(data, end); i >= 0 {
-		return i + len(end), data[:i], nil
+func (w *workbook) readIndex() error {
+	if err := optional(w.readLinks("")); err != nil {
+		return err
 	}
-	if atEOF && len(data) > 0 {
-		return len(data), data, nil
+	index := cmp.Or(w.parts["officeDocument"], "xl/workbook.xml")
+	if err := w.readLinks(index); err != nil {
+		return err
 	}
-	return 0, nil, nil
+	return w.scan(index, maxStyles, func(t *tag) error { // old workbooks gather megabytes of named ranges
+		switch {
+		case t.starts("workbookPr"):
+			w.from1904 = w.from1904 || t.flag("date1904")
+		case t.starts("sheet") && len(w.sheets) < len(w.files):
+			hidden := cmp.Or(t.attr("state"), "visible") != "visible"
+			w.sheets = append(w.sheets, sheet{clip(t.attr("name"), maxHeading), w.parts[t.attr("id")], hidden})
+		}
+		return nil
+	})
+}
+
+func (w *workbook) readStyles() error {
+	formats, within := map[int]numberFormat{}, ""
+	var struck []bool // by font
+	return w.scan(cmp.Or(w.parts["styles"], "xl/styles.xml"), maxStyles, func(t *tag) error {
+		switch {
+		case max(len(formats), len(struck), len(w.styles)) > maxFormats:
+			return errTooMuchData
+		case t.ends(within):
+			within = ""
+		case !t.closes && (t.starts("numFmts") || t.starts("fonts") || t.starts("cellXfs")):
+			within = string(t.name)
+		case within == "numFmts" && t.starts("numFmt"):
+			formats[t.number("numFmtId")] = parseFormat(t.attr("formatCode"))
+		case within == "fonts" && t.starts("font"):
+			struck = append(struck, false)
+		case within == "fonts" && len(struck) > 0 && strikes(t):
+			struck[len(struck)-1] = true
+		case within == "cellXfs" && t.starts("xf"):
+			id, font := t.number("numFmtId"), t.number("fontId")
+			if formats[id] == nil {
+				formats[id] = parseFormat(builtinFormat(id))
+			}
+			w.styles = append(w.styles, cellStyle{formats[id], font < len(struck) && struck[font]})
+		}
+		return nil
+	})
+}
+
+func strikes(t *tag) bool { return t.starts("strike") && (t.raw("val") == nil || t.flag("val")) }
+
+func (w *workbook) readShared() error {
+	var text richText
+	size := 0
+	return w.scan(cmp.Or(w.parts["sharedStrings"], "xl/sharedStrings.xml"), maxUnpacked, func(t *tag) error {
+		if text.read(t); t.ends("si") {
+			c := text.take()
+			if size += len(c.text) + 2*cellBytes; size > maxShared {
+				return errTooMuchData
+			}
+			w.shared = append(w.shared, c)
+		}
+		return nil
+	})
 }

@@ -280,8 +280,8 @@ func daysOnly(s string) bool {
 }
 
 func short(s string) string {
-	if r := []rune(s); len(r) > 30 {
-		return string(r[:30]) + "…"
+	if start := clip(s, 30); start != s {
+		return start + "…"
 	}
 	return s
 }

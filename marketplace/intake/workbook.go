@@ -2,196 +2,99 @@ package intake
 
 import (
 	"bytes"
-	"fmt"
+	"cmp"
+	"errors"
 	"slices"
-	"strings"
 
-	"github.com/xuri/excelize/v2"
+	"settle.example/settle/marketplace"
 )
 
-// Bounds on a workbook: what it may unpack to, how far down the sheet rows are looked for, and how many of its sheets
-// are looked at for a table.
-const (
-	maxUnpacked  = 256 << 20
-	maxSheetRows = 1 << 20
-	maxSheets    = 50
-)
+// maxSheets is how many sheets are searched for a table.
+const maxSheets = 50
 
 // Sheets returns the names of a workbook's sheets; none for a file that is not a workbook.
 func Sheets(name string, data []byte) (names []string, err error) {
 	if !bytes.HasPrefix(data, []byte("PK\x03\x04")) {
 		return nil, nil
 	}
-	err = withWorkbook(name, data, func(f *excelize.File) error {
-		names = f.GetSheetList()
-		return nil
-	})
-	return names, err
-}
-
-func (f *finder) readWorkbook(data []byte, sheet string) (t *Table, err error) {
-	parts, err := unpack(f.name, data)
+	w, err := openWorkbook(name, data)
 	if err != nil {
 		return nil, err
 	}
-	err = withWorkbook(f.name, data, func(x *excelize.File) error {
-		all := x.GetSheetList()
-		var others []string
-		switch {
-		case len(all) == 0:
-			return invalid("%s holds no sheet. Save it as .xlsx or CSV again, and try once more.", f.name)
-		case sheet == "":
-			if sheet, others, err = f.choose(x, all); err != nil {
-				return err
-			}
-		case !slices.Contains(all, sheet):
-			return invalid("%s has no sheet named %q. It has: %s.", f.name, sheet, strings.Join(all, ", "))
-		}
-		if n := parts[sheet].rows - 1; n > MaxRows+headerWithin {
-			return tooManyRows(n)
-		}
-		t, err = f.readSheet(x, sheet, parts[sheet].merged)
-		if err == nil {
-			t.Others = others
-		}
-		return err
-	})
-	return t, err
+	return w.sheetNames(), nil
 }
 
-// withWorkbook opens a workbook wholly in memory: unpacked parts never go to disk. The library is not proof against
-// everything that a hostile file can hold, so a panic in it is an error like any other.
-func withWorkbook(name string, data []byte, use func(*excelize.File) error) (err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			err = notAWorkbook(name, fmt.Errorf("panic: %v", p))
-		}
-	}()
-	f, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{
-		RawCellValue: true, UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxUnpacked,
-	})
+func (w *workbook) sheetNames() (names []string) {
+	for _, s := range w.sheets {
+		names = append(names, s.name)
+	}
+	return names
+}
+
+func (f *finder) readWorkbook(data []byte, name string) (*Table, error) {
+	w, err := openWorkbook(f.name, data)
 	if err != nil {
-		return notAWorkbook(name, err)
+		return nil, err
 	}
-	defer func() { _ = f.Close() }() // it was only read
-	return use(f)
-}
-
-// choose finds the sheet that holds the table: of those that are shown, the one with the most known headings. Where none
-// has any it is the first that holds more than one line.
-func (f *finder) choose(x *excelize.File, all []string) (sheet string, others []string, err error) {
-	sheet, best, tables := "", -1, []string{}
-	for _, name := range all[:min(len(all), maxSheets)] {
-		if shown, err := x.GetSheetVisible(name); err == nil && !shown {
-			continue
-		}
-		lines, err := f.lines(x, name, headerWithin, true)
-		if err != nil {
-			return "", nil, err
-		}
-		_, points := f.heading(lines)
-		if points > 0 {
-			tables = append(tables, name)
-		} else if len(lines) < 2 {
-			points = -1
-		}
-		if sheet == "" || points > best {
-			sheet, best = name, points
-		}
-	}
-	if sheet == "" { // all are hidden
-		return all[0], nil, nil
-	}
-	for _, name := range tables {
-		if name != sheet {
-			others = append(others, name)
-		}
-	}
-	return sheet, others, nil
-}
-
-// lines reads the first rows of a sheet, raw or as a spreadsheet shows them.
-func (f *finder) lines(x *excelize.File, sheet string, most int, raw bool) ([]line, error) {
-	rows, err := x.Rows(sheet)
-	if err != nil {
+	if err := cmp.Or(optional(w.readStyles()), optional(w.readShared())); err != nil {
 		return nil, notAWorkbook(f.name, err)
 	}
-	defer func() { _ = rows.Close() }() // it was only read
-	var lines []line
-	for number := 1; rows.Next() && number <= most; number++ {
-		cells, err := rows.Columns(excelize.Options{RawCellValue: raw})
-		if err != nil {
+	t := &Table{Name: f.name, Sheet: name, Separator: ',', workbook: true, dates1904: w.from1904}
+	if name == "" {
+		if t.Sheet, t.Others, err = f.chooseSheet(w); err != nil {
 			return nil, notAWorkbook(f.name, err)
 		}
-		l := newLine(number, cells)
-		l.wide = 0 // a sheet has no separators to show its width
-		if lines, err = f.add(lines, l); err != nil {
-			return nil, err
-		}
 	}
-	if err := rows.Error(); err != nil {
+	i := slices.Index(w.sheetNames(), t.Sheet)
+	if i < 0 {
+		return nil, invalid("%s has no sheet named %q. It has: %s.", f.name, name, found(w.sheetNames()))
+	}
+	s := &sheetReader{grid: grid{name: f.name}, book: w}
+	if err := cmp.Or(w.scan(w.sheets[i].part, maxUnpacked, s.visit), s.fillMerged()); err != nil {
 		return nil, notAWorkbook(f.name, err)
 	}
-	return lines, nil
+	t.hidden = slices.Clone(s.hidden[:])
+	return t, f.find(t, s.lines)
 }
 
-func (f *finder) readSheet(x *excelize.File, sheet string, merged []string) (*Table, error) {
-	t := &Table{Name: f.name, Sheet: sheet, Separator: ',', workbook: true}
-	if p, err := x.GetWorkbookProps(); err == nil && p.Date1904 != nil {
-		t.dates1904 = *p.Date1904
-	}
-	lines, err := f.lines(x, sheet, maxSheetRows, true)
-	if err != nil {
-		return nil, err
-	}
-	shown, err := f.lines(x, sheet, shownRows, false)
-	if err != nil {
-		return nil, err
-	}
-	for len(lines) > 0 && strings.HasPrefix(lines[0].cell(0), "#") && len(lines[0].cell(0)) > 1 {
-		lines, shown = lines[1:], shown[min(1, len(shown)):]
-	}
-	head, _ := f.heading(lines)
-	asShown(lines[min(len(lines), max(head, 0)):], shown[min(len(shown), max(head, 0)):], t.dates1904)
-	fillMerged(lines, merged)
-	return t, f.find(t, lines)
-}
-
-// fillMerged copies the value of a merged range into each of its rows.
-func fillMerged(lines []line, merged []string) {
-	at := make(map[int]*line, len(lines))
-	if len(merged) > 0 {
-		for i := range lines {
-			at[lines[i].number] = &lines[i]
-		}
-	}
-	for _, m := range merged {
-		from, to, _ := strings.Cut(m, ":")
-		column, first, err := excelize.CellNameToCoordinates(from)
-		if err != nil {
+// chooseSheet finds the visible sheet with the most known headings, or else the first with more than one line. It also
+// returns the other sheets that have a table, or that were not searched.
+func (f *finder) chooseSheet(w *workbook) (name string, others []string, err error) {
+	name, best := w.sheets[0].name, -2
+	for i, candidate := range w.sheets {
+		if candidate.hidden || len(w.sheets) == 1 {
 			continue
 		}
-		_, last, err := excelize.CellNameToCoordinates(to)
-		top := at[first]
-		if err != nil || top == nil || top.cell(column-1) == "" {
+		if i >= maxSheets {
+			others = append(others, candidate.name)
 			continue
 		}
-		for number := first + 1; number <= min(last, first+maxMergedRows); number++ {
-			if l := at[number]; l != nil && l.cell(column-1) == "" && column <= MaxColumns {
-				for len(l.cells) < column {
-					l.cells = append(l.cells, "")
-				}
-				l.cells[column-1] = top.cell(column - 1)
-			}
+		s := &sheetReader{grid: grid{name: f.name}, book: w, preview: true}
+		if err := optional(w.scan(candidate.part, maxUnpacked, s.visit)); err != nil && !errors.Is(err, errPreviewed) {
+			return "", nil, err
+		}
+		_, points := f.heading(s.lines)
+		if points > 0 {
+			others = append(others, candidate.name)
+		} else if len(s.lines) < 2 {
+			points = -1
+		}
+		if points > best {
+			name, best = candidate.name, points
 		}
 	}
+	return name, slices.DeleteFunc(others, func(other string) bool { return other == name }), nil
 }
 
-// maxMergedRows limits the rows that one merged cell fills.
-const maxMergedRows = 1000
-
+// notAWorkbook explains why reading failed, unless the cause already does.
 func notAWorkbook(name string, cause error) error {
-	e := invalidError("%s cannot be read as a workbook: it is damaged, too large when unpacked, or of another kind. Save it as .xlsx or CSV again, and try once more.", name)
+	if _, explained := errors.AsType[*marketplace.Error](cause); explained {
+		return cause
+	}
+	if errors.Is(cause, errTooMuchData) {
+		return tooMuchData(name)
+	}
+	e := invalidError("%s is damaged or is not an Excel workbook. Save it as .xlsx or CSV and try again.", name)
 	e.Err = cause
 	return e
 }

@@ -1,0 +1,222 @@
+package intake
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// cellText is a cell's text without the words that are crossed out, unless all are.
+type cellText struct {
+	text      string
+	strike    strike
+	inherited int32 // bytes at the start that have the cell's font
+}
+
+// strike is how much of a cell is crossed out.
+type strike uint8
+
+const (
+	notStruck strike = iota
+	partlyStruck
+	whollyStruck
+)
+
+// richText gathers the runs of a text. Runs without a font have that of their cell.
+type richText struct {
+	kept, struck                 []byte
+	inherited                    int // bytes at the start of kept that have the cell's font
+	hasFont, striking, inReading bool
+}
+
+func (r *richText) read(t *tag) {
+	switch string(t.name) {
+	case "r":
+		r.hasFont, r.striking = false, false
+	case "rPr":
+		r.hasFont = true
+	case "strike":
+		r.striking = r.striking || strikes(t)
+	case "rPh": // a guide to pronunciation
+		r.inReading = !t.closes
+	case "t", "v":
+		switch {
+		case r.inReading || len(r.kept)+len(r.struck) > maxTag:
+		case r.striking:
+			r.struck = t.appendText(r.struck)
+		default:
+			leading := !r.hasFont && r.inherited == len(r.kept)
+			if r.kept = t.appendText(r.kept); leading {
+				r.inherited = len(r.kept)
+			}
+		}
+	}
+}
+
+var escapedCharacter = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
+
+// take returns the text and starts the next.
+func (r *richText) take() cellText {
+	c := cellText{text: string(r.kept), inherited: int32(r.inherited)}
+	if len(r.struck) > 0 {
+		c.strike = partlyStruck
+		if strings.TrimSpace(c.text) == "" {
+			c = cellText{text: string(r.struck), strike: whollyStruck}
+		}
+	}
+	*r = richText{kept: r.kept[:0], struck: r.struck[:0]}
+	return c
+}
+
+// in returns the text as a cell of this style shows it.
+func (c cellText) in(style cellStyle) (string, strike) {
+	if style.struck && c.inherited > 0 {
+		c.strike = whollyStruck
+		if rest := c.text[c.inherited:]; strings.TrimSpace(rest) != "" {
+			c.text, c.strike = rest, partlyStruck
+		}
+	}
+	if strings.Contains(c.text, "_x") {
+		c.text = escapedCharacter.ReplaceAllStringFunc(c.text, func(s string) string {
+			n, _ := strconv.ParseUint(s[2:6], 16, 16) // the pattern has checked it
+			return string(rune(n))
+		})
+	}
+	return strings.TrimSpace(strings.ReplaceAll(strings.ToValidUTF8(c.text, "\ufffd"), "\r\n", "\n")), c.strike
+}
+
+// A sheetReader turns the tags of a sheet into lines.
+type sheetReader struct {
+	grid
+	book    *workbook
+	preview bool // read only enough to find the headings
+	merged  []mergedCell
+	hidden  [MaxColumns]bool
+
+	row      line
+	column   int // from 1
+	cellType string
+	style    cellStyle
+	content  richText
+}
+
+// mergedCell is a cell that spans rows.
+type mergedCell struct{ column, first, last int }
+
+var errPreviewed = errors.New("enough of the sheet was read")
+
+func (s *sheetReader) visit(t *tag) error {
+	switch string(t.name) {
+	case "c":
+		if !t.opens {
+			return s.endCell()
+		}
+		s.startCell(t)
+	case "row":
+		if !t.opens {
+			return s.endRow()
+		}
+		s.row = line{number: max(t.number("r"), s.row.number+1), cells: s.row.cells[:0]}
+		s.row.hidden, s.column = t.flag("hidden") || string(t.raw("ht")) == "0", 0
+	case "col":
+		if t.flag("hidden") {
+			for i, last := max(t.number("min"), 1), min(t.number("max"), MaxColumns); i <= last; i++ {
+				s.hidden[i-1] = true
+			}
+		}
+	case "mergeCell":
+		from, to, _ := strings.Cut(t.attr("ref"), ":")
+		column, first := coordinates([]byte(from))
+		if _, last := coordinates([]byte(to)); last > first && column > 0 {
+			s.merged = append(s.merged, mergedCell{column - 1, first, last})
+			return s.spend(4 * cellBytes)
+		}
+	default:
+		s.content.read(t)
+	}
+	return nil
+}
+
+// coordinates reads a cell's name, such as B7. Both numbers count from 1.
+func coordinates(name []byte) (column, row int) {
+	for _, c := range name[:min(len(name), 12)] {
+		if c >= '0' && c <= '9' {
+			row = row*10 + int(c-'0')
+		} else if c |= ' '; c >= 'a' && c <= 'z' {
+			column = column*26 + int(c-'a') + 1
+		}
+	}
+	return column, row
+}
+
+func (s *sheetReader) startCell(t *tag) {
+	s.column++
+	if column, _ := coordinates(t.raw("r")); column > 0 {
+		s.column = column
+	}
+	if t.closes {
+		return
+	}
+	s.cellType, s.style = string(t.raw("t")), cellStyle{}
+	if i := t.number("s"); i < len(s.book.styles) {
+		s.style = s.book.styles[i]
+	}
+}
+
+func (s *sheetReader) endCell() error {
+	c := s.content.take()
+	if s.cellType == "s" && c.text != "" {
+		i, err := strconv.Atoi(strings.TrimSpace(c.text))
+		if err != nil || i < 0 || i >= len(s.book.shared) {
+			return errXML
+		}
+		c = s.book.shared[i]
+	}
+	if err := s.spend(len(c.text)); err != nil || c.text == "" {
+		return err
+	}
+	text, struck := c.in(s.style)
+	switch {
+	case text == "" || s.column < 1 || s.column > MaxColumns && s.preview:
+		return nil
+	case s.column > MaxColumns:
+		return tooManyColumns(s.name, s.row.number)
+	case s.cellType == "d":
+		text = isoMoment(text)
+	case s.cellType == "" || s.cellType == "n":
+		text = s.style.format.show(text, s.book.from1904)
+	}
+	s.row.set(s.column-1, text, struck)
+	return s.spend(max(0, len(text)-len(c.text)))
+}
+
+func (s *sheetReader) endRow() error {
+	if s.preview && len(s.lines) == headerWithin {
+		return errPreviewed
+	}
+	err := s.add(s.row)
+	s.row.cells = s.row.cells[:0]
+	return err
+}
+
+// fillMerged copies the value of a merged cell into each of its rows.
+func (s *sheetReader) fillMerged() error {
+	for _, m := range s.merged {
+		top, ok := slices.BinarySearchFunc(s.lines, m.first, func(l line, number int) int { return l.number - number })
+		if !ok || s.lines[top].cell(m.column) == "" {
+			continue
+		}
+		text, struck := s.lines[top].cell(m.column), s.lines[top].strikeOf(m.column)
+		for i := top + 1; i < len(s.lines) && s.lines[i].number <= m.last; i++ {
+			if s.lines[i].cell(m.column) == "" {
+				s.lines[i].set(m.column, text, struck)
+			}
+			if err := s.spend(len(text)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

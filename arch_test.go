@@ -29,6 +29,7 @@ const (
 	sqlite     = "github.com/mattn/go-sqlite3"
 	memberlist = "github.com/hashicorp/memberlist"
 	written    = "~/marketplace/written" // knows no domain types
+	plural     = "~/internal/plural"
 )
 
 var rules = []rule{
@@ -42,11 +43,11 @@ var rules = []rule{
 		why:    "only main.go may bring OpenGL in, so that every test builds and runs without it",
 	},
 	{
-		from: []string{"~/marketplace"}, only: []string{"std", written, "~/assets"},
+		from: []string{"~/marketplace"}, only: []string{"std", written, plural, "~/assets"},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},
 	{
-		from: []string{written}, only: []string{"std"},
+		from: []string{written, plural}, only: []string{"std"},
 		why: "what people write is read alike in files, fields, flags and searches, so the package for it must be light enough for all of them",
 	},
 	{
@@ -55,7 +56,7 @@ var rules = []rule{
 		why:   "the market decides what is true; how that is stored, sent and shown is decided elsewhere",
 	},
 	{
-		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
+		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market, the log's bytes and the keys, no window and no network",
 	},
 	{

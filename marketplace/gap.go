@@ -471,11 +471,11 @@ func (g *Gap) Ahead(today Date) Range {
 func (g *Gap) candidates(v View, a *Arrival) []Way {
 	giveBack := func(why Reason) []Way {
 		return []Way{
-			{Label: "Give it back", Do: CancelBooking{Booking: g.About, Side: SideGuest, Reason: why}},
+			{Label: "Cancel booking", Do: CancelBooking{Booking: g.About, Side: SideGuest, Reason: why}},
 			{Label: "Tell the volunteer", Do: TakeBackPairing{Pairing: g.About, Reason: why}},
 		}
 	}
-	arranged := Way{Label: "It is taken care of", Do: Arrange{Arrival: a.ID, Gap: g.Kind, Nights: g.Nights}}
+	arranged := Way{Label: "Arranged elsewhere", Do: Arrange{Arrival: a.ID, Gap: g.Kind, Nights: g.Nights}}
 	switch g.Kind {
 	case GapClosed:
 		return giveBack(ReasonArrivalCancelled)
@@ -497,7 +497,7 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 	switch g.Cause {
 	case CauseNotCome:
 		return []Way{
-			{Label: "See the arrival", Do: ChangeArrival{Arrival: a.ID}, Open: true},
+			{Label: "View arrival", Do: ChangeArrival{Arrival: a.ID}, Open: true},
 			{Label: "They will not come", Do: CloseArrival{Arrival: a.ID, Reason: ReasonArrivalCancelled}},
 			arranged,
 		}

@@ -165,7 +165,9 @@ func (s *PlannedStep) Note(today Date) string {
 	case s.Due < today && s.Chased.IsZero():
 		return "Was due " + about + s.Due.Long()
 	case s.Status == StatusLate:
-		return capitalised(about + count(int(today-s.Due), "day") + " late")
+		return capitalised(about + count(int(today-max(s.Due, s.Chased)), "day") + " late")
+	case s.Due < today: // the arrival was entered today
+		return "Due now"
 	case s.Planned:
 		return "Planned for " + s.Due.Long()
 	default:

@@ -286,7 +286,7 @@ func (j *Journey) Late(days Date) (all []*PlannedStep) {
 	apart := j.Lands.Date() - j.Today
 	atOnce := days == leadHears && max(apart, -apart) <= nearLanding
 	for i := range j.Steps {
-		if s := &j.Steps[i]; !s.Chased.IsZero() && (s.Chased+days <= j.Today || atOnce && s.Due < j.Today) {
+		if s := &j.Steps[i]; !s.Chased.IsZero() && (s.Chased+days <= j.Today || atOnce && s.Chased < j.Today) {
 			all = append(all, s)
 		}
 	}
@@ -316,7 +316,7 @@ func (j *Journey) Overdue() (late, notNeeded int) {
 
 // SeeJourney leads to an arrival's steps, one of which the person has yet to choose.
 func SeeJourney(arrival ID) Way {
-	return Way{Label: "See the journey", Do: TickStep{Arrival: arrival}, Open: true}
+	return Way{Label: "View journey", Do: TickStep{Arrival: arrival}, Open: true}
 }
 
 // WayTo returns the act that gets a step done. It has no command where that is not the reader's to do.

@@ -385,7 +385,7 @@ func (p *planner) schedule(s *PlannedStep) {
 	if s.Answered() || s.Due.IsZero() || p.Stopped || s.Key == "buddy_named" && p.Answers.Buddy != WishYes {
 		return
 	}
-	if s.Due < p.Today && s.Changed == "" {
+	if max(s.Due, p.log.recorded) < p.Today && s.Changed == "" { // nothing is late before it was entered
 		s.Status = StatusLate
 	}
 	switch {

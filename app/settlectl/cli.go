@@ -44,7 +44,7 @@ type cli struct {
 	Bookings bookingsCmd `cmd:"" group:"work" help:"List bookings."`
 	Booking  bookingCmd  `cmd:"" group:"work" help:"Show a booking."`
 	Book     bookCmd     `cmd:"" group:"work" help:"Ask for a room, answer, and see a stay through."`
-	Today    todayCmd    `cmd:"" group:"work" help:"List what needs you today."`
+	Today    todayCmd    `cmd:"" group:"work" help:"Show your tasks, starting with those for today."`
 
 	Listing listingCmd `cmd:"" group:"host" help:"List rooms, price them and keep their calendars."`
 	Tax     taxCmd     `cmd:"" group:"host" help:"Show your own income against the Rent a Room limit."`

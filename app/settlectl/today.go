@@ -1,16 +1,24 @@
 package main
 
 import (
+	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
-// todayCmd lists what needs the user.
-type todayCmd struct{}
+// todayCmd lists the user's tasks.
+type todayCmd struct {
+	All    bool                 `xor:"list" help:"List every task. Default: a summary, or the first 50 tasks with --json."`
+	Urgent bool                 `xor:"list" help:"List everything for today, with each person once."`
+	Kind   marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List every task of one kind, such as place_arrival."`
+	Skip   marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the first steps on this computer, such as view_rent_cap."`
+}
 
 // taskOut is one thing that needs the user.
 type taskOut struct {
@@ -24,37 +32,143 @@ type taskOut struct {
 	Ways    []wayOut `json:"ways,omitempty"` // the commands that resolve it
 }
 
-// Run lists it.
+// kindOut is a line of the summary.
+type kindOut struct {
+	Kind  marketplace.TaskKind `json:"kind"`
+	Count int                  `json:"count"`
+	Title string               `json:"title"`
+}
+
+type todayOut struct {
+	Tasks       []taskOut `json:"tasks"`
+	Total       int       `json:"total_tasks"`
+	Coming      int       `json:"arriving_in_7_days"`
+	Here        int       `json:"staying_now"`
+	Free        int       `json:"free_tonight"`
+	Nights      int       `json:"nights_this_month"`
+	Journeys    []taskOut `json:"journeys"`
+	Urgent      []taskOut `json:"urgent"`
+	TotalUrgent int       `json:"total_urgent"`
+	Kinds       []kindOut `json:"kinds"`
+	FirstSteps  []taskOut `json:"first_steps"`
+}
+
+const (
+	defaultTasks = 50 // in JSON
+	fewTasks     = 10 // are printed in full, as a summary would be no shorter
+)
+
+// firstStepLines has the command for each first step. The recovery file is moved outside Settle.
+var firstStepLines = map[marketplace.TaskKind]string{
+	today.StepCap:      words("cap show"),
+	today.StepInvite:   commandLine(marketplace.InvitePerson{}),
+	today.StepRooms:    words("import rooms FILE"),
+	today.StepArrivals: words("import arrivals FILE"),
+	today.StepListRoom: words("listing add --help"),
+	today.StepOffer:    words("offering --help"),
+}
+
+// Run prints the summary or a list.
 func (c *todayCmd) Run(e *env) error {
+	if err := cmp.Or(checkKind("--kind", c.Kind, today.Kinds()), checkKind("--skip", c.Skip, today.FirstSteps())); err != nil {
+		return err
+	}
+	q := today.Query{Summary: true, Journeys: true, Kind: c.Kind, Urgent: c.Urgent, Limit: defaultTasks}
+	if c.All || c.Urgent || c.Kind != "" {
+		q.Every, q.Limit = true, math.MaxInt
+	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		t, err := s.Today(e.ctx)
+		if c.Skip != "" {
+			if err := s.SetSetting(e.ctx, today.HideSetting(c.Skip), "skipped"); err != nil {
+				return err
+			}
+		}
+		a, err := s.Agenda(e.ctx, q)
 		if err != nil {
 			return err
 		}
-		counts, err := s.JourneyCounts(e.ctx)
-		if err != nil {
-			return err
-		}
-		out := struct {
-			Tasks    []taskOut `json:"tasks"`
-			Total    int       `json:"total_tasks"`
-			Coming   int       `json:"arriving_in_7_days"`
-			Here     int       `json:"staying_now"`
-			Free     int       `json:"free_tonight"`
-			Nights   int       `json:"nights_this_month"`
-			Journeys []taskOut `json:"journeys"`
-		}{tasksOut(t.Tasks), t.TotalTasks, t.ArrivingIn7, t.StayingNow, t.FreeTonight, t.NightsMonth, tasksOut(counts)}
-		return e.answer(out, func(p *paper) {
-			if len(t.Tasks) == 0 {
-				p.f("Nothing needs you today.\n")
+		return e.answer(agendaOut(&a), func(p *paper) {
+			if !q.Every {
+				showSummary(p, &a)
+				return
 			}
-			showTasks(p, t.Tasks)
-			if len(counts) > 0 {
-				p.f("\nJourneys (settlectl gaps):\n")
-				showTasks(p, counts)
-			}
+			p.f("%s.\n", today.KindOf(c.Kind).Headline(a.TotalTasks))
+			showTasks(p, a.Tasks)
 		})
 	})
+}
+
+func checkKind(flag string, kind marketplace.TaskKind, known []marketplace.TaskKind) error {
+	if kind == "" || slices.Contains(known, kind) {
+		return nil
+	}
+	names := make([]string, len(known))
+	for i, k := range known {
+		names[i] = string(k)
+	}
+	return marketplace.Errorf(marketplace.Invalid, "%s must be one of these: %s.", flag, strings.Join(names, ", "))
+}
+
+func agendaOut(a *today.Agenda) todayOut {
+	out := todayOut{
+		Tasks: tasksOut(a.Tasks), Total: a.TotalTasks, Journeys: tasksOut(a.Journeys),
+		Coming: a.ArrivingIn7, Here: a.StayingNow, Free: a.FreeTonight, Nights: a.NightsMonth,
+		Urgent: tasksOut(a.First), TotalUrgent: a.Urgent, Kinds: []kindOut{}, FirstSteps: tasksOut(a.FirstSteps),
+	}
+	for _, l := range a.Lines {
+		out.Kinds = append(out.Kinds, kindOut{l.Kind, l.Count, l.Title})
+	}
+	for i, t := range a.FirstSteps {
+		out.FirstSteps[i].Ways = []wayOut{{today.KindOf(t.Kind).Button, firstStepLines[t.Kind]}}
+	}
+	return out
+}
+
+func showSummary(p *paper, a *today.Agenda) {
+	gap := ""
+	heading := func(title string, rows int) {
+		if rows > 0 {
+			p.f("%s%s:\n", gap, title)
+			gap = "\n"
+		}
+	}
+	if a.TotalTasks+a.Urgent+len(a.FirstSteps) == 0 {
+		p.f("You have no tasks today.\n")
+	}
+	heading("Today", len(a.First))
+	showTasks(p, a.First)
+	if a.Urgent > len(a.First) {
+		p.f("View all %d for today: %s\n", a.Urgent, words("today --urgent"))
+	}
+	heading("Your tasks", len(a.Lines))
+	for _, l := range a.Lines {
+		showKind(p, a, l)
+	}
+	heading("Get started", len(a.FirstSteps))
+	for _, t := range a.FirstSteps {
+		showTasks(p, []marketplace.Task{t})
+		p.f("    %s: %s\n", today.KindOf(t.Kind).Button, line(cmp.Or(firstStepLines[t.Kind], a.RecoveryFile)))
+		p.f("    Skip: %s\n", words("today --skip", string(t.Kind)))
+	}
+	heading("Journeys (settlectl gaps)", len(a.Journeys))
+	showTasks(p, a.Journeys)
+}
+
+// showKind prints a line of the summary, or the tasks behind it if there are few.
+func showKind(p *paper, a *today.Agenda, l today.Line) {
+	tasks := slices.DeleteFunc(slices.Clone(a.Tasks), func(t marketplace.Task) bool { return t.Kind != l.Kind })
+	switch {
+	case l.Only != nil:
+		showTasks(p, []marketplace.Task{*l.Only})
+	case a.TotalTasks <= fewTasks && len(tasks) == l.Count:
+		showTasks(p, slices.DeleteFunc(tasks, func(t marketplace.Task) bool {
+			return slices.ContainsFunc(a.First, func(shown marketplace.Task) bool {
+				return shown.Kind == t.Kind && shown.About == t.About && shown.Due == t.Due && !t.About.IsZero()
+			})
+		}))
+	default:
+		p.f("%s: %s\n", l.Title, words("today --kind", string(l.Kind)))
+	}
 }
 
 // sortedKeys returns the keys of a map in order.

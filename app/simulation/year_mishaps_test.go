@@ -118,7 +118,7 @@ func (y *year) setBack(c *computer) {
 	}
 	y.do(c, marketplace.AcceptBooking{Booking: second})
 	y.share(c)
-	if task := y.mustRead(c, marketplace.TaskWrittenAgain); !strings.Contains(task.Detail, "no longer fit") {
+	if task := y.mustRead(c, marketplace.TaskWrittenAgain); !strings.Contains(task.Detail, "could not be applied") {
 		y.Errorf("nothing is said of the second yes for one bed: %s", task.Detail)
 	}
 }

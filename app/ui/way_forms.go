@@ -72,7 +72,7 @@ func formFor(desk Desk, c marketplace.Command) (ActForm, bool) {
 func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
 	return ActForm{
-		Title: "They have a bed elsewhere", Verb: "It is taken care of", Toast: doneToast(c), Fields: []*xwidget.Field{field},
+		Title: "They have a bed elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field},
 		Body: "In a hotel, say, or with family. Settle stops asking about these nights and does not count them. It still tells you of any others.",
 		Command: func() marketplace.Command {
 			var ok bool

@@ -87,7 +87,8 @@ func TestTwoComputersOneArrival(t *testing.T) {
 	change(founder, "LGW", marketplace.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 080", Phone: "+44 7700 900101", Reference: "A-17"})
 	change(other, "LGW", marketplace.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 082", Phone: "+44 7700 900101", Reference: "A-17"})
 	even(t, founder, other)
-	want := "Ann Lee and you both changed Adaeze Nwosu-Hill: flight. Your computers were apart. Their change came later, so it stands: see whether it is right."
+	want := "You and Ann Lee both changed the details for Adaeze Nwosu-Hill: flight. " +
+		"The computers were not connected at the time. Their change was later, so it replaced yours. Check that it is correct."
 	if got := told(founder); len(got) != 1 || got[0] != want || len(told(other)) > 0 {
 		t.Errorf("they read %q and %q", got, told(other))
 	}

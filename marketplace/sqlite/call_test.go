@@ -132,7 +132,7 @@ var callings = map[string]func(*calling){
 		for room := range 3 {
 			p.do(p.host, m.DeclineBooking{Booking: p.request(room).Booking})
 		}
-		p.reads(p.founder, "No reserve is left")
+		p.reads(p.founder, "no reserve rooms left")
 		p.do(p.lead, p.reads(p.lead, "Next best: Quiet double room")[0].Do)
 		p.stands(p.host, "0 declined, 1 declined, 2 declined, 3 requested")
 		p.do(p.host, m.DeclineBooking{Booking: p.request(3).Booking})
@@ -194,7 +194,7 @@ var callings = map[string]func(*calling){
 		p.meet()
 		p.do(p.host, m.AcceptBooking{Booking: won})
 		p.stands(p.host, "0 withdrawn, 1 requested")
-		p.reads(p.lead, "The room for Adaeze Nwosu went to somebody else")
+		p.reads(p.lead, "The room for Adaeze Nwosu has gone to someone else")
 	},
 	"a reserve that is asked for somebody else is left to them": func(p *calling) {
 		p.do(p.founder, m.RequestBooking{Room: p.rooms[1], Arrivals: []m.ID{arrival(p.t, p.founder, p.c, "RA2")}, Dates: p.dates})

@@ -192,7 +192,7 @@ var journeys = map[string]func(*plan){
 		offer := p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
 		p.do(p.host, m.AnswerPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: p.guest}), Accept: true})
 		p.day(7)
-		p.do(p.host, p.reads(p.host, "Were you in touch with Adaeze")[3].Do)
+		p.do(p.host, p.reads(p.host, "Have you been in touch with Adaeze")[3].Do)
 		p.lacks(p.lead)
 		p.day(10)
 		p.lacks(p.lead, m.WantContact)
@@ -202,7 +202,7 @@ var journeys = map[string]func(*plan){
 		p.day(39)
 		p.lacks(p.lead)
 		p.day(85)
-		p.do(p.host, p.reads(p.host, "twelve weeks with Adaeze")[1].Do)
+		p.do(p.host, p.reads(p.host, "12 weeks as a buddy for Adaeze")[1].Do)
 		p.equal(p.tasksOf(p.host, m.TaskKeepInTouch), 0)
 	},
 	"a next home counts when it begins in time and no guarantor has refused": func(p *plan) {

@@ -117,7 +117,7 @@ var plans = map[string]func(*plan){
 		p.do(p.host, m.MarkNoShow{Booking: p.booking})
 		p.do(p.host, m.MarkArrived{Booking: p.booking, On: p.dates.From + 1})
 		p.equal(p.stay(p.host).Gap.Label(), "Staying, not booked")
-		again := p.do(p.lead, p.reads(p.lead, "the booking had ended")[0].Do)
+		again := p.do(p.lead, p.reads(p.lead, "the booking has ended")[0].Do)
 		p.do(p.host, m.AcceptBooking{Booking: again})
 		p.do(p.lead, m.ConfirmBooking{Booking: again})
 		p.do(p.lead, m.MarkArrived{Booking: again})
@@ -130,7 +130,7 @@ var plans = map[string]func(*plan){
 		p.equal(p.lift().Lands, p.page(p.lead).At)
 		p.do(p.lead, p.reads(p.lead, "Propose the new dates")[0].Do)
 		p.do(p.host, m.AnswerChange{Booking: p.booking})
-		p.equal(p.reads(p.lead, "its host said no")[0].Label, "Find a room")
+		p.equal(p.reads(p.lead, "not available for the new dates")[0].Label, "Find a room")
 	},
 	"a hotel covers its own nights alone": func(p *plan) {
 		p.do(p.host, m.CancelBooking{Booking: p.booking})
@@ -150,7 +150,7 @@ var plans = map[string]func(*plan){
 	},
 	"a later flight takes bed and driver along": func(p *plan) {
 		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 86400 })
-		ways := p.reads(p.lead, "lands on 8 December 2026, and the bed is from 7")
+		ways := p.reads(p.lead, "arrives on 8 December 2026, but their bed is booked from 7")
 		p.do(p.lead, ways[0].Do)
 		p.do(p.lead, ways[len(ways)-1].Do)
 		p.equal(p.lift().Note, "Two suitcases")
@@ -161,7 +161,7 @@ var plans = map[string]func(*plan){
 		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
 		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapPickup})
 		p.do(p.lead, p.reads(p.lead, "who is not needed")[0].Do)
-		p.reads(p.host, "is called off")
+		p.reads(p.host, "has been cancelled")
 	},
 	"a driver reads the flight that came later": func(p *plan) {
 		p.change(p.lead, func(a *m.ArrivalSeen) {
@@ -188,8 +188,8 @@ var plans = map[string]func(*plan){
 		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: p.dates.To + 7}})
 		p.do(p.host, m.AcceptBooking{Booking: p.booking})
 		p.c.now = p.c.now.AddDate(0, 0, 1)
-		p.reads(p.founder, "waits for the computer")
-		p.do(p.host, p.reads(p.host, "waits for the computer")[0].Do)
+		p.reads(p.founder, "is waiting for the computer")
+		p.do(p.host, p.reads(p.host, "is waiting for the computer")[0].Do)
 		p.equal(p.stay(p.lead).State, m.StateAccepted)
 	},
 	"a lead who moves reads no more what they wrote": func(p *plan) {
@@ -210,7 +210,7 @@ var plans = map[string]func(*plan){
 		p.c.now = p.c.now.Add(time.Minute)
 		p.do(p.lead, m.NoteStay{Room: p.room, Arrivals: []m.ID{arrival(p.t, p.lead, p.c, "RXX")}, Nights: night})
 		p.reads(p.lead, "Adaeze Nwosu: Siân Rees noted")
-		p.reads(p.host, "are both noted for 1 November")
+		p.reads(p.host, "” on 1 November")
 		p.equal(sure(p.founder.Today(p.t.Context())).NightsMonth, 1)
 	},
 	"a guest is noted in two rooms": func(p *plan) {
@@ -218,7 +218,7 @@ var plans = map[string]func(*plan){
 		other := live(p.t, p.founder, p.c, 1)
 		p.do(p.host, m.MarkArrived{Booking: p.booking, On: p.dates.From})
 		p.do(p.lead, m.NoteStay{Room: other, Arrivals: []m.ID{p.guest}, Nights: m.Range{From: p.dates.From + 3, To: p.dates.From + 5}})
-		p.do(p.lead, p.reads(p.lead, "noted in two rooms")[0].Do)
+		p.do(p.lead, p.reads(p.lead, "recorded in two rooms")[0].Do)
 		p.equal(sure(p.founder.Today(p.t.Context())).NightsMonth, 5)
 	},
 	"a buddy has a place again twelve weeks on": func(p *plan) {
@@ -246,7 +246,7 @@ var plans = map[string]func(*plan){
 		p.meet()
 		p.equal(sure(p.lead.CountArrivals(p.t.Context(), m.ArrivalFilter{})), 4)
 		p.equal(sure(p.lead.CountRooms(p.t.Context(), m.RoomFilter{HostOrg: "RXX", State: new(m.RoomLive)})), 2)
-		p.do(p.lead, p.reads(p.lead, "are both booked for Annexe")[0].Do)
+		p.do(p.lead, p.reads(p.lead, "are both booked into “Annexe")[0].Do)
 	},
 }
 

@@ -142,11 +142,14 @@ func gapsOf(ctx context.Context, q querier, arrival int64) (all []marketplace.Ga
 
 const gapColumns = "g.kind, g.cause, g.about, g.starts, g.ends, g.every, g.holds, g.held, g.shows, g.shown"
 
-func scanGap(scan scanner, more ...any) (g marketplace.Gap, err error) {
-	err = scan(append([]any{
-		&g.Kind, &g.Cause, &g.About, &g.Nights.From, &g.Nights.To, &g.All, &g.Holds.From, &g.Holds.Until, &g.Shows.From, &g.Shows.Until,
-	}, more...)...)
+func scanGap(scan scanner) (g marketplace.Gap, err error) {
+	err = scan(gapFields(&g)...)
 	return g, err
+}
+
+// gapFields is where gapColumns go.
+func gapFields(g *marketplace.Gap) []any {
+	return []any{&g.Kind, &g.Cause, &g.About, &g.Nights.From, &g.Nights.To, &g.All, &g.Holds.From, &g.Holds.Until, &g.Shows.From, &g.Shows.Until}
 }
 
 // plannedArrival reads the fields of an arrival that its gaps depend on, and its row id, which is zero if there is none.

@@ -284,3 +284,11 @@ func packNumbers(p []byte, numbers ...int64) []byte {
 func packText(p []byte, text string) []byte {
 	return append(binary.AppendUvarint(p, uint64(len(text))), text...)
 }
+
+// oldestCheck returns the column rtr_on of a booking.
+func oldestCheck(r *marketplace.Room, b *marketplace.Booking) any {
+	if !r.NeedsRightToRent(b) {
+		return nil
+	}
+	return b.OldestCheck()
+}

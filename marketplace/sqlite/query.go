@@ -278,3 +278,19 @@ func (a *asking) actsFor(org string) bool {
 func notHere(what string) error {
 	return marketplace.Errorf(marketplace.NotFound, "This %s is not here (yet). Look at the list again.", what)
 }
+
+// day is a day in the seconds of an Instant.
+const day = 86400
+
+// collect returns a value for each row of a query. columns says where in the value each column goes.
+func collect[T any](ctx context.Context, q querier, query string, args []any, columns func(*T) []any) (all []T, err error) {
+	var row T
+	into := columns(&row)
+	err = q.each(ctx, query, args, func(scan scanner) error {
+		row = *new(T)
+		err := scan(into...)
+		all = append(all, row)
+		return err
+	})
+	return all, err
+}

@@ -455,3 +455,43 @@ func (a *asking) fillSteps(ctx context.Context, d *marketplace.BookingDetail) er
 	}
 	return nil
 }
+
+// booking folds a booking with its room, and opens its right to rent checks.
+func (a *asking) booking(ctx context.Context, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+	room, err := roomOfBooking(ctx, a.querier, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	f, err := a.fold(ctx, room, marketplace.AggregateRoom)
+	if err != nil {
+		return nil, nil, err
+	}
+	if f.room == nil {
+		return nil, nil, notHere("booking")
+	}
+	b, ok := f.room.BookingByID(id)
+	if !ok {
+		return nil, nil, notHere("booking")
+	}
+	return f.room, b, b.OpenChecks(func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+		return a.s.opened(ctx, a.querier, ref)
+	})
+}
+
+// addressKnown reports whether the guest's side can read where a booking is.
+func (a *asking) addressKnown(ctx context.Context, booking marketplace.ID) (bool, error) {
+	room, err := roomOfBooking(ctx, a.querier, booking)
+	if err != nil {
+		return false, err
+	}
+	f, err := a.fold(ctx, room, marketplace.AggregateRoom)
+	if err != nil || f.room == nil {
+		return true, err
+	}
+	b, ok := f.room.BookingByID(booking)
+	if !ok || f.room.Facts.Home.IsZero() {
+		return true, nil
+	}
+	shared, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted, b.WayIn})
+	return shared[marketplace.FieldAddress] != "", err
+}

@@ -96,7 +96,7 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	task := onlyTask(t, s)
 	expect.Equal(t, task.Kind, marketplace.TaskAnswerRequest)
 	expect.Equal(t, task.About, b)
-	expect.Equal(t, task.Title, "Adaeze Nwosu asks for your room from 7 December 2026 to 4 January 2027")
+	expect.Equal(t, task.Title, "Adaeze Nwosu would like to stay in your room from 7 December 2026 to 4 January 2027")
 	expect.NotEqual(t, task.Due, 0)
 	expect.Equal(t, task.Overdue, false)
 	do(t, s, marketplace.AcceptBooking{Booking: b})

@@ -124,3 +124,36 @@ func (s *Store) Turns(ctx context.Context, bookings []marketplace.ID) (map[marke
 	})
 	return turns, err
 }
+
+// KeptBy returns the rooms and offers in use that a device keeps, as the command that takes them over.
+func (s *Store) KeptBy(ctx context.Context, device marketplace.DeviceID) (kept marketplace.TakeKept, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		all, err := a.keptBy(ctx, []marketplace.DeviceID{device})
+		if len(all) > 0 {
+			kept = all[0]
+		}
+		return err
+	})
+	return kept, err
+}
+
+func (a *asking) keptBy(ctx context.Context, devices []marketplace.DeviceID) (all []marketplace.TakeKept, err error) {
+	const kept = `keeper IN (SELECT unhex(value) FROM json_each(?1))`
+	err = a.each(ctx, `SELECT keeper, id, 1 FROM room WHERE state <> ?2 AND `+kept+` UNION ALL SELECT keeper, id, 0 FROM offer WHERE state <> ?3 AND `+kept+` ORDER BY 1, 2`,
+		[]any{list(devices), marketplace.RoomRetired, marketplace.OfferClosed}, func(scan scanner) error {
+			var keeper marketplace.DeviceID
+			var id marketplace.ID
+			var room bool
+			err := scan(&keeper, &id, &room)
+			if len(all) == 0 || all[len(all)-1].Device != keeper {
+				all = append(all, marketplace.TakeKept{Device: keeper})
+			}
+			if k := &all[len(all)-1]; room {
+				k.Rooms = append(k.Rooms, id)
+			} else {
+				k.Offers = append(k.Offers, id)
+			}
+			return err
+		})
+	return all, err
+}

@@ -262,7 +262,7 @@ func TestManyListingsAreOneTask(t *testing.T) {
 	task := onlyTask(t, s)
 	expect.Equal(t, task.Kind, marketplace.TaskCompleteRoom)
 	expect.Equal(t, task.About.IsZero(), true)
-	expect.Equal(t, task.Title, "6 rooms of your organisation still need some answers")
+	expect.Equal(t, task.Title, "6 room listings are incomplete")
 	c.now = c.now.AddDate(0, 7, 0)
 	kinds := taskKinds(t, s)
 	if !slices.Equal(kinds, []marketplace.TaskKind{marketplace.TaskReconfirm, marketplace.TaskCompleteRoom}) {

@@ -2,264 +2,50 @@ package sqlite
 
 import (
 	"context"
-	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
 )
 
-// noticeShownFor is how long a notice that needs no action is shown.
-const noticeShownFor = 14 * day
-
-// systemTasks returns the tasks about this device and, for registrars and coordinators, about membership.
-func (a *asking) systemTasks(ctx context.Context) ([]task, error) {
-	gathers := []func(context.Context) ([]task, error){a.clockTasks, a.writtenAgainTasks, a.takenTasks}
-	if a.me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
-		gathers = append(gathers, a.admissionTasks, a.undatedRemovalTasks, a.registrarTasks, a.voidActTasks, a.outsiderTasks, a.callTasks, a.goneKeeperTasks, a.nodeTasks)
-	}
-	var all []task
-	for _, gather := range gathers {
-		more, err := gather(ctx)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, more...)
-	}
-	return all, nil
-}
-
-// admissionTasks are invitations that were used twice, and uses of the recovery file.
-func (a *asking) admissionTasks(ctx context.Context) ([]task, error) {
-	var all []task
-	for i := range a.sys.Invitations {
-		invitation := &a.sys.Invitations[i]
-		if invitation.StateAt(a.now) != marketplace.InvitationUsedTwice {
-			continue
-		}
-		name, err := a.person(ctx, invitation.Person)
-		if err != nil {
-			return nil, err
-		}
-		var digits []string
-		for _, id := range invitation.Uses {
-			digits = append(digits, id.String()[:4])
-		}
-		all = append(all, task{
-			kind: marketplace.TaskChooseInvitee, about: invitation.ID(),
-			title: fmt.Sprintf("Two computers used the invitation of %s", orElse(name, "somebody")),
-			detail: fmt.Sprintf("Neither takes part until you choose. Ask by telephone which digits theirs begins with under Sharing: %s. The others are removed.",
-				strings.Join(digits, " or ")),
-		})
-	}
-	for _, r := range a.sys.Recovered() {
-		name, err := a.person(ctx, r.Person)
-		if err != nil {
-			return nil, err
-		}
-		if r.At+noticeShownFor > a.now {
-			all = append(all, task{
-				kind: marketplace.TaskRecovered, about: r.Person, title: fmt.Sprintf("%s was made a registrar by the recovery file", orElse(name, "Somebody")),
-				detail: fmt.Sprintf("That was on %s. If nobody of you did it, somebody else has the file: take the role away again.", r.At),
-			})
-		}
-	}
-	return all, nil
-}
-
-// undatedRemovalTasks finds removals that void stored work of a lost device, because an older version wrote them without a date.
-func (a *asking) undatedRemovalTasks(ctx context.Context) ([]task, error) {
-	var all []task
-	for _, r := range a.sys.Undated() {
-		var here uint64
-		if _, err := one(ctx, a, "SELECT seq FROM device WHERE key = ?", []any{r.Device}, &here); err != nil {
-			return nil, err
-		}
-		if here <= r.LastGood {
-			continue
-		}
-		name, err := a.person(ctx, a.sys.Devices[r.Device].Person)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, task{
-			kind: marketplace.TaskDateRemoval, about: a.sys.Devices[r.Device].Person,
-			title: fmt.Sprintf("Removing a computer of %s left out %d of its changes", orElse(name, "somebody"), here-r.LastGood),
-			detail: fmt.Sprintf("Others had them, and whoever removed it did not. If they were made before %s, remove the computer %s once more, or date it under People: then what others had by then counts.",
-				r.At, r.Device.String()[:8]),
-		})
-	}
-	return all, nil
-}
-
-// registrarTasks asks for a second registrar, and reports when somebody else removed a registrar's device.
-func (a *asking) registrarTasks(ctx context.Context) ([]task, error) {
-	var all []task
-	greeted, err := readNote[marketplace.ClockOff](ctx, a, settingClock) // a rehearsal that was never connected needs none
-	if err != nil {
-		return nil, err
-	}
-	if a.sys.Registrars() == 1 && a.me.Roles.Has(marketplace.RoleRegistrar) && (!a.sys.Rehearsal || greeted.At > 0) {
-		all = append(all, task{
-			kind: marketplace.TaskSecondRegistrar, title: "Name a second registrar",
-			detail: "You are the only one, so everything hangs on your computer and the recovery file. Give a colleague the role, or invite one.",
-			ways:   []marketplace.Way{{Label: "Invite a registrar", Do: marketplace.InvitePerson{Roles: marketplace.RoleRegistrar}, Open: true}},
-		})
-	}
-	for _, r := range a.sys.Removals() {
-		_, was := a.sys.StandingOf(marketplace.Ref{Device: r.Device, Seq: r.LastGood})
-		if !was.Roles.Has(marketplace.RoleRegistrar) || r.At+noticeShownFor < a.now || r.Ref.Device == a.self || r.Ref.Device == r.Device {
-			continue
-		}
-		names, err := a.owners(ctx, r.Device, r.Ref.Device)
-		if err != nil {
-			return nil, err
-		}
-		how := fmt.Sprintf("with the computer %s of %s. If that one is in the wrong hands, remove it as of the day on which it went: that undoes all it did since.", digitsOf(r.Ref.Device), names[1])
-		if by := a.sys.Devices[r.Ref.Device]; by != nil && by.Root && by.Revoked {
-			how = "with the recovery file. If nobody of you did it, somebody else has the file."
-		}
-		all = append(all, task{
-			kind: marketplace.TaskRegistrarRemoved, about: was.Person,
-			title: fmt.Sprintf("A computer of %s, a registrar, was removed", names[0]), detail: fmt.Sprintf("That was done on %s %s", r.At, how),
-		})
-	}
-	return all, nil
-}
-
-// owners returns the names of the people whose computers these are.
-func (a *asking) owners(ctx context.Context, devices ...marketplace.DeviceID) ([]string, error) {
-	var names []string
-	for _, id := range devices {
-		name, err := a.person(ctx, a.ownerOf(id))
-		if err != nil {
-			return nil, err
-		}
-		names = append(names, orElse(name, "somebody"))
-	}
-	return names, nil
-}
-
-func (a *asking) ownerOf(id marketplace.DeviceID) marketplace.ID {
-	if d := a.sys.Devices[id]; d != nil {
-		return d.Person
-	}
-	return marketplace.ID{}
-}
-
-// digitsOf returns the short device id that users see.
-func digitsOf(id marketplace.DeviceID) string { return id.String()[:8] }
-
-// nodeSilence is how long a node can be unreachable before registrars get a task.
-const nodeSilence = 2 * day
-
-// nodeTasks finds known nodes that do not answer and have been inactive for nodeSilence.
-func (a *asking) nodeTasks(ctx context.Context) ([]task, error) {
-	silent, err := readNote[[]oplog.DeviceID](ctx, a, settingSilent)
-	if err != nil {
-		return nil, err
-	}
-	var all []task
-	for _, node := range silent.What {
-		id := marketplace.DeviceID(node)
-		heard, _, err := a.lastActive(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		if _, member := a.sys.ActorOf(id); !member || silent.at() < heard+nodeSilence {
-			continue
-		}
-		names, err := a.owners(ctx, id)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, task{
-			kind: marketplace.TaskNodeSilent, about: a.ownerOf(id), title: fmt.Sprintf("The always-on computer of %s does not answer", names[0]),
-			detail: fmt.Sprintf("It was last heard of here on %s. Ask who looks after it. If it is gone for good, remove the computer %s and invite a new one.", heard, digitsOf(id)),
-		})
-	}
-	return all, nil
-}
-
-func (a *asking) clockTasks(ctx context.Context) ([]task, error) {
-	off, err := a.clockOff(ctx)
-	if off.Ahead == 0 {
-		return nil, err
-	}
-	return []task{{
-		kind: marketplace.TaskClock, title: strings.TrimSuffix(off.Sentence(), "."),
-		detail: fmt.Sprintf("It says that it is %s, and deadlines here go by it. Settle compares again when it next connects.", a.now),
-	}}, err
-}
-
-// writtenAgainTasks reports the result of a reissue.
-func (a *asking) writtenAgainTasks(ctx context.Context) ([]task, error) {
-	n, err := readNote[reissueResult](ctx, a, settingAgain)
-	if n.at()+noticeShownFor < a.now || !n.What.SetBack && n.What.Left == 0 {
-		return nil, err
-	}
-	title := "Not all work could be written again"
-	if n.What.SetBack {
-		title = "This computer's data were set back or copied"
-	}
-	return []task{{kind: marketplace.TaskWrittenAgain, title: title, detail: fmt.Sprintf("Settle found that on %s. %s", n.at(), n.What.sentences())}}, err
-}
-
-// WrittenAgain describes, for the user, the result of the last GiveWay or reissue of another device's work.
-func (s *Store) WrittenAgain(ctx context.Context) (said string, err error) {
-	err = s.readers.look(ctx, func(q querier) error {
-		n, err := readNote[reissueResult](ctx, q, settingAgain)
-		said = n.What.sentences()
+// readComputer reads what this device has observed about itself and its peers.
+func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err error) {
+	c := &rows.Computer
+	if c.Clock, err = a.clockOff(ctx); err != nil {
 		return err
-	})
-	return said, err
-}
-
-func (r reissueResult) sentences() string {
-	var said []string
-	if r.SetBack {
-		said = append(said, "What the others had from this computer is back, and it goes on under a new key.")
 	}
-	if r.Again > 0 {
-		said = append(said, numbered(r.Again, "change was", "changes were")+" written again.")
-	}
-	if r.Left > 0 {
-		said = append(said, fmt.Sprintf("%s, about %s: look there, and tell whom it concerns.", numbered(r.Left, "change no longer fits", "changes no longer fit"), strings.Join(r.About, ", ")))
-	}
-	if r.SetBack {
-		said = append(said, "If nobody restored or copied anything, tell your registrar.")
-	}
-	return strings.Join(said, " ")
-}
-
-// topics says what entries are about, by the first word of their kinds.
-var topics = map[string]string{
-	"room": "rooms", "home": "homes", "booking": "bookings", "change": "bookings", "keeper": "nights in a calendar", "arrival": "arrivals",
-	"offer": "offers", "pairing": "welcomes", "letter": "messages", "member": "who takes part",
-	"words": "paragraphs of the pack", "journey": "steps of the journey",
-}
-
-// withTopic adds what an entry of a kind is about, once.
-func withTopic(about []string, kind string) []string {
-	first, _, _ := strings.Cut(kind, ".")
-	if topic := orElse(topics[first], "other records"); !slices.Contains(about, topic) {
-		return append(about, topic)
-	}
-	return about
-}
-
-// takenTasks finds entries that a fork removed at least a day ago and that nobody has reissued.
-func (a *asking) takenTasks(ctx context.Context) ([]task, error) {
-	devices, err := a.devices(ctx, `SELECT key FROM device WHERE id IN (SELECT device FROM taken WHERE at <= ?) ORDER BY key`, a.now-day)
+	compared, err := readNote[marketplace.ClockOff](ctx, a, settingClock)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	var all []task
-	for _, id := range devices {
-		if !a.sys.AnswersFor(a.me, id) {
-			continue
+	again, err := readNote[taskrows.Reissue](ctx, a, settingAgain)
+	if err != nil {
+		return err
+	}
+	c.Connected, c.Reissue, c.ReissuedAt = compared.At > 0, again.What, again.at()
+	if c.SetAside, err = a.setAside(ctx); err != nil {
+		return err
+	}
+	silent, err := readNote[[]oplog.DeviceID](ctx, a, settingSilent)
+	for _, node := range silent.What {
+		s := taskrows.Silence{Device: marketplace.DeviceID(node), Tried: silent.at()}
+		if s.Heard, _, err = a.lastActive(ctx, s.Device); err != nil {
+			return err
 		}
+		c.Silent = append(c.Silent, s)
+	}
+	return err
+}
+
+// setAside returns the entries that a fork removed at least a day ago and that nobody has reissued.
+func (a *asking) setAside(ctx context.Context) (all []taskrows.SetAside, err error) {
+	devices, err := a.devices(ctx, `SELECT key FROM device WHERE id IN (SELECT device FROM taken WHERE at <= ?) ORDER BY key`, a.now-day)
+	for _, id := range devices {
 		taken, err := takenOf(ctx, a.querier, a.sys, id)
 		if err != nil {
 			return nil, err
@@ -267,22 +53,120 @@ func (a *asking) takenTasks(ctx context.Context) ([]task, error) {
 		if len(taken) == 0 {
 			continue
 		}
-		names, err := a.owners(ctx, id)
+		s := taskrows.SetAside{Device: id, Entries: len(taken), Since: taken[0].entry.Clock.Instant()}
+		for _, e := range taken {
+			s.About = withTopic(s.About, e.entry.Kind)
+		}
+		all = append(all, s)
+	}
+	return all, err
+}
+
+// readMembers reads what removed devices have left behind.
+func (a *asking) readMembers(ctx context.Context, rows *taskrows.Rows) (err error) {
+	if !a.me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
+		return nil
+	}
+	m := &rows.Members
+	m.Stored = map[marketplace.DeviceID]uint64{}
+	for _, r := range a.sys.Undated() {
+		var seq uint64
+		if _, err := one(ctx, a, "SELECT seq FROM device WHERE key = ?", []any{r.Device}, &seq); err != nil {
+			return err
+		}
+		m.Stored[r.Device] = seq
+	}
+	if m.Void, err = a.voidEntries(ctx); err != nil {
+		return err
+	}
+	if m.Outsiders, err = a.outsiders(ctx); err != nil {
+		return err
+	}
+	if len(a.sys.Removals()) > 0 {
+		if m.Callers, err = a.calls(ctx); err != nil {
+			return err
+		}
+	}
+	gone := slices.DeleteFunc(a.sys.Known(), func(id marketplace.DeviceID) bool { return admissionOf(a.sys, id) != AdmissionRevoked })
+	if len(gone) > 0 {
+		m.Kept, err = a.keptBy(ctx, gone)
+	}
+	return err
+}
+
+// voidEntries returns a lost device's recent entries about membership that witnesses held but its remover did not.
+// Membership never depends on a witness, so they are void.
+func (a *asking) voidEntries(ctx context.Context) (all []taskrows.VoidEntry, err error) {
+	void, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT id FROM aggregate WHERE subject = ?)
+		AND outcome <> {outcome: applied} AND why = 'revoked' AND (clock >> 16) / 1000 >= ?`, a.sys.ID, a.now-taskrows.LeftOutDays*day)
+	for _, e := range void {
+		v := taskrows.VoidEntry{Entry: e.entry}
+		switch f := v.Fact.(type) {
+		case *marketplace.MemberInvited:
+			v.Invitee, err = a.invitee(ctx, v.Entry)
+		case *marketplace.MemberRevokedV2:
+			v.LastGood, err = heldBy(ctx, a.querier, f.Device, v.Clock.Instant())
+		}
 		if err != nil {
 			return nil, err
 		}
-		var about []string
-		for _, e := range taken {
-			about = withTopic(about, e.entry.Kind)
+		all = append(all, v)
+	}
+	return all, err
+}
+
+// invitee returns the invited person's name, even if the invitation is void.
+func (a *asking) invitee(ctx context.Context, e *marketplace.Entry) (string, error) {
+	if f, ok := e.Fact.(*marketplace.MemberInvited); ok && !f.Person.IsZero() {
+		return a.person(ctx, f.Person)
+	}
+	text, err := a.s.text(ctx, a.querier, e.Ref)
+	return text[marketplace.FieldName], err
+}
+
+// outsiders finds devices whose work has no effect, because their inviter was removed or another device was chosen
+// for their invitation.
+func (a *asking) outsiders(ctx context.Context) ([]taskrows.Outsider, error) {
+	devices, err := a.devices(ctx, `SELECT key FROM device WHERE (clock >> 16) / 1000 > ? AND (SELECT outcome FROM entry WHERE id = device.id << 40 | 1) <> 0
+		AND EXISTS (SELECT 1 FROM entry CROSS JOIN aggregate ON aggregate.id = entry.aggregate
+			WHERE entry.id BETWEEN device.id << 40 AND (device.id << 40 | device.seq) AND aggregate.kind <> {aggregate: system}) ORDER BY key`, a.now-taskrows.LeftOutDays*day)
+	if err != nil || len(devices) == 0 {
+		return nil, err
+	}
+	facts, err := rewrites(ctx, a.querier)
+	if err != nil {
+		return nil, err
+	}
+	var all []taskrows.Outsider
+	for _, id := range devices {
+		invitation, found, err := a.invitationOf(ctx, id)
+		if err != nil {
+			return nil, err
 		}
-		all = append(all, task{
-			kind: marketplace.TaskWriteAgain, about: a.ownerOf(id), title: fmt.Sprintf("%s by %s went missing", numbered(len(taken), "change", "changes"), names[0]),
-			detail: fmt.Sprintf("Two computers wrote with one key, so the work of both was set aside. This computer has kept what nobody wrote again: %s, from %s on. Make sure that it was their own work.",
-				strings.Join(about, ", "), taken[0].entry.Clock.Instant()),
-			ways: []marketplace.Way{{Label: "Write it again", Do: marketplace.WriteAgain{Device: id}}},
-		})
+		if !found || invitation.outcome != marketplace.Void && admissionOf(a.sys, id) != AdmissionRevoked ||
+			slices.ContainsFunc(facts, func(w *marketplace.LogRewritten) bool { return w.Device == id }) {
+			continue
+		}
+		name, err := a.invitee(ctx, invitation.entry)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, taskrows.Outsider{Device: id, Invitee: name})
 	}
 	return all, nil
+}
+
+// invitationOf returns the entry of the invitation that a device used.
+func (a *asking) invitationOf(ctx context.Context, id marketplace.DeviceID) (storedEntry, bool, error) {
+	ref, err := a.invitedBy(ctx, id)
+	if err != nil {
+		return storedEntry{}, false, err
+	}
+	row, err := entryRow(ctx, a.querier, ref)
+	if err != nil {
+		return storedEntry{}, false, err
+	}
+	return entryAt(ctx, a.querier, row)
 }
 
 // devices runs a query that selects device keys.
@@ -296,10 +180,20 @@ func (a *asking) devices(ctx context.Context, query string, args ...any) (all []
 	return all, err
 }
 
-// numbered returns a number with its noun.
-func numbered(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
+// readSetup reads how far a new system or member has got.
+func (a *asking) readSetup(ctx context.Context, rows *taskrows.Rows) error {
+	s := &rows.Setup
+	path := filepath.Join(a.s.dir, RecoveryName)
+	if _, err := os.Stat(path); err == nil && a.me.Device == a.self {
+		s.RecoveryFile = path
 	}
-	return fmt.Sprintf("%d %s", n, many)
+	var hidden string
+	_, err := one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room), EXISTS (SELECT 1 FROM booking),
+		EXISTS (SELECT 1 FROM arrival WHERE ?1 OR org IN (SELECT value FROM json_each(?2))),
+		EXISTS (SELECT 1 FROM room WHERE host = ?3), EXISTS (SELECT 1 FROM offer WHERE volunteer = ?3),
+		(SELECT group_concat(key, ' ') FROM setting WHERE ?4 AND instr(key, ?5) = 1 AND value <> '')`,
+		[]any{a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs().Orgs), a.me.Person, a.me.Device == a.self, today.HideSetting("")},
+		&s.Rooms, &s.Bookings, &s.Arrivals, &s.OwnRooms, &s.OwnOffers, &hidden)
+	s.Hidden = strings.Fields(hidden)
+	return err
 }

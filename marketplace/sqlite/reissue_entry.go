@@ -1,13 +1,17 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"slices"
+	"strings"
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/sqlite/db"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -27,14 +31,7 @@ type reissue struct {
 	degraded int            // reissued entries that lost part of their effect
 
 	cut  int
-	done reissueResult
-}
-
-// reissueResult is the result of a reissue.
-type reissueResult struct {
-	Again, Left int
-	About       []string // the topics of the entries counted in Left
-	SetBack     bool     // the local log gave way
+	done taskrows.Reissue
 }
 
 // newReissue starts a reissue of a device's entries. key opens what was sealed to that device.
@@ -334,4 +331,30 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 		return private[0], true, nil
 	}
 	return nil, false, nil
+}
+
+// topics says what entries are about, by the first word of their kinds.
+var topics = map[string]string{
+	"room": "rooms", "home": "homes", "booking": "bookings", "change": "bookings", "keeper": "nights in a calendar", "arrival": "arrivals",
+	"offer": "offers", "pairing": "welcomes", "letter": "messages", "member": "members",
+	"words": "pack text", "journey": "steps of the journey",
+}
+
+// withTopic adds what an entry of a kind is about, once.
+func withTopic(about []string, kind string) []string {
+	first, _, _ := strings.Cut(kind, ".")
+	if topic := cmp.Or(topics[first], "other records"); !slices.Contains(about, topic) {
+		return append(about, topic)
+	}
+	return about
+}
+
+// WrittenAgain describes, for the user, the result of the last GiveWay or reissue of another device's work.
+func (s *Store) WrittenAgain(ctx context.Context) (said string, err error) {
+	err = s.readers.look(ctx, func(q querier) error {
+		n, err := readNote[taskrows.Reissue](ctx, q, settingAgain)
+		said = today.DescribeReissue(n.What)
+		return err
+	})
+	return said, err
 }

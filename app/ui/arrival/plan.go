@@ -23,7 +23,7 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 		}
 	}
 	if len(missing) > 0 {
-		cards = append(cards, xwidget.NewTitledCard("What needs you", xwidget.Ruled(missing...)))
+		cards = append(cards, xwidget.NewTitledCard("Your tasks", xwidget.Ruled(missing...)))
 	}
 	cards = append(cards, s.steps())
 	for _, a := range d.Arranged {

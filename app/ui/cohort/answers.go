@@ -136,7 +136,7 @@ func (s *answers) open(c marketplace.CallRow) {
 	if !c.Booking.IsZero() {
 		acts.Add(s.closing("See the booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, c.Booking)) }))
 	}
-	acts.Add(s.closing("See the arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, c.Arrival)) }))
+	acts.Add(s.closing("View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, c.Arrival)) }))
 	if stops := cohort.Stops([]marketplace.CallRow{c}); len(stops) > 0 {
 		acts.Add(s.closing("Stop asking", func() { s.stop(c.Name, stops) }))
 	}

@@ -53,7 +53,7 @@ func (s *screen) open(l *cohort.Line) {
 			s.place()
 		}))
 	}
-	acts.Add(s.closing("See the arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, who)) }))
+	acts.Add(s.closing("View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, who)) }))
 	ui.Load(s.desk.Work(), &s.aside, func(context.Context) ([]cohort.Alternative, error) {
 		return p.Alternatives(l, marketplace.MaxAlternatives), nil
 	}, func(all []cohort.Alternative, _ error) {

@@ -70,12 +70,12 @@ func TestHomeSaysWhatNeedsThePersonAndLeadsThere(t *testing.T) {
 	s := home.New(desk, &data{today: busy()}, ui.To(ui.PageHome))
 	uitest.Shot(t, desk, "home", s)
 	said := texts(desk.Window().Content())
-	for _, want := range []string{"Good morning, Siân", "Release the nights of 7 December to 4 January?", "Saturday 21 November 2026 · 4 things need you"} {
+	for _, want := range []string{"Good morning, Siân", "Release the nights of 7 December to 4 January?", "Saturday 21 November 2026"} {
 		if !said[want] {
 			t.Errorf("it does not say %q", want)
 		}
 	}
-	uitest.Press(t, desk, "Answer")
+	uitest.Press(t, desk, "Answer request")
 	if want := ui.ToID(ui.PageBooking, marketplace.ID{4}); len(desk.Routes) != 1 || desk.Routes[0] != want {
 		t.Fatalf("went to %v, want %v", desk.Routes, want)
 	}
@@ -85,10 +85,10 @@ func TestACalmDayOffersTheNextUsefulThing(t *testing.T) {
 	desk := uitest.New(t)
 	s := home.New(desk, &data{}, ui.To(ui.PageHome))
 	uitest.Shot(t, desk, "home-calm", s)
-	if !texts(desk.Window().Content())["Nothing needs you today"] {
+	if !texts(desk.Window().Content())["You have no tasks today"] {
 		t.Fatal("it does not say that nothing waits")
 	}
-	uitest.Press(t, desk, "See the arrivals")
+	uitest.Press(t, desk, "View arrivals")
 	if len(desk.Routes) != 1 || desk.Routes[0] != ui.To(ui.PageArrivals) {
 		t.Fatalf("went to %v", desk.Routes)
 	}
@@ -129,7 +129,7 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 	expect.Equal(t, ok, true)
 	expect.Equal(t, c.Room, marketplace.ID{51})
 	expect.Equal(t, c.Instead, marketplace.ID{9})
-	uitest.Press(t, desk, "Settle it")
+	uitest.Press(t, desk, "Fix booking")
 	if desk.Routes[0] != ui.ToID(ui.PageBooking, marketplace.ID{9}) {
 		t.Errorf("went to %v", desk.Routes)
 	}

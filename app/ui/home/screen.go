@@ -2,46 +2,45 @@ package home
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
-// Data is what the page reads.
+// Data is what the page reads. It shows a summary if the data also has the store's Agenda method, and otherwise a
+// plain list.
 type Data interface {
 	Today(ctx context.Context) (marketplace.Today, error)
 	JourneyCounts(ctx context.Context) ([]marketplace.Task, error)
 	standing.ConflictData
 }
 
-// conflictsShown limits the conflicts shown in full, and roomsShown the alternatives for each.
-const (
-	conflictsShown = 3
-	roomsShown     = 3
-)
+type agendaData interface {
+	Agenda(ctx context.Context, q today.Query) (today.Agenda, error)
+}
 
 // pageData is what the page shows.
 type pageData struct {
-	marketplace.Today
+	today.Agenda
 	conflicts map[marketplace.ID]standing.Conflict
 }
 
 type screen struct {
-	desk           ui.Desk
-	data           Data
-	today, counted ui.Latest
+	desk   ui.Desk
+	data   Data
+	route  ui.Route
+	query  today.Query
+	latest ui.Latest
 
-	header       *xwidget.PageHeader
-	main         *fyne.Container
-	counts, page *fyne.Container
-	side         *fyne.Container
-	tiles        struct{ staying, arriving, free, nights *xwidget.StatTile }
+	header     *xwidget.PageHeader
+	body, page *fyne.Container
 }
 
 var (
@@ -49,16 +48,19 @@ var (
 	_ ui.Helper   = (*screen)(nil)
 )
 
-// New makes the page.
-func New(desk ui.Desk, data Data, _ ui.Route) ui.Screen { return &screen{desk: desk, data: data} }
+// New makes the summary. With the choice "tasks" it lists those of one kind, or "today" or "all", starting at "from".
+func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	return &screen{desk: desk, data: data, route: r, query: queryOf(r)}
+}
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader(greeting(s.desk.Now(), s.desk.Me().Name), s.date(), s.action())
-	s.main = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Looking what needs you…")))
-	s.side = s.figures()
-	s.counts = xwidget.VBox(0)
-	s.page = xwidget.NewPage(s.header, xwidget.MainAside(520, 260, look.PageGap, xwidget.VBox(look.PageGap, s.main, s.counts), s.side))
+	if !s.query.Summary {
+		s.header = xwidget.NewPageHeader("Tasks", s.date(), s.listActions()...)
+	}
+	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading your tasks…")))
+	s.page = xwidget.NewPage(s.header, s.body)
 	s.load()
 	return s.page
 }
@@ -67,29 +69,27 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) Reload(marketplace.Change) { s.load() }
 
 func (s *screen) load() {
-	ui.Load(s.desk.Work(), &s.today, s.read, func(t pageData, err error) {
-		if err != nil {
-			s.put(ui.Failure(err, s.load))
-			return
+	ui.Load(s.desk.Work(), &s.latest, s.read, func(d pageData, err error) {
+		switch {
+		case err != nil:
+			s.body.Objects[0] = ui.Failure(err, s.load)
+		case s.query.Summary:
+			s.body.Objects[0] = s.summary(d)
+		default:
+			s.body.Objects[0] = s.list(d)
 		}
-		s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date()+" · "+subtitle(t.Today))
-		s.tiles.staying.Set(look.Info, xwidget.FormatCount(t.StayingNow), "people, in your bookings")
-		s.tiles.arriving.Set(look.Info, xwidget.FormatCount(t.ArrivingIn7), "")
-		s.tiles.free.Set(look.Success, xwidget.FormatCount(t.FreeTonight), "not all take a single night")
-		s.tiles.nights.Set(look.Info, xwidget.FormatCount(t.NightsMonth), "slept, in the whole system")
-		s.put(s.tasks(t))
-		s.loadCounts()
+		s.page.Refresh()
 	})
 }
 
 // read loads the tasks and the details of the first conflicts. A conflict whose details fail to load is shown as a
 // plain task.
 func (s *screen) read(ctx context.Context) (d pageData, err error) {
-	if d.Today, err = s.data.Today(ctx); err != nil {
+	if d.Agenda, err = s.agenda(ctx); err != nil {
 		return d, err
 	}
 	d.conflicts = map[marketplace.ID]standing.Conflict{}
-	for _, t := range d.Tasks {
+	for _, t := range slices.Concat(d.First, d.Tasks) {
 		if t.Kind != marketplace.TaskConflict || len(d.conflicts) >= conflictsShown {
 			continue
 		}
@@ -100,9 +100,16 @@ func (s *screen) read(ctx context.Context) (d pageData, err error) {
 	return d, ctx.Err()
 }
 
-func (s *screen) put(o fyne.CanvasObject) {
-	s.main.Objects = []fyne.CanvasObject{o}
-	s.main.Refresh()
+func (s *screen) agenda(ctx context.Context) (a today.Agenda, err error) {
+	if data, ok := s.data.(agendaData); ok {
+		return data.Agenda(ctx, s.query)
+	}
+	if a.Today, err = s.data.Today(ctx); err != nil {
+		return a, err
+	}
+	a.First, a.Urgent = a.Tasks, len(a.Tasks)
+	a.Journeys, err = s.data.JourneyCounts(ctx)
+	return a, err
 }
 
 // date is today in everyday form: Saturday 21 November 2026.
@@ -131,17 +138,6 @@ func firstName(name string) string {
 	return name
 }
 
-// subtitle summarises the day in one line.
-func subtitle(t marketplace.Today) string {
-	switch t.TotalTasks {
-	case 0:
-		return "nothing needs you today"
-	case 1:
-		return "one thing needs you today"
-	}
-	return xwidget.FormatCount(t.TotalTasks) + " things need you"
-}
-
 // action returns the primary button for the user's role.
 func (s *screen) action() fyne.CanvasObject {
 	if s.desk.Me().Roles.Has(marketplace.RoleLead) {
@@ -150,19 +146,20 @@ func (s *screen) action() fyne.CanvasObject {
 	if s.desk.Me().Roles.Has(marketplace.RoleHost) {
 		return xwidget.NewButton(xwidget.Primary, "List a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) })
 	}
-	return xwidget.NewButton(xwidget.Primary, "Offer a welcome", func() { s.desk.Go(ui.To(ui.PageWelcome)) })
+	return xwidget.NewButton(xwidget.Primary, "Offer help", func() { s.desk.Go(ui.To(ui.PageWelcome)) })
 }
 
-// figures returns the four small tiles at the side; each opens what is behind it.
-func (s *screen) figures() *fyne.Container {
-	open := func(r ui.Route) func() { return func() { s.desk.Go(r) } }
-	s.tiles.staying = xwidget.NewStatTile(look.Info, "Staying now", "–", "", open(ui.To(ui.PageBookings).Set("state", "arrived")))
-	s.tiles.arriving = xwidget.NewStatTile(look.Info, "Arriving within 7 days", "–", "", open(ui.To(ui.PageArrivals).Set("within7", "yes")))
-	tonight := marketplace.DateOf(s.desk.Now())
-	s.tiles.free = xwidget.NewStatTile(look.Success, "Rooms free tonight", "–", "",
-		open(ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())))
-	y, m, _ := tonight.Time().Date()
-	s.tiles.nights = xwidget.NewStatTile(look.Info, "Nights this month", "–", "slept, in the whole system",
-		open(ui.To(ui.PageNights).Set("from", marketplace.NewDate(y, m, 1).String()).Set("to", marketplace.NewDate(y, m+1, 1).String())))
-	return xwidget.VBox(look.Space16, s.tiles.staying, s.tiles.arriving, s.tiles.free, s.tiles.nights)
+// Help says what the page is for.
+func (s *screen) Help() []ui.HelpSection {
+	return []ui.HelpSection{
+		{Heading: "Today", Body: "These tasks cannot wait, or are due by midday on the next weekday. Each person appears once. " +
+			"You also see who is arriving today."},
+		{Heading: "Your tasks", Body: "There is one line for each kind of task. Select its button to see the full list."},
+		{Heading: "Double bookings", Body: "A room can be booked twice if two computers are offline. Both sides see this here. " +
+			"The guest’s lead can request one of the suggested rooms."},
+		{Heading: "Late tasks", Body: "A late task has a red icon. A request expires if nobody answers it. " +
+			"Nights stay held until the host releases them."},
+		{Heading: "Figures", Body: "Select a figure to see the details. Only nights that someone has stayed are counted."},
+		{Heading: "Keyboard", Body: "Press Ctrl and K for a list of everything you can do. Press F1 for help."},
+	}
 }

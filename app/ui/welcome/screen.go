@@ -84,7 +84,7 @@ func (s *screen) leads() bool {
 func (s *screen) Content() fyne.CanvasObject {
 	action := xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Offer a welcome", s.offer)
 	if arrival := s.route.GetID("arrival"); !arrival.IsZero() && s.view == viewFind {
-		action = xwidget.NewIconButton(xwidget.Secondary, look.IconArrivals, "See the arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, arrival)) })
+		action = xwidget.NewIconButton(xwidget.Secondary, look.IconArrivals, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, arrival)) })
 	}
 	s.header = xwidget.NewPageHeader("Welcome", "", action)
 	s.tabs = xwidget.Flow(look.Space8)

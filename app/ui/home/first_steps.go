@@ -1,0 +1,63 @@
+package home
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+)
+
+var stepRoutes = map[marketplace.TaskKind]ui.Route{
+	today.StepCap:      ui.To(ui.PageCap),
+	today.StepInvite:   ui.To(ui.PagePeople).Set("add", marketplace.RoleLead.String()),
+	today.StepRooms:    ui.To(ui.PageImport).Set("what", "rooms"),
+	today.StepArrivals: ui.To(ui.PageImport).Set("what", "arrivals"),
+	today.StepListRoom: ui.To(ui.PageListRoom),
+	today.StepOffer:    ui.To(ui.PageOffer),
+}
+
+func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
+	for _, t := range summary.FirstSteps {
+		setting := today.HideSetting(t.Kind)
+		if s.desk.Setting(setting) != "" { // the store may not have saved it yet
+			continue
+		}
+		start := compactButton(xwidget.Secondary, today.KindOf(t.Kind).Button, func() {
+			switch t.Kind {
+			case today.StepRecovery:
+				s.showRecoveryFile(t.Title, summary.RecoveryFile)
+				return
+			case today.StepCap: // looking is enough
+				s.desk.SetSetting(setting, "seen")
+			}
+			s.desk.Go(stepRoutes[t.Kind])
+		})
+		skip := compactButton(xwidget.Quiet, "Skip", func() {
+			s.desk.SetSetting(setting, "skipped")
+			s.load()
+		})
+		rows = append(rows, taskRow(t, xwidget.Row(look.Space8, start, skip)))
+	}
+	return rows
+}
+
+func (s *screen) showRecoveryFile(title, file string) {
+	var dismiss func()
+	buttons := ui.KeepApart(s.desk.Window(), s.desk.Work(), file, func(moved string, err error) {
+		if dismiss(); err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		s.desk.Toast("The recovery file has been moved to "+moved+". Keep it away from this computer.", nil)
+		s.load()
+	})
+	advice := xwidget.NewText(xwidget.Body, "Anyone who has this file and your data can read everything. "+
+		"Move it to a USB stick, or print it and then delete "+file+".")
+	dismiss = s.desk.Dialog(title, xwidget.VBox(look.Space16, advice, buttons), ui.Verb{Text: "Close", Kind: xwidget.Secondary, Do: func() bool {
+		s.load()
+		return true
+	}})
+}

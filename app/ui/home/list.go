@@ -1,0 +1,74 @@
+package home
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+)
+
+// The lists beside those of one kind.
+const (
+	listToday = "today"
+	listAll   = "all"
+)
+
+// tasksAPage keeps a list quick to reload after each action.
+const tasksAPage = 20
+
+func listRoute(which string) ui.Route { return ui.To(ui.PageHome).Set("tasks", which) }
+
+func queryOf(r ui.Route) today.Query {
+	from, _ := strconv.ParseUint(r.Get("from"), 10, 30)
+	q := today.Query{Every: true, Offset: int(from), Limit: tasksAPage}
+	switch which := r.Get("tasks"); {
+	case which == listToday:
+		q.Urgent = true
+	case slices.Contains(today.Kinds(), marketplace.TaskKind(which)):
+		q.Kind = marketplace.TaskKind(which)
+	case which != listAll:
+		return today.Query{Summary: true, Journeys: true}
+	}
+	return q
+}
+
+func (s *screen) listActions() []fyne.CanvasObject {
+	actions := []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Back to Home", func() { s.desk.Go(ui.To(ui.PageHome)) })}
+	if s.query.Kind == marketplace.TaskPlaceArrival {
+		actions = append(actions, xwidget.NewButton(xwidget.Primary, "Place a cohort", func() { s.desk.Go(ui.To(ui.PageCohort)) }))
+	}
+	return actions
+}
+
+// list shows one page of tasks.
+func (s *screen) list(d pageData) fyne.CanvasObject {
+	from, to := s.query.Offset, s.query.Offset+len(d.Tasks)
+	title, subtitle := today.KindOf(s.query.Kind).Headline(d.TotalTasks), s.date()
+	if s.query.Urgent {
+		title += " for today"
+	}
+	rows := s.taskRows(d, d.Tasks)
+	if len(rows) == 0 {
+		rows = append(rows, xwidget.NewText(xwidget.Body, "There are no tasks left on this page."))
+	} else if len(rows) < d.TotalTasks {
+		subtitle = fmt.Sprintf("Showing %s to %s", plural.Number(from+1), plural.Number(to))
+	}
+	s.header.SetTitle(title, subtitle)
+	var pages []fyne.CanvasObject
+	if from > 0 {
+		previous := max(min(from, d.TotalTasks)-tasksAPage, 0)
+		pages = append(pages, s.buttonTo("Previous page", s.route.Set("from", strconv.Itoa(previous))))
+	}
+	if to < d.TotalTasks {
+		pages = append(pages, s.buttonTo("Next page", s.route.Set("from", strconv.Itoa(to))))
+	}
+	return xwidget.VBox(look.Space16, xwidget.NewCard(xwidget.Ruled(rows...)), xwidget.Row(look.Space8, pages...))
+}

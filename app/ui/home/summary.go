@@ -1,0 +1,112 @@
+package home
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+)
+
+func (s *screen) summary(d pageData) fyne.CanvasObject {
+	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date())
+	var cards []fyne.CanvasObject
+	add := func(title string, rows []fyne.CanvasObject) {
+		if len(rows) > 0 {
+			cards = append(cards, xwidget.NewTitledCard(title, xwidget.Ruled(rows...)))
+		}
+	}
+	steps := s.firstSteps(d.Summary)
+	add("Today", s.todayRows(d))
+	if !d.inUse() {
+		add("Get started", steps)
+	}
+	add("Your tasks", s.kindRows(d.Lines))
+	if d.inUse() {
+		add("Get started", steps)
+	}
+	if len(cards) == 0 {
+		cards = append(cards, s.noTasks())
+	}
+	add("Journeys", s.journeyRows(d.Journeys))
+	main := xwidget.VBox(look.PageGap, cards...)
+	if len(steps) > 0 && !d.inUse() {
+		return main
+	}
+	return xwidget.MainAside(520, 220, look.PageGap, main, s.figures(d.Today))
+}
+
+// inUse reports whether any of the figures is above zero.
+func (d *pageData) inUse() bool { return d.StayingNow+d.ArrivingIn7+d.FreeTonight+d.NightsMonth > 0 }
+
+func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
+	rows := s.taskRows(d, d.First)
+	if d.Urgent > len(d.First) {
+		rows = append(rows, s.linkTo("View all "+plural.Number(d.Urgent)+" for today", listRoute(listToday)))
+	}
+	return rows
+}
+
+func (s *screen) kindRows(lines []today.Line) (rows []fyne.CanvasObject) {
+	for _, l := range lines {
+		if l.Only != nil {
+			rows = append(rows, s.task(*l.Only))
+		} else {
+			rows = append(rows, taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, s.buttonTo(l.Button, listRoute(string(l.Kind)))))
+		}
+	}
+	if len(lines) > 1 {
+		rows = append(rows, s.linkTo("View all tasks", listRoute(listAll)))
+	}
+	return rows
+}
+
+func (s *screen) linkTo(label string, to ui.Route) fyne.CanvasObject {
+	return xwidget.Row(0, xwidget.NewLink(label, func() { s.desk.Go(to) }))
+}
+
+func (s *screen) journeyRows(counts []marketplace.Task) (rows []fyne.CanvasObject) {
+	for _, t := range counts {
+		if t.Kind == marketplace.TaskSeeGaps {
+			rows = append(rows, s.task(t))
+		} else {
+			rows = append(rows, taskRow(t))
+		}
+	}
+	return rows
+}
+
+// noTasks suggests a next step by role.
+func (s *screen) noTasks() fyne.CanvasObject {
+	sentence, label, to := "Requests for your room will appear here.", "View my rooms", ui.PageMyRooms
+	switch roles := s.desk.Me().Roles; {
+	case roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator):
+		sentence, label, to = "Anyone arriving in the next 3 weeks without a bed will appear here.", "View arrivals", ui.PageArrivals
+	case roles.Has(marketplace.RoleHost):
+	case roles.Has(marketplace.RoleRegistrar):
+		sentence, label, to = "Problems with invitations or computers will appear here.", "View people", ui.PagePeople
+	default:
+		sentence, label, to = "Requests for your help will appear here.", "View offers", ui.PageWelcome
+	}
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "You have no tasks today", sentence, s.buttonTo(label, ui.To(to))))
+}
+
+// figures returns the four tiles at the side. Each opens the records behind it.
+func (s *screen) figures(t marketplace.Today) fyne.CanvasObject {
+	tile := func(tone look.Tone, label string, n int, note string, to ui.Route) fyne.CanvasObject {
+		return xwidget.NewStatTile(tone, label, plural.Number(n), note, func() { s.desk.Go(to) })
+	}
+	tonight := marketplace.DateOf(s.desk.Now())
+	year, month, _ := tonight.Time().Date()
+	from, to := marketplace.NewDate(year, month, 1), marketplace.NewDate(year, month+1, 1)
+	return xwidget.VBox(look.Space16,
+		tile(look.Info, "Staying now", t.StayingNow, "people in your bookings", ui.To(ui.PageBookings).Set("state", "arrived")),
+		tile(look.Info, "Arriving within 7 days", t.ArrivingIn7, "at your organisation", ui.To(ui.PageArrivals).Set("within7", "yes")),
+		tile(look.Success, "Rooms free tonight", t.FreeTonight, "minimum stays may apply",
+			ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())),
+		tile(look.Info, "Nights this month", t.NightsMonth, "across the whole system",
+			ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String())))
+}

@@ -1,0 +1,71 @@
+package home_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/home"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+)
+
+// agenda answers like the store, with 45 people who need a bed.
+type agenda struct {
+	data
+	summary today.Summary
+}
+
+func (d *agenda) Agenda(_ context.Context, q today.Query) (today.Agenda, error) {
+	a := today.Agenda{Summary: d.summary, Today: marketplace.Today{TotalTasks: 45}}
+	for i := q.Offset; i < min(q.Offset+q.Limit, a.TotalTasks); i++ {
+		a.Tasks = append(a.Tasks, marketplace.Task{Kind: q.Kind, Title: fmt.Sprintf("Guest %d needs a bed", i+1)})
+	}
+	return a, nil
+}
+
+func TestALineLeadsToTheLastTaskOfItsKind(t *testing.T) {
+	desk := uitest.New(t)
+	d := &agenda{summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: "45 people need a bed", Button: "Place them"}}}}
+	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
+	for i, button := range []string{"Place them", "Next page", "Next page"} {
+		uitest.Press(t, desk, button)
+		desk.Put(home.New(desk, d, desk.Routes[i]))
+	}
+	uitest.Wants(t, desk.Page(), "Guest 41 needs", "Guest 45 needs", "Previous page")
+	uitest.Lacks(t, desk.Page(), "Guest 40 needs", "Next page")
+}
+
+func TestEveryKindHasAButtonThatLeadsSomewhere(t *testing.T) {
+	desk := uitest.New(t)
+	for i, kind := range append(today.Kinds(), today.FirstSteps()[1:]...) {
+		summary := today.Summary{First: []marketplace.Task{{Kind: kind, Title: "A task"}}}
+		if slices.Contains(today.FirstSteps(), kind) {
+			summary = today.Summary{FirstSteps: summary.First}
+		}
+		desk.Put(home.New(desk, &agenda{summary: summary}, ui.To(ui.PageHome)))
+		uitest.Press(t, desk, today.KindOf(kind).Button)
+		if desk.Routes[i].Page == "" {
+			t.Errorf("%s has no page", kind)
+		}
+	}
+}
+
+func TestFirstStepsReplaceTheZerosUntilDoneOrSkipped(t *testing.T) {
+	desk := uitest.New(t)
+	d := &agenda{summary: today.Summary{FirstSteps: []marketplace.Task{
+		{Kind: today.StepCap, Title: "Check the rent cap"}, {Kind: today.StepRooms, Title: "Add your rooms"},
+	}}}
+	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
+	expect.Equal(t, len(uitest.All[*xwidget.StatTile](desk.Page())), 0)
+	uitest.Press(t, desk, "View rent cap")
+	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
+	uitest.Lacks(t, desk.Page(), "Check the rent cap")
+	uitest.Press(t, desk, "Skip")
+	uitest.Wants(t, desk.Page(), "You have no tasks today")
+}

@@ -1,0 +1,159 @@
+// Package taskrows has the rows that the store reads and package today turns into tasks. It is internal so that a new
+// task can change them freely.
+package taskrows
+
+import "settle.example/settle/marketplace"
+
+// Rows is everything that may give one person a task. The store leaves out finished and distant records.
+type Rows struct {
+	Bookings []Booking
+	Twins    []Twin
+	Pairings []Pairing
+	Listings []Listings
+	Checks   []Check
+	Homes    []Home // the person's own, where this computer cannot read the address
+	Edits    []Edit
+
+	Gaps     []Gap     // that need attention now, grouped by arrival
+	Landings []Landing // today and tonight
+	Unled    []Unled
+	Airports []string  // that volunteers drive from; "" is every airport
+	Journeys []Journey // by landing
+
+	Computer Computer
+	Members  Members
+	Setup    Setup
+}
+
+// Booking is a booking that is open, about to start or recently changed.
+type Booking struct {
+	ID, Arrival, Host   marketplace.ID
+	HostOrg, GuestOrg   string
+	State               marketplace.BookingState // as stored, never expired
+	Dates               marketplace.Range
+	ArrivedOn, LeftOn   marketplace.Date
+	Deadline            marketplace.Instant
+	ConsentAt, NewsAt   marketplace.Instant
+	Held, InCall        bool
+	Suspended, HostLeft bool
+	NeedsCheck          bool             // of the right to rent
+	OldestCheck         marketplace.Date // zero while an adult has none
+	Changes             []Change         // open ones, the earliest deadline first
+}
+
+// Change is a proposal of other dates or another rent.
+type Change struct {
+	By       marketplace.Side
+	Dates    marketplace.Range
+	Week     marketplace.Pence
+	Deadline marketplace.Instant
+}
+
+// Twin is two overlapping bookings whose rooms, or whose guests, have the same import key.
+type Twin struct {
+	Booking, Other marketplace.ID
+	SameGuest      bool
+}
+
+// Pairing is a request to a volunteer whom the person is, or acts for.
+type Pairing struct {
+	ID, Arrival, Volunteer  marketplace.ID
+	Kind                    marketplace.OfferKind
+	State                   marketplace.PairingState
+	At, Deadline, CalledOff marketplace.Instant
+	VolunteerLeft           bool
+	AcceptedAgain           bool // for a new time, after it was called off
+}
+
+// Problem is what is wrong with a live listing.
+type Problem uint8
+
+// The problems.
+const (
+	Incomplete Problem = iota
+	OverCap
+	Unconfirmed
+)
+
+// Listings is the rooms with one problem.
+type Listings struct {
+	Problem      Problem
+	Own, Managed []Listing
+	ManagedCount int // Managed stops at FewListings unless every task is wanted
+}
+
+// Listing is a live room.
+type Listing struct {
+	ID       marketplace.ID
+	Area     string
+	Included marketplace.Included
+	Week     marketplace.Pence
+	Lapses   marketplace.Date
+}
+
+// Check is a room whose safety check has expired or soon will.
+type Check struct {
+	Room, Host marketplace.ID
+	HostOrg    string
+	Until      marketplace.Date
+}
+
+// Home is a home with its rooms.
+type Home struct {
+	ID    marketplace.ID
+	Rooms []marketplace.ID
+}
+
+// Edit is a change by the person that a concurrent one replaced. One of Arrival, Room and Offer is set.
+type Edit struct {
+	Arrival, Room, Offer, By marketplace.ID
+	Title, Fields            string
+}
+
+// Landing is when an arrival lands.
+type Landing struct {
+	Arrival marketplace.ID
+	At      marketplace.Instant
+}
+
+// Gap is a gap with its arrival.
+type Gap struct {
+	marketplace.Gap
+	Landing
+	Org, Airport string
+	AgreedBy     string // the organisation that made the booking or pairing in About
+}
+
+// Unled is an organisation that expects arrivals and has no lead.
+type Unled struct {
+	Org      string
+	Arrivals int
+	First    marketplace.Instant
+}
+
+// Journey is a journey that is under way. It may be shared between queries, so nothing may change it.
+type Journey struct {
+	*marketplace.Journey
+	InCare bool // of the person, or of the organisation that was asked for
+	Gaps   []marketplace.Gap
+}
+
+// Setup is how far a new system or member has got.
+type Setup struct {
+	RecoveryFile                                   string // its path, while it is in the data folder
+	Rooms, Arrivals, Bookings, OwnRooms, OwnOffers bool
+	Hidden                                         []string // the settings that hide first steps
+}
+
+// How far the store looks, in days.
+const (
+	NewsDays      = 14 // back, for changes by other people
+	LeftOutDays   = 60 // back, for work that has no effect
+	ReconfirmDays = 14 // ahead, for listings that lapse
+)
+
+// FewListings is the most rooms of an organisation with one problem that get a task each.
+const FewListings = 3
+
+// NextShown is how many of the people who land next are listed when nothing is missing.
+const NextShown = 5

@@ -1,0 +1,56 @@
+package taskrows
+
+import "settle.example/settle/marketplace"
+
+// Computer is what this computer has observed. It is empty for anyone but its owner.
+type Computer struct {
+	Clock      marketplace.ClockOff
+	Connected  bool // at least once
+	Reissue    Reissue
+	ReissuedAt marketplace.Instant
+	SetAside   []SetAside
+	Silent     []Silence
+}
+
+// Reissue is the result of writing a computer's entries again. It is stored as JSON.
+type Reissue struct {
+	Again, Left int
+	About       []string // the topics of the entries counted in Left
+	SetBack     bool     // the local log gave way
+}
+
+// SetAside is the entries that a fork removed and nobody has written again.
+type SetAside struct {
+	Device  marketplace.DeviceID
+	Entries int
+	About   []string
+	Since   marketplace.Instant
+}
+
+// Silence is a node that did not answer.
+type Silence struct {
+	Device       marketplace.DeviceID
+	Heard, Tried marketplace.Instant
+}
+
+// Members is the loose ends of removed computers. It is read for registrars and coordinators.
+type Members struct {
+	Stored    map[marketplace.DeviceID]uint64 // the length of each log whose removal has no date
+	Void      []VoidEntry
+	Outsiders []Outsider
+	Callers   map[marketplace.DeviceID]*marketplace.Entry // reports of removed computers that tried to connect
+	Kept      []marketplace.TakeKept
+}
+
+// VoidEntry is an entry about membership that has no effect because its computer was removed.
+type VoidEntry struct {
+	*marketplace.Entry
+	Invitee  string // of an invitation
+	LastGood uint64 // of a removal: how much of the removed log was here at the time
+}
+
+// Outsider is a computer with work whose invitation is no longer valid.
+type Outsider struct {
+	Device  marketplace.DeviceID
+	Invitee string
+}

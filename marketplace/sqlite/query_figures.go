@@ -1,0 +1,53 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+)
+
+// tally fills in the four figures of the home page.
+func (a *asking) tally(ctx context.Context, today *marketplace.Today) error {
+	w, err := a.whereArrivals(ctx, marketplace.ArrivalFilter{Within7: true})
+	if err != nil {
+		return err
+	}
+	if _, err := one(ctx, a, "SELECT count(*) FROM arrival a"+w.String(), w.args, &today.ArrivingIn7); err != nil {
+		return err
+	}
+	var staying where
+	staying.and("b.state = ?", marketplace.StateArrived)
+	staying.either(a.myBookings()...)
+	if _, err := one(ctx, a, "SELECT sum(b.people) FROM booking b"+staying.String(), staying.args, &today.StayingNow); err != nil {
+		return err
+	}
+	if today.FreeTonight, err = a.freeTonight(ctx); err != nil {
+		return err
+	}
+	today.NightsMonth, err = a.nightsThisMonth(ctx)
+	return err
+}
+
+// freeTonight counts the live rooms with nothing on their calendar tonight.
+func (a *asking) freeTonight(ctx context.Context) (int, error) {
+	var live, taken int
+	if _, err := one(ctx, a, "SELECT count(*) FROM room WHERE state = {room: live} AND lapses > ?", []any{a.today}, &live); err != nil {
+		return 0, err
+	}
+	_, err := one(ctx, a, `SELECT count(*) FROM (SELECT room FROM block WHERE ends > ?1 AND starts <= ?1
+		UNION SELECT room FROM booking WHERE held_to > 0 AND held_to > ?1 AND held_from <= ?1) x CROSS JOIN room r ON r.room = x.room
+		WHERE r.state = {room: live} AND r.lapses > ?1`, []any{a.today}, &taken)
+	return live - taken, err
+}
+
+// nightsThisMonth counts the nights slept since the first of the month, in the whole system.
+func (a *asking) nightsThisMonth(ctx context.Context) (int, error) {
+	y, m, _ := a.today.Time().Date()
+	month := marketplace.Range{From: marketplace.NewDate(y, m, 1), To: marketplace.NewDate(y, m+1, 1)}
+	stays, err := a.ledger(ctx, " WHERE y.held_to > ? AND y.held_from <= ?", month.From, a.today)
+	nights := 0
+	for i := range stays {
+		nights += max(0, stays[i].Slept.Clip(month).Nights())
+	}
+	return nights, err
+}

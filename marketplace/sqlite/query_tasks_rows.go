@@ -1,0 +1,181 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// The people and organisations that the user acts for, in a query whose arguments come from withAffairs.
+const (
+	myPeople = "(SELECT unhex(value) FROM json_each(?1))"
+	myTrusts = "(SELECT value FROM json_each(?2))"
+)
+
+func (a *asking) withAffairs(more ...any) []any {
+	return append([]any{list(a.affairs().People), list(a.affairs().Orgs)}, more...)
+}
+
+func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err error) {
+	soon := a.today + max(marketplace.RightToRentWindow(a.today), marketplace.BedAhead)
+	rows.Bookings, err = collect(ctx, a, `SELECT b.id, b.arrival, b.host, b.host_org, b.guest_org, b.state, b.starts, b.ends,
+			b.arrived_on, b.left_on, b.deadline, b.consent_at, b.news_at, b.held_to > 0, r.state = {room: suspended}, r.host_left,
+			b.rtr_on IS NOT NULL, b.rtr_on, iif(b.state = {booking: accepted},
+				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0)
+		FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.booking IN (
+			SELECT booking FROM booking WHERE state IN ({booking: requested, accepted})
+				AND (deadline >= ?3 OR held_to > 0 OR consent_at > 0 OR arrived_on > 0)
+			UNION ALL SELECT booking FROM booking WHERE state = {booking: confirmed} AND starts <= ?4
+			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: arrived, conflict})
+			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: expired, cancelled, no_show}) AND arrived_on > 0 AND left_on = 0
+			UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?5
+			UNION ALL SELECT booking FROM change WHERE state = {change: open} AND deadline >= ?3
+			UNION ALL SELECT booking FROM room x CROSS JOIN booking y ON y.room = x.room WHERE x.host = ?6 AND x.state = {room: suspended})
+		AND (b.guest_org IN `+myTrusts+` OR b.host IN `+myPeople+` OR b.host IS NULL AND b.host_org IN `+myTrusts+`
+			OR b.state = {booking: requested} AND b.consent_at > 0)`,
+		a.withAffairs(a.now, soon, a.now-taskrows.NewsDays*day, a.me.Person), func(b *taskrows.Booking) []any {
+			return []any{
+				&b.ID, &b.Arrival, &b.Host, &b.HostOrg, &b.GuestOrg, &b.State, &b.Dates.From, &b.Dates.To,
+				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.ConsentAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
+				&b.NeedsCheck, &b.OldestCheck, &b.InCall,
+			}
+		})
+	if err != nil {
+		return err
+	}
+	changes := map[marketplace.ID][]taskrows.Change{}
+	err = a.each(ctx, `SELECT b.id, c.side, c.starts, c.ends, c.week, c.deadline FROM change c CROSS JOIN booking b ON b.booking = c.booking
+		WHERE c.state = {change: open} AND c.deadline >= ? ORDER BY c.deadline, c.id`, []any{a.now}, func(scan scanner) error {
+		var id marketplace.ID
+		var c taskrows.Change
+		err := scan(&id, &c.By, &c.Dates.From, &c.Dates.To, &c.Week, &c.Deadline)
+		changes[id] = append(changes[id], c)
+		return err
+	})
+	for i := range rows.Bookings {
+		rows.Bookings[i].Changes = changes[rows.Bookings[i].ID]
+	}
+	return err
+}
+
+func (a *asking) readPairings(ctx context.Context, rows *taskrows.Rows) (err error) {
+	rows.Pairings, err = collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, o.kind, p.state, p.at, p.deadline, p.called_off,
+			o.volunteer_left, iif(p.called_off > 0, EXISTS (SELECT 1 FROM pairing n WHERE n.offer = p.offer AND n.arrival = p.arrival
+				AND n.id <> p.id AND n.asked_at >= p.called_off AND n.state = {pairing: accepted}), 0)
+		FROM offer o JOIN pairing p ON p.offer = o.offer
+		WHERE o.volunteer IN `+myPeople+` AND (p.state = {pairing: accepted} OR max(p.deadline, p.at, p.called_off) > ?3)`,
+		a.withAffairs(a.now-taskrows.NewsDays*day), func(p *taskrows.Pairing) []any {
+			return []any{&p.ID, &p.Arrival, &p.Volunteer, &p.Kind, &p.State, &p.At, &p.Deadline, &p.CalledOff, &p.VolunteerLeft, &p.AcceptedAgain}
+		})
+	return err
+}
+
+// listingsWithProblems only counts the rooms of an organisation beyond the first few, unless every one is wanted.
+func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []taskrows.Listings, err error) {
+	policy, err := a.policy(ctx)
+	if err != nil {
+		return nil, err
+	}
+	const (
+		columns = "SELECT r.id, r.area, r.included, r.week, r.lapses FROM "
+		own     = " WHERE r.state = {room: live} AND r.host = ?3 AND "
+		managed = " WHERE r.state = {room: live} AND (r.host IS NULL AND r.host_org IN " + myTrusts +
+			" OR r.host <> ?3 AND r.host IN " + myPeople + " AND r.host_left = 0) AND "
+		byHost  = "room r INDEXED BY room_host"
+		overCap = "cap_area c CROSS JOIN room r ON r.area = c.area AND r.included = c.included AND r.week > c.most"
+	)
+	fields := func(r *taskrows.Listing) []any { return []any{&r.ID, &r.Area, &r.Included, &r.Week, &r.Lapses} }
+	limit := taskrows.FewListings
+	if every {
+		limit = -1
+	}
+	for _, q := range []struct {
+		problem                         taskrows.Problem
+		ownFrom, managedFrom, condition string
+		arg                             any
+	}{
+		{taskrows.Incomplete, byHost, "room r INDEXED BY room_pending", "r.pending = 1 AND ?4", true},
+		{taskrows.OverCap, overCap, overCap, "c.cap = ?4", policy},
+		{
+			taskrows.Unconfirmed, byHost, "room r INDEXED BY room_lapses",
+			"r.lapses <= ?4 AND r.lapses <> r.checked_until + 1", a.today + taskrows.ReconfirmDays,
+		},
+	} {
+		l, args, from := taskrows.Listings{Problem: q.problem}, a.withAffairs(a.me.Person, q.arg), q.managedFrom+managed+q.condition
+		l.Own, err = collect(ctx, a, columns+q.ownFrom+own+q.condition, args, fields)
+		if err == nil && len(a.affairs().Orgs) > 0 {
+			l.Managed, err = collect(ctx, a, columns+from+" LIMIT ?5", append(args, limit), fields)
+		}
+		if l.ManagedCount = len(l.Managed); err == nil && l.ManagedCount == limit {
+			_, err = one(ctx, a, "SELECT count(*) FROM "+from, args, &l.ManagedCount)
+		}
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, l)
+	}
+	return all, nil
+}
+
+// readChecks reads the user's rooms whose safety checks expire soon, and their guests' rooms whose checks have expired.
+func (a *asking) readChecks(ctx context.Context, rows *taskrows.Rows) (err error) {
+	const booked = `SELECT 1 FROM booking b WHERE b.room = r.room
+		AND (b.state = {booking: arrived} OR b.state IN ({booking: accepted, confirmed}) AND b.ends > ?3)`
+	rows.Checks, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.checked_until FROM room r
+		WHERE r.checked_until > 0 AND r.checked_until <= ?3 + ?4 AND r.host_left = 0 AND (r.state = {room: live} OR EXISTS (`+booked+`))
+		AND (r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`
+			OR r.checked_until < ?3 AND EXISTS (`+booked+` AND b.guest_org IN `+myTrusts+`))`,
+		a.withAffairs(a.today, marketplace.CheckAhead), func(c *taskrows.Check) []any { return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until} })
+	return err
+}
+
+// readHomes reads the user's homes in use whose sealed address this device cannot open.
+func (a *asking) readHomes(ctx context.Context, rows *taskrows.Rows) error {
+	return a.each(ctx, `SELECT h.id, h.last_entry FROM home h WHERE h.host = ?
+		AND EXISTS (SELECT 1 FROM room r WHERE r.home = h.id AND r.state IN ({room: live, paused, suspended}))`,
+		[]any{a.me.Person}, func(scan scanner) error {
+			var h taskrows.Home
+			var entry int64
+			if err := scan(&h.ID, &entry); err != nil {
+				return err
+			}
+			fields, err := a.opened(ctx, entry)
+			if err != nil || fields[marketplace.FieldAddress] != "" {
+				return err
+			}
+			h.Rooms, err = a.ids(ctx, "SELECT id FROM room WHERE home = ? AND host = ?", h.ID, a.me.Person)
+			rows.Homes = append(rows.Homes, h)
+			return err
+		})
+}
+
+// readEdits reads the user's changes that a concurrent edit overwrote. One of its rooms represents a home.
+func (a *asking) readEdits(ctx context.Context, rows *taskrows.Rows) (err error) {
+	rows.Edits, err = collect(ctx, a, `SELECT a.id, r.id, o.id, t.value, x.writer, x.what FROM replaced x
+		LEFT JOIN arrival a ON a.arrival = x.record AND a.closed = 0 LEFT JOIN offer o ON o.offer = x.record
+		LEFT JOIN room r ON r.room = ifnull((SELECT min(i.room) FROM home h CROSS JOIN room i ON i.home = h.id WHERE h.home = x.record), x.record)
+		LEFT JOIN text t ON t.entry = ifnull(r.text_entry, o.text_entry) AND t.field = {field: title}
+		WHERE x.whose = ? AND x.at > ? AND coalesce(a.id, r.id, o.id) IS NOT NULL ORDER BY x.record, x.place`,
+		[]any{a.me.Person, a.now - taskrows.NewsDays*day},
+		func(e *taskrows.Edit) []any { return []any{&e.Arrival, &e.Room, &e.Offer, &e.Title, &e.By, &e.Fields} })
+	return err
+}
+
+// readLandings reads who lands from the start of today until 06:00 tomorrow.
+func (a *asking) readLandings(ctx context.Context, rows *taskrows.Rows) (err error) {
+	rows.Landings, err = collect(ctx, a, `SELECT id, at FROM arrival WHERE at >= ?3 AND at < ?4 AND closed = 0
+		AND (org IN `+myTrusts+` OR pastoral = ?5) ORDER BY at, id`,
+		a.withAffairs(startOf(a.today), startOf(a.today+1)+day/4, a.me.Person),
+		func(l *taskrows.Landing) []any { return []any{&l.Arrival, &l.At} })
+	return err
+}
+
+func (a *asking) readUnled(ctx context.Context, rows *taskrows.Rows) (err error) {
+	if unled := a.affairs().Unled; len(unled) > 0 {
+		rows.Unled, err = collect(ctx, a, `SELECT org, count(*), min(at) FROM arrival
+			WHERE closed = 0 AND at > ? AND org IN (SELECT value FROM json_each(?)) GROUP BY org`,
+			[]any{a.now, list(unled)}, func(u *taskrows.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
+	}
+	return err
+}

@@ -1,0 +1,148 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/today"
+)
+
+// taskSource implements today.Source on one query's snapshot. Check err after using it.
+type taskSource struct {
+	ctx context.Context // of the query
+	a   *asking
+	err error // the first failure
+}
+
+var _ today.Source = (*taskSource)(nil)
+
+func (a *asking) taskSource(ctx context.Context) *taskSource { return &taskSource{ctx: ctx, a: a} }
+
+func (s *taskSource) keep(err error) {
+	if s.err == nil {
+		s.err = err
+	}
+}
+
+// lookUp reads one row about a record.
+func (s *taskSource) lookUp(query string, id marketplace.ID, dest ...any) {
+	_, err := one(s.ctx, s.a, query, []any{id}, dest...)
+	s.keep(err)
+}
+
+func (s *taskSource) View() marketplace.View { return trialView{s.ctx, s.a} }
+
+func (s *taskSource) PersonName(id marketplace.ID) string {
+	name, err := s.a.person(s.ctx, id)
+	s.keep(err)
+	return name
+}
+
+func (s *taskSource) OrgName(code string) string {
+	name, err := s.a.org(s.ctx, code)
+	s.keep(err)
+	return name
+}
+
+func (s *taskSource) ArrivalName(id marketplace.ID) string {
+	name, err := s.a.newcomer(s.ctx, id)
+	s.keep(err)
+	return name
+}
+
+func (s *taskSource) AddressKnown(booking marketplace.ID) bool {
+	known, err := s.a.addressKnown(s.ctx, booking)
+	s.keep(err)
+	return known
+}
+
+func (s *taskSource) Keeper(r *marketplace.Room) marketplace.KeeperRow {
+	keeper, err := s.a.keeper(s.ctx, r.Keeper, r.Facts.Host)
+	s.keep(err)
+	return keeper
+}
+
+func (s *taskSource) Calls(arrival marketplace.ID) []marketplace.CallStatus {
+	calls, err := s.a.callsOf(s.ctx, arrival)
+	s.keep(err)
+	return calls
+}
+
+func (s *taskSource) OpenCalls() map[marketplace.ID][]marketplace.CallStatus {
+	calls, err := s.a.openCalls(s.ctx)
+	s.keep(err)
+	return calls
+}
+
+func (s *taskSource) Market() *cohort.Market {
+	market, err := s.a.market(s.ctx)
+	s.keep(err)
+	return market
+}
+
+func (s *taskSource) RoomTitle(id marketplace.ID) string {
+	var title, outcode string
+	s.lookUp(`SELECT t.value, r.outcode FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
+		WHERE r.room = `+numberOf, id, &title, &outcode)
+	return titleOf(title, outcode)
+}
+
+// requestEntry selects the entry that asked for a booking or pairing.
+const requestEntry = "SELECT began_entry FROM booking WHERE id = ?1 UNION ALL SELECT asked_entry FROM pairing WHERE id = ?1"
+
+func (s *taskSource) GuestName(agreement, arrival marketplace.ID) string {
+	var entry int64
+	s.lookUp(requestEntry, agreement, &entry)
+	name, err := s.a.guest(s.ctx, entry, arrival)
+	s.keep(err)
+	return name
+}
+
+func (s *taskSource) Entered(id marketplace.ID) marketplace.Instant {
+	var first marketplace.Clock
+	s.lookUp(`SELECT coalesce((SELECT clock FROM entry WHERE id = (`+requestEntry+`)),
+		(SELECT min(clock) FROM entry WHERE aggregate = (SELECT id FROM aggregate WHERE subject = ?1)))`, id, &first)
+	return first.Instant()
+}
+
+func (s *taskSource) Party(b *marketplace.Booking) ([]string, marketplace.Needs) {
+	fields, err := s.View().Opened(b.Began)
+	s.keep(err)
+	return namesIn(fields), marketplace.NeedsOf(fields)
+}
+
+func (s *taskSource) ArrivalRow(id marketplace.ID) marketplace.ArrivalRow {
+	var row int64
+	s.lookUp("SELECT "+numberOf, id, &row)
+	rows, err := s.a.arrivals(s.ctx, []int64{row})
+	if s.keep(err); len(rows) == 0 {
+		return marketplace.ArrivalRow{}
+	}
+	return rows[0]
+}
+
+func (s *taskSource) BookingRow(id marketplace.ID) marketplace.BookingRow {
+	var row int64
+	s.lookUp("SELECT booking FROM booking WHERE id = ?", id, &row)
+	rows, err := s.a.bookings(s.ctx, []int64{row})
+	if s.keep(err); len(rows) == 0 {
+		return marketplace.BookingRow{}
+	}
+	return rows[0]
+}
+
+func (s *taskSource) Booking(id marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
+	r, b, err := s.a.booking(s.ctx, id)
+	s.keep(err)
+	return r, b
+}
+
+func (s *taskSource) Journey(id marketplace.ID) *marketplace.Journey {
+	j, err := s.a.journey(s.ctx, id, false)
+	if marketplace.CodeOf(err) == marketplace.NotFound { // a pairing can get here before its arrival
+		return nil
+	}
+	s.keep(err)
+	return &j
+}

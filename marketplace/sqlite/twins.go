@@ -1,0 +1,81 @@
+package sqlite
+
+import (
+	"context"
+	"fmt"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// twinSearch is the duty to look for records that this computer and another both imported.
+type twinSearch struct {
+	ctx context.Context // of the transaction
+	t   *tx
+}
+
+// watchTwins schedules the search when another device's imported record arrives or a replaced room changes.
+func (t *tx) watchTwins(ctx context.Context, f *folded, isNew bool) {
+	foreign := func(key [16]byte, by marketplace.Ref) bool {
+		return isNew && key != [16]byte{} && by.Device != t.meta.self
+	}
+	if f.arrival != nil && foreign(f.arrival.Facts.Import, f.arrival.Last) || f.offer != nil && foreign(f.offer.Facts.Import, f.offer.Text) ||
+		f.room != nil && (foreign(f.room.Facts.Import, f.room.Text) || f.room.Reason == marketplace.ReasonReplaced) {
+		t.dutySources[marketplace.ID{}] = twinSearch{ctx, t}
+	}
+}
+
+// Duties implements kept.
+func (s twinSearch) Duties(v marketplace.View) ([]marketplace.Draft, error) {
+	device, err := deviceNumber(s.ctx, s.t, s.t.meta.self)
+	if err != nil || !v.Actor().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		return nil, err
+	}
+	var all []marketplace.Twins
+	for _, of := range []struct {
+		kind        marketplace.AggregateKind
+		table, open string
+	}{
+		{marketplace.AggregateArrival, "arrival", "o.closed + f.closed = 0"}, {marketplace.AggregateRoom, "room", "1"}, {marketplace.AggregateOffer, "offer", "1"},
+	} {
+		// The search starts from this computer's own log, so that a first catch-up costs nothing.
+		err := s.t.each(s.ctx, fmt.Sprintf(`SELECT min(f.id), o.id, min(e.id) FROM entry e CROSS JOIN %[1]s o ON o.%[1]s = e.aggregate
+			CROSS JOIN %[1]s f ON f.import_key = o.import_key AND f.id < o.id WHERE e.id BETWEEN ? AND ? AND %[2]s GROUP BY o.id`, of.table, of.open),
+			[]any{rowID(device, 1), rowID(device, maxSeq)}, func(scan scanner) error {
+				t := marketplace.Twins{Kind: of.kind}
+				var row int64
+				err := scan(&t.First, &t.Other, &row)
+				if t.Other == marketplace.SubjectOf(marketplace.Ref{Device: s.t.meta.self, Seq: uint64(row - rowID(device, 0))}) {
+					all = append(all, t)
+				}
+				return err
+			})
+		if err != nil {
+			return nil, err
+		}
+	}
+	var due []marketplace.Draft
+	for _, t := range all {
+		more, err := t.Duties(v)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, more...)
+	}
+	return due, nil
+}
+
+// readTwins reads the overlapping bookings that a double import has left.
+func (a *asking) readTwins(ctx context.Context, rows *taskrows.Rows) (err error) {
+	const overlap = ` AND b.state IN ({booking: accepted, confirmed, arrived}) AND c.state IN ({booking: accepted, confirmed, arrived})
+		AND b.ends > ?1 AND c.starts < b.ends AND b.starts < c.ends AND b.guest_org IN (SELECT value FROM json_each(?2))`
+	rows.Twins, err = collect(ctx, a, `SELECT b.id, c.id, 0 FROM booking b CROSS JOIN room x ON x.room = b.room
+			CROSS JOIN room y ON y.import_key = x.import_key CROSS JOIN booking c ON c.room = y.room
+			WHERE y.room <> x.room AND y.outcode = x.outcode AND (x.state <> {room: live} OR y.state <> {room: live})`+overlap+`
+		UNION ALL SELECT b.id, c.id, 1 FROM booking b CROSS JOIN aggregate g ON g.subject = b.arrival
+			CROSS JOIN arrival x ON x.arrival = g.id CROSS JOIN arrival y ON y.import_key = x.import_key
+			CROSS JOIN booking_person p ON p.arrival = y.id CROSS JOIN booking c ON c.booking = p.booking
+			WHERE y.id < x.id AND c.booking <> b.booking`+overlap,
+		[]any{a.today, list(a.affairs().Orgs)}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest} })
+	return err
+}

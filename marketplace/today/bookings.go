@@ -1,0 +1,203 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// booking is a booking with the sides that the reader acts for.
+type booking struct {
+	*taskrows.Booking
+	forHost, forGuest bool
+}
+
+func (r *reader) findBookingTasks() {
+	together := task{kind: marketplace.TaskConfirmCalls}
+	accepted := 0
+	for i := range r.rows.Bookings {
+		b := booking{Booking: &r.rows.Bookings[i]}
+		b.forHost = slices.Contains(r.affairs.People, b.Host) || b.Host.IsZero() && r.responsibleFor(b.HostOrg)
+		b.forGuest = r.responsibleFor(b.GuestOrg)
+		r.findWaitingConsent(b)
+		if !b.forHost && !b.forGuest {
+			continue
+		}
+		r.findNextAnswer(b)
+		r.findChanges(b)
+		r.findStayTasks(b)
+		r.findRightToRent(b)
+		r.findBookingNews(b)
+		if b.forGuest && b.InCall && b.State == marketplace.StateAccepted && b.Deadline >= r.now {
+			accepted, together.due = accepted+1, min(cmp.Or(together.due, b.Deadline), b.Deadline)
+		}
+	}
+	if accepted > fewAcceptances {
+		r.addWorded(together, text{
+			title:  fmt.Sprintf("%d hosts have accepted people in your cohort", accepted),
+			detail: "You can confirm these bookings together. Rooms that are not confirmed in time may be released.",
+		})
+	}
+}
+
+// fewAcceptances is the most bookings of a cohort that a lead is left to confirm one by one.
+const fewAcceptances = 3
+
+// bookingText words a task from the booking's row, whose RoomTitle is in quotation marks.
+type bookingText func(marketplace.BookingRow) text
+
+func (r *reader) addForBooking(b booking, kind marketplace.TaskKind, due marketplace.Instant, words bookingText) {
+	r.add(task{kind: kind, about: b.ID, arrival: b.Arrival, due: due}, func() text {
+		row := r.BookingRow(b.ID)
+		row.RoomTitle = quoted(row.RoomTitle)
+		return words(row)
+	})
+}
+
+// findNextAnswer finds the answer that a booking needs before it is agreed.
+func (r *reader) findNextAnswer(b booking) {
+	switch inTime := b.Deadline >= r.now; {
+	case b.State == marketplace.StateRequested && inTime && b.forHost:
+		r.addForBooking(b, marketplace.TaskAnswerRequest, b.Deadline, func(row marketplace.BookingRow) text {
+			return r.requestText(b, row)
+		})
+	case b.State == marketplace.StateAccepted && inTime && b.forGuest && !b.Suspended && !b.HostLeft:
+		r.addForBooking(b, marketplace.TaskConfirmBooking, b.Deadline, func(row marketplace.BookingRow) text {
+			return r.confirmText(b, row)
+		})
+	case b.State == marketplace.StateAccepted && !inTime && b.forHost && b.Held:
+		r.addForBooking(b, marketplace.TaskReleaseNights, b.Deadline, func(row marketplace.BookingRow) text {
+			return text{
+				title:  fmt.Sprintf("The booking for %s was not confirmed in time", row.Guest),
+				detail: fmt.Sprintf("%s is still held from %s. Release the nights or contact their lead.", row.RoomTitle, row.Dates),
+			}
+		})
+	case b.State == marketplace.StateConflict:
+		r.addForBooking(b, marketplace.TaskConflict, startOf(b.Dates.From), func(row marketplace.BookingRow) text {
+			return text{
+				title: fmt.Sprintf("%s is double-booked, so %s needs another room", row.RoomTitle, row.Guest),
+				detail: fmt.Sprintf("The booking was confirmed in time, but someone else already had the nights from %s. "+
+					"Find another room now.", row.Dates),
+			}
+		})
+	}
+}
+
+func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
+	room, which, standIn := row.RoomTitle, "", ""
+	if b.Host == r.me.Person {
+		room, which = "your room", fmt.Sprintf("The request is for %s.", row.RoomTitle)
+	} else if row.HostName != "" {
+		standIn = row.HostName + " is not using Settle, so ask them and record their answer."
+	}
+	// The deadline of a call's request is far off, so the host is told when their turn ends.
+	by := "Other hosts may also have been asked. You can still accept until a bed is found."
+	if row.TurnEnds.IsZero() {
+		by = fmt.Sprintf("Accept or decline by %s, or the request will expire.", b.Deadline)
+	} else if row.TurnEnds > r.now {
+		by = fmt.Sprintf("Accept or decline by %s. After that, another host may also be asked.", row.TurnEnds)
+	}
+	return text{
+		title:  fmt.Sprintf("%s would like to stay in %s from %s", row.Guest, room, row.Dates),
+		detail: sentences(which, by, standIn),
+	}
+}
+
+func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
+	detail := fmt.Sprintf("Confirm by %s to keep %s.", b.Deadline, row.RoomTitle)
+	if b.InCall {
+		detail = sentences(detail, r.changedSinceRequest(row))
+	}
+	if row.Needs&marketplace.NeedStepFree != 0 {
+		detail = sentences(detail, marketplace.StepFreeCaution)
+	}
+	host := cmp.Or(row.HostName, "The host")
+	return text{title: fmt.Sprintf("%s has accepted %s from %s", host, row.Guest, row.Dates), detail: detail}
+}
+
+// findChanges finds the earliest open proposal from the other side.
+func (r *reader) findChanges(b booking) {
+	if len(b.Changes) == 0 || !b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) {
+		return
+	}
+	toAnswer := map[marketplace.Side]bool{marketplace.SideGuest: b.forHost, marketplace.SideHost: b.forGuest}
+	for _, c := range b.Changes {
+		if !toAnswer[c.By] {
+			continue
+		}
+		toAnswer[c.By] = false
+		r.addForBooking(b, marketplace.TaskAnswerChange, c.Deadline, func(row marketplace.BookingRow) text {
+			var proposed []string
+			if c.Dates != row.Dates {
+				proposed = append(proposed, c.Dates.String())
+			}
+			if c.Week != row.Week {
+				proposed = append(proposed, c.Week.Week())
+			}
+			return text{
+				title: fmt.Sprintf("Can the booking for %s change to %s?", row.Guest, strings.Join(proposed, " at ")),
+				detail: fmt.Sprintf("%s is booked from %s at %s. Accept or decline the change by %s.",
+					row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline),
+			}
+		})
+	}
+}
+
+// findWaitingConsent finds a host's consent that has waited a day for the keeper, or whose keeper was removed.
+func (r *reader) findWaitingConsent(b booking) {
+	waiting := b.State == marketplace.StateRequested && !b.ConsentAt.IsZero() && b.Dates.To > r.today
+	if !waiting || !b.forHost && !r.me.Roles.Has(marketplace.RoleRegistrar) {
+		return
+	}
+	room, _ := r.Booking(b.ID)
+	if room == nil {
+		return
+	}
+	keeper := r.Keeper(room)
+	if !keeper.Revoked && r.now < b.ConsentAt+day {
+		return
+	}
+	r.addForBooking(b, marketplace.TaskAwaitKeeper, startOf(b.Dates.From), func(row marketplace.BookingRow) text {
+		t := text{
+			title:  fmt.Sprintf("The booking for %s is waiting for the computer that manages %s", row.Guest, row.RoomTitle),
+			detail: fmt.Sprintf("Ask %s to open Settle on that computer.", cmp.Or(keeper.Person, "its owner")),
+			ways:   room.KeeperWays(r.View()),
+		}
+		if keeper.Revoked {
+			t.detail = "That computer has been removed."
+		} else if keeper.Hosts && b.Host == r.me.Person {
+			t.detail = "Open Settle on your other computer."
+		}
+		if len(t.ways) == 0 {
+			t.detail += " Your Settle registrar also has this task and can take over the calendar."
+		}
+		return t
+	})
+}
+
+// findTwins finds what a double import leaves to a person: two guests in a room, or two beds for a guest.
+func (r *reader) findTwins() {
+	listed := map[marketplace.ID]bool{}
+	for _, twin := range r.rows.Twins {
+		b, other := r.BookingRow(twin.Booking), r.BookingRow(twin.Other)
+		same, t := b.RoomTitle == other.RoomTitle, text{
+			title:  fmt.Sprintf("%s and another guest are both booked into %s", b.Guest, quoted(b.RoomTitle)),
+			detail: "The room was imported on two computers. Agree with the other lead which guest will move.",
+		}
+		if twin.SameGuest {
+			same, t = b.Guest == other.Guest, text{
+				title:  fmt.Sprintf("%s is listed twice and has another bed as well as %s", b.Guest, quoted(b.RoomTitle)),
+				detail: "They were imported on two computers. Cancel one booking, then close that arrival.",
+			}
+		}
+		if same && !listed[b.Booking] {
+			listed[b.Booking] = true
+			t.ways = (&marketplace.Gap{Kind: marketplace.GapDouble, About: b.Booking}).Ways(r.View(), b.Arrival)
+			r.addWorded(task{kind: marketplace.TaskImportedTwice, about: b.Booking, arrival: b.Arrival, due: startOf(b.Dates.From)}, t)
+		}
+	}
+}

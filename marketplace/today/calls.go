@@ -1,0 +1,198 @@
+package today
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// maxCallsFirst is how many calls go ahead of other deadlines. The rest go by date, so that next week's landings stay
+// in sight.
+const maxCallsFirst = 10
+
+// findCallTasks finds the calls that lost a room or ran out of hosts, however far ahead the landing is. Coordinators
+// see those of every trust that ran out. It runs after findGapTasks, so as not to list anyone twice.
+func (r *reader) findCallTasks() {
+	if len(r.affairs.Orgs) == 0 {
+		return
+	}
+	before := len(r.tasks)
+	for id, open := range r.OpenCalls() {
+		i := slices.IndexFunc(open, needsLead)
+		if i < 0 || slices.ContainsFunc(r.tasks, func(t task) bool { return t.about == id && t.kind == marketplace.TaskPlaceArrival }) {
+			continue
+		}
+		if s, org := open[i], r.ArrivalRow(id).Org; r.responsibleFor(org) || s.State == marketplace.CallRanOut && r.mayActFor(org) {
+			r.add(task{kind: marketplace.TaskSeeCall, about: id, arrival: id, due: startOf(s.Nights.From)}, func() text {
+				return r.gapText(id, []marketplace.Gap{{Kind: marketplace.GapBed, Nights: s.Nights}})
+			})
+		}
+	}
+	slices.SortFunc(r.tasks[before:], compareTasks)
+	for i := before + maxCallsFirst; i < len(r.tasks); i++ {
+		r.tasks[i].kind = marketplace.TaskPlaceArrival
+	}
+}
+
+func needsLead(s marketplace.CallStatus) bool {
+	return s.State == marketplace.CallRanOut || slices.ContainsFunc(s.Requests, lostRoom)
+}
+
+// lostRoom reports whether a request failed because the nights went to someone else.
+func lostRoom(x marketplace.CallRequest) bool {
+	b := x.Booking
+	failed := x.Event == marketplace.TurnTaken || b.State == marketplace.StateConflict
+	if b.State == marketplace.StateDeclined {
+		failed = b.Reason == marketplace.ReasonDatesNoLongerFree
+	}
+	return failed && slices.ContainsFunc(x.Room.Bookings, func(o *marketplace.Booking) bool {
+		return o.Facts.People[0] != b.Facts.People[0] && o.Held.Overlaps(b.Dates)
+	})
+}
+
+// openCallFor returns the open call for some nights, preferring one that needs the lead. It is nil if there is none.
+func (r *reader) openCallFor(a *marketplace.ArrivalRow, nights marketplace.Range) (call *marketplace.CallStatus) {
+	for _, c := range r.OpenCalls()[a.Arrival] {
+		if r.mayActFor(a.Org) && c.Nights.Overlaps(nights) && (call == nil || needsLead(c) && !needsLead(*call)) {
+			call = &c
+		}
+	}
+	return call
+}
+
+const askNextBest = "Ask the next best"
+
+func (r *reader) callText(a *marketplace.ArrivalRow, s *marketplace.CallStatus, nights marketplace.Range) text {
+	row := r.callRow(a, s)
+	t := text{title: fmt.Sprintf("%s has no bed yet from %s", a.Name, s.Nights), detail: row.Words}
+	if slices.ContainsFunc(s.Requests, lostRoom) {
+		t.title = fmt.Sprintf("The room for %s has gone to someone else", a.Name)
+	}
+	if row.NextBest != nil {
+		t.ways = []marketplace.Way{{Label: askNextBest, Do: row.NextBest}}
+	}
+	// A gap without a cause, because the other room of a split stay is not a bed to move.
+	t.ways = append(t.ways, (&marketplace.Gap{Kind: marketplace.GapBed, Nights: nights}).Ways(r.View(), a.Arrival)...)
+	return t
+}
+
+// CallRows describes the calls of some arrivals, leaving out stopped calls that a later one replaced.
+func CallRows(src Source, arrivals []marketplace.ArrivalRow) (all []marketplace.CallRow) {
+	r := newReader(src, nil)
+	for _, a := range arrivals {
+		calls := r.Calls(a.Arrival)
+		for i, c := range calls {
+			replaced := slices.ContainsFunc(calls[i+1:], func(o marketplace.CallStatus) bool { return o.Nights.Overlaps(c.Nights) })
+			if c.State != marketplace.CallStopped || !replaced {
+				all = append(all, r.callRow(&a, &c))
+			}
+		}
+	}
+	return all
+}
+
+func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) marketplace.CallRow {
+	row := marketplace.CallRow{Arrival: a.Arrival, With: s.Facts.With, Name: a.Name, Nights: s.Nights, State: s.State}
+	for _, id := range row.With {
+		row.Name += " and " + r.ArrivalName(id)
+	}
+	var furthest marketplace.BookingState
+	for _, x := range s.Requests {
+		title := r.RoomTitle(x.Room.ID)
+		row.Words = sentences(row.Words, r.describeRequest(s, x, quoted(title)))
+		state := x.Booking.StateAt(r.now)
+		if state > marketplace.StateCompleted || state < furthest || state == marketplace.StateRequested && x.Event != marketplace.TurnAsked {
+			continue
+		}
+		switch {
+		case state != marketplace.StateAccepted:
+			row.Check = ""
+		case furthest == state:
+			row.Check = "Two hosts have accepted. When you confirm one booking, the other is cancelled."
+		default:
+			row.Check = r.checkBeforeConfirming(a, s, x)
+		}
+		furthest, row.Booking, row.Room, row.RoomTitle = state, x.Booking.ID, x.Room.ID, title
+	}
+	next, best := r.describeNextTurn(s)
+	row.Words, row.NextBest = sentences(row.Words, next, row.Check), best
+	return row
+}
+
+func (r *reader) checkBeforeConfirming(a *marketplace.ArrivalRow, s *marketplace.CallStatus, x marketplace.CallRequest) string {
+	_, needs := r.Party(x.Booking)
+	switch {
+	case x.Booking.Dates.To != s.Nights.To || x.Booking.Dates.From < s.Nights.From:
+		return "The host accepted different nights from those now needed. Check the dates before you confirm."
+	case (a.Needs|needs).Unsaid(&x.Room.Facts)&marketplace.NeedStepFree != 0:
+		return marketplace.StepFreeCaution
+	}
+	return s.Doubt(x, needs)
+}
+
+// changedSinceRequest says what has changed since a call sent this request, if anything.
+func (r *reader) changedSinceRequest(b marketplace.BookingRow) string {
+	for _, s := range r.Calls(b.Arrival) {
+		for _, x := range s.Requests {
+			if doubt := s.Doubt(x, b.Needs); x.Booking.ID == b.Booking && doubt != "" {
+				return doubt
+			}
+		}
+	}
+	return ""
+}
+
+func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRequest, room string) string {
+	b, host := x.Booking, "The host of "+room
+	switch state := b.StateAt(r.now); {
+	case state == marketplace.StateAccepted:
+		return fmt.Sprintf("%s has accepted. Confirm by %s.", host, b.ConfirmBy)
+	case state >= marketplace.StateConfirmed && state <= marketplace.StateCompleted:
+		return room + " is booked."
+	case lostRoom(x):
+		return room + " has gone to someone else."
+	case x.Event == marketplace.TurnTaken:
+		return room + " is no longer available."
+	case x.Event != marketplace.TurnAsked:
+		return ""
+	case state == marketplace.StateDeclined:
+		return host + " declined."
+	case state == marketplace.StateExpired && !b.AcceptedAt.IsZero():
+		return host + " accepted, but the booking was not confirmed in time."
+	case state == marketplace.StateExpired:
+		return host + " did not answer."
+	case state != marketplace.StateRequested:
+		return fmt.Sprintf("The booking for %s is marked as %s.", room, strings.ToLower(state.Label()))
+	case b.Lapses().IsZero():
+		return host + " has accepted. The booking is waiting for the computer that manages the calendar."
+	case s.TurnEnd(b.RequestedAt) > r.now:
+		return fmt.Sprintf("%s has until %s to answer.", host, s.TurnEnd(b.RequestedAt))
+	}
+	return host + " has not answered yet."
+}
+
+// describeNextTurn also returns the command that asks for the best remaining room, once a call has run out.
+func (r *reader) describeNextTurn(s *marketplace.CallStatus) (string, marketplace.Command) {
+	const noneLeft = "There are no reserve rooms left."
+	switch {
+	case s.Next != nil:
+		return fmt.Sprintf("The next room is %s.", quoted(r.RoomTitle(s.Next.ID))), nil
+	case s.State == marketplace.CallAsking:
+		return noneLeft, nil
+	case s.State == marketplace.CallStopped:
+		return "No more hosts will be asked.", nil
+	case s.State != marketplace.CallRanOut:
+		return "", nil
+	}
+	market := r.Market()
+	if market == nil {
+		return noneLeft, nil
+	}
+	best, call, why := market.NextBest(s)
+	if why != "" {
+		return sentences(noneLeft, why), nil
+	}
+	return fmt.Sprintf("%s Next best: %s.", noneLeft, best), call
+}

@@ -1,0 +1,93 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// findComputerTasks finds problems that this computer has noticed.
+func (r *reader) findComputerTasks() {
+	c := &r.rows.Computer
+	if c.Clock.Ahead != 0 {
+		r.addWorded(task{kind: marketplace.TaskClock}, text{
+			title:  strings.TrimSuffix(c.Clock.Sentence(), "."),
+			detail: fmt.Sprintf("It shows %s, and deadlines depend on it. Settle will check again when it next connects.", r.now),
+		})
+	}
+	if r.isNews(c.ReissuedAt) && (c.Reissue.SetBack || c.Reissue.Left > 0) {
+		title := "Some changes could not be saved again"
+		if c.Reissue.SetBack {
+			title = "This computer’s data was restored or copied"
+		}
+		detail := fmt.Sprintf("Settle noticed this on %s. %s", c.ReissuedAt, DescribeReissue(c.Reissue))
+		r.addWorded(task{kind: marketplace.TaskWrittenAgain}, text{title: title, detail: detail})
+	}
+	for _, s := range c.SetAside {
+		if !r.sys.AnswersFor(r.me, s.Device) {
+			continue
+		}
+		r.addWorded(task{kind: marketplace.TaskWriteAgain, about: r.ownerOf(s.Device)}, text{
+			title: fmt.Sprintf("%s by %s went missing", plural.Of(s.Entries, "change"), r.ownerName(s.Device)),
+			detail: fmt.Sprintf("Two computers used the same key, so the work of both was set aside. "+
+				"This computer still has changes to %s, starting on %s. Check who made them before you restore them.",
+				strings.Join(s.About, ", "), s.Since),
+			ways: []marketplace.Way{{Label: "Restore changes", Do: marketplace.WriteAgain{Device: s.Device}}},
+		})
+	}
+}
+
+// DescribeReissue says what happened when a computer's entries were written again.
+func DescribeReissue(done taskrows.Reissue) string {
+	var said []string
+	if done.SetBack {
+		said = append(said, "The work that this computer had shared has been recovered, and it now uses a new key.")
+	}
+	if done.Again > 0 {
+		said = append(said, plural.Count(done.Again, "change was", "changes were")+" saved again.")
+	}
+	if done.Left > 0 {
+		said = append(said, fmt.Sprintf("%s to %s could not be applied. Check those records and tell anyone affected.",
+			plural.Of(done.Left, "change"), strings.Join(done.About, ", ")))
+	}
+	if done.SetBack {
+		said = append(said, "If nobody restored or copied anything, tell your Settle registrar.")
+	}
+	return sentences(said...)
+}
+
+// nodeSilence is how long a node can be unreachable before registrars get a task.
+const nodeSilence = 2 * day
+
+func (r *reader) findSilentNodes() {
+	for _, s := range r.rows.Computer.Silent {
+		if _, member := r.sys.ActorOf(s.Device); !member || s.Tried < s.Heard+nodeSilence {
+			continue
+		}
+		r.addWorded(task{kind: marketplace.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{
+			title: fmt.Sprintf("The always-on computer belonging to %s is not responding", r.ownerName(s.Device)),
+			detail: fmt.Sprintf("It was last seen on %s. Contact the person who looks after it. "+
+				"If it is no longer in use, remove computer %s and invite a new one.", s.Heard, shortID(s.Device)),
+		})
+	}
+}
+
+func (r *reader) ownerOf(id marketplace.DeviceID) marketplace.ID {
+	if d := r.sys.Devices[id]; d != nil {
+		return d.Person
+	}
+	return marketplace.ID{}
+}
+
+func (r *reader) ownerName(id marketplace.DeviceID) string { return r.nameOf(r.ownerOf(id)) }
+
+// unnamed is used within a sentence for a member whose name is not on this computer.
+const unnamed = "a colleague"
+
+func (r *reader) nameOf(person marketplace.ID) string { return cmp.Or(r.PersonName(person), unnamed) }
+
+func shortID(id marketplace.DeviceID) string { return id.String()[:8] }

@@ -1,0 +1,37 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// findReplacedEdits finds the reader's changes that someone replaced without having seen them.
+func (r *reader) findReplacedEdits() {
+	for _, e := range r.rows.Edits {
+		t := task{kind: marketplace.TaskSeeReplaced, about: cmp.Or(e.Room, e.Offer, e.Arrival), arrival: e.Arrival}
+		if !e.Room.IsZero() {
+			t.kind = marketplace.TaskSeeRoomReplaced
+		} else if !e.Offer.IsZero() {
+			t.kind = marketplace.TaskSeeOfferReplaced
+		}
+		r.add(t, func() text { return r.replacedText(e) })
+	}
+}
+
+func (r *reader) replacedText(e taskrows.Edit) text {
+	record := "a listing"
+	if !e.Arrival.IsZero() {
+		record = "the details for " + r.ArrivalName(e.Arrival)
+	} else if e.Title != "" {
+		record = quoted(e.Title)
+	}
+	title := fmt.Sprintf("You and %s both changed %s: %s", r.nameOf(e.By), record, e.Fields)
+	kept := "Their change was later, so it replaced yours."
+	if e.By == r.me.Person {
+		title, kept = fmt.Sprintf("You changed %s on two computers: %s", record, e.Fields), "The later change was kept."
+	}
+	return text{title: title, detail: sentences("The computers were not connected at the time.", kept, "Check that it is correct.")}
+}

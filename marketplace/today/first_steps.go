@@ -1,0 +1,54 @@
+package today
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// The first steps of a new system or member. They appear only in [Summary.FirstSteps].
+const (
+	StepRecovery marketplace.TaskKind = "store_recovery_file"
+	StepCap      marketplace.TaskKind = "view_rent_cap"
+	StepInvite   marketplace.TaskKind = "invite_colleagues"
+	StepRooms    marketplace.TaskKind = "import_rooms"
+	StepArrivals marketplace.TaskKind = "import_arrivals"
+	StepListRoom marketplace.TaskKind = "list_room"
+	StepOffer    marketplace.TaskKind = "offer_help"
+)
+
+// FirstSteps returns the kinds of the first steps.
+func FirstSteps() []marketplace.TaskKind {
+	return []marketplace.TaskKind{StepRecovery, StepCap, StepInvite, StepRooms, StepArrivals, StepListRoom, StepOffer}
+}
+
+// HideSetting returns the key of the setting that hides a first step on this computer, when it is not empty.
+func HideSetting(step marketplace.TaskKind) string { return "home.hide." + string(step) }
+
+// capsAtSetup is how many entries the first cap takes: one for older versions, and one with bills and meals.
+const capsAtSetup = 2
+
+func (r *reader) firstSteps() (all []marketplace.Task) {
+	done, has := r.rows.Setup, r.me.Roles.Has
+	leads := has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	offer := func(open bool, step marketplace.TaskKind, title, detail string) {
+		if open && !slices.Contains(done.Hidden, HideSetting(step)) {
+			all = append(all, marketplace.Task{Kind: step, Title: title, Detail: detail})
+		}
+	}
+	offer(done.RecoveryFile != "" && (!r.sys.Rehearsal || !done.Bookings), StepRecovery,
+		"Keep the recovery file somewhere safe", "You will need it if this computer is lost. Do not leave it on this computer.")
+	offer(has(marketplace.RoleCoordinator) && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
+		"Check the rent cap", "Hosts cannot charge more than the cap. Check that it suits your area.")
+	offer(has(marketplace.RoleRegistrar|marketplace.RoleCoordinator) && len(r.sys.Invitations) == 0 && !done.Bookings, StepInvite,
+		"Invite your colleagues", "Recruitment leads, hosts and volunteers each need an invitation.")
+	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Import your list of rooms from an Excel or CSV file.")
+	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving",
+		"Import your list of recruits to see who needs a bed.")
+	// Whoever sets up a system often takes every role, without having a room or time to offer.
+	offer(!leads && has(marketplace.RoleHost) && !done.OwnRooms, StepListRoom,
+		"List your room", "Describe the room and set the rent, so that recruitment leads can find it.")
+	offer(!leads && has(marketplace.RoleVolunteer) && !done.OwnOffers, StepOffer,
+		"Offer to help a new colleague", "You could meet someone at the airport or be their buddy.")
+	return all
+}

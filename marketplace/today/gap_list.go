@@ -1,0 +1,77 @@
+package today
+
+import (
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// GapList returns what each person in the reader's care lacks, the most pressing first.
+func GapList(src Source, rows *taskrows.Rows, f marketplace.GapFilter) (marketplace.GapList, error) {
+	r := newReader(src, rows)
+	all := r.listGaps(f)
+	if f.Org != "" && !r.mayActFor(f.Org) && len(all.Rows)+len(all.Next) == 0 {
+		return all, marketplace.Errorf(marketplace.Invalid, "Only the leads of %s and coordinators can see what its arrivals need.", f.Org)
+	}
+	marketplace.SortGaps(all.Rows)
+	for _, rows := range [][]marketplace.GapRow{all.Rows, all.Next} {
+		for i := range rows {
+			rows[i].Name, rows[i].Act = r.ArrivalName(rows[i].Arrival), r.bestAction(&rows[i])
+		}
+	}
+	return all, nil
+}
+
+// listGaps returns the list unsorted, without names and actions. It includes everyone who has a gap on Home.
+func (r *reader) listGaps(f marketplace.GapFilter) (all marketplace.GapList) {
+	listed := make(map[marketplace.ID]bool, len(r.rows.Journeys))
+	list := func(j *marketplace.Journey, gaps []marketplace.Gap) {
+		listed[j.Arrival] = true
+		if row := j.Lacks(gaps, r.now, f.Within); len(row.Lacks) > 0 {
+			all.Rows = append(all.Rows, row)
+		} else if !j.Leads || j.Lands >= r.now && len(all.Next) < taskrows.NextShown {
+			all.Next = append(all.Next, row)
+		}
+	}
+	for _, j := range r.rows.Journeys {
+		if j.InCare && j.MayTick {
+			list(j.Journey, j.Gaps)
+		}
+	}
+	for _, p := range r.plansWithGaps() {
+		if listed[p.Arrival] {
+			continue
+		}
+		if j := r.Journey(p.Arrival); j != nil && (f.Org == "" || j.Org == f.Org) {
+			gapsOnly := *j
+			gapsOnly.Stopped = true // other people are responsible for the steps
+			list(&gapsOnly, p.gaps)
+		}
+	}
+	return all
+}
+
+// bestAction deals with the worst lack that the reader can do something about now.
+func (r *reader) bestAction(row *marketplace.GapRow) marketplace.Way {
+	mayAct := r.mayActFor(row.Org)
+	for _, s := range r.OpenCalls()[row.Arrival] {
+		if s.State != marketplace.CallRanOut || !mayAct {
+			continue
+		}
+		// Hosts who have not answered by now are no reason to wait.
+		if _, best := r.describeNextTurn(&s); best != nil {
+			return marketplace.Way{Label: askNextBest, Do: best}
+		}
+		return marketplace.Way{Label: "Find a room", Do: marketplace.RequestBooking{Arrivals: s.People(), Dates: s.Nights}, Open: true}
+	}
+	for _, l := range row.Lacks {
+		if l.Gap != nil && mayAct {
+			if ways := l.Gap.Ways(r.View(), row.Arrival); len(ways) > 0 {
+				return ways[0]
+			}
+		}
+		if l.Way.Do != nil {
+			return l.Way
+		}
+	}
+	return marketplace.SeeJourney(row.Arrival)
+}

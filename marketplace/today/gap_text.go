@@ -1,0 +1,203 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// gapText describes the first gap and how to close it, and mentions the others.
+func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
+	a, g := r.ArrivalRow(arrival), gaps[0]
+	var b marketplace.BookingRow
+	if !g.About.IsZero() && g.Kind != marketplace.GapPickup {
+		b = r.BookingRow(g.About)
+	}
+	b.RoomTitle = quoted(cmp.Or(b.RoomTitle, "Room"))
+	t := text{ways: g.Ways(r.View(), arrival)}
+	switch g.Kind {
+	case marketplace.GapPickup:
+		t.title, t.detail = r.describePickupGap(&a, g, t.ways)
+	case marketplace.GapDouble:
+		t.title = fmt.Sprintf("%s has two rooms from %s", a.Name, g.Nights)
+		t.detail = fmt.Sprintf("Cancel the booking for %s or for the other room.", b.RoomTitle)
+	case marketplace.GapTwoDrivers:
+		t.title = fmt.Sprintf("A second driver is expecting %s at the airport", a.Name)
+		t.detail = "Their pickup is already arranged. Tell the volunteer who is not needed."
+	case marketplace.GapCountedTwice:
+		t.title = fmt.Sprintf("%s is recorded in two rooms from %s", a.Name, g.Nights)
+		t.detail = fmt.Sprintf("Record when they left %s or correct the other stay, so that no night is counted twice.", b.RoomTitle)
+	case marketplace.GapClosed:
+		t.title = fmt.Sprintf("%s is not coming, but %s is still held from %s", a.Name, b.RoomTitle, b.Dates)
+		t.detail = "Cancel the booking so that someone else can have the room."
+		if b.Booking.IsZero() {
+			t.title, t.detail = a.Name+" is not coming, but a volunteer is still expecting them", "Tell the volunteer."
+		}
+	default:
+		if call := r.openCallFor(&a, g.Nights); call != nil {
+			t = r.callText(&a, call, g.Nights)
+		} else {
+			t.title, t.detail = r.describeBedGap(&a, g, &b, t.ways)
+		}
+	}
+	if len(t.ways) == 0 {
+		t.detail += " The leads who arranged it can do this, and they also have this task."
+	}
+	for _, other := range gaps[1:] {
+		r.mentionGap(&t, &a, other)
+	}
+	return t
+}
+
+func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Gap) {
+	switch noPickup := "They also need a pickup from " + cmp.Or(a.Airport, "the airport") + "."; {
+	case g.Kind == marketplace.GapBed:
+		t.also = sentences(t.also, fmt.Sprintf("They also need a bed from %s.", g.Ahead(r.today)))
+	case g.Kind != marketplace.GapPickup:
+	case g.Cause == marketplace.CauseNone:
+		t.also = sentences(t.also, noPickup)
+	case g.Cause == marketplace.CauseMoved:
+		t.detail += " Their driver is expecting them at a different time or place."
+	default:
+		t.detail = sentences(t.detail, noPickup)
+	}
+	if g.Kind == marketplace.GapTwoDrivers || g.Kind == marketplace.GapPickup && g.Cause != marketplace.CauseNone {
+		if ways := g.Ways(r.View(), a.Arrival); len(ways) > 0 {
+			t.ways = append(t.ways, ways[0])
+		}
+	}
+}
+
+// firstWayIs reports whether the first way is a command of type C that needs no more input.
+func firstWayIs[C marketplace.Command](ways []marketplace.Way) bool {
+	if len(ways) == 0 || ways[0].Open {
+		return false
+	}
+	_, ok := ways[0].Do.(C)
+	return ok
+}
+
+// whoArrivesWhen returns "Ada Obi arrives today". It has no time, because a list without times is imported with a guess.
+func (r *reader) whoArrivesWhen(a *marketplace.ArrivalRow) string {
+	switch on := a.At.Date(); {
+	case on < r.today:
+		return a.Name + " arrived on " + on.Long()
+	case on == r.today:
+		return a.Name + " arrives today"
+	case marketplace.NightOf(a.At) == r.today:
+		return a.Name + " arrives tonight"
+	case on == r.today+1:
+		return a.Name + " arrives tomorrow"
+	default:
+		return a.Name + " arrives on " + on.Long()
+	}
+}
+
+// describeBedGap describes nights without a bed. b is the booking that should have covered them.
+func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b *marketplace.BookingRow, ways []marketplace.Way) (title, detail string) {
+	nights, room := g.Ahead(r.today), b.RoomTitle
+	title = fmt.Sprintf("%s needs another bed from %s", a.Name, nights)
+	next := "Find a room."
+	switch g.Cause {
+	case marketplace.CauseCancelled:
+		detail = fmt.Sprintf("The host of %s has cancelled.", room)
+	case marketplace.CauseSuspended:
+		detail = fmt.Sprintf("They are booked into %s, which is suspended.", room)
+	case marketplace.CauseGone:
+		detail = fmt.Sprintf("The host of %s is no longer a member.", room)
+	case marketplace.CauseLapsed:
+		detail = fmt.Sprintf("The booking for %s was not confirmed in time.", room)
+	case marketplace.CauseStaying:
+		return fmt.Sprintf("%s is staying in %s, but the booking has ended", a.Name, room),
+			"Ask the host to accept the remaining nights."
+	case marketplace.CauseLeft:
+		title = fmt.Sprintf("%s has no bed from %s", a.Name, nights)
+		detail = fmt.Sprintf("They left %s early, on %s.", room, b.LeftOn.Long())
+	case marketplace.CauseNotCome:
+		return fmt.Sprintf("%s did not arrive on %s", a.Name, b.Dates.From.Long()),
+			"Enter their new arrival date, or record that they are not coming."
+	case marketplace.CauseMoved:
+		title = fmt.Sprintf("%s, but their bed is booked from %s", r.whoArrivesWhen(a), b.Dates)
+		switch {
+		case b.HasChange:
+			return title, fmt.Sprintf("New dates have been proposed for %s. If they are declined, find another room.", room)
+		case firstWayIs[marketplace.ProposeChange](ways):
+			return title, fmt.Sprintf("Propose the new dates to the host of %s, or find another room.", room)
+		case g.Kind == marketplace.GapAstray:
+			return title, fmt.Sprintf("Check the dates. If they are wrong, cancel the booking for %s.", room)
+		}
+		detail = room + " is not available for the new dates."
+	default:
+		title = fmt.Sprintf("%s has no bed from %s", a.Name, nights)
+		if g.All {
+			title = r.whoArrivesWhen(a) + " and has no bed"
+		}
+		if g.All && a.Nights > 1 {
+			next = fmt.Sprintf("Find a room for %s.", plural.Of(nights.Nights(), "night"))
+		}
+	}
+	if a.BedState == marketplace.StateRequested && !a.Booking.IsZero() {
+		next = fmt.Sprintf("The host of %s has not answered yet.", quoted(a.BedTitle))
+	}
+	return title, sentences(detail, next)
+}
+
+func (r *reader) describePickupGap(a *marketplace.ArrivalRow, g marketplace.Gap, ways []marketplace.Way) (title, detail string) {
+	lands := fmt.Sprintf("They land at %s on %s. ", cmp.Or(a.Airport, "the airport"), a.At)
+	switch g.Cause {
+	case marketplace.CauseMoved:
+		title = fmt.Sprintf("The driver is expecting %s at a different time or place", a.Name)
+		if firstWayIs[marketplace.AskVolunteer](ways) {
+			return title, lands + "Check that the driver can still come, or ask another volunteer."
+		}
+	case marketplace.CauseGone, marketplace.CauseCancelled:
+		title = fmt.Sprintf("The driver for %s can no longer come", a.Name)
+	default:
+		return r.whoArrivesWhen(a) + " and has no pickup", lands + "Ask a volunteer to meet them."
+	}
+	return title, lands + "Ask another volunteer."
+}
+
+// landingText describes someone who lands today and has no urgent task.
+func (r *reader) landingText(arrival marketplace.ID) text {
+	a := r.ArrivalRow(arrival)
+	t := text{title: r.whoArrivesWhen(&a)}
+	switch {
+	case a.BedState.In(marketplace.StateConfirmed, marketplace.StateArrived):
+		t.detail = fmt.Sprintf("They are booked into %s.", quoted(a.BedTitle))
+	case a.BedState == marketplace.StateAccepted:
+		t.detail = fmt.Sprintf("The booking for %s has not been confirmed yet.", quoted(a.BedTitle))
+	case a.BedArranged:
+		t.detail = "Their bed was arranged outside Settle."
+	}
+	if a.PickupGap.Kind == marketplace.GapPickup {
+		t.detail = sentences(t.detail, "No pickup has been arranged.")
+	}
+	return t
+}
+
+// BrokenPlan tells the person who has just caused a gap what it means and who will deal with it.
+func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketplace.BrokenPlan {
+	r := newReader(src, nil)
+	name, from, org := r.GuestName(g.About, arrival), r.BookingRow(g.About).Dates.From, r.ArrivalRow(arrival).Org
+	var what string
+	switch {
+	case g.Kind == marketplace.GapPickup:
+		what = fmt.Sprintf("The pickup for %s needs to be rearranged.", name)
+	case g.Cause == marketplace.CauseStaying:
+		what = fmt.Sprintf("The booking for %s had ended, so the remaining nights need a new request.", name)
+	case g.Cause == marketplace.CauseNotCome:
+		what = name + " did not arrive."
+	case g.Cause == marketplace.CauseMoved:
+		what = fmt.Sprintf("%s has a bed from %s, which does not match their arrival date.", name, from.Long())
+	default:
+		what = fmt.Sprintf("%s was booked from %s and now needs another bed.", name, from.Long())
+	}
+	who := fmt.Sprintf("The leads at %s will see this.", r.OrgName(org))
+	if r.responsibleFor(org) {
+		who = "This has been added to your tasks."
+	}
+	return marketplace.BrokenPlan{Arrival: arrival, Gap: g, Sentence: sentences(what, who)}
+}

@@ -1,0 +1,110 @@
+package today
+
+import (
+	"fmt"
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// escalationDays is how many days before a night without a bed coordinators see it too. The leads may be away.
+const escalationDays = 7
+
+var gapKinds = map[marketplace.GapKind]marketplace.TaskKind{
+	marketplace.GapBed:          marketplace.TaskPlaceArrival,
+	marketplace.GapAstray:       marketplace.TaskPlaceArrival,
+	marketplace.GapPickup:       marketplace.TaskMeetArrival,
+	marketplace.GapDouble:       marketplace.TaskTwoBeds,
+	marketplace.GapClosed:       marketplace.TaskGiveBack,
+	marketplace.GapTwoDrivers:   marketplace.TaskGiveBack,
+	marketplace.GapCountedTwice: marketplace.TaskCorrectStay,
+}
+
+// plan is an arrival's gaps that concern the reader, the worst first.
+type plan struct {
+	taskrows.Landing
+	gaps []marketplace.Gap
+}
+
+func (r *reader) plansWithGaps() (all []plan) {
+	for i := range r.rows.Gaps {
+		g := &r.rows.Gaps[i]
+		if !r.concernsReader(g) {
+			continue
+		}
+		if len(all) == 0 || all[len(all)-1].Arrival != g.Arrival {
+			all = append(all, plan{Landing: g.Landing})
+		}
+		last := &all[len(all)-1]
+		last.gaps = append(last.gaps, g.Gap)
+	}
+	// A pickup or a few nights that were never arranged come after anything that has gone wrong.
+	severity := func(g marketplace.Gap) int {
+		if g.Cause == marketplace.CauseNone && isMissing(g.Kind) && !g.All {
+			return len(gapKinds) + int(g.Kind)
+		}
+		return int(g.Kind)
+	}
+	for _, p := range all {
+		slices.SortStableFunc(p.gaps, func(x, y marketplace.Gap) int { return severity(x) - severity(y) })
+	}
+	return all
+}
+
+// isMissing tells a missing bed or pickup from one that is not needed.
+func isMissing(kind marketplace.GapKind) bool {
+	return kind == marketplace.GapBed || kind == marketplace.GapPickup
+}
+
+func (r *reader) concernsReader(g *taskrows.Gap) bool {
+	broken, served := g.Cause != marketplace.CauseNone, r.rows.Airports
+	switch {
+	case g.Cause == marketplace.CauseConflict: // the booking has its own task
+		return false
+	case g.Kind == marketplace.GapPickup && !broken && !slices.Contains(served, "") && !slices.Contains(served, g.Airport):
+		return false // there is no one to ask
+	case r.responsibleFor(g.Org), !isMissing(g.Kind) && r.responsibleFor(g.AgreedBy):
+		return true
+	}
+	soon := r.today + escalationDays
+	return r.me.Roles.Has(marketplace.RoleCoordinator) &&
+		(g.Kind == marketplace.GapBed && g.Nights.From < soon || broken && g.At > r.now && g.At < startOf(soon))
+}
+
+// findGapTasks gives each arrival one task, about their worst gap.
+func (r *reader) findGapTasks() {
+	for _, p := range r.plansWithGaps() {
+		g := p.gaps[0]
+		t := task{kind: gapKinds[g.Kind], about: p.Arrival, arrival: p.Arrival, due: p.At}
+		if g.Kind == marketplace.GapBed && !g.All {
+			t.due = startOf(g.Nights.From)
+		}
+		// Someone who has lost tonight's bed stays urgent. Someone who landed weeks ago and never had one is probably
+		// housed outside Settle, and must not hide tonight's arrivals.
+		lost := g.Kind == marketplace.GapBed && g.Cause != marketplace.CauseNone && g.Cause != marketplace.CauseNotCome
+		t.urgent = lost && g.Nights.From <= r.today
+		r.add(t, func() text { return r.gapText(p.Arrival, p.gaps) })
+	}
+}
+
+// ArrivalTasks returns a task for each gap, for the arrival's own page.
+func ArrivalTasks(src Source, arrival marketplace.ID, gaps []marketplace.Gap) []marketplace.Task {
+	r := newReader(src, nil)
+	for i, g := range gaps {
+		r.addWorded(task{kind: gapKinds[g.Kind], about: arrival}, r.gapText(arrival, gaps[i:i+1]))
+	}
+	return r.wordTasks(r.tasks)
+}
+
+func (r *reader) findUnledOrgs() {
+	for _, u := range r.rows.Unled {
+		invite := marketplace.InvitePerson{Org: u.Org, Roles: marketplace.RoleLead}
+		r.addWorded(task{kind: marketplace.TaskNameLead, due: u.First}, text{
+			title:  fmt.Sprintf("%s has no lead and is expecting %s", r.OrgName(u.Org), plural.Count(u.Arrivals, "person", "people")),
+			detail: "Invite a lead or give the role to a colleague there. Until then, you are responsible for these arrivals.",
+			ways:   []marketplace.Way{{Label: "Invite a lead", Do: invite, Open: true}},
+		})
+	}
+}

@@ -1,0 +1,109 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// fewJourneys is how many people with steps due get a task each. The rest share one, unless every task is wanted.
+const fewJourneys = 3
+
+// findJourneyTasks finds the steps that are the reader's turn, and people who have not been heard from. A journey that
+// no one has started is only counted: an import or an upgrade must not flood Home.
+func (r *reader) findJourneyTasks() {
+	var due []task
+	for _, j := range r.rows.Journeys {
+		if !j.InCare || !j.Begun {
+			continue
+		}
+		standsIn := r.responsibleFor(j.Org)
+		if steps := j.DueFor(r.me.Person, standsIn); len(steps) > 0 {
+			due = append(due, r.stepsTask(j.Journey, steps))
+		}
+		if turn := j.TurnOf("pastoral"); turn == r.me.Person || turn.IsZero() && standsIn {
+			r.findSilence(j.Journey)
+		}
+	}
+	if more := len(due) - fewJourneys; more > 1 && !r.every {
+		slices.SortStableFunc(due, func(x, y task) int { return cmp.Compare(x.due, y.due) })
+		next := due[fewJourneys]
+		r.addWorded(task{kind: next.kind, arrival: next.arrival, due: next.due + 1, count: more}, text{
+			title: fmt.Sprintf("Steps are due for %s more people", plural.Number(more)), detail: "Open the full list to see them all.",
+		})
+		due = due[:fewJourneys]
+	}
+	r.tasks = append(r.tasks, due...)
+}
+
+func (r *reader) findSilence(j *marketplace.Journey) {
+	for _, l := range j.StayLacks() {
+		if l.Want != marketplace.WantContact {
+			continue
+		}
+		r.add(task{kind: marketplace.TaskNoContact, about: j.Arrival, arrival: j.Arrival}, func() text {
+			return text{
+				title:  fmt.Sprintf("Nobody has heard from %s since %s", r.ArrivalName(j.Arrival), j.Contact.Since.Long()),
+				detail: "Call them or ask their buddy.",
+				ways:   []marketplace.Way{l.Way, marketplace.SeeJourney(j.Arrival)},
+			}
+		})
+	}
+}
+
+// stepsTask names one of the steps that are due: one whose details have changed, else a required one, else the oldest.
+func (r *reader) stepsTask(j *marketplace.Journey, steps []*marketplace.PlannedStep) task {
+	i := slices.IndexFunc(steps, func(s *marketplace.PlannedStep) bool { return s.Changed != "" })
+	if i < 0 {
+		i = max(0, slices.IndexFunc(steps, func(s *marketplace.PlannedStep) bool { return s.Floor }))
+	}
+	s := steps[i]
+	words := func() text {
+		t := text{title: r.ArrivalName(j.Arrival) + ": " + s.Title, detail: s.Note(j.Today) + "."}
+		if len(steps) > 1 {
+			t.detail += " " + plural.Count(len(steps)-1, "more step is due.", "more steps are due.")
+		}
+		if way := j.WayTo(s.Key); way.Do != nil {
+			t.ways = []marketplace.Way{way, marketplace.SeeJourney(j.Arrival)}
+		}
+		return t
+	}
+	return task{kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, due: startOf(s.Due+1) - 60, words: words}
+}
+
+// countJourneys says how many people lack something and, for a coordinator, how many steps are very late in each trust.
+func (r *reader) countJourneys() (all []marketplace.Task) {
+	gaps := r.listGaps(marketplace.GapFilter{})
+	if len(gaps.Rows) > 0 {
+		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: gaps.Headline(), Detail: gaps.Tally()})
+	} else if len(gaps.Next) > 0 && len(r.affairs.Orgs) == 0 { // a pastoral person has no other link to them
+		title := "You look after " + plural.Of(len(gaps.Next), "newcomer")
+		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: title, Detail: gaps.Headline() + "."})
+	}
+	if !r.me.Roles.Has(marketplace.RoleCoordinator) {
+		return all
+	}
+	late, waived := map[string]int{}, map[string]int{}
+	for _, j := range r.rows.Journeys {
+		l, w := j.Overdue()
+		late[j.Org] += l
+		waived[j.Org] += w
+	}
+	for _, org := range slices.Sorted(maps.Keys(late)) {
+		var counts []string
+		if late[org] > 0 {
+			counts = append(counts, plural.Count(late[org], "step is", "steps are")+" ten or more days late.")
+		}
+		if waived[org] > 0 {
+			counts = append(counts, plural.Count(waived[org], "required step was", "required steps were")+" marked as not needed.")
+		}
+		if len(counts) > 0 {
+			all = append(all, marketplace.Task{Kind: marketplace.TaskLateSteps, Title: r.OrgName(org), Detail: sentences(counts...)})
+		}
+	}
+	return all
+}

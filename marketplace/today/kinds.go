@@ -1,0 +1,199 @@
+package today
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// urgency orders tasks, the most urgent first.
+type urgency uint8
+
+const (
+	emergency urgency = iota + 1 // always for today
+	dueToday                     // not in the table: a setback or deadline whose time has come
+	warning                      // about security or lost work; always for today
+	setback                      // needs a new plan, however far off
+	deadline
+	followUp
+	routine
+	hiddenRoom
+	tidying
+	news
+	advice
+	unlisted
+)
+
+// Topic is what a task is about. The window chooses the icon and the page from it.
+type Topic string
+
+// The topics.
+const (
+	TopicArrival  Topic = "arrival"
+	TopicBed      Topic = "bed"
+	TopicBooking  Topic = "booking"
+	TopicCap      Topic = "cap"
+	TopicCohort   Topic = "cohort"
+	TopicComputer Topic = "computer"
+	TopicHelp     Topic = "help"
+	TopicListing  Topic = "listing"
+	TopicMyRooms  Topic = "my_rooms"
+	TopicOffer    Topic = "offer"
+	TopicPeople   Topic = "people"
+	TopicRoom     Topic = "room"
+	TopicSharing  Topic = "sharing"
+)
+
+// Kind is what all tasks of one kind have in common.
+type Kind struct {
+	Topic  Topic
+	Button string // opens a task that offers no command
+
+	urgency    urgency
+	one, many  string // follow the number in a headline
+	listButton string
+}
+
+// KindOf looks up a kind of task.
+func KindOf(name marketplace.TaskKind) Kind { return kinds[name] }
+
+// Kinds returns the kinds that [Query] can list, in alphabetical order.
+func Kinds() []marketplace.TaskKind {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(kinds)), func(k marketplace.TaskKind) bool { return kinds[k].urgency == unlisted })
+}
+
+// Headline sums up n tasks: "22 people need a bed".
+func (k Kind) Headline(n int) string {
+	return plural.Count(n, cmp.Or(k.one, "task"), cmp.Or(k.many, "tasks"))
+}
+
+func kind(u urgency, topic Topic, button, one, many string) Kind {
+	return Kind{Topic: topic, Button: button, urgency: u, one: one, many: many}
+}
+
+func (k Kind) listedBy(button string) Kind {
+	k.listButton = button
+	return k
+}
+
+// taskLanding is someone who lands today and has no urgent task.
+const taskLanding marketplace.TaskKind = "arrives_today"
+
+// kinds has a row for every kind of task. A test checks it against the constants.
+var kinds = map[marketplace.TaskKind]Kind{
+	marketplace.TaskConflict: kind(emergency, TopicBooking, "Fix booking",
+		"room is double-booked", "rooms are double-booked"),
+	marketplace.TaskImportedTwice: kind(emergency, TopicBooking, "View booking",
+		"booking clashes after an import", "bookings clash after an import"),
+
+	marketplace.TaskClock: kind(warning, TopicSharing, "View sharing",
+		"clock is wrong", "clocks are wrong"),
+	marketplace.TaskWrittenAgain: kind(warning, TopicSharing, "View sharing",
+		"computer has recovered its work", "computers have recovered their work"),
+	marketplace.TaskWriteAgain: kind(warning, TopicSharing, "View sharing",
+		"computer has missing changes", "computers have missing changes"),
+	marketplace.TaskNodeSilent: kind(warning, TopicSharing, "View sharing",
+		"always-on computer is not responding", "always-on computers are not responding"),
+	marketplace.TaskChooseInvitee: kind(warning, TopicPeople, "Choose computer",
+		"invitation was used twice", "invitations were used twice"),
+	marketplace.TaskRecovered: kind(warning, TopicPeople, "View people",
+		"registrar was added with the recovery file", "registrars were added with the recovery file"),
+	marketplace.TaskRegistrarRemoved: kind(warning, TopicPeople, "View people",
+		"registrar’s computer was removed", "registrars’ computers were removed"),
+	marketplace.TaskStillCalls: kind(warning, TopicPeople, "View people",
+		"removed computer is trying to connect", "removed computers are trying to connect"),
+	marketplace.TaskKeeperGone: kind(warning, TopicPeople, "View people",
+		"removed computer needs taking over", "removed computers need taking over"),
+	marketplace.TaskDoAgain: kind(warning, TopicPeople, "View people",
+		"change to access was not applied", "changes to access were not applied"),
+
+	marketplace.TaskDateRemoval: kind(setback, TopicPeople, "View people",
+		"removal needs a date", "removals need a date"),
+	marketplace.TaskLeftOut: kind(setback, TopicPeople, "View people",
+		"computer needs a new invitation", "computers need a new invitation"),
+	marketplace.TaskSeeCall: kind(setback, TopicBed, "View arrival",
+		"person needs a different room", "people need a different room").listedBy("Place them"),
+	marketplace.TaskConfirmCalls: kind(setback, TopicCohort, "View answers",
+		"cohort is ready to confirm", "cohorts are ready to confirm"),
+
+	marketplace.TaskAnswerRequest: kind(deadline, TopicBooking, "Answer request",
+		"room request needs an answer", "room requests need an answer").listedBy("View requests"),
+	marketplace.TaskConfirmBooking: kind(deadline, TopicBooking, "Confirm booking",
+		"booking needs confirming", "bookings need confirming").listedBy("View bookings"),
+	marketplace.TaskAnswerChange: kind(deadline, TopicBooking, "View change",
+		"booking change needs an answer", "booking changes need an answer"),
+	marketplace.TaskAnswerPairing: kind(deadline, TopicHelp, "Answer request",
+		"request for help needs an answer", "requests for help need an answer").listedBy("View requests"),
+	marketplace.TaskPlaceArrival: kind(deadline, TopicBed, "View arrival",
+		"person needs a bed", "people need a bed").listedBy("Place them"),
+	marketplace.TaskMeetArrival: kind(deadline, TopicArrival, "View arrival",
+		"person needs an airport pickup", "people need an airport pickup").listedBy("Arrange pickups"),
+	marketplace.TaskTwoBeds: kind(deadline, TopicBed, "View arrival",
+		"person has two rooms", "people have two rooms"),
+	marketplace.TaskTypeAddress: kind(deadline, TopicMyRooms, "View my rooms",
+		"home needs its address", "homes need their address"),
+	marketplace.TaskAwaitAddress: kind(deadline, TopicBooking, "View booking",
+		"guest is waiting for an address", "guests are waiting for an address"),
+	marketplace.TaskRightToRent: kind(deadline, TopicBooking, "View booking",
+		"right to rent check is due", "right to rent checks are due"),
+	marketplace.TaskAwaitKeeper: kind(deadline, TopicBooking, "View booking",
+		"booking is waiting for another computer", "bookings are waiting for another computer"),
+
+	marketplace.TaskNameLead: kind(followUp, TopicPeople, "View people",
+		"organisation has no lead", "organisations have no lead"),
+	marketplace.TaskGiveBack: kind(followUp, TopicBed, "View arrival",
+		"room or pickup is no longer needed", "rooms or pickups are no longer needed"),
+	marketplace.TaskReleaseNights: kind(followUp, TopicBooking, "View booking",
+		"booking was not confirmed in time", "bookings were not confirmed in time"),
+	marketplace.TaskMarkArrived: kind(followUp, TopicBooking, "Record arrival",
+		"guest should have arrived", "guests should have arrived"),
+	marketplace.TaskMarkLeft: kind(followUp, TopicBooking, "Record departure",
+		"guest should have left", "guests should have left"),
+	marketplace.TaskCorrectStay: kind(followUp, TopicArrival, "View arrival",
+		"person is recorded in two rooms", "people are recorded in two rooms"),
+	marketplace.TaskFinishPairing: kind(followUp, TopicHelp, "Record outcome",
+		"meeting needs its outcome recorded", "meetings need their outcome recorded"),
+	marketplace.TaskRenewCheck: kind(followUp, TopicRoom, "View room",
+		"room needs a new safety check", "rooms need a new safety check"),
+	marketplace.TaskNoContact: kind(followUp, TopicArrival, "View journey",
+		"person has not been heard from", "people have not been heard from"),
+	marketplace.TaskKeepInTouch: kind(followUp, TopicHelp, "View details",
+		"person is due a catch-up with you", "people are due a catch-up with you"),
+
+	marketplace.TaskJourneySteps: kind(routine, TopicArrival, "View journey",
+		"person has steps due", "people have steps due"),
+	marketplace.TaskReconfirm: kind(routine, TopicMyRooms, "View room",
+		"room needs its availability confirmed", "rooms need their availability confirmed"),
+	marketplace.TaskReprice: kind(hiddenRoom, TopicListing, "Change rent",
+		"room is over the rent cap", "rooms are over the rent cap"),
+	marketplace.TaskCompleteRoom: kind(tidying, TopicListing, "Complete listing",
+		"room listing is incomplete", "room listings are incomplete"),
+
+	marketplace.TaskSeeReplaced: kind(news, TopicArrival, "View arrival",
+		"change to an arrival was replaced", "changes to arrivals were replaced"),
+	marketplace.TaskSeeRoomReplaced: kind(news, TopicListing, "View listing",
+		"change to a room was replaced", "changes to rooms were replaced"),
+	marketplace.TaskSeeOfferReplaced: kind(news, TopicOffer, "View offer",
+		"change to an offer was replaced", "changes to offers were replaced"),
+	marketplace.TaskSeeBooking: kind(news, TopicBooking, "View booking",
+		"booking has been updated", "bookings have been updated"),
+	marketplace.TaskSeePairing: kind(news, TopicHelp, "View details",
+		"request for help was cancelled", "requests for help were cancelled"),
+	marketplace.TaskSecondRegistrar: kind(advice, TopicPeople, "View people",
+		"more registrar is needed", "more registrars are needed"),
+
+	// These have their own places in an Agenda, outside the list of tasks.
+	marketplace.TaskSeeGaps:   {urgency: unlisted, Topic: TopicArrival, Button: "View arrivals"},
+	marketplace.TaskLateSteps: {urgency: unlisted, Topic: TopicArrival, Button: "View arrivals"},
+	taskLanding:               {urgency: unlisted, Topic: TopicArrival, Button: "View arrival"},
+	StepRecovery:              {urgency: unlisted, Topic: TopicComputer, Button: "Print or move file"},
+	StepCap:                   {urgency: unlisted, Topic: TopicCap, Button: "View rent cap"},
+	StepInvite:                {urgency: unlisted, Topic: TopicPeople, Button: "Invite a colleague"},
+	StepRooms:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "Import rooms"},
+	StepArrivals:              {urgency: unlisted, Topic: TopicArrival, Button: "Import arrivals"},
+	StepListRoom:              {urgency: unlisted, Topic: TopicListing, Button: "List a room"},
+	StepOffer:                 {urgency: unlisted, Topic: TopicHelp, Button: "Offer help"},
+}

@@ -1,0 +1,191 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// findMemberTasks finds the tasks about access, for registrars and coordinators.
+func (r *reader) findMemberTasks() {
+	if !r.me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
+		return
+	}
+	r.findReusedInvitations()
+	r.findRegistrarTasks()
+	r.findRemovedRegistrars()
+	r.findLeftOutWork()
+	r.findVoidActions()
+	r.findRemovedCallers()
+	r.findRemovedKeepers()
+	r.findSilentNodes()
+}
+
+func (r *reader) findReusedInvitations() {
+	for i := range r.sys.Invitations {
+		invitation := &r.sys.Invitations[i]
+		if invitation.StateAt(r.now) != marketplace.InvitationUsedTwice {
+			continue
+		}
+		var ids []string
+		for _, id := range invitation.Uses {
+			ids = append(ids, id.String()[:4])
+		}
+		r.addWorded(task{kind: marketplace.TaskChooseInvitee, about: invitation.ID()}, text{
+			title: "Two computers used the invitation for " + r.nameOf(invitation.Person),
+			detail: fmt.Sprintf("Neither can join until you choose one. Phone and ask whether the ID on their Sharing page "+
+				"starts with %s. Any other computer will be removed.", strings.Join(ids, " or ")),
+		})
+	}
+}
+
+func (r *reader) findRegistrarTasks() {
+	for _, use := range r.sys.Recovered() {
+		if r.isNews(use.At) {
+			r.addWorded(task{kind: marketplace.TaskRecovered, about: use.Person}, text{
+				title:  fmt.Sprintf("The recovery file was used to make %s a registrar", r.nameOf(use.Person)),
+				detail: fmt.Sprintf("This happened on %s. If your team did not do it, someone else has the file and you should remove the role.", use.At),
+			})
+		}
+	}
+	shared := !r.sys.Rehearsal || r.rows.Computer.Connected
+	if shared && r.sys.Registrars() == 1 && r.me.Roles.Has(marketplace.RoleRegistrar) {
+		r.addWorded(task{kind: marketplace.TaskSecondRegistrar}, text{
+			title:  "Add a second registrar",
+			detail: "Only you can manage access to Settle. Give a colleague the role in case you are away or lose your computer.",
+			ways:   []marketplace.Way{{Label: "Invite a registrar", Do: marketplace.InvitePerson{Roles: marketplace.RoleRegistrar}, Open: true}},
+		})
+	}
+}
+
+func (r *reader) findRemovedRegistrars() {
+	for _, gone := range r.sys.Removals() {
+		by := gone.Ref.Device
+		_, was := r.sys.StandingOf(marketplace.Ref{Device: gone.Device, Seq: gone.LastGood})
+		if !was.Roles.Has(marketplace.RoleRegistrar) || !r.isNews(gone.At) || by == r.me.Device || by == gone.Device {
+			continue
+		}
+		how := fmt.Sprintf("computer %s, which belongs to %s. If that computer was stolen, remove it from the date "+
+			"it went missing. This undoes everything it has done since.", shortID(by), r.ownerName(by))
+		if d := r.sys.Devices[by]; d != nil && d.Root && d.Revoked {
+			how = "the recovery file. If your team did not do it, someone else has the file."
+		}
+		r.addWorded(task{kind: marketplace.TaskRegistrarRemoved, about: was.Person}, text{
+			title:  fmt.Sprintf("A computer belonging to %s, a registrar, was removed", r.ownerName(gone.Device)),
+			detail: fmt.Sprintf("This was done on %s using %s", gone.At, how),
+		})
+	}
+}
+
+// findLeftOutWork finds stored work that has no effect, after an undated removal or an invitation that became void.
+func (r *reader) findLeftOutWork() {
+	for _, gone := range r.sys.Undated() {
+		if stored := r.rows.Members.Stored[gone.Device]; stored > gone.LastGood {
+			r.addWorded(task{kind: marketplace.TaskDateRemoval, about: r.ownerOf(gone.Device)}, text{
+				title: fmt.Sprintf("Removing a computer belonging to %s left out %d of its changes",
+					r.ownerName(gone.Device), stored-gone.LastGood),
+				detail: fmt.Sprintf("The person who removed it had not received them. To keep the changes shared before %s, "+
+					"remove computer %s again or add the date on the People page.", gone.At, shortID(gone.Device)),
+			})
+		}
+	}
+	for _, o := range r.rows.Members.Outsiders {
+		r.addWorded(task{kind: marketplace.TaskLeftOut}, text{
+			title: fmt.Sprintf("Work done in the name of %s has not been applied", cmp.Or(o.Invitee, unnamed)),
+			detail: fmt.Sprintf("The invitation for computer %s is no longer valid. If the computer is theirs, invite them again. "+
+				"Their work will be restored when they join.", shortID(o.Device)),
+		})
+	}
+}
+
+// findVoidActions finds a lost computer's invitations, role changes and removals that its remover had not received.
+func (r *reader) findVoidActions() {
+	for _, e := range r.rows.Members.Void {
+		if _, by := r.sys.StandingOf(e.Ref); !by.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
+			continue
+		}
+		if what, way := r.repeatAction(e); way.Do != nil {
+			r.addWorded(task{kind: marketplace.TaskDoAgain}, text{
+				title: what + " has not been applied",
+				detail: fmt.Sprintf("It was made on %s using a computer belonging to %s. The person who removed that computer "+
+					"had not received it. If it was correct, do it again.", e.Clock.Instant(), r.ownerName(e.Ref.Device)),
+				ways: []marketplace.Way{way},
+			})
+		}
+	}
+}
+
+// repeatAction describes a void entry and how to repeat it. The way is empty if that is no longer needed.
+func (r *reader) repeatAction(e taskrows.VoidEntry) (what string, way marketplace.Way) {
+	at := e.Clock.Instant()
+	switch f := e.Fact.(type) {
+	case *marketplace.MemberInvited:
+		for id, p := range r.sys.Persons {
+			if f.Person.IsZero() && p.Org == f.Org && e.Invitee != "" && r.PersonName(id) == e.Invitee {
+				return "", way
+			}
+		}
+		if !slices.ContainsFunc(r.sys.Invitations, func(i marketplace.Invitation) bool { return i.Person == f.Person && i.At > at }) {
+			again := marketplace.InvitePerson{Person: f.Person, Name: e.Invitee, Org: f.Org, Roles: f.Roles}
+			return "The invitation for " + cmp.Or(e.Invitee, unnamed), marketplace.Way{Label: "Invite again", Do: again, Open: true}
+		}
+	case *marketplace.MemberRoles:
+		p := r.sys.Persons[f.Person]
+		later := slices.ContainsFunc(r.sys.Removals(), func(x marketplace.Removal) bool { return x.Person == f.Person && x.At > at })
+		if p != nil && !later && (p.Org != f.Org || p.Roles != f.Roles) {
+			roles := cmp.Or(strings.Join(f.Roles.Names(), ", "), "no role")
+			return fmt.Sprintf("The role change for %s (%s at %s)", r.nameOf(p.ID), roles, f.Org),
+				marketplace.Way{Label: "Change the roles", Do: marketplace.ChangeRoles{Person: p.ID, Org: f.Org, Roles: f.Roles}}
+		}
+	case *marketplace.MemberRevokedV2:
+		if actor, ok := r.sys.ActorOf(f.Device); ok && f.Device != r.me.Device {
+			again := marketplace.RevokeDevice{Device: f.Device, Reason: f.Reason, Since: at, LastGood: &e.LastGood}
+			return "The removal of a computer belonging to " + r.nameOf(actor.Person), marketplace.Way{Label: "Remove the computer", Do: again}
+		}
+	}
+	return "", way
+}
+
+// findRemovedCallers finds removed computers that recently tried to connect, unless they are trusted again.
+func (r *reader) findRemovedCallers() {
+	calls := maps.Clone(r.rows.Members.Callers)
+	for _, gone := range r.sys.Removals() {
+		call := calls[gone.Device]
+		if delete(calls, gone.Device); call == nil || gone.Trusted && gone.Reason != marketplace.ReasonReplaced {
+			continue
+		}
+		r.addWorded(task{kind: marketplace.TaskStillCalls, about: r.ownerOf(gone.Device)}, text{
+			title: fmt.Sprintf("A removed computer belonging to %s is still trying to connect", r.ownerName(gone.Device)),
+			detail: fmt.Sprintf("It contacted %s’s computer on %s and received no data. If it was removed by mistake, "+
+				"invite its owner again to restore their work. If it was stolen, tell your IT department.",
+				r.ownerName(call.Ref.Device), call.Clock.Instant()),
+		})
+	}
+}
+
+func (r *reader) findRemovedKeepers() {
+	if !r.me.Roles.Has(marketplace.RoleRegistrar) {
+		return
+	}
+	for _, k := range r.rows.Members.Kept {
+		var what []string
+		if len(k.Rooms) > 0 {
+			what = append(what, plural.Of(len(k.Rooms), "calendar"))
+		}
+		if len(k.Offers) > 0 {
+			what = append(what, plural.Of(len(k.Offers), "offer"))
+		}
+		r.addWorded(task{kind: marketplace.TaskKeeperGone, about: r.ownerOf(k.Device)}, text{
+			title: fmt.Sprintf("A removed computer belonging to %s still manages %s", r.ownerName(k.Device), strings.Join(what, " and ")),
+			detail: "New requests cannot be accepted until you take over or invite that computer again. " +
+				"Anything already agreed is not affected.",
+			ways: []marketplace.Way{{Label: "Take over", Do: k}},
+		})
+	}
+}

@@ -1,0 +1,93 @@
+package today
+
+import (
+	"fmt"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+var listingKinds = map[taskrows.Problem]marketplace.TaskKind{
+	taskrows.Incomplete:  marketplace.TaskCompleteRoom,
+	taskrows.OverCap:     marketplace.TaskReprice,
+	taskrows.Unconfirmed: marketplace.TaskReconfirm,
+}
+
+var listingAdvice = map[taskrows.Problem]string{
+	taskrows.Incomplete:  "Check the furniture, shared spaces, safety dates and who vouches for the host.",
+	taskrows.OverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
+	taskrows.Unconfirmed: "Ask the hosts whether their rooms are still available.",
+}
+
+// findListingTasks gives a host one task a room. An organisation's rooms share one if there are many.
+func (r *reader) findListingTasks() {
+	for _, l := range r.rows.Listings {
+		kind := listingKinds[l.Problem]
+		if l.ManagedCount > len(l.Managed) {
+			l.Managed = nil
+			r.addWorded(task{kind: kind, count: l.ManagedCount},
+				text{title: kinds[kind].Headline(l.ManagedCount), detail: listingAdvice[l.Problem]})
+		}
+		for _, room := range slices.Concat(l.Own, l.Managed) {
+			t := task{kind: kind, about: room.ID}
+			if l.Problem == taskrows.Unconfirmed {
+				t.due = startOf(room.Lapses)
+			}
+			r.add(t, func() text { return r.listingText(l.Problem, room) })
+		}
+	}
+}
+
+func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) text {
+	name := quoted(r.RoomTitle(room.ID))
+	switch problem {
+	case taskrows.Incomplete:
+		return text{title: "Complete the listing for " + name, detail: listingAdvice[problem]}
+	case taskrows.OverCap:
+		t := text{title: fmt.Sprintf("%s is over the rent cap at %s", name, room.Week.Week()), detail: listingAdvice[problem]}
+		if policy, ok := r.sys.CapOn(r.today); ok {
+			most, _ := policy.LimitWith(room.Area, room.Included)
+			t.detail = fmt.Sprintf("The cap for %s is now %s. %s", room.Area, most.Week(), t.detail)
+		}
+		return t
+	}
+	detail := fmt.Sprintf("Confirm it is available before %s, or it will be hidden from searches.", room.Lapses.Long())
+	if room.Lapses <= r.today {
+		detail = "This room is hidden from searches because it has not been confirmed for 6 months. " +
+			"Confirm it is available or pause the listing."
+	}
+	return text{title: fmt.Sprintf("Is %s still available?", name), detail: detail}
+}
+
+func (r *reader) findExpiringChecks() {
+	for _, c := range r.rows.Checks {
+		r.add(task{kind: marketplace.TaskRenewCheck, about: c.Room, due: startOf(c.Until + 1)}, func() text {
+			room := marketplace.Room{ID: c.Room, CheckedUntil: c.Until, Facts: marketplace.RoomFacts{Host: c.Host, HostOrg: c.HostOrg}}
+			verb := "expires"
+			if room.ChecksOver(r.today) {
+				verb = "expired"
+			}
+			t := text{
+				title:  fmt.Sprintf("A safety check for %s %s on %s", quoted(r.RoomTitle(c.Room)), verb, c.Until.Long()),
+				detail: "Rooms without valid gas and electrical checks are hidden from searches. Agreed bookings are not affected.",
+			}
+			if room.MayChange(r.sys, r.me, r.today) {
+				t.ways = []marketplace.Way{room.NewCheckWay()}
+			} else {
+				t.detail += " Ask the host for the new certificate."
+			}
+			return t
+		})
+	}
+}
+
+func (r *reader) findMissingAddresses() {
+	for _, h := range r.rows.Homes {
+		r.addWorded(task{kind: marketplace.TaskTypeAddress, about: h.ID}, text{
+			title:  "Your address is missing on this computer",
+			detail: "Only your old computer could read it. Enter it again so that your guests’ leads can see it.",
+			ways:   []marketplace.Way{{Label: "Enter address", Do: marketplace.GiveAddress{Home: h.ID, Rooms: h.Rooms}, Open: true}},
+		})
+	}
+}

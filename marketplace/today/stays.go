@@ -1,0 +1,129 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+
+	"settle.example/settle/marketplace"
+)
+
+// findStayTasks finds what an agreed stay needs around its first and last nights.
+func (r *reader) findStayTasks(b booking) {
+	confirmed, from := b.State == marketplace.StateConfirmed, b.Dates.From
+	if confirmed && from < r.today {
+		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
+			return text{
+				title:  fmt.Sprintf("Did %s arrive on %s?", row.Guest, from.Long()),
+				detail: fmt.Sprintf("Record whether they arrived at %s. Their nights are not counted until you do.", row.RoomTitle),
+			}
+		})
+	}
+	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.Dates.To <= r.today && b.State != marketplace.StateConflict {
+		r.addForBooking(b, marketplace.TaskMarkLeft, startOf(b.Dates.To), func(row marketplace.BookingRow) text {
+			return text{
+				title:  fmt.Sprintf("Did %s leave on %s?", row.Guest, row.Dates.To.Long()),
+				detail: fmt.Sprintf("Record when they left %s, so that their nights are counted correctly.", row.RoomTitle),
+			}
+		})
+	}
+	if confirmed && b.forGuest && from >= r.today-1 && from <= r.today+marketplace.BedAhead && !r.AddressKnown(b.ID) {
+		r.addForBooking(b, marketplace.TaskAwaitAddress, startOf(from), func(row marketplace.BookingRow) text {
+			return text{
+				title:  fmt.Sprintf("%s needs the address of %s by %s", row.Guest, row.RoomTitle, from.Long()),
+				detail: cmp.Or(row.HostName, "The host") + " has been asked for the address. Phone them if you do not get it soon.",
+			}
+		})
+	}
+	if b.Suspended && b.Host == r.me.Person && r.isBookedAhead(b) {
+		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+			detail := "Their lead will look for another bed. Your coordinator can lift the suspension."
+			if room, _ := r.Booking(b.ID); room != nil {
+				detail = fmt.Sprintf("Reason: %s. %s", room.Reason.Label(), detail)
+			}
+			title := fmt.Sprintf("%s is suspended, but %s is booked there from %s", row.RoomTitle, row.Guest, row.Dates)
+			return text{title: title, detail: detail}
+		})
+	}
+}
+
+func (r *reader) isBookedAhead(b booking) bool {
+	return b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && b.Dates.To > r.today
+}
+
+// findRightToRent finds a check that the host must make now. If every adult has one, the row only shows whether a
+// check may be too early or too old, and the sealed details decide.
+func (r *reader) findRightToRent(b booking) {
+	if !b.forHost || !b.NeedsCheck || !r.isBookedAhead(b) {
+		return
+	}
+	window, due := marketplace.RightToRentWindow(r.today), cmp.Or(b.ArrivedOn, b.Dates.From)
+	if b.Dates.From > r.today+window {
+		return
+	}
+	if !b.OldestCheck.IsZero() {
+		lasts := marketplace.Date(28 * marketplace.RuleOn("right_to_rent_follow_up", r.today).Number) // days, at least
+		if b.OldestCheck >= max(due-window, r.today+window-lasts) {
+			return
+		}
+		room, whole := r.Booking(b.ID)
+		if room == nil {
+			return
+		}
+		check := room.RightToRent(whole, r.now)
+		if due = check.DueBy; !check.Due {
+			return
+		}
+	}
+	r.addForBooking(b, marketplace.TaskRightToRent, startOf(due), r.rightToRentText)
+}
+
+func (r *reader) rightToRentText(row marketplace.BookingRow) text {
+	room, b := r.Booking(row.Booking)
+	if room == nil {
+		return text{}
+	}
+	again := ""
+	if !b.OldestCheck().IsZero() {
+		again = " again"
+	}
+	title := fmt.Sprintf("Check %s’s right to rent%s before %s", row.Guest, again, room.RightToRent(b, r.now).DueBy.Long())
+	if len(b.Checks) == 0 && b.Adults() == 1 {
+		kept := marketplace.RuleOn("right_to_rent_keep_record", r.today).String()
+		return text{title: title, detail: "The host must check each adult and keep a dated copy for " + kept + " after the stay."}
+	}
+	names, _ := r.Party(b)
+	return text{title: title, detail: sentences(b.AdultNotes(names, r.today)...)}
+}
+
+// findBookingNews finds a booking that the other side ended or recorded nights for. A lead sees a host's cancellation
+// as a gap instead.
+func (r *reader) findBookingNews(b booking) {
+	if !r.isNews(b.NewsAt) {
+		return
+	}
+	room, whole := r.Booking(b.ID)
+	if room == nil {
+		return
+	}
+	if other, night := room.AlsoNoted(whole); other != nil {
+		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+			name := r.GuestName(other.ID, other.Facts.People[0])
+			return text{
+				title:  fmt.Sprintf("%s and %s are both recorded in %s on %s", row.Guest, name, row.RoomTitle, night.Long()),
+				detail: fmt.Sprintf("The night is only counted for %s. Correct the stay that has the wrong dates.", name),
+			}
+		})
+		return
+	}
+	step, noted := whole.News()
+	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
+	if step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
+		return
+	}
+	r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+		return text{
+			title:  fmt.Sprintf("%s: %s %s", row.Guest, r.nameOf(step.By), step.What),
+			detail: fmt.Sprintf("If this is wrong, open the booking for %s.", row.RoomTitle),
+		}
+	})
+}

@@ -1,0 +1,108 @@
+package today
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"time"
+
+	"settle.example/settle/marketplace"
+)
+
+// Summary is a person's tasks on one screen.
+type Summary struct {
+	First  []marketplace.Task // the first few tasks for today, each person once
+	Urgent int                // the number of tasks for today, including First
+	Lines  []Line             // one for each kind that has tasks outside First
+
+	FirstSteps   []marketplace.Task // for a new system or member
+	RecoveryFile string             // the path for [StepRecovery]
+}
+
+// Line represents all tasks of one kind.
+type Line struct {
+	Kind   marketplace.TaskKind
+	Count  int
+	Title  string            // "22 people need a bed"
+	Button string            // opens the list
+	Only   *marketplace.Task // the task itself, if there is only one and its person is not shown already
+}
+
+// firstShown is how many of today's tasks fit on a small screen.
+const firstShown = 4
+
+// rankTasks marks the tasks for today and puts them first.
+func (r *reader) rankTasks(tasks []task) {
+	// Anything due before noon on the next weekday cannot be left until then.
+	next := r.today + 1
+	for next.Time().Weekday() == time.Saturday || next.Time().Weekday() == time.Sunday {
+		next++
+	}
+	soon := marketplace.Span{From: startOf(marketplace.NightOf(r.now)), Until: startOf(next) + 12*hour + 1}
+	for i := range tasks {
+		t, u := &tasks[i], kinds[tasks[i].kind].urgency
+		t.urgent = t.urgent || u == emergency || u == warning || (u == deadline || u == setback) && soon.Has(t.due)
+		if t.urgent && u > warning {
+			u = dueToday
+		}
+		t.rank = int(u)
+	}
+	slices.SortStableFunc(tasks, compareTasks)
+}
+
+func compareTasks(x, y task) int {
+	if c := cmp.Or(x.rank-y.rank, cmp.Compare(x.due, y.due)); c != 0 {
+		return c
+	}
+	return cmp.Or(cmp.Compare(x.kind, y.kind), bytes.Compare(x.about[:], y.about[:]))
+}
+
+// urgentTasks returns the tasks for today with each person once, then the others who land today.
+func (r *reader) urgentTasks() (all []task) {
+	listed := map[marketplace.ID]bool{}
+	for _, t := range r.tasks {
+		if t.urgent && !listed[t.arrival] {
+			all, listed[t.arrival] = append(all, t), !t.arrival.IsZero()
+		}
+	}
+	var landings []task
+	for _, l := range r.rows.Landings {
+		if !listed[l.Arrival] {
+			words := func() text { return r.landingText(l.Arrival) }
+			landings = append(landings, task{kind: taskLanding, about: l.Arrival, arrival: l.Arrival, words: words})
+		}
+	}
+	return append(all, landings...)
+}
+
+func (r *reader) summarise() Summary {
+	urgent := r.urgentTasks()
+	first := urgent[:min(len(urgent), firstShown)]
+	s := Summary{
+		First: r.wordTasks(first), Urgent: len(urgent), FirstSteps: r.firstSteps(), RecoveryFile: r.rows.Setup.RecoveryFile,
+	}
+	shown, total, named := map[marketplace.TaskKind]int{}, map[marketplace.TaskKind]int{}, map[marketplace.ID]bool{}
+	for _, t := range first {
+		shown[t.kind]++
+		named[t.arrival] = !t.arrival.IsZero()
+	}
+	var leading []task // the first of each kind
+	for _, t := range r.tasks {
+		if total[t.kind] == 0 {
+			leading = append(leading, t)
+		}
+		total[t.kind] += max(t.count, 1)
+	}
+	for i, t := range leading {
+		n, k := total[t.kind], kinds[t.kind]
+		if n == shown[t.kind] {
+			continue
+		}
+		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list")}
+		if n == 1 && !named[t.arrival] {
+			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()
+		}
+		s.Lines = append(s.Lines, line)
+	}
+	return s
+}

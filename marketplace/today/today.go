@@ -1,0 +1,202 @@
+// Package today decides which tasks a person has, puts them in order and words them.
+//
+// Everything here is a function of the rows and the [Source] that it is given, including the person and the time.
+// Finding a task is cheap. Wording it means decrypting names and trying commands, so only tasks that are shown are worded.
+package today
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// Source looks up the details of single records in one snapshot. A lookup that fails returns a zero value, and whoever
+// provides the Source must then discard the result.
+type Source interface {
+	// View gives the person, the time and the system. Commands are tried on it before they are offered.
+	View() marketplace.View
+
+	PersonName(person marketplace.ID) string
+	OrgName(code string) string
+	RoomTitle(room marketplace.ID) string
+	// ArrivalName and GuestName return the alias if the name cannot be read. A host or volunteer reads the name in
+	// their booking or pairing, which is the agreement.
+	ArrivalName(arrival marketplace.ID) string
+	GuestName(agreement, arrival marketplace.ID) string
+	// Party returns the names and needs that were sent with a request.
+	Party(*marketplace.Booking) ([]string, marketplace.Needs)
+
+	ArrivalRow(arrival marketplace.ID) marketplace.ArrivalRow
+	Journey(arrival marketplace.ID) *marketplace.Journey
+	BookingRow(booking marketplace.ID) marketplace.BookingRow
+	Booking(booking marketplace.ID) (*marketplace.Room, *marketplace.Booking)
+	AddressKnown(booking marketplace.ID) bool
+	Keeper(*marketplace.Room) marketplace.KeeperRow
+	// Entered returns when a record was first saved.
+	Entered(record marketplace.ID) marketplace.Instant
+
+	Calls(arrival marketplace.ID) []marketplace.CallStatus
+	// OpenCalls returns the calls that have not found a bed, by arrival.
+	OpenCalls() map[marketplace.ID][]marketplace.CallStatus
+	Market() *cohort.Market
+}
+
+// Query chooses the parts of an [Agenda].
+type Query struct {
+	// Person is whose tasks are wanted. Zero is the owner of this computer. Names appear as this computer can read them,
+	// so do not pass the sentences on to someone who may read less.
+	Person marketplace.ID
+
+	Summary  bool // fill in Agenda.Summary and the figures
+	Journeys bool // fill in Agenda.Journeys, which takes every journey under way
+
+	Every         bool                 // list each task separately, rather than one task for many rooms or journeys
+	Kind          marketplace.TaskKind // list only this kind
+	Urgent        bool                 // list only what must be done today
+	Offset, Limit int                  // the part of the list to word; a Limit of 0 only counts
+}
+
+// Agenda is a person's tasks.
+type Agenda struct {
+	marketplace.Today
+	Summary
+	Journeys []marketplace.Task // counts, without names
+}
+
+// finders is every source of tasks.
+var finders = []func(*reader){
+	(*reader).findBookingTasks, (*reader).findTwins, (*reader).findPairingTasks, (*reader).findListingTasks,
+	(*reader).findExpiringChecks, (*reader).findMissingAddresses, (*reader).findReplacedEdits,
+	(*reader).findGapTasks, (*reader).findCallTasks, (*reader).findUnledOrgs, (*reader).findJourneyTasks,
+	(*reader).findComputerTasks, (*reader).findMemberTasks,
+}
+
+// AgendaOf works out the tasks of the person whom src views.
+func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
+	r := newReader(src, rows)
+	r.every = q.Every
+	for _, find := range finders {
+		find(r)
+	}
+	r.rankTasks(r.tasks)
+	var a Agenda
+	if q.Summary {
+		a.Summary = r.summarise()
+	}
+	if q.Journeys {
+		a.Journeys = r.countJourneys()
+	}
+	listed := r.tasks
+	if q.Urgent {
+		listed = r.urgentTasks()
+	}
+	listed = slices.DeleteFunc(listed, func(t task) bool { return q.Kind != "" && t.kind != q.Kind })
+	a.TotalTasks = len(listed)
+	listed = listed[min(max(q.Offset, 0), len(listed)):]
+	a.Tasks = r.wordTasks(listed[:min(max(q.Limit, 0), len(listed))])
+	return a
+}
+
+// reader is the person whose tasks are being worked out, with the tasks found so far.
+type reader struct {
+	Source
+	rows    *taskrows.Rows
+	sys     *marketplace.System
+	me      marketplace.Actor
+	affairs marketplace.Affairs
+	now     marketplace.Instant
+	today   marketplace.Date
+	every   bool // see Query.Every
+	tasks   []task
+}
+
+func newReader(src Source, rows *taskrows.Rows) *reader {
+	v := src.View()
+	r := &reader{Source: src, rows: rows, sys: v.System(), me: v.Actor(), now: marketplace.InstantOf(v.Now())}
+	r.today = r.now.Date()
+	r.affairs = r.sys.StandsFor(r.me, r.today)
+	return r
+}
+
+// responsibleFor reports whether an organisation's arrivals are part of the reader's daily work.
+func (r *reader) responsibleFor(org string) bool { return slices.Contains(r.affairs.Orgs, org) }
+
+// mayActFor is wider than responsibleFor: a coordinator may act for any organisation.
+func (r *reader) mayActFor(org string) bool {
+	return r.me.Speaks(org) || r.responsibleFor(org)
+}
+
+// task is a task before it is worded.
+type task struct {
+	kind    marketplace.TaskKind
+	about   marketplace.ID
+	arrival marketplace.ID // the person it concerns, if any
+	due     marketplace.Instant
+	count   int  // how many tasks it represents, if more than one
+	urgent  bool // must be done today; rankTasks also sets this from the table of kinds
+	rank    int
+	words   func() text
+}
+
+// text is what a task says and offers.
+type text struct {
+	title, detail, also string
+	ways                []marketplace.Way
+}
+
+// add records a task whose wording needs lookups.
+func (r *reader) add(t task, words func() text) {
+	t.words = words
+	r.tasks = append(r.tasks, t)
+}
+
+// addWorded records a task that is rare or cheap to word.
+func (r *reader) addWorded(t task, words text) { r.add(t, func() text { return words }) }
+
+func (r *reader) wordTasks(tasks []task) []marketplace.Task {
+	all := make([]marketplace.Task, len(tasks))
+	for i, t := range tasks {
+		w := t.words()
+		all[i] = marketplace.Task{
+			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
+		}
+		all[i].MendedBy(w.ways)
+	}
+	return all
+}
+
+// isOverdue allows the rest of the day for a record that was entered after its deadline.
+func (r *reader) isOverdue(t task) bool {
+	if t.due.IsZero() || t.due >= r.now {
+		return false
+	}
+	entered := r.Entered(cmp.Or(t.about, t.arrival))
+	return entered <= t.due || entered.Date() < r.today
+}
+
+// Lengths of time, in the seconds of an Instant.
+const (
+	hour = 3600
+	day  = 24 * hour
+)
+
+// isNews reports whether something happened recently enough to be mentioned.
+func (r *reader) isNews(at marketplace.Instant) bool { return at > r.now-taskrows.NewsDays*day }
+
+func startOf(d marketplace.Date) marketplace.Instant {
+	year, month, date := d.Time().Date()
+	return marketplace.InstantOf(time.Date(year, month, date, 0, 0, 0, 0, marketplace.London))
+}
+
+// sentences joins those that are not empty.
+func sentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
+}
+
+// quoted marks off a room's title, which is often a phrase.
+func quoted(title string) string { return "“" + title + "”" }

@@ -1,0 +1,160 @@
+package today_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
+)
+
+// friday is the day of these tests. It is in winter, so UTC is local time.
+var friday = marketplace.NewDate(2027, time.January, 15)
+
+func at(days, hour int) marketplace.Instant {
+	return marketplace.InstantOf(friday.Time()) + marketplace.Instant((days*24+hour)*3600)
+}
+
+// lead is a lead at 09:00 on Friday. A lookup that these tests do not expect panics.
+type lead struct {
+	today.Source
+	rows    taskrows.Rows
+	people  map[marketplace.ID]marketplace.ArrivalRow
+	entered marketplace.Instant
+	roles   marketplace.Roles
+	lookups int
+}
+
+type view struct {
+	marketplace.View
+	roles marketplace.Roles
+}
+
+func (view) Now() time.Time { return at(0, 9).Time() }
+func (v view) Actor() marketplace.Actor {
+	return marketplace.Actor{Person: marketplace.ID{0, 1}, Org: "RXX", Roles: v.roles}
+}
+func (view) System() *marketplace.System {
+	return &marketplace.System{Orgs: map[string]*marketplace.Org{"RXX": {}}}
+}
+func (view) Arrival(marketplace.ID) (*marketplace.Arrival, error) {
+	return nil, marketplace.ErrNotFound
+}
+
+func newLead() *lead {
+	return &lead{people: map[marketplace.ID]marketplace.ArrivalRow{}, roles: marketplace.RoleLead}
+}
+
+func (l *lead) View() marketplace.View                               { return view{roles: l.roles} }
+func (l *lead) Entered(marketplace.ID) marketplace.Instant           { return l.entered }
+func (*lead) OpenCalls() map[marketplace.ID][]marketplace.CallStatus { return nil }
+
+func (l *lead) ArrivalRow(id marketplace.ID) marketplace.ArrivalRow {
+	l.lookups++
+	return l.people[id]
+}
+
+func (l *lead) lands(name string, when marketplace.Instant) taskrows.Landing {
+	id := marketplace.ID{byte(len(l.people) + 1)}
+	l.people[id] = marketplace.ArrivalRow{Arrival: id, Name: name, At: when}
+	return taskrows.Landing{Arrival: id, At: when}
+}
+
+func (l *lead) withoutBed(name string, when marketplace.Instant, cause marketplace.GapCause) taskrows.Landing {
+	landing, nights := l.lands(name, when), marketplace.Range{From: when.Date(), To: friday + 30}
+	gap := marketplace.Gap{Kind: marketplace.GapBed, Cause: cause, All: true, Nights: nights}
+	l.rows.Gaps = append(l.rows.Gaps, taskrows.Gap{Gap: gap, Landing: landing, Org: "RXX"})
+	return landing
+}
+
+func (l *lead) agenda(q today.Query) today.Agenda { return today.AgendaOf(l, &l.rows, q) }
+
+func titles(tasks []marketplace.Task) (all []string) {
+	for _, t := range tasks {
+		all = append(all, t.Title)
+	}
+	return all
+}
+
+func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
+	l := newLead()
+	for range 60 {
+		l.withoutBed("Earlier", at(-10, 12), marketplace.CauseNone)
+	}
+	l.withoutBed("Monday evening", at(3, 18), marketplace.CauseNone)
+	l.withoutBed("Mo", at(3, 6), marketplace.CauseNone)
+	ada := l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)
+	l.withoutBed("Lin", at(-5, 12), marketplace.CauseSuspended)
+	l.rows.Landings = []taskrows.Landing{ada, l.lands("Ravi", at(1, 1))}
+	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(0, 22)}}
+
+	a := l.agenda(today.Query{Summary: true})
+	expect.Equal(t, titles(a.First), []string{
+		"Lin needs another bed from 15 January 2027 to 14 February 2027",
+		"Ada arrives today and has no bed",
+		"Mo arrives on 18 January 2027 and has no bed",
+		"Ravi arrives tonight",
+	})
+	expect.Equal(t, a.Lines, []today.Line{
+		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed", Button: "Place them"},
+		{Kind: marketplace.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
+	})
+	expect.Equal(t, l.lookups, 4) // only what is shown is worded
+
+	reached := map[marketplace.ID]bool{}
+	for offset := 0; offset < 100; offset += 25 {
+		for _, task := range l.agenda(today.Query{Kind: marketplace.TaskPlaceArrival, Offset: offset, Limit: 25}).Tasks {
+			reached[task.About] = true
+		}
+	}
+	expect.Equal(t, len(reached), 64)
+}
+
+func TestNothingIsLateBeforeItWasEntered(t *testing.T) {
+	for name, c := range map[string]struct {
+		lands, entered marketplace.Instant
+		late           bool
+	}{
+		"entered today, after landing":     {at(-9, 8), at(0, 8), false},
+		"entered yesterday, after landing": {at(-9, 8), at(-1, 8), true},
+		"entered today, before landing":    {at(0, 8), at(0, 7), true},
+		"not landed":                       {at(0, 10), at(-9, 8), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := newLead()
+			l.entered = c.entered
+			l.withoutBed("Ada", c.lands, marketplace.CauseNone)
+			expect.Equal(t, l.agenda(today.Query{Limit: 1}).Tasks[0].Overdue, c.late)
+		})
+	}
+}
+
+func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
+	for name, c := range map[string]struct {
+		roles marketplace.Roles
+		setup taskrows.Setup
+		want  string
+	}{
+		"founder": {
+			marketplace.RoleCoordinator | marketplace.RoleHost, taskrows.Setup{RecoveryFile: "key.txt"},
+			"[store_recovery_file view_rent_cap invite_colleagues import_rooms import_arrivals]",
+		},
+		"system in use": {marketplace.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},
+		"lead":          {marketplace.RoleLead, taskrows.Setup{Rooms: true}, "[import_arrivals]"},
+		"host":          {marketplace.RoleHost | marketplace.RoleVolunteer, taskrows.Setup{Rooms: true, OwnOffers: true}, "[list_room]"},
+		"volunteer":     {marketplace.RoleVolunteer, taskrows.Setup{}, "[offer_help]"},
+		"skipped":       {marketplace.RoleVolunteer, taskrows.Setup{Hidden: []string{today.HideSetting(today.StepOffer)}}, "[]"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := &lead{roles: c.roles, rows: taskrows.Rows{Setup: c.setup}}
+			var got []marketplace.TaskKind
+			for _, step := range l.agenda(today.Query{Summary: true}).FirstSteps {
+				got = append(got, step.Kind)
+			}
+			expect.Equal(t, fmt.Sprint(got), c.want)
+		})
+	}
+}

@@ -62,6 +62,9 @@ type App struct {
 	waiting    *firstrun.Waiting // in the window while this computer joins
 
 	passphrase string // of the folder, where it is locked with one
+
+	shellWork    *ui.Work // the part of work that ends with the shell
+	dirAfterDemo string   // the data folder, while dir is the demo's
 }
 
 // New makes the window. Nothing is opened before Run.
@@ -170,6 +173,7 @@ type opened struct {
 	me       marketplace.Me
 	settings map[string]string
 	joining  *replication.Joining // nil for a member
+	demo     bool
 }
 
 func (a *App) begin(ctx context.Context) (opened, error) {
@@ -184,6 +188,9 @@ func (a *App) begin(ctx context.Context) (opened, error) {
 		}
 	}
 	start := opened{me: me, settings: settings}
+	if start.demo, err = setup.IsDemo(ctx, a.store, me); err != nil {
+		return opened{}, err
+	}
 	joining, waits, err := replication.Waits(ctx, a.store)
 	if waits {
 		start.joining = &joining
@@ -221,9 +228,15 @@ func (a *App) enter(start opened) {
 		route = ui.To(ui.PageHome)
 	}
 	a.connection = connect(a.store, start.me.Org, start.settings, a.share)
+	var leaveDemo func()
+	if start.demo || a.dirAfterDemo != "" {
+		leaveDemo = a.leaveDemo
+	}
+	a.shellWork = a.work.Child()
 	a.shell = ui.New(ui.Options{
-		Window: a.window, Store: a.store, Finder: a.store, Work: a.work, Me: start.me, Reference: a.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
+		Window: a.window, Store: a.store, Finder: a.store, Work: a.shellWork, Me: start.me, Reference: a.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
 		Dress: a.setTheme, Invitation: func(path string) error { return invitation(path, start.me.System) },
+		LeaveDemo: leaveDemo,
 	}, route)
 	if start.me.Rehearsal {
 		a.window.SetTitle("Settle (rehearsal): " + start.me.System)

@@ -19,6 +19,9 @@ var _ firstrun.Backend = (*firstRun)(nil)
 
 // Found founds a system in the folder.
 func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
+	if !f.a.o.Now.IsZero() && !given.Rehearsal {
+		return setup.NotRehearsal()
+	}
 	if err := f.release(); err != nil {
 		return err
 	}
@@ -30,14 +33,6 @@ func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
 		return err
 	}
 	return s.Close()
-}
-
-// Demo builds the demo system in the folder.
-func (f *firstRun) Demo(ctx context.Context, progress func(done, total int)) error {
-	if err := f.release(); err != nil {
-		return err
-	}
-	return setup.Demo(ctx, f.a.dir, f.a.reference, f.a.now(), progress)
 }
 
 // Restore brings a backup back into the folder.
@@ -68,9 +63,12 @@ func (f *firstRun) Open() {
 	f.a.open()
 }
 
-// release closes a store that was opened without a system in it.
+// release closes the store, and returns from the demo's folder so that no real system is ever put there.
 func (f *firstRun) release() error {
 	f.a.disconnect()
+	if f.a.dirAfterDemo != "" {
+		f.a.dir, f.a.dirAfterDemo, f.a.passphrase = f.a.dirAfterDemo, "", ""
+	}
 	if f.a.store == nil {
 		return nil
 	}

@@ -42,7 +42,10 @@ func (m machine) Renew(ctx context.Context) error { return m.a.store.Renew(ctx) 
 // size returns what the data takes up, in bytes.
 func (m machine) size() (int64, error) {
 	var total int64
-	err := filepath.WalkDir(m.a.dir, func(_ string, d fs.DirEntry, err error) error {
+	err := filepath.WalkDir(m.a.dir, func(path string, d fs.DirEntry, err error) error {
+		if err == nil && d.IsDir() && path == filepath.Join(m.a.dir, demoFolder) {
+			return fs.SkipDir
+		}
 		if err != nil || d.IsDir() {
 			return err
 		}

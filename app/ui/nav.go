@@ -71,6 +71,8 @@ type nav struct {
 	list   *fyne.Container
 	narrow bool
 	help   *xwidget.NavItem
+	leave  *xwidget.NavItem // nil except in the demo
+	foot   *fyne.Container
 	status *xwidget.StatusLine
 	name   fyne.CanvasObject // the name, and the mark of a rehearsal
 	small  *xwidget.NavItem  // that mark in a narrow window
@@ -95,10 +97,17 @@ func newNav(me marketplace.Me, open func(Page), help func()) *nav {
 		n.small.Hide()
 		top.Objects = append([]fyne.CanvasObject{n.small}, top.Objects...)
 	}
-	foot := xwidget.VBox(look.Space4, n.help, n.status)
-	body := xwidget.Frame(xwidget.Edges{Bottom: foot}, xwidget.NewScroll(top))
+	n.foot = xwidget.VBox(look.Space4, n.help, n.status)
+	body := xwidget.Frame(xwidget.Edges{Bottom: n.foot}, xwidget.NewScroll(top))
 	n.root = xwidget.Stack(xwidget.NewSurface(look.ColorSidebar), xwidget.Inset(look.Space16, look.Space8, look.Space8, look.Space8, body))
 	return n
+}
+
+// offerLeave adds the way out of the demo.
+func (n *nav) offerLeave(leave func()) {
+	n.leave = xwidget.NewNavItem(look.IconArrowLeft, "Leave the demo", leave)
+	n.leave.Short = "Leave"
+	n.foot.Objects = append([]fyne.CanvasObject{n.leave}, n.foot.Objects...)
 }
 
 // allow shows the entries for the roles, reusing existing items.
@@ -129,6 +138,9 @@ func (n *nav) collapse(narrow bool) {
 	n.narrow = narrow
 	for _, item := range n.items {
 		item.SetCollapsed(narrow)
+	}
+	if n.leave != nil {
+		n.leave.SetCollapsed(narrow)
 	}
 	n.help.SetCollapsed(narrow)
 	n.status.SetCollapsed(narrow)

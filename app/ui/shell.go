@@ -38,6 +38,8 @@ type Options struct {
 	Dress     func(theme string) // sets the light or dark theme; empty follows the system
 	// Invitation runs in the background. It returns advice as an error if a file is an invitation, else nil.
 	Invitation func(path string) error
+	// LeaveDemo replaces the shell with the start page. It is nil except in the demo.
+	LeaveDemo func()
 }
 
 // Shell is the window's frame: it holds the route, makes its screen, and is the [Desk] of every screen.
@@ -54,6 +56,7 @@ type Shell struct {
 	dropLoad   Latest // a file that was dropped on the window
 	unsub      func()
 	sharing    Sharing
+	keys       []fyne.Shortcut // registered with the window
 }
 
 var _ Desk = (*Shell)(nil)
@@ -63,6 +66,9 @@ func New(o Options, first Route) *Shell {
 	s := &Shell{o: o, page: container.NewStack()}
 	s.nav = newNav(o.Me, func(p Page) { s.Go(To(p)) }, s.Help)
 	s.over = newOverlays(s)
+	if o.LeaveDemo != nil {
+		s.nav.offerLeave(s.leaveDemo)
+	}
 	s.o.Window.SetContent(container.NewStack(newFrame(s.nav, s.page), s.over.layer()))
 	s.shortcuts()
 	s.o.Window.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { s.dropped(files) })
@@ -113,6 +119,15 @@ func (s *Shell) Replace(r Route) {
 	if r.Page == s.current.Page {
 		s.current = r
 	}
+}
+
+// leaveDemo hands the window back to its owner.
+func (s *Shell) leaveDemo() {
+	s.leave(func() {
+		s.over.clear()
+		s.releaseInput()
+		s.o.LeaveDemo()
+	})
 }
 
 func (s *Shell) leave(then func()) {

@@ -16,7 +16,7 @@ type Searcher interface{ FocusSearch() }
 func (s *Shell) shortcuts() {
 	c := s.o.Window.Canvas()
 	add := func(key fyne.KeyName, modifier fyne.KeyModifier, do func()) {
-		c.AddShortcut(&desktop.CustomShortcut{KeyName: key, Modifier: modifier}, func(fyne.Shortcut) { do() })
+		s.addShortcut(&desktop.CustomShortcut{KeyName: key, Modifier: modifier}, func(fyne.Shortcut) { do() })
 	}
 	add(fyne.KeyK, fyne.KeyModifierShortcutDefault, func() {
 		if !s.over.open() || s.over.palette != nil && s.over.palette.IsOpen() {
@@ -28,10 +28,26 @@ func (s *Shell) shortcuts() {
 	if runtime.GOOS == "darwin" {
 		add(fyne.KeyLeftBracket, fyne.KeyModifierSuper, s.onPage(s.Back))
 	}
-	c.AddShortcut(xwidget.SaveKey, func(fyne.Shortcut) { xwidget.Save(c) })
-	c.AddShortcut(&fyne.ShortcutUndo{}, func(fyne.Shortcut) { s.onPage(func() { s.over.toasts.Act() })() })
-	c.AddShortcut(&fyne.ShortcutPaste{}, func(fyne.Shortcut) { s.onPage(s.paste)() })
+	s.addShortcut(xwidget.SaveKey, func(fyne.Shortcut) { xwidget.Save(c) })
+	s.addShortcut(&fyne.ShortcutUndo{}, func(fyne.Shortcut) { s.onPage(func() { s.over.toasts.Act() })() })
+	s.addShortcut(&fyne.ShortcutPaste{}, func(fyne.Shortcut) { s.onPage(s.paste)() })
 	c.SetOnTypedKey(s.typed)
+}
+
+func (s *Shell) addShortcut(key fyne.Shortcut, do func(fyne.Shortcut)) {
+	s.keys = append(s.keys, key)
+	s.o.Window.Canvas().AddShortcut(key, do)
+}
+
+// releaseInput stops keys and dropped files from reaching the shell.
+func (s *Shell) releaseInput() {
+	c := s.o.Window.Canvas()
+	for _, key := range s.keys {
+		c.RemoveShortcut(key)
+	}
+	c.SetOnTypedKey(nil)
+	c.Unfocus()
+	s.o.Window.SetOnDropped(func(fyne.Position, []fyne.URI) {})
 }
 
 // paste passes the clipboard's text to a Paster. A focused field handles pasting itself.

@@ -13,12 +13,12 @@ type Work struct {
 	wg      sync.WaitGroup
 	enter   func(func())
 	inline  bool
-	pending atomic.Int64
+	pending *atomic.Int64 // shared with children
 }
 
 // NewWork makes a Work that runs in the background and delivers through enter, which the desktop sets to xwidget.Enter.
 func NewWork(ctx context.Context, enter func(func())) *Work {
-	w := &Work{enter: enter}
+	w := &Work{enter: enter, pending: new(atomic.Int64)}
 	w.ctx, w.cancel = context.WithCancel(ctx)
 	return w
 }
@@ -28,6 +28,17 @@ func InlineWork() *Work {
 	w := NewWork(context.Background(), func(f func()) { f() })
 	w.inline = true
 	return w
+}
+
+// Child returns a Work that can be closed before w. Closing w closes it too.
+func (w *Work) Child() *Work {
+	child := NewWork(w.ctx, w.enter)
+	child.inline, child.pending = w.inline, w.pending
+	w.wg.Go(func() {
+		<-child.ctx.Done()
+		child.wg.Wait()
+	})
+	return child
 }
 
 // Close cancels what runs and waits for its end. It must not be called from a goroutine that Work started.

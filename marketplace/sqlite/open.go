@@ -27,8 +27,7 @@ const rules = 12
 // with Locked if the key's passphrase is missing or wrong, and with Unavailable if the folder, the disk, the vault or a
 // newer schema prevents it.
 func Open(ctx context.Context, dir string, o Options) (*Store, error) {
-	info, err := os.Stat(filepath.Join(dir, fileName))
-	if errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
+	if !Exists(dir) {
 		return nil, noSystem(dir)
 	}
 	s, err := openFile(dir, o)
@@ -39,6 +38,12 @@ func Open(ctx context.Context, dir string, o Options) (*Store, error) {
 		return nil, errors.Join(db.Explain(err), s.Close())
 	}
 	return s, nil
+}
+
+// Exists reports whether dir has a data file, readable or not.
+func Exists(dir string) bool {
+	info, err := os.Stat(filepath.Join(dir, fileName))
+	return !errors.Is(err, fs.ErrNotExist) && (err != nil || info.Size() > 0)
 }
 
 // noSystem says why a folder without a data file cannot be opened.

@@ -13,7 +13,7 @@ import (
 type Backend interface {
 	// Found founds a system in the folder.
 	Found(ctx context.Context, f Founding) error
-	// Demo builds the demo system in the folder.
+	// Demo prepares the demo in a folder of its own, which Open then shows.
 	Demo(ctx context.Context, progress func(done, total int)) error
 	// Restore restores a backup and returns a notice for the user.
 	Restore(ctx context.Context, file, recovery, passphrase string, progress func(done, total int)) (sentence string, err error)

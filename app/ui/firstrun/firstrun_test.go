@@ -110,7 +110,7 @@ func TestTheThreeWaysToBeginAreThere(t *testing.T) {
 func TestAnEmptyFormSaysWhatIsMissingAndFoundsNothing(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)
-	press(t, w, "Found a system")
+	press(t, w, "Set up a new system")
 	uitest.Keep(t, w, "found")
 	press(t, w, "Found the system")
 	uitest.Keep(t, w, "found-errors")
@@ -126,7 +126,7 @@ func TestAnEmptyFormSaysWhatIsMissingAndFoundsNothing(t *testing.T) {
 func TestAFullFormFounds(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)
-	press(t, w, "Found a system")
+	press(t, w, "Set up a new system")
 	fields := map[string]string{"What is the system called?": "Surrey", "Your name": "Siân Rees"}
 	for label, value := range fields {
 		f := uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == label })

@@ -63,18 +63,25 @@ func (p *page) choose() {
 	p.put(1040,
 		xwidget.VBox(look.Space8,
 			xwidget.NewText(xwidget.Title, "Welcome to Settle"),
-			xwidget.NewText(xwidget.Muted, "Rooms at a fair, capped rent and a warm welcome for colleagues who arrive from overseas. "+
-				"Everything is kept on this computer and works without a network.")),
+			xwidget.NewText(xwidget.Muted, "Find affordable rooms and support for colleagues arriving from overseas. "+
+				"Settle saves your work on this computer, so you can use it offline.")),
 		xwidget.Columns(2, 380, look.PageGap,
-			way(look.IconMail, "Join with an invitation", "Your registrar gave you a file or a code. This computer then shares everything with the others, and works without them too.",
+			way(look.IconMail, "Join with an invitation",
+				"Choose this if your colleagues already use Settle. "+
+					"You need the file or code from your Settle registrar (who manages access).",
 				xwidget.NewButton(xwidget.Primary, "Join with an invitation", p.join)),
-			way(look.IconPlus, "Found a system", "You are the first. You name the system, and this computer becomes its first member. It takes two minutes.",
-				xwidget.NewButton(xwidget.Secondary, "Found a system", p.found)),
-			way(look.IconEye, "Look round the demo", "Invented people, rooms in several trusts and a year of history, so that you can try everything. Nothing of it is real.",
+			way(look.IconPlus, "Set up a new system",
+				"Choose this if you are the first person in your area to use Settle. You can invite your colleagues afterwards.",
+				xwidget.NewButton(xwidget.Secondary, "Set up a new system", p.found)),
+			way(look.IconEye, "Try the demo",
+				"Explore Settle with made-up people, rooms and bookings. "+
+					"The demo is saved separately, and you can leave it at any time.",
 				xwidget.NewButton(xwidget.Secondary, "Open the demo", p.demo)),
-			way(look.IconUndo, "Restore a backup", "This computer is new, or its data was damaged. You need the backup file, and the recovery file if the old computer is gone.",
+			way(look.IconUndo, "Restore a backup",
+				"Choose this if you have a new computer or your data is damaged. "+
+					"You need your backup and, on a new computer, the recovery file.",
 				xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore))),
-		xwidget.NewText(xwidget.Caption, "Your data will be kept in "+p.backend.Folder()+"."))
+		xwidget.NewText(xwidget.Caption, "Your data will be saved in "+p.backend.Folder()+"."))
 }
 
 func way(icon look.Icon, title, sentence string, act fyne.CanvasObject) fyne.CanvasObject {
@@ -84,7 +91,7 @@ func way(icon look.Icon, title, sentence string, act fyne.CanvasObject) fyne.Can
 
 // demo builds the demo system.
 func (p *page) demo() {
-	p.run("Building the demo system", nil, func(ctx context.Context, progress func(done, total int)) (string, error) {
+	p.run("Preparing the demo", nil, func(ctx context.Context, progress func(done, total int)) (string, error) {
 		return "", p.backend.Demo(ctx, progress)
 	})
 }

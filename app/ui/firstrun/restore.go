@@ -14,7 +14,7 @@ import (
 // restore shows the form that brings a backup back.
 func (p *page) restore() {
 	file, recovery, pass := xwidget.NewTextField("No file chosen"), xwidget.NewTextField("No file chosen"), xwidget.NewPasswordField()
-	fileField := xwidget.NewField("The backup file", "The newest one that you have", file)
+	fileField := xwidget.NewField("The backup file", "Use your most recent backup", file)
 	summary := xwidget.NewErrorSummary(fileField)
 	submit := func() {
 		fileField.SetError(needed(file.Text(), "Choose the backup file"))
@@ -28,13 +28,13 @@ func (p *page) restore() {
 	}
 	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
 		xwidget.NewText(xwidget.Title, "Restore a backup"),
-		xwidget.NewText(xwidget.Muted, "This computer takes part again as a new machine of the same person. What stands in the folder now is kept aside, never deleted."),
+		xwidget.NewText(xwidget.Muted, "This computer will rejoin your system in your name. Settle keeps a copy of any data already in the folder."),
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24,
 			xwidget.VBox(look.Space8, fileField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Choose the backup", func() { p.pick(file) }))),
-			xwidget.VBox(look.Space8, xwidget.NewField("The recovery file", "Needed where the old computer's keys are not in this folder", recovery),
+			xwidget.VBox(look.Space8, xwidget.NewField("The recovery file", "You need this on a new computer, or if you have forgotten your passphrase", recovery),
 				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Choose the recovery file", func() { p.pick(recovery) }))),
-			xwidget.NewField("Its passphrase", "Leave it empty if it has none", pass))),
+			xwidget.NewField("Recovery file passphrase", "Leave this blank if you did not set one", pass))),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
 	p.window.Canvas().Focus(file.FocusTarget())
 }

@@ -1,0 +1,94 @@
+package app
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func (d *desktop) untilItSays(words string) {
+	d.t.Helper()
+	d.until(words, func() bool { return !d.work.Busy() && strings.Contains(d.says(), words) })
+}
+
+func TestLeavingTheDemoFreesTheDataFolderAndKeepsTheDemo(t *testing.T) {
+	t.Setenv("SETTLE_KEYRING", "off")
+	d, dir := newDesktop(t), t.TempDir()
+	first := &firstRun{a: d.App}
+	expect.NoError(t, first.release())
+	d.dir, d.o.Now = dir, time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
+	d.window.Resize(fyne.NewSize(1280, 800))
+
+	// Earlier versions built the demo in the data folder.
+	expect.NoError(t, setup.Demo(t.Context(), dir, d.reference, d.o.Now, nil))
+	notes := filepath.Join(dir, "notes.txt")
+	expect.NoError(t, os.WriteFile(notes, nil, 0o600))
+	first.Open()
+	d.untilItSays("Leave the demo")
+	device := d.store.Device()
+
+	other, err := setup.Open(t.Context(), dir, first.options())
+	expect.NoError(t, err)
+	d.leaveDemo()
+	d.untilItSays("Close it and try again")
+	expect.NoError(t, other.Close())
+
+	d.leaveDemo()
+	d.untilItSays("Set up a new system")
+	_, err = os.Stat(notes)
+	expect.NoError(t, err, "other files stay")
+
+	expect.NoError(t, first.Demo(t.Context(), nil))
+	first.Open()
+	d.untilItSays("Leave the demo")
+	expect.Equal(t, d.store.Device(), device)
+	expect.Equal(t, sqlite.Exists(dir), false)
+
+	d.leaveDemo()
+	d.untilItSays("Set up a new system")
+	expect.Equal(t, first.Folder(), dir)
+}
+
+func TestOnlyTheDemoCanBeLeft(t *testing.T) {
+	for _, practice := range []bool{false, true} {
+		d := newDesktop(t)
+		expect.NoError(t, d.store.Close())
+		var err error
+		d.store, err = setup.Found(t.Context(), t.TempDir(), d.reference, setup.Founding{
+			System: "Surrey Heartlands demo", Person: "Megan Ellis", Org: "RA2", Roles: marketplace.RoleLead, Rehearsal: practice,
+		}, sqlite.Options{})
+		expect.NoError(t, err)
+		expect.NoError(t, d.store.SetSetting(t.Context(), ui.SettingApart, "yes"))
+		d.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
+		expect.Contains(t, d.says(), "Help")
+		expect.Lacks(t, d.says(), "Leave the demo")
+	}
+}
+
+func TestMovingTheDemoAsideOverwritesNothing(t *testing.T) {
+	d := newDesktop(t)
+	device := d.store.Device()
+	expect.NoError(t, d.store.Close())
+	expect.NoError(t, d.outside.Close())
+	taken := filepath.Join(d.dir, demoFolder)
+	expect.NoError(t, os.Mkdir(taken, 0o700))
+	expect.NoError(t, os.WriteFile(filepath.Join(taken, "settle.db"), []byte("another system"), 0o600))
+
+	expect.NoError(t, moveDemoAside(d.dir))
+	files, err := os.ReadDir(taken)
+	expect.NoError(t, err)
+	expect.Len(t, files, 1)
+	d.store, err = sqlite.Open(t.Context(), taken+"-2", sqlite.Options{})
+	expect.NoError(t, err)
+	expect.Equal(t, d.store.Device(), device)
+}

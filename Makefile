@@ -69,6 +69,7 @@ lint:
 	shellcheck -x scripts/*.sh .ci/run
 	tool=$$(scripts/tools.sh); "$$tool" run ./...
 	scripts/deadcode.sh
+	scripts/apidiff.sh
 
 fmt:
 	tool=$$(scripts/tools.sh); "$$tool" fmt

@@ -13,4 +13,6 @@ var (
 	IconSettings = line("settings", "M4 7 H11", "M17 7 H20", "M14 4.5 A2.5 2.5 0 1 1 14 9.5 A2.5 2.5 0 1 1 14 4.5 Z", "M4 17 H7", "M13 17 H20", "M10 14.5 A2.5 2.5 0 1 1 10 19.5 A2.5 2.5 0 1 1 10 14.5 Z")
 	IconMessage  = line("message", "M4 5 H20 V16 H11 L7 20 V16 H4 Z")
 	IconBuilding = line("building", "M5 20.5 V4 H15 V20.5", "M15 9.5 H19 V20.5", "M3 20.5 H21", "M8.5 8 H11.5", "M8.5 12 H11.5", "M8.5 16 H11.5")
+	IconReports  = line("reports", "M4 20 H20", "M7 16 V12", "M12 16 V5", "M17 16 V9")
+	IconMenu     = line("menu", "M4 7 H20", "M4 12 H20", "M4 17 H20")
 )

@@ -5,7 +5,7 @@
 // (service manual, MIT licence); neither its logo nor its typeface is used.
 // Sizes are Fyne's device-independent pixels. Text is Fyne's own Noto Sans.
 //
-// pairs_test.go lists every pair of text and background that widgets draw. A test requires a WCAG contrast of 4.5 for
+// [Pairs] lists every pair of text and background that widgets draw. A test requires a WCAG contrast of 4.5 for
 // each in both variants.
 package look
 

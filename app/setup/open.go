@@ -12,6 +12,9 @@ import (
 // Version is this version of Settle, as FyneApp.toml has it for the packaged desktop.
 const Version = "0.1.0"
 
+// DefaultPercent is the usual first cap, as a percentage of an area's average rent. [FirstCap] gives the one for a date.
+const DefaultPercent = 90
+
 // Options returns the options for opening, founding or restoring: the OS keyring if any, the passphrase if not empty,
 // and now as the current time if not zero.
 func Options(now time.Time, passphrase string) sqlite.Options {

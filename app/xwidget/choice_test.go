@@ -52,7 +52,7 @@ func TestSelectByKeyboard(t *testing.T) {
 
 func TestShortSelectJumpsToWhatIsTyped(t *testing.T) {
 	changed := ""
-	s := xwidget.NewSelect("Any", optionsOf("Any", "Double", "Single", "Studio", "Twin"), func(o xwidget.Option) { changed = o.Label })
+	s := xwidget.NewSelect("Any", xwidget.Options("Any", "Double", "Single", "Studio", "Twin"), func(o xwidget.Option) { changed = o.Label })
 	w := show(t, xwidget.VBox(0, s), 400, 600)
 	w.Canvas().FocusNext()
 	press(w, fyne.KeySpace)
@@ -65,7 +65,7 @@ func TestShortSelectJumpsToWhatIsTyped(t *testing.T) {
 }
 
 func TestSelectByMouse(t *testing.T) {
-	s := xwidget.NewSelect("Any", optionsOf("Any", "Double", "Single"), nil)
+	s := xwidget.NewSelect("Any", xwidget.Options("Any", "Double", "Single"), nil)
 	w := show(t, xwidget.VBox(0, s), 400, 600)
 	test.Tap(s)
 	test.TapCanvas(w.Canvas(), fyne.NewPos(60, 40+4+4+60)) // the second of rows 40 high
@@ -86,13 +86,13 @@ func TestSelectByMouse(t *testing.T) {
 
 func TestSelectKeepsItsChoiceAmongNewOptions(t *testing.T) {
 	newApp(t, look.Light)
-	s := xwidget.NewSelect("Any", optionsOf("A", "B"), nil)
+	s := xwidget.NewSelect("Any", xwidget.Options("A", "B"), nil)
 	s.SetValue("B")
-	s.SetOptions(optionsOf("B", "C"))
+	s.SetOptions(xwidget.Options("B", "C"))
 	if s.Value() != "B" || s.Selected != 0 {
 		t.Errorf("value %q at %d", s.Value(), s.Selected)
 	}
-	s.SetOptions(optionsOf("C"))
+	s.SetOptions(xwidget.Options("C"))
 	if s.Value() != "" || s.AccessibilityLabel() != "Any" {
 		t.Errorf("a choice that is gone leaves %q, shown as %q", s.Value(), s.AccessibilityLabel())
 	}
@@ -121,7 +121,7 @@ func TestCheckBox(t *testing.T) {
 
 func TestCheckGroup(t *testing.T) {
 	var told []string
-	g := xwidget.NewCheckGroup(optionsOf("Wi-Fi", "Desk", "Lock"), true, func(v []string) { told = v })
+	g := xwidget.NewCheckGroup(xwidget.Options("Wi-Fi", "Desk", "Lock"), true, func(v []string) { told = v })
 	w := show(t, xwidget.VBox(0, g), 600, 200)
 	g.SetValues("Lock")
 	w.Canvas().Focus(g.FocusTarget())
@@ -164,11 +164,4 @@ func TestRadioGroup(t *testing.T) {
 	if g.Value() != "" {
 		t.Error("a disabled group chooses")
 	}
-}
-
-func optionsOf(labels ...string) (all []xwidget.Option) {
-	for _, l := range labels {
-		all = append(all, xwidget.Option{Value: l, Label: l})
-	}
-	return all
 }

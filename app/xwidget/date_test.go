@@ -105,7 +105,8 @@ func TestATimeOfDayIsTypedAsPeopleWriteIt(t *testing.T) {
 func TestDayWords(t *testing.T) {
 	d := xwidget.Day(2026, time.December, 7)
 	for got, want := range map[string]string{
-		xwidget.FormatDay(d): "7 December 2026", xwidget.FormatDayLong(d): "Monday 7 December 2026",
+		xwidget.FormatDayShort(d): "Mon 7 Dec",
+		xwidget.FormatDay(d):      "7 December 2026", xwidget.FormatDayLong(d): "Monday 7 December 2026",
 		xwidget.FormatDay(time.Time{}) + xwidget.FormatDayLong(time.Time{}): "",
 		xwidget.CountOf(1, "night", "nights"):                               "1 night", xwidget.CountOf(1200, "night", "nights"): "1,200 nights",
 	} {

@@ -22,6 +22,11 @@ var (
 	ErrWeekday = errors.New("Check the date: it is another day of the week.")                     //nolint:staticcheck // shown as it is
 )
 
+// ErrFarYear is the error for a year before 1900 or after 2199.
+//
+// Deprecated: [ParseDay] reports such a year as [ErrBadDay], and this is the same error.
+var ErrFarYear = ErrBadDay
+
 // Day returns a date as this package understands it: midnight UTC.
 func Day(year int, month time.Month, day int) time.Time {
 	return time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
@@ -44,6 +49,14 @@ func FormatDay(t time.Time) string {
 		return ""
 	}
 	return strconv.Itoa(t.Day()) + " " + t.Month().String() + " " + strconv.Itoa(t.Year())
+}
+
+// FormatDayShort writes a date with its weekday and no year: Mon 7 Dec.
+func FormatDayShort(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.Format("Mon 2 Jan")
 }
 
 // FormatDayLong writes a date with its weekday: Monday 7 December 2026.

@@ -19,6 +19,15 @@ type Option struct {
 	Note string
 }
 
+// Options makes options whose values are their labels.
+func Options(labels ...string) []Option {
+	all := make([]Option, len(labels))
+	for i, l := range labels {
+		all[i] = Option{Value: l, Label: l}
+	}
+	return all
+}
+
 // matching returns the indices of the options that contain every word of the
 // query, those that begin with it first.
 func matching(options []Option, query string) []int {

@@ -97,7 +97,7 @@ func TestTheFirstErrorIsInSightWithTheKeyboard(t *testing.T) {
 }
 
 func TestAChoiceWithoutAMatchSaysSo(t *testing.T) {
-	s := xwidget.NewSelect("Choose", optionsOf("Ash", "Birch", "Cedar", "Elm", "Fir", "Holly", "Juniper", "Larch", "Oak"), nil)
+	s := xwidget.NewSelect("Choose", xwidget.Options("Ash", "Birch", "Cedar", "Elm", "Fir", "Holly", "Juniper", "Larch", "Oak"), nil)
 	w := show(t, xwidget.VBox(0, s), 400, 500)
 	test.Tap(s)
 	if strings.Contains(textOf(top(w)), "Nothing matches") {

@@ -37,3 +37,8 @@ func IncludedLabels(v marketplace.Included) []string {
 	}
 	return all
 }
+
+// Wanted returns the features and the bathroom that meet an arrival's needs.
+//
+// Deprecated: Use [marketplace.Needs.Wanted].
+func Wanted(n marketplace.Needs) (marketplace.Features, marketplace.Bathroom) { return n.Wanted() }

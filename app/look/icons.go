@@ -1,6 +1,6 @@
 package look
 
-// Icons returns every icon, for the test that draws them all.
+// Icons returns every icon.
 func Icons() []Icon {
 	return []Icon{
 		IconHome, IconFind, IconRooms, IconBookings, IconArrivals, IconWelcome, IconNights, IconPeople,
@@ -11,6 +11,6 @@ func Icons() []Icon {
 		IconCalendar, IconClock, IconChevronLeft, IconChevronRight, IconChevronUp, IconChevronDown,
 		IconArrowRight, IconArrowLeft, IconDownload, IconUpload, IconPhoto, IconHelp, IconUndo, IconPrint,
 		IconEdit, IconBin, IconCopy, IconPaste, IconFilter, IconMore, IconEye, IconRefresh,
-		IconStar,
+		IconStar, IconCommand, IconDrag, IconMenu, IconReports, IconSort,
 	}
 }

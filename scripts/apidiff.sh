@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# Fails if a program written against the last release would no longer compile.
+# The tool and the release's exported names are built once, into .bin.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+release=40203d0
+version=v0.0.0-20261211212107-2c960c75c82f
+
+if ! git cat-file -e "$release^{commit}" 2>/dev/null; then
+  echo "Exported names were NOT checked: this copy has no Git history back to $release. Use a full clone." >&2
+  exit 0
+fi
+module=$(go list -m)
+tool=$PWD/.bin/apidiff-$version
+released=$tool-$release.api
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+mkdir -p .bin
+
+if [ ! -x "$tool" ]; then
+  GOBIN=$work go install "golang.org/x/exp/cmd/apidiff@$version"
+  mv "$work/apidiff" "$tool"
+fi
+if [ ! -s "$released" ]; then
+  git archive "$release" | tar -x -C "$work"
+  (cd "$work" && "$tool" -m -w released.api "$module")
+  mv "$work/released.api" "$released"
+fi
+
+broken=$("$tool" -m -incompatible "$released" "$module")
+if grep '^- ' <<<"$broken"; then
+  echo "These changes break programs written against $release. Keep the old names and add new ones." >&2
+  exit 1
+fi

@@ -58,6 +58,7 @@ type Service struct {
 	troubleAt string
 	twinAt    time.Time         // when a machine with this device's key was last met
 	held      []sqlite.OwnPhoto // confirmed, and not noted yet
+	visitors  []Holder          // confirmations on links that ended since the last poll
 	readings  map[oplog.DeviceID]reading
 	callers   []oplog.DeviceID // removed, and refused since the last poll
 

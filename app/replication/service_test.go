@@ -197,3 +197,18 @@ func TestATakenPortLeavesDialling(t *testing.T) {
 	equal(t, first, second)
 	eventually(t, "it says that the port is taken", func() bool { now := b.Status(); return now.PortTaken && now.Listens == "" })
 }
+
+func TestABriefVisitCountsAsShared(t *testing.T) {
+	ann := found(t)
+	node := start(t, ann)
+	defer stop(t, node)
+	bob := join(t, invited(t, ann, lead, at(ann, node)))
+	once(t, bob)
+	for range 3 {
+		do(t, ann, anArrival())
+		written, err := ann.Length(t.Context())
+		expect.NoError(t, err)
+		once(t, bob)
+		eventually(t, "the sender knows what the visitor fetched", func() bool { return node.Status().Shared >= written })
+	}
+}

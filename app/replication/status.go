@@ -167,6 +167,13 @@ func (s *Service) watch(ctx context.Context) {
 	}
 }
 
+func (s *Service) pollSoon() {
+	select {
+	case s.pollNow <- struct{}{}:
+	default:
+	}
+}
+
 // poll updates the status. It reads the local log's length first, so that a peer found in step afterwards holds all of
 // it.
 func (s *Service) poll(ctx context.Context) {
@@ -228,14 +235,15 @@ func (s *Service) poll(ctx context.Context) {
 	now.Trouble, now.TroubleAt = s.trouble, s.troubleAt
 	now.SharedAt, now.SharedBy, now.Ahead = s.status.SharedAt, s.status.SharedBy, s.status.Ahead
 	now.Shared, now.Holders = s.status.Shared, s.status.Holders
-	now.mergeHolders(append(confirmed, brought...), counts)
+	now.mergeHolders(slices.Concat(confirmed, brought, s.visitors), counts)
 	now.countPhotos(photos)
 	if now.copied(due, s.twinAt, time.Now()) {
 		now.Trouble, now.TroubleAt = TroubleCopied, ""
 	}
-	if now.InStep > 0 && now.Waits() == 0 {
-		now.SharedAt, now.SharedBy = now.At, now.InStep
+	if visited := len(s.visitors) > 0 && now.Shared > s.status.Shared; (now.InStep > 0 || visited) && now.Waits() == 0 {
+		now.SharedAt, now.SharedBy = now.At, max(now.InStep, 1)
 	}
+	s.visitors = nil
 	said := s.status
 	quiet := said.At.Add(statusAgain).After(now.At) && said.same(now)
 	if quiet {

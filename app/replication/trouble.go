@@ -40,10 +40,12 @@ func (s *Service) notice(n gossip.Notice) {
 	switch n.Kind {
 	case replica.PeerInStep:
 		s.note(TroubleNone, "")
-		select {
-		case s.pollNow <- struct{}{}: // the peer may disconnect before the next poll
-		default:
-		}
+		s.pollSoon() // the peer may disconnect before the next poll
+	case replica.PeerLeft:
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.visitors = append(s.visitors, Holder{n.Peer, n.Seq})
+		s.pollSoon()
 	case replica.OwnLogAhead:
 		s.mu.Lock()
 		defer s.mu.Unlock()

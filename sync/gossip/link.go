@@ -101,9 +101,7 @@ func (l *link) write(beat time.Duration, emit func(replica.Event) bool) {
 				return
 			}
 			quiet = false
-			if !emit(replica.Written{Link: l.id}) {
-				return
-			}
+			emit(replica.Written{Link: l.id}) // after shutdown out is closed, but may still hold a last frame
 		case <-tick.C:
 			if quiet && !put(heartbeat) {
 				return

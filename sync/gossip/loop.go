@@ -77,6 +77,7 @@ func (l *loop) run() {
 // end shuts the loop down. Links flush their frames, and the disk finishes its current jobs.
 func (l *loop) end() {
 	l.node.inbox.close()
+	l.step(replica.Leaving{})
 	for _, k := range l.links {
 		l.forget(k)
 		k.finish()
@@ -321,7 +322,7 @@ func (l *loop) do(effect replica.Effect) {
 		}
 		n.counters.framesOut.Add(1)
 		n.counters.bytesOut.Add(uint64(len(e.Frame)))
-		k.out <- e.Frame // never blocks: at most a frame and a refusal are outstanding
+		k.out <- e.Frame // never blocks: at most a frame and a refusal or last acknowledgement are outstanding
 	case replica.Close:
 		k := l.links[e.Link]
 		if k == nil {

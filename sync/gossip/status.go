@@ -109,7 +109,7 @@ func (n *Node) notice(e replica.Notice, k *link) {
 	case replica.RunRefused:
 		n.counters.runsRefused.Add(1)
 		level = slog.LevelWarn
-	case replica.PhotoHeld, replica.PeerClock:
+	case replica.PhotoHeld, replica.PeerClock, replica.PeerLeft:
 		level = slog.LevelDebug
 	case replica.LogForked, replica.OwnLogAhead, replica.OwnLogGaveWay:
 		level = slog.LevelWarn

@@ -3,6 +3,7 @@ package replica
 import (
 	"encoding/binary"
 	"slices"
+	"sync"
 
 	"settle.example/settle/sync/oplog"
 )
@@ -45,7 +46,9 @@ type packed struct {
 // pack puts runs into as few frames as hold them. A run that does not encode is
 // an error of the log that it was read from.
 func pack(all []*oplog.Run, asked, end bool) (frames []packed, err error) {
-	plain := make([]byte, 0, plainSize(all)) // reused for each frame
+	buffer := packBuffers.Get().(*[2 * packPlain]byte)
+	defer packBuffers.Put(buffer)
+	plain := buffer[:0] // reused for each frame
 	var ends []headRecord
 	records := 0
 	flush := func(last bool) {
@@ -77,19 +80,8 @@ func pack(all []*oplog.Run, asked, end bool) (frames []packed, err error) {
 	return frames, nil
 }
 
-// plainSize returns a buffer size for one frame of these runs, plus the run that overflows it.
-func plainSize(all []*oplog.Run) (n int) {
-	for _, run := range all {
-		n += 256
-		for i := range run.Records {
-			n += len(run.Records[i].Body) + len(run.Records[i].Private) + 8
-		}
-		if n > packPlain {
-			return 2 * packPlain
-		}
-	}
-	return n
-}
+// packBuffers have room for one frame of runs, plus the run that overflows it.
+var packBuffers = sync.Pool{New: func() any { return new([2 * packPlain]byte) }}
 
 func runsFrame(plain []byte, asked, end bool) []byte {
 	b := append(newFrame(kindRuns, len(plain)+16), flag(asked)*askedFlag|flag(end)*endFlag)

@@ -83,12 +83,14 @@ const (
 	PhotoHeld
 	// PeerClock: this device's clock is Ahead of a member's, or behind it.
 	PeerClock
+	// PeerLeft: a link has ended whose peer had confirmed the local log up to Seq.
+	PeerLeft
 )
 
 // String returns words for logs.
 func (k NoticeKind) String() string {
 	return name(k, "nothing", "peer in step", "refused by peer", "peer of another system", "entries refused", "log forked",
-		"own log ahead elsewhere", "log lacking", "disk failed", "own log gave way", "photo held", "clocks compared")
+		"own log ahead elsewhere", "log lacking", "disk failed", "own log gave way", "photo held", "clocks compared", "peer left")
 }
 
 func (Send) effect()   {}

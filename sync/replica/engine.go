@@ -76,8 +76,12 @@ func (e *Engine) Step(ev Event, now time.Time) []Effect {
 	if now.After(e.now) {
 		e.now = now
 	}
-	e.handle(ev)
-	e.advance()
+	if _, last := ev.(Leaving); last {
+		e.acknowledgeNow()
+	} else {
+		e.handle(ev)
+		e.advance()
+	}
 	out := e.out
 	e.out = nil
 	return out
@@ -200,6 +204,9 @@ func (e *Engine) drop(l *link) {
 	}
 	e.links = slices.Delete(e.links, at, at+1)
 	l.closed = true
+	if l.view.confirmed > 0 {
+		e.emit(Notice{Kind: PeerLeft, Link: l.id, Peer: l.peer, Device: e.c.Self, Seq: l.view.confirmed})
+	}
 	e.granted -= l.asked.granted
 	e.stopReading(l)
 	e.release(l)

@@ -57,6 +57,9 @@ type Forked struct {
 // Tick says that the time of a [Wake] has come. One too many does no harm.
 type Tick struct{}
 
+// Leaving is the last event before the driver closes all links. The engine tells its peers what it has stored.
+type Leaving struct{}
+
 // ReadDone answers [Read].
 type ReadDone struct {
 	ID   TaskID
@@ -136,6 +139,7 @@ func (Grown) event()       {}
 func (Hinted) event()      {}
 func (Wanted) event()      {}
 func (Forked) event()      {}
+func (Leaving) event()     {}
 func (Tick) event()        {}
 func (ReadDone) event()    {}
 func (StoreDone) event()   {}

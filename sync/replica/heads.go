@@ -45,6 +45,11 @@ func (e *Engine) nextList(l *link) []byte {
 		o.listing = false
 		return heads{flags: o.flags | lastFlag}.frame()
 	}
+	// A list without the local log makes the peer fetch all other logs first and fold them twice. The dialler's list
+	// usually lifts the restriction, and the dialler never waits for ours.
+	if !l.dialled && !l.view.whole && e.withholds(l) {
+		return nil
+	}
 	at := 0
 	if o.flags&firstFlag == 0 {
 		at, _ = slices.BinarySearchFunc(e.logs.order, o.from, oplog.DeviceID.Compare)
@@ -119,6 +124,19 @@ func (e *Engine) nextUpdate(l *link) []byte {
 	}
 	e.postponeCheck(l)
 	return h.frame()
+}
+
+// acknowledgeNow sends the delayed acknowledgements. Like a refusal, it does not wait for the outstanding frame.
+func (e *Engine) acknowledgeNow() {
+	for _, l := range e.links {
+		if !l.member() || len(l.control) > 0 {
+			continue
+		}
+		l.outbox.ackAt = e.now
+		if frame := e.nextUpdate(l); frame != nil {
+			e.emit(Send{Link: l.id, Frame: frame})
+		}
+	}
 }
 
 // grow records a log's new head and queues announcements. from is the link that sent the entries, or 0.

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
@@ -153,4 +154,15 @@ func TestErasureIsJudgedByWhoseEntriesItNames(t *testing.T) {
 	if digests[0] != digests[1] {
 		t.Error("an erasure that came before the device whose entries it names is judged otherwise")
 	}
+}
+
+// A catch-up reads and writes in batches. One more statement for each arrival would exceed the limit.
+func TestCatchUpRunsFewStatements(t *testing.T) {
+	l := busyMarket(t, 200)
+	s := l.follow(t, t.TempDir(), true)
+	before := sqlite.WriterStatements(s)
+	done, err := s.Append(t.Context(), l.runs(rand.New(rand.NewPCG(1, 1)), true)...)
+	expect.NoError(t, err)
+	expect.Equal(t, done.Entries, l.entries())
+	expect.AtMost(t, 100*(sqlite.WriterStatements(s)-before)/done.Entries, 65, "statements for 100 entries")
 }

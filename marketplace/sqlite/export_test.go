@@ -56,6 +56,13 @@ func Tune(s *Store, statement string) error {
 	return c.Script(statement)
 }
 
+// WriterStatements counts the statements that the writing connection has run.
+func WriterStatements(s *Store) int {
+	c := <-s.writer
+	defer s.giveWriter(c)
+	return c.Statements
+}
+
 // Outcomes counts entries by what the folds made of them.
 func Outcomes(s *Store) (map[string]int, error) {
 	counts := map[string]int{}

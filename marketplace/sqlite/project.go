@@ -104,7 +104,7 @@ func (r row) resolveRefs(ctx context.Context, t *tx) error {
 // sum hashes the row. The hash is stored with it, so that unchanged rows are not written again. It uses 16 bytes of
 // SHA-256, because a peer must not be able to craft a collision.
 func (r row) sum() ([]byte, error) {
-	b := make([]byte, 0, 256)
+	b := make([]byte, 0, 1024) // on the stack, and large enough for a room or a booking
 	for _, a := range r {
 		switch a := a.(type) {
 		case marketplace.Ref:

@@ -18,6 +18,7 @@ var apartInsert = db.NewInsert("apart", "last", "field", "entry")
 // projectArrival replaces the row of an arrival; nil removes it.
 func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.Arrival, isNew bool) error {
 	t.replan(a.subject)
+	t.rememberNewArrival(a, arrival, isNew)
 	if err := projectCalls(ctx, t, a.id, arrival, isNew); err != nil {
 		return err
 	}
@@ -82,37 +83,38 @@ func (t *tx) projectGaps(ctx context.Context) error {
 	if err := t.wakeCalls(ctx); err != nil {
 		return err
 	}
-	for id := range t.plans {
-		if err := t.projectGapsOf(ctx, id); err != nil {
+	if err := t.forgetReusedRows(ctx); err != nil {
+		return err
+	}
+	for ids := range slices.Chunk(t.plansInRowOrder(), gapBatch) {
+		agreed, err := readAgreements(ctx, t, ids)
+		if err != nil {
 			return err
+		}
+		for i, id := range ids {
+			if err := t.projectGapsOf(ctx, id, agreed[i]); err != nil {
+				return err
+			}
 		}
 	}
 	clear(t.plans)
+	clear(t.newArrivals)
 	return nil
 }
 
 var gapInsert = db.NewInsert("gap", "arrival", "place", "org", "kind", "cause", "about", "starts", "ends", "every", "holds", "held", "shows", "shown")
 
-func (t *tx) projectGapsOf(ctx context.Context, id marketplace.ID) error {
-	a, row, err := plannedArrival(ctx, t, id)
+func (t *tx) projectGapsOf(ctx context.Context, id marketplace.ID, agreed agreements) error {
+	a, row, existing, err := t.arrivalWithGaps(ctx, id)
 	if err != nil {
 		return err
 	}
 	if row == 0 {
 		return t.exec(ctx, "DELETE FROM gap WHERE arrival = "+numberOf, id)
 	}
-	beds, err := plannedBeds(ctx, t, id)
-	if err != nil {
-		return err
-	}
-	pickups, err := plannedPickups(ctx, t, id)
-	if err != nil {
-		return err
-	}
-	gaps := marketplace.GapsOf(&a, beds, pickups)
-	existing, err := gapsOf(ctx, t, row)
-	if err != nil || slices.Equal(gaps, existing) {
-		return err
+	gaps := marketplace.GapsOf(a, agreed.beds, agreed.pickups)
+	if slices.Equal(gaps, existing) {
+		return nil
 	}
 	t.broken = append(t.broken, newlyBroken(id, existing, gaps)...)
 	if len(existing) > 0 {
@@ -166,33 +168,6 @@ func plannedArrival(ctx context.Context, q querier, id marketplace.ID) (a market
 		a.Arranged = append(a.Arranged, x)
 	}
 	return a, row, err
-}
-
-func plannedBeds(ctx context.Context, q querier, arrival marketplace.ID) (all []marketplace.PlannedBed, err error) {
-	err = q.each(ctx, `SELECT b.id, b.state, b.deadline, b.starts, b.ends, b.left_on, b.ended_by, b.reason, b.ended_at, r.state, r.host_left, r.id, b.arrived_on
-		FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room WHERE p.arrival = ? ORDER BY b.id`,
-		[]any{arrival}, func(scan scanner) error {
-			var b marketplace.PlannedBed
-			var room marketplace.RoomState
-			var left bool
-			err := scan(&b.Booking, &b.State, &b.Deadline, &b.Dates.From, &b.Dates.To, &b.LeftOn, &b.By, &b.Reason, &b.Ended, &room, &left, &b.Room, &b.ArrivedOn)
-			b.Out = marketplace.RoomOut(room, left)
-			all = append(all, b)
-			return err
-		})
-	return all, err
-}
-
-func plannedPickups(ctx context.Context, q querier, arrival marketplace.ID) (all []marketplace.PlannedPickup, err error) {
-	err = q.each(ctx, `SELECT p.id, p.state, p.deadline, p.at, p.asked_at, p.ended_by, o.volunteer_left
-		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = ? AND o.kind = ? ORDER BY p.id`,
-		[]any{arrival, marketplace.OfferPickup}, func(scan scanner) error {
-			var p marketplace.PlannedPickup
-			err := scan(&p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.By, &p.Gone)
-			all = append(all, p)
-			return err
-		})
-	return all, err
 }
 
 // brokenPlan is a new gap caused by a broken agreement, such as a cancelled booking.

@@ -117,6 +117,9 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 	for _, c := range b.Changes {
 		rows.changes = append(rows.changes, row{c.ID, c.Facts.Side, c.Facts.Dates.From, c.Facts.Dates.To, c.Facts.Week, c.State, c.Facts.Deadline})
 	}
+	if err := rows.row.convert(); err != nil {
+		return rows, err
+	}
 	all := append(make(row, 0, 32), rows.row...)
 	for _, id := range rows.people {
 		all = append(all, id)
@@ -124,10 +127,8 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 	for _, c := range rows.changes {
 		all = append(all, c...)
 	}
-	if rows.sum, err = all.sum(); err != nil {
-		return rows, err
-	}
-	return rows, rows.row.convert()
+	rows.sum, err = all.sum()
+	return rows, err
 }
 
 var (

@@ -37,15 +37,16 @@ type tx struct {
 	last           map[string]int64 // see nextRowID
 	logs           map[marketplace.DeviceID]deviceLog
 	packing        packing
-	received       map[int64]uint64        // others' logs that grew, by their devices' numbers
-	dated          []marketplace.Ref       // the MemberDated entries added in this transaction
-	large          bool                    // a large transaction
-	anyErased      *bool                   // whether anything was ever erased by request; nil while unknown
-	truncate       bool                    // something was erased, so the WAL must be truncated
-	membersChanged bool                    // the system was folded: grants may be due
-	plans          map[marketplace.ID]bool // arrivals whose gaps must be recomputed
-	broken         []brokenPlan            // for the receipt
-	holdCalls      bool                    // calls are not advanced
+	received       map[int64]uint64              // others' logs that grew, by their devices' numbers
+	dated          []marketplace.Ref             // the MemberDated entries added in this transaction
+	large          bool                          // a large transaction
+	anyErased      *bool                         // whether anything was ever erased by request; nil while unknown
+	truncate       bool                          // something was erased, so the WAL must be truncated
+	membersChanged bool                          // the system was folded: grants may be due
+	plans          map[marketplace.ID]bool       // arrivals whose gaps must be recomputed
+	newArrivals    map[marketplace.ID]newArrival // those of plans that have no stored gaps yet
+	broken         []brokenPlan                  // for the receipt
+	holdCalls      bool                          // calls are not advanced
 }
 
 // meta is the one row of the table of that name.

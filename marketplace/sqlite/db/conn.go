@@ -23,7 +23,8 @@ var ErrStop = errors.New("enough rows")
 // Conn is a driver connection, used without database/sql. It caches its statements and starts no goroutine per call,
 // which saves a third of a command's time.
 type Conn struct {
-	Cache any // the caller's data for this connection
+	Cache      any // the caller's data for this connection
+	Statements int // how many it has run, apart from scripts
 
 	c      *sqlite3.SQLiteConn
 	stmts  map[string]*statement
@@ -69,6 +70,7 @@ func (c *Conn) Close() error {
 // SQLite plans many statements again for each bound value, which takes a tenth to a third of a short query's time and
 // seldom finds a better plan.
 func (c *Conn) prepare(query string) (*statement, error) {
+	c.Statements++
 	kept, ok := c.stmts[query]
 	if ok && !kept.busy {
 		return kept, nil

@@ -1,0 +1,130 @@
+package sqlite
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// gapBatch is how many arrivals' agreements one statement reads.
+const gapBatch = 512
+
+// maxNewArrivals bounds the folded arrivals that a transaction keeps in memory.
+const maxNewArrivals = 8192
+
+// newArrival is an arrival that this transaction projected for the first time.
+type newArrival struct {
+	row    int64
+	folded *marketplace.Arrival
+}
+
+// rememberNewArrival saves a catch-up or an import from reading back each arrival that it has just written.
+func (t *tx) rememberNewArrival(a *aggregate, folded *marketplace.Arrival, isNew bool) {
+	if !isNew || folded == nil || len(t.newArrivals) >= maxNewArrivals {
+		delete(t.newArrivals, a.subject)
+		return
+	}
+	if t.newArrivals == nil {
+		t.newArrivals = map[marketplace.ID]newArrival{}
+	}
+	t.newArrivals[a.subject] = newArrival{a.id, folded}
+}
+
+// forgetReusedRows drops the new arrivals that may have stored gaps after all: a fork frees row ids but leaves their gaps.
+func (t *tx) forgetReusedRows(ctx context.Context) error {
+	if len(t.newArrivals) == 0 {
+		return nil
+	}
+	var last int64
+	_, err := one(ctx, t, "SELECT max(arrival) FROM gap", nil, &last)
+	maps.DeleteFunc(t.newArrivals, func(_ marketplace.ID, a newArrival) bool { return a.row <= last })
+	return err
+}
+
+// plansInRowOrder lists the marked arrivals so that the gaps of new ones are appended to their table, which is faster.
+func (t *tx) plansInRowOrder() []marketplace.ID {
+	return slices.SortedFunc(maps.Keys(t.plans), func(a, b marketplace.ID) int {
+		return cmp.Compare(t.newArrivals[a].row, t.newArrivals[b].row)
+	})
+}
+
+// arrivalWithGaps returns an arrival, its row id (zero if there is none) and its stored gaps.
+func (t *tx) arrivalWithGaps(ctx context.Context, id marketplace.ID) (*marketplace.Arrival, int64, []marketplace.Gap, error) {
+	if a, ok := t.newArrivals[id]; ok {
+		return a.folded, a.row, nil, nil
+	}
+	a, row, err := plannedArrival(ctx, t, id)
+	if err != nil || row == 0 {
+		return nil, 0, nil, err
+	}
+	gaps, err := gapsOf(ctx, t, row)
+	return &a, row, gaps, err
+}
+
+// agreements are an arrival's bookings and pickups, each ordered by id.
+type agreements struct {
+	beds    []marketplace.PlannedBed
+	pickups []marketplace.PlannedPickup
+}
+
+// readAgreements returns the agreements of each arrival.
+func readAgreements(ctx context.Context, q querier, arrivals []marketplace.ID) ([]agreements, error) {
+	all, ids := make([]agreements, len(arrivals)), list(arrivals)
+	err := eachPlannedBed(ctx, q, `SELECT j.key, `+plannedBedColumns+` FROM json_each(?) j
+		CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins, ids,
+		func(i int, b marketplace.PlannedBed) { all[i].beds = append(all[i].beds, b) })
+	if err != nil {
+		return nil, err
+	}
+	for i := range all {
+		slices.SortFunc(all[i].beds, func(a, b marketplace.PlannedBed) int { return bytes.Compare(a.Booking[:], b.Booking[:]) })
+	}
+	err = q.each(ctx, `SELECT j.key, p.id, p.state, p.deadline, p.at, p.asked_at, p.ended_by, o.volunteer_left
+		FROM json_each(?) j CROSS JOIN pairing p ON p.arrival = unhex(j.value) CROSS JOIN offer o ON o.offer = p.offer
+		WHERE o.kind = ? ORDER BY p.id`, []any{ids, marketplace.OfferPickup}, func(scan scanner) error {
+		var i int
+		var p marketplace.PlannedPickup
+		err := scan(&i, &p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.By, &p.Gone)
+		all[i].pickups = append(all[i].pickups, p)
+		return err
+	})
+	return all, err
+}
+
+const (
+	plannedBedColumns = `b.id, b.state, b.deadline, b.starts, b.ends, b.left_on, b.ended_by, b.reason, b.ended_at,
+		r.state, r.host_left, r.id, b.arrived_on`
+	plannedBedJoins = `CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room`
+)
+
+func plannedBeds(ctx context.Context, q querier, arrival marketplace.ID) (all []marketplace.PlannedBed, err error) {
+	err = eachPlannedBed(ctx, q, `SELECT 0, `+plannedBedColumns+` FROM booking_person p `+plannedBedJoins+`
+		WHERE p.arrival = ? ORDER BY b.id`, arrival, func(_ int, b marketplace.PlannedBed) { all = append(all, b) })
+	return all, err
+}
+
+// eachPlannedBed runs a query for an index followed by plannedBedColumns.
+func eachPlannedBed(ctx context.Context, q querier, query string, arg any, f func(int, marketplace.PlannedBed)) error {
+	var row struct {
+		index    int
+		bed      marketplace.PlannedBed
+		room     marketplace.RoomState
+		hostLeft bool
+	}
+	b := &row.bed
+	columns := []any{
+		&row.index, &b.Booking, &b.State, &b.Deadline, &b.Dates.From, &b.Dates.To, &b.LeftOn, &b.By, &b.Reason, &b.Ended,
+		&row.room, &row.hostLeft, &b.Room, &b.ArrivedOn,
+	}
+	return q.each(ctx, query, []any{arg}, func(scan scanner) error {
+		*b = marketplace.PlannedBed{}
+		err := scan(columns...)
+		b.Out = marketplace.RoomOut(row.room, row.hostLeft)
+		f(row.index, *b)
+		return err
+	})
+}

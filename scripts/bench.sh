@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Measures and writes docs/bench.md: the median of several runs of every Go
-# benchmark, and the desktop on a virtual screen with 100,000 rooms and about
-# 1,000,000 nights: first paint, memory, and frames a second while it scrolls.
+# Measures and writes docs/bench.md: the Go benchmarks behind its table, and the
+# desktop on a virtual screen with 100,000 rooms and about 1,000,000 nights.
 #
-#   RUNS=6 scripts/bench.sh [PACKAGE…]
+#   RUNS=3 OUT=docs/bench.md scripts/bench.sh
 #
 #   DATA=FOLDER NOW=TIME scripts/bench.sh    measures the desktop on a rehearsal
 #   system of your own instead
@@ -12,27 +11,57 @@ cd "$(dirname "$0")/.."
 # shellcheck source=scripts/xvfb.sh
 . scripts/xvfb.sh
 
-runs=${RUNS:-6}
-[ $# -gt 0 ] || set -- ./...
-out=docs/bench.md
+runs=${RUNS:-3}
+out=${OUT:-docs/bench.md}
+first_release=18bda42
 raw=$work/bench.txt
 load=$(cut -d ' ' -f 1 /proc/loadavg)
 
-say "Measuring every benchmark $runs times; this takes a while."
-go test -run '^$' -bench . -benchmem -count "$runs" -timeout 90m "$@" | tee "$raw" >&2
-grep -q '^Benchmark' "$raw" || fail "no benchmark ran"
-say "Measuring what others make of the same work."
-(cd bench/peers && go test -run '^$' -bench . -count "$runs" -timeout 90m .) | tee -a "$raw" >&2
+# record COMMAND… runs benchmarks and keeps their output, which is shown only if they fail.
+record() {
+  "$@" >"$work/last.txt" 2>&1 || fail "$* failed: $(tail -n 20 "$work/last.txt")"
+  grep -q '^Benchmark' "$work/last.txt" || fail "$* ran no benchmark"
+  sed "s/^Benchmark/&${label:-}/" "$work/last.txt" >>"$raw"
+}
 
-data=${DATA:-} now=${NOW:-2026-11-02T10:00:00Z}
-if [ -z "$data" ]; then
-  say "Founding the large system."
-  data=$work/large
-  SETTLE_BENCH_FOLDER=$data go test -run '^$' -bench '^BenchmarkAtSize$/^none$' ./marketplace/sqlite >&2 ||
-    fail "the large system could not be founded"
+# measure FOLDER PATTERN [FLAG…] runs the benchmarks of one package.
+measure() {
+  say "$SECONDS s: $1 $2"
+  record go test -C "$1" -vet=off -run '^$' -bench "$2" -count "$runs" -benchtime 0.5s -timeout 30m "${@:3}"
+}
+
+# compare_catch_up lets the first release write a log, then both versions fetch it in turn.
+compare_catch_up() {
+  local old=.bin/$first_release i # a fixed path keeps its build in Go's cache
+  local flags=(-test.run '^$' -test.bench SameLog -test.benchtime 2x)
+  say "$SECONDS s: catch-up beside $first_release"
+  mkdir -p "$old"
+  git archive "$first_release" | tar -x -C "$old"
+  cp app/replication/bench_samelog_test.go "$old/app/replication"
+  go test -C "$old" -vet=off -c -o "$work/old.test" ./app/replication
+  rm -r "$old"
+  go test -vet=off -c -o "$work/new.test" ./app/replication
+  for ((i = 0; i < 3 * runs; i++)); do
+    label=First record env SETTLE_BENCH_LOG="$work/log" "$work/old.test" "${flags[@]}"
+    record env SETTLE_BENCH_LOG="$work/log" "$work/new.test" "${flags[@]}"
+  done
+}
+
+data=${DATA:-$work/large} now=${NOW:-2026-11-02T10:00:00Z}
+SETTLE_BENCH_FOLDER=$work/large measure marketplace/sqlite 'AtSize/^(search|nights)'
+measure marketplace/sqlite 'Benchmark(Act|Import)$'
+measure marketplace/sqlite 'BenchmarkRebuild$' -count 1 -benchtime "${runs}x"
+measure marketplace/cohort 'BenchmarkPropose$'
+measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1x
+measure app/replication 'Benchmark(Share|Act)$'
+SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
+if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
+  compare_catch_up
 fi
+measure bench/peers NATS
+measure bench/peers Rqlite -count 1
 
-say "Measuring the desktop."
+say "$SECONDS s: the desktop"
 go build -tags migrated_fynedo -o bin/settle .
 go build -o "$work/frames" ./scripts/frames
 
@@ -116,6 +145,10 @@ number() {
     $2 == name && $3 == unit { value = $4 }
     END { if (value == "") printf "not run"; else printf (value < 1000 ? "%.3g" : "%.0f"), value }' "$medians"
 }
+against_first() {
+  awk -v new="$(number SameLog "$1")" -v old="$(number FirstSameLog "$1")" \
+    'BEGIN { if (old + 0 > 0) printf "%.2f", new / old; else printf "not run" }'
+}
 spread() { printf '%s ms p50, %s ms p95' "$(figure "$1" p50-ms)" "$(figure "$1" p95-ms)"; }
 act() {
   awk -F '\t' -v name="$1" '
@@ -127,7 +160,8 @@ act() {
   cat <<'END'
 # How fast it is
 
-Written by `make bench`; do not edit. Each figure is a median of several runs; p50, p95 and p99 are taken within a run.
+Written by `make bench`; do not edit. Figures are medians of several runs, except that the rebuild is a mean, and the long
+catch-up, the fifty machines and rqlite run once. p50, p95 and p99 are taken within a run.
 The limits are what Settle promises on a machine with two cores.
 
 END
@@ -156,12 +190,14 @@ END
     "$(median "$work/photos")" "$(median "$work/loading")"
   printf '| a machine that has just joined catches up over loopback: %s entries, admitted, verified, folded, on disk | 0.5 s | %s |\n' \
     "$(number Share/catch-up entries)" "$(seconds Share/catch-up)"
+  printf '| the same on one log, in turn: this version · the first release (%s) | 1.1 times | %s · %s: %s times (processor time: %s times) |\n' \
+    "$first_release" "$(seconds SameLog)" "$(seconds FirstSameLog)" "$(against_first ns/op)" "$(against_first cpu-s)"
   printf '| of others, 20,000: NATS mirror · flushing always · rqlite, with the start of its process | – | %s · %s · %s (start: %s s) |\n' \
     "$(seconds NATS/catch-up/flush=false)" "$(seconds NATS/catch-up/flush=true)" "$(seconds Rqlite/catch-up)" "$(figure Rqlite/catch-up start-s)"
   printf '| an act on one machine, answered by a query on another | 5 ms p50, 50 ms p99 | %s |\n' "$(hundredths Act)"
   printf '| of others: NATS mirror · flushing always · rqlite | – | %s · %s · %s |\n' \
     "$(hundredths NATS/act/flush=false/mirror)" "$(hundredths NATS/act/flush=true/mirror)" "$(hundredths Rqlite/act)"
-  printf '| fifty machines in one process, each with its store: cold join · acts that reach all, for a minute | 15 s · 300 a second, 100 %% | %s s · %s a second, %s %% |\n' \
+  printf '| fifty machines in one process, each with its store: cold join · acts that reach all, for 15 seconds | 15 s · 300 a second, 100 %% | %s s · %s a second, %s %% |\n' \
     "$(figure FiftyStores join-s)" "$(number FiftyStores 'acts/s')" "$(number FiftyStores '%delivered')"
   printf '| catch-up of %s entries: memory of both sides · µs an entry in the first and the last tenth | 64 MiB each · the same | %s MiB · %s, %s |\n' \
     "$(number CatchUpLong/both entries)" "$(number CatchUpLong/both MiB/peak)" "$(number CatchUpLong/both µs/first)" "$(number CatchUpLong/both µs/last)"
@@ -176,9 +212,14 @@ tool counts frames: it samples the screen's memory 500 times a second while the 
 the resident size, including about 70 MiB for software rendering. A virtual machine's disk may acknowledge a flush before
 it is durable. The large system is written directly as the projections that its log would give.
 Compare two trees within minutes: a virtual machine's speed changes by half from one quarter of an hour to the next.
-A catch-up spends about 30 % in SQLite, 20 % in the kernel, 16 % on Go's memory management, 6 % on compression and 5 % on signatures.
-Without the fast decoder of facts (sync/oplog/exact.go), a catch-up of 20,000 entries takes 14 % more CPU time
-(Share/catch-up on a busy machine, medians of 30 alternating runs each).
+
+## Separate measurements
+
+`make bench` does not repeat these. Profile a catch-up with `go test ./app/replication -run '^$' -bench SameLog -cpuprofile FILE`.
+
+A catch-up spends about 45 % of its processor time in the receiver's single writer, mostly inserting rows. Folding, verifying
+and compressing take about 9 % each. A NATS mirror only stores the bytes. Working out each arrival's gaps, which the first
+release did not do, takes about 5 %. Without the fast decoder of facts (sync/oplog/exact.go), a catch-up takes 14 % more.
 
 Measured, and not worth it:
 
@@ -190,28 +231,6 @@ Measured, and not worth it:
 - Seals without the writer's own ring: 5 to 10 % more acts, but what they hold could be lost.
 - Sorting rooms by id as they are read: 79 ms instead of 1.7 for a late page of 100,000.
 END
-  awk -F '\t' '
-    function flush() {
-      if (name != "") printf "| %s | %s | %s | %s | %s |\n", name, time, memory, allocations, other
-      name = time = memory = allocations = other = ""
-    }
-    function human(ns) {
-      if (ns < 1e3) return sprintf("%.3g ns", ns)
-      if (ns < 1e6) return sprintf("%.3g µs", ns / 1e3)
-      if (ns < 1e9) return sprintf("%.3g ms", ns / 1e6)
-      return sprintf("%.3g s", ns / 1e9)
-    }
-    $1 != package || $2 != name { flush() }
-    $1 != package {
-      package = $1
-      sub("settle.example/settle/", "", $1)
-      printf "\n## %s\n\n| benchmark | time | bytes | allocations | also |\n| --- | ---: | ---: | ---: | --- |\n", $1
-    }
-    { name = $2 }
-    $3 == "ns/op" { time = human($4); next }
-    $3 == "B/op" { memory = $4; next }
-    $3 == "allocs/op" { allocations = $4; next }
-    { other = other (other == "" ? "" : ", ") $4 " " $3 }
-    END { flush() }' "$medians"
-} >"$out"
-say "Written to $out"
+} >"$work/bench.md"
+cp "$work/bench.md" "$out"
+say "Written to $out in $SECONDS s"

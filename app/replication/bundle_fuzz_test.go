@@ -105,8 +105,16 @@ func BenchmarkBundle(b *testing.B) {
 	})
 	full, _ := bundle(b, first, replication.Exporting{})
 	b.Run("import", func(b *testing.B) {
-		take(b, second, full)
+		for b.Loop() {
+			b.StopTimer()
+			invitation := invited(b, first, lead)
+			file, _ := bundle(b, first, replication.Exporting{For: &invitation})
+			empty := join(b, invitation)
+			b.StartTimer()
+			take(b, empty, file)
+		}
 	})
+	take(b, second, full)
 	b.Run("again", func(b *testing.B) {
 		for b.Loop() {
 			take(b, second, full)

@@ -75,7 +75,7 @@ func (s *screen) addressCard() fyne.CanvasObject {
 		parts.Add(xwidget.NewText(xwidget.Muted, "It was never shown: the booking was not confirmed."))
 	default:
 		parts.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(look.IconLock, look.ColorSecondary, 20),
-			xwidget.Grow(xwidget.NewText(xwidget.Muted, "Address, telephone number and door notes show here once the booking is confirmed. Until then nobody but the host’s side can open them."))))
+			xwidget.Grow(xwidget.NewText(xwidget.Muted, "Address, telephone number and door notes show here once the booking is confirmed."))))
 	}
 	return xwidget.NewTitledCard("The way in", parts)
 }

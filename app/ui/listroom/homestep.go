@@ -63,14 +63,14 @@ func newHomeStep(s *screen) *homeStep {
 	h.fSupply = xwidget.NewField("Whose room is it?", "", h.supply)
 	h.fOrg = xwidget.NewField("Which organisation offers it?", "", h.org)
 	h.fHome = xwidget.NewField("Which home?", "", h.home)
-	h.fAddress = xwidget.NewField("Address", "Sealed. A guest’s lead sees it once their booking is agreed, nobody else.", h.address)
+	h.fAddress = xwidget.NewField("Address", "Shared with the guest, their trust’s leads and the coordinators after you accept a booking.", h.address)
 	h.fLodgers = xwidget.NewField("Most lodgers at one time", "In the whole home, all its rooms together.", h.lodgers)
 	h.fTax = xwidget.NewField("Who has income from letting in this home?", "It decides your Rent a Room limit, which is for your main home only. Earlier tax years keep theirs.", h.tax)
 	h.fOutcode = xwidget.NewField("First half of the postcode", "All that others see of where you live.", h.outcode)
 	h.fArea = xwidget.NewField("Rental area", "Its average rent decides the cap. Change it if the border runs the other way.", h.areas)
-	h.fPhone = xwidget.NewField("Telephone (optional)", "Sealed like the address.", h.phone)
+	h.fPhone = xwidget.NewField("Telephone (optional)", "Shared in the same way as your address.", h.phone)
 	h.fEmail = xwidget.NewField("Email (optional)", "Only for messages to you. No guest sees it.", h.email)
-	h.fDoor = xwidget.NewField("How to get in (optional)", "Where the key is, which bell to ring. Sealed like the address.", h.door)
+	h.fDoor = xwidget.NewField("How to get in (optional)", "For example, which bell to ring. Shared in the same way as your address.", h.door)
 	h.premises, h.law = newPremisesPart(s, h.arrange), newCautions()
 	h.lodgers.OnChanged = func(string) { h.arrange() }
 	h.found.Hide()
@@ -286,7 +286,9 @@ func (h *homeStep) tidy() {
 
 func (h *homeStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who sees the address?", Body: "You, and the lead of a guest whose booking is agreed. Everybody else sees the first half of the postcode and the place to about a kilometre."},
+		{Heading: "Who sees the address?", Body: "After you accept a booking, it is shared with the guest, every lead of their trust and the coordinators. " +
+			"Whoever has your system’s recovery file can also open it. " +
+			"Everyone else sees the first part of the postcode and the location to about 1 kilometre."},
 		{Heading: "Why the rental area?", Body: "Rents in Settle are capped below the average of their area, so that arriving colleagues pay a fair price wherever they work."},
 		{Heading: "Council tax and benefits", Body: h.s.rule("council_tax", "benefits")},
 		{Heading: "More than one lodger", Body: h.s.rule("capital_gains")},

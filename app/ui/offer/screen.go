@@ -228,7 +228,7 @@ func (s *screen) closeOffer() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Never more than offered", Body: "An offer says for how many people at one time there is room. Places are counted on the computer on which the offer was made, so that two leads cannot take the same place."},
-		{Heading: "Asking", Body: "A lead asks for one colleague who arrives. The volunteer has 72 hours to answer, and always until before the flight lands. Name, contacts, flight and your note are sealed: only the volunteer and the leads of that organisation can read them."},
+		{Heading: "Asking", Body: "A lead asks for one colleague who arrives. The volunteer has up to 72 hours to answer, or less if the flight lands sooner. Name, contacts, flight and your note are encrypted. Only the volunteer, that organisation’s leads and the coordinators can read them."},
 		{Heading: "Pausing and closing", Body: "A paused offer is asked by nobody until it is opened again. A closed one is over. Neither ends what was agreed already."},
 		{Heading: "Ninety days", Body: "An offer that nobody confirmed for 90 days cannot be asked for, so that leads do not wait for somebody who has moved on. One click says that it is still true."},
 		{Heading: "What is never recorded", Body: "What you talk about, and anything of health, faith or papers. Write nothing of these in a note."},

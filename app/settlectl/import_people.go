@@ -23,14 +23,14 @@ func (e *env) join(s *sqlite.Store, id marketplace.ID, other string) (marketplac
 func (e *env) printChanges(p *intake.Plan) {
 	for i, c := range p.Changes {
 		if i == maxPrinted {
-			e.say("And %d changes more.", len(p.Changes)-maxPrinted)
+			e.say("There are %d more changes.", len(p.Changes)-maxPrinted)
 			break
 		}
 		e.say("Line %d: %s", c.Line, line(c.String()))
 	}
 	for i, a := range p.Alike {
 		if i == maxPrinted {
-			e.say("And %d more who may be here already.", len(p.Alike)-maxPrinted)
+			e.say("There are %d more possible duplicates.", len(p.Alike)-maxPrinted)
 			break
 		}
 		e.say("Line %d: %s%s", a.Line, line(a.String()), joining(a))

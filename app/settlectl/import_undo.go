@@ -19,7 +19,7 @@ func (c *importUndoCmd) Run(e *env) error {
 			return err
 		}
 		if !ok {
-			return marketplace.Errorf(marketplace.Refused, "There is no import of this computer to take back: none was made, or the last is undone already.")
+			return marketplace.Errorf(marketplace.Refused, "There is no import to undo on this computer.")
 		}
 		u, err := last.Undo(e.ctx, s, nil)
 		if err != nil {
@@ -29,18 +29,18 @@ func (c *importUndoCmd) Run(e *env) error {
 		for i, left := range u.Stays {
 			stays = append(stays, map[string]string{last.What: left.Subject.String(), "why": left.Why})
 			if i < maxPrinted {
-				e.say("%s stays: %s", short(left.Subject), line(left.Why))
+				e.say("%s was kept: %s", short(left.Subject), line(left.Why))
 			}
 		}
 		if more := len(u.Stays) - maxPrinted; more > 0 {
-			e.say("And %d more stay.", more)
+			e.say("%d more were kept.", more)
 		}
 		if err := e.answer(struct {
 			File  string              `json:"file"`
 			Taken int                 `json:"taken_back"`
 			Stays []map[string]string `json:"stays"`
 		}{last.File, u.Taken, stays}, func(p *paper) {
-			p.f("%s\n", line(fmt.Sprintf("Of %s %d were taken back; %d stay.", last.File, u.Taken, len(u.Stays))))
+			p.f("%s\n", line(fmt.Sprintf("Import of %s: %d undone, %d kept.", last.File, u.Taken, len(u.Stays))))
 		}); err != nil {
 			return err
 		}

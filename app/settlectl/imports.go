@@ -15,20 +15,20 @@ import (
 
 // importFlags holds the flags that all imports share.
 type importFlags struct {
-	File    string `arg:"" type:"path" help:"CSV or XLSX file. The table is found wherever it stands in it."`
-	Source  string `placeholder:"NAME" help:"Name of the list: a second import of the same list knows its rows again by their ref. Each row's organisation when left out."`
-	Sheet   string `placeholder:"NAME" help:"Sheet of a workbook; the one that holds the table when left out."`
-	Rejects string `placeholder:"FILE" type:"path" help:"Write the refused rows here, each with its reason: correct them and import that file."`
-	DryRun  bool   `help:"Say what was understood and what the import would come to, and change nothing."`
+	File    string `arg:"" type:"path" help:"CSV or XLSX file. The table can be anywhere in the file."`
+	Source  string `placeholder:"NAME" help:"Name of the list, used with ref to recognise rows when you import it again. Default: each row's organisation."`
+	Sheet   string `placeholder:"NAME" help:"Sheet to read. Default: the sheet that contains the table."`
+	Rejects string `placeholder:"FILE" type:"path" help:"Save refused rows and their reasons to this file, which you can correct and import."`
+	DryRun  bool   `help:"Show what would be imported without changing anything."`
 
-	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Take this column for a field, such as arrival_local='Lands on'. May be given several times."`
-	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"One answer for all rows, such as trust_ods=RA2, profession=Nurse, or dates='month first'. May be given several times."`
+	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Use this column for a field, such as arrival_local='Lands on'. Can be repeated."`
+	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"One value for all rows, such as outcode=LS2, profession=Nurse, dates='month first', rent_per=month or marked=skip. Can be repeated."`
 }
 
 // importRoomsCmd imports rooms.
 type importRoomsCmd struct {
 	importFlags
-	Unavailable string `placeholder:"FILE" type:"path" help:"CSV or XLSX of dates on which rooms are not free: ref, from, to."`
+	Unavailable string `placeholder:"FILE" type:"path" help:"CSV or XLSX file of dates when rooms are unavailable, with the columns ref, from and to."`
 }
 
 // Run imports them.
@@ -88,7 +88,11 @@ func (c *importFlags) run(e *env, columns []intake.Column, plan func(*sqlite.Sto
 		return err
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		p, err := plan(s, t, intake.Answers{Org: me.Org, Today: e.time(), All: c.All, Columns: c.Column}, ref)
+		answers := intake.Answers{Org: me.Org, Today: e.time(), All: c.All, Columns: c.Column}
+		p, err := plan(s, t, answers, ref)
+		if marketplace.CodeOf(err) == marketplace.Invalid {
+			return c.explainRefusal(e, t, columns, answers, err)
+		}
 		if err != nil {
 			return err
 		}
@@ -104,15 +108,15 @@ func (c *importFlags) run(e *env, columns []intake.Column, plan func(*sqlite.Sto
 			}
 		}
 		c.printProblems(e, p)
-		answer := importAnswer{Accepted: result.Accepted, Rejected: result.Rejected, Unchanged: result.Unchanged, DryRun: c.DryRun}
-		if c.DryRun {
-			answer.Table = understood(t, p.Reading)
-		}
+		answer := c.answerFor(t, p, result)
 		if err := e.answer(answer, func(out *paper) {
 			if c.DryRun {
 				answer.Table.print(out)
 			}
 			out.f("%s\n", result)
+			if n := len(p.LeftOut); n > 0 {
+				out.f("Lines left out: %d.\n", n)
+			}
 		}); err != nil {
 			return err
 		}
@@ -128,7 +132,7 @@ func stoppedAfter(rows int, err error) error {
 	if rows == 0 || errors.Is(err, context.Canceled) {
 		return err
 	}
-	e := marketplace.Errorf(marketplace.CodeOf(err), "%s The first %d rows that change anything are in: import the same file again to go on.", marketplace.Sentence(err), rows)
+	e := marketplace.Errorf(marketplace.CodeOf(err), "%s %d rows have been imported. Import the same file again to continue.", marketplace.Sentence(err), rows)
 	e.Err = err
 	return e
 }
@@ -144,17 +148,25 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 		e.say("%s", line(r.String()))
 	}
 	if more := len(refusals) - maxPrinted; more > 0 {
-		where := "name a file with --rejects to have them all"
+		where := "Use --rejects FILE to save them all"
 		if c.Rejects != "" {
-			where = "all of them are in " + c.Rejects
+			where = "They are all in " + c.Rejects
 		}
-		e.say("And %d reasons more; %s.", more, where)
+		e.say("There are %d more reasons. %s.", more, where)
 	}
-	for _, r := range notes[:min(len(notes), maxPrinted)] {
-		e.say("%s", line(r.String()))
+	printed := 0
+	for i, note := range notes { // those about the whole list come first, and are never cut short
+		if printed += min(len(note.Lines), 1); printed > 3*maxPrinted {
+			e.say("There are %d more notes. Use --json to see them all.", len(notes)-i)
+			break
+		}
+		e.say("%s", line(note.String()))
 	}
-	if more := len(notes) - maxPrinted; more > 0 {
-		e.say("And %d remarks more.", more)
+	if p.Marked > 0 && c.All[intake.AskMarked] == "" {
+		e.say("To include every marked row, add --all marked=import. To leave them all out, add --all marked=skip.")
+	}
+	if p.Reading.RentPeriodMissing() {
+		e.say("If the rents are monthly, add --all rent_per=month.")
 	}
 }
 
@@ -176,7 +188,7 @@ func writeFile(path string, write func(io.Writer) error) (err error) {
 }
 
 func cannotWrite(path string, err error) error {
-	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be written. Choose another folder, or free some room on the disk.", path)
+	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be written. Choose another folder, or free up some disk space.", path)
 	e.Err = err
 	return e
 }

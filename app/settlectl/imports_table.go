@@ -1,6 +1,9 @@
 package main
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -15,6 +18,51 @@ type importAnswer struct {
 	Unchanged int              `json:"unchanged"`
 	DryRun    bool             `json:"dry_run,omitempty"`
 	Table     *understoodTable `json:"table,omitempty"`
+	LeftOut   []leftOutLine    `json:"left_out,omitempty"`
+	Notes     []importNote     `json:"notes,omitempty"`
+	Error     string           `json:"error,omitempty"` // why the whole list was refused
+}
+
+type leftOutLine struct {
+	Line int    `json:"line"`
+	Text string `json:"text"`
+	Why  string `json:"why"`
+}
+
+type importNote struct {
+	Lines []int  `json:"lines,omitempty"`
+	Text  string `json:"text"`
+}
+
+func (c *importFlags) answerFor(t *intake.Table, p *intake.Plan, r intake.Result) importAnswer {
+	a := importAnswer{Accepted: r.Accepted, Rejected: r.Rejected, Unchanged: r.Unchanged, DryRun: c.DryRun, Table: understood(t, p.Reading)}
+	for _, l := range p.LeftOut {
+		a.LeftOut = append(a.LeftOut, leftOutLine(l))
+	}
+	for _, note := range p.Notes() {
+		a.Notes = append(a.Notes, importNote{note.Lines, note.Text})
+	}
+	return a
+}
+
+// explainRefusal prints the columns of a list that cannot be imported, and adds the flags that supply a missing one.
+func (c *importFlags) explainRefusal(e *env, t *intake.Table, columns []intake.Column, a intake.Answers, cause error) error {
+	read, message := intake.Understand(t, columns, a), line(marketplace.Sentence(cause))
+	for _, column := range read.Mapping.Missing(columns) {
+		if c.All[column.Field] == "" {
+			message += fmt.Sprintf(` Use --column %s=HEADING, or for example --all %[1]s="%s".`, column.Field, column.Example())
+		}
+	}
+	if refused, ok := errors.AsType[*marketplace.Error](cause); ok && refused.Field == "name" {
+		message += " Use --column name=HEADING."
+	}
+	answer := importAnswer{DryRun: c.DryRun, Table: understood(t, read), Error: message}
+	err := e.answer(answer, func(out *paper) {
+		if c.DryRun {
+			answer.Table.print(out)
+		}
+	})
+	return cmp.Or[error](err, marketplace.Errorf(marketplace.Invalid, "%s", message))
 }
 
 // understoodTable describes how a file was interpreted.
@@ -69,9 +117,10 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 			return err
 		}
 	}
+	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod)
 	for field := range c.All {
-		if field != intake.AskDates && !slices.Contains(fields, field) {
-			return noField(field, append(fields, intake.AskDates))
+		if !slices.Contains(fields, field) {
+			return noField(field, fields)
 		}
 	}
 	return nil

@@ -78,7 +78,7 @@ func (p *Plan) stoppedAfter(done int, cause error) error {
 	if done == 0 {
 		return stopped(cause)
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, "The import was stopped after %d of %d rows. Import the same file again to go on.", done, len(p.Commands))
+	e := marketplace.Errorf(marketplace.Unavailable, "The import was stopped after %d of %d rows. Import the same file again to continue.", done, len(p.Commands))
 	e.Err = cause
 	return e
 }
@@ -89,9 +89,9 @@ func stopped(cause error) error {
 	return e
 }
 
-// String returns the result in a sentence: "438 accepted, 366 rejected, nothing unchanged."
+// String returns the result in a sentence: "438 accepted, 366 rejected, 0 unchanged."
 func (r Result) String() string {
-	return fmt.Sprintf("%s accepted, %s rejected, %s unchanged.", count(r.Accepted), count(r.Rejected), count(r.Unchanged))
+	return fmt.Sprintf("%d accepted, %d rejected, %d unchanged.", r.Accepted, r.Rejected, r.Unchanged)
 }
 
 func count(n int) string {

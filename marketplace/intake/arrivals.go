@@ -3,12 +3,10 @@ package intake
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
@@ -42,13 +40,24 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 	if err != nil {
 		return nil, err
 	}
+	if err := read.checkNames(t, o.Mapping != nil || o.Columns["name"] != ""); err != nil {
+		return nil, err
+	}
 	if !read.says("profession") {
 		read.Title, _ = titleJob(t, o.StaffGroup)
 	}
 	p := newPlan(t, read, ArrivalColumns)
 	if !read.says("profession") && read.Title == "" {
-		p.Remarks = append(p.Remarks, Remark{Text: "Nothing says what these people do. Choose the column, or say it for all."})
+		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find a profession column. Choose the column, or enter one profession for all rows."})
 	}
+	if !read.hasNames() {
+		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find people’s names in this list. If it has them, choose the column."})
+	}
+	recorded := &recordedLandings{}
+	if here, ok := store.(Lister); ok {
+		recorded.load = func() ([]marketplace.KnownArrival, error) { return here.KnownArrivals(ctx) }
+	}
+	takeOff := slices.IndexFunc(t.Header, takeOffHeading.MatchString)
 	var people staff
 	if slices.ContainsFunc(journeyColumns, func(c Column) bool { return read.says(c.Field) }) {
 		var members memberLists
@@ -58,11 +67,11 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 		people = members.staff()
 	}
 	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, marketplace.Command, [16]byte) {
-		r := &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people}
+		r := &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people, recorded: recorded, takeOff: takeOff}
 		c := r.arrival()
 		return &r.reader, c, c.Facts.Import
 	})
-	if err != nil {
+	if err := cmp.Or(err, recorded.err); err != nil {
 		return nil, err
 	}
 	return p, nil
@@ -71,17 +80,20 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 // arrivalReader reads one row and gathers what it does not understand.
 type arrivalReader struct {
 	reader
-	o     ArrivalOptions
-	staff staff // zero if the list has none of journeyColumns
+	o        ArrivalOptions
+	staff    staff // zero if the list has none of journeyColumns
+	recorded *recordedLandings
+	takeOff  int // the column with the time of departure, or -1
 }
 
 func (r *arrivalReader) arrival() marketplace.ImportArrival {
 	ref, org := r.text("ref"), r.org("trust_ods", r.o.Org, r.o.Trust)
 	group, label := r.group()
-	at, timed := r.landing()
+	who, key := r.personal(ref), r.key(org, ref)
+	at, timed := r.landing(&who, org, key)
 	f := marketplace.ArrivalFacts{
 		Org: org, Site: r.site(), Group: group, Route: r.route(group), At: at, Airport: r.airport(),
-		Nights: r.stay(at), Languages: r.languages(), Import: r.key(org, ref),
+		Nights: r.stay(at), Languages: r.languages(), Import: key,
 	}
 	f.Budget = r.budget()
 	var unknown []string
@@ -90,7 +102,8 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 		r.keep("need", n)
 	}
 	journey := r.journey(org, at.Date()) // it may add to the note
-	return marketplace.ImportArrival{Facts: f, Alias: alias(label, &f), Personal: r.personal(ref), DayOnly: !timed, Journey: journey}
+	who.Note = r.note(who.Given)
+	return marketplace.ImportArrival{Facts: f, Alias: alias(label, &f), Personal: who, DayOnly: !timed, Journey: journey}
 }
 
 // key returns the import key of a row's reference. It is zero without a reference, or if the references only number the
@@ -161,29 +174,62 @@ func (r *arrivalReader) terminal() string {
 
 func (r *arrivalReader) personal(ref string) marketplace.Personal {
 	p := marketplace.Personal{
-		Given: r.name("given_name"), Family: r.name("family_name"), Email: strings.TrimPrefix(r.text("email"), "mailto:"),
+		Email: r.email(),
 		Phone: r.phone(), Flight: r.text("flight"), Terminal: r.terminal(), Reference: ref,
 	}
-	if full := r.name("name"); full != "" {
-		given, family := written.Person(full)
-		switch {
-		case p.Given == "" && p.Family == "":
-			p.Given, p.Family = given, family
-		case p.Given == "":
-			p.Given = given
+	p.Given, p.Family = r.names()
+	if p.Given+p.Family == "" && r.read.hasNames() {
+		r.warn("This row has no name. Add the name when you know it.")
+	}
+	return p
+}
+
+func (r *arrivalReader) email() string {
+	if said := r.answer("email"); said != "anonymous" { // which Microsoft Forms writes if nobody is signed in
+		return strings.TrimPrefix(said, "mailto:")
+	}
+	return ""
+}
+
+// names puts a name together from its columns, without repeating a part that two of them have.
+func (r *arrivalReader) names() (given, family string) {
+	given, family = r.name("given_name"), r.name("family_name")
+	if full := r.name("name"); full != "" && (given == "" || family == "") {
+		if r.format("name").familyFirst && !strings.ContainsAny(full, ",/") && !startsInCapitals(full) {
+			full = strings.Replace(full, " ", ", ", 1)
+		}
+		first, last := written.Person(full)
+		if rest, ok := strings.CutSuffix(first+" "+last, " "+family); ok && family != "" {
+			first = rest
+		}
+		if given == "" || last != "" && !strings.Contains(given, last) {
+			given, family = first, cmp.Or(family, last)
 		}
 	}
-	if more := r.name("given_name:more"); more != "" && p.Given != more {
-		p.Given = strings.TrimSpace(p.Given + " " + more)
+	if strings.EqualFold(r.heading("given_name"), "name") {
+		given = strings.TrimSuffix(given, " "+family)
 	}
-	if known := r.name("given_name:known"); known != "" && !strings.EqualFold(known, p.Given) {
+	if more := r.name("given_name:more"); more != "" && !strings.EqualFold(more, "no") && !strings.Contains(" "+given+" ", " "+more+" ") {
+		given = strings.TrimSpace(given + " " + more)
+	}
+	return given, family
+}
+
+// startsInCapitals reports whether capitals mark the family name, as in "DELA CRUZ Jomar".
+func startsInCapitals(name string) bool {
+	first, _, _ := strings.Cut(name, " ")
+	return first == strings.ToUpper(first) && name != strings.ToUpper(name)
+}
+
+// note returns the row's notes, followed by the values that were not understood.
+func (r *arrivalReader) note(given string) string {
+	if known := r.name("given_name:known"); known != "" && !strings.EqualFold(known, given) {
 		r.kept = append(r.kept, "Known as: "+known)
 	}
 	if note := r.texts("note"); note != "" {
 		r.kept = append([]string{note}, r.kept...)
 	}
-	p.Note = strings.Join(r.kept, "\n")
-	return p
+	return strings.Join(r.kept, "\n")
 }
 
 // howToSave advises how to save a file without losing data.
@@ -195,91 +241,80 @@ func (r *arrivalReader) name(field string) string {
 	if written.NoName(s) {
 		return ""
 	}
+	if name, remark := cutRemark(s); remark != "" && (field == "name" || mentionsEnd(remark)) {
+		s, r.kept = name, append(r.kept, "Name in the list: "+s)
+	}
 	if written.SpoiltLetters(s) {
-		r.remarks = append(r.remarks, fmt.Sprintf("“%s” has lost letters before it came here. %s", short(s), howToSave))
+		r.warn("“%s” lost some letters when the file was saved. %s", short(s), howToSave)
 	}
 	return s
+}
+
+// cutRemark separates a name from what follows it: "Tayo Oni (cohort 3)", "Tayo Oni - withdrawn".
+func cutRemark(cell string) (name, remark string) {
+	if name, remark, ok := strings.Cut(cell, " ("); ok && strings.HasSuffix(remark, ")") {
+		return name, remark
+	}
+	if name, remark, ok := strings.Cut(strings.ReplaceAll(cell, "–", "-"), " - "); ok && mentionsEnd(remark) {
+		return name, remark
+	}
+	return cell, ""
 }
 
 // phone returns a telephone number, or nothing where a spreadsheet has rounded it.
 func (r *arrivalReader) phone() string {
 	s := r.text("phone")
 	if written.SpoiltNumber(s) {
-		r.remarks = append(r.remarks, fmt.Sprintf("“%s” was a telephone number before a spreadsheet rounded it; it is left empty. %s", short(s), howToSave))
+		r.warn("“%s” is a phone number that a spreadsheet has rounded, so it was not imported. %s", short(s), howToSave)
 		return ""
 	}
 	return written.Telephone(s)
 }
 
-// landing returns the moment of the arrival, and whether its time of day is known. Where it is not, noon is taken.
-func (r *arrivalReader) landing() (at marketplace.Instant, timed bool) {
-	t, timed, ok := r.moment("arrival_local")
-	if !ok {
-		return 0, false
-	}
-	if clock := r.text("arrival_local:time"); clock != "" && !timed {
-		if hour, minute, ok := clockIn(clock, r.read.today); ok {
-			t, timed = time.Date(t.Year(), t.Month(), t.Day(), hour, minute, 0, 0, marketplace.London), true
-		} else {
-			r.keep("arrival_local", clock)
-		}
-	}
-	if said := landsAt.FindStringSubmatch(r.text("flight")); said != nil && !timed {
-		if hour, minute, ok := written.Clock(said[1]); ok {
-			t, timed = time.Date(t.Year(), t.Month(), t.Day(), hour, minute, 0, 0, marketplace.London), true
-		}
-	}
-	if !timed {
-		t = time.Date(t.Year(), t.Month(), t.Day(), 12, 0, 0, 0, marketplace.London)
-		r.remarks = append(r.remarks, "The time of landing is not said; noon is taken. Correct it when the flight is known.")
-	}
-	return marketplace.InstantOf(t), timed
-}
-
-// landsAt finds the landing time after a flight number: "AI 161, arr. 06:35".
-var landsAt = regexp.MustCompile(`(?i)\b(?:arr|arrives|arriving|arrival|lands|landing|eta)\b[.: ]*([0-9]{1,2}[:.]?[0-9]{2})\b`)
-
-// clockIn returns the time of day in a cell that holds it alone, or behind a date.
-func clockIn(cell string, today time.Time) (hour, minute int, ok bool) {
-	if hour, minute, ok = written.Clock(cell); ok {
-		return hour, minute, true
-	}
-	at, timed, err := written.Moment(cell, written.DayFirst, today)
-	return at.Hour(), at.Minute(), err == nil && timed
-}
-
 // budget returns the person's weekly budget. An unreadable one does not reject the row.
 func (r *arrivalReader) budget() marketplace.Pence {
-	s := r.text("budget_week")
-	pence, ok := written.Rent(s, r.read.units["budget_week"])
-	if (!ok || pence < 0 || pence > maxRent) && !written.NoName(s) {
-		r.keep("budget_week", s)
-	}
-	if !ok || pence < 0 || pence > maxRent {
+	if r.answer("budget_week") == "" {
 		return 0
 	}
-	return marketplace.Pence(pence)
+	trial := r.reader
+	pence, ok := trial.money("budget_week")
+	if ok {
+		r.remarks = trial.remarks
+	} else {
+		r.keep("budget_week", r.text("budget_week"))
+	}
+	return pence
 }
 
 // stay returns the nights that are wanted, as a length or up to the last day. A day before the landing is that of the flight.
 func (r *arrivalReader) stay(at marketplace.Instant) int {
 	from := at.Date()
-	if s := r.text("nights_wanted"); !written.NoName(s) {
-		n, ok := written.Nights(wholeNumber(s), r.read.units["nights_wanted"], from.Time())
-		if ok && n >= 0 && n <= unlimitedNights {
+	if s := r.answer("nights_wanted"); s != "" {
+		unit, known := r.unit("nights_wanted")
+		n, ok := written.Nights(wholeNumber(s), unit, from.Time())
+		if ok && known && n >= 0 && n <= unlimitedNights {
+			if unit == written.Unsaid && strings.Trim(s, "0123456789") == "" {
+				r.warn("The length of stay “%s” has no unit, so it was read as nights.", s)
+			}
 			return n
 		}
-		r.keep("nights_wanted", s)
+		r.keep("nights_wanted", strings.TrimSpace(s+" "+r.text("nights_wanted:unit")))
 	}
-	if r.text("nights_wanted:last") == "" || !at.Valid() {
+	const key = "nights_wanted:last"
+	if r.text(key) == "" || !at.Valid() {
 		return 0
 	}
-	last, _, err := written.Moment(r.text("nights_wanted:last"), r.read.Order, r.read.today)
-	if err != nil {
-		r.keep("nights_wanted", r.text("nights_wanted:last"))
+	trial := r.reader // its failure must not refuse the row
+	last, ok := trial.moment(key, (from - 7).Time())
+	nights := int(last.date() - from)
+	if includesLastNight(r.heading(key)) {
+		nights++
+	}
+	if !ok || nights < 0 || nights > unlimitedNights {
+		r.keep("nights_wanted", r.text(key))
 		return 0
 	}
-	return min(max(0, int(marketplace.DateOf(last)-from)), unlimitedNights)
+	return nights
 }
 
 func (r *arrivalReader) site() string {

@@ -86,14 +86,14 @@ func TestImportArrivals(t *testing.T) {
 	expect.Equal(t, f.Needs, 0)
 	for line, want := range map[int]string{
 		5: `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to record it.`,
-		6: `“soon” is no date. Bring this row again when the landing is known.`,
+		6: `“soon” is not a date. Import this row again when you know the date.`,
 	} {
 		if !slices.ContainsFunc(p.Rejected, func(r intake.Reject) bool { return r.Line == line && r.Reason == want }) {
 			t.Errorf("nothing says %q; there is %+v", want, p.Rejected)
 		}
 	}
 	if !slices.ContainsFunc(p.Remarks, func(r intake.Remark) bool {
-		return r.Line == 4 && r.Text == `Needs: "a cot" is not known to Settle. It is kept in the note.`
+		return r.Line == 4 && r.Text == `Needs: "a cot" was not recognised, so it has been added to the notes.`
 	}) {
 		t.Errorf("the remarks are %+v", p.Remarks)
 	}

@@ -47,7 +47,7 @@ func (c Cause) String() string {
 	case n == 1:
 		return fmt.Sprintf("Line %d: %s", c.Lines[0], c.Text)
 	case c.Same:
-		return fmt.Sprintf("%s rows, from line %d on: %s", thousands(n), c.Lines[0], c.Text)
+		return fmt.Sprintf("%s rows, starting at line %d: %s", thousands(n), c.Lines[0], c.Text)
 	default:
 		return fmt.Sprintf("%s rows, such as line %d: %s", thousands(n), c.Lines[0], c.Text)
 	}

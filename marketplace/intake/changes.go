@@ -28,6 +28,10 @@ type watched struct {
 // Decide implements marketplace.Command.
 func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	drafts, err := w.Command.Decide(v)
+	if _, room := w.Command.(marketplace.ImportRoom); room && err != nil {
+		_, inForce := v.System().CapOn(marketplace.DateOf(v.Now()))
+		w.row.noCap = !inForce
+	}
 	if err != nil || len(drafts) == 0 || recordOf(drafts).IsZero() {
 		return drafts, err
 	}
@@ -48,7 +52,7 @@ func recordOf(drafts []marketplace.Draft) marketplace.ID {
 func (c *Change) note(v marketplace.View, d *marketplace.Draft) error {
 	switch fact := d.Fact.(type) {
 	case *marketplace.ArrivalReopened:
-		c.add("comes after all")
+		c.add("is expected again")
 	case *marketplace.ArrivalChanged:
 		a, err := v.Arrival(d.Subject)
 		if err != nil {
@@ -73,17 +77,17 @@ func (c *Change) note(v marketplace.View, d *marketplace.Draft) error {
 		return c.room(v, r)
 	case *marketplace.RoomChanged:
 		c.Name = d.Private.Text[marketplace.FieldTitle]
-		c.add("is described anew")
+		c.add("has updated details")
 	case *marketplace.KeeperBlocked:
 		r, err := v.Room(d.Subject)
 		if err != nil {
 			return err
 		}
-		c.add("is not free on %d more ranges of dates", len(fact.Ranges))
+		c.add("has more unavailable dates (new ranges: %d)", len(fact.Ranges))
 		return c.room(v, r)
 	case *marketplace.OfferChanged:
 		c.Name = d.Private.Text[marketplace.FieldTitle]
-		c.add("is described anew")
+		c.add("has updated details")
 	}
 	return c.journey(v, d)
 }
@@ -122,13 +126,13 @@ func (c *Change) person(was, is *marketplace.Personal) {
 	if name := nameOf(is); name != nameOf(was) {
 		c.add("is called %s", name)
 	}
-	c.text("e-mail", was.Email, is.Email)
-	c.text("telephone", was.Phone, is.Phone)
+	c.text("email", was.Email, is.Email)
+	c.text("phone", was.Phone, is.Phone)
 	c.text("flight", was.Flight, is.Flight)
 	c.text("terminal", was.Terminal, is.Terminal)
 	c.text("reference", was.Reference, is.Reference)
 	if was.Note != is.Note {
-		c.add("has another note")
+		c.add("has a new note")
 	}
 }
 

@@ -21,7 +21,7 @@ var (
 	RoomColumns = []Column{
 		{"ref", "Reference", []string{"reference", "id", "room", "room ref", "room id", "room no", "room number"}, false},
 		{"host_org", "Organisation", []string{"organisation", "organization", "org", "trust", "trust ods", "ods", "ods code", "employer"}, false},
-		{"outcode", "Outcode", []string{"postcode", "post code", "postcode area", "postcode district", "district"}, true},
+		{"outcode", "Postcode", []string{"postcode", "post code", "postcode area", "postcode district", "district"}, true},
 		{"rental_area", "Rental area", []string{"area", "brma", "broad rental market area", "lha area"}, false},
 		{"rent_week", "Rent a week", []string{"rent week gbp", "rent week", "weekly rent", "rent per week", "rent pw", "rent", "price", "price per week", "weekly price"}, true},
 		{"title", "Title", []string{"name", "room name", "headline"}, false},
@@ -33,8 +33,8 @@ var (
 		{"bathroom", "Bathroom", []string{"bath", "bathrooms"}, false},
 		{"beds", "Beds", []string{"bed", "bed type", "number of beds"}, false},
 		{"max_guests", "Guests", []string{"guests", "people", "accommodates", "sleeps", "max people"}, false},
-		{"min_nights", "Least nights", []string{"minimum nights", "minimum stay", "min stay"}, false},
-		{"max_nights", "Most nights", []string{"maximum nights", "maximum stay", "max stay"}, false},
+		{"min_nights", "Minimum stay", []string{"least nights", "minimum nights", "minimum stay", "min stay"}, false},
+		{"max_nights", "Maximum stay", []string{"most nights", "maximum nights", "maximum stay", "max stay"}, false},
 		{"lock", "Lock", []string{"door lock", "lock on door", "lock on bedroom door"}, false},
 		{"wifi", "Wi-Fi", []string{"wi fi", "internet", "broadband"}, false},
 		{"kitchen", "Kitchen", []string{"use of kitchen", "kitchen use"}, false},
@@ -57,7 +57,7 @@ var (
 		{"ref", "Reference", []string{"reference", "id", "candidate id", "candidate ref", "employee number"}, false},
 		{"profession", "Profession", []string{"role", "job", "job title", "staff group", "post", "position"}, false},
 		{"trust_ods", "Organisation", []string{"trust", "organisation", "organization", "org", "ods", "ods code", "host org", "employer"}, false},
-		{"arrival_local", "Landing, local time", []string{"arrival", "arrives", "arrival date", "arrival time", "arrival date and time", "landing", "date of arrival", "eta"}, true},
+		{"arrival_local", "Landing date", []string{"landing local time", "arrival", "arrives", "arrival date", "arrival time", "arrival date and time", "landing", "date of arrival", "eta"}, true},
 		{"given_name", "Given name", []string{"first name", "forename", "given names", "given"}, false},
 		{"family_name", "Family name", []string{"last name", "surname", "family"}, false},
 		{"name", "Full name", []string{"full name", "candidate", "candidate name"}, false},
@@ -69,7 +69,7 @@ var (
 		{"budget_week", "Budget a week", []string{"budget", "budget per week", "max rent", "weekly budget"}, false},
 		{"languages", "Languages", []string{"language"}, false},
 		{"email", "Email", []string{"e mail", "email address"}, false},
-		{"phone", "Telephone", []string{"telephone", "mobile", "phone number", "whatsapp"}, false},
+		{"phone", "Phone", []string{"telephone", "mobile", "phone number", "whatsapp"}, false},
 		{"flight", "Flight", []string{"flight number", "flight no"}, false},
 		{"note", "Note", []string{"notes", "comments", "comment", "remarks"}, false},
 		{"terminal", "Terminal", []string{"arrival terminal", "airport terminal"}, false},
@@ -140,38 +140,6 @@ func find(byName map[string][]int, taken map[int]bool, names []string) int {
 	return -1
 }
 
-// needed holds the message for each required field that has no column.
-var needed = map[string]string{
-	"arrival_local": "No column says when people land. Choose it, or give one the heading “Landing date”.",
-	"rent_week":     "No column says what the rooms cost. Choose it, or give one the heading “Rent a week”.",
-	"outcode":       "No column says where the rooms are. Choose it, or give one the heading “Postcode”.",
-	"kind":          "No column says what is offered. Choose it, or give one the heading “Kind of offer”.",
-	"volunteer":     "No column says who offers it. Choose it, or give one the heading “Volunteer”.",
-	"ref":           "No column says which room the dates are for. Choose it, or give one the heading “Reference”.",
-	"from":          "No column says from when a room is not free. Choose it, or give one the heading “From”.",
-	"to":            "No column says until when a room is not free. Choose it, or give one the heading “To”.",
-}
-
-// Check returns an error for the first missing required column. The message lists the file's columns.
-func (m Mapping) Check(t *Table, columns []Column) error { return m.check(t, columns, nil) }
-
-// check is Check where some fields have one answer for all rows.
-func (m Mapping) check(t *Table, columns []Column, all map[string]string) error {
-	for _, c := range columns {
-		i, ok := m[c.Field]
-		if ok && (i < 0 || i >= len(t.Header)) {
-			return invalid("%s has no column number %d for %s. Choose the columns again.", t.Name, i+1, c.Label)
-		}
-		if c.Required && !ok && all[c.Field] == "" && !slices.ContainsFunc(partsFor[c.Field], m.has) {
-			return invalid("%s The columns of %s are: %s.", needed[c.Field], t.Name, found(t.Header))
-		}
-	}
-	return nil
-}
-
-// partsFor lists the keys that can replace a field.
-var partsFor = map[string][]string{"volunteer": {"volunteer:given", "volunteer:family"}, "to": {"to:last"}}
-
 // found lists the columns of a file, at most a dozen.
 func found(header []string) string {
 	const most = 12
@@ -213,7 +181,7 @@ func (m Mapping) has(field string) bool {
 
 // labelOf returns what people call a field.
 func labelOf(columns []Column, field string) string {
-	if i := slices.IndexFunc(columns, func(c Column) bool { return c.Field == field }); i >= 0 {
+	if i := slices.IndexFunc(columns, func(c Column) bool { return c.Field == fieldOf(field) }); i >= 0 {
 		return columns[i].Label
 	}
 	return field

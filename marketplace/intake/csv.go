@@ -171,11 +171,11 @@ func (r *csvReader) countGaps(text string) int {
 	return strings.Count(text, r.separator) - strings.Count(text, r.separator+" ")
 }
 
-// separatorOf returns the separator that gives the most lines of one width at the start of a text, and of those the
-// widest. It is a comma if none gives more than one cell.
+// separatorOf returns the separator that gives the most lines of one width at the start of a text. Wide lines count
+// more, because names and notes have commas too. It is a comma if none gives more than one cell.
 func separatorOf(text string) string {
 	const lines, bytes = 200, 1 << 20
-	best, most, widest := ",", 0, 0
+	best, most := ",", 0
 	for separator := range strings.SplitSeq(separators, "") {
 		widths := map[int]int{}
 		r := csvReader{rest: strings.TrimLeft(text[:min(len(text), bytes)], "\n"), separator: separator}
@@ -188,8 +188,8 @@ func separatorOf(text string) string {
 			}
 		}
 		for width, n := range widths {
-			if n > most || n == most && width > widest {
-				best, most, widest = separator, n, width
+			if score := n * n * min(width-1, 8); score > most {
+				best, most = separator, score
 			}
 		}
 	}

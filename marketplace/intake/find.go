@@ -14,6 +14,13 @@ import (
 // headerWithin is how many lines from the top the header is looked for.
 const headerWithin = 60
 
+// Reasons for leaving out a line that may still say something about the rows.
+const (
+	whyTitle   = "a title or a note"
+	whyOneCell = "only one cell is filled in"
+	whyUnits   = "a line of units"
+)
+
 // A finder finds the table in what a file holds.
 type finder struct {
 	name  string // of the file, for messages
@@ -37,12 +44,12 @@ func (f *finder) skipComments(lines []line) []line {
 // find fills the table from the lines of a file.
 func (f *finder) find(t *Table, lines []line) error {
 	if lines = f.skipComments(lines); len(lines) == 0 {
-		return invalid("%s holds no table. Choose a file with a header line and at least one row.", f.name)
+		return invalid("%s does not contain a table. Choose a file with headings and at least one row.", f.name)
 	}
 	head, _ := f.heading(lines)
 	body := lines[max(head, 0):]
 	for _, l := range lines[:max(head, 0)] {
-		t.leaveOut(&l, "a title or a note")
+		t.leaveOut(&l, whyTitle)
 	}
 	if head >= 0 {
 		body = t.readHeader(f, lines, head)
@@ -132,6 +139,9 @@ func (f *finder) knows(cell string) bool {
 
 // looksLikeData reports whether a cell is no heading: a date, a number, an address.
 func looksLikeData(cell string) bool {
+	if word, _, _ := strings.Cut(cell, " "); len(word) < 7 && rentWords[strings.ToLower(word)] { // "Rent 2026/27"
+		return false
+	}
 	digits, letters := 0, 0
 	for _, r := range cell {
 		switch {
@@ -187,12 +197,34 @@ func (t *Table) readHeader(f *finder, lines []line, head int) (body []line) {
 		t.Header[i] = clip(strings.Join(strings.Fields(name), " "), maxHeading)
 	}
 	for i, name := range t.Header {
-		both := t.upper[i] + " " + name
-		if t.upper[i] != "" && (f.knows(both) || !f.knows(name) && f.knows(t.upper[i])) {
-			t.Header[i] = both
+		if t.upper[i] != "" && f.needsGroup(t.upper[i], name) {
+			t.Header[i] = t.upper[i] + " " + name
 		}
 	}
 	return lines[next:]
+}
+
+// needsGroup reports whether a heading means something else under its group: "Date" under "Arrival" or "Name" under
+// "Next of kin", but not "Volunteer" under "Details".
+func (f *finder) needsGroup(group, heading string) bool {
+	both := unbracketed(group) + " " + heading
+	if !f.knows(heading) {
+		return f.knows(both) || f.knows(group) && len(foldedWords(heading)) < 3
+	}
+	if !slices.ContainsFunc(foldedWords(heading), func(w string) bool { return !fillers[w] }) || unbracketed(group) != group {
+		return false
+	}
+	words := foldedWords(group)
+	return slices.ContainsFunc(f.lists, func(v *vocabulary) bool {
+		field, _ := v.named(heading)
+		for key, m := range v.meanings(both) {
+			if m.whole || m.sure >= partly && fieldOf(key) == field && !isPersonal(key) {
+				return true
+			}
+		}
+		return isPersonal(field) && hasWord(words, otherPeople) && !hasWord(words, v.words[field]) && !hasWord(words, wordSet("agency hr completed")) ||
+			isSecondary(heading) && !isPersonal(field) && v.aboutOther(field, group)
+	})
 }
 
 // continuesHeader reports whether the next line continues the header, with known headings under the ones that group them.
@@ -219,7 +251,9 @@ func (f *finder) continuesHeader(names, next *line) bool {
 // groups reports whether the line above a header groups its headings: it has several cells, or one over a later column.
 func groups(above, names *line) bool {
 	n, _ := above.filled()
-	long := func(cell string) bool { return len(cell) > 48 || strings.HasPrefix(cell, "#") } // a note that contains commas
+	long := func(cell string) bool {
+		return len(cell) > 48 || strings.HasPrefix(cell, "#") || strings.HasSuffix(cell, ":")
+	} // a note
 	if n == 0 || above.number != names.number-1 || holdsData(above) || slices.ContainsFunc(above.cells, long) {
 		return false
 	}
@@ -244,15 +278,18 @@ func (t *Table) readBody(f *finder, body []line) error {
 		switch {
 		case again:
 			other = ""
-			t.leaveOut(l, "the headings again")
+			t.leaveOut(l, "repeated headings")
 		case other != "":
 			t.leaveOut(l, other)
 		case l.number > before+1 && before > 0 && wordsOnly(l) && f.points(l) > 2:
-			other = "another table"
+			other = "part of another table"
 			t.leaveOut(l, other)
 		default:
 			if why := t.noRow(l); why != "" {
 				t.leaveOut(l, why)
+				for i := 0; why == whyUnits && i < len(t.upper); i++ {
+					t.upper[i] = clip(strings.TrimSpace(t.upper[i]+" "+l.cell(i)), maxHeading)
+				}
 				break
 			}
 			if len(t.Rows) == MaxRows {
@@ -311,10 +348,10 @@ func (t *Table) noRow(l *line) string {
 		}
 	}
 	if len(t.Rows) == 0 && t.HeaderLine > 0 && saysUnits(l) {
-		return "it names units"
+		return whyUnits
 	}
 	if filled == 1 && len(t.Header) > 2 {
-		return "it holds one cell only"
+		return whyOneCell
 	}
 	return ""
 }
@@ -337,7 +374,7 @@ func (t *Table) row(l *line) Row {
 	r := Row{Line: l.number, Cells: l.cells, markup: l.markup}
 	width := len(t.Header)
 	if len(r.Cells) > width {
-		r.Problem = fmt.Sprintf("The row has %d cells, but the header names %d columns. Look for a separator too many, or quote the text that holds it.", len(l.cells), width)
+		r.Problem = fmt.Sprintf("The row has %d cells, but the table has %d columns. Remove the extra separator, or put quotation marks around the text that contains it.", len(l.cells), width)
 	}
 	if len(r.Cells) < width {
 		r.Cells = make([]string, width)
@@ -346,7 +383,7 @@ func (t *Table) row(l *line) Row {
 	for i, c := range r.Cells {
 		if n := utf8.RuneCountInString(c); n > MaxCell {
 			r.Cells[i] = clip(c, MaxCell)
-			r.Problem = fmt.Sprintf("The %s cell is %d characters long; up to %d can be read. Shorten it, and look for a quotation mark that is not closed.", ordinal(i+1), n, MaxCell)
+			r.Problem = fmt.Sprintf("The %s cell is %d characters long and the limit is %d. Shorten it, or check for a quotation mark that is not closed.", ordinal(i+1), n, MaxCell)
 		}
 		if above := len(t.Rows) - 1; above >= 0 && i < len(t.Rows[above].Cells) && isDitto(c) {
 			r.Cells[i] = t.Rows[above].Cells[i]

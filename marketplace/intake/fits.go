@@ -1,7 +1,9 @@
 package intake
 
 import (
+	"errors"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -39,6 +41,11 @@ const (
 	isBed       kind = "bed"
 	isBathroom  kind = "bathroom"
 	isHome      kind = "home"
+	isAnswer    kind = "answer" // a yes or no in words
+	isFullName  kind = "full name"
+	isUnit      kind = "unit"
+	isTrustName kind = "known trust"
+	isZone      kind = "zone"
 )
 
 // kindOfKey maps each key to the kind of its values.
@@ -52,7 +59,7 @@ var kindOfKey = map[string]kind{
 	"lat": isNumber, "lon": isNumber, "max_guests": isNumber, "capacity": isNumber, "min_nights": isNights, "max_nights": isNights,
 	"lock": isFlag, "wifi": isFlag, "kitchen": isFlag, "desk": isFlag, "washer": isFlag, "parking": isFlag, "linen": isFlag,
 	"step_free": isFlag, "pets_in_home": isFlag, "smoke_alarm": isFlag, "co_alarm": isFlag,
-	"from": isMoment, "to": isMoment, "to:last": isMoment, "until": isMoment, "days": isDays, "kind": isOffer,
+	"from": isMoment, "to": isMoment, "to:last": isMoment, "to:nights": isNights, "until": isMoment, "days": isDays, "kind": isOffer,
 	"first_day": isMoment, "beds": isBed, "bathroom": isBathroom, "supply": isHome,
 }
 
@@ -71,18 +78,30 @@ type sample struct {
 	today  time.Time
 	names  *names
 	shares map[kind]float64
+	filled bool       // with anything, even "TBC"
+	order  *dateOrder // once it is known
 }
 
 func sampleOf(t *Table, column int, today time.Time, n *names) *sample {
 	s := &sample{today: today, names: n, shares: map[kind]float64{}}
 	for i := range t.Rows {
-		if c := t.Rows[i].Cells[column]; c != "" && len(c) < maxHeading {
+		c := t.Rows[i].Cells[column]
+		if s.filled = s.filled || c != ""; c != "" && len(c) < maxHeading && !isPlaceholder(c) {
 			if s.cells = append(s.cells, c); len(s.cells) == sampled {
 				break
 			}
 		}
 	}
 	return s
+}
+
+// isPlaceholder reports whether a cell says nothing about what its column holds.
+func isPlaceholder(cell string) bool {
+	switch strings.ToLower(cell) {
+	case "tbc", "tba", "tbd", "n/a", "-", "–", "?", "unknown", "pending", "no change", "unchanged", "same":
+		return true
+	}
+	return false
 }
 
 // share returns the part of the cells that are of a kind.
@@ -122,20 +141,33 @@ var (
 func (s *sample) fits(k kind, cell string) bool {
 	switch k {
 	case isPerson:
-		return looksLikeAName(cell)
+		return looksLikeAName(cell) && !s.fits(isAnswer, cell)
+	case isFullName:
+		words := strings.Fields(cell)
+		return looksLikeAName(cell) && len(words) > 1 && strings.ContainsFunc(words[len(words)-1], unicode.IsUpper)
+	case isAnswer:
+		_, ok := written.YesNo(cell)
+		return ok && cell != "0" && cell != "1"
+	case isUnit:
+		return isUnitWord(cell)
+	case isZone:
+		return zoneNamed(cell) != nil
 	case isJob:
 		return s.names.job(cell)
 	case isTrust:
 		_, ok := s.names.trust(cell)
 		return ok || looksLikeACode(cell)
+	case isTrustName:
+		_, ok := s.names.trust(cell)
+		return ok
 	case isSite:
 		_, ok := s.names.site(cell)
 		return ok || isPostcode(cell) || looksLikeACode(cell)
 	case isMoment:
 		return s.moment(cell)
 	case isClock:
-		_, _, ok := written.Clock(cell)
-		return ok && !s.moment(cell)
+		m, ok := clockIn(cell)
+		return ok && (!m.timed || m.at.Year() <= 1970)
 	case isTimeOfDay:
 		_, err := strconv.ParseFloat(cell, 64)
 		return err != nil && s.fits(isClock, cell)
@@ -165,7 +197,8 @@ func (s *sample) fits(k kind, cell string) bool {
 		_, ok := written.Nights(plainNumber(cell), written.Unsaid, s.today)
 		return ok
 	case isMoney:
-		_, _, ok := written.Money(cell)
+		amount, _ := cutPeriod(cell)
+		_, _, ok := written.Money(amount)
 		return ok
 	case isLanguage:
 		return s.names.speaks(cell)
@@ -193,23 +226,32 @@ func (s *sample) moment(cell string) bool {
 	if len(cell) < 4 || !strings.ContainsAny(cell, "0123456789") {
 		return false
 	}
+	cell = splitTime(cell).text
+	if _, _, clock := written.Clock(cell); clock && len(cell) <= len("06.05") {
+		return false
+	}
 	_, _, err := written.Moment(cell, written.DayFirst, s.today)
 	if err != nil {
 		_, _, err = written.Moment(cell, written.MonthFirst, s.today)
 	}
-	return err == nil
+	return err == nil || errors.Is(err, written.ErrWeekday)
 }
 
 // ahead reports whether most of the dates of a column may be landings still to come.
 func (s *sample) ahead() bool {
 	n := 0
 	for _, c := range s.cells {
-		at, _, err := written.Moment(c, written.DayFirst, s.today)
+		at, _, err := written.Moment(c, written.Open, s.today)
 		if err == nil && at.After(s.today.AddDate(0, -2, 0)) && at.Before(s.today.AddDate(3, 0, 0)) {
 			n++
 		}
 	}
 	return n*2 > len(s.cells)
+}
+
+// hasKnownAirport tells a column of airports from one of other three-letter codes.
+func (s *sample) hasKnownAirport() bool {
+	return slices.ContainsFunc(s.cells, func(cell string) bool { _, ok := s.names.airport(cell); return ok })
 }
 
 // counts reports whether a column only numbers its rows: 1, 2, 3 … from 1.
@@ -231,7 +273,7 @@ func looksLikeAName(cell string) bool {
 		switch {
 		case unicode.IsLetter(r):
 			letters++
-		case unicode.IsDigit(r), r == '@', r == '/', r == ':':
+		case unicode.IsDigit(r), r == '@', r == ':':
 			return false
 		}
 	}
@@ -264,7 +306,7 @@ func isPostcode(cell string) bool {
 
 var postcodeWithin = regexp.MustCompile(`(?i)\b([A-Z]{1,2}[0-9][A-Z0-9]?) ?[0-9][A-Z]{2}\b`)
 
-// outcodeIn returns the outcode of a postcode that fills the cell or ends an address.
+// outcodeIn returns the outcode of a postcode that fills the cell, or the only one in a text: "Guildford (GU2)".
 func outcodeIn(cell string) (string, bool) {
 	if out, _, ok := written.Postcode(cell); ok {
 		return out, true
@@ -273,9 +315,21 @@ func outcodeIn(cell string) (string, bool) {
 		out, _, ok := written.Postcode(all[len(all)-1][0])
 		return out, ok
 	}
-	if i := strings.LastIndexAny(cell, ", "); i >= 0 {
-		out, _, ok := written.Postcode(cell[i+1:])
-		return out, ok
+	var outcodes []string
+	for part := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(",;/()[]-–", r) }) {
+		words := strings.Fields(strings.TrimRight(part, ". "))
+		for i, word := range words {
+			if out, _, ok := written.Postcode(word); ok && (i == 0 || !notBeforePostcode[strings.ToLower(words[i-1])]) &&
+				(out[1] > '9' || i == len(words)-1 && strings.Contains("BEGLMNSW", out[:1])) {
+				outcodes = append(outcodes, out)
+			}
+		}
 	}
-	return "", false
+	if outcodes = slices.Compact(outcodes); len(outcodes) != 1 {
+		return "", false
+	}
+	return outcodes[0], true
 }
+
+// notBeforePostcode are the words that show "Flat B2" and "near the M25" not to be postcodes.
+var notBeforePostcode = wordSet("flat room block unit apartment apt ward floor the near off")

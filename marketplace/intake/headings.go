@@ -3,6 +3,7 @@ package intake
 import (
 	_ "embed"
 	"encoding/csv"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -108,6 +109,9 @@ func (v *vocabulary) learn(name string, s sense) {
 		}
 	}
 	v.senses[name] = append(have, s)
+	if s.maybe && critical[kindOfKey[s.key]] { // its words alone prove nothing
+		return
+	}
 	if v.words[s.key] == nil {
 		v.words[s.key] = map[string]bool{}
 	}
@@ -143,17 +147,42 @@ var (
 	// littleWords have a low weight.
 	littleWords = wordSet("name names date no number nr time day details info of the a an and or in on at for to is are s")
 	// fillers do not change a heading's meaning.
-	fillers = wordSet("your their his her the a an of in on at for is are what which please enter give state write uk expected estimated est planned confirmed proposed actual new current main primary full if any known s candidate candidates applicant applicants employee employees nurse nurses guest guests passenger passengers staff colleague colleagues person persons volunteer volunteers do does you they we will")
+	fillers = wordSet("your their his her the a an of in on at for is are what which please enter give state write uk expected estimated est planned confirmed proposed actual new current main primary full if any known s candidate candidates applicant applicants employee employees nurse nurses guest guests passenger passengers staff colleague colleagues person persons volunteer volunteers do does you they we will recruit recruits newcomer newcomers starter starters joiner joiners appointee")
 	// broadHeadings match a field only if no other column is more specific.
 	broadHeadings = wordSet("date day time name no contact title type number from to start end address location")
+	// secondaryHeadings give way to a plain heading for the same field: "Flight date" to "Arrival date".
+	secondaryHeadings = strings.Split("contact name,contact,who,person,staff,member,nurse,midwife,doctor,dr,display name,lead passenger,"+
+		"second name,family,last,first,hospital,facility,placement,client,company,flight date,travel date,travel start,check in,"+
+		"check in date,checkin,moving in,from,when,check in time,pick up time,flight time,rate,cost,fee,charge,rental income,monthly income", ",")
+	// asOnDocument matches words that only say how to spell a name.
+	asOnDocument = regexp.MustCompile(` (exactly )?(as |on |in |per )+(it appears |shown |written |printed )?(on |in )?(your |their |the )?(passport|ticket|visa)$`)
+	camelCase    = regexp.MustCompile(`([a-z])([A-Z])`)
+	// copyNumber matches what a form adds to a heading that it has twice: "Name2".
+	copyNumber = regexp.MustCompile(`^(name|email) ?\d$`)
 )
+
+func isSecondary(heading string) bool {
+	said := written.Fold(unbracketed(heading))
+	return broadHeadings[said] || slices.Contains(secondaryHeadings, said)
+}
+
+// partly is the highest confidence for a heading of which only single words are known.
+const partly = 0.85
+
+func (v *vocabulary) has(field string) bool {
+	return slices.ContainsFunc(v.columns, func(c Column) bool { return c.Field == field })
+}
 
 // meanings returns the confidence, from 0 to 1, that a heading means each key.
 func (v *vocabulary) meanings(heading string) map[string]meaning {
 	found := map[string]meaning{}
 	whole := written.Fold(heading)
 	v.exact(found, whole, 1)
-	bare := written.Fold(unbracketed(heading))
+	if _, ignored := found[notRead]; ignored && len(found) == 1 {
+		return found
+	}
+	bare, _ := cutZone(written.Fold(unbracketed(heading)))
+	bare = copyNumber.ReplaceAllString(asOnDocument.ReplaceAllString(bare, ""), "$1")
 	v.exact(found, bare, 1)
 	var distinctive []string
 	for w := range strings.FieldsSeq(bare) {
@@ -162,26 +191,52 @@ func (v *vocabulary) meanings(heading string) map[string]meaning {
 		}
 	}
 	v.exact(found, strings.Join(distinctive, " "), 0.95)
+	if spaced := camelCase.ReplaceAllString(heading, "$1 $2"); len(found) == 0 && spaced != heading && !strings.Contains(heading, " ") {
+		return v.meanings(spaced)
+	}
+	if len(found) == 0 {
+		distinctive = v.revised(found, distinctive)
+	}
 	if len(found) > 0 {
 		return found
 	}
+	if nameOfSubject.MatchString(whole) {
+		before, _, _ := strings.Cut(whole, "name of ")
+		return v.meanings("recruit " + before + "name")
+	}
 	for w := range strings.FieldsSeq(whole) {
 		if v.apart[w] {
-			found[notRead] = meaning{sure: 0.85}
+			found[notRead] = meaning{sure: partly}
 		}
 	}
 	for key, words := range v.words {
 		if s := share(distinctive, words); s > 0 && key != notRead {
-			found[key] = meaning{sure: 0.45 + 0.4*s}
+			found[key] = meaning{sure: min(partly, 0.45+0.4*s)}
+		} else if (key == "name" || key == "volunteer" || key == landingDate) && hasWord(distinctive, anchors[key]) {
+			found[key] = meaning{sure: 0.45}
 		}
 	}
 	return found
+}
+
+// revised adds the meanings that a heading has without words such as "revised", and returns its other words.
+func (v *vocabulary) revised(found map[string]meaning, words []string) []string {
+	rest := slices.DeleteFunc(slices.Clone(words), func(w string) bool { return revisionWords[w] != 0 || w == "2" || w == "2nd" })
+	plain := map[string]meaning{}
+	v.exact(plain, strings.Join(rest, " "), 0.95)
+	for key, m := range plain {
+		if revisable[key] || key == notRead {
+			found[key] = m
+		}
+	}
+	return rest
 }
 
 // A meaning is the confidence that a heading means a key.
 type meaning struct {
 	sure                float64
 	exact, maybe, count bool
+	whole               bool // the heading is known, not only some of its words
 }
 
 func (v *vocabulary) exact(found map[string]meaning, name string, sure float64) {
@@ -194,7 +249,7 @@ func (v *vocabulary) exact(found map[string]meaning, name string, sure float64) 
 			sure -= 0.02
 		}
 		if found[s.key].sure < sure {
-			found[s.key] = meaning{sure, s.exact, s.maybe, s.count}
+			found[s.key] = meaning{sure, s.exact, s.maybe, s.count, true}
 		}
 	}
 }

@@ -73,8 +73,8 @@ func TestImportRooms(t *testing.T) {
 	}
 	want := map[int]string{
 		4: "£117.72 a week is over the cap for Guildford: £117.71 a week, which is 90 % of an estimated average of £130.79 (Local Housing Allowance as set on 31 January 2024, from rents up to September 2023; 106 rents). List it at £117.71 or less.",
-		5: "There is no price. Fill in the rent a week in pounds.",
-		7: "The reference Q1 stands in line 3 already. Give each room a reference of its own.",
+		5: "There is no price. Enter the weekly rent in pounds.",
+		7: "The reference Q1 is already used on line 3. Give each room its own reference.",
 	}
 	for _, r := range p.Rejected {
 		if want[r.Line] != r.Reason {
@@ -86,9 +86,9 @@ func TestImportRooms(t *testing.T) {
 		remarks[r.Text] = true
 	}
 	for _, text := range []string{
-		"1 range of dates was left out, because its room was refused.",
+		"1 date range was left out because its room was not imported.",
 		"There are dates for rooms that are not in rooms.csv: Q9. They were left out.",
-		"Line 7 of rooms.csv was left out: From 2 December 2027 to 1 December 2026 is not a range of 1 to 1,200 nights.",
+		"rooms.csv: Line 7: The end (“2026-12-01”) must be 1 to 1,200 nights after the start (“2027-12-02”). These dates were left out.",
 	} {
 		if !remarks[text] {
 			t.Errorf("nothing says %q; there is %v", text, p.Remarks)
@@ -147,7 +147,7 @@ func TestRejectsCanBeCorrected(t *testing.T) {
 	}
 	lines := strings.Split(strings.TrimSpace(b.String()), "\n")
 	if len(lines) != 4 || !strings.HasPrefix(lines[0], "\ufeffref;host_org;") || !strings.HasSuffix(lines[0], ";reason") ||
-		!strings.HasPrefix(lines[2], "Q3;rxx;KT22 7AD;") || !strings.HasSuffix(lines[2], ";There is no price. Fill in the rent a week in pounds.") {
+		!strings.HasPrefix(lines[2], "Q3;rxx;KT22 7AD;") || !strings.HasSuffix(lines[2], ";There is no price. Enter the weekly rent in pounds.") {
 		t.Fatalf("the rejects are\n%s", b.String())
 	}
 	corrected := strings.NewReplacer(";117.72;", ";117.71;", "Walton;;", "Walton;120;").Replace(b.String())
@@ -212,17 +212,17 @@ func TestRoomRows(t *testing.T) {
 	}{
 		{"no organisation", "host_org", "", "host_org", "Organisation is empty. Fill it in."},
 		{"an unknown organisation", "host_org", "ZZZ", "host_org", `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to record it.`},
-		{"a bad postcode", "outcode", "Guildford", "outcode", `"Guildford" is not the first half of a postcode. Write it like GU2.`},
+		{"a bad postcode", "outcode", "Guildford", "outcode", `"Guildford" is not a postcode. Enter at least the first part, like GU2.`},
 		{"an unknown outcode", "outcode", "GU99", "outcode", "It is not known where GU99 lies. Correct the outcode, or fill in latitude and longitude."},
 		{"an unknown area", "rental_area", "Mars", "rental_area", `The cap policy has no figure for the rental area "Mars". Choose another area, or ask your coordinator to add it.`},
-		{"no rent", "rent_week", "", "rent_week", "There is no price. Fill in the rent a week in pounds."},
-		{"nought", "rent_week", "0", "rent_week", "There is no price. Fill in the rent a week in pounds."},
-		{"words for a rent", "rent_week", "cheap", "rent_week", `Rent a week: "cheap" is not an amount in pounds. Write it like 110 or 110.50.`},
+		{"no rent", "rent_week", "", "rent_week", "There is no price. Enter the weekly rent in pounds."},
+		{"nought", "rent_week", "0", "rent_week", "There is no price. Enter the weekly rent in pounds."},
+		{"words for a rent", "rent_week", "cheap", "rent_week", `Rent a week: “cheap” is not an amount in pounds. Enter it like £110 or £110.50.`},
 		{"half a position", "lat", "51.2", "lat", "Latitude and longitude go together. Fill in both, or neither."},
 		{"a position off the globe", "lat", "512", "lat", `Latitude: "512" is not a number of degrees. Write it like 51.2362, or leave it empty.`},
 		{"guests", "max_guests", "many", "max_guests", `Guests: "many" is not a whole number from 1 to 20. Correct it, or leave it empty.`},
-		{"a stay", "min_nights", "-3", "min_nights", `Least nights: "-3" is not a whole number from 0 to 1200. Correct it, or leave it empty.`},
-		{"supply", "supply", "caravan", "supply", `"caravan" is not a kind of supply. Write home, university or trust.`},
+		{"a stay", "min_nights", "-3", "min_nights", `Minimum stay: “-3” is not a length of stay. Enter it like 28 nights or 3 months.`},
+		{"supply", "supply", "caravan", "supply", `"caravan" is not a type of accommodation. Enter home, university or trust.`},
 	}
 	base := map[string]string{"ref": "Q1", "host_org": "RA2", "outcode": "GU2", "rental_area": "Guildford", "rent_week": "100"}
 	for _, c := range cases {
@@ -248,7 +248,7 @@ func TestWhatIsNotNeededRefusesNobody(t *testing.T) {
 	p := planRooms(t, store{w.Founder}, "ref,host_org,outcode,lat,lon,rental_area,rent_week,parking\nQ1,RA2,GU2,51,-1,Guildford,100,street\n", intake.RoomOptions{})
 	expect.Len(t, p.Rejected, 0)
 	expect.Equal(t, slices.ContainsFunc(p.Remarks, func(r intake.Remark) bool {
-		return r.Text == `Parking: "street" is not known to Settle. It is kept in the note.`
+		return r.Text == `Parking: "street" was not recognised, so it has been added to the notes.`
 	}), true)
 	apply(t, store{w.Founder}, p)
 	id := w.RoomIDs()[0]
@@ -291,7 +291,7 @@ func TestImportIsStopped(t *testing.T) {
 		told = append(told, done, all)
 		cancel()
 	})
-	if want := "The import was stopped after 500 of 1100 rows. Import the same file again to go on."; err == nil || err.Error() != want || !errors.Is(err, context.Canceled) {
+	if want := "The import was stopped after 500 of 1100 rows. Import the same file again to continue."; err == nil || err.Error() != want || !errors.Is(err, context.Canceled) {
 		t.Errorf("it says %v", err)
 	}
 	if r.Accepted != 500 || len(w.RoomIDs()) != 500 || len(told) != 2 || told[0] != 500 || told[1] != 1100 {

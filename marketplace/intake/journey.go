@@ -2,7 +2,6 @@ package intake
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -127,7 +126,7 @@ func (r *arrivalReader) answer(key string) string {
 }
 
 func (r *arrivalReader) leaveOut(field, why string) {
-	r.remarks = append(r.remarks, fmt.Sprintf("%s: “%s” %s, and is left out.", labelOf(r.columns, field), short(r.text(field)), why))
+	r.warn("%s: “%s” %s, so it was left out.", labelOf(r.columns, field), short(r.text(field)), why)
 }
 
 func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplace.TeamMember {
@@ -147,13 +146,13 @@ func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplac
 	case !lead.IsZero() || role == marketplace.TeamPastoral && !member.IsZero():
 		m.Person, m.Name = cmp.Or(lead, member), ""
 	case !left.IsZero():
-		r.leaveOut(field, "does not take part any more")
+		r.leaveOut(field, "is no longer a member")
 		return marketplace.TeamMember{}
 	case role == marketplace.TeamLead:
-		r.leaveOut(field, "is not the name of one lead of "+org)
+		r.leaveOut(field, "does not match exactly one lead at "+org)
 		return marketplace.TeamMember{}
 	default:
-		r.remarks = append(r.remarks, fmt.Sprintf("Pastoral support: “%s” is not the name of one member at %s. The name is noted, and the lead gets their reminders.", short(m.Name), org))
+		r.warn("Pastoral support: “%s” does not match exactly one member at %s. The name will be recorded, and the lead will get their reminders.", short(m.Name), org)
 	}
 	return m
 }
@@ -163,13 +162,13 @@ func (r *arrivalReader) firstDay(lands marketplace.Date) marketplace.Date {
 		return 0
 	}
 	trial := r.reader // its failure must not refuse the row
-	switch at, _, ok := trial.moment("first_day"); {
+	switch day, ok := trial.moment("first_day", lands.Time().AddDate(0, -2, 0)); {
 	case !ok:
 		r.leaveOut("first_day", "is not a date")
-	case marketplace.DateOf(at) < lands && r.text("arrival_airport") != "":
+	case day.date() < lands && r.text("arrival_airport") != "":
 		r.leaveOut("first_day", "is before the landing")
 	default:
-		return marketplace.DateOf(at)
+		return day.date()
 	}
 	return 0
 }
@@ -216,7 +215,7 @@ func (c *Change) journey(v marketplace.View, d *marketplace.Draft) error {
 		for _, seal := range d.Private.Seal {
 			m.Name, m.Contact = cmp.Or(name, seal.Fields[marketplace.FieldName]), seal.Fields[marketplace.FieldPhone]
 		}
-		c.add("has as %s %s", strings.ToLower(f.Role.Label()), m.Label())
+		c.add("has %s as %s", m.Label(), strings.ToLower(f.Role.Label()))
 	case *marketplace.AnswersGiven:
 		c.add("has new answers")
 	case *marketplace.StepTicked:

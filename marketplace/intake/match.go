@@ -17,21 +17,27 @@ const (
 
 // A match is a candidate key for a column, with its score.
 type match struct {
-	key    string
-	column int
-	points float64
+	key     string
+	column  int
+	points  float64
+	partial bool // only some words of the heading are known
+	loose   bool // and the others may change its meaning
 }
 
 // match assigns columns by their headings and values: the best pairs first, each column and key once. It also returns
 // each column's score.
 func (v *vocabulary) match(t *Table, samples []*sample) (Mapping, []float64) {
 	var all []match
-	for i := range t.Header {
-		all = append(all, v.candidates(t, i, samples[i])...)
+	qualifiers := make([]string, len(t.Header))
+	for i, heading := range t.Header {
+		if qualifiers[i] = qualifierOf(heading, samples[i]); qualifiers[i] == "" {
+			all = append(all, v.candidates(t, i, samples[i])...)
+		}
 	}
 	slices.SortStableFunc(all, func(a, b match) int {
 		return cmp.Or(cmp.Compare(b.points, a.points), cmp.Compare(a.column, b.column))
 	})
+	all = withoutWeaker(t, withoutRespondent(t, all))
 	m, taken, points := Mapping{}, map[int]bool{}, make([]float64, len(t.Header))
 	for _, c := range all {
 		if c.points < enough || taken[c.column] || c.key != notRead && m.has(c.key) {
@@ -42,8 +48,36 @@ func (v *vocabulary) match(t *Table, samples []*sample) (Mapping, []float64) {
 			m[c.key] = c.column
 		}
 	}
+	m.addAlternatives(t, all, taken, points)
 	v.addFurther(m, all, taken, points)
+	for i, qualifier := range qualifiers {
+		if key := m.qualified(t, i, qualifier); key != "" {
+			m[key], points[i] = i, sure
+		}
+	}
 	return m, points
+}
+
+// withoutWeaker drops the guesses that other columns put in doubt. A column's words alone give it one meaning at most,
+// so that a second date column does not become something else. Values alone decide only if no other column fits.
+func withoutWeaker(t *Table, all []match) []match {
+	best, rivals, named := map[int]match{}, map[string]int{}, map[string]bool{}
+	for _, c := range all {
+		if _, seen := best[c.column]; !seen && c.points >= enough {
+			best[c.column] = c
+			rivals[c.key]++
+			named[c.key] = named[c.key] || !c.partial && !isSecondary(t.Header[c.column])
+		}
+	}
+	return slices.DeleteFunc(all, func(c match) bool {
+		if !critical[kindOfKey[c.key]] {
+			return false
+		}
+		if t.Header[c.column] == "" {
+			return rivals[c.key] > 1 || c.key == "name" && rivals["given_name"] > 0
+		}
+		return c.partial && best[c.column].key != c.key || c.loose && named[c.key] && t.revisionOf(c.column) <= 0
+	})
 }
 
 // fromFlight are the keys of which a list of several flights has several columns.
@@ -77,25 +111,47 @@ func (v *vocabulary) candidates(t *Table, column int, s *sample) []match {
 	var all []match
 	said := 0.0
 	for key, m := range meanings {
+		if key == landingDate && s.share(isClock) >= 0.5 { // "ETA" beside a column of dates
+			key = landingTime
+		}
+		if v.aboutOther(key, heading) || !v.convincing(key, heading, m, s) {
+			continue
+		}
 		said = max(said, m.sure)
 		if m.count && s.counts() {
 			key = notRead
 		}
-		c := match{key: key, column: column, points: v.points(key, m, s)}
+		c := match{key: key, column: column, points: v.points(key, m, s), partial: !m.whole, loose: !m.whole && !v.understands(key, heading)}
+		if c.points >= enough && key != notRead {
+			c.points += v.context(t, column, key)
+		}
 		if fromFlight[key] { // of two legs, the one further right is the landing
 			c.points += float64(column) / 100_000
 		}
 		all = append(all, c)
-		if key == "arrival_local" && s.share(isClock) >= 0.5 { // "ETA" beside a column of dates
-			c.key, c.points = "arrival_local:time", c.points+v.points("arrival_local:time", m, s)-v.points(key, m, s)
-			all = append(all, c)
-		}
 	}
-	if said < 0.5 {
+	if said < 0.5 && s.share(isAnswer) < 0.8 { // "No" is also the code for Norwegian
 		all = append(all, v.byValues(column, heading, s)...)
 	}
 	slices.SortFunc(all, func(a, b match) int { return cmp.Compare(a.key, b.key) })
 	return all
+}
+
+// context adjusts a column's score, to choose between columns that fit one key.
+func (v *vocabulary) context(t *Table, column int, key string) (points float64) {
+	heading, upper := t.Header[column], t.upper[column]
+	switch secondary := slices.Contains(secondaryHeadings, written.Fold(unbracketed(heading))); {
+	case secondary && kindOfKey[key] == isPerson:
+		points -= 0.07
+	case secondary && critical[kindOfKey[key]]:
+		points -= 0.04
+	case isPersonal(key) && hasWord(foldedWords(upper+" "+heading), subjectWords):
+		points += 0.05
+	}
+	if t.isHidden(column) || t.addedByForm(column) || v.aboutOther(key, upper) {
+		points -= 0.1
+	}
+	return points
 }
 
 // points scores a column for a key: up to 0.6 for its heading and 0.4 for its values.
@@ -104,12 +160,18 @@ func (v *vocabulary) points(key string, m meaning, s *sample) float64 {
 	if k == isReference && len(v.columns) == len(UnavailableColumns) {
 		k = isText // references repeat: a room can have several ranges
 	}
+	if k == isMoment && m.whole && !m.maybe && s.filled && len(s.cells) == 0 { // all "TBC"
+		return heading + 0.39
+	}
 	if key == notRead || len(s.cells) == 0 {
 		return heading + 0.25
 	}
 	share := s.share(k)
+	if k == isMoment && m.whole && !m.maybe && share > 0 && !s.isElse(k) {
+		share = 1 // rows that still wait for a date must not hand the field to a vaguer heading
+	}
 	switch {
-	case m.maybe && share < 0.5:
+	case m.maybe && (share < 0.5 || k == isTrust && s.share(isTrustName) < 0.5):
 		return 0
 	case k == isText:
 		return heading + 0.25
@@ -144,7 +206,7 @@ var byValue = []struct {
 	{isAirport, []string{"arrival_airport"}},
 	{isFlight, []string{"flight"}},
 	{isOutcode, []string{"outcode", "work_site_postcode"}},
-	{isTrust, []string{"trust_ods", "host_org"}},
+	{isTrustName, []string{"trust_ods", "host_org"}},
 	{isPhone, []string{"phone"}},
 	{isLanguage, []string{"languages"}},
 	{isJob, []string{"profession"}},
@@ -152,14 +214,18 @@ var byValue = []struct {
 	{isPerson, []string{"name", "volunteer"}},
 }
 
-// byValues matches a column by its values alone, if at least 80 % of them are of one kind.
+// byValues matches a column by its values alone, if at least 80 % of them are of one kind. Under an unknown
+// heading, a name, date or organisation could be anybody's, so it is not read.
 func (v *vocabulary) byValues(column int, heading string, s *sample) []match {
 	for _, b := range byValue {
-		if b.kind == isPerson && heading != "" || s.share(b.kind) < 0.8 || b.kind == isMoment && !s.ahead() {
+		if b.kind == isPerson && !s.holdsFullNames() || b.kind == isAirport && !s.hasKnownAirport() || s.share(b.kind) < 0.8 || b.kind == isMoment && !s.ahead() {
 			continue
 		}
 		for _, key := range b.keys {
-			if slices.ContainsFunc(v.columns, func(c Column) bool { return c.Field == fieldOf(key) }) {
+			if v.has(fieldOf(key)) {
+				if heading != "" && critical[kindOfKey[key]] || v.aboutOther(key, heading) {
+					return nil
+				}
 				return []match{{key: key, column: column, points: 0.5 * s.share(b.kind)}}
 			}
 		}
@@ -168,7 +234,15 @@ func (v *vocabulary) byValues(column int, heading string, s *sample) []match {
 }
 
 // reconcile makes the corrections that depend on several columns.
-func (m Mapping) reconcile(t *Table, order written.DayOrder, today time.Time) {
+func (m Mapping) reconcile(t *Table, samples []*sample, answers Answers) {
+	for part, other := range map[string]string{"family_name": "given_name", "given_name": "family_name"} {
+		if i, ok := m[part]; ok && m.has("name") && !m.has(other) && isSecondary(t.Header[i]) && samples[m["name"]].share(isFullName) > 0.5 {
+			delete(m, part) // "Family" beside a full name says who comes along
+			if written.Fold(t.Header[i]) == "family" && !m.has("need") {
+				m["need"] = i
+			}
+		}
+	}
 	if i, ok := m["name"]; ok && m.has("family_name") && !m.has("given_name") && written.Fold(t.Header[i]) == "name" {
 		delete(m, "name")
 		m["given_name"] = i
@@ -177,11 +251,12 @@ func (m Mapping) reconcile(t *Table, order written.DayOrder, today time.Time) {
 	if !m.has("nights_wanted:last") || !m.has("arrival_local") {
 		return
 	}
+	landOrder, lastOrder := orderOf(t, land, samples, answers).order, orderOf(t, last, samples, answers).order
 	after, before := 0, 0
 	for i := range t.Rows[:min(len(t.Rows), sampled)] {
 		cells := t.Rows[i].Cells
-		a, _, err := written.Moment(cells[land], order, today)
-		b, _, err2 := written.Moment(cells[last], order, today)
+		a, _, err := written.Moment(splitTime(cells[land]).text, landOrder, answers.Today.AddDate(0, -2, 0))
+		b, _, err2 := written.Moment(cells[last], lastOrder, a.AddDate(0, 0, -7))
 		switch {
 		case err != nil || err2 != nil:
 		case b.Sub(a) >= 20*time.Hour:
@@ -191,6 +266,6 @@ func (m Mapping) reconcile(t *Table, order written.DayOrder, today time.Time) {
 		}
 	}
 	if before > after { // the flight's departure
-		delete(m, "nights_wanted:last")
+		m.setColumns("nights_wanted:last")
 	}
 }

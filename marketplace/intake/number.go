@@ -64,7 +64,7 @@ func isError(cell string) bool {
 func saysUnits(l *line) bool {
 	for _, c := range l.cells {
 		said := written.Fold(c)
-		if said != "" && said != "gbp" && !strings.HasPrefix(c, "(") && !strings.Contains(said, "yyyy") && !strings.Contains(said, "hh mm") &&
+		if said != "" && said != "gbp" && zoneNamed(c) == nil && !strings.HasPrefix(c, "(") && !strings.Contains(said, "yyyy") && !strings.Contains(said, "hh mm") &&
 			(written.UnitIn(c) == written.Unsaid || len(strings.Fields(said)) > 2 || looksLikeData(c)) {
 			return false
 		}

@@ -2,7 +2,6 @@ package intake
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -47,11 +46,11 @@ func Volunteers(members []marketplace.MemberRow) func(name, org string) (marketp
 	return func(name, org string) (marketplace.ID, error) {
 		switch ids := known[who{wordsOf(name), org}]; len(ids) {
 		case 0:
-			return marketplace.ID{}, invalid("Nobody called %q takes part at %s (yet). Add them to the people first, as a volunteer, and import this row again.", short(name), short(org))
+			return marketplace.ID{}, invalid("There is no member called %q at %s. Add them as a volunteer, then import this row again.", short(name), short(org))
 		case 1:
 			return ids[0], nil
 		default:
-			return marketplace.ID{}, invalid("%d people at %s are called %q. Let the right one make the offer themselves.", len(ids), short(org), short(name))
+			return marketplace.ID{}, invalid("%d people at %s are called %q. Ask the volunteer to add the offer themselves.", len(ids), short(org), short(name))
 		}
 	}
 }
@@ -83,9 +82,10 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	org := r.org("trust_ods", r.o.Org, r.o.Trust)
 	f := marketplace.OfferFacts{
 		Kind: r.kind(), Org: org, Volunteer: r.volunteer(org), Days: r.days(), Capacity: r.whole("capacity", 1, 100),
-		Languages: r.languages(), Outcodes: r.outcodes(), Airports: r.airports(), From: r.day("from"), Until: r.day("until"),
+		Languages: r.languages(), Outcodes: r.outcodes(), Airports: r.airports(),
 		Import: importKey(marketplace.AggregateOffer, r.o.Source, org, r.text("ref")),
 	}
+	f.From, f.Until = r.dates("from", "until")
 	note := strings.TrimSpace(r.texts("note") + "\n" + strings.Join(r.kept, "\n"))
 	return marketplace.ImportOffer{Facts: f, Title: r.text("title"), Note: note}
 }
@@ -134,7 +134,7 @@ func (r *offerReader) kind() marketplace.OfferKind {
 	if kind, ok := offerKind(s); ok {
 		for _, part := range listed(s) {
 			if other, ok := offerKind(part); ok && other != kind {
-				r.remarks = append(r.remarks, fmt.Sprintf("“%s” are several kinds of offer. Only “%s” was taken; give each other a row of its own.", short(s), kind.Label()))
+				r.warn("“%s” lists several kinds of offer. Only “%s” was read. Put each of the others in its own row.", short(s), kind.Label())
 				break
 			}
 		}
@@ -159,18 +159,15 @@ func (r *offerReader) volunteer(org string) marketplace.ID {
 		return marketplace.ID{}
 	}
 	id, err := r.o.Volunteer(name, org)
+	if given, family := written.Person(name); err != nil { // without a title such as Dr
+		if plain, wrong := r.o.Volunteer(given+" "+family, org); wrong == nil {
+			return plain
+		}
+	}
 	if err != nil {
 		r.fail("volunteer", "%s", marketplace.Sentence(err))
 	}
 	return id
-}
-
-// day returns a date, zero where the cell is empty.
-func (r *offerReader) day(field string) marketplace.Date {
-	if r.text(field) == "" {
-		return 0
-	}
-	return r.date(field)
 }
 
 func (r *offerReader) languages() []string {
@@ -193,7 +190,7 @@ func (r *offerReader) outcodes() []string {
 	for _, s := range listed(r.text("outcodes")) {
 		out, ok := outcodeIn(s)
 		if !ok {
-			r.fail("outcodes", "%q is not the first half of a postcode. Write it like GU2, with commas between.", short(s))
+			r.fail("outcodes", "%q is not a postcode. Enter the first part of each postcode, like GU1, GU2.", short(s))
 			return nil
 		}
 		codes = append(codes, out)
@@ -211,7 +208,7 @@ func (r *offerReader) airports() []string {
 			}
 		}
 		if len(code) != 3 || r.o.Airport != nil && !r.o.Airport(code) {
-			r.fail("airports", "%q is not an airport that Settle knows. Write it by its three letters, such as LHR.", short(s))
+			r.fail("airports", "%q is not an airport that Settle knows. Enter its 3-letter code, such as LHR.", short(s))
 		}
 		codes = append(codes, code)
 	}
@@ -227,7 +224,7 @@ func (r *offerReader) days() marketplace.Weekdays {
 	for _, part := range strings.FieldsFunc(r.text("days"), func(c rune) bool { return strings.ContainsRune(",;/|&\n", c) }) {
 		days, ok := daysIn(written.Fold(through.Replace(part)))
 		if !ok {
-			r.fail("days", "%q is no day of the week. Write them like Mon, Wed or Mon to Fri, or leave it empty for any day.", short(part))
+			r.fail("days", "%q is not a day of the week. Enter days like Mon, Wed or Mon to Fri, or leave it empty for any day.", short(part))
 		}
 		all |= days
 	}

@@ -64,8 +64,8 @@ func TestImportOffers(t *testing.T) {
 		reasons[r.Line] = r.Reason
 	}
 	for line, words := range map[int]string{
-		5: `Nobody called "Nobody Known"`, 6: "2 people at RA2", 7: "not a kind of offer", 8: "not a language", 9: "first half of a postcode",
-		10: "not an airport", 11: "no day of the week", 12: "is past", 13: "stands in line 4 already", 14: "Volunteer is empty",
+		5: `no member called "Nobody Known"`, 6: "2 people at RA2", 7: "not a kind of offer", 8: "not a language", 9: "not a postcode",
+		10: "not an airport", 11: "not a day of the week", 12: "is past", 13: "already used on line 4", 14: "Volunteer is empty",
 	} {
 		if !strings.Contains(reasons[line], words) {
 			t.Errorf("line %d: %q, want %q", line, reasons[line], words)

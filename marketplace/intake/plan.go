@@ -3,6 +3,7 @@ package intake
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"settle.example/settle/marketplace"
 )
@@ -19,6 +20,9 @@ type Plan struct {
 	Updated   int
 	Unchanged int // rows that equal the stored record
 	Rejected  []Reject
+	LeftOut   []LeftOut // lines that are neither imported nor refused, in the order of the file
+	Marked    int       // rows that are crossed out, hidden or have a status such as "Withdrawn"; see AskMarked
+	NoCap     bool      // rooms are refused because no rent cap is in force
 	Remarks   []Remark
 	Changes   []Change // what the updated rows would change
 	Alike     []Alike  // new arrivals that may be duplicates
@@ -34,7 +38,18 @@ type Plan struct {
 
 // newPlan returns the plan of a table before its rows are read.
 func newPlan(t *Table, read *Reading, columns []Column) *Plan {
-	return &Plan{Reading: read, Remarks: read.remarks(t, columns), table: t, mapping: read.Mapping}
+	p := &Plan{Reading: read, Remarks: read.remarks(t, columns), table: t, mapping: read.Mapping}
+	for _, c := range columns {
+		if kindOfKey[c.Field] != isTrust || read.says(c.Field) {
+			continue
+		}
+		text := "The list has no organisation column, so Settle has used your own organisation."
+		if i := read.unreadColumn(listsOf(columns)[0], c.Field, func(_ string, s *sample) bool { return s.share(isTrustName) >= 0.8 }); i >= 0 {
+			text += " If " + t.columnName(i) + " is the organisation, choose that column."
+		}
+		p.Remarks = append(p.Remarks, Remark{Text: text})
+	}
+	return p
 }
 
 // Accepted returns the number of rows that the import takes.
@@ -70,6 +85,7 @@ type row struct {
 	command marketplace.Command
 	alike   *marketplace.KnownArrival
 	change  Change
+	noCap   bool
 }
 
 func (p *Plan) reject(r *Row, field string, code marketplace.Code, reason string) {
@@ -85,12 +101,10 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 	p.one = one
 	var rows []row
 	seen := map[[16]byte]int{}
-	for i := range p.table.Rows {
-		source := &p.table.Rows[i]
-		source.fromText()
+	for _, source := range p.screen() {
 		r, c, key := read(source)
 		if line := seen[key]; r.reason == "" && line != 0 && key != [16]byte{} {
-			r.fail("ref", "The reference %s stands in line %d already. Give each %s a reference of its own.", short(r.text("ref")), line, one)
+			r.fail("ref", "The reference %s is already used on line %d. Give each %s its own reference.", short(r.text("ref")), line, one)
 		}
 		if r.reason != "" {
 			p.reject(source, r.field, marketplace.Invalid, r.reason)
@@ -107,6 +121,38 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 		return err
 	}
 	return p.try(ctx, store, rows)
+}
+
+// screen returns the rows to read, and accounts for all other lines.
+func (p *Plan) screen() []*Row {
+	rows := make([]*Row, 0, len(p.table.Rows))
+	s := newScreener(p.table, p.Reading)
+	var included []LeftOut
+	for i := range p.table.Rows {
+		r := &p.table.Rows[i]
+		r.fromText()
+		mark, leaveOut := s.screen(r)
+		if leaveOut {
+			p.LeftOut = append(p.LeftOut, LeftOut{r.Line, s.name(r), mark})
+			continue
+		}
+		if mark != "" {
+			included = append(included, LeftOut{r.Line, s.name(r), mark})
+		}
+		if s.crossedOut(r) { // the user wants it all the same
+			r = &Row{Line: r.Line, Cells: r.Cells, Problem: r.Problem}
+		}
+		rows = append(rows, r)
+	}
+	unwanted := len(p.LeftOut)
+	p.Marked, p.LeftOut = unwanted+len(included), append(p.LeftOut, p.table.LeftOut...)
+	first := describeLines(p.LeftOut, "left out")
+	if unwanted > 0 && p.one != "" {
+		first = append(first, Remark{Text: "Leaving out a row does not remove anything. If that " + p.one + " is already in Settle, close it there."})
+	}
+	p.Remarks = slices.Concat(first, describeLines(included, "read, but may be out of date"), p.Remarks)
+	slices.SortFunc(p.LeftOut, func(a, b LeftOut) int { return a.Line - b.Line })
+	return rows
 }
 
 // try makes a dry run of the rows.
@@ -135,6 +181,7 @@ func (p *Plan) try(ctx context.Context, store Doer, rows []row) error {
 func (p *Plan) sort(r *row, result outcome) {
 	switch {
 	case result.err != nil:
+		p.NoCap = p.NoCap || r.noCap
 		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err))
 		return
 	case result.drafts == 0:

@@ -84,7 +84,7 @@ func TestReadTellsLines(t *testing.T) {
 	if got := table.Rows[2].Cells; !slices.Equal(got, []string{"4", ""}) {
 		t.Errorf("a short row is %q", got)
 	}
-	if got := table.Rows[3].Problem; got != "The row has 3 cells, but the header names 2 columns. Look for a separator too many, or quote the text that holds it." {
+	if got := table.Rows[3].Problem; got != "The row has 3 cells, but the table has 2 columns. Remove the extra separator, or put quotation marks around the text that contains it." {
 		t.Errorf("a long row says %q", got)
 	}
 }
@@ -95,15 +95,15 @@ func TestReadRefuses(t *testing.T) {
 		data []byte
 		want string
 	}{
-		{"nothing", nil, "people.csv is empty. Choose a file with a header line and at least one row."},
-		{"comments only", []byte("# a\n# b\n"), "people.csv holds no table. Choose a file with a header line and at least one row."},
-		{"a picture", []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR"), "people.csv is not a text file that can be read. Save it as CSV (UTF-8) or .xlsx, and try again."},
-		{"a PDF", []byte("%PDF-1.7"), "people.csv is a PDF. Bring the spreadsheet that it was made from, as .xlsx or CSV."},
+		{"nothing", nil, "people.csv is empty. Choose a file with headings and at least one row."},
+		{"comments only", []byte("# a\n# b\n"), "people.csv does not contain a table. Choose a file with headings and at least one row."},
+		{"a picture", []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR"), "people.csv is not a type of file that Settle can read. Save it as CSV (UTF-8) or .xlsx, and try again."},
+		{"a PDF", []byte("%PDF-1.7"), "people.csv is a PDF. Ask for the original spreadsheet as .xlsx or CSV."},
 		{"an old workbook", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), "people.csv is an old Excel file or protected by a password. Save it as .xlsx or CSV without a password, and try again."},
 		{"a broken workbook", []byte("PK\x03\x04 and no more"), "people.csv is damaged or is not an Excel workbook. Save it as .xlsx or CSV and try again."},
 		{"many columns", []byte(strings.Repeat("a,", 200) + "a\n"), "Line 1 of people.csv has more than 200 columns. Remove the columns you do not need."},
 		{"many rows", []byte("a\n" + strings.Repeat("1\n", intake.MaxRows+1)), "This list has more than 100,000 rows. Split it, or delete any formulas below the last row."},
-		{"many bytes", bytes.Repeat([]byte("a"), intake.MaxBytes+1), "people.csv is larger than 32 MiB. Split it, and bring the parts one after the other."},
+		{"many bytes", bytes.Repeat([]byte("a"), intake.MaxBytes+1), "people.csv is larger than 32 MiB. Split it and import each part separately."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -120,7 +120,7 @@ func TestReadLongCell(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := table.Rows[0].Problem; got != "The 2nd cell is 4001 characters long; up to 4000 can be read. Shorten it, and look for a quotation mark that is not closed." {
+	if got := table.Rows[0].Problem; got != "The 2nd cell is 4001 characters long and the limit is 4000. Shorten it, or check for a quotation mark that is not closed." {
 		t.Errorf("it says %q", got)
 	}
 	if table.Rows[1].Problem != "" {
@@ -212,7 +212,7 @@ func TestMissingColumn(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = intake.Map(table, intake.RoomColumns).Check(table, intake.RoomColumns)
-	if want := "No column says what the rooms cost. Choose it, or give one the heading “Rent a week”. The columns of rooms.csv are: étage, ref, outcode, rental_area."; err == nil || err.Error() != want {
+	if want := "Settle cannot find a column for the rent in rooms.csv. Choose the column, give it the heading “Rent a week”, or enter one value for all rows. The columns are: étage, ref, outcode, rental_area."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 	err = intake.Mapping{"ref": 9}.Check(table, intake.RoomColumns)

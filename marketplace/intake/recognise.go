@@ -72,7 +72,7 @@ func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, rows []row) [
 		switch {
 		case found[i]:
 		case sealed[c.Facts.Org] && c.Facts.Import == [16]byte{}:
-			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("The names at %s are sealed for its leads, so nobody can tell whether this person is here already. Let a lead of %[1]s bring this list, or add a reference.", c.Facts.Org))
+			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Only leads at %s can see its names, so Settle cannot check for a duplicate. Ask one of them to import this list, or add a reference.", c.Facts.Org))
 			continue
 		default:
 			r.alike = d.alike(&people[i])
@@ -115,7 +115,7 @@ type Alike struct {
 
 // String says it in a sentence.
 func (a Alike) String() string {
-	return fmt.Sprintf("%s may be %s, who lands on %s. They come in apart; if they are one person, join them.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
+	return fmt.Sprintf("%s may be %s, who lands on %s. If they are the same person, join the two records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
 }
 
 // alike returns a possible duplicate of an unmatched person: one with the same name, or else with the same reference

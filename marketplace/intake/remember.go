@@ -64,7 +64,10 @@ func Remember(ctx context.Context, store Settings, what string, t *Table, r *Rea
 	case written.MonthFirst:
 		c.Order = DatesMonthFirst
 	}
-	delete(c.All, AskDates) // swapped dates are asked about for each list
+	// The next list may be of another hall or another flight.
+	maps.DeleteFunc(c.All, func(field, _ string) bool {
+		return field == AskDates || field == AskMarked || required[field].what != ""
+	})
 	all = slices.DeleteFunc(all, func(old choice) bool { return old.Make == c.Make })
 	all = append([]choice{c}, all[:min(len(all), maxChoices-1)]...)
 	for {

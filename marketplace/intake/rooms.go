@@ -75,8 +75,11 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	ref, org, outcode := r.text("ref"), r.org("host_org", o.Org, o.Trust), r.outcode()
 	week, ok := r.money("rent_week")
+	if i, mapped := r.column("rent_week"); mapped && r.row.Cells[i] != "" {
+		r.needed("rent_week") // it may be crossed out
+	}
 	if !ok || week == 0 {
-		r.fail("rent_week", "There is no price. Fill in the rent a week in pounds.")
+		r.fail("rent_week", "There is no price. Enter the weekly rent in pounds.")
 	}
 	c := marketplace.ImportRoom{
 		Facts: marketplace.RoomFacts{
@@ -88,7 +91,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 		Reference: ref, Week: week,
 	}
 	if f := &c.Facts; f.MaxNights > 0 && f.MinNights > f.MaxNights {
-		r.fail("min_nights", "The least number of nights, %d, is more than the greatest, %d. Correct one of them.", f.MinNights, f.MaxNights)
+		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum (%d). Correct one of them.", f.MinNights, f.MaxNights)
 	}
 	c.Facts.Cell = r.cell(c.Facts.Outcode, o.Position)
 	c.Facts.Features, c.Known = r.features()
@@ -127,8 +130,8 @@ func (p *Plan) askMonthly() {
 			over++
 		}
 	}
-	if over > 2 && over*2 > len(p.table.Rows) && p.Reading.units["rent_week"] == written.Unsaid {
-		p.Remarks = append(p.Remarks, Remark{Text: "Most rents are over the cap as rents a week. If they are for a month, write that into the heading: “Rent a month”."})
+	if over > 2 && over*2 > len(p.table.Rows) && p.Reading.RentPeriodMissing() {
+		p.Remarks = append(p.Remarks, Remark{Text: "Most rents are over the weekly cap. If they are monthly, change the rent period or use the heading “Rent a month”."})
 	}
 }
 
@@ -147,7 +150,7 @@ func (r *reader) outcode() string {
 	s := r.needed("outcode")
 	out, ok := outcodeIn(s)
 	if !ok && s != "" {
-		r.fail("outcode", "%q is not the first half of a postcode. Write it like GU2.", short(s))
+		r.fail("outcode", "%q is not a postcode. Enter at least the first part, like GU2.", short(s))
 	}
 	return out
 }
@@ -241,7 +244,7 @@ func supplyIn(s string) (marketplace.Supply, bool) {
 func (r *reader) supply() marketplace.Supply {
 	supply, ok := supplyIn(r.text("supply"))
 	if !ok {
-		r.fail("supply", "%q is not a kind of supply. Write home, university or trust.", short(r.text("supply")))
+		r.fail("supply", "%q is not a type of accommodation. Enter home, university or trust.", short(r.text("supply")))
 	}
 	return supply
 }
@@ -298,11 +301,7 @@ func (r *reader) included() (in, known marketplace.Included) {
 		}
 		r.keep("rent_includes", said)
 	}
-	texts := []string{r.text("rent_week")}
-	if r.m.has("rent_week") {
-		texts = append(texts, r.t.Header[r.m["rent_week"]])
-	}
-	for _, text := range texts {
+	for _, text := range []string{r.text("rent_week"), r.heading("rent_week")} {
 		if text = written.Fold(text); withBills.MatchString(text) && !withoutBills.MatchString(text) {
 			return marketplace.IncludesBills, marketplace.IncludesBills
 		}

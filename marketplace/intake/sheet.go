@@ -100,6 +100,11 @@ type sheetReader struct {
 	cellType string
 	style    cellStyle
 	content  richText
+	formula  bool // in this cell
+	entered  bool // this row has more than formulas that give 0 or an error
+
+	filledDown   int // rows without more
+	uncalculated bool
 }
 
 // mergedCell is a cell that spans rows.
@@ -120,6 +125,8 @@ func (s *sheetReader) visit(t *tag) error {
 		}
 		s.row = line{number: max(t.number("r"), s.row.number+1), cells: s.row.cells[:0]}
 		s.row.hidden, s.column = t.flag("hidden") || string(t.raw("ht")) == "0", 0
+	case "f":
+		s.formula = true
 	case "col":
 		if t.flag("hidden") {
 			for i, last := max(t.number("min"), 1), min(t.number("max"), MaxColumns); i <= last; i++ {
@@ -159,7 +166,7 @@ func (s *sheetReader) startCell(t *tag) {
 	if t.closes {
 		return
 	}
-	s.cellType, s.style = string(t.raw("t")), cellStyle{}
+	s.cellType, s.style, s.formula = string(t.raw("t")), cellStyle{}, false
 	if i := t.number("s"); i < len(s.book.styles) {
 		s.style = s.book.styles[i]
 	}
@@ -167,6 +174,7 @@ func (s *sheetReader) startCell(t *tag) {
 
 func (s *sheetReader) endCell() error {
 	c := s.content.take()
+	s.uncalculated = s.uncalculated || s.formula && c.text == "" && s.cellType != "str"
 	if s.cellType == "s" && c.text != "" {
 		i, err := strconv.Atoi(strings.TrimSpace(c.text))
 		if err != nil || i < 0 || i >= len(s.book.shared) {
@@ -188,6 +196,7 @@ func (s *sheetReader) endCell() error {
 	case s.cellType == "" || s.cellType == "n":
 		text = s.style.format.show(text, s.book.from1904)
 	}
+	s.entered = s.entered || !s.formula || c.text != "0" && s.cellType != "e"
 	s.row.set(s.column-1, text, struck)
 	return s.spend(max(0, len(text)-len(c.text)))
 }
@@ -196,9 +205,24 @@ func (s *sheetReader) endRow() error {
 	if s.preview && len(s.lines) == headerWithin {
 		return errPreviewed
 	}
-	err := s.add(s.row)
-	s.row.cells = s.row.cells[:0]
-	return err
+	row, entered := s.row, s.entered
+	s.row.cells, s.row.struck, s.entered = row.cells[:0], nil, false
+	if entered {
+		return s.add(row)
+	}
+	s.filledDown += min(len(row.cells), 1)
+	return nil
+}
+
+// warnings describes the formulas that gave nothing to read.
+func (s *sheetReader) warnings() (all []string) {
+	if s.filledDown > 0 {
+		all = append(all, "Rows left out because they only have formulas that give 0 or an error: "+thousands(s.filledDown)+".")
+	}
+	if s.uncalculated {
+		all = append(all, "Some formulas have not been calculated, so they were read as empty. Open the file in Excel and save it again.")
+	}
+	return all
 }
 
 // fillMerged copies the value of a merged cell into each of its rows.

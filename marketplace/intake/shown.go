@@ -103,6 +103,9 @@ func (f numberFormat) show(cell string, from1904 bool) string {
 	return exactNumber(cell, n)
 }
 
+// unshownDay starts a date of which only the month is shown. Excel adds the 1st when somebody types a month.
+const unshownDay = "(1) "
+
 func (s *formatSection) showMoment(cell string, days float64, from1904 bool) string {
 	zone := ""
 	if name := zoneName.FindString(s.after); name != "" {
@@ -115,8 +118,8 @@ func (s *formatSection) showMoment(cell string, days float64, from1904 bool) str
 		return fmt.Sprintf("%02d:%02d%s", minutes/60%24, minutes%60, strings.Repeat(" +1", minutes/(24*60))+zone)
 	case !ok || days < 2400: // 2035 typed into a cell for times
 		return exactNumber(cell, days)
-	case at.Day() == 1 && !strings.ContainsAny(s.dateCodes, "dh"): // only a month was typed, and Excel added the day
-		return at.Format("January 2006")
+	case at.Day() == 1 && !strings.ContainsAny(s.dateCodes, "dh"):
+		return unshownDay + at.Format("January 2006")
 	}
 	return writtenDay(at, timed) + zone
 }

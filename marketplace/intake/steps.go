@@ -3,7 +3,6 @@ package intake
 import (
 	"cmp"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -64,40 +63,39 @@ func ReadSteps(path string, present marketplace.Steps, ref *assets.Reference) (s
 	if err != nil {
 		return nil, nil, err
 	}
-	r := stepReader{mapByName(t.Header, stepColumns), present.Template, ref}
-	if !r.has("step") && !r.has("key") || !r.has("due_day") || len(t.Rows) == 0 {
-		return nil, nil, invalid("%s needs the columns “step” and “due_day”, and a row a step. Its columns are: %s. Export the steps, and edit that file.", t.Name, found(t.Header))
+	m := mapSteps(t)
+	if !m.has("step") && !m.has("key") || !m.has("due_day") || len(t.Rows) == 0 {
+		return nil, nil, invalid("%s needs the columns “step” and “due_day”, and one row for each step. Its columns are: %s. Export the steps and edit that file.", t.Name, found(t.Header))
 	}
+	p := newPlan(t, Describe(t, m, Answers{}), stepColumns)
 	var edited marketplace.Template
-	for _, row := range t.Rows {
-		row.fromText()
-		step, err := r.step(&row)
+	for _, row := range p.screen() {
+		r := stepReader{newReader(t, p.Reading, stepColumns, row), present.Template, ref}
+		step, err := r.step()
 		if err != nil {
 			return nil, nil, invalid("Line %d of %s: %s Nothing was changed.", row.Line, t.Name, marketplace.Sentence(err))
+		}
+		for _, text := range r.remarks {
+			p.remark(row, text)
 		}
 		edited = append(edited, step)
 	}
 	if steps, err = present.Revised(edited); err != nil {
 		return nil, nil, err
 	}
-	for _, l := range t.LeftOut {
-		notes = append(notes, "Line "+strconv.Itoa(l.Line)+" (“"+short(l.Text)+"”) is not read: "+l.Why+".")
-	}
-	for i, heading := range t.Header {
-		if !slices.ContainsFunc(stepColumns, func(c Column) bool { return r.has(c.Field) && r.Mapping[c.Field] == i }) {
-			notes = append(notes, "The column “"+short(heading)+"” is not read.")
-		}
+	for _, note := range p.Notes() {
+		notes = append(notes, note.String())
 	}
 	for _, s := range steps {
 		if e := edited.Step(s.Key); s.Floor && (e.Off || e.Key == "") {
-			notes = append(notes, "“"+s.Title+"” stays: it is part of the system’s minimum.")
+			notes = append(notes, "“"+s.Title+"” has been kept because it is a required step.")
 		}
 	}
 	return steps, notes, nil
 }
 
 type stepReader struct {
-	Mapping
+	reader
 	present marketplace.Template
 	ref     *assets.Reference
 }
@@ -120,7 +118,7 @@ func allowedWord[S ~string](cell string, allowed []S) S {
 }
 
 // keyOf returns the key of the present step with that key or title, or "".
-func (r stepReader) keyOf(cell string) string {
+func (r *stepReader) keyOf(cell string) string {
 	folded := written.Fold(cell)
 	for _, s := range r.present {
 		if folded == written.Fold(s.Key) || folded == written.Fold(s.Title) {
@@ -130,12 +128,12 @@ func (r stepReader) keyOf(cell string) string {
 	return ""
 }
 
-func (r stepReader) step(row *Row) (s marketplace.JourneyStep, err error) {
-	if row.Problem != "" {
-		return s, invalid("%s", row.Problem)
+func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
+	if r.reason != "" {
+		return s, invalid("%s", r.reason)
 	}
 	cell := func(field string) string {
-		text := strings.Join(strings.Fields(r.cell(row, field)), " ")
+		text := strings.Join(strings.Fields(r.text(field)), " ")
 		if slices.Contains([]string{"", "any", "all", "always", "n a", "na", "null", "none"}, written.Fold(text)) {
 			return ""
 		}
@@ -149,18 +147,19 @@ func (r stepReader) step(row *Row) (s marketplace.JourneyStep, err error) {
 	s = r.present.Step(key)
 	s.Key, s.Title = key, cmp.Or(title, s.Title)
 	s.Who = cmp.Or(allowedWord(cell("who"), marketplace.StepOwners), s.Who, "lead")
-	s.From = cmp.Or(allowedWord(cell("counted_from"), marketplace.StepAnchors), s.From, marketplace.StepAnchors[0])
+	var from string
+	if s.Days, from, err = r.due(cell("due_day"), cell("counted_from")); err != nil {
+		return s, err
+	}
+	s.From = cmp.Or(allowedWord(from, marketplace.StepAnchors), s.From, marketplace.StepAnchors[0])
 	if !slices.Contains(marketplace.StepAnchors, s.From) {
 		s.From = cmp.Or(r.keyOf(s.From), code(strings.ToLower(s.From)))
 	}
-	if s.Days, err = stepDays(cell("due_day")); err != nil {
-		return s, err
-	}
 	s.Phase = cmp.Or(allowedWord(cell("phase"), marketplace.Phases), s.Phase, s.LikelyPhase())
-	if r.has("applies_if") {
+	if r.m.has("applies_if") {
 		s.If = allowedWord(cell("applies_if"), marketplace.StepConditions)
 	}
-	if r.has("staff_groups") {
+	if r.m.has("staff_groups") {
 		if s.Groups, err = r.groups(cell("staff_groups")); err != nil {
 			return s, err
 		}
@@ -173,7 +172,7 @@ func (r stepReader) step(row *Row) (s marketplace.JourneyStep, err error) {
 	}
 	switch word := written.Fold(cell("in_template")); word {
 	case "":
-		s.Off = s.Off && !r.has("in_template")
+		s.Off = s.Off && !r.m.has("in_template")
 	case "floor", "minimum", "on", "off":
 		s.Floor, s.Off = word == "floor" || word == "minimum", word == "off"
 	default:
@@ -186,34 +185,16 @@ func (r stepReader) step(row *Row) (s marketplace.JourneyStep, err error) {
 	return s, s.Check()
 }
 
-func (r stepReader) groups(cell string) (codes []string, err error) {
+func (r *stepReader) groups(cell string) (codes []string, err error) {
 	known := r.ref.StaffGroups()
 	for _, name := range strings.FieldsFunc(cell, func(c rune) bool { return strings.ContainsRune(";,/|", c) }) {
 		i := slices.IndexFunc(known, func(g assets.StaffGroup) bool {
 			return slices.Contains([]string{g.Code, g.Code + "s", written.Fold(g.Label)}, written.Fold(name))
 		})
 		if i < 0 {
-			return nil, invalid("“%s” is not a staff group. Write such as nurse;midwife, or nothing for all.", short(name))
+			return nil, invalid("“%s” is not a staff group. Enter groups like nurse;midwife, or leave it empty for everyone.", short(name))
 		}
 		codes = append(codes, known[i].Code)
 	}
 	return codes, nil
-}
-
-var daysForm = regexp.MustCompile(`^([-−–(+]?) ?(\d{1,4})(?:[.,]0{1,2})?\)? ?(days?|d|weeks?)? ?(before|after|-)?$`)
-
-// stepDays reads -14, (14), "14 days before" or "2 weeks".
-func stepDays(cell string) (int, error) {
-	m := daysForm.FindStringSubmatch(strings.ToLower(cell))
-	if m == nil {
-		return 0, invalid("The due day is “%s”. Write 5 for five days after, or -14 for two weeks before.", cmp.Or(short(cell), "empty"))
-	}
-	days, err := strconv.Atoi(m[2])
-	if strings.HasPrefix(m[3], "w") {
-		days *= 7
-	}
-	if m[1] != "" && m[1] != "+" || m[4] != "" && m[4] != "after" {
-		days = -days
-	}
-	return days, err
 }

@@ -78,20 +78,20 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	case len(data) > MaxBytes:
 		return nil, tooLarge(name)
 	case len(bytes.TrimSpace(data)) == 0:
-		return nil, invalid("%s is empty. Choose a file with a header line and at least one row.", name)
+		return nil, invalid("%s is empty. Choose a file with headings and at least one row.", name)
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
 		return f.readWorkbook(data, sheet)
 	case bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0")):
 		return nil, invalid("%s is an old Excel file or protected by a password. Save it as .xlsx or CSV without a password, and try again.", name)
 	case bytes.HasPrefix(data, []byte("%PDF")):
-		return nil, invalid("%s is a PDF. Bring the spreadsheet that it was made from, as .xlsx or CSV.", name)
+		return nil, invalid("%s is a PDF. Ask for the original spreadsheet as .xlsx or CSV.", name)
 	}
 	text, assumed, err := decode(data)
 	if other, ok := errors.AsType[otherCodePage](err); ok {
-		return nil, invalid("%s is in another code page than Windows-1252, and its letters would come in wrong, such as “%s”. Save it as .xlsx or as “CSV UTF-8”, and try again.", name, short(string(other)))
+		return nil, invalid("%s uses a character set that Settle cannot read, so names would look like “%s”. Save it as .xlsx or as “CSV UTF-8”, and try again.", name, short(string(other)))
 	}
 	if err != nil {
-		return nil, invalid("%s is not a text file that can be read. Save it as CSV (UTF-8) or .xlsx, and try again.", name)
+		return nil, invalid("%s is not a type of file that Settle can read. Save it as CSV (UTF-8) or .xlsx, and try again.", name)
 	}
 	if markupLanguage.Match(text[:min(len(text), 1024)]) {
 		return nil, invalid("%s is a web page, XML or another kind of document. Open it in Excel, save it as .xlsx or CSV and try again.", name)
@@ -134,7 +134,7 @@ func cannotOpen(path string, err error) error {
 }
 
 func tooLarge(name string) error {
-	return invalid("%s is larger than %d MiB. Split it, and bring the parts one after the other.", name, MaxBytes>>20)
+	return invalid("%s is larger than %d MiB. Split it and import each part separately.", name, MaxBytes>>20)
 }
 
 func invalid(format string, args ...any) error { return invalidError(format, args...) }

@@ -3,54 +3,83 @@ package intake
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
 )
 
 // unavailable is the dates on which rooms are not free, by their references.
 type unavailable struct {
 	ranges  map[string][]marketplace.Range
 	notRead []Remark
+	marked  int
 }
 
 // readUnavailable reads a table of ranges [from, to). A range that cannot be read is remarked on and left out.
 func readUnavailable(t *Table, m Mapping, a Answers) (*unavailable, error) {
-	read, err := readingFor(t, UnavailableColumns, m, Answers{Today: a.Today})
+	read, err := readingFor(t, UnavailableColumns, m, Answers{Today: a.Today, All: map[string]string{AskMarked: a.All[AskMarked], AskDates: a.All[AskDates]}})
 	if err != nil {
 		return nil, err
 	}
-	u := &unavailable{ranges: map[string][]marketplace.Range{}, notRead: read.remarks(t, UnavailableColumns)}
-	for i := range t.Rows {
-		source := &t.Rows[i]
-		source.fromText()
+	p := newPlan(t, read, UnavailableColumns)
+	u := &unavailable{ranges: map[string][]marketplace.Range{}}
+	for _, source := range p.screen() {
 		r := newReader(t, read, UnavailableColumns, source)
-		ref := r.needed("ref")
-		dates := marketplace.Range{From: r.date("from"), To: r.until()}
-		if r.reason == "" && !dates.Valid() {
-			r.fail("to", "From %s to %s is not a range of 1 to 1,200 nights.", dates.From.Long(), dates.To.Long())
-		}
+		ref, dates := r.needed("ref"), r.nightsTaken()
 		if r.reason != "" {
-			u.notRead = append(u.notRead, Remark{Text: fmt.Sprintf("Line %d of %s was left out: %s", source.Line, t.Name, r.reason)})
+			p.remark(source, r.reason+" These dates were left out.")
 			continue
+		}
+		for _, text := range r.remarks {
+			p.remark(source, text)
 		}
 		u.ranges[ref] = append(u.ranges[ref], dates)
 	}
+	for _, note := range p.Notes() {
+		u.notRead = append(u.notRead, Remark{Text: t.Name + ": " + note.String()})
+	}
+	u.marked = p.Marked
 	return u, nil
 }
 
-// until returns the first day on which the room is free again.
-func (r *reader) until() marketplace.Date {
-	if r.m.has("to:last") && !r.m.has("to") {
-		return r.date("to:last") + 1
+// nightsTaken reads a range by its first night and its end, its last night or its length.
+func (r *reader) nightsTaken() (dates marketplace.Range) {
+	end := "to"
+	for _, key := range []string{"to:nights", "to:last", "to"} {
+		if r.text(key) != "" {
+			end = key
+		}
 	}
-	return r.date("to")
+	r.needed("from")
+	r.needed(end)
+	if end == "to:nights" {
+		dates.From, _ = r.dates("from", "to")
+		dates.To = dates.From + marketplace.Date(r.nights(end, dates.From.Time(), unlimitedNights))
+	} else if dates.From, dates.To = r.dates("from", end); end == "to:last" || includesLastNight(r.heading(end)) {
+		dates.To++
+	}
+	if r.reason == "" && !dates.Valid() {
+		r.fail("to", "The end (“%s”) must be 1 to 1,200 nights after the start (“%s”).", short(r.text(end)), short(r.text("from")))
+	}
+	return dates
+}
+
+// includesLastNight reports whether a heading makes its date the last night, not the day of leaving.
+func includesLastNight(heading string) bool {
+	said := written.Fold(heading)
+	return strings.Contains(said, "last night") || strings.Contains(said, " incl") && !strings.Contains(said, "not incl")
 }
 
 // remarks says which ranges were not used: those that cannot be read, those of rooms that are not in the file, and those
 // of rooms that were refused.
 func (u *unavailable) remarks(p *Plan) {
 	p.Remarks = append(p.Remarks, u.notRead...)
+	p.Marked += u.marked
 	refused := map[int]bool{}
+	for _, l := range p.LeftOut {
+		refused[l.Line] = true
+	}
 	for _, r := range p.Rejected {
 		refused[r.Line] = true
 	}
@@ -71,9 +100,9 @@ func (u *unavailable) remarks(p *Plan) {
 	}
 	switch {
 	case left == 1:
-		p.Remarks = append(p.Remarks, Remark{Text: "1 range of dates was left out, because its room was refused."})
+		p.Remarks = append(p.Remarks, Remark{Text: "1 date range was left out because its room was not imported."})
 	case left > 1:
-		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("%d ranges of dates were left out, because their rooms were refused (%d).", left, rooms)})
+		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("%d date ranges were left out because their rooms (%d) were not imported.", left, rooms)})
 	}
 	if len(strangers) > 0 {
 		slices.Sort(strangers)

@@ -1,10 +1,9 @@
 package intake
 
 import (
-	"errors"
 	"fmt"
 	"math"
-	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -35,14 +34,40 @@ func (r *reader) text(key string) string {
 	if all := r.read.all[key]; all != "" {
 		return all
 	}
-	s := r.m.cell(r.row, key)
+	i, ok := r.column(key)
+	if !ok {
+		return ""
+	}
+	s := r.row.Cells[i]
+	if r.row.strikeOf(i) == partlyStruck {
+		r.warn("Crossed-out text in %s was not read.", r.t.columnName(i))
+	}
 	switch {
+	case r.row.strikeOf(i) == whollyStruck:
+		r.warn("“%s” in %s is crossed out, so it was not read.", short(s), r.t.columnName(i))
+		return ""
 	case isError(s):
+		r.warn("“%s” in %s is a spreadsheet error, so it was not read.", s, r.t.columnName(i))
 		return ""
 	case strings.ContainsAny(s, "\n\r\t") && !paragraphs[fieldOf(key)]:
 		return strings.Join(strings.Fields(s), " ")
 	}
 	return s
+}
+
+// heading returns the heading of the column that this row takes a key's value from.
+func (r *reader) heading(key string) string {
+	if i, ok := r.column(key); ok {
+		return r.t.Header[i]
+	}
+	return ""
+}
+
+// warn adds a remark about the row, once.
+func (r *reader) warn(format string, args ...any) {
+	if text := fmt.Sprintf(format, args...); !slices.Contains(r.remarks[:min(len(r.remarks), MaxColumns)], text) {
+		r.remarks = append(r.remarks, text)
+	}
 }
 
 // paragraphs are the fields that may contain line breaks.
@@ -73,19 +98,25 @@ func (r *reader) fail(field, format string, args ...any) {
 func (r *reader) keep(field, value string) {
 	label := labelOf(r.columns, field)
 	r.kept = append(r.kept, label+": "+value)
-	r.remarks = append(r.remarks, fmt.Sprintf("%s: %q is not known to Settle. It is kept in the note.", label, short(value)))
+	r.warn("%s: %q was not recognised, so it has been added to the notes.", label, short(value))
 }
 
 // needed reads a cell that must not be empty.
 func (r *reader) needed(field string) string {
 	s := r.text(field)
-	if wrong := r.m.cell(r.row, field); s == "" && wrong != "" {
-		r.fail(field, "%s: “%s” is an error of the spreadsheet. Write the value itself.", labelOf(r.columns, field), short(wrong))
+	if s != "" {
+		return s
 	}
-	if s == "" {
-		r.fail(field, "%s is empty. Fill it in.", labelOf(r.columns, field))
+	label := labelOf(r.columns, field)
+	switch i, ok := r.column(field); {
+	case !ok || r.row.Cells[i] == "":
+		r.fail(field, "%s is empty. Fill it in.", label)
+	case r.row.strikeOf(i) == whollyStruck:
+		r.fail(field, "%s: “%s” is crossed out. Enter the new value.", label, short(r.row.Cells[i]))
+	default:
+		r.fail(field, "%s: “%s” is a spreadsheet error. Enter the value instead.", label, short(r.row.Cells[i]))
 	}
-	return s
+	return ""
 }
 
 // org returns the code of the row's organisation, or the importer's if the list has none. An unrecognised name never
@@ -140,9 +171,10 @@ func (r *reader) nights(field string, from time.Time, high int) int {
 	if s == "" {
 		return 0
 	}
-	n, ok := written.Nights(wholeNumber(s), r.read.units[field], from)
-	if !ok || n < 0 || n > high {
-		r.fail(field, "%s: %q is not a whole number from %d to %d. Correct it, or leave it empty.", labelOf(r.columns, field), short(s), 0, high)
+	unit, known := r.unit(field)
+	n, ok := written.Nights(wholeNumber(s), unit, from)
+	if !ok || !known || n < 0 || n > high {
+		r.fail(field, "%s: “%s” is not a length of stay. Enter it like 28 nights or 3 months.", labelOf(r.columns, field), short(s))
 		return 0
 	}
 	return n
@@ -178,105 +210,6 @@ func (r *reader) flag(field string) (yes, said bool) {
 	}
 	r.keep(field, s)
 	return false, false
-}
-
-// maxRent is the highest weekly rent in pence. More suggests a missing decimal point.
-const maxRent = 10_000_00
-
-// money returns an amount in pounds a week as people write it: 85, £85.50, "£425 pcm". ok is false where the cell is empty.
-func (r *reader) money(field string) (p marketplace.Pence, ok bool) {
-	s := r.text(field)
-	if s == "" {
-		return 0, false
-	}
-	pence, ok := written.Rent(s, r.read.units[field])
-	if !ok || pence < 0 || pence > maxRent {
-		r.fail(field, "%s: %q is not an amount in pounds. Write it like 110 or 110.50.", labelOf(r.columns, field), short(s))
-		return 0, false
-	}
-	return marketplace.Pence(pence), true
-}
-
-// date returns a date as people write it.
-func (r *reader) date(field string) marketplace.Date {
-	t, _, ok := r.moment(field)
-	if !ok {
-		return 0
-	}
-	return marketplace.NewDate(t.Date())
-}
-
-// moment returns a local date and time in the United Kingdom; timed is false where only the date is said.
-func (r *reader) moment(field string) (at time.Time, timed, ok bool) {
-	s := r.needed(field)
-	if s == "" {
-		return time.Time{}, false, false
-	}
-	at, timed, err := written.Moment(s, r.read.Order, r.read.today)
-	if !strings.ContainsAny(s, "0123456789") {
-		err = written.ErrUnread // "tomorrow" was relative to the day of writing
-	}
-	if err != nil && (r.t.workbook || dayCount.MatchString(s)) {
-		if t, clock, ok := fromDays(s, r.t.dates1904); ok {
-			at, timed, err = t, clock, nil
-		}
-	}
-	if err == nil && !marketplace.DateOf(at).Valid() {
-		err = written.ErrUnread
-	}
-	if err != nil {
-		r.fail(field, "%s", whyNoDate(s, r.read.today, err, field))
-		return time.Time{}, false, false
-	}
-	if day, real := realDay(s); real && day <= 12 && r.read.all[AskDates] == DatesSwapped {
-		at = time.Date(at.Year(), time.Month(at.Day()), int(at.Month()), at.Hour(), at.Minute(), 0, 0, at.Location())
-	}
-	return at, timed, true
-}
-
-// whyNoDate says why a cell is no date, and what to do.
-func whyNoDate(s string, today time.Time, err error, field string) string {
-	switch {
-	case errors.Is(err, written.ErrTwoWays):
-		a, _, _ := written.Moment(s, written.DayFirst, today)
-		b, _, _ := written.Moment(s, written.MonthFirst, today)
-		return fmt.Sprintf("“%s” can be %s or %s, and this column has both orders. Write the month as a word.", short(s), a.Format("2 January"), b.Format("2 January"))
-	case errors.Is(err, written.ErrNoSuchDay):
-		return fmt.Sprintf("“%s” is no date: that month does not have that many days. Correct it.", short(s))
-	case errors.Is(err, written.ErrWeekday):
-		return fmt.Sprintf("“%s” is no date: the day of the week belongs to another. Correct one of them.", short(s))
-	case daysOnly(s):
-		return fmt.Sprintf("“%s” is a date as a spreadsheet counts days. Show the column as dates there, and save the list again.", short(s))
-	case field == "arrival_local" && !strings.ContainsAny(s, "0123456789"):
-		return fmt.Sprintf("“%s” is no date. Bring this row again when the landing is known.", short(s))
-	}
-	return fmt.Sprintf("“%s” is no date from 2000 to 2199. Write it like 7 December 2026, or 2026-12-07T06:05 with the time.", short(s))
-}
-
-// dayCount matches a spreadsheet's serial date from 2009 to 2064. A CSV file has these if the column had no date format.
-var dayCount = regexp.MustCompile(`^[45]\d{4}(\.\d+)?$`)
-
-// fromDays reads a serial date: days since 30 December 1899 or 1 January 1904, with the time as the fraction, rounded
-// to the minute. The 1900 system is wrong only before March 1900.
-func fromDays(s string, from1904 bool) (at time.Time, timed, ok bool) {
-	f, err := strconv.ParseFloat(s, 64)
-	if err != nil || math.IsNaN(f) || f < 1 || f > 200_000 {
-		return time.Time{}, false, false
-	}
-	epoch := time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)
-	if from1904 {
-		epoch = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
-	}
-	minutes := int(math.Round(f * 24 * 60))
-	y, m, d := epoch.AddDate(0, 0, minutes/(24*60)).Date()
-	rest := minutes % (24 * 60)
-	return time.Date(y, m, d, rest/60, rest%60, 0, 0, marketplace.London), rest != 0, true
-}
-
-// daysOnly reports whether a cell is a bare number of days that would be a date of these years.
-func daysOnly(s string) bool {
-	f, err := strconv.ParseFloat(s, 64)
-	return err == nil && f > 40_000 && f < 60_000
 }
 
 func short(s string) string {

@@ -53,7 +53,7 @@ func (f *finder) readWorkbook(data []byte, name string) (*Table, error) {
 	if err := cmp.Or(w.scan(w.sheets[i].part, maxUnpacked, s.visit), s.fillMerged()); err != nil {
 		return nil, notAWorkbook(f.name, err)
 	}
-	t.hidden = slices.Clone(s.hidden[:])
+	t.hidden, t.warnings = slices.Clone(s.hidden[:]), s.warnings()
 	return t, f.find(t, s.lines)
 }
 

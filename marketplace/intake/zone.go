@@ -25,14 +25,20 @@ var zoneName = regexp.MustCompile(`(?i)(?:utc|gmt) ?([-+−]) ?(0?\d|1[0-4])(?:[
 	`(?:africa|america|asia|australia|europe)/\w+|` + strings.Join(slices.Sorted(maps.Keys(zoneOffsets)), "|") + `)\b`)
 
 // zoneSuffix matches a time that ends in Z or an offset: 06:25Z, 06:25+05:30.
-var zoneSuffix = regexp.MustCompile(`^(.*\d:?\d\d(?:\.\d+)?) ?(?:[Zz]|(\+\d\d:?\d\d))$`)
+var zoneSuffix = regexp.MustCompile(`^(.*\d:?\d\d(?:\.\d+)?) ?(?:[Zz]|(\+\d\d:?\d\d)(?: [A-Z]{3,4})?)$`)
+
+var (
+	gluedZone = regexp.MustCompile(`(\d)([A-Z]{2,3}T)$`)
+	// otherZone matches what may be a zone that Settle does not know, or one with several meanings, such as PST.
+	otherZone = regexp.MustCompile(`\b[A-Z]{1,2}[SD]T\b\)?$|\(\p{Lu}[\pL ]+ [Tt]ime\)`)
+)
 
 // cutZone removes the time zone from a cell or heading. The zone is nil if the text names none.
 func cutZone(text string) (rest string, zone *time.Location) {
 	if len(text) > 2*maxHeading || strings.Trim(text, "0123456789-/.:T ") == "" {
 		return text, nil
 	}
-	text = zoneSuffix.ReplaceAllString(text, "$1 UTC$2")
+	text = gluedZone.ReplaceAllString(zoneSuffix.ReplaceAllString(strings.Replace(text, "(Z)", "UTC", 1), "$1 UTC$2"), "$1 $2")
 	found := zoneName.FindAllStringSubmatch(text, 2)
 	if found == nil {
 		return text, nil
@@ -59,4 +65,17 @@ func cutZone(text string) (rest string, zone *time.Location) {
 		zone = marketplace.London
 	}
 	return strings.Trim(strings.ReplaceAll(zoneName.ReplaceAllString(text, ""), "()", ""), " /"), zone
+}
+
+// zoneNamed reads a cell that is only a time zone, or returns nil.
+func zoneNamed(cell string) *time.Location {
+	if said := strings.ToLower(cell); said == "local" || said == "local time" {
+		return marketplace.London
+	}
+	for _, text := range []string{cell, cell + " time", "UTC" + strings.TrimPrefix(cell, "Z")} {
+		if rest, zone := cutZone(text); rest == "" {
+			return zone
+		}
+	}
+	return nil
 }

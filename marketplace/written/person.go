@@ -21,11 +21,11 @@ func NoName(text string) bool {
 	return folded == "" || nobody[folded]
 }
 
-// Person splits a name into given and family name, keeping its spelling. It understands "Okafor, Adaeze" and "OKAFOR
-// Adaeze"; otherwise the last word is the family name. A single name is the given name. Titles and placeholders, such
-// as LNU, are dropped.
+// Person splits a name into given and family name, keeping its spelling. It understands "Okafor, Adaeze",
+// "OKAFOR Adaeze" and "OKAFOR/Adaeze MS"; otherwise the last word is the family name.
+// A single name is the given name. Titles and placeholders, such as LNU, are dropped.
 func Person(text string) (given, family string) {
-	parts := strings.Split(text, ",")
+	parts := strings.Split(fromTicket(text), ",")
 	for i, p := range parts {
 		parts[i] = strings.Join(nameWords(p), " ")
 	}
@@ -45,6 +45,22 @@ func Person(text string) (given, family string) {
 	return strings.Join(slices.Concat(words[:from], words[to:]), " "), strings.Join(words[from:to], " ")
 }
 
+// fromTicket rewrites an airline's FAMILY/Given TITLE with a comma. The slash of "s/o" or "A/P" is part of a name.
+func fromTicket(text string) string {
+	before, after, _ := strings.Cut(text, "/")
+	family, given := strings.Fields(strings.TrimLeft(before, "0123456789. ")), strings.Fields(strings.ReplaceAll(after, "/", " "))
+	if len(family) == 0 || len(given) == 0 || len(family[len(family)-1]) == 1 || strings.ContainsAny(before, ",(") {
+		return text
+	}
+	for len(given) > 1 && slices.Contains([]string{"adt", "chd", "mstr"}, Fold(given[len(given)-1])) {
+		given = given[:len(given)-1]
+	}
+	if titles[Fold(given[len(given)-1])] {
+		given = given[:len(given)-1]
+	}
+	return strings.Join(family, " ") + "," + strings.Join(given, " ")
+}
+
 // nameWords returns the words of a name without titles and words for no name.
 func nameWords(text string) []string {
 	words := strings.Fields(text)
@@ -53,6 +69,9 @@ func nameWords(text string) []string {
 	}
 	for len(words) > 1 && titles[Fold(words[0])] {
 		words = words[1:]
+	}
+	if n := len(words); n > 1 && titles[Fold(words[n-1])] && !capitals(words[n-1], 2) { // "Anju MR" has initials
+		words = words[:n-1]
 	}
 	return slices.DeleteFunc(words, func(w string) bool {
 		folded := Fold(w)

@@ -67,7 +67,7 @@ func TestPastedRowsAreShownBeforeTheyAreImported(t *testing.T) {
 	if n := len(w.ArrivalIDs()); n != 2 {
 		t.Fatalf("%d arrivals were recorded, want 2", n)
 	}
-	if got, want := desk.Toasts[len(desk.Toasts)-1], "2 people came in, 1 refused."; got != want {
+	if got, want := desk.Toasts[len(desk.Toasts)-1], "2 people added, 1 refused."; got != want {
 		t.Errorf("it says %q, want %q", got, want)
 	}
 	uitest.Press(t, desk, "Find them beds")
@@ -75,7 +75,7 @@ func TestPastedRowsAreShownBeforeTheyAreImported(t *testing.T) {
 		t.Fatalf("went to %v", desk.Routes)
 	}
 	desk.SayYes = true
-	uitest.Press(t, desk, "Take them back")
+	uitest.Press(t, desk, "Undo import")
 	for _, id := range w.ArrivalIDs() {
 		if a := w.Arrival(id); !a.Closed {
 			t.Errorf("%v is still expected", a.Facts.Alias())
@@ -115,7 +115,7 @@ func TestAnImportUnderWayIsNotBegunAgain(t *testing.T) {
 	if n := len(w.ArrivalIDs()); n != 2 {
 		t.Errorf("%d arrivals were recorded, want 2", n)
 	}
-	uitest.Press(t, desk.Desk, "See the arrivals")
+	uitest.Press(t, desk.Desk, "View arrivals")
 }
 
 func TestRefusedRowsCanBeSavedCorrectedAndImported(t *testing.T) {
@@ -150,7 +150,7 @@ func TestAMissingColumnIsOneSentenceAndCanBeChosen(t *testing.T) {
 	s.(ui.Paster).Pasted("ref,job,trust,batch\nA1,Nurse,RA2,2027-02-08T06:30\n")
 	banner := uitest.Find(desk.Window().Content(), func(*xwidget.Banner) bool { return true })
 	expect.NotEqual(t, banner, nil)
-	expect.Contains(t, banner.Message, "when people land")
+	expect.Contains(t, banner.Message, "column for the landing date")
 	const asked = "ref,job,trust,batch\nA1,Nurse,RA2,2027-02-08T06:30\n"
 	field := uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "batch" })
 	field.Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "arrival_local"})
@@ -161,20 +161,20 @@ func TestAMissingColumnIsOneSentenceAndCanBeChosen(t *testing.T) {
 	expect.Equal(t, cells[1].Secondary, "2027-02-08T06:30")
 	uitest.Press(t, desk, "Import 1")
 	s.(ui.Paster).Pasted(strings.ReplaceAll(asked, "A1", "A2"))
-	uitest.Wants(t, desk.Page(), "Read as last time.", "Import 1")
-	uitest.Press(t, desk, "Read it afresh")
-	uitest.Wants(t, desk.Page(), "when people land")
+	uitest.Wants(t, desk.Page(), "Settle has used your choices from last time.", "Import 1")
+	uitest.Press(t, desk, "Reset choices")
+	uitest.Wants(t, desk.Page(), "column for the landing date")
 }
 
 func TestWhatHoldsForAllIsAskedOnce(t *testing.T) {
 	desk, w, s := put(t, "arrivals")
 	s.(ui.Paster).Pasted("Name,Lands on\nAmara Osei,8 February 2027 06:30\nDhruv Nayar,9 February 2027 08:35\n")
-	field := uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "All are" })
+	field := uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Profession for all rows" })
 	if field == nil {
 		t.Fatalf("it does not ask for the profession:\n%s", uitest.Said(desk.Page()))
 	}
 	field.Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "Nurse"})
-	field = uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "All come to" })
+	field = uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Organisation for all rows" })
 	field.Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "RTP"})
 	uitest.Press(t, desk, "Import 2")
 	for _, id := range w.ArrivalIDs() {
@@ -195,4 +195,37 @@ func TestAFileThatIsNoTableIsOneSentence(t *testing.T) {
 	if banner := uitest.Find(desk.Window().Content(), func(*xwidget.Banner) bool { return true }); banner == nil || banner.Message == "" {
 		t.Fatal("it says nothing of a file that cannot be read")
 	}
+}
+
+func fieldLabelled(t *testing.T, desk *uitest.Desk, label string) *xwidget.Field {
+	t.Helper()
+	field := uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == label })
+	expect.NotEqual(t, field, nil, label)
+	return field
+}
+
+func TestAHallGetsOnePostcodeAndItsRentPeriod(t *testing.T) {
+	desk, w, s := put(t, "rooms")
+	s.(ui.Paster).Pasted("Room,Rent\nB1,390\n")
+	fieldLabelled(t, desk, "Postcode for all rows").Control.(*xwidget.TextField).SetText("GU2 7JG")
+	uitest.Picture(t, desk, "import-missing")
+	uitest.Press(t, desk, "Use for all rows")
+	expect.Lacks(t, uitest.Said(desk.Page()), "Set the rent cap")
+	fieldLabelled(t, desk, "Rent period").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "month"})
+	uitest.Press(t, desk, "Import 1")
+	room := w.Room(w.RoomIDs()[0])
+	expect.Equal(t, room.Facts.Outcode, "GU2")
+	expect.Equal(t, room.Week, 90_00)
+	s.(ui.Paster).Pasted("Room,Rent\nC1,390\n") // perhaps another hall
+	uitest.Wants(t, desk.Page(), "column for the postcode")
+}
+
+func TestWhatIsLeftOutOrUncertainIsShown(t *testing.T) {
+	desk, _, s := put(t, "arrivals")
+	s.(ui.Paster).Pasted("Name,When do you land?,Status,Tunic\nAmara Osei,18/02/2027,Booked,M\nDhruv Nayar,19/02/2027,Withdrawn,L\n")
+	uitest.Wants(t, desk.Page(), "1 other line left out", "“Dhruv Nayar”", "not sure about “When do you land?”")
+	uitest.Picture(t, desk, "import-notes")
+	fieldLabelled(t, desk, "Marked rows").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "import"})
+	uitest.Press(t, desk, "Import 2")
+	uitest.Wants(t, desk.Page(), "“Tunic”", "may be out of date")
 }

@@ -44,8 +44,8 @@ type input struct {
 
 var kinds = []kind{
 	{
-		what: "arrivals", title: "Import arrivals", line: "One row a person: from a recruitment spreadsheet, as CSV or Excel, or pasted",
-		one: "person", many: "people", columns: intake.ArrivalColumns, org: "trust_ods", done: ui.PageArrivals, see: "See the arrivals",
+		what: "arrivals", title: "Import arrivals", line: "Use your recruitment spreadsheet, with one row for each person",
+		one: "person", many: "people", columns: intake.ArrivalColumns, org: "trust_ods", done: ui.PageArrivals, see: "View arrivals",
 		plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
 			o := intake.ArrivalsBy(s.desk.Reference())
 			o.Mapping, o.Answers = b.read.Mapping, b.answers
@@ -75,12 +75,12 @@ var kinds = []kind{
 				}
 				return s.desk.Reference().OrganisationName(f.Org)
 			}},
-			{"Telephone", []string{"phone"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportArrival).Personal.Phone }},
+			{"Phone", []string{"phone"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportArrival).Personal.Phone }},
 		},
 	},
 	{
-		what: "rooms", title: "Import rooms", line: "One row a room. They go live at once, never over the cap, and their hosts complete them later",
-		one: "room", many: "rooms", columns: intake.RoomColumns, org: "host_org", done: ui.PageMyRooms, see: "See the rooms",
+		what: "rooms", title: "Import rooms", line: "Use one row for each room. Rooms within the rent cap are listed straight away",
+		one: "room", many: "rooms", columns: intake.RoomColumns, org: "host_org", done: ui.PageMyRooms, see: "View rooms",
 		plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
 			o := intake.RoomsBy(s.desk.Reference())
 			o.Mapping, o.Answers, o.Unavailable = b.read.Mapping, b.answers, b.unavailable
@@ -97,8 +97,8 @@ var kinds = []kind{
 		},
 	},
 	{
-		what: "offers", title: "Import offers of a welcome", line: "One row an offer: who, and what they would do. The volunteers must take part already",
-		one: "offer", many: "offers", columns: intake.OfferColumns, org: "trust_ods", done: ui.PageWelcome, see: "See the offers",
+		what: "offers", title: "Import offers of help", line: "Use one row for each offer. The volunteers must already be members",
+		one: "offer", many: "offers", columns: intake.OfferColumns, org: "trust_ods", done: ui.PageWelcome, see: "View offers",
 		plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
 			members, err := s.store.Members(ctx)
 			if err != nil {

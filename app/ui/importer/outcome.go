@@ -35,7 +35,7 @@ func messageCard[T any](title string, all []T, say func(T) fyne.CanvasObject, ac
 		parts.Add(say(one))
 	}
 	if more := len(all) - maxListed; more > 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more like these."))
+		parts.Add(xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more."))
 	}
 	return xwidget.NewTitledCard(title, parts, acts...)
 }
@@ -52,58 +52,72 @@ func (k kind) page(id marketplace.ID) ui.Route {
 
 // changes names whom the list would change, before anything is written.
 func (s *screen) changes() fyne.CanvasObject {
-	title := "What would change of those who are here"
+	title := "Changes to existing records"
 	if s.result != nil {
-		title = "What changed of those who were here"
+		title = "Records that were changed"
 	}
 	return messageCard(title, s.plan.Changes, func(c intake.Change) fyne.CanvasObject {
-		return with(c.String(), "See", func() { s.desk.Go(s.kind.page(c.Subject)) })
+		return with(c.String(), "View "+s.kind.one, func() { s.desk.Go(s.kind.page(c.Subject)) })
 	})
 }
 
 // duplicates lists new people who may be duplicates.
 func (s *screen) duplicates() fyne.CanvasObject {
-	return messageCard("Perhaps here already", s.plan.Alike, func(a intake.Alike) fyne.CanvasObject {
+	return messageCard("Possible duplicates", s.plan.Alike, func(a intake.Alike) fyne.CanvasObject {
 		if s.result != nil && !a.Arrival.IsZero() {
 			return with(a.String(), "Same person", func() {
-				s.desk.Act(marketplace.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, a.Name+" is one person now.", func(marketplace.Receipt) {
+				s.desk.Act(marketplace.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, "The two records for "+a.Name+" have been joined.", func(marketplace.Receipt) {
 					s.plan.Alike = slices.DeleteFunc(s.plan.Alike, func(b intake.Alike) bool { return b.Arrival == a.Arrival })
 					s.show(nil)
 				})
 			})
 		}
-		return with(a.String(), "See who is here", func() { s.desk.Go(s.kind.page(a.Known.Arrival)) })
+		return with(a.String(), "View existing record", func() { s.desk.Go(s.kind.page(a.Known.Arrival)) })
 	})
 }
 
 // refused lists each cause of rejection once, with advice.
 func (s *screen) refused() fyne.CanvasObject {
 	return messageCard("Refused: "+s.kind.count(len(s.plan.Rejected)), s.plan.Refusals(), func(c intake.Cause) fyne.CanvasObject {
-		if strings.Contains(c.Text, "no rent cap") || strings.Contains(c.Text, "no cap") {
+		if s.plan.NoCap && c.Code == marketplace.Refused {
 			return with(c.String(), "Set the rent cap", func() { s.desk.Go(ui.To(ui.PageCap)) })
 		}
 		return xwidget.NewText(xwidget.Body, c.String())
 	}, xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save the refused rows", s.saveRejects))
 }
 
-// notes returns what else a person should know, what was left out among it.
+// notes lists what was left out, not read or assumed. Only notes about single rows are ever cut short.
 func (s *screen) notes() fyne.CanvasObject {
-	if s.plan == nil {
+	parts := xwidget.VBox(look.Space8)
+	for _, i := range slices.Sorted(maps.Keys(s.unsure)) {
+		if s.result == nil {
+			parts.Add(xwidget.NewText(xwidget.Body, "Settle is not sure about “"+s.columnLabel(i)+"”. Check it under Columns."))
+		}
+	}
+	notes, aboutRows := s.plan.Notes(), 0
+	for i, note := range notes {
+		if aboutRows += min(len(note.Lines), 1); aboutRows > 4*maxListed {
+			parts.Add(xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(len(notes)-i)+" more."))
+			break
+		}
+		parts.Add(xwidget.NewText(xwidget.Body, note.String()))
+	}
+	if len(parts.Objects) == 0 {
 		return nil
 	}
-	return messageCard("Good to know", s.plan.Notes(), func(c intake.Cause) fyne.CanvasObject { return xwidget.NewText(xwidget.Body, c.String()) })
+	return xwidget.NewTitledCard("Things to check", parts)
 }
 
 // ending shows the import's result, and what to do if it stopped.
 func (s *screen) ending() fyne.CanvasObject {
-	back := xwidget.NewButton(xwidget.Secondary, "Take them back", s.undo)
+	back := xwidget.NewButton(xwidget.Secondary, "Undo import", s.undo)
 	back.Hidden = s.last == nil
 	if s.ended == nil {
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Imported", s.outcome(), back)
 	}
-	sentence := xwidget.FormatCount(s.result.Accepted) + " of " + s.kind.count(s.plan.Accepted()) + " are in."
+	sentence := xwidget.FormatCount(s.result.Accepted) + " of " + s.kind.count(s.plan.Accepted()) + " imported so far."
 	return xwidget.NewBanner(xwidget.BannerWarning, "The import stopped", sentence,
-		xwidget.NewButton(xwidget.Primary, "Go on", s.do), back)
+		xwidget.NewButton(xwidget.Primary, "Continue", s.do), back)
 }
 
 func (s *screen) outcome() string {
@@ -114,16 +128,19 @@ func (s *screen) outcome() string {
 		came = s.plan.New
 	}
 	if came > 0 {
-		parts = append(parts, s.kind.count(came)+" came in")
+		parts = append(parts, s.kind.count(came)+" added")
 	}
 	if changed := r.Accepted - came; changed > 0 {
 		parts = append(parts, s.kind.count(changed)+" changed")
 	}
 	if r.Unchanged > 0 {
-		parts = append(parts, xwidget.FormatCount(r.Unchanged)+" here already, just so")
+		parts = append(parts, xwidget.FormatCount(r.Unchanged)+" unchanged")
 	}
 	if r.Rejected > 0 {
 		parts = append(parts, xwidget.FormatCount(r.Rejected)+" refused")
+	}
+	if n := len(s.plan.LeftOut); n > 0 {
+		parts = append(parts, xwidget.CountOf(n, "line", "lines")+" left out")
 	}
 	return strings.Join(parts, ", ") + "."
 }
@@ -165,7 +182,7 @@ func (s *screen) preview() fyne.CanvasObject {
 			rows[i] = append(rows[i], cell)
 		}
 	}
-	return xwidget.NewTitledCard("As Settle understands the first rows", xwidget.NewTwoLineGrid(columns, xwidget.RowsOf(&rows)).Whole())
+	return xwidget.NewTitledCard("Preview of the first rows", xwidget.NewTwoLineGrid(columns, xwidget.RowsOf(&rows)).Whole())
 }
 
 // sourceText joins up to three cells that a row of the file has for some fields.

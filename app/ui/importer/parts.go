@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -16,10 +17,10 @@ import (
 
 // source builds the card to choose the file in.
 func (s *screen) source() fyne.CanvasObject {
-	sentence := "Choose a file, drop one on the window, or copy rows with their headings in a spreadsheet and paste them here with Ctrl and V."
-	first, title := xwidget.Primary, "Where from?"
+	sentence := "Choose a file or drag one onto this window. You can also copy rows and their headings from a spreadsheet, then press Ctrl+V."
+	first, title := xwidget.Primary, "Choose your list"
 	if s.b.table != nil {
-		first, title = xwidget.Secondary, "Another list?" // the import is then the primary button
+		first, title = xwidget.Secondary, "Import another list" // the import is then the primary button
 	}
 	acts := []fyne.CanvasObject{
 		xwidget.NewIconButton(first, look.IconUpload, "Choose a file", s.pick),
@@ -30,7 +31,7 @@ func (s *screen) source() fyne.CanvasObject {
 	}
 	parts := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, sentence), xwidget.Flow(look.Space16, acts...))
 	if s.b.table == nil {
-		others := xwidget.Flow(look.Space16, xwidget.NewText(xwidget.Muted, "Or bring"))
+		others := xwidget.Flow(look.Space16, xwidget.NewText(xwidget.Muted, "Or import"))
 		for _, k := range kinds {
 			if k.what != s.kind.what {
 				others.Add(xwidget.NewLink(k.many, func() { s.desk.Go(ui.To(ui.PageImport).Set("what", k.what)) }))
@@ -43,7 +44,7 @@ func (s *screen) source() fyne.CanvasObject {
 
 // datesButton adds the file of dates on which the rooms are not free, or names the one that is added.
 func (s *screen) datesButton() fyne.CanvasObject {
-	label := "Add a file of dates that are not free"
+	label := "Add a file of unavailable dates"
 	if s.b.unavailable != nil {
 		label = "Dates from " + filepath.Base(s.b.unavailable.Name)
 	}
@@ -62,7 +63,7 @@ func (s *screen) show(err error) {
 		parts = append(parts, s.summary())
 	}
 	if s.plan != nil {
-		for _, part := range []func() fyne.CanvasObject{s.changes, s.duplicates, s.refused, s.preview} {
+		for _, part := range []func() fyne.CanvasObject{s.changes, s.duplicates, s.refused, s.notes, s.preview} {
 			if o := part(); o != nil {
 				parts = append(parts, o)
 			}
@@ -70,9 +71,6 @@ func (s *screen) show(err error) {
 	}
 	if s.result == nil {
 		parts = append(parts, s.columns())
-		if notes := s.notes(); notes != nil {
-			parts = append(parts, notes)
-		}
 	}
 	s.put(append(parts, s.source())...)
 }
@@ -98,12 +96,19 @@ func (s *screen) summary() fyne.CanvasObject {
 		for _, of := range []struct {
 			n     int
 			words string
-		}{{p.New, "new"}, {p.Updated, "changed"}, {p.Unchanged, "here already, just so"}, {len(p.Rejected), "refused"}} {
+		}{{p.New, "new"}, {p.Updated, "changed"}, {p.Unchanged, "unchanged"}, {len(p.Rejected), "refused"}} {
 			if of.n > 0 {
 				said = append(said, xwidget.FormatCount(of.n)+" "+of.words)
 			}
 		}
-		card.Add(xwidget.NewText(xwidget.Strong, s.kind.count(p.Rows())+": "+strings.Join(said, ", ")))
+		counts := strings.TrimSuffix(s.kind.count(p.Rows())+": "+strings.Join(said, ", "), ": ")
+		if n := len(p.LeftOut); n > 0 {
+			counts += ". " + xwidget.CountOf(n, "other line", "other lines") + " left out."
+		}
+		card.Add(xwidget.NewText(xwidget.Strong, counts))
+	}
+	for _, column := range s.b.read.Mapping.Missing(s.kind.columns) {
+		card.Add(s.valueForAll(column))
 	}
 	card.Add(s.forAll())
 	row := xwidget.Flow(look.Space16)
@@ -114,8 +119,8 @@ func (s *screen) summary() fyne.CanvasObject {
 		row.Add(xwidget.NewButton(xwidget.Secondary, "Read sheet “"+other+"” instead", func() { s.read(other, s.open) }))
 	}
 	if s.recalled {
-		row.Add(xwidget.NewText(xwidget.Muted, "Read as last time."))
-		row.Add(xwidget.NewButton(xwidget.Quiet, "Read it afresh", func() {
+		row.Add(xwidget.NewText(xwidget.Muted, "Settle has used your choices from last time."))
+		row.Add(xwidget.NewButton(xwidget.Quiet, "Reset choices", func() {
 			s.recalled = false
 			s.b.answers = s.defaultAnswers()
 			s.detectColumns()
@@ -127,13 +132,27 @@ func (s *screen) summary() fyne.CanvasObject {
 	return xwidget.NewTitledCard(where, card)
 }
 
+// valueForAll asks for a required value that no column supplies, such as the postcode of a hall.
+func (s *screen) valueForAll(column intake.Column) fyne.CanvasObject {
+	value := xwidget.NewTextField("")
+	value.MaxLength = 100
+	value.SetText(s.b.answers.All[column.Field])
+	use := func() {
+		s.b.answers.All[column.Field] = strings.TrimSpace(value.Text())
+		s.makePlan()
+	}
+	value.OnSubmitted = func(string) { use() }
+	return xwidget.FormColumn(340, xwidget.VBox(look.Space8,
+		xwidget.NewField(column.Label+" for all rows", "For example, "+column.Example(), value),
+		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Secondary, "Use for all rows", use))))
+}
+
 // forAll asks for a value for all rows where no column supplies it.
 func (s *screen) forAll() fyne.CanvasObject {
 	fields := []fyne.CanvasObject{}
 	ask := func(label, hint, field, chosen string, options []xwidget.Option) {
 		choose := xwidget.NewSelect("Choose", options, func(o xwidget.Option) {
 			s.b.answers.All[field] = o.Value
-			s.b.read = intake.Describe(s.b.table, s.b.read.Mapping, s.b.answers)
 			s.makePlan()
 		})
 		if said := s.b.answers.All[field]; said != "" {
@@ -144,30 +163,41 @@ func (s *screen) forAll() fyne.CanvasObject {
 	}
 	r := s.b.read
 	if _, said := r.Mapping[s.kind.org]; !said {
-		ask("All come to", "No column names a trust", s.kind.org, s.desk.Me().Org, s.trusts())
+		ask("Organisation for all rows", "The list has no organisation column", s.kind.org, s.desk.Me().Org, s.trusts())
 	}
 	if _, said := r.Mapping["profession"]; !said && s.kind.what == "arrivals" {
 		options := []xwidget.Option{}
 		for _, g := range s.desk.Reference().StaffGroups() {
 			options = append(options, xwidget.Option{Value: g.Label, Label: g.Label})
 		}
-		hint := "No column names a profession"
+		hint := "The list has no profession column"
 		if r.Title != "" {
 			hint = "Taken from “" + r.Title + "”"
 		}
-		ask("All are", hint, "profession", "", options)
+		ask("Profession for all rows", hint, "profession", "", options)
 	}
 	if r.Matters || r.Swapped || s.b.answers.All[intake.AskDates] != "" {
-		hint := "No date shows it"
+		hint := "Check this against your list"
 		if r.Shown != "" {
-			hint = r.Shown + " shows it"
+			hint = "Based on “" + r.Shown + "”"
 		}
 		options := []xwidget.Option{{Value: intake.DatesDayFirst, Label: "Day first"}, {Value: intake.DatesMonthFirst, Label: "Month first"}}
 		if r.Swapped {
-			hint = "Some seem to be exchanged"
-			options = append(options, xwidget.Option{Value: intake.DatesSwapped, Label: "Put exchanged ones right"})
+			hint = "Some days and months look swapped"
+			options = append(options, xwidget.Option{Value: intake.DatesSwapped, Label: "Correct swapped dates"})
 		}
-		ask("Dates", hint, intake.AskDates, order(r), options)
+		ask("Date order", hint, intake.AskDates, order(r), options)
+	}
+	if r.RentPeriodMissing() || s.b.answers.All[intake.AskRentPeriod] != "" {
+		ask("Rent period", "For rents that do not have one", intake.AskRentPeriod, "week", []xwidget.Option{
+			{Value: "night", Label: "Nightly"}, {Value: "week", Label: "Weekly"}, {Value: "month", Label: "Monthly"},
+		})
+	}
+	if s.plan != nil && s.plan.Marked > 0 {
+		ask("Marked rows", "Crossed out, withdrawn or hidden", intake.AskMarked, "", []xwidget.Option{
+			{Value: "", Label: "As listed below"}, {Value: intake.MarkedImport, Label: "Import them all"},
+			{Value: intake.MarkedSkip, Label: "Leave them all out"},
+		})
 	}
 	return xwidget.FormColumn(float32(len(fields))*340, xwidget.Columns(max(1, len(fields)), 220, look.Space16, fields...))
 }
@@ -189,27 +219,28 @@ func (s *screen) columns() fyne.CanvasObject {
 		options = append(options, xwidget.Option{Value: c.Field, Label: c.Label})
 	}
 	fields := []fyne.CanvasObject{}
-	s.b.read = intake.Describe(s.b.table, s.b.read.Mapping, s.b.answers)
 	for i, c := range s.b.read.Columns {
 		choose := xwidget.NewSelect("Not read", options, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
 		field, _, _ := strings.Cut(c.Field, ":")
 		choose.SetValue(field)
-		label := c.Heading
-		if label == "" {
-			label = fmt.Sprintf("Column %d", i+1)
-		}
 		hint := first(s.b.table, i)
-		if c.Field != "" && !c.Sure {
+		if c.Field != "" && s.unsure[i] {
 			hint = "Is this right? " + hint
 		}
-		fields = append(fields, xwidget.NewField(label, hint, choose))
+		fields = append(fields, xwidget.NewField(s.columnLabel(i), hint, choose))
 	}
-	return xwidget.NewTitledCard("What the columns were taken for", xwidget.Columns(4, 200, look.Space16, fields...))
+	return xwidget.NewTitledCard("Columns", xwidget.Columns(4, 200, look.Space16, fields...))
+}
+
+func (s *screen) columnLabel(column int) string {
+	return cmp.Or(s.b.table.Header[column], fmt.Sprintf("Column %d", column+1))
 }
 
 // mapColumn pins a column to a field, so that detection keeps it.
 func (s *screen) mapColumn(column int, field string) {
 	s.b.read.Choose(s.b.table, column, field)
+	delete(s.unsure, column)
+	delete(s.b.answers.All, field) // it would override the column
 	heading := s.b.table.Header[column]
 	for f, h := range s.b.answers.Columns {
 		if h == heading {

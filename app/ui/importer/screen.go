@@ -32,6 +32,7 @@ type screen struct {
 	b        input
 	recalled bool // the mapping of the last list with this layout is in use
 	plan     *intake.Plan
+	unsure   map[int]bool // the columns that were detected with a doubt
 
 	importing bool           // the plan is being imported
 	ended     error          // why it stopped before its end
@@ -77,7 +78,7 @@ func (s *screen) Content() fyne.CanvasObject {
 // Leave asks before a plan that was made and not done is lost.
 func (s *screen) Leave() string {
 	if s.plan != nil && s.plan.Accepted() > 0 && s.result == nil && !s.importing {
-		return "Nothing of this file is imported yet."
+		return "You have not imported this list yet."
 	}
 	return ""
 }
@@ -96,7 +97,7 @@ func (s *screen) Pasted(text string) {
 		return
 	}
 	s.read("", func(sheet string) (*intake.Table, error) {
-		return intake.ReadList("What you pasted", []byte(text), sheet, s.kind.columns)
+		return intake.ReadList("Pasted rows", []byte(text), sheet, s.kind.columns)
 	})
 }
 
@@ -111,7 +112,7 @@ func (s *screen) pick() {
 // read reads a table and plans its import.
 func (s *screen) read(sheet string, open func(sheet string) (*intake.Table, error)) {
 	if s.importing {
-		s.desk.Toast("An import is under way. Bring the next file when it is done.", nil)
+		s.desk.Toast("An import is in progress. Wait for it to finish before you choose another file.", nil)
 		return
 	}
 	s.wait("Reading the file…")
@@ -120,7 +121,7 @@ func (s *screen) read(sheet string, open func(sheet string) (*intake.Table, erro
 			s.trouble(err)
 			return
 		}
-		s.open, s.b.table = open, t
+		s.open, s.b.table, s.unsure = open, t, map[int]bool{}
 		s.recall()
 	})
 }
@@ -155,6 +156,11 @@ func (s *screen) defaultAnswers() intake.Answers {
 // detectColumns detects the columns that the user has not mapped.
 func (s *screen) detectColumns() {
 	s.b.read = intake.Understand(s.b.table, s.kind.columns, s.b.answers)
+	for i, c := range s.b.read.Columns {
+		if c.Field != "" && !c.Sure {
+			s.unsure[i] = true
+		}
+	}
 	s.makePlan()
 }
 
@@ -162,10 +168,14 @@ func (s *screen) detectColumns() {
 func (s *screen) makePlan() {
 	at := s.scroll.Offset() // where the choice was made
 	s.plan, s.result, s.ended = nil, nil, nil
-	s.wait("Working out what the import would come to…")
+	s.wait("Checking the rows…")
 	b := s.b
 	ui.Load(s.desk.Work(), &s.planning, func(ctx context.Context) (*intake.Plan, error) { return s.kind.plan(ctx, s, b) }, func(p *intake.Plan, err error) {
-		s.plan = p
+		if s.plan = p; p != nil {
+			s.b.read = p.Reading
+		} else {
+			s.b.read = intake.Describe(b.table, b.read.Mapping, b.answers)
+		}
 		s.show(err)
 		s.scroll.ScrollToOffset(at)
 	})
@@ -185,7 +195,7 @@ func (s *screen) pickDates() {
 				return
 			}
 			s.b.unavailable = t
-			s.desk.Toast(filepath.Base(path)+" is read with the rooms.", nil)
+			s.desk.Toast(filepath.Base(path)+" will be imported with the rooms.", nil)
 			if s.b.table != nil {
 				s.makePlan()
 			}
@@ -212,7 +222,7 @@ func (n *recordingStore) Do(ctx context.Context, c marketplace.Command) (marketp
 func (s *screen) do() {
 	plan, b, store := s.plan, s.b, &recordingStore{Store: s.store, first: s.first}
 	s.importing = true
-	s.wait("Importing " + s.kind.count(plan.Accepted()) + ". You can go to other pages meanwhile.")
+	s.wait("Importing " + s.kind.count(plan.Accepted()) + ". You can use other pages while you wait.")
 	var came intake.Result
 	var last *intake.Last
 	s.desk.Long(s.kind.title, func(ctx context.Context, progress func(int, int)) (err error) {
@@ -234,13 +244,13 @@ func (s *screen) do() {
 // undo undoes this computer's last import, after confirmation.
 func (s *screen) undo() {
 	s.desk.Ask(ui.Question{
-		Title: "Take the import back?", Body: "What came in from " + filepath.Base(s.last.File) + " goes again, on every computer, and what it changed is as it was. Whatever somebody has used or changed since stays.",
-		Verb: "Take it back", Keep: "Leave it", Destructive: true,
+		Title: "Undo this import?", Body: "Everything added or changed by " + filepath.Base(s.last.File) + " will be undone on every computer. Records that someone has used or changed since then will be kept.",
+		Verb: "Undo import", Keep: "Keep import", Destructive: true,
 	}, func() {
 		s.importing = true
-		s.wait("Taking the import back. You can go to other pages meanwhile.")
+		s.wait("Undoing the import. You can use other pages while you wait.")
 		last, undone := *s.last, intake.Undone{}
-		s.desk.Long("Taking the import back", func(ctx context.Context, progress func(int, int)) (err error) {
+		s.desk.Long("Undoing the import", func(ctx context.Context, progress func(int, int)) (err error) {
 			undone, err = last.Undo(ctx, s.store, progress)
 			return err
 		}, func(err error) {
@@ -250,7 +260,7 @@ func (s *screen) undo() {
 				s.desk.Fail(err)
 				s.last = &last
 			} else {
-				s.desk.Toast(s.kind.count(undone.Taken)+" taken back.", nil)
+				s.desk.Toast("The import has been undone for "+s.kind.count(undone.Taken)+".", nil)
 			}
 			s.choose()
 		})
@@ -311,14 +321,14 @@ func (s *screen) trouble(err error) {
 func (s *screen) choose() {
 	s.b.table = nil
 	parts := []fyne.CanvasObject{}
-	if left := messageCard("These stay", s.stays, func(l intake.Stays) fyne.CanvasObject {
-		return with(l.Why, "See", func() { s.desk.Go(s.kind.page(l.Subject)) })
+	if left := messageCard("Records that were kept", s.stays, func(l intake.Stays) fyne.CanvasObject {
+		return with(l.Why, "View "+s.kind.one, func() { s.desk.Go(s.kind.page(l.Subject)) })
 	}); left != nil {
 		parts = append(parts, left)
 	}
 	if s.last != nil {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "The last import of this computer",
-			filepath.Base(s.last.File)+", "+xwidget.CountOf(s.last.Rows, "row", "rows"), xwidget.NewButton(xwidget.Secondary, "Take it back", s.undo)))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "Last import on this computer",
+			filepath.Base(s.last.File)+", "+xwidget.CountOf(s.last.Rows, "row", "rows"), xwidget.NewButton(xwidget.Secondary, "Undo import", s.undo)))
 	}
 	s.put(append(parts, s.source())...)
 }
@@ -342,12 +352,13 @@ func (s *screen) lastImport() {
 // Help says how an import goes.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What can be read", Body: "CSV with commas, semicolons or tabs, in UTF-8 or as Windows writes it; Excel workbooks; rows pasted from a spreadsheet. The table is found wherever it stands, and dates, times and rents are understood as people write them."},
-		{Heading: "Columns", Body: "Settle finds the columns by their headings and by what stands in them, and shows what each was taken for. Choose another where it is wrong: the next list of the same make is read likewise."},
-		{Heading: "Team and answers", Body: "A list of arrivals may also name lead, pastoral support, manager, supervisor and first working day, and hold the answers of the questionnaire. An empty cell changes nothing."},
-		{Heading: "Before anything is saved", Body: "You see how many would come in, who would change, and why others are refused. A row that is refused keeps no other out."},
-		{Heading: "Refused rows", Body: "Save them, correct them in a spreadsheet, and import that file: its column of reasons is not read."},
-		{Heading: "The same list again", Body: "Who is here already is known by their reference, e-mail, telephone, or name and landing. Nobody comes in twice, and what changed in the list is changed here."},
-		{Heading: "Taking it back", Body: "The last import of this computer can be taken back here. Whatever somebody has used or changed since stays."},
+		{Heading: "Files you can import", Body: "You can import a CSV file or an Excel workbook (.xlsx), or paste rows from a spreadsheet. You do not need to remove titles or totals, or change how dates and rents are written."},
+		{Heading: "Columns", Body: "Settle recognises columns by their headings and values, and lists any it has not read. You can change how each column is read. Settle remembers your choices for the next list with the same headings."},
+		{Heading: "Crossed-out, withdrawn and hidden rows", Body: "Rows that are crossed out or have a status such as “Withdrawn” are left out. Hidden rows are imported, because a filter may have hidden them. Settle lists both, and you can change this under “Marked rows”."},
+		{Heading: "Team and answers", Body: "A list of arrivals can include each person’s lead, pastoral support, manager, supervisor, first working day and questionnaire answers. An empty cell does not change anything."},
+		{Heading: "Before anything is saved", Body: "You can check which rows are new, changed, refused or left out. A refused row does not stop the other rows being imported."},
+		{Heading: "Refused rows", Body: "Save the refused rows, correct them in a spreadsheet and import that file. You can leave the column of reasons in place."},
+		{Heading: "Importing a list again", Body: "Settle recognises people by their reference, email, phone number, or name and landing date. It updates their details instead of adding them twice."},
+		{Heading: "Undoing an import", Body: "You can undo the last import on this computer. Records that someone has used or changed since then are kept."},
 	}
 }

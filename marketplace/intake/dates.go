@@ -1,0 +1,156 @@
+package intake
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// timeText is a cell with a date or a time, and what tickets add to them.
+type timeText struct {
+	text  string
+	zone  *time.Location
+	later int // days, as in 06:25+1
+}
+
+var daysLater = regexp.MustCompile(`(?i)[ ,]*\(?(?:\+ ?([12]) ?(?:days?|d)?|⁺¹|(?:the )?(?:next|following) (?:day|morning))\)?$`)
+
+func splitTime(cell string) (t timeText) {
+	if t.text, t.zone = cutZone(cell); len(t.text) > maxHeading || !strings.ContainsAny(t.text, "+⁺xXwW") {
+		return t
+	}
+	if m := daysLater.FindStringSubmatch(t.text); m != nil {
+		t.text, t.later = strings.TrimSuffix(t.text, m[0]), 1+strings.Count(m[1], "2")
+	}
+	return t
+}
+
+// A moment is a date as a cell has it. The time is that of a wall clock, before any zone is applied.
+type moment struct {
+	timeText
+	at              time.Time // in UTC, which has every hour of every day
+	timed, yearless bool
+}
+
+func (m moment) date() marketplace.Date { return marketplace.NewDate(m.at.Date()) }
+
+// recently is where the search for the year of a date starts. Lists keep people for a while after they have landed.
+func (r *reader) recently() time.Time { return r.read.today.AddDate(0, -2, 0) }
+
+// moment reads a date with or without a time. A date without a year is the first such day on or after since.
+func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
+	s := r.needed(field)
+	if s == "" {
+		return m, false
+	}
+	order := r.format(field).order
+	since = time.Date(since.Year(), since.Month(), since.Day(), 0, 0, 0, 0, time.UTC)
+	var err error
+	m.timeText = splitTime(s)
+	if m.at, m.timed, err = written.Moment(m.text, order, since); err == nil && !strings.HasPrefix(s, m.at.Format("2006-")) {
+		next, _, _ := written.Moment(m.text, order, m.at.AddDate(0, 0, 2))
+		m.yearless = !next.Equal(m.at)
+		if days := next.Sub(m.at).Hours() / 24; days > 0 && days < 7 {
+			err = written.ErrUnread // "tomorrow" was relative to the day of writing
+		}
+	}
+	if err == nil && westOfUTC.MatchString(m.text) { // written.Moment has applied the offset
+		m.zone = time.UTC
+	}
+	if err != nil && (r.t.workbook || dayCount.MatchString(s)) {
+		if at, timed, ok := fromDays(s, r.t.dates1904); ok {
+			m.at, m.timed, err = at, timed, nil
+		}
+	}
+	if err != nil || !m.date().Valid() {
+		r.fail(field, "%s", whyNoDate(m.text, since, err))
+		return m, false
+	}
+	if month, ok := strings.CutPrefix(s, unshownDay); ok {
+		r.warn("The spreadsheet only shows the month (“%s”). Settle has used the 1st. Check the date.", month)
+	}
+	if r.read.all[AskDates] == DatesSwapped {
+		if day, real := realDay(s); real && day <= 12 {
+			m.at = time.Date(m.at.Year(), time.Month(day), int(m.at.Month()), m.at.Hour(), m.at.Minute(), 0, 0, time.UTC)
+		}
+	}
+	return m, true
+}
+
+// westOfUTC matches the machine-written offsets that cutZone leaves, because 06:00-07:00 may be a range of times.
+var westOfUTC = regexp.MustCompile(`^\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+ ?[-+]\d\d:?\d\d`)
+
+func (r *reader) warnOfYear(m moment) {
+	if m.yearless {
+		r.warn("“%s” has no year, so it was read as %d.", short(m.text), m.at.Year())
+	}
+}
+
+// dates reads the ends of a range; an empty cell gives 0. A missing year is the one that makes the range shortest.
+func (r *reader) dates(fromKey, toKey string) (from, to marketplace.Date) {
+	read := func(key string, since time.Time) (moment, marketplace.Date) {
+		if r.text(key) != "" {
+			if m, ok := r.moment(key, since); ok {
+				return m, m.date()
+			}
+		}
+		return moment{}, 0
+	}
+	since := r.recently()
+	first, from := read(fromKey, since)
+	if from != 0 && !first.yearless {
+		since = first.at
+	}
+	last, to := read(toKey, since)
+	if to != 0 && first.yearless {
+		first, from = read(fromKey, last.at.AddDate(-1, 0, 1))
+	}
+	r.warnOfYear(first)
+	r.warnOfYear(last)
+	return from, to
+}
+
+// whyNoDate says why a cell is not a date, and what to do.
+func whyNoDate(s string, today time.Time, err error) string {
+	switch {
+	case errors.Is(err, written.ErrTwoWays):
+		a, _, _ := written.Moment(s, written.DayFirst, today)
+		b, _, _ := written.Moment(s, written.MonthFirst, today)
+		return fmt.Sprintf("“%s” could be %s or %s, because this column uses both orders. Write the month as a word.",
+			short(s), a.Format("2 January"), b.Format("2 January"))
+	case errors.Is(err, written.ErrNoSuchDay):
+		return fmt.Sprintf("“%s” is not a real date. Check the day and the month.", short(s))
+	case errors.Is(err, written.ErrWeekday):
+		return fmt.Sprintf("In “%s”, the day of the week does not match the date. Correct one of them.", short(s))
+	case !strings.ContainsAny(s, "0123456789"):
+		return fmt.Sprintf("“%s” is not a date. Import this row again when you know the date.", short(s))
+	}
+	return fmt.Sprintf("“%s” is not a date between 2000 and 2199. Enter it like 7 December 2026 or 07/12/2026 06:05.", short(s))
+}
+
+// dayCount matches a spreadsheet's serial date from 2009 to 2064. A CSV file has these if the column had no date format.
+var dayCount = regexp.MustCompile(`^[45]\d{4}(\.\d+)?$`)
+
+// fromDays reads a serial date: days since 30 December 1899 or 1 January 1904, with the time as the fraction, rounded
+// to the minute. The 1900 system is wrong only before March 1900.
+func fromDays(s string, from1904 bool) (at time.Time, timed, ok bool) {
+	f, err := strconv.ParseFloat(s, 64)
+	if err != nil || math.IsNaN(f) || f < 1 || f > 200_000 {
+		return time.Time{}, false, false
+	}
+	epoch := time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)
+	if from1904 {
+		epoch = time.Date(1904, time.January, 1, 0, 0, 0, 0, time.UTC)
+	}
+	minutes := int(math.Round(f * 24 * 60))
+	y, m, d := epoch.AddDate(0, 0, minutes/(24*60)).Date()
+	rest := minutes % (24 * 60)
+	return time.Date(y, m, d, rest/60, rest%60, 0, 0, time.UTC), rest != 0, true
+}

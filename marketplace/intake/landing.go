@@ -1,0 +1,168 @@
+package intake
+
+import (
+	"cmp"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+const landingDate, landingTime = "arrival_local", "arrival_local:time"
+
+// landing returns when somebody lands, and whether the time of day is known. If it is not, the time is noon.
+func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]byte) (marketplace.Instant, bool) {
+	m, ok := r.moment(landingDate, r.recently())
+	if !ok {
+		return 0, false
+	}
+	if m.yearless {
+		m.at = r.recorded.inYearOf(m.at, personOf(who, org, 0, key))
+		r.warnOfYear(m)
+	}
+	r.addTime(&m)
+	year, month, day := m.at.AddDate(0, 0, m.later).Date()
+	if !m.timed {
+		r.warn("There is no landing time, so Settle has used midday. Correct it when you know the flight.")
+		return marketplace.InstantOf(time.Date(year, month, day, 12, 0, 0, 0, marketplace.London)), false
+	}
+	at := time.Date(year, month, day, m.at.Hour(), m.at.Minute(), 0, 0, r.zone(m))
+	if uk := at.In(marketplace.London); uk.Hour() != at.Hour() || uk.Minute() != at.Minute() {
+		r.warn("%s %s was converted to %s UK time. Check it against the ticket.", at.Format("15:04"), at.Location(), uk.Format("15:04"))
+	}
+	return marketplace.InstantOf(at), true
+}
+
+// zone returns the time zone of the cell, or else of the zone column, the headings or the UK.
+func (r *arrivalReader) zone(m moment) *time.Location {
+	said := r.answer(landingDate + ":zone")
+	if m.zone != nil || said == "" {
+		return cmp.Or(m.zone, r.format(landingTime).zone, r.format(landingDate).zone, marketplace.London)
+	}
+	zone := zoneNamed(said)
+	if zone == nil {
+		r.fail(landingDate, "Settle does not recognise the time zone “%s”. Enter UK, or an offset such as UTC+5:30.", short(said))
+	}
+	return cmp.Or(zone, marketplace.London)
+}
+
+// landsAt finds the landing time after a flight number: "AI 161, arr. 06:35".
+var landsAt = regexp.MustCompile(`(?i)\b(?:arr|arrives|arriving|arrival|lands|landing|eta)\b[.: ]*([0-9]{1,2}[:.]?[0-9]{2})((?: ?[ap]m)?\b)(.*)`)
+
+// addTime gives a date the time from the time column or the flight, unless it has a real time of its own.
+func (r *arrivalReader) addTime(m *moment) {
+	said := r.text(landingTime)
+	if found := landsAt.FindStringSubmatch(r.text("flight")); found != nil && said == "" {
+		said = found[1] + found[2]
+		if _, ok := clockIn(said + found[3]); ok {
+			said += found[3]
+		}
+	}
+	if m.at.Hour()+m.at.Minute() == 0 {
+		m.timed = (m.timed || m.zone != nil && strings.Contains(m.text, ":")) && said == "" && !r.m.has(landingTime) && !r.format(landingDate).midnight
+	}
+	if !m.timed && strings.Contains(m.text, "0:00") {
+		m.zone = nil // an export added it together with the 00:00
+	}
+	clock, ok := clockIn(said)
+	switch newer := r.revision(landingTime) - r.revision(landingDate); {
+	case said == "" || m.timed && (!ok || newer < 0):
+	case !ok:
+		r.keep(landingDate, said)
+	case m.timed && newer == 0 && clock.at.Format("15:04") != m.at.Format("15:04"):
+		r.warn("This row has two landing times. Settle has used %s, not “%s”. Check which is right.", m.at.Format("15:04"), short(said))
+	default:
+		if newer < 0 && len(r.read.alternatives[landingDate]) > 1 {
+			r.warn("The landing date was revised, but the time (%s) was not. Check the time.", short(said))
+		}
+		m.at = time.Date(m.at.Year(), m.at.Month(), m.at.Day(), clock.at.Hour(), clock.at.Minute(), 0, 0, time.UTC)
+		m.timed, m.zone = true, cmp.Or(clock.zone, m.zone)
+		r.addDays(m, clock, said)
+	}
+}
+
+var takeOffHeading = regexp.MustCompile(`(?i)^(dep|etd|std|time of dep)`)
+
+var namesLanding = wordSet(landingWords)
+
+// addDays applies a ticket's +1 to the date of a flight. A date of arrival already includes it.
+func (r *arrivalReader) addDays(m *moment, clock moment, said string) {
+	switch ofLanding := hasWord(foldedWords(r.heading(landingDate)), namesLanding); {
+	case clock.later == 0:
+		if r.takeOff < 0 || ofLanding {
+			break
+		}
+		if leaves, ok := clockIn(r.row.Cells[r.takeOff]); ok && leaves.at.After(clock.at) {
+			r.warn("This may be an overnight flight. If it lands the day after “%s”, add +1 to the landing time.", short(m.text))
+		}
+	case ofLanding:
+		r.warn("“%s” means an overnight flight. Check that “%s” is the day it lands, not the day it leaves.", short(said), short(m.text))
+	default:
+		m.later = clock.later
+		r.warn("“%s” means an overnight flight, so the landing date is after “%s”.", short(said), short(m.text))
+	}
+}
+
+// revision returns the rank of the version from which this row takes a key's value. See revisionWords.
+func (r *reader) revision(key string) int {
+	if i, ok := r.column(key); ok && (r.read.alternatives[key] != nil || key == landingTime) {
+		return max(0, r.read.formats[i].revision)
+	}
+	return 0
+}
+
+// dayFraction matches a spreadsheet's time that has lost its format.
+var dayFraction = regexp.MustCompile(`^0\.\d{3,}$`)
+
+// clockIn reads the time of day in a cell that has it alone or after a date.
+func clockIn(cell string) (m moment, ok bool) {
+	if cell == "" {
+		return m, false
+	}
+	m.timeText = splitTime(cell)
+	for _, epoch := range []string{"1899-12-30", "1899-12-31", "30/12/1899", "12/30/1899", "00/01/1900"} { // of a bare time
+		m.text = strings.TrimPrefix(m.text, epoch)
+	}
+	hour, minute, ok := written.Clock(m.text)
+	if dayFraction.MatchString(m.text) {
+		f, _ := strconv.ParseFloat(m.text, 64) // the pattern has checked it
+		hour, minute, ok = 0, int(math.Round(f*24*60)), true
+	}
+	if m.at = time.Date(2000, 1, 1, hour, minute, 0, 0, time.UTC); ok {
+		return m, true
+	}
+	m.at, m.timed, _ = written.Moment(m.text, written.Open, m.at) // an unreadable text has no time
+	return m, m.timed
+}
+
+// recordedLandings finds the year of a date among the stored arrivals, so that an old list never moves a landing.
+type recordedLandings struct {
+	load func() ([]marketplace.KnownArrival, error)
+	*directory
+	err error
+}
+
+// inYearOf returns the date in an earlier or later year if this person's landing is recorded within days of that.
+func (l *recordedLandings) inYearOf(at time.Time, p person) time.Time {
+	if l.load == nil {
+		return at
+	}
+	if l.directory == nil {
+		var known []marketplace.KnownArrival
+		known, l.err = l.load()
+		l.directory = directoryOf(known)
+	}
+	for _, years := range []int{0, -1, 1, -2} {
+		p.at = marketplace.DateOf(at.AddDate(years, 0, 0))
+		for _, rule := range rules {
+			if i, ok := rule(l.directory, &p); ok && p.within(&l.who[i], 2) { // a zone or an overnight flight shifts the day
+				return at.AddDate(years, 0, 0)
+			}
+		}
+	}
+	return at
+}

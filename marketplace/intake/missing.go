@@ -1,0 +1,118 @@
+package intake
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// required describes the fields without which a list cannot be imported: a heading that always works, and a value.
+var required = map[string]struct{ what, heading, example string }{
+	"arrival_local": {"the landing date", "Landing date", "14 January 2027"},
+	"rent_week":     {"the rent", "Rent a week", "£110 a week"},
+	"outcode":       {"the postcode", "Postcode", "LS2 9JT"},
+	"kind":          {"the kind of offer", "Kind of offer", "buddy"},
+	"volunteer":     {"the volunteer", "Volunteer", "Ann Example"},
+	"name":          {"people’s names", "Full name", ""},
+	"ref":           {"the room’s reference", "Reference", ""},
+	"from":          {"the first unavailable night", "From", ""},
+	"to":            {"the day the room is available again", "To", ""},
+}
+
+// Example returns a value that could be given for all rows of a required field, or "" if each row needs its own.
+func (c Column) Example() string { return required[c.Field].example }
+
+// partsFor lists the keys that can replace a field.
+var partsFor = map[string][]string{"volunteer": {"volunteer:given", "volunteer:family"}, "to": {"to:last", "to:nights"}}
+
+// Missing returns the required fields that have no column.
+func (m Mapping) Missing(columns []Column) []Column {
+	return slices.DeleteFunc(slices.Clone(columns), func(c Column) bool {
+		return !c.Required || m.has(c.Field) || slices.ContainsFunc(partsFor[c.Field], m.has)
+	})
+}
+
+// Check returns an error for the first missing required column. The message lists the file's columns.
+func (m Mapping) Check(t *Table, columns []Column) error { return m.check(t, columns, nil) }
+
+// check is Check where some fields have one answer for all rows.
+func (m Mapping) check(t *Table, columns []Column, all map[string]string) error {
+	for key, i := range m {
+		if i < 0 || i >= len(t.Header) {
+			return invalid("%s has no column number %d for %s. Choose the columns again.", t.Name, i+1, labelOf(columns, fieldOf(key)))
+		}
+	}
+	for _, c := range m.Missing(columns) {
+		if all[c.Field] == "" {
+			return missingColumn(t, c.Field)
+		}
+	}
+	return nil
+}
+
+func missingColumn(t *Table, field string) error {
+	r := required[field]
+	advice := fmt.Sprintf("Give that column the heading “%s”.", r.heading)
+	switch {
+	case r.example != "":
+		advice = fmt.Sprintf("Choose the column, give it the heading “%s”, or enter one value for all rows.", r.heading)
+	case field == "name":
+		advice = fmt.Sprintf("Choose the column, or give it the heading “%s”.", r.heading)
+	}
+	if t.HeaderLine > 0 {
+		advice += " The columns are: " + found(t.Header) + "."
+	}
+	return invalidError("Settle cannot find a column for %s in %s. %s", r.what, t.Name, advice).On(field)
+}
+
+// unreadColumn returns a column with an unfamiliar heading whose values pass a test, or -1.
+func (r *Reading) unreadColumn(v *vocabulary, key string, test func(heading string, s *sample) bool) int {
+	for i, c := range r.Columns {
+		if c.Field == "" && !v.meanings(c.Heading)[notRead].whole && !v.aboutOther(key, c.Heading) && test(c.Heading, r.samples[i]) {
+			return i
+		}
+	}
+	return -1
+}
+
+// holdsFullNames reports whether a column looks like one person's full name in each row.
+func (s *sample) holdsFullNames() bool {
+	return s.share(isFullName) >= 0.6 && s.share(isReference) > 0.8 && s.share(isJob) < 0.5 && s.share(isTrust) < 0.5
+}
+
+// checkNames refuses a list of arrivals whose names may be in an unread column, unless references tell its rows apart.
+func (r *Reading) checkNames(t *Table, chosen bool) error {
+	i, fromAccount := r.Mapping["name"]
+	fromAccount = fromAccount && !chosen && t.addedByForm(i)
+	nameless := !r.hasNames() && (!r.says("ref") || r.rows)
+	if !nameless && !fromAccount {
+		return nil
+	}
+	if r.unreadColumn(listsOf(ArrivalColumns)[0], "name", func(heading string, s *sample) bool {
+		words := foldedWords(heading)
+		asksWho := (hasWord(words, subjectWords) || slices.Contains(words, "who")) && !hasWord(words, wordSet("you your"))
+		return s.holdsFullNames() && (nameless || asksWho)
+	}) >= 0 {
+		return missingColumn(t, "name")
+	}
+	return nil
+}
+
+func (r *Reading) hasNames() bool {
+	return r.says("name") || r.says("given_name") || r.says("family_name")
+}
+
+// checkAnswers refuses an answer for all rows that Settle would otherwise ignore.
+func checkAnswers(all map[string]string) error {
+	for question, allowed := range map[string][]string{
+		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip},
+	} {
+		if said := all[question]; said != "" && !slices.Contains(allowed, said) {
+			return invalid("“%s” is not a choice for %s. Use one of these: %s.", short(said), question, strings.Join(allowed, ", "))
+		}
+	}
+	if said := all[AskRentPeriod]; periodNamed(said).unclear {
+		return invalid("“%s” is not a choice for %s. Use night, week, fortnight, month or year.", short(said), AskRentPeriod)
+	}
+	return nil
+}

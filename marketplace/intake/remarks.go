@@ -1,0 +1,114 @@
+package intake
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace/written"
+)
+
+// columnName returns what to call a column in a sentence.
+func (t *Table) columnName(column int) string {
+	if t.Header[column] == "" {
+		return "the " + ordinal(column+1) + " column"
+	}
+	return "“" + t.Header[column] + "”"
+}
+
+func (t *Table) isHidden(column int) bool { return column < len(t.hidden) && t.hidden[column] }
+
+// remarks says what was assumed about the whole list, and what was not read.
+func (r *Reading) remarks(t *Table, columns []Column) []Remark {
+	var all []Remark
+	say := func(format string, args ...any) { all = append(all, Remark{Text: fmt.Sprintf(format, args...)}) }
+	for _, warning := range t.warnings {
+		say("%s", warning)
+	}
+	if len(t.Others) > 0 {
+		say("Only the sheet “%s” was read. Other sheets with a table: %s.", t.Sheet, found(t.Others))
+	}
+	if r.Swapped && r.all[AskDates] == "" {
+		say("Excel has probably swapped the day and month of dates up to the 12th. Check them, or set the date order to “swapped”.")
+	}
+	if r.Title != "" {
+		say("There is no profession column, so Settle has used the profession in “%s”.", short(r.Title))
+	}
+	var unread []string
+	for i, c := range r.Columns {
+		name, label := t.columnName(i), labelOf(columns, c.Field)
+		switch {
+		case c.Field == "" && statusRoleOf(c.Heading, "", r.Mapping.has(landingDate)) >= rowStatus:
+			unread = append(unread, name+" (only checked for withdrawals)")
+		case c.Field == "":
+			unread = append(unread, name)
+		case r.all[c.Field] != "":
+			say("Your value for all rows was used instead of %s.", name)
+		case t.addedByForm(i):
+			say("%s is that of the person who filled in the form. Check that they filled it in for themselves.", name)
+		case t.isHidden(i):
+			say("Settle has read %s as “%s”, although the column is hidden. Check that this is right.", name, label)
+		case !c.Sure:
+			say("Settle has read %s as “%s”. Check that this is right.", name, label)
+		}
+		if c.Field == landingDate && r.formats[i].zone == nil && otherZone.MatchString(c.Heading) && !strings.Contains(c.Heading, "Local") {
+			say("Times in %s were read as UK time. For another time zone, put its offset in the heading, like UTC+8.", name)
+		}
+		switch f := r.formats[i]; {
+		case f.order == written.MonthFirst && f.proof != "" && !f.borrowed:
+			say("Dates in %s were read month first, because of “%s”.", name, short(f.proof))
+		case f.borrowed:
+			say("Dates in %s were read %s, like “%s” in another column. Check that this is right.", name, orderWords[f.order], short(f.proof))
+		case f.order == written.Open && f.ambiguous:
+			say("Dates in %s could have the day or the month first. They were read day first.", name)
+		case f.note != "":
+			say("Amounts in %s were read with the period in “%s”.", name, f.note)
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(r.alternatives)) {
+		var names []string
+		for _, i := range r.alternatives[key] {
+			names = append(names, t.columnName(i))
+		}
+		say("Settle has used %s where it is filled in, and otherwise %s.", names[0], strings.Join(names[1:], " or "))
+	}
+	if len(unread) > 0 {
+		say("Columns not read: %s.", strings.Join(unread, ", "))
+	}
+	return all
+}
+
+var orderWords = map[written.DayOrder]string{written.DayFirst: DatesDayFirst, written.MonthFirst: DatesMonthFirst}
+
+// describeLines names lines in one sentence for each reason. what is what happened to them, such as "left out".
+func describeLines(lines []LeftOut, what string) (all []Remark) {
+	const most = 20
+	var reasons []string
+	byReason := map[string][]LeftOut{}
+	for _, l := range lines {
+		if byReason[l.Why] == nil && len(reasons) >= most {
+			l.Why = "other reasons"
+		}
+		if byReason[l.Why] == nil {
+			reasons = append(reasons, l.Why)
+		}
+		byReason[l.Why] = append(byReason[l.Why], l)
+	}
+	for _, why := range reasons {
+		var names []string
+		for i, l := range byReason[why] {
+			if i == most {
+				names = append(names, thousands(len(byReason[why])-most)+" more")
+				break
+			}
+			names = append(names, fmt.Sprintf("%d (“%s”)", l.Line, short(l.Text)))
+		}
+		text := fmt.Sprintf("Line %s was %s: %s.", names[0], what, why)
+		if last := len(names) - 1; last > 0 {
+			text = fmt.Sprintf("Lines %s and %s were %s: %s.", strings.Join(names[:last], ", "), names[last], what, why)
+		}
+		all = append(all, Remark{Text: text})
+	}
+	return all
+}

@@ -1,0 +1,197 @@
+package intake
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace/written"
+)
+
+const (
+	endedPhrases = `withdrawn|withdrew|withdrawal|withdraw|cancell?ed|declined|rejected|refused|rescinded|revoked|resigned|` +
+		`(dropped|drop|pulled) out|not (coming|joining|proceeding|travelling|arriving|starting)|no show|did not (arrive|travel)|` +
+		`no longer (coming|joining|available|required|needed|volunteering|hosting|interested)|unsuccessful|` +
+		`duplicate|deleted|removed|archived|inactive|retired|delisted|do not (use|import)`
+	doubtfulPhrases = `on hold|hold|deferred|postponed|delayed|paused|suspended|failed|closed|left|leaver|dna|wd|void|` +
+		`let|occupied|unavailable|not available|not active|out of (use|service)|maintenance|refurbishment|sold|on leave`
+)
+
+var (
+	ended         = regexp.MustCompile(`^((offer|candidate|applicant|application|booking|visa|room|host|has|\d+) )*(` + endedPhrases + `)\b`)
+	endedAnywhere = regexp.MustCompile(`\b(` + endedPhrases + `)\b`)
+	doubtful      = regexp.MustCompile(`\b(` + doubtfulPhrases + `)\b`)
+	reversalWords = wordSet("reinstated rebooked rebooking reapplied reapplying appeal appealing now but then flight pickup accommodation")
+	statusWords   = wordSet("status stage outcome progress state decision")
+	// rowWords may be beside a status word if it is about the whole row, unlike "Flight status".
+	rowWords    = wordSet("application recruitment offer pipeline onboarding overall arrival listing let letting step")
+	activeWords = wordSet("active coming proceeding joining live")
+)
+
+// statusRole is what a column can say about whether its row still applies.
+type statusRole uint8
+
+const (
+	noStatus     statusRole = iota
+	remarkStatus            // notes and unread columns
+	nameStatus              // "Tayo Oni (withdrawn)"
+	rowStatus               // "Status"
+	endedFlag               // "Withdrawn?"
+	activeFlag              // "Still coming?"
+)
+
+func statusRoleOf(heading, field string, ofPeople bool) statusRole {
+	words := slices.DeleteFunc(foldedWords(unbracketed(heading)), func(w string) bool {
+		return fillers[w] || rowWords[w] || w == "still" || w == "date" || w == "y" || w == "n" ||
+			!ofPeople && (w == "room" || w == "booking" || w == "property")
+	})
+	switch said := strings.Join(words, " "); {
+	case kindOfKey[field] == isPerson:
+		return nameStatus
+	case field == "note" || field == "description":
+		return remarkStatus
+	case field != "" || said == ReasonColumn:
+		return noStatus
+	case statusWords[said] || said == "availability" || said == "available":
+		return rowStatus
+	case said != "" && ended.FindString(said) == said:
+		return endedFlag
+	case activeWords[said]:
+		return activeFlag
+	}
+	return remarkStatus
+}
+
+// A screener decides which rows a list itself has marked as no longer wanted.
+type screener struct {
+	t       *Table
+	read    *Reading
+	roles   []statusRole
+	names   []int // the columns that say who or what a row is
+	section string
+	next    int // of t.LeftOut
+}
+
+func newScreener(t *Table, read *Reading) *screener {
+	s := &screener{t: t, read: read}
+	for _, c := range read.Columns {
+		s.roles = append(s.roles, statusRoleOf(c.Heading, c.Field, read.Mapping.has(landingDate)))
+	}
+	for _, keys := range []string{"name given_name family_name volunteer volunteer:given volunteer:family step", "ref", "title"} {
+		for key := range strings.FieldsSeq(keys) {
+			s.names = append(s.names, read.Mapping.columnsOf(key)...)
+		}
+		if len(s.names) > 0 {
+			break
+		}
+	}
+	return s
+}
+
+// name returns what to call a row in a message.
+func (s *screener) name(r *Row) string {
+	var parts []string
+	for _, i := range s.names {
+		parts = append(parts, r.Cells[i])
+	}
+	if name := strings.TrimSpace(strings.Join(parts, " ")); name != "" {
+		return name
+	}
+	_, first := (&line{cells: r.Cells}).filled()
+	return first
+}
+
+// screen returns how a row is marked, if it is, and whether to leave it out. Rows must be given in order. A doubtful
+// row is imported: a filter also hides rows, and somebody who is wrongly left out has no bed.
+func (s *screener) screen(r *Row) (mark string, leaveOut bool) {
+	mark, certain := s.markOf(r)
+	answer := s.read.all[AskMarked]
+	return mark, mark != "" && answer != MarkedImport && (certain || answer == MarkedSkip)
+}
+
+func (s *screener) markOf(r *Row) (mark string, certain bool) {
+	for ; s.next < len(s.t.LeftOut) && s.t.LeftOut[s.next].Line < r.Line; s.next++ {
+		if l := s.t.LeftOut[s.next]; l.Why == whyOneCell {
+			s.section = short(l.Text)
+		}
+	}
+	switch {
+	case s.crossedOut(r):
+		return "crossed out", true
+	case r.hidden:
+		mark = "hidden in the spreadsheet"
+	case mentionsEnd(s.section):
+		mark = "listed under “" + s.section + "”"
+	}
+	for i, role := range s.roles {
+		if role == noStatus || r.Cells[i] == "" || r.strikeOf(i) == whollyStruck {
+			continue
+		}
+		if marked, certain := s.status(role, r.Cells[i]); marked {
+			if mark = fmt.Sprintf("marked “%s” in %s", short(r.Cells[i]), s.t.columnName(i)); certain {
+				return mark, true
+			}
+		}
+	}
+	return mark, false
+}
+
+func (s *screener) status(role statusRole, cell string) (marked, certain bool) {
+	if role == remarkStatus {
+		return mentionsEnd(cell), false
+	}
+	if role == nameStatus {
+		_, remark := cutRemark(cell)
+		if remark == "" {
+			return mentionsEnd(cell), false
+		}
+		cell = remark
+	}
+	said := written.Fold(clip(cell, maxHeading))
+	switch yes, answered := written.YesNo(cell); {
+	case role == endedFlag && (answered || looksLikeData(cell)):
+		return yes || !answered, true
+	case role == activeFlag && answered:
+		return !yes, said != ""
+	case role == rowStatus && (said == "no" || said == "n"):
+		return true, false
+	}
+	// Dates of a room are in the list because it is let or closed.
+	marked = mentionsEnd(cell) || doubtful.MatchString(said) && said != "to let" && !s.read.Mapping.has("to") && !s.read.Mapping.has("to:last")
+	return marked, marked && ended.MatchString(said) && !strings.Contains(cell, "?") && !hasWord(strings.Fields(said), reversalWords)
+}
+
+// endedWords has a word of each of endedPhrases, to spare most cells the pattern.
+var endedWords = wordSet(written.Fold(endedPhrases) + " cancelled canceled")
+
+func mentionsEnd(cell string) bool {
+	said := written.Fold(clip(cell, maxHeading))
+	for w := range strings.FieldsSeq(said) {
+		if endedWords[w] {
+			return endedAnywhere.MatchString(said)
+		}
+	}
+	return false
+}
+
+// crossedOut reports whether a row's name, or most of the row, is struck through.
+func (s *screener) crossedOut(r *Row) bool {
+	if r.struck == nil {
+		return false
+	}
+	struck, filled, struckNames, names := 0, 0, 0, 0
+	for i, cell := range r.Cells {
+		if cell == "" {
+			continue
+		}
+		n := 0
+		if r.strikeOf(i) == whollyStruck {
+			n = 1
+		}
+		if struck, filled = struck+n, filled+1; slices.Contains(s.names, i) {
+			struckNames, names = struckNames+n, names+1
+		}
+	}
+	return names > 0 && struckNames == names || (names == 0 || struckNames > 0) && struck*2 > filled
+}

@@ -1,0 +1,139 @@
+package intake_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"html"
+	"io"
+	"runtime"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace/intake"
+)
+
+// rawBook packs the XML of one sheet as a strict workbook. Style 1 is struck through, and style 2 has the number format.
+func rawBook(t testing.TB, sheet, format string) []byte {
+	var b bytes.Buffer
+	z := zip.NewWriter(&b)
+	for name, content := range map[string]string{
+		"xl/workbook.xml": `<x:workbook xmlns:x="http://purl.oclc.org/ooxml/spreadsheetml/main"><x:sheets>` +
+			`<x:sheet name='List' sheetId="1" rel:id="a"/></x:sheets></x:workbook>`,
+		"xl/_rels/workbook.xml.rels": `<Relationships><Relationship Id="a" Target="/xl/list.xml"/></Relationships>`,
+		"xl/list.xml":                `<?xml version="1.0"?><worksheet>` + sheet + `</worksheet>`,
+		"xl/sharedStrings.xml":       "<sst><si><t>" + strings.Repeat("a", 30_000) + "</t></si></sst>",
+		"xl/styles.xml": `<styleSheet><numFmts><numFmt numFmtId="164" formatCode="` + html.EscapeString(format) + `"/></numFmts>` +
+			`<fonts><font><strike val="0"/></font><font><strike/></font></fonts><cellStyleXfs><xf fontId="1"/></cellStyleXfs>` +
+			`<cellXfs><xf/><xf fontId="1"/><xf numFmtId="164"/></cellXfs></styleSheet>`,
+	} {
+		w, err := z.Create(name)
+		expect.NoError(t, err)
+		_, err = io.WriteString(w, content)
+		expect.NoError(t, err)
+	}
+	expect.NoError(t, z.Close())
+	return b.Bytes()
+}
+
+// rawRow writes texts as cells. ~ strikes one through, and XML stays as it is.
+func rawRow(cells ...string) string {
+	for i, c := range cells {
+		if !strings.HasPrefix(c, "<c") {
+			cells[i] = fmt.Sprintf(`<c t="inlineStr" s="%d"><is><t>%s</t></is></c>`, strings.Count(c, "~"), strings.TrimPrefix(c, "~"))
+		}
+	}
+	return "<row>" + strings.Join(cells, "") + "</row>"
+}
+
+func TestEachCellHasItsOwnFormat(t *testing.T) {
+	for _, c := range [][3]string{
+		{`"£"#,##0.00" pcm"`, "1390", "1390 pcm"},
+		{`[$£-809]0\ \p\w;[Red]\-0`, "90.5", "90.5 pw"},
+		{`0"/month"`, "390", "390/month"},
+		{`General" weeks"`, "6", "6 weeks"},
+		{`[>=200]0" pcm";0" pw"`, "90", "90 pw"},
+		{`_-"£"* #,##0.00_-;\-0;"-"??;@`, "90.5", "90.50"},
+		{`[$€-2]\ 0`, "90", "€ 90"},
+		{`00\:00`, "605", "06:05"},
+		{`0.00`, "20.3", "20.30"},
+		{`hhmm"hrs"`, "0.25", "06:00"},
+		{`hh:mm" UTC"`, "0.25", "06:00 UTC"},
+		{`[h]:mm`, "1.25", "06:00 +1"},
+		{`[$-409]h:mm\ AM/PM`, "0.75", "18:00"},
+		{`hh:mm`, "2035", "2035"},
+		{`[$-F800]dddd\,\ mmmm\ dd`, "46436", "2027-02-18"},
+		{`mmm\-yy`, "46419", "(1) February 2027"},
+		{`00000\ 000000`, "7700900123", "07700 900123"},
+		{`# ?/?`, "1.5", "1.5"},
+	} {
+		sheet := rawRow("Name", "Notes") + strings.Repeat(rawRow("Mina", "<c><v>7</v></c>"), 250) + rawRow("Tayo", `<c s="2"><v>`+c[1]+"</v></c>")
+		table, err := intake.Read("list", rawBook(t, sheet, c[0]), "")
+		expect.NoError(t, err)
+		expect.Equal(t, []string{table.Rows[0].Cells[1], table.Rows[250].Cells[1]}, []string{"7", c[2]}, c[0])
+	}
+}
+
+func TestWhatAWorkbookShowsOfARow(t *testing.T) {
+	const mina, day = "Mina+Rao 2027-02-18 12:00", "18/02/2027"
+	o := newOffice(t)
+	for name, c := range map[string]struct{ rows, marked, want, says string }{
+		"crossed out":         {rawRow("~Mina Rao", "~"+day), "", "", "left out: crossed out"},
+		"only the name":       {rawRow("~Mina Rao", day), "", "", "left out: crossed out"},
+		"wanted all the same": {rawRow("~Mina Rao", "~"+day), intake.MarkedImport, mina, "crossed out"},
+		"only the date":       {rawRow("Mina Rao", "~"+day), "", "", "is crossed out. Enter the new value"},
+		"an old date in the cell": {
+			rawRow("Mina Rao", `<c t="inlineStr"><is><r><rPr><strike/></rPr><t>14/01/2027</t></r><r><t> `+day+`</t></r></is></c>`), "", mina, "Crossed-out text",
+		},
+		"the same by the cell's font": {
+			rawRow("Mina Rao", `<c s="1" t="inlineStr"><is><r><t>14/01/2027</t></r><r><rPr/><t> `+day+`</t></r></is></c>`), "", mina, "Crossed-out text",
+		},
+		"hidden":            {`<row hidden="true"` + rawRow("Mina Rao", day)[4:], "", mina, "hidden in the spreadsheet"},
+		"hidden, unwanted":  {`<row ht="0"` + rawRow("Mina Rao", day)[4:], intake.MarkedSkip, "", "left out: hidden"},
+		"a hidden column":   {`<cols><col min="2" max="2" hidden="1"/></cols>` + rawRow("Mina Rao", day), "", mina, "column is hidden"},
+		"a strict date":     {rawRow("Mina Rao", `<c t="d"><v>2027-02-18T11:59:59.9999</v></c>`), "", mina, ""},
+		"escapes":           {rawRow("&#77;i<!-- <t> -->na_x0020_<![CDATA[Rao]]>", day), "", mina, ""},
+		"merged":            {rawRow("~Tayo Oni", day) + rawRow("Mina Rao") + `<x:mergeCell ref="B2:B1048576" />`, "", mina, ""},
+		"empty formulas":    {rawRow("Mina Rao", day) + strings.Repeat(rawRow(`<c t="str"><f>A1</f><v> </v></c>`), 120_000), "", mina, ""},
+		"formulas giving 0": {rawRow("Mina Rao", day) + strings.Repeat(rawRow("<c><f>A1</f><v>0</v></c>", `<c t="e"><f>A1</f><v>#N/A</v></c>`), 3), "", mina, "give 0 or an error: 3"},
+		"never calculated":  {rawRow("<c><f>Other!A1</f></c>", "<c><f>Other!B1</f><v/></c>"), "", "", "have not been calculated"},
+		"cut short":         {rawRow("Mina Rao", day) + "<row><c>", "", "", "damaged"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o.answers.All = map[string]string{intake.AskMarked: c.marked}
+			got, said := o.outcome(t, "arrivals", rawBook(t, rawRow("Name", "Arrival date")+c.rows, ""))
+			expect.Equal(t, strings.Join(got, ", "), c.want, said)
+			expect.Contains(t, said, c.says)
+		})
+	}
+}
+
+// TestLimitsApplyWhileReading counts all that is allocated, which is more than the peak.
+func TestLimitsApplyWhileReading(t *testing.T) {
+	rows := func(n int, cells ...string) []byte { return rawBook(t, strings.Repeat(rawRow(cells...), n), "") }
+	for name, c := range map[string]struct {
+		data []byte
+		says string
+	}{
+		"spaces in the last column": {rows(10_000, "a", `<c r="XFD1" t="str"><v> </v></c>`), "<nil>"},
+		"values in the last column": {rows(10_000, `<c r="XFD1"><v>1</v></c>`), "200 columns"},
+		"a wide and empty table":    {rows(60_000, `<c r="GR1"><v>1</v></c>`), "too large"},
+		"one text many times":       {rows(20_000, `<c t="s"><v>0</v></c>`), "too large"},
+		"one wide line":             {[]byte(strings.Repeat("a,", 4<<20)), "200 columns"},
+		"lines after a stray mark":  {[]byte("a,b\n\"" + strings.Repeat("a\n", 4<<20)), "100,000 rows"},
+	} {
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		_, err := intake.ReadList("list", c.data, "", intake.ArrivalColumns)
+		runtime.ReadMemStats(&after)
+		expect.Contains(t, fmt.Sprint(err), c.says, name)
+		expect.AtMost(t, (after.TotalAlloc-before.TotalAlloc)>>20, 250, name)
+	}
+}
+
+// FuzzSheet reaches the XML and number formats, which a zip's checksum hides from FuzzReadWorkbook.
+func FuzzSheet(f *testing.F) {
+	f.Add(rawRow("Name", "~Landing")+rawRow("<![CDATA[a]]>&amp;", `<c r="C2" s="2"><v>46436.5</v></c>`)+`<mergeCell ref="A1:A2"/>`, `[>1]dd"x";[$£-1]0.0\ `)
+	f.Fuzz(func(t *testing.T, sheet, format string) { fuzzRead(t, rawBook(t, sheet, format)) })
+}

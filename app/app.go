@@ -170,10 +170,11 @@ func (a *App) renew(ctx context.Context) error {
 
 // opened is the data that the window needs at start.
 type opened struct {
-	me       marketplace.Me
-	settings map[string]string
-	joining  *replication.Joining // nil for a member
-	demo     bool
+	me        marketplace.Me
+	settings  map[string]string
+	joining   *replication.Joining // nil for a member
+	demo      bool
+	reference *assets.Reference
 }
 
 func (a *App) begin(ctx context.Context) (opened, error) {
@@ -188,6 +189,9 @@ func (a *App) begin(ctx context.Context) (opened, error) {
 		}
 	}
 	start := opened{me: me, settings: settings}
+	if start.reference, err = a.store.Reference(ctx); err != nil {
+		return opened{}, err
+	}
 	if start.demo, err = setup.IsDemo(ctx, a.store, me); err != nil {
 		return opened{}, err
 	}
@@ -234,7 +238,7 @@ func (a *App) enter(start opened) {
 	}
 	a.shellWork = a.work.Child()
 	a.shell = ui.New(ui.Options{
-		Window: a.window, Store: a.store, Finder: a.store, Work: a.shellWork, Me: start.me, Reference: a.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
+		Window: a.window, Store: a.store, Finder: a.store, Work: a.shellWork, Me: start.me, Reference: start.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
 		Dress: a.setTheme, Invitation: func(path string) error { return invitation(path, start.me.System) },
 		LeaveDemo: leaveDemo,
 	}, route)

@@ -1,6 +1,7 @@
 package assets
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -38,17 +39,27 @@ func (a AreaRent) Estimated() bool { return a.LHAWeekPence > 0 }
 // AreaGuess is the rental area that an outcode usually belongs to. Area boundaries cross outcodes, so it is only a
 // suggestion.
 type AreaGuess struct {
-	Area  string
-	Basis string // council, name, nearest (see outcode_area.csv) or distance
-	Check bool   // a coordinator should confirm it
+	Area   string
+	Basis  string // see outcode_area.csv and the Basis constants
+	Check  bool   // somebody should check the full address
+	Second string // another area that the outcode probably reaches into
 }
 
-// Areas returns the names of the rental areas, sorted.
+// Values of [AreaGuess.Basis] that callers tell apart.
+const (
+	BasisBorder    = "border"      // part of the outcode is in Wales or Scotland
+	BasisCorrected = "coordinator" // set by a coordinator
+)
+
+// needsCheck lists each basis that a table may give, and whether it leaves a doubt.
+var needsCheck = map[string]bool{"postcodes": false, "split": true, BasisBorder: true, "council": false, "name": false, "nearest": true}
+
+// Areas returns the names of the rental areas, sorted, including any that a coordinator added.
 func (r *Reference) Areas() []string {
-	var names []string
-	for _, a := range r.rents {
-		if len(names) == 0 || names[len(names)-1] != a.Area {
-			names = append(names, a.Area)
+	names := slices.Clone(r.areas)
+	for _, name := range r.local.CapAreas {
+		if i, listed := slices.BinarySearch(names, name); !listed {
+			names = slices.Insert(names, i, name)
 		}
 	}
 	return names
@@ -69,30 +80,43 @@ func (r *Reference) AreaRent(area string, day time.Time) (AreaRent, bool) {
 	return AreaRent{}, false
 }
 
-// guessWithin is how far, in km, the nearest district of a known area may be
-// for AreaOf to suggest it.
-const guessWithin = 12
+// MappedArea returns the rental area of an outcode or postcode: a coordinator's correction, or else the table's.
+func (r *Reference) MappedArea(postcode string) (AreaGuess, bool) {
+	outcode, _ := Outcode(postcode)
+	if area := r.local.Outcodes[outcode]; area != "" {
+		return AreaGuess{Area: area, Basis: BasisCorrected}, true
+	}
+	guess, ok := r.guesses[outcode]
+	return guess, ok
+}
 
-// AreaOf suggests the rental area of an outcode or postcode: from the table,
-// or else the area of the nearest district in the table within 12 km, marked
-// for a check.
+// CorrectedOutcodes returns the outcodes whose area a coordinator has set, sorted.
+func (r *Reference) CorrectedOutcodes() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(r.local.Outcodes)), func(code string) bool { return r.local.Outcodes[code] == "" })
+}
+
+// AreaOf suggests the rental area for a room. It is [Reference.MappedArea], except near Surrey while the cap lacks that
+// area: then a nearby area stands in, marked for a check.
 func (r *Reference) AreaOf(outcode string) (AreaGuess, bool) {
-	c, ok := r.outcode(outcode)
-	if !ok {
-		code, _ := Outcode(outcode)
-		g, ok := r.guesses[code]
-		return g, ok
-	}
-	if g, ok := r.guesses[c.Outcode]; ok {
-		return g, true
-	}
-	best, nearest := AreaGuess{}, float64(guessWithin)
-	for _, o := range r.guessed {
-		if d := kilometres(c.Lat, c.Lon, o.Lat, o.Lon); d < nearest {
-			best, nearest = AreaGuess{Area: r.guesses[o.Outcode].Area, Basis: "distance", Check: true}, d
+	guess, ok := r.MappedArea(outcode)
+	if ok && len(r.local.CapAreas) > 0 && !slices.Contains(r.local.CapAreas, guess.Area) {
+		if area, near := r.nearestSurreyArea(outcode); near {
+			return AreaGuess{Area: area, Basis: "distance", Check: true}, true
 		}
 	}
-	return best, best.Area != ""
+	return guess, ok
+}
+
+// otherNations are the postcode areas of Wales, Scotland, Northern Ireland and the Crown dependencies.
+var otherNations = strings.Fields("CF LD LL NP SA AB DD DG EH FK G HS IV KA KW KY ML PA PH TD ZE BT GY IM JE")
+
+// OutsideEngland reports whether no part of a postcode's district is in England.
+func (r *Reference) OutsideEngland(postcode string) bool {
+	outcode, _ := Outcode(postcode)
+	_, english := r.guesses[outcode]
+	_, exists := r.outcodeAt[outcode]
+	letters := postcodeArea(outcode)
+	return !english && (slices.Contains(otherNations, letters) || exists && (letters == "CH" || letters == "SY"))
 }
 
 // kilometres returns the distance of two near positions on a sphere of 6,371 km, taking the ground between them as
@@ -140,8 +164,10 @@ func (r *Reference) readRents(t *table, _ bool) {
 	})
 	r.areaRents = make(map[string][]AreaRent)
 	for _, a := range r.rents {
-		r.areaRents[written.Fold(a.Area)] = append(r.areaRents[written.Fold(a.Area)], a)
+		folded := written.Fold(a.Area)
+		r.areaRents[folded], r.areas = append(r.areaRents[folded], a), append(r.areas, a.Area)
 	}
+	r.areas = slices.Compact(r.areas)
 }
 
 // checkEstimate reports figures that contradict each other by more than a
@@ -172,7 +198,7 @@ func (r row) checkEstimate(a AreaRent) {
 	}
 }
 
-// readGuesses fills guesses and guessed. If the built-in table is used with another system's rents, it keeps only their
+// readGuesses fills guesses. If the built-in table is used with another system's rents, it keeps only their
 // areas.
 func (r *Reference) readGuesses(t *table, custom bool) {
 	r.guesses = make(map[string]AreaGuess, len(t.rows))
@@ -183,8 +209,9 @@ func (r *Reference) readGuesses(t *table, custom bool) {
 			x.bad("outcode", "%q is not an outcode; write the first half of a postcode, as GU2", clip(outcode))
 			continue
 		}
-		if basis != "" && basis != "council" && basis != "name" && basis != "nearest" {
-			x.bad("basis", "%q is not known; write council, name or nearest", clip(basis))
+		check, known := needsCheck[basis]
+		if basis != "" && !known {
+			x.bad("basis", "%q is not known; write postcodes, split, border, council, name or nearest", clip(basis))
 			continue
 		}
 		if !x.unique("outcode", outcode, seen) {
@@ -198,9 +225,6 @@ func (r *Reference) readGuesses(t *table, custom bool) {
 			}
 			continue
 		}
-		r.guesses[outcode] = AreaGuess{Area: rents[0].Area, Basis: basis, Check: basis == "nearest"}
-		if i, ok := r.outcodeAt[outcode]; ok {
-			r.guessed = append(r.guessed, r.outcodes[i])
-		}
+		r.guesses[outcode] = AreaGuess{Area: rents[0].Area, Basis: basis, Check: check, Second: x.optional("second_area")}
 	}
 }

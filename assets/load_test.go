@@ -66,7 +66,7 @@ func TestLoadReplacesWhatTheFolderBringsAndKeepsTheRest(t *testing.T) {
 	if g, ok := r.AreaOf("GU2"); ok {
 		t.Errorf("GU2 is guessed to lie in %s, which has no rent", g.Area)
 	}
-	if len(r.Organisations()) != 21 || len(r.Languages()) != 107 {
+	if len(r.Organisations()) != 277 || len(r.Languages()) != 107 {
 		t.Error("what the folder lacks is not built in")
 	}
 }
@@ -197,8 +197,8 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 			"rental_areas.csv, line 2, column estimated_average_week_pence: is 12000, but lha_week_pence times factor is 11000; correct one of them.",
 		},
 		{
-			"an area without a rent", folder("outcode_area.csv", "outcode,area,basis\nLS1,Leeds,name\n"),
-			"outcode_area.csv, line 2, column area: \"Leeds\" has no rent in rental_areas.csv; add it there or correct the name.",
+			"an area without a rent", folder("outcode_area.csv", "outcode,area,basis\nLS1,Atlantis,name\n"),
+			"outcode_area.csv, line 2, column area: \"Atlantis\" has no rent in rental_areas.csv; add it there or correct the name.",
 		},
 		{
 			"too large", folder("sites.csv", siteHead+strings.Repeat("x", 16<<20)),

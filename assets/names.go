@@ -13,7 +13,7 @@ func (r *Reference) OrganisationName(code string) string {
 
 // SiteName returns the name of a site, or the code if it is unknown.
 func (r *Reference) SiteName(code string) string {
-	found, _ := r.Site(code)
+	found, _ := r.Workplace(code)
 	return cmp.Or(found.Name, code)
 }
 

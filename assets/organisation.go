@@ -21,6 +21,8 @@ type Organisation struct {
 	Successors []Successor // who followed it; empty while open
 	Postcode   string      // of its headquarters; may be empty
 	Source     string
+	Board      string   // code of its integrated care board; empty for a board
+	OtherNames []string // short and former names
 }
 
 // Successor is an organisation that took over from another.
@@ -93,7 +95,8 @@ func (r *Reference) readOrganisations(t *table, _ bool) {
 		o := Organisation{
 			Code: x.code("code"), Name: x.text("name"), Type: x.text("type"),
 			From: x.date("valid_from"), Until: x.date("valid_to"),
-			Postcode: x.optionalPostcode("hq_postcode"), Source: x.text("source"),
+			Postcode: x.optionalPostcode("hq_postcode"), Source: x.text("source"), Board: x.optionalCode("icb"),
+			OtherNames: strings.FieldsFunc(x.optional("other_names"), func(c rune) bool { return c == ';' }),
 		}
 		o.Successors = x.successors("successors")
 		if !o.From.IsZero() && !o.Until.IsZero() && o.Until.Before(o.From) {

@@ -32,7 +32,7 @@ const maxPlaces = 20
 // FindPlace returns the places that a text may mean, best first, at most 20.
 // Case, accents and punctuation do not matter. It understands a site's code or
 // name, an outcode, an airport's code or name, a town, the beginnings of their
-// words in any order, and a full postcode: the site that has it, if any, and
+// words in any order, and a full postcode: the sites that have it, and
 // then its outcode. Of places of one name, the nearest to the system's own
 // sites comes first. A Place's Code finds that Place first.
 func (r *Reference) FindPlace(q string) []Place {
@@ -48,11 +48,11 @@ func (r *Reference) PlaceNamed(q string) (found []Place, clear bool) {
 		return found, true
 	}
 	said := placeWords(foldBounded(q))
-	if found, clear = r.places.find(said, false); found != nil || len(q) > maxQuery {
-		return found, clear
+	if found, clear = r.places().find(said, false); found != nil || len(q) > maxQuery {
+		return found, clear && withoutGenericWords(said) != ""
 	}
 	// "The Royal Surrey hospital site", "Heathrow airport": drop the generic words.
-	if found, clear = r.places.find(withoutGenericWords(said), false); found != nil {
+	if found, clear = r.places().find(withoutGenericWords(said), false); found != nil {
 		return found, clear
 	}
 	// "Farnham Road Hospital, GU2 7LX": the postcode says it all.
@@ -68,7 +68,7 @@ func (r *Reference) PlaceNamed(q string) (found []Place, clear bool) {
 	}
 	// "Ashford, Kent": no table says what lies in which county, so people choose.
 	if name, _, more := strings.Cut(q, ","); more {
-		return r.places.find(placeWords(foldBounded(name)), true)
+		return r.places().find(placeWords(foldBounded(name)), true)
 	}
 	return nil, false
 }
@@ -104,7 +104,7 @@ func (r *Reference) placesOfPostcode(q string) []Place {
 		postcode = out
 	}
 	var found []Place
-	if s, ok := r.SiteByPostcode(postcode); ok {
+	for _, s := range r.SitesAt(postcode) {
 		found = append(found, sitePlace(s))
 	}
 	if c, ok := r.outcode(postcode); ok {

@@ -2,7 +2,6 @@ package assets
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"sort"
 	"strings"
@@ -13,14 +12,14 @@ import (
 // Bounds of one search: how many words of the query count, and how many places
 // are looked at for a word that very many begin with.
 const (
-	maxQueryWords = 8
+	maxQueryWords = 16
 	maxCandidates = 4000
 )
 
 // Distances in kilometres. A place within near of a site is local to the system. Two places within beside of each other
 // count as equivalent.
 const (
-	near   = 30
+	near   = 20
 	beside = 15
 )
 
@@ -69,7 +68,7 @@ func newPlaceIndex(r *Reference) placeIndex {
 	for i := range x.places {
 		p := &x.places[i]
 		p.code = written.Fold(p.Code)
-		p.km = r.fromSites(p.Place)
+		p.km = r.fromSites(p.Lat, p.Lon)
 		if p.alias == "" {
 			p.alias = p.name
 		}
@@ -82,15 +81,6 @@ func newPlaceIndex(r *Reference) placeIndex {
 	})
 	x.words = slices.Compact(x.words)
 	return x
-}
-
-// fromSites returns how far a place is from the nearest of the system's sites.
-func (r *Reference) fromSites(p Place) float64 {
-	least := math.Inf(1)
-	for _, s := range r.sites {
-		least = min(least, kilometres(p.Lat, p.Lon, s.Lat, s.Lon))
-	}
-	return least
 }
 
 // add indexes the words of a folded text.
@@ -146,7 +136,8 @@ func (x *placeIndex) find(query string, saysWhere bool) (found []Place, clear bo
 		}
 		a, b := &x.places[hits[0].place], &x.places[h.place]
 		asWell := hits[0].rank != byCode && alike[h.rank] <= alike[hits[0].rank] && kilometres(a.Lat, a.Lon, b.Lat, b.Lon) > beside
-		clear = clear && !(asWell && (saysWhere || a.km > near || b.km <= near))
+		ownSiteWins := a.km == 0 && b.km > 0 && b.Kind == PlaceSite
+		clear = clear && !(asWell && (saysWhere || a.km > near || b.km <= near && !ownSiteWins))
 	}
 	return found, clear
 }
@@ -224,7 +215,7 @@ func compareEqualRank(a, b *namedPlace) int {
 	if d := cmp.Compare(kindOrder[a.Kind], kindOrder[b.Kind]); d != 0 {
 		return d
 	}
-	if (a.km <= near) != (b.km <= near) {
+	if (a.km <= near) != (b.km <= near) || (a.km == 0) != (b.km == 0) {
 		return cmp.Compare(a.km, b.km)
 	}
 	if d := cmp.Compare(a.km, b.km); d != 0 && a.Kind == PlaceTown {

@@ -31,19 +31,21 @@ type Reference struct {
 	outcodes      []OutcodeCentre
 	rents         []AreaRent           // by area, then by date
 	guesses       map[string]AreaGuess // by outcode
-	guessed       []OutcodeCentre      // those of guesses whose centre is known
+	areas         []string             // sorted
 	rules         []Rule
 	groups        []StaffGroup
 	languages     []Language
 
 	organisationAt map[string]int
 	siteAt         map[string]int
-	siteByPostcode map[string]int
 	outcodeAt      map[string]int
 	areaRents      map[string][]AreaRent // by folded area name
 	languageAt     map[string]int
 	staffWords     []staffWord
-	places         placeIndex
+
+	local    Local // see With
+	ownSites func() []Site
+	places   func() *placeIndex
 }
 
 var builtin = sync.OnceValues(func() (*Reference, error) {
@@ -55,11 +57,11 @@ var builtin = sync.OnceValues(func() (*Reference, error) {
 })
 
 // Builtin returns the reference data that the product carries. It is read
-// once; every call returns the same Reference.
+// once; every call returns the same Reference. Surrey counts as local in it, as
+// programs have always found; [Reference.With] gives another system its view.
 func Builtin() (*Reference, error) { return builtin() }
 
 // customFolder holds files that replace built-in ones, by the name in use here.
-// Tests try the checks of the tables with it.
 type customFolder struct {
 	dir   fs.FS
 	names map[string]string
@@ -109,7 +111,8 @@ func load(files fs.FS, custom *customFolder) (*Reference, error) {
 	if err := p.err(); err != nil {
 		return nil, err
 	}
-	r.places = newPlaceIndex(r)
+	r.local.Organisations = r.SystemOf(SurreyBoard)
+	r.indexOnDemand()
 	return r, nil
 }
 

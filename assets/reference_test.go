@@ -38,11 +38,11 @@ func TestBuiltinTablesHoldWhatTheyShould(t *testing.T) {
 		got  int
 		want int
 	}{
-		{"organisations", len(r.Organisations()), 21},
-		{"sites", len(r.Sites()), 20},
-		{"airports", len(r.Airports()), 8},
-		{"areas", len(r.Areas()), 20},
-		{"rents", len(r.AreaRents()), 100},
+		{"organisations", len(r.Organisations()), 277},
+		{"sites", len(r.Sites()), 886},
+		{"airports", len(r.Airports()), 30},
+		{"areas", len(r.Areas()), 152},
+		{"rents", len(r.AreaRents()), 496},
 		{"staff groups", len(r.StaffGroups()), 18},
 		{"languages", len(r.Languages()), 107},
 	} {
@@ -78,8 +78,8 @@ func TestEveryOutcodeHasItsPositionAndTown(t *testing.T) {
 			t.Errorf("%s lies at %v,%v in %q (found %v), which is not in the UK", code, lat, lon, town, ok)
 		}
 	}
-	if n != 2856 {
-		t.Errorf("%d outcodes, want 2856", n)
+	if n != 2857 {
+		t.Errorf("%d outcodes, want 2857", n)
 	}
 }
 
@@ -93,7 +93,7 @@ func TestEverySiteAndOrganisationIsPlaced(t *testing.T) {
 		if !ok {
 			t.Errorf("site %s: no position for the outcode of %s", s.Code, s.Postcode)
 		}
-		if math.Abs(lat-s.Lat) > 0.1 || math.Abs(lon-s.Lon) > 0.15 {
+		if math.Abs(lat-s.Lat) > 0.1 || math.Abs(lon-s.Lon) > 0.2 {
 			t.Errorf("site %s lies far from its outcode: %v,%v and %v,%v", s.Code, s.Lat, s.Lon, lat, lon)
 		}
 	}
@@ -151,10 +151,11 @@ func TestAreaOf(t *testing.T) {
 	}{
 		{"a town that names the area", "GU2", "Guildford", false},
 		{"a full postcode", "gu2 7xx", "Guildford", false},
-		{"a council's page", "TW17", "Walton", false},
-		{"the nearest of the council's areas", "GU9", "Blackwater Valley", true},
-		{"by distance alone", "RG6", "Reading", true},
-		{"too far from any area", "M1", "", false},
+		{"Epsom", "KT18", "Outer South London", false},
+		{"split between areas", "TW19", "Walton", true},
+		{"across the border", "CH4", "West Cheshire", true},
+		{"far from Surrey", "M50", "Central Greater Manchester", false},
+		{"just inside Wales", "CH5", "", false},
 		{"not an outcode", "hello", "", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {

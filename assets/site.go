@@ -39,18 +39,43 @@ func (r *Reference) Site(code string) (Site, bool) {
 	return r.sites[i], true
 }
 
-// SiteByPostcode returns the site with the postcode, with or without its
-// space; the first in the file where several share it.
+// Workplace returns where an arrival works. The code is a site's, or an outcode if only the postcode is known.
+func (r *Reference) Workplace(code string) (Site, bool) {
+	if site, ok := r.Site(code); ok {
+		return site, true
+	}
+	if i, ok := r.outcodeAt[code]; ok {
+		c := r.outcodes[i]
+		return Site{Code: code, Name: code + " (" + c.Town + ")", Lat: c.Lat, Lon: c.Lon}, true
+	}
+	return Site{}, false
+}
+
+// SiteByPostcode returns the first of [Reference.SitesAt].
 func (r *Reference) SiteByPostcode(postcode string) (Site, bool) {
-	p, ok := NormalisePostcode(postcode)
-	if !ok {
-		return Site{}, false
+	if sites := r.SitesAt(postcode); len(sites) > 0 {
+		return sites[0], true
 	}
-	i, ok := r.siteByPostcode[p]
+	return Site{}, false
+}
+
+// SitesAt returns the sites with a postcode, written with or without its space. The system's own come first.
+func (r *Reference) SitesAt(postcode string) []Site {
+	postcode, ok := NormalisePostcode(postcode)
 	if !ok {
-		return Site{}, false
+		return nil
 	}
-	return r.sites[i], true
+	var own, others []Site
+	for i := range r.sites {
+		switch s := &r.sites[i]; {
+		case s.Postcode != postcode:
+		case r.InSystem(s.Operator):
+			own = append(own, *s)
+		default:
+			others = append(others, *s)
+		}
+	}
+	return append(own, others...)
 }
 
 // SitesOf returns the sites that the organisation runs.
@@ -79,10 +104,9 @@ func (r *Reference) Airport(code string) (Airport, bool) {
 	return Airport{}, false
 }
 
-// readSites fills sites, siteAt and siteByPostcode.
+// readSites fills sites and siteAt.
 func (r *Reference) readSites(t *table, _ bool) {
 	r.siteAt = make(map[string]int, len(t.rows))
-	r.siteByPostcode = make(map[string]int, len(t.rows))
 	for _, x := range t.rows {
 		s := Site{
 			Code: x.code("code"), Name: x.text("name"), Operator: x.optionalCode("operator"),
@@ -92,11 +116,7 @@ func (r *Reference) readSites(t *table, _ bool) {
 		if !x.unique("code", s.Code, r.siteAt) {
 			continue
 		}
-		i := len(r.sites)
-		r.siteAt[s.Code] = i
-		if _, taken := r.siteByPostcode[s.Postcode]; !taken {
-			r.siteByPostcode[s.Postcode] = i
-		}
+		r.siteAt[s.Code] = len(r.sites)
 		r.sites = append(r.sites, s)
 	}
 }

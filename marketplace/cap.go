@@ -107,9 +107,9 @@ func (s Services) For(in Included) (sum Pence) {
 func (s Services) Note(today Date) string {
 	bare := RuleText(today, "average_bare")
 	if s == (Services{}) {
-		return bare + " This version of the cap adds nothing for them, so cap and savings are too low for rents that include them. A coordinator mends both by setting the cap again."
+		return bare + " This version of the cap adds nothing for them, so it is too low for rents that include them. A coordinator can fix this by saving the cap again."
 	}
-	return fmt.Sprintf("%s Where a rent includes them, the weekly average is raised by %s for bills, and by %s for breakfast or %s for meals: in the cap, the meter and the savings.",
+	return fmt.Sprintf("%s Where a rent includes them, the weekly average is raised by %s for bills, and by %s for breakfast or %s for meals. This applies to the cap and to reported savings.",
 		bare, s.Bills, s.Breakfast, s.Meals)
 }
 
@@ -206,7 +206,7 @@ func (s *System) CapFor(area string, on Date) (*Cap, Pence, CapArea, error) {
 	}
 	limit, a, ok := policy.Limit(area)
 	if !ok {
-		return nil, 0, CapArea{}, Errorf(Refused, "The cap policy has no figure for the rental area %q. Choose another area, or ask your coordinator to add it.", clip(area)).On("area")
+		return nil, 0, CapArea{}, Errorf(Refused, "There is no rent cap for the rental area %q. Check the name, or ask your coordinator to add the area to the cap.", clip(area)).On("area")
 	}
 	return policy, limit, a, nil
 }

@@ -149,6 +149,9 @@ func (s *System) knownOrg(code string) error {
 	if _, ok := s.Orgs[code]; ok {
 		return nil
 	}
+	if ref, err := assets.Builtin(); err == nil && ref.OrganisationName(code) != code {
+		return Errorf(NotFound, "%s (%s) is not in this system. Ask your coordinator to add it as an employer.", ref.OrganisationName(code), code).On("org")
+	}
 	return Errorf(NotFound, "There is no organisation with the code %q in this system. Check the code, or ask your coordinator to record it.", clip(code)).On("org")
 }
 

@@ -53,17 +53,19 @@ var roomRefusals = refusals{
 		s.World = markettest.NewWorldWith(s.t, markettest.Options{Founding: func(f *m.Founding) { f.Cap.From += 30 }})
 		s.no(s.Founder, c).do(s.Founder, s.capOf(90)).again()
 	},
-	"has no figure": func(s *refusal) {
+	"is no rent cap": func(s *refusal) {
 		s.no(s.host, s.listing(func(f *m.RoomFacts) { f.Area = "Dover" })).do(s.Founder, s.capOf(90, m.CapArea{Area: "Dover", Average: 13000})).again()
 	},
 	"at £117.71 or less": func(s *refusal) {
 		s.no(s.host, m.PriceRoom{Room: s.room, Week: 20000}).may(s.host, m.PriceRoom{Room: s.room, Week: 11771})
 	},
-	"Set the rent again": func(s *refusal) {
-		c := s.capOf(100)
-		c.Areas[0].Average = 10000
-		s.do(s.Founder, c).no(s.host, s.changing(func(f *m.RoomFacts) { f.Area = "Crawley and Reigate" }))
-		s.do(s.host, m.PriceRoom{Room: s.room, Week: 10000}).again()
+	"restore the missing areas": func(s *refusal) {
+		whole := s.capOf(90, m.CapArea{Area: "Dover", Average: 13000})
+		whole.Areas[0].Average = 10000 // the rent is now too high for the area that the room leaves
+		cut := whole
+		cut.Areas = cut.Areas[1:]
+		s.do(s.Founder, cut).no(s.host, s.changing(func(f *m.RoomFacts) { f.Area = "Dover" }))
+		s.do(s.Founder, whole).again()
 	},
 	"Pause it first": func(s *refusal) {
 		s.no(s.host, s.changing(func(f *m.RoomFacts) { f.Guards = 0 })).do(s.host, m.MoveRoom{Room: s.room, To: m.RoomPaused}).again()

@@ -284,7 +284,14 @@ func orderPrice(sys *System, r *Room, area string, priced, change []Draft, today
 		return append(priced, change...), nil
 	}
 	if outcome, _ := underCap(sys, r.Cap, area, r.Week, today); r.Week > 0 && outcome != Applied {
-		return nil, Errorf(Refused, "The rent was set under an earlier cap, which does not allow it in %s. Set the rent again first, within the present cap of the area that the room leaves.", clip(area)).On("area")
+		// The fold checks a move against the cap that the room was priced under, which may lack the new area. So set a
+		// rent that suits both areas under the new cap first.
+		policy, _ := sys.CapByRef(p.Cap)
+		limit, _, ok := policy.Limit(r.Facts.Area)
+		if !ok {
+			return nil, Errorf(Refused, "The rent cap no longer includes %s, so this room cannot be moved. Ask your coordinator to restore the missing areas.", clip(r.Facts.Area)).On("area")
+		}
+		change = slices.Insert(change, 0, Draft{Subject: r.ID, Fact: &RoomPriced{Week: min(r.Week, limit), Cap: p.Cap}})
 	}
 	return append(change, priced...), nil
 }

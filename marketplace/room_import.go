@@ -15,6 +15,8 @@ type ImportRoom struct {
 	Week        Pence
 	Room        ID      // the matched record; zero looks up the import key, or else creates one
 	Unavailable []Range // more nights to block; nights held for a guest are skipped
+	// AreaSuggested says that the list names no area. An existing room then keeps its own, unless its outcode changes.
+	AreaSuggested bool
 }
 
 // Title returns the title from the list, or else a generated one.
@@ -87,6 +89,9 @@ func (c ImportRoom) update(v View, id ID) ([]Draft, error) {
 func (c ImportRoom) over(old *RoomFacts) RoomFacts {
 	f := old.clone()
 	f.Outcode, f.Cell, f.Area = c.Facts.Outcode, c.Facts.Cell, c.Facts.Area
+	if c.AreaSuggested && f.Outcode == old.Outcode {
+		f.Area = old.Area
+	}
 	f.Bed, f.Bathroom = cmp.Or(c.Facts.Bed, f.Bed), cmp.Or(c.Facts.Bathroom, f.Bathroom)
 	f.Guests, f.MinNights, f.MaxNights = c.Facts.Guests, c.Facts.MinNights, c.Facts.MaxNights
 	f.Features = f.Features&^c.Known | c.Facts.Features&c.Known

@@ -112,7 +112,7 @@ func TestListRoomIsRefused(t *testing.T) {
 		{"no title", host, func(c *marketplace.ListRoom) { c.Words.Title = " " }, marketplace.Invalid, "The title is missing."},
 		{"no outcode", host, func(c *marketplace.ListRoom) { c.Facts.Outcode = "" }, marketplace.Invalid, "first half of the postcode"},
 		{"no area", host, func(c *marketplace.ListRoom) { c.Facts.Area = "" }, marketplace.Invalid, "Choose the rental area"},
-		{"an area without a cap", host, func(c *marketplace.ListRoom) { c.Facts.Area = "Atlantis" }, marketplace.Refused, "has no figure for the rental area \"Atlantis\""},
+		{"an area without a cap", host, func(c *marketplace.ListRoom) { c.Facts.Area = "Atlantis" }, marketplace.Refused, "is no rent cap for the rental area \"Atlantis\""},
 		{"least nights above the most", host, func(c *marketplace.ListRoom) { c.Facts.MinNights, c.Facts.MaxNights = 9, 3 }, marketplace.Invalid, "more than the greatest"},
 		{"no home", host, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{} }, marketplace.Refused, "Add your home first."},
 		{"somebody else's home", host, func(c *marketplace.ListRoom) { c.Facts.Home = theirs }, marketplace.NotAllowed, "belongs to somebody else"},

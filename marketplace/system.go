@@ -243,6 +243,9 @@ const (
 	OrgSubICB
 	OrgCommunity
 	OrgUniversity
+	OrgPractice
+	OrgCareHome
+	OrgHospice
 )
 
 // CapSet is a version of the cap policy: a percentage of the estimated average weekly rent of a shared room, for each

@@ -68,7 +68,7 @@ press Tab
 type_text 'Ada Osei'
 press Tab Return
 type_text 'Royal Surrey'
-press Return Tab Tab Tab Tab Tab Down
+press Return Tab Tab Tab Tab Tab Tab Down
 bottom
 press_green 'send the form'
 press Return # the button that opens Settle has the keyboard

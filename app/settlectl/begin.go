@@ -1,12 +1,15 @@
 package main
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 
 	"settle.example/settle/app/setup"
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -14,7 +17,9 @@ import (
 // foundCmd founds a system.
 type foundCmd struct {
 	System         string            `required:"" placeholder:"NAME" help:"What the system is called."`
-	Org            organisation      `required:"" placeholder:"TRUST" help:"Your organisation, by name or ODS code."`
+	Org            string            `required:"" placeholder:"TRUST" help:"Your trust or integrated care board, by name or ODS code."`
+	Board          string            `placeholder:"BOARD" help:"Your integrated care board, by name or ODS code. Default: your trust's board."`
+	Postcode       string            `help:"For an organisation that is not in the list: its postcode. Give its name in --org, and also --board."`
 	Person         string            `required:"" placeholder:"NAME" help:"Your name, as colleagues know you."`
 	Roles          marketplace.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, with commas between: coordinator, registrar, lead, host, volunteer, guardian."`
 	Rehearsal      bool              `help:"Found a rehearsal: marked as such everywhere, and its time can be set with --now."`
@@ -31,19 +36,17 @@ func (c *foundCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	ref, err := e.reference()
+	ref, err := assets.Builtin()
 	if err != nil {
 		return err
 	}
-	passphrase, err := firstLine(c.PassphraseFile)
+	founding, err := c.founding(ref)
 	if err != nil {
 		return err
 	}
 	var s *sqlite.Store
 	if err := e.unlocking(func(o sqlite.Options) (err error) {
-		s, err = setup.Found(e.ctx, dir, ref, setup.Founding{
-			System: c.System, Person: c.Person, Org: string(c.Org), Roles: c.Roles, Rehearsal: c.Rehearsal, Recovery: c.Recovery, Passphrase: passphrase,
-		}, o)
+		s, err = setup.Found(e.ctx, dir, ref, founding, o)
 		return err
 	}); err != nil {
 		return err
@@ -68,7 +71,28 @@ func (c *foundCmd) Run(e *env) error {
 		Recovery  string `json:"recovery_file"`
 	}{me.System, me.Person.String(), me.Device.String(), me.Rehearsal, recovery}, func(p *paper) {
 		p.f("Founded %s for %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
+		p.f("It includes the trusts of %s.\n", ref.OrganisationName(ref.BoardOf(cmp.Or(founding.Board, me.Org))))
 	})
+}
+
+func (c *foundCmd) founding(ref *assets.Reference) (f setup.Founding, err error) {
+	f = setup.Founding{System: c.System, Person: c.Person, Roles: c.Roles, Rehearsal: c.Rehearsal, Recovery: c.Recovery}
+	if c.Postcode != "" {
+		f.OrgName, f.Postcode = c.Org, c.Postcode
+	} else if org, err := organisationIn(ref, c.Org); err == nil {
+		f.Org = string(org)
+	} else {
+		return f, usageError{fmt.Errorf("--org: %w. If yours is not listed, add --postcode and --board", err)}
+	}
+	if f.Board = c.Board; c.Board != "" && ref.BoardOf(c.Board) == "" {
+		board, err := organisationIn(ref, c.Board+" ICB")
+		if err != nil {
+			return f, usageError{fmt.Errorf("--board: %w", err)}
+		}
+		f.Board = string(board)
+	}
+	f.Passphrase, err = firstLine(c.PassphraseFile)
+	return f, err
 }
 
 // demoCmd founds the demo system.
@@ -76,7 +100,7 @@ type demoCmd struct{}
 
 // Run founds it in the data folder, or in a new one where none was named, and shares it with two more computers.
 func (c *demoCmd) Run(e *env) error {
-	ref, err := e.reference()
+	ref, err := assets.Builtin()
 	if err != nil {
 		return err
 	}

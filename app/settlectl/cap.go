@@ -1,17 +1,16 @@
 package main
 
 import (
-	"fmt"
-
-	"settle.example/settle/app/setup"
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // capCmd shows or sets the rent cap.
 type capCmd struct {
-	Show capShowCmd `cmd:"" default:"1" help:"Show the cap in force, area by area, and where it comes from."`
-	Set  capSetCmd  `cmd:"" help:"Set the cap from a day on: a share of each area's estimated average."`
+	Show capShowCmd `cmd:"" default:"1" help:"Show the current cap for each area, local areas first."`
+	Set  capSetCmd  `cmd:"" help:"Change the percentage or the average rents. The built-in averages use rents up to September 2023 and are probably low."`
 }
 
 // capShowCmd shows the cap in force.
@@ -44,70 +43,51 @@ type capAreaOut struct {
 
 // Run shows it.
 func (c *capShowCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		policies, err := s.CapPolicies(e.ctx)
+	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+		policy, err := e.capInForce(s)
 		if err != nil {
 			return err
 		}
-		for i := range policies {
-			if policies[i].Now {
-				return e.answerCap(&policies[i])
+		return e.answer(capOutOf(policy), func(p *paper) {
+			p.f("%d per cent of the average rent, from %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
+				rents.CautionFor(&policy.Cap), policy.Services.Note(marketplace.DateOf(e.time())))
+			var cells [][]string
+			areas, _ := ref.AreasLocalFirst(sortedKeys(policy.Areas))
+			for _, area := range areas {
+				a := capAreaOf(policy, area)
+				cells = append(cells, []string{
+					a.Area, a.CapWeek.String(), a.AvgWeek.String(), orNothing(a.Percentile), orNothing(a.Sample), a.Effective, a.WithBills.String(),
+				})
 			}
-		}
-		return marketplace.Errorf(marketplace.NotFound, "No cap is in force. A coordinator sets one with settlectl cap set.")
+			table(p, "AREA|CAP A WEEK|AVERAGE|PERCENTILE|SAMPLE|RATE FROM|CAP WITH BILLS", cells)
+		})
 	})
 }
 
-func (e *env) answerCap(c *marketplace.CapPolicy) error {
+func (e *env) capInForce(s *sqlite.Store) (*marketplace.CapPolicy, error) {
+	policies, err := s.CapPolicies(e.ctx)
+	if err != nil {
+		return nil, err
+	}
+	for i := range policies {
+		if policies[i].Now {
+			return &policies[i], nil
+		}
+	}
+	return nil, marketplace.Errorf(marketplace.NotFound, "There is no rent cap yet. A coordinator can set one with settlectl cap set.")
+}
+
+func capOutOf(c *marketplace.CapPolicy) capOut {
 	out := capOut{Percent: c.Percent, From: c.From.String(), Source: c.Source, Over: c.Over, Areas: []capAreaOut{}}
 	out.Bills, out.Breakfast, out.Meals = c.Services.Bills, c.Services.Breakfast, c.Services.Meals
-	today := marketplace.DateOf(e.time())
 	for _, area := range sortedKeys(c.Areas) {
-		limit, a, _ := c.Limit(area)
-		withBills, _ := c.LimitWith(area, marketplace.IncludesBills)
-		out.Areas = append(out.Areas, capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String(), a.Origin(), withBills})
+		out.Areas = append(out.Areas, capAreaOf(c, area))
 	}
-	return e.answer(out, func(p *paper) {
-		p.f("%d per cent of the estimated average, from %s.\n%s %s\n%s\n\n", c.Percent, c.From.Long(), line(c.Source), c.Age(today), c.Services.Note(today))
-		var cells [][]string
-		for _, a := range out.Areas {
-			cells = append(cells, []string{a.Area, a.CapWeek.String(), a.AvgWeek.String(), fmt.Sprint(a.Percentile), fmt.Sprint(a.Sample), a.Effective, a.WithBills.String()})
-		}
-		table(p, "AREA|CAP A WEEK|AVERAGE|PERCENTILE|SAMPLE|RATE FROM|CAP WITH BILLS", cells)
-	})
+	return out
 }
 
-// capSetCmd sets the cap.
-type capSetCmd struct {
-	Percent int              `required:"" help:"Share of each area's estimated average rent, from 1 to 100."`
-	From    marketplace.Date `placeholder:"DATE" help:"From this day on; today when left out."`
-}
-
-// Run sets it, with the averages of the reference data in force on that day.
-func (c *capSetCmd) Run(e *env) error {
-	ref, err := e.reference()
-	if err != nil {
-		return err
-	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		if c.From.IsZero() {
-			c.From = marketplace.DateOf(e.time())
-		}
-		policy := setup.FirstCap(ref, c.From)
-		policy.Percent = c.Percent
-		receipt, err := e.do(s, policy)
-		if err != nil {
-			return err
-		}
-		policies, err := s.CapPolicies(e.ctx)
-		if err != nil {
-			return err
-		}
-		for i := range policies {
-			if policies[i].Ref == receipt.Refs[0] {
-				return e.answerCap(&policies[i])
-			}
-		}
-		return nil
-	})
+func capAreaOf(c *marketplace.CapPolicy, area string) capAreaOut {
+	limit, a, _ := c.Limit(area)
+	withBills, _ := c.LimitWith(area, marketplace.IncludesBills)
+	return capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String(), a.Origin(), withBills}
 }

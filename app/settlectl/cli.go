@@ -20,7 +20,7 @@ type cli struct {
 	Now     time.Time        `placeholder:"INSTANT" help:"Take this for the present time, such as 2027-01-05T09:00:00Z; in a rehearsal system only."`
 	Version kong.VersionFlag `help:"Say which version this is."`
 
-	Found   foundCmd   `cmd:"" group:"begin" help:"Found a system in the data folder; you become its first member."`
+	Found   foundCmd   `cmd:"" group:"begin" help:"Set up a new system for your trust or board, with you as its first member."`
 	Demo    demoCmd    `cmd:"" group:"begin" help:"Found a demo system of invented people that has lived for a year."`
 	Join    joinCmd    `cmd:"" group:"begin" help:"Take part in a system that others founded, by an invitation."`
 	Restore restoreCmd `cmd:"" group:"begin" help:"Bring a backup back, as a new device of the same person."`
@@ -72,6 +72,10 @@ type cli struct {
 	Revoke        revokeCmd        `cmd:"" group:"answer" help:"End a computer's part: it was lost, or its person has left."`
 	Recover       recoverCmd       `cmd:"" group:"answer" help:"Make yourself a registrar by the recovery file, when no registrar is left."`
 	Organisations organisationsCmd `cmd:"" group:"answer" help:"List the organisations of the system."`
+	Employer      employerCmd      `cmd:"" group:"answer" help:"Add an employer to the system."`
+	Workplaces    workplacesCmd    `cmd:"" group:"answer" help:"List hospitals and other workplaces, local ones first."`
+	Workplace     workplaceCmd     `cmd:"" group:"answer" help:"Add or correct a workplace."`
+	Area          areaCmd          `cmd:"" group:"answer" help:"Show, correct or check the rental area for a postcode."`
 	Retention     retentionCmd     `cmd:"" group:"answer" help:"Show or set how long an organisation keeps the details of its arrivals."`
 
 	Node  nodeCmd  `cmd:"" group:"connect" help:"Keep this computer connected with the others until it is told to end."`
@@ -175,7 +179,10 @@ func (e *env) call(args []string) int {
 		}
 		e.dir = kong.ExpandPath(*c.Data)
 	}
-	return e.fail(parsed.Run(e))
+	if err = e.resolveOrganisations(parsed); err == nil {
+		err = parsed.Run(e)
+	}
+	return e.fail(errors.Join(err, e.closeStore()))
 }
 
 // usage returns a mistake in how settlectl was called.

@@ -23,6 +23,8 @@ type env struct {
 	now      time.Time // zero is the clock's
 	dir      string
 	model    *kong.Application
+	store    *sqlite.Store // while it is open
+	openErr  error
 }
 
 // Exit codes of settlectl.
@@ -96,26 +98,49 @@ func (e *env) time() time.Time {
 
 // with opens the system in the data folder for f.
 func (e *env) with(f func(s *sqlite.Store, me marketplace.Me) error) error {
+	if err := e.openStore(); err != nil {
+		return err
+	}
+	if warning := e.store.Misplaced(); warning != "" {
+		e.say("%s", warning)
+	}
+	me, err := e.store.Me(e.ctx)
+	if err == nil {
+		e.mark(me)
+		err = f(e.store, me)
+	}
+	return errors.Join(err, e.closeStore())
+}
+
+func (e *env) withReference(f func(*sqlite.Store, marketplace.Me, *assets.Reference) error) error {
+	ref, err := e.reference()
+	if err != nil {
+		return err
+	}
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error { return f(s, me, ref) })
+}
+
+// openStore opens the store once, so that a command which looks up a name first asks for the passphrase only once.
+func (e *env) openStore() error {
+	if e.store != nil || e.openErr != nil {
+		return e.openErr
+	}
 	dir, err := e.folder()
 	if err != nil {
 		return err
 	}
-	var s *sqlite.Store
-	if err := e.unlocking(func(o sqlite.Options) (err error) {
-		s, err = setup.Open(e.ctx, dir, o)
+	e.openErr = e.unlocking(func(o sqlite.Options) (err error) {
+		e.store, err = setup.Open(e.ctx, dir, o)
 		return err
-	}); err != nil {
-		return err
+	})
+	return e.openErr
+}
+
+func (e *env) closeStore() (err error) {
+	if e.store != nil {
+		err, e.store = e.store.Close(), nil
 	}
-	if warning := s.Misplaced(); warning != "" {
-		e.say("%s", warning)
-	}
-	me, err := s.Me(e.ctx)
-	if err == nil {
-		e.mark(me)
-		err = f(s, me)
-	}
-	return errors.Join(err, s.Close())
+	return err
 }
 
 // mark prints the rehearsal notice.
@@ -125,5 +150,10 @@ func (e *env) mark(me marketplace.Me) {
 	}
 }
 
-// reference returns the places, organisations and rents that come with Settle.
-func (e *env) reference() (*assets.Reference, error) { return assets.Builtin() }
+// reference returns the places, organisations and rents, with this system's additions and corrections.
+func (e *env) reference() (*assets.Reference, error) {
+	if e.openStore() != nil {
+		return assets.Builtin() // so that wrong usage is reported first; with then reports the store's error
+	}
+	return e.store.Reference(e.ctx)
+}

@@ -88,7 +88,7 @@ func (c *importFlags) run(e *env, columns []intake.Column, plan func(*sqlite.Sto
 		return err
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		answers := intake.Answers{Org: me.Org, Today: e.time(), All: c.All, Columns: c.Column}
+		answers := intake.Answers{Org: me.Org, Today: e.time(), Reference: ref, All: c.All, Columns: c.Column}
 		p, err := plan(s, t, answers, ref)
 		if marketplace.CodeOf(err) == marketplace.Invalid {
 			return c.explainRefusal(e, t, columns, answers, err)

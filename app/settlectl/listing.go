@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
 )
@@ -14,6 +15,7 @@ type listingCmd struct {
 	Address   listingAddressCmd   `cmd:"" help:"Give the address of your home anew: you have moved, or a lost computer took it along."`
 	Add       listingAddCmd       `cmd:"" help:"List a room in your home."`
 	Price     listingPriceCmd     `cmd:"" help:"Set the rent of a room, under the cap."`
+	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
 	Declare   listingDeclareCmd   `cmd:"" help:"Say which home a room is in, that those who must agree do, and new safety dates."`
 	Block     listingBlockCmd     `cmd:"" help:"Block nights of a room's calendar."`
 	Open      listingOpenCmd      `cmd:"" help:"Open blocked nights again."`
@@ -61,7 +63,7 @@ type listingAddCmd struct {
 	Outcode     string               `required:"" placeholder:"OUTCODE" help:"First half of the postcode, such as GU2; of a whole one only that is kept."`
 	Rent        marketplace.Pence    `placeholder:"AMOUNT" help:"Rent a week: £115, or 11500 in pence; a draft when left out."`
 	Includes    string               `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. Bills and meals raise the cap."`
-	Area        string               `help:"Rental area; that of the outcode when left out."`
+	Area        string               `help:"Rental area. Default: the area for the postcode. A coordinator checks any other."`
 	Home        string               `placeholder:"HOME" help:"Id of your home; the only one when left out."`
 	Description string               `help:"What people should know."`
 	Rules       string               `help:"House rules."`
@@ -112,14 +114,15 @@ func (c *listingAddCmd) facts(e *env) (marketplace.RoomFacts, error) {
 	outcode, _, _ := written.Postcode(c.Outcode)
 	lat, lon, ok := ref.OutcodePosition(outcode)
 	if !ok {
-		return marketplace.RoomFacts{}, marketplace.Errorf(marketplace.Invalid, "It is not known where %q lies. Give the first half of a postcode, such as GU2.", line(clip(c.Outcode)))
+		return marketplace.RoomFacts{}, marketplace.Errorf(marketplace.Invalid, "Settle cannot find the postcode %q. Check it, and enter its first part, like LS9.", line(clip(c.Outcode)))
 	}
-	if c.Area == "" {
-		guess, _ := ref.AreaOf(c.Outcode)
-		c.Area = guess.Area
+	area, warning, err := region.AreaFor(ref, outcode, c.Area)
+	if err != nil {
+		return marketplace.RoomFacts{}, err
 	}
+	e.warn(warning)
 	f := marketplace.RoomFacts{
-		Outcode: outcode, Area: c.Area, Features: c.Features, MinNights: c.MinNights, MaxNights: c.MaxNights,
+		Outcode: outcode, Area: area, Features: c.Features, MinNights: c.MinNights, MaxNights: c.MaxNights,
 		Cell: marketplace.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))},
 	}
 	f.Bed, f.Bathroom = enumByName(c.Bed, marketplace.BedSofa), enumByName(c.Bathroom, marketplace.BathroomPrivate)

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/alecthomas/kong"
+
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
@@ -37,18 +39,46 @@ func (e *env) placeNamed(typed string) (assets.Place, error) {
 	return assets.Place{}, marketplace.Errorf(marketplace.NotFound, "%q may be one of several places. Write the one you mean, or its code: %s.", line(clip(typed)), strings.Join(names, "; "))
 }
 
-// organisation returns the code of an organisation that is given by its code or by what people call it; empty for an
-// empty text. Codes that are in no list are taken as they are: an organisation may be recorded later, or elsewhere.
+// resolveOrganisations turns the names in flags into codes. It runs after parsing, because only the store knows the
+// employers that a coordinator has added.
+func (e *env) resolveOrganisations(parsed *kong.Context) error {
+	for _, flag := range parsed.Flags() {
+		typed, _ := flag.Target.Interface().(organisation)
+		if typed == "" {
+			continue
+		}
+		ref, err := e.reference()
+		if err != nil {
+			return err
+		}
+		code, err := organisationIn(ref, string(typed))
+		if err != nil {
+			return usageError{fmt.Errorf("--%s: %w", flag.Name, err)}
+		}
+		flag.Target.SetString(string(code))
+	}
+	return nil
+}
+
 func (e *env) organisation(typed string) (organisation, error) {
 	ref, err := e.reference()
 	if err != nil {
 		return "", err
 	}
+	return organisationIn(ref, typed)
+}
+
+// organisationIn returns the code of an organisation that is given by its code or by what people call it; empty for an
+// empty text. Codes that are in no list are taken as they are: an organisation may be recorded later, or elsewhere.
+func organisationIn(ref *assets.Reference, typed string) (organisation, error) {
 	code := strings.ToUpper(strings.TrimSpace(typed))
-	if _, known := ref.Organisation(code); known || isCode(typed) || code == "" {
+	if _, known := ref.Organisation(code); known || len(code) <= 3 {
 		return organisation(code), nil
 	}
 	if code, ok := intake.RoomsBy(ref).Trust(typed); ok {
+		return organisation(code), nil
+	}
+	if isCode(typed) {
 		return organisation(code), nil
 	}
 	names := map[string]string{}
@@ -57,7 +87,10 @@ func (e *env) organisation(typed string) (organisation, error) {
 			names[o.Name] = o.Code
 		}
 	}
-	nearest := written.Closest(typed, slices.Sorted(maps.Keys(names)), 3)
+	nearest := slices.DeleteFunc(slices.Sorted(maps.Keys(names)), func(name string) bool { return !written.Holds(written.Fold(name), typed) })
+	if nearest = nearest[:min(len(nearest), 8)]; len(nearest) == 0 {
+		nearest = written.Closest(typed, slices.Sorted(maps.Keys(names)), 3)
+	}
 	if len(nearest) == 0 {
 		return "", fmt.Errorf("%q names no organisation in the list. Write its ODS code, such as RA2", line(clip(typed)))
 	}

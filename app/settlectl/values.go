@@ -25,7 +25,6 @@ func (e *env) mappers() []kong.Option {
 		mapped(marketplace.ParseBookingState),
 		mapped(e.instant),
 		mapped(parsePence),
-		mapped(e.organisation),
 		mapped(parseBy),
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -49,6 +50,8 @@ func commandLine(c marketplace.Command) string {
 	switch c := c.(type) {
 	case marketplace.RequestBooking:
 		return requestLine(c)
+	case rents.Shortfall:
+		return words("cap set --all-areas", flag("from", c.From))
 	case marketplace.CallHosts:
 		return placeLine(c)
 	case marketplace.ProposeChange:

@@ -1,12 +1,16 @@
 package setup
 
 import (
+	"cmp"
 	"context"
-	"math"
+	"errors"
+	"slices"
 	"time"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -19,70 +23,76 @@ type Founding struct {
 	Rehearsal bool
 	// Recovery is where the recovery file is written; beside the data when empty. Passphrase, where set, encrypts it.
 	Recovery, Passphrase string
+
+	Board string // code of the integrated care board; empty is the organisation's own
+	// OrgName and Postcode describe an organisation that is not in the reference data. Org may then be empty.
+	OrgName, Postcode string
 }
 
-// Found founds a system in dir with the organisations and rents of the reference data.
+// Found founds a system in dir with the organisations of its board, and a cap for every rental area.
 func Found(ctx context.Context, dir string, ref *assets.Reference, f Founding, o sqlite.Options) (*sqlite.Store, error) {
 	now := time.Now
 	if o.Now != nil {
 		now = o.Now
 	}
-	return sqlite.Found(ctx, dir, sqlite.Founding{
-		System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: f.Rehearsal,
-		Orgs: Organisations(ref), Cap: FirstCap(ref, marketplace.DateOf(now())),
+	own, err := f.employer(ref)
+	if err != nil {
+		return nil, err
+	}
+	orgs, err := f.organisations(ref, own.Record)
+	if err != nil {
+		return nil, err
+	}
+	s, err := sqlite.Found(ctx, dir, sqlite.Founding{
+		System: f.System, Person: f.Person, Org: own.Record.Code, Roles: f.Roles, Rehearsal: f.Rehearsal,
+		Orgs: orgs, Cap: FirstCap(ref, marketplace.DateOf(now())),
 		Recovery: f.Recovery, Passphrase: f.Passphrase,
 	}, o)
+	if err != nil || own.Workplace == nil {
+		return s, err
+	}
+	if _, err := s.Do(context.WithoutCancel(ctx), own.Workplace); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
 }
 
-// Organisations returns the reference data's organisations as they are recorded in a new system.
-func Organisations(ref *assets.Reference) []marketplace.RecordOrganisation {
-	out := []marketplace.RecordOrganisation{}
-	for _, o := range ref.Organisations() {
-		r := marketplace.RecordOrganisation{Code: o.Code, Name: o.Name, Type: orgType(o.Type), ValidFrom: day(o.From), ValidTo: day(o.Until)}
-		for _, s := range o.Successors {
-			r.Successors = append(r.Successors, s.Code)
-		}
-		out = append(out, r)
+// employer returns the founder's own organisation.
+func (f Founding) employer(ref *assets.Reference) (region.AddEmployer, error) {
+	if f.OrgName != "" {
+		return region.NewEmployer(ref, region.Employer{Name: f.OrgName, Code: f.Org, Postcode: f.Postcode})
 	}
-	return out
+	listed, ok := ref.Organisation(f.Org)
+	if !ok {
+		return region.AddEmployer{}, marketplace.Errorf(marketplace.Invalid,
+			"There is no organisation with the code %.20s in the list. Check the code, or give your organisation’s name, postcode and board.", f.Org).On("org")
+	}
+	return region.AddEmployer{Record: region.Records(listed)[0]}, nil
+}
+
+// organisations returns those of the board, together with the founder's own.
+func (f Founding) organisations(ref *assets.Reference, own marketplace.RecordOrganisation) ([]marketplace.RecordOrganisation, error) {
+	listed := ref.SystemOf(ref.BoardOf(cmp.Or(f.Board, own.Code)))
+	if len(listed) == 0 {
+		return nil, marketplace.Errorf(marketplace.Invalid, "Choose the integrated care board for %s.", own.Name).On("board")
+	}
+	isOwn := func(o assets.Organisation) bool { return o.Code == own.Code }
+	// Scripts that name a neighbouring trust and no board have always got Surrey's organisations.
+	if surrey := ref.SystemOf(assets.SurreyBoard); f.Board == "" && slices.ContainsFunc(surrey, isOwn) {
+		listed = append(listed, surrey...)
+	}
+	if slices.ContainsFunc(listed, isOwn) {
+		return region.Records(listed...), nil
+	}
+	return append(region.Records(listed...), own), nil
+}
+
+// Organisations returns the organisations that a new system in Surrey records, such as the demo.
+func Organisations(ref *assets.Reference) []marketplace.RecordOrganisation {
+	return region.Records(ref.SystemOf(assets.SurreyBoard)...)
 }
 
 // FirstCap returns the cap policy that a system begins with, from the averages in force on a day.
 func FirstCap(ref *assets.Reference, on marketplace.Date) marketplace.SetCap {
-	c := marketplace.SetCap{
-		Percent: int(marketplace.RuleOn("cap_percent", on).Number), From: on, Services: marketplace.PublishedServices(on),
-		Source: "Local Housing Allowance, shared accommodation rate (Valuation Office Agency and DWP), times median over 30th percentile of the 2020 list of rents: an estimate. Open Government Licence v3.0.",
-	}
-	for _, area := range ref.Areas() {
-		a, ok := ref.AreaRent(area, on.Time())
-		if !ok {
-			continue
-		}
-		c.Areas = append(c.Areas, marketplace.CapArea{
-			Area: a.Area, Average: marketplace.Pence(a.AverageWeekPence), Base: marketplace.Pence(a.LHAWeekPence), Percentile: a.Percentile,
-			Sample: a.SampleSize, Effective: day(a.From), Factor: int(math.Round(a.Factor * 10000)),
-		})
-	}
-	return c
-}
-
-func day(t time.Time) marketplace.Date {
-	if t.IsZero() {
-		return 0
-	}
-	return marketplace.NewDate(t.Year(), t.Month(), t.Day())
-}
-
-func orgType(s string) marketplace.OrgType {
-	switch {
-	case s == "ICB":
-		return marketplace.OrgICB
-	case s == "SICBL":
-		return marketplace.OrgSubICB
-	case s == "Community provider", s == "Community":
-		return marketplace.OrgCommunity
-	case s == "University":
-		return marketplace.OrgUniversity
-	}
-	return marketplace.OrgTrust
+	return rents.FirstCap(ref, on)
 }

@@ -26,8 +26,8 @@ func TestAFoundedSystemHasTheReferenceDatasOrganisationsAndCap(t *testing.T) {
 	}
 	defer s.Close()
 	orgs, err := s.Organisations(ctx)
-	if err != nil || len(orgs) != len(ref.Organisations()) {
-		t.Fatalf("%d organisations, %v; want %d", len(orgs), err, len(ref.Organisations()))
+	if err != nil || len(orgs) != len(ref.SystemOf(assets.SurreyBoard)) {
+		t.Fatalf("%d organisations, %v; want %d", len(orgs), err, len(ref.SystemOf(assets.SurreyBoard)))
 	}
 	caps, err := s.CapPolicies(ctx)
 	if err != nil || len(caps) != 1 {

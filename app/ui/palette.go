@@ -101,8 +101,8 @@ var navKeywords = map[Page]string{
 	PageArrivals: "cohort nurses flights people coming",
 	PageWelcome:  "buddy pickup volunteer offer meet",
 	PageNights:   "report export figures numbers statistics",
-	PagePeople:   "members organisations trusts roles users invite",
-	PageCap:      "policy rent price area average",
+	PagePeople:   "members organisations employers workplaces hospitals trusts roles users invite",
+	PageCap:      "policy rent price area average postcode rates",
 	PageSettings: "settings backup theme dark light data verify about",
 }
 

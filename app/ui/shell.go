@@ -52,6 +52,7 @@ type Shell struct {
 	history    []Route
 	over       overlays
 	userLoad   Latest
+	placesLoad Latest
 	searchLoad Latest // the palette's search
 	dropLoad   Latest // a file that was dropped on the window
 	unsub      func()
@@ -165,6 +166,26 @@ func (s *Shell) changed(c marketplace.Change) {
 	if c.Members() {
 		s.reloadUser()
 	}
+	if c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
+		s.reloadReference()
+	}
+}
+
+// reloadReference picks up employers, workplaces and rental areas that a coordinator has changed.
+func (s *Shell) reloadReference() {
+	source, ok := s.o.Store.(marketplace.ReferenceSource)
+	if !ok {
+		return
+	}
+	Load(s.o.Work, &s.placesLoad, source.Reference, func(ref *assets.Reference, err error) {
+		if err != nil || ref == s.o.Reference {
+			return // the page reports a store that cannot be read
+		}
+		s.o.Reference = ref
+		if r, ok := s.screen.(Reloader); ok {
+			r.Reload(marketplace.Change{})
+		}
+	})
 }
 
 // reloadUser reloads the user, because a registrar may have changed their roles. The current page stays.

@@ -3,6 +3,7 @@
 package cohort
 
 import (
+	"cmp"
 	"math"
 	"math/bits"
 	"slices"
@@ -234,15 +235,21 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	return all
 }
 
-// Workplace returns an arrival's site, or where none is recorded the first of their trust; zero where neither is known.
+// Workplace is [WorkplaceIn] for the built-in reference data.
 func Workplace(site, org string) (assets.Place, error) {
 	ref, err := assets.Builtin()
 	if err != nil {
 		return assets.Place{}, err
 	}
-	s, ok := ref.Site(site)
-	if all := ref.SitesOf(org); !ok && len(all) > 0 {
-		s = all[0]
+	return WorkplaceIn(ref, site, org), nil
+}
+
+// WorkplaceIn returns an arrival's workplace or, if none is recorded, their employer's main site. It returns zero for a
+// workplace that this computer does not know yet, since the main site may be far from it.
+func WorkplaceIn(ref *assets.Reference, site, org string) assets.Place {
+	s, _ := ref.Workplace(site)
+	if site == "" {
+		s = cmp.Or(ref.SitesOf(org)...)
 	}
-	return assets.Place{Code: s.Code, Name: s.Name, Lat: s.Lat, Lon: s.Lon}, nil
+	return assets.Place{Code: s.Code, Name: s.Name, Lat: s.Lat, Lon: s.Lon}
 }

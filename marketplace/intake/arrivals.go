@@ -24,7 +24,8 @@ type ArrivalOptions struct {
 	// Trust returns the code of an organisation by its code or what people call it.
 	Trust func(text string) (code string, ok bool)
 	// Site returns the code of a site by its postcode or what people call it.
-	Site func(text string) (code string, ok bool)
+	Site  func(text string) (code string, ok bool)
+	names *names // set by ArrivalsBy; it knows which sites are an employer's
 	// Airport reports whether a three-letter code exists. If it is nil, any code is accepted.
 	Airport func(code string) bool
 	// AirportNamed returns the code of an airport by its code or what people call it.
@@ -92,7 +93,7 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 	who, key := r.personal(ref), r.key(org, ref)
 	at, timed := r.landing(&who, org, key)
 	f := marketplace.ArrivalFacts{
-		Org: org, Site: r.site(), Group: group, Route: r.route(group), At: at, Airport: r.airport(),
+		Org: org, Site: r.site(org), Group: group, Route: r.route(group), At: at, Airport: r.airport(),
 		Nights: r.stay(at), Languages: r.languages(), Import: key,
 	}
 	f.Budget = r.budget()
@@ -315,20 +316,6 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 		return 0
 	}
 	return nights
-}
-
-func (r *arrivalReader) site() string {
-	s := r.text("work_site_postcode")
-	if s == "" {
-		return ""
-	}
-	if r.o.Site != nil {
-		if code, ok := r.o.Site(s); ok {
-			return code
-		}
-	}
-	r.keep("work_site_postcode", s)
-	return ""
 }
 
 func (r *arrivalReader) airport() string {

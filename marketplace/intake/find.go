@@ -23,6 +23,7 @@ const (
 
 // A finder finds the table in what a file holds.
 type finder struct {
+	rents bool   // see ReadRents
 	name  string // of the file, for messages
 	lists []*vocabulary
 }
@@ -98,6 +99,9 @@ func (f *finder) heading(lines []line) (at, points int) {
 // points scores a line as a header: the number of fields that it names, for the best-fitting kind of list. A key field
 // counts three times. It returns 0 if the line is not a header.
 func (f *finder) points(l *line) int {
+	if f.rents {
+		return rentHeaderPoints(l)
+	}
 	filled, data, best := 0, 0, 0
 	for _, c := range l.cells {
 		if c == "" {

@@ -214,7 +214,7 @@ func TestRoomRows(t *testing.T) {
 		{"an unknown organisation", "host_org", "ZZZ", "host_org", `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to record it.`},
 		{"a bad postcode", "outcode", "Guildford", "outcode", `"Guildford" is not a postcode. Enter at least the first part, like GU2.`},
 		{"an unknown outcode", "outcode", "GU99", "outcode", "It is not known where GU99 lies. Correct the outcode, or fill in latitude and longitude."},
-		{"an unknown area", "rental_area", "Mars", "rental_area", `The cap policy has no figure for the rental area "Mars". Choose another area, or ask your coordinator to add it.`},
+		{"an unknown area", "rental_area", "Mars", "rental_area", `There is no rent cap for the rental area "Mars". Check the name, or ask your coordinator to add the area to the cap.`},
 		{"no rent", "rent_week", "", "rent_week", "There is no price. Enter the weekly rent in pounds."},
 		{"nought", "rent_week", "0", "rent_week", "There is no price. Enter the weekly rent in pounds."},
 		{"words for a rent", "rent_week", "cheap", "rent_week", `Rent a week: “cheap” is not an amount in pounds. Enter it like £110 or £110.50.`},

@@ -1,6 +1,8 @@
 package intake
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 	"sync"
 
@@ -11,88 +13,167 @@ import (
 // names find trusts, sites, airports, languages and professions by what people call them.
 type names struct {
 	ref      *assets.Reference
-	trusts   nameIndex // those that employ people at the bedside first
+	trusts   nameIndex
 	boards   nameIndex
-	sites    nameIndex
+	sites    nameIndex // local ones only: many hospitals share a name, so a distant match would be a guess
 	airports nameIndex
+	towns    map[string][]string // the local sites in each
+	found    sync.Map            // nameQuery → code, because lists repeat values
 }
+
+type nameQuery struct {
+	in             *nameIndex
+	text, employer string
+}
+
+// Stop words: they occur in many names and distinguish none.
+var (
+	trustWords   = wordSet("nhs foundation trust trusts ft nhsft hospital hospitals hosp university the of and at ltd")
+	boardWords   = wordSet("nhs integrated care board system icb ics the of and")
+	siteWords    = wordSet("nhs hospital hospitals hosp community site the of and at main")
+	airportWords = wordSet("airport london international intl terminal north south uk the at")
+)
 
 var builtinNames = sync.OnceValue(func() *names {
 	ref, err := assets.Builtin()
 	if err != nil {
 		return &names{}
 	}
-	return namesIn(ref)
+	return indexNames(ref)
 })
 
-// Stop words: they occur in many names and distinguish none.
-var (
-	trustWords   = wordSet("nhs foundation trust trusts ft hospital hospitals hosp university the of and at ltd")
-	siteWords    = wordSet("nhs hospital hospitals hosp community site the of and at main")
-	airportWords = wordSet("airport london international intl terminal north south uk the at")
-)
-
+// namesIn indexes reference data; nil means the built-in data.
 func namesIn(ref *assets.Reference) *names {
-	n := &names{ref: ref}
-	for _, o := range ref.Organisations() {
+	if ref == nil {
+		return builtinNames()
+	}
+	return indexNames(ref)
+}
+
+func indexNames(ref *assets.Reference) *names {
+	n := &names{ref: ref, towns: map[string][]string{}}
+	n.trusts.stopWords, n.boards.stopWords, n.sites.stopWords, n.airports.stopWords = trustWords, boardWords, siteWords, airportWords
+	for _, o := range n.ref.Organisations() {
 		switch {
 		case !o.Until.IsZero():
+			if n.ref.InSystem(o.Code) && len(o.Successors) == 1 && !strings.Contains(o.Type, "ICB") {
+				n.trusts.add(o.Successors[0].Code, o.Name) // lists keep a merged trust's name for years
+			}
 		case strings.Contains(o.Type, "ICB"):
-			n.boards.add(o.Code, o.Name, trustWords)
+			n.boards.add(o.Code, o.Name)
 		default:
-			n.trusts.add(o.Code, o.Name, trustWords)
+			n.trusts.add(o.Code, append([]string{o.Name}, o.OtherNames...)...)
 		}
 	}
-	for _, s := range ref.Sites() {
-		n.sites.add(s.Code, s.Name, siteWords)
+	sites, local := n.ref.SitesLocalFirst("")
+	for _, s := range sites[:local] {
+		n.sites.add(s.Code, s.Name)
+		town, _ := n.ref.OutcodeTown(s.Postcode)
+		n.towns[written.Fold(town)] = append(n.towns[written.Fold(town)], s.Code)
 	}
-	for _, a := range ref.Airports() {
-		n.airports.add(a.Code, a.Name, airportWords)
+	for _, a := range n.ref.Airports() {
+		n.airports.add(a.Code, a.Name)
 	}
 	return n
 }
 
+func (n *names) lookUp(q nameQuery, candidates func(string) []string) (code string, ok bool) {
+	if n.ref == nil || len(q.text) > maxHeading {
+		return "", false
+	}
+	known, ok := n.found.Load(q)
+	if !ok {
+		known = onlyCandidate(q.text, candidates)
+		n.found.Store(q, known)
+	}
+	code, _ = known.(string)
+	return code, code != ""
+}
+
 // trust finds an organisation's code by its code, name, distinctive words or initials, or by the name of a site that it
-// runs.
+// runs. The system's own organisations come first.
 func (n *names) trust(text string) (string, bool) {
-	if n.ref == nil {
-		return "", false
-	}
-	if o, ok := n.ref.Organisation(text); ok {
-		return o.Code, true
-	}
-	for _, list := range []*nameIndex{&n.trusts, &n.boards} {
-		if code, ok := list.find(text); ok {
-			return code, true
+	return n.lookUp(nameQuery{in: &n.trusts, text: text}, func(part string) []string {
+		if o, ok := n.ref.Organisation(part); ok {
+			return []string{o.Code}
 		}
-	}
-	if code, ok := n.sites.find(text); ok {
+		exact, partial := n.trusts.matches(part)
+		exact = firstFound(codesWhere(exact, func(code string) bool { // trusts can share a short name
+			return written.Fold(n.ref.OrganisationName(code)) == written.Fold(part)
+		}), exact)
+		board, partBoard := n.boards.matches(part)
+		if len(board) > 0 { // "West Yorkshire" is the board, not South West Yorkshire Partnership
+			partial = codesWhere(partial, func(code string) bool {
+				return strings.HasPrefix(written.Fold(n.ref.OrganisationName(code)), written.Fold(part))
+			})
+		}
+		var operators []string
+		for _, code := range firstFound(n.sites.matches(part)) {
+			if operator := n.operatorOf(code); n.ref.InSystem(operator) {
+				operators = appendOnce(operators, operator)
+			}
+		}
+		if part != text { // the town in "Royal Surrey, Guildford" must not name a distant trust
+			exact, partial, board, partBoard = codesWhere(exact, n.ref.InSystem), codesWhere(partial, n.ref.InSystem), nil, nil
+		}
+		return firstFound(codesWhere(exact, n.ref.InSystem), exact, codesWhere(partial, n.ref.InSystem), board, operators, partial, partBoard)
+	})
+}
+
+func (n *names) operatorOf(site string) string {
+	s, _ := n.ref.Site(site)
+	return s.Operator
+}
+
+func (n *names) site(text string) (string, bool) { return n.siteOf("", text) }
+
+// siteOf finds a site by its code, its postcode or its name. It prefers the employer's sites, then the system's.
+func (n *names) siteOf(employer, text string) (string, bool) {
+	isEmployers := func(code string) bool { return employer != "" && n.operatorOf(code) == employer }
+	isOwn := func(code string) bool { return n.ref.InSystem(n.operatorOf(code)) }
+	return n.lookUp(nameQuery{&n.sites, text, employer}, func(part string) []string {
+		if s, ok := n.ref.Site(part); ok {
+			return []string{s.Code}
+		}
+		postcode := cmp.Or(postcodeWithin.FindString(text), text)
+		var here []string
+		for _, s := range n.ref.SitesAt(postcode) {
+			here = append(here, s.Code)
+		}
+		if len(here) > 0 {
+			name, _, _ := strings.Cut(strings.Replace(text, postcode, "", 1), ",")
+			named := codesWhere(firstFound(n.sites.matches(name)), func(code string) bool { return slices.Contains(here, code) })
+			// They are one place, and the tables give a trust's main hospital first.
+			return firstFound(codesWhere(named, isEmployers), named, codesWhere(here, isEmployers), here)[:1]
+		}
+		exact, partial := n.sites.matches(part)
+		if part != text && !strings.HasPrefix(text, part) && !strings.Contains(written.Fold(part), " ") {
+			return nil // the town in "Oak Surgery, Leeds" is not Leeds General Infirmary
+		}
+		if len(partial) > 0 { // "Leeds" may mean any hospital there
+			partial = append(partial, n.towns[written.Fold(part)]...)
+		}
+		found := firstFound(codesWhere(exact, isEmployers), codesWhere(exact, isOwn), codesWhere(partial, isEmployers),
+			codesWhere(partial, isOwn), exact, partial)
+		return n.distinctSites(found, postcode)
+	})
+}
+
+// distinctSites keeps one site for each postcode. If a postcode is given, it drops sites in other districts.
+func (n *names) distinctSites(codes []string, postcode string) []string {
+	outcode, given := assets.Outcode(postcode)
+	seen := map[string]bool{}
+	return codesWhere(codes, func(code string) bool {
 		s, _ := n.ref.Site(code)
-		return s.Operator, s.Operator != ""
-	}
-	return "", false
+		first := !seen[s.Postcode]
+		seen[s.Postcode] = true
+		return first && (!given || strings.HasPrefix(s.Postcode, outcode+" "))
+	})
 }
 
-// site returns the code of a site by its code, its postcode, also within an address, or its name.
-func (n *names) site(text string) (string, bool) {
-	if n.ref == nil {
-		return "", false
-	}
-	if s, ok := n.ref.Site(text); ok {
-		return s.Code, true
-	}
-	if s, ok := n.ref.SiteByPostcode(text); ok {
-		return s.Code, true
-	}
-	for _, found := range postcodeWithin.FindAllString(text, 3) {
-		if s, ok := n.ref.SiteByPostcode(found); ok {
-			return s.Code, true
-		}
-	}
-	return n.sites.find(text)
+func (n *names) airport(text string) (string, bool) {
+	return n.lookUp(nameQuery{in: &n.airports, text: text}, func(part string) []string { return firstFound(n.airports.matches(part)) })
 }
-
-func (n *names) airport(text string) (string, bool) { return n.airports.find(text) }
 
 // job reports whether a text names a profession.
 func (n *names) job(text string) bool {
@@ -135,118 +216,6 @@ func (n *names) speaks(text string) bool {
 		}
 	}
 	return text != ""
-}
-
-// nameIndex finds one of several names by its distinctive words.
-type nameIndex struct {
-	all       []indexedName
-	stopWords map[string]bool // stop words
-	found     sync.Map        // cached results, because lists repeat values
-}
-
-type indexedName struct {
-	code     string
-	words    map[string]bool
-	initials []string
-}
-
-func (n *nameIndex) add(code, name string, every map[string]bool) {
-	n.stopWords = every
-	s := indexedName{code: code, words: map[string]bool{strings.ToLower(code): true}}
-	long, short := "", ""
-	for w := range strings.FieldsSeq(written.Fold(name)) {
-		if !every[w] {
-			s.words[w] = true
-		}
-		if w == "nhs" {
-			continue
-		}
-		long += w[:1]
-		if w != "and" && w != "of" && w != "the" {
-			short += w[:1]
-		}
-		// "RSFT" and "SASH": some initials omit the common suffix.
-		for _, i := range []string{long, short} {
-			if len(i) > 3 {
-				s.initials = append(s.initials, i)
-			}
-		}
-	}
-	n.all = append(n.all, s)
-}
-
-// find returns the one that a text names. Where a text has several parts, such as "Royal Surrey, Guildford", no two of
-// them may name different ones.
-func (n *nameIndex) find(text string) (code string, ok bool) {
-	if len(text) > maxHeading {
-		return "", false
-	}
-	if known, ok := n.found.Load(text); ok {
-		code, _ := known.(string)
-		return code, code != ""
-	}
-	code = n.one(text)
-	if code == "" {
-		for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(",;/()|–\n", r) }) {
-			for part := range strings.SplitSeq(part, " - ") {
-				switch c := n.one(part); {
-				case c == "" || c == code:
-				case code != "":
-					n.found.Store(text, "")
-					return "", false
-				default:
-					code = c
-				}
-			}
-		}
-	}
-	n.found.Store(text, code)
-	return code, code != ""
-}
-
-// one returns the only name that has all distinctive words of a text, or the one that has exactly those.
-func (n *nameIndex) one(text string) string {
-	var said []string
-	for w := range strings.FieldsSeq(written.Fold(text)) {
-		if w == "saint" {
-			w = "st"
-		}
-		if !n.stopWords[w] && strings.Trim(w, "0123456789") != "" && (len(w) != 2 || w[0] != 't' || w[1] > '9') {
-			said = append(said, w)
-		}
-	}
-	if len(said) == 0 {
-		return ""
-	}
-	var fit []string
-	for _, s := range n.all {
-		has := 0
-		for _, w := range said {
-			if s.words[w] {
-				has++
-			}
-		}
-		if has < len(said) {
-			continue
-		}
-		if has == len(s.words)-1 && !s.words[strings.ToLower(text)] {
-			return s.code // all of its words: "Surrey" is not "Royal Surrey"
-		}
-		fit = append(fit, s.code)
-	}
-	if len(fit) == 0 && len(said) == 1 {
-		for _, s := range n.all {
-			for _, i := range s.initials {
-				if i == said[0] && (len(fit) == 0 || fit[0] != s.code) {
-					fit = append(fit, s.code)
-				}
-			}
-		}
-	}
-	if len(fit) != 1 {
-		return ""
-	}
-	return fit[0]
 }
 
 // listed returns the parts of a cell that lists several things.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -21,6 +22,8 @@ type Answers struct {
 	All map[string]string
 	// Columns holds the headings that the user chose, by field. Headings that the file lacks are ignored.
 	Columns map[string]string
+	// Reference helps to recognise columns of local employers and workplaces; nil is the built-in data.
+	Reference *assets.Reference
 }
 
 // AskDates is the field of Answers.All that says how the dates of the list are written: DatesDayFirst, DatesMonthFirst, or
@@ -80,7 +83,7 @@ type Taken struct {
 func Understand(t *Table, columns []Column, a Answers) *Reading {
 	a.Today = dayOf(a.Today)
 	v := listsOf(columns)[0]
-	samples := samplesOf(t, a.Today)
+	samples := samplesOf(t, a.Today, a.Reference)
 	m, points := v.match(t, samples)
 	m.reconcile(t, samples, a)
 	r := describe(t, m, samples, a)
@@ -128,7 +131,7 @@ func readingFor(t *Table, columns []Column, m Mapping, a Answers) (*Reading, err
 // Describe interprets a table with a mapping that the user has chosen.
 func Describe(t *Table, m Mapping, a Answers) *Reading {
 	a.Today = dayOf(a.Today)
-	return describe(t, m, samplesOf(t, a.Today), a)
+	return describe(t, m, samplesOf(t, a.Today, a.Reference), a)
 }
 
 // dayOf returns the moment from which dates without a year are read, as clocks in the United Kingdom have it.
@@ -139,9 +142,9 @@ func dayOf(at time.Time) time.Time {
 	return at.In(marketplace.London)
 }
 
-func samplesOf(t *Table, today time.Time) []*sample {
+func samplesOf(t *Table, today time.Time, ref *assets.Reference) []*sample {
 	t.upper = padded(t.upper, len(t.Header))
-	samples, n := make([]*sample, len(t.Header)), builtinNames()
+	samples, n := make([]*sample, len(t.Header)), namesIn(ref)
 	for i := range samples {
 		samples[i] = sampleOf(t, i, today, n)
 	}

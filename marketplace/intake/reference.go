@@ -1,8 +1,12 @@
 package intake
 
 import (
+	"cmp"
+	"fmt"
+
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -22,7 +26,8 @@ func RoomsBy(ref *assets.Reference) RoomOptions {
 			area, ok := areas[written.Fold(text)]
 			return area, ok
 		},
-		Trust: namesIn(ref).trust,
+		Trust:     namesIn(ref).trust,
+		checkArea: func(outcode, named string) (string, string, error) { return region.AreaFor(ref, outcode, named) },
 	}
 }
 
@@ -36,6 +41,7 @@ func ArrivalsBy(ref *assets.Reference) ArrivalOptions {
 		},
 		Trust:        n.trust,
 		Site:         n.site,
+		names:        n,
 		Airport:      airportBy(ref),
 		AirportNamed: n.airport,
 		Language:     n.language,
@@ -54,4 +60,66 @@ func airportBy(ref *assets.Reference) func(code string) bool {
 		_, ok := ref.Airport(code)
 		return ok
 	}
+}
+
+// area returns the rental area that the row names, or else that of its outcode.
+func (r *reader) area(outcode string, o *RoomOptions) string {
+	area, warning := r.text("rental_area"), ""
+	if area != "" && o.AreaNamed != nil {
+		if named, ok := o.AreaNamed(area); ok {
+			area = named
+		}
+	}
+	if area == "" && o.Area != nil && outcode != "" {
+		if usual, check, ok := o.Area(outcode); ok {
+			if area = usual; check {
+				warning = fmt.Sprintf("%s is probably in the %s rental area. Check this, because it sets the cap.", outcode, area)
+			}
+		}
+	}
+	if o.checkArea != nil && outcode != "" {
+		var err error
+		if area, warning, err = o.checkArea(outcode, area); err != nil {
+			r.fail("outcode", "%s", marketplace.Sentence(err))
+		}
+	}
+	if warning != "" {
+		r.remarks = append(r.remarks, warning)
+	}
+	if area == "" {
+		return r.needed("rental_area")
+	}
+	return area
+}
+
+// site returns the code of the row's workplace. For one that is not listed, its outcode is enough to find rooms.
+func (r *arrivalReader) site(employer string) string {
+	const field = "work_site_postcode"
+	text, n := r.text(field), r.o.names
+	if text == "" {
+		return ""
+	}
+	if n != nil {
+		if code, ok := n.siteOf(employer, text); ok {
+			return code
+		}
+	}
+	if r.o.Site != nil {
+		if code, ok := r.o.Site(text); ok {
+			return code
+		}
+	}
+	if n == nil {
+		r.keep(field, text)
+		return ""
+	}
+	r.kept = append(r.kept, labelOf(r.columns, field)+": "+text)
+	outcode, _ := assets.Outcode(cmp.Or(postcodeWithin.FindString(text), text))
+	if _, known := n.ref.Workplace(outcode); known {
+		r.remarks = append(r.remarks, fmt.Sprintf("“%s” is not a listed workplace, so Settle will look for rooms near %s.", short(text), outcode))
+		return outcode
+	}
+	r.remarks = append(r.remarks, fmt.Sprintf("Settle cannot tell which workplace “%s” is, so it is kept in the note. "+
+		"Add its postcode to the list, or ask your coordinator to add the workplace.", short(text)))
+	return ""
 }

@@ -32,6 +32,8 @@ type RoomOptions struct {
 	AreaNamed func(text string) (area string, ok bool)
 	// Trust returns the code of an organisation by its code or what people call it; where it is nil what is written is the code.
 	Trust func(text string) (code string, ok bool)
+
+	checkArea func(outcode, named string) (area, warning string, err error) // set by RoomsBy
 }
 
 // unlimitedNights is the maximum stay from which a listing counts as having no maximum.
@@ -88,7 +90,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 			MinNights: r.nights("min_nights", time.Time{}, unlimitedNights), MaxNights: r.maxNights(),
 			Import: importKey(marketplace.AggregateRoom, o.Source, org, ref),
 		},
-		Reference: ref, Week: week,
+		Reference: ref, Week: week, AreaSuggested: r.text("rental_area") == "",
 	}
 	if f := &c.Facts; f.MaxNights > 0 && f.MinNights > f.MaxNights {
 		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum (%d). Correct one of them.", f.MinNights, f.MaxNights)
@@ -102,24 +104,6 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 		Description: strings.TrimSpace(r.texts("description") + "\n" + strings.Join(r.kept, "\n")),
 	}
 	return c
-}
-
-// area returns the rental area that the row names, or that in which homes of its outcode usually lie.
-func (r *reader) area(outcode string, o *RoomOptions) string {
-	if said := r.text("rental_area"); said != "" && o.AreaNamed != nil {
-		if area, ok := o.AreaNamed(said); ok {
-			return area
-		}
-	}
-	if r.text("rental_area") == "" && o.Area != nil && outcode != "" {
-		if area, check, ok := o.Area(outcode); ok {
-			if check {
-				r.remarks = append(r.remarks, fmt.Sprintf("%s was taken to lie in the rental area %s. Check it: the cap hangs on it.", outcode, area))
-			}
-			return area
-		}
-	}
-	return r.needed("rental_area")
 }
 
 // askMonthly warns that rents may be monthly if most are over the cap and none has a unit.

@@ -25,7 +25,7 @@ var (
 // mapSteps finds the columns of steps by their headings alone.
 func mapSteps(t *Table) Mapping {
 	m := mapByName(t.Header, stepColumns)
-	samples := samplesOf(t, time.Time{})
+	samples := samplesOf(t, time.Time{}, nil)
 	for i, heading := range t.Header {
 		switch said := written.Fold(heading); {
 		case slices.Contains(slices.Collect(maps.Values(m)), i):

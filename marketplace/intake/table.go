@@ -73,7 +73,7 @@ func Read(name string, data []byte, sheet string) (*Table, error) {
 // them.
 func ReadList(name string, data []byte, sheet string, columns []Column) (*Table, error) {
 	name = filepath.Base(name)
-	f := finder{name: name, lists: listsOf(columns)}
+	f := finder{name: name, lists: listsOf(columns), rents: isRentList(columns)}
 	switch {
 	case len(data) > MaxBytes:
 		return nil, tooLarge(name)

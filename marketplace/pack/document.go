@@ -202,7 +202,7 @@ func (d *document) firstWeek() {
 			d.topic(errand[0])
 		}
 	}
-	site, _ := d.ref.Site(d.Arrival.Site)
+	site, _ := d.ref.Workplace(d.Arrival.Site)
 	d.topic("work", join(", ", site.Name, site.Postcode))
 }
 

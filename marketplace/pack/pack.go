@@ -58,7 +58,12 @@ const maxWorship = 20
 // Read gathers a pack for one of the arrival's leads or a coordinator.
 func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (_ *Pack, err error) {
 	p := &Pack{made: now.In(marketplace.London)}
-	if p.ref, err = assets.Builtin(); err != nil {
+	if local, ok := from.(marketplace.ReferenceSource); ok {
+		p.ref, err = local.Reference(ctx)
+	} else {
+		p.ref, err = assets.Builtin()
+	}
+	if err != nil {
 		return nil, err
 	}
 	if p.me, err = from.Me(ctx); err != nil {

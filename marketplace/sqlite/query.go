@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/sqlite/db"
@@ -47,6 +48,7 @@ type asking struct {
 
 	people        map[marketplace.ID]string // names looked up so far
 	orgs          map[string]string
+	local         *assets.Reference
 	cachedAffairs *marketplace.Affairs
 
 	journeys []marketplace.Statement // see journeySets

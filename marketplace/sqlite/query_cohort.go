@@ -62,9 +62,11 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64) e
 		return err
 	}
 	p.Stay, p.Sealed = arrival.Facts.Stay(), len(opened) == 0
-	if p.Work, err = cohort.Workplace(p.Site, p.Org); err != nil {
+	ref, err := a.localReference(ctx)
+	if err != nil {
 		return err
 	}
+	p.Work = cohort.WorkplaceIn(ref, p.Site, p.Org)
 	asked, err := a.askedNights(ctx, p.Arrival)
 	if err != nil {
 		return err

@@ -62,6 +62,7 @@ type Store struct {
 	people      fieldCache
 	births      cache[birthKey, bool] // results of bornPast
 	letters     letterCache
+	localView   atomic.Pointer[localView]
 	owedAfter   atomic.Int64 // the cursor of Owed
 	watch       watch
 	disk        disk

@@ -32,6 +32,7 @@ type Topic string
 
 // The topics.
 const (
+	TopicAreas    Topic = "areas"
 	TopicArrival  Topic = "arrival"
 	TopicBed      Topic = "bed"
 	TopicBooking  Topic = "booking"
@@ -169,6 +170,12 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"room needs its availability confirmed", "rooms need their availability confirmed"),
 	marketplace.TaskReprice: kind(hiddenRoom, TopicListing, "Change rent",
 		"room is over the rent cap", "rooms are over the rent cap"),
+	taskAddAreas: kind(hiddenRoom, TopicCap, "View rent cap",
+		"rent cap is missing some areas", "rent caps are missing some areas"),
+	taskCheckAreas: kind(hiddenRoom, TopicAreas, "Review rooms",
+		"check of rental areas is needed", "checks of rental areas are needed"),
+	taskCheckArea: kind(tidying, TopicListing, "Change listing",
+		"of your rooms may be in the wrong rental area", "of your rooms may be in the wrong rental area"),
 	marketplace.TaskCompleteRoom: kind(tidying, TopicListing, "Complete listing",
 		"room listing is incomplete", "room listings are incomplete"),
 

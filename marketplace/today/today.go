@@ -73,7 +73,7 @@ var finders = []func(*reader){
 	(*reader).findBookingTasks, (*reader).findTwins, (*reader).findPairingTasks, (*reader).findListingTasks,
 	(*reader).findExpiringChecks, (*reader).findMissingAddresses, (*reader).findReplacedEdits,
 	(*reader).findGapTasks, (*reader).findCallTasks, (*reader).findUnledOrgs, (*reader).findJourneyTasks,
-	(*reader).findComputerTasks, (*reader).findMemberTasks,
+	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks,
 }
 
 // AgendaOf works out the tasks of the person whom src views.

@@ -1,6 +1,7 @@
 package arrival
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -65,11 +66,16 @@ func (f *form) cards() fyne.CanvasObject {
 	for _, g := range ref.StaffGroups() {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
-	for _, site := range ref.Sites() {
+	workplaces, _ := ref.SitesLocalFirst(cmp.Or(facts.Org, f.s.desk.Me().Org))
+	if current, ok := ref.Workplace(facts.Site); ok && !slices.Contains(workplaces, current) {
+		workplaces = slices.Insert(workplaces, 0, current) // an import gave only the postcode
+	}
+	for _, site := range workplaces {
 		sites = append(sites, xwidget.Option{Value: site.Code, Label: site.Name, Note: site.Postcode})
 	}
 	airports := []xwidget.Option{{Label: "Not by air, or not known yet"}}
-	for _, a := range ref.Airports() {
+	nearestFirst, _ := ref.AirportsLocalFirst()
+	for _, a := range nearestFirst {
 		airports = append(airports, xwidget.Option{Value: a.Code, Label: a.Name, Note: a.Code})
 	}
 	pair := func(fields ...fyne.CanvasObject) fyne.CanvasObject {
@@ -88,7 +94,7 @@ func (f *form) cards() fyne.CanvasObject {
 			pair(f.landing()),
 			pair(f.choice("Airport", "", "Choose an airport", airports, &facts.Airport), f.text("Flight number", "If you know it", 20, &p.Flight)),
 			pair(f.text("Terminal", "For whoever meets them", 20, &p.Terminal),
-				f.require(f.choice("Works at", "Rooms are found near it", "Choose a site", sites, &facts.Site),
+				f.require(f.choice("Works at", "Your coordinator can add a missing workplace", "Choose a workplace", sites, &facts.Site),
 					"Choose where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() }))),
 		card("The room", pair(f.nights(), f.budget()), f.needs()),
 		card("Contact",

@@ -154,7 +154,7 @@ func (s *screen) lands(d marketplace.ArrivalDetail) string {
 	if a, ok := s.desk.Reference().Airport(d.Airport); ok {
 		words = append(words, a.Name)
 	}
-	if site, ok := s.desk.Reference().Site(d.Site); ok {
+	if site, ok := s.desk.Reference().Workplace(d.Site); ok {
 		words = append(words, "works at "+site.Name)
 	}
 	return strings.Join(words, " · ")

@@ -94,7 +94,7 @@ func (s *screen) control(f filter) fyne.CanvasObject {
 }
 
 func (s *screen) trusts() (options []xwidget.Option) {
-	for _, o := range s.desk.Reference().Organisations() {
+	for _, o := range s.desk.Reference().LocalOrganisations() {
 		if o.Until.IsZero() || o.Code == s.f.Org {
 			options = append(options, xwidget.Option{Value: o.Code, Label: s.trustName(o.Code), Note: o.Code})
 		}

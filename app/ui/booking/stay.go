@@ -34,7 +34,7 @@ func (s *screen) stay() fyne.CanvasObject {
 		add("Slept", xwidget.CountOf(nights, "night", "nights")+", "+rent.String())
 	}
 	add("For", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", of "+s.orgs.Name(s.b.GuestOrg))
-	if site, ok := s.desk.Reference().Site(s.b.Fold.Facts.Site); ok {
+	if site, ok := s.desk.Reference().Workplace(s.b.Fold.Facts.Site); ok {
 		add("Works at", site.Name)
 	}
 	add("Needs", strings.Join(s.b.Needs.Labels(), ", "))

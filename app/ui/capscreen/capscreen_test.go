@@ -5,6 +5,8 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -19,6 +21,8 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rents"
 )
 
 // fake is policies and live rooms.
@@ -137,8 +141,8 @@ func (o onDialog) Content() fyne.CanvasObject {
 func TestTheCapInForceStandsWithTheFiguresBehindIt(t *testing.T) {
 	d, _ := open(t, market(t))
 	page := d.Window().Content()
-	uitest.Wants(t, page, "90 % of the estimated average rent of each area, since 1 November 2026; 85 % from 1 April 2027", "Listings over it", "marked to re-price",
-		"Set by Siân Rees on 1 November 2026.", "To come", "In force")
+	uitest.Wants(t, page, "90% of each area’s average rent since 1 November 2026. A new cap starts on 1 April 2027.", "need a lower rent", "probably too low",
+		"Set by Siân Rees on 1 November 2026.", "Upcoming", "Current")
 	grid := in[*xwidget.Grid](t, page)
 	found := false
 	for i := range grid.Len() {
@@ -158,10 +162,10 @@ func TestTheCapInForceStandsWithTheFiguresBehindIt(t *testing.T) {
 
 func TestAnotherVersionShowsItsAreas(t *testing.T) {
 	d, s := open(t, market(t))
-	uitest.Press(t, d, "See its areas")
-	uitest.Wants(t, d.Page(), "The areas, from 1 April 2027", "85 %")
+	uitest.Press(t, d, "View areas")
+	uitest.Wants(t, d.Page(), "Rental areas, from 1 April 2027", "85%")
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, d.Page(), "The areas, from 1 April 2027")
+	uitest.Wants(t, d.Page(), "Rental areas, from 1 April 2027")
 }
 
 func TestAChangeIsPreviewedAndSet(t *testing.T) {
@@ -169,22 +173,21 @@ func TestAChangeIsPreviewedAndSet(t *testing.T) {
 	d, _ := open(t, f)
 	uitest.Press(t, d, "Change the cap")
 	form := d.Dialogs[0].Content
-	uitest.Wants(t, form, "Of 1,205 live rooms, 225 would be over this cap and marked to re-price: 225 in Guildford.")
+	uitest.Wants(t, form, "Of 1,205 live rooms, 225 would be over this cap and need a lower rent: 225 in Guildford.")
 	percent := in[*xwidget.NumberField](t, form)
 	percent.SetValue(75)
 	percent.OnChanged("75")
-	uitest.Wants(t, form, "Of 1,205 live rooms, 778 would be over this cap and marked to re-price: 748 in Guildford, 30 in Walton.")
+	uitest.Wants(t, form, "Of 1,205 live rooms, 778 would be over this cap and need a lower rent: 748 in Guildford, 30 in Walton.")
 	percent.SetText("none")
 	percent.OnChanged("none")
-	uitest.Wants(t, form, "Enter a percentage from 1 to 100 and a day")
+	uitest.Wants(t, form, "Enter a percentage from 1 to 100")
 	set := d.Dialogs[0].Verbs[1].Do
 	set()
 	expect.Len(t, d.Done, 0) // not without a percentage
 	percent.SetValue(100)
 	percent.OnChanged("100")
 	set()
-	c, ok := d.Done[0].(marketplace.SetCap)
-	expect.Equal(t, ok, true)
+	c := d.Done[0].(*rents.Proposal).Cap
 	expect.Equal(t, c.Percent, 100)
 	expect.Equal(t, c.From, marketplace.NewDate(2026, 11, 21))
 	expect.Len(t, c.Areas, len(f.policies[1].Areas))
@@ -206,9 +209,11 @@ func TestAnAverageIsEnteredByHand(t *testing.T) {
 	uitest.Press(t, d, "Change the cap")
 	form := d.Dialogs[0].Content
 	uitest.Lacks(t, form, "Guildford\n")
-	which := in[*xwidget.RadioGroup](t, form)
+	which := in[*xwidget.Select](t, form)
 	which.SetValue("own")
 	which.OnChanged(xwidget.Option{Value: "own"})
+	area := in[*xwidget.Lookup](t, form)
+	area.OnChosen(area.Suggest("guild")[0])
 	field := uitest.Find(form, func(f *xwidget.Field) bool { return f.Label == "Guildford" })
 	if field == nil {
 		t.Fatal("there is no field for Guildford")
@@ -217,12 +222,12 @@ func TestAnAverageIsEnteredByHand(t *testing.T) {
 	money.SetText("")
 	d.Dialogs[0].Verbs[1].Do()
 	expect.Len(t, d.Done, 0)
-	expect.NotEqual(t, field.Error, "")
+	uitest.Wants(t, form, "enter its average rent")
 	money.SetPence(14000)
 	money.OnChanged("140")
 	uitest.Wants(t, form, "4 in Guildford")
 	d.Dialogs[0].Verbs[1].Do()
-	for _, a := range d.Done[0].(marketplace.SetCap).Areas {
+	for _, a := range d.Done[0].(*rents.Proposal).Cap.Areas {
 		want := f.policies[1].Areas[a.Area]
 		if a.Area == "Guildford" {
 			want = marketplace.CapArea{Area: "Guildford", Average: 14000}
@@ -254,7 +259,7 @@ func TestOnlyACoordinatorChangesTheCap(t *testing.T) {
 	d.Put(capscreen.New(d, market(t), ui.To(ui.PageCap)))
 	uitest.Lacks(t, d.Page(), "Change the cap")
 	d.Put(capscreen.New(d, &fake{}, ui.To(ui.PageCap)))
-	uitest.Wants(t, d.Page(), "No cap is set yet", "A coordinator sets it.")
+	uitest.Wants(t, d.Page(), "No cap is set yet", "until a coordinator sets a cap")
 }
 
 func TestTheFirstCapBeginsFromThePublishedAverages(t *testing.T) {
@@ -263,10 +268,7 @@ func TestTheFirstCapBeginsFromThePublishedAverages(t *testing.T) {
 	form := d.Dialogs[0].Content
 	uitest.Wants(t, form, "Of 0 live rooms, none would be over this cap.")
 	d.Dialogs[0].Verbs[1].Do()
-	uitest.Wants(t, form, "Say where the figures come from.")
-	uitest.Find(form, func(f *xwidget.Field) bool { return f.Label == "Where the figures come from" }).Control.(*xwidget.TextField).SetText("Published rates")
-	d.Dialogs[0].Verbs[1].Do()
-	c := d.Done[0].(marketplace.SetCap)
+	c := d.Done[0].(*rents.Proposal).Cap
 	want := policy(t, 1, 90, founded)
 	if c.Percent != 90 || len(c.Areas) != len(want.Areas) {
 		t.Fatalf("did %d %% with %d areas", c.Percent, len(c.Areas))
@@ -283,10 +285,10 @@ func TestWhatCannotBeRead(t *testing.T) {
 	uitest.Wants(t, d.Page(), "The database is damaged.")
 	f.err = nil
 	uitest.Press(t, d, "Try again")
-	uitest.Wants(t, d.Page(), "In force")
+	uitest.Wants(t, d.Page(), "Current")
 	f.roomsErr = marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")
 	uitest.Press(t, d, "Change the cap")
-	uitest.Wants(t, d.Dialogs[0].Content, "cannot be told: The disk does not answer.")
+	uitest.Wants(t, d.Dialogs[0].Content, "that are listed. The disk does not answer.")
 }
 
 func TestHelpIsThere(t *testing.T) {
@@ -294,4 +296,40 @@ func TestHelpIsThere(t *testing.T) {
 	if n := len(s.(ui.Helper).Help()); n < 3 {
 		t.Fatal(fmt.Sprint(n, " sections of help"))
 	}
+}
+
+func TestAprilsRatesArePreviewedBeforeSaving(t *testing.T) {
+	d, _ := open(t, market(t))
+	d.Pick = filepath.Join(t.TempDir(), "rates.csv")
+	expect.NoError(t, os.WriteFile(d.Pick, []byte("BRMA,Monthly rates 2027 to 2028 - SAR\nLeeds,£434.52\nAtlantis,£400\n"), 0o600))
+	uitest.Press(t, d, "Change the cap")
+	form := d.Dialogs[0].Content
+	how := in[*xwidget.Select](t, form)
+	how.SetValue("rates")
+	how.OnChanged(xwidget.Option{})
+	uitest.Find(form, func(b *xwidget.Button) bool { return b.Text == "Choose a file" }).OnTapped()
+	uitest.Wants(t, form, "Atlantis")
+	expect.Equal(t, in[*xwidget.Grid](t, form).Cells(0)[2].Text, "£90.43") // April's version is 85%
+	d.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, d.Done[0].(*rents.Proposal).Cap.From, marketplace.NewDate(2027, time.April, 1))
+}
+
+type mismatched struct{ *fake }
+
+var oddRooms = []region.Room{{ID: marketplace.ID{7}, Title: "Attic", Outcode: "LS6", Area: "York", Week: 8500, OverCap: true}}
+
+func (mismatched) AreaMismatches(context.Context) ([]region.Mismatch, error) {
+	return []region.Mismatch{{Outcode: "LS6", Area: "York", Expected: assets.AreaGuess{Area: "Leeds"}, Rooms: oddRooms, OverCap: 1}}, nil
+}
+
+func TestACoordinatorReviewsRoomsAndRestoresAreas(t *testing.T) {
+	d, f := uitest.New(t), market(t)
+	delete(f.policies[1].Areas, "Bath")
+	d.Put(capscreen.New(d, mismatched{f}, ui.To(ui.PageCap).Set("view", "postcodes")))
+	uitest.Press(t, d, "Restore the missing areas")
+	expect.Equal[any](t, d.Done[0], rents.Shortfall{From: marketplace.DateOf(d.Time), Lost: true})
+	uitest.Press(t, d, "Review")
+	uitest.Wants(t, d.Dialogs[0].Content, "Listed in York", "£76.59")
+	d.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, d.Done[1].(region.ConfirmAreas).Rooms, oddRooms)
 }

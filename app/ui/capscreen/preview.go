@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rents"
 )
 
 // namedAreas is how many areas the preview names.
@@ -16,30 +17,55 @@ const namedAreas = 3
 // updatePreview shows how the form's current values would affect listed rooms.
 func (f *form) updatePreview() {
 	f.generation++ // drops any pending result
-	percent, err := f.percent.Value()
-	on, wrong := f.from.Value()
-	if err != nil || wrong != nil || on.IsZero() {
-		f.preview.SetContent("Enter a percentage from 1 to 100 and a day to see what it means for the rooms that are listed.")
+	defer f.content.Refresh()
+	f.changes.Objects = nil
+	proposal, err := f.propose()
+	if err != nil {
+		f.preview.SetContent(marketplace.Sentence(err))
 		return
 	}
-	areas, ok := f.areas(marketplace.NewDate(on.Date()))
-	if !ok {
-		f.preview.SetContent("Enter an average for every area to see what it means for the rooms that are listed.")
-		return
-	}
+	f.showChanges(proposal)
+	f.preview.SetContent("Checking the rooms that are listed…")
 	mine := f.generation
 	ui.Load(f.s.desk.Work(), &f.s.live, func(ctx context.Context) (marketplace.CapPreview, error) {
-		return f.s.data.CapPreview(ctx, percent, areas)
+		return f.s.data.CapPreview(ctx, proposal.Cap.Percent, proposal.Cap.Areas)
 	}, func(p marketplace.CapPreview, err error) {
 		if mine != f.generation {
 			return
 		}
+		defer f.content.Refresh()
 		if err != nil {
-			f.preview.SetContent("What it means for the rooms that are listed cannot be told: " + marketplace.Sentence(err))
+			f.preview.SetContent("Settle could not check the rooms that are listed. " + marketplace.Sentence(err))
 			return
 		}
 		f.preview.SetContent(overCapText(p))
 	})
+}
+
+// showChanges lists the old and new caps, and anything in a file that was not used.
+func (f *form) showChanges(p *rents.Proposal) {
+	if n := len(p.Skipped); n > 0 {
+		const named = 20
+		f.changes.Add(xwidget.NewBanner(xwidget.BannerWarning, xwidget.CountOf(n, "row", "rows")+" will not be used",
+			strings.Join(p.Skipped[:min(n, named)], "\n")))
+	}
+	for _, note := range p.Notes {
+		f.changes.Add(xwidget.NewText(xwidget.Body, note))
+	}
+	if len(p.Differences) == 0 {
+		f.changes.Add(xwidget.NewText(xwidget.Muted, "No area’s cap will change."))
+		return
+	}
+	f.changes.Add(xwidget.NewGrid([]xwidget.Column[rents.Difference]{
+		{Title: xwidget.CountOf(len(p.Differences), "area", "areas") + " will change", Flex: 1, Text: func(d rents.Difference) string { return d.Area }},
+		{Title: "Old cap", Width: 96, Right: true, Text: func(d rents.Difference) string {
+			if d.Old == 0 {
+				return "None"
+			}
+			return d.Old.String()
+		}},
+		{Title: "New cap", Width: 96, Right: true, Bold: true, Text: func(d rents.Difference) string { return d.New.String() }},
+	}, xwidget.RowsOf(&p.Differences)).Tall(1, 6))
 }
 
 // overCapText says how many rooms a cap would leave above it, and in which areas.
@@ -58,6 +84,6 @@ func overCapText(p marketplace.CapPreview) string {
 		said = append(said, fmt.Sprintf("%d in %s", in.Rooms, in.Area))
 		left -= in.Rooms
 	}
-	return fmt.Sprintf("Of %s, %s would be over this cap and marked to re-price: %s. Agreed bookings keep their rent.",
+	return fmt.Sprintf("Of %s, %s would be over this cap and need a lower rent: %s. Agreed bookings keep their rent.",
 		all, xwidget.FormatCount(p.Over), strings.Join(said, ", "))
 }

@@ -3,6 +3,7 @@ package capscreen
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -12,6 +13,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rents"
 )
 
 // Data is what the page reads.
@@ -26,11 +29,16 @@ type screen struct {
 	policies []marketplace.CapPolicy // the latest to come into force first
 	chosen   marketplace.Ref         // the version whose areas are shown; zero is the one in force
 
+	route      ui.Route
+	mismatches []region.Mismatch
+
 	latest, live ui.Latest
 
-	header *xwidget.PageHeader
-	body   *fyne.Container
-	page   *fyne.Container
+	header     *xwidget.PageHeader
+	search     *xwidget.TextField
+	searchNote *xwidget.Text
+	body       *fyne.Container
+	page       *fyne.Container
 }
 
 var (
@@ -38,13 +46,17 @@ var (
 	_ ui.Helper   = (*screen)(nil)
 )
 
-// New makes the page.
-func New(desk ui.Desk, data Data, _ ui.Route) ui.Screen { return &screen{desk: desk, data: data} }
+// New makes the page. With view=postcodes it shows a coordinator the rooms and postcodes to check.
+func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	return &screen{desk: desk, data: data, route: r}
+}
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Rent cap", "The most that a room may cost")
-	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Reading the cap…")))
+	s.header = xwidget.NewPageHeader("Rent cap", "The highest rent a host can charge")
+	s.search, s.searchNote = xwidget.NewSearchField("Area or postcode"), xwidget.NewText(xwidget.Caption, "")
+	s.search.MaxLength = marketplace.MaxName
+	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the cap…")))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.load()
 	return s.page
@@ -54,37 +66,79 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) Reload(marketplace.Change) { s.load() }
 
 func (s *screen) load() {
-	ui.Load(s.desk.Work(), &s.latest, s.data.CapPolicies, func(all []marketplace.CapPolicy, err error) {
+	type loaded struct {
+		policies   []marketplace.CapPolicy
+		mismatches []region.Mismatch
+	}
+	checksRooms := s.mayChange()
+	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (got loaded, err error) {
+		got.policies, err = s.data.CapPolicies(ctx)
+		if rooms, ok := s.data.(mismatchSource); ok && checksRooms && err == nil {
+			got.mismatches, err = rooms.AreaMismatches(ctx)
+		}
+		return got, err
+	}, func(got loaded, err error) {
 		if err != nil {
 			s.put(ui.Failure(err, s.load))
 			return
 		}
-		s.policies = all
+		s.policies, s.mismatches = got.policies, got.mismatches
 		s.show()
 	})
 }
 
 func (s *screen) put(cards ...fyne.CanvasObject) {
-	s.body.Objects = cards
+	s.body.Objects = slices.DeleteFunc(cards, func(card fyne.CanvasObject) bool { return card == nil })
 	s.page.Refresh()
 }
 
 func (s *screen) show() {
-	s.header.SetActions()
-	if s.mayChange() {
-		s.header.SetActions(xwidget.NewButton(xwidget.Primary, "Change the cap", s.change))
-	}
+	postcodes := s.mayChange() && s.route.Get("view") == viewPostcodes
+	s.showActions(postcodes)
 	p, ok := s.shown()
 	if !ok {
 		s.put(s.empty())
 		return
 	}
 	s.header.SetTitle("Rent cap", s.subtitle())
-	var services fyne.CanvasObject = xwidget.NewInsetText(p.Services.Note(s.today()))
+	if postcodes {
+		s.put(s.shortfallBanner(), s.mismatchCard(), s.correctionsCard())
+		return
+	}
+	var caution, services fyne.CanvasObject = nil, xwidget.NewInsetText(p.Services.Note(s.today()))
 	if p.Now && p.Services == (marketplace.Services{}) {
 		services = xwidget.NewBanner(xwidget.BannerInfo, "", p.Services.Note(s.today()))
 	}
-	s.put(s.tiles(p), services, s.table(p), xwidget.Columns(2, 360, look.PageGap, s.source(p), s.history()))
+	if text := rents.CautionFor(&p.Cap); text != "" {
+		caution = xwidget.NewInsetText(text)
+	}
+	areas, local := s.desk.Reference().AreasLocalFirst(slices.Collect(maps.Keys(p.Areas)))
+	s.put(s.shortfallBanner(), s.tiles(p, areas[:local]), caution, s.table(p, areas), services,
+		xwidget.Columns(2, 360, look.PageGap, s.source(p), s.history()))
+}
+
+func (s *screen) showActions(postcodes bool) {
+	if !s.mayChange() {
+		s.header.SetActions()
+		return
+	}
+	chip := func(label, view string) fyne.CanvasObject {
+		c := xwidget.NewChip(look.Icon{}, label, func(bool) {
+			s.route = s.route.Set("view", view)
+			s.desk.Replace(s.route)
+			s.show()
+		})
+		c.SetOn(postcodes == (view == viewPostcodes))
+		return c
+	}
+	label, action := "Postcodes", xwidget.NewButton(xwidget.Primary, "Change the cap", s.change)
+	if n := len(s.mismatches); n > 0 {
+		label += fmt.Sprintf(" (%d to check)", n)
+	}
+	if postcodes {
+		action = xwidget.NewButton(xwidget.Primary, "Correct a postcode", s.correctPostcode)
+	}
+	s.header.SetActions(xwidget.Row(look.Space4, chip("Caps", ""), chip(label, viewPostcodes)), action)
 }
 
 // mayChange reports whether the user sets the cap.
@@ -121,34 +175,38 @@ func (s *screen) shown() (marketplace.CapPolicy, bool) {
 func (s *screen) subtitle() string {
 	p, ok := s.inForce()
 	if !ok {
-		return "No cap is in force yet"
+		return "There is no cap yet"
 	}
-	line := fmt.Sprintf("%d %% of the estimated average rent of each area, since %s", p.Percent, p.From.Long())
+	line := fmt.Sprintf("%d%% of each area’s average rent since %s", p.Percent, p.From.Long())
 	for _, next := range slices.Backward(s.policies) {
 		if next.From > s.today() {
-			return line + fmt.Sprintf("; %d %% from %s", next.Percent, next.From.Long())
+			return line + fmt.Sprintf(". A new cap starts on %s.", next.From.Long())
 		}
 	}
 	return line
 }
 
-func (s *screen) tiles(p marketplace.CapPolicy) fyne.CanvasObject {
-	lowest, highest := bounds(p)
-	tone, note := look.Success, "every live room is within it"
+func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObject {
+	scope := " local cap"
+	if len(local) == 0 {
+		scope, local = " cap", slices.Sorted(maps.Keys(p.Areas))
+	}
+	lowest, highest := bounds(p, local)
+	tone, note := look.Success, "all rents are within the cap"
 	if p.Over > 0 {
-		tone, note = look.Danger, "marked to re-price"
+		tone, note = look.Danger, "need a lower rent"
 	}
 	return xwidget.Columns(4, 160, look.PageGap,
-		xwidget.NewStatTile(look.Info, "Cap", strconv.Itoa(p.Percent)+" %", "of the average", nil),
-		xwidget.NewStatTile(look.Neutral, "Lowest cap", lowest.limit.String(), "a week, "+lowest.area, nil),
-		xwidget.NewStatTile(look.Neutral, "Highest cap", highest.limit.String(), "a week, "+highest.area, nil),
-		xwidget.NewStatTile(tone, "Listings over it", xwidget.FormatCount(p.Over), note, nil))
+		xwidget.NewStatTile(look.Info, "Cap", strconv.Itoa(p.Percent)+"%", "of the average", nil),
+		xwidget.NewStatTile(look.Neutral, "Lowest"+scope, lowest.limit.String(), "a week, "+lowest.area, nil),
+		xwidget.NewStatTile(look.Neutral, "Highest"+scope, highest.limit.String(), "a week, "+highest.area, nil),
+		xwidget.NewStatTile(tone, "Rooms over the cap", xwidget.FormatCount(p.Over), note, nil))
 }
 
 // source builds the card of where the figures come from.
 func (s *screen) source(p marketplace.CapPolicy) fyne.CanvasObject {
 	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Body, p.Source),
-		xwidget.NewText(xwidget.Body, "The estimated average of an area is its published base rate times the factor by which the middle rent of a list of rents exceeds the rent at that percentile. The cap is a percentage of it, rounded down to a penny."))
+		xwidget.NewText(xwidget.Body, "An estimated average is the base rate multiplied by the area’s factor. The cap is a percentage of the average, rounded down to the penny."))
 	if age := p.Age(s.today()); age != "" {
 		parts.Add(xwidget.NewText(xwidget.Body, age))
 	}
@@ -166,7 +224,7 @@ func (s *screen) history() fyne.CanvasObject {
 		if i > 0 {
 			parts.Add(xwidget.NewRule())
 		}
-		what := fmt.Sprintf("%d %% from %s", p.Percent, p.From.Long())
+		what := fmt.Sprintf("%d%% from %s", p.Percent, p.From.Long())
 		note := xwidget.CountOf(len(p.Areas), "area", "areas")
 		if p.By != "" {
 			note = "Set by " + p.By + " on " + p.At.Date().Long() + ", " + note
@@ -174,12 +232,12 @@ func (s *screen) history() fyne.CanvasObject {
 		row := []fyne.CanvasObject{xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, what), xwidget.NewText(xwidget.Caption, note)))}
 		switch {
 		case p.Now:
-			row = append(row, xwidget.NewTag(look.Success, "In force"))
+			row = append(row, xwidget.NewTag(look.Success, "Current"))
 		case p.From > s.today():
-			row = append(row, xwidget.NewTag(look.Purple, "To come"))
+			row = append(row, xwidget.NewTag(look.Purple, "Upcoming"))
 		}
 		if p.Ref != shown.Ref {
-			b := xwidget.NewButton(xwidget.Quiet, "See its areas", func() {
+			b := xwidget.NewButton(xwidget.Quiet, "View areas", func() {
 				s.chosen = p.Ref
 				s.show()
 			})
@@ -194,18 +252,19 @@ func (s *screen) history() fyne.CanvasObject {
 func (s *screen) empty() fyne.CanvasObject {
 	if s.mayChange() {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap is set yet",
-			"Without a cap no room can be listed. Set the percentage of each area’s average rent that a room may cost at most.",
+			"Rooms cannot be listed until you set a cap.",
 			xwidget.NewButton(xwidget.Secondary, "Set the cap", s.change)))
 	}
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap is set yet", "Without a cap no room can be listed. A coordinator sets it.", nil))
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap is set yet", "Rooms cannot be listed until a coordinator sets a cap.", nil))
 }
 
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What the cap is", Body: "The most that a room may cost a week: a percentage of the estimated average rent of a shared room in its area. A rent above it is refused, with the cap and its source."},
-		{Heading: "How the average is estimated", Body: "Nobody publishes the average rent of a single room for each area. Settle starts from the Local Housing Allowance for shared accommodation, the rent at the 30th percentile, and multiplies it by how far the middle rent lies above that percentile in the list of rents. Each figure stands in the table."},
-		{Heading: "A small sample", Body: "Few rents in the list make an average less certain. Below 30, treat it with care; a coordinator can enter a better average with its source."},
-		{Heading: "Changing it", Body: "A coordinator sets a new version from a day on, never in the past. Bookings that are agreed keep their rent. Rooms above the new cap are marked to re-price, and leads do not find them until that is done."},
+		{Heading: "What the cap is", Body: "The cap is the highest weekly rent a host can charge. It is a percentage of the average rent for a room in that rental area."},
+		{Heading: "How the average is estimated", Body: "Settle starts with the Local Housing Allowance for shared accommodation. About 3 in 10 rooms cost less than this base rate, so Settle adjusts it to estimate the middle rent."},
+		{Heading: "Small samples", Body: "The Rents column shows how many rents are behind each estimate. Treat an estimate with care if there are fewer than 30."},
+		{Heading: "Changing the cap", Body: "A coordinator can change the cap from today or a later date. Agreed bookings keep their rent. Rooms over the new cap are hidden from searches until their rent is lowered."},
+		{Heading: "Postcodes", Body: "Some postcodes cross the boundary of a rental area. If a room is listed in an unexpected area, the coordinator is asked to check it."},
 	}
 }

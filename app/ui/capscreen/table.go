@@ -2,14 +2,16 @@ package capscreen
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/written"
 )
 
 // tableRows is how many areas are seen before the table scrolls.
@@ -22,8 +24,8 @@ type areaCap struct {
 }
 
 // bounds returns the areas with the lowest and the highest cap.
-func bounds(p marketplace.CapPolicy) (lowest, highest areaCap) {
-	for _, name := range slices.Sorted(maps.Keys(p.Areas)) {
+func bounds(p marketplace.CapPolicy, areas []string) (lowest, highest areaCap) {
+	for _, name := range areas {
 		limit, _, _ := p.Limit(name)
 		if lowest.area == "" || limit < lowest.limit {
 			lowest = areaCap{name, limit}
@@ -38,8 +40,8 @@ func bounds(p marketplace.CapPolicy) (lowest, highest areaCap) {
 // areaRow is the figures of one area, as text.
 type areaRow struct{ name, base, from, percentile, sample, factor, average, limit, withBills string }
 
-func areaRows(p marketplace.CapPolicy) (rows []areaRow) {
-	for _, name := range slices.Sorted(maps.Keys(p.Areas)) {
+func areaRows(p marketplace.CapPolicy, areas []string) (rows []areaRow) {
+	for _, name := range areas {
 		limit, area, _ := p.Limit(name)
 		withBills, _ := p.LimitWith(name, marketplace.IncludesBills)
 		r := areaRow{name: name, average: area.Average.String(), limit: limit.String(), withBills: withBills.String()}
@@ -72,19 +74,30 @@ func ordinal(n int) string {
 }
 
 // table builds the card of a policy's areas with the figures behind every cap.
-func (s *screen) table(p marketplace.CapPolicy) fyne.CanvasObject {
+func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObject {
+	var rows []areaRow
 	grid := xwidget.NewGrid([]xwidget.Column[areaRow]{
 		{Title: "Area", Flex: 2, Bold: true, Text: func(r areaRow) string { return r.name }},
 		{Title: "Base rate", Width: 88, Right: true, Text: func(r areaRow) string { return r.base }},
-		{Title: "Paid from", Width: 108, Right: true, HideBelow: 1060, Text: func(r areaRow) string { return r.from }},
+		{Title: "Rate from", Width: 108, Right: true, HideBelow: 1060, Text: func(r areaRow) string { return r.from }},
 		{Title: "Percentile", Width: 92, Right: true, HideBelow: 940, Text: func(r areaRow) string { return r.percentile }},
 		{Title: "Rents", Width: 64, Right: true, HideBelow: 700, Text: func(r areaRow) string { return r.sample }},
 		{Title: "Factor", Width: 76, Right: true, HideBelow: 800, Text: func(r areaRow) string { return r.factor }},
 		{Title: "Average", Width: 92, Right: true, Text: func(r areaRow) string { return r.average }},
 		{Title: "Cap a week", Width: 104, Right: true, Bold: true, Text: func(r areaRow) string { return r.limit }},
 		{Title: "With bills", Width: 96, Right: true, Bold: true, Text: func(r areaRow) string { return r.withBills }},
-	}, xwidget.RowsOf(new(areaRows(p))))
-	title := "The areas"
+	}, xwidget.RowsOf(&rows))
+	s.search.OnChanged = func(typed string) {
+		byPostcode, _ := s.desk.Reference().MappedArea(typed)
+		rows = areaRows(p, slices.DeleteFunc(slices.Clone(areas), func(area string) bool {
+			return area != byPostcode.Area && !written.Holds(written.Fold(area), typed)
+		}))
+		grid.Reload()
+		s.searchNote.SetContent(s.describeSearch(typed, len(rows)))
+		s.page.Refresh()
+	}
+	s.search.OnChanged(s.search.Text())
+	title := "Rental areas"
 	switch {
 	case p.From > s.today():
 		title += ", from " + p.From.Long()
@@ -93,6 +106,20 @@ func (s *screen) table(p marketplace.CapPolicy) fyne.CanvasObject {
 	}
 	return xwidget.NewPlainCard(xwidget.VBox(0,
 		xwidget.Inset(look.Space16, look.Space16, look.Space8, look.Space16,
-			xwidget.VBox(2, xwidget.NewText(xwidget.Heading, title), xwidget.NewText(xwidget.Caption, "Rents are for a shared room and a week. An average without a base rate was entered by a coordinator."))),
+			xwidget.VBox(look.Space8, xwidget.Columns(2, 280, look.Space16, xwidget.NewText(xwidget.Heading, title), s.search), s.searchNote)),
 		grid.Tall(1, tableRows)))
+}
+
+func (s *screen) describeSearch(typed string, found int) string {
+	if outcode, ok := assets.Outcode(typed); ok {
+		if _, warning, err := region.AreaFor(s.desk.Reference(), outcode, ""); err != nil {
+			return marketplace.Sentence(err)
+		} else if warning != "" {
+			return warning
+		}
+	}
+	if found == 0 {
+		return "No areas found. Try a postcode instead."
+	}
+	return "Weekly rents for a room in a shared home, local areas first. If there is no base rate, a coordinator entered or raised the average."
 }

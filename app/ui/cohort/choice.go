@@ -110,7 +110,7 @@ func (s *screen) filters() fyne.CanvasObject {
 	for _, g := range ref.StaffGroups() {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
-	for _, o := range ref.Organisations() {
+	for _, o := range ref.LocalOrganisations() {
 		if o.Until.IsZero() || o.Code == c.Org {
 			trusts = append(trusts, xwidget.Option{Value: o.Code, Label: ref.OrganisationName(o.Code), Note: o.Code})
 		}

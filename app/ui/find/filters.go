@@ -204,24 +204,29 @@ func (f *filters) setWithin(place bool) {
 	}
 }
 
-// suggest returns the places that match a text; before one types, the sites of the user's organisation.
+// suggest returns the places that match a text; before one types, the local workplaces.
 func (f *filters) suggest(typed string) []xwidget.Option {
 	ref := f.s.desk.Reference()
 	var options []xwidget.Option
 	if typed == "" {
-		for _, site := range ref.SitesOf(f.s.desk.Me().Org) {
+		sites, local := ref.SitesLocalFirst(f.s.desk.Me().Org)
+		for _, site := range sites[:local] {
 			options = append(options, optionOf(assets.Place{Kind: assets.PlaceSite, Code: site.Code, Name: site.Name}))
 		}
 		return options
 	}
 	for _, place := range ref.FindPlace(typed) {
-		options = append(options, optionOf(place))
+		option := optionOf(place)
+		if site, ok := ref.Site(place.Code); ok {
+			option.Note = site.Postcode // many hospitals share a name
+		}
+		options = append(options, option)
 	}
 	return options
 }
 
 var placeKinds = map[assets.PlaceKind]string{
-	assets.PlaceSite: "Hospital", assets.PlaceTown: "Town", assets.PlaceAirport: "Airport", assets.PlaceOutcode: "Postcode area",
+	assets.PlaceSite: "Workplace", assets.PlaceTown: "Town", assets.PlaceAirport: "Airport", assets.PlaceOutcode: "Postcode area",
 }
 
 func optionOf(p assets.Place) xwidget.Option {

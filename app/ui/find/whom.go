@@ -117,7 +117,7 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 	if airport, ok := desk.Reference().Airport(a.Airport); ok {
 		s += " at " + airport.Name
 	}
-	if site, ok := desk.Reference().Site(a.Site); ok {
+	if site, ok := desk.Reference().Workplace(a.Site); ok {
 		s += ", for " + site.Name
 	}
 	s += "."

@@ -44,4 +44,7 @@ type Founding struct {
 	Roles                marketplace.Roles
 	Rehearsal            bool
 	Recovery, Passphrase string
+
+	Board             string
+	OrgName, Postcode string // instead of Org, for an organisation that is not listed
 }

@@ -112,7 +112,7 @@ func TestAnEmptyFormSaysWhatIsMissingAndFoundsNothing(t *testing.T) {
 	w := start(t, b)
 	press(t, w, "Set up a new system")
 	uitest.Keep(t, w, "found")
-	press(t, w, "Found the system")
+	press(t, w, "Set up the system")
 	uitest.Keep(t, w, "found-errors")
 	if len(b.founded) != 0 {
 		t.Fatal("an empty form founded a system")
@@ -132,9 +132,11 @@ func TestAFullFormFounds(t *testing.T) {
 		f := uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == label })
 		f.Control.(*xwidget.TextField).SetText(value)
 	}
-	uitest.Find(w.Content(), func(s *xwidget.Select) bool { return true }).SetValue("RA2")
-	press(t, w, "Found the system")
-	want := firstrun.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Roles: marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer}
+	org := uitest.All[*xwidget.Lookup](w.Content())[0]
+	org.SetChosen(org.Suggest("royal surrey")[0])
+	org.OnChosen(org.Chosen)
+	press(t, w, "Set up the system")
+	want := firstrun.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Board: "S9B9J", Roles: marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer}
 	expect.Len(t, b.founded, 1)
 	expect.Equal(t, b.founded[0], want)
 	open, ok := w.Canvas().Focused().(*xwidget.Button)

@@ -28,6 +28,7 @@ var topics = map[today.Topic]struct {
 	today.TopicArrival:  {look.IconArrivals, ui.PageArrival, ui.To(ui.PageArrivals)},
 	today.TopicBed:      {look.IconBed, ui.PageArrival, ui.To(ui.PageArrivals)},
 	today.TopicBooking:  {look.IconBookings, ui.PageBooking, ui.To(ui.PageBookings)},
+	today.TopicAreas:    {look.IconPound, "", ui.To(ui.PageCap).Set("view", "postcodes")},
 	today.TopicCap:      {look.IconPound, "", ui.To(ui.PageCap)},
 	today.TopicCohort:   {look.IconBookings, "", ui.HostsAnswers()},
 	today.TopicComputer: {look.IconDownload, "", ui.To(ui.PageSettings)},

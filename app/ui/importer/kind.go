@@ -70,7 +70,7 @@ var kinds = []kind{
 			}},
 			{"Works at", []string{"work_site_postcode", "trust_ods"}, 1.4, func(s *screen, c marketplace.Command) string {
 				f := c.(marketplace.ImportArrival).Facts
-				if site, ok := s.desk.Reference().Site(f.Site); ok {
+				if site, ok := s.desk.Reference().Workplace(f.Site); ok {
 					return site.Name
 				}
 				return s.desk.Reference().OrganisationName(f.Org)

@@ -204,7 +204,7 @@ func (s *screen) forAll() fyne.CanvasObject {
 
 func (s *screen) trusts() []xwidget.Option {
 	options := []xwidget.Option{}
-	for _, o := range s.desk.Reference().Organisations() {
+	for _, o := range s.desk.Reference().LocalOrganisations() {
 		if o.Until.IsZero() {
 			options = append(options, xwidget.Option{Value: o.Code, Label: o.Name, Note: o.Code})
 		}

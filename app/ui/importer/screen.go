@@ -150,7 +150,7 @@ func (s *screen) recall() {
 
 // defaultAnswers returns the default answers for a new list.
 func (s *screen) defaultAnswers() intake.Answers {
-	return intake.Answers{Org: s.desk.Me().Org, Today: s.desk.Now(), All: map[string]string{}, Columns: map[string]string{}}
+	return intake.Answers{Org: s.desk.Me().Org, Today: s.desk.Now(), Reference: s.desk.Reference(), All: map[string]string{}, Columns: map[string]string{}}
 }
 
 // detectColumns detects the columns that the user has not mapped.

@@ -8,9 +8,11 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
 )
 
 // anotherHome is the option for a home that is not there yet.
@@ -20,7 +22,6 @@ const anotherHome = "new"
 type homeStep struct {
 	s      *screen
 	chosen marketplace.ID // the home
-	area   string         // as suggested or chosen
 
 	supply  *xwidget.RadioGroup
 	org     *xwidget.Select
@@ -54,10 +55,10 @@ func newHomeStep(s *screen) *homeStep {
 		{Value: "shared", Label: "Somebody else too", Note: "up to " + marketplace.RentARoomLimit(true, s.today()).String() + " for each of you"},
 	}, nil)
 	h.outcode = line(10)
-	h.outcode.Chars, h.outcode.Placeholder = 10, "GU2"
+	h.outcode.Chars = 10
 	h.outcode.OnChanged = func(string) { h.suggest() }
 	h.outcode.OnBlur = h.tidy
-	h.areas = xwidget.NewSelect("Choose the area", areaOptions(s.policy), func(o xwidget.Option) { h.area = o.Value })
+	h.areas = xwidget.NewSelect("Choose the area", listing.AreaOptions(s.desk.Reference(), &s.policy.Cap), func(xwidget.Option) { h.explainArea() })
 	h.phone, h.email, h.door = line(marketplace.MaxName), line(marketplace.MaxName), xwidget.NewTextArea(2, marketplace.MaxProse)
 
 	h.fSupply = xwidget.NewField("Whose room is it?", "", h.supply)
@@ -67,7 +68,7 @@ func newHomeStep(s *screen) *homeStep {
 	h.fLodgers = xwidget.NewField("Most lodgers at one time", "In the whole home, all its rooms together.", h.lodgers)
 	h.fTax = xwidget.NewField("Who has income from letting in this home?", "It decides your Rent a Room limit, which is for your main home only. Earlier tax years keep theirs.", h.tax)
 	h.fOutcode = xwidget.NewField("First half of the postcode", "All that others see of where you live.", h.outcode)
-	h.fArea = xwidget.NewField("Rental area", "Its average rent decides the cap. Change it if the border runs the other way.", h.areas)
+	h.fArea = xwidget.NewField("Rental area", "This sets the rent cap. If you change it, your coordinator will be asked to check.", h.areas)
 	h.fPhone = xwidget.NewField("Telephone (optional)", "Shared in the same way as your address.", h.phone)
 	h.fEmail = xwidget.NewField("Email (optional)", "Only for messages to you. No guest sees it.", h.email)
 	h.fDoor = xwidget.NewField("How to get in (optional)", "For example, which bell to ring. Shared in the same way as your address.", h.door)
@@ -115,7 +116,6 @@ func (h *homeStep) writeHome(a *answers) {
 	h.outcode.SetText(a.Outcode)
 	h.setHint("") // the hint was about another outcode
 	h.areas.SetValue(a.Area)
-	h.area = a.Area
 	h.lodgers.SetValue(max(1, a.Lodgers))
 	h.tax.SetValue("full")
 	if a.Allowance == marketplace.AllowanceShared {
@@ -153,16 +153,20 @@ func (h *homeStep) check(a *answers, how validation) []string {
 	h.premises.check(how > forDraft && h.s.claimed())
 	checkNumber(h.fLodgers, h.lodgers)
 	_, _, known := h.s.desk.Reference().OutcodePosition(a.Outcode)
+	_, _, noArea := region.AreaFor(h.s.desk.Reference(), a.Outcode, a.Area)
 	same := h.s.room != nil && h.s.room.Facts.Outcode == a.Outcode
 	switch {
 	case a.Outcode == "":
 		h.fOutcode.SetError("Enter the first half of the postcode, for example GU2.")
 	case !known && !same:
 		h.fOutcode.SetError("There is no postcode that begins with " + a.Outcode + ". Check it, for example GU2 or RH10.")
+	case marketplace.CodeOf(noArea) == marketplace.Refused && !same:
+		h.setHint("")
+		h.fOutcode.SetError(marketplace.Sentence(noArea))
 	default:
 		h.fOutcode.SetError("")
 	}
-	setError(h.fArea, a.Area == "", "Choose the rental area that the home lies in.")
+	setError(h.fArea, a.Area == "" && marketplace.CodeOf(noArea) != marketplace.Refused, "Choose the rental area.")
 	return nil
 }
 
@@ -241,33 +245,30 @@ func (h *homeStep) arrange() {
 	}
 }
 
-// suggest chooses the rental area in which homes of the outcode usually lie.
+// suggest chooses the rental area for the postcode, or none: the area of an earlier postcode must not stay.
 func (h *homeStep) suggest() {
-	ref := h.s.desk.Reference()
-	h.setHint("")
-	code, ok := assets.Outcode(h.outcode.Text())
-	if !ok {
-		return
-	}
-	town, known := ref.OutcodeTown(code)
-	if !known {
-		return
-	}
-	h.setHint(code + ", " + town + ".")
-	guess, ok := ref.AreaOf(code)
-	if !ok {
-		return
-	}
-	if _, capped := h.s.policy.Areas[guess.Area]; !capped {
-		return
-	}
-	h.area = guess.Area
+	guess, _ := h.s.desk.Reference().AreaOf(h.outcode.Text())
 	h.areas.SetValue(guess.Area)
-	words := code + ", " + town + ". Homes there usually lie in the rental area " + guess.Area + "."
-	if guess.Check {
-		words = code + ", " + town + ". The nearest rental area is " + guess.Area + ": check that it is yours."
+	h.explainArea()
+}
+
+// explainArea says how the chosen area fits the postcode.
+func (h *homeStep) explainArea() {
+	ref := h.s.desk.Reference()
+	code, _ := assets.Outcode(h.outcode.Text())
+	town, known := ref.OutcodeTown(code)
+	switch area, warning, err := region.AreaFor(ref, code, h.areas.Value()); {
+	case !known:
+		h.setHint("")
+	case err != nil:
+		h.setHint(marketplace.Sentence(err))
+	case h.areas.Value() == "":
+		h.setHint(code + " is in the " + area + " rental area, which has no cap yet. Ask your coordinator to add it.")
+	case warning != "":
+		h.setHint(warning)
+	default:
+		h.setHint(code + " (" + town + ") is in the " + area + " rental area.")
 	}
-	h.setHint(words)
 }
 
 // setHint sets the hint under the outcode.
@@ -311,16 +312,5 @@ func orgOptions(orgs []marketplace.OrgRow) []xwidget.Option {
 	for _, o := range orgs {
 		all = append(all, xwidget.Option{Value: o.Code, Label: o.NameText})
 	}
-	return all
-}
-
-// areaOptions returns the areas of the policy with their caps.
-func areaOptions(policy *marketplace.CapPolicy) []xwidget.Option {
-	var all []xwidget.Option
-	for name := range policy.Areas {
-		limit, _, _ := policy.Limit(name)
-		all = append(all, xwidget.Option{Value: name, Label: name, Note: "cap " + limit.String() + " without bills"})
-	}
-	slices.SortFunc(all, func(a, b xwidget.Option) int { return strings.Compare(a.Label, b.Label) })
 	return all
 }

@@ -59,7 +59,7 @@ func (f *form) choose(kind marketplace.OfferKind) {
 			f.what.SetContent(c.what)
 		}
 	}
-	f.fAirports.Hidden = kind != marketplace.OfferPickup
+	f.airports.box.Hidden = kind != marketplace.OfferPickup
 	f.refresh()
 }
 

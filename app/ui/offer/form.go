@@ -24,7 +24,7 @@ type form struct {
 	what      *xwidget.Text
 	title     *xwidget.TextField
 	places    *xwidget.TextField
-	airports  *xwidget.CheckGroup
+	airports  *airportChoice
 	days      [7]*xwidget.Chip
 	capacity  *xwidget.NumberField
 	from      *xwidget.DateField
@@ -34,9 +34,9 @@ type form struct {
 	spoken    *fyne.Container
 	note      *xwidget.TextField
 
-	fTitle, fPlaces, fAirports, fCapacity, fFrom, fUntil, fLanguage, fNote *xwidget.Field
-	summary                                                                *xwidget.ErrorSummary
-	page                                                                   *fyne.Container
+	fTitle, fPlaces, fCapacity, fFrom, fUntil, fLanguage, fNote *xwidget.Field
+	summary                                                     *xwidget.ErrorSummary
+	page                                                        *fyne.Container
 }
 
 // edit shows the form, for a new offer or with what one says.
@@ -60,7 +60,7 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 		xwidget.NewTitledCard("When", xwidget.VBox(look.Space24,
 			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "Choose none for any day")), xwidget.Flow(look.Space8, week...)),
 			xwidget.Columns(2, 280, look.Space16, f.fFrom, f.fUntil), f.fCapacity)),
-		xwidget.NewTitledCard("Where", xwidget.VBox(look.Space24, f.fAirports, f.fPlaces)),
+		xwidget.NewTitledCard("Where", xwidget.VBox(look.Space24, f.airports.box, f.fPlaces)),
 		xwidget.NewTitledCard("About you", xwidget.VBox(look.Space24, xwidget.VBox(look.Space8, f.fLanguage, f.spoken), f.fTitle, f.fNote)),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, verb, f.save), xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel))))))
 	s.put(f.page)
@@ -94,11 +94,7 @@ func (f *form) build() {
 	for _, t := range []*xwidget.TextField{f.title, f.places, f.note} {
 		t.OnChanged = func(string) { f.touch() }
 	}
-	options := []xwidget.Option{}
-	for _, a := range f.s.desk.Reference().Airports() {
-		options = append(options, xwidget.Option{Value: a.Code, Label: a.Name})
-	}
-	f.airports = xwidget.NewCheckGroup(options, true, func([]string) { f.touch() })
+	f.airports = newAirportChoice(f.s.desk.Reference(), f.touch)
 	f.capacity = xwidget.NewNumberField(1, 100)
 	f.capacity.OnChanged = func(string) { f.touch() }
 	f.from = xwidget.NewDateField(func(time.Time) { f.touch() })
@@ -109,7 +105,6 @@ func (f *form) build() {
 
 	f.fTitle = xwidget.NewField("In a few words (optional)", "Such as “A lift from Heathrow, with room for two suitcases”", f.title)
 	f.fPlaces = xwidget.NewField("Places (optional)", "The first halves of postcodes, such as GU1, GU2. Leave it empty for anywhere.", f.places)
-	f.fAirports = xwidget.NewField("Airports", "Tick none for any airport", f.airports)
 	f.fCapacity = xwidget.NewField("How many people at one time?", "You are never asked for more", f.capacity)
 	f.fFrom = xwidget.NewField("From (optional)", "For example 7 12 2026", f.from)
 	f.fUntil = xwidget.NewField("Last day (optional)", "For example 31 3 2027", f.until)
@@ -130,7 +125,7 @@ func (f *form) fill() {
 		}
 		f.note.SetText(d.Note)
 		f.places.SetText(strings.Join(o.Outcodes, ", "))
-		f.airports.SetValues(o.Airports...)
+		f.airports.show(o.Airports)
 		for i, c := range f.days {
 			c.SetOn(o.Days&(1<<i) != 0)
 		}
@@ -144,7 +139,7 @@ func (f *form) fill() {
 	} else if k, err := marketplace.ParseOfferKind(f.s.route.Get("kind")); err == nil {
 		f.choose(k)
 	}
-	f.fAirports.Hidden = f.kind != marketplace.OfferPickup
+	f.airports.box.Hidden = f.kind != marketplace.OfferPickup
 	f.showSpoken()
 	f.touched = false
 }
@@ -201,7 +196,7 @@ func (f *form) read() (marketplace.OfferFacts, bool) {
 		}
 	}
 	if f.kind == marketplace.OfferPickup {
-		facts.Airports = f.airports.Values()
+		facts.Airports = f.airports.ticks.Values()
 	}
 	count, errCount := f.capacity.Value()
 	f.fCapacity.SetError(sentence(errCount != nil, "Enter for how many people there is room, from 1 to 100"))

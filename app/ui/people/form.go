@@ -98,3 +98,24 @@ func (f form) refused(err error, wrong *xwidget.ErrorSummary) {
 	}
 	wrong.Update(marketplace.Sentence(err))
 }
+
+// checked returns a form's do for a command that is checked while it is made.
+func (s *screen) checked(toast string, command func() (marketplace.Command, error)) func(func(), func(error)) bool {
+	return func(done func(), failed func(error)) bool {
+		if c, err := command(); err != nil {
+			failed(err)
+		} else {
+			s.desk.Try(c, toast, func(marketplace.Receipt) { done() }, failed)
+		}
+		return true
+	}
+}
+
+const maxPostcode = 10
+
+func textField(text string, maxLength int) *xwidget.TextField {
+	input := xwidget.NewTextField("")
+	input.MaxLength = maxLength
+	input.SetText(text)
+	return input
+}

@@ -11,29 +11,16 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
 )
 
-// types is the types of organisation with their words.
-var types = []struct {
-	kind  marketplace.OrgType
-	value string
-	label string
-}{
-	{marketplace.OrgTrust, "trust", "NHS trust"},
-	{marketplace.OrgCommunity, "community", "Community provider"},
-	{marketplace.OrgICB, "icb", "Integrated care board"},
-	{marketplace.OrgSubICB, "sub-icb", "Sub-location of an integrated care board"},
-	{marketplace.OrgUniversity, "university", "University"},
-	{marketplace.OrgOther, "other", "Other"},
-}
-
-func typeLabel(k marketplace.OrgType) string {
-	for _, t := range types {
-		if t.kind == k {
-			return t.label
+func typeOf(k marketplace.OrgType) region.EmployerType {
+	for _, t := range region.EmployerTypes() {
+		if t.Type == k {
+			return t
 		}
 	}
-	return "Needs a newer Settle"
+	return region.EmployerType{Label: "Needs a newer Settle"}
 }
 
 // orgs is the view of organisations.
@@ -51,8 +38,8 @@ func newOrgs(s *screen) *orgs {
 		{Title: "Organisation", Flex: 2.6, Cell: func(r marketplace.OrgRow) xwidget.Cell {
 			return xwidget.Cell{Text: nameOfOrg(r), Secondary: r.Code, Bold: true}
 		}},
-		{Title: "Type", Flex: 1.3, HideBelow: 800, Text: func(r marketplace.OrgRow) string { return typeLabel(r.Type) }},
-		{Title: "Stands", Flex: 1.7, HideBelow: 480, Cell: func(r marketplace.OrgRow) xwidget.Cell {
+		{Title: "Type", Flex: 1.3, HideBelow: 800, Text: func(r marketplace.OrgRow) string { return typeOf(r.Type).Label }},
+		{Title: "Status", Flex: 1.7, HideBelow: 480, Cell: func(r marketplace.OrgRow) xwidget.Cell {
 			stands, then := o.validity(r)
 			return xwidget.Cell{Text: stands, Secondary: then}
 		}},
@@ -83,7 +70,7 @@ func (o *orgs) show(all pageData, text string) fyne.CanvasObject {
 		}
 	}
 	if len(o.rows) == 0 {
-		return xwidget.Middle(xwidget.NewEmptyState(look.IconBuilding, "No organisation matches", "Look for another name or code.",
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconBuilding, "No organisation matches", "Try another name or code.",
 			xwidget.NewButton(xwidget.Secondary, "Show all organisations", func() {
 				o.s.text.SetText("")
 				o.s.chose()
@@ -132,53 +119,37 @@ func (o *orgs) open(r marketplace.OrgRow) {
 	line := func(label, text string) fyne.CanvasObject {
 		return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Body, text))
 	}
-	parts := xwidget.VBox(12, line("Code", r.Code), line("Type", typeLabel(r.Type)), line("Stands", stands))
+	parts := xwidget.VBox(12, line("Code", r.Code), line("Type", typeOf(r.Type).Label), line("Status", stands))
 	if then != "" {
 		parts.Add(line("Followed by", strings.TrimPrefix(then, "then ")))
 	}
-	o.s.desk.Sheet(nameOfOrg(r), xwidget.VBox(look.Space16, parts, xwidget.NewText(xwidget.Muted, "A coordinator amends organisations. Ask yours where something is wrong.")))
+	o.s.desk.Sheet(nameOfOrg(r), xwidget.VBox(look.Space16, parts, xwidget.NewText(xwidget.Muted, "If any of this is wrong, ask your coordinator to change it.")))
 }
 
-// edit opens an organisation's form; nil creates one.
+// edit opens an organisation's form.
 func (o *orgs) edit(r *marketplace.OrgRow) {
-	code, name := xwidget.NewTextField("such as RA2"), xwidget.NewTextField("")
-	code.MaxLength, name.MaxLength = 12, marketplace.MaxLine
-	var options []xwidget.Option
-	for _, t := range types {
-		options = append(options, xwidget.Option{Value: t.value, Label: t.label})
-	}
-	kind := xwidget.NewSelect("Choose a type", options, nil)
-	kind.SetValue(types[0].value)
+	code, name := textField(r.Code, 12), textField(r.NameText, marketplace.MaxLine)
+	code.Disable()
+	kind := xwidget.NewSelect("Choose a type", typeOptions(), nil)
+	kind.SetValue(typeOf(r.Type).Name)
 	from, until := xwidget.NewDateField(nil), xwidget.NewDateField(nil)
 	from.Now, until.Now = o.s.desk.Now, o.s.desk.Now
-	next := xwidget.NewTextField("codes, with commas between")
-	f := form{title: "Record an organisation", verb: "Record it", toast: "The organisation is recorded."}
-	if r != nil {
-		f.title, f.verb, f.toast = nameOfOrg(*r), "Save", "Saved."
-		code.SetText(r.Code)
-		code.Disable()
-		name.SetText(r.NameText)
-		for _, t := range types {
-			if t.kind == r.Type {
-				kind.SetValue(t.value)
-			}
-		}
-		from.SetValue(ui.DayOf(r.ValidFrom))
-		until.SetValue(ui.DayOf(r.ValidTo))
-		next.SetText(strings.Join(r.Successors, ", "))
-	}
-	fromField, untilField := xwidget.NewField("First day", "Leave empty where it is not known.", from), xwidget.NewField("Last day", "Leave empty while it stands.", until)
+	from.SetValue(ui.DayOf(r.ValidFrom))
+	until.SetValue(ui.DayOf(r.ValidTo))
+	next := textField(strings.Join(r.Successors, ", "), marketplace.MaxLine)
+	f := form{title: nameOfOrg(*r), verb: "Save", toast: "Saved."}
+	fromField, untilField := xwidget.NewField("First day", "Leave this empty if you do not know.", from), xwidget.NewField("Last day", "Leave this empty if it is still open.", until)
 	f.fields = []field{
-		{"org", xwidget.NewField("ODS code", "The code that the NHS knows it by.", code)},
+		{"org", xwidget.NewField("ODS code", "This cannot be changed.", code)},
 		{"name", xwidget.NewField("Name", "", name)},
 		{"type", xwidget.NewField("Type", "", kind)},
 		{"valid_from", fromField},
 		{"valid_to", untilField},
-		{"successors", xwidget.NewField("Followed by", "Where it ended: the codes of those that came after it, the main one first.", next)},
+		{"successors", xwidget.NewField("Followed by", "If it has closed, enter the codes of the organisations that replaced it. Put the main one first.", next)},
 	}
 	kept := xwidget.NewNumberField(marketplace.MinRetention, marketplace.MaxRetention)
-	keptField := xwidget.NewField("Days for which arrivals’ details are kept", "After the nights wanted, by its own schedule. What is written already keeps its date.", kept)
-	keeps := r != nil && r.KeptDays > 0
+	keptField := xwidget.NewField("Days for which arrivals’ details are kept", "Counted from the end of the planned stay. Existing records keep their deletion date.", kept)
+	keeps := r.KeptDays > 0
 	if keeps {
 		kept.SetValue(r.KeptDays)
 		f.fields = append(f.fields, field{"days", keptField})
@@ -189,10 +160,8 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 		last, err := until.Value()
 		fine = untilField.Check(err) && fine
 		c := marketplace.RecordOrganisation{Code: code.Text(), Name: name.Text(), ValidFrom: ui.DateOf(first), ValidTo: ui.DateOf(last), Successors: codes(next.Text())}
-		for _, t := range types {
-			if t.value == kind.Value() {
-				c.Type = t.kind
-			}
+		if c.Type = r.Type; kind.Value() != "" {
+			c.Type = region.TypeNamed(kind.Value())
 		}
 		if days, err := kept.Value(); keeps && days != r.KeptDays {
 			return marketplace.Batch{Commands: []marketplace.Command{c, marketplace.SetRetention{Org: r.Code, Days: days}}}, keptField.Check(err) && fine

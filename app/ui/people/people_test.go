@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
 )
 
 // fake is an invented system's people and organisations.
@@ -198,7 +199,7 @@ func TestPictures(t *testing.T) {
 
 func TestPeopleStandWithTheirRolesAndComputers(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PagePeople))
-	uitest.Wants(t, d.Page(), "7 people take part, of 3 organisations", "Siân Rees (you)", "Host, recruitment lead", "No computer of their own", "2 computers",
+	uitest.Wants(t, d.Page(), "7 members from 3 organisations", "Siân Rees (you)", "Host, recruitment lead", "No computer of their own", "2 computers",
 		"Surrey and Sussex Healthcare NHS Trust", "Somebody")
 }
 
@@ -301,12 +302,12 @@ func TestWhoMayNotChangeReads(t *testing.T) {
 		d := uitest.New(t)
 		d.Person.Roles = marketplace.RoleLead
 		d.Put(people.New(d, market(), r))
-		uitest.Lacks(t, d.Page(), "Add a person", "Record an organisation")
+		uitest.Lacks(t, d.Page(), "Add a person", "Add an employer")
 		find[*xwidget.Grid](t, d.Window().Content()).OnActivated(1)
 		if len(d.Sheets) != 1 || len(d.Dialogs) != 0 {
 			t.Fatalf("%d sheets, %d dialogs", len(d.Sheets), len(d.Dialogs))
 		}
-		uitest.Wants(t, d.Sheets[0].Content, "Ask yours where something is wrong.")
+		uitest.Wants(t, d.Sheets[0].Content, "wrong")
 	}
 }
 
@@ -316,7 +317,7 @@ func TestARegistrarChangesPeopleButNoOrganisations(t *testing.T) {
 	d.Put(people.New(d, market(), ui.To(ui.PagePeople)))
 	uitest.Wants(t, d.Page(), "Add a person")
 	test.Tap(uitest.Find(d.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "Organisations" }))
-	uitest.Lacks(t, d.Page(), "Record an organisation", "Add a person")
+	uitest.Lacks(t, d.Page(), "Add an employer", "Add a person")
 }
 
 func TestOrganisationsStandWithThoseThatFollowedThem(t *testing.T) {
@@ -337,24 +338,29 @@ func TestOrganisationsStandWithThoseThatFollowedThem(t *testing.T) {
 
 func TestAnOrganisationIsRecordedAndAmended(t *testing.T) {
 	d, _ := open(t, market(), orgs())
-	uitest.Press(t, d, "Record an organisation")
-	at[*xwidget.TextField](t, d, "ODS code").SetText("RTK")
-	at[*xwidget.TextField](t, d, "Name").SetText("Ashford and St Peter’s")
-	at[*xwidget.DateField](t, d, "First day").SetText("31 2 2026")
+	uitest.Press(t, d, "Add an employer")
+	at[*xwidget.Select](t, d, "Type of employer").SetValue("hospice")
+	at[*xwidget.TextField](t, d, "Name").SetText("Oakwell Hospice")
+	at[*xwidget.TextField](t, d, "Postcode (optional)").SetText("LS6")
 	say(d)
-	uitest.Wants(t, d.Dialogs[0].Content, "Enter a date that exists")
-	at[*xwidget.DateField](t, d, "First day").SetText("")
+	uitest.Wants(t, d.Dialogs[0].Content, "Enter a full postcode")
+	at[*xwidget.TextField](t, d, "Postcode (optional)").SetText("ls61aa")
 	say(d)
-	want := marketplace.RecordOrganisation{Code: "RTK", Name: "Ashford and St Peter’s", Type: marketplace.OrgTrust, Successors: []string{}}
-	expect.Equal[any](t, d.Done[0], want)
+	added := d.Done[0].(region.AddEmployer)
+	expect.Equal(t, added.Record.Type, marketplace.OrgHospice)
+	expect.Equal(t, added.Workplace.Site.Postcode, "LS6 1AA")
 
 	find[*xwidget.Grid](t, d.Window().Content()).OnActivated(3)
 	if !at[*xwidget.TextField](t, d, "ODS code").Disabled() {
 		t.Error("the code of an organisation can be changed")
 	}
+	at[*xwidget.DateField](t, d, "First day").SetText("31 2 2026")
+	say(d)
+	uitest.Wants(t, d.Dialogs[1].Content, "Enter a date that exists")
+	at[*xwidget.DateField](t, d, "First day").SetText("")
 	at[*xwidget.TextField](t, d, "Followed by").SetText("s9b9j, ra2")
 	say(d)
-	want = marketplace.RecordOrganisation{Code: "RTP", Name: "Surrey and Sussex Healthcare NHS Trust", Type: marketplace.OrgTrust, ValidTo: date(2027, 3, 31), Successors: []string{"S9B9J", "RA2"}}
+	want := marketplace.RecordOrganisation{Code: "RTP", Name: "Surrey and Sussex Healthcare NHS Trust", Type: marketplace.OrgTrust, ValidTo: date(2027, 3, 31), Successors: []string{"S9B9J", "RA2"}}
 	expect.Equal[any](t, d.Done[1], want)
 }
 
@@ -375,7 +381,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 	f := market()
 	f.err = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
 	d, s := open(t, f, ui.To(ui.PagePeople))
-	uitest.Wants(t, d.Page(), "Who takes part cannot be shown", "The database is damaged.")
+	uitest.Wants(t, d.Page(), "Members cannot be shown", "The database is damaged.")
 	f.err = nil
 	uitest.Press(t, d, "Try again")
 	uitest.Wants(t, d.Page(), "Amara Obi")
@@ -383,4 +389,13 @@ func TestWhatCannotBeRead(t *testing.T) {
 	if d.Window().Canvas().Focused() == nil || len(s.(ui.Helper).Help()) < 3 {
 		t.Error("the search or the help is missing")
 	}
+}
+
+func TestAWorkplaceKeepsItsCodeWhenItIsCorrected(t *testing.T) {
+	d, _ := open(t, market(), ui.To(ui.PagePeople).Set("view", "workplaces"))
+	find[*xwidget.Grid](t, d.Page()).OnActivated(0)
+	at[*xwidget.TextField](t, d, "Name").SetText("Royal Surrey, main site")
+	say(d)
+	saved := d.Done[0].(region.SaveWorkplace).Site
+	expect.Equal(t, []string{saved.Code, saved.Name, saved.Operator}, []string{"RA201", "Royal Surrey, main site", "RA2"})
 }

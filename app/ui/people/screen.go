@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -20,6 +21,7 @@ const (
 	viewPeople  = "people"
 	viewInvited = "invitations"
 	viewOrgs    = "organisations"
+	viewSites   = "workplaces"
 )
 
 // pageData is all that the page shows.
@@ -44,12 +46,13 @@ type screen struct {
 	role          *xwidget.Select
 	line          *fyne.Container
 	people, asked *xwidget.Chip
-	groups        *xwidget.Chip
+	groups, sites *xwidget.Chip
 	body          *fyne.Container
 	root          *xwidget.Scroll
 	members       *members
 	invitations   *invitations
 	orgs          *orgs
+	workplaces    *workplaces
 }
 
 var (
@@ -62,7 +65,7 @@ var (
 // New makes the page for a route. Its route parameters are view, text and role.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	s := &screen{desk: desk, data: data, route: r, view: r.Get("view")}
-	if s.view != viewOrgs && (s.view != viewInvited || !s.manages()) {
+	if s.view != viewOrgs && s.view != viewSites && (s.view != viewInvited || !s.manages()) {
 		s.view = viewPeople
 	}
 	return s
@@ -72,6 +75,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.people, s.groups = xwidget.NewChip(look.Icon{}, "People", func(bool) { s.show(viewPeople) }), xwidget.NewChip(look.Icon{}, "Organisations", func(bool) { s.show(viewOrgs) })
 	s.asked = xwidget.NewChip(look.Icon{}, "Invitations", func(bool) { s.show(viewInvited) })
+	s.sites = xwidget.NewChip(look.Icon{}, "Workplaces", func(bool) { s.show(viewSites) })
 	s.header = xwidget.NewPageHeader("People", "")
 	s.text = xwidget.NewSearchField("Name or organisation")
 	s.text.MaxLength = marketplace.MaxName
@@ -83,8 +87,8 @@ func (s *screen) Content() fyne.CanvasObject {
 		return container.NewGridWrap(fyne.NewSize(w, look.InputHeight), o)
 	}
 	s.line = xwidget.Flow(look.Space8, wide(300, s.text), wide(190, s.role))
-	s.members, s.invitations, s.orgs = newMembers(s), newInvitations(s), newOrgs(s)
-	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Reading who takes part…")))
+	s.members, s.invitations, s.orgs, s.workplaces = newMembers(s), newInvitations(s), newOrgs(s), newWorkplaces(s)
+	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading members…")))
 	m := look.PageMargin
 	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, s.line)),
 		xwidget.Inset(0, m, m, m, s.body))
@@ -118,7 +122,7 @@ func (s *screen) load() {
 		return got, err
 	}, func(got pageData, err error) {
 		if err != nil {
-			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "Who takes part cannot be shown", marketplace.Sentence(err),
+			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "Members cannot be shown", marketplace.Sentence(err),
 				xwidget.NewButton(xwidget.Secondary, "Try again", s.load))))
 			return
 		}
@@ -134,6 +138,9 @@ func (s *screen) fill() {
 	switch s.view {
 	case viewOrgs:
 		s.put(s.orgs.show(s.all, s.text.Text()))
+		return
+	case viewSites:
+		s.put(s.workplaces.show(s.text.Text()))
 		return
 	case viewInvited:
 		s.put(s.invitations.show(s.all, s.text.Text()))
@@ -166,21 +173,27 @@ func (s *screen) chose() {
 func (s *screen) head() {
 	s.people.SetOn(s.view == viewPeople)
 	s.groups.SetOn(s.view == viewOrgs)
+	s.sites.SetOn(s.view == viewSites)
 	s.asked.SetOn(s.view == viewInvited)
-	views := xwidget.Row(look.Space4, s.people, s.groups)
+	views := xwidget.Row(look.Space4, s.people, s.groups, s.sites)
 	if s.manages() {
-		views = xwidget.Row(look.Space4, s.people, s.asked, s.groups)
+		views = xwidget.Row(look.Space4, s.people, s.asked, s.groups, s.sites)
 	}
 	actions := []fyne.CanvasObject{views}
 	title, line := "People", ""
 	if n := len(s.all.members); n > 0 {
-		line = xwidget.CountOf(n, "person takes part", "people take part") + ", of " + xwidget.CountOf(len(s.homes()), "organisation", "organisations")
+		line = xwidget.CountOf(n, "member", "members") + " from " + xwidget.CountOf(len(s.homes()), "organisation", "organisations")
 	}
 	switch {
 	case s.view == viewOrgs:
 		title, line = "Organisations", xwidget.CountOf(len(s.all.orgs.Recorded), "organisation", "organisations")+" in this system"
 		if s.coordinates() {
-			actions = append(actions, xwidget.NewButton(xwidget.Primary, "Record an organisation", func() { s.orgs.edit(nil) }))
+			actions = append(actions, xwidget.NewButton(xwidget.Primary, "Add an employer", s.addEmployer))
+		}
+	case s.view == viewSites:
+		title, line = "Workplaces", "Search to see more than the local ones"
+		if s.coordinates() {
+			actions = append(actions, xwidget.NewButton(xwidget.Primary, "Add a workplace", func() { s.workplaces.edit(assets.Site{}) }))
 		}
 	case s.view == viewInvited:
 		title, line = "Invitations", s.invitations.subtitle(s.all.invited)
@@ -243,13 +256,14 @@ func matches(text string, words ...string) bool {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who may do what", Body: "A host offers rooms. A volunteer offers a welcome. A recruitment lead books for the arrivals of their organisation, and speaks for its rooms. A coordinator answers for the whole system. A registrar adds people and changes roles. A guardian is named on the page for each arrival of their organisation, and hears concerns outside Settle."},
-		{Heading: "Adding a person", Body: "A registrar or coordinator adds somebody by name, organisation and roles. With a computer of their own they get an invitation: a file, or a code to read out or to show. Without one, a lead records what they say by phone."},
-		{Heading: "Invitations", Body: "An invitation is used once, also while your computer is off. Where two computers used the same one, neither takes part until you say which is right. An invitation that nobody used runs out by itself, and one that went to the wrong place can be withdrawn."},
-		{Heading: "Computers", Body: "Open a person to see their computers and when each was last heard of. Remove one that is lost or not used any more: it is refused everywhere, and what was done with it before still counts. Guests whom it accepted keep their nights."},
-		{Heading: "Changing roles", Body: "Open a person and tick other roles. What they did before keeps its weight. A system always keeps one registrar."},
-		{Heading: "Organisations that changed", Body: "An organisation that ended stays in the history, with those that followed it. Reports can count its nights under its successor."},
-		{Heading: "Erasing personal details", Body: "You can erase your own, and a coordinator anybody’s. Names, addresses and words go on every computer; dates, rents and nights stay, without a name."},
-		{Heading: "Names", Body: "The names of colleagues who take part are seen by everybody in the system. The names of arrivals are not: those are sealed."},
+		{Heading: "Roles", Body: "Hosts offer rooms and volunteers offer help. Recruitment leads book rooms and manage their organisation’s listings. A coordinator is responsible for the whole system, and a registrar manages access. A guardian is named in the arrival pack and hears concerns outside Settle."},
+		{Heading: "Adding a person", Body: "A registrar or coordinator enters their name, organisation and roles. People who have a computer get an invitation, as a file or a code. For anyone else, a lead records their answers by phone."},
+		{Heading: "Invitations", Body: "An invitation works once, even while your computer is off. If 2 computers use the same one, neither joins until you choose which is right. Unused invitations expire, and you can withdraw one that was sent by mistake."},
+		{Heading: "Computers", Body: "Open a person to see their computers and when each last connected. Remove a computer that is lost or no longer used. Its earlier work still counts, and guests keep their bookings."},
+		{Heading: "Changing roles", Body: "Open a person and select their new roles. Their earlier work still counts. There must always be at least one registrar."},
+		{Heading: "Employers and workplaces", Body: "A coordinator can add a GP practice, care home, hospice, university or another trust under Organisations. They can add or correct hospitals and clinics under Workplaces."},
+		{Heading: "Organisations that have closed", Body: "These stay in the list with the organisations that replaced them. Reports can count their nights under the new organisation."},
+		{Heading: "Erasing personal details", Body: "You can erase your own details, and a coordinator can erase anyone’s. Names, addresses and notes are removed from every computer. Dates, rents and nights are kept without a name."},
+		{Heading: "Names", Body: "Everyone in the system can see members’ names. The names of arrivals are encrypted."},
 	}
 }

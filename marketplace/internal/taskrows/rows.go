@@ -2,10 +2,17 @@
 // task can change them freely.
 package taskrows
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rents"
+)
 
 // Rows is everything that may give one person a task. The store leaves out finished and distant records.
 type Rows struct {
+	CapShortfall   rents.Shortfall
+	AreaMismatches []region.Mismatch
+
 	Bookings []Booking
 	Twins    []Twin
 	Pairings []Pairing

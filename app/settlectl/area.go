@@ -1,0 +1,234 @@
+package main
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+type areaCmd struct {
+	Show    areaShowCmd    `cmd:"" help:"Show the rental area and rent cap for a postcode."`
+	Set     areaSetCmd     `cmd:"" help:"Correct the rental area for the first part of a postcode."`
+	Check   areaCheckCmd   `cmd:"" help:"List rooms whose rental area does not match their postcode."`
+	Confirm areaConfirmCmd `cmd:"" help:"Confirm that those rooms are in the right area."`
+	Move    areaMoveCmd    `cmd:"" help:"Move those rooms to the area for their postcode."`
+}
+
+type areaShowCmd struct {
+	Postcode string `arg:"" help:"A postcode or its first part, such as LS9."`
+}
+
+// Run shows the area.
+func (c *areaShowCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return e.answerArea(s, c.Postcode) })
+}
+
+func (e *env) answerArea(s *sqlite.Store, postcode string) error {
+	outcode, ok := assets.Outcode(postcode)
+	if !ok {
+		return marketplace.Errorf(marketplace.Invalid, "Enter a postcode or its first part, like LS9.")
+	}
+	ref, err := s.Reference(e.ctx)
+	if err != nil {
+		return err
+	}
+	area, warning, err := region.AreaFor(ref, outcode, "")
+	if err != nil {
+		return err
+	}
+	policy, err := e.capInForce(s)
+	if err != nil {
+		return err
+	}
+	limit, _, ok := policy.Limit(area)
+	if !ok {
+		return marketplace.Errorf(marketplace.Refused,
+			"%s is in the %s rental area, which has no cap yet. A coordinator can add it with settlectl cap set --all-areas.", outcode, line(area))
+	}
+	e.warn(warning)
+	return e.answer(struct {
+		Outcode string            `json:"outcode"`
+		Area    string            `json:"area"`
+		CapWeek marketplace.Pence `json:"cap_week_pence"`
+		Check   bool              `json:"check"`
+	}{outcode, area, limit, warning != ""}, func(p *paper) {
+		p.f("%s: %s. The cap is %s without bills.\n", outcode, line(area), limit.Week())
+	})
+}
+
+func (e *env) warn(warnings ...string) {
+	for _, warning := range warnings {
+		if warning != "" {
+			e.say("%s", line(warning))
+		}
+	}
+}
+
+type areaSetCmd struct {
+	Postcode string `arg:"" help:"The first part of a postcode, such as LS9."`
+	Area     string `arg:"" optional:"" help:"The rental area, as settlectl cap shows it."`
+	BuiltIn  bool   `help:"Remove the correction and use the built-in area again."`
+}
+
+// Run corrects the area.
+func (c *areaSetCmd) Run(e *env) error {
+	if c.BuiltIn != (strings.TrimSpace(c.Area) == "") {
+		return usageError{errors.New("give either a rental area or --built-in")}
+	}
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		if _, err := e.do(s, region.SetArea{Postcode: c.Postcode, Area: c.Area}); err != nil {
+			return err
+		}
+		e.say("Saved. Rooms that are already listed keep their area. Review them with settlectl area check.")
+		if !c.BuiltIn {
+			return e.answerArea(s, c.Postcode)
+		}
+		outcode, _ := assets.Outcode(c.Postcode) // it may have no area now
+		return e.answer(map[string]string{"outcode": outcode}, func(p *paper) { p.f("Removed the correction for %s.\n", outcode) })
+	})
+}
+
+type areaCheckCmd struct{}
+
+type mismatchOut struct {
+	Room     marketplace.ID    `json:"room"`
+	Title    string            `json:"title"`
+	Outcode  string            `json:"outcode"`
+	Area     string            `json:"area"`
+	Expected string            `json:"expected_area"`
+	Week     marketplace.Pence `json:"rent_week_pence"`
+	OverCap  bool              `json:"over_expected_cap"`
+}
+
+// Run lists the rooms.
+func (c *areaCheckCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		all, err := s.AreaMismatches(e.ctx)
+		if err != nil {
+			return err
+		}
+		out := []mismatchOut{}
+		var cells [][]string
+		for _, m := range all {
+			for _, r := range m.Rooms {
+				out = append(out, mismatchOut{r.ID, r.Title, r.Outcode, r.Area, m.Expected.Area, r.Week, r.OverCap})
+				cells = append(cells, []string{short(r.ID), r.Title, r.Outcode, r.Area, m.Expected.Area, r.Week.String(), known(r.OverCap, "yes")})
+			}
+		}
+		return e.answer(out, func(p *paper) {
+			if len(out) == 0 {
+				p.f("There are no rooms to check.\n")
+				return
+			}
+			table(p, "ROOM|TITLE|POSTCODE|LISTED IN|EXPECTED AREA|RENT|OVER ITS CAP", cells)
+		})
+	})
+}
+
+type mismatchArg struct {
+	Rooms string `arg:"" help:"A room ID, or the first part of a postcode for all its rooms that need a check."`
+}
+
+// with passes the chosen rooms to f.
+func (a mismatchArg) with(e *env, f func(*sqlite.Store, []region.Mismatch) error) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		all, err := s.AreaMismatches(e.ctx)
+		if err != nil {
+			return err
+		}
+		var room marketplace.ID
+		outcode, _ := assets.Outcode(a.Rooms)
+		if !strings.EqualFold(outcode, a.Rooms) {
+			outcode = ""
+			if room, err = e.room(s, a.Rooms); err != nil {
+				return err
+			}
+		}
+		var chosen []region.Mismatch
+		for _, m := range all {
+			if m.Rooms = slices.DeleteFunc(m.Rooms, func(r region.Room) bool { return r.ID != room && r.Outcode != outcode }); len(m.Rooms) > 0 {
+				chosen = append(chosen, m)
+			}
+		}
+		if len(chosen) == 0 {
+			return marketplace.Errorf(marketplace.NotFound, "Nothing needs a check for %q. See the list with settlectl area check.", clip(a.Rooms))
+		}
+		return f(s, chosen)
+	})
+}
+
+type areaConfirmCmd struct{ mismatchArg }
+
+// Run confirms the areas.
+func (c *areaConfirmCmd) Run(e *env) error {
+	return c.with(e, func(s *sqlite.Store, chosen []region.Mismatch) error {
+		var confirm region.ConfirmAreas
+		for _, m := range chosen {
+			confirm.Rooms = append(confirm.Rooms, m.Rooms...)
+		}
+		if _, err := e.do(s, confirm); err != nil {
+			return err
+		}
+		return e.answer(map[string]int{"confirmed": len(confirm.Rooms)}, func(p *paper) { p.f("Rooms confirmed: %d.\n", len(confirm.Rooms)) })
+	})
+}
+
+type areaMoveCmd struct{ mismatchArg }
+
+// Run moves the rooms that can be moved, and says why the others cannot.
+func (c *areaMoveCmd) Run(e *env) error {
+	return c.with(e, func(s *sqlite.Store, chosen []region.Mismatch) error {
+		var refusals []string
+		total := 0
+		for _, m := range chosen {
+			total += len(m.Rooms)
+			move := m.Move(func(r region.Room, err error) {
+				refusals = append(refusals, short(r.ID)+": "+marketplace.Sentence(err))
+			})
+			if _, err := e.do(s, move); err != nil {
+				return err
+			}
+		}
+		e.warn(refusals...)
+		moved := total - len(refusals)
+		err := e.answer(map[string]int{"moved": moved, "refused": len(refusals)}, func(p *paper) { p.f("Rooms moved: %d of %d.\n", moved, total) })
+		if err == nil && moved < total {
+			return errPartial
+		}
+		return err
+	})
+}
+
+type listingAreaCmd struct {
+	roomArg
+	Area string            `help:"The rental area. Default: the area for the postcode."`
+	Rent marketplace.Pence `placeholder:"AMOUNT" help:"A new weekly rent, such as £75, if the current rent is over that area's cap."`
+}
+
+// Run changes a room's rental area.
+func (c *listingAreaCmd) Run(e *env) error {
+	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+		id, err := e.room(s, c.Room)
+		if err != nil {
+			return err
+		}
+		room, err := s.RoomDetail(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		var warning string
+		if room.Facts.Area, warning, err = region.AreaFor(ref, room.Facts.Outcode, c.Area); err != nil {
+			return err
+		}
+		if _, err := e.do(s, marketplace.ChangeRoom{Room: id, Facts: room.Facts, Week: c.Rent}); err != nil {
+			return err
+		}
+		e.warn(warning)
+		return e.printListingState(s, id)
+	})
+}

@@ -1,0 +1,128 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"reflect"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// capSetCmd sets the cap. Whatever no flag changes stays as it is.
+type capSetCmd struct {
+	Percent        *int              `help:"The cap as a percentage of each area's average rent, from 1 to 100. Default: unchanged."`
+	From           marketplace.Date  `placeholder:"DATE" help:"The first day. Default: today, or 1 April for next year's rates."`
+	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"A local average weekly rent without bills, such as Leeds=£110. Can be repeated."`
+	NewArea        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Add a rental area with its average weekly rent. Can be repeated."`
+	Averages       string            `xor:"file" type:"path" placeholder:"FILE" help:"Import local averages from a CSV or XLSX file with the columns Area and Average."`
+	Rates          string            `xor:"file" type:"path" placeholder:"FILE" help:"Load the Local Housing Allowance rates that DWP publishes each April."`
+	Sheet          string            `help:"The sheet to read, if the workbook has several."`
+	ReplaceEntered bool              `help:"Let --rates replace averages that a coordinator entered or raised."`
+	Raise          float64           `placeholder:"PERCENT" help:"Raise every average by this percentage."`
+	AllAreas       bool              `help:"Add or restore the rental areas that the cap is missing."`
+	BuiltIn        bool              `help:"Go back to the built-in estimates, replacing entered averages."`
+	Source         string            `help:"Where the new figures come from. Required when you enter, import or raise averages."`
+	DryRun         bool              `help:"Show the old and new caps without saving anything."`
+}
+
+func (c *capSetCmd) change(today marketplace.Date) (change rents.Change, err error) {
+	change = rents.Change{AllAreas: c.AllAreas, BuiltIn: c.BuiltIn, Raise: c.Raise}
+	if c.Percent != nil {
+		if change.Percent = *c.Percent; change.Percent == 0 {
+			return change, usageError{errors.New("--percent must be from 1 to 100")}
+		}
+	}
+	for i, given := range []map[string]string{c.Average, c.NewArea} {
+		for _, area := range sortedKeys(given) {
+			week, err := parsePence(given[area])
+			if err != nil {
+				return change, usageError{fmt.Errorf("%s: %w", line(clip(area)), err)}
+			}
+			change.Averages = append(change.Averages, rents.Average{Area: area, Week: week, New: i == 1})
+		}
+	}
+	if path := cmp.Or(c.Rates, c.Averages); path != "" {
+		if change.File, err = intake.ReadRents(path, c.Sheet, c.Rates != ""); err != nil {
+			return change, err
+		}
+		today = max(today, change.File.April)
+	}
+	if reflect.ValueOf(change).IsZero() {
+		return change, usageError{errors.New("say what to change, for example with --percent, --average, --raise or --rates")}
+	}
+	change.From, change.Source, change.ReplaceEntered = cmp.Or(c.From, today), c.Source, c.ReplaceEntered
+	return change, nil
+}
+
+// Run sets the cap, or shows what would change.
+func (c *capSetCmd) Run(e *env) error {
+	change, err := c.change(marketplace.DateOf(e.time()))
+	if err != nil {
+		return err
+	}
+	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+		versions, err := s.CapPolicies(e.ctx)
+		if err != nil {
+			return err
+		}
+		proposal, err := rents.Propose(ref, versions, change)
+		if err != nil {
+			return err
+		}
+		var command marketplace.Command = proposal
+		switch {
+		case c.DryRun:
+			command = marketplace.Preview{Commands: []marketplace.Command{proposal.Cap}}
+		case proposal.NeedsSource:
+			return usageError{errors.New("use --source to say where the new figures come from")}
+		}
+		if _, err := e.do(s, command); err != nil {
+			return err
+		}
+		if err := c.answer(e, s, proposal); err != nil || len(proposal.Skipped) == 0 {
+			return err
+		}
+		return errPartial
+	})
+}
+
+type capChangeOut struct {
+	Area string            `json:"area"`
+	Old  marketplace.Pence `json:"old_cap_week_pence"`
+	New  marketplace.Pence `json:"new_cap_week_pence"`
+}
+
+func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) error {
+	policy := proposal.Policy()
+	rooms, err := s.CapPreview(e.ctx, policy.Percent, proposal.Cap.Areas)
+	if err != nil {
+		return err
+	}
+	policy.Over = rooms.Over
+	changes := []capChangeOut{}
+	var cells [][]string
+	for _, d := range proposal.Differences {
+		changes = append(changes, capChangeOut(d))
+		cells = append(cells, []string{d.Area, cmp.Or(known(d.Old > 0, d.Old.String()), "none"), d.New.String()})
+	}
+	e.warn(proposal.Skipped...)
+	e.warn(proposal.Notes...)
+	return e.answer(struct {
+		capOut
+		Changes []capChangeOut `json:"changes"`
+		Skipped []string       `json:"skipped"`
+		DryRun  bool           `json:"dry_run"`
+	}{capOutOf(&policy), changes, list(proposal.Skipped), c.DryRun}, func(p *paper) {
+		if len(cells) > 0 {
+			table(p, "AREA|OLD CAP|NEW CAP", cells)
+		}
+		p.f("%s %d%% of the average rent from %s.\nAreas with a new cap: %d. Live rooms over the cap: %d of %d.\n",
+			cmp.Or(known(c.DryRun, "Nothing was saved. The cap would be"), "The cap is"), policy.Percent, policy.From.Long(), len(changes), rooms.Over, rooms.Live)
+		lines(p, "Note:", rents.CautionFor(&policy.Cap))
+	})
+}

@@ -1,0 +1,116 @@
+package main
+
+import (
+	"cmp"
+	"strings"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+type employerCmd struct {
+	Add employerAddCmd `cmd:"" help:"Add a GP practice, care home, hospice, university or a trust from another board."`
+}
+
+type employerAddCmd struct {
+	Name     string `arg:"" help:"The employer's name. For an NHS trust, use its full name or ODS code."`
+	Type     string `enum:"gp-practice,care-home,hospice,university,trust,community,icb,sub-icb,other" default:"other" help:"One of: ${enum}."`
+	Code     string `placeholder:"ODS" help:"Its ODS code. Default: Settle makes a code."`
+	Postcode string `help:"The postcode of its main workplace, so that rooms can be found nearby."`
+}
+
+// Run adds the employer.
+func (c *employerAddCmd) Run(e *env) error {
+	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+		add, err := region.NewEmployer(ref, region.Employer{Name: c.Name, Code: c.Code, Type: region.TypeNamed(c.Type), Postcode: c.Postcode})
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, add); err != nil {
+			return err
+		}
+		if add.Workplace == nil && len(ref.SitesOf(add.Record.Code)) == 0 {
+			e.say("This employer has no workplace yet. Add one with settlectl workplace add.")
+		}
+		return e.answer(organisationOut{Org: add.Record.Code, Name: add.Record.Name, Successors: []string{}}, func(p *paper) {
+			p.f("Added %s (%s).\n", line(add.Record.Name), add.Record.Code)
+		})
+	})
+}
+
+type workplaceOut struct {
+	Site     string `json:"site"`
+	Name     string `json:"name"`
+	Org      string `json:"org"`
+	Postcode string `json:"postcode"`
+}
+
+type workplacesCmd struct {
+	Words []string `arg:"" optional:"" help:"Search all of England by name, town, postcode or employer. Default: local workplaces."`
+}
+
+// Run lists workplaces.
+func (c *workplacesCmd) Run(e *env) error {
+	return e.withReference(func(_ *sqlite.Store, me marketplace.Me, ref *assets.Reference) error {
+		out := []workplaceOut{}
+		var cells [][]string
+		for _, site := range region.FindWorkplaces(ref, me.Org, strings.Join(c.Words, " ")) {
+			out = append(out, workplaceOut{site.Code, site.Name, site.Operator, site.Postcode})
+			cells = append(cells, []string{site.Code, site.Name, site.Postcode, ref.OrganisationName(site.Operator)})
+		}
+		return e.answer(out, func(p *paper) { table(p, "CODE|WORKPLACE|POSTCODE|EMPLOYER", cells) })
+	})
+}
+
+type workplaceCmd struct {
+	Add    workplaceAddCmd    `cmd:"" help:"Add a workplace."`
+	Change workplaceChangeCmd `cmd:"" help:"Correct the name, employer or postcode of a workplace."`
+}
+
+type workplaceAddCmd struct {
+	Name     string       `arg:"" help:"The name of the workplace."`
+	Postcode string       `required:"" help:"Its full postcode."`
+	Org      organisation `placeholder:"EMPLOYER" help:"The employer, by name or code. Default: your own."`
+}
+
+// Run adds the workplace.
+func (c *workplaceAddCmd) Run(e *env) error {
+	return e.withReference(func(s *sqlite.Store, me marketplace.Me, ref *assets.Reference) error {
+		return e.saveWorkplace(s, ref, assets.Site{Name: c.Name, Operator: cmp.Or(string(c.Org), me.Org), Postcode: c.Postcode})
+	})
+}
+
+type workplaceChangeCmd struct {
+	Code     string       `arg:"" help:"The code that settlectl workplaces shows."`
+	Name     string       `help:"The new name."`
+	Postcode string       `help:"The new postcode."`
+	Org      organisation `placeholder:"EMPLOYER" help:"The new employer, by name or code."`
+}
+
+// Run corrects the workplace.
+func (c *workplaceChangeCmd) Run(e *env) error {
+	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+		site, ok := ref.Site(c.Code)
+		if !ok {
+			return marketplace.Errorf(marketplace.NotFound, "There is no workplace with the code %q. Find the code with settlectl workplaces.", clip(c.Code))
+		}
+		site.Name, site.Postcode, site.Operator = cmp.Or(c.Name, site.Name), cmp.Or(c.Postcode, site.Postcode), cmp.Or(string(c.Org), site.Operator)
+		return e.saveWorkplace(s, ref, site)
+	})
+}
+
+func (e *env) saveWorkplace(s *sqlite.Store, ref *assets.Reference, site assets.Site) error {
+	save, err := region.NewWorkplace(ref, site)
+	if err != nil {
+		return err
+	}
+	if _, err := e.do(s, save); err != nil {
+		return err
+	}
+	site = save.Site
+	return e.answer(workplaceOut{site.Code, site.Name, site.Operator, site.Postcode}, func(p *paper) {
+		p.f("Saved %s, %s (%s).\n", line(site.Name), site.Postcode, site.Code)
+	})
+}

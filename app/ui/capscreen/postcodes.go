@@ -1,0 +1,141 @@
+package capscreen
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+)
+
+const viewPostcodes = "postcodes"
+
+// mismatchSource is a [Data] that also finds rooms in an unexpected rental area.
+type mismatchSource interface {
+	AreaMismatches(ctx context.Context) ([]region.Mismatch, error)
+}
+
+// shownGroups keeps the page quick. The next groups appear as these are dealt with.
+const shownGroups = 20
+
+func (s *screen) mismatchCard() fyne.CanvasObject {
+	parts := xwidget.VBox(12)
+	if len(s.mismatches) == 0 {
+		parts.Add(xwidget.NewText(xwidget.Muted, "There are no rooms to check. A room appears here if its rental area does not match its postcode."))
+	}
+	for i, m := range s.mismatches[:min(len(s.mismatches), shownGroups)] {
+		if i > 0 {
+			parts.Add(xwidget.NewRule())
+		}
+		heading := xwidget.NewText(xwidget.Strong, xwidget.CountOf(len(m.Rooms), "room", "rooms")+" in "+m.Outcode)
+		row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.VBox(2, heading, xwidget.NewText(xwidget.Body, m.Reason()))))
+		if m.OverCap > 0 {
+			row.Add(xwidget.NewTag(look.Danger, fmt.Sprintf("%d over the cap", m.OverCap)))
+		}
+		row.Add(xwidget.NewButton(xwidget.Secondary, "Review", func() { s.review(m) }))
+		parts.Add(row)
+	}
+	if more := len(s.mismatches) - shownGroups; more > 0 {
+		parts.Add(xwidget.NewText(xwidget.Muted, fmt.Sprintf("Another %d will appear as you deal with these.", more)))
+	}
+	return xwidget.NewTitledCard("Rooms to check", parts)
+}
+
+// review lists the rooms of a group, with the ways to resolve it.
+func (s *screen) review(m region.Mismatch) {
+	grid := xwidget.NewGrid([]xwidget.Column[region.Room]{
+		{Title: "Room", Flex: 1, Text: func(r region.Room) string { return r.Title }},
+		{Title: "Weekly rent", Width: 190, Right: true, Text: func(r region.Room) string {
+			if r.OverCap {
+				return r.Week.String() + ", over the cap"
+			}
+			return r.Week.String()
+		}},
+	}, xwidget.RowsOf(&m.Rooms))
+	grid.OnActivated = func(i int) { s.desk.Go(ui.ToID(ui.PageRoom, m.Rooms[i].ID)) }
+	verbs := []ui.Verb{{Text: "Cancel", Kind: xwidget.Secondary}, {Text: "Keep this area", Kind: xwidget.Secondary, Do: func() bool {
+		s.desk.Act(region.ConfirmAreas{Rooms: m.Rooms}, "You confirmed the rental area "+m.Area+".", nil)
+		return true
+	}}}
+	reason := m.Reason()
+	policy, _ := s.inForce()
+	if limit, _, capped := policy.Limit(m.Expected.Area); capped {
+		reason += " The cap there is " + limit.Week() + " without bills."
+		verbs = append(verbs, ui.Verb{Text: "Correct the area", Kind: xwidget.Primary, Do: func() bool {
+			s.moveRooms(m)
+			return true
+		}})
+	}
+	s.desk.Dialog("Rooms in "+m.Outcode, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, reason), grid.Tall(1, 6),
+		xwidget.NewText(xwidget.Muted, "You can check an address at lha-direct.voa.gov.uk. If a room has a host in Settle, only the host can change it. "+
+			"Open the room to see who to ask, or to suspend it.")), verbs...)
+}
+
+func (s *screen) moveRooms(m region.Mismatch) {
+	var refusals []string
+	move := m.Move(func(r region.Room, err error) { refusals = append(refusals, r.Title+": "+marketplace.Sentence(err)) })
+	s.desk.Act(move, "", func(marketplace.Receipt) {
+		if moved := len(m.Rooms) - len(refusals); moved > 0 {
+			s.desk.Toast("Moved "+xwidget.CountOf(moved, "room", "rooms")+" to "+m.Expected.Area+".", nil)
+		}
+		if len(refusals) > 0 {
+			s.desk.Dialog(xwidget.CountOf(len(refusals), "room", "rooms")+" could not be moved",
+				xwidget.NewText(xwidget.Body, strings.Join(refusals[:min(len(refusals), shownGroups)], "\n\n")), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+		}
+	})
+}
+
+func (s *screen) correctionsCard() fyne.CanvasObject {
+	ref := s.desk.Reference()
+	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Muted,
+		"Settle uses the first part of a postcode to find a new room’s rental area. If that gives the wrong area, you can correct it for everyone."))
+	for _, outcode := range ref.CorrectedOutcodes() {
+		area, _ := ref.MappedArea(outcode)
+		parts.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, outcode+" is in "+area.Area)),
+			xwidget.NewButton(xwidget.Quiet, "Remove correction", func() {
+				s.desk.Act(region.SetArea{Postcode: outcode}, "Removed the correction for "+outcode+".", nil)
+			})))
+	}
+	return xwidget.NewTitledCard("Corrected postcodes", parts)
+}
+
+func (s *screen) correctPostcode() {
+	ref := s.desk.Reference()
+	policy, _ := s.inForce()
+	postcode, area := xwidget.NewTextField(""), xwidget.NewSelect("Choose the area", listing.AreaOptions(ref, &policy.Cap), nil)
+	const hint = "For example, LS9"
+	postcodeField := xwidget.NewField("First part of the postcode", hint, postcode)
+	areaField := xwidget.NewField("Correct rental area", "Rooms that are already listed keep their area until you review them", area)
+	postcode.MaxLength = 10
+	postcode.OnChanged = func(typed string) {
+		postcodeField.Hint = hint
+		if now, ok := ref.MappedArea(typed); ok {
+			outcode, _ := assets.Outcode(typed)
+			postcodeField.Hint = outcode + " is currently in " + now.Area
+		}
+		postcodeField.Refresh()
+	}
+	wrong := xwidget.NewErrorSummary(postcodeField, areaField)
+	refuse := func(err error) {
+		showRefusal(err, wrong, map[string]*xwidget.Field{"outcode": postcodeField, "area": areaField})
+	}
+	var dismiss func()
+	dismiss = s.desk.Dialog("Correct a postcode", xwidget.VBox(look.Space16, wrong, postcodeField, areaField),
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
+			if area.Value() == "" {
+				refuse(incomplete("area", "Choose the rental area."))
+				return false
+			}
+			s.desk.Try(region.SetArea{Postcode: postcode.Text(), Area: area.Value()}, "Saved. New rooms there will use the cap for "+area.Value()+".",
+				func(marketplace.Receipt) { dismiss() }, refuse)
+			return false
+		}})
+}

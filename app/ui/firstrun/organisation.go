@@ -1,0 +1,81 @@
+package firstrun
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/written"
+)
+
+const notListed = "not listed"
+
+// organisationPart asks for the founder's organisation and board.
+type organisationPart struct {
+	ref            *assets.Reference
+	org            *xwidget.Lookup
+	board          *xwidget.Select
+	name, postcode *xwidget.TextField
+
+	orgField, nameField, postcodeField, boardField *xwidget.Field
+}
+
+// newOrganisationPart calls rearranged after it shows or hides fields.
+func newOrganisationPart(ref *assets.Reference, rearranged func()) *organisationPart {
+	o := &organisationPart{ref: ref, name: xwidget.NewTextField(""), postcode: xwidget.NewTextField("")}
+	o.name.MaxLength, o.postcode.MaxLength = marketplace.MaxName, 10
+	var boards []xwidget.Option
+	for _, b := range ref.Boards() {
+		boards = append(boards, xwidget.Option{Value: b.Code, Label: b.Name})
+	}
+	o.board = xwidget.NewSelect("Choose your board", boards, nil)
+	o.org = xwidget.NewLookup("Choose your organisation", o.suggest, func(chosen xwidget.Option) {
+		o.board.SetValue(ref.BoardOf(chosen.Value))
+		o.nameField.Hidden, o.postcodeField.Hidden = chosen.Value != notListed, chosen.Value != notListed
+		rearranged()
+	})
+	o.orgField = xwidget.NewField("Your trust or board", "Type part of its name", o.org)
+	o.nameField = xwidget.NewField("Name of your organisation", "", o.name)
+	o.postcodeField = xwidget.NewField("Postcode of your organisation", "", o.postcode)
+	o.boardField = xwidget.NewField("Your integrated care board", "Check this is right. Settle adds its trusts, hospitals and local rent caps.", o.board)
+	o.nameField.Hidden, o.postcodeField.Hidden = true, true
+	return o
+}
+
+// suggest also finds a trust by its short and former names.
+func (o *organisationPart) suggest(typed string) (options []xwidget.Option) {
+	for _, org := range o.ref.Organisations() {
+		names := written.Fold(org.Name + " " + org.Code + " " + org.Type + " " + strings.Join(org.OtherNames, " "))
+		if org.Until.IsZero() && written.Holds(names, typed) {
+			options = append(options, xwidget.Option{Value: org.Code, Label: org.Name, Note: org.Code})
+		}
+	}
+	slices.SortFunc(options, func(a, b xwidget.Option) int { return strings.Compare(a.Label, b.Label) })
+	other := xwidget.Option{Value: notListed, Label: "My organisation is not listed"}
+	if typed == "" {
+		return slices.Insert(options, 0, other)
+	}
+	return append(options, other)
+}
+
+// read fills in the organisation, and sets or clears the errors of its fields.
+func (o *organisationPart) read(given *Founding) {
+	given.Org, given.Board = o.org.Chosen.Value, o.board.Value()
+	o.orgField.SetError(needed(given.Org, "Choose your trust or board"))
+	o.boardField.SetError(needed(given.Board, "Choose your integrated care board"))
+	problems := map[string]string{}
+	if given.Org == notListed {
+		given.Org, given.OrgName, given.Postcode = "", strings.TrimSpace(o.name.Text()), strings.TrimSpace(o.postcode.Text())
+		problems["postcode"] = needed(given.Postcode, "Enter the postcode of your organisation")
+		_, err := region.NewEmployer(o.ref, region.Employer{Name: given.OrgName, Postcode: given.Postcode})
+		if problem, ok := errors.AsType[*marketplace.Error](err); ok {
+			problems[problem.Field] = problem.Message
+		}
+	}
+	o.nameField.SetError(problems["name"])
+	o.postcodeField.SetError(problems["postcode"])
+}

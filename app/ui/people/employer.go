@@ -1,0 +1,62 @@
+package people
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+)
+
+func typeOptions() (options []xwidget.Option) {
+	for _, t := range region.EmployerTypes() {
+		options = append(options, xwidget.Option{Value: t.Name, Label: t.Label})
+	}
+	return options
+}
+
+// addEmployer opens the form for an employer, from England's list of trusts or by name.
+func (s *screen) addEmployer() {
+	ref := s.desk.Reference()
+	const fromList = "listed"
+	var others []xwidget.Option
+	for _, o := range ref.Organisations() {
+		if o.Until.IsZero() && !ref.InSystem(o.Code) {
+			others = append(others, xwidget.Option{Value: o.Code, Label: o.Name, Note: o.Code})
+		}
+	}
+	slices.SortFunc(others, func(a, b xwidget.Option) int { return strings.Compare(a.Label, b.Label) })
+	listed := xwidget.NewSelect("Choose a trust or board", others, nil)
+	kind := xwidget.NewSelect("Choose a type", append([]xwidget.Option{{Value: fromList, Label: "NHS trust or board from the national list"}}, typeOptions()...), nil)
+	name, postcode, code := textField("", marketplace.MaxName), textField("", maxPostcode), textField("", 12)
+	listedField := xwidget.NewField("Trust or board", "Type to search. Its hospitals are added too.", listed)
+	byName := []field{
+		{"name", xwidget.NewField("Name", "", name)},
+		{"postcode", xwidget.NewField("Postcode (optional)", "Where most staff work, so that rooms can be found nearby", postcode)},
+		{"org", xwidget.NewField("ODS code (optional)", "If you leave this empty, Settle makes a code", code)},
+	}
+	f := form{title: "Add an employer", verb: "Add employer", box: xwidget.VBox(look.Space16)}
+	f.fields = append([]field{{"type", xwidget.NewField("Type of employer", "", kind)}, {fromList, listedField}}, byName...)
+	listedField.Hidden = true
+	kind.OnChanged = func(o xwidget.Option) {
+		listedField.Hidden = o.Value != fromList
+		for _, x := range byName {
+			x.Hidden = o.Value == fromList
+		}
+		f.box.Refresh()
+	}
+	f.do = s.checked("The employer has been added.", func() (marketplace.Command, error) {
+		switch {
+		case kind.Value() == "":
+			return nil, marketplace.Errorf(marketplace.Invalid, "Choose the type of employer.").On("type")
+		case kind.Value() != fromList:
+			return region.NewEmployer(ref, region.Employer{Name: name.Text(), Code: code.Text(), Type: region.TypeNamed(kind.Value()), Postcode: postcode.Text()})
+		case listed.Value() == "":
+			return nil, marketplace.Errorf(marketplace.Invalid, "Choose a trust or board.").On(fromList)
+		}
+		return region.NewEmployer(ref, region.Employer{Name: listed.Value()})
+	})
+	s.ask(f)
+}

@@ -1,0 +1,135 @@
+package intake
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/written"
+)
+
+// Headings of a table of rents, folded.
+var (
+	areaHeading    = regexp.MustCompile(`\b(brma|area)\b`)
+	rateHeading    = regexp.MustCompile(`\b(sar|shared|cat a|category a|room)\b`)
+	averageHeading = regexp.MustCompile(`\b(average|avg|median|mean)\b`)
+	rentHeading    = regexp.MustCompile(`\b(rent|price|amount)\b`)
+	periodHeading  = regexp.MustCompile(`^(per|period|unit|frequency)$`)
+	otherHeading   = regexp.MustCompile(`\b(code|id|count|number|sample|beds?|bedrooms?)\b`)
+	rateYears      = regexp.MustCompile(`\b(?:20)?(\d\d) (?:to )?(?:20)?(\d\d)\b`)
+)
+
+const maxRentRows = 2000
+
+// rentList asks for a table of rents. Its headings hold years and numbers, which the other lists take for data.
+var rentList = []Column{{Field: "rental_area"}}
+
+func isRentList(columns []Column) bool {
+	return len(columns) == 1 && columns[0].Field == rentList[0].Field
+}
+
+// rentHeaderPoints scores a line that has a heading for areas, and another for rents.
+func rentHeaderPoints(l *line) int {
+	t := &Table{Header: l.cells}
+	areas := headingsLike(t, areaHeading)
+	amounts := slices.Concat(headingsLike(t, rateHeading), headingsLike(t, averageHeading), headingsLike(t, rentHeading))
+	if len(areas) == 0 || !slices.ContainsFunc(amounts, func(i int) bool { return i != areas[0] }) {
+		return 0
+	}
+	return 6 // as for two key fields
+}
+
+// ReadRents reads rents by rental area: DWP's table of Local Housing Allowance if rates is set, otherwise local averages.
+func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
+	t, err := ReadListFile(path, sheet, rentList)
+	if err != nil {
+		return nil, err
+	}
+	if len(t.Rows) > maxRentRows {
+		return nil, invalid("%s has more than %s rows. Use a table with one row for each rental area.", t.Name, thousands(maxRentRows))
+	}
+	area, amount, err := rentColumns(t, rates)
+	if err != nil {
+		return nil, err
+	}
+	f := &rents.File{Name: t.Name, Rates: rates, Heading: t.Header[amount]}
+	titles := t.upper[amount]
+	for _, l := range t.LeftOut {
+		if l.Line < t.HeaderLine {
+			titles += " " + l.Text
+		} else {
+			f.Skipped = append(f.Skipped, fmt.Sprintf("Line %d: “%s” was left out (%s).", l.Line, short(l.Text), l.Why))
+		}
+	}
+	if rates {
+		// DWP has published new rates under the previous year's title, so the latest year counts.
+		f.April = aprilIn(f.Heading + " and " + titles + " and " + t.Name)
+	}
+	tableUnit := cmp.Or(rentPeriod(f.Heading), rentPeriod(t.upper[amount]), rentPeriod(titles))
+	periods := headingsLike(t, periodHeading)
+	for _, row := range t.Rows {
+		pence, unit, ok := written.Money(row.Cells[amount])
+		if !ok || row.Problem != "" {
+			problem := fmt.Sprintf("The rent for %s, “%s”, is not an amount in pounds.", short(row.Cells[area]), short(row.Cells[amount]))
+			f.Skipped = append(f.Skipped, fmt.Sprintf("Line %d: %s", row.Line, cmp.Or(row.Problem, problem)))
+			continue
+		}
+		for _, i := range periods {
+			unit = cmp.Or(unit, rentPeriod(row.Cells[i]))
+		}
+		name := strings.TrimSuffix(row.Cells[area], " BRMA")
+		f.Rows = append(f.Rows, rents.Row{Line: row.Line, Area: name, Amount: marketplace.Pence(pence), Unit: cmp.Or(unit, tableUnit)})
+	}
+	return f, nil
+}
+
+// rentPeriod ignores other units, because titles speak of years without meaning a yearly rent.
+func rentPeriod(text string) written.Unit {
+	if unit := written.UnitIn(text); unit == written.Week || unit == written.Month {
+		return unit
+	}
+	return written.Unsaid
+}
+
+func rentColumns(t *Table, rates bool) (area, amount int, err error) {
+	wanted, amounts := "SAR", headingsLike(t, rateHeading)
+	if !rates {
+		wanted, amounts = "Average rent a week", firstFound(headingsLike(t, averageHeading), headingsLike(t, rentHeading))
+	}
+	areas := slices.DeleteFunc(headingsLike(t, areaHeading), func(i int) bool { return slices.Contains(amounts, i) })
+	switch {
+	case len(areas) != 1:
+		return 0, 0, invalid("%s needs one column of rental areas, with the heading “Area” or “BRMA”.", t.Name)
+	case len(amounts) == 0:
+		return 0, 0, invalid("%s has no column of rents for a room. Check that it is the right file, or use the heading “%s”.", t.Name, wanted)
+	case len(amounts) > 1:
+		return 0, 0, invalid("Both “%s” and “%s” could be the rent. Remove the column you do not want.", t.Header[amounts[0]], t.Header[amounts[1]])
+	}
+	return areas[0], amounts[0], nil
+}
+
+func headingsLike(t *Table, pattern *regexp.Regexp) (columns []int) {
+	for i, heading := range t.Header {
+		if heading = written.Fold(heading); pattern.MatchString(heading) && !otherHeading.MatchString(heading) {
+			columns = append(columns, i)
+		}
+	}
+	return columns
+}
+
+// aprilIn returns the start of the latest year written like "2027 to 2028" or "27/28", or zero.
+func aprilIn(text string) (april marketplace.Date) {
+	for _, years := range rateYears.FindAllStringSubmatch(written.Fold(text), -1) {
+		first, _ := strconv.Atoi(years[1]) // two digits
+		if years[2] == strconv.Itoa(first+1) && first >= 20 {
+			april = max(april, marketplace.NewDate(2000+first, time.April, 1))
+		}
+	}
+	return april
+}

@@ -1,0 +1,122 @@
+package region
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+)
+
+// Room is a listed room, as far as its rental area matters.
+type Room struct {
+	ID, Host      marketplace.ID
+	Title         string
+	Outcode, Area string
+	Week          marketplace.Pence
+	Included      marketplace.Included
+	OverCap       bool // of the area that its outcode suggests; set by [Mismatches]
+}
+
+// Mismatch is the rooms of one outcode that are listed in the same unexpected rental area.
+type Mismatch struct {
+	Outcode, Area string
+	Expected      assets.AreaGuess // zero if the outcode has no known area
+	Rooms         []Room
+	OverCap       int // rooms whose rent the expected area does not allow
+}
+
+// Fits reports whether an area is the expected one for an outcode.
+func Fits(ref *assets.Reference, outcode, area string) bool {
+	expected, _ := ref.MappedArea(outcode)
+	return expected.Area == area
+}
+
+// Mismatches groups the rooms whose area does not fit and has not been confirmed. Those that avoid the cap come first.
+func Mismatches(ref *assets.Reference, policy *marketplace.Cap, rooms []Room, confirmations []marketplace.Statement) []Mismatch {
+	confirmed := map[marketplace.AreaConfirmed]bool{}
+	for _, s := range confirmations {
+		if fact, ok := s.Fact.(*marketplace.AreaConfirmed); ok {
+			confirmed[*fact] = true
+		}
+	}
+	var all []Mismatch
+	for _, room := range rooms {
+		if Fits(ref, room.Outcode, room.Area) || confirmed[*room.confirmation()] {
+			continue
+		}
+		i := slices.IndexFunc(all, func(m Mismatch) bool { return m.Outcode == room.Outcode && m.Area == room.Area })
+		if i < 0 {
+			expected, _ := ref.MappedArea(room.Outcode)
+			i, all = len(all), append(all, Mismatch{Outcode: room.Outcode, Area: room.Area, Expected: expected})
+		}
+		if limit, average := policy.LimitWith(all[i].Expected.Area, room.Included); average > 0 && room.Week > limit {
+			room.OverCap = true
+			all[i].OverCap++
+		}
+		all[i].Rooms = append(all[i].Rooms, room)
+	}
+	slices.SortFunc(all, func(a, b Mismatch) int {
+		return cmp.Or(cmp.Compare(b.OverCap, a.OverCap), cmp.Compare(a.Outcode, b.Outcode), cmp.Compare(a.Area, b.Area))
+	})
+	return all
+}
+
+// Reason says why the rooms need a check.
+func (m Mismatch) Reason() string {
+	switch {
+	case m.Expected.Area == "":
+		return fmt.Sprintf("Listed in %s, but Settle has no rental area for %s.", m.Area, m.Outcode)
+	case m.Expected.Second == m.Area:
+		return fmt.Sprintf("Listed in %s. That may be right, but %s is mainly in %s.", m.Area, m.Outcode, m.Expected.Area)
+	}
+	return fmt.Sprintf("Listed in %s, but the rental area for %s is %s.", m.Area, m.Outcode, m.Expected.Area)
+}
+
+func (r Room) confirmation() *marketplace.AreaConfirmed {
+	return &marketplace.AreaConfirmed{Room: r.ID, Outcode: r.Outcode, Area: r.Area}
+}
+
+// ConfirmAreas accepts the rental areas of rooms as the coordinator saw them.
+type ConfirmAreas struct{ Rooms []Room }
+
+// Decide implements [marketplace.Command].
+func (c ConfirmAreas) Decide(v marketplace.View) (drafts []marketplace.Draft, err error) {
+	if err := requireCoordinator(v, "confirm the rental area of a room"); err != nil {
+		return nil, err
+	}
+	for _, room := range c.Rooms {
+		drafts = append(drafts, marketplace.Draft{Fact: room.confirmation()})
+	}
+	return drafts, nil
+}
+
+// Move returns the command that puts the rooms in their expected area. It skips a room that only its host may change, or
+// whose rent is over the cap there, and passes the reason to refused.
+func (m Mismatch) Move(refused func(Room, error)) marketplace.Command {
+	batch := marketplace.Batch{Each: func(i int, _ []marketplace.Draft, err error) {
+		if err != nil {
+			refused(m.Rooms[i], err)
+		}
+	}}
+	for _, room := range m.Rooms {
+		batch.Commands = append(batch.Commands, moveToArea{room.ID, m.Expected.Area})
+	}
+	return batch
+}
+
+type moveToArea struct {
+	room marketplace.ID
+	area string
+}
+
+func (c moveToArea) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	room, err := v.Room(c.room)
+	if err != nil {
+		return nil, err
+	}
+	change := marketplace.ChangeRoom{Room: c.room, Facts: room.Facts}
+	change.Facts.Area = c.area
+	return change.Decide(v)
+}

@@ -1,0 +1,219 @@
+package rents
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/written"
+)
+
+// Change is what a coordinator wants to change about the cap. The fields apply in this order.
+type Change struct {
+	From    marketplace.Date
+	Percent int // zero keeps it
+
+	AllAreas bool  // add or restore the areas that the cap lacks
+	BuiltIn  bool  // go back to the built-in estimates, replacing entered averages too
+	File     *File // published rates or local averages
+	// ReplaceEntered lets published rates replace averages that a coordinator entered or raised.
+	ReplaceEntered bool
+	Raise          float64 // every average, in per cent
+	Averages       []Average
+
+	Source string // of the new figures; needed unless they are published rates
+}
+
+// Average is a weekly rent without bills, entered by a coordinator.
+type Average struct {
+	Area string
+	Week marketplace.Pence
+	New  bool // add the area if the cap lacks it; otherwise an unknown name is a typing mistake
+}
+
+// Difference is an area whose weekly cap would change. Old is zero for a new area.
+type Difference struct {
+	Area     string
+	Old, New marketplace.Pence
+}
+
+// Proposal is a new version of the cap, and how it differs from the version that it follows.
+type Proposal struct {
+	Cap         marketplace.SetCap
+	Differences []Difference // local areas first
+	Skipped     []string     // why rows of the file were not used
+	Notes       []string
+	NeedsSource bool // it cannot be saved until [Change.Source] is given
+
+	ref   *assets.Reference
+	areas map[string]marketplace.CapArea
+}
+
+// Decide implements [marketplace.Command].
+func (p *Proposal) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	if p.NeedsSource && v.Actor().Roles.Has(marketplace.RoleCoordinator) {
+		return nil, invalid("source", "Enter the source of the new figures. Hosts can see it with the cap.")
+	}
+	return p.Cap.Decide(v)
+}
+
+// Propose works out a change. The versions are in the order of [marketplace.Queries.CapPolicies], latest first.
+func Propose(ref *assets.Reference, versions []marketplace.CapPolicy, c Change) (*Proposal, error) {
+	p := &Proposal{Cap: FirstCap(ref, c.From), ref: ref, areas: map[string]marketplace.CapArea{}}
+	var base marketplace.CapPolicy
+	if later := slices.IndexFunc(versions, func(v marketplace.CapPolicy) bool { return v.From <= c.From }); later >= 0 {
+		if later > 0 {
+			p.note("Another version of the cap starts on %s. It will not include this change unless you repeat the change for that date.",
+				versions[later-1].From.Long())
+		}
+		base, versions = versions[later], versions[later+1:]
+		maps.Copy(p.areas, base.Areas)
+	}
+	p.Cap.Percent, p.Cap.Source = cmp.Or(c.Percent, base.Percent, p.Cap.Percent), cmp.Or(base.Source, builtinSource)
+	if c.AllAreas {
+		p.restoreAreas(&base.Cap, versions)
+		if c.Percent == 0 && len(base.Areas) > 0 {
+			p.Cap.Services = base.Services // adding areas changes no existing cap
+		}
+	}
+	p.takeBuiltIn(c.AllAreas || len(base.Areas) == 0, c.BuiltIn)
+	if err := cmp.Or(p.applyFile(c), p.raiseAll(c), p.enterAverages(c)); err != nil {
+		return nil, err
+	}
+	p.Cap.Areas = slices.SortedFunc(maps.Values(p.areas), func(a, b marketplace.CapArea) int { return cmp.Compare(a.Area, b.Area) })
+	next := p.Policy()
+	names, _ := ref.AreasLocalFirst(p.areaNames())
+	for _, name := range names {
+		old, _, _ := base.Limit(name)
+		if limit, _, _ := next.Limit(name); limit != old {
+			p.Differences = append(p.Differences, Difference{name, old, limit})
+		}
+	}
+	return p, nil
+}
+
+// Policy returns the new version as it would be shown.
+func (p *Proposal) Policy() marketplace.CapPolicy {
+	next := marketplace.Cap{Percent: p.Cap.Percent, From: p.Cap.From, Areas: p.areas, Services: p.Cap.Services}
+	return marketplace.CapPolicy{Cap: next, Source: p.Cap.Source}
+}
+
+func (p *Proposal) areaNames() []string { return slices.Sorted(maps.Keys(p.areas)) }
+
+func (p *Proposal) note(format string, args ...any) {
+	p.Notes = append(p.Notes, fmt.Sprintf(format, args...))
+}
+
+// restoreAreas undoes the work of an older program, which keeps 20 areas and resets their averages.
+func (p *Proposal) restoreAreas(base *marketplace.Cap, earlier []marketplace.CapPolicy) {
+	first := true
+	for _, version := range earlier {
+		if !hasLostAreas(base, &version.Cap) {
+			continue
+		}
+		for name, area := range version.Areas {
+			now, ok := p.areas[name]
+			wasReset := first && !isEntered(now) && now.Effective <= lastFrozenRates && (isEntered(area) || area.Effective > now.Effective)
+			if !ok || wasReset {
+				p.areas[name] = area
+			}
+		}
+		if first {
+			p.addSources(strings.Split(version.Source, "\n")...)
+		}
+		first = false
+	}
+}
+
+// takeBuiltIn brings estimates up to date, since a newer Settle may carry newer rates.
+func (p *Proposal) takeBuiltIn(addMissing, replaceAll bool) {
+	for _, builtin := range p.Cap.Areas {
+		now, ok := p.areas[builtin.Area]
+		if !ok && addMissing || ok && (replaceAll || !addMissing && !isEntered(now) && builtin.Effective > now.Effective) {
+			p.areas[builtin.Area] = builtin
+		}
+	}
+	if replaceAll {
+		p.addSources("From " + p.Cap.From.Long() + ", the built-in estimates apply again.")
+	}
+}
+
+func (p *Proposal) raiseAll(c Change) error {
+	if c.Raise == 0 {
+		return nil
+	}
+	if !(c.Raise > 0 && c.Raise <= 100) { // also refuses NaN
+		return invalid("raise", "The increase must be more than 0%% and no more than 100%%.")
+	}
+	for name, area := range p.areas {
+		raised := math.Round(float64(area.Average) * (100 + c.Raise) / 100)
+		p.areas[name] = marketplace.CapArea{Area: name, Average: marketplace.Pence(raised)}
+	}
+	return p.credit(fmt.Sprintf("All averages raised by %g%%", c.Raise), c.Source)
+}
+
+// Weekly rents outside this range are typing mistakes, such as pounds given as pence.
+const leastAverage, mostAverage = marketplace.Pence(20_00), marketplace.Pence(1000_00)
+
+func (p *Proposal) enterAverages(c Change) error {
+	if len(c.Averages) == 0 {
+		return nil
+	}
+	known := append(p.areaNames(), p.ref.Areas()...)
+	var entered []string
+	for _, average := range c.Averages {
+		name, ok := region.AreaNamed(known, average.Area)
+		switch {
+		case written.Fold(name) == "" || !utf8.ValidString(name) || strings.ContainsFunc(name, unicode.IsControl):
+			return invalid("area", "Enter the name of the rental area on one line.")
+		case !ok && !average.New:
+			return region.UnknownArea(p.areaNames(), name)
+		case average.Week < leastAverage || average.Week > mostAverage:
+			return invalid("average", "The average for %.80s must be between %s and %s a week. You entered %s.", name, leastAverage, mostAverage, average.Week)
+		}
+		p.areas[name], entered, known = marketplace.CapArea{Area: name, Average: average.Week}, append(entered, name), append(known, name)
+	}
+	return p.credit("Local averages for "+someOf(entered), c.Source)
+}
+
+// credit adds the source of new figures. Earlier sources stay, because other areas still rest on them.
+func (p *Proposal) credit(figures, source string) error {
+	source = strings.Join(strings.Fields(source), " ")
+	if utf8.RuneCountInString(source) > marketplace.MaxLine {
+		return invalid("source", "The source must be %d characters or fewer.", marketplace.MaxLine)
+	}
+	p.NeedsSource = p.NeedsSource || source == ""
+	p.addSources(fmt.Sprintf("%s from %s: %s.", figures, p.Cap.From.Long(), strings.TrimSuffix(source, ".")))
+	return nil
+}
+
+// addSources drops the oldest lines when the text is full. Earlier versions of the cap still show them.
+func (p *Proposal) addSources(added ...string) {
+	lines := slices.DeleteFunc(strings.Split(p.Cap.Source, "\n"), func(line string) bool { return slices.Contains(added, line) })
+	lines = append(lines, added...)
+	for utf8.RuneCountInString(strings.Join(lines, "\n")) > marketplace.MaxProse {
+		lines = lines[1:]
+	}
+	p.Cap.Source = strings.Join(lines, "\n")
+}
+
+// someOf names the first few areas and counts the rest.
+func someOf(areas []string) string {
+	const named = 5
+	if len(areas) <= named {
+		return strings.Join(areas, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(areas[:named], ", "), len(areas)-named)
+}
+
+func invalid(field, format string, args ...any) error {
+	return marketplace.Errorf(marketplace.Invalid, format, args...).On(field)
+}

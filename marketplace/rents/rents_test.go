@@ -1,0 +1,132 @@
+package rents_test
+
+import (
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rents"
+)
+
+var (
+	today = marketplace.NewDate(2027, 1, 4)
+	april = marketplace.NewDate(2027, 4, 1)
+	leeds = []rents.Average{{Area: "leeds", Week: 11000}}
+)
+
+// history is the versions of a cap, latest first.
+type history struct {
+	t        *testing.T
+	ref      *assets.Reference
+	versions []marketplace.CapPolicy
+}
+
+func newHistory(t *testing.T) *history {
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	h := &history{t: t, ref: ref}
+	h.save(rents.Change{})
+	return h
+}
+
+func (h *history) save(c rents.Change) *rents.Proposal {
+	h.t.Helper()
+	c.From = max(c.From, today)
+	p, err := rents.Propose(h.ref, h.versions, c)
+	expect.NoError(h.t, err)
+	h.versions = slices.Insert(h.versions, 0, p.Policy())
+	return p
+}
+
+func (h *history) average(area string) marketplace.Pence { return h.versions[0].Areas[area].Average }
+
+func (h *history) shortfall() rents.Shortfall {
+	var caps []marketplace.Cap
+	for _, v := range slices.Backward(h.versions) {
+		caps = append(caps, v.Cap)
+	}
+	return rents.ShortfallOf(h.ref, caps, today)
+}
+
+func ratesFile(rows ...rents.Row) *rents.File {
+	return &rents.File{Name: "rates.csv", Rates: true, Rows: rows}
+}
+
+func TestEnteredAveragesSurviveLaterChanges(t *testing.T) {
+	h := newHistory(t)
+	p := h.save(rents.Change{Averages: leeds, Source: "Council survey"})
+	expect.Equal(t, p.Differences, []rents.Difference{{Area: "Leeds", Old: 7659, New: 9900}})
+	file := ratesFile(rents.Row{Area: "Leeds", Amount: 43452})
+	for _, c := range []rents.Change{{Percent: 80}, {AllAreas: true}, {File: file}} {
+		p = h.save(c)
+		expect.Equal(t, h.average("Leeds"), 11000)
+		expect.Equal(t, p.Cap.Percent, 80)
+		expect.Contains(t, p.Cap.Source, "Leeds from 4 January 2027: Council survey.")
+	}
+	h.save(rents.Change{File: file, ReplaceEntered: true})
+	expect.Equal(t, h.average("Leeds"), 10639) // £434.52 a month is £100 a week, and the factor is 1.0639
+	h.save(rents.Change{BuiltIn: true})
+	expect.Equal(t, h.average("Leeds"), 8511)
+}
+
+func TestRatesChangeOnlyTheAreasTheyName(t *testing.T) {
+	h := newHistory(t)
+	p := h.save(rents.Change{From: april, File: ratesFile(
+		rents.Row{Line: 2, Area: "Bradford & South Dales", Amount: 40000},
+		rents.Row{Line: 3, Area: "Ashford", Amount: 39324}, // unchanged
+		rents.Row{Line: 4, Area: "Atlantis", Amount: 40000},
+		rents.Row{Line: 5, Area: "Guildford", Amount: 11852}, // a weekly rate
+	)})
+	expect.Len(t, p.Cap.Areas, 152)
+	expect.Len(t, p.Differences, 1)
+	expect.Equal(t, h.versions[0].Areas["Bradford and South Dales"].Base, 9205)
+	expect.Len(t, p.Skipped, 2)
+	expect.Contains(t, h.save(rents.Change{Percent: 80}).Notes[0], "starts on 1 April 2027")
+}
+
+func TestRaisingNeedsASourceAndEndsTheCaution(t *testing.T) {
+	h := newHistory(t)
+	expect.Contains(t, rents.CautionFor(&h.versions[0].Cap), "September 2023")
+	expect.Equal(t, h.save(rents.Change{Raise: 12.5}).NeedsSource, true)
+	expect.Equal(t, h.average("Leeds"), 9575)
+	expect.Equal(t, rents.CautionFor(&h.versions[0].Cap), "")
+}
+
+func TestACapCutByAnOlderProgramIsRestored(t *testing.T) {
+	h := newHistory(t)
+	cut := h.versions[0]
+	cut.Percent, cut.From, cut.Areas = 85, april, maps.Clone(cut.Areas)
+	maps.DeleteFunc(cut.Areas, func(name string, _ marketplace.CapArea) bool { return name != "Guildford" })
+	h.save(rents.Change{Source: "Survey", Averages: []rents.Average{{Area: "Guildford", Week: 15000}, {Area: "Flintshire", Week: 9000, New: true}}})
+	whole := h.versions[0]
+	expect.Equal(t, h.shortfall(), rents.Shortfall{})
+	h.versions = slices.Insert(h.versions, 0, cut)
+	expect.Equal(t, h.shortfall(), rents.Shortfall{From: april, Lost: true})
+	restored := h.save(rents.Change{From: april, AllAreas: true}).Policy()
+	expect.Equal(t, restored.Areas, whole.Areas)
+	expect.Equal(t, restored.Source, whole.Source)
+	expect.Equal(t, restored.Percent, 85)
+	expect.Equal(t, h.shortfall(), rents.Shortfall{})
+}
+
+func TestMistakesAreNamed(t *testing.T) {
+	h := newHistory(t)
+	for want, c := range map[string]rents.Change{
+		"Did you mean Leeds":  {Averages: []rents.Average{{Area: "Leedss", Week: 11000}}},
+		"You entered £1.10":   {Averages: []rents.Average{{Area: "Leeds", Week: 110}}},
+		"on one line":         {Averages: []rents.Average{{Area: "a\nb", Week: 11000, New: true}}},
+		"more than 0%":        {Raise: math.NaN()},
+		"characters or fewer": {Raise: 1, Source: strings.Repeat("x", 401)},
+		"No rents":            {File: ratesFile(rents.Row{Area: "Cardiff", Amount: 40000})},
+		"different rents":     {File: ratesFile(rents.Row{Area: "Leeds", Amount: 40000}, rents.Row{Area: "LEEDS", Amount: 41000})},
+	} {
+		c.From = today
+		_, err := rents.Propose(h.ref, h.versions, c)
+		expect.Contains(t, marketplace.Sentence(err), want)
+	}
+}

@@ -1,0 +1,83 @@
+package rents
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+)
+
+// Shortfall describes a version of the cap that lacks some rental areas. As a command, it adds them.
+type Shortfall struct {
+	From marketplace.Date // the day from which to add them; zero if nothing is missing
+	Lost bool             // an earlier version had some of them
+}
+
+// ShortfallOf checks today's cap, then those to come. Versions that start on the same day must be oldest first.
+func ShortfallOf(ref *assets.Reference, versions []marketplace.Cap, today marketplace.Date) Shortfall {
+	days := []marketplace.Date{today}
+	for _, v := range versions {
+		days = append(days, max(today, v.From))
+	}
+	slices.Sort(days)
+	for _, day := range slices.Compact(days) {
+		current, ok := (&marketplace.System{Caps: versions}).CapOn(day)
+		if !ok {
+			continue
+		}
+		lost := slices.ContainsFunc(versions, func(earlier marketplace.Cap) bool {
+			return earlier.CeilingOf.IsZero() && earlier.From <= day && hasLostAreas(current, &earlier)
+		})
+		lacks := func(area marketplace.CapArea) bool { return current.Areas[area.Area].Average == 0 }
+		if lost || slices.ContainsFunc(FirstCap(ref, day).Areas, lacks) {
+			return Shortfall{From: day, Lost: lost}
+		}
+	}
+	return Shortfall{}
+}
+
+func hasLostAreas(current, earlier *marketplace.Cap) bool {
+	for name := range earlier.Areas {
+		if _, ok := current.Areas[name]; !ok {
+			return true
+		}
+	}
+	return false
+}
+
+// Words returns a heading, an explanation and the label of the action that mends the shortfall.
+func (s Shortfall) Words() (title, detail, action string) {
+	if s.Lost {
+		return "The rent cap is missing some rental areas from " + s.From.Long(),
+			"This can happen when an older version of Settle sets the cap. Restore the areas and their averages so that rooms can be listed there.",
+			"Restore the missing areas"
+	}
+	return "The rent cap does not cover all of England yet",
+		"Add the other rental areas so that every new room gets the right cap. Your current averages will not change.",
+		"Add England’s other areas"
+}
+
+// Decide implements [marketplace.Command].
+func (s Shortfall) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	ref, err := assets.Builtin()
+	if err != nil {
+		return nil, err
+	}
+	var versions []marketplace.CapPolicy
+	for _, version := range slices.Backward(v.System().Caps) {
+		text, err := v.Text(version.Ref)
+		if err != nil {
+			return nil, err
+		}
+		if version.CeilingOf.IsZero() {
+			versions = append(versions, marketplace.CapPolicy{Cap: version, Source: text[marketplace.FieldSource]})
+		}
+	}
+	slices.SortStableFunc(versions, func(a, b marketplace.CapPolicy) int { return cmp.Compare(b.From, a.From) })
+	proposal, err := Propose(ref, versions, Change{From: max(s.From, marketplace.DateOf(v.Now())), AllAreas: true})
+	if err != nil {
+		return nil, err
+	}
+	return proposal.Decide(v)
+}

@@ -10,6 +10,9 @@ import (
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
+// sharingStatusName is the file in which app/replication lists the system's peers.
+const sharingStatusName = "replication.json"
+
 // Move moves a closed system to another folder on the same disk, and leaves all other files where they are. It fails
 // with Unavailable if the system is open, and with Refused if it would overwrite a file. After a failure nothing has
 // moved. After a crash, calling it again finishes the move.
@@ -30,7 +33,9 @@ func Move(from, to string) error {
 		return db.Explain(err)
 	}
 	// The database goes last, because it marks the system as present.
-	err = moveFiles(from, to, []string{RecoveryName, formerKeys, nextKeys, keysName, fileName + "-wal", fileName})
+	err = moveFiles(from, to, []string{
+		sharingStatusName, RecoveryName, formerKeys, nextKeys, keysName, fileName + "-wal", fileName,
+	})
 	if err != nil {
 		return db.Explain(err)
 	}

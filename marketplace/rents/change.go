@@ -57,10 +57,18 @@ type Proposal struct {
 	areas map[string]marketplace.CapArea
 }
 
+// CheckSource refuses new figures that have no source.
+func (p *Proposal) CheckSource() error {
+	if p.NeedsSource {
+		return invalid("source", "Enter the source of the new figures. Hosts can see it with the cap.")
+	}
+	return nil
+}
+
 // Decide implements [marketplace.Command].
 func (p *Proposal) Decide(v marketplace.View) ([]marketplace.Draft, error) {
-	if p.NeedsSource && v.Actor().Roles.Has(marketplace.RoleCoordinator) {
-		return nil, invalid("source", "Enter the source of the new figures. Hosts can see it with the cap.")
+	if err := p.CheckSource(); err != nil {
+		return nil, err
 	}
 	return p.Cap.Decide(v)
 }

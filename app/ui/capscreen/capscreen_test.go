@@ -181,7 +181,7 @@ func TestAChangeIsPreviewedAndSet(t *testing.T) {
 	percent.SetText("none")
 	percent.OnChanged("none")
 	uitest.Wants(t, form, "Enter a percentage from 1 to 100")
-	set := d.Dialogs[0].Verbs[1].Do
+	set := func() { reviewAndSave(d) }
 	set()
 	expect.Len(t, d.Done, 0) // not without a percentage
 	percent.SetValue(100)
@@ -198,8 +198,8 @@ func TestAChangeIsPreviewedAndSet(t *testing.T) {
 	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 {
 		t.Errorf("closed %t, said %q", d.Dialogs[0].Closed, d.Toasts)
 	}
-	if f.asked != 3 {
-		t.Errorf("it asked %d times what a cap means, want once for each that could be read", f.asked)
+	if f.asked != 4 {
+		t.Errorf("it asked %d times what a cap means, want once for each that could be read and once to review", f.asked)
 	}
 }
 
@@ -220,13 +220,16 @@ func TestAnAverageIsEnteredByHand(t *testing.T) {
 	}
 	money := field.Control.(*xwidget.MoneyField)
 	money.SetText("")
-	d.Dialogs[0].Verbs[1].Do()
+	reviewAndSave(d)
 	expect.Len(t, d.Done, 0)
 	uitest.Wants(t, form, "enter its average rent")
 	money.SetPence(14000)
 	money.OnChanged("140")
 	uitest.Wants(t, form, "4 in Guildford")
-	d.Dialogs[0].Verbs[1].Do()
+	reviewAndSave(d)
+	uitest.Wants(t, form, "Enter the source")
+	uitest.Find(form, func(f *xwidget.Field) bool { return f.Label == "Source of the figures" }).Control.(*xwidget.TextField).SetText("Survey")
+	reviewAndSave(d)
 	for _, a := range d.Done[0].(*rents.Proposal).Cap.Areas {
 		want := f.policies[1].Areas[a.Area]
 		if a.Area == "Guildford" {
@@ -244,7 +247,7 @@ func TestARefusalStaysInTheForm(t *testing.T) {
 				return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "%s", want).On(field)
 			}
 			uitest.Press(t, d, "Change the cap")
-			d.Dialogs[0].Verbs[1].Do()
+			reviewAndSave(d)
 			uitest.Wants(t, d.Dialogs[0].Content, want)
 			if d.Dialogs[0].Closed {
 				t.Error("the form is gone")
@@ -267,7 +270,7 @@ func TestTheFirstCapBeginsFromThePublishedAverages(t *testing.T) {
 	uitest.Press(t, d, "Set the cap")
 	form := d.Dialogs[0].Content
 	uitest.Wants(t, form, "Of 0 live rooms, none would be over this cap.")
-	d.Dialogs[0].Verbs[1].Do()
+	reviewAndSave(d)
 	c := d.Done[0].(*rents.Proposal).Cap
 	want := policy(t, 1, 90, founded)
 	if c.Percent != 90 || len(c.Areas) != len(want.Areas) {
@@ -308,9 +311,10 @@ func TestAprilsRatesArePreviewedBeforeSaving(t *testing.T) {
 	how.SetValue("rates")
 	how.OnChanged(xwidget.Option{})
 	uitest.Find(form, func(b *xwidget.Button) bool { return b.Text == "Choose a file" }).OnTapped()
+	reviewAndSave(d)
+	form = d.Dialogs[1].Content
 	uitest.Wants(t, form, "Atlantis")
 	expect.Equal(t, in[*xwidget.Grid](t, form).Cells(0)[2].Text, "£90.43") // April's version is 85%
-	d.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, d.Done[0].(*rents.Proposal).Cap.From, marketplace.NewDate(2027, time.April, 1))
 }
 
@@ -330,6 +334,14 @@ func TestACoordinatorReviewsRoomsAndRestoresAreas(t *testing.T) {
 	expect.Equal[any](t, d.Done[0], rents.Shortfall{From: marketplace.DateOf(d.Time), Lost: true})
 	uitest.Press(t, d, "Review")
 	uitest.Wants(t, d.Dialogs[0].Content, "Listed in York", "£76.59")
-	d.Dialogs[0].Verbs[1].Do()
+	reviewAndSave(d)
 	expect.Equal(t, d.Done[1].(region.ConfirmAreas).Rooms, oddRooms)
+}
+
+// reviewAndSave presses the main button of the first dialog, and of the review if that opens.
+func reviewAndSave(d *uitest.Desk) {
+	before := len(d.Dialogs)
+	if d.Dialogs[0].Verbs[1].Do(); len(d.Dialogs) > before {
+		d.Dialogs[before].Verbs[1].Do()
+	}
 }

@@ -23,13 +23,13 @@ type form struct {
 	from     *xwidget.DateField
 	averages *averagesPart
 	preview  *xwidget.Text
-	changes  *fyne.Container
 	content  *fyne.Container
 
 	percentField, fromField *xwidget.Field
 	wrong                   *xwidget.ErrorSummary
 
 	generation   int // counts preview requests
+	reviewing    ui.Latest
 	percentTyped bool
 	busy         bool
 	close        func()
@@ -38,7 +38,7 @@ type form struct {
 // change shows the form, with the policy in force filled in.
 func (s *screen) change() {
 	base, _ := s.inForce()
-	f := &form{s: s, percent: xwidget.NewNumberField(1, 100), preview: xwidget.NewText(xwidget.Body, ""), changes: xwidget.VBox(look.Space8)}
+	f := &form{s: s, percent: xwidget.NewNumberField(1, 100), preview: xwidget.NewText(xwidget.Body, "")}
 	f.percent.Suffix = "%"
 	f.percent.SetValue(cmp.Or(base.Percent, int(marketplace.RuleOn("cap_percent", s.today()).Number)))
 	f.percent.OnChanged = func(string) {
@@ -55,10 +55,10 @@ func (s *screen) change() {
 	ground := xwidget.NewSurface(look.ColorInset)
 	ground.Radius = look.CardRadius
 	f.content = xwidget.VBox(look.Space16, f.wrong, xwidget.Columns(2, 220, look.Space16, f.percentField, f.fromField),
-		f.averages.box, xwidget.Stack(ground, xwidget.Pad(12, f.preview)), f.changes)
+		f.averages.box, xwidget.Stack(ground, xwidget.Pad(12, f.preview)))
 	f.updatePreview()
 	f.close = s.desk.Dialog("Change the cap", f.content,
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save the cap", Kind: xwidget.Primary, Do: f.save})
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Review changes", Kind: xwidget.Primary, Do: f.review})
 }
 
 // dateChanged shows the percentage that is already planned for that day, unless the user has typed one.
@@ -91,17 +91,29 @@ func (f *form) propose() (*rents.Proposal, error) {
 	return rents.Propose(f.s.desk.Reference(), f.s.policies, change)
 }
 
-// save sets the cap. A refusal stays in the form.
-func (f *form) save() bool {
-	switch proposal, err := f.propose(); {
-	case f.busy:
-	case err != nil:
-		f.refuse(err)
-	default:
-		f.busy = true
-		toast := fmt.Sprintf("Saved. The new cap applies from %s.", proposal.Cap.From.Long())
-		f.s.desk.Try(proposal, toast, func(marketplace.Receipt) { f.close() }, f.refuse)
+// review shows what would change, and saves it if the user agrees. A refusal goes back to the form.
+func (f *form) review() bool {
+	proposal, err := f.propose()
+	if err == nil {
+		err = proposal.CheckSource()
 	}
+	if err != nil {
+		f.refuse(err)
+	}
+	if err != nil || f.busy {
+		return false
+	}
+	desk, from := f.s.desk, proposal.Cap.From.Long()
+	rooms := xwidget.NewText(xwidget.Body, "Checking the rooms that are listed…")
+	heading := xwidget.NewText(xwidget.Strong, fmt.Sprintf("From %s, the cap will be %d%% of the average rent.", from, proposal.Cap.Percent))
+	content := xwidget.VBox(12, heading, rooms, changesOf(proposal))
+	f.countRooms(proposal, &f.reviewing, rooms, content)
+	desk.Dialog("Check the new cap", content, ui.Verb{Text: "Back", Kind: xwidget.Secondary},
+		ui.Verb{Text: "Save the cap", Kind: xwidget.Primary, Do: func() bool {
+			f.busy = true
+			desk.Try(proposal, "Saved. The new cap applies from "+from+".", func(marketplace.Receipt) { f.close() }, f.refuse)
+			return true
+		}})
 	return false
 }
 

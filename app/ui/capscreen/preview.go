@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -18,45 +20,49 @@ const namedAreas = 3
 func (f *form) updatePreview() {
 	f.generation++ // drops any pending result
 	defer f.content.Refresh()
-	f.changes.Objects = nil
 	proposal, err := f.propose()
 	if err != nil {
 		f.preview.SetContent(marketplace.Sentence(err))
 		return
 	}
-	f.showChanges(proposal)
 	f.preview.SetContent("Checking the rooms that are listed…")
+	f.countRooms(proposal, &f.s.live, f.preview, f.content)
+}
+
+// countRooms says in a text how many rooms would be over the cap, and lays out its box again.
+func (f *form) countRooms(proposal *rents.Proposal, latest *ui.Latest, text *xwidget.Text, box *fyne.Container) {
 	mine := f.generation
-	ui.Load(f.s.desk.Work(), &f.s.live, func(ctx context.Context) (marketplace.CapPreview, error) {
+	ui.Load(f.s.desk.Work(), latest, func(ctx context.Context) (marketplace.CapPreview, error) {
 		return f.s.data.CapPreview(ctx, proposal.Cap.Percent, proposal.Cap.Areas)
 	}, func(p marketplace.CapPreview, err error) {
 		if mine != f.generation {
 			return
 		}
-		defer f.content.Refresh()
+		defer box.Refresh()
 		if err != nil {
-			f.preview.SetContent("Settle could not check the rooms that are listed. " + marketplace.Sentence(err))
+			text.SetContent("Settle could not check the rooms that are listed. " + marketplace.Sentence(err))
 			return
 		}
-		f.preview.SetContent(overCapText(p))
+		text.SetContent(overCapText(p))
 	})
 }
 
-// showChanges lists the old and new caps, and anything in a file that was not used.
-func (f *form) showChanges(p *rents.Proposal) {
+// changesOf lists the old and new caps, and anything in a file that was not used.
+func changesOf(p *rents.Proposal) fyne.CanvasObject {
+	box := xwidget.VBox(12)
 	if n := len(p.Skipped); n > 0 {
 		const named = 20
-		f.changes.Add(xwidget.NewBanner(xwidget.BannerWarning, xwidget.CountOf(n, "row", "rows")+" will not be used",
+		box.Add(xwidget.NewBanner(xwidget.BannerWarning, xwidget.CountOf(n, "row", "rows")+" will not be used",
 			strings.Join(p.Skipped[:min(n, named)], "\n")))
 	}
 	for _, note := range p.Notes {
-		f.changes.Add(xwidget.NewText(xwidget.Body, note))
+		box.Add(xwidget.NewText(xwidget.Body, note))
 	}
 	if len(p.Differences) == 0 {
-		f.changes.Add(xwidget.NewText(xwidget.Muted, "No area’s cap will change."))
-		return
+		box.Add(xwidget.NewText(xwidget.Muted, "No area’s cap will change."))
+		return box
 	}
-	f.changes.Add(xwidget.NewGrid([]xwidget.Column[rents.Difference]{
+	box.Add(xwidget.NewGrid([]xwidget.Column[rents.Difference]{
 		{Title: xwidget.CountOf(len(p.Differences), "area", "areas") + " will change", Flex: 1, Text: func(d rents.Difference) string { return d.Area }},
 		{Title: "Old cap", Width: 96, Right: true, Text: func(d rents.Difference) string {
 			if d.Old == 0 {
@@ -66,6 +72,7 @@ func (f *form) showChanges(p *rents.Proposal) {
 		}},
 		{Title: "New cap", Width: 96, Right: true, Bold: true, Text: func(d rents.Difference) string { return d.New.String() }},
 	}, xwidget.RowsOf(&p.Differences)).Tall(1, 6))
+	return box
 }
 
 // overCapText says how many rooms a cap would leave above it, and in which areas.

@@ -54,7 +54,14 @@ func (o *organisationPart) suggest(typed string) (options []xwidget.Option) {
 			options = append(options, xwidget.Option{Value: org.Code, Label: org.Name, Note: org.Code})
 		}
 	}
-	slices.SortFunc(options, func(a, b xwidget.Option) int { return strings.Compare(a.Label, b.Label) })
+	sortKey := func(o xwidget.Option) string { // names that start with what was typed come first
+		name := written.Fold(o.Label)
+		if strings.HasPrefix(strings.TrimPrefix(name, "nhs "), written.Fold(typed)) {
+			return " " + name
+		}
+		return name
+	}
+	slices.SortFunc(options, func(a, b xwidget.Option) int { return strings.Compare(sortKey(a), sortKey(b)) })
 	other := xwidget.Option{Value: notListed, Label: "My organisation is not listed"}
 	if typed == "" {
 		return slices.Insert(options, 0, other)

@@ -69,6 +69,7 @@ func parseTable(file string, data []byte, required []string, p *Problems) *table
 		data = rest
 		skipped++
 	}
+	t.rows = make([]row, 0, min(bytes.Count(data, []byte("\n")), maxRows))
 	r := csv.NewReader(bytes.NewReader(data))
 	r.FieldsPerRecord = -1
 	heading, err := r.Read()

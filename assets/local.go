@@ -68,11 +68,16 @@ func (r *Reference) indexOnDemand() {
 
 // fromSites returns how far a position is from the nearest of the system's own sites, in kilometres.
 func (r *Reference) fromSites(lat, lon float64) float64 {
-	least := math.Inf(1)
-	for _, s := range r.ownSites() {
-		least = min(least, kilometres(lat, lon, s.Lat, s.Lon))
+	// This runs for thousands of places, so it compares squared degrees and measures only the nearest site.
+	sites, narrowing := r.ownSites(), math.Cos(lat*math.Pi/180)
+	nearest, least := 0, math.Inf(1)
+	for i := range sites {
+		north, east := sites[i].Lat-lat, (sites[i].Lon-lon)*narrowing
+		if squared := north*north + east*east; squared < least {
+			nearest, least = i, squared
+		}
 	}
-	return least
+	return kilometres(lat, lon, sites[nearest].Lat, sites[nearest].Lon)
 }
 
 // InSystem reports whether the system has recorded an organisation.

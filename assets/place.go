@@ -47,6 +47,9 @@ func (r *Reference) PlaceNamed(q string) (found []Place, clear bool) {
 	if found := r.placesOfPostcode(q); found != nil {
 		return found, true
 	}
+	if i, ok := r.siteAt[q]; ok { // routes and scripts pass codes, which need no index
+		return []Place{sitePlace(r.sites[i])}, true
+	}
 	said := placeWords(foldBounded(q))
 	if found, clear = r.places().find(said, false); found != nil || len(q) > maxQuery {
 		return found, clear && withoutGenericWords(said) != ""

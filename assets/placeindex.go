@@ -48,7 +48,8 @@ type placeIndex struct {
 
 // newPlaceIndex indexes the sites, airports, outcodes and towns of r.
 func newPlaceIndex(r *Reference) placeIndex {
-	var x placeIndex
+	most := len(r.sites) + len(r.airports) + 2*len(r.outcodes)
+	x := placeIndex{places: make([]namedPlace, 0, most), words: make([]placeWord, 0, 3*most)}
 	for _, s := range r.sites {
 		town, _ := r.OutcodeTown(s.Postcode)
 		x.places = append(x.places, namedPlace{Place: sitePlace(s), name: written.Fold(s.Name), where: written.Fold(town)})
@@ -73,7 +74,9 @@ func newPlaceIndex(r *Reference) placeIndex {
 			p.alias = p.name
 		}
 		x.add(p.code, i)
-		x.add(p.name, i)
+		if p.Kind != PlaceTown { // a town's code contains its name
+			x.add(p.name, i)
+		}
 		x.add(p.where, i)
 	}
 	slices.SortFunc(x.words, func(a, b placeWord) int {

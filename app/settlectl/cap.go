@@ -43,12 +43,16 @@ type capAreaOut struct {
 
 // Run shows it.
 func (c *capShowCmd) Run(e *env) error {
-	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		policy, err := e.capInForce(s)
 		if err != nil {
 			return err
 		}
 		return e.answer(capOutOf(policy), func(p *paper) {
+			var ref *assets.Reference
+			if ref, p.err = e.reference(); p.err != nil {
+				return
+			}
 			p.f("%d per cent of the average rent, from %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
 				rents.CautionFor(&policy.Cap), policy.Services.Note(marketplace.DateOf(e.time())))
 			var cells [][]string

@@ -110,8 +110,8 @@ func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) er
 		changes = append(changes, capChangeOut(d))
 		cells = append(cells, []string{d.Area, cmp.Or(known(d.Old > 0, d.Old.String()), "none"), d.New.String()})
 	}
-	e.warn(proposal.Skipped...)
 	e.warn(proposal.Notes...)
+	e.warn(proposal.Skipped...)
 	return e.answer(struct {
 		capOut
 		Changes []capChangeOut `json:"changes"`

@@ -75,6 +75,12 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 	periods := headingsLike(t, periodHeading)
 	for _, row := range t.Rows {
 		pence, unit, ok := written.Money(row.Cells[amount])
+		switch {
+		case row.strikeOf(area) != notStruck || row.strikeOf(amount) != notStruck:
+			row.Problem = "The area or rent is crossed out."
+		case row.Cells[area] == "":
+			row.Problem = cmp.Or(row.Problem, "The rental area is empty.")
+		}
 		if !ok || row.Problem != "" {
 			problem := fmt.Sprintf("The rent for %s, “%s”, is not an amount in pounds.", short(row.Cells[area]), short(row.Cells[amount]))
 			f.Skipped = append(f.Skipped, fmt.Sprintf("Line %d: %s", row.Line, cmp.Or(row.Problem, problem)))

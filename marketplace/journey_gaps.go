@@ -183,12 +183,15 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		horizon = max(horizon, landing)
 	}
 	for _, g := range gaps {
+		if !g.Holds.Has(now) || now >= g.Shows.Until {
+			continue
+		}
 		l := Lack{Want: WantTidying, Label: strings.ToLower(g.Label()[:1]) + g.Label()[1:], Gap: &g, By: max(cmp.Or(g.Nights.From, landing), j.Today)}
 		l.Want = cmp.Or(map[GapKind]Want{GapBed: WantBed, GapPickup: WantPickup}[g.Kind], l.Want)
 		if g.Kind == GapBed && overlapsAny(j.asked, g.Nights) {
 			l.Label, l.Gap = l.Label+", a host is asked", nil
 		}
-		if g.Holds.Has(now) && now < g.Shows.Until && (l.By <= horizon || g.Cause != CauseNone || l.Want == WantTidying) {
+		if l.By <= horizon || g.Cause != CauseNone || l.Want == WantTidying {
 			row.Lacks = append(row.Lacks, l)
 		}
 	}

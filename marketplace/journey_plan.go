@@ -43,26 +43,38 @@ type JourneyInput struct {
 	Beds     []JourneyBed
 	Pairings []JourneyPairing
 	Open     func(Ref) (map[Field]string, error) // nil opens nothing
+	// Brief works out only what tasks, gaps and counts need today. It leaves out other steps and the team's sealed
+	// details, so it often has nothing to decrypt.
+	Brief bool
 }
 
 // JourneyOf works out one person's plan. No plan is stored, so due days follow the flight. Private steps are left out for a
 // reader who cannot open the arrival.
 func JourneyOf(in JourneyInput) (Journey, error) {
 	a, today := in.Arrival, in.Now.Date()
-	p := planner{in: in, log: &a.journey, landing: a.Facts.At.Date(), Journey: Journey{
+	p := planner{in: in, log: &a.journey, landing: a.Facts.At.Date(), facts: a.Facts, Journey: Journey{
 		Arrival: a.ID, Org: a.Facts.Org, Lands: a.Facts.At, Today: today, Home: a.journey.home, Days: map[string]Date{}, Begun: a.JourneyBegun(),
 		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, wanted: a.Facts.Wanted(),
 		MayTick: a.LookedAfterBy(in.System, in.Reader, today), Leads: in.System.actsFor(in.Reader, a.Facts.Org, today),
 	}}
+	if in.Open == nil || !p.MayTick {
+		p.in.Open = openNothing
+	}
 	if err := p.unseal(); err != nil {
 		return Journey{}, err
 	}
 	p.readDays()
 	p.readBeds()
 	p.readPairings()
-	p.Steps = make([]PlannedStep, 0, len(in.Template))
-	for i := range in.Template {
-		if s := &in.Template[i]; p.applies(s) {
+	steps := p.stepsToPlan()
+	if !in.Brief || slices.ContainsFunc(steps, p.needsSealedFacts) {
+		if err := p.unsealFacts(); err != nil {
+			return Journey{}, err
+		}
+	}
+	p.Steps = make([]PlannedStep, 0, len(steps))
+	for _, s := range steps {
+		if p.applies(s) {
 			p.Steps = append(p.Steps, p.answer(s))
 		}
 	}
@@ -70,7 +82,10 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 		p.schedule(&p.Steps[i])
 	}
 	slices.SortStableFunc(p.Steps, func(x, y PlannedStep) int {
-		return cmp.Or(slices.Index(Phases, x.Phase)-slices.Index(Phases, y.Phase), cmp.Compare(cmp.Or(x.Due, MaxDate), cmp.Or(y.Due, MaxDate)))
+		if x.Phase != y.Phase {
+			return slices.Index(Phases, x.Phase) - slices.Index(Phases, y.Phase)
+		}
+		return cmp.Compare(cmp.Or(x.Due, MaxDate), cmp.Or(y.Due, MaxDate))
 	})
 	return p.Journey, nil
 }
@@ -85,22 +100,26 @@ type planner struct {
 	ticks    map[string][]signed[StepTicked]
 }
 
-func (p *planner) unseal() error {
-	a, sys, open := p.in.Arrival, p.in.System, p.in.Open
-	if open == nil || !p.MayTick {
-		open = func(Ref) (map[Field]string, error) { return nil, nil }
-	}
-	fields, err := a.OpenedBy(p.in.Reader, open)
-	if err != nil {
-		return err
-	}
-	p.facts = a.Facts.Unsealed(fields)
+func openNothing(Ref) (map[Field]string, error) { return nil, nil }
+
+func (p *planner) unsealFacts() error {
+	fields, err := p.in.Arrival.OpenedBy(p.in.Reader, p.in.Open)
+	p.facts = p.facts.Unsealed(fields)
 	_, p.unsealed = fields[FieldGivenName]
+	return err
+}
+
+// unseal reads the answers, the ticks and the team.
+func (p *planner) unseal() (err error) {
+	a, sys, open := p.in.Arrival, p.in.System, p.in.Open
 	if p.Answers, err = p.log.readAnswers(open); err != nil {
 		return err
 	}
 	if p.ticks, err = p.log.readTicks(open); err != nil {
 		return err
+	}
+	if p.in.Brief {
+		open = openNothing
 	}
 	for role := range teamRoles {
 		if p.Team[role], err = p.log.readMember(open, role); err != nil {
@@ -225,6 +244,9 @@ func countingTick(ticks []signed[StepTicked], now Told) (best signed[StepTicked]
 }
 
 func (p *planner) tick(key string) signed[StepTicked] {
+	if len(p.ticks[key]) == 0 {
+		return signed[StepTicked]{}
+	}
 	return countingTick(p.ticks[key], p.told.by(key))
 }
 

@@ -48,6 +48,7 @@ func (c *gapsCmd) Run(e *env) error {
 		return err
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		collectLessOften()
 		gaps, err := s.Gaps(e.ctx, f)
 		if err != nil {
 			return err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"math"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -73,6 +74,7 @@ func (c *todayCmd) Run(e *env) error {
 	if err := cmp.Or(checkKind("--kind", c.Kind, today.Kinds()), checkKind("--skip", c.Skip, today.FirstSteps())); err != nil {
 		return err
 	}
+	collectLessOften()
 	q := today.Query{Summary: true, Journeys: true, Kind: c.Kind, Urgent: c.Urgent, Limit: defaultTasks}
 	if c.All || c.Urgent || c.Kind != "" {
 		q.Every, q.Limit = true, math.MaxInt
@@ -97,6 +99,9 @@ func (c *todayCmd) Run(e *env) error {
 		})
 	})
 }
+
+// collectLessOften is for short commands that decrypt many names. Each name leaves 64 KiB of garbage on a small heap.
+func collectLessOften() { debug.SetGCPercent(400) }
 
 func checkKind(flag string, kind marketplace.TaskKind, known []marketplace.TaskKind) error {
 	if kind == "" || slices.Contains(known, kind) {

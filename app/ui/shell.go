@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
 // Store is what the shell itself needs of the marketplace and of this machine's preferences.
@@ -214,16 +215,28 @@ func (s *Shell) reloadUser() {
 // count updates the task count on Home's navigation entry.
 func (s *Shell) count() {
 	s.o.Work.Start(func(ctx context.Context) {
-		today, err := s.o.Store.Today(ctx)
+		tasks, err := s.countTasks(ctx)
 		if err != nil {
 			return // the home page itself says what is wrong
 		}
 		s.o.Work.Deliver(func() {
 			if item := s.nav.items[PageHome]; item != nil {
-				item.SetCount(today.TotalTasks)
+				item.SetCount(tasks)
 			}
 		})
 	})
+}
+
+// countTasks avoids wording the tasks, if the store can.
+func (s *Shell) countTasks(ctx context.Context) (int, error) {
+	if store, ok := s.o.Store.(interface {
+		Agenda(context.Context, today.Query) (today.Agenda, error)
+	}); ok {
+		agenda, err := store.Agenda(ctx, today.Query{})
+		return agenda.TotalTasks, err
+	}
+	all, err := s.o.Store.Today(ctx)
+	return all.TotalTasks, err
 }
 
 // Me returns the person at this device.

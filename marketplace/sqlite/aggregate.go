@@ -200,7 +200,7 @@ type cache[K comparable, V any] struct {
 	young, old map[K]V
 }
 
-const cacheHalf = 2048
+const cacheHalf = 8192
 
 func (c *cache[K, V]) get(key K) (V, bool) {
 	c.mu.Lock()

@@ -59,6 +59,9 @@ func (s *Store) membersAt(ctx context.Context, q querier) (sys *marketplace.Syst
 	if t, ok := q.(*tx); ok {
 		return t.sys, t.meta.members, t.meta.members == t.metaBefore.members, nil
 	}
+	if r, ok := q.(reader); ok && r.sys != nil {
+		return r.sys, r.members, true, nil
+	}
 	m, err := readMeta(ctx, q)
 	if err != nil {
 		return nil, 0, false, err

@@ -51,9 +51,11 @@ type asking struct {
 	local         *assets.Reference
 	cachedAffairs *marketplace.Affairs
 
-	journeys []marketplace.Statement // see journeySets
-	bedCalls map[marketplace.ID][]marketplace.CallStatus
-	free     *cohort.Market
+	journeys  []marketplace.Statement // see journeySets
+	templates map[templateKey]marketplace.Template
+	bedCalls  map[marketplace.ID][]marketplace.CallStatus
+	free      *cohort.Market
+	folded    map[marketplace.ID]*marketplace.Arrival // see foldArrivals
 }
 
 // ask runs f on one consistent snapshot of the store.
@@ -67,10 +69,13 @@ func (s *Store) ask(ctx context.Context, f func(a *asking) error) error {
 		if err != nil {
 			return err
 		}
+		if r, ok := q.(reader); ok {
+			q = reader{r.Conn, sys, m.members}
+		}
 		now := marketplace.InstantOf(s.now())
 		a := &asking{
 			querier: q, s: s, now: now, today: now.Date(), sys: sys, self: m.self,
-			people: map[marketplace.ID]string{}, orgs: map[string]string{},
+			people: map[marketplace.ID]string{}, orgs: map[string]string{}, templates: map[templateKey]marketplace.Template{},
 		}
 		a.me, _ = sys.ActorOf(m.self)
 		return f(a)
@@ -214,14 +219,18 @@ func startOf(d marketplace.Date) marketplace.Instant {
 }
 
 // reader is a querier on one of the readers' connections.
-type reader struct{ *db.Conn }
+type reader struct {
+	*db.Conn
+	sys     *marketplace.System // of the snapshot, once it has been read
+	members int64               // the revision of sys
+}
 
 // readers is the pool of read-only connections.
 type readers struct{ *db.Pool }
 
 // look runs f on one snapshot of the file.
 func (r readers) look(ctx context.Context, f func(q querier) error) error {
-	return r.Read(ctx, func(c *db.Conn) error { return f(reader{c}) })
+	return r.Read(ctx, func(c *db.Conn) error { return f(reader{Conn: c}) })
 }
 
 // rowsBetween is the number of rows between two checks for cancellation.

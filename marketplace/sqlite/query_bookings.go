@@ -477,21 +477,3 @@ func (a *asking) booking(ctx context.Context, id marketplace.ID) (*marketplace.R
 		return a.s.opened(ctx, a.querier, ref)
 	})
 }
-
-// addressKnown reports whether the guest's side can read where a booking is.
-func (a *asking) addressKnown(ctx context.Context, booking marketplace.ID) (bool, error) {
-	room, err := roomOfBooking(ctx, a.querier, booking)
-	if err != nil {
-		return false, err
-	}
-	f, err := a.fold(ctx, room, marketplace.AggregateRoom)
-	if err != nil || f.room == nil {
-		return true, err
-	}
-	b, ok := f.room.BookingByID(booking)
-	if !ok || f.room.Facts.Home.IsZero() {
-		return true, nil
-	}
-	shared, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted, b.WayIn})
-	return shared[marketplace.FieldAddress] != "", err
-}

@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // Journey returns an arrival's steps, team, answers and next home.
@@ -20,7 +19,16 @@ func (s *Store) Journey(ctx context.Context, id marketplace.ID) (j marketplace.J
 // template returns the steps for those who land with an organisation on a day.
 func (a *asking) template(ctx context.Context, org string, lands marketplace.Date) (marketplace.Template, error) {
 	all, err := a.journeySets(ctx)
-	return marketplace.StepsOf(a.sys, all, org, lands).Template, err
+	key := templateKey{org, lands}
+	if a.templates[key] == nil {
+		a.templates[key] = marketplace.StepsOf(a.sys, all, org, lands).Template
+	}
+	return a.templates[key], err
+}
+
+type templateKey struct {
+	org   string
+	lands marketplace.Date
 }
 
 func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j marketplace.Journey, err error) {
@@ -83,6 +91,12 @@ func (a *asking) journeyPairings(ctx context.Context, id marketplace.ID) (all []
 
 // newcomer returns an arrival's name, or the alias where that is sealed for others.
 func (a *asking) newcomer(ctx context.Context, id marketplace.ID) (string, error) {
+	if arrival := a.folded[id]; arrival != nil {
+		fields, err := arrival.OpenedBy(a.me, a.open(ctx))
+		if name := nameIn(fields); err != nil || name != "" {
+			return name, err
+		}
+	}
 	name, alias, err := a.arrivalNames(ctx, id)
 	if err != nil || name != "" {
 		return name, err
@@ -101,34 +115,4 @@ func (a *asking) pastoralCopy(ctx context.Context, id marketplace.ID) (map[marke
 		return nil, err
 	}
 	return arrival.OpenedBy(a.me, a.open(ctx))
-}
-
-// journeyScope chooses among the journeys under way.
-type journeyScope struct {
-	marketplace.GapFilter
-	withGaps bool // also those that nobody has begun, and the gaps of each
-	everyOrg bool // also those that are not in the user's care
-}
-
-// journeysUnderWay works out each journey once, by landing.
-func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) (all []taskrows.Journey, err error) {
-	err = a.each(ctx, `SELECT a.arrival, a.id, iif(?1 <> '', a.org = ?1, a.org IN (SELECT value FROM json_each(?2)) OR ?3 IN (a.lead, a.pastoral)) AS in_care
-		FROM arrival a WHERE a.closed = 0 AND a.at >= ?4 AND (in_care OR ?5) AND (a.begun OR ?6) ORDER BY a.at, a.id`,
-		[]any{scope.Org, list(a.affairs().Orgs), a.me.Person, startOf(a.today - marketplace.JourneyLasts), scope.everyOrg, scope.withGaps},
-		func(scan scanner) error {
-			var row int64
-			var id marketplace.ID
-			var inCare bool
-			if err := scan(&row, &id, &inCare); err != nil {
-				return err
-			}
-			j, err := a.journey(ctx, id, inCare)
-			if err != nil {
-				return err
-			}
-			gaps, err := gapsOf(ctx, a, row)
-			all = append(all, taskrows.Journey{Journey: &j, InCare: inCare, Gaps: gaps})
-			return err
-		})
-	return all, err
 }

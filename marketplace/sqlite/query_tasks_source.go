@@ -51,12 +51,6 @@ func (s *taskSource) ArrivalName(id marketplace.ID) string {
 	return name
 }
 
-func (s *taskSource) AddressKnown(booking marketplace.ID) bool {
-	known, err := s.a.addressKnown(s.ctx, booking)
-	s.keep(err)
-	return known
-}
-
 func (s *taskSource) Keeper(r *marketplace.Room) marketplace.KeeperRow {
 	keeper, err := s.a.keeper(s.ctx, r.Keeper, r.Facts.Host)
 	s.keep(err)
@@ -132,7 +126,7 @@ func (s *taskSource) BookingRow(id marketplace.ID) marketplace.BookingRow {
 	return rows[0]
 }
 
-func (s *taskSource) Booking(id marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
+func (s *taskSource) CheckedBooking(id marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
 	r, b, err := s.a.booking(s.ctx, id)
 	s.keep(err)
 	return r, b
@@ -145,4 +139,20 @@ func (s *taskSource) Journey(id marketplace.ID) *marketplace.Journey {
 	}
 	s.keep(err)
 	return &j
+}
+
+func (s *taskSource) Booking(id marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
+	r, b, err := s.a.keptBooking(s.ctx, id)
+	s.keep(err)
+	return r, b
+}
+
+func (s *taskSource) AddressKnown(booking marketplace.ID) bool {
+	_, b := s.Booking(booking)
+	if b == nil {
+		return true
+	}
+	shared, err := s.a.merged(s.ctx, []marketplace.Ref{b.Consent, b.Accepted, b.WayIn})
+	s.keep(err)
+	return shared[marketplace.FieldAddress] != ""
 }

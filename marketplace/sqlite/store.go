@@ -61,6 +61,7 @@ type Store struct {
 	fields      cache[openedKey, map[marketplace.Field]string]
 	people      fieldCache
 	births      cache[birthKey, bool] // results of bornPast
+	keptFolds   cache[marketplace.ID, keptFold]
 	letters     letterCache
 	localView   atomic.Pointer[localView]
 	owedAfter   atomic.Int64 // the cursor of Owed

@@ -153,13 +153,13 @@ func (w *watch) poll(ctx context.Context, c *db.Conn) {
 	w.mu.Lock()
 	seen := w.seen
 	w.mu.Unlock()
-	m, err := readMeta(ctx, reader{c})
+	m, err := readMeta(ctx, reader{Conn: c})
 	if err != nil || m.revision == seen {
 		return
 	}
 	var change marketplace.Change
 	if seen != unseen {
-		if change, err = changedSince(ctx, reader{c}, seen); err != nil {
+		if change, err = changedSince(ctx, reader{Conn: c}, seen); err != nil {
 			return
 		}
 	}

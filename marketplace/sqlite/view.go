@@ -289,6 +289,9 @@ func (v trialView) Room(id marketplace.ID) (*marketplace.Room, error) {
 }
 
 func (v trialView) Arrival(id marketplace.ID) (*marketplace.Arrival, error) {
+	if arrival := v.a.folded[id]; arrival != nil {
+		return arrival, nil
+	}
 	f, err := v.a.fold(v.ctx, id, marketplace.AggregateArrival)
 	return found(f.arrival, err, "arrival")
 }

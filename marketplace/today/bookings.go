@@ -31,7 +31,9 @@ func (r *reader) findBookingTasks() {
 		r.findChanges(b)
 		r.findStayTasks(b)
 		r.findRightToRent(b)
-		r.findBookingNews(b)
+		if i < latestNews {
+			r.findBookingNews(b)
+		}
 		if b.forGuest && b.InCall && b.State == marketplace.StateAccepted && b.Deadline >= r.now {
 			accepted, together.due = accepted+1, min(cmp.Or(together.due, b.Deadline), b.Deadline)
 		}
@@ -43,6 +45,9 @@ func (r *reader) findBookingTasks() {
 		})
 	}
 }
+
+// latestNews limits the bookings that are searched for news, because each takes the whole history of its room.
+const latestNews = 50
 
 // fewAcceptances is the most bookings of a cohort that a lead is left to confirm one by one.
 const fewAcceptances = 3

@@ -14,6 +14,7 @@ type urgency uint8
 
 const (
 	emergency urgency = iota + 1 // always for today
+	tonight                      // not in the table: about someone who lands, or has lost their bed, tonight
 	dueToday                     // not in the table: a setback or deadline whose time has come
 	warning                      // about security or lost work; always for today
 	setback                      // needs a new plan, however far off

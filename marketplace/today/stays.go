@@ -26,7 +26,7 @@ func (r *reader) findStayTasks(b booking) {
 			}
 		})
 	}
-	if confirmed && b.forGuest && from >= r.today-1 && from <= r.today+marketplace.BedAhead && !r.AddressKnown(b.ID) {
+	if confirmed && b.forGuest && b.HasHome && from >= r.today-1 && from <= r.today+marketplace.BedAhead && !r.AddressKnown(b.ID) {
 		r.addForBooking(b, marketplace.TaskAwaitAddress, startOf(from), func(row marketplace.BookingRow) text {
 			return text{
 				title:  fmt.Sprintf("%s needs the address of %s by %s", row.Guest, row.RoomTitle, from.Long()),
@@ -65,7 +65,7 @@ func (r *reader) findRightToRent(b booking) {
 		if b.OldestCheck >= max(due-window, r.today+window-lasts) {
 			return
 		}
-		room, whole := r.Booking(b.ID)
+		room, whole := r.CheckedBooking(b.ID)
 		if room == nil {
 			return
 		}
@@ -78,7 +78,7 @@ func (r *reader) findRightToRent(b booking) {
 }
 
 func (r *reader) rightToRentText(row marketplace.BookingRow) text {
-	room, b := r.Booking(row.Booking)
+	room, b := r.CheckedBooking(row.Booking)
 	if room == nil {
 		return text{}
 	}

@@ -39,13 +39,19 @@ func (r *reader) rankTasks(tasks []task) {
 		next++
 	}
 	soon := marketplace.Span{From: startOf(marketplace.NightOf(r.now)), Until: startOf(next) + 12*hour + 1}
+	landing := map[marketplace.ID]bool{}
+	for _, l := range r.rows.Landings {
+		landing[l.Arrival] = true
+	}
 	for i := range tasks {
 		t, u := &tasks[i], kinds[tasks[i].kind].urgency
-		t.urgent = t.urgent || u == emergency || u == warning || (u == deadline || u == setback) && soon.Has(t.due)
-		if t.urgent && u > warning {
+		switch timed := u == deadline || u == setback; {
+		case t.urgent, timed && landing[t.arrival]:
+			u = tonight
+		case timed && soon.Has(t.due):
 			u = dueToday
 		}
-		t.rank = int(u)
+		t.rank, t.urgent = int(u), u <= warning
 	}
 	slices.SortStableFunc(tasks, compareTasks)
 }

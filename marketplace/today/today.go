@@ -35,6 +35,8 @@ type Source interface {
 	Journey(arrival marketplace.ID) *marketplace.Journey
 	BookingRow(booking marketplace.ID) marketplace.BookingRow
 	Booking(booking marketplace.ID) (*marketplace.Room, *marketplace.Booking)
+	// CheckedBooking also opens the right to rent checks.
+	CheckedBooking(booking marketplace.ID) (*marketplace.Room, *marketplace.Booking)
 	AddressKnown(booking marketplace.ID) bool
 	Keeper(*marketplace.Room) marketplace.KeeperRow
 	// Entered returns when a record was first saved.

@@ -1,6 +1,10 @@
 package identity
 
-import "filippo.io/age"
+import (
+	"strings"
+
+	"filippo.io/age"
+)
 
 // Internals that tests look into.
 var (
@@ -21,7 +25,13 @@ func InvitationBytes(i Invitation) []byte { return i.bytes() }
 var InvitationOf = invitationOf
 
 // AgeIdentity returns age's own form of k.
-func (k Key) AgeIdentity() *age.X25519Identity { return k.secret().age }
+func (k Key) AgeIdentity() *age.X25519Identity {
+	identity, err := age.ParseX25519Identity(strings.ToUpper(bech32("age-secret-key-", k.secret().raw)))
+	if err != nil {
+		panic(err)
+	}
+	return identity
+}
 
 // Raw returns the secret bytes of k.
 func (k Key) Raw() [32]byte { return k.secret().raw }

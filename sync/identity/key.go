@@ -8,9 +8,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"strings"
-
-	"filippo.io/age"
 
 	"settle.example/settle/sync/oplog"
 )
@@ -33,7 +30,7 @@ type Key struct{ secret func() *keySecret }
 type keySecret struct {
 	raw       [32]byte
 	recipient Recipient
-	age       *age.X25519Identity
+	private   *ecdh.PrivateKey
 }
 
 // newKey makes a key of 32 secret bytes. They must be clamped (RFC 7748 §5), so
@@ -46,11 +43,7 @@ func newKey(raw [32]byte) (Key, error) {
 	if err != nil {
 		return Key{}, ErrDamaged
 	}
-	identity, err := age.ParseX25519Identity(strings.ToUpper(bech32("age-secret-key-", raw)))
-	if err != nil {
-		return Key{}, ErrDamaged
-	}
-	secret := &keySecret{raw: raw, recipient: Recipient(private.PublicKey().Bytes()), age: identity}
+	secret := &keySecret{raw: raw, recipient: Recipient(private.PublicKey().Bytes()), private: private}
 	return Key{func() *keySecret { return secret }}, nil
 }
 

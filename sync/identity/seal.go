@@ -165,7 +165,7 @@ func ageIdentities(keys []Key) []age.Identity {
 	var identities []age.Identity
 	for _, k := range keys {
 		if k.secret != nil {
-			identities = append(identities, k.secret().age)
+			identities = append(identities, k.secret())
 		}
 	}
 	return identities
@@ -201,14 +201,15 @@ func decrypt(ciphertext []byte, keys []Key) ([]byte, error) {
 
 // openAge opens an age file; none is the error where no identity fits.
 func openAge(ciphertext []byte, none error, identities ...age.Identity) ([]byte, error) {
-	r, err := age.Decrypt(bytes.NewReader(ciphertext), identities...)
+	// age.Decrypt would allocate twice as much for its buffers.
+	r, size, err := age.DecryptReaderAt(bytes.NewReader(ciphertext), int64(len(ciphertext)), identities...)
 	if unfit := (*age.NoIdentityMatchError)(nil); errors.As(err, &unfit) {
 		return nil, none
 	}
 	if err != nil {
 		return nil, ErrDamaged
 	}
-	plaintext, err := io.ReadAll(r) // no longer than the ciphertext
+	plaintext, err := io.ReadAll(io.NewSectionReader(r, 0, size)) // no longer than the ciphertext
 	if err != nil {
 		return nil, ErrDamaged
 	}

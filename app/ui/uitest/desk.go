@@ -53,7 +53,10 @@ type Shown struct {
 }
 
 // New makes a desk of a coordinator, lead and host of Royal Surrey on 21 November 2026, with a window of 1280 × 800.
-func New(t *testing.T) *Desk {
+func New(t *testing.T) *Desk { return NewFor(t) }
+
+// NewFor is [New] for a test or a benchmark.
+func NewFor(t testing.TB) *Desk {
 	t.Helper()
 	Theme(look.Light)
 	fyne.CurrentApp().Clipboard().SetContent("")

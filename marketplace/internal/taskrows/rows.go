@@ -13,7 +13,7 @@ type Rows struct {
 	CapShortfall   rents.Shortfall
 	AreaMismatches []region.Mismatch
 
-	Bookings []Booking
+	Bookings []Booking // the latest news first
 	Twins    []Twin
 	Pairings []Pairing
 	Listings []Listings
@@ -43,6 +43,7 @@ type Booking struct {
 	ConsentAt, NewsAt   marketplace.Instant
 	Held, InCall        bool
 	Suspended, HostLeft bool
+	HasHome             bool             // which has the address
 	NeedsCheck          bool             // of the right to rent
 	OldestCheck         marketplace.Date // zero while an adult has none
 	Changes             []Change         // open ones, the earliest deadline first
@@ -138,7 +139,7 @@ type Unled struct {
 	First    marketplace.Instant
 }
 
-// Journey is a journey that is under way. It may be shared between queries, so nothing may change it.
+// Journey is a brief journey that is under way.
 type Journey struct {
 	*marketplace.Journey
 	InCare bool // of the person, or of the organisation that was asked for

@@ -1,0 +1,52 @@
+package sqlite_test
+
+import (
+	"slices"
+	"testing"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
+)
+
+// Allocations stand in for time here: a statement, a fold and a decryption each take dozens.
+func TestTasksAndGapsCostLittleForEachArrival(t *testing.T) {
+	const people = 100
+	ctx, dir, c := t.Context(), t.TempDir(), &clock{markettest.Start}
+	s := foundIn(t, dir, c)
+	record := func(inDays int) {
+		facts := m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(c.now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 28}
+		one := m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}}
+		do(t, s, m.Batch{Commands: slices.Repeat([]m.Command{one}, people)})
+	}
+	home := func(s *sqlite.Store) { sure(s.Agenda(ctx, today.Query{Summary: true, Journeys: true})) }
+	gaps := func(s *sqlite.Store) { sure(s.Gaps(ctx, m.GapFilter{})) }
+	measure := func() (allocations []int) {
+		for _, query := range []func(*sqlite.Store){home, gaps} {
+			cold := testing.AllocsPerRun(1, func() {
+				fresh := sure(sqlite.Open(ctx, dir, sqlite.Options{Now: c.Now}))
+				defer closing(t, fresh)()
+				query(fresh)
+			})
+			allocations = append(allocations, int(cold), int(testing.AllocsPerRun(1, func() { query(s) })))
+		}
+		return allocations
+	}
+	record(10)
+	record(200)
+	before := measure()
+	for _, more := range []struct {
+		inDays int
+		most   [4]int
+	}{{10, [4]int{120, 80, 420, 105}}, {200, [4]int{5, 5, 5, 5}}, {-200, [4]int{5, 5, 5, 5}}} {
+		record(more.inDays)
+		after := measure()
+		for i, what := range []string{"Home", "Home again", "gaps", "gaps again"} {
+			if each := (after[i] - before[i]) / people; each > more.most[i] {
+				t.Errorf("%s: %d allocations for each person landing in %d days, want at most %d", what, each, more.inDays, more.most[i])
+			}
+		}
+		before = after
+	}
+}

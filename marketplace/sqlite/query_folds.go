@@ -1,0 +1,76 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+)
+
+// foldKey names one state of an aggregate.
+type foldKey struct {
+	id       marketplace.ID
+	revision int64
+	state    string
+}
+
+// keptFold is a fold that is kept between queries, so that Home only folds what has changed. It has no sealed details,
+// so keeping it does not affect erasure. Queries share it and must not change it.
+type keptFold struct {
+	foldKey
+	arrival *marketplace.Arrival
+	room    *marketplace.Room
+}
+
+// foldArrivals fills a.folded, reading only the arrivals that have changed since an earlier query.
+func (a *asking) foldArrivals(ctx context.Context, people []traveller) error {
+	a.folded = make(map[marketplace.ID]*marketplace.Arrival, len(people))
+	var changed []foldKey
+	var rows []int64
+	for _, p := range people {
+		if kept, _ := a.s.keptFolds.get(p.id); kept.foldKey == p.foldKey {
+			a.folded[p.id] = kept.arrival
+		} else {
+			changed, rows = append(changed, p.foldKey), append(rows, p.row)
+		}
+	}
+	entries := make([][]storedEntry, len(rows))
+	err := a.each(ctx, "SELECT e.id, e.hash, e.body, e.outcome, e.why, j.key FROM json_each(?) j CROSS JOIN entry e ON e.aggregate = j.value",
+		[]any{list(rows)}, func(scan scanner) error {
+			var i int
+			e, err := scanEntry(ctx, a.querier, func(dest ...any) error { return scan(append(dest, &i)...) })
+			entries[i] = append(entries[i], e)
+			return err
+		})
+	if err != nil {
+		return err
+	}
+	for i, key := range changed {
+		sortEntries(entries[i])
+		a.folded[key.id], _ = marketplace.FoldArrival(a.sys, foldable(entries[i]))
+		a.s.keptFolds.put(key.id, keptFold{foldKey: key, arrival: a.folded[key.id]})
+	}
+	return nil
+}
+
+// keptBooking returns a booking and its room from a kept fold. Both are nil if the booking is not here.
+func (a *asking) keptBooking(ctx context.Context, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+	var key foldKey
+	found, err := one(ctx, a, "SELECT g.subject, g.revision, hex(g.state) FROM booking b CROSS JOIN aggregate g ON g.id = b.room WHERE b.id = ?",
+		[]any{id}, &key.id, &key.revision, &key.state)
+	if !found || err != nil {
+		return nil, nil, err
+	}
+	kept, _ := a.s.keptFolds.get(key.id)
+	if kept.foldKey != key {
+		f, err := a.fold(ctx, key.id, marketplace.AggregateRoom)
+		if err != nil || f.room == nil {
+			return nil, nil, err
+		}
+		kept = keptFold{foldKey: key, room: f.room}
+		a.s.keptFolds.put(key.id, kept)
+	}
+	if b, ok := kept.room.BookingByID(id); ok {
+		return kept.room, b, nil
+	}
+	return nil, nil, nil
+}

@@ -1,0 +1,108 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// journeyScope chooses among the journeys under way.
+type journeyScope struct {
+	marketplace.GapFilter
+	withGaps bool // also those that nobody has begun, and the gaps of each
+	everyOrg bool // also those that are not in the user's care
+}
+
+// traveller is an arrival whose journey is under way.
+type traveller struct {
+	foldKey
+	row                    int64
+	inCare, booked, paired bool
+}
+
+// journeysUnderWay works out a brief journey for everyone who may need something, by landing.
+func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]taskrows.Journey, error) {
+	people, err := a.travellers(ctx, scope)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.foldArrivals(ctx, people); err != nil {
+		return nil, err
+	}
+	all, rows := make([]taskrows.Journey, 0, len(people)), make([]int64, 0, len(people))
+	for _, p := range people {
+		if a.folded[p.id] == nil {
+			continue
+		}
+		j, err := a.briefJourney(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		all, rows = append(all, taskrows.Journey{Journey: &j, InCare: p.inCare}), append(rows, p.row)
+	}
+	if !scope.withGaps {
+		return all, nil
+	}
+	var i int
+	var g marketplace.Gap
+	into := append(gapFields(&g), &i)
+	return all, a.each(ctx, "SELECT "+gapColumns+", j.key FROM json_each(?) j CROSS JOIN gap g ON g.arrival = j.value WHERE g.shown > ? ORDER BY g.place",
+		[]any{list(rows), a.now}, func(scan scanner) error {
+			g = marketplace.Gap{}
+			err := scan(into...)
+			all[i].Gaps = append(all[i].Gaps, g)
+			return err
+		})
+}
+
+// travellers leaves out people who land too far ahead or landed too long ago to need anything, unless their journey is
+// begun or their plan has a loose end. It keeps the first few who are still to come, for the list of who lands next.
+func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]traveller, error) {
+	sets, err := a.journeySets(ctx)
+	if err != nil {
+		return nil, err
+	}
+	near := marketplace.RemindedDays(sets, a.today)
+	near.To = max(near.To, a.today+marketplace.Date(max(scope.Within, marketplace.BedAhead))+2) // an early landing needs the night before
+	const (
+		inCare = "iif(?3 <> '', a.org = ?3, a.org IN " + myTrusts + " OR ?4 IN (a.lead, a.pastoral))"
+		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
+		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
+	)
+	args := a.withAffairs(scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps,
+		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown)
+	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,
+			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)
+		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival
+		WHERE a.closed = 0 AND a.at >= ?5 AND (?6 OR `+inCare+`) AND (a.begun OR ?7 AND CASE
+			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
+				WHERE a.at >= ?10 AND a.closed = 0 AND NOT a.begun AND `+inCare+` AND NOT `+broken+` ORDER BY a.at, a.id LIMIT ?12)
+			WHEN a.at < ?9 THEN a.arranged <> '' OR EXISTS (`+gap+`)
+				OR EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id AND state = {pairing: accepted})
+				OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+					WHERE p.arrival = a.id AND max(b.ends, b.left_on) >= ?11)
+			ELSE 1 END)
+		ORDER BY a.at, a.id`, args,
+		func(t *traveller) []any {
+			return []any{&t.row, &t.id, &t.revision, &t.state, &t.inCare, &t.booked, &t.paired}
+		})
+}
+
+func (a *asking) briefJourney(ctx context.Context, p traveller) (j marketplace.Journey, err error) {
+	in := marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id], Brief: true}
+	if p.inCare {
+		in.Open = a.open(ctx)
+	}
+	in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date())
+	if err == nil && p.booked {
+		in.Beds, err = a.journeyBeds(ctx, p.id)
+	}
+	if err == nil && p.paired {
+		in.Pairings, err = a.journeyPairings(ctx, p.id)
+	}
+	if err != nil {
+		return j, err
+	}
+	return marketplace.JourneyOf(in)
+}

@@ -1,0 +1,118 @@
+package sqlite
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// maxDutyRounds limits how often duties can trigger more duties. In practice one or two rounds are enough.
+const maxDutyRounds = 8
+
+// close performs the duties that are due and signs the log.
+func (w *logWriter) close(ctx context.Context) error {
+	if err := w.performAll(ctx); err != nil {
+		return err
+	}
+	return w.sign(ctx)
+}
+
+// performAll performs the duties that are due, and those that they trigger.
+func (w *logWriter) performAll(ctx context.Context) error {
+	if err := w.t.checkAwaited(ctx); err != nil {
+		return err
+	}
+	for range maxDutyRounds {
+		due, err := w.duties(ctx)
+		if err == nil && len(due) == 0 {
+			due, err = w.callDuties(ctx)
+		}
+		if err != nil {
+			return err
+		}
+		if len(due) == 0 {
+			break
+		}
+		done, err := w.perform(ctx, due)
+		if err != nil {
+			return err
+		}
+		if !done { // a duty without effect would stay due for ever
+			break
+		}
+	}
+	return nil
+}
+
+// perform writes duties and reports whether all of them are in effect.
+func (w *logWriter) perform(ctx context.Context, due []sealedDraft) (done bool, err error) {
+	var refs []marketplace.Ref
+	for _, e := range due {
+		l, err := w.append(ctx, e)
+		if err != nil {
+			return false, err
+		}
+		refs = append(refs, marketplace.Ref{Device: w.actor.Device, Seq: l.Seq})
+	}
+	if err := w.makeRings(ctx); err != nil {
+		return false, err
+	}
+	if err := w.t.fold(ctx); err != nil {
+		return false, err
+	}
+	err = w.inEffect(ctx, refs)
+	if marketplace.CodeOf(err) == marketplace.Changed {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// dutySource is something that can have duties, such as a room or an offer.
+type dutySource interface {
+	Duties(v marketplace.View) ([]marketplace.Draft, error)
+}
+
+func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
+	var due []sealedDraft
+	for _, id := range slices.SortedFunc(maps.Keys(w.t.dutySources), func(a, b marketplace.ID) int { return bytes.Compare(a[:], b[:]) }) {
+		k := w.t.dutySources[id]
+		delete(w.t.dutySources, id)
+		v := &view{ctx: ctx, t: w.t, w: w}
+		drafts, err := k.Duties(v)
+		if err = errors.Join(err, v.err); err != nil {
+			return nil, err
+		}
+		sealed, err := w.sealDuties(ctx, drafts)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, sealed...)
+	}
+	// Reissued entries keep their original time, when a ring may not have existed yet. So grants wait until later.
+	if w.t.membersChanged && w.at.IsZero() {
+		w.t.membersChanged = false
+		if err := w.remakeRings(ctx); err != nil {
+			return nil, err
+		}
+		rings, err := w.leadRings(ctx)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, rings...)
+		grants, err := w.t.ringDuties(ctx, w.self, w.actor)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, grants...)
+		answers, err := w.heldStatements(ctx)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, answers...)
+	}
+	return due, nil
+}

@@ -1,0 +1,66 @@
+package marketplace
+
+import "cmp"
+
+// Way is a suggested command that fixes a problem: a button in the window, a command line for settlectl. The command
+// may still need input from the user, such as a room.
+type Way struct {
+	Label string // on a button: "Propose the new dates"
+	Do    Command
+	Say   string // the sentence that names it in a refusal; the label where it is empty
+	Open  bool   // the command needs more input, so it gets no dry run
+}
+
+// Instead adds to a refusal the first of the ways that passes a dry run. So the advice in a refusal never leads to
+// another refusal.
+func (e *Error) Instead(v View, ways ...Way) *Error {
+	if e.Offering(v, ways...).Way != nil {
+		e.Way.Say = cmp.Or(e.Way.Say, e.Way.Label+".")
+		e.Message += " " + e.Way.Say
+	}
+	return e
+}
+
+// Offering is like [Error.Instead], but leaves the message unchanged.
+func (e *Error) Offering(v View, ways ...Way) *Error {
+	if _, within := v.(dryRun); within {
+		return e // a dry run needs no advice
+	}
+	for _, w := range ways {
+		if w.passes(v) {
+			e.Way = &w
+			break
+		}
+	}
+	return e
+}
+
+// passes reports whether the way's command would be accepted now.
+func (w Way) passes(v View) bool {
+	if w.Open {
+		return true
+	}
+	_, err := w.Do.Decide(dryRun{v})
+	return err == nil
+}
+
+// dryRun marks a view in which a command is decided only to see whether it would be accepted.
+type dryRun struct{ View }
+
+// KeeperWays returns how this person can move the room's calendar to their own computer, if at all.
+func (r *Room) KeeperWays(v View) []Way {
+	for _, w := range []Way{
+		{Label: "Keep it on this computer", Do: HandKeeper{Room: r.ID, To: v.Actor().Device}},
+		{Label: "Take the calendar over", Do: TakeKeeper{Room: r.ID}},
+	} {
+		if w.passes(v) {
+			return []Way{w}
+		}
+	}
+	return nil
+}
+
+// NewCheckWay leads to where the date of a new safety check is entered.
+func (r *Room) NewCheckWay() Way {
+	return Way{Label: "Enter the new check", Do: ChangeRoom{Room: r.ID, Safety: &RoomSafety{}}, Open: true}
+}

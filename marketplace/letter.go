@@ -6,7 +6,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"unicode"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -86,8 +88,40 @@ type MailRequest struct {
 	LeadOrg  string
 }
 
+// MailToHost returns the message that asks the host to answer this request. While a cohort's host has their turn, it asks
+// for an answer by the end of that turn.
+func (d *BookingDetail) MailToHost(from Me, ref *assets.Reference, now Instant) MailRequest {
+	m := MailRequest{
+		To: d.HostEmail, Host: d.HostName, Room: d.RoomTitle, People: d.People, Dates: d.Dates, Week: d.Week,
+		Deadline: cmp.Or(d.AnswerBy(now), d.Fold.Facts.Deadline), Lead: from.Name, LeadOrg: from.OrgName,
+	}
+	if g, ok := ref.StaffGroup(d.Group); ok && GroupInMail(g.Code) {
+		m.Group = withArticle(g.Label)
+	}
+	return m
+}
+
+// withArticle turns "Registered nurse" into "a registered nurse". It leaves an abbreviation in capitals.
+func withArticle(label string) string {
+	if len(label) > 1 && unicode.IsLower(rune(label[1])) {
+		label = strings.ToLower(label[:1]) + label[1:]
+	}
+	if strings.IndexAny(label, "aeiouAEIOU") == 0 {
+		return "an " + label
+	}
+	return "a " + label
+}
+
 // MailtoRequest returns a mailto link (RFC 6068) with a ready message that asks the host to answer a request.
 func MailtoRequest(m MailRequest) string {
+	subject := fmt.Sprintf("A guest for your room from %s?", m.Dates.From.Long())
+	return "mailto:" + mailEscape(m.To, "@") + "?subject=" + mailText(subject) + "&body=" + mailText(strings.Join(m.lines(), "\r\n"))
+}
+
+// Text returns the body of the message, for copying.
+func (m MailRequest) Text() string { return written.InOrder(plainSigns.Replace(strings.Join(m.lines(), "\n"))) }
+
+func (m MailRequest) lines() []string {
 	greeting := "Hello,"
 	if m.Host != "" {
 		greeting = "Hello " + m.Host + ","
@@ -99,15 +133,13 @@ func MailtoRequest(m MailRequest) string {
 	if m.People > 1 {
 		guest = fmt.Sprintf("%s and %d more", guest, m.People-1)
 	}
-	body := strings.Join([]string{
+	return []string{
 		greeting, "",
 		fmt.Sprintf("May %s stay in your room “%s” from %s (%s), at %s?", guest, m.Room, m.Dates, count(m.Dates.Nights(), "night"), m.Week.Week()), "",
 		fmt.Sprintf("Please answer by %s: open Settle and choose Accept or Decline, or reply to this message or ring me and I will record it for you.", m.Deadline), "",
 		"Your address is not shown to anyone until you accept and we confirm.", "",
 		"Thank you", m.Lead, m.LeadOrg,
-	}, "\r\n")
-	subject := fmt.Sprintf("A guest for your room from %s?", m.Dates.From.Long())
-	return "mailto:" + mailEscape(m.To, "@") + "?subject=" + mailText(subject) + "&body=" + mailText(body)
+	}
 }
 
 // plainSigns replaces symbols with ASCII. Outlook may decode a link in the system code page and garble them.

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 )
 
@@ -42,4 +44,14 @@ func TestMailtoRequest(t *testing.T) {
 	if !strings.HasPrefix(link, "mailto:?subject=") || !strings.Contains(link, "May%20a%20colleague%20and%202%20more%20stay") {
 		t.Errorf("without an address it is %s", link)
 	}
+}
+
+func TestAHostIsAskedToAnswerByTheEndOfTheirTurn(t *testing.T) {
+	ref, err := assets.Builtin()
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := marketplace.BookingDetail{BookingRow: marketplace.BookingRow{TurnEnds: 200, Deadline: 900}}
+	expect.Equal(t, d.MailToHost(marketplace.Me{}, ref, 100).Deadline, 200)
+	expect.Equal(t, d.MailToHost(marketplace.Me{}, ref, 300).Deadline, 900)
 }

@@ -136,14 +136,7 @@ func (e *env) mailto(s *sqlite.Store, me marketplace.Me, booking marketplace.ID)
 	if err != nil {
 		return "", err
 	}
-	group := ""
-	if g, ok := ref.StaffGroup(d.Group); ok && marketplace.GroupInMail(g.Code) {
-		group = "a colleague (" + g.Label + ")"
-	}
-	return marketplace.MailtoRequest(marketplace.MailRequest{
-		To: d.HostEmail, Host: d.HostName, Room: d.RoomTitle, Group: group, People: d.People, Dates: d.Dates, Week: d.Week, Deadline: d.Deadline,
-		Lead: me.Name, LeadOrg: me.OrgName,
-	}), nil
+	return marketplace.MailtoRequest(d.MailToHost(me, ref, marketplace.InstantOf(e.time()))), nil
 }
 
 // bookSendCmd sends a draft.

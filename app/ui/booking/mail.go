@@ -1,15 +1,12 @@
 package booking
 
 import (
-	"cmp"
 	"net/url"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -17,21 +14,13 @@ import (
 // mail shows the ready text for a host who rarely opens Settle, to open in the mail program or to copy. It holds nothing
 // personal of the guest: mail is not sealed.
 func (s *screen) mail() {
-	me := s.desk.Me()
-	group := ""
-	if g, ok := s.desk.Reference().StaffGroup(s.b.Group); ok && marketplace.GroupInMail(g.Code) {
-		group = listing.WithArticle(listing.Lower(g.Label))
-	}
-	link := marketplace.MailtoRequest(marketplace.MailRequest{
-		To: s.b.HostEmail, Host: s.b.HostName, Room: s.b.RoomTitle, Group: group, People: s.b.People, Dates: s.b.Dates, Week: s.b.Week,
-		Deadline: cmp.Or(s.b.AnswerBy(marketplace.InstantOf(s.desk.Now())), s.b.Fold.Facts.Deadline), Lead: me.Name, LeadOrg: me.OrgName,
-	})
-	to, err := url.Parse(link)
+	letter := s.b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
+	to, err := url.Parse(marketplace.MailtoRequest(letter))
 	if err != nil {
 		s.desk.Fail(err)
 		return
 	}
-	text := strings.ReplaceAll(to.Query().Get("body"), "\r\n", "\n")
+	text := letter.Text()
 	s.desk.Dialog("Text for the host", xwidget.VBox(look.Space16, paragraph("It names nobody: mail is not sealed. Open it in your mail program, or copy it into a message or a letter."),
 		xwidget.NewInsetText(text)),
 		ui.Verb{Text: "Copy the text", Kind: xwidget.Secondary, Do: func() bool {

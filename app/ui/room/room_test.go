@@ -20,7 +20,8 @@ import (
 func sent() marketplace.BookingDetail {
 	return marketplace.BookingDetail{
 		BookingRow: marketplace.BookingRow{
-			Booking: id(80), Room: id(1), State: marketplace.StateRequested, Guest: "Ngozi Adeyemi", People: 1, Group: "nurse", Week: 9600, HostName: "Amara Obi",
+			RoomTitle: "Quiet double room near the hospital",
+			Booking:   id(80), Room: id(1), State: marketplace.StateRequested, Guest: "Ngozi Adeyemi", People: 1, Group: "nurse", Week: 9600, HostName: "Amara Obi",
 			Dates: marketplace.Range{From: dec(7), To: dec(21)}, Deadline: marketplace.InstantOf(time.Date(2026, 11, 24, 9, 0, 0, 0, time.UTC)),
 		},
 		HostEmail: "host@example.org",

@@ -3,7 +3,6 @@ package room
 import (
 	"context"
 	"net/url"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -42,7 +41,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	if b.State != marketplace.StateRequested {
 		return xwidget.NewBanner(xwidget.BannerSuccess, title, next)
 	}
-	letter := s.letter(b)
+	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
 	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Write to the host", func() { s.write(letter) })
 	paste := xwidget.NewIconButton(xwidget.Quiet, look.IconCopy, "Copy the text", func() { s.copy(letter, "The text for the host is copied. Paste it where you write to them.") })
 	write.Compact, paste.Compact = true, true
@@ -50,22 +49,9 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	return xwidget.VBox(look.Space8, xwidget.NewBanner(xwidget.BannerSuccess, title, next), xwidget.Flow(look.Space8, write, paste))
 }
 
-// letter returns the ready message for a host who rarely opens Settle, as a mailto link.
-func (s *screen) letter(b *marketplace.BookingDetail) string {
-	me := s.desk.Me()
-	m := marketplace.MailRequest{
-		To: b.HostEmail, Host: b.HostName, Room: s.d.Title, People: b.People, Dates: b.Dates, Week: b.Week, Deadline: b.Deadline,
-		Lead: me.Name, LeadOrg: me.OrgName,
-	}
-	if g, ok := s.desk.Reference().StaffGroup(b.Group); ok && marketplace.GroupInMail(g.Code) {
-		m.Group = listing.WithArticle(listing.Lower(g.Label))
-	}
-	return marketplace.MailtoRequest(m)
-}
-
 // write opens the letter in the mail program; where there is none, it is copied.
-func (s *screen) write(letter string) {
-	u, err := url.Parse(letter)
+func (s *screen) write(letter marketplace.MailRequest) {
+	u, err := url.Parse(marketplace.MailtoRequest(letter))
 	if err == nil {
 		err = fyne.CurrentApp().OpenURL(u)
 	}
@@ -75,28 +61,7 @@ func (s *screen) write(letter string) {
 }
 
 // copy puts the text of the letter on the clipboard.
-func (s *screen) copy(letter, told string) {
-	u, err := url.Parse(letter)
-	if err != nil {
-		s.desk.Fail(err)
-		return
-	}
-	// A mailto link writes a space as %20 and never as +, which a query would read as a space.
-	text, err := url.PathUnescape(bodyOf(u.RawQuery))
-	if err != nil {
-		s.desk.Fail(err)
-		return
-	}
-	fyne.CurrentApp().Clipboard().SetContent(strings.ReplaceAll(text, "\r\n", "\n"))
-	s.desk.Toast(told, nil)
-}
-
-// bodyOf returns the body of a mailto link's query, still escaped.
-func bodyOf(query string) string {
-	for part := range strings.SplitSeq(query, "&") {
-		if body, ok := strings.CutPrefix(part, "body="); ok {
-			return body
-		}
-	}
-	return ""
+func (s *screen) copy(letter marketplace.MailRequest, toast string) {
+	fyne.CurrentApp().Clipboard().SetContent(letter.Text())
+	s.desk.Toast(toast, nil)
 }

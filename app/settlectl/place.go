@@ -99,13 +99,27 @@ func (c *placeCmd) Run(e *env) error {
 		case c.DryRun || p.Stopped || len(calls) == 0:
 			e.say("%s Nobody was asked.", p.Summary())
 		default:
-			if _, err := e.do(s, marketplace.Batch{Commands: calls}); err != nil {
-				return err
-			}
-			e.say("%s The hosts are asked. Follow their answers with settlectl calls.", p.Summary())
+			return e.askHosts(s, p)
 		}
 		return e.showProposal(p)
 	})
+}
+
+// askHosts sends a proposal's requests. As in the window, one that is refused does not stop the others.
+func (e *env) askHosts(s *sqlite.Store, p *cohort.Proposal) error {
+	var tally cohort.Tally
+	if _, err := e.do(s, tally.Batch(p.Calls())); err != nil {
+		return err
+	}
+	if tally.Done == 0 && len(tally.Refused) > 0 {
+		return tally.Refused[0]
+	}
+	tally.DropRefused(p)
+	e.say("%s %s Follow their answers with settlectl calls.", p.Summary(), line(tally.Words("host", "asked")))
+	if err := e.showProposal(p); err != nil || len(tally.Refused) == 0 {
+		return err
+	}
+	return errPartial
 }
 
 func (c *placeCmd) choice(e *env, s *sqlite.Store, m *cohort.Market) (choice cohort.Choice, err error) {

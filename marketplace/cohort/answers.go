@@ -2,6 +2,7 @@ package cohort
 
 import (
 	"fmt"
+	"slices"
 
 	"settle.example/settle/marketplace"
 )
@@ -31,6 +32,8 @@ func Stops(calls []marketplace.CallRow) (all []marketplace.Command) {
 type Tally struct {
 	Done    int
 	Refused []error
+
+	positions []int // of the refused commands
 }
 
 // Batch returns the commands as one act in which a refusal leaves out only that command.
@@ -40,11 +43,29 @@ func (t *Tally) Batch(commands []marketplace.Command) marketplace.Batch {
 			*t = Tally{}
 		}
 		if err != nil {
-			t.Refused = append(t.Refused, err)
+			t.Refused, t.positions = append(t.Refused, err), append(t.positions, i)
 		} else if len(drafts) > 0 {
 			t.Done++
 		}
 	}}
+}
+
+// DropRefused shows the stays whose requests were refused as nights without a bed. The tally must be of p.Calls.
+func (t *Tally) DropRefused(p *Proposal) {
+	position := 0
+	for i := range p.Lines {
+		line := &p.Lines[i]
+		var asked []Stay
+		for _, s := range line.Stays {
+			if n := slices.Index(t.positions, position); n >= 0 {
+				line.Without, line.Why = append(line.Without, s.Nights), marketplace.Sentence(t.Refused[n])
+			} else {
+				asked = append(asked, s)
+			}
+			position++
+		}
+		line.Stays = asked
+	}
 }
 
 // Words is "3 bookings confirmed.", with the first refusal if there is one.

@@ -141,7 +141,7 @@ func (c *bookAgreementCmd) Run(e *env) error {
 			occupier, _ := r.Tenure(marketplace.DateOf(e.time()))
 			return marketplace.Errorf(marketplace.Refused, "A lodger’s agreement does not fit this room. %s", occupier.Text)
 		}
-		if err := writeFile(c.Out, func(w io.Writer) error { return write(w, report.Agreement(d, r, me.System, e.time())) }); err != nil {
+		if err := e.writeFile(c.Out, func(w io.Writer) error { return write(w, report.Agreement(d, r, me.System, e.time())) }); err != nil {
 			return err
 		}
 		e.say("The agreement is in %s. It is not sealed: give it to host and guest alone.", line(c.Out))

@@ -9,6 +9,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -156,4 +157,9 @@ func (e *env) reference() (*assets.Reference, error) {
 		return assets.Builtin() // so that wrong usage is reported first; with then reports the store's error
 	}
 	return e.store.Reference(e.ctx)
+}
+
+// writeFile writes a file atomically.
+func (e *env) writeFile(path string, write func(io.Writer) error) error {
+	return wholefile.Write(e.ctx, path, path, write)
 }

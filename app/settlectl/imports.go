@@ -3,9 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"io"
-	"os"
-	"path/filepath"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -103,7 +100,7 @@ func (c *importFlags) run(e *env, columns []intake.Column, plan func(*sqlite.Sto
 			}
 		}
 		if c.Rejects != "" {
-			if err := writeFile(c.Rejects, p.RejectsAs(c.Rejects)); err != nil {
+			if err := e.writeFile(c.Rejects, p.RejectsAs(c.Rejects)); err != nil {
 				return err
 			}
 		}
@@ -168,27 +165,4 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 	if p.Reading.RentPeriodMissing() {
 		e.say("If the rents are monthly, add --all rent_per=month.")
 	}
-}
-
-// writeFile writes a file atomically.
-func writeFile(path string, write func(io.Writer) error) (err error) {
-	part, err := os.CreateTemp(filepath.Dir(path), ".settle-*")
-	if err != nil {
-		return cannotWrite(path, err)
-	}
-	defer func() {
-		if err != nil {
-			err = cannotWrite(path, errors.Join(err, os.Remove(part.Name())))
-		}
-	}()
-	if err := errors.Join(write(part), part.Close()); err != nil {
-		return err
-	}
-	return os.Rename(part.Name(), path)
-}
-
-func cannotWrite(path string, err error) error {
-	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be written. Choose another folder, or free up some disk space.", path)
-	e.Err = err
-	return e
 }

@@ -51,7 +51,7 @@ func (c *nightsCmd) Run(e *env) error {
 		if c.Out == "" {
 			return c.write(e.out, l)
 		}
-		if err := writeFile(c.Out, func(w io.Writer) error { return c.write(w, l) }); err != nil {
+		if err := e.writeFile(c.Out, func(w io.Writer) error { return c.write(w, l) }); err != nil {
 			return err
 		}
 		e.say("The report is in %s.", c.Out)

@@ -58,9 +58,9 @@ func (c *packCmd) Run(e *env) error {
 		if what := p.NoPDF(); what != "" && format == "pdf" {
 			return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show %s. Make a web page: give --out a name that ends in .html.", line(what))
 		}
-		err = writeFile(c.Out, map[string]func(io.Writer) error{"pdf": p.WritePDF, "html": p.WriteHTML}[format])
+		err = e.writeFile(c.Out, map[string]func(io.Writer) error{"pdf": p.WritePDF, "html": p.WriteHTML}[format])
 		if err == nil && c.ICS != "" {
-			err = writeFile(c.ICS, p.WriteCalendar)
+			err = e.writeFile(c.ICS, p.WriteCalendar)
 		}
 		if err != nil {
 			return err
@@ -208,7 +208,7 @@ func (c *templateCmd) Run(e *env) error {
 		}
 		steps, err := s.Steps(e.ctx, org)
 		if err == nil && c.Export != "" {
-			err = writeFile(c.Export, intake.StepsAs(c.Export, steps.Template))
+			err = e.writeFile(c.Export, intake.StepsAs(c.Export, steps.Template))
 		}
 		if err != nil {
 			return err

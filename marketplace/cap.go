@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"settle.example/settle/internal/plural"
 )
 
 // Bounds on a cap policy.
@@ -295,13 +297,7 @@ func (r *Room) Reprice(sys *System, on Date) bool {
 }
 
 // thousands formats a count with separators: 1,204.
-func thousands(n int) string {
-	s := strconv.Itoa(n)
-	for i := len(s) - 3; i > 0 && s[i-1] != '-'; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
-}
+func thousands(n int) string { return plural.Number(n) }
 
 // SetCap sets the cap policy from a date on, as a percentage of each area's estimated average rent. Agreed bookings
 // keep their rent; listings over the new cap are marked for repricing. Only coordinators may do it.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -163,7 +164,7 @@ func (c *bookingCmd) Run(e *env) error {
 			Keeper: d.KeeperName, KeptHere: d.KeptHere, Waiting: d.Turn.Sentence(marketplace.InstantOf(e.time())), Steps: []stepOut{}, Messages: []letterOut{},
 		}
 		out.Slept, out.SleptRent = d.Fold.SleptBy(marketplace.DateOf(e.time()))
-		slept := known(out.Slept > 0, countOf(out.Slept, "night", "nights")+", "+out.SleptRent.String())
+		slept := known(out.Slept > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
 		out.Law = e.lawOf(d, room)
 		for _, a := range d.Actions {
 			out.Actions = append(out.Actions, string(a))

@@ -1,9 +1,8 @@
 package main
 
 import (
-	"fmt"
-
 	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -100,7 +99,7 @@ func (c *bundleImportCmd) Run(e *env) error {
 			}
 		}
 		if out.Copied > 0 {
-			e.say("The bundle shows that the disk of %s was copied: what was done there since the copy counts once that computer has written it again.", countOf(out.Copied, "computer", "computers"))
+			e.say("The bundle shows that the disk of %s was copied: what was done there since the copy counts once that computer has written it again.", plural.Count(out.Copied, "computer", "computers"))
 		}
 		if done.Gaps > 0 {
 			e.say("This bundle goes on from one that is not here. Ask for a whole one: settlectl bundle export without --since.")
@@ -129,7 +128,7 @@ func (i *importedOut) show(p *paper) {
 		}
 		p.f("The bundle brought %s that %s not here, of %s in all.\n", entriesAndPhotos(i.New, i.NewPhotos), were, entriesAndPhotos(int(i.Entries), i.Photos))
 	case i.NewParts > 0:
-		p.f("The bundle brought what was missing of %s.\n", countOf(i.NewParts, "entry", "entries"))
+		p.f("The bundle brought what was missing of %s.\n", plural.Count(i.NewParts, "entry", "entries"))
 	}
 }
 
@@ -137,17 +136,9 @@ func (i *importedOut) show(p *paper) {
 func entriesAndPhotos(entries, photos int) string {
 	switch {
 	case photos == 0:
-		return countOf(entries, "entry", "entries")
+		return plural.Count(entries, "entry", "entries")
 	case entries == 0:
-		return countOf(photos, "photo", "photos")
+		return plural.Count(photos, "photo", "photos")
 	}
-	return countOf(entries, "entry", "entries") + " and " + countOf(photos, "photo", "photos")
-}
-
-// countOf returns a number with its noun.
-func countOf(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %s", n, many)
+	return plural.Count(entries, "entry", "entries") + " and " + plural.Count(photos, "photo", "photos")
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
@@ -60,7 +61,7 @@ func (c *exportCmd) Run(e *env) error {
 			out.Closed = len(after)
 		}
 		return e.answer(out, func(p *paper) {
-			p.f("%s now holds %s, %s and %s that you may read.\n", line(c.Folder), countOf(out.Rows["rooms"], "room", "rooms"), countOf(out.Rows["arrivals"], "arrival", "arrivals"), countOf(out.Rows["offers"], "offer", "offers"))
+			p.f("%s now holds %s, %s and %s that you may read.\n", line(c.Folder), plural.Count(out.Rows["rooms"], "room", "rooms"), plural.Count(out.Rows["arrivals"], "arrival", "arrivals"), plural.Count(out.Rows["offers"], "offer", "offers"))
 			p.f("In the other system: settlectl import rooms rooms.csv --unavailable unavailable.csv, then import arrivals and import offers. People are invited there anew. Ticked steps and sealed answers stay here. The files hold names: delete them afterwards.\n")
 			if !c.Close && len(after) > 0 {
 				p.f("Here everything can still be booked: settlectl export with --close ends that.\n")

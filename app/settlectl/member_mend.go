@@ -1,6 +1,7 @@
 package main
 
 import (
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
@@ -29,7 +30,7 @@ func (c *memberTakeOverCmd) Run(e *env) error {
 			Rooms  int `json:"rooms"`
 			Offers int `json:"offers"`
 		}{len(kept.Rooms), len(kept.Offers)}, func(p *paper) {
-			p.f("This computer took over %s and %s.\n", countOf(len(kept.Rooms), "calendar", "calendars"), countOf(len(kept.Offers), "offer", "offers"))
+			p.f("This computer took over %s and %s.\n", plural.Count(len(kept.Rooms), "calendar", "calendars"), plural.Count(len(kept.Offers), "offer", "offers"))
 		})
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -124,8 +125,8 @@ func renewed(done sqlite.Reissued) string {
 	if done.Cut == 0 {
 		return "All that the old one wrote stays as it is."
 	}
-	said := countOf(done.Cut, "entry was", "entries were") + " cut from the old key's log, here as everywhere: what was written since the disk was copied. " +
-		countOf(done.Entries, "of them is", "of them are") + " written again under the new key."
+	said := plural.Count(done.Cut, "entry was", "entries were") + " cut from the old key's log, here as everywhere: what was written since the disk was copied. " +
+		plural.Count(done.Entries, "of them is", "of them are") + " written again under the new key."
 	if done.Left > 0 {
 		said += fmt.Sprintf(" %d of them could not be: look at what you did last.", done.Left)
 	}

@@ -6,6 +6,7 @@ import (
 	"math"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -287,7 +288,7 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 		}
 		p.f("No room is free like that. With one of these changes there is:\n")
 		for _, w := range ways {
-			p.f("  %s: %s\n", w.Words, countOf(w.Rooms, "room", "rooms"))
+			p.f("  %s: %s\n", w.Words, plural.Count(w.Rooms, "room", "rooms"))
 		}
 		return
 	}

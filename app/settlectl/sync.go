@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -63,7 +64,7 @@ func (e *env) catchUp(s *sqlite.Store, o replication.Options, timeout time.Durat
 	}
 	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
 	if err := e.answer(out, func(p *paper) {
-		p.f("%s here, %d of them new. In step with %s.\n", countOf(int(out.Entries), "entry", "entries"), out.New, countOf(out.Peers, "other computer", "other computers"))
+		p.f("%s here, %d of them new. In step with %s.\n", plural.Count(int(out.Entries), "entry", "entries"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
 	}); err != nil || done {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/plural"
 )
 
 var (
@@ -111,9 +112,4 @@ func (f *DateRangeField) showNights() {
 }
 
 // CountOf writes a count with its noun: 1 night, 21 nights.
-func CountOf(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return FormatCount(n) + " " + many
-}
+func CountOf(n int, one, many string) string { return plural.Count(n, one, many) }

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"strconv"
 	"strings"
+
+	"settle.example/settle/internal/plural"
 )
 
 // MaxPence is the most that a money field takes: £9,999,999.99.
@@ -79,12 +81,7 @@ func FormatPounds(pence int64) string {
 }
 
 // FormatCount writes a whole number with commas: 12,345.
-func FormatCount(n int) string {
-	if n < 0 {
-		return "-" + group(strconv.Itoa(-n))
-	}
-	return group(strconv.Itoa(n))
-}
+func FormatCount(n int) string { return plural.Number(n) }
 
 func group(digits string) string {
 	for i := len(digits) - 3; i > 0; i -= 3 {

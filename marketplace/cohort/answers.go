@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -70,7 +71,7 @@ func (t *Tally) DropRefused(p *Proposal) {
 
 // Words is "3 bookings confirmed.", with the first refusal if there is one.
 func (t *Tally) Words(noun, verb string) string {
-	s := count(t.Done, noun) + " " + verb + "."
+	s := plural.Of(t.Done, noun) + " " + verb + "."
 	if len(t.Refused) > 0 {
 		s += fmt.Sprintf(" %d left out: %s", len(t.Refused), t.Refused[0])
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 )
@@ -117,7 +118,7 @@ func (l *layout) familyRooms() Help {
 			people[x] = true
 		}
 	}
-	return Help{Change: "Find " + count(rooms, "more family room") + " near their work", More: len(people)}
+	return Help{Change: "Find " + plural.Of(rooms, "more family room") + " near their work", More: len(people)}
 }
 
 // Alternative is another room for somebody.

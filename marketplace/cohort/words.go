@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 )
@@ -19,13 +20,6 @@ func names(people []*Person) string {
 		all = append(all, p.Name)
 	}
 	return strings.Join(all, " and ")
-}
-
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprintf("%d %s", n, noun)
 }
 
 // Distance is "2.4 km"; empty where it is not known.
@@ -142,7 +136,7 @@ func (l *layout) whyThis(i int) string {
 	}
 	nearest := own.DistanceKM >= 0 && !beaten(func(s Stay) bool { return s.DistanceKM < own.DistanceKM })
 	cheapest := !beaten(func(s Stay) bool { return s.Room.Week < own.Room.Week })
-	of := " of " + count(len(options), "free room")
+	of := " of " + plural.Of(len(options), "free room")
 	at := slices.IndexFunc(options, func(o assign.Option) bool { return o.Room == room })
 	switch {
 	case len(options) == 1:
@@ -170,7 +164,7 @@ func (l *layout) whyNotBetter(i int, better []assign.Option) string {
 	if slices.ContainsFunc(better, func(o assign.Option) bool { return l.plan.Free(i, o.Room) }) {
 		return "As first proposed. Your choice has freed a better room"
 	}
-	return "Best that is left: others need " + count(len(better), "better room")
+	return "Best that is left: others need " + plural.Of(len(better), "better room")
 }
 
 // whyNone names the obstacle of the rooms that came closest.
@@ -191,9 +185,9 @@ func (l *layout) whyNone(i int) string {
 		unsuitable:  "No room has the kitchen, bathroom or household they need",
 		tooDear:     "No room costs " + p.most.Week() + " or less",
 		refused:     "Every host has been asked already",
-		wrongLength: "No room is let for " + count(p.nights.Nights(), "night"),
+		wrongLength: "No room is let for " + plural.Of(p.nights.Nights(), "night"),
 		notFree:     "No room is free for their nights",
-		noObstacle:  "Others need the " + count(rooms[last], "free room"),
+		noObstacle:  "Others need the " + plural.Of(rooms[last], "free room"),
 	}[last]
 	var sought []string
 	if p.heads() > 1 {

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -74,15 +75,15 @@ func sumOf(stays []marketplace.Stay) string {
 	}
 	var parts []string
 	if sum.Nights > 0 {
-		parts = append(parts, fmt.Sprintf("%s slept for %s, %s saved", plural(sum.Nights, "night"), sum.Rent, sum.Saving))
+		parts = append(parts, fmt.Sprintf("%s slept for %s, %s saved", plural.Of(sum.Nights, "night"), sum.Rent, sum.Saving))
 	}
 	if sum.Planned > 0 {
-		parts = append(parts, plural(sum.Planned, "night")+" planned")
+		parts = append(parts, plural.Of(sum.Planned, "night")+" planned")
 	}
 	if len(parts) == 0 {
 		return "No stay has such nights."
 	}
-	return plural(len(stays), "stay") + ": " + strings.Join(parts, "; ") + ". Each opens its booking."
+	return plural.Of(len(stays), "stay") + ": " + strings.Join(parts, "; ") + ". Each opens its booking."
 }
 
 // guestCell shows who stayed, and when.

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -65,7 +66,7 @@ func (s *screen) stars() string {
 	if n == 0 {
 		return ""
 	}
-	return fmt.Sprintf("In this period that puts stars in %d of %s.", n, plural(len(rows), "row"))
+	return fmt.Sprintf("In this period that puts stars in %d of %s.", n, plural.Of(len(rows), "row"))
 }
 
 // warn warns, before the file dialog, if every figure would be suppressed.

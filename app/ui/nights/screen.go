@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -148,7 +149,7 @@ func (s *screen) put(o fyne.CanvasObject) {
 
 // subtitle returns the line under the title.
 func subtitle(whole marketplace.NightsRow) string {
-	line := plural(whole.Nights, "night") + " slept by " + people(whole.People)
+	line := plural.Of(whole.Nights, "night") + " slept by " + people(whole.People)
 	if whole.Planned > 0 {
 		line += ", " + xwidget.FormatCount(whole.Planned) + " more planned"
 	}
@@ -161,8 +162,6 @@ func people(n int) string {
 	}
 	return xwidget.FormatCount(n) + " people"
 }
-
-func plural(n int, word string) string { return xwidget.CountOf(n, word, word+"s") }
 
 func (s *screen) empty() fyne.CanvasObject {
 	if s.filters.any() {

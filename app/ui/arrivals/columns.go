@@ -49,7 +49,9 @@ func (s *screen) columns() []column {
 		}},
 		{gridColumn{Title: "Welcome", Width: 128, HideBelow: 720, Cell: welcome}, nil},
 	}
-	return slices.DeleteFunc(all, func(c column) bool { return c.Title == "Trust" && !seesAllTrusts(s.desk) })
+	return slices.DeleteFunc(all, func(c column) bool {
+		return !seesAllTrusts(s.desk) && slices.ContainsFunc(c.filters, func(f filter) bool { return f.key == "org" })
+	})
 }
 
 func nights(r row) string {

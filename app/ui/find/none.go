@@ -2,7 +2,6 @@ package find
 
 import (
 	"context"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -10,6 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -53,13 +53,13 @@ func (s *screen) why() string {
 			words += " within " + xwidget.FormatCount(s.c.within) + " km of " + listing.PlaceName(place)
 		}
 	}
-	if s.c.Whole() {
-		words += " is free for all " + xwidget.CountOf(s.c.Dates.Nights(), "night", "nights")
-		if s.c.Dates.Nights() == 1 {
-			words = strings.Replace(words, "all 1 night", "that night", 1)
-		}
-	} else {
+	switch nights := s.c.Dates.Nights(); {
+	case !s.c.Whole():
 		words += " is offered"
+	case nights == 1:
+		words += " is free for that night"
+	default:
+		words += " is free for all " + plural.Of(nights, "night")
 	}
 	var with []string
 	for _, label := range s.c.features.Labels() {

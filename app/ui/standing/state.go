@@ -2,7 +2,6 @@ package standing
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
 	"settle.example/settle/app/look"
@@ -98,12 +97,6 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 	default:
 		return "", look.Neutral
 	}
-}
-
-// remains is [Left] without its last word.
-func remains(now time.Time, at marketplace.Instant) string {
-	left, _ := strings.CutSuffix(Left(now, at), " left")
-	return strings.Replace(left, "less than", "under", 1)
 }
 
 // deadlineTone returns the colour of a deadline.

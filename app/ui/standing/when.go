@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -31,10 +32,21 @@ func Left(now time.Time, at marketplace.Instant) string {
 		return ""
 	case left < time.Hour:
 		return "less than an hour left"
+	}
+	return remains(now, at) + " left"
+}
+
+// remains is the time until a deadline, short enough for a tag.
+func remains(now time.Time, at marketplace.Instant) string {
+	switch left := at.Time().Sub(now); {
+	case left <= 0:
+		return ""
+	case left < time.Hour:
+		return "under an hour"
 	case left < 24*time.Hour:
-		return xwidget.CountOf(int(left/time.Hour), "hour", "hours") + " left"
+		return plural.Of(int(left/time.Hour), "hour")
 	default:
-		return xwidget.CountOf(int(left/(24*time.Hour)), "day", "days") + " left"
+		return plural.Of(int(left/(24*time.Hour)), "day")
 	}
 }
 

@@ -53,6 +53,7 @@ measure marketplace/sqlite 'Benchmark(Act|Import)$'
 measure marketplace/sqlite 'BenchmarkRebuild$' -count 1 -benchtime "${runs}x"
 measure marketplace/cohort 'BenchmarkPropose$'
 measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1x
+measure bench/home 'BenchmarkHome$' -count 1 -benchtime 9x
 measure app/replication 'Benchmark(Share|Act)$'
 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
 if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
@@ -149,6 +150,8 @@ against_first() {
   awk -v new="$(number SameLog "$1")" -v old="$(number FirstSameLog "$1")" \
     'BEGIN { if (old + 0 > 0) printf "%.2f", new / old; else printf "not run" }'
 }
+commands() { printf '%s · %s · %s ms' "$(figure Home/commands "$1-status-ms")" "$(figure Home/commands "$1-today-ms")" "$(figure Home/commands "$1-gaps-ms")"; }
+reloads() { printf '%s · %s · %s ms' "$(figure "Home/$1-home" p50-ms)" "$(figure "Home/$1-gaps" p50-ms)" "$(figure "Home/$1-list" p50-ms)"; }
 spread() { printf '%s ms p50, %s ms p95' "$(figure "$1" p50-ms)" "$(figure "$1" p95-ms)"; }
 act() {
   awk -F '\t' -v name="$1" '
@@ -175,6 +178,11 @@ END
   printf '| one act, command to appended, folded and committed, without the flush | 2 ms p50, 5 ms p99 | %s |\n' "$(act 'Act/.*flush=false')"
   printf '| one act with the flush | – | %s |\n' "$(act 'Act/.*flush=true')"
   printf '| import of 438 rooms with about 3,400 ranges | 1 s | %s |\n' "$(seconds Import)"
+  printf '| processor time of status · today · gaps with 2,400 arrivals; gaps decrypts about 840 names | 5 times status | %s |\n' "$(commands new)"
+  printf '| the same after ten finished years, with 24,000 more arrivals and 8,000 stays | 1.5 times the row above | %s |\n' "$(commands old)"
+  printf '| the same with all 2,400 journeys started and 400 bookings | – | %s |\n' "$(commands begun)"
+  printf '| Home · Gaps · All arrivals after a change, with 2,400 arrivals: query and layout, without painting | 100 ms | %s |\n' "$(reloads new)"
+  printf '| the same with all 2,400 journeys started and 400 bookings | 100 ms | %s |\n' "$(reloads begun)"
   printf '| a proposal for 240 people and 800 rooms | 2 s | %s |\n' "$(seconds Propose)"
   printf '| its cost at worst: over the lower bound · over exact search, in 200 cases of 14 people | 2 %% | %s %% · %s %% |\n' \
     "$(figure 'Assign/240.*' %over-bound)" "$(figure Assign/exact %over-optimum)"

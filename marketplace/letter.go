@@ -119,7 +119,9 @@ func MailtoRequest(m MailRequest) string {
 }
 
 // Text returns the body of the message, for copying.
-func (m MailRequest) Text() string { return written.InOrder(plainSigns.Replace(strings.Join(m.lines(), "\n"))) }
+func (m MailRequest) Text() string {
+	return written.InOrder(plainSigns.Replace(strings.Join(m.lines(), "\n")))
+}
 
 func (m MailRequest) lines() []string {
 	greeting := "Hello,"

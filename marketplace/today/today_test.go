@@ -37,9 +37,11 @@ func (view) Now() time.Time { return at(0, 9).Time() }
 func (v view) Actor() marketplace.Actor {
 	return marketplace.Actor{Person: marketplace.ID{0, 1}, Org: "RXX", Roles: v.roles}
 }
+
 func (view) System() *marketplace.System {
 	return &marketplace.System{Orgs: map[string]*marketplace.Org{"RXX": {}}}
 }
+
 func (view) Arrival(marketplace.ID) (*marketplace.Arrival, error) {
 	return nil, marketplace.ErrNotFound
 }
@@ -139,7 +141,8 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 		want  string
 	}{
 		"founder": {
-			marketplace.RoleCoordinator | marketplace.RoleHost, taskrows.Setup{RecoveryFile: "key.txt"},
+			marketplace.RoleCoordinator | marketplace.RoleHost,
+			taskrows.Setup{RecoveryFile: "key.txt"},
 			"[store_recovery_file view_rent_cap invite_colleagues import_rooms import_arrivals]",
 		},
 		"system in use": {marketplace.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},

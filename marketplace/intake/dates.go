@@ -54,7 +54,7 @@ func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
 	since = time.Date(since.Year(), since.Month(), since.Day(), 0, 0, 0, 0, time.UTC)
 	var err error
 	m.timeText = splitTime(s)
-	if m.at, m.timed, err = written.Moment(m.text, order, since); err == nil && !strings.HasPrefix(s, m.at.Format("2006-")) {
+	if m.at, m.timed, err = written.Moment(m.text, order, since); err == nil && !showsYear(s, m.at) {
 		next, _, _ := written.Moment(m.text, order, m.at.AddDate(0, 0, 2))
 		m.yearless = !next.Equal(m.at)
 		if days := next.Sub(m.at).Hours() / 24; days > 0 && days < 7 {
@@ -82,6 +82,11 @@ func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
 		}
 	}
 	return m, true
+}
+
+// showsYear reports whether a cell has all four digits of a date's year, and they cannot be its time.
+func showsYear(cell string, at time.Time) bool {
+	return strings.Contains(cell, strconv.Itoa(at.Year())) && at.Hour()*100+at.Minute() != at.Year()
 }
 
 // westOfUTC matches the machine-written offsets that cutZone leaves, because 06:00-07:00 may be a range of times.

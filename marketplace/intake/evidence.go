@@ -151,6 +151,8 @@ func (v *vocabulary) convincing(key, heading string, m meaning, s *sample) bool 
 	switch {
 	case key == notRead:
 		return true
+	case key == "outcode" && s.filled && s.share(k) == 0 && !strings.Contains(strings.ToLower(heading), "code"):
+		return false // "Location" may only name the hall
 	case m.whole && strings.HasSuffix(key, "_name") && len(foldedWords(unbracketed(heading))) > 1 && !strings.Contains(strings.ToLower(heading), "name"):
 		return hasWord(foldedWords(heading), subjectWords) && !hasWord(foldedWords(heading), wordSet("family")) // "Family in the UK"
 	case m.whole: // "Arrival confirmed" and "Nurse" may head a column of Yes and No

@@ -278,14 +278,14 @@ func (t *Table) readBody(f *finder, body []line) error {
 	before, other, size := t.HeaderLine, "", 0
 	for i := range body {
 		l := &body[i]
-		again := t.repeats(l, heading)
+		again, changed := t.repeats(f, l, heading)
 		switch {
 		case again:
 			other = ""
 			t.leaveOut(l, "repeated headings")
 		case other != "":
 			t.leaveOut(l, other)
-		case l.number > before+1 && before > 0 && wordsOnly(l) && f.points(l) > 2:
+		case changed, l.number > before+1 && before > 0 && wordsOnly(l) && f.points(l) > 2:
 			other = "part of another table"
 			t.leaveOut(l, other)
 		default:
@@ -312,24 +312,31 @@ func (t *Table) readBody(f *finder, body []line) error {
 	return nil
 }
 
-// repeats reports whether a line says the headings again, as on each new page.
-func (t *Table) repeats(l *line, heading []string) bool {
-	if t.HeaderLine == 0 {
-		return false
-	}
-	same, filled := 0, 0
+// repeats reports whether a line has the headings again, as on each new page, or has them changed: in another order,
+// or with "Rent pcm" for "Rent pw". The rows under changed headings cannot be read like those above.
+func (t *Table) repeats(f *finder, l *line, heading []string) (again, changed bool) {
+	filled, _ := l.filled()
+	known, others := 0, 0
+	var moved []string
 	for i, c := range l.cells {
 		if c == "" {
 			continue
 		}
-		if filled++; len(c) > MaxCell || (filled-same-1)*5 > len(l.cells) {
-			return false
+		said := written.Fold(clip(c, maxHeading))
+		if said != "" && slices.Contains(heading, said) {
+			known++
+		} else if others++; others*2 > filled || others > 4 || t.HeaderLine == 0 || looksLikeData(c) && known == 0 {
+			return false, false
 		}
-		if i < len(heading) && heading[i] != "" && (strings.EqualFold(c, t.Header[i]) || written.Fold(c) == heading[i]) {
-			same++
+		if i < len(heading) && heading[i] != "" && !strings.HasSuffix(heading[i], said) {
+			moved = append(moved, c)
 		}
 	}
-	return same > 1 && same*5 >= filled*4 || same == 1 && filled == 1 && len(heading) == 1
+	if known < min(2, len(heading)) {
+		return false, false
+	}
+	changed = !holdsData(l) && slices.ContainsFunc(moved, f.knows)
+	return !changed && (filled-len(moved))*5 >= filled*4, changed
 }
 
 // Words with which a line of sums begins. Those of sums may be names: they count where numbers alone follow.

@@ -249,9 +249,22 @@ func (s *sample) ahead() bool {
 	return n*2 > len(s.cells)
 }
 
-// hasKnownAirport tells a column of airports from one of other three-letter codes.
-func (s *sample) hasKnownAirport() bool {
-	return slices.ContainsFunc(s.cells, func(cell string) bool { _, ok := s.names.airport(cell); return ok })
+// unmistakably reports whether values that fit a kind are unlikely to be anything else, such as room B2 or the code RTP.
+func (s *sample) unmistakably(k kind) bool {
+	switch k {
+	case isPerson:
+		return s.holdsFullNames()
+	case isMoment:
+		return s.ahead()
+	case isAirport:
+		return slices.ContainsFunc(s.cells, func(cell string) bool { _, ok := s.names.airport(cell); return ok })
+	case isOutcode:
+		return slices.ContainsFunc(s.cells, func(cell string) bool {
+			out, ok := outcodeIn(cell)
+			return ok && (out[1] > '9' || len(cell) > len("Room B12") || isPostcode(cell))
+		})
+	}
+	return true
 }
 
 // counts reports whether a column only numbers its rows: 1, 2, 3 … from 1.

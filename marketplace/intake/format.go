@@ -132,6 +132,9 @@ func (s *sample) ownOrder(t *Table, column int) dateOrder {
 	seen := map[string]bool{}
 	for i := range t.Rows {
 		cell := t.Rows[i].Cells[column]
+		if day, clock, _ := strings.Cut(cell, " "); strings.Count(day, "/") == 2 && strings.Trim(clock, "0123456789:") == "" { // many times share one day
+			cell = day
+		}
 		if len(cell) > maxHeading || len(cell) > 4 && cell[4] == '-' && cell[2] != '-' && cell[1] != '-' || seen[cell] { // 2027-01-14
 			continue
 		}

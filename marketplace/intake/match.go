@@ -218,7 +218,7 @@ var byValue = []struct {
 // heading, a name, date or organisation could be anybody's, so it is not read.
 func (v *vocabulary) byValues(column int, heading string, s *sample) []match {
 	for _, b := range byValue {
-		if b.kind == isPerson && !s.holdsFullNames() || b.kind == isAirport && !s.hasKnownAirport() || s.share(b.kind) < 0.8 || b.kind == isMoment && !s.ahead() {
+		if s.share(b.kind) < 0.8 || !s.unmistakably(b.kind) {
 			continue
 		}
 		for _, key := range b.keys {

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"bufio"
 	"bytes"
 	"cmp"
 	"errors"
@@ -91,7 +92,7 @@ func notAWorkbook(name string, cause error) error {
 	if _, explained := errors.AsType[*marketplace.Error](cause); explained {
 		return cause
 	}
-	if errors.Is(cause, errTooMuchData) {
+	if errors.Is(cause, errTooMuchData) || errors.Is(cause, bufio.ErrTooLong) {
 		return tooMuchData(name)
 	}
 	e := invalidError("%s is damaged or is not an Excel workbook. Save it as .xlsx or CSV and try again.", name)

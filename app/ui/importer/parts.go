@@ -163,14 +163,14 @@ func (s *screen) forAll() fyne.CanvasObject {
 	}
 	r := s.b.read
 	if _, said := r.Mapping[s.kind.org]; !said {
-		ask("Organisation for all rows", "The list has no organisation column", s.kind.org, s.desk.Me().Org, s.trusts())
+		ask("Organisation for all rows", "No column was found", s.kind.org, s.desk.Me().Org, s.trusts())
 	}
 	if _, said := r.Mapping["profession"]; !said && s.kind.what == "arrivals" {
 		options := []xwidget.Option{}
 		for _, g := range s.desk.Reference().StaffGroups() {
 			options = append(options, xwidget.Option{Value: g.Label, Label: g.Label})
 		}
-		hint := "The list has no profession column"
+		hint := "No column was found"
 		if r.Title != "" {
 			hint = "Taken from “" + r.Title + "”"
 		}
@@ -194,7 +194,7 @@ func (s *screen) forAll() fyne.CanvasObject {
 		})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
-		ask("Marked rows", "Crossed out, withdrawn or hidden", intake.AskMarked, "", []xwidget.Option{
+		ask("Marked rows", "Withdrawn or hidden", intake.AskMarked, "", []xwidget.Option{
 			{Value: "", Label: "As listed below"}, {Value: intake.MarkedImport, Label: "Import them all"},
 			{Value: intake.MarkedSkip, Label: "Leave them all out"},
 		})

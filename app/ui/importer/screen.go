@@ -97,7 +97,7 @@ func (s *screen) Pasted(text string) {
 		return
 	}
 	s.read("", func(sheet string) (*intake.Table, error) {
-		return intake.ReadList("Pasted rows", []byte(text), sheet, s.kind.columns)
+		return intake.ReadList("Clipboard", []byte(text), sheet, s.kind.columns)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -155,6 +156,9 @@ func (r *arrivalReader) group() (code, label string) {
 		r.needed("profession")
 	}
 	code, label = r.o.StaffGroup(said)
+	if code == assets.OtherStaff && said != "" && !strings.EqualFold(said, label) && !strings.EqualFold(said, code) {
+		r.warn("The profession “%s” was read as “%s”.", short(said), label)
+	}
 	if plain := marketplace.PlainGroup(code); plain != code {
 		_, label = r.o.StaffGroup(plain) // the label goes into the alias, which everybody reads
 	}

@@ -37,7 +37,7 @@
 // [Answers] may also be made by a command line: [Answers.Columns] names columns by their headings, and
 // [Answers.All] holds what is the same for all rows, the order of the dates ([AskDates]) among them.
 //
-// [Plan.Refusals] and [Plan.Notes] say each cause once, with its lines.
+// [Plan.Refusals] and [Plan.Notes] say each cause once, with its lines. [Plan.LeftOut] has all other lines.
 //
 // # How columns are found
 //
@@ -46,6 +46,11 @@
 // certain; from 0.34 the column is used but marked. Data that Settle must not store, such as passports and dates of
 // birth, competes like a field and is then ignored. A first line that names all the standard columns is always the
 // header.
+//
+// A score alone never supplies a name, date, amount or organisation: evidence.go says what else the heading needs. A
+// field may have several columns, such as a revised and an original date, and each row takes the first that it fills in
+// (alternatives.go). Units, time zones and the order of dates are resolved for each cell (units.go, format.go).
+// testdata/rules has an example of each rule.
 //
 // # Who is who
 //

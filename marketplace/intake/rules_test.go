@@ -17,10 +17,12 @@ import (
 
 // An office imports lists on 20 December 2026.
 type office struct {
-	ref     *assets.Reference
-	store   intake.Doer
-	members []marketplace.MemberRow
-	answers intake.Answers
+	ref      *assets.Reference
+	store    intake.Doer
+	arrivals intake.ArrivalOptions
+	rooms    intake.RoomOptions
+	offers   intake.OfferOptions
+	answers  intake.Answers
 }
 
 func newOffice(t *testing.T) *office {
@@ -28,7 +30,12 @@ func newOffice(t *testing.T) *office {
 	expect.NoError(t, err)
 	w, _, members := volunteers(t)
 	today := time.Date(2026, time.December, 20, 9, 0, 0, 0, time.UTC)
-	return &office{ref, lister{store{w.Founder}, w}, members, intake.Answers{Org: "RA2", Today: today}}
+	return &office{
+		ref,
+		lister{store{w.Founder}, w},
+		intake.ArrivalsBy(ref), intake.RoomsBy(ref), intake.OffersBy(ref, members),
+		intake.Answers{Org: "RA2", Today: today},
+	}
 }
 
 func (o *office) plan(t *testing.T, kind string, data []byte) (*intake.Plan, error) {
@@ -40,15 +47,15 @@ func (o *office) plan(t *testing.T, kind string, data []byte) (*intake.Plan, err
 	}
 	switch kind {
 	case "arrivals":
-		options := intake.ArrivalsBy(o.ref)
+		options := o.arrivals
 		options.Answers = o.answers
 		return intake.Arrivals(t.Context(), o.store, table, options)
 	case "offers":
-		options := intake.OffersBy(o.ref, o.members)
+		options := o.offers
 		options.Answers = o.answers
 		return intake.Offers(t.Context(), o.store, table, options)
 	}
-	options := intake.RoomsBy(o.ref)
+	options := o.rooms
 	if options.Answers = o.answers; kind == "unavailable" {
 		options.Unavailable, table = table, read(t, "Ref,Postcode,Rent pw\nQ1,GU2,90\n")
 	}

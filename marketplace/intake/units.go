@@ -118,8 +118,12 @@ var (
 	longPeriod = regexp.MustCompile(`(?i)(?:(?:\b(?:per|every|each|for|a)\b|/) *)?\b(?:(fortnight(?:ly)?|(?:2|two|bi)[- ]?week(?:s|ly))|` +
 		`((?:4|four)[- ]?week(?:s|ly)|28 (?:days|nights))|(quarter(?:ly)?)|(pppw)|(pppm)|(p[pr]pn))\b`)
 	longPeriods = []period{
-		{unit: written.Week, count: 2}, {unit: written.Week, count: 4}, {unit: written.Week, count: 13},
-		{unit: written.Week, count: 1}, {unit: written.Month, count: 1}, {unit: written.Night, count: 1},
+		{unit: written.Week, count: 2},
+		{unit: written.Week, count: 4},
+		{unit: written.Week, count: 13},
+		{unit: written.Week, count: 1},
+		{unit: written.Month, count: 1},
+		{unit: written.Night, count: 1},
 	}
 	unclearPeriod = regexp.MustCompile(`(?i)\b(termly|semester|academic year|(per|a) (term|stay|hour)|(per|for) \d+ (week|night|day|month)s)\b|^term$`)
 	otherCurrency = regexp.MustCompile(`(?i)[$€₹₦₱]|\b(usd|eur|euros?|dollars?|inr|rupees?|ngn|naira|php|pesos?|aed)\b`)
@@ -175,6 +179,9 @@ func (r *reader) money(field string) (week marketplace.Pence, ok bool) {
 		return 0, false
 	}
 	rest, own := cutPeriod(s)
+	if strings.Contains(rest, "E+") {
+		rest = plainNumber(rest)
+	}
 	pence, unit, ok := written.Money(rest)
 	if unit != written.Unsaid {
 		own = period{unit: unit, count: 1, unclear: own != period{}}

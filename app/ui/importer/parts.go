@@ -195,7 +195,8 @@ func (s *screen) forAll() fyne.CanvasObject {
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
 		ask("Marked rows", "Withdrawn or hidden", intake.AskMarked, "", []xwidget.Option{
-			{Value: "", Label: "As listed below"}, {Value: intake.MarkedImport, Label: "Import them all"},
+			{Value: "", Label: "As listed below"},
+			{Value: intake.MarkedImport, Label: "Import them all"},
 			{Value: intake.MarkedSkip, Label: "Leave them all out"},
 		})
 	}

@@ -37,9 +37,14 @@ func TestACopiedDiskIsNoticedAndBothGoOn(t *testing.T) {
 	}
 	a := start(t, founder)
 	defer stop(t, a)
+	o := loopback()
+	o.Tune = func(c *gossip.Config) {
+		loopback().Tune(c)
+		c.GivesWay = false // neither copy has heard that its bundle arrived, so one might renew its key automatically
+	}
 	var sessions [2]*replication.Session
 	for i, s := range copies {
-		sessions[i] = replication.Connect(t.Context(), s, loopback(), nil)
+		sessions[i] = replication.Connect(t.Context(), s, o, nil)
 		defer sessions[i].Close()
 		sessions[i].AddPeers(at(founder, a))
 	}

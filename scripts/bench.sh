@@ -55,12 +55,12 @@ measure marketplace/cohort 'BenchmarkPropose$'
 measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1x
 measure bench/home 'BenchmarkHome$' -count 1 -benchtime 9x
 measure app/replication 'Benchmark(Share|Act)$'
-SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
+SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
 if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
   compare_catch_up
 fi
-measure bench/peers NATS
-measure bench/peers Rqlite -count 1
+(measure bench/peers NATS) || say "Continuing without NATS."
+(measure bench/peers Rqlite -count 1) || say "Continuing without rqlite."
 
 say "$SECONDS s: the desktop"
 go build -tags migrated_fynedo -o bin/settle .

@@ -59,7 +59,7 @@ func BenchmarkNATS(b *testing.B) {
 	hub, js := natsServer(b, "hub", false, nil)
 	natsStream(b, js)
 	for n := range entries {
-		if _, err := js.PublishAsync(subject, message(n)); err != nil {
+		if _, err := js.PublishAsync(subject, message(n), jetstream.WithStallWait(time.Minute)); err != nil {
 			b.Fatal(err)
 		}
 	}

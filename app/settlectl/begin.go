@@ -21,9 +21,9 @@ type foundCmd struct {
 	Board          string            `placeholder:"BOARD" help:"Your integrated care board, by name or ODS code. Default: your trust's board."`
 	Postcode       string            `help:"For an organisation that is not in the list: its postcode. Give its name in --org, and also --board."`
 	Person         string            `required:"" placeholder:"NAME" help:"Your name, as colleagues know you."`
-	Roles          marketplace.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, with commas between: coordinator, registrar, lead, host, volunteer, guardian."`
-	Rehearsal      bool              `help:"Found a rehearsal: marked as such everywhere, and its time can be set with --now."`
-	Recovery       string            `placeholder:"FILE" type:"path" help:"Where to write the recovery file; beside the data when left out."`
+	Roles          marketplace.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian."`
+	Rehearsal      bool              `help:"Set up a practice system. It is always labelled as one, and you can set its time with --now."`
+	Recovery       string            `placeholder:"FILE" type:"path" help:"Where to write the recovery file. Default: the data folder."`
 	PassphraseFile string            `placeholder:"FILE" type:"path" help:"File whose first line is the passphrase that protects the recovery file."`
 }
 
@@ -60,9 +60,9 @@ func (c *foundCmd) Run(e *env) error {
 		recovery = filepath.Join(dir, sqlite.RecoveryName)
 	}
 	if !me.Rehearsal {
-		e.say("If a trust nearby has Settle already, ask for an invitation there before you enter anything: two systems cannot share rooms.")
+		e.say("If a nearby trust already uses Settle, ask them for an invitation first, because two systems cannot share rooms.")
 	}
-	e.say("The recovery file is %s: keep it apart from this computer, and let nobody else have it.", recovery)
+	e.say("The recovery file is %s. Keep it somewhere safe, away from this computer, and do not share it.", recovery)
 	return e.answer(struct {
 		System    string `json:"system"`
 		Person    string `json:"person"`
@@ -70,7 +70,7 @@ func (c *foundCmd) Run(e *env) error {
 		Rehearsal bool   `json:"rehearsal"`
 		Recovery  string `json:"recovery_file"`
 	}{me.System, me.Person.String(), me.Device.String(), me.Rehearsal, recovery}, func(p *paper) {
-		p.f("Founded %s for %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
+		p.f("Set up %s for %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
 		p.f("It includes the trusts of %s.\n", ref.OrganisationName(ref.BoardOf(cmp.Or(founding.Board, me.Org))))
 	})
 }

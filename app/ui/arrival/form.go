@@ -47,7 +47,7 @@ func (s *screen) edit(d marketplace.ArrivalDetail) {
 	s.form = f
 	buttons := xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, verb, f.save), xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel))
 	s.put(xwidget.NewPage(
-		xwidget.NewPageHeader(title, "Everything is saved on this computer first. Names and contacts are sealed for the leads of your organisation."),
+		xwidget.NewPageHeader(title, "Names and contact details are encrypted. Your organisation’s leads and the coordinators can see them."),
 		xwidget.NewForm(f.save, xwidget.FormColumn(720, xwidget.VBox(look.PageGap, f.summary, cards, buttons)))))
 	s.Shown()
 }
@@ -99,7 +99,7 @@ func (f *form) cards() fyne.CanvasObject {
 		card("The room", pair(f.nights(), f.budget()), f.needs()),
 		card("Contact",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
-			xwidget.NewField("Note for the leads", "Nothing about health, faith or papers", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
+			xwidget.NewField("Note for the leads", "Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
 
 // require makes saving fail with a message at the field unless valid returns true.
@@ -146,7 +146,7 @@ func (f *form) route() *xwidget.Field {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(int(r)), Label: r.Label()})
 	}
 	value := strconv.Itoa(int(f.facts.Route))
-	field := f.choice("Route", "Sealed for your leads", "", options, &value)
+	field := f.choice("Route", "This is encrypted", "", options, &value)
 	f.readers = append(f.readers, func() {
 		n, _ := strconv.Atoi(value) // every option is a number
 		f.facts.Route = marketplace.Route(n)
@@ -173,9 +173,9 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 		}
 	})
 	day = f.require(xwidget.NewField("Lands on", "For example 7 12 2026", on),
-		"Enter the day on which they land, such as 7 12 2026", func() bool { return !ui.DateIn(on).IsZero() })
+		"Enter the date they land, such as 7 12 2026", func() bool { return !ui.DateIn(on).IsZero() })
 	return day, f.require(xwidget.NewField("At", "UK time, for example 06:05", at),
-		"Enter the time at which they land, such as 06:05", func() bool { return clockErr == nil })
+		"Enter the time they land, such as 06:05", func() bool { return clockErr == nil })
 }
 
 func (f *form) nights() *xwidget.Field {
@@ -218,7 +218,7 @@ func (f *form) needs() *xwidget.Field {
 			}
 		}
 	})
-	return xwidget.NewField("What the room needs", "These can reveal faith or health: tick them only with the person’s clear consent. They are sealed for your leads, "+
+	return xwidget.NewField("What the room needs", "These can reveal faith or health, so only tick them with the person’s clear consent. They are encrypted for your leads, "+
 		"and go to the host with each request. A host who was asked already is not told of a change: write to them in the booking.", input)
 }
 
@@ -247,7 +247,7 @@ func (f *form) save() {
 		}
 	}
 	if f.id.IsZero() {
-		s.desk.Try(marketplace.RecordArrival{Facts: facts, Personal: personal}, "The arrival is recorded.", func(r marketplace.Receipt) {
+		s.desk.Try(marketplace.RecordArrival{Facts: facts, Personal: personal}, "The arrival has been recorded.", func(r marketplace.Receipt) {
 			s.form = nil
 			to := ui.To(ui.PageArrivals)
 			if len(r.Began) > 0 {
@@ -257,7 +257,7 @@ func (f *form) save() {
 		}, failed)
 		return
 	}
-	s.desk.Try(marketplace.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was}, "The changes are saved.", func(marketplace.Receipt) {
+	s.desk.Try(marketplace.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was}, "Your changes have been saved.", func(marketplace.Receipt) {
 		s.form = nil
 		s.load()
 	}, failed)

@@ -171,7 +171,7 @@ func (a *answers) missing(claimed bool) []missingValue {
 	}
 	safety := a.safety()
 	home := a.Supply == marketplace.SupplyHome
-	add(a.Outcode == "", stepHome, "outcode", "The first half of the postcode")
+	add(a.Outcode == "", stepHome, "outcode", "The first part of the postcode")
 	add(a.Area == "", stepHome, "area", "The rental area")
 	add(home && claimed && a.Home.IsZero() && a.Address == "", stepHome, "address", "The address of your home")
 	add(claimed && a.Declared.Premises == marketplace.PremisesUnknown, stepHome, "premises", "What the room is part of")

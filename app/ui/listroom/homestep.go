@@ -52,7 +52,7 @@ func newHomeStep(s *screen) *homeStep {
 	h.lodgers = xwidget.NewNumberField(1, 12)
 	h.tax = xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: "full", Label: "Only me", Note: "up to " + marketplace.RentARoomLimit(false, s.today()).String() + " a year free of tax"},
-		{Value: "shared", Label: "Somebody else too", Note: "up to " + marketplace.RentARoomLimit(true, s.today()).String() + " for each of you"},
+		{Value: "shared", Label: "Me and someone else", Note: "up to " + marketplace.RentARoomLimit(true, s.today()).String() + " for each of you"},
 	}, nil)
 	h.outcode = line(10)
 	h.outcode.Chars = 10
@@ -65,12 +65,12 @@ func newHomeStep(s *screen) *homeStep {
 	h.fOrg = xwidget.NewField("Which organisation offers it?", "", h.org)
 	h.fHome = xwidget.NewField("Which home?", "", h.home)
 	h.fAddress = xwidget.NewField("Address", "Shared with the guest, their trust’s leads and the coordinators after you accept a booking.", h.address)
-	h.fLodgers = xwidget.NewField("Most lodgers at one time", "In the whole home, all its rooms together.", h.lodgers)
-	h.fTax = xwidget.NewField("Who has income from letting in this home?", "It decides your Rent a Room limit, which is for your main home only. Earlier tax years keep theirs.", h.tax)
-	h.fOutcode = xwidget.NewField("First half of the postcode", "All that others see of where you live.", h.outcode)
+	h.fLodgers = xwidget.NewField("Maximum number of lodgers", "At any one time, across all rooms in the home.", h.lodgers)
+	h.fTax = xwidget.NewField("Who receives rent from this home?", "This sets your Rent a Room limit, which only applies to your main home. Earlier tax years do not change.", h.tax)
+	h.fOutcode = xwidget.NewField("First part of the postcode", "Everyone in Settle can see this.", h.outcode)
 	h.fArea = xwidget.NewField("Rental area", "This sets the rent cap. If you change it, your coordinator will be asked to check.", h.areas)
-	h.fPhone = xwidget.NewField("Telephone (optional)", "Shared in the same way as your address.", h.phone)
-	h.fEmail = xwidget.NewField("Email (optional)", "Only for messages to you. No guest sees it.", h.email)
+	h.fPhone = xwidget.NewField("Phone (optional)", "Shared in the same way as your address.", h.phone)
+	h.fEmail = xwidget.NewField("Email (optional)", "Only for messages to you. Guests cannot see it.", h.email)
 	h.fDoor = xwidget.NewField("How to get in (optional)", "For example, which bell to ring. Shared in the same way as your address.", h.door)
 	h.premises, h.law = newPremisesPart(s, h.arrange), newCautions()
 	h.lodgers.OnChanged = func(string) { h.arrange() }
@@ -149,7 +149,7 @@ func (h *homeStep) check(a *answers, how validation) []string {
 	setError(h.fSupply, how > forDraft && h.supply.Value() == "", "Choose whose room it is.")
 	setError(h.fOrg, !h.fOrg.Hidden && a.Org == "", "Choose the organisation that offers the room.")
 	needsAddress := how == forLive && a.Supply == marketplace.SupplyHome || how == forNext
-	setError(h.fAddress, !h.fAddress.Hidden && needsAddress && a.Address == "" && a.Home.IsZero(), "Enter the address, so that a guest finds the door.")
+	setError(h.fAddress, !h.fAddress.Hidden && needsAddress && a.Address == "" && a.Home.IsZero(), "Enter the address so that your guest can find you.")
 	h.premises.check(how > forDraft && h.s.claimed())
 	checkNumber(h.fLodgers, h.lodgers)
 	_, _, known := h.s.desk.Reference().OutcodePosition(a.Outcode)
@@ -157,7 +157,7 @@ func (h *homeStep) check(a *answers, how validation) []string {
 	same := h.s.room != nil && h.s.room.Facts.Outcode == a.Outcode
 	switch {
 	case a.Outcode == "":
-		h.fOutcode.SetError("Enter the first half of the postcode, for example GU2.")
+		h.fOutcode.SetError("Enter the first part of the postcode, for example GU2.")
 	case !known && !same:
 		h.fOutcode.SetError("There is no postcode that begins with " + a.Outcode + ". Check it, for example GU2 or RH10.")
 	case marketplace.CodeOf(noArea) == marketplace.Refused && !same:
@@ -233,9 +233,9 @@ func (h *homeStep) arrange() {
 	none := !h.s.claimed()
 	h.fHome.Hidden = none || len(h.s.homesFor(h.supplyNow())) == 0
 	h.fAddress.Hidden, h.fLodgers.Hidden, h.fTax.Hidden = none, none, none || !own
-	h.fHome.Label, h.fLodgers.Hint = "Which home?", "In the whole home, all its rooms together."
+	h.fHome.Label, h.fLodgers.Hint = "Which home?", "At any one time, across all rooms in the home."
 	if !own {
-		h.fHome.Label, h.fLodgers.Hint = "Which building?", "In the whole building, all its rooms together."
+		h.fHome.Label, h.fLodgers.Hint = "Which building?", "At any one time, across all rooms in the building."
 	}
 	h.premises.arrange(h.supplyNow())
 	h.law.show((&marketplace.RoomFacts{Supply: h.supplyNow()}).Cautions(h.premises.chosen(), number(h.lodgers), h.s.today()))
@@ -298,7 +298,7 @@ func (h *homeStep) about() []ui.HelpSection {
 
 func supplyOptions(supplies []marketplace.Supply) []xwidget.Option {
 	labels := map[marketplace.Supply]string{
-		marketplace.SupplyHome: "Mine: a room in my home", marketplace.SupplyTrust: "My organisation’s: a room that it owns", marketplace.SupplyUniversity: "A university residence",
+		marketplace.SupplyHome: "A room in my home", marketplace.SupplyTrust: "A room that my organisation owns", marketplace.SupplyUniversity: "A university residence",
 	}
 	var all []xwidget.Option
 	for _, v := range supplies {

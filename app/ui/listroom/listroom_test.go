@@ -241,7 +241,7 @@ func TestWhatIsMissingIsSaidAtItsField(t *testing.T) {
 	start(t, d, market(), ui.To(ui.PageListRoom))
 	fill(t, d, "First half", "ZZ99")
 	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "There is a problem", "Enter the address, so that a guest finds the door.", "There is no postcode that begins with ZZ99.", "Choose the rental area")
+	uitest.Wants(t, d.Page(), "There is a problem", "Enter the address so that your guest can find you.", "There is no postcode that begins with ZZ99.", "Choose the rental area")
 	expect.Len(t, d.Done, 0)
 }
 
@@ -282,7 +282,7 @@ func TestADraftNeedsLittle(t *testing.T) {
 	d, f := host(t), market()
 	start(t, d, f, ui.To(ui.PageListRoom))
 	uitest.Press(t, d, "Save as a draft")
-	uitest.Wants(t, d.Page(), "Enter the first half of the postcode")
+	uitest.Wants(t, d.Page(), "Enter the first part of the postcode")
 	fill(t, d, "First half", "GU2 7XX")
 	uitest.Press(t, d, "Save as a draft")
 	uitest.Wants(t, d.Page(), "Give the room a title.")

@@ -58,7 +58,7 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	f.page = xwidget.NewPage(xwidget.NewPageHeader(title, line), xwidget.NewForm(f.save, xwidget.FormColumn(760, xwidget.VBox(look.PageGap,
 		f.summary, first,
 		xwidget.NewTitledCard("When", xwidget.VBox(look.Space24,
-			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "Choose none for any day")), xwidget.Flow(look.Space8, week...)),
+			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "Leave these unticked if any day suits you")), xwidget.Flow(look.Space8, week...)),
 			xwidget.Columns(2, 280, look.Space16, f.fFrom, f.fUntil), f.fCapacity)),
 		xwidget.NewTitledCard("Where", xwidget.VBox(look.Space24, f.airports.box, f.fPlaces)),
 		xwidget.NewTitledCard("About you", xwidget.VBox(look.Space24, xwidget.VBox(look.Space8, f.fLanguage, f.spoken), f.fTitle, f.fNote)),
@@ -104,8 +104,8 @@ func (f *form) build() {
 	f.spoken = xwidget.Flow(look.Space8)
 
 	f.fTitle = xwidget.NewField("In a few words (optional)", "Such as “A lift from Heathrow, with room for two suitcases”", f.title)
-	f.fPlaces = xwidget.NewField("Places (optional)", "The first halves of postcodes, such as GU1, GU2. Leave it empty for anywhere.", f.places)
-	f.fCapacity = xwidget.NewField("How many people at one time?", "You are never asked for more", f.capacity)
+	f.fPlaces = xwidget.NewField("Places (optional)", "Enter the first part of each postcode, like LS1, LS2. Leave this empty if you can go anywhere.", f.places)
+	f.fCapacity = xwidget.NewField("How many people at one time?", "You will not be asked to help more than this", f.capacity)
 	f.fFrom = xwidget.NewField("From (optional)", "For example 7 12 2026", f.from)
 	f.fUntil = xwidget.NewField("Last day (optional)", "For example 31 3 2027", f.until)
 	f.fLanguage = xwidget.NewField("Languages that you speak (optional)", "", f.language)
@@ -178,7 +178,7 @@ func (f *form) save() {
 	if title == "" {
 		title = f.was.Facts.Kind.Label() // an empty title would keep the stored one
 	}
-	s.desk.Try(marketplace.ChangeOffer{Offer: f.was.Offer, Facts: facts, Title: title, Note: &note, Was: &f.was.OfferRow}, "The changes are saved.", func(marketplace.Receipt) {
+	s.desk.Try(marketplace.ChangeOffer{Offer: f.was.Offer, Facts: facts, Title: title, Note: &note, Was: &f.was.OfferRow}, "Your changes have been saved.", func(marketplace.Receipt) {
 		s.form = nil
 		s.load()
 	}, failed)
@@ -199,12 +199,12 @@ func (f *form) read() (marketplace.OfferFacts, bool) {
 		facts.Airports = f.airports.ticks.Values()
 	}
 	count, errCount := f.capacity.Value()
-	f.fCapacity.SetError(sentence(errCount != nil, "Enter for how many people there is room, from 1 to 100"))
+	f.fCapacity.SetError(sentence(errCount != nil, "Enter how many people you can help, from 1 to 100"))
 	facts.Capacity = count
 	facts.From, facts.Until = dateIn(f.from, f.fFrom), dateIn(f.until, f.fUntil)
 	if f.fUntil.Error == "" {
 		f.fUntil.SetError(sentence(!facts.Until.IsZero() && facts.Until < max(facts.From, marketplace.DateOf(f.s.desk.Now())),
-			"The last day is past, or before the first: correct one of them"))
+			"The last day cannot be in the past or before the first day"))
 	}
 	wrong := ""
 	facts.Outcodes, wrong = f.outcodes()

@@ -254,7 +254,7 @@ func TestAFormSaysWhatIsMissing(t *testing.T) {
 	field[*xwidget.NumberField](t, page, "How many").SetText("0")
 	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2026, 11, 20).Time())
 	uitest.Press(t, desk, "Make the offer")
-	uitest.Wants(t, desk.Page(), "Choose what you would like to do", "Enter for how many people there is room, from 1 to 100", "The last day is past, or before the first: correct one of them")
+	uitest.Wants(t, desk.Page(), "Choose what you would like to do", "Enter how many people you can help, from 1 to 100", "The last day cannot be in the past or before the first day")
 	expect.Len(t, desk.Done, 0)
 	uitest.Picture(t, desk, "offer-form-wrong")
 	if s.(ui.Leaver).Leave() != "" {

@@ -91,7 +91,7 @@ func tenure(supply Supply, p Premises, shared Shared, today Date) (occupier, not
 	case shared == SharedYes:
 		occupier, notice = ruleNote(today, "occupier_excluded"), ends("notice_fixed", "notice_excluded")
 	default:
-		occupier = LawNote{"Shared space not said yet", "Ask the host before you confirm. " + RuleText(today, "occupier_excluded", "occupier_basic")}
+		occupier = LawNote{"Shared space is not known yet", "Ask the host which rooms are shared. " + RuleText(today, "occupier_excluded", "occupier_basic")}
 		notice = ends("notice_fixed")
 		notice.Text += " Notice after that depends on the shared space, which the host has not said yet."
 	}

@@ -76,7 +76,7 @@ func TestOccupier(t *testing.T) {
 	}{
 		{marketplace.SharedYes, "Excluded occupier", "no court order is needed", "reasonable notice, usually one rental payment period"},
 		{marketplace.SharedNo, "Occupier with basic protection", "the host needs a court order", "notice to quit"},
-		{marketplace.SharedUnknown, "Shared space not said yet", "Ask the host", "the host has not said yet"},
+		{marketplace.SharedUnknown, "Shared space is not known yet", "Ask the host", "the host has not said yet"},
 	} {
 		title, text := marketplace.OccupierNote(c.shared)
 		notice := marketplace.NoticeNote(c.shared)

@@ -64,6 +64,7 @@ var firstStepLines = map[marketplace.TaskKind]string{
 	today.StepCap:      words("cap show"),
 	today.StepInvite:   commandLine(marketplace.InvitePerson{}),
 	today.StepRooms:    words("import rooms FILE"),
+	today.StepBook:     words("place --dry-run"),
 	today.StepArrivals: words("import arrivals FILE"),
 	today.StepListRoom: words("listing add --help"),
 	today.StepOffer:    words("offering --help"),

@@ -25,7 +25,7 @@ func KeepApart(w fyne.Window, work *Work, file string, moved func(moved string, 
 				moved("", marketplace.Errorf(marketplace.Unavailable, "No program here opens it. Print it from %s.", file))
 			}
 		}),
-		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Move it to a stick", func() {
+		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Move it to a USB stick", func() {
 			ChooseFolder(w, work, "Choose the stick, or a folder on it", func(folder string) {
 				work.Start(func(ctx context.Context) {
 					to := filepath.Join(folder, filepath.Base(file))

@@ -117,7 +117,8 @@ func (p *Proposal) describeFile(f *File, kept, missing []string) {
 		p.note("Amounts that do not say “week” or “month” were read as %s.", period)
 	}
 	if kept, _ = p.ref.AreasLocalFirst(kept); len(kept) > 0 {
-		p.note("These areas keep the average that a coordinator entered or raised: %s.", someOf(kept))
+		p.note("These areas keep the average that a coordinator entered or raised: %s. "+
+			"To use the new rates there, choose the option to replace entered averages.", someOf(kept))
 	}
 	if missing, _ = p.ref.AreasLocalFirst(missing); len(missing) > 0 {
 		p.note("These areas have no rent in the file, so they keep their average: %s.", someOf(missing))

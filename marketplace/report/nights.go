@@ -142,7 +142,9 @@ func Nights(l Ledger) Report {
 		Title: "Nights provided", Subtitle: l.period() + l.scope(), System: l.System, Made: l.Made.In(marketplace.London), Internal: l.Internal,
 		Notes: []string{
 			"Nights slept are nights on which a guest was there, up to the day of this report. Planned nights are agreed and still to come. Several people in one room are one night.",
-			"The saving is the estimated area average for a shared room less the rent agreed, for nights slept. The average is an estimate: the Local Housing Allowance shared rate times median over 30th percentile of the list of rents. It holds no bills or meals; where a rent includes them, any sums that the cap policy sets for them are added.",
+			"The saving is the area’s average rent for a room, less the agreed rent, for nights slept. " +
+				"The average comes from the rent cap under which the rent was set. It is an estimate from the Local Housing Allowance, " +
+				"unless a coordinator entered or raised it. If a rent includes bills or meals, the cap’s amounts for them are added to the average.",
 		},
 		Sections: []Section{{Table: t}},
 	}

@@ -13,13 +13,14 @@ const (
 	StepInvite   marketplace.TaskKind = "invite_colleagues"
 	StepRooms    marketplace.TaskKind = "import_rooms"
 	StepArrivals marketplace.TaskKind = "import_arrivals"
+	StepBook     marketplace.TaskKind = "book_first_beds"
 	StepListRoom marketplace.TaskKind = "list_room"
 	StepOffer    marketplace.TaskKind = "offer_help"
 )
 
 // FirstSteps returns the kinds of the first steps.
 func FirstSteps() []marketplace.TaskKind {
-	return []marketplace.TaskKind{StepRecovery, StepCap, StepInvite, StepRooms, StepArrivals, StepListRoom, StepOffer}
+	return []marketplace.TaskKind{StepRecovery, StepCap, StepInvite, StepRooms, StepArrivals, StepBook, StepListRoom, StepOffer}
 }
 
 // HideSetting returns the key of the setting that hides a first step on this computer, when it is not empty.
@@ -40,11 +41,13 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 		"Keep the recovery file somewhere safe", "You will need it if this computer is lost. Do not leave it on this computer.")
 	offer(has(marketplace.RoleCoordinator) && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
 		"Check the rent cap", "Hosts cannot charge more than the cap. Check that it suits your area.")
-	offer(has(marketplace.RoleRegistrar|marketplace.RoleCoordinator) && len(r.sys.Invitations) == 0 && !done.Bookings, StepInvite,
+	offer(has(marketplace.RoleRegistrar|marketplace.RoleCoordinator) && len(r.sys.Invitations) == 0 && len(r.sys.Devices) <= 1, StepInvite,
 		"Invite your colleagues", "Recruitment leads, hosts and volunteers each need an invitation.")
 	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Import your list of rooms from an Excel or CSV file.")
 	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving",
 		"Import your list of recruits to see who needs a bed.")
+	offer(leads && done.Rooms && done.Arrivals && !done.Bookings, StepBook, "Book the first beds",
+		"Settle suggests a room for each person. You check the suggestions before any host is asked.")
 	// Whoever sets up a system often takes every role, without having a room or time to offer.
 	offer(!leads && has(marketplace.RoleHost) && !done.OwnRooms, StepListRoom,
 		"List your room", "Describe the room and set the rent, so that recruitment leads can find it.")

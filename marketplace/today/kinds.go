@@ -201,6 +201,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	StepCap:                   {urgency: unlisted, Topic: TopicCap, Button: "View rent cap"},
 	StepInvite:                {urgency: unlisted, Topic: TopicPeople, Button: "Invite a colleague"},
 	StepRooms:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "Import rooms"},
+	StepBook:                  {urgency: unlisted, Topic: TopicCohort, Button: "Find beds"},
 	StepArrivals:              {urgency: unlisted, Topic: TopicArrival, Button: "Import arrivals"},
 	StepListRoom:              {urgency: unlisted, Topic: TopicListing, Button: "List a room"},
 	StepOffer:                 {urgency: unlisted, Topic: TopicHelp, Button: "Offer help"},

@@ -3,7 +3,6 @@ package capscreen
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -80,17 +79,34 @@ func (s *screen) review(m region.Mismatch) {
 }
 
 func (s *screen) moveRooms(m region.Mismatch) {
-	var refusals []string
-	move := m.Move(func(r region.Room, err error) { refusals = append(refusals, r.Title+": "+marketplace.Sentence(err)) })
+	var refusals []refusedMove
+	move := m.Move(func(r region.Room, err error) { refusals = append(refusals, refusedMove{r, err}) })
 	s.desk.Act(move, "", func(marketplace.Receipt) {
 		if moved := len(m.Rooms) - len(refusals); moved > 0 {
 			s.desk.Toast("Moved "+xwidget.CountOf(moved, "room", "rooms")+" to "+m.Expected.Area+".", nil)
 		}
 		if len(refusals) > 0 {
-			s.desk.Dialog(xwidget.CountOf(len(refusals), "room", "rooms")+" could not be moved",
-				xwidget.NewText(xwidget.Body, strings.Join(refusals[:min(len(refusals), shownGroups)], "\n\n")), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+			s.showRefusedMoves(refusals)
 		}
 	})
+}
+
+type refusedMove struct {
+	room region.Room
+	why  error
+}
+
+func (s *screen) showRefusedMoves(refusals []refusedMove) {
+	parts := xwidget.VBox(look.Space16)
+	for _, r := range refusals[:min(len(refusals), shownGroups)] {
+		why, action, page := marketplace.Sentence(r.why), "Change the area and rent", ui.PageListRoom
+		if marketplace.CodeOf(r.why) == marketplace.NotAllowed {
+			why, action, page = "Only the host can change this room. Their Home page asks them to check it.", "View or suspend the room", ui.PageRoom
+		}
+		parts.Add(xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.room.Title), xwidget.NewText(xwidget.Body, why),
+			xwidget.NewLink(action, func() { s.desk.Go(ui.ToID(page, r.room.ID)) })))
+	}
+	s.desk.Dialog(xwidget.CountOf(len(refusals), "room", "rooms")+" could not be moved", parts, ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 }
 
 func (s *screen) correctionsCard() fyne.CanvasObject {

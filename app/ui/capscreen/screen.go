@@ -195,6 +195,8 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 	tone, note := look.Success, "all rents are within the cap"
 	if p.Over > 0 {
 		tone, note = look.Danger, "need a lower rent"
+	} else if slices.ContainsFunc(s.mismatches, func(m region.Mismatch) bool { return m.OverCap > 0 }) {
+		tone, note = look.Warning, "but check Postcodes"
 	}
 	return xwidget.Columns(4, 160, look.PageGap,
 		xwidget.NewStatTile(look.Info, "Cap", strconv.Itoa(p.Percent)+"%", "of the average", nil),

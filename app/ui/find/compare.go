@@ -135,7 +135,7 @@ func (c *comparison) heads(rooms []marketplace.RoomDetail) fyne.CanvasObject {
 		picture := xwidget.NewPicture(c.photos, key, d.Title)
 		picture.Proportion = 1.6
 		picture.Hidden = bare
-		note, tone := listing.PriceNote(d.Week, d.AvgWeek)
+		note, tone := listing.PriceNoteIn(c.desk.Reference(), d.Facts.Outcode, d.Facts.Area, d.Week, d.AvgWeek)
 		price := xwidget.NewText(xwidget.Caption, note)
 		price.Color = tone.Figure()
 		title := xwidget.NewText(xwidget.Strong, d.Title)

@@ -152,7 +152,7 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 	item.Subtitle = s.where(h)
 	item.Detail = s.what(h)
 	item.Figure = h.Week.Week()
-	item.FigureNote, item.FigureTone = listing.PriceNote(h.Week, h.AvgWeek)
+	item.FigureNote, item.FigureTone = listing.PriceNoteIn(s.desk.Reference(), h.Outcode, h.Area, h.Week, h.AvgWeek)
 	item.Photo = listing.PhotoKey(h.Photo)
 	tags := tagsOf(h)
 	if said := s.turnedDown(h.Room); said != "" {

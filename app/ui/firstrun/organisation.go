@@ -17,6 +17,7 @@ const notListed = "not listed"
 // organisationPart asks for the founder's organisation and board.
 type organisationPart struct {
 	ref            *assets.Reference
+	typed          string // the last search
 	org            *xwidget.Lookup
 	board          *xwidget.Select
 	name, postcode *xwidget.TextField
@@ -36,6 +37,9 @@ func newOrganisationPart(ref *assets.Reference, rearranged func()) *organisation
 	o.org = xwidget.NewLookup("Choose your organisation", o.suggest, func(chosen xwidget.Option) {
 		o.board.SetValue(ref.BoardOf(chosen.Value))
 		o.nameField.Hidden, o.postcodeField.Hidden = chosen.Value != notListed, chosen.Value != notListed
+		if chosen.Value == notListed && o.name.Text() == "" {
+			o.name.SetText(o.typed)
+		}
 		rearranged()
 	})
 	o.orgField = xwidget.NewField("Your trust or board", "Type part of its name", o.org)
@@ -48,6 +52,7 @@ func newOrganisationPart(ref *assets.Reference, rearranged func()) *organisation
 
 // suggest also finds a trust by its short and former names.
 func (o *organisationPart) suggest(typed string) (options []xwidget.Option) {
+	o.typed = typed
 	for _, org := range o.ref.Organisations() {
 		names := written.Fold(org.Name + " " + org.Code + " " + org.Type + " " + strings.Join(org.OtherNames, " "))
 		if org.Until.IsZero() && written.Holds(names, typed) {

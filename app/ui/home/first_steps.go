@@ -15,6 +15,7 @@ var stepRoutes = map[marketplace.TaskKind]ui.Route{
 	today.StepInvite:   ui.To(ui.PagePeople).Set("add", marketplace.RoleLead.String()),
 	today.StepRooms:    ui.To(ui.PageImport).Set("what", "rooms"),
 	today.StepArrivals: ui.To(ui.PageImport).Set("what", "arrivals"),
+	today.StepBook:     ui.To(ui.PageCohort),
 	today.StepListRoom: ui.To(ui.PageListRoom),
 	today.StepOffer:    ui.To(ui.PageOffer),
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -17,4 +18,12 @@ func AreaOptions(ref *assets.Reference, policy *marketplace.Cap) (options []xwid
 		options = append(options, xwidget.Option{Value: name, Label: name, Note: "cap " + limit.String() + " without bills"})
 	}
 	return options
+}
+
+// PriceNoteIn is [PriceNote], unless the room is in an unexpected rental area: a dearer area would make it look a bargain.
+func PriceNoteIn(ref *assets.Reference, outcode, area string, week, average marketplace.Pence) (string, look.Tone) {
+	if expected, ok := ref.MappedArea(outcode); ok && area != "" && expected.Area != area {
+		return "Priced for " + area, look.Warning
+	}
+	return PriceNote(week, average)
 }

@@ -298,3 +298,11 @@ func TestAnEarlyLandingKeepsItsLastNight(t *testing.T) {
 		expect.Equal(t, listing.For(marketplace.ArrivalRow{At: lands, Nights: 28}).Dates, want, hour)
 	}
 }
+
+func TestARoomInADearerAreaIsNotShownAsABargain(t *testing.T) {
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	note, tone := listing.PriceNoteIn(ref, "LS6", "Central London", 16000, 23300)
+	expect.Equal(t, note, "Priced for Central London")
+	expect.Equal(t, tone, look.Warning)
+}

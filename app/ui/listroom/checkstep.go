@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
 )
 
 // checkStep summarises the answers and lists what keeps the room from going live.
@@ -60,8 +61,11 @@ func (c *checkStep) shown(a *answers) {
 // verdict says whether the room can go live, or what it lacks.
 func (c *checkStep) verdict(a *answers) fyne.CanvasObject {
 	lacks := a.missing(c.s.claimed())
+	if _, _, err := region.AreaFor(c.s.desk.Reference(), a.Outcode, a.Area); marketplace.CodeOf(err) == marketplace.Refused {
+		lacks = append(lacks, missingValue{stepHome, "outcode", "A postcode in England"})
+	}
 	if len(lacks) == 0 {
-		return xwidget.NewBanner(xwidget.BannerSuccess, "", "Everything is there. Look it over once more.")
+		return xwidget.NewBanner(xwidget.BannerSuccess, "", "Your listing is complete. Check your answers.")
 	}
 	list := xwidget.VBox(look.Space4)
 	for _, l := range lacks {

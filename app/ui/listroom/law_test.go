@@ -17,8 +17,8 @@ func TestAnAllElectricSecondHomeGoesLiveOnceThoseWhoMustAgreeDo(t *testing.T) {
 	start(t, d, market(), ui.To(ui.PageListRoom))
 	next := func() { uitest.Press(t, d, "Continue") }
 	fill(t, d, "Address", "4 Invented Lane")
-	fill(t, d, "First half", "GU2")
-	fill(t, d, "Most lodgers", "3")
+	fill(t, d, "First part", "GU2")
+	fill(t, d, "Maximum number", "3")
 	next()
 	uitest.Wants(t, d.Page(), "Choose what the room is part of.")
 	fill(t, d, "What is the room part of", "second-home")

@@ -133,7 +133,7 @@ func start(t *testing.T, d *uitest.Desk, f *fake, r ui.Route) ui.Screen {
 func fillHome(t *testing.T, d *uitest.Desk) {
 	t.Helper()
 	fill(t, d, "Address", "4 Invented Lane, Guildford")
-	fill(t, d, "First half", "GU2")
+	fill(t, d, "First part", "GU2")
 	fill(t, d, "What is the room part of", field(t, d, "What is the room part of").Control.(*xwidget.Select).Options[0].Value)
 	uitest.Press(t, d, "Continue")
 }
@@ -205,7 +205,7 @@ func TestAHostListsARoomStepByStepAndTheMarketplaceTakesIt(t *testing.T) {
 	uitest.Wants(t, d.Page(), "1 photo of 8")
 	write(t, d, "What photo 1 shows", "The desk ")
 	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "Accepted by itself: at once for guests of the host’s organisation, up to 28 nights.", "Everything is there. Look it over once more.", "£117.71 a week, or £16.82 a night")
+	uitest.Wants(t, d.Page(), "Accepted by itself: at once for guests of the host’s organisation, up to 28 nights.", "Your listing is complete.", "£117.71 a week, or £16.82 a night")
 	uitest.Press(t, d, "Go live")
 
 	if len(d.Routes) != 1 || d.Routes[0].Page != ui.PageMyRooms || len(f.stored) != 1 {
@@ -239,7 +239,7 @@ func TestAHostListsARoomStepByStepAndTheMarketplaceTakesIt(t *testing.T) {
 func TestWhatIsMissingIsSaidAtItsField(t *testing.T) {
 	d := host(t)
 	start(t, d, market(), ui.To(ui.PageListRoom))
-	fill(t, d, "First half", "ZZ99")
+	fill(t, d, "First part", "ZZ99")
 	uitest.Press(t, d, "Continue")
 	uitest.Wants(t, d.Page(), "There is a problem", "Enter the address so that your guest can find you.", "There is no postcode that begins with ZZ99.", "Choose the rental area")
 	expect.Len(t, d.Done, 0)
@@ -259,7 +259,7 @@ func TestASecondRoomLiesWhereTheFirstDoes(t *testing.T) {
 	} {
 		home.SetValue(c.home)
 		home.OnChanged(xwidget.Option{Value: c.home})
-		address, outcode := field(t, d, "Address").Control.(*xwidget.TextField).Text(), field(t, d, "First half").Control.(*xwidget.TextField).Text()
+		address, outcode := field(t, d, "Address").Control.(*xwidget.TextField).Text(), field(t, d, "First part").Control.(*xwidget.TextField).Text()
 		if area := field(t, d, "Rental area").Control.(*xwidget.Select).Value(); address != c.address || outcode != c.outcode || area != c.area {
 			t.Errorf("of %s it says %q, %q, %q", c.home, address, outcode, area)
 		}
@@ -270,9 +270,9 @@ func TestEnterGoesOn(t *testing.T) {
 	d := host(t)
 	start(t, d, market(), ui.To(ui.PageListRoom))
 	fill(t, d, "Address", "4 Invented Lane")
-	fill(t, d, "First half", "GU2")
+	fill(t, d, "First part", "GU2")
 	fill(t, d, "What is the room part of", "main-home")
-	for _, label := range []string{"Most lodgers", "Title"} {
+	for _, label := range []string{"Maximum number", "Title"} {
 		field(t, d, label).Control.FocusTarget().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	}
 	uitest.Wants(t, d.Page(), "Give the room a title.")
@@ -283,7 +283,7 @@ func TestADraftNeedsLittle(t *testing.T) {
 	start(t, d, f, ui.To(ui.PageListRoom))
 	uitest.Press(t, d, "Save as a draft")
 	uitest.Wants(t, d.Page(), "Enter the first part of the postcode")
-	fill(t, d, "First half", "GU2 7XX")
+	fill(t, d, "First part", "GU2 7XX")
 	uitest.Press(t, d, "Save as a draft")
 	uitest.Wants(t, d.Page(), "Give the room a title.")
 	fill(t, d, "Title", "Room")
@@ -403,7 +403,7 @@ func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
 			p, ok := c.(marketplace.ChangeRoom)
 			return ok && p.Contact == nil && p.Safety.SmokeAlarm == marketplace.NewDate(2026, 11, 20) && p.Safety.VouchedBy == "Ward manager"
 		}},
-		{"the lodger limit", "home", "Most lodgers", "3", func(c marketplace.Command) bool {
+		{"the lodger limit", "home", "Maximum number", "3", func(c marketplace.Command) bool {
 			p, ok := c.(marketplace.ChangeHome)
 			return ok && p.LodgerLimit == 3 && p.Allowance == marketplace.AllowanceShared
 		}},

@@ -18,7 +18,7 @@ type price struct {
 	trouble                   *xwidget.Text
 	stay                      *fyne.Container
 	meter                     *xwidget.FairPriceMeter
-	source                    *xwidget.Text
+	area, source              *xwidget.Text
 }
 
 func newPrice() *price {
@@ -27,8 +27,9 @@ func newPrice() *price {
 		dates: xwidget.NewText(xwidget.Body, ""), total: xwidget.NewText(xwidget.Heading, ""), free: xwidget.NewTag(look.Success, ""),
 		trouble: xwidget.NewText(xwidget.Caption, ""), meter: xwidget.NewFairPriceMeter("", 0, 0, 0), source: xwidget.NewText(xwidget.Caption, ""),
 	}
+	p.area = xwidget.NewText(xwidget.Strong, "")
 	p.stay = xwidget.VBox(look.Space4, xwidget.NewRule(), xwidget.Inset(look.Space8, 0, 0, 0, p.dates), p.total, xwidget.Row(0, p.free), p.trouble)
-	p.card = xwidget.NewCard(xwidget.VBox(look.Space16, xwidget.VBox(0, p.week, p.night), p.stay, xwidget.NewRule(), p.meter, p.source))
+	p.card = xwidget.NewCard(xwidget.VBox(look.Space16, xwidget.VBox(0, p.week, p.night), p.stay, xwidget.NewRule(), p.area, p.meter, p.source))
 	return p
 }
 

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/region"
 )
 
 // Data is what the page reads.
@@ -144,7 +145,12 @@ func (s *screen) chooseNights(dates marketplace.Range) {
 	s.showHeader()
 }
 
-func (s *screen) showPrice() { s.price.show(s.d, s.stay.Dates, s.today(), s.closed() == "") }
+func (s *screen) showPrice() {
+	expected, known := s.desk.Reference().MappedArea(s.d.Facts.Outcode)
+	s.price.area.Hidden = !known || expected.Area == s.d.Facts.Area
+	s.price.area.Content = region.Mismatch{Outcode: s.d.Facts.Outcode, Area: s.d.Facts.Area, Expected: expected}.Reason()
+	s.price.show(s.d, s.stay.Dates, s.today(), s.closed() == "")
+}
 
 func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
 

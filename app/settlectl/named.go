@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"unicode"
@@ -43,7 +44,7 @@ func (e *env) placeNamed(typed string) (assets.Place, error) {
 // employers that a coordinator has added.
 func (e *env) resolveOrganisations(parsed *kong.Context) error {
 	for _, flag := range parsed.Flags() {
-		typed, _ := flag.Target.Interface().(organisation)
+		typed, _ := reflect.TypeAssert[organisation](flag.Target)
 		if typed == "" {
 			continue
 		}

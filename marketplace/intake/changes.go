@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 )
 
@@ -34,6 +35,11 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	if err != nil || len(drafts) == 0 || recordOf(drafts).IsZero() {
 		return drafts, err
+	}
+	if c, ok := w.Command.(marketplace.ImportRoom); ok {
+		if r, err := v.Room(recordOf(drafts)); err == nil && r.Facts.Outcode != c.Facts.Outcode {
+			w.row.moved = fmt.Sprintf("Room %s is already listed in %s, but this list puts it in %s.", short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
+		}
 	}
 	w.row.change = Change{Line: w.row.source.Line, Subject: recordOf(drafts)}
 	for _, d := range drafts {
@@ -76,8 +82,14 @@ func (c *Change) note(v marketplace.View, d *marketplace.Draft) error {
 		c.add("costs %s a week, not %s", fact.Week, r.Week)
 		return c.room(v, r)
 	case *marketplace.RoomChanged:
+		r, err := v.Room(d.Subject)
+		if err != nil {
+			return err
+		}
 		c.Name = d.Private.Text[marketplace.FieldTitle]
 		c.add("has updated details")
+		c.text("postcode", r.Facts.Outcode, fact.Facts.Outcode)
+		c.text("rental area", r.Facts.Area, fact.Facts.Area)
 	case *marketplace.KeeperBlocked:
 		r, err := v.Room(d.Subject)
 		if err != nil {
@@ -109,7 +121,7 @@ func (c *Change) arrival(was, is *marketplace.ArrivalFacts) {
 	}
 	for _, f := range []struct{ what, was, is string }{
 		{"organisation", was.Org, is.Org},
-		{"site", was.Site, is.Site},
+		{"works at", siteName(was.Site), siteName(is.Site)},
 		{"profession", was.Group, is.Group},
 		{"airport", was.Airport, is.Airport},
 		{"route", was.Route.Label(), is.Route.Label()},
@@ -120,6 +132,13 @@ func (c *Change) arrival(was, is *marketplace.ArrivalFacts) {
 	} {
 		c.text(f.what, f.was, f.is)
 	}
+}
+
+func siteName(code string) string {
+	if ref, err := assets.Builtin(); err == nil {
+		return ref.SiteName(code)
+	}
+	return code
 }
 
 func (c *Change) person(was, is *marketplace.Personal) {

@@ -30,10 +30,11 @@ type Plan struct {
 
 	table   *Table
 	mapping Mapping
-	one     string // what a row is of: arrival, room or offer
-	rows    []*Row // the row of each command
-	done    int    // commands that were done
-	applied Result // their result
+	moved   []string // see row.moved
+	one     string   // what a row is of: arrival, room or offer
+	rows    []*Row   // the row of each command
+	done    int      // commands that were done
+	applied Result   // their result
 }
 
 // newPlan returns the plan of a table before its rows are read.
@@ -81,6 +82,7 @@ const batchRows = 500
 
 // row is a row that parses, and what it asks for.
 type row struct {
+	moved   string // says so if the row gives an existing room another postcode
 	source  *Row
 	command marketplace.Command
 	alike   *marketplace.KnownArrival
@@ -179,6 +181,9 @@ func (p *Plan) try(ctx context.Context, store Doer, rows []row) error {
 }
 
 func (p *Plan) sort(r *row, result outcome) {
+	if r.moved != "" {
+		p.moved = append(p.moved, r.moved)
+	}
 	switch {
 	case result.err != nil:
 		p.NoCap = p.NoCap || r.noCap

@@ -3,6 +3,7 @@ package intake
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -97,7 +98,7 @@ func (r *arrivalReader) site(employer string) string {
 	const field = "work_site_postcode"
 	text, n := r.text(field), r.o.names
 	if text == "" {
-		return ""
+		return r.siteNamedAsEmployer(employer)
 	}
 	if n != nil {
 		if code, ok := n.siteOf(employer, text); ok {
@@ -122,4 +123,23 @@ func (r *arrivalReader) site(employer string) string {
 	r.remarks = append(r.remarks, fmt.Sprintf("Settle cannot tell which workplace “%s” is, so it is kept in the note. "+
 		"Add its postcode to the list, or ask your coordinator to add the workplace.", short(text)))
 	return ""
+}
+
+// siteNamedAsEmployer reads a hospital in the employer's column as the workplace too.
+func (r *arrivalReader) siteNamedAsEmployer(employer string) string {
+	text, n := r.text("trust_ods"), r.o.names
+	if n == nil || text == "" {
+		return ""
+	}
+	code, ok := n.siteOf(employer, text)
+	if !ok || n.operatorOf(code) != employer {
+		return ""
+	}
+	// "Royal Surrey" is a trust and one of its hospitals, so the heading decides.
+	folded := written.Fold(text)
+	isTrustName := strings.Contains(written.Fold(n.ref.OrganisationName(employer)), folded) || strings.Contains(folded, "trust")
+	if isTrustName && written.Fold(r.heading("trust_ods")) != "hospital" {
+		return ""
+	}
+	return code
 }

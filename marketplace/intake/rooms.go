@@ -69,6 +69,11 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	if err != nil {
 		return nil, err
 	}
+	// One new postcode is a correction. If most rooms would move, this is another building with the same room numbers.
+	if n := len(p.moved); o.Source == "" && 2*n > p.Updated+p.Unchanged && (n > 1 || o.All["outcode"] != "") {
+		return nil, marketplace.Errorf(marketplace.Refused, "%s If this is a different building, add its name to each room’s reference, like “Oak House 1”. "+
+			"If the old postcode was wrong, change it under My rooms first.", p.moved[0])
+	}
 	blocked.remarks(p)
 	p.askMonthly()
 	return p, nil

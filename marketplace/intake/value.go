@@ -132,7 +132,7 @@ func (r *reader) org(field, fallback string, trust func(string) (string, bool)) 
 		}
 	}
 	if s != "" && !looksLikeACode(s) {
-		r.fail(field, "“%s” is not an organisation that Settle knows. Write its name in full, or its ODS code, such as RA2.", short(s))
+		r.fail(field, "“%s” is not an organisation that Settle knows. Enter the full name of the employer or hospital, or ask your coordinator to add it.", short(s))
 	}
 	return strings.ToUpper(s)
 }

@@ -145,11 +145,13 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 			taskrows.Setup{RecoveryFile: "key.txt"},
 			"[store_recovery_file view_rent_cap invite_colleagues import_rooms import_arrivals]",
 		},
-		"system in use": {marketplace.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},
-		"lead":          {marketplace.RoleLead, taskrows.Setup{Rooms: true}, "[import_arrivals]"},
-		"host":          {marketplace.RoleHost | marketplace.RoleVolunteer, taskrows.Setup{Rooms: true, OwnOffers: true}, "[list_room]"},
-		"volunteer":     {marketplace.RoleVolunteer, taskrows.Setup{}, "[offer_help]"},
-		"skipped":       {marketplace.RoleVolunteer, taskrows.Setup{Hidden: []string{today.HideSetting(today.StepOffer)}}, "[]"},
+		"working alone":  {marketplace.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[invite_colleagues]"},
+		"lists imported": {marketplace.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true}, "[book_first_beds]"},
+		"system in use":  {marketplace.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},
+		"lead":           {marketplace.RoleLead, taskrows.Setup{Rooms: true}, "[import_arrivals]"},
+		"host":           {marketplace.RoleHost | marketplace.RoleVolunteer, taskrows.Setup{Rooms: true, OwnOffers: true}, "[list_room]"},
+		"volunteer":      {marketplace.RoleVolunteer, taskrows.Setup{}, "[offer_help]"},
+		"skipped":        {marketplace.RoleVolunteer, taskrows.Setup{Hidden: []string{today.HideSetting(today.StepOffer)}}, "[]"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := &lead{roles: c.roles, rows: taskrows.Rows{Setup: c.setup}}

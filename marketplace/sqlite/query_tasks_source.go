@@ -128,7 +128,9 @@ func (s *taskSource) BookingRow(id marketplace.ID) marketplace.BookingRow {
 
 func (s *taskSource) CheckedBooking(id marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
 	r, b, err := s.a.booking(s.ctx, id)
-	s.keep(err)
+	if marketplace.CodeOf(err) != marketplace.NotFound { // one unreadable room must not hide every task
+		s.keep(err)
+	}
 	return r, b
 }
 

@@ -80,7 +80,7 @@ func (r *reader) findRightToRent(b booking) {
 func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 	room, b := r.CheckedBooking(row.Booking)
 	if room == nil {
-		return text{}
+		return text{title: fmt.Sprintf("Check %s’s right to rent", row.Guest)}
 	}
 	again := ""
 	if !b.OldestCheck().IsZero() {

@@ -57,7 +57,7 @@ var rules = []rule{
 	},
 	{
 		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
-		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market, the log's bytes and the keys, no window and no network",
+		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",
 	},
 	{
 		from: []string{"~/..."}, except: []string{"~/marketplace/sqlite/..."}, direct: []string{"database/sql/...", sqlite},

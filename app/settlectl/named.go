@@ -62,6 +62,9 @@ func (e *env) resolveOrganisations(parsed *kong.Context) error {
 }
 
 func (e *env) organisation(typed string) (organisation, error) {
+	if typed == "" {
+		return "", nil // without loading the reference data
+	}
 	ref, err := e.reference()
 	if err != nil {
 		return "", err

@@ -42,7 +42,8 @@ func Mismatches(ref *assets.Reference, policy *marketplace.Cap, rooms []Room, co
 		}
 	}
 	var all []Mismatch
-	for _, room := range rooms {
+	dearestFirst := func(a, b Room) int { return cmp.Or(cmp.Compare(b.Week, a.Week), slices.Compare(a.ID[:], b.ID[:])) }
+	for _, room := range slices.SortedFunc(slices.Values(rooms), dearestFirst) {
 		if Fits(ref, room.Outcode, room.Area) || confirmed[*room.confirmation()] {
 			continue
 		}

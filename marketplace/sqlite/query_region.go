@@ -68,21 +68,20 @@ func (a *asking) localReference(ctx context.Context) (*assets.Reference, error) 
 // AreaMismatches returns the live and paused rooms whose rental area does not fit their postcode.
 func (s *Store) AreaMismatches(ctx context.Context) (all []region.Mismatch, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		all, err = a.areaMismatches(ctx)
+		all, err = a.areaMismatches(ctx, 0)
 		return err
 	})
 	return all, err
 }
 
-func (a *asking) areaMismatches(ctx context.Context) ([]region.Mismatch, error) {
-	policy, capped := a.sys.CapOn(a.today)
+// areaMismatches reads at least limit rooms, if there are that many. A limit of 0 reads all.
+func (a *asking) areaMismatches(ctx context.Context, limit int) ([]region.Mismatch, error) {
 	ref, err := a.localReference(ctx)
-	if err != nil || !capped {
+	if err != nil {
 		return nil, err
 	}
-	const listed = "r.state IN ({room: live, paused})"
 	var odd [][2]string
-	err = a.each(ctx, "SELECT DISTINCT r.outcode, r.area FROM room r WHERE "+listed, nil, func(scan scanner) error {
+	err = a.each(ctx, "SELECT DISTINCT outcode, area FROM room", nil, func(scan scanner) error {
 		var outcode, area string
 		err := scan(&outcode, &area)
 		if !region.Fits(ref, outcode, area) {
@@ -93,32 +92,47 @@ func (a *asking) areaMismatches(ctx context.Context) ([]region.Mismatch, error) 
 	if err != nil || len(odd) == 0 {
 		return nil, err
 	}
-	var rooms []region.Room
-	err = a.each(ctx, `SELECT r.id, r.host, r.outcode, r.area, r.week, r.included, t.value`+roomFrom+`
-		WHERE (r.outcode, r.area) IN (SELECT value ->> 0, value ->> 1 FROM json_each(?)) AND `+listed+`
-		ORDER BY r.week DESC, r.id`, []any{list(odd)}, func(scan scanner) error {
-		var r region.Room
-		err := scan(&r.ID, &r.Host, &r.Outcode, &r.Area, &r.Week, &r.Included, &r.Title)
-		r.Title = titleOf(r.Title, r.Outcode)
-		rooms = append(rooms, r)
-		return err
-	})
+	return a.mismatchesWhere(ctx, "(r.outcode, r.area) IN (SELECT value ->> 0, value ->> 1 FROM json_each(?))", list(odd), limit)
+}
+
+func (a *asking) mismatchesWhere(ctx context.Context, condition string, arg any, limit int) ([]region.Mismatch, error) {
+	policy, capped := a.sys.CapOn(a.today)
+	confirmations, err := a.s.statements(ctx, a.querier, marketplace.AreaConfirmed{}.Kind())
+	if err != nil || !capped {
+		return nil, err
+	}
+	if limit, _ = page(limit, 0); limit > 0 {
+		limit += len(confirmations)
+	}
+	// The plus sign keeps SQLite from choosing the index of states, which holds nearly every room.
+	rooms, err := collect(ctx, a, "SELECT r.id, r.host, r.outcode, r.area, r.week, r.included, t.value"+roomFrom+
+		" WHERE "+condition+" AND +r.state IN ({room: live, paused}) LIMIT ?", []any{arg, limit},
+		func(r *region.Room) []any {
+			return []any{&r.ID, &r.Host, &r.Outcode, &r.Area, &r.Week, &r.Included, &r.Title}
+		})
+	if err != nil || len(rooms) == 0 {
+		return nil, err
+	}
+	for i, r := range rooms {
+		rooms[i].Title = titleOf(r.Title, r.Outcode)
+	}
+	ref, err := a.localReference(ctx)
 	if err != nil {
 		return nil, err
 	}
-	confirmations, err := a.s.statements(ctx, a.querier, marketplace.AreaConfirmed{}.Kind())
-	return region.Mismatches(ref, policy, rooms, confirmations), err
+	return region.Mismatches(ref, policy, rooms, confirmations), nil
 }
 
-func (a *asking) readAreas(ctx context.Context, rows *taskrows.Rows) error {
-	if !a.me.Roles.Has(marketplace.RoleCoordinator | marketplace.RoleHost) {
-		return nil
+func (a *asking) readAreas(ctx context.Context, rows *taskrows.Rows) (err error) {
+	rows.OwnMismatches, err = a.mismatchesWhere(ctx, "r.host = ?", a.me.Person, taskrows.MismatchesCounted)
+	if err != nil || !a.me.Roles.Has(marketplace.RoleCoordinator) {
+		return err
 	}
 	ref, err := a.localReference(ctx)
 	if err != nil {
 		return err
 	}
 	rows.CapShortfall = rents.ShortfallOf(ref, a.sys.Caps, a.today)
-	rows.AreaMismatches, err = a.areaMismatches(ctx)
+	rows.AreaMismatches, err = a.areaMismatches(ctx, taskrows.MismatchesCounted)
 	return err
 }

@@ -96,6 +96,7 @@ CREATE INDEX room_lapses ON room (state, lapses);
 CREATE INDEX room_list ON room (outcode, week, id);
 CREATE INDEX room_pending ON room (host_org) WHERE pending = 1;
 CREATE INDEX room_rent ON room (area, included, week) WHERE state = {room: live};
+CREATE INDEX room_area ON room (outcode, area);
 CREATE INDEX room_checked ON room (checked_until) WHERE checked_until > 0;
 
 -- The photos of rooms.

@@ -3,6 +3,7 @@ package today
 import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 const (
@@ -12,32 +13,31 @@ const (
 )
 
 func (r *reader) findAreaTasks() {
-	rooms, overCap := 0, 0
-	for _, m := range r.rows.AreaMismatches {
-		rooms, overCap = rooms+len(m.Rooms), overCap+m.OverCap
+	for _, m := range r.rows.OwnMismatches {
 		for _, room := range m.Rooms {
-			if room.Host == r.me.Person {
-				r.addWorded(task{kind: taskCheckArea, about: room.ID}, text{
-					title:  "Check the rental area of " + quoted(room.Title),
-					detail: m.Reason() + " Change the area, or ask your coordinator to confirm it.",
-				})
-			}
+			r.addWorded(task{kind: taskCheckArea, about: room.ID}, text{
+				title:  "Check the rental area of " + quoted(room.Title),
+				detail: m.Reason() + " Change the area, or ask your coordinator to confirm it.",
+			})
 		}
-	}
-	if !r.me.Roles.Has(marketplace.RoleCoordinator) {
-		return
 	}
 	if shortfall := r.rows.CapShortfall; !shortfall.From.IsZero() {
 		title, detail, action := shortfall.Words()
 		r.addWorded(task{kind: taskAddAreas, urgent: shortfall.Lost && shortfall.From == r.today},
 			text{title: title, detail: detail, ways: []marketplace.Way{{Label: action, Do: shortfall}}})
 	}
+	rooms, overCap := 0, 0
+	for _, m := range r.rows.AreaMismatches {
+		rooms, overCap = rooms+len(m.Rooms), overCap+m.OverCap
+	}
 	if rooms > 0 {
+		title := "Check the rental area of " + plural.Count(rooms, "room", "rooms")
 		detail := "The area does not match the postcode."
-		if overCap > 0 {
+		if rooms >= taskrows.MismatchesCounted {
+			title += " or more"
+		} else if overCap > 0 {
 			detail += " " + plural.Count(overCap, "rent is", "rents are") + " over the cap for the postcode."
 		}
-		r.addWorded(task{kind: taskCheckAreas},
-			text{title: "Check the rental area of " + plural.Count(rooms, "room", "rooms"), detail: detail})
+		r.addWorded(task{kind: taskCheckAreas}, text{title: title, detail: detail})
 	}
 }

@@ -11,7 +11,8 @@ import (
 // Rows is everything that may give one person a task. The store leaves out finished and distant records.
 type Rows struct {
 	CapShortfall   rents.Shortfall
-	AreaMismatches []region.Mismatch
+	AreaMismatches []region.Mismatch // for a coordinator
+	OwnMismatches  []region.Mismatch // of the rooms that the person hosts
 
 	Bookings []Booking // the latest news first
 	Twins    []Twin
@@ -165,3 +166,6 @@ const FewListings = 3
 
 // NextShown is how many of the people who land next are listed when nothing is missing.
 const NextShown = 5
+
+// MismatchesCounted is where Home stops counting rooms in an unexpected rental area.
+const MismatchesCounted = 500

@@ -52,7 +52,7 @@ SETTLE_BENCH_FOLDER=$work/large measure marketplace/sqlite 'AtSize/^(search|nigh
 measure marketplace/sqlite 'Benchmark(Act|Import)$'
 measure marketplace/sqlite 'BenchmarkRebuild$' -count 1 -benchtime "${runs}x"
 measure marketplace/cohort 'BenchmarkPropose$'
-measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1x
+measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1s
 measure bench/home 'BenchmarkHome$' -count 1 -benchtime 9x
 measure app/replication 'Benchmark(Share|Act)$'
 SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x

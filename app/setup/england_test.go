@@ -145,27 +145,27 @@ func TestWhichOrganisationsANewSystemRecords(t *testing.T) {
 
 func TestASurreySystemKeepsItsAreasUntilTheCoordinatorActs(t *testing.T) {
 	first := setup.FirstCap(england(t), setUpDay)
-	first.Areas = slices.DeleteFunc(first.Areas, func(a marketplace.CapArea) bool { return a.Area != "Outer West London" })
+	first.Areas = slices.DeleteFunc(first.Areas, func(a marketplace.CapArea) bool { return a.Area != "Outer South West London" })
 	s, err := sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
 		System: "Surrey", Person: "Ada Price", Org: "RA2", Rehearsal: true, Orgs: setup.Organisations(england(t)), Cap: first,
 	}, onSetUpDay)
 	expect.NoError(t, err)
 	defer func() { expect.NoError(t, s.Close()) }()
-	_, rooms := importRooms(t, s, "A,RA2,UB5,100", "B,RA2,LS6,70")
+	_, rooms := importRooms(t, s, "A,RA2,W4,100", "B,RA2,LS6,70")
 	expect.Len(t, rooms, 1) // Leeds has no cap yet, and none is guessed
-	expect.Equal(t, rooms[0].Area, "Outer West London")
+	expect.Equal(t, rooms[0].Area, "Outer South West London")
 
 	home, err := s.Today(t.Context())
 	expect.NoError(t, err)
 	offer := home.Tasks[slices.IndexFunc(home.Tasks, func(task marketplace.Task) bool { return task.Kind == "add_areas" })]
-	_, err = s.Do(t.Context(), offer.Ways[0].Do)
+	_, err = s.Do(t.Context(), offer.Ways()[0].Do)
 	expect.NoError(t, err)
-	plan, _ := importRooms(t, s, "A,RA2,UB5,100")
+	plan, _ := importRooms(t, s, "A,RA2,W4,100")
 	expect.Equal(t, plan.Unchanged, 1)
 	mismatches, err := s.AreaMismatches(t.Context())
 	expect.NoError(t, err)
 	expect.Len(t, mismatches, 1)
-	expect.Equal(t, mismatches[0].Expected.Area, "North West London")
+	expect.Equal(t, mismatches[0].Expected.Area, "Inner West London")
 
 	// The new rent is too high for the old area, and the old cap lacks the new area.
 	_, rooms = importRooms(t, s, "A,RA2,W1T,170")

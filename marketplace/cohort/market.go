@@ -37,6 +37,8 @@ type Room struct {
 	*marketplace.Room
 	Title string
 	Free  []marketplace.Range
+	// OverLocalCap is set if only an unconfirmed rental area, which does not fit the postcode, allows the rent.
+	OverLocalCap bool
 }
 
 // UsualKM is how far from work rooms are sought unless the lead says otherwise.

@@ -109,6 +109,9 @@ func (l *layout) why(line *Line) string {
 	var ask marketplace.Needs
 	for _, s := range line.Stays {
 		ask |= s.AskFirst
+		if s.Room.OverLocalCap {
+			says = slices.Insert(says, 0, "The rent is over the cap for "+s.Room.Facts.Outcode+", so check with your coordinator")
+		}
 	}
 	if ask != 0 {
 		says = append(says, "Ask the host first: "+strings.ToLower(strings.Join(ask.Labels(), ", ")))

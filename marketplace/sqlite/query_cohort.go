@@ -115,12 +115,16 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 	if err != nil {
 		return err
 	}
+	overCap, err := a.overLocalCap(ctx, near)
+	if err != nil {
+		return err
+	}
 	for _, id := range near {
 		r, err := trialView{ctx, a}.Room(id)
 		if err != nil {
 			return err
 		}
-		room := cohort.Room{Room: r, Free: r.Vacancies(a.sys, a.now)}
+		room := cohort.Room{Room: r, Free: r.Vacancies(a.sys, a.now), OverLocalCap: overCap[id]}
 		if len(room.Free) == 0 {
 			continue
 		}

@@ -73,7 +73,7 @@ func (c *clock) set(on marketplace.Date) { c.now = on.Time().Add(9 * time.Hour) 
 
 // The main job on one machine: listed, found, asked for, accepted, confirmed, lived in, counted.
 func TestMainJobIsSeenInEveryQuery(t *testing.T) {
-	s, c := found(t)
+	s, c := found(t, capForEngland(t))
 	r := lodging(t, s)
 	arrival := do(t, s, nurse(date(2026, 12, 7), "Adaeze", "Nwosu")).Began[0]
 	stay := marketplace.Range{From: date(2026, 12, 7), To: date(2027, 1, 4)}

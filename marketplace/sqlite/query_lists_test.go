@@ -157,7 +157,7 @@ func TestBookingsAreFound(t *testing.T) {
 }
 
 func TestRoomsAreFound(t *testing.T) {
-	s, c := found(t)
+	s, c := found(t, capForEngland(t))
 	own := lodging(t, s)
 	imported := do(t, s, room(func(c *marketplace.ListRoom) {
 		c.Facts.Import, c.Facts.Pending, c.Facts.Outcode = [16]byte{7}, true, "RH1"
@@ -244,14 +244,14 @@ func TestRoomsAreFound(t *testing.T) {
 	expect.Equal(t, policies[0].Source, "A council of hosts")
 	expect.Equal(t, policies[0].By, "Maya Okafor")
 	kinds := taskKinds(t, s)
-	if !slices.Equal(kinds, []marketplace.TaskKind{marketplace.TaskReprice, marketplace.TaskCompleteRoom}) {
+	if !slices.Equal(kinds, []marketplace.TaskKind{"check_areas", marketplace.TaskReprice, marketplace.TaskCompleteRoom}) {
 		t.Errorf("the tasks are %v", kinds)
 	}
 }
 
 // Listings that an organisation looks after stand together once there are many.
 func TestManyListingsAreOneTask(t *testing.T) {
-	s, c := found(t)
+	s, c := found(t, capForEngland(t))
 	var batch marketplace.Batch
 	for i := range 6 {
 		batch.Commands = append(batch.Commands, room(func(c *marketplace.ListRoom) {

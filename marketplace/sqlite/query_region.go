@@ -136,3 +136,15 @@ func (a *asking) readAreas(ctx context.Context, rows *taskrows.Rows) (err error)
 	rows.AreaMismatches, err = a.areaMismatches(ctx, taskrows.MismatchesCounted)
 	return err
 }
+
+// overLocalCap returns which of some rooms are over the cap of the area that their postcode suggests.
+func (a *asking) overLocalCap(ctx context.Context, rooms []marketplace.ID) (map[marketplace.ID]bool, error) {
+	all, err := a.mismatchesWhere(ctx, "r.room IN (SELECT id FROM aggregate WHERE subject IN (SELECT unhex(value) FROM json_each(?)))", list(rooms), 0)
+	over := map[marketplace.ID]bool{}
+	for _, m := range all {
+		for _, room := range m.Rooms {
+			over[room.ID] = room.OverCap
+		}
+	}
+	return over, err
+}

@@ -11,7 +11,7 @@ import (
 )
 
 func TestWelcomeIsSeen(t *testing.T) {
-	s, c := found(t)
+	s, c := found(t, capForEngland(t))
 	pickup := do(t, s, marketplace.MakeOffer{Facts: marketplace.OfferFacts{
 		Kind: marketplace.OfferPickup, Languages: []string{"en", "yo"}, Airports: []string{"lhr"}, Days: 1 << 0, Capacity: 1, Until: date(2026, 12, 31),
 	}, Note: "I have a small car."}).Began[0]

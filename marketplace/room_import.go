@@ -17,10 +17,12 @@ type ImportRoom struct {
 	Unavailable []Range // more nights to block; nights held for a guest are skipped
 	// AreaSuggested says that the list names no area. An existing room then keeps its own, unless its outcode changes.
 	AreaSuggested bool
+	// Number is a short room number, such as A1, for a generated title. Everyone can read it.
+	Number string
 }
 
 // Title returns the title from the list, or else a generated one.
-func (c ImportRoom) Title() string { return cmp.Or(c.Words.Title, c.Facts.title()) }
+func (c ImportRoom) Title() string { return cmp.Or(c.Words.Title, c.Facts.title(c.Number)) }
 
 // Decide implements [Command].
 func (c ImportRoom) Decide(v View) ([]Draft, error) {
@@ -127,15 +129,18 @@ func (c ImportRoom) blocks(v View, r *Room) []Draft {
 }
 
 // title generates a title for a room that has none.
-func (f *RoomFacts) title() string {
-	what := "Room"
+func (f *RoomFacts) title(number string) string {
+	if number != "" {
+		number = " " + number
+	}
+	what := "Room" + number
 	switch {
 	case f.Supply == SupplyUniversity:
-		what = "Room in a university residence"
+		what += " in a university residence"
 	case f.Supply == SupplyTrust:
-		what = "Trust-owned room"
+		what = "Trust-owned room" + number
 	case f.Bathroom == BathroomPrivate:
-		what = "Room with its own bathroom"
+		what += " with its own bathroom"
 	}
 	if f.Outcode == "" {
 		return what

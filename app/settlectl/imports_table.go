@@ -91,7 +91,8 @@ func understood(t *intake.Table, r *intake.Reading) *understoodTable {
 }
 
 func (u *understoodTable) print(out *paper) {
-	for _, c := range u.Columns {
+	for i, c := range u.Columns {
+		c.Heading = cmp.Or(c.Heading, fmt.Sprintf("Column %d", i+1))
 		switch {
 		case c.Field == nil:
 			out.f("%s: not read\n", line(c.Heading))

@@ -2,9 +2,11 @@ package intake
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"settle.example/settle/marketplace/written"
 )
@@ -27,11 +29,72 @@ var revisable = wordSet("arrival_local arrival_local:time arrival_airport flight
 func (t *Table) revisionOf(column int) int {
 	words := foldedWords(t.Header[column] + " " + t.upper[column])
 	for i, w := range words {
+		if i > 0 && words[i-1] == "re" { // "Re-booked"
+			w = "re" + w
+		}
 		if revisionWords[w] != 0 && !hasWord(words[i+1:min(i+2, len(words))], subjectWords) { // not "new starter"
 			return revisionWords[w]
 		}
 	}
 	return 0
+}
+
+var movedHeading = regexp.MustCompile(`^(.*?) ?\b(re ?booked|re ?scheduled|re ?arranged|revised|amended|updated|changed|corrected|` +
+	`delayed|deferred|postponed|moved) (to|until|till|for|from)(?: date)?$`)
+
+// spellOutMove returns a column's heading, with "Rebooked to" as the revised landing: its "to" does not end a stay.
+// ok is false for an old value ("Rebooked from"), or if it is not clear what has moved.
+func (v *vocabulary) spellOutMove(t *Table, column int, s *sample) (heading string, ok bool) {
+	m := movedHeading.FindStringSubmatch(written.Fold(unbracketed(t.Header[column])))
+	if m == nil || !v.has(landingDate) {
+		return t.Header[column], true
+	}
+	const revisedLanding = "Revised arrival date"
+	subject, dates := m[1], s.share(isMoment) > 0 || len(s.cells) == 0 || slices.ContainsFunc(s.cells, dayCount.MatchString)
+	switch {
+	case m[3] == "from":
+		return "", false
+	case subject == "flight" && dates:
+		return revisedLanding, true
+	case subject != "" && subject != "date":
+		return "Revised " + subject, true
+	}
+	ofTravel := strings.HasSuffix(m[2], "booked") || m[2] == "delayed"
+	return revisedLanding, dates && (ofTravel || !v.followsOtherDate(t, column, s.today))
+}
+
+// followsOtherDate reports whether the nearest dates to the left of a column are not those of the landing.
+func (v *vocabulary) followsOtherDate(t *Table, column int, today time.Time) bool {
+	for i := column - 1; i >= 0; i-- {
+		if m := v.meanings(t.Header[i]); m[landingDate].whole || m[landingTime].whole || hasWord(foldedWords(t.Header[i]), namesLanding) {
+			return false
+		}
+		if sampleOf(t, i, today, builtinNames()).share(isMoment) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// rentYear finds "2026/27", "26-27" or "2027" in a folded heading.
+var rentYear = regexp.MustCompile(`\b(?:(?:20)?([2-9]\d) (?:to )?(?:20)?[2-9]\d|20([2-9]\d))\b`)
+
+// rentYearPoints prefers the rent of the latest year that has started, and then the next. The points are too few to
+// remove the doubt between two columns, because a hall's year may not start in April.
+func rentYearPoints(heading string, today time.Time) float64 {
+	m := rentYear.FindStringSubmatch(written.Fold(heading))
+	if m == nil {
+		return 0
+	}
+	if m[1] != "" {
+		today = today.AddDate(0, -3, 0)
+	}
+	year, _ := strconv.Atoi("20" + m[1] + m[2]) // the pattern has checked it
+	age := today.Year() - year
+	if age < 0 {
+		age = 20 - age
+	}
+	return -float64(age) / 10_000
 }
 
 // fallbackKey names the nth column to try for a key, from 0.

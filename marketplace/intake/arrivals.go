@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -232,6 +233,9 @@ func (r *arrivalReader) note(given string) string {
 		r.kept = append(r.kept, "Known as: "+known)
 	}
 	if note := r.texts("note"); note != "" {
+		if mentionsNewLanding(note) {
+			r.warn("The note “%s” may change the landing. Settle does not read dates in notes, so check the date.", short(note))
+		}
 		r.kept = append([]string{note}, r.kept...)
 	}
 	return strings.Join(r.kept, "\n")
@@ -246,24 +250,16 @@ func (r *arrivalReader) name(field string) string {
 	if written.NoName(s) {
 		return ""
 	}
-	if name, remark := cutRemark(s); remark != "" && (field == "name" || mentionsEnd(remark)) {
+	if name, remark := cutRemark(s); remark != "" && (field == "name" || isRemark(remark)) {
+		r.warn("The name “%s” was read as “%s”. The rest has been added to the notes.", short(s), short(name))
 		s, r.kept = name, append(r.kept, "Name in the list: "+s)
+	} else if moreThanAName(s) {
+		r.warn("Check the name “%s”. Each row should have one person’s name, with anything else in the notes.", short(s))
 	}
 	if written.SpoiltLetters(s) {
 		r.warn("“%s” lost some letters when the file was saved. %s", short(s), howToSave)
 	}
 	return s
-}
-
-// cutRemark separates a name from what follows it: "Tayo Oni (cohort 3)", "Tayo Oni - withdrawn".
-func cutRemark(cell string) (name, remark string) {
-	if name, remark, ok := strings.Cut(cell, " ("); ok && strings.HasSuffix(remark, ")") {
-		return name, remark
-	}
-	if name, remark, ok := strings.Cut(strings.ReplaceAll(cell, "–", "-"), " - "); ok && mentionsEnd(remark) {
-		return name, remark
-	}
-	return cell, ""
 }
 
 // phone returns a telephone number, or nothing where a spreadsheet has rounded it.
@@ -297,6 +293,12 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 	if s := r.answer("nights_wanted"); s != "" {
 		unit, known := r.unit("nights_wanted")
 		n, ok := written.Nights(wholeNumber(s), unit, from.Time())
+		if _, isLength := written.Nights(wholeNumber(s), unit, time.Time{}); ok && !isLength && !strings.Contains(s, "(") {
+			// A spreadsheet turns 4-6 weeks into 04-Jun.
+			if ok = unit == written.Unsaid || unit == written.Night || s[0] > '9'; ok {
+				r.warn("The length of stay “%s” was read as a leaving date, which makes %d nights.", short(s), n)
+			}
+		}
 		if ok && known && n >= 0 && n <= unlimitedNights {
 			if unit == written.Unsaid && strings.Trim(s, "0123456789") == "" {
 				r.warn("The length of stay “%s” has no unit, so it was read as nights.", s)

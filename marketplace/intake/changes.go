@@ -29,9 +29,14 @@ type watched struct {
 // Decide implements marketplace.Command.
 func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	drafts, err := w.Command.Decide(v)
-	if _, room := w.Command.(marketplace.ImportRoom); room && err != nil {
-		_, inForce := v.System().CapOn(marketplace.DateOf(v.Now()))
+	if c, room := w.Command.(marketplace.ImportRoom); room && err != nil {
+		policy, inForce := v.System().CapOn(marketplace.DateOf(v.Now()))
 		w.row.noCap = !inForce
+		if inForce && marketplace.CodeOf(err) == marketplace.OverCap {
+			if limit, _ := policy.LimitWith(c.Facts.Area, c.Facts.Included|marketplace.IncludesBills); c.Week <= limit {
+				w.row.advice = " To include bills, add a column called “Rent includes” to your list and enter “bills”."
+			}
+		}
 	}
 	if err != nil || len(drafts) == 0 || recordOf(drafts).IsZero() {
 		return drafts, err

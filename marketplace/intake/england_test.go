@@ -60,6 +60,13 @@ func TestEveryOrganisationIsFoundByItsName(t *testing.T) {
 	}
 }
 
+func TestLocalInitialsWinOverADistantShortName(t *testing.T) {
+	for board, want := range map[string]string{"QWO": "RAE", "QOP": "RMC"} {
+		got, _ := namesOfBoard(t, board).trust("BTHFT")
+		expect.Equal(t, got, want, board)
+	}
+}
+
 func rentsIn(t *testing.T, text string, rates bool) (*rents.File, error) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "rents.csv")

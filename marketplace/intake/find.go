@@ -143,9 +143,6 @@ func (f *finder) knows(cell string) bool {
 
 // looksLikeData reports whether a cell is no heading: a date, a number, an address.
 func looksLikeData(cell string) bool {
-	if word, _, _ := strings.Cut(cell, " "); len(word) < 7 && rentWords[strings.ToLower(word)] { // "Rent 2026/27"
-		return false
-	}
 	digits, letters := 0, 0
 	for _, r := range cell {
 		switch {
@@ -157,7 +154,12 @@ func looksLikeData(cell string) bool {
 			return true
 		}
 	}
-	return digits > 0 && digits*4 >= digits+letters
+	return digits > 0 && digits*4 >= digits+letters && (letters < len("rent") || !isDatedRentHeading(cell))
+}
+
+// isDatedRentHeading reports whether a cell names a rent before its first digit: "Weekly rent from 01/04/2027".
+func isDatedRentHeading(cell string) bool {
+	return hasWord(foldedWords(clip(cell[:max(0, strings.IndexFunc(cell, unicode.IsDigit))], maxHeading)), rentWords)
 }
 
 func holdsData(l *line) bool { return slices.ContainsFunc(l.cells, looksLikeData) }

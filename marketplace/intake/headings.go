@@ -191,6 +191,11 @@ func (v *vocabulary) meanings(heading string) map[string]meaning {
 		}
 	}
 	v.exact(found, strings.Join(distinctive, " "), 0.95)
+	if len(found) == 0 && v.has("rent_week") && rentYear.MatchString(bare) {
+		if m := v.meanings(rentYear.ReplaceAllString(bare, ""))["rent_week"]; m.whole {
+			found["rent_week"] = m
+		}
+	}
 	if spaced := camelCase.ReplaceAllString(heading, "$1 $2"); len(found) == 0 && spaced != heading && !strings.Contains(heading, " ") {
 		return v.meanings(spaced)
 	}

@@ -37,6 +37,20 @@ func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]b
 	return marketplace.InstantOf(at), true
 }
 
+// checkLandingYear points out a new arrival whose landing is so far from today that the year may be mistyped.
+func (p *Plan) checkLandingYear(r *row) {
+	c, ok := r.command.(marketplace.ImportArrival)
+	if !ok {
+		return
+	}
+	switch day, today := c.Facts.At.Date(), p.Reading.today; {
+	case day < marketplace.DateOf(today.AddDate(0, -2, 0)):
+		p.remark(r.source, "The landing date “"+day.Long()+"” is more than 2 months ago. Check the date and its year.")
+	case day > marketplace.DateOf(today.AddDate(1, 0, 0)):
+		p.remark(r.source, "The landing date “"+day.Long()+"” is more than a year away. Check the date and its year.")
+	}
+}
+
 // zone returns the time zone of the cell, or else of the zone column, the headings or the UK.
 func (r *arrivalReader) zone(m moment) *time.Location {
 	said := r.answer(landingDate + ":zone")

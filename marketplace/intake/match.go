@@ -109,7 +109,10 @@ func (v *vocabulary) addFurther(m Mapping, all []match, taken map[int]bool, poin
 
 // candidates returns the possible keys of a column.
 func (v *vocabulary) candidates(t *Table, column int, s *sample) []match {
-	heading := t.Header[column]
+	heading, ok := v.spellOutMove(t, column, s)
+	if !ok {
+		return nil
+	}
 	meanings := v.meanings(heading)
 	if written.Fold(heading) == ReasonColumn { // which a rejects file adds
 		return nil
@@ -132,6 +135,9 @@ func (v *vocabulary) candidates(t *Table, column int, s *sample) []match {
 		c := match{key: key, column: column, points: v.points(key, m, s), partial: !m.whole, loose: !m.whole && !v.understands(key, heading)}
 		if c.points >= enough && key != notRead {
 			c.points += v.context(t, column, key)
+		}
+		if key == "rent_week" {
+			c.points += rentYearPoints(heading, s.today)
 		}
 		if fromFlight[key] { // of two legs, the one further right is the landing
 			c.points += float64(column) / 100_000

@@ -83,6 +83,17 @@ func (n *nameIndex) matches(text string) (exact, partial []string) {
 	return exact, partial
 }
 
+// withInitials returns the codes whose name has a text as its initials.
+func (n *nameIndex) withInitials(text string) (codes []string) {
+	said := strings.Join(n.distinctive(text), " ")
+	for _, s := range n.all {
+		if slices.Contains(s.initials, said) {
+			codes = appendOnce(codes, s.code)
+		}
+	}
+	return codes
+}
+
 func appendOnce(codes []string, code string) []string {
 	if slices.Contains(codes, code) {
 		return codes

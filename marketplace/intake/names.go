@@ -101,6 +101,9 @@ func (n *names) trust(text string) (string, bool) {
 		exact = firstFound(codesWhere(exact, func(code string) bool { // trusts can share a short name
 			return written.Fold(n.ref.OrganisationName(code)) == written.Fold(part)
 		}), exact)
+		if local := codesWhere(n.trusts.withInitials(part), n.ref.InSystem); len(local) > 0 {
+			exact = codesWhere(exact, n.ref.InSystem) // BTHFT is Bolton's short name, but not in Bradford
+		}
 		board, partBoard := n.boards.matches(part)
 		if len(board) > 0 { // "West Yorkshire" is the board, not South West Yorkshire Partnership
 			partial = codesWhere(partial, func(code string) bool {

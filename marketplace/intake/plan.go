@@ -27,6 +27,8 @@ type Plan struct {
 	Changes   []Change // what the updated rows would change
 	Alike     []Alike  // new arrivals that may be duplicates
 	Reading   *Reading // how the columns were interpreted
+	// CheckBuilding means that the matched rooms may be those of another building with the same room numbers.
+	CheckBuilding bool
 
 	table   *Table
 	mapping Mapping
@@ -88,6 +90,7 @@ type row struct {
 	alike   *marketplace.KnownArrival
 	change  Change
 	noCap   bool
+	advice  string // added to the reason if the row is refused
 }
 
 func (p *Plan) reject(r *Row, field string, code marketplace.Code, reason string) {
@@ -129,7 +132,7 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 func (p *Plan) screen() []*Row {
 	rows := make([]*Row, 0, len(p.table.Rows))
 	s := newScreener(p.table, p.Reading)
-	var included []LeftOut
+	var included, unknown []LeftOut
 	for i := range p.table.Rows {
 		r := &p.table.Rows[i]
 		r.fromText()
@@ -140,6 +143,8 @@ func (p *Plan) screen() []*Row {
 		}
 		if mark != "" {
 			included = append(included, LeftOut{r.Line, s.name(r), mark})
+		} else if why := s.unknownStatus(r); why != "" && p.one != "" {
+			unknown = append(unknown, LeftOut{r.Line, s.name(r), why})
 		}
 		if s.crossedOut(r) { // the user wants it all the same
 			r = &Row{Line: r.Line, Cells: r.Cells, Problem: r.Problem}
@@ -152,7 +157,8 @@ func (p *Plan) screen() []*Row {
 	if unwanted > 0 && p.one != "" {
 		first = append(first, Remark{Text: "Leaving out a row does not remove anything. If that " + p.one + " is already in Settle, close it there."})
 	}
-	p.Remarks = slices.Concat(first, describeLines(included, "read, but may be out of date"), p.Remarks)
+	p.Remarks = slices.Concat(first, describeLines(included, "read, but may be out of date"),
+		describeLines(unknown, "read, but check the status"), p.Remarks)
 	slices.SortFunc(p.LeftOut, func(a, b LeftOut) int { return a.Line - b.Line })
 	return rows
 }
@@ -187,13 +193,14 @@ func (p *Plan) sort(r *row, result outcome) {
 	switch {
 	case result.err != nil:
 		p.NoCap = p.NoCap || r.noCap
-		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err))
+		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err)+r.advice)
 		return
 	case result.drafts == 0:
 		p.Unchanged++
 		return
 	case result.birth:
 		p.New++
+		p.checkLandingYear(r)
 		if r.alike != nil {
 			c := r.command.(marketplace.ImportArrival)
 			p.Alike = append(p.Alike, Alike{Line: r.source.Line, Name: nameOf(&c.Personal), Known: *r.alike, command: len(p.Commands)})

@@ -39,6 +39,8 @@ type RoomOptions struct {
 // unlimitedNights is the maximum stay from which a listing counts as having no maximum.
 const unlimitedNights = 1200
 
+const howToNameList = "If this is a different building, give the list a name, like “Oak House” (List name, or --source in settlectl)."
+
 // Rooms plans an import of rooms with a dry run, and changes nothing. A room goes live with its guards pending and
 // without a host. A room over its area's cap, or without a rent, is rejected.
 func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, error) {
@@ -53,10 +55,13 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 			return nil, err
 		}
 	}
-	alike := map[string]int{}
+	alike, postcodes := map[string]int{}, map[string]bool{}
 	err = p.gather(ctx, store, "room", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := newReader(t, read, RoomColumns, source)
 		c := r.room(o)
+		if len(postcodes) < 2 {
+			postcodes[strings.ToUpper(strings.ReplaceAll(r.text("outcode"), " ", ""))] = true
+		}
 		c.Unavailable = blocked.ranges[c.Reference]
 		if c.Reference == "" {
 			// A room without a host needs a key. It is made of what everybody may know of the room.
@@ -71,8 +76,15 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	}
 	// One new postcode is a correction. If most rooms would move, this is another building with the same room numbers.
 	if n := len(p.moved); o.Source == "" && 2*n > p.Updated+p.Unchanged && (n > 1 || o.All["outcode"] != "") {
-		return nil, marketplace.Errorf(marketplace.Refused, "%s If this is a different building, add its name to each room’s reference, like “Oak House 1”. "+
-			"If the old postcode was wrong, change it under My rooms first.", p.moved[0])
+		return nil, marketplace.Errorf(marketplace.Refused, "%s %s If the old postcode was wrong, change it under My rooms first.",
+			p.moved[0], howToNameList)
+	}
+	// Only the outcode is stored, so another building in the same district looks like the same one.
+	if n := p.Updated + p.Unchanged; o.Source == "" && n > 0 && len(postcodes) == 1 && (len(t.Rows) > 1 || o.All["outcode"] != "") {
+		text := fmt.Sprintf("Settle has matched %s of these rooms to rooms that are already listed. It cannot tell buildings in one "+
+			"postcode district apart. %s If you have already imported it and the wrong rooms changed, undo the import first.",
+			thousands(n), howToNameList)
+		p.CheckBuilding, p.Remarks = true, append([]Remark{{Text: text}}, p.Remarks...)
 	}
 	blocked.remarks(p)
 	p.askMonthly()
@@ -95,7 +107,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 			MinNights: r.nights("min_nights", time.Time{}, unlimitedNights), MaxNights: r.maxNights(),
 			Import: importKey(marketplace.AggregateRoom, o.Source, org, ref),
 		},
-		Reference: ref, Week: week, AreaSuggested: r.text("rental_area") == "",
+		Reference: ref, Number: r.roomNumber(ref), Week: week, AreaSuggested: r.text("rental_area") == "",
 	}
 	if f := &c.Facts; f.MaxNights > 0 && f.MinNights > f.MaxNights {
 		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum (%d). Correct one of them.", f.MinNights, f.MaxNights)
@@ -109,6 +121,19 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 		Description: strings.TrimSpace(r.texts("description") + "\n" + strings.Join(r.kept, "\n")),
 	}
 	return c
+}
+
+var (
+	roomNumberHeading = regexp.MustCompile(`^(room|rm|bedroom) ?(no|nr|num|number)?$`)
+	shortRoomNumber   = regexp.MustCompile(`^(?i:room |rm )?((?:[A-Za-z][-./ ]?|[A-Z]{2})?\d{1,4}(?:[-./]\d{1,3})?[A-Za-z]?)$`)
+)
+
+// roomNumber returns a reference that is clearly only a room number. Any other may hold a name or an address.
+func (r *reader) roomNumber(ref string) string {
+	if m := shortRoomNumber.FindStringSubmatch(ref); m != nil && roomNumberHeading.MatchString(written.Fold(r.heading("ref"))) {
+		return m[1]
+	}
+	return ""
 }
 
 // askMonthly warns that rents may be monthly if most are over the cap and none has a unit.

@@ -190,3 +190,30 @@ func TestThePlanKnowsThatNoCapIsInForce(t *testing.T) {
 		expect.Equal(t, p.NoCap, want)
 	}
 }
+
+func TestOnlyARoomNumberGoesIntoATitle(t *testing.T) {
+	o := newOffice(t)
+	for _, c := range []struct{ heading, ref, title string }{
+		{"Room No.", "C4", "Room C4, GU2"},
+		{"Room", "2.14", "Room 2.14, GU2"},
+		{"Room number", "Room 7b", "Room 7b, GU2"},
+		{"Room number", "12 Elm Road", "Room, GU2"},
+		{"Room number", "GU27JG", "Room, GU2"},
+		{"Room number", "Jo 1", "Room, GU2"},
+		{"Ref", "C4", "Room, GU2"},
+	} {
+		p, err := o.plan(t, "rooms", []byte(c.heading+",Postcode,Rent pw\n"+c.ref+",GU2,90\n"))
+		expect.NoError(t, err)
+		expect.Equal(t, p.Commands[0].(marketplace.ImportRoom).Title(), c.title, c)
+	}
+}
+
+func TestAnUnknownStatusNeverLeavesARowOut(t *testing.T) {
+	o := newOffice(t)
+	o.answers.All = map[string]string{intake.AskMarked: intake.MarkedSkip}
+	list := "Name,Arrival date,Status\nMina Rao,18/02/2027,Stage 4\nTayo Oni,18/02/2027,Flight booked\n"
+	records, said := o.outcome(t, "arrivals", []byte(list))
+	expect.Len(t, records, 2)
+	expect.Contains(t, said, "Stage 4")
+	expect.Lacks(t, said, "Flight booked")
+}

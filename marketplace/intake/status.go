@@ -14,7 +14,8 @@ const (
 		`(dropped|drop|pulled) out|not (coming|joining|proceeding|travelling|arriving|starting)|no show|did not (arrive|travel)|` +
 		`no longer (coming|joining|available|required|needed|volunteering|hosting|interested)|unsuccessful|` +
 		`duplicate|deleted|removed|archived|inactive|retired|delisted|do not (use|import)`
-	doubtfulPhrases = `on hold|hold|deferred|postponed|delayed|paused|suspended|failed|closed|left|leaver|dna|wd|void|` +
+	doubtfulPhrases = `on hold|hold|deferred|postponed|delayed|paused|suspended|failed|closed|left|leaver|dna|void|` +
+		`w ?d|wdn|w ?drawn|canx|cxl|` +
 		`let|occupied|unavailable|not available|not active|out of (use|service)|maintenance|refurbishment|sold|on leave`
 )
 
@@ -160,6 +161,29 @@ func (s *screener) status(role statusRole, cell string) (marked, certain bool) {
 	// Dates of a room are in the list because it is let or closed.
 	marked = mentionsEnd(cell) || doubtful.MatchString(said) && said != "to let" && !s.read.Mapping.has("to") && !s.read.Mapping.has("to:last")
 	return marked, marked && ended.MatchString(said) && !strings.Contains(cell, "?") && !hasWord(strings.Fields(said), reversalWords)
+}
+
+// ordinaryStatusWords make up the statuses of rows that still apply.
+var ordinaryStatusWords = wordSet("active live current open new ok yes y true confirmed booked accepted approved agreed ready " +
+	"available vacant free empty to let listed expected arriving arrived landed started coming joining proceeding on track in " +
+	"progress offer offered visa cos flight flights granted issued cleared complete completed done")
+
+// unknownStatus returns a row's status if Settle cannot tell from it that the row still applies.
+func (s *screener) unknownStatus(r *Row) string {
+	for i, role := range s.roles {
+		if role < rowStatus || r.Cells[i] == "" || r.strikeOf(i) == whollyStruck {
+			continue
+		}
+		words := foldedWords(clip(r.Cells[i], maxHeading))
+		known := len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !ordinaryStatusWords[w] })
+		if _, answered := written.YesNo(r.Cells[i]); role != rowStatus && answered {
+			continue
+		}
+		if !known || strings.Contains(r.Cells[i], "?") {
+			return fmt.Sprintf("Settle does not recognise “%s” in %s", short(r.Cells[i]), s.t.columnName(i))
+		}
+	}
+	return ""
 }
 
 // endedWords has a word of each of endedPhrases, to spare most cells the pattern.

@@ -119,6 +119,8 @@ func (r *reader) needed(field string) string {
 	return ""
 }
 
+var workplaceWords = wordSet("hospital facility")
+
 // org returns the code of the row's organisation, or the importer's if the list has none. An unrecognised name never
 // falls back to the importer's.
 func (r *reader) org(field, fallback string, trust func(string) (string, bool)) string {
@@ -132,6 +134,10 @@ func (r *reader) org(field, fallback string, trust func(string) (string, bool)) 
 		}
 	}
 	if s != "" && !looksLikeACode(s) {
+		if heading := foldedWords(r.heading(field)); r.read.all[field] == "" && hasWord(heading, workplaceWords) {
+			r.fail(field, "Settle cannot tell which hospital “%s” is, so it cannot find the trust. "+
+				"Enter the hospital’s full name, or add a “Trust” column to your list.", short(s))
+		}
 		r.fail(field, "“%s” is not an organisation that Settle knows. Enter the full name of the employer or hospital, or ask your coordinator to add it.", short(s))
 	}
 	return strings.ToUpper(s)

@@ -7,9 +7,10 @@ import (
 )
 
 var (
-	titles  = map[string]bool{"mr": true, "mrs": true, "ms": true, "miss": true, "mx": true, "dr": true, "prof": true, "professor": true}
-	letters = map[string]bool{"rn": true, "rgn": true, "rmn": true, "bsc": true, "msc": true, "phd": true, "md": true, "mbbs": true, "bn": true, "bsn": true, "frcs": true, "mrcp": true}
-	nobody  = map[string]bool{"lnu": true, "fnu": true, "xxx": true, "xx": true, "unknown": true, "n a": true, "not known": true, "not applicable": true, "no name": true, "no surname": true, "no last name": true, "no first name": true, "tbc": true, "tba": true, "none": true, "blank": true}
+	titles   = map[string]bool{"mr": true, "mrs": true, "ms": true, "miss": true, "mx": true, "dr": true, "prof": true, "professor": true}
+	letters  = map[string]bool{"rn": true, "rgn": true, "rmn": true, "bsc": true, "msc": true, "phd": true, "md": true, "mbbs": true, "bn": true, "bsn": true, "frcs": true, "mrcp": true}
+	suffixes = map[string]bool{"jr": true, "jnr": true, "sr": true, "snr": true, "ii": true, "iii": true, "iv": true}
+	nobody   = map[string]bool{"lnu": true, "fnu": true, "xxx": true, "xx": true, "unknown": true, "n a": true, "not known": true, "not applicable": true, "no name": true, "no surname": true, "no last name": true, "no first name": true, "tbc": true, "tba": true, "none": true, "blank": true}
 )
 
 // NoName reports whether a cell says that there is no name: LNU, FNU, Unknown, N/A, dots, dashes. Null and Na are names.
@@ -30,6 +31,9 @@ func Person(text string) (given, family string) {
 		parts[i] = strings.Join(nameWords(p), " ")
 	}
 	parts = slices.DeleteFunc(parts, func(p string) bool { return p == "" || letters[Fold(p)] })
+	if len(parts) > 1 && suffixes[Fold(parts[1])] && (len(parts) > 2 || strings.Contains(parts[0], " ")) {
+		parts = slices.Replace(parts, 0, 2, parts[0]+" "+parts[1]) // the comma of "Cruz, Jr." does not start a given name
+	}
 	switch len(parts) {
 	case 0:
 		return "", ""
@@ -82,6 +86,12 @@ func nameWords(text string) []string {
 // familyOf returns which words are the family name: those in capitals at one end, or else the last word.
 func familyOf(words []string) (from, to int) {
 	n := len(words)
+	if n > 2 && suffixes[Fold(words[n-1])] {
+		if from, to = familyOf(words[:n-1]); to == n-1 {
+			to = n
+		}
+		return from, to
+	}
 	first, last := 0, n
 	for first < n && capitals(words[first], 3) {
 		first++

@@ -54,7 +54,9 @@ func Nights(text string, unit Unit, from time.Time) (nights int, ok bool) {
 	if lengths, ok := lengths(all, unit); ok {
 		return nightsOf(lengths, from)
 	}
-	if from.IsZero() {
+	// "4-6" is a range, not 4 June. So is "4/6" where a number of weeks is expected.
+	isRange := len(all) == 3 && all[0].number && all[2].number && (!all[1].is("/") || unit != Unsaid)
+	if from.IsZero() || isRange {
 		return 0, false
 	}
 	last, _, err := Moment(text, Open, from)

@@ -229,3 +229,17 @@ func TestWhatIsLeftOutOrUncertainIsShown(t *testing.T) {
 	uitest.Press(t, desk, "Import 2")
 	uitest.Wants(t, desk.Page(), "“Tunic”", "may be out of date")
 }
+
+func TestANamedListKeepsASecondHallSeparate(t *testing.T) {
+	desk, w, s := put(t, "rooms")
+	s.(ui.Paster).Pasted("Room,Postcode,Rent pw\nB1,GU2 7JG,90\nB2,GU2 7JG,90\n")
+	uitest.Press(t, desk, "Import 2")
+	s.(ui.Paster).Pasted("Room,Postcode,Rent pw\nB1,GU2 7XH,80\nB2,GU2 7XH,80\n")
+	uitest.Wants(t, desk.Page(), "2 changed", "Is this the same building?")
+	uitest.Picture(t, desk, "import-hall")
+	fieldLabelled(t, desk, "List name (optional)").Control.(*xwidget.TextField).OnChanged("Elm Court")
+	uitest.Press(t, desk, "Import 2") // without "Use this name"
+	uitest.Wants(t, desk.Page(), "2 new")
+	uitest.Press(t, desk, "Import 2")
+	expect.Len(t, w.RoomIDs(), 4)
+}

@@ -40,6 +40,7 @@ type input struct {
 	read        *intake.Reading
 	answers     intake.Answers
 	unavailable *intake.Table
+	listName    string // see intake.RoomOptions.Source
 }
 
 var kinds = []kind{
@@ -83,7 +84,7 @@ var kinds = []kind{
 		one: "room", many: "rooms", columns: intake.RoomColumns, org: "host_org", done: ui.PageMyRooms, see: "View rooms",
 		plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
 			o := intake.RoomsBy(s.desk.Reference())
-			o.Mapping, o.Answers, o.Unavailable = b.read.Mapping, b.answers, b.unavailable
+			o.Mapping, o.Answers, o.Unavailable, o.Source = b.read.Mapping, b.answers, b.unavailable, b.listName
 			return intake.Rooms(ctx, s.store, b.table, o)
 		},
 		preview: []previewColumn{

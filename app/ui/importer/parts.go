@@ -57,6 +57,10 @@ func (s *screen) show(err error) {
 	if err != nil {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
 	}
+	if s.result == nil && s.plan != nil && s.plan.CheckBuilding {
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "Is this the same building?",
+			"Rooms with these numbers are already listed in this postcode district. For a different building, enter a list name below."))
+	}
 	if s.result != nil {
 		parts = append(parts, s.ending())
 	} else {
@@ -111,6 +115,9 @@ func (s *screen) summary() fyne.CanvasObject {
 		card.Add(s.valueForAll(column))
 	}
 	card.Add(s.forAll())
+	if s.kind.what == "rooms" {
+		card.Add(s.listNameField())
+	}
 	row := xwidget.Flow(look.Space16)
 	if s.kind.what == "rooms" {
 		row.Add(s.datesButton())
@@ -145,6 +152,19 @@ func (s *screen) valueForAll(column intake.Column) fyne.CanvasObject {
 	return xwidget.FormColumn(340, xwidget.VBox(look.Space8,
 		xwidget.NewField(column.Label+" for all rows", "For example, "+column.Example(), value),
 		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Secondary, "Use for all rows", use))))
+}
+
+// listNameField asks for the name that keeps a building's room numbers separate from those of other buildings.
+func (s *screen) listNameField() fyne.CanvasObject {
+	name := xwidget.NewTextField("")
+	name.MaxLength = 100
+	name.SetText(s.typedName)
+	name.OnChanged = func(text string) { s.typedName = strings.TrimSpace(text) }
+	name.OnSubmitted = func(string) { s.makePlan() }
+	const hint = "For buildings with the same room numbers. Use exactly the same name each time."
+	return xwidget.FormColumn(340, xwidget.VBox(look.Space8,
+		xwidget.NewField("List name (optional)", hint, name),
+		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Secondary, "Use this name", s.makePlan))))
 }
 
 // forAll asks for a value for all rows where no column supplies it.

@@ -34,6 +34,8 @@ type screen struct {
 	plan     *intake.Plan
 	unsure   map[int]bool // the columns that were detected with a doubt
 
+	typedName string // the list name in its field, which the plan may not have used yet
+
 	importing bool           // the plan is being imported
 	ended     error          // why it stopped before its end
 	result    *intake.Result // once it is done
@@ -122,6 +124,7 @@ func (s *screen) read(sheet string, open func(sheet string) (*intake.Table, erro
 			return
 		}
 		s.open, s.b.table, s.unsure = open, t, map[int]bool{}
+		s.typedName = "" // this may be another building
 		s.recall()
 	})
 }
@@ -169,6 +172,7 @@ func (s *screen) makePlan() {
 	at := s.scroll.Offset() // where the choice was made
 	s.plan, s.result, s.ended = nil, nil, nil
 	s.wait("Checking the rows…")
+	s.b.listName = s.typedName
 	b := s.b
 	ui.Load(s.desk.Work(), &s.planning, func(ctx context.Context) (*intake.Plan, error) { return s.kind.plan(ctx, s, b) }, func(p *intake.Plan, err error) {
 		if s.plan = p; p != nil {
@@ -220,6 +224,11 @@ func (n *recordingStore) Do(ctx context.Context, c marketplace.Command) (marketp
 
 // do runs or resumes the import, and remembers the mapping for lists with the same layout.
 func (s *screen) do() {
+	if s.typedName != s.b.listName {
+		s.desk.Toast("The list name has changed. Check the rooms again, then import them.", nil)
+		s.makePlan()
+		return
+	}
 	plan, b, store := s.plan, s.b, &recordingStore{Store: s.store, first: s.first}
 	s.importing = true
 	s.wait("Importing " + s.kind.count(plan.Accepted()) + ". You can use other pages while you wait.")
@@ -359,6 +368,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Before anything is saved", Body: "You can check which rows are new, changed, refused or left out. A refused row does not stop the other rows being imported."},
 		{Heading: "Refused rows", Body: "Save the refused rows, correct them in a spreadsheet and import that file. You can leave the column of reasons in place."},
 		{Heading: "Importing a list again", Body: "Settle recognises people by their reference, email, phone number, or name and landing date. It updates their details instead of adding them twice."},
+		{Heading: "Buildings with the same room numbers", Body: "Settle recognises rooms by their reference. Enter a list name, such as “Oak House”, to keep a second building separate. Use exactly the same name each time you import that building."},
 		{Heading: "Undoing an import", Body: "You can undo the last import on this computer. Records that someone has used or changed since then are kept."},
 	}
 }

@@ -15,10 +15,11 @@ import (
 
 // todayCmd lists the user's tasks.
 type todayCmd struct {
-	All    bool                 `xor:"list" help:"List every task. Default: a summary, or the first 50 tasks with --json."`
-	Urgent bool                 `xor:"list" help:"List everything for today, with each person once."`
-	Kind   marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List every task of one kind, such as place_arrival."`
-	Skip   marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the first steps on this computer, such as view_rent_cap."`
+	All      bool                 `xor:"list" help:"List every task. Default: a summary, or the first 50 tasks with --json."`
+	Urgent   bool                 `xor:"list" help:"List everything for today, with each person once."`
+	Arriving bool                 `xor:"list" help:"List everyone who lands today or tonight."`
+	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List every task of one kind, such as place_arrival."`
+	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the first steps on this computer, such as view_rent_cap."`
 }
 
 // taskOut is one thing that needs the user.
@@ -76,8 +77,8 @@ func (c *todayCmd) Run(e *env) error {
 		return err
 	}
 	collectLessOften()
-	q := today.Query{Summary: true, Journeys: true, Kind: c.Kind, Urgent: c.Urgent, Limit: defaultTasks}
-	if c.All || c.Urgent || c.Kind != "" {
+	q := today.Query{Summary: true, Journeys: true, Kind: c.Kind, Urgent: c.Urgent, Arriving: c.Arriving, Limit: defaultTasks}
+	if c.All || c.Urgent || c.Arriving || c.Kind != "" {
 		q.Every, q.Limit = true, math.MaxInt
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
@@ -96,7 +97,7 @@ func (c *todayCmd) Run(e *env) error {
 				return
 			}
 			p.f("%s.\n", today.KindOf(c.Kind).Headline(a.TotalTasks))
-			showTasks(p, a.Tasks)
+			showAgendaTasks(p, a.Sites, a.Tasks)
 		})
 	})
 }
@@ -142,7 +143,10 @@ func showSummary(p *paper, a *today.Agenda) {
 		p.f("You have no tasks today.\n")
 	}
 	heading("Today", len(a.First))
-	showTasks(p, a.First)
+	showAgendaTasks(p, a.Sites, a.First)
+	if a.Arriving > a.ArrivingShown {
+		p.f("%s: %s\n", today.ArrivingHeadline(a.Arriving), words("today --arriving"))
+	}
 	if a.Urgent > len(a.First) {
 		p.f("View all %d for today: %s\n", a.Urgent, words("today --urgent"))
 	}
@@ -165,9 +169,9 @@ func showKind(p *paper, a *today.Agenda, l today.Line) {
 	tasks := slices.DeleteFunc(slices.Clone(a.Tasks), func(t marketplace.Task) bool { return t.Kind != l.Kind })
 	switch {
 	case l.Only != nil:
-		showTasks(p, []marketplace.Task{*l.Only})
+		showAgendaTasks(p, a.Sites, []marketplace.Task{*l.Only})
 	case a.TotalTasks <= fewTasks && len(tasks) == l.Count:
-		showTasks(p, slices.DeleteFunc(tasks, func(t marketplace.Task) bool {
+		showAgendaTasks(p, a.Sites, slices.DeleteFunc(tasks, func(t marketplace.Task) bool {
 			return slices.ContainsFunc(a.First, func(shown marketplace.Task) bool {
 				return shown.Kind == t.Kind && shown.About == t.About && shown.Due == t.Due && !t.About.IsZero()
 			})
@@ -180,10 +184,24 @@ func showKind(p *paper, a *today.Agenda, l today.Line) {
 // sortedKeys returns the keys of a map in order.
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
-func showTasks(p *paper, tasks []marketplace.Task) {
+func showTasks(p *paper, tasks []marketplace.Task) { showAgendaTasks(p, nil, tasks) }
+
+// showAgendaTasks prints tasks with their commands. A search for a room starts from the arrival's site.
+func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketplace.Task) {
 	for _, x := range tasks {
 		p.f("%s\n    %s\n", line(x.Title), line(strings.TrimSpace(x.Detail+" "+x.Also)))
-		showWays(p, x.Ways())
+		for _, w := range x.Ways() {
+			if c, ok := w.Do.(marketplace.RequestBooking); ok && c.Room.IsZero() && c.Booking.IsZero() && sites[x.About] != "" {
+				p.f("    %s: %s --near %s\n", w.Label, commandLine(c), line(sites[x.About]))
+			} else {
+				showWays(p, []marketplace.Way{w})
+			}
+		}
+		if len(x.Ways()) == 0 && !x.About.IsZero() {
+			for _, l := range answerLines(x.Kind, short(x.About)) {
+				p.f("    %s\n", l)
+			}
+		}
 	}
 }
 
@@ -193,4 +211,23 @@ func tasksOut(tasks []marketplace.Task) []taskOut {
 		out = append(out, taskOut{string(x.Kind), idText(x.About), instant(x.Due), x.Overdue, x.Title, x.Detail, x.Also, waysOut(x.Ways())})
 	}
 	return out
+}
+
+// answerLines returns the commands for a task that the window deals with on the record's own page.
+func answerLines(kind marketplace.TaskKind, id string) []string {
+	switch topic := today.KindOf(kind).Topic; {
+	case kind == marketplace.TaskAnswerRequest:
+		return []string{"Accept: " + words("book accept", id), "Decline: " + words("book decline", id, "--reason REASON")}
+	case kind == marketplace.TaskAnswerChange:
+		return []string{"Accept: " + words("book change", id, "--agree"), "Decline: " + words("book change", id, "--refuse")}
+	case kind == marketplace.TaskAnswerPairing:
+		return []string{"Accept: " + words("pair accept", id), "Decline: " + words("pair decline", id)}
+	case kind == marketplace.TaskConfirmBooking:
+		return []string{"Confirm: " + words("book confirm", id)}
+	case topic == today.TopicBooking:
+		return []string{"View booking: " + words("booking", id)}
+	case topic == today.TopicArrival:
+		return []string{"View journey: " + words("journey", id)}
+	}
+	return []string{"ID: " + id}
 }

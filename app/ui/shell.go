@@ -233,7 +233,7 @@ func (s *Shell) countTasks(ctx context.Context) (int, error) {
 		Agenda(context.Context, today.Query) (today.Agenda, error)
 	}); ok {
 		agenda, err := store.Agenda(ctx, today.Query{})
-		return agenda.TotalTasks, err
+		return agenda.Separate, err
 	}
 	all, err := s.o.Store.Today(ctx)
 	return all.TotalTasks, err

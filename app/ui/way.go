@@ -76,18 +76,18 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 
 // question returns the confirmation for a command that affects others.
 func question(w marketplace.Way) (Question, bool) {
-	q := Question{Title: w.Label + "?", Verb: w.Label, Keep: "Leave it", Destructive: true}
+	q := Question{Title: w.Label + "?", Verb: w.Label, Keep: "Go back", Destructive: true}
 	switch c := w.Do.(type) {
 	case marketplace.CancelBooking:
-		q.Body = "The booking ends, and the host is told."
+		q.Body = "The booking will be cancelled and the host will be told."
 	case marketplace.TakeBackPairing:
-		q.Body = "The volunteer is told that nobody needs to come."
+		q.Body = "The volunteer will be told that they are no longer needed."
 	case marketplace.TakeKeeper, marketplace.TakeOffer:
-		q.Body = "This computer answers for it from now on. Do this where the other one is lost or stays off."
+		q.Body = "This computer will manage the calendar from now on. Only do this if the other computer is lost or no longer used."
 	case marketplace.CloseArrival:
-		q.Body = fmt.Sprintf("The arrival is closed: %s. You can open it again.", c.Reason.Label())
+		q.Body = fmt.Sprintf("This arrival will be closed (%s). You can reopen it later.", c.Reason.Label())
 	case marketplace.RevokeDevice:
-		q.Body = "It is not let in any more. What others had of it when it was first removed stays."
+		q.Body = "The computer will no longer be able to connect. Changes it shared before it was first removed will be kept."
 	default:
 		return q, false
 	}
@@ -98,13 +98,13 @@ func question(w marketplace.Way) (Question, bool) {
 func doneToast(c marketplace.Command) string {
 	switch c.(type) {
 	case marketplace.CallHosts:
-		return "The host is asked."
+		return "Your request has been saved for the host to answer."
 	case marketplace.Arrange:
-		return "Noted. The arrival’s page says so."
+		return "Recorded as arranged outside Settle."
 	case marketplace.ProposeChange:
-		return "Proposed. The host answers."
+		return "The change is waiting for the host’s answer."
 	case marketplace.AskVolunteer:
-		return "Asked. The volunteer answers."
+		return "Your request has been saved for the volunteer to answer."
 	}
 	return "Done."
 }

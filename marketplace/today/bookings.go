@@ -31,8 +31,10 @@ func (r *reader) findBookingTasks() {
 		r.findChanges(b)
 		r.findStayTasks(b)
 		r.findRightToRent(b)
-		if i < latestNews {
+		if i < latestNews || r.every {
 			r.findBookingNews(b)
+		} else if r.isNews(b.NewsAt) {
+			r.olderNews = true
 		}
 		if b.forGuest && b.InCall && b.State == marketplace.StateAccepted && b.Deadline >= r.now {
 			accepted, together.due = accepted+1, min(cmp.Or(together.due, b.Deadline), b.Deadline)
@@ -46,7 +48,7 @@ func (r *reader) findBookingTasks() {
 	}
 }
 
-// latestNews limits the bookings that are searched for news, because each takes the whole history of its room.
+// latestNews limits the bookings that a summary searches for news, because each takes the whole history of its room.
 const latestNews = 50
 
 // fewAcceptances is the most bookings of a cohort that a lead is left to confirm one by one.

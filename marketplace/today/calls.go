@@ -70,6 +70,9 @@ func (r *reader) callText(a *marketplace.ArrivalRow, s *marketplace.CallStatus, 
 	if slices.ContainsFunc(s.Requests, lostRoom) {
 		t.title = fmt.Sprintf("The room for %s has gone to someone else", a.Name)
 	}
+	if a.At.Date() >= r.today && a.At.Date() <= r.today+1 && s.Nights.From <= a.At.Date() {
+		t.title = r.whoArrivesWhen(a) + " and has no bed yet"
+	}
 	if row.NextBest != nil {
 		t.ways = []marketplace.Way{{Label: askNextBest, Do: row.NextBest}}
 	}
@@ -99,9 +102,14 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 		row.Name += " and " + r.ArrivalName(id)
 	}
 	var furthest marketplace.BookingState
+	var silent []string
 	for _, x := range s.Requests {
 		title := r.RoomTitle(x.Room.ID)
-		row.Words = sentences(row.Words, r.describeRequest(s, x, quoted(title)))
+		if r.isUnanswered(s, x) {
+			silent = append(silent, title)
+		} else {
+			row.Words = sentences(row.Words, r.describeRequest(s, x, quoted(title)))
+		}
 		state := x.Booking.StateAt(r.now)
 		if state > marketplace.StateCompleted || state < furthest || state == marketplace.StateRequested && x.Event != marketplace.TurnAsked {
 			continue
@@ -117,7 +125,7 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 		furthest, row.Booking, row.Room, row.RoomTitle = state, x.Booking.ID, x.Room.ID, title
 	}
 	next, best := r.describeNextTurn(s)
-	row.Words, row.NextBest = sentences(row.Words, next, row.Check), best
+	row.Words, row.NextBest = sentences(row.Words, describeSilence(silent), next, row.Check), best
 	return row
 }
 
@@ -167,10 +175,25 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 		return fmt.Sprintf("The booking for %s is marked as %s.", room, strings.ToLower(state.Label()))
 	case b.Lapses().IsZero():
 		return host + " has accepted. The booking is waiting for the computer that manages the calendar."
-	case s.TurnEnd(b.RequestedAt) > r.now:
-		return fmt.Sprintf("%s has until %s to answer.", host, s.TurnEnd(b.RequestedAt))
 	}
-	return host + " has not answered yet."
+	return fmt.Sprintf("%s has until %s to answer.", host, s.TurnEnd(b.RequestedAt))
+}
+
+// isUnanswered reports whether a request is still open after its host's turn.
+func (r *reader) isUnanswered(s *marketplace.CallStatus, x marketplace.CallRequest) bool {
+	b := x.Booking
+	return x.Event == marketplace.TurnAsked && b.StateAt(r.now) == marketplace.StateRequested &&
+		!b.Lapses().IsZero() && s.TurnEnd(b.RequestedAt) <= r.now
+}
+
+func describeSilence(rooms []string) string {
+	switch len(rooms) {
+	case 0:
+		return ""
+	case 1:
+		return fmt.Sprintf("The host of %s has not answered yet.", quoted(rooms[0]))
+	}
+	return fmt.Sprintf("%d hosts have not answered yet.", len(rooms))
 }
 
 // describeNextTurn also returns the command that asks for the best remaining room, once a call has run out.
@@ -195,4 +218,23 @@ func (r *reader) describeNextTurn(s *marketplace.CallStatus) (string, marketplac
 		return sentences(noneLeft, why), nil
 	}
 	return fmt.Sprintf("%s Next best: %s.", noneLeft, best), call
+}
+
+// Placing is what can be done for all the people who need a bed.
+type Placing struct {
+	Asked  bool             // some are in a cohort whose hosts have been asked
+	Before marketplace.Date // the others land before this day; zero if there are none
+}
+
+func (r *reader) placing() (p Placing) {
+	for _, t := range r.tasks {
+		switch {
+		case t.kind != marketplace.TaskPlaceArrival:
+		case len(r.OpenCalls()[t.arrival]) > 0:
+			p.Asked = true
+		default:
+			p.Before = max(p.Before, t.due.Date()+1)
+		}
+	}
+	return p
 }

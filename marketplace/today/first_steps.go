@@ -37,6 +37,8 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 			all = append(all, marketplace.Task{Kind: step, Title: title, Detail: detail})
 		}
 	}
+	offer(leads && done.Rooms && done.Arrivals && !done.Bookings, StepBook, "Book the first beds",
+		"Settle suggests a room for each person. You check the suggestions before any host is asked.")
 	offer(done.RecoveryFile != "" && (!r.sys.Rehearsal || !done.Bookings), StepRecovery,
 		"Keep the recovery file somewhere safe", "You will need it if this computer is lost. Do not leave it on this computer.")
 	offer(has(marketplace.RoleCoordinator) && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
@@ -46,8 +48,6 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Import your list of rooms from an Excel or CSV file.")
 	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving",
 		"Import your list of recruits to see who needs a bed.")
-	offer(leads && done.Rooms && done.Arrivals && !done.Bookings, StepBook, "Book the first beds",
-		"Settle suggests a room for each person. You check the suggestions before any host is asked.")
 	// Whoever sets up a system often takes every role, without having a room or time to offer.
 	offer(!leads && has(marketplace.RoleHost) && !done.OwnRooms, StepListRoom,
 		"List your room", "Describe the room and set the rent, so that recruitment leads can find it.")

@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -42,6 +43,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 			t.title, t.detail = r.describeBedGap(&a, g, &b, t.ways)
 		}
 	}
+	r.sites[arrival], t.saysWhen = a.Site, strings.HasPrefix(t.title, r.whoArrivesWhen(&a))
 	if len(t.ways) == 0 {
 		t.detail += " The leads who arranged it can do this, and they also have this task."
 	}
@@ -79,15 +81,24 @@ func firstWayIs[C marketplace.Command](ways []marketplace.Way) bool {
 	return ok
 }
 
-// whoArrivesWhen returns "Ada Obi arrives today". It has no time, because a list without times is imported with a guess.
+// atTime returns " at 17:20". It leaves out midday, which an import enters when a list has no time.
+func atTime(at marketplace.Instant) string {
+	local := at.Time().In(marketplace.London)
+	if local.Hour() == 12 && local.Minute() == 0 {
+		return ""
+	}
+	return local.Format(" at 15:04")
+}
+
+// whoArrivesWhen returns "Ada Obi arrives today at 17:20".
 func (r *reader) whoArrivesWhen(a *marketplace.ArrivalRow) string {
 	switch on := a.At.Date(); {
 	case on < r.today:
 		return a.Name + " arrived on " + on.Long()
 	case on == r.today:
-		return a.Name + " arrives today"
+		return a.Name + " arrives today" + atTime(a.At)
 	case marketplace.NightOf(a.At) == r.today:
-		return a.Name + " arrives tonight"
+		return a.Name + " arrives tonight" + atTime(a.At)
 	case on == r.today+1:
 		return a.Name + " arrives tomorrow"
 	default:
@@ -145,7 +156,7 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 }
 
 func (r *reader) describePickupGap(a *marketplace.ArrivalRow, g marketplace.Gap, ways []marketplace.Way) (title, detail string) {
-	lands := fmt.Sprintf("They land at %s on %s. ", cmp.Or(a.Airport, "the airport"), a.At)
+	lands := fmt.Sprintf("They land at %s on %s. ", cmp.Or(a.Airport, "the airport"), a.At.Date().Long()+atTime(a.At))
 	switch g.Cause {
 	case marketplace.CauseMoved:
 		title = fmt.Sprintf("The driver is expecting %s at a different time or place", a.Name)
@@ -163,7 +174,7 @@ func (r *reader) describePickupGap(a *marketplace.ArrivalRow, g marketplace.Gap,
 // landingText describes someone who lands today and has no urgent task.
 func (r *reader) landingText(arrival marketplace.ID) text {
 	a := r.ArrivalRow(arrival)
-	t := text{title: r.whoArrivesWhen(&a)}
+	t := text{title: r.whoArrivesWhen(&a), saysWhen: true}
 	switch {
 	case a.BedState.In(marketplace.StateConfirmed, marketplace.StateArrived):
 		t.detail = fmt.Sprintf("They are booked into %s.", quoted(a.BedTitle))

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -14,6 +15,9 @@ type Summary struct {
 	First  []marketplace.Task // the first few tasks for today, each person once
 	Urgent int                // the number of tasks for today, including First
 	Lines  []Line             // one for each kind that has tasks outside First
+
+	Arriving, ArrivingShown int  // the people who land today or tonight, and how many of them are in First
+	OlderNews               bool // some bookings are only searched for news when every task is listed
 
 	FirstSteps   []marketplace.Task // for a new system or member
 	RecoveryFile string             // the path for [StepRecovery]
@@ -51,7 +55,7 @@ func (r *reader) rankTasks(tasks []task) {
 		case timed && soon.Has(t.due):
 			u = dueToday
 		}
-		t.rank, t.urgent = int(u), u <= warning
+		t.rank, t.urgent, t.landing = int(u), u <= warning, landing[t.arrival]
 	}
 	slices.SortStableFunc(tasks, compareTasks)
 }
@@ -63,22 +67,41 @@ func compareTasks(x, y task) int {
 	return cmp.Or(cmp.Compare(x.kind, y.kind), bytes.Compare(x.about[:], y.about[:]))
 }
 
-// urgentTasks returns the tasks for today with each person once, then the others who land today.
+// urgentTasks returns the tasks for today with each person once. Only tonight's problems come before the people who
+// land today.
 func (r *reader) urgentTasks() (all []task) {
-	listed := map[marketplace.ID]bool{}
+	listed, hasGap := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+	var ready, later []task
 	for _, t := range r.tasks {
-		if t.urgent && !listed[t.arrival] {
-			all, listed[t.arrival] = append(all, t), !t.arrival.IsZero()
+		if !t.urgent || listed[t.arrival] {
+			continue
+		}
+		listed[t.arrival] = !t.arrival.IsZero()
+		if t.landing || t.rank <= int(tonight) {
+			all = append(all, t)
+		} else {
+			later = append(later, t)
 		}
 	}
-	var landings []task
+	for i := range r.rows.Gaps {
+		hasGap[r.rows.Gaps[i].Arrival] = true
+	}
 	for _, l := range r.rows.Landings {
-		if !listed[l.Arrival] {
-			words := func() text { return r.landingText(l.Arrival) }
-			landings = append(landings, task{kind: taskLanding, about: l.Arrival, arrival: l.Arrival, words: words})
+		words := func() text { return r.landingText(l.Arrival) }
+		switch t := (task{kind: taskLanding, about: l.Arrival, arrival: l.Arrival, landing: true, words: words}); {
+		case listed[l.Arrival]:
+		case hasGap[l.Arrival]: // such as a pickup that no volunteer offers
+			all = append(all, t)
+		default:
+			ready = append(ready, t)
 		}
 	}
-	return append(all, landings...)
+	return slices.Concat(all, ready, later)
+}
+
+// ArrivingHeadline sums up the people who land today or tonight.
+func ArrivingHeadline(n int) string {
+	return plural.Count(n, "person arrives", "people arrive") + " today or tonight"
 }
 
 func (r *reader) summarise() Summary {
@@ -86,10 +109,14 @@ func (r *reader) summarise() Summary {
 	first := urgent[:min(len(urgent), firstShown)]
 	s := Summary{
 		First: r.wordTasks(first), Urgent: len(urgent), FirstSteps: r.firstSteps(), RecoveryFile: r.rows.Setup.RecoveryFile,
+		Arriving: len(r.rows.Landings), OlderNews: r.olderNews,
 	}
 	shown, total, named := map[marketplace.TaskKind]int{}, map[marketplace.TaskKind]int{}, map[marketplace.ID]bool{}
 	for _, t := range first {
 		shown[t.kind]++
+		if t.landing {
+			s.ArrivingShown++
+		}
 		named[t.arrival] = !t.arrival.IsZero()
 	}
 	var leading []task // the first of each kind
@@ -105,6 +132,9 @@ func (r *reader) summarise() Summary {
 			continue
 		}
 		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list")}
+		if t.kind == marketplace.TaskPlaceArrival && r.placing().Before.IsZero() {
+			line.Title, line.Button = line.Title+" (hosts have been asked)", "View list"
+		}
 		if n == 1 && !named[t.arrival] {
 			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()
 		}

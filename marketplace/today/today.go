@@ -60,6 +60,7 @@ type Query struct {
 	Every         bool                 // list each task separately, rather than one task for many rooms or journeys
 	Kind          marketplace.TaskKind // list only this kind
 	Urgent        bool                 // list only what must be done today
+	Arriving      bool                 // list only the people who land today or tonight
 	Offset, Limit int                  // the part of the list to word; a Limit of 0 only counts
 }
 
@@ -68,6 +69,10 @@ type Agenda struct {
 	marketplace.Today
 	Summary
 	Journeys []marketplace.Task // counts, without names
+
+	Separate int                       // the number of tasks, counting each room or journey of a shared task
+	Placing  Placing                   // for a list of the people who need a bed
+	Sites    map[marketplace.ID]string // the workplace of each arrival whose gap was worded
 }
 
 // finders is every source of tasks.
@@ -86,7 +91,13 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		find(r)
 	}
 	r.rankTasks(r.tasks)
-	var a Agenda
+	a := Agenda{Sites: r.sites}
+	for _, t := range r.tasks {
+		a.Separate += max(t.count, 1)
+	}
+	if q.Kind == marketplace.TaskPlaceArrival {
+		a.Placing = r.placing()
+	}
 	if q.Summary {
 		a.Summary = r.summarise()
 	}
@@ -94,10 +105,10 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		a.Journeys = r.countJourneys()
 	}
 	listed := r.tasks
-	if q.Urgent {
+	if q.Urgent || q.Arriving {
 		listed = r.urgentTasks()
 	}
-	listed = slices.DeleteFunc(listed, func(t task) bool { return q.Kind != "" && t.kind != q.Kind })
+	listed = slices.DeleteFunc(listed, func(t task) bool { return q.Kind != "" && t.kind != q.Kind || q.Arriving && !t.landing })
 	a.TotalTasks = len(listed)
 	listed = listed[min(max(q.Offset, 0), len(listed)):]
 	a.Tasks = r.wordTasks(listed[:min(max(q.Limit, 0), len(listed))])
@@ -115,12 +126,15 @@ type reader struct {
 	today   marketplace.Date
 	every   bool // see Query.Every
 	tasks   []task
+	sites   map[marketplace.ID]string
+
+	olderNews bool // see Summary.OlderNews
 }
 
 func newReader(src Source, rows *taskrows.Rows) *reader {
 	v := src.View()
 	r := &reader{Source: src, rows: rows, sys: v.System(), me: v.Actor(), now: marketplace.InstantOf(v.Now())}
-	r.today = r.now.Date()
+	r.today, r.sites = r.now.Date(), map[marketplace.ID]string{}
 	r.affairs = r.sys.StandsFor(r.me, r.today)
 	return r
 }
@@ -141,6 +155,7 @@ type task struct {
 	due     marketplace.Instant
 	count   int  // how many tasks it represents, if more than one
 	urgent  bool // must be done today; rankTasks also sets this from the table of kinds
+	landing bool // its person lands today or tonight
 	rank    int
 	words   func() text
 }
@@ -149,6 +164,7 @@ type task struct {
 type text struct {
 	title, detail, also string
 	ways                []marketplace.Way
+	saysWhen            bool // the title says when the person arrives
 }
 
 // add records a task whose wording needs lookups.
@@ -164,6 +180,10 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 	all := make([]marketplace.Task, len(tasks))
 	for i, t := range tasks {
 		w := t.words()
+		if t.landing && !w.saysWhen {
+			a := r.ArrivalRow(t.arrival)
+			w.detail = sentences(r.whoArrivesWhen(&a)+".", w.detail)
+		}
 		all[i] = marketplace.Task{
 			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
 		}

@@ -96,9 +96,9 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 	a := l.agenda(today.Query{Summary: true})
 	expect.Equal(t, titles(a.First), []string{
 		"Lin needs another bed from 15 January 2027 to 14 February 2027",
-		"Ada arrives today and has no bed",
+		"Ada arrives today at 20:00 and has no bed",
+		"Ravi arrives tonight at 01:00",
 		"Mo arrives on 18 January 2027 and has no bed",
-		"Ravi arrives tonight",
 	})
 	expect.Equal(t, a.Lines, []today.Line{
 		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed", Button: "Place them"},
@@ -162,4 +162,38 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 			expect.Equal(t, fmt.Sprint(got), c.want)
 		})
 	}
+}
+
+func TestArrivalsStayAheadOfOtherDeadlines(t *testing.T) {
+	l := newLead()
+	l.withoutBed("Mo", at(3, 6), marketplace.CauseNone)
+	for i, name := range []string{"Ada", "Ben", "Cy", "Di", "Eve"} {
+		l.rows.Landings = append(l.rows.Landings, l.lands(name, at(0, 12+i)))
+	}
+	l.rows.Gaps = append(l.rows.Gaps, taskrows.Gap{Gap: marketplace.Gap{Kind: marketplace.GapPickup}, Landing: l.rows.Landings[4]})
+	a := l.agenda(today.Query{Summary: true, Arriving: true})
+	expect.Equal(t, titles(a.First)[:2], []string{"Eve arrives today at 16:00", "Ada arrives today"})
+	expect.Equal(t, []int{a.Arriving, a.ArrivingShown, a.TotalTasks}, []int{5, 4, 5})
+	expect.Equal(t, l.agenda(today.Query{Kind: marketplace.TaskPlaceArrival}).Placing, today.Placing{Before: friday + 4})
+}
+
+func (l *lead) Booking(marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
+	l.lookups++
+	return nil, nil
+}
+
+func TestTheFullListSearchesEveryBookingForNews(t *testing.T) {
+	l := newLead()
+	for range 70 {
+		l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{HostOrg: "RXX", NewsAt: at(0, 8)})
+	}
+	l.agenda(today.Query{Every: true})
+	expect.Equal(t, l.lookups, 70)
+	expect.Equal(t, l.agenda(today.Query{Summary: true}).OlderNews, true)
+}
+
+func TestASharedTaskCountsEachRoom(t *testing.T) {
+	l := newLead()
+	l.rows.Listings = []taskrows.Listings{{Managed: make([]taskrows.Listing, taskrows.FewListings), ManagedCount: 85}}
+	expect.Equal(t, l.agenda(today.Query{}).Separate, 85)
 }

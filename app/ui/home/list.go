@@ -17,8 +17,9 @@ import (
 
 // The lists beside those of one kind.
 const (
-	listToday = "today"
-	listAll   = "all"
+	listToday    = "today"
+	listArriving = "arriving"
+	listAll      = "all"
 )
 
 // tasksAPage keeps a list quick to reload after each action.
@@ -32,6 +33,8 @@ func queryOf(r ui.Route) today.Query {
 	switch which := r.Get("tasks"); {
 	case which == listToday:
 		q.Urgent = true
+	case which == listArriving:
+		q.Arriving = true
 	case slices.Contains(today.Kinds(), marketplace.TaskKind(which)):
 		q.Kind = marketplace.TaskKind(which)
 	case which != listAll:
@@ -40,12 +43,16 @@ func queryOf(r ui.Route) today.Query {
 	return q
 }
 
-func (s *screen) listActions() []fyne.CanvasObject {
-	actions := []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Back to Home", func() { s.desk.Go(ui.To(ui.PageHome)) })}
-	if s.query.Kind == marketplace.TaskPlaceArrival {
-		actions = append(actions, xwidget.NewButton(xwidget.Primary, "Place a cohort", func() { s.desk.Go(ui.To(ui.PageCohort)) }))
+// placingButtons act on everyone in the list of people who need a bed.
+func (s *screen) placingButtons(p today.Placing) (all []fyne.CanvasObject) {
+	if !p.Before.IsZero() {
+		to := ui.To(ui.PageCohort).Set("to", p.Before.String())
+		all = append(all, compactButton(xwidget.Primary, "Place a cohort", func() { s.desk.Go(to) }))
 	}
-	return actions
+	if p.Asked {
+		all = append(all, s.buttonTo("View hosts’ answers", ui.HostsAnswers()))
+	}
+	return all
 }
 
 // list shows one page of tasks.
@@ -54,6 +61,8 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 	title, subtitle := today.KindOf(s.query.Kind).Headline(d.TotalTasks), s.date()
 	if s.query.Urgent {
 		title += " for today"
+	} else if s.query.Arriving {
+		title = today.ArrivingHeadline(d.TotalTasks)
 	}
 	rows := s.taskRows(d, d.Tasks)
 	if len(rows) == 0 {
@@ -62,6 +71,9 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 		subtitle = fmt.Sprintf("Showing %s to %s", plural.Number(from+1), plural.Number(to))
 	}
 	s.header.SetTitle(title, subtitle)
+	if buttons := s.placingButtons(d.Placing); len(buttons) > 0 {
+		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, buttons...)}, rows...)
+	}
 	var pages []fyne.CanvasObject
 	if from > 0 {
 		previous := max(min(from, d.TotalTasks)-tasksAPage, 0)

@@ -57,7 +57,8 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader(greeting(s.desk.Now(), s.desk.Me().Name), s.date(), s.action())
 	if !s.query.Summary {
-		s.header = xwidget.NewPageHeader("Tasks", s.date(), s.listActions()...)
+		back := xwidget.NewButton(xwidget.Secondary, "Back to Home", func() { s.desk.Go(ui.To(ui.PageHome)) })
+		s.header = xwidget.NewPageHeader("Tasks", s.date(), back)
 	}
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading your tasks…")))
 	s.page = xwidget.NewPage(s.header, s.body)

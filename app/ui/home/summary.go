@@ -1,6 +1,8 @@
 package home
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -21,11 +23,12 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	}
 	steps := s.firstSteps(d.Summary)
 	add("Today", s.todayRows(d))
-	if !d.inUse() {
+	starting := !d.inUse() || slices.ContainsFunc(d.FirstSteps, func(t marketplace.Task) bool { return t.Kind == today.StepBook })
+	if starting {
 		add("Get started", steps)
 	}
-	add("Your tasks", s.kindRows(d.Lines))
-	if d.inUse() {
+	add("Your tasks", s.kindRows(d.Summary))
+	if !starting {
 		add("Get started", steps)
 	}
 	if len(cards) == 0 {
@@ -44,21 +47,25 @@ func (d *pageData) inUse() bool { return d.StayingNow+d.ArrivingIn7+d.FreeTonigh
 
 func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
 	rows := s.taskRows(d, d.First)
+	// The line goes on top, because a double booking can fill the screen.
+	if d.Arriving > d.ArrivingShown || d.Arriving > 0 && len(d.conflicts) > 0 {
+		rows = slices.Insert(rows, 0, s.linkTo(today.ArrivingHeadline(d.Arriving), listRoute(listArriving)))
+	}
 	if d.Urgent > len(d.First) {
 		rows = append(rows, s.linkTo("View all "+plural.Number(d.Urgent)+" for today", listRoute(listToday)))
 	}
 	return rows
 }
 
-func (s *screen) kindRows(lines []today.Line) (rows []fyne.CanvasObject) {
-	for _, l := range lines {
+func (s *screen) kindRows(summary today.Summary) (rows []fyne.CanvasObject) {
+	for _, l := range summary.Lines {
 		if l.Only != nil {
 			rows = append(rows, s.task(*l.Only))
 		} else {
 			rows = append(rows, taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, s.buttonTo(l.Button, listRoute(string(l.Kind)))))
 		}
 	}
-	if len(lines) > 1 {
+	if len(summary.Lines) > 1 || summary.OlderNews {
 		rows = append(rows, s.linkTo("View all tasks", listRoute(listAll)))
 	}
 	return rows
@@ -94,7 +101,7 @@ func (s *screen) noTasks() fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "You have no tasks today", sentence, s.buttonTo(label, ui.To(to))))
 }
 
-// figures returns the four tiles at the side. Each opens the records behind it.
+// figures returns the tiles at the side. Each opens the records behind it.
 func (s *screen) figures(t marketplace.Today) fyne.CanvasObject {
 	tile := func(tone look.Tone, label string, n int, note string, to ui.Route) fyne.CanvasObject {
 		return xwidget.NewStatTile(tone, label, plural.Number(n), note, func() { s.desk.Go(to) })
@@ -102,11 +109,16 @@ func (s *screen) figures(t marketplace.Today) fyne.CanvasObject {
 	tonight := marketplace.DateOf(s.desk.Now())
 	year, month, _ := tonight.Time().Date()
 	from, to := marketplace.NewDate(year, month, 1), marketplace.NewDate(year, month+1, 1)
-	return xwidget.VBox(look.Space16,
+	tiles := []fyne.CanvasObject{
 		tile(look.Info, "Staying now", t.StayingNow, "people in your bookings", ui.To(ui.PageBookings).Set("state", "arrived")),
-		tile(look.Info, "Arriving within 7 days", t.ArrivingIn7, "at your organisation", ui.To(ui.PageArrivals).Set("within7", "yes")),
-		tile(look.Success, "Rooms free tonight", t.FreeTonight, "minimum stays may apply",
-			ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())),
-		tile(look.Info, "Nights this month", t.NightsMonth, "across the whole system",
-			ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String())))
+	}
+	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		tiles = append(tiles,
+			tile(look.Info, "Arriving within 7 days", t.ArrivingIn7, "at your organisation", ui.To(ui.PageArrivals).Set("within7", "yes")),
+			tile(look.Success, "Rooms free tonight", t.FreeTonight, "minimum stays may apply",
+				ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())))
+	}
+	tiles = append(tiles, tile(look.Info, "Nights this month", t.NightsMonth, "across the whole system",
+		ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String())))
+	return xwidget.VBox(look.Space16, tiles...)
 }

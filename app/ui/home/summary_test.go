@@ -69,3 +69,16 @@ func TestFirstStepsReplaceTheZerosUntilDoneOrSkipped(t *testing.T) {
 	uitest.Press(t, desk, "Skip")
 	uitest.Wants(t, desk.Page(), "You have no tasks today")
 }
+
+func TestArrivalsThatDoNotFitAreCounted(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Put(home.New(desk, &agenda{summary: today.Summary{Arriving: 9, ArrivingShown: 4}}, ui.To(ui.PageHome)))
+	uitest.Wants(t, desk.Page(), "9 people arrive today or tonight")
+}
+
+func TestAHostDoesNotSeeALeadsFigures(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Person.Roles = marketplace.RoleHost
+	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	expect.Equal(t, len(uitest.All[*xwidget.StatTile](desk.Page())), 2)
+}

@@ -106,7 +106,7 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 	for _, x := range s.Requests {
 		title := r.RoomTitle(x.Room.ID)
 		if r.isUnanswered(s, x) {
-			silent = append(silent, title)
+			silent = append(silent, quoted(title))
 		} else {
 			row.Words = sentences(row.Words, r.describeRequest(s, x, quoted(title)))
 		}
@@ -191,9 +191,9 @@ func describeSilence(rooms []string) string {
 	case 0:
 		return ""
 	case 1:
-		return fmt.Sprintf("The host of %s has not answered yet.", quoted(rooms[0]))
+		return fmt.Sprintf("The host of %s has not answered yet.", rooms[0])
 	}
-	return fmt.Sprintf("%d hosts have not answered yet.", len(rooms))
+	return fmt.Sprintf("%d hosts have not answered yet (%s).", len(rooms), strings.Join(rooms, ", "))
 }
 
 // describeNextTurn also returns the command that asks for the best remaining room, once a call has run out.

@@ -2,6 +2,7 @@ package today_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -196,4 +197,31 @@ func TestASharedTaskCountsEachRoom(t *testing.T) {
 	l := newLead()
 	l.rows.Listings = []taskrows.Listings{{Managed: make([]taskrows.Listing, taskrows.FewListings), ManagedCount: 85}}
 	expect.Equal(t, l.agenda(today.Query{}).Separate, 85)
+}
+
+// caller is a lead who has asked hosts for a bed.
+type caller struct {
+	*lead
+	calls map[marketplace.ID][]marketplace.CallStatus
+}
+
+func (c caller) OpenCalls() map[marketplace.ID][]marketplace.CallStatus { return c.calls }
+func (caller) RoomTitle(marketplace.ID) string                          { return "Loft" }
+
+func TestAskingHostsKeepsTheLandingInSight(t *testing.T) {
+	l := newLead()
+	ada := l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)
+	l.people[ada.Arrival] = marketplace.ArrivalRow{Arrival: ada.Arrival, Name: "Ada", At: ada.At, Org: "RXX"}
+	request := marketplace.CallRequest{Room: &marketplace.Room{}, Booking: &marketplace.Booking{}}
+	request.Event, request.Booking.State = marketplace.TurnAsked, marketplace.StateRequested
+	request.Booking.RequestedAt, request.Booking.Facts.Deadline = at(-9, 9), at(0, 20)
+	call := marketplace.CallStatus{
+		Call: &marketplace.Call{}, State: marketplace.CallAsking, Nights: l.rows.Gaps[0].Nights,
+		Requests: []marketplace.CallRequest{request, request, request},
+	}
+	src := caller{l, map[marketplace.ID][]marketplace.CallStatus{ada.Arrival: {call}}}
+	a := today.AgendaOf(src, &l.rows, today.Query{Kind: marketplace.TaskPlaceArrival, Limit: 1})
+	expect.Equal(t, a.Tasks[0].Title, "Ada arrives today at 20:00 and has no bed yet")
+	expect.Equal(t, strings.Split(a.Tasks[0].Detail, ". ")[0], "3 hosts have not answered yet (“Loft”, “Loft”, “Loft”)")
+	expect.Equal(t, a.Placing, today.Placing{Asked: true})
 }

@@ -173,7 +173,10 @@ func TestNeverBeyondCapacityInAnyEpoch(t *testing.T) {
 			case 4, 5:
 				_, err = d.Try(marketplace.AnswerPairing{Pairing: p, Accept: true})
 			case 6:
-				d.Write(marketplace.Draft{Subject: s.offer, Fact: &marketplace.PairingAnswered{Pairing: p, Accept: true}})
+				// Once the keeper has raised the fold's capacity (see Offer.raise), only its commands keep the limit.
+				if o, _ := d.View().Offer(s.offer); o.Facts.Capacity == most {
+					d.Write(marketplace.Draft{Subject: s.offer, Fact: &marketplace.PairingAnswered{Pairing: p, Accept: true}})
+				}
 			case 7:
 				_, err = d.Try(marketplace.TakeBackPairing{Pairing: p})
 			case 8:

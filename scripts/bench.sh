@@ -229,6 +229,9 @@ A catch-up spends about 45 % of its processor time in the receiver's single writ
 and compressing take about 9 % each. A NATS mirror only stores the bytes. Working out each arrival's gaps, which the first
 release did not do, takes about 5 %. Without the fast decoder of facts (sync/oplog/exact.go), a catch-up takes 14 % more.
 
+`settlectl gaps` spends half its time or more decrypting the names that it prints. Each needs one X25519 multiplication, and
+keeping decrypted names on disk would undo their encryption. The window keeps them in memory.
+
 Measured, and not worth it:
 
 - Verifying during the previous write: 7 % slower. Inserting on another goroutine: no gain. More threads: 9 to 20 % slower.

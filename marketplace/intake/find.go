@@ -45,7 +45,7 @@ func (f *finder) skipComments(lines []line) []line {
 // find fills the table from the lines of a file.
 func (f *finder) find(t *Table, lines []line) error {
 	if lines = f.skipComments(lines); len(lines) == 0 {
-		return invalid("%s does not contain a table. Choose a file with headings and at least one row.", f.name)
+		return f.noTable()
 	}
 	head, _ := f.heading(lines)
 	body := lines[max(head, 0):]
@@ -65,8 +65,14 @@ func (f *finder) find(t *Table, lines []line) error {
 	if err := t.readBody(f, body); err != nil {
 		return err
 	}
-	t.dropEmptyColumns()
+	if t.dropEmptyColumns(); len(t.Header) == 0 {
+		return f.noTable()
+	}
 	return nil
+}
+
+func (f *finder) noTable() error {
+	return invalid("%s does not contain a table. Choose a file with headings and at least one row.", f.name)
 }
 
 // heading finds the header: the line with the most known headings and at most a fifth of cells that look like data, or

@@ -120,7 +120,7 @@ func (v *vocabulary) candidates(t *Table, column int, s *sample) []match {
 	var all []match
 	said := 0.0
 	for key, m := range meanings {
-		if key == landingDate && s.share(isClock) >= 0.5 { // "ETA" beside a column of dates
+		if key == landingDate && heading != landingDate && s.share(isClock) >= 0.5 { // "ETA" beside a column of dates
 			key = landingTime
 		} else if key == landingTime && m.whole && hasWord(foldedWords(heading), namesLanding) && s.share(isMoment) >= 0.8 && s.ahead() {
 			key, m.sure = landingDate, 1.02 // "Landing time" with the date too says more than a date alone

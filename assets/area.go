@@ -40,16 +40,13 @@ func (a AreaRent) Estimated() bool { return a.LHAWeekPence > 0 }
 // suggestion.
 type AreaGuess struct {
 	Area   string
-	Basis  string // see outcode_area.csv and the Basis constants
+	Basis  string // as in outcode_area.csv, or "coordinator" or "distance"
 	Check  bool   // somebody should check the full address
 	Second string // another area that the outcode probably reaches into
 }
 
-// Values of [AreaGuess.Basis] that callers tell apart.
-const (
-	BasisBorder    = "border"      // part of the outcode is in Wales or Scotland
-	BasisCorrected = "coordinator" // set by a coordinator
-)
+// BasisBorder is the [AreaGuess.Basis] of an outcode that is partly in Wales or Scotland.
+const BasisBorder = "border"
 
 // needsCheck lists each basis that a table may give, and whether it leaves a doubt.
 var needsCheck = map[string]bool{"postcodes": false, "split": true, BasisBorder: true, "council": false, "name": false, "nearest": true}
@@ -84,7 +81,7 @@ func (r *Reference) AreaRent(area string, day time.Time) (AreaRent, bool) {
 func (r *Reference) MappedArea(postcode string) (AreaGuess, bool) {
 	outcode, _ := Outcode(postcode)
 	if area := r.local.Outcodes[outcode]; area != "" {
-		return AreaGuess{Area: area, Basis: BasisCorrected}, true
+		return AreaGuess{Area: area, Basis: "coordinator"}, true
 	}
 	guess, ok := r.guesses[outcode]
 	return guess, ok

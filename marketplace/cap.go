@@ -258,7 +258,11 @@ func (c *Cap) Basis(area string, in Included) string {
 	} else if with != "" {
 		source += "; nothing is added for " + with + " until a coordinator sets the cap again"
 	}
-	return fmt.Sprintf("%d %% of an estimated average of %s (%s)", c.Percent, a.Average+sum, source)
+	average := "an estimated average"
+	if a.Base == 0 {
+		average = "your coordinator’s average"
+	}
+	return fmt.Sprintf("%d %% of %s of %s (%s)", c.Percent, average, a.Average+sum, source)
 }
 
 // Origin names the published rate behind the average with its true age; empty for an average that was entered.

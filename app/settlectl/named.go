@@ -96,12 +96,12 @@ func organisationIn(ref *assets.Reference, typed string) (organisation, error) {
 		nearest = written.Closest(typed, slices.Sorted(maps.Keys(names)), 3)
 	}
 	if len(nearest) == 0 {
-		return "", fmt.Errorf("%q names no organisation in the list. Write its ODS code, such as RA2", line(clip(typed)))
+		return "", fmt.Errorf("there is no organisation called %q. Check the name, or use its ODS code", line(clip(typed)))
 	}
 	for i, name := range nearest {
 		nearest[i] = name + " (" + names[name] + ")"
 	}
-	return "", fmt.Errorf("%q names no organisation, or more than one. The nearest: %s", line(clip(typed)), strings.Join(nearest, ", "))
+	return "", fmt.Errorf("it is not clear which organisation %q is. The closest matches are %s", line(clip(typed)), strings.Join(nearest, ", "))
 }
 
 // organisation is the code of an organisation.

@@ -24,6 +24,7 @@ func (c Change) String() string { return c.Name + " " + strings.Join(c.What, "; 
 type watched struct {
 	marketplace.Command
 	row *row
+	ref *assets.Reference // names employers and workplaces
 }
 
 // Decide implements marketplace.Command.
@@ -48,7 +49,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	w.row.change = Change{Line: w.row.source.Line, Subject: recordOf(drafts)}
 	for _, d := range drafts {
-		if err := w.row.change.note(v, &d); err != nil {
+		if err := w.row.change.note(v, w.ref, &d); err != nil {
 			return nil, err
 		}
 	}
@@ -60,7 +61,7 @@ func recordOf(drafts []marketplace.Draft) marketplace.ID {
 	return marketplace.RecordOf(drafts[0].Subject, drafts[0].Fact)
 }
 
-func (c *Change) note(v marketplace.View, d *marketplace.Draft) error {
+func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.Draft) error {
 	switch fact := d.Fact.(type) {
 	case *marketplace.ArrivalReopened:
 		c.add("is expected again")
@@ -77,7 +78,7 @@ func (c *Change) note(v marketplace.View, d *marketplace.Draft) error {
 		if c.Name = nameOf(&was); c.Name == "" {
 			c.Name = fact.Facts.Alias()
 		}
-		c.arrival(new(a.Facts.Unsealed(opened)), new(fact.Facts.Unsealed(d.Private.Seal[0].Fields)))
+		c.arrival(ref, new(a.Facts.Unsealed(opened)), new(fact.Facts.Unsealed(d.Private.Seal[0].Fields)))
 		c.person(&was, &is)
 	case *marketplace.RoomPriced:
 		r, err := v.Room(d.Subject)
@@ -120,13 +121,13 @@ func (c *Change) add(format string, args ...any) {
 }
 
 // arrival notes what changes of the facts, the landing first.
-func (c *Change) arrival(was, is *marketplace.ArrivalFacts) {
+func (c *Change) arrival(ref *assets.Reference, was, is *marketplace.ArrivalFacts) {
 	if was.At != is.At {
 		c.add("lands %s", landing(was.At, is.At))
 	}
 	for _, f := range []struct{ what, was, is string }{
-		{"organisation", was.Org, is.Org},
-		{"works at", siteName(was.Site), siteName(is.Site)},
+		{"organisation", ref.OrganisationName(was.Org), ref.OrganisationName(is.Org)},
+		{"works at", ref.SiteName(was.Site), ref.SiteName(is.Site)},
 		{"profession", was.Group, is.Group},
 		{"airport", was.Airport, is.Airport},
 		{"route", was.Route.Label(), is.Route.Label()},
@@ -137,13 +138,6 @@ func (c *Change) arrival(was, is *marketplace.ArrivalFacts) {
 	} {
 		c.text(f.what, f.was, f.is)
 	}
-}
-
-func siteName(code string) string {
-	if ref, err := assets.Builtin(); err == nil {
-		return ref.SiteName(code)
-	}
-	return code
 }
 
 func (c *Change) person(was, is *marketplace.Personal) {

@@ -162,7 +162,7 @@ func (s *sample) fits(k kind, cell string) bool {
 		return ok
 	case isSite:
 		_, ok := s.names.site(cell)
-		return ok || isPostcode(cell) || looksLikeACode(cell)
+		return ok || isPostcode(cell) || postcodeWithin.MatchString(cell) || looksLikeACode(cell)
 	case isMoment:
 		return s.moment(cell)
 	case isClock:

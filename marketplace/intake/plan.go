@@ -172,7 +172,7 @@ func (p *Plan) try(ctx context.Context, store Doer, rows []row) error {
 		n := min(len(rows), batchRows)
 		batch := make([]marketplace.Command, n)
 		for i := range batch {
-			batch[i] = watched{rows[i].command, &rows[i]}
+			batch[i] = watched{rows[i].command, &rows[i], p.Reading.reference}
 		}
 		results, _, err := run(ctx, store, batch, false)
 		if err != nil {

@@ -69,6 +69,8 @@ type Reading struct {
 	alternatives map[string][]int // the columns of keys that have several
 	empty        map[string]bool  // the fields whose column is empty
 	rows         bool             // the references only number the rows
+
+	reference *assets.Reference
 }
 
 // Taken is the interpretation of one column.
@@ -152,8 +154,12 @@ func samplesOf(t *Table, today time.Time, ref *assets.Reference) []*sample {
 }
 
 func describe(t *Table, m Mapping, samples []*sample, a Answers) *Reading {
+	if a.Reference == nil {
+		a.Reference = builtinNames().ref
+	}
 	r := &Reading{
-		Mapping: m, Columns: make([]Taken, len(t.Header)), today: a.Today, all: a.All, samples: samples,
+		reference: a.Reference,
+		Mapping:   m, Columns: make([]Taken, len(t.Header)), today: a.Today, all: a.All, samples: samples,
 		formats: make([]columnFormat, len(t.Header)), alternatives: map[string][]int{}, empty: map[string]bool{},
 	}
 	for i, h := range t.Header {

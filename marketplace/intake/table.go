@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -143,14 +144,7 @@ func invalidError(format string, args ...any) *marketplace.Error {
 	return marketplace.Errorf(marketplace.Invalid, format, args...)
 }
 
-// thousands returns a number with a comma between its thousands.
-func thousands(n int) string {
-	s := fmt.Sprint(n)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
-}
+func thousands(n int) string { return plural.Number(n) }
 
 // clip returns the first n characters.
 func clip(s string, n int) string {

@@ -91,9 +91,9 @@ func tenure(supply Supply, p Premises, shared Shared, today Date) (occupier, not
 	case shared == SharedYes:
 		occupier, notice = ruleNote(today, "occupier_excluded"), ends("notice_fixed", "notice_excluded")
 	default:
-		occupier = LawNote{"Shared space is not known yet", "Ask the host which rooms are shared. " + RuleText(today, "occupier_excluded", "occupier_basic")}
+		occupier = LawNote{"Shared rooms have not been entered yet", "Ask the host which rooms are shared. " + RuleText(today, "occupier_excluded", "occupier_basic")}
 		notice = ends("notice_fixed")
-		notice.Text += " After that, the notice depends on which rooms are shared, and the host has not said yet."
+		notice.Text += " After that, the notice period depends on which rooms are shared. The host has not entered this yet."
 	}
 	if p == PremisesUnknown {
 		if shared != SharedUnknown {
@@ -130,7 +130,7 @@ func (r *Room) MoneyNote(week Pence, today Date) LawNote {
 		keys[2] = "deposit_scheme_for_lodger"
 	}
 	most := week * Pence(RuleOn("deposit_cap", today).Number)
-	return LawNote{"Deposit and fees", "Here a deposit is " + most.String() + " at most. " + RuleText(today, keys...)}
+	return LawNote{"Deposit and fees", "For this stay, the deposit can be " + most.String() + " at most. " + RuleText(today, keys...)}
 }
 
 // IsHMO reports whether so many lodgers make an owner's home a house in multiple occupation.
@@ -170,12 +170,12 @@ const (
 )
 
 var premisesWords = []struct{ code, label string }{
-	{"unknown", "Not said yet"},
+	{"unknown", "Not entered yet"},
 	{"main-home", "The host’s only or main home"},
 	{"converted-flat", "A separate flat in the house where the host lives"},
-	{"annexe", "An annexe apart, or another flat of a block"},
+	{"annexe", "A separate annexe, or another flat in the same block"},
 	{"second-home", "A second home"},
-	{"student-hall", "A hall that houses mainly students"},
+	{"student-hall", "A hall where mainly students live"},
 	{"licence", "Staff or other housing, on a licence"},
 	{"tenancy", "Staff or other housing, on a tenancy"},
 }
@@ -270,9 +270,9 @@ func (r *Room) declare(d Declaration, on Date) (Outcome, string) {
 func (d Declaration) check(s Supply, today Date) error {
 	switch {
 	case d.Premises != PremisesUnknown && !slices.Contains(s.Premises(), d.Premises):
-		return Errorf(Invalid, "%q does not fit this kind of room. Choose one of %v.", d.Premises, s.Premises()).On("premises")
+		return Errorf(Invalid, "%q cannot be used for this type of room. Choose one of %v.", d.Premises, s.Premises()).On("premises")
 	case !d.Since.IsZero() && (!d.Since.Valid() || d.Since > today):
-		return Errorf(Invalid, "Give the day since which this is so, today or earlier, or none if it always was.").On("since")
+		return Errorf(Invalid, "The date of the change must be today or in the past. Leave it empty if this has always been the case.").On("since")
 	}
 	return nil
 }
@@ -304,10 +304,10 @@ func (c DeclareRoom) Decide(v View) ([]Draft, error) {
 func (r *Room) Undeclared() []string {
 	var missing []string
 	if r.Declared().Premises == PremisesUnknown {
-		missing = append(missing, "Which kind of home or housing it is")
+		missing = append(missing, "The type of home or housing")
 	}
 	if r.Facts.Supply == SupplyHome && !r.Declared().Consents {
-		missing = append(missing, "Lender, freeholder or landlord agree, and the insurer is told")
+		missing = append(missing, "Confirmation that any lender, freeholder or landlord agrees, and the insurer has been told")
 	}
 	return missing
 }

@@ -108,18 +108,19 @@ func (r *Room) RightToRentNote(b *Booking, now Instant) string {
 	}
 	if c.Seen {
 		keep := afterRule(cmp.Or(b.LeftOn, b.Dates.To), "right_to_rent_keep_record")
-		return "The right to rent check was seen on " + c.SeenOn.Long() + ". The host keeps the dated copy until " + keep.Long() + ": Settle holds no document."
+		return "The right to rent check was done on " + c.SeenOn.Long() + ". The host must keep a dated copy until " + keep.Long() +
+			". Settle does not store any documents."
 	}
-	note := "The right to rent check can be made from " + c.From.Long() + ", " + RuleOn("right_to_rent_window", today).String() +
-		" before the first night; earlier only for somebody whose right has no end."
+	note := "The right to rent check can be done from " + c.From.Long() + ", " + RuleOn("right_to_rent_window", today).String() +
+		" before the first night. It can only be done earlier for someone with an unlimited right to rent."
 	switch {
 	case c.Due && today >= c.By:
-		note = "The right to rent check was to be made before the first night, " + c.By.Long() + ". Make it now and record the date."
+		note = "The right to rent check was due before the first night on " + c.By.Long() + ". Do it now and record the date."
 	case c.Due:
-		note = "Make the right to rent check now, before the first night on " + c.By.Long() + "."
+		note = "Do the right to rent check now, before the first night on " + c.By.Long() + "."
 	}
 	if len(b.RightToRent) > 0 && len(b.Checks) == 0 {
-		note += " What a lead saw is noted, but does not cover the host."
+		note += " A lead’s check has been recorded, but it does not protect the host."
 	}
 	return note
 }
@@ -127,11 +128,12 @@ func (r *Room) RightToRentNote(b *Booking, now Instant) string {
 func (r *Room) exemption() string {
 	switch {
 	case r.Declared().Premises == StudentHall:
-		return "No right to rent check is needed: student accommodation is exempt."
+		return "No right to rent check is needed because student accommodation is exempt."
 	case r.Facts.Supply == SupplyUniversity && r.Declared().Premises == PremisesUnknown:
-		return "No right to rent check is needed if this is a hall that houses mainly students: such student accommodation is exempt. In other flats one may be due, so ask the university which it is."
+		return "No right to rent check is needed if this is a hall where mainly students live, because student accommodation is exempt. " +
+			"Other flats may need a check, so ask the university which type this is."
 	}
-	return "No right to rent check is needed: accommodation that an employer provides with the job is exempt."
+	return "No right to rent check is needed because accommodation that an employer provides with a job is exempt."
 }
 
 // AdultName returns what an adult is called, given the names of the party.
@@ -151,9 +153,10 @@ func (b *Booking) AdultNotes(names []string, today Date) []string {
 		case c.On.IsZero():
 			note[1] = "not checked yet."
 		case !c.Counts:
-			note = append(note, "That is too early for a first night on "+b.movesIn().Long()+", unless their right has no end: check again.")
+			note = append(note, "This is too early for a first night on "+b.movesIn().Long()+". Check again, unless they "+
+				"have an unlimited right to rent.")
 		case !c.FollowUp.IsZero() && c.FollowUp < b.Dates.To:
-			note = append(note, "Follow-up before "+c.FollowUp.Long()+".")
+			note = append(note, "A follow-up check is due before "+c.FollowUp.Long()+".")
 		}
 		notes = append(notes, strings.Join(note, " "))
 	}
@@ -247,7 +250,7 @@ func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightTo
 	}
 	if fact.Adults > 0 {
 		b.AdultsSaid = fact.Adults
-		b.step(e, a.Person, "noted "+count(b.Adults(), "adult")+" as moving in")
+		b.step(e, a.Person, "recorded "+count(b.Adults(), "adult")+" as moving in")
 	}
 	if fact.Adult == 0 {
 		return ""
@@ -257,7 +260,7 @@ func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightTo
 		check.By = a.Person
 	}
 	b.Checks = append(b.Checks, check)
-	what := "recorded a right to rent check made by " + check.maker()
+	what := "recorded a right to rent check done by " + check.maker()
 	if !check.Agent && a.Person == f.room.Facts.Host {
 		what = "saw the right to rent check"
 	}
@@ -328,15 +331,16 @@ func (c RecordRightToRent) Decide(v View) ([]Draft, error) {
 	covers := c.ByHost || c.ByAgent || r.isLandlord(v.System(), c.By, actor, today)
 	switch {
 	case c.By != actor.Person && c.By != r.Facts.Host:
-		return nil, Errorf(Invalid, "Say that you or the host saw the check.").On("by")
+		return nil, Errorf(Invalid, "Select whether you or the host did the check.").On("by")
 	case !c.On.Valid() || c.On > today:
-		return nil, Errorf(Invalid, "Give the day on which the check was seen, today or earlier.").On("on")
+		return nil, Errorf(Invalid, "Enter the date of the check. It must be today or in the past.").On("on")
 	case c.Adult < 1 || c.Adult > b.Adults():
-		return nil, Errorf(Invalid, "This booking has %s. Choose one of them, or say first that more move in.", count(b.Adults(), "adult")).On("adult")
+		return nil, Errorf(Invalid, "This booking has %s. Select one of them, or change the number of adults first.", count(b.Adults(), "adult")).On("adult")
 	case !c.Until.IsZero() && (c.Unlimited || !c.Until.Valid() || c.Until < c.On):
-		return nil, Errorf(Invalid, "Give the last day of their permission, not before the check, or say that it has no end.").On("until")
+		return nil, Errorf(Invalid, "Enter the last day of their permission to stay, or select that it is unlimited. "+
+			"The date cannot be before the check.").On("until")
 	case len(b.Checks) >= maxRTRSeen*b.Adults(), !covers && len(b.RightToRent) >= maxRTRSeen:
-		return nil, Errorf(Refused, "The check is recorded %d times for this booking already.", max(len(b.Checks), len(b.RightToRent)))
+		return nil, Errorf(Refused, "This booking already has %d recorded checks, so you cannot add another.", max(len(b.Checks), len(b.RightToRent)))
 	}
 	seen := Draft{Subject: r.ID, Fact: &RightToRentSeen{Booking: b.ID, On: c.On, By: c.By}}
 	if !covers {
@@ -384,7 +388,7 @@ func (c CountAdults) Decide(v View) ([]Draft, error) {
 	case err != nil:
 		return nil, err
 	case c.Adults < len(b.Facts.People) || c.Adults > maxPeople:
-		return nil, Errorf(Invalid, "Give how many adults move in, from %d to %d.", len(b.Facts.People), maxPeople).On("adults")
+		return nil, Errorf(Invalid, "Enter the number of adults moving in, from %d to %d.", len(b.Facts.People), maxPeople).On("adults")
 	case c.Adults == b.Adults():
 		return nil, nil
 	}

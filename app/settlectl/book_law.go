@@ -14,11 +14,11 @@ import (
 type bookCheckedCmd struct {
 	bookingArg
 	onFlag
-	ByHost    bool             `xor:"by" help:"The host made it; you did when left out, which covers no other host."`
-	ByAgent   bool             `xor:"by" help:"An agent made it who took that on for the host in writing."`
-	Adult     int              `placeholder:"N" help:"Which adult, from 1 as the booking lists them; the next that needs one when left out."`
-	Unlimited bool             `xor:"end" help:"Their right to rent has no end."`
-	Until     marketplace.Date `xor:"end" placeholder:"DATE" help:"Last day of their permission to stay: sealed, and used for the follow-up."`
+	ByHost    bool             `xor:"by" help:"The host did the check. Default: you did it, which only counts if you are the host."`
+	ByAgent   bool             `xor:"by" help:"An agent did the check, after agreeing this with the host in writing."`
+	Adult     int              `placeholder:"N" help:"The adult's number in the booking, starting from 1. Default: the next adult who needs a check."`
+	Unlimited bool             `xor:"end" help:"They have an unlimited right to rent."`
+	Until     marketplace.Date `xor:"end" placeholder:"DATE" help:"The last day of their permission to stay. This is encrypted and sets the date of the follow-up check."`
 }
 
 // Run records it.
@@ -31,7 +31,7 @@ func (c *bookCheckedCmd) Run(e *env) error {
 // bookAdultsCmd says how many adults move in.
 type bookAdultsCmd struct {
 	bookingArg
-	Adults int `arg:"" help:"Everybody of 18 or more, also a partner who is on no list."`
+	Adults int `arg:"" help:"The number of people aged 18 or over, including any partner who is not on the booking."`
 }
 
 // Run records it.
@@ -120,14 +120,14 @@ func (l lawOut) show(p *paper) {
 // bookAgreementCmd writes an agreement to sign.
 type bookAgreementCmd struct {
 	bookingArg
-	Out string `required:"" placeholder:"FILE" type:"path" help:"A name that ends in .pdf or .html."`
+	Out string `required:"" placeholder:"FILE" type:"path" help:"The file to save. Its name must end in .pdf or .html."`
 }
 
 // Run writes it.
 func (c *bookAgreementCmd) Run(e *env) error {
 	write := map[string]func(io.Writer, report.Report) error{"pdf": report.WritePDF, "html": report.WriteHTML}[report.FormatOf(c.Out)]
 	if write == nil {
-		return usageError{errors.New("--out takes a name that ends in .pdf or .html")}
+		return usageError{errors.New("the file name for --out must end in .pdf or .html")}
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		id, err := e.booking(s, c.Booking)
@@ -140,7 +140,7 @@ func (c *bookAgreementCmd) Run(e *env) error {
 		}
 		if !r.TakesLodgers() {
 			occupier, _ := r.Tenure(marketplace.DateOf(e.time()))
-			return marketplace.Errorf(marketplace.Refused, "A lodger’s agreement does not fit this room. %s", occupier.Text)
+			return marketplace.Errorf(marketplace.Refused, "A lodger’s agreement is not suitable for this room. %s", occupier.Text)
 		}
 		pay, err := payment.Read(e.ctx, s, d)
 		if err != nil {

@@ -144,7 +144,7 @@ func (r *Reference) readRents(t *table, _ bool) {
 			a.Factor = x.decimal("factor", 0.5, 3)
 		}
 		if a.From.IsZero() {
-			x.bad("effective_from", "is blank; write the first day of the rate as 2026-04-01")
+			x.bad("effective_from", "is empty. Enter the date the rate starts, like 2026-04-01")
 		}
 		x.checkEstimate(a)
 		key := written.Fold(a.Area) + " " + a.From.Format(time.DateOnly)
@@ -171,10 +171,10 @@ func (r *Reference) readRents(t *table, _ bool) {
 // penny: the average is the allowance times median over percentile.
 func (r row) checkEstimate(a AreaRent) {
 	if (a.LHAWeekPence > 0) != (a.Percentile > 0) {
-		r.bad("percentile", "and lha_week_pence go together; fill in both or neither")
+		r.bad("percentile", "must be used with lha_week_pence. Fill in both or leave both empty")
 	}
 	if a.LHAWeekPence > 0 && a.Factor == 0 {
-		r.bad("factor", "is blank; write the factor from lha_week_pence to the average, 1 if there is none")
+		r.bad("factor", "is empty. Enter the number that lha_week_pence is multiplied by to give the average, or 1")
 		return
 	}
 	if a.LHAWeekPence == 0 || a.AverageWeekPence == 0 {
@@ -185,13 +185,13 @@ func (r row) checkEstimate(a AreaRent) {
 	if a.ListP30Pence > 0 && a.ListMedianPence > 0 {
 		exact := float64(a.ListMedianPence) / float64(a.ListP30Pence)
 		if math.Abs(exact-a.Factor) > 0.0001 {
-			r.bad("factor", "is %.4f, but list_median_pence over list_p30_pence is %.4f; correct one of them", a.Factor, exact)
+			r.bad("factor", "is %.4f, but list_median_pence divided by list_p30_pence is %.4f. Correct one of them", a.Factor, exact)
 			return
 		}
 		want, off = float64(a.LHAWeekPence)*exact, 1
 	}
 	if math.Abs(want-float64(a.AverageWeekPence)) > off {
-		r.bad("estimated_average_week_pence", "is %d, but lha_week_pence times factor is %.0f; correct one of them", a.AverageWeekPence, want)
+		r.bad("estimated_average_week_pence", "is %d, but lha_week_pence multiplied by factor is %.0f. Correct one of them", a.AverageWeekPence, want)
 	}
 }
 
@@ -203,12 +203,12 @@ func (r *Reference) readGuesses(t *table, custom bool) {
 	for _, x := range t.rows {
 		outcode, area, basis := strings.ToUpper(x.text("outcode")), x.text("area"), strings.ToLower(x.text("basis"))
 		if outcode != "" && !isOutcode(outcode) {
-			x.bad("outcode", "%q is not an outcode; write the first half of a postcode, as GU2", clip(outcode))
+			x.bad("outcode", "%q is not valid. Enter the first part of a postcode, like GU2", clip(outcode))
 			continue
 		}
 		check, known := needsCheck[basis]
 		if basis != "" && !known {
-			x.bad("basis", "%q is not known; write postcodes, split, border, council, name or nearest", clip(basis))
+			x.bad("basis", "%q is not recognised. Enter postcodes, split, border, council, name or nearest", clip(basis))
 			continue
 		}
 		if !x.unique("outcode", outcode, seen) {
@@ -218,7 +218,7 @@ func (r *Reference) readGuesses(t *table, custom bool) {
 		rents := r.areaRents[written.Fold(area)]
 		if len(rents) == 0 {
 			if custom && area != "" && len(r.rents) > 0 {
-				x.bad("area", "%q has no rent in %s; add it there or correct the name", clip(area), rentalAreasFile)
+				x.bad("area", "%q has no rent in %s. Add it there or correct the name", clip(area), rentalAreasFile)
 			}
 			continue
 		}

@@ -84,7 +84,7 @@ func (r *Reference) readOutcodes(t *table, _ bool) {
 	for _, x := range t.rows {
 		c := OutcodeCentre{Outcode: strings.ToUpper(x.text("outcode")), Town: x.text("town")}
 		if c.Outcode != "" && !isOutcode(c.Outcode) {
-			x.bad("outcode", "%q is not an outcode; write the first half of a postcode, as GU2", clip(c.Outcode))
+			x.bad("outcode", "%q is not valid. Enter the first part of a postcode, like GU2", clip(c.Outcode))
 			continue
 		}
 		c.Lat, c.Lon = x.position()
@@ -108,7 +108,7 @@ func (r row) postcode(column string) string {
 	}
 	p, ok := NormalisePostcode(s)
 	if !ok {
-		r.bad(column, "%q is not a postcode; write it as GU2 7XX", clip(s))
+		r.bad(column, "%q is not a postcode. Enter it like GU2 7XX", clip(s))
 	}
 	return p
 }
@@ -128,7 +128,7 @@ func (r row) unique(column, key string, seen map[string]int) bool {
 		return false
 	}
 	if _, twice := seen[key]; twice {
-		r.bad(column, "%q stands in an earlier line too; keep one", clip(key))
+		r.bad(column, "%q is also on an earlier line. Remove one", clip(key))
 		return false
 	}
 	return true

@@ -35,3 +35,21 @@ func FuzzReadSteps(f *testing.F) {
 		}
 	})
 }
+
+func TestAFileFromAnEarlierVersionNamesTheSameSteps(t *testing.T) {
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	builtin := marketplace.BuiltinTemplate()
+	for name, file := range map[string]string{
+		"by title": "step,due_day\nCheck-in at one week,9\n",
+		"by key":   "key,step,due_day\ncheckin_7,Check-in at one week,9\n",
+	} {
+		path := filepath.Join(t.TempDir(), "steps.csv")
+		expect.NoError(t, os.WriteFile(path, []byte(file), 0o600))
+		steps, _, err := intake.ReadSteps(path, marketplace.Steps{Org: "RA2", Template: builtin, Base: builtin}, ref)
+		expect.NoError(t, err)
+		expect.Equal(t, len(steps), len(builtin), name)
+		expect.Equal(t, steps.Step("checkin_7").Days, 9, name)
+		expect.Equal(t, steps.Step("checkin_7").Title, "Check in after 1 week", name)
+	}
+}

@@ -80,15 +80,15 @@ func (r *reader) findNextAnswer(b booking) {
 		r.addForBooking(b, marketplace.TaskReleaseNights, b.Deadline, func(row marketplace.BookingRow) text {
 			return text{
 				title:  fmt.Sprintf("The booking for %s was not confirmed in time", row.Guest),
-				detail: fmt.Sprintf("%s is still held from %s. Release the nights or contact their lead.", row.RoomTitle, row.Dates),
+				detail: fmt.Sprintf("%s is still being held from %s. Release the nights or contact the guest’s recruitment lead.", row.RoomTitle, row.Dates),
 			}
 		})
 	case b.State == marketplace.StateConflict:
 		r.addForBooking(b, marketplace.TaskConflict, startOf(b.Dates.From), func(row marketplace.BookingRow) text {
 			return text{
 				title: fmt.Sprintf("%s is double-booked, so %s needs another room", row.RoomTitle, row.Guest),
-				detail: fmt.Sprintf("The booking was confirmed in time, but someone else already had the nights from %s. "+
-					"Find another room now.", row.Dates),
+				detail: fmt.Sprintf("The booking was confirmed in time, but someone else had already booked the nights "+
+					"from %s. Find another room now.", row.Dates),
 			}
 		})
 	}
@@ -99,7 +99,7 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 	if b.Host == r.me.Person {
 		room, which = "your room", fmt.Sprintf("The request is for %s.", row.RoomTitle)
 	} else if row.HostName != "" {
-		standIn = row.HostName + " is not using Settle, so ask them and record their answer."
+		standIn = row.HostName + " does not use Settle, so ask them and record their answer."
 	}
 	// The deadline of a call's request is far off, so the host is told when their turn ends.
 	by := "Other hosts may also have been asked. You can still accept until a bed is found."
@@ -148,7 +148,7 @@ func (r *reader) findChanges(b booking) {
 				proposed = append(proposed, c.Week.Week())
 			}
 			return text{
-				title: fmt.Sprintf("Can the booking for %s change to %s?", row.Guest, strings.Join(proposed, " at ")),
+				title: fmt.Sprintf("Can the booking for %s be changed to %s?", row.Guest, strings.Join(proposed, " at ")),
 				detail: fmt.Sprintf("%s is booked from %s at %s. Accept or decline the change by %s.",
 					row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline),
 			}
@@ -182,7 +182,7 @@ func (r *reader) findWaitingConsent(b booking) {
 			t.detail = "Open Settle on your other computer."
 		}
 		if len(t.ways) == 0 {
-			t.detail += " Your Settle registrar also has this task and can take over the calendar."
+			t.detail += " Your Settle registrar (who manages access) also has this task and can take over the calendar."
 		}
 		return t
 	})
@@ -195,12 +195,12 @@ func (r *reader) findTwins() {
 		b, other := r.BookingRow(twin.Booking), r.BookingRow(twin.Other)
 		same, t := b.RoomTitle == other.RoomTitle, text{
 			title:  fmt.Sprintf("%s and another guest are both booked into %s", b.Guest, quoted(b.RoomTitle)),
-			detail: "The room was imported on two computers. Agree with the other lead which guest will move.",
+			detail: "The room was imported on 2 computers. Agree with the other lead which guest will move.",
 		}
 		if twin.SameGuest {
 			same, t = b.Guest == other.Guest, text{
-				title:  fmt.Sprintf("%s is listed twice and has another bed as well as %s", b.Guest, quoted(b.RoomTitle)),
-				detail: "They were imported on two computers. Cancel one booking, then close that arrival.",
+				title:  fmt.Sprintf("%s is listed twice, and is booked into both %s and another room", b.Guest, quoted(b.RoomTitle)),
+				detail: "This person was imported on 2 computers. Cancel one of the bookings, then close its arrival record.",
 			}
 		}
 		if same && !listed[b.Booking] {

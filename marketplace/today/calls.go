@@ -62,16 +62,16 @@ func (r *reader) openCallFor(a *marketplace.ArrivalRow, nights marketplace.Range
 	return call
 }
 
-const askNextBest = "Ask the next best"
+const askNextBest = "Request next best room"
 
 func (r *reader) callText(a *marketplace.ArrivalRow, s *marketplace.CallStatus, nights marketplace.Range) text {
 	row := r.callRow(a, s)
-	t := text{title: fmt.Sprintf("%s has no bed yet from %s", a.Name, s.Nights), detail: row.Words}
+	t := text{title: fmt.Sprintf("%s still needs a bed from %s", a.Name, s.Nights), detail: row.Words}
 	if slices.ContainsFunc(s.Requests, lostRoom) {
-		t.title = fmt.Sprintf("The room for %s has gone to someone else", a.Name)
+		t.title = fmt.Sprintf("The room requested for %s has been taken by someone else", a.Name)
 	}
 	if a.At.Date() >= r.today && a.At.Date() <= r.today+1 && s.Nights.From <= a.At.Date() {
-		t.title = r.whoArrivesWhen(a) + " and has no bed yet"
+		t.title = r.whoArrivesWhen(a) + " and still needs a bed"
 	}
 	if row.NextBest != nil {
 		t.ways = []marketplace.Way{{Label: askNextBest, Do: row.NextBest}}
@@ -118,7 +118,7 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 		case state != marketplace.StateAccepted:
 			row.Check = ""
 		case furthest == state:
-			row.Check = "Two hosts have accepted. When you confirm one booking, the other is cancelled."
+			row.Check = "2 hosts have accepted. When you confirm one booking, the other will be cancelled."
 		default:
 			row.Check = r.checkBeforeConfirming(s, x)
 		}
@@ -142,7 +142,7 @@ func (r *reader) referencedTitle(room *marketplace.Room) string {
 func (r *reader) checkBeforeConfirming(s *marketplace.CallStatus, x marketplace.CallRequest) string {
 	_, needs := r.Party(x.Booking)
 	if x.Booking.Dates.To != s.Nights.To || x.Booking.Dates.From < s.Nights.From {
-		return "The host accepted different nights from those now needed. Check the dates before you confirm."
+		return "The nights that the host accepted are different from the nights now needed. Check the dates before you confirm."
 	}
 	return sentences(s.Doubt(x, needs), r.cautions(x.Room, x.Booking))
 }
@@ -151,7 +151,7 @@ func (r *reader) checkBeforeConfirming(s *marketplace.CallStatus, x marketplace.
 func (r *reader) cautions(room *marketplace.Room, b *marketplace.Booking) string {
 	all, err := room.Cautions(r.View(), b)
 	if err != nil {
-		return "Settle could not check their needs. Check them before you confirm."
+		return "Settle could not check whether this room meets the guest’s needs. Check this before you confirm."
 	}
 	return sentences(all...)
 }
@@ -176,7 +176,7 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 	case state >= marketplace.StateConfirmed && state <= marketplace.StateCompleted:
 		return room + " is booked."
 	case lostRoom(x):
-		return room + " has gone to someone else."
+		return room + " has been taken by someone else."
 	case x.Event == marketplace.TurnTaken:
 		return room + " is no longer available."
 	case x.Event != marketplace.TurnAsked:
@@ -190,7 +190,7 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 	case state != marketplace.StateRequested:
 		return fmt.Sprintf("The booking for %s is marked as %s.", room, strings.ToLower(state.Label()))
 	case b.Lapses().IsZero():
-		return host + " has accepted. The booking is waiting for the computer that manages the calendar."
+		return host + " has accepted. The booking is waiting for the computer that manages the room’s calendar."
 	}
 	return fmt.Sprintf("%s has until %s to answer.", host, s.TurnEnd(b.RequestedAt))
 }
@@ -214,10 +214,10 @@ func describeSilence(rooms []string) string {
 
 // describeNextTurn also returns the command that asks for the best remaining room, once a call has run out.
 func (r *reader) describeNextTurn(s *marketplace.CallStatus) (string, marketplace.Command) {
-	const noneLeft = "There are no reserve rooms left."
+	const noneLeft = "There are no more reserve rooms to request."
 	switch {
 	case s.Next != nil:
-		return fmt.Sprintf("The next room is %s.", quoted(r.RoomTitle(s.Next.ID))), nil
+		return fmt.Sprintf("The next room to be requested is %s.", quoted(r.RoomTitle(s.Next.ID))), nil
 	case s.State == marketplace.CallAsking:
 		return noneLeft, nil
 	case s.State == marketplace.CallStopped:
@@ -233,7 +233,7 @@ func (r *reader) describeNextTurn(s *marketplace.CallStatus) (string, marketplac
 	if why != "" {
 		return sentences(noneLeft, why), nil
 	}
-	return fmt.Sprintf("%s Next best: %s.", noneLeft, best), call
+	return fmt.Sprintf("%s The next best room is %s.", noneLeft, best), call
 }
 
 // Placing is what can be done for all the people who need a bed.

@@ -15,8 +15,9 @@ func (r *reader) findComputerTasks() {
 	c := &r.rows.Computer
 	if c.Clock.Ahead != 0 {
 		r.addWorded(task{kind: marketplace.TaskClock}, text{
-			title:  strings.TrimSuffix(c.Clock.Sentence(), "."),
-			detail: fmt.Sprintf("It shows %s, and deadlines depend on it. Settle will check again when it next connects.", r.now),
+			title: strings.TrimSuffix(c.Clock.Sentence(), "."),
+			detail: fmt.Sprintf("The clock shows %s. Deadlines depend on the correct time. "+
+				"Settle will check the clock again when this computer next connects.", r.now),
 		})
 	}
 	if r.isNews(c.ReissuedAt) && (c.Reissue.SetBack || c.Reissue.Left > 0) {
@@ -24,7 +25,7 @@ func (r *reader) findComputerTasks() {
 		if c.Reissue.SetBack {
 			title = "This computer’s data was restored or copied"
 		}
-		detail := fmt.Sprintf("Settle noticed this on %s. %s", c.ReissuedAt, DescribeReissue(c.Reissue))
+		detail := fmt.Sprintf("Settle detected this on %s. %s", c.ReissuedAt, DescribeReissue(c.Reissue))
 		r.addWorded(task{kind: marketplace.TaskWrittenAgain}, text{title: title, detail: detail})
 	}
 	for _, s := range c.SetAside {
@@ -32,9 +33,10 @@ func (r *reader) findComputerTasks() {
 			continue
 		}
 		r.addWorded(task{kind: marketplace.TaskWriteAgain, about: r.ownerOf(s.Device)}, text{
-			title: fmt.Sprintf("%s by %s went missing", plural.Of(s.Entries, "change"), r.ownerName(s.Device)),
-			detail: fmt.Sprintf("Two computers used the same key, so the work of both was set aside. "+
-				"This computer still has changes to %s, starting on %s. Check who made them before you restore them.",
+			title: fmt.Sprintf("%s made by %s went missing", plural.Of(s.Entries, "change"), r.ownerName(s.Device)),
+			detail: fmt.Sprintf("The same security key was used on 2 computers, so the changes from both were not applied. "+
+				"This computer still has changes to %s, made from %s onwards. "+
+				"Check who made these changes before you restore them.",
 				strings.Join(s.About, ", "), s.Since),
 			ways: []marketplace.Way{{Label: "Restore changes", Do: marketplace.WriteAgain{Device: s.Device}}},
 		})
@@ -45,7 +47,8 @@ func (r *reader) findComputerTasks() {
 func DescribeReissue(done taskrows.Reissue) string {
 	var said []string
 	if done.SetBack {
-		said = append(said, "The work that this computer had shared has been recovered, and it now uses a new key.")
+		said = append(said, "The changes that this computer had shared have been recovered. "+
+			"The computer now has a new security key.")
 	}
 	if done.Again > 0 {
 		said = append(said, plural.Count(done.Again, "change was", "changes were")+" saved again.")
@@ -55,7 +58,7 @@ func DescribeReissue(done taskrows.Reissue) string {
 			plural.Of(done.Left, "change"), strings.Join(done.About, ", ")))
 	}
 	if done.SetBack {
-		said = append(said, "If nobody restored or copied anything, tell your Settle registrar.")
+		said = append(said, "If nobody restored or copied any data, tell your Settle registrar (who manages access).")
 	}
 	return sentences(said...)
 }
@@ -70,7 +73,7 @@ func (r *reader) findSilentNodes() {
 		}
 		r.addWorded(task{kind: marketplace.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{
 			title: fmt.Sprintf("The always-on computer belonging to %s is not responding", r.ownerName(s.Device)),
-			detail: fmt.Sprintf("It was last seen on %s. Contact the person who looks after it. "+
+			detail: fmt.Sprintf("It last connected on %s. Contact the person who looks after it. "+
 				"If it is no longer in use, remove computer %s and invite a new one.", s.Heard, shortID(s.Device)),
 		})
 	}

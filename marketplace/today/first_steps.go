@@ -42,7 +42,7 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 		}
 	}
 	offer(leads && done.Rooms && done.Arrivals && !done.Bookings, StepBook, "Book the first beds",
-		"Settle suggests a room for each person. You check the suggestions before any host is asked.")
+		"Settle suggests a room for each person. You can check the suggestions before any requests are sent to hosts.")
 	offer(done.RecoveryFile != "" && (!r.sys.Rehearsal || !done.Bookings), StepRecovery,
 		"Keep the recovery file somewhere safe", "You will need it if this computer is lost. Do not leave it on this computer.")
 	offer(has(marketplace.RoleCoordinator) && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
@@ -52,11 +52,11 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Import your list of rooms from an Excel or CSV file.")
 	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving",
 		"Import your list of recruits to see who needs a bed.")
-	offer(done.GuardianUnlisted, StepGuardian, "Tell staff how to reach you as their guardian",
+	offer(done.GuardianUnlisted, StepGuardian, "Tell staff how to contact you as their guardian",
 		"Enter your phone number, and choose whether to read concerns in Settle.")
 	// Whoever sets up a system often takes every role, without having a room or time to offer.
 	offer(!leads && has(marketplace.RoleHost) && done.RoomToClaim, StepClaim,
-		"Claim your room", "Your leads have already listed it. Claim it to answer requests yourself.")
+		"Claim your room", "A recruitment lead has already listed your room. Claim it so that you can answer requests yourself.")
 	offer(!leads && has(marketplace.RoleHost) && !done.OwnRooms && !done.RoomToClaim, StepListRoom,
 		"List your room", "Describe the room and set the rent, so that recruitment leads can find it.")
 	offer(!leads && has(marketplace.RoleVolunteer) && !done.OwnOffers, StepOffer,

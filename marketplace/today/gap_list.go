@@ -10,7 +10,8 @@ func GapList(src Source, rows *taskrows.Rows, f marketplace.GapFilter) (marketpl
 	r := newReader(src, rows)
 	all := r.listGaps(f)
 	if f.Org != "" && !r.mayActFor(f.Org) && len(all.Rows)+len(all.Next) == 0 {
-		return all, marketplace.Errorf(marketplace.Invalid, "Only the leads of %s and coordinators can see what its arrivals need.", f.Org)
+		return all, marketplace.Errorf(marketplace.Invalid, "Only coordinators and recruitment leads at %s can see what "+
+			"its arrivals need.", f.Org)
 	}
 	marketplace.SortGaps(all.Rows)
 	for _, rows := range [][]marketplace.GapRow{all.Rows, all.Next} {

@@ -22,23 +22,24 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	case marketplace.GapPickup:
 		t.title, t.detail = r.describePickupGap(&a, g, t.ways)
 	case marketplace.GapDouble:
-		t.title = fmt.Sprintf("%s has two rooms from %s", a.Name, g.Nights)
+		t.title = fmt.Sprintf("%s has 2 rooms from %s", a.Name, g.Nights)
 		t.detail = fmt.Sprintf("Cancel the booking for %s or for the other room.", b.RoomTitle)
 	case marketplace.GapTwoDrivers:
 		t.title = fmt.Sprintf("A second driver is expecting %s at the airport", a.Name)
-		t.detail = "Their pickup is already arranged. Tell the volunteer who is not needed."
+		t.detail = "Their pickup is already arranged. Tell the second driver that they are not needed."
 	case marketplace.GapCountedTwice:
-		t.title = fmt.Sprintf("%s is recorded in two rooms from %s", a.Name, g.Nights)
+		t.title = fmt.Sprintf("%s is recorded as staying in 2 rooms from %s", a.Name, g.Nights)
 		t.detail = fmt.Sprintf("Record when they left %s or correct the other stay, so that no night is counted twice.", b.RoomTitle)
 	case marketplace.GapClosed:
 		t.title = fmt.Sprintf("%s is not coming, but %s is still held from %s", a.Name, b.RoomTitle, b.Dates)
 		t.detail = "Cancel the booking so that someone else can have the room."
 		if b.Booking.IsZero() {
-			t.title, t.detail = a.Name+" is not coming, but a volunteer is still expecting them", "Tell the volunteer."
+			t.title, t.detail = a.Name+" is not coming, but a volunteer is still expecting them", "Tell the volunteer that they are no longer needed."
 		}
 		if !a.JoinedTo.IsZero() {
 			t.title = "A room or volunteer was arranged on a duplicate record for " + a.Name
-			t.detail = "The record has been joined to the one for " + r.ArrivalName(a.JoinedTo) + ". Cancel this, and ask again from that record."
+			t.detail = "This record has been merged with the record for " + r.ArrivalName(a.JoinedTo) + ". Cancel the " +
+				"arrangement, then request it again from that record."
 		}
 	default:
 		if call := r.openCallFor(&a, g.Nights); call != nil {
@@ -49,7 +50,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	}
 	r.sites[arrival], t.saysWhen = a.Site, strings.HasPrefix(t.title, r.whoArrivesWhen(&a))
 	if len(t.ways) == 0 {
-		t.detail += " The leads who arranged it can do this, and they also have this task."
+		t.detail += " The leads who made this arrangement can do this. They also have this task."
 	}
 	for _, other := range gaps[1:] {
 		r.mentionGap(&t, &a, other)
@@ -202,15 +203,15 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 	case g.Kind == marketplace.GapPickup:
 		what = fmt.Sprintf("The pickup for %s needs to be rearranged.", name)
 	case g.Cause == marketplace.CauseStaying:
-		what = fmt.Sprintf("The booking for %s had ended, so the remaining nights need a new request.", name)
+		what = fmt.Sprintf("The booking for %s had already ended, so the remaining nights need to be requested again.", name)
 	case g.Cause == marketplace.CauseNotCome:
 		what = name + " did not arrive."
 	case g.Cause == marketplace.CauseMoved:
 		what = fmt.Sprintf("%s has a bed from %s, which does not match their arrival date.", name, from.Long())
 	default:
-		what = fmt.Sprintf("%s was booked from %s and now needs another bed.", name, from.Long())
+		what = fmt.Sprintf("%s had a booking from %s and now needs another bed.", name, from.Long())
 	}
-	who := fmt.Sprintf("The leads at %s will see this.", r.OrgName(org))
+	who := fmt.Sprintf("This has been added to the tasks of the leads at %s.", r.OrgName(org))
 	if r.responsibleFor(org) {
 		who = "This has been added to your tasks."
 	}

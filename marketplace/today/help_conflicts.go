@@ -21,14 +21,14 @@ func (r *reader) findOverloads() {
 		}
 		if w.Person != r.me.Person && w.OverLimit() { // see findWorkloadTasks for one's own
 			r.addWorded(task{kind: taskOverLimit}, text{
-				title:  fmt.Sprintf("%s agreed to support %d people at once, and their limit is %d", has, w.Supporting, w.Limit),
+				title:  fmt.Sprintf("%s agreed to support %d people at a time, but their limit is %d", has, w.Supporting, w.Limit),
 				detail: "Ask whether they want to stop supporting someone or raise their limit.",
 			})
 		}
 		for _, c := range w.Clashes {
 			why := has + " agreed to be somewhere else at about the same time."
 			if c.Why == marketplace.ClashFull {
-				why = has + " accepted more people than there are places, including any family."
+				why = has + " accepted too many people for the places available, including family members."
 			}
 			r.addWorded(task{kind: taskHelpClashes, about: c.Pairing, arrival: c.Arrival, due: c.Span.From}, text{
 				title:  fmt.Sprintf("%s for %s on %s may not be possible", c.Kind.Label(), r.GuestName(c.Pairing, c.Arrival), c.Span.From),
@@ -47,7 +47,7 @@ func (r *reader) findOutdatedHelp() {
 		}
 		r.add(task{kind: taskCancelHelp, about: h.Arrival, arrival: h.Arrival, due: h.At}, func() text {
 			volunteer, guest := cmp.Or(r.PersonName(h.Volunteer), "A volunteer"), r.GuestName(h.Pairing, h.Arrival)
-			why := fmt.Sprintf("It is arranged for %s, but %s does not land until %s. Cancel it, then ask for a new time.", h.At, guest, h.Lands)
+			why := fmt.Sprintf("This help is arranged for %s, but %s does not land until %s. Cancel it, then request a new time.", h.At, guest, h.Lands)
 			if h.Closed {
 				why = "The record for " + guest + " has been closed."
 			}

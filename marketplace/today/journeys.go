@@ -48,7 +48,7 @@ func (r *reader) findSilence(j *marketplace.Journey) {
 		r.add(task{kind: marketplace.TaskNoContact, about: j.Arrival, arrival: j.Arrival}, func() text {
 			return text{
 				title:  fmt.Sprintf("Nobody has heard from %s since %s", r.ArrivalName(j.Arrival), j.Contact.Since.Long()),
-				detail: "Call them or ask their buddy.",
+				detail: "Phone them or check with their buddy.",
 				ways:   []marketplace.Way{l.Way, marketplace.SeeJourney(j.Arrival)},
 			}
 		})
@@ -81,7 +81,7 @@ func (r *reader) countJourneys() (all []marketplace.Task) {
 	if len(gaps.Rows) > 0 {
 		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: gaps.Headline(), Detail: gaps.Tally()})
 	} else if len(gaps.Next) > 0 && len(r.affairs.Orgs) == 0 { // a pastoral person has no other link to them
-		title := "You look after " + plural.Of(len(gaps.Next), "newcomer")
+		title := "You are supporting " + plural.Count(len(gaps.Next), "person", "people")
 		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: title, Detail: gaps.Headline() + "."})
 	}
 	if !r.me.Roles.Has(marketplace.RoleCoordinator) {

@@ -38,9 +38,10 @@ func (r *reader) findReusedInvitations() {
 			ids = append(ids, id.String()[:4])
 		}
 		r.addWorded(task{kind: marketplace.TaskChooseInvitee, about: invitation.ID()}, text{
-			title: "Two computers used the invitation for " + r.nameOf(invitation.Person),
-			detail: fmt.Sprintf("Neither can join until you choose one. Phone and ask whether the ID on their Sharing page "+
-				"starts with %s. Any other computer will be removed.", strings.Join(ids, " or ")),
+			title: "The invitation for " + r.nameOf(invitation.Person) + " was used on 2 computers",
+			detail: fmt.Sprintf("Neither computer can join until you choose one. "+
+				"Phone the person you invited and ask whether the ID on their Sharing page starts with %s. "+
+				"Any other computer will be removed.", strings.Join(ids, " or ")),
 		})
 	}
 }
@@ -49,17 +50,19 @@ func (r *reader) findRegistrarTasks() {
 	for _, use := range r.sys.Recovered() {
 		if r.isNews(use.At) {
 			r.addWorded(task{kind: marketplace.TaskRecovered, about: use.Person}, text{
-				title:  fmt.Sprintf("The recovery file was used to make %s a registrar", r.nameOf(use.Person)),
-				detail: fmt.Sprintf("This happened on %s. If your team did not do it, someone else has the file and you should remove the role.", use.At),
+				title: fmt.Sprintf("The recovery file was used to make %s a registrar", r.nameOf(use.Person)),
+				detail: fmt.Sprintf("This happened on %s. If your team did not do this, someone else has the recovery "+
+					"file. In that case, remove the registrar role.", use.At),
 			})
 		}
 	}
 	shared := !r.sys.Rehearsal || r.rows.Computer.Connected
 	if shared && r.sys.Registrars() == 1 && r.me.Roles.Has(marketplace.RoleRegistrar) {
 		r.addWorded(task{kind: marketplace.TaskSecondRegistrar}, text{
-			title:  "Add a second registrar",
-			detail: "Only you can manage access to Settle. Give a colleague the role in case you are away or lose your computer.",
-			ways:   []marketplace.Way{{Label: "Invite a registrar", Do: marketplace.InvitePerson{Roles: marketplace.RoleRegistrar}, Open: true}},
+			title: "Add a second registrar",
+			detail: "Only you can manage access to Settle. Make a colleague a registrar too, in case you are away or lose " +
+				"your computer.",
+			ways: []marketplace.Way{{Label: "Invite a registrar", Do: marketplace.InvitePerson{Roles: marketplace.RoleRegistrar}, Open: true}},
 		})
 	}
 }
@@ -71,10 +74,10 @@ func (r *reader) findRemovedRegistrars() {
 		if !was.Roles.Has(marketplace.RoleRegistrar) || !r.isNews(gone.At) || by == r.me.Device || by == gone.Device {
 			continue
 		}
-		how := fmt.Sprintf("computer %s, which belongs to %s. If that computer was stolen, remove it from the date "+
-			"it went missing. This undoes everything it has done since.", shortID(by), r.ownerName(by))
+		how := fmt.Sprintf("computer %s, which belongs to %s. If that computer was stolen, remove it and enter the date it "+
+			"went missing. This will undo all its changes since that date.", shortID(by), r.ownerName(by))
 		if d := r.sys.Devices[by]; d != nil && d.Root && d.Revoked {
-			how = "the recovery file. If your team did not do it, someone else has the file."
+			how = "the recovery file. If your team did not do this, someone else has the file."
 		}
 		r.addWorded(task{kind: marketplace.TaskRegistrarRemoved, about: was.Person}, text{
 			title:  fmt.Sprintf("A computer belonging to %s, a registrar, was removed", r.ownerName(gone.Device)),
@@ -88,18 +91,19 @@ func (r *reader) findLeftOutWork() {
 	for _, gone := range r.sys.Undated() {
 		if stored := r.rows.Members.Stored[gone.Device]; stored > gone.LastGood {
 			r.addWorded(task{kind: marketplace.TaskDateRemoval, about: r.ownerOf(gone.Device)}, text{
-				title: fmt.Sprintf("Removing a computer belonging to %s left out %d of its changes",
-					r.ownerName(gone.Device), stored-gone.LastGood),
-				detail: fmt.Sprintf("The person who removed it had not received them. To keep the changes shared before %s, "+
-					"remove computer %s again or add the date on the People page.", gone.At, shortID(gone.Device)),
+				title: fmt.Sprintf("A computer belonging to %s was removed, and %s not been applied",
+					r.ownerName(gone.Device), plural.Count(int(stored-gone.LastGood), "change has", "changes have")),
+				detail: fmt.Sprintf("The person who removed the computer had not received these changes. "+
+					"To keep the changes shared before %s, add the removal date on the People page. "+
+					"You can also remove computer %s again.", gone.At, shortID(gone.Device)),
 			})
 		}
 	}
 	for _, o := range r.rows.Members.Outsiders {
 		r.addWorded(task{kind: marketplace.TaskLeftOut}, text{
-			title: fmt.Sprintf("Work done in the name of %s has not been applied", cmp.Or(o.Invitee, unnamed)),
-			detail: fmt.Sprintf("The invitation for computer %s is no longer valid. If the computer is theirs, invite them again. "+
-				"Their work will be restored when they join.", shortID(o.Device)),
+			title: fmt.Sprintf("Changes made in the name of %s have not been applied", cmp.Or(o.Invitee, unnamed)),
+			detail: fmt.Sprintf("The invitation for computer %s is no longer valid. "+
+				"If the computer is theirs, invite them again. Their changes will be restored when they join.", shortID(o.Device)),
 		})
 	}
 }
@@ -113,8 +117,9 @@ func (r *reader) findVoidActions() {
 		if what, way := r.repeatAction(e); way.Do != nil {
 			r.addWorded(task{kind: marketplace.TaskDoAgain}, text{
 				title: what + " has not been applied",
-				detail: fmt.Sprintf("It was made on %s using a computer belonging to %s. The person who removed that computer "+
-					"had not received it. If it was correct, do it again.", e.Clock.Instant(), r.ownerName(e.Ref.Device)),
+				detail: fmt.Sprintf("This change was made on %s using a computer belonging to %s. "+
+					"The person who removed that computer had not received the change. If the change was correct, make it again.",
+					e.Clock.Instant(), r.ownerName(e.Ref.Device)),
 				ways: []marketplace.Way{way},
 			})
 		}
@@ -141,12 +146,12 @@ func (r *reader) repeatAction(e taskrows.VoidEntry) (what string, way marketplac
 		if p != nil && !later && (p.Org != f.Org || p.Roles != f.Roles) {
 			roles := cmp.Or(strings.Join(f.Roles.Names(), ", "), "no role")
 			return fmt.Sprintf("The role change for %s (%s at %s)", r.nameOf(p.ID), roles, f.Org),
-				marketplace.Way{Label: "Change the roles", Do: marketplace.ChangeRoles{Person: p.ID, Org: f.Org, Roles: f.Roles}}
+				marketplace.Way{Label: "Change roles", Do: marketplace.ChangeRoles{Person: p.ID, Org: f.Org, Roles: f.Roles}}
 		}
 	case *marketplace.MemberRevokedV2:
 		if actor, ok := r.sys.ActorOf(f.Device); ok && f.Device != r.me.Device {
 			again := marketplace.RevokeDevice{Device: f.Device, Reason: f.Reason, Since: at, LastGood: &e.LastGood}
-			return "The removal of a computer belonging to " + r.nameOf(actor.Person), marketplace.Way{Label: "Remove the computer", Do: again}
+			return "The removal of a computer belonging to " + r.nameOf(actor.Person), marketplace.Way{Label: "Remove computer", Do: again}
 		}
 	}
 	return "", way
@@ -162,8 +167,9 @@ func (r *reader) findRemovedCallers() {
 		}
 		r.addWorded(task{kind: marketplace.TaskStillCalls, about: r.ownerOf(gone.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s is still trying to connect", r.ownerName(gone.Device)),
-			detail: fmt.Sprintf("It contacted %s’s computer on %s and received no data. If it was removed by mistake, "+
-				"invite its owner again to restore their work. If it was stolen, tell your IT department.",
+			detail: fmt.Sprintf("It contacted %s’s computer on %s and received no data. "+
+				"If it was removed by mistake, invite its owner again to restore their changes. "+
+				"If it was stolen, tell your IT department.",
 				r.ownerName(call.Ref.Device), call.Clock.Instant()),
 		})
 	}
@@ -183,7 +189,7 @@ func (r *reader) findRemovedKeepers() {
 		}
 		r.addWorded(task{kind: marketplace.TaskKeeperGone, about: r.ownerOf(k.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s still manages %s", r.ownerName(k.Device), strings.Join(what, " and ")),
-			detail: "New requests cannot be accepted until you take over or invite that computer again. " +
+			detail: "New requests cannot be accepted until you take over from that computer or invite it again. " +
 				"Anything already agreed is not affected.",
 			ways: []marketplace.Way{{Label: "Take over", Do: k}},
 		})

@@ -26,7 +26,7 @@ func (r *reader) findPhoneCalls() {
 }
 
 func (r *reader) phoneText(n notice.Notice) text {
-	t := text{title: "Please phone the host or volunteer", detail: n.Call, ways: []marketplace.Way{{Label: "Mark as told", Do: n.Told(r.now)}}}
+	t := text{title: "Please phone the host or volunteer", detail: n.Call, ways: []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(r.now)}}}
 	if n.Describe(r.View()) != nil { // the call sheet reports the error
 		return t
 	}
@@ -49,7 +49,7 @@ func (r *reader) findExpiredRequests() {
 			what, again, other := describe(e)
 			t := text{
 				title:  fmt.Sprintf("The request for %s has expired", r.GuestName(e.ID, e.Arrival)),
-				detail: fmt.Sprintf("%s did not answer by %s about %s.", cmp.Or(r.PersonName(e.Person), "The host"), e.Deadline, what),
+				detail: fmt.Sprintf("%[1]s did not answer the request about %[3]s. The deadline was %[2]s.", cmp.Or(r.PersonName(e.Person), "The host"), e.Deadline, what),
 			}
 			if again == nil {
 				return t
@@ -105,8 +105,9 @@ func (r *reader) findUnnamedNodes() {
 			spare = append(spare, node.Device)
 		}
 		t := text{
-			title:  "Choose the always-on computer for " + r.OrgName(named.Org),
-			detail: "The one that sent its emails has been removed or restored. A new or restored computer sends nothing until you choose it.",
+			title: "Choose the always-on computer for " + r.OrgName(named.Org),
+			detail: "The computer that sent this trust’s emails has been removed or restored. " +
+				"A new or restored computer will not send emails until you choose it.",
 		}
 		for _, device := range spare {
 			if owner, ok := r.sys.ActorOf(device); ok && owner.Org == named.Org && device != named.Device && t.ways == nil {

@@ -22,7 +22,7 @@ func (r *reader) findPledgeTasks() {
 		r.add(task{kind: taskKeepPledge, about: p.ID}, func() text {
 			whose, next := "Your pledge", "Mark it as done or choose a new date."
 			if p.OwnerLeft {
-				whose, next = "A pledge", "Its owner has left, so choose a new owner."
+				whose, next = "A pledge", "The person responsible for this pledge has left. Choose a new owner."
 			} else if p.Owner != r.me.Person {
 				whose = cmp.Or(r.PersonName(p.Owner), "A colleague") + "’s pledge"
 			}

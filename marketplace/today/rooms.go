@@ -15,7 +15,7 @@ var listingKinds = map[taskrows.Problem]marketplace.TaskKind{
 }
 
 var listingAdvice = map[taskrows.Problem]string{
-	taskrows.Incomplete:  "Check the furniture, shared spaces, safety dates and who vouches for the host.",
+	taskrows.Incomplete:  "Check the details about furniture, shared spaces, safety check dates and who can vouch for the host.",
 	taskrows.OverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
 	taskrows.Unconfirmed: "Ask the hosts whether their rooms are still available.",
 }
@@ -52,7 +52,7 @@ func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) te
 		}
 		return t
 	}
-	detail := fmt.Sprintf("Confirm it is available before %s, or it will be hidden from searches.", room.Lapses.Long())
+	detail := fmt.Sprintf("Confirm before %s that the room is still available, or it will be hidden from searches.", room.Lapses.Long())
 	if room.Lapses <= r.today {
 		detail = "This room is hidden from searches because it has not been confirmed for 6 months. " +
 			"Confirm it is available or pause the listing."
@@ -85,9 +85,10 @@ func (r *reader) findExpiringChecks() {
 func (r *reader) findMissingAddresses() {
 	for _, h := range r.rows.Homes {
 		r.addWorded(task{kind: marketplace.TaskTypeAddress, about: h.ID}, text{
-			title:  "Your address is missing on this computer",
-			detail: "Only your old computer could read it. Enter it again so that your guests’ leads can see it.",
-			ways:   []marketplace.Way{{Label: "Enter address", Do: marketplace.GiveAddress{Home: h.ID, Rooms: h.Rooms}, Open: true}},
+			title: "Your address is missing on this computer",
+			detail: "Only your old computer could read the address. Enter it again so that your guests’ recruitment leads " +
+				"can see it.",
+			ways: []marketplace.Way{{Label: "Enter address", Do: marketplace.GiveAddress{Home: h.ID, Rooms: h.Rooms}, Open: true}},
 		})
 	}
 }

@@ -33,10 +33,10 @@ func (r *reader) findSearchTasks() {
 		case asking && s.Replacing:
 			t.kind, t.due, words.title, words.ways = taskSeeReplacement, 0, "Settle is finding a new volunteer for "+s.Name, nil
 		case s.AcceptedTwice() && s.Kind != marketplace.OfferPickup: // two drivers are a gap
-			t.kind, words.title, words.ways = taskTwoVolunteers, help+" has been accepted twice", nil
+			t.kind, words.title, words.ways = taskTwoVolunteers, help+" has been accepted by 2 volunteers", nil
 			for _, answer := range s.Open {
 				cancel := marketplace.TakeBackPairing{Pairing: answer.Pairing, Reason: marketplace.ReasonPlansChanged}
-				words.ways = append(words.ways, marketplace.Way{Label: "Tell " + answer.Name, Do: cancel})
+				words.ways = append(words.ways, marketplace.Way{Label: "Cancel " + answer.Name + "’s help", Do: cancel})
 			}
 		default:
 			continue
@@ -50,7 +50,7 @@ func (r *reader) findSearchTasks() {
 func searchWays(s *match.Search) []marketplace.Way {
 	find := marketplace.Way{Label: "Find a volunteer", Do: match.AskInTurn{Requests: []match.Request{{Need: s.Need}}}, Open: true}
 	if s.Kind == marketplace.OfferPickup {
-		return []marketplace.Way{find, {Label: "Arranged elsewhere", Do: marketplace.Arrange{Arrival: s.Arrival, Gap: marketplace.GapPickup}}}
+		return []marketplace.Way{find, {Label: "Record as arranged", Do: marketplace.Arrange{Arrival: s.Arrival, Gap: marketplace.GapPickup}}}
 	}
 	return []marketplace.Way{find, {Label: "Stop looking", Do: match.StopSearch{Arrival: s.Arrival, Kind: s.Kind}}}
 }
@@ -72,7 +72,7 @@ func (r *reader) findWishesToMove() {
 	for _, w := range r.rows.WishesToMove {
 		r.addWorded(task{kind: taskWantsToMove, about: w.Arrival, arrival: w.Arrival, urgent: true}, text{
 			title: r.GuestName(w.Pairing, w.Arrival) + " wants to move",
-			detail: fmt.Sprintf("They told %s on %s. Their host has not been told. Speak to them privately first.",
+			detail: fmt.Sprintf("They told %s on %s. Their host has not been told. Speak to the guest privately first.",
 				cmp.Or(r.PersonName(w.Volunteer), "their volunteer"), w.On.Long()),
 			ways: []marketplace.Way{
 				marketplace.SeeJourney(w.Arrival),

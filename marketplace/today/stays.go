@@ -14,7 +14,7 @@ func (r *reader) findStayTasks(b booking) {
 		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
 			return text{
 				title:  fmt.Sprintf("Did %s arrive on %s?", row.Guest, from.Long()),
-				detail: fmt.Sprintf("Record whether they arrived at %s. Their nights are not counted until you do.", row.RoomTitle),
+				detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
 			}
 		})
 	}
@@ -36,7 +36,7 @@ func (r *reader) findStayTasks(b booking) {
 	}
 	if b.Suspended && b.Host == r.me.Person && r.isBookedAhead(b) {
 		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
-			detail := "Their lead will look for another bed. Your coordinator can lift the suspension."
+			detail := "The guest’s recruitment lead will look for another bed. Your coordinator can lift the suspension."
 			if room, _ := r.Booking(b.ID); room != nil {
 				detail = fmt.Sprintf("Reason: %s. %s", room.Reason.Label(), detail)
 			}
@@ -109,8 +109,8 @@ func (r *reader) findBookingNews(b booking) {
 		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
 			name := r.GuestName(other.ID, other.Facts.People[0])
 			return text{
-				title:  fmt.Sprintf("%s and %s are both recorded in %s on %s", row.Guest, name, row.RoomTitle, night.Long()),
-				detail: fmt.Sprintf("The night is only counted for %s. Correct the stay that has the wrong dates.", name),
+				title:  fmt.Sprintf("%s and %s are both recorded as staying in %s on %s", row.Guest, name, row.RoomTitle, night.Long()),
+				detail: fmt.Sprintf("This night is only counted for %s. Correct the stay that has the wrong dates.", name),
 			}
 		})
 		return

@@ -26,7 +26,7 @@ func (r *reader) findPairingTasks() {
 				}
 				t := text{title: fmt.Sprintf(title, help), detail: detail}
 				if p.Volunteer != r.me.Person {
-					t.detail = sentences("You are answering for "+cmp.Or(r.PersonName(p.Volunteer), "a volunteer")+".", detail)
+					t.detail = sentences("You are acting for "+cmp.Or(r.PersonName(p.Volunteer), "a volunteer")+".", detail)
 				}
 				return t
 			})
@@ -34,19 +34,22 @@ func (r *reader) findPairingTasks() {
 		accepted, own := p.State == marketplace.PairingAccepted, p.Volunteer == r.me.Person
 		switch {
 		case accepted && !p.At.IsZero() && p.At < r.now:
-			add(marketplace.TaskFinishPairing, p.At, "Did this go ahead? %s", "Record what happened, so that their lead knows.")
+			add(marketplace.TaskFinishPairing, p.At, "%s should have taken place", "Record whether it went ahead, so that their "+
+				"recruitment lead knows.")
 		case p.VolunteerLeft, p.State == marketplace.PairingAsked && p.Consented:
 		case accepted && own && !p.At.IsZero() && r.rows.Workload.AwayOn(p.At.Date()):
-			add(taskAwayForHelp, p.At, "You are away that day: %s", "If you cannot go, select Stop and Settle will ask someone else.")
+			add(taskAwayForHelp, p.At, "%s is on a day when you are away", "If you cannot go, select “Stop helping”. "+
+				"Settle will ask another volunteer.")
 		case accepted && own && p.Kind == marketplace.OfferPickup && !p.Noted && p.At < r.now+marketplace.BedAhead*day:
-			add(taskGivePhone, 0, "Add your phone number: %s", "It goes in their arrival pack, so that they can find you at the airport.")
+			add(taskGivePhone, 0, "%s needs your phone number", "Your number will appear in their arrival pack, so that "+
+				"they can find you at the airport.")
 		case p.State == marketplace.PairingAsked && p.Deadline >= r.now:
 			due, detail := r.answerDue(p)
-			add(marketplace.TaskAnswerPairing, due, "Can you help? %s", detail)
+			add(marketplace.TaskAnswerPairing, due, "%s needs your answer", detail)
 		case !p.CalledOff.IsZero() && !p.AcceptedAgain && (r.isNews(p.CalledOff) || p.At > r.now):
-			why := "Their lead says the plan has changed."
+			why := "Their recruitment lead says that plans have changed."
 			if p.Reason == marketplace.ReasonTooBusy {
-				why = "With the other help that you have accepted, it was more than you offered."
+				why = "You had already accepted other requests, and this one would have taken you over your limit."
 			}
 			add(marketplace.TaskSeePairing, 0, "%s has been cancelled", why+" Thank you for offering to help.")
 		}
@@ -61,7 +64,7 @@ func (r *reader) answerDue(p taskrows.Pairing) (due marketplace.Instant, detail 
 		due = min(due, match.TurnEnd(p.Asked, p.TurnHours, p.At))
 	}
 	if due < r.now {
-		return p.Deadline, "Other volunteers may have been asked too. You can accept until one of them does."
+		return p.Deadline, "Other volunteers may also have been asked. You can still accept until someone else does."
 	}
 	return due, fmt.Sprintf("Answer by %s, so that there is time to ask someone else.", due)
 }
@@ -70,14 +73,14 @@ func (r *reader) answerDue(p taskrows.Pairing) (due marketplace.Instant, detail 
 func (r *reader) findWorkloadTasks() {
 	if w := r.rows.Workload; w.OverLimit() {
 		r.addWorded(task{kind: taskOverLimit}, text{
-			title:  fmt.Sprintf("You have agreed to support %d people at once, and your limit is %d", w.Supporting, w.Limit),
+			title:  fmt.Sprintf("You have agreed to support %d people at a time, but your limit is %d", w.Supporting, w.Limit),
 			detail: "You can stop supporting someone without giving a reason, or raise your limit.",
 		})
 	}
 	for _, o := range r.rows.LapsingOffers {
 		r.addWorded(task{kind: taskConfirmOffer, about: o.ID}, text{
-			title:  fmt.Sprintf("Is your offer of help (%s) still open?", o.Kind.Label()),
-			detail: fmt.Sprintf("Unless you confirm it, Settle does not suggest you to leads from %s.", o.Lapses.Long()),
+			title:  fmt.Sprintf("Is your offer of help (%s) still available?", o.Kind.Label()),
+			detail: fmt.Sprintf("Confirm your offer, or Settle will stop suggesting you to recruitment leads from %s.", o.Lapses.Long()),
 			ways: []marketplace.Way{
 				{Label: "Confirm offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferOpen}},
 				{Label: "Pause offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferPaused}},
@@ -104,7 +107,7 @@ func (r *reader) findBuddyTask(p taskrows.Pairing) {
 			detail: "Settle only records when and how you were in touch, not what you talked about.",
 			ways: []marketplace.Way{
 				record("We met", marketplace.ContactInPerson), record("We spoke", marketplace.ContactCall),
-				record("We messaged", marketplace.ContactMessage), record("I tried", marketplace.ContactMissed),
+				record("We messaged", marketplace.ContactMessage), record("I had no reply", marketplace.ContactMissed),
 			},
 		})
 	case c.AsksToGoOn(r.today):

@@ -56,7 +56,7 @@ func (r *roster) whyCovered(s *seeker) string {
 	}
 	asking := slices.ContainsFunc(r.inState(s, marketplace.PairingAsked), func(p pairing) bool { return !s.wasCalled(p) })
 	if call := lastCall(s.Arrival, s.kind); asking || call != nil && !call.Ended && r.searchOf(s.Arrival, call).state == marketplace.CallAsking {
-		return "A volunteer is already being asked"
+		return "A volunteer has already been asked"
 	}
 	return ""
 }
@@ -77,7 +77,7 @@ func (w *writer) begin(request Request, replaces ...marketplace.ID) (none market
 		return none, err
 	}
 	refuse := func(why string) error {
-		return marketplace.Errorf(marketplace.Refused, "Nobody was asked for %s. %s.", s.name, why)
+		return marketplace.Errorf(marketplace.Refused, "No request was sent for %s. %s.", s.name, why)
 	}
 	if why := w.whyNotNow(s); why != "" {
 		return none, refuse(why)
@@ -111,7 +111,7 @@ func (w *writer) begin(request Request, replaces ...marketplace.ID) (none market
 
 func (r *roster) listOffers(s *seeker, ids []marketplace.ID) (all []*offer, _ error) {
 	if len(ids) > marketplace.MaxCallList {
-		return nil, marketplace.Errorf(marketplace.Invalid, "Choose up to %d volunteers.", marketplace.MaxCallList).On("offers")
+		return nil, marketplace.Errorf(marketplace.Invalid, "Select up to %d volunteers.", marketplace.MaxCallList).On("offers")
 	}
 	if len(ids) == 0 {
 		for _, o := range onePerVolunteer(r.rankOptions(s), marketplace.MaxCallList) {
@@ -121,7 +121,8 @@ func (r *roster) listOffers(s *seeker, ids []marketplace.ID) (all []*offer, _ er
 	for _, id := range ids {
 		o := r.offerByID(id)
 		if o == nil || o.Facts.Kind != s.kind {
-			return nil, marketplace.Errorf(marketplace.Invalid, "Every offer must be for “%s”. Check the list of offers.", s.kind.Label()).On("offers")
+			return nil, marketplace.Errorf(marketplace.Invalid, "All the offers must be for the same type of help (%s). "+
+				"Check the list of offers.", s.kind.Label()).On("offers")
 		}
 		all = append(all, o)
 	}
@@ -176,10 +177,10 @@ func CautionFor(v marketplace.View, c marketplace.AskVolunteer) (Caution, error)
 			words = append(words, o.by.name+" has already been asked 3 times in the last 14 days.")
 		}
 		if s.answersTo(o.by) {
-			words = append(words, o.by.name+" appears to be their manager, supervisor or lead.")
+			words = append(words, o.by.name+" appears to be this person’s manager, supervisor or lead.")
 		}
 		if s.wanted.Seats > o.Means {
-			words = append(words, "They are travelling with family, and this car may be too small.")
+			words = append(words, "This person is travelling with family, so the car may be too small.")
 		}
 		if r.isConfidential(o.Offer) {
 			words = append(words, pairingsAreVisible)

@@ -50,7 +50,8 @@ type RemoveColleague struct{ Colleague marketplace.ID }
 func (c RemoveColleague) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	return withRoster(v, func(r *roster) ([]marketplace.Draft, error) {
 		if a, err := r.Arrival(c.Colleague); err == nil && !a.Resident {
-			return nil, marketplace.Errorf(marketplace.Invalid, "This person is an arrival. Close their record under Arrivals.")
+			return nil, marketplace.Errorf(marketplace.Invalid, "This person is recorded as an arrival. "+
+				"Close their record on the Arrivals page instead.")
 		}
 		all := []marketplace.Command{marketplace.CloseArrival{Arrival: c.Colleague}}
 		for _, p := range r.pairingsOf(c.Colleague) {

@@ -179,7 +179,7 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 	place := cmp.Or(r.ref.SiteName(s.site), r.ref.OrganisationName(s.Facts.Org))
 	nobody, recruit := "Nobody offers this help", s.kind.Label()+" volunteers near "+place
 	if s.kind == marketplace.OfferPickup {
-		nobody, recruit = "Nobody drives to "+r.airportName(s), "Drivers for "+r.airportName(s)
+		nobody, recruit = "Nobody offers pickups from "+r.airportName(s), "Drivers for "+r.airportName(s)
 	}
 	switch r.nearestMiss(s) {
 	case notOffered, wrongAirport:
@@ -193,14 +193,14 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 		return nobody + " on " + s.begins.Long(), recruit + " in " + s.begins.Time().Format("January 2006")
 	case tooFewSeats:
 		seats := fmt.Sprintf(" with %d or more seats", s.wanted.Seats)
-		return nobody + " that day" + seats, recruit + seats
+		return nobody + " on that day" + seats, recruit + seats
 	case unconfirmed:
-		return "The volunteers who could help need to confirm that their offers are still open", recruit
+		return "The volunteers who could help need to confirm that their offers are still available", recruit
 	case ownTeam:
-		return "The only volunteer who could help is their own manager, supervisor or lead", recruit
+		return "The only volunteer who could help is this person’s own manager, supervisor or lead", recruit
 	case alreadyTried:
 		if len(s.pairings) == 0 { // they were asked for someone else
-			return "The volunteers who could help have already said that they cannot make that time", recruit
+			return "The volunteers who could help have already said that they are not available at that time", recruit
 		}
 		return "Everyone who could help has already been asked", recruit
 	case away:
@@ -208,7 +208,7 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 	case busy:
 		return "The volunteers who could help have no places left at that time", recruit
 	case askedEnough:
-		return "The volunteers who have a place have reached the limit of 3 requests in 14 days", recruit
+		return "The volunteers with free places have reached the limit of 3 requests in 14 days", recruit
 	}
 	return "", ""
 }
@@ -216,10 +216,10 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 // explainObstacle says why one volunteer cannot be asked.
 func (r *roster) explainObstacle(s *seeker, o *offer) string {
 	return o.by.name + " " + map[obstacle]string{
-		notOffered: "is not offering this help at the moment", wrongAirport: "does not drive to " + r.airportName(s),
+		notOffered: "is not offering this help at the moment", wrongAirport: "does not offer pickups from " + r.airportName(s),
 		tooFar: "does not cover that area", wrongDay: "is not available on " + s.begins.Time().Weekday().String() + "s",
 		outsideDates: "is not available on " + s.begins.Long(), tooFewSeats: "does not have enough seats",
-		unconfirmed: "needs to confirm that their offer is still open", ownTeam: "is their manager, supervisor or lead",
+		unconfirmed: "needs to confirm that their offer is still available", ownTeam: "is this person’s manager, supervisor or lead",
 		alreadyTried: "has already been asked", away: "is away", busy: "has no places left at that time",
 		askedEnough: "has reached the limit of 3 requests in 14 days",
 	}[s.obstacleTo(o)]

@@ -110,7 +110,7 @@ func (r *roster) describeRequest(s *search, x request) string {
 	name := r.personName(x.offer.Facts.Volunteer)
 	switch state, event := x.StateAt(r.now), cmp.Or(x.drop, x.event); {
 	case s.isOutdated(x.pairing) && state == marketplace.PairingAccepted:
-		return name + " accepted, but the flight has changed since."
+		return name + " accepted, but the flight has changed since then."
 	case event == marketplace.TurnTaken:
 		return name + " is no longer available."
 	case event != marketplace.TurnAsked || s.isOutdated(x.pairing):
@@ -120,13 +120,13 @@ func (r *roster) describeRequest(s *search, x request) string {
 	case state == marketplace.PairingExpired:
 		return name + " did not answer."
 	case state == marketplace.PairingNotDone:
-		return name + " accepted, but it did not go ahead."
+		return name + " accepted, but the help did not go ahead."
 	case x.TakenBackBy == marketplace.SideGuest:
 		return "The request to " + name + " was withdrawn."
 	case state != marketplace.PairingAsked:
 		return r.hasStopped(x.pairing)
 	case !x.ConsentAt.IsZero():
-		return name + " has accepted. This is waiting for the computer that manages their offer."
+		return name + " has accepted. The computer that manages their offer has not confirmed this yet."
 	case s.turnEndOf(x) <= r.now:
 		return name + " has not answered, but can still accept."
 	}
@@ -136,7 +136,7 @@ func (r *roster) describeRequest(s *search, x request) string {
 func (r *roster) describeNextStep(s *search, open []Answer) string {
 	switch accepted := s.state == marketplace.CallAccepted; {
 	case accepted && len(open) == 0:
-		return "This help has been given."
+		return "This help has been completed."
 	case accepted && len(open) == 1:
 		return open[0].Name + " has accepted."
 	case accepted:
@@ -148,10 +148,10 @@ func (r *roster) describeNextStep(s *search, open []Answer) string {
 	case s.isStalled() && r.whyNotAskable(s.seeker) != "":
 		return r.whyNotAskable(s.seeker) + "."
 	case s.next != nil:
-		return s.next.by.name + " is next."
+		return s.next.by.name + " will be asked next."
 	case s.state == marketplace.CallAsking:
 		return "Nobody else on the list is available."
 	}
 	why, _ := r.explainShortage(s.seeker)
-	return cmp.Or(why, "Nobody is left on the list, but other volunteers are available") + "."
+	return cmp.Or(why, "There are no more volunteers on the list, but others are available") + "."
 }

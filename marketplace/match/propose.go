@@ -51,9 +51,9 @@ type Proposal struct {
 func (p *Proposal) Summary() string {
 	all := len(p.Matched) + len(p.Unmatched)
 	if all == 0 {
-		return "Nobody needs this help, or volunteers are already being asked."
+		return "Nobody needs this help, or volunteers have already been asked."
 	}
-	return fmt.Sprintf("Found a volunteer for %s of %s.", plural.Number(len(p.Matched)), plural.Count(all, "person", "people"))
+	return fmt.Sprintf("Volunteers have been found for %s out of %s.", plural.Number(len(p.Matched)), plural.Count(all, "person", "people"))
 }
 
 // Ask returns the command that asks for everyone who is matched. It notes in refusals the lines that no longer work.
@@ -127,7 +127,8 @@ func (r *roster) cohortFor(c *Choice) (people []*applicant, _ error) {
 			people = append(people, &applicant{seeker: s})
 		}
 		if len(people) > maxCohort {
-			return nil, marketplace.Errorf(marketplace.Invalid, "Settle can match up to %s people at once. Choose a shorter period.", plural.Number(maxCohort))
+			return nil, marketplace.Errorf(marketplace.Invalid, "Settle can match up to %s people at a time. "+
+				"Select a shorter date range.", plural.Number(maxCohort))
 		}
 	}
 	return people, nil
@@ -287,7 +288,7 @@ func (p *proposer) withSharing(a *applicant, reasons []string) []string {
 		if last := len(names) - 1; last > 1 {
 			names = []string{strings.Join(names[:last], ", "), names[last]}
 		}
-		reasons = slices.Insert(reasons, 0, "Shares the car with "+strings.Join(names, " and "))
+		reasons = slices.Insert(reasons, 0, "Sharing the car with "+strings.Join(names, " and "))
 	}
 	if others > 0 {
 		reasons = append(reasons, "Also suggested for "+plural.Of(others, "other"))

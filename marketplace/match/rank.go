@@ -150,17 +150,17 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	if s.room != (point{}) {
 		from = "their room"
 	}
-	add(m.sameTrip, "Already asked for someone at the same time")
+	add(m.sameTrip, "Already asked to help someone else at the same time")
 	add(m.language != "", "Speaks "+r.ref.LanguageNames(m.language))
-	add(m.abroad, "Also came from abroad")
+	add(m.abroad, "Also moved to the UK")
 	add(m.sameRole, "Same staff group")
 	add(m.sameSite, "Same workplace")
 	add(m.sameOrg, "Same employer")
 	add(m.km < 10, fmt.Sprintf("About %.0f km from %s", max(m.km, 1), from))
-	add(pickup && len(o.Facts.Airports) > 0, "Drives to "+r.airportName(s))
+	add(pickup && len(o.Facts.Airports) > 0, "Offers pickups from "+r.airportName(s))
 	add(pickup, "Has "+plural.Of(o.Means, "seat"))
-	add(!pickup || m.supporting > 0, fmt.Sprintf("Supporting %d of %d", m.supporting, m.places))
-	add(m.acceptedLast, "Accepted last time")
+	add(!pickup || m.supporting > 0, fmt.Sprintf("%d of %d places taken", m.supporting, m.places))
+	add(m.acceptedLast, "Accepted their last request")
 	add(m.asks > 0, plural.Of(m.asks, "request")+" in the last 14 days")
 	return c
 }

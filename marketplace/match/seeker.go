@@ -19,8 +19,9 @@ type Need struct {
 	At      marketplace.Instant // of one-off help; a pickup is always at the landing
 }
 
-const pairingsAreVisible = "A pairing is visible to every computer in this system, which could reveal someone’s faith or health. " +
-	"List this help in the directory, so that people can get in touch themselves."
+const pairingsAreVisible = "Every computer in this system can see who is matched. " +
+	"This could reveal information about someone’s faith or health. " +
+	"List this help in the Directory instead, so that people can get in touch themselves."
 
 // Kinds returns the kinds of help that Settle suggests volunteers for. "Something else" is left out because it may be
 // confidential, such as counselling.
@@ -33,7 +34,8 @@ func checkKind(kind marketplace.OfferKind) error {
 	case marketplace.OfferWorship:
 		return marketplace.Errorf(marketplace.Refused, "Settle does not match people with places of worship. %s", pairingsAreVisible)
 	case marketplace.OfferOther:
-		return marketplace.Errorf(marketplace.Refused, "Settle cannot compare offers of “something else”. Choose one from the list of offers.")
+		return marketplace.Errorf(marketplace.Refused, "Settle cannot suggest volunteers for “Something else”. "+
+			"Choose a volunteer from the list of offers instead.")
 	}
 	return nil
 }
@@ -64,7 +66,7 @@ func (r *roster) seekerFor(n Need) (*seeker, error) {
 		return nil, err
 	case !r.mayActFor(a.Facts.Org):
 		return nil, marketplace.Errorf(marketplace.NotAllowed,
-			"Only a lead of %s or a coordinator can find volunteers for this person.", r.ref.OrganisationName(a.Facts.Org))
+			"Only a recruitment lead at %s or a coordinator can find volunteers for this person.", r.ref.OrganisationName(a.Facts.Org))
 	}
 	return r.newSeeker(a, n.Kind, n.At), checkKind(n.Kind)
 }
@@ -153,7 +155,8 @@ func (r *roster) whyNotAskable(s *seeker) string {
 	case s.kind == marketplace.OfferPickup && s.Facts.Airport == "":
 		return "Their airport has not been recorded"
 	case !s.known.Readable:
-		return "Only the leads of " + r.ref.OrganisationName(s.Facts.Org) + " can read their details and ask a volunteer"
+		return "Only recruitment leads at " + r.ref.OrganisationName(s.Facts.Org) + " can read this person’s details and ask a " +
+			"volunteer"
 	}
 	return ""
 }

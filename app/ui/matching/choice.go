@@ -82,9 +82,9 @@ func (s *cohort) readFields() {
 	s.to.SetInvalid(badTo || backwards)
 	switch {
 	case badFrom || badTo:
-		s.fault = "Enter a real landing date, for example 7 12 2026, or leave it empty."
+		s.fault = "Enter a real landing date, for example 7 12 2026, or leave it blank."
 	case backwards:
-		s.fault = "“Landing before” must be after " + c.From.Long() + "."
+		s.fault = "The “Landing before” date must be after " + c.From.Long() + "."
 	case s.help.needsTime() && c.At.IsZero():
 		s.fault = enterTime
 	}

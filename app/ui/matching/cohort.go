@@ -35,12 +35,12 @@ type cohort struct {
 // Content implements [ui.Screen].
 func (s *cohort) Content() fyne.CanvasObject {
 	s.ask, s.notes = xwidget.NewButton(xwidget.Primary, "", s.confirm), xwidget.VBox(look.Space8)
-	s.header = xwidget.NewPageHeader("Match a cohort", "Volunteers are not contacted until you ask.",
+	s.header = xwidget.NewPageHeader("Match a cohort", "Volunteers will not be contacted until you send the requests.",
 		xwidget.NewButton(xwidget.Secondary, recruitTitle, s.showRecruits), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[match.Line]{
-		{Title: "Who", Flex: 3, Cell: whoCell},
-		{Title: "Asked first", Flex: 2.6, Cell: s.volunteerCell},
-		{Title: "Why", Flex: 8, HideBelow: 520, Cell: whyCell},
+		{Title: "Person", Flex: 3, Cell: whoCell},
+		{Title: "First choice", Flex: 2.6, Cell: s.volunteerCell},
+		{Title: "Reason", Flex: 8, HideBelow: 520, Cell: whyCell},
 	}, xwidget.RowsOf(&s.lines))
 	s.grid.OnActivated = func(row int) { s.open(s.lines[row]) }
 	s.leftOver = xwidget.NewChip(look.IconFilter, "", func(bool) {
@@ -120,20 +120,22 @@ func (s *cohort) show(p *match.Proposal) {
 	s.proposal = p
 	s.showLines()
 	if len(s.lines) == 0 {
-		why := "This list shows people who asked for this help in their questionnaire. For anyone else, start from their page under Arrivals."
+		why := "This list shows people who asked for this help in their questionnaire. " +
+			"To find a volunteer for anyone else, open their record on the Arrivals page."
 		if kind := s.choice.Kind; kind == marketplace.OfferPickup || kind == marketplace.OfferBuddy {
-			why = "People are not listed if they have a volunteer, or one is being asked. Try other dates or another kind of help."
+			why = "People are not listed if they already have a volunteer, or one has been asked. " +
+				"Try other dates or another type of help."
 		}
 		fill(s.body, emptyCard("Nobody to match", why, button("View requests", s.goes(ui.VolunteerRequests()))))
 		return
 	}
 	if len(p.Matched) > 0 {
-		s.ask.SetText("Ask for " + people(len(p.Matched)))
+		s.ask.SetText("Request help for " + people(len(p.Matched)))
 		s.ask.Enable()
 	}
 	summary := p.Summary()
 	if len(p.Recruit) > 0 {
-		summary += " Most needed: " + p.Recruit[0].Who + "."
+		summary += " Biggest shortage: " + p.Recruit[0].Who + "."
 	}
 	s.summarise(summary, s.soonestFirst(p)...)
 	fill(s.body, s.card)
@@ -178,7 +180,7 @@ func (s *cohort) Reload(c marketplace.Change) {
 	case len(s.proposal.Matched) == 0:
 		read(s.page, match.Propose, s.choice, s.show)
 	case c.Members() || slices.Contains(c.Kinds, marketplace.AggregateOffer) || slices.Contains(c.Kinds, marketplace.AggregateArrival):
-		s.summarise(s.proposal.Summary()+" Offers or arrivals have changed since.", button("Match again", s.propose))
+		s.summarise(s.proposal.Summary()+" Some offers or arrivals have changed since these matches were suggested.", button("Match again", s.propose))
 		s.root.Refresh()
 	}
 }
@@ -188,11 +190,11 @@ func (s *cohort) confirm() {
 	if p == nil { // the press itself ended an edit of a date
 		return
 	}
-	body := "The first volunteer for each person will get a request. " + howTurnsWork
+	body := "The first-choice volunteer for each person will get a request. " + howTurnsWork
 	if len(p.Unmatched) > 0 {
-		body += " Nobody will be asked for the " + people(len(p.Unmatched)) + " without a match."
+		body += " No requests will be sent for the " + people(len(p.Unmatched)) + " without a match."
 	}
-	title := "Ask volunteers for " + people(len(p.Matched)) + "?"
+	title := "Request help for " + people(len(p.Matched)) + "?"
 	s.desk.Ask(ui.Question{Title: title, Body: body, Verb: "Send requests", Keep: "Not yet"}, func() { s.send(p) })
 }
 
@@ -208,7 +210,7 @@ func (s *cohort) send(p *match.Proposal) {
 			}
 		}
 		if saved := len(p.Matched) - len(refused); saved > 0 {
-			s.desk.Toast("Volunteers are being asked for "+people(saved)+".", nil)
+			s.desk.Toast("You have requested help for "+people(saved)+".", nil)
 		}
 		if len(refused) == 0 {
 			s.remember(s.route.Set("order", ""))

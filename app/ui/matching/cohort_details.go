@@ -43,13 +43,13 @@ func (s *cohort) open(line match.Line) {
 		content, verbs := xwidget.VBox(look.Space16, wrong), []ui.Verb{{Text: "Cancel", Kind: xwidget.Secondary}}
 		available := ranking.Caution == "" && len(ranking.Candidates) > 0
 		if line.Why != "" && available && s.choice.Order[line.Arrival] == nil {
-			line.Why = "Everyone who could help has been suggested for other people"
+			line.Why = "All the volunteers who could help have been suggested for other people"
 		}
 		if line.Why != "" {
 			content.Add(xwidget.NewText(xwidget.Body, line.Why+"."))
 		}
 		if line.Kind == marketplace.OfferPickup {
-			ways.Add(closing("Arranged elsewhere", func() { s.arrangePickup(line.Arrival, s.propose) }))
+			ways.Add(closing("Record as arranged", func() { s.arrangePickup(line.Arrival, s.propose) }))
 		}
 		if s.choice.Order[line.Arrival] != nil {
 			ways.Add(closing("Use the suggested order", func() { s.setOrder(line.Arrival, nil) }))

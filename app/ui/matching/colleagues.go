@@ -25,7 +25,7 @@ type colleagues struct {
 // Content implements [ui.Screen].
 func (s *colleagues) Content() fyne.CanvasObject {
 	add := func() { s.edit(match.Colleague{}) }
-	s.header = xwidget.NewPageHeader("Colleagues", "International colleagues who already live here and would like support.",
+	s.header = xwidget.NewPageHeader("Colleagues", "International colleagues who already live in the UK and would like support.",
 		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add a colleague", add))
 	s.list = pagedList[match.Colleague]{
 		row: s.row, words: func(c match.Colleague) string { return dotted(c.Name, s.job(c), dotted(c.Helpers...)) },
@@ -79,8 +79,8 @@ func (s *colleagues) edit(c match.Colleague) {
 		return xwidget.NewField(label, "", texts[value])
 	}
 	fields := []fyne.CanvasObject{text("Given name", &record.Personal.Given), text("Family name", &record.Personal.Family)}
-	fields = append(append(fields, s.jobFields(&record)...), text("Manager (never suggested)", &record.Manager),
-		text("Phone", &record.Personal.Phone), text("How they like to be contacted", &record.ContactBy))
+	fields = append(append(fields, s.jobFields(&record)...), text("Manager (will not be asked to help)", &record.Manager),
+		text("Phone", &record.Personal.Phone), text("Preferred way to be contacted", &record.ContactBy))
 	wrong := xwidget.NewErrorSummary()
 	content := xwidget.VBox(look.Space16, wrong, xwidget.Columns(2, 240, look.Space16, fields...), xwidget.Columns(2, 240, look.Space16,
 		standing.MatchByField("They would like a volunteer who", &record.MatchBy),

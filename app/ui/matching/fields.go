@@ -43,7 +43,7 @@ func (p *page) newHelpFields(changed func()) *helpFields {
 		f.clock.SetText(at.In(marketplace.London).Format("15:04"))
 	}
 	f.clock.OnChanged = func(string) { changed() }
-	f.boxes = []fyne.CanvasObject{sized(250, "Kind of help", f.kinds), sized(199, "Date needed", f.day), sized(110, "UK time", f.clock)}
+	f.boxes = []fyne.CanvasObject{sized(250, "Type of help", f.kinds), sized(199, "Date needed", f.day), sized(110, "UK time", f.clock)}
 	f.showTime()
 	return f
 }

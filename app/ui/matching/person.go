@@ -51,7 +51,7 @@ func readProspects(v marketplace.View, n match.Need) (p prospects, err error) {
 // Content implements [ui.Screen].
 func (s *person) Content() fyne.CanvasObject {
 	s.help, s.note, s.wrong = s.newHelpFields(s.readFields), xwidget.NewTextArea(4, marketplace.MaxProse), xwidget.NewErrorSummary()
-	s.back, s.ask = xwidget.NewButton(xwidget.Secondary, "Back", s.desk.Back), xwidget.NewButton(xwidget.Primary, "Ask in turn", s.send)
+	s.back, s.ask = xwidget.NewButton(xwidget.Secondary, "Back", s.desk.Back), xwidget.NewButton(xwidget.Primary, "Send request", s.send)
 	s.header = xwidget.NewPageHeader("Find a volunteer", "", s.back, s.ask)
 	s.root = xwidget.NewPage(s.header, xwidget.VBox(look.Space16, s.wrong, xwidget.Flow(look.Space8, s.help.boxes...), s.body))
 	s.readFields()
@@ -104,7 +104,7 @@ func (s *person) show(p prospects) {
 	default:
 		note := xwidget.NewField("Note for the volunteers (optional)", "Do not include health, faith or immigration details.", s.note)
 		aside := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, howTurnsWork), note, xwidget.Flow(look.Space8, s.otherWays(p)...))
-		cards.Add(xwidget.MainAside(480, 320, look.Space16, xwidget.NewTitledCard("Who will be asked, in order", s.list.box), xwidget.NewCard(aside)))
+		cards.Add(xwidget.MainAside(480, 320, look.Space16, xwidget.NewTitledCard("Volunteers in the order they will be asked", s.list.box), xwidget.NewCard(aside)))
 	}
 	fill(s.body, cards)
 }
@@ -116,7 +116,7 @@ func (s *person) otherWays(p prospects) []fyne.CanvasObject {
 	}
 	ways := []fyne.CanvasObject{button("View all offers", s.goes(offers))}
 	if s.need.Kind == marketplace.OfferPickup {
-		ways = append(ways, button("Arranged elsewhere", func() { s.arrangePickup(s.need.Arrival, s.load) }))
+		ways = append(ways, button("Record as arranged", func() { s.arrangePickup(s.need.Arrival, s.load) }))
 	}
 	return ways
 }
@@ -141,7 +141,8 @@ func (s *person) send() {
 	}
 	s.wrong.Update()
 	s.ask.Disable()
-	s.desk.Try(match.AskInTurn{Requests: []match.Request{request}}, "Your request has been saved for the volunteer to answer.",
+	s.desk.Try(match.AskInTurn{Requests: []match.Request{request}}, "Your request has been saved and is waiting for the "+
+		"volunteer’s answer.",
 		func(marketplace.Receipt) {
 			s.list = newShortlist(s.desk)
 			s.note.SetText("")

@@ -48,15 +48,16 @@ func statusOf(s match.Search) (group int, tone look.Tone, label string) {
 
 // Content implements [ui.Screen].
 func (s *requests) Content() fyne.CanvasObject {
-	s.stopAll, s.offline = xwidget.NewButton(xwidget.Secondary, "Stop all in this list", func() { s.stop(s.list.found()...) }), xwidget.VBox(0)
+	s.stopAll, s.offline = xwidget.NewButton(xwidget.Secondary, "Stop these searches", func() { s.stop(s.list.found()...) }), xwidget.VBox(0)
 	s.stopAll.Hide()
-	s.header = xwidget.NewPageHeader("Requests", "", xwidget.NewButton(xwidget.Secondary, "Call sheet", s.goes(ui.To(ui.PageCallSheet))), s.stopAll)
+	s.header = xwidget.NewPageHeader("Requests", "", xwidget.NewButton(xwidget.Secondary, "Open call sheet", s.goes(ui.To(ui.PageCallSheet))), s.stopAll)
 	s.list = pagedList[match.Search]{
 		row: s.row, words: func(x match.Search) string { return dotted(x.Name, x.Kind.Label(), x.Words) },
-		empty: emptyCard("No volunteers are being asked in turn", "Requests made directly from an offer are under Arranged help.",
+		empty: emptyCard("There are no searches for volunteers", "Requests sent directly from an offer are on the "+
+			"“Arranged help” tab.",
 			button("Match a cohort", s.goes(ui.To(ui.PageMatch)))),
 	}
-	s.list.layOut(s.page, "searches", "Search by name or kind of help", s.offline)
+	s.list.layOut(s.page, "searches", "Search by name or type of help", s.offline)
 	s.Shared(s.desk.Sharing())
 	s.Reload(marketplace.Change{})
 	return s.root
@@ -122,7 +123,7 @@ func (p *page) searchRow(s match.Search, title fyne.CanvasObject, buttons ...fyn
 	for _, a := range s.Open {
 		switch {
 		case s.AcceptedTwice():
-			buttons = append(buttons, button(a.Name+" is not needed", func() { p.release(s, a) }))
+			buttons = append(buttons, button("Cancel "+a.Name+"’s help", func() { p.release(s, a) }))
 		case isRunning(s) && a.MayAnswer && !a.Consented:
 			buttons = append(buttons, button(a.Name+" accepted", func() { p.accept(s, a) }),
 				button(a.Name+" declined", func() { p.decline(s, a) }))
@@ -158,7 +159,8 @@ func (p *page) accept(s match.Search, a match.Answer) {
 func (p *page) decline(s match.Search, a match.Answer) {
 	p.desk.Ask(ui.Question{
 		Title: "Record that " + a.Name + " declined?", Verb: "Record as declined", Keep: "Go back",
-		Body: "Settle will not ask them again for this help for " + s.Name + ". It will ask the next volunteer, if there is one.",
+		Body: "Settle will not send this volunteer the same request for " + s.Name + " again. It will ask the next volunteer, " +
+			"if there is one.",
 	}, func() {
 		p.desk.Act(marketplace.AnswerPairing{Pairing: a.Pairing}, "You have recorded that "+a.Name+" declined.", nil)
 	})
@@ -166,10 +168,10 @@ func (p *page) decline(s match.Search, a match.Answer) {
 
 func (p *page) release(s match.Search, a match.Answer) {
 	p.desk.Ask(ui.Question{
-		Title: "Tell " + a.Name + " that they are not needed?", Body: s.Name + " will keep their other volunteer.",
-		Verb: "Tell them", Keep: "Go back", Destructive: true,
+		Title: "Tell " + a.Name + " that they are not needed?", Body: "The other volunteer will still help " + s.Name + ".",
+		Verb: "Tell volunteer", Keep: "Go back", Destructive: true,
 	}, func() {
-		p.desk.Act(marketplace.TakeBackPairing{Pairing: a.Pairing, Reason: marketplace.ReasonPlansChanged}, a.Name+" will be told in Settle.", nil)
+		p.desk.Act(marketplace.TakeBackPairing{Pairing: a.Pairing, Reason: marketplace.ReasonPlansChanged}, a.Name+" will see in Settle that they are not needed.", nil)
 	})
 }
 
@@ -184,7 +186,7 @@ func (p *page) stop(searches ...match.Search) {
 	}
 	switch n := len(all.Commands); {
 	case n == 0:
-		p.desk.Toast("There is nothing to stop in this list.", nil)
+		p.desk.Toast("There are no active searches in this list.", nil)
 		return
 	case n > 1:
 		title = fmt.Sprintf("Stop looking for %d volunteers?", n)

@@ -65,13 +65,13 @@ func (l *shortlist) show() {
 	l.buttons = map[string]*xwidget.Button{}
 	var rows []fyne.CanvasObject
 	for i, c := range l.chosen {
-		leave := xwidget.NewGlyphButton(look.IconClose, "Leave out "+c.Name, nil)
+		leave := xwidget.NewGlyphButton(look.IconClose, "Remove "+c.Name+" from the list", nil)
 		rows = append(rows, xwidget.Row(look.Space4, xwidget.Grow(titled(fmt.Sprintf("%d. %s", i+1, c.Name), dotted(c.Reasons...))),
 			l.mover(i, i-1, look.IconChevronUp, "up"), l.mover(i, i+1, look.IconChevronDown, "down"),
 			l.editing(leave, fmt.Sprint("leave", i), func() { l.chosen, l.others = slices.Delete(l.chosen, i, i+1), l.others+1 })))
 	}
 	if len(rows) == 0 {
-		rows = append(rows, xwidget.NewText(xwidget.Muted, "Nobody is on the list."))
+		rows = append(rows, xwidget.NewText(xwidget.Muted, "There are no volunteers on the list."))
 	}
 	fill(l.box, xwidget.Ruled(append(rows, l.otherRows()...)...))
 }
@@ -81,7 +81,7 @@ func (l *shortlist) otherRows() (rows []fyne.CanvasObject) {
 	for i, c := range rest[:min(len(rest), l.others)] {
 		if i == 0 {
 			rows = append(rows, xwidget.VBox(2, xwidget.NewText(xwidget.Heading, "Other volunteers"),
-				xwidget.NewText(xwidget.Caption, fmt.Sprintf("You can have up to %d on the list.", marketplace.MaxCallList))))
+				xwidget.NewText(xwidget.Caption, fmt.Sprintf("You can have up to %d volunteers on the list.", marketplace.MaxCallList))))
 		}
 		add := l.editing(button("Add", nil), fmt.Sprint("add", i), func() { l.chosen = append(l.chosen, c) })
 		if len(l.chosen) >= marketplace.MaxCallList {

@@ -73,7 +73,7 @@ func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
 		options = append(options, xwidget.Option{Value: key, Label: name(r), Note: strings.TrimSpace(r.At.Date().Short() + " " + r.Airport)})
 	}
 	if len(options) == 0 {
-		s.desk.Toast("There are no arrivals that this volunteer could help. Record the arrival first.", nil)
+		s.desk.Toast("There are no arrivals that this volunteer could help. Add the arrival first.", nil)
 		return
 	}
 	a.build(options)
@@ -84,10 +84,11 @@ func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
 	if s.detail.Facts.Kind.OneOff() {
 		a.content.Add(xwidget.Columns(2, 180, look.Space16, a.fOn, a.fAt))
 	}
-	a.content.Add(xwidget.NewField("Note for the volunteer (optional)", "Only they and your leads can see this. Do not include health, faith or immigration details.", a.note))
+	a.content.Add(xwidget.NewField("Note for the volunteer (optional)", "Only the volunteer and your recruitment leads can "+
+		"see this. Do not include health, faith or immigration details.", a.note))
 	who := cmp.Or(s.detail.Volunteer, "the volunteer")
-	a.close = s.desk.Dialog("Ask "+who, a.content,
-		ui.Verb{Text: "Ask", Kind: xwidget.Primary, Do: func() bool {
+	a.close = s.desk.Dialog("Request help from "+who, a.content,
+		ui.Verb{Text: "Send request", Kind: xwidget.Primary, Do: func() bool {
 			a.send()
 			return false
 		}},
@@ -114,10 +115,10 @@ func (a *requestDialog) build(options []xwidget.Option) {
 	a.at = xwidget.NewClockField()
 	a.note = xwidget.NewTextArea(3, marketplace.MaxProse)
 	a.fWho = xwidget.NewField("Who needs this help?", "", a.who)
-	a.fOn = xwidget.NewField("On which day?", "For example 7 12 2026", a.on)
-	a.fAt = xwidget.NewField("At what time?", "UK time, for example 14:30", a.at)
+	a.fOn = xwidget.NewField("Date", "For example 7 12 2026", a.on)
+	a.fAt = xwidget.NewField("Time", "UK time, for example 14:30", a.at)
 	if a.s.detail.Facts.Kind == marketplace.OfferPickup {
-		a.fOn.Hint, a.fAt.Hint = "When the flight lands", "UK time"
+		a.fOn.Hint, a.fAt.Hint = "The date the flight lands", "UK time"
 	}
 	a.summary = xwidget.NewErrorSummary(a.fWho, a.fOn, a.fAt)
 	a.warning = xwidget.NewBanner(xwidget.BannerWarning, "", "")
@@ -181,7 +182,7 @@ func (a *requestDialog) check(request marketplace.AskVolunteer, then func(cautio
 		}
 		seen := caution.Words == a.warned
 		a.warned, a.warning.Hidden = caution.Words, caution.Words == ""
-		a.warning.Set(xwidget.BannerWarning, "Before you ask", caution.Words)
+		a.warning.Set(xwidget.BannerWarning, "Before you send this request", caution.Words)
 		a.content.Refresh()
 		then(caution, seen)
 	})
@@ -194,10 +195,10 @@ func (a *requestDialog) instant() marketplace.Instant {
 	a.fOn.SetError("")
 	a.fAt.SetError("")
 	if errOn != nil || on.IsZero() {
-		a.fOn.SetError("Enter the date, such as 7 12 2026")
+		a.fOn.SetError("Enter a date, for example 7 12 2026")
 	}
 	if errAt != nil {
-		a.fAt.SetError("Enter the time, such as 14:30")
+		a.fAt.SetError("Enter a time, for example 14:30")
 	}
 	if errOn != nil || errAt != nil || on.IsZero() {
 		return 0

@@ -21,7 +21,8 @@ type choice struct {
 // choices lists the kinds in the order in which arrivals need them.
 var choices = []choice{
 	{marketplace.OfferPickup, look.IconPlane, "Meet someone at the airport and take them to their new home."},
-	{marketplace.OfferBuddy, look.IconPeople, "Get in touch once a week for their first 12 weeks, in a way that suits you both."},
+	{marketplace.OfferBuddy, look.IconPeople, "Get in touch with someone once a week for their first 12 weeks, in a way " +
+		"that suits you both."},
 	{marketplace.OfferKeys, look.IconHome, "Meet someone at their new home, hand over the keys and help on their first evening."},
 	{marketplace.OfferKit, look.IconLinen, "Bring essentials for the first few days, such as bedding and food."},
 	{marketplace.OfferShopping, look.IconKitchen, "Go with someone on their first shopping trip."},
@@ -38,11 +39,12 @@ var choices = []choice{
 	{marketplace.OfferMentor, look.IconStar, "Meet every few weeks to share your experience of working in the NHS."},
 	{marketplace.OfferCoach, look.IconMessage, "Meet regularly to help someone plan the next step in their career."},
 	{marketplace.OfferWorship, look.IconHome, "Show someone the way to a place of worship. Other staff can see who is matched with this offer."},
-	{marketplace.OfferOther, look.IconMore, "Offer another kind of ongoing help. Describe it in the title below."},
+	{marketplace.OfferOther, look.IconMore, "Offer another type of ongoing help. Describe it in the title below."},
 }
 
-const directoryNote = "Places of worship, psychological support and wellbeing coaching belong in the Directory, so people can " +
-	"contact them privately. Settle never suggests volunteers for these. Ask a recruitment lead to add yours."
+const directoryNote = "Places of worship, psychological support and wellbeing coaching are listed in the Directory, so " +
+	"people can contact them privately. Settle never suggests volunteers for these. " +
+	"If you offer this type of support, ask a recruitment lead to add you to the Directory."
 
 // chips returns the kinds to choose from, one at a time.
 func (f *form) chips() fyne.CanvasObject {
@@ -77,16 +79,16 @@ func (f *form) choose(kind marketplace.OfferKind) {
 
 func titleHint(kind marketplace.OfferKind) string {
 	if kind == marketplace.OfferPickup {
-		return "For example, “A lift from Heathrow, with room for two suitcases”"
+		return "For example, “A lift from Heathrow, with room for 2 suitcases”"
 	}
-	return "A few words that leads see in the list of offers"
+	return "A short description that recruitment leads will see in the list of offers"
 }
 
 func capacityQuestion(kind marketplace.OfferKind) (label, hint string) {
 	if kind == marketplace.OfferPickup {
-		return "How many passenger seats?", "Leave room for luggage. People on the same flight may share the car."
+		return "Number of passenger seats", "Leave room for luggage. People on the same flight may share the car."
 	}
-	return "How many people at one time?", "You can also set one limit for all your offers on the Welcome page"
+	return "Maximum number of people at a time", "You can also set one limit for all your offers on the Volunteers page"
 }
 
 // refresh lays the page out again, if it is built.

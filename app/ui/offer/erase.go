@@ -11,10 +11,10 @@ func (s *screen) erase() {
 	ui.Erasing{
 		Note:  ui.OwnWords(s.desk.Me()),
 		Title: "Erase the personal details in “" + d.Title + "”?", Verb: "Erase details",
-		Goes: []string{"its title and the volunteer’s note", "the names and flights in its requests"},
+		Goes: []string{"the offer’s title and the volunteer’s note", "the names and flight details in requests for this offer"},
 		Stays: []string{
-			"the record of who was helped and when", "its kind, places and languages",
-			"the offer itself, which stays open unless you close it",
+			"the record of who was helped and when", "the type of help, areas and languages",
+			"the offer itself, which stays available unless you close it",
 		},
 		Command: marketplace.EraseSubject{Subject: d.Offer},
 	}.Ask(s.desk, s.load)

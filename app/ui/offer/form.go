@@ -62,7 +62,7 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	f.page = xwidget.NewPage(xwidget.NewPageHeader(title, line), xwidget.NewForm(f.save, xwidget.FormColumn(760, xwidget.VBox(look.PageGap,
 		f.summary, first,
 		xwidget.NewTitledCard("When", xwidget.VBox(look.Space24,
-			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "Leave these unselected if any day suits you")), xwidget.Flow(look.Space8, week...)),
+			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "Leave these blank if any day suits you")), xwidget.Flow(look.Space8, week...)),
 			xwidget.Columns(2, 280, look.Space16, f.fFrom, f.fUntil), f.fCapacity)),
 		xwidget.NewTitledCard("Where", xwidget.VBox(look.Space24, f.airports.box, f.fPlaces)),
 		xwidget.NewTitledCard("About you", xwidget.VBox(look.Space24, xwidget.VBox(look.Space8, f.fLanguage, f.spoken), f.abroad.field, f.fTitle, f.fNote)),
@@ -97,7 +97,7 @@ func (f *form) build() {
 		f.touch()
 		f.refresh()
 	})
-	f.what = xwidget.NewText(xwidget.Body, "Nothing is selected yet. Choose one. You can make another offer afterwards.")
+	f.what = xwidget.NewText(xwidget.Body, "Select one type of help. You can make another offer afterwards.")
 	for i := range f.days {
 		f.days[i] = xwidget.NewChip(look.Icon{}, time.Weekday((i + 1) % 7).String()[:3], func(bool) { f.touch() })
 	}
@@ -117,13 +117,14 @@ func (f *form) build() {
 	f.spoken = xwidget.Flow(look.Space8)
 
 	f.fTitle = xwidget.NewField("Title (optional)", titleHint(marketplace.OfferOther), f.title)
-	f.fPlaces = xwidget.NewField("Places (optional)", "Enter the first part of each postcode, like LS1, LS2. Leave this empty if you can go anywhere.", f.places)
+	f.fPlaces = xwidget.NewField("Postcode areas (optional)", "Enter the first part of each postcode, for example LS1, LS2. "+
+		"Leave this blank if you can go anywhere.", f.places)
 	label, hint := capacityQuestion(f.kind)
 	f.fCapacity = xwidget.NewField(label, hint, f.capacity)
 	f.fFrom = xwidget.NewField("First day (optional)", "For example 7 12 2026", f.from)
 	f.fUntil = xwidget.NewField("Last day (optional)", "For example 31 3 2027", f.until)
 	f.fLanguage = xwidget.NewField("Languages you speak (optional)", "", f.language)
-	f.fNote = xwidget.NewField("Anything else (optional)", "All staff who use Settle can read this", f.note)
+	f.fNote = xwidget.NewField("Other information (optional)", "All staff who use Settle can read this", f.note)
 	f.summary = xwidget.NewErrorSummary(f.volunteer.field, f.fFrom, f.fUntil, f.fCapacity, f.fPlaces, f.fTitle, f.fNote)
 }
 
@@ -225,10 +226,11 @@ func (f *form) read() (marketplace.OfferFacts, bool) {
 	}
 	wrong := ""
 	facts.Outcodes, wrong = f.outcodes()
-	f.fPlaces.SetError(sentence(wrong != "", "“"+wrong+"” is not the first part of a postcode. Enter it like GU1."))
+	f.fPlaces.SetError(sentence(wrong != "", "“"+wrong+"” is not the first part of a postcode. "+
+		"Enter only the first part, for example GU1."))
 	var others []string
 	if !f.chosen {
-		others = append(others, "Choose what you would like to do")
+		others = append(others, "Select the type of help you would like to offer")
 	}
 	return facts, f.summary.Update(others...)
 }

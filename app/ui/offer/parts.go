@@ -76,7 +76,7 @@ func nextStep(p marketplace.PairingRow) (label string, to ui.Route) {
 	switch {
 	case p.Side == marketplace.SideNone:
 	case unanswered && p.Side == marketplace.SideHost, unanswered && p.MayAnswer && p.WithoutSettle:
-		return "Answer", to
+		return "Answer request", to
 	case p.State == marketplace.PairingAsked, p.State == marketplace.PairingAccepted:
 		return "View details", to
 	}
@@ -86,11 +86,11 @@ func nextStep(p marketplace.PairingRow) (label string, to ui.Route) {
 // details builds the card of the offer's details.
 func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
 	f := d.Facts
-	facts := [][2]string{{"Kind", f.Kind.Label()}, {"Volunteer", d.Volunteer}, {"Organisation", d.OrgName}}
+	facts := [][2]string{{"Type of help", f.Kind.Label()}, {"Volunteer", d.Volunteer}, {"Organisation", d.OrgName}}
 	if len(f.Airports) > 0 {
 		facts = append(facts, [2]string{"Airports", s.airports(f.Airports)})
 	}
-	facts = append(facts, [2]string{"Where", s.places(f.Outcodes)}, [2]string{"Days", days(f.Days)}, [2]string{"How many", standing.OfferPlaces(d.OfferRow)})
+	facts = append(facts, [2]string{"Where", s.places(f.Outcodes)}, [2]string{"Days", days(f.Days)}, [2]string{"Places", standing.OfferPlaces(d.OfferRow)})
 	if len(f.Languages) > 0 {
 		facts = append(facts, [2]string{"Languages", s.desk.Reference().LanguageNames(f.Languages...)})
 	}

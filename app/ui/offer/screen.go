@@ -144,7 +144,8 @@ func (s *screen) stateNotice(d marketplace.OfferDetail) (xwidget.BannerKind, str
 	case marketplace.OfferPaused:
 		return xwidget.BannerInfo, choose(d.Mine, "This offer is paused. Reopen it to get requests again.", "This offer is paused. Ask another volunteer or check again later.")
 	case marketplace.OfferClosed:
-		return xwidget.BannerInfo, choose(d.Mine, "This offer is closed. Reopen it to get requests again. If its last day has passed, change that first.", "This offer is closed. Ask another volunteer.")
+		return xwidget.BannerInfo, choose(d.Mine, "This offer is closed. Reopen it to get requests again. "+
+			"If its last day has passed, change that date first.", "This offer is closed. Ask another volunteer.")
 	case marketplace.OfferLapsed:
 		return xwidget.BannerWarning, choose(d.Mine, "This offer has not been confirmed for 90 days. Confirm it to get requests again.", "The volunteer has not confirmed this offer for 90 days. Choose someone else, or ask them to confirm it.")
 	case marketplace.OfferOpen, marketplace.OfferFull:
@@ -163,19 +164,19 @@ func choose(first bool, a, b string) string {
 func (s *screen) actions(d marketplace.OfferDetail) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{}
 	open := func(kind xwidget.ButtonKind, verb string) fyne.CanvasObject {
-		return xwidget.NewButton(kind, verb, func() { s.move(marketplace.OfferOpen, "The offer is open.") })
+		return xwidget.NewButton(kind, verb, func() { s.move(marketplace.OfferOpen, "The offer is now available.") })
 	}
 	if d.Mine {
 		if d.State != marketplace.OfferClosed {
-			out = append(out, xwidget.NewButton(xwidget.Secondary, "Close", s.closeOffer))
+			out = append(out, xwidget.NewButton(xwidget.Secondary, "Close offer", s.closeOffer))
 		}
 		if d.State == marketplace.OfferOpen || d.State == marketplace.OfferFull {
-			out = append(out, xwidget.NewButton(xwidget.Secondary, "Pause", func() { s.move(marketplace.OfferPaused, "The offer is paused.") }))
+			out = append(out, xwidget.NewButton(xwidget.Secondary, "Pause offer", func() { s.move(marketplace.OfferPaused, "The offer is paused.") }))
 		}
-		out = append(out, xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Change", func() { s.edit(&d) }))
+		out = append(out, xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit offer", func() { s.edit(&d) }))
 		switch d.State {
 		case marketplace.OfferPaused, marketplace.OfferClosed:
-			return append(out, open(xwidget.Primary, "Reopen"))
+			return append(out, open(xwidget.Primary, "Reopen offer"))
 		case marketplace.OfferLapsed:
 			return append(out, open(xwidget.Primary, "Confirm offer"))
 		case marketplace.OfferOpen, marketplace.OfferFull:
@@ -217,11 +218,14 @@ func (s *screen) closeOffer() {
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "How many people", Body: "Each offer has a number of places or passenger seats. One computer counts them, so 2 leads cannot take the same place. This is usually the computer where the offer was made."},
+		{Heading: "Number of places", Body: "Each offer has a set number of places or passenger seats. " +
+			"One computer keeps count, so 2 leads cannot book the same place. " +
+			"This is usually the computer where the offer was made."},
 		{Heading: "Requests", Body: "Each request shows when an answer is due. The person’s name, contact details and flight are encrypted, and so is the lead’s note. Only the volunteer, the person’s recruitment leads and the coordinators can read them."},
 		{Heading: "Pausing and closing", Body: "Leads cannot send requests while an offer is paused or closed. Help that is already agreed continues."},
 		{Heading: "Confirming an offer", Body: "Confirm your offer every 90 days, so that leads know you are still available."},
-		{Heading: "Volunteers without Settle", Body: "A lead can make an offer for a member of their organisation. Select Act for volunteer to answer their requests, log contacts or set their limit."},
-		{Heading: "What to leave out", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
+		{Heading: "Volunteers who do not use Settle", Body: "A recruitment lead can make an offer for a member of their " +
+			"organisation. Select “Act for volunteer” to answer their requests, record contact or set their limit."},
+		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
 	}
 }

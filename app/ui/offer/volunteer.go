@@ -28,11 +28,12 @@ type volunteerChoice struct {
 
 func newVolunteerChoice(chosen marketplace.ID, changed func()) *volunteerChoice {
 	c := &volunteerChoice{chosen: chosen}
-	c.list = xwidget.NewSelect("Choose a volunteer", []xwidget.Option{{Label: "Me"}}, func(o xwidget.Option) {
+	c.list = xwidget.NewSelect("Select a volunteer", []xwidget.Option{{Label: "Me"}}, func(o xwidget.Option) {
 		c.chosen, _ = marketplace.ParseID(o.Value) // zero for "Me"
 		changed()
 	})
-	c.field = xwidget.NewField("Who is offering?", "You can choose a member who does not use Settle. They must already be listed in People.", c.list)
+	c.field = xwidget.NewField("Who is offering this help?", "You can select a member who does not use Settle. "+
+		"They must already be listed on the People page.", c.list)
 	c.field.Hidden = chosen.IsZero()
 	return c
 }
@@ -85,7 +86,7 @@ func membersToOfferFor(ctx context.Context, source memberSource, except marketpl
 // read returns the volunteer and their organisation, or zero values for the user. It may set an error on the field.
 func (c *volunteerChoice) read() (marketplace.ID, string) {
 	i := slices.IndexFunc(c.members, func(m marketplace.MemberRow) bool { return m.Person.ID == c.chosen })
-	c.field.SetError(sentence(i < 0 && !c.chosen.IsZero(), "Choose who is offering"))
+	c.field.SetError(sentence(i < 0 && !c.chosen.IsZero(), "Select who is offering this help"))
 	if i < 0 {
 		return marketplace.ID{}, ""
 	}

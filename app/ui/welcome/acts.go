@@ -12,7 +12,7 @@ var contactLabels = [...]string{
 	marketplace.ContactInPerson: "We met",
 	marketplace.ContactCall:     "We spoke",
 	marketplace.ContactMessage:  "We messaged",
-	marketplace.ContactMissed:   "I tried, but had no reply",
+	marketplace.ContactMissed:   "I tried but had no reply",
 }
 
 type buttonRow []fyne.CanvasObject
@@ -42,7 +42,7 @@ func (s *screen) volunteerButtons(g group) (row buttonRow) {
 		case !p.Consented:
 			row = s.supportButtons(p)
 		}
-		row.add(xwidget.Quiet, "Stop", func() { s.stop(g) })
+		row.add(xwidget.Quiet, "Stop helping", func() { s.stop(g) })
 	}
 	if len(g) > 1 {
 		row.add(xwidget.Quiet, "Show separately", func() {
@@ -64,15 +64,15 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 		}
 		if last.On != s.today() {
 			row.add(xwidget.Secondary, contactLabels[last.How]+" today", func() {
-				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "The contact has been logged.")
+				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "The contact has been recorded.")
 			})
 		}
-		row.add(xwidget.Quiet, "Log other contact", func() { s.logContact(p) })
+		row.add(xwidget.Quiet, "Record other contact", func() { s.logContact(p) })
 	}
 	if p.WantsToMove.IsZero() {
-		row.add(xwidget.Quiet, "Wants to move", func() { s.noteWishToMove(p) })
+		row.add(xwidget.Quiet, "Request a move", func() { s.noteWishToMove(p) })
 	} else {
-		row.add(xwidget.Quiet, "No longer wants to move", func() {
+		row.add(xwidget.Quiet, "Withdraw move request", func() {
 			s.act(marketplace.NoteWishToMove{Pairing: p.Pairing, Settled: true}, "You have recorded that they no longer want to move.")
 		})
 	}
@@ -93,7 +93,7 @@ func (s *screen) leadButtons(p marketplace.PairingRow) (row buttonRow) {
 		row.add(xwidget.Secondary, "Record what happened", func() { s.recordOutcome(group{p}) })
 	default:
 		if !p.Kind.OneOff() {
-			row.add(xwidget.Secondary, "Log a contact", func() { s.logContact(p) })
+			row.add(xwidget.Secondary, "Record contact", func() { s.logContact(p) })
 		}
 		if p.Week(s.today()) > 0 {
 			row.add(xwidget.Secondary, "Mark as finished", func() { s.finish(p) })
@@ -117,16 +117,18 @@ func (s *screen) stop(g group) {
 		Body: "You do not need to give a reason. Settle will look for another volunteer if they still need one.",
 	}, func() {
 		s.act(g.command(func(id marketplace.ID) marketplace.Command { return marketplace.StopHelping{Pairing: id} }),
-			"This help has stopped. Thank you for letting us know.")
+			"You have stopped helping. Thank you for letting us know.")
 	})
 }
 
 func (s *screen) noteWishToMove(p marketplace.PairingRow) {
 	s.desk.Ask(ui.Question{
 		Title: "Does " + p.Guest + " want to move to another room?", Verb: "Tell their lead", Keep: "Go back",
-		Body: "Settle will tell their recruitment lead. It never tells their host, and does not record why. If it is urgent, phone their lead as well.",
+		Body: "Their recruitment lead will see this in Settle. Their host will not be told, and no reason is recorded. " +
+			"If it is urgent, phone their lead as well.",
 	}, func() {
-		s.act(marketplace.NoteWishToMove{Pairing: p.Pairing}, "This has been saved for their lead. Their host will not be told.")
+		s.act(marketplace.NoteWishToMove{Pairing: p.Pairing}, "The request to move has been saved for their recruitment "+
+			"lead. Their host will not be told.")
 	})
 }
 
@@ -165,7 +167,7 @@ func (s *screen) recordOutcome(g group) {
 func (s *screen) finish(p marketplace.PairingRow) {
 	s.showWithDate(ui.ActForm{
 		Title: "Has this help finished?", Verb: "Mark as finished", Toast: "Thank you. This help has been marked as finished.",
-		Body: "Use this when " + p.Guest + " no longer needs this help. Settle will not ask another volunteer.",
+		Body: "Only do this if " + p.Guest + " no longer needs this help. Settle will not ask another volunteer.",
 	}, s.today(), func(on marketplace.Date) marketplace.Command {
 		return marketplace.FinishPairing{Pairing: p.Pairing, To: marketplace.PairingEnded, On: on}
 	})
@@ -174,7 +176,7 @@ func (s *screen) finish(p marketplace.PairingRow) {
 func (s *screen) logContact(p marketplace.PairingRow) {
 	how := radioButtons(contactLabels[:]...)
 	s.showWithDate(ui.ActForm{
-		Title: "Log a contact with " + p.Guest, Verb: "Log contact", Toast: "The contact has been logged.",
+		Title: "Record contact with " + p.Guest, Verb: "Record contact", Toast: "The contact has been recorded.",
 		Body:   "Settle never records what you talked about.",
 		Fields: []*xwidget.Field{xwidget.NewField("How were you in touch?", "", how)},
 	}, s.today(), func(on marketplace.Date) marketplace.Command {
@@ -187,7 +189,7 @@ func (s *screen) showWithDate(form ui.ActForm, proposed marketplace.Date, comman
 	date := xwidget.NewDateField(nil)
 	date.Max, date.Now = s.today().Time(), s.desk.Now
 	date.SetValue(proposed.Time())
-	field := xwidget.NewField("Date", "Today or earlier", date)
+	field := xwidget.NewField("Date", "This must be today or in the past", date)
 	form.Fields = append(form.Fields, field)
 	form.Command = func() marketplace.Command {
 		if on, err := date.Value(); field.Check(err) {

@@ -49,7 +49,7 @@ func (s *screen) acceptEach(g group, next int, phone string, saved func(), refus
 				return
 			}
 			saved()
-			s.desk.Fail(marketplace.Errorf(marketplace.CodeOf(err), "You have accepted for %s, but not for %s. %s",
+			s.desk.Fail(marketplace.Errorf(marketplace.CodeOf(err), "You have accepted the request for %s, but not for %s. %s",
 				g[:next].names(), g[next:].names(), marketplace.Sentence(err)))
 			s.load()
 		})
@@ -64,13 +64,14 @@ func (s *screen) phoneField(g group) (*xwidget.TextField, *xwidget.Field) {
 	phone.MaxLength = 32
 	phone.SetText(number)
 	return phone, xwidget.NewField(s.youOr("Your", s.got.name+"’s")+" phone number (optional)",
-		"This goes in the arrival pack, for use at the airport. Their recruitment leads and the coordinators can also see it.", phone)
+		"This number appears in the arrival pack, for use at the airport. "+
+			"The person’s recruitment leads and the coordinators can also see it.", phone)
 }
 
 func (s *screen) givePhone(g group) {
 	phone, field := s.phoneField(g)
 	ui.ActForm{
-		Title: "Phone number for the pack", Body: g.title() + ".", Verb: "Save", Toast: "Your change has been saved.",
+		Title: "Phone number for the arrival pack", Body: g.title() + ".", Verb: "Save", Toast: "Your change has been saved.",
 		Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {
 			return g.command(func(id marketplace.ID) marketplace.Command {

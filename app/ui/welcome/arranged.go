@@ -23,11 +23,11 @@ type arrangedList struct {
 }
 
 func newArrangedList(s *screen) *arrangedList {
-	l := &arrangedList{s: s, search: xwidget.NewSearchField("Search by name, kind of help or flight")}
+	l := &arrangedList{s: s, search: xwidget.NewSearchField("Search by name, type of help or flight")}
 	l.status = xwidget.NewSelect("Any status", []xwidget.Option{
 		{Label: "Any status"},
 		{Value: "waiting", Label: "Waiting for an answer"},
-		{Value: "answer", Label: "For you to answer"},
+		{Value: "answer", Label: "Needs your answer"},
 		{Value: "accepted", Label: "Accepted"},
 		{Value: "follow-up", Label: "Needs following up"},
 	}, func(xwidget.Option) { l.filtersChanged() })
@@ -35,7 +35,7 @@ func newArrangedList(s *screen) *arrangedList {
 	l.search.SetText(s.route.Get("text"))
 	l.search.OnChanged = func(string) { l.filtersChanged() }
 	l.grid = xwidget.NewTwoLineGrid(l.columns(), xwidget.RowsOf(&l.rows))
-	l.grid.Empty = xwidget.NewEmptyState(look.IconWelcome, "No help matches your search", "Change the search or the status.", nil)
+	l.grid.Empty = xwidget.NewEmptyState(look.IconWelcome, "No arranged help matches your search", "Try different words or another status.", nil)
 	l.grid.OnActivated = func(i int) {
 		if i < len(l.rows) {
 			s.desk.Go(ui.ToID(ui.PageWelcome, l.rows[i].Pairing).Set("view", viewAsked))
@@ -51,7 +51,7 @@ func newArrangedList(s *screen) *arrangedList {
 func (l *arrangedList) columns() []xwidget.Column[marketplace.PairingRow] {
 	type row = marketplace.PairingRow
 	return []xwidget.Column[row]{
-		{Title: "For", Flex: 1, Cell: func(p row) xwidget.Cell { return xwidget.Cell{Text: p.Guest, Secondary: p.Kind.Label(), Bold: true} }},
+		{Title: "Person", Flex: 1, Cell: func(p row) xwidget.Cell { return xwidget.Cell{Text: p.Guest, Secondary: p.Kind.Label(), Bold: true} }},
 		{Title: "Volunteer", Flex: 1, Cell: func(p row) xwidget.Cell {
 			if p.WithoutSettle {
 				return xwidget.Cell{Text: p.Volunteer, Secondary: "Does not use Settle"}
@@ -108,13 +108,13 @@ func (s *screen) showArranged() {
 		}))
 		s.put(xwidget.NewCard(s.groupView(group{*p}, s.leadButtons(*p))))
 	case len(rows) == 0:
-		s.header.SetTitle("Welcome", "")
+		s.header.SetTitle("Volunteers", "")
 		s.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "No help is arranged at the moment",
-			"Your requests to volunteers and the help they accept will appear here.",
+			"When you ask volunteers for help, your requests will appear here.",
 			xwidget.NewButton(xwidget.Secondary, "Find volunteers", func() { s.desk.Go(ui.To(ui.PageMatch)) }))))
 	default:
 		waiting := countRows(rows, func(p marketplace.PairingRow) bool { return p.State == marketplace.PairingAsked })
-		s.header.SetTitle("Welcome", xwidget.CountOf(waiting, "request is", "requests are")+" waiting · "+xwidget.FormatCount(len(rows)-waiting)+" accepted")
+		s.header.SetTitle("Volunteers", xwidget.CountOf(waiting, "request is", "requests are")+" waiting · "+xwidget.FormatCount(len(rows)-waiting)+" accepted")
 		if s.arranged == nil {
 			s.arranged = newArrangedList(s)
 		}

@@ -69,11 +69,11 @@ func (f *finder) page() fyne.CanvasObject {
 }
 
 func (f *finder) build() {
-	kinds := []xwidget.Option{{Value: "", Label: "Any kind"}}
+	kinds := []xwidget.Option{{Value: "", Label: "Any type"}}
 	for _, k := range marketplace.OfferKinds() {
 		kinds = append(kinds, xwidget.Option{Value: k.String(), Label: k.Label()})
 	}
-	f.kind = xwidget.NewSelect("Any kind", kinds, func(xwidget.Option) { f.changed() })
+	f.kind = xwidget.NewSelect("Any type", kinds, func(xwidget.Option) { f.changed() })
 	languages := []xwidget.Option{{Value: "", Label: "Any language"}}
 	for _, l := range f.s.desk.Reference().Languages() {
 		languages = append(languages, xwidget.Option{Value: l.Code, Label: l.Name})
@@ -84,9 +84,9 @@ func (f *finder) build() {
 	f.near = xwidget.NewTextField("For example GU2")
 	f.near.MaxLength = 4
 	f.near.OnChanged = func(string) { f.changed() }
-	f.full = xwidget.NewChip(look.IconEye, "Include full", func(bool) { f.changed() })
+	f.full = xwidget.NewChip(look.IconEye, "Include full offers", func(bool) { f.changed() })
 	f.filters = xwidget.Columns(2, 400, look.Space16, // four in a line, or two and two
-		xwidget.Columns(2, 192, look.Space16, xwidget.NewField("Kind of help", "", f.kind), xwidget.NewField("Language", "", f.language)),
+		xwidget.Columns(2, 192, look.Space16, xwidget.NewField("Type of help", "", f.kind), xwidget.NewField("Language", "", f.language)),
 		xwidget.Columns(2, 192, look.Space16, xwidget.NewField("Available on", "", f.on), xwidget.NewField("Postcode area", "", f.near)))
 	f.fill()
 
@@ -222,15 +222,15 @@ func (f *finder) fail(err error) {
 
 // title returns the page's title and subtitle.
 func (f *finder) title() (title, line string) {
-	title, line = "All offers", "The help that volunteers are offering"
+	title, line = "All offers", "Help offered by volunteers"
 	switch n := len(f.rows); {
 	case !f.loaded:
 	case n >= maxRows:
-		line = "Showing the first " + xwidget.FormatCount(n) + " offers. Choose a kind of help or a date to see fewer."
+		line = "Showing the first " + xwidget.FormatCount(n) + " offers. Select a type of help or a date to narrow the list."
 	case n > 0:
-		line = xwidget.CountOf(n, "offer matches", "offers match")
+		line = xwidget.CountOf(n, "offer found", "offers found")
 	default:
-		line = "No offers match"
+		line = "No offers found"
 	}
 	if a := f.arrival; a != nil {
 		title = "Offers of help for " + a.Name

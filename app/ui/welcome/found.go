@@ -26,7 +26,7 @@ func (f *finder) showWhom() {
 	}
 	for _, k := range []marketplace.OfferKind{marketplace.OfferPickup, marketplace.OfferBuddy} {
 		if !has(k) && (k != marketplace.OfferPickup || f.lacksPickup()) {
-			tags = append(tags, xwidget.NewTag(look.Warning, k.Label()+": nobody yet"))
+			tags = append(tags, xwidget.NewTag(look.Warning, k.Label()+": no volunteer yet"))
 		}
 	}
 	for _, p := range a.Pairings {
@@ -55,14 +55,14 @@ func (f *finder) none() fyne.CanvasObject {
 	}
 	if f.lacksPickup() && f.f.Kind != nil && *f.f.Kind == marketplace.OfferPickup {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "No volunteers found",
-			"Try clearing the date or language. If you arrange a taxi or a lift yourself, record it here.",
-			xwidget.NewButton(xwidget.Secondary, "Arranged elsewhere", func() {
+			"Try clearing the date or language filter. If you arrange a taxi or a lift yourself, record it here.",
+			xwidget.NewButton(xwidget.Secondary, "Record as arranged", func() {
 				f.s.desk.Act(marketplace.Arrange{Arrival: f.arrival.Arrival, Gap: marketplace.GapPickup}, "The pickup has been recorded as arranged outside Settle.", func(marketplace.Receipt) { f.s.desk.Back() })
 			})))
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "No volunteers found",
-		"Try clearing the date or language, or choose another kind of help.",
-		xwidget.NewButton(xwidget.Secondary, "Show all open offers", f.clear)))
+		"Try clearing the date or language filter, or select another type of help.",
+		xwidget.NewButton(xwidget.Secondary, "Show available offers", f.clear)))
 }
 
 func (f *finder) clear() {
@@ -100,11 +100,11 @@ func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 			}
 			return c
 		}},
-		{Title: "Room for", Width: 104, Cell: func(o row) xwidget.Cell {
+		{Title: "Places left", Width: 104, Cell: func(o row) xwidget.Cell {
 			if o.State != marketplace.OfferOpen {
 				return xwidget.TagCell(standing.Tag(o.State))
 			}
-			return xwidget.Cell{Text: strconv.Itoa(o.Facts.Capacity-o.Taken) + more(o.Taken), Bold: true}
+			return xwidget.Cell{Text: strconv.Itoa(o.Facts.Capacity - o.Taken), Bold: true}
 		}},
 	}
 }

@@ -9,12 +9,23 @@ import (
 // Help implements [ui.Helper].
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Offering help", Body: "Choose what you would like to do, where and when. You can set one limit across all your offers and add days away. Confirm each offer every 90 days to keep it open."},
-		{Heading: "Answering a request", Body: "Each request shows when to answer by. You do not need a reason to decline. The person’s name, flight and contact details are encrypted. Only you, their recruitment leads and the coordinators can read them."},
-		{Heading: "Airport pickups", Body: "People on the same flight are shown together. Select Show separately to answer for each person. Add your phone number for their arrival pack. Afterwards, record whether the pickup went ahead."},
-		{Heading: "Keeping in touch", Body: "A buddy gets in touch once a week for 12 weeks. Settle records when and how, but never what you talked about. If someone wants another room, select Wants to move. Their lead is told, and their host is not."},
-		{Heading: "Stopping", Body: "Select Stop at any time, and Settle will look for another volunteer. You do not need to give a reason. If mentoring is no longer needed, select Mark as finished instead."},
-		{Heading: "For leads", Body: "Arranged help lists open requests and accepted help. To answer for someone who does not use Settle, open their request or offer and select Act for volunteer."},
+		{Heading: "Offering help", Body: "Choose what you would like to do, where and when. " +
+			"You can set one limit for all your offers and add the days when you are away. " +
+			"Confirm each offer every 90 days to keep it available."},
+		{Heading: "Answering a request", Body: "Each request shows the deadline for your answer. " +
+			"You do not need to give a reason if you decline. The person’s name, flight and contact details are encrypted. " +
+			"Only you, their recruitment leads and the coordinators can read them."},
+		{Heading: "Airport pickups", Body: "People on the same flight are shown together. " +
+			"Select “Show separately” to answer for each person. Add your phone number for their arrival pack. " +
+			"Afterwards, record whether the pickup went ahead."},
+		{Heading: "Keeping in touch", Body: "A buddy gets in touch once a week for 12 weeks. " +
+			"Settle records when and how, but never what you talked about. " +
+			"If someone wants a different room, select “Request a move”. " +
+			"Their recruitment lead will see the request, but their host will not."},
+		{Heading: "If you need to stop", Body: "You can select “Stop helping” at any time, and Settle will look for another " +
+			"volunteer. You do not need to give a reason. If mentoring is no longer needed, select “Mark as finished” instead."},
+		{Heading: "For recruitment leads", Body: "The “Arranged help” tab lists unanswered and accepted requests. " +
+			"To answer for a volunteer who does not use Settle, open their request or offer. Then select “Act for volunteer”."},
 	}
 }
 

@@ -38,7 +38,8 @@ func (s *screen) banners() (all []fyne.CanvasObject) {
 	}
 	if w := s.got.workload; w != nil && w.OverLimit() {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", fmt.Sprintf(
-			"%s agreed to support %d people at once, and %s limit is %d. Select Stop for someone, or raise the limit.",
+			"%s agreed to support %d people at a time, but %s limit is %d. "+
+				"Select “Stop helping” for one of them, or raise the limit.",
 			s.youOr("You have", w.Name+" has"), w.Supporting, s.youOr("your", "their"), w.Limit)))
 	}
 	return all
@@ -95,9 +96,9 @@ func (s *screen) offerRow(o marketplace.OfferRow) fyne.CanvasObject {
 	var buttons buttonRow
 	switch o.State {
 	case marketplace.OfferOpen, marketplace.OfferFull:
-		buttons.add(xwidget.Secondary, "Pause", func() { s.move(o, marketplace.OfferPaused, "The offer is paused until you reopen it.") })
+		buttons.add(xwidget.Secondary, "Pause offer", func() { s.move(o, marketplace.OfferPaused, "The offer is paused until you reopen it.") })
 	case marketplace.OfferPaused:
-		buttons.add(xwidget.Secondary, "Reopen", func() { s.move(o, marketplace.OfferOpen, "The offer has been reopened.") })
+		buttons.add(xwidget.Secondary, "Reopen offer", func() { s.move(o, marketplace.OfferOpen, "The offer has been reopened.") })
 	case marketplace.OfferLapsed:
 		buttons.add(xwidget.Secondary, "Confirm offer", func() { s.move(o, marketplace.OfferOpen, "Thank you. The offer has been confirmed.") })
 	case marketplace.OfferClosed:

@@ -104,7 +104,8 @@ func (s *screen) nextStep(g group) string {
 	p, now := g[0], s.desk.Now()
 	switch {
 	case p.Consented:
-		return "Accepted, but not confirmed yet. The computer that manages this offer will check that there is a place when it next connects."
+		return "Accepted, but not confirmed yet. The computer that manages this offer will check that a place is available " +
+			"when it next connects."
 	case p.State == marketplace.PairingAsked:
 		for _, person := range g {
 			p.Deadline = min(p.Deadline, person.Deadline)
@@ -115,19 +116,20 @@ func (s *screen) nextStep(g group) string {
 			return answer
 		}
 		if p.AnswerBy < marketplace.InstantOf(now) {
-			answer = "Other volunteers may have been asked too."
+			answer = "Other volunteers may also have been asked."
 		}
-		return answer + " A late answer counts until " + standing.By(now, p.Deadline) + ", unless someone else accepts first."
+		return answer + " You can still answer until " + standing.By(now, p.Deadline) + ", unless someone else accepts first."
 	case p.State == marketplace.PairingDeclined && p.Reason != marketplace.ReasonOther:
 		return "Reason: " + lower(p.Reason.Label())
 	case p.State == marketplace.PairingAccepted && p.Kind == marketplace.OfferPickup && !s.isPast(p):
-		phone := "Driver’s phone number for the pack: " + cmp.Or(g.driverPhone(), "not given yet") + "."
+		phone := "Driver’s phone number for the arrival pack: " + cmp.Or(g.driverPhone(), "not given yet") + "."
 		if p.Destination != "" {
 			return "The full address will be in their arrival pack. " + phone
 		}
 		return phone
 	case !p.WantsToMove.IsZero():
-		return "Wants to move. This was saved for their recruitment lead on " + p.WantsToMove.Long() + ". Their host is not told."
+		return "This person wants to move. The request was saved for their recruitment lead on " + p.WantsToMove.Long() +
+			". Their host will not be told."
 	}
 	return ""
 }
@@ -154,12 +156,12 @@ func (s *screen) contactSummary(p marketplace.PairingRow) string {
 		return ""
 	}
 	last, tried := lastContact(p)
-	summary := "No contact logged yet"
+	summary := "No contact recorded yet"
 	if !last.On.IsZero() {
 		summary = "Last in touch " + standing.Day(s.today(), last.On) + " (" + strings.ToLower(last.How.Label()) + ")"
 	}
 	if tried > last.On {
-		summary += " · Tried " + standing.Day(s.today(), tried)
+		summary += " · Last tried " + standing.Day(s.today(), tried)
 	}
 	return summary
 }

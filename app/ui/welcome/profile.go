@@ -19,12 +19,13 @@ func (s *screen) profileCard(w *match.Workload) fyne.CanvasObject {
 		button.add(xwidget.Secondary, label, func() { open(w) })
 		return xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, heading), xwidget.VBox(2, lines...), xwidget.Row(0, button...))
 	}
-	limit := "No overall limit. Each offer has its own."
+	limit := "There is no overall limit. Each offer has its own limit."
 	if w.Limit > 0 {
-		limit = xwidget.CountOf(w.Limit, "person", "people") + " at one time, across all offers."
+		limit = "Up to " + xwidget.CountOf(w.Limit, "person", "people") + " at a time, across all offers."
 	}
 	if w.AskedEnough {
-		limit += " Automatic requests are paused after " + xwidget.CountOf(w.Asked, "request", "requests") + " in 14 days."
+		limit += " Automatic requests are paused because there have been " + xwidget.CountOf(w.Asked, "request", "requests") +
+			" in 14 days."
 	}
 	return xwidget.NewCard(xwidget.Ruled(
 		section(s.youOr("Your limit", "Their limit"), "Change limit", s.changeLimit, xwidget.NewText(xwidget.Body, limit)),
@@ -63,10 +64,10 @@ func (s *screen) background(w *match.Workload) string {
 		facts = append(facts, s.desk.Reference().SiteName(w.Site))
 	}
 	if w.FromAbroad {
-		facts = append(facts, "Also came from abroad")
+		facts = append(facts, "Also moved to the UK")
 	}
 	if len(facts) == 0 {
-		return "Optional details help Settle to suggest a good match."
+		return "Adding details is optional, but helps Settle suggest a good match."
 	}
 	return joinFacts(facts...)
 }
@@ -76,7 +77,7 @@ func (s *screen) changeLimit(w *match.Workload) {
 	if w.Limit > 0 {
 		number.SetValue(w.Limit)
 	}
-	field := xwidget.NewField("How many people at one time?", "Leave this empty for no overall limit", number)
+	field := xwidget.NewField("Maximum number of people at a time", "Leave this blank if there is no overall limit", number)
 	ui.ActForm{
 		Title: "Change limit", Verb: "Save", Toast: "The limit has been saved.", Fields: []*xwidget.Field{field},
 		Body: "This limit applies across all offers, including pickups. Lowering it does not cancel help that is already agreed.",
@@ -94,7 +95,7 @@ func (s *screen) addDaysAway(w *match.Workload) {
 	first, last := xwidget.NewDateField(nil), xwidget.NewDateField(nil)
 	first.Now, last.Now = s.desk.Now, s.desk.Now
 	firstField := xwidget.NewField("First day away", "", first)
-	lastField := xwidget.NewField("Last day away", "Leave this empty for a single day", last)
+	lastField := xwidget.NewField("Last day away", "Leave this blank for a single day", last)
 	ui.ActForm{
 		Title: "Add days away", Verb: "Save", Toast: "The days away have been saved.", Fields: []*xwidget.Field{firstField, lastField},
 		Body: "Leads cannot ask for help that starts on these days. Other staff who use Settle can see the dates.",
@@ -135,7 +136,7 @@ func (s *screen) changeDetails(w *match.Workload) {
 		sites = append(sites, xwidget.Option{Value: site.Code, Label: site.Name, Note: site.Postcode})
 	}
 	staffGroup, site := xwidget.NewSelect(notGiven, groups, nil), xwidget.NewSelect(notGiven, sites, nil)
-	abroad := xwidget.NewCheckBox(s.youOr("I also came from abroad", "They also came from abroad, and agree to share this"), nil)
+	abroad := xwidget.NewCheckBox(s.youOr("I also moved to the UK from overseas", "They also moved to the UK, and agree to share this"), nil)
 	staffGroup.SetValue(w.Group)
 	site.SetValue(w.Site)
 	abroad.SetChecked(w.FromAbroad)

@@ -101,7 +101,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	if source, ok := s.data.(ui.ContactSource); ok && !isLead(s.desk.Me()) { // leads find theirs under People
 		actions = []fyne.CanvasObject{ui.OwnContactButton(s.desk, source), action}
 	}
-	s.header = xwidget.NewPageHeader("Welcome", "", actions...)
+	s.header = xwidget.NewPageHeader("Volunteers", "", actions...)
 	current := s.view
 	if !s.route.ID.IsZero() || !s.route.GetID("volunteer").IsZero() {
 		current = "" // every tab leads away from one pairing or volunteer
@@ -144,7 +144,7 @@ func (s *screen) show() {
 		s.showArranged()
 		return
 	}
-	s.header.SetTitle(s.youOr("Welcome", s.got.name), s.volunteerSubtitle())
+	s.header.SetTitle(s.youOr("Volunteers", s.got.name), s.volunteerSubtitle())
 	s.put(s.volunteerPage())
 }
 

@@ -21,13 +21,6 @@ func labelled(label, value string) string {
 	return label + value
 }
 
-func more(taken int) string {
-	if taken > 0 {
-		return " more"
-	}
-	return ""
-}
-
 // when says on which days and until when.
 func when(f marketplace.OfferFacts) string {
 	words := days(f.Days)

@@ -53,7 +53,8 @@ func parseCode(typed string) (string, error) {
 		return unicode.ToUpper(r)
 	}, typed)
 	if len(letters) != codeLength || strings.Trim(letters, codeAlphabet) != "" {
-		return "", marketplace.Errorf(marketplace.Invalid, "Enter the 20 letters of your code. A code has no numbers, and no I, L or O.")
+		return "", marketplace.Errorf(marketplace.Invalid, "Enter the 20 letters of your code. "+
+			"Codes do not contain numbers or the letters I, L or O.")
 	}
 	if checkLetter(letters[:codeLength-1]) != letters[codeLength-1:] {
 		return "", marketplace.Errorf(marketplace.Invalid, "There is a mistake in this code. Check each letter and try again.")

@@ -58,9 +58,11 @@ func CheckReaders(all, chosen []marketplace.Guardian) error {
 func chosenComputers(current, chosen []marketplace.Guardian) (ids []byte, err error) {
 	switch {
 	case len(Reading(current)) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardian reads concerns in Settle. Please %s.", whoToCall(Local(current)))
+		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardians read concerns in "+
+			"Settle. Please %s.", whoToCall(Local(current)))
 	case len(chosen) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardian is selected. Choose one, from any organisation.")
+		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardian is selected. "+
+			"Select a guardian from any organisation.")
 	}
 	for _, g := range chosen {
 		still := withComputers(current, func(c marketplace.GuardianComputer) bool { return c.Reads && slices.Contains(g.Computers, c) })
@@ -134,7 +136,8 @@ func (in *Inbox) addLetter(ctx context.Context, id marketplace.ID, act action, t
 		return marketplace.Errorf(marketplace.Refused, "Your reply has not been sent. %s", NoReaders)
 	case !in.IsWriter() && !in.holdsKeyOf(readers):
 		return marketplace.Errorf(marketplace.Refused,
-			"This computer has a new key. Turn on reading concerns in your details, then hand this concern over to yourself.")
+			"This computer has a new security key. In your guardian details, turn on reading concerns. "+
+				"Then hand this concern over to yourself.")
 	}
 	_, err = in.sealLetter(ctx, h, text, [32]byte(first.ReplyKey), readers)
 	return err
@@ -166,7 +169,7 @@ func (in *Inbox) sealLetter(ctx context.Context, h header, text string, writer [
 	}
 	if h.Readers != nil && len(keys) > 1+maxComputers {
 		return marketplace.Ref{}, marketplace.Errorf(marketplace.Refused,
-			"Nothing has been sent. A concern can go to up to %d guardians’ computers. Choose fewer guardians.", maxComputers)
+			"Nothing has been sent. A concern can be sent to a maximum of %d computers. Select fewer guardians.", maxComputers)
 	}
 	fields, err := encodeLetter(h, text, in.signer)
 	if err != nil {

@@ -16,7 +16,7 @@ const (
 	KeepCode   = "Write this code down and keep it private. You need it to read replies, on any computer in this Settle system. " +
 		"Anyone who has the code can read your concern. It cannot be shown again."
 	NotAnonymous = "This is confidential, but not anonymous. The guardian can see whose computer you used and when. " +
-		"If someone is at serious risk, they may need to tell other people."
+		"If someone is at serious risk, the guardian may need to tell other people."
 )
 
 // Names lists guardians for a sentence.
@@ -42,16 +42,16 @@ func ReadsSince(g marketplace.Guardian) string {
 	case 0:
 		return "Does not read concerns in Settle"
 	case 1:
-		return "Has read concerns in Settle since " + computers[0].Since.Long()
+		return "Has been reading concerns in Settle since " + computers[0].Since.Long()
 	default:
-		return fmt.Sprintf("Reads concerns on %d computers, the newest since %s", len(computers), computers[len(computers)-1].Since.Long())
+		return fmt.Sprintf("Reads concerns on %d computers. The newest was added on %s", len(computers), computers[len(computers)-1].Since.Long())
 	}
 }
 
 func whoToCall(guardians []marketplace.Guardian) string {
 	for _, g := range guardians {
 		if g.Phone != "" {
-			return "call " + g.Name + " on " + g.Phone
+			return "phone " + g.Name + " on " + g.Phone
 		}
 	}
 	return "ask your switchboard for the Freedom to Speak Up guardian"
@@ -66,10 +66,10 @@ func IfNoReply(due marketplace.Date, readers []marketplace.Guardian) string {
 // confirmed.
 func Delivery(entry, shared marketplace.Ref) (left bool, sentence string) {
 	if entry.Device == shared.Device && entry.Seq > shared.Seq {
-		return false, "Your message is saved, but no other computer has confirmed receiving it yet. " +
+		return false, "Your message has been saved, but no other computer has confirmed receiving it yet. " +
 			"It will be sent when this computer next shares its data."
 	}
-	return true, "Your message has left the computer you wrote it on. Settle cannot tell you whether it has been read."
+	return true, "Your message has been sent from the computer you wrote it on. Settle cannot show whether it has been read."
 }
 
 // LastFromWriter returns the entry of the writer's latest letter.
@@ -84,19 +84,20 @@ func (c *Concern) LastFromWriter() marketplace.Ref {
 
 // About says, a sentence a line, what the guardian knows of the writer, who can read the concern and until when.
 func (c *Concern) About(forWriter bool) string {
-	naming, readers := "The writer has asked not to be named to others.", "No guardian"
+	naming, readers := "The person who raised this concern has asked you not to give their name to others.", "No guardian"
 	switch {
 	case forWriter && c.Named:
 		naming = "The guardian can give your name to others."
 	case forWriter:
-		naming = "You have asked not to be named to others."
+		naming = "You have asked the guardian not to give your name to others."
 	case c.Named:
-		naming = "The writer can be named to others."
+		naming = "The person who raised this concern has agreed that you can give their name to others."
 	}
 	if len(c.Readers) > 0 {
 		readers = Names(c.Readers)
 	}
-	return fmt.Sprintf("%s\nIt was written on a computer registered to %s, which other people may use.\n%s can read it.\nIt will be deleted after %s.",
+	return fmt.Sprintf("%s\nThis concern was written on a computer registered to %s. "+
+		"Other people may also use that computer.\n%s can read this concern.\nIt will be deleted after %s.",
 		naming, c.Computer, readers, marketplace.LetterKeptUntil(c.Written).Long())
 }
 
@@ -108,5 +109,5 @@ func (c *Concern) NextStep() string {
 	case c.ReplyDue != 0:
 		return "Reply by " + c.ReplyDue.Long()
 	}
-	return "Waiting for the writer"
+	return "Waiting for a reply from the person who raised it"
 }

@@ -63,12 +63,12 @@ func (c *conversation) closeQuestion() ui.Question {
 	if c.in.IsWriter() {
 		return ui.Question{
 			Title: "Is your concern resolved?", Verb: "Mark as resolved", Keep: "Keep it open",
-			Body: "The guardian will see that you no longer need a reply. You can write again with the same code.",
+			Body: "The guardian will see that you no longer need a reply. You can write to them again using the same code.",
 		}
 	}
 	return ui.Question{
 		Title: "Close this concern?", Verb: "Close concern", Keep: "Keep it open",
-		Body: "The writer will see that you have closed it. A new message opens it again.",
+		Body: "The person who raised this concern will see that you have closed it. A new message will reopen it.",
 	}
 }
 
@@ -93,7 +93,7 @@ func (c *conversation) draw(concern speakup.Concern, err error) {
 		c.about.SetContent("")
 		return
 	}
-	writer := "The writer"
+	writer := "Person speaking up"
 	if c.in.IsWriter() {
 		writer = "You"
 	}
@@ -110,7 +110,7 @@ func (c *conversation) draw(concern speakup.Concern, err error) {
 		to := concern.Proposed[0]
 		c.banners.Add(xwidget.NewBanner(xwidget.BannerInfo, "",
 			"Your guardian would like to hand this concern over to "+labelOf(to)+". They cannot read it unless you agree.",
-			xwidget.NewButton(xwidget.Secondary, "Agree", func() { c.confirmHandOver(c.reply, to) })))
+			xwidget.NewButton(xwidget.Secondary, "Agree to share", func() { c.confirmHandOver(c.reply, to) })))
 	}
 	c.closeButton.Hidden = concern.State == speakup.Closed
 	c.about.SetContent(strings.ReplaceAll(concern.About(c.in.IsWriter()), "\n", "\n\n"))
@@ -123,7 +123,7 @@ func (c *conversation) statusBanners(concern speakup.Concern) []fyne.CanvasObjec
 	}
 	switch {
 	case concern.State == speakup.Closed:
-		return info("This concern is closed. Sending a reply opens it again.")
+		return info("This concern is closed. If you send a reply, it will be reopened.")
 	case !c.in.IsWriter():
 		return info(concern.NextStep() + ".")
 	case len(concern.Readers) == 0:
@@ -156,7 +156,7 @@ func (c *conversation) offerHandOver(addable []marketplace.Guardian) {
 	choice := xwidget.NewSelect("Select a guardian", options, nil)
 	field := xwidget.NewField("Share with another guardian", "", choice)
 	if !c.in.IsWriter() {
-		field.Label, field.Hint = "Hand over", "Another guardian can only read this concern if the writer agrees."
+		field.Label, field.Hint = "Hand over to another guardian", "Another guardian can only read this concern if the person who raised it agrees."
 	}
 	c.handOver.Add(xwidget.NewCard(column(field, buttons(xwidget.NewButton(xwidget.Secondary, "Continue", func() {
 		if choice.Selected < 0 {
@@ -173,8 +173,9 @@ func (c *conversation) confirmHandOver(field *xwidget.Field, to marketplace.Guar
 		Body: labelOf(to) + "\n" + speakup.ReadsSince(to) + "\n\nEvery message in this concern will be shared. You cannot undo this.",
 	}
 	if !c.in.IsWriter() && !c.isMe(to) {
-		q.Title, q.Verb = "Ask the writer?", "Ask the writer"
-		q.Body = "When the writer next enters their code, we will ask whether " + to.Name + " can read this concern."
+		q.Title, q.Verb = "Ask permission to hand over this concern?", "Ask permission"
+		q.Body = "The person who raised this concern will be asked whether " + to.Name + " can read it. They will see the " +
+			"question when they next enter their code."
 	}
 	c.s.desk.Ask(q, func() {
 		c.s.submit(field, func(ctx context.Context) error { return c.in.HandOver(ctx, c.id, to) }, c.s.load)

@@ -49,7 +49,7 @@ func (s *screen) computerBanners(d speakup.Details) (banners []fyne.CanvasObject
 	for _, g := range s.guardians {
 		if others := len(g.Reading()) - here; g.Person == me && others > 0 {
 			banners = append(banners, xwidget.NewBanner(xwidget.BannerInfo, "",
-				"New concerns for you go to "+xwidget.CountOf(others, "other computer", "other computers")+
+				"New concerns for you are sent to "+xwidget.CountOf(others, "other computer", "other computers")+
 					". If you did not set this up, ask for any computer you do not use to be removed."))
 		}
 	}
@@ -59,7 +59,8 @@ func (s *screen) computerBanners(d speakup.Details) (banners []fyne.CanvasObject
 func (s *screen) stateCards(all []speakup.Concern) (cards []fyne.CanvasObject) {
 	if len(all) == 0 {
 		return append(cards, xwidget.NewEmptyState(look.IconLock, "There are no concerns here",
-			"You only see concerns sent after you chose to read them on this computer, and any handed over to you.", nil))
+			"You only see concerns that were sent after you chose to read them on this computer. "+
+				"You also see any that were handed over to you.", nil))
 	}
 	var rows []fyne.CanvasObject
 	for i, c := range all {

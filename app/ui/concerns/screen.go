@@ -252,9 +252,11 @@ func emergency() fyne.CanvasObject {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who can read a concern", Body: "Only the guardians you choose, and anyone who has your code. " + speakup.NotAnonymous},
-		{Heading: "On a shared computer", Body: noTrace + " The clipboard is emptied when you finish."},
-		{Heading: "If you lose your code", Body: "Nobody can replace it. The guardian still has your concern, so call them or write again."},
+		{Heading: "Who can read a concern", Body: "Only the guardians you choose and anyone who has your code can read " +
+			"your concern. " + speakup.NotAnonymous},
+		{Heading: "Using a shared computer", Body: noTrace + " The clipboard is cleared when you finish."},
+		{Heading: "If you lose your code", Body: "Your code cannot be replaced. The guardian still has your concern, so " +
+			"phone them or write to them again."},
 		{Heading: "For guardians", Body: "Settle never notifies you about a concern. Check this page every working day."},
 	}
 }

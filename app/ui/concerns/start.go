@@ -51,7 +51,7 @@ func (s *screen) guardianCards() fyne.CanvasObject {
 	}
 	actions.Add(xwidget.NewButton(xwidget.Secondary, "Read replies with your code", func() { s.showCodeEntry("") }))
 	cards := column(xwidget.NewTitledCard("Your Freedom to Speak Up guardian", column(
-		paragraph("A guardian listens and supports you. You do not need proof, or your manager’s permission."), xwidget.Ruled(local...), actions)))
+		paragraph("A guardian will listen to you and support you. You do not need proof or your manager’s permission."), xwidget.Ruled(local...), actions)))
 	if others != nil {
 		cards.Add(xwidget.NewTitledCard("Guardians at other organisations", xwidget.Ruled(others...)))
 	}
@@ -102,12 +102,13 @@ func (s *screen) editDetails(person marketplace.ID) {
 		hours.SetText(d.Hours)
 		deputy.Checked, reads.Checked = d.Deputy, d.ReadsHere
 		fields := []*xwidget.Field{
-			xwidget.NewField("Work phone number", "", phone), xwidget.NewField("When people can call (optional)", "", hours),
+			xwidget.NewField("Work phone number", "", phone), xwidget.NewField("When people can phone (optional)", "", hours),
 			xwidget.NewField("Role", "", deputy),
 		}
 		if person == s.desk.Me().Person {
 			fields = append(fields, xwidget.NewField("Concerns",
-				"Only select this if nobody else uses this computer. Settle does not notify you, so check every working day.", reads))
+				"Only select this if nobody else uses this computer. Settle does not send notifications, so check for "+
+					"concerns every working day.", reads))
 		}
 		ui.ActForm{
 			Title: "Guardian’s details", Body: "All staff can see these details. They also appear in arrival packs.",

@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	clears  = "This page clears if you stop typing for 10 minutes."
-	noTrace = "Settle keeps no draft or history on this computer. " + clears
+	clears  = "This page will be cleared if you stop typing for 10 minutes."
+	noTrace = "Settle does not keep a draft or any history on this computer. " + clears
 )
 
 // readerChoice is the list of guardians that a writer selects from.
@@ -32,7 +32,7 @@ func (r *readerChoice) offer(all []marketplace.Guardian) {
 	r.offered, r.list.Objects = all, nil
 	r.selected = slices.DeleteFunc(r.selected, func(g marketplace.Guardian) bool { return !slices.ContainsFunc(all, samePerson(g)) })
 	if len(speakup.Local(all)) == 0 {
-		r.list.Add(paragraph("No guardian at your organisation reads concerns in Settle."))
+		r.list.Add(paragraph("Your organisation does not have a guardian who reads concerns in Settle."))
 	}
 	others := slices.DeleteFunc(slices.Clone(all), func(g marketplace.Guardian) bool { return g.Local })
 	org := ""
@@ -60,7 +60,7 @@ func (s *screen) showForm() {
 	field := xwidget.NewField("What would you like to tell the guardian?",
 		"Say what happened, where and when. Your English does not need to be perfect. Do not include patients’ names.", box)
 	named := xwidget.NewCheckBox("The guardian can give my name to others", nil)
-	named.Hint = "If you do not select this, we ask them not to name you."
+	named.Hint = "If you do not select this, the guardian will be asked not to give your name to anyone."
 	readers := &readerChoice{list: xwidget.VBox(look.Space8), selected: speakup.Local(speakup.Reading(s.guardians))}
 	v.update = func() { readers.offer(speakup.Reading(s.guardians)) }
 	send := xwidget.NewButton(xwidget.Primary, "Send concern", func() {
@@ -71,7 +71,8 @@ func (s *screen) showForm() {
 			return err
 		}, func() { s.showCode(raised, draft.To) })
 	})
-	about := column(paragraph("Only the people you select. You can leave someone out, or choose a guardian at another organisation."),
+	about := column(paragraph("Only the guardians you select can read your concern. "+
+		"You can leave someone out, or choose a guardian at another organisation."),
 		xwidget.NewInsetText(speakup.NotAnonymous))
 	if s.desk.Me().Rehearsal {
 		about.Add(xwidget.NewText(xwidget.Strong, "This is a practice system. Do not use it for a real concern."))
@@ -80,7 +81,7 @@ func (s *screen) showForm() {
 	// The readers come first, so that they are above the button in a narrow window.
 	s.showView(v, xwidget.NewPageHeader("Write to a guardian", noTrace, s.leaveButton("Cancel", s.showStart)), emergency(),
 		xwidget.Columns(2, 360, look.Space16,
-			xwidget.NewTitledCard("Who will read it", about),
+			xwidget.NewTitledCard("Who can read your concern", about),
 			xwidget.NewCard(column(field, named, buttons(send)))))
 }
 
@@ -98,7 +99,7 @@ func (s *screen) showCode(raised speakup.Raised, to []marketplace.Guardian) {
 		private: true,
 		update:  func() { delivery.Objects = []fyne.CanvasObject{s.deliveryBanner(raised.Entry)} },
 		unsaved: func() string { return "Write your code down first. It cannot be shown again." },
-	}, xwidget.NewPageHeader("Thank you for speaking up", "This page clears after 10 minutes"), delivery,
+	}, xwidget.NewPageHeader("Thank you for speaking up", "This page will be cleared after 10 minutes"), delivery,
 		xwidget.NewTitledCard("Your code", column(xwidget.NewText(xwidget.Figure, raised.Code), paragraph(speakup.KeepCode))),
 		xwidget.NewTitledCard("What happens next", column(
 			paragraph("Only "+speakup.Names(to)+" can read your concern. You will not get a notification. "+
@@ -111,7 +112,7 @@ func (s *screen) showCode(raised speakup.Raised, to []marketplace.Guardian) {
 // showCodeEntry asks for the code, or opens the concern straight away if the code is known.
 func (s *screen) showCodeEntry(known string) {
 	code := xwidget.NewTextField("")
-	field := xwidget.NewField("Your code", "The 20 letters you were given when you sent your concern.", code)
+	field := xwidget.NewField("Your code", "Enter the 20 letters you were given when you sent your concern.", code)
 	open := func() {
 		var in *speakup.Inbox
 		var c speakup.Concern

@@ -26,7 +26,7 @@ func (s *screen) showItem(it directory.Item) {
 	}
 	origin := "Listed for " + s.ownerName(it.Org) + "."
 	if it.Source != "" {
-		origin = "This national entry comes with Settle. Source: " + it.Source
+		origin = "This national entry is included with Settle. Source: " + it.Source
 	}
 	parts.Add(xwidget.NewText(xwidget.Muted, origin))
 	buttons := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Copy details", func() {
@@ -69,7 +69,8 @@ func (s *screen) setRemoved(it directory.Item, removed bool, done string) {
 func (s *screen) eraseRemoved() {
 	s.desk.Ask(ui.Question{
 		Title: "Erase removed entries?", Verb: "Erase permanently", Keep: "Cancel", Destructive: true,
-		Body: "Every organisation’s removed entries and earlier versions will be erased from every computer. You cannot undo this.",
+		Body: "Removed entries and earlier versions of entries will be erased for all organisations, on every computer. " +
+			"You cannot undo this.",
 	}, func() {
 		s.desk.Act(directory.EraseHistory{}, "Removed entries and earlier versions have been erased.", nil)
 	})
@@ -98,7 +99,7 @@ func (s *screen) export() {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, "Saved "+xwidget.CountOf(len(own), "entry", "entries")+" in "+path+".", path)
+			ui.Saved(s.desk, "Saved "+xwidget.CountOf(len(own), "entry", "entries")+" to "+path+".", path)
 		})
 	})
 }

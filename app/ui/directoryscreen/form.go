@@ -45,13 +45,14 @@ func (s *screen) newForm(item directory.Item) *form {
 	f.date.Now = s.desk.Now
 	f.date.SetValue(ui.DayOf(item.Date))
 	date := f.field("date", "Date", f.date)
-	f.category = xwidget.NewSelect("Select", categoryOptions(), func(xwidget.Option) {
+	f.category = xwidget.NewSelect("Select a category", categoryOptions(), func(xwidget.Option) {
 		date.Hidden = !f.isEvent()
 		f.content.Refresh()
 	})
 	f.category.SetValue(string(item.Category))
 	date.Hidden = !f.isEvent()
-	note := "Every member can read this entry, and it is printed in arrival packs. Ask before you list someone’s personal details."
+	note := "Every member can read this entry, and it is printed in arrival packs. " +
+		"Ask permission before you list someone’s personal details."
 	if s.directory.Inherits(item.ID) {
 		note = "Your changes will only apply to " + s.ownerName(s.org) + "."
 	}

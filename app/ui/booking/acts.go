@@ -20,16 +20,16 @@ type act struct {
 }
 
 var acts = map[marketplace.BookingAction]act{
-	marketplace.ActSend:     {"Send the request", true, (*screen).send},
+	marketplace.ActSend:     {"Send request", true, (*screen).send},
 	marketplace.ActWithdraw: {"Withdraw", false, (*screen).withdraw},
 	marketplace.ActAccept:   {"Accept", true, (*screen).accept},
 	marketplace.ActDecline:  {"Decline", false, (*screen).decline},
-	marketplace.ActConfirm:  {"Confirm the booking", true, (*screen).confirm},
-	marketplace.ActRelease:  {"Release the nights", true, (*screen).release},
-	marketplace.ActCancel:   {"Cancel the booking", false, (*screen).cancel},
-	marketplace.ActArrived:  {"They arrived", true, (*screen).arrived},
-	marketplace.ActLeft:     {"They left", true, (*screen).left},
-	marketplace.ActNoShow:   {"They did not come", false, (*screen).noShow},
+	marketplace.ActConfirm:  {"Confirm booking", true, (*screen).confirm},
+	marketplace.ActRelease:  {"Release nights", true, (*screen).release},
+	marketplace.ActCancel:   {"Cancel booking", false, (*screen).cancel},
+	marketplace.ActArrived:  {"Record arrival", true, (*screen).arrived},
+	marketplace.ActLeft:     {"Record departure", true, (*screen).left},
+	marketplace.ActNoShow:   {"Record no-show", false, (*screen).noShow},
 	marketplace.ActMove:     {"Move to another room", false, (*screen).move},
 	marketplace.ActPropose:  {"Propose a change", false, (*screen).propose},
 }
@@ -48,7 +48,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 			kind = xwidget.Primary
 		}
 		if name == marketplace.ActAccept && !s.isHost() && s.hasHost() {
-			a.label = "Record the host’s yes"
+			a.label = "Record acceptance"
 		}
 		if corrects := s.correctionLabel(name); corrects != "" {
 			a.label = corrects
@@ -56,7 +56,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		all = append(all, xwidget.NewButton(kind, a.label, func() { a.do(s) }))
 	}
 	if _, guest := s.sides(); guest && !s.b.TurnEnds.IsZero() && !s.b.State.Open() {
-		all = append(all, xwidget.NewButton(xwidget.Primary, "See the hosts’ answers", func() { s.desk.Go(ui.HostsAnswers()) }))
+		all = append(all, xwidget.NewButton(xwidget.Primary, "View hosts’ answers", func() { s.desk.Go(ui.HostsAnswers()) }))
 	} else if guest && !s.b.State.Open() && s.b.State != marketplace.StateCompleted && s.b.State != marketplace.StateMoved {
 		kind := xwidget.Secondary
 		if len(all) == 0 {
@@ -65,13 +65,13 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		all = append(all, xwidget.NewButton(kind, "Find another room", s.find))
 	}
 	if _, guest := s.sides(); guest && s.b.Gap.Kind != 0 {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "See what to do", func() { s.desk.Go(ui.ToID(ui.PageArrival, s.b.Arrival)) }))
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "View tasks", func() { s.desk.Go(ui.ToID(ui.PageArrival, s.b.Arrival)) }))
 	}
 	if !s.b.Fold.MovedTo.IsZero() {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "See the other booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.MovedTo)) }))
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "View new booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.MovedTo)) }))
 	}
 	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Text for the host", s.mail))
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "Email the host", s.mail))
 	}
 	leads := s.b.Side == marketplace.SideGuest || s.desk.Me().Speaks(s.b.GuestOrg)
 	if leads && slices.Contains([]marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}, s.b.State) {
@@ -84,17 +84,17 @@ func (s *screen) buttons() []fyne.CanvasObject {
 func (s *screen) correctionLabel(a marketplace.BookingAction) string {
 	switch {
 	case a == marketplace.ActArrived && s.b.State == marketplace.StateConfirmed && s.today() < s.b.Dates.From:
-		return "They came early"
+		return "Record early arrival"
 	case a == marketplace.ActArrived && !s.b.State.Open() && s.b.ArrivedOn.IsZero():
-		return "They came after all"
+		return "Record arrival"
 	case a == marketplace.ActLeft && s.b.LeftOn.IsZero():
 		return ""
 	case a == marketplace.ActArrived && s.b.State == marketplace.StateArrived:
-		return "Correct the date"
+		return "Correct arrival date"
 	case a == marketplace.ActArrived && s.b.State != marketplace.StateConfirmed:
-		return "Correct the arrival"
+		return "Correct arrival date"
 	case a == marketplace.ActLeft && s.b.State != marketplace.StateArrived:
-		return "Correct the departure"
+		return "Correct leaving date"
 	}
 	return ""
 }

@@ -28,7 +28,7 @@ func (s *screen) agreement() {
 	if report.Unprintable(page) != "" {
 		choose.SetValue("html")
 	}
-	s.desk.Dialog("An agreement to sign", content,
+	s.desk.Dialog("Save an agreement to sign", content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			s.saveAgreement(page, choose.Value())
@@ -45,14 +45,14 @@ func (s *screen) saveAgreement(page report.Report, format string) {
 		if !strings.EqualFold(filepath.Ext(path), "."+format) {
 			path += "." + format
 		}
-		s.desk.Long("Writing "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
+		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			return ui.WriteWhole(ctx, path, "The agreement", func(w io.Writer) error { return write(w, page) })
 		}, func(err error) {
 			if err != nil {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, "The agreement is saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
+			ui.Saved(s.desk, "The agreement has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
 		})
 	})
 }

@@ -22,39 +22,44 @@ func always(c marketplace.Command) func() (marketplace.Command, bool) {
 
 // send sends a draft. It can be undone, so it asks nothing.
 func (s *screen) send() {
-	s.desk.Act(marketplace.RequestBooking{Booking: s.b.Booking}, "The request has been saved for "+s.host()+" to answer.", nil)
+	s.desk.Act(marketplace.RequestBooking{Booking: s.b.Booking}, "The request has been saved and is waiting for "+s.host()+
+		" to answer.", nil)
 }
 
 func (s *screen) withdraw() {
-	body := "The host will no longer be able to accept it. To ask again later, begin a new request."
+	body := "The host will no longer be able to accept this request. You can send a new request later."
 	if s.b.State == marketplace.StateDraft {
-		body = "It was never sent, and the host is not told. To ask later, begin a new request."
+		body = "This request was never sent, so the host will not be told. You can send a new request later."
 	}
 	s.desk.Ask(ui.Question{
-		Title: "Withdraw the request?", Body: body,
-		Verb: "Withdraw the request", Keep: "Keep it", Destructive: true,
+		Title: "Withdraw this request?", Body: body,
+		Verb: "Withdraw request", Keep: "Go back", Destructive: true,
 	}, func() {
-		s.desk.Act(marketplace.WithdrawBooking{Booking: s.b.Booking}, "The request is withdrawn.", nil)
+		s.desk.Act(marketplace.WithdrawBooking{Booking: s.b.Booking}, "The request has been withdrawn.", nil)
 	})
 }
 
 // accept records the host's acceptance, which a lead may have received by telephone.
 func (s *screen) accept() {
-	about := fmt.Sprintf("%s would stay from %s, at %s: %s in all.", s.guest(), listing.Dates(s.b.Dates), s.b.Week.Week(), s.b.Total)
+	about := fmt.Sprintf("%s would stay from %s. The rent is %s, or %s in total.", s.guest(), listing.Dates(s.b.Dates), s.b.Week.Week(), s.b.Total)
 	if s.b.Needs != 0 {
-		about += " The room must suit this: " + strings.ToLower(strings.Join(s.b.Needs.Labels(), ", ")) + "."
+		about += " The room must meet these needs: " + strings.ToLower(strings.Join(s.b.Needs.Labels(), ", ")) + "."
 	}
 	q := question{
-		title: "Accept this guest?", verb: "Accept", kind: xwidget.Primary, keep: "Not yet", toast: "Accepted. " + s.lead() + " can now confirm.",
+		title: "Accept this guest?", verb: "Accept", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted the " +
+			"request. The next step is for " + s.lead() + " to confirm.",
 		body: []fyne.CanvasObject{
 			paragraph(about),
-			xwidget.NewInsetText("The nights are held for them at once. When " + s.lead() + " confirms, they see your address, telephone number and door notes."),
+			xwidget.NewInsetText("The nights will be held for this guest straight away. When " + s.lead() + " confirms, they " +
+				"will see your address, phone number and door notes."),
 		},
 		command: always(marketplace.AcceptBooking{Booking: s.b.Booking}),
 	}
 	if !s.isHost() && s.hasHost() {
-		q.title, q.verb, q.toast = "Did "+s.hostPerson()+" say yes by phone?", "Yes, record it", "Recorded: "+s.hostPerson()+" said yes by phone."
-		q.body = []fyne.CanvasObject{paragraph(about), xwidget.NewInsetText("The history says that the host told you by phone. Read the dates, the rent and any needs out to them first.")}
+		q.title, q.verb, q.toast = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance", "You have recorded that "+
+			s.hostPerson()+" accepted by phone."
+		q.body = []fyne.CanvasObject{paragraph(about), xwidget.NewInsetText("Read out the dates, the rent and any needs to " +
+			"the host first. The booking history will show that they accepted by phone.")}
 		q.command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
 	}
 	s.ask(q)
@@ -83,7 +88,7 @@ var (
 
 // reasonField returns a field that takes one of several reasons.
 func reasonField(label, hint string, reasons []marketplace.Reason) (*xwidget.Select, *xwidget.Field) {
-	choose := xwidget.NewSelect("Choose a reason", reasonOptions(reasons), nil)
+	choose := xwidget.NewSelect("Select a reason", reasonOptions(reasons), nil)
 	return choose, xwidget.NewField(label, hint, choose)
 }
 
@@ -99,16 +104,17 @@ func reasonOptions(reasons []marketplace.Reason) []xwidget.Option {
 func reasonIn(choose *xwidget.Select, f *xwidget.Field) (marketplace.Reason, bool) {
 	r, err := marketplace.ParseReason(choose.Value())
 	if err != nil {
-		f.SetError("Choose the reason that fits best. More can go into a message.")
+		f.SetError("Select the closest reason. You can give more detail in a message.")
 		return 0, false
 	}
 	return r, true
 }
 
 func (s *screen) decline() {
-	choose, why := reasonField("Why?", "The lead sees it, so that they can look for another room.", declineReasons)
+	choose, why := reasonField("Reason", "The lead will see this, to help them find another room.", declineReasons)
 	s.ask(question{
-		title: "Decline the request?", verb: "Decline", kind: xwidget.Destructive, keep: "Go back", toast: "Declined. " + s.lead() + " will look for another room.",
+		title: "Decline this request?", verb: "Decline", kind: xwidget.Destructive, keep: "Go back", toast: "You have declined " +
+			"the request, so " + s.lead() + " will look for another room.",
 		body: []fyne.CanvasObject{listing.Declining(s.guest(), s.today()), why}, fields: []field{{"reason", why}},
 		command: func() (marketplace.Command, bool) {
 			r, ok := reasonIn(choose, why)
@@ -119,17 +125,17 @@ func (s *screen) decline() {
 
 func (s *screen) release() {
 	s.desk.Ask(ui.Question{
-		Title: "Release the nights?", Body: "Others can then ask for " + s.b.RoomTitle + " from " + s.b.Dates.String() + ". If " + s.lead() +
-			" did confirm in time and their computer was only offline, both of you will see a conflict to settle.",
-		Verb: "Release the nights", Keep: "Keep holding them", Destructive: true,
+		Title: "Release these nights?", Body: "Other people will be able to request “" + s.b.RoomTitle + "” from " +
+			s.b.Dates.String() + ". If " + s.lead() + " confirmed in time while offline, you will both see a double booking to resolve.",
+		Verb: "Release nights", Keep: "Go back", Destructive: true,
 	}, func() {
-		s.desk.Act(marketplace.ReleaseBooking{Booking: s.b.Booking}, "The nights are free again.", nil)
+		s.desk.Act(marketplace.ReleaseBooking{Booking: s.b.Booking}, "The nights are available again.", nil)
 	})
 }
 
 // cancel asks who cancels, where the user may speak for both sides, and why.
 func (s *screen) cancel() {
-	choose, why := reasonField("Why?", "The other side sees it.", guestReasons)
+	choose, why := reasonField("Reason", "The other side will see this.", guestReasons)
 	side := s.b.Side
 	who := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.SideGuest.String(), Label: "The guest’s side", Note: s.orgs.Name(s.b.GuestOrg)},
@@ -145,10 +151,10 @@ func (s *screen) cancel() {
 	choose.SetOptions(reasonOptions(reasonsOf(side)))
 	body := []fyne.CanvasObject{paragraph(s.cancelling())}
 	if host, guest := s.sides(); host && guest {
-		body = append(body, xwidget.NewField("Who cancels?", "", who))
+		body = append(body, xwidget.NewField("Who is cancelling?", "", who))
 	}
 	s.ask(question{
-		title: "Cancel the booking?", verb: "Cancel the booking", kind: xwidget.Destructive, keep: "Keep it", toast: "The booking is cancelled.",
+		title: "Cancel this booking?", verb: "Cancel booking", kind: xwidget.Destructive, keep: "Go back", toast: "The booking has been cancelled.",
 		body: append(body, why), fields: []field{{"reason", why}},
 		command: func() (marketplace.Command, bool) {
 			r, ok := reasonIn(choose, why)
@@ -168,7 +174,7 @@ func reasonsOf(side marketplace.Side) []marketplace.Reason {
 func (s *screen) cancelling() string {
 	text := "You cannot undo this. The nights will become available to others."
 	if n := int(s.b.Dates.From - s.today()); n >= 0 && n <= 14 {
-		return fmt.Sprintf("The first night is %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, "Please also phone the other side.")
+		return fmt.Sprintf("The first night is %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, "Please also phone the other side to tell them.")
 	}
 	return text
 }

@@ -36,7 +36,7 @@ func (s *screen) room() fyne.CanvasObject {
 		where = s.b.RoomReference + " · " + where
 	}
 	parts.Add(xwidget.NewText(xwidget.Muted, where))
-	parts.Add(xwidget.Row(0, xwidget.NewLink("See the room, its rules and its calendar", func() { s.desk.Go(ui.ToID(ui.PageRoom, s.b.Room)) })))
+	parts.Add(xwidget.Row(0, xwidget.NewLink("View room details", func() { s.desk.Go(ui.ToID(ui.PageRoom, s.b.Room)) })))
 	return xwidget.NewCard(parts)
 }
 
@@ -54,9 +54,10 @@ func (s *screen) addressCard() fyne.CanvasObject {
 	confirmed := !s.b.Fold.ConfirmedAt.IsZero()
 	switch {
 	case s.b.Side == marketplace.SideHost && told && !confirmed:
-		parts.Add(xwidget.NewText(xwidget.Caption, "Only your side sees this. "+s.lead()+" sees it once they confirm."))
+		parts.Add(xwidget.NewText(xwidget.Caption, "Only the host’s side can see these details until "+s.lead()+
+			" confirms the booking."))
 	case told && s.b.Side == marketplace.SideHost:
-		parts.Add(xwidget.NewText(xwidget.Caption, s.lead()+" sees this too."))
+		parts.Add(xwidget.NewText(xwidget.Caption, "These details have been shared with "+s.lead()+"."))
 	case told:
 		b := xwidget.NewIconButton(xwidget.Secondary, look.IconCopy, "Copy", func() {
 			text := ""
@@ -103,13 +104,15 @@ func (s *screen) thread() fyne.CanvasObject {
 	}
 	host, guest := s.sides()
 	if !host && !guest {
-		return xwidget.NewTitledCard("Messages", xwidget.NewText(xwidget.Muted, "Only the two sides of a booking read and write its messages."))
+		return xwidget.NewTitledCard("Messages", xwidget.NewText(xwidget.Muted, "Only the host’s side and the guest’s side "+
+			"can read and send messages about this booking."))
 	}
 	if len(s.b.letters) == 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, "No messages yet. Only the two sides of this booking can read them."))
+		parts.Add(xwidget.NewText(xwidget.Muted, "There are no messages yet. Only the host’s side and the guest’s side can "+
+			"read them."))
 	}
 	caution := xwidget.NewText(xwidget.Caption, "Messages are not emailed. They only appear in Settle, so phone if it is urgent.")
-	send := xwidget.NewIconButton(xwidget.Secondary, look.IconMessage, "Send the message", s.write)
+	send := xwidget.NewIconButton(xwidget.Secondary, look.IconMessage, "Send message", s.write)
 	parts.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.VBox(look.Space8, s.message, caution, xwidget.Row(0, send))))
 	return xwidget.NewTitledCard("Messages", parts)
 }
@@ -121,7 +124,7 @@ func letter(l marketplace.Letter) fyne.CanvasObject {
 		from = "You"
 	}
 	if from == "" {
-		from = "Somebody"
+		from = "Someone"
 	}
 	ground := xwidget.NewSurface(look.ColorInset)
 	left, right := float32(0), look.Space64

@@ -25,36 +25,37 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 	line := func(label, is, would string) fyne.CanvasObject {
 		t := xwidget.NewText(xwidget.Strong, would)
 		if is == would {
-			t = xwidget.NewText(xwidget.Muted, "as it is")
+			t = xwidget.NewText(xwidget.Muted, "No change")
 		}
 		return xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Muted, label), paragraph(is), t)
 	}
 	rent := s.b.Fold.TotalIf(c.Facts.Dates, c.Facts.Week, s.today())
-	who := "The guest’s side proposes"
+	who := "Proposed by guest’s side"
 	if c.Facts.Side == marketplace.SideHost {
-		who = "The host’s side proposes"
+		who = "Proposed by host’s side"
 	}
 	if mine {
-		who = "You propose"
+		who = "Proposed by you"
 	}
-	parts := xwidget.VBox(look.Space8, xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Caption, ""), xwidget.NewText(xwidget.Caption, "Agreed now"), xwidget.NewText(xwidget.Caption, who)),
+	parts := xwidget.VBox(look.Space8, xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Caption, ""), xwidget.NewText(xwidget.Caption, "Current booking"), xwidget.NewText(xwidget.Caption, who)),
 		xwidget.NewRule(),
-		line("Nights", listing.Dates(s.b.Dates), listing.Dates(c.Facts.Dates)), line("Rent", s.b.Week.Week(), c.Facts.Week.Week()), line("In all", s.b.Total.String(), rent.String()))
-	text := fmt.Sprintf("Until somebody agrees, the booking goes on as it is. The proposal ends by itself on %s.", standing.By(s.desk.Now(), c.Facts.Deadline)) + s.rentFrom(c.Facts.Week)
+		line("Nights", listing.Dates(s.b.Dates), listing.Dates(c.Facts.Dates)), line("Rent", s.b.Week.Week(), c.Facts.Week.Week()), line("Total", s.b.Total.String(), rent.String()))
+	text := fmt.Sprintf("The booking stays the same until the change is accepted. "+
+		"The proposal expires automatically if there is no answer by %s.", standing.By(s.desk.Now(), c.Facts.Deadline)) + s.rentFrom(c.Facts.Week)
 	parts.Add(xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.NewText(xwidget.Muted, text)))
 	buttons := xwidget.Flow(look.Space8)
 	if s.can(marketplace.ActAgree) {
-		buttons.Add(xwidget.NewButton(xwidget.Primary, "Agree to the change", func() { s.agree(c) }))
+		buttons.Add(xwidget.NewButton(xwidget.Primary, "Accept change", func() { s.agree(c) }))
 	}
 	if s.can(marketplace.ActRefuse) {
-		label := "Say no"
+		label := "Decline change"
 		if mine {
-			label = "Take it back"
+			label = "Withdraw change"
 		}
 		buttons.Add(xwidget.NewButton(xwidget.Secondary, label, func() { s.refuse(c.ID, mine) }))
 	}
 	parts.Add(buttons)
-	return xwidget.NewTitledCard("A change is proposed", parts, xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline))), true
+	return xwidget.NewTitledCard("Proposed change", parts, xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline))), true
 }
 
 // rentFrom says when another rent begins, once nights of the stay are over.
@@ -62,23 +63,26 @@ func (s *screen) rentFrom(week marketplace.Pence) string {
 	if week == s.b.Week || s.today() <= s.b.Dates.From {
 		return ""
 	}
-	return " The new rent holds from the day on which it is agreed; earlier nights keep theirs."
+	return " The new rent applies from the day it is agreed. The rent for earlier nights does not change."
 }
 
 func (s *screen) agree(c *marketplace.BookingChange) {
 	s.ask(question{
-		title: "Agree to the change?", verb: "Agree", kind: xwidget.Primary, keep: "Not yet", toast: "Agreed. The booking changes as soon as the room’s calendar has it.",
-		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay is then %s, at %s.", listing.Dates(c.Facts.Dates), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
+		title: "Accept this change?", verb: "Accept change", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted " +
+			"the change. The booking will be updated once the computer that manages the room’s calendar receives it.",
+		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay will be from %s. The rent will be %s.", listing.Dates(c.Facts.Dates), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
 		command: always(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}),
 	})
 }
 
 func (s *screen) refuse(change marketplace.ID, mine bool) {
-	q := ui.Question{Title: "Say no to the change?", Body: "The booking stays as it is. You can propose something else afterwards.", Verb: "Say no", Keep: "Go back"}
-	toast := "You said no. The booking stays as it is."
+	q := ui.Question{Title: "Decline this change?", Body: "The booking will stay the same. You can propose a different " +
+		"change later.", Verb: "Decline change", Keep: "Go back"}
+	toast := "You have declined the change. The booking stays the same."
 	if mine {
-		q = ui.Question{Title: "Take your proposal back?", Body: "The booking stays as it is. You can propose something else afterwards.", Verb: "Take it back", Keep: "Leave it"}
-		toast = "The proposal is taken back."
+		q = ui.Question{Title: "Withdraw your proposed change?", Body: "The booking will stay the same. " +
+			"You can propose a different change later.", Verb: "Withdraw change", Keep: "Go back"}
+		toast = "Your proposed change has been withdrawn."
 	}
 	s.desk.Ask(q, func() { s.desk.Act(marketplace.AnswerChange{Booking: s.b.Booking, Change: change}, toast, nil) })
 }
@@ -89,19 +93,21 @@ func (s *screen) propose() {
 	dates.SetNow(s.desk.Now)
 	dates.SetValue(s.b.Dates.From.Time(), s.b.Dates.To.Time())
 	rent.SetPence(int64(s.b.Week))
-	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "It can be lowered, or set to one at which the room was listed.", rent)
+	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "You can lower the rent, or enter a "+
+		"rent that the room has been listed at.", rent)
 	sum := xwidget.NewText(xwidget.Muted, "")
 	tell := func() {
 		r, week, ok := s.proposed(dates, rent)
 		sum.Hidden = !ok
-		sum.SetContent(fmt.Sprintf("%s in all; agreed now is %s.", s.b.Fold.TotalIf(r, week, s.today()), s.b.Total) + s.rentFrom(week))
+		sum.SetContent(fmt.Sprintf("The new total would be %s. The current total is %s.", s.b.Fold.TotalIf(r, week, s.today()), s.b.Total) + s.rentFrom(week))
 	}
 	dates.OnRange = func(time.Time, time.Time) { tell() }
 	rent.OnChanged = func(string) { tell() }
 	tell()
 	s.ask(question{
-		title: "Propose a change", verb: "Propose it", kind: xwidget.Primary, keep: "Not now", toast: "Proposed. The other side answers.",
-		body:   []fyne.CanvasObject{paragraph("The booking goes on as it is until the other side agrees."), nights, price, sum},
+		title: "Propose a change", verb: "Propose change", kind: xwidget.Primary, keep: "Not now", toast: "You have proposed " +
+			"the change. The other side needs to accept or decline it.",
+		body:   []fyne.CanvasObject{paragraph("The booking stays the same until the other side accepts the change."), nights, price, sum},
 		fields: []field{{"dates", nights}, {"rent", price}},
 		command: func() (marketplace.Command, bool) {
 			_, _, err := dates.Value()

@@ -24,17 +24,17 @@ func (s *screen) confirmIfAsked() {
 }
 
 func (s *screen) cautions() fyne.CanvasObject {
-	return xwidget.NewBanner(xwidget.BannerWarning, "This room may not suit them", strings.Join(s.b.Cautions, " "))
+	return xwidget.NewBanner(xwidget.BannerWarning, "This room may not suit the guest", strings.Join(s.b.Cautions, " "))
 }
 
 // confirm first says what the room lacks. A lead who manages the room can enter its address in the same step.
 func (s *screen) confirm() {
 	lacks := s.lacks()
 	q := question{
-		title: "Confirm the booking?", verb: "Confirm", kind: xwidget.Primary, keep: "Not yet",
+		title: "Confirm this booking?", verb: "Confirm", kind: xwidget.Primary, keep: "Not yet",
 		toast: "The booking for " + s.guest() + " is confirmed.",
 		body: []fyne.CanvasObject{
-			paragraph(fmt.Sprintf("%s, from %s, at %s: %s in all.", s.b.RoomTitle, listing.Dates(s.b.Dates), s.b.Week.Week(), s.b.Total)),
+			paragraph(fmt.Sprintf("You are booking “%s” from %s. The rent is %s, or %s in total.", s.b.RoomTitle, listing.Dates(s.b.Dates), s.b.Week.Week(), s.b.Total)),
 		},
 		command: always(marketplace.ConfirmBooking{Booking: s.b.Booking}),
 	}
@@ -56,7 +56,7 @@ func (s *screen) confirm() {
 func (s *screen) askForAddress(q *question) {
 	address := xwidget.NewTextField("")
 	address.MaxLength = marketplace.MaxLine
-	f := xwidget.NewField("Address (optional)", "Enter it now if you know it, with the postcode", address)
+	f := xwidget.NewField("Address (optional)", "If you know the address, enter it now. Include the postcode", address)
 	q.body, q.fields = append(q.body, f), []field{{"address", f}}
 	q.command = func() (marketplace.Command, bool) {
 		confirm := marketplace.ConfirmBooking{Booking: s.b.Booking}

@@ -8,12 +8,19 @@ import (
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "The steps of a booking", Body: "A lead asks for a room, the host accepts, the lead confirms, and then it is booked. After an acceptance the nights are held; before that, nothing is. Each step has a deadline, and expires if nobody acts in time."},
+		{Heading: "How booking works", Body: "A lead requests a room, the host accepts and the lead confirms. " +
+			"The room is then booked. The nights are only held once the host accepts. " +
+			"Each step has a deadline, and the request expires if the deadline is missed."},
 		{Heading: "When a host answers by phone", Body: "Read out the dates and the rent, then record their answer. To record many answers, use the call sheet on the Bookings page."},
-		{Heading: "Why the address is not here yet", Body: "A host’s address, telephone number and door notes are encrypted. Once the booking is confirmed, every lead of the guest’s trust and the coordinators can see them."},
-		{Heading: "Changing dates or rent", Body: "Propose a change. The booking stays the same until the other side agrees. A rent can be lowered, or set to one at which the room was listed under the cap."},
+		{Heading: "Why you cannot see the address yet", Body: "A host’s address, phone number and door notes are encrypted. " +
+			"Once the booking is confirmed, all leads at the guest’s trust and the coordinators can see them."},
+		{Heading: "Changing dates or rent", Body: "Select “Propose a change”. The booking stays the same until the other " +
+			"side accepts. You can lower the rent, or use a previously listed rent that was within the rent cap."},
 		{Heading: "Right to rent", Body: marketplace.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
-		{Heading: "Arriving and leaving", Body: "Say when the guest came and when they left. Only nights between the two are counted as provided. Both dates can be put right."},
-		{Heading: "Two bookings for the same nights", Body: "It happens only when two computers had not met for a while. Both sides see it at once, nothing is hidden, and other free rooms are listed here, nearest first."},
+		{Heading: "Arriving and leaving", Body: "Record when the guest arrived and when they left. " +
+			"Only the nights between these dates count as nights provided. You can correct both dates later."},
+		{Heading: "Double bookings", Body: "A room can only be booked twice if 2 computers have not " +
+			"shared changes for a while. Both sides see the double booking straight away. " +
+			"Other available rooms are listed on this page, nearest first."},
 	}
 }

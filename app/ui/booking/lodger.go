@@ -20,7 +20,7 @@ func (s *screen) lodger() (fyne.CanvasObject, bool) {
 		return xwidget.NewTitledCard("What the law says", parts), true
 	}
 	if s.b.Agreed() && s.b.Side != marketplace.SideNone {
-		parts.Add(xwidget.Row(0, compact("Agreement to sign", s.agreement)))
+		parts.Add(xwidget.Row(0, compact("Save agreement to sign", s.agreement)))
 	}
 	return xwidget.NewTitledCard("Living as a lodger", parts), true
 }

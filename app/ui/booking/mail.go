@@ -12,7 +12,7 @@ import (
 // mail shows a prepared request for the lead to send.
 func (s *screen) mail() {
 	letter := s.b.MailToHost(s.desk.Me(), s.desk.Reference(), s.now())
-	standing.WriteEmail(s.desk, "Text for the host", marketplace.MailtoRequest(letter), letter.Text())
+	standing.WriteEmail(s.desk, "Email the host", marketplace.MailtoRequest(letter), letter.Text())
 }
 
 // noticesCard shows leads what the host has been told.

@@ -64,14 +64,14 @@ func (s *screen) conflictRooms(hits []marketplace.RoomHit, err error) fyne.Canva
 		parts.Add(paragraph(marketplace.Sentence(err)))
 		parts.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Try again", s.loadOthers)))
 	case c.Left(s.today()).Nights() <= 0:
-		parts.Add(paragraph("The nights are past: there is nothing left to find a room for."))
+		parts.Add(paragraph("These dates have passed, so you do not need to find another room."))
 	case len(hits) == 0:
-		parts.Add(paragraph(fmt.Sprintf("No other room is free for %s. Try the search with fewer nights.", listing.Dates(c.Left(s.today())))))
+		parts.Add(paragraph(fmt.Sprintf("No other room is available from %s. Try searching for fewer nights.", listing.Dates(c.Left(s.today())))))
 	default:
 		parts.Add(xwidget.Ruled(c.Rooms(s.desk, len(hits))...))
 	}
 	if guest {
-		parts.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Search further", s.find)))
+		parts.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Search for more rooms", s.find)))
 	}
 	return parts
 }
@@ -97,7 +97,7 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 	case err != nil:
 		parts.Add(paragraph(marketplace.Sentence(err)))
 	case len(hits) == 0:
-		parts.Add(paragraph(fmt.Sprintf("No other room within %d km is free for %s. Try the search with fewer nights.", otherWithin, listing.Dates(s.remainingStay().Dates))))
+		parts.Add(paragraph(fmt.Sprintf("No other room within %d km is available from %s. Try searching for fewer nights.", otherWithin, listing.Dates(s.remainingStay().Dates))))
 	}
 	_, guest := s.sides()
 	for i, h := range hits {
@@ -107,7 +107,7 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 		parts.Add(s.alternative(h, guest))
 	}
 	if guest {
-		parts.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Search further", s.find)))
+		parts.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Search for more rooms", s.find)))
 	}
 	return parts
 }
@@ -123,10 +123,10 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 	}
 	total := marketplace.Rent(h.Week, s.remainingStay().Dates.Nights())
 	words := xwidget.VBox(2, xwidget.Row(0, xwidget.NewLink(h.Title, func() { s.desk.Go(s.remainingStay().On(ui.ToID(ui.PageRoom, h.Room))) })),
-		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in all"))
+		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in total"))
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
 	if guest {
-		b := xwidget.NewButton(xwidget.Secondary, "Ask for it", func() { s.askFor(h) })
+		b := xwidget.NewButton(xwidget.Secondary, "Request room", func() { s.askFor(h) })
 		b.Compact = true
 		parts = append(parts, b)
 	}
@@ -136,7 +136,7 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 // askFor requests a replacement room. It can be undone.
 func (s *screen) askFor(h marketplace.RoomHit) {
 	s.desk.Act(marketplace.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Facts.People, Dates: s.remainingStay().Dates, Instead: s.b.Booking},
-		"Asked for “"+h.Title+"”. Once its host accepts, move the guest there.", nil)
+		"You have requested “"+h.Title+"”. When the host accepts, move the guest to that room.", nil)
 }
 
 // move asks which booking the guest moves to, or offers rooms to request.
@@ -165,7 +165,8 @@ func (s *screen) move() {
 func (s *screen) offerRooms() {
 	s.seek(func(hits []marketplace.RoomHit, err error) {
 		s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
-			paragraph("First another host has to say yes. Ask for a room here; this booking stays until you move the guest."), s.alternatives(hits, err))))
+			paragraph("Another host needs to accept first, so request a room below. "+
+				"The current booking stays in place until you move the guest."), s.alternatives(hits, err))))
 	})
 }
 
@@ -177,8 +178,9 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 	}
 	choose := xwidget.NewRadioGroup(options, nil)
 	choose.SetValue(options[0].Value)
-	to := xwidget.NewField("Which booking takes its place?", "", choose)
-	body, fields := []fyne.CanvasObject{paragraph("This room is free for others from then on. It cannot be undone."), to}, []field{{"to", to}}
+	to := xwidget.NewField("Which booking is the guest moving to?", "", choose)
+	body, fields := []fyne.CanvasObject{paragraph("This room will be available to others once the guest has moved. " +
+		"You cannot undo this."), to}, []field{{"to", to}}
 	last := min(s.today(), s.b.Dates.To)
 	d, on := s.dayField("When did they move?", "", s.b.ArrivedOn, last, last)
 	staying := s.b.State == marketplace.StateArrived
@@ -186,7 +188,7 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 		body, fields = append(body, on), append(fields, field{"on", on})
 	}
 	s.ask(question{
-		title: "Move to another room", verb: "Move the guest", kind: xwidget.Primary, keep: "Not yet", toast: s.guest() + " has moved. This room is free again.",
+		title: "Move to another room", verb: "Move guest", kind: xwidget.Primary, keep: "Not yet", toast: s.guest() + " has moved. This room is available again.",
 		body: body, fields: fields,
 		command: func() (marketplace.Command, bool) {
 			id, err := marketplace.ParseID(choose.Value())

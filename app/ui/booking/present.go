@@ -43,11 +43,12 @@ const maxCorrectionDays = 731
 // arrived asks for the day of arrival, preset to the booked one.
 func (s *screen) arrived() {
 	last := s.today()
-	d, on := s.dayField("When did they come?", "The evening of the first night, also where they came after midnight.", last-maxCorrectionDays, last,
+	d, on := s.dayField("When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter "+
+		"the day before.", last-maxCorrectionDays, last,
 		cmp.Or(s.b.ArrivedOn, min(s.b.Dates.From, marketplace.NightOf(s.now()))))
 	s.ask(question{
-		title: s.guest() + " arrived", verb: "They arrived", kind: xwidget.Primary, keep: "Not yet", toast: "Noted: " + s.guest() + " has arrived.",
-		body: []fyne.CanvasObject{paragraph("Nights are counted from this day on. The date can be put right later, with “Correct the date”."), on}, fields: []field{{"on", on}},
+		title: "Record that " + s.guest() + " arrived", verb: "Record arrival", kind: xwidget.Primary, keep: "Not yet", toast: "You have recorded that " + s.guest() + " arrived.",
+		body: []fyne.CanvasObject{paragraph("Nights are counted from this date. To change it later, select “Correct arrival date”."), on}, fields: []field{{"on", on}},
 		command: func() (marketplace.Command, bool) {
 			day, ok := dayIn(d, on)
 			return marketplace.MarkArrived{Booking: s.b.Booking, On: day}, ok
@@ -59,7 +60,7 @@ func (s *screen) arrived() {
 func (s *screen) left() {
 	suggested := cmp.Or(s.b.LeftOn, min(s.today(), s.b.Dates.To))
 	choose, why := reasonField("Why did they leave early?", "", leaveReasons)
-	d, on := s.dayField("When did they leave?", "The morning on which they left: the night before is the last that counts.", s.b.ArrivedOn, s.today(), suggested)
+	d, on := s.dayField("When did they leave?", "Enter the day they left. The night before is the last night counted.", s.b.ArrivedOn, s.today(), suggested)
 	early := func(t time.Time) bool { day := ui.DateOf(t); return !day.IsZero() && day < s.b.Dates.To }
 	why.Hidden = !early(suggested.Time())
 	content := xwidget.VBox(look.Space16, on, why)
@@ -68,7 +69,8 @@ func (s *screen) left() {
 		content.Refresh()
 	}
 	s.ask(question{
-		title: s.guest() + " left", verb: "They left", kind: xwidget.Primary, keep: "Not yet", toast: "Noted: " + s.guest() + " has left. The nights are counted.",
+		title: "Record that " + s.guest() + " left", verb: "Record departure", kind: xwidget.Primary, keep: "Not yet", toast: "You have recorded that " +
+			s.guest() + " left. Their nights have been counted.",
 		body: []fyne.CanvasObject{content}, fields: []field{{"on", on}, {"reason", why}},
 		command: func() (marketplace.Command, bool) {
 			day, ok := dayIn(d, on)
@@ -83,9 +85,10 @@ func (s *screen) left() {
 
 func (s *screen) noShow() {
 	s.desk.Ask(ui.Question{
-		Title: "Did " + s.guest() + " not come?", Body: fmt.Sprintf("The booking ends, no night is counted, and %s is free again. If they are only late, propose other dates instead.", s.b.RoomTitle),
-		Verb: "They did not come", Keep: "Go back", Destructive: true,
+		Title: "Record that " + s.guest() + " did not arrive?", Body: fmt.Sprintf("The booking will end and no nights will be counted. "+
+			"“%s” will be available again. If the guest is only delayed, propose new dates instead.", s.b.RoomTitle),
+		Verb: "Record no-show", Keep: "Go back", Destructive: true,
 	}, func() {
-		s.desk.Act(marketplace.MarkNoShow{Booking: s.b.Booking}, "Noted: "+s.guest()+" did not come.", nil)
+		s.desk.Act(marketplace.MarkNoShow{Booking: s.b.Booking}, "You have recorded that "+s.guest()+" did not arrive.", nil)
 	})
 }

@@ -27,11 +27,11 @@ func (s *screen) rightToRent() (fyne.CanvasObject, bool) {
 		}
 	}
 	if s.can(marketplace.ActRTR) && check.Needed {
-		label := "Record that it was seen"
+		label := "Record a check"
 		if check.Seen {
 			label = "Record another check"
 		}
-		parts.Add(xwidget.Flow(look.Space8, compact(label, s.recordCheck), compact("Who else moves in?", s.adults)))
+		parts.Add(xwidget.Flow(look.Space8, compact(label, s.recordCheck), compact("Add other adults", s.adults)))
 	}
 	if check.Needed && !check.Seen {
 		parts.Add(xwidget.NewText(xwidget.Caption, marketplace.RuleText(s.today(), "right_to_rent_who", "right_to_rent_how")))
@@ -43,7 +43,7 @@ func (s *screen) rightToRent() (fyne.CanvasObject, bool) {
 	case check.Due:
 		tags = append(tags, xwidget.NewTag(look.Warning, "Due"))
 	case check.Seen:
-		tags = append(tags, xwidget.NewTag(look.Success, "Seen"))
+		tags = append(tags, xwidget.NewTag(look.Success, "Checked"))
 	}
 	return xwidget.NewTitledCard("Right to rent", parts, tags...), true
 }
@@ -61,21 +61,22 @@ func (s *screen) recordCheck() {
 	for i := range b.Adults() {
 		names = append(names, xwidget.Option{Value: strconv.Itoa(i + 1), Label: b.AdultName(i+1, s.b.Names)})
 	}
-	adult := xwidget.NewSelect("Choose", names, nil)
+	adult := xwidget.NewSelect("Select a person", names, nil)
 	adult.SetValue(strconv.Itoa(b.NextAdult(s.today())))
-	who := xwidget.NewRadioGroup([]xwidget.Option{{Value: "host", Label: s.host()}, {Value: "agent", Label: "An agent", Note: "who took it on in writing"}}, nil)
+	who := xwidget.NewRadioGroup([]xwidget.Option{{Value: "host", Label: s.host()}, {Value: "agent", Label: "An agent", Note: "who agreed in writing to do the check"}}, nil)
 	if s.isHost() {
 		who.SetValue("host")
 	}
 	ends := xwidget.NewDateField(nil)
 	ends.Now = s.desk.Now
-	unlimited := xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "Their right to rent has no end"}}, false, nil)
-	d, on := s.dayField("When was it made?", "", s.today()-400, s.today(), s.today())
-	whose, by := xwidget.NewField("Whose?", "", adult), xwidget.NewField("Who made it?", "What a lead saw does not cover the host.", who)
-	until := xwidget.NewField("Permission ends (optional)", "", ends)
+	unlimited := xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "Their right to rent has no time limit"}}, false, nil)
+	d, on := s.dayField("Date of the check", "", s.today()-400, s.today(), s.today())
+	whose, by := xwidget.NewField("Who was checked?", "", adult), xwidget.NewField("Who did the check?", "A check by a lead does not count as the host’s check.", who)
+	until := xwidget.NewField("Permission end date (optional)", "", ends)
 	whose.Hidden = len(names) == 1
 	s.ask(question{
-		title: "Right to rent check", verb: "Record it", kind: xwidget.Primary, keep: "Not yet", toast: "Recorded. The host keeps the dated copy.",
+		title: "Right to rent check", verb: "Record check", kind: xwidget.Primary, keep: "Not yet", toast: "The check has been " +
+			"recorded. The host must keep the dated copy.",
 		body: []fyne.CanvasObject{
 			whose, by, xwidget.Columns(2, 200, look.Space16, on, until), unlimited, listing.Law("What the host must keep", s.today(), "right_to_rent_copy"),
 		},
@@ -85,7 +86,7 @@ func (s *screen) recordCheck() {
 			last, err := ends.Value()
 			by.SetError("")
 			if who.Value() == "" {
-				by.SetError("Say who made the check. If neither did, ask the host to make it.")
+				by.SetError("Select who did the check. If it was not the host or an agent, ask the host to do it.")
 			}
 			n, _ := strconv.Atoi(adult.Value()) // zero is the next
 			return marketplace.RecordRightToRent{
@@ -100,13 +101,14 @@ func (s *screen) recordCheck() {
 func (s *screen) adults() {
 	n := xwidget.NewNumberField(1, 20)
 	n.SetValue(s.b.Fold.Adults())
-	f := xwidget.NewField("Adults who move in", "Everybody of 18 or more, also a partner who is on no list. Each needs a check.", n)
+	f := xwidget.NewField("Number of adults moving in", "Include everyone aged 18 or over, even a partner who is not on any list. "+
+		"Each adult needs a check.", n)
 	body := []fyne.CanvasObject{f}
 	if s.b.room.Facts.Supply == marketplace.SupplyHome {
-		body = append(body, listing.Law("The law on several lodgers", s.today(), "hmo"))
+		body = append(body, listing.Law("The law on having several lodgers", s.today(), "hmo"))
 	}
 	s.ask(question{
-		title: "Who else moves in?", verb: "Save", kind: xwidget.Primary, keep: "Go back", toast: "Saved.", body: body, fields: []field{{"adults", f}},
+		title: "Add other adults", verb: "Save", kind: xwidget.Primary, keep: "Go back", toast: "Saved.", body: body, fields: []field{{"adults", f}},
 		command: func() (marketplace.Command, bool) {
 			adults, err := n.Value()
 			return marketplace.CountAdults{Booking: s.b.Booking, Adults: adults}, f.Check(err)

@@ -75,9 +75,9 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Booking", "", xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))
 	s.message = xwidget.NewTextArea(3, marketplace.MaxLetter)
-	s.message.Placeholder = "Write to the other side"
+	s.message.Placeholder = "Write a message"
 	s.rooms = xwidget.VBox(look.PageGap)
-	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Reading the booking…")))
+	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the booking…")))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.loadNames()
 	s.load()
@@ -98,7 +98,7 @@ func (s *screen) Leave() string {
 	if s.message == nil || s.message.Text() == "" {
 		return ""
 	}
-	return "Your message has not been sent yet. It is lost if you leave."
+	return "Your message has not been sent yet. You will lose it if you leave this page."
 }
 
 func (s *screen) loadNames() {
@@ -117,8 +117,8 @@ func (s *screen) load() {
 	ui.Load(s.desk.Work(), &s.latest, s.read, func(b pageData, err error) {
 		switch {
 		case marketplace.CodeOf(err) == marketplace.NotFound && err != nil:
-			s.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconBookings, "This booking is not here", marketplace.Sentence(err),
-				xwidget.NewButton(xwidget.Secondary, "See the bookings", func() { s.desk.Go(ui.To(ui.PageBookings)) }))))
+			s.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconBookings, "Booking not found", marketplace.Sentence(err),
+				xwidget.NewButton(xwidget.Secondary, "View bookings", func() { s.desk.Go(ui.To(ui.PageBookings)) }))))
 		case err != nil:
 			s.put(ui.Failure(err, s.load))
 		case s.loaded && reflect.DeepEqual(b, s.b):

@@ -47,11 +47,11 @@ func (s *screen) syncNotes() []note {
 	switch f := &s.b.Fold; {
 	case f.AcceptedAt.IsZero() && f.Consent.IsZero():
 	case f.Via == marketplace.ViaPhone:
-		all = append(all, note{look.IconPhone, s.recorder() + " recorded that " + s.hostPerson() + " said yes by phone."})
+		all = append(all, note{look.IconPhone, s.recorder() + " recorded that " + s.hostPerson() + " accepted by phone."})
 	case f.Via == marketplace.ViaRules && !f.AcceptedAt.IsZero():
 		all = append(all, note{look.IconCheck, "Accepted automatically under the host’s rules for this room."})
 	case !f.AcceptedAt.IsZero() && !s.isHost():
-		all = append(all, note{look.IconCheck, s.recorder() + " said yes" + s.speaksFor() + ", in Settle."})
+		all = append(all, note{look.IconCheck, s.recorder() + " accepted" + s.speaksFor() + " in Settle."})
 	}
 	return all
 }
@@ -59,7 +59,7 @@ func (s *screen) syncNotes() []note {
 // recorder names who recorded the host's acceptance.
 func (s *screen) recorder() string {
 	if s.b.RecordedBy == "" {
-		return "Somebody of " + s.orgs.Name(s.b.HostOrg)
+		return "Someone at " + s.orgs.Name(s.b.HostOrg)
 	}
 	return s.who(s.b.RecordedBy)
 }
@@ -67,7 +67,7 @@ func (s *screen) recorder() string {
 // speaksFor names the trust where its leads answer for a room that is nobody's home.
 func (s *screen) speaksFor() string {
 	if !s.hasHost() {
-		return " for " + s.orgs.Name(s.b.HostOrg)
+		return " on behalf of " + s.orgs.Name(s.b.HostOrg)
 	}
 	return ""
 }
@@ -86,15 +86,15 @@ func (s *screen) heading() string {
 		}
 		return "Waiting for the host’s answer"
 	case marketplace.StateAccepted:
-		return "Accepted, and waiting to be confirmed"
+		return "Accepted and waiting to be confirmed"
 	case marketplace.StateConfirmed:
 		return "Booked"
 	case marketplace.StateArrived:
 		return "Staying now"
 	case marketplace.StateCompleted:
-		return "The stay is over"
+		return "The stay has ended"
 	case marketplace.StateConflict:
-		return "Two bookings for the same nights"
+		return "Double booking"
 	case marketplace.StateWithdrawn, marketplace.StateDeclined, marketplace.StateExpired, marketplace.StateCancelled,
 		marketplace.StateNoShow, marketplace.StateEndedEarly, marketplace.StateMoved:
 	}
@@ -134,24 +134,27 @@ func (s *screen) next() string {
 		by := s.b.Fold.Facts.Deadline
 		switch {
 		case s.b.Turn.For == marketplace.WaitsForKeeper && s.b.Fold.Consent.IsZero() && s.b.Fold.Claim.IsZero():
-			return "This will be accepted automatically when it reaches the computer that manages the room’s calendar. Until then nothing is held."
+			return "This request will be accepted automatically when it reaches the computer that manages the room’s " +
+				"calendar. No nights are held until then."
 		case !s.b.Fold.Claim.IsZero():
-			return "This was accepted on the computer that used to manage the calendar. The new one still needs to check that the nights are still free."
+			return "This request was accepted on the computer that used to manage the calendar. " +
+				"The new computer needs to check that the nights are still available."
 		case !s.b.Fold.Consent.IsZero():
 			return "The host has accepted. The computer that manages the room’s calendar" + of(s.b.KeeperName) + " still needs to hold the nights."
 		case s.b.TurnEnds > marketplace.InstantOf(now):
-			return "The answer is due by " + deadline(s.b.TurnEnds) + ". After that another host may be asked too. Nothing is held yet."
+			return "The host’s answer is due by " + deadline(s.b.TurnEnds) + ". After that, another host may also be asked. " +
+				"No nights are held yet."
 		case !s.b.TurnEnds.IsZero():
 			return "Other hosts may be asked too. If the guest still has no bed, the host can accept until " + deadline(by) + "."
 		case mine == marketplace.SideHost:
-			return "Answer by " + deadline(by) + ". After that, the request expires. Until you accept, nothing is held."
+			return "Answer by " + deadline(by) + ". After that, the request expires. No nights are held until you accept."
 		}
-		return fmt.Sprintf("%s has until %s to answer. After that, the request expires. Until then nothing is held.", s.host(), deadline(by))
+		return fmt.Sprintf("%s has until %s to answer. After that, the request expires. No nights are held yet.", s.host(), deadline(by))
 	case marketplace.StateAccepted:
 		if !s.can(marketplace.ActConfirm) {
-			return fmt.Sprintf("The nights are held. %s has until %s to confirm.", s.lead(), deadline(s.b.Fold.ConfirmBy))
+			return fmt.Sprintf("The nights are being held. The next step is for %s to confirm by %s.", s.lead(), deadline(s.b.Fold.ConfirmBy))
 		}
-		return "Confirm by " + deadline(s.b.Fold.ConfirmBy) + ". Until you do, the nights are only held."
+		return "Confirm by " + deadline(s.b.Fold.ConfirmBy) + ". The nights are being held, but are not booked until you confirm."
 	case marketplace.StateConfirmed, marketplace.StateArrived:
 		return s.nextOfStay()
 	case marketplace.StateConflict:
@@ -167,79 +170,83 @@ func (s *screen) nextOfStay() string {
 	today, d := s.today(), s.b.Dates
 	if s.b.State == marketplace.StateArrived {
 		if d.To < today {
-			return fmt.Sprintf("They were due to leave on %s. Record when they left, so that their nights are counted correctly.", d.To.Long())
+			return fmt.Sprintf("The guest was due to leave on %s. Record when they left, so that their nights are counted "+
+				"correctly.", d.To.Long())
 		}
-		return fmt.Sprintf("They came on %s and leave on %s, %s.", s.b.ArrivedOn.Long(), d.To.Long(), standing.Day(today, d.To))
+		return fmt.Sprintf("The guest arrived on %s and is due to leave on %s (%s).", s.b.ArrivedOn.Long(), d.To.Long(), standing.Day(today, d.To))
 	}
 	if d.From < today {
-		return fmt.Sprintf("They were due on %s. Record whether they arrived. Their nights are not counted until you do.", d.From.Long())
+		return fmt.Sprintf("The guest was due on %s. Record whether they arrived. Their nights are not counted until you do.", d.From.Long())
 	}
-	return fmt.Sprintf("They arrive on %s, %s. Record their arrival on the day.", d.From.Long(), standing.Day(today, d.From))
+	return fmt.Sprintf("The guest arrives on %s (%s). Record their arrival on the day.", d.From.Long(), standing.Day(today, d.From))
 }
 
 // ended describes how a booking ended, and what is left to do.
 func (s *screen) ended() string {
 	f, why := s.b.Fold, ""
 	if f.Reason != marketplace.ReasonOther {
-		why = ": " + listing.Lower(f.Reason.Label())
+		why = " (" + listing.Lower(f.Reason.Label()) + ")"
 	}
 	slept := xwidget.CountOf(max(0, int(s.b.LeftOn-s.b.ArrivedOn)), "night", "nights")
 	switch s.b.State {
 	case marketplace.StateCompleted:
-		return slept + " slept. They are counted in the nights provided."
+		return "The guest stayed for " + slept + ". This counts towards the nights provided."
 	case marketplace.StateEndedEarly:
-		return fmt.Sprintf("They left on %s%s. %s slept and counted; the nights after are free again.", s.b.LeftOn.Long(), why, slept)
+		return fmt.Sprintf("The guest left on %s%s. Their stay of %s has been counted. The remaining nights are available again.", s.b.LeftOn.Long(), why, slept)
 	case marketplace.StateDeclined:
 		if !s.b.TurnEnds.IsZero() {
-			return "The host declined" + why + ". Settle asks the next reserve automatically, if one is left."
+			return "The host declined" + why + ". If there is another reserve room, Settle requests it automatically."
 		}
 		return "The host declined" + why + ". The nights are available to others. Find another room for " + s.guest() + "."
 	case marketplace.StateWithdrawn:
-		return "The request was withdrawn. Nothing is held."
+		return "The request was withdrawn. No nights are held."
 	case marketplace.StateCancelled:
 		by := "The guest’s side"
 		if f.By == marketplace.SideHost {
 			by = "The host’s side"
 		}
-		return by + " cancelled" + why + ". The nights are free again."
+		return by + " cancelled" + why + ". The nights are available again."
 	case marketplace.StateNoShow:
-		return "They did not come. No night is counted, and the room is free again."
+		return "The guest did not arrive. No nights are counted, and the room is available again."
 	case marketplace.StateMoved:
-		return "The guest moved to another room. This one is free again from then on."
+		return "The guest moved to another room. This room is available again from the day they moved."
 	case marketplace.StateExpired:
 		return s.expired()
 	case marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed,
 		marketplace.StateArrived, marketplace.StateConflict:
 	}
-	return "This booking needs a newer Settle to be shown in full. Install the newest version."
+	return "You need a newer version of Settle to see all of this booking. Install the latest version."
 }
 
 func (s *screen) expired() string {
 	f := s.b.Fold
 	if f.State == marketplace.StateRequested {
-		return fmt.Sprintf("Nobody answered by %s, so the request expired. Nothing is held. Ask again, or ask for another room.", f.Facts.Deadline)
+		return fmt.Sprintf("This request expired because there was no answer by %s. No nights are held. "+
+			"Request this room again, or find another room.", f.Facts.Deadline)
 	}
 	if s.can(marketplace.ActRelease) {
-		return fmt.Sprintf("%s did not confirm by %s. The nights are still held: release them for others, or ask in a message what happened.", s.lead(), f.ConfirmBy)
+		return fmt.Sprintf("This booking expired because %s did not confirm by %s. The nights are still being held. "+
+			"Release them for other guests, or send a message to ask what happened.", s.lead(), f.ConfirmBy)
 	}
 	if f.Held.Nights() > 0 {
-		return fmt.Sprintf("It was not confirmed by %s. The host may still hold the nights: write to them, or ask for the room again.", f.ConfirmBy)
+		return fmt.Sprintf("This booking was not confirmed by %s. The host may still be holding the nights. "+
+			"Send them a message, or request the room again.", f.ConfirmBy)
 	}
-	return fmt.Sprintf("It was not confirmed by %s, and the nights are free again.", f.ConfirmBy)
+	return fmt.Sprintf("This booking was not confirmed by %s, so the nights are available again.", f.ConfirmBy)
 }
 
 func of(name string) string {
 	if name == "" {
 		return ""
 	}
-	return ", " + name + "’s,"
+	return " (" + name + "’s)"
 }
 
 // journey returns the steps of a booking with when each was taken.
 func (s *screen) journey() []xwidget.JourneyStep {
 	f := &s.b.Fold
 	all := []xwidget.JourneyStep{
-		{Title: "Asked", Note: shortDay(f.RequestedAt)}, {Title: "Accepted", Note: shortDay(f.AcceptedAt)}, {Title: "Confirmed", Note: shortDay(f.ConfirmedAt)},
+		{Title: "Requested", Note: shortDay(f.RequestedAt)}, {Title: "Accepted", Note: shortDay(f.AcceptedAt)}, {Title: "Confirmed", Note: shortDay(f.ConfirmedAt)},
 	}
 	at := 0
 	for i := range all {

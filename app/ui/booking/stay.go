@@ -20,7 +20,7 @@ func (s *screen) stay() fyne.CanvasObject {
 		figure("Arrives", d.From.Short(), d.From.Time().Format("Monday")),
 		figure("Leaves", d.To.Short(), d.To.Time().Format("Monday")),
 		figure("Rent", s.b.Week.String(), "a week"),
-		figure("In all", s.b.Total.String(), "for "+xwidget.CountOf(d.Nights(), "night", "nights")))
+		figure("Total", s.b.Total.String(), "for "+xwidget.CountOf(d.Nights(), "night", "nights")))
 	rows := xwidget.VBox(look.Space8)
 	add := func(label, value string) {
 		if value != "" {
@@ -31,25 +31,25 @@ func (s *screen) stay() fyne.CanvasObject {
 		add("Rent", rents)
 	}
 	if nights, rent := s.b.Fold.SleptBy(s.today()); nights > 0 {
-		add("Slept", xwidget.CountOf(nights, "night", "nights")+", "+rent.String())
+		add("Stayed", xwidget.CountOf(nights, "night", "nights")+", "+rent.String())
 	}
-	add("For", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", of "+s.orgs.Name(s.b.GuestOrg))
+	add("Guest", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", "+s.orgs.Name(s.b.GuestOrg))
 	if site, ok := s.desk.Reference().Workplace(s.b.Fold.Facts.Site); ok {
-		add("Works at", site.Name)
+		add("Workplace", site.Name)
 	}
 	add("Needs", strings.Join(s.b.Needs.Labels(), ", "))
-	add("Asked by", s.lead())
+	add("Requested by", s.lead())
 	add("Host", s.host()+hostOrg(s.b.HostName, s.orgs.Name(s.b.HostOrg)))
 	if note, _ := listing.PriceNote(s.b.Week, s.b.AvgWeek); note != "" {
-		add("Fair price", "About "+s.b.Week.Week()+", "+note)
+		add("Price check", s.b.Week.Week()+" is "+note)
 	}
 	add("Note to the host", s.b.Note)
-	return xwidget.NewTitledCard("The stay", xwidget.VBox(look.Space16, figures, xwidget.NewRule(), rows))
+	return xwidget.NewTitledCard("Stay details", xwidget.VBox(look.Space16, figures, xwidget.NewRule(), rows))
 }
 
 func hostOrg(host, org string) string {
 	if host == "" {
 		return ""
 	}
-	return ", of " + org
+	return ", " + org
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // calendarAnswers is the next step of a booking that waits only for its keeper.
-const calendarAnswers = "Calendar to answer"
+const calendarAnswers = "Waiting for calendar"
 
 // turns loads the Turn of each booking that waits for another computer.
 func (s *screen) turns(ctx context.Context, rows []marketplace.BookingRow) (map[marketplace.ID]marketplace.Turn, error) {
@@ -50,20 +50,20 @@ func (s *screen) firstConflict(ctx context.Context, c choices) (*standing.Confli
 func (s *screen) warn(c *standing.Conflict, n int) {
 	s.alarm.Objects = nil
 	if c != nil {
-		title := "Two bookings for the same nights: " + standing.Guest(c.Booking.BookingRow) + ", " + c.Booking.RoomTitle
+		title := "Double booking: " + standing.Guest(c.Booking.BookingRow) + ", " + c.Booking.RoomTitle
 		words := c.Happened() + " " + c.Got()
-		see := xwidget.NewButton(xwidget.Secondary, "Settle it", func() { s.open(c.Booking.Booking) })
+		see := xwidget.NewButton(xwidget.Secondary, "View booking", func() { s.open(c.Booking.Booking) })
 		see.Compact = true
 		acts := []fyne.CanvasObject{see}
 		if len(c.Others) > 0 && c.Guest(s.desk.Me()) {
 			best := c.Others[0]
 			words += " Closest match: " + best.Title + ", " + best.Outcode + ", " + best.Week.Week() + "."
-			ask := xwidget.NewButton(xwidget.Secondary, "Ask for that room instead", func() { c.Ask(s.desk, best) })
+			ask := xwidget.NewButton(xwidget.Secondary, "Request that room", func() { c.Ask(s.desk, best) })
 			ask.Compact = true
 			acts = []fyne.CanvasObject{ask, see}
 		}
 		if n > 1 {
-			words += " " + xwidget.CountOf(n-1, "more conflict is", "more conflicts are") + " marked below."
+			words += " " + xwidget.CountOf(n-1, "more double booking is", "more double bookings are") + " marked below."
 		}
 		s.alarm.Add(xwidget.NewBanner(xwidget.BannerError, title, words, acts...))
 	}

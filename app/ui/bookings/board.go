@@ -26,11 +26,11 @@ type column struct {
 }
 
 var columns = []column{
-	{key: "asked", title: "Requested", empty: "No request waits.", tone: look.Warning, states: statesOf("asked")},
-	{key: "accepted", title: "Accepted", empty: "Nothing waits to be confirmed.", tone: look.Warning, states: statesOf("accepted")},
-	{key: "booked", title: "Confirmed", empty: "Nobody is booked to come.", tone: look.Success, states: statesOf("booked")},
-	{key: "arrived", title: "Staying", empty: "Nobody is staying now.", tone: look.Info, states: statesOf("arrived")},
-	{key: "ended", title: "Ended", empty: "Nothing has ended yet.", tone: look.Neutral, states: ended, latest: true},
+	{key: "asked", title: "Requested", empty: "No requests are waiting.", tone: look.Warning, states: statesOf("asked")},
+	{key: "accepted", title: "Accepted", empty: "No bookings to confirm.", tone: look.Warning, states: statesOf("accepted")},
+	{key: "booked", title: "Confirmed", empty: "No confirmed bookings.", tone: look.Success, states: statesOf("booked")},
+	{key: "arrived", title: "Staying", empty: "No one is staying now.", tone: look.Info, states: statesOf("arrived")},
+	{key: "ended", title: "Ended", empty: "No bookings have ended.", tone: look.Neutral, states: ended, latest: true},
 }
 
 // filled is a column with the bookings that it shows.

@@ -58,9 +58,9 @@ var stateGroups = []stateGroup{
 		marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed,
 		marketplace.StateArrived, marketplace.StateConflict,
 	}},
-	{stateAny, "Every state", everyState},
-	{"asked", "Requested, or a draft", []marketplace.BookingState{marketplace.StateDraft, marketplace.StateRequested}},
-	{"booked", "Confirmed, or in conflict", []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateConflict}},
+	{stateAny, "Any status", everyState},
+	{"asked", "Requested or draft", []marketplace.BookingState{marketplace.StateDraft, marketplace.StateRequested}},
+	{"booked", "Confirmed or in conflict", []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateConflict}},
 	{"ended", "Ended", ended},
 }
 

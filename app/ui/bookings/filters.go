@@ -96,10 +96,10 @@ func (f *filters) show(c choices) {
 // whoseOptions is whose bookings a person may choose from: those who answer for an organisation see more than their own.
 func whoseOptions(me marketplace.Me) []xwidget.Option {
 	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-		return []xwidget.Option{{Value: whoseMine, Label: "Mine"}}
+		return []xwidget.Option{{Value: whoseMine, Label: "My bookings"}}
 	}
 	return []xwidget.Option{
-		{Value: whoseMine, Label: "All that are ours"},
+		{Value: whoseMine, Label: "All our bookings"},
 		{Value: whoseGuests, Label: "Our guests"},
 		{Value: whoseRooms, Label: "Our rooms"},
 		{Value: whoseAll, Label: "The whole system"},

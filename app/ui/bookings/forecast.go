@@ -42,14 +42,14 @@ func monthName(n forecast.Night) string { return n.Date.Time().Format("January 2
 
 func forecastView(nights []forecast.Night) fyne.CanvasObject {
 	var months []string
-	needed, free := xwidget.Series{Name: "People who need a bed"}, xwidget.Series{Name: "Rooms free"}
-	headline := "Free rooms cover the known need for the next " + xwidget.CountOf(len(nights), "month", "months")
+	needed, free := xwidget.Series{Name: "People who need a bed"}, xwidget.Series{Name: "Rooms available"}
+	headline := "There are enough rooms for the people expected in the next " + xwidget.CountOf(len(nights), "month", "months")
 	short := false
 	for _, n := range nights {
 		months = append(months, n.Date.Time().Format("Jan"))
 		needed.Values, free.Values = append(needed.Values, float64(n.Needed)), append(free.Values, float64(n.Free))
 		if n.Short() > 0 && !short {
-			short, headline = true, "You are "+xwidget.CountOf(n.Short(), "room", "rooms")+" short in "+monthName(n)
+			short, headline = true, "There is a shortage of "+xwidget.CountOf(n.Short(), "room", "rooms")+" in "+monthName(n)
 		}
 	}
 	figure := func(title string, of func(forecast.Night) int) xwidget.Column[forecast.Night] {
@@ -59,12 +59,13 @@ func forecastView(nights []forecast.Night) fyne.CanvasObject {
 	booked.HideBelow = 700
 	table := xwidget.NewGrid([]xwidget.Column[forecast.Night]{
 		{Title: "Month", Flex: 1.4, Bold: true, Text: monthName},
-		{Title: "Hardest night", HideBelow: 600, Text: func(n forecast.Night) string { return n.Date.Time().Format("2 January") }},
-		booked, figure("Need a bed", func(n forecast.Night) int { return n.Needed }), figure("Rooms free", func(n forecast.Night) int { return n.Free }),
+		{Title: "Busiest night", HideBelow: 600, Text: func(n forecast.Night) string { return n.Date.Time().Format("2 January") }},
+		booked, figure("Need a bed", func(n forecast.Night) int { return n.Needed }), figure("Rooms available", func(n forecast.Night) int { return n.Free }),
 		{Title: "Balance", Right: true, Cell: balanceCell},
 	}, xwidget.RowsOf(&nights))
-	note := xwidget.NewText(xwidget.Caption, "These figures are for the whole system, on the night of each month when rooms are shortest or most needed. "+
-		"A free room may be too far away, or not free for a whole stay. Use Place a cohort to check.")
+	note := xwidget.NewText(xwidget.Caption, "These figures cover the whole system. They show the night in each month with "+
+		"the biggest shortage or highest demand. An available room may be too far away, or not available for a whole stay. "+
+		"Use “Place a cohort” to check.")
 	m := look.PageMargin
 	return xwidget.Inset(0, m, m, m, xwidget.VBox(look.Space16,
 		xwidget.NewTitledCard(headline, xwidget.VBox(look.Space8, xwidget.NewBarChart(months, "", needed, free), note)), xwidget.NewPlainCard(table.Whole())))

@@ -145,12 +145,12 @@ func (l *list) columns() []xwidget.Column[row] {
 		{Title: "Nights", Width: 164, Sort: defaultSort, Cell: func(r row) xwidget.Cell {
 			return xwidget.Cell{Text: nights(r.Dates, s.desk.Now()), Secondary: xwidget.CountOf(r.Dates.Nights(), "night", "nights")}
 		}},
-		{Title: "Rent a week", Width: 108, HideBelow: 860, Right: true, Sort: "rent", Text: func(r row) string { return r.Week.String() }},
-		{Title: "State", Width: 132, Sort: "state", Cell: func(r row) xwidget.Cell {
+		{Title: "Weekly rent", Width: 108, HideBelow: 860, Right: true, Sort: "rent", Text: func(r row) string { return r.Week.String() }},
+		{Title: "Status", Width: 132, Sort: "state", Cell: func(r row) xwidget.Cell {
 			tone, tag := standing.Mark(r.BookingRow)
 			return xwidget.Cell{Tag: tag, Tone: tone, Secondary: listing.Lower(standing.How(r.BookingRow))}
 		}},
-		{Title: "What is next", Flex: 2.2, HideBelow: 760, Sort: "next", Cell: func(r row) xwidget.Cell { return next(r, s.desk.Now()) }},
+		{Title: "Next step", Flex: 2.2, HideBelow: 760, Sort: "next", Cell: func(r row) xwidget.Cell { return next(r, s.desk.Now()) }},
 	}
 }
 
@@ -181,7 +181,7 @@ func next(r row, now time.Time) xwidget.Cell {
 	case text == "":
 		c.Text = outcome(r.BookingRow)
 	case r.turn.For == marketplace.WaitsForKeeper && !r.turn.Keeper.Here:
-		c.Text, c.Secondary = calendarAnswers, "kept by "+r.turn.Keeper.Label()
+		c.Text, c.Secondary = calendarAnswers, "managed by "+r.turn.Keeper.Label()
 	case waits && !r.Deadline.IsZero():
 		c.Secondary = "by " + standing.By(now, r.AnswerBy(marketplace.InstantOf(now)))
 	}
@@ -191,7 +191,7 @@ func next(r row, now time.Time) xwidget.Cell {
 // outcome describes the outcome of an ended booking.
 func outcome(r marketplace.BookingRow) string {
 	if slept := int(r.LeftOn - r.ArrivedOn); !r.LeftOn.IsZero() && !r.ArrivedOn.IsZero() {
-		return xwidget.CountOf(slept, "night", "nights") + " slept"
+		return "Stayed " + xwidget.CountOf(slept, "night", "nights")
 	}
-	return "No night slept"
+	return "Did not stay"
 }

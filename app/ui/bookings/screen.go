@@ -66,7 +66,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	actions := []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Note a past stay", s.noteStay)}
+	actions := []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Record a past stay", s.noteStay)}
 	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Call sheet", func() { s.desk.Go(ui.To(ui.PageCallSheet)) }),
 			xwidget.NewButton(xwidget.Secondary, "Who pays", func() { s.desk.Go(ui.To(ui.PagePayments)) }),
@@ -76,7 +76,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Bookings", "", actions...)
 	s.board, s.list, s.weeks = newBoard(s), newList(s), newTimeline(s)
 	s.alarm = xwidget.VBox(0)
-	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Reading the bookings…")))
+	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading the bookings…")))
 	m := look.PageMargin
 	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(12, s.header, s.alarm, s.filters.tabs, s.filters.root)), s.body)
 	s.loadNames()
@@ -124,7 +124,7 @@ func (s *screen) load() {
 	c := s.c
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (pageData, error) { return s.read(ctx, c) }, func(got pageData, err error) {
 		if err != nil {
-			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The bookings cannot be shown", marketplace.Sentence(err),
+			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The bookings could not be loaded", marketplace.Sentence(err),
 				xwidget.NewButton(xwidget.Secondary, "Try again", s.load))))
 			return
 		}
@@ -186,9 +186,9 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 		state     marketplace.BookingState
 		one, many string
 	}{
-		{marketplace.StateConflict, "conflict", "conflicts"},
-		{marketplace.StateRequested, "request waits for an answer", "requests wait for an answer"},
-		{marketplace.StateAccepted, "waits to be confirmed", "wait to be confirmed"},
+		{marketplace.StateConflict, "double booking", "double bookings"},
+		{marketplace.StateRequested, "request waiting for an answer", "requests waiting for an answer"},
+		{marketplace.StateAccepted, "waiting to be confirmed", "waiting to be confirmed"},
 		{marketplace.StateArrived, "staying now", "staying now"},
 	} {
 		f := choices{whose: c.whose}.filter(s.desk)
@@ -223,10 +223,10 @@ func (s *screen) dueToday(ctx context.Context, c choices) ([]string, error) {
 	}
 	before, err := starting(marketplace.Range{To: today})
 	if now > 0 {
-		words = append(words, xwidget.CountOf(now, "arrives today", "arrive today"))
+		words = append(words, xwidget.CountOf(now, "arriving today", "arriving today"))
 	}
 	if before > 0 {
-		words = append(words, xwidget.CountOf(before, "was due before today", "were due before today"))
+		words = append(words, xwidget.CountOf(before, "arrival overdue", "arrivals overdue"))
 	}
 	return words, err
 }
@@ -255,16 +255,18 @@ func (s *screen) changed(c choices) {
 // empty says why there is nothing, and what to do first.
 func (s *screen) empty() fyne.CanvasObject {
 	if s.c.restricts() {
-		return xwidget.NewEmptyState(look.IconBookings, "No booking matches", "Choose another state or month, or look for another word.",
+		return xwidget.NewEmptyState(look.IconBookings, "No matching bookings", "Select a different status or month, or try "+
+			"a different search.",
 			xwidget.NewButton(xwidget.Secondary, "Show all bookings", func() { s.changed(choices{view: s.c.view, whose: s.c.whose, state: stateAny}) }))
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return xwidget.NewEmptyState(look.IconBookings, "No bookings yet",
-			"A booking begins with a request: find a room that is free for somebody’s dates, and ask its host.",
+			"To make a booking, find a room that is available for the guest’s dates and send the host a request.",
 			xwidget.NewButton(xwidget.Secondary, "Find a room", func() { s.desk.Go(ui.To(ui.PageFind)) }))
 	}
-	return xwidget.NewEmptyState(look.IconBookings, "No bookings yet", "When a recruitment lead asks for your room, the request stands here and you decide.",
-		xwidget.NewButton(xwidget.Secondary, "See my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))
+	return xwidget.NewEmptyState(look.IconBookings, "No bookings yet", "When a recruitment lead requests your room, you "+
+		"can accept or decline the request here.",
+		xwidget.NewButton(xwidget.Secondary, "View my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))
 }
 
 func (s *screen) open(id marketplace.ID) { s.desk.Go(ui.ToID(ui.PageBooking, id)) }

@@ -146,6 +146,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Replies to emails", Body: "Replies go to your team’s mailbox. Settle does not read them. " +
 			"Search here for the reference in the email, then record the answer."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
-		{Heading: "People at another trust", Body: "Only their own leads can see their phone number. Those leads have the same call to make."},
+		{Heading: "People at another trust", Body: "Only the leads at a person’s own trust can see their phone number. " +
+			"Those leads will see the same call on their call sheet."},
 	}
 }

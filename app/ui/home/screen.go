@@ -156,12 +156,12 @@ func (s *screen) action() fyne.CanvasObject {
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Today", Body: "These tasks cannot wait, or are due by midday on the next weekday. Each person appears once. " +
-			"You also see who is arriving today."},
-		{Heading: "Your tasks", Body: "There is one line for each kind of task. Select its button to see the full list."},
-		{Heading: "Double bookings", Body: "A room can be booked twice if two computers are offline. Both sides see this here. " +
-			"The guest’s lead can request one of the suggested rooms."},
-		{Heading: "Late tasks", Body: "A late task has a red icon. A request expires if nobody answers it. " +
+		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
+			"Each person appears once. You can also see who is arriving today."},
+		{Heading: "Your tasks", Body: "There is one line for each type of task. Select its button to see the full list."},
+		{Heading: "Double bookings", Body: "A room can be booked twice if 2 computers are offline. " +
+			"Both sides see the double booking on Home. The guest’s lead can request one of the suggested rooms."},
+		{Heading: "Late tasks", Body: "A late task has a red icon. A request expires if no one answers it. " +
 			"Nights stay held until the host releases them."},
 		{Heading: "Figures", Body: "Select a figure to see the details. Only nights that someone has stayed are counted."},
 		{Heading: "Keyboard", Body: "Press Ctrl and K for a list of everything you can do. Press F1 for help."},

@@ -52,7 +52,7 @@ func (s *screen) defaultCard() fyne.CanvasObject {
 	}
 	if len(lines.Objects) == 0 {
 		label = "Set a default"
-		lines.Add(xwidget.NewText(xwidget.Body, "You have not set a default. Once you do, packs and agreements will say who pays."))
+		lines.Add(xwidget.NewText(xwidget.Body, "You have not set a default. Once you do, packs and agreements will show who pays."))
 	}
 	return xwidget.NewTitledCard("Who usually pays", lines, button(label, func() { standing.EditPaymentDefault(s.desk, s.got.facts) }))
 }
@@ -83,7 +83,7 @@ func (s *screen) monthCards() []fyne.CanvasObject {
 		for _, l := range m.Unrecorded {
 			box.Add(s.line(l, l.Week.Week()))
 		}
-		all = append(all, xwidget.NewTitledCard("Who pays is not recorded", box))
+		all = append(all, xwidget.NewTitledCard("Stays with no payer recorded", box))
 	}
 	return all
 }

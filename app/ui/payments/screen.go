@@ -103,7 +103,8 @@ func (s *screen) export() {
 	}, nil)
 	format.SetValue("xlsx")
 	m := s.got.month
-	s.desk.Dialog("Export "+m.Name(), xwidget.NewField("Format", "The file names people, so share it only with your finance team.", format),
+	s.desk.Dialog("Export "+m.Name(), xwidget.NewField("Format", "The file includes people’s names, so only share it with "+
+		"your finance team.", format),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			if format.Value() == byStay {
@@ -117,7 +118,7 @@ func (s *screen) export() {
 
 func (s *screen) save(m *payment.Month, format string, byStay bool) {
 	write := m.Writer(format, byStay, s.desk.Me().System, s.desk.Now())
-	s.desk.Save("Save what is owed", "rent-owed-"+m.Org+"-"+m.Days.From.Time().Format(monthLayout)+"."+format, func(path string) {
+	s.desk.Save("Save the list of rent owed", "rent-owed-"+m.Org+"-"+m.Days.From.Time().Format(monthLayout)+"."+format, func(path string) {
 		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			return ui.WriteWhole(ctx, path, "The list", write)
 		}, func(err error) {
@@ -133,8 +134,11 @@ func (s *screen) save(m *payment.Month, format string, byStay bool) {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "The default", Body: "It applies to every booking for your trust’s new colleagues. Their paid nights do not start again if they move to another room. To change one stay, open its booking."},
-		{Heading: "Owed", Body: "The rent for nights that guests have already stayed, including rent that they pay through the trust. A stay counts once you record that the guest has arrived. Cancelled bookings are not counted."},
-		{Heading: "Paying hosts", Body: "Settle does not make payments, store bank details or know what you have already paid. Export the month for your finance team. If you correct a stay later, export that month again."},
+		{Heading: "The default", Body: "The default applies to every booking for your trust’s new colleagues. " +
+			"Their paid nights do not start again if they move to another room. To change one stay, open its booking."},
+		{Heading: "Owed", Body: "This is the rent for nights that guests have already stayed, including rent that they pay " +
+			"through the trust. A stay counts once you record that the guest has arrived. Cancelled bookings are not counted."},
+		{Heading: "Paying hosts", Body: "Settle does not make payments, store bank details or track what you have already " +
+			"paid. Export the month for your finance team. If you correct a stay later, export that month again."},
 	}
 }

@@ -45,9 +45,11 @@ func ReadConflict(ctx context.Context, data ConflictData, booking marketplace.ID
 func (c Conflict) Happened() string {
 	if !c.Booking.Fold.ConfirmedAt.IsZero() {
 		lead := cmp.Or(c.Booking.LeadName, "The lead")
-		return lead + " confirmed in time, but by then the nights had been given to somebody else. Nobody did wrong: the two computers had not met yet."
+		return lead + " confirmed in time, but the nights had already been given to someone else. This is no one’s fault. " +
+			"The computers had not yet shared their changes."
 	}
-	return "A yes was given on a computer that had lost touch with the others, while another computer kept the room’s calendar. Nobody did wrong: the two computers had not met yet."
+	return "This request was accepted on an offline computer while another computer was managing the room’s calendar. " +
+		"This is no one’s fault. The computers had not yet shared their changes."
 }
 
 // Got says who has the nights now.
@@ -62,13 +64,13 @@ func (c Conflict) Got() string {
 			free = false
 		case b.State == marketplace.StateAccepted || b.State == marketplace.StateConfirmed || b.State == marketplace.StateArrived:
 			who := cmp.Or(b.Who, "another guest")
-			return fmt.Sprintf("The room is kept for %s, %s.", who, listing.Dates(b.Range))
+			return fmt.Sprintf("The room is reserved for %s from %s.", who, listing.Dates(b.Range))
 		}
 	}
 	if free && c.Room.StateNow == marketplace.RoomLive {
-		return "As things stand nobody has these nights any more: the same room can be asked for again."
+		return "These nights are now available, so the same room can be requested again."
 	}
-	return "The room is not free for these nights."
+	return "The room is not available for these nights."
 }
 
 // Todo says what each side does now.
@@ -81,9 +83,9 @@ func (c Conflict) Todo(guest bool) string {
 		who = "the guest"
 	}
 	if guest {
-		return "Ask for another room for " + who + ". This booking ends when you cancel it, or move the guest there."
+		return "Request another room for " + who + ". This booking ends when you cancel it or move the guest to the new room."
 	}
-	return "The guest’s side asks for another room for " + who + ". Write to them if you can help."
+	return "The guest’s lead needs to request another room for " + who + ". Send them a message if you can help."
 }
 
 // Guest reports whether the user may act for the guest's side.
@@ -114,11 +116,11 @@ func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.Canv
 		title = append(title, xwidget.NewTag(look.Success, "Closest match"))
 	}
 	words := xwidget.VBox(2, xwidget.Flow(look.Space8, title...),
-		xwidget.NewText(xwidget.Muted, listing.Away(h.DistanceKM, "the first room")+", "+h.Outcode),
-		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+marketplace.Rent(h.Week, left.Nights()).String()+" in all. "+c.costs(h)))
+		xwidget.NewText(xwidget.Muted, listing.Away(h.DistanceKM, "the original room")+", "+h.Outcode),
+		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+marketplace.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
 	if c.Guest(desk.Me()) {
-		ask := xwidget.NewButton(xwidget.Secondary, "Ask for it instead", func() { c.Ask(desk, h) })
+		ask := xwidget.NewButton(xwidget.Secondary, "Request room", func() { c.Ask(desk, h) })
 		ask.Compact = true
 		parts = append(parts, ask)
 	}
@@ -128,16 +130,16 @@ func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.Canv
 // Ask requests a replacement room. It can be undone.
 func (c Conflict) Ask(desk ui.Desk, h marketplace.RoomHit) {
 	desk.Act(marketplace.RequestBooking{Room: h.Room, Arrivals: c.Booking.Fold.Facts.People, Dates: c.Left(marketplace.DateOf(desk.Now())), Instead: c.Booking.Booking},
-		"Asked for “"+h.Title+"”. Once its host accepts, move the guest there.", nil)
+		"You have requested “"+h.Title+"”. When the host accepts, move the guest to that room.", nil)
 }
 
 // costs compares the rent with that of the booking.
 func (c Conflict) costs(h marketplace.RoomHit) string {
 	switch more := h.Week - c.Booking.Week; {
 	case more > 0:
-		return more.String() + " a week more."
+		return "This is " + more.String() + " a week more."
 	case more < 0:
-		return (-more).String() + " a week less."
+		return "This is " + (-more).String() + " a week less."
 	}
-	return "The same rent."
+	return "The rent is the same."
 }

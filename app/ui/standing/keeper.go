@@ -7,7 +7,7 @@ import (
 
 // KeptBy says which computer keeps a room's calendar and when it was last heard of.
 func KeptBy(k marketplace.KeeperRow, now marketplace.Instant) string {
-	words := "The calendar of this room is kept by " + k.Label() + "."
+	words := "This room’s calendar is managed by " + k.Label() + "."
 	if !k.Here && !k.Revoked {
 		words += " " + marketplace.ComputerRow{Seen: k.Seen, Linked: k.Linked}.SeenAt(now) + "."
 	}
@@ -17,9 +17,11 @@ func KeptBy(k marketplace.KeeperRow, now marketplace.Instant) string {
 // TakeOver lets a registrar make this computer a room's keeper instead of a lost one, after confirmation.
 func TakeOver(title string) ui.Question {
 	return ui.Question{
-		Title: "Keep the calendar of “" + title + "” on this computer?",
-		Body: "Do this where the computer that keeps it is lost or gone for good. Bookings stay as they are. Should it have accepted a guest of whom nobody has heard yet, " +
-			"that guest gets the nights if they are still free; if not, both sides see a conflict with other rooms.",
-		Verb: "Take the calendar over", Keep: "Leave it", Destructive: true,
+		Title: "Manage the calendar for “" + title + "” on this computer?",
+		Body: "Only do this if the computer that manages the calendar is lost or will never be used again. " +
+			"Existing bookings will not change. That computer may have accepted a guest without sharing the change. " +
+			"If so, the guest gets the nights if they are still available. " +
+			"Otherwise, both sides will see a double booking and a list of other rooms.",
+		Verb: "Take over calendar", Keep: "Cancel", Destructive: true,
 	}
 }

@@ -29,7 +29,7 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 		return nil
 	}
 	now := marketplace.InstantOf(desk.Now())
-	mark := xwidget.NewButton(xwidget.Quiet, "Mark as told", func() { desk.Act(n.Told(now), "Recorded that you have told "+n.Who()+".", told) })
+	mark := xwidget.NewButton(xwidget.Quiet, "Mark as told", func() { desk.Act(n.Told(now), "You have recorded that you told "+n.Who()+".", told) })
 	write := xwidget.NewButton(xwidget.Quiet, "Write email", func() {
 		link, text := n.Mailto(now)
 		WriteEmail(desk, "Email "+n.Who(), link, text)
@@ -44,9 +44,9 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 func WriteEmail(desk ui.Desk, title, link, text string) {
 	caution := xwidget.NewText(xwidget.Body, "Other people may be able to read an email, so do not add the guest’s name or details.")
 	desk.Dialog(title, xwidget.VBox(look.Space16, caution, xwidget.NewInsetText(text)),
-		ui.Verb{Text: "Copy the text", Kind: xwidget.Secondary, Do: func() bool {
+		ui.Verb{Text: "Copy text", Kind: xwidget.Secondary, Do: func() bool {
 			fyne.CurrentApp().Clipboard().SetContent(text)
-			desk.Toast("The text is copied.", nil)
+			desk.Toast("The text has been copied.", nil)
 			return true
 		}},
 		ui.Verb{Text: "Open in your email program", Kind: xwidget.Primary, Do: func() bool {

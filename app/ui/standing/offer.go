@@ -9,7 +9,7 @@ import (
 
 // OfferPlaces says how many people an offer takes. One-off help uses a place only at its time, so none count as taken.
 func OfferPlaces(o marketplace.OfferRow) string {
-	places := xwidget.CountOf(o.Facts.Capacity, "person", "people") + " at one time"
+	places := xwidget.CountOf(o.Facts.Capacity, "person", "people") + " at a time"
 	switch {
 	case o.Facts.Kind == marketplace.OfferPickup:
 		return xwidget.CountOf(o.Facts.Capacity, "passenger seat", "passenger seats")

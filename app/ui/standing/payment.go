@@ -49,7 +49,7 @@ func newTermsForm(t marketplace.PaymentTerms, unset string, withUntil bool) *ter
 		"nights": xwidget.NewField("Number of nights that the trust pays for", "", f.nights),
 		"until":  xwidget.NewField("Last night that the trust pays for", "", f.until),
 	}
-	f.guestPart = xwidget.Columns(2, 200, look.Space16, xwidget.NewField("Who does the guest pay?", "", f.to), xwidget.NewField("When?", "", f.when))
+	f.guestPart = xwidget.Columns(2, 200, look.Space16, xwidget.NewField("Who does the guest pay?", "", f.to), xwidget.NewField("When do they pay?", "", f.when))
 	f.box = xwidget.VBox(look.Space16, f.fields["payer"], f.fields["nights"], f.fields["until"], f.guestPart)
 	f.fill(t)
 	return f
@@ -126,7 +126,7 @@ func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, 
 	done = desk.Dialog(title, f.box, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
 		if terms, ok := f.terms(); ok {
 			if c := command(terms); c != nil {
-				desk.Try(c, "Saved who pays.", func(marketplace.Receipt) { done() }, refused)
+				desk.Try(c, "Your changes have been saved.", func(marketplace.Receipt) { done() }, refused)
 			}
 		}
 		return false
@@ -143,8 +143,8 @@ func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 	if stay.Deposit > 0 {
 		deposit.SetPence(int64(stay.Deposit))
 	}
-	field := xwidget.NewField("Deposit (optional)", "Only if the host has asked the guest for one.", deposit)
-	newTermsForm(terms, "Follow the trust’s default", true).ask(desk, "Who pays for this stay", "deposit", field, func(t marketplace.PaymentTerms) marketplace.Command {
+	field := xwidget.NewField("Deposit (optional)", "Only enter a deposit if the host has asked the guest for one.", deposit)
+	newTermsForm(terms, "Use the trust’s default", true).ask(desk, "Who pays for this stay", "deposit", field, func(t marketplace.PaymentTerms) marketplace.Command {
 		if _, err := deposit.Pence(); err != nil && deposit.Text() != "" {
 			field.Check(err)
 			return nil

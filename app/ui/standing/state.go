@@ -51,9 +51,9 @@ func How(b marketplace.BookingRow) string {
 	case b.Via == marketplace.ViaPhone:
 		return "Accepted by phone"
 	case b.Via == marketplace.ViaRules:
-		return "Accepted by rules"
+		return "Auto-accepted"
 	}
-	return "Accepted in person"
+	return "Accepted in Settle"
 }
 
 // Next returns what happens next with a booking in as few words as a tag holds, such as "Answer: 2 days" or "Arrives in
@@ -62,7 +62,7 @@ func How(b marketplace.BookingRow) string {
 func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 	today := marketplace.DateOf(now)
 	if b.HasChange {
-		return "Change: " + remains(now, b.Deadline), deadlineTone(b, now, true)
+		return "Change: " + remains(now, b.Deadline) + " left", deadlineTone(b, now, true)
 	}
 	mine := b.Side == marketplace.SideHost
 	switch b.State {
@@ -72,19 +72,19 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 		b.Deadline = b.AnswerBy(marketplace.InstantOf(now))
 		switch {
 		case b.Deadline.IsZero(): // the host accepted on a computer that is not the keeper
-			return "Calendar to answer", look.Neutral
+			return "Waiting for calendar", look.Neutral
 		case mine:
-			return "Answer: " + remains(now, b.Deadline), deadlineTone(b, now, true)
+			return "Answer: " + remains(now, b.Deadline) + " left", deadlineTone(b, now, true)
 		}
-		return "Host: " + remains(now, b.Deadline), deadlineTone(b, now, false)
+		return "Host has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
 	case marketplace.StateAccepted:
 		if b.Side == marketplace.SideGuest {
-			return "Confirm: " + remains(now, b.Deadline), deadlineTone(b, now, true)
+			return "Confirm: " + remains(now, b.Deadline) + " left", deadlineTone(b, now, true)
 		}
-		return "Lead: " + remains(now, b.Deadline), deadlineTone(b, now, false)
+		return "Lead has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
 	case marketplace.StateConfirmed:
 		if b.Dates.From < today {
-			return "Did they come?", look.Danger
+			return "Did they arrive?", look.Danger
 		}
 		return "Arrives " + Day(today, b.Dates.From), dateTone(b.Dates.From - today)
 	case marketplace.StateArrived:

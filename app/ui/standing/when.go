@@ -40,9 +40,9 @@ func Left(now time.Time, at marketplace.Instant) string {
 func remains(now time.Time, at marketplace.Instant) string {
 	switch left := at.Time().Sub(now); {
 	case left <= 0:
-		return ""
+		return "no time"
 	case left < time.Hour:
-		return "under an hour"
+		return "under 1 hour"
 	case left < 24*time.Hour:
 		return plural.Of(int(left/time.Hour), "hour")
 	default:

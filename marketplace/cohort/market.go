@@ -185,7 +185,8 @@ func (m *Market) parties(c *Choice) (all []party, unmet []string) {
 		if len(group) < len(ids) || slices.ContainsFunc(group, func(p *Person) bool {
 			return p.Org != group[0].Org || !p.Stay.Overlaps(group[0].Stay) || p.Missing[0] != marketplace.Range{From: max(p.Stay.From, m.Now.Date()), To: p.Stay.To}
 		}) {
-			unmet = append(unmet, names(group)+" cannot share as asked: all must be of one trust, stay at the same time and have no bed yet.")
+			unmet = append(unmet, names(group)+" cannot share a room. They must be at the same trust, stay at the same "+
+				"time and not have a bed yet.")
 			continue
 		}
 		for _, p := range group {
@@ -219,9 +220,9 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	}
 	switch {
 	case first.Moved && len(c.Arrivals) == 0:
-		p.held = "They have a bed for other dates. Propose the new dates to its host first"
+		p.held = "They have a bed for other dates. Propose the new dates to that host first"
 	case first.Work.Code == "" && c.WithinKM > 0:
-		p.held = "Their place of work is not recorded. Add it, or place them at any distance"
+		p.held = "Their workplace is not recorded. Add it, or remove the distance limit"
 	}
 	for n, run := range missing {
 		var pinned []marketplace.Range

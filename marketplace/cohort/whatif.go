@@ -36,7 +36,7 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 	}
 	for _, km := range []float64{5, 10, 20, 50} {
 		c := p.choice
-		if c.WithinKM += km; c.WithinKM == km || try(fmt.Sprintf("Look within %g km", c.WithinKM), leeway{km: km}, &c) {
+		if c.WithinKM += km; c.WithinKM == km || try(fmt.Sprintf("Search within %g km", c.WithinKM), leeway{km: km}, &c) {
 			break
 		}
 	}
@@ -44,16 +44,16 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 	for _, rent := range []marketplace.Pence{1000, 2500, 5000, 10000} {
 		c := p.choice
 		c.MaxWeek += rent
-		if budgets && try("Allow "+rent.Week()+" more, also over people’s own budgets", leeway{rent: rent}, nil) ||
+		if budgets && try("Allow "+rent.Week()+" more in rent, even if this is over someone’s budget", leeway{rent: rent}, nil) ||
 			!budgets && (c.MaxWeek == rent || try("Allow a rent of up to "+c.MaxWeek.Week(), leeway{rent: rent}, &c)) {
 			break
 		}
 	}
-	try("Hosts take one more person in the room", leeway{heads: 1}, nil)
-	try("Hosts take longer or shorter stays", leeway{anyLength: true}, nil)
-	try("Do without a kitchen", leeway{anyKitchen: true}, nil)
-	try("Spend the first two nights elsewhere", leeway{late: 2}, nil)
-	try("Spend the last two nights elsewhere", leeway{early: 2}, nil)
+	try("Ask hosts to take 1 more person in the room", leeway{heads: 1}, nil)
+	try("Ask hosts to accept longer or shorter stays", leeway{anyLength: true}, nil)
+	try("Include rooms without a kitchen", leeway{anyKitchen: true}, nil)
+	try("Arrange somewhere else for the first 2 nights", leeway{late: 2}, nil)
+	try("Arrange somewhere else for the last 2 nights", leeway{early: 2}, nil)
 	if h := p.layout.familyRooms(); h.More > 0 {
 		all = append(all, h)
 	}
@@ -118,7 +118,7 @@ func (l *layout) familyRooms() Help {
 			people[x] = true
 		}
 	}
-	return Help{Change: "Find " + plural.Of(rooms, "more family room") + " near their work", More: len(people)}
+	return Help{Change: "Find " + plural.Of(rooms, "more family room") + " near their workplace", More: len(people)}
 }
 
 // Alternative is another room for somebody.
@@ -199,27 +199,27 @@ func (l *layout) costs(who int, plan *assign.Plan) string {
 		switch was, is := l.plan.Room(i), plan.Room(i); {
 		case i == who || was == is:
 		case is == assign.None && p.chosen:
-			lost = append(lost, names(p.people)+" then has no bed.")
+			lost = append(lost, names(p.people)+" would have no bed.")
 		case is == assign.None:
-			lost = append(lost, fmt.Sprintf("Somebody who lands on %s then finds no room.", p.people[0].At.Date().Long()))
+			lost = append(lost, fmt.Sprintf("Someone who lands on %s would have no room.", p.people[0].At.Date().Long()))
 		case !p.chosen:
 		case was == assign.None:
-			moved = append(moved, names(p.people)+" then has a bed.")
+			moved = append(moved, names(p.people)+" would get a bed.")
 		default:
-			moved = append(moved, names(p.people)+" then moves: "+difference(l.stay(i, was), l.stay(i, is))+".")
+			moved = append(moved, names(p.people)+" would move to another room ("+difference(l.stay(i, was), l.stay(i, is))+").")
 		}
 	}
 	if len(moved) > named+1 {
-		moved = append(moved[:named], fmt.Sprintf("%d others move too.", len(moved)-named))
+		moved = append(moved[:named], fmt.Sprintf("%d other people would also move.", len(moved)-named))
 	}
 	if len(lost)+len(moved) == 0 {
-		return "Nobody else moves."
+		return "No one else would move."
 	}
 	return strings.Join(append(lost, moved...), " ")
 }
 
 func difference(was, is Stay) string {
-	way, rent := "as far", "the same rent"
+	way, rent := "same distance", "same rent"
 	if km := is.DistanceKM - was.DistanceKM; km >= 0.05 {
 		way = fmt.Sprintf("%.1f km further", km)
 	} else if km <= -0.05 {
@@ -243,7 +243,7 @@ func (m *Market) NextBest(s *marketplace.CallStatus) (best Stay, call marketplac
 	parties, _ := m.parties(&c)
 	i := slices.IndexFunc(parties, func(p party) bool { return p.chosen && p.nights.Overlaps(s.Nights) })
 	if i < 0 {
-		return best, nil, "Another room is asked for."
+		return best, nil, "Another room has already been requested."
 	}
 	l := m.newLayout(parties[i : i+1])
 	l.fill(parties[i : i+1])

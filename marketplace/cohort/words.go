@@ -58,11 +58,11 @@ func (p *Proposal) Summary() string {
 	whole, split, without := p.Counts()
 	s := fmt.Sprintf("%d placed", whole+split)
 	if split > 0 {
-		s += fmt.Sprintf(" (%d with a move)", split)
+		s += fmt.Sprintf(" (%d moving rooms during their stay)", split)
 	}
 	s += fmt.Sprintf(", %d without a bed", without)
 	if some := p.partlyPlaced(); some > 0 {
-		s += fmt.Sprintf(" (%d for only part of their stay)", some)
+		s += fmt.Sprintf(" (%d of them for only part of their stay)", some)
 	}
 	s += "."
 	var stays, known, km, rent float64
@@ -76,21 +76,21 @@ func (p *Proposal) Summary() string {
 	if stays == 0 {
 		return s
 	}
-	s += fmt.Sprintf(" On average £%.0f a week", rent/stays/100)
+	s += fmt.Sprintf(" The average is £%.0f a week", rent/stays/100)
 	if known > 0 {
-		s += fmt.Sprintf(" and %.1f km", km/known)
+		s += fmt.Sprintf(" and %.1f km from work", km/known)
 	}
 	switch {
 	case p.Stopped:
-		return s + ", the best found before you stopped."
+		return s + ". This is the best result found before you stopped."
 	case len(p.Pins()) > 0:
-		return s + ", with your choices."
+		return s + ". This includes your choices."
 	case !p.proven || p.gap > 0.05:
-		return s + ", about the best possible."
+		return s + ". This is close to the best possible result."
 	case p.gap <= 0 && split == 0:
-		return s + ", the best possible."
+		return s + ". This is the best possible result."
 	}
-	return s + fmt.Sprintf(", within %.0f %% of the best possible.", max(1, math.Ceil(100*p.gap)))
+	return s + fmt.Sprintf(". This is within %.0f%% of the best possible result.", max(1, math.Ceil(100*p.gap)))
 }
 
 func (p *Proposal) partlyPlaced() (people int) {
@@ -109,7 +109,7 @@ func (l *layout) why(line *Line) string {
 		switch {
 		case p.people[0] != first:
 		case l.split[i] && len(line.Without) == 0:
-			says = append(says, fmt.Sprintf("No one room is left for all %d nights", p.nights.Nights()))
+			says = append(says, fmt.Sprintf("No room is available for all %d nights, so the stay is split", p.nights.Nights()))
 		case l.lacks(i) && !p.beside.IsZero():
 			says = append(says, "No bed for "+plural.Of(p.nights.Nights(), "night")+", from "+p.nights.String())
 		case l.lacks(i) && len(line.parties) > 1:
@@ -138,13 +138,13 @@ func (l *layout) why(line *Line) string {
 		says = append(says, l.whyThis(line.parties[0]))
 	}
 	if first.Nights == 0 {
-		says = append(says, fmt.Sprintf("No length of stay is recorded, so it is %d nights", marketplace.UsualNights))
+		says = append(says, fmt.Sprintf("No length of stay is recorded, so Settle has used %d nights", marketplace.UsualNights))
 	}
 	if first.Work.Code != "" && first.Work.Code != first.Site {
-		says = append(says, "No site is recorded, so distances are from "+first.Work.Name)
+		says = append(says, "No workplace is recorded, so distances are from "+first.Work.Name)
 	}
 	if first.Sealed {
-		says = append(says, "Their needs cannot be read on this computer")
+		says = append(says, "You cannot see their needs on this computer")
 	}
 	return strings.Join(says, ". ") + "."
 }
@@ -160,35 +160,36 @@ func (l *layout) whyThis(i int) string {
 	}
 	nearest := own.DistanceKM >= 0 && !beaten(func(s Stay) bool { return s.DistanceKM < own.DistanceKM })
 	cheapest := !beaten(func(s Stay) bool { return s.Room.Week < own.Room.Week })
-	of := " of " + plural.Of(len(options), "free room")
+	of := " of " + plural.Of(len(options), "available room")
 	at := slices.IndexFunc(options, func(o assign.Option) bool { return o.Room == room })
 	switch {
 	case len(options) == 1:
-		return "The only free room that suits"
+		return "The only suitable room available"
 	case nearest && cheapest:
 		return "Nearest and cheapest" + of
 	case options[at].Cost > options[0].Cost:
 		return l.whyNotBetter(i, options[:at])
 	case beaten(func(s Stay) bool { return s.AskFirst&^own.AskFirst != 0 }):
-		return "Best for their needs" + of
+		return "Best match for their needs out" + of
 	case nearest:
 		return "Nearest" + of
 	case cheapest && beaten(func(s Stay) bool { return s.Room.Week > own.Room.Week }):
 		return "Cheapest" + of
 	}
-	return "Best for rent and distance" + of
+	return "Best for rent and distance out" + of
 }
 
 func (l *layout) whyNotBetter(i int, better []assign.Option) string {
 	for _, o := range better {
 		if rivals := l.plan.Rivals(i, o.Room); len(rivals) > 0 && !slices.ContainsFunc(rivals, func(g int) bool { return l.parties[g].chosen }) {
-			return "A better room is left for somebody who needs it more. They land on " + l.parties[rivals[0]].people[0].At.Date().Long()
+			return "A better room is being saved for someone who needs it more. They land on " +
+				l.parties[rivals[0]].people[0].At.Date().Long()
 		}
 	}
 	if slices.ContainsFunc(better, func(o assign.Option) bool { return l.plan.Free(i, o.Room) }) {
-		return "As first proposed. Your choice has freed a better room"
+		return "This is the room first proposed. Your choice has made a better room available"
 	}
-	return "Best that is left: others need " + plural.Of(len(better), "better room")
+	return "This is the best room left. Other people need the " + plural.Of(len(better), "better room")
 }
 
 // whyNone names the obstacle of the rooms that came closest.
@@ -204,15 +205,15 @@ func (l *layout) whyNone(i int) string {
 		rooms[o]++
 	}
 	why := [...]string{
-		tooFar:      "No room is on offer",
+		tooFar:      "No rooms were found",
 		tooSmall:    "No room is large enough",
 		unsuitable:  "No room has the kitchen, bathroom or household they need",
 		tooDear:     "No room costs " + p.most.Week() + " or less",
 		hostAway:    "The only suitable hosts are unwell or having repairs done",
-		refused:     "Every host has been asked already",
-		wrongLength: "No room is let for " + plural.Of(p.nights.Nights(), "night"),
-		notFree:     "No room is free for their nights",
-		noObstacle:  "Others need the " + plural.Of(rooms[last], "free room"),
+		refused:     "Every host has already been asked",
+		wrongLength: "No room accepts a stay of " + plural.Of(p.nights.Nights(), "night"),
+		notFree:     "No room is available for their dates",
+		noObstacle:  "Other people need the " + plural.Of(rooms[last], "available room"),
 	}[last]
 	var sought []string
 	if p.heads() > 1 {
@@ -225,10 +226,10 @@ func (l *layout) whyNone(i int) string {
 		sought = append(sought, fmt.Sprintf("within %g km", p.within))
 	}
 	if p.most > 0 && last > tooDear {
-		sought = append(sought, "up to "+p.most.Week())
+		sought = append(sought, "for up to "+p.most.Week())
 	}
 	if len(sought) == 0 {
 		return why
 	}
-	return why + ". Sought " + strings.Join(sought, ", ")
+	return why + ". The search was for a room " + strings.Join(sought, " ")
 }

@@ -37,9 +37,9 @@ type form struct {
 
 // edit shows the form.
 func (s *screen) edit(d marketplace.ArrivalDetail) {
-	title, verb := "Change "+name(d), "Save the changes"
+	title, verb := "Edit details for "+name(d), "Save changes"
 	if d.Arrival.IsZero() {
-		title, verb = "Record an arrival", "Record the arrival"
+		title, verb = "Record an arrival", "Record arrival"
 		d.Route, d.Nights = marketplace.RouteInternational, 28
 	}
 	f := &form{s: s, id: d.Arrival, was: d.Seen()}
@@ -77,7 +77,7 @@ func (f *form) cards() fyne.CanvasObject {
 	for _, site := range workplaces {
 		sites = append(sites, xwidget.Option{Value: site.Code, Label: site.Name, Note: site.Postcode})
 	}
-	airports := []xwidget.Option{{Label: "Not by air, or not known yet"}}
+	airports := []xwidget.Option{{Label: "Not flying, or not known yet"}}
 	nearestFirst, _ := ref.AirportsLocalFirst()
 	for _, a := range nearestFirst {
 		airports = append(airports, xwidget.Option{Value: a.Code, Label: a.Name, Note: a.Code})
@@ -90,21 +90,22 @@ func (f *form) cards() fyne.CanvasObject {
 	}
 	f.first = f.require(f.text("Given name", "", 80, &p.Given), "Enter a name", func() bool { return p.Given+p.Family != "" })
 	return xwidget.VBox(look.PageGap,
-		card("Who",
+		card("Personal details",
 			pair(f.first, f.text("Family name", "", 80, &p.Family)),
-			pair(f.require(f.choice("Staff group", "", "Choose a staff group", groups, &facts.Group),
-				"Choose a staff group", func() bool { return facts.Group != "" }), f.route())),
-		card("When and where",
+			pair(f.require(f.choice("Staff group", "", "Select a staff group", groups, &facts.Group),
+				"Select a staff group", func() bool { return facts.Group != "" }), f.route())),
+		card("Travel and workplace",
 			pair(f.landing()),
-			pair(f.choice("Airport", "", "Choose an airport", airports, &facts.Airport), f.text("Flight number", "If you know it", 20, &p.Flight)),
-			pair(f.text("Terminal", "For whoever meets them", 20, &p.Terminal),
-				f.require(f.choice("Works at", "Your coordinator can add a missing workplace", "Choose a workplace", sites, &facts.Site),
-					"Choose where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() }))),
-		card("The room", pair(f.nights(), f.budget()), f.needs(), pair(f.family())),
-		card("Contact",
+			pair(f.choice("Airport", "", "Select an airport", airports, &facts.Airport), f.text("Flight number", "If you know it", 20, &p.Flight)),
+			pair(f.text("Terminal", "This helps the person meeting them", 20, &p.Terminal),
+				f.require(f.choice("Workplace", "Your coordinator can add a missing workplace", "Select a workplace", sites, &facts.Site),
+					"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() }))),
+		card("Accommodation", pair(f.nights(), f.budget()), f.needs(), pair(f.family())),
+		card("Contact details",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
 			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
-			xwidget.NewField("Note for the leads", "Start a line with “Needs:” to see it when you choose a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
+			xwidget.NewField("Note for the leads", "Start a line with “Needs:” and that line will be shown when you choose "+
+				"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
 
 // require makes saving fail with a message at the field unless valid returns true.
@@ -151,7 +152,7 @@ func (f *form) route() *xwidget.Field {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(int(r)), Label: r.Label()})
 	}
 	value := strconv.Itoa(int(f.facts.Route))
-	field := f.choice("Route", "This is encrypted", "", options, &value)
+	field := f.choice("Recruitment route", "This answer is encrypted", "", options, &value)
 	f.readers = append(f.readers, func() {
 		n, _ := strconv.Atoi(value) // every option is a number
 		f.facts.Route = marketplace.Route(n)
@@ -177,9 +178,9 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 			f.facts.At = marketplace.InstantOf(time.Date(y, m, d, hour, minute, 0, 0, marketplace.London))
 		}
 	})
-	day = f.require(xwidget.NewField("Lands on", "For example 7 12 2026", on),
+	day = f.require(xwidget.NewField("Landing date", "For example 7 12 2026", on),
 		"Enter the date they land, such as 7 12 2026", func() bool { return !ui.DateIn(on).IsZero() })
-	return day, f.require(xwidget.NewField("At", "UK time, for example 06:05", at),
+	return day, f.require(xwidget.NewField("Landing time", "UK time, for example 06:05", at),
 		"Enter the time they land, such as 06:05", func() bool { return clockErr == nil })
 }
 
@@ -190,7 +191,7 @@ func (f *form) nights() *xwidget.Field {
 	}
 	var err error
 	f.readers = append(f.readers, func() { f.facts.Nights, err = input.Value() })
-	return f.require(xwidget.NewField("Nights wanted", "", input), "Enter how many nights they need, from 1 to 1,200", func() bool {
+	return f.require(xwidget.NewField("Nights needed", "", input), "Enter how many nights they need, from 1 to 1,200", func() bool {
 		return err == nil && f.facts.Nights > 0 || f.was.Facts.Nights == 0 && input.Text() == ""
 	})
 }
@@ -205,7 +206,7 @@ func (f *form) budget() *xwidget.Field {
 		pence, err := input.Pence()
 		f.facts.Budget, valid = marketplace.Pence(max(0, pence)), err == nil || strings.TrimSpace(input.Text()) == ""
 	})
-	return f.require(xwidget.NewField("Rent at most", "Leave it empty if they did not say", input), "Enter an amount such as 110 or 110.50", func() bool { return valid })
+	return f.require(xwidget.NewField("Maximum rent", "Leave this blank if you do not know", input), "Enter an amount such as 110 or 110.50", func() bool { return valid })
 }
 
 func (f *form) needs() *xwidget.Field {
@@ -223,8 +224,9 @@ func (f *form) needs() *xwidget.Field {
 			}
 		}
 	})
-	return xwidget.NewField("What the room needs", "These can reveal faith or health, so only tick them with the person’s clear consent. They are encrypted for your leads, "+
-		"and go to the host with each request. A host who was asked already is not told of a change: write to them in the booking.", input)
+	return xwidget.NewField("What do they need from a room?", "These needs can reveal someone’s faith or health, so only tick them "+
+		"with the person’s clear consent. They are encrypted, and shared with your leads and with the host of each room "+
+		"you request. If you change them after sending a request, the host is not told. Send the host a message from the booking.", input)
 }
 
 // family follows needs, because partner and children count towards the number.
@@ -237,7 +239,7 @@ func (f *form) family() *xwidget.Field {
 	if needs := f.facts.Needs; needs != needs.WithFamily(0) {
 		value = strconv.Itoa(needs.Heads(1))
 	}
-	field := f.choice("How many people need a bed", "Children count as one unless you choose a number", "", options, &value)
+	field := f.choice("How many people need a bed?", "Children are counted as 1 person unless you select a number", "", options, &value)
 	f.readers = append(f.readers, func() {
 		n, _ := strconv.Atoi(value) // every option is a number
 		f.facts.Needs = f.facts.Needs.WithFamily(n)

@@ -62,18 +62,18 @@ func (s *screen) steps() fyne.CanvasObject {
 		}
 	}
 	if len(rows) == 0 {
-		rows = append(rows, xwidget.NewText(xwidget.Muted, "Nothing is left to do here."))
+		rows = append(rows, xwidget.NewText(xwidget.Muted, "There are no steps left in this phase."))
 	}
-	toggle := xwidget.NewChip(look.Icon{}, "Show what is done", func(on bool) {
+	toggle := xwidget.NewChip(look.Icon{}, "Show completed steps", func(on bool) {
 		s.showDone, s.focus = on, toggleKey
 		s.show()
 	})
 	toggle.On, s.targets[toggleKey] = s.showDone, toggle
-	legend := xwidget.NewText(xwidget.Caption, "* The minimum that every trust of the system keeps.")
+	legend := xwidget.NewText(xwidget.Caption, "* Required step for every trust in the system.")
 	return xwidget.NewTitledCard(s.phase.Label(), xwidget.Ruled(append(slices.Concat(rows, waived), legend)...), toggle)
 }
 
-var ownerWords = map[string]string{"hr": "HR", "arrival": "the newcomer", "pastoral": "pastoral support"}
+var ownerWords = map[string]string{"hr": "HR", "arrival": "the new colleague", "pastoral": "pastoral support"}
 
 func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
 	j, title := &s.journey, step.Title
@@ -127,7 +127,7 @@ func (s *screen) act(step marketplace.PlannedStep, way marketplace.Way) fyne.Can
 	case marketplace.TickStep:
 		do = func() {
 			s.focus = step.Key
-			s.desk.Act(c, "Ticked.", nil)
+			s.desk.Act(c, "The step has been marked as done.", nil)
 		}
 	}
 	if do == nil || step.Key == "pack_sent" || step.Key == "pickup_arranged" {
@@ -150,7 +150,7 @@ func labelled(label, value string) fyne.CanvasObject {
 func (s *screen) team() fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space16)
 	for i, m := range s.journey.Team {
-		role, verb := marketplace.TeamRole(i), "Name"
+		role, verb := marketplace.TeamRole(i), "Add"
 		if m.Named {
 			verb = "Edit"
 		}
@@ -161,13 +161,16 @@ func (s *screen) team() fyne.CanvasObject {
 		rows.Add(row)
 	}
 	if s.journey.PassOn {
-		rows.Add(compact(xwidget.Secondary, "Pass on to the new trust", func() {
+		rows.Add(compact(xwidget.Secondary, "Share with new trust", func() {
 			s.desk.Ask(ui.Question{
-				Title: "Have they agreed?", Body: "The leads of their new trust will read their answers and private steps.", Verb: "Pass it on", Keep: "Not now",
-			}, func() { s.desk.Act(marketplace.PassOnJourney{Arrival: s.journey.Arrival}, "Passed on.", nil) })
+				Title: "Has this person agreed to share their information?", Body: "The leads at their new trust will be able to see their answers and " +
+					"private steps.", Verb: "Share information", Keep: "Not now",
+			}, func() {
+				s.desk.Act(marketplace.PassOnJourney{Arrival: s.journey.Arrival}, "The information has been shared with their new trust.", nil)
+			})
 		}))
 	}
-	return xwidget.NewTitledCard("Their people", rows)
+	return xwidget.NewTitledCard("Their team", rows)
 }
 
 // asides returns the cards beside the steps. Answers, days and next home are for those who look after the newcomer.
@@ -185,14 +188,14 @@ func (s *screen) asides() []fyne.CanvasObject {
 	if !j.MayTick {
 		return cards
 	}
-	card("What they told us", "Ask", s.askQuestions, j.Answers.Pairs()...)
+	card("Their answers", "Edit answers", s.askQuestions, j.Answers.Pairs()...)
 	var days []string
 	for _, key := range marketplace.JourneyDays {
 		days = append(days, marketplace.DayLabel(key), long(j.Days[key]))
 	}
-	days[1] = cmp.Or(days[1], "Not said: a week after the landing is assumed")
-	card("Days", "Set", s.askDays, days...)
-	card("Next home", "Plan", s.askHome, "The stay ends", long(j.StayEnds), "Home", j.Home.State.Label(), "From", long(j.Home.From),
+	days[1] = cmp.Or(days[1], "Not recorded (assumed to be a week after landing)")
+	card("Key dates", "Edit dates", s.askDays, days...)
+	card("Next home", "Edit plan", s.askHome, "Current stay ends", long(j.StayEnds), "Status", j.Home.State.Label(), "Moving date", long(j.Home.From),
 		"Guarantor", j.Home.Guarantor.Label(), "Organisation", s.desk.Reference().OrganisationName(j.Home.Org))
 	return cards
 }

@@ -100,20 +100,20 @@ func (s *screen) askStep(step marketplace.PlannedStep) {
 
 func (s *screen) stepForm(j *marketplace.Journey, step marketplace.PlannedStep, peers []peer) ui.ActForm {
 	state := radios([]xwidget.Option{ // in the order of StepState
-		{Value: "open", Label: "Open"}, {Value: "done", Label: "Done"}, {Value: "not_needed", Label: "Not needed"}, {Value: "planned", Label: "Planned for another day"},
+		{Value: "open", Label: "To do"}, {Value: "done", Label: "Done"}, {Value: "not_needed", Label: "Not needed"}, {Value: "planned", Label: "Planned for another day"},
 	}, int(marketplace.StepDone))
 	if step.Answered() {
 		state.Selected = int(marketplace.StepOpen)
 	}
-	on, day := s.dateField("On", "Today when left empty", 0)
-	fields := []*xwidget.Field{xwidget.NewField("This step is", "", state), on}
+	on, day := s.dateField("Date", "Leave this blank to use today’s date", 0)
+	fields := []*xwidget.Field{xwidget.NewField("Status", "", state), on}
 	var options []xwidget.Option
 	for _, p := range peers {
 		options = append(options, xwidget.Option{Value: p.journey.Arrival.String(), Label: p.name})
 	}
 	also := xwidget.NewCheckGroup(options, true, nil)
 	if len(peers) > 0 {
-		fields = append(fields, xwidget.NewField("The same for", "", also))
+		fields = append(fields, xwidget.NewField("Also apply this to", "", also))
 	}
 	return ui.ActForm{Title: step.Title, Body: step.Why, Verb: "Save", Toast: "Saved.", Fields: fields, Command: func() marketplace.Command {
 		to, on := marketplace.StepState(state.Selected), day()
@@ -128,10 +128,11 @@ func (s *screen) stepForm(j *marketplace.Journey, step marketplace.PlannedStep, 
 }
 
 var roleHints = [...]string{
-	"The one person to write to. The lead’s steps are their turn.",
-	"Best not the recruitment lead. Somebody in Settle reads this newcomer’s name, contacts, answers and private steps, and ticks steps.",
-	"Their line manager. You tick the manager’s steps.",
-	"For a doctor, the educational or clinical supervisor.",
+	"This is their main contact, who is responsible for the lead’s steps.",
+	"Ideally, this should not be the recruitment lead. If they use Settle, they can see this arrival’s name, contact " +
+		"details, answers and private steps. They can also mark steps as done.",
+	"This is their line manager. You mark the manager’s steps as done.",
+	"For a doctor, this is their educational or clinical supervisor.",
 }
 
 // askTeam names somebody for a role.
@@ -146,8 +147,8 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 			return
 		}
 		outside, contact := textOf(was.Name), textOf(was.Contact)
-		options := append([]xwidget.Option{{Label: "Nobody in Settle"}}, standing.Candidates(members, role, s.journey.Org)...)
-		who := xwidget.NewSelect("Choose somebody", options, func(xwidget.Option) {
+		options := append([]xwidget.Option{{Label: "None"}}, standing.Candidates(members, role, s.journey.Org)...)
+		who := xwidget.NewSelect("Select a colleague", options, func(xwidget.Option) {
 			outside.SetText("")
 			contact.SetText("")
 		})
@@ -158,15 +159,15 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 		var fields []*xwidget.Field
 		switch role {
 		case marketplace.TeamLead:
-			fields = append(fields, xwidget.NewField("Who", "", who))
+			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who))
 		case marketplace.TeamPastoral:
-			fields = append(fields, xwidget.NewField("Who", "", who), xwidget.NewField("Or somebody outside Settle", "Their steps are then the lead’s to tick", outside))
+			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who), xwidget.NewField("Or the name of someone who does not use Settle", "The lead will mark this person’s steps as done", outside))
 		default:
 			fields = append(fields, xwidget.NewField("Name", "", outside))
 		}
 		ui.ActForm{
 			Title: role.Label() + " for " + name(s.detail), Body: roleHints[role], Verb: "Save", Toast: "Saved.",
-			Fields: append(fields, xwidget.NewField("Telephone or email", "For the arrival pack", contact)),
+			Fields: append(fields, xwidget.NewField("Phone or email", "This appears in the arrival pack", contact)),
 			Command: func() marketplace.Command {
 				c := marketplace.NameTeam{Arrival: s.journey.Arrival, Role: role, Name: outside.Text(), Contact: contact.Text()}
 				if c.Name == "" {
@@ -181,7 +182,8 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 // askDays sets the days that steps count from.
 func (s *screen) askDays() {
 	j := s.journey
-	form := ui.ActForm{Title: "Days of the journey", Body: "Steps count from the first three. All but the first are sealed.", Verb: "Save", Toast: "Saved."}
+	form := ui.ActForm{Title: "Key dates", Body: "The first 3 dates are used to work out when steps are due. " +
+		"All dates except the first working day are encrypted.", Verb: "Save", Toast: "Saved."}
 	var reads []func() marketplace.Date
 	for _, key := range marketplace.JourneyDays {
 		field, read := s.dateField(marketplace.DayLabel(key), "", j.Days[key])
@@ -218,11 +220,12 @@ func (s *screen) askHome() {
 		state.Selected, guarantor.Selected = int(h.State), int(h.Guarantor)
 		org := xwidget.NewSelect(options[0].Label, options, nil)
 		org.SetValue(h.Org)
-		from, day := s.dateField("From", "", h.From)
+		from, day := s.dateField("Moving date", "", h.From)
 		ui.ActForm{
-			Title: "The next home of " + name(s.detail), Verb: "Save", Toast: "Saved.",
-			Body:   "Landlords often ask newcomers for a guarantor. Another stay booked in Settle counts as a next home too.",
-			Fields: []*xwidget.Field{xwidget.NewField("Home", "", state), from, xwidget.NewField("Guarantor", "", guarantor), xwidget.NewField("Who stands guarantor", "", org)},
+			Title: "Next home for " + name(s.detail), Verb: "Save", Toast: "Saved.",
+			Body: "Landlords often ask people who are new to the UK for a guarantor. " +
+				"Another stay booked in Settle also counts as a next home.",
+			Fields: []*xwidget.Field{xwidget.NewField("Status", "", state), from, xwidget.NewField("Guarantor", "", guarantor), xwidget.NewField("Who is the guarantor?", "", org)},
 			Command: func() marketplace.Command {
 				return marketplace.PlanNextHome{Arrival: s.journey.Arrival, Home: marketplace.NextHome{
 					State: marketplace.HomeState(state.Selected), From: day(), Guarantor: marketplace.Guarantor(guarantor.Selected), Org: org.Value(),

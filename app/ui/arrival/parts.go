@@ -17,11 +17,11 @@ import (
 func (s *screen) beds(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	if len(d.Bookings) == 0 {
 		return xwidget.NewTitledCard("Beds", xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "No room has been requested yet."),
-			xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Look for a room near work", s.findRoom))))
+			xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Find a room near work", s.findRoom))))
 	}
 	rows := []fyne.CanvasObject{}
 	for _, b := range d.Bookings {
-		open := xwidget.NewButton(xwidget.Secondary, "Open", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
+		open := xwidget.NewButton(xwidget.Secondary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		open.Compact = true
 		rows = append(rows, xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, b.RoomTitle),
 			xwidget.NewText(xwidget.Muted, b.Dates.From.Short()+" to "+b.Dates.To.Short()+" · "+b.Week.Week()))), xwidget.NewTag(standing.Mark(b)), open))
@@ -32,9 +32,9 @@ func (s *screen) beds(d marketplace.ArrivalDetail) fyne.CanvasObject {
 // known builds the card of recorded details.
 func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	group := s.desk.Reference().StaffGroupLabel(d.Group)
-	facts := [][2]string{{"Staff group", group}, {"Route", d.Route.Label()}, {"Organisation", s.desk.Reference().OrganisationName(d.Org)}, {"Nights wanted", nights(d.Nights)}}
+	facts := [][2]string{{"Staff group", group}, {"Recruitment route", d.Route.Label()}, {"Organisation", s.desk.Reference().OrganisationName(d.Org)}, {"Nights needed", nights(d.Nights)}}
 	if d.Budget > 0 {
-		facts = append(facts, [2]string{"Rent at most", d.Budget.Week()})
+		facts = append(facts, [2]string{"Maximum rent", d.Budget.Week()})
 	}
 	if labels := d.Needs.Labels(); len(labels) > 0 {
 		facts = append(facts, [2]string{"Needs", strings.Join(labels, ", ")})
@@ -53,7 +53,8 @@ func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 		parts = append(parts, labelled(f[0], f[1]))
 	}
 	if d.Name == "" || d.Name == d.Alias {
-		parts = append(parts, xwidget.NewText(xwidget.Caption, "Only the leads of "+s.desk.Reference().OrganisationName(d.Org)+" can see personal details. They may also have been erased."))
+		parts = append(parts, xwidget.NewText(xwidget.Caption, "Only the leads at "+
+			s.desk.Reference().OrganisationName(d.Org)+" can see personal details. The details may also have been erased."))
 	}
 	if d.Mine {
 		parts = append(parts, xwidget.NewRule(), s.recordActions(d))

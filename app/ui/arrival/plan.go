@@ -29,13 +29,13 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 	for _, a := range d.Arranged {
 		row := []fyne.CanvasObject{xwidget.Grow(xwidget.NewText(xwidget.Body, a.Label()))}
 		if d.Mine {
-			back := marketplace.Way{Label: "Not any more", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
+			back := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
 			row = append(row, ui.WayButtons(s.desk, []marketplace.Way{back})...)
 		}
 		arranged = append(arranged, xwidget.Row(look.Space16, row...))
 	}
 	if len(arranged) > 0 {
-		cards = append(cards, xwidget.NewTitledCard("Outside Settle", xwidget.Ruled(arranged...)))
+		cards = append(cards, xwidget.NewTitledCard("Arranged outside Settle", xwidget.Ruled(arranged...)))
 	}
 	return cards
 }

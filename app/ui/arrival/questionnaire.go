@@ -98,7 +98,7 @@ func (s *screen) askQuestions() {
 		}
 		s.desk.Try(all, "The answers have been saved.", func(marketplace.Receipt) { leave() }, func(err error) { wrong.Update(marketplace.Sentence(err)) })
 	}
-	first := q.text(marketplace.FieldContactBy, "How and when should we contact you?", xwidget.NewTextField("A call, a message, email; the best time"))
+	first := q.text(marketplace.FieldContactBy, "How and when should we contact you?", xwidget.NewTextField("For example, by phone after 6pm"))
 	practical := xwidget.VBox(look.Space16, first, xwidget.NewField("Would you like a buddy?", "A colleague who keeps in touch every week for 12 weeks", q.buddy),
 		standing.MatchByField("Would you like a volunteer who…", &q.matchBy))
 	if s.detail.Mine {
@@ -115,9 +115,10 @@ func (s *screen) askQuestions() {
 	s.questions = q
 	s.put(xwidget.NewPage(
 		xwidget.NewPageHeader("Questions for "+name(s.detail),
-			strings.TrimPrefix(s.detail.Phone+" · All questions are optional. Only their trust’s leads and pastoral support see "+
-				"worries, reasons for coming and who is coming too. Coordinators also see the other answers, and volunteers see how to contact them.", " · "),
-			xwidget.NewButton(xwidget.Secondary, "Cancel", leave), xwidget.NewButton(xwidget.Primary, "Save the answers", save)),
+			strings.TrimPrefix(s.detail.Phone+" · All questions are optional. Only their trust’s leads and pastoral "+
+				"support can see their worries, reasons for coming and companions. "+
+				"Coordinators can see the other answers, and volunteers can see how to contact them.", " · "),
+			xwidget.NewButton(xwidget.Secondary, "Cancel", leave), xwidget.NewButton(xwidget.Primary, "Save answers", save)),
 		xwidget.NewForm(save, xwidget.VBox(look.Space16, wrong, xwidget.NewCard(all)))))
 	first.Focus()
 }

@@ -17,7 +17,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	box := xwidget.VBox(look.Space4)
 	add := func(text string, do func()) { box.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Quiet, text, do))) }
 	if !d.JoinedTo.IsZero() {
-		add("View the record it was joined to", func() { s.desk.Go(ui.ToID(ui.PageArrival, d.JoinedTo)) })
+		add("View the main record", func() { s.desk.Go(ui.ToID(ui.PageArrival, d.JoinedTo)) })
 	} else if !d.Closed {
 		add("Join with a duplicate record", s.chooseDuplicate)
 	}
@@ -32,21 +32,22 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) fyne.CanvasObject {
 func (s *screen) erase() {
 	d, note := s.detail, ""
 	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		note = "What a colleague wrote is erased when their computer next connects. If you cannot wait, ask a coordinator to open Settle."
+		note = "Details that a colleague entered will be erased when their computer next connects. " +
+			"If this is urgent, ask a coordinator to open Settle."
 	}
 	ui.Erasing{
 		Note:  note,
 		Title: "Erase the personal details of " + name(d) + "?", Verb: "Erase their details",
 		Goes: []string{
-			"their name, contacts, flight, note and reference, including in joined records",
-			"their needs, languages and route, answers, private steps and team contacts",
+			"their name, contact details, flight, note and reference, including in joined records",
+			"their needs, languages, recruitment route, answers, private steps and team contacts",
 			"their details and messages in bookings and requests to volunteers",
 		},
 		Stays: []string{
-			"without a name: trust, place of work, staff group, landing, airport, nights, budget",
+			"their trust, workplace, staff group, landing, airport, nights and budget, without their name",
 			"their bookings and volunteers (close the arrival first if they are not coming)",
 			"a short encrypted code, so that importing an old list does not add them again",
-			"any needs, languages or route that an older Settle saved without encryption",
+			"any needs, languages or route that an older version of Settle saved without encryption",
 		},
 		Command: marketplace.EraseSubject{Subject: d.Arrival},
 	}.Ask(s.desk, s.load)
@@ -74,19 +75,19 @@ func (s *screen) chooseDuplicate() {
 }
 
 func (s *screen) askToJoin(others []xwidget.Option) {
-	choice := xwidget.NewSelect("Choose a record", others, nil)
-	field := xwidget.NewField("Which record is the same person?", "", choice)
-	about := xwidget.NewText(xwidget.Body, "Settle keeps the record that has a bed. It moves the details, volunteers and steps of the other "+
-		"record into it, and closes the other record. If they differ, for example about the landing date, the record that was "+
-		"changed last is used. You cannot undo this.")
+	choice := xwidget.NewSelect("Select a record", others, nil)
+	field := xwidget.NewField("Which record is for the same person?", "", choice)
+	about := xwidget.NewText(xwidget.Body, "Settle keeps the record that has a bed. The details, volunteers and steps from "+
+		"the other record are moved into it, and the other record is closed. "+
+		"If a detail such as the landing date is different, the most recently changed record is used. You cannot undo this.")
 	var dismiss func()
 	join := func() bool {
 		other, err := marketplace.ParseID(choice.Value())
 		if err != nil {
-			field.SetError("Choose the duplicate record")
+			field.SetError("Select the duplicate record")
 			return false
 		}
-		s.desk.Try(marketplace.SamePerson{Arrival: s.detail.Arrival, Other: other}, "The two records have been joined.", func(r marketplace.Receipt) {
+		s.desk.Try(marketplace.SamePerson{Arrival: s.detail.Arrival, Other: other}, "The records have been joined.", func(r marketplace.Receipt) {
 			dismiss()
 			if len(r.Subjects) > 0 && r.Subjects[0] != s.detail.Arrival {
 				s.desk.Go(ui.ToID(ui.PageArrival, r.Subjects[0]))
@@ -95,5 +96,5 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 		return false
 	}
 	dismiss = s.desk.Dialog("Join "+name(s.detail)+" with another record", xwidget.VBox(look.Space16, about, field),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Join the records", Kind: xwidget.Primary, Do: join})
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Join records", Kind: xwidget.Primary, Do: join})
 }

@@ -83,7 +83,7 @@ func (s *screen) Reload(marketplace.Change) {
 // Leave warns of unsaved input.
 func (s *screen) Leave() string {
 	if s.form != nil && s.form.changed() || s.questions != nil && s.questions.touched() {
-		return "What you wrote of this arrival is not saved yet."
+		return "You have not saved your changes to this arrival."
 	}
 	return ""
 }
@@ -133,7 +133,8 @@ func (s *screen) show() {
 	if !d.JoinedTo.IsZero() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This is a duplicate record. It has been joined to another record for the same person."))
 	} else if d.Closed {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This arrival is closed. Reopen it if they come after all."))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This arrival is closed. You can reopen it if "+
+			"their plans change."))
 	}
 	main := xwidget.VBox(look.PageGap, append(s.plan(d), s.beds(d), s.volunteers(d))...)
 	s.body.Objects = append(parts, s.summary(d), s.strip(), xwidget.MainAside(480, 340, look.PageGap, main, xwidget.VBox(look.PageGap, append(s.asides(), s.known(d))...)))
@@ -171,12 +172,12 @@ func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 	}
 	if d.Closed {
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Reopen", func() {
-			s.desk.Act(marketplace.ReopenArrival{Arrival: d.Arrival}, "The arrival is open again.", nil)
+			s.desk.Act(marketplace.ReopenArrival{Arrival: d.Arrival}, "The arrival has been reopened.", nil)
 		})}
 	}
 	out := []fyne.CanvasObject{
-		xwidget.NewButton(xwidget.Secondary, "Close", s.closeArrival),
-		xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Change", func() { s.edit(d) }),
+		xwidget.NewButton(xwidget.Secondary, "Close arrival", s.closeArrival),
+		xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit details", func() { s.edit(d) }),
 		xwidget.NewButton(xwidget.Secondary, "Make the pack", func() { s.desk.Go(ui.ToID(ui.PagePack, d.Arrival)) }),
 	}
 	switch {
@@ -213,33 +214,48 @@ func (s *screen) closeArrival() {
 		{Value: marketplace.ReasonOther.String(), Label: marketplace.ReasonOther.Label()},
 	}, nil)
 	reason.SetValue(marketplace.ReasonArrivalCancelled.String())
-	s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Why", "What was asked and agreed for them is given back, and hosts and volunteers are told.", reason)),
-		ui.Verb{Text: "Close the arrival", Kind: xwidget.Primary, Do: func() bool {
+	s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Reason", "Their requests, bookings and "+
+		"volunteer matches will be cancelled. The hosts and volunteers will be told.", reason)),
+		ui.Verb{Text: "Close arrival", Kind: xwidget.Primary, Do: func() bool {
 			why, err := marketplace.ParseReason(reason.Value())
 			if err != nil {
 				return false
 			}
 			close, told := s.detail.Closing(why)
-			done := "The arrival is closed."
+			done := "The arrival has been closed."
 			if len(told) > 0 {
-				done += " Settle tells " + strings.Join(told, ", ") + "."
+				done += " Settle will notify " + strings.Join(told, ", ") + "."
 			}
 			s.desk.Act(close, done, nil)
 			return true
 		}},
-		ui.Verb{Text: "Keep it open", Kind: xwidget.Secondary, Do: func() bool { return true }})
+		ui.Verb{Text: "Go back", Kind: xwidget.Secondary, Do: func() bool { return true }})
 }
 
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "The journey", Body: "Four phases, from the offer to six months. The one that needs something is open. Settle ticks what it knows, such as bed, pickup and buddy; leads and the pastoral person tick the rest. Due days follow the flight."},
-		{Heading: "More", Body: "Tick a step for an earlier day, plan it for a later one, say that it is not needed, or open it again. You can do the same for others who land at about that time."},
-		{Heading: "Tell them again", Body: "When the landing, the bed or the pickup changes after you sent the pack or briefed the manager, the step opens again and says what is different."},
-		{Heading: "Private steps", Body: "Only the trust’s leads and the pastoral person can see steps about exams, registration, health, money, family and wellbeing. The same applies to worries and other personal answers. Coordinators cannot see them."},
-		{Heading: "Who sees what", Body: "Names, contacts, flight, note, needs, languages, route and being a refugee are sealed for the leads of the organisation. The pastoral person reads them too, but not the note. Hosts and volunteers see a name only of somebody they have a booking or pairing with. A host who is asked also reads what the room needs."},
-		{Heading: "If they ask for their data", Body: "Save a copy of their data writes everything Settle holds about them to a file. Erase personal details removes their details from every computer, and an old list cannot add them again. Their trust, workplace, landing and bookings stay, without a name."},
-		{Heading: "Faith, health and origin", Body: "Needs, languages and route can reveal them. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
-			" Write nothing of nationality, passport or visa in the note."},
+		{Heading: "The journey", Body: "The journey has 4 phases, from the job offer to 6 months after landing. " +
+			"The phase that needs attention opens first. Settle automatically ticks steps such as the bed, pickup and " +
+			"buddy. Leads and pastoral support tick the rest. Due dates move if the flight changes."},
+		{Heading: "Updating a step", Body: "Select “More” to record a step as done on an earlier date, or plan it for a later date. " +
+			"You can also mark it as not needed, or reopen it. You can apply the same change to other people who land at " +
+			"about the same time."},
+		{Heading: "When plans change", Body: "The landing, bed or pickup may change after you have sent the pack or briefed " +
+			"the manager. If so, the step reopens and shows what has changed."},
+		{Heading: "Private steps", Body: "Only the trust’s leads and pastoral support can see steps about exams, " +
+			"registration, health, money, family and wellbeing. The same applies to worries and other personal answers. " +
+			"Coordinators cannot see them."},
+		{Heading: "Who can see personal details", Body: "Names, contact details, flights, notes, needs, languages, routes and refugee " +
+			"status are encrypted. The organisation’s leads can see them. " +
+			"Pastoral support can see them too, apart from the note. Hosts and volunteers only see the name of someone " +
+			"they have a booking or match with. A host who gets a request also sees what the guest needs from the room."},
+		{Heading: "If they ask for their data", Body: "Select “Save a copy of their data” to save everything Settle holds " +
+			"about them to a file. Select “Erase personal details” to remove their details from every computer. " +
+			"Importing an old list will not add them again. Their trust, workplace, landing and bookings are kept, without " +
+			"their name."},
+		{Heading: "Faith, health and origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
+			"faith, health or origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
+			" Do not include nationality, passport or visa details in the note."},
 	}
 }

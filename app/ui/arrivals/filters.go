@@ -127,7 +127,7 @@ func monthOf(d marketplace.Date) (from, to marketplace.Date) {
 // empty says what the page is for, or that nothing matches.
 func (s *screen) empty() fyne.CanvasObject {
 	if s.narrowed {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody matches", "Try a different search, or remove a filter.",
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "No matching arrivals", "Try a different search, or remove a filter.",
 			xwidget.NewButton(xwidget.Secondary, "Show everyone", func() { s.desk.Go(standing.AllArrivals()) })))
 	}
 	return s.nobody()

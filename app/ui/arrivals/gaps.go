@@ -70,7 +70,7 @@ func (s *gaps) Content() fyne.CanvasObject {
 	s.grid = xwidget.NewTwoLineGrid(s.columns(), xwidget.RowsOf(&s.shown))
 	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PageArrival, s.shown[row].Arrival)) }
 	s.grid.OnSort = func(string, bool) { s.show() }
-	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Nobody matches your search.")
+	s.grid.Empty = xwidget.NewText(xwidget.Muted, "No one matches your search.")
 	top, edges := xwidget.VBox(12, s.header), xwidget.Edges{}
 	if s.leads() {
 		s.header.SetActions(s.actions()...)
@@ -115,7 +115,7 @@ func (s *gaps) filters() fyne.CanvasObject {
 	}
 	row := xwidget.Flow(look.Space8, sized(176, period), sized(220, s.search))
 	if org := s.route.Get("org"); seesAllTrusts(s.desk) {
-		trust := xwidget.NewSelect("", append([]xwidget.Option{{Label: "Everyone in your care"}}, s.trusts(org)...), func(o xwidget.Option) {
+		trust := xwidget.NewSelect("", append([]xwidget.Option{{Label: "Everyone you support"}}, s.trusts(org)...), func(o xwidget.Option) {
 			s.route = s.route.Set("org", o.Value)
 			s.chooseOthers()
 		})
@@ -202,21 +202,22 @@ func (s *gaps) put(o fyne.CanvasObject) {
 
 func (s *gaps) nobodyDue() fyne.CanvasObject {
 	if !s.leads() {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody is in your care", "People will appear here when a lead names you as their pastoral support.", nil))
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "You are not supporting anyone yet", "People will appear here when a lead names you as their pastoral support.", nil))
 	}
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody lands in this period",
-		"Choose a longer period, or import your list of arrivals.", xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "No one lands in this period",
+		"Select a longer period, or import your list of arrivals.", xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))
 }
 
 // Help says what the page is for.
 func (s *gaps) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who is listed", Body: "You see everyone who lands in the period you choose. Unless you choose a month, you also see " +
-			"anyone else who needs something now. The most urgent come first. Select a heading to sort by it."},
+		{Heading: "Who is listed", Body: "You see everyone who lands in the period you select. " +
+			"Unless you select a month, you also see anyone else who needs something now. " +
+			"The most urgent are listed first. Select a heading to sort by it."},
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick a range. " +
 			"To select one flight, search for its number and tick Select all. Select a name, or press Enter, to open that person’s page."},
-		{Heading: "Acting on several people", Body: "The number on a button is how many of the selected people need it. " +
-			"Hosts and volunteers are not contacted until you have checked the proposal."},
+		{Heading: "Actions for several people", Body: "The number on a button shows how many of the selected people need " +
+			"that action. Hosts and volunteers are not contacted until you have checked the proposal."},
 		{Heading: "Late steps", Body: "A step appears here 3 days after it was due. In the week before and after a landing, it appears straight away."},
 	}
 }

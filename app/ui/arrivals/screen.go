@@ -78,7 +78,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.find = xwidget.NewIconButton(xwidget.Secondary, look.IconFind, "Find a room", s.findRoom)
 	s.find.Compact = true
 	s.find.Disable()
-	keys := xwidget.NewText(xwidget.Caption, "Enter opens an arrival. Paste rows from a spreadsheet with Ctrl and V.")
+	keys := xwidget.NewText(xwidget.Caption, "Press Enter to open an arrival. Press Ctrl and V to paste rows from a spreadsheet.")
 	s.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: xwidget.VBox(0, xwidget.NewRule(),
 		xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.Row(look.Space16, xwidget.Grow(keys), s.find)))}, s.grid))
 	s.body = container.NewStack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
@@ -157,13 +157,13 @@ func (s *screen) count() {
 		switch {
 		case err != nil:
 		case s.rows.Len() == 0 && !s.narrowed:
-			line = "Nobody is recorded yet"
+			line = "No arrivals have been recorded yet"
 		case n == 1:
-			line = "1 arrival of the next 21 days has no bed · " + line
+			line = "1 person arriving in the next 21 days has no bed · " + line
 		case n > 1:
-			line = strconv.Itoa(n) + " arrivals of the next 21 days have no bed · " + line
+			line = strconv.Itoa(n) + " people arriving in the next 21 days have no bed · " + line
 		default:
-			line = "Everybody who lands in the next 21 days has a bed · " + line
+			line = "Everyone arriving in the next 21 days has a bed · " + line
 		}
 		s.header.SetTitle("Arrivals", line)
 	})
@@ -172,9 +172,15 @@ func (s *screen) count() {
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "The cohort", Body: "Everybody who is recorded as coming, the next to land first. A red tag says that somebody lands within 21 days and has no bed, or that what was agreed no longer holds."},
-		{Heading: "From your spreadsheet", Body: "Copy rows with their headings and paste them here with Ctrl and V, drop a file on the window, or import one. You see what was understood before anything is saved."},
-		{Heading: "From a row to a room", Body: "Choose a row and press Find a room: the search opens with their nights, near where they will work. Enter opens the arrival itself."},
-		{Heading: "Names", Body: "Names, contacts and flights are sealed for the leads of the organisation. Everybody else sees an alias."},
+		{Heading: "Who is listed", Body: "The list shows everyone who is expected, in order of landing. " +
+			"A red tag means that someone lands within 21 days and has no bed. " +
+			"It can also mean that an agreed plan no longer works."},
+		{Heading: "Adding arrivals from a spreadsheet", Body: "Copy rows with their headings, then press Ctrl and V on this page. " +
+			"You can also drag a file onto this window, or select “Import a file”. " +
+			"You can check the results before anything is saved."},
+		{Heading: "Finding a room for someone", Body: "Select a row, then select “Find a room”. " +
+			"The search opens with their dates and workplace filled in. To open the arrival instead, press Enter."},
+		{Heading: "Names", Body: "Names, contact details and flights are encrypted, and the organisation’s leads can see " +
+			"them. Everyone else sees an alias."},
 	}
 }

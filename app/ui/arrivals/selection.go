@@ -65,7 +65,7 @@ func (s *gaps) buildBar() fyne.CanvasObject {
 		{"Find beds", without(marketplace.WantBed), open(ui.To(ui.PageCohort))},
 		{"Find drivers", without(marketplace.WantPickup), open(ui.FindVolunteer(match.Need{Kind: marketplace.OfferPickup}))},
 		{"Find buddies", without(marketplace.WantBuddy), open(ui.FindVolunteer(match.Need{Kind: marketplace.OfferBuddy}))},
-		{"Name team", nil, s.nameTeam},
+		{"Assign team", nil, s.nameTeam},
 		{"Make packs", nil, func(people []today.Person) { s.desk.Go(ui.PacksFor(idsOf(people))) }},
 	}
 	b.all = xwidget.NewCheckBox("", func(on bool) {

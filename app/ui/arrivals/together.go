@@ -111,11 +111,11 @@ func teamForm(people []today.Person, members []marketplace.MemberRow) ui.ActForm
 	}
 	role.OnChanged(roles[0])
 	memberField := xwidget.NewField("Colleague who uses Settle", "", member)
-	outsiderField := xwidget.NewField("Or the name of someone who does not", "", outsider)
+	outsiderField := xwidget.NewField("Or the name of someone who does not use Settle", "", outsider)
 	return ui.ActForm{
-		Title: "Name the team for " + countPeople(len(people)), Verb: "Save", Toast: "Saved for " + countPeople(len(people)) + ".",
-		Body: namesOf(people) + ". This replaces anyone who has the role now. " +
-			"A pastoral contact who uses Settle can read their contact details and answers.",
+		Title: "Assign a team member to " + countPeople(len(people)), Verb: "Save", Toast: "Saved for " + countPeople(len(people)) + ".",
+		Body: namesOf(people) + ". This replaces anyone who has the role now. A pastoral contact who uses Settle can see " +
+			"these people’s contact details and answers.",
 		Fields: []*xwidget.Field{
 			xwidget.NewField("Role", "", role), memberField, outsiderField, xwidget.NewField("Phone or email for the pack (optional)", "", contact),
 		},

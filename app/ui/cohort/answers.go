@@ -29,16 +29,16 @@ var (
 	_ ui.Sharer   = (*answers)(nil)
 )
 
-const answersTitle = "The hosts’ answers"
+const answersTitle = "Hosts’ answers"
 
 var states = map[marketplace.CallState]struct {
 	order int
 	tone  look.Tone
 	label string
 }{
-	marketplace.CallRanOut:   {0, look.Danger, "No reserve left"},
+	marketplace.CallRanOut:   {0, look.Danger, "No reserves left"},
 	marketplace.CallAccepted: {1, look.Warning, "To confirm"},
-	marketplace.CallAsking:   {2, look.Info, "Asked"},
+	marketplace.CallAsking:   {2, look.Info, "Requested"},
 	marketplace.CallStopped:  {3, look.Neutral, "Stopped"},
 	marketplace.CallBooked:   {4, look.Success, "Booked"},
 }
@@ -48,9 +48,9 @@ func (s *answers) Content() fyne.CanvasObject {
 	type call = marketplace.CallRow
 	s.header = xwidget.NewPageHeader(answersTitle, "")
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[call]{
-		{Title: "Who", Width: 170, Cell: func(c call) xwidget.Cell { return xwidget.Cell{Text: c.Name, Bold: true, Secondary: nights(c.Nights)} }},
-		{Title: "State", Width: 140, Cell: func(c call) xwidget.Cell { return xwidget.TagCell(states[c.State].tone, states[c.State].label) }},
-		{Title: "How it stands", Flex: 1, HideBelow: 520, Cell: standsCell},
+		{Title: "Name", Width: 170, Cell: func(c call) xwidget.Cell { return xwidget.Cell{Text: c.Name, Bold: true, Secondary: nights(c.Nights)} }},
+		{Title: "Status", Width: 140, Cell: func(c call) xwidget.Cell { return xwidget.TagCell(states[c.State].tone, states[c.State].label) }},
+		{Title: "Details", Flex: 1, HideBelow: 520, Cell: standsCell},
 	}, xwidget.RowsOf(&s.calls))
 	s.grid.OnActivated = func(row int) { s.open(s.calls[row]) }
 	s.offline, s.told = xwidget.VBox(0), xwidget.VBox(0)
@@ -76,8 +76,9 @@ func (s *answers) Shared(now ui.Sharing) {
 	if now.Alone || now.Linked > 0 || now.Waits == 0 {
 		fill(s.offline)
 	} else if len(s.offline.Objects) == 0 {
-		fill(s.offline, xwidget.NewBanner(xwidget.BannerWarning, "", "You are offline. New requests and confirmations reach the hosts once this computer shares again.",
-			button("See sharing", func() { s.desk.Go(ui.To(ui.PageSharing)) })))
+		fill(s.offline, xwidget.NewBanner(xwidget.BannerWarning, "", "You are offline. New requests and confirmations will "+
+			"reach hosts when this computer next shares its changes.",
+			button("Open Sharing", func() { s.desk.Go(ui.To(ui.PageSharing)) })))
 	}
 	s.content.Refresh()
 }
@@ -94,7 +95,7 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 	}
 	acts := []fyne.CanvasObject{
 		xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back),
-		xwidget.NewButton(xwidget.Secondary, "Place more", func() { s.desk.Go(ui.To(ui.PageCohort)) }),
+		xwidget.NewButton(xwidget.Secondary, "Place more people", func() { s.desk.Go(ui.To(ui.PageCohort)) }),
 	}
 	if stops := cohort.Stops(calls); len(stops) > 0 {
 		acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Stop asking", func() { s.stop(xwidget.CountOf(len(stops), "person", "people"), stops) }))
@@ -108,14 +109,15 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 	s.calls = slices.SortedStableFunc(slices.Values(calls), func(a, b marketplace.CallRow) int { return states[a.State].order - states[b.State].order })
 	s.grid.Reload()
 	if len(calls) == 0 {
-		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "No host is being asked", "Place a cohort and ask its hosts. Their answers gather here.", nil)))
+		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "No requests to show", "Place a cohort and "+
+			"send the requests. The hosts’ answers will appear here.", nil)))
 		return
 	}
 	n := map[marketplace.CallState]int{}
 	for _, c := range calls {
 		n[c.State]++
 	}
-	s.header.SetTitle(answersTitle, fmt.Sprintf("%d asked, %d to confirm, %d booked, %d with no reserve left.",
+	s.header.SetTitle(answersTitle, fmt.Sprintf("%d requested, %d to confirm, %d booked, %d with no reserves left.",
 		n[marketplace.CallAsking], n[marketplace.CallAccepted], n[marketplace.CallBooked], n[marketplace.CallRanOut]))
 	fill(s.body, s.card)
 }
@@ -132,18 +134,19 @@ func (s *answers) confirm(verb string, yeses []marketplace.Command) {
 
 func (s *answers) stop(whom string, stops []marketplace.Command) {
 	s.desk.Ask(ui.Question{
-		Title: "Stop asking for " + whom + "?", Verb: "Withdraw the requests", Keep: "Go on asking", Destructive: true,
-		Body: "Requests without an answer are withdrawn, and no reserve is asked. What hosts have accepted stays.",
-	}, func() { s.desk.Act(marketplace.Batch{Commands: stops}, "The requests are withdrawn.", nil) })
+		Title: "Stop requesting rooms for " + whom + "?", Verb: "Withdraw requests", Keep: "Keep asking", Destructive: true,
+		Body: "Unanswered requests will be withdrawn, and no reserve rooms will be requested. " +
+			"Requests that hosts have already accepted are not affected.",
+	}, func() { s.desk.Act(marketplace.Batch{Commands: stops}, "The requests have been withdrawn.", nil) })
 }
 
 func (s *answers) open(c marketplace.CallRow) {
 	acts := xwidget.Flow(look.Space8)
 	if c.NextBest != nil {
-		acts.Add(s.closing("Ask the next best", func() { s.desk.Act(c.NextBest, "The host is asked.", nil) }))
+		acts.Add(s.closing("Request next best room", func() { s.desk.Act(c.NextBest, "The room has been requested.", nil) }))
 	}
 	if !c.Booking.IsZero() {
-		acts.Add(s.closing("See the booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, c.Booking)) }))
+		acts.Add(s.closing("View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, c.Booking)) }))
 	}
 	acts.Add(s.closing("View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, c.Arrival)) }))
 	if stops := cohort.Stops([]marketplace.CallRow{c}); len(stops) > 0 {

@@ -96,7 +96,7 @@ func (s *screen) read() {
 	km, err := s.km.Value()
 	check("Within", s.km, err)
 	pence, err := s.rent.Pence()
-	check("Highest rent", s.rent, err)
+	check("Maximum rent", s.rent, err)
 	if c := &s.choice; s.fault == "" {
 		c.From, c.To, c.WithinKM, c.MaxWeek = ui.DateOf(from), ui.DateOf(to), float64(km), marketplace.Pence(pence)
 	}
@@ -160,7 +160,7 @@ func (s *screen) limits() []fyne.CanvasObject {
 	s.km.Suffix, s.km.Placeholder, s.rent.Placeholder = "km", "Any", "Cap"
 	s.showLimits()
 	s.km.OnBlur, s.rent.OnBlur = s.read, s.read
-	return []fyne.CanvasObject{xwidget.NewField("Within", "", s.km), xwidget.NewField("Highest rent", "", s.rent)}
+	return []fyne.CanvasObject{xwidget.NewField("Within", "", s.km), xwidget.NewField("Maximum rent", "", s.rent)}
 }
 
 func (s *screen) showLimits() {

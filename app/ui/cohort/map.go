@@ -63,7 +63,7 @@ func (s *screen) showLines() {
 	}
 	places := workplacesOf(s.lines)
 	if len(places) == 0 {
-		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconPin, "There is nothing to map", "No workplace is recorded for these people.", nil)))
+		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconPin, "Nothing to show on the map", "No workplace is recorded for these people.", nil)))
 		return
 	}
 	var shown *workplace

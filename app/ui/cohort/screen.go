@@ -108,11 +108,11 @@ func nights(r marketplace.Range) string {
 // Content builds the page and begins to place.
 func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Ask the hosts", s.askHosts)
-	s.header = xwidget.NewPageHeader("Place a cohort", "Nothing leaves this computer until you ask.", xwidget.NewButton(xwidget.Secondary, "See the answers", s.seeAnswers), s.ask)
+	s.header = xwidget.NewPageHeader("Place a cohort", "No requests are sent until you ask the hosts.", xwidget.NewButton(xwidget.Secondary, "View hosts’ answers", s.seeAnswers), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[*cohort.Line]{
-		{Title: "Who", Flex: 4, Cell: whoCell},
+		{Title: "Name", Flex: 4, Cell: whoCell},
 		{Title: "Room", Flex: 5, Cell: roomCell},
-		{Title: "Why", Flex: 8, HideBelow: 520, Cell: func(l *cohort.Line) xwidget.Cell { return sentences(l.Why) }},
+		{Title: "Reason", Flex: 8, HideBelow: 520, Cell: func(l *cohort.Line) xwidget.Cell { return sentences(l.Why) }},
 	}, xwidget.RowsOf(&s.lines))
 	s.grid.OnActivated = func(row int) { s.open(s.lines[row]) }
 	s.notes = xwidget.VBox(look.Space8)
@@ -161,9 +161,9 @@ func (s *screen) place() {
 	}
 	choice := s.choice
 	search, stop := context.WithCancel(context.Background())
-	panel := xwidget.NewProgressPanel("Finding the best rooms for everybody", nil)
+	panel := xwidget.NewProgressPanel("Finding the best rooms for everyone", nil)
 	var halt *xwidget.Button
-	halt = button("Stop and keep the best so far", func() {
+	halt = button("Stop and use results so far", func() {
 		stop()
 		halt.SetText("Stopping…")
 	})
@@ -202,8 +202,9 @@ func (s *screen) show(p *cohort.Proposal) {
 	}
 	s.grid.Reload()
 	if len(p.Lines) == 0 {
-		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "Nobody to place",
-			"Everybody you chose above has a bed, or a host is being asked. Choose other dates, or bring the next arrivals.",
+		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "No one needs a room",
+			"Everyone who matches your filters already has a bed or a request in progress. "+
+				"Change the dates, or import more arrivals.",
 			button("Import a file", func() { s.desk.Go(ui.To(ui.PageImport).Set("what", "arrivals")) }))))
 		return
 	}
@@ -214,14 +215,14 @@ func (s *screen) show(p *cohort.Proposal) {
 func (s *screen) showNotes(warnings ...string) {
 	row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, s.proposal.Summary())))
 	if _, _, without := s.proposal.Counts(); without > 0 {
-		row.Add(button("What would help", s.wouldHelp))
+		row.Add(button("View suggestions", s.wouldHelp))
 	}
 	if len(s.choice.Pins)+len(s.choice.Together)+len(s.choice.Near) > 0 {
 		row.Add(button("Clear my choices", func() {
 			before := s.choice
 			s.choice.Pins, s.choice.Together, s.choice.Near = nil, nil, nil
 			s.place()
-			s.desk.Toast("Pins and shared rooms are cleared.", func() {
+			s.desk.Toast("Your pinned and shared rooms have been cleared.", func() {
 				s.choice.Pins, s.choice.Together, s.choice.Near = before.Pins, before.Together, before.Near
 				s.place()
 			})
@@ -232,7 +233,7 @@ func (s *screen) showNotes(warnings ...string) {
 		fill(s.notes, row)
 		return
 	}
-	fill(s.notes, xwidget.NewBanner(xwidget.BannerWarning, "", strings.Join(warnings, " "), button("Place again", s.place)), row)
+	fill(s.notes, xwidget.NewBanner(xwidget.BannerWarning, "", strings.Join(warnings, " "), button("Update proposal", s.place)), row)
 }
 
 // Reload leaves a proposal as it is, so that nobody sends one that they have not seen.
@@ -242,7 +243,8 @@ func (s *screen) Reload(c marketplace.Change) {
 	case len(s.lines) == 0:
 		s.place()
 	case c.Members() || slices.Contains(c.Kinds, marketplace.AggregateRoom) || slices.Contains(c.Kinds, marketplace.AggregateArrival):
-		s.showNotes("Rooms or arrivals have changed since this proposal. Each request is checked again when you ask.")
+		s.showNotes("Rooms or arrivals have changed since this proposal was made. " +
+			"Each request will be checked again when you send it.")
 	}
 }
 
@@ -254,11 +256,12 @@ func (s *screen) askHosts() {
 		return
 	}
 	body := "You will need to phone hosts who do not use Settle and cannot be emailed. The call sheet will list them. " +
-		"If a host declines or does not answer in time, Settle asks the next reserve. Nothing is booked until you confirm."
+		"If a host declines or does not answer in time, Settle requests the next reserve room. " +
+		"Nothing is booked until you confirm."
 	if _, _, without := p.Counts(); without > 0 {
 		body += fmt.Sprintf(" %s still without a bed.", xwidget.CountOf(without, "person is", "people are"))
 	}
-	s.desk.Ask(ui.Question{Title: s.ask.Text + "?", Body: body, Verb: "Send the requests", Keep: "Not yet"}, func() {
+	s.desk.Ask(ui.Question{Title: s.ask.Text + "?", Body: body, Verb: "Send requests", Keep: "Not yet"}, func() {
 		var tally cohort.Tally
 		s.desk.Act(tally.Batch(p.Calls()), "", func(marketplace.Receipt) {
 			words := tally.Words("room", "requested")
@@ -283,10 +286,20 @@ func (s *screen) askHosts() {
 // Help implements [ui.Helper].
 func (*page) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "The proposal", Body: "Settle finds a bed for as many as it can, then keeps rent and distance low: a kilometre to work counts like £4 a week. It splits a stay only for somebody who would have no bed otherwise, and leaves rare rooms to later arrivals who need them."},
-		{Heading: "Change it", Body: "Click a row, or press Enter on it. You see other rooms and what each costs the others. A room that you choose is pinned, and the rest are placed around it. Your pins wait on this computer until you ask."},
-		{Heading: "Ask the host first", Body: "The listing does not say whether it meets this need. The request asks the host to accept only if it does."},
-		{Heading: "Asking in turn", Body: "Each request has up to two reserves. A host has two working days, or one when the landing is near. Then the next is asked too, and a late yes still counts. If this computer is off, that of another lead of your trust goes on 12 hours later."},
-		{Heading: "The answers", Body: "You have up to 3 working days to confirm a yes. Confirm them together under See the answers. Home tells you when a room went to somebody else or no reserve is left."},
+		{Heading: "The proposal", Body: "Settle finds beds for as many people as possible, then keeps rents and distances " +
+			"low. Each kilometre from work counts the same as £4 a week in rent. " +
+			"A stay is only split between rooms if the person would otherwise have no bed. " +
+			"Rooms in short supply are saved for later arrivals who need them."},
+		{Heading: "Changing the proposal", Body: "Select a row, or press Enter on it, to see other rooms and how each " +
+			"would affect other people. The room you choose is pinned, and everyone else is placed around it. " +
+			"Pinned rooms are saved on this computer until you send the requests."},
+		{Heading: "What “Ask the host first” means", Body: "The listing does not show whether the room meets one of the guest’s needs. " +
+			"The request asks the host to accept only if the room meets that need."},
+		{Heading: "Reserve rooms", Body: "Each request has up to 2 reserve rooms. A host has 2 working days to answer, or " +
+			"1 if the guest is landing soon. After that the next host is also asked, but the first host can still accept. " +
+			"If this computer is off, another lead’s computer at your trust takes over 12 hours later."},
+		{Heading: "Hosts’ answers", Body: "You have up to 3 working days to confirm after a host accepts. " +
+			"Select “View hosts’ answers” to confirm several bookings at once. " +
+			"A task appears on Home if someone else takes a room or there are no reserves left."},
 	}
 }

@@ -37,16 +37,16 @@ func (s *screen) open(l *cohort.Line) {
 		for _, r := range stay.Reserves {
 			reserves = append(reserves, r.Title+", "+r.Week.Week())
 		}
-		note := "No other room is free as a reserve."
+		note := "No other room is available as a reserve."
 		if len(reserves) > 0 {
-			note = "Reserves: " + strings.Join(reserves, "; ") + "."
+			note = "Reserve rooms: " + strings.Join(reserves, "; ") + "."
 		}
-		content.Add(stayRow(stay, note, s.closing("See", func() { s.desk.Go(ui.ToID(ui.PageRoom, stay.Room.ID)) })))
+		content.Add(stayRow(stay, note, s.closing("View room", func() { s.desk.Go(ui.ToID(ui.PageRoom, stay.Room.ID)) })))
 	}
 	if len(l.Stays) > 0 {
-		verb, pins := "Pin", l.Pins()
+		verb, pins := "Pin room", l.Pins()
 		if slices.ContainsFunc(l.Stays, func(x cohort.Stay) bool { return x.Pinned }) {
-			verb, pins = "Unpin", nil
+			verb, pins = "Unpin room", nil
 		}
 		acts.Add(s.closing(verb, func() {
 			s.choice.Pins = append(s.pinsBut(func(id marketplace.ID) bool { return id == who }), pins...)
@@ -66,10 +66,10 @@ func (s *screen) open(l *cohort.Line) {
 			if a.AskFirst != 0 {
 				note += " Ask the host first: " + strings.ToLower(strings.Join(a.AskFirst.Labels(), ", ")) + "."
 			}
-			rows = append(rows, stayRow(a.Stay, note, s.closing("Choose", func() { s.show(p.With(a)) })))
+			rows = append(rows, stayRow(a.Stay, note, s.closing("Choose room", func() { s.show(p.With(a)) })))
 		}
 		if len(rows) == 0 {
-			rows = append(rows, xwidget.NewText(xwidget.Muted, "None is free within your limits."))
+			rows = append(rows, xwidget.NewText(xwidget.Muted, "No other rooms are available within your distance and rent limits."))
 		}
 		content.Objects = append(content.Objects, acts, xwidget.NewText(xwidget.Heading, "Other rooms"), xwidget.Ruled(rows...), s.sharing(l), s.near(who))
 		s.closeSheet = s.desk.Sheet(l.Name(), content)
@@ -83,14 +83,14 @@ func stayRow(stay cohort.Stay, note string, act fyne.CanvasObject) fyne.CanvasOb
 }
 
 func (s *screen) sharing(l *cohort.Line) fyne.CanvasObject {
-	first, options := l.People[0], []xwidget.Option{{Label: "Nobody"}}
+	first, options := l.People[0], []xwidget.Option{{Label: "No one"}}
 	for _, other := range s.lines {
 		x := other.People[len(other.People)-1]
 		if x != first && (other == l || len(other.People) == 1) && x.Org == first.Org && x.Stay.Overlaps(first.Stay) {
 			options = append(options, xwidget.Option{Value: x.Arrival.String(), Label: x.Name, Note: x.Stay.From.Short()})
 		}
 	}
-	with := xwidget.NewSelect("Nobody", options, func(o xwidget.Option) {
+	with := xwidget.NewSelect("No one", options, func(o xwidget.Option) {
 		other, _ := marketplace.ParseID(o.Value) // zero for nobody
 		either := func(id marketplace.ID) bool { return id == first.Arrival || id == other }
 		s.choice.Pins = s.pinsBut(either)
@@ -104,7 +104,7 @@ func (s *screen) sharing(l *cohort.Line) fyne.CanvasObject {
 	if len(l.People) > 1 {
 		with.SetValue(l.People[1].Arrival.String())
 	}
-	return xwidget.NewField("Shares a room with", "A partner or friend who is recruited too.", with)
+	return xwidget.NewField("Shares a room with", "A partner or friend who has also been recruited.", with)
 }
 
 func (s *screen) near(who marketplace.ID) fyne.CanvasObject {
@@ -126,7 +126,7 @@ func (s *screen) near(who marketplace.ID) fyne.CanvasObject {
 	if p := s.choice.Near[who]; p.Code != "" {
 		place.SetChosen(option(p))
 	}
-	return xwidget.NewField("Also near", "The place is not stored. Pin the room to keep it.", place)
+	return xwidget.NewField("Another place they need to be near", "This place is not saved. Pin the room to keep the result.", place)
 }
 
 func (s *screen) wouldHelp() {
@@ -134,15 +134,15 @@ func (s *screen) wouldHelp() {
 	if p == nil {
 		return
 	}
-	content := xwidget.VBox(0, xwidget.NewText(xwidget.Muted, "Trying one change at a time…"))
-	s.closeSheet = s.desk.Sheet("What would help", content)
+	content := xwidget.VBox(0, xwidget.NewText(xwidget.Muted, "Looking for ways to place more people…"))
+	s.closeSheet = s.desk.Sheet("Ways to place more people", content)
 	ui.Load(s.desk.Work(), &s.aside, func(ctx context.Context) ([]cohort.Help, error) { return p.WouldHelp(ctx), nil }, func(all []cohort.Help, _ error) {
 		var rows []fyne.CanvasObject
 		for _, h := range all {
 			row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, h.Change),
-				xwidget.NewText(xwidget.Muted, xwidget.CountOf(h.More, "more person has", "more people have")+" a bed."))))
+				xwidget.NewText(xwidget.Muted, xwidget.CountOf(h.More, "more person", "more people")+" would have a bed."))))
 			if h.Choice != nil {
-				row.Add(s.closing("Try it", func() {
+				row.Add(s.closing("Apply change", func() {
 					s.choice.WithinKM, s.choice.MaxWeek = h.Choice.WithinKM, h.Choice.MaxWeek
 					s.showLimits()
 					s.place()
@@ -151,7 +151,8 @@ func (s *screen) wouldHelp() {
 			rows = append(rows, row)
 		}
 		if len(rows) == 0 {
-			rows = append(rows, xwidget.NewText(xwidget.Body, "No single change helps. Each row says what is in the way."))
+			rows = append(rows, xwidget.NewText(xwidget.Body, "No single change would place more people. "+
+				"Each row in the list explains why that person has no bed."))
 		}
 		fill(content, xwidget.Ruled(rows...))
 	})

@@ -60,7 +60,7 @@ var kinds = []kind{
 				p := c.(marketplace.ImportArrival).Personal
 				return strings.TrimSpace(p.Given + " " + p.Family)
 			}},
-			{"Lands", []string{"arrival_local"}, 1.4, func(_ *screen, c marketplace.Command) string {
+			{"Landing", []string{"arrival_local"}, 1.4, func(_ *screen, c marketplace.Command) string {
 				a := c.(marketplace.ImportArrival)
 				if a.DayOnly {
 					return a.Facts.At.Date().Long()
@@ -72,7 +72,7 @@ var kinds = []kind{
 				g, _ := s.desk.Reference().StaffGroup(c.(marketplace.ImportArrival).Facts.Group)
 				return g.Label
 			}},
-			{"Works at", []string{"work_site_postcode", "trust_ods"}, 1.4, func(s *screen, c marketplace.Command) string {
+			{"Workplace", []string{"work_site_postcode", "trust_ods"}, 1.4, func(s *screen, c marketplace.Command) string {
 				f := c.(marketplace.ImportArrival).Facts
 				if site, ok := s.desk.Reference().Workplace(f.Site); ok {
 					return site.Name
@@ -122,7 +122,7 @@ var kinds = []kind{
 				f := c.(marketplace.ImportOffer).Facts
 				return strings.Join(append(append([]string{}, f.Outcodes...), f.Airports...), ", ")
 			}},
-			{"People at one time", []string{"capacity"}, 1, func(_ *screen, c marketplace.Command) string {
+			{"People at a time", []string{"capacity"}, 1, func(_ *screen, c marketplace.Command) string {
 				return xwidget.FormatCount(max(1, c.(marketplace.ImportOffer).Facts.Capacity))
 			}},
 			{"Trust", []string{"trust_ods"}, 1.4, func(s *screen, c marketplace.Command) string {

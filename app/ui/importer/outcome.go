@@ -69,8 +69,8 @@ func (s *screen) changes() fyne.CanvasObject {
 func (s *screen) duplicates() fyne.CanvasObject {
 	return messageCard("Possible duplicates", s.plan.Alike, func(a intake.Alike) fyne.CanvasObject {
 		if s.result != nil && !a.Arrival.IsZero() {
-			return with(a.String(), "Same person", func() {
-				s.desk.Act(marketplace.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, "The two records for "+a.Name+" have been joined.", func(marketplace.Receipt) {
+			return with(a.String(), "Join records", func() {
+				s.desk.Act(marketplace.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, "The records for "+a.Name+" have been joined.", func(marketplace.Receipt) {
 					s.plan.Alike = slices.DeleteFunc(s.plan.Alike, func(b intake.Alike) bool { return b.Arrival == a.Arrival })
 					s.show(nil)
 				})
@@ -85,7 +85,8 @@ func (s *screen) notes() fyne.CanvasObject {
 	parts := xwidget.VBox(look.Space8)
 	for _, i := range slices.Sorted(maps.Keys(s.unsure)) {
 		if s.result == nil {
-			parts.Add(xwidget.NewText(xwidget.Body, "Settle is not sure about “"+s.columnLabel(i)+"”. Check it under Columns."))
+			parts.Add(xwidget.NewText(xwidget.Body, "“"+s.columnLabel(i)+"” may not have been read correctly. "+
+				"Check it under “Columns”."))
 		}
 	}
 	notes, aboutRows := s.plan.Notes(), 0

@@ -60,7 +60,8 @@ func (s *screen) show(err error) {
 	}
 	if s.result == nil && s.plan != nil && s.plan.CheckBuilding {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "Is this the same building?",
-			"Rooms with these numbers are already listed in this postcode district. For a different building, enter a list name below."))
+			"Rooms with these numbers are already listed with the same first part of the postcode. "+
+				"If this is a different building, enter a list name below."))
 	}
 	if s.result != nil {
 		parts = append(parts, s.ending())
@@ -205,7 +206,7 @@ func (s *screen) listNameField() fyne.CanvasObject {
 func (s *screen) forAll() fyne.CanvasObject {
 	fields := []fyne.CanvasObject{}
 	ask := func(label, hint, field, chosen string, options []xwidget.Option) {
-		choose := xwidget.NewSelect("Choose", options, func(o xwidget.Option) {
+		choose := xwidget.NewSelect("Select an option", options, func(o xwidget.Option) {
 			s.b.answers.All[field] = o.Value
 			s.makePlan()
 		})
@@ -243,7 +244,7 @@ func (s *screen) forAll() fyne.CanvasObject {
 		ask("Date order", hint, intake.AskDates, order(r), options)
 	}
 	if r.RentPeriodMissing() || s.b.answers.All[intake.AskRentPeriod] != "" {
-		ask("Rent period", "For rents that do not have one", intake.AskRentPeriod, "week", []xwidget.Option{
+		ask("Rent period", "Used for rents with no period given", intake.AskRentPeriod, "week", []xwidget.Option{
 			{Value: "night", Label: "Nightly"}, {Value: "week", Label: "Weekly"}, {Value: "month", Label: "Monthly"},
 		})
 	}

@@ -21,7 +21,8 @@ type Inviter interface {
 
 // peopleKind has no plan of its own: see planFor.
 var peopleKind = kind{
-	what: "people", record: "person", title: "Import hosts and volunteers", line: "Use the export of your sign-up form. Their rooms and offers are imported too",
+	what: "people", record: "person", title: "Import hosts and volunteers", line: "Use the file exported from your sign-up " +
+		"form. People’s rooms and offers are imported too",
 	one: "person", many: "people", link: "hosts and volunteers", columns: intake.PeopleColumns, org: "trust_ods", done: ui.PagePeople, see: "View people",
 	preview: []previewColumn{
 		{"Name", []string{"name", "given_name", "family_name"}, 1.2, ofPerson(func(c marketplace.ImportPerson) string { return c.Name })},
@@ -94,7 +95,7 @@ func (s *screen) partCards() (cards []fyne.CanvasObject) {
 	}
 	if err := s.signUps.RoomsProblem; err != nil {
 		cards = append(cards, xwidget.NewBanner(xwidget.BannerWarning, "The rooms in this list cannot be read",
-			marketplace.Sentence(err)+" Import the people now, then import this file again under My rooms."))
+			marketplace.Sentence(err)+" Import the people now, then import this file again from My rooms."))
 	}
 	for _, part := range s.parts() {
 		heading := xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Heading, "Their "+part.kind.many)))
@@ -130,8 +131,8 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 	if !ok || s.signUps == nil || s.result == nil && s.plan.Accepted() > 0 {
 		return nil
 	}
-	text := "They do not need Settle, because leads can email or phone them and record their answers. " +
-		"If they would like to use it, save one file of invitation codes for a mail merge."
+	text := "These people do not need to use Settle, because leads can email or phone them and record their answers. " +
+		"If they would like to use it, you can save a file of invitation codes for a mail merge."
 	if s.invited != "" {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Invitations", s.invited)
 	}
@@ -139,7 +140,7 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 		xwidget.NewButton(xwidget.Secondary, "Save invitations", func() {
 			s.desk.Ask(ui.Question{
 				Title: "Invite everyone in this list?", Verb: "Choose where to save", Keep: "Cancel",
-				Body: "The file must be kept private. Anyone who has a code can join in that person’s name. " +
+				Body: "Keep this file private. Anyone who has a code can join as that person. " +
 					"People who already have a computer or an open invitation are left out.",
 			}, func() {
 				s.desk.Save("Save the invitations", "invitations.csv", func(path string) { s.invite(inviter, path) })

@@ -111,7 +111,7 @@ func (s *screen) file(path string) {
 }
 
 func (s *screen) pick() {
-	s.desk.Open("Choose the file", []string{"csv", "xlsx", "txt", "tsv"}, s.file)
+	s.desk.Open("Choose a file", []string{"csv", "xlsx", "txt", "tsv"}, s.file)
 }
 
 // read reads a table and plans its import.
@@ -296,7 +296,7 @@ func (s *screen) saveRejects() {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, "The refused rows are in "+path+". Correct them there and import that file.", path)
+			ui.Saved(s.desk, "The refused rows have been saved in "+path+". Correct them in that file, then import it.", path)
 		})
 	})
 }
@@ -374,8 +374,12 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Files you can import", Body: "You can import a CSV file or an Excel workbook (.xlsx), or paste rows from a spreadsheet. You do not need to remove titles or totals, or change how dates and rents are written."},
 		{Heading: "Columns", Body: "Settle recognises columns by their headings and values, and lists any it has not read. You can change how each column is read. Settle remembers your choices for the next list with the same headings."},
 		{Heading: "Crossed-out, withdrawn and hidden rows", Body: "Rows that are crossed out or have a status such as “Withdrawn” are left out. Hidden rows are imported, because a filter may have hidden them. Settle lists both, and you can change this under “Marked rows”."},
-		{Heading: "Sign-up forms", Body: "Import the form’s export as people. Settle adds each person, then their room and each kind of help they ticked. It uses email addresses to tell people apart. If it reads a room’s columns wrongly, leave out the rooms and import the file again under My rooms."},
-		{Heading: "Addresses", Body: "Addresses, email addresses and phone numbers are encrypted. Rooms with the same address share it, so you only need to change it once."},
+		{Heading: "Sign-up forms", Body: "Import the file from your form as hosts and volunteers. " +
+			"Settle adds each person, then their room and each type of help they ticked. " +
+			"It uses email addresses to identify people. If the room columns are read incorrectly, leave out the rooms. " +
+			"Then import the file again from My rooms."},
+		{Heading: "Addresses", Body: "Addresses, email addresses and phone numbers are encrypted. " +
+			"If several rooms have the same address, you only need to change it once."},
 		{Heading: "Team and answers", Body: "A list of arrivals can include each person’s lead, pastoral support, manager, supervisor, first working day and questionnaire answers. An empty cell does not change anything."},
 		{Heading: "Before anything is saved", Body: "You can check which rows are new, changed, refused or left out. A refused row does not stop the other rows being imported."},
 		{Heading: "Refused rows", Body: "Save the refused rows, correct them in a spreadsheet and import that file. You can leave the column of reasons in place."},

@@ -136,7 +136,7 @@ func (a *Agreement) Who() string {
 // Number returns the phone number, or says who has it.
 func (a *Agreement) Number() string {
 	if a.Phone == "" && !a.OfTrust && (!a.MayAnswer || !a.Contact.PhoneIn.IsZero()) {
-		return "Ask the leads at " + a.OrgName + " to phone"
+		return "Ask the leads at " + a.OrgName + " to phone them"
 	}
 	return cmp.Or(a.Phone, "No phone number recorded")
 }

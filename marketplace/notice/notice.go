@@ -215,7 +215,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 func (n *Notice) obstacle() string {
 	switch {
 	case n.State == NoAddress:
-		return "Settle has no email address for them."
+		return "No email address is recorded for them."
 	case n.State == Refused:
 		return "The mail server refused their email address."
 	case n.State != Off:

@@ -30,21 +30,24 @@ type wording struct{ subject, opening string }
 
 var forHosts = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerRequest: {"Can you host a guest?", "Can a new colleague stay in your room?"},
-	marketplace.TaskAnswerChange:  {"Can your booking change?", "We would like to change a booking for your room. Do you agree?"},
+	marketplace.TaskAnswerChange:  {"Can we change your booking?", "We would like to change a booking for your room. Do you agree?"},
 
 	kindConfirmed: {"Your booking is confirmed", "This booking is confirmed. Thank you for hosting."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
 	kindWithdrawn: {"We no longer need your room", "We have withdrawn this request. You do not need to answer."},
-	kindMoved:     {"Your guest's landing has changed", "Your guest's landing has changed. We will ask you before changing the booked dates."},
+	kindMoved: {"Your guest's landing time has changed", "Your guest's landing time has changed. " +
+		"We will ask you before changing the booked dates."},
 }
 
 var forVolunteers = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerPairing: {"Can you help a colleague?", "Can you help a colleague?"},
 
-	kindConfirmed: {"Your help is confirmed", "This is confirmed. Thank you for helping. The lead can tell you who you are meeting."},
-	kindCancelled: {"Your help has been cancelled", "This has been cancelled. Thank you for offering to help."},
+	kindConfirmed: {"Your volunteering is confirmed", "This arrangement is confirmed. Thank you for helping. " +
+		"The lead can tell you who you are meeting."},
+	kindCancelled: {"Your volunteering arrangement has been cancelled", "This arrangement has been cancelled. Thank you for offering to help."},
 	kindWithdrawn: {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
-	kindMoved:     {"The landing for your pickup has changed", "The landing for your pickup has changed. Please tell us if you can still go."},
+	kindMoved: {"The landing time for your pickup has changed", "The landing time for your pickup has changed. " +
+		"Please tell us if you can still go."},
 }
 
 func (n *Notice) wording() wording {
@@ -136,7 +139,7 @@ func (c *Chore) paragraph() string {
 		return fmt.Sprintf("Please check your guest's right to rent before they move into %s on %s. Your lead can help. "+
 			"Do not email any documents.\nReference: %s", title, by, reference(c.Key.About))
 	case TaskConfirmOffer:
-		return fmt.Sprintf("Is your offer of help %s still open? Please confirm before %s.", title, by)
+		return fmt.Sprintf("Is your offer of help %s still available? Please confirm before %s.", title, by)
 	case TaskTelephone:
 		return fmt.Sprintf("You have %s to make. Open the call sheet in Settle.", plural.Of(c.Count, "phone call"))
 	}

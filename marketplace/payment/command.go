@@ -76,9 +76,10 @@ func check(t marketplace.PaymentTerms) error {
 	case t.Nights < 0 || t.Nights > marketplace.MaxPaidNights:
 		return marketplace.Errorf(marketplace.Invalid, "Enter a number of nights from 1 to %d.", marketplace.MaxPaidNights).On("nights")
 	case t.Payer == marketplace.PayerUnset && !t.Valid():
-		return marketplace.Errorf(marketplace.Invalid, "Choose who pays: the guest or the trust.").On("payer")
+		return marketplace.Errorf(marketplace.Invalid, "Select whether the guest or the trust pays.").On("payer")
 	case !t.Valid():
-		return marketplace.Errorf(marketplace.Invalid, "Give either a number of nights or a last night, and only if the trust pays.").On("payer")
+		return marketplace.Errorf(marketplace.Invalid, "Enter either a number of nights or a last night, but not both. "+
+			"You can only enter these if the trust pays.").On("payer")
 	}
 	return nil
 }
@@ -97,7 +98,8 @@ func factsToChange(v marketplace.View, org, kind string) (marketplace.PaymentFac
 	}
 	facts := marketplace.PaymentFactsOf(v.System(), v.Actor(), entries, org, marketplace.DateOf(v.Now()))
 	if !facts.MayChange {
-		return facts, marketplace.Errorf(marketplace.NotAllowed, "Only a lead of %s or a coordinator can change who pays. Ask one of them.", org)
+		return facts, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can change who pays. "+
+			"Ask one of them.", org)
 	}
 	return facts, nil
 }

@@ -24,10 +24,11 @@ func (m *Month) Unchecked() (all []Line) {
 // Warnings says why the total may be too low.
 func (m *Month) Warnings() (all []string) {
 	if n := len(m.Unrecorded); n > 0 {
-		all = append(all, plural.Count(n, "stay is", "stays are")+" left out because nobody has recorded who pays.")
+		all = append(all, plural.Count(n, "stay is", "stays are")+" left out because no one has recorded who pays.")
 	}
 	if n := len(m.Unchecked()); n > 0 {
-		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because nobody has recorded that the guest arrived.")
+		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because no one has recorded that the "+
+			"guest arrived.")
 	}
 	return all
 }
@@ -50,9 +51,11 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 		Title: "Rent owed to hosts", Subtitle: m.Trust + ", " + m.Name(), System: system, Made: made,
 		Sections: []report.Section{{Heading: "By host", Table: m.hostTable()}, {Heading: "By stay", Table: m.stayTable()}},
 		Notes: append(m.Warnings(),
-			"Owed is the rent for nights that guests have already stayed. It includes any rent that guests pay through the trust.",
-			"Booked is not included in Owed. It covers nights that are still to come, and stays where the arrival is not recorded.",
-			"Settle does not make payments or know what you have already paid. This file names people, so share it only with your finance team."),
+			"“Owed” is the rent for nights that guests have already stayed. It includes any rent that guests pay through the trust.",
+			"“Booked” is not included in “Owed”. It covers future nights, and stays where the guest’s arrival has not been "+
+				"recorded.",
+			"Settle does not make payments or track what you have already paid. "+
+				"This file includes people’s names, so only share it with your finance team."),
 	}
 	write := map[string]func(io.Writer, report.Report) error{"xlsx": report.WriteXLSX, "pdf": report.WritePDF, "html": report.WriteHTML}[format]
 	if format == "csv" {

@@ -46,9 +46,9 @@ func (s Stay) DepositForGuest() string { return s.deposit(toGuest) }
 func (s Stay) Summary() []string {
 	all := s.Sentences()
 	if !s.Recorded() {
-		all = append(all, "Nobody has recorded who pays the rent.")
+		all = append(all, "No one has recorded who pays the rent.")
 	} else if !s.Own {
-		all = append(all, "This follows the trust’s default.")
+		all = append(all, "This is the trust’s default arrangement.")
 	}
 	if s.Deposit > 0 {
 		all = append(all, s.deposit(aboutGuest))

@@ -51,10 +51,12 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 	}
 	p := newPlan(t, read, ArrivalColumns)
 	if !read.says("profession") && read.Title == "" {
-		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find a profession column. Choose the column, or enter one profession for all rows."})
+		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find a profession column. " +
+			"Select the column, or enter one profession for all rows."})
 	}
 	if !read.hasNames() {
-		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find people’s names in this list. If it has them, choose the column."})
+		p.Remarks = append(p.Remarks, Remark{Text: "Settle cannot find people’s names in this list. " +
+			"If the list has names, select the column that contains them."})
 	}
 	recorded := &recordedLandings{}
 	if here, ok := store.(Lister); ok {
@@ -247,7 +249,7 @@ func (r *arrivalReader) note(given string) string {
 	}
 	if note := r.texts("note"); note != "" {
 		if mentionsNewLanding(note) {
-			r.warn("The note “%s” may change the landing. Settle does not read dates in notes, so check the date.", short(note))
+			r.warn("The note “%s” may affect the landing date. Settle does not read dates in notes, so check the date.", short(note))
 		}
 		r.kept = append([]string{note}, r.kept...)
 	}
@@ -255,7 +257,7 @@ func (r *arrivalReader) note(given string) string {
 }
 
 // howToSave advises how to save a file without losing data.
-const howToSave = "Ask for the list again, with this column as text, saved as .xlsx or as “CSV UTF-8”."
+const howToSave = "Ask for a new copy of the list, with this column formatted as text. It should be saved as .xlsx or “CSV UTF-8”."
 
 // name returns a name as written, or "" for a placeholder such as LNU.
 func (r *reader) name(field string) string {
@@ -270,7 +272,7 @@ func (r *reader) name(field string) string {
 		r.warn("Check the name “%s”. Each row should have one person’s name, with anything else in the notes.", short(s))
 	}
 	if written.SpoiltLetters(s) {
-		r.warn("“%s” lost some letters when the file was saved. %s", short(s), howToSave)
+		r.warn("Some letters in “%s” were lost when the file was saved. %s", short(s), howToSave)
 	}
 	return s
 }
@@ -279,7 +281,7 @@ func (r *reader) name(field string) string {
 func (r *reader) phone() string {
 	s := r.text("phone")
 	if written.SpoiltNumber(s) {
-		r.warn("“%s” is a phone number that a spreadsheet has rounded, so it was not imported. %s", short(s), howToSave)
+		r.warn("The phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(s), howToSave)
 		return ""
 	}
 	return written.Telephone(s)
@@ -309,12 +311,12 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 		if _, isLength := written.Nights(wholeNumber(s), unit, time.Time{}); ok && !isLength && !strings.Contains(s, "(") {
 			// A spreadsheet turns 4-6 weeks into 04-Jun.
 			if ok = unit == written.Unsaid || unit == written.Night || s[0] > '9'; ok {
-				r.warn("The length of stay “%s” was read as a leaving date, which makes %d nights.", short(s), n)
+				r.warn("The length of stay “%s” was read as a leaving date, so the stay is %d nights.", short(s), n)
 			}
 		}
 		if ok && known && n >= 0 && n <= unlimitedNights {
 			if unit == written.Unsaid && strings.Trim(s, "0123456789") == "" {
-				r.warn("The length of stay “%s” has no unit, so it was read as nights.", s)
+				r.warn("The length of stay “%s” has no unit, so it was read as a number of nights.", s)
 			}
 			return n
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -14,11 +15,11 @@ type Change struct {
 	Line    int
 	Subject marketplace.ID // the arrival, room or offer
 	Name    string         // of the person, the room or the offer
-	What    []string       // "lands on 16 January, not 14", "flight BA 11, not BA 12", …
+	What    []string       // whole sentences, such as "The flight changes from BA 12 to BA 11."
 }
 
-// String returns the change in a sentence: "Anju Kurian lands on 16 January, not 14."
-func (c Change) String() string { return c.Name + " " + strings.Join(c.What, "; ") + "." }
+// String returns the change in words: "Anju Kurian – The flight changes from BA 12 to BA 11."
+func (c Change) String() string { return c.Name + " – " + strings.Join(c.What, " ") }
 
 // watched wraps a command and records its changes during the dry run.
 type watched struct {
@@ -87,7 +88,7 @@ func afterHome(drafts []marketplace.Draft) []marketplace.Draft {
 func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.Draft) error {
 	switch fact := d.Fact.(type) {
 	case *marketplace.ArrivalReopened:
-		c.add("is expected again")
+		c.add("This person is expected to arrive again.")
 	case *marketplace.ArrivalChanged:
 		a, err := v.Arrival(d.Subject)
 		if err != nil {
@@ -108,7 +109,7 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		if err != nil {
 			return err
 		}
-		c.add("costs %s a week, not %s", fact.Week, r.Week)
+		c.add("The rent changes from %s to %s a week.", r.Week, fact.Week)
 		return c.room(v, r)
 	case *marketplace.RoomChanged:
 		r, err := v.Room(d.Subject)
@@ -116,36 +117,36 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 			return err
 		}
 		c.Name = d.Private.Text[marketplace.FieldTitle]
-		c.add("has updated details")
+		c.add("Some details are different.")
 		if r.Facts.Home != fact.Facts.Home {
-			c.add("has a new address")
+			c.add("There is a new address.")
 		}
 		c.text("postcode", r.Facts.Outcode, fact.Facts.Outcode)
 		c.text("rental area", r.Facts.Area, fact.Facts.Area)
 	case *marketplace.RoomOwner:
 		if r, err := v.Room(fact.Of); err == nil { // or else it is about the room's home
-			c.add("now has a named host")
+			c.add("The room now has a named host.")
 			return c.room(v, r)
 		}
 	case *marketplace.MemberRoles:
-		c.add("has a new role")
+		c.add("This person has a new role.")
 	case *marketplace.MemberContact:
 		if fact.Email != marketplace.SwitchKept {
-			c.add("has a new email address")
+			c.add("There is a new email address.")
 		}
 		if fact.Phone != marketplace.SwitchKept {
-			c.add("has a new phone number")
+			c.add("There is a new phone number.")
 		}
 	case *marketplace.KeeperBlocked:
 		r, err := v.Room(d.Subject)
 		if err != nil {
 			return err
 		}
-		c.add("has more unavailable dates (new ranges: %d)", len(fact.Ranges))
+		c.add("The room is unavailable for %s.", plural.Of(len(fact.Ranges), "more period"))
 		return c.room(v, r)
 	case *marketplace.OfferChanged:
 		c.Name = d.Private.Text[marketplace.FieldTitle]
-		c.add("has updated details")
+		c.add("Some details are different.")
 	}
 	return c.journey(v, d)
 }
@@ -163,18 +164,18 @@ func (c *Change) add(format string, args ...any) {
 // arrival notes what changes of the facts, the landing first.
 func (c *Change) arrival(ref *assets.Reference, was, is *marketplace.ArrivalFacts) {
 	if was.At != is.At {
-		c.add("lands %s", landing(was.At, is.At))
+		c.add("The landing %s.", landing(was.At, is.At))
 	}
 	for _, f := range []struct{ what, was, is string }{
 		{"organisation", ref.OrganisationName(was.Org), ref.OrganisationName(is.Org)},
-		{"works at", ref.SiteName(was.Site), ref.SiteName(is.Site)},
+		{"workplace", ref.SiteName(was.Site), ref.SiteName(is.Site)},
 		{"profession", was.Group, is.Group},
 		{"airport", was.Airport, is.Airport},
-		{"route", was.Route.Label(), is.Route.Label()},
-		{"nights", count(was.Nights), count(is.Nights)},
-		{"needs", strings.Join(was.Needs.Labels(), ", "), strings.Join(is.Needs.Labels(), ", ")},
-		{"budget a week", was.Budget.String(), is.Budget.String()},
-		{"languages", strings.Join(was.Languages, ", "), strings.Join(is.Languages, ", ")},
+		{"recruitment route", was.Route.Label(), is.Route.Label()},
+		{"number of nights", count(was.Nights), count(is.Nights)},
+		{"list of needs", strings.Join(was.Needs.Labels(), ", "), strings.Join(is.Needs.Labels(), ", ")},
+		{"weekly budget", was.Budget.String(), is.Budget.String()},
+		{"list of languages", strings.Join(was.Languages, ", "), strings.Join(is.Languages, ", ")},
 	} {
 		c.text(f.what, f.was, f.is)
 	}
@@ -182,15 +183,15 @@ func (c *Change) arrival(ref *assets.Reference, was, is *marketplace.ArrivalFact
 
 func (c *Change) person(was, is *marketplace.Personal) {
 	if name := nameOf(is); name != nameOf(was) {
-		c.add("is called %s", name)
+		c.add("The name changes to %s.", name)
 	}
-	c.text("email", was.Email, is.Email)
-	c.text("phone", was.Phone, is.Phone)
+	c.text("email address", was.Email, is.Email)
+	c.text("phone number", was.Phone, is.Phone)
 	c.text("flight", was.Flight, is.Flight)
 	c.text("terminal", was.Terminal, is.Terminal)
 	c.text("reference", was.Reference, is.Reference)
 	if was.Note != is.Note {
-		c.add("has a new note")
+		c.add("There is a new note.")
 	}
 }
 
@@ -198,22 +199,22 @@ func (c *Change) text(what, was, is string) {
 	switch {
 	case was == is:
 	case was == "" || was == "nothing":
-		c.add("%s %s", what, is)
+		c.add("The %s is now %s.", what, is)
+	case is == "" || is == "nothing":
+		c.add("The %s (%s) is removed.", what, was)
 	default:
-		c.add("%s %s, not %s", what, is, was)
+		c.add("The %s changes from %s to %s.", what, was, is)
 	}
 }
 
-// landing describes the difference of two times briefly: "on 16 January, not 14", "at 20:35, not 20:05".
+// landing describes the difference of two times briefly: "time changes from 20:05 to 20:35".
 func landing(was, is marketplace.Instant) string {
 	old, next := was.Time().In(marketplace.London), is.Time().In(marketplace.London)
 	switch {
 	case was.Date() == is.Date():
-		return fmt.Sprintf("at %s, not %s", next.Format("15:04"), old.Format("15:04"))
+		return fmt.Sprintf("time changes from %s to %s", old.Format("15:04"), next.Format("15:04"))
 	case old.Year() != next.Year():
-		return fmt.Sprintf("on %s, not %s", next.Format("2 January 2006"), old.Format("2 January 2006"))
-	case old.Month() != next.Month():
-		return fmt.Sprintf("on %s, not %s", next.Format("2 January"), old.Format("2 January"))
+		return fmt.Sprintf("date changes from %s to %s", old.Format("2 January 2006"), next.Format("2 January 2006"))
 	}
-	return fmt.Sprintf("on %s, not %s", next.Format("2 January"), old.Format("2"))
+	return fmt.Sprintf("date changes from %s to %s", old.Format("2 January"), next.Format("2 January"))
 }

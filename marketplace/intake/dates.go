@@ -128,16 +128,16 @@ func whyNoDate(s string, today time.Time, err error) string {
 	case errors.Is(err, written.ErrTwoWays):
 		a, _, _ := written.Moment(s, written.DayFirst, today)
 		b, _, _ := written.Moment(s, written.MonthFirst, today)
-		return fmt.Sprintf("“%s” could be %s or %s, because this column uses both orders. Write the month as a word.",
+		return fmt.Sprintf("“%s” could be %s or %s, because this column mixes UK and US date formats. Enter the month as a word.",
 			short(s), a.Format("2 January"), b.Format("2 January"))
 	case errors.Is(err, written.ErrNoSuchDay):
 		return fmt.Sprintf("“%s” is not a real date. Check the day and the month.", short(s))
 	case errors.Is(err, written.ErrWeekday):
-		return fmt.Sprintf("In “%s”, the day of the week does not match the date. Correct one of them.", short(s))
+		return fmt.Sprintf("In “%s”, the day of the week does not match the date. Correct the day or the date.", short(s))
 	case !strings.ContainsAny(s, "0123456789"):
 		return fmt.Sprintf("“%s” is not a date. Import this row again when you know the date.", short(s))
 	}
-	return fmt.Sprintf("“%s” is not a date between 2000 and 2199. Enter it like 7 December 2026 or 07/12/2026 06:05.", short(s))
+	return fmt.Sprintf("“%s” is not a date between 2000 and 2199. Enter a date like 7 December 2026 or 07/12/2026 06:05.", short(s))
 }
 
 // dayCount matches a spreadsheet's serial date from 2009 to 2064. A CSV file has these if the column had no date format.

@@ -27,14 +27,14 @@ func Directory(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) 
 	source, ok := store.(directory.Source)
 	switch {
 	case !ok:
-		return nil, marketplace.Errorf(marketplace.Unavailable, "The directory is not available here.")
+		return nil, marketplace.Errorf(marketplace.Unavailable, "The directory is not available on this computer.")
 	case len(t.Rows) > maxDirectoryRows:
 		return nil, invalid("%s has more than %s rows. Keep only the entries that new colleagues need.", t.Name, thousands(maxDirectoryRows))
 	}
 	for _, heading := range t.Header {
 		if aboutRecruits.MatchString(written.Fold(heading)) {
-			return nil, marketplace.Errorf(marketplace.Refused, "%s looks like a list of people, and every member can read the directory. "+
-				"If it is the right file, remove the column “%s”.", t.Name, short(heading))
+			return nil, marketplace.Errorf(marketplace.Refused, "%s looks like a list of people, and every member can read "+
+				"the directory. If this is the right file, remove the column “%s”.", t.Name, short(heading))
 		}
 	}
 	read, err := readingFor(t, DirectoryColumns, m, a)
@@ -74,7 +74,8 @@ func (p *Plan) directoryRows(d *directory.Directory, readers []*directoryReader)
 	for _, r := range readers {
 		save := d.Save(r.merged())
 		if line := lineOf[save.Item.ID]; line != 0 {
-			p.reject(r.row, "title", marketplace.Invalid, fmt.Sprintf("This entry is already on line %d. Remove or rename one of them.", line))
+			p.reject(r.row, "title", marketplace.Invalid, fmt.Sprintf("This entry is already on line %d. "+
+				"Remove or rename one of the 2 entries.", line))
 			continue
 		}
 		lineOf[save.Item.ID] = r.row.Line
@@ -130,7 +131,7 @@ func (r *directoryReader) merged() directory.Item {
 	is, was := r.details, r.stored
 	if is.Category = cmp.Or(is.Category, was.Category); is.Category == "" {
 		is.Category = directory.Service
-		r.warn("No category was recognised, so Settle has used “%s”.", is.Category.Label())
+		r.warn("Settle did not recognise a category, so it has used “%s”.", is.Category.Label())
 	}
 	if is.Category == directory.Event {
 		is.Date = cmp.Or(is.Date, was.Date)
@@ -149,12 +150,12 @@ func (r *directoryReader) merged() directory.Item {
 func itemChange(line int, was, is directory.Item) Change {
 	c := Change{Line: line, Subject: was.ID, Name: was.Name}
 	if was.Removed {
-		c.add("is listed again")
+		c.add("This entry is listed again.")
 	}
 	before := directoryCells(was)
 	for i, cell := range directoryCells(is) {
 		if cell != before[i] {
-			c.add("now has the %s “%s”", strings.ToLower(DirectoryColumns[i].Label), short(cell))
+			c.add("“%s” changes to “%s”.", DirectoryColumns[i].Label, short(cell))
 		}
 	}
 	return c

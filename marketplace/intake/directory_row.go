@@ -114,7 +114,7 @@ func (r *directoryReader) readDetails() {
 	}
 	if digits := strings.TrimSuffix(d.Phone, ".0"); lostZero.MatchString(digits) {
 		d.Phone = "0" + digits
-		r.warn("The phone number had no 0 at the start, so Settle has added one. Check the number.")
+		r.warn("The phone number did not start with 0, so Settle has added a 0. Check the number.")
 	}
 	for _, part := range []string{r.cell("town"), r.cell("postcode")} {
 		if !strings.HasSuffix(d.Address, part) {

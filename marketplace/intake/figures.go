@@ -116,7 +116,7 @@ func ReadFigures(path, sheet string, year int) (years []assess.Year, notes []str
 	}
 	for _, l := range t.LeftOut {
 		if l.Line > t.HeaderLine {
-			r.notes = append(r.notes, fmt.Sprintf("Line %d, “%s”, was left out (%s).", l.Line, short(l.Text), l.Why))
+			r.notes = append(r.notes, fmt.Sprintf("Line %d (“%s”) was left out because it %s.", l.Line, short(l.Text), l.Why))
 		}
 	}
 	for _, other := range t.Others {
@@ -136,7 +136,7 @@ func (r *figureReader) readHeadings(t *Table) error {
 		case field == "":
 			r.notes = append(r.notes, fmt.Sprintf("The %s column, “%s”, was not read.", ordinal(i+1), short(heading)))
 		case r.has(field):
-			return invalid("The columns “%s” and “%s” mean the same. Remove one of them.", t.Header[r.columns[field]], heading)
+			return invalid("The columns “%s” and “%s” mean the same thing. Remove one of them.", t.Header[r.columns[field]], heading)
 		default:
 			r.columns[field] = i
 		}
@@ -145,7 +145,7 @@ func (r *figureReader) readHeadings(t *Table) error {
 		return invalid("%s needs a column with the heading “Group”. Check that it is the right file, or use the template.", t.Name)
 	}
 	if !r.has("year") && r.year == 0 {
-		return invalidError("%s has no “Year” column. Enter the year in which the 12 months ended.", t.Name).On("year")
+		return invalidError("%s has no “Year” column. Enter the year that the 12-month period ended.", t.Name).On("year")
 	}
 	return nil
 }
@@ -167,7 +167,7 @@ func (r *figureReader) readRow(row *Row) error {
 	}
 	for _, column := range r.columns {
 		if row.strikeOf(column) != notStruck {
-			return invalid("Something is crossed out. Correct it or remove the row.")
+			return invalid("This row has crossed-out text. Correct the text or remove the row.")
 		}
 	}
 	key, err := r.keyOf(row)
@@ -176,7 +176,8 @@ func (r *figureReader) readRow(row *Row) error {
 	}
 	for other, line := range r.lines {
 		if other == key || other.year == key.year && other.group == key.group && (other.part == "") != (key.part == "") {
-			return invalid("Line %d already covers this group and year. Use one row for each, and one file for each organisation.", line)
+			return invalid("Line %d already covers this group and year. Use one row for each group and year, and one file "+
+				"for each organisation.", line)
 		}
 	}
 	r.lines[key] = row.Line
@@ -251,14 +252,14 @@ func (r *figureReader) addGroup(key figureRowKey, read assess.Year, line int) er
 	}
 	exact := func(a, b int) bool { return min(a, b) >= 0 && a+b <= marketplace.MaxFigure }
 	if !maps.EqualFunc(sum.Counts, part.Counts, exact) {
-		return invalid("This row is added to another in the group “%s”, so both need a number in the same columns.", key.group)
+		return invalid("Settle adds this row to another row in the group “%s”. Fill in the same columns in both rows.", key.group)
 	}
 	for measure, n := range part.Counts {
 		sum.Counts[measure] += n
 	}
 	note := fmt.Sprintf("Line %d was added to an earlier row in the group “%s”.", line, key.group)
 	if sum.Reason != part.Reason {
-		sum.Reason, note = "", note+" Their main reasons differ, so none was read."
+		sum.Reason, note = "", note+" The rows have different main reasons for leaving, so no reason was imported."
 	}
 	groups[key.group], r.notes = sum, append(r.notes, note)
 	return nil

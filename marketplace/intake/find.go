@@ -16,9 +16,9 @@ const headerWithin = 60
 
 // Reasons for leaving out a line that may still say something about the rows.
 const (
-	whyTitle   = "a title or a note"
-	whyOneCell = "only one cell is filled in"
-	whyUnits   = "a line of units"
+	whyTitle   = "is a title or a note"
+	whyOneCell = "has only one cell filled in"
+	whyUnits   = "only contains units"
 )
 
 // A finder finds the table in what a file holds.
@@ -294,11 +294,11 @@ func (t *Table) readBody(f *finder, body []line) error {
 		switch {
 		case again:
 			other = ""
-			t.leaveOut(l, "repeated headings")
+			t.leaveOut(l, "repeats the headings")
 		case other != "":
 			t.leaveOut(l, other)
 		case changed, l.number > before+1 && before > 0 && wordsOnly(l) && f.points(l) > 2:
-			other = "part of another table"
+			other = "is part of another table"
 			t.leaveOut(l, other)
 		default:
 			if why := t.noRow(l); why != "" {
@@ -364,10 +364,10 @@ func (t *Table) noRow(l *line) string {
 		said := written.Fold(first)
 		begins := func(w string) bool { return said == w || strings.HasPrefix(said, w+" ") }
 		if slices.ContainsFunc(totals, begins) && (filled*2 <= len(t.Header)+1 || numbersFollow(l)) || slices.ContainsFunc(sums, begins) && numbersFollow(l) {
-			return "a total"
+			return "is a total"
 		}
 		if len(t.Rows) == 0 && (begins("e g") || begins("eg") || begins("example")) {
-			return "an example"
+			return "is an example"
 		}
 	}
 	if len(t.Rows) == 0 && t.HeaderLine > 0 && saysUnits(l) {

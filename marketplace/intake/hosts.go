@@ -42,7 +42,7 @@ func listsOffers(offers *Reading) bool {
 // link adds the host to a row's room. It reports whether the room is known by its host, rather than by a reference.
 func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (byHost bool) {
 	if r.filledIn("rent_week") == "" && c.Address == "" && (l.signUps || r.filledIn("outcode") == "") {
-		r.leftOut = "no room is described"
+		r.leftOut = "does not describe a room"
 		return false
 	}
 	name, email := r.hostName(), r.memberEmail()
@@ -67,7 +67,8 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (by
 		c.Owner, c.Facts.HostOrg = host.ID, host.Org
 	case !expected:
 		c.Email, c.Phone = email, r.phone()
-		r.warn("The host is not a member, so Settle cannot name or email them. Import this list as people, then as rooms again.")
+		r.warn("The host is not a member, so Settle cannot name or email them. " +
+			"Import this list as people first, then import it again as rooms.")
 	}
 	if c.Reference != "" && !r.read.numbersRows(r.t) || c.Owner.IsZero() && email == "" && !expected {
 		return false
@@ -97,7 +98,7 @@ func (r *reader) refuseOthersEmail(name, email string, members *memberIndex, exp
 	if owner == "" || wordsOf(name) == "" || mayBeOnePerson(owner, name) {
 		return false
 	}
-	r.fail("email", "This email address belongs to %s. Each person needs their own.", short(owner))
+	r.fail("email", "This email address belongs to %s. Enter a different email address for each person.", short(owner))
 	return true
 }
 

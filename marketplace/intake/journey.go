@@ -105,7 +105,7 @@ func (r *arrivalReader) journey(org string, lands marketplace.Date) *marketplace
 	switch yes, ok := written.YesNo(r.answer("buddy")); {
 	case r.answer("buddy") == "":
 	case !ok:
-		r.leaveOut("buddy", "is neither yes nor no")
+		r.leaveOut("buddy", "is not “yes” or “no”")
 	case yes:
 		j.Answers.Buddy = marketplace.WishYes
 	default:
@@ -151,10 +151,11 @@ func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplac
 		r.leaveOut(field, "is no longer a member")
 		return marketplace.TeamMember{}
 	case role == marketplace.TeamLead:
-		r.leaveOut(field, "does not match exactly one lead at "+org)
+		r.leaveOut(field, "matches no lead, or more than one lead, at "+org)
 		return marketplace.TeamMember{}
 	default:
-		r.warn("Pastoral support: “%s” does not match exactly one member at %s. The name will be recorded, and the lead will get their reminders.", short(m.Name), org)
+		r.warn("Pastoral support: “%s” matches no member, or more than one member, at %s. "+
+			"Settle will record the name and send their reminders to the lead.", short(m.Name), org)
 	}
 	return m
 }
@@ -168,7 +169,7 @@ func (r *arrivalReader) firstDay(lands marketplace.Date) marketplace.Date {
 	case !ok:
 		r.leaveOut("first_day", "is not a date")
 	case day.date() < lands && r.text("arrival_airport") != "":
-		r.leaveOut("first_day", "is before the landing")
+		r.leaveOut("first_day", "is before the landing date")
 	default:
 		return day.date()
 	}
@@ -242,11 +243,11 @@ func (c *Change) journey(v marketplace.View, d *marketplace.Draft) error {
 		for _, seal := range d.Private.Seal {
 			m.Name, m.Contact = cmp.Or(name, seal.Fields[marketplace.FieldName]), seal.Fields[marketplace.FieldPhone]
 		}
-		c.add("has %s as %s", m.Label(), strings.ToLower(f.Role.Label()))
+		c.add("Their %s is now %s.", strings.ToLower(f.Role.Label()), m.Label())
 	case *marketplace.AnswersGiven:
-		c.add("has new answers")
+		c.add("There are new answers about this person.")
 	case *marketplace.StepTicked:
-		c.add("starts work on %s", f.On.Long())
+		c.add("Their first working day is now %s.", f.On.Long())
 	default:
 		return nil
 	}

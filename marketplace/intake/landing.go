@@ -27,7 +27,7 @@ func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]b
 	r.addTime(&m)
 	year, month, day := m.at.AddDate(0, 0, m.later).Date()
 	if !m.timed {
-		r.warn("There is no landing time, so Settle has used midday. Correct it when you know the flight.")
+		r.warn("There is no landing time, so Settle has used midday. Correct the time when you have the flight details.")
 		return marketplace.InstantOf(time.Date(year, month, day, 12, 0, 0, 0, marketplace.London)), false
 	}
 	at := time.Date(year, month, day, m.at.Hour(), m.at.Minute(), 0, 0, r.zone(m))
@@ -88,10 +88,10 @@ func (r *arrivalReader) addTime(m *moment) {
 	case !ok:
 		r.keep(landingDate, said)
 	case m.timed && newer == 0 && clock.at.Format("15:04") != m.at.Format("15:04"):
-		r.warn("This row has two landing times. Settle has used %s, not “%s”. Check which is right.", m.at.Format("15:04"), short(said))
+		r.warn("This row has 2 landing times. Settle has used %s, not “%s”. Check which is right.", m.at.Format("15:04"), short(said))
 	default:
 		if newer < 0 && len(r.read.alternatives[landingDate]) > 1 {
-			r.warn("The landing date was revised, but the time (%s) was not. Check the time.", short(said))
+			r.warn("The landing date has been revised, but the time (%s) has not. Check the time.", short(said))
 		}
 		m.at = time.Date(m.at.Year(), m.at.Month(), m.at.Day(), clock.at.Hour(), clock.at.Minute(), 0, 0, time.UTC)
 		m.timed, m.zone = true, cmp.Or(clock.zone, m.zone)

@@ -96,7 +96,7 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 		Name: r.fullName(), Org: r.org("trust_ods", l.org, l.trust), Email: r.memberEmail(), Phone: r.phone(), Roles: r.roles(),
 	}
 	if c.Name == "" {
-		r.fail("name", "The name is empty. Fill it in.")
+		r.fail("name", "The name is missing. Enter the person’s name.")
 	}
 	if _, err := marketplace.CheckEmail(c.Email); err != nil {
 		r.fail("email", "“%s” is not an email address. Enter one address, like name@example.org.", short(c.Email))
@@ -105,11 +105,11 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	before, again := l.earlier[r.same]
 	switch {
 	case again && !mayBeOnePerson(before.Name, c.Name):
-		r.fail("email", "This email address is also given for %s. Each person needs their own.", short(before.Name))
+		r.fail("email", "This email address is also listed for %s. Enter a different email address for each person.", short(before.Name))
 	case again && c.Email == "" && before.Phone != "" && c.Phone != "" && before.Phone != c.Phone:
-		r.fail("email", "Two people are called %s. Add their email addresses, so that Settle can tell them apart.", short(c.Name))
+		r.fail("email", "There are 2 people called %s. Add an email address for each of them.", short(c.Name))
 	case c.Email == "" && len(l.emails[wordsOf(c.Name)]) > 0:
-		r.fail("email", "Another row has the name %s and an email address. Add the address to this row too.", short(c.Name))
+		r.fail("email", "Another row has the name %s and an email address. Add an email address to this row too.", short(c.Name))
 	case again && c.Phone == "":
 		c.Phone = before.Phone
 	}
@@ -126,16 +126,17 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 	m := l.members.withEmail(c.Email)
 	switch namesakes := l.members.byName[c.Org+" "+wordsOf(c.Name)]; {
 	case m != nil && !mayBeOnePerson(m.Name, c.Name):
-		r.fail("email", "This email address belongs to %s. Each person needs their own.", short(m.Name))
+		r.fail("email", "This email address belongs to %s. Enter a different email address for each person.", short(m.Name))
 	case m != nil:
 		c.Email = "" // they may have a newer one
 		if r.text("roles") == "" {
 			c.Roles = 0 // the default must not restore a role that was removed
 		}
 	case slices.ContainsFunc(namesakes, func(m *marketplace.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
-		r.fail("email", "This computer cannot read the email address of the member called %s yet. Share with a lead’s computer, then try again.", short(c.Name))
+		r.fail("email", "This computer cannot read the email address for %s yet. "+
+			"Share changes with a lead’s computer, then try again.", short(c.Name))
 	case c.Email == "" && len(namesakes) > 1:
-		r.fail("email", "%d members are called %s. Add the email address, so that Settle can tell which one this is.", len(namesakes), short(c.Name))
+		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(namesakes), short(c.Name))
 	case len(l.emails[wordsOf(c.Name)]) <= 1:
 		if m = l.members.withName(c.Name, c.Org, c.Email); m != nil && c.Email != "" {
 			r.warn("Settle has matched this row by name to a member who had no email address. Check that it is the same person.")
@@ -144,7 +145,7 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 		}
 	}
 	if m != nil && m.Roles == 0 {
-		r.fail("name", "%s is no longer a member. To add them again, give them a role under People.", short(m.Name))
+		r.fail("name", "%s is no longer a member. To add them again, give them a role on the People page.", short(m.Name))
 	}
 	if m != nil {
 		c.Person, c.Name, c.Org = m.ID, m.Name, m.Org
@@ -183,7 +184,7 @@ func (r *reader) roles() (roles marketplace.Roles) {
 		case "both":
 			roles |= marketplace.ImportedRoles
 		default:
-			r.fail("roles", "A list cannot give the role “%s”. Enter host, volunteer or both.", short(part))
+			r.fail("roles", "You cannot give someone the role “%s” by importing a list. Enter host, volunteer or both.", short(part))
 		}
 	}
 	if roles == 0 {

@@ -53,11 +53,13 @@ func Volunteers(members []marketplace.MemberRow) func(name, org string) (marketp
 	return func(name, org string) (marketplace.ID, error) {
 		switch ids := known[who{wordsOf(name), org}]; len(ids) {
 		case 0:
-			return marketplace.ID{}, invalid("There is no member called %q at %s. Import the list as people first, then as offers.", short(name), short(org))
+			return marketplace.ID{}, invalid("There is no member called %q at %s. Import the list as people first, then "+
+				"import it again as offers.", short(name), short(org))
 		case 1:
 			return ids[0], nil
 		default:
-			return marketplace.ID{}, invalid("%d people at %s are called %q. Add a column of email addresses, so that Settle can tell them apart.", len(ids), short(org), short(name))
+			return marketplace.ID{}, invalid("%d people at %s are called %q. Add a column of email addresses to show which "+
+				"person you mean.", len(ids), short(org), short(name))
 		}
 	}
 }
@@ -175,7 +177,7 @@ func (r *offerReader) kind() marketplace.OfferKind {
 	if kind, ok := offerKind(s); ok {
 		for _, part := range listed(s) {
 			if other, ok := offerKind(part); ok && other != kind {
-				r.warn("“%s” lists several kinds of offer. Only “%s” was read. Put each of the others in its own row.", short(s), kind.Label())
+				r.warn("“%s” lists more than one type of help. Only “%s” was read. Put each of the others in its own row.", short(s), kind.Label())
 				break
 			}
 		}
@@ -186,7 +188,7 @@ func (r *offerReader) kind() marketplace.OfferKind {
 		names = append(names, k.String())
 	}
 	if s != "" {
-		r.fail("kind", "%q is not a kind of offer. Use one of these: %s.", short(s), strings.Join(names, ", "))
+		r.fail("kind", "%q is not a type of help that Settle recognises. Use one of these: %s.", short(s), strings.Join(names, ", "))
 	}
 	return marketplace.OfferOther
 }
@@ -229,7 +231,8 @@ func (r *offerReader) languages() []string {
 			code, ok = r.o.Language(name)
 		}
 		if !ok {
-			r.fail("languages", "%q is not a language that Settle knows. Write it like Malayalam or ml, or leave it out.", short(name))
+			r.fail("languages", "Settle does not recognise the language %q. Enter a name or code, like Malayalam or ml, or "+
+				"leave it empty.", short(name))
 		}
 		codes = append(codes, code)
 	}
@@ -259,7 +262,7 @@ func (r *offerReader) airports() []string {
 			}
 		}
 		if len(code) != 3 || r.o.Airport != nil && !r.o.Airport(code) {
-			r.fail("airports", "%q is not an airport that Settle knows. Enter its 3-letter code, such as LHR.", short(s))
+			r.fail("airports", "Settle does not recognise the airport %q. Enter its 3-letter code, such as LHR.", short(s))
 		}
 		codes = append(codes, code)
 	}

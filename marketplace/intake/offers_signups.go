@@ -51,7 +51,7 @@ func offersNoHelp(answer string) bool {
 // signUp adjusts an offer from a form, whose other answers are for all the help that one person ticked.
 func (r *offerReader) signUp(f *marketplace.OfferFacts) {
 	if offersNoHelp(r.text("kind")) {
-		r.leftOut = "no help is offered"
+		r.leftOut = "does not offer any help"
 		return
 	}
 	if f.Kind != marketplace.OfferPickup {
@@ -94,7 +94,7 @@ func (r *offerReader) byEmail(name, org string) (id marketplace.ID, theirOrg str
 		return id, org, true
 	}
 	if email != "" {
-		r.fail("email", "No member has this email address. Import the list as people first, then as offers.")
+		r.fail("email", "No member has this email address. Import the list as people first, then import it again as offers.")
 	}
 	return id, org, email != ""
 }

@@ -52,7 +52,7 @@ func newPlan(t *Table, read *Reading, columns []Column) *Plan {
 		}
 		text := "The list has no organisation column, so Settle has used your own organisation."
 		if i := read.unreadColumn(listsOf(columns)[0], c.Field, func(_ string, s *sample) bool { return s.share(isTrustName) >= 0.8 }); i >= 0 {
-			text += " If " + t.columnName(i) + " is the organisation, choose that column."
+			text += " If " + t.columnName(i) + " contains the organisation, select that column."
 		}
 		p.Remarks = append(p.Remarks, Remark{Text: text})
 	}
@@ -149,9 +149,9 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 
 // repeatedRow says why an earlier answer to a form is left out.
 var repeatedRow = map[string]string{
-	"person": "a later line is for the same person",
-	"room":   "a later line is for the same host (for a second room, give each its own title)",
-	"offer":  "a later line has the same volunteer and kind of help",
+	"person": "is replaced by a later line for the same person",
+	"room":   "is replaced by a later line for the same host. To list a second room, give each room its own title",
+	"offer":  "is replaced by a later line for the same volunteer and type of help",
 }
 
 // lastOfEach keeps the last answer of anyone who filled in a form twice.
@@ -201,10 +201,11 @@ func (p *Plan) screen() []*Row {
 	p.Marked, p.LeftOut = unwanted+len(included), append(p.LeftOut, p.table.LeftOut...)
 	first := describeLines(p.LeftOut, "left out")
 	if unwanted > 0 && p.one != "" {
-		first = append(first, Remark{Text: "Leaving out a row does not remove anything. If that " + p.one + " is already in Settle, close it there."})
+		first = append(first, Remark{Text: "Leaving out a row does not remove anything from Settle. If that " + p.one +
+			" is already in Settle, you need to close the record yourself."})
 	}
 	p.Remarks = slices.Concat(first, describeLines(included, "read, but may be out of date"),
-		describeLines(unknown, "read, but check the status"), p.Remarks)
+		describeLines(unknown, "read, but should be checked"), p.Remarks)
 	slices.SortFunc(p.LeftOut, func(a, b LeftOut) int { return a.Line - b.Line })
 	return rows
 }

@@ -234,5 +234,5 @@ func (t *Table) ColumnNamed(heading string) (int, error) {
 			return i, nil
 		}
 	}
-	return 0, invalid("%s has no column “%s”. It has: %s.", t.Name, short(heading), found(t.Header))
+	return 0, invalid("%s has no column called “%s”. The columns are: %s.", t.Name, short(heading), found(t.Header))
 }

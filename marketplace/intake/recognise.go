@@ -72,14 +72,16 @@ func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, rows []row) [
 		switch {
 		case found[i] && !d.claimKept(record[i]):
 			p.Unchanged++
-			p.remark(r.source, "This person is in the list twice, and you have joined their records. Settle has used their other row.")
+			p.remark(r.source, "This person is in the list twice, and their records have already been joined. "+
+				"Settle has used their other row.")
 			continue
 		case found[i]:
 		case d.wasErased(&people[i], &c):
 			p.leaveOutErased(r.source)
 			continue
 		case sealed[c.Facts.Org] && c.Facts.Import == [16]byte{}:
-			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Only leads at %s can see its names, so Settle cannot check for a duplicate. Ask one of them to import this list, or add a reference.", c.Facts.Org))
+			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Only leads at %s can see the names of its "+
+				"arrivals, so Settle cannot check for duplicates. Ask one of those leads to import this list, or add a reference.", c.Facts.Org))
 			continue
 		default:
 			r.alike = d.alike(&people[i])
@@ -110,8 +112,8 @@ func (p *Plan) leaveOutErased(r *Row) {
 	p.LeftOut = append(p.LeftOut, LeftOut{Line: r.Line, Why: "erased on request"})
 	slices.SortFunc(p.LeftOut, func(a, b LeftOut) int { return a.Line - b.Line })
 	p.Remarks = slices.DeleteFunc(p.Remarks, func(x Remark) bool { return x.Line == r.Line })
-	p.remark(r, "This row was left out because it matches a person whose details were erased. Delete it from your list. "+
-		"If they are coming after all, or this is someone else, record them under Arrivals.")
+	p.remark(r, "This row was left out because it matches a person whose details were erased. "+
+		"Delete the row from your list. If they are still coming, or this is someone else, add them on the Arrivals page.")
 }
 
 // keepBetter clears a row's values if the stored ones are better: the reference from another list, a middle name, the
@@ -143,7 +145,7 @@ type Alike struct {
 
 // String says it in a sentence.
 func (a Alike) String() string {
-	return fmt.Sprintf("%s may be %s, who lands on %s. If they are the same person, join the two records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
+	return fmt.Sprintf("%s may be the same person as %s, who lands on %s. If so, join the 2 records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
 }
 
 // alike returns a possible duplicate of an unmatched person: one with the same name, or else with the same reference

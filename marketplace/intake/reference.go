@@ -74,7 +74,7 @@ func (r *reader) area(outcode string, o *RoomOptions) string {
 	if area == "" && o.Area != nil && outcode != "" {
 		if usual, check, ok := o.Area(outcode); ok {
 			if area = usual; check {
-				warning = fmt.Sprintf("%s is probably in the %s rental area. Check this, because it sets the cap.", outcode, area)
+				warning = fmt.Sprintf("%s is probably in the %s rental area. Check this, because the rent cap depends on the area.", outcode, area)
 			}
 		}
 	}
@@ -120,8 +120,8 @@ func (r *arrivalReader) site(employer string) string {
 		r.remarks = append(r.remarks, fmt.Sprintf("“%s” is not a listed workplace, so Settle will look for rooms near %s.", short(text), outcode))
 		return outcode
 	}
-	r.remarks = append(r.remarks, fmt.Sprintf("Settle cannot tell which workplace “%s” is, so it is kept in the note. "+
-		"Add its postcode to the list, or ask your coordinator to add the workplace.", short(text)))
+	r.remarks = append(r.remarks, fmt.Sprintf("Settle cannot identify the workplace “%s”, so it has been added to the "+
+		"notes. Add its postcode to the list, or ask your coordinator to add the workplace.", short(text)))
 	return ""
 }
 

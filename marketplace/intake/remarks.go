@@ -27,7 +27,7 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 		say("%s", warning)
 	}
 	if len(t.Others) > 0 {
-		say("Only the sheet “%s” was read. Other sheets with a table: %s.", t.Sheet, found(t.Others))
+		say("Only the sheet “%s” was read. These sheets also contain a table: %s.", t.Sheet, found(t.Others))
 	}
 	if r.Swapped && r.all[AskDates] == "" {
 		say("Excel has probably swapped the day and month of dates up to the 12th. Check them, or set the date order to “swapped”.")
@@ -40,26 +40,26 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 		switch {
 		case c.Field == "":
 		case r.all[c.Field] != "":
-			say("Your value for all rows was used instead of %s.", name)
+			say("Settle has used the value you entered for all rows instead of %s.", name)
 		case t.addedByForm(i):
-			say("%s is that of the person who filled in the form. Check that they filled it in for themselves.", name)
+			say("%s refers to the person who filled in the form. Check that they filled it in for themselves.", name)
 		case t.isHidden(i):
 			say("Settle has read %s as “%s”, although the column is hidden. Check that this is right.", name, label)
 		case !c.Sure:
 			say("Settle has read %s as “%s”. Check that this is right.", name, label)
 		}
 		if c.Field == landingDate && r.formats[i].zone == nil && otherZone.MatchString(c.Heading) && !strings.Contains(c.Heading, "Local") {
-			say("Times in %s were read as UK time. For another time zone, put its offset in the heading, like UTC+8.", name)
+			say("Times in %s were read as UK time. To use another time zone, add it to the heading, like UTC+8.", name)
 		}
 		switch f := r.formats[i]; {
 		case f.order == written.MonthFirst && f.proof != "" && !f.borrowed:
-			say("Dates in %s were read month first, because of “%s”.", name, short(f.proof))
+			say("Dates in %s were read with the month first, because the column contains “%s”.", name, short(f.proof))
 		case f.borrowed:
-			say("Dates in %s were read %s, like “%s” in another column. Check that this is right.", name, orderWords[f.order], short(f.proof))
+			say("Dates in %s were read with the %s, to match “%s” in another column. Check that this is right.", name, orderWords[f.order], short(f.proof))
 		case f.order == written.Open && f.ambiguous:
-			say("Dates in %s could have the day or the month first. They were read day first.", name)
+			say("Dates in %s could have the day or the month first. They were read with the day first.", name)
 		case f.note != "":
-			say("Amounts in %s were read with the period in “%s”.", name, f.note)
+			say("Settle has taken the rent period for %s from the note “%s”.", name, f.note)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(r.alternatives)) {
@@ -67,7 +67,7 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 		for _, i := range r.alternatives[key] {
 			names = append(names, t.columnName(i))
 		}
-		say("Settle has used %s where it is filled in, and otherwise %s.", names[0], strings.Join(names[1:], " or "))
+		say("Settle has used %s where it is filled in. For other rows, it has used %s.", names[0], strings.Join(names[1:], " or "))
 	}
 	return append(all, unreadColumns(t, r)...)
 }
@@ -87,19 +87,19 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 	if len(unread) == 0 {
 		return nil
 	}
-	return []Remark{{Text: "Columns not read: " + strings.Join(unread, ", ") + "."}}
+	return []Remark{{Text: "These columns were not read: " + strings.Join(unread, ", ") + "."}}
 }
 
 var orderWords = map[written.DayOrder]string{written.DayFirst: DatesDayFirst, written.MonthFirst: DatesMonthFirst}
 
 // describeLines names lines in one sentence for each reason. what is what happened to them, such as "left out".
 func describeLines(lines []LeftOut, what string) (all []Remark) {
-	const most = 20
+	const most, other = 20, "for other reasons"
 	var reasons []string
 	byReason := map[string][]LeftOut{}
 	for _, l := range lines {
 		if byReason[l.Why] == nil && len(reasons) >= most {
-			l.Why = "other reasons"
+			l.Why = other
 		}
 		if byReason[l.Why] == nil {
 			reasons = append(reasons, l.Why)
@@ -115,9 +115,13 @@ func describeLines(lines []LeftOut, what string) (all []Remark) {
 			}
 			names = append(names, fmt.Sprintf("%d (“%s”)", l.Line, short(l.Text)))
 		}
-		text := fmt.Sprintf("Line %s was %s: %s.", names[0], what, why)
+		ofOne, ofSeveral := "because it "+why, "because each one "+why
+		if why == other {
+			ofOne, ofSeveral = other, other
+		}
+		text := fmt.Sprintf("Line %s was %s %s.", names[0], what, ofOne)
 		if last := len(names) - 1; last > 0 {
-			text = fmt.Sprintf("Lines %s and %s were %s: %s.", strings.Join(names[:last], ", "), names[last], what, why)
+			text = fmt.Sprintf("Lines %s and %s were %s %s.", strings.Join(names[:last], ", "), names[last], what, ofSeveral)
 		}
 		all = append(all, Remark{Text: text})
 	}

@@ -64,7 +64,7 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 		if l.Line < t.HeaderLine {
 			titles += " " + l.Text
 		} else {
-			f.Skipped = append(f.Skipped, fmt.Sprintf("Line %d: “%s” was left out (%s).", l.Line, short(l.Text), l.Why))
+			f.Skipped = append(f.Skipped, fmt.Sprintf("Line %d (“%s”) was left out because it %s.", l.Line, short(l.Text), l.Why))
 		}
 	}
 	if rates {
@@ -79,7 +79,7 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 		case row.strikeOf(area) != notStruck || row.strikeOf(amount) != notStruck:
 			row.Problem = "The area or rent is crossed out."
 		case row.Cells[area] == "":
-			row.Problem = cmp.Or(row.Problem, "The rental area is empty.")
+			row.Problem = cmp.Or(row.Problem, "The rental area is missing.")
 		}
 		if !ok || row.Problem != "" {
 			problem := fmt.Sprintf("The rent for %s, “%s”, is not an amount in pounds.", short(row.Cells[area]), short(row.Cells[amount]))

@@ -41,7 +41,7 @@ type RoomOptions struct {
 // unlimitedNights is the maximum stay from which a listing counts as having no maximum.
 const unlimitedNights = 1200
 
-const howToNameList = "If this is a different building, give the list a name, like “Oak House” (List name, or --source in settlectl)."
+const howToNameList = "If this is a different building, enter a list name, like “Oak House”. In settlectl, use --source."
 
 // Rooms plans an import of rooms with a dry run, and changes nothing. A room goes live with its guards pending, and
 // the leads manage it. A room over its area's cap, or without a rent, is rejected.
@@ -86,13 +86,15 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	}
 	// One new postcode is a correction. If most rooms would move, this is another building with the same room numbers.
 	if n := len(p.moved); o.Source == "" && !byHost && 2*n > p.Updated+p.Unchanged && (n > 1 || o.All["outcode"] != "") {
-		return nil, marketplace.Errorf(marketplace.Refused, "%s %s If the old postcode was wrong, change it under My rooms first.",
+		return nil, marketplace.Errorf(marketplace.Refused, "%s %s If the old postcode was wrong, change it on the My "+
+			"rooms page first.",
 			p.moved[0], howToNameList)
 	}
 	// Only the outcode is stored, so another building in the same district looks like the same one.
 	if n := p.Updated + p.Unchanged; o.Source == "" && !byHost && n > 0 && len(postcodes) == 1 && (len(t.Rows) > 1 || o.All["outcode"] != "") {
-		text := fmt.Sprintf("Settle has matched %s of these rooms to rooms that are already listed. It cannot tell buildings in one "+
-			"postcode district apart. %s If you have already imported it and the wrong rooms changed, undo the import first.",
+		text := fmt.Sprintf("Settle has matched %s of these rooms to rooms that are already listed. "+
+			"It may confuse buildings in the same postcode district. %s If you have already imported this list and the "+
+			"wrong rooms changed, undo that import first.",
 			thousands(n), howToNameList)
 		p.CheckBuilding, p.Remarks = true, append([]Remark{{Text: text}}, p.Remarks...)
 	}
@@ -108,7 +110,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 		r.needed("rent_week") // it may be crossed out
 	}
 	if !ok || week == 0 {
-		r.fail("rent_week", "There is no price. Enter the weekly rent in pounds.")
+		r.fail("rent_week", "The rent is missing. Enter the weekly rent in pounds.")
 	}
 	c := marketplace.ImportRoom{
 		Facts: marketplace.RoomFacts{
@@ -184,13 +186,14 @@ func (r *reader) cell(outcode string, position func(string) (lat, lon float64, o
 	lat, okLat := r.degrees("lat", 90)
 	lon, okLon := r.degrees("lon", 180)
 	if okLat != okLon {
-		r.fail("lat", "Latitude and longitude go together. Fill in both, or neither.")
+		r.fail("lat", "Enter both the latitude and the longitude, or leave both empty.")
 	}
 	if !okLat && position != nil {
 		lat, lon, okLat = position(outcode)
 	}
 	if !okLat {
-		r.fail("outcode", "It is not known where %s lies. Correct the outcode, or fill in latitude and longitude.", short(outcode))
+		r.fail("outcode", "Settle cannot find the location of %s. Check the first part of the postcode, or enter the "+
+			"latitude and longitude.", short(outcode))
 	}
 	return marketplace.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))}
 }

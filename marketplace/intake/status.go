@@ -119,18 +119,18 @@ func (s *screener) markOf(r *Row) (mark string, certain bool) {
 	}
 	switch {
 	case s.crossedOut(r):
-		return "crossed out", true
+		return "is crossed out", true
 	case r.hidden:
-		mark = "hidden in the spreadsheet"
+		mark = "is hidden in the spreadsheet"
 	case mentionsEnd(s.section):
-		mark = "listed under “" + s.section + "”"
+		mark = "is listed under “" + s.section + "”"
 	}
 	for i, role := range s.roles {
 		if role == noStatus || r.Cells[i] == "" || r.strikeOf(i) == whollyStruck {
 			continue
 		}
 		if marked, certain := s.status(role, r.Cells[i]); marked {
-			if mark = fmt.Sprintf("marked “%s” in %s", short(r.Cells[i]), s.t.columnName(i)); certain {
+			if mark = fmt.Sprintf("is marked “%s” in %s", short(r.Cells[i]), s.t.columnName(i)); certain {
 				return mark, true
 			}
 		}
@@ -180,7 +180,7 @@ func (s *screener) unknownStatus(r *Row) string {
 			continue
 		}
 		if !known || strings.Contains(r.Cells[i], "?") {
-			return fmt.Sprintf("Settle does not recognise “%s” in %s", short(r.Cells[i]), s.t.columnName(i))
+			return fmt.Sprintf("has an unknown status (“%s” in %s)", short(r.Cells[i]), s.t.columnName(i))
 		}
 	}
 	return ""

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -125,8 +126,19 @@ func (r *stepReader) keyOf(cell string) string {
 			return s.Key
 		}
 	}
-	return ""
+	return rewordedSteps()[folded].Key
 }
+
+// rewordedSteps has the built-in steps by the folded titles that files from earlier versions give them.
+var rewordedSteps = sync.OnceValue(func() map[string]assets.JourneyStep {
+	steps := map[string]assets.JourneyStep{}
+	for _, s := range assets.JourneySteps() {
+		if s.FormerTitle != "" {
+			steps[written.Fold(s.FormerTitle)] = s
+		}
+	}
+	return steps
+})
 
 func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	if r.reason != "" {
@@ -145,6 +157,9 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 		key = cmp.Or(r.keyOf(title), r.present.NewKey(title))
 	}
 	s = r.present.Step(key)
+	if builtin := rewordedSteps()[written.Fold(title)]; builtin.Key == key && title != s.Title {
+		title = builtin.Title
+	}
 	s.Key, s.Title = key, cmp.Or(title, s.Title)
 	s.Who = cmp.Or(allowedWord(cell("who"), marketplace.StepOwners), s.Who, "lead")
 	var from string
@@ -167,7 +182,7 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	if text := cell("private"); text != "" {
 		var ok bool
 		if s.Private, ok = written.YesNo(text); !ok {
-			return s, invalid("“%s” does not say whether the step is private. Write yes or no.", short(text))
+			return s, invalid("“%s” does not show whether the step is private. Enter yes or no.", short(text))
 		}
 	}
 	switch word := written.Fold(cell("in_template")); word {
@@ -178,7 +193,7 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	default:
 		on, ok := written.YesNo(word)
 		if !ok {
-			return s, invalid("“%s” does not say whether the step is in the journey. Write on or off.", short(word))
+			return s, invalid("“%s” does not show whether the step is in the journey. Enter on or off.", short(word))
 		}
 		s.Off = !on
 	}

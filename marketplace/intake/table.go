@@ -60,7 +60,7 @@ func (r *Row) fromText() {
 type LeftOut struct {
 	Line int
 	Text string // its first non-empty cell
-	Why  string // as "a total"
+	Why  string // as "is a total"
 }
 
 // Read parses a file as CSV (UTF-8, UTF-16, Windows-1252 or Mac Roman, with comma, semicolon or tab) or XLSX, detected by content.
@@ -83,7 +83,8 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
 		return f.readWorkbook(data, sheet)
 	case bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0")):
-		return nil, invalid("%s is an old Excel file or protected by a password. Save it as .xlsx or CSV without a password, and try again.", name)
+		return nil, invalid("%s is an old Excel file or is protected by a password. "+
+			"Save it as .xlsx or CSV without a password, and try again.", name)
 	case bytes.HasPrefix(data, []byte("%PDF")):
 		return nil, invalid("%s is a PDF. Ask for the original spreadsheet as .xlsx or CSV.", name)
 	}
@@ -129,7 +130,8 @@ func ReadListFile(path, sheet string, columns []Column) (*Table, error) {
 }
 
 func cannotOpen(path string, err error) error {
-	e := marketplace.Errorf(marketplace.NotFound, "%s cannot be opened. Check that it is there and not open in another program.", filepath.Base(path))
+	e := marketplace.Errorf(marketplace.NotFound, "%s cannot be opened. Check that the file exists and is not open in "+
+		"another program.", filepath.Base(path))
 	e.Err = err
 	return e
 }

@@ -60,7 +60,7 @@ func (r *reader) nightsTaken() (dates marketplace.Range) {
 		dates.To++
 	}
 	if r.reason == "" && !dates.Valid() {
-		r.fail("to", "The end (“%s”) must be 1 to 1,200 nights after the start (“%s”).", short(r.text(end)), short(r.text("from")))
+		r.fail("to", "The end date (“%s”) must be 1 to 1,200 nights after the start date (“%s”).", short(r.text(end)), short(r.text("from")))
 	}
 	return dates
 }
@@ -102,10 +102,11 @@ func (u *unavailable) remarks(p *Plan) {
 	case left == 1:
 		p.Remarks = append(p.Remarks, Remark{Text: "1 date range was left out because its room was not imported."})
 	case left > 1:
-		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("%d date ranges were left out because their rooms (%d) were not imported.", left, rooms)})
+		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("%d date ranges were left out because their rooms (%d in "+
+			"total) were not imported.", left, rooms)})
 	}
 	if len(strangers) > 0 {
 		slices.Sort(strangers)
-		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("There are dates for rooms that are not in %s: %s. They were left out.", p.table.Name, found(strangers))})
+		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("Some dates were left out because these rooms are not in %s: %s.", p.table.Name, found(strangers))})
 	}
 }

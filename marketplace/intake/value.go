@@ -114,7 +114,7 @@ func (r *reader) needed(field string) string {
 	label := labelOf(r.columns, field)
 	switch i, ok := r.column(field); {
 	case !ok || r.row.Cells[i] == "":
-		r.fail(field, "%s is empty. Fill it in.", label)
+		r.fail(field, "“%s” is empty. Enter a value in this column.", label)
 	case r.row.strikeOf(i) == whollyStruck:
 		r.fail(field, "%s: “%s” is crossed out. Enter the new value.", label, short(r.row.Cells[i]))
 	default:
@@ -139,10 +139,11 @@ func (r *reader) org(field, fallback string, trust func(string) (string, bool)) 
 	}
 	if s != "" && !looksLikeACode(s) {
 		if heading := foldedWords(r.heading(field)); r.read.all[field] == "" && hasWord(heading, workplaceWords) {
-			r.fail(field, "Settle cannot tell which hospital “%s” is, so it cannot find the trust. "+
+			r.fail(field, "Settle cannot identify the hospital “%s”, so it cannot find the trust. "+
 				"Enter the hospital’s full name, or add a “Trust” column to your list.", short(s))
 		}
-		r.fail(field, "“%s” is not an organisation that Settle knows. Enter the full name of the employer or hospital, or ask your coordinator to add it.", short(s))
+		r.fail(field, "Settle does not recognise the organisation “%s”. Enter the full name of the employer or hospital, "+
+			"or ask your coordinator to add it.", short(s))
 	}
 	return strings.ToUpper(s)
 }
@@ -184,7 +185,7 @@ func (r *reader) nights(field string, from time.Time, high int) int {
 	unit, known := r.unit(field)
 	n, ok := written.Nights(wholeNumber(s), unit, from)
 	if !ok || !known || n < 0 || n > high {
-		r.fail(field, "%s: “%s” is not a length of stay. Enter it like 28 nights or 3 months.", labelOf(r.columns, field), short(s))
+		r.fail(field, "%s: “%s” is not a length of stay. Enter a length like 28 nights or 3 months.", labelOf(r.columns, field), short(s))
 		return 0
 	}
 	return n
@@ -198,7 +199,7 @@ func (r *reader) degrees(field string, bound float64) (f float64, ok bool) {
 	}
 	f, err := strconv.ParseFloat(plainNumber(s), 64)
 	if err != nil || math.IsNaN(f) || math.Abs(f) > bound {
-		r.fail(field, "%s: %q is not a number of degrees. Write it like 51.2362, or leave it empty.", labelOf(r.columns, field), short(s))
+		r.fail(field, "%s: %q is not a number of degrees. Enter a number like 51.2362, or leave it empty.", labelOf(r.columns, field), short(s))
 		return 0, false
 	}
 	return f, true

@@ -48,7 +48,7 @@ func (f *finder) readWorkbook(data []byte, name string) (*Table, error) {
 	}
 	i := slices.Index(w.sheetNames(), t.Sheet)
 	if i < 0 {
-		return nil, invalid("%s has no sheet named %q. It has: %s.", f.name, name, found(w.sheetNames()))
+		return nil, invalid("%s has no sheet called %q. The sheets are: %s.", f.name, name, found(w.sheetNames()))
 	}
 	s := &sheetReader{grid: grid{name: f.name}, book: w}
 	if err := cmp.Or(w.scan(w.sheets[i].part, maxUnpacked, s.visit), s.fillMerged()); err != nil {

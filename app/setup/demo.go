@@ -92,7 +92,7 @@ func vacantFolder(ctx context.Context, dir string, now time.Time) error {
 }
 
 func systemThere(dir string) error {
-	return marketplace.Errorf(marketplace.Refused, "There is a Settle system in %s already. Choose another folder for the demo.", dir)
+	return marketplace.Errorf(marketplace.Refused, "There is already a Settle system in %s. Choose another folder for the demo.", dir)
 }
 
 // moveInto moves the files of from into dir. The database goes last, because it marks the system as present.

@@ -25,9 +25,10 @@ func (s *stage) welcomeCall(name string, c cohort) marketplace.Command {
 	}
 	all := []marketplace.Command{
 		marketplace.RecordAnswers{Arrival: id, Buddy: buddy, Texts: map[marketplace.Field]string{
-			marketplace.FieldContactBy: "A message first, then a call after 6 pm", marketplace.FieldHelp: "bank,gp",
+			marketplace.FieldContactBy: "Please text first, then call after 6pm", marketplace.FieldHelp: "bank,gp",
 			marketplace.FieldMatchBy: matchBy,
-			marketplace.FieldMotives: "To train in critical care, and to be nearer a sister in Leeds.", marketplace.FieldWorries: "The first month before pay, and the cold.",
+			marketplace.FieldMotives: "To train in critical care and be closer to family in Leeds.", marketplace.FieldWorries: "Having enough money " +
+				"until the first payday, and the cold weather.",
 		}},
 		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamLead, Person: s.persons[leadOf(c.org)], Contact: "07700 900800"},
 		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamManager, Name: "Claire Denholm", Contact: "07700 900801"},

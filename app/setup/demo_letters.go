@@ -12,18 +12,18 @@ type letter struct {
 
 func demoLetters() []letter {
 	return []letter{
-		{"Anjali Menon", -334, false, "She settled in well and sends her thanks for the umbrella."},
-		{"Ngozi Umeh", -83, false, "Ngozi lands at six and will sleep until the afternoon. Is that all right with you?"},
-		{"Ngozi Umeh", -82, true, "Of course. I will leave the key in the box and soup on the stove."},
-		{"Ngozi Umeh", -11, true, "She may stay until she finds something of her own. No hurry at all."},
-		{"Samuel Addo", -62, false, "Samuel asks whether he can keep a bicycle somewhere dry."},
-		{"Samuel Addo", -61, true, "There is space in the side passage. I have a spare lock."},
-		{"Fatou Camara", -44, true, "The children have made a welcome poster. Does she eat everything?"},
-		{"Fatou Camara", -43, false, "No pork, otherwise everything. She is looking forward to the poster."},
-		{"Liezl Garcia", -15, true, "Arrived safe and sound. She beat me at chess on the first evening."},
-		{"Meera Krishnan", -20, false, "Meera lands on Saturday at six; Megan drives her over by eight."},
-		{"Meera Krishnan", -19, true, "We will be up. Is she fine with a child who asks a hundred questions?"},
-		{"Meera Krishnan", -19, false, "She has two little brothers. She says a hundred is not many."},
+		{"Anjali Menon", -334, false, "She has settled in well and says thank you for the umbrella."},
+		{"Ngozi Umeh", -83, false, "Ngozi lands at 6am and will probably sleep until the afternoon. Is that OK with you?"},
+		{"Ngozi Umeh", -82, true, "Of course. I’ll leave the key in the key safe, and there’s soup if she’s hungry."},
+		{"Ngozi Umeh", -11, true, "She’s welcome to stay until she finds her own place. There’s no rush."},
+		{"Samuel Addo", -62, false, "Samuel would like to know if there’s somewhere dry to keep his bike."},
+		{"Samuel Addo", -61, true, "Yes, there’s space down the side of the house. I’ve got a spare lock too."},
+		{"Fatou Camara", -44, true, "The children have made a welcome poster. Is there anything she doesn’t eat?"},
+		{"Fatou Camara", -43, false, "Just pork. She’s looking forward to seeing the poster."},
+		{"Liezl Garcia", -15, true, "Liezl arrived safe and sound. She beat me at chess on her first evening!"},
+		{"Meera Krishnan", -20, false, "Meera lands at 6am on Saturday. Megan will drive her over to you by 8am."},
+		{"Meera Krishnan", -19, true, "That’s fine, we’ll be up. I hope she doesn’t mind a child who asks lots of questions!"},
+		{"Meera Krishnan", -19, false, "She has 2 little brothers, so she says she’s used to it."},
 	}
 }
 

@@ -19,10 +19,10 @@ func matchingOffers() []demoOffer {
 		{key: "estate", volunteer: "Graham Tull", org: "RA2", day: day, kind: marketplace.OfferPickup, capacity: 4, title: "Heathrow pickups in an estate car", airports: []string{"LHR"}},
 		{key: "hatchback", volunteer: "Emeka Nwosu", org: "RA2", day: day, kind: marketplace.OfferPickup, capacity: 2, title: "Heathrow pickups for 1 or 2 people", airports: []string{"LHR"}},
 		{key: "sister", volunteer: "Abigail Nkosi", org: "RA2", day: day, kind: marketplace.OfferMentor, capacity: 2, title: "Mentoring for your first band 6 post"},
-		{key: "ni", volunteer: "Daniel Osei", org: "RA2", day: day, kind: marketplace.OfferNI, capacity: 3, title: "Apply for your National Insurance number"},
-		{key: "shopping", volunteer: "Bindu Mathai", org: "RA2", day: day, kind: marketplace.OfferShopping, capacity: 3, title: "Your first food shop", outcodes: guildford},
+		{key: "ni", volunteer: "Daniel Osei", org: "RA2", day: day, kind: marketplace.OfferNI, capacity: 3, title: "Help applying for your National Insurance number"},
+		{key: "shopping", volunteer: "Bindu Mathai", org: "RA2", day: day, kind: marketplace.OfferShopping, capacity: 3, title: "Help with your first food shop", outcodes: guildford},
 		{key: "family", volunteer: "Carol Deakin", org: "RA2", day: day, kind: marketplace.OfferFamily, capacity: 2, title: "Support for partners and children"},
-		{key: "keys", volunteer: "Graham Tull", org: "RA2", day: day, kind: marketplace.OfferKeys, capacity: 2, title: "Your keys and a meal on your first evening", outcodes: guildford},
+		{key: "keys", volunteer: "Graham Tull", org: "RA2", day: day, kind: marketplace.OfferKeys, capacity: 2, title: "Key handover and a meal on your first evening", outcodes: guildford},
 		{key: "kit", volunteer: "Ruth Hanley", org: "RTP", day: day, kind: marketplace.OfferKit, capacity: 4, title: "Bedding, pans and a plug adaptor"},
 		{key: "exam", volunteer: "Marites Villanueva", org: "RTP", day: day, kind: marketplace.OfferExam, capacity: 2, title: "OSCE practice on Thursday evenings"},
 	}

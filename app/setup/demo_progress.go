@@ -45,10 +45,10 @@ var demoTrusts = []demoTrust{
 // demoEvidence is the evidence for red, amber and green.
 var demoEvidence = map[string][3]string{
 	"data":      {"We do not hold exit interviews.", "Only nurses are offered an exit interview.", "We review exit interviews every quarter."},
-	"contact":   {"Most people only hear from the agency.", "Welcome calls slip when we are busy.", "Welcome calls are booked with the job offer."},
-	"welcome":   {"People find their own way here.", "Weekend flights are often not met.", "Feedback on the first week is very good."},
-	"belonging": {"We have no buddy scheme of our own.", "Night staff cannot get to network meetings.", "Every ward has a trained buddy."},
-	"growth":    {"Overseas experience does not count towards band 6.", "Career talks depend on the manager.", "Our band 6 programme is full."},
+	"contact":   {"Most people only hear from the agency before they arrive.", "Welcome calls are often late when we are busy.", "We book a welcome call when we make the job offer."},
+	"welcome":   {"People have to make their own way here from the airport.", "There is often nobody to meet people who land at the weekend.", "Feedback on the first week is very good."},
+	"belonging": {"We do not have our own buddy scheme.", "Night staff cannot get to network meetings.", "Every ward has a trained buddy."},
+	"growth":    {"Overseas experience does not count towards band 6.", "Only some managers offer career conversations.", "Our band 6 programme is full."},
 }
 
 // progress schedules what the Progress page and the board paper show.
@@ -82,7 +82,7 @@ func (s *stage) progress() {
 			s.earlierHelp(c, marketplace.OfferPickup, "A minibus from Heathrow", c.people)
 			s.earlierHelp(c, marketplace.OfferBuddy, "A buddy for your first weeks", c.people[:3])
 			s.earlierHelp(c, marketplace.OfferMentor, "A mentor for new nurses", c.people[2:5])
-			s.earlierHelp(c, marketplace.OfferSIM, "Get your phone working", c.people[2:5])
+			s.earlierHelp(c, marketplace.OfferSIM, "Help setting up your phone", c.people[2:5])
 		}
 	}
 }
@@ -126,7 +126,7 @@ func (s *stage) workforceOf(t demoTrust) marketplace.Command {
 			put(g.key, t.staff*g.staff/100, left*g.left/100, rose*g.rose/100, g.reason)
 		}
 		y.Survey = map[string]int{"harassment": 120 + 7*leave, "discrimination": 60 + 6*leave, "progression": 660 - 9*leave}
-		y.Source = "Invented staff survey"
+		y.Source = "Example staff survey"
 		save.Years = append(save.Years, y)
 	}
 	return save

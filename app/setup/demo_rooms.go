@@ -56,51 +56,88 @@ const residences = "RESGU"
 
 func demoHosts() []demoHost {
 	return []demoHost{
-		{founderName, "RA2", "GU1", "14 Larkspur Rise, Guildford", 2, 0, []string{"en", "cy"}, "Shoes off upstairs. Guests of yours are welcome until ten.", "Side gate, blue door. The bell sticks: press hard.", 2, true},
-		{"Joan Whitfield", "RA2", "GU2", "3 Tannery Walk, Guildford", 1, 0, []string{"en", "fr"}, "No smoking anywhere. Quiet after eleven.", "Key box by the back door; the code comes with a message.", 2, false},
-		{"Daniel Osei", "RA2", "GU1", "Flat 6, Orchard Place, Guildford", 2, 1, []string{"en", "ak"}, "We cook a lot and like to share. Please label your shelf.", "Ring flat 6. Lift to the second floor.", 1, false},
-		{"Ruth Hanley", "RTP", "RH1", "27 Colliers Lane, Redhill", 2, 2, []string{"en"}, "Children sleep by eight. No pets, please.", "Front door; the porch light comes on by itself.", 2, false},
-		{"Imran Siddiqui", "RTK", "KT16", "9 Ferry Row, Chertsey", 2, 1, []string{"en", "ur", "pa"}, "A halal kitchen. No alcohol in the house.", "White gate. Parking on the left.", 1, true},
-		{"Beth Carver", "RTK", "KT15", "41 Crouch Oak Lane, Addlestone", 1, 0, []string{"en", "de"}, "Two cats own the place. Night workers sleep undisturbed.", "Blue door next to the bakery.", 2, false},
-		{"Lucy Amankwah", "RXX", "KT22", "18 Gravel Hill, Leatherhead", 2, 0, []string{"en", "ak", "ee"}, "Sunday lunch is for everyone. Bathroom free by seven.", "Top bell. Mind the step.", 1, false},
-		{"Peter Lindqvist", "RTP", "RH2", "5 Heathfield Close, Reigate", 2, 0, []string{"en", "sv"}, "Bicycles in the shed. Recycling on Thursdays.", "Round the back through the garden.", 1, false},
-		{"Carol Deakin", "RA2", "GU7", "2 Weyside, Godalming", 1, 0, []string{"en"}, "A women-only home. Vegetarian kitchen.", "Number 2 is the cottage behind number 4.", 2, false},
+		{founderName, "RA2", "GU1", "14 Larkspur Rise, Guildford", 2, 0, []string{"en", "cy"}, "Please take your shoes off " +
+			"before going upstairs. Visitors are welcome until 10pm.", "Go through the side " +
+			"gate to the blue door. The bell sticks, so press it hard.", 2, true},
+		{"Joan Whitfield", "RA2", "GU2", "3 Tannery Walk, Guildford", 1, 0, []string{"en", "fr"}, "No smoking, please. Keep the noise down after 11pm.", "The key safe is by the back door. I’ll text you the code.", 2, false},
+		{"Daniel Osei", "RA2", "GU1", "Flat 6, Orchard Place, Guildford", 2, 1, []string{"en", "ak"}, "We cook a lot and " +
+			"are happy to share. Please label your shelf.", "Ring the bell for " +
+			"flat 6, then take the lift to the second floor.", 1, false},
+		{"Ruth Hanley", "RTP", "RH1", "27 Colliers Lane, Redhill", 2, 2, []string{"en"}, "The children are in bed by 8pm. No pets, please.", "Come to the front " +
+			"door. The porch light comes on automatically.", 2, false},
+		{"Imran Siddiqui", "RTK", "KT16", "9 Ferry Row, Chertsey", 2, 1, []string{"en", "ur", "pa"}, "We keep a halal " +
+			"kitchen. Please do not bring alcohol into the house.", "Look for the white gate. You can park on the left.", 1, true},
+		{"Beth Carver", "RTK", "KT15", "41 Crouch Oak Lane, Addlestone", 1, 0, []string{"en", "de"}, "I have 2 cats. " +
+			"Please be quiet during the day if anyone is sleeping after a night shift.", "It’s the blue door next to the bakery.", 2, false},
+		{"Lucy Amankwah", "RXX", "KT22", "18 Gravel Hill, Leatherhead", 2, 0, []string{"en", "ak", "ee"}, "You’re welcome to " +
+			"join us for Sunday lunch. Please leave the bathroom free by 7am.", "Ring the top bell, and mind the step.", 1, false},
+		{"Peter Lindqvist", "RTP", "RH2", "5 Heathfield Close, Reigate", 2, 0, []string{"en", "sv"}, "Please keep bikes in " +
+			"the shed. The recycling goes out on Thursdays.", "Come through the garden to the back door.", 1, false},
+		{"Carol Deakin", "RA2", "GU7", "2 Weyside, Godalming", 1, 0, []string{"en"}, "This is a women-only home, and the kitchen is vegetarian.", "Number 2 is the cottage behind number 4.", 2, false},
 	}
 }
 
 func demoRooms() []demoRoom {
 	return []demoRoom{
-		{key: "attic", host: founderName, org: "RA2", outcode: "GU1", share: 88, title: "Sunny attic room, ten minutes' walk to the hospital bus", about: "A big room under the roof with a desk in the window, your own shelf in the fridge, and a bus to Royal Surrey every ten minutes.", bed: double, bath: common, features: quiet | marketplace.BusNearby | marketplace.Storage, look: picture{0, 0}},
-		{key: "lark", host: founderName, org: "RA2", outcode: "GU1", share: 80, title: "Small room with a view of the garden", about: "A single room for somebody who likes peace and birdsong. The garden is yours as well.", bed: single, bath: common, features: basics | marketplace.Garden | marketplace.Lock, look: picture{1, 1}},
-		{key: "sewing", host: founderName, org: "RA2", outcode: "GU1", share: 82, draft: true, title: "Sewing room, once the machine is out", about: "Not ready yet.", bed: single, bath: common, features: basics, look: picture{4, 5}},
-		{key: "tannery", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 86, title: "Quiet double, five minutes from Royal Surrey", about: "I retired from theatres and know what a night shift does to you. Blackout blinds, thick walls, tea at any hour.", bed: double, bath: common, features: quiet | marketplace.BusNearby, look: picture{2, 2}},
-		{key: "tannery2", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 78, title: "Single room near the university", about: "Simple, warm and close to everything. A bicycle is there to borrow.", bed: single, bath: common, features: basics | marketplace.Bicycle | marketplace.Desk, look: picture{3, 3}},
-		{key: "orchard", host: "Daniel Osei", org: "RA2", outcode: "GU1", share: 84, title: "Room with a family from Ghana, near Guildford station", about: "We came as nurses in 2009 and remember the first week. We will show you the bank, the bus and the best plantain in town.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: picture{4, 4}},
-		{key: "colliers", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 85, title: "Garden room close to East Surrey Hospital", about: "A ground-floor room that opens on the garden. We are a lively family and give you peace when you need it.", bed: double, bath: private, features: quiet | marketplace.Garden | marketplace.Parking | marketplace.StepFree, look: picture{5, 5}},
-		{key: "colliers2", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 76, title: "Bunk room for two friends who arrive together", about: "Two proper beds, two desks and plenty of hooks. Best for colleagues who know each other.", bed: twin, bath: common, features: basics | marketplace.Desk | marketplace.CouplesWelcome, look: picture{1, 6}},
-		{key: "ferry", host: "Imran Siddiqui", org: "RTK", outcode: "KT16", share: 82, title: "Room by the river in Chertsey, halal kitchen", about: "St Peter's is eight minutes by bus. Prayer space in the house, mosque in Addlestone.", bed: double, bath: common, features: quiet | marketplace.HalalKitchen | marketplace.Parking, look: picture{2, 7}},
-		{key: "crouch", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 74, title: "Cosy double over the bakery", about: "You wake to the smell of bread. I work nights myself, so nobody hoovers by day.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.TV, look: picture{0, 8}},
-		{key: "crouch2", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 70, title: "Little single with a big desk", about: "Made for somebody who studies for an exam. Printer in the hall.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.TrainNearby, look: picture{3, 9}},
-		{key: "gravel", host: "Lucy Amankwah", org: "RXX", outcode: "KT22", share: 84, title: "En-suite room above the High Street", about: "Your own shower, your own kettle and a view over Leatherhead. Trains to Epsom and Guildford.", bed: double, bath: private, features: quiet | marketplace.TrainNearby, look: picture{4, 10}},
-		{key: "heath", host: "Peter Lindqvist", org: "RTP", outcode: "RH2", share: 83, title: "Calm room on the heath, bus to East Surrey", about: "Light wood, white walls and a lot of books. Bicycles in the shed; the hospital is twenty minutes by the 430 bus.", bed: single, bath: private, features: quiet | marketplace.Bicycle | marketplace.Garden, look: picture{5, 11}},
-		{key: "weyside", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 81, title: "Cottage room in a home of women", about: "A thick-walled cottage by the Wey. Milford Hospital is five minutes by car, Godalming station ten on foot.", bed: double, bath: common, features: quiet | marketplace.WomenOnly | marketplace.VegetarianKitchen | marketplace.NoPets, look: picture{0, 12}},
-		{key: "weyside2", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 72, title: "Box room with a river view", about: "Small and honest: a bed, a rail, a window on the river.", bed: single, bath: common, features: basics | marketplace.WomenOnly | marketplace.VegetarianKitchen, look: picture{1, 13}},
+		{key: "attic", host: founderName, org: "RA2", outcode: "GU1", share: 88, title: "Sunny attic room, ten minutes' walk to the hospital bus", about: "A large attic room " +
+			"with a desk by the window. You’ll have your own shelf in the fridge. Buses to Royal Surrey run every 10 minutes.", bed: double, bath: common, features: quiet | marketplace.BusNearby | marketplace.Storage, look: picture{0, 0}},
+		{key: "lark", host: founderName, org: "RA2", outcode: "GU1", share: 80, title: "Small room with a view of the garden", about: "A quiet single room " +
+			"at the back of the house. You’re welcome to use the garden too.", bed: single, bath: common, features: basics | marketplace.Garden | marketplace.Lock, look: picture{1, 1}},
+		{key: "sewing", host: founderName, org: "RA2", outcode: "GU1", share: 82, draft: true, title: "Sewing room, once the machine is out", about: "This room is not ready yet.", bed: single, bath: common, features: basics, look: picture{4, 5}},
+		{key: "tannery", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 86, title: "Quiet double, five minutes from Royal Surrey", about: "I’m a retired " +
+			"theatre nurse, so I know how tiring night shifts are. The room is very quiet and has blackout blinds.", bed: double, bath: common, features: quiet | marketplace.BusNearby, look: picture{2, 2}},
+		{key: "tannery2", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 78, title: "Single room near the university", about: "A simple, warm room " +
+			"close to the shops and buses. There’s a bike you can borrow.", bed: single, bath: common, features: basics | marketplace.Bicycle | marketplace.Desk, look: picture{3, 3}},
+		{key: "orchard", host: "Daniel Osei", org: "RA2", outcode: "GU1", share: 84, title: "Room with a family from Ghana, near Guildford station", about: "We came to the UK " +
+			"as nurses in 2009 and remember our first week well. We can show you the bank, the buses and where to buy the " +
+			"best plantain.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: picture{4, 4}},
+		{key: "colliers", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 85, title: "Garden room close to East Surrey Hospital", about: "A ground-floor room " +
+			"with a door to the garden. We’re a lively family, but we’ll give you space when you need it.", bed: double, bath: private, features: quiet | marketplace.Garden | marketplace.Parking | marketplace.StepFree, look: picture{5, 5}},
+		{key: "colliers2", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 76, title: "Bunk room for two friends who arrive together", about: "The room has 2 " +
+			"full-size beds, 2 desks and plenty of storage. It would suit colleagues who already know each other.", bed: twin, bath: common, features: basics | marketplace.Desk | marketplace.CouplesWelcome, look: picture{1, 6}},
+		{key: "ferry", host: "Imran Siddiqui", org: "RTK", outcode: "KT16", share: 82, title: "Room by the river in Chertsey, halal kitchen", about: "St Peter's is 8 " +
+			"minutes away by bus. We have a prayer space at home, and there’s a mosque in Addlestone.", bed: double, bath: common, features: quiet | marketplace.HalalKitchen | marketplace.Parking, look: picture{2, 7}},
+		{key: "crouch", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 74, title: "Cosy double over the bakery", about: "You’ll wake up to " +
+			"the smell of fresh bread. I work nights myself, so the flat is quiet during the day.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.TV, look: picture{0, 8}},
+		{key: "crouch2", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 70, title: "Little single with a big desk", about: "Ideal if you’re " +
+			"studying for an exam. You can use the printer in the hall.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.TrainNearby, look: picture{3, 9}},
+		{key: "gravel", host: "Lucy Amankwah", org: "RXX", outcode: "KT22", share: 84, title: "En-suite room above the High Street", about: "You’ll have your " +
+			"own shower and kettle, and a view over Leatherhead. There are trains to Epsom and Guildford.", bed: double, bath: private, features: quiet | marketplace.TrainNearby, look: picture{4, 10}},
+		{key: "heath", host: "Peter Lindqvist", org: "RTP", outcode: "RH2", share: 83, title: "Calm room on the heath, bus to East Surrey", about: "A bright room with " +
+			"lots of books. You can keep a bike in the shed. The hospital is 20 minutes away on the 430 bus.", bed: single, bath: private, features: quiet | marketplace.Bicycle | marketplace.Garden, look: picture{5, 11}},
+		{key: "weyside", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 81, title: "Cottage room in a home of women", about: "An old cottage by " +
+			"the River Wey. Milford Hospital is a 5-minute drive, and Godalming station is a 10-minute walk.", bed: double, bath: common, features: quiet | marketplace.WomenOnly | marketplace.VegetarianKitchen | marketplace.NoPets, look: picture{0, 12}},
+		{key: "weyside2", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 72, title: "Box room with a river view", about: "A small, simple " +
+			"room with a bed, a clothes rail and a view of the river.", bed: single, bath: common, features: basics | marketplace.WomenOnly | marketplace.VegetarianKitchen, look: picture{1, 13}},
 
-		{key: "stag1", org: residences, supply: university, outcode: "GU2", share: 87, title: "Student residence: en-suite room with a shared kitchen", about: "Room 12 in a house of eight. Cleaned weekly. The hospital is across the road.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 14}},
-		{key: "stag2", org: residences, supply: university, outcode: "GU2", share: 87, title: "Student residence: en-suite room on the ground floor", about: "Step-free from the street to the shower. Laundry in the next block.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 15}},
-		{key: "stag3", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: standard room", about: "Shared bathroom for four, kitchen for eight, a hundred steps to the bus.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.Lock, look: picture{3, 16}},
-		{key: "stag4", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: standard room, quiet side", about: "Looks over the playing fields. Shared bathroom for four.", bed: single, bath: common, features: quiet, look: picture{1, 17}},
-		{key: "stag5", org: residences, supply: university, outcode: "GU2", share: 90, title: "Student residence: studio for two", about: "Kitchen, shower and a double bed of your own. For couples.", bed: double, bath: private, features: quiet | marketplace.CouplesWelcome, look: picture{4, 18}},
+		{key: "stag1", org: residences, supply: university, outcode: "GU2", share: 87, title: "Student residence: en-suite room with a shared kitchen", about: "This is room 12, in " +
+			"a house shared by 8 people. It is cleaned every week. The hospital is across the road.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 14}},
+		{key: "stag2", org: residences, supply: university, outcode: "GU2", share: 87, title: "Student residence: en-suite room on the ground floor", about: "There is step-free " +
+			"access from the street to the room and shower. The laundry is in the next block.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 15}},
+		{key: "stag3", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: standard room", about: "The bathroom is shared by 4 people and the kitchen by 8. The bus stop is a minute’s walk away.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.Lock, look: picture{3, 16}},
+		{key: "stag4", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: standard room, quiet side", about: "This room overlooks " +
+			"the playing fields. The bathroom is shared by 4 people.", bed: single, bath: common, features: quiet, look: picture{1, 17}},
+		{key: "stag5", org: residences, supply: university, outcode: "GU2", share: 90, title: "Student residence: studio for two", about: "A studio with a " +
+			"double bed and its own kitchen and shower. It is suitable for couples.", bed: double, bath: private, features: quiet | marketplace.CouplesWelcome, look: picture{4, 18}},
 
-		{key: "gardenview", org: "RA2", supply: trustOwned, outcode: "GU2", share: 79, title: "Garden View House: room 4", about: "A trust house on the hospital site: six rooms, two kitchens, a garden with a bench.", bed: single, bath: common, features: quiet | marketplace.Garden, look: picture{2, 19}},
-		{key: "gardenview2", org: "RA2", supply: trustOwned, outcode: "GU2", share: 79, title: "Garden View House: room 5", about: "Next to the quiet kitchen. The walk to the wards takes four minutes.", bed: single, bath: common, features: quiet | marketplace.Garden, look: picture{0, 20}},
-		{key: "gardenview3", org: "RA2", supply: trustOwned, outcode: "GU2", share: 91, title: "Garden View House: family room", about: "Two rooms in one with a cot on request. For parents who arrive with children.", bed: double, bath: private, features: quiet | marketplace.ChildrenWelcome | marketplace.CouplesWelcome, look: picture{4, 21}},
-		{key: "canada", org: "RTP", supply: trustOwned, outcode: "RH1", share: 82, title: "Canada Court: room 11", about: "Staff accommodation beside East Surrey Hospital, warden by day.", bed: single, bath: common, features: quiet, look: picture{5, 22}},
-		{key: "canada2", org: "RTP", supply: trustOwned, outcode: "RH1", share: 82, title: "Canada Court: room 14", about: "Corner room with two windows. Warden by day, night porter.", bed: single, bath: common, features: quiet, look: picture{2, 23}},
-		{key: "abbey", org: "RTK", supply: trustOwned, outcode: "KT16", share: 68, title: "Abbey Lodge: room 2", about: "On the St Peter's site. Bathroom shared by three.", bed: single, bath: common, features: basics | marketplace.Lock, look: picture{0, 24}},
-		{key: "abbey2", org: "RTK", supply: trustOwned, outcode: "KT16", share: 68, title: "Abbey Lodge: room 3", about: "On the St Peter's site, on the side away from the road.", bed: single, bath: common, features: basics | marketplace.Lock, look: picture{1, 25}},
-		{key: "abbey3", org: "RTK", supply: trustOwned, outcode: "KT16", share: 75, title: "Abbey Lodge: accessible room", about: "Wide doors, wet room, an alarm cord to the porter.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 26}},
-		{key: "farnham", org: "RXX", supply: trustOwned, outcode: "GU2", share: 76, title: "Staff flat at Farnham Road: room A", about: "A flat for three behind the hospital. The town centre is downhill.", bed: single, bath: common, features: basics | marketplace.Lock | marketplace.Desk, look: picture{5, 27}},
+		{key: "gardenview", org: "RA2", supply: trustOwned, outcode: "GU2", share: 79, title: "Garden View House: room 4", about: "A trust-owned house " +
+			"on the hospital site, with 6 bedrooms, 2 kitchens and a garden.", bed: single, bath: common, features: quiet | marketplace.Garden, look: picture{2, 19}},
+		{key: "gardenview2", org: "RA2", supply: trustOwned, outcode: "GU2", share: 79, title: "Garden View House: room 5", about: "This room is next " +
+			"to the quieter kitchen. The wards are a 4-minute walk away.", bed: single, bath: common, features: quiet | marketplace.Garden, look: picture{0, 20}},
+		{key: "gardenview3", org: "RA2", supply: trustOwned, outcode: "GU2", share: 91, title: "Garden View House: family room", about: "A large room for " +
+			"parents arriving with children. We can provide a cot if you need one.", bed: double, bath: private, features: quiet | marketplace.ChildrenWelcome | marketplace.CouplesWelcome, look: picture{4, 21}},
+		{key: "canada", org: "RTP", supply: trustOwned, outcode: "RH1", share: 82, title: "Canada Court: room 11", about: "Staff accommodation " +
+			"next to East Surrey Hospital. A warden is on site during the day.", bed: single, bath: common, features: quiet, look: picture{5, 22}},
+		{key: "canada2", org: "RTP", supply: trustOwned, outcode: "RH1", share: 82, title: "Canada Court: room 14", about: "A corner room with " +
+			"2 windows. There is a warden during the day and a porter at night.", bed: single, bath: common, features: quiet, look: picture{2, 23}},
+		{key: "abbey", org: "RTK", supply: trustOwned, outcode: "KT16", share: 68, title: "Abbey Lodge: room 2", about: "This room is on the " +
+			"St Peter's Hospital site. The bathroom is shared by 3 people.", bed: single, bath: common, features: basics | marketplace.Lock, look: picture{0, 24}},
+		{key: "abbey2", org: "RTK", supply: trustOwned, outcode: "KT16", share: 68, title: "Abbey Lodge: room 3", about: "This room is on the " +
+			"St Peter's Hospital site and faces away from the road.", bed: single, bath: common, features: basics | marketplace.Lock, look: picture{1, 25}},
+		{key: "abbey3", org: "RTK", supply: trustOwned, outcode: "KT16", share: 75, title: "Abbey Lodge: accessible room", about: "This room has wide " +
+			"doors, a wet room and an alarm cord to call the porter.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 26}},
+		{key: "farnham", org: "RXX", supply: trustOwned, outcode: "GU2", share: 76, title: "Staff flat at Farnham Road: room A", about: "A flat for 3 " +
+			"people, just behind the hospital. The town centre is a short walk down the hill.", bed: single, bath: common, features: basics | marketplace.Lock | marketplace.Desk, look: picture{5, 27}},
 
 		{key: "m1", org: "RA2", outcode: "GU4", share: 75, title: "Double room in Burpham", bed: double, bath: common, features: basics | marketplace.Parking, look: picture{2, 28}},
 		{key: "m2", org: "RA2", outcode: "GU21", share: 77, title: "Room in Woking, close to the station", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: picture{4, 29}},

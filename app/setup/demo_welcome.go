@@ -18,22 +18,26 @@ type demoOffer struct {
 
 func demoOffers() []demoOffer {
 	return []demoOffer{
-		{key: "heathrow", volunteer: founderName, org: "RA2", day: -82, kind: marketplace.OfferPickup, capacity: 3, title: "A lift from Heathrow", note: "Early landings are fine. Room for two large cases.", airports: []string{"LHR"}},
-		{key: "gatwick", volunteer: "Sunil Rao", org: "RTP", day: -80, kind: marketplace.OfferPickup, capacity: 3, title: "A lift from Gatwick", note: "I finish at two and drive past the airport.", languages: []string{"te", "hi"}, airports: []string{"LGW"}},
-		{key: "joan", volunteer: "Joan Whitfield", org: "RA2", day: -79, kind: marketplace.OfferBuddy, capacity: 2, title: "Tea and a walk once a week", note: "Thirty years in theatres. Nothing surprises me.", languages: []string{"en", "fr"}, outcodes: []string{"GU1", "GU2"}},
-		{key: "abigail", volunteer: "Abigail Nkosi", org: "RA2", day: -78, kind: marketplace.OfferBuddy, capacity: 2, title: "A buddy who came from Harare", note: "I know the first winter.", languages: []string{"sn", "zu"}},
-		{key: "marites", volunteer: "Marites Villanueva", org: "RTP", day: -75, kind: marketplace.OfferBuddy, capacity: 3, title: "A buddy from Cebu", note: "Mass on Sunday, then lunch with fourteen of us.", languages: []string{"fil", "ceb"}},
-		{key: "ravi", volunteer: "Ravi Chandran", org: "RTK", day: -60, kind: marketplace.OfferMentor, capacity: 1, title: "Mentor for theatre staff", note: "One evening a fortnight.", languages: []string{"ta", "ml"}},
-		{key: "frances", volunteer: "Frances Doyle", org: "RA2", day: -58, kind: marketplace.OfferCoach, capacity: 2, title: "Career coaching, away from your manager", note: "Confidential. Towards band 6."},
-		{key: "tour", volunteer: "Peter Lindqvist", org: "RTP", day: -50, kind: marketplace.OfferTour, capacity: 4, title: "Redhill and Reigate on foot", note: "Two hours, ends with cake.", languages: []string{"sv"}, outcodes: []string{"RH1", "RH2"}},
-		{key: "bank", volunteer: "Daniel Osei", org: "RA2", day: -48, kind: marketplace.OfferBank, capacity: 3, title: "Open a bank account with you", languages: []string{"ak"}, outcodes: []string{"GU1"}},
-		{key: "gp", volunteer: "Ruth Hanley", org: "RTP", day: -47, kind: marketplace.OfferGP, capacity: 3, title: "Register with a GP", outcodes: []string{"RH1"}},
-		{key: "sim", volunteer: "Tom Okafor", org: "RTP", day: -45, kind: marketplace.OfferSIM, capacity: 5, title: "A SIM card that works on day one"},
-		{key: "school", volunteer: "Carol Deakin", org: "RA2", day: -44, kind: marketplace.OfferSchool, capacity: 2, title: "Find a school place", note: "I was a governor in Godalming."},
-		{key: "worship", volunteer: "Imran Siddiqui", org: "RTK", day: -43, kind: marketplace.OfferWorship, capacity: 4, title: "Friday prayers and where to eat after", languages: []string{"ur", "pa", "ar"}},
-		{key: "transport", volunteer: "Beth Carver", org: "RTK", day: -40, kind: marketplace.OfferTransport, capacity: 3, title: "Buses, trains and the night shift", languages: []string{"de"}},
-		{key: "dialect", volunteer: "Lucy Amankwah", org: "RXX", day: -39, kind: marketplace.OfferDialect, capacity: 2, title: "What patients say, and what they mean", languages: []string{"ak", "ee"}, to: marketplace.OfferPaused},
-		{key: "coat", volunteer: founderName, org: "RA2", day: -200, kind: marketplace.OfferTour, capacity: 2, title: "The shops, and a winter coat"}, // never reconfirmed
+		{key: "heathrow", volunteer: founderName, org: "RA2", day: -82, kind: marketplace.OfferPickup, capacity: 3, title: "A lift from Heathrow", note: "I don’t mind early " +
+			"flights. I have room for 2 large suitcases.", airports: []string{"LHR"}},
+		{key: "gatwick", volunteer: "Sunil Rao", org: "RTP", day: -80, kind: marketplace.OfferPickup, capacity: 3, title: "A lift from Gatwick", note: "I finish work at " +
+			"2pm and drive past the airport on my way home.", languages: []string{"te", "hi"}, airports: []string{"LGW"}},
+		{key: "joan", volunteer: "Joan Whitfield", org: "RA2", day: -79, kind: marketplace.OfferBuddy, capacity: 2, title: "Tea and a walk once a week", note: "I worked in " +
+			"theatres for 30 years, so you can ask me anything.", languages: []string{"en", "fr"}, outcodes: []string{"GU1", "GU2"}},
+		{key: "abigail", volunteer: "Abigail Nkosi", org: "RA2", day: -78, kind: marketplace.OfferBuddy, capacity: 2, title: "A buddy from Harare", note: "I remember how hard my first winter here was.", languages: []string{"sn", "zu"}},
+		{key: "marites", volunteer: "Marites Villanueva", org: "RTP", day: -75, kind: marketplace.OfferBuddy, capacity: 3, title: "A buddy from Cebu", note: "Join us for Mass on " +
+			"Sunday, then lunch. There are usually about 14 of us.", languages: []string{"fil", "ceb"}},
+		{key: "ravi", volunteer: "Ravi Chandran", org: "RTK", day: -60, kind: marketplace.OfferMentor, capacity: 1, title: "Mentor for theatre staff", note: "I can meet one evening every 2 weeks.", languages: []string{"ta", "ml"}},
+		{key: "frances", volunteer: "Frances Doyle", org: "RA2", day: -58, kind: marketplace.OfferCoach, capacity: 2, title: "Career coaching, independent of your manager", note: "Confidential coaching to help you work towards band 6."},
+		{key: "tour", volunteer: "Peter Lindqvist", org: "RTP", day: -50, kind: marketplace.OfferTour, capacity: 4, title: "A walking tour of Redhill and Reigate", note: "The walk takes 2 hours, and we finish with tea and cake.", languages: []string{"sv"}, outcodes: []string{"RH1", "RH2"}},
+		{key: "bank", volunteer: "Daniel Osei", org: "RA2", day: -48, kind: marketplace.OfferBank, capacity: 3, title: "Help opening a bank account", languages: []string{"ak"}, outcodes: []string{"GU1"}},
+		{key: "gp", volunteer: "Ruth Hanley", org: "RTP", day: -47, kind: marketplace.OfferGP, capacity: 3, title: "Help registering with a GP", outcodes: []string{"RH1"}},
+		{key: "sim", volunteer: "Tom Okafor", org: "RTP", day: -45, kind: marketplace.OfferSIM, capacity: 5, title: "A SIM card for your first day"},
+		{key: "school", volunteer: "Carol Deakin", org: "RA2", day: -44, kind: marketplace.OfferSchool, capacity: 2, title: "Help finding a school place", note: "I used to be a school governor in Godalming."},
+		{key: "worship", volunteer: "Imran Siddiqui", org: "RTK", day: -43, kind: marketplace.OfferWorship, capacity: 4, title: "Friday prayers and lunch afterwards", languages: []string{"ur", "pa", "ar"}},
+		{key: "transport", volunteer: "Beth Carver", org: "RTK", day: -40, kind: marketplace.OfferTransport, capacity: 3, title: "Help with buses and trains, including for night shifts", languages: []string{"de"}},
+		{key: "dialect", volunteer: "Lucy Amankwah", org: "RXX", day: -39, kind: marketplace.OfferDialect, capacity: 2, title: "Help understanding local words that patients use", languages: []string{"ak", "ee"}, to: marketplace.OfferPaused},
+		{key: "coat", volunteer: founderName, org: "RA2", day: -200, kind: marketplace.OfferTour, capacity: 2, title: "A tour of the shops and help buying a winter coat"}, // never reconfirmed
 	}
 }
 

@@ -65,7 +65,8 @@ func (f Founding) employer(ref *assets.Reference) (region.AddEmployer, error) {
 	listed, ok := ref.Organisation(f.Org)
 	if !ok {
 		return region.AddEmployer{}, marketplace.Errorf(marketplace.Invalid,
-			"There is no organisation with the code %.20s in the list. Check the code, or give your organisation’s name, postcode and board.", f.Org).On("org")
+			"There is no organisation with the code %.20s in the list. "+
+				"Check the code, or enter your organisation’s name, postcode and integrated care board.", f.Org).On("org")
 	}
 	return region.AddEmployer{Record: region.Records(listed)[0]}, nil
 }
@@ -74,7 +75,7 @@ func (f Founding) employer(ref *assets.Reference) (region.AddEmployer, error) {
 func (f Founding) organisations(ref *assets.Reference, own marketplace.RecordOrganisation) ([]marketplace.RecordOrganisation, error) {
 	listed := ref.SystemOf(ref.BoardOf(cmp.Or(f.Board, own.Code)))
 	if len(listed) == 0 {
-		return nil, marketplace.Errorf(marketplace.Invalid, "Choose the integrated care board for %s.", own.Name).On("board")
+		return nil, marketplace.Errorf(marketplace.Invalid, "Select the integrated care board for %s.", own.Name).On("board")
 	}
 	isOwn := func(o assets.Organisation) bool { return o.Code == own.Code }
 	// Scripts that name a neighbouring trust and no board have always got Surrey's organisations.

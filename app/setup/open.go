@@ -38,5 +38,6 @@ func Open(ctx context.Context, dir string, o sqlite.Options) (*sqlite.Store, err
 
 // NotRehearsal says that the time of a real system cannot be set.
 func NotRehearsal() error {
-	return marketplace.Errorf(marketplace.Refused, "You can only set the time in a practice system, and this system is real. Remove --now.")
+	return marketplace.Errorf(marketplace.Refused, "You can only set the time in a practice system, and this is a real "+
+		"system. Remove --now.")
 }

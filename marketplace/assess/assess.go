@@ -100,7 +100,7 @@ func leads(sys *marketplace.System, a marketplace.Actor, org string, on marketpl
 
 func requireOrg(sys *marketplace.System, org string) error {
 	if sys.Orgs[org] == nil {
-		return invalid("org", "Choose an organisation in this system.")
+		return invalid("org", "Choose an organisation that is a member of this system.")
 	}
 	return nil
 }
@@ -109,7 +109,7 @@ func requireLead(v marketplace.View, org, action string) error {
 	if err := requireOrg(v.System(), org); err != nil || leads(v.System(), v.Actor(), org, marketplace.DateOf(v.Now())) {
 		return err
 	}
-	return marketplace.Errorf(marketplace.NotAllowed, "Only a lead of this organisation or a coordinator can %s.", action)
+	return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at this organisation or a coordinator can %s.", action)
 }
 
 func statementsIn(v marketplace.View, kind string) ([]marketplace.Statement, error) {
@@ -128,7 +128,7 @@ func oneLine(field, what, text string) (string, error) {
 	text = strings.Join(strings.Fields(text), " ")
 	switch {
 	case !utf8.ValidString(text), strings.ContainsFunc(text, unicode.IsControl):
-		return "", invalid(field, "The %s contains characters that cannot be read. Type it again.", what)
+		return "", invalid(field, "The %s contains characters that cannot be read. Enter it again.", what)
 	case utf8.RuneCountInString(text) > marketplace.MaxLine:
 		return "", invalid(field, "The %s must be %d characters or fewer.", what, marketplace.MaxLine)
 	}

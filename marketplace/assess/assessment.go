@@ -158,7 +158,7 @@ func (c SaveAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, err
 			return nil, err
 		}
 		if a.Rating > marketplace.RatingGreen || a.Rating == 0 && a.Evidence != "" {
-			return nil, invalid(it.Key, "Choose an answer for “%s”, or remove its evidence.", it.Label)
+			return nil, invalid(it.Key, "Select an answer for “%s”, or remove the evidence.", it.Label)
 		}
 		var last Answer
 		if history := answersTo(earlier, c.Org, it.Key); len(history) > 0 {

@@ -38,9 +38,9 @@ func stepLabel(key string) string {
 }
 
 // CoverNote explains the shares.
-const CoverNote = "Shares count the support recorded in Settle, to the nearest 10%. " +
+const CoverNote = "Percentages are based on the support recorded in Settle, rounded to the nearest 10%. " +
 	"They leave out people who did not need the support or are not due to get it yet. " +
-	"Arrivals are rounded to the nearest 5. A star (*) means that fewer than 8 people needed or received the support."
+	"Numbers of arrivals are rounded to the nearest 5. A star (*) means that fewer than 8 people needed or received the support."
 
 // Share is how many of the people who were due some support received it.
 type Share struct{ due, received int }
@@ -194,7 +194,7 @@ func (c *Cover) Loans() (all []Loan) {
 
 // Report returns the comparison. It has no total across organisations, so nothing can be subtracted to find a star.
 func (c *Cover) Report() report.Report {
-	r := c.p.titled("Cover", "Support in each organisation")
+	r := c.p.titled("Support comparison", "Support in each organisation")
 	r.Sections, r.Notes = slices.Concat(c.supportSections(), c.offerSections(), c.loanSections()), []string{CoverNote}
 	return r
 }
@@ -203,13 +203,13 @@ func (c *Cover) supportSections() []report.Section {
 	const heading = "Support received"
 	orgs := slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool { return c.arrivals[org] == 0 })
 	if len(orgs) == 0 {
-		return proseSection(heading, "No arrivals are recorded from "+periodWords(c.Landed)+".")
+		return proseSection(heading, "No arrivals have been recorded from "+periodWords(c.Landed)+".")
 	}
 	rows := []comparison{{"Arrivals", c.Arrivals}}
 	for _, step := range CoverSteps {
 		rows = append(rows, comparison{step.Label, func(org string) report.Cell { return c.Share(org, step.Key).Cell() }})
 	}
-	intro := proseSection(heading, append([]string{"People who landed from " + periodWords(c.Landed) + "."}, c.widestGap()...)...)
+	intro := proseSection(heading, append([]string{"These figures are for people who landed from " + periodWords(c.Landed) + "."}, c.widestGap()...)...)
 	return c.p.sideBySide(intro[0], "Support", orgs, rows)
 }
 
@@ -232,7 +232,8 @@ func (c *Cover) widestGap() []string {
 		if gap := byShare(high, low); gap == widest {
 			opening = "One of the widest gaps"
 		} else if gap > widest {
-			widest, opening, gapWords = gap, "The widest gap", fmt.Sprintf("“%s”: %s of arrivals at %s, and %s at %s.",
+			widest, opening, gapWords = gap, "The widest gap", fmt.Sprintf("“%s”. This reached %s of arrivals at %s, "+
+				"compared with %s at %s.",
 				step.Label, c.Share(low, step.Key).Cell(), c.p.Name(low), c.Share(high, step.Key).Cell(), c.p.Name(high))
 		}
 	}
@@ -260,7 +261,8 @@ func (c *Cover) offerSections() []report.Section {
 			}
 		}})
 	}
-	return c.p.sideBySide(proseSection(heading, "Places available with volunteers on "+c.p.Today.Long()+".")[0], "Help", c.Orgs, rows)
+	return c.p.sideBySide(proseSection(heading, "This table shows how many places volunteers have available on "+
+		c.p.Today.Long()+".")[0], "Help", c.Orgs, rows)
 }
 
 func (c *Cover) loanSections() []report.Section {
@@ -273,13 +275,14 @@ func (c *Cover) loanSections() []report.Section {
 		return nil
 	}
 	return []report.Section{{Heading: "Help that could be shared", Table: t, Paragraphs: []string{
-		"An organisation with its own arrivals keeps at least half its places. Check how far its volunteers can travel.",
+		"An organisation that has its own arrivals keeps at least half of its volunteer places. " +
+			"Check how far its volunteers can travel.",
 	}}}
 }
 
 func (c *Cover) borrowers(loan Loan) string {
 	if len(loan.To) > 2 && len(loan.To) == len(c.Orgs)-1 {
-		return "All the others"
+		return "All other organisations"
 	}
 	var names []string
 	for _, org := range loan.To {

@@ -51,9 +51,10 @@ var (
 )
 
 // FiguresNote explains the workforce figures.
-const FiguresNote = "Workforce counts are rounded to the nearest 5. A star (*) replaces a count of 1 to 7, or one that could reveal it. " +
-	"Turnover is leavers divided by headcount, and progression is people promoted divided by headcount. " +
-	"Both use the rounded counts, so take care with small groups."
+const FiguresNote = "Workforce counts are rounded to the nearest 5. A star (*) replaces a count of 1 to 7, or a count that " +
+	"could be used to work one out. Turnover is the number of leavers divided by headcount. " +
+	"Progression is the number of people promoted divided by headcount. " +
+	"Both use the rounded counts, so they are less accurate for small groups."
 
 // Year is an organisation's workforce figures for 12 months.
 type Year struct {

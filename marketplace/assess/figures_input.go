@@ -30,7 +30,7 @@ func ParseYear(text string) (int, error) {
 			return first + 1, nil
 		}
 	}
-	return 0, invalid("year", "Enter the year in which the 12 months ended, like 2026 or 2025/26.")
+	return 0, invalid("year", "Enter the year that the 12-month period ended, like 2026 or 2025/26.")
 }
 
 // otherNames are what workforce reports call groups and reasons, folded.
@@ -60,7 +60,7 @@ func parseChoice(field string, choices []Choice, text string) (string, error) {
 		}
 		keys = append(keys, c.Key)
 	}
-	return "", invalid(field, "Settle does not know the %s %.60q. Use one of: %s.", field, text, strings.Join(keys, ", "))
+	return "", invalid(field, "Settle does not recognise the %s %.60q. Use one of these: %s.", field, text, strings.Join(keys, ", "))
 }
 
 // ParseGroup returns the key of one of [Groups].

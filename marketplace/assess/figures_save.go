@@ -81,7 +81,7 @@ func (c SaveFigures) merged(year int, layers ...Year) Year {
 
 func (y Year) checkPlausible(today marketplace.Date) error {
 	if first, last := marketplace.MinDate.Time().Year(), today.Time().Year(); y.Year < first || y.Year > last {
-		return invalid("year", "Enter figures for 12 months that have ended. The year must be from %d to %d.", first, last)
+		return invalid("year", "Enter figures for a 12-month period that has ended. The year must be from %d to %d.", first, last)
 	}
 	if len(y.Survey) > 0 && y.Source == "" {
 		return invalid("source", "Enter the source of the survey figures for %d, like “NHS Staff Survey %d”.", y.Year, y.Year-1)
@@ -93,7 +93,8 @@ func (y Year) checkPlausible(today marketplace.Date) error {
 		}
 		// Doctors in training rotate, so leavers can exceed the headcount, but not by this much.
 		if headcount := figures.Counts[Headcount]; headcount > 0 && max(figures.Counts[Leavers]/2, figures.Counts[Promoted]) > headcount {
-			return invalid(g.Key+"."+Headcount, "The headcount for “%s” in %d is too low for its leavers or promotions. Check the numbers.", g.Label, y.Year)
+			return invalid(g.Key+"."+Headcount, "The headcount for “%s” in %d is too low for the number of leavers or "+
+				"promotions. Check the numbers.", g.Label, y.Year)
 		}
 	}
 	for _, m := range Measures {

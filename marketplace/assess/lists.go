@@ -58,7 +58,7 @@ var Lists = []List{
 		item("development", "Development", "Do international staff have equal access to training and development?",
 			"agree a development plan that recognises each person’s experience.", Promoted),
 		item("pastoral", "Pastoral support", "Does everyone get pastoral support?",
-			"name a person for pastoral support before each colleague arrives.", "named_pastoral"),
+			"name someone to give pastoral support before each colleague arrives.", "named_pastoral"),
 		item("networks", "Networks", "Do you introduce people to staff networks and community groups?",
 			"introduce everyone to their cohort and our staff networks before they arrive.", "peers"),
 		item("language", "Local language", "Do you help people with local words and ward language?",
@@ -89,7 +89,7 @@ func FindItem(key string) (List, Item, error) {
 			keys = append(keys, it.Key)
 		}
 	}
-	return List{}, Item{}, invalid("item", "%.40q is not in the self-assessment. Use one of: %s.", key, strings.Join(keys, ", "))
+	return List{}, Item{}, invalid("item", "%.40q is not in the self-assessment. Use one of these: %s.", key, strings.Join(keys, ", "))
 }
 
 const noRating = "none"

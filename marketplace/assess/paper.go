@@ -42,11 +42,13 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 		[]report.Section{nights, periods.helpSection()},
 		cover.Report().Sections, p.workforceSections(), p.assessmentSections(cover), p.planSections(periods.now.From))
 	r.Notes = []string{
-		"Nights are the nights that guests stayed. Savings are estimates: the area’s average rent for a room, less the agreed rent.",
-		"A star (*) replaces nights, savings or help for fewer than 8 people, or from only one room or volunteer. " +
-			"Some other figures are also hidden, so that nobody can work these out. Help is rounded to the nearest 5.",
+		"“Nights” means the number of nights that guests stayed. Savings are estimated as the area’s average rent for a " +
+			"room minus the agreed rent.",
+		"A star (*) replaces a figure that covers fewer than 8 people, or only one room or volunteer. " +
+			"This applies to nights, savings and help. Some other figures are also hidden, so that nobody can work these " +
+			"out. Figures for help are rounded to the nearest 5.",
 		report.HelpCounted, CoverNote, FiguresNote,
-		"Self-assessments, pledges and workforce figures are the latest that each organisation had entered on " + p.Today.Long() + ".",
+		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of " + p.Today.Long() + ".",
 	}
 	return r, nil
 }
@@ -65,7 +67,7 @@ func (p *Progress) currentOrgs(wanted func(org string) bool) []string {
 // summary gives its own dates, because cover can use a longer period than the paper.
 func (c *Cover) summary() (all []string) {
 	for _, gap := range c.widestGap() {
-		all = append(all, gap+" This is for people who landed from "+periodWords(c.Landed)+".")
+		all = append(all, gap+" These figures are for people who landed from "+periodWords(c.Landed)+".")
 	}
 	return all
 }
@@ -77,7 +79,7 @@ func (p *Progress) hasAnswered(org string, list List) bool {
 func (p *Progress) assessmentSummary() string {
 	orgs := p.currentOrgs(func(org string) bool { return p.hasAnswered(org, Lists[0]) })
 	if len(orgs) == 0 {
-		return "No organisation has answered the five self-assessment questions yet."
+		return "No organisation has answered the 5 self-assessment questions yet."
 	}
 	count := map[marketplace.Rating]int{}
 	for _, org := range orgs {
@@ -85,7 +87,7 @@ func (p *Progress) assessmentSummary() string {
 			count[s.Now.Rating]++
 		}
 	}
-	return fmt.Sprintf("%s given answers to the five self-assessment questions: %d green, %d amber and %d red.",
+	return fmt.Sprintf("%s answered the 5 self-assessment questions. There are %d green, %d amber and %d red ratings.",
 		plural.Count(len(orgs), "organisation has", "organisations have"),
 		count[marketplace.RatingGreen], count[marketplace.RatingAmber], count[marketplace.RatingRed])
 }
@@ -106,7 +108,7 @@ func (p *Progress) planSummary() string {
 	if overdue == 0 {
 		return "The action plan has " + plural.Of(open, "open pledge") + ". Nothing is overdue."
 	}
-	return fmt.Sprintf("The action plan has %s, of which %s overdue.", plural.Of(open, "open pledge"), plural.Count(overdue, "is", "are"))
+	return fmt.Sprintf("The action plan has %s, and %s overdue.", plural.Of(open, "open pledge"), plural.Count(overdue, "is", "are"))
 }
 
 // assessmentSections includes organisations that have arrivals but no answers, so that the board sees the gap.

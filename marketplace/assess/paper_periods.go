@@ -38,7 +38,7 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 	year, month, _ := cmp.Or(wanted.Before, p.Today).Time().Date()
 	end, mostShown := marketplace.NewDate(year, month, 1), -1
 	if end > p.Today {
-		return best, invalid("to", "A board paper covers months that have ended. Choose an earlier date.")
+		return best, invalid("to", "A board paper can only cover months that have ended. Choose an earlier date.")
 	}
 	for _, months := range lengths {
 		next := periods{months: months}
@@ -125,9 +125,9 @@ func nightsSentence(when string, total report.Published) string {
 	saving, _ := total.Saving.Number()
 	switch {
 	case !shown:
-		return "In " + when + ", there were too few guests or rooms to show the nights."
+		return "In " + when + ", there were too few guests or rooms to show the number of nights."
 	case nights == 0:
-		return "No nights are recorded in " + when + "."
+		return "No nights were recorded in " + when + "."
 	case saving > 0:
 		return fmt.Sprintf("In %s, guests stayed for %s nights and saved an estimated %s.", when, total.Nights, total.Saving)
 	}

@@ -44,7 +44,8 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 	}
 	return Report{
 		Title: "Lodger’s agreement", Subtitle: b.RoomTitle, System: system, Made: made, Handout: agreementType,
-		Notes: []string{"The host and the guest should each keep a signed copy. This is a starting point for a room in the host’s only or main home. It is not legal advice."},
+		Notes: []string{"The host and the guest should each keep a signed copy. " +
+			"This agreement is a basic template for a room in the host’s only or main home. It is not legal advice."},
 		Sections: []Section{
 			section("The stay",
 				fmt.Sprintf("%s (the host) agrees that %s (the guest) can live in a furnished room at %s.",
@@ -69,7 +70,7 @@ func rentClauses(b *marketplace.BookingDetail, pay Payment) []string {
 		all = append(all, "The rent is paid by "+longBlank+" to "+longBlank+".")
 	}
 	if pay.AskWhen || len(pay.Sentences) == 0 {
-		all = append(all, "It is paid every "+shortBlank+".")
+		all = append(all, "The rent is paid every "+shortBlank+".")
 	}
 	return all
 }

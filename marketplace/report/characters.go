@@ -92,10 +92,11 @@ func PDFWarning(r Report) string {
 	const most = 12
 	switch word, symbols := lacking(r); {
 	case word != "":
-		return fmt.Sprintf("A PDF cannot show “%.24s”, and prints question marks instead. Save a web page to keep it.", word)
+		return fmt.Sprintf("The PDF cannot show “%.24s” and will print question marks instead. "+
+			"To keep this text, save it as a web page.", word)
 	case symbols != nil:
-		return "A PDF cannot show " + strings.Join(symbols[:min(len(symbols), most)], " ") +
-			". It prints words such as [yes] and [no], or an empty box, instead. Save a web page to keep the symbols."
+		return "The PDF cannot show " + strings.Join(symbols[:min(len(symbols), most)], " ") + ". It will print an empty box, " +
+			"or words such as [yes] and [no], instead. To keep the symbols, save it as a web page."
 	}
 	return ""
 }

@@ -47,7 +47,7 @@ func (p *pdf) handout() {
 	p.SetFooterFunc(func() {
 		p.SetXY(pageMargin, -pageMargin)
 		p.font("", size, colourBlack)
-		p.CellFormat(0, line, fmt.Sprintf("Made on %s · page %d of %s", longDate(r.Made), p.PageNo(), allPages), "", 0, "L", false, 0, "")
+		p.CellFormat(0, line, fmt.Sprintf("Created on %s · page %d of %s", longDate(r.Made), p.PageNo(), allPages), "", 0, "L", false, 0, "")
 	})
 	p.AddPage()
 	p.prose(r.Title, "B", size+12, (size+12)*leading, colourBlack)

@@ -10,12 +10,12 @@ import (
 )
 
 // HelpCounted explains the figures of help.
-const HelpCounted = "A pickup or other one-off help counts once it is marked as done, on the day it was arranged for. " +
-	"A buddy, mentor or other ongoing help counts once, on the day of the first recorded contact. " +
-	"Worship, psychological support and help of no stated kind are never counted."
+const HelpCounted = "A pickup or other one-off help is counted when it is marked as done. " +
+	"It counts towards the date it was arranged for. A buddy, mentor or other ongoing help is counted once, on the date of " +
+	"the first recorded contact. Psychological support, help with worship and help with no recorded type are never counted."
 
 // HelpSuppressed explains the stars and the rounding in a published table of help.
-const HelpSuppressed = "A star (*) replaces help given to fewer than 8 people, or by only one volunteer. " +
+const HelpSuppressed = "A star (*) means the help was given to fewer than 8 people, or by only one volunteer. " +
 	"Some other figures are also hidden, so that nobody can work these out. " +
 	"The remaining figures for help are rounded to the nearest 5, so they may not add up to the total."
 
@@ -87,9 +87,9 @@ func (h Help) WaitingNote() string {
 		return ""
 	}
 	if h.PublishedWaiting() == Suppressed() {
-		return "Some help is agreed but not yet recorded as given."
+		return "Some help has been agreed but has not been recorded as given yet."
 	}
-	return "People whose help is agreed but not yet recorded as given: " + h.PublishedWaiting().plain() + "."
+	return "Number of people whose help has been agreed but not recorded as given yet: " + h.PublishedWaiting().plain() + "."
 }
 
 // Withheld reports whether only stars and zeros are left of the help when it is shared.

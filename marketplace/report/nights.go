@@ -71,7 +71,8 @@ func traceable(r marketplace.NightsRow) Count {
 }
 
 // AllWithheld is what to say of a ledger that is Withheld.
-const AllWithheld = "Fewer than eight people, or a single room, stand behind each figure of this period, so the report holds nothing but stars. Choose a longer period, or fewer groups."
+const AllWithheld = "Every figure for this period is hidden because it covers fewer than 8 people, or only one room. " +
+	"Choose a longer period or fewer groups."
 
 // Withheld reports whether nothing but stars is left of the nights when the
 // report leaves the machine.
@@ -140,10 +141,13 @@ func Nights(l Ledger) Report {
 	}
 	r := l.titled("Nights provided", l.period("All nights so far")+l.scope("hosts"))
 	r.Notes = []string{
-		"Nights slept are nights on which a guest was there, up to the day of this report. Planned nights are agreed and still to come. Several people in one room are one night.",
-		"The saving is the area’s average rent for a room, less the agreed rent, for nights slept. " +
-			"The average comes from the rent cap under which the rent was set. It is an estimate from the Local Housing Allowance, " +
-			"unless a coordinator entered or raised it. If a rent includes bills or meals, the cap’s amounts for them are added to the average.",
+		"“Nights slept” are nights that guests have stayed, up to the date of this report. " +
+			"“Nights planned” are future nights that have been agreed. " +
+			"If several people share a room, each night is counted once.",
+		"The saving is the area’s average rent for a room minus the agreed rent, for the nights slept. " +
+			"The average comes from the rent cap that applied when the rent was set. " +
+			"It is estimated from the Local Housing Allowance, unless a coordinator entered or raised it. " +
+			"If the rent includes bills or meals, the rent cap’s amounts for these are added to the average.",
 	}
 	r.Sections = []Section{{Table: t}}
 	if late := l.Late(); late != "" {
@@ -169,7 +173,7 @@ func Nights(l Ledger) Report {
 func (l Ledger) titled(title, subtitle string) Report {
 	r := Report{Title: title, Subtitle: subtitle, System: l.System, Made: l.Made.In(marketplace.London), Internal: l.Internal}
 	if l.Rehearsal {
-		r.System += " (rehearsal)"
+		r.System += " (practice system)"
 	}
 	return r
 }

@@ -15,7 +15,10 @@ import (
 const InternalMark = "Internal: contains small numbers. Do not share."
 
 // SuppressionNote explains the stars and the rounding of a published report.
-const SuppressionNote = "A star (*) stands for a figure that could point to a person: counts of 1 to 7 people are withheld, and so are nights and money with fewer than 8 people behind them. Some further figures are withheld so that none of these can be worked out. Other counts of people are rounded to the nearest 5."
+const SuppressionNote = "A star (*) replaces a figure that could identify someone. " +
+	"Counts of 1 to 7 people are hidden, as are nights and amounts of money that cover fewer than 8 people. " +
+	"Some other figures are also hidden, so that nobody can work these out. " +
+	"All other counts of people are rounded to the nearest 5."
 
 // Report is a document of figures, the same for every format.
 type Report struct {
@@ -222,7 +225,7 @@ func (r Report) byline() string {
 		parts = append(parts, r.System)
 	}
 	if !r.Made.IsZero() {
-		parts = append(parts, "made on "+longDate(r.Made)+" at "+r.Made.Format("15:04"))
+		parts = append(parts, "created on "+longDate(r.Made)+" at "+r.Made.Format("15:04"))
 	}
 	return strings.Join(parts, ", ")
 }

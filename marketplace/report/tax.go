@@ -49,7 +49,8 @@ func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, sy
 	}
 	for _, y := range years {
 		s := Section{Heading: fmt.Sprintf("Tax year %s (%s to %s)", y.Year, y.From.Long(), (y.To - 1).Long())}
-		s.Paragraphs = append([]string{fmt.Sprintf("You have earned %s so far. With agreed bookings, you can expect %s. Your Rent a Room limit is %s.",
+		s.Paragraphs = append([]string{fmt.Sprintf("You have earned %s so far. Including agreed bookings, you can expect "+
+			"to earn %s. Your Rent a Room limit is %s.",
 			y.Earned, y.Expected, y.Limit)}, y.Notes(today)...)
 		if len(y.PerBooking) > 0 {
 			s.Table = incomeTable(y.PerBooking)
@@ -65,7 +66,7 @@ func incomeTable(bookings []marketplace.HostIncome) *Table {
 	}}
 	for _, b := range bookings {
 		if b.Other {
-			b.Title += " (outside Rent a Room)"
+			b.Title += " (not covered by Rent a Room)"
 		}
 		t.Rows = append(t.Rows, []Cell{Text(b.Title), Int(int64(b.Nights)), Pence(int64(b.Earned)), Pence(int64(b.Amount))})
 	}

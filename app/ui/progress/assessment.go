@@ -31,7 +31,7 @@ func (s *screen) assessmentParts() []fyne.CanvasObject {
 		actions = append(actions, smallButton(xwidget.Secondary, "Enter answers", func() { s.editAnswers(list) }))
 	}
 	parts := []fyne.CanvasObject{
-		choiceRow(s.orgField(), s.routeField("Part", "list", choices, list.Key)),
+		choiceRow(s.orgField(), s.routeField("Section", "list", choices, list.Key)),
 		xwidget.NewTitledCard(list.Label, xwidget.Ruled(rows...), actions...),
 	}
 	if history := s.progress.HistoryTable(s.org, list); history != nil {
@@ -62,8 +62,8 @@ func (s *screen) editAnswers(list assess.List) {
 	for _, r := range []marketplace.Rating{marketplace.RatingGreen, marketplace.RatingAmber, marketplace.RatingRed, 0} {
 		choices = append(choices, assess.Choice{Key: list.Code(r), Label: list.Word(r)})
 	}
-	rows := []fyne.CanvasObject{muted(strings.TrimSpace(list.Scale +
-		" Your evidence goes in the board paper. Do not include names or small numbers of people."))}
+	rows := []fyne.CanvasObject{muted(strings.TrimSpace(list.Scale + " Your evidence will appear in the board paper. " +
+		"Do not include names, or numbers small enough to identify someone."))}
 	var readers []func() assess.Answer
 	for _, a := range s.progress.Assessment(s.org, list) {
 		rating, evidence := selectOf("", choices, list.Code(a.Now.Rating)), textField(a.Now.Evidence)

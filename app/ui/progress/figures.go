@@ -33,7 +33,7 @@ func (s *screen) figuresParts() []fyne.CanvasObject {
 	for _, y := range slices.Backward(years) {
 		var actions []fyne.CanvasObject
 		if leads {
-			actions = append(actions, smallButton(xwidget.Secondary, "Change", func() { s.editFigures(y) }),
+			actions = append(actions, smallButton(xwidget.Secondary, "Edit figures", func() { s.editFigures(y) }),
 				smallButton(xwidget.Quiet, "Remove", func() { s.removeFigures(y.Year) }))
 		}
 		parts = append(parts, s.sectionCard(y.Section(), actions...))
@@ -43,7 +43,8 @@ func (s *screen) figuresParts() []fyne.CanvasObject {
 
 func (s *screen) removeFigures(year int) {
 	s.desk.Ask(ui.Question{
-		Title: fmt.Sprintf("Remove the figures for %d?", year), Body: "They will no longer appear on this page or in the board paper.",
+		Title: fmt.Sprintf("Remove the figures for %d?", year), Body: "The figures will no longer appear on this page or " +
+			"in the board paper.",
 		Verb: "Remove figures", Keep: "Keep figures", Destructive: true,
 	}, func() {
 		s.desk.Act(assess.SaveFigures{Org: s.org, Years: []assess.Year{assess.NewYear(year)}, Replace: true}, "The figures have been removed.", nil)

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/marketplace/assess"
 )
 
-const yearHint = "The year in which the 12 months ended, like 2026 or 2025/26."
+const yearHint = "The year that the 12-month period ended, like 2026 or 2025/26."
 
 // figuresForm edits one year. Each setter copies one input into a year.
 type figuresForm struct {
@@ -24,7 +24,8 @@ type figuresForm struct {
 // editFigures changes a year, or adds one if it is empty.
 func (s *screen) editFigures(was assess.Year) {
 	f := &figuresForm{form: newForm("Workforce figures", "Save figures", "The figures have been saved."), was: was}
-	rows := []fyne.CanvasObject{muted("Enter the figures you have. Settle rounds counts and replaces small ones with a star before saving.")}
+	rows := []fyne.CanvasObject{muted("Enter the figures you have. Before saving, Settle rounds the numbers and replaces " +
+		"small numbers with a star (*).")}
 	year := textField("")
 	if was.Empty() {
 		rows = append(rows, f.field("year", "Year", yearHint, year))
@@ -47,7 +48,8 @@ func (s *screen) editFigures(was assess.Year) {
 		case y.Empty():
 			return nil, refusalOn(assess.AllStaff+"."+assess.Headcount, "Enter at least one figure.")
 		case was.Empty() && slices.ContainsFunc(s.progress.Years(s.org), func(other assess.Year) bool { return other.Year == number }):
-			return nil, refusalOn("year", "This year already has figures. Enter a different year, or cancel and select Change.")
+			return nil, refusalOn("year", "This year already has figures. Enter a different year, or cancel and select "+
+				"“Edit figures”.")
 		}
 		return assess.SaveFigures{Org: s.org, Years: []assess.Year{y}, Replace: true}, nil
 	})
@@ -81,6 +83,6 @@ func (f *figuresForm) surveyRow() fyne.CanvasObject {
 		y.Source = source.Text()
 		return nil
 	})
-	hint := "Name the survey and which staff the percentages cover. Only use published results."
+	hint := "Enter the name of the survey and which staff it covers. Only use published results."
 	return xwidget.VBox(look.Space8, append(rows, f.field("source", "Source", hint, source))...)
 }

@@ -23,7 +23,8 @@ func (s *screen) planParts() []fyne.CanvasObject {
 		rows = append(rows, s.pledgeRow(p))
 	}
 	if rows == nil {
-		rows = append(rows, muted("There are no pledges yet. Red and amber answers in the self-assessment suggest some."))
+		rows = append(rows, muted("There are no pledges yet. Settle suggests pledges for any red or amber answers in the "+
+			"self-assessment."))
 	}
 	if s.mayPledge() {
 		actions = append(actions, smallButton(xwidget.Secondary, "Add a pledge", func() { s.addPledge(assess.Item{}) }))
@@ -35,7 +36,7 @@ func (s *screen) planParts() []fyne.CanvasObject {
 	}
 	parts := []fyne.CanvasObject{choiceRow(s.orgField()), xwidget.NewTitledCard("Pledges", xwidget.Ruled(rows...), actions...)}
 	if suggested != nil {
-		parts = append(parts, xwidget.NewTitledCard("Suggested by the self-assessment", xwidget.Ruled(suggested...)))
+		parts = append(parts, xwidget.NewTitledCard("Suggested pledges", xwidget.Ruled(suggested...)))
 	}
 	return parts
 }
@@ -56,8 +57,8 @@ func (s *screen) pledgeRow(p marketplace.Pledge) fyne.CanvasObject {
 	buttons := []fyne.CanvasObject{smallButton(xwidget.Quiet, "Reopen", move(marketplace.PledgeOpen, "The pledge has been reopened."))}
 	if p.State == marketplace.PledgeOpen {
 		buttons = []fyne.CanvasObject{
-			smallButton(xwidget.Secondary, "Mark as done", move(marketplace.PledgeDone, "The pledge is done.")),
-			smallButton(xwidget.Quiet, "Change", func() { s.editPledge("Change pledge", p) }),
+			smallButton(xwidget.Secondary, "Mark as done", move(marketplace.PledgeDone, "The pledge has been marked as done.")),
+			smallButton(xwidget.Quiet, "Edit", func() { s.editPledge("Edit pledge", p) }),
 			smallButton(xwidget.Quiet, "Drop", move(marketplace.PledgeDropped, "The pledge has been dropped.")),
 		}
 	}
@@ -83,7 +84,7 @@ func (s *screen) editPledge(title string, p marketplace.Pledge) {
 	due.SetValue(ui.DayOf(p.Due))
 	f := newForm(title, "Save pledge", "The pledge has been saved.")
 	content := xwidget.VBox(look.Space16,
-		f.field("text", "Pledge", "Start with “I will” or “We will”. The pledge and its owner go in the board paper.", text),
+		f.field("text", "Pledge", "Start with “I will” or “We will”. The pledge and its owner will appear in the board paper.", text),
 		f.field("owner", "Owner", "", owner), f.field("due", "Due date", "", due))
 	f.show(s.desk, content, func() (marketplace.Command, error) {
 		if _, err := due.Value(); err != nil {

@@ -30,7 +30,7 @@ const (
 )
 
 var views = []assess.Choice{
-	{Key: viewCover, Label: "Cover"},
+	{Key: viewCover, Label: "Support"},
 	{Key: viewAssessment, Label: "Self-assessment"},
 	{Key: viewPlan, Label: "Action plan"},
 	{Key: viewFigures, Label: "Workforce figures"},
@@ -73,7 +73,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	header := xwidget.NewPageHeader("Progress", "How each trust supports its international staff, and what it will do next.",
+	header := xwidget.NewPageHeader("Progress", "See how each trust supports its international staff and what it plans to do next.",
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Create board paper", s.askForPaper))
 	tabs := xwidget.Flow(look.Space8)
 	for _, v := range views {
@@ -183,12 +183,16 @@ func (s *screen) orgField() fyne.CanvasObject {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Cover", Body: assess.CoverNote + " Choose a longer period to see more figures."},
-		{Heading: "Self-assessment", Body: "Leads answer for their own organisation, and coordinators for any. " +
-			"Settle keeps earlier answers to show what has changed. Figures about arrivals cover the last 12 months."},
-		{Heading: "Action plan", Body: "Red and amber answers suggest a pledge. An overdue pledge appears on its owner’s Home page. " +
-			"If the owner has left or has no computer, the leads see it instead."},
-		{Heading: "Workforce figures", Body: "Enter or import them once a year. Settle never stores the exact counts. " + assess.FiguresNote},
-		{Heading: "Who can see this", Body: "Everyone in your system can read the answers, pledges and figures. They also go in the board paper."},
+		{Heading: "Support", Body: assess.CoverNote + " Choose a longer period to see more figures."},
+		{Heading: "Self-assessment", Body: "Leads can enter answers for their own organisation. " +
+			"Coordinators can enter them for any organisation. Settle keeps earlier answers to show what has changed. " +
+			"Figures about arrivals cover the last 12 months."},
+		{Heading: "Action plan", Body: "Settle suggests a pledge for each red or amber answer. " +
+			"An overdue pledge appears on its owner’s Home page. If the owner has left or has no computer, the leads see " +
+			"it instead."},
+		{Heading: "Workforce figures", Body: "Enter or import workforce figures once a year. " +
+			"Settle never stores the exact counts. " + assess.FiguresNote},
+		{Heading: "Who can see this", Body: "Everyone in your system can read the answers, pledges and figures. " +
+			"They also appear in the board paper."},
 	}
 }

@@ -7,32 +7,32 @@ SHELL := /bin/bash
 
 help:
 	@printf '%s\n' \
-		'make run        build and open Settle (without a display: show the main job here)' \
+		'make run        build and open Settle (shows a demo in the terminal if there is no display)' \
 		'make test       run every test once' \
-		'make race       run the long random trials, then every test with the race detector' \
-		'make future     run the tests with the clock three years ahead' \
+		'make race       run the long random tests, then every test with the race detector' \
+		'make future     run the tests with the clock set 3 years ahead' \
 		'make lint       check the code and the scripts' \
 		'make fmt        format the code' \
-		'make sim        simulate the whole system through 10,000 storms (SEEDS=N: so many; SEED=N: that one again)' \
-		'make soak       play 1,000 years of the market in memory and 50 on real stores (YEARS=N, STORES=N: so many; YEAR=N: that one again)' \
-		'make fuzz       run every fuzz target for ten minutes (TIME=T: so long; JOBS=N: so many at once)' \
-		'make bench      measure, and write the medians to docs/bench.md' \
-		'make smoke      do the main job in the real window with mouse and keyboard' \
-		'make shots      picture every screen, light and dark, into docs/screens' \
+		'make sim        run 10,000 simulations of the whole system with faults (SEEDS=N sets how many, SEED=N repeats one)' \
+		'make soak       simulate 1,000 years of use in memory and 50 on real databases (YEARS=N and STORES=N set how many, YEAR=N repeats one)' \
+		'make fuzz       run every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once)' \
+		'make bench      run the benchmarks and write the medians to docs/bench.md' \
+		'make smoke      test the main tasks in the real window, using the mouse and keyboard' \
+		'make shots      save light and dark screenshots of every screen in docs/screens' \
 		'make trial TRIAL=FOLDER   import rooms.csv, rooms_unavailable.csv and arrivals.csv from FOLDER' \
-		'make cohort TRIAL=FOLDER  take those lists to the first month on four computers, one of the first format' \
-		'make match TRIAL=FOLDER   find buddies and drivers for those arrivals on three computers that are cut off' \
-		'make mail       place a cohort with 200 invented hosts, with emails through a real Postfix on loopback (root)' \
-		'make keyring    try the key of a data folder with a real keyring' \
-		'make netns      share between machines in networks of their own: cuts, losses, kills, a hostile one (root)' \
-		'make settlectl  build bin/settlectl, the command-line twin' \
+		'make cohort TRIAL=FOLDER  follow those arrivals through to their first month on 4 computers (one uses the first data format)' \
+		'make match TRIAL=FOLDER   find buddies and drivers for those arrivals on 3 computers that are not connected' \
+		'make mail       place a cohort with 200 made-up hosts, sending emails through a real Postfix on loopback (needs root)' \
+		'make keyring    test the key of a data folder with a real password store' \
+		'make netns      test sharing across separate networks, with outages, packet loss, crashes and a hostile computer (needs root)' \
+		'make settlectl  build the command-line program, bin/settlectl' \
 		'make windows    build both programs for Windows into bin/windows' \
-		'make install    install both programs in /usr/local (PREFIX=FOLDER: there); make uninstall removes them' \
-		'make packages   build the Windows installers and the .deb files into dist (SIGN_CERT=FILE.p12: sign them)' \
+		'make install    install both programs in /usr/local, or in PREFIX=FOLDER (make uninstall removes them)' \
+		'make packages   build the Windows installers and the .deb files into dist (SIGN_CERT=FILE.p12 signs them)' \
 		'make wine       install, use and upgrade the Windows packages under Wine, without OpenGL' \
-		'make wine-tests run the tests of files, locks and networks under Wine' \
-		'make debian     install, use, upgrade and purge both .deb files in a fresh Debian (root)' \
-		'make clean      remove what was built'
+		'make wine-tests run the file, lock and network tests under Wine' \
+		'make debian     install, use, upgrade and purge both .deb files on a clean Debian system (needs root)' \
+		'make clean      remove the built files'
 
 run:
 	@scripts/run.sh

@@ -24,7 +24,7 @@ say() { printf '%s\n' "$*" >&2; }
 
 need_go() {
   command -v go >/dev/null || {
-    say "Settle needs Go 1.26 or newer on your PATH: install it from your system's packages or from the Go project's download page, then try again."
+    say "Settle needs Go 1.26 or newer on your PATH. Install it with your package manager or from the Go download page, then try again."
     exit 1
   }
 }
@@ -44,7 +44,7 @@ packages() {
     mail) echo postfix openssl iproute2 ;;
     data) echo jq python3 ;;
     *)
-      say "deps.sh knows no group \"$1\": use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, mail or data."
+      say "There is no group called \"$1\". Use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, mail or data."
       exit 2
       ;;
   esac
@@ -59,7 +59,7 @@ install_debian() {
   local root=()
   if [ "$(id -u)" -ne 0 ]; then
     command -v sudo >/dev/null || {
-      say "These packages are missing and you are neither root nor have sudo. Ask someone who is to run: apt-get install ${missing[*]}"
+      say "Some packages are missing, and you need root or sudo to install them. Ask an administrator to run: apt-get install ${missing[*]}"
       exit 1
     }
     root=(sudo)
@@ -102,18 +102,18 @@ advice() {
   case $1:$(uname -s) in
     cgo:Darwin | window:Darwin) echo "Install Apple's command line tools with: xcode-select --install" ;;
     cgo:Linux) echo "Install a C compiler (gcc) with your system's package manager." ;;
-    window:Linux) echo "Install gcc, pkg-config and the development files of OpenGL (Mesa), X11 (with Xcursor, Xrandr, Xinerama, Xi and Xxf86vm), Wayland and xkbcommon with your system's package manager." ;;
+    window:Linux) echo "Install gcc and pkg-config with your package manager. Also install the development files for OpenGL (Mesa), X11 (with Xcursor, Xrandr, Xinerama, Xi and Xxf86vm), Wayland and xkbcommon." ;;
     cgo:* | window:*) echo "Install a C compiler for Windows, such as MinGW-w64 from MSYS2, and put its bin folder on your PATH." ;;
-    screen:Linux) echo "Install Xvfb, Mesa's software renderer, xdotool, ImageMagick and Tesseract with English with your system's package manager." ;;
-    screen:*) echo "The virtual screen (Xvfb) is there on Linux only; use a Linux machine or container for this target." ;;
+    screen:Linux) echo "Use your package manager to install Xvfb, Mesa's software renderer, xdotool, ImageMagick and Tesseract (with its English data)." ;;
+    screen:*) echo "The virtual screen (Xvfb) is only available on Linux. Use a Linux computer or container for this target." ;;
     shell:*) echo "Install shellcheck." ;;
     windows:*) echo "Install ImageMagick and MinGW-w64, so that convert and x86_64-w64-mingw32-gcc are on your PATH." ;;
     package:* | debian:*) echo "Use a Debian or Ubuntu computer or container for this target." ;;
     wine:*) echo "Install Wine 8 or later and iproute2 on Linux." ;;
     netns:Linux) echo "Install iproute2, nftables, tcpdump and tshark." ;;
-    netns:*) echo "Network namespaces are there on Linux only; use a Linux machine or container for this target." ;;
+    netns:*) echo "Network namespaces are only available on Linux. Use a Linux computer or container for this target." ;;
     keyring:Linux) echo "Install GNOME Keyring, a D-Bus daemon and secret-tool." ;;
-    keyring:*) echo "This tries a keyring of Linux; use a Linux machine or container for this target." ;;
+    keyring:*) echo "This target tests the Linux password store. Use a Linux computer or container." ;;
     mail:*) echo "Install Postfix, OpenSSL and iproute2 on Linux." ;;
     data:*) echo "Install jq and Python 3." ;;
   esac
@@ -126,7 +126,7 @@ for group in "$@"; do
     # shellcheck disable=SC2086 # a list of package names, split on purpose
     install_debian $list
   elif ! present "$group"; then
-    say "Something that this target needs is missing. $(advice "$group") Then try again."
+    say "Some tools that this make target needs are missing. $(advice "$group") Then try again."
     exit 1
   fi
 done

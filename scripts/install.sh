@@ -49,7 +49,7 @@ remove() { rm -f "$root/$2"; }
 
 umask 022
 if ! mkdir -p "$root/bin" 2>/dev/null || [ ! -w "$root/bin" ]; then
-  say "You cannot write to $root. Use sudo, or choose a folder of your own: make $action PREFIX=~/.local"
+  say "You do not have permission to write to $root. Use sudo, or choose your own folder, for example: make $action PREFIX=~/.local"
   exit 1
 fi
 if [ "$action" = uninstall ]; then
@@ -57,7 +57,7 @@ if [ "$action" = uninstall ]; then
   say "Removed Settle from $root. Each person's data is still in .local/share/settle in their home folder."
 else
   scripts/deps.sh window
-  say 'Building Settle (several minutes the first time).'
+  say 'Building Settle. This takes several minutes the first time.'
   # With x11 it runs through XWayland. Fyne's own Wayland window ends when its screen is unplugged.
   go build -tags migrated_fynedo,x11 -ldflags "-s -w $stamp" -o bin/install/ . ./app/settlectl
   files put

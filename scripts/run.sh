@@ -6,13 +6,13 @@ cd "$(dirname "$0")/.."
 
 if [ "$(uname -s)" = Linux ] && [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
   scripts/deps.sh cgo
-  printf 'There is no display here, so the window cannot open. Showing the main job in the terminal instead.\n' >&2
+  printf 'Settle cannot open its window because there is no display. Showing a demo in the terminal instead.\n' >&2
   exec go run ./app/settlectl demo
 fi
 
 scripts/deps.sh window
 mkdir -p bin
-printf 'Building Settle (several minutes the first time, seconds after that).\n' >&2
+printf 'Building Settle. This takes several minutes the first time, and a few seconds after that.\n' >&2
 # shellcheck source=scripts/version.sh
 . scripts/version.sh
 go build -ldflags "$stamp" -tags migrated_fynedo -o bin/settle .

@@ -88,7 +88,8 @@ func (d *document) whereYouStay() {
 		beds = append(beds, bed{nights, false, "", "You will stay at the place you agreed with your recruitment lead. Carry the address with you."})
 	}
 	for _, nights := range d.bedless() {
-		beds = append(beds, bed{nights, true, "We have not yet confirmed a room for you.", "Your recruitment lead will send you the address when we have."})
+		beds = append(beds, bed{nights, true, "We have not yet confirmed a room for you.", "Your recruitment lead will " +
+			"send you the address as soon as a room is confirmed."})
 	}
 	slices.SortStableFunc(beds, func(a, b bed) int { return cmp.Compare(a.nights.From, b.nights.From) })
 	for _, b := range beds {

@@ -42,7 +42,7 @@ type Saved struct {
 // out-of-date one cannot be sent by mistake.
 func (f Folder) Save(ctx context.Context, members []Member) ([]Saved, error) {
 	if err := os.MkdirAll(f.Path, 0o700); err != nil {
-		e := marketplace.Errorf(marketplace.Unavailable, "The folder %s could not be created. Choose another name or place.", f.Path)
+		e := marketplace.Errorf(marketplace.Unavailable, "The folder %s could not be created. Choose a different name or location.", f.Path)
 		e.Err = err
 		return nil, e
 	}

@@ -19,7 +19,8 @@ type Missing struct {
 // Missing lists what the pack cannot tell its reader yet.
 func (p *Pack) Missing() (all []Missing) {
 	if p.Arrival.Closed {
-		return []Missing{{Code: "closed", Label: "Closed", Text: "This arrival is closed. The pack says so, and the calendar file cancels its events."}}
+		return []Missing{{Code: "closed", Label: "Closed", Text: "This arrival is closed. The pack explains this, and the " +
+			"calendar file cancels its events."}}
 	}
 	return slices.Concat(p.missingTravel(), p.missingBeds(), p.missingWork(), p.missingText())
 }
@@ -55,12 +56,14 @@ func (p *Pack) missingTravel() (all missingList) {
 	if p.flies() {
 		driver := p.acceptedPickup()
 		all.add(!p.timed(), "landing_time", "Landing time",
-			"The pack gives no landing time, because Settle records 12:00 when a list has none. Enter the time from the ticket, or confirm that it is 12:00.")
+			"The pack does not show a landing time, because Settle records 12:00 when no time is given. "+
+				"Enter the time from the ticket, or confirm that it is 12:00.")
 		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", "Nobody has agreed to meet this flight.")
 		all.add(driver != nil && driver.State == marketplace.PairingAccepted && driver.VolunteerPhone == "",
 			"driver_phone", "Driver’s number", "The driver has not given a phone number yet.")
 	}
-	all.add(!p.hasNumber(), "phone", "Number to call", "There is no number to call if they are delayed. Add yours, or one for your trust in the pack text.")
+	all.add(!p.hasNumber(), "phone", "Number to call", "There is no number for them to call if they are delayed. "+
+		"Enter your phone number, or add a number for your trust to the pack text.")
 	return all
 }
 
@@ -79,10 +82,12 @@ func (p *Pack) missingBeds() (all missingList) {
 
 func (p *Pack) missingWork() (all missingList) {
 	all.add(p.workplace() == "", "workplace", "Workplace", "The pack does not say where they will work. Add the hospital or other workplace to their details.")
-	all.add(p.firstWorkingDay().IsZero(), "start", "First working day", "The pack gives no first working day. Enter a date that is not before they arrive.")
+	all.add(p.firstWorkingDay().IsZero(), "start", "First working day", "The pack does not show a first working day. "+
+		"Enter a date on or after the day they arrive.")
 	for _, e := range p.agenda() {
 		all.add(!e.clashes.IsZero(), "bank_holiday", "A day that is not a holiday",
-			"“"+e.title+"” is planned for "+e.clashes.Long()+", which is a holiday. The pack suggests another day. Change the plan.")
+			"“"+e.title+"” is planned for "+e.clashes.Long()+", which is a bank holiday. The pack suggests another day. "+
+				"Change the planned date.")
 	}
 	return all
 }

@@ -40,7 +40,8 @@ var Topics = []Topic{
 			"Keep a coat, your documents, any medicines and this pack in your hand luggage. Bring an adapter for UK plug sockets.",
 	},
 	{
-		Key: "meeting", Page: pageTravel, Heading: "Where to meet", Hint: "The meeting point. This is only shown if a volunteer is meeting them.",
+		Key: "meeting", Page: pageTravel, Heading: "Where to meet", Hint: "The meeting point. This is only shown if a " +
+			"volunteer is meeting the arrival.",
 		text: "Wait in the arrivals hall, just after customs.",
 	},
 	{
@@ -108,7 +109,7 @@ var Topics = []Topic{
 		text: "It is your choice whether to join one. Ask your manager or a colleague which ones you can join.",
 	},
 	{
-		Key: "worship", Page: pageAround, Heading: "Places of worship", Hint: "One list for everybody, covering all faiths.",
+		Key: "worship", Page: pageAround, Heading: "Places of worship", Hint: "One list for everyone, covering all faiths.",
 		text: "The hospital’s chaplaincy can help you find a place of worship for any faith, and a quiet room at work.",
 	},
 }

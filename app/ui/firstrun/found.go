@@ -35,8 +35,8 @@ func (p *page) found() {
 			{Value: "guardian", Label: "Freedom to Speak Up guardian"},
 		}, false, nil),
 		kind: xwidget.NewRadioGroup([]xwidget.Option{
-			{Value: "real", Label: "For real work"},
-			{Value: "rehearsal", Label: "For practice", Note: "always labelled as a practice system"},
+			{Value: "real", Label: "Real work"},
+			{Value: "rehearsal", Label: "Practice or training", Note: "always labelled as a practice system"},
 		}, nil),
 	}
 	f.system.MaxLength, f.person.MaxLength = 80, 80
@@ -61,7 +61,7 @@ func (p *page) found() {
 			xwidget.NewButton(xwidget.Secondary, "Join instead", p.join)),
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24, f.systemField, f.personField, f.org.orgField, f.org.nameField, f.org.postcodeField, f.org.boardField,
-			xwidget.NewField("What else do you do?", "You can change this later", f.roles), xwidget.NewField("What is it for?", "", f.kind))),
+			xwidget.NewField("What other roles do you have?", "You can change this later", f.roles), xwidget.NewField("What will you use the system for?", "", f.kind))),
 		xwidget.NewTitledCard("The recovery file", xwidget.VBox(look.Space16,
 			xwidget.NewText(xwidget.Body, "Settle creates a recovery file, which unlocks your data if this computer is lost. "+
 				"Move it to a USB stick or print it, and keep it away from this computer."),
@@ -81,10 +81,10 @@ func (f *foundForm) read(summary *xwidget.ErrorSummary) (Founding, bool) {
 	f.org.read(&given)
 	short, differ := "", ""
 	if n := len([]rune(given.Passphrase)); n > 0 && n < 12 {
-		short = "Use at least 12 characters, or leave it empty"
+		short = "Enter a passphrase of at least 12 characters, or leave it blank"
 	}
 	if given.Passphrase != f.again.Text() {
-		differ = "Enter the same passphrase twice"
+		differ = "Enter the same passphrase in both boxes"
 	}
 	f.passField.SetError(short)
 	f.againField.SetError(differ)

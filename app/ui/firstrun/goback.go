@@ -25,7 +25,8 @@ func (p *page) profileWarning() fyne.CanvasObject {
 		return nil
 	}
 	return xwidget.NewBanner(xwidget.BannerWarning, "Windows may delete your Settle data when you log off",
-		"Before you join or set up a system, ask your IT team for a folder that is kept. They can set one with the Settle policy called Data.")
+		"Before you join or set up a system, ask your IT team for a folder that will not be deleted. "+
+			"They can set this using the Settle policy called Data.")
 }
 
 // goBack offers the copy from before an update. It is nil if there is none.
@@ -39,13 +40,14 @@ func (p *page) goBack(err error) fyne.CanvasObject {
 		return nil
 	}
 	restore := func() {
-		p.run("Going back", func(sentence string) { p.showNotice("Your data is back", sentence) },
+		p.run("Restoring the earlier copy", func(sentence string) { p.showNotice("Your data has been restored", sentence) },
 			func(ctx context.Context, progress func(int, int)) (string, error) {
 				return p.backend.Restore(ctx, path, "", "", progress)
 			})
 	}
-	return xwidget.NewTitledCard("Or go back to before the update", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Settle kept a copy of your data on "+marketplace.DateOf(made).Long()+". "+
-			"Changes you have shared since then will come back from other computers. You will need to enter any other changes again."),
-		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Go back to the copy", restore))))
+	return xwidget.NewTitledCard("Restore your data from before the update", xwidget.VBox(look.Space16,
+		xwidget.NewText(xwidget.Body, "Settle saved a copy of your data on "+marketplace.DateOf(made).Long()+
+			". Any changes you have shared since then will be restored from other computers. "+
+			"You will need to enter any other changes again."),
+		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Restore this copy", restore))))
 }

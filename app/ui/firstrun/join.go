@@ -40,23 +40,24 @@ func (p *page) joinWith(typed, problem, inFile string) {
 	goOn := func() {
 		text := code.Text()
 		if strings.TrimSpace(text) == "" {
-			field.SetError("Enter the code, or choose the file")
+			field.SetError("Enter the code or select the invitation file")
 			return
 		}
 		p.open(func(ctx context.Context) (Invitation, error) { return p.backend.ParseInvitation(ctx, text) }, func(problem string) { p.joinWith(text, problem, "") })
 	}
-	file := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Drop it on this window, or choose it."))
+	file := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Drag the invitation file onto this window, or select it."))
 	if inFile != "" {
 		file.Add(xwidget.NewBanner(xwidget.BannerError, "", inFile))
 	}
-	file.Add(xwidget.Row(0, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Choose the file", func() {
-		ui.ChooseFile(p.window, p.work, "Choose the invitation", nil, p.read)
+	file.Add(xwidget.Row(0, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Select file", func() {
+		ui.ChooseFile(p.window, p.work, "Select the invitation file", nil, p.read)
 	})))
 	p.put(look.ReadableWidth,
 		xwidget.NewText(xwidget.Title, "Join with an invitation"),
-		xwidget.NewText(xwidget.Muted, "You need a file or code from your Settle registrar (who manages access). It is only for you, and works once."),
-		xwidget.NewTitledCard("You have the file", file),
-		xwidget.NewTitledCard("You have the code", xwidget.NewForm(goOn, xwidget.VBox(look.Space16, field, xwidget.Row(0, xwidget.NewButton(xwidget.Primary, "Continue", goOn))))),
+		xwidget.NewText(xwidget.Muted, "You need a file or code from your Settle registrar (who manages access). "+
+			"It is only for you, and can only be used once."),
+		xwidget.NewTitledCard("If you have a file", file),
+		xwidget.NewTitledCard("If you have a code", xwidget.NewForm(goOn, xwidget.VBox(look.Space16, field, xwidget.Row(0, xwidget.NewButton(xwidget.Primary, "Continue", goOn))))),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Back", p.start)))
 	p.window.Canvas().Focus(code.FocusTarget())
 }
@@ -73,7 +74,7 @@ func (p *page) dropped(_ fyne.Position, files []fyne.URI) {
 	case len(files) == 1 && files[0].Scheme() == "file":
 		p.read(files[0].Path())
 	default:
-		p.joinWith("", "", "Drop one file: the invitation that your registrar gave you.")
+		p.joinWith("", "", "You can only add 1 file. Use the invitation file that your registrar gave you.")
 	}
 }
 
@@ -93,20 +94,20 @@ func (p *page) open(get func(context.Context) (Invitation, error), wrong func(pr
 func (p *page) invited(i Invitation) {
 	rows := []fyne.CanvasObject{fact("System", i.name())}
 	if i.Person != "" {
-		rows = append(rows, fact("You are", i.Person))
+		rows = append(rows, fact("Your name", i.Person))
 	}
 	until := "It does not expire"
 	if !i.Until.IsZero() {
 		until = "Until " + marketplace.DateOf(i.Until).Long()
 	}
 	rows = append(rows, fact("When you can use this invitation", until))
-	reach := "The invitation has no address. You may need a transfer file from your registrar."
+	reach := "The invitation does not include a network address. You may need a transfer file from your registrar."
 	if len(i.Addresses) > 0 {
 		reach = strings.Join(i.Addresses, ", ")
 	}
 	rows = append(rows, fact("Where Settle will connect", reach))
 	parts := []fyne.CanvasObject{
-		xwidget.NewText(xwidget.Title, "You are invited"),
+		xwidget.NewText(xwidget.Title, "You have been invited to join"),
 		xwidget.NewText(xwidget.Muted, "Your Settle registrar (who manages access) entered your name and roles. You can ask them to change these later."),
 		xwidget.NewCard(xwidget.Ruled(rows...)),
 	}

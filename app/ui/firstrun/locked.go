@@ -23,7 +23,7 @@ func Lock(window fyne.Window, work *ui.Work, err error, b Backend) {
 // locked asks for the passphrase and goes on.
 func (p *page) locked(err error, goOn func()) {
 	pass := xwidget.NewPasswordField()
-	field := xwidget.NewField("Passphrase", "The one that was set for this computer", pass)
+	field := xwidget.NewField("Passphrase", "Use the passphrase that was set for this computer", pass)
 	if own, ok := errors.AsType[*marketplace.Error](err); ok && own.Field != "" {
 		field.SetError(own.Message)
 	}
@@ -38,9 +38,10 @@ func (p *page) locked(err error, goOn func()) {
 	pass.Refresh()
 	p.put(look.ReadableWidth,
 		xwidget.NewText(xwidget.Title, "Settle is locked"),
-		xwidget.NewText(xwidget.Muted, "This computer's key is locked with a passphrase. Enter it to go on."),
+		xwidget.NewText(xwidget.Muted, "Settle is locked with a passphrase on this computer. Enter the passphrase to continue."),
 		xwidget.NewCard(xwidget.VBox(look.Space24, field, xwidget.Row(0, xwidget.NewButton(xwidget.Primary, "Unlock", unlock)))),
-		xwidget.NewText(xwidget.Body, "Forgotten? Restore your newest backup with the recovery file: then this computer takes part again under a new key."),
+		xwidget.NewText(xwidget.Body, "If you have forgotten the passphrase, use your recovery file to restore your most "+
+			"recent backup. This computer will then rejoin the system with a new key."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore)))
 	p.window.Canvas().Focus(pass.FocusTarget())
 }

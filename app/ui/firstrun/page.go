@@ -167,7 +167,7 @@ func (p *page) showNotice(heading, sentence string, acts ...fyne.CanvasObject) {
 }
 
 func (p *page) failed(err error) {
-	p.end("Back to the start", p.again, xwidget.NewText(xwidget.Title, "That did not work"), xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
+	p.end("Back to the start", p.again, xwidget.NewText(xwidget.Title, "There is a problem"), xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
 }
 
 // end shows parts above a focused button that continues.

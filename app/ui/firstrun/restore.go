@@ -13,34 +13,35 @@ import (
 
 // restore shows the form that brings a backup back.
 func (p *page) restore() {
-	file, recovery, pass := xwidget.NewTextField("No file chosen"), xwidget.NewTextField("No file chosen"), xwidget.NewPasswordField()
-	fileField := xwidget.NewField("The backup file", "Use your most recent backup", file)
+	file, recovery, pass := xwidget.NewTextField("No file selected"), xwidget.NewTextField("No file selected"), xwidget.NewPasswordField()
+	fileField := xwidget.NewField("Backup file", "Use your most recent backup", file)
 	summary := xwidget.NewErrorSummary(fileField)
 	submit := func() {
-		fileField.SetError(needed(file.Text(), "Choose the backup file"))
+		fileField.SetError(needed(file.Text(), "Select the backup file"))
 		if !summary.Update() {
 			return
 		}
 		backup, key, words := file.Text(), recovery.Text(), pass.Text()
-		p.run("Restoring the backup", func(sentence string) { p.showNotice("Your data is back", sentence) }, func(ctx context.Context, progress func(int, int)) (string, error) {
+		p.run("Restoring the backup", func(sentence string) { p.showNotice("Your data has been restored", sentence) }, func(ctx context.Context, progress func(int, int)) (string, error) {
 			return p.backend.Restore(ctx, backup, key, words, progress)
 		})
 	}
 	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
 		xwidget.NewText(xwidget.Title, "Restore a backup"),
-		xwidget.NewText(xwidget.Muted, "This computer will rejoin your system in your name. Settle keeps a copy of any data already in the folder."),
+		xwidget.NewText(xwidget.Muted, "This computer will rejoin your system under your name. "+
+			"Settle will keep a copy of any data that is already in the folder."),
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24,
-			xwidget.VBox(look.Space8, fileField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Choose the backup", func() { p.pick(file) }))),
-			xwidget.VBox(look.Space8, xwidget.NewField("The recovery file", "You need this on a new computer, or if you have forgotten your passphrase", recovery),
-				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Choose the recovery file", func() { p.pick(recovery) }))),
+			xwidget.VBox(look.Space8, fileField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select backup file", func() { p.pick(file) }))),
+			xwidget.VBox(look.Space8, xwidget.NewField("Recovery file", "You need this on a new computer, or if you have forgotten your passphrase", recovery),
+				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select recovery file", func() { p.pick(recovery) }))),
 			xwidget.NewField("Recovery file passphrase", "Leave this blank if you did not set one", pass))),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
 	p.window.Canvas().Focus(file.FocusTarget())
 }
 
 func (p *page) pick(into *xwidget.TextField) {
-	ui.ChooseFile(p.window, p.work, "Choose the file", nil, into.SetText)
+	ui.ChooseFile(p.window, p.work, "Select a file", nil, into.SetText)
 }
 
 // Trouble explains why the folder cannot be opened, and what to do.
@@ -55,7 +56,7 @@ func (p *page) trouble(err error) {
 	parts := []fyne.CanvasObject{
 		xwidget.NewText(xwidget.Title, "Settle cannot open your data"),
 		xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)),
-		xwidget.NewText(xwidget.Body, "Nothing was changed. Your data is in "+p.backend.Folder()+"."),
+		xwidget.NewText(xwidget.Body, "Nothing has been changed. Your data is in "+p.backend.Folder()+"."),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Try again", p.backend.Open),
 			xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore)),
 	}

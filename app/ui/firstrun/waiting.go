@@ -66,7 +66,7 @@ func (w *Waiting) build() {
 	}
 	address := xwidget.NewTextField("node.trust.example:7946")
 	address.MaxLength = 120
-	field := xwidget.NewField("Another address", "Enter this if your registrar gives you one", address)
+	field := xwidget.NewField("Another network address", "Enter this if your registrar gives you one", address)
 	add := func() { w.add(address, field) }
 	address.OnSubmitted = func(string) { add() }
 	w.p.put(look.ReadableWidth,
@@ -74,12 +74,12 @@ func (w *Waiting) build() {
 		xwidget.NewText(xwidget.Muted, hello),
 		xwidget.NewCard(xwidget.VBox(look.Space16, w.now, w.panel, w.next, w.problem)),
 		xwidget.NewTitledCard("If Settle cannot connect", xwidget.VBox(look.Space16,
-			xwidget.NewText(xwidget.Body, "Ask your registrar for a transfer file, then import it or drop it on this window. "+
-				"They may need a transfer file from you first. You can import a new invitation in the same way."),
+			xwidget.NewText(xwidget.Body, "Ask your registrar for a transfer file, then import it or drag it onto this "+
+				"window. They may need a transfer file from you first. You can import a new invitation in the same way."),
 			w.result,
 			xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", w.choose),
 				xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", w.save)),
-			field, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Add the address", add)))),
+			field, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Add address", add)))),
 		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Secondary, "Close and continue later", w.p.window.Close),
 			xwidget.NewButton(xwidget.Secondary, "Stop joining", w.stop)))
 	w.Show(Joining{})
@@ -112,19 +112,21 @@ func (w *Waiting) words(j Joining) (now, next string) {
 	name := w.about.name()
 	switch {
 	case j.Linked > 0 && j.Lacks > 0:
-		return "Connected to " + name + ".", xwidget.FormatCount(j.Entries) + " of " + xwidget.CountOf(j.Entries+j.Lacks, "entry is", "entries are") + " here."
+		return "Connected to " + name + ".", xwidget.FormatCount(j.Entries) + " of " +
+			xwidget.CountOf(j.Entries+j.Lacks, "change", "changes") + " received."
 	case j.Linked > 0:
 		return "Connected to " + name + ".", "Your invitation is being checked."
 	case len(w.about.Addresses) > 0:
-		return "Connecting to " + name + "…", "Settle is trying " + strings.Join(w.about.Addresses, ", ") + "."
+		return "Connecting to " + name + "…", "Settle is trying to connect to " + strings.Join(w.about.Addresses, ", ") + "."
 	case w.about.NoDiscovery:
-		return "Settle needs an address or a transfer file.", "Your invitation has no address. Ask your registrar for an address or a transfer file."
+		return "Settle needs a network address or a transfer file.", "Your invitation does not include a network address. " +
+			"Ask your registrar for an address or a transfer file."
 	}
-	return "Connecting to " + name + "…", "Settle is looking on the local network."
+	return "Connecting to " + name + "…", "Settle is searching the local network."
 }
 
 func (w *Waiting) choose() {
-	ui.ChooseFile(w.p.window, w.p.work, "Choose the transfer file", nil, w.Open)
+	ui.ChooseFile(w.p.window, w.p.work, "Select the transfer file", nil, w.Open)
 }
 
 // Open imports a transfer file, or uses a new invitation.
@@ -135,7 +137,7 @@ func (w *Waiting) Open(path string) {
 }
 
 func (w *Waiting) save() {
-	ui.ChooseFolder(w.p.window, w.p.work, "Choose the folder to save it in", func(folder string) {
+	ui.ChooseFolder(w.p.window, w.p.work, "Select a folder for the transfer file", func(folder string) {
 		w.long("Saving the transfer file", func(ctx context.Context, progress func(int, int)) (string, error) {
 			return w.p.backend.SaveBundle(ctx, folder, progress)
 		})
@@ -175,7 +177,7 @@ func (w *Waiting) long(title string, do func(context.Context, func(int, int)) (s
 func (w *Waiting) add(address *xwidget.TextField, field *xwidget.Field) {
 	typed := strings.TrimSpace(address.Text())
 	if typed == "" {
-		field.SetError("Enter an address")
+		field.SetError("Enter a network address")
 		return
 	}
 	ui.Load(w.p.work, &w.adding, func(ctx context.Context) (struct{}, error) { return struct{}{}, w.p.backend.AddAddress(ctx, typed) },

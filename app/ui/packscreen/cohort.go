@@ -236,7 +236,8 @@ func (s *cohortScreen) save() {
 // Help explains the page.
 func (s *cohortScreen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Missing details", Body: "A pack never guesses. If a detail is missing, the pack says that it is not arranged yet. Select View pack to see how to add it."},
+		{Heading: "Missing details", Body: "If a detail is missing, the pack explains that it has not been arranged yet. " +
+			"Select View pack to find out how to add it."},
 		{Heading: "The folder", Body: "Each person gets a pack and a calendar file. File names do not include people’s names, so the folder also has a list of who gets which pack. Do not send that list."},
 		{Heading: "After you send them", Body: "Select Mark as sent. If someone’s flight, bed or pickup changes later, Settle will ask you to send them a new pack."},
 	}

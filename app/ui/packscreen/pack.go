@@ -46,7 +46,7 @@ func New(desk ui.Desk, data pack.Source, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
 	s.choices = newChoices(s.desk, s.show)
-	s.noon = xwidget.NewCheckBox("The flight does land at 12:00", func(bool) { s.show() })
+	s.noon = xwidget.NewCheckBox("Confirm the flight lands at 12:00", func(bool) { s.show() })
 	choices := s.choices.card(s.noon, xwidget.Row(0, xwidget.NewLink("Edit your trust’s pack text", s.editWords)))
 	s.header = xwidget.NewPageHeader("Arrival pack", "")
 	s.notices, s.preview = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Loading…")), xwidget.VBox(look.PageGap)
@@ -138,7 +138,7 @@ func (s *screen) show() {
 
 func (s *screen) markSent() fyne.CanvasObject {
 	return compact("Mark as sent", func() {
-		s.desk.Act(s.pack.MarkSent(), "The pack is marked as sent.", func(marketplace.Receipt) {
+		s.desk.Act(s.pack.MarkSent(), "The pack has been marked as sent.", func(marketplace.Receipt) {
 			s.saved = nil
 			s.show()
 		})
@@ -161,11 +161,14 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 func (s *screen) sentBanner() fyne.CanvasObject {
 	switch on, changed := s.pack.Sent(); {
 	case changed != "":
-		return xwidget.NewBanner(xwidget.BannerWarning, "Changed since you sent it", "Since "+on.Long()+": "+changed+". Send them a new pack.", s.markSent())
+		changed = strings.ReplaceAll(changed, "their people have changed", "their contacts have changed") // scripts read the original
+		return xwidget.NewBanner(xwidget.BannerWarning, "Changed since you sent it", "You sent this pack on "+on.Long()+
+			". Changes since then: "+changed+". Send them a new pack.", s.markSent())
 	case on.IsZero():
 		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Save the pack, then send it with its calendar file.", s.markSent())
 	default:
-		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "There are no changes to their landing, room, pickup, people or who pays.")
+		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "There have been no changes to their flight, "+
+			"room, pickup, contacts or who pays.")
 	}
 }
 
@@ -201,9 +204,10 @@ func (s *screen) save(extension string) {
 	}
 	s.desk.Save("Save the pack and its calendar file", p.FileName()+extension, func(path string) {
 		calendar := strings.TrimSuffix(path, filepath.Ext(path)) + ".ics"
-		s.desk.Long("Writing "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
+		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			if foreignFile(calendar) {
-				return marketplace.Errorf(marketplace.Invalid, "There is already a different calendar called “%s” in this folder. Choose another name.", filepath.Base(calendar))
+				return marketplace.Errorf(marketplace.Invalid, "There is already a different calendar called “%s” in this "+
+					"folder. Enter a different name.", filepath.Base(calendar))
 			}
 			if err := ui.WriteWhole(ctx, path, "The pack", write); err != nil {
 				return err
@@ -236,6 +240,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "What is in the pack", Body: "The pack only includes what has been arranged. It shows an address once the room is confirmed, and a volunteer’s first name once they have accepted. It never includes needs, answers or private steps."},
 		{Heading: "PDF or web page", Body: "The web page works on a phone without a connection, and with a screen reader. It can also show emoji and scripts such as Malayalam, Tamil and Arabic, which the PDF cannot."},
 		{Heading: "After you send it", Body: "Select Mark as sent. If their flight, room, pickup or contacts change, Settle will ask you to send a new pack. Settle does not keep a copy."},
-		{Heading: "The calendar file", Body: "This has the landing and the first weeks, without names, addresses or phone numbers. A newer file updates the same events. If their calendar shows both versions, they should delete the older one."},
+		{Heading: "The calendar file", Body: "The calendar file covers their arrival and first weeks. " +
+			"It does not include names, addresses or phone numbers. A newer file updates the same events. " +
+			"If their calendar shows both versions, they should delete the older one."},
 	}
 }

@@ -108,7 +108,7 @@ func (s *wordsScreen) row(t pack.Topic) fyne.CanvasObject {
 	case text.Content == "":
 		text, tag = xwidget.NewText(xwidget.Muted, t.Hint), "Not included"
 	case len(found) > 1:
-		tone, tag = look.Warning, "The English is newer"
+		tone, tag = look.Warning, "Translation out of date"
 	case s.language != marketplace.English && (found == nil || found[0].Language != s.language):
 		tag = "In English"
 	case found == nil:
@@ -154,8 +154,12 @@ func (s *wordsScreen) edit(t pack.Topic) {
 // Help explains the page.
 func (s *wordsScreen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Which text is used", Body: "Packs use your trust’s text. If there is none, they use a coordinator’s system-wide text, or else the default. To remove your text, save it empty."},
-		{Heading: "Languages", Body: "Choose a language, then type or paste. Settle does not translate, so packs use English where there is no translation. If the English changes, packs show both until you save the translation again. Letters are saved even if this computer cannot display them."},
+		{Heading: "Which text is used", Body: "Packs use your trust’s text. If there is none, they use a coordinator’s " +
+			"system-wide text or the default text. To remove your text, delete it and save."},
+		{Heading: "Languages", Body: "Select a language, then type or paste your text. " +
+			"Settle does not translate, so packs use English where there is no translation. " +
+			"If the English changes, packs show both until you save the translation again. " +
+			"Your text is saved even if this computer cannot display its characters."},
 		{Heading: "Who can read it", Body: "All staff can read this text and its earlier versions. Only give work phone numbers, and do not write about anyone who is arriving."},
 	}
 }

@@ -10,7 +10,22 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-var labels = map[string]string{"hr": "HR", "arrival": "Newcomer", "route=international": "Recruited from abroad"}
+var labels = map[string]string{
+	"hr":                  "HR",
+	"to six months":       "Up to 6 months",
+	"lands from abroad":   "They arrive from overseas",
+	"route=international": "They were recruited from overseas",
+	"wants a buddy":       "They want a buddy",
+	"has a buddy":         "They have a buddy",
+	"lodges in a home":    "They are staying in a host’s home",
+	"clinical work":       "They have a clinical role",
+	"not registered yet":  "They do not have professional registration yet",
+	"children come":       "Their children are coming",
+	"family comes later":  "Their family is coming later",
+	"rents on their own":  "They plan to rent their own home",
+	"drives":              "They drive",
+	"they ask":            "They ask for it",
+}
 
 // label returns an owner, phase or condition as people read it.
 func label(word string) string { return cmp.Or(labels[word], marketplace.Phase(word).Label()) }
@@ -56,9 +71,9 @@ func (s *screen) newForm(step marketplace.JourneyStep) *form {
 	f := &form{
 		step: step, title: xwidget.NewTextField(""), days: xwidget.NewNumberField(0, marketplace.JourneyLasts),
 		side: choice("", []string{"before", "after"}, side, label), from: choice("", anchors, step.From, s.draft.AnchorLabel),
-		who: choice("", marketplace.StepOwners, step.Who, label), phase: choice("By its day", marketplace.Phases, step.Phase, label),
+		who: choice("", marketplace.StepOwners, step.Who, label), phase: choice("Based on the due date", marketplace.Phases, step.Phase, label),
 		condition: choice("Always", marketplace.StepConditions, step.If, label), groups: xwidget.NewCheckGroup(groups, true, nil),
-		included: xwidget.NewCheckBox("In the journey", nil), private: xwidget.NewCheckBox("Private", nil), floor: xwidget.NewCheckBox("Minimum", nil),
+		included: xwidget.NewCheckBox("Include in the journey", nil), private: xwidget.NewCheckBox("Private", nil), floor: xwidget.NewCheckBox("Required", nil),
 	}
 	f.title.MaxLength = marketplace.MaxLine
 	f.title.SetText(step.Title)
@@ -84,16 +99,16 @@ func (f *form) read() (step marketplace.JourneyStep, err error) {
 // edit changes a step of the draft, or adds one that has no key. It offers only what the base lets a trust change.
 func (s *screen) edit(step marketplace.JourneyStep) {
 	f, base := s.newForm(step), s.saved.Base.Step(step.Key)
-	title, days := xwidget.NewField("What is to be done", step.Why, f.title), xwidget.NewField("Days", "", f.days)
+	title, days := xwidget.NewField("What needs to be done?", step.Why, f.title), xwidget.NewField("Number of days", "", f.days)
 	f.included.Hidden, f.private.Hidden, f.floor.Hidden = base.Floor, base.Floor || base.Private, base.Floor || s.saved.Org != ""
 	content := xwidget.VBox(look.Space16, title,
 		xwidget.Columns(3, 130, look.Space16, days, xwidget.NewField("Before or after", "", f.side), xwidget.NewField("Counted from", "", f.from)),
-		xwidget.Columns(2, 130, look.Space16, xwidget.NewField("Whose step", "", f.who), xwidget.NewField("Phase", "", f.phase)),
+		xwidget.Columns(2, 130, look.Space16, xwidget.NewField("Who is responsible?", "", f.who), xwidget.NewField("Phase", "", f.phase)),
 		xwidget.Flow(look.Space16, f.included, f.private, f.floor))
 	if !base.Floor {
-		content.Objects = append(content.Objects, xwidget.NewField("Only if", "", f.condition), xwidget.NewField("Only for", "Tick none for all staff.", f.groups))
+		content.Objects = append(content.Objects, xwidget.NewField("When does this step apply?", "", f.condition), xwidget.NewField("Which staff groups is it for?", "To include all staff, do not select any groups.", f.groups))
 	}
-	s.desk.Dialog("A step of the journey", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Keep the change", Kind: xwidget.Primary, Do: func() bool {
+	s.desk.Dialog("Step details", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Apply change", Kind: xwidget.Primary, Do: func() bool {
 		step, err := f.read()
 		if !days.Check(err) {
 			return false

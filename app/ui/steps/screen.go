@@ -51,7 +51,7 @@ var (
 	_ ui.Dropper  = (*screen)(nil)
 )
 
-const title = "Steps of the journey"
+const title = "Journey steps"
 
 // New makes the page. The route's choice is org.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
@@ -65,10 +65,10 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.search.OnChanged = func(string) { s.list() }
 	s.from = xwidget.NewDateField(nil)
 	s.from.Now, s.from.Min = s.desk.Now, ui.DayOf(s.tomorrow())
-	s.fromField = xwidget.NewField("For whoever lands from", "", s.from)
+	s.fromField = xwidget.NewField("Apply to people arriving on or after", "", s.from)
 	s.grid = xwidget.NewGrid(s.columns(), xwidget.RowsOf(&s.rows))
 	s.grid.OnActivated = func(row int) { s.edit(s.rows[row]) }
-	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "No such step", "Try other words, or add it.", nil)
+	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "No steps match your search", "Try different words, or add a step.", nil)
 	s.owner, s.pending = xwidget.Stack(), xwidget.Stack()
 	top := xwidget.VBox(look.Space16, s.header, standing.ArrivalChoices(s.desk, "steps"), s.pending,
 		xwidget.Columns(2, 240, look.PageGap, s.owner, xwidget.NewField("Find a step", "", s.search)))
@@ -85,17 +85,17 @@ func (s *screen) columns() []xwidget.Column[marketplace.JourneyStep] {
 	return []xwidget.Column[step]{
 		{Title: "Step", Flex: 5, Text: func(r step) string { return r.Title }},
 		{Title: "Due", Flex: 3, Text: func(r step) string { return s.draft.When(r) }},
-		{Title: "Whose", Width: 90, HideBelow: 860, Text: func(r step) string { return label(r.Who) }},
+		{Title: "Who", Width: 90, HideBelow: 860, Text: func(r step) string { return label(r.Who) }},
 		{Width: 96, Cell: func(r step) xwidget.Cell {
 			switch {
 			case !r.Equal(s.saved.Template.Step(r.Key)):
 				return xwidget.TagCell(look.Warning, "Not saved")
 			case r.Off:
-				return xwidget.TagCell(look.Neutral, "Left out")
+				return xwidget.TagCell(look.Neutral, "Not used")
 			case r.Floor:
-				return xwidget.TagCell(look.Info, "Minimum")
+				return xwidget.TagCell(look.Info, "Required")
 			case !r.Equal(s.saved.Base.Step(r.Key)):
-				return xwidget.TagCell(look.Success, "Yours")
+				return xwidget.TagCell(look.Success, "Custom")
 			}
 			return xwidget.Cell{}
 		}},
@@ -112,7 +112,7 @@ func (s *screen) Reload(c marketplace.Change) {
 // Leave asks before changes are lost.
 func (s *screen) Leave() string {
 	if s.saved.Template.ChangesTo(s.draft) != nil {
-		return "Your changes to the steps are not saved yet."
+		return "You have not saved your changes to the steps."
 	}
 	return ""
 }
@@ -162,9 +162,9 @@ func (s *screen) notice(o ...fyne.CanvasObject) {
 }
 
 func (s *screen) show() {
-	subtitle := "From the offer to six months. Choose a step to change it."
+	subtitle := "These steps run from the job offer to 6 months after arrival. Select a step to change it."
 	if !s.saved.From.IsZero() {
-		subtitle = "For whoever lands from " + s.saved.From.Long() + ". Choose a step to change it."
+		subtitle = "These steps apply to people who arrive on or after " + s.saved.From.Long() + ". Select a step to change it."
 	}
 	s.header.SetTitle(title, subtitle)
 	s.list()
@@ -173,13 +173,13 @@ func (s *screen) show() {
 		s.notice()
 		return
 	}
-	discard := xwidget.NewButton(xwidget.Secondary, "Discard", func() {
+	discard := xwidget.NewButton(xwidget.Secondary, "Discard changes", func() {
 		s.draft, s.notes = slices.Clone(s.saved.Template), nil
 		s.show()
 	})
 	s.notice(xwidget.NewTitledCard(xwidget.CountOf(len(changes), "change", "changes")+" to save",
 		xwidget.MainAside(320, 260, look.PageGap, xwidget.NewText(xwidget.Body, strings.Join(append(changes, s.notes...), "\n")), s.fromField),
-		discard, xwidget.NewButton(xwidget.Primary, "Save the steps", s.save)))
+		discard, xwidget.NewButton(xwidget.Primary, "Save steps", s.save)))
 }
 
 // list fills the grid in the order of a journey, with what is left out last.
@@ -204,21 +204,21 @@ func (s *screen) save() {
 		return
 	}
 	c := marketplace.SetJourney{Org: s.saved.Org, From: ui.DateIn(s.from), Steps: s.draft}
-	s.desk.Try(c, "The steps hold for whoever lands from "+c.From.Long()+".", func(marketplace.Receipt) { s.notes = nil },
+	s.desk.Try(c, "The steps have been saved. They apply to people who arrive on or after "+c.From.Long()+".", func(marketplace.Receipt) { s.notes = nil },
 		func(err error) { s.fromField.SetError(marketplace.Sentence(err)) })
 }
 
 func (s *screen) export() {
 	steps := s.draft
 	s.desk.Save("Export the steps", "steps-"+cmp.Or(s.saved.Org, "system")+".xlsx", func(path string) {
-		s.desk.Long("Writing "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
+		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			return ui.WriteWhole(ctx, path, "The steps", intake.StepsAs(path, steps))
 		}, func(err error) {
 			if err != nil {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, "The steps are saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
+			ui.Saved(s.desk, "The steps have been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
 		})
 	})
 }
@@ -245,7 +245,7 @@ func (s *screen) read(path string) {
 		}
 		s.draft, s.notes = steps, notes
 		if s.show(); s.Leave() == "" {
-			s.desk.Toast(strings.Join(append(notes, "The file changes no step."), " "), nil)
+			s.desk.Toast(strings.Join(append(notes, "The file does not change any steps."), " "), nil)
 		}
 	})
 }
@@ -253,9 +253,16 @@ func (s *screen) read(path string) {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "From a date on", Body: "Changes hold for whoever lands from the day that you choose, tomorrow at the earliest. Whoever lands before keeps their steps. A step that moves stays ticked."},
-		{Heading: "The minimum", Body: "Every trust keeps these steps. You can reword one, give it to somebody else, and make it due earlier or up to 7 days later. A coordinator can add to the minimum under “The whole system”."},
-		{Heading: "As a spreadsheet", Body: "Export, edit and import. Leave the keys as they are, and give a new row none. A row that you delete is taken out. You see the changes before you save them."},
-		{Heading: "Steps for the newcomer", Body: "Those of the first four weeks stand in the arrival pack as you word them, unless they are private."},
+		{Heading: "When changes apply", Body: "Changes apply to people who arrive on or after the date you select. " +
+			"The earliest date is tomorrow. Anyone who arrives before that date keeps their current steps. " +
+			"A completed step stays ticked if you move it."},
+		{Heading: "Required steps", Body: "Every trust must include these steps. You can reword a required step or make " +
+			"someone else responsible for it. You can also make it due earlier, or up to 7 days later. " +
+			"A coordinator can add required steps under “The whole system”."},
+		{Heading: "Editing steps in a spreadsheet", Body: "Export the steps, edit the file and then import it. " +
+			"Do not change the Key column, and leave it blank for new rows. If you delete a row, that step is removed. " +
+			"You can check the changes before you save them."},
+		{Heading: "Steps for the arrival to complete", Body: "Their steps for the first 4 weeks appear in the arrival pack, in your " +
+			"wording. Private steps are not included."},
 	}
 }

@@ -15,7 +15,7 @@ func AreaOptions(ref *assets.Reference, policy *marketplace.Cap) (options []xwid
 	areas, _ := ref.AreasLocalFirst(slices.Collect(maps.Keys(policy.Areas)))
 	for _, name := range areas {
 		limit, _, _ := policy.Limit(name)
-		options = append(options, xwidget.Option{Value: name, Label: name, Note: "cap " + limit.String() + " without bills"})
+		options = append(options, xwidget.Option{Value: name, Label: name, Note: "cap of " + limit.String() + " excluding bills"})
 	}
 	return options
 }

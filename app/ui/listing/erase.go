@@ -16,39 +16,41 @@ func Erasures(desk ui.Desk, d *marketplace.RoomDetail, done func()) fyne.CanvasO
 		e.Note = ui.OwnWords(desk.Me())
 		return func() { e.Ask(desk, done) }
 	}
-	acts := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Quiet, "Erase words and contacts", ask(eraseRoom(d))))
+	acts := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Quiet, "Erase listing details", ask(eraseRoom(d))))
 	if home := d.Facts.Home; !home.IsZero() {
-		acts.Add(xwidget.NewButton(xwidget.Quiet, "Erase the address", ask(eraseHome(home))))
+		acts.Add(xwidget.NewButton(xwidget.Quiet, "Erase address", ask(eraseHome(home))))
 	}
 	return acts
 }
 
 func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 	e := ui.Erasing{
-		Title: "Erase what “" + d.Title + "” says?", Verb: "Erase it",
+		Title: "Erase the details of “" + d.Title + "”?", Verb: "Erase details",
 		Goes: []string{
-			"its name, description, house rules, and what its photos say", "the telephone number, email, door notes and who vouched for the room",
-			"in its bookings, the way in and the guests’ names and needs",
+			"the room’s title, description, house rules and photo captions", "the phone number, email address, instructions " +
+				"for getting in and who vouched for the host",
+			"guests’ names and needs, and the instructions for getting in, from the room’s bookings",
 		},
 		Stays: []string{
-			"dates, rents and nights: others agreed to them", "its postcode district, what it has, and the household’s size and languages",
-			"the photos themselves, and the room without words: take it off the lists first where it is offered",
+			"dates, rents and nights, because other people agreed to them", "the first part of the postcode, the room’s features, and " +
+				"the household’s size and languages",
+			"the photos and the listing itself, without its text (if the room is still offered, stop offering it first)",
 		},
 		Command: marketplace.EraseSubject{Subject: d.ID},
 	}
 	if !d.Facts.Home.IsZero() {
-		e.Stays = append(e.Stays, "the address, which all rooms of the home share: erase that on its own")
+		e.Stays = append(e.Stays, "the address, because all rooms in the home share it (you can erase it separately)")
 	}
 	return e
 }
 
 func eraseHome(home marketplace.ID) ui.Erasing {
 	return ui.Erasing{
-		Title: "Erase the address?", Verb: "Erase the address",
-		Goes: []string{"the address of the home, for all its rooms"},
+		Title: "Erase the address?", Verb: "Erase address",
+		Goes: []string{"the address of the home, for all of its rooms"},
 		Stays: []string{
-			"the copy in each accepted booking, until a year after the stay: “Erase words and contacts” takes that too",
-			"the rooms, with what they say", "dates, rents and nights: others agreed to them",
+			"the address on each accepted booking, until 1 year after the stay (select “Erase listing details” to erase this too)",
+			"the rooms and their listing details", "dates, rents and nights, because other people agreed to them",
 		},
 		Command: marketplace.EraseSubject{Subject: home},
 	}

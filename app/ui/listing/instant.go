@@ -28,15 +28,15 @@ const (
 // NewInstant returns the fields, all off. Changed is called when what is shown grew or shrank; it may be nil.
 func NewInstant(changed func()) *Instant {
 	v := &Instant{changed: changed}
-	v.on = xwidget.NewCheckBox("Accept requests by itself", func(bool) { v.show() })
-	v.on.Hint = "Requests that keep to what you say here need no answer from you."
-	v.who = xwidget.NewRadioGroup([]xwidget.Option{{Value: instantOwn, Label: "Guests of your own organisation"}, {Value: instantAny, Label: "Guests of any organisation"}}, nil)
+	v.on = xwidget.NewCheckBox("Accept requests automatically", func(bool) { v.show() })
+	v.on.Hint = "Requests that meet these rules are accepted without the host having to answer."
+	v.who = xwidget.NewRadioGroup([]xwidget.Option{{Value: instantOwn, Label: "Guests from the host’s organisation"}, {Value: instantAny, Label: "Guests from any organisation"}}, nil)
 	v.who.SetValue(instantOwn)
 	v.least, v.most = xwidget.NewNumberField(1, 1200), xwidget.NewNumberField(1, 1200)
 	v.notice, v.gap = xwidget.NewNumberField(0, 366), xwidget.NewNumberField(0, 366)
-	v.fWho = xwidget.NewField("Whose guests?", "", v.who)
-	v.fLeast, v.fMost = xwidget.NewField("Nights, at least (optional)", "", v.least), xwidget.NewField("Nights, at most (optional)", "", v.most)
-	v.fNotice = xwidget.NewField("Days of notice (optional)", "Before the first night.", v.notice)
+	v.fWho = xwidget.NewField("Which guests can be accepted automatically?", "", v.who)
+	v.fLeast, v.fMost = xwidget.NewField("Minimum nights (optional)", "", v.least), xwidget.NewField("Maximum nights (optional)", "", v.most)
+	v.fNotice = xwidget.NewField("Days of notice (optional)", "The minimum notice needed before the first night.", v.notice)
 	v.fGap = xwidget.NewField("Days between guests (optional)", "", v.gap)
 	v.when = xwidget.VBox(look.Space16, v.fWho, xwidget.Columns(2, 200, look.Space16, v.fLeast, v.fMost), xwidget.Columns(2, 200, look.Space16, v.fNotice, v.fGap))
 	v.root = xwidget.VBox(look.Space16, v.on, v.when)
@@ -110,7 +110,7 @@ func (v *Instant) Check() bool {
 		}
 	}
 	if r := v.Read(); fine && r.MaxNights > 0 && r.MinNights > r.MaxNights {
-		v.fMost.SetError("The most nights are fewer than the fewest. Correct one of the two.")
+		v.fMost.SetError("The maximum number of nights cannot be less than the minimum. Change one of the numbers.")
 		fine = false
 	}
 	return fine

@@ -19,7 +19,8 @@ func Notes(notes ...marketplace.LawNote) *fyne.Container {
 
 // Declining returns what a host reads before saying no to a guest.
 func Declining(guest string, today marketplace.Date) fyne.CanvasObject {
-	return xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "You can say no. The lead will look for another room for "+guest+"."),
+	return xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "You can decline this request. "+
+		"The lead will look for another room for "+guest+"."),
 		Law("The law on discrimination", today, "discrimination"))
 }
 

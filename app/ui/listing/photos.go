@@ -56,7 +56,7 @@ func photoID(key string) (marketplace.BlobID, error) {
 	var id marketplace.BlobID
 	b, err := hex.DecodeString(key)
 	if err != nil || len(b) != len(id) {
-		return id, marketplace.Errorf(marketplace.Invalid, "This is not the name of a photo.")
+		return id, marketplace.Errorf(marketplace.Invalid, "This photo ID is not valid.")
 	}
 	copy(id[:], b)
 	return id, nil

@@ -23,9 +23,9 @@ func PriceNote(week, average marketplace.Pence) (string, look.Tone) {
 	case pounds == 0:
 		return "about the area average", look.Neutral
 	case under > 0:
-		return fmt.Sprintf("£%s under the area average", xwidget.FormatCount(int(pounds))), look.Success
+		return fmt.Sprintf("£%s below the area average", xwidget.FormatCount(int(pounds))), look.Success
 	}
-	return fmt.Sprintf("£%s over the area average", xwidget.FormatCount(int(pounds))), look.Danger
+	return fmt.Sprintf("£%s above the area average", xwidget.FormatCount(int(pounds))), look.Danger
 }
 
 // Away says how far a room is from a place. A listing's position is kept to a hundredth of a degree, so it is never
@@ -77,19 +77,19 @@ func Terms(f marketplace.RoomFacts) []string {
 	nights := func(n int) string { return xwidget.CountOf(n, "night", "nights") }
 	switch {
 	case f.MinNights > 1 && f.MaxNights > 0:
-		all = append(all, "From "+nights(f.MinNights)+" to "+nights(f.MaxNights))
+		all = append(all, "Stays of "+xwidget.FormatCount(f.MinNights)+" to "+nights(f.MaxNights))
 	case f.MinNights > 1:
-		all = append(all, nights(f.MinNights)+" or more")
+		all = append(all, "Minimum stay of "+nights(f.MinNights))
 	case f.MaxNights > 0:
-		all = append(all, nights(f.MaxNights)+" at most")
+		all = append(all, "Maximum stay of "+nights(f.MaxNights))
 	default:
-		all = append(all, "Any number of nights")
+		all = append(all, "No minimum or maximum stay")
 	}
 	if f.NoticeDays > 0 {
-		all = append(all, "Ask at least "+xwidget.CountOf(f.NoticeDays, "day", "days")+" before the first night")
+		all = append(all, "Request at least "+xwidget.CountOf(f.NoticeDays, "day", "days")+" before the first night")
 	}
 	if f.GapDays > 0 {
-		all = append(all, xwidget.CountOf(f.GapDays, "day", "days")+" between two guests")
+		all = append(all, xwidget.CountOf(f.GapDays, "day", "days")+" needed between guests")
 	}
 	if f.Guests > 1 {
 		all = append(all, "Up to "+xwidget.CountOf(f.Guests, "guest", "guests"))
@@ -121,7 +121,7 @@ func Dates(r marketplace.Range) string {
 // CapNote explains a room's cap. source is the policy's, and applies to an average that was entered.
 func CapNote(basis string, area marketplace.CapArea, source string, today marketplace.Date) string {
 	if area.Origin() != "" {
-		source = fmt.Sprintf("%d in 100 rents lay below that allowance, %s. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
+		source = fmt.Sprintf("%d%% of rents were below that allowance of %s. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
 	}
 	return strings.TrimSpace("The cap is " + basis + ". " + source)
 }

@@ -34,22 +34,22 @@ func (c *checkStep) shown(a *answers) {
 	law := newCautions()
 	law.show(a.lawFacts().Cautions(a.Declared.Premises, a.Lodgers, c.s.today()))
 	c.box.Add(law.box)
-	c.box.Add(c.row(stepHome, "Where", where(c.s, a)))
+	c.box.Add(c.row(stepHome, "Location", where(c.s, a)))
 	c.box.Add(xwidget.NewRule())
 	c.box.Add(c.row(stepRoom, a.Title, c.room(a)))
 	c.box.Add(xwidget.NewRule())
-	price := "No price yet"
+	price := "No rent yet"
 	if a.Week > 0 {
 		price = a.Week.Week() + ", or " + a.Week.Night().String() + " a night"
 		if included := listing.IncludedLabels(a.Included); len(included) > 0 {
 			price += ". Includes " + lowered(included) + "."
 		}
 	}
-	c.box.Add(c.row(stepPrice, "Price", price))
+	c.box.Add(c.row(stepPrice, "Rent", price))
 	c.box.Add(xwidget.NewRule())
 	c.box.Add(c.row(stepRules, "Rules and dates", c.rules(a)))
 	c.box.Add(xwidget.NewRule())
-	c.box.Add(c.row(stepSafety, "Safety and vouching", c.safety(a)))
+	c.box.Add(c.row(stepSafety, "Safety", c.safety(a)))
 	c.box.Add(xwidget.NewRule())
 	photos := "No photos yet"
 	if n := len(a.Photos); n > 0 {
@@ -65,14 +65,15 @@ func (c *checkStep) verdict(a *answers) fyne.CanvasObject {
 		lacks = append(lacks, missingValue{stepHome, "outcode", "A postcode in England"})
 	}
 	if len(lacks) == 0 {
-		return xwidget.NewBanner(xwidget.BannerSuccess, "", "Your listing is complete. Check your answers.")
+		return xwidget.NewBanner(xwidget.BannerSuccess, "", "The listing is complete. Check your answers.")
 	}
 	list := xwidget.VBox(look.Space4)
 	for _, l := range lacks {
 		list.Add(xwidget.NewLink(l.words, func() { c.s.complete(l) }))
 	}
 	return xwidget.VBox(look.Space16, xwidget.NewBanner(xwidget.BannerInfo, "",
-		"Before it can go live, the room still needs "+xwidget.CountOf(len(lacks), "thing", "things")+". You can save it as it is and come back."), list)
+		"You need to add "+xwidget.CountOf(len(lacks), "more detail", "more details")+" before you can publish this listing. "+
+			"You can save it now and finish it later."), list)
 }
 
 func (c *checkStep) row(step int, title, words string) fyne.CanvasObject {
@@ -90,7 +91,7 @@ func where(s *screen, a *answers) string {
 		words += ", " + town
 	}
 	if a.Area != "" {
-		words += ". Rental area " + a.Area
+		words += ". Rental area: " + a.Area
 	}
 	if a.Declared.Premises != marketplace.PremisesUnknown {
 		words += ". " + a.Declared.Premises.Label()
@@ -129,10 +130,10 @@ func (c *checkStep) rules(a *answers) string {
 		nights += b.Nights()
 	}
 	if nights > 0 {
-		words += " " + xwidget.CountOf(nights, "night is", "nights are") + " kept for yourself."
+		words += " " + xwidget.CountOf(nights, "night is", "nights are") + " blocked."
 	}
 	if a.Instant.On {
-		words += " Accepted by itself: " + listing.Lower(a.Instant.Label()) + "."
+		words += " Automatic acceptance is on. " + a.Instant.Label() + "."
 	}
 	return words
 }
@@ -150,13 +151,13 @@ func (c *checkStep) safety(a *answers) string {
 			all++
 		}
 	}
-	words := strconv.Itoa(done) + " of " + xwidget.CountOf(all, "check", "checks") + " dated."
+	words := "Dates entered for " + strconv.Itoa(done) + " of " + xwidget.CountOf(all, "check", "checks") + "."
 	switch {
 	case a.Supply != marketplace.SupplyHome:
 	case a.VouchedBy != "":
 		words += " Vouched for by " + a.VouchedBy + "."
 	default:
-		words += " Nobody vouches yet."
+		words += " Nobody has vouched for the host yet."
 	}
 	return words
 }
@@ -172,20 +173,28 @@ func lowered(labels []string) string {
 
 func (c *checkStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What happens next?", Body: "Leads who look for a room near you find it at once. They ask for nights, and you accept or decline in My rooms before the deadline that stands there."},
-		{Heading: "You stay in charge", Body: "Pause the room or block nights whenever you like. After six months you are asked whether it is all still true."},
+		{Heading: "What happens next?", Body: "Once you publish the listing, leads searching in the area can find the room " +
+			"and request nights. Accept or decline each request in My rooms before the deadline shown."},
+		{Heading: "Managing the listing", Body: "You can pause the listing or block nights at any time. " +
+			"After 6 months, you will be asked to confirm that the details are still correct."},
 	}
 }
 
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "One step at a time", Body: "Continue goes on, Back goes back, and the steps at the side take you anywhere. Enter in a field is the same as Continue."},
-		{Heading: "Drafts", Body: "“Save as a draft” keeps what you have. Only you see a draft; you find it in My rooms. Until you save, nothing is stored."},
-		{Heading: "The cap", Body: "No room in Settle costs more than the cap of its area. The meter shows where your price stands; a price over the cap is refused, with the one that would pass."},
-		{Heading: "Bills and meals", Body: s.rule("average_bare") + " Say what your rent includes: it is then compared with an average that has the same."},
-		{Heading: "Alarm and electrics", Body: s.rule("co_alarm", "electrical_report")},
-		{Heading: "What is sealed", Body: "Address, telephone, door notes and safety dates are encrypted on this computer for those who need them, and for nobody else."},
-		{Heading: "Changing a live room", Body: "Changes show at once. Bookings already agreed keep their price and their dates."},
+		{Heading: "Moving between steps", Body: "Select Continue for the next step, or Back for the previous one. " +
+			"To go to any step, select it in the list at the side. Pressing Enter in a field is the same as selecting Continue."},
+		{Heading: "Drafts", Body: "Select “Save as a draft” to save your answers so far. " +
+			"Only you can see a draft, and you can find it in My rooms. Nothing is stored until you save."},
+		{Heading: "The rent cap", Body: "The rent cannot be more than the cap for the area. " +
+			"The bar shows how the rent compares with the cap. If the rent is too high, Settle shows the most you can charge."},
+		{Heading: "Bills and meals", Body: s.rule("average_bare") + " Select what the rent includes, so that it is compared " +
+			"with an average that includes the same things."},
+		{Heading: "Alarms and electrical checks", Body: s.rule("co_alarm", "electrical_report")},
+		{Heading: "Encrypted details", Body: "The address, phone number, instructions for getting in and safety check dates " +
+			"are encrypted on this computer. Only the people who need them can see them."},
+		{Heading: "Changing a live listing", Body: "Changes appear as soon as you save them. " +
+			"The rent and dates of agreed bookings do not change."},
 	}
 }

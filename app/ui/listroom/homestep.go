@@ -52,25 +52,25 @@ type homeStep struct {
 func newHomeStep(s *screen) *homeStep {
 	h := &homeStep{s: s, found: xwidget.NewText(xwidget.Caption, "")}
 	h.supply = xwidget.NewRadioGroup(s.supplyOptions(), func(xwidget.Option) { h.supplyChosen() })
-	h.org = xwidget.NewSelect("Choose an organisation", orgOptions(s.orgs), func(xwidget.Option) { h.supplyChosen() })
-	h.host = xwidget.NewSelect("Choose a host", listing.HostOptions(s.hosts, ""), func(xwidget.Option) { h.supplyChosen() })
+	h.org = xwidget.NewSelect("Select an organisation", orgOptions(s.orgs), func(xwidget.Option) { h.supplyChosen() })
+	h.host = xwidget.NewSelect("Select a host", listing.HostOptions(s.hosts, ""), func(xwidget.Option) { h.supplyChosen() })
 	h.fHost = xwidget.NewField("Who is the host?", "If they are not listed, ask your Settle registrar to add them under People.", h.host)
-	h.home = xwidget.NewSelect("Choose a home", nil, func(o xwidget.Option) { h.homeChosen(o.Value) })
+	h.home = xwidget.NewSelect("Select a home", nil, func(o xwidget.Option) { h.homeChosen(o.Value) })
 	h.address = line(marketplace.MaxLine)
 	h.lodgers = xwidget.NewNumberField(1, marketplace.NoLodgerLimit-1)
 	h.tax = xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: "full", Label: "One person", Note: "up to " + marketplace.RentARoomLimit(false, s.today()).String() + " a year free of tax"},
-		{Value: "shared", Label: "Two or more people", Note: "up to " + marketplace.RentARoomLimit(true, s.today()).String() + " each"},
+		{Value: "full", Label: "1 person", Note: "up to " + marketplace.RentARoomLimit(false, s.today()).String() + " a year tax-free"},
+		{Value: "shared", Label: "2 or more people", Note: "up to " + marketplace.RentARoomLimit(true, s.today()).String() + " each"},
 	}, nil)
 	h.outcode = line(10)
 	h.outcode.Chars = 10
 	h.outcode.OnChanged = func(string) { h.suggest() }
 	h.outcode.OnBlur = h.tidy
-	h.areas = xwidget.NewSelect("Choose the area", listing.AreaOptions(s.desk.Reference(), &s.policy.Cap), func(xwidget.Option) { h.explainArea() })
+	h.areas = xwidget.NewSelect("Select an area", listing.AreaOptions(s.desk.Reference(), &s.policy.Cap), func(xwidget.Option) { h.explainArea() })
 	h.phone, h.email, h.door = line(marketplace.MaxName), line(marketplace.MaxName), xwidget.NewTextArea(2, marketplace.MaxProse)
 
 	h.fSupply = xwidget.NewField("Whose room is it?", "", h.supply)
-	h.fOrg = xwidget.NewField("Which organisation offers it?", "", h.org)
+	h.fOrg = xwidget.NewField("Which organisation is offering the room?", "", h.org)
 	h.fHome = xwidget.NewField("Which home?", "", h.home)
 	h.fAddress = xwidget.NewField("Address", "Shared with the guest, their trust’s leads and the coordinators once a booking is accepted.", h.address)
 	h.fLodgers = xwidget.NewField("Maximum number of lodgers", "At any one time, across all rooms in the home.", h.lodgers)
@@ -170,9 +170,9 @@ func (h *homeStep) read(a *answers) {
 }
 
 func (h *homeStep) check(a *answers, how validation) []string {
-	setError(h.fSupply, how > forDraft && h.supply.Value() == "", "Choose whose room it is.")
-	setError(h.fOrg, !h.fOrg.Hidden && a.Org == "", "Choose the organisation that offers the room.")
-	setError(h.fHost, !h.fHost.Hidden && a.For.IsZero(), "Choose the host.")
+	setError(h.fSupply, how > forDraft && h.supply.Value() == "", "Select whose room it is.")
+	setError(h.fOrg, !h.fOrg.Hidden && a.Org == "", "Select the organisation that is offering the room.")
+	setError(h.fHost, !h.fHost.Hidden && a.For.IsZero(), "Select the host.")
 	needsAddress := h.s.claimed() && (how == forLive && a.Supply == marketplace.SupplyHome || how == forNext)
 	setError(h.fAddress, !h.fAddress.Hidden && needsAddress && a.Address == "" && a.Home.IsZero(), "Enter the address so that guests can find the room.")
 	h.premises.check(how > forDraft && h.s.claimed())
@@ -184,14 +184,14 @@ func (h *homeStep) check(a *answers, how validation) []string {
 	case a.Outcode == "":
 		h.fOutcode.SetError("Enter the first part of the postcode, for example GU2.")
 	case !known && !same:
-		h.fOutcode.SetError("There is no postcode that begins with " + a.Outcode + ". Check it, for example GU2 or RH10.")
+		h.fOutcode.SetError("No postcode starts with " + a.Outcode + ". Enter the first part of a postcode, for example GU2 or RH10.")
 	case marketplace.CodeOf(noArea) == marketplace.Refused && !same:
 		h.setHint("")
 		h.fOutcode.SetError(marketplace.Sentence(noArea))
 	default:
 		h.fOutcode.SetError("")
 	}
-	setError(h.fArea, a.Area == "" && marketplace.CodeOf(noArea) != marketplace.Refused, "Choose the rental area.")
+	setError(h.fArea, a.Area == "" && marketplace.CodeOf(noArea) != marketplace.Refused, "Select the rental area.")
 	return nil
 }
 
@@ -242,7 +242,7 @@ func (h *homeStep) listHomes() {
 	for i, home := range own {
 		label := home.Address
 		if label == "" {
-			label = "Home " + xwidget.FormatCount(i+1) + " (the address cannot be read on this computer)"
+			label = "Home " + xwidget.FormatCount(i+1) + " (address not available on this computer)"
 		}
 		options = append(options, xwidget.Option{Value: home.Home.String(), Label: label, Note: xwidget.CountOf(home.RoomCount, "room", "rooms")})
 	}
@@ -267,7 +267,7 @@ func (h *homeStep) arrange() {
 		h.fHome.Label, h.fLodgers.Hint = "Which building?", "At any one time, across all rooms in the building."
 	}
 	if !h.whose().inOwnHome() {
-		h.fLodgers.Hint += " Leave this empty if there is no limit."
+		h.fLodgers.Hint += " Leave this blank if there is no limit."
 	}
 	h.premises.arrange(h.supplyNow())
 	h.law.show((&marketplace.RoomFacts{Supply: h.supplyNow()}).Cautions(h.premises.chosen(), number(h.lodgers), h.s.today()))
@@ -319,10 +319,11 @@ func (h *homeStep) tidy() {
 
 func (h *homeStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who sees the address?", Body: "After you accept a booking, it is shared with the guest, every lead of their trust and the coordinators. " +
-			"Whoever has your system’s recovery file can also open it. " +
-			"Everyone else sees the first part of the postcode and the location to about 1 kilometre."},
-		{Heading: "Why the rental area?", Body: "Rents in Settle are capped below the average of their area, so that arriving colleagues pay a fair price wherever they work."},
+		{Heading: "Who can see the address?", Body: "Once a booking is accepted, the address is shared with the guest, their " +
+			"trust’s leads and the coordinators. Anyone who has your system’s recovery file can also see it. " +
+			"Everyone else can only see the first part of the postcode and the location to within about 1 kilometre."},
+		{Heading: "Why do we ask for the rental area?", Body: "Rents in Settle are capped below the average for each area. " +
+			"This means new colleagues pay a fair rent wherever they work."},
 		{Heading: "Council tax and benefits", Body: h.s.rule("council_tax", "benefits")},
 		{Heading: "More than one lodger", Body: h.s.rule("capital_gains")},
 	}

@@ -43,9 +43,10 @@ func newPhotosStep(s *screen) *photosStep {
 	p := &photosStep{s: s, bytes: map[marketplace.BlobID][]byte{}, count: xwidget.NewText(xwidget.Muted, ""), list: xwidget.VBox(look.Space16)}
 	p.shows = listing.Photos(s.desk.Work(), 4*marketplace.MaxPhotos, p.get)
 	p.add = xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Add a photo", func() {
-		s.desk.Open("Choose a photo of the room", photoExtensions, func(path string) { p.take([]string{path}) })
+		s.desk.Open("Select a photo of the room", photoExtensions, func(path string) { p.take([]string{path}) })
 	})
-	p.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Rooms with photos are asked for first. Choose them one by one, or drop several on this window."),
+	p.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Leads tend to request rooms with photos first. "+
+		"Add photos one at a time, or drag several onto this window."),
 		xwidget.Row(look.Space16, p.add, xwidget.Grow(p.count)), p.list)
 	return p
 }
@@ -96,7 +97,8 @@ func (p *photosStep) take(paths []string) {
 	}
 	p.troubles = nil
 	if len(paths) > room {
-		p.troubles = append(p.troubles, "A room shows at most "+strconv.Itoa(marketplace.MaxPhotos)+" photos. Remove one to add another.")
+		p.troubles = append(p.troubles, "You can add up to "+strconv.Itoa(marketplace.MaxPhotos)+" photos. Remove a photo "+
+			"before you add another.")
 		paths = paths[:max(0, room)]
 	}
 	if len(paths) == 0 {
@@ -125,7 +127,7 @@ func (p *photosStep) take(paths []string) {
 		p.troubles = append(p.troubles, troubles...)
 		for _, one := range added {
 			if slices.ContainsFunc(p.pictures, func(have picture) bool { return have.Blob == one.Blob }) {
-				p.troubles = append(p.troubles, "The room shows that photo already.")
+				p.troubles = append(p.troubles, "This photo has already been added.")
 				continue
 			}
 			p.pictures = append(p.pictures, one)
@@ -138,7 +140,8 @@ func (p *photosStep) take(paths []string) {
 func (p *photosStep) prepare(path string) (picture, error) {
 	f, err := os.Open(path) //nolint:gosec // the person chose this file
 	if err != nil {
-		return picture{}, &marketplace.Error{Code: marketplace.Invalid, Message: "The file could not be opened. Check that it is still there.", Err: err}
+		return picture{}, &marketplace.Error{Code: marketplace.Invalid, Message: "The file could not be opened. " +
+			"Check that it has not been moved or deleted.", Err: err}
 	}
 	defer func() { _ = f.Close() }() // it was only read
 	jpeg, w, h, err := photo.Prepare(f)
@@ -162,12 +165,13 @@ func (p *photosStep) show() {
 	for i := range p.pictures {
 		tiles = append(tiles, p.tile(i))
 	}
-	p.count.Content = xwidget.CountOf(len(p.pictures), "photo", "photos") + " of " + strconv.Itoa(marketplace.MaxPhotos)
+	p.count.Content = xwidget.CountOf(len(p.pictures), "photo", "photos") + " added (maximum " + strconv.Itoa(marketplace.MaxPhotos) + ")"
 	if len(tiles) > 0 {
 		p.list.Add(xwidget.Columns(3, 170, look.Space16, tiles...))
-		p.list.Add(xwidget.NewText(xwidget.Caption, "The first photo stands for the room in lists. Everybody reads what you write under a photo. Where and when a photo was taken is removed before it is stored."))
+		p.list.Add(xwidget.NewText(xwidget.Caption, "The first photo is shown in lists of rooms. "+
+			"Everyone can read the captions. Settle removes the location and time from each photo before saving it."))
 	} else {
-		p.count.Content = "No photo yet. You can add them later, too."
+		p.count.Content = "No photos yet. You can add them later."
 	}
 	if len(p.pictures) >= marketplace.MaxPhotos {
 		p.add.Disable()
@@ -189,8 +193,8 @@ func (p *photosStep) tile(i int) fyne.CanvasObject {
 			p.show()
 		}
 	}
-	earlier := xwidget.NewGlyphButton(look.IconArrowLeft, "Move photo "+n+" forward", move(-1))
-	later := xwidget.NewGlyphButton(look.IconArrowRight, "Move photo "+n+" back", move(1))
+	earlier := xwidget.NewGlyphButton(look.IconArrowLeft, "Move photo "+n+" earlier", move(-1))
+	later := xwidget.NewGlyphButton(look.IconArrowRight, "Move photo "+n+" later", move(1))
 	if i == 0 {
 		earlier.Disable()
 	}
@@ -201,7 +205,7 @@ func (p *photosStep) tile(i int) fyne.CanvasObject {
 		gone := p.pictures[i]
 		p.pictures = slices.Delete(p.pictures, i, i+1)
 		p.show()
-		p.s.desk.Toast("Photo "+n+" is removed.", func() {
+		p.s.desk.Toast("Photo "+n+" has been removed.", func() {
 			p.pictures = slices.Insert(p.pictures, min(i, len(p.pictures)), gone)
 			p.show()
 		})
@@ -210,7 +214,7 @@ func (p *photosStep) tile(i int) fyne.CanvasObject {
 	caption.MaxLength = marketplace.MaxName
 	caption.SetText(p.pictures[i].Caption)
 	caption.OnChanged = func(s string) { p.pictures[i].Caption = strings.TrimSpace(s) }
-	return xwidget.VBox(look.Space8, image, xwidget.NewField("What photo "+n+" shows", "", caption), xwidget.Row(0, earlier, later, xwidget.Grow(xwidget.NewText(xwidget.Caption, "")), remove))
+	return xwidget.VBox(look.Space8, image, xwidget.NewField("Caption for photo "+n, "", caption), xwidget.Row(0, earlier, later, xwidget.Grow(xwidget.NewText(xwidget.Caption, "")), remove))
 }
 
 // Dropped takes photos that were dropped on the window.
@@ -232,7 +236,9 @@ func (s *screen) Dropped(files []fyne.URI) {
 
 func (p *photosStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What to show", Body: "The bed, the desk, the window, the bathroom and the kitchen, by daylight. No people, no letters, no house number."},
-		{Heading: "What is stored", Body: "A smaller copy of each photo, without the place and time that a camera writes into it."},
+		{Heading: "What to photograph", Body: "Take photos of the bed, desk, window, bathroom and kitchen in daylight. " +
+			"Do not include people, letters or the house number."},
+		{Heading: "How photos are stored", Body: "Settle stores a smaller copy of each photo. " +
+			"It removes the location and time that the camera recorded."},
 	}
 }

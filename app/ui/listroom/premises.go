@@ -21,13 +21,14 @@ type premisesPart struct {
 }
 
 func newPremisesPart(s *screen, changed func()) *premisesPart {
-	p := &premisesPart{which: xwidget.NewSelect("Choose", nil, func(xwidget.Option) { changed() }), since: xwidget.NewDateField(nil)}
+	p := &premisesPart{which: xwidget.NewSelect("Select", nil, func(xwidget.Option) { changed() }), since: xwidget.NewDateField(nil)}
 	if s.room != nil {
 		p.stored = s.room.Declared()
 	}
 	p.since.Now, p.since.Max = s.desk.Now, s.today().Time()
-	p.fWhich = xwidget.NewField("What is the room part of?", "It decides whether the guest is a lodger or a tenant.", p.which)
-	p.fSince = xwidget.NewField("Since when? (optional)", "Leave it empty if it always was so. Earlier nights keep how they count for tax.", p.since)
+	p.fWhich = xwidget.NewField("What type of property is the room in?", "This affects whether the guest is a lodger or a tenant.", p.which)
+	p.fSince = xwidget.NewField("When did this change? (optional)", "Leave this blank if it has always been the case. "+
+		"The tax treatment of earlier nights will not change.", p.since)
 	return p
 }
 
@@ -61,7 +62,7 @@ func (p *premisesPart) read(a *answers) {
 }
 
 func (p *premisesPart) check(needed bool) {
-	setError(p.fWhich, needed && p.chosen() == marketplace.PremisesUnknown, "Choose what the room is part of.")
+	setError(p.fWhich, needed && p.chosen() == marketplace.PremisesUnknown, "Select the type of property.")
 	_, err := p.since.Value()
 	p.fSince.Check(err)
 }

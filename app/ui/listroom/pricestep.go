@@ -31,7 +31,8 @@ func newPriceStep(s *screen) *priceStep {
 		means: xwidget.NewText(xwidget.Body, ""), source: xwidget.NewText(xwidget.Caption, ""),
 	}
 	p.week.OnChanged = func(string) { p.typed() }
-	p.fWeek = xwidget.NewField("Rent for a week", "All that the room costs. Tick what it includes in the step before.", p.week)
+	p.fWeek = xwidget.NewField("Weekly rent", "Enter the total cost of the room. You can select what the rent includes "+
+		"in the previous step.", p.week)
 	p.atCap = xwidget.NewButton(xwidget.Secondary, "", func() {
 		limit, _ := p.limit()
 		p.week.SetPence(int64(limit))
@@ -78,7 +79,7 @@ func (p *priceStep) check(a *answers, how validation) []string {
 	case err != nil:
 		p.fWeek.Check(err)
 	case a.Week <= 0:
-		p.fWeek.SetError("Enter the rent for a week, for example " + limit.String() + ".")
+		p.fWeek.SetError("Enter the weekly rent, for example " + limit.String() + ".")
 	case limit > 0 && a.Week > limit && !kept:
 		p.fWeek.SetError(p.overCap(a.Week))
 	default:
@@ -112,10 +113,10 @@ func (p *priceStep) typed() {
 	p.meter.Refresh()
 	p.meter.Hidden = limit <= 0
 	p.atCap.Hidden = limit <= 0 || ui.PenceIn(p.week) == limit
-	p.atCap.SetText("List at " + limit.String())
+	p.atCap.SetText("Set rent to " + limit.String())
 	p.means.Content = p.meaning()
 	p.means.Hidden = p.means.Content == ""
-	p.source.Content = "Choose the rental area in the first step to see its cap."
+	p.source.Content = "Select the rental area in the first step to see the rent cap."
 	if limit > 0 {
 		p.source.Content = listing.CapNote(p.s.policy.Basis(p.area, p.included), p.s.policy.Areas[p.area], p.s.policy.Source, p.s.today())
 	}
@@ -137,18 +138,22 @@ func (p *priceStep) meaning() string {
 		return words
 	}
 	year := marketplace.Rent(week, 365)
-	words += " Taken all year round it comes to " + year.String()
+	words += " If the room is let all year, the rent comes to " + year.String()
 	free := marketplace.RentARoomLimit(home.Allowance == marketplace.AllowanceShared, p.s.today())
 	if year <= free {
-		return words + ", within your Rent a Room limit of " + free.String() + "."
+		return words + ". This is within the Rent a Room limit of " + free.String() + "."
 	}
-	return words + ", more than your Rent a Room limit of " + free.String() + ". My rooms tells you when you come near it."
+	return words + ". This is over the Rent a Room limit of " + free.String() + ". Hosts can see in My rooms when they are close " +
+		"to the limit."
 }
 
 func (p *priceStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Why is there a cap?", Body: "A colleague who has just arrived cannot compare. The cap keeps every room below the average of its area, and the same for everybody."},
-		{Heading: "Bookings already agreed", Body: "They keep their price, whatever you set here and however the cap changes."},
-		{Heading: "Tax", Body: "Rent up to the Rent a Room limit of the tax year is free of income tax. " + p.s.rule("rent_a_room_requires") + " This is not tax advice."},
+		{Heading: "Why is there a cap?", Body: "Colleagues who have just arrived cannot easily compare rents. " +
+			"The cap keeps every rent below the average for the area, and it is the same for everyone."},
+		{Heading: "Agreed bookings", Body: "The rent for an agreed booking stays the same, even if you change the " +
+			"rent here or the cap changes."},
+		{Heading: "Tax", Body: "There is no income tax on rent up to the Rent a Room limit for the tax year. " +
+			p.s.rule("rent_a_room_requires") + " This is not tax advice."},
 	}
 }

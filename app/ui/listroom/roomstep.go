@@ -35,10 +35,10 @@ type roomStep struct {
 
 func newRoomStep(s *screen) *roomStep {
 	r := &roomStep{s: s, title: line(marketplace.MaxName), description: xwidget.NewTextArea(4, marketplace.MaxProse)}
-	r.bed = xwidget.NewSelect("Choose", []xwidget.Option{choice(marketplace.BedSingle), choice(marketplace.BedDouble), choice(marketplace.BedTwin), choice(marketplace.BedSofa)}, r.sleeps)
-	r.bathroom = xwidget.NewSelect("Choose", []xwidget.Option{choice(marketplace.BathroomShared), choice(marketplace.BathroomPrivate)}, nil)
+	r.bed = xwidget.NewSelect("Select", []xwidget.Option{choice(marketplace.BedSingle), choice(marketplace.BedDouble), choice(marketplace.BedTwin), choice(marketplace.BedSofa)}, r.sleeps)
+	r.bathroom = xwidget.NewSelect("Select", []xwidget.Option{choice(marketplace.BathroomShared), choice(marketplace.BathroomPrivate)}, nil)
 	r.shared = xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: marketplace.SharedYes.String(), Label: "Yes: kitchen, bathroom or living room"}, {Value: marketplace.SharedNo.String(), Label: "No, nothing is shared"},
+		{Value: marketplace.SharedYes.String(), Label: "Yes, a kitchen, bathroom or living room"}, {Value: marketplace.SharedNo.String(), Label: "No, nothing is shared"},
 	}, nil)
 	r.furnished = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "Yes, the room is furnished"}}, false, nil)
 	r.features = xwidget.NewCheckGroup(featureOptions(), true, nil)
@@ -47,14 +47,17 @@ func newRoomStep(s *screen) *roomStep {
 	r.language = xwidget.NewLookup("Add a language", r.suggest, r.add)
 	r.spoken = xwidget.Flow(look.Space8)
 
-	r.fTitle = xwidget.NewField("Title", "A few words by which you and others know the room: “Quiet double near the hospital”.", r.title)
-	r.fDescription = xwidget.NewField("Description (optional)", "What makes it a good place to arrive at. No names, no address.", r.description)
+	r.fTitle = xwidget.NewField("Title", "A short name for the room, for example “Quiet double near the hospital”.", r.title)
+	r.fDescription = xwidget.NewField("Description (optional)", "Describe what makes this a good place for a new "+
+		"colleague. Do not include names or the address.", r.description)
 	r.fBed, r.fBathroom = xwidget.NewField("Bed", "", r.bed), xwidget.NewField("Bathroom", "", r.bathroom)
-	r.fGuests = xwidget.NewField("People who may share the room", "", r.guests)
-	r.fShared = xwidget.NewField("Does the guest share space with your household?", "It decides which rules protect the guest, and how much notice they get.", r.shared)
-	r.fFurnished = xwidget.NewField("Is it furnished?", "The Rent a Room scheme is for furnished rooms: a bed, somewhere for clothes, a lamp.", r.furnished)
-	r.fFeatures, r.fIncluded = xwidget.NewField("What there is", "", r.features), xwidget.NewField("What the rent includes", "Bills and meals raise the cap.", r.included)
-	r.fAdults, r.fChildren = xwidget.NewField("Adults in the household", "", r.adults), xwidget.NewField("Children", "", r.children)
+	r.fGuests = xwidget.NewField("Maximum number of guests", "", r.guests)
+	r.fShared = xwidget.NewField("Will the guest share any space with the host’s household?", "This affects the guest’s legal rights "+
+		"and how much notice they must be given.", r.shared)
+	r.fFurnished = xwidget.NewField("Is the room furnished?", "The Rent a Room scheme only applies to furnished rooms. "+
+		"For example, the room has a bed, a lamp and somewhere to keep clothes.", r.furnished)
+	r.fFeatures, r.fIncluded = xwidget.NewField("Features", "", r.features), xwidget.NewField("What the rent includes", "The cap is higher if the rent includes bills or meals.", r.included)
+	r.fAdults, r.fChildren = xwidget.NewField("Adults in the household", "", r.adults), xwidget.NewField("Children in the household", "", r.children)
 	r.fLanguage = xwidget.NewField("Languages spoken at home (optional)", "", r.language)
 	r.box = xwidget.VBox(look.Space24, r.fTitle, r.fDescription, xwidget.Columns(3, 180, look.Space16, r.fBed, r.fBathroom), r.fGuests, r.fShared, r.fFurnished,
 		r.fFeatures, r.fIncluded, xwidget.NewRule(), xwidget.Columns(2, 200, look.Space16, r.fAdults, r.fChildren), xwidget.VBox(look.Space8, r.fLanguage, r.spoken))
@@ -165,11 +168,12 @@ func (r *roomStep) read(a *answers) {
 }
 
 func (r *roomStep) check(a *answers, how validation) []string {
-	setError(r.fTitle, a.Title == "", "Give the room a title.")
-	setError(r.fBed, how == forNext && a.Bed == marketplace.BedUnknown, "Choose the bed.")
-	setError(r.fBathroom, how == forNext && a.Bathroom == marketplace.BathroomUnknown, "Choose the bathroom.")
-	setError(r.fShared, how > forDraft && a.Shared == marketplace.SharedUnknown, "Say whether space is shared.")
-	setError(r.fFurnished, how == forLive && !a.Furnished, "Only a furnished room can go live.")
+	setError(r.fTitle, a.Title == "", "Enter a title for the room.")
+	setError(r.fBed, how == forNext && a.Bed == marketplace.BedUnknown, "Select the type of bed.")
+	setError(r.fBathroom, how == forNext && a.Bathroom == marketplace.BathroomUnknown, "Select the type of bathroom.")
+	setError(r.fShared, how > forDraft && a.Shared == marketplace.SharedUnknown, "Select whether any space is shared.")
+	setError(r.fFurnished, how == forLive && !a.Furnished, "Confirm that the room is furnished. "+
+		"You can only publish a furnished room.")
 	checkNumber(r.fGuests, r.guests)
 	checkNumber(r.fAdults, r.adults)
 	checkNumber(r.fChildren, r.children)
@@ -179,7 +183,7 @@ func (r *roomStep) check(a *answers, how validation) []string {
 func (r *roomStep) shown(a *answers) {
 	home := a.Supply == marketplace.SupplyHome
 	r.fAdults.Hidden, r.fChildren.Hidden, r.fLanguage.Hidden, r.spoken.Hidden = !home, !home, !home, !home
-	r.fShared.Label = "Does the guest share space with your household?"
+	r.fShared.Label = "Will the guest share any space with the host’s household?"
 	if !home {
 		r.fShared.Label = "Is any space shared with other residents?"
 	}
@@ -216,9 +220,11 @@ func (r *roomStep) showSpoken() {
 
 func (r *roomStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What guests look for", Body: "A lock on the door, a desk, Wi-Fi, and a kitchen that they may use. Say only what is there."},
+		{Heading: "What guests look for", Body: "Guests look for a lock on the door, a desk, Wi-Fi and a kitchen they can " +
+			"use. Only select features that are already there."},
 		{Heading: "Sharing space", Body: r.s.rule("occupier_excluded", "occupier_basic", "notice_fixed")},
 		{Heading: "Furniture and television", Body: r.s.rule("furniture", "television")},
-		{Heading: "Your household", Body: "Only counts and languages are stored, never names."},
+		{Heading: "Household details", Body: "Settle only stores the number of people and the languages they speak. " +
+			"It does not store their names."},
 	}
 }

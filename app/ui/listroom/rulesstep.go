@@ -36,24 +36,25 @@ func newRulesStep(s *screen) *rulesStep {
 	r.least, r.most = xwidget.NewNumberField(1, 1200), xwidget.NewNumberField(1, 1200)
 	r.notice, r.gap = xwidget.NewNumberField(0, 366), xwidget.NewNumberField(0, 366)
 	r.rules = xwidget.NewTextArea(4, marketplace.MaxProse)
-	r.fLeast = xwidget.NewField("Fewest nights (optional)", "", r.least)
-	r.fMost = xwidget.NewField("Most nights (optional)", "", r.most)
-	r.fNotice = xwidget.NewField("Days of notice (optional)", "Before the first night.", r.notice)
-	r.fGap = xwidget.NewField("Days between guests (optional)", "To change the bed.", r.gap)
-	r.fRules = xwidget.NewField("House rules (optional)", "Quiet hours, visitors, the kitchen. They go into the agreement that you and your guest can sign.", r.rules)
+	r.fLeast = xwidget.NewField("Minimum nights (optional)", "", r.least)
+	r.fMost = xwidget.NewField("Maximum nights (optional)", "", r.most)
+	r.fNotice = xwidget.NewField("Days of notice (optional)", "The minimum notice needed before the first night.", r.notice)
+	r.fGap = xwidget.NewField("Days between guests (optional)", "For example, to change the bedding.", r.gap)
+	r.fRules = xwidget.NewField("House rules (optional)", "For example, quiet hours, visitors and using the kitchen. "+
+		"These are included in the agreement that the host and guest can sign.", r.rules)
 	r.instant = listing.NewInstant(r.relayout)
 	r.box = xwidget.VBox(look.Space24, xwidget.Columns(2, 220, look.Space16, r.fLeast, r.fMost), xwidget.Columns(2, 220, look.Space16, r.fNotice, r.fGap), r.fRules, r.instant.Content())
 	if s.room != nil {
-		r.box.Add(xwidget.NewInsetText("Nights that you keep for yourself are marked in the calendar of My rooms."))
+		r.box.Add(xwidget.NewInsetText("To block nights when the room is not available, use the room’s calendar in My rooms."))
 		return r
 	}
 	r.calendar = xwidget.NewOccupancyCalendar(2, marketplace.DateOf(s.desk.Now()).Time(), r.state)
 	r.calendar.AnyNight = true
 	r.calendar.OnRange = r.choose
-	r.keep = xwidget.NewButton(xwidget.Secondary, "Keep these nights", func() { r.mark(true) })
-	r.open = xwidget.NewButton(xwidget.Secondary, "Open these nights", func() { r.mark(false) })
+	r.keep = xwidget.NewButton(xwidget.Secondary, "Block these nights", func() { r.mark(true) })
+	r.open = xwidget.NewButton(xwidget.Secondary, "Unblock these nights", func() { r.mark(false) })
 	r.acts = xwidget.Flow(look.Space8, r.keep, r.open)
-	r.box.Add(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Nights that you keep for yourself (optional)"), r.calendar, r.acts))
+	r.box.Add(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Nights when the room is not available (optional)"), r.calendar, r.acts))
 	r.offer()
 	return r
 }
@@ -120,7 +121,7 @@ func (r *rulesStep) check(a *answers, _ validation) []string {
 	checkNumber(r.fGap, r.gap)
 	r.instant.Check()
 	if a.MaxNights > 0 && a.MinNights > a.MaxNights {
-		r.fMost.SetError("The most nights are fewer than the fewest. Correct one of the two.")
+		r.fMost.SetError("The maximum number of nights cannot be less than the minimum. Change one of the numbers.")
 	}
 	return nil
 }
@@ -179,8 +180,12 @@ func (r *rulesStep) mark(kept bool) {
 
 func (r *rulesStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "All of this can stay empty", Body: "Then anybody may ask for any nights, and you decide request by request."},
-		{Heading: "Accepting by itself", Body: "A yes given in advance: requests that keep to what you say are accepted at once, in your name. You can change or end it at any time; what was accepted stays."},
-		{Heading: "What helps most", Body: "New colleagues often need four to twelve weeks from the day on which they land, and know the date only some weeks before."},
+		{Heading: "This step is optional", Body: "If you leave it blank, leads can request any nights. " +
+			"The host then accepts or declines each request."},
+		{Heading: "Automatic acceptance", Body: "Requests that meet these rules are accepted straight away in the host’s " +
+			"name. You can change the rules or turn them off at any time. " +
+			"This does not affect requests that have already been accepted."},
+		{Heading: "What new colleagues need", Body: "New colleagues often need a room for 4 to 12 weeks from the day they arrive. " +
+			"They may only know their arrival date a few weeks in advance."},
 	}
 }

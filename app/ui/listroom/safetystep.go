@@ -26,20 +26,20 @@ type safetyStep struct {
 func newSafetyStep(s *screen) *safetyStep {
 	f := &safetyStep{s: s, vouched: line(marketplace.MaxName)}
 	f.noGas = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no gas in the home"}}, false, func([]string) { f.arrange() })
-	f.noBurner = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "None burns fuel in a lived-in room"}}, false, func([]string) { f.arrange() })
+	f.noBurner = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "No living space has a fuel-burning boiler, stove or fire"}}, false, func([]string) { f.arrange() })
 	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "The host has any permission needed and has told their insurer"}}, false, nil)
-	f.fNoBurner = xwidget.NewField("Boilers, stoves and fires", "Without any, no carbon monoxide alarm is needed.", f.noBurner)
+	f.fNoBurner = xwidget.NewField("Boilers, stoves and fires", "If there are none, a carbon monoxide alarm is not needed.", f.noBurner)
 	f.fConsents = xwidget.NewField("Permission to let the room", s.rule("consents"), f.consents)
 	today := marketplace.DateOf(s.desk.Now()).Time()
 	for _, d := range []**xwidget.DateField{&f.gas, &f.smoke, &f.co, &f.wiring} {
 		*d = xwidget.NewDateField(nil)
 		(*d).Now, (*d).Max = s.desk.Now, today
 	}
-	f.fVouched = xwidget.NewField("Who at work vouches for the host?", "For example, a line manager. Guests cannot see this name.", f.vouched)
+	f.fVouched = xwidget.NewField("Who at work can vouch for the host?", "For example, a line manager. Guests cannot see this name.", f.vouched)
 	f.fNoGas = xwidget.NewField("Gas", "", f.noGas)
-	f.fGas = xwidget.NewField("Last gas check", "By a Gas Safe engineer, within the last year.", f.gas)
-	f.fSmoke = xwidget.NewField("Smoke alarm tested", "Press its button, then enter today’s date.", f.smoke)
-	f.fCO = xwidget.NewField("Carbon monoxide alarm tested", "One in each room with a boiler or a fire.", f.co)
+	f.fGas = xwidget.NewField("Last gas check", "This must have been done by a Gas Safe engineer in the last year.", f.gas)
+	f.fSmoke = xwidget.NewField("Last smoke alarm test", "Press the alarm’s test button, then enter today’s date.", f.smoke)
+	f.fCO = xwidget.NewField("Last carbon monoxide alarm test", "Each room with a boiler or fire needs an alarm.", f.co)
 	f.fWiring = xwidget.NewField("Last electrical check", "The date on the electrician’s report.", f.wiring)
 	f.box = xwidget.VBox(look.Space24, f.fVouched, f.fNoGas, xwidget.Columns(2, 220, look.Space24, f.fGas, f.fWiring), xwidget.Columns(2, 220, look.Space24, f.fSmoke, f.fCO),
 		f.fNoBurner, f.fConsents)
@@ -90,7 +90,7 @@ func (f *safetyStep) read(a *answers) {
 }
 
 func (f *safetyStep) check(a *answers, how validation) []string {
-	setError(f.fVouched, how == forLive && a.Supply == marketplace.SupplyHome && a.VouchedBy == "", "Enter who vouches for the host.")
+	setError(f.fVouched, how == forLive && a.Supply == marketplace.SupplyHome && a.VouchedBy == "", "Enter the name of someone who can vouch for the host.")
 	today := marketplace.DateOf(f.s.desk.Now())
 	for _, item := range []struct {
 		field  *xwidget.Field
@@ -102,9 +102,9 @@ func (f *safetyStep) check(a *answers, how validation) []string {
 		case err != nil:
 			item.field.Check(err)
 		case t.IsZero() && item.needed && how == forLive:
-			item.field.SetError("Enter the date, so that the room can go live.")
+			item.field.SetError("Enter this date before you publish the listing.")
 		case !t.IsZero() && marketplace.NewDate(t.Date()) > today:
-			item.field.SetError("Enter the date on which it was last done, today or earlier.")
+			item.field.SetError("The date must be today or in the past.")
 		default:
 			item.field.SetError("")
 		}
@@ -112,14 +112,15 @@ func (f *safetyStep) check(a *answers, how validation) []string {
 	if err := a.safety().CheckAge(a.needsReport(), today); err != nil {
 		f.named(fieldOf(err)).SetError(marketplace.Sentence(err))
 	}
-	setError(f.fConsents, how == forLive && a.Supply == marketplace.SupplyHome && f.s.claimed() && !a.Declared.Consents, "Ask them, then tick this, so that the room can go live.")
+	setError(f.fConsents, how == forLive && a.Supply == marketplace.SupplyHome && f.s.claimed() && !a.Declared.Consents, "Confirm that the "+
+		"host has any permission needed and has told their insurer.")
 	return nil
 }
 
 func (f *safetyStep) shown(a *answers) {
 	f.fVouched.Hidden = a.Supply != marketplace.SupplyHome
 	f.fConsents.Hidden = f.fVouched.Hidden || !f.s.claimed()
-	f.fWiring.Hint = "Optional here, and recommended."
+	f.fWiring.Hint = "This is recommended, but optional for this room."
 	if a.needsReport() {
 		f.fWiring.Hint = "The date on the electrician’s report."
 	}
@@ -138,9 +139,12 @@ func (f *safetyStep) arrange() {
 
 func (f *safetyStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Not to hand?", Body: "Go on and come back later: the room stays a draft until the dates are there."},
-		{Heading: "Who sees this?", Body: "You and the coordinator. Guests see only that the checks are dated. Settle stores no certificates."},
-		{Heading: "Your guest gets the gas record", Body: f.s.rule("gas_record")},
-		{Heading: "Why vouching?", Body: "Somebody whom your employer knows says that you are who you say. It takes one name."},
+		{Heading: "If you do not have the dates", Body: "You can continue and add them later. The listing stays as a draft until you enter " +
+			"the dates."},
+		{Heading: "Who can see these details?", Body: "Only you and the coordinator can see them. " +
+			"Guests can only see that the dates have been entered. Settle does not store certificates."},
+		{Heading: "Giving the guest the gas safety record", Body: f.s.rule("gas_record")},
+		{Heading: "Why does someone need to vouch for the host?", Body: "Someone the employer knows must confirm the " +
+			"host’s identity. You only need to give one name."},
 	}
 }

@@ -15,11 +15,11 @@ import (
 func (s *screen) finalButtons() []fyne.CanvasObject {
 	switch {
 	case s.room == nil:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Go live", func() { s.save(true) })}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Publish listing", func() { s.save(true) })}
 	case s.room.StateNow == marketplace.RoomLive, s.room.StateNow == marketplace.RoomSuspended:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Save changes", func() { s.save(false) })}
 	}
-	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Save and go live", func() { s.save(true) })}
+	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Save and publish", func() { s.save(true) })}
 }
 
 // save stores the listing, live or in its current state. New photos are stored first, which is safe because an
@@ -39,7 +39,7 @@ func (s *screen) save(live bool) {
 		}
 	}
 	if s.room != nil && !live && s.Leave() == "" {
-		s.desk.Toast("Nothing was changed.", nil)
+		s.desk.Toast("There are no changes to save.", nil)
 		return
 	}
 	s.saving = true
@@ -68,9 +68,9 @@ func (s *screen) save(live bool) {
 // list lists the new room.
 func (s *screen) list(a answers, live bool) {
 	c := a.newListing(s.desk.Reference(), live)
-	toast := "“" + a.Title + "” is saved as a draft. Nobody else sees it yet."
+	toast := "“" + a.Title + "” has been saved as a draft. Nobody else can see it yet."
 	if live {
-		toast = "“" + a.Title + "” is live. Leads can ask for it now."
+		toast = "“" + a.Title + "” is live. Leads can now request it."
 	}
 	s.desk.Try(c, toast, func(r marketplace.Receipt) {
 		s.saved = true
@@ -82,14 +82,14 @@ func (s *screen) list(a answers, live bool) {
 func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 	if len(all) == 0 {
 		s.saving = false
-		s.desk.Toast("Nothing was changed.", nil)
+		s.desk.Toast("There are no changes to save.", nil)
 		return
 	}
 	toast := ""
 	if len(all) == 1 {
-		toast = "“" + a.Title + "” is saved."
+		toast = "“" + a.Title + "” has been saved."
 		if live {
-			toast = "“" + a.Title + "” is live. Leads can ask for it now."
+			toast = "“" + a.Title + "” is live. Leads can now request it."
 		}
 	}
 	s.desk.Try(all[0], toast, func(marketplace.Receipt) {

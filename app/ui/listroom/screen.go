@@ -73,11 +73,11 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.store = xwidget.NewButton(xwidget.Secondary, "Save as a draft", func() { s.save(false) })
 	s.store.Hide()
-	s.header = xwidget.NewPageHeader("List a room", "This takes about 5 minutes. Nobody can see the room until it goes live.", s.store)
+	s.header = xwidget.NewPageHeader("List a room", "This takes about 5 minutes. Nobody else can see the room until you publish it.", s.store)
 	if !s.route.ID.IsZero() {
-		s.header.SetTitle("Change your listing", "")
+		s.header.SetTitle("Change listing", "")
 	}
-	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "One moment…")))
+	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading…")))
 	m := look.PageMargin
 	form := xwidget.NewForm(s.next, xwidget.CentreColumn(look.PageWidest, s.body))
 	form.OnCtrlS = func() { s.save(false) }
@@ -141,20 +141,22 @@ func (s *screen) begin(k pageData) {
 	s.room, s.homes, s.orgs, s.hosts, s.policy = k.room, k.homes, k.orgs, k.hosts, k.policy
 	switch {
 	case s.room != nil && !s.room.Mine:
-		s.refuse("Only its host changes this room", "Write to the host, or ask a lead of their organisation.")
+		s.refuse("You cannot change this listing", "If something needs changing, contact the host or a lead at their organisation.")
 		return
 	case s.room == nil && len(s.supplies()) == 0:
-		s.refuse("You are not recorded as a host yet", "Ask your registrar to add that role. Then you can list a room in your home here.")
+		s.refuse("You do not have the host role yet", "Ask your Settle registrar (who manages access) to add this role. "+
+			"You can then list a room in your home.")
 		return
 	case s.policy == nil:
-		s.refuse("There is no cap on rents yet", "Every room in Settle is let at a fair price, so a coordinator sets the cap first. Ask yours.")
+		s.refuse("The rent cap has not been set yet", "The cap makes sure that every room has a fair rent. "+
+			"Ask your coordinator to set it before you list a room.")
 		return
 	}
 	s.a = answers{Supply: s.supplies()[0], Guests: 1}
 	if s.a.For = s.route.GetID("for"); !s.a.For.IsZero() {
 		s.a.Supply, s.a.Managed = marketplace.SupplyHome, true
 	}
-	s.header.SetTitle("List a room", "This takes about 5 minutes. Nobody can see the room until it goes live.")
+	s.header.SetTitle("List a room", "This takes about 5 minutes. Nobody else can see the room until you publish it.")
 	if s.room != nil {
 		s.a = answersOf(s.room, s.homes)
 		s.header.SetTitle("Change “"+s.room.Title+"”", s.subtitle())
@@ -232,15 +234,15 @@ func (s *screen) subtitle() string {
 	d := s.room
 	switch {
 	case d.Reprice:
-		return "Its price is over the cap now in force, " + d.CapWeek.Week() + ". Set a lower one, then it can be asked for again."
+		return "The rent is over the current cap of " + d.CapWeek.Week() + ". Lower the rent so that leads can request the room again."
 	case d.Facts.Pending:
-		return "It came from your organisation's list. Complete it, so that guests know what to expect."
+		return "This room was imported from your organisation’s list. Complete the listing so that guests know what to expect."
 	case d.StateNow == marketplace.RoomLive:
-		return "It is live: what you save here is shown at once. Bookings already agreed keep their price."
+		return "This listing is live, so changes appear as soon as you save them. The rent for agreed bookings does not change."
 	case d.StateNow == marketplace.RoomDraft:
-		return "A draft that nobody else sees yet."
+		return "This listing is a draft. Nobody else can see it yet."
 	}
-	return d.StateNow.Label() + ": nobody can ask for it now."
+	return "Status: " + d.StateNow.Label() + ". Nobody can request this room at the moment."
 }
 
 func (s *screen) refuse(title, sentence string) {
@@ -269,9 +271,9 @@ func (s *screen) Leave() string {
 		return ""
 	}
 	if s.room != nil {
-		return "Your changes to this listing are not saved yet. Choose “Save changes” to keep them."
+		return "You have not saved your changes to this listing. Select “Save changes” to keep them."
 	}
-	return "What you have filled in is not saved yet. Choose “Save as a draft” to keep it for later."
+	return "You have not saved this listing. Select “Save as a draft” to finish it later."
 }
 
 func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }

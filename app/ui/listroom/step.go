@@ -22,7 +22,7 @@ const (
 	stepCheck
 )
 
-var stepNames = []string{"The home", "The room", "Price", "Rules and dates", "Safety and vouching", "Photos", "Check and go live"}
+var stepNames = []string{"The home", "The room", "Rent", "Rules and dates", "Safety", "Photos", "Check and publish"}
 
 // stepKeys are the steps' names in a route.
 var stepKeys = []string{"home", "room", "price", "rules", "safety", "photos", "check"}

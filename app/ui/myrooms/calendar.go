@@ -41,12 +41,12 @@ func newCalendar(s *roomPage) *calendar {
 		c.offer()
 	}
 	c.block = xwidget.NewButton(xwidget.Secondary, "Block these nights", func() {
-		c.act(marketplace.BlockDates{Room: s.d.ID, Ranges: []marketplace.Range{c.chosen}}, "Blocked")
+		c.act(marketplace.BlockDates{Room: s.d.ID, Ranges: []marketplace.Range{c.chosen}}, "Nights blocked")
 	})
-	c.open = xwidget.NewButton(xwidget.Secondary, "Open these nights", func() {
-		c.act(marketplace.OpenDates{Room: s.d.ID, Ranges: []marketplace.Range{c.chosen}}, "Open again")
+	c.open = xwidget.NewButton(xwidget.Secondary, "Unblock these nights", func() {
+		c.act(marketplace.OpenDates{Room: s.d.ID, Ranges: []marketplace.Range{c.chosen}}, "Nights unblocked")
 	})
-	c.clear = xwidget.NewButton(xwidget.Quiet, "Choose others", c.clearSelection)
+	c.clear = xwidget.NewButton(xwidget.Quiet, "Clear selection", c.clearSelection)
 	c.acts = xwidget.Flow(look.Space8, c.block, c.open, c.clear)
 	c.card = xwidget.NewTitledCard("Calendar", xwidget.VBox(look.Space16, c.days, c.words, c.acts, c.elsewise))
 	c.offer()
@@ -59,9 +59,11 @@ func (c *calendar) show(d *marketplace.RoomDetail) {
 	words := ""
 	switch {
 	case len(d.Asks) > 0:
-		words = xwidget.CountOf(len(d.Asks), "change of the calendar waits", "changes of the calendar wait") + " for the computer on which the room was listed."
+		words = xwidget.CountOf(len(d.Asks), "change is", "changes are") + " waiting to be confirmed by the computer that " +
+			"manages this calendar."
 	case !d.KeptHere:
-		words = "Another computer keeps this room’s calendar. What you block here takes effect when that computer hears of it."
+		words = "Another computer manages this room’s calendar. Nights will only be blocked once that computer receives " +
+			"your change."
 	}
 	c.elsewise.Content, c.elsewise.Hidden = words, words == ""
 	c.days.Refresh()
@@ -83,9 +85,10 @@ func (c *calendar) offer() {
 	c.words.Content = ""
 	switch {
 	case c.chosen.Nights() <= 0:
-		c.words.Content = "Choose nights to keep them for yourself, or to open them again. With the keyboard: arrows, Shift with the arrows, Enter."
+		c.words.Content = "Select nights to block or unblock them. With a keyboard, use the arrow keys to move, hold Shift " +
+			"to select, then press Enter."
 	case free+blocked == 0:
-		c.words.Content = "A guest is booked or asks for all of them."
+		c.words.Content = "All of these nights are already booked or requested."
 	}
 	c.words.Hidden = c.words.Content == ""
 	c.block.Hidden, c.open.Hidden, c.clear.Hidden = free == 0, blocked == 0, c.chosen.Nights() <= 0
@@ -99,7 +102,7 @@ func (c *calendar) offer() {
 func (c *calendar) act(command marketplace.Command, done string) {
 	toast := done + ": " + listing.Dates(c.chosen) + "."
 	if !c.s.d.KeptHere {
-		toast = "Asked the computer that keeps this calendar: " + listing.Dates(c.chosen) + "."
+		toast = "Your change for " + c.chosen.String() + " will apply once it reaches the computer that manages this calendar."
 	}
 	c.s.desk.Act(command, toast, func(marketplace.Receipt) {
 		c.clearSelection()
@@ -150,9 +153,8 @@ func (c *calendar) note(night time.Time) string {
 	if !ok || b.Booking.IsZero() {
 		return ""
 	}
-	who := cmp.Or(b.Who, "A colleague")
 	if b.State == marketplace.StateRequested {
-		return who + " asks for it"
+		return "Requested for " + cmp.Or(b.Who, "a colleague")
 	}
-	return who + ", " + listing.Lower(b.State.Label())
+	return cmp.Or(b.Who, "A colleague") + ", " + listing.Lower(b.State.Label())
 }

@@ -23,23 +23,40 @@ func (s *list) Help() []ui.HelpSection {
 // Help says what the page is for.
 func (s *roomPage) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Blocking nights", Body: "Drag over the nights, or click the first and then the last, and choose “Block these nights”. The same way opens them again. Nights of a booking cannot be blocked."},
-		{Heading: "With the keyboard", Body: "Tab to the calendar, move with the arrow keys, extend with Shift and an arrow, set the range with Enter, then Tab to the button. Page Up and Page Down turn the months."},
-		{Heading: "Accepting by itself", Body: "Say which requests suit you without a look: whose guests, for how many nights, with how much notice. They are accepted at once in your name. All others wait for you."},
-		{Heading: "Who keeps the calendar", Body: "One computer keeps the calendar of a room, so that no night is promised twice. Hand it on to another of yours, or to one of your organisation that is always on: then requests are settled while yours is off."},
-		{Heading: "Pausing", Body: "A paused room cannot be asked for. Bookings already agreed stay as they are."},
-		{Heading: "Still true?", Body: "A live listing is taken to be true for six months. One click confirms it for the next six."},
+		{Heading: "Blocking nights", Body: "Drag across the nights, or select the first night and then the last. " +
+			"Then select “Block these nights”. You can unblock nights in the same way. " +
+			"You cannot block nights that are part of a booking."},
+		{Heading: "Using the keyboard", Body: "Press Tab to reach the calendar and use the arrow keys to move. " +
+			"Hold Shift and press an arrow key to select more nights, then press Enter. Press Tab to reach the button. " +
+			"Use Page Up and Page Down to change the month."},
+		{Heading: "Automatic acceptance", Body: "You can set rules for which guests you accept, how long they stay and how " +
+			"much notice you need. Requests that meet your rules are accepted straight away in your name. " +
+			"You answer all other requests yourself."},
+		{Heading: "Which computer manages the calendar", Body: "One computer manages each room’s calendar, so that nights cannot be " +
+			"double-booked. You can transfer the calendar to another of your computers, or to your organisation’s " +
+			"always-on computer. Requests can then be processed while this computer is off."},
+		{Heading: "Pausing a listing", Body: "Nobody can request a room while its listing is paused. Agreed bookings are not affected."},
+		{Heading: "Confirming the room is still available", Body: "A listing stays live for 6 months. Select “Confirm it is available” to keep it " +
+			"live for another 6 months."},
 	}
 }
 
 // Help says what the page is for.
 func (s *tax) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What counts", Body: "The rent of the nights that guests slept is earned. Nights agreed and still to come are expected on top of it."},
-		{Heading: "The limit", Body: marketplace.RentARoomLimit(false, s.today()).String() + " for each tax year; " + marketplace.RentARoomLimit(true, s.today()).String() +
-			" in a year in which somebody else also has income from letting in the home. Choose the year in which that began, and say so below the bar."},
-		{Heading: "Passing the limit", Body: "Nothing is wrong with that. " + marketplace.RuleText(s.today(), "rent_a_room_methods") + " The page then names the last day to choose."},
-		{Heading: "What this is not", Body: "This is not tax advice. The scheme counts what you were paid and when; go by your own book at the edges of a year, and add what you charge for meals or cleaning."},
-		{Heading: "Who sees it", Body: "Settle shows this page to you alone. The dates and rents of bookings, from which it is worked out, are on every computer of the system."},
+		{Heading: "Earned and expected income", Body: "Earned income is the rent for nights that guests have already stayed. " +
+			"Expected income also includes future nights that you have agreed."},
+		{Heading: "The Rent a Room limit", Body: "The limit is " + marketplace.RentARoomLimit(false, s.today()).String() +
+			" for each tax year. It is " + marketplace.RentARoomLimit(true, s.today()).String() + " in any year when someone " +
+			"else also has income from letting in your home. To record this, select the year it started, then select the " +
+			"button below the bar."},
+		{Heading: "Going over the limit", Body: "You are allowed to go over the limit. " +
+			marketplace.RuleText(s.today(), "rent_a_room_methods") + " If you go over, this page shows the deadline for " +
+			"choosing a method."},
+		{Heading: "This is not tax advice", Body: "The scheme counts what you were paid and when you were paid it. " +
+			"Check your own records for payments near the start or end of a tax year. " +
+			"Add anything you charge for meals or cleaning."},
+		{Heading: "Who can see this page", Body: "Only you can see this page. The figures are based on booking dates and rents, " +
+			"which are stored on every computer in the system."},
 	}
 }

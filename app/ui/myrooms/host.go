@@ -24,7 +24,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 	}
 	managed := d.Facts.Host.IsZero() && d.Facts.Supply == marketplace.SupplyHome
 	if managed {
-		lines.Add(xwidget.NewText(xwidget.Strong, cmp.Or(d.HostName, "No host is named")))
+		lines.Add(xwidget.NewText(xwidget.Strong, cmp.Or(d.HostName, "No host has been added")))
 	}
 	address := d.Address
 	if d.Facts.Lacks().Address {
@@ -34,7 +34,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 		button("Change address", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "home")) })
 	}
 	for _, text := range []string{
-		cmp.Or(address, "The address cannot be read on this computer yet."), cmp.Or(d.Phone, d.OwnerDetails.Phone), cmp.Or(d.Email, d.OwnerDetails.Email),
+		cmp.Or(address, "The address is not available on this computer yet."), cmp.Or(d.Phone, d.OwnerDetails.Phone), cmp.Or(d.Email, d.OwnerDetails.Email),
 	} {
 		if text != "" {
 			lines.Add(xwidget.NewText(xwidget.Body, text))
@@ -44,7 +44,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 		lines.Add(xwidget.NewText(xwidget.Muted, "Reference: "+d.Reference))
 	}
 	if managed && d.Owner.IsZero() {
-		button("Name the host", s.nameHost)
+		button("Add host", s.nameHost)
 	} else if managed {
 		button("View host", func() { s.desk.Go(ui.To(ui.PagePeople).Set("person", d.Owner.String())) })
 		button("Change host", s.nameHost)
@@ -61,7 +61,7 @@ func (s *roomPage) nameHost() {
 			s.desk.Fail(err)
 			return
 		}
-		choose := xwidget.NewSelect("Choose a host", listing.HostOptions(hosts, s.d.Facts.HostOrg), nil)
+		choose := xwidget.NewSelect("Select a host", listing.HostOptions(hosts, s.d.Facts.HostOrg), nil)
 		field := xwidget.NewField("Host", "If they are not listed, ask your Settle registrar to add them under People", choose)
 		ui.ActForm{
 			Title: "Whose room is this?", Verb: "Save host", Toast: "The host has been saved.", Fields: []*xwidget.Field{field},
@@ -69,7 +69,7 @@ func (s *roomPage) nameHost() {
 			Command: func() marketplace.Command {
 				person, err := marketplace.ParseID(choose.Value())
 				if err != nil {
-					field.SetError("Choose the host")
+					field.SetError("Select the host")
 					return nil
 				}
 				return marketplace.NameOwner{Room: s.d.ID, Person: person}
@@ -82,7 +82,7 @@ func (s *roomPage) nameHost() {
 func (s *list) contactCard(d marketplace.ContactDetails) fyne.CanvasObject {
 	source, _ := s.data.(ui.ContactSource) // d came from it
 	change := xwidget.NewButton(xwidget.Secondary, "Change details", func() { ui.EditContact(s.desk, source, d.Person, "") })
-	text := "Add your email address or phone number, so that you hear about requests without opening Settle."
+	text := "Add your email address or phone number so that we can tell you about requests when you are not using Settle."
 	if contact := cmp.Or(d.Email, d.Phone); contact != "" {
 		text = "Your leads can reach you at " + contact + "."
 	} else if !d.EmailIn.IsZero() || !d.PhoneIn.IsZero() {
@@ -95,9 +95,9 @@ func (s *list) contactCard(d marketplace.ContactDetails) fyne.CanvasObject {
 				s.desk.Act(marketplace.SetContact{LeadsAnswer: to}, "Your choice has been saved.", nil)
 			})
 		}
-		parts.Add(xwidget.NewText(xwidget.Strong, "May your leads answer for you?"))
+		parts.Add(xwidget.NewText(xwidget.Strong, "Can your leads answer requests for you?"))
 		parts.Add(xwidget.NewText(xwidget.Body, "You can then accept or decline by email or phone. Your leads will be able to see your address."))
-		parts.Add(xwidget.Flow(look.Space8, answer("Yes, they may", marketplace.SwitchOn), answer("No, I will answer in Settle", marketplace.SwitchOff)))
+		parts.Add(xwidget.Flow(look.Space8, answer("Yes, they can", marketplace.SwitchOn), answer("No, I will answer in Settle", marketplace.SwitchOff)))
 	}
 	return xwidget.NewTitledCard("How we contact you", parts, change)
 }

@@ -15,11 +15,12 @@ import (
 // instant builds the card of the rules for automatic acceptance.
 func (s *roomPage) instant() fyne.CanvasObject {
 	words := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, s.d.Instant.Label()+".")}
-	verb := "Change it"
+	verb := "Change rules"
 	if !s.d.Instant.On {
-		words, verb = append(words, xwidget.NewText(xwidget.Caption, "You can let requests that suit you be accepted at once, also while you are asleep.")), "Accept by itself when …"
+		words, verb = append(words, xwidget.NewText(xwidget.Caption, "You can set rules to accept suitable requests "+
+			"straight away, at any time of day or night.")), "Set acceptance rules"
 	}
-	return xwidget.NewTitledCard("Accepting by itself", xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, words...),
+	return xwidget.NewTitledCard("Automatic acceptance", xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, words...),
 		xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, verb, s.askInstant))))
 }
 
@@ -30,11 +31,13 @@ func (s *roomPage) askInstant() {
 	v.Write(s.d.Instant.RoomRules)
 	wrong := xwidget.NewErrorSummary(v.Fields()...)
 	content.Add(wrong)
-	content.Add(xwidget.NewText(xwidget.Body, "The computer that keeps this room’s calendar answers at once, in your name. When the lead confirms, they see your address, telephone number and door notes. Requests that wait now are looked at too."))
+	content.Add(xwidget.NewText(xwidget.Body, "The computer that manages this room’s calendar will accept requests in your "+
+		"name straight away. When the lead confirms, they can see your address, phone number and instructions for getting "+
+		"in. These rules also apply to requests that are already waiting."))
 	content.Add(v.Content())
 	var closing func()
 	busy := false
-	closing = s.desk.Dialog("Accept by itself when …", content, ui.Verb{Text: "Go back", Kind: xwidget.Secondary}, ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
+	closing = s.desk.Dialog("Automatic acceptance", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save rules", Kind: xwidget.Primary, Do: func() bool {
 		if busy {
 			return false
 		}
@@ -42,9 +45,9 @@ func (s *roomPage) askInstant() {
 			wrong.Update()
 			return false
 		}
-		rules, toast := v.Read(), "Every request waits for your answer again."
+		rules, toast := v.Read(), "Automatic acceptance is off. You will need to answer each request."
 		if rules.On {
-			toast = "Saved. What keeps to it is accepted at once."
+			toast = "Your rules have been saved. Requests that meet them will be accepted automatically."
 		}
 		busy = true
 		s.desk.Try(marketplace.SetInstantRules{Room: s.d.ID, RoomRules: rules}, toast, func(marketplace.Receipt) { closing() }, func(err error) {

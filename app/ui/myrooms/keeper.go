@@ -16,7 +16,7 @@ import (
 func (s *roomPage) keeper() fyne.CanvasObject {
 	k, now := s.d.KeptBy, marketplace.InstantOf(s.desk.Now())
 	content := xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Body, standing.KeptBy(k, now)),
-		xwidget.NewText(xwidget.Caption, "It alone says which nights are taken, so that no night is promised twice.")))
+		xwidget.NewText(xwidget.Caption, "Only that computer can confirm which nights are taken. This prevents double bookings.")))
 	me := s.desk.Me()
 	mine := k.Here
 	for _, c := range s.computers {
@@ -24,19 +24,21 @@ func (s *roomPage) keeper() fyne.CanvasObject {
 	}
 	acts := xwidget.Flow(look.Space8)
 	if mine && !k.Revoked && len(s.successors()) > 0 {
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Hand it on", s.handOn))
+		acts.Add(xwidget.NewButton(xwidget.Secondary, "Transfer calendar", s.handOn))
 	}
 	switch {
 	case k.Revoked && me.Roles.Has(marketplace.RoleRegistrar):
-		content.Add(xwidget.NewInsetText("That computer takes part no more, so nobody can be accepted until another one keeps the calendar."))
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Keep it on this computer", func() { s.desk.Ask(standing.TakeOver(s.d.Title), s.takeOver) }))
+		content.Add(xwidget.NewInsetText("That computer has been removed from the system. " +
+			"No requests can be accepted until another computer manages the calendar."))
+		acts.Add(xwidget.NewButton(xwidget.Secondary, "Take over calendar", func() { s.desk.Ask(standing.TakeOver(s.d.Title), s.takeOver) }))
 	case k.Revoked:
-		content.Add(xwidget.NewInsetText("That computer takes part no more, so nobody can be accepted. Ask a registrar to have another one keep the calendar."))
+		content.Add(xwidget.NewInsetText("That computer has been removed from the system, so no requests can be accepted. " +
+			"Ask your Settle registrar (who manages access) to move the calendar to another computer."))
 	}
 	if len(acts.Objects) > 0 {
 		content.Add(acts)
 	}
-	return xwidget.NewTitledCard("Who keeps the calendar", content)
+	return xwidget.NewTitledCard("Who manages the calendar", content)
 }
 
 // successors returns the possible new keepers: the user's other computers and the nodes of the host's organisation.
@@ -58,7 +60,7 @@ func (s *roomPage) handOn() {
 	now := marketplace.InstantOf(s.desk.Now())
 	var options []xwidget.Option
 	for _, c := range s.successors() {
-		o := xwidget.Option{Value: c.Device.String(), Label: "Your other computer", Note: c.SeenAt(now) + ", takes part since " + c.Joined.Date().Long()}
+		o := xwidget.Option{Value: c.Device.String(), Label: "Your other computer", Note: c.SeenAt(now) + " · Joined on " + c.Joined.Date().Long()}
 		switch {
 		case c.Here:
 			o.Label = "This computer"
@@ -68,26 +70,29 @@ func (s *roomPage) handOn() {
 		options = append(options, o)
 	}
 	choose := xwidget.NewRadioGroup(options, nil)
-	to := xwidget.NewField("Which computer keeps it from now on?", "", choose)
-	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Choose one that is often on: requests are settled while it is. Bookings stay as they are. You still decide on every request."), to)
+	to := xwidget.NewField("Which computer should manage the calendar?", "", choose)
+	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Select a computer that is usually switched on, "+
+		"because requests are only processed while it is on. Existing bookings are not affected. "+
+		"You still decide on every request."), to)
 	var closing func()
-	closing = s.desk.Dialog("Hand the calendar on", content, ui.Verb{Text: "Keep it here", Kind: xwidget.Secondary}, ui.Verb{Text: "Hand it on", Kind: xwidget.Primary, Do: func() bool {
+	closing = s.desk.Dialog("Transfer the calendar", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Transfer calendar", Kind: xwidget.Primary, Do: func() bool {
 		for _, c := range s.successors() {
 			if c.Device.String() != choose.Value() {
 				continue
 			}
-			s.desk.Try(marketplace.HandKeeper{Room: s.d.ID, To: c.Device}, "Handed on. That computer keeps the calendar as soon as it hears of it.",
+			s.desk.Try(marketplace.HandKeeper{Room: s.d.ID, To: c.Device}, "The calendar has been transferred. "+
+				"The computer you selected will manage it as soon as it receives this change.",
 				func(marketplace.Receipt) { closing() }, func(err error) { to.SetError(marketplace.Sentence(err)) })
 			return false
 		}
-		to.SetError("Choose a computer.")
+		to.SetError("Select a computer.")
 		return false
 	}})
 }
 
 // takeOver makes this computer the keeper instead of a lost one.
 func (s *roomPage) takeOver() {
-	s.desk.Act(marketplace.TakeKeeper{Room: s.d.ID}, "This computer keeps the calendar now.", nil)
+	s.desk.Act(marketplace.TakeKeeper{Room: s.d.ID}, "This computer now manages the calendar.", nil)
 }
 
 // owners returns the members by id.

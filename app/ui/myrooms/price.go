@@ -23,15 +23,15 @@ func newPrice(s *roomPage) *price {
 	p := &price{s: s, meter: xwidget.NewFairPriceMeter("", 0, 0, 0), week: xwidget.NewMoneyField("a week")}
 	p.week.OnChanged = func(string) { p.typed() }
 	p.week.OnSubmitted = func(string) { p.save() }
-	p.field = xwidget.NewField("Rent for a week", "", p.week)
-	p.set = xwidget.NewButton(xwidget.Secondary, "Set the price", p.save)
+	p.field = xwidget.NewField("Weekly rent", "", p.week)
+	p.set = xwidget.NewButton(xwidget.Secondary, "Save rent", p.save)
 	p.atCap = xwidget.NewButton(xwidget.Quiet, "", func() {
 		p.week.SetPence(int64(s.d.CapWeek))
 		p.field.SetError("")
 		p.typed()
 	})
-	p.card = xwidget.NewTitledCard("Price", xwidget.VBox(look.Space16, p.field, p.meter, xwidget.Flow(look.Space8, p.set, p.atCap),
-		xwidget.NewText(xwidget.Caption, "Bookings already agreed keep their price.")))
+	p.card = xwidget.NewTitledCard("Rent", xwidget.VBox(look.Space16, p.field, p.meter, xwidget.Flow(look.Space8, p.set, p.atCap),
+		xwidget.NewText(xwidget.Caption, "The rent for agreed bookings will not change.")))
 	return p
 }
 
@@ -54,7 +54,7 @@ func (p *price) show(d *marketplace.RoomDetail) {
 func (p *price) typed() {
 	p.meter.SetPrice(int64(ui.PenceIn(p.week)))
 	p.atCap.Hidden = p.s.d.CapWeek <= 0 || ui.PenceIn(p.week) == p.s.d.CapWeek
-	p.atCap.SetText("Use the cap, " + p.s.d.CapWeek.String())
+	p.atCap.SetText("Use the cap (" + p.s.d.CapWeek.String() + ")")
 	if p.touched() {
 		p.set.Enable()
 	} else {
@@ -71,7 +71,7 @@ func (p *price) save() {
 		return
 	}
 	week := ui.PenceIn(p.week)
-	p.s.desk.Try(marketplace.PriceRoom{Room: p.s.d.ID, Week: week}, "The price is now "+week.Week()+".", func(marketplace.Receipt) {
+	p.s.desk.Try(marketplace.PriceRoom{Room: p.s.d.ID, Week: week}, "The rent is now "+week.Week()+".", func(marketplace.Receipt) {
 		p.field.SetError("")
 		p.was = week
 		p.s.load()

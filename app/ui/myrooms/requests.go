@@ -65,38 +65,38 @@ func requestsCard(desk ui.Desk, rows []marketplace.BookingRow, turns map[marketp
 	}
 	title := "Waiting for your answer"
 	if waiting(rows, turns) == 0 {
-		title = "Waiting for the calendar"
+		title = "Waiting for the calendar to update"
 	}
 	return xwidget.NewTitledCard(title, all)
 }
 
 func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, orgs marketplace.OrgNames, named bool) fyne.CanvasObject {
-	title := standing.Guest(b) + " asks for " + listing.Dates(b.Dates)
+	title := "Request for " + standing.Guest(b) + ", " + listing.Dates(b.Dates)
 	if named {
-		title = standing.Guest(b) + " asks for “" + b.RoomTitle + "”, " + listing.Dates(b.Dates)
+		title = "Request for " + standing.Guest(b) + " to stay in “" + b.RoomTitle + "”, " + listing.Dates(b.Dates)
 	}
-	detail := b.Week.Week() + ", " + marketplace.Rent(b.Week, b.Dates.Nights()).String() + " in all."
+	detail := b.Week.Week() + ", " + marketplace.Rent(b.Week, b.Dates.Nights()).String() + " in total."
 	if g, ok := desk.Reference().StaffGroup(b.Group); ok {
 		detail = g.Label + ". " + detail
 	}
 	if name := orgs.Lookup(b.GuestOrg); name != "" {
-		detail += " Asked by " + name + "."
+		detail += " Requested by " + name + "."
 	}
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, title), xwidget.NewText(xwidget.Muted, detail))
 	if b.Needs != 0 {
 		words.Add(xwidget.NewText(xwidget.Body, "Needs: "+strings.Join(b.Needs.Labels(), ", ")+"."))
 	}
 	if answered(turn) {
-		waits := cmp.Or(turn.Sentence(marketplace.InstantOf(desk.Now())), "This computer is about to take the nights.")
-		words.Add(xwidget.NewText(xwidget.Body, "Nobody has to decide anything more. "+waits))
-		see := xwidget.NewButton(xwidget.Quiet, "See the booking", func() { desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
+		waits := cmp.Or(turn.Sentence(marketplace.InstantOf(desk.Now())), "This computer will hold the nights shortly.")
+		words.Add(xwidget.NewText(xwidget.Body, "You do not need to do anything else. "+waits))
+		see := xwidget.NewButton(xwidget.Quiet, "View booking", func() { desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		see.Compact = true
 		return xwidget.VBox(look.Space8, words, xwidget.Flow(look.Space8, see))
 	}
 	if by := b.AnswerBy(marketplace.InstantOf(desk.Now())); by != b.Deadline {
-		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+by.String()+". After that another host may be asked too."))
+		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+by.String()+". After that, another host may also be asked."))
 	} else if !by.IsZero() {
-		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+b.Deadline.String()+". After that the request lapses."))
+		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+b.Deadline.String()+". After that, the request expires."))
 	}
 	button := func(kind xwidget.ButtonKind, text string, act func()) fyne.CanvasObject {
 		b := xwidget.NewButton(kind, text, act)
@@ -106,17 +106,19 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, orgs
 	return xwidget.VBox(look.Space8, words, xwidget.Flow(look.Space8,
 		button(xwidget.Secondary, "Accept", func() { accept(desk, b) }),
 		button(xwidget.Secondary, "Decline", func() { decline(desk, b) }),
-		button(xwidget.Quiet, "See the request", func() { desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })))
+		button(xwidget.Quiet, "View request", func() { desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })))
 }
 
 // accept accepts a request, after confirmation.
 func accept(desk ui.Desk, b marketplace.BookingRow) {
 	desk.Ask(ui.Question{
-		Title: "Accept " + standing.Guest(b) + "?",
-		Body:  listing.Dates(b.Dates) + ", at " + b.Week.Week() + ". The nights are held at once. When the lead confirms, they see your address, telephone number and door notes.",
-		Verb:  "Accept", Keep: "Not yet",
+		Title: "Accept the request for " + standing.Guest(b) + "?",
+		Body: "This request is for " + listing.Dates(b.Dates) + ", at " + b.Week.Week() + ". The nights will be held straight " +
+			"away. When the lead confirms, they can see your address, phone number and instructions for getting in.",
+		Verb: "Accept", Keep: "Not yet",
 	}, func() {
-		desk.Act(marketplace.AcceptBooking{Booking: b.Booking}, "Accepted. The lead can now confirm, and the nights are held.", nil)
+		desk.Act(marketplace.AcceptBooking{Booking: b.Booking}, "You have accepted the request. "+
+			"The nights are held, and the lead can now confirm the booking.", nil)
 	})
 }
 
@@ -126,8 +128,8 @@ func decline(desk ui.Desk, b marketplace.BookingRow) {
 	for i, r := range declineReasons {
 		options[i] = xwidget.Option{Value: r.String(), Label: r.Label()}
 	}
-	reasons := xwidget.NewSelect("Choose a reason", options, nil)
-	why := xwidget.NewField("Why?", "The lead sees it, so that they can look for another room.", reasons)
+	reasons := xwidget.NewSelect("Select a reason", options, nil)
+	why := xwidget.NewField("Reason for declining", "The lead will see this reason. It helps them find another room.", reasons)
 	content := xwidget.VBox(look.Space16, listing.Declining(standing.Guest(b), marketplace.DateOf(desk.Now())), why)
 	var closing func()
 	closing = desk.Dialog("Decline the request?", content,
@@ -135,10 +137,11 @@ func decline(desk ui.Desk, b marketplace.BookingRow) {
 		ui.Verb{Text: "Decline", Kind: xwidget.Destructive, Do: func() bool {
 			r, err := marketplace.ParseReason(reasons.Value())
 			if err != nil {
-				why.SetError("Choose the reason that fits best.")
+				why.SetError("Select a reason for declining.")
 				return false
 			}
-			desk.Try(marketplace.DeclineBooking{Booking: b.Booking, Reason: r}, "Declined. The lead looks for another room.",
+			desk.Try(marketplace.DeclineBooking{Booking: b.Booking, Reason: r}, "You have declined the request. "+
+				"The lead will look for another room.",
 				func(marketplace.Receipt) { closing() }, func(err error) { why.SetError(marketplace.Sentence(err)) })
 			return false
 		}})

@@ -222,9 +222,9 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 	case marketplace.RoomLapsed:
 		return []fyne.CanvasObject{reconfirm, xwidget.NewButton(xwidget.Secondary, "Pause listing", move(marketplace.RoomPaused, title+" is paused.")), retire}
 	case marketplace.RoomPaused:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Make it live", move(marketplace.RoomLive, title+" is live. Leads can now request it.")), retire}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Publish listing", move(marketplace.RoomLive, title+" is live. Leads can now request it.")), retire}
 	case marketplace.RoomRetired:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer it again", move(marketplace.RoomLive, title+" is live. Leads can now request it."))}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer room again", move(marketplace.RoomLive, title+" is live. Leads can now request it."))}
 	case marketplace.RoomSuspended:
 	}
 	return nil

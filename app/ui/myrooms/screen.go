@@ -253,7 +253,7 @@ func (s *list) card(r marketplace.RoomRow) fyne.CanvasObject {
 	if lack := lacks(r); lack != "" {
 		words.Add(xwidget.NewText(xwidget.Body, lack))
 	}
-	open := xwidget.NewButton(xwidget.Secondary, "Calendar and guests", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room)) })
+	open := xwidget.NewButton(xwidget.Secondary, "View calendar and guests", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room)) })
 	open.Compact = true
 	buttons := []fyne.CanvasObject{open}
 	if verb, act := s.verb(r); verb != "" {
@@ -304,7 +304,7 @@ func lacks(r marketplace.RoomRow) string {
 	case r.State == marketplace.RoomLapsed:
 		return "This room is hidden from searches because it has not been confirmed for 6 months."
 	case r.State == marketplace.RoomDraft:
-		return "Nobody else can see this room until it goes live."
+		return "Nobody else can see this room until you publish it."
 	case r.Pending:
 		return "This room was imported from a list. Leads can see that some details are missing."
 	}

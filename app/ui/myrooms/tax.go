@@ -45,7 +45,7 @@ func (s *tax) Content() fyne.CanvasObject {
 		s.desk.Replace(s.route)
 		s.show()
 	})
-	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Adding up your nights…")))
+	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Calculating your income…")))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.load()
 	return s.page
@@ -95,8 +95,9 @@ func (s *tax) show() {
 	s.choose()
 	if s.at < 0 || len(s.years) == 1 && s.years[0].Expected+s.years[0].OtherExpected == 0 {
 		s.body.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No income yet",
-			"When a guest has booked one of your rooms, you see here what it earns, and when you come near the limit up to which rent is free of tax.",
-			xwidget.NewButton(xwidget.Secondary, "See my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))), s.rules()}
+			"When one of your rooms is booked, this page will show your income. "+
+				"It will also show when you are close to the tax-free limit.",
+			xwidget.NewButton(xwidget.Secondary, "View my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))), s.rules()}
 		s.page.Refresh()
 		return
 	}
@@ -109,25 +110,25 @@ func (s *tax) show() {
 }
 
 func (s *tax) tiles(y marketplace.HostYear) fyne.CanvasObject {
-	left, tone, note := y.Limit-y.Expected, look.Success, "at the present bookings"
-	label := "Left under the limit"
+	left, tone, note := y.Limit-y.Expected, look.Success, "based on current bookings"
+	label := "Tax-free amount left"
 	if left < 0 {
-		left, tone, label = -left, look.Warning, "Above the limit"
+		left, tone, label = -left, look.Warning, "Over the limit"
 	}
 	return xwidget.Columns(3, 200, look.PageGap,
-		xwidget.NewStatTile(look.Info, "Earned so far", y.Earned.String(), xwidget.CountOf(y.Nights, "night slept", "nights slept"), nil),
-		xwidget.NewStatTile(look.Purple, "Expected in the year", y.Expected.String(), "with the nights agreed", nil),
+		xwidget.NewStatTile(look.Info, "Earned so far", y.Earned.String(), xwidget.CountOf(y.Nights, "night stayed", "nights stayed"), nil),
+		xwidget.NewStatTile(look.Purple, "Expected for the year", y.Expected.String(), "including future bookings", nil),
 		xwidget.NewStatTile(tone, label, left.String(), note, nil))
 }
 
 // limit shows how far the year has come, and when the limit will be passed.
 func (s *tax) limit(y marketplace.HostYear) fyne.CanvasObject {
 	bar := xwidget.NewLimitBar(int64(y.Earned), int64(y.Expected), int64(y.Limit))
-	words := "At the present bookings you stay within your limit of " + y.Limit.String() + "."
+	words := "Based on current bookings, you will stay within your limit of " + y.Limit.String() + "."
 	if !y.CrossesOn.IsZero() {
-		words = "At the present bookings you pass your limit of " + y.Limit.String() + " on " + y.CrossesOn.Long() + "."
+		words = "Based on current bookings, you will go over your limit of " + y.Limit.String() + " on " + y.CrossesOn.Long() + "."
 		if y.CrossesOn <= s.today() {
-			words = "You passed your limit of " + y.Limit.String() + " on " + y.CrossesOn.Long() + "."
+			words = "You went over your limit of " + y.Limit.String() + " on " + y.CrossesOn.Long() + "."
 		}
 	}
 	parts := xwidget.VBox(look.Space16, bar, xwidget.NewText(xwidget.Strong, words))
@@ -143,19 +144,20 @@ func (s *tax) limit(y marketplace.HostYear) fyne.CanvasObject {
 
 // share returns the button that halves the limit from this year on, or makes it whole again.
 func (s *tax) share(y marketplace.HostYear) fyne.CanvasObject {
-	label := "Somebody else has income from my home"
+	label := "Someone else has income from my home"
 	if y.Shared {
 		label = "Nobody else has income from my home"
 	}
 	limit := marketplace.RentARoomLimit(!y.Shared, y.From).String()
 	q := ui.Question{
-		Title: "Change the limit from " + y.Year + " on?", Verb: "Change the limit", Keep: "Leave it",
-		Body: "The limit is halved in each tax year in which somebody else, such as a joint owner, has income from letting in your home. Yours becomes " +
-			limit + " for " + y.Year + " and later years. Earlier years keep theirs.",
+		Title: "Change your limit from " + y.Year + " onwards?", Verb: "Change the limit", Keep: "Cancel",
+		Body: "The limit is halved in any tax year when someone else has income from letting in your home. " +
+			"This could be a joint owner, for example. Your limit will be " + limit + " for " + y.Year + " and later years. " +
+			"Earlier years will not change.",
 	}
 	return xwidget.NewButton(xwidget.Secondary, label, func() {
 		s.desk.Ask(q, func() {
-			s.desk.Act(marketplace.ShareHome{Home: y.Home, Shared: !y.Shared, Since: y.From}, "Your limit is "+limit+" from "+y.Year+" on.", nil)
+			s.desk.Act(marketplace.ShareHome{Home: y.Home, Shared: !y.Shared, Since: y.From}, "Your limit is "+limit+" from "+y.Year+" onwards.", nil)
 		})
 	})
 }
@@ -174,7 +176,7 @@ func (s *tax) table(y marketplace.HostYear) fyne.CanvasObject {
 	grid := xwidget.NewGrid([]xwidget.Column[marketplace.HostIncome]{
 		{Title: "Room", Flex: 2, Cell: func(r marketplace.HostIncome) xwidget.Cell {
 			if r.Other {
-				return xwidget.Cell{Text: "Outside Rent a Room: " + r.Title}
+				return xwidget.Cell{Text: "Not covered by Rent a Room: " + r.Title}
 			}
 			return xwidget.Cell{Text: r.Title, Bold: true}
 		}},
@@ -183,7 +185,7 @@ func (s *tax) table(y marketplace.HostYear) fyne.CanvasObject {
 		{Title: "Expected", Width: 140, Right: true, Text: func(r marketplace.HostIncome) string { return r.Amount.String() }},
 	}, xwidget.RowsOf(&y.PerBooking))
 	grid.OnActivated = func(i int) { s.desk.Go(ui.ToID(ui.PageBooking, y.PerBooking[i].Booking)) }
-	return xwidget.NewPlainCard(xwidget.VBox(0, xwidget.Inset(look.Space16, look.Space16, look.Space8, look.Space16, xwidget.NewText(xwidget.Heading, "By booking")),
+	return xwidget.NewPlainCard(xwidget.VBox(0, xwidget.Inset(look.Space16, look.Space16, look.Space8, look.Space16, xwidget.NewText(xwidget.Heading, "Income by booking")),
 		grid.Tall(2, 12)))
 }
 

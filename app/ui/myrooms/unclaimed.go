@@ -46,7 +46,7 @@ func (s *list) claimCard() (*xwidget.Card, *fyne.Container) {
 		})
 	}
 	found := xwidget.VBox(look.Space16)
-	return xwidget.NewTitledCard("Is one of these yours?", xwidget.VBox(look.Space16,
+	return xwidget.NewTitledCard("Is one of these rooms yours?", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Muted, "Your leads manage these rooms. Claim yours to answer its requests yourself."),
 		xwidget.FormColumn(360, search), found)), found
 }
@@ -67,7 +67,7 @@ func (s *list) showUnclaimed(rows []marketplace.RoomRow) {
 		if !r.Owner.IsZero() {
 			price += ", listed for you"
 		}
-		b := xwidget.NewButton(xwidget.Secondary, "This is mine", func() { s.askClaim(r) })
+		b := xwidget.NewButton(xwidget.Secondary, "Claim this room", func() { s.askClaim(r) })
 		b.Compact = true
 		s.unclaimed.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, r.Title), xwidget.NewText(xwidget.Muted, r.Outcode+", "+price))), b))
 	}
@@ -78,7 +78,7 @@ func (s *list) showUnclaimed(rows []marketplace.RoomRow) {
 func (s *list) askClaim(r marketplace.RoomRow) {
 	s.desk.Ask(ui.Question{
 		Title: "Is “" + r.Title + "” your room?", Body: "Only you will be able to change it. You will be asked to enter your address and safety check dates.",
-		Verb: "Claim this room", Keep: "Not mine",
+		Verb: "Claim this room", Keep: "Cancel",
 	}, func() {
 		s.desk.Act(marketplace.ClaimRoom{Room: r.Room}, "“"+r.Title+"” is now yours. Complete its listing.", func(marketplace.Receipt) {
 			s.desk.Go(ui.ToID(ui.PageListRoom, r.Room))

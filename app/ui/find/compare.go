@@ -46,8 +46,8 @@ func NewCompare(desk ui.Desk, data CompareData, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load what it shows.
 func (c *comparison) Content() fyne.CanvasObject {
-	c.header = xwidget.NewPageHeader("Compare rooms", c.subtitle(), xwidget.NewButton(xwidget.Secondary, "Back to the search", c.desk.Back))
-	c.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Reading the rooms…")))
+	c.header = xwidget.NewPageHeader("Compare rooms", c.subtitle(), xwidget.NewButton(xwidget.Secondary, "Back to search", c.desk.Back))
+	c.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the rooms…")))
 	c.page = xwidget.NewPage(c.header, c.body)
 	c.load()
 	return c.page
@@ -92,15 +92,15 @@ func (c *comparison) read(ctx context.Context) ([]marketplace.RoomDetail, error)
 func (c *comparison) show(rooms []marketplace.RoomDetail, err error) {
 	switch {
 	case err != nil:
-		c.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconError, "The rooms cannot be shown", marketplace.Sentence(err),
+		c.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconError, "The rooms could not be loaded", marketplace.Sentence(err),
 			xwidget.NewButton(xwidget.Secondary, "Try again", c.load))))
 	case len(rooms) < 2:
-		c.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconRooms, "Choose two or three rooms",
-			"Rooms that you tick in the search stand side by side here, with what differs first.",
+		c.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconRooms, "Select 2 or 3 rooms to compare",
+			"Tick rooms in the search results to see them side by side here. Differences are shown first.",
 			xwidget.NewButton(xwidget.Primary, "Find a room", func() { c.desk.Go(c.stay.On(ui.To(ui.PageFind))) }))))
 	default:
 		differ, same := compared(c.desk, c.stay, rooms)
-		c.put(c.heads(rooms), xwidget.NewTitledCard("What differs", c.table(differ)), xwidget.NewTitledCard("The same in all", c.common(same)))
+		c.put(c.heads(rooms), xwidget.NewTitledCard("Differences", c.table(differ)), xwidget.NewTitledCard("The same for all rooms", c.common(same)))
 	}
 }
 
@@ -120,7 +120,7 @@ func (c *comparison) subtitle() string {
 		}
 		return "For " + c.whom + s
 	}
-	return cmp.Or(s, "Side by side, what differs first.")
+	return cmp.Or(s, "Differences are shown first.")
 }
 
 // heads returns a column for each room with its photo, its rent and what to do.
@@ -151,18 +151,18 @@ func (c *comparison) cheapest(rooms []marketplace.RoomDetail) string {
 	byWeek := func(a, b marketplace.RoomDetail) int { return cmp.Compare(a.Week, b.Week) }
 	least, most := slices.MinFunc(rooms, byWeek), slices.MaxFunc(rooms, byWeek)
 	if least.Week == most.Week {
-		return "All cost the same."
+		return "These rooms all cost the same."
 	}
 	saved := (most.Week - least.Week).Week()
 	if c.stay.Whole() {
 		n := c.stay.Dates.Nights()
 		saved = (marketplace.Rent(most.Week, n) - marketplace.Rent(least.Week, n)).String() + " for the stay"
 	}
-	return "“" + least.Title + "” costs least: " + saved + " less than the dearest."
+	return "“" + least.Title + "” is the cheapest. It saves " + saved + " compared with the most expensive room."
 }
 
 func (c *comparison) openButton(d marketplace.RoomDetail) fyne.CanvasObject {
-	b := xwidget.NewButton(xwidget.Secondary, "Open", func() { c.desk.Go(c.stay.On(ui.ToID(ui.PageRoom, d.ID))) })
+	b := xwidget.NewButton(xwidget.Secondary, "View room", func() { c.desk.Go(c.stay.On(ui.ToID(ui.PageRoom, d.ID))) })
 	b.Compact = true
 	return b
 }
@@ -171,7 +171,7 @@ func (c *comparison) dropButton(d marketplace.RoomDetail, rooms int) fyne.Canvas
 	if rooms < 3 {
 		return container.NewStack()
 	}
-	b := xwidget.NewButton(xwidget.Quiet, "Take out", func() {
+	b := xwidget.NewButton(xwidget.Quiet, "Remove", func() {
 		c.picked = slices.DeleteFunc(c.picked, func(id marketplace.ID) bool { return id == d.ID })
 		c.route = withPicks(c.route, c.picked)
 		c.desk.Replace(c.route)
@@ -188,7 +188,7 @@ func columnsOf(objs []fyne.CanvasObject) fyne.CanvasObject {
 
 func (c *comparison) table(rows []line) fyne.CanvasObject {
 	if len(rows) == 0 {
-		return xwidget.NewText(xwidget.Body, "Nothing: choose by the photos, or by the host.")
+		return xwidget.NewText(xwidget.Body, "There are no differences. You could choose based on the photos or the host.")
 	}
 	table := xwidget.VBox(10)
 	for i, r := range rows {
@@ -216,8 +216,11 @@ func (c *comparison) common(rows []line) fyne.CanvasObject {
 // Help explains the page.
 func (c *comparison) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What stands first", Body: "Only what differs between the rooms is in the upper table. What is alike in all of them stands below, once."},
-		{Heading: "Free on these nights", Body: "This is read from each room's calendar now. Another lead may ask for the same nights; the host decides."},
-		{Heading: "Choose one", Body: "Open a room to see its calendar and its rules, and to ask for it. Back returns to this comparison, and once more to the search."},
+		{Heading: "Reading the comparison", Body: "The first table shows the differences between the rooms. " +
+			"The second table shows the details that are the same."},
+		{Heading: "Availability", Body: "This is based on each room’s current calendar. " +
+			"Another lead may request the same nights. The host decides which request to accept."},
+		{Heading: "Choosing a room", Body: "Select “View room” to see a room’s calendar and rules, and to request it. " +
+			"Select Back to return to this comparison, and again to return to your search."},
 	}
 }

@@ -35,7 +35,7 @@ const (
 
 func textValue(text string) value {
 	if text == "" {
-		return value{text: "Not said"}
+		return value{text: "Not provided"}
 	}
 	return value{text: text}
 }
@@ -99,9 +99,9 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 	if stay.Whole() {
 		add("On these nights", func(d *marketplace.RoomDetail) value {
 			if d.Free(stay.Dates) {
-				return value{text: "Free", tone: look.Success}
+				return value{text: "Available", tone: look.Success}
 			}
-			return value{text: "Not free", tone: look.Danger}
+			return value{text: "Not available", tone: look.Danger}
 		})
 		add("Rent for the stay", func(d *marketplace.RoomDetail) value {
 			return textValue(marketplace.Rent(d.Week, stay.Dates.Nights()).String())
@@ -130,16 +130,16 @@ func addHome(add adder, desk ui.Desk) {
 		return textValue(listing.Household(d.Facts.Household, desk.Reference()))
 	})
 	add("Shared space", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Shared.Label()) })
-	add("Terms", func(d *marketplace.RoomDetail) value {
+	add("Booking terms", func(d *marketplace.RoomDetail) value {
 		return textValue(strings.Join(listing.Terms(d.Facts), ". ") + ".")
 	})
 	add("House rules", func(d *marketplace.RoomDetail) value { return textValue(d.Rules) })
-	add("Offered as", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Supply.Label()) })
+	add("Type of room", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Supply.Label()) })
 	add("Host", func(d *marketplace.RoomDetail) value {
 		if d.HostName == "" {
 			return textValue(d.HostOrgName)
 		}
 		return textValue(d.HostName + ", " + d.HostOrgName)
 	})
-	add("Host to complete", func(d *marketplace.RoomDetail) value { return yes(d.Facts.Pending) })
+	add("Incomplete listing", func(d *marketplace.RoomDetail) value { return yes(d.Facts.Pending) })
 }

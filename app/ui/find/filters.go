@@ -55,7 +55,7 @@ func newFilters(s *screen) *filters {
 		f.setWithin(o.Value != "")
 		s.changed(c)
 	})
-	f.near.Hint, f.near.None = "Type a hospital, a town, a postcode or an airport.", "No place of that name. Try the first half of the postcode."
+	f.near.Hint, f.near.None = "Enter a hospital, town, postcode or airport.", "No places match. Try the first part of the postcode."
 	f.within = xwidget.NewSelect("Distance", distances, func(o xwidget.Option) {
 		c := s.c
 		c.within = criteriaOf(s.route.Set("within", o.Value)).within
@@ -88,10 +88,10 @@ func newFilters(s *screen) *filters {
 		f.arrange()
 		s.root.Refresh()
 	})
-	f.leaveField = xwidget.NewField("Leave", "", f.leave)
+	f.leaveField = xwidget.NewField("Leaving date", "", f.leave)
 	f.line = xwidget.Flow(look.Space8)
 	f.card = xwidget.NewCard(xwidget.VBox(look.Space16,
-		xwidget.Columns(3, 200, look.Space16, xwidget.NewField("Arrive", "", f.arrive), f.leaveField, xwidget.NewField("Near", "", f.near)), f.line))
+		xwidget.Columns(3, 200, look.Space16, xwidget.NewField("Arrival date", "", f.arrive), f.leaveField, xwidget.NewField("Near", "", f.near)), f.line))
 	f.show(s.c)
 	return f
 }
@@ -145,9 +145,9 @@ func (f *filters) arrange() {
 			add(feature)
 		}
 	}
-	f.more.Text, f.more.Icon = "More", look.IconChevronDown
+	f.more.Text, f.more.Icon = "More filters", look.IconChevronDown
 	if f.open {
-		f.more.Text, f.more.Icon = "Fewer", look.IconChevronUp
+		f.more.Text, f.more.Icon = "Fewer filters", look.IconChevronUp
 	}
 	f.line.Objects = append(f.line.Objects, f.more)
 	f.more.Refresh()
@@ -160,9 +160,9 @@ func (f *filters) bound(dates marketplace.Range) {
 	if !dates.From.IsZero() {
 		f.leave.Min = dates.From.Time().AddDate(0, 0, 1)
 	}
-	f.leaveField.Label = "Leave"
+	f.leaveField.Label = "Leaving date"
 	if dates.Valid() {
-		f.leaveField.Label = "Leave, after " + xwidget.CountOf(dates.Nights(), "night", "nights")
+		f.leaveField.Label = "Leaving date (" + xwidget.CountOf(dates.Nights(), "night", "nights") + ")"
 	}
 	f.leaveField.Refresh()
 }

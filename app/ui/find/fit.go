@@ -14,7 +14,7 @@ func newSleepsFilter(s *screen) *xwidget.Select {
 	for n := 2; n <= marketplace.MaxFamily; n++ {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(n), Label: "For " + strconv.Itoa(n) + " people"})
 	}
-	return xwidget.NewSelect("How many people", options, func(o xwidget.Option) {
+	return xwidget.NewSelect("Number of people", options, func(o xwidget.Option) {
 		n, _ := strconv.Atoi(o.Value) // every option is a number
 		s.changed(s.c.sleeping(n))
 	})
@@ -31,7 +31,7 @@ func (s *screen) misfit(h *marketplace.RoomHit) string {
 	case a == nil:
 		return ""
 	case a.Needs.Heads(1) > max(h.Sleeps, 1):
-		return "Too small for " + strconv.Itoa(a.Needs.Heads(1))
+		return "Too small for " + strconv.Itoa(a.Needs.Heads(1)) + " people"
 	case h.Features.Has(marketplace.WomenOnly) && a.Needs&marketplace.NeedWomenOnly == 0:
 		return "Women only"
 	}

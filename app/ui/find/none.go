@@ -16,8 +16,9 @@ import (
 // showNone says why there is no room, and offers the smallest changes with which there would be some.
 func (s *screen) showNone() {
 	if s.c.unrestricted() {
-		s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms are offered yet",
-			"Rooms that colleagues, universities and trusts offer stand here. List the first one, or import those that you have in a spreadsheet.", s.begin())))
+		s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms have been listed yet",
+			"Rooms offered by colleagues, universities and trusts will appear here. "+
+				"You can list a room, or import rooms from a spreadsheet.", s.begin())))
 		return
 	}
 	s.putWays(nil, "")
@@ -47,7 +48,7 @@ func (c criteria) unrestricted() bool {
 
 // why says what was asked for and not found.
 func (s *screen) why() string {
-	words := "No room"
+	words := "You searched for a room"
 	if s.c.sleeps > 0 {
 		words += " for " + plural.Count(s.c.sleeps, "person", "people")
 	}
@@ -56,26 +57,21 @@ func (s *screen) why() string {
 			words += " within " + xwidget.FormatCount(s.c.within) + " km of " + listing.PlaceName(place)
 		}
 	}
-	switch nights := s.c.Dates.Nights(); {
-	case !s.c.Whole():
-		words += " is offered"
-	case nights == 1:
-		words += " is free for that night"
-	default:
-		words += " is free for all " + plural.Of(nights, "night")
+	if s.c.Whole() {
+		words += ", available for " + plural.Of(s.c.Dates.Nights(), "night")
 	}
 	var with []string
 	for _, label := range s.c.features.Labels() {
 		with = append(with, "“"+label+"”")
 	}
 	if s.c.bathroom != marketplace.BathroomUnknown {
-		with = append(with, "an own bathroom")
+		with = append(with, "“Own bathroom”")
 	}
 	if len(with) > 0 {
-		words += " with " + listing.And(with)
+		words += ", with " + listing.And(with)
 	}
 	if s.c.maxWeek > 0 {
-		words += " for up to " + s.c.maxWeek.Week()
+		words += ", costing up to " + s.c.maxWeek.Week()
 	}
 	return words + "."
 }
@@ -83,16 +79,16 @@ func (s *screen) why() string {
 func advice(ways []marketplace.SearchWay) string {
 	switch len(ways) {
 	case 0:
-		return "Nor is there one with fewer conditions. Try other dates."
+		return "There are no rooms even with fewer filters. Try different dates."
 	case 1:
-		return "With this change there is:"
+		return "You can find a room if you make this change:"
 	}
-	return "With one of these changes there is:"
+	return "You can find a room if you make one of these changes:"
 }
 
 // putWays explains an empty result and shows a button for each suggestion.
 func (s *screen) putWays(ways []marketplace.SearchWay, advice string) {
-	column := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Heading, "No room suits"), xwidget.NewText(xwidget.Body, s.why()))
+	column := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Heading, "No rooms match your search"), xwidget.NewText(xwidget.Body, s.why()))
 	if advice != "" {
 		column.Add(xwidget.NewText(xwidget.Body, advice))
 	}

@@ -98,7 +98,7 @@ func (s *screen) showFailure(err error) {
 	s.hits, s.loaded = nil, true
 	s.count.Content, s.hint.Hidden = "", true
 	s.showMap()
-	s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The rooms cannot be shown", marketplace.Sentence(err),
+	s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The rooms could not be loaded", marketplace.Sentence(err),
 		xwidget.NewButton(xwidget.Secondary, "Try again", s.search))))
 }
 
@@ -108,14 +108,14 @@ func (s *screen) showCount() {
 	words := xwidget.CountOf(n, "room", "rooms")
 	switch n {
 	case 0:
-		words = "No room"
+		words = "No rooms"
 	case s.asked:
 		words = "At least " + words
 	}
 	if s.c.Whole() {
-		words += " free for " + xwidget.CountOf(s.c.Dates.Nights(), "night", "nights")
+		words += " available for " + xwidget.CountOf(s.c.Dates.Nights(), "night", "nights")
 	} else {
-		words += " offered"
+		words += " listed"
 	}
 	if _, near := s.place(); n > 1 && near {
 		words += ", nearest first"
@@ -124,12 +124,12 @@ func (s *screen) showCount() {
 	}
 	hint := ""
 	s.compareButton.Hidden = len(s.picked) < 2
-	s.compareButton.Text = "Compare " + strconv.Itoa(len(s.picked))
+	s.compareButton.Text = "Compare " + strconv.Itoa(len(s.picked)) + " rooms"
 	switch {
 	case len(s.picked) == 1:
-		hint = "Tick one or two more to compare"
+		hint = "Tick 1 or 2 more to compare"
 	case len(s.hits) > 1 && len(s.picked) == 0:
-		hint = "Tick two or three to compare"
+		hint = "Tick 2 or 3 to compare"
 	}
 	s.count.Content, s.hint.Content = words, hint
 	s.hint.Hidden = hint == ""
@@ -167,7 +167,7 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 func (s *screen) turnedDown(room marketplace.ID) string {
 	for _, b := range s.before {
 		if b.Room == room && (b.State == marketplace.StateDeclined || b.State == marketplace.StateCancelled || b.State == marketplace.StateEndedEarly) {
-			return b.State.Label() + " before"
+			return "Previously " + listing.Lower(b.State.Label())
 		}
 	}
 	return ""
@@ -218,13 +218,13 @@ func joined(parts ...string) string {
 func tagsOf(h *marketplace.RoomHit) []xwidget.ItemTag {
 	var all []xwidget.ItemTag
 	if h.Asked > 0 {
-		all = append(all, xwidget.ItemTag{Text: xwidget.CountOf(h.Asked, "request waits", "requests wait"), Tone: look.Warning})
+		all = append(all, xwidget.ItemTag{Text: xwidget.CountOf(h.Asked, "request waiting", "requests waiting"), Tone: look.Warning})
 	}
 	if h.Bathroom == marketplace.BathroomPrivate {
 		all = append(all, xwidget.ItemTag{Text: "Own bathroom", Tone: look.Info})
 	}
 	if h.Pending {
-		all = append(all, xwidget.ItemTag{Text: "Host to complete", Tone: look.Neutral})
+		all = append(all, xwidget.ItemTag{Text: "Incomplete", Tone: look.Neutral})
 	}
 	return all
 }

@@ -74,7 +74,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 // Content builds the page and begins to load what it shows.
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Find a room", "")
-	s.forWhom = xwidget.NewSelect("For whom?", nil, func(o xwidget.Option) { s.chooseWhom(o.Value) })
+	s.forWhom = xwidget.NewSelect("Who is it for?", nil, func(o xwidget.Option) { s.chooseWhom(o.Value) })
 	s.filters = newFilters(s)
 	s.count, s.hint = xwidget.NewText(xwidget.Strong, ""), xwidget.NewText(xwidget.Caption, "")
 	s.photos = listing.Photos(s.desk.Work(), 80, s.data.Photo)
@@ -188,10 +188,10 @@ func (s *screen) openRoom(row int) {
 
 // toggleFilters collapses or expands the filters.
 func (s *screen) toggleFilters(away bool) {
-	s.fold.Hint = "Hide the filters"
+	s.fold.Hint = "Hide filters"
 	s.filters.card.Show()
 	if away {
-		s.fold.Hint = "Show the filters"
+		s.fold.Hint = "Show filters"
 		s.filters.card.Hide()
 	}
 	s.root.Refresh()
@@ -227,7 +227,7 @@ func (s *screen) tick(row int) {
 	case i >= 0:
 		s.picked = slices.Delete(s.picked, i, i+1)
 	case len(s.picked) == maxCompared:
-		s.desk.Toast("You can compare three rooms at a time. Untick one first.", nil)
+		s.desk.Toast("You can compare up to 3 rooms at a time. Untick a room first.", nil)
 		return
 	default:
 		s.picked = append(s.picked, id)

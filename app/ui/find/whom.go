@@ -15,7 +15,7 @@ import (
 const soonDays = 21
 
 // anyone is the option for a search that is for nobody yet.
-var anyone = xwidget.Option{Value: "", Label: "Nobody in particular"}
+var anyone = xwidget.Option{Value: "", Label: "No one selected"}
 
 // loadWhom reads the arrivals that the user may ask for and that have no bed.
 func (s *screen) loadWhom() {
@@ -100,13 +100,13 @@ func (s *screen) headline() (title, subtitle string) {
 	}
 	switch {
 	case n == 1:
-		return "Find a room", "1 colleague who arrives within 21 days has no bed yet."
+		return "Find a room", "1 colleague arriving in the next 21 days does not have a bed yet."
 	case n > 1:
-		return "Find a room", xwidget.FormatCount(n) + " colleagues who arrive within 21 days have no bed yet."
+		return "Find a room", xwidget.FormatCount(n) + " colleagues arriving in the next 21 days do not have a bed yet."
 	case len(s.waiting) > 0:
-		return "Find a room", "Everybody who arrives within 21 days has a bed."
+		return "Find a room", "Everyone arriving in the next 21 days has a bed."
 	}
-	return "Find a room", "Say the nights first. The rooms change as you type."
+	return "Find a room", "Enter the dates first. The results update as you type."
 }
 
 // describe says who an arrival is, when and where they land, and what they need.
@@ -119,7 +119,7 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 		s += " at " + airport.Name
 	}
 	if site, ok := desk.Reference().Workplace(a.Site); ok {
-		s += ", for " + site.Name
+		s += ", to work at " + site.Name
 	}
 	s += "."
 	if needs := a.Needs.Labels(); len(needs) > 0 {
@@ -129,10 +129,10 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 		s += " Needs: " + listing.And(needs) + "."
 	}
 	if other := a.Personal.OtherNeeds(); other != nil {
-		s += " Check this need yourself: “" + strings.Join(other, "; ") + "”."
+		s += " You will need to check this requirement yourself: “" + strings.Join(other, "; ") + "”."
 	}
 	if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
-		s += " You have asked for “" + a.BedTitle + "” already."
+		s += " You have already requested “" + a.BedTitle + "”."
 	}
 	return s
 }

@@ -93,18 +93,19 @@ func (s *screen) closed() string {
 	switch d.StateNow {
 	case marketplace.RoomLive:
 	case marketplace.RoomDraft:
-		return "This room is not listed yet. Its host makes it live when everything is said."
+		return "This room is not listed yet. The host will publish it when the listing is complete."
 	case marketplace.RoomPaused:
-		return "The host has paused this room. It can be asked for when they make it live again."
+		return "The host has paused this listing. You can request the room when they publish it again."
 	case marketplace.RoomSuspended:
-		return "A coordinator has suspended this room: " + listing.Lower(d.Reason.Label()) + "."
+		return "A coordinator has suspended this room. Reason: " + listing.Lower(d.Reason.Label()) + "."
 	case marketplace.RoomLapsed:
-		return "The host has not confirmed this room for six months. It can be asked for when they do."
+		return "The host has not confirmed this room for 6 months. You can request it once they confirm it is still available."
 	default:
 		return "This room is no longer offered."
 	}
 	if d.Reprice {
-		return "The rent, " + d.Week.Week() + ", is over the cap now in force, " + d.CapWeek.Week() + ". It can be asked for when the host lowers it."
+		return "The rent of " + d.Week.Week() + " is over the current cap of " + d.CapWeek.Week() + ". You can request the room " +
+			"once the host lowers the rent."
 	}
 	return ""
 }
@@ -123,11 +124,12 @@ func (s *screen) banners() []fyne.CanvasObject {
 		for i := range missing {
 			missing[i] = listing.Lower(missing[i])
 		}
-		words := "This room came from a spreadsheet. Its host has still to complete it."
+		words := "This room was imported from a spreadsheet. The host has not completed the listing yet."
 		if s.d.Facts.Host == s.desk.Me().Person && len(missing) > 0 {
-			words = "This room came from a spreadsheet. Still to be said by you: " + strings.Join(missing, "; ") + "."
+			words = "This room was imported from a spreadsheet. You still need to confirm the following: " +
+				strings.Join(missing, "; ") + "."
 		}
-		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "Host to complete", words))
+		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "Incomplete listing", words))
 	}
 	return all
 }
@@ -152,11 +154,11 @@ func (s *screen) about() fyne.CanvasObject {
 		}
 	}
 	if len(has) == 0 {
-		content.Add(xwidget.NewText(xwidget.Muted, "The host has not said yet what the room has."))
+		content.Add(xwidget.NewText(xwidget.Muted, "The host has not added the room’s features yet."))
 	} else {
 		content.Add(xwidget.Columns(3, 170, look.Space8, has...))
 	}
-	return xwidget.NewTitledCard("What the room has", content)
+	return xwidget.NewTitledCard("About the room", content)
 }
 
 // iconLine returns an icon with words beside it.

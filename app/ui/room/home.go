@@ -16,18 +16,18 @@ import (
 func (s *screen) home() fyne.CanvasObject {
 	f := &s.d.Facts
 	notSaid := func(words string) string {
-		return cmp.Or(words, "Not said yet")
+		return cmp.Or(words, "Not provided")
 	}
 	facts := []fyne.CanvasObject{}
 	if f.Supply == marketplace.SupplyHome {
 		facts = append(facts, fact("Household", notSaid(listing.Household(f.Household, s.desk.Reference()))), fact("Shared space", f.Shared.Label()))
 	} else {
-		facts = append(facts, fact("Offered as", f.Supply.Label()))
+		facts = append(facts, fact("Type of room", f.Supply.Label()))
 	}
-	facts = append(facts, fact("Part of", s.d.Declared().Premises.Label()), fact("The rent includes", notSaid(included(f.Included))),
-		fact("Terms", strings.Join(listing.Terms(*f), ". ")+"."))
+	facts = append(facts, fact("Type of property", s.d.Declared().Premises.Label()), fact("The rent includes", notSaid(included(f.Included))),
+		fact("Booking terms", strings.Join(listing.Terms(*f), ". ")+"."))
 	if s.d.Instant.On {
-		facts = append(facts, fact("Accepts by itself", s.d.Instant.Label()+"."))
+		facts = append(facts, fact("Automatic acceptance", s.d.Instant.Label()+"."))
 	}
 	content := xwidget.VBox(look.Space16, xwidget.Columns(2, 220, look.Space16, facts...))
 	if s.d.Rules != "" {
@@ -35,7 +35,7 @@ func (s *screen) home() fyne.CanvasObject {
 	}
 	title := "The home and its rules"
 	if f.Supply != marketplace.SupplyHome {
-		title = "The place and its rules"
+		title = "The property and its rules"
 	}
 	return xwidget.NewTitledCard(title, content)
 }
@@ -80,7 +80,8 @@ func (s *screen) host() fyne.CanvasObject {
 	case d.HostName != "":
 		content.Add(xwidget.NewText(xwidget.Muted, d.HostOrgName))
 	case d.Facts.Supply == marketplace.SupplyHome:
-		content.Add(xwidget.NewText(xwidget.Muted, "No host is named for this room. Its organisation’s leads record the answers."))
+		content.Add(xwidget.NewText(xwidget.Muted, "No host has been added for this room. "+
+			"Leads at the organisation that offers the room answer its requests."))
 	default:
 		content.Add(xwidget.NewText(xwidget.Muted, d.Facts.Supply.Label()))
 	}
@@ -88,10 +89,10 @@ func (s *screen) host() fyne.CanvasObject {
 		content.Add(xwidget.NewText(xwidget.Muted, "Reference: "+d.Reference))
 	}
 	if d.Mine && d.Address != "" {
-		content.Add(fact("Address. Others see it once a booking is confirmed.", d.Address))
+		content.Add(fact("Address (only shared once a booking is confirmed)", d.Address))
 	} else {
 		content.Add(xwidget.Row(10, xwidget.NewGlyph(look.IconLock, look.ColorSecondary, 20),
-			xwidget.Grow(xwidget.NewText(xwidget.Caption, "The address and the phone number are shown to both sides once a booking is confirmed."))))
+			xwidget.Grow(xwidget.NewText(xwidget.Caption, "The address and phone number are shared once a booking is confirmed."))))
 	}
 	return xwidget.NewTitledCard("Host", content)
 }

@@ -18,14 +18,15 @@ func (s *screen) keeper() fyne.CanvasObject {
 	}
 	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, standing.KeptBy(d.KeptBy, marketplace.InstantOf(s.desk.Now()))))
 	if d.KeptBy.Revoked {
-		content.Add(xwidget.NewInsetText("That computer takes part no more, so nobody can be accepted until another one keeps the calendar."))
+		content.Add(xwidget.NewInsetText("That computer has been removed from the system. " +
+			"No requests can be accepted until another computer manages the calendar."))
 	}
 	if registrar && !d.KeptBy.Here {
-		content.Add(xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Take the calendar over", func() {
+		content.Add(xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Take over calendar", func() {
 			s.desk.Ask(standing.TakeOver(d.Title), func() {
-				s.desk.Act(marketplace.TakeKeeper{Room: d.ID}, "This computer keeps the calendar now.", nil)
+				s.desk.Act(marketplace.TakeKeeper{Room: d.ID}, "This computer now manages the calendar.", nil)
 			})
 		})))
 	}
-	return xwidget.NewTitledCard("Who keeps the calendar", content)
+	return xwidget.NewTitledCard("Who manages the calendar", content)
 }

@@ -34,8 +34,8 @@ func newNights(s *screen) *nights {
 		}
 		s.chooseNights(dates)
 	}
-	n.year = xwidget.NewButton(xwidget.Quiet, "Twelve months", n.toggleYear)
-	n.card = xwidget.NewTitledCard("Free nights", n.calendar, n.year)
+	n.year = xwidget.NewButton(xwidget.Quiet, "Show 12 months", n.toggleYear)
+	n.card = xwidget.NewTitledCard("Availability", n.calendar, n.year)
 	return n
 }
 
@@ -43,10 +43,10 @@ func newNights(s *screen) *nights {
 func (n *nights) toggleYear() {
 	if n.calendar.Months == fewMonths {
 		n.calendar.Months = allMonths
-		n.year.SetText("Two months")
+		n.year.SetText("Show 2 months")
 	} else {
 		n.calendar.Months = fewMonths
-		n.year.SetText("Twelve months")
+		n.year.SetText("Show 12 months")
 	}
 	n.calendar.Refresh()
 	n.s.page.Refresh()
@@ -104,9 +104,9 @@ func (n *nights) note(night time.Time) string {
 	case !ok || b.Booking.IsZero():
 		return ""
 	case b.State == marketplace.StateRequested && b.Who != "":
-		return "Asked for, for " + b.Who
+		return "Requested for " + b.Who
 	case b.State == marketplace.StateRequested:
-		return "Asked for by another lead; the host has not answered"
+		return "Requested by another lead and waiting for the host’s answer"
 	case b.Who != "":
 		return b.Who + ", " + listing.Lower(b.State.Label())
 	}

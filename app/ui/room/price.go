@@ -37,16 +37,16 @@ func newPrice() *price {
 func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, today marketplace.Date, offered bool) {
 	p.week.Content, p.night.Content = d.Week.Week(), "or "+d.Week.Night().String()+" a night"
 	if d.Week == 0 {
-		p.week.Content, p.night.Content = "No rent yet", "The host has not said what the room costs."
+		p.week.Content, p.night.Content = "No rent yet", "The host has not entered the rent."
 	}
 	p.free.Hidden, p.total.Hidden, p.trouble.Hidden = !dates.Valid(), !dates.Valid() || d.Week == 0, true
-	p.dates.Content = "Choose the nights in the calendar to see what they cost."
+	p.dates.Content = "Select nights in the calendar to see the cost."
 	if dates.Valid() {
 		p.dates.Content = dates.String()
 		p.total.Content = marketplace.Rent(d.Week, dates.Nights()).String() + " for " + xwidget.CountOf(dates.Nights(), "night", "nights")
 		p.showFree(&d, dates, today)
 		if !offered {
-			p.free.Set(look.Neutral, "Not offered now")
+			p.free.Set(look.Neutral, "Not currently offered")
 			p.trouble.Hidden = true
 		}
 	}
@@ -63,25 +63,26 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, tod
 	case dates.From < today:
 		trouble = "The first night is in the past."
 	case !d.Free(dates):
-		trouble = "Choose other nights in the calendar."
+		trouble = "Select different nights in the calendar."
 		if from, ok := d.FreeFrom(max(dates.From, today), nights); ok {
-			trouble = "It is free for " + xwidget.CountOf(nights, "night", "nights") + " from " + from.Long() + "."
+			trouble = "The room is available for " + xwidget.CountOf(nights, "night", "nights") + " from " + from.Long() + "."
 		}
 	case f.MinNights > 0 && nights < f.MinNights:
-		trouble = "The host lets it for at least " + xwidget.CountOf(f.MinNights, "night", "nights") + "."
+		trouble = "The minimum stay is " + xwidget.CountOf(f.MinNights, "night", "nights") + "."
 	case f.MaxNights > 0 && nights > f.MaxNights:
-		trouble = "The host lets it for at most " + xwidget.CountOf(f.MaxNights, "night", "nights") + "."
+		trouble = "The maximum stay is " + xwidget.CountOf(f.MaxNights, "night", "nights") + "."
 	case dates.From < today+marketplace.Date(f.NoticeDays):
-		trouble = "The host asks for " + xwidget.CountOf(f.NoticeDays, "day", "days") + " of notice: from " + (today + marketplace.Date(f.NoticeDays)).Long() + "."
+		trouble = "The host needs to know " + xwidget.CountOf(f.NoticeDays, "day", "days") + " in advance. The earliest " +
+			"arrival date is " + (today + marketplace.Date(f.NoticeDays)).Long() + "."
 	}
 	switch {
 	case trouble == "":
-		p.free.Set(look.Success, "Free on these nights")
+		p.free.Set(look.Success, "Available on these nights")
 		trouble = asked(d, dates)
 	case !d.Free(dates):
-		p.free.Set(look.Danger, "Not free on all of these nights")
+		p.free.Set(look.Danger, "Some nights are not available")
 	default:
-		p.free.Set(look.Warning, "Not on these nights")
+		p.free.Set(look.Warning, "Cannot be requested")
 	}
 	p.trouble.Content, p.trouble.Hidden = trouble, trouble == ""
 }
@@ -94,9 +95,9 @@ func asked(d *marketplace.RoomDetail, dates marketplace.Range) string {
 			continue
 		}
 		if b.Who != "" {
-			return "It is asked for on some of them for " + b.Who + ". The host has not answered yet."
+			return "Some of these nights have been requested for " + b.Who + ". The host has not answered yet."
 		}
-		words = "Another request for some of them waits for the host's answer."
+		words = "Someone else has requested some of these nights. The host has not answered yet."
 	}
 	return words
 }
@@ -104,7 +105,7 @@ func asked(d *marketplace.RoomDetail, dates marketplace.Range) string {
 // sourceOf says where the cap and the average come from.
 func sourceOf(d *marketplace.RoomDetail, today marketplace.Date) string {
 	if d.CapWeek == 0 {
-		return "There is no figure for this area yet. A coordinator can add it on the page Rent cap."
+		return "There is no rent cap for this area yet. A coordinator can add one on the Rent cap page."
 	}
 	return listing.CapNote(d.CapBasis, d.CapArea, d.CapSource, today)
 }

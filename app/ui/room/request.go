@@ -39,16 +39,17 @@ type request struct {
 func (s *screen) openRequest() {
 	if len(s.choices()) == 0 {
 		s.desk.Ask(ui.Question{
-			Title: "Nobody waits for a room", Verb: "Go to the arrivals", Keep: "Stay here",
-			Body: "Every arrival that you answer for has a bed, or none is recorded yet. Record the colleague first, and then ask for this room.",
+			Title: "Nobody is waiting for a room", Verb: "Go to Arrivals", Keep: "Cancel",
+			Body: "You are not responsible for any arrivals who need a bed. " +
+				"Add your colleague in Arrivals first, then request this room.",
 		}, func() { s.desk.Go(ui.To(ui.PageArrivals)) })
 		return
 	}
 	f := newRequest(s)
 	s.asking = f
-	f.close = s.desk.Dialog("Ask for “"+s.d.Title+"”", f.content,
-		ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Send the request", Kind: xwidget.Primary, Do: f.send})
+	f.close = s.desk.Dialog("Request “"+s.d.Title+"”", f.content,
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
+		ui.Verb{Text: "Send request", Kind: xwidget.Primary, Do: f.send})
 }
 
 // choices is for whom the room can be asked: those without a bed, and first for whom the page was opened.
@@ -79,9 +80,9 @@ func newRequest(s *screen) *request {
 	if s.stay.Whole() {
 		f.dates.SetValue(s.stay.Dates.From.Time(), s.stay.Dates.To.Time())
 	}
-	f.nights = xwidget.NewField("Which nights", "", f.dates)
+	f.nights = xwidget.NewField("Dates of the stay", "", f.dates)
 	f.note = xwidget.NewTextArea(3, maxNote)
-	f.noted = xwidget.NewField("A note to the host", f.noteHint(), f.note)
+	f.noted = xwidget.NewField("Note to the host", f.noteHint(), f.note)
 	f.content.Add(f.nights)
 	f.content.Add(f.total)
 	f.content.Add(f.noted)
@@ -102,19 +103,19 @@ func (f *request) addPerson(i int) {
 			note = g.Label + ", " + note
 		}
 		if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
-			note = "Asked for elsewhere, " + a.At.Date().Short()
+			note = "Room already requested, " + a.At.Date().Short()
 		}
 		options = append(options, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: note})
 	}
-	person := xwidget.NewSelect("Choose who will stay", options, nil)
-	label := "Who will stay"
+	person := xwidget.NewSelect("Select a guest", options, nil)
+	label := "Who will stay?"
 	if i == 0 {
 		if f.s.arrival != nil || len(options) == 1 {
 			person.SetValue(options[0].Value)
 		}
 		person.OnChanged = f.chosen
 	} else {
-		label = "Who will share the room"
+		label = "Who will share the room?"
 		person.Selected, person.OnChanged = 0, func(xwidget.Option) { f.showCost() }
 	}
 	f.people = append(f.people, person)
@@ -137,9 +138,10 @@ func (f *request) chosen(o xwidget.Option) {
 
 // noteHint says what a host may want to know, from the needs that no listing answers.
 func (f *request) noteHint() string {
-	hint := "The host reads their name and what the room needs. Say what helps them to say yes. Leave out health and other private matters."
+	hint := "The host will see the guest’s name and what they need from a room. " +
+		"Add anything that could help the host accept. Do not include health or other private information."
 	if a := f.s.arrival; a != nil && a.Needs&marketplace.NeedQuiet != 0 {
-		hint = "They need quiet by day after night shifts: ask whether that is possible. " + hint
+		hint = "The guest needs quiet during the day after night shifts, so ask if this is possible. " + hint
 	}
 	return hint
 }
@@ -147,14 +149,14 @@ func (f *request) noteHint() string {
 // showCost says what the stay costs, or that some of its nights are taken. The room may change while the form is open.
 func (f *request) showCost() {
 	from, to, err := f.dates.Value()
-	f.total.Content = "The host has three days to answer. Nothing is held until they accept."
+	f.total.Content = "The host has 3 days to answer. The nights are not held until they accept."
 	switch {
 	case err != nil || from.IsZero():
 	case !f.s.d.Free(marketplace.Range{From: marketplace.NewDate(from.Date()), To: marketplace.NewDate(to.Date())}):
-		f.total.Content = "Some of these nights are taken. Choose others."
+		f.total.Content = "Some of these nights are not available. Select different dates."
 	default:
 		rent := marketplace.Rent(f.s.d.Week, xwidget.Nights(from, to))
-		f.total.Content = rent.String() + " in all, at " + f.s.d.Week.Week() + ". " + f.total.Content
+		f.total.Content = "The total rent is " + rent.String() + " (" + f.s.d.Week.Week() + "). " + f.total.Content
 	}
 	f.showCautions()
 	f.refresh()
@@ -169,7 +171,7 @@ func (f *request) showCautions() {
 		}
 	}
 	cautions := marketplace.Cautions(&f.s.d.Facts, guests...)
-	f.caution.Set(xwidget.BannerWarning, "This room may not suit them", strings.Join(cautions, " "))
+	f.caution.Set(xwidget.BannerWarning, "This room may not be suitable", strings.Join(cautions, " "))
 	f.caution.Hidden = len(cautions) == 0
 }
 
@@ -191,11 +193,11 @@ func (f *request) command() (c marketplace.RequestBooking, ok bool) {
 	f.noted.SetError("")
 	whoOK := f.fields[0].Check(nil)
 	if f.people[0].Value() == "" {
-		whoOK = f.fields[0].Check(errors.New("Choose who will stay.")) //nolint:staticcheck // shown as it is
+		whoOK = f.fields[0].Check(errors.New("Select who will stay.")) //nolint:staticcheck // shown as it is
 	}
 	from, to, err := f.dates.Value()
 	if err == nil && from.IsZero() {
-		err = errors.New("Enter the nights.") //nolint:staticcheck // shown as it is
+		err = errors.New("Enter the dates of the stay.") //nolint:staticcheck // shown as it is
 	}
 	nightsOK := f.nights.Check(err)
 	if nightsOK {
@@ -217,7 +219,7 @@ func (f *request) send() bool {
 	}
 	f.sending = true
 	names := f.people[0].AccessibilityLabel()
-	f.s.desk.Try(c, "You asked for “"+f.s.d.Title+"” for "+names+".", func(r marketplace.Receipt) {
+	f.s.desk.Try(c, "You have requested “"+f.s.d.Title+"” for "+names+".", func(r marketplace.Receipt) {
 		f.sending = false
 		f.close()
 		f.s.stay.Dates = c.Dates

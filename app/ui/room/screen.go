@@ -57,16 +57,16 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load what it shows.
 func (s *screen) Content() fyne.CanvasObject {
-	s.ask = xwidget.NewButton(xwidget.Primary, "Ask for this room", s.openRequest)
-	s.change = xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
+	s.ask = xwidget.NewButton(xwidget.Primary, "Request this room", s.openRequest)
+	s.change = xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Change listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
 	s.ask.Hide()
 	s.change.Hide()
-	s.booking = xwidget.NewButton(xwidget.Primary, "Open the booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.sent.Booking)) })
+	s.booking = xwidget.NewButton(xwidget.Primary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.sent.Booking)) })
 	s.header = xwidget.NewPageHeader("Room", "", s.change, s.ask)
 	s.photos = listing.Photos(s.desk.Work(), 32, s.data.Photo)
 	s.gallery = xwidget.NewGallery(s.photos)
 	s.nights, s.price = newNights(s), newPrice()
-	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Reading the room…")))
+	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the room…")))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.loadWhom()
 	s.load()
@@ -160,9 +160,9 @@ func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now
 
 func (s *screen) showFailure(err error) {
 	s.loaded = false
-	title := "The room cannot be shown"
+	title := "The room could not be loaded"
 	if marketplace.CodeOf(err) == marketplace.NotFound {
-		title = "This room is not here"
+		title = "Room not found"
 	}
 	s.header.SetTitle("Room", "")
 	s.ask.Hide()

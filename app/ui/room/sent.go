@@ -33,19 +33,22 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	if b == nil {
 		return nil
 	}
-	title := "You asked for this room for " + b.Guest + ", " + listing.Dates(b.Dates)
-	next := "The host answers by " + b.Deadline.String() + ". Your home page tells you when they do."
+	title := "You have requested this room for " + b.Guest + ", " + listing.Dates(b.Dates)
+	next := "The host has until " + b.Deadline.String() + " to answer. Their answer will appear on your Home page."
 	if b.State != marketplace.StateRequested {
-		next = "It stands at: " + listing.Lower(b.State.Label()) + "."
+		next = "Booking status: " + listing.Lower(b.State.Label()) + "."
 	}
 	if b.State != marketplace.StateRequested {
 		return xwidget.NewBanner(xwidget.BannerSuccess, title, next)
 	}
 	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
-	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Write to the host", func() { s.write(letter) })
-	paste := xwidget.NewIconButton(xwidget.Quiet, look.IconCopy, "Copy the text", func() { s.copy(letter, "The text for the host is copied. Paste it where you write to them.") })
+	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Email the host", func() { s.write(letter) })
+	paste := xwidget.NewIconButton(xwidget.Quiet, look.IconCopy, "Copy message", func() {
+		s.copy(letter, "The message has "+
+			"been copied. Paste it into an email or text to the host.")
+	})
 	write.Compact, paste.Compact = true, true
-	next += " A host who rarely opens Settle answers sooner to a message of yours."
+	next += " If the host rarely uses Settle, send them a message to get a quicker answer."
 	return xwidget.VBox(look.Space8, xwidget.NewBanner(xwidget.BannerSuccess, title, next), xwidget.Flow(look.Space8, write, paste))
 }
 
@@ -56,7 +59,8 @@ func (s *screen) write(letter marketplace.MailRequest) {
 		err = fyne.CurrentApp().OpenURL(u)
 	}
 	if err != nil {
-		s.copy(letter, "No mail program answered, so the text is copied. Paste it where you write to the host.")
+		s.copy(letter, "Settle could not open your email app, so the message has been copied. "+
+			"Paste it into an email or text to the host.")
 	}
 }
 

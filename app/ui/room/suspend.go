@@ -28,10 +28,11 @@ func (s *screen) coordination() fyne.CanvasObject {
 	}
 	switch s.d.StateNow {
 	case marketplace.RoomSuspended:
-		add("The room is suspended. When the reason is gone, offer it again.", "Offer it again", s.liftSuspension)
+		add("This room is suspended. You can lift the suspension once the problem has been resolved.", "Lift suspension", s.liftSuspension)
 	case marketplace.RoomRetired, marketplace.RoomDraft:
 	default:
-		add("Suspend the room when it must not be offered for now. The leads of guests who are booked are told to find another bed.", "Suspend this room", s.openSuspend)
+		add("Suspend this room if it should not be offered at the moment. "+
+			"If guests are already booked, their leads will be asked to find them another bed.", "Suspend this room", s.openSuspend)
 	}
 	card.Add(listing.Erasures(s.desk, &s.d, s.load))
 	return xwidget.NewTitledCard("For coordinators", card)
@@ -44,18 +45,18 @@ func (s *screen) openSuspend() {
 		options[i] = xwidget.Option{Value: r.String(), Label: r.Label()}
 	}
 	reason := xwidget.NewRadioGroup(options, nil)
-	field := xwidget.NewField("Why", "The host and every lead see the reason.", reason)
+	field := xwidget.NewField("Reason for suspending", "The host and all leads can see this reason.", reason)
 	content := xwidget.VBox(look.Space16, field)
 	var shut func()
 	shut = s.desk.Dialog("Suspend “"+s.d.Title+"”?", content,
-		ui.Verb{Text: "Keep it", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Suspend the room", Kind: xwidget.Destructive, Do: func() bool {
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
+		ui.Verb{Text: "Suspend room", Kind: xwidget.Destructive, Do: func() bool {
 			why, err := marketplace.ParseReason(reason.Value())
 			if err != nil {
-				field.SetError("Choose a reason.")
+				field.SetError("Select a reason.")
 				return false
 			}
-			s.desk.Try(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomSuspended, Reason: why}, "The room is suspended.",
+			s.desk.Try(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomSuspended, Reason: why}, "The room has been suspended.",
 				func(marketplace.Receipt) { shut() }, func(err error) { field.SetError(marketplace.Sentence(err)) })
 			return false
 		}})
@@ -63,5 +64,5 @@ func (s *screen) openSuspend() {
 
 // liftSuspension offers the room again.
 func (s *screen) liftSuspension() {
-	s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomLive}, "The room is offered again.", nil)
+	s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomLive}, "The suspension has been lifted. The room is live again.", nil)
 }

@@ -20,14 +20,14 @@ VIAddVersionKey LegalCopyright "Copyright The Settle authors. MIT licence."
 
 !define APPS "Software\Microsoft\Windows\CurrentVersion\Uninstall\Settle"
 !define RUN "Software\Microsoft\Windows\CurrentVersion\Run"
-!define KEPT "Uninstalling Settle does not delete your data. It stays in $LOCALAPPDATA\Settle, or in the folder that your IT department chose."
+!define KEPT "Uninstalling Settle does not delete your data. It stays in $LOCALAPPDATA\Settle, or in the folder that your IT team chose."
 
 !include LogicLib.nsh
 !include MUI2.nsh
 !define MUI_ICON "${FROM}/settle.ico"
 !define MUI_UNICON "${FROM}/settle.ico"
 !define MUI_WELCOMEPAGE_TITLE "Install Settle ${VERSION}"
-!define MUI_WELCOMEPAGE_TEXT "This installs Settle for you only. You do not need an administrator.$\n$\nIf you already use Settle, your data stays as it is."
+!define MUI_WELCOMEPAGE_TEXT "This installs Settle for you only. You do not need an administrator.$\n$\nIf you already use Settle, your data will not be changed."
 !insertmacro MUI_PAGE_WELCOME
 !insertmacro MUI_PAGE_INSTFILES
 !define MUI_FINISHPAGE_TITLE "Settle is installed"
@@ -50,7 +50,7 @@ Function .onInit
   ${If} $0 != ""
   ${AndIf} ${FileExists} "$0settle.exe"
     ${IfNot} ${Silent}
-      MessageBox MB_OK|MB_ICONINFORMATION "Your IT department has already installed Settle on this computer. It will open now."
+      MessageBox MB_OK|MB_ICONINFORMATION "Your IT team has already installed Settle on this computer. It will open now."
       Exec '"$0settle.exe"'
     ${EndIf}
     SetErrorLevel 0
@@ -114,7 +114,7 @@ SectionEnd
   ${Do}
     Delete "$INSTDIR\${program}"
     ${IfNotThen} ${FileExists} "$INSTDIR\${program}" ${|} ${Break} ${|}
-    ${IfNot} ${Cmd} `MessageBox MB_RETRYCANCEL "${program} is still running. Quit it, then select Retry. Settle may be an icon beside the clock." /SD IDCANCEL IDRETRY`
+    ${IfNot} ${Cmd} `MessageBox MB_RETRYCANCEL "${program} is still running. Quit it, then select Retry. Look for Settle's icon near the clock." /SD IDCANCEL IDRETRY`
       SetErrorLevel 2
       Abort "Settle is still installed."
     ${EndIf}

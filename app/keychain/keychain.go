@@ -22,7 +22,7 @@ const Off = "SETTLE_KEYRING"
 // timeout is long, because the user may have to unlock the keyring first.
 const timeout = 2 * time.Minute
 
-var errTimeout = errors.New("the keyring did not answer")
+var errTimeout = errors.New("the password store did not respond")
 
 // chain is the keyring of the system.
 type chain struct{}

@@ -34,11 +34,16 @@ type Progress func(done, total int)
 
 // Errors of bundles.
 var (
-	errNoBundle   = marketplace.Errorf(marketplace.Invalid, "This file is not a Settle bundle. Choose the file that was saved with Settle on another computer.")
-	errTorn       = marketplace.Errorf(marketplace.Damaged, "This bundle is damaged or was not copied whole. What came before the damage is here; copy the file again and import it again.")
-	errNotForHere = marketplace.Errorf(marketplace.NotAllowed, "This bundle was not made for this computer, so it cannot be opened here. Ask for one that was saved after this computer joined.")
-	errForeign    = marketplace.Errorf(marketplace.Refused, "This bundle belongs to another Settle system. Nothing of it was imported.")
-	errNewer      = marketplace.Errorf(marketplace.Invalid, "This bundle was saved by a newer Settle. Install the newest Settle here, then import it again.")
+	errNoBundle = marketplace.Errorf(marketplace.Invalid, "This is not a Settle transfer file. "+
+		"Choose the file that was saved in Settle on the other computer.")
+	errTorn = marketplace.Errorf(marketplace.Damaged, "This transfer file is damaged or incomplete. "+
+		"Settle has imported everything up to the damaged part. Copy the file again, then import the new copy.")
+	errNotForHere = marketplace.Errorf(marketplace.NotAllowed, "This computer cannot open this transfer file. "+
+		"Ask for a file that was saved after this computer joined.")
+	errForeign = marketplace.Errorf(marketplace.Refused, "This transfer file belongs to a different Settle system. "+
+		"Nothing has been imported.")
+	errNewer = marketplace.Errorf(marketplace.Invalid, "This transfer file was saved in a newer version of Settle. "+
+		"Install the latest version, then import the file again.")
 )
 
 // decryptError turns an error of decryption into one for a person.

@@ -40,9 +40,10 @@ func Export(ctx context.Context, store *sqlite.Store, file string, o Exporting) 
 		return Contents{}, err
 	}
 	if _, err := os.Lstat(file); err == nil && !o.Replace {
-		return Contents{}, marketplace.Errorf(marketplace.Refused, "There is a file of that name already. Choose another name.")
+		return Contents{}, marketplace.Errorf(marketplace.Refused, "A file with that name already exists. Choose another name.")
 	}
-	const full = "The bundle could not be saved there. Look whether the stick is still in, has room and may be written to, then try again."
+	const full = "The transfer file could not be saved. Check that the USB stick is plugged in, has enough space and is " +
+		"not read-only. Then try again."
 	part := file + ".part"
 	out, err := os.OpenFile(part, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -96,9 +97,11 @@ func readersOf(ctx context.Context, store *sqlite.Store, o Exporting) ([]identit
 	}
 	switch {
 	case len(to) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "This computer does not know yet whom a bundle is for. Import a bundle of somebody who takes part first, or join with the invitation's file.")
+		return nil, marketplace.Errorf(marketplace.Refused, "This computer cannot save a transfer file until it has "+
+			"details of another member. Import a transfer file from a member first, or join using the invitation file.")
 	case len(to) > identity.MaxReaders:
-		return nil, marketplace.Errorf(marketplace.Refused, "More than %d computers take part, and a bundle cannot be encrypted for so many.", identity.MaxReaders)
+		return nil, marketplace.Errorf(marketplace.Refused, "A transfer file cannot be encrypted for more than %d "+
+			"computers, and this system has more than that.", identity.MaxReaders)
 	}
 	return to, nil
 }

@@ -79,7 +79,8 @@ func Inspect(ctx context.Context, store *sqlite.Store, file string, with *Invita
 func withBundle(ctx context.Context, store *sqlite.Store, file string, keys []identity.Key, f func(*bufio.Reader, Contents) error) error {
 	in, err := os.Open(file)
 	if err != nil {
-		return unreadable(err, "The bundle cannot be read. Look whether the stick is in, then choose the file again.")
+		return unreadable(err, "The transfer file cannot be read. Check that the USB stick is plugged in, then choose the "+
+			"file again.")
 	}
 	defer func() { _ = in.Close() }() // it is only read
 	plain, err := identity.DecryptFile(bufio.NewReaderSize(in, 64<<10), keys...)

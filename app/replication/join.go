@@ -28,11 +28,13 @@ func ParseInvitation(text string) (Invitation, error) {
 	i, err := identity.ParseInvitation([]byte(text))
 	switch {
 	case errors.Is(err, identity.ErrNewer):
-		return Invitation{}, wrong(err, "This invitation was made by a newer Settle. Install the newest Settle here, then use it again.")
+		return Invitation{}, wrong(err, "This invitation was created in a newer version of Settle. "+
+			"Install the latest version, then use the invitation again.")
 	case err != nil:
 		return Invitation{}, wrong(err, "%s.", firstUpper(err.Error()))
 	case !i.Until.IsZero() && time.Now().After(i.Until) && !i.Rehearsal:
-		return Invitation{}, wrong(nil, "This invitation ran out on %s, and by this computer's clock today is %s. If that is right, ask for a new one.",
+		return Invitation{}, wrong(nil, "This invitation expired on %s. The date on this computer is %s. "+
+			"If that date is correct, ask for a new invitation.",
 			marketplace.DateOf(i.Until).Long(), marketplace.DateOf(time.Now()).Long())
 	}
 	i.Person, i.Name = wordsOf(text)
@@ -44,16 +46,19 @@ func ReadInvitation(path string) (Invitation, error) {
 	const most = 16 << 10
 	f, err := os.Open(path)
 	if err != nil {
-		return Invitation{}, wrong(err, "The file cannot be read. Choose the file that your registrar gave you.")
+		return Invitation{}, wrong(err, "The file cannot be read. Choose the file that your Settle registrar (who manages "+
+			"access) gave you.")
 	}
 	defer func() { _ = f.Close() }() // it was only read
 	text, err := io.ReadAll(io.LimitReader(f, most+1))
 	if err != nil || len(text) > most {
-		return Invitation{}, wrong(err, "This file is not an invitation: choose the small text file that your registrar gave you.")
+		return Invitation{}, wrong(err, "This file is not an invitation. Choose the small text file that your Settle "+
+			"registrar (who manages access) gave you.")
 	}
 	i, err := ParseInvitation(string(text))
 	if errors.Is(err, identity.ErrInvitation) {
-		err = wrong(err, "%s Choose the file that your registrar gave you, or ask for it once more.", marketplace.Sentence(err))
+		err = wrong(err, "%s Choose the file that your Settle registrar (who manages access) gave you, or ask them to send "+
+			"it again.", marketplace.Sentence(err))
 	}
 	return i, err
 }
@@ -148,14 +153,16 @@ func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
 	}
 	if system != i.System {
 		me, _ := store.Me(ctx)
-		return marketplace.Errorf(marketplace.Refused, "You take part in %s already, and %s is another system. To bring your rooms, arrivals and offers along, write them out with settlectl export, join in another folder, and import them there.",
+		return marketplace.Errorf(marketplace.Refused, "You are already a member of %s, and %s is a different system. "+
+			"To move your rooms, arrivals and offers, save them with settlectl export. "+
+			"Then join using another data folder and import them there.",
 			orWord(me.System, "a system"), orWord(i.Name, "this one"))
 	}
 	switch out, err := needsInvitation(ctx, store, i); {
 	case err != nil:
 		return err
 	case !out:
-		return wrong(errMember, "This computer takes part already, or has used this invitation before. Nothing was changed.")
+		return wrong(errMember, "This computer has already joined, or has used this invitation before. Nothing has been changed.")
 	}
 	if err := store.JoinAgain(ctx, i.Invitation); err != nil {
 		return err

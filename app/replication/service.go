@@ -36,7 +36,7 @@ type Options struct {
 }
 
 // ErrElsewhere means that another process on this data folder connects it to the others already.
-var ErrElsewhere = errors.New("another Settle on this folder is connected to the other computers already")
+var ErrElsewhere = errors.New("another copy of Settle is already sharing this data folder with other computers")
 
 // Service keeps a store connected until it is closed.
 type Service struct {
@@ -97,7 +97,8 @@ func (s *Service) start(ctx context.Context, o Options) error {
 		return err
 	}
 	if self == nil {
-		return marketplace.Errorf(marketplace.NotAMember, "This computer only reads, so it cannot be connected to the others. Ask a registrar to invite you.")
+		return marketplace.Errorf(marketplace.NotAMember, "This computer has read-only access, so it cannot connect to "+
+			"other computers. Ask your Settle registrar (who manages access) to invite you.")
 	}
 	if _, err := s.store.Redate(ctx); err != nil {
 		return err
@@ -150,7 +151,9 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 		config.Listen, s.portTaken = "", true
 		s.node, err = gossip.Start(ctx, config)
 	case failed:
-		return marketplace.Errorf(marketplace.Unavailable, "Other computers cannot be accepted at %s: another program has that port, or this computer has no such address. End that program, or choose another address.", config.Listen)
+		return marketplace.Errorf(marketplace.Unavailable, "Settle cannot accept connections at %s. "+
+			"Either another program is using that port, or the address does not belong to this computer. "+
+			"Close the other program or use another address.", config.Listen)
 	}
 	if err != nil {
 		return fmt.Errorf("connecting to the other computers: %w", err)

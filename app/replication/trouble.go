@@ -27,7 +27,9 @@ const (
 )
 
 // UsedBefore explains TroubleUsed to a person who is joining.
-const UsedBefore = "This invitation was used on another computer before, and it lets in one only. Ask your registrar for a new one. If it was not you who used it, tell them so: they can see that it was tried again."
+const UsedBefore = "This invitation has already been used on another computer, and it only works once. " +
+	"Ask your Settle registrar (who manages access) for a new one. Tell them if it was not you who used it. " +
+	"They can see that there was a second attempt."
 
 // troubleOf is the trouble that a refusal means.
 var troubleOf = map[replica.Reason]Trouble{

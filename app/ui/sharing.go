@@ -28,27 +28,27 @@ type Sharing struct {
 func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bool) {
 	switch {
 	case s.Removed:
-		return look.IconWarning, "This computer was removed: look why.", true
+		return look.IconWarning, "This computer has been removed. Find out more.", true
 	case s.Trouble:
-		return look.IconWarning, "Saved here, but not shared: look why.", true
+		return look.IconWarning, "Saved here, but not shared. Find out why.", true
 	case s.Clock.Ahead != 0:
 		return look.IconWarning, s.Clock.Sentence(), true
 	case s.Alone:
 		return look.IconCheck, "Saved here.", false
 	case s.Linked == 0 && s.Waits+s.Photos > 0:
-		return look.IconOffline, "Working offline: " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
+		return look.IconOffline, "Working offline. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.Linked == 0 && s.At.IsZero():
 		return look.IconOffline, "Working offline. Saved here.", false
 	case s.Linked == 0:
-		return look.IconOffline, "Working offline. Saved here, and shared " + Ago(now, s.At) + ".", false
+		return look.IconOffline, "Working offline. Saved here. Last shared " + Ago(now, s.At) + ".", false
 	case s.Coming > 0:
-		return look.IconRefresh, "Saved here. Fetching " + xwidget.FormatCount(s.Coming) + " changes of others.", false
+		return look.IconRefresh, "Saved here. Receiving " + xwidget.CountOf(s.Coming, "change", "changes") + ".", false
 	case s.Waits+s.Photos > 0:
-		return look.IconRefresh, "Sharing: " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
+		return look.IconRefresh, "Sharing now. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.With == 0:
-		return look.IconRefresh, "Saved here. Comparing with " + xwidget.CountOf(s.Linked, "machine", "machines") + ".", false
+		return look.IconRefresh, "Saved here. Checking " + xwidget.CountOf(s.Linked, "computer", "computers") + " for changes.", false
 	}
-	return look.IconSynced, "Saved here. Shared with " + xwidget.CountOf(s.With, "machine", "machines") + " " + Ago(now, s.At) + ".", false
+	return look.IconSynced, "Saved here. Shared with " + xwidget.CountOf(s.With, "computer", "computers") + " " + Ago(now, s.At) + ".", false
 }
 
 // Ago formats a past time: "just now", "2 minutes ago", "on 7 December 2026".
@@ -74,8 +74,9 @@ func (o *overlays) showRemoved(removed bool) {
 	switch {
 	case removed && o.dismissRemoved == nil:
 		o.dismissRemoved = o.toasts.Add(xwidget.Toast{
-			Kind: xwidget.BannerError, Message: "A registrar removed this computer: what you do here reaches nobody now. What you are writing stays.",
-			Action: "What to do", OnAction: func() { o.shell.Go(To(PageSharing)) }, Stays: true,
+			Kind: xwidget.BannerError, Message: "A Settle registrar has removed this computer, so your changes are no " +
+				"longer shared. You will not lose what you are typing.",
+			Action: "Find out more", OnAction: func() { o.shell.Go(To(PageSharing)) }, Stays: true,
 		})
 	case !removed && o.dismissRemoved != nil:
 		o.dismissRemoved()
@@ -99,14 +100,16 @@ func (s *Shell) Share(state Sharing, now time.Time) {
 // confirmClockSkew asks for confirmation of a command with a deadline when the clock is badly skewed.
 func (s *Shell) confirmClockSkew(yes func(), no func(error)) {
 	agreed := false
-	q := xwidget.NewQuestion("Go on with this clock?", s.sharing.Clock.Sentence()+" What you are about to do has a deadline, which goes by this clock.",
-		xwidget.Primary, "Go on anyway", "Not now", func() {
+	q := xwidget.NewQuestion("Continue without checking the clock?", s.sharing.Clock.Sentence()+" This action has a deadline, which is "+
+		"based on this computer’s clock.",
+		xwidget.Primary, "Continue anyway", "Not now", func() {
 			agreed = true
 			yes()
 		})
 	q.OnClosed = func() {
 		if !agreed {
-			no(marketplace.Errorf(marketplace.Unavailable, "Nothing was done. Look at the clock, then try again."))
+			no(marketplace.Errorf(marketplace.Unavailable, "Nothing has been changed. Check this computer’s date and time, "+
+				"then try again."))
 		}
 	}
 	q.ShowIn(s.over.canvas())

@@ -13,7 +13,7 @@ import (
 )
 
 // errOtherDevice means that an unexpected device answered at the dialled address.
-var errOtherDevice = errors.New("another device answers at that address")
+var errOtherDevice = errors.New("a different computer is using that address")
 
 // dialler opens connections to other devices.
 type dialler struct {
@@ -66,17 +66,17 @@ const maxAddress = 261
 func CheckAddress(address string) error {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil || host == "" || len(address) > maxAddress {
-		return fmt.Errorf("an address is written name:port or number:port, as in settle.trust.example:7946")
+		return fmt.Errorf("enter a computer name or IP address and a port, such as settle.trust.example:7946")
 	}
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 {
-		return fmt.Errorf("the port in an address is a number from 1 to 65535")
+		return fmt.Errorf("the port in an address must be a number from 1 to 65535")
 	}
 	for _, c := range []byte(host) {
 		switch {
 		case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= '0' && c <= '9':
 		case c == '.', c == '-', c == '_', c == ':', c == '%':
 		default:
-			return fmt.Errorf("the name in an address has letters, digits, dots and hyphens only")
+			return fmt.Errorf("the name in an address must only include letters, numbers, dots and hyphens")
 		}
 	}
 	return nil

@@ -297,7 +297,7 @@ func advertised(given string, listening net.Addr) (net.TCPAddr, error) {
 	}
 	at, ok := listening.(*net.TCPAddr)
 	if !ok {
-		return net.TCPAddr{}, fmt.Errorf("the address to be reached at is not known: name it")
+		return net.TCPAddr{}, fmt.Errorf("the address that other computers should connect to is not known. Enter that address")
 	}
 	if !at.IP.IsUnspecified() {
 		return *at, nil

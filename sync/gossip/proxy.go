@@ -20,10 +20,12 @@ const maxProxyAnswer = 16 << 10
 
 // What can go wrong with a proxy, each with what to do.
 var (
-	errProxyAddress = errors.New("the proxy's address in HTTPS_PROXY cannot be used: write it as http://name:port")
-	errProxyAnswer  = errors.New("the proxy in HTTPS_PROXY did not answer as a proxy does: check its name and port")
-	errProxyLogin   = errors.New("the proxy in HTTPS_PROXY wants a name and password: ask who runs it to let this computer through to the other address without them")
-	errProxyWindows = errors.New("the proxy in HTTPS_PROXY wants a Windows login (NTLM or Kerberos), which Settle has not: ask who runs it to let this computer through to the other address without one")
+	errProxyAddress = errors.New("the proxy address in HTTPS_PROXY is not valid. Enter it as http://name:port")
+	errProxyAnswer  = errors.New("the address in HTTPS_PROXY did not respond as a proxy. Check the name and port")
+	errProxyLogin   = errors.New("the proxy in HTTPS_PROXY needs a username and password. " +
+		"Ask your IT team to let this computer connect to the other address without them")
+	errProxyWindows = errors.New("the proxy in HTTPS_PROXY needs a Windows login (NTLM or Kerberos), which Settle does not " +
+		"support. Ask your IT team to let this computer connect to the other address without one")
 )
 
 // dialProxy asks the proxy to connect to address (RFC 9110 §9.3.6, CONNECT) and
@@ -109,7 +111,7 @@ func readConnectAnswer(r io.Reader) error {
 	case answer.StatusCode == http.StatusProxyAuthRequired:
 		return loginWanted(answer.Header.Values("Proxy-Authenticate"))
 	case answer.StatusCode < 200 || answer.StatusCode > 299:
-		return fmt.Errorf("the proxy in HTTPS_PROXY refuses to connect (answer %d): ask who runs it to allow the address", answer.StatusCode)
+		return fmt.Errorf("the proxy in HTTPS_PROXY refused the connection (status %d). Ask your IT team to allow the address", answer.StatusCode)
 	case end < len(head):
 		// The TLS client speaks first, so these bytes are not from the peer.
 		return errProxyAnswer

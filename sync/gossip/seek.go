@@ -135,7 +135,7 @@ func (n *Node) resolve(address string) (netip.AddrPort, error) {
 	return netip.AddrPortFrom(ips[0].Unmap(), uint16(number)), nil
 }
 
-var errUnknownName = errors.New("nobody knows the name in that address")
+var errUnknownName = errors.New("the computer name in that address could not be found")
 
 // followAddress enters the pool again when the local address changes.
 func (n *Node) followAddress() {

@@ -46,20 +46,20 @@ const (
 // What is wrong with an invitation.
 var (
 	// ErrInvitation: text that is no whole invitation. What wraps it says where to look.
-	ErrInvitation = errors.New("this is not a whole Settle invitation")
+	ErrInvitation = errors.New("this Settle invitation is not valid")
 	// ErrAddress: not a host and a port.
-	ErrAddress = errors.New("an address is a name or number and a port, such as node.example.org:7946")
+	ErrAddress = errors.New("enter a computer name or IP address and a port, such as node.example.org:7946")
 )
 
 // check returns an error if the invitation has no valid encoding.
 func (i Invitation) check() error {
 	switch {
 	case i.System.IsZero() || i.Subject.IsZero() || i.Inviter.IsZero() || i.Seq == 0 || i.OneUse.secret == nil:
-		return fmt.Errorf("%w: something that it needs is missing", ErrInvitation)
+		return fmt.Errorf("%w because some details are missing", ErrInvitation)
 	case !i.Until.IsZero() && (i.Until.Unix() <= 0 || i.Until.Unix() > maxUntilSecond):
-		return fmt.Errorf("%w: its last day cannot be", ErrInvitation)
+		return fmt.Errorf("%w because its expiry date is wrong", ErrInvitation)
 	case len(i.Addresses) > MaxAddresses:
-		return fmt.Errorf("%w: it has more than %d addresses", ErrInvitation, MaxAddresses)
+		return fmt.Errorf("%w because it has more than %d addresses", ErrInvitation, MaxAddresses)
 	}
 	for _, a := range i.Addresses {
 		if err := a.check(); err != nil {
@@ -71,7 +71,7 @@ func (i Invitation) check() error {
 
 func (a Address) check() error {
 	if a.Device.IsZero() {
-		return fmt.Errorf("%w: it does not say which computer answers at %s", ErrInvitation, a.HostPort)
+		return fmt.Errorf("%w because it has no computer ID for %s", ErrInvitation, a.HostPort)
 	}
 	return CheckAddress(a.HostPort)
 }

@@ -82,13 +82,13 @@ func invitationOf(b []byte) (Invitation, error) {
 		i.Addresses = append(i.Addresses, a)
 	}
 	if t.short {
-		return Invitation{}, fmt.Errorf("%w: its end is missing", ErrInvitation)
+		return Invitation{}, fmt.Errorf("%w because the end is missing", ErrInvitation)
 	}
 	if err := i.check(); err != nil {
 		return Invitation{}, err
 	}
 	if !bytes.Equal(i.bytes(), b) {
-		return Invitation{}, fmt.Errorf("%w: it is not written as Settle writes one", ErrInvitation)
+		return Invitation{}, fmt.Errorf("%w because it is in the wrong format", ErrInvitation)
 	}
 	return i, nil
 }

@@ -45,7 +45,7 @@ func FormatInvitation(i Invitation) ([]byte, error) {
 		rest = fmt.Sprintf("It can be used once, until %s.\n", i.Until.Format("15:04 on 2 January 2006"))
 	}
 	if i.Rehearsal {
-		rest += "The system is a rehearsal: nothing in it is real.\n"
+		rest += "This is a practice system. Nothing in it is real.\n"
 	}
 	var out bytes.Buffer
 	fmt.Fprintf(&out, invitationPreface, oneLine(i.Person), oneLine(i.Name), rest)
@@ -57,10 +57,10 @@ const invitationPreface = `SETTLE INVITATION FILE
 
 This invites %s to take part in the Settle system "%s".
 %s
-Whoever holds it can join in that person's name, so hand it to that person only.
+Only give this file to that person. Anyone who has it can join in their name.
 
-* Give this file to Settle when it asks for your invitation.
-* On a server: settlectl join FILE
+* Choose this file when Settle asks for your invitation.
+* On a server, run: settlectl join FILE
 * Delete the file once you have joined.
 
 `
@@ -85,7 +85,7 @@ func GroupCode(code string) string {
 // or with ErrInvitation, which then says what line to look at.
 func ParseInvitation(text []byte) (Invitation, error) {
 	if len(text) > invitationMax {
-		return Invitation{}, fmt.Errorf("%w: an invitation is much shorter", ErrInvitation)
+		return Invitation{}, fmt.Errorf("%w because it is too long", ErrInvitation)
 	}
 	typed, err := codeIn(string(text))
 	if err != nil {
@@ -118,7 +118,7 @@ func codeIn(text string) (string, error) {
 	case strings.HasPrefix(code, codeAny) && len(code) > len(codeAny) && '2' <= code[len(codeAny)] && code[len(codeAny)] <= '9':
 		return "", ErrNewer
 	}
-	return "", fmt.Errorf("%w: a code begins with %s, and a file has a line “%s”", ErrInvitation, codeBegin, invitationBegin)
+	return "", fmt.Errorf("%w. A code must start with %s, and a file must include the line “%s”", ErrInvitation, codeBegin, invitationBegin)
 }
 
 func untilEnd(lines []string) (string, error) {
@@ -126,13 +126,13 @@ func untilEnd(lines []string) (string, error) {
 	for n, line := range lines {
 		if strings.TrimSpace(line) == strings.ToUpper(invitationEnd) {
 			if strings.TrimSpace(strings.Join(lines[n+1:], "")) != "" {
-				return "", fmt.Errorf("%w: there is text after “%s”", ErrInvitation, invitationEnd)
+				return "", fmt.Errorf("%w because there is text after “%s”", ErrInvitation, invitationEnd)
 			}
 			return typed.String(), nil
 		}
 		typed.WriteString(inOnePiece(line))
 	}
-	return "", fmt.Errorf("%w: the line “%s” is missing", ErrInvitation, invitationEnd)
+	return "", fmt.Errorf("%w because the line “%s” is missing", ErrInvitation, invitationEnd)
 }
 
 func inOnePiece(s string) string {
@@ -167,11 +167,11 @@ func checkedRows(typed string) ([]byte, error) {
 	}
 	b, err := letters.DecodeString(all.String())
 	if err != nil || len(b) < codeCheck || letters.EncodeToString(b) != all.String() {
-		return nil, fmt.Errorf("%w: its end is missing", ErrInvitation)
+		return nil, fmt.Errorf("%w because the end is missing", ErrInvitation)
 	}
 	b, sum := b[:len(b)-codeCheck], b[len(b)-codeCheck:]
 	if !bytes.Equal(sum, codeSum(b)) {
-		return nil, fmt.Errorf("%w: a line is missing, or one too many", ErrInvitation)
+		return nil, fmt.Errorf("%w because a line is missing or there is an extra line", ErrInvitation)
 	}
 	return b, nil
 }
@@ -181,9 +181,9 @@ func checkedRows(typed string) ([]byte, error) {
 func typoError(row int, typed string) error {
 	begin := typed[:min(groupSize, len(typed))]
 	if strings.Trim(begin, alphabet) != "" {
-		return fmt.Errorf("%w: look for a slip in line %d of the code", ErrInvitation, row+1)
+		return fmt.Errorf("%w. Check line %d of the code for a typing mistake", ErrInvitation, row+1)
 	}
-	return fmt.Errorf("%w: look for a slip in line %d of the code, which begins with %s", ErrInvitation, row+1, begin)
+	return fmt.Errorf("%w. Check line %d of the code, which starts with %s, for a typing mistake", ErrInvitation, row+1, begin)
 }
 
 func codeSum(b []byte) []byte {

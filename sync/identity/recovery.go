@@ -126,15 +126,17 @@ func FormatRecovery(r Recovery, passphrase string) ([]byte, error) {
 
 const recoveryPreface = `SETTLE RECOVERY FILE
 
-This is the master key of the Settle system "%s".
-Made on %s.
+This is the master key for the Settle system "%s".
+It was created on %s.
 
-Whoever holds it can name new registrars and open what a lost computer took
-with it. Settle does not need it from day to day.
+Anyone who has this file can appoint new registrars (who manage access) and
+unlock a lost computer's encrypted data. You do not need it for everyday work.
 
-* Print it, put the paper in a safe, and delete the file from this computer.
+* Print this file and keep the paper in a safe. Then delete the file from
+  this computer.
 * Do not send it by email, and do not keep it on a shared drive.
-* To use it, give Settle this file, or type its last part in from the paper.
+* To use it, choose this file in Settle, or type in the lines below from
+  your printed copy.
 
 `
 

@@ -17,12 +17,12 @@ import (
 // ErrNewer, or with ErrDamaged, which then says what line to look at.
 func ParseRecovery(text []byte, passphrase string) (Recovery, error) {
 	if len(text) > recoveryMax {
-		return Recovery{}, fmt.Errorf("%w: a recovery file is much shorter", ErrDamaged)
+		return Recovery{}, fmt.Errorf("%w. This is too long to be a recovery file", ErrDamaged)
 	}
 	if i := bytes.Index(text, []byte(armor.Header)); i >= 0 {
 		sealed, err := io.ReadAll(armor.NewReader(bytes.NewReader(text[i:])))
 		if err != nil {
-			return Recovery{}, fmt.Errorf("%w: its encrypted part is not whole", ErrDamaged)
+			return Recovery{}, fmt.Errorf("%w. The encrypted part is incomplete", ErrDamaged)
 		}
 		if text, err = unprotect(sealed, passphrase); err != nil {
 			return Recovery{}, err
@@ -42,7 +42,7 @@ func ParseRecovery(text []byte, passphrase string) (Recovery, error) {
 		}
 	}
 	if begin < 0 {
-		return Recovery{}, fmt.Errorf("%w: the line “%s” is missing", ErrDamaged, recoveryBegin)
+		return Recovery{}, fmt.Errorf("%w. The line “%s” is missing", ErrDamaged, recoveryBegin)
 	}
 	return parseRecoveryLines(lines[begin:], begin+1)
 }
@@ -58,7 +58,7 @@ func parseRecoveryLines(lines []string, number int) (r Recovery, err error) {
 		case len(words) == 0:
 			continue
 		case ended:
-			return Recovery{}, fmt.Errorf("%w: there is text after “%s”", ErrDamaged, recoveryEnd)
+			return Recovery{}, fmt.Errorf("%w. There is text after “%s”", ErrDamaged, recoveryEnd)
 		case len(words) == 1 && strings.EqualFold(words[0], recoveryEnd):
 			ended = true
 			continue
@@ -66,7 +66,7 @@ func parseRecoveryLines(lines []string, number int) (r Recovery, err error) {
 		label := strings.ToLower(words[0])
 		value, ok := parseKeyLine(label, words[1:])
 		if !ok {
-			return Recovery{}, fmt.Errorf("%w: look for a slip in line %d", ErrDamaged, number+i)
+			return Recovery{}, fmt.Errorf("%w. Check line %d for a typing mistake", ErrDamaged, number+i)
 		}
 		switch seen[label]++; label {
 		case "system":
@@ -82,7 +82,7 @@ func parseRecoveryLines(lines []string, number int) (r Recovery, err error) {
 		}
 	}
 	if !ended || seen["system"] != 1 || seen["root"] != 1 || seen["ring"] > MaxRecoveryRings {
-		return Recovery{}, fmt.Errorf("%w: one line each for system and root, and then “%s”, should be there", ErrDamaged, recoveryEnd)
+		return Recovery{}, fmt.Errorf("%w. There must be one “system” line and one “root” line, followed by “%s”", ErrDamaged, recoveryEnd)
 	}
 	return r, nil
 }

@@ -36,11 +36,11 @@ func (s *screen) logOn(d Desktop) fyne.CanvasObject {
 			}
 			box.SetChecked(now.on)
 			if now.hasTray {
-				note.SetContent("With this on, Settle will keep running when you close its window and tell you about new tasks. " +
-					"Use its icon near the clock to open it or quit. Notifications never show names.")
+				note.SetContent("If you turn this on, Settle keeps running after you close its window and notifies you " +
+					"about new tasks. Use its icon near the clock to open it or quit. Notifications never show names.")
 			} else {
-				note.SetContent("This desktop has no place for Settle’s icon. Settle will open its window when you log on, " +
-					"and cannot notify you about new tasks.")
+				note.SetContent("Settle cannot show its icon on this desktop, so it cannot notify you about new tasks. " +
+					"It will open its window when you log on.")
 			}
 		})
 	}

@@ -24,9 +24,10 @@ const (
 
 // keyWords says how the key is kept, and what that is worth.
 var keyWords = map[KeyKept]string{
-	KeyInFile: "The key is in a file that only your account may read: no keyring answered when it was made. " +
-		"Whoever can copy that file can open your data: a passphrase protects it better.",
-	KeyInKeyring:       "The key is sealed with a secret in your account's keyring. A copy of the folder opens nowhere else.",
+	KeyInFile: "The key is in a file that only your account can read. No password store was available when the key was " +
+		"created. Anyone who can copy that file can open your data. Set a passphrase for better protection.",
+	KeyInKeyring: "The key is protected by your account's password store. " +
+		"A copy of your data folder cannot be opened anywhere else.",
 	KeyUnderPassphrase: "The key is locked with your passphrase, which Settle asks for when it starts.",
 }
 
@@ -34,17 +35,19 @@ var keyWords = map[KeyKept]string{
 func (s *screen) key() fyne.CanvasObject {
 	s.keyText, s.keyActs = xwidget.NewText(xwidget.Body, ""), xwidget.Flow(look.Space16)
 	return xwidget.NewTitledCard("This computer's key", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Muted, "It signs what you do and opens what is sealed for you."), s.keyText, s.keyActs,
-		xwidget.NewText(xwidget.Muted, "Was this computer's clock far ahead, and does Settle refuse to write since? A new key lets it go on at once. All that you did stays yours."),
-		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Go on under a new key", s.renew))))
+		xwidget.NewText(xwidget.Muted, "Settle uses this key to sign your changes and open encrypted details that are "+
+			"meant for you."), s.keyText, s.keyActs,
+		xwidget.NewText(xwidget.Muted, "If this computer's clock was set far ahead, Settle may have stopped saving "+
+			"changes. Create a new key to continue straight away. You will keep all your work."),
+		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Create a new key", s.renew))))
 }
 
 func (s *screen) showKey(kept KeyKept) {
 	s.keyText.SetContent(keyWords[kept])
 	s.keyActs.Objects = nil
 	if kept == KeyUnderPassphrase {
-		s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Change the passphrase", s.setPassphrase))
-		s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Remove it", s.removePassphrase))
+		s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Change passphrase", s.setPassphrase))
+		s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Remove passphrase", s.removePassphrase))
 	} else {
 		s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Set a passphrase", s.setPassphrase))
 	}
@@ -53,8 +56,8 @@ func (s *screen) showKey(kept KeyKept) {
 
 func (s *screen) setPassphrase() {
 	pass, again := xwidget.NewPasswordField(), xwidget.NewPasswordField()
-	passField := xwidget.NewField("New passphrase", "At least 12 characters: four words that you can remember do well", pass)
-	againField := xwidget.NewField("The same again", "", again)
+	passField := xwidget.NewField("New passphrase", "Use at least 12 characters. For example, use 4 words that you can remember", pass)
+	againField := xwidget.NewField("Confirm passphrase", "", again)
 	wrong := xwidget.NewErrorSummary(passField, againField)
 	var dismiss func()
 	busy := false
@@ -86,14 +89,16 @@ func (s *screen) setPassphrase() {
 		return false
 	}
 	dismiss = s.desk.Dialog("Lock Settle with a passphrase", xwidget.VBox(look.Space16, wrong,
-		xwidget.NewText(xwidget.Body, "Nobody can bring a forgotten passphrase back. With the recovery file and a backup you can begin again."), passField, againField),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Set the passphrase", Kind: xwidget.Primary, Do: set})
+		xwidget.NewText(xwidget.Body, "Nobody can reset your passphrase if you forget it. "+
+			"You would need the recovery file and a backup to start again."), passField, againField),
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Set passphrase", Kind: xwidget.Primary, Do: set})
 }
 
 func (s *screen) removePassphrase() {
 	s.desk.Ask(ui.Question{
-		Title: "Remove the passphrase?", Verb: "Remove the passphrase", Keep: "Keep it",
-		Body: "Settle will start without asking. The key goes into your account's keyring, or where there is none into a file that only your account may read.",
+		Title: "Remove the passphrase?", Verb: "Remove passphrase", Keep: "Keep passphrase",
+		Body: "Settle will start without asking for a passphrase. The key will be kept in your account's password store. " +
+			"If there is no password store, it will be kept in a file that only your account can read.",
 	}, func() {
 		s.protect("", "Settle will start without asking for a passphrase", func(err error) {
 			if err != nil {
@@ -118,15 +123,16 @@ func (s *screen) protect(passphrase, toast string, done func(error)) {
 
 func (s *screen) renew() {
 	s.desk.Ask(ui.Question{
-		Title: "Go on under a new key?", Verb: "Make a new key", Keep: "Keep this one",
-		Body: "The old key names the new one, so you stay who you are. What the old one wrote for a day that has not come waits until then.",
+		Title: "Create a new key?", Verb: "Create new key", Keep: "Keep current key",
+		Body: "The new key will be linked to the old one, so you will still be the same member. " +
+			"Any changes saved with a future date will not apply until that date.",
 	}, func() {
-		s.desk.Long("Making a new key", func(ctx context.Context, _ func(int, int)) error { return s.machine.Renew(ctx) }, func(err error) {
+		s.desk.Long("Creating a new key", func(ctx context.Context, _ func(int, int)) error { return s.machine.Renew(ctx) }, func(err error) {
 			if err != nil {
 				s.desk.Fail(err)
 				return
 			}
-			s.desk.Toast("This computer goes on under a new key", nil)
+			s.desk.Toast("This computer now has a new key", nil)
 			s.load()
 		})
 	})

@@ -111,7 +111,8 @@ func (s *screen) warn(file string) {
 	s.warning.Objects = nil
 	if file != "" {
 		s.warning.Add(xwidget.NewBanner(xwidget.BannerWarning, "The recovery file is still on this computer",
-			"Move "+file+" to a USB stick or print it, and keep it away from this computer. You will need it if the computer is lost, and anyone who has it can unlock your data.",
+			"Move "+file+" to a USB stick or print it, and keep it away from this computer. "+
+				"You will need it if the computer is lost. Anyone who has it can unlock your data.",
 			ui.KeepApart(s.desk.Window(), s.desk.Work(), file, func(moved string, err error) {
 				if err != nil {
 					s.desk.Fail(err)
@@ -132,22 +133,22 @@ func setAside(rows []marketplace.AuditRow) string {
 		count[r.Outcome]++
 	}
 	if len(rows) == 0 {
-		return "Every entry is in effect."
+		return "All changes have been applied."
 	}
 	said := []string{}
 	for _, of := range []struct {
 		outcome marketplace.Outcome
 		words   string
 	}{
-		{marketplace.Waiting, "wait for something that has not arrived yet"},
-		{marketplace.Void, "are kept as evidence, without effect"},
-		{marketplace.Unreadable, "need a newer Settle"},
+		{marketplace.Waiting, "waiting for information from another computer"},
+		{marketplace.Void, "rejected and kept as a record"},
+		{marketplace.Unreadable, "waiting for a newer version of Settle"},
 	} {
 		if n := count[of.outcome]; n > 0 {
 			said = append(said, fmt.Sprintf("%d %s", n, of.words))
 		}
 	}
-	return "Entries set aside: " + strings.Join(said, ", ") + "."
+	return "Changes not applied: " + strings.Join(said, ", ") + "."
 }
 
 func (s *screen) where() fyne.CanvasObject {
@@ -175,12 +176,14 @@ func (s *screen) appearance() fyne.CanvasObject {
 func (s *screen) about() fyne.CanvasObject {
 	me := s.desk.Me()
 	return xwidget.NewTitledCard("About", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Settle "+s.machine.Version()+". You are "+me.Name+" of "+me.OrgName+", in "+me.System+"."),
-		xwidget.NewText(xwidget.Muted, "Rents, places, organisations and rules come from public sources, each with its date."),
-		xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "See the sources", func() {
+		xwidget.NewText(xwidget.Body, "Settle "+s.machine.Version()+". You are using "+me.System+" as "+me.Name+" from "+
+			me.OrgName+"."),
+		xwidget.NewText(xwidget.Muted, "Details of rents, places, organisations and rules come from public sources. "+
+			"Each source has a date."),
+		xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "View sources", func() {
 			s.desk.Sheet("Sources", xwidget.NewScroll(sources(assets.Sources())))
-		}), xwidget.NewButton(xwidget.Secondary, "See the rules of law and tax", func() {
-			s.desk.Sheet("Rules of law and tax", xwidget.NewScroll(rules(marketplace.DateOf(s.desk.Now()))))
+		}), xwidget.NewButton(xwidget.Secondary, "View legal and tax rules", func() {
+			s.desk.Sheet("Legal and tax rules", xwidget.NewScroll(rules(marketplace.DateOf(s.desk.Now()))))
 		}))))
 }
 
@@ -194,7 +197,7 @@ func (s *screen) backup() {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, "The backup is complete: "+path, filepath.Dir(path))
+			ui.Saved(s.desk, "The backup has been saved to "+path, filepath.Dir(path))
 		})
 	})
 }
@@ -210,7 +213,7 @@ func (s *screen) verify() {
 			s.desk.Fail(err)
 			return
 		}
-		s.result.Objects = []fyne.CanvasObject{xwidget.NewBanner(xwidget.BannerSuccess, "", fmt.Sprintf("No problems were found in %d entries.", entries))}
+		s.result.Objects = []fyne.CanvasObject{xwidget.NewBanner(xwidget.BannerSuccess, "", fmt.Sprintf("No problems found. Changes checked: %d.", entries))}
 		if len(damaged) > 0 {
 			s.result.Objects = nil
 			for _, sentence := range damaged {
@@ -237,8 +240,12 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Backups", Body: "You can make a backup while Settle is open. It does not contain this computer's keys, so encrypted details stay encrypted."},
 		{Heading: "If this computer is lost", Body: "Start Settle on another computer and select Restore a backup. You will need the recovery file."},
-		{Heading: "The key", Body: "It is kept in your account's keyring where the computer has one. A passphrase, which you type when Settle starts, protects it also from others who use this account."},
-		{Heading: "The check", Body: "It finds a file that was damaged or changed by anything but Settle. If it finds damage, restore your newest backup: the damaged file is kept aside."},
-		{Heading: "Entries set aside", Body: "An entry may wait for another that has not arrived, or have no effect because whoever wrote it may not. They are never thrown away."},
+		{Heading: "This computer's key", Body: "The key is kept in your account's password store, if the computer has one. " +
+			"You can also set a passphrase to enter when Settle starts. " +
+			"This protects the key from other people who use this account."},
+		{Heading: "Checking your data", Body: "The check shows whether your data file has been damaged, or changed outside Settle. " +
+			"If it finds damage, restore your latest backup. Settle will keep the damaged file separately."},
+		{Heading: "Changes not applied", Body: "A change may be waiting for another change that has not arrived yet. " +
+			"It may also be rejected because the person who made it did not have permission. Settle never deletes these changes."},
 	}
 }

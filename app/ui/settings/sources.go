@@ -12,7 +12,8 @@ import (
 
 // rules shows each rule that Settle applies, with its source.
 func rules(today marketplace.Date) fyne.CanvasObject {
-	box := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "For England. This is not legal or tax advice."))
+	box := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "These rules apply in England. "+
+		"This is not legal or tax advice."))
 	for _, r := range marketplace.RulesInForce(today) {
 		box.Add(xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.About), xwidget.NewText(xwidget.Body, r.String()),
 			xwidget.NewText(xwidget.Caption, marketplace.RuleSource(today, r.Key))))

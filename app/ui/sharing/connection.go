@@ -23,7 +23,7 @@ const (
 // connection builds the card on how this computer is connected.
 func (s *screen) connection() fyne.CanvasObject {
 	s.where = xwidget.NewText(xwidget.Body, "")
-	s.listen = xwidget.NewCheckBox("Other computers may call this one", func(on bool) {
+	s.listen = xwidget.NewCheckBox("Allow other computers to connect", func(on bool) {
 		c := s.shown.Connection
 		c.Listen = on
 		s.set(c)
@@ -41,13 +41,14 @@ func (s *screen) connection() fyne.CanvasObject {
 	}
 	s.port = xwidget.NewNumberField(leastPort, mostPort)
 	s.address = xwidget.NewTextField("node.trust.example:7946")
-	s.addressField = xwidget.NewField("Address of another computer", "A name or number and a port, as your IT department gives it", s.address)
+	s.addressField = xwidget.NewField("Address of another computer", "Ask your IT team for the computer name or IP "+
+		"address, and the port", s.address)
 	s.address.MaxLength = 120
 	s.address.OnSubmitted = func(string) { s.add() }
-	s.listenActs = xwidget.VBox(look.Space8, xwidget.NewField("Port", "7946 unless your IT department says otherwise", s.port),
+	s.listenActs = xwidget.VBox(look.Space8, xwidget.NewField("Port", "Use 7946 unless your IT team gives you a different port", s.port),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Use this port", s.usePort)))
 	return xwidget.NewTitledCard("This computer", xwidget.VBox(look.Space16, s.where, s.listen, s.listenActs, s.discover,
-		s.addressField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Add the address", s.add))))
+		s.addressField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Add address", s.add))))
 }
 
 // showConnection puts the state on the card. What a person is typing stays.
@@ -75,7 +76,7 @@ func (s *screen) showConnection(first bool) {
 func (s State) listenText() string {
 	switch {
 	case s.Apart:
-		return "This system is kept to itself and looks for no other computers."
+		return "Sharing is turned off for this system, so Settle is not looking for other computers."
 	case s.Elsewhere && s.Listens != "":
 		return "Another program on this computer is sharing your data at " + s.Listens + "."
 	case s.Elsewhere:
@@ -83,13 +84,14 @@ func (s State) listenText() string {
 	case s.Problem != "":
 		return "This computer is not connected at the moment."
 	case s.PortTaken:
-		return "Another program uses the port, so others cannot call this computer. It calls them, which is enough as long as one of them can be called."
+		return "Another program is using the port, so other computers cannot connect to this one. " +
+			"Sharing will still work if this computer can connect to one of them."
 	case s.Listens != "":
-		return "Others can call this computer at " + s.Listens + "."
+		return "Other computers can connect to this one at " + s.Listens + "."
 	case s.Listen:
-		return "This computer has no network. Others can call it at port " + strconv.Itoa(s.Port) + " as soon as it has one."
+		return "This computer is not on a network. When it is, other computers can connect to it on port " + strconv.Itoa(s.Port) + "."
 	}
-	return "Nobody can call this computer. It shares your changes by calling other computers."
+	return "This computer does not accept incoming connections. It shares your changes by connecting to other computers."
 }
 
 func (s *screen) set(c Connection) {
@@ -101,13 +103,13 @@ func (s *screen) set(c Connection) {
 func (s *screen) usePort() {
 	n, err := s.port.Value()
 	if err != nil {
-		s.desk.Fail(marketplace.Errorf(marketplace.Invalid, "A port is a number from %d to %d.", leastPort, mostPort))
+		s.desk.Fail(marketplace.Errorf(marketplace.Invalid, "Enter a port number from %d to %d.", leastPort, mostPort))
 		return
 	}
 	c := s.shown.Connection
 	c.Port = n
 	s.set(c)
-	s.desk.Toast("From now on other computers call this one at port "+s.port.Text()+".", nil)
+	s.desk.Toast("Other computers will now connect to this one on port "+s.port.Text()+".", nil)
 }
 
 // add takes an address that was typed.
@@ -126,7 +128,7 @@ func (s *screen) add() {
 		}
 		s.addressField.SetError("")
 		s.address.SetText("")
-		s.desk.Toast("Settle calls "+address+" now and whenever it needs to.", nil)
+		s.desk.Toast("Settle will connect to "+address+" now and whenever it needs to.", nil)
 		s.load()
 	})
 }
@@ -134,11 +136,19 @@ func (s *screen) add() {
 // Help says how sharing works.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "How sharing works", Body: "Everything you do is saved on this computer at once. Settle then passes it on to the computers of the others, directly or through those that it can reach. There is no server that has to be up."},
-		{Heading: "When nobody can be reached", Body: "Go on working. What you do waits here and is shared as soon as one other computer answers, today or on Monday. If two asked for the same nights meanwhile, the room’s own computer decides, and both see the same."},
-		{Heading: "Who sees what", Body: "Names, addresses and messages are sealed for those whom they are for. Other computers carry them without being able to read them."},
-		{Heading: "What waits", Body: "Changes that rest on something that has not arrived yet come into effect by themselves. Changes without effect are kept, so that everybody can see who tried what."},
+		{Heading: "How sharing works", Body: "Everything you do is saved on this computer straight away. " +
+			"Settle then shares it with other members’ computers, either directly or through another computer. " +
+			"It does not need a central server."},
+		{Heading: "Working offline", Body: "You can continue working. Your changes will be shared as soon as " +
+			"Settle connects to another computer, even days later. If 2 people request the same nights, the computer that " +
+			"manages the room’s calendar decides who gets them. Both people will see the same result."},
+		{Heading: "Who can see personal details", Body: "Names, addresses and messages are encrypted, so only the people they are meant " +
+			"for can see them. Other computers pass them on but cannot read them."},
+		{Heading: "Changes not applied", Body: "Some changes depend on information that has not arrived yet. " +
+			"Settle applies them automatically when it arrives. Rejected changes are kept, so everyone can see who tried " +
+			"to make them."},
 		{Heading: "Transfer files", Body: "A transfer file contains all changes and photos. It is safe to import one twice. Only computers that were members when it was saved can open it."},
-		{Heading: "Computers that cannot be called", Body: "Many trusts block incoming connections. Sharing still works if this computer can call one other, such as your trust’s always-on computer."},
+		{Heading: "If incoming connections are blocked", Body: "Many trusts block incoming connections. " +
+			"Sharing still works if this computer can connect to one other computer, such as your trust’s always-on computer."},
 	}
 }

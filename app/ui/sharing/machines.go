@@ -58,16 +58,17 @@ func rank(m Machine) int {
 func (s *screen) list(all []Machine) fyne.CanvasObject {
 	if len(all) == 0 {
 		return xwidget.VBox(look.Space8,
-			xwidget.NewText(xwidget.Strong, "No other computer is known here yet"),
-			xwidget.NewText(xwidget.Muted, "A registrar invites people on the page People. As soon as somebody joins, their computer stands here. "+
-				"Add the address of another computer, or use a transfer file on a USB stick."))
+			xwidget.NewText(xwidget.Strong, "No other computers found yet"),
+			xwidget.NewText(xwidget.Muted, "Your Settle registrar (who manages access) invites people from the People "+
+				"page. When someone joins, their computer appears here. "+
+				"You can also add another computer’s address, or use a transfer file on a USB stick."))
 	}
 	rows := make([]fyne.CanvasObject, 0, len(all))
 	for _, m := range all[:min(len(all), maxMachines)] {
 		rows = append(rows, s.row(m))
 	}
 	if more := len(all) - maxMachines; more > 0 {
-		rows = append(rows, xwidget.Pad(look.Space8, xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more that are not connected now.")))
+		rows = append(rows, xwidget.Pad(look.Space8, xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more (not connected).")))
 	}
 	return xwidget.Ruled(rows...)
 }
@@ -95,11 +96,11 @@ func (s *screen) row(m Machine) fyne.CanvasObject {
 func (m Machine) name() string {
 	switch {
 	case m.Mine:
-		return "Another computer of yours"
+		return "Your other computer"
 	case m.Person != "":
 		return m.Person
 	}
-	return "A computer that is not known here yet"
+	return "Unknown computer"
 }
 
 // about says the rest that is known of it.
@@ -115,7 +116,7 @@ func (m Machine) about() string {
 		said = append(said, m.Address)
 	}
 	if len(said) == 0 {
-		return "It calls this one"
+		return "Connects to this computer"
 	}
 	return strings.Join(said, " · ")
 }
@@ -124,19 +125,19 @@ func (m Machine) about() string {
 func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 	switch {
 	case m.Removed:
-		return "Removed", "takes part no more", look.Danger
+		return "Removed", "no longer a member", look.Danger
 	case m.Linked && m.TakesNothing:
-		return "Takes nothing", "its disk may be full", look.Warning
+		return "Not receiving", "its disk may be full", look.Warning
 	case m.Linked && m.Lacks > 0:
-		return "Fetching " + xwidget.FormatCount(m.Lacks), rate(m.InRate), look.Info
+		return "Receiving " + xwidget.FormatCount(m.Lacks), rate(m.InRate), look.Info
 	case m.Linked && m.Owes > 0:
 		return "Sending " + xwidget.FormatCount(m.Owes), rate(m.Rate), look.Info
 	case m.Linked && m.InStep:
-		return "In step", "connected now", look.Success
+		return "Up to date", "connected now", look.Success
 	case m.Linked:
-		return "Comparing", "connected now", look.Info
+		return "Checking", "connected now", look.Info
 	case m.Seen.IsZero():
-		return "Not met yet", "", look.Neutral
+		return "Never connected", "", look.Neutral
 	}
 	return "Not connected", "last seen " + ui.Ago(now, m.Seen), look.Neutral
 }

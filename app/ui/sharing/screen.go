@@ -61,7 +61,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.troubles.Hide()
 	main := xwidget.VBox(look.PageGap,
 		xwidget.NewTitledCard("Computers", xwidget.VBox(look.Space8, s.machines, s.digits)),
-		xwidget.NewTitledCard("What waits", xwidget.VBox(look.Space16, s.share, s.conflicts, s.setAside)))
+		xwidget.NewTitledCard("Sharing status", xwidget.VBox(look.Space16, s.share, s.conflicts, s.setAside)))
 	aside := xwidget.VBox(look.PageGap, s.stick(), s.connection())
 	s.load()
 	s.loadWaiting()
@@ -91,7 +91,7 @@ func (s *screen) load() {
 		_, line, _ := now.Line(s.now())
 		s.header.SetTitle("Sharing", line)
 		s.share.SetContent(now.waits())
-		s.digits.SetContent("If your registrar asks, this computer’s ID starts with " + now.Digits + ".")
+		s.digits.SetContent("If your Settle registrar asks, this computer’s ID starts with " + now.Digits + ".")
 		s.showTroubles()
 		s.showMachines()
 		s.showConnection(first)
@@ -102,33 +102,47 @@ func (s *screen) load() {
 func (s State) waits() string {
 	switch {
 	case s.Apart, s.Alone && s.Waits >= 0 && len(s.Machines) == 0:
-		return "Everything is saved on this computer. Nobody else takes part yet, so nothing waits to be shared."
+		return "Everything is saved on this computer. Nobody else has joined yet, so there is nothing to share."
 	case s.Removed && s.Waits > 0:
-		return xwidget.CountOf(s.Waits, "change", "changes") + " made here reached nobody, and the others take nothing from this computer any more. What you wrote can be read and copied here."
+		return xwidget.CountOf(s.Waits, "change was", "changes were") + " not shared. Other computers no longer accept changes from this one. " +
+			"You can still read and copy your work here."
 	case s.Photos > 0:
-		return marketplace.OnlyHere(s.Waits, s.Photos) + ", until another says that it has stored everything. Nothing is lost when you close Settle."
+		return marketplace.OnlyHere(s.Waits, s.Photos) + ", until another computer confirms that it has saved everything. " +
+			"You will not lose anything if you close Settle."
 	case s.Waits > 0 && s.Coming > 0:
-		return xwidget.CountOf(s.Waits, "change", "changes") + " made here wait to be shared, and " + xwidget.CountOf(s.Coming, "change", "changes") + " of others are on their way."
+		return xwidget.CountOf(s.Waits, "change is", "changes are") + " waiting to be shared. Settle is receiving " +
+			xwidget.CountOf(s.Coming, "change", "changes") + " from other computers."
 	case s.Waits == 1:
-		return "1 change made here waits until another computer can be reached. It is saved here and is not lost when you close Settle."
+		return "1 change will be shared when Settle connects to another computer. " +
+			"It is saved here and will not be lost if you close Settle."
 	case s.Waits > 0:
-		return xwidget.FormatCount(s.Waits) + " changes made here wait until another computer can be reached. They are saved here and are not lost when you close Settle."
+		return xwidget.FormatCount(s.Waits) + " changes will be shared when Settle connects to another computer. " +
+			"They are saved here and will not be lost if you close Settle."
 	case s.Coming > 0:
-		return xwidget.CountOf(s.Coming, "change", "changes") + " of others are on their way here."
+		return "Settle is receiving " + xwidget.CountOf(s.Coming, "change", "changes") + " from other computers."
 	}
-	return "Everything made here is held by another computer too."
+	return "All your changes have been shared with another computer."
 }
 
 // troubleWords is what is wrong and what to do.
 var troubleWords = map[Trouble]struct{ title, body string }{
-	Removed:  {"This computer was removed from the system", "A registrar removed it, so others no longer take its changes and send it nothing. What is here stays. If that is a mistake, ask your registrar to invite you again."},
-	Stranger: {"Your invitation has not reached the computer that answered", "It knows nothing of you yet. Leave Settle open: as soon as that computer hears from the one that invited you, it lets you in. If it stays so, ask your registrar for a new invitation."},
-	Foreign:  {"The computer that answered belongs to another system", "Nothing is exchanged with it. Look at the address that was typed in, or ask your registrar for that of a computer of your own system."},
-	Copied: {"Another computer works with a copy of this one’s key", "A disk or folder was copied, or an old backup was put back. To keep both apart this computer has to go on under a new key. " +
-		"What was done here and not shared is written again under it; nothing is lost."},
-	Full:  {"The disk does not take what comes in", "Make room on the disk, then leave Settle open: it goes on by itself."},
-	Used:  {"Another computer takes part by the same invitation", "It lets in one only, so the others do not let this one in. Tell your registrar: they can see that it was tried again, and invite you anew."},
-	Newer: {"Another computer has a different version of Settle", "The two do not understand each other. Install the newest Settle on both."},
+	Removed: {"This computer has been removed from the system", "A Settle registrar (who manages access) has removed this " +
+		"computer. It can no longer send or receive changes, but its data has been kept. " +
+		"If this is a mistake, ask your registrar to invite you again."},
+	Stranger: {"The other computer does not have your invitation yet", "Leave Settle open. You will join when that " +
+		"computer receives the details from the computer that invited you. " +
+		"If nothing happens, ask your Settle registrar (who manages access) for a new invitation."},
+	Foreign: {"The other computer belongs to a different system", "Nothing is being shared with that computer. " +
+		"Check the address, or ask your Settle registrar for the address of a computer in your system."},
+	Copied: {"Another computer is using a copy of this computer’s key", "A disk or data folder was copied, or an old backup " +
+		"was restored. This computer needs a new key so that Settle can tell the 2 computers apart. " +
+		"Your unshared changes will be saved again with the new key. Nothing will be lost."},
+	Full: {"Settle cannot save the changes it is receiving", "Free up some disk space and leave Settle open. It will continue automatically."},
+	Used: {"Another computer has already used your invitation", "An invitation only works on one computer, so this " +
+		"computer cannot join. Tell your Settle registrar (who manages access). " +
+		"They can see the second attempt and send you a new invitation."},
+	Newer: {"Another computer has a different version of Settle", "The 2 versions cannot share changes. " +
+		"Install the latest version of Settle on both computers."},
 }
 
 func (s *screen) showTroubles() {
@@ -142,14 +156,14 @@ func (s *screen) showTroubles() {
 	for _, t := range now.Troubles {
 		words := troubleWords[t]
 		if t == Foreign && now.TroubleAt != "" {
-			words.title = "The computer at " + now.TroubleAt + " belongs to another system"
+			words.title = "The computer at " + now.TroubleAt + " belongs to a different system"
 		}
 		var acts []fyne.CanvasObject
 		switch t {
 		case Removed, Stranger, Used:
-			acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Take up a new invitation", s.joinAgain))
+			acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Use a new invitation", s.joinAgain))
 		case Copied:
-			acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Go on under a new key", s.newKey))
+			acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Create a new key", s.newKey))
 		}
 		s.troubles.Add(xwidget.NewBanner(xwidget.BannerWarning, words.title, words.body, acts...))
 	}
@@ -157,8 +171,9 @@ func (s *screen) showTroubles() {
 		s.troubles.Add(xwidget.NewBanner(xwidget.BannerError, "This computer is not connected", now.Problem))
 	}
 	if now.Apart {
-		s.troubles.Add(xwidget.NewBanner(xwidget.BannerInfo, "This system is kept to itself", "It was made to try Settle out, so it looks for no other computers. Connect it if somebody is to join it.",
-			xwidget.NewButton(xwidget.Secondary, "Connect it", func() {
+		s.troubles.Add(xwidget.NewBanner(xwidget.BannerInfo, "Sharing is turned off for this system", "This system was set up for "+
+			"trying out Settle, so it does not look for other computers. Turn on sharing if you want someone else to join.",
+			xwidget.NewButton(xwidget.Secondary, "Turn on sharing", func() {
 				c := s.shown.Connection
 				c.Apart = false
 				s.set(c)
@@ -170,13 +185,14 @@ func (s *screen) showTroubles() {
 
 func (s *screen) newKey() {
 	s.desk.Ask(ui.Question{
-		Title: "Go on under a new key?",
-		Body: "This computer takes part again as a new one of yours. Rooms, bookings and messages made here since the copy was made are written again. " +
-			"Do the same on the other computer, if it is in use.",
-		Verb: "Go on under a new key",
+		Title: "Create a new key?",
+		Body: "This computer will join again as a new computer in your name. " +
+			"Any rooms, bookings and messages added here since the copy was made will be saved again. " +
+			"If the other computer is still in use, create a new key there too.",
+		Verb: "Create a new key",
 	}, func() {
 		said := ""
-		s.desk.Long("Going on under a new key", func(ctx context.Context, _ func(int, int)) (err error) {
+		s.desk.Long("Creating a new key", func(ctx context.Context, _ func(int, int)) (err error) {
 			said, err = s.network.NewKey(ctx)
 			return err
 		}, func(err error) {

@@ -65,7 +65,7 @@ func (s *screen) export() {
 		ui.Verb{Text: "Choose a folder", Kind: xwidget.Primary, Do: func() bool {
 			b := Bundle{Since: since, Photos: photos.Checked}
 			if what.Value() == "since" && since == "" {
-				chosen.SetContent("Choose the other computer’s transfer file first, or choose Everything.")
+				chosen.SetContent("Choose the other computer’s transfer file first, or select Everything.")
 				chosen.Show()
 				return false
 			}

@@ -44,10 +44,10 @@ func (s *screen) loadWaiting() {
 func (s *screen) showConflicts(rows []marketplace.BookingRow) {
 	s.conflicts.Objects = nil
 	if len(rows) > 0 {
-		s.conflicts.Add(xwidget.NewText(xwidget.Strong, "To settle: two computers said yes for the same nights"))
+		s.conflicts.Add(xwidget.NewText(xwidget.Strong, "The same nights have been booked on 2 computers"))
 	}
 	for _, r := range rows {
-		settle := xwidget.NewButton(xwidget.Secondary, "Settle it", func() { s.desk.Go(ui.ToID(ui.PageBooking, r.Booking)) })
+		settle := xwidget.NewButton(xwidget.Secondary, "Resolve conflict", func() { s.desk.Go(ui.ToID(ui.PageBooking, r.Booking)) })
 		settle.Compact = true
 		s.conflicts.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, r.Guest),
 			xwidget.NewText(xwidget.Muted, r.RoomTitle+", "+r.Dates.From.Long()+" to "+r.Dates.To.Long()))), settle))
@@ -61,19 +61,19 @@ var groups = []struct {
 	outcome        marketplace.Outcome
 	title, meaning string
 }{
-	{marketplace.Waiting, "Waiting", "for something that has not arrived here yet. They come into effect by themselves."},
-	{marketplace.Unreadable, "Need a newer Settle", "because another computer has a newer one. Install the newest Settle here; nothing is lost meanwhile."},
-	{marketplace.Void, "Without effect", "because whoever made them may not, or something else came first. They are kept so that everybody can see it."},
+	{marketplace.Waiting, "Waiting to be applied", "Settle will apply changes automatically when the information they need arrives."},
+	{marketplace.Unreadable, "Update needed", "Another computer has a newer version of Settle. Install the latest version on this computer. Nothing will be lost."},
+	{marketplace.Void, "Rejected", "A change is rejected if the person did not have permission, or another change came first. Settle keeps a record for everyone to see."},
 }
 
 func (s *screen) showSetAside(rows []marketplace.AuditRow) {
 	s.setAside.Objects = nil
 	if len(rows) == 0 {
-		s.setAside.Add(xwidget.NewText(xwidget.Muted, "Every change that came in is in effect."))
+		s.setAside.Add(xwidget.NewText(xwidget.Muted, "All the changes received have been applied."))
 		s.setAside.Refresh()
 		return
 	}
-	s.setAside.Add(xwidget.NewText(xwidget.Strong, "Set aside"))
+	s.setAside.Add(xwidget.NewText(xwidget.Strong, "Changes not applied"))
 	for _, g := range groups {
 		of := []marketplace.AuditRow{}
 		for _, r := range rows {
@@ -84,17 +84,17 @@ func (s *screen) showSetAside(rows []marketplace.AuditRow) {
 		if len(of) == 0 {
 			continue
 		}
-		s.setAside.Add(xwidget.NewText(xwidget.Body, g.title+": "+xwidget.CountOf(len(of), "change", "changes")+", "+g.meaning))
-		s.setAside.Add(xwidget.Row(0, xwidget.NewLink("See "+them(len(of)), func() { s.sheet(g.title, of) })))
+		s.setAside.Add(xwidget.NewText(xwidget.Body, g.title+": "+xwidget.CountOf(len(of), "change", "changes")+". "+g.meaning))
+		s.setAside.Add(xwidget.Row(0, xwidget.NewLink("View "+them(len(of)), func() { s.sheet(g.title, of) })))
 	}
 	s.setAside.Refresh()
 }
 
 func them(n int) string {
 	if n == 1 {
-		return "it"
+		return "change"
 	}
-	return "them"
+	return "changes"
 }
 
 // maxSetAside is how many changes the sheet lists.
@@ -103,10 +103,10 @@ const maxSetAside = 100
 func (s *screen) sheet(title string, rows []marketplace.AuditRow) {
 	lines := make([]fyne.CanvasObject, 0, len(rows))
 	for _, r := range rows[:min(len(rows), maxSetAside)] {
-		who := cmp.Or(r.By, "A computer that is not known here yet")
+		who := cmp.Or(r.By, "Unknown computer")
 		lines = append(lines, xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.VBox(0,
 			xwidget.NewText(xwidget.Strong, who+", "+r.At.Date().Long()),
-			xwidget.NewText(xwidget.Body, "About "+aboutKind(r.Kind)+": "+why(r.Verdict)+"."))))
+			xwidget.NewText(xwidget.Body, "This change is about "+aboutKind(r.Kind)+". "+why(r.Verdict)+"."))))
 	}
 	if more := len(rows) - maxSetAside; more > 0 {
 		lines = append(lines, xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more."))
@@ -116,10 +116,10 @@ func (s *screen) sheet(title string, rows []marketplace.AuditRow) {
 
 // kinds says what an entry is about, by the first word of its kind.
 var kinds = map[string]string{
-	"room": "a room", "home": "a home", "booking": "a booking", "arrival": "an arrival", "offer": "an offer of welcome", "pairing": "a welcome",
-	"member": "who takes part", "ring": "who may read what", "org": "an organisation", "organisation": "an organisation", "cap": "the rent cap",
-	"log": "what a computer held", "node": "where a computer is reached",
-	"keeper": "who keeps a room’s calendar", "letter": "a message", "system": "the system itself", "erased": "personal details that were erased",
+	"room": "a room", "home": "a home", "booking": "a booking", "arrival": "an arrival", "offer": "an offer of help", "pairing": "a volunteer match",
+	"member": "a member", "ring": "access to encrypted details", "org": "an organisation", "organisation": "an organisation", "cap": "the rent cap",
+	"log": "the data stored on a computer", "node": "a computer’s address",
+	"keeper": "which computer manages a room’s calendar", "letter": "a message", "system": "the system itself", "erased": "personal details that were erased",
 }
 
 func aboutKind(kind string) string {
@@ -127,20 +127,20 @@ func aboutKind(kind string) string {
 	if words, ok := kinds[first]; ok {
 		return words
 	}
-	return "something that this Settle does not know"
+	return "something that this version of Settle does not recognise"
 }
 
 // why says why an entry is set aside.
 func why(v marketplace.Verdict) string {
 	switch {
 	case v.Outcome == marketplace.Unreadable:
-		return "it needs a newer Settle"
+		return "It needs a newer version of Settle"
 	case v.Why == "ahead":
-		return "its computer’s clock is ahead of this one’s, so it waits until its time comes"
+		return "It came from a computer whose clock is ahead. It will be applied when this computer’s clock reaches that time"
 	case v.Outcome == marketplace.Waiting:
-		return "it rests on something that has not arrived yet"
+		return "It depends on information that has not arrived yet"
 	case v.Why == "revoked":
-		return "the computer that made it had been removed"
+		return "The computer that made it had been removed"
 	}
-	return "whoever made it may not do that, or something else came first"
+	return "The person who made it did not have permission, or another change came first"
 }

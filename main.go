@@ -26,21 +26,21 @@ func main() {
 		debug.SetGCPercent(50)
 	}
 	o := app.Options{Size: app.FirstSize(), Ended: func() { os.Exit(0) }}
-	paint := flag.Bool("exit-after-paint", false, "print the milliseconds to the first page and end")
-	answer := flag.Bool("answer", false, "give back each line of standard input once all that was done before is on the screen")
+	paint := flag.Bool("exit-after-paint", false, "print the time taken to show the first page, in milliseconds, then exit")
+	answer := flag.Bool("answer", false, "echo each line of standard input once the screen has finished updating")
 	flag.BoolVar(&o.Background, "background", false, "start in the tray, without showing the window")
-	flag.StringVar(&o.Data, "data", "", "the data `folder` (default: where this computer keeps application data)")
-	flag.StringVar(&o.Theme, "theme", "", "light or dark (default: as chosen on this computer)")
-	flag.StringVar(&o.Route, "route", "", "the `page` to start at, such as find")
-	flag.Func("now", "the time in a rehearsal `system`, as 2027-01-05T09:00:00Z", func(s string) (err error) {
+	flag.StringVar(&o.Data, "data", "", "the data `folder` (default: this computer's application data folder)")
+	flag.StringVar(&o.Theme, "theme", "", "light or dark (default: this computer's setting)")
+	flag.StringVar(&o.Route, "route", "", "the `page` to open first, such as find")
+	flag.Func("now", "the date and `time` in a practice system, such as 2027-01-05T09:00:00Z", func(s string) (err error) {
 		if o.Now, err = time.Parse(time.RFC3339, s); err != nil {
-			err = errors.New("write it as 2027-01-05T09:00:00Z")
+			err = errors.New("enter a date and time, such as 2027-01-05T09:00:00Z")
 		}
 		return err
 	})
-	flag.Func("size", "the window's first `size` (default 1280x800, or what the screen has room for)", func(s string) error {
+	flag.Func("size", "the window's starting `size` (default: 1280x800, or smaller to fit the screen)", func(s string) error {
 		if _, err := fmt.Sscanf(s, "%fx%f", &o.Size.Width, &o.Size.Height); err != nil || min(o.Size.Width, o.Size.Height) < 320 {
-			return errors.New("write width and height, as 1280x800")
+			return errors.New("enter a width and height, such as 1280x800")
 		}
 		return nil
 	})

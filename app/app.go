@@ -289,7 +289,7 @@ func (a *App) enter(start opened) {
 		a.window.SetTitle("Settle: " + start.me.System)
 	}
 	if a.second {
-		a.shell.Toast("Settle is also open in another window. You can use both, and each shows the other’s changes.", nil)
+		a.shell.Toast("Settle is also open in another window. You can use both windows, and your changes will appear in each.", nil)
 	}
 	if warning := a.store.Misplaced(); warning != "" {
 		a.shell.Fail(marketplace.Errorf(marketplace.Unavailable, "%s", warning))

@@ -242,7 +242,8 @@ func (c *connection) want(id marketplace.BlobID) {
 // add adds a peer address.
 func (c *connection) add(address string) error {
 	if err := gossip.CheckAddress(address); err != nil {
-		e := marketplace.Errorf(marketplace.Invalid, "“%.60s” is not an address. Write a name or number and a port, such as node.trust.example:7946.", address)
+		e := marketplace.Errorf(marketplace.Invalid, "“%.60s” is not a valid address. Enter a computer name or IP address "+
+			"and a port, such as node.trust.example:7946.", address)
 		e.Err = err
 		return e
 	}
@@ -250,9 +251,10 @@ func (c *connection) add(address string) error {
 	defer c.mu.Unlock()
 	switch {
 	case c.session == nil:
-		return marketplace.Errorf(marketplace.Refused, "This system is kept to itself. Connect it first.")
+		return marketplace.Errorf(marketplace.Refused, "Sharing is turned off for this system. Turn on sharing first.")
 	case c.session.Status().Elsewhere:
-		return marketplace.Errorf(marketplace.Refused, "Another program on this computer keeps these data connected. Give it the address there.")
+		return marketplace.Errorf(marketplace.Refused, "Another program on this computer is sharing your data. "+
+			"Add the address in that program instead.")
 	}
 	c.session.AddPeers(gossip.Address{Address: address})
 	return nil

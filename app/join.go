@@ -42,7 +42,7 @@ func (f *firstRun) keep(i replication.Invitation, err error) (firstrun.Invitatio
 // Join starts joining with the last invitation read.
 func (f *firstRun) Join(ctx context.Context) error {
 	if f.invited == nil {
-		return marketplace.Errorf(marketplace.Invalid, "There is no invitation yet. Choose the file, or type the code.")
+		return marketplace.Errorf(marketplace.Invalid, "Choose your invitation file or enter the code.")
 	}
 	if err := f.release(); err != nil {
 		return err
@@ -101,24 +101,30 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	}
 	switch {
 	case j.Problem == "" && st.Clock.Ahead != 0:
-		j.Problem = st.Clock.Sentence() + " Settle then goes on by itself."
+		j.Problem = st.Clock.Sentence() + " Settle will then continue automatically."
 	case j.Problem != "" || st.Linked() > 0:
 	case st.Trouble == replication.TroubleStranger:
-		j.Problem = "The computer that answered does not let this one in yet. If you were invited just now, leave this open: it does as soon as it hears of your invitation. If it stays so, the invitation may have been withdrawn: ask your registrar for a new one."
+		j.Problem = "The other computer has not accepted your invitation yet. " +
+			"If you have only just been invited, leave Settle open. You will join when that computer receives the details " +
+			"of your invitation. If nothing happens, the invitation may have been withdrawn. " +
+			"Ask your Settle registrar (who manages access) for a new one."
 	case st.Trouble == replication.TroubleUsed:
 		j.Problem = replication.UsedBefore
 	case st.Trouble == replication.TroubleSystem:
-		at := "that answered"
+		at := "that Settle contacted"
 		if st.TroubleAt != "" {
 			at = "at " + st.TroubleAt
 		}
-		j.Problem = "The computer " + at + " belongs to another system than your invitation. Ask your registrar for the right address."
+		j.Problem = "The computer " + at + " belongs to a different system from the one in your invitation. " +
+			"Ask your Settle registrar (who manages access) for the correct address."
 	case st.Trouble == replication.TroubleRevoked:
-		j.Problem = "This invitation was withdrawn, or used on another computer too. Ask your registrar."
+		j.Problem = "This invitation has been withdrawn, or has also been used on another computer. " +
+			"Contact your Settle registrar (who manages access)."
 	case st.Trouble == replication.TroubleNewer:
-		j.Problem = "The computer that answered has another version of Settle. Install the newest Settle on both."
+		j.Problem = "The other computer has a different version of Settle. Install the latest version on both computers."
 	case st.Trouble == replication.TroubleDisk:
-		j.Problem = "The disk does not take what comes in. Make room on it: Settle then goes on by itself."
+		j.Problem = "Settle cannot save the changes it is receiving. Free up some disk space and Settle will continue " +
+			"automatically."
 	}
 	return j
 }

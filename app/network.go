@@ -152,12 +152,12 @@ func (n network) JoinAgain(ctx context.Context, file, code string) error {
 
 // reissueSummary reports how many entries a key renewal reissued, and how many it could not.
 func reissueSummary(entries, left int) string {
-	said := "This computer goes on under a new key."
+	said := "This computer now has a new key."
 	if entries > 0 {
-		said += " " + xwidget.CountOf(entries, "change that was not shared was written again.", "changes that were not shared were written again.")
+		said += " " + xwidget.CountOf(entries, "unshared change has been saved again.", "unshared changes have been saved again.")
 	}
 	if left > 0 {
-		said += " " + xwidget.CountOf(left, "change", "changes") + " could not be: look at what you did last."
+		said += " " + xwidget.CountOf(left, "change", "changes") + " could not be saved again. Check your most recent work."
 	}
 	return said
 }
@@ -211,7 +211,7 @@ func importSummary(done replication.Imported) string {
 		said = "This computer’s data was out of date or copied. The missing changes have been restored. Go to Home for details."
 	}
 	if done.Gaps > 0 {
-		said = "This transfer file follows one that you have not imported. Ask for a file that includes everything."
+		said = "Some changes from an earlier transfer file are missing. Ask for a file that includes everything."
 	}
 	if done.Faults > 0 {
 		said += " Some changes were not valid and were left out."

@@ -114,7 +114,9 @@ func (a *App) offerRejoin(path string) {
 		}, func() {
 			shell.Long("Joining again", func(ctx context.Context, _ func(int, int)) error {
 				return network{a}.JoinAgain(ctx, path, "")
-			}, func(err error) { report(shell, "This computer will join again when it reaches another one.", err) })
+			}, func(err error) {
+				report(shell, "This computer will rejoin when it next connects to another computer.", err)
+			})
 		})
 	})
 }

@@ -108,11 +108,11 @@ func (p peopleData) Invitation(ctx context.Context, c marketplace.InvitePerson, 
 func writeFailure(err error) error {
 	switch {
 	case errors.Is(err, fs.ErrPermission):
-		return marketplace.Errorf(marketplace.Refused, "You may not write there. Choose another folder.")
+		return marketplace.Errorf(marketplace.Refused, "You do not have permission to save in that folder. Choose another folder.")
 	case errors.Is(err, fs.ErrExist):
-		return marketplace.Errorf(marketplace.Refused, "There is a file of that name. Choose another name.")
+		return marketplace.Errorf(marketplace.Refused, "A file with that name already exists. Choose another name.")
 	case err != nil:
-		return marketplace.Errorf(marketplace.Refused, "The disk is full or does not take the file. Choose another folder.")
+		return marketplace.Errorf(marketplace.Refused, "The file could not be saved. The disk may be full. Choose another folder.")
 	}
 	return nil
 }

@@ -38,16 +38,16 @@ const (
 // Check returns what is wrong with the settings.
 func (r *Relay) Check() error {
 	if _, port := r.hostAndPort(); port == 0 {
-		return errors.New("enter the relay as HOST:PORT, like relay.example.org:25")
+		return errors.New("enter the mail server (relay) as HOST:PORT, like relay.example.org:25")
 	}
 	if _, err := netmail.ParseAddress(r.From); err != nil {
-		return errors.New("enter one sender's address, like settle@example.org")
+		return errors.New("enter one email address for the sender, like settle@example.org")
 	}
 	if _, err := netmail.ParseAddress(r.ReplyTo); err != nil {
-		return errors.New("enter one address for replies, like recruitment@example.org")
+		return errors.New("enter one email address for replies, like recruitment@example.org")
 	}
 	if r.Plain && r.User != "" {
-		return errors.New("a password is only sent over TLS")
+		return errors.New("a password can only be sent over a TLS connection")
 	}
 	return nil
 }
@@ -109,7 +109,7 @@ func (r *Relay) Send(ctx context.Context, e notice.Email) error {
 func (r *Relay) compose(e notice.Email) (*gomail.Msg, error) {
 	m := gomail.NewMsg(gomail.WithNoDefaultUserAgent())
 	if to, err := netmail.ParseAddress(e.To); err != nil || to.Address != e.To || m.To(e.To) != nil {
-		return nil, &sendError{reason: "the recipient is not one email address", oneEmail: true, badAddress: true}
+		return nil, &sendError{reason: "the recipient must be a single valid email address", oneEmail: true, badAddress: true}
 	}
 	if err := errors.Join(r.Check(), m.From(r.From), m.ReplyTo(r.ReplyTo)); err != nil {
 		return nil, describeFailure(err)
@@ -156,7 +156,7 @@ type boundedConn struct {
 
 func (c *boundedConn) Read(p []byte) (int, error) {
 	if c.read > maxReplyBytes {
-		return 0, errors.New("the relay's reply is too long")
+		return 0, errors.New("the mail server's reply is too long")
 	}
 	n, err := c.Conn.Read(p)
 	c.read += n

@@ -71,9 +71,9 @@ func (s Status) Sentence() string {
 	case catchingUp:
 		return "Emails will be sent once this computer is up to date with another one."
 	case notNamed:
-		return "This computer sends no emails until your Settle registrar names it with settlectl member node."
+		return "This computer will not send emails until your Settle registrar chooses it with settlectl member node."
 	case stopped:
-		return "No emails are being sent, because the node is not running with --smtp."
+		return "No emails are being sent, because settlectl node is not running with --smtp."
 	}
 	return ""
 }

@@ -109,7 +109,8 @@ func writeError(path string, cause error) error {
 	if cause == nil {
 		return nil
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be written. Check that its folder exists and has space.", filepath.Base(path))
+	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be saved. Check that the folder exists and the disk has "+
+		"enough space.", filepath.Base(path))
 	if errors.Is(cause, fs.ErrExist) {
 		e = marketplace.Errorf(marketplace.Refused, "%s already exists and may contain unused codes. Choose another folder.", filepath.Base(path))
 	}

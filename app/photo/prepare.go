@@ -36,19 +36,19 @@ func Prepare(r io.Reader) (stored []byte, width, height int, err error) {
 	}
 	img, _, err := image.Decode(bytes.NewReader(file))
 	if err != nil {
-		return nil, 0, 0, refuse(err, "This photo is damaged or not complete. Choose another one.")
+		return nil, 0, 0, refuse(err, "This photo is damaged or incomplete. Choose another one.")
 	}
 	upright := upright(fit(img), orientation(file))
 	for _, q := range qualities {
 		var b bytes.Buffer
 		if err := jpeg.Encode(&b, upright, &jpeg.Options{Quality: q}); err != nil {
-			return nil, 0, 0, refuse(err, "This photo cannot be stored. Choose another one.")
+			return nil, 0, 0, refuse(err, "This photo cannot be saved. Choose another one.")
 		}
 		if b.Len() <= marketplace.MaxPhotoBytes {
 			return b.Bytes(), upright.Bounds().Dx(), upright.Bounds().Dy(), nil
 		}
 	}
-	return nil, 0, 0, refuse(nil, "This photo is too detailed to be stored. Choose another one.")
+	return nil, 0, 0, refuse(nil, "This photo is too detailed to save. Choose another one.")
 }
 
 // check validates a file before it is fully decoded.
@@ -59,7 +59,8 @@ func check(file []byte) error {
 	case len(file) > MaxBytes:
 		return refuse(nil, "This file is larger than 40 MB. Choose a smaller photo.")
 	case isHEIF(file):
-		return refuse(nil, "This photo is in the HEIC format of some telephones. Save or send it as a JPEG, then choose that.")
+		return refuse(nil, "Settle cannot use HEIC photos, which some phones take. "+
+			"Save or send the photo as a JPEG, then choose the new file.")
 	}
 	c, _, err := image.DecodeConfig(bytes.NewReader(file))
 	switch {

@@ -47,7 +47,7 @@ func (s *Shell) undo(c marketplace.Command, r marketplace.Receipt) func() {
 	if !ok {
 		return nil
 	}
-	return func() { s.Act(inverse, "Undone.", nil) }
+	return func() { s.Act(inverse, "The change has been undone.", nil) }
 }
 
 // withBroken extends a toast with the plans that the command broke.
@@ -60,7 +60,7 @@ func withBroken(said string, broke []marketplace.BrokenPlan) string {
 	}
 	said += broke[0].Sentence
 	if more := len(broke) - 1; more > 0 {
-		said += fmt.Sprintf(" It breaks %s as well.", xwidget.CountOf(more, "other arrangement", "other arrangements"))
+		said += fmt.Sprintf(" This also affects %s.", xwidget.CountOf(more, "other arrangement", "other arrangements"))
 	}
 	return said
 }

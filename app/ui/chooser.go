@@ -68,14 +68,14 @@ func (s *Shell) choose(title string, extensions []string, folders bool, chosen f
 func (c *chooser) open(title, folder string) {
 	c.where = xwidget.NewLine(xwidget.Strong, "")
 	c.bookmarks = xwidget.Flow(look.Space8)
-	c.search = xwidget.NewSearchField("Part of a name, or where it is")
+	c.search = xwidget.NewSearchField("Enter part of a name or a folder path")
 	c.search.OnChanged = func(string) { c.filter() }
 	c.search.OnSubmitted = func(string) { c.enter() }
 	c.grid = xwidget.NewGrid([]xwidget.Column[fileEntry]{
 		{Title: "Name", Sort: "name", Cell: func(r fileEntry) xwidget.Cell {
 			return xwidget.Cell{Text: r.name, Bold: r.folder}
 		}},
-		{Title: "Changed", Width: 160, HideBelow: 520, Sort: "changed", Text: fileEntry.changedText},
+		{Title: "Modified", Width: 160, HideBelow: 520, Sort: "changed", Text: fileEntry.changedText},
 		{Title: "Size", Width: 80, HideBelow: 420, Right: true, Sort: "size", Text: fileEntry.sizeText},
 	}, xwidget.RowsOf(&c.shown))
 	c.grid.Sort = "name"
@@ -125,7 +125,7 @@ func (c *chooser) visit(folder string) {
 	}, func(all []fileEntry, err error) {
 		c.all, c.failed = all, err != nil
 		if c.failed {
-			c.where.SetContent("This folder cannot be read: " + folder)
+			c.where.SetContent("Settle cannot open this folder: " + folder)
 		}
 		c.filter()
 		c.grid.ScrollToTop()
@@ -153,7 +153,7 @@ func (c *chooser) filter() {
 	case c.path() != "":
 		c.empty.SetContent("Press Enter to go to " + c.path() + ".")
 	case part != "":
-		c.empty.SetContent("Nothing here has “" + part + "” in its name.")
+		c.empty.SetContent("No files or folders here match “" + part + "”.")
 	default:
 		c.empty.SetContent("There is nothing to choose in this folder.")
 	}

@@ -38,13 +38,15 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 	options := []xwidget.Option{{Value: "mail", Label: "Email them about requests and changes"}}
 	f := ActForm{
 		Title: "Contact details for " + name, Verb: "Save details", Toast: "The contact details have been saved.",
-		Body: "Only they, their trust’s leads, the coordinators and their trust’s always-on computer can read these.",
+		Body: "These details can only be seen by this person, their trust’s leads, the coordinators and their trust’s " +
+			"always-on computer.",
 	}
 	own := was.Person == me.Person
 	if own {
-		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads, the coordinators and your trust’s always-on computer can read these."
+		f.Title, f.Body = "Your contact details", "These details can only be seen by you, your trust’s leads, the "+
+			"coordinators and your trust’s always-on computer."
 		options = []xwidget.Option{
-			{Value: "mail", Label: "Email me about requests and changes"}, {Value: "leads", Label: "My leads may answer for me and see my address"},
+			{Value: "mail", Label: "Email me about requests and changes"}, {Value: "leads", Label: "My recruitment leads can reply for me and see my address"},
 		}
 	}
 	choices := xwidget.NewCheckGroup(options, false, nil)
@@ -86,5 +88,5 @@ func unreadableHint(value string, in marketplace.Ref) string {
 	if value != "" || in.IsZero() {
 		return ""
 	}
-	return "One is already saved, but this computer cannot show it. Leave this empty to keep it"
+	return "This has already been saved, but this computer cannot show it. Leave the box empty to keep the saved details"
 }

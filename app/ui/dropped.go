@@ -31,5 +31,6 @@ func (s *Shell) forwardFiles(files []fyne.URI) {
 		d.Dropped(files)
 		return
 	}
-	s.Fail(marketplace.Errorf(marketplace.Invalid, "This page takes no files. Drop a spreadsheet on Arrivals, photos on the steps of a room, and a transfer file on Sharing."))
+	s.Fail(marketplace.Errorf(marketplace.Invalid, "You cannot drop files on this page. Drop spreadsheets on Arrivals and "+
+		"transfer files on Sharing. Drop photos on the form for listing a room."))
 }

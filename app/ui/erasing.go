@@ -22,15 +22,17 @@ func OwnWords(me marketplace.Me) string {
 	if me.Roles.Has(marketplace.RoleCoordinator) {
 		return ""
 	}
-	return "This erases what you wrote yourself. Where a colleague recorded part of it, ask a coordinator to erase that."
+	return "This only erases the details that you entered. If a colleague entered some of the details, ask a coordinator " +
+		"to erase them."
 }
 
 // Ask shows the dialog, which stays open on an error. done runs after the erasure and may be nil. There is no undo.
 func (e Erasing) Ask(desk Desk, done func()) {
 	wrong := xwidget.NewErrorSummary()
 	content := xwidget.VBox(look.Space16, wrong,
-		xwidget.NewText(xwidget.Body, "It cannot be undone, and it does not come back from another computer. Backups and files that were saved before keep what they hold."),
-		lines("What goes, on every computer as soon as it hears of this", e.Goes), lines("What stays", e.Stays))
+		xwidget.NewText(xwidget.Body, "You cannot undo this or get the details back from another computer. "+
+			"Existing backups and saved files will still contain them."),
+		lines("These details will be erased from each computer when it next connects", e.Goes), lines("These details will be kept", e.Stays))
 	if e.Note != "" {
 		content.Add(xwidget.NewText(xwidget.Muted, e.Note))
 	}
@@ -41,7 +43,8 @@ func (e Erasing) Ask(desk Desk, done func()) {
 			return false
 		}
 		busy = true
-		desk.Try(e.Command, "Erased here. Every other computer erases it as soon as it hears of it.", func(marketplace.Receipt) {
+		desk.Try(e.Command, "The details have been erased from this computer. "+
+			"Other computers will erase them when they next connect.", func(marketplace.Receipt) {
 			dismiss()
 			if done != nil {
 				done()

@@ -45,9 +45,9 @@ func (s *Shell) Save(title, name string, chosen func(path string)) {
 	v := &saveDialog{shell: s, folder: s.folder(), suffix: filepath.Ext(name), chosen: chosen, name: xwidget.NewTextField("")}
 	v.name.SetText(name)
 	v.name.MaxLength = 120
-	label := "Name of the file"
+	label := "File name"
 	if v.suffix == "" {
-		label = "Name of the new folder"
+		label = "New folder name"
 	}
 	v.field = xwidget.NewField(label, "", v.name)
 	v.where = xwidget.NewText(xwidget.Body, v.folder)
@@ -79,15 +79,16 @@ func (v *saveDialog) save() bool {
 		s.o.Work.Deliver(func() {
 			switch {
 			case !folder:
-				v.field.SetError("The folder is not there any more. Choose another one.")
+				v.field.SetError("This folder no longer exists. Choose another folder.")
 			case err == nil && info.IsDir():
-				v.field.SetError("There is a folder of this name. Choose another name.")
+				v.field.SetError("A folder with this name already exists. Choose another name.")
 			case err == nil:
-				s.Ask(Question{Title: "Replace the file?", Body: name + " is there already. What is in it now is lost.", Verb: "Replace it", Keep: "Keep it", Destructive: true}, func() { v.done(path) })
+				s.Ask(Question{Title: "Replace the file?", Body: name + " already exists. If you replace the file, its " +
+					"contents will be lost.", Verb: "Replace file", Keep: "Keep existing file", Destructive: true}, func() { v.done(path) })
 			case errors.Is(err, fs.ErrNotExist):
 				v.done(path)
 			default:
-				v.field.SetError("This folder cannot be read. Choose another one.")
+				v.field.SetError("Settle cannot open this folder. Choose another folder.")
 			}
 		})
 	})
@@ -106,11 +107,11 @@ func fileName(typed, suffix string) (name, problem string) {
 	name = strings.TrimSpace(typed)
 	switch {
 	case name == "" || strings.EqualFold(name, suffix):
-		return "", "Give the file a name."
+		return "", "Enter a file name."
 	case strings.ContainsAny(name, `/\:*?"<>|`) || strings.ContainsFunc(name, func(r rune) bool { return r < ' ' }):
-		return "", `Leave out the characters / \ : * ? " < > |`
+		return "", "The name cannot include these characters: / \\ : * ? \" < > |"
 	case strings.HasPrefix(name, ".") || strings.HasSuffix(name, "."):
-		return "", "A name neither begins nor ends with a full stop."
+		return "", "The name cannot start or end with a full stop."
 	}
 	if suffix != "" && !strings.EqualFold(filepath.Ext(name), suffix) {
 		name += suffix

@@ -53,7 +53,7 @@ func findAll(ctx context.Context, in Finder, text string, open map[Page]bool) ([
 	n := 0
 	for _, m := range members {
 		if n < maxResults && open[PagePeople] && written.Holds(written.Fold(m.Name), text) {
-			all = append(all, searchResult{m.Name, "Takes part", "", look.IconPeople, To(PagePeople).Set("text", m.Name)})
+			all = append(all, searchResult{m.Name, "Member", "", look.IconPeople, To(PagePeople).Set("text", m.Name)})
 			n++
 		}
 	}

@@ -15,7 +15,7 @@ func SaveHeld(desk Desk, src held.Source, id marketplace.ID) {
 	ref := desk.Reference()
 	desk.Save("Save a copy of their data", "Your data in Settle.html", func(path string) {
 		var record *held.Record
-		desk.Long("Writing "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) (err error) {
+		desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) (err error) {
 			if record, err = held.Read(ctx, src, ref, id); err != nil {
 				return err
 			}

@@ -22,20 +22,20 @@ func (s *Shell) Help() {
 	if name := titleOf(s.current, s.screen); name != "" {
 		title = "Help: " + name
 	}
-	keys := xwidget.VBox(8, xwidget.NewText(xwidget.Strong, "Keys that work everywhere"), xwidget.NewKeyList(keyHints()...))
+	keys := xwidget.VBox(8, xwidget.NewText(xwidget.Strong, "Keyboard shortcuts"), xwidget.NewKeyList(keyHints()...))
 	s.over.help = xwidget.NewSheet(title, xwidget.NewHelpPanel(sections, keys))
 	s.over.help.ShowIn(s.over.canvas())
 }
 
 func keyHints() []xwidget.KeyHint {
 	return []xwidget.KeyHint{
-		{Keys: chord("K"), Does: "Go anywhere, do anything"},
+		{Keys: chord("K"), Does: "Search for a page, person or action"},
 		{Keys: chord("F"), Does: "Search on this page"},
-		{Keys: chord("Z"), Does: "Undo what was just done"},
-		{Keys: backKeys(), Does: "Back to the page before"},
-		{Keys: "Tab", Does: "Next button or field; Shift+Tab the one before"},
-		{Keys: "Esc", Does: "Close what is open"},
-		{Keys: "F1", Does: "This help"},
+		{Keys: chord("Z"), Does: "Undo your last action"},
+		{Keys: backKeys(), Does: "Go back to the previous page"},
+		{Keys: "Tab", Does: "Move to the next button or field (Shift+Tab to go back)"},
+		{Keys: "Esc", Does: "Close the open panel or menu"},
+		{Keys: "F1", Does: "Show this help"},
 	}
 }
 

@@ -20,13 +20,14 @@ import (
 // with the new path or an error.
 func KeepApart(w fyne.Window, work *Work, file string, moved func(moved string, err error)) fyne.CanvasObject {
 	return xwidget.Flow(look.Space16,
-		xwidget.NewIconButton(xwidget.Secondary, look.IconPrint, "Open it to print", func() {
+		xwidget.NewIconButton(xwidget.Secondary, look.IconPrint, "Open file to print", func() {
 			if err := openFile(file); err != nil {
-				moved("", marketplace.Errorf(marketplace.Unavailable, "No program here opens it. Print it from %s.", file))
+				moved("", marketplace.Errorf(marketplace.Unavailable, "This computer has no program to open the file. "+
+					"To print it, go to %s.", file))
 			}
 		}),
-		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Move it to a USB stick", func() {
-			ChooseFolder(w, work, "Choose the stick, or a folder on it", func(folder string) {
+		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Move to a USB stick", func() {
+			ChooseFolder(w, work, "Choose the USB stick, or a folder on it", func(folder string) {
 				work.Start(func(ctx context.Context) {
 					to := filepath.Join(folder, filepath.Base(file))
 					err := move(ctx, file, to)
@@ -47,11 +48,12 @@ func openFile(path string) error {
 // move removes the source only after the copy is readable in full. It never overwrites a file.
 func move(ctx context.Context, from, to string) error {
 	if _, err := os.Lstat(to); err == nil {
-		return marketplace.Errorf(marketplace.Refused, "There is a %s in %s already, and it may be that of another system. Choose another folder.", filepath.Base(to), filepath.Dir(to))
+		return marketplace.Errorf(marketplace.Refused, "A file called %s already exists in %s. "+
+			"It may belong to another system. Choose another folder.", filepath.Base(to), filepath.Dir(to))
 	}
 	content, err := os.ReadFile(from)
 	if err != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "The recovery file is not at %s any more.", from)
+		return marketplace.Errorf(marketplace.Unavailable, "The recovery file is no longer at %s.", from)
 	}
 	if err := WriteWhole(ctx, to, "The recovery file", func(w io.Writer) error {
 		_, err := w.Write(content)
@@ -60,10 +62,12 @@ func move(ctx context.Context, from, to string) error {
 		return err
 	}
 	if there, err := os.ReadFile(to); err != nil || !bytes.Equal(there, content) {
-		return marketplace.Errorf(marketplace.Unavailable, "What was written to %s cannot be read back. The file here stays: try another stick.", filepath.Dir(to))
+		return marketplace.Errorf(marketplace.Unavailable, "Settle could not read the copy it saved in %s. "+
+			"The original file is still on this computer. Try another USB stick.", filepath.Dir(to))
 	}
 	if err := os.Remove(from); err != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "The recovery file is at %s now, and still here too: delete %s.", to, from)
+		return marketplace.Errorf(marketplace.Unavailable, "The recovery file has been copied to %s, but the original is "+
+			"still on this computer. Delete %s.", to, from)
 	}
 	return nil
 }

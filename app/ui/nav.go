@@ -28,7 +28,7 @@ var navEntries = []navEntry{
 	{page: PageMyRooms, icon: look.IconRooms, label: "My rooms", roles: marketplace.RoleHost | marketplace.RoleLead | marketplace.RoleCoordinator, pages: []Page{PageListRoom}},
 	{page: PageBookings, icon: look.IconBookings, label: "Bookings", pages: []Page{PageBooking, PageCallSheet, PagePayments}},
 	{page: PageArrivals, icon: look.IconArrivals, label: "Arrivals", roles: marketplace.RoleLead | marketplace.RoleCoordinator, pages: []Page{PageArrival, PagePack, PagePacks, PageWords, PageSteps, PageCohort, PageImport}},
-	{page: PageWelcome, icon: look.IconWelcome, label: "Welcome", pages: []Page{PageOffer, PageMatch}},
+	{page: PageWelcome, icon: look.IconWelcome, label: "Volunteers", pages: []Page{PageOffer, PageMatch}},
 	{page: PageDirectory, icon: look.IconPin, label: "Directory"},
 	{page: PageNights, icon: look.IconNights, label: "Nights"},
 	{page: PageProgress, icon: look.IconReports, label: "Progress", roles: marketplace.RoleLead | marketplace.RoleCoordinator},
@@ -100,15 +100,15 @@ func newNav(me marketplace.Me, open func(Page), help func()) *nav {
 	name.Color = look.ColorSidebarText
 	n.name = name
 	if me.Rehearsal {
-		n.name = xwidget.Row(look.Space8, name, xwidget.NewTag(look.Warning, "Rehearsal"))
+		n.name = xwidget.Row(look.Space8, name, xwidget.NewTag(look.Warning, "Practice"))
 	}
 	n.allow(me.Roles)
 	n.help = xwidget.NewNavItem(look.IconHelp, "Help", help)
 	n.status = xwidget.NewStatusLine(look.IconCheck, "Saved here.", func() { open(PageSharing) })
 	top := xwidget.VBox(look.Space4, xwidget.Inset(look.Space8, look.Space8, look.Space16, look.Space16, n.name), n.list)
 	if me.Rehearsal {
-		n.small = xwidget.NewNavItem(look.IconInfo, "Rehearsal", help)
-		n.small.Short = "Not real"
+		n.small = xwidget.NewNavItem(look.IconInfo, "Practice", help)
+		n.small.Short = "Practice"
 		n.small.Hide()
 		top.Objects = append([]fyne.CanvasObject{n.small}, top.Objects...)
 	}

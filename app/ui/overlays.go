@@ -81,7 +81,7 @@ func (s *Shell) Fail(err error) {
 	}
 	sentence := marketplace.Sentence(err)
 	if s.over.open() {
-		xwidget.NewDialog("That did not work", xwidget.NewText(xwidget.Body, sentence),
+		xwidget.NewDialog("There is a problem", xwidget.NewText(xwidget.Body, sentence),
 			xwidget.Verb{Text: "Close", Kind: xwidget.Secondary}).ShowIn(s.over.canvas())
 		return
 	}

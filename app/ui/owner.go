@@ -33,5 +33,5 @@ func OwnerField(desk Desk, r Route, orgs []marketplace.OrgRow) *xwidget.Field {
 		choice.SetValue(shown) // unsaved work may keep the person here
 		desk.Go(r.Set("org", o.Value))
 	}
-	return xwidget.NewField("For", "", choice)
+	return xwidget.NewField("Applies to", "", choice)
 }

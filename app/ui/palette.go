@@ -57,7 +57,7 @@ func (s *Shell) OpenPalette() {
 		s.over.palette.Close()
 		return
 	}
-	s.over.palette = xwidget.NewCommandPalette("Where to, whom, or what to do?", s.commands())
+	s.over.palette = xwidget.NewCommandPalette("Search for a page, person or action", s.commands())
 	s.over.palette.OnSearch = s.find
 	s.over.palette.ShowIn(s.over.canvas())
 }
@@ -78,16 +78,16 @@ func (s *Shell) commands() []xwidget.Command {
 	}
 	for _, a := range acts {
 		if a.roles == 0 || s.o.Me.Roles.Has(a.roles) {
-			all = append(all, xwidget.Command{Title: a.title, Hint: "Start", Words: a.words, Icon: a.icon, Run: s.goes(a.route)})
+			all = append(all, xwidget.Command{Title: a.title, Hint: "Open", Words: a.words, Icon: a.icon, Run: s.goes(a.route)})
 		}
 	}
 	if searcher, ok := s.screen.(Searcher); ok {
-		all = append(all, xwidget.Command{Title: "Search on this page", Hint: "Do", Keys: chord("F"), Icon: look.IconFind, Run: searcher.FocusSearch})
+		all = append(all, xwidget.Command{Title: "Search on this page", Hint: "Action", Keys: chord("F"), Icon: look.IconFind, Run: searcher.FocusSearch})
 	}
 	if len(s.history) > 0 {
-		all = append(all, xwidget.Command{Title: "Go back", Hint: "Do", Keys: backKeys(), Icon: look.IconArrowLeft, Run: s.Back})
+		all = append(all, xwidget.Command{Title: "Go back", Hint: "Action", Keys: backKeys(), Icon: look.IconArrowLeft, Run: s.Back})
 	}
-	return append(all, xwidget.Command{Title: "Help with this page", Hint: "Do", Keys: "F1", Words: "what how explain", Icon: look.IconHelp, Run: s.Help})
+	return append(all, xwidget.Command{Title: "Help with this page", Hint: "Action", Keys: "F1", Words: "what how explain", Icon: look.IconHelp, Run: s.Help})
 }
 
 func (s *Shell) goes(r Route) func() { return func() { s.Go(r) } }
@@ -99,7 +99,7 @@ var navKeywords = map[Page]string{
 	PageMyRooms:  "host home calendar list tax requests",
 	PageBookings: "requests stays confirm",
 	PageArrivals: "cohort nurses flights people coming gaps",
-	PageWelcome:  "buddy pickup volunteer offer meet",
+	PageWelcome:  "welcome buddy pickup volunteer offer meet",
 	PageNights:   "report export figures numbers statistics",
 	PagePeople:   "members organisations employers workplaces hospitals trusts roles users invite",
 	PageCap:      "policy rent price area average postcode rates",
@@ -121,7 +121,7 @@ var acts = []act{
 	{"List a room", "add new spare offer", look.IconPlus, To(PageListRoom), marketplace.RoleHost | marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Import arrivals", "spreadsheet csv excel upload cohort", look.IconUpload, To(PageImport).Set("what", "arrivals"), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Place a cohort", "beds many arrivals proposal allocate ask hosts", look.IconBed, To(PageCohort), marketplace.RoleLead | marketplace.RoleCoordinator},
-	{"The hosts’ answers", "cohort confirm all reserves calls", look.IconBed, HostsAnswers(), marketplace.RoleLead | marketplace.RoleCoordinator},
+	{"Hosts’ answers", "cohort confirm all reserves calls", look.IconBed, HostsAnswers(), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Match a cohort", "volunteers buddies pickups drivers", look.IconWelcome, To(PageMatch), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Requests to volunteers", "answers accepted declined", look.IconWelcome, VolunteerRequests(), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Volunteers to recruit", "shortage drivers buddies", look.IconWelcome, To(PageMatch).Set("show", "recruit"), marketplace.RoleLead | marketplace.RoleCoordinator},
@@ -134,6 +134,6 @@ var acts = []act{
 	{"Make arrival packs", "cohort pdf folder missing", look.IconDownload, To(PagePacks), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Pack text", "paragraphs words welcome arrival language translate", look.IconEdit, To(PageWords), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Action plan", "pledge progress", look.IconReports, To(PageProgress).Set("view", "plan"), 0},
-	{"Steps of the journey", "template checklist onboarding", look.IconEdit, To(PageSteps), marketplace.RoleLead | marketplace.RoleCoordinator},
+	{"Journey steps", "template checklist onboarding steps of the journey", look.IconEdit, To(PageSteps), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Share with other computers", "sharing sync network offline bundle stick connect share machines", look.IconSynced, To(PageSharing), 0},
 }

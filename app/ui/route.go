@@ -124,7 +124,7 @@ func ParseRoute(s string) (Route, error) {
 		r.ID = parsed
 	}
 	if _, err := url.ParseQuery(with); err != nil {
-		return Route{}, marketplace.Errorf(marketplace.Invalid, "The page address %q is not well formed.", s)
+		return Route{}, marketplace.Errorf(marketplace.Invalid, "The page address %q is not valid.", s)
 	}
 	return r, nil
 }

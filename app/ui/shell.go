@@ -144,7 +144,7 @@ func (s *Shell) leave(then func()) {
 		then()
 		return
 	}
-	s.Ask(Question{Title: "Leave this page?", Body: leaver.Leave(), Verb: "Leave", Keep: "Stay here", Destructive: true}, then)
+	s.Ask(Question{Title: "Leave this page?", Body: leaver.Leave(), Verb: "Leave page", Keep: "Stay on page", Destructive: true}, then)
 }
 
 func (s *Shell) open(r Route) {
@@ -211,9 +211,9 @@ func (s *Shell) reloadUser() {
 		s.nav.mark(s.current)
 		switch {
 		case me.Roles != was.Roles:
-			s.Toast("Your roles have changed: what you may do now stands at the left.", nil)
+			s.Toast("Your roles have changed. The menu on the left shows the pages you can now use.", nil)
 		case me.Org != was.Org:
-			s.Toast("You take part for "+me.OrgName+" from now on.", nil)
+			s.Toast("Your organisation has been changed to "+me.OrgName+".", nil)
 		}
 		if r, ok := s.screen.(Reloader); ok {
 			r.Reload(marketplace.Change{})
@@ -298,6 +298,6 @@ type missing struct{ desk Desk }
 
 // Content shows a notice and a link to Home.
 func (m missing) Content() fyne.CanvasObject {
-	return xwidget.Middle(xwidget.NewEmptyState(look.IconFind, "There is no such page", "The address of the page is not one that this version of Settle knows.",
-		xwidget.NewButton(xwidget.Primary, "Go to the start", func() { m.desk.Go(To(PageHome)) })))
+	return xwidget.Middle(xwidget.NewEmptyState(look.IconFind, "Page not found", "This page does not exist in this version of Settle.",
+		xwidget.NewButton(xwidget.Primary, "Go to Home", func() { m.desk.Go(To(PageHome)) })))
 }

@@ -13,7 +13,7 @@ func newDatesForm(desk Desk, c marketplace.ProposeChange, agreed marketplace.Ran
 	field, read := NightsField(desk, c.Dates)
 	field.Label = "New dates"
 	form := ActForm{
-		Title: "Propose new dates to the host", Verb: "Send to the host", Toast: doneToast(c), Fields: []*xwidget.Field{field},
+		Title: "Propose new dates to the host", Verb: "Send to host", Toast: doneToast(c), Fields: []*xwidget.Field{field},
 		Body: "The booking will not change until the host agrees.",
 		Command: func() marketplace.Command {
 			var ok bool

@@ -54,11 +54,11 @@ func NightsField(desk Desk, proposed marketplace.Range) (field *xwidget.Field, r
 	dates := xwidget.NewDateRangeField(nil)
 	dates.SetNow(desk.Now)
 	dates.SetValue(proposed.From.Time(), proposed.To.Time())
-	field = xwidget.NewField("Which nights", "", dates)
+	field = xwidget.NewField("Nights", "", dates)
 	return field, func() (marketplace.Range, bool) {
 		from, to, err := dates.Value()
 		if err == nil && from.IsZero() {
-			err = marketplace.Errorf(marketplace.Invalid, "Enter the nights.")
+			err = marketplace.Errorf(marketplace.Invalid, "Enter the dates.")
 		}
 		return marketplace.Range{From: marketplace.NewDate(from.Date()), To: marketplace.NewDate(to.Date())}, field.Check(err)
 	}
@@ -80,8 +80,9 @@ func formFor(desk Desk, c marketplace.Command) (ActForm, bool) {
 func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
 	return ActForm{
-		Title: "They have a bed elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field},
-		Body: "In a hotel, say, or with family. Settle stops asking about these nights and does not count them. It still tells you of any others.",
+		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field},
+		Body: "For example, in a hotel or with family. Settle will not remind you about these nights or count them. " +
+			"You will still be reminded about any other nights without a bed.",
 		Command: func() marketplace.Command {
 			var ok bool
 			if c.Nights, ok = read(); !ok {

@@ -111,7 +111,7 @@ func (p *CommandPalette) filter(query string) {
 	p.shown = ranked(p.Commands, query)
 	p.list.current = min(0, len(p.shown)-1)
 	p.list.ScrollToTop()
-	p.none.Content = "Nothing here is called “" + query + "”."
+	p.none.Content = "No results for “" + query + "”."
 	p.Refresh()
 }
 

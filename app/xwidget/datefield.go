@@ -69,9 +69,9 @@ func (f *DateField) Value() (time.Time, error) {
 	case err != nil:
 		return time.Time{}, err
 	case !f.Min.IsZero() && t.Before(f.Min):
-		return time.Time{}, errors.New("Enter a date from " + FormatDay(f.Min) + " on.") //nolint:staticcheck // shown as it is
+		return time.Time{}, errors.New("Enter a date on or after " + FormatDay(f.Min) + ".") //nolint:staticcheck // shown as it is
 	case !f.Max.IsZero() && t.After(f.Max):
-		return time.Time{}, errors.New("Enter a date up to " + FormatDay(f.Max) + ".") //nolint:staticcheck // shown as it is
+		return time.Time{}, errors.New("Enter a date on or before " + FormatDay(f.Max) + ".") //nolint:staticcheck // shown as it is
 	}
 	return t, nil
 }

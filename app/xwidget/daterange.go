@@ -46,7 +46,7 @@ func NewDateRangeField(changed func(from, to time.Time)) *DateRangeField {
 	}
 	f.nights.Hidden = true
 	f.compose(f, VBox(look.Space8,
-		FormColumn(456, Columns(2, 200, look.Space16, part("Arrive", f.Arrive), part("Leave", f.Leave))), f.nights))
+		FormColumn(456, Columns(2, 200, look.Space16, part("Arrival date", f.Arrive), part("Leaving date", f.Leave))), f.nights))
 	return f
 }
 
@@ -62,11 +62,11 @@ func (f *DateRangeField) Value() (from, to time.Time, err error) {
 	case from.IsZero() && to.IsZero():
 		return from, to, nil
 	case from.IsZero():
-		return time.Time{}, time.Time{}, errors.New("Enter the date of arriving.") //nolint:staticcheck // shown as it is
+		return time.Time{}, time.Time{}, errors.New("Enter the arrival date.") //nolint:staticcheck // shown as it is
 	case to.IsZero():
-		return time.Time{}, time.Time{}, errors.New("Enter the date of leaving.") //nolint:staticcheck // shown as it is
+		return time.Time{}, time.Time{}, errors.New("Enter the leaving date.") //nolint:staticcheck // shown as it is
 	case !to.After(from):
-		return time.Time{}, time.Time{}, errors.New("Enter a date of leaving that is after the date of arriving.") //nolint:staticcheck // shown as it is
+		return time.Time{}, time.Time{}, errors.New("The leaving date must be after the arrival date.") //nolint:staticcheck // shown as it is
 	}
 	return from, to, nil
 }

@@ -141,10 +141,10 @@ func (p *DayPicker) Cursor() desktop.Cursor { return desktop.PointerCursor }
 func (p *DayPicker) AccessibilityLabel() string {
 	s := FormatDayLong(p.cursor)
 	if p.cursor.Equal(p.Chosen) {
-		s += ", chosen"
+		s += ", selected"
 	}
 	if !p.allowed(p.cursor) {
-		s += ", cannot be chosen"
+		s += ", cannot be selected"
 	}
 	return s
 }

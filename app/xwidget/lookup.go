@@ -40,7 +40,7 @@ type Lookup struct {
 
 // NewLookup returns an empty field.
 func NewLookup(placeholder string, suggest func(string) []Option, chosen func(Option)) *Lookup {
-	l := &Lookup{Placeholder: placeholder, Suggest: suggest, OnChosen: chosen, None: "Nothing of that name."}
+	l := &Lookup{Placeholder: placeholder, Suggest: suggest, OnChosen: chosen, None: "No results found."}
 	l.extend(l)
 	return l
 }

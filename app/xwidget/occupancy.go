@@ -25,7 +25,7 @@ var nightWords = [...]string{"", "held", "booked", "blocked"}
 // String returns the state as it is read out.
 func (s NightState) String() string {
 	if s <= NightFree || int(s) >= len(nightWords) {
-		return "free"
+		return "available"
 	}
 	return nightWords[s]
 }
@@ -202,7 +202,7 @@ func (c *OccupancyCalendar) describe(night time.Time) string {
 func (c *OccupancyCalendar) Summary() string {
 	switch {
 	case !c.From.IsZero():
-		return "Chosen: " + FormatDay(c.From) + " to " + FormatDay(c.To) + ", " + CountOf(Nights(c.From, c.To), "night", "nights")
+		return "Selected: " + FormatDay(c.From) + " to " + FormatDay(c.To) + ", " + CountOf(Nights(c.From, c.To), "night", "nights")
 	case !c.over.IsZero():
 		return c.describe(c.over)
 	case c.focused:
@@ -210,7 +210,7 @@ func (c *OccupancyCalendar) Summary() string {
 	case c.ReadOnly:
 		return ""
 	}
-	return "Drag over the nights, or click the first and then the last."
+	return "Select the first night and then the last, or drag across the nights."
 }
 
 // AccessibilityLabel describes the night under the cursor.

@@ -158,7 +158,7 @@ var legendEntries = [5]struct {
 	background fyne.ThemeColorName
 	words      string
 }{
-	{look.ColorFree, "Free"}, {look.ColorHeld, "Held"}, {look.ColorBooked, "Booked"}, {look.ColorBlocked, "Blocked"}, {look.ColorChosen, "Chosen"},
+	{look.ColorFree, "Available"}, {look.ColorHeld, "Held"}, {look.ColorBooked, "Booked"}, {look.ColorBlocked, "Blocked"}, {look.ColorChosen, "Selected"},
 }
 
 func (r *occupancyRenderer) MinSize() fyne.Size {

@@ -70,7 +70,7 @@ func newOptionList(options []Option, chosen int, choose func(i int)) *optionList
 	o := &optionList{options: options, chosen: chosen, shown: matching(options, "")}
 	o.list = newListView(func() int { return len(o.shown) }, func(l *listView) listRow { return newOptionRow(l, o) })
 	o.list.activate = func(i int) { choose(o.shown[i]) }
-	o.none = NewText(Muted, "Nothing matches. Type less, or another word.")
+	o.none = NewText(Muted, "No results found. Try fewer letters or a different word.")
 	o.none.Hidden = true
 	o.root = Stack(o.list.flush(), Pad(look.Space8, o.none))
 	o.root.Layout = &rowsHigh{o}

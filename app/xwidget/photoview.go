@@ -34,8 +34,8 @@ func newPhotoView(photos *Photos, items []GalleryPhoto, at int) *photoView {
 	v := &photoView{photos: photos, items: items, at: at, background: newPanel(look.CardRadius), caption: NewLine(Body, "")}
 	v.caption.Align = fyne.TextAlignCenter
 	v.cross = NewGlyphButton(look.IconClose, "Close the photo", v.Close)
-	v.previous = NewGlyphButton(look.IconChevronLeft, "The photo before", func() { v.show(v.at - 1) })
-	v.after = NewGlyphButton(look.IconChevronRight, "The next photo", func() { v.show(v.at + 1) })
+	v.previous = NewGlyphButton(look.IconChevronLeft, "Previous photo", func() { v.show(v.at - 1) })
+	v.after = NewGlyphButton(look.IconChevronRight, "Next photo", func() { v.show(v.at + 1) })
 	v.extend(v)
 	return v
 }
@@ -134,7 +134,7 @@ func (r *photoViewRenderer) Refresh() {
 	switch key, side := v.items[v.at].Key, largest(v.Size().Width); {
 	case v.photos.Away(key, side):
 		icon = look.IconOffline
-		v.caption.Content = "Not here yet: it comes when a computer that has it is connected."
+		v.caption.Content = "This photo has not arrived yet. It will appear when Settle connects to a computer that has it."
 	case v.photos.Failed(key, side):
 		v.caption.Content = "This photo cannot be shown."
 	}

@@ -58,13 +58,13 @@ func (m *FairPriceMeter) Sentence() string {
 	case m.Cap <= 0:
 		return "There is no cap" + in + " yet."
 	case m.Price <= 0:
-		return "The cap" + in + " is " + FormatPounds(m.Cap) + " a week, and the area average " + FormatPounds(m.Average) + "."
+		return "The cap" + in + " is " + FormatPounds(m.Cap) + " a week. The area average is " + FormatPounds(m.Average) + "."
 	case m.Price > m.Cap:
-		return FormatPounds(m.Price-m.Cap) + " a week over the cap" + in + ". Ask " + FormatPounds(m.Cap) + " or less."
+		return "This rent is " + FormatPounds(m.Price-m.Cap) + " a week over the cap" + in + ". Enter " + FormatPounds(m.Cap) + " or less."
 	case m.Price == m.Cap:
-		return "Exactly the cap" + in + m.against() + "."
+		return "This rent is the same as the cap" + in + m.against() + "."
 	}
-	return FormatPounds(m.Cap-m.Price) + " a week under the cap" + in + m.against() + "."
+	return "This rent is " + FormatPounds(m.Cap-m.Price) + " a week under the cap" + in + m.against() + "."
 }
 
 func (m *FairPriceMeter) against() string {
@@ -76,7 +76,7 @@ func (m *FairPriceMeter) against() string {
 	case d < 0:
 		return ", and " + FormatPounds(-d) + " over the area average"
 	}
-	return ", and exactly the area average"
+	return ", and matches the area average"
 }
 
 // AccessibilityLabel describes what the meter shows.

@@ -140,9 +140,9 @@ func (g *RadioGroup) top(i int) float32 {
 // AccessibilityLabel returns what is chosen.
 func (g *RadioGroup) AccessibilityLabel() string {
 	if g.Selected < 0 || g.Selected >= len(g.Options) {
-		return "Nothing chosen"
+		return "Nothing selected"
 	}
-	return g.Options[g.Selected].Label + ", chosen"
+	return g.Options[g.Selected].Label + ", selected"
 }
 
 // AccessibilityRole says that this is a button.

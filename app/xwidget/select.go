@@ -79,7 +79,7 @@ func (s *Select) SetInvalid(v bool) {
 // AccessibilityLabel returns what is chosen.
 func (s *Select) AccessibilityLabel() string {
 	if s.Selected < 0 || s.Selected >= len(s.Options) {
-		return cmp.Or(s.Placeholder, "Nothing chosen")
+		return cmp.Or(s.Placeholder, "Nothing selected")
 	}
 	return s.Options[s.Selected].Label
 }

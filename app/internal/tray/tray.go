@@ -89,7 +89,7 @@ func Words(tasks int) string {
 	if tasks == 0 {
 		return "You have no tasks today"
 	}
-	return plural.Count(tasks, "thing needs", "things need") + " you in Settle"
+	return "You have " + plural.Count(tasks, "task", "tasks") + " in Settle"
 }
 
 // scaledIcon returns the icon as a PNG, or as an ICO file that contains one.

@@ -20,7 +20,7 @@ func Write(ctx context.Context, path, what string, write func(io.Writer) error) 
 	if err == nil || ctx.Err() != nil {
 		return err
 	}
-	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be written. %s", what, advice(path, err))
+	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be saved. %s", what, advice(path, err))
 	e.Err = err
 	return e
 }
@@ -47,7 +47,8 @@ func advice(path string, err error) string {
 	case isFolder(path):
 		return "There is already a folder with that name. Choose another name."
 	case errors.Is(err, fs.ErrPermission):
-		return "You do not have permission to save it in " + folder + ", or another program has it open. Close it or choose another folder."
+		return "You do not have permission to save in " + folder + ", or the file is open in another program. " +
+			"Close the file or choose another folder."
 	case !isFolder(folder):
 		return "The folder " + folder + " does not exist. Create it or choose another folder."
 	}

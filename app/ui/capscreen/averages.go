@@ -72,13 +72,13 @@ func newAveragesPart(f *form, base *marketplace.Cap) *averagesPart {
 	a.raise.Suffix, a.raise.Chars, a.raise.MaxLength, a.source.MaxLength = "%", 6, 6, marketplace.MaxLine
 	a.raise.OnChanged = func(string) { f.updatePreview() }
 	a.replace = xwidget.NewCheckBox("Also replace averages that were entered or raised", func(bool) { f.updatePreview() })
-	area := xwidget.NewLookup("Choose an area", a.suggestAreas, nil)
+	area := xwidget.NewLookup("Select an area", a.suggestAreas, nil)
 	area.OnChosen = func(o xwidget.Option) {
 		area.SetChosen(xwidget.Option{})
 		a.addArea(o.Value)
 	}
 	a.howField = xwidget.NewField("Average rents", rents.CautionFor(base), a.how)
-	a.areaField = xwidget.NewField("Rental area", "Choose each area you want to change, or type the name of a new one", area)
+	a.areaField = xwidget.NewField("Rental area", "Select each area you want to change, or enter the name of a new one", area)
 	a.raiseField = xwidget.NewField("Increase", "", a.raise)
 	a.sourceField = xwidget.NewField("Source of the figures", "For example, a council survey and its date. Hosts can see this.", a.source)
 	a.arrange()
@@ -96,7 +96,7 @@ func (a *averagesPart) arrange() {
 	case raiseAverages:
 		fields = append(fields, a.raiseField, a.sourceField)
 	case importAverages:
-		a.fileName.Content = "It needs the columns “Area” and “Average rent a week”."
+		a.fileName.Content = "The file needs the columns “Area” and “Average rent a week”."
 		fields = append(fields, chooser, a.sourceField)
 	case loadRates:
 		a.fileName.Content = "Use the England file from “Universal Credit Local Housing Allowance rates” on GOV.UK."
@@ -125,7 +125,7 @@ func (a *averagesPart) addArea(area string) {
 	}
 	rent, hint := xwidget.NewMoneyField("a week"), "Without bills"
 	if now, ok := a.base.Areas[area]; ok {
-		hint += ". Now " + now.Average.String() + "."
+		hint += ". Currently " + now.Average.String() + "."
 	}
 	rent.OnChanged = func(string) { a.f.updatePreview() }
 	field := xwidget.NewField(area, hint, rent)
@@ -137,7 +137,7 @@ func (a *averagesPart) addArea(area string) {
 
 func (a *averagesPart) chooseFile() {
 	desk, how := a.f.s.desk, a.how.Value()
-	desk.Open("Choose a file of rents", []string{".csv", ".xlsx"}, func(path string) {
+	desk.Open("Choose a file of average rents", []string{".csv", ".xlsx"}, func(path string) {
 		ui.Load(desk.Work(), &a.reading, func(context.Context) (*rents.File, error) {
 			return intake.ReadRents(path, "", how == loadRates)
 		}, func(file *rents.File, err error) {
@@ -177,7 +177,7 @@ func (a *averagesPart) read(c *rents.Change) (err error) {
 			}
 		}
 		if len(c.Averages) == 0 {
-			return cmp.Or(err, incomplete("average", "Choose a rental area and enter its average rent."))
+			return cmp.Or(err, incomplete("average", "Select a rental area and enter its average rent."))
 		}
 	}
 	return err

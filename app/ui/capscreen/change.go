@@ -48,7 +48,7 @@ func (s *screen) change() {
 	f.from = xwidget.NewDateField(func(time.Time) { f.dateChanged() })
 	f.from.Now, f.from.Min = s.desk.Now, s.today().Time()
 	f.from.SetValue(s.today().Time())
-	f.percentField = xwidget.NewField("Percentage", "Of each area’s average rent", f.percent)
+	f.percentField = xwidget.NewField("Percentage", "The cap as a percentage of each area’s average rent", f.percent)
 	f.fromField = xwidget.NewField("Start date", "Today or later", f.from)
 	f.averages = newAveragesPart(f, &base.Cap)
 	f.wrong = xwidget.NewErrorSummary(f.percentField, f.fromField, f.averages.sourceField)
@@ -111,7 +111,7 @@ func (f *form) review() bool {
 	desk.Dialog("Check the new cap", content, ui.Verb{Text: "Back", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Save the cap", Kind: xwidget.Primary, Do: func() bool {
 			f.busy = true
-			desk.Try(proposal, "Saved. The new cap applies from "+from+".", func(marketplace.Receipt) { f.close() }, f.refuse)
+			desk.Try(proposal, "The new cap has been saved and applies from "+from+".", func(marketplace.Receipt) { f.close() }, f.refuse)
 			return true
 		}})
 	return false

@@ -61,7 +61,7 @@ func (s *screen) review(m region.Mismatch) {
 	}, xwidget.RowsOf(&m.Rooms))
 	grid.OnActivated = func(i int) { s.desk.Go(ui.ToID(ui.PageRoom, m.Rooms[i].ID)) }
 	verbs := []ui.Verb{{Text: "Cancel", Kind: xwidget.Secondary}, {Text: "Keep this area", Kind: xwidget.Secondary, Do: func() bool {
-		s.desk.Act(region.ConfirmAreas{Rooms: m.Rooms}, "You confirmed the rental area "+m.Area+".", nil)
+		s.desk.Act(region.ConfirmAreas{Rooms: m.Rooms}, "You have confirmed that the rental area is "+m.Area+".", nil)
 		return true
 	}}}
 	reason := m.Reason()
@@ -126,7 +126,7 @@ func (s *screen) correctionsCard() fyne.CanvasObject {
 func (s *screen) correctPostcode() {
 	ref := s.desk.Reference()
 	policy, _ := s.inForce()
-	postcode, area := xwidget.NewTextField(""), xwidget.NewSelect("Choose the area", listing.AreaOptions(ref, &policy.Cap), nil)
+	postcode, area := xwidget.NewTextField(""), xwidget.NewSelect("Select an area", listing.AreaOptions(ref, &policy.Cap), nil)
 	const hint = "For example, LS9"
 	postcodeField := xwidget.NewField("First part of the postcode", hint, postcode)
 	areaField := xwidget.NewField("Correct rental area", "Rooms that are already listed keep their area until you review them", area)
@@ -147,10 +147,11 @@ func (s *screen) correctPostcode() {
 	dismiss = s.desk.Dialog("Correct a postcode", xwidget.VBox(look.Space16, wrong, postcodeField, areaField),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
 			if area.Value() == "" {
-				refuse(incomplete("area", "Choose the rental area."))
+				refuse(incomplete("area", "Select the rental area."))
 				return false
 			}
-			s.desk.Try(region.SetArea{Postcode: postcode.Text(), Area: area.Value()}, "Saved. New rooms there will use the cap for "+area.Value()+".",
+			s.desk.Try(region.SetArea{Postcode: postcode.Text(), Area: area.Value()}, "The correction has been saved. "+
+				"New rooms with this postcode will use the cap for "+area.Value()+".",
 				func(marketplace.Receipt) { dismiss() }, refuse)
 			return false
 		}})

@@ -79,7 +79,7 @@ func changesOf(p *rents.Proposal) fyne.CanvasObject {
 func overCapText(p marketplace.CapPreview) string {
 	all := xwidget.CountOf(p.Live, "live room", "live rooms")
 	if p.Over == 0 {
-		return fmt.Sprintf("Of %s, none would be over this cap.", all)
+		return fmt.Sprintf("Out of %s, none would be over this cap.", all)
 	}
 	var said []string
 	left := p.Over
@@ -91,6 +91,7 @@ func overCapText(p marketplace.CapPreview) string {
 		said = append(said, fmt.Sprintf("%d in %s", in.Rooms, in.Area))
 		left -= in.Rooms
 	}
-	return fmt.Sprintf("Of %s, %s would be over this cap and need a lower rent: %s. Agreed bookings keep their rent.",
+	return fmt.Sprintf("Out of %s, %s would be over this cap and need a lower rent (%s). "+
+		"The rent for agreed bookings will not change.",
 		all, xwidget.FormatCount(p.Over), strings.Join(said, ", "))
 }

@@ -196,10 +196,10 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 	if p.Over > 0 {
 		tone, note = look.Danger, "need a lower rent"
 	} else if slices.ContainsFunc(s.mismatches, func(m region.Mismatch) bool { return m.OverCap > 0 }) {
-		tone, note = look.Warning, "but check Postcodes"
+		tone, note = look.Warning, "but check the Postcodes tab"
 	}
 	return xwidget.Columns(4, 160, look.PageGap,
-		xwidget.NewStatTile(look.Info, "Cap", strconv.Itoa(p.Percent)+"%", "of the average", nil),
+		xwidget.NewStatTile(look.Info, "Cap", strconv.Itoa(p.Percent)+"%", "of the average rent", nil),
 		xwidget.NewStatTile(look.Neutral, "Lowest"+scope, lowest.limit.String(), "a week, "+lowest.area, nil),
 		xwidget.NewStatTile(look.Neutral, "Highest"+scope, highest.limit.String(), "a week, "+highest.area, nil),
 		xwidget.NewStatTile(tone, "Rooms over the cap", xwidget.FormatCount(p.Over), note, nil))
@@ -253,20 +253,23 @@ func (s *screen) history() fyne.CanvasObject {
 
 func (s *screen) empty() fyne.CanvasObject {
 	if s.mayChange() {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap is set yet",
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap has been set yet",
 			"Rooms cannot be listed until you set a cap.",
 			xwidget.NewButton(xwidget.Secondary, "Set the cap", s.change)))
 	}
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap is set yet", "Rooms cannot be listed until a coordinator sets a cap.", nil))
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap has been set yet", "Rooms cannot be listed until a coordinator sets a cap.", nil))
 }
 
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What the cap is", Body: "The cap is the highest weekly rent a host can charge. It is a percentage of the average rent for a room in that rental area."},
+		{Heading: "About the rent cap", Body: "The cap is the highest weekly rent a host can charge. It is a percentage of the average rent for a room in that rental area."},
 		{Heading: "How the average is estimated", Body: "Settle starts with the Local Housing Allowance for shared accommodation. About 3 in 10 rooms cost less than this base rate, so Settle adjusts it to estimate the middle rent."},
-		{Heading: "Small samples", Body: "The Rents column shows how many rents are behind each estimate. Treat an estimate with care if there are fewer than 30."},
-		{Heading: "Changing the cap", Body: "A coordinator can change the cap from today or a later date. Agreed bookings keep their rent. Rooms over the new cap are hidden from searches until their rent is lowered."},
+		{Heading: "Small samples", Body: "The Rents column shows how many rents each estimate is based on. " +
+			"Treat an estimate with care if there are fewer than 30."},
+		{Heading: "Changing the cap", Body: "A coordinator can change the cap from today or a later date. " +
+			"The rent for agreed bookings does not change. Rooms over the new cap are hidden from searches until their " +
+			"rent is lowered."},
 		{Heading: "Postcodes", Body: "Some postcodes cross the boundary of a rental area. If a room is listed in an unexpected area, the coordinator is asked to check it."},
 	}
 }

@@ -84,7 +84,7 @@ func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObjec
 		{Title: "Rents", Width: 64, Right: true, HideBelow: 700, Text: func(r areaRow) string { return r.sample }},
 		{Title: "Factor", Width: 76, Right: true, HideBelow: 800, Text: func(r areaRow) string { return r.factor }},
 		{Title: "Average", Width: 92, Right: true, Text: func(r areaRow) string { return r.average }},
-		{Title: "Cap a week", Width: 104, Right: true, Bold: true, Text: func(r areaRow) string { return r.limit }},
+		{Title: "Weekly cap", Width: 104, Right: true, Bold: true, Text: func(r areaRow) string { return r.limit }},
 		{Title: "With bills", Width: 96, Right: true, Bold: true, Text: func(r areaRow) string { return r.withBills }},
 	}, xwidget.RowsOf(&rows))
 	s.search.OnChanged = func(typed string) {
@@ -102,7 +102,7 @@ func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObjec
 	case p.From > s.today():
 		title += ", from " + p.From.Long()
 	case !p.Now:
-		title += ", as they were from " + p.From.Long()
+		title += ", previous cap from " + p.From.Long()
 	}
 	return xwidget.NewPlainCard(xwidget.VBox(0,
 		xwidget.Inset(look.Space16, look.Space16, look.Space8, look.Space16,
@@ -121,5 +121,6 @@ func (s *screen) describeSearch(typed string, found int) string {
 	if found == 0 {
 		return "No areas found. Try a postcode instead."
 	}
-	return "Weekly rents for a room in a shared home, local areas first. If there is no base rate, a coordinator entered or raised the average."
+	return "These are weekly rents for a room in a shared home, with local areas first. " +
+		"If there is no base rate, a coordinator entered or raised the average."
 }

@@ -48,7 +48,7 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 		grid := xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.Stay]{
 			{Title: "Guest", Cell: s.guestCell},
 			{Title: "Room", Flex: 1.4, Cell: func(r marketplace.Stay) xwidget.Cell { return xwidget.Cell{Text: r.Title, Secondary: r.Area} }},
-			{Title: "Slept", Width: 80, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Slept.Nights()) }},
+			{Title: "Provided", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Slept.Nights()) }},
 			{Title: "Planned", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Planned.Nights()) }},
 			{Title: "Rent", Width: 110, Right: true, Text: func(r marketplace.Stay) string { return r.Rent().String() }},
 			{Title: "Saved", Width: 100, Right: true, Text: func(r marketplace.Stay) string { return r.Saving().String() }},
@@ -75,15 +75,15 @@ func sumOf(stays []marketplace.Stay) string {
 	}
 	var parts []string
 	if sum.Nights > 0 {
-		parts = append(parts, fmt.Sprintf("%s slept for %s, %s saved", plural.Of(sum.Nights, "night"), sum.Rent, sum.Saving))
+		parts = append(parts, fmt.Sprintf("%s provided (%s rent, %s saved)", plural.Of(sum.Nights, "night"), sum.Rent, sum.Saving))
 	}
 	if sum.Planned > 0 {
 		parts = append(parts, plural.Of(sum.Planned, "night")+" planned")
 	}
 	if len(parts) == 0 {
-		return "No stay has such nights."
+		return "There are no stays to show."
 	}
-	return plural.Of(len(stays), "stay") + ": " + strings.Join(parts, "; ") + ". Each opens its booking."
+	return plural.Of(len(stays), "stay") + ", with " + strings.Join(parts, " and ") + ". Select a stay to view its booking."
 }
 
 // guestCell shows who stayed, and when.

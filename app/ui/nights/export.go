@@ -24,10 +24,10 @@ type format struct {
 }
 
 var formats = []format{
-	{"xlsx", "Excel workbook", "real numbers, a sheet a table", report.WriteXLSX},
-	{"csv", "CSV", "for any other program", func(w io.Writer, r report.Report) error { return report.WriteCSV(w, r, report.CSV{BOM: true}) }},
+	{"xlsx", "Excel workbook", "one sheet for each table, with numbers you can use in formulas", report.WriteXLSX},
+	{"csv", "CSV", "to open in other programs", func(w io.Writer, r report.Report) error { return report.WriteCSV(w, r, report.CSV{BOM: true}) }},
 	{"pdf", "PDF", "to print or send", report.WritePDF},
-	{"html", "Web page", "reads best with a screen reader", report.WriteHTML},
+	{"html", "Web page", "works best with a screen reader", report.WriteHTML},
 }
 
 // export asks for the format, and a coordinator whether every figure is wanted.
@@ -38,21 +38,22 @@ func (s *screen) export() {
 	}
 	choose := xwidget.NewRadioGroup(options, nil)
 	choose.SetValue(formats[0].name)
-	parts := []fyne.CanvasObject{xwidget.NewField("Write it as", "", choose)}
-	internal := xwidget.NewCheckBox("Internal report with every figure: not to be shared", nil)
+	parts := []fyne.CanvasObject{xwidget.NewField("File format", "", choose)}
+	internal := xwidget.NewCheckBox("Internal report with all figures (do not share)", nil)
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		parts = append(parts, internal)
 	}
-	title, hidden := "Export the nights", "A star (*) replaces any figure for fewer than 8 people or only one room, so that "+
-		"nobody can be identified. Every format except CSV also includes the help that volunteers gave."
+	title, hidden := "Export nights", "A star (*) replaces any figure for fewer than 8 people or only one room. "+
+		"This is so that nobody can be identified. Every format except CSV also includes the help that volunteers gave."
 	if s.showsHelp() {
-		title, hidden = "Export the help given", report.HelpSuppressed
+		title, hidden = "Export help given", report.HelpSuppressed
 	}
 	parts = append(parts, xwidget.NewInsetText(hidden))
 	if stars := s.stars(); stars != "" {
 		parts = append(parts, xwidget.NewText(xwidget.Strong, stars))
 		if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			parts = append(parts, xwidget.NewText(xwidget.Body, "For a board, open Progress and select Create board paper. It chooses a period that shows more figures."))
+			parts = append(parts, xwidget.NewText(xwidget.Body, "For a board meeting, go to Progress and select Create "+
+				"board paper. The paper uses a period that shows more figures."))
 		}
 	}
 	s.desk.Dialog(title, xwidget.VBox(look.Space16, parts...),
@@ -78,7 +79,7 @@ func (s *screen) stars() string {
 	if n == 0 {
 		return ""
 	}
-	return fmt.Sprintf("In this period that puts stars in %d of %s.", n, plural.Of(rows, "row"))
+	return fmt.Sprintf("For this period, figures will be hidden in %d of %s.", n, plural.Of(rows, "row"))
 }
 
 // warn warns, before the file dialog, if every figure would be suppressed.
@@ -92,11 +93,11 @@ func (s *screen) warn(f format, internal bool) {
 		return
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		words += " An internal report has every figure."
+		words += " An internal report shows all the figures."
 	}
-	s.desk.Dialog("Every figure would be a star", xwidget.NewText(xwidget.Body, words),
+	s.desk.Dialog("All the figures will be hidden", xwidget.NewText(xwidget.Body, words),
 		ui.Verb{Text: "Back", Kind: xwidget.Primary, Do: func() bool { return true }},
-		ui.Verb{Text: "Save it all the same", Kind: xwidget.Secondary, Do: func() bool {
+		ui.Verb{Text: "Save anyway", Kind: xwidget.Secondary, Do: func() bool {
 			s.save(f, internal)
 			return true
 		}})
@@ -115,7 +116,7 @@ func (s *screen) save(f format, internal bool) {
 		}
 		ledger := s.ledger(internal)
 		filter, by := s.f, s.by
-		s.desk.Long("Writing "+filepath.Base(path), func(ctx context.Context, progress func(done, total int)) error {
+		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, progress func(done, total int)) error {
 			got, err := s.addUp(ctx, filter, by)
 			if err != nil {
 				return err
@@ -138,7 +139,7 @@ func (s *screen) save(f format, internal bool) {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, "The report is saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
+			ui.Saved(s.desk, "The report has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
 		})
 	})
 }

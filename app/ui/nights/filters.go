@@ -71,30 +71,30 @@ func newFilters(s *screen) *filters {
 	f := &filters{s: s}
 	f.from = xwidget.NewDateField(func(time.Time) { f.changed() })
 	f.to = xwidget.NewDateField(func(time.Time) { f.changed() })
-	f.host = xwidget.NewSelect("Every organisation", nil, func(xwidget.Option) { f.changed() })
-	f.guest = xwidget.NewSelect("Every organisation", nil, func(xwidget.Option) { f.changed() })
-	f.follow = xwidget.NewCheckBox("Follow successors", func(bool) { f.changed() })
+	f.host = xwidget.NewSelect("All organisations", nil, func(xwidget.Option) { f.changed() })
+	f.guest = xwidget.NewSelect("All organisations", nil, func(xwidget.Option) { f.changed() })
+	f.follow = xwidget.NewCheckBox("Combine merged organisations", func(bool) { f.changed() })
 	f.follow.SetChecked(s.f.Follow)
 	f.from.SetValue(ui.DayOf(s.f.From))
 	if !s.f.To.IsZero() {
 		f.to.SetValue((s.f.To - 1).Time())
 	}
-	hosts, all := "Hosts of", "All nights"
+	hosts, all := "Host organisation", "All nights"
 	if s.showsHelp() {
-		hosts, all = "Volunteers of", "All help"
+		hosts, all = "Volunteer organisation", "All help"
 	}
 	f.root = xwidget.NewCard(xwidget.VBox(look.Space16,
 		xwidget.Columns(4, 200, look.Space16, xwidget.NewField("From", "", f.from), xwidget.NewField("Up to and including", "", f.to),
-			xwidget.NewField(hosts, "", f.host), xwidget.NewField("Guests of", "", f.guest)),
+			xwidget.NewField(hosts, "", f.host), xwidget.NewField("Guest organisation", "", f.guest)),
 		xwidget.Flow(look.Space16, f.follow, xwidget.NewButton(xwidget.Quiet, "Last quarter", func() { f.period(lastQuarter(s.today())) }),
 			xwidget.NewButton(xwidget.Quiet, "This tax year", func() { f.period(s.today().TaxYear()) }),
-			xwidget.NewButton(xwidget.Quiet, "The last 12 months", func() { f.period(lastYear(s.today())) }),
+			xwidget.NewButton(xwidget.Quiet, "Last 12 months", func() { f.period(lastYear(s.today())) }),
 			xwidget.NewButton(xwidget.Quiet, all, f.clear))))
 	return f
 }
 
 func (f *filters) setOrgs(orgs []marketplace.OrgRow) {
-	options := []xwidget.Option{{Value: "", Label: "Every organisation"}}
+	options := []xwidget.Option{{Value: "", Label: "All organisations"}}
 	for _, o := range orgs {
 		options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText, Note: o.Code})
 	}

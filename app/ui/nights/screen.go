@@ -66,7 +66,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Nights", "Nights that colleagues slept in a room found here",
+	s.header = xwidget.NewPageHeader("Nights", "Nights that colleagues stayed in rooms booked through Settle",
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Export", s.export))
 	if s.showsHelp() {
 		s.header.SetTitle(helpTitle, "Pickups, buddies, mentoring and other help from volunteers")
@@ -143,8 +143,8 @@ func (s *screen) show(got figures) {
 		labels[i] = m.Month.Time().Format("Jan 2006")
 		slept[i], planned[i] = float64(m.Nights), float64(m.Nights+m.Planned)
 	}
-	s.chart.SetData(labels, xwidget.Series{Name: "Slept", Values: slept})
-	s.chart.SetGhost(xwidget.Series{Name: "With those planned", Values: planned})
+	s.chart.SetData(labels, xwidget.Series{Name: "Provided", Values: slept})
+	s.chart.SetGhost(xwidget.Series{Name: "Including planned", Values: planned})
 	s.table.reload()
 	late := xwidget.NewText(xwidget.Muted, marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
 	late.Hidden = late.Content == ""
@@ -159,7 +159,7 @@ func (s *screen) put(o fyne.CanvasObject) {
 
 // subtitle returns the line under the title.
 func subtitle(whole marketplace.NightsRow) string {
-	line := plural.Of(whole.Nights, "night") + " slept by " + people(whole.People)
+	line := plural.Of(whole.Nights, "night") + " provided for " + people(whole.People)
 	if whole.Planned > 0 {
 		line += ", " + xwidget.FormatCount(whole.Planned) + " more planned"
 	}
@@ -175,21 +175,28 @@ func people(n int) string {
 
 func (s *screen) empty() fyne.CanvasObject {
 	if s.filters.any() {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No nights match", "Nothing was slept or planned in this period for these organisations.",
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No nights found", "No nights were provided or "+
+			"planned for these organisations in this period.",
 			xwidget.NewButton(xwidget.Secondary, "Show all nights", s.filters.clear)))
 	}
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No nights yet", "As soon as a guest is marked as arrived, the nights they sleep are counted here, night by night.",
-		xwidget.NewButton(xwidget.Secondary, "See the bookings", func() { s.desk.Go(ui.To(ui.PageBookings)) })))
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No nights yet", "When a guest is marked as arrived, "+
+		"each night of their stay is counted here.",
+		xwidget.NewButton(xwidget.Secondary, "View bookings", func() { s.desk.Go(ui.To(ui.PageBookings)) })))
 }
 
 // Help says what is counted.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What counts as a night", Body: "A night on which a guest was there: from the day marked as arrived up to the day marked as left, and never after today. Two people in one room are one night. Planned nights are agreed and still to come; they are shown separately."},
-		{Heading: "What counts as help", Body: report.HelpCounted},
-		{Heading: "The saving", Body: "The estimated area average for a shared room, with the cap’s sums for bills and meals where the rent includes them, less the rent agreed, for the nights slept. The average is an estimate: the rent cap page shows where each comes from."},
-		{Heading: "Behind a figure", Body: "Select a total or a row of nights to view its stays. Select a stay to open its booking."},
+		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest is marked as arrived until the " +
+			"day they are marked as left. Future nights are not counted. If 2 people share a room, this counts as 1 night. " +
+			"Planned nights have been agreed but are still to come, and are shown separately."},
+		{Heading: "How help is counted", Body: report.HelpCounted},
+		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, minus the agreed " +
+			"rent. It only covers nights provided. If the rent includes bills or meals, the cap’s allowances for these are " +
+			"added to the average. Averages are estimates. The Rent cap page shows where each one comes from."},
+		{Heading: "Viewing the stays in a total", Body: "Select a total or a row of nights to view its stays. Select a stay to open its booking."},
 		{Heading: "Exports", Body: "Exports hide small numbers. A star replaces any figure for fewer than 8 people, one room or one volunteer. Other figures that would reveal these are also hidden. A coordinator can export an internal report with every figure."},
-		{Heading: "Organisations that changed", Body: "Follow successors counts the nights of an organisation that ended under the one that followed it, so that a series does not break."},
+		{Heading: "Organisations that have merged or closed", Body: "Select Combine merged organisations to count a closed " +
+			"organisation’s nights under the one that replaced it. This lets you compare figures over time."},
 	}
 }

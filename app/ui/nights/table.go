@@ -40,7 +40,7 @@ func newTable(s *screen) *table {
 	t.build()
 	t.root = xwidget.NewPlainCard(xwidget.VBox(0,
 		xwidget.Inset(look.Space16, look.Space16, look.Space8, look.Space16,
-			xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Heading, "In detail")), xwidget.NewText(xwidget.Muted, "By"), choose)),
+			xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Heading, "Breakdown")), xwidget.NewText(xwidget.Muted, "Group by"), choose)),
 		t.hold))
 	return t
 }
@@ -53,7 +53,7 @@ func (t *table) build() {
 	}
 	t.grid = xwidget.NewGrid([]xwidget.Column[marketplace.NightsRow]{
 		{Title: groupingOf(t.s.by).label, Flex: 2, Bold: true, Text: t.s.keyOf},
-		{Title: "Slept", Width: 90, Right: true, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.Nights) }},
+		{Title: "Provided", Width: 100, Right: true, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.Nights) }},
 		{Title: "Planned", Width: 100, Right: true, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.Planned) }},
 		{Title: "People", Width: 90, Right: true, HideBelow: 700, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.People) }},
 		{Title: "Rent agreed", Width: 130, Right: true, HideBelow: 620, Text: func(r marketplace.NightsRow) string { return r.Rent.String() }},

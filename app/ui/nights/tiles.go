@@ -15,23 +15,25 @@ type tiles struct {
 }
 
 func newTiles(s *screen) *tiles {
-	slept := func() { s.open("Nights slept", s.f, func(st *marketplace.Stay) { st.Planned = marketplace.Range{} }) }
+	slept := func() {
+		s.open("Nights provided", s.f, func(st *marketplace.Stay) { st.Planned = marketplace.Range{} })
+	}
 	planned := func() {
 		s.open("Nights planned", s.f, func(st *marketplace.Stay) { st.Slept = marketplace.Range{} })
 	}
 	t := &tiles{
-		slept:   xwidget.NewStatTile(look.Info, "Nights slept", "–", "", slept),
+		slept:   xwidget.NewStatTile(look.Info, "Nights provided", "–", "", slept),
 		planned: xwidget.NewStatTile(look.Purple, "Nights planned", "–", "agreed, still to come", planned),
-		rent:    xwidget.NewStatTile(look.Neutral, "Rent agreed", "–", "for the nights slept", slept),
-		saving:  xwidget.NewStatTile(look.Success, "Saved", "–", "against the area average", slept),
+		rent:    xwidget.NewStatTile(look.Neutral, "Rent agreed", "–", "for the nights provided", slept),
+		saving:  xwidget.NewStatTile(look.Success, "Saved", "–", "compared with average rent", slept),
 	}
 	t.root = xwidget.Columns(4, 200, look.PageGap, t.slept, t.planned, t.rent, t.saving)
 	return t
 }
 
 func (t *tiles) set(whole marketplace.NightsRow) {
-	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "by "+people(whole.People))
+	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "for "+people(whole.People))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed, still to come")
-	t.rent.Set(look.Neutral, whole.Rent.String(), "for the nights slept")
-	t.saving.Set(look.Success, whole.Saving.String(), "against the area average")
+	t.rent.Set(look.Neutral, whole.Rent.String(), "for the nights provided")
+	t.saving.Set(look.Success, whole.Saving.String(), "compared with average rent")
 }

@@ -14,8 +14,8 @@ import (
 
 // removals is why a computer is removed.
 var removals = []xwidget.Option{
-	{Value: "gone", Label: "It is not used any more", Note: "sold, handed on, or its person has left"},
-	{Value: "lost", Label: "It was lost or stolen", Note: "somebody else may have had it since"},
+	{Value: "gone", Label: "It is no longer used", Note: "it was sold or given away, or its owner has left"},
+	{Value: "lost", Label: "It was lost or stolen", Note: "someone else may have used it"},
 }
 
 // remove revokes a computer, after confirmation.
@@ -26,9 +26,10 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 	since := xwidget.NewDateField(nil)
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
-	day := xwidget.NewField("Since when?", "What others had of it before this day counts, and nothing after that. Leave it empty where nobody else has had it: then everything so far counts.", since)
+	day := xwidget.NewField("When was it lost or stolen?", "Only changes that it shared before this date will count. "+
+		"If nobody else has had the computer, leave this empty. All its changes so far will then count.", since)
 	day.Hidden = true
-	over := xwidget.NewCheckBox("Keep those calendars on this computer from now on", nil)
+	over := xwidget.NewCheckBox("Manage these calendars on my computer from now on", nil)
 	over.Checked = true
 	calendars := xwidget.VBox(look.Space8)
 	calendars.Hidden = true
@@ -37,12 +38,13 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 		day.Hidden = o.Value != "lost"
 		fields.Refresh()
 	}
-	means := "It is not let in any more and learns nothing new. Guests whom it accepted keep their nights. What " + nameOf(r) + " did with it so far stays."
+	means := "The computer will no longer be able to connect or receive changes. " +
+		"Guests it has already accepted will keep their bookings. The work that " + nameOf(r) + " has done on it will be kept."
 	f := form{
-		title: "Remove a computer of " + nameOf(r) + "?", verb: "Remove the computer", destructive: true,
-		toast:  "Removed. The others refuse it as soon as they hear of it.",
+		title: "Remove " + nameOf(r) + "’s computer?", verb: "Remove computer", destructive: true,
+		toast:  "The computer has been removed. Other computers will block it as soon as they receive this change.",
 		intro:  means,
-		fields: []field{{"why", xwidget.NewField("Why?", "", why)}, {"last_good", day}},
+		fields: []field{{"why", xwidget.NewField("Why are you removing this computer?", "", why)}, {"last_good", day}},
 		after:  []fyne.CanvasObject{calendars},
 	}
 	f.command = func() (marketplace.Command, bool) {
@@ -82,9 +84,13 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 			n := xwidget.CountOf(len(rows), "room", "rooms")
 			if !s.desk.Me().Roles.Has(marketplace.RoleRegistrar) {
 				over.Checked = false
-				calendars.Add(xwidget.NewText(xwidget.Body, "It keeps the calendar of "+n+". Nobody can be accepted there until a registrar has another computer keep it."))
+				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages the calendar for "+n+
+					". No guests can be accepted there until a Settle registrar chooses another computer to manage it."))
 			} else {
-				calendars.Add(xwidget.NewText(xwidget.Body, "It keeps the calendar of "+n+". Should it have accepted a guest of whom nobody has heard yet, that guest gets the nights if they are still free; if not, both sides see a conflict with other rooms."))
+				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages the calendar for "+n+
+					". It may have accepted a guest without sharing the booking yet. "+
+					"That guest will get the nights if they are still available. "+
+					"If not, the host and lead will see a booking conflict and a list of other rooms."))
 				calendars.Add(over)
 			}
 			calendars.Refresh()
@@ -96,9 +102,10 @@ func (s *screen) date(c marketplace.ComputerRow) {
 	since := xwidget.NewDateField(nil)
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
-	day := xwidget.NewField("Since when is it gone?", "What others had of it before this day counts. Leave it empty for the moment at which it was removed.", since)
+	day := xwidget.NewField("When was the computer lost?", "Only changes that it shared before this date will count. "+
+		"Leave this empty to use the time it was removed.", since)
 	s.ask(form{
-		title: "Date the removal", verb: "Save", toast: "The removal is dated.", fields: []field{{"last_good", day}},
+		title: "Set the date the computer was lost", verb: "Save", toast: "The date has been saved.", fields: []field{{"last_good", day}},
 		command: func() (marketplace.Command, bool) {
 			revoke := marketplace.RevokeDevice{Device: c.Device, Reason: marketplace.ReasonLost}
 			from, err := since.Value()

@@ -28,14 +28,14 @@ func (s *screen) addEmployer() {
 		}
 	}
 	slices.SortFunc(others, func(a, b xwidget.Option) int { return strings.Compare(a.Label, b.Label) })
-	listed := xwidget.NewSelect("Choose a trust or board", others, nil)
-	kind := xwidget.NewSelect("Choose a type", append([]xwidget.Option{{Value: fromList, Label: "NHS trust or board from the national list"}}, typeOptions()...), nil)
+	listed := xwidget.NewSelect("Select a trust or board", others, nil)
+	kind := xwidget.NewSelect("Select a type", append([]xwidget.Option{{Value: fromList, Label: "NHS trust or board from the national list"}}, typeOptions()...), nil)
 	name, postcode, code := textField("", marketplace.MaxName), textField("", maxPostcode), textField("", 12)
-	listedField := xwidget.NewField("Trust or board", "Type to search. Its hospitals are added too.", listed)
+	listedField := xwidget.NewField("Trust or board", "Start typing to search. The organisation’s hospitals will also be added.", listed)
 	byName := []field{
 		{"name", xwidget.NewField("Name", "", name)},
 		{"postcode", xwidget.NewField("Postcode (optional)", "Where most staff work, so that rooms can be found nearby", postcode)},
-		{"org", xwidget.NewField("ODS code (optional)", "If you leave this empty, Settle makes a code", code)},
+		{"org", xwidget.NewField("ODS code (optional)", "If you leave this empty, Settle will create a code", code)},
 	}
 	f := form{title: "Add an employer", verb: "Add employer", box: xwidget.VBox(look.Space16)}
 	f.fields = append([]field{{"type", xwidget.NewField("Type of employer", "", kind)}, {fromList, listedField}}, byName...)
@@ -50,11 +50,11 @@ func (s *screen) addEmployer() {
 	f.do = s.checked("The employer has been added.", func() (marketplace.Command, error) {
 		switch {
 		case kind.Value() == "":
-			return nil, marketplace.Errorf(marketplace.Invalid, "Choose the type of employer.").On("type")
+			return nil, marketplace.Errorf(marketplace.Invalid, "Select the type of employer.").On("type")
 		case kind.Value() != fromList:
 			return region.NewEmployer(ref, region.Employer{Name: name.Text(), Code: code.Text(), Type: region.TypeNamed(kind.Value()), Postcode: postcode.Text()})
 		case listed.Value() == "":
-			return nil, marketplace.Errorf(marketplace.Invalid, "Choose a trust or board.").On(fromList)
+			return nil, marketplace.Errorf(marketplace.Invalid, "Select a trust or board.").On(fromList)
 		}
 		return region.NewEmployer(ref, region.Employer{Name: listed.Value()})
 	})

@@ -8,17 +8,18 @@ import (
 // erase confirms the erasure of a member's personal details.
 func (s *screen) erase(r marketplace.MemberRow) {
 	whose, their := nameOf(r)+"’s", "their"
-	title, verb := "Erase the personal details of "+nameOf(r)+"?", "Erase their details"
+	title, verb := "Erase "+nameOf(r)+"’s personal details?", "Erase their details"
 	if r.This {
-		whose, their, title, verb = "Your", "your", "Erase your personal details?", "Erase my details"
+		whose, their, title, verb = "your", "your", "Erase your personal details?", "Erase my details"
 	}
 	ui.Erasing{
 		Title: title, Verb: verb,
-		Goes: []string{whose + " name, address, telephone number and email", "what " + their + " rooms and offers say in words", their + " messages"},
+		Goes: []string{whose + " name, address, phone number and email address", "the descriptions of " + their + " rooms and offers", their + " messages"},
 		Stays: []string{
-			"dates, rents and nights, without a name: others agreed to them", "the names of guests in bookings: those are theirs",
-			"photos, postcode districts, and the languages of " + their + " household and offers",
-			their + " part in Settle, and the computers: remove those as well where nobody uses them",
+			"dates, rents and nights (without a name), because other people agreed to them", "guests’ names in bookings, because these " +
+				"are the guests’ own details",
+			"photos, the first part of each postcode, and the languages listed for " + their + " household and offers",
+			their + " Settle membership and computers (remove any computers that are no longer used)",
 		},
 		Command: marketplace.ErasePerson{Person: r.Person.ID},
 	}.Ask(s.desk, nil)

@@ -22,17 +22,17 @@ type invitations struct {
 func newInvitations(s *screen) *invitations {
 	v := &invitations{s: s}
 	v.grid = xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.InvitationRow]{
-		{Title: "For", Flex: 2, Cell: func(r marketplace.InvitationRow) xwidget.Cell {
+		{Title: "Name", Flex: 2, Cell: func(r marketplace.InvitationRow) xwidget.Cell {
 			return xwidget.Cell{Text: invitee(r), Secondary: s.all.orgs.Name(r.Org), Bold: true}
 		}},
 		{Title: "Invited by", Flex: 1.8, HideBelow: 640, Cell: func(r marketplace.InvitationRow) xwidget.Cell {
 			return xwidget.Cell{Text: r.ByName, Secondary: "on " + r.At.Date().Long()}
 		}},
-		{Title: "Stands", Width: 150, Cell: func(r marketplace.InvitationRow) xwidget.Cell {
+		{Title: "Status", Width: 150, Cell: func(r marketplace.InvitationRow) xwidget.Cell {
 			text, tone := stateOf(r.State)
 			return xwidget.TagCell(tone, text)
 		}},
-		{Title: "What to do", Flex: 2.2, HideBelow: 520, Text: v.todo},
+		{Title: "Next step", Flex: 2.2, HideBelow: 520, Text: v.todo},
 	}, xwidget.RowsOf(&v.rows))
 	v.grid.OnActivated = v.open
 	v.card = xwidget.NewPlainCard(v.grid)
@@ -48,15 +48,15 @@ func (v *invitations) subtitle(all []marketplace.InvitationRow) string {
 	twice, gone, again := count[marketplace.InvitationUsedTwice], count[marketplace.InvitationWithdrawn], count[marketplace.InvitationUsed]
 	switch unused := len(all) - twice - gone - again; {
 	case twice > 0:
-		return xwidget.CountOf(twice, "invitation was", "invitations were") + " used by two computers: say which is right"
+		return xwidget.CountOf(twice, "invitation was", "invitations were") + " used on 2 computers. Select the correct computer."
 	case gone > 0:
-		return xwidget.CountOf(gone, "invitation was", "invitations were") + " used although withdrawn: look whether that was right"
+		return xwidget.CountOf(gone, "invitation was", "invitations were") + " used after being withdrawn. Check who tried to join."
 	case again > 0:
-		return xwidget.CountOf(again, "used invitation was", "used invitations were") + " tried again: look who that was"
+		return xwidget.CountOf(again, "used invitation was", "used invitations were") + " entered again. Check who tried to join."
 	case unused > 0:
 		return xwidget.CountOf(unused, "invitation has", "invitations have") + " not been used"
 	}
-	return "None is open"
+	return "There are no open invitations"
 }
 
 // show returns the invitations that match, those used twice first, or why there are none.
@@ -70,9 +70,10 @@ func (v *invitations) show(all pageData, text string) fyne.CanvasObject {
 	slices.SortStableFunc(v.rows, func(a, b marketplace.InvitationRow) int { return rank(a) - rank(b) })
 	switch {
 	case len(all.invited) == 0:
-		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No invitation is open", "Add a person to invite them, or open somebody to invite another computer of theirs.", nil))
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No open invitations", "Select Add a person to invite "+
+			"someone new. To invite a member’s other computer, select their name under People.", nil))
 	case len(v.rows) == 0:
-		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No invitation matches", "Look for another name.",
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No invitations found", "Try another name.",
 			xwidget.NewButton(xwidget.Secondary, "Show all invitations", func() {
 				v.s.text.SetText("")
 				v.s.chose()
@@ -102,7 +103,7 @@ func needsAttention(i marketplace.InvitationRow) bool {
 	return (i.State != marketplace.InvitationUsed || len(i.Again) > 0) && (i.State != marketplace.InvitationWithdrawn || len(i.Uses) > 0)
 }
 
-func invitee(r marketplace.InvitationRow) string { return cmp.Or(r.Name, "Somebody") }
+func invitee(r marketplace.InvitationRow) string { return cmp.Or(r.Name, "Someone") }
 
 func stateOf(s marketplace.InvitationState) (string, look.Tone) {
 	switch s {
@@ -116,22 +117,22 @@ func stateOf(s marketplace.InvitationState) (string, look.Tone) {
 		return "Withdrawn", look.Warning
 	case marketplace.InvitationRunOut:
 	}
-	return "Run out", look.Neutral
+	return "Expired", look.Neutral
 }
 
 // todo returns what can be done about an invitation, in a few words.
 func (v *invitations) todo(r marketplace.InvitationRow) string {
 	switch {
 	case r.State == marketplace.InvitationUsedTwice:
-		return "Say which is right"
+		return "Select the correct computer"
 	case r.State == marketplace.InvitationWithdrawn:
-		return "Somebody used it: look"
+		return "Check who used it"
 	case r.State == marketplace.InvitationUsed:
-		return "Somebody tried it again: look"
+		return "Check who tried to reuse it"
 	case r.State == marketplace.InvitationRunOut:
 		return "Invite again"
 	case r.Until.IsZero():
-		return "Has no end"
+		return "Does not expire"
 	}
 	return "Use by " + r.Until.Date().Long()
 }
@@ -147,7 +148,7 @@ func (v *invitations) open(at int) {
 		closing()
 		v.s.invite(v.member(r))
 	})
-	withdraw := xwidget.NewButton(xwidget.Quiet, "Withdraw it", func() {
+	withdraw := xwidget.NewButton(xwidget.Quiet, "Withdraw invitation", func() {
 		closing()
 		v.withdraw(r)
 	})
@@ -158,26 +159,33 @@ func (v *invitations) open(at int) {
 	parts := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, about))
 	switch r.State {
 	case marketplace.InvitationUsedTwice:
-		parts.Add(xwidget.NewText(xwidget.Body, "Two computers used this invitation, so neither takes part. Ask "+invitee(r)+" which digits theirs shows, and say which computer is theirs. The other one is shut out."))
+		parts.Add(xwidget.NewText(xwidget.Body, "This invitation was used on 2 computers, so neither has joined. Ask "+
+			invitee(r)+" for the computer ID shown on their screen, then select that computer. "+
+			"The other computer will be blocked."))
 		parts.Add(v.candidates(r, func() { closing() }))
-		parts.Add(xwidget.NewText(xwidget.Caption, "If it is neither, withdraw the invitation and invite them again."))
+		parts.Add(xwidget.NewText(xwidget.Caption, "If neither computer is theirs, withdraw the invitation and invite them again."))
 		parts.Add(xwidget.Row(0, withdraw))
 	case marketplace.InvitationWithdrawn:
-		parts.Add(xwidget.NewText(xwidget.Body, "It was withdrawn, and a computer used it all the same, so that computer does not take part. Ask "+invitee(r)+" whether it is theirs: if it is, let it in."))
+		parts.Add(xwidget.NewText(xwidget.Body, "A computer used this invitation after it was withdrawn, so that computer "+
+			"has not joined. Ask "+invitee(r)+" if the computer is theirs. If it is, you can allow it to join."))
 		parts.Add(v.candidates(r, func() { closing() }))
 		parts.Add(xwidget.Row(0, again))
 	case marketplace.InvitationUsed:
-		parts.Add(xwidget.NewText(xwidget.Body, triedAgain(r)+" Ask "+invitee(r)+" whether that was them: if it was, invite them again for that computer. If not, somebody else has the invitation, and it opens nothing to them. But should the computer that takes part not be theirs, remove that one and invite them again."))
+		parts.Add(xwidget.NewText(xwidget.Body, triedAgain(r)+" Ask "+invitee(r)+" if this was them. If it was, send them "+
+			"a new invitation for that computer. If not, someone else has the invitation, but they cannot use it. "+
+			"If the computer that has already joined is not theirs, remove it and invite them again."))
 		parts.Add(xwidget.Row(0, again))
 	case marketplace.InvitationRunOut:
-		parts.Add(xwidget.NewText(xwidget.Body, "It ran out on "+r.Until.Date().Long()+" before anybody used it. It lets nobody in any more."))
+		parts.Add(xwidget.NewText(xwidget.Body, "This invitation expired on "+r.Until.Date().Long()+" before anyone used "+
+			"it. It can no longer be used."))
 		parts.Add(xwidget.Row(0, again))
 	default:
-		words := "It can be used once."
+		words := "This invitation can be used once."
 		if !r.Until.IsZero() {
-			words = "It can be used once, until " + r.Until.Date().Long() + "."
+			words = "This invitation can be used once, until " + r.Until.Date().Long() + "."
 		}
-		parts.Add(xwidget.NewText(xwidget.Body, words+" Settle keeps no copy of its code. If it was lost, invite again; if somebody else may have it, withdraw it."))
+		parts.Add(xwidget.NewText(xwidget.Body, words+" Settle does not keep a copy of the code. "+
+			"If the invitation is lost, invite the person again. If someone else may have it, withdraw it."))
 		parts.Add(xwidget.Row(look.Space16, again, withdraw))
 	}
 	closing = v.s.desk.Sheet("Invitation for "+invitee(r), parts)
@@ -191,9 +199,11 @@ func triedAgain(r marketplace.InvitationRow) string {
 		from = " from " + last.From
 	}
 	if len(r.Again) == 1 {
-		return "It was used, and on " + last.At.String() + " another computer tried to use it again" + from + ". That one was not let in."
+		return "This invitation has already been used. On " + last.At.String() + ", another computer tried to use it" + from +
+			". That computer was not allowed to join."
 	}
-	return "It was used, and " + xwidget.FormatCount(len(r.Again)) + " other computers tried to use it again, the last on " + last.At.String() + from + ". They were not let in."
+	return "This invitation has already been used, and " + xwidget.FormatCount(len(r.Again)) + " other computers have since " +
+		"tried to use it. The last attempt was on " + last.At.String() + from + ". They were not allowed to join."
 }
 
 // member returns the person that an invitation is for.
@@ -213,9 +223,11 @@ func (v *invitations) withdraw(r marketplace.InvitationRow) {
 		title = "Withdraw the invitation for " + r.Name + "?"
 	}
 	v.s.ask(form{
-		title: title, verb: "Withdraw it", destructive: true, toast: "The invitation is withdrawn.",
-		intro:   "Whoever uses it does not take part, on whatever computer. It cannot be undone, but you can invite again.",
-		after:   []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "If somebody used it before they heard of this, that computer is listed here, and you may let it in.")},
+		title: title, verb: "Withdraw invitation", destructive: true, toast: "The invitation has been withdrawn.",
+		intro: "Nobody will be able to join with this invitation on any computer. " +
+			"You cannot undo this, but you can send a new invitation.",
+		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Someone may use the invitation before this change "+
+			"reaches them. If so, their computer will be listed here and you can allow it to join.")},
 		command: func() (marketplace.Command, bool) { return marketplace.WithdrawInvitation{Invitation: r.Ref}, true },
 	})
 }
@@ -235,13 +247,13 @@ func (v *invitations) candidate(r marketplace.InvitationRow, id marketplace.Devi
 	if i := slices.IndexFunc(v.s.all.computers, func(c marketplace.ComputerRow) bool { return c.Device == id }); i >= 0 {
 		c = v.s.all.computers[i]
 	}
-	title := "When it joined is not known here yet"
+	title := "Joining date not available yet"
 	if !c.Joined.IsZero() {
 		title = "Joined on " + c.Joined.String()
 	}
-	verb, toast := "This one", invitee(r)+" takes part. The other computer is shut out."
+	verb, toast := "Select", invitee(r)+" has joined. The other computer has been blocked."
 	if len(r.Uses) == 1 {
-		verb, toast = "Let it in", invitee(r)+" takes part."
+		verb, toast = "Allow to join", invitee(r)+" has joined."
 	}
 	choose := xwidget.NewButton(xwidget.Secondary, verb, func() {
 		closing()
@@ -249,5 +261,5 @@ func (v *invitations) candidate(r marketplace.InvitationRow, id marketplace.Devi
 	})
 	choose.Compact = true
 	return xwidget.Row(12, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Body, title), xwidget.NewText(xwidget.Caption, c.SeenAt(v.s.now())),
-		xwidget.NewText(xwidget.Strong, "Digits "+id.String()[:4]))), choose)
+		xwidget.NewText(xwidget.Strong, "ID starts with "+id.String()[:4]))), choose)
 }

@@ -40,8 +40,9 @@ func (s *screen) newInvitation() *invitation {
 	v.until.Now = s.desk.Now
 	v.until.Min = s.today().Time()
 	v.until.SetValue((s.today() + defaultValidDays).Time())
-	v.untilF = xwidget.NewField("It can be used until", "Leave this blank if it should not expire.", v.until)
-	v.addressF = xwidget.NewField("Where they reach the system", "Enter one address on each line, such as node.trust.example:7946. Leave this blank if they will use a transfer file.", v.addresses)
+	v.untilF = xwidget.NewField("Expiry date", "Leave this empty if the invitation should not expire.", v.until)
+	v.addressF = xwidget.NewField("Addresses to connect to", "Enter one address on each line, such as "+
+		"node.trust.example:7946. Leave this empty if they will use a transfer file.", v.addresses)
 	v.warning, v.box = xwidget.VBox(0), xwidget.VBox(look.Space16)
 	v.warning.Hide()
 	ui.Load(s.desk.Work(), &s.reachable, s.data.Reachable, func(at []string, err error) {
@@ -73,9 +74,9 @@ func (s *screen) listens() bool {
 }
 
 func nobodyCanCall() fyne.CanvasObject {
-	return xwidget.NewBanner(xwidget.BannerWarning, "Nobody can call this computer yet",
+	return xwidget.NewBanner(xwidget.BannerWarning, "Other computers cannot connect to this one yet",
 		"Send a transfer file with the invitation, so they can join without a connection. "+
-			"Or ask an administrator to help you turn on “Other computers may call this one” in Sharing, and then invite them.")
+			"Or ask an administrator to help you turn on “Allow other computers to connect” in Sharing. Then invite them.")
 }
 
 // read returns the expiry and addresses, or false after setting an error on a field.
@@ -107,18 +108,20 @@ func (s *screen) send(c marketplace.InvitePerson, name string, at []string, done
 // invite invites another computer of a member.
 func (s *screen) invite(r *marketplace.MemberRow) {
 	v := s.newInvitation()
-	title := "Invite a computer of " + nameOf(*r)
+	title := "Invite a computer for " + nameOf(*r)
 	if r.This {
-		title = "Invite another computer of yours"
+		title = "Invite your other computer"
 	}
-	found := xwidget.NewCheckBox("The lost computer is back, and nobody else has had it", nil)
+	found := xwidget.NewCheckBox("The lost computer has been found, and nobody else has had it", nil)
 	after := []fyne.CanvasObject{v.warning}
 	if slices.ContainsFunc(s.all.computers, func(c marketplace.ComputerRow) bool { return c.Lost && c.Person == r.Person.ID }) {
-		after = append(after, found, xwidget.NewText(xwidget.Caption, "Then what it shared with nobody counts, once it takes this invitation up."))
+		after = append(after, found, xwidget.NewText(xwidget.Caption, "Any changes that it had not shared will count once "+
+			"it uses this invitation."))
 	}
 	s.ask(form{
 		after: after, box: v.box,
-		title: title, verb: "Invite", intro: "It takes part as " + nameOf(*r) + ", in the same roles. The invitation works while this computer is off.", fields: v.fields(),
+		title: title, verb: "Invite", intro: "The computer will join as " + nameOf(*r) + ", with the same roles. " +
+			"The invitation works even when your computer is switched off.", fields: v.fields(),
 		do: func(done func(), failed func(error)) bool {
 			until, at, ok := v.read()
 			if ok {
@@ -140,15 +143,15 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 	name.SetText(known.Name)
 	org.SetValue(cmp.Or(known.Org, m.s.desk.Me().Org))
 	v := m.s.newInvitation()
-	named, at, as := xwidget.NewField("Name", "As colleagues know them.", name), xwidget.NewField("Organisation", "", org), xwidget.NewField("Roles", "", held)
+	named, at, as := xwidget.NewField("Name", "Use the name that colleagues know them by.", name), xwidget.NewField("Organisation", "", org), xwidget.NewField("Roles", "", held)
 	how := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: withComputer, Label: "With Settle on a computer of their own", Note: "you get an invitation to hand to them"},
-		{Value: withoutOne, Label: "Without a computer", Note: "a lead records what they say by phone"},
+		{Value: withComputer, Label: "On their own computer", Note: "you will get an invitation to give them"},
+		{Value: withoutOne, Label: "Without a computer", Note: "a recruitment lead will record their answers by phone"},
 	}, nil)
 	how.SetValue(withComputer)
 	f := form{
-		title: "Add a person", verb: "Add", box: v.box, after: []fyne.CanvasObject{v.warning},
-		fields: append([]field{{"name", named}, {"org", at}, {"roles", as}, {"how", xwidget.NewField("How do they take part?", "", how)}}, v.fields()...),
+		title: "Add a person", verb: "Add person", box: v.box, after: []fyne.CanvasObject{v.warning},
+		fields: append([]field{{"name", named}, {"org", at}, {"roles", as}, {"how", xwidget.NewField("How will they use Settle?", "", how)}}, v.fields()...),
 	}
 	how.OnChanged = func(o xwidget.Option) {
 		v.hide(o.Value != withComputer)
@@ -162,13 +165,13 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 				fine = false
 			}
 		}
-		require(named, strings.TrimSpace(name.Text()) == "", "Enter the name.")
-		require(at, org.Value() == "", "Choose the organisation that they work for.")
-		require(as, rolesIn(held) == 0, "Tick at least one role.")
+		require(named, strings.TrimSpace(name.Text()) == "", "Enter their name.")
+		require(at, org.Value() == "", "Select the organisation they work for.")
+		require(as, rolesIn(held) == 0, "Select at least one role.")
 		c := marketplace.InvitePerson{Name: name.Text(), Org: org.Value(), Roles: rolesIn(held)}
 		if how.Value() == withoutOne {
 			if fine {
-				m.s.desk.Try(c, "Added. They can now be chosen wherever people are.", func(marketplace.Receipt) { done() }, failed)
+				m.s.desk.Try(c, "The person has been added. You can now select them from any list of people.", func(marketplace.Receipt) { done() }, failed)
 			}
 			return fine
 		}
@@ -196,7 +199,7 @@ func (s *screen) addAsked() {
 
 // orgs returns a select of the current organisations, plus the person's own.
 func (m *members) orgs(was string) *xwidget.Select {
-	org := xwidget.NewSelect("Choose an organisation", m.s.currentOrgs(was), nil)
+	org := xwidget.NewSelect("Select an organisation", m.s.currentOrgs(was), nil)
 	org.SetValue(was)
 	return org
 }
@@ -207,12 +210,13 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	if !until.IsZero() {
 		once = "It can be used once, until " + until.Date().Long() + "."
 	}
-	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Give this invitation only to "+name+", because anyone who has it can join in their name. "+
-		once+" You cannot view it again. If it is lost, make a new one."))
+	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Only give this invitation to "+name+
+		", because anyone who has it can join in their name. "+once+" You cannot view it again. If it is lost, create a new one."))
 	if i.Reaches == 0 && !s.listens() {
 		content.Add(nobodyCanCall())
 	} else if i.Reaches == 0 {
-		content.Add(xwidget.NewInsetText("The invitation has no address. Send a transfer file with it, unless they are on the same network as a member."))
+		content.Add(xwidget.NewInsetText("The invitation has no address to connect to. " +
+			"Send a transfer file with it, unless they are on the same network as a member."))
 	}
 	said := xwidget.NewText(xwidget.Strong, "")
 	said.Hidden = true
@@ -221,7 +225,7 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 		said.SetContent(words)
 		content.Refresh()
 	}
-	save := xwidget.NewButton(xwidget.Primary, "Save it as a file", func() {
+	save := xwidget.NewButton(xwidget.Primary, "Save as a file", func() {
 		s.desk.Save("Save the invitation", "Invitation for "+fileWords(name)+ui.FileExtension, func(path string) {
 			s.write(i, path, say)
 		})
@@ -234,20 +238,21 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 		s.desk.Save("Save the transfer file", "Transfer file for "+fileWords(name)+ui.FileExtension, func(path string) { s.saveBundle(i, path, say) })
 	})
 	content.Add(xwidget.Flow(look.Space8, save, copied, bundle))
-	content.Add(xwidget.NewText(xwidget.Caption, "They double-click the invitation to join, then the transfer file if they cannot connect. "+
+	content.Add(xwidget.NewText(xwidget.Caption, "To join, they should double-click the invitation. "+
+		"If they cannot connect, they should then double-click the transfer file. "+
 		"If Windows will not install Settle, they should ask their IT team."))
 	content.Add(said)
 	// A typo in the code is reported by line, so lines must not wrap.
 	code := xwidget.NewText(xwidget.Caption, i.Grouped)
 	code.Color = look.ColorText
-	content.Add(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or as a code"), code,
+	content.Add(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or send a code"), code,
 		xwidget.NewText(xwidget.Caption, "Use this if their email blocks the file. Capital letters, spaces and line breaks do not matter.")))
 	if squares := squaresOf(i.Code); squares != nil {
 		content.Add(xwidget.TopRow(look.Space24, xwidget.NewQRCode(squares, 184, "The invitation for "+name+" as a QR code"),
-			xwidget.Grow(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or as a picture"),
+			xwidget.Grow(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or use a QR code"),
 				xwidget.NewText(xwidget.Body, "Scan this with a phone to copy the code or send it on.")))))
 	}
-	s.desk.Dialog("The invitation for "+name, content, ui.Verb{Text: "Done", Kind: xwidget.Secondary})
+	s.desk.Dialog("Invitation for "+name, content, ui.Verb{Text: "Done", Kind: xwidget.Secondary})
 }
 
 // saveBundle saves what lets somebody join without a network.

@@ -52,7 +52,7 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 		}
 	}
 	if len(m.rows) == 0 {
-		return xwidget.Middle(xwidget.NewEmptyState(look.IconPeople, "Nobody matches", "Check the name, or choose another role.",
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconPeople, "No people found", "Check the name, or select another role.",
 			xwidget.NewButton(xwidget.Secondary, "Show everyone", func() {
 				m.s.text.SetText("")
 				m.s.role.SetValue("")
@@ -66,7 +66,7 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 	return m.card
 }
 
-func nameOf(r marketplace.MemberRow) string { return cmp.Or(r.Name, "Somebody") }
+func nameOf(r marketplace.MemberRow) string { return cmp.Or(r.Name, "Someone") }
 
 // computersText counts a person's active computers. Only users who may invite see invitations.
 func (m *members) computersText(r marketplace.MemberRow) string {

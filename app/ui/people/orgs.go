@@ -20,7 +20,7 @@ func typeOf(k marketplace.OrgType) region.EmployerType {
 			return t
 		}
 	}
-	return region.EmployerType{Label: "Needs a newer Settle"}
+	return region.EmployerType{Label: "Update Settle to view"}
 }
 
 // orgs is the view of organisations.
@@ -70,7 +70,7 @@ func (o *orgs) show(all pageData, text string) fyne.CanvasObject {
 		}
 	}
 	if len(o.rows) == 0 {
-		return xwidget.Middle(xwidget.NewEmptyState(look.IconBuilding, "No organisation matches", "Try another name or code.",
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconBuilding, "No organisations found", "Try another name or code.",
 			xwidget.NewButton(xwidget.Secondary, "Show all organisations", func() {
 				o.s.text.SetText("")
 				o.s.chose()
@@ -89,7 +89,7 @@ func nameOfOrg(r marketplace.OrgRow) string { return cmp.Or(r.NameText, r.Code) 
 func (o *orgs) validity(r marketplace.OrgRow) (stands, then string) {
 	switch today := o.s.today(); {
 	case !r.ValidTo.IsZero() && today > r.ValidTo:
-		stands = "Ended on " + r.ValidTo.Long()
+		stands = "Closed on " + r.ValidTo.Long()
 	case !r.ValidTo.IsZero():
 		stands = "Until " + r.ValidTo.Long()
 	case !r.ValidFrom.IsZero() && today < r.ValidFrom:
@@ -104,7 +104,7 @@ func (o *orgs) validity(r marketplace.OrgRow) (stands, then string) {
 		for i, code := range r.Successors {
 			names[i] = o.s.all.orgs.Name(code)
 		}
-		then = "then " + strings.Join(names, ", ")
+		then = "Replaced by " + strings.Join(names, ", ")
 	}
 	return stands, then
 }
@@ -121,7 +121,7 @@ func (o *orgs) open(r marketplace.OrgRow) {
 	}
 	parts := xwidget.VBox(12, line("Code", r.Code), line("Type", typeOf(r.Type).Label), line("Status", stands))
 	if then != "" {
-		parts.Add(line("Followed by", strings.TrimPrefix(then, "then ")))
+		parts.Add(line("Replaced by", strings.TrimPrefix(then, "Replaced by ")))
 	}
 	o.s.desk.Sheet(nameOfOrg(r), xwidget.VBox(look.Space16, parts, xwidget.NewText(xwidget.Muted, "If any of this is wrong, ask your coordinator to change it.")))
 }
@@ -130,25 +130,26 @@ func (o *orgs) open(r marketplace.OrgRow) {
 func (o *orgs) edit(r *marketplace.OrgRow) {
 	code, name := textField(r.Code, 12), textField(r.NameText, marketplace.MaxLine)
 	code.Disable()
-	kind := xwidget.NewSelect("Choose a type", typeOptions(), nil)
+	kind := xwidget.NewSelect("Select a type", typeOptions(), nil)
 	kind.SetValue(typeOf(r.Type).Name)
 	from, until := xwidget.NewDateField(nil), xwidget.NewDateField(nil)
 	from.Now, until.Now = o.s.desk.Now, o.s.desk.Now
 	from.SetValue(ui.DayOf(r.ValidFrom))
 	until.SetValue(ui.DayOf(r.ValidTo))
 	next := textField(strings.Join(r.Successors, ", "), marketplace.MaxLine)
-	f := form{title: nameOfOrg(*r), verb: "Save", toast: "Saved."}
-	fromField, untilField := xwidget.NewField("First day", "Leave this empty if you do not know.", from), xwidget.NewField("Last day", "Leave this empty if it is still open.", until)
+	f := form{title: nameOfOrg(*r), verb: "Save", toast: "The organisation has been saved."}
+	fromField, untilField := xwidget.NewField("Opening date", "Leave this empty if you do not know.", from), xwidget.NewField("Closing date", "Leave this empty if the organisation is still open.", until)
 	f.fields = []field{
 		{"org", xwidget.NewField("ODS code", "This cannot be changed.", code)},
 		{"name", xwidget.NewField("Name", "", name)},
 		{"type", xwidget.NewField("Type", "", kind)},
 		{"valid_from", fromField},
 		{"valid_to", untilField},
-		{"successors", xwidget.NewField("Followed by", "If it has closed, enter the codes of the organisations that replaced it. Put the main one first.", next)},
+		{"successors", xwidget.NewField("Replaced by", "If the organisation has closed, enter the codes of the "+
+			"organisations that replaced it. Put the main one first.", next)},
 	}
 	kept := xwidget.NewNumberField(marketplace.MinRetention, marketplace.MaxRetention)
-	keptField := xwidget.NewField("Days for which arrivals’ details are kept", "Counted from the end of the planned stay. Existing records keep their deletion date.", kept)
+	keptField := xwidget.NewField("Number of days to keep arrivals’ details", "Counted from the end of the planned stay. Existing records keep their deletion date.", kept)
 	keeps := r.KeptDays > 0
 	if keeps {
 		kept.SetValue(r.KeptDays)

@@ -28,7 +28,7 @@ func (m *members) open(i int) {
 	acts := xwidget.Flow(look.Space8)
 	if m.s.manages() {
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Change roles", then(func() { m.change(r) })))
-		invite := "Invite a computer of theirs"
+		invite := "Invite their computer"
 		if r.This {
 			invite = "Invite another computer"
 		}
@@ -39,9 +39,10 @@ func (m *members) open(i int) {
 	}
 	parts.Add(m.computers(r, then))
 	if !m.s.manages() {
-		words := "A registrar or coordinator changes roles. Ask yours where something is wrong."
+		words := "If a role is wrong, ask your coordinator or Settle registrar (who manages access) to change it."
 		if r.This {
-			words = "A registrar or coordinator changes roles, and invites another computer of yours. Ask yours where something is wrong."
+			words = "Ask your coordinator or Settle registrar (who manages access) to change your roles or invite your " +
+				"other computer."
 		}
 		parts.Add(xwidget.NewText(xwidget.Muted, words))
 	}
@@ -75,17 +76,17 @@ func (m *members) computers(r marketplace.MemberRow, then func(func()) func()) f
 
 // computer is one computer of a person: since when, when it was last heard of, and the way to remove it.
 func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, then func(func()) func()) fyne.CanvasObject {
-	title, note := c.SeenAt(m.s.now()), "Takes part since "+c.Joined.Date().Long()
+	title, note := c.SeenAt(m.s.now()), "Joined on "+c.Joined.Date().Long()
 	if c.AlwaysOn {
 		note += ". Always on"
 	}
 	if c.Revoked {
-		title, note = "Removed", "Took part from "+c.Joined.Date().Long()
+		title, note = "Removed", "Joined on "+c.Joined.Date().Long()
 	}
 	if c.Named {
 		note += ". Used for calendars and emails"
 	}
-	note += ". Digits " + c.Device.String()[:4]
+	note += ". ID starts with " + c.Device.String()[:4]
 	row := []fyne.CanvasObject{
 		xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Body, title), xwidget.NewText(xwidget.Caption, note))),
 	}
@@ -95,7 +96,7 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 		row = append(row, remove)
 	}
 	if c.Revoked && m.s.manages() {
-		date := xwidget.NewButton(xwidget.Quiet, "Date it", then(func() { m.s.date(c) }))
+		date := xwidget.NewButton(xwidget.Quiet, "Set date lost", then(func() { m.s.date(c) }))
 		date.Compact = true
 		row = append(row, date)
 	}
@@ -108,11 +109,12 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 // change asks for new roles or another organisation.
 func (m *members) change(r marketplace.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
-	atOnce := xwidget.NewCheckBox("At once: do not wait until their computer hears of it", nil)
+	atOnce := xwidget.NewCheckBox("Apply now, without waiting for their computer to connect", nil)
 	m.s.ask(form{
-		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "For somebody who is not trusted. Work of theirs that has not come here yet may then not count.")},
-		title: nameOf(r), verb: "Save", toast: "The roles of " + nameOf(r) + " are saved.",
-		intro:  m.computersText(r) + ". What they did under other roles keeps its weight.",
+		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "Use this if you no longer trust this person. "+
+			"Any of their work that has not reached this computer may not count.")},
+		title: nameOf(r), verb: "Save", toast: nameOf(r) + "’s roles have been saved.",
+		intro:  m.computersText(r) + ". Work they did in their previous roles will still count.",
 		fields: []field{{"org", xwidget.NewField("Organisation", "", org)}, {"roles", xwidget.NewField("Roles", "", held)}},
 		command: func() (marketplace.Command, bool) {
 			return marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}, true

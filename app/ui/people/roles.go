@@ -14,11 +14,11 @@ type role struct {
 }
 
 var roles = []role{
-	{marketplace.RoleHost, "Host", "offers rooms at home"},
-	{marketplace.RoleVolunteer, "Volunteer", "offers a welcome: pickup, buddy, tour and more"},
-	{marketplace.RoleLead, "Recruitment lead", "books for the arrivals of their organisation"},
-	{marketplace.RoleCoordinator, "Coordinator", "answers for the whole system, and sets the cap"},
-	{marketplace.RoleRegistrar, "Registrar", "adds people and changes roles"},
+	{marketplace.RoleHost, "Host", "offers rooms in their home"},
+	{marketplace.RoleVolunteer, "Volunteer", "offers help, such as a pickup, a tour or being a buddy"},
+	{marketplace.RoleLead, "Recruitment lead", "books beds for their organisation’s arrivals"},
+	{marketplace.RoleCoordinator, "Coordinator", "is responsible for the whole system and sets the rent cap"},
+	{marketplace.RoleRegistrar, "Registrar", "manages access to Settle by adding people and changing roles"},
 	{marketplace.RoleGuardian, "Guardian", "is named in arrival packs and can receive concerns"},
 }
 
@@ -42,7 +42,7 @@ func rolesText(held marketplace.Roles) string {
 
 // roleOptions returns the roles to look for.
 func roleOptions() []xwidget.Option {
-	options := []xwidget.Option{{Value: "", Label: "Every role"}}
+	options := []xwidget.Option{{Value: "", Label: "All roles"}}
 	for _, r := range roles {
 		options = append(options, xwidget.Option{Value: r.role.String(), Label: r.label})
 	}

@@ -82,7 +82,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.text.MaxLength = marketplace.MaxName
 	s.text.SetText(s.route.Get("text"))
 	s.text.OnChanged = func(string) { s.chose() }
-	s.role = xwidget.NewSelect("Every role", roleOptions(), func(xwidget.Option) { s.chose() })
+	s.role = xwidget.NewSelect("All roles", roleOptions(), func(xwidget.Option) { s.chose() })
 	s.role.SetValue(s.route.Get("role"))
 	wide := func(w float32, o fyne.CanvasObject) fyne.CanvasObject {
 		return container.NewGridWrap(fyne.NewSize(w, look.InputHeight), o)
@@ -130,7 +130,7 @@ func (s *screen) load() {
 		return got, err
 	}, func(got pageData, err error) {
 		if err != nil {
-			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "Members cannot be shown", marketplace.Sentence(err),
+			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "Settle could not load the members", marketplace.Sentence(err),
 				xwidget.NewButton(xwidget.Secondary, "Try again", s.load))))
 			return
 		}
@@ -200,7 +200,7 @@ func (s *screen) head() {
 			actions = append(actions, xwidget.NewButton(xwidget.Primary, "Add an employer", s.addEmployer))
 		}
 	case s.view == viewSites:
-		title, line = "Workplaces", "Search to see more than the local ones"
+		title, line = "Workplaces", "Search to find workplaces outside your area"
 		if s.coordinates() {
 			actions = append(actions, xwidget.NewButton(xwidget.Primary, "Add a workplace", func() { s.workplaces.edit(assets.Site{}) }))
 		}
@@ -254,7 +254,7 @@ func (s *screen) currentOrgs(was string) []xwidget.Option {
 		}
 	}
 	if was != "" && !slices.ContainsFunc(options, func(o xwidget.Option) bool { return o.Value == was }) {
-		options = append(options, xwidget.Option{Value: was, Label: s.all.orgs.Name(was), Note: "has ended"})
+		options = append(options, xwidget.Option{Value: was, Label: s.all.orgs.Name(was), Note: "has closed"})
 	}
 	return options
 }
@@ -270,7 +270,9 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Roles", Body: "Hosts offer rooms and volunteers offer help. Recruitment leads book rooms and manage their organisation’s listings. A coordinator is responsible for the whole system, and a registrar manages access. A guardian is named in the arrival pack and can receive concerns under Speak up."},
 		{Heading: "Adding a person", Body: "A registrar or coordinator enters their name, organisation and roles. People who have a computer get an invitation, as a file or a code. For anyone else, a lead records their answers by phone."},
 		{Heading: "Hosts and volunteers without Settle", Body: "Select Import to add many people from your sign-up form. Open a person to change their contact details, list their room or add their offer of help."},
-		{Heading: "Invitations", Body: "An invitation works once, even while your computer is off. If 2 computers use the same one, neither joins until you choose which is right. Unused invitations expire, and you can withdraw one that was sent by mistake."},
+		{Heading: "Invitations", Body: "An invitation can be used once, and works even when your computer is off. " +
+			"If 2 computers use the same invitation, neither joins until you select the correct one. " +
+			"Unused invitations expire, and you can withdraw one that was sent by mistake."},
 		{Heading: "Computers", Body: "Open a person to see their computers and when each last connected. Remove a computer that is lost or no longer used. Its earlier work still counts, and guests keep their bookings."},
 		{Heading: "Changing roles", Body: "Open a person and select their new roles. Their earlier work still counts. There must always be at least one registrar."},
 		{Heading: "Employers and workplaces", Body: "A coordinator can add a GP practice, care home, hospice, university or another trust under Organisations. They can add or correct hospitals and clinics under Workplaces."},

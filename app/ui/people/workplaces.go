@@ -49,7 +49,7 @@ func (w *workplaces) show(search string) fyne.CanvasObject {
 func (w *workplaces) edit(site assets.Site) {
 	desk := w.s.desk
 	name, postcode := textField(site.Name, marketplace.MaxName), textField(site.Postcode, maxPostcode)
-	employer := xwidget.NewSelect("Choose an employer", w.s.currentOrgs(""), nil)
+	employer := xwidget.NewSelect("Select an employer", w.s.currentOrgs(""), nil)
 	employer.SetValue(cmp.Or(site.Operator, desk.Me().Org))
 	w.s.ask(form{
 		title: cmp.Or(site.Name, "Add a workplace"), verb: "Save workplace",

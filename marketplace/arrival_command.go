@@ -64,7 +64,8 @@ func (c ChangeArrival) Decide(v View) ([]Draft, error) {
 	}
 	if c.Personal == nil {
 		if _, open := opened[FieldGivenName]; !open {
-			return nil, Errorf(Refused, "The name of this arrival is sealed for the leads of %s and would be lost. Ask one of them to make the change.", a.Facts.Org)
+			return nil, Errorf(Refused, "Only the leads at %s can see this arrival’s name, so your change would delete it. "+
+				"Ask one of them to make the change.", a.Facts.Org)
 		}
 		p := PersonalOf(opened)
 		c.Personal = &p
@@ -97,7 +98,7 @@ func (c ReopenArrival) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !a.Closed {
-		return nil, Errorf(Refused, "This arrival is open already.")
+		return nil, Errorf(Refused, "This arrival is already open.")
 	}
 	return []Draft{{Subject: a.ID, Fact: &ArrivalReopened{}}}, nil
 }
@@ -108,7 +109,7 @@ func arrivalToChange(v View, id ID) (*Arrival, error) {
 		return nil, err
 	}
 	if !v.System().actsFor(v.Actor(), a.Facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only the leads of %s and a coordinator look after this arrival.", a.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can manage this arrival.", a.Facts.Org)
 	}
 	return a, nil
 }
@@ -123,7 +124,8 @@ func arrivalDraft(v View, facts ArrivalFacts, alias string, p Personal, before A
 		return facts, none, err
 	}
 	if !v.System().actsFor(v.Actor(), facts.Org, DateOf(v.Now())) {
-		return facts, none, Errorf(NotAllowed, "Arrivals of %s are recorded by its leads and by a coordinator. Ask one of them.", facts.Org)
+		return facts, none, Errorf(NotAllowed, "Only a lead at %s or a coordinator can add arrivals for that organisation. "+
+			"Ask one of them.", facts.Org)
 	}
 	if err := facts.check(); err != nil {
 		return facts, none, err
@@ -147,19 +149,19 @@ func arrivalDraft(v View, facts ArrivalFacts, alias string, p Personal, before A
 func (f *ArrivalFacts) check() error {
 	switch {
 	case f.Group == "" || len(f.Group) > maxShortCode:
-		return Errorf(Invalid, "Say which staff group the arrival belongs to.").On("group")
+		return Errorf(Invalid, "Select the arrival’s staff group.").On("group")
 	case !f.At.Valid():
-		return Errorf(Invalid, "Say when the arrival lands: a date and time from 2000 to 2199.").On("at")
+		return Errorf(Invalid, "Enter the landing date and time. The year must be from 2000 to 2199.").On("at")
 	case f.Nights < 0 || f.Nights > maxNights:
-		return Errorf(Invalid, "A room is wanted for at most %d nights; %d is too many.", maxNights, f.Nights).On("nights")
+		return Errorf(Invalid, "The number of nights must be %d or fewer. You entered %d.", maxNights, f.Nights).On("nights")
 	case f.Budget < 0 || f.Budget > maxWeek:
-		return Errorf(Invalid, "%s is not a weekly rent. Use an amount up to %s, or leave it out.", f.Budget, maxWeek).On("budget")
+		return Errorf(Invalid, "%s is not a valid weekly rent. Enter an amount up to %s, or leave it empty.", f.Budget, maxWeek).On("budget")
 	case len(f.Airport) > maxShortCode:
-		return Errorf(Invalid, "%q is not an airport. Use its three letters, for example LHR.", clip(f.Airport)).On("airport")
+		return Errorf(Invalid, "%q is not an airport code. Enter the 3-letter code, like LHR.", clip(f.Airport)).On("airport")
 	case len(f.Site) > maxShortCode:
-		return Errorf(Invalid, "%q is not the code of a site. Choose one from the list.", clip(f.Site)).On("site")
+		return Errorf(Invalid, "%q is not a workplace code. Select a workplace from the list.", clip(f.Site)).On("site")
 	case !validLanguages(f.Languages):
-		return Errorf(Invalid, "Give at most %d languages by their codes, for example en or yo.", maxLanguages).On("languages")
+		return Errorf(Invalid, "Enter up to %d language codes, like en or yo.", maxLanguages).On("languages")
 	}
 	return nil
 }
@@ -213,7 +215,7 @@ func (c CloseArrival) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if a.Closed {
-		return nil, Errorf(Refused, "This arrival is closed already.")
+		return nil, Errorf(Refused, "This arrival is already closed.")
 	}
 	if today := DateOf(v.Now()); c.Reason == ReasonArrivalCancelled {
 		id, err := v.BookedElsewhere(a.ID, Range{today, today + earlyArrivalDays}, ID{})

@@ -9,10 +9,10 @@ import (
 )
 
 var guestFieldLabels = map[Field]string{
-	FieldGivenName: "Given name", FieldFamilyName: "Family name", FieldName: "Name", FieldPhone: "Phone or contact", FieldEmail: "Email",
+	FieldGivenName: "Given name", FieldFamilyName: "Family name", FieldName: "Name", FieldPhone: "Phone or other contact", FieldEmail: "Email",
 	FieldFlight: "Flight", FieldTerminal: "Terminal", FieldNote: "Note", FieldReference: "Reference", FieldNeeds: "Needs",
-	FieldLanguages: "Languages", FieldRoute: "Route", FieldPermission: "Permission to stay", FieldContactBy: "How to contact",
-	FieldHelp: "Help wanted", FieldMotives: "Reasons for coming", FieldWorries: "Worries", FieldCompanions: "Who is coming too",
+	FieldLanguages: "Languages", FieldRoute: "Route", FieldPermission: "Permission to stay", FieldContactBy: "How to get in touch",
+	FieldHelp: "Help wanted", FieldMotives: "Reasons for coming", FieldWorries: "Worries", FieldCompanions: "Who is coming with you",
 	FieldMatchBy: "Volunteer preference", FieldLetterText: "Text", fieldTick: "Private step", fieldParty: "People travelling",
 	fieldWantsMove: "Asked to move",
 }
@@ -60,6 +60,6 @@ func describeTick(sealed string) string {
 	if i := slices.IndexFunc(builtinSteps(), func(s JourneyStep) bool { return s.Key == t.Step }); i >= 0 {
 		title = builtinSteps()[i].Title
 	}
-	state := [...]string{StepOpen: "reopened on", StepDone: "done on", StepNotNeeded: "not needed, noted on", StepPlanned: "planned for"}
+	state := [...]string{StepOpen: "reopened on", StepDone: "done on", StepNotNeeded: "marked as not needed on", StepPlanned: "planned for"}
 	return title + ": " + state[t.State] + " " + t.On.Long()
 }

@@ -176,11 +176,11 @@ type Arrangement struct {
 func (a Arrangement) Label() string {
 	switch a.Gap {
 	case GapBed:
-		return "A bed from " + a.Days.String() + " is taken care of"
+		return "A bed has been arranged from " + a.Days.String()
 	case GapPickup:
-		return "The way from the airport on " + a.Days.From.Long() + " is taken care of"
+		return "Travel from the airport has been arranged for " + a.Days.From.Long()
 	default:
-		return "The booked dates are right for a landing on " + a.Days.From.Long()
+		return "The booked dates are correct for a landing on " + a.Days.From.Long()
 	}
 }
 
@@ -229,7 +229,7 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 	}
 	step, days := gapSteps[c.Gap], a.daysOf(c.Gap)
 	if step == "" {
-		return nil, Errorf(Invalid, "Say what is taken care of: the bed, the pickup or the dates.")
+		return nil, Errorf(Invalid, "Choose what has been arranged: the bed, the pickup or the dates.")
 	}
 	if c.Gap == GapBed {
 		days = Range{cmp.Or(c.Nights.From, days.From), cmp.Or(c.Nights.To, days.To)}

@@ -108,7 +108,7 @@ type SamePerson struct {
 // Decide implements [Command].
 func (c SamePerson) Decide(v View) ([]Draft, error) {
 	if c.Arrival == c.Other {
-		return nil, Errorf(Invalid, "This is one arrival already. Choose two.").On("other")
+		return nil, Errorf(Invalid, "These are the same arrival. Choose 2 different records.").On("other")
 	}
 	kept, err := twinOf(v, c.Arrival)
 	if err != nil {
@@ -122,7 +122,7 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 		kept, gone = gone, kept
 	}
 	if gone.bed {
-		return nil, Errorf(Refused, "Both have a bed. Cancel the booking that is not needed first, then join them.")
+		return nil, Errorf(Refused, "Both records have a booking. Cancel the booking that is not needed, then join the records.")
 	}
 	drafts, err := kept.mergedWith(gone).Decide(v)
 	if err != nil {
@@ -215,14 +215,16 @@ func twinOf(v View, id ID) (twin, error) {
 		return twin{}, err
 	}
 	if a.Closed && a.Reason == ReasonReplaced || !a.JoinedTo.IsZero() {
-		return twin{}, Errorf(Refused, "One of the two was joined with another arrival already. Choose that one.")
+		return twin{}, Errorf(Refused, "One of these records has already been joined to another arrival. "+
+			"Choose that arrival instead.")
 	}
 	opened, err := a.Opened(v.Opened)
 	if err != nil {
 		return twin{}, err
 	}
 	if _, open := opened[FieldGivenName]; !open || a.Erased {
-		return twin{}, Errorf(Refused, "The name of one of the two cannot be read on this computer, so it would be lost. Ask a lead of %s to join them.", a.Facts.Org)
+		return twin{}, Errorf(Refused, "This computer cannot read the name in one of these records, so the name would be "+
+			"lost. Ask a lead at %s to join the records.", a.Facts.Org)
 	}
 	text, err := v.Text(a.AliasIn())
 	if err != nil {

@@ -68,7 +68,8 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		return b.refuse(v, r)
 	}
 	if open, ok := b.OpenChange(now); ok {
-		return Errorf(Refused, "A change to %s waits for an answer until %s. Answer it or take it back first.", open.Facts.Dates, open.Facts.Deadline)
+		return Errorf(Refused, "A request to change the dates to %s is waiting for an answer until %s. "+
+			"Answer or withdraw that request first.", open.Facts.Dates, open.Facts.Deadline)
 	}
 	if err := checkDates(c.Dates); err != nil {
 		return err
@@ -76,19 +77,20 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 	_, had := r.capOf(c.Week)
 	switch {
 	case c.Dates == b.Dates && c.Week == b.Week:
-		return Errorf(Invalid, "This is what is agreed already. Change the dates or the rent.").On("dates")
+		return Errorf(Invalid, "These dates and this rent have already been agreed. Change the dates or the rent.").On("dates")
 	case state == StateArrived && c.Dates.From != b.Dates.From:
-		return Errorf(Refused, "The guest has arrived, so the first night stays %s. Change the day of leaving.", b.Dates.From.Long()).On("dates")
+		return Errorf(Refused, "The guest has arrived, so you cannot change the first night (%s). You can change the leaving date.", b.Dates.From.Long()).On("dates")
 	case state == StateArrived && c.Dates.To <= max(b.ArrivedOn, now.Date()-1):
-		return Errorf(Refused, "That day is past. Mark the departure instead.").On("dates").
-			Offering(v, Way{Label: "Mark the departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
+		return Errorf(Refused, "That date is in the past. Record that the guest has left instead.").On("dates").
+			Offering(v, Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
 	case state != StateArrived && c.Dates != b.Dates && c.Dates.From < now.Date():
-		return Errorf(Invalid, "The first night, %s, is in the past. Choose a date from today on.", c.Dates.From.Long()).On("dates")
+		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
 	case c.Week <= 0, c.Week > b.Week && !had:
 		if _, err := v.System().checkRent(c.Week, &r.Facts, now.Date()); CodeOf(err) == OverCap {
 			return err
 		}
-		return Errorf(Refused, "The rent can be lowered, or set to one that the room was listed at. Its host has to list the room at %s first.", c.Week.Week()).On("rent")
+		return Errorf(Refused, "You can only lower the rent, or use a rent that the room has been listed at. "+
+			"The host must list the room at %s first.", c.Week.Week()).On("rent")
 	}
 	if err := r.checkFree(c.Dates, b.ID, now.Date()); err != nil {
 		return err
@@ -113,12 +115,12 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 	now := InstantOf(v.Now())
 	change, ok := b.OpenChange(now)
 	if !ok || !c.Change.IsZero() && change.ID != c.Change {
-		return nil, Errorf(Changed, "This change no longer waits for an answer. Look at the booking again.")
+		return nil, Errorf(Changed, "This change is no longer waiting for an answer. Check the booking again.")
 	}
 	host, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
 	other := change.Facts.Side == SideHost && guest || change.Facts.Side == SideGuest && host
 	if c.Agree && !other {
-		return nil, Errorf(NotAllowed, "The other side answers what you proposed. You can take it back.")
+		return nil, Errorf(NotAllowed, "You cannot answer a change that your side proposed. You can withdraw it.")
 	}
 	if c.Agree {
 		if err := r.checkFree(change.Facts.Dates, b.ID, now.Date()); err != nil {

@@ -10,7 +10,8 @@ func bookingOf(v View, id ID) (*Room, *Booking, error) {
 	}
 	b, ok := r.BookingByID(id)
 	if !ok {
-		return nil, nil, Errorf(NotFound, "This booking is not here (yet). Look at the list again.")
+		return nil, nil, Errorf(NotFound, "This booking could not be found. It may not have reached this computer yet. "+
+			"Check the list of bookings.")
 	}
 	return r, b, nil
 }
@@ -24,11 +25,11 @@ func onSide(v View, id ID, side Side) (*Room, *Booking, error) {
 	host, guest := r.Sides(v.System(), b, v.Actor(), DateOf(v.Now()))
 	switch {
 	case side == SideHost && !host:
-		return nil, nil, Errorf(NotAllowed, "Only the host, or a lead of %s for them, can do this.", r.Facts.HostOrg)
+		return nil, nil, Errorf(NotAllowed, "Only the host, or a lead at %s acting for them, can do this.", r.Facts.HostOrg)
 	case side == SideGuest && !guest:
-		return nil, nil, Errorf(NotAllowed, "Only a lead of %s or a coordinator can do this.", b.Facts.GuestOrg)
+		return nil, nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can do this.", b.Facts.GuestOrg)
 	case !host && !guest:
-		return nil, nil, Errorf(NotAllowed, "Only the two sides of this booking can do this.")
+		return nil, nil, Errorf(NotAllowed, "Only the host, the guest’s lead or someone acting for them can do this.")
 	}
 	return r, b, nil
 }
@@ -41,32 +42,32 @@ func (b *Booking) refuse(v View, r *Room) *Error {
 	ahead := Range{max(b.Dates.From, now.Date()), b.Dates.To}
 	switch state := b.StateAt(now); {
 	case state == StateDraft:
-		return e.Instead(v, Way{Label: "Send it", Say: "Send it first.", Do: RequestBooking{Booking: b.ID}})
+		return e.Instead(v, Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})
 	case state == StateRequested:
-		return e.Instead(v, Way{Say: "The host answers first.", Open: true})
+		return e.Instead(v, Way{Say: "The host needs to answer first.", Open: true})
 	case state.Open() || state == StateCompleted || state == StateMoved || ahead.Nights() <= 0:
 		return e
 	case !guest:
-		return e.Instead(v, Way{Say: "The guest’s lead can ask again.", Open: true})
+		return e.Instead(v, Way{Say: "The guest’s lead can request the room again.", Open: true})
 	}
 	another := findRoom("Find another room", b.Facts.People, ahead)
-	another.Say = "Ask for another room."
-	return e.Instead(v, Way{Label: "Ask again", Say: "Ask for the room again.", Do: RequestBooking{Room: r.ID, Arrivals: b.Facts.People, Dates: ahead}}, another)
+	another.Say = "Request another room."
+	return e.Instead(v, Way{Label: "Request again", Say: "Request the room again.", Do: RequestBooking{Room: r.ID, Arrivals: b.Facts.People, Dates: ahead}}, another)
 }
 
 // endings returns the ways to end a booking. Its state decides which of them is allowed.
 func (b *Booking) endings(why Reason) []Way {
 	return []Way{
-		{Label: "Cancel it", Say: "Cancel it instead.", Do: CancelBooking{Booking: b.ID, Reason: why}},
-		{Label: "Withdraw it", Say: "Withdraw it instead.", Do: WithdrawBooking{Booking: b.ID}},
-		{Label: "Decline it", Say: "Decline it instead.", Do: DeclineBooking{Booking: b.ID, Reason: why}},
+		{Label: "Cancel booking", Say: "Cancel the booking instead.", Do: CancelBooking{Booking: b.ID, Reason: why}},
+		{Label: "Withdraw request", Say: "Withdraw the request instead.", Do: WithdrawBooking{Booking: b.ID}},
+		{Label: "Decline request", Say: "Decline the request instead.", Do: DeclineBooking{Booking: b.ID, Reason: why}},
 	}
 }
 
 // refuseEnd returns a refusal that suggests the allowed way to end the booking.
 func (b *Booking) refuseEnd(v View, why Reason) *Error {
 	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.State != StateConflict {
-		return Errorf(Refused, "The guest has arrived.").Instead(v, Way{Label: "Mark the departure", Say: "Mark the day on which they leave instead.", Do: MarkLeft{Booking: b.ID}})
+		return Errorf(Refused, "The guest has already arrived.").Instead(v, Way{Label: "Record departure", Say: "Record the date they leave instead.", Do: MarkLeft{Booking: b.ID}})
 	}
 	return b.stateError(InstantOf(v.Now())).Instead(v, b.endings(why)...)
 }
@@ -75,13 +76,13 @@ func (b *Booking) refuseEnd(v View, why Reason) *Error {
 func (b *Booking) stateError(now Instant) *Error {
 	switch state := b.StateAt(now); {
 	case state == StateExpired && b.State == StateRequested:
-		return Errorf(Refused, "The host did not answer by %s, so the request lapsed.", b.Facts.Deadline)
+		return Errorf(Refused, "The host did not answer by %s, so the request has expired.", b.Facts.Deadline)
 	case state == StateExpired && b.State == StateAccepted:
-		return Errorf(Refused, "The booking was not confirmed by %s, so it lapsed.", b.ConfirmBy)
+		return Errorf(Refused, "The booking was not confirmed by %s, so it has expired.", b.ConfirmBy)
 	case state == StateDraft:
 		return Errorf(Refused, "This request has not been sent yet.")
 	default:
-		return Errorf(Refused, "This cannot be done now. The booking stands at: %s.", lowerFirst(state.Label()))
+		return Errorf(Refused, "You cannot do this now because the booking’s status is “%s”.", state.Label())
 	}
 }
 
@@ -139,11 +140,14 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 	case b.StateAt(now) != StateRequested:
 		return nil, b.refuse(v, r)
 	case !b.Consent.IsZero():
-		return nil, Errorf(Refused, "You have said yes. The computer that keeps the calendar of this room has yet to answer.").Offering(v, r.KeeperWays(v)...)
+		return nil, Errorf(Refused, "You have already accepted. The computer that manages this room’s calendar has not "+
+			"confirmed your answer yet.").Offering(v, r.KeeperWays(v)...)
 	case b.waits:
-		return nil, Errorf(Refused, "The calendar holds these nights for this guest already, and who said yes has not reached this computer. Connect it to the others, then look again.")
+		return nil, Errorf(Refused, "These nights are already held for this guest, but the acceptance has not reached this "+
+			"computer. Connect to the other computers, then check again.")
 	case r.NeedsNewer:
-		return nil, Errorf(Refused, "This room holds entries of a newer Settle. Install the newest version, then accept.")
+		return nil, Errorf(Refused, "This room was changed in a newer version of Settle. "+
+			"Install the latest version, then accept the request.")
 	}
 	lost, err := r.checkFreed(v, b.Facts.Dates, b.ID)
 	if err != nil {
@@ -185,7 +189,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		return nil, b.refuse(v, r)
 	}
 	if r.BedOf(v.System(), b).Out != CauseNone {
-		return nil, Errorf(Refused, "This room takes nobody now: it is suspended, or its host has left.").Instead(v, findRoom("Find another room", b.Facts.People, b.Dates))
+		return nil, Errorf(Refused, "This room is not available because it has been suspended or its host has left.").Instead(v, findRoom("Find another room", b.Facts.People, b.Dates))
 	}
 	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}
 	for i, person := range b.Facts.People {
@@ -194,7 +198,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 		if elsewhere != nil && elsewhere.State == StateConfirmed {
-			return nil, Errorf(Refused, "Another room is confirmed for the same nights, from %s. Cancel one of the two.", elsewhere.Dates)
+			return nil, Errorf(Refused, "Another room is already confirmed for this guest from %s. Cancel one of the bookings.", elsewhere.Dates)
 		}
 		// Cancel the guest's bookings in unavailable rooms, unless they have moved in.
 		for _, old := range void {
@@ -221,7 +225,7 @@ func (c ReleaseBooking) Decide(v View) ([]Draft, error) {
 	}
 	now := InstantOf(v.Now())
 	if b.State == StateAccepted && b.StateAt(now) == StateAccepted {
-		return nil, Errorf(Refused, "The lead has until %s to confirm. You can cancel before then, with a reason.", b.ConfirmBy)
+		return nil, Errorf(Refused, "The lead has until %s to confirm. You can cancel before then if you give a reason.", b.ConfirmBy)
 	}
 	if b.State != StateAccepted || b.Held.Nights() <= 0 {
 		return nil, b.refuse(v, r)
@@ -280,7 +284,8 @@ func (c MarkNoShow) Decide(v View) ([]Draft, error) {
 	case b.StateAt(now) != StateConfirmed:
 		return nil, b.refuse(v, r)
 	case now.Date() < b.Dates.From:
-		return nil, Errorf(Refused, "The first night is %s. Say so from that day on, or cancel the booking now.", b.Dates.From.Long())
+		return nil, Errorf(Refused, "It is too early to record that the guest did not arrive. "+
+			"Wait until the first night (%s), or cancel the booking now.", b.Dates.From.Long())
 	}
 	return []Draft{{Subject: r.ID, Fact: &BookingNoShowed{Booking: b.ID}}}, nil
 }
@@ -306,19 +311,19 @@ func (c MoveBooking) Decide(v View) ([]Draft, error) {
 	switch to.StateAt(now) {
 	case StateAccepted, StateConfirmed, StateArrived:
 	case StateRequested:
-		return nil, Errorf(Refused, "The other booking is not agreed yet. Wait for the host to accept it.")
+		return nil, Errorf(Refused, "The other booking has not been accepted yet. Wait for the host to accept it.")
 	default:
 		return nil, to.refuse(v, other)
 	}
 	switch {
 	case to.ID == b.ID || to.Facts.People[0] != b.Facts.People[0]:
-		return nil, Errorf(Invalid, "The other booking is not for the same person. Choose one that is.").On("to")
+		return nil, Errorf(Invalid, "The other booking is for someone else. Choose a booking for the same guest.").On("to")
 	case b.State == StateArrived:
 		if c.On.IsZero() {
 			c.On = min(now.Date(), b.Dates.To)
 		}
 		if c.On > now.Date() || c.On < b.ArrivedOn || c.On > b.Dates.To {
-			return nil, Errorf(Invalid, "Give the day on which the guest moved: from %s to today.", b.ArrivedOn.Long()).On("on")
+			return nil, Errorf(Invalid, "Enter the date the guest moved. It must be between %s and today.", b.ArrivedOn.Long()).On("on")
 		}
 	case b.State == StateConfirmed || b.State == StateConflict:
 		if c.On.IsZero() {

@@ -399,7 +399,11 @@ func because(r Reason) string {
 	if r == ReasonOther {
 		return ""
 	}
-	return ": " + lowerFirst(r.Label())
+	label := r.Label()
+	if kept, ok := trailReasons[r.String()]; ok {
+		label = kept
+	}
+	return ": " + lowerFirst(label)
 }
 
 // how says how a consent reached Settle: " by phone".

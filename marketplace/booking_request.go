@@ -35,7 +35,7 @@ func (c DraftBooking) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if r.Week == 0 {
-		return nil, Errorf(Refused, "This room has no rent yet, so it cannot be asked for. Ask its host to set one.")
+		return nil, Errorf(Refused, "You cannot request this room because it has no rent yet. Ask the host to set the rent.")
 	}
 	d, err := p.draft(v, r, c.Dates, c.Note)
 	if err != nil {
@@ -109,7 +109,7 @@ func (c *RequestBooking) fill(v View) (*Room, error) {
 		return nil, err
 	}
 	if b.State != StateDraft {
-		return nil, Errorf(Refused, "This request was sent already: %s.", lowerFirst(b.StateAt(InstantOf(v.Now())).Label()))
+		return nil, Errorf(Refused, "This request has already been sent. Its status is “%s”.", lowerFirst(b.StateAt(InstantOf(v.Now())).Label()))
 	}
 	if len(c.Arrivals) == 0 {
 		c.Arrivals = b.Facts.People
@@ -142,21 +142,21 @@ func newParty(v View, ids []ID) (*party, error) {
 			return nil, a.refuseClosed(v).On("arrivals")
 		}
 		if err == nil && a.Resident {
-			return nil, Errorf(Invalid, "Record this colleague as an arrival before you book a room for them.").On("arrivals")
+			return nil, Errorf(Invalid, "Add this colleague as an arrival before you book a room for them.").On("arrivals")
 		}
 		return a, err
 	})
 }
 
 func (a *Arrival) refuseClosed(v View) *Error {
-	return Errorf(Refused, "This arrival is closed: %s. Open it again first.", lowerFirst(a.Reason.Label())).
-		Offering(v, Way{Label: "Open it again", Do: ReopenArrival{Arrival: a.ID}})
+	return Errorf(Refused, "This arrival is closed (%s). Reopen it first.", lowerFirst(a.Reason.Label())).
+		Offering(v, Way{Label: "Reopen arrival", Do: ReopenArrival{Arrival: a.ID}})
 }
 
 // gatherParty is like newParty, but find loads and checks each arrival.
 func gatherParty(v View, ids []ID, find func(ID) (*Arrival, error)) (*party, error) {
 	if len(ids) == 0 || len(ids) > maxPeople {
-		return nil, Errorf(Invalid, "Choose who will stay: from 1 to %d people.", maxPeople).On("arrivals")
+		return nil, Errorf(Invalid, "Choose who will stay. A booking can be for 1 to %d people.", maxPeople).On("arrivals")
 	}
 	p := &party{facts: BookingFacts{Lead: v.Actor().Person}}
 	for _, id := range ids {
@@ -166,9 +166,10 @@ func gatherParty(v View, ids []ID, find func(ID) (*Arrival, error)) (*party, err
 		}
 		switch {
 		case slices.Contains(p.facts.People, id):
-			return nil, Errorf(Invalid, "The same person is there twice. Name everybody once.").On("arrivals")
+			return nil, Errorf(Invalid, "You have included the same person twice. Include each person only once.").On("arrivals")
 		case p.facts.GuestOrg != "" && p.facts.GuestOrg != a.Facts.Org:
-			return nil, Errorf(Refused, "People of two organisations cannot share one booking. Ask for one room each.").On("arrivals")
+			return nil, Errorf(Refused, "People from different organisations cannot share a booking. "+
+				"Request a separate room for each organisation.").On("arrivals")
 		case p.facts.GuestOrg == "":
 			p.facts.GuestOrg, p.facts.Site = a.Facts.Org, a.Facts.Site
 		}
@@ -232,7 +233,7 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 		return err
 	}
 	if c.Dates.From < now.Date() {
-		return Errorf(Invalid, "The first night, %s, is in the past. Choose a date from today on.", c.Dates.From.Long()).On("dates")
+		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
 	}
 	if err := r.checkOffered(v.System(), now); err != nil {
 		return err
@@ -259,23 +260,25 @@ func (r *Room) checkOffered(sys *System, now Instant) error {
 	case RoomLive:
 	case RoomLapsed:
 		if r.ChecksOver(now.Date()) {
-			return Errorf(Refused, "The gas check or electrician’s report of this room ran out on %s. Ask the host for the new one, or choose another room.", r.CheckedUntil.Long())
+			return Errorf(Refused, "This room’s gas check or electrician’s report expired on %s. "+
+				"Ask the host for a new one, or choose another room.", r.CheckedUntil.Long())
 		}
-		return Errorf(Refused, "The host has not confirmed this room for six months. Ask them to confirm it, or choose another room.")
+		return Errorf(Refused, "The host has not confirmed this room for 6 months. "+
+			"Ask them to confirm it is available, or choose another room.")
 	case RoomDraft:
-		return Errorf(Refused, "This room is not listed yet. Choose another room.")
+		return Errorf(Refused, "This room has not been published yet. Choose another room.")
 	case RoomPaused:
 		return Errorf(Refused, "The host has paused this room. Choose another room.")
 	case RoomSuspended:
 		return Errorf(Refused, "A coordinator has suspended this room. Choose another room.")
 	default:
-		return Errorf(Refused, "This room is no longer offered. Choose another room.")
+		return Errorf(Refused, "This room is no longer available. Choose another room.")
 	}
 	if sys.HasLeft(r.HostPerson(), RoleHost) {
-		return Errorf(Refused, "The host of this room no longer takes part. Choose another room.")
+		return Errorf(Refused, "This room’s host is no longer a member. Choose another room.")
 	}
 	if r.Reprice(sys, now.Date()) {
-		return Errorf(OverCap, "The rent of this room, %s, is over the cap now in force. Its host needs to lower it first.", r.Week.Week())
+		return Errorf(OverCap, "The rent for this room (%s) is over the current rent cap. The host needs to lower it first.", r.Week.Week())
 	}
 	return nil
 }
@@ -286,15 +289,17 @@ func (r *Room) checkTerms(dates Range, people int, today Date) error {
 	nights := dates.Nights()
 	switch {
 	case people > f.capacity():
-		return Errorf(Refused, "This room takes %s, and you ask for %s. Choose another room.", count(f.capacity(), "guest"), count(people, "guest")).On("arrivals")
+		return Errorf(Refused, "This room sleeps %s, but your request is for %s. Choose another room.", count(f.capacity(), "guest"), count(people, "guest")).On("arrivals")
 	case f.MinNights > 0 && nights < f.MinNights:
-		return Errorf(Refused, "This room is let for at least %s, and you ask for %s. Ask for more nights or choose another room.",
+		return Errorf(Refused, "The minimum stay in this room is %s, but your request is for %s. "+
+			"Add more nights or choose another room.",
 			count(f.MinNights, "night"), count(nights, "night")).On("dates")
 	case f.MaxNights > 0 && nights > f.MaxNights:
-		return Errorf(Refused, "This room is let for at most %s, and you ask for %s. Ask for fewer nights or choose another room.",
+		return Errorf(Refused, "The maximum stay in this room is %s, but your request is for %s. "+
+			"Request fewer nights or choose another room.",
 			count(f.MaxNights, "night"), count(nights, "night")).On("dates")
 	case f.NoticeDays > 0 && dates.From < today+Date(f.NoticeDays):
-		return Errorf(Refused, "The host asks for %s of notice: the first night can be %s or later.", count(f.NoticeDays, "day"), (today + Date(f.NoticeDays)).Long()).On("dates")
+		return Errorf(Refused, "The host needs to know at least %s in advance. The first night must be %s or later.", count(f.NoticeDays, "day"), (today + Date(f.NoticeDays)).Long()).On("dates")
 	}
 	return nil
 }
@@ -305,9 +310,10 @@ func (r *Room) checkFree(dates Range, except ID, today Date) error {
 		return r.checkGap(dates, except)
 	}
 	if from, ok := r.spaced(except).FreeFrom(max(dates.From, today), dates.Nights()); ok {
-		return Errorf(NotFree, "The room is not free for all nights from %s. It is free for so many nights from %s.", dates, from.Long()).On("dates")
+		return Errorf(NotFree, "The room is not available for every night from %s. "+
+			"It is available for the same number of nights from %s.", dates, from.Long()).On("dates")
 	}
-	return Errorf(NotFree, "The room is not free for all nights from %s. Choose other dates or another room.", dates).On("dates")
+	return Errorf(NotFree, "The room is not available for every night from %s. Choose other dates or another room.", dates).On("dates")
 }
 
 // spaced returns a copy of the room without one booking, and with all others extended by the gap days.
@@ -333,7 +339,7 @@ func (r *Room) checkGap(dates Range, except ID) error {
 	wide := Range{dates.From - gap, dates.To + gap}
 	for _, b := range r.Bookings {
 		if b.ID != except && b.Held.Nights() > 0 && b.Held.Overlaps(wide) {
-			return Errorf(NotFree, "The host wants %s between two guests, and another guest is there from %s. Choose other dates.",
+			return Errorf(NotFree, "The host needs %s between guests, and another guest is booked from %s. Choose other dates.",
 				count(r.Facts.GapDays, "day"), b.Held).On("dates")
 		}
 	}
@@ -356,14 +362,15 @@ func (r *Room) checkHomeHasRoom(v View, dates Range, people int, except ID) erro
 		return nil
 	}
 	if people > h.Facts.LodgerLimit {
-		return Errorf(Refused, "This home takes %s at one time. Choose another room, or ask the host to raise that number.", count(h.Facts.LodgerLimit, "lodger")).On("arrivals")
+		return Errorf(Refused, "This home can only take %s at a time. Choose another room, or ask the host to raise the limit.", count(h.Facts.LodgerLimit, "lodger")).On("arrivals")
 	}
 	there, err := v.LodgersIn(h.ID, dates, except)
 	if err != nil {
 		return err
 	}
 	if there+people > h.Facts.LodgerLimit {
-		return Errorf(Refused, "This home takes %s at one time, and %s there on some of these nights. Choose other dates or another room.",
+		return Errorf(Refused, "This home can only take %s at a time, and %s already booked on some of these nights. "+
+			"Choose other dates or another room.",
 			count(h.Facts.LodgerLimit, "lodger"), are(there)).On("dates")
 	}
 	return nil
@@ -374,8 +381,9 @@ func (p *party) checkPeople(v View, r *Room, c RequestBooking, now Instant) erro
 	for i, id := range p.facts.People {
 		for _, b := range r.Bookings {
 			if b.ID != c.Booking && b.StateAt(now) == StateRequested && b.Facts.Dates.Overlaps(c.Dates) && b.Facts.People[0] == id {
-				return Errorf(Refused, "You have asked for this room for %s already, from %s. Wait for the answer or withdraw it.", p.names[i], b.Facts.Dates).
-					Offering(v, Way{Label: "Withdraw it", Do: WithdrawBooking{Booking: b.ID}})
+				return Errorf(Refused, "You have already requested this room for %s from %s. "+
+					"Wait for the answer or withdraw the request.", p.names[i], b.Facts.Dates).
+					Offering(v, Way{Label: "Withdraw request", Do: WithdrawBooking{Booking: b.ID}})
 			}
 		}
 		other, _, err := bedElsewhere(v, id, c.Dates, c.Instead)
@@ -383,7 +391,7 @@ func (p *party) checkPeople(v View, r *Room, c RequestBooking, now Instant) erro
 			return err
 		}
 		if other != nil && other.ID != c.Booking {
-			return Errorf(Refused, "%s has a room on some of these nights already. Cancel or shorten that booking first.", p.names[i]).On("arrivals")
+			return Errorf(Refused, "%s already has a room on some of these nights. Cancel or shorten that booking first.", p.names[i]).On("arrivals")
 		}
 	}
 	return nil

@@ -184,7 +184,7 @@ const (
 )
 
 // StepFreeCaution is what a lead reads before confirming for somebody who cannot take steps.
-const StepFreeCaution = "They need a step-free home: confirm only once the host has said that it is."
+const StepFreeCaution = "They need a step-free home. Only confirm the booking after the host has told you the home is step-free."
 
 // CallRow is a call in a list.
 type CallRow struct {

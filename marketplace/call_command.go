@@ -41,10 +41,10 @@ func (c CallHosts) Decide(v View) ([]Draft, error) {
 	today := DateOf(v.Now())
 	call.Facts.Hours = TurnHours(c.Nights.From, today)
 	if !call.Facts.valid() || c.Nights.From < today {
-		return nil, Errorf(Invalid, "Choose nights from today on, and from 1 to %d rooms.", maxCallList)
+		return nil, Errorf(Invalid, "Choose 1 to %d rooms, and dates that start today or later.", maxCallList)
 	}
 	if c.Stay != (Range{}) && c.Stay != call.Facts.Stay {
-		return nil, Errorf(Changed, "The dates of %s have changed. Place them again.", p.names[0])
+		return nil, Errorf(Changed, "The dates for %s have changed. Start the search for a room again.", p.names[0])
 	}
 	running, err := a.CallsAt(v)
 	if err != nil || slices.ContainsFunc(running, func(s CallStatus) bool { return s.State == CallAsking && s.Nights.Overlaps(c.Nights) }) {
@@ -264,11 +264,12 @@ func (s *CallStatus) readPerson(v View, a *Arrival) error {
 func (s *CallStatus) Doubt(x CallRequest, asked Needs) string {
 	switch news := (s.needs &^ asked).Unsaid(&x.Room.Facts) | s.needs&^asked&(NeedCouple|NeedChildren); {
 	case len(s.coming) < len(x.Booking.Facts.People):
-		return "The yes is also for somebody who will not come. Look at it before you confirm."
+		return "The accepted request includes someone who is no longer coming. Check the booking before you confirm."
 	case s.mateMoved > x.Booking.RequestedAt:
-		return "Somebody who shares the room now lands at another time. Look at it before you confirm."
+		return "Someone who is sharing the room now lands at a different time. Check the booking before you confirm."
 	case news != 0:
-		return "The request did not say this: " + strings.ToLower(strings.Join(news.Labels(), ", ")) + ". Ask the host before you confirm."
+		return "The request did not mention these needs: " + strings.ToLower(strings.Join(news.Labels(), ", ")) +
+			". Ask the host before you confirm."
 	}
 	return ""
 }
@@ -385,10 +386,10 @@ func (s *CallStatus) check(v View, r *Room) error {
 		return err
 	}
 	if s.needs.Heads(len(people)) > max(r.Facts.Guests, 1) {
-		return Errorf(Changed, "This room is too small for all who come now. Choose another room.")
+		return Errorf(Changed, "This room is now too small for the number of people coming. Choose another room.")
 	}
 	if s.Facts.MaxWeek > 0 && r.Week > s.Facts.MaxWeek {
-		return Errorf(Changed, "The rent of this room is now %s. Choose another room.", r.Week.Week())
+		return Errorf(Changed, "The rent for this room has changed to %s. Choose another room.", r.Week.Week())
 	}
 	asked := slices.ContainsFunc(r.Bookings, func(b *Booking) bool {
 		own := slices.ContainsFunc(s.Asks, func(x CallAsk) bool { return x.Request == b.ID })
@@ -402,7 +403,7 @@ func (s *CallStatus) check(v View, r *Room) error {
 		})
 	}
 	if asked {
-		return Errorf(Changed, "This room has been asked for in the meantime. Choose another room.")
+		return Errorf(Changed, "This room has already been requested. Choose another room.")
 	}
 	return nil
 }

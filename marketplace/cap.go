@@ -109,9 +109,11 @@ func (s Services) For(in Included) (sum Pence) {
 func (s Services) Note(today Date) string {
 	bare := RuleText(today, "average_bare")
 	if s == (Services{}) {
-		return bare + " This version of the cap adds nothing for them, so it is too low for rents that include them. A coordinator can fix this by saving the cap again."
+		return bare + " This version of the cap adds nothing for bills or meals, so it is too low for rents that include " +
+			"them. A coordinator can fix this by saving the cap again."
 	}
-	return fmt.Sprintf("%s Where a rent includes them, the weekly average is raised by %s for bills, and by %s for breakfast or %s for meals. This applies to the cap and to reported savings.",
+	return fmt.Sprintf("%s If a rent includes these, the weekly average goes up by %s for bills, and by %s for breakfast "+
+		"or %s for meals. This applies to the cap and to reported savings.",
 		bare, s.Bills, s.Breakfast, s.Meals)
 }
 
@@ -204,7 +206,8 @@ func (s *System) AverageUnder(version Ref, area string, in Included) Pence {
 func (s *System) CapFor(area string, on Date) (*Cap, Pence, CapArea, error) {
 	policy, ok := s.CapOn(on)
 	if !ok {
-		return nil, 0, CapArea{}, Errorf(Refused, "There is no cap on rents in force on %s, so no room can be priced. Ask your coordinator to set one.", on.Long())
+		return nil, 0, CapArea{}, Errorf(Refused, "No rent cap applies on %s, so you cannot set a rent. "+
+			"Ask your coordinator to set a cap.", on.Long())
 	}
 	limit, a, ok := policy.Limit(area)
 	if !ok {
@@ -216,7 +219,7 @@ func (s *System) CapFor(area string, on Date) (*Cap, Pence, CapArea, error) {
 // checkRent returns the policy version under which a rent may be set for a room on a date.
 func (s *System) checkRent(week Pence, f *RoomFacts, on Date) (Ref, error) {
 	if week <= 0 || week > maxWeek {
-		return Ref{}, Errorf(Invalid, "%s is not a rent. Give the rent for a week, for example £110.00.", week).On("rent")
+		return Ref{}, Errorf(Invalid, "%s is not a valid rent. Enter the weekly rent, like £110.00.", week).On("rent")
 	}
 	policy, plain, _, err := s.CapFor(f.Area, on)
 	if err != nil {
@@ -239,30 +242,30 @@ func (c *Cap) Check(week Pence, area string, in Included) error {
 	}
 	hint := ""
 	if withBills, _ := c.LimitWith(area, in|IncludesBills); week <= withBills {
-		hint = " If the rent includes bills, say so: the cap is then " + withBills.String() + "."
+		hint = " If the rent includes bills, add that to the listing. The cap will then be " + withBills.String() + "."
 	}
-	return Errorf(OverCap, "%s is over the cap for %s: %s, which is %s. List it at %s or less.%s",
+	return Errorf(OverCap, "%s is over the rent cap for %s. The cap is %s, which is %s. Enter a rent of %s or less.%s",
 		week.Week(), area, limit.Week(), c.Basis(area, in), limit, hint).On("rent")
 }
 
 // Basis explains an area's cap: "90 % of an estimated average of £130.79 (…)".
 func (c *Cap) Basis(area string, in Included) string {
 	a := c.Areas[area]
-	source := cmp.Or(a.Origin(), "the cap policy of "+c.From.Long())
+	source := cmp.Or(a.Origin(), "the rent cap from "+c.From.Long())
 	if a.Sample > 0 {
-		source += "; " + count(a.Sample, "rent")
+		source += ", based on " + count(a.Sample, "rent")
 	}
 	sum := c.Services.For(in)
 	if with := strings.Join((in & PricedServices).Names(), " and "); sum > 0 {
-		source += "; with " + sum.String() + " added for " + with
+		source += ", with " + sum.String() + " added for " + with
 	} else if with != "" {
-		source += "; nothing is added for " + with + " until a coordinator sets the cap again"
+		source += ", with nothing added for " + with + " until a coordinator saves the cap again"
 	}
 	average := "an estimated average"
 	if a.Base == 0 {
 		average = "your coordinator’s average"
 	}
-	return fmt.Sprintf("%d %% of %s of %s (%s)", c.Percent, average, a.Average+sum, source)
+	return fmt.Sprintf("%d%% of %s of %s (%s)", c.Percent, average, a.Average+sum, source)
 }
 
 // Origin names the published rate behind the average with its true age; empty for an average that was entered.
@@ -287,7 +290,8 @@ func (c *Cap) Age(today Date) string {
 	if newest.Origin() == "" {
 		return ""
 	}
-	return strings.TrimSpace("The base rates are the " + newest.Origin() + ". Rents today are likely to be higher. " + StaleNote(today, "average_age"))
+	return strings.TrimSpace("The base rates come from the " + newest.Origin() + ". Rents today are likely to be higher. " +
+		StaleNote(today, "average_age"))
 }
 
 // Reprice reports whether the listing's rent is over the cap in force on a date.
@@ -318,16 +322,16 @@ type SetCap struct {
 func (c SetCap) Decide(v View) ([]Draft, error) {
 	sys, today := v.System(), DateOf(v.Now())
 	if !v.Actor().Roles.Has(RoleCoordinator) {
-		return nil, Errorf(NotAllowed, "Only a coordinator sets the cap. Ask yours.")
+		return nil, Errorf(NotAllowed, "Only a coordinator can set the rent cap. Ask your coordinator.")
 	}
 	if c.Percent < 1 || c.Percent > 100 {
-		return nil, Errorf(Invalid, "The cap is a percentage from 1 to 100 of the area's average. %d is not.", c.Percent).On("percent")
+		return nil, Errorf(Invalid, "The cap must be from 1%% to 100%% of the area’s average rent. You entered %d%%.", c.Percent).On("percent")
 	}
 	if !c.From.Valid() {
-		return nil, Errorf(Invalid, "Say from which day the cap counts.").On("from")
+		return nil, Errorf(Invalid, "Enter the date the cap starts.").On("from")
 	}
 	if c.From < today && len(sys.Caps) > 0 {
-		return nil, Errorf(Refused, "A cap cannot begin in the past: %s is before today. Choose %s or later.", c.From.Long(), today.Long()).On("from")
+		return nil, Errorf(Refused, "The start date (%s) is in the past. Choose %s or later.", c.From.Long(), today.Long()).On("from")
 	}
 	source, err := needed("source of the figures", c.Source, MaxProse)
 	if err != nil {
@@ -338,24 +342,25 @@ func (c SetCap) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !c.Services.valid() {
-		return nil, Errorf(Invalid, "Give the sums for bills, breakfast and meals for a week, with meals no less than breakfast.").On("services")
+		return nil, Errorf(Invalid, "Enter the weekly amounts for bills, breakfast and meals. "+
+			"The amount for meals cannot be less than for breakfast.").On("services")
 	}
 	return c.drafts(sys.ID, v.Next(0)), nil
 }
 
 func (c SetCap) checkAreas() error {
 	if len(c.Areas) == 0 || len(c.Areas) > maxCapAreas {
-		return Errorf(Invalid, "A cap names from 1 to %d rental areas; this one names %d.", maxCapAreas, len(c.Areas)).On("areas")
+		return Errorf(Invalid, "The rent cap must have 1 to %d rental areas. This one has %d.", maxCapAreas, len(c.Areas)).On("areas")
 	}
 	seen := map[string]bool{}
 	for _, a := range c.Areas {
 		switch {
 		case a.Area == "" || len(a.Area) > maxAreaName:
-			return Errorf(Invalid, "A rental area needs a name of at most %d characters; %q is not one.", maxAreaName, clip(a.Area)).On("areas")
+			return Errorf(Invalid, "The name of a rental area must be 1 to %d characters. Check the name %q.", maxAreaName, clip(a.Area)).On("areas")
 		case seen[a.Area]:
-			return Errorf(Invalid, "The rental area %s stands twice. Keep one of the two.", a.Area).On("areas")
+			return Errorf(Invalid, "The rental area %s is listed twice. Remove one of them.", a.Area).On("areas")
 		case a.Average <= 0 || a.Average > maxWeek:
-			return Errorf(Invalid, "The average of %s, %s, is not a weekly rent. Use an amount from £0.01 to %s.", a.Area, a.Average, maxWeek).On("areas")
+			return Errorf(Invalid, "The average for %s (%s) is not a valid weekly rent. Enter an amount from £0.01 to %s.", a.Area, a.Average, maxWeek).On("areas")
 		}
 		seen[a.Area] = true
 	}

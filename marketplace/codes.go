@@ -35,7 +35,7 @@ func (r Roles) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
 func ParseRoles(s string) (Roles, error) {
 	bits, bad := bitsOf(s, roleNames)
 	if bad != "" {
-		return 0, Errorf(Invalid, "There is no role %q. The roles are %s.", clip(bad), strings.Join(roleNames, ", "))
+		return 0, Errorf(Invalid, "There is no role called %q. The roles are %s.", clip(bad), strings.Join(roleNames, ", "))
 	}
 	return Roles(bits), nil
 }
@@ -76,7 +76,7 @@ var featureNames = []string{
 
 var featureLabels = []string{
 	"Lock on the door", "Wi-Fi", "Use of the kitchen", "Desk", "Washing machine", "Parking", "Bed linen", "Step-free",
-	"No pets", "Nobody smokes", "Women only", "Couples welcome", "Children welcome", "Bus nearby", "Train nearby", "Own heating control", "Storage",
+	"No pets", "No smoking", "Women only", "Couples welcome", "Children welcome", "Bus nearby", "Train nearby", "Own heating control", "Storage",
 	"Garden", "Vegetarian kitchen", "Halal kitchen", "Bicycle storage", "TV",
 }
 
@@ -105,7 +105,7 @@ func (f Features) MarshalText() ([]byte, error) { return []byte(strings.Join(f.N
 func ParseFeatures(s string) (Features, error) {
 	bits, bad := bitsOf(s, featureNames)
 	if bad != "" {
-		return 0, Errorf(Invalid, "There is no feature %q. The features are %s.", clip(bad), strings.Join(featureNames, ", "))
+		return 0, Errorf(Invalid, "There is no feature called %q. The features are %s.", clip(bad), strings.Join(featureNames, ", "))
 	}
 	return Features(bits), nil
 }
@@ -122,7 +122,7 @@ const (
 	AllGuards      = Vouched | Furnished | SharedAnswered | SafetyDated
 )
 
-var guardLabels = []string{"Your employer vouches for you", "The room is furnished", "You have said which space is shared", "The safety checks are dated"}
+var guardLabels = []string{"Your employer vouches for you", "The room is furnished", "You have confirmed which rooms are shared", "The safety check dates have been entered"}
 
 // Missing returns the display names of the guards that are not met.
 func (g Guards) Missing() []string { return bitNames(uint64(AllGuards&^g), guardLabels) }
@@ -442,7 +442,7 @@ func (e enumeration) label(i uint8) string {
 	if int(i) < len(e) {
 		return e[i].label
 	}
-	return "Needs a newer Settle"
+	return "Update Settle to see this"
 }
 
 func (e enumeration) parse(what, s string) (uint8, error) {
@@ -453,13 +453,13 @@ func (e enumeration) parse(what, s string) (uint8, error) {
 		}
 		list += ", " + v.name
 	}
-	return 0, Errorf(Invalid, "%q is not a %s. Use one of these: %s.", clip(s), what, list[2:])
+	return 0, Errorf(Invalid, "%q is not a valid %s. Use one of these: %s.", clip(s), what, list[2:])
 }
 
 var (
-	sharedSet   = enumeration{{"unknown", "Not said yet"}, {"shared", "Kitchen, bathroom or living room shared"}, {"not_shared", "No shared space"}}
-	bathroomSet = enumeration{{"unknown", "Not said yet"}, {"shared", "Shared bathroom"}, {"private", "Own bathroom"}}
-	bedSet      = enumeration{{"unknown", "Not said yet"}, {"single", "Single bed"}, {"double", "Double bed"}, {"twin", "Two single beds"}, {"sofa", "Sofa bed"}}
+	sharedSet   = enumeration{{"unknown", "Not answered yet"}, {"shared", "Kitchen, bathroom or living room shared"}, {"not_shared", "No shared space"}}
+	bathroomSet = enumeration{{"unknown", "Not answered yet"}, {"shared", "Shared bathroom"}, {"private", "Own bathroom"}}
+	bedSet      = enumeration{{"unknown", "Not answered yet"}, {"single", "Single bed"}, {"double", "Double bed"}, {"twin", "Two single beds"}, {"sofa", "Sofa bed"}}
 	supplySet   = enumeration{{"home", "Room in a colleague's home"}, {"university", "University residence"}, {"trust", "Trust-owned room"}}
 
 	roomSet = enumeration{{"draft", "Draft"}, {"live", "Live"}, {"paused", "Paused"}, {"suspended", "Suspended"}, {"retired", "Retired"}, {"lapsed", "Needs reconfirming"}}
@@ -484,26 +484,26 @@ var (
 	reasonSet = enumeration{
 		{"other", "Another reason"},
 		{"dates_no_longer_free", "The dates are no longer free"},
-		{"not_suitable", "The room does not suit"},
+		{"not_suitable", "The room is not suitable"},
 		{"already_placed", "Already has a room"},
 		{"plans_changed", "Plans changed"},
 		{"arrival_delayed", "The arrival is delayed"},
-		{"arrival_cancelled", "The arrival will not come"},
+		{"arrival_cancelled", "The arrival is no longer coming"},
 		{"host_unwell", "The host is unwell"},
 		{"home_repairs", "Repairs in the home"},
 		{"safety", "A safety concern"},
 		{"found_own_home", "Found a home of their own"},
-		{"price", "The price"},
-		{"not_recognised", "The host does not know of it"},
+		{"price", "The cost"},
+		{"not_recognised", "The host does not recognise this booking"},
 		{"too_far", "Too far away"},
-		{"too_busy", "No time at present"},
+		{"too_busy", "Too busy at the moment"},
 		{"added_by_mistake", "Added by mistake"},
 		{"lost", "Lost or stolen"},
 		{"left", "Has left the organisation"},
 		{"replaced", "Replaced by another computer"},
 	}
 
-	sideSet  = enumeration{{"none", "Nobody"}, {"host", "Host"}, {"guest", "Lead"}}
+	sideSet  = enumeration{{"none", "No one"}, {"host", "Host"}, {"guest", "Lead"}}
 	viaSet   = enumeration{{"app", "In Settle"}, {"phone", "By phone"}, {"rules", "By the host's rules"}}
 	routeSet = enumeration{
 		{"unknown", "Not recorded"},
@@ -511,7 +511,7 @@ var (
 		{"msw", "Medical support worker"},
 		{"refugee", "Refugee with clinical training"},
 		{"returning", "Returning to practice"},
-		{"domestic", "Moves within the UK"},
+		{"domestic", "Moving within the UK"},
 		{"student", "Student"},
 	}
 	offerSet = enumeration{
@@ -577,7 +577,7 @@ func (s BookingState) MarshalText() ([]byte, error) { return []byte(s.String()),
 
 // ParseBookingState reads a machine name.
 func ParseBookingState(s string) (BookingState, error) {
-	v, err := bookingSet.parse("state of a booking", s)
+	v, err := bookingSet.parse("booking status", s)
 	return BookingState(v), err
 }
 

@@ -39,7 +39,7 @@ func (c RecordColleague) Decide(v View) ([]Draft, error) {
 	if !c.Colleague.IsZero() {
 		a, err := v.Arrival(c.Colleague)
 		if err != nil || !a.Resident {
-			return nil, cmp.Or(err, error(Errorf(Invalid, "This person is an arrival. Change their details under Arrivals.")))
+			return nil, cmp.Or(err, error(Errorf(Invalid, "This person is an arrival. Change their details on the Arrivals page.")))
 		}
 		id, facts.At = a.ID, a.Facts.At
 		save = ChangeArrival{Arrival: id, Facts: facts, Alias: alias, Personal: &c.Personal}

@@ -44,11 +44,11 @@ var (
 func ParseDate(s string) (Date, error) {
 	t, err := time.Parse(time.DateOnly, s)
 	if err != nil {
-		return 0, Errorf(Invalid, "%q is not a date. Write it as year-month-day, for example 2026-12-07.", clip(s))
+		return 0, Errorf(Invalid, "%q is not a valid date. Enter the year, month and day, like 2026-12-07.", clip(s))
 	}
 	d := Date(t.Unix() / 86400)
 	if !d.Valid() {
-		return 0, Errorf(Invalid, "The date %s is too far away. Use a date from 2000 to 2199.", s)
+		return 0, Errorf(Invalid, "The date %s is too early or too late. Enter a date from 2000 to 2199.", s)
 	}
 	return d, nil
 }

@@ -222,7 +222,8 @@ func ParseID(s string) (ID, error) {
 	var id ID
 	b, err := hex.DecodeString(s)
 	if err != nil || len(b) != len(id) {
-		return ID{}, Errorf(Invalid, "That is not an id: it should be 32 digits and letters a to f. Copy it from a list.")
+		return ID{}, Errorf(Invalid, "That is not a valid ID. An ID has 32 characters, using the numbers 0 to 9 and "+
+			"letters a to f. Copy it from a list.")
 	}
 	copy(id[:], b)
 	return id, nil

@@ -83,9 +83,10 @@ func (c ErasePerson) Decide(v View) ([]Draft, error) {
 	p := sys.Persons[c.Person]
 	switch {
 	case p == nil:
-		return nil, Errorf(NotFound, "This person is not here (yet). Look at the list of members again.")
+		return nil, Errorf(NotFound, "This person could not be found. Their details may not have reached this computer "+
+			"yet. Check the list of members.")
 	case c.Person != actor.Person && !actor.Roles.Has(RoleCoordinator):
-		return nil, Errorf(NotAllowed, "Only they themselves or a coordinator erase what is kept of somebody. Ask one of them.")
+		return nil, Errorf(NotAllowed, "Only this person or a coordinator can erase their details. Ask one of them.")
 	}
 	return erase(v, c.Person, func(e *Entry) bool {
 		switch e.Fact.(type) {
@@ -106,7 +107,7 @@ type EraseSubject struct {
 // Decide implements [Command].
 func (c EraseSubject) Decide(v View) ([]Draft, error) {
 	if c.Subject == v.System().ID {
-		return nil, Errorf(Refused, "The names of a whole system cannot be erased. Choose a person, a room or an arrival.")
+		return nil, Errorf(Refused, "You cannot erase the names for a whole system. Choose a person, a room or an arrival.")
 	}
 	switch records, err := RecordsOf(v, c.Subject); {
 	case err == nil:
@@ -139,9 +140,9 @@ func eraseEntries(v View, entries []*Entry) ([]Draft, error) {
 	}
 	switch {
 	case len(refs) == 0 && others:
-		return nil, Errorf(NotAllowed, "Others wrote this. Ask a coordinator to erase it.")
+		return nil, Errorf(NotAllowed, "Someone else entered these details. Ask a coordinator to erase them.")
 	case len(refs) == 0:
-		return nil, Errorf(NotFound, "Nothing is kept here that could be erased.")
+		return nil, Errorf(NotFound, "There are no details to erase.")
 	}
 	var drafts []Draft
 	for part := range slices.Chunk(refs, maxErased) {
@@ -202,9 +203,9 @@ func (c SetRetention) Decide(v View) ([]Draft, error) {
 	case err != nil:
 		return nil, err
 	case !v.Actor().Speaks(c.Org):
-		return nil, Errorf(NotAllowed, "Only a lead of %s or a coordinator says how long it keeps details. Ask one of them.", c.Org)
+		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change how long details are kept. Ask one of them.", c.Org)
 	case c.Days < MinRetention || c.Days > MaxRetention:
-		return nil, Errorf(Invalid, "Give the days for which details are kept, from %d to %s.", MinRetention, thousands(MaxRetention)).On("days")
+		return nil, Errorf(Invalid, "Enter the number of days to keep details, from %d to %s.", MinRetention, thousands(MaxRetention)).On("days")
 	case c.Days == sys.Retention(c.Org):
 		return nil, nil
 	}

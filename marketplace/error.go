@@ -83,5 +83,6 @@ func Sentence(err error) string {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Message
 	}
-	return "Something went wrong inside Settle. Nothing was changed. Try again, and if it happens again send your log to your coordinator."
+	return "Something went wrong in Settle. Nothing was changed. Try again. " +
+		"If it happens again, send your log file to your coordinator."
 }

@@ -475,21 +475,21 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 			{Label: "Tell the volunteer", Do: TakeBackPairing{Pairing: g.About, Reason: why}},
 		}
 	}
-	arranged := Way{Label: "Arranged elsewhere", Do: Arrange{Arrival: a.ID, Gap: g.Kind, Nights: g.Nights}}
+	arranged := Way{Label: "Mark as arranged", Do: Arrange{Arrival: a.ID, Gap: g.Kind, Nights: g.Nights}}
 	switch g.Kind {
 	case GapClosed:
 		return giveBack(ReasonArrivalCancelled)
 	case GapDouble, GapTwoDrivers:
 		return giveBack(ReasonAlreadyPlaced)
 	case GapCountedTwice:
-		return []Way{{Label: "They left on " + g.Nights.From.Long(), Do: MarkLeft{Booking: g.About, On: g.Nights.From}}}
+		return []Way{{Label: "Mark as left on " + g.Nights.From.Long(), Do: MarkLeft{Booking: g.About, On: g.Nights.From}}}
 	case GapAstray:
-		arranged.Label = "The dates are right"
+		arranged.Label = "Keep these dates"
 		return append(append(g.proposal(v, a), giveBack(ReasonPlansChanged)...), arranged)
 	case GapPickup:
 		ways := []Way{{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: a.ID, Wanted: OfferPickup}, Open: true}, arranged}
 		if g.Cause == CauseMoved {
-			ways = slices.Insert(ways, 0, Way{Label: "Ask for the new time", Do: AskVolunteer{Arrival: a.ID, Instead: g.About}})
+			ways = slices.Insert(ways, 0, Way{Label: "Request new time", Do: AskVolunteer{Arrival: a.ID, Instead: g.About}})
 		}
 		return ways
 	}
@@ -498,13 +498,13 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 	case CauseNotCome:
 		return []Way{
 			{Label: "View arrival", Do: ChangeArrival{Arrival: a.ID}, Open: true},
-			{Label: "They will not come", Do: CloseArrival{Arrival: a.ID, Reason: ReasonArrivalCancelled}},
+			{Label: "Mark as not coming", Do: CloseArrival{Arrival: a.ID, Reason: ReasonArrivalCancelled}},
 			arranged,
 		}
 	case CauseStaying:
 		if r, b, err := bookingOf(v, g.About); err == nil {
 			on := RequestBooking{Room: r.ID, Arrivals: b.Facts.People, Dates: Range{DateOf(v.Now()), b.Dates.To}}
-			return append([]Way{{Label: "Ask to stay on", Do: on}}, ways...)
+			return append([]Way{{Label: "Request longer stay", Do: on}}, ways...)
 		}
 	case CauseMoved:
 		return append(g.proposal(v, a), ways...)
@@ -534,7 +534,7 @@ func (g *Gap) proposal(v View, a *Arrival) []Way {
 		if slices.ContainsFunc(b.Changes, func(c BookingChange) bool { return c.State == ChangeRefused && c.Facts.Dates.From == from }) {
 			break
 		}
-		if w := (Way{Label: "Propose the new dates", Do: ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{from, to}}, Replaces: b.Dates}); w.passes(v) {
+		if w := (Way{Label: "Propose new dates", Do: ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{from, to}}, Replaces: b.Dates}); w.passes(v) {
 			return []Way{w}
 		}
 	}
@@ -574,6 +574,22 @@ func (g Gap) Label() string {
 		return "No bed"
 	}
 	return "No bed " + g.Nights.From.Time().Format("2 Jan")
+}
+
+// Words is [Gap.Label] for a screen. Scripts compare the label, so it cannot be reworded.
+func (g Gap) Words() string {
+	switch label := g.Label(); label {
+	case "Still expected":
+		return "Needs cancelling"
+	case "Pickup: other time":
+		return "Flight changed"
+	case "Other dates":
+		return "Dates do not match"
+	case "Did not come":
+		return "Did not arrive"
+	default:
+		return label
+	}
 }
 
 // OfPickup reports whether the gap is about who meets the newcomer, not about their bed.

@@ -149,7 +149,7 @@ func (c AddHome) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !facts.mayBeWrittenBy(v.System(), actor, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "You can add your own home; others are added by a lead of %s. Ask yours.", c.Org)
+		return nil, Errorf(NotAllowed, "You can only add your own home. Ask a lead at %s to add someone else’s.", c.Org)
 	}
 	address, err := needed("address", c.Address, MaxLine)
 	if err != nil {
@@ -179,7 +179,7 @@ func (c ChangeHome) decide(v View, toLeads Switch) ([]Draft, error) {
 	sys, actor, today := v.System(), v.Actor(), DateOf(v.Now())
 	anothers := !h.Owner.IsZero() && !h.Facts.mayBeWrittenBy(sys, actor, today) && h.Owner != actor.Person
 	if anothers || !h.MayChange(sys, actor, today) {
-		return nil, Errorf(NotAllowed, "Only its host, or a lead of %s, changes this home.", h.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only the host or a lead at %s can change this home.", h.Facts.Org)
 	}
 	if c.Was != nil {
 		c.LodgerLimit = rebase(h.Facts.LodgerLimit, c.Was.Facts.LodgerLimit, c.LodgerLimit)
@@ -207,7 +207,8 @@ func (c ChangeHome) decide(v View, toLeads Switch) ([]Draft, error) {
 			return nil, err
 		}
 		if address = opened[FieldAddress]; address == "" {
-			return nil, Errorf(Refused, "The address cannot be read on this computer, so it would be lost. Type it again with the change.").On("address")
+			return nil, Errorf(Refused, "This computer cannot read the address, so your change would delete it. "+
+				"Enter the address again with your change.").On("address")
 		}
 	}
 	fact := HomeChanged(next)
@@ -228,13 +229,13 @@ func (f *HomeAdded) check(v View) error {
 		return err
 	}
 	if !f.Host.IsZero() && v.System().Persons[f.Host] == nil {
-		return Errorf(NotFound, "This host is not among the people who take part (yet). Add them first.").On("host")
+		return Errorf(NotFound, "This host is not a member yet. Add them first.").On("host")
 	}
 	if f.LodgerLimit < 1 || f.LodgerLimit > maxLodgers {
-		return Errorf(Invalid, "Say how many lodgers the home takes at one time: from 1 to %d.", maxLodgers).On("lodger_limit")
+		return Errorf(Invalid, "Enter how many lodgers the home can take at a time, from 1 to %d.", maxLodgers).On("lodger_limit")
 	}
 	if f.Allowance != AllowanceFull && f.Allowance != AllowanceShared {
-		return Errorf(Invalid, "The Rent a Room limit is %s, or %s where somebody else has income from letting in the home.", AllowanceFull, AllowanceShared).On("allowance")
+		return Errorf(Invalid, "The Rent a Room limit must be %s, or %s if someone else also has income from letting in the home.", AllowanceFull, AllowanceShared).On("allowance")
 	}
 	return nil
 }
@@ -299,7 +300,7 @@ func (c ShareHome) Decide(v View) ([]Draft, error) {
 	today := DateOf(v.Now())
 	fact := &HomeShared{Home: h.ID, Since: cmp.Or(c.Since, today), Shared: c.Shared}
 	if !fact.Since.Valid() || fact.Since > today {
-		return nil, Errorf(Invalid, "Give the day since which this is so: today or earlier.").On("since")
+		return nil, Errorf(Invalid, "Enter the date this started. It must be today or in the past.").On("since")
 	}
 	// Older versions learn it from a change of the home. That is refused where the address cannot be read here.
 	drafts, err := ChangeHome{Home: h.ID, LodgerLimit: h.Facts.LodgerLimit, Allowance: fact.allowance()}.Decide(v)

@@ -158,7 +158,7 @@ func begun[T any](b *batchView, id ID, fold func(*System, []*Entry) (*T, []Verdi
 	if t, _ := fold(b.System(), entries); t != nil {
 		return t, nil
 	}
-	return nil, Errorf(NotFound, "This did not come into being: one of its rules forbids it.")
+	return nil, Errorf(NotFound, "This record could not be added because it breaks one of Settle’s rules.")
 }
 
 // Opened implements [View]. The batch can read the fields that it seals.
@@ -402,7 +402,7 @@ func (c TakeBack) caused(e *Entry) bool {
 	return ok && c.wrote(blocked.Asked)
 }
 
-var errTouched = Errorf(Changed, "Someone has changed it since the import.")
+var errTouched = Errorf(Changed, "Someone has changed this record since the import.")
 
 func (u *undoing) drafts(v PastView) ([]Draft, error) {
 	if u.touched {
@@ -438,7 +438,7 @@ func (u *undoing) arrival(v PastView) ([]Draft, error) {
 	case err != nil:
 		return nil, err
 	case asked > u.imported[0].Clock:
-		return nil, Errorf(Changed, "A room or a volunteer was asked since, so it stays.")
+		return nil, Errorf(Changed, "This arrival has been kept because a room or volunteer was requested after the import.")
 	}
 	was, _ := FoldArrival(v.System(), u.before)
 	if was == nil {

@@ -108,16 +108,18 @@ type WithdrawInvitation struct {
 func (c WithdrawInvitation) Decide(v View) ([]Draft, error) {
 	sys := v.System()
 	if !v.Actor().manages() {
-		return nil, Errorf(NotAllowed, "Only a registrar or coordinator withdraws an invitation. Ask yours.")
+		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can withdraw an "+
+			"invitation. Ask one of them.")
 	}
 	i, ok := sys.InvitationByRef(c.Invitation)
 	switch {
 	case !ok:
-		return nil, Errorf(NotFound, "This invitation is not here (yet). Look at the list of invitations again.")
+		return nil, Errorf(NotFound, "This invitation could not be found. It may not have reached this computer yet. "+
+			"Check the list of invitations.")
 	case i.Withdrawn:
-		return nil, Errorf(Refused, "This invitation is withdrawn already.")
+		return nil, Errorf(Refused, "This invitation has already been withdrawn.")
 	case len(i.Uses) == 1:
-		return nil, Errorf(Refused, "This invitation has been used already. Revoke the computer that used it instead.")
+		return nil, Errorf(Refused, "This invitation has already been used. Remove the computer that used it instead.")
 	}
 	return []Draft{{Subject: sys.ID, Fact: &MemberUninvited{Invitation: c.Invitation}}}, nil
 }

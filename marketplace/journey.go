@@ -14,7 +14,15 @@ import (
 type Phase string
 
 // Label returns the phase as a heading.
-func (p Phase) Label() string { return capitalised(string(p)) }
+func (p Phase) Label() string {
+	switch p {
+	case "before":
+		return "Before arrival"
+	case "to six months":
+		return "Up to 6 months"
+	}
+	return capitalised(string(p))
+}
 
 func capitalised(s string) string {
 	n := min(len(s), 1)
@@ -80,17 +88,18 @@ var stepKeyForm = regexp.MustCompile(`^[a-z][a-z0-9_]{0,47}$`)
 func (s JourneyStep) Check() error {
 	switch {
 	case !stepKeyForm.MatchString(s.Key) || slices.Contains(JourneyDays, s.Key):
-		return Errorf(Invalid, "%q cannot be the key of a step. Use another word of small letters, figures and _.", clip(s.Key)).On("key")
+		return Errorf(Invalid, "%q cannot be used as a step’s key. Choose another key, using only lower-case letters, "+
+			"numbers and underscores (_).", clip(s.Key)).On("key")
 	case !slices.Contains(Phases, s.Phase):
-		return Errorf(Invalid, "%q is not a phase. Use before, first week, first months or to six months.", clip(string(s.Phase))).On("phase")
+		return Errorf(Invalid, "%q is not a valid phase. Use “before”, “first week”, “first months” or “to six months”.", clip(string(s.Phase))).On("phase")
 	case !slices.Contains(StepOwners, s.Who):
-		return Errorf(Invalid, "Say whose step it is: %s.", strings.Join(StepOwners, ", ")).On("who")
+		return Errorf(Invalid, "Choose who is responsible for the step: %s.", strings.Join(StepOwners, ", ")).On("who")
 	case s.If != "" && !slices.Contains(StepConditions, s.If):
-		return Errorf(Invalid, "%q is not a condition. Leave it empty, or use one of these: %s.", clip(s.If), strings.Join(StepConditions, ", ")).On("if")
+		return Errorf(Invalid, "%q is not a valid condition. Leave it empty, or use one of these: %s.", clip(s.If), strings.Join(StepConditions, ", ")).On("if")
 	case s.From == s.Key || !slices.Contains(StepAnchors, s.From) && !stepKeyForm.MatchString(s.From):
 		return Errorf(Invalid, "Count the days from another step, or from one of these: %s.", strings.Join(StepAnchors, ", ")).On("from")
 	case s.Days < -JourneyLasts || s.Days > JourneyLasts:
-		return Errorf(Invalid, "A step is due at most %d days before or after.", JourneyLasts).On("days")
+		return Errorf(Invalid, "A step must be due within %d days of the date it is counted from.", JourneyLasts).On("days")
 	}
 	_, err := needed("step", s.Title, MaxLine)
 	return err
@@ -148,6 +157,9 @@ func (s *PlannedStep) Pressing() bool {
 	return !s.Chased.IsZero() && (s.Status == StatusLate || s.Changed != "")
 }
 
+// changeWords rewords [PlannedStep.Changed] for a screen. Scripts read the original.
+var changeWords = strings.NewReplacer("their people have changed", "the people supporting them have changed", "; ", ", ")
+
 // Note describes the step's status: "11 days late", "Due 9 December 2026".
 func (s *PlannedStep) Note(today Date) string {
 	note, about := "Done", ""
@@ -159,7 +171,7 @@ func (s *PlannedStep) Note(today Date) string {
 		note = "Not needed"
 	case s.Status == StatusDone:
 	case s.Changed != "":
-		return "Tell them again: " + s.Changed
+		return "Send them an update: " + changeWords.Replace(s.Changed)
 	case s.Due.IsZero():
 		return capitalised(s.Waits)
 	case s.Due < today && s.Chased.IsZero():
@@ -226,9 +238,9 @@ const (
 
 var (
 	teamSet      = enumeration{{"lead", "Recruitment lead"}, {"pastoral", "Pastoral support"}, {"manager", "Manager"}, {"supervisor", "Supervisor"}}
-	wishSet      = enumeration{{"not_said", "Not said"}, {"yes", "Yes"}, {"no", "No"}}
+	wishSet      = enumeration{{"not_said", "Not answered"}, {"yes", "Yes"}, {"no", "No"}}
 	nextHomeSet  = enumeration{{"not_planned", "Not planned yet"}, {"looking", "Looking"}, {"found", "Found"}, {"not_needed", "Not needed"}}
-	guarantorSet = enumeration{{"not_asked", "Nobody asked yet"}, {"asked", "Asked"}, {"agreed", "Agreed"}, {"refused", "Refused"}, {"not_needed", "Not needed"}}
+	guarantorSet = enumeration{{"not_asked", "Not asked yet"}, {"asked", "Asked"}, {"agreed", "Agreed"}, {"refused", "Refused"}, {"not_needed", "Not needed"}}
 )
 
 func (r TeamRole) String() string  { return teamSet.name(uint8(r)) }
@@ -259,10 +271,10 @@ type TeamMember struct {
 
 // Label returns the member in a line.
 func (m TeamMember) Label() string {
-	name := cmp.Or(m.Name, "Somebody whose name cannot be read here")
+	name := cmp.Or(m.Name, "Name not available on this computer")
 	switch {
 	case !m.Named:
-		return "Nobody yet"
+		return "No one yet"
 	case m.Gone:
 		return name + ", who has left this role"
 	case m.Contact != "":
@@ -319,8 +331,8 @@ func (a Answers) Pairs() []string {
 		help[i] = HelpLabel(kind)
 	}
 	return []string{
-		"Wants a buddy", a.Buddy.Label(), "How to contact", a.Texts[FieldContactBy], "Help wanted", strings.Join(help, ", "),
-		"Who comes along", a.Texts[FieldCompanions], "Why they come", a.Texts[FieldMotives], "Worries", a.Texts[FieldWorries],
+		"Wants a buddy", a.Buddy.Label(), "How to get in touch", a.Texts[FieldContactBy], "Help wanted", strings.Join(help, ", "),
+		"Who is coming too", a.Texts[FieldCompanions], "Reasons for coming", a.Texts[FieldMotives], "Worries", a.Texts[FieldWorries],
 		"Would like a volunteer who", strings.NewReplacer(",", " and ", MatchByLanguage, "speaks their language",
 			MatchByOrigin, "also came from abroad").Replace(a.Texts[FieldMatchBy]),
 	}

@@ -34,11 +34,12 @@ func (a *Arrival) journeyDraft(sys *System, on Date, fact Fact, fields map[Field
 func (a *Arrival) sealAnew(v View, fact Fact, fields map[Field]string) ([]Draft, error) {
 	d := a.journeyDraft(v.System(), DateOf(v.Now()), fact, fields)
 	if len(fields) > 0 && d.DeleteAfter < DateOf(v.Now()) {
-		return nil, Errorf(Invalid, "%s keeps private details of this arrival until %s, so this cannot be noted any more.", a.Facts.Org, d.DeleteAfter.Long())
+		return nil, Errorf(Invalid, "You can no longer record this. %s only keeps this arrival’s private details until %s.", a.Facts.Org, d.DeleteAfter.Long())
 	}
 	if len(fields) > 0 && !a.Last.IsZero() {
 		if text, err := v.Text(a.Last); err != nil || len(text) == 0 || a.Erased {
-			return nil, cmp.Or(err, error(Errorf(Invalid, "The personal details of this arrival are erased or not here yet, so nothing private can be noted.")))
+			return nil, cmp.Or(err, error(Errorf(Invalid, "You cannot record anything private. "+
+				"This arrival’s personal details have been erased or have not reached this computer yet.")))
 		}
 	}
 	return []Draft{d}, nil
@@ -73,13 +74,13 @@ func (c NameTeam) Decide(v View) ([]Draft, error) {
 	case err != nil:
 		return nil, err
 	case c.Role >= teamRoles:
-		return nil, Errorf(Invalid, "Name a lead, a pastoral person, a manager or a supervisor.")
+		return nil, Errorf(Invalid, "Choose a role: recruitment lead, pastoral support, manager or supervisor.")
 	case member && (sys.Persons[c.Person] == nil || sys.HasLeft(c.Person, 0)):
-		return nil, Errorf(Invalid, "This person does not take part any more. Name somebody else.").On(c.Role.String())
+		return nil, Errorf(Invalid, "This person is no longer a member. Choose someone else.").On(c.Role.String())
 	case c.Role == TeamLead && next.Named && !sys.canLead(c.Person, a.Facts.Org, DateOf(v.Now())):
-		return nil, Errorf(Invalid, "Name one of the leads of %s, or a coordinator, as the lead.", a.Facts.Org).On("lead")
+		return nil, Errorf(Invalid, "The lead must be a recruitment lead at %s or a coordinator.", a.Facts.Org).On("lead")
 	case !next.Named && next.Contact != "":
-		return nil, Errorf(Invalid, "Say whose contact this is.").On(c.Role.String())
+		return nil, Errorf(Invalid, "Enter the name of the person these contact details are for.").On(c.Role.String())
 	}
 	unsaid := c.Role == TeamLead && a.journey.team[TeamLead].ref.IsZero()
 	if was, err := a.journey.readMember(v.Opened, c.Role); err != nil || was == next && !unsaid {
@@ -107,7 +108,7 @@ func (c RecordAnswers) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if c.Buddy > WishNo {
-		return nil, Errorf(Invalid, "Say whether they want a buddy: yes or no.").On("buddy")
+		return nil, Errorf(Invalid, "Select yes if they want a buddy, or no if they do not.").On("buddy")
 	}
 	was, err := a.journey.readAnswers(v.Opened)
 	if err != nil {
@@ -150,7 +151,7 @@ func (c RecordAnswers) Decide(v View) ([]Draft, error) {
 func tidyHelp(text string) (string, error) {
 	bits, bad := bitsOf(text, HelpKinds)
 	if bad != "" {
-		return "", Errorf(Invalid, "There is no help called %q. Use some of these: %s.", clip(bad), strings.Join(HelpKinds, ", ")).On("help")
+		return "", Errorf(Invalid, "There is no kind of help called %q. Use one or more of these: %s.", clip(bad), strings.Join(HelpKinds, ", ")).On("help")
 	}
 	return strings.Join(bitNames(bits, HelpKinds), ","), nil
 }
@@ -159,7 +160,7 @@ func tidyMatchWishes(text string) (string, error) {
 	wishes := []string{MatchByLanguage, MatchByOrigin}
 	bits, bad := bitsOf(text, wishes)
 	if bad != "" {
-		return "", Errorf(Invalid, "Settle cannot match by %q. Use language, abroad or both, separated by a comma.", clip(bad)).On("match")
+		return "", Errorf(Invalid, "Settle cannot match by %q. Enter “language”, “abroad” or both, separated by a comma.", clip(bad)).On("match")
 	}
 	return strings.Join(bitNames(bits, wishes), ","), nil
 }
@@ -205,11 +206,11 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 	case a.Closed:
 		return nil, a.refuseClosed(v)
 	case !fact.valid() || day && c.State == StepNotNeeded:
-		return nil, Errorf(Invalid, "Choose a step of this journey, and a day from 2000 to 2199.").On("step")
+		return nil, Errorf(Invalid, "Choose a step in this journey, and a date from 2000 to 2199.").On("step")
 	case c.State == StepPlanned && c.On.IsZero():
-		return nil, Errorf(Invalid, "Say for which day it is planned.").On("on")
+		return nil, Errorf(Invalid, "Enter the date this step is planned for.").On("on")
 	case fact.On > today && (fact.State != StepPlanned || c.Step == DayHeard):
-		return nil, Errorf(Invalid, "%s is still to come. Give today or an earlier day, or plan the step for then.", fact.On.Long()).On("on")
+		return nil, Errorf(Invalid, "%s is in the future. Enter today or an earlier date, or plan the step for that date instead.", fact.On.Long()).On("on")
 	}
 	arranged, err := c.arrange(v, a)
 	if err != nil {
@@ -250,8 +251,8 @@ func (c TickStep) arrange(v View, a *Arrival) ([]Draft, error) {
 		return Unarrange{Arrival: a.ID, Gap: gap}.Decide(v)
 	case gap == GapBed:
 		if booked, err := v.BookedElsewhere(a.ID, a.Facts.Wanted(), ID{}); err != nil || !booked.IsZero() {
-			return nil, cmp.Or(err, error(Errorf(Invalid, "They have a booking, and Settle ticks this step from it.").
-				Instead(v, Way{Label: "Confirm the booking", Do: ConfirmBooking{Booking: booked}})))
+			return nil, cmp.Or(err, error(Errorf(Invalid, "They have a booking, so Settle will complete this step automatically.").
+				Instead(v, Way{Label: "Confirm booking", Do: ConfirmBooking{Booking: booked}})))
 		}
 	}
 	return Arrange{Arrival: a.ID, Gap: gap}.Decide(v)
@@ -278,7 +279,8 @@ func (c PlanNextHome) Decide(v View) ([]Draft, error) {
 	case err != nil || c.Home == a.journey.home:
 		return nil, err
 	case !c.Home.valid():
-		return nil, Errorf(Invalid, "Say whether they are looking for a home, have found one or need none, and choose the guarantor from the list.")
+		return nil, Errorf(Invalid, "Select whether they are looking for a home, have found one or do not need one. "+
+			"Then select a guarantor option from the list.")
 	}
 	return []Draft{{Fact: &NextHomePlanned{Arrival: a.ID, Home: c.Home}}}, nil
 }

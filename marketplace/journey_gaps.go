@@ -186,10 +186,10 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		if !g.Holds.Has(now) || now >= g.Shows.Until {
 			continue
 		}
-		l := Lack{Want: WantTidying, Label: strings.ToLower(g.Label()[:1]) + g.Label()[1:], Gap: &g, By: max(cmp.Or(g.Nights.From, landing), j.Today)}
+		l := Lack{Want: WantTidying, Label: lowerFirst(g.Words()), Gap: &g, By: max(cmp.Or(g.Nights.From, landing), j.Today)}
 		l.Want = cmp.Or(map[GapKind]Want{GapBed: WantBed, GapPickup: WantPickup}[g.Kind], l.Want)
 		if g.Kind == GapBed && overlapsAny(j.asked, g.Nights) {
-			l.Label, l.Gap = l.Label+", a host is asked", nil
+			l.Label, l.Gap = l.Label+", waiting for host", nil
 		}
 		if l.By <= horizon || g.Cause != CauseNone || l.Want == WantTidying {
 			row.Lacks = append(row.Lacks, l)
@@ -230,9 +230,9 @@ var stepWants = map[string]Want{
 
 func (h *JourneyPairing) waiting(now Instant) string {
 	if h.Deadline-now > maxCallHours*callHour { // asked in turn, where a late answer counts
-		return "asked"
+		return "requested"
 	}
-	return fmt.Sprintf("asked, %d h left", (h.Deadline-now)/3600)
+	return "requested, " + count(int((h.Deadline-now)/3600), "hour") + " left"
 }
 
 // chases reports whether a step is open, has reminders and is not postponed.
@@ -267,7 +267,7 @@ func (j *Journey) StayLacks() (all []Lack) {
 	switch ends := "after " + j.StayEnds.Time().Format("2 January"); {
 	case due("next_home") && j.Home.State == HomeFound:
 		between := Range{max(j.StayEnds, j.Today), j.Home.From}
-		home.Label = count(between.Nights(), "night") + " without a bed before the next home"
+		home.Label = count(between.Nights(), "night") + " without a bed before their next home"
 		if j.Leads {
 			home.Way = findRoom("Find a room", []ID{j.Arrival}, between)
 		}
@@ -283,8 +283,8 @@ func (j *Journey) StayLacks() (all []Lack) {
 	}
 	if s := j.Step("buddy_contact"); j.Contact.Silent(j.Today) && !j.Stopped && (s == nil || !s.Answered()) {
 		all = append(all, Lack{
-			Want: WantContact, Label: "not heard from for " + count(int(j.Today-j.Contact.Since), "day"), By: j.Today + nearLanding,
-			Way: Way{Label: "I heard from them", Do: j.Tick(DayHeard, StepDone, 0)},
+			Want: WantContact, Label: "no contact for " + count(int(j.Today-j.Contact.Since), "day"), By: j.Today + nearLanding,
+			Way: Way{Label: "Record contact", Do: j.Tick(DayHeard, StepDone, 0)},
 		})
 	}
 	return all
@@ -335,19 +335,19 @@ func (j *Journey) WayTo(key string) Way {
 	case !j.MayTick:
 		return Way{}
 	case key == StepPack && j.Leads:
-		return Way{Label: "Make the pack", Do: j.Tick(key, StepDone, 0), Open: true}
+		return Way{Label: "Create pack", Do: j.Tick(key, StepDone, 0), Open: true}
 	case key == "questionnaire":
-		return Way{Label: "Ask the questions", Do: RecordAnswers{Arrival: j.Arrival}, Open: true}
+		return Way{Label: "Record answers", Do: RecordAnswers{Arrival: j.Arrival}, Open: true}
 	case want == WantNextHome:
-		return Way{Label: "Plan the next home", Do: PlanNextHome{Arrival: j.Arrival}, Open: true}
+		return Way{Label: "Plan next home", Do: PlanNextHome{Arrival: j.Arrival}, Open: true}
 	case want != "" && !j.Leads:
 		return Way{}
 	case named:
-		return Way{Label: "Name somebody", Do: NameTeam{Arrival: j.Arrival, Role: role}, Open: true}
+		return Way{Label: "Choose someone", Do: NameTeam{Arrival: j.Arrival, Role: role}, Open: true}
 	case want == WantBed && j.awaitsAddress() != nil:
 		return AddressWay(j.awaitsAddress().Room)
 	case want == WantBed && len(j.beds) > 0:
-		return Way{Label: "Confirm the bed", Do: ConfirmBooking{Booking: j.beds[0].Booking}}
+		return Way{Label: "Confirm booking", Do: ConfirmBooking{Booking: j.beds[0].Booking}}
 	case want == WantBed:
 		return findRoom("Find a room", []ID{j.Arrival}, (&Gap{Nights: j.wanted}).Ahead(j.Today))
 	case want == WantBuddy:
@@ -355,7 +355,7 @@ func (j *Journey) WayTo(key string) Way {
 	case want == WantPickup && j.Today <= j.Lands.Date():
 		return Way{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: j.Arrival, Wanted: OfferPickup}, Open: true}
 	}
-	return Way{Label: "Done", Do: j.Tick(key, StepDone, 0)}
+	return Way{Label: "Mark as done", Do: j.Tick(key, StepDone, 0)}
 }
 
 // The tasks of journeys.

@@ -56,19 +56,19 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		switch {
 		case g.Kind != GapBed || overlapsAny(j.asked, g.Nights):
 		case g.Cause == CauseMoved || g.Cause == CauseNotCome || g.Cause == CauseStaying: // another room is not the answer
-			return Provided{ProvisionToCheck, "Check", g.Label()}
+			return Provided{ProvisionToCheck, "Check", g.Words()}
 		case g.Cause != CauseNone:
-			return Provided{ProvisionMissing, "No bed", g.Label()}
+			return Provided{ProvisionMissing, "No bed", g.Words()}
 		case g.All:
 			return Provided{ProvisionMissing, "No bed", ""}
 		default:
-			return Provided{ProvisionMissing, "Part only", g.Label()}
+			return Provided{ProvisionMissing, "Part booked", g.Words()}
 		}
 	}
 	other := slices.IndexFunc(gaps, func(g Gap) bool { return g.Kind != GapBed })
 	switch {
 	case other >= 0:
-		return Provided{ProvisionToCheck, "Check", gaps[other].Label()}
+		return Provided{ProvisionToCheck, "Check", gaps[other].Words()}
 	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateAccepted }):
 		return Provided{ProvisionToCheck, "To confirm", ""}
 	case len(gaps) > 0:
@@ -84,7 +84,7 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 	switch {
 	case len(gaps) > 0 && gaps[0].Kind != GapPickup:
-		return Provided{ProvisionToCheck, "Check", gaps[0].Label()}
+		return Provided{ProvisionToCheck, "Check", gaps[0].Words()}
 	case len(gaps) > 0 && gaps[0].Cause == CauseMoved:
 		return Provided{ProvisionToCheck, "Check", "Flight changed"}
 	case len(gaps) > 0:
@@ -133,13 +133,13 @@ func (j *Journey) pastoralProvided() Provided {
 	tick, isTicked := j.ticked("named_pastoral", "Named")
 	switch who := j.Team[TeamPastoral]; {
 	case who.Gone:
-		return Provided{ProvisionMissing, "Nobody", "They have left"}
+		return Provided{ProvisionMissing, "No one", "They have left"}
 	case who.Named:
 		return Provided{ProvisionDone, "Named", ""}
 	case isTicked:
 		return tick
 	}
-	return Provided{ProvisionMissing, "Nobody", ""}
+	return Provided{ProvisionMissing, "No one", ""}
 }
 
 func (j *Journey) packProvided(now Instant) Provided {

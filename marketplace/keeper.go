@@ -287,14 +287,15 @@ func (c HandKeeper) Decide(v View) ([]Draft, error) {
 	}
 	sys, actor := v.System(), v.Actor()
 	if d := sys.Devices[r.Keeper]; actor.Device != r.Keeper && (d == nil || d.Person != actor.Person) {
-		return nil, Errorf(NotAllowed, "Another person's computer keeps the calendar of this room. Ask them to hand it on or, where that computer is lost, a registrar to take it over.")
+		return nil, Errorf(NotAllowed, "Another person’s computer manages this room’s calendar. Ask them to transfer it. "+
+			"If that computer is lost, ask your Settle registrar to take over the calendar.")
 	}
-	to, err := sys.nextKeeper(r.Keeper, c.To, "the calendar of this room")
+	to, err := sys.nextKeeper(r.Keeper, c.To, "this room’s calendar")
 	if err != nil {
 		return nil, err
 	}
 	if to.Person != actor.Person && !sys.belongs(to, r.Facts.HostOrg, DateOf(v.Now())) {
-		return nil, Errorf(Refused, "Hand the calendar to another computer of your own, or to one of %s that is always on.", r.Facts.HostOrg)
+		return nil, Errorf(Refused, "Transfer the calendar to another of your computers, or to an always-on computer at %s.", r.Facts.HostOrg)
 	}
 	return []Draft{{Subject: r.ID, Fact: &KeeperHanded{To: c.To, Ends: r.Kept.Opened, Last: r.Kept.last}}}, nil
 }
@@ -313,12 +314,13 @@ func (c TakeKeeper) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !v.Actor().Roles.Has(RoleRegistrar) {
-		return nil, Errorf(NotAllowed, "Only a registrar takes a calendar over from a computer that is lost. Ask yours.")
+		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) can take over a calendar from a lost "+
+			"computer. Ask them to do this.")
 	}
 	if c.To.IsZero() {
 		c.To = v.Actor().Device
 	}
-	if _, err := v.System().nextKeeper(r.Keeper, c.To, "the calendar of this room"); err != nil {
+	if _, err := v.System().nextKeeper(r.Keeper, c.To, "this room’s calendar"); err != nil {
 		return nil, err
 	}
 	return []Draft{{Subject: r.ID, Fact: &KeeperTaken{To: c.To, Ends: r.Kept.Opened, Last: r.Kept.last}}}, nil
@@ -327,11 +329,11 @@ func (c TakeKeeper) Decide(v View) ([]Draft, error) {
 // nextKeeper checks the proposed keeper and returns its actor. what is for the error message, such as "this offer".
 func (s *System) nextKeeper(keeper, to DeviceID, what string) (Actor, error) {
 	if to == keeper {
-		return Actor{}, Errorf(Refused, "That computer keeps %s already.", what)
+		return Actor{}, Errorf(Refused, "That computer already manages %s.", what)
 	}
 	actor, ok := s.ActorOf(to)
 	if !ok {
-		return Actor{}, Errorf(NotFound, "That computer does not take part (any more). Choose one from the list of members.")
+		return Actor{}, Errorf(NotFound, "That computer has not joined, or has been removed. Choose one from the list of members.")
 	}
 	return actor, nil
 }
@@ -359,11 +361,11 @@ func (k KeeperRow) Label() string {
 	case k.AlwaysOn && k.OrgName != "":
 		return k.OrgName + "’s always-on computer"
 	case k.Person != "" && k.OrgName != "":
-		return "the computer of " + k.Person + ", " + k.OrgName
+		return k.Person + "’s computer at " + k.OrgName
 	case k.Person != "":
-		return "the computer of " + k.Person
+		return k.Person + "’s computer"
 	}
-	return "a computer that is not known here yet"
+	return "a computer whose details have not arrived yet"
 }
 
 // WaitsFor is whose turn it is.
@@ -404,7 +406,7 @@ func (t Turn) Sentence(now Instant) string {
 		case t.Keeper.Here:
 			return ""
 		case t.Keeper.Revoked:
-			return "The computer that keeps this room’s calendar takes part no more. Ask a registrar to name another."
+			return "The computer that manages this room’s calendar has been removed. Ask your Settle registrar to choose another."
 		}
 		return "Waiting for " + t.Keeper.Label() + seen(now, t.Keeper.Seen, t.Keeper.Linked) + "."
 	case WaitsForHost:
@@ -429,9 +431,9 @@ func (t Turn) Sentence(now Instant) string {
 func seen(now, at Instant, linked bool) string {
 	switch ago := time.Duration(now-at) * time.Second; {
 	case linked:
-		return ", connected now"
+		return ", which is connected now"
 	case at.IsZero():
-		return ", not heard of here yet"
+		return ", which has not been seen yet"
 	case ago < 2*time.Minute:
 		return ", seen just now"
 	case ago < time.Hour:

@@ -377,7 +377,7 @@ func (s *Stay) notedLater(nights Range, end Date) (n int) {
 // noted after 5 April 2026." A zero end is the end of each night's month. A negative n withholds the number; for zero
 // there is nothing to say.
 func NotedLaterWords(n int, end Date) string {
-	after := "the month was over"
+	after := "the end of the month"
 	if !end.IsZero() {
 		after = (end - 1).Long()
 	}
@@ -385,11 +385,11 @@ func NotedLaterWords(n int, end Date) string {
 	case n == 0:
 		return ""
 	case n < 0:
-		return "Some of these nights were noted after " + after + "."
+		return "Some of these nights were recorded after " + after + "."
 	case n == 1:
-		return "1 of these nights was noted after " + after + "."
+		return "1 of these nights was recorded after " + after + "."
 	}
-	return fmt.Sprintf("%d of these nights were noted after %s.", n, after)
+	return fmt.Sprintf("%d of these nights were recorded after %s.", n, after)
 }
 
 // StaysOf returns a stay for each booking of the room that has nights, and further stays if another guest's nights

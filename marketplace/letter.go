@@ -114,7 +114,7 @@ func withArticle(label string) string {
 
 // MailtoRequest returns a mailto link (RFC 6068) with a ready message that asks the host to answer a request.
 func MailtoRequest(m MailRequest) string {
-	subject := fmt.Sprintf("A guest for your room from %s?", m.Dates.From.Long())
+	subject := fmt.Sprintf("Can you host a guest from %s?", m.Dates.From.Long())
 	return "mailto:" + mailEscape(m.To, "@") + "?subject=" + mailText(subject) + "&body=" + mailText(strings.Join(m.lines(), "\r\n"))
 }
 
@@ -137,9 +137,10 @@ func (m MailRequest) lines() []string {
 	}
 	return []string{
 		greeting, "",
-		fmt.Sprintf("May %s stay in your room “%s” from %s (%s), at %s?", guest, m.Room, m.Dates, count(m.Dates.Nights(), "night"), m.Week.Week()), "",
-		fmt.Sprintf("Please answer by %s: open Settle and choose Accept or Decline, or reply to this message or ring me and I will record it for you.", m.Deadline), "",
-		"Your address is not shown to anyone until you accept and we confirm.", "",
+		fmt.Sprintf("Can %s stay in your room “%s” from %s (%s), at %s?", guest, m.Room, m.Dates, count(m.Dates.Nights(), "night"), m.Week.Week()), "",
+		fmt.Sprintf("Please answer by %s. Open Settle and select Accept or Decline. "+
+			"You can also reply to this message or phone me, and I will record your answer.", m.Deadline), "",
+		"No one will see your address until you accept and we confirm the booking.", "",
 		"Thank you", m.Lead, m.LeadOrg,
 	}
 }

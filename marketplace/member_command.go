@@ -26,10 +26,11 @@ type InvitePerson struct {
 // Decide implements [Command].
 func (c InvitePerson) Decide(v View) ([]Draft, error) {
 	if !v.Actor().manages() {
-		return nil, Errorf(NotAllowed, "Only a registrar or coordinator adds people. Ask yours.")
+		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can add people. "+
+			"Ask one of them.")
 	}
 	if !c.Until.IsZero() && (!c.Until.Valid() || c.Until <= InstantOf(v.Now())) {
-		return nil, Errorf(Invalid, "The invitation would have run out already. Choose a later day.").On("until")
+		return nil, Errorf(Invalid, "The invitation’s expiry date is in the past. Choose a later date.").On("until")
 	}
 	if !c.Person.IsZero() {
 		return c.anotherDevice(v)
@@ -99,9 +100,11 @@ func (c InvitePerson) anotherDevice(v View) ([]Draft, error) {
 	p, ok := v.System().Persons[c.Person]
 	switch {
 	case !ok:
-		return nil, Errorf(NotFound, "This person is not here (yet). Look at the list of members again.")
+		return nil, Errorf(NotFound, "This person could not be found. Their details may not have reached this computer "+
+			"yet. Check the list of members.")
 	case c.Key == [32]byte{}:
-		return nil, Errorf(Invalid, "This person takes part already. An invitation for another computer of theirs needs a key.")
+		return nil, Errorf(Invalid, "This person is already a member. To add another computer for them, create an "+
+			"invitation that includes a key.")
 	}
 	drafts := []Draft{{Subject: v.System().ID, Fact: &MemberInvited{Person: p.ID, Org: p.Org, Roles: p.Roles, Key: c.Key, Until: c.Until}}}
 	return append(drafts, v.System().trustAgain(p.ID, c.Found)...), nil
@@ -149,11 +152,13 @@ type ChangeRoles struct {
 func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 	sys := v.System()
 	if !v.Actor().manages() {
-		return nil, Errorf(NotAllowed, "Only a registrar or coordinator changes roles. Ask yours.")
+		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can change roles. "+
+			"Ask one of them.")
 	}
 	p, ok := sys.Persons[c.Person]
 	if !ok {
-		return nil, Errorf(NotFound, "This person is not here (yet). Look at the list of members again.")
+		return nil, Errorf(NotFound, "This person could not be found. Their details may not have reached this computer "+
+			"yet. Check the list of members.")
 	}
 	if err := sys.knownOrg(c.Org); err != nil {
 		return nil, err
@@ -162,7 +167,8 @@ func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 		return nil, nil
 	}
 	if p.Roles.Has(RoleRegistrar) && !c.Roles.Has(RoleRegistrar) && sys.Registrars() == 1 {
-		return nil, Errorf(Refused, "This is the only registrar, and a system needs one. Make somebody else a registrar first.").On("roles")
+		return nil, Errorf(Refused, "This person is the only registrar, and the system must have one. "+
+			"Make someone else a registrar first.").On("roles")
 	}
 	var until, gone []Ref
 	for id, d := range sys.Devices {
@@ -180,7 +186,7 @@ func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 		until = append(until, last)
 	}
 	if len(until) > maxUntil {
-		return nil, Errorf(Refused, "This person has more than %d computers. Revoke those that are no longer used first.", maxUntil)
+		return nil, Errorf(Refused, "This person has more than %d computers. First remove the computers they no longer use.", maxUntil)
 	}
 	slices.SortFunc(gone, Ref.Compare)
 	until = append(until, gone[:min(len(gone), maxUntil-len(until))]...)
@@ -223,11 +229,13 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 	d := sys.Devices[c.Device]
 	switch {
 	case d == nil:
-		return nil, Errorf(NotFound, "That computer does not take part. Choose one from the list of members.")
+		return nil, Errorf(NotFound, "That computer has not joined this system. Choose one from the list of members.")
 	case !actor.manages() && d.Person != actor.Person:
-		return nil, Errorf(NotAllowed, "Only a registrar or coordinator revokes another person's computer. Ask yours.")
+		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can remove another "+
+			"person’s computer. Ask one of them.")
 	case sys.lastOfRegistrars(d):
-		return nil, Errorf(Refused, "This is the only computer of a registrar, and a system needs one. Invite another registrar first.")
+		return nil, Errorf(Refused, "This is the only computer that belongs to a registrar, and the system must have one. "+
+			"Invite another registrar first.")
 	}
 	last, successors := v.Head(c.Device), sys.SuccessorsOf(c.Device)
 	if c.Device == actor.Device {
@@ -235,10 +243,11 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 	}
 	if c.LastGood != nil {
 		if *c.LastGood > last {
-			return nil, Errorf(Invalid, "That computer has written %d entries that are here. Give a number up to that.", last).On("last_good")
+			return nil, Errorf(Invalid, "The last change received from that computer is number %d. "+
+				"Enter that number or a lower one.", last).On("last_good")
 		}
 		if c.Device == actor.Device && *c.LastGood < last {
-			return nil, Errorf(Refused, "Revoke this computer from another one: its own word would not count.")
+			return nil, Errorf(Refused, "A computer cannot cancel its own earlier changes. Use another computer to remove this one.")
 		}
 		if *c.LastGood < v.Head(c.Device) {
 			successors = nil
@@ -261,7 +270,7 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 				return []Draft{{Fact: &MemberDated{Of: r.Ref, Since: c.Since}}}, nil // only the date changes
 			}
 		}
-		return nil, Errorf(Refused, "This computer is revoked already, from its entry %d on.", d.LastGood+1)
+		return nil, Errorf(Refused, "This computer has already been removed. Its changes from number %d onwards are ignored.", d.LastGood+1)
 	}
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberRevokedV2{Device: c.Device, LastGood: last, Reason: c.Reason, Successors: successors}}}
 	if c.Device == actor.Device || c.LastGood != nil && c.Since.IsZero() {
@@ -313,7 +322,8 @@ type ChooseInvitee struct {
 func (c ChooseInvitee) Decide(v View) ([]Draft, error) {
 	sys := v.System()
 	if !v.Actor().manages() {
-		return nil, Errorf(NotAllowed, "Only a registrar or coordinator chooses who was meant. Ask yours.")
+		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can choose which "+
+			"computer the invitation was for. Ask one of them.")
 	}
 	i, ok := sys.usedBy(c.Device)
 	_, disowned := sys.disowned[c.Device]
@@ -321,11 +331,11 @@ func (c ChooseInvitee) Decide(v View) ([]Draft, error) {
 	case disowned:
 		return []Draft{{Subject: sys.ID, Fact: &MemberUpheld{Device: c.Device}}}, nil
 	case !ok:
-		return nil, Errorf(NotFound, "That computer used no invitation. Look at the list of invitations again.")
+		return nil, Errorf(NotFound, "That computer did not use an invitation. Check the list of invitations.")
 	case i.Withdrawn && !slices.Contains(i.Upheld, c.Device):
 		return append([]Draft{{Subject: sys.ID, Fact: &MemberUpheld{Device: c.Device}}}, c.others(sys, i)...), nil
 	case len(i.counted()) < 2:
-		return nil, Errorf(Refused, "Nobody else used that invitation, so there is nothing to choose.")
+		return nil, Errorf(Refused, "No one else used that invitation, so you do not need to choose.")
 	}
 	return c.others(sys, i), nil
 }
@@ -359,7 +369,7 @@ func OnlyHere(changes, photos int) string {
 	case 0:
 		return ""
 	case 1:
-		return what[0] + " is on this computer only"
+		return what[0] + " is only on this computer"
 	}
-	return strings.Join(what, " and ") + " are on this computer only"
+	return strings.Join(what, " and ") + " are only on this computer"
 }

@@ -27,7 +27,7 @@ func (c ImportPerson) Decide(v View) ([]Draft, error) {
 		contact.Phone = &c.Phone
 	}
 	if c.Roles&^ImportedRoles != 0 {
-		return nil, Errorf(Invalid, "A list can only add hosts and volunteers. Give any other role under People.").On("roles")
+		return nil, Errorf(Invalid, "An import can only add hosts and volunteers. Add other roles on the People page.").On("roles")
 	}
 	if !c.Person.IsZero() {
 		drafts, err := contact.Decide(v)

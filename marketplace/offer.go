@@ -231,7 +231,7 @@ func (c MakeOffer) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if facts.Volunteer != actor.Person && !v.System().actsFor(actor, facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "You can only make offers of your own. Ask a lead of %s to make one for someone else.", facts.Org)
+		return nil, Errorf(NotAllowed, "You can only make your own offers. Ask a lead at %s to make an offer for someone else.", facts.Org)
 	}
 	if !facts.Until.IsZero() && facts.Until < DateOf(v.Now()) {
 		return nil, Errorf(Invalid, "The last day (%s) is in the past. Enter a later date or leave it empty.", facts.Until.Long()).On("until")
@@ -284,7 +284,7 @@ func (c ChangeOffer) Decide(v View) ([]Draft, error) {
 		limited, facts.Capacity = []Draft{{Fact: &OfferLimited{Offer: o.ID, Means: facts.Capacity}}}, maxCapacity
 	}
 	if facts.Capacity != o.Facts.Capacity && o.Keeper != v.Actor().Device {
-		return nil, Errorf(Refused, "Another computer manages this offer's places. Change the number there.").On("capacity")
+		return nil, Errorf(Refused, "Another computer manages this offer. Change the number of places on that computer.").On("capacity")
 	}
 	old, err := o.Words(v.Text)
 	if err != nil {
@@ -322,7 +322,7 @@ func (c MoveOffer) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if c.To > OfferClosed {
-		return nil, Errorf(Invalid, "An offer can be opened, paused or closed.").On("to")
+		return nil, Errorf(Invalid, "You can only open, pause or close an offer.").On("to")
 	}
 	if c.To == OfferOpen && !o.Facts.Until.IsZero() && o.Facts.Until < DateOf(v.Now()) {
 		return nil, Errorf(Refused, "This offer ended on %s. Enter a later last day before you reopen it.", o.Facts.Until.Long()).On("until")
@@ -336,7 +336,7 @@ func mayChangeOffer(v View, id ID) (*Offer, error) {
 		return nil, err
 	}
 	if !o.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only the volunteer or a lead of %s can change this offer.", o.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change this offer.", o.Facts.Org)
 	}
 	return o, nil
 }
@@ -370,7 +370,7 @@ func (f OfferFacts) check(v View) (OfferFacts, error) {
 	case c.Capacity < 1 || c.Capacity > maxCapacity:
 		return c, Errorf(Invalid, "Enter how many people you can help at one time, from 1 to %d.", maxCapacity).On("capacity")
 	case !c.From.IsZero() && !c.From.Valid() || !c.Until.IsZero() && !c.Until.Valid():
-		return c, Errorf(Invalid, "Use dates from 2000 to 2199.").On("until")
+		return c, Errorf(Invalid, "Enter dates from 2000 to 2199.").On("until")
 	case !c.From.IsZero() && !c.Until.IsZero() && c.Until < c.From:
 		return c, Errorf(Invalid, "The last day (%s) must be the same as or after the first day (%s).", c.Until.Long(), c.From.Long()).On("until")
 	case !validLanguages(c.Languages):

@@ -102,7 +102,7 @@ type RecordOrganisation struct {
 // Decide implements [Command].
 func (c RecordOrganisation) Decide(v View) ([]Draft, error) {
 	if !v.Actor().Roles.Has(RoleCoordinator) {
-		return nil, Errorf(NotAllowed, "Only a coordinator records organisations. Ask yours.")
+		return nil, Errorf(NotAllowed, "Only a coordinator can add or change organisations. Ask your coordinator.")
 	}
 	c.Code = strings.ToUpper(strings.TrimSpace(c.Code))
 	if !validOrgCode(c.Code) {
@@ -114,18 +114,18 @@ func (c RecordOrganisation) Decide(v View) ([]Draft, error) {
 	}
 	c.Name = name
 	if c.ValidTo != 0 && c.ValidFrom != 0 && c.ValidTo < c.ValidFrom {
-		return nil, Errorf(Invalid, "The last day, %s, is before the first, %s. Correct one of them.", c.ValidTo.Long(), c.ValidFrom.Long()).On("valid_to")
+		return nil, Errorf(Invalid, "The last day (%s) must be the same as or after the first day (%s).", c.ValidTo.Long(), c.ValidFrom.Long()).On("valid_to")
 	}
 	for _, next := range c.Successors {
 		if next == c.Code {
-			return nil, Errorf(Invalid, "%s cannot succeed itself. Name the organisation that came after it.", c.Code).On("successors")
+			return nil, Errorf(Invalid, "%s cannot be its own successor. Enter the organisation that replaced it.", c.Code).On("successors")
 		}
 		if !validOrgCode(next) {
 			return nil, badOrgCode(next)
 		}
 	}
 	if len(c.Successors) > maxSuccessors {
-		return nil, Errorf(Invalid, "An organisation has at most %d successors. Name the main ones.", maxSuccessors).On("successors")
+		return nil, Errorf(Invalid, "An organisation can have up to %d successors. Enter only the main ones.", maxSuccessors).On("successors")
 	}
 	return []Draft{c.draft(v.System().ID)}, nil
 }
@@ -141,7 +141,7 @@ func (c RecordOrganisation) draft(system ID) Draft {
 }
 
 func badOrgCode(code string) *Error {
-	return Errorf(Invalid, "%q is not the code of an organisation. Use its ODS code: capital letters and digits, for example RA2.", clip(code)).On("org")
+	return Errorf(Invalid, "%q is not an organisation code. Enter the ODS code in capital letters and numbers, like RA2.", clip(code)).On("org")
 }
 
 // knownOrg returns an error for an organisation that the system does not have.
@@ -152,7 +152,8 @@ func (s *System) knownOrg(code string) error {
 	if ref, err := assets.Builtin(); err == nil && ref.OrganisationName(code) != code {
 		return Errorf(NotFound, "%s (%s) is not in this system. Ask your coordinator to add it as an employer.", ref.OrganisationName(code), code).On("org")
 	}
-	return Errorf(NotFound, "There is no organisation with the code %q in this system. Check the code, or ask your coordinator to record it.", clip(code)).On("org")
+	return Errorf(NotFound, "There is no organisation with the code %q in this system. "+
+		"Check the code, or ask your coordinator to add the organisation.", clip(code)).On("org")
 }
 
 // OrgNames names organisations: as the system recorded them, else as the reference data do. Both may be nil.

@@ -153,7 +153,7 @@ func (p *PairingRow) Details() (all []string) {
 	}
 	if p.Kind == OfferPickup {
 		if !p.Lands.IsZero() {
-			add("the landing has moved to ", p.Lands.String())
+			add("now landing ", p.Lands.String())
 		}
 		add("flight ", p.Flight)
 		add("", p.Airport)

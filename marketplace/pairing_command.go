@@ -204,7 +204,7 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 		return nil, err
 	}
 	if !o.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only the volunteer or a lead of %s can answer this request.", o.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can answer this request.", o.Facts.Org)
 	}
 	switch state := p.StateAt(InstantOf(v.Now())); state {
 	case PairingAsked:
@@ -233,9 +233,10 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 	}
 	if o.Keeper != v.Actor().Device {
 		return nil, Errorf(Refused, "Another computer manages this offer.").Instead(v,
-			Way{Label: "Manage it on this computer", Say: "Accept the request there, or transfer the offer to this one first.", Do: HandOffer{Offer: o.ID, To: v.Actor().Device}},
-			Way{Label: "Take over the offer", Say: "Accept the request there, or take over the offer first.", Do: TakeOffer{Offer: o.ID}},
-			Way{Say: "Accept the request there. If that computer is lost, ask a registrar to take over the offer.", Open: true})
+			Way{Label: "Manage on this computer", Say: "Accept the request on that computer, or transfer the offer to this " +
+				"computer first.", Do: HandOffer{Offer: o.ID, To: v.Actor().Device}},
+			Way{Label: "Take over offer", Say: "Accept the request on that computer, or take over the offer first.", Do: TakeOffer{Offer: o.ID}},
+			Way{Say: "Accept the request on that computer. If it is lost, ask your Settle registrar to take over the offer.", Open: true})
 	}
 	if !o.Kept.Begun {
 		return nil, Errorf(Refused, "This computer has not received all the earlier answers for this offer. Connect it to the others, then try again.")
@@ -308,7 +309,7 @@ func (c FinishPairing) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case p.State != PairingAccepted:
-		return nil, Errorf(Refused, "You can only finish help that is in progress. The status of this request is: %s.", p.StateAt(InstantOf(v.Now())).Label()).Instead(v, p.takingBack(ReasonOther))
+		return nil, Errorf(Refused, "You can only finish help that is in progress. This request’s status is “%s”.", p.StateAt(InstantOf(v.Now())).Label()).Instead(v, p.takingBack(ReasonOther))
 	case !slices.Contains(o.Facts.Kind.Endings(), c.To):
 		return nil, Errorf(Invalid, "That outcome does not apply to this kind of help (%s). Choose %s.", o.Facts.Kind.Label(), labelsOf(o.Facts.Kind.Endings())).On("to")
 	case !c.On.Valid() || c.On > today:
@@ -344,7 +345,7 @@ func (c LogContact) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case o.Facts.Kind.OneOff():
-		return nil, Errorf(Refused, "You cannot log a contact for one-off help (%s). Record that it is done instead.", o.Facts.Kind.Label())
+		return nil, Errorf(Refused, "You cannot record a contact for one-off help (%s). Mark the help as done instead.", o.Facts.Kind.Label())
 	case p.State != PairingAccepted && p.State != PairingEnded:
 		return nil, Errorf(Refused, "The volunteer has not accepted, so there is no contact to record.").
 			Instead(v, Way{Label: "Accept request", Say: "Accept the request first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
@@ -353,7 +354,7 @@ func (c LogContact) Decide(v View) ([]Draft, error) {
 	case c.How > ContactMissed:
 		return nil, Errorf(Invalid, "Select how you were in touch: in person, call, message or missed.").On("how")
 	case len(p.Contacts) >= maxContacts:
-		return nil, Errorf(Refused, "You cannot log any more contacts for this help. End it and ask again.")
+		return nil, Errorf(Refused, "You cannot record any more contacts for this match. End the match and send a new request.")
 	}
 	return []Draft{{Subject: o.ID, Fact: &ContactLogged{Pairing: p.ID, On: c.On, How: c.How}}}, nil
 }
@@ -378,7 +379,7 @@ func partyTo(v View, id ID) (*Offer, *Pairing, error) {
 	}
 	on := DateOf(v.Now())
 	if !o.MayChange(v.System(), v.Actor(), on) && !v.System().actsFor(v.Actor(), p.Facts.GuestOrg, on) {
-		return nil, nil, Errorf(NotAllowed, "Only the volunteer and the leads of %s can change this request.", p.Facts.GuestOrg)
+		return nil, nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change this request.", p.Facts.GuestOrg)
 	}
 	return o, p, nil
 }

@@ -44,23 +44,26 @@ func (y *HostYear) Notes(today Date) []string {
 		notes = append(notes, late)
 	}
 	if y.Expected > y.Limit {
-		choose := "To choose that, tell HMRC by %s."
+		choose := "To choose this method, tell HMRC by %s."
 		if y.ChooseBy() < today {
-			choose = "The last day to choose that was %s."
+			choose = "The deadline to choose this method was %s."
 		}
 		notes = append(notes, RuleText(today, "rent_a_room_methods"), fmt.Sprintf(
-			"Taxed on what lies above the limit, you would pay tax on %s. That is the smaller amount if your costs are under %s. "+choose,
+			"If you choose to be taxed on your income above the limit, you would pay tax on %s. "+
+				"This is less than your profit if your costs are under %s. "+choose,
 			y.Expected-y.Limit, y.Limit, y.ChooseBy().Long()))
 	}
 	if y.Shared {
 		notes = append(notes, "The limit is halved, because somebody else also has income from letting in your home in this tax year.")
 	}
 	if y.OtherExpected > 0 {
-		notes = append(notes, fmt.Sprintf("Outside Rent a Room you have earned %s for %s, and expect %s in all. That is ordinary property income: the room is no part of your main home.",
+		notes = append(notes, fmt.Sprintf("Outside the Rent a Room scheme, you have earned %s for %s and can expect %s in "+
+			"total. This is ordinary property income, because the room is not part of your main home.",
 			y.OtherEarned, count(y.OtherNights, "night"), y.OtherExpected))
 	}
 	if y.Unsaid {
-		notes = append(notes, "A listing does not say which home its room is in, so it is counted as your main home. If it is not, change the listing.")
+		notes = append(notes, "One of your listings does not show which home the room is in, so Settle counts it as your "+
+			"main home. If this is wrong, change the listing.")
 	}
 	return notes
 }
@@ -70,7 +73,8 @@ func TaxNotes(today Date) []string {
 	return []string{
 		RuleText(today, "rent_a_room_requires", "rent_a_room_flats", "rent_a_room_receipts", "rent_a_room_part_year"),
 		RuleText(today, "council_tax"), RuleText(today, "capital_gains"),
-		"Settle counts by night; the scheme counts what you were paid, and when. This is not tax advice.",
+		"Settle counts income by the night. The Rent a Room scheme counts what you were paid and when you were paid it. " +
+			"This is not tax advice.",
 	}
 }
 

@@ -381,7 +381,8 @@ func ParseIncluded(text string) (Included, error) {
 		case i >= 0:
 			in |= 1 << i
 		case name != "" && name != "nothing" && name != "none":
-			return 0, Errorf(Invalid, "%q is not known as part of a rent. Write nothing, or some of: %s.", clip(strings.TrimSpace(part)), strings.Join(includedNames, ", ")).On("includes")
+			return 0, Errorf(Invalid, "Settle does not recognise %q as something a rent can include. "+
+				"Enter “nothing”, or one or more of these: %s.", clip(strings.TrimSpace(part)), strings.Join(includedNames, ", ")).On("includes")
 		}
 	}
 	return in, nil

@@ -394,7 +394,8 @@ func (c undoDates) Decide(v View) ([]Draft, error) {
 			return r.calendarDrafts(v, a.Ranges, !a.Open), nil
 		}
 	}
-	return nil, Errorf(Changed, "The calendar has changed since. Put the dates right by hand.")
+	return nil, Errorf(Changed, "You cannot undo this because the calendar has changed since then. "+
+		"Correct the dates in the calendar yourself.")
 }
 
 // calendarDrafts drafts the entry that blocks or opens nights, or asks the keeper to. It returns nil for no nights.
@@ -432,10 +433,10 @@ const maxRanges = 2000
 
 func checkRanges(ranges []Range) error {
 	if len(ranges) == 0 {
-		return Errorf(Invalid, "Choose the nights first.").On("dates")
+		return Errorf(Invalid, "Select the nights first.").On("dates")
 	}
 	if len(ranges) > maxRanges {
-		return Errorf(Invalid, "These are %s ranges of dates; a calendar takes 2,000 at a time. Give them in parts.", thousands(len(ranges))).On("dates")
+		return Errorf(Invalid, "There are %s date ranges, but you can only change 2,000 at a time. Split them into smaller groups.", thousands(len(ranges))).On("dates")
 	}
 	for _, r := range ranges {
 		if err := checkDates(r); err != nil {
@@ -449,11 +450,11 @@ func checkRanges(ranges []Range) error {
 func checkDates(r Range) error {
 	switch {
 	case !r.From.Valid() || !r.To.Valid():
-		return Errorf(Invalid, "Give a first night and the day of leaving.").On("dates")
+		return Errorf(Invalid, "Enter the first night and the leaving date.").On("dates")
 	case r.To <= r.From:
-		return Errorf(Invalid, "The day of leaving, %s, is not after the first night, %s. Correct one of them.", r.To.Long(), r.From.Long()).On("dates")
+		return Errorf(Invalid, "The leaving date (%s) must be after the first night (%s).", r.To.Long(), r.From.Long()).On("dates")
 	case !r.Valid():
-		return Errorf(Invalid, "From %s is %s nights; Settle takes up to 1,200 at a time. Shorten it.", r, thousands(r.Nights())).On("dates")
+		return Errorf(Invalid, "%s is %s nights, but the limit is 1,200 at a time. Choose a shorter period.", r, thousands(r.Nights())).On("dates")
 	}
 	return nil
 }

@@ -100,11 +100,11 @@ func (f *RoomFacts) answered() Guards {
 func (f *RoomFacts) checkLive(week Pence) error {
 	switch {
 	case week <= 0:
-		return Errorf(Refused, "The room has no rent yet. Set one, then it can go live.").On("rent")
+		return Errorf(Refused, "Set a rent before you publish this room.").On("rent")
 	case !f.ready():
-		return Errorf(Refused, "The room cannot go live yet. Still to confirm: %s.", strings.Join(f.Guards.Missing(), "; ")).On("guards")
+		return Errorf(Refused, "You cannot publish this room yet. First confirm the following: %s.", strings.Join(f.Guards.Missing(), "; ")).On("guards")
 	case f.Home.IsZero() && !f.Host.IsZero() && f.Supply == SupplyHome && !f.Pending:
-		return Errorf(Refused, "The room belongs to no home yet, so a guest would have no address. Add your home first.").On("home")
+		return Errorf(Refused, "This room is not linked to a home, so a guest would have no address. Add the home first.").On("home")
 	}
 	return nil
 }
@@ -113,13 +113,13 @@ func (f *RoomFacts) checkLive(week Pence) error {
 func (f *RoomFacts) notAllowedToList(a Actor) error {
 	switch {
 	case f.Host.IsZero():
-		return Errorf(NotAllowed, "Rooms of %s are listed by its leads and by a coordinator. Ask one of them.", f.HostOrg)
+		return Errorf(NotAllowed, "Only a lead at %s or a coordinator can list that organisation’s rooms. Ask one of them.", f.HostOrg)
 	case f.Host != a.Person:
-		return Errorf(NotAllowed, "Only hosts themselves list a room in their home. Ask them to list it.")
+		return Errorf(NotAllowed, "Only the host can list a room in their home. Ask them to list it.")
 	case !a.Roles.Has(RoleHost):
-		return Errorf(NotAllowed, "You are not recorded as a host yet. Ask your registrar to add that role.")
+		return Errorf(NotAllowed, "You do not have the host role yet. Ask your Settle registrar (who manages access) to add it.")
 	}
-	return Errorf(NotAllowed, "Your room is listed under your own organisation, %s.", a.Org)
+	return Errorf(NotAllowed, "You must list your room under your own organisation, %s.", a.Org)
 }
 
 // check validates the user's input.
@@ -132,15 +132,18 @@ func (f *RoomFacts) check(v View) error {
 		field string
 		say   string
 	}{
-		{f.Outcode == "" || len(f.Outcode) > maxOutcode, "outcode", "Give the first half of the postcode, for example GU2."},
-		{f.Area == "", "area", "Choose the rental area that the home lies in: its cap decides the rent."},
-		{f.Guests < 0 || f.Guests > maxPeople, "guests", "Give how many people may share the room, from 1 to 20."},
-		{f.MinNights < 0 || f.MinNights > maxNights, "min_nights", "Give the least number of nights, up to 1,200, or leave it empty."},
-		{f.MaxNights < 0 || f.MaxNights > maxNights, "max_nights", "Give the greatest number of nights, up to 1,200, or leave it empty."},
-		{f.MaxNights > 0 && f.MinNights > f.MaxNights, "min_nights", "The least number of nights is more than the greatest. Correct one of them."},
-		{f.NoticeDays < 0 || f.NoticeDays > maxNoticeDays, "notice_days", "Give the notice in days, up to 366, or leave it empty."},
-		{f.GapDays < 0 || f.GapDays > maxNoticeDays, "gap_days", "Give the days between two guests, up to 366, or leave it empty."},
-		{!f.valid(), "", "Something in the listing is out of bounds. Go through its steps again."},
+		{f.Outcode == "" || len(f.Outcode) > maxOutcode, "outcode", "Enter the first part of the postcode, like GU2."},
+		{f.Area == "", "area", "Select the rental area that the home is in. This decides which rent cap applies."},
+		{f.Guests < 0 || f.Guests > maxPeople, "guests", "Enter how many people can share the room, from 1 to 20."},
+		{f.MinNights < 0 || f.MinNights > maxNights, "min_nights", "Enter a minimum stay of up to 1,200 nights, or leave it empty."},
+		{f.MaxNights < 0 || f.MaxNights > maxNights, "max_nights", "Enter a maximum stay of up to 1,200 nights, or leave it empty."},
+		{f.MaxNights > 0 && f.MinNights > f.MaxNights, "min_nights", "The minimum stay cannot be longer than the maximum " +
+			"stay. Change one of them."},
+		{f.NoticeDays < 0 || f.NoticeDays > maxNoticeDays, "notice_days", "Enter a notice period of up to 366 days, or " +
+			"leave it empty."},
+		{f.GapDays < 0 || f.GapDays > maxNoticeDays, "gap_days", "Enter the number of days between guests, up to 366, or " +
+			"leave it empty."},
+		{!f.valid(), "", "One of the answers in this listing is not valid. Check each step again."},
 	} {
 		if c.bad {
 			return Errorf(Invalid, "%s", c.say).On(c.field)
@@ -159,7 +162,7 @@ func (f *RoomFacts) checkHome(v View) error {
 		return err
 	}
 	if h.Facts.Host != f.Host {
-		return Errorf(NotAllowed, "This home belongs to somebody else. Choose one of the host's own, or add it.").On("home")
+		return Errorf(NotAllowed, "This home belongs to someone else. Choose one of the host’s own homes, or add a home.").On("home")
 	}
 	return nil
 }
@@ -205,7 +208,8 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if r.State == RoomLive && !facts.ready() {
-		return nil, Errorf(Refused, "The room is live and must keep what it promised. Pause it first, or confirm: %s.", strings.Join(facts.Guards.Missing(), "; ")).On("guards")
+		return nil, Errorf(Refused, "A live room must meet all the listing conditions. "+
+			"Pause the listing first, or confirm the following: %s.", strings.Join(facts.Guards.Missing(), "; ")).On("guards")
 	}
 	text := standing
 	if c.Words != nil {
@@ -213,7 +217,8 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 	} else if text[FieldTitle] == "" {
-		return nil, Errorf(Refused, "The title of this room cannot be read on this computer, so it would be lost. Type title and description again with the change.").On("title")
+		return nil, Errorf(Refused, "This computer cannot read the room’s title, so your change would delete it. "+
+			"Enter the title and description again with your change.").On("title")
 	}
 	var contact, safety map[Field]string
 	if c.Contact != nil {
@@ -345,9 +350,10 @@ func roomToChange(v View, id ID) (*Room, error) {
 	}
 	if !r.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
 		if r.Facts.Host.IsZero() {
-			return nil, Errorf(NotAllowed, "Only a lead of %s or a coordinator changes this room until its host claims it.", r.Facts.HostOrg)
+			return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change this room until its host claims it.", r.Facts.HostOrg)
 		}
-		return nil, Errorf(NotAllowed, "Only its host changes this room. Ask them or, where they cannot be reached, a coordinator to suspend it.")
+		return nil, Errorf(NotAllowed, "Only the host can change this room. If you cannot reach them, ask a coordinator to "+
+			"suspend the listing.")
 	}
 	return r, nil
 }
@@ -446,9 +452,9 @@ func (c AddPhoto) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case len(r.Photos) >= MaxPhotos:
-		return nil, Errorf(Refused, "A room shows at most %d photos. Remove one first.", MaxPhotos).On("photo")
+		return nil, Errorf(Refused, "A room can have up to %d photos. Remove one first.", MaxPhotos).On("photo")
 	case r.photo(c.Photo) >= 0:
-		return nil, Errorf(Refused, "The room shows this photo already.").On("photo")
+		return nil, Errorf(Refused, "This photo has already been added to the room.").On("photo")
 	case !fact.valid():
 		return nil, Errorf(Invalid, "This photo cannot be used. Choose a JPEG or PNG picture.").On("photo")
 	}
@@ -472,7 +478,7 @@ func (c RemovePhoto) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if r.photo(c.Photo) < 0 {
-		return nil, Errorf(NotFound, "The room does not show this photo (any more).")
+		return nil, Errorf(NotFound, "This photo is not in the room’s listing. It may have been removed.")
 	}
 	return []Draft{{Subject: r.ID, Fact: &RoomPhotoRemoved{Photo: c.Photo}}}, nil
 }

@@ -384,19 +384,20 @@ func (f *RoomRules) check(r *Room) error {
 	case !f.On:
 		return nil
 	case f.MinNights < 0 || f.MinNights > maxNights || f.MaxNights < 0 || f.MaxNights > maxNights:
-		return Errorf(Invalid, "A stay has from 1 to %s nights. Choose numbers within that, or none.", thousands(maxNights)).On("nights")
+		return Errorf(Invalid, "Enter a stay of 1 to %s nights, or leave it empty.", thousands(maxNights)).On("nights")
 	case f.MaxNights > 0 && f.MinNights > f.MaxNights:
-		return Errorf(Invalid, "The least number of nights, %d, is more than the most, %d. Correct one of them.", f.MinNights, f.MaxNights).On("nights")
+		return Errorf(Invalid, "The minimum number of nights (%d) cannot be more than the maximum (%d). Change one of them.", f.MinNights, f.MaxNights).On("nights")
 	case f.NoticeDays < 0 || f.NoticeDays > maxNoticeDays:
-		return Errorf(Invalid, "Notice is from 0 to %d days. Choose a number within that.", maxNoticeDays).On("notice")
+		return Errorf(Invalid, "Enter a notice period from 0 to %d days.", maxNoticeDays).On("notice")
 	case f.GapDays < 0 || f.GapDays > maxNoticeDays:
-		return Errorf(Invalid, "The days between two guests are from 0 to %d. Choose a number within that.", maxNoticeDays).On("gap")
+		return Errorf(Invalid, "Enter the number of days between guests, from 0 to %d.", maxNoticeDays).On("gap")
 	case f.For > InstantAny:
-		return Errorf(Invalid, "Choose whose guests are accepted at once.").On("for")
+		return Errorf(Invalid, "Select which guests to accept automatically.").On("for")
 	case f.MaxNights > 0 && f.MaxNights < r.Facts.MinNights:
-		return Errorf(Invalid, "This room is let for at least %s, so nothing would be accepted. Choose a longer stay.", count(r.Facts.MinNights, "night")).On("nights")
+		return Errorf(Invalid, "This room’s minimum stay is %s, so no request would be accepted automatically. Enter a longer stay.", count(r.Facts.MinNights, "night")).On("nights")
 	case r.Facts.MaxNights > 0 && f.MinNights > r.Facts.MaxNights:
-		return Errorf(Invalid, "This room is let for at most %s, so nothing would be accepted. Choose a shorter stay.", count(r.Facts.MaxNights, "night")).On("nights")
+		return Errorf(Invalid, "This room’s maximum stay is %s, so no request would be accepted automatically. "+
+			"Enter a shorter stay.", count(r.Facts.MaxNights, "night")).On("nights")
 	}
 	return nil
 }
@@ -414,9 +415,9 @@ func (f RoomRules) Label() string {
 	if !f.On {
 		return "The host answers every request"
 	}
-	said := "At once for guests of the host’s organisation"
+	said := "Automatic acceptance for guests from the host’s organisation"
 	if f.For == InstantAny {
-		said = "At once for guests of any organisation"
+		said = "Automatic acceptance for guests from any organisation"
 	}
 	switch {
 	case f.MinNights > 0 && f.MaxNights > 0:
@@ -427,7 +428,7 @@ func (f RoomRules) Label() string {
 		said += ", up to " + count(f.MaxNights, "night")
 	}
 	if f.NoticeDays > 0 {
-		said += ", " + count(f.NoticeDays, "day") + " of notice"
+		said += ", at least " + count(f.NoticeDays, "day") + " in advance"
 	}
 	if f.GapDays > 0 {
 		said += ", " + count(f.GapDays, "day") + " between guests"

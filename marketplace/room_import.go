@@ -33,7 +33,7 @@ func (c ImportRoom) Title() string { return cmp.Or(c.Words.Title, c.Facts.title(
 // Decide implements [Command].
 func (c ImportRoom) Decide(v View) ([]Draft, error) {
 	if c.Week <= 0 {
-		return nil, Errorf(Invalid, "The room has no rent. Give the rent for a week, for example £110.00.").On("rent")
+		return nil, Errorf(Invalid, "Enter the weekly rent for this room, like £110.00.").On("rent")
 	}
 	id, err := importedAs(v, c.Room, c.Facts.Import)
 	for c.New && !id.IsZero() && err == nil {

@@ -319,10 +319,10 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 	sys, actor, now := v.System(), v.Actor(), InstantOf(v.Now())
 	switch {
 	case c.To == RoomDraft || c.To > RoomRetired:
-		return nil, Errorf(Invalid, "A listing can be made live, paused, retired or suspended. Choose one of these.").On("to")
+		return nil, Errorf(Invalid, "Choose whether to publish, pause, retire or suspend the listing.").On("to")
 	case c.To == RoomSuspended || r.State == RoomSuspended:
 		if !actor.Roles.Has(RoleCoordinator) {
-			return nil, Errorf(NotAllowed, "Only a coordinator suspends a room or lifts that. Ask yours.")
+			return nil, Errorf(NotAllowed, "Only a coordinator can suspend a room or end a suspension. Ask your coordinator.")
 		}
 	default:
 		if r, err = roomToChange(v, c.Room); err != nil {
@@ -330,7 +330,7 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 		}
 	}
 	if r.StateAt(now) == c.To {
-		return nil, Errorf(Refused, "The listing stands there already: %s.", c.To.Label())
+		return nil, Errorf(Refused, "This listing’s status is already “%s”.", c.To.Label())
 	}
 	switch c.To {
 	case RoomLive:
@@ -346,9 +346,9 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 	case RoomRetired:
 		for _, b := range r.Bookings {
 			if b.StateAt(now).In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
-				return nil, Errorf(Refused, "A guest is booked from %s, so the room cannot be retired yet.", b.Dates).Instead(v,
-					Way{Label: "Pause it", Say: "Pause it, so that nobody new asks.", Do: MoveRoom{Room: r.ID, To: RoomPaused}},
-					Way{Label: "See the booking", Say: "It can be retired once they have left.", Open: true})
+				return nil, Errorf(Refused, "A guest is booked from %s, so you cannot retire the room yet.", b.Dates).Instead(v,
+					Way{Label: "Pause listing", Say: "Pause the listing to stop new requests.", Do: MoveRoom{Room: r.ID, To: RoomPaused}},
+					Way{Label: "View booking", Say: "You can retire it after the guest has left.", Open: true})
 			}
 		}
 	case RoomDraft, RoomPaused, RoomSuspended, RoomLapsed:
@@ -392,15 +392,17 @@ func (c ClaimRoom) Decide(v View) ([]Draft, error) {
 	sys, actor, today := v.System(), v.Actor(), DateOf(v.Now())
 	switch {
 	case !r.Facts.Host.IsZero():
-		return nil, Errorf(Refused, "This room has a host already. If it is yours, ask your coordinator to suspend this listing, and list the room yourself.")
+		return nil, Errorf(Refused, "This room already has a host. If the room is yours, ask your coordinator to suspend "+
+			"this listing. Then list the room yourself.")
 	case !r.Owner.IsZero() && r.Owner != actor.Person:
 		return nil, Errorf(NotAllowed, "This room is listed for another host, so you cannot claim it. If it is yours, tell your recruitment lead.")
 	case r.Facts.Supply != SupplyHome:
-		return nil, Errorf(Refused, "This room is %s's own and has no host, so there is nothing to claim.", r.Facts.HostOrg)
+		return nil, Errorf(Refused, "You cannot claim this room because it belongs to %s and does not have a host.", r.Facts.HostOrg)
 	case !actor.Roles.Has(RoleHost):
-		return nil, Errorf(NotAllowed, "You are not recorded as a host yet. Ask your registrar to add that role.")
+		return nil, Errorf(NotAllowed, "You do not have the host role yet. Ask your Settle registrar (who manages access) "+
+			"to add it.")
 	case !sys.belongs(actor, r.Facts.HostOrg, today):
-		return nil, Errorf(NotAllowed, "Only staff of %s can claim this room.", r.Facts.HostOrg)
+		return nil, Errorf(NotAllowed, "Only staff at %s can claim this room.", r.Facts.HostOrg)
 	}
 	facts := r.Facts
 	facts.Host, facts.Home = actor.Person, c.Home
@@ -454,5 +456,6 @@ func (r *Room) refuseOverdue(today Date) error {
 	if !r.ChecksOver(today) {
 		return nil
 	}
-	return Errorf(Refused, "The gas check or electrician’s report of this room ran out on %s. Enter the date of the new one: then the room is offered again.", r.CheckedUntil.Long()).On("gas check")
+	return Errorf(Refused, "This room’s gas check or electrician’s report expired on %s. "+
+		"Enter the date of the new one to make the room available again.", r.CheckedUntil.Long()).On("gas check")
 }

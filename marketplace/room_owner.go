@@ -82,7 +82,7 @@ func (c NameOwner) Decide(v View) ([]Draft, error) {
 	case err != nil:
 		return nil, err
 	case !sys.actsFor(v.Actor(), r.Facts.HostOrg, today):
-		return nil, Errorf(NotAllowed, "Only a lead of %s or a coordinator can record whose room this is.", r.Facts.HostOrg)
+		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can record whose room this is.", r.Facts.HostOrg)
 	case r.Facts.Supply != SupplyHome || !r.Facts.Host.IsZero() && r.Facts.Host != p.ID:
 		return nil, Errorf(Refused, "This room belongs to an organisation or to another host. List a new room for this person.")
 	case !sys.statesFor(r.Facts.HostOrg, p.Org, today):

@@ -120,10 +120,11 @@ func (s RoomSafety) guards(report bool) (g Guards) {
 // CheckAge refuses a gas check that has run out, and an electrician's report likewise where one is needed.
 func (s RoomSafety) CheckAge(report bool, today Date) error {
 	if until := s.until(false); !until.IsZero() && until < today {
-		return Errorf(Invalid, "The gas check of %s is more than a year old. A Gas Safe engineer checks gas every year: give the date of the new check.", s.Gas.Long()).On("gas check")
+		return Errorf(Invalid, "The gas check on %s was more than a year ago. The check is due every year, by a Gas Safe "+
+			"engineer. Enter the date of the new check.", s.Gas.Long()).On("gas check")
 	}
 	if every := RuleOn("electrical_check_every", today); report && s.Electrical.Valid() && afterRule(s.Electrical, every.Key) < today {
-		return Errorf(Invalid, "The electrician’s report of %s is more than %s old. Give the date of a new one.", s.Electrical.Long(), every).On("electrical check")
+		return Errorf(Invalid, "The electrician’s report dated %s is more than %s old. Enter the date of a new report.", s.Electrical.Long(), every).On("electrical check")
 	}
 	return nil
 }
@@ -147,7 +148,8 @@ func (s RoomSafety) fields(report bool, today Date) (map[Field]string, error) {
 		case item.date.IsZero():
 			continue
 		case !item.date.Valid() || item.date > today:
-			return nil, Errorf(Invalid, "The %s is dated %s. Give the date on which it was last done, today or earlier.", item.name, item.date.Long()).On(item.name)
+			return nil, Errorf(Invalid, "The date of the %s (%s) is not valid. Enter the date it was last done. "+
+				"This must be today or in the past.", item.name, item.date.Long()).On(item.name)
 		}
 		fields[item.field] = item.date.String()
 	}

@@ -119,9 +119,9 @@ func (w *searchWays) fitLength(s RoomSearch) {
 		slices.Sort(lengths) // the nearest to what was asked for first
 		lengths = slices.Compact(lengths)
 		for _, n := range lengths[:min(len(lengths), 3)] {
-			words, changed := "Stay for %s at least, until %s", s
+			words, changed := "Extend the stay to %s, until %s", s
 			if n < 0 {
-				n, words = -n, "Stay for %s at most, until %s"
+				n, words = -n, "Shorten the stay to %s, until %s"
 			}
 			changed.Dates.To = s.Dates.From + Date(n)
 			if changed.Dates.Valid() && w.try(fmt.Sprintf(words, count(n, "night"), changed.Dates.To.Long()), changed) {
@@ -154,7 +154,7 @@ func (w *searchWays) moved(s RoomSearch) {
 		later := s
 		later.Dates.From += days
 		later.Dates.To += days
-		w.try(fmt.Sprintf("As long, from %s", later.Dates.From.Long()), later)
+		w.try(fmt.Sprintf("Move the stay to start on %s", later.Dates.From.Long()), later)
 	}
 }
 
@@ -167,9 +167,9 @@ func (w *searchWays) wider(s RoomSearch) {
 		if km != 0 && km <= s.WithinKM {
 			continue
 		}
-		words := "At any distance"
+		words := "Search any distance"
 		if km != 0 {
-			words = fmt.Sprintf("Within %.0f km", km)
+			words = fmt.Sprintf("Search within %.0f km", km)
 		}
 		s.WithinKM = km
 		if w.try(words, s) {
@@ -183,28 +183,28 @@ func (w *searchWays) fewer(s RoomSearch) {
 	if s.Bathroom != BathroomUnknown {
 		without := s
 		without.Bathroom = BathroomUnknown
-		w.try("With a shared bathroom", without)
+		w.try("Include shared bathrooms", without)
 	}
 	for _, feature := range AllFeatures() {
 		if s.Features.Has(feature) {
 			without := s
 			without.Features &^= feature
-			w.try("Without “"+feature.Labels()[0]+"”", without)
+			w.try("Remove the “"+feature.Labels()[0]+"” filter", without)
 		}
 	}
 	if s.HostOrg != "" {
 		without := s
 		without.HostOrg = ""
-		w.try("Of any organisation", without)
+		w.try("Include all organisations", without)
 	}
 	if len(s.Supply) > 0 {
 		without := s
 		without.Supply = nil
-		w.try("Of any kind", without)
+		w.try("Include all types of room", without)
 	}
 	for guests := min(s.Guests-1, 4); guests > 0; guests-- {
 		s.Guests = guests
-		if w.try("For "+count(guests, "guest")+" in the room", s) {
+		if w.try("Search for "+count(guests, "guest"), s) {
 			return
 		}
 	}
@@ -222,32 +222,32 @@ func (w *searchWays) dearer(s RoomSearch) {
 	}
 	cheapest := slices.MinFunc(hits, func(a, b RoomHit) int { return int(a.Week - b.Week) }).Week
 	s.MaxWeek = (cheapest + 99) / 100 * 100
-	w.try("Up to "+s.MaxWeek.Week(), s)
+	w.try("Allow up to "+s.MaxWeek.Week(), s)
 }
 
 // several drops, cumulatively, the conditions, the rent limit, the distance and finally half of the nights.
 func (w *searchWays) several(s RoomSearch) {
 	if s.Features != 0 || s.Bathroom != BathroomUnknown || s.HostOrg != "" || len(s.Supply) > 0 {
 		s.Features, s.Bathroom, s.HostOrg, s.Supply = 0, BathroomUnknown, "", nil
-		if w.try("Without any condition", s) {
+		if w.try("Remove room filters", s) {
 			return
 		}
 	}
 	if s.MaxWeek > 0 {
 		s.MaxWeek = 0
-		if w.try("Without conditions and rent limit", s) {
+		if w.try("Remove room filters and rent limit", s) {
 			return
 		}
 	}
 	if s.WithinKM > 0 {
 		s.WithinKM = 0
-		if w.try("Only the nights", s) {
+		if w.try("Search by dates only", s) {
 			return
 		}
 	}
 	if n := s.Dates.Nights(); n > 1 {
 		s.Dates.To = s.Dates.From + Date(n/2)
-		w.try("The first "+count(n/2, "night")+" only", s)
+		w.try("Search for the first "+count(n/2, "night")+" only", s)
 	}
 }
 

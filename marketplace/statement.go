@@ -67,10 +67,10 @@ func statementsFor(v View, f statementFact) ([]Statement, error) {
 		if err := sys.knownOrg(org); err != nil {
 			return nil, err
 		}
-		who = "a lead of " + org + " or a coordinator"
+		who = "a lead at " + org + " or a coordinator"
 	}
 	if !sys.actsFor(v.Actor(), f.owner(), DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only %s changes this. Ask them.", who)
+		return nil, Errorf(NotAllowed, "Only %s can change this. Ask them to make the change.", who)
 	}
 	if sv, ok := v.(StatementView); ok {
 		return sv.Statements(f.Kind())
@@ -191,7 +191,7 @@ func (c SetWords) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !fact.valid(today) {
-		return nil, Errorf(Invalid, "Choose a topic and a language from the lists.")
+		return nil, Errorf(Invalid, "Select a topic and a language from the lists.")
 	}
 	text, err := tidy("paragraph", strings.ReplaceAll(c.Text, "\r\n", "\n"), MaxProse)
 	if err != nil {

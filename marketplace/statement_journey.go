@@ -153,7 +153,7 @@ func (t Template) ChangesTo(next Template) (lines []string) {
 	}
 	for _, was := range t {
 		if s := next.Step(was.Key); !was.Off && (s.Off || s.Key == "") {
-			lines = append(lines, "Taken out: "+was.Title)
+			lines = append(lines, "Removed: "+was.Title)
 		}
 	}
 	return lines
@@ -190,7 +190,7 @@ func (s *Steps) apply(rules []StepRule, titles string) {
 		var title string
 		title, titles, _ = strings.Cut(titles, "\n")
 		step := s.bounded(JourneyStep{
-			Key: r.Key, Title: cmp.Or(title, s.Base.Step(r.Key).Title, "A step whose wording is not on this computer"), Phase: r.Phase, Who: r.Who,
+			Key: r.Key, Title: cmp.Or(title, s.Base.Step(r.Key).Title, "The wording of this step is not on this computer"), Phase: r.Phase, Who: r.Who,
 			Groups: r.Groups, If: r.If, From: r.From, Days: r.Days, Floor: r.Floor, Off: r.Off, Private: r.Private,
 		})
 		if step.Check() == nil {
@@ -229,15 +229,15 @@ func (s Steps) Revised(edited Template) (Template, error) {
 		kept := s.bounded(step)
 		switch {
 		case edited.Index(step.Key) != i:
-			return nil, Errorf(Invalid, "Two steps have the key %s. Leave the key of a new step empty.", step.Key).On("key")
+			return nil, Errorf(Invalid, "More than one step has the key %s. Leave the key empty for a new step.", step.Key).On("key")
 		case kept.From != step.From || kept.Days != step.Days:
 			kept.Days = s.Base.Step(step.Key).Days + FloorSlack
-			return nil, Errorf(Invalid, "“%s” is part of the system’s minimum. Make it due %s, or earlier.", step.Title, next.When(kept)).On("days")
+			return nil, Errorf(Invalid, "“%s” is a required step. It must be due %s, or earlier.", step.Title, next.When(kept)).On("days")
 		case kept.If != step.If || !slices.Equal(kept.rule().Groups, step.rule().Groups):
-			return nil, Errorf(Invalid, "“%s” is part of the system’s minimum. Leave whom it applies to as it was.", step.Title).On("if")
+			return nil, Errorf(Invalid, "“%s” is a required step. You cannot change who it applies to.", step.Title).On("if")
 		}
 		if next.Put(kept); len(next) > maxTemplateSteps {
-			return nil, Errorf(Invalid, "A journey has at most %d steps, with those that are taken out. Remove some.", maxTemplateSteps)
+			return nil, Errorf(Invalid, "A journey can have up to %d steps, including steps you have turned off. Remove some steps.", maxTemplateSteps)
 		}
 	}
 	return next, next.checkAnchors()
@@ -250,9 +250,11 @@ func (t Template) checkAnchors() error {
 			anchor := t.Step(from)
 			switch {
 			case anchor.Key == "" || anchor.Off:
-				return Errorf(Invalid, "“%s” counts from %s, which is not in the journey. Count it from something else.", s.Title, t.AnchorLabel(from)).On("from")
+				return Errorf(Invalid, "The due date for “%s” is counted from %s, which is not in the journey. "+
+					"Count it from another step or date.", s.Title, t.AnchorLabel(from)).On("from")
 			case hops > len(t):
-				return Errorf(Invalid, "“%s” counts from steps that count from one another. Count one of them from the landing.", s.Title).On("from")
+				return Errorf(Invalid, "The due date for “%s” depends on steps that are counted from each other. "+
+					"Count one of those steps from the landing date.", s.Title).On("from")
 			}
 			from = anchor.From
 		}
@@ -275,7 +277,7 @@ func (c SetJourney) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !fact.valid(today) {
-		return nil, Errorf(Invalid, "Whoever has landed keeps their steps. Choose %s or a later day.", (today + 1).Long()).On("date")
+		return nil, Errorf(Invalid, "You cannot change the steps for people who have already landed. Choose %s or a later date.", (today + 1).Long()).On("date")
 	}
 	newest := StepsOf(v.System(), all, c.Org, MaxDate)
 	next, err := newest.Revised(c.Steps)
@@ -295,7 +297,7 @@ func (c SetJourney) Decide(v View) ([]Draft, error) {
 	case !differs:
 		return nil, nil
 	case len(text) > maxTitlesBytes:
-		return nil, Errorf(Invalid, "The wording of the steps is too long in all. Shorten the longest.")
+		return nil, Errorf(Invalid, "The total text for these steps is too long. Shorten the longest steps.")
 	}
 	return statementDraft(fact, text), nil
 }

@@ -268,7 +268,7 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 	case state == StateDraft, c.On >= today && !b.promised() && m.came.IsZero():
 		return nil, b.refuse(v, r) // a guest for tonight needs held nights
 	case state == StateAccepted && guest:
-		return nil, Errorf(Refused, "The booking is not confirmed yet.").Instead(v, Way{Label: "Confirm it", Say: "Confirm it first.", Do: ConfirmBooking{Booking: b.ID}})
+		return nil, Errorf(Refused, "The booking has not been confirmed yet.").Instead(v, Way{Label: "Confirm booking", Say: "Confirm the booking first.", Do: ConfirmBooking{Booking: b.ID}})
 	case c.On == b.ArrivedOn && m.came == c.On:
 		return nil, nil // already recorded
 	}
@@ -283,7 +283,7 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 	if !plain || b.Noted != nil {
 		note := &StayNoted{Room: r.ID, Booking: b.ID, Came: c.On}
 		if !b.LeftOn.IsZero() && b.LeftOn < c.On {
-			return nil, Errorf(Invalid, "The guest left on %s and cannot have come on %s. Correct the day of leaving first.", b.LeftOn.Long(), c.On.Long()).On("on")
+			return nil, Errorf(Invalid, "The guest left on %s, so they cannot have arrived on %s. Correct the leaving date first.", b.LeftOn.Long(), c.On.Long()).On("on")
 		}
 		drafts = append(drafts, Draft{Fact: note})
 	}
@@ -294,9 +294,9 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 func checkOver(on, today Date, what string) error {
 	switch {
 	case on > today:
-		return Errorf(Invalid, "%s is still to come. Mark the %s on the day itself or later.", on.Long(), what).On("on")
+		return Errorf(Invalid, "%s is in the future. Record the %s on that day or later.", on.Long(), what).On("on")
 	case on < today-maxNoteAge:
-		return Errorf(Invalid, "%s is more than two years ago. Nights can be noted from %s on.", on.Long(), (today - maxNoteAge).Long()).On("on")
+		return Errorf(Invalid, "%s is more than 2 years ago. You can only record nights from %s onwards.", on.Long(), (today - maxNoteAge).Long()).On("on")
 	}
 	return nil
 }
@@ -333,13 +333,13 @@ func (c MarkLeft) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case b.ArrivedOn.IsZero() && (b.State == StateConfirmed || b.State != StateDraft && b.Dates.From <= today):
-		return nil, Errorf(Refused, "Nobody has said that the guest arrived.").Instead(v,
-			Way{Label: "Mark the arrival", Say: "Mark the arrival first.", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}},
-			Way{Label: "Cancel it", Say: "Cancel it if they will not come.", Do: CancelBooking{Booking: b.ID, Reason: c.Reason}})
+		return nil, Errorf(Refused, "The guest’s arrival has not been recorded.").Instead(v,
+			Way{Label: "Record arrival", Say: "Record their arrival first.", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}},
+			Way{Label: "Cancel booking", Say: "Cancel the booking if they are not coming.", Do: CancelBooking{Booking: b.ID, Reason: c.Reason}})
 	case b.ArrivedOn.IsZero():
 		return nil, b.refuse(v, r)
 	case c.On < b.ArrivedOn:
-		return nil, Errorf(Invalid, "The guest came on %s and cannot have left on %s. Correct the date.", b.ArrivedOn.Long(), c.On.Long()).On("on")
+		return nil, Errorf(Invalid, "The guest arrived on %s, so they cannot have left on %s. Correct the date.", b.ArrivedOn.Long(), c.On.Long()).On("on")
 	}
 	if err := checkOver(c.On, today, "departure"); err != nil {
 		return nil, err
@@ -397,7 +397,8 @@ func (r *Room) checkNobodyElse(booking ID, nights Range) error {
 		}
 		for _, t := range theirs {
 			if t = t.Clip(nights); t.Nights() > 0 {
-				return Errorf(NotFree, "On the night of %s the room was another guest's. Correct the date, or first that of the other stay.", t.From.Long()).On("on")
+				return Errorf(NotFree, "Another guest had the room on the night of %s. "+
+					"Correct this date, or correct the other guest’s dates first.", t.From.Long()).On("on")
 			}
 		}
 	}
@@ -423,7 +424,8 @@ func (c NoteStay) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if c.Nights.To > today {
-		return nil, Errorf(Invalid, "Only nights that are over can be noted. For those from %s on a lead asks for the room.", today.Long()).On("dates")
+		return nil, Errorf(Invalid, "You can only record nights in the past. For nights from %s onwards, a lead must "+
+			"request the room.", today.Long()).On("dates")
 	}
 	find := v.Arrival
 	if !r.mayAnswer(v.System(), v.Actor(), today) {
@@ -463,11 +465,11 @@ func (p *party) note(v View, r *Room, nights Range, text string) (Draft, error) 
 	case nights.From < today-maxNoteAge:
 		return Draft{}, checkOver(nights.From, today, "arrival")
 	case r.Week == 0:
-		return Draft{}, Errorf(Refused, "This room has no rent yet, so nights in it cannot be noted. Ask its host to set one.")
+		return Draft{}, Errorf(Refused, "You cannot record nights because this room has no rent yet. Ask the host to set the rent.")
 	}
 	for _, b := range r.Bookings {
 		if both := b.stay(nil).Clip(nights); both.Nights() > 0 && slices.Equal(b.Facts.People, p.facts.People) {
-			return Draft{}, Errorf(NotFree, "The nights from %s are noted for this guest already.", both).On("dates")
+			return Draft{}, Errorf(NotFree, "The nights from %s have already been recorded for this guest.", both).On("dates")
 		}
 	}
 	if err := r.checkNobodyElse(ID{}, nights); err != nil {

@@ -439,9 +439,9 @@ func (c ClockOff) Sentence() string {
 	case c.Ahead == 0:
 		return ""
 	case c.Sure:
-		return fmt.Sprintf("This computer's clock is %s %s: put it right.", roughly(c.Ahead.Abs()), is)
+		return fmt.Sprintf("This computer's clock is %s %s. Set it to the correct time.", roughly(c.Ahead.Abs()), is)
 	}
-	return fmt.Sprintf("This computer's clock is %s %s another's: look which is right.", roughly(c.Ahead.Abs()), relation)
+	return fmt.Sprintf("This computer's clock is %s %s another computer's clock. Check which one is correct.", roughly(c.Ahead.Abs()), relation)
 }
 
 // roughly returns a duration in the largest unit of which it has about two or more.

@@ -456,7 +456,7 @@ func (f Founding) Check() error {
 		return badOrgCode(f.Org)
 	}
 	if !slices.ContainsFunc(f.Orgs, func(o RecordOrganisation) bool { return o.Code == f.Org }) {
-		return Errorf(Invalid, "There is no organisation with the code %s in the list. Choose one of the %d that it holds.", clip(f.Org), len(f.Orgs)).On("org")
+		return Errorf(Invalid, "There is no organisation with the code %s in the list. Choose one of the %d organisations listed.", clip(f.Org), len(f.Orgs)).On("org")
 	}
 	return nil
 }

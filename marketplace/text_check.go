@@ -18,14 +18,14 @@ const (
 func tidy(field, s string, maxLen int) (string, error) {
 	s = strings.TrimSpace(s)
 	if !utf8.ValidString(s) {
-		return "", Errorf(Invalid, "The %s holds characters that cannot be read. Type it again.", field).On(field)
+		return "", Errorf(Invalid, "Some characters in the %s cannot be read. Enter the text again.", fieldWords(field)).On(field)
 	}
 	if n := utf8.RuneCountInString(s); n > maxLen {
-		return "", Errorf(Invalid, "The %s is %d characters long. Shorten it to %d.", field, n, maxLen).On(field)
+		return "", Errorf(Invalid, "The %s must be %d characters or fewer. You entered %d.", fieldWords(field), maxLen, n).On(field)
 	}
 	for _, r := range s {
 		if unicode.IsControl(r) && (maxLen < MaxProse || r != '\n' && r != '\r' && r != '\t') {
-			return "", Errorf(Invalid, "The %s holds a line break or another control character. Write it on one line.", field).On(field)
+			return "", Errorf(Invalid, "Remove any line breaks or hidden characters from the %s.", fieldWords(field)).On(field)
 		}
 	}
 	return s, nil
@@ -35,7 +35,7 @@ func tidy(field, s string, maxLen int) (string, error) {
 func needed(field, s string, maxLen int) (string, error) {
 	s, err := tidy(field, s, maxLen)
 	if err == nil && s == "" {
-		return "", Errorf(Invalid, "The %s is missing. Fill it in.", field).On(field)
+		return "", Errorf(Invalid, "Enter the %s.", fieldWords(field)).On(field)
 	}
 	return s, err
 }

@@ -157,9 +157,10 @@ func (o *Offer) checkRoomFor(v View, p *Pairing) error {
 	case clash == ClashElsewhere:
 		return Errorf(Refused, "You have already agreed to be somewhere else at about that time. Decline this request.")
 	case clash == ClashLimit:
-		return Errorf(Refused, "This would take you over your limit of %d at one time. Raise your limit or decline this request.", w.Limit)
+		return Errorf(Refused, "This would take you over your limit of %d at a time. Raise your limit or decline this request.", w.Limit)
 	}
-	return Errorf(Refused, "This would be more people at one time than the %d you offered. Change your offer or decline this request.", o.Means)
+	return Errorf(Refused, "You offered to help %d at a time, and this request would take you over that number. "+
+		"Change your offer or decline this request.", o.Means)
 }
 
 // placeFilled reports whether a request was sent in turn, and another request of its call has been accepted.

@@ -52,8 +52,8 @@ type dryRun struct{ View }
 // KeeperWays returns how this person can move the room's calendar to their own computer, if at all.
 func (r *Room) KeeperWays(v View) []Way {
 	for _, w := range []Way{
-		{Label: "Keep it on this computer", Do: HandKeeper{Room: r.ID, To: v.Actor().Device}},
-		{Label: "Take the calendar over", Do: TakeKeeper{Room: r.ID}},
+		{Label: "Manage on this computer", Do: HandKeeper{Room: r.ID, To: v.Actor().Device}},
+		{Label: "Take over calendar", Do: TakeKeeper{Room: r.ID}},
 	} {
 		if w.passes(v) {
 			return []Way{w}
@@ -64,5 +64,5 @@ func (r *Room) KeeperWays(v View) []Way {
 
 // NewCheckWay leads to where the date of a new safety check is entered.
 func (r *Room) NewCheckWay() Way {
-	return Way{Label: "Enter the new check", Do: ChangeRoom{Room: r.ID, Safety: &RoomSafety{}}, Open: true}
+	return Way{Label: "Enter check date", Do: ChangeRoom{Room: r.ID, Safety: &RoomSafety{}}, Open: true}
 }

@@ -135,10 +135,10 @@ func (g *gatherer) describeFacts(f marketplace.ArrivalFacts, resident bool) []st
 		pairs = append(pairs, "Landing", f.At.String(), "Airport", f.Airport)
 	}
 	if f.Nights > 0 {
-		pairs = append(pairs, "Nights wanted", strconv.Itoa(f.Nights))
+		pairs = append(pairs, "Nights needed", strconv.Itoa(f.Nights))
 	}
 	if f.Budget > 0 {
-		pairs = append(pairs, "Highest rent", f.Budget.Week())
+		pairs = append(pairs, "Maximum rent", f.Budget.Week())
 	}
 	return pairs
 }
@@ -154,8 +154,9 @@ func describeStatus(sys *marketplace.System, a *marketplace.Arrival) (pairs []st
 		return append(pairs, "Erased", "Your personal details have been erased. A short code made from your name is kept, "+
 			"so that an old list cannot add you again.")
 	}
-	return append(pairs, "How long it is kept", "Your personal details are deleted "+plural.Of(sys.Retention(a.Facts.Org), "day")+
-		" after the nights wanted. Names in bookings, and messages, are kept for a year.")
+	return append(pairs, "How long details are kept", "Your personal details are deleted "+
+		plural.Of(sys.Retention(a.Facts.Org), "day")+" after the last night you need a room. "+
+		"Messages, and names in bookings, are kept for a year.")
 }
 
 func (g *gatherer) readPlan(ctx context.Context, src Source, a *marketplace.Arrival) error {
@@ -201,7 +202,7 @@ func (g *gatherer) addJourney(j *marketplace.Journey) {
 			steps = append(steps, s.Title, s.Note(j.Today))
 		}
 	}
-	g.add("Steps of your welcome", steps...)
+	g.add("Steps in your welcome", steps...)
 	if h := j.Home; h != (marketplace.NextHome{}) {
 		g.add("Your next home", "Search", h.State.Label(), "From", day(h.From),
 			"Guarantor", strings.TrimSpace(h.Guarantor.Label()+" "+g.ref.OrganisationName(h.Org)))
@@ -254,9 +255,10 @@ func day(d marketplace.Date) string {
 
 // Advice is what the person who makes the file should know before they send it.
 func (r *Record) Advice() string {
-	advice := "Read the file before you send it, because notes and messages can mention other people. It is not encrypted."
+	advice := "Read the file before you send it, because notes and messages can mention other people. The file is not encrypted."
 	if r.Unreadable > 0 {
-		advice = fmt.Sprintf("The file is incomplete: you cannot open %s about this person. Ask a lead at their trust to make it. %s",
+		advice = fmt.Sprintf("The file is incomplete because you cannot open %s about this person. "+
+			"Ask a lead at their trust to create the file. %s",
 			plural.Of(r.Unreadable, "item"), advice)
 	}
 	return advice
@@ -288,10 +290,11 @@ func (r *Record) Writer(path string) func(io.Writer) error {
 }
 
 func (r *Record) report() report.Report {
-	doc := report.Report{Title: "What Settle holds about you", Subtitle: r.Name, System: r.system, Made: r.Made, Notes: []string{
+	doc := report.Report{Title: "Information Settle holds about you", Subtitle: r.Name, System: r.system, Made: r.Made, Notes: []string{
 		"Your employer uses Settle to arrange your first room and your welcome. Your details come from you, your employer or your recruitment agency.",
-		"Your recruitment leads and the coordinators can see your details. Only your leads and the person who gives you pastoral support " +
-			"can see your personal answers and private steps. Hosts and volunteers see what their request says.",
+		"Your recruitment leads and the coordinators can see your details. " +
+			"Only your leads and the person who gives you pastoral support can see your personal answers and private " +
+			"steps. Hosts and volunteers can see the details in the request sent to them.",
 		"You can ask your recruitment lead to correct or erase your details. " +
 			"This file does not cover anything you sent to a Freedom to Speak Up guardian.",
 	}}
@@ -299,7 +302,7 @@ func (r *Record) report() report.Report {
 		doc.Notes = slices.Insert(doc.Notes, 0, "This file is incomplete. The person who made it cannot open "+plural.Of(r.Unreadable, "item")+".")
 	}
 	for _, s := range r.Sections {
-		table := &report.Table{Columns: []report.Column{{Title: "Item"}, {Title: "What is held"}}}
+		table := &report.Table{Columns: []report.Column{{Title: "Item"}, {Title: "Details"}}}
 		for _, item := range s.Items {
 			table.Rows = append(table.Rows, []report.Cell{report.Text(item.Label), report.Text(item.Value)})
 		}

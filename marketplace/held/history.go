@@ -54,7 +54,7 @@ func (g *gatherer) describeEntry(e *marketplace.Entry, fields map[marketplace.Fi
 	case *marketplace.PartyBriefed:
 		return "Sent again to a host or volunteer", g.describe(withoutOtherGuests(fields))
 	}
-	return "Noted", g.firstMentions(pairs)
+	return "Details added", g.firstMentions(pairs)
 }
 
 // withoutOtherGuests leaves out the names and needs in a shared booking.

@@ -26,9 +26,9 @@ func AreaFor(ref *assets.Reference, outcode, named string) (area, warning string
 		return "", "", marketplace.Errorf(marketplace.Refused, "%s is outside England, so Settle has no rent cap for it. "+
 			"Check the postcode, or ask your coordinator to add a rental area for it.", outcode).On("outcode")
 	case area == "":
-		return "", "", invalid("area", "Settle does not know the rental area for %s. Check the postcode, or choose the rental area.", outcode)
+		return "", "", invalid("area", "Settle cannot find the rental area for %s. Check the postcode, or choose the rental area.", outcode)
 	case !known:
-		warning = fmt.Sprintf("Settle does not know the rental area for %s. Your coordinator will be asked to check it.", outcode)
+		warning = fmt.Sprintf("Settle cannot find the rental area for %s. Your coordinator will be asked to check it.", outcode)
 	case area != mapped.Area && area == suggested.Area:
 		warning = fmt.Sprintf("%s is in the %s rental area, which has no cap yet. The cap for %s is used until your coordinator checks it.",
 			outcode, mapped.Area, area)

@@ -24,7 +24,7 @@ func (s *Store) Backup(ctx context.Context, file string, progress Progress) erro
 
 func (s *Store) backup(ctx context.Context, file string, progress Progress) (err error) {
 	if _, err := os.Lstat(file); err == nil {
-		return marketplace.Errorf(marketplace.Refused, "There is a file at %s already. Choose another name for the backup.", file)
+		return marketplace.Errorf(marketplace.Refused, "There is already a file at %s. Choose another name for the backup.", file)
 	}
 	part := file + ".part"
 	if err := os.Remove(part); err != nil && !errors.Is(err, os.ErrNotExist) { // left by an interrupted backup

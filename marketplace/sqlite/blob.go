@@ -11,7 +11,7 @@ import (
 // maxBlob bounds a photo as it is stored: 1,600 pixels of JPEG need a few hundred kilobytes.
 const maxBlob = 2 << 20
 
-var errPhotoSize = marketplace.Errorf(marketplace.Invalid, "A photo is stored with at most 2 MB. Choose a smaller one.")
+var errPhotoSize = marketplace.Errorf(marketplace.Invalid, "The photo must be 2 MB or smaller. Choose a smaller photo.")
 
 // PutPhoto stores a photo that is already re-encoded and stripped of metadata, and returns the id for AddPhoto. It is
 // idempotent. It fails with Invalid if the photo is empty or too large.
@@ -51,7 +51,8 @@ func (s *Store) PutBlob(ctx context.Context, jpeg []byte) error {
 			return err
 		}
 		if !shown {
-			return marketplace.Errorf(marketplace.Refused, "A photo came that no room shows. It was left out.")
+			return marketplace.Errorf(marketplace.Refused, "Settle received a photo that does not belong to any room. "+
+				"The photo was not saved.")
 		}
 		if err := t.exec(ctx, `INSERT INTO blob (id, bytes) VALUES (?, ?) ON CONFLICT (id) DO NOTHING`, id, jpeg); err != nil {
 			return err

@@ -74,11 +74,13 @@ func (t *tx) writer(ctx context.Context) (*identity.Device, error) {
 	}
 	if behind := t.meta.clock.Time().Sub(t.now); behind > oplog.FutureLimit && !t.meta.rehearsal {
 		return nil, marketplace.Errorf(marketplace.Unavailable,
-			"This computer's clock says %s, but the newest entry here is of %s. Set the clock right and try again: nothing was changed.",
+			"This computer's date is %s, but the latest change was saved on %s. Nothing was changed. "+
+				"Correct the clock and try again.",
 			marketplace.DateOf(t.now).Long(), marketplace.DateOf(t.meta.clock.Time()).Long())
 	}
 	return self, nil
 }
 
 var errReadOnlyCopy = marketplace.Errorf(marketplace.NotAMember,
-	"This computer has no key of its own for this system, so you can read here but not change anything. Ask a registrar to invite you, or restore with the recovery file.")
+	"You can view information but not change it, because this computer has no key for this system. "+
+		"Ask your Settle registrar to invite you, or restore using the recovery file.")

@@ -120,7 +120,8 @@ func recoveryError(err error, path string) error {
 	case errors.Is(err, identity.ErrWeakPassphrase):
 		return passphraseError(err)
 	case errors.Is(err, fs.ErrExist):
-		return marketplace.Errorf(marketplace.Refused, "There is a file at %s already, and it may be the recovery file of another system. Move it away, or choose another place.", path)
+		return marketplace.Errorf(marketplace.Refused, "There is already a file at %s. It may be the recovery file for "+
+			"another system. Move that file, or choose another location.", path)
 	}
 	return err
 }
@@ -228,7 +229,7 @@ func (s *Store) Abandon(ctx context.Context) error {
 		return err
 	}
 	if admission != AdmissionUnknown || seq != 1 || s.Device().IsZero() {
-		return marketplace.Errorf(marketplace.Refused, "This computer takes part in the system already. Nothing was taken away.")
+		return marketplace.Errorf(marketplace.Refused, "This computer has already joined the system. Nothing was deleted.")
 	}
 	var worked bool
 	if err := s.readers.look(ctx, func(q querier) (err error) {
@@ -238,7 +239,8 @@ func (s *Store) Abandon(ctx context.Context) error {
 		return err
 	}
 	if worked {
-		return marketplace.Errorf(marketplace.Refused, "This computer holds work from before it was removed, so nothing was taken away. Let it go on joining, or ask your registrar for a new invitation.")
+		return marketplace.Errorf(marketplace.Refused, "Nothing was deleted, because this computer still has work from "+
+			"before it was removed. Let it finish joining, or ask your Settle registrar for a new invitation.")
 	}
 	if err := s.Close(); err != nil {
 		return err

@@ -52,17 +52,20 @@ func (s *Store) Invite(ctx context.Context, c marketplace.InvitePerson, addresse
 
 func checkAddresses(addresses []identity.Address) error {
 	if len(addresses) > identity.MaxAddresses {
-		return marketplace.Errorf(marketplace.Invalid, "An invitation holds at most %d addresses. Keep those of computers that are always on.", identity.MaxAddresses).On("addresses")
+		return marketplace.Errorf(marketplace.Invalid, "An invitation can include up to %d addresses. "+
+			"Keep the addresses of always-on computers.", identity.MaxAddresses).On("addresses")
 	}
 	for _, a := range addresses {
 		err := identity.CheckAddress(a.HostPort)
 		switch {
 		case err != nil:
-			e := marketplace.Errorf(marketplace.Invalid, "“%.60s” is not an address. Write a name or number and a port, such as node.example.org:7946.", a.HostPort).On("addresses")
+			e := marketplace.Errorf(marketplace.Invalid, "“%.60s” is not a valid address. Enter a computer name or IP "+
+				"address and a port, like node.example.org:7946.", a.HostPort).On("addresses")
 			e.Err = err
 			return e
 		case a.Device.IsZero():
-			return marketplace.Errorf(marketplace.Invalid, "Nobody said which computer answers at %.60s. Name its device.", a.HostPort).On("addresses")
+			return marketplace.Errorf(marketplace.Invalid, "The address %.60s is not linked to a computer. "+
+				"Enter the ID of the computer at that address.", a.HostPort).On("addresses")
 		}
 	}
 	return nil
@@ -268,7 +271,7 @@ func follow(ctx context.Context, dir string, system oplog.Hash, rehearsal bool, 
 }
 
 func hasSystem(dir string) error {
-	return marketplace.Errorf(marketplace.Refused, "There is a Settle system in %s already. Open it, or choose another folder.", dir)
+	return marketplace.Errorf(marketplace.Refused, "There is already a Settle system in %s. Open it, or choose another folder.", dir)
 }
 
 // JoinAgain uses an invitation, under a new key, in the folder of a removed device. The old log stays. Once the inviter

@@ -48,9 +48,9 @@ func (l *keyLocks) open(dir string) (*identity.Device, error) {
 	d, err := identity.Open(dir, lock)
 	switch {
 	case errors.Is(err, identity.ErrLocked):
-		return nil, keyError(err, marketplace.Locked, "This Settle is locked with a passphrase. Enter it to go on.")
+		return nil, keyError(err, marketplace.Locked, "Settle is locked. Enter your passphrase to continue.")
 	case errors.Is(err, identity.ErrPassphrase):
-		return nil, keyError(err, marketplace.Locked, "That passphrase does not open this Settle: check capitals and try again.").On("passphrase")
+		return nil, keyError(err, marketplace.Locked, "That passphrase is not correct. Check your capital letters and try again.").On("passphrase")
 	case errors.Is(err, identity.ErrNoSecret):
 		return nil, keyError(err, marketplace.Unavailable, msgNoSecret)
 	}
@@ -79,8 +79,12 @@ func (l *keyLocks) lockToOpen(file identity.KeyFile) (identity.Lock, error) {
 }
 
 const (
-	msgNoSecret = "The key of this Settle is sealed with a secret in the keyring of the account and computer that it was made on, and the keyring here has none for it. If the folder was copied, restore a backup with the recovery file, or ask a registrar to invite you again."
-	msgNoVault  = "The key of this Settle is sealed with a secret in this computer's keyring, which does not answer. Unlock the keyring and try again, from the desktop of the account that uses Settle."
+	msgNoSecret = "Settle cannot unlock its key, because the password store here does not have the secret it needs. " +
+		"That secret is only saved for the account and computer that created the key. " +
+		"If this folder was copied, restore a backup using the recovery file. " +
+		"You can also ask your Settle registrar to invite you again."
+	msgNoVault = "Settle cannot unlock its key, because this computer's password store is not responding. " +
+		"Sign in to the desktop with the account that uses Settle. Then unlock the password store and try again."
 )
 
 func keyError(err error, code marketplace.Code, sentence string) *marketplace.Error {
@@ -142,7 +146,7 @@ func (l *keyLocks) create(dir string) (*identity.Device, error) {
 func lockFolder(dir string) (release func(), err error) {
 	release, ok, err := db.LockFile(filepath.Join(dir, "found.lock"))
 	if err == nil && !ok {
-		err = marketplace.Errorf(marketplace.Unavailable, "Another copy of Settle is at work in %s. Wait until it has finished.", dir)
+		err = marketplace.Errorf(marketplace.Unavailable, "Another copy of Settle is using %s. Wait until it has finished.", dir)
 	}
 	return release, err
 }
@@ -234,7 +238,8 @@ func (s *Store) SetPassphrase(_ context.Context, passphrase string) error {
 		return db.Explain(err)
 	}
 	if file.Device != self.ID() {
-		return marketplace.Errorf(marketplace.Changed, "This computer has been given another key meanwhile. Open Settle again, and then set the passphrase.")
+		return marketplace.Errorf(marketplace.Changed, "This computer has been given a new key since you opened Settle. "+
+			"Open Settle again, then set the passphrase.")
 	}
 	next := &keyLocks{passphrase: passphrase, vault: s.locks.vault}
 	for _, dir := range formerKeyDirs(s.dir) {
@@ -277,7 +282,7 @@ func passphraseError(err error) error {
 	if !errors.Is(err, identity.ErrWeakPassphrase) {
 		return err
 	}
-	e := marketplace.Errorf(marketplace.Invalid, "A passphrase needs 12 to 200 characters: four words that you can remember do well.").On("passphrase")
+	e := marketplace.Errorf(marketplace.Invalid, "The passphrase must be 12 to 200 characters. Try 4 words that you can remember.").On("passphrase")
 	e.Err = err
 	return e
 }

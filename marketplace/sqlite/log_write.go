@@ -101,7 +101,8 @@ func (w *logWriter) inEffect(ctx context.Context, refs []marketplace.Ref) error 
 		if outcome == marketplace.Applied {
 			continue
 		}
-		e := marketplace.Errorf(marketplace.Changed, "That cannot be done as things stand now. Look again and try once more: nothing was changed.")
+		e := marketplace.Errorf(marketplace.Changed, "You cannot do this at the moment. Nothing was changed. "+
+			"Check the latest details and try again.")
 		e.Err = errors.New("the fold makes of it: " + why)
 		return e
 	}

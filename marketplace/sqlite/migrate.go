@@ -143,14 +143,16 @@ func schemaOf(c *db.Conn) (int, error) {
 	case id == 0 && tables == 0:
 		return 0, nil
 	case id != applicationID:
-		return 0, marketplace.Errorf(marketplace.Damaged, "The file settle.db in this folder was not written by Settle. Choose another folder, or bring Settle's own file back with settlectl restore.")
+		return 0, marketplace.Errorf(marketplace.Damaged, "The file settle.db in this folder was not created by Settle. "+
+			"Choose another folder, or restore Settle's own file with settlectl restore.")
 	}
 	err := c.Row("SELECT coalesce(max(number), 0) FROM migration", &last)
 	return last, err
 }
 
 func errNewer() error {
-	e := marketplace.Errorf(marketplace.Unavailable, "This data was written by a newer version of Settle. Install that version and open it again: nothing was changed.")
+	e := marketplace.Errorf(marketplace.Unavailable, "This data was saved by a newer version of Settle. "+
+		"Nothing was changed. Install the newer version and try again.")
 	e.Err = ErrNewer
 	return e
 }

@@ -49,9 +49,11 @@ func Exists(dir string) bool {
 // noSystem says why a folder without a data file cannot be opened.
 func noSystem(dir string) error {
 	if _, err := os.Stat(filepath.Join(dir, keysName)); err == nil {
-		return marketplace.Errorf(marketplace.Damaged, "The data file in %s is missing or empty. Bring it back with settlectl restore from your newest backup.", dir)
+		return marketplace.Errorf(marketplace.Damaged, "The data file in %s is missing or empty. "+
+			"Restore your latest backup with settlectl restore.", dir)
 	}
-	return marketplace.Errorf(marketplace.NotAMember, "There is no Settle system in %s yet. Found one, join one by invitation, or restore a backup.", dir)
+	return marketplace.Errorf(marketplace.NotAMember, "There is no Settle system in %s yet. "+
+		"Set up a new system, join one with an invitation or restore a backup.", dir)
 }
 
 // openFile opens or makes the folder's file and brings its schema up to date.
@@ -153,7 +155,8 @@ func (s *Store) openKeys(self marketplace.DeviceID) error {
 	case errors.As(err, &userErr):
 		return userErr
 	case err != nil:
-		e := marketplace.Errorf(marketplace.Damaged, "This computer's key cannot be read: %s. Restore with the recovery file, or ask a registrar to invite you again.", err)
+		e := marketplace.Errorf(marketplace.Damaged, "This computer's key cannot be read (%s). "+
+			"Restore using the recovery file, or ask your Settle registrar to invite you again.", err)
 		e.Err = err
 		return e
 	case marketplace.DeviceID(key.ID()) == self:

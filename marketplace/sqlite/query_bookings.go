@@ -462,7 +462,7 @@ func (a *asking) fillSteps(ctx context.Context, d *marketplace.BookingDetail) er
 			return err
 		}
 		if who == "" {
-			who = "Somebody"
+			who = "Someone"
 		}
 		d.Steps = append(d.Steps, marketplace.StepRow{At: step.At, Who: who, What: step.What})
 	}

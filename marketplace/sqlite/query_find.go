@@ -80,10 +80,11 @@ const cellMatches = "least <= ?1 AND pairs0 & ?2 = ?2 AND pairs1 & ?3 = ?3 AND p
 func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*finder, error) {
 	dates := search.Dates
 	if dates != (marketplace.Range{}) && !dates.Valid() {
-		return nil, marketplace.Errorf(marketplace.Invalid, "The stay must end after it begins, and last 1,200 nights at most. Change the dates.").On("dates")
+		return nil, marketplace.Errorf(marketplace.Invalid, "The leaving date must be after the first night, and the stay "+
+			"must be 1,200 nights or fewer. Change the dates.").On("dates")
 	}
 	if search.Near && (math.Abs(search.Lat) > 90 || math.Abs(search.Lon) > 180 || search.Lat != search.Lat || search.Lon != search.Lon) {
-		return nil, marketplace.Errorf(marketplace.Invalid, "That place is not on the map. Choose another one.").On("near")
+		return nil, marketplace.Errorf(marketplace.Invalid, "Settle cannot find that place on the map. Choose another place.").On("near")
 	}
 	f := &finder{asking: a, search: search, limit: search.Limit}
 	if f.limit <= 0 {

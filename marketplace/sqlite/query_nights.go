@@ -48,7 +48,8 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 			person = a.me.Person
 		}
 		if p := a.sys.Persons[person]; person != a.me.Person && (p == nil || !a.actsFor(p.Org) || a.sys.Reachable(person)) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only the host can see their income. If they do not use Settle, a lead of their trust can print it for them.")
+			return marketplace.Errorf(marketplace.NotAllowed, "Only the host can see their income. "+
+				"If they do not use Settle, a lead at their trust can print it for them.")
 		}
 		stays, err := a.ledger(ctx, " WHERE y.room IN (SELECT room FROM room WHERE "+hostedBy+")", person)
 		if err != nil {

@@ -163,6 +163,9 @@ func (a *asking) readEdits(ctx context.Context, rows *taskrows.Rows) (err error)
 		WHERE x.whose = ? AND x.at > ? AND coalesce(a.id, r.id, o.id) IS NOT NULL ORDER BY x.record, x.place`,
 		[]any{a.me.Person, a.now - taskrows.NewsDays*day},
 		func(e *taskrows.Edit) []any { return []any{&e.Arrival, &e.Room, &e.Offer, &e.Title, &e.By, &e.Fields} })
+	for i := range rows.Edits {
+		rows.Edits[i].Fields = marketplace.ReplacedWords(rows.Edits[i].Fields)
+	}
 	return err
 }
 

@@ -27,7 +27,8 @@ func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen
 	}
 	return s.write(ctx, func(t *tx) error {
 		if rec.System != t.meta.system {
-			return marketplace.Errorf(marketplace.Invalid, "This recovery file belongs to another system. Find the one that was made when this system was founded.")
+			return marketplace.Errorf(marketplace.Invalid, "This recovery file is for another system. "+
+				"Use the file that was created when this system was set up.")
 		}
 		if !stolen.IsZero() {
 			if err := t.removeStolen(ctx, rec, stolen, since); err != nil {
@@ -41,13 +42,14 @@ func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen
 		case me.Roles.Has(marketplace.RoleRegistrar) && !stolen.IsZero():
 			return nil
 		case me.Roles.Has(marketplace.RoleRegistrar):
-			return marketplace.Errorf(marketplace.Refused, "You are a registrar already. Invite and remove people as you need.")
+			return marketplace.Errorf(marketplace.Refused, "You are already a registrar, so you can invite and remove people.")
 		}
 		if err := t.nameRegistrar(ctx, rec, me); err != nil {
 			return err
 		}
 		if now, _ := t.sys.ActorOf(t.meta.self); !now.Roles.Has(marketplace.RoleRegistrar) {
-			return marketplace.Errorf(marketplace.Invalid, "The key in this recovery file does not open this system. Find the file that was made when the system was founded.")
+			return marketplace.Errorf(marketplace.Invalid, "The key in this recovery file does not work for this system. "+
+				"Use the file that was created when the system was set up.")
 		}
 		return nil
 	})
@@ -62,7 +64,8 @@ func (t *tx) nameRegistrar(ctx context.Context, rec identity.Recovery, me market
 		}
 	}
 	if p.person.IsZero() {
-		return marketplace.Errorf(marketplace.Refused, "This system has never had a registrar, so nobody can be made one. Found a new system.")
+		return marketplace.Errorf(marketplace.Refused, "This system has never had a registrar, so no one can be given that "+
+			"role. Set up a new system.")
 	}
 	until := []marketplace.Ref{}
 	for id, other := range t.sys.Devices {
@@ -84,7 +87,8 @@ func (t *tx) nameRegistrar(ctx context.Context, rec identity.Recovery, me market
 func (t *tx) removeStolen(ctx context.Context, rec identity.Recovery, stolen marketplace.DeviceID, since marketplace.Instant) error {
 	d := t.sys.Devices[stolen]
 	if d == nil || stolen == t.meta.self {
-		return marketplace.Errorf(marketplace.NotFound, "That is no other computer that takes part. Choose one from the list of members.")
+		return marketplace.Errorf(marketplace.NotFound, "You can only remove another computer that has joined this system. "+
+			"Choose one from the list of members.")
 	}
 	last, err := heldBy(ctx, t, stolen, since)
 	if err != nil {

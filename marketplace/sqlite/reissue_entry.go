@@ -337,9 +337,9 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 
 // topics says what entries are about, by the first word of their kinds.
 var topics = map[string]string{
-	"room": "rooms", "home": "homes", "booking": "bookings", "change": "bookings", "keeper": "nights in a calendar", "arrival": "arrivals",
-	"offer": "offers", "pairing": "welcomes", "letter": "messages", "member": "members",
-	"words": "pack text", "journey": "steps of the journey",
+	"room": "rooms", "home": "homes", "booking": "bookings", "change": "bookings", "keeper": "calendar dates", "arrival": "arrivals",
+	"offer": "offers", "pairing": "matches", "letter": "messages", "member": "members",
+	"words": "pack text", "journey": "journey steps",
 }
 
 // withTopic adds what an entry of a kind is about, once.

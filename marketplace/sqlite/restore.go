@@ -38,7 +38,9 @@ type Restored struct {
 const restoringName = "settle.db.restoring"
 
 // sinceTheBackup explains that work done after the backup returns only if a peer holds it.
-const sinceTheBackup = "All is as it was at the time of the backup. What this computer did after that comes back from the computers that it was shared with; what it had shared with nobody yet is lost, so enter that again."
+const sinceTheBackup = "Your data is now as it was when the backup was made. " +
+	"Later changes that you shared will come back from the other computers. " +
+	"Any changes you had not shared are lost, so enter them again."
 
 // Restore restores a backup into dir. The source is a file from Backup, a copied database with its WAL, or a data
 // folder. The store gets a new device identity for the same person, so that no sequence number of the old log is used
@@ -128,11 +130,12 @@ func setAside(dir string, now time.Time) (kept string, err error) {
 		return "", nil
 	}
 	if inUse(path) {
-		return "", marketplace.Errorf(marketplace.Unavailable, "Settle is open on %s. Close it, and its node if one runs, and restore again.", dir)
+		return "", marketplace.Errorf(marketplace.Unavailable, "Settle is using %s. Close Settle, and stop the node if it "+
+			"is running. Then restore again.", dir)
 	}
 	kept = fmt.Sprintf("%s.before-%s", path, now.UTC().Format("2006-01-02T150405Z"))
 	if _, err := os.Lstat(kept); err == nil {
-		return "", marketplace.Errorf(marketplace.Refused, "There is a file at %s already. Move it away and restore again.", kept)
+		return "", marketplace.Errorf(marketplace.Refused, "There is already a file at %s. Move that file and restore again.", kept)
 	}
 	for _, tail := range databaseSuffixes {
 		if err := rename.Retry(path+tail, kept+tail); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -172,9 +175,12 @@ func inUse(path string) bool {
 
 // Warnings for a database that was copied by hand instead of backed up.
 const (
-	msgNoWAL        = "Only %s itself was there. If a file %s lies where it was copied from, what was saved last is in that one: copy both into one folder and restore again."
-	msgTruncatedWAL = "The end of %s is missing, and what was saved last may be in it: if it is whole where it was copied from, copy it anew and restore again."
-	msgForeignWAL   = "%s does not belong to the file beside it and was left out. If there is one that does, put it in its place and restore again."
+	msgNoWAL = "Only %s was found, so your latest changes may be missing. " +
+		"Check the original folder for a file called %s. If it is there, copy both files into one folder and restore again."
+	msgTruncatedWAL = "The end of %s is missing, and it may contain your latest changes. " +
+		"If the original file is complete, copy it again and then restore again."
+	msgForeignWAL = "%s was not used because it does not match the data file in the same folder. " +
+		"If you have the matching file, use it to replace this one and restore again."
 )
 
 // fetch copies a backup, checkpoints its WAL into the copy if it has one, and checks every page. It only reads the
@@ -191,7 +197,8 @@ func fetch(ctx context.Context, file, to string, progress Progress) (missing str
 	withLog := before[1].size > 0
 	err = fetchPages(ctx, file, to, withLog, progress)
 	if after, err := stampsOf(file, log); err != nil || after != before {
-		return "", errors.Join(err, marketplace.Errorf(marketplace.Unavailable, "%s changed while it was read: Settle is at work there. Close it, or make a backup with settlectl backup, and restore again.", file))
+		return "", errors.Join(err, marketplace.Errorf(marketplace.Unavailable, "%s changed while it was being read, "+
+			"because Settle is using it. Close Settle, or make a backup with settlectl backup. Then restore again.", file))
 	}
 	switch {
 	case err == nil && withLog:
@@ -218,7 +225,8 @@ func dataFileAt(path string) (string, error) {
 	if err == nil && info.IsDir() {
 		inside := filepath.Join(path, fileName)
 		if info, err = os.Stat(inside); errors.Is(err, fs.ErrNotExist) {
-			return "", marketplace.Errorf(marketplace.NotFound, "%s is a folder without a file %s in it. Name the backup itself.", path, fileName)
+			return "", marketplace.Errorf(marketplace.NotFound, "The folder %s does not contain a file called %s. "+
+				"Choose the backup file instead.", path, fileName)
 		}
 		path = inside
 	}
@@ -228,13 +236,14 @@ func dataFileAt(path string) (string, error) {
 	case errors.Is(err, fs.ErrPermission):
 		return "", mayNotRead(path)
 	case err == nil && !info.Mode().IsRegular():
-		return "", marketplace.Errorf(marketplace.Invalid, "%s is no file that a backup could be in. Name the backup itself.", path)
+		return "", marketplace.Errorf(marketplace.Invalid, "%s is not a backup file. Choose the backup file instead.", path)
 	}
 	return path, err
 }
 
 func mayNotRead(path string) error {
-	return marketplace.Errorf(marketplace.Unavailable, "You may not read %s. Ask whoever made the backup for the right to read it, or copy it to where you may.", path)
+	return marketplace.Errorf(marketplace.Unavailable, "You do not have permission to read %s. "+
+		"Ask the person who made the backup for access, or copy it to a folder you can read.", path)
 }
 
 // stamp is a file's size and modification time, for detecting changes.
@@ -329,7 +338,8 @@ func copyFile(ctx context.Context, from, to string, progress Progress) (err erro
 // badBackup rewords a Damaged error, so that it refers to the backup.
 func badBackup(err error) error {
 	if errors.Is(db.Explain(err), marketplace.ErrDamaged) {
-		e := marketplace.Errorf(marketplace.Damaged, "This file is not a whole Settle backup. Nothing was changed: use another backup, or ask the others of your system to send everything again.")
+		e := marketplace.Errorf(marketplace.Damaged, "This file is not a complete Settle backup. Nothing was changed. "+
+			"Use another backup, or ask other members to share all the data with you again.")
 		e.Err = err
 		return e
 	}

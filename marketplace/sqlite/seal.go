@@ -29,7 +29,7 @@ type madeRing struct {
 // maxReaders limits the recipients of a box. Package identity pads a letter's recipients to a multiple of four.
 const maxReaders = 60
 
-var errUnsealable = marketplace.Errorf(marketplace.Invalid, "This is too long to be stored. Shorten it, or send it in two parts.")
+var errUnsealable = marketplace.Errorf(marketplace.Invalid, "This is too long to save. Shorten it, or send it in 2 parts.")
 
 // private returns each draft's encoded private part, or nil if it has none. It finds the readers sequentially, because
 // that may create rings. Sealing takes most of a command's time, so it runs in parallel.
@@ -129,7 +129,7 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity
 		}
 	}
 	if len(to) > maxReaders {
-		return nil, marketplace.Errorf(marketplace.Refused, "This is meant for more than %d readers. Choose fewer.", maxReaders-1)
+		return nil, marketplace.Errorf(marketplace.Refused, "You can send this to up to %d people. Choose fewer people.", maxReaders-1)
 	}
 	return to, nil
 }
@@ -145,7 +145,8 @@ func (s *sealer) audience(ctx context.Context, a marketplace.Audience, class mar
 	}
 	switch {
 	case a.Ring == marketplace.RingGuardian:
-		return nil, marketplace.Errorf(marketplace.Refused, "No guardian is named for %s yet, so nobody could read this. Ask your registrar to name one, or use the trust's own Freedom to Speak Up route.", a.Org)
+		return nil, marketplace.Errorf(marketplace.Refused, "%s has no guardian in Settle yet, so no one could read this. "+
+			"Ask your Settle registrar to add one, or use your trust's own Freedom to Speak Up service.", a.Org)
 	case a.Ring == marketplace.RingRecovery: // only another recovery key may substitute for a recovery key
 		return s.t.recovery(marketplace.Audience{Ring: marketplace.RingLeads, Org: a.Org}), nil
 	case class != marketplace.ClassB:

@@ -130,7 +130,8 @@ func (s *Store) Setting(ctx context.Context, key string) (value string, err erro
 func (s *Store) SetSetting(ctx context.Context, key, value string) error {
 	const maxValue = 64 << 10
 	if key == "" || len(key) > 100 || len(value) > maxValue {
-		return marketplace.Errorf(marketplace.Invalid, "A preference has a name of up to 100 letters and a value of up to %d.", maxValue)
+		return marketplace.Errorf(marketplace.Invalid, "A setting’s name can have up to 100 characters, and its value can "+
+			"have up to %d.", maxValue)
 	}
 	err := s.writeLazy(ctx, func(t *tx) error {
 		if value == "" {
@@ -209,7 +210,8 @@ func machineSum(id string) string {
 
 // errMoved is returned while the folder is not on the machine that created its key.
 var errMoved = marketplace.Errorf(marketplace.Unavailable,
-	"Settle's folder was moved or copied from another computer, and two computers must not write with one key. Open Settle's page about this computer and let it take a new key: nothing is lost.")
+	"Settle's data folder was moved or copied from another computer, and 2 computers cannot use the same key. "+
+		"Open Settle and create a new key on the This computer page. Nothing will be lost.")
 
 // checkMachine compares the machine with the one that the file remembers.
 func (s *Store) checkMachine(ctx context.Context) error {
@@ -275,7 +277,7 @@ func (s *Store) Addresses(ctx context.Context) ([]Address, error) {
 // SaveAddresses replaces the stored addresses. It fails with Invalid if one is too long or there are too many.
 func (s *Store) SaveAddresses(ctx context.Context, all []Address) error {
 	if len(all) > maxAddresses {
-		return marketplace.Errorf(marketplace.Invalid, "At most %d addresses of other computers are kept.", maxAddresses)
+		return marketplace.Errorf(marketplace.Invalid, "You can save up to %d addresses for other computers.", maxAddresses)
 	}
 	return s.write(ctx, func(t *tx) error {
 		if err := t.exec(ctx, `DELETE FROM address`); err != nil {
@@ -283,7 +285,8 @@ func (s *Store) SaveAddresses(ctx context.Context, all []Address) error {
 		}
 		for _, a := range all {
 			if len(a.Address) > maxAddress {
-				return marketplace.Errorf(marketplace.Invalid, "An address is the name of a computer and a port, such as node.trust.example:7946.")
+				return marketplace.Errorf(marketplace.Invalid, "Enter the address as a computer name and a port, like "+
+					"node.trust.example:7946.")
 			}
 			at := int64(0)
 			if !a.At.IsZero() {
@@ -305,7 +308,7 @@ var lockName = regexp.MustCompile(`^[a-z][a-z-]{0,30}$`)
 // from a to z and '-'.
 func (s *Store) Lock(name string) (release func(), ok bool, err error) {
 	if !lockName.MatchString(name) {
-		return nil, false, marketplace.Errorf(marketplace.Invalid, "The name of a lock is made of the letters a to z.")
+		return nil, false, marketplace.Errorf(marketplace.Invalid, "The name of a lock can only contain the letters a to z.")
 	}
 	return db.LockFile(filepath.Join(s.dir, name+".lock"))
 }

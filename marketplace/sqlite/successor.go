@@ -116,7 +116,8 @@ func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof,
 		return nil, "", locked // the passphrase would open a key
 	}
 	if r.Recovery == "" {
-		return nil, "Restored for reading. To change anything, ask a registrar to invite you, or restore again with the recovery file.", nil
+		return nil, "The backup has been restored as read-only. To make changes, ask your Settle registrar to invite you, " +
+			"or restore again using the recovery file.", nil
 	}
 	rec, err := identity.ReadRecovery(r.Recovery, r.Passphrase)
 	if err != nil {
@@ -125,9 +126,11 @@ func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof,
 	d := sys.Devices[m.self]
 	switch {
 	case rec.System != m.system:
-		return nil, "", marketplace.Errorf(marketplace.Invalid, "This recovery file belongs to another system than the backup. Find the one that was made when this system was founded.")
+		return nil, "", marketplace.Errorf(marketplace.Invalid, "This recovery file and the backup are for different "+
+			"systems. Use the file that was created when this system was set up.")
 	case d == nil:
-		return nil, "The backup does not say whose computer it was made on, so it was restored for reading. Ask a registrar to invite you.", nil
+		return nil, "The backup has been restored as read-only, because it does not show whose computer it came from. " +
+			"Ask your Settle registrar to invite you.", nil
 	}
 	return &proof{root: rec, person: d.Person}, "", nil
 }
@@ -136,11 +139,12 @@ func recoveryUnread(err error) error {
 	e := marketplace.Errorf(marketplace.Invalid, "The recovery file cannot be used: %s.", err)
 	switch {
 	case errors.Is(err, identity.ErrLocked):
-		e = marketplace.Errorf(marketplace.Invalid, "The recovery file is protected: type its passphrase.").On("passphrase")
+		e = marketplace.Errorf(marketplace.Invalid, "The recovery file is protected. Enter its passphrase.").On("passphrase")
 	case errors.Is(err, identity.ErrPassphrase):
-		e = marketplace.Errorf(marketplace.Invalid, "That passphrase does not open the recovery file: check capitals and try again.").On("passphrase")
+		e = marketplace.Errorf(marketplace.Invalid, "That is not the correct passphrase for the recovery file. "+
+			"Check your capital letters and try again.").On("passphrase")
 	case errors.Is(err, os.ErrNotExist):
-		e = marketplace.Errorf(marketplace.NotFound, "There is no recovery file of that name. Check where it was kept.")
+		e = marketplace.Errorf(marketplace.NotFound, "There is no recovery file with that name. Check where you saved it.")
 	}
 	e.Err = err
 	return e
@@ -170,7 +174,8 @@ func (s *Store) forgetSelf(ctx context.Context) error {
 
 // errNotYetIn refuses a new key to a device that is still joining, because its invitation is bound to its current key.
 var errNotYetIn = marketplace.Errorf(marketplace.NotAMember,
-	"This computer has not taken part yet, so it keeps its key. Connect it to the others or import a bundle first, then let it take a new one.")
+	"This computer has not finished joining, so you cannot change its key yet. "+
+		"Connect it to the other computers or import a transfer file first.")
 
 // switchIdentity starts a new device's log with its MemberJoined, and gives it the ring keys that the proof can open.
 func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *proof) error {

@@ -29,7 +29,7 @@ var syncers = []syncer{
 	{name: "Nextcloud", folders: []string{"nextcloud"}, within: []string{".nextcloudsync.log"}},
 	{name: "ownCloud", folders: []string{"owncloud"}, within: []string{".owncloudsync.log"}},
 	{name: "Syncthing", within: []string{".stfolder"}},
-	{name: "A program that shares folders", folders: []string{"cloudstorage", "pcloud drive", "pclouddrive", "megasync", "sharepoint", "workfolders", "work folders"}},
+	{name: "A file-sharing program", folders: []string{"cloudstorage", "pcloud drive", "pclouddrive", "megasync", "sharepoint", "workfolders", "work folders"}},
 }
 
 // syncedBy returns the name of the program that synchronises dir, or "" if none is detected. Documents and Desktop are
@@ -151,7 +151,8 @@ func refuseSynced(dir string, o Options) error {
 	if info, err := os.Stat(filepath.Join(dir, fileName)); err == nil && info.Size() > 0 {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Unavailable, "%s copies %s to other computers while Settle writes there, and what you save could be lost. Choose %s.", by, dir, o.suggestedFolder())
+	return marketplace.Errorf(marketplace.Unavailable, "%s copies %s to other computers while Settle is saving to it, so "+
+		"your work could be lost. Choose %s.", by, dir, o.suggestedFolder())
 }
 
 // suggestedFolder returns the text that suggests a suitable folder.
@@ -168,5 +169,6 @@ func (s *Store) Misplaced() string {
 	if by == "" {
 		return ""
 	}
-	return by + " copies Settle's data folder to other computers while Settle writes there, and what you save could be lost. Close Settle, move the whole folder " + s.dir + " to " + s.suggestedFolder + ", and open it there."
+	return by + " copies Settle's data folder to other computers while Settle is saving to it, so your work could be lost. " +
+		"Close Settle and move the whole folder " + s.dir + " to " + s.suggestedFolder + ". Then open Settle from the new folder."
 }

@@ -69,11 +69,11 @@ func (v *verification) problem(log bool, format string, args ...any) {
 	case n < maxProblems:
 		v.report.Problems = append(v.report.Problems, fmt.Sprintf(format, args...))
 	case n == maxProblems:
-		v.report.Problems = append(v.report.Problems, "There is more of the same.")
+		v.report.Problems = append(v.report.Problems, "There are more problems like these.")
 	}
 }
 
-const adviceRestore = "Bring the data back with settlectl restore from your newest backup."
+const adviceRestore = "Restore your latest backup with settlectl restore."
 
 func (v *verification) pages(ctx context.Context) error {
 	sound := true // one sentence for all that is wrong
@@ -90,7 +90,7 @@ func (v *verification) pages(ctx context.Context) error {
 		})
 	}
 	if !sound || errors.Is(db.Explain(err), marketplace.ErrDamaged) {
-		v.problem(true, "A part of the data file is damaged. %s", adviceRestore)
+		v.problem(true, "Part of the data file is damaged. %s", adviceRestore)
 		return nil
 	}
 	return err
@@ -170,10 +170,10 @@ func (v *verification) privates(ctx context.Context) error {
 		return err
 	}
 	if bad > 0 {
-		v.problem(true, "%s is not what the log promises. %s", count(bad, "address, message or other private part", "addresses, messages or other private parts"), adviceRestore)
+		v.problem(true, "%s not match the signed history. %s", count(bad, "address, message or other private detail does", "addresses, messages or other private details do"), adviceRestore)
 	}
 	if n := text + stray; n > 0 {
-		v.problem(true, "%s differs from the log. %s", count(n, "title or description", "titles or descriptions"), adviceRestore)
+		v.problem(true, "%s not match the signed history. %s", count(n, "title or description does", "titles or descriptions do"), adviceRestore)
 	}
 	return nil
 }
@@ -226,7 +226,7 @@ func (v *verification) photos(ctx context.Context) error {
 		return err
 	})
 	if bad > 0 {
-		v.problem(true, "%s is damaged. %s", count(bad, "photo", "photos"), adviceRestore)
+		v.problem(true, "%s damaged. %s", count(bad, "photo is", "photos are"), adviceRestore)
 	}
 	return err
 }
@@ -236,7 +236,7 @@ func count(n int, one, many string) string {
 	if n == 1 {
 		return "1 " + one
 	}
-	return fmt.Sprintf("Each of %d %s", n, many)
+	return fmt.Sprintf("%d %s", n, many)
 }
 
 // folds folds everything again and compares the results with the stored state.
@@ -278,7 +278,8 @@ func (v *verification) folds(ctx context.Context) error {
 		return nil
 	})
 	if stale > 0 {
-		v.problem(false, "What the lists show of %d rooms, bookings or other things is not what the log says. The log itself is whole: Settle can make the lists again from it.", stale)
+		v.problem(false, "The lists do not match the saved history for some rooms, bookings or other records (%d in "+
+			"total). The history is not damaged, so Settle can use it to rebuild the lists.", stale)
 	}
 	return err
 }
@@ -314,7 +315,7 @@ func (v *verification) logs(ctx context.Context) error {
 		err = v.log(ctx, ids[i], logs[i], m.system)
 	}
 	if astray := v.total/2 - v.report.Entries; err == nil && astray > 0 {
-		v.problem(true, "%s in no log. %s", count(astray, "entry stands", "entries stands"), adviceRestore)
+		v.problem(true, "%s not part of any computer's history. %s", count(astray, "change is", "changes are"), adviceRestore)
 	}
 	return err
 }
@@ -371,9 +372,9 @@ func (v *verification) log(ctx context.Context, id marketplace.DeviceID, l devic
 	case err != nil:
 		return err
 	case broken != 0:
-		v.problem(true, "Entry %d in the log of %s is not what was signed. %s", broken, v.whose(id), adviceRestore)
+		v.problem(true, "Change %d from %s does not match its signature. %s", broken, v.whose(id), adviceRestore)
 	case tip != l.tip || !signed && l.tip.Seq > 0:
-		v.problem(true, "The log of %s ends at entry %d and should end at %d. %s", v.whose(id), tip.Seq, l.tip.Seq, adviceRestore)
+		v.problem(true, "The history from %s ends at change %d, but it should end at change %d. %s", v.whose(id), tip.Seq, l.tip.Seq, adviceRestore)
 	}
 	return nil
 }

@@ -47,7 +47,8 @@ func (v *view) Offer(id marketplace.ID) (*marketplace.Offer, error) {
 
 func found[T any](aggregate *T, err error, what string) (*T, error) {
 	if err == nil && aggregate == nil {
-		err = marketplace.Errorf(marketplace.NotFound, "This %s is not here (yet). Look at the list again.", what)
+		err = marketplace.Errorf(marketplace.NotFound, "This %s could not be found. It may not have reached this computer "+
+			"yet. Check the list again.", what)
 	}
 	return aggregate, err
 }
@@ -86,7 +87,7 @@ func (v *view) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, error) 
 func (v *view) OfferOfPairing(pairing marketplace.ID) (*marketplace.Offer, error) {
 	id, err := offerOfPairing(v.ctx, v.t, pairing)
 	if err == nil && id.IsZero() {
-		return found[marketplace.Offer](nil, nil, "pairing")
+		return found[marketplace.Offer](nil, nil, "match")
 	}
 	if err != nil {
 		return nil, err

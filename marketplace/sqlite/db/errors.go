@@ -29,11 +29,15 @@ func Explain(err error) error {
 
 // Messages for disk and database failures.
 const (
-	msgFull     = "The disk is full, so nothing was saved. Free some space and try again: everything saved before is safe."
-	msgReadOnly = "Settle may not write to its folder, so nothing was saved. Ask whoever looks after this computer for write access to the folder, or choose another one."
-	msgLocked   = "Another copy of Settle has kept the data busy for too long, so nothing was saved. Wait until it has finished, or close it, and try again."
-	msgDamaged  = "The data file is damaged, so Settle will not write to it. Bring it back with settlectl restore from your newest backup; the damaged file is kept."
-	msgDisk     = "The disk did not take or give what Settle asked for, so nothing was saved. Check the disk, make a backup elsewhere and try again."
+	msgFull     = "The disk is full, so nothing was saved. Free up some space and try again. Everything you saved earlier is safe."
+	msgReadOnly = "Settle does not have permission to write to its folder, so nothing was saved. " +
+		"Ask your IT team for write access to the folder, or choose another folder."
+	msgLocked = "Nothing was saved because another copy of Settle is using the data. " +
+		"Wait for it to finish or close it, then try again."
+	msgDamaged = "The data file is damaged, so Settle cannot save to it. " +
+		"Restore your latest backup with settlectl restore. The damaged file will be kept."
+	msgDisk = "Settle could not read or write to the disk, so nothing was saved. " +
+		"Check the disk, make a backup somewhere else and try again."
 )
 
 func sentenceOf(err error) (marketplace.Code, string) {

@@ -17,7 +17,7 @@ func RefuseNetwork(dir string) error {
 	}
 	at := Existing(dir)
 	if info, err := os.Stat(at); err == nil && !info.IsDir() {
-		return marketplace.Errorf(marketplace.Unavailable, "%s is a file, so Settle's data cannot be kept there. Choose a folder.", at)
+		return marketplace.Errorf(marketplace.Unavailable, "%s is a file, so Settle cannot store its data there. Choose a folder.", at)
 	}
 	return nil
 }

@@ -1,0 +1,74 @@
+package marketplace
+
+import (
+	"cmp"
+	"strings"
+)
+
+// Some texts are part of folded state, and so of the digest, or name a field in an [Error]. They cannot be reworded.
+// This file gives them the words that people read.
+
+// trailReasons holds the wording of reasons in [Booking.Trail], by name, where it differs from [Reason.Label].
+var trailReasons = map[string]string{
+	"not_suitable":      "The room does not suit",
+	"arrival_cancelled": "The arrival will not come",
+	"price":             "The price",
+	"not_recognised":    "The host does not know of it",
+	"too_busy":          "No time at present",
+}
+
+var trailWords = func() *strings.Replacer {
+	pairs := []string{
+		"asked for the room", "requested the room",
+		"said no to the change", "declined the change",
+		"could not change the booking: the nights are taken", "could not change the booking because the nights are not available",
+		"released the nights: not confirmed in time", "released the nights because the booking was not confirmed in time",
+		"gave the nights back: not confirmed in time", "released the nights because the booking was not confirmed in time",
+		"took the nights back", "withdrew the nights",
+		" by the host's rules", " automatically",
+		"took over the acceptance", "took over the accepted booking",
+		"found the nights taken", "found that the nights were no longer available",
+		notedStep + "came on", "recorded that the guest arrived on",
+		notedStep, "recorded that the guest ",
+		"marked the arrival on", "recorded that the guest arrived on",
+		"marked the departure on", "recorded that the guest left on",
+		"said that the guest", "recorded that the guest",
+	}
+	for _, reason := range reasonSet {
+		if kept, ok := trailReasons[reason.name]; ok {
+			pairs = append(pairs, ": "+lowerFirst(kept), ": "+lowerFirst(reason.label))
+		}
+	}
+	return strings.NewReplacer(pairs...)
+}()
+
+// StepWords returns the What of a [Step] or [StepRow] as people read it.
+func StepWords(what string) string { return trailWords.Replace(what) }
+
+var shownFields = map[string]string{
+	"telephone number":         "phone number",
+	"phone":                    "phone number",
+	"e-mail":                   "email",
+	"site":                     "workplace",
+	"who vouches":              "who vouches for the host",
+	"name of who vouches":      "name of the person who vouches for the host",
+	"note on safety":           "safety note",
+	"paragraph":                "pack text",
+	"step":                     "name of the step",
+	"what it has":              "features",
+	"least nights":             "minimum stay",
+	"most nights":              "maximum stay",
+	"what it needs to go live": "listing conditions",
+}
+
+// fieldWords returns the name of a field as people read it.
+func fieldWords(field string) string { return cmp.Or(shownFields[field], field) }
+
+// ReplacedWords rewords the names in [Replaced.What], joined by commas.
+func ReplacedWords(names string) string {
+	all := strings.Split(names, ", ")
+	for i, name := range all {
+		all[i] = fieldWords(name)
+	}
+	return strings.Join(all, ", ")
+}

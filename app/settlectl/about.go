@@ -8,7 +8,7 @@ import (
 
 // aboutCmd shows the rules that Settle applies. It needs no data folder.
 type aboutCmd struct {
-	Rules aboutRulesCmd `cmd:"" help:"List the rules of law and tax that Settle goes by, each with its source and the day on which it was checked."`
+	Rules aboutRulesCmd `cmd:"" help:"List the legal and tax rules that Settle follows, with their sources and the dates they were checked."`
 }
 
 // aboutRulesCmd lists the rules.
@@ -43,7 +43,7 @@ func (c *aboutRulesCmd) Run(e *env) error {
 		}
 	}
 	return e.answer(out, func(p *paper) {
-		p.f("The rules for England that Settle goes by. This is not legal or tax advice.\n")
+		p.f("Settle follows these rules for England. This is not legal or tax advice.\n")
 		for _, r := range rules {
 			p.f("\n%s\n  %s\n  %s\n", r.About, r, marketplace.RuleSource(today, r.Key))
 		}

@@ -15,8 +15,8 @@ type areaCmd struct {
 	Show    areaShowCmd    `cmd:"" help:"Show the rental area and rent cap for a postcode."`
 	Set     areaSetCmd     `cmd:"" help:"Correct the rental area for the first part of a postcode."`
 	Check   areaCheckCmd   `cmd:"" help:"List rooms whose rental area does not match their postcode."`
-	Confirm areaConfirmCmd `cmd:"" help:"Confirm that those rooms are in the right area."`
-	Move    areaMoveCmd    `cmd:"" help:"Move those rooms to the area for their postcode."`
+	Confirm areaConfirmCmd `cmd:"" help:"Confirm that rooms shown by settlectl area check are in the right area."`
+	Move    areaMoveCmd    `cmd:"" help:"Move rooms shown by settlectl area check to the area for their postcode."`
 }
 
 type areaShowCmd struct {
@@ -78,7 +78,7 @@ type areaSetCmd struct {
 // Run corrects the area.
 func (c *areaSetCmd) Run(e *env) error {
 	if c.BuiltIn != (strings.TrimSpace(c.Area) == "") {
-		return usageError{errors.New("give either a rental area or --built-in")}
+		return usageError{errors.New("enter either a rental area or --built-in")}
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		if _, err := e.do(s, region.SetArea{Postcode: c.Postcode, Area: c.Area}); err != nil {
@@ -125,13 +125,13 @@ func (c *areaCheckCmd) Run(e *env) error {
 				p.f("There are no rooms to check.\n")
 				return
 			}
-			table(p, "ROOM|TITLE|POSTCODE|LISTED IN|EXPECTED AREA|RENT|OVER ITS CAP", cells)
+			table(p, "ROOM|TITLE|POSTCODE|LISTED IN|EXPECTED AREA|RENT|OVER EXPECTED CAP", cells)
 		})
 	})
 }
 
 type mismatchArg struct {
-	Rooms string `arg:"" help:"A room ID, or the first part of a postcode for all its rooms that need a check."`
+	Rooms string `arg:"" help:"The room's ID, or its first characters. To choose all the rooms to check in a postcode, enter its first part."`
 }
 
 // with passes the chosen rooms to f.
@@ -156,7 +156,8 @@ func (a mismatchArg) with(e *env, f func(*sqlite.Store, []region.Mismatch) error
 			}
 		}
 		if len(chosen) == 0 {
-			return marketplace.Errorf(marketplace.NotFound, "Nothing needs a check for %q. See the list with settlectl area check.", clip(a.Rooms))
+			return marketplace.Errorf(marketplace.NotFound, "There are no rooms to check for %q. "+
+				"See the list with settlectl area check.", clip(a.Rooms))
 		}
 		return f(s, chosen)
 	})

@@ -7,11 +7,11 @@ import (
 
 // arrangedCmd records an arrangement made outside Settle.
 type arrangedCmd struct {
-	Arrival string           `arg:"" help:"Id of the arrival, or its first digits."`
-	What    string           `arg:"" enum:"bed,pickup,dates" help:"bed, pickup, or dates: a booking that does not fit the landing is meant."`
-	From    marketplace.Date `placeholder:"DATE" help:"First night of the bed; the first one wanted when left out."`
-	To      marketplace.Date `placeholder:"DATE" help:"Morning after its last night; the last one wanted when left out."`
-	Undo    bool             `help:"Take it back."`
+	Arrival string           `arg:"" help:"The arrival's ID, or its first characters."`
+	What    string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that a booking is correct, even if it does not match the landing date."`
+	From    marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
+	To      marketplace.Date `placeholder:"DATE" help:"The morning after the last night. Default: the morning after the last night needed."`
+	Undo    bool             `help:"Undo this arrangement."`
 }
 
 var arrangedWords = map[marketplace.GapKind]string{marketplace.GapBed: "bed", marketplace.GapPickup: "pickup", marketplace.GapAstray: "dates"}

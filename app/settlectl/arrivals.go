@@ -10,12 +10,12 @@ import (
 
 // arrivalsCmd lists arrivals.
 type arrivalsCmd struct {
-	Org        organisation     `placeholder:"TRUST" help:"Only those of this organisation."`
-	From       marketplace.Date `placeholder:"DATE" help:"Only those who land on this day or later."`
-	To         marketplace.Date `placeholder:"DATE" help:"Only those who land before this day."`
-	WithoutBed bool             `help:"Only those without a bed."`
-	Closed     bool             `help:"Also those that are closed."`
-	Text       string           `placeholder:"WORDS" help:"Only those with these words in the name or alias."`
+	Org        organisation     `placeholder:"TRUST" help:"Only show arrivals at this organisation."`
+	From       marketplace.Date `placeholder:"DATE" help:"Only show people who land on or after this date."`
+	To         marketplace.Date `placeholder:"DATE" help:"Only show people who land before this date."`
+	WithoutBed bool             `help:"Only show people who do not have a bed."`
+	Closed     bool             `help:"Include closed arrivals."`
+	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias contains these words."`
 	paging
 }
 
@@ -67,7 +67,7 @@ func bedWords(r *marketplace.ArrivalRow) string {
 	case r.BedGap.Kind != 0 && r.BedState != marketplace.StateRequested:
 		return r.BedGap.Label()
 	case r.Booking.IsZero() && r.BedArranged:
-		return "Taken care of"
+		return "Arranged outside Settle"
 	case r.Booking.IsZero():
 		return "No bed"
 	}
@@ -102,8 +102,8 @@ func (c *arrivalsCmd) Run(e *env) error {
 
 // arrivalCmd shows an arrival.
 type arrivalCmd struct {
-	Arrival string `arg:"" help:"Id of the arrival, or its first digits."`
-	SameAs  string `placeholder:"ARRIVAL" help:"Say that this is the same person as that arrival, and make the two one: the one without a bed is closed."`
+	Arrival string `arg:"" help:"The arrival's ID, or its first characters."`
+	SameAs  string `placeholder:"ARRIVAL" help:"Merge this arrival with another record for the same person. The record without a bed is closed."`
 }
 
 // arrivalDetailOut is an arrival's page.
@@ -157,9 +157,9 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		out.Pairings = append(out.Pairings, pairingRow(&d.Pairings[i]))
 	}
 	return e.answer(out, func(p *paper) {
-		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", d.Org, "Site", d.Site, "Staff group", d.Group,
-			"Route", d.Route.Label(), "Lands", d.At.String(), "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights wanted", fmt.Sprint(d.Nights),
-			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Telephone", d.Phone, "Note", d.Note)
+		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", d.Org, "Workplace", d.Site, "Staff group", d.Group,
+			"Route", d.Route.Label(), "Lands", d.At.String(), "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", fmt.Sprint(d.Nights),
+			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note)
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)
 		}

@@ -11,9 +11,9 @@ import (
 )
 
 type assessCmd struct {
-	List     *string  `enum:"questions,checklist,doctors" help:"questions, checklist or doctors. Default: the list you are answering, or questions."`
+	List     *string  `enum:"questions,checklist,doctors" help:"The list to use: questions, checklist or doctors. Default: the list you are answering, or questions."`
 	Answer   []string `sep:"none" placeholder:"ITEM=VALUE" help:"Answer an item, like welcome=amber. Use none to withdraw an answer."`
-	Evidence []string `sep:"none" placeholder:"ITEM=TEXT" help:"A sentence of evidence. It goes in the board paper, so leave out names and small numbers."`
+	Evidence []string `sep:"none" placeholder:"ITEM=TEXT" help:"A sentence of evidence. It appears in the board paper, so leave out names and small numbers."`
 	ownOrgFlag
 }
 
@@ -83,7 +83,7 @@ func (c *assessCmd) readAnswers(p *assess.Progress, org string) (answers []asses
 	for n, pair := range slices.Concat(c.Answer, c.Evidence) {
 		key, value, ok := strings.Cut(pair, "=")
 		if !ok {
-			return nil, l, usageError{fmt.Errorf("write %q as ITEM=VALUE, like welcome=amber", clip(pair))}
+			return nil, l, usageError{fmt.Errorf("enter %q as ITEM=VALUE, like welcome=amber", clip(pair))}
 		}
 		var item assess.Item
 		if l, item, err = assess.FindItem(key); err != nil {

@@ -16,15 +16,15 @@ import (
 
 // foundCmd founds a system.
 type foundCmd struct {
-	System         string            `required:"" placeholder:"NAME" help:"What the system is called."`
+	System         string            `required:"" placeholder:"NAME" help:"The name of the system."`
 	Org            string            `required:"" placeholder:"TRUST" help:"Your trust or integrated care board, by name or ODS code."`
 	Board          string            `placeholder:"BOARD" help:"Your integrated care board, by name or ODS code. Default: your trust's board."`
-	Postcode       string            `help:"For an organisation that is not in the list: its postcode. Give its name in --org, and also --board."`
+	Postcode       string            `help:"Your organisation's postcode, if the organisation is not listed. Also enter its name with --org and its board with --board."`
 	Person         string            `required:"" placeholder:"NAME" help:"Your name, as colleagues know you."`
 	Roles          marketplace.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian."`
 	Rehearsal      bool              `help:"Set up a practice system. It is always labelled as one, and you can set its time with --now."`
-	Recovery       string            `placeholder:"FILE" type:"path" help:"Where to write the recovery file. Default: the data folder."`
-	PassphraseFile string            `placeholder:"FILE" type:"path" help:"File whose first line is the passphrase that protects the recovery file."`
+	Recovery       string            `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: the data folder."`
+	PassphraseFile string            `placeholder:"FILE" type:"path" help:"A file whose first line is the passphrase to protect the recovery file."`
 }
 
 // Run founds it.
@@ -71,7 +71,7 @@ func (c *foundCmd) Run(e *env) error {
 		Recovery  string `json:"recovery_file"`
 	}{me.System, me.Person.String(), me.Device.String(), me.Rehearsal, recovery}, func(p *paper) {
 		p.f("Set up %s for %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
-		p.f("It includes the trusts of %s.\n", ref.OrganisationName(ref.BoardOf(cmp.Or(founding.Board, me.Org))))
+		p.f("The system includes the trusts in %s.\n", ref.OrganisationName(ref.BoardOf(cmp.Or(founding.Board, me.Org))))
 	})
 }
 
@@ -133,9 +133,9 @@ func (c *demoCmd) Run(e *env) error {
 
 // restoreCmd restores a backup.
 type restoreCmd struct {
-	File           string `arg:"" type:"path" help:"The backup."`
-	Recovery       string `placeholder:"FILE" type:"path" help:"The recovery file, where this computer has not the key of the device that made the backup."`
-	PassphraseFile string `placeholder:"FILE" type:"path" help:"File whose first line is the passphrase of the recovery file."`
+	File           string `arg:"" type:"path" help:"The backup file."`
+	Recovery       string `placeholder:"FILE" type:"path" help:"The recovery file. You need it if this computer does not have the key of the computer that made the backup."`
+	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file whose first line is the passphrase for the recovery file."`
 }
 
 // Run restores it.
@@ -175,7 +175,7 @@ func (c *restoreCmd) Run(e *env) error {
 	}{me.System, device, done.MayWrite, done.Kept}, func(p *paper) {
 		p.f("Restored %s into %s.\n", line(me.System), dir)
 		if done.Kept != "" {
-			p.f("What was there before is kept as %s.\n", done.Kept)
+			p.f("The previous data has been kept as %s.\n", done.Kept)
 		}
 	})
 }
@@ -187,7 +187,7 @@ func firstLine(path string) (string, error) {
 	}
 	b, err := os.ReadFile(path)
 	if err != nil {
-		return "", marketplace.Errorf(marketplace.NotFound, "The passphrase cannot be read from %s. Check the name of the file.", path)
+		return "", marketplace.Errorf(marketplace.NotFound, "Settle cannot read the passphrase from %s. Check the file name.", path)
 	}
 	first, _, _ := strings.Cut(string(b), "\n")
 	return strings.TrimSuffix(first, "\r"), nil

@@ -9,29 +9,29 @@ import (
 
 // bookCmd is the booking state machine.
 type bookCmd struct {
-	Request   bookRequestCmd   `cmd:"" help:"Ask the host for a room."`
-	Send      bookSendCmd      `cmd:"" help:"Send a request that was drafted."`
-	Accept    bookAcceptCmd    `cmd:"" help:"The host's yes: the nights are held."`
-	Decline   bookDeclineCmd   `cmd:"" help:"The host's no. Never for race, colour, nationality or origin: see about rules."`
-	Confirm   bookConfirmCmd   `cmd:"" help:"The lead's last word: it is booked, and the address is shown."`
-	Withdraw  bookWithdrawCmd  `cmd:"" help:"Take a request back."`
-	Cancel    bookCancelCmd    `cmd:"" help:"End a booking before the arrival."`
-	Release   bookReleaseCmd   `cmd:"" help:"Give back nights that were not confirmed in time."`
-	Arrived   bookArrivedCmd   `cmd:"" help:"Say that the guest came."`
-	Left      bookLeftCmd      `cmd:"" help:"Say that the guest left, at the end or early."`
-	NoShow    bookNoShowCmd    `cmd:"" help:"Say that the guest did not come."`
-	Move      bookMoveCmd      `cmd:"" help:"Say that the guest goes on to another booking."`
-	Change    bookChangeCmd    `cmd:"" help:"Propose other dates or another rent, agree or say no."`
-	Checked   bookCheckedCmd   `cmd:"" help:"Record the right to rent check of one adult. The host keeps the dated copy."`
-	Adults    bookAdultsCmd    `cmd:"" help:"Say how many adults move in: each needs a right to rent check."`
-	Agreement bookAgreementCmd `cmd:"" help:"Write a lodger's agreement for host and guest to sign."`
+	Request   bookRequestCmd   `cmd:"" help:"Request a room from its host."`
+	Send      bookSendCmd      `cmd:"" help:"Send a draft request."`
+	Accept    bookAcceptCmd    `cmd:"" help:"Accept a request as the host. The nights are then held for the guest."`
+	Decline   bookDeclineCmd   `cmd:"" help:"Decline a request as the host. Never decline because of race, colour, nationality or origin. See settlectl about rules."`
+	Confirm   bookConfirmCmd   `cmd:"" help:"Confirm a booking as the lead. The room is then booked and you can see the address."`
+	Withdraw  bookWithdrawCmd  `cmd:"" help:"Withdraw a request."`
+	Cancel    bookCancelCmd    `cmd:"" help:"Cancel a booking before the guest arrives."`
+	Release   bookReleaseCmd   `cmd:"" help:"Release held nights that were not confirmed in time."`
+	Arrived   bookArrivedCmd   `cmd:"" help:"Record that the guest has arrived."`
+	Left      bookLeftCmd      `cmd:"" help:"Record that the guest has left, either as planned or early."`
+	NoShow    bookNoShowCmd    `cmd:"" help:"Record that the guest did not arrive."`
+	Move      bookMoveCmd      `cmd:"" help:"Record that the guest is moving to another booking."`
+	Change    bookChangeCmd    `cmd:"" help:"Propose new dates or a new rent, or accept or decline a proposed change."`
+	Checked   bookCheckedCmd   `cmd:"" help:"Record a right to rent check for one adult. The host keeps the dated copy."`
+	Adults    bookAdultsCmd    `cmd:"" help:"Record how many adults are moving in. Each adult needs a right to rent check."`
+	Agreement bookAgreementCmd `cmd:"" help:"Create a lodger agreement for the host and guest to sign."`
 	Pays      bookPaysCmd      `cmd:"" help:"Show or change who pays for a stay, and any deposit."`
-	Message   bookMessageCmd   `cmd:"" help:"Write a message to the other side."`
+	Message   bookMessageCmd   `cmd:"" help:"Send a message to the host or lead about a booking."`
 }
 
 // bookingArg is the booking that a command is about.
 type bookingArg struct {
-	Booking string `arg:"" help:"Id of the booking, or its first digits."`
+	Booking string `arg:"" help:"The booking's ID, or its first characters."`
 }
 
 // act runs a command on the booking and prints its state.
@@ -77,20 +77,20 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 			p.f("%s %s.\n", line(d.Steps[n-1].Who), d.Steps[n-1].What)
 		}
 		if mailto != "" {
-			p.f("For a host who rarely opens Settle:\n%s\n", mailto)
+			p.f("If the host rarely opens Settle, email them with this link:\n%s\n", mailto)
 		}
 	})
 }
 
 // bookRequestCmd asks for a room.
 type bookRequestCmd struct {
-	Room    string           `required:"" placeholder:"ROOM" help:"Id of the room."`
-	Arrival []string         `required:"" placeholder:"ARRIVAL" help:"Id of the arrival; again for each person who shares the room."`
-	Arrive  marketplace.Date `required:"" placeholder:"DATE" help:"First night. Nights that are over are noted as slept."`
-	Leave   marketplace.Date `required:"" placeholder:"DATE" help:"Day of leaving."`
+	Room    string           `required:"" placeholder:"ROOM" help:"The room's ID, or its first characters."`
+	Arrival []string         `required:"" placeholder:"ARRIVAL" help:"The arrival's ID, or its first characters. Repeat for each person who will share the room."`
+	Arrive  marketplace.Date `required:"" placeholder:"DATE" help:"The first night. Any nights in the past are recorded as nights the guest stayed."`
+	Leave   marketplace.Date `required:"" placeholder:"DATE" help:"The leaving date."`
 	Note    string           `help:"A note for the host."`
-	Draft   bool             `help:"Only prepare it; send it later with book send."`
-	Instead string           `placeholder:"BOOKING" help:"The stay whose place this one takes."`
+	Draft   bool             `help:"Save the request as a draft. Send it later with settlectl book send."`
+	Instead string           `placeholder:"BOOKING" help:"The booking that this request replaces."`
 }
 
 // Run asks for it.
@@ -155,7 +155,7 @@ func (c *bookSendCmd) Run(e *env) error {
 // bookAcceptCmd accepts a request.
 type bookAcceptCmd struct {
 	bookingArg
-	ByPhone bool `help:"The host said so by telephone."`
+	ByPhone bool `help:"Record that the host accepted by phone."`
 }
 
 // Run accepts it.
@@ -215,7 +215,7 @@ func (c *bookWithdrawCmd) Run(e *env) error {
 
 // sideFlag is on whose side one acts.
 type sideFlag struct {
-	Side string `enum:"own,host,guest" default:"own" help:"On whose side: own, host or guest."`
+	Side string `enum:"own,host,guest" default:"own" help:"Which side you are acting for: own, host or guest."`
 }
 
 func (f sideFlag) side() marketplace.Side {
@@ -252,12 +252,12 @@ func (c *bookReleaseCmd) Run(e *env) error {
 
 // nightFlag is the first night of a stay.
 type nightFlag struct {
-	On marketplace.Date `placeholder:"DATE" help:"The first night slept, also a past one; the night that it is now when left out."`
+	On marketplace.Date `placeholder:"DATE" help:"The first night the guest stayed, which can be in the past. Default: the current night."`
 }
 
 // onFlag is the day on which something happened.
 type onFlag struct {
-	On marketplace.Date `placeholder:"DATE" help:"On this day; today when left out."`
+	On marketplace.Date `placeholder:"DATE" help:"The date it happened. Default: today."`
 }
 
 // bookArrivedCmd records that the guest came.
@@ -296,7 +296,7 @@ func (c *bookNoShowCmd) Run(e *env) error {
 // bookMoveCmd records that the guest goes on to another booking.
 type bookMoveCmd struct {
 	bookingArg
-	To string `required:"" placeholder:"BOOKING" help:"The booking that takes its place."`
+	To string `required:"" placeholder:"BOOKING" help:"The booking that the guest is moving to."`
 	onFlag
 }
 
@@ -311,11 +311,11 @@ func (c *bookMoveCmd) Run(e *env) error {
 // bookChangeCmd proposes or answers a change.
 type bookChangeCmd struct {
 	bookingArg
-	Arrive marketplace.Date  `placeholder:"DATE" help:"Propose this first night."`
-	Leave  marketplace.Date  `placeholder:"DATE" help:"Propose this day of leaving."`
-	Rent   marketplace.Pence `placeholder:"AMOUNT" help:"Propose this rent a week: £115, or 11500 in pence."`
-	Agree  bool              `help:"Agree to the change that was proposed."`
-	Refuse bool              `help:"Say no to it, or take your own back."`
+	Arrive marketplace.Date  `placeholder:"DATE" help:"Propose a new first night."`
+	Leave  marketplace.Date  `placeholder:"DATE" help:"Propose a new leaving date."`
+	Rent   marketplace.Pence `placeholder:"AMOUNT" help:"Propose a new weekly rent, such as £115 (or 11500 in pence)."`
+	Agree  bool              `help:"Accept the proposed change."`
+	Refuse bool              `help:"Decline the proposed change, or withdraw a change that you proposed."`
 	sideFlag
 }
 
@@ -323,7 +323,8 @@ type bookChangeCmd struct {
 func (c *bookChangeCmd) Run(e *env) error {
 	proposes := c.Arrive != 0 || c.Leave != 0 || c.Rent != 0
 	if one := btoi(proposes) + btoi(c.Agree) + btoi(c.Refuse); one != 1 {
-		return marketplace.Errorf(marketplace.Invalid, "Propose a change with --arrive, --leave or --rent, or answer the one that was proposed with --agree or --refuse.")
+		return marketplace.Errorf(marketplace.Invalid, "Propose a change with --arrive, --leave or --rent, or answer a "+
+			"proposed change with --agree or --refuse.")
 	}
 	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
 		if !proposes {
@@ -351,7 +352,7 @@ func btoi(b bool) int {
 // bookMessageCmd writes a message.
 type bookMessageCmd struct {
 	bookingArg
-	Text string `arg:"" help:"What to say."`
+	Text string `arg:"" help:"The text of your message."`
 }
 
 // Run writes it.

@@ -12,14 +12,14 @@ import (
 
 // bookingsCmd lists bookings.
 type bookingsCmd struct {
-	State   []marketplace.BookingState `sep:"," placeholder:"STATE" help:"Only those in these states, with commas between: requested, accepted, confirmed, arrived, completed and so on."`
-	Mine    bool                       `help:"Only those in which you are the host or the lead."`
-	Room    string                     `placeholder:"ROOM" help:"Only those of this room."`
-	Arrival string                     `placeholder:"ARRIVAL" help:"Only those of this arrival."`
-	From    marketplace.Date           `placeholder:"DATE" help:"Only those with a night on this day or later."`
-	To      marketplace.Date           `placeholder:"DATE" help:"Only those with a night before this day."`
-	Sort    string                     `enum:",dates,guest,room,rent,state,next" default:"" placeholder:"BY" help:"In the order of dates, guest, room, rent, state or what is next; the latest first night first when left out."`
-	Desc    bool                       `help:"The other way round."`
+	State   []marketplace.BookingState `sep:"," placeholder:"STATE" help:"Only show bookings with these statuses, separated by commas. Examples are requested, accepted, confirmed, arrived and completed."`
+	Mine    bool                       `help:"Only show bookings where you are the host or the lead."`
+	Room    string                     `placeholder:"ROOM" help:"Only show bookings for this room."`
+	Arrival string                     `placeholder:"ARRIVAL" help:"Only show bookings for this arrival."`
+	From    marketplace.Date           `placeholder:"DATE" help:"Only show bookings that include a night on or after this date."`
+	To      marketplace.Date           `placeholder:"DATE" help:"Only show bookings that include a night before this date."`
+	Sort    string                     `enum:",dates,guest,room,rent,state,next" default:"" placeholder:"BY" help:"Sort by dates, guest, room, rent, state or next (the next step). Default: first night, latest first."`
+	Desc    bool                       `help:"Reverse the order."`
 	paging
 }
 
@@ -97,12 +97,12 @@ func showBookings(p *paper, rows []marketplace.BookingRow) {
 	for _, r := range rows {
 		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Label(), r.State.Label()), r.Dates.From.Short(), r.Dates.To.Short(), r.Guest, r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
-	table(p, "BOOKING|STATE|FIRST NIGHT|LEAVES|GUEST|GUEST OF|HOST OF|A WEEK|ROOM", cells)
+	table(p, "BOOKING|STATUS|FIRST NIGHT|LEAVES|GUEST|GUEST ORG|HOST ORG|WEEKLY RENT|ROOM", cells)
 }
 
 // bookingCmd shows a booking.
 type bookingCmd struct {
-	Booking string `arg:"" help:"Id of the booking, or its first digits."`
+	Booking string `arg:"" help:"The booking's ID, or its first characters."`
 }
 
 // bookingDetailOut is a booking's page.
@@ -187,10 +187,10 @@ func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 	if !d.Deadline.IsZero() {
 		deadline = d.Deadline.String()
 	}
-	lines(p, "Booking", d.Booking.String(), "State", d.State.Label(), "Problem", d.Gap.Label(), "Deadline", deadline, "Now", waiting, "Room", d.RoomTitle+", "+d.Outcode,
-		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest of", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host of", d.HostOrg,
-		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in all", d.Fold.Rents(), d.Total), "Slept", slept,
-		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "Note", d.Note)
+	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Problem", d.Gap.Label(), "Deadline", deadline, "Next step", waiting, "Room", d.RoomTitle+", "+d.Outcode,
+		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host's organisation", d.HostOrg,
+		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Stayed so far", slept,
+		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
 	if len(d.Steps) > 0 {
 		p.f("\n")
 	}

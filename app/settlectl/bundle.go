@@ -9,11 +9,11 @@ import (
 
 // bundleExportCmd exports a bundle.
 type bundleExportCmd struct {
-	File    string `arg:"" type:"path" help:"The bundle. It must not be there yet."`
-	Since   string `type:"path" placeholder:"FILE" help:"A bundle that the other computer saved: only what that one lacks goes in."`
-	For     string `placeholder:"FILE" help:"An invitation, its file or its code: whoever joins with it can open the bundle, too."`
-	Photos  bool   `default:"true" negatable:"" help:"Take photos along."`
-	Replace bool   `help:"Let the bundle take the place of a file of that name, once it is whole."`
+	File    string `arg:"" type:"path" help:"The transfer file to create. It must not already exist."`
+	Since   string `type:"path" placeholder:"FILE" help:"A transfer file saved by the other computer. Only the changes that computer is missing are included."`
+	For     string `placeholder:"FILE" help:"An invitation file or code. The person who joins with this invitation can also open the transfer file."`
+	Photos  bool   `default:"true" negatable:"" help:"Include photos."`
+	Replace bool   `help:"Replace any file with the same name, once the new transfer file is complete."`
 }
 
 // Run saves it.
@@ -43,14 +43,14 @@ func (c *bundleExportCmd) Run(e *env) error {
 			Entries uint64 `json:"entries"`
 			Photos  int    `json:"photos"`
 		}{c.File, saved.Entries, saved.Photos}, func(p *paper) {
-			p.f("The bundle %s holds %s. Only computers that take part can open it.\n", line(c.File), entriesAndPhotos(int(saved.Entries), saved.Photos))
+			p.f("The transfer file %s contains %s. Only computers that have joined this system can open it.\n", line(c.File), entriesAndPhotos(int(saved.Entries), saved.Photos))
 		})
 	})
 }
 
 // bundleImportCmd imports a bundle.
 type bundleImportCmd struct {
-	File string `arg:"" type:"path" help:"The bundle, as another computer saved it."`
+	File string `arg:"" type:"path" help:"A transfer file saved by another computer."`
 }
 
 // importedOut is what a bundle brought.
@@ -99,18 +99,23 @@ func (c *bundleImportCmd) Run(e *env) error {
 			}
 		}
 		if out.Copied > 0 {
-			e.say("The bundle shows that the disk of %s was copied: what was done there since the copy counts once that computer has written it again.", plural.Count(out.Copied, "computer", "computers"))
+			e.say("The transfer file shows that the data folder on %s was copied. "+
+				"Changes made there since the copy will only count once they are saved again on the same computer.", plural.Count(out.Copied, "computer", "computers"))
 		}
 		if done.Gaps > 0 {
-			e.say("This bundle goes on from one that is not here. Ask for a whole one: settlectl bundle export without --since.")
+			e.say("This transfer file follows an earlier one that has not been imported here. " +
+				"Ask for a complete file, made with settlectl bundle export without --since.")
 			return errPartial
 		}
 		if out.LeftOut > 0 {
-			e.say("A part of the bundle does not hold and was left out: ask for another one, and tell whoever looks after the computer that saved it.")
+			e.say("Part of the transfer file is not valid and was left out. " +
+				"Ask for a new file, and tell the person who looks after the computer that saved it.")
 			return errPartial
 		}
 		if waits {
-			e.say("This computer does not take part yet: nothing in the bundle tells that its invitation is known. Save a bundle here, take it to the registrar, and bring one back.")
+			e.say("This computer has not joined yet, because the transfer file does not confirm its invitation. " +
+				"Save a transfer file here and take it to your Settle registrar (who manages access). " +
+				"Then import a new file from them.")
 		}
 		return nil
 	})
@@ -120,15 +125,12 @@ func (c *bundleImportCmd) Run(e *env) error {
 func (i *importedOut) show(p *paper) {
 	switch {
 	case i.Known:
-		p.f("All of the bundle was here already; nothing has changed.\n")
+		p.f("This computer already has everything in the transfer file. Nothing has changed.\n")
 	case i.New+i.NewPhotos > 0:
-		were := "were"
-		if i.New+i.NewPhotos == 1 {
-			were = "was"
-		}
-		p.f("The bundle brought %s that %s not here, of %s in all.\n", entriesAndPhotos(i.New, i.NewPhotos), were, entriesAndPhotos(int(i.Entries), i.Photos))
+		p.f("Imported %s. The transfer file contains %s in total.\n",
+			entriesAndPhotos(i.New, i.NewPhotos), entriesAndPhotos(int(i.Entries), i.Photos))
 	case i.NewParts > 0:
-		p.f("The bundle brought what was missing of %s.\n", plural.Count(i.NewParts, "entry", "entries"))
+		p.f("Imported the missing details for %s.\n", plural.Count(i.NewParts, "change", "changes"))
 	}
 }
 
@@ -136,9 +138,9 @@ func (i *importedOut) show(p *paper) {
 func entriesAndPhotos(entries, photos int) string {
 	switch {
 	case photos == 0:
-		return plural.Count(entries, "entry", "entries")
+		return plural.Count(entries, "change", "changes")
 	case entries == 0:
 		return plural.Count(photos, "photo", "photos")
 	}
-	return plural.Count(entries, "entry", "entries") + " and " + plural.Count(photos, "photo", "photos")
+	return plural.Count(entries, "change", "changes") + " and " + plural.Count(photos, "photo", "photos")
 }

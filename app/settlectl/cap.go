@@ -53,7 +53,7 @@ func (c *capShowCmd) Run(e *env) error {
 			if ref, p.err = e.reference(); p.err != nil {
 				return
 			}
-			p.f("%d per cent of the average rent, from %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
+			p.f("The cap is %d%% of the average rent, from %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
 				rents.CautionFor(&policy.Cap), policy.Services.Note(marketplace.DateOf(e.time())))
 			var cells [][]string
 			areas, _ := ref.AreasLocalFirst(sortedKeys(policy.Areas))
@@ -63,7 +63,7 @@ func (c *capShowCmd) Run(e *env) error {
 					a.Area, a.CapWeek.String(), a.AvgWeek.String(), orNothing(a.Percentile), orNothing(a.Sample), a.Effective, a.WithBills.String(),
 				})
 			}
-			table(p, "AREA|CAP A WEEK|AVERAGE|PERCENTILE|SAMPLE|RATE FROM|CAP WITH BILLS", cells)
+			table(p, "AREA|WEEKLY CAP|AVERAGE|PERCENTILE|SAMPLE|RATE FROM|CAP WITH BILLS", cells)
 		})
 	})
 }

@@ -16,7 +16,7 @@ import (
 // capSetCmd sets the cap. Whatever no flag changes stays as it is.
 type capSetCmd struct {
 	Percent        *int              `help:"The cap as a percentage of each area's average rent, from 1 to 100. Default: unchanged."`
-	From           marketplace.Date  `placeholder:"DATE" help:"The first day. Default: today, or 1 April for next year's rates."`
+	From           marketplace.Date  `placeholder:"DATE" help:"The date the cap starts. Default: today, or 1 April for next year's rates."`
 	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"A local average weekly rent without bills, such as Leeds=£110. Can be repeated."`
 	NewArea        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Add a rental area with its average weekly rent. Can be repeated."`
 	Averages       string            `xor:"file" type:"path" placeholder:"FILE" help:"Import local averages from a CSV or XLSX file with the columns Area and Average."`
@@ -53,7 +53,7 @@ func (c *capSetCmd) change(today marketplace.Date) (change rents.Change, err err
 		today = max(today, change.File.April)
 	}
 	if reflect.ValueOf(change).IsZero() {
-		return change, usageError{errors.New("say what to change, for example with --percent, --average, --raise or --rates")}
+		return change, usageError{errors.New("choose what to change, for example with --percent, --average, --raise or --rates")}
 	}
 	change.From, change.Source, change.ReplaceEntered = cmp.Or(c.From, today), c.Source, c.ReplaceEntered
 	return change, nil

@@ -15,40 +15,40 @@ import (
 
 // cli is the command grammar. Related commands are grouped in the help.
 type cli struct {
-	Data    *string          `placeholder:"FOLDER" help:"Folder that holds the data; this machine's own when left out."`
-	JSON    bool             `name:"json" help:"Answer with one JSON value."`
-	Now     time.Time        `placeholder:"INSTANT" help:"Take this for the present time, such as 2027-01-05T09:00:00Z; in a rehearsal system only."`
-	Version kong.VersionFlag `help:"Say which version this is."`
+	Data    *string          `placeholder:"FOLDER" help:"The data folder to use. Default: Settle's usual folder on this computer."`
+	JSON    bool             `name:"json" help:"Print the result as a single JSON value."`
+	Now     time.Time        `placeholder:"INSTANT" help:"Use this as the current time, such as 2027-01-05T09:00:00Z. This only works in a practice system."`
+	Version kong.VersionFlag `help:"Show the version number."`
 
 	Found   foundCmd   `cmd:"" group:"begin" help:"Set up a new system for your trust or board, with you as its first member."`
-	Demo    demoCmd    `cmd:"" group:"begin" help:"Found a demo system of invented people that has lived for a year."`
-	Join    joinCmd    `cmd:"" group:"begin" help:"Take part in a system that others founded, by an invitation."`
-	Restore restoreCmd `cmd:"" group:"begin" help:"Bring a backup back, as a new device of the same person."`
+	Demo    demoCmd    `cmd:"" group:"begin" help:"Set up a demo system with made-up people and a year of activity."`
+	Join    joinCmd    `cmd:"" group:"begin" help:"Use an invitation to join an existing system."`
+	Restore restoreCmd `cmd:"" group:"begin" help:"Restore a backup. Settle treats this as a new computer belonging to the same person."`
 
 	Import struct {
-		Rooms    importRoomsCmd    `cmd:"" help:"Import rooms, and the dates on which they are not free, from CSV or XLSX."`
+		Rooms    importRoomsCmd    `cmd:"" help:"Import rooms and their unavailable dates from CSV or XLSX."`
 		Arrivals importArrivalsCmd `cmd:"" help:"Import arrivals from CSV or XLSX."`
-		Offers   importOffersCmd   `cmd:"" help:"Import what volunteers offer from CSV or XLSX."`
+		Offers   importOffersCmd   `cmd:"" help:"Import volunteers' offers of help from CSV or XLSX."`
 
 		People    importPeopleCmd    `cmd:"" help:"Import hosts and volunteers from the export of a sign-up form. Import their rooms and offers afterwards."`
 		Directory importDirectoryCmd `cmd:"" help:"Import services, groups and events from CSV or XLSX."`
-		Undo      importUndoCmd      `cmd:"" help:"Take back this computer's last import, as far as nobody has touched it since."`
+		Undo      importUndoCmd      `cmd:"" help:"Undo the last import on this computer. Records that have changed since then are kept."`
 	} `cmd:"" group:"work" help:"Import people, rooms, arrivals, offers or the directory from CSV or XLSX."`
 	Rooms    roomsCmd    `cmd:"" group:"work" help:"List rooms."`
 	Room     roomCmd     `cmd:"" group:"work" help:"Show a room."`
-	Search   searchCmd   `cmd:"" group:"work" help:"Find free rooms."`
+	Search   searchCmd   `cmd:"" group:"work" help:"Find available rooms."`
 	Arrivals arrivalsCmd `cmd:"" group:"work" help:"List arrivals."`
 	Arrival  arrivalCmd  `cmd:"" group:"work" help:"Show an arrival."`
-	Close    closeCmd    `cmd:"" group:"work" help:"Say that an arrival will not come, and give back what was asked and agreed."`
-	Arranged arrangedCmd `cmd:"" group:"work" help:"Say that a bed or pickup is taken care of outside Settle."`
-	Reopen   reopenCmd   `cmd:"" group:"work" help:"Open a closed arrival again."`
+	Close    closeCmd    `cmd:"" group:"work" help:"Record that an arrival is not coming, and cancel their requests, bookings and volunteers."`
+	Arranged arrangedCmd `cmd:"" group:"work" help:"Record a bed or pickup arranged outside Settle."`
+	Reopen   reopenCmd   `cmd:"" group:"work" help:"Reopen a closed arrival."`
 	Held     heldCmd     `cmd:"" group:"work" help:"Save everything Settle holds about a person, for a subject access request."`
 	Erase    eraseCmd    `cmd:"" group:"work" help:"Erase a person’s details on every computer. This cannot be undone."`
-	Place    placeCmd    `cmd:"" group:"work" help:"Propose beds for many arrivals at once, and ask their hosts."`
-	Calls    callsCmd    `cmd:"" group:"work" help:"Show what those hosts have answered; confirm or stop."`
+	Place    placeCmd    `cmd:"" group:"work" help:"Suggest beds for many arrivals at once, and send requests to the hosts."`
+	Calls    callsCmd    `cmd:"" group:"work" help:"Show hosts' answers to requests sent with settlectl place. You can also confirm bookings or stop searches."`
 	Bookings bookingsCmd `cmd:"" group:"work" help:"List bookings."`
 	Booking  bookingCmd  `cmd:"" group:"work" help:"Show a booking."`
-	Book     bookCmd     `cmd:"" group:"work" help:"Ask for a room, answer, and see a stay through."`
+	Book     bookCmd     `cmd:"" group:"work" help:"Request a room, answer a request or manage a stay."`
 	Pays     paysCmd     `cmd:"" group:"work" help:"Show or set who usually pays the rent for your trust’s new colleagues."`
 	Owed     owedCmd     `cmd:"" group:"work" help:"List or export what your trust owes each host for a month."`
 	Notices  noticesCmd  `cmd:"" group:"work" help:"Show which hosts and volunteers have been told, and who to phone."`
@@ -56,24 +56,24 @@ type cli struct {
 	Today    todayCmd    `cmd:"" group:"work" help:"Show your tasks, starting with those for today."`
 
 	Volunteers volunteersCmd `cmd:"" group:"welcome" help:"List the best volunteers for one person, with reasons."`
-	Match      matchCmd      `cmd:"" group:"welcome" help:"Suggest volunteers for many people at once, and ask them in turn."`
-	Searches   searchesCmd   `cmd:"" group:"welcome" help:"Show what those volunteers have answered, or stop asking."`
+	Match      matchCmd      `cmd:"" group:"welcome" help:"Suggest volunteers for many people at once, and ask them one after another."`
+	Searches   searchesCmd   `cmd:"" group:"welcome" help:"Show volunteers' answers to your requests, or stop a search."`
 	Volunteer  volunteerCmd  `cmd:"" group:"welcome" help:"Show or set a volunteer’s overall limit and days away."`
 	Colleague  colleagueCmd  `cmd:"" group:"welcome" help:"Record colleagues who already live here and want a mentor or coach."`
 
-	Listing listingCmd `cmd:"" group:"host" help:"List rooms, price them and keep their calendars."`
-	Tax     taxCmd     `cmd:"" group:"host" help:"Show your own income against the Rent a Room limit."`
-	About   aboutCmd   `cmd:"" group:"host" help:"List the rules of law and tax that Settle goes by."`
+	Listing listingCmd `cmd:"" group:"host" help:"List your rooms, set their rent and manage their calendars."`
+	Tax     taxCmd     `cmd:"" group:"host" help:"Compare your rental income with the Rent a Room limit."`
+	About   aboutCmd   `cmd:"" group:"host" help:"List the legal and tax rules that Settle follows."`
 
-	Gaps     gapsCmd     `cmd:"" group:"welcome" help:"List what is missing for whom, the most pressing first."`
-	Journey  journeyCmd  `cmd:"" group:"welcome" help:"Show and tick the steps of an arrival."`
-	Team     teamCmd     `cmd:"" group:"welcome" help:"Show or name who answers for an arrival."`
-	Answers  answersCmd  `cmd:"" group:"welcome" help:"Show or note an arrival's answers to the short questionnaire."`
-	Offers   offersCmd   `cmd:"" group:"welcome" help:"List what volunteers offer."`
+	Gaps     gapsCmd     `cmd:"" group:"welcome" help:"List what each arrival still needs, starting with the most urgent."`
+	Journey  journeyCmd  `cmd:"" group:"welcome" help:"Show the steps in an arrival's journey, and mark them as done."`
+	Team     teamCmd     `cmd:"" group:"welcome" help:"Show or change who is responsible for an arrival."`
+	Answers  answersCmd  `cmd:"" group:"welcome" help:"Show or record an arrival's answers to the short questionnaire."`
+	Offers   offersCmd   `cmd:"" group:"welcome" help:"List volunteers' offers of help."`
 	Offer    offerCmd    `cmd:"" group:"welcome" help:"Show an offer."`
-	Offering offeringCmd `cmd:"" group:"welcome" help:"Offer a welcome yourself."`
-	Pairings pairingsCmd `cmd:"" group:"welcome" help:"List arrivals with their volunteers."`
-	Pair     pairCmd     `cmd:"" group:"welcome" help:"Ask a volunteer for an arrival, answer, and see it through."`
+	Offering offeringCmd `cmd:"" group:"welcome" help:"Offer help as a volunteer, or manage your offers."`
+	Pairings pairingsCmd `cmd:"" group:"welcome" help:"List matches between arrivals and volunteers."`
+	Pair     pairCmd     `cmd:"" group:"welcome" help:"Ask a volunteer to help an arrival, answer a request or manage a match."`
 	Pack     packCmd     `cmd:"" group:"welcome" help:"Save an arrival’s pack as a PDF or web page, with a calendar file."`
 	Packs    packsCmd    `cmd:"" group:"welcome" help:"Save many people’s packs in one folder, and list what each is missing."`
 	Words    wordsCmd    `cmd:"" group:"welcome" help:"Show or change your trust’s own pack text."`
@@ -81,17 +81,17 @@ type cli struct {
 	Directory directoryCmd `cmd:"" group:"welcome" help:"Search or change the directory of services, groups and events."`
 
 	Report struct {
-		Board  boardCmd      `cmd:"" help:"Write a board paper: nights, savings, help, cover, self-assessments and action plan."`
-		Nights nightsCmd     `cmd:"" help:"Report nights provided."`
-		Help   helpReportCmd `cmd:"" help:"Report pickups, buddies, mentoring and other help given."`
-	} `cmd:"" group:"answer" help:"Report nights provided and help given."`
+		Board  boardCmd      `cmd:"" help:"Create a board paper on nights, savings, help, cover, self-assessments and the action plan."`
+		Nights nightsCmd     `cmd:"" help:"Report on the nights provided."`
+		Help   helpReportCmd `cmd:"" help:"Report on pickups, buddies, mentoring and other help given."`
+	} `cmd:"" group:"answer" help:"Report on the nights provided and the help given."`
 	Cap           capCmd           `cmd:"" group:"answer" help:"Show or set the rent cap."`
-	Members       membersCmd       `cmd:"" group:"answer" help:"List who takes part, with which computers, and who is invited."`
+	Members       membersCmd       `cmd:"" group:"answer" help:"List members, their computers and the people who have been invited."`
 	Member        memberCmd        `cmd:"" group:"answer" help:"Add people and change their roles."`
-	Invite        inviteCmd        `cmd:"" group:"answer" help:"Invite a person, or another computer of somebody who takes part."`
-	Revoke        revokeCmd        `cmd:"" group:"answer" help:"End a computer's part: it was lost, or its person has left."`
-	Recover       recoverCmd       `cmd:"" group:"answer" help:"Make yourself a registrar by the recovery file, when no registrar is left."`
-	Organisations organisationsCmd `cmd:"" group:"answer" help:"List the organisations of the system."`
+	Invite        inviteCmd        `cmd:"" group:"answer" help:"Invite a new person, or add another computer for an existing member."`
+	Revoke        revokeCmd        `cmd:"" group:"answer" help:"Remove a computer that is lost or whose owner has left."`
+	Recover       recoverCmd       `cmd:"" group:"answer" help:"Use the recovery file to become a Settle registrar (who manages access) when there are none left."`
+	Organisations organisationsCmd `cmd:"" group:"answer" help:"List the organisations in the system."`
 	Employer      employerCmd      `cmd:"" group:"answer" help:"Add an employer to the system."`
 	Workplaces    workplacesCmd    `cmd:"" group:"answer" help:"List hospitals and other workplaces, local ones first."`
 	Workplace     workplaceCmd     `cmd:"" group:"answer" help:"Add or correct a workplace."`
@@ -106,46 +106,47 @@ type cli struct {
 	Pledge  pledgeCmd  `cmd:"" group:"progress" help:"Show the action plan, and add or change pledges."`
 	Figures figuresCmd `cmd:"" group:"progress" help:"Show, enter or import yearly workforce figures."`
 
-	Node  nodeCmd  `cmd:"" group:"connect" help:"Keep this computer connected with the others until it is told to end."`
+	Node  nodeCmd  `cmd:"" group:"connect" help:"Keep this computer connected to the others until you stop the command."`
 	Mail  mailCmd  `cmd:"" group:"connect" help:"Test your trust’s email relay."`
-	Sync  syncCmd  `cmd:"" group:"connect" help:"Share with the others until all is in step."`
-	Peers peersCmd `cmd:"" group:"connect" help:"List the other computers, as the last connection found them."`
+	Sync  syncCmd  `cmd:"" group:"connect" help:"Share changes with other computers until this one is up to date."`
+	Peers peersCmd `cmd:"" group:"connect" help:"List the other computers and their status at the last connection."`
 
-	Export exportCmd `cmd:"" group:"connect" help:"Write rooms, arrivals and offers as files that another system imports."`
+	Export exportCmd `cmd:"" group:"connect" help:"Save rooms, arrivals and offers as files that another system can import."`
 
 	Bundle struct {
-		Export bundleExportCmd `cmd:"" help:"Save all that is here, or what another computer lacks, in a file to carry there."`
-		Import bundleImportCmd `cmd:"" help:"Take in what a bundle brings that is not here."`
-	} `cmd:"" group:"connect" help:"Share by a stick, where no network leads."`
+		Export bundleExportCmd `cmd:"" help:"Save a transfer file with all the data, or only the changes another computer is missing."`
+		Import bundleImportCmd `cmd:"" help:"Import new changes from a transfer file."`
+	} `cmd:"" group:"connect" help:"Use a USB stick to share data without a network."`
 
-	Digest     digestCmd     `cmd:"" group:"keep" help:"Print a hash of all that the entries come to: equal on machines that hold the same."`
-	Verify     verifyCmd     `cmd:"" group:"keep" help:"Check every page, chain, signature and fold."`
-	Backup     backupCmd     `cmd:"" group:"keep" help:"Copy all data into one file while Settle runs."`
-	Status     statusCmd     `cmd:"" group:"keep" help:"Say what is in the data folder and what waits."`
-	Passphrase passphraseCmd `cmd:"" group:"keep" help:"Lock this computer's key with a passphrase, or take that off."`
-	Renew      renewCmd      `cmd:"" group:"keep" help:"Let this computer go on under a new key: after its clock was far ahead, for instance."`
-	Keeper     keeperCmd     `cmd:"" group:"keep" help:"Say which computer keeps a room's calendar or an offer, and give it to another."`
+	Digest     digestCmd     `cmd:"" group:"keep" help:"Print a hash of the data. Computers with the same data print the same hash."`
+	Verify     verifyCmd     `cmd:"" group:"keep" help:"Check the database, change history, signatures and records for damage."`
+	Backup     backupCmd     `cmd:"" group:"keep" help:"Back up all data to one file. You do not need to close Settle first."`
+	Status     statusCmd     `cmd:"" group:"keep" help:"Show a summary of the data folder and any changes that are waiting."`
+	Passphrase passphraseCmd `cmd:"" group:"keep" help:"Lock this computer's key with a passphrase, or remove the passphrase."`
+	Renew      renewCmd      `cmd:"" group:"keep" help:"Give this computer a new key, for example if its clock was set far ahead."`
+	Keeper     keeperCmd     `cmd:"" group:"keep" help:"Show which computer manages a room's calendar or an offer, or transfer it to another computer."`
 
-	Completion completionCmd `cmd:"" group:"shell" help:"Print completions for bash, zsh or fish."`
-	Complete   completeCmd   `cmd:"" name:"_complete" group:"shell" hidden:"" passthrough:"" help:"Print what may come next."`
+	Completion completionCmd `cmd:"" group:"shell" help:"Print a tab completion script for bash, zsh or fish."`
+	Complete   completeCmd   `cmd:"" name:"_complete" group:"shell" hidden:"" passthrough:"" help:"Print the possible completions for a command."`
 	Man        manCmd        `cmd:"" group:"shell" help:"Print the manual page."`
 }
 
 // groups are the headings of the help.
 var groups = []kong.Group{
-	{Key: "begin", Title: "To begin"},
+	{Key: "begin", Title: "Getting started"},
 	{Key: "work", Title: "Rooms, arrivals and bookings"},
 	{Key: "host", Title: "For hosts"},
-	{Key: "welcome", Title: "A welcome"},
-	{Key: "answer", Title: "To answer for the system"},
+	{Key: "welcome", Title: "Volunteers and support for arrivals"},
+	{Key: "answer", Title: "Managing the system"},
 	{Key: "speakup", Title: "Speak up"},
 	{Key: "progress", Title: "Progress"},
-	{Key: "connect", Title: "To share with others"},
-	{Key: "keep", Title: "To look after the data"},
-	{Key: "shell", Title: "For the shell"},
+	{Key: "connect", Title: "Sharing with other computers"},
+	{Key: "keep", Title: "Looking after your data"},
+	{Key: "shell", Title: "Shell tools"},
 }
 
-const description = "Settle finds a fair-priced room and a welcome for colleagues who come from overseas. settlectl does in a terminal or a script what the desktop does in a window."
+const description = "Settle finds fairly priced rooms and volunteer help for colleagues from overseas. " +
+	"Use settlectl to do the same tasks as the desktop app from a terminal or script."
 
 // parser returns the parser of the grammar into c.
 func parser(c *cli, e *env, args []string) (*kong.Kong, error) {
@@ -206,7 +207,7 @@ func (e *env) call(args []string) int {
 	if c.Data != nil {
 		// An empty name comes from an unset variable. It must not mean the working directory.
 		if *c.Data == "" {
-			return e.fail(usageError{errors.New("--data names no folder")})
+			return e.fail(usageError{errors.New("enter a folder after --data")})
 		}
 		e.dir = kong.ExpandPath(*c.Data)
 	}

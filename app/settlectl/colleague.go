@@ -13,10 +13,10 @@ import (
 
 // colleagueCmd keeps the international colleagues who have no flight or stay in Settle.
 type colleagueCmd struct {
-	List   colleagueListCmd   `cmd:"" default:"1" help:"List these colleagues."`
-	Add    colleagueAddCmd    `cmd:"" help:"Add a colleague, then use pair ask ID --kind mentor."`
+	List   colleagueListCmd   `cmd:"" default:"1" help:"List the colleagues who have been added."`
+	Add    colleagueAddCmd    `cmd:"" help:"Add a colleague. You can then find them a mentor with settlectl pair ask ID --kind mentor."`
 	Change colleagueChangeCmd `cmd:"" help:"Correct a colleague’s details."`
-	Remove colleagueRemoveCmd `cmd:"" help:"End a colleague’s help, and erase the details that you entered."`
+	Remove colleagueRemoveCmd `cmd:"" help:"Stop a colleague's volunteer support, and erase the details you entered."`
 }
 
 type colleagueFlags struct {
@@ -25,14 +25,14 @@ type colleagueFlags struct {
 	Group     *string      `help:"Staff group, such as nurse."`
 	Workplace *string      `help:"Name or code of their workplace."`
 	Languages []string     `placeholder:"LANGUAGE" help:"Languages they speak, separated by commas."`
-	Phone     *string      `help:"Their phone number, for a volunteer who accepts."`
+	Phone     *string      `help:"Their phone number. It is shared with the volunteer who accepts."`
 	Contact   *string      `placeholder:"HOW" help:"How and when they like to be contacted."`
-	Manager   *string      `placeholder:"NAME" help:"Their manager, who is never suggested."`
+	Manager   *string      `placeholder:"NAME" help:"Their manager, who will never be suggested as their volunteer."`
 	MatchBy   *string      `placeholder:"language,abroad" help:"Prefer a volunteer who shares a language, or also came from abroad."`
 }
 
 type colleagueArg struct {
-	Colleague string `arg:"" help:"ID of the colleague, or its first digits."`
+	Colleague string `arg:"" help:"The colleague's ID, or its first characters."`
 }
 
 type (

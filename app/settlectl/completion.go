@@ -10,7 +10,7 @@ import (
 
 // completionCmd prints what a shell needs to complete settlectl's commands.
 type completionCmd struct {
-	Shell string `arg:"" enum:"bash,zsh,fish" help:"bash, zsh or fish."`
+	Shell string `arg:"" enum:"bash,zsh,fish" help:"The shell: bash, zsh or fish."`
 }
 
 // Each script calls settlectl for the candidates, so it always matches the installed version.
@@ -52,7 +52,7 @@ func (c *completionCmd) Run(e *env) error {
 
 // completeCmd prints what may come next, for the scripts of completionCmd.
 type completeCmd struct {
-	Words []string `arg:"" optional:"" help:"The words so far, the last one unfinished."`
+	Words []string `arg:"" optional:"" help:"The words typed so far. The last word is unfinished."`
 }
 
 // Run prints it.

@@ -16,18 +16,18 @@ import (
 
 // concernCmd groups the commands for concerns. Text and codes are never arguments, which the shell's history would keep.
 type concernCmd struct {
-	Write    concernWriteCmd    `cmd:"" help:"Send a concern from standard input to your guardian, and get a code for the replies."`
+	Write    concernWriteCmd    `cmd:"" help:"Send a concern to your guardian, and get a code to read the replies. The text is read from standard input."`
 	List     concernListCmd     `cmd:"" help:"List the concerns sent to you as a guardian."`
 	Read     concernReadCmd     `cmd:"" help:"Show a concern and its replies."`
-	Reply    concernReplyCmd    `cmd:"" help:"Send a reply from standard input."`
+	Reply    concernReplyCmd    `cmd:"" help:"Send a reply. The text is read from standard input."`
 	Close    concernCloseCmd    `cmd:"" help:"Close a concern. A reply opens it again."`
 	HandOver concernHandOverCmd `cmd:"" help:"Let another guardian read a concern. A guardian can ask, but only the writer can agree."`
 }
 
 type concernWriteCmd struct {
-	To    []string     `placeholder:"GUARDIAN" sep:"none" xor:"to" help:"Name or ID of a guardian; repeat for several. Default: your organisation's guardians."`
+	To    []string     `placeholder:"GUARDIAN" sep:"none" xor:"to" help:"A guardian's name or ID. Can be repeated. Default: your organisation's guardians."`
 	Org   organisation `placeholder:"ODS" xor:"to" help:"Write to another organisation's guardians instead."`
-	Named bool         `help:"The guardian can give your name to others. Default: you ask not to be named."`
+	Named bool         `help:"Let the guardian give your name to others. Default: you ask not to be named."`
 }
 
 // Run sends the concern and prints its code.
@@ -117,8 +117,8 @@ func (e *env) readTyped(what string) (string, error) {
 
 // concernChoice is how a guardian or a writer names a concern.
 type concernChoice struct {
-	ID       string `arg:"" optional:"" help:"For guardians: the concern's ID."`
-	CodeFile string `placeholder:"FILE" help:"For the writer: a file that contains the code, or - for standard input."`
+	ID       string `arg:"" optional:"" help:"The concern's ID, or its first characters. Only for guardians."`
+	CodeFile string `placeholder:"FILE" help:"A file that contains your code, if you wrote the concern. Use - to read the code from standard input."`
 }
 
 func (c concernChoice) openInbox(e *env, s *sqlite.Store) (*speakup.Inbox, error) {
@@ -243,7 +243,7 @@ func (concernListCmd) Run(e *env) error {
 				p.f("No concerns have been sent to you on this computer.\n")
 				return
 			}
-			table(p, "Concern|State|Written|Next step", rows)
+			table(p, "Concern|Status|Written|Next step", rows)
 		})
 	})
 }
@@ -278,7 +278,7 @@ func (c *concernCloseCmd) Run(e *env) error {
 
 type concernHandOverCmd struct {
 	concernChoice
-	To string `required:"" placeholder:"GUARDIAN" help:"Name or ID of the guardian. Name yourself to add your other computers."`
+	To string `required:"" placeholder:"GUARDIAN" help:"The guardian's name or ID. Enter your own name to add your other computers."`
 }
 
 // Run asks for the hand-over, or makes it.

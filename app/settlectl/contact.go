@@ -9,11 +9,11 @@ import (
 
 // memberContactCmd shows or changes how a member is reached.
 type memberContactCmd struct {
-	Person      string  `arg:"" optional:"" help:"ID of the person, or its first digits. Default: you."`
+	Person      string  `arg:"" optional:"" help:"The person's ID, or its first characters. Default: you."`
 	Email       *string `placeholder:"ADDRESS" help:"Email address. An empty value removes it."`
 	Phone       *string `placeholder:"TEXT" help:"Phone number. An empty value removes it."`
-	Mail        string  `enum:",on,off" default:"" placeholder:"on|off" help:"Whether Settle emails them."`
-	LeadsAnswer string  `enum:",yes,no" default:"" placeholder:"yes|no" help:"Whether their leads may answer for them. If you choose yes for yourself, your leads can read your address."`
+	Mail        string  `enum:",on,off" default:"" placeholder:"on|off" help:"Whether Settle sends them emails."`
+	LeadsAnswer string  `enum:",yes,no" default:"" placeholder:"yes|no" help:"Whether their leads can answer requests on their behalf. If you choose yes for yourself, your leads can see your address."`
 }
 
 var switches = map[string]marketplace.Switch{
@@ -44,14 +44,14 @@ func (c *memberContactCmd) Run(e *env) error {
 			LeadsAnswer bool   `json:"leads_answer"`
 		}{id.String(), d.Email, d.Phone, d.Mail(), d.LeadsAnswer}, func(p *paper) {
 			p.f("Email: %s\nPhone: %s\n", line(shownContact(d.Email, d.EmailIn)), line(shownContact(d.Phone, d.PhoneIn)))
-			p.f("Gets emails: %s\nLeads may answer for them: %s\n", yesNo(d.Mail()), yesNo(d.LeadsAnswer))
+			p.f("Gets emails: %s\nLeads can answer on their behalf: %s\n", yesNo(d.Mail()), yesNo(d.LeadsAnswer))
 		})
 	})
 }
 
 // forFlag lets a lead act for a host or volunteer who does not use Settle.
 type forFlag struct {
-	For string `placeholder:"PERSON" help:"ID of a member who does not use Settle, if you are their lead. Default: you."`
+	For string `placeholder:"PERSON" help:"The ID of a member who does not use Settle, if you are their lead. Default: you."`
 }
 
 // person returns zero for the user.
@@ -76,7 +76,7 @@ func (e *env) member(s *sqlite.Store, id marketplace.ID) (marketplace.MemberRow,
 // listingOwnerCmd records whose room the leads manage.
 type listingOwnerCmd struct {
 	roomArg
-	Person string `arg:"" help:"ID of the host, or its first digits."`
+	Person string `arg:"" help:"The host's ID, or its first characters."`
 }
 
 // Run records it.

@@ -53,24 +53,24 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 		Booking  string            `json:"booking"`
 		Digest   string            `json:"digest"`
 	}{me.System, dir, rooms, arrivals, bookings, whole.Nights, whole.Planned, whole.Saving, machines, came.Booking.String(), came.Digest}, func(p *paper) {
-		p.f("%s: a year of invented people, up to today.\n\n", me.System)
-		p.f("  %d rooms are listed by hosts, trusts and a student residence, each under the cap of its area.\n", rooms)
-		p.f("  %d colleagues from overseas were expected; %d bookings were made for them.\n", arrivals, bookings)
-		p.f("  %d nights were slept in their rooms, %s less than the area averages; %d more are planned.\n", whole.Nights, whole.Saving, whole.Planned)
-		p.f("  %d things need %s today. The first:\n", today.TotalTasks, me.Name)
+		p.f("%s contains made-up people and a year of activity up to today.\n\n", me.System)
+		p.f("  Hosts, trusts and a student residence have listed %d rooms, all within the rent cap for their area.\n", rooms)
+		p.f("  %d colleagues from overseas were expected, and %d bookings were made for them.\n", arrivals, bookings)
+		p.f("  Guests stayed for %d nights, saving %s compared with average local rents. Another %d nights are planned.\n", whole.Nights, whole.Saving, whole.Planned)
+		p.f("  %[2]s has %[1]d tasks today, starting with:\n", today.TotalTasks, me.Name)
 		for _, t := range today.Tasks[:min(3, len(today.Tasks))] {
 			p.f("    %s\n", line(t.Title))
 		}
 		a, host, lead := came.Machines[0], came.Machines[1], came.Machines[2]
-		p.f("\nThen three computers of three trusts, each with data of its own, over this machine's network:\n\n")
-		p.f("  %s of %s and %s of %s took up an invitation, and had all of it.\n", host.name, host.org, lead.name, lead.org)
-		p.f("  %s's cable was pulled.\n", a.name)
-		p.f("  %s listed \"%s\". %s found it and asked for it for %s; %s accepted, %s confirmed.\n",
+		p.f("\nThe demo then simulated 3 computers at 3 trusts, each with its own data, on this computer's internal network:\n\n")
+		p.f("  %s at %s and %s at %s joined by invitation and received all the data.\n", host.name, host.org, lead.name, lead.org)
+		p.f("  %s's computer was disconnected.\n", a.name)
+		p.f("  %s listed \"%s\". %s found the room and requested it for %s. %s accepted and %s confirmed.\n",
 			host.name, came.Room, lead.name, came.Guest, host.name, lead.name)
-		p.f("  %s, cut off, offered to show newcomers round all the same.\n", a.name)
-		p.f("  The cable went back in: after %d ms all three held the same (%s…).\n", came.Again.Milliseconds(), came.Digest[:12])
-		p.f("\nOpen it in the desktop:   settle --data %s\n", dir)
-		p.f("Or as %s:   settle --data %s\n", lead.name, lead.folder)
-		p.f("Or here, for example:     settlectl --data %s bookings\n", dir)
+		p.f("  While offline, %s offered to show new colleagues around.\n", a.name)
+		p.f("  The computer was reconnected. After %d ms, all 3 computers had the same data (%s…).\n", came.Again.Milliseconds(), came.Digest[:12])
+		p.f("\nOpen the demo in the desktop app:   settle --data %s\n", dir)
+		p.f("Or open it as %s:   settle --data %s\n", lead.name, lead.folder)
+		p.f("Or try a command here:   settlectl --data %s bookings\n", dir)
 	})
 }

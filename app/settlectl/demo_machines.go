@@ -245,7 +245,8 @@ func (e *env) until(holds func() (bool, error)) error {
 		case <-e.ctx.Done():
 			return e.ctx.Err()
 		case <-deadline.C:
-			return marketplace.Errorf(marketplace.Unavailable, "The demo's computers did not find each other over this machine's own network. Is loopback switched off?")
+			return marketplace.Errorf(marketplace.Unavailable, "The demo's computers could not connect over this "+
+				"computer's internal network. Check that the loopback interface is turned on.")
 		}
 	}
 }

@@ -17,7 +17,7 @@ type directoryCmd struct {
 	Add     directoryAddCmd     `cmd:"" help:"Add an entry. Every member can read it, and it is printed in arrival packs."`
 	Edit    directoryEditCmd    `cmd:"" help:"Change an entry. An empty value clears that detail."`
 	Remove  directoryRemoveCmd  `cmd:"" help:"Remove an entry."`
-	Restore directoryRestoreCmd `cmd:"" help:"List a removed entry again."`
+	Restore directoryRestoreCmd `cmd:"" help:"Restore a removed entry."`
 	Export  directoryExportCmd  `cmd:"" help:"Save your organisation's own entries as a spreadsheet that you can edit and import."`
 	Erase   directoryEraseCmd   `cmd:"" name:"erase-removed" help:"Permanently erase removed entries and earlier versions from every computer. Only for coordinators."`
 }
@@ -33,7 +33,7 @@ func (f ownerFlag) withDirectory(e *env, do func(*sqlite.Store, *directory.Direc
 }
 
 type categoryFlag struct {
-	Category string `aliases:"kind" placeholder:"NAME" help:"event, wellbeing, coaching, service, network, community, union, landlord or worship."`
+	Category string `aliases:"kind" placeholder:"NAME" help:"The category: event, wellbeing, coaching, service, network, community, union, landlord or worship."`
 }
 
 func (f categoryFlag) parse() (directory.Category, error) {
@@ -198,7 +198,7 @@ func (f ownerFlag) saveItem(e *env, item func(*directory.Directory) (directory.I
 }
 
 type directoryEntryArg struct {
-	Entry string `arg:"" help:"ID of the entry, or its first digits."`
+	Entry string `arg:"" help:"The entry's ID, or its first characters."`
 	ownerFlag
 }
 

@@ -31,7 +31,7 @@ func (c *importDirectoryCmd) Run(e *env) error {
 }
 
 type directoryExportCmd struct {
-	File string `arg:"" type:"path" help:"CSV or XLSX file to write."`
+	File string `arg:"" type:"path" help:"The CSV or XLSX file to create."`
 	ownerFlag
 }
 

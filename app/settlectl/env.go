@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/alecthomas/kong"
@@ -54,11 +55,15 @@ func (e *env) fail(err error) int {
 		return exitFailed
 	}
 	if u := (usageError{}); errors.As(err, &u) {
-		e.say("settlectl: %s; see settlectl --help", u.Error())
+		problem := strings.TrimSuffix(u.Error(), ".")
+		if !strings.HasSuffix(problem, "?") {
+			problem += "."
+		}
+		e.say("settlectl: %s See settlectl --help.", problem)
 		return exitUsage
 	}
 	if own := (*marketplace.Error)(nil); !errors.As(err, &own) && errors.Is(err, context.Canceled) {
-		e.say("Stopped. What was said to be done is done, and nothing is half done.")
+		e.say("The command was stopped. Anything reported as done has been saved, and nothing was left half finished.")
 		return exitFailed
 	}
 	e.say("%s", marketplace.Sentence(err))
@@ -147,7 +152,7 @@ func (e *env) closeStore() (err error) {
 // mark prints the rehearsal notice.
 func (e *env) mark(me marketplace.Me) {
 	if me.Rehearsal && !e.json {
-		e.say("Rehearsal system: %s", me.System)
+		e.say("Practice system: %s", me.System)
 	}
 }
 

@@ -17,8 +17,8 @@ import (
 
 // exportCmd writes what another system can import.
 type exportCmd struct {
-	Folder string `arg:"" type:"path" help:"Folder to write rooms.csv, unavailable.csv, arrivals.csv, offers.csv and any directory.csv to. It must be new or empty."`
-	Close  bool   `help:"Pause the rooms and offers here and close the arrivals that were written, so that nobody books them twice."`
+	Folder string `arg:"" type:"path" help:"A new or empty folder for rooms.csv, unavailable.csv, arrivals.csv, offers.csv and, if needed, directory.csv."`
+	Close  bool   `help:"Pause the exported rooms and offers and close the exported arrivals, so that nothing is booked twice."`
 }
 
 // sheet is a table to be imported elsewhere.
@@ -52,7 +52,8 @@ func (c *exportCmd) Run(e *env) error {
 		for _, table := range sheets {
 			out.Rows[strings.TrimSuffix(table.name, ".csv")] = len(table.rows) - 1
 			if err := table.write(c.Folder); err != nil {
-				return marketplace.Errorf(marketplace.Unavailable, "The file %s could not be written: %s. Make room, or choose another folder.", table.name, writeFailure(err))
+				return marketplace.Errorf(marketplace.Unavailable, "The file %s could not be saved because %s. "+
+					"Free up some space, or choose another folder.", table.name, writeFailure(err))
 			}
 		}
 		if c.Close && len(after) > 0 {
@@ -62,13 +63,16 @@ func (c *exportCmd) Run(e *env) error {
 			out.Closed = len(after)
 		}
 		return e.answer(out, func(p *paper) {
-			p.f("%s now holds %s, %s and %s that you may read.\n", line(c.Folder), plural.Count(out.Rows["rooms"], "room", "rooms"), plural.Count(out.Rows["arrivals"], "arrival", "arrivals"), plural.Count(out.Rows["offers"], "offer", "offers"))
-			p.f("In the other system: settlectl import rooms rooms.csv --unavailable unavailable.csv, then import arrivals and import offers. People are invited there anew. Ticked steps and sealed answers stay here. The files contain names and addresses, so delete them afterwards.\n")
+			p.f("%s now contains the %s, %s and %s that you have access to.\n", line(c.Folder), plural.Count(out.Rows["rooms"], "room", "rooms"), plural.Count(out.Rows["arrivals"], "arrival", "arrivals"), plural.Count(out.Rows["offers"], "offer", "offers"))
+			p.f("In the other system, run settlectl import rooms rooms.csv --unavailable unavailable.csv. " +
+				"Then run import arrivals and import offers. You will need to invite people again there. " +
+				"Completed steps and encrypted answers are not exported. " +
+				"The files contain names and addresses, so delete them afterwards.\n")
 			if out.Rows["directory"] > 0 {
 				p.f("To copy the directory, use settlectl import directory directory.csv.\n")
 			}
 			if !c.Close && len(after) > 0 {
-				p.f("Here everything can still be booked: settlectl export with --close ends that.\n")
+				p.f("Everything can still be booked in this system. To stop that, run settlectl export with --close.\n")
 			}
 		})
 	})
@@ -78,13 +82,13 @@ func (c *exportCmd) Run(e *env) error {
 func emptyFolder(path string) error {
 	entries, err := os.ReadDir(path)
 	if len(entries) > 0 {
-		return marketplace.Errorf(marketplace.Refused, "There are files in %s already. Choose a new folder.", line(path))
+		return marketplace.Errorf(marketplace.Refused, "%s already contains files. Choose a new folder.", line(path))
 	}
 	if err == nil {
 		return nil
 	}
 	if err := os.Mkdir(path, 0o700); err != nil {
-		return marketplace.Errorf(marketplace.Invalid, "The folder %s cannot be made: %s. Choose another.", line(path), writeFailure(err))
+		return marketplace.Errorf(marketplace.Invalid, "The folder %s cannot be created because %s. Choose another folder.", line(path), writeFailure(err))
 	}
 	return nil
 }

@@ -15,7 +15,7 @@ type figuresCmd struct {
 	Show     figuresShowCmd     `cmd:"" default:"withargs" help:"Show the figures for every year."`
 	Set      figuresSetCmd      `cmd:"" help:"Enter the figures for one group, or the staff survey results."`
 	Import   figuresImportCmd   `cmd:"" help:"Import figures from CSV or XLSX."`
-	Template figuresTemplateCmd `cmd:"" help:"Write an empty spreadsheet to fill in and import."`
+	Template figuresTemplateCmd `cmd:"" help:"Create an empty spreadsheet to fill in and import."`
 	Remove   figuresRemoveCmd   `cmd:"" help:"Remove the figures for one year."`
 }
 
@@ -112,15 +112,15 @@ func (c *figuresShowCmd) Run(e *env) error {
 
 type figuresSetCmd struct {
 	Year           figuresYear `required:"" placeholder:"YEAR" help:"The year in which the 12 months ended, like 2026 or 2025/26."`
-	Group          string      `default:"all" help:"all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown)."`
+	Group          string      `default:"all" help:"Who the figures cover. Use all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown)."`
 	Headcount      string      `placeholder:"N" help:"The average number of people in post."`
 	Leavers        string      `placeholder:"N" help:"How many people left."`
 	Reason         string      `help:"The main reason for leaving: pay, career, relocation, balance, treatment or other."`
 	Promoted       string      `placeholder:"N" help:"How many people moved to a higher band or grade."`
-	Harassment     string      `placeholder:"PERCENT" help:"Staff survey: experienced harassment or bullying."`
-	Discrimination string      `placeholder:"PERCENT" help:"Staff survey: experienced discrimination."`
-	Progression    string      `placeholder:"PERCENT" help:"Staff survey: think that career progression is fair."`
-	Source         string      `help:"The survey, and which staff the percentages cover."`
+	Harassment     string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced harassment or bullying."`
+	Discrimination string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced discrimination."`
+	Progression    string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who think career progression is fair."`
+	Source         string      `help:"The name of the survey, and which staff the percentages cover."`
 	ownOrgFlag
 }
 
@@ -164,7 +164,7 @@ func (c *figuresImportCmd) Run(e *env) error {
 }
 
 type figuresTemplateCmd struct {
-	File string `arg:"" type:"path" help:"The .xlsx or .csv file to write."`
+	File string `arg:"" type:"path" help:"The CSV or XLSX file to create."`
 }
 
 // Run writes the template.
@@ -172,7 +172,7 @@ func (c *figuresTemplateCmd) Run(e *env) error {
 	if err := e.writeFile(c.File, intake.FiguresTemplate(c.File, e.time().Year())); err != nil {
 		return err
 	}
-	return e.answer(map[string]string{"file": c.File}, func(p *paper) { p.f("The template is in %s.\n", line(c.File)) })
+	return e.answer(map[string]string{"file": c.File}, func(p *paper) { p.f("The template has been saved as %s.\n", line(c.File)) })
 }
 
 type figuresRemoveCmd struct {

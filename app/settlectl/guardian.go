@@ -16,9 +16,9 @@ type guardianCmd struct {
 	Set           bool    `help:"Enter your own details as a guardian. Details that you leave out stay the same."`
 	Phone         *string `placeholder:"TEXT" help:"Work phone number. All staff can see it."`
 	Hours         *string `placeholder:"TEXT" help:"When people can call."`
-	Deputy        *bool   `negatable:"" help:"You are a deputy guardian."`
-	ReadsConcerns *bool   `negatable:"" help:"Receive concerns on this computer. Only use a computer that nobody else uses."`
-	Person        string  `placeholder:"GUARDIAN" help:"For registrars: the name or ID of a guardian who has not entered their own details."`
+	Deputy        *bool   `negatable:"" help:"Record that you are a deputy guardian."`
+	ReadsConcerns *bool   `negatable:"" help:"Receive concerns on this computer. Only use a computer that no one else uses."`
+	Person        string  `placeholder:"GUARDIAN" help:"The name or ID of a guardian who has not entered their own details. Only for registrars."`
 }
 
 type guardianOut struct {
@@ -110,7 +110,8 @@ func (e *env) guardianNamed(s *sqlite.Store, typed string) (marketplace.Guardian
 	})
 	if len(all) != 1 {
 		return marketplace.Guardian{}, marketplace.Errorf(marketplace.NotFound,
-			"%q does not identify one guardian. Enter a full name from settlectl guardian --all, or an ID from settlectl members.", line(clip(typed)))
+			"%q does not match exactly one guardian. Enter a full name from settlectl guardian --all, or an ID from "+
+				"settlectl members.", line(clip(typed)))
 	}
 	return all[0], nil
 }

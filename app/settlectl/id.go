@@ -22,7 +22,7 @@ func pick(what, typed string, page func(offset int) ([]marketplace.ID, error)) (
 	}
 	if len(typed) < minIDDigits || len(typed) > 32 || strings.Trim(typed, "0123456789abcdef") != "" {
 		return marketplace.ID{}, marketplace.Errorf(marketplace.Invalid,
-			"%q is not the id of %s. Copy it from a list: at least its first %d digits.", line(clip(typed)), what, minIDDigits)
+			"%q is not the ID of %s. Copy at least the first %d characters of the ID from a list.", line(clip(typed)), what, minIDDigits)
 	}
 	var found marketplace.ID
 	for offset := 0; ; offset += pageRows {
@@ -38,7 +38,8 @@ func pick(what, typed string, page func(offset int) ([]marketplace.ID, error)) (
 		}
 	}
 	if found.IsZero() {
-		return found, marketplace.Errorf(marketplace.NotFound, "There is no %s here whose id begins with %s. Look at the list again.", strings.TrimPrefix(strings.TrimPrefix(what, "a "), "an "), typed)
+		return found, marketplace.Errorf(marketplace.NotFound, "There is no %s with an ID that starts with %s. "+
+			"Check the ID in the list.", strings.TrimPrefix(strings.TrimPrefix(what, "a "), "an "), typed)
 	}
 	return found, nil
 }
@@ -53,7 +54,8 @@ func withPrefix[T interface {
 		switch {
 		case id == found || !strings.HasPrefix(id.String(), typed):
 		case found != none:
-			return found, marketplace.Errorf(marketplace.Invalid, "More than one id begins with %s. Give more of its digits.", typed)
+			return found, marketplace.Errorf(marketplace.Invalid, "More than one ID starts with %s. "+
+				"Enter more characters of the ID.", typed)
 		default:
 			found = id
 		}
@@ -106,7 +108,7 @@ func (e *env) offer(s *sqlite.Store, typed string) (marketplace.ID, error) {
 }
 
 func (e *env) pairing(s *sqlite.Store, typed string) (marketplace.ID, error) {
-	return pick("a pairing", typed, func(offset int) ([]marketplace.ID, error) {
+	return pick("a match", typed, func(offset int) ([]marketplace.ID, error) {
 		if offset > 0 { // they come all at once
 			return nil, nil
 		}
@@ -130,7 +132,7 @@ func (e *env) device(s *sqlite.Store, typed string) (found marketplace.DeviceID,
 	typed = strings.ToLower(strings.TrimSpace(typed))
 	if len(typed) < minIDDigits || len(typed) > 64 || strings.Trim(typed, "0123456789abcdef") != "" {
 		return found, marketplace.Errorf(marketplace.Invalid,
-			"%q is not the id of a device. Copy it from the list of members: at least its first %d digits.", line(clip(typed)), minIDDigits)
+			"%q is not a computer's ID. Copy at least the first %d characters of the ID from settlectl members.", line(clip(typed)), minIDDigits)
 	}
 	all, err := e.devices(s)
 	if err != nil {
@@ -140,7 +142,8 @@ func (e *env) device(s *sqlite.Store, typed string) (found marketplace.DeviceID,
 		return found, err
 	}
 	if found.IsZero() {
-		return found, marketplace.Errorf(marketplace.NotFound, "There is no device here whose id begins with %s. Look at the list of members again.", clip(typed))
+		return found, marketplace.Errorf(marketplace.NotFound, "There is no computer with an ID that starts with %s. "+
+			"Check the ID with settlectl members.", clip(typed))
 	}
 	return found, nil
 }

@@ -15,14 +15,14 @@ import (
 // importPeopleCmd imports hosts and volunteers.
 type importPeopleCmd struct {
 	importFlags
-	Invite string `placeholder:"FOLDER" type:"path" help:"Also invite those who have no computer, and save invitations.csv in this folder for a mail merge. Keep it private."`
+	Invite string `placeholder:"FOLDER" type:"path" help:"Also invite people who do not use Settle yet, and save invitations.csv in this folder for a mail merge. Keep the file private."`
 }
 
 // Run imports them.
 func (c *importPeopleCmd) Run(e *env) error {
 	if c.Invite != "" && !c.DryRun {
 		if err := os.MkdirAll(c.Invite, 0o700); err != nil {
-			return marketplace.Errorf(marketplace.Invalid, "The folder %s cannot be created: %s. Choose another folder.", line(c.Invite), writeFailure(err))
+			return marketplace.Errorf(marketplace.Invalid, "The folder %s cannot be created because %s. Choose another folder.", line(c.Invite), writeFailure(err))
 		}
 		c.afterwards = func(s *sqlite.Store, p *intake.Plan, a *importAnswer) error { return c.invite(e, s, p, a) }
 	}

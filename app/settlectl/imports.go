@@ -13,13 +13,13 @@ import (
 // importFlags holds the flags that all imports share.
 type importFlags struct {
 	File    string `arg:"" type:"path" help:"CSV or XLSX file. The table can be anywhere in the file."`
-	Source  string `placeholder:"NAME" help:"Name of the list, used with ref to recognise rows when you import it again. Default: each row's organisation."`
+	Source  string `placeholder:"NAME" help:"A name for the list. Settle uses it with the ref column to recognise rows if you import them again. Default: each row's organisation."`
 	Sheet   string `placeholder:"NAME" help:"Sheet to read. Default: the sheet that contains the table."`
-	Rejects string `placeholder:"FILE" type:"path" help:"Save refused rows and their reasons to this file, which you can correct and import."`
+	Rejects string `placeholder:"FILE" type:"path" help:"Save rejected rows to this file, with the reasons. You can then correct the file and import it."`
 	DryRun  bool   `help:"Show what would be imported without changing anything."`
 
 	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Use this column for a field, such as arrival_local='Lands on'. Can be repeated."`
-	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"One value for all rows, such as outcode=LS2, profession=Nurse, dates='month first', rent_per=month or marked=skip. Can be repeated."`
+	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"Use one value for all rows, such as outcode=LS2, profession=Nurse, dates='month first', rent_per=month or marked=skip. Can be repeated."`
 
 	afterwards func(*sqlite.Store, *intake.Plan, *importAnswer) error // runs once the rows are stored
 }

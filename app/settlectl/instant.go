@@ -7,12 +7,12 @@ import (
 
 // listingInstantCmd sets the rules by which requests are accepted at once.
 type listingInstantCmd struct {
-	Room      string `arg:"" help:"Id of the room, or its first digits."`
-	For       string `enum:"own,any,none" default:"own" help:"Whose guests: those of the host's own organisation (own), of any, or none."`
-	MinNights int    `help:"Least nights."`
-	MaxNights int    `help:"Most nights."`
-	Notice    int    `placeholder:"DAYS" help:"Days before the first night, at least."`
-	Gap       int    `placeholder:"DAYS" help:"Days between two guests, at least."`
+	Room      string `arg:"" help:"The room's ID, or its first characters."`
+	For       string `enum:"own,any,none" default:"own" help:"Which guests to accept automatically: own (from the host's organisation), any or none."`
+	MinNights int    `help:"The minimum number of nights."`
+	MaxNights int    `help:"The maximum number of nights."`
+	Notice    int    `placeholder:"DAYS" help:"The minimum number of days' notice before the first night."`
+	Gap       int    `placeholder:"DAYS" help:"The minimum number of days between guests."`
 }
 
 // instantOut is the rules in force.

@@ -20,13 +20,13 @@ import (
 type inviteCmd struct {
 	Org     organisation      `placeholder:"TRUST" help:"Their organisation, by name or ODS code."`
 	Person  string            `placeholder:"NAME" help:"Their name, as colleagues know them."`
-	Roles   marketplace.Roles `placeholder:"ROLES" help:"Their roles, with commas between."`
-	For     string            `placeholder:"ID" help:"Instead of these three: somebody who takes part already, for another computer of theirs."`
-	Found   bool              `help:"With --for: their lost computer is back and nobody else has had it, so what it shared with nobody counts."`
-	Out     string            `required:"" placeholder:"FILE" help:"File to write the invitation to. It must not exist."`
-	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"Where they reach the system: at this computer or, as DEVICE@HOST:PORT, at another. Where you name none: the always-on computers known here."`
-	Days    int               `default:"14" help:"How many days it can be used; 0 for no end."`
-	QR      bool              `name:"qr" help:"Show the code as a QR code, too."`
+	Roles   marketplace.Roles `placeholder:"ROLES" help:"Their roles, separated by commas."`
+	For     string            `placeholder:"ID" help:"The ID of an existing member who needs to add another computer. Use this instead of --org, --person and --roles."`
+	Found   bool              `help:"Use with --for if their lost computer has been found and no one else has had it. Its unshared changes will then be accepted."`
+	Out     string            `required:"" placeholder:"FILE" help:"The invitation file to create. It must not already exist."`
+	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"The address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the known always-on computers."`
+	Days    int               `default:"14" help:"The number of days until the invitation expires. Use 0 for no expiry date."`
+	QR      bool              `name:"qr" help:"Also show the invitation as a QR code."`
 }
 
 // invitationOut is an invitation.
@@ -85,7 +85,7 @@ func (c *inviteCmd) Run(e *env) error {
 		unwritten := identity.WriteInvitation(c.Out, i)
 		if unwritten != nil {
 			out.File = ""
-			e.say("The file %s could not be written, so use the code: %s.", line(c.Out), writeFailure(unwritten))
+			e.say("The file %s could not be saved because %s. Use the code instead.", line(c.Out), writeFailure(unwritten))
 		}
 		if err := e.answer(out, func(p *paper) { c.show(p, &out, command.Until) }); err != nil || unwritten == nil {
 			return err
@@ -99,7 +99,8 @@ func (e *env) warnStillLost(s *sqlite.Store, person marketplace.ID) error {
 	all, err := s.Computers(e.ctx)
 	for _, c := range all {
 		if c.Lost && c.Person == person {
-			e.say("What their lost computer shared with nobody stays left out. If it is back and nobody else has had it, invite with --found.")
+			e.say("Unshared changes on their lost computer will still be ignored. " +
+				"If it has been found and no one else has had it, invite them with --found.")
 		}
 	}
 	return err
@@ -114,7 +115,7 @@ func (e *env) invited(s *sqlite.Store, ref marketplace.Ref) (marketplace.ID, err
 			continue
 		}
 		if i.Person != person {
-			e.say("%s was invited before and has not joined: this invitation takes the place of the earlier one.", line(i.Name))
+			e.say("%s has already been invited but has not joined. This invitation replaces the earlier one.", line(i.Name))
 		}
 		return i.Person, err
 	}
@@ -125,17 +126,18 @@ func (e *env) invited(s *sqlite.Store, ref marketplace.Ref) (marketplace.ID, err
 func (c *inviteCmd) check() error {
 	switch {
 	case c.For == "" && (c.Org == "" || c.Person == "" || c.Roles == 0):
-		return usageError{errors.New("say whom you invite: --org, --person and --roles, or --for")}
+		return usageError{errors.New("choose who to invite with --org, --person and --roles, or with --for")}
 	case c.For != "" && (c.Org != "" || c.Person != "" || c.Roles != 0):
-		return usageError{errors.New("--for names somebody who takes part already: leave --org, --person and --roles out")}
+		return usageError{errors.New("--for is for an existing member, so leave out --org, --person and --roles")}
 	case c.Days < 0 || c.Days > 366:
-		return usageError{errors.New("--days is from 0 to 366")}
+		return usageError{errors.New("--days must be from 0 to 366")}
 	}
 	if _, err := os.Lstat(c.Out); err == nil {
-		return marketplace.Errorf(marketplace.Refused, "There is a file %s already. Choose another name.", line(c.Out))
+		return marketplace.Errorf(marketplace.Refused, "The file %s already exists. Choose another name.", line(c.Out))
 	}
 	if info, err := os.Stat(filepath.Dir(c.Out)); err != nil || !info.IsDir() {
-		return marketplace.Errorf(marketplace.Invalid, "There is no folder for the file %s. Make it first, or choose another name.", line(c.Out))
+		return marketplace.Errorf(marketplace.Invalid, "The folder for %s does not exist. Create the folder first, or "+
+			"choose another location.", line(c.Out))
 	}
 	return nil
 }
@@ -144,11 +146,11 @@ func (c *inviteCmd) check() error {
 func writeFailure(err error) string {
 	switch {
 	case errors.Is(err, fs.ErrPermission):
-		return "you may not write there"
+		return "you do not have permission to save there"
 	case errors.Is(err, fs.ErrExist):
-		return "there is one of that name"
+		return "that name is already in use"
 	}
-	return "the disk is full or does not take it"
+	return "the disk is full or cannot be written to"
 }
 
 // addresses returns where the joiner can reach the system.
@@ -173,19 +175,21 @@ func (c *inviteCmd) addresses(e *env, s *sqlite.Store) ([]identity.Address, erro
 
 // show tells people what to do with it.
 func (c *inviteCmd) show(p *paper, out *invitationOut, until marketplace.Instant) {
-	once := "It can be used once."
+	once := "It can only be used once."
 	if !until.IsZero() {
-		once = "It can be used once, until " + until.String() + "."
+		once = "It can only be used once, and expires on " + until.String() + "."
 	}
 	if out.File != "" {
-		p.f("The invitation for %s is in %s. Hand it to them only: whoever has it can join in their name. %s\n", line(out.Name), line(out.File), once)
-		p.f("Instead of the file they can type this code:\n\n")
+		p.f("The invitation for %s has been saved as %s. Only give it to them, because anyone who has it can join in their "+
+			"name. %s\n", line(out.Name), line(out.File), once)
+		p.f("They can enter this code instead of using the file:\n\n")
 	} else {
-		p.f("%s can type this code. Hand it to them only: whoever has it can join in their name. %s\n\n", line(out.Name), once)
+		p.f("%s can enter this code to join. Only give it to them, because anyone who has it can join in their name. %s\n\n", line(out.Name), once)
 	}
 	p.f("%s\n", identity.GroupCode(out.Code))
 	if len(out.Addresses) == 0 {
-		p.f("\nIt holds no address: they join over the local network or with a bundle, or you invite again with --address.\n")
+		p.f("\nThis invitation does not include a network address. They can join over the local network or with a transfer " +
+			"file. To add an address, invite them again with --address.\n")
 	}
 	if !c.QR {
 		return

@@ -13,8 +13,8 @@ import (
 
 // gapsCmd lists what is missing for whom.
 type gapsCmd struct {
-	Within string `placeholder:"21d" help:"Look at who lands within so many days (21d) or weeks (6w). A plan that broke shows at any time."`
-	Org    string `placeholder:"ODS" help:"Only this organisation's newcomers."`
+	Within string `placeholder:"21d" help:"Show people who land within this many days (21d) or weeks (6w). Plans that have fallen through are always shown."`
+	Org    string `placeholder:"ODS" help:"Only show arrivals at this organisation."`
 }
 
 type gapOut struct {
@@ -31,7 +31,7 @@ func (c *gapsCmd) filter(e *env) (f marketplace.GapFilter, err error) {
 	if c.Within != "" {
 		number, weeks := strings.CutSuffix(strings.TrimSuffix(c.Within, "d"), "w")
 		if f.Within, err = strconv.Atoi(number); err != nil || f.Within < 1 || f.Within > 9999 {
-			return f, marketplace.Errorf(marketplace.Invalid, "Give --within in days or weeks, such as 21d or 6w.")
+			return f, marketplace.Errorf(marketplace.Invalid, "Enter --within in days or weeks, such as 21d or 6w.")
 		}
 		if weeks {
 			f.Within *= 7
@@ -63,7 +63,7 @@ func (c *gapsCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if p.f("%s.\n", gaps.Headline()); len(rows) > 0 {
-				table(p, "Arrival|Lands|Name|Missing|What helps most", rows)
+				table(p, "Arrival|Lands|Name|Missing|Suggested action", rows)
 				return
 			}
 			for _, r := range gaps.Next {
@@ -75,18 +75,18 @@ func (c *gapsCmd) Run(e *env) error {
 
 // journeyCmd shows and ticks the steps of an arrival.
 type journeyCmd struct {
-	Show      journeyShowCmd `cmd:"" default:"withargs" help:"Show the steps of an arrival. The word show may be left out."`
-	Done      doneCmd        `cmd:"" help:"Tick a step."`
-	NotNeeded notNeededCmd   `cmd:"" help:"Say that a step is not needed."`
-	Plan      planCmd        `cmd:"" help:"Plan a step for a day, or set one of the days start, registration, children, heard and away."`
-	Undo      untickCmd      `cmd:"" help:"Open a step again."`
-	Home      nextHomeCmd    `cmd:"" help:"Show or note the next home and its guarantor."`
+	Show      journeyShowCmd `cmd:"" default:"withargs" help:"Show the steps in an arrival's journey. This is the default."`
+	Done      doneCmd        `cmd:"" help:"Mark a step as done."`
+	NotNeeded notNeededCmd   `cmd:"" help:"Mark a step as not needed."`
+	Plan      planCmd        `cmd:"" help:"Plan a date for a step, or set one of these key dates: start, registration, children, heard or away."`
+	Undo      untickCmd      `cmd:"" help:"Reopen a step."`
+	Home      nextHomeCmd    `cmd:"" help:"Show or record an arrival's next home and guarantor."`
 	Template  templateCmd    `cmd:"" help:"Show a trust's steps, or edit them as a spreadsheet."`
 }
 
 // arrivalArg is the arrival that a command is about.
 type arrivalArg struct {
-	Arrival string `arg:"" help:"Id of the arrival, or its first digits."`
+	Arrival string `arg:"" help:"The arrival's ID, or its first characters."`
 }
 
 // journeyEdit turns flags into commands.
@@ -172,7 +172,7 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 	}
 	return e.answer(out, func(p *paper) {
 		if j.Stopped {
-			p.f("This journey has stopped: nobody is reminded of its steps.\n")
+			p.f("This journey has stopped, so there will be no reminders about its steps.\n")
 		}
 		for _, day := range marketplace.JourneyDays {
 			if key == day || key == "" && !j.Days[day].IsZero() {
@@ -180,15 +180,15 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 			}
 		}
 		if len(rows) > 0 {
-			table(p, "Phase|Step|Minimum|Who|State|What", rows)
+			table(p, "Phase|Step|Required|Who|Status|Title", rows)
 		}
 	})
 }
 
 type tickArgs struct {
-	Arrival string `arg:"" help:"Id of the arrival, or its first digits; several with commas between."`
-	Step    string `arg:"" help:"The step, as the journey lists it."`
-	On      string `placeholder:"DATE" help:"The day; today when left out."`
+	Arrival string `arg:"" help:"The arrival's ID, or its first characters. Separate several IDs with commas."`
+	Step    string `arg:"" help:"The step's name, as shown by settlectl journey."`
+	On      string `placeholder:"DATE" help:"The date. Default: today."`
 }
 
 type (
@@ -224,12 +224,13 @@ func (c *tickArgs) tick(e *env, state marketplace.StepState) error {
 		switch s := j.Step(c.Step); {
 		case !j.MayTick: // the command says who may
 		case s == nil && !slices.Contains(marketplace.JourneyDays, c.Step):
-			return nil, marketplace.Errorf(marketplace.Invalid, "This journey has no step %q. See its steps: %s", clip(c.Step), words("journey", short(j.Arrival)))
+			return nil, marketplace.Errorf(marketplace.Invalid, "This journey has no step called %q. To see its steps, run: %s", clip(c.Step), words("journey", short(j.Arrival)))
 		case s != nil && s.Known && s.Status == marketplace.StatusDone:
-			e.say("Settle has ticked this step from what it knows, so it stays done.")
+			e.say("Settle marked this step as done automatically from its records, so you cannot change it.")
 			return nil, nil
 		case s != nil && state == marketplace.StepDone && s.Status == marketplace.StatusDone && s.Changed == "" && on > s.On:
-			e.say("Of two days the earlier counts. To correct it, first: %s", words("journey undo", short(j.Arrival), c.Step))
+			e.say("This step is already marked as done on an earlier date, and that date still applies. "+
+				"To correct it, first run: %s", words("journey undo", short(j.Arrival), c.Step))
 		}
 		tick := j.Tick(c.Step, state, on)
 		if c.Step == marketplace.StepPack && state == marketplace.StepDone && j.Leads {
@@ -245,10 +246,10 @@ func (c *tickArgs) tick(e *env, state marketplace.StepState) error {
 
 type nextHomeCmd struct {
 	arrivalArg
-	State     *string          `enum:"not_planned,looking,found,not_needed" help:"One of ${enum}."`
-	From      marketplace.Date `placeholder:"DATE" help:"The first night there."`
-	Guarantor *string          `enum:"not_asked,asked,agreed,refused,not_needed" help:"One of ${enum}."`
-	Org       *string          `placeholder:"ODS" help:"The organisation that is asked to stand guarantor."`
+	State     *string          `enum:"not_planned,looking,found,not_needed" help:"One of: ${enum}."`
+	From      marketplace.Date `placeholder:"DATE" help:"The first night in the next home."`
+	Guarantor *string          `enum:"not_asked,asked,agreed,refused,not_needed" help:"One of: ${enum}."`
+	Org       *string          `placeholder:"ODS" help:"The organisation that has been asked to be the guarantor."`
 }
 
 // Run notes what is given, and shows it.
@@ -290,14 +291,14 @@ func (c *nextHomeCmd) Run(e *env) error {
 // teamCmd shows and names who answers for an arrival.
 type teamCmd struct {
 	arrivalArg
-	Lead            *string `placeholder:"PERSON" help:"The recruitment lead, by name or id. An empty text clears a role."`
-	Pastoral        *string `placeholder:"PERSON" help:"Who gives pastoral support, by name or id."`
-	Manager         *string `placeholder:"TEXT" help:"Name and contact of the manager."`
-	Supervisor      *string `placeholder:"TEXT" help:"Name and contact of the supervisor."`
-	PastoralOutside *string `placeholder:"TEXT" help:"Who gives pastoral support without taking part in Settle."`
-	LeadContact     *string `placeholder:"TEXT" help:"How the newcomer reaches the lead."`
-	PastoralContact *string `placeholder:"TEXT" help:"How the newcomer reaches the pastoral person."`
-	PassOn          bool    `help:"Let the leads of their new trust read answers and private steps. Ask the newcomer first."`
+	Lead            *string `placeholder:"PERSON" help:"The recruitment lead, by name or ID. An empty value removes the person from a role."`
+	Pastoral        *string `placeholder:"PERSON" help:"The person who gives pastoral support, by name or ID."`
+	Manager         *string `placeholder:"TEXT" help:"The manager's name and contact details."`
+	Supervisor      *string `placeholder:"TEXT" help:"The supervisor's name and contact details."`
+	PastoralOutside *string `placeholder:"TEXT" help:"The person who gives pastoral support, if they are not a member of Settle."`
+	LeadContact     *string `placeholder:"TEXT" help:"How the arrival can contact their lead."`
+	PastoralContact *string `placeholder:"TEXT" help:"How the arrival can contact the person who gives pastoral support."`
+	PassOn          bool    `help:"Let the leads at the arrival's new trust see their answers and private steps. Ask the arrival first."`
 }
 
 // Run names who is given, and shows the team.
@@ -343,7 +344,8 @@ func (e *env) colleague(s *sqlite.Store, typed string) (id marketplace.ID, err e
 	case len(members) == 1:
 		return members[0].Person.ID, nil
 	case strings.Trim(strings.ToLower(typed), "0123456789abcdef") != "":
-		return id, marketplace.Errorf(marketplace.Invalid, "%d people who take part are called %q. Give a whole name or an id from: settlectl members", len(members), clip(typed))
+		return id, marketplace.Errorf(marketplace.Invalid, "Settle found %d members called %q. "+
+			"Enter a full name or an ID from settlectl members.", len(members), clip(typed))
 	}
 	return e.person(s, typed)
 }
@@ -372,11 +374,11 @@ type answersCmd struct {
 	arrivalArg
 	Buddy      *string `enum:"yes,no" placeholder:"yes|no" help:"Whether they want a buddy."`
 	Contact    *string `placeholder:"HOW" help:"How and when they like to be contacted."`
-	HelpWith   *string `placeholder:"KIND,…" help:"Help wanted, also as --help KIND,…: ${helps}."`
-	MatchBy    *string `placeholder:"language,abroad" help:"They would like a volunteer who shares a language, or also came from abroad."`
-	Motives    *string `placeholder:"TEXT" help:"Why they come."`
-	Worries    *string `placeholder:"TEXT" help:"What worries them."`
-	Companions *string `placeholder:"TEXT" help:"Who comes with them, now or later."`
+	HelpWith   *string `placeholder:"KIND,…" help:"The kinds of help they want: ${helps}. You can also use --help KIND,… for this."`
+	MatchBy    *string `placeholder:"language,abroad" help:"Whether they would like a volunteer who shares a language, or who also came from abroad."`
+	Motives    *string `placeholder:"TEXT" help:"Their reasons for coming."`
+	Worries    *string `placeholder:"TEXT" help:"Anything they are worried about."`
+	Companions *string `placeholder:"TEXT" help:"Who is coming with them, now or later."`
 }
 
 // helpWanted rewrites "answers … --help KINDS" to --help-with. The parser keeps --help for itself.
@@ -410,9 +412,11 @@ func (c *answersCmd) Run(e *env) error {
 		return []marketplace.Command{record}, nil
 	}, func(j *marketplace.Journey) error {
 		if !j.MayTick {
-			e.say("All answers but the wish for a buddy are sealed for the leads of %s and the pastoral person.", j.Org)
+			e.say("You can only see whether they want a buddy. Only leads at %s and the person giving pastoral support can "+
+				"see the other answers.", j.Org)
 		} else if !j.Confidant {
-			e.say("Only leads at %s and the pastoral person can see worries, reasons for coming and who is coming too.", j.Org)
+			e.say("Some answers are private: their worries, their reasons for coming and who is coming with them. "+
+				"Only leads at %s and the person giving pastoral support can see these.", j.Org)
 		}
 		a := j.Answers
 		out := map[string]any{"arrival": idText(j.Arrival), "buddy": a.Buddy.String(), "help": list(a.Help())}

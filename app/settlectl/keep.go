@@ -26,7 +26,8 @@ func (c *digestCmd) Run(e *env) error {
 		if n, err := waiting(e, s); err != nil {
 			return err
 		} else if n > 0 {
-			e.say("%d entries wait for others, so an equal digest elsewhere is no proof yet.", n)
+			e.say("Some changes (%d) are waiting for others to arrive. Until they do, a matching hash does not prove that "+
+				"computers have the same data.", n)
 		}
 		return e.answer(struct {
 			Digest string `json:"digest"`
@@ -48,7 +49,7 @@ func waiting(e *env, s *sqlite.Store) (int, error) {
 
 // verifyCmd checks the data.
 type verifyCmd struct {
-	Rebuild bool `help:"Make anew what was made from the log, where only that is wrong."`
+	Rebuild bool `help:"Rebuild the records from the change history, if the history itself is not damaged."`
 }
 
 // Run checks it.
@@ -78,9 +79,9 @@ func (c *verifyCmd) Run(e *env) error {
 			Stale      bool     `json:"stale"`
 			Rebuilt    bool     `json:"rebuilt,omitempty"`
 		}{r.Devices, r.Entries, r.Signatures, r.Private, r.Subjects, list(r.Problems), r.Stale, rebuilt}, func(p *paper) {
-			p.f("%d entries of %d devices under %d signatures, %d private parts, %d folds.\n", r.Entries, r.Devices, r.Signatures, r.Private, r.Subjects)
+			p.f("Changes checked: %d. Computers: %d. Signatures: %d. Sets of private details: %d. Records: %d.\n", r.Entries, r.Devices, r.Signatures, r.Private, r.Subjects)
 			if len(r.Problems) == 0 {
-				p.f("All is well.\n")
+				p.f("No problems were found.\n")
 			}
 		})
 		if err != nil || len(r.Problems) == 0 {
@@ -90,7 +91,7 @@ func (c *verifyCmd) Run(e *env) error {
 			e.say("%s", p)
 		}
 		if r.Stale {
-			e.say("The log itself is whole: settlectl verify --rebuild puts this right.")
+			e.say("The change history is not damaged. Run settlectl verify --rebuild to fix the records.")
 		}
 		return errReported
 	})
@@ -98,7 +99,7 @@ func (c *verifyCmd) Run(e *env) error {
 
 // backupCmd copies all data into one file.
 type backupCmd struct {
-	File string `arg:"" type:"path" help:"The backup; it must not be there yet."`
+	File string `arg:"" type:"path" help:"The backup file to create. It must not already exist."`
 }
 
 // Run copies it.
@@ -115,7 +116,8 @@ func (c *backupCmd) Run(e *env) error {
 			File  string `json:"file"`
 			Bytes int64  `json:"bytes"`
 		}{c.File, info.Size()}, func(p *paper) {
-			p.f("The backup is %s. It holds no key: keep the recovery file with it, or it opens for reading alone.\n", c.File)
+			p.f("The backup has been saved as %s. It does not contain a key, so keep the recovery file with it. "+
+				"Without the recovery file, the backup will be read-only.\n", c.File)
 		})
 	})
 }
@@ -194,11 +196,11 @@ func (c *statusCmd) Run(e *env) error {
 			shared.Photos, int64(shared.Clock.Ahead.Seconds()), emails,
 		}
 		return e.answer(out, func(p *paper) {
-			lines(p, "System", out.System, "You", fmt.Sprintf("%s, %s (%s)", me.Name, me.OrgName, strings.Join(out.Roles, ", ")), "Data", out.Folder,
+			lines(p, "System", out.System, "You", fmt.Sprintf("%s, %s (%s)", me.Name, me.OrgName, strings.Join(out.Roles, ", ")), "Data folder", out.Folder,
 				"This computer", s.Device().String()[:shortDigits],
-				"Size", fmt.Sprintf("%.1f MiB", float64(size)/(1<<20)), "Devices", fmt.Sprint(out.Devices), "Entries", fmt.Sprint(out.Entries),
-				"Waiting", fmt.Sprint(out.Waiting), "Needs a newer Settle", fmt.Sprint(out.Unreadable), "Without effect", fmt.Sprint(out.NoEffect),
-				"Connected", yes(out.Connected), "Computers", fmt.Sprintf("%d connected, %d in step", out.Linked, out.InStep), "Waits to be shared", fmt.Sprint(out.Waits))
+				"Size", fmt.Sprintf("%.1f MiB", float64(size)/(1<<20)), "Known computers", fmt.Sprint(out.Devices), "Changes", fmt.Sprint(out.Entries),
+				"Waiting for other changes", fmt.Sprint(out.Waiting), "Waiting for a Settle update", fmt.Sprint(out.Unreadable), "Changes not applied", fmt.Sprint(out.NoEffect),
+				"Connected", yes(out.Connected), "Other computers", fmt.Sprintf("%d connected, %d up to date", out.Linked, out.InStep), "Waiting to be shared", fmt.Sprint(out.Waits))
 			for _, sentence := range []string{sharedWords(shared), shared.Clock.Sentence(), trouble(shared), emails.Sentence()} {
 				if sentence != "" {
 					p.f("%s\n", sentence)
@@ -206,11 +208,11 @@ func (c *statusCmd) Run(e *env) error {
 			}
 			for _, peer := range shared.Peers {
 				if idle, told := peer.TakesNothing(time.Now()); told {
-					p.f("The computer %s %s. See settlectl peers.\n", peer.Device.String()[:shortDigits], takesNothing(idle))
+					p.f("Computer %s %s. See settlectl peers.\n", peer.Device.String()[:shortDigits], takesNothing(idle))
 				}
 			}
 			if out.Recovery {
-				p.f("The recovery file is still beside the data: keep it apart from this computer.\n")
+				p.f("The recovery file is still in the data folder. Move it somewhere safe, away from this computer.\n")
 			}
 		})
 	})
@@ -222,7 +224,7 @@ func sharedWords(s replication.Status) string {
 	case s.Waits() > 0:
 		return marketplace.OnlyHere(int(s.Changes()), s.Photos) + "."
 	case s.SharedAt.IsZero():
-		return "All shared."
+		return "All changes have been shared."
 	}
-	return "All shared, " + marketplace.InstantOf(s.SharedAt).String() + "."
+	return "All changes have been shared (last shared on " + marketplace.InstantOf(s.SharedAt).String() + ")."
 }

@@ -9,9 +9,9 @@ import (
 
 // keeperCmd shows or changes the keeper of a room or an offer.
 type keeperCmd struct {
-	Room     string `arg:"" name:"room" help:"Id of the room or the offer, or its first digits."`
-	HandTo   string `placeholder:"DEVICE" xor:"next" help:"Hand it on: to another computer of yours, or to one of the host's or volunteer's organisation that is always on."`
-	TakeOver bool   `xor:"next" help:"Take it over from a computer that is lost; for registrars."`
+	Room     string `arg:"" name:"room" help:"The room's or offer's ID, or its first characters."`
+	HandTo   string `placeholder:"DEVICE" xor:"next" help:"The computer to transfer the calendar or offer to. Choose another of your computers, or an always-on computer at the host's or volunteer's organisation."`
+	TakeOver bool   `xor:"next" help:"Take over the calendar or offer from a lost computer. Only for registrars."`
 }
 
 // keeperOut is the keeper of a room or an offer.
@@ -51,12 +51,13 @@ func (c *keeperCmd) Run(e *env) error {
 		out.Device, out.Name, out.KeptHere = by.Device.String(), by.Person, by.Here
 		out.AlwaysOn, out.Revoked, out.Seen = by.AlwaysOn, by.Revoked, instant(by.Seen)
 		return e.answer(out, func(p *paper) {
-			p.f("%s is kept by %s.\n", line(what), line(by.Label()))
+			p.f("%s is managed by %s.\n", line(what), line(by.Label()))
 			switch {
 			case by.Revoked:
-				p.f("That computer takes part no more: a registrar takes it over with --take-over.\n")
+				p.f("That computer has been removed. A Settle registrar (who manages access) can take over from it with " +
+					"--take-over.\n")
 			case !by.Here && !by.Seen.IsZero():
-				p.f("It was last heard of here on %s.\n", by.Seen)
+				p.f("That computer was last seen on %s.\n", by.Seen)
 			}
 		})
 	})
@@ -93,7 +94,7 @@ func roomKept(e *env, s *sqlite.Store, id marketplace.ID) keepable {
 		marketplace.TakeKeeper{Room: id},
 		func() (string, keeperOut, marketplace.KeeperRow, error) {
 			d, err := s.RoomDetail(e.ctx, id)
-			return "The calendar of “" + d.Title + "”", keeperOut{Room: id.String(), Epoch: d.Epoch}, d.KeptBy, err
+			return "The calendar for “" + d.Title + "”", keeperOut{Room: id.String(), Epoch: d.Epoch}, d.KeptBy, err
 		},
 	}
 }

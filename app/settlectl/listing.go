@@ -15,26 +15,26 @@ type listingCmd struct {
 	Home      homeAddCmd          `cmd:"" help:"Add a home. Its address is encrypted."`
 	Address   listingAddressCmd   `cmd:"" help:"Enter or change the address of a home or of some rooms."`
 	Add       listingAddCmd       `cmd:"" help:"List a room in your home, or for a host who does not use Settle."`
-	Price     listingPriceCmd     `cmd:"" help:"Set the rent of a room, under the cap."`
+	Price     listingPriceCmd     `cmd:"" help:"Set a room's rent, within the rent cap."`
 	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
-	Declare   listingDeclareCmd   `cmd:"" help:"Say which home a room is in, that those who must agree do, and new safety dates."`
-	Block     listingBlockCmd     `cmd:"" help:"Block nights of a room's calendar."`
-	Open      listingOpenCmd      `cmd:"" help:"Open blocked nights again."`
-	Instant   listingInstantCmd   `cmd:"" help:"Say which requests are accepted at once, without asking you."`
-	Reconfirm listingReconfirmCmd `cmd:"" help:"Say that a listing is still true."`
-	Claim     listingClaimCmd     `cmd:"" help:"Become the host of a room that an import brought."`
-	Owner     listingOwnerCmd     `cmd:"" help:"Record whose room the leads manage."`
-	Live      listingLiveCmd      `cmd:"" help:"Let leads find a room."`
-	Pause     listingPauseCmd     `cmd:"" help:"Hide a room from leads for a while."`
+	Declare   listingDeclareCmd   `cmd:"" help:"Record a room's type of home, permission to let and safety check dates."`
+	Block     listingBlockCmd     `cmd:"" help:"Block nights in a room's calendar."`
+	Open      listingOpenCmd      `cmd:"" help:"Make blocked nights available again."`
+	Instant   listingInstantCmd   `cmd:"" help:"Choose which requests are accepted automatically."`
+	Reconfirm listingReconfirmCmd `cmd:"" help:"Confirm that a listing is still correct."`
+	Claim     listingClaimCmd     `cmd:"" help:"Become the host of an imported room."`
+	Owner     listingOwnerCmd     `cmd:"" help:"Record who owns a room that the leads manage."`
+	Live      listingLiveCmd      `cmd:"" help:"Publish a listing so that leads can find the room."`
+	Pause     listingPauseCmd     `cmd:"" help:"Pause a listing to hide the room from leads for a while."`
 	Retire    listingRetireCmd    `cmd:"" help:"End a listing."`
-	Suspend   listingSuspendCmd   `cmd:"" help:"Suspend a room; a coordinator's."`
+	Suspend   listingSuspendCmd   `cmd:"" help:"Suspend a listing. Only for coordinators."`
 }
 
 // homeAddCmd adds a home.
 type homeAddCmd struct {
-	Address string `required:"" help:"The address: shown to a guest's leads once a booking is confirmed."`
-	Lodgers int    `default:"1" help:"Lodgers at one time in all its rooms."`
-	Shared  bool   `help:"Somebody else has income from letting in this home: half the Rent a Room limit."`
+	Address string `required:"" help:"The address. A guest's leads can see it once a booking is confirmed."`
+	Lodgers int    `default:"1" help:"The maximum number of lodgers in the home at one time."`
+	Shared  bool   `help:"Record that someone else also gets income from letting in this home. This halves the Rent a Room limit."`
 	forFlag
 }
 
@@ -66,25 +66,25 @@ func (c *homeAddCmd) Run(e *env) error {
 
 // listingAddCmd lists a room.
 type listingAddCmd struct {
-	Title       string               `required:"" help:"What the room is called."`
-	Outcode     string               `required:"" placeholder:"OUTCODE" help:"First half of the postcode, such as GU2; of a whole one only that is kept."`
-	Rent        marketplace.Pence    `placeholder:"AMOUNT" help:"Rent a week: £115, or 11500 in pence; a draft when left out."`
+	Title       string               `required:"" help:"The title of the listing."`
+	Outcode     string               `required:"" placeholder:"OUTCODE" help:"The first part of the postcode, such as GU2. If you enter a full postcode, only the first part is saved."`
+	Rent        marketplace.Pence    `placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence). Without a rent, the listing is saved as a draft."`
 	Includes    string               `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. Bills and meals raise the cap."`
-	Area        string               `help:"Rental area. Default: the area for the postcode. A coordinator checks any other."`
-	Home        string               `placeholder:"HOME" help:"Id of your home; the only one when left out."`
-	Description string               `help:"What people should know."`
+	Area        string               `help:"The rental area. A coordinator checks any area that does not match the postcode. Default: the area for the postcode."`
+	Home        string               `placeholder:"HOME" help:"The home's ID, or its first characters. You can leave this out if there is only one home."`
+	Description string               `help:"A description of the room."`
 	Rules       string               `help:"House rules."`
 	Features    marketplace.Features `placeholder:"FEATURES" help:"Features, such as wifi,desk,lock."`
-	Bed         string               `enum:"unknown,single,double,twin,sofa" default:"unknown" help:"single, double, twin or sofa."`
-	Guests      int                  `placeholder:"N" help:"How many people may share the room; a double or twin bed takes two unless you say one."`
-	Bathroom    string               `enum:"unknown,shared,private" default:"unknown" help:"shared or private."`
-	SharedSpace string               `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether kitchen, bathroom or living room is shared: shared or not_shared."`
-	Furnished   bool                 `help:"The room is furnished."`
-	Phone       string               `help:"Telephone: sealed for you and your guests' leads."`
-	DoorNotes   string               `help:"How to get in: sealed for you and your guests' leads."`
-	MinNights   int                  `help:"Least nights."`
-	MaxNights   int                  `help:"Most nights."`
-	Draft       bool                 `help:"Only prepare it."`
+	Bed         string               `enum:"unknown,single,double,twin,sofa" default:"unknown" help:"The type of bed: single, double, twin or sofa."`
+	Guests      int                  `placeholder:"N" help:"How many people can share the room. Default: 2 for a double or twin bed, otherwise 1."`
+	Bathroom    string               `enum:"unknown,shared,private" default:"unknown" help:"The type of bathroom: shared or private."`
+	SharedSpace string               `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
+	Furnished   bool                 `help:"Confirm that the room is furnished."`
+	Phone       string               `help:"The host's phone number. Only the host and their guests' leads can see it."`
+	DoorNotes   string               `help:"How to get into the home. Only the host and their guests' leads can see this."`
+	MinNights   int                  `help:"The minimum number of nights."`
+	MaxNights   int                  `help:"The maximum number of nights."`
+	Draft       bool                 `help:"Save the listing as a draft."`
 	declareFlags
 	safetyFlags
 	forFlag
@@ -195,7 +195,7 @@ func (e *env) printListingState(s *sqlite.Store, id marketplace.ID, remarks ...f
 
 // roomArg is the room that a command is about.
 type roomArg struct {
-	Room string `arg:"" help:"Id of the room, or its first digits."`
+	Room string `arg:"" help:"The room's ID, or its first characters."`
 }
 
 func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
@@ -223,8 +223,8 @@ func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketpla
 // listingPriceCmd sets the rent.
 type listingPriceCmd struct {
 	roomArg
-	Rent     marketplace.Pence `required:"" placeholder:"AMOUNT" help:"Rent a week: £115, or 11500 in pence."`
-	Includes string            `placeholder:"LIST" help:"What it includes, such as bills,meals or nothing; as before when left out."`
+	Rent     marketplace.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
+	Includes string            `placeholder:"LIST" help:"What the rent includes, such as bills,meals or nothing. Default: unchanged."`
 }
 
 // Run sets it.
@@ -244,8 +244,8 @@ func (c *listingPriceCmd) Run(e *env) error {
 
 // datesFlags are nights.
 type datesFlags struct {
-	From marketplace.Date `required:"" placeholder:"DATE" help:"First night."`
-	To   marketplace.Date `required:"" placeholder:"DATE" help:"Morning after the last night."`
+	From marketplace.Date `required:"" placeholder:"DATE" help:"The first night."`
+	To   marketplace.Date `required:"" placeholder:"DATE" help:"The morning after the last night."`
 }
 
 func (d datesFlags) ranges() []marketplace.Range {
@@ -289,7 +289,7 @@ func (c *listingReconfirmCmd) Run(e *env) error {
 // listingClaimCmd makes the user the host.
 type listingClaimCmd struct {
 	roomArg
-	Home string `placeholder:"HOME" help:"Id of your home; the only one when left out."`
+	Home string `placeholder:"HOME" help:"The home's ID, or its first characters. You can leave this out if there is only one home."`
 }
 
 // Run claims it.

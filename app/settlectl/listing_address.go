@@ -9,11 +9,11 @@ import (
 
 // listingAddressCmd enters or changes an address.
 type listingAddressCmd struct {
-	Phone     string   `help:"Phone number, for all rooms of the home."`
-	DoorNotes string   `help:"How to get in, for all rooms of the home."`
-	Address   string   `required:"" help:"The address. A guest's leads see it once a booking is confirmed."`
-	Home      string   `xor:"which" placeholder:"HOME" help:"ID of the home. Default: the only one."`
-	Room      []string `xor:"which" placeholder:"ROOM" help:"IDs of rooms to put at this address, with commas between."`
+	Phone     string   `help:"The phone number for all rooms in the home."`
+	DoorNotes string   `help:"How to get into the home. This applies to all its rooms."`
+	Address   string   `required:"" help:"The address. A guest's leads can see it once a booking is confirmed."`
+	Home      string   `xor:"which" placeholder:"HOME" help:"The home's ID, or its first characters. You can leave this out if there is only one home."`
+	Room      []string `xor:"which" placeholder:"ROOM" help:"The IDs of the rooms at this address, separated by commas."`
 	forFlag
 }
 
@@ -36,7 +36,7 @@ func (c *listingAddressCmd) Run(e *env) error {
 		return e.answer(struct {
 			Home string `json:"home"`
 		}{give.Home.String()}, func(p *paper) {
-			p.f("The address has been saved. It will also reach the leads of guests who are already booked.\n")
+			p.f("The address has been saved. It will also be shared with the leads of guests who are already booked.\n")
 		})
 	})
 }

@@ -9,8 +9,8 @@ import (
 
 // declareFlags are what a host declares of a room.
 type declareFlags struct {
-	Premises string `enum:"unknown,main-home,converted-flat,annexe,second-home,student-hall,licence,tenancy" default:"unknown" help:"What the room is part of: main-home, converted-flat, annexe or second-home; of an organisation student-hall, licence or tenancy."`
-	Consents *bool  `negatable:"" help:"Your lender, freeholder or landlord agree, and your insurer is told."`
+	Premises string `enum:"unknown,main-home,converted-flat,annexe,second-home,student-hall,licence,tenancy" default:"unknown" help:"The type of home: main-home, converted-flat, annexe or second-home. For an organisation's room, use student-hall, licence or tenancy."`
+	Consents *bool  `negatable:"" help:"Confirm that your lender, freeholder or landlord has agreed, and that you have told your insurer."`
 }
 
 // over applies the flags to the stored declaration.
@@ -26,13 +26,13 @@ func (f declareFlags) over(d marketplace.Declaration) marketplace.Declaration {
 
 // safetyFlags are who vouches, and the safety checks.
 type safetyFlags struct {
-	VouchedBy  string           `placeholder:"NAME" help:"Who at your employer vouches for you."`
-	Gas        marketplace.Date `placeholder:"DATE" help:"Day of the last gas check. Your guest gets a copy of the record."`
-	NoGas      bool             `help:"There is no gas in the home."`
-	Burner     *bool            `negatable:"" help:"A boiler, stove or fire burns fuel in a lived-in room; taken to be so where there is gas."`
-	SmokeAlarm marketplace.Date `placeholder:"DATE" help:"Day on which the smoke alarm was tested."`
-	COAlarm    marketplace.Date `name:"co-alarm" placeholder:"DATE" help:"Day on which the carbon monoxide alarm was tested; needed with a burner."`
-	Electrical marketplace.Date `placeholder:"DATE" help:"Day of the electrician's report; needed where nothing is shared with you."`
+	VouchedBy  string           `placeholder:"NAME" help:"The person at your employer who can vouch for you."`
+	Gas        marketplace.Date `placeholder:"DATE" help:"The date of the last gas safety check. Your guest gets a copy of the record."`
+	NoGas      bool             `help:"Confirm that there is no gas in the home."`
+	Burner     *bool            `negatable:"" help:"Whether a boiler, stove or fire burns fuel in a room that people live in. Default: yes if the home has gas."`
+	SmokeAlarm marketplace.Date `placeholder:"DATE" help:"The date the smoke alarm was tested."`
+	COAlarm    marketplace.Date `name:"co-alarm" placeholder:"DATE" help:"The date the carbon monoxide alarm was tested. Required if a boiler, stove or fire burns fuel in a room that people live in."`
+	Electrical marketplace.Date `placeholder:"DATE" help:"The date of the electrician's report. Required if the guest does not share any living space with you."`
 }
 
 // over applies the flags to the stored answers.
@@ -52,7 +52,7 @@ func (f safetyFlags) over(s marketplace.RoomSafety) marketplace.RoomSafety {
 type listingDeclareCmd struct {
 	roomArg
 	declareFlags
-	Since marketplace.Date `placeholder:"DATE" help:"Since when the premises are these; always when left out."`
+	Since marketplace.Date `placeholder:"DATE" help:"The date the room became this type of home. Leave this out if it has never changed."`
 	safetyFlags
 }
 
@@ -78,7 +78,7 @@ func (e *env) caution(d *marketplace.RoomDetail) {
 	}
 	var flags []string
 	if d.Declared().Premises == marketplace.PremisesUnknown {
-		e.say("Say which home or housing it is: outside a host’s main home the guest may be a tenant.")
+		e.say("Record what type of home the room is in. If it is not the host’s main home, the guest may be a tenant.")
 		flags = append(flags, "--premises "+d.Facts.Supply.Premises()[0].String())
 	}
 	if d.Facts.Supply == marketplace.SupplyHome && !d.Declared().Consents {
@@ -86,6 +86,6 @@ func (e *env) caution(d *marketplace.RoomDetail) {
 		flags = append(flags, "--consents")
 	}
 	if len(flags) > 0 {
-		e.say("Where that is so: settlectl listing declare %s %s", short(d.ID), strings.Join(flags, " "))
+		e.say("If this is correct for the room, run: settlectl listing declare %s %s", short(d.ID), strings.Join(flags, " "))
 	}
 }

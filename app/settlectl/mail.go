@@ -19,9 +19,9 @@ import (
 type mailFlags struct {
 	SMTP             string `name:"smtp" placeholder:"HOST:PORT" help:"Send emails through this relay. Default: no emails."`
 	MailFrom         string `placeholder:"ADDR" help:"The address that emails come from."`
-	MailReplyTo      string `placeholder:"ADDR" help:"The mailbox of your trust’s leads, where replies go."`
+	MailReplyTo      string `placeholder:"ADDR" help:"The address that replies go to. Use the mailbox for your trust’s leads."`
 	SMTPPlain        bool   `name:"smtp-plain" xor:"tls" help:"Do not use STARTTLS."`
-	SMTPCA           string `name:"smtp-ca" xor:"tls" type:"path" placeholder:"FILE" help:"Check the relay against these PEM certificates. Default: the system’s."`
+	SMTPCA           string `name:"smtp-ca" xor:"tls" type:"path" placeholder:"FILE" help:"Check the relay against these PEM certificates. Default: the operating system’s certificates."`
 	SMTPUser         string `name:"smtp-user" and:"login" placeholder:"NAME" help:"Log in to the relay with this name."`
 	SMTPPasswordFile string `name:"smtp-password-file" and:"login" type:"path" placeholder:"FILE" help:"The file that contains the password."`
 }
@@ -32,7 +32,7 @@ func (f *mailFlags) relay() (r *mail.Relay, err error) {
 		return nil, nil
 	}
 	if f.SMTP == "" || f.MailFrom == "" || f.MailReplyTo == "" {
-		return nil, usageError{errors.New("emails need --smtp, --mail-from and --mail-reply-to")}
+		return nil, usageError{errors.New("to send emails, use --smtp, --mail-from and --mail-reply-to together")}
 	}
 	r = &mail.Relay{Address: f.SMTP, From: f.MailFrom, ReplyTo: f.MailReplyTo, Plain: f.SMTPPlain, User: f.SMTPUser}
 	certificates, badCA := readFlagFile("--smtp-ca", f.SMTPCA)
@@ -66,7 +66,7 @@ type mailCmd struct {
 }
 
 type mailTestCmd struct {
-	To string `required:"" placeholder:"ADDR" help:"Who gets the test."`
+	To string `required:"" placeholder:"ADDR" help:"The address to send the test email to."`
 	mailFlags
 }
 
@@ -81,7 +81,8 @@ func (c *mailTestCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	test := notice.Email{To: to, Subject: "Test email from Settle", Body: "This is a test. Reply to check that answers reach your leads.\n"}
+	test := notice.Email{To: to, Subject: "Test email from Settle", Body: "This is a test email. Reply to it to check that " +
+		"replies reach your leads.\n"}
 	if err := relay.Send(e.ctx, test); err != nil {
 		return marketplace.Errorf(marketplace.Unavailable, "The test email was not sent: %s", err.Error())
 	}
@@ -91,8 +92,8 @@ func (c *mailTestCmd) Run(e *env) error {
 }
 
 type memberNodeCmd struct {
-	Device string `arg:"" help:"The computer’s ID, from settlectl members."`
-	Stop   bool   `help:"Stop using it. It keeps the calendars and offers that it already has."`
+	Device string `arg:"" help:"The computer's ID, or its first characters. Find it with settlectl members."`
+	Stop   bool   `help:"Stop using this computer for the trust. It will still manage the calendars and offers that it already has."`
 }
 
 // Run names the node.
@@ -105,9 +106,10 @@ func (c *memberNodeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		said := "now manages its trust’s calendars and offers, so keep it running. With --smtp it also sends the emails"
+		said := "now manages its trust’s calendars and offers, so keep it running. " +
+			"If you run it with --smtp, it also sends the trust’s emails"
 		if c.Stop {
-			said = "is not its trust’s named node, and sends no emails"
+			said = "is not its trust’s named always-on computer, and will not send emails"
 		}
 		return e.answer(struct {
 			Device string `json:"device"`

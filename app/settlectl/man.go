@@ -15,7 +15,7 @@ type manCmd struct{}
 func (c *manCmd) Run(e *env) error {
 	p := &paper{w: e.out}
 	p.f(".TH SETTLECTL 1 \"\" \"Settle %s\" \"Settle\"\n", setup.Version)
-	p.section("NAME", "settlectl \\- rooms and a welcome for colleagues from overseas, without a window")
+	p.section("NAME", "settlectl \\- command line tool to find rooms and volunteer help for colleagues from overseas")
 	p.section("SYNOPSIS", ".B settlectl\n[\\fIflags\\fR] \\fIcommand\\fR")
 	p.section("DESCRIPTION", roff(description)+"\n"+roff(manDescription))
 	p.f(".SH FLAGS\n")
@@ -34,15 +34,26 @@ func (c *manCmd) Run(e *env) error {
 	return p.err
 }
 
-const manDescription = "It works on the same data folder as the desktop, also at the same time. What it reports goes to standard output: a table, or with --json one JSON value. What it has to say goes to standard error."
+const manDescription = "settlectl uses the same data folder as the desktop app, and you can run both at the same time. " +
+	"Results are printed to standard output as a table, or as a single JSON value with --json. " +
+	"Messages are printed to standard error."
 
 // manSections follow the commands.
 var manSections = [][2]string{
-	{"IDS", "Rooms, arrivals, bookings, offers and pairings are named by an id, which lists show. Any beginning of it that no other has will do, from 6 digits on."},
-	{"JSON", "Fields are in snake_case. An id stands under the name of its kind. Dates are YYYY\\-MM\\-DD, instants RFC 3339 in UTC, money whole pence. A figure that is withheld is null."},
-	{"EXIT STATUS", ".IP 0 4\nall is done\n.IP 1 4\nit failed: the disk, the rights, damaged data\n.IP 2 4\nit was called wrongly, or given what is not there\n.IP 3 4\na rule says no: over the cap, not free, not allowed\n.IP 4 4\na part was done: an import with refused rows"},
-	{"ENVIRONMENT", ".IP SETTLE_PASSPHRASE_FILE 4\na file whose first line is the passphrase that locks the data folder; without it the terminal asks\n.IP SETTLE_KEYRING 4\noff keeps the key out of the system's keyring, for a server or a script"},
-	{"FILES", ".IP \"Linux\" 10\n$XDG_DATA_HOME/settle, else ~/.local/share/settle\n.IP \"macOS\" 10\n~/Library/Application Support/Settle\n.IP \"Windows\" 10\n%LocalAppData%\\eSettle"},
+	{"IDS", "Every room, arrival, booking, offer and match has an ID, which is shown in lists. " +
+		"You can shorten an ID to its first 6 or more characters, if no other ID starts the same way."},
+	{"JSON", "Field names are in snake_case. An ID field is named after the type of record, such as room. " +
+		"Dates are YYYY\\-MM\\-DD, times are RFC 3339 in UTC, and money is in whole pence. Withheld figures are null."},
+	{"EXIT STATUS", ".IP 0 4\nThe command was successful.\n.IP 1 4\nThe command failed, for example because of a disk " +
+		"problem, file permissions or damaged data.\n.IP 2 4\nThe command was entered incorrectly, or refers to something " +
+		"that does not exist.\n.IP 3 4\nA rule prevented the action. For example, the rent is over the cap, the room is " +
+		"unavailable or you do not have permission.\n.IP 4 4\nThe command was partly successful, such as an import with " +
+		"rejected rows."},
+	{"ENVIRONMENT", ".IP SETTLE_PASSPHRASE_FILE 4\nA file whose first line is the passphrase for the data folder. " +
+		"If this is not set, you are asked for the passphrase in the terminal.\n.IP SETTLE_KEYRING 4\nSet this to off to " +
+		"keep the key out of the computer's password store, for example on a server or in a script."},
+	{"FILES", ".IP \"Linux\" 10\n$XDG_DATA_HOME/settle, or ~/.local/share/settle if that variable is not set\n.IP \"macOS\" " +
+		"10\n~/Library/Application Support/Settle\n.IP \"Windows\" 10\n%LocalAppData%\\eSettle"},
 	{"EXAMPLES", `.nf
 settlectl found \-\-system "Surrey Heartlands" \-\-org RA2 \-\-person "Ada Price" \-\-rehearsal
 settlectl import rooms rooms.csv \-\-unavailable busy.csv \-\-rejects rejects.csv

@@ -15,7 +15,7 @@ import (
 // helpFlags say which help is needed.
 type helpFlags struct {
 	Kind marketplace.OfferKind `required:"" placeholder:"KIND" help:"The kind of help, such as buddy, pickup or mentor."`
-	At   time.Time             `placeholder:"INSTANT" help:"When one-off help is needed. A pickup is always at the landing."`
+	At   time.Time             `placeholder:"INSTANT" help:"The date and time that one-off help is needed. A pickup always uses the landing time."`
 }
 
 func instantOrZero(t time.Time) marketplace.Instant {
@@ -27,7 +27,7 @@ func instantOrZero(t time.Time) marketplace.Instant {
 
 // volunteersCmd ranks the volunteers for one need.
 type volunteersCmd struct {
-	Arrival string `arg:"" help:"ID of the arrival or colleague, or its first digits."`
+	Arrival string `arg:"" help:"The arrival's or colleague's ID, or its first characters."`
 	helpFlags
 }
 
@@ -71,10 +71,10 @@ func (c *volunteersCmd) Run(e *env) error {
 // matchCmd finds volunteers for many people and asks them.
 type matchCmd struct {
 	helpFlags
-	Arrivals []string         `placeholder:"all|ID" help:"Who to match. Default: everyone who needs this help and has no request open."`
-	From     marketplace.Date `placeholder:"DATE" help:"Only people who land on this day or later."`
-	To       marketplace.Date `placeholder:"DATE" help:"Only people who land before this day."`
-	Org      organisation     `placeholder:"TRUST" help:"Only people at this organisation."`
+	Arrivals []string         `placeholder:"all|ID" help:"Who to match. Default: everyone who needs this help and does not have an open request."`
+	From     marketplace.Date `placeholder:"DATE" help:"Only include people who land on or after this date."`
+	To       marketplace.Date `placeholder:"DATE" help:"Only include people who land before this date."`
+	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation."`
 	Pin      []string         `placeholder:"ARRIVAL=OFFER" help:"Ask this volunteer first for this person."`
 	DryRun   bool             `help:"Show the suggestions without asking anyone."`
 }
@@ -125,7 +125,7 @@ func (c *matchCmd) Run(e *env) error {
 			return err
 		}
 		p.DropRefused(refusals)
-		e.say("%s Follow the answers with settlectl searches.", p.Summary())
+		e.say("%s To see the answers, run settlectl searches.", p.Summary())
 		e.sayWhoToPhone(s, marketplace.TaskAnswerPairing)
 		if err := e.showMatches(p); err != nil || len(refusals) == 0 {
 			return err
@@ -192,8 +192,8 @@ func (e *env) showMatches(proposal *match.Proposal) error {
 
 // searchesCmd follows the volunteers who are asked in turn.
 type searchesCmd struct {
-	Stop []string               `placeholder:"all|ARRIVAL" help:"Ask nobody else for these people, and withdraw unanswered requests."`
-	Kind *marketplace.OfferKind `placeholder:"KIND" help:"Only this kind of help."`
+	Stop []string               `placeholder:"all|ARRIVAL" help:"Stop searching for volunteers for these people, and withdraw unanswered requests."`
+	Kind *marketplace.OfferKind `placeholder:"KIND" help:"Only include this kind of help."`
 }
 
 type searchForHelpOut struct {

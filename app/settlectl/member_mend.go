@@ -9,7 +9,7 @@ import (
 
 // memberTakeOverCmd takes over all that a computer keeps.
 type memberTakeOverCmd struct {
-	Device string `arg:"" help:"Id of the lost computer, or its first digits."`
+	Device string `arg:"" help:"The lost computer's ID, or its first characters."`
 }
 
 // Run takes it over.
@@ -30,14 +30,14 @@ func (c *memberTakeOverCmd) Run(e *env) error {
 			Rooms  int `json:"rooms"`
 			Offers int `json:"offers"`
 		}{len(kept.Rooms), len(kept.Offers)}, func(p *paper) {
-			p.f("This computer took over %s and %s.\n", plural.Count(len(kept.Rooms), "calendar", "calendars"), plural.Count(len(kept.Offers), "offer", "offers"))
+			p.f("This computer has taken over %s and %s.\n", plural.Count(len(kept.Rooms), "calendar", "calendars"), plural.Count(len(kept.Offers), "offer", "offers"))
 		})
 	})
 }
 
 // memberWriteAgainCmd reissues the entries after a fork point.
 type memberWriteAgainCmd struct {
-	Device string `arg:"" help:"Id of the computer whose work it was, or its first digits."`
+	Device string `arg:"" help:"The computer's ID, or its first characters. Use the computer that the changes were made on."`
 }
 
 // Run writes it.
@@ -65,7 +65,8 @@ func (c *memberWriteAgainCmd) Run(e *env) error {
 func (e *env) since(typed string) (marketplace.Instant, error) {
 	at, _, err := written.Moment(typed, written.Open, e.time().In(marketplace.London))
 	if err != nil || at.After(e.time()) || !marketplace.InstantOf(at).Valid() {
-		return 0, marketplace.Errorf(marketplace.Invalid, "--since is a day or time in the past, with its year, such as 2026-12-07 or \"7 December 2026, 14:00\".")
+		return 0, marketplace.Errorf(marketplace.Invalid, "For --since, enter a past date or time with the year, such as "+
+			"2026-12-07 or \"7 December 2026, 14:00\".")
 	}
 	return marketplace.InstantOf(at), nil
 }

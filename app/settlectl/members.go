@@ -12,7 +12,7 @@ import (
 
 // membersCmd lists the members.
 type membersCmd struct {
-	Text string `placeholder:"WORDS" help:"Only those with these words in name, organisation or roles."`
+	Text string `placeholder:"WORDS" help:"Only show people whose name, organisation or roles contain these words."`
 }
 
 // memberOut is a member or an invited person.
@@ -120,15 +120,15 @@ func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invita
 	for i, m := range out {
 		people = append(people, []string{short(rows[i].Person.ID), m.Name, m.Org, strings.Join(m.Roles, ", "), fmt.Sprint(len(m.Devices)), yes(m.You)})
 		for n, d := range rows[i].Devices {
-			state := "takes part"
+			state := "active"
 			switch {
 			case d.Revoked:
-				state = fmt.Sprintf("revoked after entry %d", d.LastGood)
+				state = fmt.Sprintf("removed after change %d", d.LastGood)
 			case m.Devices[n].Here:
 				state = "this computer"
 			}
 			if m.Devices[n].Node {
-				state += ", named node"
+				state += ", named always-on computer"
 			}
 			last := ""
 			if at := seen[d.ID]; !at.IsZero() {
@@ -153,22 +153,24 @@ func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invita
 		}
 		invited = append(invited, []string{short(i.ID()), i.Name, i.ByName, i.State.String(), until, strings.Join(uses, ", ")})
 	}
-	table(p, "PERSON|NAME|ORGANISATION|ROLES|DEVICES|YOU", people)
+	table(p, "PERSON|NAME|ORGANISATION|ROLES|COMPUTERS|YOU", people)
 	p.f("\n")
-	table(p, "DEVICE|OF|STATE|LAST HEARD OF HERE", devices)
+	table(p, "COMPUTER|OWNER|STATUS|LAST SEEN", devices)
 	if len(invited) > 0 {
 		p.f("\n")
-		table(p, "INVITATION|FOR|BY|STATE|UNTIL|USED BY", invited)
+		table(p, "INVITATION|FOR|INVITED BY|STATUS|EXPIRES|USED BY", invited)
 	}
 	if len(tried) > 0 {
-		p.f("\nOther computers tried to use an invitation that had been used, and were not let in. Ask the person: if it was them, invite them again with --for; if not, somebody else has the invitation.\n")
-		table(p, "INVITATION|FOR|TRIED BY|CALLED FROM|LAST", tried)
+		p.f("\nOther computers tried to join with an invitation that had already been used, and were refused. " +
+			"Ask the person if this was them. If it was, invite them again with --for. " +
+			"If not, someone else has their invitation.\n")
+		table(p, "INVITATION|FOR|TRIED BY|ADDRESS|LAST TRIED", tried)
 	}
 }
 
 // memberChooseCmd resolves an invitation that was used twice.
 type memberChooseCmd struct {
-	Device string `arg:"" help:"Id of the right computer, or its first digits."`
+	Device string `arg:"" help:"The correct computer's ID, or its first characters."`
 }
 
 // Run chooses.
@@ -187,7 +189,7 @@ func (c *memberChooseCmd) Run(e *env) error {
 
 // memberWithdrawCmd withdraws an invitation.
 type memberWithdrawCmd struct {
-	Invitation string `arg:"" help:"Id of the invitation, or its first digits, as settlectl members lists it."`
+	Invitation string `arg:"" help:"The invitation's ID, or its first characters. Find it with settlectl members."`
 }
 
 // Run withdraws it.
@@ -223,10 +225,10 @@ func (e *env) invitation(s *sqlite.Store, typed string) (marketplace.Ref, error)
 
 // revokeCmd revokes a device.
 type revokeCmd struct {
-	Device   string             `arg:"" help:"Id of the computer, or its first digits."`
+	Device   string             `arg:"" help:"The computer's ID, or its first characters."`
 	Reason   marketplace.Reason `default:"other" placeholder:"REASON" help:"${reasons}"`
-	LastGood *uint64            `placeholder:"N" help:"The last of its entries that counts: the last that is here when left out. Name an earlier one where somebody else has written with it; then a new key that it named is out as well."`
-	Since    string             `placeholder:"WHEN" help:"Since when it is lost or stolen: what others had of it by then counts, and nothing later."`
+	LastGood *uint64            `placeholder:"N" help:"The number of the last change to keep from that computer. Enter an earlier number if someone else has used it. Any new key it created is then removed too. Default: the last change received here."`
+	Since    string             `placeholder:"WHEN" help:"When the computer was lost or stolen. Only changes that other computers had received by then are kept."`
 }
 
 // Run ends it.
@@ -261,16 +263,18 @@ func (c *revokeCmd) Run(e *env) error {
 			}
 		}
 		return e.answer(out, func(p *paper) {
-			p.f("The computer %s takes part no more. ", id.String()[:shortDigits])
+			p.f("Computer %s has been removed. ", id.String()[:shortDigits])
 			switch {
 			case c.Since != "":
-				p.f("What others had of it by %s counts, and nothing later.\n", revoke.Since)
+				p.f("Changes that other computers had received from it by %s are kept. Later changes are ignored.\n", revoke.Since)
 			case c.LastGood == nil:
-				p.f("What others had of it by now counts, also what has not come here yet; what it writes from now on does not.\n")
+				p.f("Changes that it has already shared are kept, even if they have not reached this computer yet. " +
+					"Any new changes will be ignored.\n")
 			default:
-				p.f("What it wrote up to its entry %d counts, and nothing after that.\n", out.LastGood)
+				p.f("Its changes up to number %d are kept. Later changes are ignored.\n", out.LastGood)
 			}
-			p.f("Guests whom it accepted keep their nights. Where it kept a room's calendar, a registrar takes that over: settlectl keeper ROOM --take-over\n")
+			p.f("Bookings accepted on that computer are not affected. If it managed a room's calendar, a registrar can " +
+				"take over with: settlectl keeper ROOM --take-over\n")
 		})
 	})
 }

@@ -25,7 +25,8 @@ func (e *env) placeNamed(typed string) (assets.Place, error) {
 	found, clear := ref.PlaceNamed(typed)
 	switch {
 	case len(found) == 0:
-		return assets.Place{}, marketplace.Errorf(marketplace.NotFound, "There is no place %q in the list. Try a hospital's name or code, a postcode such as GU2, or an airport.", line(clip(typed)))
+		return assets.Place{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot find a place called %q. "+
+			"Try a hospital's name or code, a postcode such as GU2, or an airport.", line(clip(typed)))
 	case clear:
 		return found[0], nil
 	}
@@ -37,7 +38,8 @@ func (e *env) placeNamed(typed string) (assets.Place, error) {
 			names = append(names, p.Name+" ("+p.Code+")")
 		}
 	}
-	return assets.Place{}, marketplace.Errorf(marketplace.NotFound, "%q may be one of several places. Write the one you mean, or its code: %s.", line(clip(typed)), strings.Join(names, "; "))
+	return assets.Place{}, marketplace.Errorf(marketplace.NotFound, "%q matches more than one place. "+
+		"Enter the name or code of one of these: %s.", line(clip(typed)), strings.Join(names, "; "))
 }
 
 // resolveOrganisations turns the names in flags into codes. It runs after parsing, because only the store knows the
@@ -132,7 +134,7 @@ func (e *env) languages(typed ...string) ([]string, error) {
 			l, ok = ref.LanguageNamed(t)
 		}
 		if !ok {
-			return nil, marketplace.Errorf(marketplace.NotFound, "There is no language %q in the list. %s", line(clip(t)), suggestLanguages(ref, t))
+			return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find a language called %q. %s", line(clip(t)), suggestLanguages(ref, t))
 		}
 		codes = append(codes, l.Code)
 	}
@@ -146,9 +148,9 @@ func suggestLanguages(ref *assets.Reference, typed string) string {
 		names = append(names, l.Name)
 	}
 	if like := written.Closest(typed, names, 3); len(like) > 0 {
-		return "The nearest: " + strings.Join(like, ", ") + "."
+		return "Similar names: " + strings.Join(like, ", ") + "."
 	}
-	return "Write its English name, such as Malayalam, or its code, such as ml."
+	return "Enter its English name, such as Malayalam, or its code, such as ml."
 }
 
 // airports returns the codes of airports that are given by code or name.
@@ -168,7 +170,8 @@ func (e *env) airports(typed ...string) ([]string, error) {
 		}
 		found := slices.DeleteFunc(ref.FindPlace(t), func(p assets.Place) bool { return p.Kind != assets.PlaceAirport })
 		if len(found) != 1 {
-			return nil, marketplace.Errorf(marketplace.NotFound, "%q is no airport in the list, or more than one. Write its code, such as LHR.", line(clip(t)))
+			return nil, marketplace.Errorf(marketplace.NotFound, "%q does not match exactly one airport. "+
+				"Enter the airport's code, such as LHR.", line(clip(t)))
 		}
 		codes = append(codes, found[0].Code)
 	}
@@ -184,7 +187,8 @@ func outcodes(typed ...string) ([]string, error) {
 		}
 		outcode, _, ok := written.Postcode(t)
 		if !ok {
-			return nil, marketplace.Errorf(marketplace.Invalid, "%q is no postcode. Write it whole, or its first half, such as GU2.", line(clip(t)))
+			return nil, marketplace.Errorf(marketplace.Invalid, "%q is not a postcode. Enter a full postcode or its first "+
+				"part, such as GU2.", line(clip(t)))
 		}
 		all = append(all, outcode)
 	}

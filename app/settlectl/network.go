@@ -13,11 +13,11 @@ import (
 
 // networkFlags configure a command's networking.
 type networkFlags struct {
-	Listen    string   `placeholder:"HOST:PORT" help:"Where to accept other computers; \"none\" to open no port and only dial."`
-	Join      []string `placeholder:"HOST:PORT" sep:"none" help:"Computers to dial, beside those that are known already."`
-	Advertise string   `placeholder:"HOST:PORT" help:"Where others of the pool reach this computer, if not where it listens."`
-	Pool      string   `placeholder:"NAME" help:"Pool of computers that can all dial one another; your organisation's code when left out."`
-	Discover  bool     `default:"true" negatable:"" help:"Look for others on the local network, and be found there."`
+	Listen    string   `placeholder:"HOST:PORT" help:"The address to listen on for other computers. Use none to make outgoing connections only, without opening a port."`
+	Join      []string `placeholder:"HOST:PORT" sep:"none" help:"The addresses of computers to connect to, in addition to the known ones."`
+	Advertise string   `placeholder:"HOST:PORT" help:"The address that other computers in the pool use to reach this one, if different from --listen."`
+	Pool      string   `placeholder:"NAME" help:"The name of a pool (a group of computers that can all connect to each other). Default: your organisation's code."`
+	Discover  bool     `default:"true" negatable:"" help:"Look for other computers on the local network, and let them find this one."`
 }
 
 // options are those of the replication.
@@ -72,7 +72,8 @@ func (e *env) logger() *slog.Logger {
 func (e *env) start(s *sqlite.Store, o replication.Options) (*replication.Service, error) {
 	service, err := replication.Start(e.ctx, s, o)
 	if errors.Is(err, replication.ErrElsewhere) {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Another Settle on this folder is connected to the other computers already. Leave that to it, or close it first.")
+		return nil, marketplace.Errorf(marketplace.Unavailable, "Another copy of Settle is already sharing this data "+
+			"folder with other computers. Leave it running, or close it and try again.")
 	}
 	return service, err
 }
@@ -81,19 +82,24 @@ func (e *env) start(s *sqlite.Store, o replication.Options) (*replication.Servic
 func trouble(s replication.Status) string {
 	switch s.Trouble {
 	case replication.TroubleRevoked:
-		return "The others have removed this computer from the system. Ask your registrar why; to take part again you need a new invitation."
+		return "This computer has been removed from the system. Ask your Settle registrar (who manages access) why. " +
+			"You will need a new invitation to join again."
 	case replication.TroubleStranger:
-		return "The computer that was reached has not heard of this invitation yet, or it is not valid any more. Leave Settle running, or ask your registrar."
+		return "The other computer has no record of this invitation yet, or the invitation is no longer valid. " +
+			"Leave Settle running, or ask your Settle registrar (who manages access)."
 	case replication.TroubleUsed:
 		return replication.UsedBefore
 	case replication.TroubleSystem:
-		return "The computer " + peerAt(s.TroubleAt) + " belongs to another Settle system, so nothing is exchanged with it. Ask your registrar for the address of a computer of your own system, and name it with --join."
+		return "The computer " + peerAt(s.TroubleAt) + " belongs to another Settle system, so no data is shared with it. " +
+			"Ask your Settle registrar (who manages access) for the address of a computer in your system. " +
+			"Then enter it with --join."
 	case replication.TroubleCopied:
-		return "Another computer works with a copy of this one's key, as after a copied disk. Run settlectl renew here, and on the other."
+		return "Another computer is using the same key as this one. This can happen when a data folder is copied. " +
+			"Run settlectl renew on both computers."
 	case replication.TroubleDisk:
-		return "The disk did not take what the others sent. Make room, then try again."
+		return "The changes from other computers could not be saved to the disk. Free up some space, then try again."
 	case replication.TroubleNewer:
-		return "The computer that was reached runs another version of Settle. Install the newest one on both."
+		return "The other computer is running a different version of Settle. Install the latest version on both computers."
 	}
 	return ""
 }
@@ -101,7 +107,7 @@ func trouble(s replication.Status) string {
 // peerAt names the peer at an address.
 func peerAt(address string) string {
 	if address == "" {
-		return "that was reached"
+		return "that Settle connected to"
 	}
 	return "at " + line(address)
 }

@@ -23,7 +23,7 @@ import (
 type nodeCmd struct {
 	networkFlags
 	mailFlags
-	Metrics string `placeholder:"HOST:PORT" help:"Serve /metrics for Prometheus and /healthz there."`
+	Metrics string `placeholder:"HOST:PORT" help:"Serve /metrics (for Prometheus) and /healthz at this address."`
 }
 
 // defaultListen is a node's default listen address.
@@ -125,7 +125,8 @@ func stay(ctx context.Context, service *replication.Service) (ended bool) {
 func (n *node) serve(address string) (stop func(), err error) {
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Metrics cannot be served at %s: the address is taken, or not this computer's. Choose another.", line(address))
+		return nil, marketplace.Errorf(marketplace.Unavailable, "Metrics cannot be served at %s. "+
+			"The address is already in use or does not belong to this computer. Choose another address.", line(address))
 	}
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", promhttp.HandlerFor(n.registry(), promhttp.HandlerOpts{}))

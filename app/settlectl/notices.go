@@ -9,7 +9,7 @@ import (
 )
 
 type noticesCmd struct {
-	About string `arg:"" optional:"" name:"booking-or-pairing" help:"Its ID. Default: all that are open or have recent news."`
+	About string `arg:"" optional:"" name:"booking-or-pairing" help:"The booking's or match's ID, or its first characters. Default: all open or recently updated bookings and matches."`
 	Phone bool   `help:"List only the people to phone."`
 }
 
@@ -91,7 +91,7 @@ func (e *env) showNotices(all []notice.Notice) error {
 }
 
 type toldCmd struct {
-	About string `arg:"" name:"booking-or-pairing" help:"Its ID."`
+	About string `arg:"" name:"booking-or-pairing" help:"The booking's or match's ID, or its first characters."`
 }
 
 // Run records a phone call.
@@ -103,7 +103,7 @@ func (c *toldCmd) Run(e *env) error {
 		}
 		if len(all) == 0 || !all[len(all)-1].Current {
 			return marketplace.Errorf(marketplace.Refused,
-				"You have nothing to tell this host or volunteer. See settlectl notices --phone for your calls.")
+				"There is nothing to tell this host or volunteer. To see who to phone, run settlectl notices --phone.")
 		}
 		if _, err = e.do(s, all[0].Told(marketplace.InstantOf(e.time()))); err == nil {
 			all, err = s.Notices(e.ctx, all[0].ID)

@@ -14,10 +14,10 @@ import (
 
 // owedCmd lists what a trust owes each host for a month.
 type owedCmd struct {
-	Month string       `placeholder:"YYYY-MM" help:"Default: last month."`
-	Org   organisation `placeholder:"TRUST" help:"Default: your organisation."`
-	Out   string       `placeholder:"FILE" type:"path" help:"Also save it in a file whose name ends in .xlsx, .csv, .pdf or .html."`
-	By    string       `enum:"host,stay" default:"host" help:"The rows of a CSV file: host or stay. Other formats have both."`
+	Month string       `placeholder:"YYYY-MM" help:"The month to show. Default: last month."`
+	Org   organisation `placeholder:"TRUST" help:"The trust to show. Default: your organisation."`
+	Out   string       `placeholder:"FILE" type:"path" help:"Also save the list to a file. The name must end in .xlsx, .csv, .pdf or .html."`
+	By    string       `enum:"host,stay" default:"host" help:"Whether a CSV file has one row for each host or each stay. Other formats include both."`
 }
 
 type amountsOut struct {
@@ -47,7 +47,7 @@ func (c *owedCmd) Run(e *env) error {
 	if c.Month != "" {
 		month, err := time.Parse("2006-01", c.Month)
 		if day = marketplace.DateOf(month); err != nil || !day.Valid() {
-			return usageError{errors.New("--month takes a year and a month, such as 2027-01")}
+			return usageError{errors.New("--month must be a year and month, such as 2027-01")}
 		}
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
@@ -58,7 +58,7 @@ func (c *owedCmd) Run(e *env) error {
 		if c.Out != "" {
 			write := m.Writer(report.FormatOf(c.Out), c.By == "stay", me.System, e.time())
 			if write == nil {
-				return usageError{errors.New("--out takes a name that ends in .xlsx, .csv, .pdf or .html")}
+				return usageError{errors.New("the name after --out must end in .xlsx, .csv, .pdf or .html")}
 			}
 			if err := e.writeFile(c.Out, write); err != nil {
 				return err

@@ -16,12 +16,12 @@ import (
 
 // packCmd writes an arrival pack.
 type packCmd struct {
-	Arrival  string   `arg:"" help:"ID of the arrival, or its first digits."`
-	Out      string   `required:"" placeholder:"FILE" type:"path" help:"A name that ends in .pdf or .html."`
-	ICS      string   `name:"ics" placeholder:"FILE" type:"path" help:"Also save the first weeks as a calendar file."`
+	Arrival  string   `arg:"" help:"The arrival's ID, or its first characters."`
+	Out      string   `required:"" placeholder:"FILE" type:"path" help:"The file to create. The name must end in .pdf or .html."`
+	ICS      string   `name:"ics" placeholder:"FILE" type:"path" help:"Also save a calendar file for the arrival’s first weeks."`
 	Language string   `placeholder:"L" help:"Language of your trust’s pack text, by name or code. English is used where there is no translation."`
 	Large    bool     `help:"Use large print (18 point)."`
-	Noon     bool     `help:"Confirm that the flight lands at 12:00, which Settle also records when a list has no time."`
+	Noon     bool     `help:"Confirm that the flight really lands at 12:00. Settle also uses 12:00 when an imported list has no time."`
 	Address  []string `sep:"none" placeholder:"TEXT" help:"The address of a confirmed room, if Settle does not have it. Repeat for each room, in date order. It is not stored."`
 }
 
@@ -29,7 +29,7 @@ type packCmd struct {
 func (c *packCmd) Run(e *env) error {
 	format := report.FormatOf(c.Out)
 	if format != "pdf" && format != "html" || c.ICS == c.Out {
-		return usageError{errors.New("--out takes a name that ends in .pdf or .html, and --ics another")}
+		return usageError{errors.New("the name after --out must end in .pdf or .html, and --ics must be a different file")}
 	}
 	language, err := e.languages(c.Language)
 	if err != nil {
@@ -47,7 +47,8 @@ func (c *packCmd) Run(e *env) error {
 		p.Language, p.Large, p.Noon = only(language), c.Large, c.Noon
 		without := p.WithoutAddress()
 		if len(c.Address) > len(without) {
-			return marketplace.Errorf(marketplace.Invalid, "There are more addresses than confirmed rooms without one. Leave out an --address.")
+			return marketplace.Errorf(marketplace.Invalid, "You have entered too many addresses. "+
+				"Only use --address for confirmed rooms that do not have one.")
 		}
 		p.Addresses = map[marketplace.ID]string{}
 		for i, address := range c.Address {
@@ -57,7 +58,8 @@ func (c *packCmd) Run(e *env) error {
 			return err
 		}
 		if what := p.NoPDF(); what != "" && format == "pdf" {
-			return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show %s. To save a web page instead, give --out a name that ends in .html.", line(what))
+			return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show %s. To save a web page instead, use --out "+
+				"with a name that ends in .html.", line(what))
 		}
 		err = e.writeFile(c.Out, map[string]func(io.Writer) error{"pdf": p.WritePDF, "html": p.WriteHTML}[format])
 		if err == nil && c.ICS != "" {
@@ -85,7 +87,7 @@ func (c *packCmd) answer(e *env, p *pack.Pack) error {
 	}{id.String(), c.Out, c.ICS, sent.String(), changed, lacks, missing}, func(out *paper) {
 		lines(out, "Pack", c.Out, "Calendar", c.ICS, "Last sent", sent.String())
 		if changed != "" {
-			out.f("It has changed since you sent it: %s.\n", changed)
+			out.f("The pack has changed since you sent it: %s.\n", changed)
 		}
 		for _, lack := range lacks {
 			out.f("%s\n", line(lack))
@@ -96,7 +98,7 @@ func (c *packCmd) answer(e *env, p *pack.Pack) error {
 
 // ownerFlag says whose paragraphs or steps are meant.
 type ownerFlag struct {
-	Org string `placeholder:"ODS" help:"The organisation, or \"system\" for all of them. Default: yours."`
+	Org string `placeholder:"ODS" help:"The organisation. Use system for all organisations. Default: yours."`
 }
 
 // with runs do with the organisation's code, which is "" for the whole system.
@@ -114,7 +116,8 @@ func (f ownerFlag) with(e *env, do func(s *sqlite.Store, org string) error) erro
 			return err
 		}
 		if !slices.ContainsFunc(rows, func(r marketplace.OrgRow) bool { return r.Code == string(org) }) {
-			return marketplace.Errorf(marketplace.NotFound, "There is no organisation %s here. See settlectl organisations.", line(string(org)))
+			return marketplace.Errorf(marketplace.NotFound, "There is no organisation %s in this system. "+
+				"See the list with settlectl organisations.", line(string(org)))
 		}
 		return do(s, string(org))
 	})
@@ -124,8 +127,8 @@ func (f ownerFlag) with(e *env, do func(s *sqlite.Store, org string) error) erro
 type wordsCmd struct {
 	Topic string `arg:"" optional:"" help:"The topic to show or change. Default: list them all."`
 	ownerFlag
-	Language string  `placeholder:"L" help:"By name or code. Default: English."`
-	Set      *string `placeholder:"TEXT" help:"Replace the text for this topic. Empty text removes yours."`
+	Language string  `placeholder:"L" help:"The language, by name or code. Default: English."`
+	Set      *string `placeholder:"TEXT" help:"Replace the text for this topic. An empty value removes your text."`
 }
 
 type paragraphOut struct {
@@ -142,7 +145,8 @@ func (c *wordsCmd) Run(e *env) error {
 	if t, ok := pack.TopicOf(c.Topic); ok {
 		topics = []pack.Topic{t}
 	} else if c.Topic != "" || c.Set != nil {
-		return marketplace.Errorf(marketplace.Invalid, "Name one of the topics that settlectl words lists, such as welcome or shops.")
+		return marketplace.Errorf(marketplace.Invalid, "Enter a topic, such as welcome or shops. "+
+			"To see all topics, run settlectl words.")
 	}
 	language, err := e.languages(cmp.Or(c.Language, marketplace.English))
 	if err != nil {
@@ -171,7 +175,7 @@ func (c *wordsCmd) Run(e *env) error {
 		return e.answer(all, func(out *paper) {
 			for _, p := range all {
 				t, _ := pack.TopicOf(p.Topic)
-				out.f("%s: %s (%s, by %s)\n    %s\n", p.Topic, p.Heading, p.Language, p.By, line(cmp.Or(p.Text, "Not written. "+t.Hint)))
+				out.f("%s: %s (%s, by %s)\n    %s\n", p.Topic, p.Heading, p.Language, p.By, line(cmp.Or(p.Text, "No text yet. "+t.Hint)))
 			}
 		})
 	})
@@ -180,9 +184,9 @@ func (c *wordsCmd) Run(e *env) error {
 // templateCmd shows, exports or replaces an organisation's steps.
 type templateCmd struct {
 	ownerFlag
-	Export string           `placeholder:"FILE" type:"path" help:"Write the steps as CSV, or as a workbook for a name that ends in .xlsx."`
-	Import string           `placeholder:"FILE" type:"path" and:"import" help:"Replace them with those of a spreadsheet. A missing row takes its step out."`
-	From   marketplace.Date `placeholder:"DATE" and:"import" help:"First day of landing for which they hold; tomorrow at the earliest."`
+	Export string           `placeholder:"FILE" type:"path" help:"Save the steps as a CSV file, or as a workbook if the name ends in .xlsx."`
+	Import string           `placeholder:"FILE" type:"path" and:"import" help:"Replace the steps with the ones in this spreadsheet. Any step that is not in the spreadsheet is removed."`
+	From   marketplace.Date `placeholder:"DATE" and:"import" help:"Apply the steps to people who land on or after this date. It must be tomorrow or later."`
 }
 
 type templateStepOut struct {
@@ -251,14 +255,14 @@ func (c *templateCmd) answer(e *env, steps marketplace.Steps, changes []string) 
 	}{cmp.Or(steps.Org, "system"), steps.From.String(), list(changes), all}, func(p *paper) {
 		switch {
 		case c.Import != "":
-			p.f("%s\n", cmp.Or(strings.Join(changes, "\n"), "No step has changed."))
+			p.f("%s\n", cmp.Or(strings.Join(changes, "\n"), "No steps have changed."))
 		case c.Export != "":
-			p.f("The steps are in %s.\n", line(c.Export))
+			p.f("The steps have been saved as %s.\n", line(c.Export))
 		default:
-			table(p, "STEP|IN|DUE|WHO|TITLE", rows)
+			table(p, "STEP|INCLUDED|DUE|WHO|TITLE", rows)
 		}
 		if !steps.From.IsZero() {
-			p.f("They hold for whoever lands from %s.\n", steps.From.Long())
+			p.f("These steps apply to people who land on or after %s.\n", steps.From.Long())
 		}
 	})
 }

@@ -16,15 +16,15 @@ import (
 // packsCmd saves many people's packs in one folder.
 type packsCmd struct {
 	Out      string           `placeholder:"FOLDER" type:"path" help:"Where to save the packs. The folder is created if needed."`
-	From     marketplace.Date `placeholder:"DATE" help:"Only people who arrive on or after this day. Default: today."`
-	To       marketplace.Date `placeholder:"DATE" help:"Only people who arrive before this day."`
-	Org      organisation     `placeholder:"TRUST" help:"Only people at this organisation. Default: all whose packs you can make."`
-	Arrivals []string         `placeholder:"ID" help:"These people, instead of choosing by date or organisation."`
-	Format   string           `enum:"pdf,html" default:"pdf" help:"pdf or html. A pack that a PDF cannot show is saved as html."`
+	From     marketplace.Date `placeholder:"DATE" help:"Only include people who arrive on or after this date. Default: today."`
+	To       marketplace.Date `placeholder:"DATE" help:"Only include people who arrive before this date."`
+	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation. Default: everyone you can make a pack for."`
+	Arrivals []string         `placeholder:"ID" help:"Make packs for these people, instead of choosing by date or organisation."`
+	Format   string           `enum:"pdf,html" default:"pdf" help:"The file format: pdf or html. A pack that cannot be shown as a PDF is saved as html."`
 	Language string           `placeholder:"L" help:"Language of your trust’s pack text, by name or code. Default: English."`
 	Large    bool             `help:"Use large print (18 point)."`
 	Complete bool             `help:"Only save packs that have no details missing."`
-	DryRun   bool             `help:"List what is missing and save nothing."`
+	DryRun   bool             `help:"List the missing details without saving any packs."`
 }
 
 type packsOut struct {
@@ -54,9 +54,9 @@ type packRefusedOut struct {
 func (c *packsCmd) Run(e *env) error {
 	switch {
 	case c.Out == "" && !c.DryRun:
-		return usageError{errors.New("give a folder with --out, or use --dry-run")}
+		return usageError{errors.New("enter a folder with --out, or use --dry-run")}
 	case !c.To.IsZero() && c.To <= c.From:
-		return usageError{errors.New("--to must be a day after --from")}
+		return usageError{errors.New("--to must be after --from")}
 	case c.Arrivals != nil && (!c.From.IsZero() || !c.To.IsZero() || c.Org != ""):
 		return usageError{errors.New("--arrivals cannot be used with --from, --to or --org")}
 	}
@@ -163,7 +163,7 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 		}
 		p.f("Saved %s. Complete: %d of %d.\n", plural.Of(len(saved), "pack"), len(cohort.Complete()), len(rows))
 		if len(saved) > 0 {
-			p.f("%s says who each pack is for. The files are not encrypted, so send each person only their own.\n", line(out.Index))
+			p.f("%s lists who each pack is for. The files are not encrypted, so send each person only their own.\n", line(out.Index))
 		}
 	})
 }

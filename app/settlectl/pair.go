@@ -11,10 +11,10 @@ import (
 
 // pairingsCmd lists arrivals with their volunteers.
 type pairingsCmd struct {
-	Mine    bool   `help:"Only those in which you are the volunteer or the lead."`
-	Open    bool   `help:"Only those that go on or wait for an answer."`
-	Arrival string `placeholder:"ARRIVAL" help:"Only those of this arrival."`
-	Limit   int    `default:"100" help:"At most so many rows, up to 1,000."`
+	Mine    bool   `help:"Only show matches where you are the volunteer or the lead."`
+	Open    bool   `help:"Only show matches that are active or waiting for an answer."`
+	Arrival string `placeholder:"ARRIVAL" help:"Only show matches for this arrival."`
+	Limit   int    `default:"100" help:"The maximum number of rows to show, up to 1,000."`
 }
 
 // pairingOut is a pairing in a list.
@@ -63,7 +63,7 @@ func showPairings(p *paper, rows []marketplace.PairingRow) {
 		}
 		cells = append(cells, []string{short(r.Pairing), r.Kind.Label(), r.State.Label(), r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts)), strings.Join(r.Details(), ", ")})
 	}
-	table(p, "PAIRING|KIND|STATE|GUEST|VOLUNTEER|WHEN|CONTACTS|DETAILS", cells)
+	table(p, "MATCH|KIND|STATUS|GUEST|VOLUNTEER|WHEN|CONTACTS|DETAILS", cells)
 }
 
 // Run lists them.
@@ -90,17 +90,17 @@ func (c *pairingsCmd) Run(e *env) error {
 
 // pairCmd is the pairing state machine.
 type pairCmd struct {
-	Ask         pairAskCmd         `cmd:"" help:"Ask one volunteer, or several in turn."`
+	Ask         pairAskCmd         `cmd:"" help:"Ask one volunteer, or ask several one after another."`
 	Accept      pairAcceptCmd      `cmd:"" help:"Accept a request."`
 	Decline     pairDeclineCmd     `cmd:"" help:"Decline a request."`
-	Stop        pairStopCmd        `cmd:"" help:"Stop helping, without a reason. Settle looks for a replacement."`
+	Stop        pairStopCmd        `cmd:"" help:"Stop helping, without giving a reason. Settle will look for another volunteer."`
 	TakeBack    pairTakeBackCmd    `cmd:"" help:"Withdraw a request, or cancel one that was accepted."`
 	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help went ahead."`
 	NotDone     pairNotDoneCmd     `cmd:"" help:"Record that one-off help did not go ahead."`
 	End         pairEndCmd         `cmd:"" help:"Record that ongoing help, such as mentoring, has finished."`
-	Contact     pairContactCmd     `cmd:"" help:"Record that you were in touch, but not what was said."`
-	Phone       pairPhoneCmd       `cmd:"" help:"Give the volunteer’s phone number for the arrival pack."`
-	WantsToMove pairWantsToMoveCmd `cmd:"" help:"Tell their lead that someone wants another room. The host is not told."`
+	Contact     pairContactCmd     `cmd:"" help:"Record that you have been in touch. What you talked about is not recorded."`
+	Phone       pairPhoneCmd       `cmd:"" help:"Add the volunteer’s phone number to the arrival pack."`
+	WantsToMove pairWantsToMoveCmd `cmd:"" help:"Tell a guest’s lead that the guest wants another room. The host is not told."`
 }
 
 // printPairingState prints a pairing's state.
@@ -112,7 +112,7 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID) error {
 	for i := range rows {
 		if r := &rows[i]; r.Pairing == id {
 			if r.Consented {
-				e.say("The acceptance is saved. It takes effect when the computer that manages this offer receives it.")
+				e.say("The acceptance has been saved. It will take effect when it reaches the computer that manages this offer.")
 			}
 			return e.answer(struct {
 				Pairing string `json:"pairing"`
@@ -127,7 +127,7 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID) error {
 
 // pairingArg is the pairing that a command is about.
 type pairingArg struct {
-	Pairing string `arg:"" help:"Id of the pairing, or its first digits."`
+	Pairing string `arg:"" help:"The match's ID, or its first characters."`
 }
 
 func (p *pairingArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
@@ -219,7 +219,7 @@ func (c *pairEndCmd) Run(e *env) error { return c.finish(e, marketplace.PairingE
 // pairContactCmd records a contact.
 type pairContactCmd struct {
 	pairingArg
-	How string `enum:"in_person,call,message,missed" default:"in_person" help:"in_person, call, message or missed."`
+	How string `enum:"in_person,call,message,missed" default:"in_person" help:"How you were in touch: in_person, call, message or missed."`
 	onFlag
 }
 
@@ -242,7 +242,7 @@ func (c *pairStopCmd) Run(e *env) error {
 // pairPhoneCmd records the volunteer's number.
 type pairPhoneCmd struct {
 	pairingArg
-	Number string `arg:"" help:"The phone number. An empty one removes it."`
+	Number string `arg:"" help:"The phone number. An empty value removes it."`
 }
 
 // Run records it.

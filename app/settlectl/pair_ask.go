@@ -12,13 +12,13 @@ import (
 
 // pairAskCmd asks one volunteer, or several in turn.
 type pairAskCmd struct {
-	Who     string                 `arg:"" optional:"" name:"id" help:"ID of the arrival or colleague."`
-	Arrival string                 `placeholder:"ARRIVAL" help:"Another way to give that ID."`
+	Who     string                 `arg:"" optional:"" name:"id" help:"The arrival's or colleague's ID, or its first characters."`
+	Arrival string                 `placeholder:"ARRIVAL" help:"Another way to enter the arrival's or colleague's ID."`
 	Kind    *marketplace.OfferKind `placeholder:"KIND" help:"Ask the best volunteers for this kind of help, one after another."`
 	Offers  []string               `placeholder:"OFFER" help:"With --kind, ask these volunteers in this order (up to 8)."`
 	Offer   string                 `placeholder:"OFFER" help:"Ask only this volunteer."`
-	Instead string                 `placeholder:"PAIRING" help:"Replace this pairing. Its volunteer is asked again, unless you use --offer."`
-	At      time.Time              `placeholder:"INSTANT" help:"When, such as 2026-12-08T10:00:00Z. Default for a pickup: the landing."`
+	Instead string                 `placeholder:"PAIRING" help:"Replace this match. The same volunteer is asked again, unless you use --offer."`
+	At      time.Time              `placeholder:"INSTANT" help:"The date and time, such as 2026-12-08T10:00:00Z. Default: the landing time, for a pickup."`
 	Note    string                 `help:"A note for the volunteer."`
 }
 
@@ -31,11 +31,11 @@ func (c *pairAskCmd) Run(e *env) error {
 	byHand := c.Offer != "" || c.Instead != ""
 	switch {
 	case (c.Who == "") == (c.Arrival == ""):
-		return usageError{errors.New("give the ID of one person, on its own or after --arrival")}
+		return usageError{errors.New("enter one person's ID, either on its own or after --arrival")}
 	case !byHand && c.Kind == nil, byHand && len(c.Offers) > 0:
-		return usageError{errors.New("use either --kind to ask volunteers in turn, or --offer to ask one")}
+		return usageError{errors.New("use either --kind to ask volunteers one after another, or --offer to ask only one")}
 	case !byHand && *c.Kind == marketplace.OfferPickup && !c.At.IsZero():
-		return usageError{errors.New("drivers are asked in turn for the landing time; use --offer with --at for another time")}
+		return usageError{errors.New("--kind asks drivers for the landing time only. For a different time, use --offer with --at")}
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		arrival, err := e.arrivalOrColleague(s, cmp.Or(c.Who, c.Arrival))

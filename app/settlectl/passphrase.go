@@ -13,13 +13,13 @@ import (
 
 // passphraseCmd sets or removes the data folder's passphrase.
 type passphraseCmd struct {
-	Set    setPassphraseCmd    `cmd:"" help:"Lock this computer's key with a passphrase, or with another one."`
-	Remove removePassphraseCmd `cmd:"" help:"Take the passphrase off: the key goes to the system's keyring, or where there is none into a file that only you can read."`
+	Set    setPassphraseCmd    `cmd:"" help:"Lock this computer's key with a passphrase, or change the passphrase."`
+	Remove removePassphraseCmd `cmd:"" help:"Remove the passphrase. The key moves to the computer's password store. If there is no password store, it is saved in a file that only you can read."`
 }
 
 // setPassphraseCmd sets it.
 type setPassphraseCmd struct {
-	PassphraseFile string `placeholder:"FILE" type:"path" help:"File whose first line is the new passphrase. Without it the terminal asks, or the file named in SETTLE_PASSPHRASE_FILE is taken where there is no passphrase yet."`
+	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file whose first line is the new passphrase. Default: the file named in SETTLE_PASSPHRASE_FILE, if there is no passphrase yet. Otherwise you are asked in the terminal."`
 }
 
 // Run sets it.
@@ -39,7 +39,8 @@ func (c *setPassphraseCmd) Run(e *env) error {
 			return err
 		}
 		if passphrase == "" {
-			return marketplace.Errorf(marketplace.Invalid, "The passphrase is empty. To take it off, use settlectl passphrase remove.")
+			return marketplace.Errorf(marketplace.Invalid, "The passphrase cannot be empty. To remove it, use settlectl "+
+				"passphrase remove.")
 		}
 		if err := s.SetPassphrase(e.ctx, passphrase); err != nil {
 			return err
@@ -50,15 +51,15 @@ func (c *setPassphraseCmd) Run(e *env) error {
 
 func (e *env) askTwice() (string, error) {
 	if !atTerminal() {
-		return "", usageError{errors.New("name a file with --passphrase-file: there is no terminal to ask at")}
+		return "", usageError{errors.New("there is no terminal to enter a passphrase in, so use --passphrase-file")}
 	}
 	first, err := e.ask("New passphrase: ")
 	if err != nil {
 		return "", err
 	}
-	again, err := e.ask("The same again: ")
+	again, err := e.ask("Confirm new passphrase: ")
 	if err == nil && first != again {
-		err = marketplace.Errorf(marketplace.Invalid, "The two passphrases differ, so nothing was changed. Try again.")
+		err = marketplace.Errorf(marketplace.Invalid, "The passphrases do not match, so nothing was changed. Try again.")
 	}
 	return first, err
 }
@@ -93,9 +94,10 @@ func protection(way identity.Way) string {
 }
 
 var protectionWords = map[identity.Way]string{
-	identity.WayPlain:      "This computer's key is in a file that only your account may read: no keyring answered.",
-	identity.WayPassphrase: "This computer's key is locked with your passphrase. Nobody can bring a forgotten one back: keep the recovery file.",
-	identity.WaySecret:     "This computer's key is sealed with a secret in the system's keyring.",
+	identity.WayPlain: "No password store is available, so this computer's key is in a file that only your account can read.",
+	identity.WayPassphrase: "This computer's key is locked with your passphrase. " +
+		"A forgotten passphrase cannot be recovered, so keep the recovery file safe.",
+	identity.WaySecret: "This computer's key is encrypted and protected by the computer's password store.",
 }
 
 // renewCmd switches this computer to a new key.
@@ -115,7 +117,7 @@ func (c *renewCmd) Run(e *env) error {
 			Again  int    `json:"written_again"`
 			Left   int    `json:"not_written_again"`
 		}{s.Device().String(), me.Device.String(), done.Cut, done.Entries, done.Left}, func(p *paper) {
-			p.f("This computer goes on under a new key. %s\n", renewed(done))
+			p.f("This computer now has a new key. %s\n", renewed(done))
 		})
 	})
 }
@@ -123,15 +125,16 @@ func (c *renewCmd) Run(e *env) error {
 // renewed summarises the reissue of the old key's entries.
 func renewed(done sqlite.Reissued) string {
 	if done.Cut == 0 {
-		return "All that the old one wrote stays as it is."
+		return "Changes made with the old key are not affected."
 	}
-	said := plural.Count(done.Cut, "entry was", "entries were") + " cut from the old key's log, here as everywhere: what was written since the disk was copied. " +
-		plural.Count(done.Entries, "of them is", "of them are") + " written again under the new key."
+	said := plural.Count(done.Cut, "change was", "changes were") + " made after the data folder was copied, and removed from " +
+		"the old key's history on every computer. " + plural.Count(done.Entries, "change has", "changes have") +
+		" been saved again with the new key."
 	if done.Left > 0 {
-		said += fmt.Sprintf(" %d of them could not be: look at what you did last.", done.Left)
+		said += fmt.Sprintf(" %d could not be saved again, so check your most recent work.", done.Left)
 	}
 	if own := done.Cut - done.Entries - done.Left; own > 0 {
-		said += fmt.Sprintf(" %d concerned the old key alone.", own)
+		said += fmt.Sprintf(" %d only applied to the old key.", own)
 	}
-	return said + " All that was written before stays as it is."
+	return said + " Earlier changes are not affected."
 }

@@ -14,7 +14,7 @@ import (
 // termsFlags change payment terms. What is not given stays as it is.
 type termsFlags struct {
 	Nights *int   `placeholder:"N" help:"The trust pays for this many nights, and then the guest pays."`
-	To     string `enum:",host,trust" default:"" placeholder:"host|trust" help:"Who the guest pays. A trust passes the rent on to the host."`
+	To     string `enum:",host,trust" default:"" placeholder:"host|trust" help:"Who the guest pays. If they pay the trust, it passes the rent on to the host."`
 	When   string `enum:",weekly,monthly,month-end,unset" default:"" placeholder:"WHEN" help:"When the guest pays: weekly or monthly (in advance), month-end or unset."`
 }
 
@@ -27,7 +27,7 @@ func (f termsFlags) apply(t marketplace.PaymentTerms, payer string, until market
 	case f.Nights != nil && (*f.Nights < 1 || !until.IsZero()):
 		return t, false, usageError{errors.New("--nights must be 1 or more, and cannot be used with --until")}
 	case limited && payer != "" && payer != "trust":
-		return t, false, usageError{errors.New("--nights and --until say how long the trust pays, so they need --payer trust")}
+		return t, false, usageError{errors.New("--nights and --until set how long the trust pays, so they need --payer trust")}
 	case limited:
 		t.Payer, t.Nights, t.Until = marketplace.PayerTrust, *cmp.Or(f.Nights, new(0)), until
 	case payer == "guest" || payer == "trust":
@@ -62,10 +62,10 @@ func termsOf(t marketplace.PaymentTerms) termsOut {
 
 // paysCmd shows or sets a trust's default.
 type paysCmd struct {
-	Org   organisation `placeholder:"TRUST" help:"Default: your organisation."`
+	Org   organisation `placeholder:"TRUST" help:"The trust to show or change. Default: your organisation."`
 	Payer string       `enum:",guest,trust,unset" default:"" placeholder:"guest|trust|unset" help:"Who pays. Without --nights, a trust pays for every night."`
 	termsFlags
-	From marketplace.Date `placeholder:"DATE" help:"Apply it to people whose first night is on or after this day. Default: today."`
+	From marketplace.Date `placeholder:"DATE" help:"Apply this to people whose first night is on or after this date. Default: today."`
 }
 
 // Run sets the default if a flag asks for that, and lists the defaults.
@@ -116,7 +116,7 @@ type bookPaysCmd struct {
 	Payer string `enum:",guest,trust,default" default:"" placeholder:"guest|trust|default" help:"Who pays. Without --nights or --until, a trust pays for every night."`
 	termsFlags
 	Until   marketplace.Date   `placeholder:"DATE" help:"The last night that the trust pays for."`
-	Deposit *marketplace.Pence `placeholder:"AMOUNT" help:"The deposit that the host has asked for: £100, or 10000 in pence. 0 removes it."`
+	Deposit *marketplace.Pence `placeholder:"AMOUNT" help:"The deposit that the host has asked for, such as £100 (or 10000 in pence). Use 0 to remove it."`
 }
 
 // Run changes what the flags say, and shows the result.

@@ -28,7 +28,7 @@ type peerOut struct {
 
 // takesNothing is the hint for a connected peer that accepts no entries.
 func takesNothing(idle time.Duration) string {
-	return fmt.Sprintf("has taken nothing for %d minutes: its disk may be full", int(idle.Minutes()))
+	return fmt.Sprintf("has not accepted any changes for %d minutes, so its disk may be full", int(idle.Minutes()))
 }
 
 // Run lists them, as reported by the connected process.
@@ -59,9 +59,9 @@ func (c *peersCmd) Run(e *env) error {
 			state := "not connected"
 			switch {
 			case p.InStep:
-				state = "in step"
+				state = "up to date"
 			case p.Linked:
-				state = fmt.Sprintf("%d to come, %d to go", p.Lacks, p.Owes)
+				state = fmt.Sprintf("%d to receive, %d to send", p.Lacks, p.Owes)
 				if idle, told := p.TakesNothing(time.Now()); told {
 					state = takesNothing(idle)
 				}
@@ -71,9 +71,10 @@ func (c *peersCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if !status.Connected {
-				p.f("This folder is not connected: run settlectl node, or open Settle. What follows is from the last time.\n")
+				p.f("This computer is not connected, so this list is from the last connection. " +
+					"To connect, open Settle or run settlectl node.\n")
 			}
-			table(p, "DEVICE|OF|ORGANISATION|ADDRESS|ALWAYS ON|STATE|LAST SEEN", rows)
+			table(p, "COMPUTER|OWNER|ORGANISATION|ADDRESS|ALWAYS ON|STATUS|LAST SEEN", rows)
 		})
 	})
 }

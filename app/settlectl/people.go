@@ -9,22 +9,22 @@ import (
 
 // memberCmd adds people and changes what they may do.
 type memberCmd struct {
-	Add    memberAddCmd    `cmd:"" help:"Add a person who has no computer of their own here, such as a volunteer who is told by telephone."`
-	Roles  memberRolesCmd  `cmd:"" help:"Give a person other roles, or another organisation."`
-	Choose memberChooseCmd `cmd:"" help:"Say which of the computers that used one invitation is the right one, the others are out; or let one in that used an invitation before its withdrawal was known, or went on under a new key before its revocation was."`
+	Add    memberAddCmd    `cmd:"" help:"Add a person who does not use Settle on a computer, such as a volunteer you contact by phone."`
+	Roles  memberRolesCmd  `cmd:"" help:"Change a person's roles or organisation."`
+	Choose memberChooseCmd `cmd:"" help:"Choose the correct computer when several have used the same invitation. The others are removed. You can also approve a computer that used an invitation while it was being withdrawn. The same applies to a computer that changed its key while it was being removed."`
 
-	Withdraw   memberWithdrawCmd   `cmd:"" help:"Withdraw an invitation that nobody has used, such as one that went to the wrong person."`
+	Withdraw   memberWithdrawCmd   `cmd:"" help:"Withdraw an unused invitation, for example if it was sent to the wrong person."`
 	Contact    memberContactCmd    `cmd:"" help:"Show or change a member’s email address and phone number, and whether they get emails."`
-	Node       memberNodeCmd       `cmd:"" help:"Name the always-on computer that manages a trust’s calendars and sends its emails."`
-	TakeOver   memberTakeOverCmd   `cmd:"" help:"Keep on this computer all calendars and offers that a lost one kept."`
-	WriteAgain memberWriteAgainCmd `cmd:"" help:"Write again what went missing when two computers wrote with one key, as today offers it."`
+	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s calendars and sends its emails."`
+	TakeOver   memberTakeOverCmd   `cmd:"" help:"Transfer all calendars and offers from a lost computer to this one."`
+	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost when 2 computers used the same key. Use this when settlectl today suggests it."`
 }
 
 // memberAddCmd adds a person.
 type memberAddCmd struct {
 	Name  string            `required:"" help:"Their name, as colleagues know them."`
 	Org   organisation      `required:"" placeholder:"TRUST" help:"Their organisation, by name or ODS code."`
-	Roles marketplace.Roles `required:"" placeholder:"ROLES" help:"Their roles, with commas between."`
+	Roles marketplace.Roles `required:"" placeholder:"ROLES" help:"Their roles, separated by commas."`
 }
 
 // Run adds them.
@@ -43,10 +43,10 @@ func (c *memberAddCmd) Run(e *env) error {
 
 // memberRolesCmd changes what a person may do.
 type memberRolesCmd struct {
-	Person string            `arg:"" help:"Id of the person, or its first digits."`
-	Roles  marketplace.Roles `required:"" placeholder:"ROLES" help:"All their roles from now on, with commas between."`
-	Org    organisation      `placeholder:"TRUST" help:"Their organisation; as it is when left out."`
-	AtOnce bool              `help:"For somebody who is not trusted: the old roles end now, and not when their computer hears of it."`
+	Person string            `arg:"" help:"The person's ID, or its first characters."`
+	Roles  marketplace.Roles `required:"" placeholder:"ROLES" help:"All the roles they will have from now on, separated by commas."`
+	Org    organisation      `placeholder:"TRUST" help:"Their organisation. Default: unchanged."`
+	AtOnce bool              `help:"End the old roles immediately, without waiting for their computer to receive the change. Use this if the person is not trusted."`
 }
 
 // Run changes it.
@@ -98,6 +98,6 @@ func (c *organisationsCmd) Run(e *env) error {
 			out = append(out, organisationOut{r.Code, r.NameText, r.ValidFrom.String(), r.ValidTo.String(), list(r.Successors)})
 			cells = append(cells, []string{r.Code, r.NameText, r.ValidFrom.Short(), r.ValidTo.Short(), strings.Join(r.Successors, ", ")})
 		}
-		return e.answer(out, func(p *paper) { table(p, "CODE|NAME|FROM|TO|FOLLOWED BY", cells) })
+		return e.answer(out, func(p *paper) { table(p, "CODE|NAME|FROM|TO|REPLACED BY", cells) })
 	})
 }

@@ -15,18 +15,18 @@ import (
 
 // placeCmd proposes beds for many arrivals and asks their hosts.
 type placeCmd struct {
-	Arrivals []string          `placeholder:"all|ID" help:"Whom to place; all who lack a bed and for whom no host is being asked, when left out."`
-	From     marketplace.Date  `placeholder:"DATE" help:"Only those who land on this day or later."`
-	To       marketplace.Date  `placeholder:"DATE" help:"Only those who land before this day."`
-	Org      organisation      `placeholder:"TRUST" help:"Only those of this organisation."`
-	Group    string            `help:"Only those of this staff group, such as nurse."`
-	Within   float64           `default:"25" placeholder:"KM" help:"At most so far from work: 25 when left out, 0 for any distance."`
-	MaxRent  marketplace.Pence `placeholder:"AMOUNT" help:"Rent a week at most: £115, or 11500 in pence."`
-	Pin      []string          `placeholder:"ARRIVAL=ROOM" help:"Give somebody this room, and place the rest around them."`
-	Together []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these share a room."`
-	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"A second place that somebody should be near. It is not stored."`
-	Options  string            `placeholder:"ARRIVAL" help:"Show other rooms for somebody, and what each costs the others. Nobody is asked."`
-	DryRun   bool              `help:"Show the proposal and ask nobody."`
+	Arrivals []string          `placeholder:"all|ID" help:"Who to find beds for. Default: everyone who needs a bed and does not have an open request."`
+	From     marketplace.Date  `placeholder:"DATE" help:"Only include people who land on or after this date."`
+	To       marketplace.Date  `placeholder:"DATE" help:"Only include people who land before this date."`
+	Org      organisation      `placeholder:"TRUST" help:"Only include people at this organisation."`
+	Group    string            `help:"Only include people in this staff group, such as nurse."`
+	Within   float64           `default:"25" placeholder:"KM" help:"The maximum distance from work in kilometres. Use 0 for any distance. Default: 25."`
+	MaxRent  marketplace.Pence `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
+	Pin      []string          `placeholder:"ARRIVAL=ROOM" help:"Choose this room for this person, then find beds for everyone else."`
+	Together []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
+	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"A second place that this person needs to be near. It is not saved."`
+	Options  string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
+	DryRun   bool              `help:"Show the suggestions without sending any requests."`
 }
 
 type placeOut struct {
@@ -67,16 +67,17 @@ func stayCells(s cohort.Stay) []string {
 	return []string{s.Nights.From.Short(), fmt.Sprint(s.Nights.Nights()), short(s.Room.ID), s.Room.Title, s.Distance(), s.Room.Week.String()}
 }
 
-const stayHeadings = "FROM|NIGHTS|ROOM|TITLE|DISTANCE|A WEEK"
+const stayHeadings = "FROM|NIGHTS|ROOM|TITLE|DISTANCE|WEEKLY RENT"
 
 // Run proposes, and asks unless it is a dry run. An interrupt shows the best so far and asks nobody.
 func (c *placeCmd) Run(e *env) error {
 	if !(c.Within >= 0 && c.Within <= 20000) || !c.To.IsZero() && c.To <= c.From {
-		return usageError{errors.New("--within takes kilometres from 0 on, and --to a day after --from")}
+		return usageError{errors.New("--within must be from 0 to 20,000 kilometres, and --to must be after --from")}
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator places arrivals. Ask one of them.")
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can find beds for "+
+				"arrivals. Ask one of them.")
 		}
 		m, err := s.Market(e.ctx)
 		if err != nil {
@@ -88,16 +89,16 @@ func (c *placeCmd) Run(e *env) error {
 		}
 		p := m.Propose(e.ctx, choice, nil)
 		if len(p.Unmet) > 0 {
-			return marketplace.Errorf(marketplace.Refused, "%s Nobody was asked.", line(strings.Join(p.Unmet, " ")))
+			return marketplace.Errorf(marketplace.Refused, "%s No requests were sent.", line(strings.Join(p.Unmet, " ")))
 		}
 		if c.Options != "" {
 			return c.showOptions(e, s, p)
 		}
 		switch calls := p.Calls(); {
 		case len(p.Lines) == 0:
-			e.say("Nobody is to be placed: they have a bed, or a host is being asked. See settlectl calls.")
+			e.say("There is no one to find a bed for. Everyone has a bed or an open request. See settlectl calls.")
 		case c.DryRun || p.Stopped || len(calls) == 0:
-			e.say("%s Nobody was asked.", p.Summary())
+			e.say("%s No requests were sent.", p.Summary())
 		default:
 			return e.askHosts(s, p)
 		}
@@ -115,7 +116,7 @@ func (e *env) askHosts(s *sqlite.Store, p *cohort.Proposal) error {
 		return tally.Refused[0]
 	}
 	tally.DropRefused(p)
-	e.say("%s %s Follow their answers with settlectl calls.", p.Summary(), line(tally.Words("host", "asked")))
+	e.say("%s %s To see their answers, run settlectl calls.", p.Summary(), line(tally.Words("host", "asked")))
 	e.sayWhoToPhone(s, marketplace.TaskAnswerRequest)
 	if err := e.showProposal(p); err != nil || len(tally.Refused) == 0 {
 		return err
@@ -181,9 +182,9 @@ func (e *env) toPlace(s *sqlite.Store, m *cohort.Market, typed ...string) (all [
 			return nil, err
 		}
 		if !a.Mine {
-			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the leads of %s and a coordinator place %s.", a.Org, line(a.Name))
+			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only leads at %s or a coordinator can find a bed for %s.", a.Org, line(a.Name))
 		}
-		e.say("%s is left out: they need no bed, or a host is being asked.", line(a.Name))
+		e.say("%s was left out because they do not need a bed or already have an open request.", line(a.Name))
 	}
 	return all, nil
 }
@@ -201,7 +202,7 @@ func (e *env) staffGroup(typed string) (string, error) {
 		}
 		codes = append(codes, g.Code)
 	}
-	return "", usageError{fmt.Errorf("--group is one of %s", strings.Join(codes, ", "))}
+	return "", usageError{fmt.Errorf("--group must be one of %s", strings.Join(codes, ", "))}
 }
 
 func (e *env) showProposal(p *cohort.Proposal) error {
@@ -233,9 +234,9 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 				table(p, headings, rows)
 			}
 		}
-		section("ARRIVAL|WHO|"+stayHeadings+"|WHY", placed)
+		section("ARRIVAL|NAME|"+stayHeadings+"|WHY", placed)
 		section("ARRIVAL|WITHOUT A BED|WHY", unplaced)
-		section("WHAT WOULD HELP|MORE PEOPLE", helps)
+		section("SUGGESTED CHANGE|EXTRA PEOPLE PLACED", helps)
 	})
 }
 
@@ -246,7 +247,8 @@ func (c *placeCmd) showOptions(e *env, s *sqlite.Store, p *cohort.Proposal) erro
 	}
 	l := p.LineOf(id)
 	if l == nil {
-		return marketplace.Errorf(marketplace.NotFound, "This arrival is not in the proposal. See who is with --dry-run.")
+		return marketplace.Errorf(marketplace.NotFound, "This arrival is not included in the suggestions. "+
+			"Use --dry-run to see who is included.")
 	}
 	var out []proposedOut
 	var rows [][]string
@@ -256,9 +258,9 @@ func (c *placeCmd) showOptions(e *env, s *sqlite.Store, p *cohort.Proposal) erro
 		out, rows = append(out, o), append(rows, append(stayCells(a.Stay), a.Costs))
 	}
 	if len(out) == 0 {
-		e.say("No other room is free for %s.", line(l.Name()))
+		e.say("No other rooms are available for %s.", line(l.Name()))
 	}
-	return e.answer(list(out), func(p *paper) { table(p, stayHeadings+"|FOR THE OTHERS", rows) })
+	return e.answer(list(out), func(p *paper) { table(p, stayHeadings+"|EFFECT ON OTHERS", rows) })
 }
 
 // placeLine returns the line that asks for the first room of a call.
@@ -279,8 +281,8 @@ func placeLine(c marketplace.CallHosts) string {
 
 // callsCmd follows what place began.
 type callsCmd struct {
-	Confirm bool     `xor:"act" help:"Confirm every yes that needs no second look."`
-	Stop    []string `xor:"act" placeholder:"all|ARRIVAL" help:"Ask nobody else for these, and withdraw what has no answer."`
+	Confirm bool     `xor:"act" help:"Confirm every accepted request that does not need checking first."`
+	Stop    []string `xor:"act" placeholder:"all|ARRIVAL" help:"Stop searching for beds for these people, and withdraw unanswered requests."`
 }
 
 type callOut struct {
@@ -312,7 +314,7 @@ func (c *callsCmd) Run(e *env) error {
 			out = append(out, callOut{r.Arrival.String(), r.Name, r.Nights.From, r.Nights.To, r.State, idText(r.Booking), idText(r.Room), r.Words})
 			rows = append(rows, []string{short(r.Arrival), r.Name, r.Nights.From.Short(), short(r.Booking), r.Words})
 		}
-		return e.answer(list(out), func(p *paper) { table(p, "ARRIVAL|WHO|FROM|BOOKING|HOW IT STANDS", rows) })
+		return e.answer(list(out), func(p *paper) { table(p, "ARRIVAL|NAME|FROM|BOOKING|PROGRESS", rows) })
 	})
 }
 
@@ -345,7 +347,7 @@ func (c *callsCmd) act(e *env, s *sqlite.Store) error {
 	e.say("%s", line(tally.Words("booking", "confirmed")))
 	for _, r := range calls {
 		if r.Check != "" {
-			e.say("%s: %s Then: %s", line(r.Name), r.Check, commandLine(marketplace.ConfirmBooking{Booking: r.Booking}))
+			e.say("%s: %s To confirm, run: %s", line(r.Name), r.Check, commandLine(marketplace.ConfirmBooking{Booking: r.Booking}))
 		}
 	}
 	return nil

@@ -69,8 +69,8 @@ func (c *pledgeListCmd) Run(e *env) error {
 
 type pledgeAddCmd struct {
 	Text  string           `arg:"" optional:"" help:"The pledge, starting with 'I will' or 'We will'. Default: the suggestion for --item."`
-	Due   marketplace.Date `required:"" placeholder:"DATE" help:"When it will be done."`
-	Item  string           `help:"The item of the self-assessment that it is for, like welcome."`
+	Due   marketplace.Date `required:"" placeholder:"DATE" help:"The date the pledge is due."`
+	Item  string           `help:"The self-assessment item that the pledge is for, such as welcome."`
 	Owner string           `placeholder:"PERSON" help:"Who is responsible, by name or ID. Default: you."`
 	ownOrgFlag
 }
@@ -98,7 +98,7 @@ func (c *pledgeAddCmd) Run(e *env) error {
 }
 
 type pledgeChangeCmd struct {
-	Pledge string           `arg:"" help:"The ID of the pledge."`
+	Pledge string           `arg:"" help:"The pledge's ID, or its first characters."`
 	Text   string           `help:"The new wording."`
 	Due    marketplace.Date `placeholder:"DATE" help:"The new due date."`
 	Owner  string           `placeholder:"PERSON" help:"The new owner, by name or ID."`
@@ -107,13 +107,13 @@ type pledgeChangeCmd struct {
 // Run changes the pledge.
 func (c *pledgeChangeCmd) Run(e *env) error {
 	if *c == (pledgeChangeCmd{Pledge: c.Pledge}) {
-		return usageError{errors.New("use --text, --due or --owner to say what changes")}
+		return usageError{errors.New("use --text, --due or --owner to choose what to change")}
 	}
 	return e.changePledge(c.Pledge, c.Owner, assess.ChangePledge{Text: c.Text, Due: c.Due})
 }
 
 type pledgeStateCmd struct {
-	Pledge string `arg:"" help:"The ID of the pledge."`
+	Pledge string `arg:"" help:"The pledge's ID, or its first characters."`
 }
 
 // Run gives the pledge the state that the command names.

@@ -31,8 +31,8 @@ func (e *env) withProgress(chosen organisation, f func(s *sqlite.Store, p *asses
 }
 
 type documentFlags struct {
-	Format string `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"table, csv, json, xlsx, pdf or html. Default: the type of the --out file, or table."`
-	Out    string `placeholder:"FILE" type:"path" help:"Write to this file. Required for xlsx and pdf."`
+	Format string `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: the type of the --out file, or table."`
+	Out    string `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
 }
 
 func (c documentFlags) writeDocument(e *env, r report.Report, asJSON any) error {
@@ -49,7 +49,7 @@ func (c documentFlags) writeDocument(e *env, r report.Report, asJSON any) error 
 }
 
 type coverCmd struct {
-	Months int `default:"12" help:"Count people who landed in this many months, up to today. Default: 12."`
+	Months int `default:"12" help:"Count people who landed within this many months before today. Default: 12."`
 	documentFlags
 }
 
@@ -109,8 +109,8 @@ func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
 }
 
 type boardCmd struct {
-	Months int              `help:"The length of the period. Default: 3, 6, 12 or 24, whichever is long enough to show figures."`
-	To     marketplace.Date `placeholder:"DATE" help:"Cover the whole months before this date. Default: today."`
+	Months int              `help:"The number of months to cover. Default: 3, 6, 12 or 24, whichever is long enough to show figures."`
+	To     marketplace.Date `placeholder:"DATE" help:"Include only complete months before this date. Default: today."`
 	documentFlags
 }
 

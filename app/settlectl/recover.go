@@ -8,9 +8,9 @@ import (
 // recoverCmd makes the user a registrar by the recovery file.
 type recoverCmd struct {
 	File           string `arg:"" type:"path" help:"The recovery file."`
-	PassphraseFile string `placeholder:"FILE" type:"path" help:"File whose first line is the passphrase of the recovery file."`
-	Stolen         string `and:"stolen" placeholder:"DEVICE" help:"Remove this computer first, and undo all that was done with it since it was stolen."`
-	Since          string `and:"stolen" placeholder:"WHEN" help:"Since when it is stolen."`
+	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file whose first line is the passphrase for the recovery file."`
+	Stolen         string `and:"stolen" placeholder:"DEVICE" help:"The ID of a stolen computer to remove first. Everything done on it since it was stolen is undone."`
+	Since          string `and:"stolen" placeholder:"WHEN" help:"When the computer was stolen."`
 }
 
 // Run recovers.
@@ -43,9 +43,10 @@ func (c *recoverCmd) Run(e *env) error {
 			Roles  []string `json:"roles"`
 		}{me.Person.String(), me.Name, list(me.Roles.Names())}, func(p *paper) {
 			if !stolen.IsZero() {
-				p.f("The computer %s is removed as of %s.\n", stolen.String()[:shortDigits], since)
+				p.f("Computer %s has been removed with effect from %s.\n", stolen.String()[:shortDigits], since)
 			}
-			p.f("%s is a registrar now. The other registrars and the coordinators read it under today. Invite a second registrar, and put the recovery file back where it is safe.\n", line(me.Name))
+			p.f("%s is now a registrar. Other registrars and coordinators will see this in their tasks. "+
+				"Invite a second registrar, and put the recovery file back in a safe place.\n", line(me.Name))
 		})
 	})
 }

@@ -17,8 +17,8 @@ type employerCmd struct {
 type employerAddCmd struct {
 	Name     string `arg:"" help:"The employer's name. For an NHS trust, use its full name or ODS code."`
 	Type     string `enum:"gp-practice,care-home,hospice,university,trust,community,icb,sub-icb,other" default:"other" help:"One of: ${enum}."`
-	Code     string `placeholder:"ODS" help:"Its ODS code. Default: Settle makes a code."`
-	Postcode string `help:"The postcode of its main workplace, so that rooms can be found nearby."`
+	Code     string `placeholder:"ODS" help:"The employer's ODS code. Default: a code created by Settle."`
+	Postcode string `help:"The postcode of the employer's main workplace, so that leads can find rooms nearby."`
 }
 
 // Run adds the employer.
@@ -71,7 +71,7 @@ type workplaceCmd struct {
 
 type workplaceAddCmd struct {
 	Name     string       `arg:"" help:"The name of the workplace."`
-	Postcode string       `required:"" help:"Its full postcode."`
+	Postcode string       `required:"" help:"The workplace's full postcode."`
 	Org      organisation `placeholder:"EMPLOYER" help:"The employer, by name or code. Default: your own."`
 }
 

@@ -14,12 +14,12 @@ import (
 
 // reportFlags are the flags that the reports of nights and of help share.
 type reportFlags struct {
-	From     marketplace.Date     `placeholder:"DATE" help:"Count from this day."`
-	To       marketplace.Date     `placeholder:"DATE" help:"Count up to, but not including, this day."`
+	From     marketplace.Date     `placeholder:"DATE" help:"Count from this date."`
+	To       marketplace.Date     `placeholder:"DATE" help:"Count up to, but not including, this date."`
 	By       marketplace.NightsBy `placeholder:"WHAT" help:"Group by month, host_org, guest_org, area and staff_group, separated by commas."`
-	Follow   bool                 `help:"Count an organisation that ended under its successor."`
-	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"table, csv, json, xlsx, pdf or html. Default: the type of the --out file, or table."`
-	Out      string               `placeholder:"FILE" type:"path" help:"Write to this file. Required for xlsx and pdf."`
+	Follow   bool                 `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
+	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: the type of the --out file, or table."`
+	Out      string               `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
 	Internal bool                 `help:"Show small numbers, with a warning on every page. Only for coordinators."`
 }
 
@@ -33,11 +33,12 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 		return err
 	}
 	if c.From != 0 && c.To != 0 && c.To <= c.From {
-		return marketplace.Errorf(marketplace.Invalid, "There are no days from %s to %s. Give a later --to.", c.From.Long(), c.To.Long())
+		return marketplace.Errorf(marketplace.Invalid, "There are no days from %s to %s. Enter a later date for --to.", c.From.Long(), c.To.Long())
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if c.Internal && !me.Roles.Has(marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator may see a report with its small numbers. Leave --internal out.")
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see small numbers in a report. "+
+				"Run the command without --internal.")
 		}
 		orgs, err := s.Organisations(e.ctx)
 		if err != nil {
@@ -67,9 +68,9 @@ func (c *reportFlags) deliver(e *env, write func(io.Writer) error) error {
 	if err := e.writeFile(c.Out, write); err != nil {
 		return err
 	}
-	e.say("The report is in %s.", c.Out)
+	e.say("The report has been saved as %s.", c.Out)
 	if named := report.FormatOf(c.Out); named != "" && named != c.Format {
-		e.say("It is written as %s, though its name says %s. Rename it, or leave --format out.", c.Format, named)
+		e.say("The file was saved as %s, but its name ends in .%s. Rename the file, or leave out --format.", c.Format, named)
 	}
 	return nil
 }
@@ -106,7 +107,7 @@ func (c *reportFlags) chooseFormat(e *env) error {
 		c.Format = "json"
 	}
 	if c.Out == "" && (c.Format == "xlsx" || c.Format == "pdf") {
-		return usageError{fmt.Errorf("say with --out FILE where the %s goes", c.Format)}
+		return usageError{fmt.Errorf("use --out FILE to choose where to save the %s file", c.Format)}
 	}
 	return nil
 }

@@ -14,7 +14,8 @@ type helpReportCmd struct{ reportFlags }
 
 // Help explains the figures.
 func (*helpReportCmd) Help() string {
-	return report.HelpCounted + "\n\nWith --by, host_org is the volunteer's organisation, and area is that of the guest's workplace."
+	return report.HelpCounted + "\n\nWith --by, host_org is the volunteer's organisation, and area is the area of the guest's " +
+		"workplace."
 }
 
 // Run reports it.

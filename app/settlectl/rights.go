@@ -9,8 +9,8 @@ import (
 
 // heldCmd answers a subject access request.
 type heldCmd struct {
-	Arrival string `arg:"" help:"ID of the arrival or colleague, or its first digits."`
-	Out     string `required:"" placeholder:"FILE" type:"path" help:"A name that ends in .html, .pdf, .xlsx, .csv or .json. Any other name gives plain text."`
+	Arrival string `arg:"" help:"The arrival's or colleague's ID, or its first characters."`
+	Out     string `required:"" placeholder:"FILE" type:"path" help:"The file to create. A name that ends in .html, .pdf, .xlsx, .csv or .json sets the format. Any other name gives plain text."`
 }
 
 // Run writes the file.
@@ -42,7 +42,7 @@ func (c *heldCmd) Run(e *env) error {
 
 // eraseCmd erases a person's details.
 type eraseCmd struct {
-	Arrival string `arg:"" help:"ID of the arrival or colleague, or its first digits."`
+	Arrival string `arg:"" help:"The arrival's or colleague's ID, or its first characters."`
 }
 
 type erasedOut struct {
@@ -70,7 +70,8 @@ func (c *eraseCmd) Run(e *env) error {
 			if out.Waiting == 0 {
 				p.f("Their details have been erased here. Other computers will erase them when they next connect.\n")
 			} else {
-				p.f("Everything you wrote has been erased. Colleagues wrote %s, which will be erased when their computer or a coordinator’s next connects.\n",
+				p.f("Everything you entered has been erased. Colleagues entered %s, which will be erased the next time "+
+					"they or a coordinator connect.\n",
 					plural.Of(out.Waiting, "more item"))
 			}
 			p.f("Backups, packs and other saved files still contain their details.\n")

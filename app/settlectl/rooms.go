@@ -13,17 +13,17 @@ import (
 
 // paging holds the flags that all lists share.
 type paging struct {
-	Limit  int `help:"At most so many rows; all when left out."`
-	Offset int `help:"Leave out so many rows before."`
+	Limit  int `help:"The maximum number of rows to show. Default: all."`
+	Offset int `help:"The number of rows to skip at the start."`
 }
 
 // roomsCmd lists rooms.
 type roomsCmd struct {
-	Mine    bool         `help:"Only yours, and those of your organisation that no host has claimed."`
-	Org     organisation `placeholder:"TRUST" help:"Only those of this organisation."`
-	Pending bool         `help:"Only those whose host has answers to complete."`
-	Reprice bool         `help:"Only those over the cap in force."`
-	Text    string       `placeholder:"WORDS" help:"Only those with these words in title, place or host."`
+	Mine    bool         `help:"Only show your rooms, and your organisation's rooms that no host has claimed."`
+	Org     organisation `placeholder:"TRUST" help:"Only show this organisation's rooms."`
+	Pending bool         `help:"Only show rooms where the host still has questions to answer."`
+	Reprice bool         `help:"Only show rooms where the rent is over the current cap."`
+	Text    string       `placeholder:"WORDS" help:"Only show rooms whose title, location or host contains these words."`
 	paging
 }
 
@@ -70,14 +70,14 @@ func (c *roomsCmd) Run(e *env) error {
 			for _, r := range rows {
 				cells = append(cells, []string{short(r.Room), r.Outcode, r.Week.String(), r.State.Label(), r.HostOrg, r.HostName, r.NextFrom.Short(), r.Title})
 			}
-			table(p, "ROOM|PLACE|A WEEK|STATE|ORGANISATION|HOST|NEXT STAY|TITLE", cells)
+			table(p, "ROOM|POSTCODE|WEEKLY RENT|STATUS|ORGANISATION|HOST|NEXT STAY|TITLE", cells)
 		})
 	})
 }
 
 // roomCmd shows a room.
 type roomCmd struct {
-	Room string `arg:"" help:"Id of the room, or its first digits."`
+	Room string `arg:"" help:"The room's ID, or its first characters."`
 }
 
 // roomDetailOut is a room's page.
@@ -171,11 +171,11 @@ func (c *roomCmd) Run(e *env) error {
 func showRoom(p *paper, d *marketplace.RoomDetail) {
 	f := &d.Facts
 	lines(p,
-		"Room", d.ID.String(), "Title", d.Title, "State", d.StateNow.Label(), "Place", f.Outcode+", "+f.Area,
+		"Room", d.ID.String(), "Title", d.Title, "Status", d.StateNow.Label(), "Location", f.Outcode+", "+f.Area,
 		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
-		"Organisation", d.HostOrgName, "Supply", f.Supply.Label(), "Part of", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
+		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of home", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
 		"Features", strings.Join(f.Features.Labels(), ", "), "Still to complete", strings.Join(append(f.Guards.Missing(), d.Undeclared()...), "; "),
-		"Over the cap", yes(d.Reprice), "Answers", d.Instant.Label(), "House rules", d.Rules, "Address", d.Address, "Telephone", d.Phone, "Door notes", d.DoorNotes, "About", d.Description,
+		"Over the cap", yes(d.Reprice), "Requests", d.Instant.Label(), "House rules", d.Rules, "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Description", d.Description,
 	)
 	var cells [][]string
 	for _, b := range d.Busy {
@@ -187,27 +187,27 @@ func showRoom(p *paper, d *marketplace.RoomDetail) {
 	}
 	if len(cells) > 0 {
 		p.f("\n")
-		table(p, "FROM|TO|WHAT|WHO|BOOKING", cells)
+		table(p, "FROM|TO|STATUS|WHO|BOOKING", cells)
 	}
 }
 
 // searchCmd finds free rooms.
 type searchCmd struct {
-	Rooms searchRoomsCmd `cmd:"" help:"Find rooms that are free for dates, the nearest first."`
+	Rooms searchRoomsCmd `cmd:"" help:"Find rooms that are available on your dates, starting with the nearest."`
 }
 
 // searchRoomsCmd finds rooms that are free.
 type searchRoomsCmd struct {
-	Arrive  marketplace.Date     `required:"" placeholder:"DATE" help:"First night, such as 7 December 2026, 7/12/2026 or 2026-12-07."`
-	Leave   marketplace.Date     `required:"" placeholder:"DATE" help:"Day of leaving."`
-	Near    string               `placeholder:"PLACE" help:"Site by code or name, postcode, airport or town."`
-	Within  float64              `placeholder:"KM" help:"At most so far from the place."`
-	MaxRent marketplace.Pence    `placeholder:"AMOUNT" help:"Rent a week at most: £115, or 11500 in pence."`
-	With    marketplace.Features `placeholder:"FEATURES" help:"Features that the room has, such as wifi,desk,lock."`
-	Org     organisation         `placeholder:"TRUST" help:"Only rooms of this organisation."`
-	Guests  int                  `help:"For so many people in the room."`
-	For     string               `placeholder:"ARRIVAL" help:"Leave out rooms that are too small for this person’s family, and say what to check about the others."`
-	Limit   int                  `default:"50" help:"At most so many rooms, up to 500."`
+	Arrive  marketplace.Date     `required:"" placeholder:"DATE" help:"The first night, such as 7 December 2026, 7/12/2026 or 2026-12-07."`
+	Leave   marketplace.Date     `required:"" placeholder:"DATE" help:"The leaving date."`
+	Near    string               `placeholder:"PLACE" help:"Search near a workplace (by name or code), postcode, airport or town."`
+	Within  float64              `placeholder:"KM" help:"The maximum distance from the --near place, in kilometres."`
+	MaxRent marketplace.Pence    `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
+	With    marketplace.Features `placeholder:"FEATURES" help:"Features that the room must have, such as wifi,desk,lock."`
+	Org     organisation         `placeholder:"TRUST" help:"Only show this organisation's rooms."`
+	Guests  int                  `help:"The number of people who will share the room."`
+	For     string               `placeholder:"ARRIVAL" help:"Leave out rooms that are too small for this person’s family, and show what to check about the others."`
+	Limit   int                  `default:"50" help:"The maximum number of rooms to show, up to 500."`
 }
 
 // hitOut is a room that a search found.
@@ -241,10 +241,11 @@ func (c *searchRoomsCmd) Run(e *env) error {
 		Guests: c.Guests, Limit: c.Limit,
 	}
 	if !search.Dates.Valid() {
-		return marketplace.Errorf(marketplace.Invalid, "From %s there is no night to look for. Give a day of leaving after the first night, within 1,200 nights.", search.Dates)
+		return marketplace.Errorf(marketplace.Invalid, "You cannot search for %s. Enter a leaving date that is 1 to 1,200 "+
+			"nights after the first night.", search.Dates)
 	}
 	if c.Within < 0 || c.Within > 0 && c.Near == "" {
-		return marketplace.Errorf(marketplace.Invalid, "Say with --near from which place the distance counts.")
+		return marketplace.Errorf(marketplace.Invalid, "Use --near to choose the place to measure the distance from.")
 	}
 	if c.Near != "" {
 		place, err := e.placeNamed(c.Near)
@@ -320,10 +321,10 @@ func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) (all []s
 func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay, near bool, guest *marketplace.ArrivalRow) {
 	if len(hits) == 0 {
 		if len(ways) == 0 {
-			p.f("No room is free like that, nor with fewer conditions. Try other dates.\n")
+			p.f("No rooms are available, even with fewer filters. Try other dates.\n")
 			return
 		}
-		p.f("No room is free like that. With one of these changes there is:\n")
+		p.f("No rooms match your search. Try one of these changes:\n")
 		for _, w := range ways {
 			p.f("  %s: %s\n", w.Words, plural.Count(w.Rooms, "room", "rooms"))
 		}
@@ -339,5 +340,5 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 			short(h.Room), h.Outcode, far, h.Week.String(), h.CapWeek.String(), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), strings.Join(hitCautions(&h, guest), " "),
 		})
 	}
-	table(p, "ROOM|PLACE|KM|A WEEK|CAP|ORGANISATION|TITLE|SLEEPS|CHECK", cells)
+	table(p, "ROOM|POSTCODE|KM|WEEKLY RENT|CAP|ORGANISATION|TITLE|SLEEPS|CHECK", cells)
 }

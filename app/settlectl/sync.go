@@ -16,8 +16,8 @@ import (
 
 // syncCmd syncs with peers once.
 type syncCmd struct {
-	Once    bool          `help:"End as soon as this computer is in step with those that can be reached."`
-	Timeout time.Duration `default:"1m" help:"How long to wait while nothing comes."`
+	Once    bool          `help:"Stop as soon as this computer is up to date with the computers it can reach."`
+	Timeout time.Duration `default:"1m" help:"How long to wait if no data is received."`
 	networkFlags
 }
 
@@ -34,10 +34,10 @@ type syncOut struct {
 // Run syncs.
 func (c *syncCmd) Run(e *env) error {
 	if !c.Once {
-		return usageError{errors.New("say --once; to stay connected run settlectl node")}
+		return usageError{errors.New("add --once, or run settlectl node to stay connected")}
 	}
 	if c.Timeout <= 0 {
-		return usageError{errors.New("--timeout is a time such as 30s")}
+		return usageError{errors.New("--timeout must be a length of time, such as 30s")}
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		o, err := c.options(e, me)
@@ -64,7 +64,7 @@ func (e *env) catchUp(s *sqlite.Store, o replication.Options, timeout time.Durat
 	}
 	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
 	if err := e.answer(out, func(p *paper) {
-		p.f("%s here, %d of them new. In step with %s.\n", plural.Count(int(out.Entries), "entry", "entries"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
+		p.f("This computer has %s (%d new). It is up to date with %s.\n", plural.Count(int(out.Entries), "change", "changes"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
 	}); err != nil || done {
 		return err
 	}
@@ -88,7 +88,7 @@ func (e *env) once(s *sqlite.Store, o replication.Options, timeout time.Duration
 // printYield reports that the local log yielded to a fork.
 func (e *env) printYield(s *sqlite.Store) error {
 	said, err := s.WrittenAgain(e.ctx)
-	e.say("This computer's data were set back or copied. %s", said)
+	e.say("This computer's data was copied or replaced with an older version. %s", said)
 	return err
 }
 
@@ -105,13 +105,15 @@ func notInStep(s replication.Status) string {
 		s.Trouble == replication.TroubleRevoked, s.Trouble == replication.TroubleUsed: // the refused link may not have closed yet
 		return sentence
 	case s.InStep > 0 && s.Changes() == 0 && s.Photos > 0:
-		return marketplace.OnlyHere(0, s.Photos) + ": the changes are shared. It goes on when you connect again."
+		return marketplace.OnlyHere(0, s.Photos) + ". All other changes have been shared. " +
+			"Sharing will continue when you connect again."
 	case s.Linked() > 0 && lacks > 0:
-		return fmt.Sprintf("%d of %d changes are here. It goes on when you connect again.", s.Entries, s.Entries+lacks)
+		return fmt.Sprintf("This computer has %d of %d changes. Sharing will continue when you connect again.", s.Entries, s.Entries+lacks)
 	case s.Linked() > 0 && owes > 0:
-		return fmt.Sprintf("%s still to be sent. It goes on when you connect again.", areOf(owes))
+		return fmt.Sprintf("%s still waiting to be sent. Sharing will continue when you connect again.", areOf(owes))
 	case s.Linked() > 0:
-		return "The other computer has not said yet that it stored everything: its disk may be slow or full. Nothing is lost; connect again later."
+		return "The other computer has not yet confirmed that it saved everything. Its disk may be slow or full. " +
+			"Nothing has been lost. Connect again later."
 	case sentence != "":
 		return sentence
 	}
@@ -127,12 +129,12 @@ func areOf(n uint64) string {
 
 // nobodyAnswered lists the addresses dialled and the time of the last contact.
 func nobodyAnswered(s replication.Status) string {
-	called := "This computer knows no address to call: name one with --join"
+	called := "This computer does not have an address to connect to. Enter one with --join"
 	switch {
 	case len(s.Silent) > 0:
-		called = "Nobody answered at " + line(strings.Join(s.Silent, ", "))
+		called = "There was no response from " + line(strings.Join(s.Silent, ", "))
 	case slices.ContainsFunc(s.Peers, func(p replication.Peer) bool { return p.Address != "" }):
-		called = "Nobody who takes part answered where this computer called"
+		called = "No computers in this system responded at the known addresses"
 	}
 	var last time.Time
 	for _, p := range s.Peers {
@@ -141,22 +143,22 @@ func nobodyAnswered(s replication.Status) string {
 		}
 	}
 	if !last.IsZero() {
-		called += "; somebody was last heard of on " + marketplace.InstantOf(last).String()
+		called += ". Another computer was last seen on " + marketplace.InstantOf(last).String()
 	}
-	return called + ". Nothing is lost; try again when the network is there."
+	return called + ". Nothing has been lost. Try again when the network is available."
 }
 
 // joinCmd joins with an invitation.
 type joinCmd struct {
-	Invitation string        `arg:"" help:"The invitation's file, or its code."`
-	Timeout    time.Duration `default:"1m" help:"How long to look for the others now, while nothing comes."`
+	Invitation string        `arg:"" help:"The invitation file or code."`
+	Timeout    time.Duration `default:"1m" help:"How long to look for other computers if no data is received."`
 	networkFlags
 }
 
 // Run joins and waits for admission.
 func (c *joinCmd) Run(e *env) error {
 	if c.Timeout <= 0 {
-		return usageError{errors.New("--timeout is a time such as 30s")}
+		return usageError{errors.New("--timeout must be a length of time, such as 30s")}
 	}
 	invitation, err := invitationOf(c.Invitation)
 	if err != nil {
@@ -182,7 +184,8 @@ func invitationOf(text string) (replication.Invitation, error) {
 		return replication.ReadInvitation(text)
 	}
 	if !strings.HasPrefix(strings.ToUpper(strings.TrimSpace(text)), "SETTLE") {
-		return replication.Invitation{}, marketplace.Errorf(marketplace.Invalid, "There is no file %s, and it is no code either. Look where the invitation lies, or type its code, which begins with SETTLE.", line(text))
+		return replication.Invitation{}, marketplace.Errorf(marketplace.Invalid, "%s is not an existing file or an "+
+			"invitation code. Check where the invitation file is saved, or enter its code, which starts with SETTLE.", line(text))
 	}
 	return replication.ParseInvitation(text)
 }
@@ -203,10 +206,11 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 	if waits {
 		sentence := notInStep(status)
 		if status.Trouble == replication.TroubleUsed {
-			e.say("%s Take the new one up in another folder: what is in %s can be deleted.", sentence, line(s.Dir()))
+			e.say("%s Use the new invitation with a different data folder. You can delete the contents of %s.", sentence, line(s.Dir()))
 			return errReported
 		}
-		e.say("%s The invitation is taken up: settlectl sync --once tries again, settlectl node goes on until it is done, and where no network leads settlectl bundle takes its place.", sentence)
+		e.say("%s Your invitation has been saved. Run settlectl sync --once to try again, or settlectl node to keep "+
+			"trying. If there is no network, use settlectl bundle.", sentence)
 	} else if err := replication.Joined(e.ctx, s); err != nil {
 		return err
 	}
@@ -222,7 +226,7 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 		Person string `json:"person,omitempty"`
 	}{s.Device().String(), !waits, inStep, me.System, me.Name}, func(p *paper) {
 		if !waits {
-			p.f("This computer takes part in %s as %s's.\n", line(me.System), line(me.Name))
+			p.f("This computer has joined %s. It is set up for %s.\n", line(me.System), line(me.Name))
 		}
 	}); err != nil || !waits {
 		return err

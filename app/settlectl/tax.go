@@ -13,10 +13,10 @@ import (
 
 // taxCmd shows a host's own income against the Rent a Room limit.
 type taxCmd struct {
-	SharedSince marketplace.Date `xor:"share" placeholder:"DATE" help:"Somebody else has had income from letting in your home since this day: half the limit from that tax year on."`
-	AloneSince  marketplace.Date `xor:"share" placeholder:"DATE" help:"Nobody else has had since this day."`
-	Home        string           `placeholder:"HOME" help:"Id of the home that this is about; the one that decides that year's limit when left out."`
-	Out         string           `placeholder:"FILE" type:"path" help:"Also save a statement, as .pdf or .html."`
+	SharedSince marketplace.Date `xor:"share" placeholder:"DATE" help:"The date someone else also started getting income from letting in your home. The limit is halved from that tax year."`
+	AloneSince  marketplace.Date `xor:"share" placeholder:"DATE" help:"The date you became the only person getting income from letting in your home."`
+	Home        string           `placeholder:"HOME" help:"The home's ID, or its first characters. Default: the home that sets the limit for that tax year."`
+	Out         string           `placeholder:"FILE" type:"path" help:"Also save a statement. The file name must end in .pdf or .html."`
 	forFlag
 }
 
@@ -68,13 +68,13 @@ func (c *taxCmd) Run(e *env) error {
 		return e.answer(out, func(p *paper) {
 			var cells [][]string
 			for _, y := range years {
-				crosses := "not at the present bookings"
+				crosses := "not with current bookings"
 				if !y.CrossesOn.IsZero() {
 					crosses = y.CrossesOn.Long()
 				}
 				cells = append(cells, []string{y.Year, fmt.Sprint(y.Nights), y.Earned.String(), y.Expected.String(), y.Limit.String(), crosses})
 			}
-			table(p, "TAX YEAR|NIGHTS|EARNED|WITH WHAT IS AGREED|LIMIT|CROSSED ON", cells)
+			table(p, "TAX YEAR|NIGHTS|EARNED|EXPECTED TOTAL|LIMIT|OVER LIMIT FROM", cells)
 			for _, y := range years {
 				for _, note := range y.Notes(today) {
 					p.f("%s: %s\n", y.Year, note)
@@ -118,7 +118,7 @@ func (c *taxCmd) share(e *env, s *sqlite.Store, host marketplace.ID) error {
 		}
 	}
 	if do.Home.IsZero() {
-		return marketplace.Errorf(marketplace.NotFound, "You have no main home here yet. Add one with settlectl listing home.")
+		return marketplace.Errorf(marketplace.NotFound, "You have not added your main home yet. Add it with settlectl listing home.")
 	}
 	_, err = e.do(s, do)
 	return err

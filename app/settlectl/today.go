@@ -16,7 +16,7 @@ import (
 // todayCmd lists the user's tasks.
 type todayCmd struct {
 	All      bool                 `xor:"list" help:"List every task. Default: a summary, or the first 50 tasks with --json."`
-	Urgent   bool                 `xor:"list" help:"List everything for today, with each person once."`
+	Urgent   bool                 `xor:"list" help:"List everything that needs doing today. Each person appears once."`
 	Arriving bool                 `xor:"list" help:"List everyone who lands today or tonight."`
 	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List every task of one kind, such as place_arrival."`
 	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the first steps on this computer, such as view_rent_cap."`

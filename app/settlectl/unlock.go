@@ -31,7 +31,8 @@ func (e *env) unlocking(open func(o sqlite.Options) error) error {
 		}
 		return open(setup.Options(e.now, passphrase))
 	}
-	return marketplace.Errorf(marketplace.Locked, "%s Put it on the first line of a file that only you can read, and name that file in %s.", marketplace.Sentence(err), passphraseFile)
+	return marketplace.Errorf(marketplace.Locked, "%s Put the passphrase on the first line of a file that only you can "+
+		"read. Then set %s to the name of that file.", marketplace.Sentence(err), passphraseFile)
 }
 
 // nowAsUsage makes --now on a real system a usage error, the exit code that scripts expect of join and restore.

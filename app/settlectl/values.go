@@ -49,11 +49,11 @@ func mapped[T any](parse func(string) (T, error)) kong.Option {
 func (e *env) date(s string) (marketplace.Date, error) {
 	at, _, err := written.Moment(s, written.Open, e.time().In(marketplace.London))
 	if err != nil {
-		return 0, fmt.Errorf("%q: %w. Write it like 7 December 2026, 7/12/2026 or 2026-12-07", line(clip(s)), err)
+		return 0, fmt.Errorf("%q: %w. Enter a date like 7 December 2026, 7/12/2026 or 2026-12-07", line(clip(s)), err)
 	}
 	day := marketplace.NewDate(at.Date())
 	if !day.Valid() {
-		return 0, fmt.Errorf("%s is too far away. Use a date from 2000 to 2199", day.Long())
+		return 0, fmt.Errorf("%s is out of range. Enter a date from 2000 to 2199", day.Long())
 	}
 	return day, nil
 }
@@ -62,7 +62,7 @@ func (e *env) date(s string) (marketplace.Date, error) {
 func (e *env) instant(s string) (time.Time, error) {
 	at, timed, err := written.Moment(s, written.Open, e.time().In(marketplace.London))
 	if err != nil || !timed {
-		return at, errors.New("write a day and a time, such as 2027-01-05T09:00:00Z or 5 January 2027, 9:00")
+		return at, errors.New("enter a date and time, such as 2027-01-05T09:00:00Z or 5 January 2027, 9:00")
 	}
 	return at, nil
 }
@@ -94,7 +94,7 @@ func parsePence(s string) (marketplace.Pence, error) {
 	} else if p, ok := written.Rent(s, written.Week); ok && strings.Contains(written.Fold(s), "gbp") {
 		return marketplace.Pence(p), nil
 	}
-	return 0, fmt.Errorf("%q is no amount. Write £115 in pounds, or 11500 in pence", line(clip(s)))
+	return 0, fmt.Errorf("%q is not a valid amount. Enter an amount like £115, or 11500 in pence", line(clip(s)))
 }
 
 // groupings are what a report can be grouped by.
@@ -119,7 +119,7 @@ next:
 				continue next
 			}
 		}
-		return 0, errors.New("group by month, host_org, guest_org, area or staff_group, with commas between")
+		return 0, errors.New("group by month, host_org, guest_org, area or staff_group, separated by commas")
 	}
 	return by, nil
 }
@@ -130,7 +130,7 @@ func reasons() string {
 	for r := marketplace.ReasonOther; r <= marketplace.ReasonReplaced; r++ {
 		names = append(names, r.String())
 	}
-	return "Why: " + strings.Join(names, ", ") + "."
+	return "The reason. Use one of these: " + strings.Join(names, ", ") + "."
 }
 
 // kinds returns the kinds of offer.

@@ -12,8 +12,8 @@ import (
 
 // volunteerCmd shows or changes what applies to all of a volunteer's offers.
 type volunteerCmd struct {
-	Person     string   `arg:"" optional:"" help:"ID of the volunteer. Default: you."`
-	Limit      *int     `placeholder:"N" help:"The most people to support at one time, across all offers. 0 removes the limit."`
+	Person     string   `arg:"" optional:"" help:"The volunteer's ID, or its first characters. Default: you."`
+	Limit      *int     `placeholder:"N" help:"The maximum number of people to support at one time, across all offers. Use 0 to remove the limit."`
 	Away       []string `placeholder:"FIRST..LAST" help:"Add days away, such as 2027-02-01..2027-02-14. Use none to remove them all."`
 	FromAbroad *string  `enum:"yes,no" placeholder:"yes|no" help:"Whether to tell other staff that you also came from abroad."`
 	Group      *string  `help:"Staff group, such as nurse."`
@@ -64,7 +64,7 @@ func (c *volunteerCmd) Run(e *env) error {
 			out.Away, away = append(out.Away, awayOut{r.From, r.To - 1}), append(away, r.From.Long()+" to "+(r.To-1).Long())
 		}
 		return e.answer(out, func(p *paper) {
-			lines(p, "Volunteer", w.Name, "Limit", limit, "Supporting", fmt.Sprint(w.Supporting), "Requests in 14 days", fmt.Sprint(w.Asked),
+			lines(p, "Volunteer", w.Name, "Limit", limit, "Supporting", fmt.Sprint(w.Supporting), "Requests in the last 14 days", fmt.Sprint(w.Asked),
 				"Away", strings.Join(away, ", "), "Came from abroad", yes(w.FromAbroad), "Staff group", w.Group, "Workplace", ref.SiteName(w.Site))
 		})
 	})

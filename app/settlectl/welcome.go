@@ -11,13 +11,13 @@ import (
 
 // offersCmd lists what volunteers offer.
 type offersCmd struct {
-	Kind     string           `placeholder:"KIND" help:"Only this kind: ${kinds}."`
-	Language string           `placeholder:"LANGUAGE" help:"Only those who speak this language, such as Malayalam or ml."`
-	On       marketplace.Date `placeholder:"DATE" help:"Only those to be had on this day."`
-	Near     string           `placeholder:"POSTCODE" help:"Only those around this postcode, whole or its first half."`
-	Airport  string           `placeholder:"AIRPORT" help:"Only those who go to this airport, such as Heathrow or LHR."`
-	Open     bool             `help:"Only those that can be asked for."`
-	Mine     bool             `help:"Only yours."`
+	Kind     string           `placeholder:"KIND" help:"Only show this kind of help: ${kinds}."`
+	Language string           `placeholder:"LANGUAGE" help:"Only show volunteers who speak this language, such as Malayalam or ml."`
+	On       marketplace.Date `placeholder:"DATE" help:"Only show offers that are available on this date."`
+	Near     string           `placeholder:"POSTCODE" help:"Only show offers near this postcode. Enter a full postcode or its first part."`
+	Airport  string           `placeholder:"AIRPORT" help:"Only show volunteers who cover this airport, such as Heathrow or LHR."`
+	Open     bool             `help:"Only show offers that are open to requests."`
+	Mine     bool             `help:"Only show your own offers."`
 	paging
 }
 
@@ -88,14 +88,14 @@ func (c *offersCmd) Run(e *env) error {
 				r := &rows[i]
 				cells = append(cells, []string{short(r.Offer), r.Facts.Kind.Label(), r.State.Label(), fmt.Sprintf("%d of %d", r.Taken, r.Facts.Capacity), r.Volunteer, r.Facts.Org, r.Title})
 			}
-			table(p, "OFFER|KIND|STATE|TAKEN|VOLUNTEER|ORGANISATION|TITLE", cells)
+			table(p, "OFFER|KIND|STATUS|PLACES TAKEN|VOLUNTEER|ORGANISATION|TITLE", cells)
 		})
 	})
 }
 
 // offerCmd shows an offer.
 type offerCmd struct {
-	Offer string `arg:"" help:"Id of the offer, or its first digits."`
+	Offer string `arg:"" help:"The offer's ID, or its first characters."`
 }
 
 // Run shows it.
@@ -124,9 +124,9 @@ func (e *env) showOffer(s *sqlite.Store, id marketplace.ID) error {
 	}
 	return e.answer(out, func(p *paper) {
 		f := &d.Facts
-		lines(p, "Offer", d.Offer.String(), "Kind", f.Kind.Label(), "Title", d.Title, "Note", d.Note, "State", d.State.Label(), "Volunteer", d.Volunteer,
-			"Organisation", d.OrgName, "Looks after", fmt.Sprintf("%d of %d", d.Taken, f.Capacity), "Languages", strings.Join(f.Languages, ", "),
-			"Around", strings.Join(f.Outcodes, ", "), "Airports", strings.Join(f.Airports, ", "), "From", f.From.Short(), "Until", f.Until.Short())
+		lines(p, "Offer", d.Offer.String(), "Kind", f.Kind.Label(), "Title", d.Title, "Note", d.Note, "Status", d.State.Label(), "Volunteer", d.Volunteer,
+			"Organisation", d.OrgName, "Places taken", fmt.Sprintf("%d of %d", d.Taken, f.Capacity), "Languages", strings.Join(f.Languages, ", "),
+			"Areas", strings.Join(f.Outcodes, ", "), "Airports", strings.Join(f.Airports, ", "), "From", f.From.Short(), "Until", f.Until.Short())
 		if len(d.Pairings) > 0 {
 			p.f("\n")
 			showPairings(p, d.Pairings)
@@ -137,23 +137,23 @@ func (e *env) showOffer(s *sqlite.Store, id marketplace.ID) error {
 // offeringCmd makes and changes offers.
 type offeringCmd struct {
 	Add   offeringAddCmd   `cmd:"" help:"Offer help."`
-	Open  offeringOpenCmd  `cmd:"" help:"Open an offer, or say that it is still true."`
+	Open  offeringOpenCmd  `cmd:"" help:"Make an offer available, or confirm that it is still correct."`
 	Pause offeringPauseCmd `cmd:"" help:"Pause an offer."`
 	Close offeringCloseCmd `cmd:"" help:"Close an offer."`
 }
 
 // offeringAddCmd offers a welcome.
 type offeringAddCmd struct {
-	Kind      marketplace.OfferKind `required:"" placeholder:"KIND" help:"What: ${kinds}."`
-	Title     string                `help:"A title; the kind when left out."`
-	Note      string                `help:"What people should know."`
-	Capacity  int                   `default:"1" help:"People you can support at one time. For a pickup, passenger seats."`
+	Kind      marketplace.OfferKind `required:"" placeholder:"KIND" help:"The kind of help: ${kinds}."`
+	Title     string                `help:"A title for the offer. Default: the kind of help."`
+	Note      string                `help:"Anything people should know about the offer."`
+	Capacity  int                   `default:"1" help:"How many people you can support at one time. For a pickup, enter the number of passenger seats."`
 	Days      []string              `enum:"mon,tue,wed,thu,fri,sat,sun" placeholder:"DAY" help:"Days you are available, such as sat,sun. Default: any day."`
-	Languages []string              `placeholder:"LANGUAGE" help:"Languages you speak, such as Malayalam or ml, with commas between."`
-	Outcodes  []string              `placeholder:"POSTCODE" help:"Where, with commas between; anywhere when left out."`
-	Airports  []string              `placeholder:"AIRPORT" help:"Airports you go to, such as Heathrow or LHR, with commas between."`
-	From      marketplace.Date      `placeholder:"DATE" help:"From this day on."`
-	Until     marketplace.Date      `placeholder:"DATE" help:"To this day."`
+	Languages []string              `placeholder:"LANGUAGE" help:"Languages you speak, such as Malayalam or ml, separated by commas."`
+	Outcodes  []string              `placeholder:"POSTCODE" help:"The postcodes you cover, separated by commas. Default: anywhere."`
+	Airports  []string              `placeholder:"AIRPORT" help:"Airports you cover, such as Heathrow or LHR, separated by commas."`
+	From      marketplace.Date      `placeholder:"DATE" help:"The first date you are available."`
+	Until     marketplace.Date      `placeholder:"DATE" help:"The last date you are available."`
 	forFlag
 }
 
@@ -201,7 +201,7 @@ func (c *offeringAddCmd) Run(e *env) error {
 
 // offerArg is the offer that a command is about.
 type offerArg struct {
-	Offer string `arg:"" help:"Id of the offer, or its first digits."`
+	Offer string `arg:"" help:"The offer's ID, or its first characters."`
 }
 
 func (o *offerArg) move(e *env, to marketplace.OfferState) error {

@@ -122,7 +122,7 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 		kept, gone = gone, kept
 	}
 	if gone.bed {
-		return nil, Errorf(Refused, "Both records have a booking. Cancel the booking that is not needed, then join the records.")
+		return nil, Errorf(Refused, "Both records have a booking. Cancel the booking that is not needed, then merge the records.")
 	}
 	drafts, err := kept.mergedWith(gone).Decide(v)
 	if err != nil {
@@ -176,7 +176,8 @@ func (p Personal) includesName(of Personal) bool {
 func (t twin) adoptPlan(v View, gone twin) ([]Draft, error) {
 	if hidden, err := gone.journey.hidesConfidences(v); err != nil || hidden {
 		return nil, cmp.Or(err, error(Errorf(Refused,
-			"One of these records has private answers or steps that you cannot see, so they would be lost. Ask a lead at %s to join the records.", gone.Facts.Org)))
+			"One of these records has private answers or steps that you cannot see, so they would be lost. "+
+				"Ask a lead at %s to merge the records.", gone.Facts.Org)))
 	}
 	drafts, err := t.adoptJourney(v, &gone.journey)
 	if err != nil {
@@ -215,7 +216,7 @@ func twinOf(v View, id ID) (twin, error) {
 		return twin{}, err
 	}
 	if a.Closed && a.Reason == ReasonReplaced || !a.JoinedTo.IsZero() {
-		return twin{}, Errorf(Refused, "One of these records has already been joined to another arrival. "+
+		return twin{}, Errorf(Refused, "One of these records has already been merged with another arrival. "+
 			"Choose that arrival instead.")
 	}
 	opened, err := a.Opened(v.Opened)
@@ -224,7 +225,7 @@ func twinOf(v View, id ID) (twin, error) {
 	}
 	if _, open := opened[FieldGivenName]; !open || a.Erased {
 		return twin{}, Errorf(Refused, "This computer cannot read the name in one of these records, so the name would be "+
-			"lost. Ask a lead at %s to join the records.", a.Facts.Org)
+			"lost. Ask a lead at %s to merge the records.", a.Facts.Org)
 	}
 	text, err := v.Text(a.AliasIn())
 	if err != nil {

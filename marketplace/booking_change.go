@@ -120,7 +120,8 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 	host, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
 	other := change.Facts.Side == SideHost && guest || change.Facts.Side == SideGuest && host
 	if c.Agree && !other {
-		return nil, Errorf(NotAllowed, "You cannot answer a change that your side proposed. You can withdraw it.")
+		return nil, Errorf(NotAllowed, "You cannot answer this change, because it was proposed by you or on your behalf. "+
+			"You can withdraw it.")
 	}
 	if c.Agree {
 		if err := r.checkFree(change.Facts.Dates, b.ID, now.Date()); err != nil {

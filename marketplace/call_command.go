@@ -420,12 +420,12 @@ func (s *CallStatus) ask(v View, room ID, drafts []Draft) ([]Draft, error) {
 		return nil, err
 	}
 	now := InstantOf(v.Now())
-	note := "Time is short, so other hosts may be asked too. The first yes counts."
+	note := "Time is short, so other hosts may be asked too. We will choose the first host who accepts."
 	if end := s.TurnEnd(now); end > now {
-		note = fmt.Sprintf("Please answer by %s. After that another host may be asked too.", end)
+		note = fmt.Sprintf("Please answer by %s. After that, another host may be asked too.", end)
 	}
 	if unsaid := p.needs.Unsaid(&r.Facts); unsaid != 0 {
-		note += " Please accept only if your home suits this: " + strings.ToLower(strings.Join(unsaid.Labels(), ", ")) + "."
+		note += " Please only accept if your home meets these needs: " + strings.ToLower(strings.Join(unsaid.Labels(), ", ")) + "."
 	}
 	request, err := RequestBooking{Room: room, Arrivals: s.People(), Dates: s.Nights, Note: note}.Decide(dryRun{v})
 	if err != nil {

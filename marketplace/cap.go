@@ -163,7 +163,8 @@ func (c SetCap) drafts(system ID, first Ref) []Draft {
 	if c.Services == (Services{}) {
 		return []Draft{c.draft(system)}
 	}
-	ceiling := SetCap{Percent: 100, From: MinDate, Source: "The greatest rents with bills and meals under the cap of " + c.From.Long() + "."}
+	ceiling := SetCap{Percent: 100, From: MinDate, Source: "The highest rents, including bills and meals, allowed by the " +
+		"cap from " + c.From.Long() + "."}
 	for _, a := range c.Areas {
 		most := (a.Average + c.Services.For(PricedServices)) * Pence(c.Percent) / 100
 		ceiling.Areas = append(ceiling.Areas, CapArea{Area: a.Area, Average: max(1, min(most, maxWeek))})

@@ -158,7 +158,7 @@ func begun[T any](b *batchView, id ID, fold func(*System, []*Entry) (*T, []Verdi
 	if t, _ := fold(b.System(), entries); t != nil {
 		return t, nil
 	}
-	return nil, Errorf(NotFound, "This record could not be added because it breaks one of Settle’s rules.")
+	return nil, Errorf(NotFound, "Settle could not add this record. Check its details and import it again.")
 }
 
 // Opened implements [View]. The batch can read the fields that it seals.

@@ -334,7 +334,7 @@ func (a Answers) Pairs() []string {
 		"Wants a buddy", a.Buddy.Label(), "How to get in touch", a.Texts[FieldContactBy], "Help wanted", strings.Join(help, ", "),
 		"Who is coming too", a.Texts[FieldCompanions], "Reasons for coming", a.Texts[FieldMotives], "Worries", a.Texts[FieldWorries],
 		"Would like a volunteer who", strings.NewReplacer(",", " and ", MatchByLanguage, "speaks their language",
-			MatchByOrigin, "also came from abroad").Replace(a.Texts[FieldMatchBy]),
+			MatchByOrigin, "also moved to the UK").Replace(a.Texts[FieldMatchBy]),
 	}
 }
 

@@ -65,7 +65,7 @@ const (
 
 var (
 	wantOrder = []Want{WantBed, WantTidying, WantPickup, WantContact, WantLead, WantPastoral, WantBuddy, WantNextHome, WantSteps}
-	wantWords = map[Want]string{WantTidying: "to put right", WantPastoral: "pastoral support", WantNextHome: "next home", WantSteps: "late steps"}
+	wantWords = map[Want]string{WantTidying: "to fix", WantPastoral: "pastoral support", WantNextHome: "next home", WantSteps: "late steps"}
 )
 
 // Lack is one want, with its words and the act that helps.
@@ -152,9 +152,9 @@ func (g *GapList) Headline() string {
 	case 0:
 		return "Nothing is missing"
 	case 1:
-		return "1 newcomer lacks something"
+		return "1 arrival needs something"
 	}
-	return count(len(g.Rows), "newcomer") + " lack something"
+	return count(len(g.Rows), "arrival") + " need something"
 }
 
 // Tally counts the people by want: "Bed 3 · pickup 2".

@@ -103,8 +103,7 @@ func (c InvitePerson) anotherDevice(v View) ([]Draft, error) {
 		return nil, Errorf(NotFound, "This person could not be found. Their details may not have reached this computer "+
 			"yet. Check the list of members.")
 	case c.Key == [32]byte{}:
-		return nil, Errorf(Invalid, "This person is already a member. To add another computer for them, create an "+
-			"invitation that includes a key.")
+		return nil, Errorf(Invalid, "This person is already a member. To add another computer for them, create a new invitation.")
 	}
 	drafts := []Draft{{Subject: v.System().ID, Fact: &MemberInvited{Person: p.ID, Org: p.Org, Roles: p.Roles, Key: c.Key, Until: c.Until}}}
 	return append(drafts, v.System().trustAgain(p.ID, c.Found)...), nil

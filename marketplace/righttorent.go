@@ -250,7 +250,7 @@ func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightTo
 	}
 	if fact.Adults > 0 {
 		b.AdultsSaid = fact.Adults
-		b.step(e, a.Person, "recorded "+count(b.Adults(), "adult")+" as moving in")
+		b.step(e, a.Person, "noted "+count(b.Adults(), "adult")+" as moving in")
 	}
 	if fact.Adult == 0 {
 		return ""
@@ -260,7 +260,7 @@ func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightTo
 		check.By = a.Person
 	}
 	b.Checks = append(b.Checks, check)
-	what := "recorded a right to rent check done by " + check.maker()
+	what := "recorded a right to rent check made by " + check.maker()
 	if !check.Agent && a.Person == f.room.Facts.Host {
 		what = "saw the right to rent check"
 	}

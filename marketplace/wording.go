@@ -32,6 +32,8 @@ var trailWords = func() *strings.Replacer {
 		notedStep, "recorded that the guest ",
 		"marked the arrival on", "recorded that the guest arrived on",
 		"marked the departure on", "recorded that the guest left on",
+		"check made by", "check done by",
+		"saw the right to rent check", "recorded a right to rent check",
 		"said that the guest", "recorded that the guest",
 	}
 	for _, reason := range reasonSet {

@@ -65,7 +65,7 @@ func arrivalRow(r *marketplace.ArrivalRow) arrivalOut {
 func bedWords(r *marketplace.ArrivalRow) string {
 	switch {
 	case r.BedGap.Kind != 0 && r.BedState != marketplace.StateRequested:
-		return r.BedGap.Label()
+		return r.BedGap.Words()
 	case r.Booking.IsZero() && r.BedArranged:
 		return "Arranged outside Settle"
 	case r.Booking.IsZero():

@@ -72,9 +72,9 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 		Mailto   string   `json:"mailto,omitempty"`
 		Cautions []string `json:"cautions,omitempty"`
 	}{id.String(), d.State.String(), mailto, d.Cautions}, func(p *paper) {
-		p.f("%s  %s: %s, from %s\n", short(id), cmp.Or(d.Gap.Label(), d.State.Label()), line(d.RoomTitle), d.Dates)
+		p.f("%s  %s: %s, from %s\n", short(id), cmp.Or(d.Gap.Words(), d.State.Label()), line(d.RoomTitle), d.Dates)
 		if n := len(d.Steps); n > 0 && d.State != marketplace.StateDraft {
-			p.f("%s %s.\n", line(d.Steps[n-1].Who), d.Steps[n-1].What)
+			p.f("%s %s.\n", line(d.Steps[n-1].Who), marketplace.StepWords(d.Steps[n-1].What))
 		}
 		if mailto != "" {
 			p.f("If the host rarely opens Settle, email them with this link:\n%s\n", mailto)

@@ -95,7 +95,7 @@ func (c *bookingsCmd) Run(e *env) error {
 func showBookings(p *paper, rows []marketplace.BookingRow) {
 	var cells [][]string
 	for _, r := range rows {
-		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Label(), r.State.Label()), r.Dates.From.Short(), r.Dates.To.Short(), r.Guest, r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
+		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Words(), r.State.Label()), r.Dates.From.Short(), r.Dates.To.Short(), r.Guest, r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
 	table(p, "BOOKING|STATUS|FIRST NIGHT|LEAVES|GUEST|GUEST ORG|HOST ORG|WEEKLY RENT|ROOM", cells)
 }
@@ -187,7 +187,7 @@ func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 	if !d.Deadline.IsZero() {
 		deadline = d.Deadline.String()
 	}
-	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Problem", d.Gap.Label(), "Deadline", deadline, "Next step", waiting, "Room", d.RoomTitle+", "+d.Outcode,
+	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Room", d.RoomTitle+", "+d.Outcode,
 		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host's organisation", d.HostOrg,
 		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Stayed so far", slept,
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
@@ -195,7 +195,7 @@ func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 		p.f("\n")
 	}
 	for _, s := range d.Steps {
-		p.f("%s  %s %s\n", s.At, line(s.Who), line(s.What))
+		p.f("%s  %s %s\n", s.At, line(s.Who), line(marketplace.StepWords(s.What)))
 	}
 	for _, l := range letters {
 		p.f("%s  %s wrote: %s\n", l.At, line(l.From), line(l.Text))

@@ -81,7 +81,7 @@ type cli struct {
 	Directory directoryCmd `cmd:"" group:"welcome" help:"Search or change the directory of services, groups and events."`
 
 	Report struct {
-		Board  boardCmd      `cmd:"" help:"Create a board paper on nights, savings, help, cover, self-assessments and the action plan."`
+		Board  boardCmd      `cmd:"" help:"Create a board paper on nights, savings, help, support, self-assessments and the action plan."`
 		Nights nightsCmd     `cmd:"" help:"Report on the nights provided."`
 		Help   helpReportCmd `cmd:"" help:"Report on pickups, buddies, mentoring and other help given."`
 	} `cmd:"" group:"answer" help:"Report on the nights provided and the help given."`

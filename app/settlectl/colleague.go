@@ -28,7 +28,7 @@ type colleagueFlags struct {
 	Phone     *string      `help:"Their phone number. It is shared with the volunteer who accepts."`
 	Contact   *string      `placeholder:"HOW" help:"How and when they like to be contacted."`
 	Manager   *string      `placeholder:"NAME" help:"Their manager, who will never be suggested as their volunteer."`
-	MatchBy   *string      `placeholder:"language,abroad" help:"Prefer a volunteer who shares a language, or also came from abroad."`
+	MatchBy   *string      `placeholder:"language,abroad" help:"Prefer a volunteer who shares a language, or who also moved to the UK."`
 }
 
 type colleagueArg struct {

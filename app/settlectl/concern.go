@@ -21,7 +21,7 @@ type concernCmd struct {
 	Read     concernReadCmd     `cmd:"" help:"Show a concern and its replies."`
 	Reply    concernReplyCmd    `cmd:"" help:"Send a reply. The text is read from standard input."`
 	Close    concernCloseCmd    `cmd:"" help:"Close a concern. A reply opens it again."`
-	HandOver concernHandOverCmd `cmd:"" help:"Let another guardian read a concern. A guardian can ask, but only the writer can agree."`
+	HandOver concernHandOverCmd `cmd:"" help:"Let another guardian read a concern. A guardian can ask, but only the person who raised it can agree."`
 }
 
 type concernWriteCmd struct {
@@ -210,7 +210,7 @@ func (e *env) printConcern(s *sqlite.Store, c speakup.Concern, forWriter bool) e
 			if m.Event {
 				m.Text = line(m.Text)
 			}
-			p.f("\n%s, %s\n  %s\n", line(cmp.Or(m.Guardian, "The writer")), m.At, strings.ReplaceAll(m.Text, "\n", "\n  "))
+			p.f("\n%s, %s\n  %s\n", line(cmp.Or(m.Guardian, "Person speaking up")), m.At, strings.ReplaceAll(m.Text, "\n", "\n  "))
 		}
 		if forWriter && len(c.Proposed) > 0 {
 			p.f("\nTo agree, use settlectl concern hand-over --to %s with your --code-file.\n", short(c.Proposed[0].Person))

@@ -136,7 +136,7 @@ func stoppedAfter(rows int, err error) error {
 	if rows == 0 || errors.Is(err, context.Canceled) {
 		return err
 	}
-	e := marketplace.Errorf(marketplace.CodeOf(err), "%s %d rows have been imported. Import the same file again to continue.", marketplace.Sentence(err), rows)
+	e := marketplace.Errorf(marketplace.CodeOf(err), "%s Rows imported so far: %d. Import the same file again to continue.", marketplace.Sentence(err), rows)
 	e.Err = err
 	return e
 }

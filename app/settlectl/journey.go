@@ -375,7 +375,7 @@ type answersCmd struct {
 	Buddy      *string `enum:"yes,no" placeholder:"yes|no" help:"Whether they want a buddy."`
 	Contact    *string `placeholder:"HOW" help:"How and when they like to be contacted."`
 	HelpWith   *string `placeholder:"KIND,…" help:"The kinds of help they want: ${helps}. You can also use --help KIND,… for this."`
-	MatchBy    *string `placeholder:"language,abroad" help:"Whether they would like a volunteer who shares a language, or who also came from abroad."`
+	MatchBy    *string `placeholder:"language,abroad" help:"Whether they would like a volunteer who shares a language, or who also moved to the UK."`
 	Motives    *string `placeholder:"TEXT" help:"Their reasons for coming."`
 	Worries    *string `placeholder:"TEXT" help:"Anything they are worried about."`
 	Companions *string `placeholder:"TEXT" help:"Who is coming with them, now or later."`

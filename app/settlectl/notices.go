@@ -81,7 +81,7 @@ func (e *env) showNotices(all []notice.Notice) error {
 			if n.NeedsAnswer() && n.MayAnswer {
 				showWays(p, []marketplace.Way{{Label: "Accept", Do: n.Answer(true)}, {Label: "Decline", Do: n.Answer(false)}})
 			}
-			showWays(p, []marketplace.Way{{Label: "Mark as told", Do: n.Told(now)}})
+			showWays(p, []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(now)}})
 			if all[0].ID == all[len(all)-1].ID && n.Email != "" && !n.Contact.MailOff { // too long for a list
 				link, _ := n.Mailto(now)
 				p.f("    Write email: %s\n", link)

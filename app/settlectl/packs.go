@@ -18,8 +18,8 @@ type packsCmd struct {
 	Out      string           `placeholder:"FOLDER" type:"path" help:"Where to save the packs. The folder is created if needed."`
 	From     marketplace.Date `placeholder:"DATE" help:"Only include people who arrive on or after this date. Default: today."`
 	To       marketplace.Date `placeholder:"DATE" help:"Only include people who arrive before this date."`
-	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation. Default: everyone you can make a pack for."`
-	Arrivals []string         `placeholder:"ID" help:"Make packs for these people, instead of choosing by date or organisation."`
+	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation. Default: everyone you can create a pack for."`
+	Arrivals []string         `placeholder:"ID" help:"Create packs for these people, instead of choosing by date or organisation."`
 	Format   string           `enum:"pdf,html" default:"pdf" help:"The file format: pdf or html. A pack that cannot be shown as a PDF is saved as html."`
 	Language string           `placeholder:"L" help:"Language of your trust’s pack text, by name or code. Default: English."`
 	Large    bool             `help:"Use large print (18 point)."`
@@ -66,7 +66,8 @@ func (c *packsCmd) Run(e *env) error {
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can make packs. Ask one of them.")
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can create packs. "+
+				"Ask one of them.")
 		}
 		arrivals, err := c.chosen(e, s)
 		if err != nil {
@@ -154,7 +155,7 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 	}
 	return e.answer(out, func(p *paper) {
 		if rows == nil {
-			p.f("There are no packs to make. Check the dates and the organisation.\n")
+			p.f("There are no packs to create. Check the dates and the organisation.\n")
 			return
 		}
 		table(p, "ID|NAME|ARRIVES|MISSING", rows)

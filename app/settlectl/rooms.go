@@ -244,7 +244,10 @@ func (c *searchRoomsCmd) Run(e *env) error {
 		return marketplace.Errorf(marketplace.Invalid, "You cannot search for %s. Enter a leaving date that is 1 to 1,200 "+
 			"nights after the first night.", search.Dates)
 	}
-	if c.Within < 0 || c.Within > 0 && c.Near == "" {
+	if c.Within < 0 {
+		return marketplace.Errorf(marketplace.Invalid, "Enter a distance of 0 kilometres or more for --within.")
+	}
+	if c.Within > 0 && c.Near == "" {
 		return marketplace.Errorf(marketplace.Invalid, "Use --near to choose the place to measure the distance from.")
 	}
 	if c.Near != "" {
@@ -307,7 +310,7 @@ func (c *searchRoomsCmd) guest(e *env, s *sqlite.Store) (*marketplace.ArrivalRow
 
 func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) (all []string) {
 	if h.HostAway {
-		all = append(all, "The host recently said no because of illness or repairs.")
+		all = append(all, "The host recently declined a request because of illness or repairs.")
 	}
 	if guest != nil {
 		return append(all, marketplace.Cautions(h.Facts(), guest)...)

@@ -15,7 +15,7 @@ type volunteerCmd struct {
 	Person     string   `arg:"" optional:"" help:"The volunteer's ID, or its first characters. Default: you."`
 	Limit      *int     `placeholder:"N" help:"The maximum number of people to support at one time, across all offers. Use 0 to remove the limit."`
 	Away       []string `placeholder:"FIRST..LAST" help:"Add days away, such as 2027-02-01..2027-02-14. Use none to remove them all."`
-	FromAbroad *string  `enum:"yes,no" placeholder:"yes|no" help:"Whether to tell other staff that you also came from abroad."`
+	FromAbroad *string  `enum:"yes,no" placeholder:"yes|no" help:"Whether to tell other staff that you also moved to the UK from overseas."`
 	Group      *string  `help:"Staff group, such as nurse."`
 	Workplace  *string  `help:"Name or code of the hospital or other workplace."`
 }
@@ -65,7 +65,7 @@ func (c *volunteerCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			lines(p, "Volunteer", w.Name, "Limit", limit, "Supporting", fmt.Sprint(w.Supporting), "Requests in the last 14 days", fmt.Sprint(w.Asked),
-				"Away", strings.Join(away, ", "), "Came from abroad", yes(w.FromAbroad), "Staff group", w.Group, "Workplace", ref.SiteName(w.Site))
+				"Away", strings.Join(away, ", "), "Also moved to the UK", yes(w.FromAbroad), "Staff group", w.Group, "Workplace", ref.SiteName(w.Site))
 		})
 	})
 }

@@ -83,7 +83,7 @@ func demoRooms() []demoRoom {
 			"with a desk by the window. You’ll have your own shelf in the fridge. Buses to Royal Surrey run every 10 minutes.", bed: double, bath: common, features: quiet | marketplace.BusNearby | marketplace.Storage, look: picture{0, 0}},
 		{key: "lark", host: founderName, org: "RA2", outcode: "GU1", share: 80, title: "Small room with a view of the garden", about: "A quiet single room " +
 			"at the back of the house. You’re welcome to use the garden too.", bed: single, bath: common, features: basics | marketplace.Garden | marketplace.Lock, look: picture{1, 1}},
-		{key: "sewing", host: founderName, org: "RA2", outcode: "GU1", share: 82, draft: true, title: "Sewing room, once the machine is out", about: "This room is not ready yet.", bed: single, bath: common, features: basics, look: picture{4, 5}},
+		{key: "sewing", host: founderName, org: "RA2", outcode: "GU1", share: 82, draft: true, title: "Small back bedroom", about: "This room is not ready yet.", bed: single, bath: common, features: basics, look: picture{4, 5}},
 		{key: "tannery", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 86, title: "Quiet double, five minutes from Royal Surrey", about: "I’m a retired " +
 			"theatre nurse, so I know how tiring night shifts are. The room is very quiet and has blackout blinds.", bed: double, bath: common, features: quiet | marketplace.BusNearby, look: picture{2, 2}},
 		{key: "tannery2", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 78, title: "Single room near the university", about: "A simple, warm room " +
@@ -93,7 +93,7 @@ func demoRooms() []demoRoom {
 			"best plantain.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: picture{4, 4}},
 		{key: "colliers", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 85, title: "Garden room close to East Surrey Hospital", about: "A ground-floor room " +
 			"with a door to the garden. We’re a lively family, but we’ll give you space when you need it.", bed: double, bath: private, features: quiet | marketplace.Garden | marketplace.Parking | marketplace.StepFree, look: picture{5, 5}},
-		{key: "colliers2", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 76, title: "Bunk room for two friends who arrive together", about: "The room has 2 " +
+		{key: "colliers2", host: "Ruth Hanley", org: "RTP", outcode: "RH1", share: 76, title: "Twin room for 2 friends arriving together", about: "The room has 2 " +
 			"full-size beds, 2 desks and plenty of storage. It would suit colleagues who already know each other.", bed: twin, bath: common, features: basics | marketplace.Desk | marketplace.CouplesWelcome, look: picture{1, 6}},
 		{key: "ferry", host: "Imran Siddiqui", org: "RTK", outcode: "KT16", share: 82, title: "Room by the river in Chertsey, halal kitchen", about: "St Peter's is 8 " +
 			"minutes away by bus. We have a prayer space at home, and there’s a mosque in Addlestone.", bed: double, bath: common, features: quiet | marketplace.HalalKitchen | marketplace.Parking, look: picture{2, 7}},
@@ -103,9 +103,9 @@ func demoRooms() []demoRoom {
 			"studying for an exam. You can use the printer in the hall.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.TrainNearby, look: picture{3, 9}},
 		{key: "gravel", host: "Lucy Amankwah", org: "RXX", outcode: "KT22", share: 84, title: "En-suite room above the High Street", about: "You’ll have your " +
 			"own shower and kettle, and a view over Leatherhead. There are trains to Epsom and Guildford.", bed: double, bath: private, features: quiet | marketplace.TrainNearby, look: picture{4, 10}},
-		{key: "heath", host: "Peter Lindqvist", org: "RTP", outcode: "RH2", share: 83, title: "Calm room on the heath, bus to East Surrey", about: "A bright room with " +
+		{key: "heath", host: "Peter Lindqvist", org: "RTP", outcode: "RH2", share: 83, title: "Quiet room on the heath, near the East Surrey bus", about: "A bright room with " +
 			"lots of books. You can keep a bike in the shed. The hospital is 20 minutes away on the 430 bus.", bed: single, bath: private, features: quiet | marketplace.Bicycle | marketplace.Garden, look: picture{5, 11}},
-		{key: "weyside", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 81, title: "Cottage room in a home of women", about: "An old cottage by " +
+		{key: "weyside", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 81, title: "Cottage room in a women-only home", about: "An old cottage by " +
 			"the River Wey. Milford Hospital is a 5-minute drive, and Godalming station is a 10-minute walk.", bed: double, bath: common, features: quiet | marketplace.WomenOnly | marketplace.VegetarianKitchen | marketplace.NoPets, look: picture{0, 12}},
 		{key: "weyside2", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 72, title: "Box room with a river view", about: "A small, simple " +
 			"room with a bed, a clothes rail and a view of the river.", bed: single, bath: common, features: basics | marketplace.WomenOnly | marketplace.VegetarianKitchen, look: picture{1, 13}},
@@ -144,7 +144,7 @@ func demoRooms() []demoRoom {
 		{key: "m3", org: "RA2", outcode: "GU22", share: 82, title: "Loft room in Old Woking", bed: double, bath: private, features: basics | marketplace.Desk, look: picture{0, 30}},
 		{key: "m4", org: "RA2", outcode: "GU3", share: 70, title: "Village room in Normandy, car needed", bed: single, bath: common, features: basics | marketplace.Parking | marketplace.Garden, look: picture{5, 31}},
 		{key: "m5", org: "RTP", outcode: "RH6", share: 80, title: "Room in Horley, ten minutes from Gatwick", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: picture{1, 32}},
-		{key: "m6", org: "RTP", outcode: "RH4", share: 84, title: "Room in Dorking with hills behind", bed: double, bath: common, features: basics | marketplace.Garden, look: picture{2, 33}},
+		{key: "m6", org: "RTP", outcode: "RH4", share: 84, title: "Room in Dorking with a view of the hills", bed: double, bath: common, features: basics | marketplace.Garden, look: picture{2, 33}},
 		{key: "m7", org: "RTP", outcode: "RH1", share: 72, title: "Single room near Redhill station", bed: single, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: picture{3, 34}},
 		{key: "m8", org: "RTK", outcode: "KT12", share: 66, title: "Room in Walton, bus to St Peter's", bed: double, bath: common, features: basics | marketplace.BusNearby, look: picture{4, 35}},
 		{key: "m9", org: "RTK", outcode: "KT13", share: 71, title: "Room in Weybridge with its own bathroom", bed: double, bath: private, features: quiet, look: picture{0, 36}},

@@ -131,7 +131,7 @@ var acts = []act{
 	{"Import directory entries", "spreadsheet csv excel upload services events", look.IconUpload, To(PageImport).Set("what", "directory"), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"View help given", "report figures pickups buddies mentoring", look.IconReports, To(PageNights).Set("show", "help"), 0},
 	{"Who pays", "rent owed hosts finance payments export", look.IconPound, To(PagePayments), marketplace.RoleLead | marketplace.RoleCoordinator},
-	{"Make arrival packs", "cohort pdf folder missing", look.IconDownload, To(PagePacks), marketplace.RoleLead | marketplace.RoleCoordinator},
+	{"Create arrival packs", "make cohort pdf folder missing", look.IconDownload, To(PagePacks), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Pack text", "paragraphs words welcome arrival language translate", look.IconEdit, To(PageWords), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Action plan", "pledge progress", look.IconReports, To(PageProgress).Set("view", "plan"), 0},
 	{"Journey steps", "template checklist onboarding steps of the journey", look.IconEdit, To(PageSteps), marketplace.RoleLead | marketplace.RoleCoordinator},

@@ -266,7 +266,7 @@ func (c *Cover) offerSections() []report.Section {
 }
 
 func (c *Cover) loanSections() []report.Section {
-	t := tableOf(report.AlignLeft, "Help", "Could lend", "Places", "Has no places")
+	t := tableOf(report.AlignLeft, "Help", "Has spare places", "Places", "Needs places")
 	t.Shares = []float64{4, 6, 2, 9}
 	for _, loan := range c.Loans() {
 		t.Rows = append(t.Rows, textCells(loan.Kind.Label(), c.p.Name(loan.From), plural.Number(loan.Places), c.borrowers(loan)))

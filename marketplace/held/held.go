@@ -112,7 +112,7 @@ func (g *gatherer) readRecords(v marketplace.View, id marketplace.ID) (err error
 		if err != nil {
 			return err
 		}
-		heading := "A second record, which was joined to the first"
+		heading := "A second record, which was merged with the first"
 		if i == 0 {
 			p := marketplace.PersonalOf(opened)
 			heading, g.Name = "Your details", strings.TrimSpace(p.Given+" "+p.Family)
@@ -202,7 +202,7 @@ func (g *gatherer) addJourney(j *marketplace.Journey) {
 			steps = append(steps, s.Title, s.Note(j.Today))
 		}
 	}
-	g.add("Steps in your welcome", steps...)
+	g.add("Steps in your journey", steps...)
 	if h := j.Home; h != (marketplace.NextHome{}) {
 		g.add("Your next home", "Search", h.State.Label(), "From", day(h.From),
 			"Guarantor", strings.TrimSpace(h.Guarantor.Label()+" "+g.ref.OrganisationName(h.Org)))

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,6 +16,15 @@ type Column struct {
 	Aliases  []string // what files call it, folded as by fold
 	Required bool     // every row needs it
 }
+
+// plainerLabels rewords labels for the window. The labels themselves stay, because they are headings that files use.
+var plainerLabels = map[string]string{
+	"Rent a week": "Weekly rent", "Budget a week": "Weekly budget", "Kind of supply": "Type of room", "Kind of offer": "Type of help",
+	"Postcode of the place of work": "Workplace postcode", "Nights wanted": "Nights needed", "Who comes along": "Who is coming too",
+}
+
+// Name returns what the window calls the column.
+func (c Column) Name() string { return cmp.Or(plainerLabels[c.Label], c.Label) }
 
 // The columns that an import knows. Other columns of a file are ignored.
 var (

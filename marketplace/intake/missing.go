@@ -9,9 +9,9 @@ import (
 // required describes the fields without which a list cannot be imported: a heading that always works, and a value.
 var required = map[string]struct{ what, heading, example string }{
 	"arrival_local": {"the landing date", "Landing date", "14 January 2027"},
-	"rent_week":     {"the rent", "Rent a week", "£110 a week"},
+	"rent_week":     {"the rent", "Weekly rent", "£110 a week"},
 	"outcode":       {"the postcode", "Postcode", "LS2 9JT"},
-	"kind":          {"the kind of offer", "Kind of offer", "buddy"},
+	"kind":          {"the type of help", "Kind of offer", "buddy"},
 	"volunteer":     {"the volunteer", "Volunteer", "Ann Example"},
 	"name":          {"people’s names", "Full name", ""},
 	"title":         {"the name of the service, group or event", "Name", "Welcome tea"},

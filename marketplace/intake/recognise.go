@@ -72,7 +72,7 @@ func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, rows []row) [
 		switch {
 		case found[i] && !d.claimKept(record[i]):
 			p.Unchanged++
-			p.remark(r.source, "This person is in the list twice, and their records have already been joined. "+
+			p.remark(r.source, "This person is in the list twice, and their records have already been merged. "+
 				"Settle has used their other row.")
 			continue
 		case found[i]:
@@ -145,7 +145,7 @@ type Alike struct {
 
 // String says it in a sentence.
 func (a Alike) String() string {
-	return fmt.Sprintf("%s may be the same person as %s, who lands on %s. If so, join the 2 records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
+	return fmt.Sprintf("%s may be the same person as %s, who lands on %s. If so, merge the 2 records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
 }
 
 // alike returns a possible duplicate of an unmatched person: one with the same name, or else with the same reference

@@ -85,7 +85,7 @@ func (p *Pack) missingWork() (all missingList) {
 	all.add(p.firstWorkingDay().IsZero(), "start", "First working day", "The pack does not show a first working day. "+
 		"Enter a date on or after the day they arrive.")
 	for _, e := range p.agenda() {
-		all.add(!e.clashes.IsZero(), "bank_holiday", "A day that is not a holiday",
+		all.add(!e.clashes.IsZero(), "bank_holiday", "Step on a bank holiday",
 			"“"+e.title+"” is planned for "+e.clashes.Long()+", which is a bank holiday. The pack suggests another day. "+
 				"Change the planned date.")
 	}

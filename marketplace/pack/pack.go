@@ -92,7 +92,8 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 		return nil, err
 	}
 	if !p.Journey.Leads {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead of %s or a coordinator can make this pack. Ask one of them.", p.Journey.Org)
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can create this pack. "+
+			"Ask one of them.", p.Journey.Org)
 	}
 	if p.Arrival, err = from.ArrivalDetail(ctx, arrival); err != nil {
 		return nil, err

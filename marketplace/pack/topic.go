@@ -30,7 +30,7 @@ type Topic struct {
 
 // Topics is all of them, in the order of the pack.
 var Topics = []Topic{
-	{Key: "welcome", Page: pageDay, Heading: "A message from your trust", Hint: "2 or 3 lines of welcome."},
+	{Key: "welcome", Page: pageDay, Heading: "A message from your trust", Hint: "A short welcome message of 2 or 3 lines."},
 	{Key: "phone", Page: pageDay, Heading: "Who to call", Hint: "A work number that is answered at night and at weekends. Include +44."},
 
 	{

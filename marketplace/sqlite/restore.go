@@ -130,8 +130,8 @@ func setAside(dir string, now time.Time) (kept string, err error) {
 		return "", nil
 	}
 	if inUse(path) {
-		return "", marketplace.Errorf(marketplace.Unavailable, "Settle is using %s. Close Settle, and stop the node if it "+
-			"is running. Then restore again.", dir)
+		return "", marketplace.Errorf(marketplace.Unavailable, "Settle is using %s. Close Settle, and stop settlectl node "+
+			"if it is running. Then restore again.", dir)
 	}
 	kept = fmt.Sprintf("%s.before-%s", path, now.UTC().Format("2006-01-02T150405Z"))
 	if _, err := os.Lstat(kept); err == nil {

@@ -96,7 +96,7 @@ func (r *reader) countJourneys() (all []marketplace.Task) {
 	for _, org := range slices.Sorted(maps.Keys(late)) {
 		var counts []string
 		if late[org] > 0 {
-			counts = append(counts, plural.Count(late[org], "step is", "steps are")+" ten or more days late.")
+			counts = append(counts, plural.Count(late[org], "step is", "steps are")+" 10 or more days late.")
 		}
 		if waived[org] > 0 {
 			counts = append(counts, plural.Count(waived[org], "required step was", "required steps were")+" marked as not needed.")

@@ -214,7 +214,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"rent cap is missing some areas", "rent caps are missing some areas"),
 	taskCheckAreas: kind(hiddenRoom, TopicAreas, "Review rooms",
 		"rental area check is needed", "rental area checks are needed"),
-	taskCheckArea: kind(tidying, TopicListing, "Change listing",
+	taskCheckArea: kind(tidying, TopicListing, "Edit listing",
 		"of your rooms may be in the wrong rental area", "of your rooms may be in the wrong rental area"),
 	marketplace.TaskCompleteRoom: kind(tidying, TopicListing, "Complete listing",
 		"room listing is incomplete", "room listings are incomplete"),

@@ -50,7 +50,7 @@ func (r *reader) findSearchTasks() {
 func searchWays(s *match.Search) []marketplace.Way {
 	find := marketplace.Way{Label: "Find a volunteer", Do: match.AskInTurn{Requests: []match.Request{{Need: s.Need}}}, Open: true}
 	if s.Kind == marketplace.OfferPickup {
-		return []marketplace.Way{find, {Label: "Record as arranged", Do: marketplace.Arrange{Arrival: s.Arrival, Gap: marketplace.GapPickup}}}
+		return []marketplace.Way{find, {Label: "Mark as arranged", Do: marketplace.Arrange{Arrival: s.Arrival, Gap: marketplace.GapPickup}}}
 	}
 	return []marketplace.Way{find, {Label: "Stop looking", Do: match.StopSearch{Arrival: s.Arrival, Kind: s.Kind}}}
 }

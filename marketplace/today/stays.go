@@ -122,7 +122,7 @@ func (r *reader) findBookingNews(b booking) {
 	}
 	r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
 		return text{
-			title:  fmt.Sprintf("%s: %s %s", row.Guest, r.nameOf(step.By), step.What),
+			title:  fmt.Sprintf("%s: %s %s", row.Guest, r.nameOf(step.By), marketplace.StepWords(step.What)),
 			detail: fmt.Sprintf("If this is wrong, open the booking for %s.", row.RoomTitle),
 		}
 	})

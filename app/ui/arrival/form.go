@@ -231,7 +231,7 @@ func (f *form) needs() *xwidget.Field {
 
 // family follows needs, because partner and children count towards the number.
 func (f *form) family() *xwidget.Field {
-	options := []xwidget.Option{{Value: "0", Label: "As ticked above"}}
+	options := []xwidget.Option{{Value: "0", Label: "Based on the needs ticked"}}
 	for n := 2; n <= marketplace.MaxFamily; n++ {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(n), Label: strconv.Itoa(n) + " people"})
 	}

@@ -128,7 +128,7 @@ func (s *screen) stepForm(j *marketplace.Journey, step marketplace.PlannedStep, 
 }
 
 var roleHints = [...]string{
-	"This is their main contact, who is responsible for the lead’s steps.",
+	"The lead is their main contact, and is responsible for most of the steps before they arrive.",
 	"Ideally, this should not be the recruitment lead. If they use Settle, they can see this arrival’s name, contact " +
 		"details, answers and private steps. They can also mark steps as done.",
 	"This is their line manager. You mark the manager’s steps as done.",

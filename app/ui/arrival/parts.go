@@ -54,7 +54,7 @@ func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	}
 	if d.Name == "" || d.Name == d.Alias {
 		parts = append(parts, xwidget.NewText(xwidget.Caption, "Only the leads at "+
-			s.desk.Reference().OrganisationName(d.Org)+" can see personal details. The details may also have been erased."))
+			s.desk.Reference().OrganisationName(d.Org)+" can see these personal details, or the details have been erased."))
 	}
 	if d.Mine {
 		parts = append(parts, xwidget.NewRule(), s.recordActions(d))

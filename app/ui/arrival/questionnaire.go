@@ -116,7 +116,7 @@ func (s *screen) askQuestions() {
 	s.put(xwidget.NewPage(
 		xwidget.NewPageHeader("Questions for "+name(s.detail),
 			strings.TrimPrefix(s.detail.Phone+" · All questions are optional. Only their trust’s leads and pastoral "+
-				"support can see their worries, reasons for coming and companions. "+
+				"support can see their worries, their reasons for coming and who is coming with them. "+
 				"Coordinators can see the other answers, and volunteers can see how to contact them.", " · "),
 			xwidget.NewButton(xwidget.Secondary, "Cancel", leave), xwidget.NewButton(xwidget.Primary, "Save answers", save)),
 		xwidget.NewForm(save, xwidget.VBox(look.Space16, wrong, xwidget.NewCard(all)))))

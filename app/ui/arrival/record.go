@@ -19,7 +19,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	if !d.JoinedTo.IsZero() {
 		add("View the main record", func() { s.desk.Go(ui.ToID(ui.PageArrival, d.JoinedTo)) })
 	} else if !d.Closed {
-		add("Join with a duplicate record", s.chooseDuplicate)
+		add("Merge with a duplicate record", s.chooseDuplicate)
 	}
 	if src, ok := s.data.(held.Source); ok {
 		add("Save a copy of their data", func() { ui.SaveHeld(s.desk, src, d.Arrival) })
@@ -39,7 +39,7 @@ func (s *screen) erase() {
 		Note:  note,
 		Title: "Erase the personal details of " + name(d) + "?", Verb: "Erase their details",
 		Goes: []string{
-			"their name, contact details, flight, note and reference, including in joined records",
+			"their name, contact details, flight, note and reference, including in merged records",
 			"their needs, languages, recruitment route, answers, private steps and team contacts",
 			"their details and messages in bookings and requests to volunteers",
 		},
@@ -87,7 +87,7 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 			field.SetError("Select the duplicate record")
 			return false
 		}
-		s.desk.Try(marketplace.SamePerson{Arrival: s.detail.Arrival, Other: other}, "The records have been joined.", func(r marketplace.Receipt) {
+		s.desk.Try(marketplace.SamePerson{Arrival: s.detail.Arrival, Other: other}, "The records have been merged.", func(r marketplace.Receipt) {
 			dismiss()
 			if len(r.Subjects) > 0 && r.Subjects[0] != s.detail.Arrival {
 				s.desk.Go(ui.ToID(ui.PageArrival, r.Subjects[0]))
@@ -95,6 +95,6 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 		}, func(err error) { field.SetError(marketplace.Sentence(err)) })
 		return false
 	}
-	dismiss = s.desk.Dialog("Join "+name(s.detail)+" with another record", xwidget.VBox(look.Space16, about, field),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Join records", Kind: xwidget.Primary, Do: join})
+	dismiss = s.desk.Dialog("Merge "+name(s.detail)+" with another record", xwidget.VBox(look.Space16, about, field),
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Merge records", Kind: xwidget.Primary, Do: join})
 }

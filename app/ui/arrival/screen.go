@@ -131,7 +131,8 @@ func (s *screen) show() {
 	}
 	parts := s.wishesToMove(d)
 	if !d.JoinedTo.IsZero() {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This is a duplicate record. It has been joined to another record for the same person."))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This is a duplicate record. "+
+			"It has been merged with another record for the same person."))
 	} else if d.Closed {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This arrival is closed. You can reopen it if "+
 			"their plans change."))
@@ -178,7 +179,7 @@ func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{
 		xwidget.NewButton(xwidget.Secondary, "Close arrival", s.closeArrival),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit details", func() { s.edit(d) }),
-		xwidget.NewButton(xwidget.Secondary, "Make the pack", func() { s.desk.Go(ui.ToID(ui.PagePack, d.Arrival)) }),
+		xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, d.Arrival)) }),
 	}
 	switch {
 	case d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0):

@@ -60,7 +60,7 @@ func (s *screen) bedSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	i := slices.IndexFunc(d.Bookings, func(b marketplace.BookingRow) bool { return b.Booking == d.Booking })
 	switch {
 	case i < 0 && d.BedGap.Kind != 0:
-		return fact("Bed", tagged(look.Danger, d.BedGap.Label()))
+		return fact("Bed", tagged(look.Danger, d.BedGap.Words()))
 	case i < 0 && d.BedArranged:
 		return fact("Bed", strong("Arranged outside Settle"))
 	case i < 0:
@@ -70,7 +70,7 @@ func (s *screen) bedSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	box := fact("Bed", xwidget.NewLink(b.RoomTitle, func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) }), b.Dates.From.Short()+" to "+b.Dates.To.Short())
 	tags := xwidget.Flow(look.Space4, xwidget.NewTag(standing.Mark(b)))
 	if d.BedGap.Kind != 0 && b.Gap.Kind == 0 && b.State != marketplace.StateRequested { // some other nights have no bed
-		tags.Add(xwidget.NewTag(look.Danger, d.BedGap.Label()))
+		tags.Add(xwidget.NewTag(look.Danger, d.BedGap.Words()))
 	}
 	box.Add(tags)
 	return box
@@ -80,7 +80,7 @@ func pickupSummary(d marketplace.ArrivalDetail, landed bool) fyne.CanvasObject {
 	i := slices.IndexFunc(d.Pairings, func(p marketplace.PairingRow) bool { return p.Kind == marketplace.OfferPickup && p.State == d.Pickup })
 	switch {
 	case d.PickupGap.Kind != 0:
-		return fact("Pickup", tagged(look.Danger, d.PickupGap.Label()))
+		return fact("Pickup", tagged(look.Danger, d.PickupGap.Words()))
 	case d.HasPickup && i >= 0:
 		box := fact("Pickup", strong(cmp.Or(d.Pairings[i].Volunteer, "A volunteer")), d.Pairings[i].VolunteerPhone)
 		box.Add(tagged(standing.Tag(d.Pickup)))

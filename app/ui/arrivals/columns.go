@@ -74,7 +74,7 @@ func (s entrance) trustName(code string) string {
 // bed shows the booking's state, or the days left to find a bed.
 func (s *screen) bed(r row) xwidget.Cell {
 	if g := r.BedGap; g.Kind != 0 && r.BedState != marketplace.StateRequested && (!g.All || g.Cause != marketplace.CauseNone) {
-		return xwidget.Cell{Tag: g.Label(), Tone: look.Danger}
+		return xwidget.Cell{Tag: g.Words(), Tone: look.Danger}
 	}
 	if r.Closed {
 		return xwidget.Cell{Tag: "Closed", Tone: look.Neutral}
@@ -89,7 +89,7 @@ func (s *screen) bed(r row) xwidget.Cell {
 		case left < 0:
 			return xwidget.Cell{Tag: "No bed", Tone: look.Neutral}
 		case left == 0:
-			return xwidget.Cell{Tag: "No bed, today", Tone: look.Danger}
+			return xwidget.Cell{Tag: "No bed today", Tone: look.Danger}
 		case left <= 21:
 			return xwidget.Cell{Tag: "No bed, " + xwidget.CountOf(left, "day", "days"), Tone: look.Danger}
 		}
@@ -102,9 +102,9 @@ func (s *screen) bed(r row) xwidget.Cell {
 func welcome(r row) xwidget.Cell {
 	switch {
 	case !r.PickupGap.About.IsZero():
-		return xwidget.Cell{Tag: r.PickupGap.Label(), Tone: look.Danger}
+		return xwidget.Cell{Tag: r.PickupGap.Words(), Tone: look.Danger}
 	case r.PickupGap.Kind != 0:
-		return xwidget.Cell{Tag: r.PickupGap.Label(), Tone: look.Warning}
+		return xwidget.Cell{Tag: r.PickupGap.Words(), Tone: look.Warning}
 	case r.HasPickup:
 		return pairing("Pickup", r.Pickup)
 	case r.HasBuddy:

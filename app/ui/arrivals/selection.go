@@ -66,7 +66,7 @@ func (s *gaps) buildBar() fyne.CanvasObject {
 		{"Find drivers", without(marketplace.WantPickup), open(ui.FindVolunteer(match.Need{Kind: marketplace.OfferPickup}))},
 		{"Find buddies", without(marketplace.WantBuddy), open(ui.FindVolunteer(match.Need{Kind: marketplace.OfferBuddy}))},
 		{"Assign team", nil, s.nameTeam},
-		{"Make packs", nil, func(people []today.Person) { s.desk.Go(ui.PacksFor(idsOf(people))) }},
+		{"Create packs", nil, func(people []today.Person) { s.desk.Go(ui.PacksFor(idsOf(people))) }},
 	}
 	b.all = xwidget.NewCheckBox("", func(on bool) {
 		s.tick(0, len(s.shown)-1, on)

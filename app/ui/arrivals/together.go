@@ -39,7 +39,7 @@ func forEach(people []today.Person, command func(today.Person) marketplace.Comma
 func (s *gaps) markPacksSent(people []today.Person) {
 	s.desk.Ask(ui.Question{
 		Title: "Have you sent the pack to " + countPeople(len(people)) + "?", Verb: "Mark as sent", Keep: "Not yet",
-		Body: namesOf(people) + ". If their plans have changed since you made the packs, make and send them again first.",
+		Body: namesOf(people) + ". If their plans have changed since you created the packs, create and send new ones first.",
 	}, func() {
 		s.desk.Act(forEach(people, func(p today.Person) marketplace.Command { return p.PackSent }),
 			xwidget.CountOf(len(people), "pack has", "packs have")+" been marked as sent.", nil)
@@ -48,7 +48,7 @@ func (s *gaps) markPacksSent(people []today.Person) {
 
 func (s *gaps) arrangePickups(people []today.Person) {
 	s.desk.Ask(ui.Question{
-		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Record as arranged", Keep: "Go back",
+		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged", Keep: "Go back",
 		Body: namesOf(people) + ". Use this for a taxi or a coach. Settle will stop reminding you to find them a driver.",
 	}, func() {
 		s.desk.Act(forEach(people, func(p today.Person) marketplace.Command {

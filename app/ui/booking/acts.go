@@ -75,7 +75,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 	}
 	leads := s.b.Side == marketplace.SideGuest || s.desk.Me().Speaks(s.b.GuestOrg)
 	if leads && slices.Contains([]marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}, s.b.State) {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Make the pack", func() { s.desk.Go(ui.ToID(ui.PagePack, s.b.Arrival)) }))
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, s.b.Arrival)) }))
 	}
 	return all
 }

@@ -51,7 +51,7 @@ func (s *screen) accept() {
 		body: []fyne.CanvasObject{
 			paragraph(about),
 			xwidget.NewInsetText("The nights will be held for this guest straight away. When " + s.lead() + " confirms, they " +
-				"will see your address, phone number and door notes."),
+				"will see your address, phone number and instructions for getting in."),
 		},
 		command: always(marketplace.AcceptBooking{Booking: s.b.Booking}),
 	}
@@ -135,10 +135,10 @@ func (s *screen) release() {
 
 // cancel asks who cancels, where the user may speak for both sides, and why.
 func (s *screen) cancel() {
-	choose, why := reasonField("Reason", "The other side will see this.", guestReasons)
+	choose, why := reasonField("Reason", "The host and the guest’s lead will see this.", guestReasons)
 	side := s.b.Side
 	who := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: marketplace.SideGuest.String(), Label: "The guest’s side", Note: s.orgs.Name(s.b.GuestOrg)},
+		{Value: marketplace.SideGuest.String(), Label: "The guest or their lead", Note: s.orgs.Name(s.b.GuestOrg)},
 		{Value: marketplace.SideHost.String(), Label: "The host", Note: s.host()},
 	}, func(o xwidget.Option) {
 		side = marketplace.SideGuest
@@ -174,7 +174,7 @@ func reasonsOf(side marketplace.Side) []marketplace.Reason {
 func (s *screen) cancelling() string {
 	text := "You cannot undo this. The nights will become available to others."
 	if n := int(s.b.Dates.From - s.today()); n >= 0 && n <= 14 {
-		return fmt.Sprintf("The first night is %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, "Please also phone the other side to tell them.")
+		return fmt.Sprintf("The first night is %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, "Please also phone the host or lead to tell them.")
 	}
 	return text
 }

@@ -54,7 +54,7 @@ func (s *screen) addressCard() fyne.CanvasObject {
 	confirmed := !s.b.Fold.ConfirmedAt.IsZero()
 	switch {
 	case s.b.Side == marketplace.SideHost && told && !confirmed:
-		parts.Add(xwidget.NewText(xwidget.Caption, "Only the host’s side can see these details until "+s.lead()+
+		parts.Add(xwidget.NewText(xwidget.Caption, "The guest’s lead cannot see these details until "+s.lead()+
 			" confirms the booking."))
 	case told && s.b.Side == marketplace.SideHost:
 		parts.Add(xwidget.NewText(xwidget.Caption, "These details have been shared with "+s.lead()+"."))
@@ -78,7 +78,8 @@ func (s *screen) addressCard() fyne.CanvasObject {
 		parts.Add(xwidget.NewText(xwidget.Muted, "The address was not shared, because the booking was not confirmed."))
 	default:
 		parts.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(look.IconLock, look.ColorSecondary, 20),
-			xwidget.Grow(xwidget.NewText(xwidget.Muted, "The address, phone number and door notes will appear here once the booking is confirmed."))))
+			xwidget.Grow(xwidget.NewText(xwidget.Muted, "The address, phone number and instructions for getting in will "+
+				"appear here once the booking is confirmed."))))
 	}
 	parts.Objects = append(parts.Objects, s.missingAddress(confirmed)...)
 	return xwidget.NewTitledCard("Address and contact", parts)
@@ -88,7 +89,7 @@ func (s *screen) addressCard() fyne.CanvasObject {
 func (s *screen) history() fyne.CanvasObject {
 	parts := xwidget.VBox(12)
 	for _, step := range slices.Backward(s.b.Steps) {
-		parts.Add(xwidget.VBox(2, paragraph(s.who(step.Who)+" "+step.What), xwidget.NewText(xwidget.Caption, step.At.String())))
+		parts.Add(xwidget.VBox(2, paragraph(s.who(step.Who)+" "+marketplace.StepWords(step.What)), xwidget.NewText(xwidget.Caption, step.At.String())))
 	}
 	if len(s.b.Steps) == 0 {
 		parts.Add(xwidget.NewText(xwidget.Muted, "Nothing has happened yet."))
@@ -104,12 +105,12 @@ func (s *screen) thread() fyne.CanvasObject {
 	}
 	host, guest := s.sides()
 	if !host && !guest {
-		return xwidget.NewTitledCard("Messages", xwidget.NewText(xwidget.Muted, "Only the host’s side and the guest’s side "+
-			"can read and send messages about this booking."))
+		return xwidget.NewTitledCard("Messages", xwidget.NewText(xwidget.Muted, "Only the people who manage this booking "+
+			"for the host and the guest can read and send messages."))
 	}
 	if len(s.b.letters) == 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, "There are no messages yet. Only the host’s side and the guest’s side can "+
-			"read them."))
+		parts.Add(xwidget.NewText(xwidget.Muted, "There are no messages yet. Only the people who manage this booking for "+
+			"the host and the guest can read them."))
 	}
 	caution := xwidget.NewText(xwidget.Caption, "Messages are not emailed. They only appear in Settle, so phone if it is urgent.")
 	send := xwidget.NewIconButton(xwidget.Secondary, look.IconMessage, "Send message", s.write)

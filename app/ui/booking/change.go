@@ -30,9 +30,9 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 		return xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Muted, label), paragraph(is), t)
 	}
 	rent := s.b.Fold.TotalIf(c.Facts.Dates, c.Facts.Week, s.today())
-	who := "Proposed by guest’s side"
+	who := "Proposed for the guest"
 	if c.Facts.Side == marketplace.SideHost {
-		who = "Proposed by host’s side"
+		who = "Proposed for the host"
 	}
 	if mine {
 		who = "Proposed by you"
@@ -106,8 +106,8 @@ func (s *screen) propose() {
 	tell()
 	s.ask(question{
 		title: "Propose a change", verb: "Propose change", kind: xwidget.Primary, keep: "Not now", toast: "You have proposed " +
-			"the change. The other side needs to accept or decline it.",
-		body:   []fyne.CanvasObject{paragraph("The booking stays the same until the other side accepts the change."), nights, price, sum},
+			"the change. It is waiting to be accepted or declined.",
+		body:   []fyne.CanvasObject{paragraph("The booking stays the same until the change is accepted."), nights, price, sum},
 		fields: []field{{"dates", nights}, {"rent", price}},
 		command: func() (marketplace.Command, bool) {
 			_, _, err := dates.Value()

@@ -46,7 +46,7 @@ func (s *screen) confirm() {
 	}
 	switch {
 	case !lacks.Address:
-		q.body = append(q.body, xwidget.NewInsetText("After you confirm, you can see the address and make the arrival pack."))
+		q.body = append(q.body, xwidget.NewInsetText("After you confirm, you can see the address and create the arrival pack."))
 	case s.b.room.Mine:
 		s.askForAddress(&q)
 	}

@@ -12,15 +12,15 @@ func (s *screen) Help() []ui.HelpSection {
 			"The room is then booked. The nights are only held once the host accepts. " +
 			"Each step has a deadline, and the request expires if the deadline is missed."},
 		{Heading: "When a host answers by phone", Body: "Read out the dates and the rent, then record their answer. To record many answers, use the call sheet on the Bookings page."},
-		{Heading: "Why you cannot see the address yet", Body: "A host’s address, phone number and door notes are encrypted. " +
-			"Once the booking is confirmed, all leads at the guest’s trust and the coordinators can see them."},
-		{Heading: "Changing dates or rent", Body: "Select “Propose a change”. The booking stays the same until the other " +
-			"side accepts. You can lower the rent, or use a previously listed rent that was within the rent cap."},
+		{Heading: "Why you cannot see the address yet", Body: "A host’s address, phone number and instructions for getting " +
+			"in are encrypted. Once the booking is confirmed, all leads at the guest’s trust and the coordinators can see them."},
+		{Heading: "Changing dates or rent", Body: "Select “Propose a change”. The host and the lead must both agree before " +
+			"the booking changes. You can lower the rent, or use a previously listed rent that was within the rent cap."},
 		{Heading: "Right to rent", Body: marketplace.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
 		{Heading: "Arriving and leaving", Body: "Record when the guest arrived and when they left. " +
 			"Only the nights between these dates count as nights provided. You can correct both dates later."},
-		{Heading: "Double bookings", Body: "A room can only be booked twice if 2 computers have not " +
-			"shared changes for a while. Both sides see the double booking straight away. " +
+		{Heading: "Double bookings", Body: "A room can only be booked twice if 2 computers have not shared changes for a " +
+			"while. The host and the lead both see the double booking straight away. " +
 			"Other available rooms are listed on this page, nearest first."},
 	}
 }

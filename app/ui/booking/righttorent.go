@@ -101,8 +101,8 @@ func (s *screen) recordCheck() {
 func (s *screen) adults() {
 	n := xwidget.NewNumberField(1, 20)
 	n.SetValue(s.b.Fold.Adults())
-	f := xwidget.NewField("Number of adults moving in", "Include everyone aged 18 or over, even a partner who is not on any list. "+
-		"Each adult needs a check.", n)
+	f := xwidget.NewField("Number of adults moving in", "Include everyone aged 18 or over, even a partner who is not on "+
+		"the booking. Each adult needs a check.", n)
 	body := []fyne.CanvasObject{f}
 	if s.b.room.Facts.Supply == marketplace.SupplyHome {
 		body = append(body, listing.Law("The law on having several lodgers", s.today(), "hmo"))

@@ -80,7 +80,7 @@ func (s *screen) heading() string {
 	case marketplace.StateRequested:
 		switch {
 		case s.b.Turn.For == marketplace.WaitsForKeeper:
-			return "Waiting for the room’s calendar"
+			return "Waiting for the calendar to update"
 		case s.can(marketplace.ActAccept) && s.isHost():
 			return "Waiting for your answer"
 		}
@@ -107,7 +107,7 @@ func (s *screen) lastStep() string {
 		return ""
 	}
 	last := s.b.Steps[len(s.b.Steps)-1]
-	return s.who(last.Who) + " " + last.What + " · " + last.At.String()
+	return s.who(last.Who) + " " + marketplace.StepWords(last.What) + " · " + last.At.String()
 }
 
 // who names a step's actor: "You" for this user.
@@ -125,7 +125,7 @@ func (s *screen) next() string {
 		return fmt.Sprintf("%s (%s)", standing.By(now, at), standing.Left(now, at))
 	}
 	if s.b.Gap.Kind != 0 && !s.b.HasChange {
-		return "There is a problem with this booking: " + strings.ToLower(s.b.Gap.Label()) + ". The guest’s lead has a task to fix it."
+		return "There is a problem with this booking: " + strings.ToLower(s.b.Gap.Words()) + ". The guest’s lead has a task to fix it."
 	}
 	switch s.b.State {
 	case marketplace.StateDraft:
@@ -201,9 +201,9 @@ func (s *screen) ended() string {
 	case marketplace.StateWithdrawn:
 		return "The request was withdrawn. No nights are held."
 	case marketplace.StateCancelled:
-		by := "The guest’s side"
+		by := "The guest or their lead"
 		if f.By == marketplace.SideHost {
-			by = "The host’s side"
+			by = "The host"
 		}
 		return by + " cancelled" + why + ". The nights are available again."
 	case marketplace.StateNoShow:

@@ -16,11 +16,12 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Deadlines", Body: "A host has up to 72 hours to answer, and the lead has up to 3 working days to confirm. " +
 			"After that the request expires, even if Settle is closed. Red means there is less than a day left."},
 		{Heading: "Double bookings", Body: "A room can occasionally be booked twice if 2 computers have not shared changes " +
-			"for a while. Both sides see the booking marked as a conflict. " +
+			"for a while. The host and the lead both see it marked as a conflict. " +
 			"It appears at the top of the page, with the best alternative room."},
 		{Heading: "Waiting for a computer", Body: "One computer manages each room’s calendar, to prevent double bookings. " +
 			"If a booking is waiting for that computer, you can see which computer it is and when it last connected."},
-		{Heading: "Which bookings you can see", Body: "You can see your own bookings, and the bookings of any organisation you are " +
-			"responsible for. You only see names if you are on the host’s side or the guest’s side. Otherwise you see an alias."},
+		{Heading: "Which bookings you can see", Body: "You can see your own bookings, and the bookings of any organisation " +
+			"you are responsible for. You only see a guest’s name if you manage the booking for the host or the guest. " +
+			"Otherwise you see an alias."},
 	}
 }

@@ -70,7 +70,7 @@ func (s *screen) actions(r *row) (all []fyne.CanvasObject) {
 		all = append(all, button(xwidget.Secondary, "Accept", func() { s.accept(r) }),
 			button(xwidget.Secondary, "Decline", func() { s.decline(r) }))
 	}
-	told := s.finish(r, "Told")
+	told := s.finish(r, "Contacted")
 	if r.NeedsAnswer() {
 		told = nil
 	}

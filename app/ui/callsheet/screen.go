@@ -142,7 +142,7 @@ func (s *screen) put(content fyne.CanvasObject) {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Recording an answer", Body: "Read out the dates, the rent and any needs, then select Accept or Decline. " +
-			"If they need time to decide, select Mark as told."},
+			"If they need time to decide, select Mark as contacted."},
 		{Heading: "Replies to emails", Body: "Replies go to your team’s mailbox. Settle does not read them. " +
 			"Search here for the reference in the email, then record the answer."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},

@@ -36,7 +36,7 @@ var states = map[marketplace.CallState]struct {
 	tone  look.Tone
 	label string
 }{
-	marketplace.CallRanOut:   {0, look.Danger, "No reserves left"},
+	marketplace.CallRanOut:   {0, look.Danger, "No reserve rooms left"},
 	marketplace.CallAccepted: {1, look.Warning, "To confirm"},
 	marketplace.CallAsking:   {2, look.Info, "Requested"},
 	marketplace.CallStopped:  {3, look.Neutral, "Stopped"},
@@ -117,7 +117,7 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 	for _, c := range calls {
 		n[c.State]++
 	}
-	s.header.SetTitle(answersTitle, fmt.Sprintf("%d requested, %d to confirm, %d booked, %d with no reserves left.",
+	s.header.SetTitle(answersTitle, fmt.Sprintf("%d requested, %d to confirm, %d booked, %d with no reserve rooms left.",
 		n[marketplace.CallAsking], n[marketplace.CallAccepted], n[marketplace.CallBooked], n[marketplace.CallRanOut]))
 	fill(s.body, s.card)
 }

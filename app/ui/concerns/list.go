@@ -44,7 +44,7 @@ func (s *screen) computerBanners(d speakup.Details) (banners []fyne.CanvasObject
 	if !d.ReadsHere {
 		here = 0
 		banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, "", "New concerns cannot be sent to this computer.",
-			xwidget.NewButton(xwidget.Secondary, "Change details", func() { s.editDetails(me) })))
+			xwidget.NewButton(xwidget.Secondary, "Edit details", func() { s.editDetails(me) })))
 	}
 	for _, g := range s.guardians {
 		if others := len(g.Reading()) - here; g.Person == me && others > 0 {

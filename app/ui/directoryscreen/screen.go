@@ -62,7 +62,7 @@ func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Directory", "Services, groups and events that you can contact yourself")
+	s.header = xwidget.NewPageHeader("Directory", "Services, groups and events that you can contact directly")
 	s.search = xwidget.NewSearchField("")
 	s.search.OnChanged = func(string) { s.list() }
 	const every = "All categories"

@@ -160,7 +160,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Each person appears once. You can also see who is arriving today."},
 		{Heading: "Your tasks", Body: "There is one line for each type of task. Select its button to see the full list."},
 		{Heading: "Double bookings", Body: "A room can be booked twice if 2 computers are offline. " +
-			"Both sides see the double booking on Home. The guest’s lead can request one of the suggested rooms."},
+			"The host and the lead both see the double booking on Home. The guest’s lead can request one of the suggested rooms."},
 		{Heading: "Late tasks", Body: "A late task has a red icon. A request expires if no one answers it. " +
 			"Nights stay held until the host releases them."},
 		{Heading: "Figures", Body: "Select a figure to see the details. Only nights that someone has stayed are counted."},

@@ -69,8 +69,8 @@ func (s *screen) changes() fyne.CanvasObject {
 func (s *screen) duplicates() fyne.CanvasObject {
 	return messageCard("Possible duplicates", s.plan.Alike, func(a intake.Alike) fyne.CanvasObject {
 		if s.result != nil && !a.Arrival.IsZero() {
-			return with(a.String(), "Join records", func() {
-				s.desk.Act(marketplace.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, "The records for "+a.Name+" have been joined.", func(marketplace.Receipt) {
+			return with(a.String(), "Merge records", func() {
+				s.desk.Act(marketplace.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, "The records for "+a.Name+" have been merged.", func(marketplace.Receipt) {
 					s.plan.Alike = slices.DeleteFunc(s.plan.Alike, func(b intake.Alike) bool { return b.Arrival == a.Arrival })
 					s.show(nil)
 				})
@@ -138,7 +138,7 @@ func (s *screen) outcome() string {
 		parts = append(parts, count(r.Unchanged)+" unchanged")
 	}
 	if r.Rejected > 0 {
-		parts = append(parts, count(r.Rejected)+" refused")
+		parts = append(parts, count(r.Rejected)+" rejected")
 	}
 	if n := len(s.plan.LeftOut); n > 0 && !s.isPart {
 		parts = append(parts, xwidget.CountOf(n, "line", "lines")+" left out")

@@ -167,7 +167,7 @@ func (s *screen) summary() fyne.CanvasObject {
 
 // valueForAll asks for a required value that no column supplies, such as the postcode of a hall.
 func (s *screen) valueForAll(column intake.Column) fyne.CanvasObject {
-	return s.textForAll(column.Field, column.Label+" for all rows", "For example, "+column.Example())
+	return s.textForAll(column.Field, column.Name()+" for all rows", "For example, "+column.Example())
 }
 
 func (s *screen) textForAll(field, label, hint string) fyne.CanvasObject {
@@ -275,7 +275,7 @@ func (s *screen) trusts() []xwidget.Option {
 func (s *screen) columns() fyne.CanvasObject {
 	options := []xwidget.Option{{Value: "", Label: "Not read"}}
 	for _, c := range s.kind.columns {
-		options = append(options, xwidget.Option{Value: c.Field, Label: c.Label})
+		options = append(options, xwidget.Option{Value: c.Field, Label: c.Name()})
 	}
 	fields := []fyne.CanvasObject{}
 	for i, c := range s.b.read.Columns {

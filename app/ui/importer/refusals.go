@@ -35,10 +35,11 @@ func (s *screen) refused() fyne.CanvasObject {
 		rows = append(rows, refusalRow(xwidget.Body, xwidget.FormatCount(len(c.Lines)), first, s.reason(c)))
 	}
 	if more := len(causes) - maxCauses; more > 0 {
-		rows = append(rows, xwidget.NewText(xwidget.Muted, "Save the refused rows to see "+xwidget.CountOf(more, "more reason.", "more reasons.")))
+		rows = append(rows, xwidget.NewText(xwidget.Muted, "Save the rejected rows to see "+
+			xwidget.CountOf(more, "more reason.", "more reasons.")))
 	}
-	return xwidget.NewTitledCard("Refused: "+s.kind.count(len(s.plan.Rejected)), xwidget.VBox(look.Space8, rows...),
-		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save the refused rows", s.saveRejects))
+	return xwidget.NewTitledCard("Rejected: "+s.kind.count(len(s.plan.Rejected)), xwidget.VBox(look.Space8, rows...),
+		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save the rejected rows", s.saveRejects))
 }
 
 func refusalRow(style xwidget.TextStyle, count, line string, reason fyne.CanvasObject) fyne.CanvasObject {

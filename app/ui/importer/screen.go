@@ -288,15 +288,15 @@ func (s *screen) undo() {
 func (s *screen) saveRejects() {
 	plan := s.plan
 	name := strings.TrimSuffix(filepath.Base(s.b.table.Name), filepath.Ext(s.b.table.Name)) + "-rejects.csv"
-	s.desk.Save("Save the refused rows", name, func(path string) {
-		s.desk.Long("Saving the refused rows", func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteWhole(ctx, path, "The list of refused rows", plan.RejectsAs(path))
+	s.desk.Save("Save the rejected rows", name, func(path string) {
+		s.desk.Long("Saving the rejected rows", func(ctx context.Context, _ func(int, int)) error {
+			return ui.WriteWhole(ctx, path, "The list of rejected rows", plan.RejectsAs(path))
 		}, func(err error) {
 			if err != nil {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, "The refused rows have been saved in "+path+". Correct them in that file, then import it.", path)
+			ui.Saved(s.desk, "The rejected rows have been saved in "+path+". Correct them in that file, then import it.", path)
 		})
 	})
 }
@@ -381,8 +381,10 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Addresses", Body: "Addresses, email addresses and phone numbers are encrypted. " +
 			"If several rooms have the same address, you only need to change it once."},
 		{Heading: "Team and answers", Body: "A list of arrivals can include each person’s lead, pastoral support, manager, supervisor, first working day and questionnaire answers. An empty cell does not change anything."},
-		{Heading: "Before anything is saved", Body: "You can check which rows are new, changed, refused or left out. A refused row does not stop the other rows being imported."},
-		{Heading: "Refused rows", Body: "Save the refused rows, correct them in a spreadsheet and import that file. You can leave the column of reasons in place."},
+		{Heading: "Before anything is saved", Body: "You can check which rows are new, changed, rejected or left out. " +
+			"A rejected row does not stop the other rows being imported."},
+		{Heading: "Rejected rows", Body: "Save the rejected rows, correct them in a spreadsheet and import that file. " +
+			"You can leave the column of reasons in place."},
 		{Heading: "Importing a list again", Body: "Settle recognises people by their reference, email, phone number, or name and landing date. It updates their details instead of adding them twice."},
 		{Heading: "Buildings with the same room numbers", Body: "Settle recognises rooms by their reference. Enter a list name, such as “Oak House”, to keep a second building separate. Use exactly the same name each time you import that building."},
 		{Heading: "Undoing an import", Body: "You can undo the last import on this computer. Records that someone has used or changed since then are kept."},

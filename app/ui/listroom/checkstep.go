@@ -194,7 +194,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Alarms and electrical checks", Body: s.rule("co_alarm", "electrical_report")},
 		{Heading: "Encrypted details", Body: "The address, phone number, instructions for getting in and safety check dates " +
 			"are encrypted on this computer. Only the people who need them can see them."},
-		{Heading: "Changing a live listing", Body: "Changes appear as soon as you save them. " +
+		{Heading: "Editing a live listing", Body: "Changes appear as soon as you save them. " +
 			"The rent and dates of agreed bookings do not change."},
 	}
 }

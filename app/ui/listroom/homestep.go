@@ -72,7 +72,8 @@ func newHomeStep(s *screen) *homeStep {
 	h.fSupply = xwidget.NewField("Whose room is it?", "", h.supply)
 	h.fOrg = xwidget.NewField("Which organisation is offering the room?", "", h.org)
 	h.fHome = xwidget.NewField("Which home?", "", h.home)
-	h.fAddress = xwidget.NewField("Address", "Shared with the guest, their trust’s leads and the coordinators once a booking is accepted.", h.address)
+	h.fAddress = xwidget.NewField("Address", "Shared with the guest’s leads and the coordinators once a booking is "+
+		"accepted. It is printed in the guest’s arrival pack.", h.address)
 	h.fLodgers = xwidget.NewField("Maximum number of lodgers", "At any one time, across all rooms in the home.", h.lodgers)
 	h.fTax = xwidget.NewField("Who receives rent from this home?", "This sets the Rent a Room limit, which only applies to a main home. Earlier tax years do not change.", h.tax)
 	h.fOutcode = xwidget.NewField("First part of the postcode", "Everyone in Settle can see this.", h.outcode)

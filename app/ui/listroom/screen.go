@@ -75,7 +75,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.store.Hide()
 	s.header = xwidget.NewPageHeader("List a room", "This takes about 5 minutes. Nobody else can see the room until you publish it.", s.store)
 	if !s.route.ID.IsZero() {
-		s.header.SetTitle("Change listing", "")
+		s.header.SetTitle("Edit listing", "")
 	}
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading…")))
 	m := look.PageMargin
@@ -141,7 +141,7 @@ func (s *screen) begin(k pageData) {
 	s.room, s.homes, s.orgs, s.hosts, s.policy = k.room, k.homes, k.orgs, k.hosts, k.policy
 	switch {
 	case s.room != nil && !s.room.Mine:
-		s.refuse("You cannot change this listing", "If something needs changing, contact the host or a lead at their organisation.")
+		s.refuse("You cannot edit this listing", "If something needs changing, contact the host or a lead at their organisation.")
 		return
 	case s.room == nil && len(s.supplies()) == 0:
 		s.refuse("You do not have the host role yet", "Ask your Settle registrar (who manages access) to add this role. "+
@@ -159,7 +159,7 @@ func (s *screen) begin(k pageData) {
 	s.header.SetTitle("List a room", "This takes about 5 minutes. Nobody else can see the room until you publish it.")
 	if s.room != nil {
 		s.a = answersOf(s.room, s.homes)
-		s.header.SetTitle("Change “"+s.room.Title+"”", s.subtitle())
+		s.header.SetTitle("Edit “"+s.room.Title+"”", s.subtitle())
 		s.store.SetText("Save changes")
 	} else {
 		if own := s.homesFor(&s.a); len(own) > 0 {

@@ -49,7 +49,7 @@ func (s *cohort) open(line match.Line) {
 			content.Add(xwidget.NewText(xwidget.Body, line.Why+"."))
 		}
 		if line.Kind == marketplace.OfferPickup {
-			ways.Add(closing("Record as arranged", func() { s.arrangePickup(line.Arrival, s.propose) }))
+			ways.Add(closing("Mark as arranged", func() { s.arrangePickup(line.Arrival, s.propose) }))
 		}
 		if s.choice.Order[line.Arrival] != nil {
 			ways.Add(closing("Use the suggested order", func() { s.setOrder(line.Arrival, nil) }))

@@ -53,7 +53,7 @@ func (s *colleagues) row(c match.Colleague) fyne.CanvasObject {
 		return button(text, s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: kind})))
 	}
 	actions := xwidget.Flow(look.Space8, find("Find a mentor", marketplace.OfferMentor), find("Find a career coach", marketplace.OfferCoach),
-		quietButton("Change details", func() { s.edit(c) }))
+		quietButton("Edit details", func() { s.edit(c) }))
 	if src, ok := s.data.(held.Source); ok {
 		actions.Add(quietButton("Save a copy of their data", func() { ui.SaveHeld(s.desk, src, c.Colleague) }))
 	}

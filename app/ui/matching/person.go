@@ -116,7 +116,7 @@ func (s *person) otherWays(p prospects) []fyne.CanvasObject {
 	}
 	ways := []fyne.CanvasObject{button("View all offers", s.goes(offers))}
 	if s.need.Kind == marketplace.OfferPickup {
-		ways = append(ways, button("Record as arranged", func() { s.arrangePickup(s.need.Arrival, s.load) }))
+		ways = append(ways, button("Mark as arranged", func() { s.arrangePickup(s.need.Arrival, s.load) }))
 	}
 	return ways
 }

@@ -37,7 +37,7 @@ func statusOf(s match.Search) (group int, tone look.Tone, label string) {
 	case s.AcceptedTwice():
 		return needsLead, look.Warning, "Accepted twice"
 	case s.Stalled:
-		return needsLead, look.Warning, "Next request overdue"
+		return needsLead, look.Warning, "Next request due"
 	case s.State == marketplace.CallAsking:
 		return waiting, look.Info, "Waiting"
 	case s.State == marketplace.CallAccepted:

@@ -81,7 +81,7 @@ func (s *roomPage) nameHost() {
 // contactCard lets a host give their own details, and asks whether their leads may answer for them.
 func (s *list) contactCard(d marketplace.ContactDetails) fyne.CanvasObject {
 	source, _ := s.data.(ui.ContactSource) // d came from it
-	change := xwidget.NewButton(xwidget.Secondary, "Change details", func() { ui.EditContact(s.desk, source, d.Person, "") })
+	change := xwidget.NewButton(xwidget.Secondary, "Edit details", func() { ui.EditContact(s.desk, source, d.Person, "") })
 	text := "Add your email address or phone number so that we can tell you about requests when you are not using Settle."
 	if contact := cmp.Or(d.Email, d.Phone); contact != "" {
 		text = "Your leads can reach you at " + contact + "."

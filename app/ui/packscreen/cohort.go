@@ -135,7 +135,7 @@ func (s *cohortScreen) show() {
 		})))
 	}
 	if rows == nil {
-		rows = append(rows, xwidget.NewEmptyState(look.IconArrivals, "There are no packs to make", "Select people from your trust in Arrivals.", nil))
+		rows = append(rows, xwidget.NewEmptyState(look.IconArrivals, "There are no packs to create", "Select people from your trust in Arrivals.", nil))
 	}
 	s.list.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.Ruled(rows...))}
 	s.page.Refresh()
@@ -152,7 +152,7 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 				reasons = append(reasons, r.Why)
 			}
 		}
-		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "You cannot make "+plural.Of(len(refused), "pack"), strings.Join(reasons, "\n")))
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "You cannot create "+plural.Of(len(refused), "pack"), strings.Join(reasons, "\n")))
 	}
 	if shared := s.cohort.Shared; shared != nil {
 		edit := compact("Edit pack text", func() { s.desk.Go(s.choices.textRoute(s.cohort.Members[0].Arrival.Org)) })

@@ -90,7 +90,7 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages the calendar for "+n+
 					". It may have accepted a guest without sharing the booking yet. "+
 					"That guest will get the nights if they are still available. "+
-					"If not, the host and lead will see a booking conflict and a list of other rooms."))
+					"If not, the host and lead will see a double booking and a list of other rooms."))
 				calendars.Add(over)
 			}
 			calendars.Refresh()

@@ -51,7 +51,7 @@ func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyn
 	}
 	acts := xwidget.Flow(look.Space8)
 	button := func(label string, do func()) { acts.Add(xwidget.NewButton(xwidget.Secondary, label, then(do))) }
-	button("Change contact details", func() { ui.EditContact(desk, data, id, nameOf(r)) })
+	button("Edit contact details", func() { ui.EditContact(desk, data, id, nameOf(r)) })
 	if !slices.ContainsFunc(r.Devices, func(d marketplace.Device) bool { return !d.Revoked }) {
 		if r.Person.Roles.Has(marketplace.RoleHost) {
 			button("List their room", func() { desk.Go(ui.To(ui.PageListRoom).Set("for", id.String())) })

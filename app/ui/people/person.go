@@ -96,7 +96,7 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 		row = append(row, remove)
 	}
 	if c.Revoked && m.s.manages() {
-		date := xwidget.NewButton(xwidget.Quiet, "Set date lost", then(func() { m.s.date(c) }))
+		date := xwidget.NewButton(xwidget.Quiet, "Enter date lost", then(func() { m.s.date(c) }))
 		date.Compact = true
 		row = append(row, date)
 	}

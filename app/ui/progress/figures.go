@@ -62,7 +62,7 @@ var (
 	groupBars = []assess.Choice{
 		{Key: "nursing", Label: "Nursing"},
 		{Key: "medical", Label: "Medical"},
-		{Key: "ahp", Label: "Allied"},
+		{Key: "ahp", Label: "Allied health"},
 		{Key: "support", Label: "Support"},
 		{Key: "other", Label: "Other"},
 	}

@@ -11,10 +11,10 @@ func (s *screen) Help() []ui.HelpSection {
 			"available."},
 		{Heading: "Requesting the room", Body: "Select who will stay, then select “Send request”. " +
 			"The host has 3 days to answer, or less if the stay starts soon. " +
-			"The nights are not held until the host accepts. You then have 3 days to confirm. " +
+			"The nights are not held until the host accepts. You then have up to 3 working days to confirm. " +
 			"You can withdraw the request at any time."},
 		{Heading: "If the host rarely uses Settle", Body: "After you send the request, select “Email the host”. " +
-			"A draft message opens in your email app. It does not include any personal details about your colleague. " +
+			"A draft message opens in your email program. It does not include any personal details about your colleague. " +
 			"If the host phones you, you can record their answer for them."},
 		{Heading: "The rent", Body: "The bar shows the rent, the current cap and the estimated average for the area. " +
 			"A new cap does not affect agreed bookings."},

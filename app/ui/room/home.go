@@ -89,10 +89,10 @@ func (s *screen) host() fyne.CanvasObject {
 		content.Add(xwidget.NewText(xwidget.Muted, "Reference: "+d.Reference))
 	}
 	if d.Mine && d.Address != "" {
-		content.Add(fact("Address (only shared once a booking is confirmed)", d.Address))
+		content.Add(fact("Address (only shown to a guest’s leads once a booking is confirmed)", d.Address))
 	} else {
 		content.Add(xwidget.Row(10, xwidget.NewGlyph(look.IconLock, look.ColorSecondary, 20),
-			xwidget.Grow(xwidget.NewText(xwidget.Caption, "The address and phone number are shared once a booking is confirmed."))))
+			xwidget.Grow(xwidget.NewText(xwidget.Caption, "You can see the address and phone number once a booking is confirmed."))))
 	}
 	return xwidget.NewTitledCard("Host", content)
 }

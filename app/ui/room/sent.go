@@ -59,7 +59,7 @@ func (s *screen) write(letter marketplace.MailRequest) {
 		err = fyne.CurrentApp().OpenURL(u)
 	}
 	if err != nil {
-		s.copy(letter, "Settle could not open your email app, so the message has been copied. "+
+		s.copy(letter, "Settle could not open your email program, so the message has been copied. "+
 			"Paste it into an email or text to the host.")
 	}
 }

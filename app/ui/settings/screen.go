@@ -166,7 +166,7 @@ func (s *screen) check() fyne.CanvasObject {
 
 func (s *screen) appearance() fyne.CanvasObject {
 	theme := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: "", Label: "Same as this computer"}, {Value: "light", Label: "Light"}, {Value: "dark", Label: "Dark"},
+		{Value: "", Label: "Use my computer’s setting"}, {Value: "light", Label: "Light"}, {Value: "dark", Label: "Dark"},
 	}, func(o xwidget.Option) { s.desk.SetSetting(ui.SettingTheme, o.Value) })
 	theme.SetValue(s.desk.Setting(ui.SettingTheme))
 	return xwidget.NewTitledCard("Appearance", xwidget.VBox(look.Space16, xwidget.NewField("Light or dark", "", theme),

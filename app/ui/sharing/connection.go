@@ -89,7 +89,7 @@ func (s State) listenText() string {
 	case s.Listens != "":
 		return "Other computers can connect to this one at " + s.Listens + "."
 	case s.Listen:
-		return "This computer is not on a network. When it is, other computers can connect to it on port " + strconv.Itoa(s.Port) + "."
+		return "This computer is not on a network. Once it is, other computers can connect to it on port " + strconv.Itoa(s.Port) + "."
 	}
 	return "This computer does not accept incoming connections. It shares your changes by connecting to other computers."
 }

@@ -127,7 +127,7 @@ func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 	case m.Removed:
 		return "Removed", "no longer a member", look.Danger
 	case m.Linked && m.TakesNothing:
-		return "Not receiving", "its disk may be full", look.Warning
+		return "Not receiving changes", "its disk may be full", look.Warning
 	case m.Linked && m.Lacks > 0:
 		return "Receiving " + xwidget.FormatCount(m.Lacks), rate(m.InRate), look.Info
 	case m.Linked && m.Owes > 0:

@@ -21,7 +21,7 @@ func TakeOver(title string) ui.Question {
 		Body: "Only do this if the computer that manages the calendar is lost or will never be used again. " +
 			"Existing bookings will not change. That computer may have accepted a guest without sharing the change. " +
 			"If so, the guest gets the nights if they are still available. " +
-			"Otherwise, both sides will see a double booking and a list of other rooms.",
+			"Otherwise, the host and the lead will see a double booking and a list of other rooms.",
 		Verb: "Take over calendar", Keep: "Cancel", Destructive: true,
 	}
 }

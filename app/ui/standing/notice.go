@@ -29,7 +29,7 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 		return nil
 	}
 	now := marketplace.InstantOf(desk.Now())
-	mark := xwidget.NewButton(xwidget.Quiet, "Mark as told", func() { desk.Act(n.Told(now), "You have recorded that you told "+n.Who()+".", told) })
+	mark := xwidget.NewButton(xwidget.Quiet, "Mark as contacted", func() { desk.Act(n.Told(now), "You have recorded that you contacted "+n.Who()+".", told) })
 	write := xwidget.NewButton(xwidget.Quiet, "Write email", func() {
 		link, text := n.Mailto(now)
 		WriteEmail(desk, "Email "+n.Who(), link, text)

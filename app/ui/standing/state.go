@@ -62,7 +62,7 @@ func How(b marketplace.BookingRow) string {
 func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 	today := marketplace.DateOf(now)
 	if b.HasChange {
-		return "Change: " + remains(now, b.Deadline) + " left", deadlineTone(b, now, true)
+		return remains(now, b.Deadline) + " left to agree change", deadlineTone(b, now, true)
 	}
 	mine := b.Side == marketplace.SideHost
 	switch b.State {
@@ -74,12 +74,12 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 		case b.Deadline.IsZero(): // the host accepted on a computer that is not the keeper
 			return "Waiting for calendar", look.Neutral
 		case mine:
-			return "Answer: " + remains(now, b.Deadline) + " left", deadlineTone(b, now, true)
+			return remains(now, b.Deadline) + " left to answer", deadlineTone(b, now, true)
 		}
 		return "Host has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
 	case marketplace.StateAccepted:
 		if b.Side == marketplace.SideGuest {
-			return "Confirm: " + remains(now, b.Deadline) + " left", deadlineTone(b, now, true)
+			return remains(now, b.Deadline) + " left to confirm", deadlineTone(b, now, true)
 		}
 		return "Lead has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
 	case marketplace.StateConfirmed:
@@ -120,7 +120,7 @@ func dateTone(days marketplace.Date) look.Tone {
 // Mark returns a booking's tag: its state, or why the guest cannot count on it.
 func Mark(b marketplace.BookingRow) (look.Tone, string) {
 	if b.Gap.Kind != 0 {
-		return look.Danger, b.Gap.Label()
+		return look.Danger, b.Gap.Words()
 	}
 	return Tag(b.State)
 }

@@ -144,7 +144,7 @@ func (s *screen) withdraw(p marketplace.PairingRow, title, verb string) {
 	reason := radioButtons(labels...)
 	ui.ActForm{
 		Title: title, Body: group{p}.title() + ". The volunteer will no longer be needed.", Verb: verb,
-		Toast: "The request has been withdrawn.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
+		Toast: "The volunteer will see that they are no longer needed.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
 		Command: func() marketplace.Command {
 			return marketplace.TakeBackPairing{Pairing: p.Pairing, Reason: reasons[reason.Selected]}
 		},

@@ -56,7 +56,7 @@ func (f *finder) none() fyne.CanvasObject {
 	if f.lacksPickup() && f.f.Kind != nil && *f.f.Kind == marketplace.OfferPickup {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "No volunteers found",
 			"Try clearing the date or language filter. If you arrange a taxi or a lift yourself, record it here.",
-			xwidget.NewButton(xwidget.Secondary, "Record as arranged", func() {
+			xwidget.NewButton(xwidget.Secondary, "Mark as arranged", func() {
 				f.s.desk.Act(marketplace.Arrange{Arrival: f.arrival.Arrival, Gap: marketplace.GapPickup}, "The pickup has been recorded as arranged outside Settle.", func(marketplace.Receipt) { f.s.desk.Back() })
 			})))
 	}

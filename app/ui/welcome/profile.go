@@ -30,7 +30,7 @@ func (s *screen) profileCard(w *match.Workload) fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.Ruled(
 		section(s.youOr("Your limit", "Their limit"), "Change limit", s.changeLimit, xwidget.NewText(xwidget.Body, limit)),
 		section("Days away", "Add days away", s.addDaysAway, s.daysAway(w)...),
-		section(s.youOr("About you", "About them"), "Change details", s.changeDetails, xwidget.NewText(xwidget.Body, s.background(w)))))
+		section(s.youOr("About you", "About them"), "Edit details", s.changeDetails, xwidget.NewText(xwidget.Body, s.background(w)))))
 }
 
 func (s *screen) daysAway(w *match.Workload) (rows []fyne.CanvasObject) {

@@ -3,6 +3,8 @@ package main
 import (
 	"encoding/json"
 	"strings"
+
+	"settle.example/settle/marketplace"
 )
 
 // releasedLaw pairs phrases of the legal notes with the wording that released versions printed in JSON, which scripts
@@ -48,6 +50,24 @@ var releasedLaw = []string{
 	"keeps a dated copy, or the page of the online check, for the stay and 12 months after. Without it there is",
 	"who has no right to rent. This rises to £10,000 for a repeat breach. Both amounts are doubled for a tenant",
 	"who may not rent, £10,000 when repeated, and twice that for a tenant",
+}
+
+// releasedCounts does the same for the counts of journeys in `today`.
+var releasedCounts = []string{
+	"arrival needs something", "newcomer lacks something",
+	"arrivals need something", "newcomers lack something",
+	"to fix", "to put right",
+	"To fix", "To put right",
+	"10 or more days", "ten or more days",
+}
+
+// journeysOut returns the counts of journeys in their released wording.
+func journeysOut(counts []marketplace.Task) []taskOut {
+	out, released := tasksOut(counts), strings.NewReplacer(releasedCounts...)
+	for i := range out {
+		out[i].Title, out[i].Detail = released.Replace(out[i].Title), released.Replace(out[i].Detail)
+	}
+	return out
 }
 
 // MarshalJSON writes the notes in their released wording.

@@ -70,7 +70,7 @@ func TestOpenedFilesLetAColleagueJoinInEitherOrder(t *testing.T) {
 		} else {
 			d.receive(invitation)
 			first.Open()
-			d.untilItSays("You are invited")
+			d.untilItSays("You have been invited to join")
 			d.receive(transfer)
 		}
 		d.untilItSays("Tom Price")
@@ -110,7 +110,7 @@ func TestAnInvitationClosesTheDemo(t *testing.T) {
 	d.dirAfterDemo = t.TempDir()
 	d.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
 	d.receive(invitation)
-	d.untilItSays("You are invited")
+	d.untilItSays("You have been invited to join")
 }
 
 func TestAnOlderSettleOffersTheCopyFromBeforeTheUpdate(t *testing.T) {
@@ -126,6 +126,6 @@ func TestAnOlderSettleOffersTheCopyFromBeforeTheUpdate(t *testing.T) {
 	d.show(opened{}, os.ErrPermission)
 	expect.Lacks(t, d.says(), "Go back")
 	d.show(opened{}, newer)
-	d.press("Go back to the copy")
-	d.untilItSays("Your data is back")
+	d.press("Restore this copy")
+	d.untilItSays("Your data has been restored")
 }

@@ -62,11 +62,11 @@ func TestArrivalIsRefused(t *testing.T) {
 		p    marketplace.Personal
 		want string
 	}{
-		{"by a host", host, marketplace.ArrivalFacts{Group: "nurse", At: at}, marketplace.Personal{}, "Arrivals of RXX are recorded by its leads and by a coordinator. Ask one of them."},
-		{"for another trust", lead, marketplace.ArrivalFacts{Org: "RTP", Group: "nurse", At: at}, marketplace.Personal{}, "Arrivals of RTP are recorded by its leads and by a coordinator. Ask one of them."},
-		{"of no group", lead, marketplace.ArrivalFacts{At: at}, marketplace.Personal{}, "Say which staff group the arrival belongs to."},
-		{"at no time", lead, marketplace.ArrivalFacts{Group: "nurse"}, marketplace.Personal{}, "Say when the arrival lands: a date and time from 2000 to 2199."},
-		{"for ever", lead, marketplace.ArrivalFacts{Group: "nurse", At: at, Nights: 4000}, marketplace.Personal{}, "A room is wanted for at most 1200 nights; 4000 is too many."},
+		{"by a host", host, marketplace.ArrivalFacts{Group: "nurse", At: at}, marketplace.Personal{}, "Only a lead at RXX or a coordinator can add arrivals for that organisation. Ask one of them."},
+		{"for another trust", lead, marketplace.ArrivalFacts{Org: "RTP", Group: "nurse", At: at}, marketplace.Personal{}, "Only a lead at RTP or a coordinator can add arrivals for that organisation. Ask one of them."},
+		{"of no group", lead, marketplace.ArrivalFacts{At: at}, marketplace.Personal{}, "Select the arrival’s staff group."},
+		{"at no time", lead, marketplace.ArrivalFacts{Group: "nurse"}, marketplace.Personal{}, "Enter the landing date and time. The year must be from 2000 to 2199."},
+		{"for ever", lead, marketplace.ArrivalFacts{Group: "nurse", At: at, Nights: 4000}, marketplace.Personal{}, "The number of nights must be 1200 or fewer. You entered 4000."},
 		{"with a name that cannot be read", lead, marketplace.ArrivalFacts{Group: "nurse", At: at}, marketplace.Personal{Given: "\xff"}, "The given name holds characters that cannot be read. Type it again."},
 	}
 	for _, c := range cases {
@@ -87,7 +87,7 @@ func TestSealedNamesAreNotLost(t *testing.T) {
 	lead := w.Join("Tom Price", "RXX", marketplace.RoleLead)
 	id := lead.Arrival()
 	_, err := w.Founder.Try(marketplace.ChangeArrival{Arrival: id, Facts: w.Arrival(id).Facts})
-	if want := "The name of this arrival is sealed for the leads of RXX and would be lost. Ask one of them to make the change."; err == nil || err.Error() != want {
+	if want := "Only the leads at RXX can see this arrival’s name, so your change would delete it. Ask one of them to make the change."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 }

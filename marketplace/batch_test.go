@@ -80,7 +80,7 @@ func TestBatchLeavesTheRefusedOut(t *testing.T) {
 	if n := len(lead.Do(batch).Refs); n != 2 || len(w.ArrivalIDs()) != 2 {
 		t.Errorf("the batch wrote %d entries", n)
 	}
-	if len(said) != 2 || said[0] != "Say which staff group the arrival belongs to." {
+	if len(said) != 2 || said[0] != "Select the arrival’s staff group." {
 		t.Errorf("it says %q", said)
 	}
 }

@@ -20,7 +20,7 @@ func TestStay(t *testing.T) {
 	}
 	try(marketplace.MarkArrived{Booking: id, On: first}, marketplace.Invalid, "7 December 2026 is still to come.")
 	try(marketplace.MarkNoShow{Booking: id}, marketplace.Refused, "The first night is 7 December 2026.")
-	try(marketplace.MarkLeft{Booking: id}, marketplace.Refused, "Nobody has said that the guest arrived.")
+	try(marketplace.MarkLeft{Booking: id}, marketplace.Refused, "The guest’s arrival has not been recorded.")
 	m.AdvanceTo(first + 2)
 	try(marketplace.MarkArrived{Booking: id, On: first - 800}, marketplace.Invalid, "is more than two years ago")
 	m.host.Do(marketplace.MarkArrived{Booking: id, On: first + 2})
@@ -28,7 +28,7 @@ func TestStay(t *testing.T) {
 	if b := m.Booking(id); b.ArrivedOn != first+1 || b.State != marketplace.StateArrived {
 		t.Errorf("arrived on %s, %v", b.ArrivedOn.Long(), b.State)
 	}
-	try(marketplace.CancelBooking{Booking: id}, marketplace.Refused, "The guest has arrived.")
+	try(marketplace.CancelBooking{Booking: id}, marketplace.Refused, "The guest has already arrived.")
 	try(marketplace.MarkLeft{Booking: id, On: last}, marketplace.Invalid, "4 January 2027 is still to come.")
 	try(marketplace.MarkLeft{Booking: id, On: first}, marketplace.Invalid, "came on 8 December 2026 and cannot have left")
 	m.AdvanceTo(first + 10)

@@ -73,12 +73,12 @@ func TestSetCapIsRefused(t *testing.T) {
 		edit func(*marketplace.SetCap)
 		want string
 	}{
-		{"a lead", lead, func(*marketplace.SetCap) {}, "Only a coordinator sets the cap. Ask yours."},
-		{"120 %", w.Founder, func(c *marketplace.SetCap) { c.Percent = 120 }, "The cap is a percentage from 1 to 100 of the area's average. 120 is not."},
-		{"in the past", w.Founder, func(c *marketplace.SetCap) { c.From-- }, "A cap cannot begin in the past: 1 November 2026 is before today. Choose 2 November 2026 or later."},
+		{"a lead", lead, func(*marketplace.SetCap) {}, "Only a coordinator can set the rent cap. Ask your coordinator."},
+		{"120 %", w.Founder, func(c *marketplace.SetCap) { c.Percent = 120 }, "The cap must be from 1% to 100% of the area’s average rent. You entered 120%."},
+		{"in the past", w.Founder, func(c *marketplace.SetCap) { c.From-- }, "The start date (1 November 2026) is in the past. Choose 2 November 2026 or later."},
 		{"no source", w.Founder, func(c *marketplace.SetCap) { c.Source = " " }, "The source of the figures is missing. Fill it in."},
-		{"an area twice", w.Founder, func(c *marketplace.SetCap) { c.Areas = append(c.Areas, c.Areas[0]) }, "The rental area Guildford stands twice. Keep one of the two."},
-		{"no average", w.Founder, func(c *marketplace.SetCap) { c.Areas = []marketplace.CapArea{{Area: "Guildford"}} }, "The average of Guildford, £0.00, is not a weekly rent. Use an amount from £0.01 to £10,000.00."},
+		{"an area twice", w.Founder, func(c *marketplace.SetCap) { c.Areas = append(c.Areas, c.Areas[0]) }, "The rental area Guildford is listed twice. Remove one of them."},
+		{"no average", w.Founder, func(c *marketplace.SetCap) { c.Areas = []marketplace.CapArea{{Area: "Guildford"}} }, "The average for Guildford (£0.00) is not a valid weekly rent. Enter an amount from £0.01 to £10,000.00."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

@@ -19,7 +19,7 @@ func TestHome(t *testing.T) {
 		t.Errorf("a lead of another trust changes the home: %v", err)
 	}
 	_, err := lead.Try(marketplace.ChangeHome{Home: id, LodgerLimit: 1})
-	if want := "The address cannot be read on this computer, so it would be lost. Type it again with the change."; err == nil || err.Error() != want {
+	if want := "This computer cannot read the address, so your change would delete it. Enter the address again with your change."; err == nil || err.Error() != want {
 		t.Errorf("a change that would lose the address says %v", err)
 	}
 	host.Do(marketplace.ChangeHome{Home: id, LodgerLimit: 1, Allowance: marketplace.AllowanceShared})
@@ -44,10 +44,10 @@ func TestHomeIsRefused(t *testing.T) {
 		want string
 	}{
 		{"no address", marketplace.AddHome{LodgerLimit: 1}, "The address is missing. Fill it in."},
-		{"no lodgers", marketplace.AddHome{Address: "1 Mill Lane"}, "Say how many lodgers the home takes at one time: from 1 to 50."},
-		{"another allowance", marketplace.AddHome{LodgerLimit: 1, Allowance: 100, Address: "1 Mill Lane"}, "The Rent a Room limit is £7,500.00, or £3,750.00 where somebody else has income from letting in the home."},
-		{"another's home", marketplace.AddHome{LodgerLimit: 1, Host: w.Founder.Person, Address: "1 Mill Lane"}, "You can add your own home; others are added by a lead of RXX. Ask yours."},
-		{"an organisation's", marketplace.AddHome{LodgerLimit: 1, OfOrganisation: true, Address: "1 Mill Lane"}, "You can add your own home; others are added by a lead of RXX. Ask yours."},
+		{"no lodgers", marketplace.AddHome{Address: "1 Mill Lane"}, "Enter how many lodgers the home can take at a time, from 1 to 50."},
+		{"another allowance", marketplace.AddHome{LodgerLimit: 1, Allowance: 100, Address: "1 Mill Lane"}, "The Rent a Room limit must be £7,500.00, or £3,750.00 if someone else also has income from letting in the home."},
+		{"another's home", marketplace.AddHome{LodgerLimit: 1, Host: w.Founder.Person, Address: "1 Mill Lane"}, "You can only add your own home. Ask a lead at RXX to add someone else’s."},
+		{"an organisation's", marketplace.AddHome{LodgerLimit: 1, OfOrganisation: true, Address: "1 Mill Lane"}, "You can only add your own home. Ask a lead at RXX to add someone else’s."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

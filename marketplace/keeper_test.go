@@ -44,7 +44,7 @@ func TestWhoHandsTheCalendarOn(t *testing.T) {
 	_, err = m.host.Try(marketplace.HandKeeper{Room: m.room, To: m.lead.ID})
 	sentence(t, err, marketplace.Refused, "one of RXX that is always on")
 	_, err = m.host.Try(marketplace.HandKeeper{Room: m.room, To: m.host.ID})
-	sentence(t, err, marketplace.Refused, "keeps the calendar of this room already")
+	sentence(t, err, marketplace.Refused, "keeps this room’s calendar already")
 	_, err = m.host.Try(marketplace.HandKeeper{Room: m.room, To: marketplace.DeviceID{9}})
 	sentence(t, err, marketplace.NotFound, "does not take part")
 	_, err = m.host.Try(marketplace.TakeKeeper{Room: m.room})

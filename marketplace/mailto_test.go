@@ -29,12 +29,12 @@ func TestMailtoRequest(t *testing.T) {
 		t.Errorf("it goes to %q, %v", to, err)
 	}
 	q := u.Query()
-	if got := q.Get("subject"); got != "A guest for your room from 7 December 2026?" {
+	if got := q.Get("subject"); got != "Can you host a guest from 7 December 2026?" {
 		t.Errorf("the subject is %q", got)
 	}
 	want := "Hello Siân,\r\n\r\nMay a nurse stay in your room \"The \\\"blue\\\" room & bath\" from 7 December 2026 to 4 January 2027 (28 nights), at GBP 110.00 a week?\r\n\r\n" +
-		"Please answer by 5 November 2026, 00:00: open Settle and choose Accept or Decline, or reply to this message or ring me and I will record it for you.\r\n\r\n" +
-		"Your address is not shown to anyone until you accept and we confirm.\r\n\r\nThank you\r\nTom Price\r\nSurrey & Sussex"
+		"Please answer by 5 November 2026, 00:00. Open Settle and select Accept or Decline. You can also reply to this message or phone me, and I will record your answer.\r\n\r\n" +
+		"No one will see your address until you accept and we confirm the booking.\r\n\r\nThank you\r\nTom Price\r\nSurrey & Sussex"
 	want = strings.ReplaceAll(want, `\"`, `"`)
 	if got := q.Get("body"); got != want {
 		t.Errorf("the body is\n%q, want\n%q", got, want)

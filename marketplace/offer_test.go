@@ -121,7 +121,7 @@ func TestAskIsRefused(t *testing.T) {
 		{"for another trust's arrival", func(s welcome) error {
 			_, err := s.volunteer.Try(marketplace.AskVolunteer{Offer: s.offer, Arrival: s.arrival})
 			return err
-		}, "Only the leads of RXX and a coordinator look after this arrival."},
+		}, "Only a lead at RXX or a coordinator can manage this arrival."},
 		{"a tour at no time", func(s welcome) error {
 			offer := s.volunteer.Offer(func(c *marketplace.MakeOffer) { c.Facts.Kind = marketplace.OfferTour })
 			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: offer, Arrival: s.arrival})
@@ -185,7 +185,7 @@ func TestCapacityIsKeptByOneDevice(t *testing.T) {
 	s := newWelcome(t, buddy(1))
 	laptop := s.volunteer.Second()
 	p := s.lead.Ask(s.offer, s.arrival)
-	if _, err := laptop.Try(marketplace.AnswerPairing{Pairing: p, Accept: true}); err == nil || err.Error() != "Another computer manages this offer. Accept the request there, or transfer the offer to this one first." {
+	if _, err := laptop.Try(marketplace.AnswerPairing{Pairing: p, Accept: true}); err == nil || err.Error() != "Another computer manages this offer. Accept the request on that computer, or transfer the offer to this computer first." {
 		t.Errorf("it says %v", err)
 	}
 	facts := s.Offer(s.offer).Facts

@@ -46,7 +46,7 @@ func TestOrganisationIsAmended(t *testing.T) {
 		t.Errorf("after the merger RYD is %s", got)
 	}
 	_, err := w.Founder.Try(marketplace.RecordOrganisation{Code: "RYD", Name: "Ambulances", Successors: []string{"RYD"}})
-	if want := "RYD cannot succeed itself. Name the organisation that came after it."; err == nil || err.Error() != want {
+	if want := "RYD cannot be its own successor. Enter the organisation that replaced it."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 	w.CheckRefold(1, 4)
@@ -61,9 +61,9 @@ func TestChangeRolesIsRefused(t *testing.T) {
 		c    marketplace.Command
 		want string
 	}{
-		{"by a lead", lead, marketplace.ChangeRoles{Person: lead.Person, Org: "RXX", Roles: 255}, "Only a registrar or coordinator changes roles. Ask yours."},
-		{"the last registrar", w.Founder, marketplace.ChangeRoles{Person: w.Founder.Person, Org: "RA2", Roles: marketplace.RoleHost}, "This is the only registrar, and a system needs one. Make somebody else a registrar first."},
-		{"nobody", w.Founder, marketplace.ChangeRoles{Person: marketplace.ID{1}, Org: "RA2"}, "This person is not here (yet). Look at the list of members again."},
+		{"by a lead", lead, marketplace.ChangeRoles{Person: lead.Person, Org: "RXX", Roles: 255}, "Only a Settle registrar (who manages access) or a coordinator can change roles. Ask one of them."},
+		{"the last registrar", w.Founder, marketplace.ChangeRoles{Person: w.Founder.Person, Org: "RA2", Roles: marketplace.RoleHost}, "This person is the only registrar, and the system must have one. Make someone else a registrar first."},
+		{"nobody", w.Founder, marketplace.ChangeRoles{Person: marketplace.ID{1}, Org: "RA2"}, "This person could not be found. Their details may not have reached this computer yet. Check the list of members."},
 		{"nowhere", w.Founder, marketplace.ChangeRoles{Person: lead.Person, Org: "ZZZ"}, `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to record it.`},
 		{"a person without a name", w.Founder, marketplace.InvitePerson{Org: "RA2", Roles: 1}, "The name is missing. Fill it in."},
 		{"a person without a role", w.Founder, marketplace.InvitePerson{Name: "Ann Lee", Org: "RA2"}, "Choose at least one role for Ann Lee."},
@@ -87,8 +87,8 @@ func TestFoundingIsChecked(t *testing.T) {
 		{"sound", func(*marketplace.Founding) {}, ""},
 		{"no name", func(f *marketplace.Founding) { f.System = "" }, "The name of the system is missing. Fill it in."},
 		{"nobody", func(f *marketplace.Founding) { f.Person = " " }, "The name is missing. Fill it in."},
-		{"an unknown organisation", func(f *marketplace.Founding) { f.Org = "RDU" }, "There is no organisation with the code RDU in the list. Choose one of the 5 that it holds."},
-		{"no organisation", func(f *marketplace.Founding) { f.Org = "" }, `"" is not the code of an organisation. Use its ODS code: capital letters and digits, for example RA2.`},
+		{"an unknown organisation", func(f *marketplace.Founding) { f.Org = "RDU" }, "There is no organisation with the code RDU in the list. Choose one of the 5 organisations listed."},
+		{"no organisation", func(f *marketplace.Founding) { f.Org = "" }, `"" is not an organisation code. Enter the ODS code in capital letters and numbers, like RA2.`},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

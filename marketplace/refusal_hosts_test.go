@@ -35,7 +35,7 @@ var roomRefusals = refusals{
 		home := s.Room(s.room).Facts.Home
 		s.no(s.hostsLead(), m.ChangeHome{Home: home, LodgerLimit: 1}).may(s.who, m.ChangeHome{Home: home, LodgerLimit: 1, Address: "2 Mill Lane"})
 	},
-	"keeps the calendar of this room. Ask": func(s *refusal) {
+	"keeps this room’s calendar. Ask": func(s *refusal) {
 		lead := s.hostsLead()
 		s.no(lead, m.HandKeeper{Room: s.room, To: lead.ID}).may(s.Founder, m.TakeKeeper{Room: s.room}).by(s.host)
 	},

@@ -97,11 +97,11 @@ func TestBlockDatesIsRefused(t *testing.T) {
 		code  marketplace.Code
 		want  string
 	}{
-		{"no dates", host, nil, marketplace.Invalid, "Choose the nights first."},
+		{"no dates", host, nil, marketplace.Invalid, "Select the nights first."},
 		{"backwards", host, []marketplace.Range{{From: d + 5, To: d}}, marketplace.Invalid, "is not after the first night"},
 		{"too long", host, []marketplace.Range{{From: d, To: d + 1201}}, marketplace.Invalid, "is 1,201 nights; Settle takes up to 1,200"},
 		{"a guest's nights", host, []marketplace.Range{{From: stay.To - 1, To: stay.To + 3}}, marketplace.NotFree, "A guest is booked from 7 December 2026 to 4 January 2027."},
-		{"somebody else's room", lead, []marketplace.Range{w.Stay(1, 1)}, marketplace.NotAllowed, "Only its host changes this room."},
+		{"somebody else's room", lead, []marketplace.Range{w.Stay(1, 1)}, marketplace.NotAllowed, "You cannot edit this listing."},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := c.by.Try(marketplace.BlockDates{Room: id, Ranges: c.dates})

@@ -209,14 +209,14 @@ func TestSetInstantRulesIsRefused(t *testing.T) {
 		rules marketplace.RoomRules
 		want  string
 	}{
-		{"by a lead", m.lead, marketplace.RoomRules{}, "Only its host changes this room. Ask them or, where they cannot be reached, a coordinator to suspend it."},
-		{"the wrong way round", m.host, marketplace.RoomRules{MinNights: 9, MaxNights: 8}, "The least number of nights, 9, is more than the most, 8. Correct one of them."},
-		{"nights below none", m.host, marketplace.RoomRules{MinNights: -1}, "A stay has from 1 to 1,200 nights. Choose numbers within that, or none."},
-		{"notice of years", m.host, marketplace.RoomRules{NoticeDays: 1000}, "Notice is from 0 to 366 days. Choose a number within that."},
-		{"a gap below none", m.host, marketplace.RoomRules{GapDays: -1}, "The days between two guests are from 0 to 366. Choose a number within that."},
-		{"for nobody", m.host, marketplace.RoomRules{For: 9}, "Choose whose guests are accepted at once."},
-		{"shorter than the room is let", m.host, marketplace.RoomRules{MaxNights: 6}, "This room is let for at least 7 nights, so nothing would be accepted. Choose a longer stay."},
-		{"longer than the room is let", m.host, marketplace.RoomRules{MinNights: 29}, "This room is let for at most 28 nights, so nothing would be accepted. Choose a shorter stay."},
+		{"by a lead", m.lead, marketplace.RoomRules{}, "Only the host can change this room. If you cannot reach them, ask a coordinator to suspend the listing."},
+		{"the wrong way round", m.host, marketplace.RoomRules{MinNights: 9, MaxNights: 8}, "The minimum number of nights (9) cannot be more than the maximum (8). Change one of them."},
+		{"nights below none", m.host, marketplace.RoomRules{MinNights: -1}, "Enter a stay of 1 to 1,200 nights, or leave it empty."},
+		{"notice of years", m.host, marketplace.RoomRules{NoticeDays: 1000}, "Enter a notice period from 0 to 366 days."},
+		{"a gap below none", m.host, marketplace.RoomRules{GapDays: -1}, "Enter the number of days between guests, from 0 to 366."},
+		{"for nobody", m.host, marketplace.RoomRules{For: 9}, "Select which guests to accept automatically."},
+		{"shorter than the room is let", m.host, marketplace.RoomRules{MaxNights: 6}, "This room’s minimum stay is 7 nights, so no request would be accepted automatically. Enter a longer stay."},
+		{"longer than the room is let", m.host, marketplace.RoomRules{MinNights: 29}, "This room’s maximum stay is 28 nights, so no request would be accepted automatically. Enter a shorter stay."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -228,7 +228,7 @@ func TestSetInstantRulesIsRefused(t *testing.T) {
 	}
 	good := marketplace.SetInstantRules{Room: m.room, RoomRules: marketplace.RoomRules{On: true, MinNights: 7, MaxNights: 28, NoticeDays: 14, GapDays: 1}}
 	m.host.Do(good)
-	if got, want := m.Room(m.room).Instant.Label(), "At once for guests of the host’s organisation, 7 to 28 nights, 14 days of notice, 1 day between guests"; got != want {
+	if got, want := m.Room(m.room).Instant.Label(), "Automatic acceptance for guests from the host’s organisation, 7 to 28 nights, 14 days of notice, 1 day between guests"; got != want {
 		t.Errorf("the rules read %q", got)
 	}
 	if again := m.host.Do(good); len(again.Refs) != 0 {

@@ -106,7 +106,7 @@ func TestListRoomIsRefused(t *testing.T) {
 		{"a negative rent", host, func(c *marketplace.ListRoom) { c.Week = -5 }, marketplace.Invalid, "is not a rent"},
 		{"not vouched for", host, func(c *marketplace.ListRoom) { c.Safety.VouchedBy = "" }, marketplace.Refused, "Still to confirm: Your employer vouches for you."},
 		{"shared space not said", host, func(c *marketplace.ListRoom) { c.Facts.Shared = 0 }, marketplace.Refused, "which space is shared"},
-		{"no smoke alarm test", host, func(c *marketplace.ListRoom) { c.Safety.SmokeAlarm = 0 }, marketplace.Refused, "The safety checks are dated"},
+		{"no smoke alarm test", host, func(c *marketplace.ListRoom) { c.Safety.SmokeAlarm = 0 }, marketplace.Refused, "The safety check dates have been entered"},
 		{"a test in the future", host, func(c *marketplace.ListRoom) { c.Safety.COAlarm = today + 1 }, marketplace.Invalid, "The carbon monoxide alarm test is dated"},
 		{"gas checked long ago", host, func(c *marketplace.ListRoom) { c.Safety.NoGas, c.Safety.Gas = false, today-400 }, marketplace.Invalid, "is more than a year old"},
 		{"no title", host, func(c *marketplace.ListRoom) { c.Words.Title = " " }, marketplace.Invalid, "The title is missing."},
@@ -252,7 +252,7 @@ func TestImportedRoom(t *testing.T) {
 	expect.Equal(t, r.Epoch, 2)
 	expect.Equal(t, r.Kept.Begun, true)
 	_, err = importer.Try(marketplace.PriceRoom{Room: id, Week: 9000})
-	sentence(t, err, marketplace.NotAllowed, "Only its host changes this room")
+	sentence(t, err, marketplace.NotAllowed, "You cannot edit this listing")
 	_, err = staff.Try(marketplace.ClaimRoom{Room: id})
 	sentence(t, err, marketplace.Refused, "has a host already")
 

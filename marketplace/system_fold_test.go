@@ -254,7 +254,7 @@ func TestSystemFoldsAlike(t *testing.T) {
 		w := markettest.NewWorld(t)
 		devices := []*markettest.Device{w.Founder}
 		for _, roles := range []marketplace.Roles{marketplace.RoleRegistrar, marketplace.RoleCoordinator, marketplace.RoleRegistrar, marketplace.RoleLead} {
-			devices = append(devices, w.Join("Somebody", "RXX", roles))
+			devices = append(devices, w.Join("Someone", "RXX", roles))
 		}
 		pick := func(what string) *markettest.Device { return rapid.SampledFrom(devices).Draw(t, what) }
 		for range rapid.IntRange(1, 25).Draw(t, "steps") {

@@ -151,7 +151,7 @@ func TestLogsHeldFoldAlike(t *testing.T) {
 		w := markettest.NewWorld(t)
 		devices := []*markettest.Device{w.Founder}
 		for _, roles := range []marketplace.Roles{marketplace.RoleRegistrar, marketplace.RoleCoordinator, marketplace.RoleLead, marketplace.RoleLead} {
-			devices = append(devices, w.Join("Somebody", "RA2", roles))
+			devices = append(devices, w.Join("Someone", "RA2", roles))
 		}
 		pick := func(what string) *markettest.Device { return rapid.SampledFrom(devices).Draw(t, what) }
 		var removals, dated []marketplace.Ref

@@ -14,7 +14,7 @@ import (
 )
 
 func TestAStickThatIsPulledOutLeavesNoBundle(t *testing.T) {
-	const says = "The bundle could not be saved there. Look whether the stick is still in, has room and may be written to, then try again."
+	const says = "The transfer file could not be saved. Check that the USB stick is plugged in, has enough space and is not read-only. Then try again."
 	s := found(t)
 	for _, c := range []struct {
 		name string

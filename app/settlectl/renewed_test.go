@@ -11,14 +11,14 @@ func TestWhatANewKeyCameTo(t *testing.T) {
 		done sqlite.Reissued
 		want string
 	}{
-		"nothing was cut": {sqlite.Reissued{}, "All that the old one wrote stays as it is."},
+		"nothing was cut": {sqlite.Reissued{}, "Changes made with the old key are not affected."},
 		"all again": {
 			sqlite.Reissued{Cut: 4, Entries: 4},
-			"4 entries were cut from the old key's log, here as everywhere: what was written since the disk was copied. 4 of them are written again under the new key. All that was written before stays as it is.",
+			"4 entries were made after the data folder was copied, and removed from the old key's history on every computer. 4 of them are been saved again with the new key. All that was written before stays as it is.",
 		},
 		"not all": {
 			sqlite.Reissued{Cut: 4, Entries: 1, Left: 2},
-			"4 entries were cut from the old key's log, here as everywhere: what was written since the disk was copied. 1 of them is written again under the new key. 2 of them could not be: look at what you did last. 1 concerned the old key alone. All that was written before stays as it is.",
+			"4 entries were made after the data folder was copied, and removed from the old key's history on every computer. 1 of them is been saved again with the new key. 2 could not be saved again, so check your most recent work. 1 only applied to the old key. All that was written before stays as it is.",
 		},
 	} {
 		if got := renewed(c.done); got != c.want {

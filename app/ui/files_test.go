@@ -33,11 +33,11 @@ func TestSaveAsksForAName(t *testing.T) {
 		{"another with its suffix", "november.CSV", "", "november.CSV"},
 		{"another suffix", "november.txt", "", "november.txt.csv"},
 		{"spaces around", "  november  ", "", "november.csv"},
-		{"only spaces", "   ", "Give the file a name.", ""},
-		{"only the suffix", ".csv", "Give the file a name.", ""},
+		{"only spaces", "   ", "Enter a file name.", ""},
+		{"only the suffix", ".csv", "Enter a file name.", ""},
 		{"another folder", "../november", `Leave out the characters / \ : * ? " < > |`, ""},
 		{"a device of Windows", `c:\november`, `Leave out the characters / \ : * ? " < > |`, ""},
-		{"hidden", ".november", "A name neither begins nor ends with a full stop.", ""},
+		{"hidden", ".november", "The name cannot start or end with a full stop.", ""},
 	}
 	for _, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {
@@ -75,13 +75,13 @@ func TestSaveAsksBeforeItReplaces(t *testing.T) {
 	b.Save("Save the nights", "nights.csv", func(path string) { got = path })
 	b.click("Save")
 	expect.Contains(t, b.over(), "nights.csv is there already.")
-	b.click("Keep it")
+	b.click("Keep existing file")
 	if got != "" {
 		t.Fatal("it was chosen all the same")
 	}
 	expect.Contains(t, b.over(), "Save the nights")
 	b.click("Save")
-	b.click("Replace it")
+	b.click("Replace file")
 	if got == "" || b.top() != nil {
 		t.Errorf("chose %q; still open: %v", got, b.top() != nil)
 	}
@@ -132,7 +132,7 @@ func TestOpenChoosesAFile(t *testing.T) {
 	b.typeIn("beds")
 	b.rows("Beds.XLSX")
 	b.typeIn("zzz")
-	expect.Contains(t, b.over(), "Nothing here has “bedszzz” in its name.")
+	expect.Contains(t, b.over(), "No files or folders here match “bedszzz”.")
 	for range 3 {
 		b.press(fyne.KeyBackspace)
 	}
@@ -165,7 +165,7 @@ func TestAPathThatIsPastedIsGoneTo(t *testing.T) {
 	enter(`"` + stick + `"`)
 	b.rows("Up to "+filepath.Base(folder), "settle.bundle")
 	enter(filepath.Join(folder, "gone"))
-	expect.Contains(t, b.over(), "This folder cannot be read: "+filepath.Join(folder, "gone"))
+	expect.Contains(t, b.over(), "Settle cannot open this folder: "+filepath.Join(folder, "gone"))
 	enter(bundle)
 	if got != bundle || b.top() != nil || b.Setting(ui.SettingFolder) != stick {
 		t.Errorf("chose %q in %q; still open: %v", got, b.Setting(ui.SettingFolder), b.top() != nil)
@@ -246,7 +246,7 @@ func TestAFolderThatCannotBeReadSaysSo(t *testing.T) {
 	b, folder := filesBench(t)
 	b.SetSetting(ui.SettingFolder, filepath.Join(folder, "gone"))
 	b.Open("Choose the arrivals", nil, func(string) { t.Error("chosen") })
-	expect.Contains(t, b.over(), "This folder cannot be read: ")
+	expect.Contains(t, b.over(), "Settle cannot open this folder: ")
 	b.row(-1)
 	b.row(99)
 	b.rows("Up to " + filepath.Base(folder))

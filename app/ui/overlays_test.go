@@ -99,10 +99,10 @@ func TestAskIsAnswered(t *testing.T) {
 		answer func(*bench)
 		yes    int
 	}{
-		{"the verb", ui.Question{Title: "Cancel it?", Verb: "Cancel the booking", Keep: "Keep it", Destructive: true}, func(b *bench) { b.click("Cancel the booking") }, 1},
-		{"the other", ui.Question{Title: "Cancel it?", Verb: "Cancel the booking", Keep: "Keep it", Destructive: true}, func(b *bench) { b.click("Keep it") }, 0},
-		{"Escape", ui.Question{Title: "Cancel it?", Verb: "Cancel the booking", Keep: "Keep it", Destructive: true}, func(b *bench) { b.press(fyne.KeyEscape) }, 0},
-		{"Enter keeps what would be lost", ui.Question{Title: "Cancel it?", Verb: "Cancel the booking", Keep: "Keep it", Destructive: true}, func(b *bench) { b.press(fyne.KeyReturn) }, 0},
+		{"the verb", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep existing file", Destructive: true}, func(b *bench) { b.click("Cancel booking") }, 1},
+		{"the other", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep existing file", Destructive: true}, func(b *bench) { b.click("Keep existing file") }, 0},
+		{"Escape", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep existing file", Destructive: true}, func(b *bench) { b.press(fyne.KeyEscape) }, 0},
+		{"Enter keeps what would be lost", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep existing file", Destructive: true}, func(b *bench) { b.press(fyne.KeyReturn) }, 0},
 		{"Enter does what is harmless", ui.Question{Title: "Send it?", Verb: "Send"}, func(b *bench) { b.press(fyne.KeyReturn) }, 1},
 		{"the other has a word of its own", ui.Question{Title: "Send it?", Verb: "Send"}, func(b *bench) { b.click("Not now") }, 0},
 	}
@@ -154,7 +154,7 @@ func TestUnsavedWorkIsAskedAboutOnTheWayOut(t *testing.T) {
 	b.press(fyne.KeyReturn)
 	b.at(ui.To(ui.PageHome))
 	expect.Contains(t, b.over(), "The draft is not saved.")
-	b.click("Leave")
+	b.click("Leave page")
 	b.at(ui.To(ui.PageFind))
 }
 

@@ -25,19 +25,19 @@ func TestTheLineAtTheFoot(t *testing.T) {
 		"alone":              {ui.Sharing{Alone: true, Waits: 9}, "Saved here.", look.IconCheck},
 		"shared":             {ui.Sharing{Linked: 3, With: 3, At: at(2 * time.Minute)}, "Saved here. Shared with 3 machines 2 minutes ago.", look.IconSynced},
 		"shared with one":    {ui.Sharing{Linked: 1, With: 1, At: at(10 * time.Second)}, "Saved here. Shared with 1 machine just now.", look.IconSynced},
-		"offline":            {ui.Sharing{Waits: 4, With: 3, At: at(time.Hour)}, "Working offline: 4 changes are on this computer only.", look.IconOffline},
-		"offline, one":       {ui.Sharing{Waits: 1}, "Working offline: 1 change is on this computer only.", look.IconOffline},
-		"offline, all there": {ui.Sharing{With: 3, At: at(3 * time.Hour)}, "Working offline. Saved here, and shared 3 hours ago.", look.IconOffline},
+		"offline":            {ui.Sharing{Waits: 4, With: 3, At: at(time.Hour)}, "Working offline: 4 changes are only on this computer.", look.IconOffline},
+		"offline, one":       {ui.Sharing{Waits: 1}, "Working offline: 1 change is only on this computer.", look.IconOffline},
+		"offline, all there": {ui.Sharing{With: 3, At: at(3 * time.Hour)}, "Working offline. Saved here. Last shared 3 hours ago.", look.IconOffline},
 		"offline from ever":  {ui.Sharing{}, "Working offline. Saved here.", look.IconOffline},
 		"catching up":        {ui.Sharing{Linked: 1, Coming: 1204, With: 2, At: at(time.Hour)}, "Saved here. Fetching 1,204 changes of others.", look.IconRefresh},
-		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Sharing: 2 changes are on this computer only.", look.IconRefresh},
-		"photos":             {ui.Sharing{Waits: 3, Photos: 2}, "Working offline: 3 changes and 2 photos are on this computer only.", look.IconOffline},
-		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing: 1 photo is on this computer only.", look.IconRefresh},
-		"a fast clock":       {ui.Sharing{Linked: 2, Clock: marketplace.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast: put it right.", look.IconWarning},
-		"comparing":          {ui.Sharing{Linked: 2}, "Saved here. Comparing with 2 machines.", look.IconRefresh},
-		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved here, but not shared: look why.", look.IconWarning},
-		"removed":            {ui.Sharing{Trouble: true, Removed: true, Waits: 2}, "This computer was removed: look why.", look.IconWarning},
-		"long ago":           {ui.Sharing{With: 2, At: at(30 * 24 * time.Hour)}, "Working offline. Saved here, and shared on 22 October 2026.", look.IconOffline},
+		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Sharing: 2 changes are only on this computer.", look.IconRefresh},
+		"photos":             {ui.Sharing{Waits: 3, Photos: 2}, "Working offline: 3 changes and 2 photos are only on this computer.", look.IconOffline},
+		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing: 1 photo is only on this computer.", look.IconRefresh},
+		"a fast clock":       {ui.Sharing{Linked: 2, Clock: marketplace.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast. Set it to the correct time.", look.IconWarning},
+		"comparing":          {ui.Sharing{Linked: 2}, "Saved here. Checking 2 machines for changes.", look.IconRefresh},
+		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved here, but not shared. Find out why.", look.IconWarning},
+		"removed":            {ui.Sharing{Trouble: true, Removed: true, Waits: 2}, "This computer has been removed. Find out more.", look.IconWarning},
+		"long ago":           {ui.Sharing{With: 2, At: at(30 * 24 * time.Hour)}, "Working offline. Saved here. Last shared on 22 October 2026.", look.IconOffline},
 	} {
 		t.Run(name, func(t *testing.T) {
 			mark, sentence, _ := c.state.Line(now)
@@ -68,9 +68,9 @@ func TestWhoWasRemovedIsToldOnce(t *testing.T) {
 	b.Share(ui.Sharing{Linked: 1}, time.Now())
 	b.Share(removed, time.Now())
 	expect.Contains(t, b.all(), told)
-	b.click("What to do")
+	b.click("Find out more")
 	expect.Contains(t, b.all(), "Your message has not been sent yet.")
-	b.click("Leave")
+	b.click("Leave page")
 	b.at(ui.To(ui.PageSharing))
 }
 
@@ -82,7 +82,7 @@ func TestTheLineIsAlwaysThereAndOpensItsPage(t *testing.T) {
 	}
 	line := lines[0]
 	b.Share(ui.Sharing{Waits: 4}, time.Now())
-	if line.Content != "Working offline: 4 changes are on this computer only." {
+	if line.Content != "Working offline: 4 changes are only on this computer." {
 		t.Errorf("it says %q", line.Content)
 	}
 	line.Tapped(nil)
@@ -94,14 +94,14 @@ func TestTheLineIsAlwaysThereAndOpensItsPage(t *testing.T) {
 func TestAnActWithADeadlineAsksFirstWhereTheClockIsFarOff(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Share(ui.Sharing{Clock: marketplace.ClockOff{Ahead: 2 * time.Hour, Sure: true}}, time.Now())
-	for _, answer := range []string{"Not now", "Go on anyway"} {
+	for _, answer := range []string{"Not now", "Continue anyway"} {
 		var done, failed bool
 		b.Try(marketplace.ConfirmBooking{}, "", func(marketplace.Receipt) { done = true }, func(error) { failed = true })
 		if done || failed {
 			t.Fatal("it does not ask")
 		}
 		b.click(answer)
-		if done != (answer == "Go on anyway") || done == failed {
+		if done != (answer == "Continue anyway") || done == failed {
 			t.Errorf("after %q: done %v, failed %v", answer, done, failed)
 		}
 	}

@@ -73,8 +73,8 @@ func TestBackGoesBackThroughWhatWasNoted(t *testing.T) {
 func TestARouteThatLeadsNowhereSaysSo(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.Go(ui.To("no-such-page"))
-	expect.Contains(t, b.all(), "There is no such page")
-	b.click("Go to the start")
+	expect.Contains(t, b.all(), "Page not found")
+	b.click("Go to Home")
 	b.at(ui.To(ui.PageHome))
 }
 
@@ -110,7 +110,7 @@ func TestOtherRolesReachTheWindow(t *testing.T) {
 	b.at(ui.To(ui.PageFind))
 	b.store.me.Org, b.store.me.OrgName = "RTK", "Ashford and St Peter’s"
 	b.store.changed(marketplace.Change{})
-	expect.Contains(t, b.all(), "You take part for Ashford and St Peter’s from now on.")
+	expect.Contains(t, b.all(), "Your organisation has been changed to Ashford and St Peter’s.")
 }
 
 func TestANarrowWindowFoldsTheNavigation(t *testing.T) {
@@ -159,6 +159,6 @@ func TestAScreenIsClosedOnlyOnceItIsLeft(t *testing.T) {
 	left.unsaved = "Your text has not been sent."
 	b.Go(ui.To(ui.PageBookings))
 	expect.Equal(t, left.closed, 0)
-	b.click("Leave")
+	b.click("Leave page")
 	expect.Equal(t, left.closed, 1)
 }

@@ -80,14 +80,14 @@ func navScene() fyne.CanvasObject {
 func homeScene() fyne.CanvasObject {
 	nothing := func() {}
 	tiles := xwidget.Columns(4, 200, look.PageGap,
-		xwidget.NewStatTile(look.Info, "Rooms free tonight", "38", "of 112 offered", nothing),
+		xwidget.NewStatTile(look.Info, "Rooms available tonight", "38", "of 112 offered", nothing),
 		xwidget.NewStatTile(look.Info, "Nights this month", "690", "80% of capacity", nothing),
 		xwidget.NewStatTile(look.Danger, "Waiting for a room", "7", "2 start this week", nothing),
 		xwidget.NewStatTile(look.Success, "Median rent", "£95", "cap £117.71 a week", nil),
 	)
 	tags := xwidget.Flow(8)
 	for i, tone := range []look.Tone{look.Neutral, look.Info, look.Success, look.Warning, look.Danger, look.Purple} {
-		tags.Add(xwidget.NewTag(tone, []string{"Withdrawn", "Booked", "Free", "Held", "Over the cap", "Planned"}[i]))
+		tags.Add(xwidget.NewTag(tone, []string{"Withdrawn", "Booked", "Available", "Held", "Over the cap", "Planned"}[i]))
 	}
 	cards := xwidget.Columns(2, 360, look.PageGap,
 		xwidget.NewTitledCard("What needs you today", xwidget.VBox(12,

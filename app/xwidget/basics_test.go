@@ -33,7 +33,7 @@ func TestNavItem(t *testing.T) {
 
 func TestStatTileIsSkippedUnlessItOpensSomething(t *testing.T) {
 	opened := 0
-	plain := xwidget.NewStatTile(look.Info, "Rooms free tonight", "38", "of 112 offered", nil)
+	plain := xwidget.NewStatTile(look.Info, "Rooms available tonight", "38", "of 112 offered", nil)
 	open := xwidget.NewStatTile(look.Danger, "Waiting", "7", "", func() { opened++ })
 	w := show(t, xwidget.Columns(2, 200, 20, plain, open), 600, 160)
 	w.Canvas().FocusNext()
@@ -59,7 +59,7 @@ func TestStatTileIsSkippedUnlessItOpensSomething(t *testing.T) {
 
 func TestTag(t *testing.T) {
 	newApp(t, look.Light)
-	tag := xwidget.NewTag(look.Success, "Free")
+	tag := xwidget.NewTag(look.Success, "Available")
 	before := tag.MinSize().Width
 	tag.Set(look.Danger, "Over the cap")
 	if tag.AccessibilityLabel() != "Over the cap" || tag.MinSize().Width <= before {

@@ -139,7 +139,7 @@ func TestRadioGroup(t *testing.T) {
 	g := xwidget.NewRadioGroup([]xwidget.Option{{Value: "a", Label: "Yes", Note: "With a hint"}, {Value: "b", Label: "No"}, {Value: "c", Label: "Both"}},
 		func(o xwidget.Option) { told = append(told, o.Value) })
 	w := show(t, xwidget.VBox(0, g), 300, 200)
-	if g.AccessibilityLabel() != "Nothing chosen" {
+	if g.AccessibilityLabel() != "Nothing selected" {
 		t.Errorf("label %q", g.AccessibilityLabel())
 	}
 	w.Canvas().FocusNext()

@@ -26,9 +26,9 @@ func commands(ran *string) []xwidget.Command {
 		{Title: "Find a room", Hint: "Go to", Icon: look.IconFind, Words: "search bed", Run: run("find")},
 		{Title: "My rooms", Hint: "Go to", Icon: look.IconRooms, Run: run("rooms")},
 		{Title: "Bookings", Hint: "Go to", Icon: look.IconBookings, Run: run("bookings")},
-		{Title: "List a room", Hint: "Do", Icon: look.IconPlus, Run: run("list")},
-		{Title: "Dark colours", Hint: "Do", Icon: look.IconEye, Words: "night mode", Run: run("dark")},
-		{Title: "Help with this page", Hint: "Do", Keys: "F1", Icon: look.IconHelp, Run: run("help")},
+		{Title: "List a room", Hint: "Action", Icon: look.IconPlus, Run: run("list")},
+		{Title: "Dark colours", Hint: "Action", Icon: look.IconEye, Words: "night mode", Run: run("dark")},
+		{Title: "Help with this page", Hint: "Action", Keys: "F1", Icon: look.IconHelp, Run: run("help")},
 	}
 }
 
@@ -105,7 +105,7 @@ func TestPaletteSaysWhenNothingIsFound(t *testing.T) {
 	p.Search("zzz")
 	typeKey(w, fyne.KeyReturn)
 	typeKey(w, fyne.KeyDown)
-	if got := textOf(p); !strings.Contains(got, "Nothing here is called “zzz”.") || !p.IsOpen() {
+	if got := textOf(p); !strings.Contains(got, "No results for “zzz”.") || !p.IsOpen() {
 		t.Errorf("says %q", got)
 	}
 }

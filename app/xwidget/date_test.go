@@ -135,11 +135,11 @@ func TestDateField(t *testing.T) {
 		t.Errorf("the field told %q, want the whole date and nothing on the way to it", told)
 	}
 	f.Min = xwidget.Day(2027, time.January, 1)
-	if _, err := f.Value(); err == nil || err.Error() != "Enter a date from 1 January 2027 on." {
+	if _, err := f.Value(); err == nil || err.Error() != "Enter a date on or after 1 January 2027." {
 		t.Errorf("a date too early gives %v", err)
 	}
 	f.Min, f.Max = time.Time{}, today
-	if _, err := f.Value(); err == nil || err.Error() != "Enter a date up to 24 November 2026." {
+	if _, err := f.Value(); err == nil || err.Error() != "Enter a date on or before 24 November 2026." {
 		t.Errorf("a date too late gives %v", err)
 	}
 	f.SetText("")
@@ -216,7 +216,7 @@ func TestDateRangeField(t *testing.T) {
 	f.SetNow(clock)
 	show(t, xwidget.VBox(0, f), 600, 200)
 	test.Type(f.FocusTarget(), "7 12 2026")
-	if _, _, err := f.Value(); err == nil || err.Error() != "Enter the date of leaving." {
+	if _, _, err := f.Value(); err == nil || err.Error() != "Enter the leaving date." {
 		t.Errorf("half a range gives %v", err)
 	}
 	test.Type(f.Leave.FocusTarget(), "28 12 2026")

@@ -170,7 +170,7 @@ func TestAVerbMayAskSomethingFurther(t *testing.T) {
 func TestDialogFitsAndScrolls(t *testing.T) {
 	w := show(t, xwidget.NewText(xwidget.Body, "The page"), 480, 400)
 	long := xwidget.NewText(xwidget.Body, strings.Repeat("A paragraph that goes on and on. ", 80))
-	d := xwidget.NewDialog("Terms", long, xwidget.Verb{Text: "Agree to all of this and go on", Kind: xwidget.Primary}, xwidget.Verb{Text: "Go back to the page before", Kind: xwidget.Secondary})
+	d := xwidget.NewDialog("Booking terms", long, xwidget.Verb{Text: "Agree to all of this and go on", Kind: xwidget.Primary}, xwidget.Verb{Text: "Go back to the page before", Kind: xwidget.Secondary})
 	d.ShowIn(w.Canvas())
 	buttons := findAll[*xwidget.Button](d)
 	for _, b := range buttons {
@@ -189,7 +189,7 @@ func TestDialogFitsAndScrolls(t *testing.T) {
 // TestADialogGrowsWithItsContent shows an error at a field of an open dialog.
 func TestADialogGrowsWithItsContent(t *testing.T) {
 	w := show(t, xwidget.NewText(xwidget.Body, "The page"), 800, 600)
-	field := xwidget.NewField("Name of the file", "", xwidget.NewTextField(""))
+	field := xwidget.NewField("File name", "", xwidget.NewTextField(""))
 	content := xwidget.VBox(16, field, xwidget.NewText(xwidget.Body, "The last line"))
 	d := xwidget.NewDialog("Save", content, xwidget.Verb{Text: "Save", Kind: xwidget.Primary})
 	d.ShowIn(w.Canvas())
@@ -200,7 +200,7 @@ func TestADialogGrowsWithItsContent(t *testing.T) {
 		return findAll[*xwidget.Surface](d)[0].Size().Height
 	}
 	was := height()
-	field.SetError("Give the file a name.")
+	field.SetError("Enter a file name.")
 	if grown := height(); grown < was+20 {
 		t.Errorf("the dialog is %v high, was %v", grown, was)
 	}
@@ -213,7 +213,7 @@ func TestADialogGrowsWithItsContent(t *testing.T) {
 func TestQuestion(t *testing.T) {
 	w := show(t, xwidget.NewText(xwidget.Body, "The page"), 800, 600)
 	n := 0
-	d := xwidget.NewQuestion("Cancel the booking?", "Amara will be told.", xwidget.Destructive, "Cancel the booking", "Keep it", func() { n++ })
+	d := xwidget.NewQuestion("Cancel this booking?", "Amara will be told.", xwidget.Destructive, "Cancel booking", "Keep it", func() { n++ })
 	d.ShowIn(w.Canvas())
 	if got := w.Canvas().Focused().(*xwidget.Button).Text; got != "Keep it" {
 		t.Errorf("the keyboard is with %q", got)
@@ -232,7 +232,7 @@ func TestSheet(t *testing.T) {
 	w := show(t, xwidget.NewText(xwidget.Body, "The page"), 1000, 600)
 	closed := 0
 	s := xwidget.NewSheet("Help", xwidget.NewHelpPanel([]xwidget.HelpSection{{"What this is", "Rooms that are free."}, {"What to do", "Choose one."}},
-		xwidget.NewKeyList(xwidget.KeyHint{Keys: "F1", Does: "This help"})))
+		xwidget.NewKeyList(xwidget.KeyHint{Keys: "F1", Does: "Show this help"})))
 	s.OnClosed = func() { closed++ }
 	s.ShowIn(w.Canvas())
 	if got := textOf(s); !strings.Contains(got, "What to do Choose one.") || !strings.Contains(got, "F1 This help") {

@@ -17,7 +17,7 @@ func TestWhatWasNeverPaintedIsScrolledIntoView(t *testing.T) {
 	scroll.Resize(fyne.NewSize(600, 400))
 	field.Focus()
 	expect.AtLeast(t, scroll.Offset(), 1600)
-	summary.Update("Choose what you would like to do")
+	summary.Update("Select the type of help you would like to offer")
 	expect.Equal(t, scroll.Offset(), 0)
 }
 

@@ -77,7 +77,7 @@ func formScene() fyne.CanvasObject {
 		xwidget.NewField("Rent", "", rent),
 		xwidget.NewField("How many people live there?", "", people),
 		xwidget.NewField("Trust", "", trust),
-		xwidget.NewField("When?", "The day of arriving and the day of leaving", stay),
+		xwidget.NewField("When do they pay?", "The day of arriving and the day of leaving", stay),
 		xwidget.NewField("Notes", "", notes),
 		xwidget.NewField("Postcode", "Only those who book see it", off),
 		xwidget.NewField("Search", "", search),
@@ -85,7 +85,7 @@ func formScene() fyne.CanvasObject {
 	fields[1].SetError("Enter a rent up to £117.71 a week, the cap for Guildford.")
 	summary := xwidget.NewErrorSummary(fields...)
 	summary.Update()
-	stepper := xwidget.NewStepper("Where it is", "The room", "Price", "Rules", "Check and list")
+	stepper := xwidget.NewStepper("Where it is", "The room", "Rent", "Rules", "Check and list")
 	stepper.SetCurrent(2)
 	box := xwidget.VBox(look.Space24, stepper, summary)
 	for _, f := range fields {

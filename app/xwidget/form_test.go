@@ -175,7 +175,7 @@ func TestNumberField(t *testing.T) {
 
 func TestStepper(t *testing.T) {
 	newApp(t, look.Light)
-	s := xwidget.NewStepper("Where it is", "The room", "Price")
+	s := xwidget.NewStepper("Where it is", "The room", "Rent")
 	s.SetCurrent(1)
 	if got := s.AccessibilityLabel(); got != "Step 2 of 3: The room" {
 		t.Errorf("label %q", got)

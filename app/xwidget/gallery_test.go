@@ -125,10 +125,10 @@ func TestGalleryOpensAPhoto(t *testing.T) {
 	typeKey(w, fyne.KeyLeft)
 	says("Photo 1 of 3: The room")
 	for _, b := range findAll[*xwidget.Button](top(w)) {
-		if strings.HasPrefix(b.AccessibilityLabel(), "The photo before") && !b.Disabled() {
+		if strings.HasPrefix(b.AccessibilityLabel(), "Previous photo") && !b.Disabled() {
 			t.Error("there is a photo before the first")
 		}
-		if b.AccessibilityLabel() == "The next photo" {
+		if b.AccessibilityLabel() == "Next photo" {
 			test.Tap(b)
 		}
 	}

@@ -34,7 +34,7 @@ type rooms struct {
 var states = []struct {
 	word string
 	tone look.Tone
-}{{"Free", look.Success}, {"Held", look.Warning}, {"Booked", look.Info}, {"Withdrawn", look.Neutral}}
+}{{"Available", look.Success}, {"Held", look.Warning}, {"Booked", look.Info}, {"Withdrawn", look.Neutral}}
 
 func (r *rooms) Len() int { return r.n }
 

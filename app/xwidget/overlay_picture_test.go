@@ -25,7 +25,7 @@ func TestPicturesOfOverlays(t *testing.T) {
 
 func questionScene(c fyne.Canvas) {
 	xwidget.NewQuestion("Cancel this booking?", "Amara Obi lands on 7 December 2026 and will have no bed. Siân Rees is told at once, and the room is free again for others.",
-		xwidget.Destructive, "Cancel the booking", "Keep it", nil).ShowIn(c)
+		xwidget.Destructive, "Cancel booking", "Keep it", nil).ShowIn(c)
 }
 
 func dialogFormScene(c fyne.Canvas) {
@@ -41,7 +41,7 @@ func helpScene(c fyne.Canvas) {
 		{"What you see", "Every room that is free for all the nights you asked for, the nearest first. A room that is free for some of them stands below the line."},
 		{"Who sees your request", "The host of the room and the coordinator of their trust, nobody else."},
 		{"If nothing fits", "Make the circle wider, or ask for fewer nights: many people stay two weeks in one room and move on."},
-	}, xwidget.NewKeyList(xwidget.KeyHint{Keys: "Ctrl+F", Does: "Type what to look for"}, xwidget.KeyHint{Keys: "Ctrl+K", Does: "Go anywhere, do anything"}))).ShowIn(c)
+	}, xwidget.NewKeyList(xwidget.KeyHint{Keys: "Ctrl+F", Does: "Type what to look for"}, xwidget.KeyHint{Keys: "Ctrl+K", Does: "Search for a page, person or action"}))).ShowIn(c)
 }
 
 func paletteScene(c fyne.Canvas) {

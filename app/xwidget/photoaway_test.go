@@ -51,7 +51,7 @@ func TestAPhotoOfAnotherComputerSaysSoAndComes(t *testing.T) {
 			photos := xwidget.NewPhotos(10, from.load, inline)
 			o := tc.show(photos)
 			show(t, o, 900, 500)
-			if n := strings.Count(textOf(o), "Not here yet"); n != 1 || shownPhotos(o) != 0 {
+			if n := strings.Count(textOf(o), "Not received"); n != 1 || shownPhotos(o) != 0 {
 				t.Fatalf("it says %q and shows %d photos", textOf(o), shownPhotos(o))
 			}
 			told := 0
@@ -63,7 +63,7 @@ func TestAPhotoOfAnotherComputerSaysSoAndComes(t *testing.T) {
 			}
 			from.here["room"] = true
 			photos.Again()
-			if strings.Contains(textOf(o), "Not here yet") || shownPhotos(o) != 1 {
+			if strings.Contains(textOf(o), "Not received") || shownPhotos(o) != 1 {
 				t.Errorf("once it came it says %q and shows %d photos", textOf(o), shownPhotos(o))
 			}
 			tries = from.tries
@@ -81,7 +81,7 @@ func TestALargePhotoOfAnotherComputerSaysSo(t *testing.T) {
 	g := xwidget.NewGallery(photos, photosOf("room")...)
 	w := show(t, g, 900, 600)
 	g.Open(0)
-	if got := textOf(top(w)); got != "Not here yet: it comes when a computer that has it is connected." {
+	if got := textOf(top(w)); got != "This photo has not arrived yet. It will appear when Settle connects to a computer that has it." {
 		t.Errorf("says %q", got)
 	}
 	from.here["room"] = true

@@ -38,14 +38,14 @@ func TestAFormIsSaved(t *testing.T) {
 				on := xwidget.NewDateField(nil)
 				on.Now = clock
 				save := func() { saved += on.Text() }
-				field := xwidget.NewField("Lands on", "", on)
+				field := xwidget.NewField("Landing date", "", on)
 				var page fyne.CanvasObject = xwidget.NewForm(save, xwidget.VBox(0, field))
 				if dialog {
 					page = xwidget.NewForm(func() { t.Error("the form behind the dialog was saved") }, xwidget.NewText(xwidget.Body, "The page"))
 				}
 				w := show(t, page, 800, 600)
 				if dialog {
-					xwidget.NewDialog("When?", field, xwidget.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool { save(); return true }}).ShowIn(w.Canvas())
+					xwidget.NewDialog("When do they pay?", field, xwidget.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool { save(); return true }}).ShowIn(w.Canvas())
 				}
 				w.Canvas().Focus(on.FocusTarget())
 				typed(w, "7/12")
@@ -60,7 +60,7 @@ func TestAFormIsSaved(t *testing.T) {
 
 func TestTheFirstErrorIsInSightWithTheKeyboard(t *testing.T) {
 	given := xwidget.NewField("Given name", "", xwidget.NewTextField(""))
-	site := xwidget.NewField("Works at", "", xwidget.NewTextField(""))
+	site := xwidget.NewField("Workplace", "", xwidget.NewTextField(""))
 	note := xwidget.NewField("Note", "", xwidget.NewTextField(""))
 	wrong := xwidget.NewErrorSummary(given, site)
 	page := xwidget.NewScroll(xwidget.VBox(300, wrong, given, site, note))
@@ -71,12 +71,12 @@ func TestTheFirstErrorIsInSightWithTheKeyboard(t *testing.T) {
 		has     *xwidget.Field
 		outside bool
 	}{
-		{"a field above", func() { site.SetError("Choose where they will work") }, site, false},
+		{"a field above", func() { site.SetError("Select where they will work") }, site, false},
 		{"the first of two, told in any order", func() { given.SetError("Enter a name") }, given, false},
 		{"what belongs to no field", func() {
 			given.SetError("")
 			site.SetError("")
-			wrong.Update("The arrival is closed.")
+			wrong.Update("The arrival has been closed.")
 		}, nil, true},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

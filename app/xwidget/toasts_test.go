@@ -46,13 +46,13 @@ func TestToastsGoByThemselves(t *testing.T) {
 	show(t, toasts, 900, 600)
 	toasts.Add(xwidget.Toast{Message: "Saved"})
 	toasts.Add(xwidget.Toast{Message: "Room taken away", Action: "Undo"})
-	toasts.Add(xwidget.Toast{Message: "That did not work", Kind: xwidget.BannerError, Stays: true})
+	toasts.Add(xwidget.Toast{Message: "There is a problem", Kind: xwidget.BannerError, Stays: true})
 	c.advance(xwidget.ToastTime)
-	if got, want := toasts.Messages(), []string{"Room taken away", "That did not work"}; !slices.Equal(got, want) {
+	if got, want := toasts.Messages(), []string{"Room taken away", "There is a problem"}; !slices.Equal(got, want) {
 		t.Fatalf("left %q, want %q", got, want)
 	}
 	c.advance(xwidget.ToastTime)
-	if got, want := toasts.Messages(), []string{"That did not work"}; !slices.Equal(got, want) {
+	if got, want := toasts.Messages(), []string{"There is a problem"}; !slices.Equal(got, want) {
 		t.Fatalf("left %q, want %q", got, want)
 	}
 	c.advance(time.Hour)

@@ -99,7 +99,7 @@ func TestReadRefuses(t *testing.T) {
 		{"comments only", []byte("# a\n# b\n"), "people.csv does not contain a table. Choose a file with headings and at least one row."},
 		{"a picture", []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR"), "people.csv is not a type of file that Settle can read. Save it as CSV (UTF-8) or .xlsx, and try again."},
 		{"a PDF", []byte("%PDF-1.7"), "people.csv is a PDF. Ask for the original spreadsheet as .xlsx or CSV."},
-		{"an old workbook", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), "people.csv is an old Excel file or protected by a password. Save it as .xlsx or CSV without a password, and try again."},
+		{"an old workbook", []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"), "people.csv is an old Excel file or is protected by a password. Save it as .xlsx or CSV without a password, and try again."},
 		{"a broken workbook", []byte("PK\x03\x04 and no more"), "people.csv is damaged or is not an Excel workbook. Save it as .xlsx or CSV and try again."},
 		{"many columns", []byte(strings.Repeat("a,", 200) + "a\n"), "Line 1 of people.csv has more than 200 columns. Remove the columns you do not need."},
 		{"many rows", []byte("a\n" + strings.Repeat("1\n", intake.MaxRows+1)), "This list has more than 100,000 rows. Split it, or delete any formulas below the last row."},
@@ -130,7 +130,7 @@ func TestReadLongCell(t *testing.T) {
 
 func TestReadFileThatIsNotThere(t *testing.T) {
 	_, err := intake.ReadFile(t.TempDir()+"/rooms.csv", "")
-	if want := "rooms.csv cannot be opened. Check that it is there and not open in another program."; err == nil || err.Error() != want {
+	if want := "rooms.csv cannot be opened. Check that the file exists and is not open in another program."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 }
@@ -212,11 +212,11 @@ func TestMissingColumn(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = intake.Map(table, intake.RoomColumns).Check(table, intake.RoomColumns)
-	if want := "Settle cannot find a column for the rent in rooms.csv. Choose the column, give it the heading “Rent a week”, or enter one value for all rows. The columns are: étage, ref, outcode, rental_area."; err == nil || err.Error() != want {
+	if want := "Settle cannot find a column for the rent in rooms.csv. Select the column, give it the heading “Rent a week”, or enter one value for all rows. The columns are: étage, ref, outcode, rental_area."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 	err = intake.Mapping{"ref": 9}.Check(table, intake.RoomColumns)
-	if want := "rooms.csv has no column number 10 for Reference. Choose the columns again."; err == nil || err.Error() != want {
+	if want := "rooms.csv has no column number 10 for Reference. Select the columns again."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 }

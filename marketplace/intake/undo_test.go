@@ -77,7 +77,7 @@ func TestUndoArrivals(t *testing.T) {
 	w.Founder.Do(marketplace.ChangeArrival{Arrival: ids[2], Facts: w.Arrival(ids[2]).Facts})
 	w.Later()
 	u := undo(t, m)
-	if u.Taken != 2 || len(u.Stays) != 1 || u.Stays[0].Subject != ids[2] || u.Stays[0].Why != "Someone has changed it since the import." {
+	if u.Taken != 2 || len(u.Stays) != 1 || u.Stays[0].Subject != ids[2] || u.Stays[0].Why != "Someone has changed this record since the import." {
 		t.Errorf("the undo came to %+v", u)
 	}
 	a := w.Arrival(ids[0])

@@ -26,7 +26,7 @@ func TestLanguageAndOriginCountOnlyIfWanted(t *testing.T) {
 
 	w.lead.Do(m.RecordAnswers{Arrival: asha, Texts: map[m.Field]string{m.FieldMatchBy: "abroad, language"}})
 	best := w.rank(asha, m.OfferBuddy).Candidates[0]
-	expect.Equal(t, best.Reasons, []string{"Speaks Malayalam", "Also came from abroad", "Supporting 0 of 3"})
+	expect.Equal(t, best.Reasons, []string{"Speaks Malayalam", "Also moved to the UK", "Supporting 0 of 3"})
 	expect.Equal(t, best.Points, 65)
 }
 

@@ -117,7 +117,7 @@ var callings = map[string]func(*calling){
 		p.reads(p.host, "9 February 2027, 23:59")
 	},
 	"a taxi or a hotel outdates the pack": func(p *calling) {
-		for gap, want := range map[m.GapKind]string{m.GapPickup: "the pickup has changed", m.GapBed: "the nights spent elsewhere have changed"} {
+		for gap, want := range map[m.GapKind]string{m.GapPickup: "the pickup has changed", m.GapBed: "the nights arranged outside Settle have changed"} {
 			p.tick(p.lead, m.StepPack, m.StepDone, 0)
 			p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: gap})
 			p.equal(p.journey(p.lead).Step(m.StepPack).Changed, want)
@@ -156,7 +156,7 @@ var callings = map[string]func(*calling){
 		for range 3 {
 			p.wait(7*24, p.lead)
 		}
-		p.equal(sure(p.lead.Gaps(p.t.Context(), m.GapFilter{})).Rows[0].Act.Label, "Ask the next best")
+		p.equal(sure(p.lead.Gaps(p.t.Context(), m.GapFilter{})).Rows[0].Act.Label, "Request next best room")
 	},
 	"of two who say yes one is given back": func(p *calling) {
 		p.wait(49, p.lead)
@@ -194,7 +194,7 @@ var callings = map[string]func(*calling){
 		p.meet()
 		p.do(p.host, m.AcceptBooking{Booking: won})
 		p.stands(p.host, "0 withdrawn, 1 requested")
-		p.reads(p.lead, "The room for Adaeze Nwosu has gone to someone else")
+		p.reads(p.lead, "The room requested for Adaeze Nwosu has been taken by someone else")
 	},
 	"a reserve that is asked for somebody else is left to them": func(p *calling) {
 		p.do(p.founder, m.RequestBooking{Room: p.rooms[1], Arrivals: []m.ID{arrival(p.t, p.founder, p.c, "RA2")}, Dates: p.dates})

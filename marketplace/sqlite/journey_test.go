@@ -77,7 +77,7 @@ var journeys = map[string]func(*plan){
 		_, err := p.host.Do(p.t.Context(), m.TickStep{Arrival: p.guest, Step: "gp", State: m.StepDone})
 		p.equal(m.CodeOf(err), m.NotAllowed)
 		p.pastoral(p.host)
-		p.change(p.lead, func(a *m.ArrivalSeen) { a.Personal.Phone, a.Personal.Note = "07700 900111", "For leads" })
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Personal.Phone, a.Personal.Note = "07700 900111", "For recruitment leads" })
 		p.equal(p.page(p.host).Phone+p.page(p.host).Note, "07700 900111")
 		p.equal(p.journey(p.host).Answers.Texts[m.FieldWorries], "The cold")
 		p.reads(p.host, "Adaeze Nwosu: Hold a welcome call")

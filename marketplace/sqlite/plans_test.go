@@ -128,7 +128,7 @@ var plans = map[string]func(*plan){
 	"dates to which the host said no are not proposed again": func(p *plan) {
 		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At -= 86400 })
 		p.equal(p.lift().Lands, p.page(p.lead).At)
-		p.do(p.lead, p.reads(p.lead, "Propose the new dates")[0].Do)
+		p.do(p.lead, p.reads(p.lead, "Propose new dates")[0].Do)
 		p.do(p.host, m.AnswerChange{Booking: p.booking})
 		p.equal(p.reads(p.lead, "not available for the new dates")[0].Label, "Find a room")
 	},
@@ -165,7 +165,7 @@ var plans = map[string]func(*plan){
 	},
 	"a driver reads the flight that came later": func(p *plan) {
 		p.change(p.lead, func(a *m.ArrivalSeen) {
-			a.Personal.Flight, a.Personal.Terminal, a.Personal.Note = "BA 76", "5", "For leads"
+			a.Personal.Flight, a.Personal.Terminal, a.Personal.Note = "BA 76", "5", "For recruitment leads"
 		})
 		p.equal(strings.Join(p.lift().Details(), ", "), "flight BA 76, LHR, terminal 5, going to Guildford GU2, note: Two suitcases")
 		p.equal(p.stay(p.lead).Pickups[0].Terminal, "5")

@@ -102,7 +102,7 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 		"Mo arrives on 18 January 2027 and has no bed",
 	})
 	expect.Equal(t, a.Lines, []today.Line{
-		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed", Button: "Place them"},
+		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed", Button: "Find beds"},
 		{Kind: marketplace.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
 	})
 	expect.Equal(t, l.lookups, 4) // only what is shown is worded
@@ -222,7 +222,7 @@ func TestAskingHostsKeepsTheLandingInSight(t *testing.T) {
 	}
 	src := caller{l, map[marketplace.ID][]marketplace.CallStatus{ada.Arrival: {call}}}
 	a := today.AgendaOf(src, &l.rows, today.Query{Kind: marketplace.TaskPlaceArrival, Limit: 1})
-	expect.Equal(t, a.Tasks[0].Title, "Ada arrives today at 20:00 and has no bed yet")
+	expect.Equal(t, a.Tasks[0].Title, "Ada arrives today at 20:00 and still needs a bed")
 	expect.Equal(t, strings.Split(a.Tasks[0].Detail, ". ")[0], "3 hosts have not answered yet (“Loft”, “Loft”, “Loft”)")
 	expect.Equal(t, a.Placing, today.Placing{Asked: true})
 }

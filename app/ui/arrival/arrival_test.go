@@ -61,11 +61,11 @@ func TestAnArrivalWithoutABedLeadsToTheSearch(t *testing.T) {
 func TestAnEmptyFormSaysWhatIsMissing(t *testing.T) {
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "arrival-form", arrival.New(desk, someone(), ui.To(ui.PageArrival)))
-	uitest.Press(t, desk, "Record the arrival")
+	uitest.Press(t, desk, "Record arrival")
 	if len(desk.Done) != 0 {
 		t.Fatal("an empty form recorded somebody")
 	}
-	if got := field(t, desk, "Staff group").Error; got != "Choose a staff group" {
+	if got := field(t, desk, "Staff group").Error; got != "Select a staff group" {
 		t.Errorf("of the staff group it says %q", got)
 	}
 }
@@ -77,15 +77,15 @@ func TestAFullFormRecordsWhatWasWritten(t *testing.T) {
 	for label, text := range map[string]string{"Given name": "Amara", "Family name": "Osei", "Flight number": "BA 74"} {
 		field(t, desk, label).Control.(*xwidget.TextField).SetText(text)
 	}
-	field(t, desk, "At").Control.(*xwidget.ClockField).SetText("6.05am")
+	field(t, desk, "Landing time").Control.(*xwidget.ClockField).SetText("6.05am")
 	field(t, desk, "Staff group").Control.(*xwidget.Select).SetValue("midwife")
-	field(t, desk, "Works at").Control.(*xwidget.Select).SetValue("RA201")
+	field(t, desk, "Workplace").Control.(*xwidget.Select).SetValue("RA201")
 	field(t, desk, "Airport").Control.(*xwidget.Select).SetValue("LHR")
-	field(t, desk, "Lands on").Control.(*xwidget.DateField).SetValue(time.Date(2027, 7, 7, 0, 0, 0, 0, time.UTC))
-	field(t, desk, "What the room needs").Control.(*xwidget.CheckGroup).SetValues("halal-kitchen")
-	uitest.Press(t, desk, "Record the arrival")
+	field(t, desk, "Landing date").Control.(*xwidget.DateField).SetValue(time.Date(2027, 7, 7, 0, 0, 0, 0, time.UTC))
+	field(t, desk, "What do they need from a room?").Control.(*xwidget.CheckGroup).SetValues("halal-kitchen")
+	uitest.Press(t, desk, "Record arrival")
 	if len(desk.Done) != 1 {
-		for _, l := range []string{"Given name", "Staff group", "Lands on", "At", "Works at", "Nights wanted", "Rent at most"} {
+		for _, l := range []string{"Given name", "Staff group", "Landing date", "Landing time", "Workplace", "Nights needed", "Maximum rent"} {
 			t.Logf("%s: %q", l, field(t, desk, l).Error)
 		}
 		t.Fatal("nothing was recorded")
@@ -107,11 +107,11 @@ func TestAFullFormRecordsWhatWasWritten(t *testing.T) {
 func TestChangingKeepsWhatWasNotTouchedAndARefusalIsShown(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
-	uitest.Press(t, desk, "Change")
+	uitest.Press(t, desk, "Edit")
 	desk.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Changed, "Somebody changed this arrival meanwhile. Look again.")
 	}
-	uitest.Press(t, desk, "Save the changes")
+	uitest.Press(t, desk, "Save changes")
 	got := desk.Done[0].(marketplace.ChangeArrival)
 	want := someone().d
 	expect.Equal(t, got.Facts.At, want.At)
@@ -130,10 +130,10 @@ func TestTheFormKeepsWhatItDoesNotShow(t *testing.T) {
 	d.d.Needs = d.d.Needs.WithFamily(5)
 	d.d.At = marketplace.InstantOf(time.Date(2027, 10, 31, 0, 30, 0, 0, time.UTC)) // the first 01:30 of that night
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
-	uitest.Press(t, desk, "Change")
+	uitest.Press(t, desk, "Edit")
 	field(t, desk, "Phone").Control.(*xwidget.TextField).SetText("07700 900123")
-	field(t, desk, "What the room needs").Control.(*xwidget.CheckGroup).SetValues("step-free")
-	uitest.Press(t, desk, "Save the changes")
+	field(t, desk, "What do they need from a room?").Control.(*xwidget.CheckGroup).SetValues("step-free")
+	uitest.Press(t, desk, "Save changes")
 	edited := d.d.Seen()
 	edited.Personal.Phone = "07700 900123"
 	edited.Facts.Needs &^= marketplace.NeedParking
@@ -184,8 +184,8 @@ func TestErasing(t *testing.T) {
 		"a lead":                             {roles: lead, mine: true, offered: true, note: true},
 		"a coordinator":                      {roles: marketplace.RoleCoordinator, mine: true, offered: true},
 		"a host":                             {roles: marketplace.RoleHost},
-		"a lead of what a colleague wrote":   {roles: lead, mine: true, offered: true, note: true, refused: "Others wrote this. Ask a coordinator to erase it."},
-		"a lead when it has gone long since": {roles: lead, mine: true, offered: true, note: true, refused: "Nothing is kept here that could be erased."},
+		"a lead of what a colleague wrote":   {roles: lead, mine: true, offered: true, note: true, refused: "Someone else entered these details. Ask a coordinator to erase them."},
+		"a lead when it has gone long since": {roles: lead, mine: true, offered: true, note: true, refused: "There are no details to erase."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			desk, d := uitest.New(t), someone()
@@ -206,7 +206,7 @@ func TestErasing(t *testing.T) {
 			says := func(words string) bool {
 				return uitest.Find(shown.Content, func(x *xwidget.Text) bool { return strings.Contains(x.Content, words) }) != nil
 			}
-			for _, words := range []string{"It cannot be undone", "What goes, on every computer", "their needs, languages and route", "What stays", "place of work, staff group, landing, airport, nights, budget"} {
+			for _, words := range []string{"It cannot be undone", "What goes, on every computer", "their needs, languages and route", "These details will be kept", "place of work, staff group, landing, airport, nights, budget"} {
 				if !says(words) {
 					t.Errorf("it does not say %q", words)
 				}

@@ -43,7 +43,7 @@ func TestTheQuestionnaireSurvivesAReloadAndSavesWhatChanged(t *testing.T) {
 	desk.Put(s)
 	uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == "Is anything worrying you?" }).Control.(*xwidget.TextField).SetText("The cold")
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Press(t, desk, "Save the answers")
+	uitest.Press(t, desk, "Save answers")
 	expect.Equal(t, desk.Done[0].(marketplace.Batch).Commands, []marketplace.Command{
 		marketplace.RecordAnswers{Arrival: marketplace.ID{1}, Texts: map[marketplace.Field]string{marketplace.FieldWorries: "The cold"}},
 	})

@@ -31,7 +31,7 @@ func TestTheQuestionnaireRecordsALanguageAndTheWishForIt(t *testing.T) {
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1}).Set("do", "answers")))
 	uitest.Find(desk.Page(), func(c *xwidget.CheckBox) bool { return c.Label == "Speaks the same language" }).Tapped(&fyne.PointEvent{})
 	uitest.All[*xwidget.Lookup](desk.Page())[0].OnChosen(xwidget.Option{Value: "ml"})
-	uitest.Press(t, desk, "Save the answers")
+	uitest.Press(t, desk, "Save answers")
 	saved := desk.Done[0].(marketplace.Batch).Commands
 	expect.Equal(t, saved[0].(marketplace.RecordAnswers).Texts[marketplace.FieldMatchBy], marketplace.MatchByLanguage)
 	expect.Equal(t, saved[1].(marketplace.ChangeArrival).Facts.Languages, []string{"en", "ml"})

@@ -62,7 +62,7 @@ func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 		t.Errorf("on the day before it says %q", cells[6].Tag)
 	}
 	header := uitest.Find(desk.Window().Content(), func(*xwidget.PageHeader) bool { return true })
-	if want := "2 arrivals of the next 21 days have no bed · 4 shown"; header.Subtitle != want {
+	if want := "2 people arriving in the next 21 days have no bed · 4 shown"; header.Subtitle != want {
 		t.Errorf("it says %q", header.Subtitle)
 	}
 }

@@ -119,11 +119,11 @@ func TestOnePersonIsOfferedTheirBestAction(t *testing.T) {
 	desk, id := uitest.New(t), m.ID{1}
 	desk.Put(arrivals.Open(desk, &gapData{list: m.GapList{Rows: []m.GapRow{{
 		Arrival: id, Name: "Kofi Ansah", Lacks: []m.Lack{{Want: m.WantLead, Label: "no lead"}},
-		Act: m.Way{Label: "Name somebody", Do: m.NameTeam{Arrival: id}},
+		Act: m.Way{Label: "Choose someone", Do: m.NameTeam{Arrival: id}},
 	}}}}, ui.To(ui.PageArrivals)))
 	uitest.Wants(t, desk.Page(), "Kofi Ansah", "No lead")
 	selectAll(desk)
 	uitest.Press(t, desk, "More")
-	pressIn(desk.Sheets[0].Content, "Name somebody")
+	pressIn(desk.Sheets[0].Content, "Choose someone")
 	expect.Equal(t, desk.Routes[0].Get("do"), "lead")
 }

@@ -36,15 +36,15 @@ func TestAnswersComeOutAsCommands(t *testing.T) {
 		f                 *fake
 		want              marketplace.Command
 	}{
-		{"send a draft", "Send the request", "", draft(), marketplace.RequestBooking{Booking: id(9)}},
+		{"send a draft", "Send request", "", draft(), marketplace.RequestBooking{Booking: id(9)}},
 		{"withdraw", "Withdraw", "", requested(guest), marketplace.WithdrawBooking{Booking: id(9)}},
 		{"accept", "Accept", "Accept", requested(host), marketplace.AcceptBooking{Booking: id(9)}},
-		{"accepted by phone", "Record the host’s yes", "Yes, record it", mine, marketplace.AcceptBooking{Booking: id(9), Via: marketplace.ViaPhone}},
-		{"accepted by phone, of a list", "Record the host’s yes", "Yes, record it", listed, marketplace.AcceptBooking{Booking: id(9), Via: marketplace.ViaPhone}},
-		{"confirm", "Confirm the booking", "Confirm", accepted(guest), marketplace.ConfirmBooking{Booking: id(9)}},
-		{"release", "Release the nights", "", released, marketplace.ReleaseBooking{Booking: id(9)}},
-		{"no show", "They did not come", "", confirmed(guest, date(2026, 11, 20)), marketplace.MarkNoShow{Booking: id(9)}},
-		{"arrived, on the day booked", "They arrived", "They arrived", confirmed(host, date(2026, 11, 20)), marketplace.MarkArrived{Booking: id(9), On: date(2026, 11, 20)}},
+		{"accepted by phone", "Record acceptance", "Record acceptance", mine, marketplace.AcceptBooking{Booking: id(9), Via: marketplace.ViaPhone}},
+		{"accepted by phone, of a list", "Record acceptance", "Record acceptance", listed, marketplace.AcceptBooking{Booking: id(9), Via: marketplace.ViaPhone}},
+		{"confirm", "Confirm booking", "Confirm", accepted(guest), marketplace.ConfirmBooking{Booking: id(9)}},
+		{"release", "Release nights", "", released, marketplace.ReleaseBooking{Booking: id(9)}},
+		{"no show", "Record no-show", "", confirmed(guest, date(2026, 11, 20)), marketplace.MarkNoShow{Booking: id(9)}},
+		{"arrived, on the day booked", "Record arrival", "Record arrival", confirmed(host, date(2026, 11, 20)), marketplace.MarkArrived{Booking: id(9), On: date(2026, 11, 20)}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			d, _ := open(t, c.f)
@@ -73,7 +73,7 @@ func TestWhatCannotBeUndoneAsksFirst(t *testing.T) {
 		f     *fake
 	}{
 		"withdraw": {"Withdraw", requested(marketplace.SideGuest)},
-		"no show":  {"They did not come", confirmed(marketplace.SideGuest, date(2026, 11, 20))},
+		"no show":  {"Record no-show", confirmed(marketplace.SideGuest, date(2026, 11, 20))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, _ := open(t, c.f)
@@ -88,9 +88,9 @@ func TestWhatCannotBeUndoneAsksFirst(t *testing.T) {
 func TestDecliningNeedsAReason(t *testing.T) {
 	d, _ := open(t, requested(marketplace.SideHost))
 	uitest.Press(t, d, "Decline")
-	shown := dialog(t, d, "Decline the request?")
+	shown := dialog(t, d, "Decline this request?")
 	say(t, d, "Decline")
-	uitest.Wants(t, shown.Content, "Choose the reason that fits best.")
+	uitest.Wants(t, shown.Content, "Select a reason for declining.")
 	expect.Len(t, d.Done, 0) // not without a reason
 	in[*xwidget.Select](t, shown.Content).SetValue("home_repairs")
 	say(t, d, "Decline")
@@ -99,14 +99,14 @@ func TestDecliningNeedsAReason(t *testing.T) {
 
 func TestCancellingSaysWhoAndWhy(t *testing.T) {
 	d, _ := open(t, confirmed(marketplace.SideGuest, date(2026, 11, 25)))
-	uitest.Press(t, d, "Cancel the booking")
-	shown := dialog(t, d, "Cancel the booking?")
+	uitest.Press(t, d, "Cancel booking")
+	shown := dialog(t, d, "Cancel this booking?")
 	uitest.Wants(t, shown.Content, "The first night is in 4 days.")
 	who := in[*xwidget.RadioGroup](t, shown.Content)
 	who.SetValue("host")
 	who.OnChanged(who.Options[1])
 	in[*xwidget.Select](t, shown.Content).SetValue("host_unwell")
-	say(t, d, "Cancel the booking")
+	say(t, d, "Cancel booking")
 	expect.Equal[any](t, last(t, d), marketplace.CancelBooking{Booking: id(9), Side: marketplace.SideHost, Reason: marketplace.ReasonHostUnwell})
 }
 
@@ -116,35 +116,35 @@ func TestAHostCancelsForTheirOwnSideOnly(t *testing.T) {
 	d := uitest.New(t)
 	d.Person.Roles = marketplace.RoleHost
 	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
-	uitest.Press(t, d, "Cancel the booking")
-	uitest.Lacks(t, dialog(t, d, "Cancel the booking?").Content, "Who cancels?")
+	uitest.Press(t, d, "Cancel booking")
+	uitest.Lacks(t, dialog(t, d, "Cancel this booking?").Content, "Who is cancelling?")
 }
 
 func TestLeavingEarlyNeedsAReasonAndLeavingOnTimeNone(t *testing.T) {
 	f := staying(marketplace.SideGuest)
 	d, _ := open(t, f)
-	uitest.Press(t, d, "They left")
+	uitest.Press(t, d, "Record departure")
 	shown := dialog(t, d, guest+" left")
-	say(t, d, "They left")
-	uitest.Wants(t, shown.Content, "Choose the reason that fits best.")
+	say(t, d, "Record departure")
+	uitest.Wants(t, shown.Content, "Select a reason for declining.")
 	in[*xwidget.Select](t, shown.Content).SetValue("found_own_home")
-	say(t, d, "They left")
+	say(t, d, "Record departure")
 	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: id(9), On: date(2026, 11, 21), Reason: marketplace.ReasonFoundOwnHome})
 
 	f.detail.Fold.Dates.To, f.detail.Dates.To = date(2026, 11, 21), date(2026, 11, 21)
 	d, _ = open(t, f)
-	uitest.Press(t, d, "They left")
+	uitest.Press(t, d, "Record departure")
 	uitest.Lacks(t, dialog(t, d, guest+" left").Content, "Why did they leave early?")
-	say(t, d, "They left")
+	say(t, d, "Record departure")
 	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: id(9), On: date(2026, 11, 21)})
 }
 
 func TestADateThatIsNotOneIsToldAtItsField(t *testing.T) {
 	d, _ := open(t, confirmed(marketplace.SideGuest, date(2026, 11, 20)))
-	uitest.Press(t, d, "They arrived")
+	uitest.Press(t, d, "Record arrival")
 	shown := dialog(t, d, guest+" arrived")
 	in[*xwidget.DateField](t, shown.Content).SetText("31 2 2026")
-	say(t, d, "They arrived")
+	say(t, d, "Record arrival")
 	uitest.Wants(t, shown.Content, "Enter a date that exists")
 	expect.Len(t, d.Done, 0)
 }
@@ -154,9 +154,9 @@ func TestARefusalStaysInTheDialog(t *testing.T) {
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "Another room is confirmed for the same nights.")
 	}
-	uitest.Press(t, d, "Confirm the booking")
+	uitest.Press(t, d, "Confirm booking")
 	say(t, d, "Confirm")
-	shown := dialog(t, d, "Confirm the booking?")
+	shown := dialog(t, d, "Confirm this booking?")
 	uitest.Wants(t, shown.Content, "Another room is confirmed for the same nights.")
 	if shown.Closed {
 		t.Error("the dialog is gone")
@@ -177,12 +177,12 @@ func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
 	shown := dialog(t, d, "Propose a change")
 	in[*xwidget.DateRangeField](t, shown.Content).SetValue(december.From.Time(), (december.To + 7).Time())
 	in[*xwidget.MoneyField](t, shown.Content).SetPence(9000)
-	say(t, d, "Propose it")
+	say(t, d, "Propose change")
 	want := marketplace.ProposeChange{Booking: id(9), Dates: marketplace.Range{From: december.From, To: december.To + 7}, Week: 9000}
 	expect.Equal[any](t, last(t, d), want)
 	uitest.Wants(t, shown.Content, "The room is taken on some of these nights.")
 	in[*xwidget.MoneyField](t, shown.Content).SetText("a lot")
-	say(t, d, "Propose it")
+	say(t, d, "Propose change")
 	uitest.Wants(t, shown.Content, "Enter an amount in pounds and pence")
 	expect.Len(t, d.Done, 1)
 }
@@ -198,27 +198,27 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	}
 	propose(marketplace.SideGuest)
 	d, page := open(t, f)
-	uitest.Wants(t, page, "The guest’s side proposes", "10 December 2026 to 7 January 2027, 28 nights", "3 days left")
-	uitest.Press(t, d, "Agree to the change")
-	say(t, d, "Agree")
+	uitest.Wants(t, page, "Proposed for the guest", "10 December 2026 to 7 January 2027, 28 nights", "3 days left")
+	uitest.Press(t, d, "Accept change")
+	say(t, d, "Accept change")
 	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77), Agree: true})
 
 	propose(marketplace.SideHost)
 	d, page = open(t, f)
 	d.SayYes = true
-	uitest.Wants(t, page, "You propose")
-	uitest.Lacks(t, page, "Agree to the change")
-	uitest.Press(t, d, "Take it back")
+	uitest.Wants(t, page, "Proposed by you")
+	uitest.Lacks(t, page, "Accept change")
+	uitest.Press(t, d, "Withdraw change")
 	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77)})
 }
 
 func TestARightToRentCheckIsRecordedWithoutADocument(t *testing.T) {
 	d, page := open(t, confirmed(marketplace.SideGuest, december.From))
 	uitest.Wants(t, page, "Make the right to rent check now", "Due")
-	uitest.Press(t, d, "Record that it was seen")
+	uitest.Press(t, d, "Record a check")
 	shown := dialog(t, d, "Right to rent check")
 	in[*xwidget.RadioGroup](t, shown.Content).SetValue("host")
-	say(t, d, "Record it")
+	say(t, d, "Record check")
 	expect.Equal[any](t, last(t, d), marketplace.RecordRightToRent{Booking: id(9), On: date(2026, 11, 21), ByHost: true, Adult: 1})
 }
 
@@ -238,7 +238,7 @@ func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
 		}
 		labels = append(labels, label)
 	})
-	want := []string{"Confirm the booking (green)", "Propose a change", "Cancel the booking"}
+	want := []string{"Confirm the booking (green)", "Propose a change", "Cancel booking"}
 	if len(labels) < len(want) || !slices.Equal(labels[:len(want)], want) {
 		t.Fatalf("the buttons are %q, want %q first", labels, want)
 	}

@@ -56,11 +56,11 @@ func TestThePageSaysWhereTheBookingStandsAndWhatHappensNext(t *testing.T) {
 		{"accepted, for the host", accepted(host), []string{"The nights are held. Jane Mercer has until Tuesday, 08:30"}},
 		{"booked", confirmed(guest, december.From), []string{"They arrive on 7 December 2026, in 16 days."}},
 		{"nobody said that they came", confirmed(guest, date(2026, 11, 19)), []string{"They were due on 19 November 2026. Record whether they arrived."}},
-		{"staying", staying(host), []string{"They came on 11 November 2026 and leave on 9 December 2026, in 18 days."}},
+		{"staying", staying(host), []string{"The guest arrived on 11 November 2026 and is due to leave on 9 December 2026 (in 18 days)."}},
 		{"nobody answered", lapsed, []string{"Nobody answered by 20 November 2026, 18:00, so the request expired."}},
-		{"not confirmed in time", held, []string{"Jane Mercer did not confirm by 20 November 2026, 18:00. The nights are still held", "Release the nights"}},
+		{"not confirmed in time", held, []string{"Jane Mercer did not confirm by 20 November 2026, 18:00. The nights are still held", "Release nights"}},
 		{"left early", ended(marketplace.StateEndedEarly, 0, marketplace.ReasonFoundOwnHome), []string{"They left on 20 November 2026: found a home of their own. 9 nights slept and counted"}},
-		{"completed", ended(marketplace.StateCompleted, 0, 0), []string{"9 nights slept. They are counted in the nights provided."}},
+		{"completed", ended(marketplace.StateCompleted, 0, 0), []string{"The guest stayed for 9 nights. This counts towards the nights provided."}},
 		{"declined", ended(marketplace.StateDeclined, host, marketplace.ReasonHomeRepairs), []string{"The host declined: repairs in the home.", "Find another room"}},
 		{"withdrawn", ended(marketplace.StateWithdrawn, guest, 0), []string{"The request was withdrawn."}},
 		{"cancelled", ended(marketplace.StateCancelled, host, marketplace.ReasonHostUnwell), []string{"The host’s side cancelled: the host is unwell."}},
@@ -107,10 +107,10 @@ func TestAConflictIsExplainedAndOtherRoomsAreListed(t *testing.T) {
 	d, page := open(t, f)
 	uitest.Wants(t, page, "Two bookings for the same nights", "Nobody did wrong", "The room is kept for Farah Khan", "Other rooms for the same nights",
 		"Garden room with its own bathroom", "Closest match", "£115.00 a week, £460.00 in all. £19.00 a week more.")
-	uitest.Press(t, d, "Ask for it instead")
+	uitest.Press(t, d, "Request room")
 	want := marketplace.RequestBooking{Room: id(51), Arrivals: []marketplace.ID{id(101)}, Dates: december, Instead: id(9)}
 	expect.Equal[any](t, last(t, d), want)
-	uitest.Press(t, d, "Search further")
+	uitest.Press(t, d, "Search for more rooms")
 	if r := d.Routes[len(d.Routes)-1]; r.Page != ui.PageFind || r.Get("arrive") != "2026-12-07" || r.Get("near") != "RA201" {
 		t.Errorf("went to %v", r)
 	}
@@ -129,7 +129,7 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	d, _ = open(t, f)
 	uitest.Press(t, d, "Move to another room")
 	dialog(t, d, "Move to another room")
-	say(t, d, "Move the guest")
+	say(t, d, "Move guest")
 	expect.Equal[any](t, last(t, d), marketplace.MoveBooking{Booking: id(9), To: id(10), On: date(2026, 11, 21)})
 }
 
@@ -151,12 +151,12 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 	if got := uitest.Find(page, func(f *xwidget.TextField) bool { return f.Placeholder != "" }); got != box || box.Text() != "Welcome from all of us" {
 		t.Error("what was typed is gone")
 	}
-	uitest.Press(t, d, "Send the message")
+	uitest.Press(t, d, "Send message")
 	expect.Equal[any](t, last(t, d), marketplace.WriteLetter{About: id(9), Text: "Welcome from all of us"})
 	if box.Text() != "" || s.(ui.Leaver).Leave() != "" {
 		t.Error("the message is still in its box")
 	}
-	uitest.Press(t, d, "Send the message")
+	uitest.Press(t, d, "Send message")
 	if len(d.Done) != 1 {
 		t.Error("an empty message was sent")
 	}
@@ -164,7 +164,7 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Unavailable, "The disk is full.")
 	}
 	box.SetText("once more")
-	uitest.Press(t, d, "Send the message")
+	uitest.Press(t, d, "Send message")
 	if len(d.Failed) != 1 || box.Text() != "once more" {
 		t.Errorf("failed %v, the box holds %q", d.Failed, box.Text())
 	}
@@ -172,8 +172,8 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 
 func TestTheTextForTheHostNamesNobody(t *testing.T) {
 	d, _ := open(t, requested(marketplace.SideGuest))
-	uitest.Press(t, d, "Text for the host")
-	shown := dialog(t, d, "Text for the host")
+	uitest.Press(t, d, "Email the host")
+	shown := dialog(t, d, "Email the host")
 	uitest.Wants(t, shown.Content, "Hello Amara Obi,", "May a nurse stay in your room", "GBP 96.00 a week")
 	uitest.Lacks(t, shown.Content, guest)
 	say(t, d, "Copy the text")
@@ -189,12 +189,12 @@ func TestTheTextForTheHostNamesNobody(t *testing.T) {
 func TestAConfirmedBookingLeadsToThePackAndTheAgreement(t *testing.T) {
 	f := confirmed(marketplace.SideGuest, december.From)
 	d, _ := open(t, f)
-	uitest.Press(t, d, "Make the pack")
+	uitest.Press(t, d, "Create pack")
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PagePack, f.detail.Arrival)})
 
 	d.Pick = filepath.Join(t.TempDir(), "page")
-	uitest.Press(t, d, "Agreement to sign")
-	in[*xwidget.RadioGroup](t, dialog(t, d, "An agreement to sign").Content).SetValue("html")
+	uitest.Press(t, d, "Save agreement to sign")
+	in[*xwidget.RadioGroup](t, dialog(t, d, "Save an agreement to sign").Content).SetValue("html")
 	say(t, d, "Choose where to save")
 	got, err := os.ReadFile(d.Pick + ".html")
 	expect.NoError(t, err)
@@ -210,10 +210,10 @@ func TestWhatCannotBeRead(t *testing.T) {
 	uitest.Press(t, d, "Try again")
 	uitest.Wants(t, page, guest)
 
-	f.err = marketplace.Errorf(marketplace.NotFound, "This booking is not here (yet). Look at the list again.")
+	f.err = marketplace.Errorf(marketplace.NotFound, "This booking could not be found. It may not have reached this computer yet. Check the list of bookings.")
 	d, page = open(t, f)
-	uitest.Wants(t, page, "This booking is not here")
-	uitest.Press(t, d, "See the bookings")
+	uitest.Wants(t, page, "Booking not found")
+	uitest.Press(t, d, "View bookings")
 	if got := fmt.Sprint(d.Routes); got != fmt.Sprint([]ui.Route{ui.To(ui.PageBookings)}) {
 		t.Errorf("went to %s", got)
 	}
@@ -225,7 +225,7 @@ func TestSomebodyOfNeitherSideReadsNoMessages(t *testing.T) {
 	d := uitest.New(t)
 	d.Person.Roles = marketplace.RoleVolunteer
 	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
-	uitest.Wants(t, d.Page(), "Only the two sides of a booking read and write its messages.")
+	uitest.Wants(t, d.Page(), "Only the people who manage this booking for the host and the guest can read and send messages.")
 }
 
 func TestHelpIsThere(t *testing.T) {
@@ -242,12 +242,12 @@ func TestAConflictIsShownToTheHostTooAndWhereNothingIsFree(t *testing.T) {
 	d.Person.Roles = marketplace.RoleHost
 	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
 	uitest.Wants(t, d.Page(), "The guest’s side asks for another room", "Garden room with its own bathroom")
-	uitest.Lacks(t, d.Page(), "Ask for it instead", "Search further")
+	uitest.Lacks(t, d.Page(), "Request room", "Search for more rooms")
 
 	f = conflict()
 	f.others = nil
 	_, page := open(t, f)
-	uitest.Wants(t, page, "No other room is free for 7 December 2026", "Search further")
+	uitest.Wants(t, page, "No other room is free for 7 December 2026", "Search for more rooms")
 	f.broken = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
 	d, page = open(t, f)
 	uitest.Wants(t, page, "The database is damaged.")
@@ -282,9 +282,9 @@ func TestWhereARequestStandsBetweenTheComputers(t *testing.T) {
 		want []string
 	}{
 		{"the host's computer is connected", here, []string{"Waiting for Amara Obi to answer. Their computer is connected now."}},
-		{"accepted by phone", phone, []string{"Sam Reed recorded that Amara Obi said yes by phone."}},
+		{"accepted by phone", phone, []string{"Sam Reed recorded that Amara Obi accepted by phone."}},
 		{"the host has to answer", waits, []string{"Waiting for the host’s answer", "Waiting for Amara Obi to answer. Their computer was last seen 2 hours ago."}},
-		{"the calendar has to", kept, []string{"Waiting for the room’s calendar", "Waiting for Royal Surrey’s always-on computer, seen just now."}},
+		{"the calendar has to", kept, []string{"Waiting for the calendar to update", "Waiting for Royal Surrey’s always-on computer, seen just now."}},
 		{"the host's rules do", rules, []string{"will be accepted automatically", "Waiting for the host’s computer, last seen 2 hours ago."}},
 		{"an earlier calendar said yes", claimed, []string{"still needs to check that the nights are still free"}},
 		{"accepted by itself", instant, []string{"Accepted automatically under the host’s rules for this room."}},
@@ -297,7 +297,7 @@ func TestWhereARequestStandsBetweenTheComputers(t *testing.T) {
 	app := accepted(marketplace.SideGuest)
 	app.detail.Fold.Via, app.detail.RecordedBy = marketplace.ViaApp, "Amara Obi"
 	_, page := open(t, app)
-	uitest.Wants(t, page, "Amara Obi said yes, in Settle.")
+	uitest.Wants(t, page, "Amara Obi accepted in Settle.")
 	uitest.Lacks(t, page, "Accepted by itself", "yes by phone")
 
 	d := uitest.New(t)

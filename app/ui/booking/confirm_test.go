@@ -13,7 +13,7 @@ func TestConfirmingAnImportedRoomWarnsAndTakesItsAddress(t *testing.T) {
 	f := accepted(marketplace.SideGuest)
 	f.room.Facts, f.room.Mine = marketplace.RoomFacts{HostOrg: "RA2", Pending: true}, true
 	d, _ := open(t, f)
-	uitest.Press(t, d, "Confirm the booking")
+	uitest.Press(t, d, "Confirm booking")
 	dialog := d.Dialogs[0].Content
 	uitest.Wants(t, dialog, "no address and no safety check dates")
 	uitest.Lacks(t, dialog, "you can see the address")
@@ -28,7 +28,7 @@ func TestConfirmingRepeatsTheCautions(t *testing.T) {
 	f := accepted(marketplace.SideGuest)
 	f.detail.Cautions = []string{"This room sleeps 1, but 3 people are coming."}
 	d, _ := open(t, f)
-	uitest.Press(t, d, "Confirm the booking")
+	uitest.Press(t, d, "Confirm booking")
 	uitest.Wants(t, d.Dialogs[0].Content, "This room sleeps 1, but 3 people are coming.")
 }
 

@@ -14,14 +14,14 @@ func TestAConflictStandsOverTheBoardWithTheBestOtherRoom(t *testing.T) {
 	f := market()
 	f.others = []marketplace.RoomHit{{Room: id(51), Title: "Garden room", Outcode: "GU2", Week: 9900, DistanceKM: 1}}
 	d, s := open(t, f, ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "Two bookings for the same nights: Maria Santos, Quiet double room near the hospital", "Jane Mercer confirmed in time", "Closest match: Garden room, GU2, £99.00 a week.")
+	uitest.Wants(t, d.Page(), "Double booking: Maria Santos, Quiet double room near the hospital", "Jane Mercer confirmed in time", "Closest match: Garden room, GU2, £99.00 a week.")
 	uitest.Lacks(t, d.Page(), "marked below")
-	uitest.Press(t, d, "Ask for that room instead")
+	uitest.Press(t, d, "Request that room")
 	c, ok := d.Done[0].(marketplace.RequestBooking)
 	expect.Equal(t, ok, true)
 	expect.Equal(t, c.Room, id(51))
 	expect.Equal(t, c.Instead, id(8))
-	uitest.Press(t, d, "Settle it")
+	uitest.Press(t, d, "View booking")
 	if d.Routes[0] != ui.ToID(ui.PageBooking, id(8)) {
 		t.Errorf("went to %v", d.Routes)
 	}
@@ -42,8 +42,8 @@ func TestAConflictStandsOverTheBoardWithTheBestOtherRoom(t *testing.T) {
 	}
 	host.Put(bookings.New(host, lost, ui.To(ui.PageBookings)))
 	uitest.Wants(t, host.Page(), "Two bookings for the same nights")
-	uitest.Lacks(t, host.Page(), "Ask for that room instead")
-	lost.lost = marketplace.Errorf(marketplace.NotFound, "This booking is not here (yet).")
+	uitest.Lacks(t, host.Page(), "Request that room")
+	lost.lost = marketplace.Errorf(marketplace.NotFound, "Booking not found (yet).")
 	host.Put(bookings.New(host, lost, ui.To(ui.PageBookings)))
 	uitest.Lacks(t, host.Page(), "Two bookings for the same nights", "cannot be shown")
 }
@@ -58,8 +58,8 @@ func TestBookingsSayWhichComputerTheyWaitFor(t *testing.T) {
 		}
 	}
 	d, _ := open(t, f, ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "Waiting for the host’s computer, last seen 2 hours ago.", "Calendar to answer")
+	uitest.Wants(t, d.Page(), "Waiting for the host’s computer, last seen 2 hours ago.", "Waiting for calendar")
 	uitest.Picture(t, d, "bookings-waits")
 	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
-	uitest.Wants(t, d.Page(), "kept by the host’s computer", "Calendar to answer")
+	uitest.Wants(t, d.Page(), "kept by the host’s computer", "Waiting for calendar")
 }

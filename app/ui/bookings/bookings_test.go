@@ -17,8 +17,8 @@ import (
 
 func TestTheBoardShowsEveryStateAtAGlance(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "1 conflict · 2 requests wait for an answer · 2 wait to be confirmed · 2 staying now",
-		"Requested", "Accepted", "Confirmed", "Staying", "Ended", "Answer: 7 hours", "Did they come?", "Conflict", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
+	uitest.Wants(t, d.Page(), "1 conflict · 2 requests waiting for an answer · 2 wait to be confirmed · 2 staying now",
+		"Requested", "Accepted", "Confirmed", "Staying", "Ended", "Answer: 7 hours", "Did they arrive?", "Conflict", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
 	uitest.Lacks(t, d.Page(), "Somebody else’s", "Show all")
 }
 
@@ -43,7 +43,7 @@ func TestAFullColumnLeadsToTheList(t *testing.T) {
 	uitest.Wants(t, d.Page(), "312", "Guest 0000", "Guest 0009")
 	uitest.Lacks(t, d.Page(), "Guest 0010")
 	uitest.Press(t, d, "Show all 312")
-	uitest.Wants(t, d.Page(), "312 bookings", "What is next", "Guest 0004")
+	uitest.Wants(t, d.Page(), "312 bookings", "Next step", "Guest 0004")
 	if r := d.Noted[len(d.Noted)-1]; r.Get("view") != "list" || r.Get("state") != "booked" {
 		t.Errorf("noted %v", r)
 	}
@@ -60,7 +60,7 @@ func TestTheViewIsKeptOnThisMachine(t *testing.T) {
 	if !list.On {
 		t.Error("neither view is on")
 	}
-	uitest.Wants(t, d.Page(), "11 bookings", "What is next")
+	uitest.Wants(t, d.Page(), "11 bookings", "Next step")
 
 	again := uitest.New(t)
 	again.Prefs[ui.SettingBookingsView] = "list"
@@ -93,10 +93,10 @@ func TestFiltersAskForLess(t *testing.T) {
 		want  string
 		there string
 	}{
-		{"every state", choose("Every state", "any"), "14 bookings", "Tendai Ncube"},
-		{"open again", choose("Every state", "open"), "11 bookings", "Ngozi Adeyemi"},
-		{"ended", choose("Every state", "ended"), "3 bookings", "31 nights slept"},
-		{"one state", choose("Every state", "declined"), "1 booking", "No night slept"},
+		{"every state", choose("Any status", "any"), "14 bookings", "Tendai Ncube"},
+		{"open again", choose("Any status", "open"), "11 bookings", "Ngozi Adeyemi"},
+		{"ended", choose("Any status", "ended"), "3 bookings", "31 nights slept"},
+		{"one state", choose("Any status", "declined"), "1 booking", "Did not stay"},
 		{"the whole system", choose("The whole system", "all"), "12 bookings", "Ngozi Adeyemi"},
 		{"our guests", choose("The whole system", "guests"), "10 bookings", "Ngozi Adeyemi"},
 		{"our rooms", choose("The whole system", "rooms"), "11 bookings", "Ngozi Adeyemi"},
@@ -262,7 +262,7 @@ func TestTheWayOfTheYesIsSaid(t *testing.T) {
 	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
 	uitest.Wants(t, d.Page(), "accepted by phone", "accepted by rules", "accepted in person")
 	d, _ = open(t, f, ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "Accepted by phone", "Accepted by rules")
+	uitest.Wants(t, d.Page(), "Accepted by phone", "Auto-accepted")
 	uitest.Lacks(t, d.Page(), "in person")
 	f.rows = []marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateRequested, 3, 7, by(1, 0))}
 	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
@@ -285,7 +285,7 @@ func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 
 func TestNothingMatchesOffersAllBookings(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "list").Set("text", "zzz"))
-	uitest.Wants(t, d.Page(), "No booking matches")
+	uitest.Wants(t, d.Page(), "No matching bookings")
 	uitest.Press(t, d, "Show all bookings")
 	uitest.Wants(t, d.Page(), "14 bookings")
 	if got := find[*xwidget.TextField](t, d).Text(); got != "" {
@@ -297,7 +297,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 	f := market()
 	f.err = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
 	d, _ := open(t, f, ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "The bookings cannot be shown", "The database is damaged.")
+	uitest.Wants(t, d.Page(), "The bookings could not be loaded", "The database is damaged.")
 	f.err = nil
 	uitest.Press(t, d, "Try again")
 	uitest.Wants(t, d.Page(), "Ngozi Adeyemi")

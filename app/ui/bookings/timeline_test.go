@@ -46,7 +46,7 @@ func (*planning) BedForecast(context.Context) (forecast.Beds, error) {
 func TestOnlyThoseWhoPlanSeeTheBedsNeeded(t *testing.T) {
 	d, route := uitest.New(t), ui.To(ui.PageBookings).Set("view", "forecast")
 	d.Put(bookings.New(d, &planning{}, route))
-	uitest.Wants(t, d.Page(), "You are 3 rooms short in January 2027", "14 January", "4 spare")
+	uitest.Wants(t, d.Page(), "There is a shortage of 3 rooms in January 2027", "14 January", "4 spare")
 	d.Person.Roles = m.RoleHost
 	d.Put(bookings.New(d, &planning{}, route))
 	uitest.Lacks(t, d.Page(), "Beds needed", "short")

@@ -45,9 +45,9 @@ func TestOneClickRecordsAnAnswerAndTheRowStays(t *testing.T) {
 
 func TestAnotherTrustsLeadCannotAnswer(t *testing.T) {
 	desk, _, _ := open(t, notice.Details{Name: "Nora Field", OrgName: "Leeds"})
-	uitest.Wants(t, desk.Page(), "Ask the leads at Leeds to phone")
+	uitest.Wants(t, desk.Page(), "Ask the leads at Leeds to phone them")
 	uitest.Lacks(t, desk.Page(), "Decline")
-	uitest.Press(t, desk, "Mark as told")
+	uitest.Press(t, desk, "Mark as contacted")
 	expect.Equal(t, desk.Done[0].(m.RecordNotices)[0].Outcome, m.NoticePhoned)
 }
 
@@ -57,7 +57,7 @@ func TestALeadsOwnCallsComeFirst(t *testing.T) {
 	own.ID, own.Details = m.ID{3}, notice.Details{Name: "Nora Field", MayAnswer: true}
 	data.open = append(data.open, own)
 	desk.Put(callsheet.New(desk, data))
-	uitest.Press(t, desk, "Mark as told")
+	uitest.Press(t, desk, "Mark as contacted")
 	expect.Equal(t, desk.Done[0].(m.RecordNotices)[0].Key.About, own.ID)
 }
 

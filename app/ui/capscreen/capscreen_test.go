@@ -262,14 +262,14 @@ func TestOnlyACoordinatorChangesTheCap(t *testing.T) {
 	d.Put(capscreen.New(d, market(t), ui.To(ui.PageCap)))
 	uitest.Lacks(t, d.Page(), "Change the cap")
 	d.Put(capscreen.New(d, &fake{}, ui.To(ui.PageCap)))
-	uitest.Wants(t, d.Page(), "No cap is set yet", "until a coordinator sets a cap")
+	uitest.Wants(t, d.Page(), "No cap has been set yet", "until a coordinator sets a cap")
 }
 
 func TestTheFirstCapBeginsFromThePublishedAverages(t *testing.T) {
 	d, _ := open(t, &fake{})
 	uitest.Press(t, d, "Set the cap")
 	form := d.Dialogs[0].Content
-	uitest.Wants(t, form, "Of 0 live rooms, none would be over this cap.")
+	uitest.Wants(t, form, "Out of 0 live rooms, none would be over this cap.")
 	reviewAndSave(d)
 	c := d.Done[0].(*rents.Proposal).Cap
 	want := policy(t, 1, 90, founded)

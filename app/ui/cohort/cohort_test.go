@@ -47,10 +47,10 @@ func TestWidenChooseComeBackAndAsk(t *testing.T) {
 	uitest.Wants(t, d.Page(), "1 without a bed", "Others need the 1 free room")
 	uitest.Press(t, d, "What would help")
 	uitest.Wants(t, sheet(d), "Look within 10 km", "1 more person has a bed")
-	pressInSheet(d, "Try it")
+	pressInSheet(d, "Apply change")
 	uitest.All[*xwidget.Grid](d.Page())[0].OnActivated(1)
 	uitest.Wants(t, sheet(d), "Anu then moves: 7.8 km further, £12.00 a week more")
-	pressInSheet(d, "Choose")
+	pressInSheet(d, "Choose room")
 
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))
 	uitest.Wants(t, d.Page(), "Pinned by you")

@@ -62,7 +62,7 @@ func (p *page) press(button string, wants ...string) {
 }
 
 func (p *page) startReading() {
-	p.press("Change details")
+	p.press("Edit details")
 	form := p.desk.Dialogs[0]
 	uitest.All[*xwidget.TextField](form.Content)[0].SetText("01632 960555")
 	uitest.All[*xwidget.CheckBox](form.Content)[1].Tapped(nil)

@@ -28,17 +28,17 @@ func TestCompareSaysWhatDiffers(t *testing.T) {
 	}
 	d, _ := compare(t, m, withRooms(stay.Set("arrival", id(101).String()), 1, 4))
 	page := d.Window().Content()
-	uitest.Wants(t, page, "For Ngozi Adeyemi, 7 December 2026 to 4 January 2027, 28 nights", "What differs", "On these nights Free Not free",
+	uitest.Wants(t, page, "For Ngozi Adeyemi, 7 December 2026 to 4 January 2027, 28 nights", "Differences", "On these nights Free Not free",
 		"Rent for the stay £384.00 £352.00", "Distance About 1 km from Royal Surrey County Hospital About 3 km", "Lock on the door Yes No",
-		"Halal kitchen No Yes", "The same in all", "“Room in a family house” costs least: £32.00 for the stay less than the dearest.")
+		"Halal kitchen No Yes", "The same for all rooms", "“Room in a family house” is the cheapest. It saves £32.00 for the stay compared with the most expensive room.")
 	words := uitest.Painted(page)
-	differ, same, _ := strings.Cut(words, "The same in all")
+	differ, same, _ := strings.Cut(words, "The same for all rooms")
 	for _, alike := range []string{"Wi-Fi", "Bed Double bed", "Bathroom Shared bathroom"} {
 		if strings.Contains(differ, alike) || !strings.Contains(same, alike) {
 			t.Errorf("%q does not stand with what is the same: %s", alike, words)
 		}
 	}
-	for _, other := range []string{"2 adults and 1 child, who speak English and Malayalam", "Bills, Internet", "7 nights or more. Ask at least 3 days before the first night."} {
+	for _, other := range []string{"2 adults and 1 child, who speak English and Malayalam", "Bills, Internet", "7 nights or more. Request at least 3 days before the first night."} {
 		if !strings.Contains(differ, other) {
 			t.Errorf("%q does not stand with what differs: %s", other, words)
 		}
@@ -48,16 +48,16 @@ func TestCompareSaysWhatDiffers(t *testing.T) {
 func TestCompareLeadsOn(t *testing.T) {
 	d, _ := compare(t, market(), withRooms(stay, 1, 2, 3))
 	page := d.Window().Content()
-	tap(t, page, "Open")
+	tap(t, page, "View room")
 	if r := d.Routes[0]; r.Page != ui.PageRoom || r.ID != id(1) || r.Get("leave") != "2027-01-04" {
 		t.Errorf("went to %v", r)
 	}
-	tap(t, page, "Take out")
-	uitest.Lacks(t, page, "Quiet double room", "Take out")
+	tap(t, page, "Remove")
+	uitest.Lacks(t, page, "Quiet double room", "Remove")
 	if r := d.Noted[0]; len(strings.Split(r.Get("rooms"), ",")) != 2 {
 		t.Errorf("Back would return to %v", r)
 	}
-	tap(t, page, "Back to the search")
+	tap(t, page, "Back to search")
 	if d.Backs != 1 {
 		t.Error("the way back does not lead back")
 	}
@@ -70,7 +70,7 @@ func TestCompareWithoutEnoughRooms(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, _ := compare(t, market(), r)
-			uitest.Wants(t, d.Page(), "Choose two or three rooms")
+			uitest.Wants(t, d.Page(), "Select 2 or 3 rooms to compare")
 			tap(t, d.Window().Content(), "Find a room")
 			if d.Routes[0].Page != ui.PageFind {
 				t.Errorf("went to %v", d.Routes[0])
@@ -86,7 +86,7 @@ func TestCompareThatCannotBeRead(t *testing.T) {
 	uitest.Wants(t, d.Page(), "The data on this computer is damaged. Restore a backup.")
 	m.err = nil
 	tap(t, d.Window().Content(), "Try again")
-	uitest.Wants(t, d.Page(), "What differs")
+	uitest.Wants(t, d.Page(), "Differences")
 	m.rooms[0].busy = append(m.rooms[0].busy, marketplace.Range{From: day(8, time.December), To: day(9, time.December)})
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Wants(t, d.Page(), "On these nights Not free Free")

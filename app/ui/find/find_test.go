@@ -82,14 +82,14 @@ func open(t *testing.T, m *fake, r ui.Route) (*uitest.Desk, fyne.CanvasObject) {
 func TestRoomsThatAreFree(t *testing.T) {
 	_, page := open(t, market(), stay)
 	uitest.Wants(t, page, "5 rooms free for 28 nights, nearest first", "Quiet double room near the hospital", "About 1 km · GU2 · Guildford",
-		"£96.00 a week", "£35 under the area average", "University residence", "University of Surrey", "1 request waits", "Own bathroom",
+		"£96.00 a week", "£35 below the area average", "University residence", "University of Surrey", "1 request waits", "Own bathroom",
 		"Leave, after 28 nights", "7 December 2026", "4 January 2027")
 	uitest.Lacks(t, page, "Room in a family house", "East Surrey") // one is taken from 3 January, the other too far away
 }
 
 func TestBeforeAnyDates(t *testing.T) {
 	d, page := open(t, market(), ui.To(ui.PageFind))
-	uitest.Wants(t, page, "7 rooms offered, cheapest first", "Host to complete", "1 colleague who arrives within 21 days has no bed yet.")
+	uitest.Wants(t, page, "7 rooms offered, cheapest first", "Host to complete", "1 colleague arriving in the next 21 days does not have a bed yet.")
 	if focused := d.Window().Canvas().Focused(); focused == nil {
 		t.Error("the keyboard is nowhere")
 	}
@@ -163,11 +163,11 @@ func TestRentAndFeatures(t *testing.T) {
 	tap(t, page, "Own bathroom, off")
 	uitest.Wants(t, page, "1 room free for 28 nights", "Garden room")
 	tap(t, page, "Own bathroom, on")
-	tap(t, page, "More")
+	tap(t, page, "More filters")
 	tap(t, page, "Bus nearby, off")
 	uitest.Wants(t, page, "1 room free", "Loft room with a desk")
 	tap(t, page, "Bus nearby, on")
-	tap(t, page, "Fewer")
+	tap(t, page, "Fewer filters")
 	uitest.Lacks(t, page, "Bus nearby")
 	c := d.Window().Canvas()
 	c.Focus(first[*xwidget.MoneyField](t, page).FocusTarget())
@@ -235,7 +235,7 @@ func TestNoRoomOffersWhatWouldHelp(t *testing.T) {
 	m := market()
 	_, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
 	uitest.Wants(t, page, "No room free for 28 nights", "No room within 20 km of Royal Surrey County Hospital is free for all 28 nights with “Halal kitchen” for up to",
-		"With one of these changes there is:")
+		"You can find a room if you make one of these changes:")
 	tap(t, page, "Leave on 3 January 2027: 1 room")
 	uitest.Wants(t, page, "1 room free for 27 nights", "Room in a family house", "3 January 2027")
 }
@@ -287,7 +287,7 @@ func TestARouteKeepsWhatWasAskedFor(t *testing.T) {
 
 func TestNothingIsListedYet(t *testing.T) {
 	d, page := open(t, &fake{}, ui.To(ui.PageFind))
-	uitest.Wants(t, page, "No rooms are offered yet", "List a room")
+	uitest.Wants(t, page, "No rooms have been listed yet", "List a room")
 	tap(t, page, "Import rooms")
 	if r := d.Routes[0]; r.Page != ui.PageImport || r.Get("what") != "rooms" {
 		t.Errorf("went to %v", r)
@@ -298,7 +298,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 	m := market()
 	m.err = marketplace.Errorf(marketplace.Unavailable, "The disk is full. Free some space and try again.")
 	_, page := open(t, m, stay)
-	uitest.Wants(t, page, "The rooms cannot be shown", "The disk is full. Free some space and try again.")
+	uitest.Wants(t, page, "The rooms could not be loaded", "The disk is full. Free some space and try again.")
 	m.err = nil
 	tap(t, page, "Try again")
 	uitest.Wants(t, page, "5 rooms free for 28 nights")
@@ -316,7 +316,7 @@ func TestTicksLeadToTheComparison(t *testing.T) {
 	d, page := open(t, market(), stay)
 	list := first[*xwidget.RowList](t, page)
 	list.OnTick(0)
-	uitest.Wants(t, page, "Tick one or two more to compare")
+	uitest.Wants(t, page, "Tick 1 or 2 more to compare")
 	uitest.Lacks(t, page, "Compare 1", "Compare 2")
 	list.OnTick(1)
 	list.OnTick(2)
@@ -406,10 +406,10 @@ func TestPhotosOfAnotherComputerComeByThemselves(t *testing.T) {
 	s := find.New(d, m, stay)
 	d.Put(s)
 	page := d.Window().Content()
-	uitest.Wants(t, page, "Not here yet")
+	uitest.Wants(t, page, "Not received")
 	m.here = true
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Lacks(t, page, "Not here yet")
+	uitest.Lacks(t, page, "Not received")
 }
 
 func TestALongListIsAskedForInTwoSteps(t *testing.T) {
@@ -457,7 +457,7 @@ func TestTheFiltersFoldAway(t *testing.T) {
 	s := find.New(d, market(), stay)
 	d.Put(s)
 	page := d.Window().Content()
-	tap(t, page, "Hide the filters")
+	tap(t, page, "Hide filters")
 	uitest.Lacks(t, page, "Own bathroom, off", "Within 20 km")
 	uitest.Wants(t, page, "5 rooms free for 28 nights")
 	s.(interface{ FocusSearch() }).FocusSearch()
@@ -470,7 +470,7 @@ func TestTheFiltersFoldAway(t *testing.T) {
 	d.Window().SetContent(narrow.Content())
 	uitest.Wants(t, d.Page(), "5 rooms free")
 	uitest.Lacks(t, d.Page(), "Within 20 km")
-	tap(t, d.Window().Content(), "Show the filters")
+	tap(t, d.Window().Content(), "Show filters")
 	uitest.Wants(t, d.Page(), "Within 20 km")
 }
 

@@ -200,7 +200,7 @@ func TestARestoreThatNeedsThePassphraseAsksAndGoesOn(t *testing.T) {
 	b := &backend{err: marketplace.Errorf(marketplace.Locked, "This Settle is locked with a passphrase.")}
 	w := start(t, b)
 	press(t, w, "Restore a backup")
-	uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "The backup file" }).Control.(*xwidget.TextField).SetText("/b")
+	uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "Backup file" }).Control.(*xwidget.TextField).SetText("/b")
 	press(t, w, "Restore")
 	uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "Passphrase" }).Control.(*xwidget.TextField).SetText("four words that last")
 	press(t, w, "Unlock")

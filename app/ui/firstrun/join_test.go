@@ -75,7 +75,7 @@ func TestACodeIsTypedShownAndUsed(t *testing.T) {
 		t.Fatal("an empty code was taken")
 	}
 	code.Control.(*xwidget.TextField).SetText("SETTLE1 0VVVV")
-	b.err = marketplace.Errorf(marketplace.Invalid, "This is not a whole Settle invitation: look for a slip in line 1 of the code.")
+	b.err = marketplace.Errorf(marketplace.Invalid, "This is not a whole Settle invitation. Check line 1 of the code for a typing mistake.")
 	press(t, w, "Continue")
 	code = field(w, "Type or paste the code")
 	if !strings.Contains(code.Error, "line 1") || code.Control.(*xwidget.TextField).Text() != "SETTLE1 0VVVV" {
@@ -99,7 +99,7 @@ func TestWhatIsWrongWithAFileStandsThere(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(home, "Invitation.txt"), []byte("x"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "This is not a whole Settle invitation: its end is missing.")}
+	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "This is not a whole Settle invitation because the end is missing.")}
 	w := start(t, b)
 	press(t, w, "Join with an invitation")
 	press(t, w, "Choose the file")
@@ -116,7 +116,7 @@ func TestSeveralFilesOnTheWindowAreTooMany(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)
 	w.drop("/tmp/invitation", "/tmp/photo.jpg")
-	uitest.Wants(t, w.Content(), "Drop one file: the invitation that your registrar gave you.")
+	uitest.Wants(t, w.Content(), "You can only add 1 file. Use the invitation file that your registrar gave you.")
 	if len(b.read) != 0 {
 		t.Errorf("%v was read", b.read)
 	}
@@ -143,7 +143,7 @@ func waiting(t *testing.T, b *backend) (fyne.Window, *firstrun.Waiting) {
 
 func TestItSaysHowFarJoiningHasCome(t *testing.T) {
 	w, page := waiting(t, &backend{})
-	uitest.Wants(t, w.Content(), "Joining Surrey Heartlands", "Connecting to Surrey Heartlands…", "Settle is trying node.invented.example:7946")
+	uitest.Wants(t, w.Content(), "Joining Surrey Heartlands", "Connecting to Surrey Heartlands…", "Settle is trying to connect to node.invented.example:7946")
 	uitest.Keep(t, w, "joining")
 	page.Show(firstrun.Joining{Linked: 1, Entries: 1204, Lacks: 17_149})
 	uitest.Wants(t, w.Content(), "Connected to Surrey Heartlands.", "1,204 of 18,353 entries are here.")
@@ -162,21 +162,21 @@ func TestItSaysHowFarJoiningHasCome(t *testing.T) {
 func TestAnAddressCanBeAddedWhileJoining(t *testing.T) {
 	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "“x” is not an address.")}
 	w, page := waiting(t, b)
-	address := field(w, "Another address").Control.(*xwidget.TextField)
-	press(t, w, "Add the address")
+	address := field(w, "Another network address").Control.(*xwidget.TextField)
+	press(t, w, "Add address")
 	if len(b.added) != 0 {
 		t.Error("nothing was added as an address")
 	}
 	address.SetText("x")
 	page.Show(firstrun.Joining{}) // what is typed stays
-	press(t, w, "Add the address")
-	if got := field(w, "Another address").Error; got != "“x” is not an address." || address.Text() != "x" {
+	press(t, w, "Add address")
+	if got := field(w, "Another network address").Error; got != "“x” is not an address." || address.Text() != "x" {
 		t.Errorf("it says %q", got)
 	}
 	b.err = nil
 	address.SetText("10.0.0.7:7946")
-	press(t, w, "Add the address")
-	uitest.Wants(t, w.Content(), "Settle is trying node.invented.example:7946, 10.0.0.7:7946")
+	press(t, w, "Add address")
+	uitest.Wants(t, w.Content(), "Settle is trying to connect to node.invented.example:7946, 10.0.0.7:7946")
 }
 
 func TestJoiningIsStoppedOnlyWhenOneSaysSo(t *testing.T) {
@@ -207,5 +207,5 @@ func TestADeletedProfileIsPointedOutBeforeJoining(t *testing.T) {
 	w.SetContent(start.Content())
 	uitest.Wants(t, w.Content(), "Welcome to Settle", warning)
 	start.Open("/invented/invitation.settle")
-	uitest.Wants(t, w.Content(), "You are invited", warning)
+	uitest.Wants(t, w.Content(), "You have been invited to join", warning)
 }

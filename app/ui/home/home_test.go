@@ -119,12 +119,12 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 	}
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "home-conflict", home.New(desk, d, ui.To(ui.PageHome)))
-	want := "Siân Rees confirmed in time, but by then the nights had been given to somebody else. Nobody did wrong: the two computers had not met yet. " +
-		"The room is kept for Farah Khan, 7 December 2026 to 4 January 2027, 28 nights. Ask for another room for Amara Osei. This booking ends when you cancel it, or move the guest there."
+	want := "Siân Rees confirmed in time, but the nights had already been given to someone else. This is no one’s fault. The computers had not yet shared their changes. " +
+		"The room is reserved for Farah Khan from 7 December 2026 to 4 January 2027, 28 nights. Request another room for Amara Osei. This booking ends when you cancel it or move the guest to the new room."
 	if said := texts(desk.Window().Content()); !said[want] {
 		t.Errorf("it says %v", said)
 	}
-	uitest.Press(t, desk, "Ask for it instead")
+	uitest.Press(t, desk, "Request room")
 	c, ok := desk.Done[0].(marketplace.RequestBooking)
 	expect.Equal(t, ok, true)
 	expect.Equal(t, c.Room, marketplace.ID{51})
@@ -134,7 +134,7 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 		t.Errorf("went to %v", desk.Routes)
 	}
 
-	d.broken = marketplace.Errorf(marketplace.NotFound, "This booking is not here (yet).")
+	d.broken = marketplace.Errorf(marketplace.NotFound, "Booking not found (yet).")
 	plain := uitest.New(t)
 	plain.Put(home.New(plain, d, ui.To(ui.PageHome)))
 	if said := texts(plain.Window().Content()); !said["Find another room together now."] {

@@ -31,9 +31,9 @@ func (d *agenda) Agenda(_ context.Context, q today.Query) (today.Agenda, error) 
 
 func TestALineLeadsToTheLastTaskOfItsKind(t *testing.T) {
 	desk := uitest.New(t)
-	d := &agenda{summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: "45 people need a bed", Button: "Place them"}}}}
+	d := &agenda{summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: "45 people need a bed", Button: "Find beds"}}}}
 	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
-	for i, button := range []string{"Place them", "Next page", "Next page"} {
+	for i, button := range []string{"Find beds", "Next page", "Next page"} {
 		uitest.Press(t, desk, button)
 		desk.Put(home.New(desk, d, desk.Routes[i]))
 	}

@@ -129,7 +129,7 @@ func TestRefusedRowsCanBeSavedCorrectedAndImported(t *testing.T) {
 	uitest.Press(t, desk, "Import 2")
 	rejects := filepath.Join(t.TempDir(), "rejects.csv")
 	desk.Pick = rejects
-	uitest.Press(t, desk, "Save the refused rows")
+	uitest.Press(t, desk, "Save the rejected rows")
 	written, err := os.ReadFile(rejects)
 	if err != nil {
 		t.Fatal(err)

@@ -48,10 +48,10 @@ func TestPriceNote(t *testing.T) {
 		want          string
 		tone          look.Tone
 	}{
-		{"under", 11871, 13079, "£12 under the area average", look.Success},
+		{"under", 11871, 13079, "£12 below the area average", look.Success},
 		{"a few pence under", 13040, 13079, "about the area average", look.Neutral},
-		{"over", 14000, 13079, "£9 over the area average", look.Danger},
-		{"thousands", 100, 200100, "£2,000 under the area average", look.Success},
+		{"over", 14000, 13079, "£9 above the area average", look.Danger},
+		{"thousands", 100, 200100, "£2,000 below the area average", look.Success},
 		{"no average", 10000, 0, "", look.Neutral},
 		{"no rent", 0, 13079, "", look.Neutral},
 	} {
@@ -128,7 +128,7 @@ func TestWords(t *testing.T) {
 		}
 	}
 	terms := listing.Terms(marketplace.RoomFacts{MinNights: 7, MaxNights: 90, NoticeDays: 1, GapDays: 2, Guests: 2})
-	if len(terms) != 4 || terms[0] != "From 7 nights to 90 nights" || terms[1] != "Ask at least 1 day before the first night" {
+	if len(terms) != 4 || terms[0] != "From 7 nights to 90 nights" || terms[1] != "Request at least 1 day before the first night" {
 		t.Errorf("terms %q", terms)
 	}
 	if got := listing.IncludedLabels(marketplace.IncludesBills | marketplace.IncludesLaundry); len(got) != 2 || got[1] != "Laundry" {
@@ -240,10 +240,10 @@ func TestErasingARoomAndItsHome(t *testing.T) {
 		says   []string
 		note   bool
 	}{
-		"a host erases what the room says": {marketplace.RoleHost, home, "Erase words and contacts", marketplace.EraseSubject{Subject: room}, []string{"telephone number", "the address, which all rooms of the home share"}, true},
-		"a host erases the address":        {marketplace.RoleHost, home, "Erase the address", marketplace.EraseSubject{Subject: home}, []string{"the address of the home, for all its rooms"}, true},
-		"a coordinator erases the address": {marketplace.RoleCoordinator, home, "Erase the address", marketplace.EraseSubject{Subject: home}, []string{"dates, rents and nights"}, false},
-		"a room that is in no home":        {marketplace.RoleLead, marketplace.ID{}, "Erase the address", nil, nil, false},
+		"a host erases what the room says": {marketplace.RoleHost, home, "Erase listing details", marketplace.EraseSubject{Subject: room}, []string{"telephone number", "the address, which all rooms of the home share"}, true},
+		"a host erases the address":        {marketplace.RoleHost, home, "Erase address", marketplace.EraseSubject{Subject: home}, []string{"the address of the home, for all of its rooms"}, true},
+		"a coordinator erases the address": {marketplace.RoleCoordinator, home, "Erase address", marketplace.EraseSubject{Subject: home}, []string{"dates, rents and nights"}, false},
+		"a room that is in no home":        {marketplace.RoleLead, marketplace.ID{}, "Erase address", nil, nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := uitest.New(t)
@@ -267,7 +267,7 @@ func TestErasingARoomAndItsHome(t *testing.T) {
 			says := func(words string) bool {
 				return uitest.Find(shown.Content, func(x *xwidget.Text) bool { return strings.Contains(x.Content, words) }) != nil
 			}
-			for _, words := range append(tc.says, "It cannot be undone", "What goes, on every computer", "What stays") {
+			for _, words := range append(tc.says, "It cannot be undone", "What goes, on every computer", "These details will be kept") {
 				if !says(words) {
 					t.Errorf("it does not say %q", words)
 				}
@@ -276,7 +276,7 @@ func TestErasingARoomAndItsHome(t *testing.T) {
 				t.Errorf("that a coordinator erases the rest: %v", !tc.note)
 			}
 			d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-				return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotAllowed, "Others wrote this. Ask a coordinator to erase it.")
+				return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotAllowed, "Someone else entered these details. Ask a coordinator to erase them.")
 			}
 			shown.Verbs[1].Do()
 			if shown.Closed || done != 0 || !says("Others wrote this.") {

@@ -34,13 +34,13 @@ func TestALeadListsARoomForAColleague(t *testing.T) {
 
 	fillHome(t, d)
 	fillRoom(t, d)
-	fill(t, d, "Rent for a week", "100")
+	fill(t, d, "Weekly rent", "100")
 	uitest.Press(t, d, "Continue")
 	byItself(t, d) // a later command, which must name the right room
 	uitest.Press(t, d, "Continue")
 	fillSafety(t, d)
 	uitest.Press(t, d, "Continue")
-	uitest.Press(t, d, "Go live")
+	uitest.Press(t, d, "Publish listing")
 
 	expect.Len(t, d.Routes, 1, uitest.Said(d.Page()))
 	room, err := lead.View().Room(d.Routes[0].ID)

@@ -145,7 +145,7 @@ func fillRoom(t *testing.T, d *uitest.Desk) {
 	fill(t, d, "Bathroom", "shared")
 	fill(t, d, "Does the guest", "shared")
 	fill(t, d, "Is it furnished", "yes")
-	fill(t, d, "What there is", "lock,wifi,desk")
+	fill(t, d, "Features", "lock,wifi,desk")
 	uitest.Press(t, d, "Continue")
 }
 
@@ -178,15 +178,15 @@ func TestAHostListsARoomStepByStepAndTheMarketplaceTakesIt(t *testing.T) {
 
 	fillHome(t, d)
 	fillRoom(t, d)
-	fill(t, d, "Rent for a week", "120")
+	fill(t, d, "Weekly rent", "120")
 	uitest.Press(t, d, "Continue")
 	uitest.Wants(t, d.Page(), "£120.00 a week is over the cap for Guildford: £117.71 a week", "List it at £117.71 or less.")
 	if s.(ui.Leaver).Leave() == "" {
 		t.Error("what was filled in could be lost without a question")
 	}
-	fill(t, d, "Rent for a week", "119")
+	fill(t, d, "Weekly rent", "119")
 	uitest.Wants(t, d.Page(), "£119.00 a week is over the cap for Guildford")
-	fill(t, d, "Rent for a week", "110")
+	fill(t, d, "Weekly rent", "110")
 	if text := uitest.Said(d.Page()); strings.Contains(text, "over the cap for Guildford") {
 		t.Errorf("of a price under the cap it says:\n%s", text)
 	}
@@ -206,7 +206,7 @@ func TestAHostListsARoomStepByStepAndTheMarketplaceTakesIt(t *testing.T) {
 	write(t, d, "What photo 1 shows", "The desk ")
 	uitest.Press(t, d, "Continue")
 	uitest.Wants(t, d.Page(), "Accepted by itself: at once for guests of the host’s organisation, up to 28 nights.", "Your listing is complete.", "£117.71 a week, or £16.82 a night")
-	uitest.Press(t, d, "Go live")
+	uitest.Press(t, d, "Publish listing")
 
 	if len(d.Routes) != 1 || d.Routes[0].Page != ui.PageMyRooms || len(f.stored) != 1 {
 		t.Fatalf("went to %v with %d photos stored; says:\n%s", d.Routes, len(f.stored), uitest.Said(d.Page()))
@@ -275,7 +275,7 @@ func TestEnterGoesOn(t *testing.T) {
 	for _, label := range []string{"Maximum number", "Title"} {
 		field(t, d, label).Control.FocusTarget().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	}
-	uitest.Wants(t, d.Page(), "Give the room a title.")
+	uitest.Wants(t, d.Page(), "Enter a title for the room.")
 }
 
 func TestADraftNeedsLittle(t *testing.T) {
@@ -285,7 +285,7 @@ func TestADraftNeedsLittle(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Enter the first part of the postcode")
 	fill(t, d, "First part", "GU2 7XX")
 	uitest.Press(t, d, "Save as a draft")
-	uitest.Wants(t, d.Page(), "Give the room a title.")
+	uitest.Wants(t, d.Page(), "Enter a title for the room.")
 	fill(t, d, "Title", "Room")
 	uitest.Press(t, d, "Save as a draft")
 	expect.Len(t, d.Done, 1)
@@ -297,13 +297,13 @@ func TestALiveRoomNeedsEverything(t *testing.T) {
 	start(t, d, market(), ui.To(ui.PageListRoom))
 	fillHome(t, d)
 	fillRoom(t, d)
-	fill(t, d, "Rent for a week", "110")
+	fill(t, d, "Weekly rent", "110")
 	for range 4 {
 		uitest.Press(t, d, "Continue")
 	}
-	uitest.Wants(t, d.Page(), "the room still needs 5 things", "The date of the gas check")
-	uitest.Press(t, d, "Go live")
-	uitest.Wants(t, d.Page(), "Enter who vouches for the host", "Enter the date, so that the room can go live.")
+	uitest.Wants(t, d.Page(), "the room still needs 5 things", "The date of the last gas check")
+	uitest.Press(t, d, "Publish listing")
+	uitest.Wants(t, d.Page(), "Enter who vouches for the host", "Enter this date before you publish the listing.")
 	expect.Len(t, d.Done, 0)
 }
 
@@ -339,7 +339,7 @@ func withRoom() *fake {
 // byItself ticks that the room accepts requests by itself, or takes the tick away.
 func byItself(t *testing.T, d *uitest.Desk) {
 	t.Helper()
-	box := uitest.Find(d.Window().Content(), func(c *xwidget.CheckBox) bool { return c.Label == "Accept requests by itself" })
+	box := uitest.Find(d.Window().Content(), func(c *xwidget.CheckBox) bool { return c.Label == "Accept requests automatically" })
 	if box == nil {
 		t.Fatal("there is nothing to tick")
 	}
@@ -380,7 +380,7 @@ func TestNothingChangedIsNothingDone(t *testing.T) {
 	uitest.Press(t, d, "Save changes")
 	expect.Len(t, d.Done, 0)
 	expect.Len(t, d.Toasts, 1)
-	expect.Equal(t, d.Toasts[0], "Nothing was changed.")
+	expect.Equal(t, d.Toasts[0], "There are no changes to save.")
 }
 
 func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
@@ -391,7 +391,7 @@ func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
 		value string
 		want  func(marketplace.Command) bool
 	}{
-		{"the price", "price", "Rent for a week", "100", func(c marketplace.Command) bool {
+		{"the price", "price", "Weekly rent", "100", func(c marketplace.Command) bool {
 			p, ok := c.(marketplace.PriceRoom)
 			return ok && p.Week == 100_00
 		}},
@@ -458,7 +458,7 @@ func TestARefusalStandsAtItsField(t *testing.T) {
 	start(t, d, withRoom(), ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", "room"))
 	fill(t, d, "Title", "Sunny room")
 	uitest.Press(t, d, "Save changes")
-	if f := field(t, d, "Rent for a week"); f.Error != "The cap was lowered meanwhile." {
+	if f := field(t, d, "Weekly rent"); f.Error != "The cap was lowered meanwhile." {
 		t.Errorf("the field says %q", f.Error)
 	}
 }
@@ -468,15 +468,15 @@ func TestWhoCannotListIsTold(t *testing.T) {
 		name, want string
 		edit       func(*uitest.Desk, *fake) ui.Route
 	}{
-		{"no host", "You are not recorded as a host yet", func(d *uitest.Desk, _ *fake) ui.Route {
+		{"no host", "You do not have the host role yet", func(d *uitest.Desk, _ *fake) ui.Route {
 			d.Person.Roles = marketplace.RoleVolunteer
 			return ui.To(ui.PageListRoom)
 		}},
-		{"no cap", "There is no cap on rents yet", func(_ *uitest.Desk, f *fake) ui.Route {
+		{"no cap", "The rent cap has not been set yet", func(_ *uitest.Desk, f *fake) ui.Route {
 			f.policies = nil
 			return ui.To(ui.PageListRoom)
 		}},
-		{"another's room", "Only its host changes this room", func(_ *uitest.Desk, f *fake) ui.Route {
+		{"another's room", "You cannot edit this listing", func(_ *uitest.Desk, f *fake) ui.Route {
 			f.room.Mine = false
 			return ui.ToID(ui.PageListRoom, marketplace.ID{7})
 		}},
@@ -540,14 +540,14 @@ func TestNightsAreKeptFromTheFirst(t *testing.T) {
 	start(t, d, market(), ui.To(ui.PageListRoom))
 	fillHome(t, d)
 	fillRoom(t, d)
-	fill(t, d, "Rent for a week", "110")
+	fill(t, d, "Weekly rent", "110")
 	uitest.Press(t, d, "Continue")
 	c := uitest.Find(d.Window().Content(), func(*xwidget.OccupancyCalendar) bool { return true })
 	from, to := marketplace.NewDate(2026, 12, 23), marketplace.NewDate(2026, 12, 28)
 	c.OnRange(from.Time(), to.Time())
-	uitest.Press(t, d, "Keep these nights")
+	uitest.Press(t, d, "Block these nights")
 	c.OnRange((to - 1).Time(), to.Time())
-	uitest.Press(t, d, "Open these nights")
+	uitest.Press(t, d, "Unblock these nights")
 	uitest.Press(t, d, "Save as a draft")
 	if len(d.Routes) != 1 {
 		t.Fatalf("says\n%s", uitest.Said(d.Page()))
@@ -575,7 +575,7 @@ func TestALeadListsARoomOfTheOrganisation(t *testing.T) {
 	fill(t, d, "Is any space", "shared")
 	fill(t, d, "Is it furnished", "yes")
 	uitest.Press(t, d, "Continue")
-	fill(t, d, "Rent for a week", "110")
+	fill(t, d, "Weekly rent", "110")
 	uitest.Press(t, d, "Continue")
 	uitest.Press(t, d, "Continue")
 	for _, label := range []string{"Last gas check", "Smoke alarm", "Carbon monoxide", "Last electrical"} {
@@ -583,7 +583,7 @@ func TestALeadListsARoomOfTheOrganisation(t *testing.T) {
 	}
 	uitest.Press(t, d, "Continue")
 	uitest.Press(t, d, "Continue")
-	uitest.Press(t, d, "Go live")
+	uitest.Press(t, d, "Publish listing")
 	if len(d.Routes) != 1 {
 		t.Fatalf("says\n%s", uitest.Said(d.Page()))
 	}

@@ -33,7 +33,7 @@ func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
 	enter(o.Page(), "Note", "Works nights")
 	o.lead.Ask(best[3].Offer, o.arrival("Ben", "LHR"))
 	o.reload()
-	o.press("Ask in turn")
+	o.press("Send request")
 	want := []marketplace.ID{best[1].Offer, best[0].Offer, best[4].Offer, best[5].Offer, best[6].Offer, best[7].Offer}
 	expect.Equal(t, o.lastRequests(), []match.Request{{Need: need, Offers: want, Note: "Works nights"}})
 	o.wants(best[1].Name+" has until", best[0].Name+" is next")
@@ -43,15 +43,15 @@ func TestOneOffHelpNeedsATimeAndSomeoneToAsk(t *testing.T) {
 	o := newOffice(t)
 	o.offer("RA2", marketplace.OfferBank, 1, "Al")
 	o.open(ui.FindVolunteer(match.Need{Arrival: o.arrival("Anu", "LHR"), Kind: marketplace.OfferBank}))
-	o.press("Ask in turn")
+	o.press("Send request")
 	o.wants("Enter the date and time")
 	enter(o.Page(), "UK time", "14:30")
 	enter(o.Page(), "Date needed", "6 4 2027")
 	o.open(last(o.Noted))
-	o.press("Leave out Al", "Ask in turn")
+	o.press("Leave out Al", "Send request")
 	o.wants("Add at least one volunteer")
 	expect.Len(t, o.Done, 0)
-	o.press("Add", "Ask in turn")
+	o.press("Add", "Send request")
 	expect.Equal(t, o.lastRequests()[0].At, marketplace.InstantOf(time.Date(2027, 4, 6, 13, 30, 0, 0, time.UTC)))
 }
 
@@ -62,7 +62,7 @@ func TestAMissingPickupLeadsToTheReason(t *testing.T) {
 	o.pressIn(ui.WayButtons(o.Desk, []marketplace.Way{way})[0], "Ask")
 	o.open(last(o.Routes))
 	o.wants("Nobody drives to Gatwick")
-	o.press("Arranged elsewhere")
+	o.press("Mark as arranged")
 	o.wants("arranged outside Settle")
 }
 
@@ -73,7 +73,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	o.arrival("Ben", "LHR")
 	o.arrival("Chi", "LGW")
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
-	o.wants("2 of 3 people", "Shares the car with Ben", "Nobody drives to Gatwick")
+	o.wants("2 of 3 people", "Sharing the car with Ben", "Nobody drives to Gatwick")
 	uitest.Find(o.Page(), func(c *xwidget.Chip) bool { return c.Text == "Not matched (1)" }).Tapped(&fyne.PointEvent{})
 	uitest.Lacks(t, o.Page(), "Shares the car")
 	o.press("Volunteers to recruit")
@@ -87,7 +87,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	o.lead.Do(marketplace.CloseArrival{Arrival: anu})
 	o.reload()
 	o.press("Ask for 2 people")
-	expect.Equal(t, o.Toasts, []string{"Volunteers are being asked for 1 person."})
+	expect.Equal(t, o.Toasts, []string{"You have requested help for 1 person."})
 	uitest.Wants(t, last(o.Sheets).Content, "Anu", "Their record is closed")
 }
 
@@ -153,7 +153,7 @@ func TestTwoAcceptancesComeFirstInALongList(t *testing.T) {
 
 	search := uitest.All[*xwidget.TextField](o.Page())[0]
 	search.SetText("guest07")
-	o.press("Stop all in this list")
+	o.press("Stop these searches")
 	o.reload()
 	o.wants("14 waiting", "Stopped", "Find other volunteers")
 }
@@ -170,7 +170,7 @@ func TestAColleagueIsAddedChangedAndRemoved(t *testing.T) {
 	o.confirmDialog()
 	o.reload()
 	uitest.Lacks(t, o.Page(), "Other role")
-	o.press("Change details")
+	o.press("Edit details")
 	enter(last(o.Dialogs).Content, "Manager", "Joan Mensah")
 	o.confirmDialog()
 	o.press("Find a mentor")

@@ -47,8 +47,8 @@ func inDialog[W fyne.CanvasObject](d *uitest.Desk, ok func(W) bool) W {
 
 func TestTheCalendarIsHandedOn(t *testing.T) {
 	d := start(t, kept(), single)
-	uitest.Wants(t, d.Page(), "The calendar of this room is kept by this computer.")
-	uitest.Press(t, d, "Hand it on")
+	uitest.Wants(t, d.Page(), "This room’s calendar is managed by this computer.")
+	uitest.Press(t, d, "Transfer calendar")
 	choose := inDialog(d, func(*xwidget.RadioGroup) bool { return true })
 	var labels []string
 	for _, o := range choose.Options {
@@ -58,7 +58,7 @@ func TestTheCalendarIsHandedOn(t *testing.T) {
 		t.Fatalf("it can go to %q, want %q", got, want)
 	}
 	verb(d, 1)
-	expect.Equal(t, inDialog(d, func(*xwidget.Field) bool { return true }).Error, "Choose a computer.")
+	expect.Equal(t, inDialog(d, func(*xwidget.Field) bool { return true }).Error, "Select a computer.")
 	expect.Len(t, d.Done, 0)
 	choose.SetValue(choose.Options[1].Value)
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
@@ -79,12 +79,12 @@ func TestACalendarElsewhereSaysWhereAndWhatToDo(t *testing.T) {
 	f.detail.Keeper = marketplace.DeviceID{3}
 	f.detail.KeptBy = marketplace.KeeperRow{Device: marketplace.DeviceID{3}, AlwaysOn: true, OrgName: "Royal Surrey", Seen: hour(7)}
 	d := start(t, f, single)
-	uitest.Wants(t, d.Page(), "The calendar of this room is kept by Royal Surrey’s always-on computer. Last seen 2 hours ago.")
-	uitest.Lacks(t, d.Page(), "Hand it on", "Keep it on this computer")
+	uitest.Wants(t, d.Page(), "This room’s calendar is managed by Royal Surrey’s always-on computer. Last seen 2 hours ago.")
+	uitest.Lacks(t, d.Page(), "Transfer calendar", "Take over calendar")
 
 	f.detail.KeptBy.Revoked = true
 	d = start(t, f, single)
-	uitest.Press(t, d, "Keep it on this computer")
+	uitest.Press(t, d, "Take over calendar")
 	expect.Len(t, d.Done, 1)
 	expect.Equal[any](t, d.Done[0], marketplace.TakeKeeper{Room: marketplace.ID{7}})
 	expect.Contains(t, d.Asked[0].Body, "both sides see a conflict")
@@ -92,23 +92,23 @@ func TestACalendarElsewhereSaysWhereAndWhatToDo(t *testing.T) {
 	host.Person.Roles = marketplace.RoleHost
 	host.Put(myrooms.New(host, f, single))
 	uitest.Wants(t, host.Page(), "Ask a registrar to have another one keep the calendar.")
-	uitest.Lacks(t, host.Page(), "Keep it on this computer")
+	uitest.Lacks(t, host.Page(), "Take over calendar")
 }
 
 func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	d := start(t, kept(), single)
 	uitest.Wants(t, d.Page(), "The host answers every request.")
-	uitest.Press(t, d, "Accept by itself when …")
+	uitest.Press(t, d, "Set acceptance rules")
 	inDialog(d, func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
 	number := func(label string) *xwidget.NumberField {
 		return inDialog(d, func(f *xwidget.Field) bool { return f.Label == label }).Control.(*xwidget.NumberField)
 	}
-	number("Nights, at least (optional)").SetText("28")
-	number("Nights, at most (optional)").SetText("7")
+	number("Minimum nights (optional)").SetText("28")
+	number("Maximum nights (optional)").SetText("7")
 	verb(d, 1)
 	expect.Len(t, d.Done, 0)
-	number("Nights, at least (optional)").SetText("7")
-	number("Nights, at most (optional)").SetText("28")
+	number("Minimum nights (optional)").SetText("7")
+	number("Maximum nights (optional)").SetText("28")
 	number("Days of notice (optional)").SetText("14")
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Invalid, "Notice is from 0 to 366 days.").On("notice")
@@ -126,32 +126,32 @@ func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	f := kept()
 	f.detail.Instant.RoomRules = want.RoomRules
 	d = start(t, f, single)
-	uitest.Wants(t, d.Page(), "At once for guests of the host’s organisation, 7 to 28 nights, 14 days of notice.")
-	uitest.Press(t, d, "Change it")
+	uitest.Wants(t, d.Page(), "Automatic acceptance for guests from the host’s organisation, 7 to 28 nights, 14 days of notice.")
+	uitest.Press(t, d, "Change rules")
 	inDialog(d, func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
 	verb(d, 1)
 	expect.Equal[any](t, d.Done[0], marketplace.SetInstantRules{Room: marketplace.ID{7}})
-	expect.Equal(t, d.Toasts[0], "Every request waits for your answer again.")
+	expect.Equal(t, d.Toasts[0], "Automatic acceptance is off. You will need to answer each request.")
 }
 
 func TestARequestThatTheHostAnsweredWaitsForTheCalendar(t *testing.T) {
 	f := kept()
 	f.turns = map[marketplace.ID]marketplace.Turn{{50}: {For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{AlwaysOn: true, OrgName: "Royal Surrey", Seen: hour(7)}}}
 	d := start(t, f, all)
-	uitest.Wants(t, d.Page(), "Waiting for the calendar", "Nobody has to decide anything more. Waiting for Royal Surrey’s always-on computer, last seen 2 hours ago.")
+	uitest.Wants(t, d.Page(), "Waiting for the calendar to update", "You do not need to do anything else. Waiting for Royal Surrey’s always-on computer, last seen 2 hours ago.")
 	uitest.Lacks(t, d.Page(), "1 request waits for your answer.", "Decline")
-	uitest.Press(t, d, "See the booking")
+	uitest.Press(t, d, "View booking")
 	if d.Routes[0].ID != (marketplace.ID{50}) {
 		t.Errorf("went to %v", d.Routes)
 	}
 	f.turns[marketplace.ID{50}] = marketplace.Turn{For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{Here: true}}
-	uitest.Wants(t, start(t, f, single).Page(), "This computer is about to take the nights.")
+	uitest.Wants(t, start(t, f, single).Page(), "This computer will hold the nights shortly.")
 }
 
 func TestPicturesOfTheCalendarAndTheRules(t *testing.T) {
 	d := start(t, kept(), single)
 	uitest.Picture(t, d, "my-room-kept")
-	uitest.Press(t, d, "Accept by itself when …")
+	uitest.Press(t, d, "Set acceptance rules")
 	inDialog(d, func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
 	d.Window().SetContent(xwidget.NewScroll(xwidget.CentreColumn(512, d.Dialogs[0].Content)))
 	uitest.Picture(t, d, "my-room-instant")

@@ -41,7 +41,7 @@ func TestAHostSeesRoomsAndWhatTheyLack(t *testing.T) {
 	}
 	uitest.Press(t, d, "Confirm it is available")
 	expect.Equal[any](t, d.Done[0], marketplace.ReconfirmRoom{Room: marketplace.ID{9}})
-	uitest.Press(t, d, "Calendar and guests")
+	uitest.Press(t, d, "View calendar and guests")
 	if d.Routes[1] != single {
 		t.Errorf("went to %v", d.Routes)
 	}
@@ -87,12 +87,12 @@ func TestRequestsOfTheOtherSideAreNotAnsweredHere(t *testing.T) {
 
 func TestARoomOfTheOrganisationIsClaimed(t *testing.T) {
 	d := start(t, busy(), all)
-	uitest.Wants(t, d.Page(), "Is one of these yours?", "Double room, Stoughton")
+	uitest.Wants(t, d.Page(), "Is one of these rooms yours?", "Double room, Stoughton")
 	uitest.Lacks(t, d.Page(), "Somebody else’s")
 	search := uitest.Find(d.Window().Content(), func(f *xwidget.TextField) bool { return strings.HasPrefix(f.Placeholder, "Title or postcode") })
 	search.OnChanged("GU7")
 	uitest.Lacks(t, d.Page(), "Double room, Stoughton")
-	uitest.Press(t, d, "This is mine")
+	uitest.Press(t, d, "Claim this room")
 	expect.Len(t, d.Done, 1)
 	expect.Equal[any](t, d.Done[0], marketplace.ClaimRoom{Room: marketplace.ID{21}})
 	expect.Equal(t, d.Routes[0], ui.ToID(ui.PageListRoom, marketplace.ID{21}))
@@ -154,12 +154,12 @@ func TestNightsAreBlockedAndOpened(t *testing.T) {
 		open     bool
 		not      string
 	}{
-		{"free nights", on(11, 27), on(11, 30), "Block these nights", marketplace.Range{From: on(11, 27), To: on(11, 30)}, false, "Open these nights"},
-		{"blocked nights", on(12, 1), on(12, 4), "Open these nights", marketplace.Range{From: on(12, 1), To: on(12, 4)}, true, "Block these nights"},
+		{"free nights", on(11, 27), on(11, 30), "Block these nights", marketplace.Range{From: on(11, 27), To: on(11, 30)}, false, "Unblock these nights"},
+		{"blocked nights", on(12, 1), on(12, 4), "Unblock these nights", marketplace.Range{From: on(12, 1), To: on(12, 4)}, true, "Block these nights"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			d := start(t, busy(), single)
-			uitest.Lacks(t, d.Page(), "Block these nights", "Open these nights")
+			uitest.Lacks(t, d.Page(), "Block these nights", "Unblock these nights")
 			c := calendarOf(d)
 			c.SetRange(tc.from.Time(), tc.to.Time())
 			c.OnRange(tc.from.Time(), tc.to.Time())
@@ -182,7 +182,7 @@ func TestNightsAreBlockedAndOpened(t *testing.T) {
 func TestNightsOfAGuestOfferNothing(t *testing.T) {
 	d := start(t, busy(), single)
 	calendarOf(d).OnRange(on(11, 20).Time(), on(11, 24).Time())
-	uitest.Wants(t, d.Page(), "A guest is booked or asks for all of them.")
+	uitest.Wants(t, d.Page(), "All of these nights are already booked or requested.")
 	uitest.Lacks(t, d.Page(), "Block these nights")
 }
 
@@ -205,7 +205,7 @@ func TestAChoiceOutlivesAReload(t *testing.T) {
 func TestThePriceIsSetUnderTheCap(t *testing.T) {
 	d := start(t, busy(), single)
 	uitest.Press(t, d, "Use the cap, £117.71")
-	uitest.Press(t, d, "Set the price")
+	uitest.Press(t, d, "Save rent")
 	expect.Len(t, d.Done, 1)
 	expect.Equal[any](t, d.Done[0], marketplace.PriceRoom{Room: marketplace.ID{7}, Week: 117_71})
 	d = start(t, busy(), single)
@@ -215,8 +215,8 @@ func TestThePriceIsSetUnderTheCap(t *testing.T) {
 	uitest.Find(d.Window().Content(), func(*xwidget.MoneyField) bool { return true }).SetText("120")
 	uitest.Press(t, d, "Use the cap, £117.71")
 	uitest.Find(d.Window().Content(), func(*xwidget.MoneyField) bool { return true }).SetText("120")
-	uitest.Press(t, d, "Set the price")
-	if f := uitest.Find(d.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Rent for a week" }); !strings.Contains(f.Error, "over the cap") {
+	uitest.Press(t, d, "Save rent")
+	if f := uitest.Find(d.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Weekly rent" }); !strings.Contains(f.Error, "over the cap") {
 		t.Errorf("the field says %q", f.Error)
 	}
 }
@@ -228,10 +228,10 @@ func TestAListingIsMoved(t *testing.T) {
 		want  marketplace.Command
 	}{
 		{marketplace.RoomLive, "Pause listing", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomPaused}},
-		{marketplace.RoomPaused, "Make it live", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomLive}},
+		{marketplace.RoomPaused, "Publish listing", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomLive}},
 		{marketplace.RoomLapsed, "Confirm it is available", marketplace.ReconfirmRoom{Room: marketplace.ID{7}}},
 		{marketplace.RoomLive, "Stop offering", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomRetired}},
-		{marketplace.RoomRetired, "Offer it again", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomLive}},
+		{marketplace.RoomRetired, "Offer room again", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomLive}},
 	} {
 		t.Run(tc.press, func(t *testing.T) {
 			f := busy()
@@ -252,7 +252,7 @@ func TestSomebodyElsesRoomIsNotChangedHere(t *testing.T) {
 
 func TestTheTaxYearSaysWhenTheLimitIsPassed(t *testing.T) {
 	d := start(t, busy(), taxes)
-	uitest.Wants(t, d.Page(), "Earned so far £2,640.00", "Expected in the year £4,180.00", "Above the limit £430.00", "At the present bookings you pass your limit of £3,750.00 on 12 February 2027.",
+	uitest.Wants(t, d.Page(), "Earned so far £2,640.00", "Expected in the year £4,180.00", "Above the limit £430.00", "Based on current bookings, you will go over your limit of £3,750.00 on 12 February 2027.",
 		"HS223", "This is not tax advice.", "somebody else also has income", "It taxes your whole profit", "tell HMRC by 31 January 2029", "council tax", "capital gains tax")
 	grid := uitest.Find(d.Window().Content(), func(*xwidget.Grid) bool { return true })
 	grid.OnActivated(1)
@@ -273,7 +273,7 @@ func TestAPassedLimitIsSaidSo(t *testing.T) {
 	d := uitest.New(t)
 	d.Time = time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)
 	d.Put(myrooms.New(d, f, taxes))
-	uitest.Wants(t, d.Page(), "You passed your limit of £3,750.00 on 12 February 2027.")
+	uitest.Wants(t, d.Page(), "You went over your limit of £3,750.00 on 12 February 2027.")
 }
 
 // beside is a screen as it stands in the window, right of the navigation.

@@ -173,7 +173,7 @@ func TestExportsAreSuppressedUnlessInternal(t *testing.T) {
 }
 
 func TestAnExportSaysWhatItCovers(t *testing.T) {
-	for button, period := range map[string]string{"Last quarter": "1 July 2026 to 30 September 2026", "The last 12 months": "1 December 2025 to 30 November 2026"} {
+	for button, period := range map[string]string{"Last quarter": "1 July 2026 to 30 September 2026", "Last 12 months": "1 December 2025 to 30 November 2026"} {
 		desk := put(t, &data{}, ui.To(ui.PageNights).Set("host", "RA2"))
 		desk.Pick = filepath.Join(t.TempDir(), "board.html") // a workbook was chosen, and the name decides
 		uitest.Press(t, desk, button)

@@ -102,7 +102,7 @@ func TestTheOfferSaysWhatItIsAndWhomItLooksAfter(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "A lift from Heathrow", "Tomasz Nowak, Royal Surrey NHS Foundation Trust · 2 passenger seats", "Saturday and Sunday", "31 March 2027",
 		"English, Polish", "Room for two large suitcases.", "29 November 2026, 06:30 · answer due by Tuesday, 09:30", "No time at present",
 	)
-	uitest.Press(t, desk, "Answer")
+	uitest.Press(t, desk, "Answer request")
 	uitest.Press(t, desk, "View details")
 	if want := []ui.Route{ui.ToID(ui.PageWelcome, id(1)), ui.ToID(ui.PageWelcome, id(2))}; !slices.Equal(desk.Routes, want) {
 		t.Fatalf("went to %v", desk.Routes)
@@ -117,10 +117,10 @@ func TestAnOfferIsPausedClosedAndOpened(t *testing.T) {
 		says  string
 		want  marketplace.OfferState
 	}{
-		{"paused", marketplace.OfferOpen, "Pause", "", marketplace.OfferPaused},
-		{"closed", marketplace.OfferFull, "Close", "", marketplace.OfferClosed},
-		{"opened again", marketplace.OfferPaused, "Reopen", "This offer is paused", marketplace.OfferOpen},
-		{"opened once closed", marketplace.OfferClosed, "Reopen", "This offer is closed", marketplace.OfferOpen},
+		{"paused", marketplace.OfferOpen, "Pause offer", "", marketplace.OfferPaused},
+		{"closed", marketplace.OfferFull, "Close offer", "", marketplace.OfferClosed},
+		{"opened again", marketplace.OfferPaused, "Reopen offer", "This offer is paused", marketplace.OfferOpen},
+		{"opened once closed", marketplace.OfferClosed, "Reopen offer", "This offer is closed", marketplace.OfferOpen},
 		{"confirmed", marketplace.OfferLapsed, "Confirm offer", "90 days", marketplace.OfferOpen},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -142,7 +142,7 @@ func TestOnlyThoseWhoMayChangeAnOfferDo(t *testing.T) {
 	desk, d := uitest.New(t), lift()
 	desk.Person.Roles, d.offer.Mine = marketplace.RoleVolunteer, false
 	desk.Put(offer.New(desk, d, ui.ToID(ui.PageOffer, id(11))))
-	for _, verb := range []string{"Pause", "Close", "Change", "Request help"} {
+	for _, verb := range []string{"Pause offer", "Close offer", "Edit offer", "Request help"} {
 		if b := uitest.Find(desk.Window().Content(), func(b *xwidget.Button) bool { return b.Text == verb }); b != nil {
 			t.Errorf("there is a button %q", verb)
 		}
@@ -174,7 +174,7 @@ func TestWhatIsWrongWithAQuestionStaysInTheDialog(t *testing.T) {
 	uitest.Press(t, desk, "Request help")
 	dialog := desk.Dialogs[0]
 	dialog.Verbs[0].Do()
-	for _, want := range []string{"Select who needs this help", "Enter the date, such as 7 12 2026", "Enter the time, such as 14:30"} {
+	for _, want := range []string{"Select who needs this help", "Enter a date, for example 7 12 2026", "Enter a time, for example 14:30"} {
 		if f := uitest.Find(dialog.Content, func(f *xwidget.Field) bool { return f.Error == want }); f == nil {
 			t.Errorf("it does not say %q", want)
 		}
@@ -231,7 +231,7 @@ func TestAnOfferIsMadeInAMinute(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "“4” is not the first part of a postcode")
 	field[*xwidget.TextField](t, page, "Places").SetText("gu1, GU2")
 	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2027, 3, 31).Time())
-	field[*xwidget.NumberField](t, page, "How many").SetValue(2)
+	field[*xwidget.NumberField](t, page, "Places").SetValue(2)
 	uitest.Picture(t, desk, "offer-form-filled")
 	uitest.Press(t, desk, "Save offer")
 	want := marketplace.MakeOffer{Facts: marketplace.OfferFacts{
@@ -251,10 +251,10 @@ func TestAFormSaysWhatIsMissing(t *testing.T) {
 	s := offer.New(desk, &data{}, ui.To(ui.PageOffer))
 	desk.Put(s)
 	page := desk.Window().Content()
-	field[*xwidget.NumberField](t, page, "How many").SetText("0")
+	field[*xwidget.NumberField](t, page, "Places").SetText("0")
 	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2026, 11, 20).Time())
 	uitest.Press(t, desk, "Save offer")
-	uitest.Wants(t, desk.Page(), "Choose what you would like to do", "Enter how many people you can help, from 1 to 100", "The last day cannot be in the past or before the first day")
+	uitest.Wants(t, desk.Page(), "Select the type of help you would like to offer", "Enter how many people you can help, from 1 to 100", "The last day cannot be in the past or before the first day")
 	expect.Len(t, desk.Done, 0)
 	uitest.Picture(t, desk, "offer-form-wrong")
 	if s.(ui.Leaver).Leave() != "" {
@@ -274,8 +274,8 @@ func TestChangingAnOfferKeepsWhatIsNotChanged(t *testing.T) {
 	desk, d := uitest.New(t), lift()
 	s := offer.New(desk, d, ui.ToID(ui.PageOffer, id(11)))
 	desk.Put(s)
-	uitest.Press(t, desk, "Change")
-	field[*xwidget.NumberField](t, desk.Window().Content(), "How many").SetValue(3)
+	uitest.Press(t, desk, "Edit offer")
+	field[*xwidget.NumberField](t, desk.Window().Content(), "Places").SetValue(3)
 	chip(t, desk, "Polish")
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Press(t, desk, "Save changes")
@@ -291,7 +291,7 @@ func TestChangingAnOfferKeepsWhatIsNotChanged(t *testing.T) {
 func TestANoteCanBeTakenAway(t *testing.T) {
 	desk, d := uitest.New(t), lift()
 	desk.Put(offer.New(desk, d, ui.ToID(ui.PageOffer, id(11))))
-	uitest.Press(t, desk, "Change")
+	uitest.Press(t, desk, "Edit offer")
 	field[*xwidget.TextField](t, desk.Window().Content(), "Anything else").SetText("")
 	uitest.Press(t, desk, "Save changes")
 	c, ok := desk.Done[0].(marketplace.ChangeOffer)
@@ -303,7 +303,7 @@ func TestANoteCanBeTakenAway(t *testing.T) {
 func TestARefusalStaysInTheForm(t *testing.T) {
 	desk, d := uitest.New(t), lift()
 	desk.Put(offer.New(desk, d, ui.ToID(ui.PageOffer, id(11))))
-	uitest.Press(t, desk, "Change")
+	uitest.Press(t, desk, "Edit offer")
 	desk.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "How many people this offer takes is kept on another computer.")
 	}

@@ -36,7 +36,7 @@ func TestALeadOffersForAMemberWithoutSettle(t *testing.T) {
 	who := field[*xwidget.Select](t, desk.Page(), "Who is offering")
 	expect.Len(t, who.Options, 2)
 	who.OnChanged(who.Options[1])
-	uitest.Lacks(t, desk.Page(), "I also came from abroad")
+	uitest.Lacks(t, desk.Page(), "I also moved to the UK from overseas")
 	chip(t, desk, "Exam practice")
 	uitest.Press(t, desk, "Save offer")
 	made := w.Offer(w.OfferIDs()[0]).Facts
@@ -51,7 +51,7 @@ func TestTheFormHasEveryKindButWorship(t *testing.T) {
 		expect.Equal(t, found != nil, kind != m.OfferWorship)
 	}
 	chip(t, desk, "Airport pickup")
-	uitest.Wants(t, desk.Page(), "How many passenger seats?", "belong in the Directory")
+	uitest.Wants(t, desk.Page(), "Number of passenger seats", "belong in the Directory")
 	uitest.Lacks(t, desk.Page(), "Who is offering")
 }
 

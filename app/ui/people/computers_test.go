@@ -107,11 +107,11 @@ func removable(o fyne.CanvasObject) (n int) {
 func TestAComputerIsRemovedWithWhatThatMeans(t *testing.T) {
 	d := uitest.New(t)
 	press(t, sheet(t, d, 0), "Remove")
-	if !d.Sheets[0].Closed || d.Dialogs[0].Title != "Remove a computer of Amara Obi?" {
+	if !d.Sheets[0].Closed || d.Dialogs[0].Title != "Remove Amara Obi’s computer?" {
 		t.Fatalf("closed %t, then %q", d.Sheets[0].Closed, d.Dialogs[0].Title)
 	}
 	uitest.Wants(t, d.Dialogs[0].Content, "Guests whom it accepted keep their nights.")
-	uitest.Lacks(t, d.Dialogs[0].Content, "calendar of", "Since when?")
+	uitest.Lacks(t, d.Dialogs[0].Content, "calendar of", "When was it lost or stolen?")
 	say(d)
 	expect.Equal[any](t, d.Done[0], marketplace.RevokeDevice{Device: marketplace.DeviceID{7, 0}})
 	if !d.Dialogs[0].Closed {
@@ -122,10 +122,10 @@ func TestAComputerIsRemovedWithWhatThatMeans(t *testing.T) {
 func TestWhatAStolenComputerWroteDoesNotCount(t *testing.T) {
 	d, f := uitest.New(t), withComputers()
 	press(t, sheetOf(t, d, f, 0), "Remove")
-	why := at[*xwidget.RadioGroup](t, d, "Why?")
+	why := at[*xwidget.RadioGroup](t, d, "Why are you removing this computer?")
 	why.SetValue("lost")
 	why.OnChanged(xwidget.Option{Value: "lost"})
-	day := at[*xwidget.DateField](t, d, "Since when?")
+	day := at[*xwidget.DateField](t, d, "When was it lost or stolen?")
 	day.SetText("31 2 2026")
 	say(d)
 	uitest.Wants(t, d.Dialogs[0].Content, "Enter a date that exists")
@@ -162,12 +162,12 @@ func TestTheCalendarsOfALostComputerAreTakenOver(t *testing.T) {
 func TestDetailsAreErased(t *testing.T) {
 	d := uitest.New(t)
 	press(t, sheet(t, d, 0), "Erase personal details")
-	uitest.Wants(t, d.Dialogs[0].Content, "It cannot be undone", "What goes, on every computer", "What stays", "Amara Obi’s name, address, telephone number and email")
+	uitest.Wants(t, d.Dialogs[0].Content, "It cannot be undone", "What goes, on every computer", "These details will be kept", "Amara Obi’s name, address, telephone number and email")
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotFound, "Nothing is kept here that could be erased.")
+		return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotFound, "There are no details to erase.")
 	}
 	say(d)
-	uitest.Wants(t, d.Dialogs[0].Content, "Nothing is kept here that could be erased.")
+	uitest.Wants(t, d.Dialogs[0].Content, "There are no details to erase.")
 	d.Do = nil
 	say(d)
 	expect.Equal[any](t, d.Done[1], marketplace.ErasePerson{Person: id(7)})
@@ -180,8 +180,8 @@ func TestDetailsAreErased(t *testing.T) {
 func TestARemovalIsDatedLater(t *testing.T) {
 	d, f := uitest.New(t), withComputers()
 	f.computers[2].Revoked = true
-	press(t, sheetOf(t, d, f, 0), "Date it")
-	at[*xwidget.DateField](t, d, "Since when is it gone?").SetValue(time.Date(2026, 11, 17, 0, 0, 0, 0, time.UTC))
+	press(t, sheetOf(t, d, f, 0), "Enter date lost")
+	at[*xwidget.DateField](t, d, "When was the computer lost?").SetValue(time.Date(2026, 11, 17, 0, 0, 0, 0, time.UTC))
 	say(d)
 	want := marketplace.RevokeDevice{Device: marketplace.DeviceID{7, 0}, Reason: marketplace.ReasonLost, LastGood: new(uint64(41)), Since: moment(17, 0)}
 	expect.Equal[any](t, d.Done[0], want)

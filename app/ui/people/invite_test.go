@@ -20,12 +20,12 @@ func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
 	f := market()
 	d, _ := open(t, f, ui.To(ui.PagePeople))
 	uitest.Press(t, d, "Add a person")
-	uitest.Wants(t, d.Dialogs[0].Content, "How do they take part?", "It can be used until")
-	if got := at[*xwidget.TextField](t, d, "Where they reach the system").Text(); got != "node.invented.example:7946\n10.0.0.7:7946" {
+	uitest.Wants(t, d.Dialogs[0].Content, "How will they use Settle?", "Expiry date")
+	if got := at[*xwidget.TextField](t, d, "Addresses to connect to").Text(); got != "node.invented.example:7946\n10.0.0.7:7946" {
 		t.Errorf("the addresses are %q", got)
 	}
 	say(d)
-	uitest.Wants(t, d.Dialogs[0].Content, "Enter the name.")
+	uitest.Wants(t, d.Dialogs[0].Content, "Enter their name.")
 	at[*xwidget.TextField](t, d, "Name").SetText(" Grace Okoro ")
 	at[*xwidget.CheckGroup](t, d, "Roles").SetValues("lead")
 	f.refuses = marketplace.Errorf(marketplace.Invalid, "“10.0.0.7” is not an address.").On("addresses")
@@ -41,17 +41,17 @@ func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
 		t.Fatalf("closed %t, %d dialogs", d.Dialogs[0].Closed, len(d.Dialogs))
 	}
 	shown := d.Dialogs[1].Content
-	uitest.Wants(t, shown, "It can be used once, until 5 December 2026.", "SETT LE1A BCDE")
+	uitest.Wants(t, shown, "This invitation can be used once, until 5 December 2026.", "SETT LE1A BCDE")
 	find[*xwidget.QRCode](t, shown)
 	press(t, shown, "Copy the code")
 	if got := fyne.CurrentApp().Clipboard().Content(); !strings.HasPrefix(got, "SETT LE1A") {
 		t.Errorf("copied %q", got)
 	}
 	d.Pick = "/invented/stick/Grace.txt"
-	press(t, shown, "Save it as a file")
+	press(t, shown, "Save as a file")
 	uitest.Wants(t, shown, "Saved to /invented/stick/Grace.txt")
-	f.unwritten = marketplace.Errorf(marketplace.Refused, "You may not write there. Choose another folder.")
-	press(t, shown, "Save it as a file")
+	f.unwritten = marketplace.Errorf(marketplace.Refused, "You do not have permission to save in that folder. Choose another folder.")
+	press(t, shown, "Save as a file")
 	uitest.Wants(t, shown, "You may not write there.")
 	press(t, shown, "Save a transfer file")
 	uitest.Wants(t, shown, "You may not write there.")
@@ -67,16 +67,16 @@ func TestAnotherComputerOfSomebodyIsInvited(t *testing.T) {
 	f := withComputers()
 	d := uitest.New(t)
 	press(t, sheetOf(t, d, f, 5), "Invite another computer")
-	if d.Dialogs[0].Title != "Invite another computer of yours" {
+	if d.Dialogs[0].Title != "Invite your other computer" {
 		t.Errorf("it asks %q", d.Dialogs[0].Title)
 	}
-	at[*xwidget.DateField](t, d, "It can be used until").SetText("")
-	at[*xwidget.TextField](t, d, "Where they reach the system").SetText("")
+	at[*xwidget.DateField](t, d, "Expiry date").SetText("")
+	at[*xwidget.TextField](t, d, "Addresses to connect to").SetText("")
 	say(d)
 	expect.Len(t, f.asked, 1)
 	expect.Equal(t, f.asked[0], marketplace.InvitePerson{Person: id(1)})
 	expect.Len(t, f.at, 0)
-	uitest.Wants(t, d.Dialogs[1].Content, "The invitation has no address", "It can be used once.")
+	uitest.Wants(t, d.Dialogs[1].Content, "The invitation has no address", "This invitation can be used once.")
 }
 
 func TestInvitationsSayWhatToDo(t *testing.T) {
@@ -84,12 +84,12 @@ func TestInvitationsSayWhatToDo(t *testing.T) {
 	f := invited()
 	d, _ := open(t, f, to)
 	page := d.Window().Content()
-	uitest.Wants(t, page, "1 invitation was used by two computers: say which is right", "Nadia Iqbal", "Used twice", "Run out", "Use by 24 November 2026", "Has no end")
+	uitest.Wants(t, page, "1 invitation was used on 2 computers. Select the correct computer.", "Nadia Iqbal", "Used twice", "Expired", "Use by 24 November 2026", "Does not expire")
 	uitest.Lacks(t, page, "Jane Mercer")
 	grid := find[*xwidget.Grid](t, page)
 	grid.OnActivated(0)
 	uitest.Wants(t, d.Sheets[0].Content, "neither takes part", "Joined on 20 November 2026, 10:00", "Last seen 1 hour ago")
-	press(t, d.Sheets[0].Content, "This one")
+	press(t, d.Sheets[0].Content, "Select")
 	expect.Equal[any](t, d.Done[0], marketplace.ChooseInvitee{Device: marketplace.DeviceID{40}})
 	expect.Equal(t, d.Sheets[0].Closed, true)
 	grid.OnActivated(1)
@@ -102,7 +102,7 @@ func TestInvitationsSayWhatToDo(t *testing.T) {
 	expect.Equal(t, f.asked[0].Person, id(7))
 
 	none, _ := open(t, market(), to)
-	uitest.Wants(t, none.Window().Content(), "No invitation is open")
+	uitest.Wants(t, none.Window().Content(), "No open invitations")
 	lead := uitest.New(t)
 	lead.Person.Roles = marketplace.RoleLead
 	lead.Put(people.New(lead, invited(), to))
@@ -120,13 +120,13 @@ func TestAnInvitationIsWithdrawn(t *testing.T) {
 	}{
 		"open":                  {row: 1, title: "Withdraw the invitation for Farah Khan?", want: ref(5)},
 		"used twice":            {row: 0, title: "Withdraw the invitation for Nadia Iqbal?", want: ref(4)},
-		"used in the meantime":  {row: 1, title: "Withdraw the invitation for Farah Khan?", want: ref(5), refused: "This invitation has been used already. Revoke the computer that used it instead."},
+		"used in the meantime":  {row: 1, title: "Withdraw the invitation for Farah Khan?", want: ref(5), refused: "This invitation has already been used. Remove the computer that used it instead."},
 		"for nobody known here": {row: 2, title: "Withdraw this invitation?", want: ref(30)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, _ := open(t, invited(), to)
 			find[*xwidget.Grid](t, d.Window().Content()).OnActivated(test.row)
-			press(t, d.Sheets[0].Content, "Withdraw it")
+			press(t, d.Sheets[0].Content, "Withdraw invitation")
 			asks := &d.Dialogs[0]
 			expect.Equal(t, asks.Title, test.title)
 			expect.Len(t, d.Done, 0)
@@ -161,7 +161,7 @@ func TestAWithdrawnInvitationThatSomebodyUsedIsListed(t *testing.T) {
 	uitest.Lacks(t, d.Page(), "Zoe Cole")
 	find[*xwidget.Grid](t, d.Window().Content()).OnActivated(0)
 	uitest.Wants(t, d.Sheets[0].Content, "It was withdrawn", "Joined on 20 November 2026, 10:00")
-	press(t, d.Sheets[0].Content, "Let it in")
+	press(t, d.Sheets[0].Content, "Allow to join")
 	expect.Equal[any](t, d.Done[0], marketplace.ChooseInvitee{Device: marketplace.DeviceID{40}})
 }
 

@@ -200,7 +200,7 @@ func TestPictures(t *testing.T) {
 func TestPeopleStandWithTheirRolesAndComputers(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PagePeople))
 	uitest.Wants(t, d.Page(), "7 members from 3 organisations", "Siân Rees (you)", "Host, recruitment lead", "No computer of their own", "2 computers",
-		"Surrey and Sussex Healthcare NHS Trust", "Somebody")
+		"Surrey and Sussex Healthcare NHS Trust", "Someone")
 }
 
 // TestSomebodyInvitedIsSaidToBe invites somebody who has not joined yet; it stands with the registrar, once the computer
@@ -235,7 +235,7 @@ func TestPeopleAreFoundByNameOrganisationAndRole(t *testing.T) {
 	}
 	role.SetValue("guardian")
 	role.OnChanged(xwidget.Option{Value: "guardian"})
-	uitest.Wants(t, page, "Nobody matches")
+	uitest.Wants(t, page, "No people found")
 	uitest.Press(t, d, "Show everyone")
 	uitest.Wants(t, page, "Amara Obi")
 
@@ -247,13 +247,13 @@ func TestPeopleAreFoundByNameOrganisationAndRole(t *testing.T) {
 func TestAPersonWithoutAComputerIsAdded(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PagePeople))
 	uitest.Press(t, d, "Add a person")
-	how := at[*xwidget.RadioGroup](t, d, "How do they take part?")
+	how := at[*xwidget.RadioGroup](t, d, "How will they use Settle?")
 	how.SetValue("none")
 	how.OnChanged(xwidget.Option{Value: "none"})
-	uitest.Lacks(t, d.Dialogs[0].Content, "It can be used until")
+	uitest.Lacks(t, d.Dialogs[0].Content, "Expiry date")
 	at[*xwidget.CheckGroup](t, d, "Roles").SetValues()
 	say(d)
-	uitest.Wants(t, d.Dialogs[0].Content, "Enter the name.", "Tick at least one role.")
+	uitest.Wants(t, d.Dialogs[0].Content, "Enter their name.", "Select at least one role.")
 	expect.Len(t, d.Done, 0)
 	for _, o := range at[*xwidget.Select](t, d, "Organisation").Options {
 		if o.Value == "QXU" || o.Value == "UNIS" {
@@ -325,13 +325,13 @@ func TestOrganisationsStandWithThoseThatFollowedThem(t *testing.T) {
 	page := d.Window().Content()
 	uitest.Wants(t, page, "5 organisations in this system", "Ended on 31 March 2026", "then NHS Surrey and Sussex Integrated Care Board", "Since 1 April 2026", "Until 31 March 2027",
 		"From 1 January 2027", "Open", "Integrated care board", "University")
-	uitest.Lacks(t, page, "Every role")
+	uitest.Lacks(t, page, "All roles")
 	text := find[*xwidget.TextField](t, page)
 	d.Window().Canvas().Focus(text.FocusTarget())
 	for _, r := range "zzz" {
 		test.Type(text.FocusTarget(), string(r))
 	}
-	uitest.Wants(t, page, "No organisation matches")
+	uitest.Wants(t, page, "No organisations found")
 	uitest.Press(t, d, "Show all organisations")
 	uitest.Wants(t, page, "University of Surrey")
 }
@@ -354,10 +354,10 @@ func TestAnOrganisationIsRecordedAndAmended(t *testing.T) {
 	if !at[*xwidget.TextField](t, d, "ODS code").Disabled() {
 		t.Error("the code of an organisation can be changed")
 	}
-	at[*xwidget.DateField](t, d, "First day").SetText("31 2 2026")
+	at[*xwidget.DateField](t, d, "Opening date").SetText("31 2 2026")
 	say(d)
 	uitest.Wants(t, d.Dialogs[1].Content, "Enter a date that exists")
-	at[*xwidget.DateField](t, d, "First day").SetText("")
+	at[*xwidget.DateField](t, d, "Opening date").SetText("")
 	at[*xwidget.TextField](t, d, "Followed by").SetText("s9b9j, ra2")
 	say(d)
 	want := marketplace.RecordOrganisation{Code: "RTP", Name: "Surrey and Sussex Healthcare NHS Trust", Type: marketplace.OrgTrust, ValidTo: date(2027, 3, 31), Successors: []string{"S9B9J", "RA2"}}
@@ -381,7 +381,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 	f := market()
 	f.err = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
 	d, s := open(t, f, ui.To(ui.PagePeople))
-	uitest.Wants(t, d.Page(), "Members cannot be shown", "The database is damaged.")
+	uitest.Wants(t, d.Page(), "Settle could not load the members", "The database is damaged.")
 	f.err = nil
 	uitest.Press(t, d, "Try again")
 	uitest.Wants(t, d.Page(), "Amara Obi")

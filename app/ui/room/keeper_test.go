@@ -16,22 +16,22 @@ func TestWhoKeepsTheCalendar(t *testing.T) {
 	m := quietRoom()
 	m.room.Mine = false
 	m.room.KeptBy = marketplace.KeeperRow{Hosts: true}
-	const kept = "The calendar of this room is kept by the host’s computer. Not heard of here yet."
+	const kept = "This room’s calendar is managed by the host’s computer. Not heard of here yet."
 	_, _, page := open(t, m, route, as(marketplace.RoleLead))
 	uitest.Lacks(t, page, kept)
 	d, s, page := open(t, m, route, as(marketplace.RoleRegistrar))
 	uitest.Wants(t, page, kept)
-	tap(t, page, "Take the calendar over")
+	tap(t, page, "Take over calendar")
 	expect.Len(t, d.Done, 1)
 	expect.Equal[any](t, d.Done[0], marketplace.TakeKeeper{Room: id(1)})
-	expect.Equal(t, d.Asked[0].Verb, "Take the calendar over")
+	expect.Equal(t, d.Asked[0].Verb, "Take over calendar")
 	m.room.KeptBy.Revoked = true
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Wants(t, page, "nobody can be accepted until another one keeps the calendar")
 	m.room.KeptBy = marketplace.KeeperRow{Here: true}
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Wants(t, page, "kept by this computer.")
-	uitest.Lacks(t, page, "Take the calendar over")
+	uitest.Lacks(t, page, "Take over calendar")
 
 	m.room.Mine = true
 	_, _, page = open(t, m, route, as(marketplace.RoleHost))
@@ -41,8 +41,8 @@ func TestWhoKeepsTheCalendar(t *testing.T) {
 func TestThePageSaysWhatTheRoomAcceptsByItself(t *testing.T) {
 	m := quietRoom()
 	_, _, page := open(t, m, route)
-	uitest.Lacks(t, page, "Accepts by itself")
+	uitest.Lacks(t, page, "Automatic acceptance")
 	m.room.Instant.RoomRules = marketplace.RoomRules{On: true, For: marketplace.InstantAny, MaxNights: 28}
 	_, _, page = open(t, m, route)
-	uitest.Wants(t, page, "Accepts by itself", "At once for guests of any organisation, up to 28 nights.")
+	uitest.Wants(t, page, "Automatic acceptance", "Automatic acceptance for guests from any organisation, up to 28 nights.")
 }

@@ -26,7 +26,7 @@ func (b beside) Content() fyne.CanvasObject {
 func TestPictures(t *testing.T) {
 	d := uitest.New(t)
 	shots(t, d, "room", beside{room.New(d, quietRoom(), route)})
-	tap(t, d.Window().Content(), "Ask for this room")
+	tap(t, d.Window().Content(), "Request this room")
 	d.Window().Resize(fyne.NewSize(1280, 800))
 	overlay(t, d, "room-request")
 	tap(t, d.Window().Content(), "Suspend this room")
@@ -73,7 +73,7 @@ type asked struct {
 func (a asked) Content() fyne.CanvasObject {
 	o := beside{a.Screen}.Content()
 	a.d.Window().SetContent(o)
-	tap(a.t, o, "Ask for this room")
+	tap(a.t, o, "Request this room")
 	a.d.Dialogs[len(a.d.Dialogs)-1].Verbs[1].Do()
 	return o
 }

@@ -31,13 +31,13 @@ func sent() marketplace.BookingDetail {
 func TestThePageSaysWhatTheRoomIs(t *testing.T) {
 	_, _, page := open(t, quietRoom(), route)
 	uitest.Wants(t, page, "Quiet double room near the hospital", "£96.00 a week, £192.00 for 14 nights. About 1 km from Royal Surrey County Hospital. GU2, Guildford.",
-		"or £13.71 a night", "7 December 2026 to 21 December 2026", "£192.00 for 14 nights", "Free on these nights",
+		"or £13.71 a night", "7 December 2026 to 21 December 2026", "£192.00 for 14 nights", "Available on these nights",
 		"Another request for some of them waits", "£21.71 a week under the cap for Guildford", "The cap is 90 % of an estimated average",
 		"30 in 100 rents lay below that allowance, £115.07 a week", "Lock on the door", "Double bed",
 		"2 adults, who speak English and", "Bills, council tax and internet", "From 7 nights to 90 nights", "No smoking in the house.",
 		"Excluded occupier", "reasonable notice", "Right to rent", "9 November 2026", "The host checks each adult", "Amara Obi", "Royal Surrey NHS Foundation Trust",
 		"The address and the phone number are shown", "Suspend this room")
-	uitest.Lacks(t, page, "Edit", "Host to complete")
+	uitest.Lacks(t, page, "Edit listing", "Incomplete listing")
 }
 
 func TestRoomsThatCannotBeAskedFor(t *testing.T) {
@@ -52,15 +52,15 @@ func TestRoomsThatCannotBeAskedFor(t *testing.T) {
 		{"retired", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomRetired }, "no longer offered"},
 		{"suspended", func(d *marketplace.RoomDetail) {
 			d.StateNow, d.Reason = marketplace.RoomSuspended, marketplace.ReasonSafety
-		}, "A coordinator has suspended this room: a safety concern."},
+		}, "A coordinator has suspended this room. Reason: a safety concern."},
 		{"over the cap", func(d *marketplace.RoomDetail) { d.Reprice, d.Week = true, 12500 }, "£125.00 a week, is over the cap now in force, £117.71 a week."},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			m := quietRoom()
 			tc.is(&m.room)
 			_, _, page := open(t, m, route)
-			uitest.Wants(t, page, tc.want, "Not offered now")
-			uitest.Lacks(t, page, "Ask for this room", "Free on these nights")
+			uitest.Wants(t, page, tc.want, "Not currently offered")
+			uitest.Lacks(t, page, "Request this room", "Available on these nights")
 		})
 	}
 }
@@ -70,18 +70,18 @@ func TestNightsThatDoNotSuit(t *testing.T) {
 		name, arrive, leave string
 		want                []string
 	}{
-		{"taken", "2026-12-20", "2026-12-29", []string{"Not free on all of these nights", "It is free for 9 nights from 31 December 2026."}},
-		{"free at first, then taken", "2026-12-10", "2026-12-29", []string{"Not free on all of these nights", "It is free for 19 nights from 31 December 2026."}},
-		{"too few", "2026-12-07", "2026-12-10", []string{"Not on these nights", "The host lets it for at least 7 nights."}},
-		{"too many", "2027-02-01", "2027-06-01", []string{"Not on these nights", "The host lets it for at most 90 nights."}},
-		{"too soon", "2026-11-22", "2026-12-02", []string{"Not on these nights", "The host asks for 3 days of notice: from 24 November 2026."}},
+		{"taken", "2026-12-20", "2026-12-29", []string{"Some nights are not available", "The room is available for 9 nights from 31 December 2026."}},
+		{"free at first, then taken", "2026-12-10", "2026-12-29", []string{"Some nights are not available", "The room is available for 19 nights from 31 December 2026."}},
+		{"too few", "2026-12-07", "2026-12-10", []string{"Cannot be requested", "The minimum stay is 7 nights."}},
+		{"too many", "2027-02-01", "2027-06-01", []string{"Cannot be requested", "The maximum stay is 90 nights."}},
+		{"too soon", "2026-11-22", "2026-12-02", []string{"Cannot be requested", "The host needs to know 3 days in advance. The earliest arrival date is 24 November 2026."}},
 		{"past", "2026-11-01", "2026-11-12", []string{"The first night is in the past."}},
 		{"none chosen", "", "", []string{"Choose the nights in the calendar", "within the 28 days before the first night"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			_, _, page := open(t, quietRoom(), route.Set("arrive", tc.arrive).Set("leave", tc.leave))
 			uitest.Wants(t, page, tc.want...)
-			uitest.Lacks(t, page, "Free on these nights")
+			uitest.Lacks(t, page, "Available on these nights")
 		})
 	}
 }
@@ -90,17 +90,17 @@ func TestNightsAreChosenInTheCalendar(t *testing.T) {
 	d, _, page := open(t, quietRoom(), route.Set("arrive", "").Set("leave", ""))
 	calendar := uitest.All[*xwidget.OccupancyCalendar](page)[0]
 	calendar.OnRange(dec(1).Time(), dec(9).Time())
-	uitest.Wants(t, page, "1 December 2026 to 9 December 2026", "£109.71 for 8 nights", "Free on these nights")
+	uitest.Wants(t, page, "1 December 2026 to 9 December 2026", "£109.71 for 8 nights", "Available on these nights")
 	if r := d.Noted[0]; r.Get("arrive") != "2026-12-01" || r.Get("leave") != "2026-12-09" || r.ID != id(1) {
 		t.Errorf("Back would return to %v", r)
 	}
 	calendar.OnRange(time.Time{}, time.Time{})
 	uitest.Wants(t, page, "Choose the nights in the calendar")
-	tap(t, page, "Twelve months")
+	tap(t, page, "Show 12 months")
 	if calendar.Months != 12 {
 		t.Errorf("%d months are shown", calendar.Months)
 	}
-	tap(t, page, "Two months")
+	tap(t, page, "Show 2 months")
 	for night, want := range map[marketplace.Date]xwidget.NightState{
 		dec(15): xwidget.NightFree, dec(27): xwidget.NightBlocked, dec(31): xwidget.NightFree, marketplace.NewDate(2027, 1, 12): xwidget.NightBooked,
 	} {
@@ -109,7 +109,7 @@ func TestNightsAreChosenInTheCalendar(t *testing.T) {
 		}
 	}
 	for night, want := range map[marketplace.Date]string{
-		dec(15): "Asked for by another lead; the host has not answered", marketplace.NewDate(2027, 1, 12): "Jun Tanaka, confirmed", dec(27): "", dec(2): "",
+		dec(15): "Requested by another lead and waiting for the host’s answer", marketplace.NewDate(2027, 1, 12): "Jun Tanaka, confirmed", dec(27): "", dec(2): "",
 	} {
 		if got := calendar.Note(night.Time()); got != want {
 			t.Errorf("%v says %q, want %q", night, got, want)
@@ -131,7 +131,7 @@ func form(t *testing.T, d *uitest.Desk, page fyne.CanvasObject, button string) *
 	tap(t, page, button)
 	shown := &d.Dialogs[len(d.Dialogs)-1]
 	expect.Equal(t, shown.Title, "Ask for “Quiet double room near the hospital”")
-	expect.Equal(t, shown.Verbs[1].Text, "Send the request")
+	expect.Equal(t, shown.Verbs[1].Text, "Send request")
 	shown.Content.Resize(fyne.NewSize(500, 900))
 	return shown
 }
@@ -143,8 +143,8 @@ func TestAskingForAnArrival(t *testing.T) {
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
 	}
-	shown := form(t, d, page, "Ask for this room")
-	uitest.Wants(t, shown.Content, "Who will stay", "Ngozi Adeyemi", "7 December 2026", "21 December 2026", "£192.00 in all, at £96.00 a week.",
+	shown := form(t, d, page, "Request this room")
+	uitest.Wants(t, shown.Content, "Who will stay?", "Ngozi Adeyemi", "7 December 2026", "21 December 2026", "£192.00 in all, at £96.00 a week.",
 		"They need quiet by day after night shifts")
 	uitest.All[*xwidget.TextField](shown.Content)[0].SetText("Works nights at first.")
 	if shown.Verbs[1].Do() {
@@ -157,12 +157,12 @@ func TestAskingForAnArrival(t *testing.T) {
 	expect.Equal(t, got.Arrivals, want.Arrivals)
 	expect.Equal(t, got.Dates, want.Dates)
 	expect.Equal(t, got.Note, want.Note)
-	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 || d.Toasts[0] != "You asked for “Quiet double room near the hospital” for Ngozi Adeyemi." {
+	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 || d.Toasts[0] != "You have requested “Quiet double room near the hospital” for Ngozi Adeyemi." {
 		t.Errorf("closed %v, said %q", d.Dialogs[0].Closed, d.Toasts)
 	}
-	uitest.Wants(t, page, "You asked for this room for Ngozi Adeyemi, 7 December 2026 to 21 December 2026, 14 nights", "The host answers by 24 November 2026, 09:00.")
-	uitest.Lacks(t, page, "Ask for this room")
-	tap(t, page, "Open the booking")
+	uitest.Wants(t, page, "You have requested this room for Ngozi Adeyemi, 7 December 2026 to 21 December 2026, 14 nights", "The host answers by 24 November 2026, 09:00.")
+	uitest.Lacks(t, page, "Request this room")
+	tap(t, page, "View booking")
 	if r := d.Routes[0]; r.Page != ui.PageBooking || r.ID != id(80) {
 		t.Errorf("went to %v", r)
 	}
@@ -172,7 +172,7 @@ func TestAskingForAnArrival(t *testing.T) {
 func TestTheOpenFormFollowsTheRoom(t *testing.T) {
 	m := quietRoom()
 	d, s, page := open(t, m, route.Set("arrival", id(101).String()))
-	shown := form(t, d, page, "Ask for this room")
+	shown := form(t, d, page, "Request this room")
 	note := uitest.All[*xwidget.TextField](shown.Content)[0]
 	note.SetText("Works nights")
 	m.room.Week = 9800
@@ -180,7 +180,7 @@ func TestTheOpenFormFollowsTheRoom(t *testing.T) {
 	uitest.Wants(t, shown.Content, "£196.00 in all, at £98.00 a week.")
 	m.room.Blocks = append(slices.Clone(m.room.Blocks), marketplace.Block{Range: marketplace.Range{From: dec(10), To: dec(11)}})
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, shown.Content, "Some of these nights are taken. Choose others.")
+	uitest.Wants(t, shown.Content, "Some of these nights are not available. Select different dates.")
 	if note.Text() != "Works nights" {
 		t.Errorf("the note is %q", note.Text())
 	}
@@ -188,7 +188,7 @@ func TestTheOpenFormFollowsTheRoom(t *testing.T) {
 
 func TestWhatIsMissingStandsAtItsField(t *testing.T) {
 	d, _, page := open(t, quietRoom(), route.Set("arrive", "").Set("leave", ""))
-	shown := form(t, d, page, "Ask for this room")
+	shown := form(t, d, page, "Request this room")
 	shown.Verbs[1].Do()
 	uitest.Wants(t, shown.Content, "Error: Choose who will stay.", "Error: Enter the nights.")
 	expect.Len(t, d.Done, 0)
@@ -213,7 +213,7 @@ func TestARefusalIsASentenceInTheForm(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			d, _, page := open(t, quietRoom(), route.Set("arrival", id(101).String()))
 			d.Do = func(marketplace.Command) (marketplace.Receipt, error) { return marketplace.Receipt{}, tc.err }
-			shown := form(t, d, page, "Ask for this room")
+			shown := form(t, d, page, "Request this room")
 			if shown.Verbs[1].Do() || shown.Closed {
 				t.Error("the dialog closes")
 			}
@@ -232,8 +232,8 @@ func TestTwoMayShare(t *testing.T) {
 	m := quietRoom()
 	m.room.Facts.Guests = 2
 	d, _, page := open(t, m, route.Set("arrival", id(101).String()))
-	shown := form(t, d, page, "Ask for this room")
-	uitest.Wants(t, shown.Content, "Who will share the room", "Nobody else")
+	shown := form(t, d, page, "Request this room")
+	uitest.Wants(t, shown.Content, "Who will share the room?", "Nobody else")
 	people := uitest.All[*xwidget.Select](shown.Content)
 	people[1].SetValue(id(102).String())
 	shown.Verbs[1].Do()
@@ -246,7 +246,7 @@ func TestNobodyWaits(t *testing.T) {
 	m := quietRoom()
 	m.arrivals = nil
 	d, _, page := open(t, m, route, func(d *uitest.Desk) { d.SayYes = true })
-	tap(t, page, "Ask for this room")
+	tap(t, page, "Request this room")
 	expect.Len(t, d.Asked, 1)
 	expect.Equal(t, d.Routes[0].Page, ui.PageArrivals)
 }
@@ -255,13 +255,13 @@ func TestWhoAsksAndForWhom(t *testing.T) {
 	lead := func(d *uitest.Desk) { d.Person.Roles = marketplace.RoleLead }
 	m := quietRoom()
 	_, _, page := open(t, m, route, lead)
-	uitest.Wants(t, page, "Ask for this room")
+	uitest.Wants(t, page, "Request this room")
 	uitest.Lacks(t, page, "For coordinators")
 	f := m.filters[0]
 	expect.Equal(t, f.Org, "RA2")
 	expect.Equal(t, f.WithoutBed, true)
 	_, _, page = open(t, m, route, func(d *uitest.Desk) { d.Person.Roles = marketplace.RoleHost })
-	uitest.Lacks(t, page, "Ask for this room", "For coordinators")
+	uitest.Lacks(t, page, "Request this room", "For coordinators")
 }
 
 // outbox is the app with a mail program that takes or refuses links.
@@ -290,17 +290,17 @@ func TestTheLetterToTheHost(t *testing.T) {
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
 	}
-	form(t, d, page, "Ask for this room").Verbs[1].Do()
+	form(t, d, page, "Request this room").Verbs[1].Do()
 	before := fyne.CurrentApp()
 	mail := &outbox{App: before}
 	fyne.SetCurrentApp(mail)
 	t.Cleanup(func() { fyne.SetCurrentApp(before) })
 
-	tap(t, page, "Write to the host")
+	tap(t, page, "Email the host")
 	if len(mail.opened) != 1 || mail.opened[0].Scheme != "mailto" || !strings.HasPrefix(mail.opened[0].String(), "mailto:host@example.org?subject=") {
 		t.Fatalf("opened %v", mail.opened)
 	}
-	tap(t, page, "Copy the text")
+	tap(t, page, "Copy message")
 	text := before.Clipboard().Content()
 	for _, want := range []string{"Hello Amara Obi,\n\nMay a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "GBP 96.00 a week", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
 		if !strings.Contains(text, want) {
@@ -312,7 +312,7 @@ func TestTheLetterToTheHost(t *testing.T) {
 	}
 	before.Clipboard().SetContent("")
 	mail.err = marketplace.Errorf(marketplace.Unavailable, "no mail")
-	tap(t, page, "Write to the host")
+	tap(t, page, "Email the host")
 	if before.Clipboard().Content() != text || !strings.Contains(d.Toasts[len(d.Toasts)-1], "No mail program answered") {
 		t.Errorf("without a mail program it said %q", d.Toasts)
 	}
@@ -325,7 +325,7 @@ func TestARequestThatWasTakenBack(t *testing.T) {
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
 	}
-	form(t, d, page, "Ask for this room").Verbs[1].Do()
+	form(t, d, page, "Request this room").Verbs[1].Do()
 	uitest.Wants(t, page, "You asked for this room")
 	b := sent()
 	b.State = marketplace.StateWithdrawn
@@ -347,20 +347,20 @@ func TestSuspending(t *testing.T) {
 	expect.Equal(t, d.Dialogs[0].Closed, true)
 	m.room.StateNow, m.room.Reason = marketplace.RoomSuspended, marketplace.ReasonSafety
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, page, "A coordinator has suspended this room: a safety concern.")
-	tap(t, page, "Offer it again")
+	uitest.Wants(t, page, "A coordinator has suspended this room. Reason: a safety concern.")
+	tap(t, page, "Lift suspension")
 	expect.Equal[any](t, d.Done[1], marketplace.MoveRoom{Room: id(1), To: marketplace.RoomLive})
 }
 
 func TestARefusedSuspension(t *testing.T) {
 	d, _, page := open(t, quietRoom(), route)
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
-		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "The listing stands there already: Suspended.")
+		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "This listing’s status is already “Suspended”.")
 	}
 	tap(t, page, "Suspend this room")
 	uitest.All[*xwidget.RadioGroup](d.Dialogs[0].Content)[0].SetValue("price")
 	d.Dialogs[0].Verbs[1].Do()
-	uitest.Wants(t, d.Dialogs[0].Content, "The listing stands there already: Suspended.")
+	uitest.Wants(t, d.Dialogs[0].Content, "This listing’s status is already “Suspended”.")
 	if d.Dialogs[0].Closed {
 		t.Error("the dialog closes on a refusal")
 	}
@@ -370,8 +370,8 @@ func TestTheHostChangesTheListing(t *testing.T) {
 	m := quietRoom()
 	m.room.Mine, m.room.Address, m.room.Facts.Pending, m.room.Facts.Guards, m.room.Facts.Host = true, "1 Mill Lane, Guildford", true, marketplace.Furnished, id(1)
 	d, _, page := open(t, m, route)
-	uitest.Wants(t, page, "Address. Others see it once a booking is", "1 Mill Lane, Guildford", "Host to complete", "your employer vouches for you")
-	tap(t, page, "Edit")
+	uitest.Wants(t, page, "Address. Others see it once a booking is", "1 Mill Lane, Guildford", "Incomplete listing", "your employer vouches for you")
+	tap(t, page, "Edit listing")
 	if r := d.Routes[0]; r != ui.ToID(ui.PageListRoom, id(1)) {
 		t.Errorf("went to %v", r)
 	}
@@ -381,20 +381,20 @@ func TestResidencesHaveNoLodgers(t *testing.T) {
 	m := quietRoom()
 	m.room.Facts.Supply, m.room.HostName, m.room.HostOrgName = marketplace.SupplyUniversity, "", "University of Surrey"
 	_, _, page := open(t, m, route)
-	uitest.Wants(t, page, "No right to rent check is needed", "University of Surrey", "University residence", "The place and its rules")
+	uitest.Wants(t, page, "No right to rent check is needed", "University of Surrey", "University residence", "The property and its rules")
 	uitest.Lacks(t, page, "Excluded occupier")
 }
 
 func TestARoomThatCannotBeShown(t *testing.T) {
 	_, _, page := open(t, quietRoom(), ui.ToID(ui.PageRoom, id(9)))
-	uitest.Wants(t, page, "This room is not here", "Look at the list again.")
+	uitest.Wants(t, page, "Room not found", "Look at the list again.")
 	m := quietRoom()
 	m.err = marketplace.Errorf(marketplace.Unavailable, "The disk cannot be read. Try again.")
 	_, _, page = open(t, m, route)
-	uitest.Wants(t, page, "The room cannot be shown", "The disk cannot be read. Try again.")
+	uitest.Wants(t, page, "The room could not be loaded", "The disk cannot be read. Try again.")
 	m.err = nil
 	tap(t, page, "Try again")
-	uitest.Wants(t, page, "Quiet double room near the hospital", "Ask for this room")
+	uitest.Wants(t, page, "Quiet double room near the hospital", "Request this room")
 }
 
 func TestReloadKeepsTheChosenNights(t *testing.T) {

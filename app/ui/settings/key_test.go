@@ -31,7 +31,7 @@ func TestThePageSaysHonestlyHowTheKeyIsKept(t *testing.T) {
 func fill(t *testing.T, desk *uitest.Desk, first, again string) uitest.Shown {
 	t.Helper()
 	d := desk.Dialogs[len(desk.Dialogs)-1]
-	for label, text := range map[string]string{"New passphrase": first, "The same again": again} {
+	for label, text := range map[string]string{"New passphrase": first, "Confirm passphrase": again} {
 		f := uitest.Find(d.Content, func(f *xwidget.Field) bool { return f.Label == label })
 		f.Control.(*xwidget.TextField).SetText(text)
 	}
@@ -57,7 +57,7 @@ func TestAPassphraseIsSetOnceItIsTypedTwice(t *testing.T) {
 		t.Fatalf("closed %v, toasts %q", d.Closed, desk.Toasts)
 	}
 	desk.SayYes = true
-	uitest.Press(t, desk, "Remove it")
+	uitest.Press(t, desk, "Remove passphrase")
 	if got := m.set[len(m.set)-1]; got != "" || len(desk.Asked) != 1 {
 		t.Fatalf("after removing it was set to %q", got)
 	}
@@ -66,17 +66,17 @@ func TestAPassphraseIsSetOnceItIsTypedTwice(t *testing.T) {
 func TestANewKeyIsMadeOnlyWhenOneSaysSo(t *testing.T) {
 	desk, m := uitest.New(t), &machine{}
 	desk.Put(settings.New(desk, data{}, m))
-	uitest.Press(t, desk, "Go on under a new key")
+	uitest.Press(t, desk, "Create a new key")
 	if m.renewed != 0 {
 		t.Fatal("it did not wait for an answer")
 	}
 	desk.SayYes = true
-	uitest.Press(t, desk, "Go on under a new key")
+	uitest.Press(t, desk, "Create a new key")
 	if m.renewed != 1 || len(desk.Toasts) != 1 {
 		t.Fatalf("renewed %d, toasts %q", m.renewed, desk.Toasts)
 	}
 	m.err = marketplace.Errorf(marketplace.Unavailable, "The disk is full.")
-	uitest.Press(t, desk, "Go on under a new key")
+	uitest.Press(t, desk, "Create a new key")
 	if len(desk.Failed) != 1 {
 		t.Fatal("a failure is not told")
 	}
@@ -85,7 +85,7 @@ func TestANewKeyIsMadeOnlyWhenOneSaysSo(t *testing.T) {
 func TestTheSourcesAreTextAndNotMarkdown(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(settings.New(desk, data{}, &machine{}))
-	uitest.Press(t, desk, "See the sources")
+	uitest.Press(t, desk, "View sources")
 	var headings int
 	uitest.Find(desk.Sheets[0].Content, func(x *xwidget.Text) bool {
 		if strings.ContainsAny(x.Content, "|`#") {

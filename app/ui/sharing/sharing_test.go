@@ -51,7 +51,7 @@ func (n *network) JoinAgain(_ context.Context, file, code string) error {
 
 func (n *network) NewKey(context.Context) (string, error) {
 	n.keys++
-	return "This computer goes on under a new key.", n.err
+	return "This computer now has a new key.", n.err
 }
 
 func (n *network) Export(_ context.Context, file string, b sharing.Bundle, _ func(int, int)) (string, error) {
@@ -105,7 +105,7 @@ func TestWhatARemovedComputerWroteIsNotSaidToWait(t *testing.T) {
 	n.state.Sharing = ui.Sharing{Trouble: true, Removed: true, Waits: 2}
 	n.state.Troubles = []sharing.Trouble{sharing.Removed}
 	desk, _ := put(t, n, &data{})
-	uitest.Wants(t, desk.Page(), "This computer was removed: look why.", "2 changes made here reached nobody")
+	uitest.Wants(t, desk.Page(), "This computer has been removed. Find out more.", "2 changes made here reached nobody")
 	uitest.Lacks(t, desk.Page(), "until another computer can be reached")
 }
 
@@ -123,15 +123,15 @@ func TestItSaysWhoIsInStepAndWhatWaits(t *testing.T) {
 	}
 	desk, s := put(t, three(), d)
 	uitest.Wants(t, desk.Page(),
-		"Saved here. Fetching 1,204 changes of others.", "Royal Surrey node", "always on", "In step", "Another computer of yours", "Fetching 1,204", "1.2 MB a second",
-		"Tom Okafor", "last seen 3 hours ago", "Removed", "A computer that is not known here yet", "Not met yet", "4 changes made here wait",
-		"Others can call this computer at 192.0.2.7:7946.", "Waiting: 1 change", "Without effect: 1 change", "Need a newer Settle: 1 change", "7 December 2026 to 4 January 2027")
-	uitest.Press(t, desk, "Settle it")
+		"Saved here. Fetching 1,204 changes of others.", "Royal Surrey node", "always on", "Up to date", "Your other computer", "Fetching 1,204", "1.2 MB a second",
+		"Tom Okafor", "last seen 3 hours ago", "Removed", "Unknown computer", "Never connected", "4 changes made here wait",
+		"Other computers can connect to this one at 192.0.2.7:7946.", "Waiting: 1 change", "Without effect: 1 change", "Need a newer Settle: 1 change", "7 December 2026 to 4 January 2027")
+	uitest.Press(t, desk, "View double booking")
 	if len(desk.Routes) != 1 || desk.Routes[0] != ui.ToID(ui.PageBooking, marketplace.ID{7}) {
 		t.Errorf("the conflict leads to %v", desk.Routes)
 	}
 	uitest.Find(desk.Window().Content(), func(l *xwidget.Link) bool { return l.Text == "See it" }).Tapped(nil)
-	uitest.Wants(t, desk.Sheets[0].Content, "Tom Okafor, 21 November 2026", "About a booking: it rests on something that has not arrived yet.")
+	uitest.Wants(t, desk.Sheets[0].Content, "Tom Okafor, 21 November 2026", "About a booking: It depends on information that has not arrived yet.")
 	if len(s.(ui.Helper).Help()) < 3 {
 		t.Error("there is no help")
 	}
@@ -159,9 +159,9 @@ func TestConflictsAreThoseOfThePerson(t *testing.T) {
 func TestNobodyElse(t *testing.T) {
 	n := &network{state: sharing.State{Sharing: ui.Sharing{Alone: true}, Connection: sharing.Connection{Apart: true, Listen: true, Port: 7946, Discover: true}}}
 	desk, _ := put(t, n, &data{})
-	uitest.Wants(t, desk.Page(), "Saved here.", "No other computer is known here yet", "Every change that came in is in effect.", "kept to itself")
+	uitest.Wants(t, desk.Page(), "Saved here.", "No other computers found yet", "All the changes received have been applied.", "kept to itself")
 	uitest.Picture(t, desk, "sharing-alone")
-	uitest.Press(t, desk, "Connect it")
+	uitest.Press(t, desk, "Turn on sharing")
 	expect.Len(t, n.set, 1)
 	expect.Equal(t, n.set[0].Apart, false)
 	expect.Equal(t, n.set[0].Listen, true)
@@ -172,9 +172,9 @@ func TestWhereItCanBeCalled(t *testing.T) {
 		change func(*sharing.State)
 		want   string
 	}{
-		"at an address":   {func(*sharing.State) {}, "Others can call this computer at 192.0.2.7:7946."},
-		"no network":      {func(s *sharing.State) { s.Listens = "" }, "This computer has no network. Others can call it at port 7946 as soon as it has one."},
-		"it calls alone":  {func(s *sharing.State) { s.Listens, s.Listen = "", false }, "Nobody can call this computer. It shares your changes by calling other computers."},
+		"at an address":   {func(*sharing.State) {}, "Other computers can connect to this one at 192.0.2.7:7946."},
+		"no network":      {func(s *sharing.State) { s.Listens = "" }, "This computer is not on a network. Once it is, other computers can connect to it on port 7946."},
+		"it calls alone":  {func(s *sharing.State) { s.Listens, s.Listen = "", false }, "This computer does not accept incoming connections. It shares your changes by connecting to other computers."},
 		"a taken port":    {func(s *sharing.State) { s.PortTaken = true }, "Another program uses the port"},
 		"another program": {func(s *sharing.State) { s.Elsewhere = true }, "is sharing your data at 192.0.2.7:7946."},
 	} {
@@ -203,18 +203,18 @@ func TestTroublesAreExplained(t *testing.T) {
 	if banners != 7 {
 		t.Errorf("there are %d banners", banners)
 	}
-	uitest.Press(t, desk, "Go on under a new key")
+	uitest.Press(t, desk, "Create a new key")
 	if n.keys != 0 {
 		t.Error("it did not wait for an answer")
 	}
 	desk.SayYes = true
-	uitest.Press(t, desk, "Go on under a new key")
+	uitest.Press(t, desk, "Create a new key")
 	if n.keys != 1 || len(desk.Toasts) != 1 {
 		t.Errorf("%d keys, toasts %q", n.keys, desk.Toasts)
 	}
 	n.state.Troubles, n.state.TroubleAt = []sharing.Trouble{sharing.Foreign}, "10.1.2.3:7946"
 	desk, _ = put(t, n, &data{})
-	uitest.Wants(t, desk.Page(), "The computer at 10.1.2.3:7946 belongs to another system", "ask your registrar")
+	uitest.Wants(t, desk.Page(), "The computer at 10.1.2.3:7946 belongs to a different system", "ask your registrar")
 	n.state.Troubles = []sharing.Trouble{sharing.Copied}
 	uitest.Shot(t, desk, "sharing-copied", sharing.New(desk, &data{}, n, func() time.Time { return now }))
 }
@@ -235,7 +235,7 @@ func TestTheConnectionIsChanged(t *testing.T) {
 	box := func(label string) *xwidget.CheckBox {
 		return uitest.Find(desk.Window().Content(), func(c *xwidget.CheckBox) bool { return c.Label == label })
 	}
-	box("Other computers may call this one").Tapped(nil)
+	box("Allow other computers to connect").Tapped(nil)
 	box("Find computers on the local network").Tapped(nil)
 	expect.Len(t, n.set, 2)
 	expect.Equal(t, n.set[1].Listen, false)
@@ -248,12 +248,12 @@ func TestTheConnectionIsChanged(t *testing.T) {
 	if typed.Text() != "nonsense" {
 		t.Error("looking again took away what was typed")
 	}
-	uitest.Press(t, desk, "Add the address")
+	uitest.Press(t, desk, "Add address")
 	if field.Error != "“nonsense” is not an address." {
 		t.Errorf("it says %q", field.Error)
 	}
 	typed.SetText("node.invented.example:7946")
-	uitest.Press(t, desk, "Add the address")
+	uitest.Press(t, desk, "Add address")
 	if len(n.added) != 1 || typed.Text() != "" || field.Error != "" {
 		t.Errorf("added %q, left %q", n.added, typed.Text())
 	}

@@ -68,10 +68,10 @@ func TestAConflictSaysWhatHappenedAndWhoGotTheNights(t *testing.T) {
 		happened string
 		got      string
 	}{
-		{"confirmed too late", late, "Jane Mercer confirmed in time", "The room is kept for Farah Khan, 10 December 2026 to 4 January 2027, 25 nights."},
+		{"confirmed too late", late, "Jane Mercer confirmed in time", "The room is reserved for Farah Khan from 10 December 2026 to 4 January 2027, 25 nights."},
 		{"promised by a lost computer", other, "A yes was given on a computer that had lost touch", "The room is kept for another guest"},
 		{"free again", free, "Jane Mercer", "the same room can be asked for again"},
-		{"blocked by the host", blocked, "Jane Mercer", "The room is not free for these nights."},
+		{"blocked by the host", blocked, "Jane Mercer", "The room is not available for these nights."},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got, err := standing.ReadConflict(context.Background(), c.d, marketplace.ID{9})
@@ -108,7 +108,7 @@ func TestOtherRoomsAreAskedForInstead(t *testing.T) {
 		t.Errorf("it says %q", said)
 	}
 	d.Window().SetContent(rows[0])
-	uitest.Press(t, d, "Ask for it instead")
+	uitest.Press(t, d, "Request room")
 	want := marketplace.RequestBooking{Room: marketplace.ID{51}, Arrivals: []marketplace.ID{{101}}, Dates: christmas, Instead: marketplace.ID{9}}
 	expect.Equal[any](t, d.Done[0], want)
 	link := uitest.Find(rows[0], func(*xwidget.Link) bool { return true })

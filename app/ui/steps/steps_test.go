@@ -40,7 +40,7 @@ func TestSavingKeepsWhatAColleagueChangedMeanwhile(t *testing.T) {
 	f.template = marketplace.BuiltinTemplate()
 	f.template[f.template.Index("bank")].Days = 3
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Press(t, d, "Save the steps")
+	uitest.Press(t, d, "Save steps")
 	saved := d.Done[0].(marketplace.SetJourney)
 	expect.Equal(t, saved.From, marketplace.DateOf(d.Time)+1)
 	expect.Equal(t, marketplace.BuiltinTemplate().ChangesTo(saved.Steps),
@@ -55,6 +55,6 @@ func TestAnImportIsShownBeforeItIsSaved(t *testing.T) {
 	uitest.Wants(t, d.Page(), "now 2 days after landing", "Taken out: Check-in at one week")
 	expect.Len(t, d.Done, 0)
 	expect.Contains(t, s.(ui.Leaver).Leave(), "not saved")
-	uitest.Press(t, d, "Discard")
+	uitest.Press(t, d, "Discard changes")
 	expect.Equal(t, s.(ui.Leaver).Leave(), "")
 }

@@ -57,7 +57,7 @@ func TestWhatAPairingShows(t *testing.T) {
 		row          m.PairingRow
 		wants, lacks string
 	}{
-		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30. A late answer counts until Thursday", "Stop"},
+		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30. A late answer counts until Thursday", "Stop helping"},
 		{m.PairingRow{AnswerBy: at(20, 9), Deadline: at(26, 9)}, "Other volunteers may have been asked", "Answer by"},
 		{m.PairingRow{Consented: true}, "Accepted, but not confirmed yet", "Decline"},
 		{m.PairingRow{Kind: m.OfferPickup, At: at(29, 6), Lands: at(30, 6)}, "now lands on 30 November", "Going to"},
@@ -90,9 +90,9 @@ func TestAVolunteersButtons(t *testing.T) {
 		"Accept":                  {m.PairingRow{}, m.AcceptPairing{Pairing: id(1)}},
 		"Decline":                 {m.PairingRow{}, m.AnswerPairing{Pairing: id(1)}},
 		"We messaged today":       {mentor, m.LogContact{Pairing: id(1), How: m.ContactMessage}},
-		"Wants to move":           {mentor, m.NoteWishToMove{Pairing: id(1)}},
-		"No longer wants to move": {moving, m.NoteWishToMove{Pairing: id(1), Settled: true}},
-		"Stop":                    {mentor, m.StopHelping{Pairing: id(1)}},
+		"Request a move":           {mentor, m.NoteWishToMove{Pairing: id(1)}},
+		"Withdraw move request": {moving, m.NoteWishToMove{Pairing: id(1), Settled: true}},
+		"Stop helping":                    {mentor, m.StopHelping{Pairing: id(1)}},
 		"Mark as finished":        {mentor, m.FinishPairing{Pairing: id(1), To: m.PairingEnded, On: date(21)}},
 		"Record what happened":    {past, m.FinishPairing{Pairing: id(1), To: m.PairingDone, On: date(19)}},
 	} {
@@ -106,8 +106,8 @@ func TestAVolunteersButtons(t *testing.T) {
 
 func TestAnAttemptOnAnotherDayIsLogged(t *testing.T) {
 	desk := pageWith(t, ongoing(m.OfferBuddy, 30))
-	uitest.Press(t, desk, "Log other contact")
-	input[*xwidget.RadioGroup](desk, 0).SetValue("I tried, but had no reply")
+	uitest.Press(t, desk, "Record other contact")
+	input[*xwidget.RadioGroup](desk, 0).SetValue("I tried but had no reply")
 	input[*xwidget.DateField](desk, 0).SetText("31 2 2026")
 	expect.Equal(t, submit(desk), false)
 	input[*xwidget.DateField](desk, 0).SetValue(date(20).Time())
@@ -168,7 +168,7 @@ func TestOneCarIsAnsweredTogether(t *testing.T) {
 	expect.Equal(t, c.states(), "accepted accepted accepted")
 	uitest.Press(t, c.desk, "Add phone number")
 	expect.Equal(t, input[*xwidget.TextField](c.desk, 0).Text(), "07700 900123")
-	uitest.Press(t, c.desk, "Stop")
+	uitest.Press(t, c.desk, "Stop helping")
 	expect.Equal(t, c.states(), "withdrawn withdrawn withdrawn")
 }
 
@@ -178,7 +178,7 @@ func TestACarTakesNoMoreThanItsSeats(t *testing.T) {
 	submit(c.desk)
 	expect.Contains(t, m.Sentence(c.desk.Failed[0]), "accepted for Ada and Bola, but not for Chi")
 	uitest.Press(t, c.desk, "Show separately")
-	uitest.Press(t, c.desk, "Stop")
+	uitest.Press(t, c.desk, "Stop helping")
 	expect.Equal(t, c.states(), "withdrawn accepted asked")
 }
 
@@ -196,7 +196,7 @@ func TestALeadSetsAVolunteersLimitDaysAwayAndDetails(t *testing.T) {
 	expect.Equal(t, submit(desk), false)
 	input[*xwidget.DateField](desk, 0).SetValue(landing.Time())
 	submit(desk)
-	uitest.Press(t, desk, "Change details")
+	uitest.Press(t, desk, "Edit details")
 	input[*xwidget.Select](desk, 0).SetValue("nurse")
 	input[*xwidget.CheckBox](desk, 0).SetChecked(true)
 	submit(desk)

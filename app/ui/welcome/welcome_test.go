@@ -99,7 +99,7 @@ func volunteer(t *testing.T) *uitest.Desk {
 func TestOffersArePausedOpenedAndConfirmed(t *testing.T) {
 	desk := volunteer(t)
 	desk.Put(welcome.New(desk, busy(), ui.To(ui.PageWelcome)))
-	uitest.Press(t, desk, "Pause")
+	uitest.Press(t, desk, "Pause offer")
 	desk.Undos[0]()
 	uitest.Press(t, desk, "Confirm offer")
 	uitest.Press(t, desk, "View offer")
@@ -146,7 +146,7 @@ func TestChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
 	expect.Equal(t, last.Language, "pl")
 	expect.Equal(t, last.Outcode, "GU2")
 	expect.Equal(t, last.On, marketplace.NewDate(2026, 12, 7))
-	full := uitest.Find(desk.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "Include full" })
+	full := uitest.Find(desk.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "Include full offers" })
 	full.Tapped(nil)
 	last = d.asked[len(d.asked)-1]
 	expect.Equal(t, last.OpenOnly, false)
@@ -159,8 +159,8 @@ func TestChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
 func TestNobodyMatchesAndNobodyOffersYet(t *testing.T) {
 	desk, d := uitest.New(t), &data{}
 	desk.Put(welcome.New(desk, d, ui.To(ui.PageWelcome).Set("kind", "coach")))
-	uitest.Wants(t, desk.Page(), "No volunteers found", "No offers match")
-	uitest.Press(t, desk, "Show all open offers")
+	uitest.Wants(t, desk.Page(), "No volunteers found", "No offers found")
+	uitest.Press(t, desk, "Show available offers")
 	uitest.Wants(t, desk.Page(), "Nobody has offered help yet")
 }
 
@@ -199,6 +199,6 @@ func TestWithoutAVolunteerThePickupIsArranged(t *testing.T) {
 	desk, d := uitest.New(t), busy()
 	d.offers = nil
 	desk.Put(welcome.New(desk, d, ui.To(ui.PageWelcome).Set("arrival", id(31).String())))
-	uitest.Press(t, desk, "Arranged elsewhere")
+	uitest.Press(t, desk, "Mark as arranged")
 	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.Arrange{Arrival: id(31), Gap: marketplace.GapPickup}})
 }

@@ -196,9 +196,9 @@ func (a *App) renew(ctx context.Context) error {
 		a.notice = marketplace.Sentence(err)
 		return nil
 	}
-	why := "This folder came from another computer. "
+	why := "This data folder was copied from another computer. "
 	if due == sqlite.RenewalForked {
-		why = "This computer’s disk was copied. "
+		why = "Settle has found that this computer’s disk was copied. "
 	}
 	a.notice = why + reissueSummary(done.Entries, done.Left)
 	return nil

@@ -150,7 +150,7 @@ func (m machine) StartsAtLogOn() (on, hasTray bool) {
 // SetStartAtLogOn changes the setting.
 func (m machine) SetStartAtLogOn(on bool) error {
 	if err := autostart.Set(m.a.logOnCommand(), on); err != nil {
-		e := marketplace.Errorf(marketplace.Unavailable, "Settle could not change which programs start when you log on. "+
+		e := marketplace.Errorf(marketplace.Unavailable, "Settle could not change whether it starts when you log on. "+
 			"Ask your IT team for help.")
 		e.Err = err
 		return e

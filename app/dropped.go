@@ -32,8 +32,8 @@ func invitation(path, system string) error {
 		return err // it expired
 	case i.Name == system:
 		return marketplace.Errorf(marketplace.Refused, "This computer has already joined %.80s. "+
-			"Open the invitation on the computer that needs to join. If this computer was removed, go to Sharing.", system)
+			"Open the invitation on the computer that needs to join. If this computer was removed, go to the Sharing page.", system)
 	}
-	return marketplace.Errorf(marketplace.Refused, "This is an invitation to %.80s, but this computer has already joined %.80s. "+
-		"Open it on the computer that needs to join, or ask your IT team to move your records.", cmp.Or(i.Name, "another system"), system)
+	return marketplace.Errorf(marketplace.Refused, "This is an invitation to %.80s, but this computer has already joined "+
+		"%.80s. Open the invitation on the computer that needs to join, or ask your IT team to move your records.", cmp.Or(i.Name, "another system"), system)
 }

@@ -105,8 +105,8 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	case j.Problem != "" || st.Linked() > 0:
 	case st.Trouble == replication.TroubleStranger:
 		j.Problem = "The other computer has not accepted your invitation yet. " +
-			"If you have only just been invited, leave Settle open. You will join when that computer receives the details " +
-			"of your invitation. If nothing happens, the invitation may have been withdrawn. " +
+			"If you have only just been invited, leave Settle open. You will join as soon as that computer receives your " +
+			"details. If nothing happens, the invitation may have been withdrawn. " +
 			"Ask your Settle registrar (who manages access) for a new one."
 	case st.Trouble == replication.TroubleUsed:
 		j.Problem = replication.UsedBefore

@@ -154,10 +154,10 @@ func (n network) JoinAgain(ctx context.Context, file, code string) error {
 func reissueSummary(entries, left int) string {
 	said := "This computer now has a new key."
 	if entries > 0 {
-		said += " " + xwidget.CountOf(entries, "unshared change has been saved again.", "unshared changes have been saved again.")
+		said += " " + xwidget.CountOf(entries, "change that had not been shared has been kept.", "changes that had not been shared have been kept.")
 	}
 	if left > 0 {
-		said += " " + xwidget.CountOf(left, "change", "changes") + " could not be saved again. Check your most recent work."
+		said += " " + xwidget.CountOf(left, "change", "changes") + " could not be kept. Check your most recent work."
 	}
 	return said
 }
@@ -208,16 +208,17 @@ func importSummary(done replication.Imported) string {
 		said = "Imported the missing details of " + xwidget.CountOf(done.NewParts, "change", "changes") + "."
 	}
 	if done.GaveWay {
-		said = "This computer’s data was out of date or copied. The missing changes have been restored. Go to Home for details."
+		said = "Some changes were missing, possibly because this computer’s data came from a backup or copy. " +
+			"Settle has restored them. Go to the Home page for details."
 	}
 	if done.Gaps > 0 {
-		said = "Some changes from an earlier transfer file are missing. Ask for a file that includes everything."
+		said = "Some earlier changes are missing. Ask the sender for a new transfer file that includes everything."
 	}
 	if done.Faults > 0 {
-		said += " Some changes were not valid and were left out."
+		said += " Some changes were not imported because they are not valid."
 	}
 	if done.Forks > 0 {
-		said += " Another computer’s disk was copied. That computer will send its recent changes again."
+		said += " Another computer’s data appears to have been copied. That computer will send its recent changes again."
 	}
 	return said
 }

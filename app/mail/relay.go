@@ -38,13 +38,13 @@ const (
 // Check returns what is wrong with the settings.
 func (r *Relay) Check() error {
 	if _, port := r.hostAndPort(); port == 0 {
-		return errors.New("enter the mail server (relay) as HOST:PORT, like relay.example.org:25")
+		return errors.New("enter the mail server (relay) as HOST:PORT, such as relay.example.org:25")
 	}
 	if _, err := netmail.ParseAddress(r.From); err != nil {
-		return errors.New("enter one email address for the sender, like settle@example.org")
+		return errors.New("enter one email address for the sender, such as settle@example.org")
 	}
 	if _, err := netmail.ParseAddress(r.ReplyTo); err != nil {
-		return errors.New("enter one email address for replies, like recruitment@example.org")
+		return errors.New("enter one email address for replies, such as recruitment@example.org")
 	}
 	if r.Plain && r.User != "" {
 		return errors.New("a password can only be sent over a TLS connection")

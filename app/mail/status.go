@@ -67,13 +67,14 @@ func (s Status) Sentence() string {
 	case sending:
 		return "Emails are being sent. " + waiting + "."
 	case failing:
-		return fmt.Sprintf("%s, and Settle will try again automatically. The last attempt failed: %s", waiting, s.Problem)
+		return fmt.Sprintf("%s to be sent. Settle will try again automatically. The last attempt failed: %s", waiting, s.Problem)
 	case catchingUp:
-		return "Emails will be sent once this computer is up to date with another one."
+		return "Emails will be sent once this computer has received the latest changes from another computer."
 	case notNamed:
-		return "This computer will not send emails until your Settle registrar chooses it with settlectl member node."
+		return "This computer has not been chosen to send emails. Ask your Settle registrar to choose it using settlectl " +
+			"member node."
 	case stopped:
-		return "No emails are being sent, because settlectl node is not running with --smtp."
+		return "No emails are being sent. To send them, run settlectl node with --smtp."
 	}
 	return ""
 }

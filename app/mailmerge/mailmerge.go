@@ -74,10 +74,10 @@ func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 // Summary says what Run did, and how to treat the file.
 func (j Job) Summary(n int) string {
 	if n == 0 {
-		return "Nobody needs an invitation. Everyone with an email address already has a computer or an open invitation."
+		return "Nobody needs an invitation. Everyone with an email address has already joined or been invited."
 	}
 	return plural.Count(n, "invitation is", "invitations are") + " in " + j.Path + ". Keep this file private and delete it after " +
-		"your mail merge. Anyone who has a code can join in that person’s name until " + j.Until.Date().Long() + "."
+		"your mail merge. Until " + j.Until.Date().Long() + ", anyone who has a person’s code can join in their name."
 }
 
 func uninvited(ctx context.Context, store Store, people []marketplace.KnownMember) ([]marketplace.KnownMember, error) {
@@ -112,7 +112,8 @@ func writeError(path string, cause error) error {
 	e := marketplace.Errorf(marketplace.Unavailable, "%s could not be saved. Check that the folder exists and the disk has "+
 		"enough space.", filepath.Base(path))
 	if errors.Is(cause, fs.ErrExist) {
-		e = marketplace.Errorf(marketplace.Refused, "%s already exists and may contain unused codes. Choose another folder.", filepath.Base(path))
+		e = marketplace.Errorf(marketplace.Refused, "%s already exists and may contain invitation codes that have not been "+
+			"used. Choose another folder.", filepath.Base(path))
 	}
 	e.Err = cause
 	return e

@@ -48,7 +48,7 @@ func Prepare(r io.Reader) (stored []byte, width, height int, err error) {
 			return b.Bytes(), upright.Bounds().Dx(), upright.Bounds().Dy(), nil
 		}
 	}
-	return nil, 0, 0, refuse(nil, "This photo is too detailed to save. Choose another one.")
+	return nil, 0, 0, refuse(nil, "This photo is too large to save, even after being compressed. Choose another one.")
 }
 
 // check validates a file before it is fully decoded.
@@ -65,7 +65,7 @@ func check(file []byte) error {
 	c, _, err := image.DecodeConfig(bytes.NewReader(file))
 	switch {
 	case err != nil:
-		return refuse(err, "This file is not a photo that Settle can read. Choose a JPEG, PNG or WebP picture.")
+		return refuse(err, "Settle cannot open this type of file. Choose a JPEG, PNG or WebP photo.")
 	case c.Width < 1 || c.Height < 1:
 		return refuse(nil, "This photo is empty. Choose another one.")
 	case int64(c.Width)*int64(c.Height) > MaxPixels:

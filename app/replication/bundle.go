@@ -36,9 +36,9 @@ type Progress func(done, total int)
 var (
 	errNoBundle = marketplace.Errorf(marketplace.Invalid, "This is not a Settle transfer file. "+
 		"Choose the file that was saved in Settle on the other computer.")
-	errTorn = marketplace.Errorf(marketplace.Damaged, "This transfer file is damaged or incomplete. "+
-		"Settle has imported everything up to the damaged part. Copy the file again, then import the new copy.")
-	errNotForHere = marketplace.Errorf(marketplace.NotAllowed, "This computer cannot open this transfer file. "+
+	errTorn = marketplace.Errorf(marketplace.Damaged, "This transfer file is damaged or incomplete, so Settle could only "+
+		"import the first part. Copy the file again, then import the new copy.")
+	errNotForHere = marketplace.Errorf(marketplace.NotAllowed, "This transfer file cannot be opened on this computer. "+
 		"Ask for a file that was saved after this computer joined.")
 	errForeign = marketplace.Errorf(marketplace.Refused, "This transfer file belongs to a different Settle system. "+
 		"Nothing has been imported.")

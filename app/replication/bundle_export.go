@@ -97,11 +97,11 @@ func readersOf(ctx context.Context, store *sqlite.Store, o Exporting) ([]identit
 	}
 	switch {
 	case len(to) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "This computer cannot save a transfer file until it has "+
-			"details of another member. Import a transfer file from a member first, or join using the invitation file.")
+		return nil, marketplace.Errorf(marketplace.Refused, "You cannot save a transfer file until this computer has "+
+			"another member’s details. First, import a transfer file from a member or join using the invitation file.")
 	case len(to) > identity.MaxReaders:
-		return nil, marketplace.Errorf(marketplace.Refused, "A transfer file cannot be encrypted for more than %d "+
-			"computers, and this system has more than that.", identity.MaxReaders)
+		return nil, marketplace.Errorf(marketplace.Refused, "You cannot save a transfer file because this system has more "+
+			"than %d computers.", identity.MaxReaders)
 	}
 	return to, nil
 }

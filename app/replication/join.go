@@ -154,8 +154,8 @@ func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
 	if system != i.System {
 		me, _ := store.Me(ctx)
 		return marketplace.Errorf(marketplace.Refused, "You are already a member of %s, and %s is a different system. "+
-			"To move your rooms, arrivals and offers, save them with settlectl export. "+
-			"Then join using another data folder and import them there.",
+			"To move your rooms, arrivals and offers, first save them using settlectl export. "+
+			"Then join the new system using a different data folder, and import them there.",
 			orWord(me.System, "a system"), orWord(i.Name, "this one"))
 	}
 	switch out, err := needsInvitation(ctx, store, i); {

@@ -36,7 +36,7 @@ type Options struct {
 }
 
 // ErrElsewhere means that another process on this data folder connects it to the others already.
-var ErrElsewhere = errors.New("another copy of Settle is already sharing this data folder with other computers")
+var ErrElsewhere = errors.New("another Settle window or settlectl is already connected using this data folder")
 
 // Service keeps a store connected until it is closed.
 type Service struct {

@@ -28,8 +28,8 @@ const (
 
 // UsedBefore explains TroubleUsed to a person who is joining.
 const UsedBefore = "This invitation has already been used on another computer, and it only works once. " +
-	"Ask your Settle registrar (who manages access) for a new one. Tell them if it was not you who used it. " +
-	"They can see that there was a second attempt."
+	"Ask your Settle registrar (who manages access) for a new one. If you did not use it yourself, tell your registrar. " +
+	"They can see that there was a second attempt to join."
 
 // troubleOf is the trouble that a refusal means.
 var troubleOf = map[replica.Reason]Trouble{

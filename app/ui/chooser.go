@@ -153,9 +153,9 @@ func (c *chooser) filter() {
 	case c.path() != "":
 		c.empty.SetContent("Press Enter to go to " + c.path() + ".")
 	case part != "":
-		c.empty.SetContent("No files or folders here match “" + part + "”.")
+		c.empty.SetContent("No files or folders match “" + part + "”.")
 	default:
-		c.empty.SetContent("There is nothing to choose in this folder.")
+		c.empty.SetContent("This folder has no files that you can choose.")
 	}
 	c.grid.Select(-1)
 	c.grid.Reload()

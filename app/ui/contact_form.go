@@ -38,15 +38,16 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 	options := []xwidget.Option{{Value: "mail", Label: "Email them about requests and changes"}}
 	f := ActForm{
 		Title: "Contact details for " + name, Verb: "Save details", Toast: "The contact details have been saved.",
-		Body: "These details can only be seen by this person, their trust’s leads, the coordinators and their trust’s " +
-			"always-on computer.",
+		Body: "Only this person, their trust’s leads and the coordinators can see these details. " +
+			"Their trust’s always-on computer also has access.",
 	}
 	own := was.Person == me.Person
 	if own {
-		f.Title, f.Body = "Your contact details", "These details can only be seen by you, your trust’s leads, the "+
-			"coordinators and your trust’s always-on computer."
+		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see these "+
+			"details. Your trust’s always-on computer also has access."
 		options = []xwidget.Option{
-			{Value: "mail", Label: "Email me about requests and changes"}, {Value: "leads", Label: "My recruitment leads can reply for me and see my address"},
+			{Value: "mail", Label: "Email me about requests and changes"}, {Value: "leads", Label: "Allow my recruitment " +
+				"leads to reply for me and see my address"},
 		}
 	}
 	choices := xwidget.NewCheckGroup(options, false, nil)
@@ -88,5 +89,5 @@ func unreadableHint(value string, in marketplace.Ref) string {
 	if value != "" || in.IsZero() {
 		return ""
 	}
-	return "This has already been saved, but this computer cannot show it. Leave the box empty to keep the saved details"
+	return "These details have been saved, but cannot be shown on this computer. Leave this box empty to keep them"
 }

@@ -31,6 +31,6 @@ func (s *Shell) forwardFiles(files []fyne.URI) {
 		d.Dropped(files)
 		return
 	}
-	s.Fail(marketplace.Errorf(marketplace.Invalid, "You cannot drop files on this page. Drop spreadsheets on Arrivals and "+
-		"transfer files on Sharing. Drop photos on the form for listing a room."))
+	s.Fail(marketplace.Errorf(marketplace.Invalid, "You cannot drop files on this page. Drop spreadsheets on the Arrivals "+
+		"page and transfer files on the Sharing page. Drop photos on the form when you list a room."))
 }

@@ -22,8 +22,8 @@ func KeepApart(w fyne.Window, work *Work, file string, moved func(moved string, 
 	return xwidget.Flow(look.Space16,
 		xwidget.NewIconButton(xwidget.Secondary, look.IconPrint, "Open file to print", func() {
 			if err := openFile(file); err != nil {
-				moved("", marketplace.Errorf(marketplace.Unavailable, "This computer has no program to open the file. "+
-					"To print it, go to %s.", file))
+				moved("", marketplace.Errorf(marketplace.Unavailable, "This computer does not have a program that can open "+
+					"the file. To print it, find the file at %s.", file))
 			}
 		}),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Move to a USB stick", func() {
@@ -67,7 +67,7 @@ func move(ctx context.Context, from, to string) error {
 	}
 	if err := os.Remove(from); err != nil {
 		return marketplace.Errorf(marketplace.Unavailable, "The recovery file has been copied to %s, but the original is "+
-			"still on this computer. Delete %s.", to, from)
+			"still on this computer. You need to delete %s.", to, from)
 	}
 	return nil
 }

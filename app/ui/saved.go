@@ -17,7 +17,7 @@ func Saved(desk Desk, message, path string) {
 
 func openSaved(desk Desk, path string) {
 	if openFile(path) != nil {
-		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "This computer has no program to open the file. "+
-			"You can find the file at %s.", path))
+		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "This computer does not have a program that can open the "+
+			"file. You can find it at %s.", path))
 	}
 }

@@ -75,7 +75,7 @@ func (o *overlays) showRemoved(removed bool) {
 	case removed && o.dismissRemoved == nil:
 		o.dismissRemoved = o.toasts.Add(xwidget.Toast{
 			Kind: xwidget.BannerError, Message: "A Settle registrar has removed this computer, so your changes are no " +
-				"longer shared. You will not lose what you are typing.",
+				"longer being shared. You will not lose anything you are typing.",
 			Action: "Find out more", OnAction: func() { o.shell.Go(To(PageSharing)) }, Stays: true,
 		})
 	case !removed && o.dismissRemoved != nil:
@@ -100,8 +100,8 @@ func (s *Shell) Share(state Sharing, now time.Time) {
 // confirmClockSkew asks for confirmation of a command with a deadline when the clock is badly skewed.
 func (s *Shell) confirmClockSkew(yes func(), no func(error)) {
 	agreed := false
-	q := xwidget.NewQuestion("Continue without checking the clock?", s.sharing.Clock.Sentence()+" This action has a deadline, which is "+
-		"based on this computer’s clock.",
+	q := xwidget.NewQuestion("Continue without checking the clock?", s.sharing.Clock.Sentence()+" Settle will use this "+
+		"computer’s clock to work out the deadline.",
 		xwidget.Primary, "Continue anyway", "Not now", func() {
 			agreed = true
 			yes()

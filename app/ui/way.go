@@ -96,11 +96,13 @@ func question(w marketplace.Way) (Question, bool) {
 	case match.StopSearch:
 		q.Body = "Unanswered requests will be withdrawn and nobody else will be asked."
 	case marketplace.TakeKeeper, marketplace.TakeOffer:
-		q.Body = "This computer will manage the calendar from now on. Only do this if the other computer is lost or no longer used."
+		q.Body = "This computer will manage the calendar from now on. Only do this if the computer that manages it now is " +
+			"lost or no longer used."
 	case marketplace.CloseArrival:
-		q.Body = fmt.Sprintf("This arrival will be closed (%s). You can reopen it later.", c.Reason.Label())
+		q.Body = fmt.Sprintf("This arrival’s record will be closed (%s). You can reopen it later.", c.Reason.Label())
 	case marketplace.RevokeDevice:
-		q.Body = "The computer will no longer be able to connect. Changes it shared before it was first removed will be kept."
+		q.Body = "The computer will no longer be able to connect. Settle will keep the changes it shared before it was " +
+			"first removed."
 	default:
 		return q, false
 	}
@@ -111,13 +113,13 @@ func question(w marketplace.Way) (Question, bool) {
 func doneToast(c marketplace.Command) string {
 	switch c.(type) {
 	case marketplace.CallHosts:
-		return "Your request has been saved for the host to answer."
+		return "Your request has been saved and is waiting for the host’s reply."
 	case marketplace.Arrange:
-		return "Recorded as arranged outside Settle."
+		return "Marked as arranged outside Settle."
 	case marketplace.ProposeChange:
-		return "The change is waiting for the host’s answer."
+		return "The change is waiting for the host’s reply."
 	case marketplace.AskVolunteer:
-		return "Your request has been saved for the volunteer to answer."
+		return "Your request has been saved and is waiting for the volunteer’s reply."
 	}
 	return "Done."
 }

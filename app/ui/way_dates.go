@@ -13,7 +13,7 @@ func newDatesForm(desk Desk, c marketplace.ProposeChange, agreed marketplace.Ran
 	field, read := NightsField(desk, c.Dates)
 	field.Label = "New dates"
 	form := ActForm{
-		Title: "Propose new dates to the host", Verb: "Send to host", Toast: doneToast(c), Fields: []*xwidget.Field{field},
+		Title: "Suggest new dates to the host", Verb: "Send to host", Toast: doneToast(c), Fields: []*xwidget.Field{field},
 		Body: "The booking will not change until the host agrees.",
 		Command: func() marketplace.Command {
 			var ok bool
@@ -35,7 +35,7 @@ func newDatesForm(desk Desk, c marketplace.ProposeChange, agreed marketplace.Ran
 // leavingChoice sets the leaving date to the proposed or the agreed one, and follows a date that is typed.
 func leavingChoice(dates *xwidget.DateRangeField, proposed, agreed marketplace.Date) *xwidget.Field {
 	choice := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: proposed.String(), Label: "Move it to " + proposed.Long()},
+		{Value: proposed.String(), Label: "Change it to " + proposed.Long()},
 		{Value: agreed.String(), Label: "Keep it as " + agreed.Long()},
 	}, func(o xwidget.Option) {
 		if leaves, err := marketplace.ParseDate(o.Value); err == nil {

@@ -81,7 +81,8 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
 	return ActForm{
 		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field},
-		Body: "For example, in a hotel or with family. Settle will not remind you about these nights or count them. " +
+		Body: "Use this if the person is staying somewhere else, such as a hotel or with family. " +
+			"Settle will not count these nights or remind you about them. " +
 			"You will still be reminded about any other nights without a bed.",
 		Command: func() marketplace.Command {
 			var ok bool
@@ -101,7 +102,7 @@ func AddressForm(c marketplace.GiveAddress) ActForm {
 	needed := xwidget.NewField("Address", "Include the postcode", address)
 	return ActForm{
 		Title: "Enter the address", Verb: "Save address", Toast: "The address has been saved.",
-		Body: "These details are encrypted. A guest’s leads can see them once the booking is confirmed.",
+		Body: "These details are encrypted. The guest’s recruitment leads can see them once a booking is confirmed.",
 		Fields: []*xwidget.Field{
 			needed, xwidget.NewField("Phone (optional)", "", phone), xwidget.NewField("How to get in (optional)", "", door),
 		},

@@ -179,7 +179,8 @@ func (m *AreaMap) TypedRune(r rune) {
 
 // AccessibilityLabel describes the map and its current pin.
 func (m *AreaMap) AccessibilityLabel() string {
-	said := "Map of " + figure(mapRadii[m.level()].km) + " km around " + m.centre + ", " + CountOf(len(m.pins), "marker", "markers")
+	said := "Map of the area within " + figure(mapRadii[m.level()].km) + " km of " + m.centre + ", " +
+		CountOf(len(m.pins), "marker", "markers")
 	if m.current >= 0 {
 		said += ". " + m.pins[m.current].Label
 	}

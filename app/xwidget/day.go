@@ -16,10 +16,10 @@ const (
 
 // Errors of [ParseDay]; their text is shown to the user.
 var (
-	ErrNoDay   = errors.New("Enter a date, such as 7 December 2026.")                       //nolint:staticcheck // shown as it is
-	ErrBadDay  = errors.New("Enter a date as day, month and year, such as 7 12 2026.")      //nolint:staticcheck // shown as it is
-	ErrUnreal  = errors.New("Enter a real date. That month does not have that many days.")  //nolint:staticcheck // shown as it is
-	ErrWeekday = errors.New("The day of the week does not match the date. Check the date.") //nolint:staticcheck // shown as it is
+	ErrNoDay   = errors.New("Enter a date, such as 7 December 2026.")                                 //nolint:staticcheck // shown as it is
+	ErrBadDay  = errors.New("Enter a date as day, month and year, such as 7 12 2026.")                //nolint:staticcheck // shown as it is
+	ErrUnreal  = errors.New("Enter a real date. That month does not have that many days.")            //nolint:staticcheck // shown as it is
+	ErrWeekday = errors.New("The day of the week does not match the date. Check both and try again.") //nolint:staticcheck // shown as it is
 )
 
 // ErrFarYear is the error for a year before 1900 or after 2199.

@@ -30,7 +30,7 @@ func NewLimitBar(now, later, limit int64) *LimitBar {
 
 // AccessibilityLabel describes what the bar shows.
 func (b *LimitBar) AccessibilityLabel() string {
-	return FormatPounds(b.Now) + " so far and " + FormatPounds(b.Later) + " expected, of " + FormatPounds(b.Limit)
+	return FormatPounds(b.Now) + " so far, " + FormatPounds(b.Later) + " expected in total. The limit is " + FormatPounds(b.Limit)
 }
 
 // AccessibilityRole says that this is text.

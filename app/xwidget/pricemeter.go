@@ -56,7 +56,7 @@ func (m *FairPriceMeter) Sentence() string {
 	}
 	switch {
 	case m.Cap <= 0:
-		return "There is no cap" + in + " yet."
+		return "There is no rent cap" + in + " yet."
 	case m.Price <= 0:
 		return "The cap" + in + " is " + FormatPounds(m.Cap) + " a week. The area average is " + FormatPounds(m.Average) + "."
 	case m.Price > m.Cap:

@@ -71,7 +71,7 @@ func (i Invitation) check() error {
 
 func (a Address) check() error {
 	if a.Device.IsZero() {
-		return fmt.Errorf("%w because it has no computer ID for %s", ErrInvitation, a.HostPort)
+		return fmt.Errorf("%w because the computer ID for %s is missing", ErrInvitation, a.HostPort)
 	}
 	return CheckAddress(a.HostPort)
 }

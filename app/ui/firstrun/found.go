@@ -30,7 +30,7 @@ func (p *page) found() {
 		org: newOrganisationPart(p.reference, func() { p.window.Content().Refresh() }),
 		roles: xwidget.NewCheckGroup([]xwidget.Option{
 			{Value: "lead", Label: "Recruitment lead", Note: "books rooms for arrivals"},
-			{Value: "host", Label: "Host", Note: "lists a room at home"},
+			{Value: "host", Label: "Host", Note: "offers a room in their home"},
 			{Value: "volunteer", Label: "Volunteer", Note: "helps new colleagues settle in"},
 			{Value: "guardian", Label: "Freedom to Speak Up guardian"},
 		}, false, nil),
@@ -43,7 +43,7 @@ func (p *page) found() {
 	f.roles.SetValues("lead", "host", "volunteer")
 	f.kind.SetValue("real")
 	f.systemField = xwidget.NewField("What is the system called?", "For example, the name of your integrated care system", f.system)
-	f.personField = xwidget.NewField("Your name", "The name your colleagues know you by", f.person)
+	f.personField = xwidget.NewField("Your name", "Enter the name that your colleagues know you by", f.person)
 	f.passField = xwidget.NewField("Passphrase for the recovery file (optional)", "Use at least 12 characters, such as 4 words you can remember", f.pass)
 	f.againField = xwidget.NewField("Confirm the passphrase", "", f.again)
 	summary := xwidget.NewErrorSummary(f.systemField, f.personField, f.org.orgField, f.org.nameField, f.org.postcodeField, f.org.boardField, f.passField, f.againField)
@@ -56,15 +56,16 @@ func (p *page) found() {
 	}
 	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
 		xwidget.NewText(xwidget.Title, "Set up a new system"),
-		xwidget.NewText(xwidget.Muted, "You will be its coordinator and its registrar (who manages access). You can invite colleagues afterwards."),
+		xwidget.NewText(xwidget.Muted, "You will be the system’s coordinator and registrar (who manages access). "+
+			"You can invite colleagues afterwards."),
 		xwidget.NewBanner(xwidget.BannerInfo, "Does a nearby trust already use Settle?", "If so, ask them for an invitation. Separate systems cannot share rooms.",
 			xwidget.NewButton(xwidget.Secondary, "Join instead", p.join)),
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24, f.systemField, f.personField, f.org.orgField, f.org.nameField, f.org.postcodeField, f.org.boardField,
 			xwidget.NewField("What other roles do you have?", "You can change this later", f.roles), xwidget.NewField("What will you use the system for?", "", f.kind))),
 		xwidget.NewTitledCard("The recovery file", xwidget.VBox(look.Space16,
-			xwidget.NewText(xwidget.Body, "Settle creates a recovery file, which unlocks your data if this computer is lost. "+
-				"Move it to a USB stick or print it, and keep it away from this computer."),
+			xwidget.NewText(xwidget.Body, "Settle creates a recovery file, which unlocks your data if this computer is "+
+				"lost. Move the file to a USB stick or print it, and keep it away from this computer."),
 			f.passField, f.againField)),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Set up the system", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))
 	p.window.Canvas().Focus(f.system.FocusTarget())
@@ -108,7 +109,8 @@ func needed(value, sentence string) string {
 
 // founded shows the recovery file and offers to move it off this computer.
 func (p *page) founded(file string) {
-	const heading, apart = "Your system is ready", "Keep it somewhere safe, away from this computer. You will need it if the computer is lost, and anyone who has it can unlock your data."
+	const heading, apart = "Your system is ready", "Keep it somewhere safe, away from this computer. " +
+		"You will need the file if this computer is lost. Anyone who has the file can unlock your data."
 	problem := xwidget.VBox(0)
 	p.showNotice(heading, "The recovery file is at "+file+". Move it to a USB stick or print it now. "+apart, problem,
 		ui.KeepApart(p.window, p.work, file, func(moved string, err error) {

@@ -26,7 +26,7 @@ func (p *page) profileWarning() fyne.CanvasObject {
 	}
 	return xwidget.NewBanner(xwidget.BannerWarning, "Windows may delete your Settle data when you log off",
 		"Before you join or set up a system, ask your IT team for a folder that will not be deleted. "+
-			"They can set this using the Settle policy called Data.")
+			"They can choose the folder using Settle’s “Data” policy setting.")
 }
 
 // goBack offers the copy from before an update. It is nil if there is none.

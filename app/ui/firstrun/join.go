@@ -35,7 +35,8 @@ func (p *page) join() { p.joinWith("", "", "") }
 func (p *page) joinWith(typed, problem, inFile string) {
 	code := xwidget.NewTextArea(7, 0)
 	code.SetText(typed)
-	field := xwidget.NewField("Type or paste the code", "It starts with SETTLE. Capital letters, spaces and line breaks do not matter", code)
+	field := xwidget.NewField("Type or paste the code", "The code starts with SETTLE. Capital letters, spaces and line "+
+		"breaks do not matter", code)
 	field.SetError(problem)
 	goOn := func() {
 		text := code.Text()
@@ -54,8 +55,8 @@ func (p *page) joinWith(typed, problem, inFile string) {
 	})))
 	p.put(look.ReadableWidth,
 		xwidget.NewText(xwidget.Title, "Join with an invitation"),
-		xwidget.NewText(xwidget.Muted, "You need a file or code from your Settle registrar (who manages access). "+
-			"It is only for you, and can only be used once."),
+		xwidget.NewText(xwidget.Muted, "You need an invitation file or code from your Settle registrar (who manages "+
+			"access). The invitation is only for you and can only be used once."),
 		xwidget.NewTitledCard("If you have a file", file),
 		xwidget.NewTitledCard("If you have a code", xwidget.NewForm(goOn, xwidget.VBox(look.Space16, field, xwidget.Row(0, xwidget.NewButton(xwidget.Primary, "Continue", goOn))))),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Back", p.start)))
@@ -96,7 +97,7 @@ func (p *page) invited(i Invitation) {
 	if i.Person != "" {
 		rows = append(rows, fact("Your name", i.Person))
 	}
-	until := "It does not expire"
+	until := "At any time"
 	if !i.Until.IsZero() {
 		until = "Until " + marketplace.DateOf(i.Until).Long()
 	}
@@ -112,7 +113,8 @@ func (p *page) invited(i Invitation) {
 		xwidget.NewCard(xwidget.Ruled(rows...)),
 	}
 	if i.Rehearsal {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "This is a practice system", "Nothing in it is real, and it is always labelled as practice."))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "This is a practice system", "The information in it is "+
+			"not real. It is always labelled “Practice”."))
 	}
 	join := xwidget.NewButton(xwidget.Primary, "Join", func() {
 		p.run("Joining "+i.name(), nil, func(ctx context.Context, _ func(int, int)) (string, error) { return "", p.backend.Join(ctx) })

@@ -23,7 +23,7 @@ func Lock(window fyne.Window, work *ui.Work, err error, b Backend) {
 // locked asks for the passphrase and goes on.
 func (p *page) locked(err error, goOn func()) {
 	pass := xwidget.NewPasswordField()
-	field := xwidget.NewField("Passphrase", "Use the passphrase that was set for this computer", pass)
+	field := xwidget.NewField("Passphrase", "Enter the passphrase that was set for this computer", pass)
 	if own, ok := errors.AsType[*marketplace.Error](err); ok && own.Field != "" {
 		field.SetError(own.Message)
 	}

@@ -45,8 +45,8 @@ func newOrganisationPart(ref *assets.Reference, rearranged func()) *organisation
 	o.orgField = xwidget.NewField("Your trust or board", "Start typing its name", o.org)
 	o.nameField = xwidget.NewField("Name of your organisation", "", o.name)
 	o.postcodeField = xwidget.NewField("Postcode of your organisation", "", o.postcode)
-	o.boardField = xwidget.NewField("Your integrated care board", "Check this is correct. Settle will add the board’s "+
-		"trusts, hospitals and local rent caps.", o.board)
+	o.boardField = xwidget.NewField("Your integrated care board", "Check that this is correct. Settle will add the trusts, "+
+		"hospitals and rent caps for this board’s area.", o.board)
 	o.nameField.Hidden, o.postcodeField.Hidden = true, true
 	return o
 }

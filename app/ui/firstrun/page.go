@@ -107,8 +107,8 @@ func (p *page) choose() {
 					"The demo is saved separately, and you can leave it at any time.",
 				xwidget.NewButton(xwidget.Secondary, "Open the demo", p.demo)),
 			way(look.IconUndo, "Restore a backup",
-				"Choose this if you have a new computer or your data is damaged. "+
-					"You need your backup and, on a new computer, the recovery file.",
+				"Choose this if you have a new computer or your data is damaged. You need your backup file. "+
+					"On a new computer, you also need the recovery file.",
 				xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore))),
 		xwidget.NewText(xwidget.Caption, "Your data will be saved in "+p.backend.Folder()+"."))
 }

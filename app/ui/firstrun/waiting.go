@@ -51,7 +51,7 @@ func NewWaiting(window fyne.Window, work *ui.Work, about Invitation, b Backend) 
 
 func (w *Waiting) build() {
 	w.now, w.next = xwidget.NewText(xwidget.Strong, ""), xwidget.NewText(xwidget.Muted, "")
-	w.panel = xwidget.NewProgressPanel("Getting the shared records", nil)
+	w.panel = xwidget.NewProgressPanel("Downloading shared records", nil)
 	w.problem, w.result = xwidget.VBox(0), xwidget.VBox(0)
 	w.panel.Finish() // it is only shown with a total
 	w.panel.Hide()
@@ -59,14 +59,14 @@ func (w *Waiting) build() {
 	w.result.Hide()
 	w.shown = ""
 	title := "Joining " + w.about.name()
-	hello := "Settle is connecting to your colleagues’ computers to get the shared records. " +
-		"You can close Settle, and it will continue when you open it again."
+	hello := "Settle is connecting to your colleagues’ computers to download the shared records. " +
+		"If you close Settle, it will continue the next time you open it."
 	if w.about.Person != "" {
 		hello = "Welcome, " + w.about.Person + ". " + hello
 	}
 	address := xwidget.NewTextField("node.trust.example:7946")
 	address.MaxLength = 120
-	field := xwidget.NewField("Another network address", "Enter this if your registrar gives you one", address)
+	field := xwidget.NewField("Another network address", "If your registrar gives you another address, enter it here", address)
 	add := func() { w.add(address, field) }
 	address.OnSubmitted = func(string) { add() }
 	w.p.put(look.ReadableWidth,
@@ -75,7 +75,7 @@ func (w *Waiting) build() {
 		xwidget.NewCard(xwidget.VBox(look.Space16, w.now, w.panel, w.next, w.problem)),
 		xwidget.NewTitledCard("If Settle cannot connect", xwidget.VBox(look.Space16,
 			xwidget.NewText(xwidget.Body, "Ask your registrar for a transfer file, then import it or drag it onto this "+
-				"window. They may need a transfer file from you first. You can import a new invitation in the same way."),
+				"window. Your registrar may need a transfer file from you first. You can import a new invitation in the same way."),
 			w.result,
 			xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", w.choose),
 				xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", w.save)),

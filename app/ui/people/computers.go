@@ -26,8 +26,8 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 	since := xwidget.NewDateField(nil)
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
-	day := xwidget.NewField("When was it lost or stolen?", "Only changes that it shared before this date will count. "+
-		"If nobody else has had the computer, leave this empty. All its changes so far will then count.", since)
+	day := xwidget.NewField("When was it lost or stolen?", "Settle will only keep changes that the computer shared before "+
+		"this date. If nobody else has had the computer, leave this empty to keep all its changes so far.", since)
 	day.Hidden = true
 	over := xwidget.NewCheckBox("Manage these calendars on my computer from now on", nil)
 	over.Checked = true
@@ -39,7 +39,8 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 		fields.Refresh()
 	}
 	means := "The computer will no longer be able to connect or receive changes. " +
-		"Guests it has already accepted will keep their bookings. The work that " + nameOf(r) + " has done on it will be kept."
+		"Bookings that have already been accepted will not be affected. The work that " + nameOf(r) + " has done on the " +
+		"computer will be kept."
 	f := form{
 		title: "Remove " + nameOf(r) + "’s computer?", verb: "Remove computer", destructive: true,
 		toast:  "The computer has been removed. Other computers will block it as soon as they receive this change.",
@@ -85,12 +86,12 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 			if !s.desk.Me().Roles.Has(marketplace.RoleRegistrar) {
 				over.Checked = false
 				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages the calendar for "+n+
-					". No guests can be accepted there until a Settle registrar chooses another computer to manage it."))
+					". New bookings cannot be accepted until a Settle registrar chooses another computer to take over."))
 			} else {
 				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages the calendar for "+n+
-					". It may have accepted a guest without sharing the booking yet. "+
-					"That guest will get the nights if they are still available. "+
-					"If not, the host and lead will see a double booking and a list of other rooms."))
+					". It may have a booking that has not been shared yet. "+
+					"If so, the guest will get the nights if they are still available. "+
+					"Otherwise, the host and lead will see a double booking and a list of other rooms."))
 				calendars.Add(over)
 			}
 			calendars.Refresh()
@@ -102,10 +103,10 @@ func (s *screen) date(c marketplace.ComputerRow) {
 	since := xwidget.NewDateField(nil)
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
-	day := xwidget.NewField("When was the computer lost?", "Only changes that it shared before this date will count. "+
-		"Leave this empty to use the time it was removed.", since)
+	day := xwidget.NewField("When was the computer lost?", "Settle will only keep changes that the computer shared before "+
+		"this date. Leave this empty to use the date and time it was removed.", since)
 	s.ask(form{
-		title: "Set the date the computer was lost", verb: "Save", toast: "The date has been saved.", fields: []field{{"last_good", day}},
+		title: "Enter the date the computer was lost", verb: "Save", toast: "The date has been saved.", fields: []field{{"last_good", day}},
 		command: func() (marketplace.Command, bool) {
 			revoke := marketplace.RevokeDevice{Device: c.Device, Reason: marketplace.ReasonLost}
 			from, err := since.Value()

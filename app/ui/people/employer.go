@@ -34,7 +34,8 @@ func (s *screen) addEmployer() {
 	listedField := xwidget.NewField("Trust or board", "Start typing to search. The organisation’s hospitals will also be added.", listed)
 	byName := []field{
 		{"name", xwidget.NewField("Name", "", name)},
-		{"postcode", xwidget.NewField("Postcode (optional)", "Where most staff work, so that rooms can be found nearby", postcode)},
+		{"postcode", xwidget.NewField("Postcode (optional)", "Enter the postcode where most staff work. "+
+			"Settle uses it to find rooms nearby", postcode)},
 		{"org", xwidget.NewField("ODS code (optional)", "If you leave this empty, Settle will create a code", code)},
 	}
 	f := form{title: "Add an employer", verb: "Add employer", box: xwidget.VBox(look.Space16)}

@@ -16,7 +16,7 @@ func (s *screen) erase(r marketplace.MemberRow) {
 		Title: title, Verb: verb,
 		Goes: []string{whose + " name, address, phone number and email address", "the descriptions of " + their + " rooms and offers", their + " messages"},
 		Stays: []string{
-			"dates, rents and nights (without a name), because other people agreed to them", "guests’ names in bookings, because these " +
+			"dates, rents and nights booked (without a name), because other people’s records depend on them", "guests’ names in bookings, because these " +
 				"are the guests’ own details",
 			"photos, the first part of each postcode, and the languages listed for " + their + " household and offers",
 			their + " Settle membership and computers (remove any computers that are no longer used)",

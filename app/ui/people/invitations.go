@@ -52,7 +52,8 @@ func (v *invitations) subtitle(all []marketplace.InvitationRow) string {
 	case gone > 0:
 		return xwidget.CountOf(gone, "invitation was", "invitations were") + " used after being withdrawn. Check who tried to join."
 	case again > 0:
-		return xwidget.CountOf(again, "used invitation was", "used invitations were") + " entered again. Check who tried to join."
+		return xwidget.CountOf(again, "invitation was", "invitations were") + " entered again after being used. " +
+			"Check who tried to join."
 	case unused > 0:
 		return xwidget.CountOf(unused, "invitation has", "invitations have") + " not been used"
 	}
@@ -70,8 +71,8 @@ func (v *invitations) show(all pageData, text string) fyne.CanvasObject {
 	slices.SortStableFunc(v.rows, func(a, b marketplace.InvitationRow) int { return rank(a) - rank(b) })
 	switch {
 	case len(all.invited) == 0:
-		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No open invitations", "Select Add a person to invite "+
-			"someone new. To invite a member’s other computer, select their name under People.", nil))
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No open invitations", "To invite someone new, select "+
+			"Add a person. To invite a member’s other computer, select their name on the People tab.", nil))
 	case len(v.rows) == 0:
 		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No invitations found", "Try another name.",
 			xwidget.NewButton(xwidget.Secondary, "Show all invitations", func() {
@@ -171,13 +172,13 @@ func (v *invitations) open(at int) {
 		parts.Add(v.candidates(r, func() { closing() }))
 		parts.Add(xwidget.Row(0, again))
 	case marketplace.InvitationUsed:
-		parts.Add(xwidget.NewText(xwidget.Body, triedAgain(r)+" Ask "+invitee(r)+" if this was them. If it was, send them "+
-			"a new invitation for that computer. If not, someone else has the invitation, but they cannot use it. "+
-			"If the computer that has already joined is not theirs, remove it and invite them again."))
+		parts.Add(xwidget.NewText(xwidget.Body, triedAgain(r)+" Ask "+invitee(r)+" whether they tried to join again. "+
+			"If they did, send them a new invitation for that computer. "+
+			"If they did not, someone else has the invitation but cannot use it. "+
+			"Also check that the computer that has already joined is theirs. If it is not, remove it and invite them again."))
 		parts.Add(xwidget.Row(0, again))
 	case marketplace.InvitationRunOut:
-		parts.Add(xwidget.NewText(xwidget.Body, "This invitation expired on "+r.Until.Date().Long()+" before anyone used "+
-			"it. It can no longer be used."))
+		parts.Add(xwidget.NewText(xwidget.Body, "This invitation expired on "+r.Until.Date().Long()+" and was never used."))
 		parts.Add(xwidget.Row(0, again))
 	default:
 		words := "This invitation can be used once."
@@ -185,7 +186,7 @@ func (v *invitations) open(at int) {
 			words = "This invitation can be used once, until " + r.Until.Date().Long() + "."
 		}
 		parts.Add(xwidget.NewText(xwidget.Body, words+" Settle does not keep a copy of the code. "+
-			"If the invitation is lost, invite the person again. If someone else may have it, withdraw it."))
+			"If the invitation is lost, invite the person again. Withdraw the invitation if you think someone else has it."))
 		parts.Add(xwidget.Row(look.Space16, again, withdraw))
 	}
 	closing = v.s.desk.Sheet("Invitation for "+invitee(r), parts)
@@ -203,7 +204,7 @@ func triedAgain(r marketplace.InvitationRow) string {
 			". That computer was not allowed to join."
 	}
 	return "This invitation has already been used, and " + xwidget.FormatCount(len(r.Again)) + " other computers have since " +
-		"tried to use it. The last attempt was on " + last.At.String() + from + ". They were not allowed to join."
+		"tried to use it. The last attempt was on " + last.At.String() + from + ". These computers were not allowed to join."
 }
 
 // member returns the person that an invitation is for.
@@ -226,8 +227,8 @@ func (v *invitations) withdraw(r marketplace.InvitationRow) {
 		title: title, verb: "Withdraw invitation", destructive: true, toast: "The invitation has been withdrawn.",
 		intro: "Nobody will be able to join with this invitation on any computer. " +
 			"You cannot undo this, but you can send a new invitation.",
-		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Someone may use the invitation before this change "+
-			"reaches them. If so, their computer will be listed here and you can allow it to join.")},
+		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Someone may use the invitation before the other "+
+			"computers receive this change. If so, their computer will be listed here and you can choose whether it can join.")},
 		command: func() (marketplace.Command, bool) { return marketplace.WithdrawInvitation{Invitation: r.Ref}, true },
 	})
 }

@@ -40,9 +40,9 @@ func (s *screen) newInvitation() *invitation {
 	v.until.Now = s.desk.Now
 	v.until.Min = s.today().Time()
 	v.until.SetValue((s.today() + defaultValidDays).Time())
-	v.untilF = xwidget.NewField("Expiry date", "Leave this empty if the invitation should not expire.", v.until)
+	v.untilF = xwidget.NewField("Expiry date", "Leave this empty if you do not want the invitation to expire.", v.until)
 	v.addressF = xwidget.NewField("Addresses to connect to", "Enter one address on each line, such as "+
-		"node.trust.example:7946. Leave this empty if they will use a transfer file.", v.addresses)
+		"node.trust.example:7946. Leave this empty if the person will join using a transfer file.", v.addresses)
 	v.warning, v.box = xwidget.VBox(0), xwidget.VBox(look.Space16)
 	v.warning.Hide()
 	ui.Load(s.desk.Work(), &s.reachable, s.data.Reachable, func(at []string, err error) {
@@ -75,8 +75,9 @@ func (s *screen) listens() bool {
 
 func nobodyCanCall() fyne.CanvasObject {
 	return xwidget.NewBanner(xwidget.BannerWarning, "Other computers cannot connect to this one yet",
-		"Send a transfer file with the invitation, so they can join without a connection. "+
-			"Or ask an administrator to help you turn on “Allow other computers to connect” in Sharing. Then invite them.")
+		"Send a transfer file with the invitation, so the person can join without a connection. "+
+			"Or, before you invite them, turn on “Allow other computers to connect” on the Sharing page. "+
+			"You will need help from an IT administrator.")
 }
 
 // read returns the expiry and addresses, or false after setting an error on a field.
@@ -112,16 +113,16 @@ func (s *screen) invite(r *marketplace.MemberRow) {
 	if r.This {
 		title = "Invite your other computer"
 	}
-	found := xwidget.NewCheckBox("The lost computer has been found, and nobody else has had it", nil)
+	found := xwidget.NewCheckBox("The lost computer has been found, and nobody else has had access to it", nil)
 	after := []fyne.CanvasObject{v.warning}
 	if slices.ContainsFunc(s.all.computers, func(c marketplace.ComputerRow) bool { return c.Lost && c.Person == r.Person.ID }) {
-		after = append(after, found, xwidget.NewText(xwidget.Caption, "Any changes that it had not shared will count once "+
-			"it uses this invitation."))
+		after = append(after, found, xwidget.NewText(xwidget.Caption, "Any changes that the computer had not shared will "+
+			"be applied once it joins with this invitation."))
 	}
 	s.ask(form{
 		after: after, box: v.box,
-		title: title, verb: "Invite", intro: "The computer will join as " + nameOf(*r) + ", with the same roles. " +
-			"The invitation works even when your computer is switched off.", fields: v.fields(),
+		title: title, verb: "Invite", intro: "The computer will be added for " + nameOf(*r) + ", who will have the same roles " +
+			"on it. The invitation will work even if your computer is switched off.", fields: v.fields(),
 		do: func(done func(), failed func(error)) bool {
 			until, at, ok := v.read()
 			if ok {
@@ -146,7 +147,7 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 	named, at, as := xwidget.NewField("Name", "Use the name that colleagues know them by.", name), xwidget.NewField("Organisation", "", org), xwidget.NewField("Roles", "", held)
 	how := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: withComputer, Label: "On their own computer", Note: "you will get an invitation to give them"},
-		{Value: withoutOne, Label: "Without a computer", Note: "a recruitment lead will record their answers by phone"},
+		{Value: withoutOne, Label: "Without a computer", Note: "a recruitment lead will phone them and record their replies"},
 	}, nil)
 	how.SetValue(withComputer)
 	f := form{
@@ -215,8 +216,8 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	if i.Reaches == 0 && !s.listens() {
 		content.Add(nobodyCanCall())
 	} else if i.Reaches == 0 {
-		content.Add(xwidget.NewInsetText("The invitation has no address to connect to. " +
-			"Send a transfer file with it, unless they are on the same network as a member."))
+		content.Add(xwidget.NewInsetText("This invitation does not include a network address. " +
+			"Send a transfer file with it, unless the person is on the same network as another member."))
 	}
 	said := xwidget.NewText(xwidget.Strong, "")
 	said.Hidden = true
@@ -232,25 +233,26 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	})
 	copied := xwidget.NewIconButton(xwidget.Secondary, look.IconCopy, "Copy the code", func() {
 		fyne.CurrentApp().Clipboard().SetContent(i.Grouped)
-		say("The code has been copied. Only paste it where nobody else can read it.")
+		say("The code has been copied. Keep it private when you paste it.")
 	})
 	bundle := xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", func() {
 		s.desk.Save("Save the transfer file", "Transfer file for "+fileWords(name)+ui.FileExtension, func(path string) { s.saveBundle(i, path, say) })
 	})
 	content.Add(xwidget.Flow(look.Space8, save, copied, bundle))
-	content.Add(xwidget.NewText(xwidget.Caption, "To join, they should double-click the invitation. "+
-		"If they cannot connect, they should then double-click the transfer file. "+
-		"If Windows will not install Settle, they should ask their IT team."))
+	content.Add(xwidget.NewText(xwidget.Caption, "To join, the person needs to double-click the invitation file. "+
+		"If Settle cannot connect, they should then double-click the transfer file. "+
+		"If they cannot install Settle on Windows, they should ask their IT team."))
 	content.Add(said)
 	// A typo in the code is reported by line, so lines must not wrap.
 	code := xwidget.NewText(xwidget.Caption, i.Grouped)
 	code.Color = look.ColorText
 	content.Add(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or send a code"), code,
-		xwidget.NewText(xwidget.Caption, "Use this if their email blocks the file. Capital letters, spaces and line breaks do not matter.")))
+		xwidget.NewText(xwidget.Caption, "Use the code if their email blocks the file. "+
+			"Capital letters, spaces and line breaks do not matter.")))
 	if squares := squaresOf(i.Code); squares != nil {
-		content.Add(xwidget.TopRow(look.Space24, xwidget.NewQRCode(squares, 184, "The invitation for "+name+" as a QR code"),
+		content.Add(xwidget.TopRow(look.Space24, xwidget.NewQRCode(squares, 184, "QR code for "+name+"’s invitation"),
 			xwidget.Grow(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or use a QR code"),
-				xwidget.NewText(xwidget.Body, "Scan this with a phone to copy the code or send it on.")))))
+				xwidget.NewText(xwidget.Body, "Scan this with a phone to copy or forward the code.")))))
 	}
 	s.desk.Dialog("Invitation for "+name, content, ui.Verb{Text: "Done", Kind: xwidget.Secondary})
 }

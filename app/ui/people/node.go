@@ -16,12 +16,14 @@ func (m *members) nodeButton(c marketplace.ComputerRow, then func(func()) func()
 	}
 	q := ui.Question{
 		Title: "Use this computer for calendars and emails?", Verb: "Use for calendars and emails", Keep: "Go back",
-		Body: "It will manage its trust’s calendars and offers, so it must stay switched on. " +
-			"It will also be given the email addresses of that trust’s members. Your IT team sets up the emails.",
+		Body: "The computer will manage its trust’s calendars and offers of help, so it must stay switched on. " +
+			"It will also have access to the email addresses of that trust’s members. " +
+			"Your IT team will need to set up the emails.",
 	}
 	if c.Named {
 		q.Title, q.Verb = "Stop using this computer for emails?", "Stop using for emails"
-		q.Body = "Leads will need to phone hosts and volunteers instead. The computer keeps its calendars until you choose another one."
+		q.Body = "Leads will need to phone hosts and volunteers instead. " +
+			"The computer will continue to manage its calendars until you choose another computer."
 	}
 	b := xwidget.NewButton(xwidget.Secondary, q.Verb, then(func() {
 		desk.Ask(q, func() {

@@ -138,7 +138,7 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 	until.SetValue(ui.DayOf(r.ValidTo))
 	next := textField(strings.Join(r.Successors, ", "), marketplace.MaxLine)
 	f := form{title: nameOfOrg(*r), verb: "Save", toast: "The organisation has been saved."}
-	fromField, untilField := xwidget.NewField("Opening date", "Leave this empty if you do not know.", from), xwidget.NewField("Closing date", "Leave this empty if the organisation is still open.", until)
+	fromField, untilField := xwidget.NewField("Opening date", "Leave this empty if you do not know the date.", from), xwidget.NewField("Closing date", "Leave this empty if the organisation is still open.", until)
 	f.fields = []field{
 		{"org", xwidget.NewField("ODS code", "This cannot be changed.", code)},
 		{"name", xwidget.NewField("Name", "", name)},
@@ -149,7 +149,8 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 			"organisations that replaced it. Put the main one first.", next)},
 	}
 	kept := xwidget.NewNumberField(marketplace.MinRetention, marketplace.MaxRetention)
-	keptField := xwidget.NewField("Number of days to keep arrivals’ details", "Counted from the end of the planned stay. Existing records keep their deletion date.", kept)
+	keptField := xwidget.NewField("Number of days to keep arrivals’ details", "Enter the number of days after the planned "+
+		"stay ends. The deletion dates of existing records will not change.", kept)
 	keeps := r.KeptDays > 0
 	if keeps {
 		kept.SetValue(r.KeptDays)

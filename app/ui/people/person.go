@@ -41,8 +41,7 @@ func (m *members) open(i int) {
 	if !m.s.manages() {
 		words := "If a role is wrong, ask your coordinator or Settle registrar (who manages access) to change it."
 		if r.This {
-			words = "Ask your coordinator or Settle registrar (who manages access) to change your roles or invite your " +
-				"other computer."
+			words = "To change your roles or add another computer, ask your coordinator or Settle registrar (who manages access)."
 		}
 		parts.Add(xwidget.NewText(xwidget.Muted, words))
 	}
@@ -111,10 +110,10 @@ func (m *members) change(r marketplace.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
 	atOnce := xwidget.NewCheckBox("Apply now, without waiting for their computer to connect", nil)
 	m.s.ask(form{
-		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "Use this if you no longer trust this person. "+
-			"Any of their work that has not reached this computer may not count.")},
+		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this "+
+			"person. Any of their changes that have not reached this computer yet may be rejected.")},
 		title: nameOf(r), verb: "Save", toast: nameOf(r) + "’s roles have been saved.",
-		intro:  m.computersText(r) + ". Work they did in their previous roles will still count.",
+		intro:  m.computersText(r) + ". Changing their roles will not affect the work they have already done.",
 		fields: []field{{"org", xwidget.NewField("Organisation", "", org)}, {"roles", xwidget.NewField("Roles", "", held)}},
 		command: func() (marketplace.Command, bool) {
 			return marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}, true

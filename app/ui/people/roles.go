@@ -19,7 +19,7 @@ var roles = []role{
 	{marketplace.RoleLead, "Recruitment lead", "books beds for their organisation’s arrivals"},
 	{marketplace.RoleCoordinator, "Coordinator", "is responsible for the whole system and sets the rent cap"},
 	{marketplace.RoleRegistrar, "Registrar", "manages access to Settle by adding people and changing roles"},
-	{marketplace.RoleGuardian, "Guardian", "is named in arrival packs and can receive concerns"},
+	{marketplace.RoleGuardian, "Guardian", "is named in arrival packs as someone to raise concerns with"},
 }
 
 // rolesText is roles in everyday form: "Host, recruitment lead".

@@ -56,7 +56,7 @@ func (w *workplaces) edit(site assets.Site) {
 		fields: []field{
 			{"name", xwidget.NewField("Name", "", name)},
 			{"org", xwidget.NewField("Employer", "", employer)},
-			{"postcode", xwidget.NewField("Postcode", "Settle uses this to find rooms nearby", postcode)},
+			{"postcode", xwidget.NewField("Postcode", "Settle uses the postcode to find rooms nearby", postcode)},
 		},
 		do: w.s.checked("The workplace has been saved.", func() (marketplace.Command, error) {
 			return region.NewWorkplace(desk.Reference(), assets.Site{Code: site.Code, Name: name.Text(), Operator: employer.Value(), Postcode: postcode.Text()})

@@ -37,10 +37,10 @@ func (s *screen) logOn(d Desktop) fyne.CanvasObject {
 			box.SetChecked(now.on)
 			if now.hasTray {
 				note.SetContent("If you turn this on, Settle keeps running after you close its window and notifies you " +
-					"about new tasks. Use its icon near the clock to open it or quit. Notifications never show names.")
+					"about new tasks. To open or quit Settle, use its icon near the clock. Notifications never show names.")
 			} else {
 				note.SetContent("Settle cannot show its icon on this desktop, so it cannot notify you about new tasks. " +
-					"It will open its window when you log on.")
+					"If you turn this on, the Settle window will open when you log on.")
 			}
 		})
 	}
@@ -67,6 +67,7 @@ func (s *screen) problems(d Desktop) fyne.CanvasObject {
 		})
 	}
 	return xwidget.NewTitledCard("If something goes wrong", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Save the log and send it to your coordinator or IT team. It lists errors and leaves out personal details."),
+		xwidget.NewText(xwidget.Body, "Save the log and send it to your coordinator or IT team. "+
+			"The log lists errors and does not include personal details."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Save the log", save))))
 }

@@ -24,10 +24,10 @@ const (
 
 // keyWords says how the key is kept, and what that is worth.
 var keyWords = map[KeyKept]string{
-	KeyInFile: "The key is in a file that only your account can read. No password store was available when the key was " +
-		"created. Anyone who can copy that file can open your data. Set a passphrase for better protection.",
+	KeyInFile: "The key is in a file that only your account can read, because no password store was available. " +
+		"Anyone who can copy that file can open your data. Set a passphrase for better protection.",
 	KeyInKeyring: "The key is protected by your account's password store. " +
-		"A copy of your data folder cannot be opened anywhere else.",
+		"If your data folder is copied, the copy cannot be opened anywhere else.",
 	KeyUnderPassphrase: "The key is locked with your passphrase, which Settle asks for when it starts.",
 }
 
@@ -35,10 +35,10 @@ var keyWords = map[KeyKept]string{
 func (s *screen) key() fyne.CanvasObject {
 	s.keyText, s.keyActs = xwidget.NewText(xwidget.Body, ""), xwidget.Flow(look.Space16)
 	return xwidget.NewTitledCard("This computer's key", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Muted, "Settle uses this key to sign your changes and open encrypted details that are "+
-			"meant for you."), s.keyText, s.keyActs,
-		xwidget.NewText(xwidget.Muted, "If this computer's clock was set far ahead, Settle may have stopped saving "+
-			"changes. Create a new key to continue straight away. You will keep all your work."),
+		xwidget.NewText(xwidget.Muted, "Settle uses this key to add a digital signature to your changes. "+
+			"The key also unlocks the encrypted details that you are allowed to see."), s.keyText, s.keyActs,
+		xwidget.NewText(xwidget.Muted, "If this computer's clock was set to a date far in the future, Settle may have "+
+			"stopped saving changes. Create a new key to continue straight away. You will keep all your work."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Create a new key", s.renew))))
 }
 
@@ -56,7 +56,7 @@ func (s *screen) showKey(kept KeyKept) {
 
 func (s *screen) setPassphrase() {
 	pass, again := xwidget.NewPasswordField(), xwidget.NewPasswordField()
-	passField := xwidget.NewField("New passphrase", "Use at least 12 characters. For example, use 4 words that you can remember", pass)
+	passField := xwidget.NewField("New passphrase", "Use at least 12 characters, such as 4 words you can remember", pass)
 	againField := xwidget.NewField("Confirm passphrase", "", again)
 	wrong := xwidget.NewErrorSummary(passField, againField)
 	var dismiss func()
@@ -89,8 +89,8 @@ func (s *screen) setPassphrase() {
 		return false
 	}
 	dismiss = s.desk.Dialog("Lock Settle with a passphrase", xwidget.VBox(look.Space16, wrong,
-		xwidget.NewText(xwidget.Body, "Nobody can reset your passphrase if you forget it. "+
-			"You would need the recovery file and a backup to start again."), passField, againField),
+		xwidget.NewText(xwidget.Body, "If you forget your passphrase, nobody can reset it. "+
+			"You will need your recovery file and a backup to get your data back."), passField, againField),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Set passphrase", Kind: xwidget.Primary, Do: set})
 }
 
@@ -124,8 +124,8 @@ func (s *screen) protect(passphrase, toast string, done func(error)) {
 func (s *screen) renew() {
 	s.desk.Ask(ui.Question{
 		Title: "Create a new key?", Verb: "Create new key", Keep: "Keep current key",
-		Body: "The new key will be linked to the old one, so you will still be the same member. " +
-			"Any changes saved with a future date will not apply until that date.",
+		Body: "The new key will be linked to the old one, so your membership will not change. " +
+			"Any changes saved with a future date will not take effect until that date.",
 	}, func() {
 		s.desk.Long("Creating a new key", func(ctx context.Context, _ func(int, int)) error { return s.machine.Renew(ctx) }, func(err error) {
 			if err != nil {

@@ -93,7 +93,7 @@ func (s *screen) load() {
 			s.sizeText.SetContent("Settle cannot check the size of your data at the moment.")
 			return
 		}
-		s.sizeText.SetContent(bytes(now.Size) + " on this computer.")
+		s.sizeText.SetContent("Your data takes up " + bytes(now.Size) + " on this computer.")
 		s.warn(now.Recovery)
 		s.showKey(now.Key)
 	})
@@ -112,7 +112,7 @@ func (s *screen) warn(file string) {
 	if file != "" {
 		s.warning.Add(xwidget.NewBanner(xwidget.BannerWarning, "The recovery file is still on this computer",
 			"Move "+file+" to a USB stick or print it, and keep it away from this computer. "+
-				"You will need it if the computer is lost. Anyone who has it can unlock your data.",
+				"You will need the file if this computer is lost. Anyone who has the file can unlock your data.",
 			ui.KeepApart(s.desk.Window(), s.desk.Work(), file, func(moved string, err error) {
 				if err != nil {
 					s.desk.Fail(err)
@@ -154,13 +154,15 @@ func setAside(rows []marketplace.AuditRow) string {
 func (s *screen) where() fyne.CanvasObject {
 	return xwidget.NewTitledCard("Your data", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Everything is kept in "+s.machine.Folder()+"."), s.sizeText,
-		xwidget.NewText(xwidget.Muted, "A backup is one file that contains everything except your keys. Save one each week on a USB stick or a drive that your trust backs up. "+
-			"To use it, start Settle with an empty data folder and select Restore a backup.")))
+		xwidget.NewText(xwidget.Muted, "A backup is one file that contains everything except your keys. "+
+			"Save a backup each week to a USB stick or a drive that your trust backs up. "+
+			"To restore it, start Settle with an empty data folder and select Restore a backup.")))
 }
 
 func (s *screen) check() fyne.CanvasObject {
 	return xwidget.NewTitledCard("Check your data", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Settle signs every change. The check looks for any that have been damaged or altered."),
+		xwidget.NewText(xwidget.Body, "Settle adds a digital signature to every change. "+
+			"This check uses the signatures to find any changes that have been damaged or altered."),
 		s.auditText, s.result, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Check now", s.verify))))
 }
 
@@ -176,10 +178,10 @@ func (s *screen) appearance() fyne.CanvasObject {
 func (s *screen) about() fyne.CanvasObject {
 	me := s.desk.Me()
 	return xwidget.NewTitledCard("About", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Settle "+s.machine.Version()+". You are using "+me.System+" as "+me.Name+" from "+
-			me.OrgName+"."),
-		xwidget.NewText(xwidget.Muted, "Details of rents, places, organisations and rules come from public sources. "+
-			"Each source has a date."),
+		xwidget.NewText(xwidget.Body, "Settle "+s.machine.Version()+". You have joined "+me.System+" as "+me.Name+" ("+
+			me.OrgName+")."),
+		xwidget.NewText(xwidget.Muted, "Information about rents, places, organisations and rules comes from public "+
+			"sources. You can see the date of each source."),
 		xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "View sources", func() {
 			s.desk.Sheet("Sources", xwidget.NewScroll(sources(assets.Sources())))
 		}), xwidget.NewButton(xwidget.Secondary, "View legal and tax rules", func() {
@@ -238,14 +240,16 @@ func bytes(n int64) string {
 // Help says what to do for one's data.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Backups", Body: "You can make a backup while Settle is open. It does not contain this computer's keys, so encrypted details stay encrypted."},
+		{Heading: "Backups", Body: "You can make a backup while Settle is open. The backup does not contain this " +
+			"computer's keys, so personal details stay encrypted."},
 		{Heading: "If this computer is lost", Body: "Start Settle on another computer and select Restore a backup. You will need the recovery file."},
 		{Heading: "This computer's key", Body: "The key is kept in your account's password store, if the computer has one. " +
 			"You can also set a passphrase to enter when Settle starts. " +
-			"This protects the key from other people who use this account."},
-		{Heading: "Checking your data", Body: "The check shows whether your data file has been damaged, or changed outside Settle. " +
-			"If it finds damage, restore your latest backup. Settle will keep the damaged file separately."},
-		{Heading: "Changes not applied", Body: "A change may be waiting for another change that has not arrived yet. " +
-			"It may also be rejected because the person who made it did not have permission. Settle never deletes these changes."},
+			"This protects the key from other people who use the same account."},
+		{Heading: "Checking your data", Body: "The check shows whether your data file has been damaged, or changed outside " +
+			"Settle. If it has been damaged, restore your latest backup. Settle will keep a copy of the damaged file."},
+		{Heading: "Changes not applied", Body: "Some changes cannot be applied until an earlier change arrives from " +
+			"another computer. Others are rejected because the person who made them did not have permission. " +
+			"Settle never deletes these changes."},
 	}
 }

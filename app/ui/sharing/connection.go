@@ -34,15 +34,15 @@ func (s *screen) connection() fyne.CanvasObject {
 		c.Discover = on
 		s.set(c)
 	})
-	s.discover.Hint = "Other computers can only see that Settle is running here"
+	s.discover.Hint = "Other computers will only be able to see that this one is running Settle"
 	if runtime.GOOS == "windows" {
-		s.listen.Hint = "Ask your IT team first. Windows needs an administrator to allow this"
+		s.listen.Hint = "Ask your IT team first. On Windows, an administrator needs to allow this"
 		s.discover.Hint = s.listen.Hint
 	}
 	s.port = xwidget.NewNumberField(leastPort, mostPort)
 	s.address = xwidget.NewTextField("node.trust.example:7946")
-	s.addressField = xwidget.NewField("Address of another computer", "Ask your IT team for the computer name or IP "+
-		"address, and the port", s.address)
+	s.addressField = xwidget.NewField("Address of another computer", "Enter the computer name or IP address, and the port. "+
+		"Your IT team can give you these", s.address)
 	s.address.MaxLength = 120
 	s.address.OnSubmitted = func(string) { s.add() }
 	s.listenActs = xwidget.VBox(look.Space8, xwidget.NewField("Port", "Use 7946 unless your IT team gives you a different port", s.port),
@@ -78,18 +78,19 @@ func (s State) listenText() string {
 	case s.Apart:
 		return "Sharing is turned off for this system, so Settle is not looking for other computers."
 	case s.Elsewhere && s.Listens != "":
-		return "Another program on this computer is sharing your data at " + s.Listens + "."
+		return "Another Settle window or settlectl is already connected on this computer, using the address " + s.Listens + "."
 	case s.Elsewhere:
-		return "Another program on this computer is sharing your data."
+		return "Another Settle window or settlectl is already connected on this computer."
 	case s.Problem != "":
 		return "This computer is not connected at the moment."
 	case s.PortTaken:
 		return "Another program is using the port, so other computers cannot connect to this one. " +
-			"Sharing will still work if this computer can connect to one of them."
+			"Sharing will still work if this computer can connect to another member’s computer."
 	case s.Listens != "":
 		return "Other computers can connect to this one at " + s.Listens + "."
 	case s.Listen:
-		return "This computer is not on a network. Once it is, other computers can connect to it on port " + strconv.Itoa(s.Port) + "."
+		return "This computer is not on a network. Once it is connected, other computers can reach it on port " +
+			strconv.Itoa(s.Port) + "."
 	}
 	return "This computer does not accept incoming connections. It shares your changes by connecting to other computers."
 }
@@ -128,7 +129,7 @@ func (s *screen) add() {
 		}
 		s.addressField.SetError("")
 		s.address.SetText("")
-		s.desk.Toast("Settle will connect to "+address+" now and whenever it needs to.", nil)
+		s.desk.Toast("Settle will connect to "+address+" now, and reconnect automatically when needed.", nil)
 		s.load()
 	})
 }
@@ -137,17 +138,18 @@ func (s *screen) add() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "How sharing works", Body: "Everything you do is saved on this computer straight away. " +
-			"Settle then shares it with other members’ computers, either directly or through another computer. " +
-			"It does not need a central server."},
+			"Settle then shares your changes with other members’ computers, either directly or through another computer. " +
+			"Settle does not need a central server."},
 		{Heading: "Working offline", Body: "You can continue working. Your changes will be shared as soon as " +
 			"Settle connects to another computer, even days later. If 2 people request the same nights, the computer that " +
 			"manages the room’s calendar decides who gets them. Both people will see the same result."},
-		{Heading: "Who can see personal details", Body: "Names, addresses and messages are encrypted, so only the people they are meant " +
-			"for can see them. Other computers pass them on but cannot read them."},
+		{Heading: "Who can see personal details", Body: "Names, addresses and messages are encrypted, so only people with " +
+			"permission can see them. Other computers pass these details on but cannot read them."},
 		{Heading: "Changes not applied", Body: "Some changes depend on information that has not arrived yet. " +
-			"Settle applies them automatically when it arrives. Rejected changes are kept, so everyone can see who tried " +
-			"to make them."},
-		{Heading: "Transfer files", Body: "A transfer file contains all changes and photos. It is safe to import one twice. Only computers that were members when it was saved can open it."},
+			"Settle applies them automatically when the information arrives. " +
+			"Settle also keeps a record of rejected changes, so everyone can see who tried to make them."},
+		{Heading: "Transfer files", Body: "A transfer file contains all changes and photos. " +
+			"It is safe to import the same file twice. It can only be opened on computers that had joined before it was saved."},
 		{Heading: "If incoming connections are blocked", Body: "Many trusts block incoming connections. " +
 			"Sharing still works if this computer can connect to one other computer, such as your trust’s always-on computer."},
 	}

@@ -107,8 +107,8 @@ func (s State) waits() string {
 		return xwidget.CountOf(s.Waits, "change was", "changes were") + " not shared. Other computers no longer accept changes from this one. " +
 			"You can still read and copy your work here."
 	case s.Photos > 0:
-		return marketplace.OnlyHere(s.Waits, s.Photos) + ", until another computer confirms that it has saved everything. " +
-			"You will not lose anything if you close Settle."
+		return marketplace.OnlyHere(s.Waits, s.Photos) + ". Settle is waiting for another computer to confirm that it has a " +
+			"copy. You will not lose anything if you close Settle."
 	case s.Waits > 0 && s.Coming > 0:
 		return xwidget.CountOf(s.Waits, "change is", "changes are") + " waiting to be shared. Settle is receiving " +
 			xwidget.CountOf(s.Coming, "change", "changes") + " from other computers."
@@ -127,22 +127,23 @@ func (s State) waits() string {
 // troubleWords is what is wrong and what to do.
 var troubleWords = map[Trouble]struct{ title, body string }{
 	Removed: {"This computer has been removed from the system", "A Settle registrar (who manages access) has removed this " +
-		"computer. It can no longer send or receive changes, but its data has been kept. " +
+		"computer. It can no longer send or receive changes, but your data is still here. " +
 		"If this is a mistake, ask your registrar to invite you again."},
-	Stranger: {"The other computer does not have your invitation yet", "Leave Settle open. You will join when that " +
-		"computer receives the details from the computer that invited you. " +
-		"If nothing happens, ask your Settle registrar (who manages access) for a new invitation."},
+	Stranger: {"The other computer does not have your invitation yet", "Leave Settle open. You will join as soon as the " +
+		"other computer receives your details. If nothing happens, ask your Settle registrar (who manages access) for a " +
+		"new invitation."},
 	Foreign: {"The other computer belongs to a different system", "Nothing is being shared with that computer. " +
 		"Check the address, or ask your Settle registrar for the address of a computer in your system."},
-	Copied: {"Another computer is using a copy of this computer’s key", "A disk or data folder was copied, or an old backup " +
-		"was restored. This computer needs a new key so that Settle can tell the 2 computers apart. " +
-		"Your unshared changes will be saved again with the new key. Nothing will be lost."},
-	Full: {"Settle cannot save the changes it is receiving", "Free up some disk space and leave Settle open. It will continue automatically."},
+	Copied: {"Another computer is using a copy of this computer’s key", "This happens when a disk or data folder is " +
+		"copied, or an old backup is restored. This computer needs a new key so that Settle can tell the 2 computers " +
+		"apart. You will not lose any work, including changes that have not been shared yet."},
+	Full: {"Settle cannot save the changes it is receiving", "Free up some disk space and leave Settle open. " +
+		"Sharing will continue automatically."},
 	Used: {"Another computer has already used your invitation", "An invitation only works on one computer, so this " +
 		"computer cannot join. Tell your Settle registrar (who manages access). " +
-		"They can see the second attempt and send you a new invitation."},
-	Newer: {"Another computer has a different version of Settle", "The 2 versions cannot share changes. " +
-		"Install the latest version of Settle on both computers."},
+		"They can see that you tried to join and can send you a new invitation."},
+	Newer: {"Another computer has a different version of Settle", "The 2 computers cannot share changes. " +
+		"Install the latest version of Settle on both."},
 }
 
 func (s *screen) showTroubles() {
@@ -171,8 +172,9 @@ func (s *screen) showTroubles() {
 		s.troubles.Add(xwidget.NewBanner(xwidget.BannerError, "This computer is not connected", now.Problem))
 	}
 	if now.Apart {
-		s.troubles.Add(xwidget.NewBanner(xwidget.BannerInfo, "Sharing is turned off for this system", "This system was set up for "+
-			"trying out Settle, so it does not look for other computers. Turn on sharing if you want someone else to join.",
+		s.troubles.Add(xwidget.NewBanner(xwidget.BannerInfo, "Sharing is turned off for this system", "This system was set "+
+			"up for trying out Settle, so it does not connect to other computers. "+
+			"Turn on sharing if you want someone else to join.",
 			xwidget.NewButton(xwidget.Secondary, "Turn on sharing", func() {
 				c := s.shown.Connection
 				c.Apart = false
@@ -186,9 +188,9 @@ func (s *screen) showTroubles() {
 func (s *screen) newKey() {
 	s.desk.Ask(ui.Question{
 		Title: "Create a new key?",
-		Body: "This computer will join again as a new computer in your name. " +
-			"Any rooms, bookings and messages added here since the copy was made will be saved again. " +
-			"If the other computer is still in use, create a new key there too.",
+		Body: "This computer will rejoin as a new computer under your name. " +
+			"You will keep any rooms, bookings and messages added here since the data was copied. " +
+			"If the other computer is still in use, create a new key on that computer too.",
 		Verb: "Create a new key",
 	}, func() {
 		said := ""

@@ -17,8 +17,8 @@ func (s *screen) stick() fyne.CanvasObject {
 	s.result = xwidget.NewText(xwidget.Strong, "")
 	s.result.Hide()
 	return xwidget.NewTitledCard("Share without a network", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Save a transfer file on a USB stick and import it on the other computer. Then bring one back. "+
-			"Only members’ computers can open the file."),
+		xwidget.NewText(xwidget.Body, "Save a transfer file on a USB stick and import it on the other computer. "+
+			"Then do the same in the other direction. Only members’ computers can open the file."),
 		s.result,
 		xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", s.export),
 			xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", s.choose))))
@@ -44,7 +44,7 @@ func (s *screen) export() {
 	chosen.Hide()
 	what := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: "all", Label: "Everything", Note: "for a new computer, or if you are not sure"},
-		{Value: "since", Label: "Only what the other computer is missing", Note: "you need a transfer file from that computer"},
+		{Value: "since", Label: "Only what the other computer is missing", Note: "you will need a transfer file from that computer first"},
 	}, func(o xwidget.Option) {
 		if o.Value != "since" {
 			since = ""
@@ -53,7 +53,7 @@ func (s *screen) export() {
 		}
 		s.desk.Open("Choose the other computer’s transfer file", extensions, func(path string) {
 			since = path
-			chosen.SetContent("Compared with " + filepath.Base(path))
+			chosen.SetContent("Settle will leave out anything that is already in " + filepath.Base(path))
 			chosen.Show()
 		})
 	})

@@ -61,9 +61,11 @@ var groups = []struct {
 	outcome        marketplace.Outcome
 	title, meaning string
 }{
-	{marketplace.Waiting, "Waiting to be applied", "Settle will apply changes automatically when the information they need arrives."},
+	{marketplace.Waiting, "Waiting to be applied", "Settle applies waiting changes automatically when the missing " +
+		"information arrives."},
 	{marketplace.Unreadable, "Update needed", "Another computer has a newer version of Settle. Install the latest version on this computer. Nothing will be lost."},
-	{marketplace.Void, "Rejected", "A change is rejected if the person did not have permission, or another change came first. Settle keeps a record for everyone to see."},
+	{marketplace.Void, "Rejected", "A change is rejected if the person did not have permission, or if it clashes with an " +
+		"earlier change. Settle keeps a record that everyone can see."},
 }
 
 func (s *screen) showSetAside(rows []marketplace.AuditRow) {
@@ -136,11 +138,11 @@ func why(v marketplace.Verdict) string {
 	case v.Outcome == marketplace.Unreadable:
 		return "It needs a newer version of Settle"
 	case v.Why == "ahead":
-		return "It came from a computer whose clock is ahead. It will be applied when this computer’s clock reaches that time"
+		return "It came from a computer whose clock is ahead. It will be applied when this computer’s clock catches up"
 	case v.Outcome == marketplace.Waiting:
 		return "It depends on information that has not arrived yet"
 	case v.Why == "revoked":
-		return "The computer that made it had been removed"
+		return "It was made on a computer that had been removed"
 	}
-	return "The person who made it did not have permission, or another change came first"
+	return "The person who made it did not have permission, or it clashed with an earlier change"
 }

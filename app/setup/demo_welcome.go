@@ -28,7 +28,7 @@ func demoOffers() []demoOffer {
 		{key: "marites", volunteer: "Marites Villanueva", org: "RTP", day: -75, kind: marketplace.OfferBuddy, capacity: 3, title: "A buddy from Cebu", note: "Join us for Mass on " +
 			"Sunday, then lunch. There are usually about 14 of us.", languages: []string{"fil", "ceb"}},
 		{key: "ravi", volunteer: "Ravi Chandran", org: "RTK", day: -60, kind: marketplace.OfferMentor, capacity: 1, title: "Mentor for theatre staff", note: "I can meet one evening every 2 weeks.", languages: []string{"ta", "ml"}},
-		{key: "frances", volunteer: "Frances Doyle", org: "RA2", day: -58, kind: marketplace.OfferCoach, capacity: 2, title: "Career coaching, independent of your manager", note: "Confidential coaching to help you work towards band 6."},
+		{key: "frances", volunteer: "Frances Doyle", org: "RA2", day: -58, kind: marketplace.OfferCoach, capacity: 2, title: "Career coaching from someone outside your team", note: "Confidential coaching to help you work towards band 6."},
 		{key: "tour", volunteer: "Peter Lindqvist", org: "RTP", day: -50, kind: marketplace.OfferTour, capacity: 4, title: "A walking tour of Redhill and Reigate", note: "The walk takes 2 hours, and we finish with tea and cake.", languages: []string{"sv"}, outcodes: []string{"RH1", "RH2"}},
 		{key: "bank", volunteer: "Daniel Osei", org: "RA2", day: -48, kind: marketplace.OfferBank, capacity: 3, title: "Help opening a bank account", languages: []string{"ak"}, outcodes: []string{"GU1"}},
 		{key: "gp", volunteer: "Ruth Hanley", org: "RTP", day: -47, kind: marketplace.OfferGP, capacity: 3, title: "Help registering with a GP", outcodes: []string{"RH1"}},
@@ -36,7 +36,7 @@ func demoOffers() []demoOffer {
 		{key: "school", volunteer: "Carol Deakin", org: "RA2", day: -44, kind: marketplace.OfferSchool, capacity: 2, title: "Help finding a school place", note: "I used to be a school governor in Godalming."},
 		{key: "worship", volunteer: "Imran Siddiqui", org: "RTK", day: -43, kind: marketplace.OfferWorship, capacity: 4, title: "Friday prayers and lunch afterwards", languages: []string{"ur", "pa", "ar"}},
 		{key: "transport", volunteer: "Beth Carver", org: "RTK", day: -40, kind: marketplace.OfferTransport, capacity: 3, title: "Help with buses and trains, including for night shifts", languages: []string{"de"}},
-		{key: "dialect", volunteer: "Lucy Amankwah", org: "RXX", day: -39, kind: marketplace.OfferDialect, capacity: 2, title: "Help understanding local words that patients use", languages: []string{"ak", "ee"}, to: marketplace.OfferPaused},
+		{key: "dialect", volunteer: "Lucy Amankwah", org: "RXX", day: -39, kind: marketplace.OfferDialect, capacity: 2, title: "Help understanding the local words that patients use", languages: []string{"ak", "ee"}, to: marketplace.OfferPaused},
 		{key: "coat", volunteer: founderName, org: "RA2", day: -200, kind: marketplace.OfferTour, capacity: 2, title: "A tour of the shops and help buying a winter coat"}, // never reconfirmed
 	}
 }

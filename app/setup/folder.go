@@ -41,6 +41,6 @@ func folder(system string, env func(string) string) (string, error) {
 	case system != "windows" && home != "":
 		return filepath.Join(home, ".local", "share", "settle"), nil
 	}
-	return "", marketplace.Errorf(marketplace.Unavailable, "Settle cannot find the folder where this computer stores "+
-		"application data. Use --data to choose a folder.")
+	return "", marketplace.Errorf(marketplace.Unavailable, "Settle cannot find a folder to store its data on this "+
+		"computer. Use --data to choose a folder.")
 }

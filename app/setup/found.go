@@ -65,8 +65,8 @@ func (f Founding) employer(ref *assets.Reference) (region.AddEmployer, error) {
 	listed, ok := ref.Organisation(f.Org)
 	if !ok {
 		return region.AddEmployer{}, marketplace.Errorf(marketplace.Invalid,
-			"There is no organisation with the code %.20s in the list. "+
-				"Check the code, or enter your organisation’s name, postcode and integrated care board.", f.Org).On("org")
+			"Settle cannot find an organisation with the code %.20s. Check the code, or enter your organisation’s name, "+
+				"postcode and integrated care board.", f.Org).On("org")
 	}
 	return region.AddEmployer{Record: region.Records(listed)[0]}, nil
 }

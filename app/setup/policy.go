@@ -50,7 +50,7 @@ func policyFolder(value string, env func(string) string) (string, error) {
 	})
 	if !complete || !filepath.IsAbs(dir) {
 		return "", marketplace.Errorf(marketplace.Unavailable,
-			"Settle cannot use the folder %s. Ask your IT team to correct the Settle policy called Data.", value)
+			"Settle cannot use the folder %s. Ask your IT team to correct the “Data” setting in the Windows policy for Settle.", value)
 	}
 	return filepath.Clean(dir), nil
 }

@@ -128,7 +128,7 @@ func oneLine(field, what, text string) (string, error) {
 	text = strings.Join(strings.Fields(text), " ")
 	switch {
 	case !utf8.ValidString(text), strings.ContainsFunc(text, unicode.IsControl):
-		return "", invalid(field, "The %s contains characters that cannot be read. Enter it again.", what)
+		return "", invalid(field, "The %s contains characters that Settle cannot use. Enter it again.", what)
 	case utf8.RuneCountInString(text) > marketplace.MaxLine:
 		return "", invalid(field, "The %s must be %d characters or fewer.", what, marketplace.MaxLine)
 	}

@@ -141,7 +141,7 @@ type SaveAnswers struct {
 
 // Decide implements [marketplace.Command]. The field of a refusal is the key of its item.
 func (c SaveAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, err error) {
-	if err := requireLead(v, c.Org, "change its self-assessment"); err != nil {
+	if err := requireLead(v, c.Org, "change the self-assessment"); err != nil {
 		return nil, err
 	}
 	earlier, err := statementsIn(v, marketplace.AssessmentGiven{}.Kind())

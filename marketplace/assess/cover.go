@@ -38,8 +38,8 @@ func stepLabel(key string) string {
 }
 
 // CoverNote explains the shares.
-const CoverNote = "Percentages are based on the support recorded in Settle, rounded to the nearest 10%. " +
-	"They leave out people who did not need the support or are not due to get it yet. " +
+const CoverNote = "Percentages are based on the support recorded in Settle and are rounded to the nearest 10%. " +
+	"They do not include people who did not need the support or are not due to get it yet. " +
 	"Numbers of arrivals are rounded to the nearest 5. A star (*) means that fewer than 8 people needed or received the support."
 
 // Share is how many of the people who were due some support received it.
@@ -203,13 +203,14 @@ func (c *Cover) supportSections() []report.Section {
 	const heading = "Support received"
 	orgs := slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool { return c.arrivals[org] == 0 })
 	if len(orgs) == 0 {
-		return proseSection(heading, "No arrivals have been recorded from "+periodWords(c.Landed)+".")
+		return proseSection(heading, "No arrivals have been recorded for the period "+periodWords(c.Landed)+".")
 	}
 	rows := []comparison{{"Arrivals", c.Arrivals}}
 	for _, step := range CoverSteps {
 		rows = append(rows, comparison{step.Label, func(org string) report.Cell { return c.Share(org, step.Key).Cell() }})
 	}
-	intro := proseSection(heading, append([]string{"These figures are for people who landed from " + periodWords(c.Landed) + "."}, c.widestGap()...)...)
+	intro := proseSection(heading, append([]string{"These figures are for people who arrived in the period " +
+		periodWords(c.Landed) + "."}, c.widestGap()...)...)
 	return c.p.sideBySide(intro[0], "Support", orgs, rows)
 }
 
@@ -230,17 +231,17 @@ func (c *Cover) widestGap() []string {
 		byShare := func(a, b string) int { return percents[a] - percents[b] }
 		low, high := slices.MinFunc(shown, byShare), slices.MaxFunc(shown, byShare)
 		if gap := byShare(high, low); gap == widest {
-			opening = "One of the widest gaps"
+			opening = "One of the biggest differences"
 		} else if gap > widest {
-			widest, opening, gapWords = gap, "The widest gap", fmt.Sprintf("“%s”. This reached %s of arrivals at %s, "+
-				"compared with %s at %s.",
+			widest, opening, gapWords = gap, "The biggest difference", fmt.Sprintf("“%s”. This support was recorded for %s of "+
+				"arrivals at %s, compared with %s at %s.",
 				step.Label, c.Share(low, step.Key).Cell(), c.p.Name(low), c.Share(high, step.Key).Cell(), c.p.Name(high))
 		}
 	}
 	if gapWords == "" {
 		return nil
 	}
-	return []string{opening + " in support is for " + gapWords}
+	return []string{opening + " between organisations is in the figures for " + gapWords}
 }
 
 func (c *Cover) offerSections() []report.Section {
@@ -261,7 +262,7 @@ func (c *Cover) offerSections() []report.Section {
 			}
 		}})
 	}
-	return c.p.sideBySide(proseSection(heading, "This table shows how many places volunteers have available on "+
+	return c.p.sideBySide(proseSection(heading, "This table shows how many more people volunteers can help, as of "+
 		c.p.Today.Long()+".")[0], "Help", c.Orgs, rows)
 }
 
@@ -275,7 +276,7 @@ func (c *Cover) loanSections() []report.Section {
 		return nil
 	}
 	return []report.Section{{Heading: "Help that could be shared", Table: t, Paragraphs: []string{
-		"An organisation that has its own arrivals keeps at least half of its volunteer places. " +
+		"If an organisation has arrivals of its own, no more than half of its volunteer places are shown as spare. " +
 			"Check how far its volunteers can travel.",
 	}}}
 }

@@ -30,7 +30,7 @@ func ParseYear(text string) (int, error) {
 			return first + 1, nil
 		}
 	}
-	return 0, invalid("year", "Enter the year that the 12-month period ended, like 2026 or 2025/26.")
+	return 0, invalid("year", "Enter the year in which the 12-month period ended, like 2026 or 2025/26.")
 }
 
 // otherNames are what workforce reports call groups and reasons, folded.
@@ -76,7 +76,7 @@ func (y Year) SetCount(group, measure, text string) error {
 	case text == report.Star, smallPattern.MatchString(text):
 		n = marketplace.FigureWithheld
 	case !countPattern.MatchString(text), n > marketplace.MaxFigure:
-		return invalid(group+"."+measure, "%s for “%s” must be a whole number of people, or a star (*).", labelOf(Measures, measure), labelOf(Groups, group))
+		return invalid(group+"."+measure, "“%s” for “%s” must be a whole number or a star (*).", labelOf(Measures, measure), labelOf(Groups, group))
 	}
 	y.putCount(group, measure, n)
 	return nil
@@ -111,7 +111,7 @@ func (y Year) SetSurvey(question, text string) error {
 	if m := percentPattern.FindStringSubmatch(text); m != nil {
 		percent, _ := strconv.ParseFloat(strings.Replace(m[1], ",", ".", 1), 64) // checked by the pattern
 		if percent > 0 && percent <= 1 && m[2] == "" {
-			return invalid(question, "“%s” is %s, which could mean %.3g%% or %.3g%%. Enter it with a %% sign.", label, text, percent, 100*percent)
+			return invalid(question, "For “%s”, %s could mean %.3g%% or %.3g%%. Enter the figure with a %% sign.", label, text, percent, 100*percent)
 		}
 		if percent <= 100 {
 			y.Survey[question] = int(math.Round(percent * 10))

@@ -17,7 +17,7 @@ type SaveFigures struct {
 
 // Decide implements [marketplace.Command]. The field of a refusal about a count is "group.measure".
 func (c SaveFigures) Decide(v marketplace.View) (drafts []marketplace.Draft, err error) {
-	if err := requireLead(v, c.Org, "change its workforce figures"); err != nil {
+	if err := requireLead(v, c.Org, "change the workforce figures"); err != nil {
 		return nil, err
 	}
 	all, err := statementsIn(v, marketplace.FiguresGiven{}.Kind())
@@ -89,7 +89,7 @@ func (y Year) checkPlausible(today marketplace.Date) error {
 	for _, g := range Groups {
 		figures := y.Groups[g.Key]
 		if _, given := figures.Counts[Leavers]; !given && figures.Reason != "" {
-			return invalid(g.Key+"."+Leavers, "Enter the number of leavers for “%s” in %d, or remove the main reason.", g.Label, y.Year)
+			return invalid(g.Key+"."+Leavers, "Enter the number of leavers for “%s” in %d, or remove the main reason for leaving.", g.Label, y.Year)
 		}
 		// Doctors in training rotate, so leavers can exceed the headcount, but not by this much.
 		if headcount := figures.Counts[Headcount]; headcount > 0 && max(figures.Counts[Leavers]/2, figures.Counts[Promoted]) > headcount {
@@ -100,7 +100,8 @@ func (y Year) checkPlausible(today marketplace.Date) error {
 	for _, m := range Measures {
 		total, shown := y.Count(AllStaff, m.Key).Number()
 		if shown && max(y.sumOf(staffGroups, m.Key).low, y.sumOf(trainingGroups, m.Key).low) > spanOf(int(total)).high {
-			return invalid(AllStaff+"."+m.Key, "Under “%s” in %d, the groups add up to more than “All staff”. Check the numbers.", m.Label, y.Year)
+			return invalid(AllStaff+"."+m.Key, "The “%s” figures for %d add up to more than the figure for “All staff”. "+
+				"Check the numbers.", m.Label, y.Year)
 		}
 	}
 	return nil

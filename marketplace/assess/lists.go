@@ -61,8 +61,8 @@ var Lists = []List{
 			"name someone to give pastoral support before each colleague arrives.", "named_pastoral"),
 		item("networks", "Networks", "Do you introduce people to staff networks and community groups?",
 			"introduce everyone to their cohort and our staff networks before they arrive.", "peers"),
-		item("language", "Local language", "Do you help people with local words and ward language?",
-			"offer a session on local words and ward language in the first month.", "dialect"),
+		item("language", "Local language", "Do you help people understand local expressions and the language used on wards?",
+			"offer a session on local expressions and the language used on wards in each person’s first month.", "dialect"),
 		item("careers", "Careers", "Do you support international staff to progress in their careers?",
 			"offer a mentor or career coach to every international colleague.", Promoted, "progression"),
 	}},
@@ -70,7 +70,7 @@ var Lists = []List{
 		item("img_welcome", "Welcome and pastoral care", "Does the induction include a welcome and pastoral care?",
 			"give every international doctor a named contact and a peer group.", "img_welcome"),
 		item("img_practice", "Professional practice", "Does the induction cover professional practice in the UK?",
-			"give every international doctor time to learn about UK practice.", "img_practice"),
+			"give every international doctor time to learn about professional practice in the UK.", "img_practice"),
 		item("img_records", "IT and patient records", "Does the induction cover IT and patient records?",
 			"train every international doctor on our IT systems before their first shift.", "img_records"),
 		item("img_language", "Language and communication", "Does the induction cover language and communication?",
@@ -123,5 +123,5 @@ func (l List) ParseRating(text string) (marketplace.Rating, error) {
 			return r, nil
 		}
 	}
-	return 0, invalid("answer", "%.40q is not an answer to this question. Use %s or none.", text, strings.Join(l.codes[:], ", "))
+	return 0, invalid("answer", "%.40q is not one of the answers to this question. Enter one of these: %s or none.", text, strings.Join(l.codes[:], ", "))
 }

@@ -45,8 +45,8 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 		"“Nights” means the number of nights that guests stayed. Savings are estimated as the area’s average rent for a " +
 			"room minus the agreed rent.",
 		"A star (*) replaces a figure that covers fewer than 8 people, or only one room or volunteer. " +
-			"This applies to nights, savings and help. Some other figures are also hidden, so that nobody can work these " +
-			"out. Figures for help are rounded to the nearest 5.",
+			"This applies to nights, savings and help. Some other figures are also hidden, so that nobody can work out the " +
+			"small numbers. Figures for help are rounded to the nearest 5.",
 		report.HelpCounted, CoverNote, FiguresNote,
 		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of " + p.Today.Long() + ".",
 	}
@@ -67,7 +67,7 @@ func (p *Progress) currentOrgs(wanted func(org string) bool) []string {
 // summary gives its own dates, because cover can use a longer period than the paper.
 func (c *Cover) summary() (all []string) {
 	for _, gap := range c.widestGap() {
-		all = append(all, gap+" These figures are for people who landed from "+periodWords(c.Landed)+".")
+		all = append(all, gap+" These figures are for people who arrived in the period "+periodWords(c.Landed)+".")
 	}
 	return all
 }
@@ -108,7 +108,7 @@ func (p *Progress) planSummary() string {
 	if overdue == 0 {
 		return "The action plan has " + plural.Of(open, "open pledge") + ". Nothing is overdue."
 	}
-	return fmt.Sprintf("The action plan has %s, and %s overdue.", plural.Of(open, "open pledge"), plural.Count(overdue, "is", "are"))
+	return fmt.Sprintf("The action plan has %s, of which %s overdue.", plural.Of(open, "open pledge"), plural.Count(overdue, "is", "are"))
 }
 
 // assessmentSections includes organisations that have arrivals but no answers, so that the board sees the gap.

@@ -147,7 +147,7 @@ func pledgeText(text string) (string, error) {
 		return "", err
 	}
 	if !pledgeOpening.MatchString(text) {
-		return "", invalid("text", "Start the pledge with “I will” or “We will”, then say what you will do.")
+		return "", invalid("text", "Start the pledge with “I will” or “We will”, then describe what you will do.")
 	}
 	return strings.ToUpper(text[:1]) + text[1:], nil
 }

@@ -173,7 +173,7 @@ func (r *arrivalReader) group() (code, label string) {
 	}
 	code, label = r.o.StaffGroup(said)
 	if code == assets.OtherStaff && said != "" && !strings.EqualFold(said, label) && !strings.EqualFold(said, code) {
-		r.warn("The profession “%s” was read as “%s”.", short(said), label)
+		r.warn("The list gives the profession as “%s”. Settle has used “%s”.", short(said), label)
 	}
 	if plain := marketplace.PlainGroup(code); plain != code {
 		_, label = r.o.StaffGroup(plain) // the label goes into the alias, which everybody reads
@@ -249,7 +249,7 @@ func (r *arrivalReader) note(given string) string {
 	}
 	if note := r.texts("note"); note != "" {
 		if mentionsNewLanding(note) {
-			r.warn("The note “%s” may affect the landing date. Settle does not read dates in notes, so check the date.", short(note))
+			r.warn("The note “%s” may affect the landing date. Settle does not use dates from notes, so check the landing date.", short(note))
 		}
 		r.kept = append([]string{note}, r.kept...)
 	}
@@ -257,7 +257,7 @@ func (r *arrivalReader) note(given string) string {
 }
 
 // howToSave advises how to save a file without losing data.
-const howToSave = "Ask for a new copy of the list, with this column formatted as text. It should be saved as .xlsx or “CSV UTF-8”."
+const howToSave = "Ask for a new copy of the list, with this column formatted as text and saved as .xlsx or “CSV UTF-8”."
 
 // name returns a name as written, or "" for a placeholder such as LNU.
 func (r *reader) name(field string) string {
@@ -266,10 +266,10 @@ func (r *reader) name(field string) string {
 		return ""
 	}
 	if name, remark := cutRemark(s); remark != "" && (field == "name" || isRemark(remark)) {
-		r.warn("The name “%s” was read as “%s”. The rest has been added to the notes.", short(s), short(name))
+		r.warn("The list gives the name as “%s”. Settle has used “%s” and added the rest to the notes.", short(s), short(name))
 		s, r.kept = name, append(r.kept, "Name in the list: "+s)
 	} else if moreThanAName(s) {
-		r.warn("Check the name “%s”. Each row should have one person’s name, with anything else in the notes.", short(s))
+		r.warn("Check the name “%s”. Enter only one person’s name in each row, and put any other details in the notes.", short(s))
 	}
 	if written.SpoiltLetters(s) {
 		r.warn("Some letters in “%s” were lost when the file was saved. %s", short(s), howToSave)
@@ -311,12 +311,13 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 		if _, isLength := written.Nights(wholeNumber(s), unit, time.Time{}); ok && !isLength && !strings.Contains(s, "(") {
 			// A spreadsheet turns 4-6 weeks into 04-Jun.
 			if ok = unit == written.Unsaid || unit == written.Night || s[0] > '9'; ok {
-				r.warn("The length of stay “%s” was read as a leaving date, so the stay is %d nights.", short(s), n)
+				r.warn("The length of stay “%s” looks like a date. Settle has used it as the leaving date, so the stay is "+
+					"%d nights.", short(s), n)
 			}
 		}
 		if ok && known && n >= 0 && n <= unlimitedNights {
 			if unit == written.Unsaid && strings.Trim(s, "0123456789") == "" {
-				r.warn("The length of stay “%s” has no unit, so it was read as a number of nights.", s)
+				r.warn("Settle has assumed that the length of stay “%s” is a number of nights.", s)
 			}
 			return n
 		}

@@ -36,7 +36,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		w.row.noCap = !inForce
 		if inForce && marketplace.CodeOf(err) == marketplace.OverCap {
 			if limit, _ := policy.LimitWith(c.Facts.Area, c.Facts.Included|marketplace.IncludesBills); c.Week <= limit {
-				w.row.advice = " To include bills, add a column called “Rent includes” to your list and enter “bills”."
+				w.row.advice = " If the rent includes bills, add a column called “Rent includes” to your list and enter “bills”."
 			}
 		}
 	}
@@ -45,7 +45,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	if c, ok := w.Command.(marketplace.ImportRoom); ok {
 		if r, err := v.Room(recordOf(drafts)); err == nil && r.Facts.Outcode != c.Facts.Outcode {
-			w.row.moved = fmt.Sprintf("Room %s is already listed in %s, but this list puts it in %s.", short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
+			w.row.moved = fmt.Sprintf("Room %s is already listed with the postcode %s, but this list shows %s.", short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
 		}
 	}
 	w.row.change = Change{Line: w.row.source.Line, Subject: recordOf(drafts)}
@@ -88,7 +88,7 @@ func afterHome(drafts []marketplace.Draft) []marketplace.Draft {
 func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.Draft) error {
 	switch fact := d.Fact.(type) {
 	case *marketplace.ArrivalReopened:
-		c.add("This person is expected to arrive again.")
+		c.add("This person is now expected to arrive after all.")
 	case *marketplace.ArrivalChanged:
 		a, err := v.Arrival(d.Subject)
 		if err != nil {
@@ -109,7 +109,7 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		if err != nil {
 			return err
 		}
-		c.add("The rent changes from %s to %s a week.", r.Week, fact.Week)
+		c.add("The rent has changed from %s to %s a week.", r.Week, fact.Week)
 		return c.room(v, r)
 	case *marketplace.RoomChanged:
 		r, err := v.Room(d.Subject)
@@ -117,7 +117,7 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 			return err
 		}
 		c.Name = d.Private.Text[marketplace.FieldTitle]
-		c.add("Some details are different.")
+		c.add("Some details have changed.")
 		if r.Facts.Home != fact.Facts.Home {
 			c.add("There is a new address.")
 		}
@@ -142,11 +142,11 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		if err != nil {
 			return err
 		}
-		c.add("The room is unavailable for %s.", plural.Of(len(fact.Ranges), "more period"))
+		c.add("The room has %s of unavailable dates.", plural.Of(len(fact.Ranges), "new set"))
 		return c.room(v, r)
 	case *marketplace.OfferChanged:
 		c.Name = d.Private.Text[marketplace.FieldTitle]
-		c.add("Some details are different.")
+		c.add("Some details have changed.")
 	}
 	return c.journey(v, d)
 }
@@ -183,7 +183,7 @@ func (c *Change) arrival(ref *assets.Reference, was, is *marketplace.ArrivalFact
 
 func (c *Change) person(was, is *marketplace.Personal) {
 	if name := nameOf(is); name != nameOf(was) {
-		c.add("The name changes to %s.", name)
+		c.add("The name has changed to %s.", name)
 	}
 	c.text("email address", was.Email, is.Email)
 	c.text("phone number", was.Phone, is.Phone)
@@ -201,9 +201,9 @@ func (c *Change) text(what, was, is string) {
 	case was == "" || was == "nothing":
 		c.add("The %s is now %s.", what, is)
 	case is == "" || is == "nothing":
-		c.add("The %s (%s) is removed.", what, was)
+		c.add("The %s (%s) has been removed.", what, was)
 	default:
-		c.add("The %s changes from %s to %s.", what, was, is)
+		c.add("The %s has changed from %s to %s.", what, was, is)
 	}
 }
 
@@ -212,9 +212,9 @@ func landing(was, is marketplace.Instant) string {
 	old, next := was.Time().In(marketplace.London), is.Time().In(marketplace.London)
 	switch {
 	case was.Date() == is.Date():
-		return fmt.Sprintf("time changes from %s to %s", old.Format("15:04"), next.Format("15:04"))
+		return fmt.Sprintf("time has changed from %s to %s", old.Format("15:04"), next.Format("15:04"))
 	case old.Year() != next.Year():
-		return fmt.Sprintf("date changes from %s to %s", old.Format("2 January 2006"), next.Format("2 January 2006"))
+		return fmt.Sprintf("date has changed from %s to %s", old.Format("2 January 2006"), next.Format("2 January 2006"))
 	}
-	return fmt.Sprintf("date changes from %s to %s", old.Format("2 January"), next.Format("2 January"))
+	return fmt.Sprintf("date has changed from %s to %s", old.Format("2 January"), next.Format("2 January"))
 }

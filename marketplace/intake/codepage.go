@@ -93,6 +93,7 @@ func encodingWarning(text, assumed string) []string {
 	if len(words) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("The file was read as %s text. Check the letters in “%s”. If they are wrong, save the file as .xlsx or “CSV UTF-8”.",
+	return []string{fmt.Sprintf("Settle has assumed this is a %s text file. Check the spelling of “%s”. "+
+		"If any letters are wrong, save the file as .xlsx or “CSV UTF-8”.",
 		assumed, strings.Join(words, "”, “"))}
 }

@@ -30,7 +30,7 @@ func (f *finder) readCSV(t *Table, text string) error {
 	}
 	if r.unclosed > 0 {
 		t.warnings = append(t.warnings, fmt.Sprintf(
-			"Line %d has a quotation mark that is not closed. The lines below it were read as separate rows.", r.unclosed))
+			"Line %d is missing a closing quotation mark. Settle has treated the lines below it as separate rows.", r.unclosed))
 	}
 	return f.find(t, g.lines)
 }

@@ -74,7 +74,7 @@ func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
 		return m, false
 	}
 	if month, ok := strings.CutPrefix(s, unshownDay); ok {
-		r.warn("The spreadsheet only shows the month (“%s”). Settle has used the 1st. Check the date.", month)
+		r.warn("The spreadsheet only shows the month (“%s”). Settle has used the first day of that month. Check the date.", month)
 	}
 	if r.read.all[AskDates] == DatesSwapped {
 		if day, real := realDay(s); real && day <= 12 {
@@ -94,7 +94,7 @@ var westOfUTC = regexp.MustCompile(`^\d{4}-\d\d-\d\d[T ]\d\d:[\d:.]+ ?[-+]\d\d:?
 
 func (r *reader) warnOfYear(m moment) {
 	if m.yearless {
-		r.warn("“%s” has no year, so it was read as %d.", short(m.text), m.at.Year())
+		r.warn("The date “%s” does not include a year, so Settle has used %d.", short(m.text), m.at.Year())
 	}
 }
 

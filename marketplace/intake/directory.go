@@ -33,8 +33,8 @@ func Directory(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) 
 	}
 	for _, heading := range t.Header {
 		if aboutRecruits.MatchString(written.Fold(heading)) {
-			return nil, marketplace.Errorf(marketplace.Refused, "%s looks like a list of people, and every member can read "+
-				"the directory. If this is the right file, remove the column “%s”.", t.Name, short(heading))
+			return nil, marketplace.Errorf(marketplace.Refused, "%s looks like a list of people. "+
+				"Everyone in your system can see the directory. If this is the right file, remove the column “%s”.", t.Name, short(heading))
 		}
 	}
 	read, err := readingFor(t, DirectoryColumns, m, a)
@@ -131,7 +131,7 @@ func (r *directoryReader) merged() directory.Item {
 	is, was := r.details, r.stored
 	if is.Category = cmp.Or(is.Category, was.Category); is.Category == "" {
 		is.Category = directory.Service
-		r.warn("Settle did not recognise a category, so it has used “%s”.", is.Category.Label())
+		r.warn("The category is missing or was not recognised, so Settle has used “%s”.", is.Category.Label())
 	}
 	if is.Category == directory.Event {
 		is.Date = cmp.Or(is.Date, was.Date)
@@ -150,12 +150,12 @@ func (r *directoryReader) merged() directory.Item {
 func itemChange(line int, was, is directory.Item) Change {
 	c := Change{Line: line, Subject: was.ID, Name: was.Name}
 	if was.Removed {
-		c.add("This entry is listed again.")
+		c.add("This entry was removed and is now back in the directory.")
 	}
 	before := directoryCells(was)
 	for i, cell := range directoryCells(is) {
 		if cell != before[i] {
-			c.add("“%s” changes to “%s”.", DirectoryColumns[i].Label, short(cell))
+			c.add("“%s” has changed to “%s”.", DirectoryColumns[i].Label, short(cell))
 		}
 	}
 	return c

@@ -143,7 +143,7 @@ func (r *directoryReader) readDate() {
 	case r.cell(field) == "":
 		return
 	case d.Category != "" && d.Category != directory.Event:
-		r.warn("The date was not read, because only events have a date. If this is an event, change its category.")
+		r.warn("Settle has ignored the date, because only events can have a date. If this is an event, change its category.")
 		return
 	}
 	m, ok := r.moment(field, r.recently())
@@ -154,7 +154,7 @@ func (r *directoryReader) readDate() {
 	d.Category, d.Date = directory.Event, m.date()
 	if clock := m.at.Format("15:04"); m.timed && clock != "00:00" && d.Times == "" {
 		if d.Times = clock; m.zone != nil {
-			r.warn("The time zone was not read. Check that %s is the UK time.", clock)
+			r.warn("Settle has ignored the time zone. Check that %s is the correct time in the UK.", clock)
 		}
 	}
 	if d.Past(marketplace.DateOf(r.read.today)) {

@@ -120,7 +120,7 @@ func ReadFigures(path, sheet string, year int) (years []assess.Year, notes []str
 		}
 	}
 	for _, other := range t.Others {
-		r.notes = append(r.notes, fmt.Sprintf("The sheet “%s” was not read.", short(other)))
+		r.notes = append(r.notes, fmt.Sprintf("Settle has ignored the sheet “%s”.", short(other)))
 	}
 	return years, r.notes, nil
 }
@@ -134,7 +134,7 @@ func (r *figureReader) readHeadings(t *Table) error {
 	for i, heading := range t.Header {
 		switch field := figureField(heading); {
 		case field == "":
-			r.notes = append(r.notes, fmt.Sprintf("The %s column, “%s”, was not read.", ordinal(i+1), short(heading)))
+			r.notes = append(r.notes, fmt.Sprintf("Settle has ignored the %s column, “%s”.", ordinal(i+1), short(heading)))
 		case r.has(field):
 			return invalid("The columns “%s” and “%s” mean the same thing. Remove one of them.", t.Header[r.columns[field]], heading)
 		default:
@@ -145,7 +145,7 @@ func (r *figureReader) readHeadings(t *Table) error {
 		return invalid("%s needs a column with the heading “Group”. Check that it is the right file, or use the template.", t.Name)
 	}
 	if !r.has("year") && r.year == 0 {
-		return invalidError("%s has no “Year” column. Enter the year that the 12-month period ended.", t.Name).On("year")
+		return invalidError("%s has no “Year” column. Enter the year in which the 12-month period ended.", t.Name).On("year")
 	}
 	return nil
 }
@@ -220,7 +220,7 @@ func (r *figureReader) keyOf(row *Row) (key figureRowKey, err error) {
 		case key.group == "" || key.group == assess.AllStaff:
 			key.group = cmp.Or(group, key.group)
 		case group != "" && group != assess.AllStaff:
-			return key, invalid("Enter a staff group or where people trained, not both. Use separate rows for each.")
+			return key, invalid("This row has both a staff group and a place of training. Use a separate row for each.")
 		}
 	}
 	if key.group == "" {
@@ -252,12 +252,13 @@ func (r *figureReader) addGroup(key figureRowKey, read assess.Year, line int) er
 	}
 	exact := func(a, b int) bool { return min(a, b) >= 0 && a+b <= marketplace.MaxFigure }
 	if !maps.EqualFunc(sum.Counts, part.Counts, exact) {
-		return invalid("Settle adds this row to another row in the group “%s”. Fill in the same columns in both rows.", key.group)
+		return invalid("This row and an earlier row both count towards the group “%s”. "+
+			"Fill in the same columns in both rows so that Settle can add them up.", key.group)
 	}
 	for measure, n := range part.Counts {
 		sum.Counts[measure] += n
 	}
-	note := fmt.Sprintf("Line %d was added to an earlier row in the group “%s”.", line, key.group)
+	note := fmt.Sprintf("Settle has added the figures on line %d to an earlier row, because both are in the group “%s”.", line, key.group)
 	if sum.Reason != part.Reason {
 		sum.Reason, note = "", note+" The rows have different main reasons for leaving, so no reason was imported."
 	}

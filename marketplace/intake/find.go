@@ -18,7 +18,7 @@ const headerWithin = 60
 const (
 	whyTitle   = "is a title or a note"
 	whyOneCell = "has only one cell filled in"
-	whyUnits   = "only contains units"
+	whyUnits   = "only contains units, such as “£” or “nights”"
 )
 
 // A finder finds the table in what a file holds.
@@ -397,7 +397,8 @@ func (t *Table) row(l *line) Row {
 	r := Row{Line: l.number, Cells: l.cells, markup: l.markup}
 	width := len(t.Header)
 	if len(r.Cells) > width {
-		r.Problem = fmt.Sprintf("The row has %d cells, but the table has %d columns. Remove the extra separator, or put quotation marks around the text that contains it.", len(l.cells), width)
+		r.Problem = fmt.Sprintf("This row has %d cells, but the table has %d columns. "+
+			"Check for an extra comma or other separator. Remove it, or put quotation marks around that text.", len(l.cells), width)
 	}
 	if len(r.Cells) < width {
 		r.Cells = make([]string, width)
@@ -406,7 +407,8 @@ func (t *Table) row(l *line) Row {
 	for i, c := range r.Cells {
 		if n := utf8.RuneCountInString(c); n > MaxCell {
 			r.Cells[i] = clip(c, MaxCell)
-			r.Problem = fmt.Sprintf("The %s cell is %d characters long and the limit is %d. Shorten it, or check for a quotation mark that is not closed.", ordinal(i+1), n, MaxCell)
+			r.Problem = fmt.Sprintf("The %s cell has %d characters, but the limit is %d. "+
+				"Shorten the text, or check for a missing quotation mark.", ordinal(i+1), n, MaxCell)
 		}
 		if above := len(t.Rows) - 1; above >= 0 && i < len(t.Rows[above].Cells) && isDitto(c) {
 			r.Cells[i] = t.Rows[above].Cells[i]

@@ -47,7 +47,8 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (by
 	}
 	name, email := r.hostName(), r.memberEmail()
 	if strings.Contains(name, " ") && (strings.Contains(written.Fold(c.Words.Title), written.Fold(name)) || wordsOf(c.Words.Title) == wordsOf(name)) {
-		r.warn("The title contains the host’s name, and every member can read titles. Settle has used a general title instead.")
+		r.warn("The room’s title contains the host’s name, which everyone in your system would see. " +
+			"Settle has used a general title instead.")
 		c.Words.Title = ""
 	}
 	host := l.members.withEmail(email)
@@ -62,13 +63,14 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (by
 		return false
 	case r.refuseOthersEmail(name, email, l.members, l.expected):
 	case host == nil && !expected && (l.onePass || l.signUps && badEmail != nil): // the corrected row would add a second room
-		r.fail("email", "The host has not been added as a person. Correct their row, then import the list again.")
+		r.fail("email", "Settle could not add the host, so it cannot add their room. "+
+			"Correct the host’s details, then import the list again.")
 	case host != nil && (!expected || host.Roles.Has(marketplace.RoleHost)):
 		c.Owner, c.Facts.HostOrg = host.ID, host.Org
 	case !expected:
 		c.Email, c.Phone = email, r.phone()
-		r.warn("The host is not a member, so Settle cannot name or email them. " +
-			"Import this list as people first, then import it again as rooms.")
+		r.warn("The host has not been added to Settle, so the room is not linked to them and Settle cannot email them. " +
+			"Import this list as hosts and volunteers first, then import it again as rooms.")
 	}
 	if c.Reference != "" && !r.read.numbersRows(r.t) || c.Owner.IsZero() && email == "" && !expected {
 		return false

@@ -105,7 +105,7 @@ func (r *arrivalReader) journey(org string, lands marketplace.Date) *marketplace
 	switch yes, ok := written.YesNo(r.answer("buddy")); {
 	case r.answer("buddy") == "":
 	case !ok:
-		r.leaveOut("buddy", "is not “yes” or “no”")
+		r.leaveOut("buddy", "is not a yes or no answer")
 	case yes:
 		j.Answers.Buddy = marketplace.WishYes
 	default:
@@ -128,7 +128,7 @@ func (r *reader) answer(key string) string {
 }
 
 func (r *arrivalReader) leaveOut(field, why string) {
-	r.warn("%s: “%s” %s, so it was left out.", labelOf(r.columns, field), short(r.text(field)), why)
+	r.warn("In the “%s” column, “%s” %s, so Settle has left this detail out.", labelOf(r.columns, field), short(r.text(field)), why)
 }
 
 func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplace.TeamMember {
@@ -151,10 +151,10 @@ func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplac
 		r.leaveOut(field, "is no longer a member")
 		return marketplace.TeamMember{}
 	case role == marketplace.TeamLead:
-		r.leaveOut(field, "matches no lead, or more than one lead, at "+org)
+		r.leaveOut(field, "does not match a lead at "+org+" (or matches more than one)")
 		return marketplace.TeamMember{}
 	default:
-		r.warn("Pastoral support: “%s” matches no member, or more than one member, at %s. "+
+		r.warn("“%s” is listed for pastoral support, but does not match a member at %s (or matches more than one). "+
 			"Settle will record the name and send their reminders to the lead.", short(m.Name), org)
 	}
 	return m
@@ -219,7 +219,7 @@ func (r *arrivalReader) matchWishes() string {
 			}
 		}
 		if len(wishes) == before && said != "no preference" {
-			r.leaveOut("match_by", "is not “same language”, “from abroad” or “both”")
+			r.leaveOut("match_by", "is not one of the options (“same language”, “from abroad” or “both”)")
 			return ""
 		}
 	}
@@ -245,7 +245,7 @@ func (c *Change) journey(v marketplace.View, d *marketplace.Draft) error {
 		}
 		c.add("Their %s is now %s.", strings.ToLower(f.Role.Label()), m.Label())
 	case *marketplace.AnswersGiven:
-		c.add("There are new answers about this person.")
+		c.add("This person has new questionnaire answers.")
 	case *marketplace.StepTicked:
 		c.add("Their first working day is now %s.", f.On.Long())
 	default:

@@ -32,7 +32,7 @@ func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]b
 	}
 	at := time.Date(year, month, day, m.at.Hour(), m.at.Minute(), 0, 0, r.zone(m))
 	if uk := at.In(marketplace.London); uk.Hour() != at.Hour() || uk.Minute() != at.Minute() {
-		r.warn("%s %s was converted to %s UK time. Check it against the ticket.", at.Format("15:04"), at.Location(), uk.Format("15:04"))
+		r.warn("Settle has converted %s %s to %s UK time. Check this against the ticket.", at.Format("15:04"), at.Location(), uk.Format("15:04"))
 	}
 	return marketplace.InstantOf(at), true
 }
@@ -59,7 +59,7 @@ func (r *arrivalReader) zone(m moment) *time.Location {
 	}
 	zone := zoneNamed(said)
 	if zone == nil {
-		r.fail(landingDate, "Settle does not recognise the time zone “%s”. Enter UK, or an offset such as UTC+5:30.", short(said))
+		r.fail(landingDate, "Settle does not recognise the time zone “%s”. Enter “UK” or a time zone like UTC+5:30.", short(said))
 	}
 	return cmp.Or(zone, marketplace.London)
 }
@@ -91,7 +91,7 @@ func (r *arrivalReader) addTime(m *moment) {
 		r.warn("This row has 2 landing times. Settle has used %s, not “%s”. Check which is right.", m.at.Format("15:04"), short(said))
 	default:
 		if newer < 0 && len(r.read.alternatives[landingDate]) > 1 {
-			r.warn("The landing date has been revised, but the time (%s) has not. Check the time.", short(said))
+			r.warn("This row has a revised landing date but no revised time. Check that %s is still the right time.", short(said))
 		}
 		m.at = time.Date(m.at.Year(), m.at.Month(), m.at.Day(), clock.at.Hour(), clock.at.Minute(), 0, 0, time.UTC)
 		m.timed, m.zone = true, cmp.Or(clock.zone, m.zone)
@@ -114,10 +114,10 @@ func (r *arrivalReader) addDays(m *moment, clock moment, said string) {
 			r.warn("This may be an overnight flight. If it lands the day after “%s”, add +1 to the landing time.", short(m.text))
 		}
 	case ofLanding:
-		r.warn("“%s” means an overnight flight. Check that “%s” is the day it lands, not the day it leaves.", short(said), short(m.text))
+		r.warn("“%s” suggests an overnight flight. Check that “%s” is the day the flight lands, not the day it leaves.", short(said), short(m.text))
 	default:
 		m.later = clock.later
-		r.warn("“%s” means an overnight flight, so the landing date is after “%s”.", short(said), short(m.text))
+		r.warn("“%s” suggests an overnight flight that leaves on “%s”. Settle has moved the landing date to match.", short(said), short(m.text))
 	}
 }
 

@@ -109,7 +109,8 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	case again && c.Email == "" && before.Phone != "" && c.Phone != "" && before.Phone != c.Phone:
 		r.fail("email", "There are 2 people called %s. Add an email address for each of them.", short(c.Name))
 	case c.Email == "" && len(l.emails[wordsOf(c.Name)]) > 0:
-		r.fail("email", "Another row has the name %s and an email address. Add an email address to this row too.", short(c.Name))
+		r.fail("email", "%s is also on another row, with an email address. Add an email address to this row to show "+
+			"whether it is the same person.", short(c.Name))
 	case again && c.Phone == "":
 		c.Phone = before.Phone
 	}
@@ -133,13 +134,14 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 			c.Roles = 0 // the default must not restore a role that was removed
 		}
 	case slices.ContainsFunc(namesakes, func(m *marketplace.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
-		r.fail("email", "This computer cannot read the email address for %s yet. "+
+		r.fail("email", "This computer cannot check the email address for %s yet. "+
 			"Share changes with a lead’s computer, then try again.", short(c.Name))
 	case c.Email == "" && len(namesakes) > 1:
 		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(namesakes), short(c.Name))
 	case len(l.emails[wordsOf(c.Name)]) <= 1:
 		if m = l.members.withName(c.Name, c.Org, c.Email); m != nil && c.Email != "" {
-			r.warn("Settle has matched this row by name to a member who had no email address. Check that it is the same person.")
+			r.warn("Someone with this name is already in Settle, without an email address. " +
+				"Settle has assumed they are the same person. Check that this is right.")
 		} else if m != nil && r.text("roles") == "" && m.Roles&marketplace.ImportedRoles != 0 {
 			c.Roles = 0
 		}

@@ -42,7 +42,7 @@ func (m Mapping) Check(t *Table, columns []Column) error { return m.check(t, col
 func (m Mapping) check(t *Table, columns []Column, all map[string]string) error {
 	for key, i := range m {
 		if i < 0 || i >= len(t.Header) {
-			return invalid("%s has no column number %d for %s. Select the columns again.", t.Name, i+1, labelOf(columns, fieldOf(key)))
+			return invalid("%s does not have a column %d, which was selected for “%s”. Select the columns again.", t.Name, i+1, labelOf(columns, fieldOf(key)))
 		}
 	}
 	for _, c := range m.Missing(columns) {
@@ -55,15 +55,15 @@ func (m Mapping) check(t *Table, columns []Column, all map[string]string) error 
 
 func missingColumn(t *Table, field string) error {
 	r := required[field]
-	advice := fmt.Sprintf("Give that column the heading “%s”.", r.heading)
+	advice := fmt.Sprintf("Make sure the column has the heading “%s”.", r.heading)
 	switch {
 	case r.example != "":
-		advice = fmt.Sprintf("Select the column, give it the heading “%s”, or enter one value for all rows.", r.heading)
+		advice = fmt.Sprintf("Select the right column or change its heading to “%s”. You can also enter one value for all rows.", r.heading)
 	case field == "name":
-		advice = fmt.Sprintf("Select the column, or give it the heading “%s”.", r.heading)
+		advice = fmt.Sprintf("Select the right column or change its heading to “%s”.", r.heading)
 	}
 	if t.HeaderLine > 0 {
-		advice += " The columns are: " + found(t.Header) + "."
+		advice += " The file has these columns: " + found(t.Header) + "."
 	}
 	return invalidError("Settle cannot find a column for %s in %s. %s", r.what, t.Name, advice).On(field)
 }
@@ -111,11 +111,11 @@ func checkAnswers(all map[string]string) error {
 		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip},
 	} {
 		if said := all[question]; said != "" && !slices.Contains(allowed, said) {
-			return invalid("“%s” is not an option for %s. Use one of these: %s.", short(said), question, strings.Join(allowed, ", "))
+			return invalid("You cannot use “%s” for the “%s” setting. Use one of these: %s.", short(said), question, strings.Join(allowed, ", "))
 		}
 	}
 	if said := all[AskRentPeriod]; periodNamed(said).unclear {
-		return invalid("“%s” is not an option for %s. Use night, week, fortnight, month or year.", short(said), AskRentPeriod)
+		return invalid("You cannot use “%s” for the “%s” setting. Use night, week, fortnight, month or year.", short(said), AskRentPeriod)
 	}
 	return nil
 }

@@ -53,8 +53,8 @@ func Volunteers(members []marketplace.MemberRow) func(name, org string) (marketp
 	return func(name, org string) (marketplace.ID, error) {
 		switch ids := known[who{wordsOf(name), org}]; len(ids) {
 		case 0:
-			return marketplace.ID{}, invalid("There is no member called %q at %s. Import the list as people first, then "+
-				"import it again as offers.", short(name), short(org))
+			return marketplace.ID{}, invalid("There is no member called %q at %s. Import the list as hosts and volunteers "+
+				"first, then import it again as offers.", short(name), short(org))
 		case 1:
 			return ids[0], nil
 		default:
@@ -111,7 +111,8 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	note := strings.TrimSpace(r.texts("note") + "\n" + strings.Join(r.kept, "\n"))
 	title := r.text("title")
 	if kind := r.text("kind"); marketplace.IsConfidentialHelp(kind + " " + title) {
-		r.warn("This help is confidential, so Settle will not suggest it for anyone. Add it to the directory too.")
+		r.warn("This help is confidential, so Settle will not suggest it for anyone. " +
+			"Add it to the directory so that people can find it.")
 		if !marketplace.IsConfidentialHelp(title) {
 			title = strings.TrimSuffix(kind+": "+title, ": ")
 		}
@@ -177,7 +178,8 @@ func (r *offerReader) kind() marketplace.OfferKind {
 	if kind, ok := offerKind(s); ok {
 		for _, part := range listed(s) {
 			if other, ok := offerKind(part); ok && other != kind {
-				r.warn("“%s” lists more than one type of help. Only “%s” was read. Put each of the others in its own row.", short(s), kind.Label())
+				r.warn("“%s” lists more than one type of help. Settle has only used “%s”. "+
+					"Add a separate row for each of the others.", short(s), kind.Label())
 				break
 			}
 		}

@@ -122,7 +122,7 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 			continue
 		}
 		if line := seen[key]; r.reason == "" && line != 0 && key != [16]byte{} {
-			r.fail("ref", "The reference %s is already used on line %d. Give each %s its own reference.", short(r.text("ref")), line, one)
+			r.fail("ref", "The reference %s is already used on line %d. Enter a different reference for each %s.", short(r.text("ref")), line, one)
 		}
 		if r.reason != "" {
 			p.reject(source, r.field, marketplace.Invalid, r.reason)
@@ -149,9 +149,9 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 
 // repeatedRow says why an earlier answer to a form is left out.
 var repeatedRow = map[string]string{
-	"person": "is replaced by a later line for the same person",
-	"room":   "is replaced by a later line for the same host. To list a second room, give each room its own title",
-	"offer":  "is replaced by a later line for the same volunteer and type of help",
+	"person": "has been replaced by a later line for the same person",
+	"room":   "has been replaced by a later line for the same host. To list a second room, give each room its own title",
+	"offer":  "has been replaced by a later line for the same volunteer and type of help",
 }
 
 // lastOfEach keeps the last answer of anyone who filled in a form twice.
@@ -201,11 +201,11 @@ func (p *Plan) screen() []*Row {
 	p.Marked, p.LeftOut = unwanted+len(included), append(p.LeftOut, p.table.LeftOut...)
 	first := describeLines(p.LeftOut, "left out")
 	if unwanted > 0 && p.one != "" {
-		first = append(first, Remark{Text: "Leaving out a row does not remove anything from Settle. If that " + p.one +
-			" is already in Settle, you need to close the record yourself."})
+		first = append(first, Remark{Text: "Leaving out a row does not remove anything from Settle. If the " + p.one +
+			" has already been added, you will need to close the record yourself."})
 	}
-	p.Remarks = slices.Concat(first, describeLines(included, "read, but may be out of date"),
-		describeLines(unknown, "read, but should be checked"), p.Remarks)
+	p.Remarks = slices.Concat(first, describeLines(included, "included, but may be out of date"),
+		describeLines(unknown, "included, but should be checked"), p.Remarks)
 	slices.SortFunc(p.LeftOut, func(a, b LeftOut) int { return a.Line - b.Line })
 	return rows
 }

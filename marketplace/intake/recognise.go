@@ -72,16 +72,17 @@ func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, rows []row) [
 		switch {
 		case found[i] && !d.claimKept(record[i]):
 			p.Unchanged++
-			p.remark(r.source, "This person is in the list twice, and their records have already been merged. "+
-				"Settle has used their other row.")
+			p.remark(r.source, "This person is in the list twice, and their 2 records in Settle have already been merged. "+
+				"Settle has used the other row for this person.")
 			continue
 		case found[i]:
 		case d.wasErased(&people[i], &c):
 			p.leaveOutErased(r.source)
 			continue
 		case sealed[c.Facts.Org] && c.Facts.Import == [16]byte{}:
-			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Only leads at %s can see the names of its "+
-				"arrivals, so Settle cannot check for duplicates. Ask one of those leads to import this list, or add a reference.", c.Facts.Org))
+			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Settle cannot check for duplicates, because "+
+				"only leads at %s can see the names of their arrivals. Ask one of those leads to import this list, or add "+
+				"a “Candidate ID” column.", c.Facts.Org))
 			continue
 		default:
 			r.alike = d.alike(&people[i])
@@ -145,7 +146,7 @@ type Alike struct {
 
 // String says it in a sentence.
 func (a Alike) String() string {
-	return fmt.Sprintf("%s may be the same person as %s, who lands on %s. If so, merge the 2 records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
+	return fmt.Sprintf("%s may be the same person as %s, whose landing date is %s. If so, merge the 2 records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
 }
 
 // alike returns a possible duplicate of an unmatched person: one with the same name, or else with the same reference

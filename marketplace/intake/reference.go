@@ -117,11 +117,11 @@ func (r *arrivalReader) site(employer string) string {
 	r.kept = append(r.kept, labelOf(r.columns, field)+": "+text)
 	outcode, _ := assets.Outcode(cmp.Or(postcodeWithin.FindString(text), text))
 	if _, known := n.ref.Workplace(outcode); known {
-		r.remarks = append(r.remarks, fmt.Sprintf("“%s” is not a listed workplace, so Settle will look for rooms near %s.", short(text), outcode))
+		r.remarks = append(r.remarks, fmt.Sprintf("Settle does not recognise the workplace “%s”, so it will look for rooms near %s.", short(text), outcode))
 		return outcode
 	}
-	r.remarks = append(r.remarks, fmt.Sprintf("Settle cannot identify the workplace “%s”, so it has been added to the "+
-		"notes. Add its postcode to the list, or ask your coordinator to add the workplace.", short(text)))
+	r.remarks = append(r.remarks, fmt.Sprintf("Settle does not recognise the workplace “%s” and has added it to the notes. "+
+		"Add the workplace’s postcode to your list, or ask your coordinator to add the workplace.", short(text)))
 	return ""
 }
 

@@ -27,39 +27,42 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 		say("%s", warning)
 	}
 	if len(t.Others) > 0 {
-		say("Only the sheet “%s” was read. These sheets also contain a table: %s.", t.Sheet, found(t.Others))
+		say("Settle has only used the sheet “%s”. There are also tables on these sheets: %s.", t.Sheet, found(t.Others))
 	}
 	if r.Swapped && r.all[AskDates] == "" {
-		say("Excel has probably swapped the day and month of dates up to the 12th. Check them, or set the date order to “swapped”.")
+		say("Excel has probably swapped the day and month in dates from the 1st to the 12th. Check these dates. " +
+			"To correct them, choose the “swapped” option for the date order.")
 	}
 	if r.Title != "" {
-		say("There is no profession column, so Settle has used the profession in “%s”.", short(r.Title))
+		say("There is no profession column, so Settle has taken the profession from “%s”.", short(r.Title))
 	}
 	for i, c := range r.Columns {
 		name, label := t.columnName(i), labelOf(columns, c.Field)
 		switch {
 		case c.Field == "":
 		case r.all[c.Field] != "":
-			say("Settle has used the value you entered for all rows instead of %s.", name)
+			say("Settle has ignored %s, because you entered one value for all rows.", name)
 		case t.addedByForm(i):
-			say("%s refers to the person who filled in the form. Check that they filled it in for themselves.", name)
+			say("The details in %s belong to the person who filled in the form. "+
+				"Check that they did not fill it in for someone else.", name)
 		case t.isHidden(i):
-			say("Settle has read %s as “%s”, although the column is hidden. Check that this is right.", name, label)
+			say("Settle has used %s for “%s”, although the column is hidden. Check that this is right.", name, label)
 		case !c.Sure:
-			say("Settle has read %s as “%s”. Check that this is right.", name, label)
+			say("Settle has used %s for “%s”. Check that this is right.", name, label)
 		}
 		if c.Field == landingDate && r.formats[i].zone == nil && otherZone.MatchString(c.Heading) && !strings.Contains(c.Heading, "Local") {
-			say("Times in %s were read as UK time. To use another time zone, add it to the heading, like UTC+8.", name)
+			say("Settle has assumed that the times in %s are UK times. If they are not, add the time zone to the heading, "+
+				"like UTC+8.", name)
 		}
 		switch f := r.formats[i]; {
 		case f.order == written.MonthFirst && f.proof != "" && !f.borrowed:
-			say("Dates in %s were read with the month first, because the column contains “%s”.", name, short(f.proof))
+			say("Settle has assumed that the dates in %s have the month first, because the column contains “%s”.", name, short(f.proof))
 		case f.borrowed:
-			say("Dates in %s were read with the %s, to match “%s” in another column. Check that this is right.", name, orderWords[f.order], short(f.proof))
+			say("Settle has assumed that the dates in %s have the %s, like “%s” in another column. Check that this is right.", name, orderWords[f.order], short(f.proof))
 		case f.order == written.Open && f.ambiguous:
-			say("Dates in %s could have the day or the month first. They were read with the day first.", name)
+			say("The dates in %s could have the day or the month first. Settle has assumed that the day comes first.", name)
 		case f.note != "":
-			say("Settle has taken the rent period for %s from the note “%s”.", name, f.note)
+			say("Settle has worked out the rent period for %s from the note “%s”.", name, f.note)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(r.alternatives)) {
@@ -67,7 +70,7 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 		for _, i := range r.alternatives[key] {
 			names = append(names, t.columnName(i))
 		}
-		say("Settle has used %s where it is filled in. For other rows, it has used %s.", names[0], strings.Join(names[1:], " or "))
+		say("Settle has used %s where it is filled in. Where it is empty, Settle has used %s instead.", names[0], strings.Join(names[1:], " or "))
 	}
 	return append(all, unreadColumns(t, r)...)
 }
@@ -79,7 +82,7 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 		switch {
 		case slices.ContainsFunc(readings, func(r *Reading) bool { return r.Columns[i].Field != "" }):
 		case statusRoleOf(heading, "", readings[0].Mapping.has(landingDate)) >= rowStatus:
-			unread = append(unread, t.columnName(i)+" (only checked for withdrawals)")
+			unread = append(unread, t.columnName(i)+" (except to check for withdrawals)")
 		default:
 			unread = append(unread, t.columnName(i))
 		}
@@ -87,7 +90,7 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 	if len(unread) == 0 {
 		return nil
 	}
-	return []Remark{{Text: "These columns were not read: " + strings.Join(unread, ", ") + "."}}
+	return []Remark{{Text: "Settle has ignored these columns: " + strings.Join(unread, ", ") + "."}}
 }
 
 var orderWords = map[written.DayOrder]string{written.DayFirst: DatesDayFirst, written.MonthFirst: DatesMonthFirst}

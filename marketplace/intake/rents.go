@@ -113,7 +113,8 @@ func rentColumns(t *Table, rates bool) (area, amount int, err error) {
 	case len(areas) != 1:
 		return 0, 0, invalid("%s needs one column of rental areas, with the heading “Area” or “BRMA”.", t.Name)
 	case len(amounts) == 0:
-		return 0, 0, invalid("%s has no column of rents for a room. Check that it is the right file, or use the heading “%s”.", t.Name, wanted)
+		return 0, 0, invalid("%s does not have a column of room rents. Check that it is the right file, or change the "+
+			"column’s heading to “%s”.", t.Name, wanted)
 	case len(amounts) > 1:
 		return 0, 0, invalid("Both “%s” and “%s” could be the rent. Remove the column you do not want.", t.Header[amounts[0]], t.Header[amounts[1]])
 	}

@@ -93,8 +93,8 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	// Only the outcode is stored, so another building in the same district looks like the same one.
 	if n := p.Updated + p.Unchanged; o.Source == "" && !byHost && n > 0 && len(postcodes) == 1 && (len(t.Rows) > 1 || o.All["outcode"] != "") {
 		text := fmt.Sprintf("Settle has matched %s of these rooms to rooms that are already listed. "+
-			"It may confuse buildings in the same postcode district. %s If you have already imported this list and the "+
-			"wrong rooms changed, undo that import first.",
+			"It cannot tell buildings apart if their postcodes have the same first part. "+
+			"%s If you have already imported this list and it changed the wrong rooms, undo that import first.",
 			thousands(n), howToNameList)
 		p.CheckBuilding, p.Remarks = true, append([]Remark{{Text: text}}, p.Remarks...)
 	}
@@ -157,7 +157,8 @@ func (p *Plan) askMonthly() {
 		}
 	}
 	if over > 2 && over*2 > len(p.table.Rows) && p.Reading.RentPeriodMissing() {
-		p.Remarks = append(p.Remarks, Remark{Text: "Most rents are over the weekly cap. If they are monthly, change the rent period or use the heading “Rent a month”."})
+		p.Remarks = append(p.Remarks, Remark{Text: "Most of these rents are over the weekly rent cap. " +
+			"If they are monthly rents, change the rent period or use the heading “Rent a month”."})
 	}
 }
 

@@ -217,11 +217,12 @@ func (s *sheetReader) endRow() error {
 // warnings describes the formulas that gave nothing to read.
 func (s *sheetReader) warnings() (all []string) {
 	if s.filledDown > 0 {
-		all = append(all, "Settle left out rows that only contain formulas giving 0 or an error ("+thousands(s.filledDown)+
-			" in total).")
+		all = append(all, "Settle has left out rows that only contain formulas showing 0 or an error ("+
+			thousands(s.filledDown)+" in total).")
 	}
 	if s.uncalculated {
-		all = append(all, "Some formulas have not been calculated, so they were read as empty. Open the file in Excel and save it again.")
+		all = append(all, "Some formulas have not been calculated, so Settle has treated those cells as empty. "+
+			"Open the file in Excel and save it again.")
 	}
 	return all
 }

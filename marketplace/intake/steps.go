@@ -74,7 +74,7 @@ func ReadSteps(path string, present marketplace.Steps, ref *assets.Reference) (s
 		r := stepReader{newReader(t, p.Reading, stepColumns, row), present.Template, ref}
 		step, err := r.step()
 		if err != nil {
-			return nil, nil, invalid("Line %d of %s: %s Nothing was changed.", row.Line, t.Name, marketplace.Sentence(err))
+			return nil, nil, invalid("There is a problem on line %d of %s. %s Nothing was changed.", row.Line, t.Name, marketplace.Sentence(err))
 		}
 		for _, text := range r.remarks {
 			p.remark(row, text)
@@ -182,7 +182,7 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	if text := cell("private"); text != "" {
 		var ok bool
 		if s.Private, ok = written.YesNo(text); !ok {
-			return s, invalid("“%s” does not show whether the step is private. Enter yes or no.", short(text))
+			return s, invalid("Settle cannot tell from “%s” whether the step is private. Enter yes or no.", short(text))
 		}
 	}
 	switch word := written.Fold(cell("in_template")); word {
@@ -193,7 +193,7 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	default:
 		on, ok := written.YesNo(word)
 		if !ok {
-			return s, invalid("“%s” does not show whether the step is in the journey. Enter on or off.", short(word))
+			return s, invalid("Settle cannot tell from “%s” whether to include the step in the journey. Enter on or off.", short(word))
 		}
 		s.Off = !on
 	}

@@ -66,7 +66,7 @@ func (r *stepReader) due(cell, countedFrom string) (days int, from string, err e
 	}
 	days = int(math.Round(count * cmp.Or(map[written.Unit]float64{written.Week: 7, written.Month: 365.0 / 12, written.Year: 365}[unit], 1)))
 	if unit == written.Month {
-		r.warn("“%s” is in months, so it was converted to %d days.", short(cell), days)
+		r.warn("Settle has converted “%s” to %d days.", short(cell), days)
 	}
 	ownWay, ownFrom := directionIn(m[4])
 	columnWay, _ := directionIn(written.Fold(r.text("due_day:direction")))

@@ -90,13 +90,15 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	}
 	text, assumed, err := decode(data)
 	if other, ok := errors.AsType[otherCodePage](err); ok {
-		return nil, invalid("%s uses a character set that Settle cannot read, so names would look like “%s”. Save it as .xlsx or as “CSV UTF-8”, and try again.", name, short(string(other)))
+		return nil, invalid("%s is saved in a text format that Settle cannot read, so names would look like “%s”. "+
+			"Save it as .xlsx or “CSV UTF-8” and try again.", name, short(string(other)))
 	}
 	if err != nil {
 		return nil, invalid("%s is not a type of file that Settle can read. Save it as CSV (UTF-8) or .xlsx, and try again.", name)
 	}
 	if markupLanguage.Match(text[:min(len(text), 1024)]) {
-		return nil, invalid("%s is a web page, XML or another kind of document. Open it in Excel, save it as .xlsx or CSV and try again.", name)
+		return nil, invalid("%s is not a spreadsheet. It may be a web page or an XML file. "+
+			"Open it in Excel, save it as .xlsx or CSV and try again.", name)
 	}
 	t, decoded := &Table{Name: name}, string(text)
 	if assumed != "" {
@@ -137,7 +139,7 @@ func cannotOpen(path string, err error) error {
 }
 
 func tooLarge(name string) error {
-	return invalid("%s is larger than %d MiB. Split it and import each part separately.", name, MaxBytes>>20)
+	return invalid("%s is larger than %d MB. Split it into smaller files and import each one separately.", name, MaxBytes>>20)
 }
 
 func invalid(format string, args ...any) error { return invalidError(format, args...) }

@@ -100,10 +100,10 @@ func (u *unavailable) remarks(p *Plan) {
 	}
 	switch {
 	case left == 1:
-		p.Remarks = append(p.Remarks, Remark{Text: "1 date range was left out because its room was not imported."})
+		p.Remarks = append(p.Remarks, Remark{Text: "1 set of unavailable dates was left out because the room was not imported."})
 	case left > 1:
-		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("%d date ranges were left out because their rooms (%d in "+
-			"total) were not imported.", left, rooms)})
+		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("%d sets of unavailable dates were left out because they "+
+			"are for rooms that were not imported (%d in total).", left, rooms)})
 	}
 	if len(strangers) > 0 {
 		slices.Sort(strangers)

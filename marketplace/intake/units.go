@@ -189,7 +189,7 @@ func (r *reader) money(field string) (week marketplace.Pence, ok bool) {
 	per := cmp.Or(own, periodNamed(r.text(field+":unit")), format.period)
 	if per == (period{}) {
 		per = period{unit: written.Week, count: 1, unclear: r.read.says(field + ":unit")}
-		r.warn("%s: “%s” does not include a period, so it was read as a weekly amount.", label, short(s))
+		r.warn("Settle has assumed that “%[2]s” in the “%[1]s” column is a weekly amount.", label, short(s))
 	}
 	pounds := strings.Contains(written.Fold(s), "gbp")
 	if currency := r.text(field + ":currency"); !pounds && currency != "" {
@@ -202,9 +202,10 @@ func (r *reader) money(field string) (week marketplace.Pence, ok bool) {
 	pence = (written.PerWeek(pence, per.unit) + per.count/2) / max(per.count, 1)
 	switch {
 	case !ok || pence > maxRent || format.foreign && !pounds:
-		r.fail(field, "%s: “%s” is not an amount in pounds. Enter an amount like £110 or £110.50.", label, short(s))
+		r.fail(field, "In the “%s” column, “%s” is not an amount in pounds. Enter an amount like £110 or £110.50.", label, short(s))
 	case per.unclear:
-		r.fail(field, "%s: it is not clear what period “%s” covers. Enter an amount like £110 a week or £475 a month.", label, short(s))
+		r.fail(field, "In the “%s” column, it is not clear what period “%s” covers. "+
+			"Enter an amount like £110 a week or £475 a month.", label, short(s))
 	default:
 		return marketplace.Pence(pence), true
 	}

@@ -44,14 +44,14 @@ func (r *reader) text(key string) string {
 	}
 	s := r.row.Cells[i]
 	if r.row.strikeOf(i) == partlyStruck {
-		r.warn("Crossed-out text in %s was not read.", r.t.columnName(i))
+		r.warn("Settle has ignored the crossed-out text in %s.", r.t.columnName(i))
 	}
 	switch {
 	case r.row.strikeOf(i) == whollyStruck:
-		r.warn("“%s” in %s is crossed out, so it was not read.", short(s), r.t.columnName(i))
+		r.warn("Settle has ignored “%s” in %s because it is crossed out.", short(s), r.t.columnName(i))
 		return ""
 	case isError(s):
-		r.warn("“%s” in %s is a spreadsheet error, so it was not read.", s, r.t.columnName(i))
+		r.warn("Settle has ignored “%s” in %s because it is a spreadsheet error.", s, r.t.columnName(i))
 		return ""
 	case strings.ContainsAny(s, "\n\r\t") && !paragraphs[fieldOf(key)]:
 		return strings.Join(strings.Fields(s), " ")
@@ -102,7 +102,7 @@ func (r *reader) fail(field, format string, args ...any) {
 func (r *reader) keep(field, value string) {
 	label := labelOf(r.columns, field)
 	r.kept = append(r.kept, label+": "+value)
-	r.warn("%s: %q was not recognised, so it has been added to the notes.", label, short(value))
+	r.warn("Settle does not recognise %[2]q in the “%[1]s” column and has added it to the notes.", label, short(value))
 }
 
 // needed reads a cell that must not be empty.
@@ -114,11 +114,11 @@ func (r *reader) needed(field string) string {
 	label := labelOf(r.columns, field)
 	switch i, ok := r.column(field); {
 	case !ok || r.row.Cells[i] == "":
-		r.fail(field, "“%s” is empty. Enter a value in this column.", label)
+		r.fail(field, "The “%s” column is empty in this row. Enter the missing details.", label)
 	case r.row.strikeOf(i) == whollyStruck:
-		r.fail(field, "%s: “%s” is crossed out. Enter the new value.", label, short(r.row.Cells[i]))
+		r.fail(field, "In the “%s” column, “%s” is crossed out. Enter the correct details.", label, short(r.row.Cells[i]))
 	default:
-		r.fail(field, "%s: “%s” is a spreadsheet error. Enter the value instead.", label, short(r.row.Cells[i]))
+		r.fail(field, "The “%s” column shows the spreadsheet error “%s”. Replace it with the correct details.", label, short(r.row.Cells[i]))
 	}
 	return ""
 }
@@ -139,7 +139,7 @@ func (r *reader) org(field, fallback string, trust func(string) (string, bool)) 
 	}
 	if s != "" && !looksLikeACode(s) {
 		if heading := foldedWords(r.heading(field)); r.read.all[field] == "" && hasWord(heading, workplaceWords) {
-			r.fail(field, "Settle cannot identify the hospital “%s”, so it cannot find the trust. "+
+			r.fail(field, "Settle does not recognise the hospital “%s”, so it cannot work out the trust. "+
 				"Enter the hospital’s full name, or add a “Trust” column to your list.", short(s))
 		}
 		r.fail(field, "Settle does not recognise the organisation “%s”. Enter the full name of the employer or hospital, "+
@@ -170,7 +170,7 @@ func (r *reader) whole(field string, low, high int) int {
 	}
 	f, err := strconv.ParseFloat(wholeNumber(withoutWords(s, countWords)), 64)
 	if err != nil || f != math.Trunc(f) || f < float64(low) || f > float64(high) {
-		r.fail(field, "%s: %q is not a whole number from %d to %d. Correct it, or leave it empty.", labelOf(r.columns, field), short(s), low, high)
+		r.fail(field, "In the “%s” column, %q is not a whole number from %d to %d. Correct it, or leave the cell empty.", labelOf(r.columns, field), short(s), low, high)
 		return 0
 	}
 	return int(f)
@@ -185,7 +185,7 @@ func (r *reader) nights(field string, from time.Time, high int) int {
 	unit, known := r.unit(field)
 	n, ok := written.Nights(wholeNumber(s), unit, from)
 	if !ok || !known || n < 0 || n > high {
-		r.fail(field, "%s: “%s” is not a length of stay. Enter a length like 28 nights or 3 months.", labelOf(r.columns, field), short(s))
+		r.fail(field, "In the “%s” column, “%s” is not a length of stay. Enter a length like 28 nights or 3 months.", labelOf(r.columns, field), short(s))
 		return 0
 	}
 	return n
@@ -199,7 +199,7 @@ func (r *reader) degrees(field string, bound float64) (f float64, ok bool) {
 	}
 	f, err := strconv.ParseFloat(plainNumber(s), 64)
 	if err != nil || math.IsNaN(f) || math.Abs(f) > bound {
-		r.fail(field, "%s: %q is not a number of degrees. Enter a number like 51.2362, or leave it empty.", labelOf(r.columns, field), short(s))
+		r.fail(field, "In the “%s” column, %q is not a number of degrees. Enter a number like 51.2362, or leave the cell empty.", labelOf(r.columns, field), short(s))
 		return 0, false
 	}
 	return f, true

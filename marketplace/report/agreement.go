@@ -55,8 +55,8 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 			section("Rent", rentClauses(b, pay)...),
 			section("Deposit", deposit+" The host will pay it back when the stay ends, minus any unpaid rent and the cost of any damage.",
 				r.MoneyNote(b.Week, today).Text),
-			section("Ending the stay", "The host or the guest can end the stay early by giving "+shortBlank+" days’ notice in writing. "+
-				"(Cross this out if neither of you can.)", notice.Text, occupier.Text),
+			section("Ending the stay", "The host or the guest can end the stay early by giving "+shortBlank+
+				" days’ notice in writing. (Cross this out if you do not want to allow this.)", notice.Text, occupier.Text),
 			section("House rules", cmp.Or(r.Rules, "No house rules have been agreed.")),
 			section("Signatures", signatures...),
 		},

@@ -92,11 +92,11 @@ func PDFWarning(r Report) string {
 	const most = 12
 	switch word, symbols := lacking(r); {
 	case word != "":
-		return fmt.Sprintf("The PDF cannot show “%.24s” and will print question marks instead. "+
-			"To keep this text, save it as a web page.", word)
+		return fmt.Sprintf("The PDF cannot show “%.24s”. You will see question marks instead. "+
+			"To keep this text, save the document as a web page.", word)
 	case symbols != nil:
-		return "The PDF cannot show " + strings.Join(symbols[:min(len(symbols), most)], " ") + ". It will print an empty box, " +
-			"or words such as [yes] and [no], instead. To keep the symbols, save it as a web page."
+		return "The PDF cannot show " + strings.Join(symbols[:min(len(symbols), most)], " ") + ". You will see empty boxes or " +
+			"words such as [yes] and [no] instead. To keep the symbols, save the document as a web page."
 	}
 	return ""
 }

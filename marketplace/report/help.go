@@ -10,17 +10,17 @@ import (
 )
 
 // HelpCounted explains the figures of help.
-const HelpCounted = "A pickup or other one-off help is counted when it is marked as done. " +
-	"It counts towards the date it was arranged for. A buddy, mentor or other ongoing help is counted once, on the date of " +
-	"the first recorded contact. Psychological support, help with worship and help with no recorded type are never counted."
+const HelpCounted = "One-off help, such as a pickup, is counted once it is marked as done, using the date it was arranged " +
+	"for. Ongoing help, such as a buddy or mentor, is counted once, on the date of the first recorded contact. " +
+	"The figures do not include psychological support, help with worship or help with no recorded type."
 
 // HelpSuppressed explains the stars and the rounding in a published table of help.
 const HelpSuppressed = "A star (*) means the help was given to fewer than 8 people, or by only one volunteer. " +
-	"Some other figures are also hidden, so that nobody can work these out. " +
+	"Some other figures are also hidden, so that nobody can work out the small numbers. " +
 	"The remaining figures for help are rounded to the nearest 5, so they may not add up to the total."
 
 // AllHelpWithheld is what to say of help that is Withheld.
-const AllHelpWithheld = "Every figure is hidden because it covers fewer than 8 people, or only one volunteer. " +
+const AllHelpWithheld = "All the figures are hidden because each one covers fewer than 8 people or only one volunteer. " +
 	"Choose a longer period or fewer groups."
 
 // Help is what a report of help given is made of.
@@ -87,9 +87,10 @@ func (h Help) WaitingNote() string {
 		return ""
 	}
 	if h.PublishedWaiting() == Suppressed() {
-		return "Some help has been agreed but has not been recorded as given yet."
+		return "Some help has been agreed but is not counted yet, because nobody has recorded that it took place."
 	}
-	return "Number of people whose help has been agreed but not recorded as given yet: " + h.PublishedWaiting().plain() + "."
+	return "Some help has been agreed but is not counted yet, because nobody has recorded that it took place. " +
+		"Number of people affected: " + h.PublishedWaiting().plain() + "."
 }
 
 // Withheld reports whether only stars and zeros are left of the help when it is shared.

@@ -71,8 +71,8 @@ func traceable(r marketplace.NightsRow) Count {
 }
 
 // AllWithheld is what to say of a ledger that is Withheld.
-const AllWithheld = "Every figure for this period is hidden because it covers fewer than 8 people, or only one room. " +
-	"Choose a longer period or fewer groups."
+const AllWithheld = "All the figures for this period are hidden because each one covers fewer than 8 people or only one " +
+	"room. Choose a longer period or fewer groups."
 
 // Withheld reports whether nothing but stars is left of the nights when the
 // report leaves the machine.
@@ -147,7 +147,7 @@ func Nights(l Ledger) Report {
 		"The saving is the area’s average rent for a room minus the agreed rent, for the nights slept. " +
 			"The average comes from the rent cap that applied when the rent was set. " +
 			"It is estimated from the Local Housing Allowance, unless a coordinator entered or raised it. " +
-			"If the rent includes bills or meals, the rent cap’s amounts for these are added to the average.",
+			"If the rent includes bills or meals, the extra amounts allowed for them are added to the average.",
 	}
 	r.Sections = []Section{{Table: t}}
 	if late := l.Late(); late != "" {
@@ -221,10 +221,10 @@ func (l Ledger) keys(r marketplace.NightsRow) []Cell {
 
 func (l Ledger) scope(hosts string) (words string) {
 	if l.HostOrg != "" {
-		words += ", " + hosts + " of " + l.Org(l.HostOrg)
+		words += ", " + hosts + " from " + l.Org(l.HostOrg)
 	}
 	if l.GuestOrg != "" {
-		words += ", guests of " + l.Org(l.GuestOrg)
+		words += ", guests from " + l.Org(l.GuestOrg)
 	}
 	return words
 }

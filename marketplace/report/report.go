@@ -17,7 +17,7 @@ const InternalMark = "Internal: contains small numbers. Do not share."
 // SuppressionNote explains the stars and the rounding of a published report.
 const SuppressionNote = "A star (*) replaces a figure that could identify someone. " +
 	"Counts of 1 to 7 people are hidden, as are nights and amounts of money that cover fewer than 8 people. " +
-	"Some other figures are also hidden, so that nobody can work these out. " +
+	"Some other figures are also hidden, so that nobody can work out the small numbers. " +
 	"All other counts of people are rounded to the nearest 5."
 
 // Report is a document of figures, the same for every format.

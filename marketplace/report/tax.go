@@ -49,8 +49,8 @@ func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, sy
 	}
 	for _, y := range years {
 		s := Section{Heading: fmt.Sprintf("Tax year %s (%s to %s)", y.Year, y.From.Long(), (y.To - 1).Long())}
-		s.Paragraphs = append([]string{fmt.Sprintf("You have earned %s so far. Including agreed bookings, you can expect "+
-			"to earn %s. Your Rent a Room limit is %s.",
+		s.Paragraphs = append([]string{fmt.Sprintf("You have earned %s so far. With the bookings already agreed, you can "+
+			"expect to earn %s in total. Your Rent a Room limit is %s.",
 			y.Earned, y.Expected, y.Limit)}, y.Notes(today)...)
 		if len(y.PerBooking) > 0 {
 			s.Table = incomeTable(y.PerBooking)

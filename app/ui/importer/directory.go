@@ -11,7 +11,8 @@ import (
 )
 
 var directoryKind = kind{
-	what: "directory", record: "entry", title: "Import directory entries", line: "Use one row for each service, group or event. Every member can read these entries",
+	what: "directory", record: "entry", title: "Import directory entries", line: "Use one row for each service, group or " +
+		"event. Everyone in your system can see these entries",
 	one: "directory entry", many: "directory entries", columns: intake.DirectoryColumns, org: "trust_ods", done: ui.PageDirectory, see: "View directory",
 	plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
 		return intake.Directory(ctx, s.store, b.table, b.read.Mapping, b.answers)

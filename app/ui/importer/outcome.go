@@ -85,8 +85,8 @@ func (s *screen) notes() fyne.CanvasObject {
 	parts := xwidget.VBox(look.Space8)
 	for _, i := range slices.Sorted(maps.Keys(s.unsure)) {
 		if s.result == nil {
-			parts.Add(xwidget.NewText(xwidget.Body, "“"+s.columnLabel(i)+"” may not have been read correctly. "+
-				"Check it under “Columns”."))
+			parts.Add(xwidget.NewText(xwidget.Body, "Settle may have misunderstood the column “"+s.columnLabel(i)+
+				"”. Check it under “Columns”."))
 		}
 	}
 	notes, aboutRows := s.plan.Notes(), 0
@@ -153,7 +153,7 @@ func (s *screen) next() []fyne.CanvasObject {
 		return []fyne.CanvasObject{see}
 	}
 	see.Kind = xwidget.Secondary
-	return []fyne.CanvasObject{see, xwidget.NewButton(xwidget.Primary, "Find them beds", func() {
+	return []fyne.CanvasObject{see, xwidget.NewButton(xwidget.Primary, "Find beds", func() {
 		if s.result.Accepted > 1 {
 			s.desk.Go(ui.To(ui.PageCohort))
 			return

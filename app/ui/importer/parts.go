@@ -60,8 +60,8 @@ func (s *screen) show(err error) {
 	}
 	if s.result == nil && s.plan != nil && s.plan.CheckBuilding {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "Is this the same building?",
-			"Rooms with these numbers are already listed with the same first part of the postcode. "+
-				"If this is a different building, enter a list name below."))
+			"Rooms with these numbers are already listed, and the first part of the postcode is the same. "+
+				"If this is a different building, enter its name under “List name”."))
 	}
 	if s.result != nil {
 		parts = append(parts, s.ending())
@@ -96,7 +96,7 @@ func (s *screen) counts() string {
 	for _, of := range []struct {
 		n     int
 		words string
-	}{{p.New, "new"}, {p.Updated, "changed"}, {p.Unchanged, "unchanged"}, {len(p.Rejected), "refused"}} {
+	}{{p.New, "new"}, {p.Updated, "changed"}, {p.Unchanged, "unchanged"}, {len(p.Rejected), "rejected"}} {
 		if of.n > 0 {
 			said = append(said, xwidget.FormatCount(of.n)+" "+of.words)
 		}
@@ -139,7 +139,7 @@ func (s *screen) summary() fyne.CanvasObject {
 	if s.kind.what == "rooms" {
 		fields := []fyne.CanvasObject{s.listNameField()}
 		if _, said := s.b.read.Mapping["address"]; !said {
-			const hint = "Use this if all of these rooms are in one building. Include the postcode."
+			const hint = "If all the rooms are in one building, enter its address and postcode."
 			fields = append(fields, s.textForAll("address", "Address for all rows (optional)", hint))
 		}
 		card.Add(xwidget.FormColumn(float32(len(fields))*350, xwidget.Columns(len(fields), 300, look.Space16, fields...)))
@@ -149,7 +149,7 @@ func (s *screen) summary() fyne.CanvasObject {
 		row.Add(s.datesButton())
 	}
 	for _, other := range t.Others {
-		row.Add(xwidget.NewButton(xwidget.Secondary, "Read sheet “"+other+"” instead", func() { s.read(other, s.open) }))
+		row.Add(xwidget.NewButton(xwidget.Secondary, "Use sheet “"+other+"” instead", func() { s.read(other, s.open) }))
 	}
 	if s.recalled {
 		row.Add(xwidget.NewText(xwidget.Muted, "Settle has used your choices from last time."))
@@ -196,7 +196,7 @@ func (s *screen) listNameField() fyne.CanvasObject {
 	name.SetText(s.typedName)
 	name.OnChanged = func(text string) { s.typedName = strings.TrimSpace(text) }
 	name.OnSubmitted = func(string) { s.makePlan() }
-	const hint = "For buildings with the same room numbers. Use exactly the same name each time."
+	const hint = "If 2 buildings use the same room numbers, enter this building’s name. Use exactly the same name each time."
 	return xwidget.FormColumn(340, xwidget.VBox(look.Space8,
 		xwidget.NewField("List name (optional)", hint, name),
 		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Secondary, "Use this name", s.makePlan))))
@@ -218,14 +218,14 @@ func (s *screen) forAll() fyne.CanvasObject {
 	}
 	r := s.b.read
 	if _, said := r.Mapping[s.kind.org]; !said {
-		ask("Organisation for all rows", "No column was found", s.kind.org, s.b.answers.Org, s.trusts())
+		ask("Organisation for all rows", "Your list has no column for this", s.kind.org, s.b.answers.Org, s.trusts())
 	}
 	if _, said := r.Mapping["profession"]; !said && s.kind.what == "arrivals" {
 		options := []xwidget.Option{}
 		for _, g := range s.desk.Reference().StaffGroups() {
 			options = append(options, xwidget.Option{Value: g.Label, Label: g.Label})
 		}
-		hint := "No column was found"
+		hint := "Your list has no column for this"
 		if r.Title != "" {
 			hint = "Taken from “" + r.Title + "”"
 		}
@@ -244,13 +244,13 @@ func (s *screen) forAll() fyne.CanvasObject {
 		ask("Date order", hint, intake.AskDates, order(r), options)
 	}
 	if r.RentPeriodMissing() || s.b.answers.All[intake.AskRentPeriod] != "" {
-		ask("Rent period", "Used for rents with no period given", intake.AskRentPeriod, "week", []xwidget.Option{
+		ask("Rent period", "Only used if your list does not say", intake.AskRentPeriod, "week", []xwidget.Option{
 			{Value: "night", Label: "Nightly"}, {Value: "week", Label: "Weekly"}, {Value: "month", Label: "Monthly"},
 		})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
-		ask("Marked rows", "Withdrawn or hidden", intake.AskMarked, "", []xwidget.Option{
-			{Value: "", Label: "As listed below"},
+		ask("Marked rows", "Rows that are withdrawn or hidden", intake.AskMarked, "", []xwidget.Option{
+			{Value: "", Label: "Let Settle choose"},
 			{Value: intake.MarkedImport, Label: "Import them all"},
 			{Value: intake.MarkedSkip, Label: "Leave them all out"},
 		})
@@ -273,13 +273,13 @@ func (s *screen) trusts() []xwidget.Option {
 
 // columns lets the user map each column, and shows its first value.
 func (s *screen) columns() fyne.CanvasObject {
-	options := []xwidget.Option{{Value: "", Label: "Not read"}}
+	options := []xwidget.Option{{Value: "", Label: "Do not import"}}
 	for _, c := range s.kind.columns {
 		options = append(options, xwidget.Option{Value: c.Field, Label: c.Name()})
 	}
 	fields := []fyne.CanvasObject{}
 	for i, c := range s.b.read.Columns {
-		choose := xwidget.NewSelect("Not read", options, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
+		choose := xwidget.NewSelect("Do not import", options, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
 		field, _, _ := strings.Cut(c.Field, ":")
 		choose.SetValue(field)
 		hint := first(s.b.table, i)

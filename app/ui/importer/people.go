@@ -94,8 +94,8 @@ func (s *screen) partCards() (cards []fyne.CanvasObject) {
 		return nil
 	}
 	if err := s.signUps.RoomsProblem; err != nil {
-		cards = append(cards, xwidget.NewBanner(xwidget.BannerWarning, "The rooms in this list cannot be read",
-			marketplace.Sentence(err)+" Import the people now, then import this file again from My rooms."))
+		cards = append(cards, xwidget.NewBanner(xwidget.BannerWarning, "The rooms in this list cannot be imported",
+			marketplace.Sentence(err)+" Import the people now, then import this file again from the My rooms page."))
 	}
 	for _, part := range s.parts() {
 		heading := xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Heading, "Their "+part.kind.many)))
@@ -131,8 +131,8 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 	if !ok || s.signUps == nil || s.result == nil && s.plan.Accepted() > 0 {
 		return nil
 	}
-	text := "These people do not need to use Settle, because leads can email or phone them and record their answers. " +
-		"If they would like to use it, you can save a file of invitation codes for a mail merge."
+	text := "These people do not need to use Settle. Leads can email or phone them and record their answers. " +
+		"If they would like to use Settle, you can save a file of invitation codes for a mail merge."
 	if s.invited != "" {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Invitations", s.invited)
 	}
@@ -140,8 +140,8 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 		xwidget.NewButton(xwidget.Secondary, "Save invitations", func() {
 			s.desk.Ask(ui.Question{
 				Title: "Invite everyone in this list?", Verb: "Choose where to save", Keep: "Cancel",
-				Body: "Keep this file private. Anyone who has a code can join as that person. " +
-					"People who already have a computer or an open invitation are left out.",
+				Body: "Keep this file private, because anyone with a code can use it to join as that person. " +
+					"The file leaves out people who already use Settle or have an open invitation.",
 			}, func() {
 				s.desk.Save("Save the invitations", "invitations.csv", func(path string) { s.invite(inviter, path) })
 			})

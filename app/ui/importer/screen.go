@@ -98,7 +98,7 @@ func (s *screen) Dropped(files []fyne.URI) {
 // Pasted reads rows from the clipboard.
 func (s *screen) Pasted(text string) {
 	if strings.TrimSpace(text) == "" {
-		s.desk.Toast("There is nothing to paste. Copy rows with their headings in your spreadsheet first.", nil)
+		s.desk.Toast("There is nothing to paste. Copy the rows and their headings from your spreadsheet first.", nil)
 		return
 	}
 	s.read("", func(sheet string) (*intake.Table, error) {
@@ -195,7 +195,7 @@ func (s *screen) makePlan() {
 
 // pickDates adds the dates on which rooms are not free.
 func (s *screen) pickDates() {
-	s.desk.Open("Choose the file of dates", []string{"csv", "xlsx"}, func(path string) {
+	s.desk.Open("Choose the file of unavailable dates", []string{"csv", "xlsx"}, func(path string) {
 		ui.Load(s.desk.Work(), &s.dates, func(context.Context) (*intake.Table, error) {
 			return intake.ReadListFile(path, "", intake.UnavailableColumns)
 		}, func(t *intake.Table, err error) {
@@ -207,7 +207,7 @@ func (s *screen) pickDates() {
 				return
 			}
 			s.b.unavailable = t
-			s.desk.Toast(filepath.Base(path)+" will be imported with the rooms.", nil)
+			s.desk.Toast("The dates in "+filepath.Base(path)+" will be imported with the rooms.", nil)
 			if s.b.table != nil {
 				s.makePlan()
 			}
@@ -261,7 +261,8 @@ func (s *screen) do() {
 // undo undoes this computer's last import, after confirmation.
 func (s *screen) undo() {
 	s.desk.Ask(ui.Question{
-		Title: "Undo this import?", Body: "Everything added or changed by " + filepath.Base(s.last.File) + " will be undone on every computer. Records that someone has used or changed since then will be kept.",
+		Title: "Undo this import?", Body: "This will undo the import of " + filepath.Base(s.last.File) + " on every computer. " +
+			"Records that someone has used or changed since the import will be kept.",
 		Verb: "Undo import", Keep: "Keep import", Destructive: true,
 	}, func() {
 		s.importing = true
@@ -372,21 +373,28 @@ func (s *screen) lastImport() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Files you can import", Body: "You can import a CSV file or an Excel workbook (.xlsx), or paste rows from a spreadsheet. You do not need to remove titles or totals, or change how dates and rents are written."},
-		{Heading: "Columns", Body: "Settle recognises columns by their headings and values, and lists any it has not read. You can change how each column is read. Settle remembers your choices for the next list with the same headings."},
-		{Heading: "Crossed-out, withdrawn and hidden rows", Body: "Rows that are crossed out or have a status such as “Withdrawn” are left out. Hidden rows are imported, because a filter may have hidden them. Settle lists both, and you can change this under “Marked rows”."},
-		{Heading: "Sign-up forms", Body: "Import the file from your form as hosts and volunteers. " +
-			"Settle adds each person, then their room and each type of help they ticked. " +
-			"It uses email addresses to identify people. If the room columns are read incorrectly, leave out the rooms. " +
-			"Then import the file again from My rooms."},
+		{Heading: "Columns", Body: "Settle recognises columns by their headings and contents, and lists any it has " +
+			"ignored. You can change what each column is used for. Settle remembers your choices for the next list with " +
+			"the same headings."},
+		{Heading: "Crossed-out, withdrawn and hidden rows", Body: "Rows that are crossed out or have a status such as " +
+			"“Withdrawn” are left out. Hidden rows are imported, because a filter may have hidden them. " +
+			"Settle lists all these rows. Under “Marked rows”, you can choose to import them all or leave them all out."},
+		{Heading: "Sign-up forms", Body: "Select “hosts and volunteers”, then choose the file exported from your form. " +
+			"Settle adds each person, their room and each type of help they ticked. " +
+			"It uses email addresses to identify people. If the room details look wrong, select “Leave out the rooms”. " +
+			"Then import the file again from the My rooms page."},
 		{Heading: "Addresses", Body: "Addresses, email addresses and phone numbers are encrypted. " +
 			"If several rooms have the same address, you only need to change it once."},
-		{Heading: "Team and answers", Body: "A list of arrivals can include each person’s lead, pastoral support, manager, supervisor, first working day and questionnaire answers. An empty cell does not change anything."},
+		{Heading: "Team and questionnaire answers", Body: "A list of arrivals can include each person’s lead, pastoral support, manager, supervisor, first working day and questionnaire answers. An empty cell does not change anything."},
 		{Heading: "Before anything is saved", Body: "You can check which rows are new, changed, rejected or left out. " +
 			"A rejected row does not stop the other rows being imported."},
 		{Heading: "Rejected rows", Body: "Save the rejected rows, correct them in a spreadsheet and import that file. " +
-			"You can leave the column of reasons in place."},
-		{Heading: "Importing a list again", Body: "Settle recognises people by their reference, email, phone number, or name and landing date. It updates their details instead of adding them twice."},
-		{Heading: "Buildings with the same room numbers", Body: "Settle recognises rooms by their reference. Enter a list name, such as “Oak House”, to keep a second building separate. Use exactly the same name each time you import that building."},
+			"You do not need to delete the column that explains why they were rejected."},
+		{Heading: "Importing a list again", Body: "Settle recognises people by their reference number, email address, " +
+			"phone number, or name and landing date. It updates their details instead of adding them twice."},
+		{Heading: "Buildings with the same room numbers", Body: "Settle recognises rooms by their room number or " +
+			"reference. Enter a list name, such as “Oak House”, to keep a second building separate. " +
+			"Use exactly the same name each time you import that building."},
 		{Heading: "Undoing an import", Body: "You can undo the last import on this computer. Records that someone has used or changed since then are kept."},
 	}
 }

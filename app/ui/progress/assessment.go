@@ -63,7 +63,7 @@ func (s *screen) editAnswers(list assess.List) {
 		choices = append(choices, assess.Choice{Key: list.Code(r), Label: list.Word(r)})
 	}
 	rows := []fyne.CanvasObject{muted(strings.TrimSpace(list.Scale + " Your evidence will appear in the board paper. " +
-		"Do not include names, or numbers small enough to identify someone."))}
+		"Do not include names or any numbers that are small enough to identify someone."))}
 	var readers []func() assess.Answer
 	for _, a := range s.progress.Assessment(s.org, list) {
 		rating, evidence := selectOf("", choices, list.Code(a.Now.Rating)), textField(a.Now.Evidence)

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/marketplace/assess"
 )
 
-const yearHint = "The year that the 12-month period ended, like 2026 or 2025/26."
+const yearHint = "Enter the year in which the 12-month period ended, like 2026 or 2025/26."
 
 // figuresForm edits one year. Each setter copies one input into a year.
 type figuresForm struct {
@@ -48,8 +48,8 @@ func (s *screen) editFigures(was assess.Year) {
 		case y.Empty():
 			return nil, refusalOn(assess.AllStaff+"."+assess.Headcount, "Enter at least one figure.")
 		case was.Empty() && slices.ContainsFunc(s.progress.Years(s.org), func(other assess.Year) bool { return other.Year == number }):
-			return nil, refusalOn("year", "This year already has figures. Enter a different year, or cancel and select "+
-				"“Edit figures”.")
+			return nil, refusalOn("year", "There are already figures for this year. Enter a different year, or cancel and "+
+				"select “Edit figures”.")
 		}
 		return assess.SaveFigures{Org: s.org, Years: []assess.Year{y}, Replace: true}, nil
 	})

@@ -31,8 +31,10 @@ func (s *screen) askForPaper() {
 	format.SetValue("pdf")
 	period := selectOf("Let Settle choose", monthChoices, "")
 	content := xwidget.VBox(look.Space16,
-		muted("The board paper covers the whole system and hides small numbers. Check the evidence and pledges before you share it."),
-		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The period ends on the last day of last month.", period))
+		muted("The board paper covers every organisation in your system. Small numbers are hidden. "+
+			"Check the wording of the evidence and pledges before you share it."),
+		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The paper covers whole months, up to the end "+
+			"of last month.", period))
 	s.desk.Dialog("Create board paper", content, cancel, ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 		months, _ := strconv.Atoi(period.Value()) // zero lets the paper choose
 		s.savePaper(format.Value(), assess.PaperPeriod{Months: months})

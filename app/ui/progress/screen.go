@@ -154,7 +154,7 @@ func (s *screen) parts() []fyne.CanvasObject {
 }
 
 func (s *screen) coverParts() []fyne.CanvasObject {
-	parts := []fyne.CanvasObject{choiceRow(s.routeField("People who landed in the last", "months", monthChoices, strconv.Itoa(s.months())))}
+	parts := []fyne.CanvasObject{choiceRow(s.routeField("People who arrived in the last", "months", monthChoices, strconv.Itoa(s.months())))}
 	for i, section := range s.cover.Report().Sections {
 		if parts = append(parts, s.sectionCard(section)); i == 0 {
 			parts = append(parts, xwidget.NewText(xwidget.Caption, assess.CoverNote))
@@ -188,8 +188,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"Coordinators can enter them for any organisation. Settle keeps earlier answers to show what has changed. " +
 			"Figures about arrivals cover the last 12 months."},
 		{Heading: "Action plan", Body: "Settle suggests a pledge for each red or amber answer. " +
-			"An overdue pledge appears on its owner’s Home page. If the owner has left or has no computer, the leads see " +
-			"it instead."},
+			"If a pledge is overdue, its owner will see a reminder on the Home page. " +
+			"If the owner has left or does not use Settle, the leads will see the reminder instead."},
 		{Heading: "Workforce figures", Body: "Enter or import workforce figures once a year. " +
 			"Settle never stores the exact counts. " + assess.FiguresNote},
 		{Heading: "Who can see this", Body: "Everyone in your system can read the answers, pledges and figures. " +

@@ -108,7 +108,7 @@ func (d *document) firstWeek() {
 			}
 		}
 		if day == first+8 {
-			d.heading = "After that"
+			d.heading = "After your first week"
 		}
 		if titles != nil || day < first+7 {
 			d.say(day.Time().Format("Monday 2 January") + ": " + cmp.Or(strings.Join(titles, " "), "Nothing is planned."))
@@ -193,7 +193,7 @@ func (d *document) rights() {
 	var before string
 	for _, s := range d.stays {
 		d.sections = append(d.sections, report.Section{Heading: s.RoomTitle + ", " + s.Dates.String(), Minor: true, Picture: s.picture})
-		d.say(labelled("The listing includes: ", strings.Join(s.room.Facts.Features.Labels(), " · ")), labelled("House rules: ", s.room.Rules))
+		d.say(labelled("Room features: ", strings.Join(s.room.Facts.Features.Labels(), " · ")), labelled("House rules: ", s.room.Rules))
 		occupier, notice := s.room.Tenure(today)
 		if tenure := "Your legal status: " + occupier.Title + ". " + occupier.Text + "\n" + notice.Text; tenure != before {
 			before = tenure
@@ -211,14 +211,18 @@ func (d *document) rights() {
 		d.say(marketplace.RuleText(today, "no_extra_fees", "rent_book"))
 	}
 	if d.needsRentCheck() {
-		d.say("How your right to rent is checked: " + marketplace.RuleText(today, "right_to_rent_how"))
+		d.say("Your host must check your right to rent. " + marketplace.RuleText(today, "right_to_rent_how"))
 	}
-	d.say("If the home has gas: "+marketplace.RuleText(today, "gas_record"), marketplace.RuleText(today, "television"))
+	d.say("These rules apply if the home has gas. "+marketplace.RuleText(today, "gas_record"), marketplace.RuleText(today, "television"))
 	d.heading = "The information we keep about you"
-	d.say(fmt.Sprintf("%s keeps your name, contact details, flight, needs, answers to our questions and private checklist items. These are encrypted. "+
-		"We keep them for %d days after the end of the stay you asked for, unless a different period applied when they were recorded.", d.Facts.OrgName, d.Facts.KeptDays),
-		"We keep your name on a booking for 1 year after the stay. The same applies to the date your permission to stay ends, if your host records it. We keep messages for 1 year.",
-		"After that, we keep your workplace, staff group, arrival details, budget, dates, rent, who paid it and other checklist items without your name.",
+	d.say(fmt.Sprintf("%s keeps your name, contact details, flight details, needs, answers to our questions and private "+
+		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
+		"If a different time limit applied when we recorded it, we use that limit instead.", d.Facts.OrgName, d.Facts.KeptDays),
+		"We keep your name on a booking for 1 year after your stay. "+
+			"If your host records when your permission to stay ends, we keep that date for the same time. "+
+			"We keep messages for 1 year.",
+		"After that, we keep some information without your name. This is your workplace, staff group, arrival details, "+
+			"budget, dates, rent, who paid the rent and other checklist items.",
 		"Ask your recruitment lead if you want to see, correct or erase your information.")
 }
 

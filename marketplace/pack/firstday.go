@@ -19,10 +19,10 @@ func (d *document) firstDay() {
 	d.whenYouStart()
 	d.topic("phone", d.numbers()...)
 	if !d.hasNumber() {
-		d.say("Ask your recruitment lead for a number to call, and write it here: ____________________")
+		d.say("Ask your recruitment lead for a number you can call for help. Write it here: ____________________")
 	}
 	if strings.Contains(join("\n", append(d.numbers(), d.driverNumber())...), ": 0") {
-		d.say("If your phone is from outside the UK, dial +44 instead of the first 0.")
+		d.say("If you are calling from a non-UK phone, replace the first 0 with +44.")
 	}
 	d.say(marketplace.RuleOn("urgent_help", d.Journey.Today).String())
 }
@@ -46,7 +46,7 @@ func (d *document) whoMeetsYou() {
 			d.say("We do not have their phone number yet. Ask your recruitment lead for it before you fly.")
 		}
 	case a.PickupArranged:
-		d.stress("Travel from the airport as you agreed with your recruitment lead.")
+		d.stress("Use the travel arrangements you agreed with your recruitment lead to get from the airport.")
 	default:
 		d.stress("We have not yet arranged for anyone to meet you.")
 		d.say("Before you fly, ask your recruitment lead how to get to your room.")
@@ -85,7 +85,8 @@ func (d *document) whereYouStay() {
 			s.RoomTitle, join(" · ", s.host(), labelled("Phone: ", s.Phone)), d.household(&s), labelled("When you get there: ", s.DoorNotes))})
 	}
 	for _, nights := range d.elsewhere() {
-		beds = append(beds, bed{nights, false, "", "You will stay at the place you agreed with your recruitment lead. Carry the address with you."})
+		beds = append(beds, bed{nights, false, "", "You will stay in the accommodation you agreed with your recruitment " +
+			"lead. Keep the address with you when you travel."})
 	}
 	for _, nights := range d.bedless() {
 		beds = append(beds, bed{nights, true, "We have not yet confirmed a room for you.", "Your recruitment lead will " +
@@ -93,7 +94,7 @@ func (d *document) whereYouStay() {
 	}
 	slices.SortStableFunc(beds, func(a, b bed) int { return cmp.Compare(a.nights.From, b.nights.From) })
 	for _, b := range beds {
-		d.heading = "Where you will stay, " + b.nights.String()
+		d.heading = "Where you will stay from " + b.nights.String()
 		if b.open && d.Arrival.Nights == 0 { // nobody has said for how long
 			d.heading = "Where you will stay from " + b.nights.From.Long()
 		}
@@ -109,7 +110,7 @@ func (s *stay) host() string {
 	if s.inHome() {
 		return labelled("Your host: ", firstName(s.HostName, ""))
 	}
-	return labelled("Offered by ", s.room.HostOrgName)
+	return labelled("This room is provided by ", s.room.HostOrgName)
 }
 
 // household says only what the listing says. A feature that is not ticked may be unknown, so it is not denied.
@@ -167,7 +168,7 @@ func (s *stay) included() string {
 		text += "."
 	}
 	if s.Fold.Included&marketplace.IncludesBills == 0 {
-		return join(" ", text, "Ask whether it includes bills, such as heating.")
+		return join(" ", text, "Ask whether the rent includes bills, such as heating.")
 	}
 	return text
 }
@@ -176,7 +177,7 @@ func (s *stay) included() string {
 func (s *stay) openPayment() string {
 	switch {
 	case !s.pay.Recorded():
-		return "We have not yet confirmed who pays it. Ask your recruitment lead before you pay anything."
+		return "We have not yet confirmed who will pay the rent. Ask your recruitment lead before you pay anything."
 	case s.pay.WhenIsOpen():
 		return "Ask your recruitment lead when to pay."
 	}

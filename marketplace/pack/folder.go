@@ -58,7 +58,8 @@ func (f Folder) Save(ctx context.Context, members []Member) ([]Saved, error) {
 		all = append(all, s)
 	}
 	if err := f.removeEarlier(all); err != nil {
-		e := marketplace.Errorf(marketplace.Unavailable, "An earlier pack in %s could not be removed. Close it and try again.", f.Path)
+		e := marketplace.Errorf(marketplace.Unavailable, "An earlier pack in %s could not be removed. "+
+			"If the file is open, close it and try again.", f.Path)
 		e.Err = err
 		return all, e
 	}

@@ -19,8 +19,8 @@ type Missing struct {
 // Missing lists what the pack cannot tell its reader yet.
 func (p *Pack) Missing() (all []Missing) {
 	if p.Arrival.Closed {
-		return []Missing{{Code: "closed", Label: "Closed", Text: "This arrival is closed. The pack explains this, and the " +
-			"calendar file cancels its events."}}
+		return []Missing{{Code: "closed", Label: "Closed", Text: "This arrival’s record is closed. " +
+			"The pack says that the plans no longer apply, and the calendar file cancels their events."}}
 	}
 	return slices.Concat(p.missingTravel(), p.missingBeds(), p.missingWork(), p.missingText())
 }
@@ -56,9 +56,9 @@ func (p *Pack) missingTravel() (all missingList) {
 	if p.flies() {
 		driver := p.acceptedPickup()
 		all.add(!p.timed(), "landing_time", "Landing time",
-			"The pack does not show a landing time, because Settle records 12:00 when no time is given. "+
-				"Enter the time from the ticket, or confirm that it is 12:00.")
-		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", "Nobody has agreed to meet this flight.")
+			"The landing time is recorded as 12:00, which may mean that no time was entered. The pack leaves it out. "+
+				"Enter the time on the ticket, or confirm that the flight lands at 12:00.")
+		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", "Nobody has agreed to meet them at the airport yet.")
 		all.add(driver != nil && driver.State == marketplace.PairingAccepted && driver.VolunteerPhone == "",
 			"driver_phone", "Driver’s number", "The driver has not given a phone number yet.")
 	}
@@ -69,13 +69,17 @@ func (p *Pack) missingTravel() (all missingList) {
 
 func (p *Pack) missingBeds() (all missingList) {
 	for _, nights := range p.bedless() {
-		all.add(true, "bed", "Bed", "No bed is confirmed from "+nights.String()+", so there is no address for those nights.")
+		all.add(true, "bed", "Bed", "No bed has been confirmed from "+nights.String()+", so the pack has no address for "+
+			"those nights.")
 	}
 	for _, s := range p.stays {
-		all.add(p.address(&s) == "", "address", "Address", "The address of “"+s.RoomTitle+"” is not on this computer. Ask the host for it, and add it to this pack.")
+		all.add(p.address(&s) == "", "address", "Address", "The address of “"+s.RoomTitle+"” is not available on this "+
+			"computer. Ask the host for the address and add it to this pack.")
 		all.add(s.inHome() && s.room.Facts.Household.Adults == 0, "household", "Household", "The listing for “"+s.RoomTitle+"” does not say who lives there. Ask the host to add this.")
-		all.add(!s.pay.Recorded(), "payer", "Who pays", "Nobody has recorded who pays for “"+s.RoomTitle+"”. Set a default for your trust, or record it on the booking.")
-		all.add(s.pay.WhenIsOpen(), "payment_time", "When to pay", "Nobody has recorded when the guest pays for “"+s.RoomTitle+"”.")
+		all.add(!s.pay.Recorded(), "payer", "Who pays", "Nobody has recorded who pays for “"+s.RoomTitle+
+			"”. Record this on the booking, or set who usually pays at your trust.")
+		all.add(s.pay.WhenIsOpen(), "payment_time", "When to pay", "Nobody has recorded when the guest needs to pay for “"+
+			s.RoomTitle+"”.")
 	}
 	return all
 }
@@ -86,8 +90,8 @@ func (p *Pack) missingWork() (all missingList) {
 		"Enter a date on or after the day they arrive.")
 	for _, e := range p.agenda() {
 		all.add(!e.clashes.IsZero(), "bank_holiday", "Step on a bank holiday",
-			"“"+e.title+"” is planned for "+e.clashes.Long()+", which is a bank holiday. The pack suggests another day. "+
-				"Change the planned date.")
+			"“"+e.title+"” is planned for "+e.clashes.Long()+", which is a bank holiday, so the pack suggests another day. "+
+				"Change the date of this step.")
 	}
 	return all
 }
@@ -95,10 +99,12 @@ func (p *Pack) missingWork() (all missingList) {
 func (p *Pack) missingText() (all missingList) {
 	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s number",
 		"There is no phone number for your Freedom to Speak Up guardian. The guardian or your Settle registrar can add it on the Speak up page.")
-	all.addShared(p.written("visa") == nil, "visa_text", "Text about visas", "Your trust has not written its pack text about speaking up and visas.")
-	all.addShared(!slices.Equal(p.contacts, p.forPDF().contacts), "directory_text", "Words in the directory",
-		"A PDF cannot show some words in the directory. Save a web page to include them.")
-	all.addShared(p.unprintableName() != "", "name", "Name", "A PDF cannot show the name "+p.greetedAs()+", so it is left out of the greeting. Save a web page to include it.")
+	all.addShared(p.written("visa") == nil, "visa_text", "Text about visas", "Your trust has not added any pack text about "+
+		"whether speaking up affects a visa.")
+	all.addShared(!slices.Equal(p.contacts, p.forPDF().contacts), "directory_text", "Directory text",
+		"Some text from the directory cannot be shown in a PDF. To include it, save the pack as a web page.")
+	all.addShared(p.unprintableName() != "", "name", "Name", "The name "+p.greetedAs()+" cannot be shown in a PDF, so it "+
+		"is left out of the greeting. To include it, save the pack as a web page.")
 	doc := p.pdfDocument()
 	if warning := report.PDFWarning(doc); warning != "" && report.Unprintable(doc) == "" { // otherwise there is no PDF
 		all.addShared(true, "symbols", "Symbols", warning)

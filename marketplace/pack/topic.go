@@ -30,87 +30,109 @@ type Topic struct {
 
 // Topics is all of them, in the order of the pack.
 var Topics = []Topic{
-	{Key: "welcome", Page: pageDay, Heading: "A message from your trust", Hint: "A short welcome message of 2 or 3 lines."},
-	{Key: "phone", Page: pageDay, Heading: "Who to call", Hint: "A work number that is answered at night and at weekends. Include +44."},
+	{Key: "welcome", Page: pageDay, Heading: "A message from your trust", Hint: "Write a short welcome message of 2 or 3 lines."},
+	{Key: "phone", Page: pageDay, Heading: "Who to call", Hint: "Enter a work phone number that is answered at night and " +
+		"at weekends. Include +44."},
 
 	{
-		Key: "packing", Page: pageTravel, Heading: "What to pack", Hint: "Clothes for the weather, and anything else to bring.",
+		Key: "packing", Page: pageTravel, Heading: "What to pack", Hint: "Say what clothes to pack for the weather, and " +
+			"what else to bring.",
 		text: "From October to March it is cold and gets dark early. You will need a warm coat, a hat and gloves. " +
 			"It can rain at any time of year, so bring a waterproof jacket and shoes.\n" +
 			"Keep a coat, your documents, any medicines and this pack in your hand luggage. Bring an adapter for UK plug sockets.",
 	},
 	{
-		Key: "meeting", Page: pageTravel, Heading: "Where to meet", Hint: "The meeting point. This is only shown if a " +
-			"volunteer is meeting the arrival.",
+		Key: "meeting", Page: pageTravel, Heading: "Where to meet", Hint: "Describe the meeting point. " +
+			"The pack only shows this if a volunteer is meeting the person at the airport.",
 		text: "Wait in the arrivals hall, just after customs.",
 	},
 	{
-		Key: "nobody_there", Page: pageTravel, Heading: "If you are delayed, or nobody is there", Hint: "How long to wait, which taxi to take and who pays.",
+		Key: "nobody_there", Page: pageTravel, Heading: "If you are delayed or nobody meets you", Hint: "Explain how long to " +
+			"wait, which taxi to take and who will pay.",
 		text: "Stay in the terminal and call us. If your phone does not work, use the airport’s Wi-Fi or ask at the information desk. Do not go with a driver who does not know your name.",
 	},
-	{Key: "way", Page: pageTravel, Heading: "How to get to your room", Hint: "Coaches, trains and taxis from each airport, and what they cost."},
+	{Key: "way", Page: pageTravel, Heading: "How to get to your room", Hint: "List the coaches, trains and taxis from each " +
+		"airport, and what they cost."},
 
 	{
-		Key: "sim", Page: pageWeek, Heading: "Get a UK phone number", Hint: "Where to get a SIM card.",
+		Key: "sim", Page: pageWeek, Heading: "Get a UK phone number", Hint: "Say where to get a SIM card.",
 		text: "Do this first, because your bank, doctor and manager will ask for your number. You can buy a pay-as-you-go SIM card at a supermarket. Your phone must be unlocked.",
 	},
 	{
-		Key: "bank", Page: pageWeek, Heading: "Open a bank account", Hint: "Which banks accept the trust’s letter, and what to take.",
-		text: "Start early, because it can take 2 weeks. Take your passport. Ask your recruitment lead for a letter that confirms your job and your address.",
+		Key: "bank", Page: pageWeek, Heading: "Open a bank account", Hint: "List the banks that accept the trust’s letter, " +
+			"and the documents to take.",
+		text: "Apply early, because it can take 2 weeks to open an account. Take your passport. " +
+			"Ask your recruitment lead for a letter that confirms your job and your address.",
 	},
-	{Key: "ni_number", Page: pageWeek, Heading: "Apply for a National Insurance number", Hint: "How to apply, and who to give the number to.", rule: "ni_number"},
-	{Key: "gp", Page: pageWeek, Heading: "Register with a family doctor (GP)", Hint: "Local surgeries that accept new patients.", rule: "gp_registration"},
-	{Key: "work", Page: pageWeek, Heading: "Your first day at work", Hint: "Where to go and at what time, what to wear and what to bring."},
+	{Key: "ni_number", Page: pageWeek, Heading: "Apply for a National Insurance number", Hint: "Explain how to apply, and who to give the number to.", rule: "ni_number"},
+	{Key: "gp", Page: pageWeek, Heading: "Register with a family doctor (GP)", Hint: "List local GP surgeries that are accepting new patients.", rule: "gp_registration"},
+	{Key: "work", Page: pageWeek, Heading: "Your first day at work", Hint: "Say where to go, what time to arrive, what to " +
+		"wear and what to bring."},
 	{
-		Key: "osce", Page: pageWeek, Heading: "If you need to take the OSCE", Hint: "For nurses and midwives: training, test dates and who pays.",
+		Key: "osce", Page: pageWeek, Heading: "If you need to take the OSCE", Hint: "Tell nurses and midwives about " +
+			"training, test dates and who pays the fee.",
 		rule: "osce", text: "Ask your recruitment lead about training, your test date and who pays the fee.",
 	},
 
-	{Key: "people", Page: pagePeople, Heading: "Other people who can help", Hint: "Teams and their work numbers, such as practice education, payroll and chaplaincy."},
+	{Key: "people", Page: pagePeople, Heading: "Other people who can help", Hint: "List useful teams and their work phone " +
+		"numbers, such as practice education, payroll and chaplaincy."},
 
 	{
-		Key: "wrong_room", Page: pageWrong, Heading: "Problems with your room", Hint: "Who to tell, and where to sleep tonight if it is not safe.",
+		Key: "wrong_room", Page: pageWrong, Heading: "Problems with your room", Hint: "Explain who to tell, and where to " +
+			"stay that night if the room is not safe.",
 		text: "Tell your recruitment lead. You do not have to speak to your host first, and you can ask for another room. If you do not feel safe, leave and call us.",
 	},
 	{
-		Key: "wrong_work", Page: pageWrong, Heading: "Problems at work", Hint: "Who to tell, as well as the manager.",
+		Key: "wrong_work", Page: pageWrong, Heading: "Problems at work", Hint: "Say who they can talk to, as well as their manager.",
 		text: "Speak to your manager or your pastoral support contact. If you are asked to do something that you have not been trained to do, tell the person who asked you.",
 	},
 	{
-		Key: "harassment", Page: pageWrong, Heading: "If you are bullied or harassed", Hint: "How to report it, and what happens next.",
-		text: "You do not have to accept this from anyone, including a colleague, a patient or a host. Write down what happened, when it happened and who saw it. " +
-			"Then tell one of the people named in this pack, a union or the Freedom to Speak Up guardian.",
+		Key: "harassment", Page: pageWrong, Heading: "If you are bullied or harassed", Hint: "Explain how to report " +
+			"bullying or harassment, and what happens next.",
+		text: "Nobody has the right to bully or harass you, including colleagues, patients and hosts. " +
+			"Write down what happened, when it happened and who saw it. " +
+			"Then tell someone named in this pack, a union or the Freedom to Speak Up guardian.",
 	},
 	{
-		Key: "guardian", Page: pageWrong, Heading: "Speaking up in confidence", Hint: "Other ways to speak up. Guardians enter their own phone number and hours.",
-		text: "You can contact the guardian through your switchboard or the staff intranet. You do not need anyone’s permission.",
+		Key: "guardian", Page: pageWrong, Heading: "Speaking up in confidence", Hint: "List any other ways to speak up. " +
+			"Guardians add their own phone numbers and working hours separately.",
+		text: "You can contact the guardian through your trust’s switchboard or the staff intranet. " +
+			"You do not need anyone’s permission.",
 	},
 	{
 		Key: "visa", Page: pageWrong, Heading: "Speaking up and your visa",
-		Hint: "Only your trust can make this promise. For example: “Speaking up will not affect your visa or our sponsorship of it.”",
+		Hint: "Add this text only if your trust can make the promise. For example: “Speaking up will not affect your visa " +
+			"or our sponsorship of it.”",
 	},
 
 	{
-		Key: "local_words", Page: pageAround, Heading: "Words you will hear", Hint: "Words that are used locally and on the ward, one on each line.",
+		Key: "local_words", Page: pageAround, Heading: "Words you will hear", Hint: "Explain words that are used locally " +
+			"and on the ward. Put each one on a new line.",
 		text: "“You all right?” means hello. “Cheers” and “ta” mean thank you.\n“Poorly” means ill. “The loo” is the toilet. “Tea” can mean the evening meal.\n" +
 			"On the ward, “obs” are vital signs, a “bleep” is a pager, and “bank” shifts are extra shifts.\nIt is always fine to ask what a word means.",
 	},
 	{
-		Key: "shops", Page: pageAround, Heading: "Shops", Hint: "Supermarkets, markets and international food shops.",
+		Key: "shops", Page: pageAround, Heading: "Shops", Hint: "List local supermarkets, markets and international food shops.",
 		text: "Ask your host or a colleague where you can buy food from your home country. Large shops close early on Sundays.",
 	},
 	{
-		Key: "transport", Page: pageAround, Heading: "Getting around", Hint: "Buses to each hospital, staff tickets and how to get home after a late shift.",
+		Key: "transport", Page: pageAround, Heading: "Getting around", Hint: "Give details of buses to each hospital, " +
+			"staff tickets and how to get home after a late shift.",
 		text: "Traffic drives on the left. Practise your journey to work before your first day. Check the time of the last bus before you work a late shift.",
 	},
-	{Key: "networks", Page: pageAround, Heading: "Staff networks and communities", Hint: "Which groups meet, where and when."},
+	{Key: "networks", Page: pageAround, Heading: "Staff networks and communities", Hint: "List the groups that staff can " +
+		"join, and where and when they meet."},
 	{
-		Key: "unions", Page: pageAround, Heading: "Unions and professional bodies", Hint: "Which ones staff can join, and how to contact them.",
-		text: "It is your choice whether to join one. Ask your manager or a colleague which ones you can join.",
+		Key: "unions", Page: pageAround, Heading: "Unions and professional bodies", Hint: "List the unions and " +
+			"professional bodies that staff can join, and how to contact them.",
+		text: "You can choose whether to join a union or professional body. " +
+			"Ask your manager or a colleague which ones you can join.",
 	},
 	{
-		Key: "worship", Page: pageAround, Heading: "Places of worship", Hint: "One list for everyone, covering all faiths.",
-		text: "The hospital’s chaplaincy can help you find a place of worship for any faith, and a quiet room at work.",
+		Key: "worship", Page: pageAround, Heading: "Places of worship", Hint: "List places of worship for all faiths. " +
+			"Everyone gets the same list.",
+		text: "The hospital’s chaplaincy team can help you find a place of worship for any faith. " +
+			"They can also help you find a quiet room at work.",
 	},
 }
 

@@ -156,9 +156,9 @@ func (c *comparison) cheapest(rooms []marketplace.RoomDetail) string {
 	saved := (most.Week - least.Week).Week()
 	if c.stay.Whole() {
 		n := c.stay.Dates.Nights()
-		saved = (marketplace.Rent(most.Week, n) - marketplace.Rent(least.Week, n)).String() + " for the stay"
+		saved = (marketplace.Rent(most.Week, n) - marketplace.Rent(least.Week, n)).String() + " over the whole stay"
 	}
-	return "“" + least.Title + "” is the cheapest. It saves " + saved + " compared with the most expensive room."
+	return "“" + least.Title + "” is the cheapest. Compared with the most expensive room, it saves " + saved + "."
 }
 
 func (c *comparison) openButton(d marketplace.RoomDetail) fyne.CanvasObject {
@@ -188,7 +188,7 @@ func columnsOf(objs []fyne.CanvasObject) fyne.CanvasObject {
 
 func (c *comparison) table(rows []line) fyne.CanvasObject {
 	if len(rows) == 0 {
-		return xwidget.NewText(xwidget.Body, "There are no differences. You could choose based on the photos or the host.")
+		return xwidget.NewText(xwidget.Body, "These rooms have the same details. The photos may help you choose.")
 	}
 	table := xwidget.VBox(10)
 	for i, r := range rows {
@@ -218,9 +218,9 @@ func (c *comparison) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Reading the comparison", Body: "The first table shows the differences between the rooms. " +
 			"The second table shows the details that are the same."},
-		{Heading: "Availability", Body: "This is based on each room’s current calendar. " +
-			"Another lead may request the same nights. The host decides which request to accept."},
+		{Heading: "Availability", Body: "Availability is based on each room’s current calendar. " +
+			"Another lead may request the same nights. If they do, the host decides which request to accept."},
 		{Heading: "Choosing a room", Body: "Select “View room” to see a room’s calendar and rules, and to request it. " +
-			"Select Back to return to this comparison, and again to return to your search."},
+			"Select Back to return to this comparison. Select Back again to return to your search."},
 	}
 }

@@ -97,13 +97,13 @@ type adder func(label string, of func(*marketplace.RoomDetail) value)
 // addStay compares what the stay costs, whether the room is free and how far it is.
 func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 	if stay.Whole() {
-		add("On these nights", func(d *marketplace.RoomDetail) value {
+		add("Availability", func(d *marketplace.RoomDetail) value {
 			if d.Free(stay.Dates) {
 				return value{text: "Available", tone: look.Success}
 			}
 			return value{text: "Not available", tone: look.Danger}
 		})
-		add("Rent for the stay", func(d *marketplace.RoomDetail) value {
+		add("Total rent", func(d *marketplace.RoomDetail) value {
 			return textValue(marketplace.Rent(d.Week, stay.Dates.Nights()).String())
 		})
 	}

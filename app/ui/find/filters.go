@@ -55,7 +55,8 @@ func newFilters(s *screen) *filters {
 		f.setWithin(o.Value != "")
 		s.changed(c)
 	})
-	f.near.Hint, f.near.None = "Enter a hospital, town, postcode or airport.", "No places match. Try the first part of the postcode."
+	f.near.Hint, f.near.None = "Enter a hospital, town, postcode or airport.", "No places found. Try entering the first "+
+		"part of the postcode."
 	f.within = xwidget.NewSelect("Distance", distances, func(o xwidget.Option) {
 		c := s.c
 		c.within = criteriaOf(s.route.Set("within", o.Value)).within

@@ -5,20 +5,21 @@ import "settle.example/settle/app/ui"
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Enter the dates first", Body: "A room is only shown if it is available for every night of the stay. " +
+		{Heading: "Enter the dates first", Body: "Settle only shows rooms that are available for the whole stay. " +
 			"One guest can leave and another can arrive on the same day. " +
 			"Enter a date such as 7 12 2026 or 7 Dec, or press the Down arrow key to open a calendar."},
-		{Heading: "Select who the room is for", Body: "The list at the top right shows your arrivals who do not have a bed. " +
-			"Select someone to fill in their dates, location, budget, number of people and needs. You can change any of these."},
+		{Heading: "Select who the room is for", Body: "The list at the top right shows your arrivals who do not have a " +
+			"bed. Select a name, and Settle fills in their dates, location, budget, number of people and needs. " +
+			"You can change any of these."},
 		{Heading: "Distances and the map", Body: "Distances are measured in a straight line, and room locations are " +
-			"accurate to about 1 km. Select a dot to go to that room in the list. " +
-			"With a keyboard, use the arrow keys and Enter, and press + or - to zoom."},
+			"accurate to about 1 km. Select a dot on the map to go to that room in the list. " +
+			"If you use a keyboard, move with the arrow keys and press Enter. Press + or - to zoom."},
 		{Heading: "Rents", Body: "Every rent is at or below the cap that your coordinator set for the area. " +
 			"The green text shows how far the rent is below the estimated average for that area."},
 		{Heading: "Compare rooms", Body: "Tick 2 or 3 rooms using the mouse or the space bar, then select Compare. " +
 			"Differences are shown first."},
-		{Heading: "Incomplete listings", Body: "An incomplete listing was imported from a spreadsheet. " +
-			"The host has not confirmed all the details yet, such as the safety checks. You can still request the room. " +
+		{Heading: "Incomplete listings", Body: "A listing is marked as incomplete if it was imported from a spreadsheet " +
+			"and some details, such as safety checks, are not confirmed. You can still request the room. " +
 			"The host will complete the listing when they answer."},
 	}
 }

@@ -79,11 +79,11 @@ func (s *screen) why() string {
 func advice(ways []marketplace.SearchWay) string {
 	switch len(ways) {
 	case 0:
-		return "There are no rooms even with fewer filters. Try different dates."
+		return "No rooms are available, even with fewer filters. Try different dates."
 	case 1:
-		return "You can find a room if you make this change:"
+		return "To see some rooms, change your search:"
 	}
-	return "You can find a room if you make one of these changes:"
+	return "To see some rooms, change your search in one of these ways:"
 }
 
 // putWays explains an empty result and shows a button for each suggestion.

@@ -127,9 +127,9 @@ func (s *screen) showCount() {
 	s.compareButton.Text = "Compare " + strconv.Itoa(len(s.picked)) + " rooms"
 	switch {
 	case len(s.picked) == 1:
-		hint = "Tick 1 or 2 more to compare"
+		hint = "Tick another room to compare"
 	case len(s.hits) > 1 && len(s.picked) == 0:
-		hint = "Tick 2 or 3 to compare"
+		hint = "Tick 2 or 3 rooms to compare"
 	}
 	s.count.Content, s.hint.Content = words, hint
 	s.hint.Hidden = hint == ""

@@ -15,7 +15,7 @@ import (
 const soonDays = 21
 
 // anyone is the option for a search that is for nobody yet.
-var anyone = xwidget.Option{Value: "", Label: "No one selected"}
+var anyone = xwidget.Option{Value: "", Label: "Nobody selected"}
 
 // loadWhom reads the arrivals that the user may ask for and that have no bed.
 func (s *screen) loadWhom() {
@@ -119,7 +119,7 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 		s += " at " + airport.Name
 	}
 	if site, ok := desk.Reference().Workplace(a.Site); ok {
-		s += ", to work at " + site.Name
+		s += " and will work at " + site.Name
 	}
 	s += "."
 	if needs := a.Needs.Labels(); len(needs) > 0 {
@@ -129,7 +129,7 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 		s += " Needs: " + listing.And(needs) + "."
 	}
 	if other := a.Personal.OtherNeeds(); other != nil {
-		s += " You will need to check this requirement yourself: “" + strings.Join(other, "; ") + "”."
+		s += " You will need to check yourself whether a room meets their other needs: “" + strings.Join(other, "; ") + "”."
 	}
 	if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
 		s += " You have already requested “" + a.BedTitle + "”."

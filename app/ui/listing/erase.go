@@ -27,19 +27,19 @@ func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 	e := ui.Erasing{
 		Title: "Erase the details of “" + d.Title + "”?", Verb: "Erase details",
 		Goes: []string{
-			"the room’s title, description, house rules and photo captions", "the phone number, email address, instructions " +
-				"for getting in and who vouched for the host",
-			"guests’ names and needs, and the instructions for getting in, from the room’s bookings",
+			"the room’s title, description, house rules and photo captions", "the phone number, email address, " +
+				"instructions for getting in and name of the person who vouched for the host",
+			"the guests’ names, their needs and the instructions for getting in on each of the room’s bookings",
 		},
 		Stays: []string{
 			"dates, rents and nights, because other people agreed to them", "the first part of the postcode, the room’s features, and " +
 				"the household’s size and languages",
-			"the photos and the listing itself, without its text (if the room is still offered, stop offering it first)",
+			"the photos and the listing, with its text removed (if you are still offering the room, select “Stop offering” first)",
 		},
 		Command: marketplace.EraseSubject{Subject: d.ID},
 	}
 	if !d.Facts.Home.IsZero() {
-		e.Stays = append(e.Stays, "the address, because all rooms in the home share it (you can erase it separately)")
+		e.Stays = append(e.Stays, "the address, because it is used for every room in the home (you can erase it separately)")
 	}
 	return e
 }

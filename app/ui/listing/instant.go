@@ -29,14 +29,14 @@ const (
 func NewInstant(changed func()) *Instant {
 	v := &Instant{changed: changed}
 	v.on = xwidget.NewCheckBox("Accept requests automatically", func(bool) { v.show() })
-	v.on.Hint = "Requests that meet these rules are accepted without the host having to answer."
+	v.on.Hint = "Settle accepts requests that meet these rules, so the host does not need to answer them."
 	v.who = xwidget.NewRadioGroup([]xwidget.Option{{Value: instantOwn, Label: "Guests from the host’s organisation"}, {Value: instantAny, Label: "Guests from any organisation"}}, nil)
 	v.who.SetValue(instantOwn)
 	v.least, v.most = xwidget.NewNumberField(1, 1200), xwidget.NewNumberField(1, 1200)
 	v.notice, v.gap = xwidget.NewNumberField(0, 366), xwidget.NewNumberField(0, 366)
 	v.fWho = xwidget.NewField("Which guests can be accepted automatically?", "", v.who)
 	v.fLeast, v.fMost = xwidget.NewField("Minimum nights (optional)", "", v.least), xwidget.NewField("Maximum nights (optional)", "", v.most)
-	v.fNotice = xwidget.NewField("Days of notice (optional)", "The minimum notice needed before the first night.", v.notice)
+	v.fNotice = xwidget.NewField("Days of notice (optional)", "Enter how many days’ notice is needed before a guest arrives.", v.notice)
 	v.fGap = xwidget.NewField("Days between guests (optional)", "", v.gap)
 	v.when = xwidget.VBox(look.Space16, v.fWho, xwidget.Columns(2, 200, look.Space16, v.fLeast, v.fMost), xwidget.Columns(2, 200, look.Space16, v.fNotice, v.fGap))
 	v.root = xwidget.VBox(look.Space16, v.on, v.when)

@@ -86,7 +86,7 @@ func Terms(f marketplace.RoomFacts) []string {
 		all = append(all, "No minimum or maximum stay")
 	}
 	if f.NoticeDays > 0 {
-		all = append(all, "Request at least "+xwidget.CountOf(f.NoticeDays, "day", "days")+" before the first night")
+		all = append(all, "Must be requested at least "+xwidget.CountOf(f.NoticeDays, "day", "days")+" in advance")
 	}
 	if f.GapDays > 0 {
 		all = append(all, xwidget.CountOf(f.GapDays, "day", "days")+" needed between guests")
@@ -121,7 +121,7 @@ func Dates(r marketplace.Range) string {
 // CapNote explains a room's cap. source is the policy's, and applies to an average that was entered.
 func CapNote(basis string, area marketplace.CapArea, source string, today marketplace.Date) string {
 	if area.Origin() != "" {
-		source = fmt.Sprintf("%d%% of rents were below that allowance of %s. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
+		source = fmt.Sprintf("%d%% of rents in the area were below the Local Housing Allowance of %s. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
 	}
 	return strings.TrimSpace("The cap is " + basis + ". " + source)
 }

@@ -38,7 +38,7 @@ func (c *checkStep) shown(a *answers) {
 	c.box.Add(xwidget.NewRule())
 	c.box.Add(c.row(stepRoom, a.Title, c.room(a)))
 	c.box.Add(xwidget.NewRule())
-	price := "No rent yet"
+	price := "Rent not set"
 	if a.Week > 0 {
 		price = a.Week.Week() + ", or " + a.Week.Night().String() + " a night"
 		if included := listing.IncludedLabels(a.Included); len(included) > 0 {
@@ -151,11 +151,11 @@ func (c *checkStep) safety(a *answers) string {
 			all++
 		}
 	}
-	words := "Dates entered for " + strconv.Itoa(done) + " of " + xwidget.CountOf(all, "check", "checks") + "."
+	words := "You have entered dates for " + strconv.Itoa(done) + " of " + xwidget.CountOf(all, "check", "checks") + "."
 	switch {
 	case a.Supply != marketplace.SupplyHome:
 	case a.VouchedBy != "":
-		words += " Vouched for by " + a.VouchedBy + "."
+		words += " " + a.VouchedBy + " can vouch for the host."
 	default:
 		words += " Nobody has vouched for the host yet."
 	}
@@ -173,8 +173,8 @@ func lowered(labels []string) string {
 
 func (c *checkStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What happens next?", Body: "Once you publish the listing, leads searching in the area can find the room " +
-			"and request nights. Accept or decline each request in My rooms before the deadline shown."},
+		{Heading: "What happens next?", Body: "Once you publish the listing, recruitment leads can find the room and ask " +
+			"to book it. Go to the My rooms page to accept or decline each request before its deadline."},
 		{Heading: "Managing the listing", Body: "You can pause the listing or block nights at any time. " +
 			"After 6 months, you will be asked to confirm that the details are still correct."},
 	}
@@ -185,12 +185,12 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Moving between steps", Body: "Select Continue for the next step, or Back for the previous one. " +
 			"To go to any step, select it in the list at the side. Pressing Enter in a field is the same as selecting Continue."},
-		{Heading: "Drafts", Body: "Select “Save as a draft” to save your answers so far. " +
-			"Only you can see a draft, and you can find it in My rooms. Nothing is stored until you save."},
+		{Heading: "Drafts", Body: "Select “Save as a draft” to save your answers so far. Only you can see a draft. " +
+			"You can find it on the My rooms page. Nothing is stored until you save."},
 		{Heading: "The rent cap", Body: "The rent cannot be more than the cap for the area. " +
 			"The bar shows how the rent compares with the cap. If the rent is too high, Settle shows the most you can charge."},
-		{Heading: "Bills and meals", Body: s.rule("average_bare") + " Select what the rent includes, so that it is compared " +
-			"with an average that includes the same things."},
+		{Heading: "Bills and meals", Body: s.rule("average_bare") + " Select everything that the rent includes, so that " +
+			"Settle can compare it fairly with the area average."},
 		{Heading: "Alarms and electrical checks", Body: s.rule("co_alarm", "electrical_report")},
 		{Heading: "Encrypted details", Body: "The address, phone number, instructions for getting in and safety check dates " +
 			"are encrypted on this computer. Only the people who need them can see them."},

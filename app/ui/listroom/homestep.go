@@ -54,7 +54,8 @@ func newHomeStep(s *screen) *homeStep {
 	h.supply = xwidget.NewRadioGroup(s.supplyOptions(), func(xwidget.Option) { h.supplyChosen() })
 	h.org = xwidget.NewSelect("Select an organisation", orgOptions(s.orgs), func(xwidget.Option) { h.supplyChosen() })
 	h.host = xwidget.NewSelect("Select a host", listing.HostOptions(s.hosts, ""), func(xwidget.Option) { h.supplyChosen() })
-	h.fHost = xwidget.NewField("Who is the host?", "If they are not listed, ask your Settle registrar to add them under People.", h.host)
+	h.fHost = xwidget.NewField("Who is the host?", "If the host is not listed, ask your Settle registrar to add them on "+
+		"the People page.", h.host)
 	h.home = xwidget.NewSelect("Select a home", nil, func(o xwidget.Option) { h.homeChosen(o.Value) })
 	h.address = line(marketplace.MaxLine)
 	h.lodgers = xwidget.NewNumberField(1, marketplace.NoLodgerLimit-1)
@@ -72,15 +73,18 @@ func newHomeStep(s *screen) *homeStep {
 	h.fSupply = xwidget.NewField("Whose room is it?", "", h.supply)
 	h.fOrg = xwidget.NewField("Which organisation is offering the room?", "", h.org)
 	h.fHome = xwidget.NewField("Which home?", "", h.home)
-	h.fAddress = xwidget.NewField("Address", "Shared with the guest’s leads and the coordinators once a booking is "+
-		"accepted. It is printed in the guest’s arrival pack.", h.address)
-	h.fLodgers = xwidget.NewField("Maximum number of lodgers", "At any one time, across all rooms in the home.", h.lodgers)
-	h.fTax = xwidget.NewField("Who receives rent from this home?", "This sets the Rent a Room limit, which only applies to a main home. Earlier tax years do not change.", h.tax)
-	h.fOutcode = xwidget.NewField("First part of the postcode", "Everyone in Settle can see this.", h.outcode)
-	h.fArea = xwidget.NewField("Rental area", "This sets the rent cap. If you change it, your coordinator will be asked to check.", h.areas)
-	h.fPhone = xwidget.NewField("Phone (optional)", "Shared in the same way as the address.", h.phone)
+	h.fAddress = xwidget.NewField("Address", "Once a booking is accepted, the guest’s recruitment leads and the "+
+		"coordinators can see the address. It is also printed in the guest’s arrival pack.", h.address)
+	h.fLodgers = xwidget.NewField("Maximum number of lodgers", "Enter how many lodgers can stay in the whole home at the same time.", h.lodgers)
+	h.fTax = xwidget.NewField("Who receives rent from this home?", "This affects the tax-free Rent a Room limit, which "+
+		"only applies to a main home. Your answer will not affect earlier tax years.", h.tax)
+	h.fOutcode = xwidget.NewField("First part of the postcode", "Everyone who uses Settle can see this.", h.outcode)
+	h.fArea = xwidget.NewField("Rental area", "The rent cap depends on the area. If you select a different area, your "+
+		"coordinator will be asked to check it.", h.areas)
+	h.fPhone = xwidget.NewField("Phone (optional)", "Only people who can see the address can see this.", h.phone)
 	h.fEmail = xwidget.NewField("Email (optional)", "Guests cannot see this.", h.email)
-	h.fDoor = xwidget.NewField("How to get in (optional)", "For example, which bell to ring. Shared in the same way as the address.", h.door)
+	h.fDoor = xwidget.NewField("How to get in (optional)", "For example, say which bell to ring. "+
+		"Only people who can see the address can see this.", h.door)
 	h.premises, h.law = newPremisesPart(s, h.arrange), newCautions()
 	h.lodgers.OnChanged = func(string) { h.arrange() }
 	h.found.Hide()
@@ -171,7 +175,7 @@ func (h *homeStep) read(a *answers) {
 }
 
 func (h *homeStep) check(a *answers, how validation) []string {
-	setError(h.fSupply, how > forDraft && h.supply.Value() == "", "Select whose room it is.")
+	setError(h.fSupply, how > forDraft && h.supply.Value() == "", "Select whose room this is.")
 	setError(h.fOrg, !h.fOrg.Hidden && a.Org == "", "Select the organisation that is offering the room.")
 	setError(h.fHost, !h.fHost.Hidden && a.For.IsZero(), "Select the host.")
 	needsAddress := h.s.claimed() && (how == forLive && a.Supply == marketplace.SupplyHome || how == forNext)
@@ -263,9 +267,10 @@ func (h *homeStep) arrange() {
 	h.fOrg.Hidden = own || h.s.room != nil || !h.s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
 	h.fHome.Hidden, h.fTax.Hidden = len(h.s.homesFor(h.whose())) == 0, !own
 	h.fEmail.Hidden = !h.whose().For.IsZero() // it is among their contact details
-	h.fHome.Label, h.fLodgers.Hint = "Which home?", "At any one time, across all rooms in the home."
+	h.fHome.Label, h.fLodgers.Hint = "Which home?", "Enter how many lodgers can stay in the whole home at the same time."
 	if !own {
-		h.fHome.Label, h.fLodgers.Hint = "Which building?", "At any one time, across all rooms in the building."
+		h.fHome.Label, h.fLodgers.Hint = "Which building?", "Enter how many lodgers can stay in the whole building at the "+
+			"same time."
 	}
 	if !h.whose().inOwnHome() {
 		h.fLodgers.Hint += " Leave this blank if there is no limit."
@@ -296,7 +301,7 @@ func (h *homeStep) explainArea() {
 	case err != nil:
 		h.setHint(marketplace.Sentence(err))
 	case h.areas.Value() == "":
-		h.setHint(code + " is in the " + area + " rental area, which has no cap yet. Ask your coordinator to add it.")
+		h.setHint(code + " is in the " + area + " rental area, which does not have a rent cap yet. Ask your coordinator to set one.")
 	case warning != "":
 		h.setHint(warning)
 	default:
@@ -320,9 +325,9 @@ func (h *homeStep) tidy() {
 
 func (h *homeStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who can see the address?", Body: "Once a booking is accepted, the address is shared with the guest, their " +
-			"trust’s leads and the coordinators. Anyone who has your system’s recovery file can also see it. " +
-			"Everyone else can only see the first part of the postcode and the location to within about 1 kilometre."},
+		{Heading: "Who can see the address?", Body: "Once a booking is accepted, the address is shared with the guest, " +
+			"their trust’s leads and the coordinators. Anyone who has your system’s recovery file can also see it. " +
+			"Everyone else only sees the first part of the postcode and a rough location, accurate to about 1 km."},
 		{Heading: "Why do we ask for the rental area?", Body: "Rents in Settle are capped below the average for each area. " +
 			"This means new colleagues pay a fair rent wherever they work."},
 		{Heading: "Council tax and benefits", Body: h.s.rule("council_tax", "benefits")},

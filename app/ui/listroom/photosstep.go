@@ -45,8 +45,8 @@ func newPhotosStep(s *screen) *photosStep {
 	p.add = xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Add a photo", func() {
 		s.desk.Open("Select a photo of the room", photoExtensions, func(path string) { p.take([]string{path}) })
 	})
-	p.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Leads tend to request rooms with photos first. "+
-		"Add photos one at a time, or drag several onto this window."),
+	p.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Recruitment leads usually try rooms with photos "+
+		"first. Add photos one at a time, or drag several into this window."),
 		xwidget.Row(look.Space16, p.add, xwidget.Grow(p.count)), p.list)
 	return p
 }
@@ -168,8 +168,9 @@ func (p *photosStep) show() {
 	p.count.Content = xwidget.CountOf(len(p.pictures), "photo", "photos") + " added (maximum " + strconv.Itoa(marketplace.MaxPhotos) + ")"
 	if len(tiles) > 0 {
 		p.list.Add(xwidget.Columns(3, 170, look.Space16, tiles...))
-		p.list.Add(xwidget.NewText(xwidget.Caption, "The first photo is shown in lists of rooms. "+
-			"Everyone can read the captions. Settle removes the location and time from each photo before saving it."))
+		p.list.Add(xwidget.NewText(xwidget.Caption, "The first photo appears in lists of rooms. "+
+			"Everyone who uses Settle can read the captions. Before saving a photo, Settle removes the details of where "+
+			"and when it was taken."))
 	} else {
 		p.count.Content = "No photos yet. You can add them later."
 	}
@@ -239,6 +240,6 @@ func (p *photosStep) about() []ui.HelpSection {
 		{Heading: "What to photograph", Body: "Take photos of the bed, desk, window, bathroom and kitchen in daylight. " +
 			"Do not include people, letters or the house number."},
 		{Heading: "How photos are stored", Body: "Settle stores a smaller copy of each photo. " +
-			"It removes the location and time that the camera recorded."},
+			"It removes the details of where and when the photo was taken."},
 	}
 }

@@ -27,8 +27,8 @@ func newPremisesPart(s *screen, changed func()) *premisesPart {
 	}
 	p.since.Now, p.since.Max = s.desk.Now, s.today().Time()
 	p.fWhich = xwidget.NewField("What type of property is the room in?", "This affects whether the guest is a lodger or a tenant.", p.which)
-	p.fSince = xwidget.NewField("When did this change? (optional)", "Leave this blank if it has always been the case. "+
-		"The tax treatment of earlier nights will not change.", p.since)
+	p.fSince = xwidget.NewField("When did the type of property change? (optional)", "Leave this blank if it has not changed. "+
+		"The tax rules for nights before this date will stay the same.", p.since)
 	return p
 }
 

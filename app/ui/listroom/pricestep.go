@@ -31,8 +31,8 @@ func newPriceStep(s *screen) *priceStep {
 		means: xwidget.NewText(xwidget.Body, ""), source: xwidget.NewText(xwidget.Caption, ""),
 	}
 	p.week.OnChanged = func(string) { p.typed() }
-	p.fWeek = xwidget.NewField("Weekly rent", "Enter the total cost of the room. You can select what the rent includes "+
-		"in the previous step.", p.week)
+	p.fWeek = xwidget.NewField("Weekly rent", "Enter the full amount, including any bills or services. "+
+		"To change what the rent includes, go back to the previous step.", p.week)
 	p.atCap = xwidget.NewButton(xwidget.Secondary, "", func() {
 		limit, _ := p.limit()
 		p.week.SetPence(int64(limit))
@@ -116,7 +116,7 @@ func (p *priceStep) typed() {
 	p.atCap.SetText("Set rent to " + limit.String())
 	p.means.Content = p.meaning()
 	p.means.Hidden = p.means.Content == ""
-	p.source.Content = "Select the rental area in the first step to see the rent cap."
+	p.source.Content = "To see the rent cap, go back to the first step and select the rental area."
 	if limit > 0 {
 		p.source.Content = listing.CapNote(p.s.policy.Basis(p.area, p.included), p.s.policy.Areas[p.area], p.s.policy.Source, p.s.today())
 	}
@@ -143,14 +143,14 @@ func (p *priceStep) meaning() string {
 	if year <= free {
 		return words + ". This is within the Rent a Room limit of " + free.String() + "."
 	}
-	return words + ". This is over the Rent a Room limit of " + free.String() + ". Hosts can see in My rooms when they are close " +
-		"to the limit."
+	return words + ". This is over the Rent a Room limit of " + free.String() + ". The My rooms page shows hosts when they are " +
+		"close to the limit."
 }
 
 func (p *priceStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Why is there a cap?", Body: "Colleagues who have just arrived cannot easily compare rents. " +
-			"The cap keeps every rent below the average for the area, and it is the same for everyone."},
+		{Heading: "Why is there a cap?", Body: "It is hard for colleagues who have just arrived to know if a rent is fair. " +
+			"The cap keeps every rent below the average for the area. The same cap applies to all hosts there."},
 		{Heading: "Agreed bookings", Body: "The rent for an agreed booking stays the same, even if you change the " +
 			"rent here or the cap changes."},
 		{Heading: "Tax", Body: "There is no income tax on rent up to the Rent a Room limit for the tax year. " +

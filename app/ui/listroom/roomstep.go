@@ -47,15 +47,15 @@ func newRoomStep(s *screen) *roomStep {
 	r.language = xwidget.NewLookup("Add a language", r.suggest, r.add)
 	r.spoken = xwidget.Flow(look.Space8)
 
-	r.fTitle = xwidget.NewField("Title", "A short name for the room, for example “Quiet double near the hospital”.", r.title)
+	r.fTitle = xwidget.NewField("Title", "Enter a short name for the room, for example “Quiet double room near the hospital”.", r.title)
 	r.fDescription = xwidget.NewField("Description (optional)", "Describe what makes this a good place for a new "+
 		"colleague. Do not include names or the address.", r.description)
 	r.fBed, r.fBathroom = xwidget.NewField("Bed", "", r.bed), xwidget.NewField("Bathroom", "", r.bathroom)
 	r.fGuests = xwidget.NewField("Maximum number of guests", "", r.guests)
 	r.fShared = xwidget.NewField("Will the guest share any space with the host’s household?", "This affects the guest’s legal rights "+
 		"and how much notice they must be given.", r.shared)
-	r.fFurnished = xwidget.NewField("Is the room furnished?", "The Rent a Room scheme only applies to furnished rooms. "+
-		"For example, the room has a bed, a lamp and somewhere to keep clothes.", r.furnished)
+	r.fFurnished = xwidget.NewField("Is the room furnished?", "For example, it has a bed, a lamp and somewhere to keep "+
+		"clothes. The Rent a Room scheme only applies to furnished rooms.", r.furnished)
 	r.fFeatures, r.fIncluded = xwidget.NewField("Features", "", r.features), xwidget.NewField("What the rent includes", "The cap is higher if the rent includes bills or meals.", r.included)
 	r.fAdults, r.fChildren = xwidget.NewField("Adults in the household", "", r.adults), xwidget.NewField("Children in the household", "", r.children)
 	r.fLanguage = xwidget.NewField("Languages spoken at home (optional)", "", r.language)
@@ -173,7 +173,7 @@ func (r *roomStep) check(a *answers, how validation) []string {
 	setError(r.fBathroom, how == forNext && a.Bathroom == marketplace.BathroomUnknown, "Select the type of bathroom.")
 	setError(r.fShared, how > forDraft && a.Shared == marketplace.SharedUnknown, "Select whether any space is shared.")
 	setError(r.fFurnished, how == forLive && !a.Furnished, "Confirm that the room is furnished. "+
-		"You can only publish a furnished room.")
+		"You can only publish listings for furnished rooms.")
 	checkNumber(r.fGuests, r.guests)
 	checkNumber(r.fAdults, r.adults)
 	checkNumber(r.fChildren, r.children)
@@ -221,10 +221,10 @@ func (r *roomStep) showSpoken() {
 func (r *roomStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "What guests look for", Body: "Guests look for a lock on the door, a desk, Wi-Fi and a kitchen they can " +
-			"use. Only select features that are already there."},
+			"use. Only select features that are available now."},
 		{Heading: "Sharing space", Body: r.s.rule("occupier_excluded", "occupier_basic", "notice_fixed")},
 		{Heading: "Furniture and television", Body: r.s.rule("furniture", "television")},
-		{Heading: "Household details", Body: "Settle only stores the number of people and the languages they speak. " +
-			"It does not store their names."},
+		{Heading: "Household details", Body: "Settle only stores how many people live in the home and which languages they " +
+			"speak. It does not store their names."},
 	}
 }

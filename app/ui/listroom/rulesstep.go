@@ -38,14 +38,15 @@ func newRulesStep(s *screen) *rulesStep {
 	r.rules = xwidget.NewTextArea(4, marketplace.MaxProse)
 	r.fLeast = xwidget.NewField("Minimum nights (optional)", "", r.least)
 	r.fMost = xwidget.NewField("Maximum nights (optional)", "", r.most)
-	r.fNotice = xwidget.NewField("Days of notice (optional)", "The minimum notice needed before the first night.", r.notice)
-	r.fGap = xwidget.NewField("Days between guests (optional)", "For example, to change the bedding.", r.gap)
-	r.fRules = xwidget.NewField("House rules (optional)", "For example, quiet hours, visitors and using the kitchen. "+
-		"These are included in the agreement that the host and guest can sign.", r.rules)
+	r.fNotice = xwidget.NewField("Days of notice (optional)", "Enter how many days’ notice is needed before a guest arrives.", r.notice)
+	r.fGap = xwidget.NewField("Days between guests (optional)", "Enter how many days are needed to get the room ready.", r.gap)
+	r.fRules = xwidget.NewField("House rules (optional)", "Add any rules, for example about noise, visitors or using the "+
+		"kitchen. They are included in the agreement that the host and guest can sign.", r.rules)
 	r.instant = listing.NewInstant(r.relayout)
 	r.box = xwidget.VBox(look.Space24, xwidget.Columns(2, 220, look.Space16, r.fLeast, r.fMost), xwidget.Columns(2, 220, look.Space16, r.fNotice, r.fGap), r.fRules, r.instant.Content())
 	if s.room != nil {
-		r.box.Add(xwidget.NewInsetText("To block nights when the room is not available, use the room’s calendar in My rooms."))
+		r.box.Add(xwidget.NewInsetText("To block nights when the room is not available, open the room’s calendar from the " +
+			"My rooms page."))
 		return r
 	}
 	r.calendar = xwidget.NewOccupancyCalendar(2, marketplace.DateOf(s.desk.Now()).Time(), r.state)
@@ -180,10 +181,10 @@ func (r *rulesStep) mark(kept bool) {
 
 func (r *rulesStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "This step is optional", Body: "If you leave it blank, leads can request any nights. " +
+		{Heading: "This step is optional", Body: "If you skip this step, recruitment leads can request any dates. " +
 			"The host then accepts or declines each request."},
-		{Heading: "Automatic acceptance", Body: "Requests that meet these rules are accepted straight away in the host’s " +
-			"name. You can change the rules or turn them off at any time. " +
+		{Heading: "Automatic acceptance", Body: "Settle accepts requests that meet these rules straight away, on the " +
+			"host’s behalf. You can change the rules or turn them off at any time. " +
 			"This does not affect requests that have already been accepted."},
 		{Heading: "What new colleagues need", Body: "New colleagues often need a room for 4 to 12 weeks from the day they arrive. " +
 			"They may only know their arrival date a few weeks in advance."},

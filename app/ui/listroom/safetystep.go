@@ -26,8 +26,10 @@ type safetyStep struct {
 func newSafetyStep(s *screen) *safetyStep {
 	f := &safetyStep{s: s, vouched: line(marketplace.MaxName)}
 	f.noGas = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no gas in the home"}}, false, func([]string) { f.arrange() })
-	f.noBurner = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "No living space has a fuel-burning boiler, stove or fire"}}, false, func([]string) { f.arrange() })
-	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "The host has any permission needed and has told their insurer"}}, false, nil)
+	f.noBurner = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no fuel-burning boiler, stove or " +
+		"fire in any living space"}}, false, func([]string) { f.arrange() })
+	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "The host has any permission they need and " +
+		"has told their insurer"}}, false, nil)
 	f.fNoBurner = xwidget.NewField("Boilers, stoves and fires", "If there are none, a carbon monoxide alarm is not needed.", f.noBurner)
 	f.fConsents = xwidget.NewField("Permission to let the room", s.rule("consents"), f.consents)
 	today := marketplace.DateOf(s.desk.Now()).Time()
@@ -35,12 +37,13 @@ func newSafetyStep(s *screen) *safetyStep {
 		*d = xwidget.NewDateField(nil)
 		(*d).Now, (*d).Max = s.desk.Now, today
 	}
-	f.fVouched = xwidget.NewField("Who at work can vouch for the host?", "For example, a line manager. Guests cannot see this name.", f.vouched)
+	f.fVouched = xwidget.NewField("Who at work can vouch for the host?", "Enter the name of a colleague, such as their "+
+		"line manager. Guests cannot see this name.", f.vouched)
 	f.fNoGas = xwidget.NewField("Gas", "", f.noGas)
 	f.fGas = xwidget.NewField("Last gas check", "This must have been done by a Gas Safe engineer in the last year.", f.gas)
 	f.fSmoke = xwidget.NewField("Last smoke alarm test", "Press the alarm’s test button, then enter today’s date.", f.smoke)
 	f.fCO = xwidget.NewField("Last carbon monoxide alarm test", "Each room with a boiler or fire needs an alarm.", f.co)
-	f.fWiring = xwidget.NewField("Last electrical check", "The date on the electrician’s report.", f.wiring)
+	f.fWiring = xwidget.NewField("Last electrical check", "Enter the date on the electrician’s report.", f.wiring)
 	f.box = xwidget.VBox(look.Space24, f.fVouched, f.fNoGas, xwidget.Columns(2, 220, look.Space24, f.fGas, f.fWiring), xwidget.Columns(2, 220, look.Space24, f.fSmoke, f.fCO),
 		f.fNoBurner, f.fConsents)
 	return f
@@ -113,16 +116,16 @@ func (f *safetyStep) check(a *answers, how validation) []string {
 		f.named(fieldOf(err)).SetError(marketplace.Sentence(err))
 	}
 	setError(f.fConsents, how == forLive && a.Supply == marketplace.SupplyHome && f.s.claimed() && !a.Declared.Consents, "Confirm that the "+
-		"host has any permission needed and has told their insurer.")
+		"host has any permission they need and has told their insurer.")
 	return nil
 }
 
 func (f *safetyStep) shown(a *answers) {
 	f.fVouched.Hidden = a.Supply != marketplace.SupplyHome
 	f.fConsents.Hidden = f.fVouched.Hidden || !f.s.claimed()
-	f.fWiring.Hint = "This is recommended, but optional for this room."
+	f.fWiring.Hint = "An electrical check is recommended for this room, but it is not required."
 	if a.needsReport() {
-		f.fWiring.Hint = "The date on the electrician’s report."
+		f.fWiring.Hint = "Enter the date on the electrician’s report."
 	}
 	f.arrange()
 }
@@ -144,7 +147,7 @@ func (f *safetyStep) about() []ui.HelpSection {
 		{Heading: "Who can see these details?", Body: "Only you and the coordinator can see them. " +
 			"Guests can only see that the dates have been entered. Settle does not store certificates."},
 		{Heading: "Giving the guest the gas safety record", Body: f.s.rule("gas_record")},
-		{Heading: "Why does someone need to vouch for the host?", Body: "Someone the employer knows must confirm the " +
-			"host’s identity. You only need to give one name."},
+		{Heading: "Why does someone need to vouch for the host?", Body: "Someone who is known to the employer must confirm " +
+			"that the host is who they say they are. You only need to give one name."},
 	}
 }

@@ -70,7 +70,7 @@ func (s *screen) list(a answers, live bool) {
 	c := a.newListing(s.desk.Reference(), live)
 	toast := "“" + a.Title + "” has been saved as a draft. Nobody else can see it yet."
 	if live {
-		toast = "“" + a.Title + "” is live. Leads can now request it."
+		toast = "The listing for “" + a.Title + "” is live. Recruitment leads can now request the room."
 	}
 	s.desk.Try(c, toast, func(r marketplace.Receipt) {
 		s.saved = true
@@ -89,7 +89,7 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 	if len(all) == 1 {
 		toast = "“" + a.Title + "” has been saved."
 		if live {
-			toast = "“" + a.Title + "” is live. Leads can now request it."
+			toast = "The listing for “" + a.Title + "” is live. Recruitment leads can now request the room."
 		}
 	}
 	s.desk.Try(all[0], toast, func(marketplace.Receipt) {

@@ -144,8 +144,8 @@ func (s *screen) begin(k pageData) {
 		s.refuse("You cannot edit this listing", "If something needs changing, contact the host or a lead at their organisation.")
 		return
 	case s.room == nil && len(s.supplies()) == 0:
-		s.refuse("You do not have the host role yet", "Ask your Settle registrar (who manages access) to add this role. "+
-			"You can then list a room in your home.")
+		s.refuse("You do not have the host role yet", "Ask your Settle registrar (who manages access) to give you this "+
+			"role. You can then list a room in your home.")
 		return
 	case s.policy == nil:
 		s.refuse("The rent cap has not been set yet", "The cap makes sure that every room has a fair rent. "+
@@ -236,7 +236,8 @@ func (s *screen) subtitle() string {
 	case d.Reprice:
 		return "The rent is over the current cap of " + d.CapWeek.Week() + ". Lower the rent so that leads can request the room again."
 	case d.Facts.Pending:
-		return "This room was imported from your organisation’s list. Complete the listing so that guests know what to expect."
+		return "This room was imported from your organisation’s list of rooms. " +
+			"Complete the listing so that guests know what to expect."
 	case d.StateNow == marketplace.RoomLive:
 		return "This listing is live, so changes appear as soon as you save them. The rent for agreed bookings does not change."
 	case d.StateNow == marketplace.RoomDraft:

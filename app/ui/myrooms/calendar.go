@@ -85,8 +85,8 @@ func (c *calendar) offer() {
 	c.words.Content = ""
 	switch {
 	case c.chosen.Nights() <= 0:
-		c.words.Content = "Select nights to block or unblock them. With a keyboard, use the arrow keys to move, hold Shift " +
-			"to select, then press Enter."
+		c.words.Content = "Select the nights you want to block or unblock. If you use a keyboard, move with the arrow " +
+			"keys, hold Shift to select nights, then press Enter."
 	case free+blocked == 0:
 		c.words.Content = "All of these nights are already booked or requested."
 	}
@@ -102,7 +102,8 @@ func (c *calendar) offer() {
 func (c *calendar) act(command marketplace.Command, done string) {
 	toast := done + ": " + listing.Dates(c.chosen) + "."
 	if !c.s.d.KeptHere {
-		toast = "Your change for " + c.chosen.String() + " will apply once it reaches the computer that manages this calendar."
+		toast = "Your change to the nights from " + c.chosen.String() + " has been saved. It will take effect when the " +
+			"computer that manages this calendar receives it."
 	}
 	c.s.desk.Act(command, toast, func(marketplace.Receipt) {
 		c.clearSelection()

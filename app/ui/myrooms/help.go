@@ -9,12 +9,16 @@ import (
 func (s *list) Help() []ui.HelpSection {
 	today := marketplace.DateOf(s.desk.Now())
 	return []ui.HelpSection{
-		{Heading: "Requests", Body: "A lead requests nights for a colleague who is about to arrive. If you accept, the nights are held until the lead confirms. If you do not answer by the deadline, the request expires."},
+		{Heading: "Requests", Body: "A recruitment lead can request your room for a colleague who is arriving soon. " +
+			"If you accept, the nights are held while the lead confirms the booking. " +
+			"If you do not answer by the deadline, the request expires."},
 		{Heading: "Your rooms", Body: "Open a room to see its calendar, guests and any missing details. If you manage many rooms, you can search by reference, host, title or postcode."},
-		{Heading: "Over the cap", Body: "If the cap for your area falls below your rent, the room is hidden from searches until you lower it. Agreed bookings are not affected."},
-		{Heading: "Imported rooms", Body: "If your room was listed before you joined, claim it at the bottom of this page. Then enter your address and safety check dates."},
-		{Heading: "Who to tell", Body: marketplace.RuleText(today, "consents", "council_tax", "benefits")},
-		{Heading: "Several lodgers", Body: marketplace.RuleText(today, "hmo", "capital_gains")},
+		{Heading: "Over the cap", Body: "If the cap for your area falls below your rent, your room is hidden from searches " +
+			"until you lower the rent. Agreed bookings are not affected."},
+		{Heading: "Imported rooms", Body: "If someone listed your room before you joined Settle, you can claim it at the " +
+			"bottom of this page. Then enter your address and safety check dates."},
+		{Heading: "Who to tell about a lodger", Body: marketplace.RuleText(today, "consents", "council_tax", "benefits")},
+		{Heading: "More than one lodger", Body: marketplace.RuleText(today, "hmo", "capital_gains")},
 		{Heading: "Deposit and fees", Body: marketplace.RuleText(today, "fees")},
 		{Heading: "Criminal record checks", Body: marketplace.RuleText(today, "dbs_for_hosts")},
 	}
@@ -29,12 +33,12 @@ func (s *roomPage) Help() []ui.HelpSection {
 		{Heading: "Using the keyboard", Body: "Press Tab to reach the calendar and use the arrow keys to move. " +
 			"Hold Shift and press an arrow key to select more nights, then press Enter. Press Tab to reach the button. " +
 			"Use Page Up and Page Down to change the month."},
-		{Heading: "Automatic acceptance", Body: "You can set rules for which guests you accept, how long they stay and how " +
-			"much notice you need. Requests that meet your rules are accepted straight away in your name. " +
-			"You answer all other requests yourself."},
-		{Heading: "Which computer manages the calendar", Body: "One computer manages each room’s calendar, so that nights cannot be " +
-			"double-booked. You can transfer the calendar to another of your computers, or to your organisation’s " +
-			"always-on computer. Requests can then be processed while this computer is off."},
+		{Heading: "Automatic acceptance", Body: "You can set rules for which guests you accept, how long they can stay and " +
+			"how much notice you need. Settle accepts requests that meet your rules straight away, on your behalf. " +
+			"You will need to answer any other requests yourself."},
+		{Heading: "Which computer manages the calendar", Body: "One computer manages each room’s calendar, so that nights " +
+			"cannot be double-booked. You can transfer the calendar to another of your computers, or to your " +
+			"organisation’s always-on computer. Settle can then deal with requests while this computer is switched off."},
 		{Heading: "Pausing a listing", Body: "Nobody can request a room while its listing is paused. Agreed bookings are not affected."},
 		{Heading: "Confirming the room is still available", Body: "A listing stays live for 6 months. Select “Confirm it is available” to keep it " +
 			"live for another 6 months."},
@@ -47,16 +51,16 @@ func (s *tax) Help() []ui.HelpSection {
 		{Heading: "Earned and expected income", Body: "Earned income is the rent for nights that guests have already stayed. " +
 			"Expected income also includes future nights that you have agreed."},
 		{Heading: "The Rent a Room limit", Body: "The limit is " + marketplace.RentARoomLimit(false, s.today()).String() +
-			" for each tax year. It is " + marketplace.RentARoomLimit(true, s.today()).String() + " in any year when someone " +
-			"else also has income from letting in your home. To record this, select the year it started, then select the " +
-			"button below the bar."},
+			" for each tax year. It drops to " + marketplace.RentARoomLimit(true, s.today()).String() + " in any year when " +
+			"someone else also has income from letting in your home. To record this, select the tax year when their income " +
+			"started. Then select “Someone else gets rent from my home”."},
 		{Heading: "Going over the limit", Body: "You are allowed to go over the limit. " +
 			marketplace.RuleText(s.today(), "rent_a_room_methods") + " If you go over, this page shows the deadline for " +
 			"choosing a method."},
-		{Heading: "This is not tax advice", Body: "The scheme counts what you were paid and when you were paid it. " +
+		{Heading: "This is not tax advice", Body: "The Rent a Room scheme is based on how much you were paid and when. " +
 			"Check your own records for payments near the start or end of a tax year. " +
-			"Add anything you charge for meals or cleaning."},
-		{Heading: "Who can see this page", Body: "Only you can see this page. The figures are based on booking dates and rents, " +
-			"which are stored on every computer in the system."},
+			"Include anything you charge for meals or cleaning."},
+		{Heading: "Who can see this page", Body: "Only you can see this page. However, the booking dates and rents used " +
+			"for these figures are stored on every computer in your Settle system."},
 	}
 }

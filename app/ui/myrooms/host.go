@@ -62,14 +62,15 @@ func (s *roomPage) nameHost() {
 			return
 		}
 		choose := xwidget.NewSelect("Select a host", listing.HostOptions(hosts, s.d.Facts.HostOrg), nil)
-		field := xwidget.NewField("Host", "If they are not listed, ask your Settle registrar to add them under People", choose)
+		field := xwidget.NewField("Host", "If the host is not listed, ask your Settle registrar to add them on the People page.", choose)
 		ui.ActForm{
 			Title: "Whose room is this?", Verb: "Save host", Toast: "The host has been saved.", Fields: []*xwidget.Field{field},
-			Body: "Their name will be on bookings, packs and agreements. Nobody else will be able to claim the room.",
+			Body: "The host’s name will appear on bookings, arrival packs and agreements. " +
+				"Nobody else will be able to claim the room.",
 			Command: func() marketplace.Command {
 				person, err := marketplace.ParseID(choose.Value())
 				if err != nil {
-					field.SetError("Select the host")
+					field.SetError("Select the host.")
 					return nil
 				}
 				return marketplace.NameOwner{Room: s.d.ID, Person: person}
@@ -84,9 +85,9 @@ func (s *list) contactCard(d marketplace.ContactDetails) fyne.CanvasObject {
 	change := xwidget.NewButton(xwidget.Secondary, "Edit details", func() { ui.EditContact(s.desk, source, d.Person, "") })
 	text := "Add your email address or phone number so that we can tell you about requests when you are not using Settle."
 	if contact := cmp.Or(d.Email, d.Phone); contact != "" {
-		text = "Your leads can reach you at " + contact + "."
+		text = "Your recruitment leads can use " + contact + " to contact you."
 	} else if !d.EmailIn.IsZero() || !d.PhoneIn.IsZero() {
-		text = "Your leads have your contact details."
+		text = "Your recruitment leads have your contact details."
 	}
 	parts := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, text))
 	if !d.Asked {
@@ -95,8 +96,9 @@ func (s *list) contactCard(d marketplace.ContactDetails) fyne.CanvasObject {
 				s.desk.Act(marketplace.SetContact{LeadsAnswer: to}, "Your choice has been saved.", nil)
 			})
 		}
-		parts.Add(xwidget.NewText(xwidget.Strong, "Can your leads answer requests for you?"))
-		parts.Add(xwidget.NewText(xwidget.Body, "You can then accept or decline by email or phone. Your leads will be able to see your address."))
+		parts.Add(xwidget.NewText(xwidget.Strong, "Can your recruitment leads answer requests for you?"))
+		parts.Add(xwidget.NewText(xwidget.Body, "If they can, you can give them your answer by email or phone. "+
+			"They will be able to see your address."))
 		parts.Add(xwidget.Flow(look.Space8, answer("Yes, they can", marketplace.SwitchOn), answer("No, I will answer in Settle", marketplace.SwitchOff)))
 	}
 	return xwidget.NewTitledCard("How we contact you", parts, change)

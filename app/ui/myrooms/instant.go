@@ -17,8 +17,8 @@ func (s *roomPage) instant() fyne.CanvasObject {
 	words := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, s.d.Instant.Label()+".")}
 	verb := "Change rules"
 	if !s.d.Instant.On {
-		words, verb = append(words, xwidget.NewText(xwidget.Caption, "You can set rules to accept suitable requests "+
-			"straight away, at any time of day or night.")), "Set acceptance rules"
+		words, verb = append(words, xwidget.NewText(xwidget.Caption, "You can set rules so that Settle accepts suitable "+
+			"requests for you straight away, day or night.")), "Set acceptance rules"
 	}
 	return xwidget.NewTitledCard("Automatic acceptance", xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, words...),
 		xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, verb, s.askInstant))))
@@ -31,9 +31,9 @@ func (s *roomPage) askInstant() {
 	v.Write(s.d.Instant.RoomRules)
 	wrong := xwidget.NewErrorSummary(v.Fields()...)
 	content.Add(wrong)
-	content.Add(xwidget.NewText(xwidget.Body, "The computer that manages this room’s calendar will accept requests in your "+
-		"name straight away. When the lead confirms, they can see your address, phone number and instructions for getting "+
-		"in. These rules also apply to requests that are already waiting."))
+	content.Add(xwidget.NewText(xwidget.Body, "The computer that manages this room’s calendar will accept suitable "+
+		"requests for you straight away. Once the lead confirms a booking, they can see your address, phone number and "+
+		"instructions for getting in. These rules also apply to requests that you have not answered yet."))
 	content.Add(v.Content())
 	var closing func()
 	busy := false

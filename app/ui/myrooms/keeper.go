@@ -16,7 +16,8 @@ import (
 func (s *roomPage) keeper() fyne.CanvasObject {
 	k, now := s.d.KeptBy, marketplace.InstantOf(s.desk.Now())
 	content := xwidget.VBox(look.Space16, xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Body, standing.KeptBy(k, now)),
-		xwidget.NewText(xwidget.Caption, "Only that computer can confirm which nights are taken. This prevents double bookings.")))
+		xwidget.NewText(xwidget.Caption, "To prevent double bookings, only the computer that manages the calendar can "+
+			"confirm which nights are booked.")))
 	me := s.desk.Me()
 	mine := k.Here
 	for _, c := range s.computers {
@@ -28,17 +29,18 @@ func (s *roomPage) keeper() fyne.CanvasObject {
 	}
 	switch {
 	case k.Revoked && me.Roles.Has(marketplace.RoleRegistrar):
-		content.Add(xwidget.NewInsetText("That computer has been removed from the system. " +
-			"No requests can be accepted until another computer manages the calendar."))
+		content.Add(xwidget.NewInsetText("The computer that managed this calendar has been removed from Settle. " +
+			"Requests cannot be accepted until another computer takes over."))
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Take over calendar", func() { s.desk.Ask(standing.TakeOver(s.d.Title), s.takeOver) }))
 	case k.Revoked:
-		content.Add(xwidget.NewInsetText("That computer has been removed from the system, so no requests can be accepted. " +
-			"Ask your Settle registrar (who manages access) to move the calendar to another computer."))
+		content.Add(xwidget.NewInsetText("The computer that managed this calendar has been removed from Settle, so " +
+			"requests cannot be accepted. Ask your Settle registrar (who manages access) to transfer the calendar to " +
+			"another computer."))
 	}
 	if len(acts.Objects) > 0 {
 		content.Add(acts)
 	}
-	return xwidget.NewTitledCard("Who manages the calendar", content)
+	return xwidget.NewTitledCard("Which computer manages the calendar", content)
 }
 
 // successors returns the possible new keepers: the user's other computers and the nodes of the host's organisation.
@@ -72,8 +74,8 @@ func (s *roomPage) handOn() {
 	choose := xwidget.NewRadioGroup(options, nil)
 	to := xwidget.NewField("Which computer should manage the calendar?", "", choose)
 	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Select a computer that is usually switched on, "+
-		"because requests are only processed while it is on. Existing bookings are not affected. "+
-		"You still decide on every request."), to)
+		"because it can only deal with requests while it is on. Existing bookings are not affected. "+
+		"You will still decide which requests to accept."), to)
 	var closing func()
 	closing = s.desk.Dialog("Transfer the calendar", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Transfer calendar", Kind: xwidget.Primary, Do: func() bool {
 		for _, c := range s.successors() {
@@ -81,7 +83,7 @@ func (s *roomPage) handOn() {
 				continue
 			}
 			s.desk.Try(marketplace.HandKeeper{Room: s.d.ID, To: c.Device}, "The calendar has been transferred. "+
-				"The computer you selected will manage it as soon as it receives this change.",
+				"The computer you selected will take over the next time it receives changes.",
 				func(marketplace.Receipt) { closing() }, func(err error) { to.SetError(marketplace.Sentence(err)) })
 			return false
 		}

@@ -54,7 +54,7 @@ func (p *price) show(d *marketplace.RoomDetail) {
 func (p *price) typed() {
 	p.meter.SetPrice(int64(ui.PenceIn(p.week)))
 	p.atCap.Hidden = p.s.d.CapWeek <= 0 || ui.PenceIn(p.week) == p.s.d.CapWeek
-	p.atCap.SetText("Use the cap (" + p.s.d.CapWeek.String() + ")")
+	p.atCap.SetText("Set rent to the cap (" + p.s.d.CapWeek.String() + ")")
 	if p.touched() {
 		p.set.Enable()
 	} else {

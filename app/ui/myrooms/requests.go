@@ -75,7 +75,7 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, orgs
 	if named {
 		title = "Request for " + standing.Guest(b) + " to stay in “" + b.RoomTitle + "”, " + listing.Dates(b.Dates)
 	}
-	detail := b.Week.Week() + ", " + marketplace.Rent(b.Week, b.Dates.Nights()).String() + " in total."
+	detail := "The rent is " + b.Week.Week() + ", or " + marketplace.Rent(b.Week, b.Dates.Nights()).String() + " in total."
 	if g, ok := desk.Reference().StaffGroup(b.Group); ok {
 		detail = g.Label + ". " + detail
 	}
@@ -87,16 +87,16 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, orgs
 		words.Add(xwidget.NewText(xwidget.Body, "Needs: "+strings.Join(b.Needs.Labels(), ", ")+"."))
 	}
 	if answered(turn) {
-		waits := cmp.Or(turn.Sentence(marketplace.InstantOf(desk.Now())), "This computer will hold the nights shortly.")
+		waits := cmp.Or(turn.Sentence(marketplace.InstantOf(desk.Now())), "Settle will hold the nights for this guest shortly.")
 		words.Add(xwidget.NewText(xwidget.Body, "You do not need to do anything else. "+waits))
 		see := xwidget.NewButton(xwidget.Quiet, "View booking", func() { desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		see.Compact = true
 		return xwidget.VBox(look.Space8, words, xwidget.Flow(look.Space8, see))
 	}
 	if by := b.AnswerBy(marketplace.InstantOf(desk.Now())); by != b.Deadline {
-		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+by.String()+". After that, another host may also be asked."))
+		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+by.String()+". After that, the lead may also ask another host."))
 	} else if !by.IsZero() {
-		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+b.Deadline.String()+". After that, the request expires."))
+		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+b.Deadline.String()+", or the request will expire."))
 	}
 	button := func(kind xwidget.ButtonKind, text string, act func()) fyne.CanvasObject {
 		b := xwidget.NewButton(kind, text, act)
@@ -113,8 +113,9 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, orgs
 func accept(desk ui.Desk, b marketplace.BookingRow) {
 	desk.Ask(ui.Question{
 		Title: "Accept the request for " + standing.Guest(b) + "?",
-		Body: "This request is for " + listing.Dates(b.Dates) + ", at " + b.Week.Week() + ". The nights will be held straight " +
-			"away. When the lead confirms, they can see your address, phone number and instructions for getting in.",
+		Body: "The stay is from " + listing.Dates(b.Dates) + ". The rent is " + b.Week.Week() + ". If you accept, the nights will " +
+			"be held straight away. Once the lead confirms the booking, they can see your address, phone number and " +
+			"instructions for getting in.",
 		Verb: "Accept", Keep: "Not yet",
 	}, func() {
 		desk.Act(marketplace.AcceptBooking{Booking: b.Booking}, "You have accepted the request. "+

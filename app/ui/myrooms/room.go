@@ -124,7 +124,7 @@ func (s *roomPage) show() {
 		main.Add(c)
 	}
 	if notes := s.d.Cautions(marketplace.DateOf(s.desk.Now())); len(notes) > 0 {
-		main.Add(xwidget.NewTitledCard("Legal notes for this room", listing.Notes(notes...)))
+		main.Add(xwidget.NewTitledCard("Legal information about this room", listing.Notes(notes...)))
 	}
 	aside := xwidget.VBox(look.PageGap, s.state(), s.price.card, s.instant(), s.keeper(), s.personal())
 	s.body.Objects = []fyne.CanvasObject{xwidget.NewLink("All my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }), xwidget.MainAside(460, 320, look.PageGap, main, aside)}
@@ -140,10 +140,10 @@ func (s *roomPage) subtitle() string {
 	case d.Reprice:
 		return "This room is over the rent cap. It is hidden from searches until you lower the rent."
 	case d.StateNow == marketplace.RoomLapsed:
-		return "This room is hidden from searches because it has not been confirmed for 6 months."
+		return "This room is hidden from searches because nobody has confirmed it is available in the last 6 months."
 	}
 	if from, ok := d.FreeFrom(marketplace.DateOf(s.desk.Now()), 1); ok && d.StateNow == marketplace.RoomLive {
-		return "Live, and available from " + from.Long() + "."
+		return "This listing is live. The room is available from " + from.Long() + "."
 	}
 	return d.StateNow.Label() + "."
 }
@@ -162,7 +162,7 @@ func (s *roomPage) state() fyne.CanvasObject {
 	d := &s.d
 	content := xwidget.VBox(look.Space16, xwidget.Row(0, xwidget.NewTag(standing.Tag(d.StateNow))), xwidget.NewText(xwidget.Body, s.explain()))
 	if missing := append(d.Facts.Guards.Missing(), d.Undeclared()...); len(missing) > 0 && d.StateNow != marketplace.RoomRetired {
-		lines := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Still to confirm"))
+		lines := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Details you still need to confirm"))
 		for _, m := range missing {
 			lines.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(look.IconMinus, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, m))))
 		}
@@ -191,13 +191,15 @@ func (s *roomPage) explain() string {
 	case marketplace.RoomDraft:
 		return "Nobody else can see this room yet."
 	case marketplace.RoomLive:
-		return "Leads can find and request this room. Confirm it is still available by " + d.ConfirmedUntil().Long() + "."
+		return "Recruitment leads can find and request this room. To keep the listing live, confirm by " +
+			d.ConfirmedUntil().Long() + " that the room is still available."
 	case marketplace.RoomPaused:
 		return "Nobody can request this room. Agreed bookings are not affected."
 	case marketplace.RoomSuspended:
-		return "A coordinator suspended this room. Reason: " + listing.Lower(d.Reason.Label()) + ". Contact them to lift the suspension."
+		return "A coordinator has suspended this room. Reason: " + listing.Lower(d.Reason.Label()) + ". Contact the " +
+			"coordinator to ask for the suspension to be lifted."
 	case marketplace.RoomLapsed:
-		return "Confirm the room is available to put it back in searches for 6 months."
+		return "Confirm that the room is still available. It will then appear in searches for another 6 months."
 	case marketplace.RoomRetired:
 	}
 	return "This room is no longer offered."
@@ -211,20 +213,23 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 		return func() { s.desk.Act(marketplace.MoveRoom{Room: d.ID, To: to}, toast, nil) }
 	}
 	reconfirm := xwidget.NewButton(xwidget.Secondary, "Confirm it is available", func() {
-		s.desk.Act(marketplace.ReconfirmRoom{Room: d.ID}, title+" has been confirmed for 6 months.", nil)
+		s.desk.Act(marketplace.ReconfirmRoom{Room: d.ID}, title+" will appear in searches for the next 6 months.", nil)
 	})
 	retire := xwidget.NewButton(xwidget.Quiet, "Stop offering", s.retire)
 	switch d.StateNow {
 	case marketplace.RoomDraft:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "check")) }), retire}
 	case marketplace.RoomLive:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Pause listing", move(marketplace.RoomPaused, title+" is paused. Nobody can request it.")), reconfirm, retire}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Pause listing", move(marketplace.RoomPaused, "The listing for "+
+			title+" is paused. Nobody can request the room.")), reconfirm, retire}
 	case marketplace.RoomLapsed:
-		return []fyne.CanvasObject{reconfirm, xwidget.NewButton(xwidget.Secondary, "Pause listing", move(marketplace.RoomPaused, title+" is paused.")), retire}
+		return []fyne.CanvasObject{reconfirm, xwidget.NewButton(xwidget.Secondary, "Pause listing", move(marketplace.RoomPaused, "The listing for "+title+" is paused.")), retire}
 	case marketplace.RoomPaused:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Publish listing", move(marketplace.RoomLive, title+" is live. Leads can now request it.")), retire}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Publish listing", move(marketplace.RoomLive, "The listing for "+
+			title+" is live. Recruitment leads can now request the room.")), retire}
 	case marketplace.RoomRetired:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer room again", move(marketplace.RoomLive, title+" is live. Leads can now request it."))}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Offer room again", move(marketplace.RoomLive, "The listing for "+
+			title+" is live. Recruitment leads can now request the room."))}
 	case marketplace.RoomSuspended:
 	}
 	return nil
@@ -232,7 +237,8 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 
 func (s *roomPage) retire() {
 	s.desk.Ask(ui.Question{
-		Title: "Stop offering this room?", Body: "It will be removed from searches. Its history and income are kept, and you can offer it again later.",
+		Title: "Stop offering this room?", Body: "The room will no longer appear in searches. " +
+			"Settle will keep its history and income records, and you can offer it again later.",
 		Verb: "Stop offering", Keep: "Keep offering it", Destructive: true,
 	}, func() {
 		s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomRetired}, "“"+s.d.Title+"” is no longer offered.", nil)

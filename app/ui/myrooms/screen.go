@@ -202,7 +202,7 @@ func (s *list) show(m listData) {
 func subtitle(m listData) string {
 	switch {
 	case m.counts[allRooms] > mostCards:
-		return xwidget.CountOf(m.counts[allRooms], "room", "rooms") + " that you manage"
+		return "You manage " + xwidget.CountOf(m.counts[allRooms], "room", "rooms") + "."
 	case waiting(m.requests, m.turns) > 0:
 		return xwidget.CountOf(waiting(m.requests, m.turns), "request is", "requests are") + " waiting for your answer."
 	case m.counts[overCap] > 0:
@@ -210,7 +210,7 @@ func subtitle(m listData) string {
 	case m.counts[incomplete] > 0:
 		return xwidget.CountOf(m.counts[incomplete], "listing is", "listings are") + " incomplete."
 	case m.hasRoomToClaim():
-		return "Your leads have already listed your room."
+		return "A recruitment lead has already listed your room."
 	case m.counts[allRooms] == 0:
 		return "Offer a spare room at a fair rent to a colleague who has just arrived."
 	}
@@ -220,7 +220,8 @@ func subtitle(m listData) string {
 // emptyState returns what a person without a room sees.
 func (s *list) emptyState() fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconRooms, "You have not listed a room yet",
-		"Colleagues from overseas need a bed for their first weeks. Listing a spare room takes about 5 minutes, and you decide on every request.",
+		"Colleagues from overseas need somewhere to stay for their first few weeks. "+
+			"Listing a spare room takes about 5 minutes, and you decide which requests to accept.",
 		xwidget.NewButton(xwidget.Secondary, "List a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) })))
 }
 
@@ -237,7 +238,7 @@ func (s *list) card(r marketplace.RoomRow) fyne.CanvasObject {
 	if r.Host.IsZero() && r.Lacks.Address {
 		tags = append(tags, xwidget.NewTag(look.Warning, "No address"))
 	}
-	price := "No rent yet"
+	price := "Rent not set"
 	if r.Week > 0 {
 		price = r.Week.Week()
 	}
@@ -275,7 +276,7 @@ func (s *list) verb(r marketplace.RoomRow) (string, func()) {
 		return "Change rent", to("price")
 	case r.State == marketplace.RoomLapsed:
 		return "Confirm it is available", func() {
-			s.desk.Act(marketplace.ReconfirmRoom{Room: r.Room}, "“"+r.Title+"” is back in searches for 6 months.", nil)
+			s.desk.Act(marketplace.ReconfirmRoom{Room: r.Room}, "“"+r.Title+"” will appear in searches for the next 6 months.", nil)
 		}
 	case r.Pending:
 		return "Complete listing", to("safety")
@@ -289,9 +290,9 @@ func (s *list) verb(r marketplace.RoomRow) (string, func()) {
 func next(r marketplace.RoomRow) string {
 	switch {
 	case !r.NextFrom.IsZero():
-		return "Next guest on " + r.NextFrom.Long() + "."
+		return "The next guest arrives on " + r.NextFrom.Long() + "."
 	case r.Open > 0:
-		return xwidget.CountOf(r.Open, "open booking", "open bookings") + "."
+		return xwidget.CountOf(r.Open, "active booking or request", "active bookings or requests") + "."
 	}
 	return "No upcoming guests."
 }
@@ -300,13 +301,14 @@ func next(r marketplace.RoomRow) string {
 func lacks(r marketplace.RoomRow) string {
 	switch {
 	case r.Reprice:
-		return "The cap is now " + r.CapWeek.Week() + ". Lower the rent to put the room back in searches. Agreed bookings are not affected."
+		return "The rent cap is now " + r.CapWeek.Week() + ". Lower the rent so that the room appears in searches again. " +
+			"Agreed bookings are not affected."
 	case r.State == marketplace.RoomLapsed:
-		return "This room is hidden from searches because it has not been confirmed for 6 months."
+		return "This room is hidden from searches because nobody has confirmed it is available in the last 6 months."
 	case r.State == marketplace.RoomDraft:
 		return "Nobody else can see this room until you publish it."
 	case r.Pending:
-		return "This room was imported from a list. Leads can see that some details are missing."
+		return "This room was imported from a spreadsheet. Recruitment leads can see that its listing is incomplete."
 	}
 	return ""
 }

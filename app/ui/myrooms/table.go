@@ -137,7 +137,7 @@ func (t *table) show(m listData) {
 	}
 	t.notices.Objects = nil
 	if waiting(m.requests, m.turns) > 0 {
-		t.notices.Add(xwidget.NewBanner(xwidget.BannerInfo, "", "Some requests for these rooms need an answer.",
+		t.notices.Add(xwidget.NewBanner(xwidget.BannerInfo, "", "Some requests for these rooms are waiting for an answer.",
 			xwidget.NewButton(xwidget.Secondary, "Open call sheet", func() { t.s.desk.Go(ui.To(ui.PageCallSheet)) })))
 	}
 	t.notices.Hidden = len(t.notices.Objects) == 0

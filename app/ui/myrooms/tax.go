@@ -36,7 +36,8 @@ var (
 
 // Content builds the page and begins to load it.
 func (s *tax) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Income and tax", "Your rent compared with the Rent a Room limit. Only you can see this page.")
+	s.header = xwidget.NewPageHeader("Income and tax", "See how your rental income compares with the tax-free Rent a Room "+
+		"limit. Only you can see this page.")
 	if source, ok := s.data.(report.TaxSource); ok {
 		s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "Save statement", func() { listing.SaveTaxStatement(s.desk, source, marketplace.ID{}) }))
 	}
@@ -144,16 +145,15 @@ func (s *tax) limit(y marketplace.HostYear) fyne.CanvasObject {
 
 // share returns the button that halves the limit from this year on, or makes it whole again.
 func (s *tax) share(y marketplace.HostYear) fyne.CanvasObject {
-	label := "Someone else has income from my home"
+	label := "Someone else gets rent from my home"
 	if y.Shared {
-		label = "Nobody else has income from my home"
+		label = "Nobody else gets rent from my home"
 	}
 	limit := marketplace.RentARoomLimit(!y.Shared, y.From).String()
 	q := ui.Question{
 		Title: "Change your limit from " + y.Year + " onwards?", Verb: "Change the limit", Keep: "Cancel",
-		Body: "The limit is halved in any tax year when someone else has income from letting in your home. " +
-			"This could be a joint owner, for example. Your limit will be " + limit + " for " + y.Year + " and later years. " +
-			"Earlier years will not change.",
+		Body: "The limit is halved in any tax year when someone else, such as a joint owner, has income from letting in " +
+			"your home. Your limit will be " + limit + " for " + y.Year + " and later years. Earlier years will not change.",
 	}
 	return xwidget.NewButton(xwidget.Secondary, label, func() {
 		s.desk.Ask(q, func() {

@@ -47,7 +47,8 @@ func (s *list) claimCard() (*xwidget.Card, *fyne.Container) {
 	}
 	found := xwidget.VBox(look.Space16)
 	return xwidget.NewTitledCard("Is one of these rooms yours?", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Muted, "Your leads manage these rooms. Claim yours to answer its requests yourself."),
+		xwidget.NewText(xwidget.Muted, "Your recruitment leads manage these rooms. "+
+			"If one is yours, claim it so that you can answer requests yourself."),
 		xwidget.FormColumn(360, search), found)), found
 }
 
@@ -60,12 +61,12 @@ func (s *list) showUnclaimed(rows []marketplace.RoomRow) {
 		if i > 0 {
 			s.unclaimed.Add(xwidget.NewRule())
 		}
-		price := "no rent yet"
+		price := "rent not set"
 		if r.Week > 0 {
 			price = r.Week.Week()
 		}
 		if !r.Owner.IsZero() {
-			price += ", listed for you"
+			price += ", listed in your name"
 		}
 		b := xwidget.NewButton(xwidget.Secondary, "Claim this room", func() { s.askClaim(r) })
 		b.Compact = true
@@ -77,10 +78,11 @@ func (s *list) showUnclaimed(rows []marketplace.RoomRow) {
 // askClaim makes the person the host of a room, after a question.
 func (s *list) askClaim(r marketplace.RoomRow) {
 	s.desk.Ask(ui.Question{
-		Title: "Is “" + r.Title + "” your room?", Body: "Only you will be able to change it. You will be asked to enter your address and safety check dates.",
+		Title: "Is “" + r.Title + "” your room?", Body: "If you claim this room, only you will be able to edit its " +
+			"listing. You will be asked to enter your address and safety check dates.",
 		Verb: "Claim this room", Keep: "Cancel",
 	}, func() {
-		s.desk.Act(marketplace.ClaimRoom{Room: r.Room}, "“"+r.Title+"” is now yours. Complete its listing.", func(marketplace.Receipt) {
+		s.desk.Act(marketplace.ClaimRoom{Room: r.Room}, "You have claimed “"+r.Title+"”. You can now complete the listing.", func(marketplace.Receipt) {
 			s.desk.Go(ui.ToID(ui.PageListRoom, r.Room))
 		})
 	})

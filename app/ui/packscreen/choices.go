@@ -39,8 +39,8 @@ func newChoices(desk ui.Desk, changed func()) *choices {
 // card shows the fields, with more options under the last.
 func (c *choices) card(more ...fyne.CanvasObject) fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.Columns(3, 220, look.PageGap,
-		xwidget.NewField("Language", "For your trust’s own pack text.", c.language),
-		xwidget.NewField("Your phone number", "Include +44. The number is saved on this computer.", c.phone),
+		xwidget.NewField("Language", "Only your trust’s own pack text will be in this language.", c.language),
+		xwidget.NewField("Your phone number", "Include +44. Settle will remember this number on this computer.", c.phone),
 		xwidget.VBox(look.Space4, append([]fyne.CanvasObject{c.large}, more...)...)))
 }
 

@@ -135,7 +135,8 @@ func (s *cohortScreen) show() {
 		})))
 	}
 	if rows == nil {
-		rows = append(rows, xwidget.NewEmptyState(look.IconArrivals, "There are no packs to create", "Select people from your trust in Arrivals.", nil))
+		rows = append(rows, xwidget.NewEmptyState(look.IconArrivals, "There are no packs to create", "Go to the Arrivals "+
+			"page and select people from your trust.", nil))
 	}
 	s.list.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.Ruled(rows...))}
 	s.page.Refresh()
@@ -163,11 +164,12 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 
 func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 	var sent marketplace.Batch
-	message := "Open " + pack.IndexName + " in " + s.folder + " to see who each pack is for. The files are not encrypted, so send each person only their own."
+	message := "To see who each pack is for, open " + pack.IndexName + " in " + s.folder + ". The files are not encrypted, so make " +
+		"sure each person only gets their own files."
 	for _, saved := range s.saved {
 		i := slices.IndexFunc(s.cohort.Members, func(m pack.Member) bool { return m.Arrival.Arrival == saved.Arrival.Arrival })
 		if i >= 0 && !s.cohort.Members[i].SamePlans(saved.Pack) {
-			return xwidget.NewBanner(xwidget.BannerWarning, "Changed since you saved", "The plans for "+saved.Arrival.Name+" have changed. Save the packs again.")
+			return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved the packs", "The plans for "+saved.Arrival.Name+" have changed. Save the packs again.")
 		}
 		if !saved.Arrival.Closed {
 			sent.Commands = append(sent.Commands, saved.MarkSent())
@@ -196,7 +198,7 @@ func (s *cohortScreen) row(m pack.Member) fyne.CanvasObject {
 		}
 	}
 	if on, changed := m.Sent(); changed != "" {
-		about += " · Changed since you sent it"
+		about += " · Plans changed after the pack was sent"
 	} else if !on.IsZero() {
 		about += " · Sent on " + on.Long()
 	}
@@ -236,9 +238,12 @@ func (s *cohortScreen) save() {
 // Help explains the page.
 func (s *cohortScreen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Missing details", Body: "If a detail is missing, the pack explains that it has not been arranged yet. " +
-			"Select View pack to find out how to add it."},
-		{Heading: "The folder", Body: "Each person gets a pack and a calendar file. File names do not include people’s names, so the folder also has a list of who gets which pack. Do not send that list."},
-		{Heading: "After you send them", Body: "Select Mark as sent. If someone’s flight, bed or pickup changes later, Settle will ask you to send them a new pack."},
+		{Heading: "Missing details", Body: "If a detail is missing, the pack says that it has not been arranged yet. " +
+			"Select “View pack” to find out how to add the detail."},
+		{Heading: "The folder", Body: "The folder has a pack and a calendar file for each person. " +
+			"The file names do not include people’s names, so there is also a list of who each pack is for. " +
+			"Do not send this list."},
+		{Heading: "After you send the packs", Body: "Select “Mark as sent”. If someone’s flight, bed or pickup changes later, " +
+			"Settle will ask you to send them a new pack."},
 	}
 }

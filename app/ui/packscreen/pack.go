@@ -91,7 +91,8 @@ func (s *screen) askAddresses() {
 				}
 			}
 		}
-		s.addresses.Add(xwidget.NewField("Address of “"+b.RoomTitle+"”, from "+b.Dates.From.Long(), "This is only used for this pack. It is not stored.", input))
+		s.addresses.Add(xwidget.NewField("Address of “"+b.RoomTitle+"” (for the stay starting on "+b.Dates.From.Long()+")", "Settle only uses this "+
+			"address for this pack and does not store it.", input))
 	}
 	s.addresses.Hidden = len(s.addresses.Objects) == 0
 }
@@ -114,7 +115,7 @@ func (s *screen) show() {
 	for booking, input := range s.typed {
 		p.Addresses[booking] = input.Text()
 	}
-	s.header.SetTitle("Arrival pack", "For "+p.Arrival.Name+", who arrives on "+p.Arrival.At.Date().Long())
+	s.header.SetTitle("Arrival pack", "For "+p.Arrival.Name+", who is arriving on "+p.Arrival.At.Date().Long())
 	web := func() { s.save(".html") }
 	back := xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back)
 	if what := p.NoPDF(); what != "" {
@@ -147,7 +148,7 @@ func (s *screen) markSent() fyne.CanvasObject {
 
 func (s *screen) savedBanner() fyne.CanvasObject {
 	if !s.saved.SamePlans(s.pack) {
-		return xwidget.NewBanner(xwidget.BannerWarning, "Changed since you saved it", "Save the pack again and send the new one.")
+		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved this pack", "Save the pack again and send the new one.")
 	}
 	actions := []fyne.CanvasObject{compact("Open pack", func() { open(s.desk, s.path) })}
 	if !s.pack.Arrival.Closed {
@@ -157,18 +158,28 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 		". They are not encrypted, so only send them to this person.", actions...)
 }
 
+// changeClauses rewords the changes from [pack.Pack.Sent] to follow "because". Scripts read the original.
+var changeClauses = strings.NewReplacer(
+	"lands on ", "the flight now lands on ",
+	"lands at ", "the flight now lands at ",
+	"starts on ", "they now start work on ",
+	"their people have changed", "their contacts have changed",
+	"who pays has changed", "the payment arrangements have changed",
+	"; ", ", and ",
+)
+
 // sentBanner says whether the newcomer has the pack as it is now.
 func (s *screen) sentBanner() fyne.CanvasObject {
 	switch on, changed := s.pack.Sent(); {
 	case changed != "":
-		changed = strings.ReplaceAll(changed, "their people have changed", "their contacts have changed") // scripts read the original
-		return xwidget.NewBanner(xwidget.BannerWarning, "Changed since you sent it", "You sent this pack on "+on.Long()+
-			". Changes since then: "+changed+". Send them a new pack.", s.markSent())
+		changed = changeClauses.Replace(changed)
+		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you sent this pack", "You sent this pack on "+on.Long()+
+			". Send a new one, because "+changed+".", s.markSent())
 	case on.IsZero():
 		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Save the pack, then send it with its calendar file.", s.markSent())
 	default:
-		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "There have been no changes to their flight, "+
-			"room, pickup, contacts or who pays.")
+		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "Their flight, room, pickup, contacts and "+
+			"payment arrangements have not changed since then.")
 	}
 }
 
@@ -184,7 +195,7 @@ func pages(p *pack.Pack) (cards []fyne.CanvasObject) {
 			box.Objects = append(box.Objects, xwidget.Inset(look.Space8, 0, 0, 0, xwidget.NewText(xwidget.Strong, s.Heading)))
 		}
 		if s.Picture != nil {
-			box.Objects = append(box.Objects, xwidget.NewText(xwidget.Muted, "The pack has a photo of the room here."))
+			box.Objects = append(box.Objects, xwidget.NewText(xwidget.Muted, "A photo of the room will appear here in the saved pack."))
 		}
 		if len(s.Paragraphs) > 0 {
 			box.Objects = append(box.Objects, xwidget.NewText(xwidget.Body, strings.Join(s.Paragraphs, "\n")))
@@ -206,8 +217,8 @@ func (s *screen) save(extension string) {
 		calendar := strings.TrimSuffix(path, filepath.Ext(path)) + ".ics"
 		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			if foreignFile(calendar) {
-				return marketplace.Errorf(marketplace.Invalid, "There is already a different calendar called “%s” in this "+
-					"folder. Enter a different name.", filepath.Base(calendar))
+				return marketplace.Errorf(marketplace.Invalid, "This folder already has a different calendar file called "+
+					"“%s”. Enter a different name for the pack.", filepath.Base(calendar))
 			}
 			if err := ui.WriteWhole(ctx, path, "The pack", write); err != nil {
 				return err
@@ -237,11 +248,16 @@ func foreignFile(path string) bool {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "What is in the pack", Body: "The pack only includes what has been arranged. It shows an address once the room is confirmed, and a volunteer’s first name once they have accepted. It never includes needs, answers or private steps."},
-		{Heading: "PDF or web page", Body: "The web page works on a phone without a connection, and with a screen reader. It can also show emoji and scripts such as Malayalam, Tamil and Arabic, which the PDF cannot."},
-		{Heading: "After you send it", Body: "Select Mark as sent. If their flight, room, pickup or contacts change, Settle will ask you to send a new pack. Settle does not keep a copy."},
-		{Heading: "The calendar file", Body: "The calendar file covers their arrival and first weeks. " +
-			"It does not include names, addresses or phone numbers. A newer file updates the same events. " +
-			"If their calendar shows both versions, they should delete the older one."},
+		{Heading: "What is in the pack", Body: "The pack only includes what has been arranged. " +
+			"It shows an address once the room is confirmed, and a volunteer’s first name once they have accepted. " +
+			"It never includes the person’s needs, their answers to questions or private checklist steps."},
+		{Heading: "PDF or web page", Body: "The web page works with a screen reader, and on a phone with no internet " +
+			"connection. Unlike the PDF, it can also show emoji and languages such as Malayalam, Tamil and Arabic."},
+		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, pickup or contacts " +
+			"change, Settle will ask you to send a new pack. Settle does not keep a copy of the pack."},
+		{Heading: "The calendar file", Body: "The calendar file covers the day the person arrives and their first few " +
+			"weeks. It does not include names, addresses or phone numbers. " +
+			"If you send a new file, it updates the events in their calendar. " +
+			"If an event appears twice, they should delete the older one."},
 	}
 }

@@ -39,7 +39,7 @@ func NewWords(desk ui.Desk, data WordsData, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (s *wordsScreen) Content() fyne.CanvasObject {
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewText(xwidget.Muted, "Loading…"))
-	s.page = xwidget.NewPage(xwidget.NewPageHeader("Pack text", "Your trust’s own wording for every arrival pack"),
+	s.page = xwidget.NewPage(xwidget.NewPageHeader("Pack text", "Write your trust’s own text to include in every arrival pack."),
 		xwidget.VBox(look.Space16, standing.ArrivalChoices(s.desk, "paragraphs"), s.body))
 	s.load()
 	return s.page
@@ -126,7 +126,7 @@ func (s *wordsScreen) edit(t pack.Topic) {
 	current, english := s.words.Current(s.org, t.Key, s.language), s.reads(t, marketplace.English)
 	area := xwidget.NewTextArea(6, marketplace.MaxProse)
 	area.SetText(current.Text)
-	field := xwidget.NewField("In "+s.desk.Reference().LanguageNames(s.language), t.Hint+" All staff can read it.", area)
+	field := xwidget.NewField("In "+s.desk.Reference().LanguageNames(s.language), t.Hint+" All staff can read this text.", area)
 	content := xwidget.VBox(look.Space16, field)
 	if s.language == marketplace.English {
 		area.SetText(english)
@@ -154,12 +154,14 @@ func (s *wordsScreen) edit(t pack.Topic) {
 // Help explains the page.
 func (s *wordsScreen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Which text is used", Body: "Packs use your trust’s text. If there is none, they use a coordinator’s " +
-			"system-wide text or the default text. To remove your text, delete it and save."},
+		{Heading: "Which text is used", Body: "Packs use your trust’s text. If your trust has not added any, they use text " +
+			"that a coordinator wrote for all trusts, or Settle’s default text. " +
+			"To remove your text, delete it and select “Save text”."},
 		{Heading: "Languages", Body: "Select a language, then type or paste your text. " +
-			"Settle does not translate, so packs use English where there is no translation. " +
-			"If the English changes, packs show both until you save the translation again. " +
-			"Your text is saved even if this computer cannot display its characters."},
-		{Heading: "Who can read it", Body: "All staff can read this text and its earlier versions. Only give work phone numbers, and do not write about anyone who is arriving."},
+			"Settle does not translate text, so packs use English where there is no translation. " +
+			"If the English text changes, packs show both languages until you save the translation again. " +
+			"Settle saves your text even if this computer cannot display its characters."},
+		{Heading: "Who can read the text", Body: "All staff can read this text and its earlier versions. " +
+			"Only include work phone numbers. Do not include details about individual arrivals."},
 	}
 }

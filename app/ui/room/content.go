@@ -63,7 +63,7 @@ func (s *screen) subtitle() string {
 	d := &s.d
 	words := d.Week.Week()
 	if d.Week == 0 {
-		words = "No rent yet"
+		words = "Rent not set"
 	} else if s.stay.Whole() {
 		n := s.stay.Dates.Nights()
 		words += ", " + marketplace.Rent(d.Week, n).String() + " for " + xwidget.CountOf(n, "night", "nights")
@@ -95,11 +95,11 @@ func (s *screen) closed() string {
 	case marketplace.RoomDraft:
 		return "This room is not listed yet. The host will publish it when the listing is complete."
 	case marketplace.RoomPaused:
-		return "The host has paused this listing. You can request the room when they publish it again."
+		return "The host has paused this listing. You can request the room once the listing is live again."
 	case marketplace.RoomSuspended:
 		return "A coordinator has suspended this room. Reason: " + listing.Lower(d.Reason.Label()) + "."
 	case marketplace.RoomLapsed:
-		return "The host has not confirmed this room for 6 months. You can request it once they confirm it is still available."
+		return "The host has not confirmed this room is available in the last 6 months. You can request it once they do."
 	default:
 		return "This room is no longer offered."
 	}

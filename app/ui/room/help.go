@@ -6,18 +6,18 @@ import "settle.example/settle/app/ui"
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Selecting nights", Body: "Drag across the nights in the calendar, or select the first night and then " +
-			"the last. With a keyboard, use the arrow keys to move and hold Shift to select more nights. " +
-			"Press Enter to confirm or Escape to clear. The panel on the right shows the cost and whether the nights are " +
-			"available."},
+			"the last. If you use a keyboard, move with the arrow keys and hold Shift to select more nights. " +
+			"Press Enter to confirm your selection, or Escape to clear it. " +
+			"The panel on the right shows the cost and whether the nights are available."},
 		{Heading: "Requesting the room", Body: "Select who will stay, then select “Send request”. " +
 			"The host has 3 days to answer, or less if the stay starts soon. " +
-			"The nights are not held until the host accepts. You then have up to 3 working days to confirm. " +
+			"The nights are not held until the host accepts. You then have up to 3 working days to confirm the booking. " +
 			"You can withdraw the request at any time."},
 		{Heading: "If the host rarely uses Settle", Body: "After you send the request, select “Email the host”. " +
 			"A draft message opens in your email program. It does not include any personal details about your colleague. " +
 			"If the host phones you, you can record their answer for them."},
-		{Heading: "The rent", Body: "The bar shows the rent, the current cap and the estimated average for the area. " +
-			"A new cap does not affect agreed bookings."},
+		{Heading: "The rent", Body: "The bar shows the rent, the current rent cap and the estimated average rent for the " +
+			"area. If the cap changes, agreed bookings are not affected."},
 		{Heading: "The address", Body: "The address, phone number and instructions for getting in are encrypted. " +
 			"Once the booking is confirmed, all leads at the guest’s trust and the coordinators can see them."},
 		{Heading: "Suspending a room", Body: "A coordinator can suspend a room and must give a reason. " +

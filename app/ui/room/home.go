@@ -33,9 +33,9 @@ func (s *screen) home() fyne.CanvasObject {
 	if s.d.Rules != "" {
 		content.Add(fact("House rules", s.d.Rules))
 	}
-	title := "The home and its rules"
+	title := "About the home"
 	if f.Supply != marketplace.SupplyHome {
-		title = "The property and its rules"
+		title = "About the property"
 	}
 	return xwidget.NewTitledCard(title, content)
 }
@@ -81,7 +81,7 @@ func (s *screen) host() fyne.CanvasObject {
 		content.Add(xwidget.NewText(xwidget.Muted, d.HostOrgName))
 	case d.Facts.Supply == marketplace.SupplyHome:
 		content.Add(xwidget.NewText(xwidget.Muted, "No host has been added for this room. "+
-			"Leads at the organisation that offers the room answer its requests."))
+			"Requests go to the recruitment leads at the organisation that offers it."))
 	default:
 		content.Add(xwidget.NewText(xwidget.Muted, d.Facts.Supply.Label()))
 	}
@@ -89,7 +89,7 @@ func (s *screen) host() fyne.CanvasObject {
 		content.Add(xwidget.NewText(xwidget.Muted, "Reference: "+d.Reference))
 	}
 	if d.Mine && d.Address != "" {
-		content.Add(fact("Address (only shown to a guest’s leads once a booking is confirmed)", d.Address))
+		content.Add(fact("Address (a guest’s leads can only see this once a booking is confirmed)", d.Address))
 	} else {
 		content.Add(xwidget.Row(10, xwidget.NewGlyph(look.IconLock, look.ColorSecondary, 20),
 			xwidget.Grow(xwidget.NewText(xwidget.Caption, "You can see the address and phone number once a booking is confirmed."))))

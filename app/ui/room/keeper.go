@@ -18,8 +18,8 @@ func (s *screen) keeper() fyne.CanvasObject {
 	}
 	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, standing.KeptBy(d.KeptBy, marketplace.InstantOf(s.desk.Now()))))
 	if d.KeptBy.Revoked {
-		content.Add(xwidget.NewInsetText("That computer has been removed from the system. " +
-			"No requests can be accepted until another computer manages the calendar."))
+		content.Add(xwidget.NewInsetText("The computer that managed this calendar has been removed from Settle. " +
+			"Requests cannot be accepted until another computer takes over."))
 	}
 	if registrar && !d.KeptBy.Here {
 		content.Add(xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Take over calendar", func() {
@@ -28,5 +28,5 @@ func (s *screen) keeper() fyne.CanvasObject {
 			})
 		})))
 	}
-	return xwidget.NewTitledCard("Who manages the calendar", content)
+	return xwidget.NewTitledCard("Which computer manages the calendar", content)
 }

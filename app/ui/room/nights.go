@@ -106,7 +106,7 @@ func (n *nights) note(night time.Time) string {
 	case b.State == marketplace.StateRequested && b.Who != "":
 		return "Requested for " + b.Who
 	case b.State == marketplace.StateRequested:
-		return "Requested by another lead and waiting for the host’s answer"
+		return "Another lead has requested this night. The host has not answered yet."
 	case b.Who != "":
 		return b.Who + ", " + listing.Lower(b.State.Label())
 	}

@@ -37,7 +37,7 @@ func newPrice() *price {
 func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, today marketplace.Date, offered bool) {
 	p.week.Content, p.night.Content = d.Week.Week(), "or "+d.Week.Night().String()+" a night"
 	if d.Week == 0 {
-		p.week.Content, p.night.Content = "No rent yet", "The host has not entered the rent."
+		p.week.Content, p.night.Content = "Rent not set", "The host has not entered the rent."
 	}
 	p.free.Hidden, p.total.Hidden, p.trouble.Hidden = !dates.Valid(), !dates.Valid() || d.Week == 0, true
 	p.dates.Content = "Select nights in the calendar to see the cost."
@@ -65,15 +65,15 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, tod
 	case !d.Free(dates):
 		trouble = "Select different nights in the calendar."
 		if from, ok := d.FreeFrom(max(dates.From, today), nights); ok {
-			trouble = "The room is available for " + xwidget.CountOf(nights, "night", "nights") + " from " + from.Long() + "."
+			trouble = "The next available stay of " + xwidget.CountOf(nights, "night", "nights") + " starts on " + from.Long() + "."
 		}
 	case f.MinNights > 0 && nights < f.MinNights:
 		trouble = "The minimum stay is " + xwidget.CountOf(f.MinNights, "night", "nights") + "."
 	case f.MaxNights > 0 && nights > f.MaxNights:
 		trouble = "The maximum stay is " + xwidget.CountOf(f.MaxNights, "night", "nights") + "."
 	case dates.From < today+marketplace.Date(f.NoticeDays):
-		trouble = "The host needs to know " + xwidget.CountOf(f.NoticeDays, "day", "days") + " in advance. The earliest " +
-			"arrival date is " + (today + marketplace.Date(f.NoticeDays)).Long() + "."
+		trouble = "You must request this room at least " + xwidget.CountOf(f.NoticeDays, "day", "days") + " in advance. " +
+			"The earliest arrival date is " + (today + marketplace.Date(f.NoticeDays)).Long() + "."
 	}
 	switch {
 	case trouble == "":

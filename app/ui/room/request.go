@@ -40,8 +40,7 @@ func (s *screen) openRequest() {
 	if len(s.choices()) == 0 {
 		s.desk.Ask(ui.Question{
 			Title: "Nobody is waiting for a room", Verb: "Go to Arrivals", Keep: "Cancel",
-			Body: "You are not responsible for any arrivals who need a bed. " +
-				"Add your colleague in Arrivals first, then request this room.",
+			Body: "None of your arrivals need a bed. Add your new colleague on the Arrivals page first, then request this room.",
 		}, func() { s.desk.Go(ui.To(ui.PageArrivals)) })
 		return
 	}
@@ -138,10 +137,10 @@ func (f *request) chosen(o xwidget.Option) {
 
 // noteHint says what a host may want to know, from the needs that no listing answers.
 func (f *request) noteHint() string {
-	hint := "The host will see the guest’s name and what they need from a room. " +
-		"Add anything that could help the host accept. Do not include health or other private information."
+	hint := "Add anything that could help the host decide. They will already see the guest’s name and what the guest needs " +
+		"from a room. Do not include health details or other private information."
 	if a := f.s.arrival; a != nil && a.Needs&marketplace.NeedQuiet != 0 {
-		hint = "The guest needs quiet during the day after night shifts, so ask if this is possible. " + hint
+		hint = "Ask if the home is quiet during the day, because the guest needs to rest after night shifts. " + hint
 	}
 	return hint
 }

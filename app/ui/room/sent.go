@@ -34,7 +34,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		return nil
 	}
 	title := "You have requested this room for " + b.Guest + ", " + listing.Dates(b.Dates)
-	next := "The host has until " + b.Deadline.String() + " to answer. Their answer will appear on your Home page."
+	next := "The host has until " + b.Deadline.String() + " to answer. You will see their answer on the Home page."
 	if b.State != marketplace.StateRequested {
 		next = "Booking status: " + listing.Lower(b.State.Label()) + "."
 	}
@@ -44,8 +44,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
 	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Email the host", func() { s.write(letter) })
 	paste := xwidget.NewIconButton(xwidget.Quiet, look.IconCopy, "Copy message", func() {
-		s.copy(letter, "The message has "+
-			"been copied. Paste it into an email or text to the host.")
+		s.copy(letter, "The message has been copied. Paste it into an email or text message and send it to the host.")
 	})
 	write.Compact, paste.Compact = true, true
 	next += " If the host rarely uses Settle, send them a message to get a quicker answer."
@@ -59,8 +58,8 @@ func (s *screen) write(letter marketplace.MailRequest) {
 		err = fyne.CurrentApp().OpenURL(u)
 	}
 	if err != nil {
-		s.copy(letter, "Settle could not open your email program, so the message has been copied. "+
-			"Paste it into an email or text to the host.")
+		s.copy(letter, "Settle could not open your email program, so it has copied the message instead. "+
+			"Paste it into an email or text message and send it to the host.")
 	}
 }
 

@@ -64,5 +64,6 @@ func (s *screen) openSuspend() {
 
 // liftSuspension offers the room again.
 func (s *screen) liftSuspension() {
-	s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomLive}, "The suspension has been lifted. The room is live again.", nil)
+	s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomLive}, "The suspension has been lifted. "+
+		"The listing is live again.", nil)
 }

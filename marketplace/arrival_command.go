@@ -64,8 +64,8 @@ func (c ChangeArrival) Decide(v View) ([]Draft, error) {
 	}
 	if c.Personal == nil {
 		if _, open := opened[FieldGivenName]; !open {
-			return nil, Errorf(Refused, "Only the leads at %s can see this arrival’s name, so your change would delete it. "+
-				"Ask one of them to make the change.", a.Facts.Org)
+			return nil, Errorf(Refused, "You cannot change this arrival, because only the leads at %s can see their name. "+
+				"Ask one of those leads to make the change.", a.Facts.Org)
 		}
 		p := PersonalOf(opened)
 		c.Personal = &p
@@ -98,7 +98,7 @@ func (c ReopenArrival) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !a.Closed {
-		return nil, Errorf(Refused, "This arrival is already open.")
+		return nil, Errorf(Refused, "This arrival’s record is already open.")
 	}
 	return []Draft{{Subject: a.ID, Fact: &ArrivalReopened{}}}, nil
 }
@@ -109,7 +109,7 @@ func arrivalToChange(v View, id ID) (*Arrival, error) {
 		return nil, err
 	}
 	if !v.System().actsFor(v.Actor(), a.Facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can manage this arrival.", a.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change this arrival’s record.", a.Facts.Org)
 	}
 	return a, nil
 }
@@ -161,7 +161,7 @@ func (f *ArrivalFacts) check() error {
 	case len(f.Site) > maxShortCode:
 		return Errorf(Invalid, "%q is not a workplace code. Select a workplace from the list.", clip(f.Site)).On("site")
 	case !validLanguages(f.Languages):
-		return Errorf(Invalid, "Enter up to %d language codes, like en or yo.", maxLanguages).On("languages")
+		return Errorf(Invalid, "Enter up to %d language codes, like en for English or yo for Yoruba.", maxLanguages).On("languages")
 	}
 	return nil
 }
@@ -215,7 +215,7 @@ func (c CloseArrival) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if a.Closed {
-		return nil, Errorf(Refused, "This arrival is already closed.")
+		return nil, Errorf(Refused, "This arrival’s record is already closed.")
 	}
 	if today := DateOf(v.Now()); c.Reason == ReasonArrivalCancelled {
 		id, err := v.BookedElsewhere(a.ID, Range{today, today + earlyArrivalDays}, ID{})

@@ -229,7 +229,7 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 	}
 	step, days := gapSteps[c.Gap], a.daysOf(c.Gap)
 	if step == "" {
-		return nil, Errorf(Invalid, "Choose what has been arranged: the bed, the pickup or the dates.")
+		return nil, Errorf(Invalid, "Choose what to mark as arranged: the bed, the pickup or the dates.")
 	}
 	if c.Gap == GapBed {
 		days = Range{cmp.Or(c.Nights.From, days.From), cmp.Or(c.Nights.To, days.To)}

@@ -108,7 +108,7 @@ type SamePerson struct {
 // Decide implements [Command].
 func (c SamePerson) Decide(v View) ([]Draft, error) {
 	if c.Arrival == c.Other {
-		return nil, Errorf(Invalid, "These are the same arrival. Choose 2 different records.").On("other")
+		return nil, Errorf(Invalid, "You have chosen the same record twice. Choose 2 different records to merge.").On("other")
 	}
 	kept, err := twinOf(v, c.Arrival)
 	if err != nil {
@@ -176,8 +176,8 @@ func (p Personal) includesName(of Personal) bool {
 func (t twin) adoptPlan(v View, gone twin) ([]Draft, error) {
 	if hidden, err := gone.journey.hidesConfidences(v); err != nil || hidden {
 		return nil, cmp.Or(err, error(Errorf(Refused,
-			"One of these records has private answers or steps that you cannot see, so they would be lost. "+
-				"Ask a lead at %s to merge the records.", gone.Facts.Org)))
+			"You cannot merge these records, because one has private answers or steps that you cannot see. "+
+				"Ask a lead at %s to merge them.", gone.Facts.Org)))
 	}
 	drafts, err := t.adoptJourney(v, &gone.journey)
 	if err != nil {
@@ -216,16 +216,16 @@ func twinOf(v View, id ID) (twin, error) {
 		return twin{}, err
 	}
 	if a.Closed && a.Reason == ReasonReplaced || !a.JoinedTo.IsZero() {
-		return twin{}, Errorf(Refused, "One of these records has already been merged with another arrival. "+
-			"Choose that arrival instead.")
+		return twin{}, Errorf(Refused, "One of these records has already been merged into another record. "+
+			"Choose that record instead.")
 	}
 	opened, err := a.Opened(v.Opened)
 	if err != nil {
 		return twin{}, err
 	}
 	if _, open := opened[FieldGivenName]; !open || a.Erased {
-		return twin{}, Errorf(Refused, "This computer cannot read the name in one of these records, so the name would be "+
-			"lost. Ask a lead at %s to merge the records.", a.Facts.Org)
+		return twin{}, Errorf(Refused, "You cannot merge these records, because you cannot see the name in one of them. "+
+			"Ask a lead at %s to merge them.", a.Facts.Org)
 	}
 	text, err := v.Text(a.AliasIn())
 	if err != nil {

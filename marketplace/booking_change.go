@@ -68,7 +68,7 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		return b.refuse(v, r)
 	}
 	if open, ok := b.OpenChange(now); ok {
-		return Errorf(Refused, "A request to change the dates to %s is waiting for an answer until %s. "+
+		return Errorf(Refused, "There is already a request to change the dates to %s. It expires on %s. "+
 			"Answer or withdraw that request first.", open.Facts.Dates, open.Facts.Deadline)
 	}
 	if err := checkDates(c.Dates); err != nil {
@@ -77,11 +77,11 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 	_, had := r.capOf(c.Week)
 	switch {
 	case c.Dates == b.Dates && c.Week == b.Week:
-		return Errorf(Invalid, "These dates and this rent have already been agreed. Change the dates or the rent.").On("dates")
+		return Errorf(Invalid, "The booking already has these dates and this rent. Enter different dates or a different rent.").On("dates")
 	case state == StateArrived && c.Dates.From != b.Dates.From:
 		return Errorf(Refused, "The guest has arrived, so you cannot change the first night (%s). You can change the leaving date.", b.Dates.From.Long()).On("dates")
 	case state == StateArrived && c.Dates.To <= max(b.ArrivedOn, now.Date()-1):
-		return Errorf(Refused, "That date is in the past. Record that the guest has left instead.").On("dates").
+		return Errorf(Refused, "The leaving date is in the past. If the guest has already left, record their departure instead.").On("dates").
 			Offering(v, Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
 	case state != StateArrived && c.Dates != b.Dates && c.Dates.From < now.Date():
 		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
@@ -89,8 +89,8 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		if _, err := v.System().checkRent(c.Week, &r.Facts, now.Date()); CodeOf(err) == OverCap {
 			return err
 		}
-		return Errorf(Refused, "You can only lower the rent, or use a rent that the room has been listed at. "+
-			"The host must list the room at %s first.", c.Week.Week()).On("rent")
+		return Errorf(Refused, "You can only raise the rent to an amount that the room has been listed at. "+
+			"The host needs to change the listing to %s first.", c.Week.Week()).On("rent")
 	}
 	if err := r.checkFree(c.Dates, b.ID, now.Date()); err != nil {
 		return err
@@ -120,8 +120,8 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 	host, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
 	other := change.Facts.Side == SideHost && guest || change.Facts.Side == SideGuest && host
 	if c.Agree && !other {
-		return nil, Errorf(NotAllowed, "You cannot answer this change, because it was proposed by you or on your behalf. "+
-			"You can withdraw it.")
+		return nil, Errorf(NotAllowed, "You cannot accept or decline a change that you proposed, or that was proposed on "+
+			"your behalf. You can withdraw it instead.")
 	}
 	if c.Agree {
 		if err := r.checkFree(change.Facts.Dates, b.ID, now.Date()); err != nil {

@@ -10,7 +10,7 @@ func bookingOf(v View, id ID) (*Room, *Booking, error) {
 	}
 	b, ok := r.BookingByID(id)
 	if !ok {
-		return nil, nil, Errorf(NotFound, "This booking could not be found. It may not have reached this computer yet. "+
+		return nil, nil, Errorf(NotFound, "Settle cannot find this booking. This computer may not be up to date. "+
 			"Check the list of bookings.")
 	}
 	return r, b, nil
@@ -140,11 +140,11 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 	case b.StateAt(now) != StateRequested:
 		return nil, b.refuse(v, r)
 	case !b.Consent.IsZero():
-		return nil, Errorf(Refused, "You have already accepted. The computer that manages this room’s calendar has not "+
-			"confirmed your answer yet.").Offering(v, r.KeeperWays(v)...)
+		return nil, Errorf(Refused, "You have already accepted this request. Settle is waiting for the computer that "+
+			"manages this room’s calendar to hold the nights.").Offering(v, r.KeeperWays(v)...)
 	case b.waits:
-		return nil, Errorf(Refused, "These nights are already held for this guest, but the acceptance has not reached this "+
-			"computer. Connect to the other computers, then check again.")
+		return nil, Errorf(Refused, "This request has already been accepted, but this computer is not up to date. "+
+			"Connect to the other computers, then check again.")
 	case r.NeedsNewer:
 		return nil, Errorf(Refused, "This room was changed in a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
@@ -198,7 +198,8 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 		if elsewhere != nil && elsewhere.State == StateConfirmed {
-			return nil, Errorf(Refused, "Another room is already confirmed for this guest from %s. Cancel one of the bookings.", elsewhere.Dates)
+			return nil, Errorf(Refused, "This guest already has a confirmed booking for another room from %s. "+
+				"Cancel one of the bookings.", elsewhere.Dates)
 		}
 		// Cancel the guest's bookings in unavailable rooms, unless they have moved in.
 		for _, old := range void {
@@ -225,7 +226,7 @@ func (c ReleaseBooking) Decide(v View) ([]Draft, error) {
 	}
 	now := InstantOf(v.Now())
 	if b.State == StateAccepted && b.StateAt(now) == StateAccepted {
-		return nil, Errorf(Refused, "The lead has until %s to confirm. You can cancel before then if you give a reason.", b.ConfirmBy)
+		return nil, Errorf(Refused, "The lead has until %s to confirm the booking. To cancel it before then, give a reason.", b.ConfirmBy)
 	}
 	if b.State != StateAccepted || b.Held.Nights() <= 0 {
 		return nil, b.refuse(v, r)
@@ -311,13 +312,13 @@ func (c MoveBooking) Decide(v View) ([]Draft, error) {
 	switch to.StateAt(now) {
 	case StateAccepted, StateConfirmed, StateArrived:
 	case StateRequested:
-		return nil, Errorf(Refused, "The other booking has not been accepted yet. Wait for the host to accept it.")
+		return nil, Errorf(Refused, "The host has not accepted the request for the new room yet. Wait for them to accept it.")
 	default:
 		return nil, to.refuse(v, other)
 	}
 	switch {
 	case to.ID == b.ID || to.Facts.People[0] != b.Facts.People[0]:
-		return nil, Errorf(Invalid, "The other booking is for someone else. Choose a booking for the same guest.").On("to")
+		return nil, Errorf(Invalid, "Choose another booking for the same guest to move to.").On("to")
 	case b.State == StateArrived:
 		if c.On.IsZero() {
 			c.On = min(now.Date(), b.Dates.To)

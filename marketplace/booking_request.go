@@ -149,7 +149,7 @@ func newParty(v View, ids []ID) (*party, error) {
 }
 
 func (a *Arrival) refuseClosed(v View) *Error {
-	return Errorf(Refused, "This arrival is closed (%s). Reopen it first.", lowerFirst(a.Reason.Label())).
+	return Errorf(Refused, "This arrival’s record is closed (%s). Reopen it first.", lowerFirst(a.Reason.Label())).
 		Offering(v, Way{Label: "Reopen arrival", Do: ReopenArrival{Arrival: a.ID}})
 }
 
@@ -261,21 +261,21 @@ func (r *Room) checkOffered(sys *System, now Instant) error {
 	case RoomLapsed:
 		if r.ChecksOver(now.Date()) {
 			return Errorf(Refused, "This room’s gas check or electrician’s report expired on %s. "+
-				"Ask the host for a new one, or choose another room.", r.CheckedUntil.Long())
+				"Ask the host to renew it, or choose another room.", r.CheckedUntil.Long())
 		}
-		return Errorf(Refused, "The host has not confirmed this room for 6 months. "+
-			"Ask them to confirm it is available, or choose another room.")
+		return Errorf(Refused, "The host has not confirmed in the last 6 months that this room is available. "+
+			"Ask them to confirm it, or choose another room.")
 	case RoomDraft:
 		return Errorf(Refused, "This room has not been published yet. Choose another room.")
 	case RoomPaused:
-		return Errorf(Refused, "The host has paused this room. Choose another room.")
+		return Errorf(Refused, "The host has paused this listing. Choose another room.")
 	case RoomSuspended:
-		return Errorf(Refused, "A coordinator has suspended this room. Choose another room.")
+		return Errorf(Refused, "A coordinator has suspended this listing. Choose another room.")
 	default:
 		return Errorf(Refused, "This room is no longer available. Choose another room.")
 	}
 	if sys.HasLeft(r.HostPerson(), RoleHost) {
-		return Errorf(Refused, "This room’s host is no longer a member. Choose another room.")
+		return Errorf(Refused, "This room’s host no longer uses Settle. Choose another room.")
 	}
 	if r.Reprice(sys, now.Date()) {
 		return Errorf(OverCap, "The rent for this room (%s) is over the current rent cap. The host needs to lower it first.", r.Week.Week())
@@ -310,10 +310,10 @@ func (r *Room) checkFree(dates Range, except ID, today Date) error {
 		return r.checkGap(dates, except)
 	}
 	if from, ok := r.spaced(except).FreeFrom(max(dates.From, today), dates.Nights()); ok {
-		return Errorf(NotFree, "The room is not available for every night from %s. "+
-			"It is available for the same number of nights from %s.", dates, from.Long()).On("dates")
+		return Errorf(NotFree, "The room is not available on some or all of the nights from %s. "+
+			"It is available for the same length of stay from %s.", dates, from.Long()).On("dates")
 	}
-	return Errorf(NotFree, "The room is not available for every night from %s. Choose other dates or another room.", dates).On("dates")
+	return Errorf(NotFree, "The room is not available on some or all of the nights from %s. Choose other dates or another room.", dates).On("dates")
 }
 
 // spaced returns a copy of the room without one booking, and with all others extended by the gap days.

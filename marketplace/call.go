@@ -184,7 +184,8 @@ const (
 )
 
 // StepFreeCaution is what a lead reads before confirming for somebody who cannot take steps.
-const StepFreeCaution = "They need a step-free home. Only confirm the booking after the host has told you the home is step-free."
+const StepFreeCaution = "This guest needs a step-free home. Do not confirm the booking until the host has told you that " +
+	"their home is step-free."
 
 // CallRow is a call in a list.
 type CallRow struct {

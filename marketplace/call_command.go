@@ -41,10 +41,10 @@ func (c CallHosts) Decide(v View) ([]Draft, error) {
 	today := DateOf(v.Now())
 	call.Facts.Hours = TurnHours(c.Nights.From, today)
 	if !call.Facts.valid() || c.Nights.From < today {
-		return nil, Errorf(Invalid, "Choose 1 to %d rooms, and dates that start today or later.", maxCallList)
+		return nil, Errorf(Invalid, "Choose between 1 and %d rooms. The first night must be today or later.", maxCallList)
 	}
 	if c.Stay != (Range{}) && c.Stay != call.Facts.Stay {
-		return nil, Errorf(Changed, "The dates for %s have changed. Start the search for a room again.", p.names[0])
+		return nil, Errorf(Changed, "The dates for %s have changed. Start a new search for a room.", p.names[0])
 	}
 	running, err := a.CallsAt(v)
 	if err != nil || slices.ContainsFunc(running, func(s CallStatus) bool { return s.State == CallAsking && s.Nights.Overlaps(c.Nights) }) {
@@ -266,10 +266,10 @@ func (s *CallStatus) Doubt(x CallRequest, asked Needs) string {
 	case len(s.coming) < len(x.Booking.Facts.People):
 		return "The accepted request includes someone who is no longer coming. Check the booking before you confirm."
 	case s.mateMoved > x.Booking.RequestedAt:
-		return "Someone who is sharing the room now lands at a different time. Check the booking before you confirm."
+		return "The landing time has changed for one of the people sharing the room. Check the booking before you confirm."
 	case news != 0:
 		return "The request did not mention these needs: " + strings.ToLower(strings.Join(news.Labels(), ", ")) +
-			". Ask the host before you confirm."
+			". Check them with the host before you confirm the booking."
 	}
 	return ""
 }
@@ -420,7 +420,7 @@ func (s *CallStatus) ask(v View, room ID, drafts []Draft) ([]Draft, error) {
 		return nil, err
 	}
 	now := InstantOf(v.Now())
-	note := "Time is short, so other hosts may be asked too. We will choose the first host who accepts."
+	note := "This request is urgent, so we may ask other hosts too. We will book with the first host who accepts."
 	if end := s.TurnEnd(now); end > now {
 		note = fmt.Sprintf("Please answer by %s. After that, another host may be asked too.", end)
 	}

@@ -109,11 +109,11 @@ func (s Services) For(in Included) (sum Pence) {
 func (s Services) Note(today Date) string {
 	bare := RuleText(today, "average_bare")
 	if s == (Services{}) {
-		return bare + " This version of the cap adds nothing for bills or meals, so it is too low for rents that include " +
-			"them. A coordinator can fix this by saving the cap again."
+		return bare + " The cap does not allow for bills or meals yet, so it is too low for rents that include them. " +
+			"A coordinator can fix this by saving the cap again."
 	}
-	return fmt.Sprintf("%s If a rent includes these, the weekly average goes up by %s for bills, and by %s for breakfast "+
-		"or %s for meals. This applies to the cap and to reported savings.",
+	return fmt.Sprintf("%s If a rent includes these, Settle adds to the weekly average: %s for bills, and %s for breakfast "+
+		"or %s for meals. This affects both the cap and the savings in reports.",
 		bare, s.Bills, s.Breakfast, s.Meals)
 }
 
@@ -243,7 +243,7 @@ func (c *Cap) Check(week Pence, area string, in Included) error {
 	}
 	hint := ""
 	if withBills, _ := c.LimitWith(area, in|IncludesBills); week <= withBills {
-		hint = " If the rent includes bills, add that to the listing. The cap will then be " + withBills.String() + "."
+		hint = " If the rent includes bills, say so in the listing. The cap will then be " + withBills.String() + "."
 	}
 	return Errorf(OverCap, "%s is over the rent cap for %s. The cap is %s, which is %s. Enter a rent of %s or less.%s",
 		week.Week(), area, limit.Week(), c.Basis(area, in), limit, hint).On("rent")
@@ -291,7 +291,7 @@ func (c *Cap) Age(today Date) string {
 	if newest.Origin() == "" {
 		return ""
 	}
-	return strings.TrimSpace("The base rates come from the " + newest.Origin() + ". Rents today are likely to be higher. " +
+	return strings.TrimSpace("The estimated averages are based on the " + newest.Origin() + ". Rents today are likely to be higher. " +
 		StaleNote(today, "average_age"))
 }
 

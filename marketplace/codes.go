@@ -503,7 +503,7 @@ var (
 		{"replaced", "Replaced by another computer"},
 	}
 
-	sideSet  = enumeration{{"none", "No one"}, {"host", "Host"}, {"guest", "Lead"}}
+	sideSet  = enumeration{{"none", "Nobody"}, {"host", "Host"}, {"guest", "Lead"}}
 	viaSet   = enumeration{{"app", "In Settle"}, {"phone", "By phone"}, {"rules", "By the host's rules"}}
 	routeSet = enumeration{
 		{"unknown", "Not recorded"},
@@ -609,7 +609,7 @@ func (k OfferKind) MarshalText() ([]byte, error) { return []byte(k.String()), ni
 
 // ParseOfferKind reads a machine name.
 func ParseOfferKind(s string) (OfferKind, error) {
-	v, err := offerSet.parse("kind of offer", s)
+	v, err := offerSet.parse("type of help", s)
 	return OfferKind(v), err
 }
 

@@ -68,7 +68,7 @@ func pastOf(v View) (PastView, error) {
 	if past, ok := v.(PastView); ok {
 		return past, nil
 	}
-	return nil, Errorf(Unavailable, "Earlier changes are not available here.")
+	return nil, Errorf(Unavailable, "Settle cannot look up earlier changes at the moment.")
 }
 
 // Command is a user's action. Decide checks it against the view and returns the entries to write, or an [Error] that

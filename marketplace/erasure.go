@@ -83,8 +83,8 @@ func (c ErasePerson) Decide(v View) ([]Draft, error) {
 	p := sys.Persons[c.Person]
 	switch {
 	case p == nil:
-		return nil, Errorf(NotFound, "This person could not be found. Their details may not have reached this computer "+
-			"yet. Check the list of members.")
+		return nil, Errorf(NotFound, "Settle cannot find this person. This computer may not be up to date. "+
+			"Check the list of members.")
 	case c.Person != actor.Person && !actor.Roles.Has(RoleCoordinator):
 		return nil, Errorf(NotAllowed, "Only this person or a coordinator can erase their details. Ask one of them.")
 	}
@@ -107,7 +107,7 @@ type EraseSubject struct {
 // Decide implements [Command].
 func (c EraseSubject) Decide(v View) ([]Draft, error) {
 	if c.Subject == v.System().ID {
-		return nil, Errorf(Refused, "You cannot erase the names for a whole system. Choose a person, a room or an arrival.")
+		return nil, Errorf(Refused, "You cannot erase details for the whole system at once. Choose a person, a room or an arrival.")
 	}
 	switch records, err := RecordsOf(v, c.Subject); {
 	case err == nil:
@@ -205,7 +205,7 @@ func (c SetRetention) Decide(v View) ([]Draft, error) {
 	case !v.Actor().Speaks(c.Org):
 		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change how long details are kept. Ask one of them.", c.Org)
 	case c.Days < MinRetention || c.Days > MaxRetention:
-		return nil, Errorf(Invalid, "Enter the number of days to keep details, from %d to %s.", MinRetention, thousands(MaxRetention)).On("days")
+		return nil, Errorf(Invalid, "Enter how many days to keep personal details for, from %d to %s.", MinRetention, thousands(MaxRetention)).On("days")
 	case c.Days == sys.Retention(c.Org):
 		return nil, nil
 	}

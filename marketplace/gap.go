@@ -489,7 +489,7 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 	case GapPickup:
 		ways := []Way{{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: a.ID, Wanted: OfferPickup}, Open: true}, arranged}
 		if g.Cause == CauseMoved {
-			ways = slices.Insert(ways, 0, Way{Label: "Request new time", Do: AskVolunteer{Arrival: a.ID, Instead: g.About}})
+			ways = slices.Insert(ways, 0, Way{Label: "Ask the driver again", Do: AskVolunteer{Arrival: a.ID, Instead: g.About}})
 		}
 		return ways
 	}

@@ -207,8 +207,8 @@ func (c ChangeHome) decide(v View, toLeads Switch) ([]Draft, error) {
 			return nil, err
 		}
 		if address = opened[FieldAddress]; address == "" {
-			return nil, Errorf(Refused, "This computer cannot read the address, so your change would delete it. "+
-				"Enter the address again with your change.").On("address")
+			return nil, Errorf(Refused, "The saved address is not available on this computer. "+
+				"Enter the address again to save your change.").On("address")
 		}
 	}
 	fact := HomeChanged(next)
@@ -229,7 +229,7 @@ func (f *HomeAdded) check(v View) error {
 		return err
 	}
 	if !f.Host.IsZero() && v.System().Persons[f.Host] == nil {
-		return Errorf(NotFound, "This host is not a member yet. Add them first.").On("host")
+		return Errorf(NotFound, "This host has not been added to Settle yet. Add them first.").On("host")
 	}
 	if f.LodgerLimit < 1 || f.LodgerLimit > maxLodgers {
 		return Errorf(Invalid, "Enter how many lodgers the home can take at a time, from 1 to %d.", maxLodgers).On("lodger_limit")
@@ -300,7 +300,7 @@ func (c ShareHome) Decide(v View) ([]Draft, error) {
 	today := DateOf(v.Now())
 	fact := &HomeShared{Home: h.ID, Since: cmp.Or(c.Since, today), Shared: c.Shared}
 	if !fact.Since.Valid() || fact.Since > today {
-		return nil, Errorf(Invalid, "Enter the date this started. It must be today or in the past.").On("since")
+		return nil, Errorf(Invalid, "Enter the date this change started. It must be today or in the past.").On("since")
 	}
 	// Older versions learn it from a change of the home. That is refused where the address cannot be read here.
 	drafts, err := ChangeHome{Home: h.ID, LodgerLimit: h.Facts.LodgerLimit, Allowance: fact.allowance()}.Decide(v)

@@ -438,7 +438,8 @@ func (u *undoing) arrival(v PastView) ([]Draft, error) {
 	case err != nil:
 		return nil, err
 	case asked > u.imported[0].Clock:
-		return nil, Errorf(Changed, "This arrival has been kept because a room or volunteer was requested after the import.")
+		return nil, Errorf(Changed, "Settle has kept this record because someone requested a room or volunteer for this "+
+			"person after the import.")
 	}
 	was, _ := FoldArrival(v.System(), u.before)
 	if was == nil {

@@ -114,7 +114,7 @@ func (c WithdrawInvitation) Decide(v View) ([]Draft, error) {
 	i, ok := sys.InvitationByRef(c.Invitation)
 	switch {
 	case !ok:
-		return nil, Errorf(NotFound, "This invitation could not be found. It may not have reached this computer yet. "+
+		return nil, Errorf(NotFound, "Settle cannot find this invitation. This computer may not be up to date. "+
 			"Check the list of invitations.")
 	case i.Withdrawn:
 		return nil, Errorf(Refused, "This invitation has already been withdrawn.")

@@ -97,9 +97,9 @@ func (s JourneyStep) Check() error {
 	case s.If != "" && !slices.Contains(StepConditions, s.If):
 		return Errorf(Invalid, "%q is not a valid condition. Leave it empty, or use one of these: %s.", clip(s.If), strings.Join(StepConditions, ", ")).On("if")
 	case s.From == s.Key || !slices.Contains(StepAnchors, s.From) && !stepKeyForm.MatchString(s.From):
-		return Errorf(Invalid, "Count the days from another step, or from one of these: %s.", strings.Join(StepAnchors, ", ")).On("from")
+		return Errorf(Invalid, "Base the due date on another step, or on one of these: %s.", strings.Join(StepAnchors, ", ")).On("from")
 	case s.Days < -JourneyLasts || s.Days > JourneyLasts:
-		return Errorf(Invalid, "A step must be due within %d days of the date it is counted from.", JourneyLasts).On("days")
+		return Errorf(Invalid, "A step must be due no more than %d days before or after the date it is based on.", JourneyLasts).On("days")
 	}
 	_, err := needed("step", s.Title, MaxLine)
 	return err
@@ -158,7 +158,8 @@ func (s *PlannedStep) Pressing() bool {
 }
 
 // changeWords rewords [PlannedStep.Changed] for a screen. Scripts read the original.
-var changeWords = strings.NewReplacer("their people have changed", "the people supporting them have changed", "; ", ", ")
+var changeWords = strings.NewReplacer("their people have changed", "the people supporting them have changed", "; ", ", ",
+	"lands on", "they now land on", "lands at", "they now land at", "starts on", "they now start on")
 
 // Note describes the step's status: "11 days late", "Due 9 December 2026".
 func (s *PlannedStep) Note(today Date) string {
@@ -274,7 +275,7 @@ func (m TeamMember) Label() string {
 	name := cmp.Or(m.Name, "Name not available on this computer")
 	switch {
 	case !m.Named:
-		return "No one yet"
+		return "Nobody yet"
 	case m.Gone:
 		return name + ", who has left this role"
 	case m.Contact != "":

@@ -34,12 +34,12 @@ func (a *Arrival) journeyDraft(sys *System, on Date, fact Fact, fields map[Field
 func (a *Arrival) sealAnew(v View, fact Fact, fields map[Field]string) ([]Draft, error) {
 	d := a.journeyDraft(v.System(), DateOf(v.Now()), fact, fields)
 	if len(fields) > 0 && d.DeleteAfter < DateOf(v.Now()) {
-		return nil, Errorf(Invalid, "You can no longer record this. %s only keeps this arrival’s private details until %s.", a.Facts.Org, d.DeleteAfter.Long())
+		return nil, Errorf(Invalid, "You can no longer record private details for this person. %s only keeps them until %s.", a.Facts.Org, d.DeleteAfter.Long())
 	}
 	if len(fields) > 0 && !a.Last.IsZero() {
 		if text, err := v.Text(a.Last); err != nil || len(text) == 0 || a.Erased {
-			return nil, cmp.Or(err, error(Errorf(Invalid, "You cannot record anything private. "+
-				"This arrival’s personal details have been erased or have not reached this computer yet.")))
+			return nil, cmp.Or(err, error(Errorf(Invalid, "You cannot record private details for this person. "+
+				"Their personal details have been erased, or have not reached this computer yet.")))
 		}
 	}
 	return []Draft{d}, nil
@@ -76,11 +76,11 @@ func (c NameTeam) Decide(v View) ([]Draft, error) {
 	case c.Role >= teamRoles:
 		return nil, Errorf(Invalid, "Choose a role: recruitment lead, pastoral support, manager or supervisor.")
 	case member && (sys.Persons[c.Person] == nil || sys.HasLeft(c.Person, 0)):
-		return nil, Errorf(Invalid, "This person is no longer a member. Choose someone else.").On(c.Role.String())
+		return nil, Errorf(Invalid, "This person no longer uses Settle. Choose someone else.").On(c.Role.String())
 	case c.Role == TeamLead && next.Named && !sys.canLead(c.Person, a.Facts.Org, DateOf(v.Now())):
 		return nil, Errorf(Invalid, "The lead must be a recruitment lead at %s or a coordinator.", a.Facts.Org).On("lead")
 	case !next.Named && next.Contact != "":
-		return nil, Errorf(Invalid, "Enter the name of the person these contact details are for.").On(c.Role.String())
+		return nil, Errorf(Invalid, "Enter the person’s name as well as their contact details.").On(c.Role.String())
 	}
 	unsaid := c.Role == TeamLead && a.journey.team[TeamLead].ref.IsZero()
 	if was, err := a.journey.readMember(v.Opened, c.Role); err != nil || was == next && !unsaid {
@@ -151,7 +151,7 @@ func (c RecordAnswers) Decide(v View) ([]Draft, error) {
 func tidyHelp(text string) (string, error) {
 	bits, bad := bitsOf(text, HelpKinds)
 	if bad != "" {
-		return "", Errorf(Invalid, "There is no kind of help called %q. Use one or more of these: %s.", clip(bad), strings.Join(HelpKinds, ", ")).On("help")
+		return "", Errorf(Invalid, "There is no type of help called %q. Use one or more of these: %s.", clip(bad), strings.Join(HelpKinds, ", ")).On("help")
 	}
 	return strings.Join(bitNames(bits, HelpKinds), ","), nil
 }
@@ -160,7 +160,8 @@ func tidyMatchWishes(text string) (string, error) {
 	wishes := []string{MatchByLanguage, MatchByOrigin}
 	bits, bad := bitsOf(text, wishes)
 	if bad != "" {
-		return "", Errorf(Invalid, "Settle cannot match by %q. Enter “language”, “abroad” or both, separated by a comma.", clip(bad)).On("match")
+		return "", Errorf(Invalid, "You cannot use %q to match volunteers. Enter “language”, “abroad” or both, separated "+
+			"by a comma.", clip(bad)).On("match")
 	}
 	return strings.Join(bitNames(bits, wishes), ","), nil
 }
@@ -251,7 +252,8 @@ func (c TickStep) arrange(v View, a *Arrival) ([]Draft, error) {
 		return Unarrange{Arrival: a.ID, Gap: gap}.Decide(v)
 	case gap == GapBed:
 		if booked, err := v.BookedElsewhere(a.ID, a.Facts.Wanted(), ID{}); err != nil || !booked.IsZero() {
-			return nil, cmp.Or(err, error(Errorf(Invalid, "They have a booking, so Settle will complete this step automatically.").
+			return nil, cmp.Or(err, error(Errorf(Invalid, "This person already has a booking, so Settle will mark this "+
+				"step as done automatically.").
 				Instead(v, Way{Label: "Confirm booking", Do: ConfirmBooking{Booking: booked}})))
 		}
 	}
@@ -279,8 +281,8 @@ func (c PlanNextHome) Decide(v View) ([]Draft, error) {
 	case err != nil || c.Home == a.journey.home:
 		return nil, err
 	case !c.Home.valid():
-		return nil, Errorf(Invalid, "Select whether they are looking for a home, have found one or do not need one. "+
-			"Then select a guarantor option from the list.")
+		return nil, Errorf(Invalid, "Select whether this person is looking for a home, has found one or does not need one. "+
+			"Then select a guarantor option.")
 	}
 	return []Draft{{Fact: &NextHomePlanned{Arrival: a.ID, Home: c.Home}}}, nil
 }

@@ -133,13 +133,13 @@ func (j *Journey) pastoralProvided() Provided {
 	tick, isTicked := j.ticked("named_pastoral", "Named")
 	switch who := j.Team[TeamPastoral]; {
 	case who.Gone:
-		return Provided{ProvisionMissing, "No one", "They have left"}
+		return Provided{ProvisionMissing, "Nobody", "They have left"}
 	case who.Named:
 		return Provided{ProvisionDone, "Named", ""}
 	case isTicked:
 		return tick
 	}
-	return Provided{ProvisionMissing, "No one", ""}
+	return Provided{ProvisionMissing, "Nobody", ""}
 }
 
 func (j *Journey) packProvided(now Instant) Provided {

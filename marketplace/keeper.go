@@ -287,8 +287,8 @@ func (c HandKeeper) Decide(v View) ([]Draft, error) {
 	}
 	sys, actor := v.System(), v.Actor()
 	if d := sys.Devices[r.Keeper]; actor.Device != r.Keeper && (d == nil || d.Person != actor.Person) {
-		return nil, Errorf(NotAllowed, "Another person’s computer manages this room’s calendar. Ask them to transfer it. "+
-			"If that computer is lost, ask your Settle registrar to take over the calendar.")
+		return nil, Errorf(NotAllowed, "This room’s calendar is managed on someone else’s computer. "+
+			"Ask them to transfer the calendar. If their computer is lost, ask your Settle registrar to take over the calendar.")
 	}
 	to, err := sys.nextKeeper(r.Keeper, c.To, "this room’s calendar")
 	if err != nil {
@@ -365,7 +365,7 @@ func (k KeeperRow) Label() string {
 	case k.Person != "":
 		return k.Person + "’s computer"
 	}
-	return "a computer whose details have not arrived yet"
+	return "another computer"
 }
 
 // WaitsFor is whose turn it is.
@@ -406,7 +406,8 @@ func (t Turn) Sentence(now Instant) string {
 		case t.Keeper.Here:
 			return ""
 		case t.Keeper.Revoked:
-			return "The computer that manages this room’s calendar has been removed. Ask your Settle registrar to choose another."
+			return "The computer that managed this room’s calendar has been removed. " +
+				"Ask your Settle registrar to choose another computer."
 		}
 		return "Waiting for " + t.Keeper.Label() + seen(now, t.Keeper.Seen, t.Keeper.Linked) + "."
 	case WaitsForHost:
@@ -433,17 +434,17 @@ func seen(now, at Instant, linked bool) string {
 	case linked:
 		return ", which is connected now"
 	case at.IsZero():
-		return ", which has not been seen yet"
+		return ", which has not connected yet"
 	case ago < 2*time.Minute:
-		return ", seen just now"
+		return ", last connected a moment ago"
 	case ago < time.Hour:
-		return ", last seen " + count(int(ago/time.Minute), "minute") + " ago"
+		return ", last connected " + count(int(ago/time.Minute), "minute") + " ago"
 	case ago < 48*time.Hour:
-		return ", last seen " + count(int(ago/time.Hour), "hour") + " ago"
+		return ", last connected " + count(int(ago/time.Hour), "hour") + " ago"
 	case ago < 14*24*time.Hour:
-		return ", last seen " + count(int(ago/(24*time.Hour)), "day") + " ago"
+		return ", last connected " + count(int(ago/(24*time.Hour)), "day") + " ago"
 	}
-	return ", last seen on " + at.Date().Long()
+	return ", last connected on " + at.Date().Long()
 }
 
 // WaitsFor returns whose turn it is with a booking of the room now.

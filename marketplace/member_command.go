@@ -100,8 +100,8 @@ func (c InvitePerson) anotherDevice(v View) ([]Draft, error) {
 	p, ok := v.System().Persons[c.Person]
 	switch {
 	case !ok:
-		return nil, Errorf(NotFound, "This person could not be found. Their details may not have reached this computer "+
-			"yet. Check the list of members.")
+		return nil, Errorf(NotFound, "Settle cannot find this person. This computer may not be up to date. "+
+			"Check the list of members.")
 	case c.Key == [32]byte{}:
 		return nil, Errorf(Invalid, "This person is already a member. To add another computer for them, create a new invitation.")
 	}
@@ -156,8 +156,8 @@ func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 	}
 	p, ok := sys.Persons[c.Person]
 	if !ok {
-		return nil, Errorf(NotFound, "This person could not be found. Their details may not have reached this computer "+
-			"yet. Check the list of members.")
+		return nil, Errorf(NotFound, "Settle cannot find this person. This computer may not be up to date. "+
+			"Check the list of members.")
 	}
 	if err := sys.knownOrg(c.Org); err != nil {
 		return nil, err
@@ -185,7 +185,7 @@ func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 		until = append(until, last)
 	}
 	if len(until) > maxUntil {
-		return nil, Errorf(Refused, "This person has more than %d computers. First remove the computers they no longer use.", maxUntil)
+		return nil, Errorf(Refused, "This person has more than %d computers. Remove any that they no longer use, then try again.", maxUntil)
 	}
 	slices.SortFunc(gone, Ref.Compare)
 	until = append(until, gone[:min(len(gone), maxUntil-len(until))]...)
@@ -233,7 +233,7 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can remove another "+
 			"person’s computer. Ask one of them.")
 	case sys.lastOfRegistrars(d):
-		return nil, Errorf(Refused, "This is the only computer that belongs to a registrar, and the system must have one. "+
+		return nil, Errorf(Refused, "You cannot remove the only computer that belongs to a registrar. "+
 			"Invite another registrar first.")
 	}
 	last, successors := v.Head(c.Device), sys.SuccessorsOf(c.Device)
@@ -242,11 +242,12 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 	}
 	if c.LastGood != nil {
 		if *c.LastGood > last {
-			return nil, Errorf(Invalid, "The last change received from that computer is number %d. "+
+			return nil, Errorf(Invalid, "Settle has only received changes up to number %d from that computer. "+
 				"Enter that number or a lower one.", last).On("last_good")
 		}
 		if c.Device == actor.Device && *c.LastGood < last {
-			return nil, Errorf(Refused, "A computer cannot cancel its own earlier changes. Use another computer to remove this one.")
+			return nil, Errorf(Refused, "You cannot discard this computer’s changes while you are using it. "+
+				"Remove it from another computer instead.")
 		}
 		if *c.LastGood < v.Head(c.Device) {
 			successors = nil
@@ -269,7 +270,8 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 				return []Draft{{Fact: &MemberDated{Of: r.Ref, Since: c.Since}}}, nil // only the date changes
 			}
 		}
-		return nil, Errorf(Refused, "This computer has already been removed. Its changes from number %d onwards are ignored.", d.LastGood+1)
+		return nil, Errorf(Refused, "This computer has already been removed. Settle keeps the first %d changes it made and "+
+			"ignores the rest.", d.LastGood)
 	}
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberRevokedV2{Device: c.Device, LastGood: last, Reason: c.Reason, Successors: successors}}}
 	if c.Device == actor.Device || c.LastGood != nil && c.Since.IsZero() {
@@ -321,8 +323,8 @@ type ChooseInvitee struct {
 func (c ChooseInvitee) Decide(v View) ([]Draft, error) {
 	sys := v.System()
 	if !v.Actor().manages() {
-		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can choose which "+
-			"computer the invitation was for. Ask one of them.")
+		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can confirm which "+
+			"computer the invitation was meant for. Ask one of them.")
 	}
 	i, ok := sys.usedBy(c.Device)
 	_, disowned := sys.disowned[c.Device]
@@ -330,11 +332,11 @@ func (c ChooseInvitee) Decide(v View) ([]Draft, error) {
 	case disowned:
 		return []Draft{{Subject: sys.ID, Fact: &MemberUpheld{Device: c.Device}}}, nil
 	case !ok:
-		return nil, Errorf(NotFound, "That computer did not use an invitation. Check the list of invitations.")
+		return nil, Errorf(NotFound, "That computer did not join with an invitation. Check the list of invitations.")
 	case i.Withdrawn && !slices.Contains(i.Upheld, c.Device):
 		return append([]Draft{{Subject: sys.ID, Fact: &MemberUpheld{Device: c.Device}}}, c.others(sys, i)...), nil
 	case len(i.counted()) < 2:
-		return nil, Errorf(Refused, "No one else used that invitation, so you do not need to choose.")
+		return nil, Errorf(Refused, "Nobody else used that invitation, so you do not need to choose a computer.")
 	}
 	return c.others(sys, i), nil
 }

@@ -122,7 +122,8 @@ func (c TakeBack) people(v View, written []*Entry) (drafts []Draft, err error) {
 	return drafts, nil
 }
 
-var errMemberInUse = Errorf(Changed, "They have since been invited or given a room or an offer, so they are still a member.")
+var errMemberInUse = Errorf(Changed, "Settle has kept this person because they were invited, or had a room or offer added, "+
+	"after the import.")
 
 func (c TakeBack) removeMember(v View, p *Person, _ *Entry) ([]Draft, error) {
 	sys := v.System()

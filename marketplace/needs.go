@@ -133,7 +133,7 @@ func Cautions(f *RoomFacts, guests ...*ArrivalRow) (all []string) {
 		}
 	}
 	if other != nil {
-		all = append(all, "Check this need with the host: “"+strings.Join(other, "; ")+"”.")
+		all = append(all, "Check that the host can meet this need: “"+strings.Join(other, "; ")+"”.")
 	}
 	return all
 }
@@ -143,9 +143,9 @@ var needCautions = []struct {
 	words string
 }{
 	{NeedStepFree, StepFreeCaution},
-	{NeedNoPets, "They need a home without pets, and this home may have some. Ask the host first."},
-	{NeedNoSmoking, "They need a smoke-free home, and someone here may smoke. Ask the host first."},
-	{NeedWomenOnly, "They asked for a women-only home, and this may not be one. Ask the host first."},
+	{NeedNoPets, "The guest needs a home without pets, but this home may have pets. Ask the host first."},
+	{NeedNoSmoking, "The guest needs a smoke-free home, but someone in this home may smoke. Ask the host first."},
+	{NeedWomenOnly, "The guest asked for a women-only home, but men may live in this home. Ask the host first."},
 }
 
 // Facts returns what [Cautions] needs to know about a room that a search found.

@@ -231,7 +231,7 @@ func (c MakeOffer) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if facts.Volunteer != actor.Person && !v.System().actsFor(actor, facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "You can only make your own offers. Ask a lead at %s to make an offer for someone else.", facts.Org)
+		return nil, Errorf(NotAllowed, "You can only offer help yourself. To add an offer for someone else, ask a lead at %s.", facts.Org)
 	}
 	if !facts.Until.IsZero() && facts.Until < DateOf(v.Now()) {
 		return nil, Errorf(Invalid, "The last day (%s) is in the past. Enter a later date or leave it empty.", facts.Until.Long()).On("until")
@@ -284,7 +284,8 @@ func (c ChangeOffer) Decide(v View) ([]Draft, error) {
 		limited, facts.Capacity = []Draft{{Fact: &OfferLimited{Offer: o.ID, Means: facts.Capacity}}}, maxCapacity
 	}
 	if facts.Capacity != o.Facts.Capacity && o.Keeper != v.Actor().Device {
-		return nil, Errorf(Refused, "Another computer manages this offer. Change the number of places on that computer.").On("capacity")
+		return nil, Errorf(Refused, "This offer is managed on another computer. Use that computer to change how many "+
+			"people the volunteer can help.").On("capacity")
 	}
 	old, err := o.Words(v.Text)
 	if err != nil {
@@ -364,7 +365,7 @@ func (f OfferFacts) check(v View) (OfferFacts, error) {
 		return c, err
 	}
 	if v.System().Persons[c.Volunteer] == nil {
-		return c, Errorf(NotFound, "This volunteer is not a member yet. Add them to the list of people first.").On("volunteer")
+		return c, Errorf(NotFound, "This volunteer has not been added to Settle yet. Add them first.").On("volunteer")
 	}
 	switch {
 	case c.Capacity < 1 || c.Capacity > maxCapacity:
@@ -374,13 +375,13 @@ func (f OfferFacts) check(v View) (OfferFacts, error) {
 	case !c.From.IsZero() && !c.Until.IsZero() && c.Until < c.From:
 		return c, Errorf(Invalid, "The last day (%s) must be the same as or after the first day (%s).", c.Until.Long(), c.From.Long()).On("until")
 	case !validLanguages(c.Languages):
-		return c, Errorf(Invalid, "Enter up to %d language codes, like en or yo.", maxLanguages).On("languages")
+		return c, Errorf(Invalid, "Enter up to %d language codes, like en for English or yo for Yoruba.", maxLanguages).On("languages")
 	case !validCodes(c.Outcodes):
-		return c, Errorf(Invalid, "Enter up to %d places. Use the first part of each postcode, like GU2.", maxPlaces).On("outcodes")
+		return c, Errorf(Invalid, "Enter up to %d areas. Use the first part of each postcode, like GU2.", maxPlaces).On("outcodes")
 	case !validCodes(c.Airports):
 		return c, Errorf(Invalid, "Enter up to %d airport codes, like LHR.", maxPlaces).On("airports")
 	case !c.Kind.known() || c.Days > 0x7f:
-		return c, Errorf(Invalid, "This kind of offer needs a newer version of Settle.").On("kind")
+		return c, Errorf(Invalid, "Install the latest version of Settle to offer this type of help.").On("kind")
 	}
 	return c, nil
 }
@@ -410,9 +411,11 @@ func (c ImportOffer) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case c.Facts.Kind != o.Facts.Kind:
-		return nil, Errorf(Refused, "This reference is already used for an offer of another kind (%s). Give the new offer a different reference.", o.Facts.Kind.Label()).On("kind")
+		return nil, Errorf(Refused, "This reference code is already used for another type of help (%s). "+
+			"Give the new offer a different code.", o.Facts.Kind.Label()).On("kind")
 	case c.Facts.Volunteer != o.Facts.Volunteer:
-		return nil, Errorf(Refused, "This reference is already used for someone else's offer. Give the new offer a different reference.").On("volunteer")
+		return nil, Errorf(Refused, "This reference code is already used for someone else's offer. "+
+			"Give the new offer a different code.").On("volunteer")
 	}
 	change := ChangeOffer{Offer: id, Facts: c.Facts.over(&o.Facts), Title: c.Title}
 	if c.Note != "" {

@@ -118,14 +118,14 @@ func (c RecordOrganisation) Decide(v View) ([]Draft, error) {
 	}
 	for _, next := range c.Successors {
 		if next == c.Code {
-			return nil, Errorf(Invalid, "%s cannot be its own successor. Enter the organisation that replaced it.", c.Code).On("successors")
+			return nil, Errorf(Invalid, "%s cannot be replaced by itself. Enter the organisation that replaced it.", c.Code).On("successors")
 		}
 		if !validOrgCode(next) {
 			return nil, badOrgCode(next)
 		}
 	}
 	if len(c.Successors) > maxSuccessors {
-		return nil, Errorf(Invalid, "An organisation can have up to %d successors. Enter only the main ones.", maxSuccessors).On("successors")
+		return nil, Errorf(Invalid, "You can enter up to %d organisations that replaced this one. Enter only the main ones.", maxSuccessors).On("successors")
 	}
 	return []Draft{c.draft(v.System().ID)}, nil
 }

@@ -101,14 +101,15 @@ func (c AskVolunteer) deadline(a *Arrival, now time.Time) Instant {
 func (c AskVolunteer) fits(v View, o *Offer, a *Arrival) error {
 	now := v.Now()
 	if v.System().HasLeft(o.Facts.Volunteer, 0) {
-		return Errorf(Refused, "This volunteer is no longer a member. Ask someone else.")
+		return Errorf(Refused, "This volunteer no longer uses Settle. Ask someone else.")
 	}
 	o = o.without(c.Instead)
 	f := &o.Facts
 	switch state := o.StateAt(InstantOf(now)); state {
 	case OfferOpen, OfferFull:
 	case OfferLapsed:
-		return Errorf(Refused, "The volunteer has not confirmed this offer for %d days. Choose someone else, or ask them to confirm it.", OfferLasts)
+		return Errorf(Refused, "The volunteer has not confirmed in the last %d days that they can still help. "+
+			"Ask them to confirm their offer, or choose someone else.", OfferLasts)
 	default:
 		return Errorf(Refused, "This offer is %s. Ask another volunteer.", strings.ToLower(state.Label()))
 	}
@@ -209,7 +210,7 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 	switch state := p.StateAt(InstantOf(v.Now())); state {
 	case PairingAsked:
 	case PairingExpired:
-		return nil, Errorf(Refused, "This request expired on %s. There is nothing to do now.", p.Facts.Deadline)
+		return nil, Errorf(Refused, "This request expired on %s. You do not need to do anything.", p.Facts.Deadline)
 	default:
 		e := Errorf(Refused, "This request has already been answered or withdrawn (%s).", state.Label())
 		if c.Accept {
@@ -218,7 +219,8 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 		return nil, e.Instead(v, p.takingBack(c.Reason))
 	}
 	if !p.Claim.IsZero() {
-		return nil, Errorf(Refused, "This request was accepted on the computer that used to manage the offer. Settle will check automatically that there is still a place.")
+		return nil, Errorf(Refused, "This request has already been accepted on another computer. "+
+			"Settle will automatically check that the volunteer can still take it on.")
 	}
 	answer := Draft{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Accept: c.Accept}}
 	if !c.Accept {
@@ -239,7 +241,8 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 			Way{Say: "Accept the request on that computer. If it is lost, ask your Settle registrar to take over the offer.", Open: true})
 	}
 	if !o.Kept.Begun {
-		return nil, Errorf(Refused, "This computer has not received all the earlier answers for this offer. Connect it to the others, then try again.")
+		return nil, Errorf(Refused, "This computer is missing some earlier answers for this offer. "+
+			"Connect to the other computers, then try again.")
 	}
 	freed := o.freeEnded()
 	if err := o.checkRoomFor(v, p); err != nil {
@@ -285,7 +288,7 @@ func (c TakeBackPairing) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if p.State != PairingAsked && p.State != PairingAccepted {
-		return nil, Errorf(Refused, "This help has already ended (%s).", p.State.Label())
+		return nil, Errorf(Refused, "This match has already ended (%s).", p.State.Label())
 	}
 	return []Draft{{Subject: o.ID, Fact: &PairingTakenBack{Pairing: p.ID, Reason: c.Reason}}}, nil
 }
@@ -309,11 +312,11 @@ func (c FinishPairing) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case p.State != PairingAccepted:
-		return nil, Errorf(Refused, "You can only finish help that is in progress. This request’s status is “%s”.", p.StateAt(InstantOf(v.Now())).Label()).Instead(v, p.takingBack(ReasonOther))
+		return nil, Errorf(Refused, "You can only end a match that is in progress. The status of this one is “%s”.", p.StateAt(InstantOf(v.Now())).Label()).Instead(v, p.takingBack(ReasonOther))
 	case !slices.Contains(o.Facts.Kind.Endings(), c.To):
-		return nil, Errorf(Invalid, "That outcome does not apply to this kind of help (%s). Choose %s.", o.Facts.Kind.Label(), labelsOf(o.Facts.Kind.Endings())).On("to")
+		return nil, Errorf(Invalid, "That outcome does not apply to this type of help (%s). Choose %s.", o.Facts.Kind.Label(), labelsOf(o.Facts.Kind.Endings())).On("to")
 	case !c.On.Valid() || c.On > today:
-		return nil, Errorf(Invalid, "Enter the date it ended. This must be today or in the past.").On("on")
+		return nil, Errorf(Invalid, "Enter the date the match ended. It must be today or in the past.").On("on")
 	}
 	return []Draft{{Subject: o.ID, Fact: &PairingFinished{Pairing: p.ID, To: c.To, On: c.On}}}, nil
 }
@@ -345,16 +348,16 @@ func (c LogContact) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case o.Facts.Kind.OneOff():
-		return nil, Errorf(Refused, "You cannot record a contact for one-off help (%s). Mark the help as done instead.", o.Facts.Kind.Label())
+		return nil, Errorf(Refused, "You do not need to record contact for one-off help (%s). Mark the help as done instead.", o.Facts.Kind.Label())
 	case p.State != PairingAccepted && p.State != PairingEnded:
-		return nil, Errorf(Refused, "The volunteer has not accepted, so there is no contact to record.").
+		return nil, Errorf(Refused, "You cannot record contact, because the volunteer has not accepted the request.").
 			Instead(v, Way{Label: "Accept request", Say: "Accept the request first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
 	case !c.On.Valid() || c.On > today:
-		return nil, Errorf(Invalid, "Enter the date of the contact. This must be today or in the past.").On("on")
+		return nil, Errorf(Invalid, "Enter the date you were in touch. It must be today or in the past.").On("on")
 	case c.How > ContactMissed:
-		return nil, Errorf(Invalid, "Select how you were in touch: in person, call, message or missed.").On("how")
+		return nil, Errorf(Invalid, "Select the type of contact: in person, call, message or missed.").On("how")
 	case len(p.Contacts) >= maxContacts:
-		return nil, Errorf(Refused, "You cannot record any more contacts for this match. End the match and send a new request.")
+		return nil, Errorf(Refused, "This match has reached the limit for recorded contacts. End the match and send a new request.")
 	}
 	return []Draft{{Subject: o.ID, Fact: &ContactLogged{Pairing: p.ID, On: c.On, How: c.How}}}, nil
 }
@@ -366,7 +369,7 @@ func pairingOf(v View, id ID) (*Offer, *Pairing, error) {
 	}
 	p := o.pairing(id)
 	if p == nil {
-		return nil, nil, Errorf(NotFound, "This request could not be found. It may not have reached this computer yet.")
+		return nil, nil, Errorf(NotFound, "Settle cannot find this request. This computer may not be up to date.")
 	}
 	return o, p, nil
 }

@@ -262,7 +262,8 @@ func (c NoteWishToMove) Decide(v View) ([]Draft, error) {
 	}
 	to := v.System().leadsExcept(hosts, p.Facts.GuestOrg, DateOf(v.Now()))
 	if len(to) == 0 {
-		return nil, Errorf(Refused, "Their host is the only lead in Settle, so this was not saved. Speak to their manager or HR team instead.")
+		return nil, Errorf(Refused, "This has not been saved, because the only lead who could read it is your colleague’s "+
+			"host. Speak to your colleague’s manager or HR team instead.")
 	}
 	if !slices.Contains(hosts, o.Facts.Volunteer) && v.System().Reachable(o.Facts.Volunteer) {
 		to = append(to, Audience{Ring: RingPerson, Person: o.Facts.Volunteer})

@@ -202,7 +202,7 @@ func PledgesOf(sys *System, statements func(kind string) ([]Statement, error), t
 		}
 		writer, _, _ := sys.Author(s.Entry)
 		p := Pledge{PledgeMade: *f, ID: s.Subject, State: PledgeOpen, holders: []ID{writer.Person, f.Owner}}
-		p.Text = cmp.Or(s.Text, "The wording of this pledge is not on this computer.")
+		p.Text = cmp.Or(s.Text, "The text of this pledge is not available on this computer.")
 		for _, move := range moves[p.ID] {
 			p.applyMove(sys, move)
 		}

@@ -62,8 +62,8 @@ func (y *HostYear) Notes(today Date) []string {
 			y.OtherEarned, count(y.OtherNights, "night"), y.OtherExpected))
 	}
 	if y.Unsaid {
-		notes = append(notes, "One of your listings does not show which home the room is in, so Settle counts it as your "+
-			"main home. If this is wrong, change the listing.")
+		notes = append(notes, "One of your rooms is not linked to a home, so Settle assumes it is in your main home. "+
+			"If this is wrong, change the listing.")
 	}
 	return notes
 }
@@ -73,8 +73,8 @@ func TaxNotes(today Date) []string {
 	return []string{
 		RuleText(today, "rent_a_room_requires", "rent_a_room_flats", "rent_a_room_receipts", "rent_a_room_part_year"),
 		RuleText(today, "council_tax"), RuleText(today, "capital_gains"),
-		"Settle counts income by the night. The Rent a Room scheme counts what you were paid and when you were paid it. " +
-			"This is not tax advice.",
+		"Settle works out your income from the nights that guests stay. " +
+			"For the Rent a Room scheme, use the amounts you were paid and the dates you were paid. This is not tax advice.",
 	}
 }
 

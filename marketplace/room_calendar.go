@@ -436,7 +436,8 @@ func checkRanges(ranges []Range) error {
 		return Errorf(Invalid, "Select the nights first.").On("dates")
 	}
 	if len(ranges) > maxRanges {
-		return Errorf(Invalid, "There are %s date ranges, but you can only change 2,000 at a time. Split them into smaller groups.", thousands(len(ranges))).On("dates")
+		return Errorf(Invalid, "You can only change 2,000 date ranges at a time, and you entered %s. "+
+			"Split them into smaller groups.", thousands(len(ranges))).On("dates")
 	}
 	for _, r := range ranges {
 		if err := checkDates(r); err != nil {
@@ -454,7 +455,7 @@ func checkDates(r Range) error {
 	case r.To <= r.From:
 		return Errorf(Invalid, "The leaving date (%s) must be after the first night (%s).", r.To.Long(), r.From.Long()).On("dates")
 	case !r.Valid():
-		return Errorf(Invalid, "%s is %s nights, but the limit is 1,200 at a time. Choose a shorter period.", r, thousands(r.Nights())).On("dates")
+		return Errorf(Invalid, "The period from %s is %s nights. Choose a period of 1,200 nights or fewer.", r, thousands(r.Nights())).On("dates")
 	}
 	return nil
 }

@@ -143,7 +143,7 @@ func (f *RoomFacts) check(v View) error {
 			"leave it empty."},
 		{f.GapDays < 0 || f.GapDays > maxNoticeDays, "gap_days", "Enter the number of days between guests, up to 366, or " +
 			"leave it empty."},
-		{!f.valid(), "", "One of the answers in this listing is not valid. Check each step again."},
+		{!f.valid(), "", "Some information in this listing is not valid. Go back and check each step."},
 	} {
 		if c.bad {
 			return Errorf(Invalid, "%s", c.say).On(c.field)
@@ -208,7 +208,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if r.State == RoomLive && !facts.ready() {
-		return nil, Errorf(Refused, "A live room must meet all the listing conditions. "+
+		return nil, Errorf(Refused, "A published room must meet all the listing conditions. "+
 			"Pause the listing first, or confirm the following: %s.", strings.Join(facts.Guards.Missing(), "; ")).On("guards")
 	}
 	text := standing
@@ -217,8 +217,8 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 	} else if text[FieldTitle] == "" {
-		return nil, Errorf(Refused, "This computer cannot read the room’s title, so your change would delete it. "+
-			"Enter the title and description again with your change.").On("title")
+		return nil, Errorf(Refused, "The room’s title is not available on this computer. "+
+			"Enter the title and description again to save your change.").On("title")
 	}
 	var contact, safety map[Field]string
 	if c.Contact != nil {
@@ -306,7 +306,8 @@ func orderPrice(sys *System, r *Room, area string, priced, change []Draft, today
 		policy, _ := sys.CapByRef(p.Cap)
 		limit, _, ok := policy.Limit(r.Facts.Area)
 		if !ok {
-			return nil, Errorf(Refused, "The rent cap no longer includes %s, so this room cannot be moved. Ask your coordinator to restore the missing areas.", clip(r.Facts.Area)).On("area")
+			return nil, Errorf(Refused, "You cannot change this room’s rental area, because %s is missing from the rent "+
+				"cap. Ask your coordinator to restore the missing areas.", clip(r.Facts.Area)).On("area")
 		}
 		change = slices.Insert(change, 0, Draft{Subject: r.ID, Fact: &RoomPriced{Week: min(r.Week, limit), Cap: p.Cap}})
 	}
@@ -350,7 +351,8 @@ func roomToChange(v View, id ID) (*Room, error) {
 	}
 	if !r.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
 		if r.Facts.Host.IsZero() {
-			return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change this room until its host claims it.", r.Facts.HostOrg)
+			return nil, Errorf(NotAllowed, "The host has not claimed this room yet, so only a lead at %s or a coordinator "+
+				"can change it.", r.Facts.HostOrg)
 		}
 		return nil, Errorf(NotAllowed, "Only the host can change this room. If you cannot reach them, ask a coordinator to "+
 			"suspend the listing.")

@@ -384,7 +384,7 @@ func (f *RoomRules) check(r *Room) error {
 	case !f.On:
 		return nil
 	case f.MinNights < 0 || f.MinNights > maxNights || f.MaxNights < 0 || f.MaxNights > maxNights:
-		return Errorf(Invalid, "Enter a stay of 1 to %s nights, or leave it empty.", thousands(maxNights)).On("nights")
+		return Errorf(Invalid, "Enter a number of nights from 1 to %s, or leave it empty.", thousands(maxNights)).On("nights")
 	case f.MaxNights > 0 && f.MinNights > f.MaxNights:
 		return Errorf(Invalid, "The minimum number of nights (%d) cannot be more than the maximum (%d). Change one of them.", f.MinNights, f.MaxNights).On("nights")
 	case f.NoticeDays < 0 || f.NoticeDays > maxNoticeDays:
@@ -415,23 +415,23 @@ func (f RoomRules) Label() string {
 	if !f.On {
 		return "The host answers every request"
 	}
-	said := "Automatic acceptance for guests from the host’s organisation"
+	said := "Requests are accepted automatically for guests from the host’s organisation"
 	if f.For == InstantAny {
-		said = "Automatic acceptance for guests from any organisation"
+		said = "Requests are accepted automatically for guests from any organisation"
 	}
 	switch {
 	case f.MinNights > 0 && f.MaxNights > 0:
-		said += ", " + thousands(f.MinNights) + " to " + count(f.MaxNights, "night")
+		said += ", for stays of " + thousands(f.MinNights) + " to " + count(f.MaxNights, "night")
 	case f.MinNights > 0:
-		said += ", " + count(f.MinNights, "night") + " or more"
+		said += ", for stays of " + count(f.MinNights, "night") + " or more"
 	case f.MaxNights > 0:
-		said += ", up to " + count(f.MaxNights, "night")
+		said += ", for stays of up to " + count(f.MaxNights, "night")
 	}
 	if f.NoticeDays > 0 {
-		said += ", at least " + count(f.NoticeDays, "day") + " in advance"
+		said += ", requested at least " + count(f.NoticeDays, "day") + " in advance"
 	}
 	if f.GapDays > 0 {
-		said += ", " + count(f.GapDays, "day") + " between guests"
+		said += ", with " + count(f.GapDays, "day") + " between guests"
 	}
 	return said
 }

@@ -457,7 +457,7 @@ func (r *Room) checkFreed(v View, dates Range, except ID) (lost []Unasked, err e
 }
 
 func errLate(nights Range) error {
-	return Errorf(NotFree, "The nights from %s are held for a guest whose request has not reached this computer yet. "+
-		"Connect to the other computers, then check again.",
+	return Errorf(NotFree, "The nights from %s are held for another guest, but this computer does not have the details "+
+		"yet. Connect to the other computers, then check again.",
 		nights).On("dates")
 }

@@ -129,7 +129,7 @@ func (c ImportRoom) addHostDetails(v *batchView, r *Room, change *ChangeRoom) er
 	}
 	if !c.Owner.IsZero() && c.Owner != r.Owner {
 		if !r.Owner.IsZero() {
-			return Errorf(Invalid, "This reference is already used for another host’s room. Give this room a different reference.").On("ref")
+			return Errorf(Invalid, "This reference code is already used for another host’s room. Give this room a different code.").On("ref")
 		}
 		if _, err := (NameOwner{Room: r.ID, Person: c.Owner}).Decide(v); err != nil {
 			return err

@@ -322,7 +322,7 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Choose whether to publish, pause, retire or suspend the listing.").On("to")
 	case c.To == RoomSuspended || r.State == RoomSuspended:
 		if !actor.Roles.Has(RoleCoordinator) {
-			return nil, Errorf(NotAllowed, "Only a coordinator can suspend a room or end a suspension. Ask your coordinator.")
+			return nil, Errorf(NotAllowed, "Only a coordinator can suspend a listing or lift a suspension. Ask your coordinator.")
 		}
 	default:
 		if r, err = roomToChange(v, c.Room); err != nil {
@@ -397,7 +397,7 @@ func (c ClaimRoom) Decide(v View) ([]Draft, error) {
 	case !r.Owner.IsZero() && r.Owner != actor.Person:
 		return nil, Errorf(NotAllowed, "This room is listed for another host, so you cannot claim it. If it is yours, tell your recruitment lead.")
 	case r.Facts.Supply != SupplyHome:
-		return nil, Errorf(Refused, "You cannot claim this room because it belongs to %s and does not have a host.", r.Facts.HostOrg)
+		return nil, Errorf(Refused, "You cannot claim this room because it belongs to an organisation (%s).", r.Facts.HostOrg)
 	case !actor.Roles.Has(RoleHost):
 		return nil, Errorf(NotAllowed, "You do not have the host role yet. Ask your Settle registrar (who manages access) "+
 			"to add it.")

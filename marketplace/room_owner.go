@@ -84,7 +84,8 @@ func (c NameOwner) Decide(v View) ([]Draft, error) {
 	case !sys.actsFor(v.Actor(), r.Facts.HostOrg, today):
 		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can record whose room this is.", r.Facts.HostOrg)
 	case r.Facts.Supply != SupplyHome || !r.Facts.Host.IsZero() && r.Facts.Host != p.ID:
-		return nil, Errorf(Refused, "This room belongs to an organisation or to another host. List a new room for this person.")
+		return nil, Errorf(Refused, "This room belongs to an organisation or to another host. "+
+			"Create a new listing for this person’s room.")
 	case !sys.statesFor(r.Facts.HostOrg, p.Org, today):
 		return nil, Errorf(Refused, "This room is listed under %s. Choose a host who works there.", r.Facts.HostOrg).On("host")
 	case r.Owner == p.ID:

@@ -222,7 +222,7 @@ func (w *searchWays) dearer(s RoomSearch) {
 	}
 	cheapest := slices.MinFunc(hits, func(a, b RoomHit) int { return int(a.Week - b.Week) }).Week
 	s.MaxWeek = (cheapest + 99) / 100 * 100
-	w.try("Allow up to "+s.MaxWeek.Week(), s)
+	w.try("Include rents up to "+s.MaxWeek.Week(), s)
 }
 
 // several drops, cumulatively, the conditions, the rent limit, the distance and finally half of the nights.

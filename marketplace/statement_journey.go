@@ -190,7 +190,7 @@ func (s *Steps) apply(rules []StepRule, titles string) {
 		var title string
 		title, titles, _ = strings.Cut(titles, "\n")
 		step := s.bounded(JourneyStep{
-			Key: r.Key, Title: cmp.Or(title, s.Base.Step(r.Key).Title, "The wording of this step is not on this computer"), Phase: r.Phase, Who: r.Who,
+			Key: r.Key, Title: cmp.Or(title, s.Base.Step(r.Key).Title, "The text for this step is not available on this computer"), Phase: r.Phase, Who: r.Who,
 			Groups: r.Groups, If: r.If, From: r.From, Days: r.Days, Floor: r.Floor, Off: r.Off, Private: r.Private,
 		})
 		if step.Check() == nil {
@@ -232,7 +232,7 @@ func (s Steps) Revised(edited Template) (Template, error) {
 			return nil, Errorf(Invalid, "More than one step has the key %s. Leave the key empty for a new step.", step.Key).On("key")
 		case kept.From != step.From || kept.Days != step.Days:
 			kept.Days = s.Base.Step(step.Key).Days + FloorSlack
-			return nil, Errorf(Invalid, "“%s” is a required step. It must be due %s, or earlier.", step.Title, next.When(kept)).On("days")
+			return nil, Errorf(Invalid, "“%s” is a required step. It must be due %s at the latest.", step.Title, next.When(kept)).On("days")
 		case kept.If != step.If || !slices.Equal(kept.rule().Groups, step.rule().Groups):
 			return nil, Errorf(Invalid, "“%s” is a required step. You cannot change who it applies to.", step.Title).On("if")
 		}
@@ -250,11 +250,11 @@ func (t Template) checkAnchors() error {
 			anchor := t.Step(from)
 			switch {
 			case anchor.Key == "" || anchor.Off:
-				return Errorf(Invalid, "The due date for “%s” is counted from %s, which is not in the journey. "+
-					"Count it from another step or date.", s.Title, t.AnchorLabel(from)).On("from")
+				return Errorf(Invalid, "The due date for “%s” is based on %s, which is not in the journey. "+
+					"Choose another step or date to base it on.", s.Title, t.AnchorLabel(from)).On("from")
 			case hops > len(t):
-				return Errorf(Invalid, "The due date for “%s” depends on steps that are counted from each other. "+
-					"Count one of those steps from the landing date.", s.Title).On("from")
+				return Errorf(Invalid, "Settle cannot work out when “%s” is due, because some steps depend on each other. "+
+					"Base one of those steps on the landing date.", s.Title).On("from")
 			}
 			from = anchor.From
 		}
@@ -297,7 +297,7 @@ func (c SetJourney) Decide(v View) ([]Draft, error) {
 	case !differs:
 		return nil, nil
 	case len(text) > maxTitlesBytes:
-		return nil, Errorf(Invalid, "The total text for these steps is too long. Shorten the longest steps.")
+		return nil, Errorf(Invalid, "There is too much text in these steps. Shorten the longest steps.")
 	}
 	return statementDraft(fact, text), nil
 }

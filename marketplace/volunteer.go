@@ -184,7 +184,7 @@ func (c DescribeVolunteer) Decide(v View) ([]Draft, error) {
 	person := sys.Persons[cmp.Or(c.Person, v.Actor().Person)]
 	switch {
 	case person == nil:
-		return nil, Errorf(NotFound, "This volunteer is not a member. Check the list of people.")
+		return nil, Errorf(NotFound, "This volunteer is not a member of this system. Check the list of people.")
 	case person.ID != v.Actor().Person && !sys.actsFor(v.Actor(), person.Org, today):
 		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change these details.", person.Org)
 	case next.Limit < 0 || next.Limit > maxCapacity:

@@ -155,11 +155,12 @@ func (o *Offer) checkRoomFor(v View, p *Pairing) error {
 	case err != nil || clash == NoClash:
 		return err
 	case clash == ClashElsewhere:
-		return Errorf(Refused, "You have already agreed to be somewhere else at about that time. Decline this request.")
+		return Errorf(Refused, "You have already agreed to help someone else at about that time. Decline this request.")
 	case clash == ClashLimit:
-		return Errorf(Refused, "This would take you over your limit of %d at a time. Raise your limit or decline this request.", w.Limit)
+		return Errorf(Refused, "You have set a limit of %d on how many people you help at a time. "+
+			"Raise your limit or decline this request.", w.Limit)
 	}
-	return Errorf(Refused, "You offered to help %d at a time, and this request would take you over that number. "+
+	return Errorf(Refused, "If you accept, you will be helping more people than you offered to (%d at a time). "+
 		"Change your offer or decline this request.", o.Means)
 }
 

@@ -89,5 +89,6 @@ func requireEditor(v marketplace.View, org string) error {
 	case org == "":
 		return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can change the directory for the whole system.")
 	}
-	return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can change its directory.", org)
+	return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can change that organisation’s "+
+		"directory entries.", org)
 }

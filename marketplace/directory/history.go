@@ -18,7 +18,8 @@ func (v version) withdrawn() bool { return v.Category == "" }
 func histories(v marketplace.View) (all [][]version, _ error) {
 	source, ok := v.(marketplace.StatementView)
 	if !ok {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Earlier versions of the directory are not available here.")
+		return nil, marketplace.Errorf(marketplace.Unavailable, "Settle cannot look up earlier versions of the directory "+
+			"at the moment.")
 	}
 	statements, err := source.Statements(marketplace.DirectorySet{}.Kind())
 	index := map[marketplace.DirectorySet]int{}
@@ -55,11 +56,13 @@ func (c TakeBack) Decide(v marketplace.View) (drafts []marketplace.Draft, _ erro
 		switch {
 		case refusal != nil:
 		case !versions[len(versions)-1].sameAs(undone.Item):
-			refusal = marketplace.Errorf(marketplace.Changed, "Someone has changed this entry since then. Edit or remove it instead.")
+			refusal = marketplace.Errorf(marketplace.Changed, "You cannot undo this, because someone has changed the entry "+
+				"since. Edit or remove the entry instead.")
 		case i == 0 || versions[i-1].withdrawn():
 			drafts = append(drafts, withdrawal(undone.Org, undone.ID))
 		case versions[i-1].Name == "" && !versions[i-1].Removed:
-			refusal = marketplace.Errorf(marketplace.Changed, "The earlier details are not on this computer. Edit the entry instead.")
+			refusal = marketplace.Errorf(marketplace.Changed, "You cannot undo this, because the earlier details are not "+
+				"on this computer. Edit the entry instead.")
 		default:
 			drafts = append(drafts, versions[i-1].draft(undone.Org))
 		}

@@ -112,7 +112,7 @@ func (g *gatherer) readRecords(v marketplace.View, id marketplace.ID) (err error
 		if err != nil {
 			return err
 		}
-		heading := "A second record, which was merged with the first"
+		heading := "A duplicate record that was merged with your main record"
 		if i == 0 {
 			p := marketplace.PersonalOf(opened)
 			heading, g.Name = "Your details", strings.TrimSpace(p.Given+" "+p.Family)
@@ -151,8 +151,8 @@ func describeStatus(sys *marketplace.System, a *marketplace.Arrival) (pairs []st
 		pairs = append(pairs, "Record closed", a.Reason.Label())
 	}
 	if a.Erased {
-		return append(pairs, "Erased", "Your personal details have been erased. A short code made from your name is kept, "+
-			"so that an old list cannot add you again.")
+		return append(pairs, "Erased", "Your personal details have been erased. Settle keeps only a short code based on "+
+			"your name. This stops you being added again if someone imports an old list.")
 	}
 	return append(pairs, "How long details are kept", "Your personal details are deleted "+
 		plural.Of(sys.Retention(a.Facts.Org), "day")+" after the last night you need a room. "+
@@ -257,7 +257,7 @@ func day(d marketplace.Date) string {
 func (r *Record) Advice() string {
 	advice := "Read the file before you send it, because notes and messages can mention other people. The file is not encrypted."
 	if r.Unreadable > 0 {
-		advice = fmt.Sprintf("The file is incomplete because you cannot open %s about this person. "+
+		advice = fmt.Sprintf("The file is incomplete because you do not have access to %s about this person. "+
 			"Ask a lead at their trust to create the file. %s",
 			plural.Of(r.Unreadable, "item"), advice)
 	}
@@ -291,15 +291,17 @@ func (r *Record) Writer(path string) func(io.Writer) error {
 
 func (r *Record) report() report.Report {
 	doc := report.Report{Title: "Information Settle holds about you", Subtitle: r.Name, System: r.system, Made: r.Made, Notes: []string{
-		"Your employer uses Settle to arrange your first room and your welcome. Your details come from you, your employer or your recruitment agency.",
+		"Your employer uses Settle to arrange your first room and help you settle in. " +
+			"Your details come from you, your employer or your recruitment agency.",
 		"Your recruitment leads and the coordinators can see your details. " +
 			"Only your leads and the person who gives you pastoral support can see your personal answers and private " +
 			"steps. Hosts and volunteers can see the details in the request sent to them.",
 		"You can ask your recruitment lead to correct or erase your details. " +
-			"This file does not cover anything you sent to a Freedom to Speak Up guardian.",
+			"This file does not include anything you sent to a Freedom to Speak Up guardian.",
 	}}
 	if r.Unreadable > 0 {
-		doc.Notes = slices.Insert(doc.Notes, 0, "This file is incomplete. The person who made it cannot open "+plural.Of(r.Unreadable, "item")+".")
+		doc.Notes = slices.Insert(doc.Notes, 0, "This file is incomplete. The person who created it did not have access to "+
+			plural.Of(r.Unreadable, "item")+".")
 	}
 	for _, s := range r.Sections {
 		table := &report.Table{Columns: []report.Column{{Title: "Item"}, {Title: "Details"}}}

@@ -48,11 +48,11 @@ func (g *gatherer) describeEntry(e *marketplace.Entry, fields map[marketplace.Fi
 	case *marketplace.LetterWritten:
 		return "Message", pairs
 	case *marketplace.BookingRequested, *marketplace.BookingDrafted, *marketplace.StayNoted:
-		return "Written for a host", g.describe(withoutOtherGuests(fields))
+		return "Details for a host", g.describe(withoutOtherGuests(fields))
 	case *marketplace.PairingAskedFor:
-		return "Written for a volunteer", pairs
+		return "Details for a volunteer", pairs
 	case *marketplace.PartyBriefed:
-		return "Sent again to a host or volunteer", g.describe(withoutOtherGuests(fields))
+		return "Updated details for a host or volunteer", g.describe(withoutOtherGuests(fields))
 	}
 	return "Details added", g.firstMentions(pairs)
 }

@@ -30,7 +30,8 @@ func AreaFor(ref *assets.Reference, outcode, named string) (area, warning string
 	case !known:
 		warning = fmt.Sprintf("Settle cannot find the rental area for %s. Your coordinator will be asked to check it.", outcode)
 	case area != mapped.Area && area == suggested.Area:
-		warning = fmt.Sprintf("%s is in the %s rental area, which has no cap yet. The cap for %s is used until your coordinator checks it.",
+		warning = fmt.Sprintf("%s is in the %s rental area, which has no rent cap yet. "+
+			"Settle will use the cap for %s until your coordinator checks this room.",
 			outcode, mapped.Area, area)
 	case area != mapped.Area:
 		warning = fmt.Sprintf("Most homes in %s are in the %s rental area, not %s. Your coordinator will be asked to check this room.",
@@ -40,7 +41,7 @@ func AreaFor(ref *assets.Reference, outcode, named string) (area, warning string
 	case mapped.Check && mapped.Second != "":
 		warning = fmt.Sprintf("%s is mainly in the %s rental area, but some homes may be in %s. %s", outcode, area, mapped.Second, checkAddress)
 	case mapped.Check:
-		warning = fmt.Sprintf("%s is mainly in the %s rental area, but some homes are in another. %s", outcode, area, checkAddress)
+		warning = fmt.Sprintf("%s is mainly in the %s rental area, but some homes are in a different area. %s", outcode, area, checkAddress)
 	}
 	return area, warning, nil
 }

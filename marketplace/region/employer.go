@@ -136,7 +136,7 @@ func (c AddEmployer) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	if v.System().Orgs[c.Record.Code] != nil {
 		return nil, marketplace.Errorf(marketplace.Refused,
-			"%s is already in this system. For a different employer with the same name, add its town to the name.", c.Record.Name).On("name")
+			"%s is already in this system. If this is a different employer, add its town to the name.", c.Record.Name).On("name")
 	}
 	drafts, err := c.Record.Decide(v)
 	if err == nil && c.Workplace != nil {

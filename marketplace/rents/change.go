@@ -60,7 +60,7 @@ type Proposal struct {
 // CheckSource refuses new figures that have no source.
 func (p *Proposal) CheckSource() error {
 	if p.NeedsSource {
-		return invalid("source", "Enter the source of the new figures. Hosts can see it with the cap.")
+		return invalid("source", "Enter the source of the new figures. Hosts will see this next to the rent cap.")
 	}
 	return nil
 }
@@ -79,7 +79,8 @@ func Propose(ref *assets.Reference, versions []marketplace.CapPolicy, c Change) 
 	var base marketplace.CapPolicy
 	if later := slices.IndexFunc(versions, func(v marketplace.CapPolicy) bool { return v.From <= c.From }); later >= 0 {
 		if later > 0 {
-			p.note("Another version of the cap starts on %s. It will not include this change unless you repeat the change for that date.",
+			p.note("A new rent cap is due to start on %s. To include this change in that cap, make the change again with "+
+				"that start date.",
 				versions[later-1].From.Long())
 		}
 		base, versions = versions[later], versions[later+1:]

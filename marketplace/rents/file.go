@@ -69,7 +69,7 @@ func (p *Proposal) applyFile(c Change) error {
 		}
 	}
 	if len(used)+len(kept) == 0 {
-		return invalid("file", "No rents in %s could be used. %s", f.Name, cmp.Or(p.Skipped...))
+		return invalid("file", "Settle could not use any of the rents in %s. %s", f.Name, cmp.Or(p.Skipped...))
 	}
 	p.describeFile(f, kept, slices.DeleteFunc(p.areaNames(), func(name string) bool { return seen[name] != Row{} }))
 	switch {
@@ -101,26 +101,27 @@ func (p *Proposal) areaFrom(f *File, name string, row Row) (next marketplace.Cap
 	// Mistaking a week for a month is wrong by a factor of more than 4.
 	usual := cmp.Or(builtin.Average, now.Average)
 	if week < leastAverage || week > mostAverage || row.Unit == written.Unsaid && (next.Average > 3*usual || 2*next.Average < usual) {
-		return next, fmt.Sprintf("%s is not a likely rent for a room in %s. Check the amount, and add “a week” or “a month” to the column heading.",
+		return next, fmt.Sprintf("%s seems too high or too low for a room in %s. "+
+			"Check the amount, and add “a week” or “a month” to the column heading.",
 			week.Week(), name)
 	}
 	return next, ""
 }
 
 func (p *Proposal) describeFile(f *File, kept, missing []string) {
-	p.note("Settle read the column “%s”.", f.Heading)
+	p.note("Settle has used the rents in the “%s” column.", f.Heading)
 	if slices.ContainsFunc(f.Rows, func(row Row) bool { return row.Unit == written.Unsaid }) {
 		period := "weekly"
 		if f.Rates {
 			period = "monthly"
 		}
-		p.note("Amounts that do not say “week” or “month” were read as %s.", period)
+		p.note("Settle has assumed that amounts are %s unless they say “week” or “month”.", period)
 	}
 	if kept, _ = p.ref.AreasLocalFirst(kept); len(kept) > 0 {
-		p.note("These areas keep the average that a coordinator entered or raised: %s. "+
-			"To use the new rates there, choose the option to replace entered averages.", someOf(kept))
+		p.note("These areas will not change, because a coordinator entered or raised their averages: %s. "+
+			"To use the new rates instead, choose the option to replace those averages.", someOf(kept))
 	}
 	if missing, _ = p.ref.AreasLocalFirst(missing); len(missing) > 0 {
-		p.note("These areas have no rent in the file, so they keep their average: %s.", someOf(missing))
+		p.note("These areas will not change, because the file has no rent for them: %s.", someOf(missing))
 	}
 }

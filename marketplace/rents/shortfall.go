@@ -49,8 +49,9 @@ func hasLostAreas(current, earlier *marketplace.Cap) bool {
 // Words returns a heading, an explanation and the label of the action that mends the shortfall.
 func (s Shortfall) Words() (title, detail, action string) {
 	if s.Lost {
-		return "The rent cap is missing some rental areas from " + s.From.Long(),
-			"This can happen when an older version of Settle sets the cap. Restore the areas and their averages so that rooms can be listed there.",
+		return "Some rental areas are missing from the rent cap that starts on " + s.From.Long(),
+			"This can happen if someone sets the cap using an older version of Settle. " +
+				"Restore the areas and their averages so that hosts can list rooms there.",
 			"Restore the missing areas"
 	}
 	return "The rent cap does not cover all of England yet",

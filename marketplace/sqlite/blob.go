@@ -51,8 +51,8 @@ func (s *Store) PutBlob(ctx context.Context, jpeg []byte) error {
 			return err
 		}
 		if !shown {
-			return marketplace.Errorf(marketplace.Refused, "Settle received a photo that does not belong to any room. "+
-				"The photo was not saved.")
+			return marketplace.Errorf(marketplace.Refused, "Another computer sent a photo that is not part of any listing, "+
+				"so Settle did not save it.")
 		}
 		if err := t.exec(ctx, `INSERT INTO blob (id, bytes) VALUES (?, ?) ON CONFLICT (id) DO NOTHING`, id, jpeg); err != nil {
 			return err

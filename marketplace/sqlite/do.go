@@ -82,5 +82,5 @@ func (t *tx) writer(ctx context.Context) (*identity.Device, error) {
 }
 
 var errReadOnlyCopy = marketplace.Errorf(marketplace.NotAMember,
-	"You can view information but not change it, because this computer has no key for this system. "+
-		"Ask your Settle registrar to invite you, or restore using the recovery file.")
+	"You cannot make changes, because this computer does not have a key for this system. "+
+		"Ask your Settle registrar to invite you, or restore a backup using the recovery file.")

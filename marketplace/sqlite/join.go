@@ -53,7 +53,7 @@ func (s *Store) Invite(ctx context.Context, c marketplace.InvitePerson, addresse
 func checkAddresses(addresses []identity.Address) error {
 	if len(addresses) > identity.MaxAddresses {
 		return marketplace.Errorf(marketplace.Invalid, "An invitation can include up to %d addresses. "+
-			"Keep the addresses of always-on computers.", identity.MaxAddresses).On("addresses")
+			"Remove some, but keep the addresses of any always-on computers.", identity.MaxAddresses).On("addresses")
 	}
 	for _, a := range addresses {
 		err := identity.CheckAddress(a.HostPort)
@@ -64,8 +64,8 @@ func checkAddresses(addresses []identity.Address) error {
 			e.Err = err
 			return e
 		case a.Device.IsZero():
-			return marketplace.Errorf(marketplace.Invalid, "The address %.60s is not linked to a computer. "+
-				"Enter the ID of the computer at that address.", a.HostPort).On("addresses")
+			return marketplace.Errorf(marketplace.Invalid, "Settle needs to know which computer is at %.60s. "+
+				"Enter that computer’s ID.", a.HostPort).On("addresses")
 		}
 	}
 	return nil

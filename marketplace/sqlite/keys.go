@@ -50,7 +50,7 @@ func (l *keyLocks) open(dir string) (*identity.Device, error) {
 	case errors.Is(err, identity.ErrLocked):
 		return nil, keyError(err, marketplace.Locked, "Settle is locked. Enter your passphrase to continue.")
 	case errors.Is(err, identity.ErrPassphrase):
-		return nil, keyError(err, marketplace.Locked, "That passphrase is not correct. Check your capital letters and try again.").On("passphrase")
+		return nil, keyError(err, marketplace.Locked, "That passphrase is not correct. Check that Caps Lock is off and try again.").On("passphrase")
 	case errors.Is(err, identity.ErrNoSecret):
 		return nil, keyError(err, marketplace.Unavailable, msgNoSecret)
 	}
@@ -79,12 +79,12 @@ func (l *keyLocks) lockToOpen(file identity.KeyFile) (identity.Lock, error) {
 }
 
 const (
-	msgNoSecret = "Settle cannot unlock its key, because the password store here does not have the secret it needs. " +
-		"That secret is only saved for the account and computer that created the key. " +
-		"If this folder was copied, restore a backup using the recovery file. " +
+	msgNoSecret = "Settle cannot unlock your data, because its password is not in this computer's password store. " +
+		"The password is only saved for the account and computer where Settle was set up. " +
+		"If you copied the data folder, restore a backup using the recovery file. " +
 		"You can also ask your Settle registrar to invite you again."
-	msgNoVault = "Settle cannot unlock its key, because this computer's password store is not responding. " +
-		"Sign in to the desktop with the account that uses Settle. Then unlock the password store and try again."
+	msgNoVault = "Settle cannot unlock your data, because this computer's password store is not responding. " +
+		"Sign in to this computer with the account you use for Settle. Then unlock the password store and try again."
 )
 
 func keyError(err error, code marketplace.Code, sentence string) *marketplace.Error {
@@ -146,7 +146,8 @@ func (l *keyLocks) create(dir string) (*identity.Device, error) {
 func lockFolder(dir string) (release func(), err error) {
 	release, ok, err := db.LockFile(filepath.Join(dir, "found.lock"))
 	if err == nil && !ok {
-		err = marketplace.Errorf(marketplace.Unavailable, "Another copy of Settle is using %s. Wait until it has finished.", dir)
+		err = marketplace.Errorf(marketplace.Unavailable, "Another Settle window or settlectl is using %s. "+
+			"Wait for it to finish, then try again.", dir)
 	}
 	return release, err
 }
@@ -238,8 +239,8 @@ func (s *Store) SetPassphrase(_ context.Context, passphrase string) error {
 		return db.Explain(err)
 	}
 	if file.Device != self.ID() {
-		return marketplace.Errorf(marketplace.Changed, "This computer has been given a new key since you opened Settle. "+
-			"Open Settle again, then set the passphrase.")
+		return marketplace.Errorf(marketplace.Changed, "This computer's key has changed since you opened Settle. "+
+			"Close Settle and open it again, then set the passphrase.")
 	}
 	next := &keyLocks{passphrase: passphrase, vault: s.locks.vault}
 	for _, dir := range formerKeyDirs(s.dir) {

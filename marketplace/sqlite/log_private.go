@@ -344,8 +344,8 @@ func (s *Store) PutPart(ctx context.Context, at Place, part []byte) error {
 			return db.ErrDamaged
 		}
 		if len(body)+len(part) > oplog.MaxEntry || e.CheckPrivate(part) != nil {
-			return marketplace.Errorf(marketplace.Invalid, "Settle received an address, message or other private detail "+
-				"that does not match its signed record. It was not saved.")
+			return marketplace.Errorf(marketplace.Invalid, "Another computer sent an address, message or other private "+
+				"detail that has been damaged or altered. Settle did not save it.")
 		}
 		if e.DeleteAfter.Past(t.now) {
 			return t.exec(ctx, `UPDATE part SET state = ? WHERE entry = ?`, oplog.PastDate, row)

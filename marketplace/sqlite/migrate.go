@@ -144,7 +144,7 @@ func schemaOf(c *db.Conn) (int, error) {
 		return 0, nil
 	case id != applicationID:
 		return 0, marketplace.Errorf(marketplace.Damaged, "The file settle.db in this folder was not created by Settle. "+
-			"Choose another folder, or restore Settle's own file with settlectl restore.")
+			"Choose another folder, or restore a backup with settlectl restore.")
 	}
 	err := c.Row("SELECT coalesce(max(number), 0) FROM migration", &last)
 	return last, err

@@ -287,8 +287,8 @@ func (a *asking) actsFor(org string) bool {
 
 // notHere returns the error for an unknown id.
 func notHere(what string) error {
-	return marketplace.Errorf(marketplace.NotFound, "This %s could not be found. It may not have reached this computer "+
-		"yet. Check the list again.", what)
+	return marketplace.Errorf(marketplace.NotFound, "Settle cannot find this %s. This computer may not be up to date. "+
+		"Check the list again.", what)
 }
 
 // day is a day in the seconds of an Instant.

@@ -48,7 +48,7 @@ func (s *Store) RecoverFrom(ctx context.Context, file, passphrase string, stolen
 			return err
 		}
 		if now, _ := t.sys.ActorOf(t.meta.self); !now.Roles.Has(marketplace.RoleRegistrar) {
-			return marketplace.Errorf(marketplace.Invalid, "The key in this recovery file does not work for this system. "+
+			return marketplace.Errorf(marketplace.Invalid, "This recovery file does not work for this system. "+
 				"Use the file that was created when the system was set up.")
 		}
 		return nil
@@ -64,8 +64,8 @@ func (t *tx) nameRegistrar(ctx context.Context, rec identity.Recovery, me market
 		}
 	}
 	if p.person.IsZero() {
-		return marketplace.Errorf(marketplace.Refused, "This system has never had a registrar, so no one can be given that "+
-			"role. Set up a new system.")
+		return marketplace.Errorf(marketplace.Refused, "This system has never had a registrar, so there is no registrar "+
+			"access to recover. Set up a new system.")
 	}
 	until := []marketplace.Ref{}
 	for id, other := range t.sys.Devices {

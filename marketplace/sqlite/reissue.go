@@ -411,8 +411,8 @@ func (w *logWriter) writeAgain(ctx context.Context, device marketplace.DeviceID)
 		return err
 	}
 	if len(all) == 0 {
-		return marketplace.Errorf(marketplace.NotFound, "There are no changes from that computer waiting to be saved "+
-			"again. Someone may have already done this.")
+		return marketplace.Errorf(marketplace.NotFound, "That computer has no changes that need saving again. "+
+			"Someone may have already saved them.")
 	}
 	var first oplog.Hash
 	if _, err := one(ctx, w.t, `SELECT first FROM taken JOIN device ON device.id = taken.device WHERE device.key = ? ORDER BY taken.seq LIMIT 1`, []any{device}, &first); err != nil {

@@ -38,9 +38,8 @@ type Restored struct {
 const restoringName = "settle.db.restoring"
 
 // sinceTheBackup explains that work done after the backup returns only if a peer holds it.
-const sinceTheBackup = "Your data is now as it was when the backup was made. " +
-	"Later changes that you shared will come back from the other computers. " +
-	"Any changes you had not shared are lost, so enter them again."
+const sinceTheBackup = "Your data has been restored from the backup. Any later changes that you shared will be restored " +
+	"from the other computers. You will need to enter any changes that you had not shared again."
 
 // Restore restores a backup into dir. The source is a file from Backup, a copied database with its WAL, or a data
 // folder. The store gets a new device identity for the same person, so that no sequence number of the old log is used
@@ -175,12 +174,12 @@ func inUse(path string) bool {
 
 // Warnings for a database that was copied by hand instead of backed up.
 const (
-	msgNoWAL = "Only %s was found, so your latest changes may be missing. " +
+	msgNoWAL = "Settle only found %s, so your latest changes may be missing. " +
 		"Check the original folder for a file called %s. If it is there, copy both files into one folder and restore again."
-	msgTruncatedWAL = "The end of %s is missing, and it may contain your latest changes. " +
-		"If the original file is complete, copy it again and then restore again."
-	msgForeignWAL = "%s was not used because it does not match the data file in the same folder. " +
-		"If you have the matching file, use it to replace this one and restore again."
+	msgTruncatedWAL = "The file %s is incomplete, so your latest changes may be missing. " +
+		"If the original file is complete, copy it again and then repeat the restore."
+	msgForeignWAL = "Settle did not use %s because it does not match the data file in the same folder. " +
+		"If you have the right file, put it in that folder and restore again."
 )
 
 // fetch copies a backup, checkpoints its WAL into the copy if it has one, and checks every page. It only reads the
@@ -197,8 +196,8 @@ func fetch(ctx context.Context, file, to string, progress Progress) (missing str
 	withLog := before[1].size > 0
 	err = fetchPages(ctx, file, to, withLog, progress)
 	if after, err := stampsOf(file, log); err != nil || after != before {
-		return "", errors.Join(err, marketplace.Errorf(marketplace.Unavailable, "%s changed while it was being read, "+
-			"because Settle is using it. Close Settle, or make a backup with settlectl backup. Then restore again.", file))
+		return "", errors.Join(err, marketplace.Errorf(marketplace.Unavailable, "You cannot restore from %s while Settle "+
+			"is using it. Close Settle, or make a backup with settlectl backup. Then try again.", file))
 	}
 	switch {
 	case err == nil && withLog:

@@ -145,8 +145,8 @@ func (s *sealer) audience(ctx context.Context, a marketplace.Audience, class mar
 	}
 	switch {
 	case a.Ring == marketplace.RingGuardian:
-		return nil, marketplace.Errorf(marketplace.Refused, "%s has no guardian in Settle yet, so no one could read this. "+
-			"Ask your Settle registrar to add one, or use your trust's own Freedom to Speak Up service.", a.Org)
+		return nil, marketplace.Errorf(marketplace.Refused, "%s has no guardian in Settle yet, so nobody would be able to "+
+			"read this. Ask your Settle registrar to add one, or use your trust's own Freedom to Speak Up service.", a.Org)
 	case a.Ring == marketplace.RingRecovery: // only another recovery key may substitute for a recovery key
 		return s.t.recovery(marketplace.Audience{Ring: marketplace.RingLeads, Org: a.Org}), nil
 	case class != marketplace.ClassB:

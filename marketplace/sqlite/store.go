@@ -210,7 +210,7 @@ func machineSum(id string) string {
 
 // errMoved is returned while the folder is not on the machine that created its key.
 var errMoved = marketplace.Errorf(marketplace.Unavailable,
-	"Settle's data folder was moved or copied from another computer, and 2 computers cannot use the same key. "+
+	"You cannot make changes yet, because Settle's data folder was moved or copied from another computer. "+
 		"Open Settle and create a new key on the This computer page. Nothing will be lost.")
 
 // checkMachine compares the machine with the one that the file remembers.

@@ -129,8 +129,8 @@ func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof,
 		return nil, "", marketplace.Errorf(marketplace.Invalid, "This recovery file and the backup are for different "+
 			"systems. Use the file that was created when this system was set up.")
 	case d == nil:
-		return nil, "The backup has been restored as read-only, because it does not show whose computer it came from. " +
-			"Ask your Settle registrar to invite you.", nil
+		return nil, "The backup has been restored as read-only, because Settle cannot tell whose computer it came from. " +
+			"To make changes, ask your Settle registrar to invite you.", nil
 	}
 	return &proof{root: rec, person: d.Person}, "", nil
 }
@@ -142,7 +142,7 @@ func recoveryUnread(err error) error {
 		e = marketplace.Errorf(marketplace.Invalid, "The recovery file is protected. Enter its passphrase.").On("passphrase")
 	case errors.Is(err, identity.ErrPassphrase):
 		e = marketplace.Errorf(marketplace.Invalid, "That is not the correct passphrase for the recovery file. "+
-			"Check your capital letters and try again.").On("passphrase")
+			"Check that Caps Lock is off and try again.").On("passphrase")
 	case errors.Is(err, os.ErrNotExist):
 		e = marketplace.Errorf(marketplace.NotFound, "There is no recovery file with that name. Check where you saved it.")
 	}

@@ -151,8 +151,8 @@ func refuseSynced(dir string, o Options) error {
 	if info, err := os.Stat(filepath.Join(dir, fileName)); err == nil && info.Size() > 0 {
 		return nil
 	}
-	return marketplace.Errorf(marketplace.Unavailable, "%s copies %s to other computers while Settle is saving to it, so "+
-		"your work could be lost. Choose %s.", by, dir, o.suggestedFolder())
+	return marketplace.Errorf(marketplace.Unavailable, "%s automatically copies %s to other computers. "+
+		"This can damage Settle's data, so your work could be lost. Choose %s.", by, dir, o.suggestedFolder())
 }
 
 // suggestedFolder returns the text that suggests a suitable folder.
@@ -169,6 +169,7 @@ func (s *Store) Misplaced() string {
 	if by == "" {
 		return ""
 	}
-	return by + " copies Settle's data folder to other computers while Settle is saving to it, so your work could be lost. " +
-		"Close Settle and move the whole folder " + s.dir + " to " + s.suggestedFolder + ". Then open Settle from the new folder."
+	return by + " automatically copies Settle's data folder to other computers. " +
+		"This can damage the data, so your work could be lost. Close Settle and move the whole folder " + s.dir + " to " +
+		s.suggestedFolder + ". Then open Settle from the new folder."
 }

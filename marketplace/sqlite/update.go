@@ -24,7 +24,7 @@ const (
 var ErrNewer = errors.New("the data is from a newer version")
 
 var errOpenElsewhere = marketplace.Errorf(marketplace.Unavailable,
-	"Settle has been updated. Close the other Settle window first. If settlectl is using this data, stop that too.")
+	"Settle has been updated. To continue, close any other Settle windows and stop settlectl if it is running.")
 
 // CopyBeforeUpdate returns the copy that was made before the data in dir was last migrated. [Restore] accepts it.
 func CopyBeforeUpdate(dir string) (path string, made time.Time, ok bool) {

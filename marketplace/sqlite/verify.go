@@ -69,7 +69,7 @@ func (v *verification) problem(log bool, format string, args ...any) {
 	case n < maxProblems:
 		v.report.Problems = append(v.report.Problems, fmt.Sprintf(format, args...))
 	case n == maxProblems:
-		v.report.Problems = append(v.report.Problems, "There are more problems like these.")
+		v.report.Problems = append(v.report.Problems, "Settle found more problems, which are not listed here.")
 	}
 }
 
@@ -170,10 +170,10 @@ func (v *verification) privates(ctx context.Context) error {
 		return err
 	}
 	if bad > 0 {
-		v.problem(true, "%s not match the signed history. %s", count(bad, "address, message or other private detail does", "addresses, messages or other private details do"), adviceRestore)
+		v.problem(true, "%s been damaged or altered. %s", count(bad, "address, message or other private detail has", "addresses, messages or other private details have"), adviceRestore)
 	}
 	if n := text + stray; n > 0 {
-		v.problem(true, "%s not match the signed history. %s", count(n, "title or description does", "titles or descriptions do"), adviceRestore)
+		v.problem(true, "%s been damaged or altered. %s", count(n, "title or description has", "titles or descriptions have"), adviceRestore)
 	}
 	return nil
 }
@@ -278,8 +278,8 @@ func (v *verification) folds(ctx context.Context) error {
 		return nil
 	})
 	if stale > 0 {
-		v.problem(false, "The lists do not match the saved history for some rooms, bookings or other records (%d in "+
-			"total). The history is not damaged, so Settle can use it to rebuild the lists.", stale)
+		v.problem(false, "Some rooms, bookings or other records are not shown correctly in Settle's lists (%d in total). "+
+			"Your saved changes are not damaged, so Settle can rebuild the lists.", stale)
 	}
 	return err
 }
@@ -315,7 +315,7 @@ func (v *verification) logs(ctx context.Context) error {
 		err = v.log(ctx, ids[i], logs[i], m.system)
 	}
 	if astray := v.total/2 - v.report.Entries; err == nil && astray > 0 {
-		v.problem(true, "%s not part of any computer's history. %s", count(astray, "change is", "changes are"), adviceRestore)
+		v.problem(true, "%s not linked to any computer in this system. %s", count(astray, "change is", "changes are"), adviceRestore)
 	}
 	return err
 }
@@ -372,9 +372,9 @@ func (v *verification) log(ctx context.Context, id marketplace.DeviceID, l devic
 	case err != nil:
 		return err
 	case broken != 0:
-		v.problem(true, "Change %d from %s does not match its signature. %s", broken, v.whose(id), adviceRestore)
+		v.problem(true, "Change number %d from %s has been damaged or altered. %s", broken, v.whose(id), adviceRestore)
 	case tip != l.tip || !signed && l.tip.Seq > 0:
-		v.problem(true, "The history from %s ends at change %d, but it should end at change %d. %s", v.whose(id), tip.Seq, l.tip.Seq, adviceRestore)
+		v.problem(true, "The saved changes from %s are incomplete or damaged. Settle found %d and expected %d. %s", v.whose(id), tip.Seq, l.tip.Seq, adviceRestore)
 	}
 	return nil
 }

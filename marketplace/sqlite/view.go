@@ -47,8 +47,8 @@ func (v *view) Offer(id marketplace.ID) (*marketplace.Offer, error) {
 
 func found[T any](aggregate *T, err error, what string) (*T, error) {
 	if err == nil && aggregate == nil {
-		err = marketplace.Errorf(marketplace.NotFound, "This %s could not be found. It may not have reached this computer "+
-			"yet. Check the list again.", what)
+		err = marketplace.Errorf(marketplace.NotFound, "Settle cannot find this %s. This computer may not be up to date. "+
+			"Check the list again.", what)
 	}
 	return aggregate, err
 }

@@ -32,7 +32,7 @@ const (
 	msgFull     = "The disk is full, so nothing was saved. Free up some space and try again. Everything you saved earlier is safe."
 	msgReadOnly = "Settle does not have permission to write to its folder, so nothing was saved. " +
 		"Ask your IT team for write access to the folder, or choose another folder."
-	msgLocked = "Nothing was saved because another copy of Settle is using the data. " +
+	msgLocked = "Nothing was saved, because another Settle window or settlectl is busy. " +
 		"Wait for it to finish or close it, then try again."
 	msgDamaged = "The data file is damaged, so Settle cannot save to it. " +
 		"Restore your latest backup with settlectl restore. The damaged file will be kept."

@@ -13,7 +13,7 @@ import (
 func RefuseNetwork(dir string) error {
 	if strings.HasPrefix(dir, `\\`) || strings.HasPrefix(dir, "//") || onNetwork(Existing(dir)) {
 		return marketplace.Errorf(marketplace.Unavailable,
-			"%s is on a network drive, where Settle's data is not safe. Choose a folder on this computer's own disk.", dir)
+			"%s is on a network drive, which could damage Settle's data. Choose a folder on this computer's own disk.", dir)
 	}
 	at := Existing(dir)
 	if info, err := os.Stat(at); err == nil && !info.IsDir() {

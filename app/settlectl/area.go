@@ -15,12 +15,12 @@ type areaCmd struct {
 	Show    areaShowCmd    `cmd:"" help:"Show the rental area and rent cap for a postcode."`
 	Set     areaSetCmd     `cmd:"" help:"Correct the rental area for the first part of a postcode."`
 	Check   areaCheckCmd   `cmd:"" help:"List rooms whose rental area does not match their postcode."`
-	Confirm areaConfirmCmd `cmd:"" help:"Confirm that rooms shown by settlectl area check are in the right area."`
-	Move    areaMoveCmd    `cmd:"" help:"Move rooms shown by settlectl area check to the area for their postcode."`
+	Confirm areaConfirmCmd `cmd:"" help:"Confirm that rooms listed by settlectl area check are already in the right rental area."`
+	Move    areaMoveCmd    `cmd:"" help:"Move rooms listed by settlectl area check to the rental area that matches their postcode."`
 }
 
 type areaShowCmd struct {
-	Postcode string `arg:"" help:"A postcode or its first part, such as LS9."`
+	Postcode string `arg:"" help:"A full postcode, or just the first part, such as LS9."`
 }
 
 // Run shows the area.
@@ -31,7 +31,7 @@ func (c *areaShowCmd) Run(e *env) error {
 func (e *env) answerArea(s *sqlite.Store, postcode string) error {
 	outcode, ok := assets.Outcode(postcode)
 	if !ok {
-		return marketplace.Errorf(marketplace.Invalid, "Enter a postcode or its first part, like LS9.")
+		return marketplace.Errorf(marketplace.Invalid, "Enter a full postcode, or just the first part, like LS9.")
 	}
 	ref, err := s.Reference(e.ctx)
 	if err != nil {
@@ -57,7 +57,7 @@ func (e *env) answerArea(s *sqlite.Store, postcode string) error {
 		CapWeek marketplace.Pence `json:"cap_week_pence"`
 		Check   bool              `json:"check"`
 	}{outcode, area, limit, warning != ""}, func(p *paper) {
-		p.f("%s: %s. The cap is %s without bills.\n", outcode, line(area), limit.Week())
+		p.f("The rental area for %s is %s. The cap is %s without bills.\n", outcode, line(area), limit.Week())
 	})
 }
 
@@ -71,8 +71,8 @@ func (e *env) warn(warnings ...string) {
 
 type areaSetCmd struct {
 	Postcode string `arg:"" help:"The first part of a postcode, such as LS9."`
-	Area     string `arg:"" optional:"" help:"The rental area, as settlectl cap shows it."`
-	BuiltIn  bool   `help:"Remove the correction and use the built-in area again."`
+	Area     string `arg:"" optional:"" help:"The name of the rental area, as shown by settlectl cap."`
+	BuiltIn  bool   `help:"Remove the correction and go back to Settle's original area for this postcode."`
 }
 
 // Run corrects the area.
@@ -84,7 +84,7 @@ func (c *areaSetCmd) Run(e *env) error {
 		if _, err := e.do(s, region.SetArea{Postcode: c.Postcode, Area: c.Area}); err != nil {
 			return err
 		}
-		e.say("Saved. Rooms that are already listed keep their area. Review them with settlectl area check.")
+		e.say("The change has been saved. Rooms that are already listed have not been moved. Review them with settlectl area check.")
 		if !c.BuiltIn {
 			return e.answerArea(s, c.Postcode)
 		}
@@ -131,7 +131,7 @@ func (c *areaCheckCmd) Run(e *env) error {
 }
 
 type mismatchArg struct {
-	Rooms string `arg:"" help:"The room's ID, or its first characters. To choose all the rooms to check in a postcode, enter its first part."`
+	Rooms string `arg:"" help:"The ID of the room. You can enter just the first 6 characters. Or enter the first part of a postcode to select all the rooms that need checking there."`
 }
 
 // with passes the chosen rooms to f.
@@ -156,8 +156,8 @@ func (a mismatchArg) with(e *env, f func(*sqlite.Store, []region.Mismatch) error
 			}
 		}
 		if len(chosen) == 0 {
-			return marketplace.Errorf(marketplace.NotFound, "There are no rooms to check for %q. "+
-				"See the list with settlectl area check.", clip(a.Rooms))
+			return marketplace.Errorf(marketplace.NotFound, "No rooms need checking for %q. Run settlectl area check to "+
+				"see which rooms do.", clip(a.Rooms))
 		}
 		return f(s, chosen)
 	})

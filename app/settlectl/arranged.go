@@ -7,10 +7,10 @@ import (
 
 // arrangedCmd records an arrangement made outside Settle.
 type arrangedCmd struct {
-	Arrival string           `arg:"" help:"The arrival's ID, or its first characters."`
-	What    string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that a booking is correct, even if it does not match the landing date."`
+	Arrival string           `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	What    string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
 	From    marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
-	To      marketplace.Date `placeholder:"DATE" help:"The morning after the last night. Default: the morning after the last night needed."`
+	To      marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
 	Undo    bool             `help:"Undo this arrangement."`
 }
 

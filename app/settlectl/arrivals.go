@@ -15,7 +15,7 @@ type arrivalsCmd struct {
 	To         marketplace.Date `placeholder:"DATE" help:"Only show people who land before this date."`
 	WithoutBed bool             `help:"Only show people who do not have a bed."`
 	Closed     bool             `help:"Include closed arrivals."`
-	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias contains these words."`
+	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words."`
 	paging
 }
 
@@ -102,8 +102,8 @@ func (c *arrivalsCmd) Run(e *env) error {
 
 // arrivalCmd shows an arrival.
 type arrivalCmd struct {
-	Arrival string `arg:"" help:"The arrival's ID, or its first characters."`
-	SameAs  string `placeholder:"ARRIVAL" help:"Merge this arrival with another record for the same person. The record without a bed is closed."`
+	Arrival string `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	SameAs  string `placeholder:"ARRIVAL" help:"Merge this record with a duplicate for the same person. Settle closes the record that does not have a bed."`
 }
 
 // arrivalDetailOut is an arrival's page.

@@ -11,16 +11,16 @@ import (
 )
 
 type assessCmd struct {
-	List     *string  `enum:"questions,checklist,doctors" help:"The list to use: questions, checklist or doctors. Default: the list you are answering, or questions."`
-	Answer   []string `sep:"none" placeholder:"ITEM=VALUE" help:"Answer an item, like welcome=amber. Use none to withdraw an answer."`
-	Evidence []string `sep:"none" placeholder:"ITEM=TEXT" help:"A sentence of evidence. It appears in the board paper, so leave out names and small numbers."`
+	List     *string  `enum:"questions,checklist,doctors" help:"The part of the self-assessment to show: questions, checklist or doctors. Default: the part you are answering, or questions."`
+	Answer   []string `sep:"none" placeholder:"ITEM=VALUE" help:"Record an answer, such as welcome=amber. To remove an answer, enter none as the value."`
+	Evidence []string `sep:"none" placeholder:"ITEM=TEXT" help:"One sentence of evidence for an answer. This appears in the board paper, so do not include names or small numbers."`
 	ownOrgFlag
 }
 
 // Help lists the answers.
 func (*assessCmd) Help() string {
-	return "Answer the questions with red, amber or green, the checklist with no, partly or yes, " +
-		"and the doctors' induction with planned, partly or in_place."
+	return "For the questions, answer red, amber or green. For the checklist, answer no, partly or yes. " +
+		"For the doctors' induction, answer planned, partly or in_place."
 }
 
 type assessmentOut struct {
@@ -83,7 +83,7 @@ func (c *assessCmd) readAnswers(p *assess.Progress, org string) (answers []asses
 	for n, pair := range slices.Concat(c.Answer, c.Evidence) {
 		key, value, ok := strings.Cut(pair, "=")
 		if !ok {
-			return nil, l, usageError{fmt.Errorf("enter %q as ITEM=VALUE, like welcome=amber", clip(pair))}
+			return nil, l, usageError{fmt.Errorf("%q is not in the right format. Use ITEM=VALUE, like welcome=amber", clip(pair))}
 		}
 		var item assess.Item
 		if l, item, err = assess.FindItem(key); err != nil {
@@ -124,7 +124,7 @@ func (e *env) showAssessment(progress *assess.Progress, org string, l assess.Lis
 			p.f("\n%s: %s\n", s.Key, s.Question)
 			pairs := []string{"  Answer", l.Word(s.Now.Rating), "  Evidence", s.Now.Evidence, "  Change", s.Change}
 			for _, figure := range out.Items[i].Figures {
-				pairs = append(pairs, "  In Settle", figure)
+				pairs = append(pairs, "  Settle's figures", figure)
 			}
 			lines(p, append(pairs, "  Suggested pledge", s.Suggestion)...)
 		}

@@ -17,14 +17,14 @@ import (
 // foundCmd founds a system.
 type foundCmd struct {
 	System         string            `required:"" placeholder:"NAME" help:"The name of the system."`
-	Org            string            `required:"" placeholder:"TRUST" help:"Your trust or integrated care board, by name or ODS code."`
-	Board          string            `placeholder:"BOARD" help:"Your integrated care board, by name or ODS code. Default: your trust's board."`
-	Postcode       string            `help:"Your organisation's postcode, if the organisation is not listed. Also enter its name with --org and its board with --board."`
-	Person         string            `required:"" placeholder:"NAME" help:"Your name, as colleagues know you."`
+	Org            string            `required:"" placeholder:"TRUST" help:"The name or ODS code of your trust or integrated care board."`
+	Board          string            `placeholder:"BOARD" help:"The name or ODS code of your integrated care board. Default: the board that covers your trust."`
+	Postcode       string            `help:"Your organisation's postcode. You only need this if your organisation is not listed. You will also need to use --org and --board."`
+	Person         string            `required:"" placeholder:"NAME" help:"The name your colleagues know you by."`
 	Roles          marketplace.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian."`
-	Rehearsal      bool              `help:"Set up a practice system. It is always labelled as one, and you can set its time with --now."`
+	Rehearsal      bool              `help:"Set up a practice system for training. It is clearly labelled, and you can change its date and time with --now."`
 	Recovery       string            `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: the data folder."`
-	PassphraseFile string            `placeholder:"FILE" type:"path" help:"A file whose first line is the passphrase to protect the recovery file."`
+	PassphraseFile string            `placeholder:"FILE" type:"path" help:"Protect the recovery file with a passphrase. Enter the name of a file that has the passphrase on its first line."`
 }
 
 // Run founds it.
@@ -60,9 +60,10 @@ func (c *foundCmd) Run(e *env) error {
 		recovery = filepath.Join(dir, sqlite.RecoveryName)
 	}
 	if !me.Rehearsal {
-		e.say("If a nearby trust already uses Settle, ask them for an invitation first, because two systems cannot share rooms.")
+		e.say("If a nearby trust already uses Settle, ask them to invite you to their system instead. " +
+			"Separate systems cannot share rooms.")
 	}
-	e.say("The recovery file is %s. Keep it somewhere safe, away from this computer, and do not share it.", recovery)
+	e.say("The recovery file has been saved as %s. Keep it somewhere safe, away from this computer, and do not share it.", recovery)
 	return e.answer(struct {
 		System    string `json:"system"`
 		Person    string `json:"person"`
@@ -70,7 +71,7 @@ func (c *foundCmd) Run(e *env) error {
 		Rehearsal bool   `json:"rehearsal"`
 		Recovery  string `json:"recovery_file"`
 	}{me.System, me.Person.String(), me.Device.String(), me.Rehearsal, recovery}, func(p *paper) {
-		p.f("Set up %s for %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
+		p.f("%s has been set up for %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
 		p.f("The system includes the trusts in %s.\n", ref.OrganisationName(ref.BoardOf(cmp.Or(founding.Board, me.Org))))
 	})
 }
@@ -82,7 +83,7 @@ func (c *foundCmd) founding(ref *assets.Reference) (f setup.Founding, err error)
 	} else if org, err := organisationIn(ref, c.Org); err == nil {
 		f.Org = string(org)
 	} else {
-		return f, usageError{fmt.Errorf("--org: %w. If yours is not listed, add --postcode and --board", err)}
+		return f, usageError{fmt.Errorf("--org: %w. If your organisation is not listed, add --postcode and --board", err)}
 	}
 	if f.Board = c.Board; c.Board != "" && ref.BoardOf(c.Board) == "" {
 		board, err := organisationIn(ref, c.Board+" ICB")
@@ -134,8 +135,8 @@ func (c *demoCmd) Run(e *env) error {
 // restoreCmd restores a backup.
 type restoreCmd struct {
 	File           string `arg:"" type:"path" help:"The backup file."`
-	Recovery       string `placeholder:"FILE" type:"path" help:"The recovery file. You need it if this computer does not have the key of the computer that made the backup."`
-	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file whose first line is the passphrase for the recovery file."`
+	Recovery       string `placeholder:"FILE" type:"path" help:"The recovery file. You need this unless this computer still has the key that was in use when the backup was made."`
+	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file that has the recovery file's passphrase on its first line."`
 }
 
 // Run restores it.
@@ -173,7 +174,7 @@ func (c *restoreCmd) Run(e *env) error {
 		MayWrite bool   `json:"may_write"`
 		Kept     string `json:"kept,omitempty"`
 	}{me.System, device, done.MayWrite, done.Kept}, func(p *paper) {
-		p.f("Restored %s into %s.\n", line(me.System), dir)
+		p.f("%s has been restored to %s.\n", line(me.System), dir)
 		if done.Kept != "" {
 			p.f("The previous data has been kept as %s.\n", done.Kept)
 		}

@@ -16,22 +16,22 @@ type bookCmd struct {
 	Confirm   bookConfirmCmd   `cmd:"" help:"Confirm a booking as the lead. The room is then booked and you can see the address."`
 	Withdraw  bookWithdrawCmd  `cmd:"" help:"Withdraw a request."`
 	Cancel    bookCancelCmd    `cmd:"" help:"Cancel a booking before the guest arrives."`
-	Release   bookReleaseCmd   `cmd:"" help:"Release held nights that were not confirmed in time."`
+	Release   bookReleaseCmd   `cmd:"" help:"Release the held nights if a booking was not confirmed in time."`
 	Arrived   bookArrivedCmd   `cmd:"" help:"Record that the guest has arrived."`
 	Left      bookLeftCmd      `cmd:"" help:"Record that the guest has left, either as planned or early."`
 	NoShow    bookNoShowCmd    `cmd:"" help:"Record that the guest did not arrive."`
 	Move      bookMoveCmd      `cmd:"" help:"Record that the guest is moving to another booking."`
 	Change    bookChangeCmd    `cmd:"" help:"Propose new dates or a new rent, or accept or decline a proposed change."`
-	Checked   bookCheckedCmd   `cmd:"" help:"Record a right to rent check for one adult. The host keeps the dated copy."`
+	Checked   bookCheckedCmd   `cmd:"" help:"Record a right to rent check for one adult. The host must keep a dated copy of the evidence."`
 	Adults    bookAdultsCmd    `cmd:"" help:"Record how many adults are moving in. Each adult needs a right to rent check."`
 	Agreement bookAgreementCmd `cmd:"" help:"Create a lodger agreement for the host and guest to sign."`
-	Pays      bookPaysCmd      `cmd:"" help:"Show or change who pays for a stay, and any deposit."`
+	Pays      bookPaysCmd      `cmd:"" help:"Show or change the deposit and who pays for a stay."`
 	Message   bookMessageCmd   `cmd:"" help:"Send a message to the host or lead about a booking."`
 }
 
 // bookingArg is the booking that a command is about.
 type bookingArg struct {
-	Booking string `arg:"" help:"The booking's ID, or its first characters."`
+	Booking string `arg:"" help:"The ID of the booking. You can enter just the first 6 characters."`
 }
 
 // act runs a command on the booking and prints its state.
@@ -84,9 +84,9 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 
 // bookRequestCmd asks for a room.
 type bookRequestCmd struct {
-	Room    string           `required:"" placeholder:"ROOM" help:"The room's ID, or its first characters."`
-	Arrival []string         `required:"" placeholder:"ARRIVAL" help:"The arrival's ID, or its first characters. Repeat for each person who will share the room."`
-	Arrive  marketplace.Date `required:"" placeholder:"DATE" help:"The first night. Any nights in the past are recorded as nights the guest stayed."`
+	Room    string           `required:"" placeholder:"ROOM" help:"The ID of the room. You can enter just the first 6 characters."`
+	Arrival []string         `required:"" placeholder:"ARRIVAL" help:"The ID of the arrival. You can enter just the first 6 characters. Repeat this option for each person who will share the room."`
+	Arrive  marketplace.Date `required:"" placeholder:"DATE" help:"The first night of the stay. If any nights are in the past, Settle records that the guest has already stayed for them."`
 	Leave   marketplace.Date `required:"" placeholder:"DATE" help:"The leaving date."`
 	Note    string           `help:"A note for the host."`
 	Draft   bool             `help:"Save the request as a draft. Send it later with settlectl book send."`
@@ -215,7 +215,7 @@ func (c *bookWithdrawCmd) Run(e *env) error {
 
 // sideFlag is on whose side one acts.
 type sideFlag struct {
-	Side string `enum:"own,host,guest" default:"own" help:"Which side you are acting for: own, host or guest."`
+	Side string `enum:"own,host,guest" default:"own" help:"Who you are acting for: host, guest or own (your own role in the booking)."`
 }
 
 func (f sideFlag) side() marketplace.Side {
@@ -252,7 +252,7 @@ func (c *bookReleaseCmd) Run(e *env) error {
 
 // nightFlag is the first night of a stay.
 type nightFlag struct {
-	On marketplace.Date `placeholder:"DATE" help:"The first night the guest stayed, which can be in the past. Default: the current night."`
+	On marketplace.Date `placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. Default: tonight, or last night if it is still the early hours."`
 }
 
 // onFlag is the day on which something happened.

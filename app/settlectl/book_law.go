@@ -14,11 +14,11 @@ import (
 type bookCheckedCmd struct {
 	bookingArg
 	onFlag
-	ByHost    bool             `xor:"by" help:"The host did the check. Default: you did it, which only counts if you are the host."`
-	ByAgent   bool             `xor:"by" help:"An agent did the check, after agreeing this with the host in writing."`
-	Adult     int              `placeholder:"N" help:"The adult's number in the booking, starting from 1. Default: the next adult who needs a check."`
-	Unlimited bool             `xor:"end" help:"They have an unlimited right to rent."`
-	Until     marketplace.Date `xor:"end" placeholder:"DATE" help:"The last day of their permission to stay. This is encrypted and sets the date of the follow-up check."`
+	ByHost    bool             `xor:"by" help:"Record that the host did the check. Otherwise it is recorded in your name, and only counts if you are the host."`
+	ByAgent   bool             `xor:"by" help:"Record that an agent did the check. They must have agreed this with the host in writing."`
+	Adult     int              `placeholder:"N" help:"Which adult was checked, such as 1 for the first adult on the booking. Default: the next adult who needs a check."`
+	Unlimited bool             `xor:"end" help:"Record that they have an unlimited right to rent."`
+	Until     marketplace.Date `xor:"end" placeholder:"DATE" help:"The last day of their permission to stay in the UK. Settle encrypts this date and uses it to work out when the follow-up check is due."`
 }
 
 // Run records it.
@@ -140,7 +140,7 @@ func (c *bookAgreementCmd) Run(e *env) error {
 		}
 		if !r.TakesLodgers() {
 			occupier, _ := r.Tenure(marketplace.DateOf(e.time()))
-			return marketplace.Errorf(marketplace.Refused, "A lodger’s agreement is not suitable for this room. %s", occupier.Text)
+			return marketplace.Errorf(marketplace.Refused, "A lodger agreement is not suitable for this room. %s", occupier.Text)
 		}
 		pay, err := payment.Read(e.ctx, s, d)
 		if err != nil {
@@ -153,7 +153,7 @@ func (c *bookAgreementCmd) Run(e *env) error {
 		if err := e.writeFile(c.Out, func(w io.Writer) error { return write(w, agreement) }); err != nil {
 			return err
 		}
-		e.say("The agreement is in %s. It is not encrypted, so only give it to the host and the guest.", line(c.Out))
+		e.say("The agreement has been saved as %s. It is not encrypted, so only give it to the host and the guest.", line(c.Out))
 		return e.printBookingState(s, id, "")
 	})
 }

@@ -12,13 +12,13 @@ import (
 
 // bookingsCmd lists bookings.
 type bookingsCmd struct {
-	State   []marketplace.BookingState `sep:"," placeholder:"STATE" help:"Only show bookings with these statuses, separated by commas. Examples are requested, accepted, confirmed, arrived and completed."`
+	State   []marketplace.BookingState `sep:"," placeholder:"STATE" help:"Only show bookings with these statuses, such as requested, accepted, confirmed, arrived or completed. Separate them with commas."`
 	Mine    bool                       `help:"Only show bookings where you are the host or the lead."`
 	Room    string                     `placeholder:"ROOM" help:"Only show bookings for this room."`
 	Arrival string                     `placeholder:"ARRIVAL" help:"Only show bookings for this arrival."`
 	From    marketplace.Date           `placeholder:"DATE" help:"Only show bookings that include a night on or after this date."`
 	To      marketplace.Date           `placeholder:"DATE" help:"Only show bookings that include a night before this date."`
-	Sort    string                     `enum:",dates,guest,room,rent,state,next" default:"" placeholder:"BY" help:"Sort by dates, guest, room, rent, state or next (the next step). Default: first night, latest first."`
+	Sort    string                     `enum:",dates,guest,room,rent,state,next" default:"" placeholder:"BY" help:"Sort by dates, guest, room, rent, state or next (the next step). Default: by start date, with the latest first."`
 	Desc    bool                       `help:"Reverse the order."`
 	paging
 }
@@ -102,7 +102,7 @@ func showBookings(p *paper, rows []marketplace.BookingRow) {
 
 // bookingCmd shows a booking.
 type bookingCmd struct {
-	Booking string `arg:"" help:"The booking's ID, or its first characters."`
+	Booking string `arg:"" help:"The ID of the booking. You can enter just the first 6 characters."`
 }
 
 // bookingDetailOut is a booking's page.

@@ -10,10 +10,10 @@ import (
 // bundleExportCmd exports a bundle.
 type bundleExportCmd struct {
 	File    string `arg:"" type:"path" help:"The transfer file to create. It must not already exist."`
-	Since   string `type:"path" placeholder:"FILE" help:"A transfer file saved by the other computer. Only the changes that computer is missing are included."`
-	For     string `placeholder:"FILE" help:"An invitation file or code. The person who joins with this invitation can also open the transfer file."`
+	Since   string `type:"path" placeholder:"FILE" help:"Only include the changes that the other computer is missing. Enter the name of a transfer file saved by that computer."`
+	For     string `placeholder:"FILE" help:"Let someone who has not joined yet open the transfer file. Enter their invitation file or code."`
 	Photos  bool   `default:"true" negatable:"" help:"Include photos."`
-	Replace bool   `help:"Replace any file with the same name, once the new transfer file is complete."`
+	Replace bool   `help:"Replace any existing file with the same name. The old file is kept until the new one is complete."`
 }
 
 // Run saves it.
@@ -99,23 +99,22 @@ func (c *bundleImportCmd) Run(e *env) error {
 			}
 		}
 		if out.Copied > 0 {
-			e.say("The transfer file shows that the data folder on %s was copied. "+
-				"Changes made there since the copy will only count once they are saved again on the same computer.", plural.Count(out.Copied, "computer", "computers"))
+			e.say("The transfer file shows that the data folder on %s has been copied. "+
+				"Settle will ignore changes made there since the copy, until they are saved again on the same computer.", plural.Count(out.Copied, "computer", "computers"))
 		}
 		if done.Gaps > 0 {
-			e.say("This transfer file follows an earlier one that has not been imported here. " +
-				"Ask for a complete file, made with settlectl bundle export without --since.")
+			e.say("This transfer file depends on an earlier one that you have not imported. " +
+				"Ask the sender for a complete file. They can create one by running settlectl bundle export without --since.")
 			return errPartial
 		}
 		if out.LeftOut > 0 {
-			e.say("Part of the transfer file is not valid and was left out. " +
-				"Ask for a new file, and tell the person who looks after the computer that saved it.")
+			e.say("Part of the transfer file is not valid and has not been imported. " +
+				"Tell the person who looks after the computer it came from, and ask for a new file.")
 			return errPartial
 		}
 		if waits {
-			e.say("This computer has not joined yet, because the transfer file does not confirm its invitation. " +
-				"Save a transfer file here and take it to your Settle registrar (who manages access). " +
-				"Then import a new file from them.")
+			e.say("This computer has not finished joining yet. Save a transfer file on this computer and take it to your " +
+				"Settle registrar (who manages access). Then import the new file that they give you.")
 		}
 		return nil
 	})

@@ -9,8 +9,8 @@ import (
 
 // capCmd shows or sets the rent cap.
 type capCmd struct {
-	Show capShowCmd `cmd:"" default:"1" help:"Show the current cap for each area, local areas first."`
-	Set  capSetCmd  `cmd:"" help:"Change the percentage or the average rents. The built-in averages use rents up to September 2023 and are probably low."`
+	Show capShowCmd `cmd:"" default:"1" help:"Show the current cap for each area, starting with local areas."`
+	Set  capSetCmd  `cmd:"" help:"Change the percentage or the average rents. Settle's built-in averages are based on rents up to September 2023, so they are probably too low."`
 }
 
 // capShowCmd shows the cap in force.
@@ -53,7 +53,7 @@ func (c *capShowCmd) Run(e *env) error {
 			if ref, p.err = e.reference(); p.err != nil {
 				return
 			}
-			p.f("The cap is %d%% of the average rent, from %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
+			p.f("The cap is %d%% of the average rent. It has applied since %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
 				rents.CautionFor(&policy.Cap), policy.Services.Note(marketplace.DateOf(e.time())))
 			var cells [][]string
 			areas, _ := ref.AreasLocalFirst(sortedKeys(policy.Areas))

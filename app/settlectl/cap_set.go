@@ -17,15 +17,15 @@ import (
 type capSetCmd struct {
 	Percent        *int              `help:"The cap as a percentage of each area's average rent, from 1 to 100. Default: unchanged."`
 	From           marketplace.Date  `placeholder:"DATE" help:"The date the cap starts. Default: today, or 1 April for next year's rates."`
-	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"A local average weekly rent without bills, such as Leeds=£110. Can be repeated."`
-	NewArea        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Add a rental area with its average weekly rent. Can be repeated."`
+	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Set an area's average weekly rent without bills, such as Leeds=£110. Repeat this option for each area."`
+	NewArea        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Add a rental area and its average weekly rent. Repeat this option for each area."`
 	Averages       string            `xor:"file" type:"path" placeholder:"FILE" help:"Import local averages from a CSV or XLSX file with the columns Area and Average."`
 	Rates          string            `xor:"file" type:"path" placeholder:"FILE" help:"Load the Local Housing Allowance rates that DWP publishes each April."`
-	Sheet          string            `help:"The sheet to read, if the workbook has several."`
-	ReplaceEntered bool              `help:"Let --rates replace averages that a coordinator entered or raised."`
+	Sheet          string            `help:"The sheet to import, if the workbook has more than one."`
+	ReplaceEntered bool              `help:"Use with --rates to also replace averages that a coordinator has entered or raised."`
 	Raise          float64           `placeholder:"PERCENT" help:"Raise every average by this percentage."`
-	AllAreas       bool              `help:"Add or restore the rental areas that the cap is missing."`
-	BuiltIn        bool              `help:"Go back to the built-in estimates, replacing entered averages."`
+	AllAreas       bool              `help:"Add any rental areas that do not have a cap, including any that were removed."`
+	BuiltIn        bool              `help:"Go back to Settle's built-in estimates. This replaces any averages that have been entered."`
 	Source         string            `help:"Where the new figures come from. Required when you enter, import or raise averages."`
 	DryRun         bool              `help:"Show the old and new caps without saving anything."`
 }
@@ -122,7 +122,7 @@ func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) er
 			table(p, "AREA|OLD CAP|NEW CAP", cells)
 		}
 		p.f("%s %d%% of the average rent from %s.\nAreas with a new cap: %d. Live rooms over the cap: %d of %d.\n",
-			cmp.Or(known(c.DryRun, "Nothing was saved. The cap would be"), "The cap is"), policy.Percent, policy.From.Long(), len(changes), rooms.Over, rooms.Live)
+			cmp.Or(known(c.DryRun, "Nothing has been saved. The cap would be"), "The cap is"), policy.Percent, policy.From.Long(), len(changes), rooms.Over, rooms.Live)
 		lines(p, "Note:", rents.CautionFor(&policy.Cap))
 	})
 }

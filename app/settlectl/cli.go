@@ -17,20 +17,20 @@ import (
 type cli struct {
 	Data    *string          `placeholder:"FOLDER" help:"The data folder to use. Default: Settle's usual folder on this computer."`
 	JSON    bool             `name:"json" help:"Print the result as a single JSON value."`
-	Now     time.Time        `placeholder:"INSTANT" help:"Use this as the current time, such as 2027-01-05T09:00:00Z. This only works in a practice system."`
+	Now     time.Time        `placeholder:"INSTANT" help:"Run the command as if it were this date and time, such as 2027-01-05T09:00:00Z. This only works in a practice system."`
 	Version kong.VersionFlag `help:"Show the version number."`
 
 	Found   foundCmd   `cmd:"" group:"begin" help:"Set up a new system for your trust or board, with you as its first member."`
 	Demo    demoCmd    `cmd:"" group:"begin" help:"Set up a demo system with made-up people and a year of activity."`
 	Join    joinCmd    `cmd:"" group:"begin" help:"Use an invitation to join an existing system."`
-	Restore restoreCmd `cmd:"" group:"begin" help:"Restore a backup. Settle treats this as a new computer belonging to the same person."`
+	Restore restoreCmd `cmd:"" group:"begin" help:"Restore a backup. Settle will treat this computer as a new one that belongs to the same person."`
 
 	Import struct {
-		Rooms    importRoomsCmd    `cmd:"" help:"Import rooms and their unavailable dates from CSV or XLSX."`
+		Rooms    importRoomsCmd    `cmd:"" help:"Import rooms, and the dates they are unavailable, from CSV or XLSX."`
 		Arrivals importArrivalsCmd `cmd:"" help:"Import arrivals from CSV or XLSX."`
 		Offers   importOffersCmd   `cmd:"" help:"Import volunteers' offers of help from CSV or XLSX."`
 
-		People    importPeopleCmd    `cmd:"" help:"Import hosts and volunteers from the export of a sign-up form. Import their rooms and offers afterwards."`
+		People    importPeopleCmd    `cmd:"" help:"Import hosts and volunteers from the responses to a sign-up form. Do this before you import their rooms and offers."`
 		Directory importDirectoryCmd `cmd:"" help:"Import services, groups and events from CSV or XLSX."`
 		Undo      importUndoCmd      `cmd:"" help:"Undo the last import on this computer. Records that have changed since then are kept."`
 	} `cmd:"" group:"work" help:"Import people, rooms, arrivals, offers or the directory from CSV or XLSX."`
@@ -39,27 +39,27 @@ type cli struct {
 	Search   searchCmd   `cmd:"" group:"work" help:"Find available rooms."`
 	Arrivals arrivalsCmd `cmd:"" group:"work" help:"List arrivals."`
 	Arrival  arrivalCmd  `cmd:"" group:"work" help:"Show an arrival."`
-	Close    closeCmd    `cmd:"" group:"work" help:"Record that an arrival is not coming, and cancel their requests, bookings and volunteers."`
+	Close    closeCmd    `cmd:"" group:"work" help:"Record that someone is no longer coming, and cancel their requests, bookings and volunteer support."`
 	Arranged arrangedCmd `cmd:"" group:"work" help:"Record a bed or pickup arranged outside Settle."`
-	Reopen   reopenCmd   `cmd:"" group:"work" help:"Reopen a closed arrival."`
+	Reopen   reopenCmd   `cmd:"" group:"work" help:"Reopen an arrival's record after it has been closed."`
 	Held     heldCmd     `cmd:"" group:"work" help:"Save everything Settle holds about a person, for a subject access request."`
 	Erase    eraseCmd    `cmd:"" group:"work" help:"Erase a person’s details on every computer. This cannot be undone."`
-	Place    placeCmd    `cmd:"" group:"work" help:"Suggest beds for many arrivals at once, and send requests to the hosts."`
+	Place    placeCmd    `cmd:"" group:"work" help:"Suggest rooms for several arrivals at once, and send requests to the hosts."`
 	Calls    callsCmd    `cmd:"" group:"work" help:"Show hosts' answers to requests sent with settlectl place. You can also confirm bookings or stop searches."`
 	Bookings bookingsCmd `cmd:"" group:"work" help:"List bookings."`
 	Booking  bookingCmd  `cmd:"" group:"work" help:"Show a booking."`
 	Book     bookCmd     `cmd:"" group:"work" help:"Request a room, answer a request or manage a stay."`
 	Pays     paysCmd     `cmd:"" group:"work" help:"Show or set who usually pays the rent for your trust’s new colleagues."`
 	Owed     owedCmd     `cmd:"" group:"work" help:"List or export what your trust owes each host for a month."`
-	Notices  noticesCmd  `cmd:"" group:"work" help:"Show which hosts and volunteers have been told, and who to phone."`
+	Notices  noticesCmd  `cmd:"" group:"work" help:"Show which hosts and volunteers have been notified, and who you need to phone."`
 	Told     toldCmd     `cmd:"" group:"work" help:"Record that you have phoned a host or volunteer."`
-	Today    todayCmd    `cmd:"" group:"work" help:"Show your tasks, starting with those for today."`
+	Today    todayCmd    `cmd:"" group:"work" help:"Show your tasks, starting with today's."`
 
-	Volunteers volunteersCmd `cmd:"" group:"welcome" help:"List the best volunteers for one person, with reasons."`
-	Match      matchCmd      `cmd:"" group:"welcome" help:"Suggest volunteers for many people at once, and ask them one after another."`
+	Volunteers volunteersCmd `cmd:"" group:"welcome" help:"List the most suitable volunteers for someone, and show why each one is suggested."`
+	Match      matchCmd      `cmd:"" group:"welcome" help:"Suggest volunteers for several people at once, then ask each volunteer in turn."`
 	Searches   searchesCmd   `cmd:"" group:"welcome" help:"Show volunteers' answers to your requests, or stop a search."`
-	Volunteer  volunteerCmd  `cmd:"" group:"welcome" help:"Show or set a volunteer’s overall limit and days away."`
-	Colleague  colleagueCmd  `cmd:"" group:"welcome" help:"Record colleagues who already live here and want a mentor or coach."`
+	Volunteer  volunteerCmd  `cmd:"" group:"welcome" help:"Show or set how much help a volunteer can give in total, and the days they are away."`
+	Colleague  colleagueCmd  `cmd:"" group:"welcome" help:"Add or manage colleagues who already live in the UK and want a mentor or coach."`
 
 	Listing listingCmd `cmd:"" group:"host" help:"List your rooms, set their rent and manage their calendars."`
 	Tax     taxCmd     `cmd:"" group:"host" help:"Compare your rental income with the Rent a Room limit."`
@@ -74,9 +74,9 @@ type cli struct {
 	Offering offeringCmd `cmd:"" group:"welcome" help:"Offer help as a volunteer, or manage your offers."`
 	Pairings pairingsCmd `cmd:"" group:"welcome" help:"List matches between arrivals and volunteers."`
 	Pair     pairCmd     `cmd:"" group:"welcome" help:"Ask a volunteer to help an arrival, answer a request or manage a match."`
-	Pack     packCmd     `cmd:"" group:"welcome" help:"Save an arrival’s pack as a PDF or web page, with a calendar file."`
-	Packs    packsCmd    `cmd:"" group:"welcome" help:"Save many people’s packs in one folder, and list what each is missing."`
-	Words    wordsCmd    `cmd:"" group:"welcome" help:"Show or change your trust’s own pack text."`
+	Pack     packCmd     `cmd:"" group:"welcome" help:"Create an arrival pack as a PDF or web page, with a calendar file."`
+	Packs    packsCmd    `cmd:"" group:"welcome" help:"Create arrival packs for several people in one folder, and list anything missing from each pack."`
+	Words    wordsCmd    `cmd:"" group:"welcome" help:"Show or change the text that your trust adds to arrival packs."`
 
 	Directory directoryCmd `cmd:"" group:"welcome" help:"Search or change the directory of services, groups and events."`
 
@@ -90,26 +90,26 @@ type cli struct {
 	Member        memberCmd        `cmd:"" group:"answer" help:"Add people and change their roles."`
 	Invite        inviteCmd        `cmd:"" group:"answer" help:"Invite a new person, or add another computer for an existing member."`
 	Revoke        revokeCmd        `cmd:"" group:"answer" help:"Remove a computer that is lost or whose owner has left."`
-	Recover       recoverCmd       `cmd:"" group:"answer" help:"Use the recovery file to become a Settle registrar (who manages access) when there are none left."`
+	Recover       recoverCmd       `cmd:"" group:"answer" help:"Use the recovery file to become a Settle registrar (who manages access) if your system no longer has one."`
 	Organisations organisationsCmd `cmd:"" group:"answer" help:"List the organisations in the system."`
 	Employer      employerCmd      `cmd:"" group:"answer" help:"Add an employer to the system."`
-	Workplaces    workplacesCmd    `cmd:"" group:"answer" help:"List hospitals and other workplaces, local ones first."`
+	Workplaces    workplacesCmd    `cmd:"" group:"answer" help:"List hospitals and other workplaces, starting with local ones."`
 	Workplace     workplaceCmd     `cmd:"" group:"answer" help:"Add or correct a workplace."`
 	Area          areaCmd          `cmd:"" group:"answer" help:"Show, correct or check the rental area for a postcode."`
 	Retention     retentionCmd     `cmd:"" group:"answer" help:"Show or set how long an organisation keeps the details of its arrivals."`
 
 	Guardian guardianCmd `cmd:"" group:"speakup" help:"Show your Freedom to Speak Up guardian, or enter your details as a guardian."`
-	Concern  concernCmd  `cmd:"" group:"speakup" help:"Write to a guardian in confidence, and read or answer concerns."`
+	Concern  concernCmd  `cmd:"" group:"speakup" help:"Raise a concern with a guardian in confidence, or read and reply to concerns."`
 
-	Cover   coverCmd   `cmd:"" group:"progress" help:"Compare the support that each organisation offers and gives."`
-	Assess  assessCmd  `cmd:"" group:"progress" help:"Show or answer an organisation's self-assessment."`
+	Cover   coverCmd   `cmd:"" group:"progress" help:"Compare the support that each organisation offers and how much it has given."`
+	Assess  assessCmd  `cmd:"" group:"progress" help:"Show or complete an organisation's self-assessment."`
 	Pledge  pledgeCmd  `cmd:"" group:"progress" help:"Show the action plan, and add or change pledges."`
 	Figures figuresCmd `cmd:"" group:"progress" help:"Show, enter or import yearly workforce figures."`
 
-	Node  nodeCmd  `cmd:"" group:"connect" help:"Keep this computer connected to the others until you stop the command."`
+	Node  nodeCmd  `cmd:"" group:"connect" help:"Keep this computer connected to the other computers until you stop the command."`
 	Mail  mailCmd  `cmd:"" group:"connect" help:"Test your trust’s email relay."`
 	Sync  syncCmd  `cmd:"" group:"connect" help:"Share changes with other computers until this one is up to date."`
-	Peers peersCmd `cmd:"" group:"connect" help:"List the other computers and their status at the last connection."`
+	Peers peersCmd `cmd:"" group:"connect" help:"List the other computers and whether each was up to date when it last connected."`
 
 	Export exportCmd `cmd:"" group:"connect" help:"Save rooms, arrivals and offers as files that another system can import."`
 
@@ -118,13 +118,13 @@ type cli struct {
 		Import bundleImportCmd `cmd:"" help:"Import new changes from a transfer file."`
 	} `cmd:"" group:"connect" help:"Use a USB stick to share data without a network."`
 
-	Digest     digestCmd     `cmd:"" group:"keep" help:"Print a hash of the data. Computers with the same data print the same hash."`
+	Digest     digestCmd     `cmd:"" group:"keep" help:"Print a code (hash) for comparing data. Computers with the same data show the same code."`
 	Verify     verifyCmd     `cmd:"" group:"keep" help:"Check the database, change history, signatures and records for damage."`
 	Backup     backupCmd     `cmd:"" group:"keep" help:"Back up all data to one file. You do not need to close Settle first."`
-	Status     statusCmd     `cmd:"" group:"keep" help:"Show a summary of the data folder and any changes that are waiting."`
+	Status     statusCmd     `cmd:"" group:"keep" help:"Show a summary of this computer's data, including any changes waiting to be shared."`
 	Passphrase passphraseCmd `cmd:"" group:"keep" help:"Lock this computer's key with a passphrase, or remove the passphrase."`
-	Renew      renewCmd      `cmd:"" group:"keep" help:"Give this computer a new key, for example if its clock was set far ahead."`
-	Keeper     keeperCmd     `cmd:"" group:"keep" help:"Show which computer manages a room's calendar or an offer, or transfer it to another computer."`
+	Renew      renewCmd      `cmd:"" group:"keep" help:"Give this computer a new key, for example if its clock was wrongly set to a future date."`
+	Keeper     keeperCmd     `cmd:"" group:"keep" help:"Show or change which computer manages a room's calendar or an offer."`
 
 	Completion completionCmd `cmd:"" group:"shell" help:"Print a tab completion script for bash, zsh or fish."`
 	Complete   completeCmd   `cmd:"" name:"_complete" group:"shell" hidden:"" passthrough:"" help:"Print the possible completions for a command."`
@@ -145,8 +145,8 @@ var groups = []kong.Group{
 	{Key: "shell", Title: "Shell tools"},
 }
 
-const description = "Settle finds fairly priced rooms and volunteer help for colleagues from overseas. " +
-	"Use settlectl to do the same tasks as the desktop app from a terminal or script."
+const description = "Settle helps you find fairly priced rooms and volunteer support for colleagues from overseas. " +
+	"With settlectl, you can do the same tasks as in the desktop app from a terminal or script."
 
 // parser returns the parser of the grammar into c.
 func parser(c *cli, e *env, args []string) (*kong.Kong, error) {

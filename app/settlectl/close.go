@@ -9,7 +9,7 @@ import (
 
 // closeCmd closes an arrival who will not come.
 type closeCmd struct {
-	Arrival string             `arg:"" help:"The arrival's ID, or its first characters."`
+	Arrival string             `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	Reason  marketplace.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons}"`
 }
 
@@ -35,7 +35,7 @@ func (c *closeCmd) Run(e *env) error {
 		}{id.String(), true, list(told)}, func(p *paper) {
 			p.f("%s is not coming. Their record has been closed.\n", line(d.Name))
 			if len(told) > 0 {
-				p.f("Their requests, bookings and volunteers have been cancelled. Settle will notify %s.\n", line(strings.Join(told, ", ")))
+				p.f("Their requests, bookings and volunteer support have been cancelled. Settle will notify %s.\n", line(strings.Join(told, ", ")))
 			}
 		})
 	})
@@ -43,7 +43,7 @@ func (c *closeCmd) Run(e *env) error {
 
 // reopenCmd reopens a closed arrival.
 type reopenCmd struct {
-	Arrival string `arg:"" help:"The arrival's ID, or its first characters."`
+	Arrival string `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 }
 
 // Run opens the arrival and shows it.

@@ -14,25 +14,25 @@ import (
 // colleagueCmd keeps the international colleagues who have no flight or stay in Settle.
 type colleagueCmd struct {
 	List   colleagueListCmd   `cmd:"" default:"1" help:"List the colleagues who have been added."`
-	Add    colleagueAddCmd    `cmd:"" help:"Add a colleague. You can then find them a mentor with settlectl pair ask ID --kind mentor."`
+	Add    colleagueAddCmd    `cmd:"" help:"Add a colleague. You can then request a mentor for them with settlectl pair ask ID --kind mentor."`
 	Change colleagueChangeCmd `cmd:"" help:"Correct a colleague’s details."`
 	Remove colleagueRemoveCmd `cmd:"" help:"Stop a colleague's volunteer support, and erase the details you entered."`
 }
 
 type colleagueFlags struct {
 	Name      *string      `help:"Their full name."`
-	Org       organisation `placeholder:"TRUST" help:"Their employer. Default: yours."`
-	Group     *string      `help:"Staff group, such as nurse."`
-	Workplace *string      `help:"Name or code of their workplace."`
-	Languages []string     `placeholder:"LANGUAGE" help:"Languages they speak, separated by commas."`
-	Phone     *string      `help:"Their phone number. It is shared with the volunteer who accepts."`
+	Org       organisation `placeholder:"TRUST" help:"Their employer. Default: your organisation."`
+	Group     *string      `help:"Their staff group, such as nurse."`
+	Workplace *string      `help:"The name or code of their workplace."`
+	Languages []string     `placeholder:"LANGUAGE" help:"The languages they speak, separated by commas."`
+	Phone     *string      `help:"Their phone number. This is shared with the volunteer who agrees to help."`
 	Contact   *string      `placeholder:"HOW" help:"How and when they like to be contacted."`
-	Manager   *string      `placeholder:"NAME" help:"Their manager, who will never be suggested as their volunteer."`
-	MatchBy   *string      `placeholder:"language,abroad" help:"Prefer a volunteer who shares a language, or who also moved to the UK."`
+	Manager   *string      `placeholder:"NAME" help:"Their manager's name. Settle will never suggest their manager as their volunteer."`
+	MatchBy   *string      `placeholder:"language,abroad" help:"Whether they would like a volunteer who speaks the same language (language) or who has also moved to the UK (abroad)."`
 }
 
 type colleagueArg struct {
-	Colleague string `arg:"" help:"The colleague's ID, or its first characters."`
+	Colleague string `arg:"" help:"The ID of the colleague. You can enter just the first 6 characters."`
 }
 
 type (
@@ -65,7 +65,8 @@ func (e *env) recordedColleague(s *sqlite.Store, typed string) (*match.Colleague
 	if i := slices.IndexFunc(all, func(c match.Colleague) bool { return c.Colleague == id }); i >= 0 && err == nil {
 		return &all[i], nil
 	}
-	return nil, cmp.Or(err, error(marketplace.Errorf(marketplace.NotFound, "There is no colleague with this ID. Check settlectl colleague list.")))
+	return nil, cmp.Or(err, error(marketplace.Errorf(marketplace.NotFound, "There is no colleague with this ID. "+
+		"Run settlectl colleague list to check the ID.")))
 }
 
 func (e *env) arrivalOrColleague(s *sqlite.Store, typed string) (marketplace.ID, error) {

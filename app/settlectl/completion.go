@@ -10,7 +10,7 @@ import (
 
 // completionCmd prints what a shell needs to complete settlectl's commands.
 type completionCmd struct {
-	Shell string `arg:"" enum:"bash,zsh,fish" help:"The shell: bash, zsh or fish."`
+	Shell string `arg:"" enum:"bash,zsh,fish" help:"The shell you use: bash, zsh or fish."`
 }
 
 // Each script calls settlectl for the candidates, so it always matches the installed version.

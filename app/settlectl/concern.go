@@ -20,14 +20,14 @@ type concernCmd struct {
 	List     concernListCmd     `cmd:"" help:"List the concerns sent to you as a guardian."`
 	Read     concernReadCmd     `cmd:"" help:"Show a concern and its replies."`
 	Reply    concernReplyCmd    `cmd:"" help:"Send a reply. The text is read from standard input."`
-	Close    concernCloseCmd    `cmd:"" help:"Close a concern. A reply opens it again."`
-	HandOver concernHandOverCmd `cmd:"" help:"Let another guardian read a concern. A guardian can ask, but only the person who raised it can agree."`
+	Close    concernCloseCmd    `cmd:"" help:"Close a concern. It will reopen if anyone replies."`
+	HandOver concernHandOverCmd `cmd:"" help:"Let another guardian read a concern. A guardian can suggest this, but the person who raised the concern must agree."`
 }
 
 type concernWriteCmd struct {
-	To    []string     `placeholder:"GUARDIAN" sep:"none" xor:"to" help:"A guardian's name or ID. Can be repeated. Default: your organisation's guardians."`
+	To    []string     `placeholder:"GUARDIAN" sep:"none" xor:"to" help:"The name or ID of a guardian. Repeat this option to add more guardians. Default: your organisation's guardians."`
 	Org   organisation `placeholder:"ODS" xor:"to" help:"Write to another organisation's guardians instead."`
-	Named bool         `help:"Let the guardian give your name to others. Default: you ask not to be named."`
+	Named bool         `help:"Let the guardian share your name with others. If you leave this out, the guardian is asked not to name you."`
 }
 
 // Run sends the concern and prints its code.
@@ -84,8 +84,9 @@ func (c *concernWriteCmd) chooseReaders(e *env, s *sqlite.Store) (to []marketpla
 		})
 	}
 	if len(to) == 0 && len(speakup.Reading(all)) > 0 {
-		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardian at this organisation "+
-			"reads concerns in Settle. See settlectl guardian --all, then phone a guardian or choose another with --to.")
+		return nil, marketplace.Errorf(marketplace.Refused, "Your concern has not been sent, because no guardian at this "+
+			"organisation reads concerns in Settle. Run settlectl guardian --all to list the guardians. "+
+			"You can phone one, or use --to to write to a different guardian.")
 	}
 	return to, speakup.CheckReaders(all, to)
 }
@@ -109,7 +110,7 @@ func (e *env) readTyped(what string) (string, error) {
 		return "", e.ctx.Err()
 	case err := <-done:
 		if len(text) == maxTyped {
-			err = marketplace.Errorf(marketplace.Invalid, "Your %s is too long. Shorten it to 4,000 characters.", what)
+			err = marketplace.Errorf(marketplace.Invalid, "Your %s is too long. It must be 4,000 characters or fewer.", what)
 		}
 		return string(text), err
 	}
@@ -117,8 +118,8 @@ func (e *env) readTyped(what string) (string, error) {
 
 // concernChoice is how a guardian or a writer names a concern.
 type concernChoice struct {
-	ID       string `arg:"" optional:"" help:"The concern's ID, or its first characters. Only for guardians."`
-	CodeFile string `placeholder:"FILE" help:"A file that contains your code, if you wrote the concern. Use - to read the code from standard input."`
+	ID       string `arg:"" optional:"" help:"The ID of the concern, if you are a guardian. You can enter just the first 6 characters."`
+	CodeFile string `placeholder:"FILE" help:"If you raised the concern, enter the name of a file that contains your code. Use - to read the code from standard input."`
 }
 
 func (c concernChoice) openInbox(e *env, s *sqlite.Store) (*speakup.Inbox, error) {
@@ -139,7 +140,8 @@ func (c concernChoice) openInbox(e *env, s *sqlite.Store) (*speakup.Inbox, error
 		err = errors.Join(err, f.Close())
 	}
 	if err != nil {
-		return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot read the file with your code. Check the file's name.")
+		return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot read the file that contains your code. "+
+			"Check the file name.")
 	}
 	return speakup.ForCode(s, string(code))
 }
@@ -147,7 +149,7 @@ func (c concernChoice) openInbox(e *env, s *sqlite.Store) (*speakup.Inbox, error
 // showAfter opens the concern, applies change if it is not nil, and prints the result.
 func (c concernChoice) showAfter(e *env, change func(*speakup.Inbox, marketplace.ID) error) error {
 	if c == (concernChoice{}) {
-		return usageError{errors.New("enter the concern's ID, or use --code-file if you wrote it")}
+		return usageError{errors.New("enter the ID of the concern, or use --code-file if you raised the concern yourself")}
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		in, err := c.openInbox(e, s)
@@ -213,12 +215,12 @@ func (e *env) printConcern(s *sqlite.Store, c speakup.Concern, forWriter bool) e
 			p.f("\n%s, %s\n  %s\n", line(cmp.Or(m.Guardian, "Person speaking up")), m.At, strings.ReplaceAll(m.Text, "\n", "\n  "))
 		}
 		if forWriter && len(c.Proposed) > 0 {
-			p.f("\nTo agree, use settlectl concern hand-over --to %s with your --code-file.\n", short(c.Proposed[0].Person))
+			p.f("\nTo agree, run settlectl concern hand-over --to %s and add --code-file with the file that contains your code.\n", short(c.Proposed[0].Person))
 		}
 		switch {
 		case !forWriter || c.State == speakup.Closed:
 		case len(c.Readers) == 0:
-			p.f("\n%s Use settlectl concern hand-over.\n", speakup.NoReaders)
+			p.f("\n%s To do this, use settlectl concern hand-over.\n", speakup.NoReaders)
 		case c.ReplyDue != 0:
 			p.f("\n%s\n%s\n", delivery, line(speakup.IfNoReply(c.ReplyDue, c.Readers)))
 		}
@@ -258,7 +260,8 @@ type concernReplyCmd struct{ concernChoice }
 // Run sends the reply.
 func (c *concernReplyCmd) Run(e *env) error {
 	if c.CodeFile == "-" && !atTerminal() {
-		return usageError{errors.New("the reply comes from standard input, so put the code in a file")}
+		return usageError{errors.New("you cannot use standard input for both the reply and the code. " +
+			"Save the code in a file and use --code-file FILE")}
 	}
 	return c.showAfter(e, func(in *speakup.Inbox, id marketplace.ID) error {
 		text, err := e.readTyped("reply")
@@ -278,7 +281,7 @@ func (c *concernCloseCmd) Run(e *env) error {
 
 type concernHandOverCmd struct {
 	concernChoice
-	To string `required:"" placeholder:"GUARDIAN" help:"The guardian's name or ID. Enter your own name to add your other computers."`
+	To string `required:"" placeholder:"GUARDIAN" help:"The name or ID of the guardian. If you are a guardian, enter your own name to read the concern on your other computers."`
 }
 
 // Run asks for the hand-over, or makes it.

@@ -9,9 +9,9 @@ import (
 
 // memberContactCmd shows or changes how a member is reached.
 type memberContactCmd struct {
-	Person      string  `arg:"" optional:"" help:"The person's ID, or its first characters. Default: you."`
-	Email       *string `placeholder:"ADDRESS" help:"Email address. An empty value removes it."`
-	Phone       *string `placeholder:"TEXT" help:"Phone number. An empty value removes it."`
+	Person      string  `arg:"" optional:"" help:"The ID of the person. You can enter just the first 6 characters. Default: you."`
+	Email       *string `placeholder:"ADDRESS" help:"Their email address. To remove it, enter an empty value."`
+	Phone       *string `placeholder:"TEXT" help:"Their phone number. To remove it, enter an empty value."`
 	Mail        string  `enum:",on,off" default:"" placeholder:"on|off" help:"Whether Settle sends them emails."`
 	LeadsAnswer string  `enum:",yes,no" default:"" placeholder:"yes|no" help:"Whether their leads can answer requests on their behalf. If you choose yes for yourself, your leads can see your address."`
 }
@@ -51,7 +51,7 @@ func (c *memberContactCmd) Run(e *env) error {
 
 // forFlag lets a lead act for a host or volunteer who does not use Settle.
 type forFlag struct {
-	For string `placeholder:"PERSON" help:"The ID of a member who does not use Settle, if you are their lead. Default: you."`
+	For string `placeholder:"PERSON" help:"If you are a lead acting for a member who does not use Settle, enter their ID. Default: you."`
 }
 
 // person returns zero for the user.
@@ -70,13 +70,14 @@ func (e *env) member(s *sqlite.Store, id marketplace.ID) (marketplace.MemberRow,
 			return m, nil
 		}
 	}
-	return marketplace.MemberRow{}, cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "This person is not a member."))
+	return marketplace.MemberRow{}, cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "This person has not "+
+		"joined this system. Check the ID with settlectl members."))
 }
 
 // listingOwnerCmd records whose room the leads manage.
 type listingOwnerCmd struct {
 	roomArg
-	Person string `arg:"" help:"The host's ID, or its first characters."`
+	Person string `arg:"" help:"The ID of the host. You can enter just the first 6 characters."`
 }
 
 // Run records it.

@@ -245,8 +245,8 @@ func (e *env) until(holds func() (bool, error)) error {
 		case <-e.ctx.Done():
 			return e.ctx.Err()
 		case <-deadline.C:
-			return marketplace.Errorf(marketplace.Unavailable, "The demo's computers could not connect over this "+
-				"computer's internal network. Check that the loopback interface is turned on.")
+			return marketplace.Errorf(marketplace.Unavailable, "The demo's simulated computers could not connect to each "+
+				"other. Ask your IT team to check that this computer's loopback interface (localhost) is turned on.")
 		}
 	}
 }

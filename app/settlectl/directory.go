@@ -14,12 +14,12 @@ import (
 // directoryCmd searches and changes the directory.
 type directoryCmd struct {
 	Search  directorySearchCmd  `cmd:"" default:"withargs" help:"List or search the directory. This is the default."`
-	Add     directoryAddCmd     `cmd:"" help:"Add an entry. Every member can read it, and it is printed in arrival packs."`
-	Edit    directoryEditCmd    `cmd:"" help:"Change an entry. An empty value clears that detail."`
+	Add     directoryAddCmd     `cmd:"" help:"Add an entry. All members can see it, and it will appear in arrival packs."`
+	Edit    directoryEditCmd    `cmd:"" help:"Change an entry. To remove a detail, enter an empty value for it."`
 	Remove  directoryRemoveCmd  `cmd:"" help:"Remove an entry."`
 	Restore directoryRestoreCmd `cmd:"" help:"Restore a removed entry."`
 	Export  directoryExportCmd  `cmd:"" help:"Save your organisation's own entries as a spreadsheet that you can edit and import."`
-	Erase   directoryEraseCmd   `cmd:"" name:"erase-removed" help:"Permanently erase removed entries and earlier versions from every computer. Only for coordinators."`
+	Erase   directoryEraseCmd   `cmd:"" name:"erase-removed" help:"Permanently erase removed entries, and earlier versions of entries, from every computer. Only coordinators can do this."`
 }
 
 func (f ownerFlag) withDirectory(e *env, do func(*sqlite.Store, *directory.Directory) error) error {
@@ -39,7 +39,11 @@ type categoryFlag struct {
 func (f categoryFlag) parse() (directory.Category, error) {
 	category, ok := directory.ParseCategory(f.Category)
 	if !ok && f.Category != "" {
-		return "", usageError{fmt.Errorf("--category must be one of %v", directory.Categories())}
+		var names []string
+		for _, c := range directory.Categories() {
+			names = append(names, string(c))
+		}
+		return "", usageError{fmt.Errorf("enter one of these categories after --category: %s", strings.Join(names, ", "))}
 	}
 	return category, nil
 }
@@ -128,12 +132,12 @@ func (c *directorySearchCmd) Run(e *env) error {
 type directoryFlags struct {
 	Name *string `placeholder:"TEXT" help:"Name of the service, group or event."`
 	categoryFlag
-	Description *string          `placeholder:"TEXT" help:"What it offers, and who it is for."`
+	Description *string          `placeholder:"TEXT" help:"A description of what is offered and who it is for."`
 	Phone       *string          `placeholder:"TEXT" help:"Phone number."`
 	Email       *string          `placeholder:"TEXT" help:"Email address."`
 	Website     *string          `placeholder:"TEXT" help:"Website address."`
 	Address     *string          `placeholder:"TEXT" help:"Address or meeting place."`
-	Date        marketplace.Date `placeholder:"DATE" help:"Date of an event. It is not shown after this day."`
+	Date        marketplace.Date `placeholder:"DATE" help:"The date of the event. The event is hidden after this date."`
 	Times       *string          `placeholder:"TEXT" help:"Opening hours or meeting times."`
 }
 
@@ -161,7 +165,7 @@ type directoryAddCmd struct {
 // Run adds it, as a service or an event unless the category is given.
 func (c *directoryAddCmd) Run(e *env) error {
 	if c.Name == nil {
-		return usageError{errors.New("missing flags: --name=TEXT")}
+		return usageError{errors.New("enter a name with --name")}
 	}
 	return c.saveItem(e, func(*directory.Directory) (it directory.Item, err error) {
 		if it.Category = directory.Service; !c.Date.IsZero() {
@@ -198,7 +202,7 @@ func (f ownerFlag) saveItem(e *env, item func(*directory.Directory) (directory.I
 }
 
 type directoryEntryArg struct {
-	Entry string `arg:"" help:"The entry's ID, or its first characters."`
+	Entry string `arg:"" help:"The ID of the entry. You can enter just the first 6 characters."`
 	ownerFlag
 }
 
@@ -210,7 +214,8 @@ func (a directoryEntryArg) change(e *env, edit func(*directory.Item) error) erro
 		})
 		it, ok := d.Item(id)
 		if err != nil || !ok {
-			return it, cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "This entry is not in the directory. Check the ID and --org."))
+			return it, cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "This entry is not in the directory. "+
+				"Check the ID, and the organisation you entered with --org."))
 		}
 		err = edit(&it)
 		return it, err

@@ -21,7 +21,7 @@ type importDirectoryCmd struct {
 // Run imports them.
 func (c *importDirectoryCmd) Run(e *env) error {
 	if c.Source != "" {
-		e.say("--source was not used, because entries are recognised by their ID or name.")
+		e.say("Settle has ignored --source, because it identifies directory entries by their ID or name.")
 	}
 	return c.run(e, intake.DirectoryColumns, func(s *sqlite.Store, t *intake.Table, a intake.Answers, _ *assets.Reference) (*intake.Plan, error) {
 		a.All = map[string]string{"trust_ods": c.Org}

@@ -63,7 +63,7 @@ func (e *env) fail(err error) int {
 		return exitUsage
 	}
 	if own := (*marketplace.Error)(nil); !errors.As(err, &own) && errors.Is(err, context.Canceled) {
-		e.say("The command was stopped. Anything reported as done has been saved, and nothing was left half finished.")
+		e.say("The command was stopped. Anything shown as done has been saved, and nothing has been left half finished.")
 		return exitFailed
 	}
 	e.say("%s", marketplace.Sentence(err))

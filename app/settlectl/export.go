@@ -17,7 +17,7 @@ import (
 
 // exportCmd writes what another system can import.
 type exportCmd struct {
-	Folder string `arg:"" type:"path" help:"A new or empty folder for rooms.csv, unavailable.csv, arrivals.csv, offers.csv and, if needed, directory.csv."`
+	Folder string `arg:"" type:"path" help:"A new or empty folder to save the files in. Settle creates rooms.csv, unavailable.csv, arrivals.csv, offers.csv and, if needed, directory.csv."`
 	Close  bool   `help:"Pause the exported rooms and offers and close the exported arrivals, so that nothing is booked twice."`
 }
 
@@ -65,14 +65,15 @@ func (c *exportCmd) Run(e *env) error {
 		return e.answer(out, func(p *paper) {
 			p.f("%s now contains the %s, %s and %s that you have access to.\n", line(c.Folder), plural.Count(out.Rows["rooms"], "room", "rooms"), plural.Count(out.Rows["arrivals"], "arrival", "arrivals"), plural.Count(out.Rows["offers"], "offer", "offers"))
 			p.f("In the other system, run settlectl import rooms rooms.csv --unavailable unavailable.csv. " +
-				"Then run import arrivals and import offers. You will need to invite people again there. " +
-				"Completed steps and encrypted answers are not exported. " +
-				"The files contain names and addresses, so delete them afterwards.\n")
+				"Then run settlectl import arrivals and settlectl import offers. " +
+				"You will need to invite people to the other system. Completed steps and encrypted answers have not been " +
+				"exported. The files contain names and addresses, so delete them afterwards.\n")
 			if out.Rows["directory"] > 0 {
 				p.f("To copy the directory, use settlectl import directory directory.csv.\n")
 			}
 			if !c.Close && len(after) > 0 {
-				p.f("Everything can still be booked in this system. To stop that, run settlectl export with --close.\n")
+				p.f("Bookings can still be made in this system. To prevent double bookings, run settlectl export again " +
+					"with --close.\n")
 			}
 		})
 	})

@@ -111,12 +111,12 @@ func (c *figuresShowCmd) Run(e *env) error {
 }
 
 type figuresSetCmd struct {
-	Year           figuresYear `required:"" placeholder:"YEAR" help:"The year in which the 12 months ended, like 2026 or 2025/26."`
-	Group          string      `default:"all" help:"Who the figures cover. Use all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown)."`
+	Year           figuresYear `required:"" placeholder:"YEAR" help:"The year that the figures cover, such as 2025/26. You can also enter just the year they end in, such as 2026."`
+	Group          string      `default:"all" help:"Who the figures cover. Enter all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown)."`
 	Headcount      string      `placeholder:"N" help:"The average number of people in post."`
-	Leavers        string      `placeholder:"N" help:"How many people left."`
+	Leavers        string      `placeholder:"N" help:"The number of people who left."`
 	Reason         string      `help:"The main reason for leaving: pay, career, relocation, balance, treatment or other."`
-	Promoted       string      `placeholder:"N" help:"How many people moved to a higher band or grade."`
+	Promoted       string      `placeholder:"N" help:"The number of people who moved to a higher band or grade."`
 	Harassment     string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced harassment or bullying."`
 	Discrimination string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced discrimination."`
 	Progression    string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who think career progression is fair."`
@@ -141,10 +141,10 @@ func (c *figuresSetCmd) Run(e *env) error {
 }
 
 type figuresImportCmd struct {
-	File   string      `arg:"" type:"path" help:"A table with one row for each year and group."`
-	Sheet  string      `help:"The sheet to read. Default: the one with workforce headings."`
-	Year   figuresYear `placeholder:"YEAR" help:"The year for rows that do not have one."`
-	DryRun bool        `help:"Show what would be stored, without saving it."`
+	File   string      `arg:"" type:"path" help:"A CSV or XLSX file with one row for each year and group."`
+	Sheet  string      `help:"The sheet to import. Default: the sheet that contains the workforce figures."`
+	Year   figuresYear `placeholder:"YEAR" help:"The year to use for any rows that do not include a year."`
+	DryRun bool        `help:"Preview the figures without saving them."`
 	ownOrgFlag
 }
 
@@ -185,7 +185,8 @@ func (c *figuresRemoveCmd) Run(e *env) error {
 	return e.withProgress(c.Org, func(s *sqlite.Store, p *assess.Progress, org string) error {
 		year := int(c.Year)
 		if !slices.ContainsFunc(p.Years(org), func(y assess.Year) bool { return y.Year == year }) {
-			return marketplace.Errorf(marketplace.NotFound, "There are no figures for %d. Check the year with settlectl figures.", year)
+			return marketplace.Errorf(marketplace.NotFound, "There are no figures for %d. Run settlectl figures to see "+
+				"which years have figures.", year)
 		}
 		if _, err := e.do(s, assess.SaveFigures{Org: org, Years: []assess.Year{assess.NewYear(year)}, Replace: true}); err != nil {
 			return err

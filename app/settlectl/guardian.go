@@ -12,13 +12,13 @@ import (
 
 // guardianCmd shows the Freedom to Speak Up guardians, or sets the details of one.
 type guardianCmd struct {
-	All           bool    `help:"Show the guardians of every organisation."`
-	Set           bool    `help:"Enter your own details as a guardian. Details that you leave out stay the same."`
-	Phone         *string `placeholder:"TEXT" help:"Work phone number. All staff can see it."`
-	Hours         *string `placeholder:"TEXT" help:"When people can call."`
+	All           bool    `help:"Show the guardians for all organisations."`
+	Set           bool    `help:"Enter your own details as a guardian. Any details you leave out will not change."`
+	Phone         *string `placeholder:"TEXT" help:"Your work phone number. All staff can see this."`
+	Hours         *string `placeholder:"TEXT" help:"The days and times when people can phone you."`
 	Deputy        *bool   `negatable:"" help:"Record that you are a deputy guardian."`
-	ReadsConcerns *bool   `negatable:"" help:"Receive concerns on this computer. Only use a computer that no one else uses."`
-	Person        string  `placeholder:"GUARDIAN" help:"The name or ID of a guardian who has not entered their own details. Only for registrars."`
+	ReadsConcerns *bool   `negatable:"" help:"Receive concerns on this computer. Only do this if nobody else uses the computer."`
+	Person        string  `placeholder:"GUARDIAN" help:"Enter details on behalf of a guardian who has not added their own. Give their name or ID. Only Settle registrars can do this."`
 }
 
 type guardianOut struct {
@@ -110,8 +110,8 @@ func (e *env) guardianNamed(s *sqlite.Store, typed string) (marketplace.Guardian
 	})
 	if len(all) != 1 {
 		return marketplace.Guardian{}, marketplace.Errorf(marketplace.NotFound,
-			"%q does not match exactly one guardian. Enter a full name from settlectl guardian --all, or an ID from "+
-				"settlectl members.", line(clip(typed)))
+			"Settle cannot tell which guardian you mean by %q. Enter a full name from settlectl guardian --all, or an ID "+
+				"from settlectl members.", line(clip(typed)))
 	}
 	return all[0], nil
 }

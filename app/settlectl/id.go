@@ -22,7 +22,7 @@ func pick(what, typed string, page func(offset int) ([]marketplace.ID, error)) (
 	}
 	if len(typed) < minIDDigits || len(typed) > 32 || strings.Trim(typed, "0123456789abcdef") != "" {
 		return marketplace.ID{}, marketplace.Errorf(marketplace.Invalid,
-			"%q is not the ID of %s. Copy at least the first %d characters of the ID from a list.", line(clip(typed)), what, minIDDigits)
+			"%q is not a valid ID for %s. Find the ID in the list and enter at least the first %d characters.", line(clip(typed)), what, minIDDigits)
 	}
 	var found marketplace.ID
 	for offset := 0; ; offset += pageRows {
@@ -132,7 +132,7 @@ func (e *env) device(s *sqlite.Store, typed string) (found marketplace.DeviceID,
 	typed = strings.ToLower(strings.TrimSpace(typed))
 	if len(typed) < minIDDigits || len(typed) > 64 || strings.Trim(typed, "0123456789abcdef") != "" {
 		return found, marketplace.Errorf(marketplace.Invalid,
-			"%q is not a computer's ID. Copy at least the first %d characters of the ID from settlectl members.", line(clip(typed)), minIDDigits)
+			"%q is not a valid ID for a computer. Find the ID with settlectl members and enter at least the first %d characters.", line(clip(typed)), minIDDigits)
 	}
 	all, err := e.devices(s)
 	if err != nil {

@@ -41,7 +41,7 @@ func (c *importPeopleCmd) invite(e *env, s *sqlite.Store, p *intake.Plan, a *imp
 	}
 	n, err := job.Run(e.ctx, s)
 	if err != nil {
-		e.say("The people have been imported. Run this command again to invite the rest.")
+		e.say("The people have been imported, but not all of them have been invited. Run this command again to invite the rest.")
 	}
 	if a.Invited = &n; err == nil || n > 0 {
 		e.say("%s", line(job.Summary(n)))

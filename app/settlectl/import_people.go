@@ -42,5 +42,5 @@ func joining(a intake.Alike) string {
 	if a.Arrival.IsZero() {
 		return ""
 	}
-	return " settlectl arrival " + short(a.Arrival) + " --same-as " + short(a.Known.Arrival)
+	return " To merge them, run: settlectl arrival " + short(a.Arrival) + " --same-as " + short(a.Known.Arrival)
 }

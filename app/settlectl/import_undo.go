@@ -33,14 +33,14 @@ func (c *importUndoCmd) Run(e *env) error {
 			}
 		}
 		if more := len(u.Stays) - maxPrinted; more > 0 {
-			e.say("%d more were kept.", more)
+			e.say("Settle also kept %d more.", more)
 		}
 		if err := e.answer(struct {
 			File  string              `json:"file"`
 			Taken int                 `json:"taken_back"`
 			Stays []map[string]string `json:"stays"`
 		}{last.File, u.Taken, stays}, func(p *paper) {
-			p.f("%s\n", line(fmt.Sprintf("Import of %s: %d undone, %d kept.", last.File, u.Taken, len(u.Stays))))
+			p.f("%s\n", line(fmt.Sprintf("Undo finished for %s. Records undone: %d. Records kept: %d.", last.File, u.Taken, len(u.Stays))))
 		}); err != nil {
 			return err
 		}

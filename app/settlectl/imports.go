@@ -12,14 +12,14 @@ import (
 
 // importFlags holds the flags that all imports share.
 type importFlags struct {
-	File    string `arg:"" type:"path" help:"CSV or XLSX file. The table can be anywhere in the file."`
-	Source  string `placeholder:"NAME" help:"A name for the list. Settle uses it with the ref column to recognise rows if you import them again. Default: each row's organisation."`
-	Sheet   string `placeholder:"NAME" help:"Sheet to read. Default: the sheet that contains the table."`
+	File    string `arg:"" type:"path" help:"The CSV or XLSX file to import. The table does not have to start on the first row or sheet."`
+	Source  string `placeholder:"NAME" help:"A name for this list. If you import the list again, Settle uses this name and the ref column to match the rows. Default: the organisation in each row."`
+	Sheet   string `placeholder:"NAME" help:"The sheet to import. Default: the sheet that contains the table."`
 	Rejects string `placeholder:"FILE" type:"path" help:"Save rejected rows to this file, with the reasons. You can then correct the file and import it."`
 	DryRun  bool   `help:"Show what would be imported without changing anything."`
 
-	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Use this column for a field, such as arrival_local='Lands on'. Can be repeated."`
-	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"Use one value for all rows, such as outcode=LS2, profession=Nurse, dates='month first', rent_per=month or marked=skip. Can be repeated."`
+	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Choose which column to use for a field, such as arrival_local='Lands on'. Repeat this option for each field."`
+	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"Use the same value for every row, such as outcode=LS2, profession=Nurse, dates='month first', rent_per=month or marked=skip. Repeat this option for each field."`
 
 	afterwards func(*sqlite.Store, *intake.Plan, *importAnswer) error // runs once the rows are stored
 }
@@ -27,7 +27,7 @@ type importFlags struct {
 // importRoomsCmd imports rooms.
 type importRoomsCmd struct {
 	importFlags
-	Unavailable string `placeholder:"FILE" type:"path" help:"CSV or XLSX file of dates when rooms are unavailable, with the columns ref, from and to."`
+	Unavailable string `placeholder:"FILE" type:"path" help:"A CSV or XLSX file that lists the dates when rooms are unavailable. It needs the columns ref, from and to."`
 }
 
 // Run imports them.
@@ -119,7 +119,7 @@ func (c *importFlags) run(e *env, columns []intake.Column, plan func(*sqlite.Sto
 			}
 			out.f("%s\n", result)
 			if n := len(p.LeftOut); n > 0 {
-				out.f("Lines left out: %d.\n", n)
+				out.f("Rows left out: %d.\n", n)
 			}
 		}); err != nil {
 			return err
@@ -152,11 +152,11 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 		e.say("%s", line(r.String()))
 	}
 	if more := len(refusals) - maxPrinted; more > 0 {
-		where := "Use --rejects FILE to save them all"
+		where := "To save the full list, use --rejects FILE"
 		if c.Rejects != "" {
-			where = "They are all in " + c.Rejects
+			where = "The full list is in " + c.Rejects
 		}
-		e.say("There are %d more reasons. %s.", more, where)
+		e.say("There are %d more problems with rejected rows. %s.", more, where)
 	}
 	printed := 0
 	for i, note := range notes { // those about the whole list come first, and are never cut short
@@ -167,7 +167,8 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 		e.say("%s", line(note.String()))
 	}
 	if p.Marked > 0 && c.All[intake.AskMarked] == "" {
-		e.say("To include every marked row, add --all marked=import. To leave them all out, add --all marked=skip.")
+		e.say("Some rows are crossed out, hidden or have a status such as Withdrawn. " +
+			"To include them all, add --all marked=import. To leave them all out, add --all marked=skip.")
 	}
 	if p.Reading.RentPeriodMissing() {
 		e.say("If the rents are monthly, add --all rent_per=month.")

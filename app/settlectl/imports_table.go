@@ -51,11 +51,12 @@ func (c *importFlags) explainRefusal(e *env, t *intake.Table, columns []intake.C
 	read, message := intake.Understand(t, columns, a), line(marketplace.Sentence(cause))
 	for _, column := range read.Mapping.Missing(columns) {
 		if c.All[column.Field] == "" {
-			message += fmt.Sprintf(` Use --column %s=HEADING, or for example --all %[1]s="%s".`, column.Field, column.Example())
+			message += fmt.Sprintf(" To choose the column, add --column %s=HEADING. "+
+				"Or use the same value for every row, such as --all %[1]s=\"%s\".", column.Field, column.Example())
 		}
 	}
 	if refused, ok := errors.AsType[*marketplace.Error](cause); ok && refused.Field == "name" {
-		message += " Use --column name=HEADING."
+		message += " To choose the column, add --column name=HEADING."
 	}
 	answer := importAnswer{DryRun: c.DryRun, Table: understood(t, read), Error: message}
 	err := e.answer(answer, func(out *paper) {
@@ -96,7 +97,7 @@ func (u *understoodTable) print(out *paper) {
 		c.Heading = cmp.Or(c.Heading, fmt.Sprintf("Column %d", i+1))
 		switch {
 		case c.Field == nil:
-			out.f("%s: not read\n", line(c.Heading))
+			out.f("%s: not used\n", line(c.Heading))
 		case c.Sure:
 			out.f("%s: %s\n", line(c.Heading), *c.Field)
 		default:
@@ -129,5 +130,5 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 }
 
 func noField(field string, fields []string) error {
-	return marketplace.Errorf(marketplace.Invalid, "There is no field %q. Use one of these: %s.", field, strings.Join(fields, ", "))
+	return marketplace.Errorf(marketplace.Invalid, "There is no field called %q. Use one of these: %s.", field, strings.Join(fields, ", "))
 }

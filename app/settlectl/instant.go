@@ -7,7 +7,7 @@ import (
 
 // listingInstantCmd sets the rules by which requests are accepted at once.
 type listingInstantCmd struct {
-	Room      string `arg:"" help:"The room's ID, or its first characters."`
+	Room      string `arg:"" help:"The ID of the room. You can enter just the first 6 characters."`
 	For       string `enum:"own,any,none" default:"own" help:"Which guests to accept automatically: own (from the host's organisation), any or none."`
 	MinNights int    `help:"The minimum number of nights."`
 	MaxNights int    `help:"The maximum number of nights."`

@@ -18,13 +18,13 @@ import (
 
 // inviteCmd invites a person, or another computer of theirs.
 type inviteCmd struct {
-	Org     organisation      `placeholder:"TRUST" help:"Their organisation, by name or ODS code."`
-	Person  string            `placeholder:"NAME" help:"Their name, as colleagues know them."`
+	Org     organisation      `placeholder:"TRUST" help:"The name or ODS code of their organisation."`
+	Person  string            `placeholder:"NAME" help:"The name their colleagues know them by."`
 	Roles   marketplace.Roles `placeholder:"ROLES" help:"Their roles, separated by commas."`
 	For     string            `placeholder:"ID" help:"The ID of an existing member who needs to add another computer. Use this instead of --org, --person and --roles."`
-	Found   bool              `help:"Use with --for if their lost computer has been found and no one else has had it. Its unshared changes will then be accepted."`
+	Found   bool              `help:"Use this with --for if their lost computer has been found and nobody else has had access to it. Settle will then accept any changes it had not shared."`
 	Out     string            `required:"" placeholder:"FILE" help:"The invitation file to create. It must not already exist."`
-	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"The address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the known always-on computers."`
+	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"The network address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the addresses of your always-on computers."`
 	Days    int               `default:"14" help:"The number of days until the invitation expires. Use 0 for no expiry date."`
 	QR      bool              `name:"qr" help:"Also show the invitation as a QR code."`
 }
@@ -85,7 +85,7 @@ func (c *inviteCmd) Run(e *env) error {
 		unwritten := identity.WriteInvitation(c.Out, i)
 		if unwritten != nil {
 			out.File = ""
-			e.say("The file %s could not be saved because %s. Use the code instead.", line(c.Out), writeFailure(unwritten))
+			e.say("The file %s could not be saved because %s. Give them the invitation code instead.", line(c.Out), writeFailure(unwritten))
 		}
 		if err := e.answer(out, func(p *paper) { c.show(p, &out, command.Until) }); err != nil || unwritten == nil {
 			return err
@@ -99,8 +99,8 @@ func (e *env) warnStillLost(s *sqlite.Store, person marketplace.ID) error {
 	all, err := s.Computers(e.ctx)
 	for _, c := range all {
 		if c.Lost && c.Person == person {
-			e.say("Unshared changes on their lost computer will still be ignored. " +
-				"If it has been found and no one else has had it, invite them with --found.")
+			e.say("Settle will still ignore any changes that their lost computer had not shared. " +
+				"If the computer has been found and nobody else has had access to it, invite them again with --found.")
 		}
 	}
 	return err
@@ -126,9 +126,10 @@ func (e *env) invited(s *sqlite.Store, ref marketplace.Ref) (marketplace.ID, err
 func (c *inviteCmd) check() error {
 	switch {
 	case c.For == "" && (c.Org == "" || c.Person == "" || c.Roles == 0):
-		return usageError{errors.New("choose who to invite with --org, --person and --roles, or with --for")}
+		return usageError{errors.New("to invite someone new, use --org, --person and --roles. For an existing member, use --for")}
 	case c.For != "" && (c.Org != "" || c.Person != "" || c.Roles != 0):
-		return usageError{errors.New("--for is for an existing member, so leave out --org, --person and --roles")}
+		return usageError{errors.New("you cannot use --for with --org, --person or --roles. " +
+			"For an existing member, use --for on its own")}
 	case c.Days < 0 || c.Days > 366:
 		return usageError{errors.New("--days must be from 0 to 366")}
 	}
@@ -175,16 +176,17 @@ func (c *inviteCmd) addresses(e *env, s *sqlite.Store) ([]identity.Address, erro
 
 // show tells people what to do with it.
 func (c *inviteCmd) show(p *paper, out *invitationOut, until marketplace.Instant) {
-	once := "It can only be used once."
+	once := "The invitation can only be used once."
 	if !until.IsZero() {
-		once = "It can only be used once, and expires on " + until.String() + "."
+		once = "The invitation can only be used once. It expires on " + until.String() + "."
 	}
 	if out.File != "" {
-		p.f("The invitation for %s has been saved as %s. Only give it to them, because anyone who has it can join in their "+
-			"name. %s\n", line(out.Name), line(out.File), once)
+		p.f("The invitation for %s has been saved as %s. Do not give it to anyone else, because anyone who has it can join "+
+			"in their name. %s\n", line(out.Name), line(out.File), once)
 		p.f("They can enter this code instead of using the file:\n\n")
 	} else {
-		p.f("%s can enter this code to join. Only give it to them, because anyone who has it can join in their name. %s\n\n", line(out.Name), once)
+		p.f("%s can enter this code to join. Do not give it to anyone else, because anyone who has it can join in their "+
+			"name. %s\n\n", line(out.Name), once)
 	}
 	p.f("%s\n", identity.GroupCode(out.Code))
 	if len(out.Addresses) == 0 {

@@ -13,7 +13,7 @@ import (
 
 // gapsCmd lists what is missing for whom.
 type gapsCmd struct {
-	Within string `placeholder:"21d" help:"Show people who land within this many days (21d) or weeks (6w). Plans that have fallen through are always shown."`
+	Within string `placeholder:"21d" help:"Show people who are landing within this number of days or weeks, such as 21d or 6w. Anyone whose plans have fallen through is always shown."`
 	Org    string `placeholder:"ODS" help:"Only show arrivals at this organisation."`
 }
 
@@ -31,7 +31,7 @@ func (c *gapsCmd) filter(e *env) (f marketplace.GapFilter, err error) {
 	if c.Within != "" {
 		number, weeks := strings.CutSuffix(strings.TrimSuffix(c.Within, "d"), "w")
 		if f.Within, err = strconv.Atoi(number); err != nil || f.Within < 1 || f.Within > 9999 {
-			return f, marketplace.Errorf(marketplace.Invalid, "Enter --within in days or weeks, such as 21d or 6w.")
+			return f, marketplace.Errorf(marketplace.Invalid, "Enter a number of days or weeks after --within, such as 21d or 6w.")
 		}
 		if weeks {
 			f.Within *= 7
@@ -78,15 +78,15 @@ type journeyCmd struct {
 	Show      journeyShowCmd `cmd:"" default:"withargs" help:"Show the steps in an arrival's journey. This is the default."`
 	Done      doneCmd        `cmd:"" help:"Mark a step as done."`
 	NotNeeded notNeededCmd   `cmd:"" help:"Mark a step as not needed."`
-	Plan      planCmd        `cmd:"" help:"Plan a date for a step, or set one of these key dates: start, registration, children, heard or away."`
+	Plan      planCmd        `cmd:"" help:"Set the planned date for a step. You can also set these key dates: start (first working day), registration, children (children arrive), heard (last heard from) or away (away until)."`
 	Undo      untickCmd      `cmd:"" help:"Reopen a step."`
-	Home      nextHomeCmd    `cmd:"" help:"Show or record an arrival's next home and guarantor."`
-	Template  templateCmd    `cmd:"" help:"Show a trust's steps, or edit them as a spreadsheet."`
+	Home      nextHomeCmd    `cmd:"" help:"Show or record where someone will live next, and who their guarantor is."`
+	Template  templateCmd    `cmd:"" help:"Show the journey steps that a trust uses, or edit them in a spreadsheet."`
 }
 
 // arrivalArg is the arrival that a command is about.
 type arrivalArg struct {
-	Arrival string `arg:"" help:"The arrival's ID, or its first characters."`
+	Arrival string `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 }
 
 // journeyEdit turns flags into commands.
@@ -172,7 +172,7 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 	}
 	return e.answer(out, func(p *paper) {
 		if j.Stopped {
-			p.f("This journey has stopped, so there will be no reminders about its steps.\n")
+			p.f("This journey has ended, so you will not get any more reminders about its steps.\n")
 		}
 		for _, day := range marketplace.JourneyDays {
 			if key == day || key == "" && !j.Days[day].IsZero() {
@@ -186,7 +186,7 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 }
 
 type tickArgs struct {
-	Arrival string `arg:"" help:"The arrival's ID, or its first characters. Separate several IDs with commas."`
+	Arrival string `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters. Separate several IDs with commas."`
 	Step    string `arg:"" help:"The step's name, as shown by settlectl journey."`
 	On      string `placeholder:"DATE" help:"The date. Default: today."`
 }
@@ -226,11 +226,11 @@ func (c *tickArgs) tick(e *env, state marketplace.StepState) error {
 		case s == nil && !slices.Contains(marketplace.JourneyDays, c.Step):
 			return nil, marketplace.Errorf(marketplace.Invalid, "This journey has no step called %q. To see its steps, run: %s", clip(c.Step), words("journey", short(j.Arrival)))
 		case s != nil && s.Known && s.Status == marketplace.StatusDone:
-			e.say("Settle marked this step as done automatically from its records, so you cannot change it.")
+			e.say("You cannot change this step, because Settle marked it as done automatically.")
 			return nil, nil
 		case s != nil && state == marketplace.StepDone && s.Status == marketplace.StatusDone && s.Changed == "" && on > s.On:
-			e.say("This step is already marked as done on an earlier date, and that date still applies. "+
-				"To correct it, first run: %s", words("journey undo", short(j.Arrival), c.Step))
+			e.say("This step was already marked as done on an earlier date, and Settle has kept that date. "+
+				"To change the date, first run: %s", words("journey undo", short(j.Arrival), c.Step))
 		}
 		tick := j.Tick(c.Step, state, on)
 		if c.Step == marketplace.StepPack && state == marketplace.StepDone && j.Leads {
@@ -246,9 +246,9 @@ func (c *tickArgs) tick(e *env, state marketplace.StepState) error {
 
 type nextHomeCmd struct {
 	arrivalArg
-	State     *string          `enum:"not_planned,looking,found,not_needed" help:"One of: ${enum}."`
-	From      marketplace.Date `placeholder:"DATE" help:"The first night in the next home."`
-	Guarantor *string          `enum:"not_asked,asked,agreed,refused,not_needed" help:"One of: ${enum}."`
+	State     *string          `enum:"not_planned,looking,found,not_needed" help:"Their progress in finding a home: ${enum}."`
+	From      marketplace.Date `placeholder:"DATE" help:"The first night in their next home."`
+	Guarantor *string          `enum:"not_asked,asked,agreed,refused,not_needed" help:"The status of their request for a guarantor: ${enum}."`
 	Org       *string          `placeholder:"ODS" help:"The organisation that has been asked to be the guarantor."`
 }
 
@@ -291,14 +291,14 @@ func (c *nextHomeCmd) Run(e *env) error {
 // teamCmd shows and names who answers for an arrival.
 type teamCmd struct {
 	arrivalArg
-	Lead            *string `placeholder:"PERSON" help:"The recruitment lead, by name or ID. An empty value removes the person from a role."`
-	Pastoral        *string `placeholder:"PERSON" help:"The person who gives pastoral support, by name or ID."`
+	Lead            *string `placeholder:"PERSON" help:"The name or ID of the recruitment lead. To remove someone from any role, enter an empty value."`
+	Pastoral        *string `placeholder:"PERSON" help:"The name or ID of the person giving pastoral support."`
 	Manager         *string `placeholder:"TEXT" help:"The manager's name and contact details."`
 	Supervisor      *string `placeholder:"TEXT" help:"The supervisor's name and contact details."`
-	PastoralOutside *string `placeholder:"TEXT" help:"The person who gives pastoral support, if they are not a member of Settle."`
-	LeadContact     *string `placeholder:"TEXT" help:"How the arrival can contact their lead."`
-	PastoralContact *string `placeholder:"TEXT" help:"How the arrival can contact the person who gives pastoral support."`
-	PassOn          bool    `help:"Let the leads at the arrival's new trust see their answers and private steps. Ask the arrival first."`
+	PastoralOutside *string `placeholder:"TEXT" help:"The name of the person giving pastoral support, if they do not use Settle."`
+	LeadContact     *string `placeholder:"TEXT" help:"How the new colleague can contact their lead."`
+	PastoralContact *string `placeholder:"TEXT" help:"How the new colleague can contact the person giving pastoral support."`
+	PassOn          bool    `help:"Let the leads at the person's new trust see their answers and private steps. Ask the person for permission first."`
 }
 
 // Run names who is given, and shows the team.
@@ -374,9 +374,9 @@ type answersCmd struct {
 	arrivalArg
 	Buddy      *string `enum:"yes,no" placeholder:"yes|no" help:"Whether they want a buddy."`
 	Contact    *string `placeholder:"HOW" help:"How and when they like to be contacted."`
-	HelpWith   *string `placeholder:"KIND,…" help:"The kinds of help they want: ${helps}. You can also use --help KIND,… for this."`
-	MatchBy    *string `placeholder:"language,abroad" help:"Whether they would like a volunteer who shares a language, or who also moved to the UK."`
-	Motives    *string `placeholder:"TEXT" help:"Their reasons for coming."`
+	HelpWith   *string `placeholder:"KIND,…" help:"The types of help they want: ${helps}. You can also use --help KIND,… for this."`
+	MatchBy    *string `placeholder:"language,abroad" help:"Whether they would like a volunteer who speaks the same language (language) or who has also moved to the UK (abroad)."`
+	Motives    *string `placeholder:"TEXT" help:"Their reasons for coming to the UK."`
 	Worries    *string `placeholder:"TEXT" help:"Anything they are worried about."`
 	Companions *string `placeholder:"TEXT" help:"Who is coming with them, now or later."`
 }

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/mail"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -26,8 +27,8 @@ func (c *digestCmd) Run(e *env) error {
 		if n, err := waiting(e, s); err != nil {
 			return err
 		} else if n > 0 {
-			e.say("Some changes (%d) are waiting for others to arrive. Until they do, a matching hash does not prove that "+
-				"computers have the same data.", n)
+			e.say("This computer cannot apply %s until it receives some earlier changes. "+
+				"Until then, computers with the same hash may still have different data.", plural.Count(n, "change", "changes"))
 		}
 		return e.answer(struct {
 			Digest string `json:"digest"`
@@ -49,7 +50,7 @@ func waiting(e *env, s *sqlite.Store) (int, error) {
 
 // verifyCmd checks the data.
 type verifyCmd struct {
-	Rebuild bool `help:"Rebuild the records from the change history, if the history itself is not damaged."`
+	Rebuild bool `help:"Rebuild the records from the change history. This only works if the history is not damaged."`
 }
 
 // Run checks it.
@@ -116,8 +117,8 @@ func (c *backupCmd) Run(e *env) error {
 			File  string `json:"file"`
 			Bytes int64  `json:"bytes"`
 		}{c.File, info.Size()}, func(p *paper) {
-			p.f("The backup has been saved as %s. It does not contain a key, so keep the recovery file with it. "+
-				"Without the recovery file, the backup will be read-only.\n", c.File)
+			p.f("The backup has been saved as %s. Keep the recovery file with it, because the backup does not include this "+
+				"computer's key. Without the recovery file, you will be able to view the restored data but not change it.\n", c.File)
 		})
 	})
 }

@@ -9,9 +9,9 @@ import (
 
 // keeperCmd shows or changes the keeper of a room or an offer.
 type keeperCmd struct {
-	Room     string `arg:"" name:"room" help:"The room's or offer's ID, or its first characters."`
-	HandTo   string `placeholder:"DEVICE" xor:"next" help:"The computer to transfer the calendar or offer to. Choose another of your computers, or an always-on computer at the host's or volunteer's organisation."`
-	TakeOver bool   `xor:"next" help:"Take over the calendar or offer from a lost computer. Only for registrars."`
+	Room     string `arg:"" name:"room" help:"The ID of the room or offer. You can enter just the first 6 characters."`
+	HandTo   string `placeholder:"DEVICE" xor:"next" help:"Transfer the calendar or offer to another computer. Enter the ID of one of your computers, or an always-on computer at the host's or volunteer's organisation."`
+	TakeOver bool   `xor:"next" help:"Take over the calendar or offer from a lost computer. Only Settle registrars can do this."`
 }
 
 // keeperOut is the keeper of a room or an offer.
@@ -54,10 +54,10 @@ func (c *keeperCmd) Run(e *env) error {
 			p.f("%s is managed by %s.\n", line(what), line(by.Label()))
 			switch {
 			case by.Revoked:
-				p.f("That computer has been removed. A Settle registrar (who manages access) can take over from it with " +
-					"--take-over.\n")
+				p.f("That computer has been removed. Ask your Settle registrar (who manages access) to run this command " +
+					"with --take-over.\n")
 			case !by.Here && !by.Seen.IsZero():
-				p.f("That computer was last seen on %s.\n", by.Seen)
+				p.f("That computer last connected on %s.\n", by.Seen)
 			}
 		})
 	})

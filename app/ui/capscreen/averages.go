@@ -71,7 +71,7 @@ func newAveragesPart(f *form, base *marketplace.Cap) *averagesPart {
 	a.raise, a.source = xwidget.NewTextField(""), xwidget.NewTextField("")
 	a.raise.Suffix, a.raise.Chars, a.raise.MaxLength, a.source.MaxLength = "%", 6, 6, marketplace.MaxLine
 	a.raise.OnChanged = func(string) { f.updatePreview() }
-	a.replace = xwidget.NewCheckBox("Also replace averages that were entered or raised", func(bool) { f.updatePreview() })
+	a.replace = xwidget.NewCheckBox("Also replace averages that a coordinator has entered or raised", func(bool) { f.updatePreview() })
 	area := xwidget.NewLookup("Select an area", a.suggestAreas, nil)
 	area.OnChosen = func(o xwidget.Option) {
 		area.SetChosen(xwidget.Option{})
@@ -80,7 +80,8 @@ func newAveragesPart(f *form, base *marketplace.Cap) *averagesPart {
 	a.howField = xwidget.NewField("Average rents", rents.CautionFor(base), a.how)
 	a.areaField = xwidget.NewField("Rental area", "Select each area you want to change, or enter the name of a new one", area)
 	a.raiseField = xwidget.NewField("Increase", "", a.raise)
-	a.sourceField = xwidget.NewField("Source of the figures", "For example, a council survey and its date. Hosts can see this.", a.source)
+	a.sourceField = xwidget.NewField("Source of the figures", "Enter where the figures come from, such as a council survey "+
+		"and its date. Hosts can see this.", a.source)
 	a.arrange()
 	return a
 }
@@ -96,7 +97,7 @@ func (a *averagesPart) arrange() {
 	case raiseAverages:
 		fields = append(fields, a.raiseField, a.sourceField)
 	case importAverages:
-		a.fileName.Content = "The file needs the columns “Area” and “Average rent a week”."
+		a.fileName.Content = "Choose a file with the columns “Area” and “Average rent a week”."
 		fields = append(fields, chooser, a.sourceField)
 	case loadRates:
 		a.fileName.Content = "Use the England file from “Universal Credit Local Housing Allowance rates” on GOV.UK."

@@ -48,8 +48,8 @@ func (s *screen) change() {
 	f.from = xwidget.NewDateField(func(time.Time) { f.dateChanged() })
 	f.from.Now, f.from.Min = s.desk.Now, s.today().Time()
 	f.from.SetValue(s.today().Time())
-	f.percentField = xwidget.NewField("Percentage", "The cap as a percentage of each area’s average rent", f.percent)
-	f.fromField = xwidget.NewField("Start date", "Today or later", f.from)
+	f.percentField = xwidget.NewField("Percentage", "Enter the cap as a percentage of each area’s average rent", f.percent)
+	f.fromField = xwidget.NewField("Start date", "Enter today’s date or a later one", f.from)
 	f.averages = newAveragesPart(f, &base.Cap)
 	f.wrong = xwidget.NewErrorSummary(f.percentField, f.fromField, f.averages.sourceField)
 	ground := xwidget.NewSurface(look.ColorInset)
@@ -104,7 +104,7 @@ func (f *form) review() bool {
 		return false
 	}
 	desk, from := f.s.desk, proposal.Cap.From.Long()
-	rooms := xwidget.NewText(xwidget.Body, "Checking the rooms that are listed…")
+	rooms := xwidget.NewText(xwidget.Body, "Checking listed rooms…")
 	heading := xwidget.NewText(xwidget.Strong, fmt.Sprintf("From %s, the cap will be %d%% of the average rent.", from, proposal.Cap.Percent))
 	content := xwidget.VBox(12, heading, rooms, changesOf(proposal))
 	f.countRooms(proposal, &f.reviewing, rooms, content)
@@ -147,6 +147,6 @@ func (s *screen) shortfallBanner() fyne.CanvasObject {
 	}
 	title, detail, action := shortfall.Words()
 	return xwidget.NewBanner(xwidget.BannerWarning, title, detail, xwidget.NewButton(xwidget.Secondary, action, func() {
-		s.desk.Act(shortfall, "The cap covers all of England from "+shortfall.From.Long()+".", nil)
+		s.desk.Act(shortfall, "The cap now covers all of England, starting on "+shortfall.From.Long()+".", nil)
 	}))
 }

@@ -43,7 +43,7 @@ func (s *screen) mismatchCard() fyne.CanvasObject {
 		parts.Add(row)
 	}
 	if more := len(s.mismatches) - shownGroups; more > 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, fmt.Sprintf("Another %d will appear as you deal with these.", more)))
+		parts.Add(xwidget.NewText(xwidget.Muted, fmt.Sprintf("Deal with these rooms first to see the rest (%d more).", more)))
 	}
 	return xwidget.NewTitledCard("Rooms to check", parts)
 }
@@ -74,8 +74,9 @@ func (s *screen) review(m region.Mismatch) {
 		}})
 	}
 	s.desk.Dialog("Rooms in "+m.Outcode, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, reason), grid.Tall(1, 6),
-		xwidget.NewText(xwidget.Muted, "You can check an address at lha-direct.voa.gov.uk. If a room has a host in Settle, only the host can change it. "+
-			"Open the room to see who to ask, or to suspend it.")), verbs...)
+		xwidget.NewText(xwidget.Muted, "You can check the rental area for an address at lha-direct.voa.gov.uk. "+
+			"If the host uses Settle, only they can change the area. Open the room to see who to contact, or to suspend "+
+			"the listing.")), verbs...)
 }
 
 func (s *screen) moveRooms(m region.Mismatch) {
@@ -101,7 +102,7 @@ func (s *screen) showRefusedMoves(refusals []refusedMove) {
 	for _, r := range refusals[:min(len(refusals), shownGroups)] {
 		why, action, page := marketplace.Sentence(r.why), "Change the area and rent", ui.PageListRoom
 		if marketplace.CodeOf(r.why) == marketplace.NotAllowed {
-			why, action, page = "Only the host can change this room. Their Home page asks them to check it.", "View or suspend the room", ui.PageRoom
+			why, action, page = "Only the host can change this room. They will see a reminder to check it on their Home page.", "View or suspend the room", ui.PageRoom
 		}
 		parts.Add(xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.room.Title), xwidget.NewText(xwidget.Body, why),
 			xwidget.NewLink(action, func() { s.desk.Go(ui.ToID(page, r.room.ID)) })))
@@ -129,7 +130,8 @@ func (s *screen) correctPostcode() {
 	postcode, area := xwidget.NewTextField(""), xwidget.NewSelect("Select an area", listing.AreaOptions(ref, &policy.Cap), nil)
 	const hint = "For example, LS9"
 	postcodeField := xwidget.NewField("First part of the postcode", hint, postcode)
-	areaField := xwidget.NewField("Correct rental area", "Rooms that are already listed keep their area until you review them", area)
+	areaField := xwidget.NewField("Correct rental area", "Rooms that are already listed will stay in their current area "+
+		"until you review them", area)
 	postcode.MaxLength = 10
 	postcode.OnChanged = func(typed string) {
 		postcodeField.Hint = hint

@@ -25,7 +25,7 @@ func (f *form) updatePreview() {
 		f.preview.SetContent(marketplace.Sentence(err))
 		return
 	}
-	f.preview.SetContent("Checking the rooms that are listed…")
+	f.preview.SetContent("Checking listed rooms…")
 	f.countRooms(proposal, &f.s.live, f.preview, f.content)
 }
 
@@ -40,7 +40,7 @@ func (f *form) countRooms(proposal *rents.Proposal, latest *ui.Latest, text *xwi
 		}
 		defer box.Refresh()
 		if err != nil {
-			text.SetContent("Settle could not check the rooms that are listed. " + marketplace.Sentence(err))
+			text.SetContent("Settle could not check the listed rooms. " + marketplace.Sentence(err))
 			return
 		}
 		text.SetContent(overCapText(p))
@@ -59,7 +59,7 @@ func changesOf(p *rents.Proposal) fyne.CanvasObject {
 		box.Add(xwidget.NewText(xwidget.Body, note))
 	}
 	if len(p.Differences) == 0 {
-		box.Add(xwidget.NewText(xwidget.Muted, "No area’s cap will change."))
+		box.Add(xwidget.NewText(xwidget.Muted, "The cap will not change in any area."))
 		return box
 	}
 	box.Add(xwidget.NewGrid([]xwidget.Column[rents.Difference]{
@@ -79,7 +79,7 @@ func changesOf(p *rents.Proposal) fyne.CanvasObject {
 func overCapText(p marketplace.CapPreview) string {
 	all := xwidget.CountOf(p.Live, "live room", "live rooms")
 	if p.Over == 0 {
-		return fmt.Sprintf("Out of %s, none would be over this cap.", all)
+		return fmt.Sprintf("Settle has checked %s. No rooms would be over this cap.", all)
 	}
 	var said []string
 	left := p.Over
@@ -91,7 +91,7 @@ func overCapText(p marketplace.CapPreview) string {
 		said = append(said, fmt.Sprintf("%d in %s", in.Rooms, in.Area))
 		left -= in.Rooms
 	}
-	return fmt.Sprintf("Out of %s, %s would be over this cap and need a lower rent (%s). "+
+	return fmt.Sprintf("Settle has checked %s and found %s over this cap (%s). Hosts would need to lower these rents. "+
 		"The rent for agreed bookings will not change.",
 		all, xwidget.FormatCount(p.Over), strings.Join(said, ", "))
 }

@@ -194,21 +194,22 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 	lowest, highest := bounds(p, local)
 	tone, note := look.Success, "all rents are within the cap"
 	if p.Over > 0 {
-		tone, note = look.Danger, "need a lower rent"
+		tone, note = look.Danger, "rent must be lowered"
 	} else if slices.ContainsFunc(s.mismatches, func(m region.Mismatch) bool { return m.OverCap > 0 }) {
 		tone, note = look.Warning, "but some postcodes need checking"
 	}
 	return xwidget.Columns(4, 160, look.PageGap,
 		xwidget.NewStatTile(look.Info, "Cap", strconv.Itoa(p.Percent)+"%", "of the average rent", nil),
-		xwidget.NewStatTile(look.Neutral, "Lowest"+scope, lowest.limit.String(), "a week, "+lowest.area, nil),
-		xwidget.NewStatTile(look.Neutral, "Highest"+scope, highest.limit.String(), "a week, "+highest.area, nil),
+		xwidget.NewStatTile(look.Neutral, "Lowest"+scope, lowest.limit.String(), "a week in "+lowest.area, nil),
+		xwidget.NewStatTile(look.Neutral, "Highest"+scope, highest.limit.String(), "a week in "+highest.area, nil),
 		xwidget.NewStatTile(tone, "Rooms over the cap", xwidget.FormatCount(p.Over), note, nil))
 }
 
 // source builds the card of where the figures come from.
 func (s *screen) source(p marketplace.CapPolicy) fyne.CanvasObject {
 	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Body, p.Source),
-		xwidget.NewText(xwidget.Body, "An estimated average is the base rate multiplied by the area’s factor. The cap is a percentage of the average, rounded down to the penny."))
+		xwidget.NewText(xwidget.Body, "To estimate an area’s average rent, Settle multiplies the base rate by the factor "+
+			"shown in the table. The cap is a percentage of this average, rounded down to the nearest penny."))
 	if age := p.Age(s.today()); age != "" {
 		parts.Add(xwidget.NewText(xwidget.Body, age))
 	}
@@ -229,7 +230,7 @@ func (s *screen) history() fyne.CanvasObject {
 		what := fmt.Sprintf("%d%% from %s", p.Percent, p.From.Long())
 		note := xwidget.CountOf(len(p.Areas), "area", "areas")
 		if p.By != "" {
-			note = "Set by " + p.By + " on " + p.At.Date().Long() + ", " + note
+			note = "Set by " + p.By + " on " + p.At.Date().Long() + " for " + note
 		}
 		row := []fyne.CanvasObject{xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, what), xwidget.NewText(xwidget.Caption, note)))}
 		switch {
@@ -264,12 +265,15 @@ func (s *screen) empty() fyne.CanvasObject {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "About the rent cap", Body: "The cap is the highest weekly rent a host can charge. It is a percentage of the average rent for a room in that rental area."},
-		{Heading: "How the average is estimated", Body: "Settle starts with the Local Housing Allowance for shared accommodation. About 3 in 10 rooms cost less than this base rate, so Settle adjusts it to estimate the middle rent."},
+		{Heading: "How the average is estimated", Body: "Settle uses the Local Housing Allowance for shared accommodation " +
+			"as a base rate. Only about 3 in 10 rooms cost less than this, so Settle adjusts it to estimate a typical " +
+			"(median) rent."},
 		{Heading: "Small samples", Body: "The Rents column shows how many rents each estimate is based on. " +
-			"Treat an estimate with care if there are fewer than 30."},
+			"An estimate may be less reliable if it is based on fewer than 30."},
 		{Heading: "Changing the cap", Body: "A coordinator can change the cap from today or a later date. " +
 			"The rent for agreed bookings does not change. Rooms over the new cap are hidden from searches until their " +
 			"rent is lowered."},
-		{Heading: "Postcodes", Body: "Some postcodes cross the boundary of a rental area. If a room is listed in an unexpected area, the coordinator is asked to check it."},
+		{Heading: "Postcodes", Body: "Some postcodes cover more than one rental area. " +
+			"If a room’s area does not match its postcode, Settle asks the coordinator to check it."},
 	}
 }

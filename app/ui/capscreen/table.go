@@ -100,9 +100,9 @@ func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObjec
 	title := "Rental areas"
 	switch {
 	case p.From > s.today():
-		title += ", from " + p.From.Long()
+		title += " (cap starting " + p.From.Long() + ")"
 	case !p.Now:
-		title += ", previous cap from " + p.From.Long()
+		title += " (previous cap, started " + p.From.Long() + ")"
 	}
 	return xwidget.NewPlainCard(xwidget.VBox(0,
 		xwidget.Inset(look.Space16, look.Space16, look.Space8, look.Space16,
@@ -121,6 +121,6 @@ func (s *screen) describeSearch(typed string, found int) string {
 	if found == 0 {
 		return "No areas found. Try a postcode instead."
 	}
-	return "These are weekly rents for a room in a shared home, with local areas first. " +
-		"If there is no base rate, a coordinator entered or raised the average."
+	return "These are weekly rents for a room in a shared home. Local areas are listed first. " +
+		"If an area has no base rate, its average was entered or raised by a coordinator."
 }

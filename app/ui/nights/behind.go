@@ -83,7 +83,7 @@ func sumOf(stays []marketplace.Stay) string {
 	if len(parts) == 0 {
 		return "There are no stays to show."
 	}
-	return plural.Of(len(stays), "stay") + ", with " + strings.Join(parts, " and ") + ". Select a stay to view its booking."
+	return plural.Of(len(stays), "stay") + ": " + strings.Join(parts, " and ") + ". Select a stay to view its booking."
 }
 
 // guestCell shows who stayed, and when.

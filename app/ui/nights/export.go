@@ -43,8 +43,8 @@ func (s *screen) export() {
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		parts = append(parts, internal)
 	}
-	title, hidden := "Export nights", "A star (*) replaces any figure for fewer than 8 people or only one room. "+
-		"This is so that nobody can be identified. Every format except CSV also includes the help that volunteers gave."
+	title, hidden := "Export nights", "To stop anyone being identified, figures that cover fewer than 8 people or only one "+
+		"room are replaced with a star (*). All formats except CSV also include the help given by volunteers."
 	if s.showsHelp() {
 		title, hidden = "Export help given", report.HelpSuppressed
 	}
@@ -52,8 +52,8 @@ func (s *screen) export() {
 	if stars := s.stars(); stars != "" {
 		parts = append(parts, xwidget.NewText(xwidget.Strong, stars))
 		if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			parts = append(parts, xwidget.NewText(xwidget.Body, "For a board meeting, go to Progress and select Create "+
-				"board paper. The paper uses a period that shows more figures."))
+			parts = append(parts, xwidget.NewText(xwidget.Body, "For a board meeting, go to the Progress page and select "+
+				"Create board paper. The paper’s dates are chosen so that fewer figures are hidden."))
 		}
 	}
 	s.desk.Dialog(title, xwidget.VBox(look.Space16, parts...),
@@ -93,7 +93,7 @@ func (s *screen) warn(f format, internal bool) {
 		return
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		words += " An internal report shows all the figures."
+		words += " To see all the figures, export an internal report instead."
 	}
 	s.desk.Dialog("All the figures will be hidden", xwidget.NewText(xwidget.Body, words),
 		ui.Verb{Text: "Back", Kind: xwidget.Primary, Do: func() bool { return true }},

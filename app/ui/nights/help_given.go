@@ -71,7 +71,7 @@ func (s *screen) helpFigures() fyne.CanvasObject {
 			title, action = "No help matches these filters", xwidget.NewButton(xwidget.Secondary, "Show all help", s.filters.clear)
 		}
 		return xwidget.VBox(look.PageGap, waiting, xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, title,
-			"Help is counted when it is marked as done, or when a first contact is recorded.", action)))
+			"Help will appear here once it is marked as done, or once a volunteer’s first contact is recorded.", action)))
 	}
 	var tiles []fyne.CanvasObject
 	for kind := range helpcount.Kinds {

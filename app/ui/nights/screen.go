@@ -179,24 +179,28 @@ func (s *screen) empty() fyne.CanvasObject {
 			"planned for these organisations in this period.",
 			xwidget.NewButton(xwidget.Secondary, "Show all nights", s.filters.clear)))
 	}
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No nights yet", "When a guest is marked as arrived, "+
-		"each night of their stay is counted here.",
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No nights yet", "Once a guest is marked as arrived, "+
+		"each night of their stay will be counted here.",
 		xwidget.NewButton(xwidget.Secondary, "View bookings", func() { s.desk.Go(ui.To(ui.PageBookings)) })))
 }
 
 // Help says what is counted.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest is marked as arrived until the " +
-			"day they are marked as left. Future nights are not counted. If 2 people share a room, this counts as 1 night. " +
-			"Planned nights have been agreed but are still to come, and are shown separately."},
+		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest arrives until the day they " +
+			"leave, using the dates recorded in Settle. If 2 people share a room, this counts as 1 night. " +
+			"Future nights are not counted. If they have been agreed, they are shown separately as planned nights."},
 		{Heading: "How help is counted", Body: report.HelpCounted},
-		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, minus the agreed " +
-			"rent. It only covers nights provided. If the rent includes bills or meals, the cap’s allowances for these are " +
-			"added to the average. Averages are estimates. The Rent cap page shows where each one comes from."},
-		{Heading: "Viewing the stays in a total", Body: "Select a total or a row of nights to view its stays. Select a stay to open its booking."},
-		{Heading: "Exports", Body: "Exports hide small numbers. A star replaces any figure for fewer than 8 people, one room or one volunteer. Other figures that would reveal these are also hidden. A coordinator can export an internal report with every figure."},
-		{Heading: "Organisations that have merged or closed", Body: "Select Combine merged organisations to count a closed " +
-			"organisation’s nights under the one that replaced it. This lets you compare figures over time."},
+		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, " +
+			"minus the agreed rent. It does not include planned nights. " +
+			"If the rent includes bills or meals, Settle adds the rent cap’s allowance for these to the average. " +
+			"Averages are estimates. You can see where each one comes from on the Rent cap page."},
+		{Heading: "Viewing the stays that make up a total", Body: "Select a total or a row in the table to see the stays it " +
+			"includes. Then select a stay to open its booking."},
+		{Heading: "Exports", Body: "Small numbers are hidden in exports. Figures that cover fewer than 8 people, or only " +
+			"one room or volunteer, are replaced with a star. Settle also hides any figures that could be used to work " +
+			"them out. A coordinator can export an internal report that shows every figure."},
+		{Heading: "Organisations that have merged or closed", Body: "Select Combine merged organisations to add a closed " +
+			"organisation’s nights to those of the organisation that replaced it. This lets you compare figures over time."},
 	}
 }

@@ -23,7 +23,7 @@ func newTiles(s *screen) *tiles {
 	}
 	t := &tiles{
 		slept:   xwidget.NewStatTile(look.Info, "Nights provided", "–", "", slept),
-		planned: xwidget.NewStatTile(look.Purple, "Nights planned", "–", "agreed, still to come", planned),
+		planned: xwidget.NewStatTile(look.Purple, "Nights planned", "–", "agreed for future dates", planned),
 		rent:    xwidget.NewStatTile(look.Neutral, "Rent agreed", "–", "for the nights provided", slept),
 		saving:  xwidget.NewStatTile(look.Success, "Saved", "–", "compared with average rent", slept),
 	}
@@ -33,7 +33,7 @@ func newTiles(s *screen) *tiles {
 
 func (t *tiles) set(whole marketplace.NightsRow) {
 	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "for "+people(whole.People))
-	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed, still to come")
+	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for the nights provided")
 	t.saving.Set(look.Success, whole.Saving.String(), "compared with average rent")
 }

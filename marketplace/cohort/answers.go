@@ -42,7 +42,7 @@ func ConfirmWarning(calls []marketplace.CallRow) string {
 	if warning == "" {
 		return ""
 	}
-	return warning + "A task will stay on Home until the missing details are entered."
+	return warning + "You will see a reminder on the Home page until the missing details have been entered."
 }
 
 // Stops ends every call that has no yes.
@@ -100,7 +100,7 @@ func (t *Tally) DropRefused(p *Proposal) {
 func (t *Tally) Words(noun, verb string) string {
 	s := plural.Of(t.Done, noun) + " " + verb + "."
 	if len(t.Refused) > 0 {
-		s += fmt.Sprintf(" %d left out. %s", len(t.Refused), t.Refused[0])
+		s += fmt.Sprintf(" %d could not be completed. %s", len(t.Refused), t.Refused[0])
 	}
 	return s
 }

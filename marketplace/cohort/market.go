@@ -185,8 +185,8 @@ func (m *Market) parties(c *Choice) (all []party, unmet []string) {
 		if len(group) < len(ids) || slices.ContainsFunc(group, func(p *Person) bool {
 			return p.Org != group[0].Org || !p.Stay.Overlaps(group[0].Stay) || p.Missing[0] != marketplace.Range{From: max(p.Stay.From, m.Now.Date()), To: p.Stay.To}
 		}) {
-			unmet = append(unmet, names(group)+" cannot share a room. They must be at the same trust, stay at the same "+
-				"time and not have a bed yet.")
+			unmet = append(unmet, names(group)+" cannot share a room. To share, people must be at the same trust, be "+
+				"staying at the same time and not already have a bed.")
 			continue
 		}
 		for _, p := range group {
@@ -220,7 +220,7 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	}
 	switch {
 	case first.Moved && len(c.Arrivals) == 0:
-		p.held = "They have a bed for other dates. Propose the new dates to that host first"
+		p.held = "They already have a booking for different dates. Ask that host to change the dates first"
 	case first.Work.Code == "" && c.WithinKM > 0:
 		p.held = "Their workplace is not recorded. Add it, or remove the distance limit"
 	}

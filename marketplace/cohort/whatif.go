@@ -44,16 +44,16 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 	for _, rent := range []marketplace.Pence{1000, 2500, 5000, 10000} {
 		c := p.choice
 		c.MaxWeek += rent
-		if budgets && try("Allow "+rent.Week()+" more in rent, even if this is over someone’s budget", leeway{rent: rent}, nil) ||
+		if budgets && try("Increase the maximum rent by "+rent.Week()+", even if this goes over someone’s budget", leeway{rent: rent}, nil) ||
 			!budgets && (c.MaxWeek == rent || try("Allow a rent of up to "+c.MaxWeek.Week(), leeway{rent: rent}, &c)) {
 			break
 		}
 	}
-	try("Ask hosts to take 1 more person in the room", leeway{heads: 1}, nil)
+	try("Ask hosts to allow 1 more person in each room", leeway{heads: 1}, nil)
 	try("Ask hosts to accept longer or shorter stays", leeway{anyLength: true}, nil)
 	try("Include rooms without a kitchen", leeway{anyKitchen: true}, nil)
-	try("Arrange somewhere else for the first 2 nights", leeway{late: 2}, nil)
-	try("Arrange somewhere else for the last 2 nights", leeway{early: 2}, nil)
+	try("Arrange other accommodation for the first 2 nights", leeway{late: 2}, nil)
+	try("Arrange other accommodation for the last 2 nights", leeway{early: 2}, nil)
 	if h := p.layout.familyRooms(); h.More > 0 {
 		all = append(all, h)
 	}
@@ -201,7 +201,7 @@ func (l *layout) costs(who int, plan *assign.Plan) string {
 		case is == assign.None && p.chosen:
 			lost = append(lost, names(p.people)+" would have no bed.")
 		case is == assign.None:
-			lost = append(lost, fmt.Sprintf("Someone who lands on %s would have no room.", p.people[0].At.Date().Long()))
+			lost = append(lost, fmt.Sprintf("Someone arriving on %s would have no room.", p.people[0].At.Date().Long()))
 		case !p.chosen:
 		case was == assign.None:
 			moved = append(moved, names(p.people)+" would get a bed.")
@@ -213,7 +213,7 @@ func (l *layout) costs(who int, plan *assign.Plan) string {
 		moved = append(moved[:named], fmt.Sprintf("%d other people would also move.", len(moved)-named))
 	}
 	if len(lost)+len(moved) == 0 {
-		return "No one else would move."
+		return "Nobody else would need to move."
 	}
 	return strings.Join(append(lost, moved...), " ")
 }
@@ -221,7 +221,7 @@ func (l *layout) costs(who int, plan *assign.Plan) string {
 func difference(was, is Stay) string {
 	way, rent := "same distance", "same rent"
 	if km := is.DistanceKM - was.DistanceKM; km >= 0.05 {
-		way = fmt.Sprintf("%.1f km further", km)
+		way = fmt.Sprintf("%.1f km further away", km)
 	} else if km <= -0.05 {
 		way = fmt.Sprintf("%.1f km nearer", -km)
 	}

@@ -58,11 +58,11 @@ func (p *Proposal) Summary() string {
 	whole, split, without := p.Counts()
 	s := fmt.Sprintf("%d placed", whole+split)
 	if split > 0 {
-		s += fmt.Sprintf(" (%d moving rooms during their stay)", split)
+		s += fmt.Sprintf(" (%d changing rooms during their stay)", split)
 	}
 	s += fmt.Sprintf(", %d without a bed", without)
 	if some := p.partlyPlaced(); some > 0 {
-		s += fmt.Sprintf(" (%d of them for only part of their stay)", some)
+		s += fmt.Sprintf(" (including %d with a bed for part of their stay)", some)
 	}
 	s += "."
 	var stays, known, km, rent float64
@@ -76,15 +76,15 @@ func (p *Proposal) Summary() string {
 	if stays == 0 {
 		return s
 	}
-	s += fmt.Sprintf(" The average is £%.0f a week", rent/stays/100)
+	s += fmt.Sprintf(" On average, the rooms are £%.0f a week", rent/stays/100)
 	if known > 0 {
 		s += fmt.Sprintf(" and %.1f km from work", km/known)
 	}
 	switch {
 	case p.Stopped:
-		return s + ". This is the best result found before you stopped."
+		return s + ". This is the best result Settle found before you stopped the search."
 	case len(p.Pins()) > 0:
-		return s + ". This includes your choices."
+		return s + ". This includes the rooms you chose."
 	case !p.proven || p.gap > 0.05:
 		return s + ". This is close to the best possible result."
 	case p.gap <= 0 && split == 0:
@@ -109,7 +109,7 @@ func (l *layout) why(line *Line) string {
 		switch {
 		case p.people[0] != first:
 		case l.split[i] && len(line.Without) == 0:
-			says = append(says, fmt.Sprintf("No room is available for all %d nights, so the stay is split", p.nights.Nights()))
+			says = append(says, fmt.Sprintf("No room is available for all %d nights, so the stay is split between rooms", p.nights.Nights()))
 		case l.lacks(i) && !p.beside.IsZero():
 			says = append(says, "No bed for "+plural.Of(p.nights.Nights(), "night")+", from "+p.nights.String())
 		case l.lacks(i) && len(line.parties) > 1:
@@ -123,12 +123,13 @@ func (l *layout) why(line *Line) string {
 	for _, s := range line.Stays {
 		ask |= s.AskFirst
 		if s.Room.OverLocalCap {
-			says = slices.Insert(says, 0, "The rent is over the cap for "+s.Room.Facts.Outcode+", so check with your coordinator")
+			says = slices.Insert(says, 0, "The rent is over the rent cap for "+s.Room.Facts.Outcode+", so check with your "+
+				"coordinator")
 		}
 	}
 	for _, x := range line.People {
 		if other := x.Personal.OtherNeeds(); other != nil {
-			says = append(says, "Check this need yourself: “"+strings.Join(other, "; ")+"”")
+			says = append(says, "Check that the room meets this need: “"+strings.Join(other, "; ")+"”")
 		}
 	}
 	if ask != 0 {
@@ -138,10 +139,10 @@ func (l *layout) why(line *Line) string {
 		says = append(says, l.whyThis(line.parties[0]))
 	}
 	if first.Nights == 0 {
-		says = append(says, fmt.Sprintf("No length of stay is recorded, so Settle has used %d nights", marketplace.UsualNights))
+		says = append(says, fmt.Sprintf("No length of stay is recorded, so Settle has assumed %d nights", marketplace.UsualNights))
 	}
 	if first.Work.Code != "" && first.Work.Code != first.Site {
-		says = append(says, "No workplace is recorded, so distances are from "+first.Work.Name)
+		says = append(says, "No workplace is recorded, so distances are measured from "+first.Work.Name)
 	}
 	if first.Sealed {
 		says = append(says, "You cannot see their needs on this computer")
@@ -176,20 +177,20 @@ func (l *layout) whyThis(i int) string {
 	case cheapest && beaten(func(s Stay) bool { return s.Room.Week > own.Room.Week }):
 		return "Cheapest" + of
 	}
-	return "Best for rent and distance out" + of
+	return "Best balance of rent and distance out" + of
 }
 
 func (l *layout) whyNotBetter(i int, better []assign.Option) string {
 	for _, o := range better {
 		if rivals := l.plan.Rivals(i, o.Room); len(rivals) > 0 && !slices.ContainsFunc(rivals, func(g int) bool { return l.parties[g].chosen }) {
-			return "A better room is being saved for someone who needs it more. They land on " +
+			return "A better room is being saved for someone who needs it more. That person is arriving on " +
 				l.parties[rivals[0]].people[0].At.Date().Long()
 		}
 	}
 	if slices.ContainsFunc(better, func(o assign.Option) bool { return l.plan.Free(i, o.Room) }) {
-		return "This is the room first proposed. Your choice has made a better room available"
+		return "This is the room Settle first suggested. A better room is now available because of your changes"
 	}
-	return "This is the best room left. Other people need the " + plural.Of(len(better), "better room")
+	return "This is the most suitable room left. Other people need the " + plural.Of(len(better), "better room")
 }
 
 // whyNone names the obstacle of the rooms that came closest.
@@ -207,11 +208,11 @@ func (l *layout) whyNone(i int) string {
 	why := [...]string{
 		tooFar:      "No rooms were found",
 		tooSmall:    "No room is large enough",
-		unsuitable:  "No room has the kitchen, bathroom or household they need",
+		unsuitable:  "No room has the type of kitchen, bathroom or household they need",
 		tooDear:     "No room costs " + p.most.Week() + " or less",
 		hostAway:    "The only suitable hosts are unwell or having repairs done",
-		refused:     "Every host has already been asked",
-		wrongLength: "No room accepts a stay of " + plural.Of(p.nights.Nights(), "night"),
+		refused:     "All suitable hosts have already been asked",
+		wrongLength: "No host accepts a stay of " + plural.Of(p.nights.Nights(), "night"),
 		notFree:     "No room is available for their dates",
 		noObstacle:  "Other people need the " + plural.Of(rooms[last], "available room"),
 	}[last]
@@ -231,5 +232,5 @@ func (l *layout) whyNone(i int) string {
 	if len(sought) == 0 {
 		return why
 	}
-	return why + ". The search was for a room " + strings.Join(sought, " ")
+	return why + ". Settle looked for a room " + strings.Join(sought, " ")
 }

@@ -202,7 +202,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	case n.State == Telephoned:
 		return ""
 	case upsets && !n.Due.IsZero() && n.arose >= n.Due-nearLanding:
-		return "This changed at short notice."
+		return "The plans changed at short notice."
 	case !n.NeedsAnswer() && !upsets && (n.UsesSettle || n.ByThem || n.Person.IsZero() && len(n.Given) == 0):
 		return ""
 	case n.State == Waiting && now >= n.arose+patience:
@@ -217,13 +217,13 @@ func (n *Notice) obstacle() string {
 	case n.State == NoAddress:
 		return "No email address is recorded for them."
 	case n.State == Refused:
-		return "The mail server refused their email address."
+		return "The mail server did not accept their email address."
 	case n.State != Off:
 		return ""
 	case n.Contact.MailOff:
-		return "They have asked not to get emails."
+		return "They have asked not to receive emails."
 	case n.Node.Active:
-		return "This happened before emails were set up."
+		return "They were not emailed because this happened before emails were set up."
 	}
 	return "Their trust has not set up emails from Settle."
 }

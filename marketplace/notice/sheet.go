@@ -135,7 +135,7 @@ func (n *Notice) Explanation(now marketplace.Instant) string {
 		return told + ". " + n.Call
 	}
 	if n.OfTrust {
-		return "This room has no individual host."
+		return "This room is managed by the trust, so there is no host to contact."
 	}
 	return cmp.Or(n.Call, n.obstacle())
 }

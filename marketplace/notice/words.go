@@ -42,12 +42,13 @@ var forHosts = map[marketplace.TaskKind]wording{
 var forVolunteers = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerPairing: {"Can you help a colleague?", "Can you help a colleague?"},
 
-	kindConfirmed: {"Your volunteering is confirmed", "This arrangement is confirmed. Thank you for helping. " +
-		"The lead can tell you who you are meeting."},
-	kindCancelled: {"Your volunteering arrangement has been cancelled", "This arrangement has been cancelled. Thank you for offering to help."},
+	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed. " +
+		"The recruitment lead can tell you who you will be meeting."},
+	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
+		"Thank you for offering to help."},
 	kindWithdrawn: {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
-	kindMoved: {"The landing time for your pickup has changed", "The landing time for your pickup has changed. " +
-		"Please tell us if you can still go."},
+	kindMoved: {"The flight time for your airport pickup has changed", "The person you are picking up is now landing at a " +
+		"different time. Please tell us if you can still meet them."},
 }
 
 func (n *Notice) wording() wording {
@@ -123,7 +124,7 @@ func (n *Notice) howToAnswer(now marketplace.Instant) string {
 		how = " Open Settle and select Accept or Decline."
 	}
 	if n.Key.Kind == marketplace.TaskAnswerRequest {
-		how += " The guest only gets your address after you accept and we confirm."
+		how += " We will only give the guest your address once you have accepted and we have confirmed the booking."
 	}
 	return when + how
 }
@@ -139,7 +140,7 @@ func (c *Chore) paragraph() string {
 		return fmt.Sprintf("Please check your guest's right to rent before they move into %s on %s. Your lead can help. "+
 			"Do not email any documents.\nReference: %s", title, by, reference(c.Key.About))
 	case TaskConfirmOffer:
-		return fmt.Sprintf("Is your offer of help %s still available? Please confirm before %s.", title, by)
+		return fmt.Sprintf("Is your volunteering offer %s still available? Please confirm before %s.", title, by)
 	case TaskTelephone:
 		return fmt.Sprintf("You have %s to make. Open the call sheet in Settle.", plural.Of(c.Count, "phone call"))
 	}

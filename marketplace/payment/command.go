@@ -26,7 +26,8 @@ func (c SetDefault) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	switch latest := LatestDefault(facts); {
 	case !c.Terms.Until.IsZero():
-		return nil, marketplace.Errorf(marketplace.Invalid, "A default cannot end on a date. Enter a number of nights instead.").On("until")
+		return nil, marketplace.Errorf(marketplace.Invalid, "You cannot set an end date for a default. "+
+			"Enter the number of nights the trust pays for instead.").On("until")
 	case !fact.From.Valid():
 		return nil, marketplace.Errorf(marketplace.Invalid, "Enter a date between 2000 and 2199.").On("from")
 	case latest.From <= fact.From && latest.Terms == c.Terms:
@@ -50,7 +51,8 @@ func (c Set) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	i := slices.IndexFunc(room.Bookings, func(b *marketplace.Booking) bool { return b.ID == c.Booking })
 	if i < 0 {
-		return nil, marketplace.Errorf(marketplace.NotFound, "This booking is not on this computer yet. Try again after it has connected.")
+		return nil, marketplace.Errorf(marketplace.NotFound, "This computer has not received this booking yet. "+
+			"Try again after it next connects.")
 	}
 	b := room.Bookings[i]
 	fact := marketplace.PaymentSet{Org: b.Facts.GuestOrg, Booking: b.ID, Terms: c.Terms, Deposit: c.Deposit}
@@ -64,9 +66,10 @@ func (c Set) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	case was.Terms == c.Terms && was.Deposit == c.Deposit:
 		return nil, nil
 	case c.Deposit < 0 || c.Deposit > most && c.Deposit != was.Deposit:
-		return nil, marketplace.Errorf(marketplace.Invalid, "The deposit must be between £0 and %s, which is the rent for %s.", most, limit).On("deposit")
+		return nil, marketplace.Errorf(marketplace.Invalid, "The deposit must be between £0 and %s (the rent for %s).", most, limit).On("deposit")
 	case !c.Terms.Until.IsZero() && c.Terms.Until < first:
-		return nil, marketplace.Errorf(marketplace.Invalid, "The last night that the trust pays for cannot be before the first night (%s).", first.Long()).On("until")
+		return nil, marketplace.Errorf(marketplace.Invalid, "The last night the trust pays for must be on or after the "+
+			"first night of the stay (%s).", first.Long()).On("until")
 	}
 	return []marketplace.Draft{{Fact: &fact}}, nil
 }
@@ -78,8 +81,8 @@ func check(t marketplace.PaymentTerms) error {
 	case t.Payer == marketplace.PayerUnset && !t.Valid():
 		return marketplace.Errorf(marketplace.Invalid, "Select whether the guest or the trust pays.").On("payer")
 	case !t.Valid():
-		return marketplace.Errorf(marketplace.Invalid, "Enter either a number of nights or a last night, but not both. "+
-			"You can only enter these if the trust pays.").On("payer")
+		return marketplace.Errorf(marketplace.Invalid, "If the trust pays, enter either a number of nights or a last "+
+			"night, but not both. If the guest pays, do not enter either.").On("payer")
 	}
 	return nil
 }

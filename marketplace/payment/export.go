@@ -24,10 +24,10 @@ func (m *Month) Unchecked() (all []Line) {
 // Warnings says why the total may be too low.
 func (m *Month) Warnings() (all []string) {
 	if n := len(m.Unrecorded); n > 0 {
-		all = append(all, plural.Count(n, "stay is", "stays are")+" left out because no one has recorded who pays.")
+		all = append(all, plural.Count(n, "stay is", "stays are")+" not included because nobody has recorded who pays.")
 	}
 	if n := len(m.Unchecked()); n > 0 {
-		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because no one has recorded that the "+
+		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because nobody has recorded that the "+
 			"guest arrived.")
 	}
 	return all

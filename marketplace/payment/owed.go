@@ -69,8 +69,8 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 		return nil, err
 	}
 	if !facts.MayChange {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see what it owes. "+
-			"Ask one of them.", org)
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
+			"trust owes. Ask one of them.", org)
 	}
 	year, month, _ := day.Time().Date()
 	first := marketplace.NewDate(year, month, 1)

@@ -46,7 +46,7 @@ func (s Stay) DepositForGuest() string { return s.deposit(toGuest) }
 func (s Stay) Summary() []string {
 	all := s.Sentences()
 	if !s.Recorded() {
-		all = append(all, "No one has recorded who pays the rent.")
+		all = append(all, "Nobody has recorded who pays the rent.")
 	} else if !s.Own {
 		all = append(all, "This is the trust’s default arrangement.")
 	}
@@ -83,7 +83,7 @@ func (s Stay) sentences(v voice) (all []string) {
 		text += " This is paid " + when + "."
 	}
 	if s.Terms.ViaTrust {
-		text += " The trust passes it on to " + v.host + "."
+		text += " The trust then pays " + v.host + "."
 	}
 	return append(all, text)
 }
@@ -111,7 +111,7 @@ func DescribeDefault(d marketplace.PaymentDefaultSet) string {
 	case t.Payer == marketplace.PayerUnset:
 		terms = "There is no default."
 	case t.Payer == marketplace.PayerTrust && t.Nights == 0:
-		terms = "The trust pays for every night."
+		terms = "The trust pays for the whole stay."
 	case t.Payer == marketplace.PayerTrust:
 		terms = "The trust pays for each person’s first " + plural.Of(t.Nights, "night") + ". After that, the " + guest + "."
 	}

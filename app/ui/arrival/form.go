@@ -96,16 +96,16 @@ func (f *form) cards() fyne.CanvasObject {
 				"Select a staff group", func() bool { return facts.Group != "" }), f.route())),
 		card("Travel and workplace",
 			pair(f.landing()),
-			pair(f.choice("Airport", "", "Select an airport", airports, &facts.Airport), f.text("Flight number", "If you know it", 20, &p.Flight)),
-			pair(f.text("Terminal", "This helps the person meeting them", 20, &p.Terminal),
-				f.require(f.choice("Workplace", "Your coordinator can add a missing workplace", "Select a workplace", sites, &facts.Site),
+			pair(f.choice("Airport", "", "Select an airport", airports, &facts.Airport), f.text("Flight number", "Enter this if you know it", 20, &p.Flight)),
+			pair(f.text("Terminal", "Enter this to help the person who is meeting them", 20, &p.Terminal),
+				f.require(f.choice("Workplace", "If the workplace is not listed, ask your coordinator to add it", "Select a workplace", sites, &facts.Site),
 					"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() }))),
 		card("Accommodation", pair(f.nights(), f.budget()), f.needs(), pair(f.family())),
 		card("Contact details",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
 			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
-			xwidget.NewField("Note for the leads", "Start a line with “Needs:” and that line will be shown when you choose "+
-				"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
+			xwidget.NewField("Note for the leads", "To see a reminder when you choose a room, start a line with “Needs:”. "+
+				"Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
 
 // require makes saving fail with a message at the field unless valid returns true.
@@ -179,9 +179,9 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 		}
 	})
 	day = f.require(xwidget.NewField("Landing date", "For example 7 12 2026", on),
-		"Enter the date they land, such as 7 12 2026", func() bool { return !ui.DateIn(on).IsZero() })
+		"Enter the landing date, for example 7 12 2026", func() bool { return !ui.DateIn(on).IsZero() })
 	return day, f.require(xwidget.NewField("Landing time", "UK time, for example 06:05", at),
-		"Enter the time they land, such as 06:05", func() bool { return clockErr == nil })
+		"Enter the landing time, for example 06:05", func() bool { return clockErr == nil })
 }
 
 func (f *form) nights() *xwidget.Field {
@@ -224,14 +224,16 @@ func (f *form) needs() *xwidget.Field {
 			}
 		}
 	})
-	return xwidget.NewField("What do they need from a room?", "These needs can reveal someone’s faith or health, so only tick them "+
-		"with the person’s clear consent. They are encrypted, and shared with your leads and with the host of each room "+
-		"you request. If you change them after sending a request, the host is not told. Send the host a message from the booking.", input)
+	return xwidget.NewField("What do they need from a room?", "These needs can reveal someone’s faith or health, so only "+
+		"tick them with the person’s clear consent. The needs are encrypted. "+
+		"Your trust’s leads can see them, and so can the host of each room you request. "+
+		"If you change the needs after sending a request, the host will not be told. "+
+		"You will need to message the host from the booking.", input)
 }
 
 // family follows needs, because partner and children count towards the number.
 func (f *form) family() *xwidget.Field {
-	options := []xwidget.Option{{Value: "0", Label: "Based on the needs ticked"}}
+	options := []xwidget.Option{{Value: "0", Label: "Based on the needs selected"}}
 	for n := 2; n <= marketplace.MaxFamily; n++ {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(n), Label: strconv.Itoa(n) + " people"})
 	}
@@ -239,7 +241,8 @@ func (f *form) family() *xwidget.Field {
 	if needs := f.facts.Needs; needs != needs.WithFamily(0) {
 		value = strconv.Itoa(needs.Heads(1))
 	}
-	field := f.choice("How many people need a bed?", "Children are counted as 1 person unless you select a number", "", options, &value)
+	field := f.choice("How many people need a bed?", "Select the total, including children. "+
+		"If you do not, all their children will count as 1 person", "", options, &value)
 	f.readers = append(f.readers, func() {
 		n, _ := strconv.Atoi(value) // every option is a number
 		f.facts.Needs = f.facts.Needs.WithFamily(n)

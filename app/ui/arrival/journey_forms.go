@@ -128,11 +128,12 @@ func (s *screen) stepForm(j *marketplace.Journey, step marketplace.PlannedStep, 
 }
 
 var roleHints = [...]string{
-	"The lead is their main contact, and is responsible for most of the steps before they arrive.",
-	"Ideally, this should not be the recruitment lead. If they use Settle, they can see this arrival’s name, contact " +
-		"details, answers and private steps. They can also mark steps as done.",
-	"This is their line manager. You mark the manager’s steps as done.",
-	"For a doctor, this is their educational or clinical supervisor.",
+	"The lead is the new colleague’s main contact, and is responsible for most of the steps before arrival.",
+	"If possible, choose someone other than the recruitment lead. " +
+		"If they use Settle, they will see the new colleague’s name, contact details, answers and private steps. " +
+		"They can also mark steps as done.",
+	"Enter the name of their line manager. You will need to mark steps as done on the manager’s behalf.",
+	"For a doctor, enter the name of their educational or clinical supervisor.",
 }
 
 // askTeam names somebody for a role.
@@ -161,13 +162,14 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 		case marketplace.TeamLead:
 			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who))
 		case marketplace.TeamPastoral:
-			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who), xwidget.NewField("Or the name of someone who does not use Settle", "The lead will mark this person’s steps as done", outside))
+			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who), xwidget.NewField("Or the name of someone who does not use Settle", "The lead will need "+
+				"to mark steps as done on this person’s behalf", outside))
 		default:
 			fields = append(fields, xwidget.NewField("Name", "", outside))
 		}
 		ui.ActForm{
 			Title: role.Label() + " for " + name(s.detail), Body: roleHints[role], Verb: "Save", Toast: "Saved.",
-			Fields: append(fields, xwidget.NewField("Phone or email", "This appears in the arrival pack", contact)),
+			Fields: append(fields, xwidget.NewField("Phone or email", "These contact details will appear in the arrival pack", contact)),
 			Command: func() marketplace.Command {
 				c := marketplace.NameTeam{Arrival: s.journey.Arrival, Role: role, Name: outside.Text(), Contact: contact.Text()}
 				if c.Name == "" {
@@ -223,8 +225,8 @@ func (s *screen) askHome() {
 		from, day := s.dateField("Moving date", "", h.From)
 		ui.ActForm{
 			Title: "Next home for " + name(s.detail), Verb: "Save", Toast: "Saved.",
-			Body: "Landlords often ask people who are new to the UK for a guarantor. " +
-				"Another stay booked in Settle also counts as a next home.",
+			Body: "People who are new to the UK often need a guarantor to rent a home. " +
+				"If another stay is booked in Settle, it counts as their next home.",
 			Fields: []*xwidget.Field{xwidget.NewField("Status", "", state), from, xwidget.NewField("Guarantor", "", guarantor), xwidget.NewField("Who is the guarantor?", "", org)},
 			Command: func() marketplace.Command {
 				return marketplace.PlanNextHome{Arrival: s.journey.Arrival, Home: marketplace.NextHome{

@@ -83,7 +83,7 @@ func (s *screen) askQuestions() {
 		seen: s.detail.Seen(), languages: s.detail.Languages,
 	}
 	q.help.SetValues(q.was.Help()...)
-	called, wrong := xwidget.NewCheckBox("This was the welcome call", nil), xwidget.NewErrorSummary()
+	called, wrong := xwidget.NewCheckBox("Mark the welcome call as done", nil), xwidget.NewErrorSummary()
 	if call := j.Step("welcome_call"); call == nil || call.Answered() {
 		called.Hide()
 	}
@@ -99,7 +99,8 @@ func (s *screen) askQuestions() {
 		s.desk.Try(all, "The answers have been saved.", func(marketplace.Receipt) { leave() }, func(err error) { wrong.Update(marketplace.Sentence(err)) })
 	}
 	first := q.text(marketplace.FieldContactBy, "How and when should we contact you?", xwidget.NewTextField("For example, by phone after 6pm"))
-	practical := xwidget.VBox(look.Space16, first, xwidget.NewField("Would you like a buddy?", "A colleague who keeps in touch every week for 12 weeks", q.buddy),
+	practical := xwidget.VBox(look.Space16, first, xwidget.NewField("Would you like a buddy?", "A buddy is a colleague who "+
+		"will keep in touch with you every week for 12 weeks", q.buddy),
 		standing.MatchByField("Would you like a volunteer who…", &q.matchBy))
 	if s.detail.Mine {
 		practical.Add(listing.LanguagesField(s.desk.Reference(), "Which languages do you speak?", &q.languages))
@@ -115,9 +116,9 @@ func (s *screen) askQuestions() {
 	s.questions = q
 	s.put(xwidget.NewPage(
 		xwidget.NewPageHeader("Questions for "+name(s.detail),
-			strings.TrimPrefix(s.detail.Phone+" · All questions are optional. Only their trust’s leads and pastoral "+
-				"support can see their worries, their reasons for coming and who is coming with them. "+
-				"Coordinators can see the other answers, and volunteers can see how to contact them.", " · "),
+			strings.TrimPrefix(s.detail.Phone+" · All questions are optional. Answers about worries, reasons for coming "+
+				"and who is coming with them are private. Only their trust’s leads and the person giving pastoral support "+
+				"can see these. Coordinators can see the other answers, and volunteers can see how to get in touch.", " · "),
 			xwidget.NewButton(xwidget.Secondary, "Cancel", leave), xwidget.NewButton(xwidget.Primary, "Save answers", save)),
 		xwidget.NewForm(save, xwidget.VBox(look.Space16, wrong, xwidget.NewCard(all)))))
 	first.Focus()

@@ -32,7 +32,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) fyne.CanvasObject {
 func (s *screen) erase() {
 	d, note := s.detail, ""
 	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		note = "Details that a colleague entered will be erased when their computer next connects. " +
+		note = "Any details entered by a colleague will be erased when that colleague’s computer next connects. " +
 			"If this is urgent, ask a coordinator to open Settle."
 	}
 	ui.Erasing{
@@ -44,10 +44,10 @@ func (s *screen) erase() {
 			"their details and messages in bookings and requests to volunteers",
 		},
 		Stays: []string{
-			"their trust, workplace, staff group, landing, airport, nights and budget, without their name",
+			"their trust, workplace, staff group, landing date, airport, length of stay and budget, without their name",
 			"their bookings and volunteers (close the arrival first if they are not coming)",
-			"a short encrypted code, so that importing an old list does not add them again",
-			"any needs, languages or route that an older version of Settle saved without encryption",
+			"a short encrypted code that stops them being added again if someone imports an old list",
+			"any needs, languages or recruitment route that an older version of Settle saved without encryption",
 		},
 		Command: marketplace.EraseSubject{Subject: d.Arrival},
 	}.Ask(s.desk, s.load)
@@ -77,9 +77,9 @@ func (s *screen) chooseDuplicate() {
 func (s *screen) askToJoin(others []xwidget.Option) {
 	choice := xwidget.NewSelect("Select a record", others, nil)
 	field := xwidget.NewField("Which record is for the same person?", "", choice)
-	about := xwidget.NewText(xwidget.Body, "Settle keeps the record that has a bed. The details, volunteers and steps from "+
-		"the other record are moved into it, and the other record is closed. "+
-		"If a detail such as the landing date is different, the most recently changed record is used. You cannot undo this.")
+	about := xwidget.NewText(xwidget.Body, "Settle will keep the record that has a bed booked. "+
+		"It will move the details, volunteers and steps across from the other record, then close that record. "+
+		"If a detail such as the landing date differs, Settle will use the most recently updated record. You cannot undo this.")
 	var dismiss func()
 	join := func() bool {
 		other, err := marketplace.ParseID(choice.Value())

@@ -134,8 +134,8 @@ func (s *screen) show() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This is a duplicate record. "+
 			"It has been merged with another record for the same person."))
 	} else if d.Closed {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This arrival is closed. You can reopen it if "+
-			"their plans change."))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This arrival has been closed. "+
+			"You can reopen it if the person’s plans change."))
 	}
 	main := xwidget.VBox(look.PageGap, append(s.plan(d), s.beds(d), s.volunteers(d))...)
 	s.body.Objects = append(parts, s.summary(d), s.strip(), xwidget.MainAside(480, 340, look.PageGap, main, xwidget.VBox(look.PageGap, append(s.asides(), s.known(d))...)))
@@ -237,24 +237,26 @@ func (s *screen) closeArrival() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The journey", Body: "The journey has 4 phases, from the job offer to 6 months after landing. " +
-			"The phase that needs attention opens first. Settle automatically ticks steps such as the bed, pickup and " +
-			"buddy. Leads and pastoral support tick the rest. Due dates move if the flight changes."},
-		{Heading: "Updating a step", Body: "Select “More” to record a step as done on an earlier date, or plan it for a later date. " +
-			"You can also mark it as not needed, or reopen it. You can apply the same change to other people who land at " +
-			"about the same time."},
-		{Heading: "When plans change", Body: "The landing, bed or pickup may change after you have sent the pack or briefed " +
-			"the manager. If so, the step reopens and shows what has changed."},
-		{Heading: "Private steps", Body: "Only the trust’s leads and pastoral support can see steps about exams, " +
-			"registration, health, money, family and wellbeing. The same applies to worries and other personal answers. " +
-			"Coordinators cannot see them."},
-		{Heading: "Who can see personal details", Body: "Names, contact details, flights, notes, needs, languages, routes and refugee " +
-			"status are encrypted. The organisation’s leads can see them. " +
-			"Pastoral support can see them too, apart from the note. Hosts and volunteers only see the name of someone " +
-			"they have a booking or match with. A host who gets a request also sees what the guest needs from the room."},
-		{Heading: "If they ask for their data", Body: "Select “Save a copy of their data” to save everything Settle holds " +
-			"about them to a file. Select “Erase personal details” to remove their details from every computer. " +
-			"Importing an old list will not add them again. Their trust, workplace, landing and bookings are kept, without " +
-			"their name."},
+			"The phase that needs attention opens first. Settle automatically ticks off steps such as arranging a bed, " +
+			"pickup or buddy. Leads and the person giving pastoral support tick off the rest. " +
+			"If the flight changes, the due dates change too."},
+		{Heading: "Updating a step", Body: "Select “More” to record that a step was done on an earlier date, or to plan it " +
+			"for later. You can also mark it as not needed, or reopen it. " +
+			"You can apply the same change to other people who are arriving at about the same time."},
+		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
+			"the manager. If so, that step reopens and shows what has changed."},
+		{Heading: "Private steps", Body: "Steps about exams, registration, health, money, family and wellbeing are " +
+			"private. So are worries and other personal answers. Only the trust’s leads and the person giving pastoral " +
+			"support can see them. Coordinators cannot."},
+		{Heading: "Who can see personal details", Body: "Names, contact details, flights, notes, needs, languages, " +
+			"recruitment routes and refugee status are encrypted. The organisation’s leads can see them. " +
+			"The person giving pastoral support can see everything except the note. " +
+			"Hosts and volunteers only see the name of someone they have a booking or match with. " +
+			"A host who gets a request also sees what the guest needs from the room."},
+		{Heading: "If they ask for their data", Body: "Select “Save a copy of their data” to create a file of everything " +
+			"Settle holds about the person. Select “Erase personal details” to remove their details from every computer. " +
+			"They will not be added again if someone imports an old list. " +
+			"Their trust, workplace, landing date and bookings are kept, without their name."},
 		{Heading: "Faith, health and origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
 			"faith, health or origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
 			" Do not include nationality, passport or visa details in the note."},

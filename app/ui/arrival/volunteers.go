@@ -63,7 +63,7 @@ func (s *screen) pairingRow(p marketplace.PairingRow) fyne.CanvasObject {
 func (s *screen) askDriversPhone(p marketplace.PairingRow) {
 	phone := textOf(p.VolunteerPhone)
 	ui.ActForm{
-		Title: "Driver’s phone number", Body: "Check that the driver is happy for this to be printed in the arrival pack.",
+		Title: "Driver’s phone number", Body: "Check that the driver is happy for their number to be printed in the arrival pack.",
 		Verb: "Save", Toast: "The number has been saved.", Fields: []*xwidget.Field{xwidget.NewField("Phone", "", phone)},
 		Command: func() marketplace.Command { return marketplace.GivePhone{Pairing: p.Pairing, Phone: phone.Text()} },
 	}.Show(s.desk)
@@ -75,7 +75,7 @@ func (s *screen) wishesToMove(d marketplace.ArrivalDetail) (banners []fyne.Canva
 		if p.WantsToMove.IsZero() || !d.Mine {
 			continue
 		}
-		told := fmt.Sprintf("They told %s on %s. Their host has not been told. Speak to them privately first.",
+		told := fmt.Sprintf("They mentioned this to %s on %s. The host has not been told. Speak to the guest in private first.",
 			cmp.Or(p.Volunteer, "their volunteer"), p.WantsToMove.Long())
 		banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, name(d)+" wants to move", told,
 			compact(xwidget.Secondary, "Mark as followed up", func() {

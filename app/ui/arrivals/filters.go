@@ -135,7 +135,7 @@ func (s *screen) empty() fyne.CanvasObject {
 
 func (s entrance) nobody() fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "No arrivals yet",
-		"Import a file, paste rows from a spreadsheet or record one person at a time. You can then find them beds.",
+		"Import a file, paste rows from a spreadsheet or add people one at a time. You can then find rooms for them.",
 		xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))
 }
 
@@ -147,7 +147,7 @@ func (s entrance) record() { s.desk.Go(ui.To(ui.PageArrival)) }
 // Pasted takes rows from a spreadsheet to the import, which reads them from the clipboard itself.
 func (s entrance) Pasted(text string) {
 	if text == "" {
-		s.desk.Toast("There is nothing to paste. Copy rows in your spreadsheet first.", nil)
+		s.desk.Toast("There is nothing to paste. Copy the rows from your spreadsheet first.", nil)
 		return
 	}
 	s.desk.Go(ui.To(ui.PageImport).Set("what", "arrivals").Set("from", "clipboard"))

@@ -70,7 +70,7 @@ func (s *gaps) Content() fyne.CanvasObject {
 	s.grid = xwidget.NewTwoLineGrid(s.columns(), xwidget.RowsOf(&s.shown))
 	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PageArrival, s.shown[row].Arrival)) }
 	s.grid.OnSort = func(string, bool) { s.show() }
-	s.grid.Empty = xwidget.NewText(xwidget.Muted, "No one matches your search.")
+	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Nobody matches your search.")
 	top, edges := xwidget.VBox(12, s.header), xwidget.Edges{}
 	if s.leads() {
 		s.header.SetActions(s.actions()...)
@@ -202,22 +202,25 @@ func (s *gaps) put(o fyne.CanvasObject) {
 
 func (s *gaps) nobodyDue() fyne.CanvasObject {
 	if !s.leads() {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "You are not supporting anyone yet", "People will appear here when a lead names you as their pastoral support.", nil))
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "You are not supporting anyone yet", "People will appear "+
+			"here when a lead assigns you to give them pastoral support.", nil))
 	}
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "No one lands in this period",
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody is arriving in this period",
 		"Select a longer period, or import your list of arrivals.", xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))
 }
 
 // Help says what the page is for.
 func (s *gaps) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who is listed", Body: "You see everyone who lands in the period you select. " +
-			"Unless you select a month, you also see anyone else who needs something now. " +
-			"The most urgent are listed first. Select a heading to sort by it."},
-		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick a range. " +
-			"To select one flight, search for its number and tick Select all. Select a name, or press Enter, to open that person’s page."},
-		{Heading: "Actions for several people", Body: "The number on a button shows how many of the selected people need " +
-			"that action. Hosts and volunteers are not contacted until you have checked the proposal."},
-		{Heading: "Late steps", Body: "A step appears here 3 days after it was due. In the week before and after a landing, it appears straight away."},
+		{Heading: "Who is listed", Body: "The list shows everyone who is arriving in the period you select. " +
+			"It also shows anyone else who needs something now, unless you select a month. " +
+			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
+		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +
+			"To select everyone on a flight, search for the flight number and tick “Select all”. " +
+			"Select a name, or press Enter, to open that person’s page."},
+		{Heading: "Actions for several people", Body: "The number on a button shows how many of the selected people it " +
+			"applies to. Settle will not contact hosts or volunteers until you have checked its suggestions."},
+		{Heading: "Late steps", Body: "A step appears here when it is 3 days late. " +
+			"In the week before and the week after someone arrives, late steps appear straight away."},
 	}
 }

@@ -125,7 +125,7 @@ func headline(people []today.Person) string {
 	if len(counts) == 0 {
 		return countPeople(len(people))
 	}
-	return countPeople(len(people)) + ". To arrange: " + strings.Join(counts, ", ") + "."
+	return countPeople(len(people)) + ". Still to arrange: " + strings.Join(counts, ", ") + "."
 }
 
 func countPeople(n int) string { return xwidget.CountOf(n, "person", "people") }

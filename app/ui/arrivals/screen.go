@@ -172,15 +172,15 @@ func (s *screen) count() {
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who is listed", Body: "The list shows everyone who is expected, in order of landing. " +
-			"A red tag means that someone lands within 21 days and has no bed. " +
-			"It can also mean that an agreed plan no longer works."},
+		{Heading: "Who is listed", Body: "The list shows everyone who is expected, in order of landing date. " +
+			"A red tag means that someone is arriving within 21 days and has no bed. " +
+			"It can also mean that there is a problem with their booking or pickup."},
 		{Heading: "Adding arrivals from a spreadsheet", Body: "Copy rows with their headings, then press Ctrl and V on this page. " +
 			"You can also drag a file onto this window, or select “Import a file”. " +
 			"You can check the results before anything is saved."},
 		{Heading: "Finding a room for someone", Body: "Select a row, then select “Find a room”. " +
-			"The search opens with their dates and workplace filled in. To open the arrival instead, press Enter."},
-		{Heading: "Names", Body: "Names, contact details and flights are encrypted, and the organisation’s leads can see " +
-			"them. Everyone else sees an alias."},
+			"The search opens with the person’s dates and workplace filled in. To open their record instead, press Enter."},
+		{Heading: "Names", Body: "Names, contact details and flight details are encrypted. " +
+			"The organisation’s leads can see them. Everyone else sees an alias instead of a name."},
 	}
 }

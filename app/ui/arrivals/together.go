@@ -38,8 +38,9 @@ func forEach(people []today.Person, command func(today.Person) marketplace.Comma
 
 func (s *gaps) markPacksSent(people []today.Person) {
 	s.desk.Ask(ui.Question{
-		Title: "Have you sent the pack to " + countPeople(len(people)) + "?", Verb: "Mark as sent", Keep: "Not yet",
-		Body: namesOf(people) + ". If their plans have changed since you created the packs, create and send new ones first.",
+		Title: "Have you sent the arrival pack to " + countPeople(len(people)) + "?", Verb: "Mark as sent", Keep: "Not yet",
+		Body: "You have selected " + namesOf(people) + ". If anyone’s plans have changed since you created their pack, create " +
+			"and send a new one first.",
 	}, func() {
 		s.desk.Act(forEach(people, func(p today.Person) marketplace.Command { return p.PackSent }),
 			xwidget.CountOf(len(people), "pack has", "packs have")+" been marked as sent.", nil)
@@ -49,7 +50,8 @@ func (s *gaps) markPacksSent(people []today.Person) {
 func (s *gaps) arrangePickups(people []today.Person) {
 	s.desk.Ask(ui.Question{
 		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged", Keep: "Go back",
-		Body: namesOf(people) + ". Use this for a taxi or a coach. Settle will stop reminding you to find them a driver.",
+		Body: "You have selected " + namesOf(people) + ". Only do this if you have arranged other transport, such as a taxi or " +
+			"coach. Settle will stop reminding you to find a driver.",
 	}, func() {
 		s.desk.Act(forEach(people, func(p today.Person) marketplace.Command {
 			return marketplace.Arrange{Arrival: p.Arrival, Gap: marketplace.GapPickup}
@@ -63,14 +65,16 @@ func (s *gaps) setFirstDay(people []today.Person) {
 	field := xwidget.NewField("First working day", "", day)
 	ui.ActForm{
 		Title: "First working day for " + countPeople(len(people)), Verb: "Save", Toast: "Saved for " + countPeople(len(people)) + ".",
-		Body: namesOf(people) + ". This replaces any date they have now, and is printed in their packs.", Fields: []*xwidget.Field{field},
+		Body: "You have selected " + namesOf(people) + ". This date will replace any existing date, and will be printed in the " +
+			"arrival pack.", Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {
 			start := ui.DateIn(day)
 			last := slices.MaxFunc(people, func(a, b today.Person) int { return cmp.Compare(a.Lands, b.Lands) })
 			if start.IsZero() {
 				field.SetError("Enter a date, for example 18 1 2027")
 			} else if start < last.Lands.Date() {
-				field.SetError(last.Name + " does not land until " + last.Lands.Date().Long() + ". Enter a later date, or select fewer people.")
+				field.SetError(last.Name + " does not arrive until " + last.Lands.Date().Long() + ". Enter a later date, or " +
+					"remove them from your selection.")
 			}
 			return forEach(people, func(p today.Person) marketplace.Command {
 				return marketplace.TickStep{Arrival: p.Arrival, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: start}
@@ -114,8 +118,8 @@ func teamForm(people []today.Person, members []marketplace.MemberRow) ui.ActForm
 	outsiderField := xwidget.NewField("Or the name of someone who does not use Settle", "", outsider)
 	return ui.ActForm{
 		Title: "Assign a team member to " + countPeople(len(people)), Verb: "Save", Toast: "Saved for " + countPeople(len(people)) + ".",
-		Body: namesOf(people) + ". This replaces anyone who has the role now. A pastoral contact who uses Settle can see " +
-			"these people’s contact details and answers.",
+		Body: "You have selected " + namesOf(people) + ". The person you assign will replace anyone who already has this role. " +
+			"A pastoral contact who uses Settle can see the contact details and answers of the people they support.",
 		Fields: []*xwidget.Field{
 			xwidget.NewField("Role", "", role), memberField, outsiderField, xwidget.NewField("Phone or email for the pack (optional)", "", contact),
 		},

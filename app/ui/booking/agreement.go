@@ -19,7 +19,8 @@ func (s *screen) agreement() {
 		{Value: "pdf", Label: "PDF", Note: "To print or send"}, {Value: "html", Label: "Web page", Note: "Works well on a phone and with a screen reader"},
 	}, nil)
 	choose.SetValue("pdf")
-	content := xwidget.VBox(look.Space16, paragraph(marketplace.RuleText(s.today(), "agreement")+" The file is not encrypted, so only give it to the host and the guest."),
+	content := xwidget.VBox(look.Space16, paragraph(marketplace.RuleText(s.today(), "agreement")+" The file is not "+
+		"encrypted, so only share it with the host and the guest."),
 		xwidget.NewField("Format", "", choose))
 	page := report.AgreementWith(&s.b.BookingDetail, &s.b.room, s.b.pay.ForAgreement(), s.desk.Me().System, s.desk.Now())
 	if warning := report.PDFWarning(page); warning != "" {

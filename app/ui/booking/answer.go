@@ -15,6 +15,11 @@ import (
 
 func paragraph(text string) fyne.CanvasObject { return xwidget.NewText(xwidget.Body, text) }
 
+// withNights returns the dates of a stay for use inside a sentence.
+func withNights(r marketplace.Range) string {
+	return r.String() + " (" + xwidget.CountOf(r.Nights(), "night", "nights") + ")"
+}
+
 // always wraps a command that needs no input.
 func always(c marketplace.Command) func() (marketplace.Command, bool) {
 	return func() (marketplace.Command, bool) { return c, true }
@@ -22,8 +27,8 @@ func always(c marketplace.Command) func() (marketplace.Command, bool) {
 
 // send sends a draft. It can be undone, so it asks nothing.
 func (s *screen) send() {
-	s.desk.Act(marketplace.RequestBooking{Booking: s.b.Booking}, "The request has been saved and is waiting for "+s.host()+
-		" to answer.", nil)
+	s.desk.Act(marketplace.RequestBooking{Booking: s.b.Booking}, "The request has been saved. It is now waiting for an "+
+		"answer from "+s.host()+".", nil)
 }
 
 func (s *screen) withdraw() {
@@ -41,25 +46,25 @@ func (s *screen) withdraw() {
 
 // accept records the host's acceptance, which a lead may have received by telephone.
 func (s *screen) accept() {
-	about := fmt.Sprintf("%s would stay from %s. The rent is %s, or %s in total.", s.guest(), listing.Dates(s.b.Dates), s.b.Week.Week(), s.b.Total)
+	about := fmt.Sprintf("%s would stay from %s. The rent is %s, or %s in total.", s.guest(), withNights(s.b.Dates), s.b.Week.Week(), s.b.Total)
 	if s.b.Needs != 0 {
-		about += " The room must meet these needs: " + strings.ToLower(strings.Join(s.b.Needs.Labels(), ", ")) + "."
+		about += " The guest’s needs are: " + strings.ToLower(strings.Join(s.b.Needs.Labels(), ", ")) + "."
 	}
 	q := question{
 		title: "Accept this guest?", verb: "Accept", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted the " +
-			"request. The next step is for " + s.lead() + " to confirm.",
+			"request. Next, " + s.lead() + " needs to confirm the booking.",
 		body: []fyne.CanvasObject{
 			paragraph(about),
-			xwidget.NewInsetText("The nights will be held for this guest straight away. When " + s.lead() + " confirms, they " +
-				"will see your address, phone number and instructions for getting in."),
+			xwidget.NewInsetText("The nights will be held for this guest straight away. When " + s.lead() + " confirms the " +
+				"booking, they will see your address, phone number and instructions for getting in."),
 		},
 		command: always(marketplace.AcceptBooking{Booking: s.b.Booking}),
 	}
 	if !s.isHost() && s.hasHost() {
 		q.title, q.verb, q.toast = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance", "You have recorded that "+
 			s.hostPerson()+" accepted by phone."
-		q.body = []fyne.CanvasObject{paragraph(about), xwidget.NewInsetText("Read out the dates, the rent and any needs to " +
-			"the host first. The booking history will show that they accepted by phone.")}
+		q.body = []fyne.CanvasObject{paragraph(about), xwidget.NewInsetText("First, read out the dates, the rent and the " +
+			"guest’s needs to the host. The booking history will show that the host accepted by phone.")}
 		q.command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
 	}
 	s.ask(q)
@@ -104,14 +109,14 @@ func reasonOptions(reasons []marketplace.Reason) []xwidget.Option {
 func reasonIn(choose *xwidget.Select, f *xwidget.Field) (marketplace.Reason, bool) {
 	r, err := marketplace.ParseReason(choose.Value())
 	if err != nil {
-		f.SetError("Select the closest reason. You can give more detail in a message.")
+		f.SetError("Select the reason that fits best. You can give more detail in a message.")
 		return 0, false
 	}
 	return r, true
 }
 
 func (s *screen) decline() {
-	choose, why := reasonField("Reason", "The lead will see this, to help them find another room.", declineReasons)
+	choose, why := reasonField("Reason", "The lead will see your reason. It will help them find another room.", declineReasons)
 	s.ask(question{
 		title: "Decline this request?", verb: "Decline", kind: xwidget.Destructive, keep: "Go back", toast: "You have declined " +
 			"the request, so " + s.lead() + " will look for another room.",
@@ -126,7 +131,8 @@ func (s *screen) decline() {
 func (s *screen) release() {
 	s.desk.Ask(ui.Question{
 		Title: "Release these nights?", Body: "Other people will be able to request “" + s.b.RoomTitle + "” from " +
-			s.b.Dates.String() + ". If " + s.lead() + " confirmed in time while offline, you will both see a double booking to resolve.",
+			s.b.Dates.String() + ". It is possible that " + s.lead() + " confirmed in time while offline. " +
+			"If so, you will both be told about a double booking.",
 		Verb: "Release nights", Keep: "Go back", Destructive: true,
 	}, func() {
 		s.desk.Act(marketplace.ReleaseBooking{Booking: s.b.Booking}, "The nights are available again.", nil)
@@ -135,7 +141,7 @@ func (s *screen) release() {
 
 // cancel asks who cancels, where the user may speak for both sides, and why.
 func (s *screen) cancel() {
-	choose, why := reasonField("Reason", "The host and the guest’s lead will see this.", guestReasons)
+	choose, why := reasonField("Reason", "The host and the guest’s lead will see this reason.", guestReasons)
 	side := s.b.Side
 	who := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.SideGuest.String(), Label: "The guest or their lead", Note: s.orgs.Name(s.b.GuestOrg)},
@@ -172,9 +178,9 @@ func reasonsOf(side marketplace.Side) []marketplace.Reason {
 
 // cancelling says what a cancellation means, by how near the first night is.
 func (s *screen) cancelling() string {
-	text := "You cannot undo this. The nights will become available to others."
+	text := "You cannot undo this. The nights will become available for other guests."
 	if n := int(s.b.Dates.From - s.today()); n >= 0 && n <= 14 {
-		return fmt.Sprintf("The first night is %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, "Please also phone the host or lead to tell them.")
+		return fmt.Sprintf("The stay starts %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, "Please also phone the host or lead to let them know.")
 	}
 	return text
 }

@@ -72,7 +72,7 @@ func (s *screen) addressCard() fyne.CanvasObject {
 		b.Compact = true
 		parts.Add(xwidget.Row(0, b))
 	case confirmed && s.isHost() && !s.b.room.Facts.Lacks().Address:
-		parts.Add(paragraph("Your address is not on this computer. Go to Home to enter it again."))
+		parts.Add(paragraph("Your address is not saved on this computer. Go to the Home page to enter it again."))
 	case confirmed: // missingAddress explains
 	case !s.b.State.Open():
 		parts.Add(xwidget.NewText(xwidget.Muted, "The address was not shared, because the booking was not confirmed."))
@@ -106,13 +106,14 @@ func (s *screen) thread() fyne.CanvasObject {
 	host, guest := s.sides()
 	if !host && !guest {
 		return xwidget.NewTitledCard("Messages", xwidget.NewText(xwidget.Muted, "Only the people who manage this booking "+
-			"for the host and the guest can read and send messages."))
+			"can read and send messages."))
 	}
 	if len(s.b.letters) == 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, "There are no messages yet. Only the people who manage this booking for "+
-			"the host and the guest can read them."))
+		parts.Add(xwidget.NewText(xwidget.Muted, "There are no messages yet. Only the people who manage this booking can "+
+			"read its messages."))
 	}
-	caution := xwidget.NewText(xwidget.Caption, "Messages are not emailed. They only appear in Settle, so phone if it is urgent.")
+	caution := xwidget.NewText(xwidget.Caption, "Messages only appear in Settle and are not emailed. "+
+		"If it is urgent, phone instead.")
 	send := xwidget.NewIconButton(xwidget.Secondary, look.IconMessage, "Send message", s.write)
 	parts.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.VBox(look.Space8, s.message, caution, xwidget.Row(0, send))))
 	return xwidget.NewTitledCard("Messages", parts)

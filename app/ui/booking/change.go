@@ -40,8 +40,8 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 	parts := xwidget.VBox(look.Space8, xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Caption, ""), xwidget.NewText(xwidget.Caption, "Current booking"), xwidget.NewText(xwidget.Caption, who)),
 		xwidget.NewRule(),
 		line("Nights", listing.Dates(s.b.Dates), listing.Dates(c.Facts.Dates)), line("Rent", s.b.Week.Week(), c.Facts.Week.Week()), line("Total", s.b.Total.String(), rent.String()))
-	text := fmt.Sprintf("The booking stays the same until the change is accepted. "+
-		"The proposal expires automatically if there is no answer by %s.", standing.By(s.desk.Now(), c.Facts.Deadline)) + s.rentFrom(c.Facts.Week)
+	text := fmt.Sprintf("The booking will stay the same until the change is accepted. "+
+		"The proposal will expire if there is no answer by %s.", standing.By(s.desk.Now(), c.Facts.Deadline)) + s.rentFrom(c.Facts.Week)
 	parts.Add(xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.NewText(xwidget.Muted, text)))
 	buttons := xwidget.Flow(look.Space8)
 	if s.can(marketplace.ActAgree) {
@@ -69,8 +69,8 @@ func (s *screen) rentFrom(week marketplace.Pence) string {
 func (s *screen) agree(c *marketplace.BookingChange) {
 	s.ask(question{
 		title: "Accept this change?", verb: "Accept change", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted " +
-			"the change. The booking will be updated once the computer that manages the room’s calendar receives it.",
-		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay will be from %s. The rent will be %s.", listing.Dates(c.Facts.Dates), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
+			"the change. The booking will be updated when your answer reaches the computer that manages the room’s calendar.",
+		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(c.Facts.Dates), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
 		command: always(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}),
 	})
 }
@@ -78,7 +78,7 @@ func (s *screen) agree(c *marketplace.BookingChange) {
 func (s *screen) refuse(change marketplace.ID, mine bool) {
 	q := ui.Question{Title: "Decline this change?", Body: "The booking will stay the same. You can propose a different " +
 		"change later.", Verb: "Decline change", Keep: "Go back"}
-	toast := "You have declined the change. The booking stays the same."
+	toast := "You have declined the change, so the booking will stay the same."
 	if mine {
 		q = ui.Question{Title: "Withdraw your proposed change?", Body: "The booking will stay the same. " +
 			"You can propose a different change later.", Verb: "Withdraw change", Keep: "Go back"}
@@ -93,8 +93,8 @@ func (s *screen) propose() {
 	dates.SetNow(s.desk.Now)
 	dates.SetValue(s.b.Dates.From.Time(), s.b.Dates.To.Time())
 	rent.SetPence(int64(s.b.Week))
-	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "You can lower the rent, or enter a "+
-		"rent that the room has been listed at.", rent)
+	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "To change the rent, enter a lower "+
+		"amount or one that the room has been listed at before.", rent)
 	sum := xwidget.NewText(xwidget.Muted, "")
 	tell := func() {
 		r, week, ok := s.proposed(dates, rent)
@@ -106,8 +106,8 @@ func (s *screen) propose() {
 	tell()
 	s.ask(question{
 		title: "Propose a change", verb: "Propose change", kind: xwidget.Primary, keep: "Not now", toast: "You have proposed " +
-			"the change. It is waiting to be accepted or declined.",
-		body:   []fyne.CanvasObject{paragraph("The booking stays the same until the change is accepted."), nights, price, sum},
+			"the change. It is now waiting for an answer.",
+		body:   []fyne.CanvasObject{paragraph("The booking will stay the same until the change is accepted."), nights, price, sum},
 		fields: []field{{"dates", nights}, {"rent", price}},
 		command: func() (marketplace.Command, bool) {
 			_, _, err := dates.Value()

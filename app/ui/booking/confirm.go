@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -34,7 +33,7 @@ func (s *screen) confirm() {
 		title: "Confirm this booking?", verb: "Confirm", kind: xwidget.Primary, keep: "Not yet",
 		toast: "The booking for " + s.guest() + " is confirmed.",
 		body: []fyne.CanvasObject{
-			paragraph(fmt.Sprintf("You are booking “%s” from %s. The rent is %s, or %s in total.", s.b.RoomTitle, listing.Dates(s.b.Dates), s.b.Week.Week(), s.b.Total)),
+			paragraph(fmt.Sprintf("You are booking “%s” from %s. The rent is %s, or %s in total.", s.b.RoomTitle, withNights(s.b.Dates), s.b.Week.Week(), s.b.Total)),
 		},
 		command: always(marketplace.ConfirmBooking{Booking: s.b.Booking}),
 	}
@@ -42,11 +41,13 @@ func (s *screen) confirm() {
 		q.body = append(q.body, s.cautions())
 	}
 	if warning := lacks.Warning(); warning != "" {
-		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", warning+" A task will stay on Home until this is done."))
+		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", warning+" You will see a reminder on the Home "+
+			"page until this is done."))
 	}
 	switch {
 	case !lacks.Address:
-		q.body = append(q.body, xwidget.NewInsetText("After you confirm, you can see the address and create the arrival pack."))
+		q.body = append(q.body, xwidget.NewInsetText("After you confirm, you will be able to see the address and create "+
+			"the arrival pack."))
 	case s.b.room.Mine:
 		s.askForAddress(&q)
 	}
@@ -56,7 +57,7 @@ func (s *screen) confirm() {
 func (s *screen) askForAddress(q *question) {
 	address := xwidget.NewTextField("")
 	address.MaxLength = marketplace.MaxLine
-	f := xwidget.NewField("Address (optional)", "If you know the address, enter it now. Include the postcode", address)
+	f := xwidget.NewField("Address (optional)", "If you know the address, enter it now, including the postcode", address)
 	q.body, q.fields = append(q.body, f), []field{{"address", f}}
 	q.command = func() (marketplace.Command, bool) {
 		confirm := marketplace.ConfirmBooking{Booking: s.b.Booking}
@@ -86,7 +87,8 @@ func (s *screen) missingAddress(confirmed bool) []fyne.CanvasObject {
 	case s.lacks().Address:
 		return []fyne.CanvasObject{paragraph("This room has no address yet. Ask the host, or a lead at their trust, to enter it.")}
 	case confirmed && !s.isHost():
-		return []fyne.CanvasObject{paragraph("The address has not reached this computer yet. If it is urgent, phone the host or their lead.")}
+		return []fyne.CanvasObject{paragraph("This computer has not received the address yet. " +
+			"If it is urgent, phone the host or a lead at their trust.")}
 	}
 	return nil
 }

@@ -66,7 +66,7 @@ func (s *screen) conflictRooms(hits []marketplace.RoomHit, err error) fyne.Canva
 	case c.Left(s.today()).Nights() <= 0:
 		parts.Add(paragraph("These dates have passed, so you do not need to find another room."))
 	case len(hits) == 0:
-		parts.Add(paragraph(fmt.Sprintf("No other room is available from %s. Try searching for fewer nights.", listing.Dates(c.Left(s.today())))))
+		parts.Add(paragraph(fmt.Sprintf("No other room is available from %s. Try searching for fewer nights.", withNights(c.Left(s.today())))))
 	default:
 		parts.Add(xwidget.Ruled(c.Rooms(s.desk, len(hits))...))
 	}
@@ -97,7 +97,7 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 	case err != nil:
 		parts.Add(paragraph(marketplace.Sentence(err)))
 	case len(hits) == 0:
-		parts.Add(paragraph(fmt.Sprintf("No other room within %d km is available from %s. Try searching for fewer nights.", otherWithin, listing.Dates(s.remainingStay().Dates))))
+		parts.Add(paragraph(fmt.Sprintf("No other room within %d km is available from %s. Try searching for fewer nights.", otherWithin, withNights(s.remainingStay().Dates))))
 	}
 	_, guest := s.sides()
 	for i, h := range hits {
@@ -165,8 +165,8 @@ func (s *screen) move() {
 func (s *screen) offerRooms() {
 	s.seek(func(hits []marketplace.RoomHit, err error) {
 		s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
-			paragraph("Another host needs to accept first, so request a room below. "+
-				"The current booking stays in place until you move the guest."), s.alternatives(hits, err))))
+			paragraph("Request one of the rooms below. You can move the guest once the new host has accepted. "+
+				"The current booking will continue until then."), s.alternatives(hits, err))))
 	})
 }
 
@@ -179,7 +179,7 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 	choose := xwidget.NewRadioGroup(options, nil)
 	choose.SetValue(options[0].Value)
 	to := xwidget.NewField("Which booking is the guest moving to?", "", choose)
-	body, fields := []fyne.CanvasObject{paragraph("This room will be available to others once the guest has moved. " +
+	body, fields := []fyne.CanvasObject{paragraph("This room will be available for other guests after the move. " +
 		"You cannot undo this."), to}, []field{{"to", to}}
 	last := min(s.today(), s.b.Dates.To)
 	d, on := s.dayField("When did they move?", "", s.b.ArrivedOn, last, last)

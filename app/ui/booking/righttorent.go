@@ -63,7 +63,7 @@ func (s *screen) recordCheck() {
 	}
 	adult := xwidget.NewSelect("Select a person", names, nil)
 	adult.SetValue(strconv.Itoa(b.NextAdult(s.today())))
-	who := xwidget.NewRadioGroup([]xwidget.Option{{Value: "host", Label: s.host()}, {Value: "agent", Label: "An agent", Note: "who agreed in writing to do the check"}}, nil)
+	who := xwidget.NewRadioGroup([]xwidget.Option{{Value: "host", Label: s.host()}, {Value: "agent", Label: "An agent", Note: "who has agreed in writing to do the check"}}, nil)
 	if s.isHost() {
 		who.SetValue("host")
 	}
@@ -71,12 +71,13 @@ func (s *screen) recordCheck() {
 	ends.Now = s.desk.Now
 	unlimited := xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "Their right to rent has no time limit"}}, false, nil)
 	d, on := s.dayField("Date of the check", "", s.today()-400, s.today(), s.today())
-	whose, by := xwidget.NewField("Who was checked?", "", adult), xwidget.NewField("Who did the check?", "A check by a lead does not count as the host’s check.", who)
-	until := xwidget.NewField("Permission end date (optional)", "", ends)
+	whose, by := xwidget.NewField("Who was checked?", "", adult), xwidget.NewField("Who did the check?", "The host or their "+
+		"agent must do the check. A check by a lead does not count.", who)
+	until := xwidget.NewField("Right to rent end date (optional)", "", ends)
 	whose.Hidden = len(names) == 1
 	s.ask(question{
 		title: "Right to rent check", verb: "Record check", kind: xwidget.Primary, keep: "Not yet", toast: "The check has been " +
-			"recorded. The host must keep the dated copy.",
+			"recorded. The host must keep a dated copy of the document or online check.",
 		body: []fyne.CanvasObject{
 			whose, by, xwidget.Columns(2, 200, look.Space16, on, until), unlimited, listing.Law("What the host must keep", s.today(), "right_to_rent_copy"),
 		},

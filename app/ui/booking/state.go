@@ -2,7 +2,6 @@ package booking
 
 import (
 	"fmt"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -49,7 +48,8 @@ func (s *screen) syncNotes() []note {
 	case f.Via == marketplace.ViaPhone:
 		all = append(all, note{look.IconPhone, s.recorder() + " recorded that " + s.hostPerson() + " accepted by phone."})
 	case f.Via == marketplace.ViaRules && !f.AcceptedAt.IsZero():
-		all = append(all, note{look.IconCheck, "Accepted automatically under the host’s rules for this room."})
+		all = append(all, note{look.IconCheck, "This request was accepted automatically because it met the host’s rules " +
+			"for this room."})
 	case !f.AcceptedAt.IsZero() && !s.isHost():
 		all = append(all, note{look.IconCheck, s.recorder() + " accepted" + s.speaksFor() + " in Settle."})
 	}
@@ -125,34 +125,36 @@ func (s *screen) next() string {
 		return fmt.Sprintf("%s (%s)", standing.By(now, at), standing.Left(now, at))
 	}
 	if s.b.Gap.Kind != 0 && !s.b.HasChange {
-		return "There is a problem with this booking: " + strings.ToLower(s.b.Gap.Words()) + ". The guest’s lead has a task to fix it."
+		return "This booking needs attention (" + listing.Lower(s.b.Gap.Words()) + "). The guest’s lead has been given a " +
+			"task to sort it out."
 	}
 	switch s.b.State {
 	case marketplace.StateDraft:
-		return "The host has not been asked and no nights are held. Send or withdraw the request."
+		return "The host has not been asked yet, so the nights are not being held. Send the request or withdraw it."
 	case marketplace.StateRequested:
 		by := s.b.Fold.Facts.Deadline
 		switch {
 		case s.b.Turn.For == marketplace.WaitsForKeeper && s.b.Fold.Consent.IsZero() && s.b.Fold.Claim.IsZero():
 			return "This request will be accepted automatically when it reaches the computer that manages the room’s " +
-				"calendar. No nights are held until then."
+				"calendar. The nights will not be held until then."
 		case !s.b.Fold.Claim.IsZero():
-			return "This request was accepted on the computer that used to manage the calendar. " +
-				"The new computer needs to check that the nights are still available."
+			return "This request was accepted, but a different computer now manages the room’s calendar. " +
+				"That computer needs to check that the nights are still available."
 		case !s.b.Fold.Consent.IsZero():
-			return "The host has accepted. The computer that manages the room’s calendar" + of(s.b.KeeperName) + " still needs to hold the nights."
+			return "The host has accepted. The nights will be held once their answer reaches " + keeperWords(s.b.KeeperName) + "."
 		case s.b.TurnEnds > marketplace.InstantOf(now):
 			return "The host’s answer is due by " + deadline(s.b.TurnEnds) + ". After that, another host may also be asked. " +
-				"No nights are held yet."
+				"The nights are not being held yet."
 		case !s.b.TurnEnds.IsZero():
-			return "Other hosts may be asked too. If the guest still has no bed, the host can accept until " + deadline(by) + "."
+			return "Other hosts may be asked too. This host can accept until " + deadline(by) + ", as long as the guest still " +
+				"needs a bed."
 		case mine == marketplace.SideHost:
-			return "Answer by " + deadline(by) + ". After that, the request expires. No nights are held until you accept."
+			return "Answer by " + deadline(by) + ", or the request will expire. The nights will not be held until you accept."
 		}
-		return fmt.Sprintf("%s has until %s to answer. After that, the request expires. No nights are held yet.", s.host(), deadline(by))
+		return fmt.Sprintf("%s has until %s to answer. After that, the request will expire. The nights are not being held yet.", s.host(), deadline(by))
 	case marketplace.StateAccepted:
 		if !s.can(marketplace.ActConfirm) {
-			return fmt.Sprintf("The nights are being held. The next step is for %s to confirm by %s.", s.lead(), deadline(s.b.Fold.ConfirmBy))
+			return fmt.Sprintf("The nights are being held. Next, %s needs to confirm the booking by %s.", s.lead(), deadline(s.b.Fold.ConfirmBy))
 		}
 		return "Confirm by " + deadline(s.b.Fold.ConfirmBy) + ". The nights are being held, but are not booked until you confirm."
 	case marketplace.StateConfirmed, marketplace.StateArrived:
@@ -170,15 +172,15 @@ func (s *screen) nextOfStay() string {
 	today, d := s.today(), s.b.Dates
 	if s.b.State == marketplace.StateArrived {
 		if d.To < today {
-			return fmt.Sprintf("The guest was due to leave on %s. Record when they left, so that their nights are counted "+
-				"correctly.", d.To.Long())
+			return fmt.Sprintf("The guest was due to leave on %s. Record when they left, so that their stay is counted correctly.", d.To.Long())
 		}
 		return fmt.Sprintf("The guest arrived on %s and is due to leave on %s (%s).", s.b.ArrivedOn.Long(), d.To.Long(), standing.Day(today, d.To))
 	}
 	if d.From < today {
-		return fmt.Sprintf("The guest was due on %s. Record whether they arrived. Their nights are not counted until you do.", d.From.Long())
+		return fmt.Sprintf("The guest was due to arrive on %s. Record whether they arrived. "+
+			"Their stay will not be counted until you do.", d.From.Long())
 	}
-	return fmt.Sprintf("The guest arrives on %s (%s). Record their arrival on the day.", d.From.Long(), standing.Day(today, d.From))
+	return fmt.Sprintf("The guest is due to arrive on %s (%s). Record their arrival on the day.", d.From.Long(), standing.Day(today, d.From))
 }
 
 // ended describes how a booking ended, and what is left to do.
@@ -190,24 +192,24 @@ func (s *screen) ended() string {
 	slept := xwidget.CountOf(max(0, int(s.b.LeftOn-s.b.ArrivedOn)), "night", "nights")
 	switch s.b.State {
 	case marketplace.StateCompleted:
-		return "The guest stayed for " + slept + ". This counts towards the nights provided."
+		return "The guest stayed for " + slept + ". The stay has been added to the figures."
 	case marketplace.StateEndedEarly:
-		return fmt.Sprintf("The guest left on %s%s. Their stay of %s has been counted. The remaining nights are available again.", s.b.LeftOn.Long(), why, slept)
+		return fmt.Sprintf("The guest left on %s%s. They stayed for %s. The remaining nights are available again.", s.b.LeftOn.Long(), why, slept)
 	case marketplace.StateDeclined:
 		if !s.b.TurnEnds.IsZero() {
-			return "The host declined" + why + ". If there is another reserve room, Settle requests it automatically."
+			return "The host declined" + why + ". If there is another reserve room, Settle will request it automatically."
 		}
-		return "The host declined" + why + ". The nights are available to others. Find another room for " + s.guest() + "."
+		return "The host declined" + why + ". The nights are available for other guests. Find another room for " + s.guest() + "."
 	case marketplace.StateWithdrawn:
-		return "The request was withdrawn. No nights are held."
+		return "The request was withdrawn. The nights are not being held."
 	case marketplace.StateCancelled:
 		by := "The guest or their lead"
 		if f.By == marketplace.SideHost {
 			by = "The host"
 		}
-		return by + " cancelled" + why + ". The nights are available again."
+		return by + " cancelled the booking" + why + ". The nights are available again."
 	case marketplace.StateNoShow:
-		return "The guest did not arrive. No nights are counted, and the room is available again."
+		return "The guest did not arrive, so no nights have been counted. The room is available again."
 	case marketplace.StateMoved:
 		return "The guest moved to another room. This room is available again from the day they moved."
 	case marketplace.StateExpired:
@@ -215,13 +217,13 @@ func (s *screen) ended() string {
 	case marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed,
 		marketplace.StateArrived, marketplace.StateConflict:
 	}
-	return "You need a newer version of Settle to see all of this booking. Install the latest version."
+	return "You need a newer version of Settle to see all the details of this booking. Install the latest version."
 }
 
 func (s *screen) expired() string {
 	f := s.b.Fold
 	if f.State == marketplace.StateRequested {
-		return fmt.Sprintf("This request expired because there was no answer by %s. No nights are held. "+
+		return fmt.Sprintf("This request expired because there was no answer by %s. The nights are not being held. "+
 			"Request this room again, or find another room.", f.Facts.Deadline)
 	}
 	if s.can(marketplace.ActRelease) {
@@ -230,16 +232,16 @@ func (s *screen) expired() string {
 	}
 	if f.Held.Nights() > 0 {
 		return fmt.Sprintf("This booking was not confirmed by %s. The host may still be holding the nights. "+
-			"Send them a message, or request the room again.", f.ConfirmBy)
+			"Send the host a message, or request the room again.", f.ConfirmBy)
 	}
 	return fmt.Sprintf("This booking was not confirmed by %s, so the nights are available again.", f.ConfirmBy)
 }
 
-func of(name string) string {
+func keeperWords(name string) string {
 	if name == "" {
-		return ""
+		return "the computer that manages the room’s calendar"
 	}
-	return " (" + name + "’s)"
+	return name + "’s computer, which manages the room’s calendar"
 }
 
 // journey returns the steps of a booking with when each was taken.

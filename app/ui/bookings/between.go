@@ -63,7 +63,7 @@ func (s *screen) warn(c *standing.Conflict, n int) {
 			acts = []fyne.CanvasObject{ask, see}
 		}
 		if n > 1 {
-			words += " " + xwidget.CountOf(n-1, "more double booking is", "more double bookings are") + " marked below."
+			words += " " + xwidget.CountOf(n-1, "more double booking is", "more double bookings are") + " shown below."
 		}
 		s.alarm.Add(xwidget.NewBanner(xwidget.BannerError, title, words, acts...))
 	}

@@ -29,7 +29,7 @@ var columns = []column{
 	{key: "asked", title: "Requested", empty: "No requests are waiting.", tone: look.Warning, states: statesOf("asked")},
 	{key: "accepted", title: "Accepted", empty: "No bookings to confirm.", tone: look.Warning, states: statesOf("accepted")},
 	{key: "booked", title: "Confirmed", empty: "No confirmed bookings.", tone: look.Success, states: statesOf("booked")},
-	{key: "arrived", title: "Staying", empty: "No one is staying now.", tone: look.Info, states: statesOf("arrived")},
+	{key: "arrived", title: "Staying", empty: "Nobody is staying at the moment.", tone: look.Info, states: statesOf("arrived")},
 	{key: "ended", title: "Ended", empty: "No bookings have ended.", tone: look.Neutral, states: ended, latest: true},
 }
 

@@ -67,7 +67,7 @@ func newTimeline(s *screen) *timeline {
 	for _, state := range timelineStates[:4] {
 		key.Add(xwidget.NewTag(barTone(state), state.Label()))
 	}
-	key.Add(xwidget.NewLine(xwidget.Caption, "Shading shows nights that the host has made unavailable."))
+	key.Add(xwidget.NewLine(xwidget.Caption, "Shaded nights have been marked as unavailable by the host."))
 	head := xwidget.VBox(0, xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.VBox(look.Space4, top, key)), xwidget.NewRule())
 	m := look.PageMargin
 	t.root = xwidget.Inset(0, m, m, m, xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: head}, t.chart)))

@@ -95,7 +95,7 @@ func (s *screen) accept(r *row) {
 	ui.ActForm{
 		Title: "Record that " + r.Who() + " has accepted?", Body: r.Summary(), Verb: "Accept pickup", Done: accepted,
 		Fields: []*xwidget.Field{xwidget.NewField("Driver’s phone number (optional)",
-			"Check that they are happy for this to be printed in the arrival pack.", phone)},
+			"Check that the driver is happy for their number to be printed in the arrival pack.", phone)},
 		Command: func() marketplace.Command { return marketplace.AcceptPairing{Pairing: r.ID, Phone: phone.Text()} },
 	}.Show(s.desk)
 }

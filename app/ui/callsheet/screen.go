@@ -127,7 +127,7 @@ func (s *screen) show() {
 	case len(s.rows) == 0:
 		s.put(xwidget.NewEmptyState(look.IconCheck, "You have no calls to make", "Requests to hosts and volunteers will appear here.", nil))
 	case len(rows) == 0:
-		s.put(xwidget.NewEmptyState(look.IconFind, "No results", "Check the spelling, or search for fewer words.", nil))
+		s.put(xwidget.NewEmptyState(look.IconFind, "No results", "Check the spelling, or try fewer words.", nil))
 	default:
 		s.put(xwidget.Ruled(rows...))
 	}
@@ -141,12 +141,12 @@ func (s *screen) put(content fyne.CanvasObject) {
 // Help implements [ui.Helper].
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Recording an answer", Body: "Read out the dates, the rent and any needs, then select Accept or Decline. " +
-			"If they need time to decide, select Mark as contacted."},
+		{Heading: "Recording an answer", Body: "Read out the dates, the rent and the guest’s needs. " +
+			"Then select “Accept” or “Decline”. If the person needs time to decide, select “Mark as contacted”."},
 		{Heading: "Replies to emails", Body: "Replies go to your team’s mailbox. Settle does not read them. " +
 			"Search here for the reference in the email, then record the answer."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
 		{Heading: "People at another trust", Body: "Only the leads at a person’s own trust can see their phone number. " +
-			"Those leads will see the same call on their call sheet."},
+			"The call also appears on those leads’ call sheet."},
 	}
 }

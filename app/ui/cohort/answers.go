@@ -76,8 +76,8 @@ func (s *answers) Shared(now ui.Sharing) {
 	if now.Alone || now.Linked > 0 || now.Waits == 0 {
 		fill(s.offline)
 	} else if len(s.offline.Objects) == 0 {
-		fill(s.offline, xwidget.NewBanner(xwidget.BannerWarning, "", "You are offline. New requests and confirmations will "+
-			"reach hosts when this computer next shares its changes.",
+		fill(s.offline, xwidget.NewBanner(xwidget.BannerWarning, "", "You are offline. Hosts will get your new requests "+
+			"and confirmations when this computer next connects.",
 			button("Open Sharing", func() { s.desk.Go(ui.To(ui.PageSharing)) })))
 	}
 	s.content.Refresh()
@@ -109,8 +109,8 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 	s.calls = slices.SortedStableFunc(slices.Values(calls), func(a, b marketplace.CallRow) int { return states[a.State].order - states[b.State].order })
 	s.grid.Reload()
 	if len(calls) == 0 {
-		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "No requests to show", "Place a cohort and "+
-			"send the requests. The hosts’ answers will appear here.", nil)))
+		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "No requests to show", "Hosts’ answers will "+
+			"appear here after you place a cohort and send the requests.", nil)))
 		return
 	}
 	n := map[marketplace.CallState]int{}
@@ -125,7 +125,8 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 func (s *answers) confirm(verb string, yeses []marketplace.Command) {
 	s.desk.Ask(ui.Question{
 		Title: verb + "?", Verb: "Confirm", Keep: "Not yet",
-		Body: strings.TrimSpace(cohort.ConfirmWarning(s.calls) + " Bookings that need checking are not included, so open those one at a time."),
+		Body: strings.TrimSpace(cohort.ConfirmWarning(s.calls) + " This does not include bookings that need checking. " +
+			"Open and confirm those one at a time."),
 	}, func() {
 		var tally cohort.Tally
 		s.desk.Act(tally.Batch(yeses), "", func(marketplace.Receipt) { s.desk.Toast(tally.Words("booking", "confirmed"), nil) })

@@ -108,7 +108,7 @@ func nights(r marketplace.Range) string {
 // Content builds the page and begins to place.
 func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Ask the hosts", s.askHosts)
-	s.header = xwidget.NewPageHeader("Place a cohort", "No requests are sent until you ask the hosts.", xwidget.NewButton(xwidget.Secondary, "View hosts’ answers", s.seeAnswers), s.ask)
+	s.header = xwidget.NewPageHeader("Place a cohort", "Nothing is sent to hosts until you choose to ask them.", xwidget.NewButton(xwidget.Secondary, "View hosts’ answers", s.seeAnswers), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[*cohort.Line]{
 		{Title: "Name", Flex: 4, Cell: whoCell},
 		{Title: "Room", Flex: 5, Cell: roomCell},
@@ -161,7 +161,7 @@ func (s *screen) place() {
 	}
 	choice := s.choice
 	search, stop := context.WithCancel(context.Background())
-	panel := xwidget.NewProgressPanel("Finding the best rooms for everyone", nil)
+	panel := xwidget.NewProgressPanel("Finding the most suitable rooms for everyone", nil)
 	var halt *xwidget.Button
 	halt = button("Stop and use results so far", func() {
 		stop()
@@ -202,7 +202,7 @@ func (s *screen) show(p *cohort.Proposal) {
 	}
 	s.grid.Reload()
 	if len(p.Lines) == 0 {
-		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "No one needs a room",
+		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "Nobody needs a room",
 			"Everyone who matches your filters already has a bed or a request in progress. "+
 				"Change the dates, or import more arrivals.",
 			button("Import a file", func() { s.desk.Go(ui.To(ui.PageImport).Set("what", "arrivals")) }))))
@@ -243,8 +243,8 @@ func (s *screen) Reload(c marketplace.Change) {
 	case len(s.lines) == 0:
 		s.place()
 	case c.Members() || slices.Contains(c.Kinds, marketplace.AggregateRoom) || slices.Contains(c.Kinds, marketplace.AggregateArrival):
-		s.showNotes("Rooms or arrivals have changed since this proposal was made. " +
-			"Each request will be checked again when you send it.")
+		s.showNotes("Some rooms or arrivals have changed since this proposal was made. " +
+			"Settle will check each request again when you send it.")
 	}
 }
 
@@ -255,9 +255,9 @@ func (s *screen) askHosts() {
 	if p == nil { // the press itself ended an edit of a limit
 		return
 	}
-	body := "You will need to phone hosts who do not use Settle and cannot be emailed. The call sheet will list them. " +
-		"If a host declines or does not answer in time, Settle requests the next reserve room. " +
-		"Nothing is booked until you confirm."
+	body := "You will need to phone any hosts who do not use Settle and cannot be emailed. " +
+		"They will be listed on the call sheet. If a host declines or does not answer in time, Settle will request the " +
+		"next reserve room. Nothing is booked until you confirm."
 	if _, _, without := p.Counts(); without > 0 {
 		body += fmt.Sprintf(" %s still without a bed.", xwidget.CountOf(without, "person is", "people are"))
 	}
@@ -287,19 +287,20 @@ func (s *screen) askHosts() {
 func (*page) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The proposal", Body: "Settle finds beds for as many people as possible, then keeps rents and distances " +
-			"low. Each kilometre from work counts the same as £4 a week in rent. " +
+			"as low as it can. When comparing rooms, it treats each kilometre from work as an extra £4 a week in rent. " +
 			"A stay is only split between rooms if the person would otherwise have no bed. " +
-			"Rooms in short supply are saved for later arrivals who need them."},
-		{Heading: "Changing the proposal", Body: "Select a row, or press Enter on it, to see other rooms and how each " +
-			"would affect other people. The room you choose is pinned, and everyone else is placed around it. " +
-			"Pinned rooms are saved on this computer until you send the requests."},
-		{Heading: "What “Ask the host first” means", Body: "The listing does not show whether the room meets one of the guest’s needs. " +
+			"Rooms in short supply are saved for people arriving later who need them."},
+		{Heading: "Changing the proposal", Body: "Select a row, or press Enter, to see other rooms and how choosing one " +
+			"would affect other people. The room you choose is pinned, so it will not change when Settle finds rooms for " +
+			"everyone else. Pinned rooms are saved on this computer until you send the requests."},
+		{Heading: "What “Ask the host first” means", Body: "The guest has a need that the room’s listing does not mention. " +
 			"The request asks the host to accept only if the room meets that need."},
 		{Heading: "Reserve rooms", Body: "Each request has up to 2 reserve rooms. A host has 2 working days to answer, or " +
-			"1 if the guest is landing soon. After that the next host is also asked, but the first host can still accept. " +
-			"If this computer is off, another lead’s computer at your trust takes over 12 hours later."},
+			"1 working day if the guest is arriving soon. After that the next host is also asked, but the first host can " +
+			"still accept. If this computer is switched off, another lead’s computer at your trust will ask the next host " +
+			"12 hours later."},
 		{Heading: "Hosts’ answers", Body: "You have up to 3 working days to confirm after a host accepts. " +
 			"Select “View hosts’ answers” to confirm several bookings at once. " +
-			"A task appears on Home if someone else takes a room or there are no reserves left."},
+			"You will see a task on the Home page if someone else takes a room or no reserve rooms are left."},
 	}
 }

@@ -37,7 +37,7 @@ func (s *screen) open(l *cohort.Line) {
 		for _, r := range stay.Reserves {
 			reserves = append(reserves, r.Title+", "+r.Week.Week())
 		}
-		note := "No other room is available as a reserve."
+		note := "There is no reserve room available."
 		if len(reserves) > 0 {
 			note = "Reserve rooms: " + strings.Join(reserves, "; ") + "."
 		}
@@ -64,7 +64,7 @@ func (s *screen) open(l *cohort.Line) {
 		for _, a := range all {
 			note := a.Costs
 			if a.AskFirst != 0 {
-				note += " Ask the host first: " + strings.ToLower(strings.Join(a.AskFirst.Labels(), ", ")) + "."
+				note += " Ask the host first about these needs: " + strings.ToLower(strings.Join(a.AskFirst.Labels(), ", ")) + "."
 			}
 			rows = append(rows, stayRow(a.Stay, note, s.closing("Choose room", func() { s.show(p.With(a)) })))
 		}
@@ -83,14 +83,14 @@ func stayRow(stay cohort.Stay, note string, act fyne.CanvasObject) fyne.CanvasOb
 }
 
 func (s *screen) sharing(l *cohort.Line) fyne.CanvasObject {
-	first, options := l.People[0], []xwidget.Option{{Label: "No one"}}
+	first, options := l.People[0], []xwidget.Option{{Label: "Nobody"}}
 	for _, other := range s.lines {
 		x := other.People[len(other.People)-1]
 		if x != first && (other == l || len(other.People) == 1) && x.Org == first.Org && x.Stay.Overlaps(first.Stay) {
 			options = append(options, xwidget.Option{Value: x.Arrival.String(), Label: x.Name, Note: x.Stay.From.Short()})
 		}
 	}
-	with := xwidget.NewSelect("No one", options, func(o xwidget.Option) {
+	with := xwidget.NewSelect("Nobody", options, func(o xwidget.Option) {
 		other, _ := marketplace.ParseID(o.Value) // zero for nobody
 		either := func(id marketplace.ID) bool { return id == first.Arrival || id == other }
 		s.choice.Pins = s.pinsBut(either)
@@ -104,7 +104,7 @@ func (s *screen) sharing(l *cohort.Line) fyne.CanvasObject {
 	if len(l.People) > 1 {
 		with.SetValue(l.People[1].Arrival.String())
 	}
-	return xwidget.NewField("Shares a room with", "A partner or friend who has also been recruited.", with)
+	return xwidget.NewField("Shares a room with", "Select a partner or friend who has also been recruited.", with)
 }
 
 func (s *screen) near(who marketplace.ID) fyne.CanvasObject {
@@ -126,7 +126,8 @@ func (s *screen) near(who marketplace.ID) fyne.CanvasObject {
 	if p := s.choice.Near[who]; p.Code != "" {
 		place.SetChosen(option(p))
 	}
-	return xwidget.NewField("Another place they need to be near", "This place is not saved. Pin the room to keep the result.", place)
+	return xwidget.NewField("Another place they need to be near", "Settle does not save this place. "+
+		"To keep the room it suggests, pin the room.", place)
 }
 
 func (s *screen) wouldHelp() {
@@ -151,8 +152,8 @@ func (s *screen) wouldHelp() {
 			rows = append(rows, row)
 		}
 		if len(rows) == 0 {
-			rows = append(rows, xwidget.NewText(xwidget.Body, "No single change would place more people. "+
-				"Each row in the list explains why that person has no bed."))
+			rows = append(rows, xwidget.NewText(xwidget.Body, "Settle cannot find a single change that would place more "+
+				"people. Check the list to see why each person has no bed."))
 		}
 		fill(content, xwidget.Ruled(rows...))
 	})

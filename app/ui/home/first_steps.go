@@ -54,11 +54,11 @@ func (s *screen) showRecoveryFile(title, file string) {
 			s.desk.Fail(err)
 			return
 		}
-		s.desk.Toast("The recovery file has been moved to "+moved+". Keep it away from this computer.", nil)
+		s.desk.Toast("The recovery file has been moved to "+moved+". Store it somewhere safe, away from this computer.", nil)
 		s.load()
 	})
-	advice := xwidget.NewText(xwidget.Body, "Anyone who has this file and your data can read everything. "+
-		"Move it to a USB stick, or print it and then delete "+file+".")
+	advice := xwidget.NewText(xwidget.Body, "Anyone who has this file and a copy of your Settle data can read all of that "+
+		"data. Move the file to a USB stick, or print it and then delete "+file+".")
 	dismiss = s.desk.Dialog(title, xwidget.VBox(look.Space16, advice, buttons), ui.Verb{Text: "Close", Kind: xwidget.Secondary, Do: func() bool {
 		s.load()
 		return true

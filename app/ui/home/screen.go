@@ -157,13 +157,14 @@ func (s *screen) action() fyne.CanvasObject {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
-			"Each person appears once. You can also see who is arriving today."},
-		{Heading: "Your tasks", Body: "There is one line for each type of task. Select its button to see the full list."},
+			"Each person is only listed once. You can also see who is arriving today."},
+		{Heading: "Your tasks", Body: "There is one row for each type of task. Select the button on a row to see the full list."},
 		{Heading: "Double bookings", Body: "A room can be booked twice if 2 computers are offline. " +
-			"The host and the lead both see the double booking on Home. The guest’s lead can request one of the suggested rooms."},
-		{Heading: "Late tasks", Body: "A late task has a red icon. A request expires if no one answers it. " +
-			"Nights stay held until the host releases them."},
-		{Heading: "Figures", Body: "Select a figure to see the details. Only nights that someone has stayed are counted."},
+			"The host and the lead both see the double booking on the Home page. " +
+			"The guest’s lead can request one of the suggested rooms."},
+		{Heading: "Late tasks", Body: "Late tasks have a red icon. A request expires if nobody answers it. " +
+			"Nights that are being held stay unavailable until the host releases them."},
+		{Heading: "Figures", Body: "Select a figure to see the details. Nights are only counted once a guest has stayed."},
 		{Heading: "Keyboard", Body: "Press Ctrl and K for a list of everything you can do. Press F1 for help."},
 	}
 }

@@ -52,7 +52,7 @@ func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
 		rows = slices.Insert(rows, 0, s.linkTo(today.ArrivingHeadline(d.Arriving), listRoute(listArriving)))
 	}
 	if d.Urgent > len(d.First) {
-		rows = append(rows, s.linkTo("View all "+plural.Number(d.Urgent)+" for today", listRoute(listToday)))
+		rows = append(rows, s.linkTo("View all "+plural.Number(d.Urgent)+" tasks for today", listRoute(listToday)))
 	}
 	return rows
 }
@@ -112,7 +112,7 @@ func (s *screen) noTasks() fyne.CanvasObject {
 		sentence, label, to = "Requests for your help will appear here.", "View offers", ui.PageWelcome
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) { // or "no tasks" would read as "no concerns"
-		sentence, label, to = "Concerns never appear on Home. Check Speak up every working day.", "Open Speak up", ui.PageSpeakUp
+		sentence, label, to = "Concerns never appear on the Home page. Check the Speak up page every working day.", "Open Speak up", ui.PageSpeakUp
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "You have no tasks today", sentence, s.buttonTo(label, ui.To(to))))
 }

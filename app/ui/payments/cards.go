@@ -52,7 +52,8 @@ func (s *screen) defaultCard() fyne.CanvasObject {
 	}
 	if len(lines.Objects) == 0 {
 		label = "Set a default"
-		lines.Add(xwidget.NewText(xwidget.Body, "You have not set a default. Once you do, packs and agreements will show who pays."))
+		lines.Add(xwidget.NewText(xwidget.Body, "You have not recorded who usually pays. "+
+			"Once you set a default, arrival packs and agreements will show who pays."))
 	}
 	return xwidget.NewTitledCard("Who usually pays", lines, button(label, func() { standing.EditPaymentDefault(s.desk, s.got.facts) }))
 }
@@ -75,7 +76,7 @@ func (s *screen) monthCards() []fyne.CanvasObject {
 		rows = append(rows, box)
 	}
 	if rows == nil {
-		rows = append(rows, xwidget.NewText(xwidget.Muted, "No stays are recorded as paid by the trust in this month."))
+		rows = append(rows, xwidget.NewText(xwidget.Muted, "No trust-paid stays have been recorded for this month."))
 	}
 	all = append(all, xwidget.NewTitledCard("Owed for "+m.Name(), xwidget.Ruled(rows...)))
 	if m.Unrecorded != nil {

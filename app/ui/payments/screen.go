@@ -135,10 +135,12 @@ func (s *screen) save(m *payment.Month, format string, byStay bool) {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The default", Body: "The default applies to every booking for your trust’s new colleagues. " +
-			"Their paid nights do not start again if they move to another room. To change one stay, open its booking."},
-		{Heading: "Owed", Body: "This is the rent for nights that guests have already stayed, including rent that they pay " +
-			"through the trust. A stay counts once you record that the guest has arrived. Cancelled bookings are not counted."},
+			"If someone moves to another room, the number of nights the trust pays for does not reset. " +
+			"To change who pays for one stay, open the booking."},
+		{Heading: "Owed", Body: "This is the rent for nights that guests have already stayed. " +
+			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
+			"arrived. Cancelled bookings are not counted."},
 		{Heading: "Paying hosts", Body: "Settle does not make payments, store bank details or track what you have already " +
-			"paid. Export the month for your finance team. If you correct a stay later, export that month again."},
+			"paid. Export each month’s figures for your finance team. If you correct a stay later, export that month again."},
 	}
 }

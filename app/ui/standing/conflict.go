@@ -45,11 +45,11 @@ func ReadConflict(ctx context.Context, data ConflictData, booking marketplace.ID
 func (c Conflict) Happened() string {
 	if !c.Booking.Fold.ConfirmedAt.IsZero() {
 		lead := cmp.Or(c.Booking.LeadName, "The lead")
-		return lead + " confirmed in time, but the nights had already been given to someone else. This is no one’s fault. " +
-			"The computers had not yet shared their changes."
+		return lead + " confirmed in time, but the nights had already been given to someone else. Nobody is at fault. " +
+			"It happened because 2 computers had not yet shared their changes."
 	}
-	return "This request was accepted on an offline computer while another computer was managing the room’s calendar. " +
-		"This is no one’s fault. The computers had not yet shared their changes."
+	return "This request was accepted on a computer that was offline, while a different computer was managing the room’s " +
+		"calendar. Nobody is at fault. The 2 computers had not yet shared their changes."
 }
 
 // Got says who has the nights now.
@@ -64,7 +64,7 @@ func (c Conflict) Got() string {
 			free = false
 		case b.State == marketplace.StateAccepted || b.State == marketplace.StateConfirmed || b.State == marketplace.StateArrived:
 			who := cmp.Or(b.Who, "another guest")
-			return fmt.Sprintf("The room is reserved for %s from %s.", who, listing.Dates(b.Range))
+			return fmt.Sprintf("The room is reserved for %s from %s.", who, b.Range)
 		}
 	}
 	if free && c.Room.StateNow == marketplace.RoomLive {
@@ -83,9 +83,10 @@ func (c Conflict) Todo(guest bool) string {
 		who = "the guest"
 	}
 	if guest {
-		return "Request another room for " + who + ". This booking ends when you cancel it or move the guest to the new room."
+		return "Request another room for " + who + ". This booking will stay open until you cancel it or move the guest to the " +
+			"new room."
 	}
-	return "The guest’s lead needs to request another room for " + who + ". Send them a message if you can help."
+	return "The guest’s lead needs to request another room for " + who + ". If you can help, send the lead a message."
 }
 
 // Guest reports whether the user may act for the guest's side.
@@ -137,9 +138,9 @@ func (c Conflict) Ask(desk ui.Desk, h marketplace.RoomHit) {
 func (c Conflict) costs(h marketplace.RoomHit) string {
 	switch more := h.Week - c.Booking.Week; {
 	case more > 0:
-		return "This is " + more.String() + " a week more."
+		return "This room costs " + more.String() + " a week more."
 	case more < 0:
-		return "This is " + (-more).String() + " a week less."
+		return "This room costs " + (-more).String() + " a week less."
 	}
 	return "The rent is the same."
 }

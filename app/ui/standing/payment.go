@@ -32,13 +32,13 @@ type termsForm struct {
 
 func newTermsForm(t marketplace.PaymentTerms, unset string, withUntil bool) *termsForm {
 	f := &termsForm{nights: xwidget.NewNumberField(1, marketplace.MaxPaidNights), until: xwidget.NewDateField(nil)}
-	payers := []xwidget.Option{{Value: payGuest, Label: "The guest"}, {Value: payNights, Label: "The trust for the first nights, then the guest"}}
+	payers := []xwidget.Option{{Value: payGuest, Label: "The guest"}, {Value: payNights, Label: "The trust for a set number of nights, then the guest"}}
 	if withUntil {
-		payers = append(payers, xwidget.Option{Value: payUntil, Label: "The trust until a date, then the guest"})
+		payers = append(payers, xwidget.Option{Value: payUntil, Label: "The trust until a set date, then the guest"})
 	}
-	payers = append(payers, xwidget.Option{Value: payAll, Label: "The trust, for every night"}, xwidget.Option{Value: payUnset, Label: unset})
+	payers = append(payers, xwidget.Option{Value: payAll, Label: "The trust for the whole stay"}, xwidget.Option{Value: payUnset, Label: unset})
 	f.payer = xwidget.NewSelect("", payers, func(xwidget.Option) { f.showParts() })
-	f.to = xwidget.NewSelect("", []xwidget.Option{{Value: "host", Label: "The host"}, {Value: "trust", Label: "The trust", Note: "which pays the host"}}, nil)
+	f.to = xwidget.NewSelect("", []xwidget.Option{{Value: "host", Label: "The host"}, {Value: "trust", Label: "The trust", Note: "which then pays the host"}}, nil)
 	var whens []xwidget.Option
 	for _, w := range payment.Frequencies {
 		whens = append(whens, xwidget.Option{Value: w.Code, Label: w.Label})
@@ -46,8 +46,8 @@ func newTermsForm(t marketplace.PaymentTerms, unset string, withUntil bool) *ter
 	f.when = xwidget.NewSelect("", whens, nil)
 	f.fields = map[string]*xwidget.Field{
 		"payer":  xwidget.NewField("Who pays the rent?", "", f.payer),
-		"nights": xwidget.NewField("Number of nights that the trust pays for", "", f.nights),
-		"until":  xwidget.NewField("Last night that the trust pays for", "", f.until),
+		"nights": xwidget.NewField("Number of nights the trust pays for", "", f.nights),
+		"until":  xwidget.NewField("Last night the trust pays for", "", f.until),
 	}
 	f.guestPart = xwidget.Columns(2, 200, look.Space16, xwidget.NewField("Who does the guest pay?", "", f.to), xwidget.NewField("When do they pay?", "", f.when))
 	f.box = xwidget.VBox(look.Space16, f.fields["payer"], f.fields["nights"], f.fields["until"], f.guestPart)
@@ -114,7 +114,8 @@ func (f *termsForm) terms() (t marketplace.PaymentTerms, ok bool) {
 func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, command func(marketplace.PaymentTerms) marketplace.Command) {
 	f.fields[name] = field
 	f.box.Add(field)
-	f.box.Add(xwidget.NewText(xwidget.Muted, "If you have already sent a pack or an agreement, send a new one after this change."))
+	f.box.Add(xwidget.NewText(xwidget.Muted, "If you have already sent an arrival pack or agreement, send a new one after "+
+		"you save this change."))
 	refused := func(err error) {
 		field := f.fields["payer"]
 		if e, ok := errors.AsType[*marketplace.Error](err); ok && f.fields[e.Field] != nil {
@@ -162,7 +163,8 @@ func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	}
 	from := xwidget.NewDateField(nil)
 	from.SetValue(ui.DayOf(marketplace.DateOf(desk.Now())))
-	field := xwidget.NewField("Applies from", "For people whose first night is on or after this date, even if they are already booked.", from)
+	field := xwidget.NewField("Applies from", "The default will apply to anyone whose first night is on or after this "+
+		"date, even if they are already booked.", from)
 	newTermsForm(terms, "No default", false).ask(desk, "Who usually pays", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
 		if ui.DateIn(from).IsZero() {
 			field.SetError("Enter a date, like 1 February 2027.")

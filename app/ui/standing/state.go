@@ -62,7 +62,7 @@ func How(b marketplace.BookingRow) string {
 func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 	today := marketplace.DateOf(now)
 	if b.HasChange {
-		return remains(now, b.Deadline) + " left to agree change", deadlineTone(b, now, true)
+		return remains(now, b.Deadline) + " left to accept change", deadlineTone(b, now, true)
 	}
 	mine := b.Side == marketplace.SideHost
 	switch b.State {

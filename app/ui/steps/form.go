@@ -24,7 +24,7 @@ var labels = map[string]string{
 	"family comes later":  "Their family is coming later",
 	"rents on their own":  "They plan to rent their own home",
 	"drives":              "They drive",
-	"they ask":            "They ask for it",
+	"they ask":            "They ask for this step",
 }
 
 // label returns an owner, phase or condition as people read it.
@@ -106,7 +106,7 @@ func (s *screen) edit(step marketplace.JourneyStep) {
 		xwidget.Columns(2, 130, look.Space16, xwidget.NewField("Who is responsible?", "", f.who), xwidget.NewField("Phase", "", f.phase)),
 		xwidget.Flow(look.Space16, f.included, f.private, f.floor))
 	if !base.Floor {
-		content.Objects = append(content.Objects, xwidget.NewField("When does this step apply?", "", f.condition), xwidget.NewField("Which staff groups is it for?", "To include all staff, do not select any groups.", f.groups))
+		content.Objects = append(content.Objects, xwidget.NewField("When does this step apply?", "", f.condition), xwidget.NewField("Which staff groups is it for?", "Leave all the boxes unticked to include all staff.", f.groups))
 	}
 	s.desk.Dialog("Step details", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Apply change", Kind: xwidget.Primary, Do: func() bool {
 		step, err := f.read()

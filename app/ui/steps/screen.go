@@ -245,7 +245,7 @@ func (s *screen) read(path string) {
 		}
 		s.draft, s.notes = steps, notes
 		if s.show(); s.Leave() == "" {
-			s.desk.Toast(strings.Join(append(notes, "The file does not change any steps."), " "), nil)
+			s.desk.Toast(strings.Join(append(notes, "There are no changes to the steps in this file."), " "), nil)
 		}
 	})
 }
@@ -254,15 +254,15 @@ func (s *screen) read(path string) {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "When changes apply", Body: "Changes apply to people who arrive on or after the date you select. " +
-			"The earliest date is tomorrow. Anyone who arrives before that date keeps their current steps. " +
-			"A completed step stays ticked if you move it."},
+			"The earliest date you can select is tomorrow. Anyone who arrives before your chosen date keeps their current " +
+			"steps. If you move a step that someone has completed, it stays marked as done."},
 		{Heading: "Required steps", Body: "Every trust must include these steps. You can reword a required step or make " +
 			"someone else responsible for it. You can also make it due earlier, or up to 7 days later. " +
 			"A coordinator can add required steps under “The whole system”."},
 		{Heading: "Editing steps in a spreadsheet", Body: "Export the steps, edit the file and then import it. " +
-			"Do not change the Key column, and leave it blank for new rows. If you delete a row, that step is removed. " +
-			"You can check the changes before you save them."},
-		{Heading: "Steps for the arrival to complete", Body: "Their steps for the first 4 weeks appear in the arrival pack, in your " +
-			"wording. Private steps are not included."},
+			"Do not change anything in the Key column. Leave that column blank for new rows. " +
+			"If you delete a row, that step is removed. You can check the changes before you save them."},
+		{Heading: "Steps for your new colleague to complete", Body: "Your new colleague’s steps for the first 4 weeks appear in " +
+			"their arrival pack, exactly as you wrote them. Private steps are not included."},
 	}
 }

@@ -121,8 +121,7 @@ func (r *roster) listOffers(s *seeker, ids []marketplace.ID) (all []*offer, _ er
 	for _, id := range ids {
 		o := r.offerByID(id)
 		if o == nil || o.Facts.Kind != s.kind {
-			return nil, marketplace.Errorf(marketplace.Invalid, "All the offers must be for the same type of help (%s). "+
-				"Check the list of offers.", s.kind.Label()).On("offers")
+			return nil, marketplace.Errorf(marketplace.Invalid, "Select only offers for the same type of help (%s).", s.kind.Label()).On("offers")
 		}
 		all = append(all, o)
 	}
@@ -177,7 +176,7 @@ func CautionFor(v marketplace.View, c marketplace.AskVolunteer) (Caution, error)
 			words = append(words, o.by.name+" has already been asked 3 times in the last 14 days.")
 		}
 		if s.answersTo(o.by) {
-			words = append(words, o.by.name+" appears to be this person’s manager, supervisor or lead.")
+			words = append(words, o.by.name+" may be this person’s manager, supervisor or recruitment lead.")
 		}
 		if s.wanted.Seats > o.Means {
 			words = append(words, "This person is travelling with family, so the car may be too small.")

@@ -174,12 +174,25 @@ func (r *roster) airportName(s *seeker) string {
 	return cmp.Or(strings.TrimPrefix(airport.Name, "London "), s.Facts.Airport, "the airport")
 }
 
+// volunteersFor names the volunteers who give a type of help.
+func volunteersFor(kind marketplace.OfferKind) string {
+	switch kind {
+	case marketplace.OfferBuddy:
+		return "Buddies"
+	case marketplace.OfferMentor:
+		return "Mentors"
+	case marketplace.OfferCoach:
+		return "Career coaches"
+	}
+	return "Volunteers for “" + kind.Label() + "”"
+}
+
 // explainShortage says why nobody can be asked, and which volunteers would change that.
 func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 	place := cmp.Or(r.ref.SiteName(s.site), r.ref.OrganisationName(s.Facts.Org))
-	nobody, recruit := "Nobody offers this help", s.kind.Label()+" volunteers near "+place
+	nobody, recruit := "Nobody is offering this type of help", volunteersFor(s.kind)+" near "+place
 	if s.kind == marketplace.OfferPickup {
-		nobody, recruit = "Nobody offers pickups from "+r.airportName(s), "Drivers for "+r.airportName(s)
+		nobody, recruit = "Nobody is offering pickups from "+r.airportName(s), "Drivers for "+r.airportName(s)
 	}
 	switch r.nearestMiss(s) {
 	case notOffered, wrongAirport:
@@ -200,15 +213,15 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 		return "The only volunteer who could help is this person’s own manager, supervisor or lead", recruit
 	case alreadyTried:
 		if len(s.pairings) == 0 { // they were asked for someone else
-			return "The volunteers who could help have already said that they are not available at that time", recruit
+			return "The volunteers who could help have already said they are not free at that time", recruit
 		}
 		return "Everyone who could help has already been asked", recruit
 	case away:
 		return "The volunteers who could help are away", recruit
 	case busy:
-		return "The volunteers who could help have no places left at that time", recruit
+		return "The volunteers who could help are fully booked at that time", recruit
 	case askedEnough:
-		return "The volunteers with free places have reached the limit of 3 requests in 14 days", recruit
+		return "The volunteers who could help have already had the maximum of 3 requests in 14 days", recruit
 	}
 	return "", ""
 }
@@ -220,7 +233,7 @@ func (r *roster) explainObstacle(s *seeker, o *offer) string {
 		tooFar: "does not cover that area", wrongDay: "is not available on " + s.begins.Time().Weekday().String() + "s",
 		outsideDates: "is not available on " + s.begins.Long(), tooFewSeats: "does not have enough seats",
 		unconfirmed: "needs to confirm that their offer is still available", ownTeam: "is this person’s manager, supervisor or lead",
-		alreadyTried: "has already been asked", away: "is away", busy: "has no places left at that time",
-		askedEnough: "has reached the limit of 3 requests in 14 days",
+		alreadyTried: "has already been asked", away: "is away", busy: "is fully booked at that time",
+		askedEnough: "has already had the maximum of 3 requests in 14 days",
 	}[s.obstacleTo(o)]
 }

@@ -126,7 +126,8 @@ func (r *roster) describeRequest(s *search, x request) string {
 	case state != marketplace.PairingAsked:
 		return r.hasStopped(x.pairing)
 	case !x.ConsentAt.IsZero():
-		return name + " has accepted. The computer that manages their offer has not confirmed this yet."
+		return name + " has accepted. This will be confirmed when the computer that manages their offer next connects, if " +
+			"there is still a place."
 	case s.turnEndOf(x) <= r.now:
 		return name + " has not answered, but can still accept."
 	}
@@ -136,11 +137,11 @@ func (r *roster) describeRequest(s *search, x request) string {
 func (r *roster) describeNextStep(s *search, open []Answer) string {
 	switch accepted := s.state == marketplace.CallAccepted; {
 	case accepted && len(open) == 0:
-		return "This help has been completed."
+		return "The volunteer has finished helping."
 	case accepted && len(open) == 1:
 		return open[0].Name + " has accepted."
 	case accepted:
-		return fmt.Sprintf("%s and %s have both accepted. Tell one of them that they are not needed.", open[0].Name, open[1].Name)
+		return fmt.Sprintf("%s and %s have both accepted. Tell one of them that their help is not needed.", open[0].Name, open[1].Name)
 	case s.state == marketplace.CallStopped:
 		return cmp.Or(s.whyNotNeeded(), "Nobody else will be asked") + "."
 	case s.needsNewTime():

@@ -51,9 +51,9 @@ type Proposal struct {
 func (p *Proposal) Summary() string {
 	all := len(p.Matched) + len(p.Unmatched)
 	if all == 0 {
-		return "Nobody needs this help, or volunteers have already been asked."
+		return "Either nobody needs this type of help, or volunteers have already been asked."
 	}
-	return fmt.Sprintf("Volunteers have been found for %s out of %s.", plural.Number(len(p.Matched)), plural.Count(all, "person", "people"))
+	return fmt.Sprintf("Settle has found volunteers for %s out of %s.", plural.Number(len(p.Matched)), plural.Count(all, "person", "people"))
 }
 
 // Ask returns the command that asks for everyone who is matched. It notes in refusals the lines that no longer work.
@@ -192,7 +192,7 @@ func (p *proposer) pin(a *applicant) {
 	}
 	switch first := p.offerByID(p.order[a.ID][0]); {
 	case first == nil:
-		p.held[a] = "The offer you chose is not on this computer"
+		p.held[a] = "The offer you chose has not reached this computer yet"
 	case a.obstacleTo(first) != noObstacle:
 		p.held[a] = p.explainObstacle(a.seeker, first)
 	default:

@@ -146,11 +146,11 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 			c.Reasons = append(c.Reasons, reason)
 		}
 	}
-	from := "their workplace"
+	from := "the person’s workplace"
 	if s.room != (point{}) {
-		from = "their room"
+		from = "the person’s room"
 	}
-	add(m.sameTrip, "Already asked to help someone else at the same time")
+	add(m.sameTrip, "Already asked about the same trip")
 	add(m.language != "", "Speaks "+r.ref.LanguageNames(m.language))
 	add(m.abroad, "Also moved to the UK")
 	add(m.sameRole, "Same staff group")

@@ -57,7 +57,7 @@ func withRoster[T any](v marketplace.View, f func(*roster) (T, error)) (none T, 
 		volunteers: map[marketplace.ID]*volunteer{}, byKind: map[marketplace.OfferKind][]*offer{},
 	}
 	if r.HelpIndex == nil {
-		return none, marketplace.Errorf(marketplace.Unavailable, "You cannot search for volunteers here.")
+		return none, marketplace.Errorf(marketplace.Unavailable, "You cannot search for volunteers on this computer.")
 	}
 	if r.ref, r.err = r.Reference(); r.err != nil {
 		return none, r.err

@@ -19,7 +19,7 @@ type Need struct {
 	At      marketplace.Instant // of one-off help; a pickup is always at the landing
 }
 
-const pairingsAreVisible = "Every computer in this system can see who is matched. " +
+const pairingsAreVisible = "Everyone who uses Settle can see who is matched with a volunteer. " +
 	"This could reveal information about someone’s faith or health. " +
 	"List this help in the Directory instead, so that people can get in touch themselves."
 
@@ -32,7 +32,7 @@ func Kinds() []marketplace.OfferKind {
 func checkKind(kind marketplace.OfferKind) error {
 	switch kind {
 	case marketplace.OfferWorship:
-		return marketplace.Errorf(marketplace.Refused, "Settle does not match people with places of worship. %s", pairingsAreVisible)
+		return marketplace.Errorf(marketplace.Refused, "Settle does not find volunteers for places of worship. %s", pairingsAreVisible)
 	case marketplace.OfferOther:
 		return marketplace.Errorf(marketplace.Refused, "Settle cannot suggest volunteers for “Something else”. "+
 			"Choose a volunteer from the list of offers instead.")
@@ -135,7 +135,7 @@ func (s *seeker) whyNotNeeded() string {
 	case pickup && s.ArrangedFor(marketplace.GapPickup):
 		return "Their pickup has been arranged outside Settle"
 	case !s.at.IsZero() && s.at <= s.now:
-		return "That time has passed"
+		return "The time for this help has passed"
 	case s.needsNewTime():
 		return "They do not land until " + s.Facts.At.String()
 	case buddy && s.known.Answers.Buddy == marketplace.WishNo:

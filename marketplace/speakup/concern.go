@@ -129,14 +129,14 @@ func (c *Concern) apply(l letter, guardians []marketplace.Guardian) {
 			c.ReplyDue = 0
 		}
 	case actionClose:
-		if m.Text = "Closed this concern before the last message arrived, so it is still open."; !crossed {
+		if m.Text = "The guardian closed this concern before receiving the last message, so it is still open."; !crossed {
 			c.State, c.ReplyDue, c.Proposed, m.Text = Closed, 0, nil, "Closed this concern."
 		}
 	case actionPropose:
-		c.Proposed, m.Text = named, "Asked to hand this concern over to "+Names(named)+"."
+		c.Proposed, m.Text = named, "The guardian asked to hand this concern over to "+Names(named)+"."
 	case actionShare:
 		c.computers, c.shared = append(c.computers, l.readerIDs()...), true
-		if m.Text = "Can now read this concern on another computer."; l.fromWriter() {
+		if m.Text = "The guardian can now read this concern on another computer."; l.fromWriter() {
 			m.Text, c.ReplyDue = "Agreed that "+Names(named)+" can read this concern.", 0
 			c.awaitReply(m.At)
 		}

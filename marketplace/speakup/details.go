@@ -19,7 +19,8 @@ type Details struct {
 }
 
 var errNotGuardian = marketplace.Errorf(marketplace.NotAllowed,
-	"Only a Freedom to Speak Up guardian can do this. Your Settle registrar (who manages access) gives people that role.")
+	"Only a Freedom to Speak Up guardian can do this. If you are a guardian, ask your Settle registrar (who manages "+
+		"access) to give you that role.")
 
 // DetailsOf returns a guardian's details for editing, or the user's if person is zero. A registrar may edit them until the
 // guardian has entered their own.
@@ -68,7 +69,8 @@ func MayEdit(me marketplace.Me, g marketplace.Guardian) bool {
 // Decide implements [marketplace.Command]. It publishes the details.
 func (d Details) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if d.ReadsHere && d.fact.Person != v.Actor().Person {
-		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the guardian can choose to read concerns. Ask them to do this on their own computer.")
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the guardian can choose to read concerns in Settle. "+
+			"Ask them to turn this on from their own computer.")
 	}
 	d.fact.Deputy, d.fact.Reads = d.Deputy, d.ReadsHere
 	if !d.ReadsHere && !d.published {

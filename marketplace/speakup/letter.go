@@ -116,7 +116,8 @@ func checkText(what, typed string) (string, error) {
 	text := printable(typed)
 	switch over := utf8.RuneCountInString(text) - marketplace.MaxLetter; {
 	case !utf8.ValidString(typed):
-		return "", marketplace.Errorf(marketplace.Invalid, "Settle cannot read some characters in your %s. Use plain text (UTF-8).", what)
+		return "", marketplace.Errorf(marketplace.Invalid, "Settle cannot read some characters in your %s. "+
+			"Type it again, or save it as plain text (UTF-8).", what)
 	case text == "":
 		return "", marketplace.Errorf(marketplace.Invalid, "Enter your %s.", what)
 	case over > 0:

@@ -136,8 +136,8 @@ func (in *Inbox) addLetter(ctx context.Context, id marketplace.ID, act action, t
 		return marketplace.Errorf(marketplace.Refused, "Your reply has not been sent. %s", NoReaders)
 	case !in.IsWriter() && !in.holdsKeyOf(readers):
 		return marketplace.Errorf(marketplace.Refused,
-			"This computer has a new security key. In your guardian details, turn on reading concerns. "+
-				"Then hand this concern over to yourself.")
+			"Nothing has been sent, because this computer has a new security key. "+
+				"In your guardian details, choose to read concerns on this computer. Then hand this concern over to yourself.")
 	}
 	_, err = in.sealLetter(ctx, h, text, [32]byte(first.ReplyKey), readers)
 	return err
@@ -169,7 +169,8 @@ func (in *Inbox) sealLetter(ctx context.Context, h header, text string, writer [
 	}
 	if h.Readers != nil && len(keys) > 1+maxComputers {
 		return marketplace.Ref{}, marketplace.Errorf(marketplace.Refused,
-			"Nothing has been sent. A concern can be sent to a maximum of %d computers. Select fewer guardians.", maxComputers)
+			"Nothing has been sent, because the guardians you selected use more than %d computers between them. "+
+				"Select fewer guardians.", maxComputers)
 	}
 	fields, err := encodeLetter(h, text, in.signer)
 	if err != nil {

@@ -11,10 +11,11 @@ import (
 // Sentences that the window and settlectl share.
 const (
 	Emergency  = "If someone is in danger now, call 999. If a patient is at risk, tell the person in charge straight away."
-	NoGuardian = "Your organisation has not named its guardian in Settle. Ask your switchboard or look on the staff intranet."
-	NoReaders  = "The guardian you wrote to can no longer read this concern. Choose another guardian to share it with."
-	KeepCode   = "Write this code down and keep it private. You need it to read replies, on any computer in this Settle system. " +
-		"Anyone who has the code can read your concern. It cannot be shown again."
+	NoGuardian = "Your organisation has not added its guardian to Settle. " +
+		"To find out who they are, ask your switchboard or look on the staff intranet."
+	NoReaders = "The guardian you wrote to can no longer read this concern. Choose another guardian to share it with."
+	KeepCode  = "Write this code down and keep it private, as it cannot be shown again. You will need it to read replies. " +
+		"It works on any computer in this Settle system. Anyone who has the code can read your concern."
 	NotAnonymous = "This is confidential, but not anonymous. The guardian can see whose computer you used and when. " +
 		"If someone is at serious risk, the guardian may need to tell other people."
 )
@@ -44,7 +45,7 @@ func ReadsSince(g marketplace.Guardian) string {
 	case 1:
 		return "Has been reading concerns in Settle since " + computers[0].Since.Long()
 	default:
-		return fmt.Sprintf("Reads concerns on %d computers. The newest was added on %s", len(computers), computers[len(computers)-1].Since.Long())
+		return fmt.Sprintf("Reads concerns on %d computers. The most recent computer was added on %s", len(computers), computers[len(computers)-1].Since.Long())
 	}
 }
 
@@ -66,10 +67,10 @@ func IfNoReply(due marketplace.Date, readers []marketplace.Guardian) string {
 // confirmed.
 func Delivery(entry, shared marketplace.Ref) (left bool, sentence string) {
 	if entry.Device == shared.Device && entry.Seq > shared.Seq {
-		return false, "Your message has been saved, but no other computer has confirmed receiving it yet. " +
-			"It will be sent when this computer next shares its data."
+		return false, "Your message has been saved, but it may not have been sent yet. " +
+			"Settle will send it when this computer next connects to another computer."
 	}
-	return true, "Your message has been sent from the computer you wrote it on. Settle cannot show whether it has been read."
+	return true, "Your message has been sent. Settle cannot show whether the guardian has received or read it."
 }
 
 // LastFromWriter returns the entry of the writer's latest letter.

@@ -32,11 +32,11 @@ func (r *reader) findAreaTasks() {
 	}
 	if rooms > 0 {
 		title := "Check the rental area of " + plural.Count(rooms, "room", "rooms")
-		detail := "The area does not match the postcode."
+		detail := "The rental area does not match the postcode."
 		if rooms >= taskrows.MismatchesCounted {
 			title += " or more"
 		} else if overCap > 0 {
-			detail += " " + plural.Count(overCap, "rent is", "rents are") + " over the cap for the postcode."
+			detail += " " + plural.Count(overCap, "rent is", "rents are") + " over the cap for the area that matches the postcode."
 		}
 		r.addWorded(task{kind: taskCheckAreas}, text{title: title, detail: detail})
 	}

@@ -42,7 +42,7 @@ func (r *reader) findBookingTasks() {
 	}
 	if accepted > fewAcceptances {
 		r.addWorded(together, text{
-			title:  fmt.Sprintf("%d hosts have accepted people in your cohort", accepted),
+			title:  fmt.Sprintf("Hosts have accepted %d room requests for your cohort", accepted),
 			detail: "You can confirm these bookings together. Rooms that are not confirmed in time may be released.",
 		})
 	}
@@ -87,8 +87,8 @@ func (r *reader) findNextAnswer(b booking) {
 		r.addForBooking(b, marketplace.TaskConflict, startOf(b.Dates.From), func(row marketplace.BookingRow) text {
 			return text{
 				title: fmt.Sprintf("%s is double-booked, so %s needs another room", row.RoomTitle, row.Guest),
-				detail: fmt.Sprintf("The booking was confirmed in time, but someone else had already booked the nights "+
-					"from %s. Find another room now.", row.Dates),
+				detail: fmt.Sprintf("This booking was confirmed in time, but someone else had already booked the room for "+
+					"some or all of the nights (%s). Find another room now.", row.Dates),
 			}
 		})
 	}
@@ -99,10 +99,10 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 	if b.Host == r.me.Person {
 		room, which = "your room", fmt.Sprintf("The request is for %s.", row.RoomTitle)
 	} else if row.HostName != "" {
-		standIn = row.HostName + " does not use Settle, so ask them and record their answer."
+		standIn = row.HostName + " does not use Settle. Ask them about this request and record their answer."
 	}
 	// The deadline of a call's request is far off, so the host is told when their turn ends.
-	by := "Other hosts may also have been asked. You can still accept until a bed is found."
+	by := "Other hosts may also have been asked. You can still accept if the guest has not found a bed."
 	if row.TurnEnds.IsZero() {
 		by = fmt.Sprintf("Accept or decline by %s, or the request will expire.", b.Deadline)
 	} else if row.TurnEnds > r.now {
@@ -115,7 +115,7 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 }
 
 func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
-	detail := fmt.Sprintf("Confirm by %s to keep %s.", b.Deadline, row.RoomTitle)
+	detail := fmt.Sprintf("Confirm the booking by %s to keep %s.", b.Deadline, row.RoomTitle)
 	if b.InCall {
 		detail = sentences(detail, r.changedSinceRequest(row))
 	}
@@ -125,7 +125,7 @@ func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
 		}
 	}
 	host := cmp.Or(row.HostName, "The host")
-	return text{title: fmt.Sprintf("%s has accepted %s from %s", host, row.Guest, row.Dates), detail: detail}
+	return text{title: fmt.Sprintf("%s has accepted the request for %s to stay from %s", host, row.Guest, row.Dates), detail: detail}
 }
 
 // findChanges finds the earliest open proposal from the other side.
@@ -172,7 +172,7 @@ func (r *reader) findWaitingConsent(b booking) {
 	}
 	r.addForBooking(b, marketplace.TaskAwaitKeeper, startOf(b.Dates.From), func(row marketplace.BookingRow) text {
 		t := text{
-			title:  fmt.Sprintf("The booking for %s is waiting for the computer that manages %s", row.Guest, row.RoomTitle),
+			title:  fmt.Sprintf("The booking for %s cannot go ahead until the computer that manages %s connects", row.Guest, row.RoomTitle),
 			detail: fmt.Sprintf("Ask %s to open Settle on that computer.", cmp.Or(keeper.Person, "its owner")),
 			ways:   room.KeeperWays(r.View()),
 		}
@@ -182,7 +182,8 @@ func (r *reader) findWaitingConsent(b booking) {
 			t.detail = "Open Settle on your other computer."
 		}
 		if len(t.ways) == 0 {
-			t.detail += " Your Settle registrar (who manages access) also has this task and can take over the calendar."
+			t.detail += " Your Settle registrar (who manages access) also has this task and can transfer the room’s " +
+				"calendar to another computer."
 		}
 		return t
 	})
@@ -194,13 +195,15 @@ func (r *reader) findTwins() {
 	for _, twin := range r.rows.Twins {
 		b, other := r.BookingRow(twin.Booking), r.BookingRow(twin.Other)
 		same, t := b.RoomTitle == other.RoomTitle, text{
-			title:  fmt.Sprintf("%s and another guest are both booked into %s", b.Guest, quoted(b.RoomTitle)),
-			detail: "The room was imported on 2 computers. Agree with the other lead which guest will move.",
+			title: fmt.Sprintf("%s and another guest are both booked into %s", b.Guest, quoted(b.RoomTitle)),
+			detail: "The same room was imported on 2 computers, so it is listed twice. " +
+				"Agree with the other lead which guest will move.",
 		}
 		if twin.SameGuest {
 			same, t = b.Guest == other.Guest, text{
-				title:  fmt.Sprintf("%s is listed twice, and is booked into both %s and another room", b.Guest, quoted(b.RoomTitle)),
-				detail: "This person was imported on 2 computers. Cancel one of the bookings, then close its arrival record.",
+				title: fmt.Sprintf("%s has 2 arrival records and is booked into both %s and another room", b.Guest, quoted(b.RoomTitle)),
+				detail: "This person was imported on 2 computers. Cancel one booking, then close the arrival record for " +
+					"that booking.",
 			}
 		}
 		if same && !listed[b.Booking] {

@@ -142,7 +142,7 @@ func (r *reader) referencedTitle(room *marketplace.Room) string {
 func (r *reader) checkBeforeConfirming(s *marketplace.CallStatus, x marketplace.CallRequest) string {
 	_, needs := r.Party(x.Booking)
 	if x.Booking.Dates.To != s.Nights.To || x.Booking.Dates.From < s.Nights.From {
-		return "The nights that the host accepted are different from the nights now needed. Check the dates before you confirm."
+		return "The host accepted different dates from the ones the guest now needs. Check the dates before you confirm."
 	}
 	return sentences(s.Doubt(x, needs), r.cautions(x.Room, x.Booking))
 }
@@ -151,7 +151,7 @@ func (r *reader) checkBeforeConfirming(s *marketplace.CallStatus, x marketplace.
 func (r *reader) cautions(room *marketplace.Room, b *marketplace.Booking) string {
 	all, err := room.Cautions(r.View(), b)
 	if err != nil {
-		return "Settle could not check whether this room meets the guest’s needs. Check this before you confirm."
+		return "Settle could not check whether this room meets the guest’s needs. Check this yourself before you confirm."
 	}
 	return sentences(all...)
 }
@@ -190,7 +190,8 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 	case state != marketplace.StateRequested:
 		return fmt.Sprintf("The booking for %s is marked as %s.", room, strings.ToLower(state.Label()))
 	case b.Lapses().IsZero():
-		return host + " has accepted. The booking is waiting for the computer that manages the room’s calendar."
+		return host + " has accepted. Settle will check the nights are still available when the computer that manages the " +
+			"room next connects."
 	}
 	return fmt.Sprintf("%s has until %s to answer.", host, s.TurnEnd(b.RequestedAt))
 }
@@ -214,10 +215,10 @@ func describeSilence(rooms []string) string {
 
 // describeNextTurn also returns the command that asks for the best remaining room, once a call has run out.
 func (r *reader) describeNextTurn(s *marketplace.CallStatus) (string, marketplace.Command) {
-	const noneLeft = "There are no more reserve rooms to request."
+	const noneLeft = "There are no more rooms on the reserve list."
 	switch {
 	case s.Next != nil:
-		return fmt.Sprintf("The next room to be requested is %s.", quoted(r.RoomTitle(s.Next.ID))), nil
+		return fmt.Sprintf("Settle will request %s next.", quoted(r.RoomTitle(s.Next.ID))), nil
 	case s.State == marketplace.CallAsking:
 		return noneLeft, nil
 	case s.State == marketplace.CallStopped:

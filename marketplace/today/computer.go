@@ -16,16 +16,16 @@ func (r *reader) findComputerTasks() {
 	if c.Clock.Ahead != 0 {
 		r.addWorded(task{kind: marketplace.TaskClock}, text{
 			title: strings.TrimSuffix(c.Clock.Sentence(), "."),
-			detail: fmt.Sprintf("The clock shows %s. Deadlines depend on the correct time. "+
-				"Settle will check the clock again when this computer next connects.", r.now),
+			detail: fmt.Sprintf("The clock shows %s. Settle needs the correct time to work out deadlines. "+
+				"It will check the clock again when this computer next connects.", r.now),
 		})
 	}
 	if r.isNews(c.ReissuedAt) && (c.Reissue.SetBack || c.Reissue.Left > 0) {
-		title := "Some changes could not be saved again"
+		title := "Some changes could not be restored"
 		if c.Reissue.SetBack {
-			title = "This computer’s data was restored or copied"
+			title = "This computer’s data seems to have come from a backup or copy"
 		}
-		detail := fmt.Sprintf("Settle detected this on %s. %s", c.ReissuedAt, DescribeReissue(c.Reissue))
+		detail := fmt.Sprintf("Settle found this problem on %s. %s", c.ReissuedAt, DescribeReissue(c.Reissue))
 		r.addWorded(task{kind: marketplace.TaskWrittenAgain}, text{title: title, detail: detail})
 	}
 	for _, s := range c.SetAside {
@@ -33,10 +33,10 @@ func (r *reader) findComputerTasks() {
 			continue
 		}
 		r.addWorded(task{kind: marketplace.TaskWriteAgain, about: r.ownerOf(s.Device)}, text{
-			title: fmt.Sprintf("%s made by %s went missing", plural.Of(s.Entries, "change"), r.ownerName(s.Device)),
-			detail: fmt.Sprintf("The same security key was used on 2 computers, so the changes from both were not applied. "+
-				"This computer still has changes to %s, made from %s onwards. "+
-				"Check who made these changes before you restore them.",
+			title: fmt.Sprintf("%s made by %s may need to be restored", plural.Of(s.Entries, "change"), r.ownerName(s.Device)),
+			detail: fmt.Sprintf("2 computers were using copies of the same data folder, so Settle ignored the changes from "+
+				"both. This computer can restore the changes to %s made since %s. "+
+				"Check who made the changes before you restore them.",
 				strings.Join(s.About, ", "), s.Since),
 			ways: []marketplace.Way{{Label: "Restore changes", Do: marketplace.WriteAgain{Device: s.Device}}},
 		})
@@ -47,18 +47,19 @@ func (r *reader) findComputerTasks() {
 func DescribeReissue(done taskrows.Reissue) string {
 	var said []string
 	if done.SetBack {
-		said = append(said, "The changes that this computer had shared have been recovered. "+
-			"The computer now has a new security key.")
+		said = append(said, "Some changes were missing from this computer, and Settle has recovered them from other "+
+			"computers. This computer now has a new security key.")
 	}
 	if done.Again > 0 {
-		said = append(said, plural.Count(done.Again, "change was", "changes were")+" saved again.")
+		said = append(said, plural.Count(done.Again, "change was", "changes were")+" restored.")
 	}
 	if done.Left > 0 {
-		said = append(said, fmt.Sprintf("%s to %s could not be applied. Check those records and tell anyone affected.",
+		said = append(said, fmt.Sprintf("%s to %s could not be restored. Check those records and tell anyone affected.",
 			plural.Of(done.Left, "change"), strings.Join(done.About, ", ")))
 	}
 	if done.SetBack {
-		said = append(said, "If nobody restored or copied any data, tell your Settle registrar (who manages access).")
+		said = append(said, "If nobody has restored a backup or copied the data folder, tell your Settle registrar (who "+
+			"manages access).")
 	}
 	return sentences(said...)
 }
@@ -74,7 +75,7 @@ func (r *reader) findSilentNodes() {
 		r.addWorded(task{kind: marketplace.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{
 			title: fmt.Sprintf("The always-on computer belonging to %s is not responding", r.ownerName(s.Device)),
 			detail: fmt.Sprintf("It last connected on %s. Contact the person who looks after it. "+
-				"If it is no longer in use, remove computer %s and invite a new one.", s.Heard, shortID(s.Device)),
+				"If it is no longer used, remove it (computer %s) and invite a new one.", s.Heard, shortID(s.Device)),
 		})
 	}
 }

@@ -33,5 +33,5 @@ func (r *reader) replacedText(e taskrows.Edit) text {
 	if e.By == r.me.Person {
 		title, kept = fmt.Sprintf("You changed %s on 2 computers (%s)", record, e.Fields), "The later change was kept."
 	}
-	return text{title: title, detail: sentences("The computers were not connected at the time.", kept, "Check that the details are correct.")}
+	return text{title: title, detail: sentences("The 2 computers were not connected to each other at the time.", kept, "Check that the details are correct.")}
 }

@@ -44,15 +44,16 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	offer(leads && done.Rooms && done.Arrivals && !done.Bookings, StepBook, "Book the first beds",
 		"Settle suggests a room for each person. You can check the suggestions before any requests are sent to hosts.")
 	offer(done.RecoveryFile != "" && (!r.sys.Rehearsal || !done.Bookings), StepRecovery,
-		"Keep the recovery file somewhere safe", "You will need it if this computer is lost. Do not leave it on this computer.")
+		"Keep the recovery file somewhere safe", "You will need the file if this computer is lost. "+
+			"Move it somewhere else, such as a USB stick.")
 	offer(has(marketplace.RoleCoordinator) && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
-		"Check the rent cap", "Hosts cannot charge more than the cap. Check that it suits your area.")
+		"Check the rent cap", "Hosts cannot charge more than the cap. Check that the amount is right for your area.")
 	offer(has(marketplace.RoleRegistrar|marketplace.RoleCoordinator) && len(r.sys.Invitations) == 0 && len(r.sys.Devices) <= 1, StepInvite,
 		"Invite your colleagues", "Recruitment leads, hosts and volunteers each need an invitation.")
 	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Import your list of rooms from an Excel or CSV file.")
 	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving",
 		"Import your list of recruits to see who needs a bed.")
-	offer(done.GuardianUnlisted, StepGuardian, "Tell staff how to contact you as their guardian",
+	offer(done.GuardianUnlisted, StepGuardian, "Add your contact details as a guardian",
 		"Enter your phone number, and choose whether to read concerns in Settle.")
 	// Whoever sets up a system often takes every role, without having a room or time to offer.
 	offer(!leads && has(marketplace.RoleHost) && done.RoomToClaim, StepClaim,

@@ -23,13 +23,14 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 		t.title, t.detail = r.describePickupGap(&a, g, t.ways)
 	case marketplace.GapDouble:
 		t.title = fmt.Sprintf("%s has 2 rooms from %s", a.Name, g.Nights)
-		t.detail = fmt.Sprintf("Cancel the booking for %s or for the other room.", b.RoomTitle)
+		t.detail = fmt.Sprintf("Cancel either the booking for %s or the other booking.", b.RoomTitle)
 	case marketplace.GapTwoDrivers:
 		t.title = fmt.Sprintf("A second driver is expecting %s at the airport", a.Name)
-		t.detail = "Their pickup is already arranged. Tell the second driver that they are not needed."
+		t.detail = "Another driver is already meeting them. Tell the second driver that the pickup is no longer needed."
 	case marketplace.GapCountedTwice:
 		t.title = fmt.Sprintf("%s is recorded as staying in 2 rooms from %s", a.Name, g.Nights)
-		t.detail = fmt.Sprintf("Record when they left %s or correct the other stay, so that no night is counted twice.", b.RoomTitle)
+		t.detail = fmt.Sprintf("Record when they left %s, or correct the dates of the other stay. "+
+			"This stops nights being counted twice.", b.RoomTitle)
 	case marketplace.GapClosed:
 		t.title = fmt.Sprintf("%s is not coming, but %s is still held from %s", a.Name, b.RoomTitle, b.Dates)
 		t.detail = "Cancel the booking so that someone else can have the room."
@@ -38,8 +39,8 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 		}
 		if !a.JoinedTo.IsZero() {
 			t.title = "A room or volunteer was arranged on a duplicate record for " + a.Name
-			t.detail = "This record has been merged with the record for " + r.ArrivalName(a.JoinedTo) + ". Cancel the " +
-				"arrangement, then request it again from that record."
+			t.detail = "The duplicate has been merged with the main record for " + r.ArrivalName(a.JoinedTo) +
+				". Cancel the room or volunteer, then send a new request from the main record."
 		}
 	default:
 		if call := r.openCallFor(&a, g.Nights); call != nil {
@@ -50,7 +51,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	}
 	r.sites[arrival], t.saysWhen = a.Site, strings.HasPrefix(t.title, r.whoArrivesWhen(&a))
 	if len(t.ways) == 0 {
-		t.detail += " The leads who made this arrangement can do this. They also have this task."
+		t.detail += " You cannot do this yourself. The leads who made the arrangement also have this task."
 	}
 	for _, other := range gaps[1:] {
 		r.mentionGap(&t, &a, other)
@@ -66,7 +67,7 @@ func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Ga
 	case g.Cause == marketplace.CauseNone:
 		t.also = sentences(t.also, noPickup)
 	case g.Cause == marketplace.CauseMoved:
-		t.detail += " Their driver is expecting them at a different time or place."
+		t.detail += " The driver collecting them has the wrong time or place."
 	default:
 		t.detail = sentences(t.detail, noPickup)
 	}
@@ -127,7 +128,7 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 		detail = fmt.Sprintf("The booking for %s was not confirmed in time.", room)
 	case marketplace.CauseStaying:
 		return fmt.Sprintf("%s is staying in %s, but the booking has ended", a.Name, room),
-			"Ask the host to accept the remaining nights."
+			"Ask the host to accept a new request for the remaining nights."
 	case marketplace.CauseLeft:
 		title = fmt.Sprintf("%s has no bed from %s", a.Name, nights)
 		detail = fmt.Sprintf("They left %s early, on %s.", room, b.LeftOn.Long())
@@ -138,7 +139,7 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 		title = fmt.Sprintf("%s, but their bed is booked from %s", r.whoArrivesWhen(a), b.Dates)
 		switch {
 		case b.HasChange:
-			return title, fmt.Sprintf("New dates have been proposed for %s. If they are declined, find another room.", room)
+			return title, fmt.Sprintf("New dates have been proposed for %s. If the new dates are declined, find another room.", room)
 		case firstWayIs[marketplace.ProposeChange](ways):
 			return title, fmt.Sprintf("Propose the new dates to the host of %s, or find another room.", room)
 		case g.Kind == marketplace.GapAstray:
@@ -164,7 +165,7 @@ func (r *reader) describePickupGap(a *marketplace.ArrivalRow, g marketplace.Gap,
 	lands := fmt.Sprintf("They land at %s on %s. ", cmp.Or(a.Airport, "the airport"), a.At.Date().Long()+atTime(a.At))
 	switch g.Cause {
 	case marketplace.CauseMoved:
-		title = fmt.Sprintf("The driver is expecting %s at a different time or place", a.Name)
+		title = fmt.Sprintf("The driver collecting %s has the wrong time or place", a.Name)
 		if firstWayIs[marketplace.AskVolunteer](ways) {
 			return title, lands + "Check that the driver can still come, or ask another volunteer."
 		}
@@ -203,7 +204,7 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 	case g.Kind == marketplace.GapPickup:
 		what = fmt.Sprintf("The pickup for %s needs to be rearranged.", name)
 	case g.Cause == marketplace.CauseStaying:
-		what = fmt.Sprintf("The booking for %s had already ended, so the remaining nights need to be requested again.", name)
+		what = fmt.Sprintf("The booking for %s had already ended, so they need a new booking for the remaining nights.", name)
 	case g.Cause == marketplace.CauseNotCome:
 		what = name + " did not arrive."
 	case g.Cause == marketplace.CauseMoved:
@@ -211,9 +212,9 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 	default:
 		what = fmt.Sprintf("%s had a booking from %s and now needs another bed.", name, from.Long())
 	}
-	who := fmt.Sprintf("This has been added to the tasks of the leads at %s.", r.OrgName(org))
+	who := fmt.Sprintf("The recruitment leads at %s now have a task to deal with this.", r.OrgName(org))
 	if r.responsibleFor(org) {
-		who = "This has been added to your tasks."
+		who = "You will see a reminder about this on the Home page."
 	}
 	return marketplace.BrokenPlan{Arrival: arrival, Gap: g, Sentence: sentences(what, who)}
 }

@@ -102,9 +102,10 @@ func (r *reader) findUnledOrgs() {
 	for _, u := range r.rows.Unled {
 		invite := marketplace.InvitePerson{Org: u.Org, Roles: marketplace.RoleLead}
 		r.addWorded(task{kind: marketplace.TaskNameLead, due: u.First}, text{
-			title:  fmt.Sprintf("%s has no lead and is expecting %s", r.OrgName(u.Org), plural.Count(u.Arrivals, "person", "people")),
-			detail: "Invite a lead or give the role to a colleague there. Until then, you are responsible for these arrivals.",
-			ways:   []marketplace.Way{{Label: "Invite a lead", Do: invite, Open: true}},
+			title: fmt.Sprintf("%s has no recruitment lead and is expecting %s", r.OrgName(u.Org), plural.Count(u.Arrivals, "person", "people")),
+			detail: "Invite a recruitment lead, or give the role to someone who works there. " +
+				"Until then, you are responsible for these arrivals.",
+			ways: []marketplace.Way{{Label: "Invite a lead", Do: invite, Open: true}},
 		})
 	}
 }

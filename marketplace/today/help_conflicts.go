@@ -15,23 +15,24 @@ const (
 // findOverloads tells volunteers, or the leads who answer for them, about accepted help that does not fit.
 func (r *reader) findOverloads() {
 	for _, w := range r.rows.BusyVolunteers {
-		has := "You have"
+		who, has := "You", "You have"
 		if w.Person != r.me.Person {
-			has = w.Name + " has"
+			who, has = w.Name, w.Name+" has"
 		}
 		if w.Person != r.me.Person && w.OverLimit() { // see findWorkloadTasks for one's own
 			r.addWorded(task{kind: taskOverLimit}, text{
 				title:  fmt.Sprintf("%s agreed to support %d people at a time, but their limit is %d", has, w.Supporting, w.Limit),
-				detail: "Ask whether they want to stop supporting someone or raise their limit.",
+				detail: "Ask whether they would like to support fewer people or raise their limit.",
 			})
 		}
 		for _, c := range w.Clashes {
 			why := has + " agreed to be somewhere else at about the same time."
 			if c.Why == marketplace.ClashFull {
-				why = has + " accepted too many people for the places available, including family members."
+				why = has + " agreed to help more people than there are places for, once family members are included."
 			}
+			help := helpPhrase(c.Kind, r.GuestName(c.Pairing, c.Arrival))
 			r.addWorded(task{kind: taskHelpClashes, about: c.Pairing, arrival: c.Arrival, due: c.Span.From}, text{
-				title:  fmt.Sprintf("%s for %s on %s may not be possible", c.Kind.Label(), r.GuestName(c.Pairing, c.Arrival), c.Span.From),
+				title:  fmt.Sprintf("%s may not be able to %s on %s", who, help, c.Span.From),
 				detail: why,
 				ways:   []marketplace.Way{{Label: "Ask someone else", Do: marketplace.StopHelping{Pairing: c.Pairing}}},
 			})
@@ -47,13 +48,14 @@ func (r *reader) findOutdatedHelp() {
 		}
 		r.add(task{kind: taskCancelHelp, about: h.Arrival, arrival: h.Arrival, due: h.At}, func() text {
 			volunteer, guest := cmp.Or(r.PersonName(h.Volunteer), "A volunteer"), r.GuestName(h.Pairing, h.Arrival)
-			why := fmt.Sprintf("This help is arranged for %s, but %s does not land until %s. Cancel it, then request a new time.", h.At, guest, h.Lands)
+			why := fmt.Sprintf("This help is arranged for %s, but %s does not land until %s. "+
+				"Cancel it, then ask again for a later date.", h.At, guest, h.Lands)
 			if h.Closed {
 				why = "The record for " + guest + " has been closed."
 			}
 			cancel := marketplace.TakeBackPairing{Pairing: h.Pairing, Reason: marketplace.ReasonPlansChanged}
 			return text{
-				title:  fmt.Sprintf("%s is still expecting to help %s (%s)", volunteer, guest, h.Kind.Label()),
+				title:  fmt.Sprintf("%s is still expecting to %s", volunteer, helpPhrase(h.Kind, guest)),
 				detail: why, ways: []marketplace.Way{{Label: "Cancel this help", Do: cancel}},
 			}
 		})

@@ -36,7 +36,7 @@ func (r *reader) findUnreadyRooms() {
 func (r *reader) unreadyText(u taskrows.UnreadyRoom, missing string, way marketplace.Way) text {
 	b := r.BookingRow(u.Booking)
 	t := text{
-		title:  fmt.Sprintf("%s has no %s", quoted(b.RoomTitle), missing),
+		title:  fmt.Sprintf("%s has no %s recorded", quoted(b.RoomTitle), missing),
 		detail: fmt.Sprintf("%s is booked there from %s.", b.Guest, u.From.Long()),
 	}
 	if u.Reference != "" { // many imported rooms have the same title
@@ -59,9 +59,10 @@ func (r *reader) findWrongClaims() {
 		r.add(task{kind: taskWrongClaim, about: c.Room}, func() text {
 			host, owner := cmp.Or(r.PersonName(c.Host), "Someone"), cmp.Or(r.PersonName(c.Owner), "another host")
 			return text{
-				title:  fmt.Sprintf("%s has claimed %s, which was listed for %s", host, quoted(r.RoomTitle(c.Room)), owner),
-				detail: "Check with them both. If this is a mistake, ask a coordinator to suspend the room, then list it again.",
-				ways:   []marketplace.Way{{Label: "Confirm new host", Do: marketplace.NameOwner{Room: c.Room, Person: c.Host}}},
+				title: fmt.Sprintf("%s has claimed %s, which was listed for %s", host, quoted(r.RoomTitle(c.Room)), owner),
+				detail: "Check with both people. If the claim is a mistake, ask a coordinator to suspend the room. " +
+					"Then list the room again.",
+				ways: []marketplace.Way{{Label: "Confirm new host", Do: marketplace.NameOwner{Room: c.Room, Person: c.Host}}},
 			}
 		})
 	}

@@ -40,8 +40,8 @@ func (r *reader) findReusedInvitations() {
 		r.addWorded(task{kind: marketplace.TaskChooseInvitee, about: invitation.ID()}, text{
 			title: "The invitation for " + r.nameOf(invitation.Person) + " was used on 2 computers",
 			detail: fmt.Sprintf("Neither computer can join until you choose one. "+
-				"Phone the person you invited and ask whether the ID on their Sharing page starts with %s. "+
-				"Any other computer will be removed.", strings.Join(ids, " or ")),
+				"Phone the person you invited and ask them to open the Sharing page. "+
+				"Check whether their computer’s ID starts with %s. The computer you do not choose will be removed.", strings.Join(ids, " or ")),
 		})
 	}
 }
@@ -51,8 +51,8 @@ func (r *reader) findRegistrarTasks() {
 		if r.isNews(use.At) {
 			r.addWorded(task{kind: marketplace.TaskRecovered, about: use.Person}, text{
 				title: fmt.Sprintf("The recovery file was used to make %s a registrar", r.nameOf(use.Person)),
-				detail: fmt.Sprintf("This happened on %s. If your team did not do this, someone else has the recovery "+
-					"file. In that case, remove the registrar role.", use.At),
+				detail: fmt.Sprintf("This happened on %s. If nobody in your team did this, someone else has the recovery "+
+					"file. In that case, remove this person’s registrar role.", use.At),
 			})
 		}
 	}
@@ -75,9 +75,9 @@ func (r *reader) findRemovedRegistrars() {
 			continue
 		}
 		how := fmt.Sprintf("computer %s, which belongs to %s. If that computer was stolen, remove it and enter the date it "+
-			"went missing. This will undo all its changes since that date.", shortID(by), r.ownerName(by))
+			"went missing. This will undo all changes made on it since that date.", shortID(by), r.ownerName(by))
 		if d := r.sys.Devices[by]; d != nil && d.Root && d.Revoked {
-			how = "the recovery file. If your team did not do this, someone else has the file."
+			how = "the recovery file. If nobody in your team did this, someone else has the file."
 		}
 		r.addWorded(task{kind: marketplace.TaskRegistrarRemoved, about: was.Person}, text{
 			title:  fmt.Sprintf("A computer belonging to %s, a registrar, was removed", r.ownerName(gone.Device)),
@@ -94,16 +94,16 @@ func (r *reader) findLeftOutWork() {
 				title: fmt.Sprintf("A computer belonging to %s was removed, and %s not been applied",
 					r.ownerName(gone.Device), plural.Count(int(stored-gone.LastGood), "change has", "changes have")),
 				detail: fmt.Sprintf("The person who removed the computer had not received these changes. "+
-					"To keep the changes shared before %s, add the removal date on the People page. "+
-					"You can also remove computer %s again.", gone.At, shortID(gone.Device)),
+					"You can keep any that were shared before %s. To do this, add a removal date on the People page or "+
+					"remove computer %s again.", gone.At, shortID(gone.Device)),
 			})
 		}
 	}
 	for _, o := range r.rows.Members.Outsiders {
 		r.addWorded(task{kind: marketplace.TaskLeftOut}, text{
-			title: fmt.Sprintf("Changes made in the name of %s have not been applied", cmp.Or(o.Invitee, unnamed)),
+			title: fmt.Sprintf("Changes from a computer set up for %s are being ignored", cmp.Or(o.Invitee, unnamed)),
 			detail: fmt.Sprintf("The invitation for computer %s is no longer valid. "+
-				"If the computer is theirs, invite them again. Their changes will be restored when they join.", shortID(o.Device)),
+				"If the computer belongs to this person, invite them again. Their changes will be restored when they join.", shortID(o.Device)),
 		})
 	}
 }
@@ -116,9 +116,10 @@ func (r *reader) findVoidActions() {
 		}
 		if what, way := r.repeatAction(e); way.Do != nil {
 			r.addWorded(task{kind: marketplace.TaskDoAgain}, text{
-				title: what + " has not been applied",
-				detail: fmt.Sprintf("This change was made on %s using a computer belonging to %s. "+
-					"The person who removed that computer had not received the change. If the change was correct, make it again.",
+				title: what + " did not take effect",
+				detail: fmt.Sprintf("This change was made on %s on a computer belonging to %s. "+
+					"That computer was then removed by someone who had not received the change. "+
+					"If the change is still needed, make it again.",
 					e.Clock.Instant(), r.ownerName(e.Ref.Device)),
 				ways: []marketplace.Way{way},
 			})
@@ -167,7 +168,7 @@ func (r *reader) findRemovedCallers() {
 		}
 		r.addWorded(task{kind: marketplace.TaskStillCalls, about: r.ownerOf(gone.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s is still trying to connect", r.ownerName(gone.Device)),
-			detail: fmt.Sprintf("It contacted %s’s computer on %s and received no data. "+
+			detail: fmt.Sprintf("It tried to connect to %s’s computer on %s, but did not receive any data. "+
 				"If it was removed by mistake, invite its owner again to restore their changes. "+
 				"If it was stolen, tell your IT department.",
 				r.ownerName(call.Ref.Device), call.Clock.Instant()),
@@ -189,8 +190,8 @@ func (r *reader) findRemovedKeepers() {
 		}
 		r.addWorded(task{kind: marketplace.TaskKeeperGone, about: r.ownerOf(k.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s still manages %s", r.ownerName(k.Device), strings.Join(what, " and ")),
-			detail: "New requests cannot be accepted until you take over from that computer or invite it again. " +
-				"Anything already agreed is not affected.",
+			detail: "Nobody can accept new requests for these until you take over managing them or invite the computer " +
+				"again. Anything already agreed is not affected.",
 			ways: []marketplace.Way{{Label: "Take over", Do: k}},
 		})
 	}

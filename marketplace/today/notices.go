@@ -3,7 +3,6 @@ package today
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -49,7 +48,7 @@ func (r *reader) findExpiredRequests() {
 			what, again, other := describe(e)
 			t := text{
 				title:  fmt.Sprintf("The request for %s has expired", r.GuestName(e.ID, e.Arrival)),
-				detail: fmt.Sprintf("%[1]s did not answer the request about %[3]s. The deadline was %[2]s.", cmp.Or(r.PersonName(e.Person), "The host"), e.Deadline, what),
+				detail: fmt.Sprintf("%[1]s did not answer the request %[3]s. The deadline was %[2]s.", cmp.Or(r.PersonName(e.Person), "The host"), e.Deadline, what),
 			}
 			if again == nil {
 				return t
@@ -66,7 +65,7 @@ func (r *reader) findExpiredRequests() {
 func (r *reader) expiredBooking(e taskrows.Expired) (what string, again marketplace.Command, other marketplace.Way) {
 	room, b := r.Booking(e.ID)
 	if room == nil {
-		return "the room", nil, other
+		return "for the room", nil, other
 	}
 	request := marketplace.RequestBooking{Arrivals: b.Facts.People, Dates: marketplace.Range{From: max(b.Dates.From, r.today), To: b.Dates.To}}
 	other = marketplace.Way{Label: "Find another room", Do: request, Open: true}
@@ -74,13 +73,13 @@ func (r *reader) expiredBooking(e taskrows.Expired) (what string, again marketpl
 	if sent, err := r.View().Opened(b.NamesIn()); err == nil {
 		request.Note = sent[marketplace.FieldNote]
 	}
-	return fmt.Sprintf("%s from %s", quoted(r.RoomTitle(room.ID)), b.Dates), request, other
+	return fmt.Sprintf("for %s from %s", quoted(r.RoomTitle(room.ID)), b.Dates), request, other
 }
 
 func (r *reader) expiredPairing(e taskrows.Expired) (what string, again marketplace.Command, other marketplace.Way) {
 	offer, err := r.View().OfferOfPairing(e.ID)
 	if err != nil {
-		return "helping", nil, other
+		return "for help", nil, other
 	}
 	request := marketplace.AskVolunteer{Arrival: e.Arrival}
 	other = marketplace.Way{Label: "Find another volunteer", Do: request, Open: true}
@@ -88,7 +87,7 @@ func (r *reader) expiredPairing(e taskrows.Expired) (what string, again marketpl
 		request.At = p.Facts.At
 	}
 	request.Instead = e.ID
-	return "helping (" + strings.ToLower(offer.Facts.Kind.Label()) + ")", request, other
+	return "to " + helpPhrase(offer.Facts.Kind, r.GuestName(e.ID, e.Arrival)), request, other
 }
 
 // findUnnamedNodes tells registrars when a named node has been removed or restored, because emails then stop.
@@ -106,8 +105,8 @@ func (r *reader) findUnnamedNodes() {
 		}
 		t := text{
 			title: "Choose the always-on computer for " + r.OrgName(named.Org),
-			detail: "The computer that sent this trust’s emails has been removed or restored. " +
-				"A new or restored computer will not send emails until you choose it.",
+			detail: "The computer that sent this trust’s emails has been removed or restored from a backup. " +
+				"Choose which computer should send the emails from now on. None will be sent until you do.",
 		}
 		for _, device := range spare {
 			if owner, ok := r.sys.ActorOf(device); ok && owner.Org == named.Org && device != named.Device && t.ways == nil {

@@ -15,7 +15,8 @@ var listingKinds = map[taskrows.Problem]marketplace.TaskKind{
 }
 
 var listingAdvice = map[taskrows.Problem]string{
-	taskrows.Incomplete:  "Check the details about furniture, shared spaces, safety check dates and who can vouch for the host.",
+	taskrows.Incomplete: "Check that the listing covers furniture, shared spaces, safety check dates and who can vouch " +
+		"for the host.",
 	taskrows.OverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
 	taskrows.Unconfirmed: "Ask the hosts whether their rooms are still available.",
 }
@@ -45,14 +46,14 @@ func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) te
 	case taskrows.Incomplete:
 		return text{title: "Complete the listing for " + name, detail: listingAdvice[problem]}
 	case taskrows.OverCap:
-		t := text{title: fmt.Sprintf("%s is over the rent cap at %s", name, room.Week.Week()), detail: listingAdvice[problem]}
+		t := text{title: fmt.Sprintf("The rent for %s (%s) is over the cap", name, room.Week.Week()), detail: listingAdvice[problem]}
 		if policy, ok := r.sys.CapOn(r.today); ok {
 			most, _ := policy.LimitWith(room.Area, room.Included)
 			t.detail = fmt.Sprintf("The cap for %s is now %s. %s", room.Area, most.Week(), t.detail)
 		}
 		return t
 	}
-	detail := fmt.Sprintf("Confirm before %s that the room is still available, or it will be hidden from searches.", room.Lapses.Long())
+	detail := fmt.Sprintf("Confirm that the room is still available before %s, or it will be hidden from searches.", room.Lapses.Long())
 	if room.Lapses <= r.today {
 		detail = "This room is hidden from searches because it has not been confirmed for 6 months. " +
 			"Confirm it is available or pause the listing."
@@ -86,8 +87,8 @@ func (r *reader) findMissingAddresses() {
 	for _, h := range r.rows.Homes {
 		r.addWorded(task{kind: marketplace.TaskTypeAddress, about: h.ID}, text{
 			title: "Your address is missing on this computer",
-			detail: "Only your old computer could read the address. Enter it again so that your guests’ recruitment leads " +
-				"can see it.",
+			detail: "Your address was encrypted so that only your old computer could read it. " +
+				"Enter it again so that your guests’ recruitment leads can see it.",
 			ways: []marketplace.Way{{Label: "Enter address", Do: marketplace.GiveAddress{Home: h.ID, Rooms: h.Rooms}, Open: true}},
 		})
 	}

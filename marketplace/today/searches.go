@@ -22,18 +22,18 @@ const (
 func (r *reader) findSearchTasks() {
 	for _, s := range r.rows.Searches {
 		t := task{kind: taskFindVolunteer, about: s.Arrival, arrival: s.Arrival, due: s.At}
-		help, asking := s.Kind.Label()+" for "+s.Name, s.State == marketplace.CallAsking
-		words := text{title: help + " needs a volunteer", detail: s.Words, ways: searchWays(&s)}
+		help, asking := helpPhrase(s.Kind, s.Name), s.State == marketplace.CallAsking
+		words := text{title: "A volunteer is needed to " + help, detail: s.Words, ways: searchWays(&s)}
 		switch {
 		case s.State == marketplace.CallRanOut || s.Stalled:
 		case !r.responsibleFor(s.Org):
 			continue
 		case asking && !s.At.IsZero() && s.At <= r.now+taskrows.UnansweredDays*day:
-			words.title = help + " has not been accepted yet"
+			words.title = "Nobody has agreed to " + help + " yet"
 		case asking && s.Replacing:
 			t.kind, t.due, words.title, words.ways = taskSeeReplacement, 0, "Settle is finding a new volunteer for "+s.Name, nil
 		case s.AcceptedTwice() && s.Kind != marketplace.OfferPickup: // two drivers are a gap
-			t.kind, words.title, words.ways = taskTwoVolunteers, help+" has been accepted by 2 volunteers", nil
+			t.kind, words.title, words.ways = taskTwoVolunteers, "2 volunteers have agreed to "+help, nil
 			for _, answer := range s.Open {
 				cancel := marketplace.TakeBackPairing{Pairing: answer.Pairing, Reason: marketplace.ReasonPlansChanged}
 				words.ways = append(words.ways, marketplace.Way{Label: "Cancel " + answer.Name + "’s help", Do: cancel})
@@ -72,7 +72,8 @@ func (r *reader) findWishesToMove() {
 	for _, w := range r.rows.WishesToMove {
 		r.addWorded(task{kind: taskWantsToMove, about: w.Arrival, arrival: w.Arrival, urgent: true}, text{
 			title: r.GuestName(w.Pairing, w.Arrival) + " wants to move",
-			detail: fmt.Sprintf("They told %s on %s. Their host has not been told. Speak to the guest privately first.",
+			detail: fmt.Sprintf("They told %s on %s. Their host has not been told. "+
+				"Speak to the guest in private before you do anything else.",
 				cmp.Or(r.PersonName(w.Volunteer), "their volunteer"), w.On.Long()),
 			ways: []marketplace.Way{
 				marketplace.SeeJourney(w.Arrival),

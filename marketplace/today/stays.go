@@ -13,8 +13,9 @@ func (r *reader) findStayTasks(b booking) {
 	if confirmed && from < r.today {
 		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
 			return text{
-				title:  fmt.Sprintf("Did %s arrive on %s?", row.Guest, from.Long()),
-				detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
+				title: fmt.Sprintf("Did %s arrive on %s?", row.Guest, from.Long()),
+				detail: fmt.Sprintf("Record whether they arrived at %s. Their stay will not be included in the figures "+
+					"until you do.", row.RoomTitle),
 			}
 		})
 	}
@@ -29,8 +30,9 @@ func (r *reader) findStayTasks(b booking) {
 	if confirmed && b.forGuest && b.HasHome && from >= r.today-1 && from <= r.today+marketplace.BedAhead && !r.AddressKnown(b.ID) {
 		r.addForBooking(b, marketplace.TaskAwaitAddress, startOf(from), func(row marketplace.BookingRow) text {
 			return text{
-				title:  fmt.Sprintf("%s needs the address of %s by %s", row.Guest, row.RoomTitle, from.Long()),
-				detail: cmp.Or(row.HostName, "The host") + " has been asked for the address. Phone them if you do not get it soon.",
+				title: fmt.Sprintf("%s needs the address of %s by %s", row.Guest, row.RoomTitle, from.Long()),
+				detail: cmp.Or(row.HostName, "The host") + " has been asked for the address. Phone the host if you do not " +
+					"get it soon.",
 			}
 		})
 	}
@@ -89,7 +91,8 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 	title := fmt.Sprintf("Check %s’s right to rent%s before %s", row.Guest, again, room.RightToRent(b, r.now).DueBy.Long())
 	if len(b.Checks) == 0 && b.Adults() == 1 {
 		kept := marketplace.RuleOn("right_to_rent_keep_record", r.today).String()
-		return text{title: title, detail: "The host must check each adult and keep a dated copy for " + kept + " after the stay."}
+		return text{title: title, detail: "The host must check each adult and keep a dated copy of the evidence for " + kept +
+			" after the stay."}
 	}
 	names, _ := r.Party(b)
 	return text{title: title, detail: sentences(b.AdultNotes(names, r.today)...)}

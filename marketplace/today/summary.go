@@ -101,7 +101,7 @@ func (r *reader) urgentTasks() (all []task) {
 
 // ArrivingHeadline sums up the people who land today or tonight.
 func ArrivingHeadline(n int) string {
-	return plural.Count(n, "person arrives", "people arrive") + " today or tonight"
+	return plural.Count(n, "person is arriving", "people are arriving") + " today or tonight"
 }
 
 func (r *reader) summarise() Summary {

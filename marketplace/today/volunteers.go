@@ -18,40 +18,43 @@ const (
 
 func (r *reader) findPairingTasks() {
 	for _, p := range r.rows.Pairings {
+		// The title is a format: 1 is the volunteer and 2 is what they do.
 		add := func(kind marketplace.TaskKind, due marketplace.Instant, title, detail string) {
 			r.add(task{kind: kind, about: p.ID, arrival: p.Arrival, due: due}, func() text {
-				help := p.Kind.Label() + " for " + r.GuestName(p.ID, p.Arrival)
+				help := helpPhrase(p.Kind, r.GuestName(p.ID, p.Arrival))
 				if !p.At.IsZero() {
 					help += " on " + p.At.String()
 				}
-				t := text{title: fmt.Sprintf(title, help), detail: detail}
+				t, who := text{detail: detail}, "you"
 				if p.Volunteer != r.me.Person {
-					t.detail = sentences("You are acting for "+cmp.Or(r.PersonName(p.Volunteer), "a volunteer")+".", detail)
+					who = cmp.Or(r.PersonName(p.Volunteer), "the volunteer")
+					t.detail = sentences("You are acting on behalf of "+who+".", detail)
 				}
+				t.title = fmt.Sprintf(title, who, help)
 				return t
 			})
 		}
 		accepted, own := p.State == marketplace.PairingAccepted, p.Volunteer == r.me.Person
 		switch {
 		case accepted && !p.At.IsZero() && p.At < r.now:
-			add(marketplace.TaskFinishPairing, p.At, "%s should have taken place", "Record whether it went ahead, so that their "+
+			add(marketplace.TaskFinishPairing, p.At, "Did %s %s?", "Record what happened, so that their "+
 				"recruitment lead knows.")
 		case p.VolunteerLeft, p.State == marketplace.PairingAsked && p.Consented:
 		case accepted && own && !p.At.IsZero() && r.rows.Workload.AwayOn(p.At.Date()):
-			add(taskAwayForHelp, p.At, "%s is on a day when you are away", "If you cannot go, select “Stop helping”. "+
+			add(taskAwayForHelp, p.At, "You are due to %[2]s, but you will be away", "If you cannot go, select “Stop helping”. "+
 				"Settle will ask another volunteer.")
 		case accepted && own && p.Kind == marketplace.OfferPickup && !p.Noted && p.At < r.now+marketplace.BedAhead*day:
-			add(taskGivePhone, 0, "%s needs your phone number", "Your number will appear in their arrival pack, so that "+
+			add(taskGivePhone, 0, "Add your phone number before you %[2]s", "Your number will appear in their arrival pack, so that "+
 				"they can find you at the airport.")
 		case p.State == marketplace.PairingAsked && p.Deadline >= r.now:
 			due, detail := r.answerDue(p)
-			add(marketplace.TaskAnswerPairing, due, "%s needs your answer", detail)
+			add(marketplace.TaskAnswerPairing, due, "Can %s %s?", detail)
 		case !p.CalledOff.IsZero() && !p.AcceptedAgain && (r.isNews(p.CalledOff) || p.At > r.now):
 			why := "Their recruitment lead says that plans have changed."
 			if p.Reason == marketplace.ReasonTooBusy {
-				why = "You had already accepted other requests, and this one would have taken you over your limit."
+				why = "You had already accepted other requests, and this one would have put you over your limit."
 			}
-			add(marketplace.TaskSeePairing, 0, "%s has been cancelled", why+" Thank you for offering to help.")
+			add(marketplace.TaskSeePairing, 0, "The request to %[2]s has been cancelled", why+" Thank you for offering to help.")
 		}
 		if accepted && p.Kind == marketplace.OfferBuddy && own && !r.rows.Workload.AwayOn(r.today) {
 			r.findBuddyTask(p)
@@ -64,9 +67,9 @@ func (r *reader) answerDue(p taskrows.Pairing) (due marketplace.Instant, detail 
 		due = min(due, match.TurnEnd(p.Asked, p.TurnHours, p.At))
 	}
 	if due < r.now {
-		return p.Deadline, "Other volunteers may also have been asked. You can still accept until someone else does."
+		return p.Deadline, "Other volunteers may also have been asked. You can still accept if nobody else has."
 	}
-	return due, fmt.Sprintf("Answer by %s, so that there is time to ask someone else.", due)
+	return due, fmt.Sprintf("Answer by %s, so that there is time to ask someone else if you cannot help.", due)
 }
 
 // findWorkloadTasks finds what a volunteer needs to know about their limit and their offers.
@@ -74,13 +77,13 @@ func (r *reader) findWorkloadTasks() {
 	if w := r.rows.Workload; w.OverLimit() {
 		r.addWorded(task{kind: taskOverLimit}, text{
 			title:  fmt.Sprintf("You have agreed to support %d people at a time, but your limit is %d", w.Supporting, w.Limit),
-			detail: "You can stop supporting someone without giving a reason, or raise your limit.",
+			detail: "You can raise your limit or stop supporting someone. You do not need to give a reason.",
 		})
 	}
 	for _, o := range r.rows.LapsingOffers {
 		r.addWorded(task{kind: taskConfirmOffer, about: o.ID}, text{
-			title:  fmt.Sprintf("Is your offer of help (%s) still available?", o.Kind.Label()),
-			detail: fmt.Sprintf("Confirm your offer, or Settle will stop suggesting you to recruitment leads from %s.", o.Lapses.Long()),
+			title:  fmt.Sprintf("Is your “%s” offer still available?", o.Kind.Label()),
+			detail: fmt.Sprintf("Confirm your offer before %s, or Settle will stop suggesting you to recruitment leads.", o.Lapses.Long()),
 			ways: []marketplace.Way{
 				{Label: "Confirm offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferOpen}},
 				{Label: "Pause offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferPaused}},

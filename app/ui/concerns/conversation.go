@@ -109,7 +109,8 @@ func (c *conversation) draw(concern speakup.Concern, err error) {
 	if c.in.IsWriter() && len(concern.Proposed) > 0 {
 		to := concern.Proposed[0]
 		c.banners.Add(xwidget.NewBanner(xwidget.BannerInfo, "",
-			"Your guardian would like to hand this concern over to "+labelOf(to)+". They cannot read it unless you agree.",
+			"Your guardian would like to hand this concern over to "+labelOf(to)+". The new guardian cannot read it unless "+
+				"you agree.",
 			xwidget.NewButton(xwidget.Secondary, "Agree to share", func() { c.confirmHandOver(c.reply, to) })))
 	}
 	c.closeButton.Hidden = concern.State == speakup.Closed
@@ -174,8 +175,8 @@ func (c *conversation) confirmHandOver(field *xwidget.Field, to marketplace.Guar
 	}
 	if !c.in.IsWriter() && !c.isMe(to) {
 		q.Title, q.Verb = "Ask permission to hand over this concern?", "Ask permission"
-		q.Body = "The person who raised this concern will be asked whether " + to.Name + " can read it. They will see the " +
-			"question when they next enter their code."
+		q.Body = "Settle will ask the person who raised this concern whether " + to.Name + " can read it. The person will see " +
+			"the question when they next enter their code."
 	}
 	c.s.desk.Ask(q, func() {
 		c.s.submit(field, func(ctx context.Context) error { return c.in.HandOver(ctx, c.id, to) }, c.s.load)

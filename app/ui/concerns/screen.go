@@ -252,11 +252,11 @@ func emergency() fyne.CanvasObject {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who can read a concern", Body: "Only the guardians you choose and anyone who has your code can read " +
-			"your concern. " + speakup.NotAnonymous},
-		{Heading: "Using a shared computer", Body: noTrace + " The clipboard is cleared when you finish."},
-		{Heading: "If you lose your code", Body: "Your code cannot be replaced. The guardian still has your concern, so " +
-			"phone them or write to them again."},
-		{Heading: "For guardians", Body: "Settle never notifies you about a concern. Check this page every working day."},
+		{Heading: "Who can read a concern", Body: "Your concern can only be read by the guardians you choose and anyone " +
+			"who has your code. " + speakup.NotAnonymous},
+		{Heading: "Using a shared computer", Body: noTrace + " Anything you have copied is cleared when you finish."},
+		{Heading: "If you lose your code", Body: "You cannot get a new code. The guardian still has your concern, so phone " +
+			"them or write to them again."},
+		{Heading: "For guardians", Body: "Settle does not send you notifications about concerns. Check this page every working day."},
 	}
 }

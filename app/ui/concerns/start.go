@@ -102,7 +102,7 @@ func (s *screen) editDetails(person marketplace.ID) {
 		hours.SetText(d.Hours)
 		deputy.Checked, reads.Checked = d.Deputy, d.ReadsHere
 		fields := []*xwidget.Field{
-			xwidget.NewField("Work phone number", "", phone), xwidget.NewField("When people can phone (optional)", "", hours),
+			xwidget.NewField("Work phone number", "", phone), xwidget.NewField("Best times to phone (optional)", "", hours),
 			xwidget.NewField("Role", "", deputy),
 		}
 		if person == s.desk.Me().Person {

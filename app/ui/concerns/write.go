@@ -32,7 +32,7 @@ func (r *readerChoice) offer(all []marketplace.Guardian) {
 	r.offered, r.list.Objects = all, nil
 	r.selected = slices.DeleteFunc(r.selected, func(g marketplace.Guardian) bool { return !slices.ContainsFunc(all, samePerson(g)) })
 	if len(speakup.Local(all)) == 0 {
-		r.list.Add(paragraph("Your organisation does not have a guardian who reads concerns in Settle."))
+		r.list.Add(paragraph("No guardian at your organisation reads concerns in Settle."))
 	}
 	others := slices.DeleteFunc(slices.Clone(all), func(g marketplace.Guardian) bool { return g.Local })
 	org := ""
@@ -72,7 +72,7 @@ func (s *screen) showForm() {
 		}, func() { s.showCode(raised, draft.To) })
 	})
 	about := column(paragraph("Only the guardians you select can read your concern. "+
-		"You can leave someone out, or choose a guardian at another organisation."),
+		"You can untick a guardian, or choose one at another organisation."),
 		xwidget.NewInsetText(speakup.NotAnonymous))
 	if s.desk.Me().Rehearsal {
 		about.Add(xwidget.NewText(xwidget.Strong, "This is a practice system. Do not use it for a real concern."))

@@ -24,9 +24,9 @@ func (s *screen) showItem(it directory.Item) {
 	if advice := it.Category.Advice(); advice != "" {
 		parts.Add(xwidget.NewInsetText(advice))
 	}
-	origin := "Listed for " + s.ownerName(it.Org) + "."
+	origin := "This entry is for " + s.ownerName(it.Org) + "."
 	if it.Source != "" {
-		origin = "This national entry is included with Settle. Source: " + it.Source
+		origin = "This is a national entry that comes with Settle. Source: " + it.Source
 	}
 	parts.Add(xwidget.NewText(xwidget.Muted, origin))
 	buttons := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Copy details", func() {
@@ -56,7 +56,7 @@ func (s *screen) showItem(it directory.Item) {
 
 func (s *screen) ownerName(org string) string {
 	if org == "" {
-		return "the whole system"
+		return "all organisations"
 	}
 	return s.orgs.Name(org)
 }

@@ -51,7 +51,7 @@ func (s *screen) newForm(item directory.Item) *form {
 	})
 	f.category.SetValue(string(item.Category))
 	date.Hidden = !f.isEvent()
-	note := "Every member can read this entry, and it is printed in arrival packs. " +
+	note := "Everyone who uses Settle can read this entry, and it is printed in arrival packs. " +
 		"Ask permission before you list someone’s personal details."
 	if s.directory.Inherits(item.ID) {
 		note = "Your changes will only apply to " + s.ownerName(s.org) + "."

@@ -82,7 +82,7 @@ func (s *cohort) readFields() {
 	s.to.SetInvalid(badTo || backwards)
 	switch {
 	case badFrom || badTo:
-		s.fault = "Enter a real landing date, for example 7 12 2026, or leave it blank."
+		s.fault = "Enter the landing date as day, month and year, for example 7 12 2026, or leave it blank."
 	case backwards:
 		s.fault = "The “Landing before” date must be after " + c.From.Long() + "."
 	case s.help.needsTime() && c.At.IsZero():

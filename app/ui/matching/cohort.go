@@ -123,7 +123,7 @@ func (s *cohort) show(p *match.Proposal) {
 		why := "This list shows people who asked for this help in their questionnaire. " +
 			"To find a volunteer for anyone else, open their record on the Arrivals page."
 		if kind := s.choice.Kind; kind == marketplace.OfferPickup || kind == marketplace.OfferBuddy {
-			why = "People are not listed if they already have a volunteer, or one has been asked. " +
+			why = "This list does not include people who already have a volunteer or are waiting for one to answer. " +
 				"Try other dates or another type of help."
 		}
 		fill(s.body, emptyCard("Nobody to match", why, button("View requests", s.goes(ui.VolunteerRequests()))))
@@ -135,7 +135,7 @@ func (s *cohort) show(p *match.Proposal) {
 	}
 	summary := p.Summary()
 	if len(p.Recruit) > 0 {
-		summary += " Biggest shortage: " + p.Recruit[0].Who + "."
+		summary += " Most needed: " + p.Recruit[0].Who + "."
 	}
 	s.summarise(summary, s.soonestFirst(p)...)
 	fill(s.body, s.card)
@@ -190,7 +190,7 @@ func (s *cohort) confirm() {
 	if p == nil { // the press itself ended an edit of a date
 		return
 	}
-	body := "The first-choice volunteer for each person will get a request. " + howTurnsWork
+	body := "Settle will send a request to the first-choice volunteer for each person. " + howTurnsWork
 	if len(p.Unmatched) > 0 {
 		body += " No requests will be sent for the " + people(len(p.Unmatched)) + " without a match."
 	}

@@ -58,7 +58,8 @@ func (s *cohort) open(line match.Line) {
 			list := newShortlist(s.desk)
 			list.all, list.chosen, list.others = ranking.Candidates, slices.Clone(line.Volunteers), max(shownAtFirst-len(line.Volunteers), 0)
 			list.show()
-			content.Add(xwidget.NewText(xwidget.Muted, "Choosing who is asked first may change other people’s matches."))
+			content.Add(xwidget.NewText(xwidget.Muted, "If you change who is asked first, Settle may suggest different "+
+				"volunteers for other people."))
 			content.Add(list.box)
 			verbs = append(verbs, ui.Verb{Text: "Use this order", Kind: xwidget.Primary, Do: func() bool {
 				if len(list.chosen) == 0 {
@@ -100,7 +101,8 @@ func (s *cohort) showRecruits() {
 		scope += ", for the landing dates you entered"
 	}
 	readAside(s, readShortages, c, func(all []match.Shortage) {
-		rows := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "This covers pickups, buddies and other ongoing help at "+scope+".")}
+		rows := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "This list shows where more drivers, buddies and other "+
+			"regular volunteers are needed at "+scope+".")}
 		for _, shortage := range all {
 			rows = append(rows, titled(shortage.Who, people(shortage.People)+" waiting"))
 		}

@@ -79,8 +79,8 @@ func (s *colleagues) edit(c match.Colleague) {
 		return xwidget.NewField(label, "", texts[value])
 	}
 	fields := []fyne.CanvasObject{text("Given name", &record.Personal.Given), text("Family name", &record.Personal.Family)}
-	fields = append(append(fields, s.jobFields(&record)...), text("Manager (will not be asked to help)", &record.Manager),
-		text("Phone", &record.Personal.Phone), text("Preferred way to be contacted", &record.ContactBy))
+	fields = append(append(fields, s.jobFields(&record)...), text("Manager (will not be asked to volunteer)", &record.Manager),
+		text("Phone", &record.Personal.Phone), text("Preferred contact method", &record.ContactBy))
 	wrong := xwidget.NewErrorSummary()
 	content := xwidget.VBox(look.Space16, wrong, xwidget.Columns(2, 240, look.Space16, fields...), xwidget.Columns(2, 240, look.Space16,
 		standing.MatchByField("They would like a volunteer who", &record.MatchBy),

@@ -35,7 +35,7 @@ func statusOf(s match.Search) (group int, tone look.Tone, label string) {
 	case s.State == marketplace.CallRanOut:
 		return needsLead, look.Danger, "Needs a volunteer"
 	case s.AcceptedTwice():
-		return needsLead, look.Warning, "Accepted twice"
+		return needsLead, look.Warning, "2 accepted"
 	case s.Stalled:
 		return needsLead, look.Warning, "Next request due"
 	case s.State == marketplace.CallAsking:
@@ -53,8 +53,8 @@ func (s *requests) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Requests", "", xwidget.NewButton(xwidget.Secondary, "Open call sheet", s.goes(ui.To(ui.PageCallSheet))), s.stopAll)
 	s.list = pagedList[match.Search]{
 		row: s.row, words: func(x match.Search) string { return dotted(x.Name, x.Kind.Label(), x.Words) },
-		empty: emptyCard("There are no searches for volunteers", "Requests sent directly from an offer are on the "+
-			"“Arranged help” tab.",
+		empty: emptyCard("Settle is not looking for any volunteers", "If you asked a volunteer directly from their offer, the "+
+			"request is on the “Arranged help” tab.",
 			button("Match a cohort", s.goes(ui.To(ui.PageMatch)))),
 	}
 	s.list.layOut(s.page, "searches", "Search by name or type of help", s.offline)
@@ -150,7 +150,7 @@ func (p *page) accept(s match.Search, a match.Answer) {
 	phone := xwidget.NewTextField("")
 	ui.ActForm{
 		Title: a.Name + " will meet " + s.Name, Body: helpWords(s.Need) + ".", Verb: "Record as accepted", Toast: toast,
-		Fields:  []*xwidget.Field{xwidget.NewField("Driver’s phone number (optional)", "This is printed in the arrival pack.", phone)},
+		Fields:  []*xwidget.Field{xwidget.NewField("Driver’s phone number (optional)", "This number will appear in the arrival pack.", phone)},
 		Command: func() marketplace.Command { return marketplace.AcceptPairing{Pairing: a.Pairing, Phone: phone.Text()} },
 	}.Show(p.desk)
 }
@@ -159,8 +159,8 @@ func (p *page) accept(s match.Search, a match.Answer) {
 func (p *page) decline(s match.Search, a match.Answer) {
 	p.desk.Ask(ui.Question{
 		Title: "Record that " + a.Name + " declined?", Verb: "Record as declined", Keep: "Go back",
-		Body: "Settle will not send this volunteer the same request for " + s.Name + " again. It will ask the next volunteer, " +
-			"if there is one.",
+		Body: "This volunteer will not get the same request for " + s.Name + " again. Settle will ask the next volunteer on " +
+			"the list, if there is one.",
 	}, func() {
 		p.desk.Act(marketplace.AnswerPairing{Pairing: a.Pairing}, "You have recorded that "+a.Name+" declined.", nil)
 	})
@@ -168,10 +168,10 @@ func (p *page) decline(s match.Search, a match.Answer) {
 
 func (p *page) release(s match.Search, a match.Answer) {
 	p.desk.Ask(ui.Question{
-		Title: "Tell " + a.Name + " that they are not needed?", Body: "The other volunteer will still help " + s.Name + ".",
+		Title: "Tell " + a.Name + " that their help is not needed?", Body: "The other volunteer will still help " + s.Name + ".",
 		Verb: "Tell volunteer", Keep: "Go back", Destructive: true,
 	}, func() {
-		p.desk.Act(marketplace.TakeBackPairing{Pairing: a.Pairing, Reason: marketplace.ReasonPlansChanged}, a.Name+" will see in Settle that they are not needed.", nil)
+		p.desk.Act(marketplace.TakeBackPairing{Pairing: a.Pairing, Reason: marketplace.ReasonPlansChanged}, a.Name+" will see in Settle that their help is not needed.", nil)
 	})
 }
 

@@ -73,7 +73,7 @@ func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
 		options = append(options, xwidget.Option{Value: key, Label: name(r), Note: strings.TrimSpace(r.At.Date().Short() + " " + r.Airport)})
 	}
 	if len(options) == 0 {
-		s.desk.Toast("There are no arrivals that this volunteer could help. Add the arrival first.", nil)
+		s.desk.Toast("There is nobody on the Arrivals page who this volunteer could help. Add the person there first.", nil)
 		return
 	}
 	a.build(options)
@@ -116,9 +116,9 @@ func (a *requestDialog) build(options []xwidget.Option) {
 	a.note = xwidget.NewTextArea(3, marketplace.MaxProse)
 	a.fWho = xwidget.NewField("Who needs this help?", "", a.who)
 	a.fOn = xwidget.NewField("Date", "For example 7 12 2026", a.on)
-	a.fAt = xwidget.NewField("Time", "UK time, for example 14:30", a.at)
+	a.fAt = xwidget.NewField("Time", "Enter the UK time, for example 14:30", a.at)
 	if a.s.detail.Facts.Kind == marketplace.OfferPickup {
-		a.fOn.Hint, a.fAt.Hint = "The date the flight lands", "UK time"
+		a.fOn.Hint, a.fAt.Hint = "Enter the date the flight lands", "UK time"
 	}
 	a.summary = xwidget.NewErrorSummary(a.fWho, a.fOn, a.fAt)
 	a.warning = xwidget.NewBanner(xwidget.BannerWarning, "", "")

@@ -38,8 +38,9 @@ var choices = []choice{
 	{marketplace.OfferExam, look.IconDesk, "Meet regularly to practise for a professional or English language exam."},
 	{marketplace.OfferMentor, look.IconStar, "Meet every few weeks to share your experience of working in the NHS."},
 	{marketplace.OfferCoach, look.IconMessage, "Meet regularly to help someone plan the next step in their career."},
-	{marketplace.OfferWorship, look.IconHome, "Show someone the way to a place of worship. Other staff can see who is matched with this offer."},
-	{marketplace.OfferOther, look.IconMore, "Offer another type of ongoing help. Describe it in the title below."},
+	{marketplace.OfferWorship, look.IconHome, "Show someone the way to a place of worship. " +
+		"Other staff will be able to see who you are helping."},
+	{marketplace.OfferOther, look.IconMore, "Offer another type of ongoing help. Describe it in the “Title” box below."},
 }
 
 const directoryNote = "Places of worship, psychological support and wellbeing coaching are listed in the Directory, so " +
@@ -81,14 +82,14 @@ func titleHint(kind marketplace.OfferKind) string {
 	if kind == marketplace.OfferPickup {
 		return "For example, “A lift from Heathrow, with room for 2 suitcases”"
 	}
-	return "A short description that recruitment leads will see in the list of offers"
+	return "Enter a short description for recruitment leads to see in the list of offers"
 }
 
 func capacityQuestion(kind marketplace.OfferKind) (label, hint string) {
 	if kind == marketplace.OfferPickup {
 		return "Number of passenger seats", "Leave room for luggage. People on the same flight may share the car."
 	}
-	return "Maximum number of people at a time", "You can also set one limit for all your offers on the Volunteers page"
+	return "Maximum number of people at a time", "To set an overall limit for all your offers, go to the Volunteers page"
 }
 
 // refresh lays the page out again, if it is built.

@@ -51,7 +51,8 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	title, line, verb := "Offer help", "You can pause or close an offer at any time", "Save offer"
 	first := xwidget.NewTitledCard("What would you like to do?", xwidget.VBox(look.Space16, f.volunteer.field, f.chips(), f.what, xwidget.NewText(xwidget.Muted, directoryNote)))
 	if d != nil {
-		title, line, verb = "Edit “"+d.Title+"”", d.Facts.Kind.Label()+" · Help that is already agreed will not change", "Save changes"
+		title, line, verb = "Edit “"+d.Title+"”", d.Facts.Kind.Label()+" · Your changes will not affect help that has "+
+			"already been agreed", "Save changes"
 		first.Hide()
 	}
 	f.fill()

@@ -145,7 +145,7 @@ func (s *screen) stateNotice(d marketplace.OfferDetail) (xwidget.BannerKind, str
 		return xwidget.BannerInfo, choose(d.Mine, "This offer is paused. Reopen it to get requests again.", "This offer is paused. Ask another volunteer or check again later.")
 	case marketplace.OfferClosed:
 		return xwidget.BannerInfo, choose(d.Mine, "This offer is closed. Reopen it to get requests again. "+
-			"If its last day has passed, change that date first.", "This offer is closed. Ask another volunteer.")
+			"If the offer has passed its end date, change the last day first.", "This offer is closed. Ask another volunteer.")
 	case marketplace.OfferLapsed:
 		return xwidget.BannerWarning, choose(d.Mine, "This offer has not been confirmed for 90 days. Confirm it to get requests again.", "The volunteer has not confirmed this offer for 90 days. Choose someone else, or ask them to confirm it.")
 	case marketplace.OfferOpen, marketplace.OfferFull:
@@ -209,7 +209,7 @@ func (s *screen) move(to marketplace.OfferState, said string) {
 }
 
 func (s *screen) closeOffer() {
-	const body = "Leads will not be able to send new requests. Help that is already agreed will continue."
+	const body = "Leads will not be able to send new requests. Any help that has already been agreed will continue."
 	s.desk.Ask(ui.Question{Title: "Close this offer?", Body: body, Verb: "Close offer", Keep: "Go back"}, func() {
 		s.move(marketplace.OfferClosed, "The offer is closed.")
 	})
@@ -219,13 +219,15 @@ func (s *screen) closeOffer() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Number of places", Body: "Each offer has a set number of places or passenger seats. " +
-			"One computer keeps count, so 2 leads cannot book the same place. " +
-			"This is usually the computer where the offer was made."},
+			"To stop 2 leads booking the same place, one computer manages the offer. " +
+			"This is usually the computer that was used to create it."},
 		{Heading: "Requests", Body: "Each request shows when an answer is due. The person’s name, contact details and flight are encrypted, and so is the lead’s note. Only the volunteer, the person’s recruitment leads and the coordinators can read them."},
-		{Heading: "Pausing and closing", Body: "Leads cannot send requests while an offer is paused or closed. Help that is already agreed continues."},
+		{Heading: "Pausing and closing", Body: "Leads cannot send requests while an offer is paused or closed. " +
+			"Any help that has already been agreed will continue."},
 		{Heading: "Confirming an offer", Body: "Confirm your offer every 90 days, so that leads know you are still available."},
-		{Heading: "Volunteers who do not use Settle", Body: "A recruitment lead can make an offer for a member of their " +
-			"organisation. Select “Act for volunteer” to answer their requests, record contact or set their limit."},
+		{Heading: "Volunteers who do not use Settle", Body: "A recruitment lead can add an offer on behalf of someone in " +
+			"their organisation. Select “Act for volunteer” to answer the volunteer’s requests, record contact or set " +
+			"their limit."},
 		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
 	}
 }

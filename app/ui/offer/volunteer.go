@@ -32,8 +32,8 @@ func newVolunteerChoice(chosen marketplace.ID, changed func()) *volunteerChoice 
 		c.chosen, _ = marketplace.ParseID(o.Value) // zero for "Me"
 		changed()
 	})
-	c.field = xwidget.NewField("Who is offering this help?", "You can select a member who does not use Settle. "+
-		"They must already be listed on the People page.", c.list)
+	c.field = xwidget.NewField("Who is offering this help?", "To add an offer for someone who does not use Settle, select "+
+		"their name. They must already be listed on the People page.", c.list)
 	c.field.Hidden = chosen.IsZero()
 	return c
 }

@@ -64,7 +64,7 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 		}
 		if last.On != s.today() {
 			row.add(xwidget.Secondary, contactLabels[last.How]+" today", func() {
-				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "The contact has been recorded.")
+				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "Your contact with them has been recorded.")
 			})
 		}
 		row.add(xwidget.Quiet, "Record other contact", func() { s.logContact(p) })
@@ -114,7 +114,7 @@ func (s *screen) leadButtons(p marketplace.PairingRow) (row buttonRow) {
 func (s *screen) stop(g group) {
 	s.desk.Ask(ui.Question{
 		Title: "Stop helping " + g.names() + "?", Verb: "Stop helping", Keep: "Go back", Destructive: true,
-		Body: "You do not need to give a reason. Settle will look for another volunteer if they still need one.",
+		Body: "You do not need to give a reason. Settle will look for another volunteer if one is still needed.",
 	}, func() {
 		s.act(g.command(func(id marketplace.ID) marketplace.Command { return marketplace.StopHelping{Pairing: id} }),
 			"You have stopped helping. Thank you for letting us know.")
@@ -127,8 +127,8 @@ func (s *screen) noteWishToMove(p marketplace.PairingRow) {
 		Body: "Their recruitment lead will see this in Settle. Their host will not be told, and no reason is recorded. " +
 			"If it is urgent, phone their lead as well.",
 	}, func() {
-		s.act(marketplace.NoteWishToMove{Pairing: p.Pairing}, "The request to move has been saved for their recruitment "+
-			"lead. Their host will not be told.")
+		s.act(marketplace.NoteWishToMove{Pairing: p.Pairing}, "Their recruitment lead will see that they want to move. "+
+			"Their host will not be told.")
 	})
 }
 
@@ -143,8 +143,8 @@ func (s *screen) withdraw(p marketplace.PairingRow, title, verb string) {
 	}
 	reason := radioButtons(labels...)
 	ui.ActForm{
-		Title: title, Body: group{p}.title() + ". The volunteer will no longer be needed.", Verb: verb,
-		Toast: "The volunteer will see that they are no longer needed.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
+		Title: title, Body: group{p}.title() + ". The volunteer will no longer be expected to help.", Verb: verb,
+		Toast: "The volunteer will see that their help is no longer needed.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
 		Command: func() marketplace.Command {
 			return marketplace.TakeBackPairing{Pairing: p.Pairing, Reason: reasons[reason.Selected]}
 		},
@@ -176,7 +176,7 @@ func (s *screen) finish(p marketplace.PairingRow) {
 func (s *screen) logContact(p marketplace.PairingRow) {
 	how := radioButtons(contactLabels[:]...)
 	s.showWithDate(ui.ActForm{
-		Title: "Record contact with " + p.Guest, Verb: "Record contact", Toast: "The contact has been recorded.",
+		Title: "Record contact with " + p.Guest, Verb: "Record contact", Toast: "Your contact with them has been recorded.",
 		Body:   "Settle never records what you talked about.",
 		Fields: []*xwidget.Field{xwidget.NewField("How were you in touch?", "", how)},
 	}, s.today(), func(on marketplace.Date) marketplace.Command {
@@ -189,7 +189,7 @@ func (s *screen) showWithDate(form ui.ActForm, proposed marketplace.Date, comman
 	date := xwidget.NewDateField(nil)
 	date.Max, date.Now = s.today().Time(), s.desk.Now
 	date.SetValue(proposed.Time())
-	field := xwidget.NewField("Date", "This must be today or in the past", date)
+	field := xwidget.NewField("Date", "Enter today’s date or an earlier date", date)
 	form.Fields = append(form.Fields, field)
 	form.Command = func() marketplace.Command {
 		if on, err := date.Value(); field.Check(err) {

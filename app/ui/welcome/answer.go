@@ -64,8 +64,8 @@ func (s *screen) phoneField(g group) (*xwidget.TextField, *xwidget.Field) {
 	phone.MaxLength = 32
 	phone.SetText(number)
 	return phone, xwidget.NewField(s.youOr("Your", s.got.name+"’s")+" phone number (optional)",
-		"This number appears in the arrival pack, for use at the airport. "+
-			"The person’s recruitment leads and the coordinators can also see it.", phone)
+		"This number appears in the arrival pack, so that the person can phone from the airport. "+
+			"Their recruitment leads and the coordinators can also see it.", phone)
 }
 
 func (s *screen) givePhone(g group) {

@@ -35,7 +35,7 @@ func newArrangedList(s *screen) *arrangedList {
 	l.search.SetText(s.route.Get("text"))
 	l.search.OnChanged = func(string) { l.filtersChanged() }
 	l.grid = xwidget.NewTwoLineGrid(l.columns(), xwidget.RowsOf(&l.rows))
-	l.grid.Empty = xwidget.NewEmptyState(look.IconWelcome, "No arranged help matches your search", "Try different words or another status.", nil)
+	l.grid.Empty = xwidget.NewEmptyState(look.IconWelcome, "No requests match your search", "Try different words or another status.", nil)
 	l.grid.OnActivated = func(i int) {
 		if i < len(l.rows) {
 			s.desk.Go(ui.ToID(ui.PageWelcome, l.rows[i].Pairing).Set("view", viewAsked))

@@ -10,16 +10,16 @@ import (
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Offering help", Body: "Choose what you would like to do, where and when. " +
-			"You can set one limit for all your offers and add the days when you are away. " +
+			"You can limit how many people you help at a time and add the days when you are away. " +
 			"Confirm each offer every 90 days to keep it available."},
 		{Heading: "Answering a request", Body: "Each request shows the deadline for your answer. " +
 			"You do not need to give a reason if you decline. The person’s name, flight and contact details are encrypted. " +
 			"Only you, their recruitment leads and the coordinators can read them."},
 		{Heading: "Airport pickups", Body: "People on the same flight are shown together. " +
-			"Select “Show separately” to answer for each person. Add your phone number for their arrival pack. " +
-			"Afterwards, record whether the pickup went ahead."},
+			"Select “Show separately” to accept or decline each person’s request. " +
+			"Add your phone number so that it appears in their arrival pack. Afterwards, record whether the pickup went ahead."},
 		{Heading: "Keeping in touch", Body: "A buddy gets in touch once a week for 12 weeks. " +
-			"Settle records when and how, but never what you talked about. " +
+			"Settle records when and how you were in touch, but never what you talked about. " +
 			"If someone wants a different room, select “Request a move”. " +
 			"Their recruitment lead will see the request, but their host will not."},
 		{Heading: "If you need to stop", Body: "You can select “Stop helping” at any time, and Settle will look for another " +

@@ -24,14 +24,16 @@ func (s *screen) volunteerPage() fyne.CanvasObject {
 
 func (s *screen) banners() (all []fyne.CanvasObject) {
 	if s.got.focus == nil && !s.route.ID.IsZero() {
-		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", "This request could not be found. It may not have reached this computer yet."))
+		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", "Settle cannot find this request. "+
+			"It may not have reached this computer yet, so try again later."))
 	}
 	if s.actsForOther() {
-		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", "You are acting for "+s.got.name+". Check with them before you answer or change anything."))
+		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", "You are acting on behalf of "+s.got.name+
+			". Check with them before you answer a request or change anything."))
 	}
 	if n := s.got.forOthers; n > 0 {
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "",
-			"You can answer "+xwidget.CountOf(n, "request", "requests")+" for volunteers who do not use Settle.",
+			"You can answer "+xwidget.CountOf(n, "request", "requests")+" on behalf of volunteers who do not use Settle.",
 			xwidget.NewButton(xwidget.Secondary, "View requests", func() {
 				s.desk.Go(ui.To(ui.PageWelcome).Set("view", viewAsked).Set("status", "answer"))
 			})))
@@ -39,7 +41,7 @@ func (s *screen) banners() (all []fyne.CanvasObject) {
 	if w := s.got.workload; w != nil && w.OverLimit() {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", fmt.Sprintf(
 			"%s agreed to support %d people at a time, but %s limit is %d. "+
-				"Select “Stop helping” for one of them, or raise the limit.",
+				"Raise the limit, or select “Stop helping” for one of the people.",
 			s.youOr("You have", w.Name+" has"), w.Supporting, s.youOr("your", "their"), w.Limit)))
 	}
 	return all

@@ -104,8 +104,8 @@ func (s *screen) nextStep(g group) string {
 	p, now := g[0], s.desk.Now()
 	switch {
 	case p.Consented:
-		return "Accepted, but not confirmed yet. The computer that manages this offer will check that a place is available " +
-			"when it next connects."
+		return "This request has been accepted but is not confirmed yet. " +
+			"Settle will check that there is still a place when the computer that manages this offer next connects."
 	case p.State == marketplace.PairingAsked:
 		for _, person := range g {
 			p.Deadline = min(p.Deadline, person.Deadline)
@@ -128,7 +128,7 @@ func (s *screen) nextStep(g group) string {
 		}
 		return phone
 	case !p.WantsToMove.IsZero():
-		return "This person wants to move. The request was saved for their recruitment lead on " + p.WantsToMove.Long() +
+		return "This person wants to move. This was reported to their recruitment lead in Settle on " + p.WantsToMove.Long() +
 			". Their host will not be told."
 	}
 	return ""

@@ -24,8 +24,7 @@ func (s *screen) profileCard(w *match.Workload) fyne.CanvasObject {
 		limit = "Up to " + xwidget.CountOf(w.Limit, "person", "people") + " at a time, across all offers."
 	}
 	if w.AskedEnough {
-		limit += " Automatic requests are paused because there have been " + xwidget.CountOf(w.Asked, "request", "requests") +
-			" in 14 days."
+		limit += " Settle has paused automatic requests after " + xwidget.CountOf(w.Asked, "request", "requests") + " in 14 days."
 	}
 	return xwidget.NewCard(xwidget.Ruled(
 		section(s.youOr("Your limit", "Their limit"), "Change limit", s.changeLimit, xwidget.NewText(xwidget.Body, limit)),
@@ -67,7 +66,7 @@ func (s *screen) background(w *match.Workload) string {
 		facts = append(facts, "Also moved to the UK")
 	}
 	if len(facts) == 0 {
-		return "Adding details is optional, but helps Settle suggest a good match."
+		return "You do not have to add any details, but they help Settle suggest a good match."
 	}
 	return joinFacts(facts...)
 }
@@ -80,7 +79,8 @@ func (s *screen) changeLimit(w *match.Workload) {
 	field := xwidget.NewField("Maximum number of people at a time", "Leave this blank if there is no overall limit", number)
 	ui.ActForm{
 		Title: "Change limit", Verb: "Save", Toast: "The limit has been saved.", Fields: []*xwidget.Field{field},
-		Body: "This limit applies across all offers, including pickups. Lowering it does not cancel help that is already agreed.",
+		Body: "This limit covers all offers, including pickups. Lowering the limit will not cancel any help that has " +
+			"already been agreed.",
 		Command: func() marketplace.Command {
 			limit, err := number.Value()
 			if strings.TrimSpace(number.Text()) != "" && !field.Check(err) {
@@ -95,7 +95,7 @@ func (s *screen) addDaysAway(w *match.Workload) {
 	first, last := xwidget.NewDateField(nil), xwidget.NewDateField(nil)
 	first.Now, last.Now = s.desk.Now, s.desk.Now
 	firstField := xwidget.NewField("First day away", "", first)
-	lastField := xwidget.NewField("Last day away", "Leave this blank for a single day", last)
+	lastField := xwidget.NewField("Last day away", "Leave this blank if it is only 1 day", last)
 	ui.ActForm{
 		Title: "Add days away", Verb: "Save", Toast: "The days away have been saved.", Fields: []*xwidget.Field{firstField, lastField},
 		Body: "Leads cannot ask for help that starts on these days. Other staff who use Settle can see the dates.",
@@ -136,7 +136,8 @@ func (s *screen) changeDetails(w *match.Workload) {
 		sites = append(sites, xwidget.Option{Value: site.Code, Label: site.Name, Note: site.Postcode})
 	}
 	staffGroup, site := xwidget.NewSelect(notGiven, groups, nil), xwidget.NewSelect(notGiven, sites, nil)
-	abroad := xwidget.NewCheckBox(s.youOr("I also moved to the UK from overseas", "They also moved to the UK, and agree to share this"), nil)
+	abroad := xwidget.NewCheckBox(s.youOr("I also moved to the UK from overseas", "They also moved to the UK and are happy "+
+		"for others to know"), nil)
 	staffGroup.SetValue(w.Group)
 	site.SetValue(w.Site)
 	abroad.SetChecked(w.FromAbroad)

@@ -12,29 +12,29 @@ import (
 
 // listingCmd is what a host does with their rooms.
 type listingCmd struct {
-	Home      homeAddCmd          `cmd:"" help:"Add a home. Its address is encrypted."`
-	Address   listingAddressCmd   `cmd:"" help:"Enter or change the address of a home or of some rooms."`
-	Add       listingAddCmd       `cmd:"" help:"List a room in your home, or for a host who does not use Settle."`
+	Home      homeAddCmd          `cmd:"" help:"Add a home. Settle encrypts the address."`
+	Address   listingAddressCmd   `cmd:"" help:"Add or change the address for a home, or for the rooms you choose."`
+	Add       listingAddCmd       `cmd:"" help:"List a room in your own home, or on behalf of a host who does not use Settle."`
 	Price     listingPriceCmd     `cmd:"" help:"Set a room's rent, within the rent cap."`
 	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
-	Declare   listingDeclareCmd   `cmd:"" help:"Record a room's type of home, permission to let and safety check dates."`
+	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of home, permission to let and safety check dates for a room."`
 	Block     listingBlockCmd     `cmd:"" help:"Block nights in a room's calendar."`
 	Open      listingOpenCmd      `cmd:"" help:"Make blocked nights available again."`
 	Instant   listingInstantCmd   `cmd:"" help:"Choose which requests are accepted automatically."`
 	Reconfirm listingReconfirmCmd `cmd:"" help:"Confirm that a listing is still correct."`
 	Claim     listingClaimCmd     `cmd:"" help:"Become the host of an imported room."`
-	Owner     listingOwnerCmd     `cmd:"" help:"Record who owns a room that the leads manage."`
+	Owner     listingOwnerCmd     `cmd:"" help:"Record the owner of a room that is managed by recruitment leads."`
 	Live      listingLiveCmd      `cmd:"" help:"Publish a listing so that leads can find the room."`
-	Pause     listingPauseCmd     `cmd:"" help:"Pause a listing to hide the room from leads for a while."`
+	Pause     listingPauseCmd     `cmd:"" help:"Pause a listing to hide the room from searches for a while."`
 	Retire    listingRetireCmd    `cmd:"" help:"End a listing."`
-	Suspend   listingSuspendCmd   `cmd:"" help:"Suspend a listing. Only for coordinators."`
+	Suspend   listingSuspendCmd   `cmd:"" help:"Suspend a listing. Only coordinators can do this."`
 }
 
 // homeAddCmd adds a home.
 type homeAddCmd struct {
-	Address string `required:"" help:"The address. A guest's leads can see it once a booking is confirmed."`
+	Address string `required:"" help:"The address of the home. The guest's recruitment leads can see it once a booking is confirmed."`
 	Lodgers int    `default:"1" help:"The maximum number of lodgers in the home at one time."`
-	Shared  bool   `help:"Record that someone else also gets income from letting in this home. This halves the Rent a Room limit."`
+	Shared  bool   `help:"Record that someone else also gets rental income from this home. This halves the Rent a Room limit."`
 	forFlag
 }
 
@@ -69,9 +69,9 @@ type listingAddCmd struct {
 	Title       string               `required:"" help:"The title of the listing."`
 	Outcode     string               `required:"" placeholder:"OUTCODE" help:"The first part of the postcode, such as GU2. If you enter a full postcode, only the first part is saved."`
 	Rent        marketplace.Pence    `placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence). Without a rent, the listing is saved as a draft."`
-	Includes    string               `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. Bills and meals raise the cap."`
-	Area        string               `help:"The rental area. A coordinator checks any area that does not match the postcode. Default: the area for the postcode."`
-	Home        string               `placeholder:"HOME" help:"The home's ID, or its first characters. You can leave this out if there is only one home."`
+	Includes    string               `placeholder:"LIST" help:"What the rent includes, such as bills,internet,meals. The rent cap is higher if bills or meals are included."`
+	Area        string               `help:"The rental area. If it does not match the postcode, a coordinator will check it. Default: the area for the postcode."`
+	Home        string               `placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Leave this out if there is only one home."`
 	Description string               `help:"A description of the room."`
 	Rules       string               `help:"House rules."`
 	Features    marketplace.Features `placeholder:"FEATURES" help:"Features, such as wifi,desk,lock."`
@@ -80,8 +80,8 @@ type listingAddCmd struct {
 	Bathroom    string               `enum:"unknown,shared,private" default:"unknown" help:"The type of bathroom: shared or private."`
 	SharedSpace string               `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
 	Furnished   bool                 `help:"Confirm that the room is furnished."`
-	Phone       string               `help:"The host's phone number. Only the host and their guests' leads can see it."`
-	DoorNotes   string               `help:"How to get into the home. Only the host and their guests' leads can see this."`
+	Phone       string               `help:"The host's phone number. Only the host and the guest's recruitment leads can see it."`
+	DoorNotes   string               `help:"How to get into the home. Only the host and the guest's recruitment leads can see this."`
 	MinNights   int                  `help:"The minimum number of nights."`
 	MaxNights   int                  `help:"The maximum number of nights."`
 	Draft       bool                 `help:"Save the listing as a draft."`
@@ -195,7 +195,7 @@ func (e *env) printListingState(s *sqlite.Store, id marketplace.ID, remarks ...f
 
 // roomArg is the room that a command is about.
 type roomArg struct {
-	Room string `arg:"" help:"The room's ID, or its first characters."`
+	Room string `arg:"" help:"The ID of the room. You can enter just the first 6 characters."`
 }
 
 func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
@@ -224,7 +224,7 @@ func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketpla
 type listingPriceCmd struct {
 	roomArg
 	Rent     marketplace.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
-	Includes string            `placeholder:"LIST" help:"What the rent includes, such as bills,meals or nothing. Default: unchanged."`
+	Includes string            `placeholder:"LIST" help:"What the rent includes, such as bills,meals. If it includes no extras, enter the word nothing. Default: no change."`
 }
 
 // Run sets it.
@@ -245,7 +245,7 @@ func (c *listingPriceCmd) Run(e *env) error {
 // datesFlags are nights.
 type datesFlags struct {
 	From marketplace.Date `required:"" placeholder:"DATE" help:"The first night."`
-	To   marketplace.Date `required:"" placeholder:"DATE" help:"The morning after the last night."`
+	To   marketplace.Date `required:"" placeholder:"DATE" help:"The day after the last night."`
 }
 
 func (d datesFlags) ranges() []marketplace.Range {
@@ -289,7 +289,7 @@ func (c *listingReconfirmCmd) Run(e *env) error {
 // listingClaimCmd makes the user the host.
 type listingClaimCmd struct {
 	roomArg
-	Home string `placeholder:"HOME" help:"The home's ID, or its first characters. You can leave this out if there is only one home."`
+	Home string `placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Leave this out if there is only one home."`
 }
 
 // Run claims it.

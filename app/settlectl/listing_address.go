@@ -9,10 +9,10 @@ import (
 
 // listingAddressCmd enters or changes an address.
 type listingAddressCmd struct {
-	Phone     string   `help:"The phone number for all rooms in the home."`
+	Phone     string   `help:"The contact phone number. This applies to all rooms in the home."`
 	DoorNotes string   `help:"How to get into the home. This applies to all its rooms."`
-	Address   string   `required:"" help:"The address. A guest's leads can see it once a booking is confirmed."`
-	Home      string   `xor:"which" placeholder:"HOME" help:"The home's ID, or its first characters. You can leave this out if there is only one home."`
+	Address   string   `required:"" help:"The full address. The guest's recruitment leads can see it once a booking is confirmed."`
+	Home      string   `xor:"which" placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Leave this out if there is only one home."`
 	Room      []string `xor:"which" placeholder:"ROOM" help:"The IDs of the rooms at this address, separated by commas."`
 	forFlag
 }
@@ -36,7 +36,8 @@ func (c *listingAddressCmd) Run(e *env) error {
 		return e.answer(struct {
 			Home string `json:"home"`
 		}{give.Home.String()}, func(p *paper) {
-			p.f("The address has been saved. It will also be shared with the leads of guests who are already booked.\n")
+			p.f("The address has been saved. If any guests are already booked, their recruitment leads will also be able " +
+				"to see it.\n")
 		})
 	})
 }
@@ -69,7 +70,8 @@ func (c *listingAddressCmd) choose(e *env, s *sqlite.Store, give *marketplace.Gi
 		}
 	}
 	if err == nil && give.Home.IsZero() && len(give.Rooms) == 0 {
-		return marketplace.Errorf(marketplace.NotFound, "There is no home to change. Add one with settlectl listing home, or use --room.")
+		return marketplace.Errorf(marketplace.NotFound, "No home has been added yet. Add one with settlectl listing home, "+
+			"or use --room to choose the rooms.")
 	}
 	return err
 }

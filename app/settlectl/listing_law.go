@@ -27,11 +27,11 @@ func (f declareFlags) over(d marketplace.Declaration) marketplace.Declaration {
 // safetyFlags are who vouches, and the safety checks.
 type safetyFlags struct {
 	VouchedBy  string           `placeholder:"NAME" help:"The person at your employer who can vouch for you."`
-	Gas        marketplace.Date `placeholder:"DATE" help:"The date of the last gas safety check. Your guest gets a copy of the record."`
+	Gas        marketplace.Date `placeholder:"DATE" help:"The date of the last gas safety check. You must give your guest a copy of the record."`
 	NoGas      bool             `help:"Confirm that there is no gas in the home."`
-	Burner     *bool            `negatable:"" help:"Whether a boiler, stove or fire burns fuel in a room that people live in. Default: yes if the home has gas."`
+	Burner     *bool            `negatable:"" help:"Whether any room used as living space has a fuel-burning boiler, stove or fire. Default: yes if the home has gas."`
 	SmokeAlarm marketplace.Date `placeholder:"DATE" help:"The date the smoke alarm was tested."`
-	COAlarm    marketplace.Date `name:"co-alarm" placeholder:"DATE" help:"The date the carbon monoxide alarm was tested. Required if a boiler, stove or fire burns fuel in a room that people live in."`
+	COAlarm    marketplace.Date `name:"co-alarm" placeholder:"DATE" help:"The date the carbon monoxide alarm was tested. Required if any room used as living space has a fuel-burning boiler, stove or fire."`
 	Electrical marketplace.Date `placeholder:"DATE" help:"The date of the electrician's report. Required if the guest does not share any living space with you."`
 }
 
@@ -52,7 +52,7 @@ func (f safetyFlags) over(s marketplace.RoomSafety) marketplace.RoomSafety {
 type listingDeclareCmd struct {
 	roomArg
 	declareFlags
-	Since marketplace.Date `placeholder:"DATE" help:"The date the room became this type of home. Leave this out if it has never changed."`
+	Since marketplace.Date `placeholder:"DATE" help:"The date the type of home changed. Leave this out if it has never changed."`
 	safetyFlags
 }
 
@@ -86,6 +86,6 @@ func (e *env) caution(d *marketplace.RoomDetail) {
 		flags = append(flags, "--consents")
 	}
 	if len(flags) > 0 {
-		e.say("If this is correct for the room, run: settlectl listing declare %s %s", short(d.ID), strings.Join(flags, " "))
+		e.say("Check that these details are correct for the room, then run: settlectl listing declare %s %s", short(d.ID), strings.Join(flags, " "))
 	}
 }

@@ -17,13 +17,13 @@ import (
 
 // mailFlags describe the trust's relay.
 type mailFlags struct {
-	SMTP             string `name:"smtp" placeholder:"HOST:PORT" help:"Send emails through this relay. Default: no emails."`
-	MailFrom         string `placeholder:"ADDR" help:"The address that emails come from."`
-	MailReplyTo      string `placeholder:"ADDR" help:"The address that replies go to. Use the mailbox for your trust’s leads."`
+	SMTP             string `name:"smtp" placeholder:"HOST:PORT" help:"The mail server (SMTP relay) to send emails through. Default: no emails are sent."`
+	MailFrom         string `placeholder:"ADDR" help:"The email address to send from."`
+	MailReplyTo      string `placeholder:"ADDR" help:"The email address for replies. Use the mailbox for your trust’s recruitment leads."`
 	SMTPPlain        bool   `name:"smtp-plain" xor:"tls" help:"Do not use STARTTLS."`
-	SMTPCA           string `name:"smtp-ca" xor:"tls" type:"path" placeholder:"FILE" help:"Check the relay against these PEM certificates. Default: the operating system’s certificates."`
-	SMTPUser         string `name:"smtp-user" and:"login" placeholder:"NAME" help:"Log in to the relay with this name."`
-	SMTPPasswordFile string `name:"smtp-password-file" and:"login" type:"path" placeholder:"FILE" help:"The file that contains the password."`
+	SMTPCA           string `name:"smtp-ca" xor:"tls" type:"path" placeholder:"FILE" help:"A file of PEM certificates for verifying the mail server. Default: the operating system’s certificates."`
+	SMTPUser         string `name:"smtp-user" and:"login" placeholder:"NAME" help:"The username for logging in to the mail server."`
+	SMTPPasswordFile string `name:"smtp-password-file" and:"login" type:"path" placeholder:"FILE" help:"The file that contains the password for the mail server."`
 }
 
 // relay returns nil if no flag is set.
@@ -42,7 +42,7 @@ func (f *mailFlags) relay() (r *mail.Relay, err error) {
 	}
 	if r.Password = strings.TrimRight(strings.TrimPrefix(string(password), "\ufeff"), "\r\n"); f.SMTPCA != "" {
 		if r.Roots = x509.NewCertPool(); !r.Roots.AppendCertsFromPEM(certificates) {
-			return nil, usageError{errors.New("--smtp-ca: the file contains no PEM certificate")}
+			return nil, usageError{errors.New("the --smtp-ca file does not contain a PEM certificate")}
 		}
 	}
 	return r, nil
@@ -62,7 +62,7 @@ func readFlagFile(flag, path string) ([]byte, error) {
 }
 
 type mailCmd struct {
-	Test mailTestCmd `cmd:"" help:"Send one test email, with the same options as settlectl node."`
+	Test mailTestCmd `cmd:"" help:"Send a test email. This command uses the same email options as settlectl node."`
 }
 
 type mailTestCmd struct {
@@ -82,18 +82,18 @@ func (c *mailTestCmd) Run(e *env) error {
 		return err
 	}
 	test := notice.Email{To: to, Subject: "Test email from Settle", Body: "This is a test email. Reply to it to check that " +
-		"replies reach your leads.\n"}
+		"your recruitment leads receive replies.\n"}
 	if err := relay.Send(e.ctx, test); err != nil {
 		return marketplace.Errorf(marketplace.Unavailable, "The test email was not sent: %s", err.Error())
 	}
 	return e.answer(struct {
 		To string `json:"to"`
-	}{to}, func(p *paper) { p.f("The relay has accepted the test email. Check that it reaches %s.\n", to) })
+	}{to}, func(p *paper) { p.f("The mail server has accepted the test email. Check that it arrives at %s.\n", to) })
 }
 
 type memberNodeCmd struct {
-	Device string `arg:"" help:"The computer's ID, or its first characters. Find it with settlectl members."`
-	Stop   bool   `help:"Stop using this computer for the trust. It will still manage the calendars and offers that it already has."`
+	Device string `arg:"" help:"The ID of the computer, from settlectl members. You can enter just the first 6 characters."`
+	Stop   bool   `help:"Stop using this computer as the trust's always-on computer. It will continue to manage its existing calendars and offers."`
 }
 
 // Run names the node.
@@ -106,10 +106,10 @@ func (c *memberNodeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		said := "now manages its trust’s calendars and offers, so keep it running. " +
-			"If you run it with --smtp, it also sends the trust’s emails"
+		said := "now manages the trust’s calendars and offers, so keep it running. " +
+			"If you run it with --smtp, it will also send the trust’s emails"
 		if c.Stop {
-			said = "is not its trust’s named always-on computer, and will not send emails"
+			said = "is not set as the trust’s always-on computer, so it will not send emails"
 		}
 		return e.answer(struct {
 			Device string `json:"device"`

@@ -43,7 +43,8 @@ var manSections = [][2]string{
 	{"IDS", "Every room, arrival, booking, offer and match has an ID, which is shown in lists. " +
 		"You can shorten an ID to its first 6 or more characters, if no other ID starts the same way."},
 	{"JSON", "Field names are in snake_case. An ID field is named after the type of record, such as room. " +
-		"Dates are YYYY\\-MM\\-DD, times are RFC 3339 in UTC, and money is in whole pence. Withheld figures are null."},
+		"Dates are YYYY\\-MM\\-DD, times are RFC 3339 in UTC, and money is in whole pence. " +
+		"Figures that are withheld appear as null."},
 	{"EXIT STATUS", ".IP 0 4\nThe command was successful.\n.IP 1 4\nThe command failed, for example because of a disk " +
 		"problem, file permissions or damaged data.\n.IP 2 4\nThe command was entered incorrectly, or refers to something " +
 		"that does not exist.\n.IP 3 4\nA rule prevented the action. For example, the rent is over the cap, the room is " +

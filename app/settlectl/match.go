@@ -14,8 +14,8 @@ import (
 
 // helpFlags say which help is needed.
 type helpFlags struct {
-	Kind marketplace.OfferKind `required:"" placeholder:"KIND" help:"The kind of help, such as buddy, pickup or mentor."`
-	At   time.Time             `placeholder:"INSTANT" help:"The date and time that one-off help is needed. A pickup always uses the landing time."`
+	Kind marketplace.OfferKind `required:"" placeholder:"KIND" help:"The type of help, such as buddy, pickup or mentor."`
+	At   time.Time             `placeholder:"INSTANT" help:"For one-off help, the date and time it is needed. Pickups always use the time the flight lands."`
 }
 
 func instantOrZero(t time.Time) marketplace.Instant {
@@ -27,7 +27,7 @@ func instantOrZero(t time.Time) marketplace.Instant {
 
 // volunteersCmd ranks the volunteers for one need.
 type volunteersCmd struct {
-	Arrival string `arg:"" help:"The arrival's or colleague's ID, or its first characters."`
+	Arrival string `arg:"" help:"The ID of the arrival or colleague. You can enter just the first 6 characters."`
 	helpFlags
 }
 
@@ -71,12 +71,12 @@ func (c *volunteersCmd) Run(e *env) error {
 // matchCmd finds volunteers for many people and asks them.
 type matchCmd struct {
 	helpFlags
-	Arrivals []string         `placeholder:"all|ID" help:"Who to match. Default: everyone who needs this help and does not have an open request."`
+	Arrivals []string         `placeholder:"all|ID" help:"The people to find volunteers for. Default: everyone who needs this help and does not have an open request."`
 	From     marketplace.Date `placeholder:"DATE" help:"Only include people who land on or after this date."`
 	To       marketplace.Date `placeholder:"DATE" help:"Only include people who land before this date."`
 	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation."`
-	Pin      []string         `placeholder:"ARRIVAL=OFFER" help:"Ask this volunteer first for this person."`
-	DryRun   bool             `help:"Show the suggestions without asking anyone."`
+	Pin      []string         `placeholder:"ARRIVAL=OFFER" help:"Choose which volunteer to ask first for a particular person."`
+	DryRun   bool             `help:"Show the suggested matches without sending any requests."`
 }
 
 type matchOut struct {
@@ -125,7 +125,7 @@ func (c *matchCmd) Run(e *env) error {
 			return err
 		}
 		p.DropRefused(refusals)
-		e.say("%s To see the answers, run settlectl searches.", p.Summary())
+		e.say("%s To see the volunteers’ replies, run settlectl searches.", p.Summary())
 		e.sayWhoToPhone(s, marketplace.TaskAnswerPairing)
 		if err := e.showMatches(p); err != nil || len(refusals) == 0 {
 			return err
@@ -193,7 +193,7 @@ func (e *env) showMatches(proposal *match.Proposal) error {
 // searchesCmd follows the volunteers who are asked in turn.
 type searchesCmd struct {
 	Stop []string               `placeholder:"all|ARRIVAL" help:"Stop searching for volunteers for these people, and withdraw unanswered requests."`
-	Kind *marketplace.OfferKind `placeholder:"KIND" help:"Only include this kind of help."`
+	Kind *marketplace.OfferKind `placeholder:"KIND" help:"Only include this type of help."`
 }
 
 type searchForHelpOut struct {

@@ -9,7 +9,7 @@ import (
 
 // memberTakeOverCmd takes over all that a computer keeps.
 type memberTakeOverCmd struct {
-	Device string `arg:"" help:"The lost computer's ID, or its first characters."`
+	Device string `arg:"" help:"The ID of the lost computer. You can enter just the first 6 characters."`
 }
 
 // Run takes it over.
@@ -37,7 +37,7 @@ func (c *memberTakeOverCmd) Run(e *env) error {
 
 // memberWriteAgainCmd reissues the entries after a fork point.
 type memberWriteAgainCmd struct {
-	Device string `arg:"" help:"The computer's ID, or its first characters. Use the computer that the changes were made on."`
+	Device string `arg:"" help:"The ID of the computer that the changes were made on. You can enter just the first 6 characters."`
 }
 
 // Run writes it.

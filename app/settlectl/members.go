@@ -123,12 +123,12 @@ func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invita
 			state := "active"
 			switch {
 			case d.Revoked:
-				state = fmt.Sprintf("removed after change %d", d.LastGood)
+				state = fmt.Sprintf("removed (changes kept: %d)", d.LastGood)
 			case m.Devices[n].Here:
 				state = "this computer"
 			}
 			if m.Devices[n].Node {
-				state += ", named always-on computer"
+				state += ", trust’s always-on computer"
 			}
 			last := ""
 			if at := seen[d.ID]; !at.IsZero() {
@@ -161,16 +161,16 @@ func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invita
 		table(p, "INVITATION|FOR|INVITED BY|STATUS|EXPIRES|USED BY", invited)
 	}
 	if len(tried) > 0 {
-		p.f("\nOther computers tried to join with an invitation that had already been used, and were refused. " +
-			"Ask the person if this was them. If it was, invite them again with --for. " +
-			"If not, someone else has their invitation.\n")
+		p.f("\nThese computers could not join because the invitation had already been used. " +
+			"Ask the person you invited whether they tried to join again. " +
+			"If they did, send a new invitation with settlectl invite --for. If they did not, someone else has their invitation.\n")
 		table(p, "INVITATION|FOR|TRIED BY|ADDRESS|LAST TRIED", tried)
 	}
 }
 
 // memberChooseCmd resolves an invitation that was used twice.
 type memberChooseCmd struct {
-	Device string `arg:"" help:"The correct computer's ID, or its first characters."`
+	Device string `arg:"" help:"The ID of the computer to keep. You can enter just the first 6 characters."`
 }
 
 // Run chooses.
@@ -189,7 +189,7 @@ func (c *memberChooseCmd) Run(e *env) error {
 
 // memberWithdrawCmd withdraws an invitation.
 type memberWithdrawCmd struct {
-	Invitation string `arg:"" help:"The invitation's ID, or its first characters. Find it with settlectl members."`
+	Invitation string `arg:"" help:"The ID of the invitation, from settlectl members. You can enter just the first 6 characters."`
 }
 
 // Run withdraws it.
@@ -225,10 +225,10 @@ func (e *env) invitation(s *sqlite.Store, typed string) (marketplace.Ref, error)
 
 // revokeCmd revokes a device.
 type revokeCmd struct {
-	Device   string             `arg:"" help:"The computer's ID, or its first characters."`
+	Device   string             `arg:"" help:"The ID of the computer. You can enter just the first 6 characters."`
 	Reason   marketplace.Reason `default:"other" placeholder:"REASON" help:"${reasons}"`
-	LastGood *uint64            `placeholder:"N" help:"The number of the last change to keep from that computer. Enter an earlier number if someone else has used it. Any new key it created is then removed too. Default: the last change received here."`
-	Since    string             `placeholder:"WHEN" help:"When the computer was lost or stolen. Only changes that other computers had received by then are kept."`
+	LastGood *uint64            `placeholder:"N" help:"How many of the computer's changes to keep, counting from its first. Enter a lower number if someone else has used the computer. This also removes any new key it created. Default: all the changes received so far."`
+	Since    string             `placeholder:"WHEN" help:"When the computer was lost or stolen. Settle only keeps the changes that it had shared with other computers by then."`
 }
 
 // Run ends it.
@@ -266,15 +266,15 @@ func (c *revokeCmd) Run(e *env) error {
 			p.f("Computer %s has been removed. ", id.String()[:shortDigits])
 			switch {
 			case c.Since != "":
-				p.f("Changes that other computers had received from it by %s are kept. Later changes are ignored.\n", revoke.Since)
+				p.f("Settle keeps the changes it had shared by %s and ignores the rest.\n", revoke.Since)
 			case c.LastGood == nil:
-				p.f("Changes that it has already shared are kept, even if they have not reached this computer yet. " +
+				p.f("Settle keeps the changes it has already shared, even if you have not received them yet. " +
 					"Any new changes will be ignored.\n")
 			default:
-				p.f("Its changes up to number %d are kept. Later changes are ignored.\n", out.LastGood)
+				p.f("Settle keeps its changes up to and including number %d, and ignores the rest.\n", out.LastGood)
 			}
 			p.f("Bookings accepted on that computer are not affected. If it managed a room's calendar, a registrar can " +
-				"take over with: settlectl keeper ROOM --take-over\n")
+				"take over the calendar by running: settlectl keeper ROOM --take-over\n")
 		})
 	})
 }

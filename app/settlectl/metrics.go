@@ -64,14 +64,15 @@ const (
 )
 
 var gauges = []gauge{
-	measure("entries", "Changes stored on this computer, from all computers.", level, func(s *sample) float64 { return float64(s.entries) }),
+	measure("entries", "Total changes stored on this computer, including those made on other computers.", level, func(s *sample) float64 { return float64(s.entries) }),
 	measure("links", "Other computers that are currently connected.", level, func(s *sample) float64 { return float64(s.status.Linked()) }),
 	measure("links_in_step", "Connected computers that have exactly the same changes as this one.", level, func(s *sample) float64 { return float64(s.status.InStep) }),
 	measure("pool_members", "Computers in the same pool, including this one.", level, func(s *sample) float64 { return float64(s.status.Pool) }),
-	measure("waits_to_be_shared", "Changes and photos from this computer that no other computer has confirmed receiving.", level, func(s *sample) float64 { return float64(s.status.Waits()) }),
+	measure("waits_to_be_shared", "Changes and photos from this computer that are not yet confirmed as received by another "+
+		"computer.", level, func(s *sample) float64 { return float64(s.status.Waits()) }),
 	measure("photos_to_be_shared", "Photos that are waiting to be shared.", level, func(s *sample) float64 { return float64(s.status.Photos) }),
-	measure("clock_ahead_seconds", "Seconds that this computer's clock is ahead of the others. "+
-		"Shows 0 if the difference is within 5 minutes.", level, func(s *sample) float64 { return s.status.Clock.Ahead.Seconds() }),
+	measure("clock_ahead_seconds", "How far this computer's clock is ahead of the others, in seconds. "+
+		"Shows 0 if the difference is 5 minutes or less.", level, func(s *sample) float64 { return s.status.Clock.Ahead.Seconds() }),
 	measure("connections_accepted_total", "Connections that completed the handshake.", counts, func(s *sample) float64 { return float64(s.Accepted) }),
 	measure("handshakes_failed_total", "Connections that failed to authenticate with a computer's key.", counts, func(s *sample) float64 { return float64(s.HandshakesFailed) }),
 	measure("connections_turned_away_total", "Connections refused because a limit was reached.", counts, func(s *sample) float64 { return float64(s.TurnedAway) }),
@@ -81,11 +82,11 @@ var gauges = []gauge{
 	measure("frames_sent_total", "Frames sent while sharing changes.", counts, func(s *sample) float64 { return float64(s.FramesOut) }),
 	measure("bytes_received_total", "Bytes received while sharing changes.", counts, func(s *sample) float64 { return float64(s.BytesIn) }),
 	measure("bytes_sent_total", "Bytes sent while sharing changes.", counts, func(s *sample) float64 { return float64(s.BytesOut) }),
-	measure("links_refused_total", "Connections closed because of the data received on them.", counts, func(s *sample) float64 { return float64(s.LinksRefused) }),
+	measure("links_refused_total", "Connections closed because of a problem with the data received.", counts, func(s *sample) float64 { return float64(s.LinksRefused) }),
 	measure("runs_refused_total", "Batches of changes that failed verification.", counts, func(s *sample) float64 { return float64(s.RunsRefused) }),
-	measure("twins_total", "Connections with another computer that has the same key as this one.", counts, func(s *sample) float64 { return float64(s.Twins) }),
-	measure("packets_dropped_total", "Packets from the pool that were dropped.", counts, func(s *sample) float64 { return float64(s.PacketsDropped) }),
-	measure("mail_sent_total", "Emails that the relay accepted.", counts, func(s *sample) float64 { return float64(s.mail.Sent.Load()) }),
+	measure("twins_total", "Connections with another computer that is using the same key as this one.", counts, func(s *sample) float64 { return float64(s.Twins) }),
+	measure("packets_dropped_total", "Dropped packets from other computers in the pool.", counts, func(s *sample) float64 { return float64(s.PacketsDropped) }),
+	measure("mail_sent_total", "Emails accepted by the mail server.", counts, func(s *sample) float64 { return float64(s.mail.Sent.Load()) }),
 	measure("mail_failures_total", "Failed attempts to send an email.", counts, func(s *sample) float64 { return float64(s.mail.Failures.Load()) }),
 	measure("disk_errors_total", "Disk read or write errors.", counts, func(s *sample) float64 { return float64(s.DiskErrors) }),
 }

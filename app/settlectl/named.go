@@ -103,7 +103,7 @@ func organisationIn(ref *assets.Reference, typed string) (organisation, error) {
 	for i, name := range nearest {
 		nearest[i] = name + " (" + names[name] + ")"
 	}
-	return "", fmt.Errorf("it is not clear which organisation %q is. The closest matches are %s", line(clip(typed)), strings.Join(nearest, ", "))
+	return "", fmt.Errorf("it is not clear which organisation you mean by %q. The closest matches are %s", line(clip(typed)), strings.Join(nearest, ", "))
 }
 
 // organisation is the code of an organisation.
@@ -148,7 +148,7 @@ func suggestLanguages(ref *assets.Reference, typed string) string {
 		names = append(names, l.Name)
 	}
 	if like := written.Closest(typed, names, 3); len(like) > 0 {
-		return "Similar names: " + strings.Join(like, ", ") + "."
+		return "Did you mean one of these: " + strings.Join(like, ", ") + "?"
 	}
 	return "Enter its English name, such as Malayalam, or its code, such as ml."
 }
@@ -170,7 +170,7 @@ func (e *env) airports(typed ...string) ([]string, error) {
 		}
 		found := slices.DeleteFunc(ref.FindPlace(t), func(p assets.Place) bool { return p.Kind != assets.PlaceAirport })
 		if len(found) != 1 {
-			return nil, marketplace.Errorf(marketplace.NotFound, "%q does not match exactly one airport. "+
+			return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot identify the airport from %q. "+
 				"Enter the airport's code, such as LHR.", line(clip(t)))
 		}
 		codes = append(codes, found[0].Code)

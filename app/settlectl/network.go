@@ -13,8 +13,8 @@ import (
 
 // networkFlags configure a command's networking.
 type networkFlags struct {
-	Listen    string   `placeholder:"HOST:PORT" help:"The address to listen on for other computers. Use none to make outgoing connections only, without opening a port."`
-	Join      []string `placeholder:"HOST:PORT" sep:"none" help:"The addresses of computers to connect to, in addition to the known ones."`
+	Listen    string   `placeholder:"HOST:PORT" help:"The address to listen on for connections from other computers. Enter none to make outgoing connections only, without opening a port."`
+	Join      []string `placeholder:"HOST:PORT" sep:"none" help:"The addresses of other computers to connect to, as well as any that Settle has already saved."`
 	Advertise string   `placeholder:"HOST:PORT" help:"The address that other computers in the pool use to reach this one, if different from --listen."`
 	Pool      string   `placeholder:"NAME" help:"The name of a pool (a group of computers that can all connect to each other). Default: your organisation's code."`
 	Discover  bool     `default:"true" negatable:"" help:"Look for other computers on the local network, and let them find this one."`
@@ -72,8 +72,8 @@ func (e *env) logger() *slog.Logger {
 func (e *env) start(s *sqlite.Store, o replication.Options) (*replication.Service, error) {
 	service, err := replication.Start(e.ctx, s, o)
 	if errors.Is(err, replication.ErrElsewhere) {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Another copy of Settle is already sharing this data "+
-			"folder with other computers. Leave it running, or close it and try again.")
+		return nil, marketplace.Errorf(marketplace.Unavailable, "Another Settle window or settlectl is already connected "+
+			"on this computer. You can leave it running, or close it and try again.")
 	}
 	return service, err
 }
@@ -82,11 +82,11 @@ func (e *env) start(s *sqlite.Store, o replication.Options) (*replication.Servic
 func trouble(s replication.Status) string {
 	switch s.Trouble {
 	case replication.TroubleRevoked:
-		return "This computer has been removed from the system. Ask your Settle registrar (who manages access) why. " +
-			"You will need a new invitation to join again."
+		return "This computer has been removed from the system. To find out why, ask your Settle registrar (who manages " +
+			"access). You will need a new invitation to join again."
 	case replication.TroubleStranger:
-		return "The other computer has no record of this invitation yet, or the invitation is no longer valid. " +
-			"Leave Settle running, or ask your Settle registrar (who manages access)."
+		return "The other computer did not recognise your invitation. It may be too new, or no longer valid. " +
+			"Leave Settle running so it can try again, or ask your Settle registrar (who manages access)."
 	case replication.TroubleUsed:
 		return replication.UsedBefore
 	case replication.TroubleSystem:
@@ -94,10 +94,10 @@ func trouble(s replication.Status) string {
 			"Ask your Settle registrar (who manages access) for the address of a computer in your system. " +
 			"Then enter it with --join."
 	case replication.TroubleCopied:
-		return "Another computer is using the same key as this one. This can happen when a data folder is copied. " +
-			"Run settlectl renew on both computers."
+		return "Settle has found another computer with the same key as this one. " +
+			"This can happen when a data folder is copied. To fix this, run settlectl renew on both computers."
 	case replication.TroubleDisk:
-		return "The changes from other computers could not be saved to the disk. Free up some space, then try again."
+		return "Settle could not save the changes from other computers. Free up some disk space, then try again."
 	case replication.TroubleNewer:
 		return "The other computer is running a different version of Settle. Install the latest version on both computers."
 	}

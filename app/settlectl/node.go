@@ -125,8 +125,8 @@ func stay(ctx context.Context, service *replication.Service) (ended bool) {
 func (n *node) serve(address string) (stop func(), err error) {
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Metrics cannot be served at %s. "+
-			"The address is already in use or does not belong to this computer. Choose another address.", line(address))
+		return nil, marketplace.Errorf(marketplace.Unavailable, "Settle cannot serve metrics at %s. "+
+			"The address is already in use or does not belong to this computer. Enter a different address with --metrics.", line(address))
 	}
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", promhttp.HandlerFor(n.registry(), promhttp.HandlerOpts{}))
@@ -158,7 +158,7 @@ func (n *node) health(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), 5*time.Second)
 	defer cancel()
 	if _, err := n.store.Length(ctx); err != nil || n.live.get() == nil {
-		http.Error(w, "not well: see the log", http.StatusServiceUnavailable)
+		http.Error(w, "unhealthy: check the log for details", http.StatusServiceUnavailable)
 		return
 	}
 	if err := n.store.Refused(); err != nil {
@@ -177,5 +177,5 @@ func spaceWarning(free uint64) string {
 	if free >= 1e9 {
 		return ""
 	}
-	return fmt.Sprintf("warning: only %d MB are free on the disk\n", free/1e6)
+	return fmt.Sprintf("warning: only %d MB of disk space left\n", free/1e6)
 }

@@ -9,8 +9,8 @@ import (
 )
 
 type noticesCmd struct {
-	About string `arg:"" optional:"" name:"booking-or-pairing" help:"The booking's or match's ID, or its first characters. Default: all open or recently updated bookings and matches."`
-	Phone bool   `help:"List only the people to phone."`
+	About string `arg:"" optional:"" name:"booking-or-pairing" help:"The ID of a booking or match. You can enter just the first 6 characters. Default: all open or recently updated bookings and matches."`
+	Phone bool   `help:"Only list the people you need to phone."`
 }
 
 type noticeOut struct {
@@ -69,7 +69,7 @@ func (e *env) showNotices(all []notice.Notice) error {
 	}
 	return e.answer(out, func(p *paper) {
 		if len(all) == 0 {
-			p.f("There are no notices to show.\n")
+			p.f("There are no notifications to show.\n")
 		}
 		for _, n := range all {
 			p.f("%s  %s: %s\n", short(n.ID), n.Status(now), line(n.Who()))
@@ -91,7 +91,7 @@ func (e *env) showNotices(all []notice.Notice) error {
 }
 
 type toldCmd struct {
-	About string `arg:"" name:"booking-or-pairing" help:"The booking's or match's ID, or its first characters."`
+	About string `arg:"" name:"booking-or-pairing" help:"The ID of the booking or match. You can enter just the first 6 characters."`
 }
 
 // Run records a phone call.
@@ -103,7 +103,7 @@ func (c *toldCmd) Run(e *env) error {
 		}
 		if len(all) == 0 || !all[len(all)-1].Current {
 			return marketplace.Errorf(marketplace.Refused,
-				"There is nothing to tell this host or volunteer. To see who to phone, run settlectl notices --phone.")
+				"This host or volunteer does not need to be contacted. To see who to phone, run settlectl notices --phone.")
 		}
 		if _, err = e.do(s, all[0].Told(marketplace.InstantOf(e.time()))); err == nil {
 			all, err = s.Notices(e.ctx, all[0].ID)
@@ -119,6 +119,6 @@ func (c *toldCmd) Run(e *env) error {
 func (e *env) sayWhoToPhone(s *sqlite.Store, kind marketplace.TaskKind) {
 	all, err := s.Notices(e.ctx, marketplace.ID{})
 	if tally := notice.TallyOf(all, kind); err == nil && tally.ToPhone > 0 {
-		e.say("%s See settlectl notices --phone.", tally)
+		e.say("%s To see who to phone, run settlectl notices --phone.", tally)
 	}
 }

@@ -17,7 +17,7 @@ type owedCmd struct {
 	Month string       `placeholder:"YYYY-MM" help:"The month to show. Default: last month."`
 	Org   organisation `placeholder:"TRUST" help:"The trust to show. Default: your organisation."`
 	Out   string       `placeholder:"FILE" type:"path" help:"Also save the list to a file. The name must end in .xlsx, .csv, .pdf or .html."`
-	By    string       `enum:"host,stay" default:"host" help:"Whether a CSV file has one row for each host or each stay. Other formats include both."`
+	By    string       `enum:"host,stay" default:"host" help:"Whether a CSV file lists hosts or stays. Other formats include both."`
 }
 
 type amountsOut struct {
@@ -58,7 +58,7 @@ func (c *owedCmd) Run(e *env) error {
 		if c.Out != "" {
 			write := m.Writer(report.FormatOf(c.Out), c.By == "stay", me.System, e.time())
 			if write == nil {
-				return usageError{errors.New("the name after --out must end in .xlsx, .csv, .pdf or .html")}
+				return usageError{errors.New("the file name for --out must end in .xlsx, .csv, .pdf or .html")}
 			}
 			if err := e.writeFile(c.Out, write); err != nil {
 				return err
@@ -93,7 +93,7 @@ func printOwed(e *env, m *payment.Month) error {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
 		table(p, "HOST|NIGHTS|OWED|TO COLLECT FROM GUESTS|BOOKED, NOT OWED YET", rows)
 		for _, l := range m.Unrecorded {
-			p.f("Record who pays for %s: settlectl book pays %s\n", line(l.Guest), short(l.Booking))
+			p.f("Record who is paying for %s: settlectl book pays %s\n", line(l.Guest), short(l.Booking))
 		}
 		for _, l := range m.Unchecked() {
 			p.f("Record when %s arrived: settlectl book arrived %s --on DATE\n", line(l.Guest), short(l.Booking))

@@ -16,20 +16,20 @@ import (
 
 // packCmd writes an arrival pack.
 type packCmd struct {
-	Arrival  string   `arg:"" help:"The arrival's ID, or its first characters."`
+	Arrival  string   `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	Out      string   `required:"" placeholder:"FILE" type:"path" help:"The file to create. The name must end in .pdf or .html."`
-	ICS      string   `name:"ics" placeholder:"FILE" type:"path" help:"Also save a calendar file for the arrival’s first weeks."`
-	Language string   `placeholder:"L" help:"Language of your trust’s pack text, by name or code. English is used where there is no translation."`
+	ICS      string   `name:"ics" placeholder:"FILE" type:"path" help:"Also save a calendar file for the person’s first weeks."`
+	Language string   `placeholder:"L" help:"The language for your trust’s pack text, by name or code. Any text that has not been translated appears in English."`
 	Large    bool     `help:"Use large print (18 point)."`
-	Noon     bool     `help:"Confirm that the flight really lands at 12:00. Settle also uses 12:00 when an imported list has no time."`
-	Address  []string `sep:"none" placeholder:"TEXT" help:"The address of a confirmed room, if Settle does not have it. Repeat for each room, in date order. It is not stored."`
+	Noon     bool     `help:"Confirm that 12:00 is the real landing time. Settle fills in 12:00 when an imported list does not give a time."`
+	Address  []string `sep:"none" placeholder:"TEXT" help:"The address of a confirmed room, if Settle does not have it. Repeat this option for each room, in date order. The address is only used for this pack."`
 }
 
 // Run writes it.
 func (c *packCmd) Run(e *env) error {
 	format := report.FormatOf(c.Out)
 	if format != "pdf" && format != "html" || c.ICS == c.Out {
-		return usageError{errors.New("the name after --out must end in .pdf or .html, and --ics must be a different file")}
+		return usageError{errors.New("the file name for --out must end in .pdf or .html, and --ics must be a different file")}
 	}
 	language, err := e.languages(c.Language)
 	if err != nil {
@@ -48,7 +48,7 @@ func (c *packCmd) Run(e *env) error {
 		without := p.WithoutAddress()
 		if len(c.Address) > len(without) {
 			return marketplace.Errorf(marketplace.Invalid, "You have entered too many addresses. "+
-				"Only use --address for confirmed rooms that do not have one.")
+				"Only use --address for confirmed rooms with a missing address.")
 		}
 		p.Addresses = map[marketplace.ID]string{}
 		for i, address := range c.Address {
@@ -58,8 +58,8 @@ func (c *packCmd) Run(e *env) error {
 			return err
 		}
 		if what := p.NoPDF(); what != "" && format == "pdf" {
-			return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show %s. To save a web page instead, use --out "+
-				"with a name that ends in .html.", line(what))
+			return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show %s. To save the pack as a web page instead, "+
+				"use --out with a file name that ends in .html.", line(what))
 		}
 		err = e.writeFile(c.Out, map[string]func(io.Writer) error{"pdf": p.WritePDF, "html": p.WriteHTML}[format])
 		if err == nil && c.ICS != "" {
@@ -92,13 +92,14 @@ func (c *packCmd) answer(e *env, p *pack.Pack) error {
 		for _, lack := range lacks {
 			out.f("%s\n", line(lack))
 		}
-		out.f("The pack is not encrypted, so only send it to this person. Then run:\n    settlectl journey done %s %s\n", short(id), marketplace.StepPack)
+		out.f("The pack is not encrypted, so only send it to the person it is for. "+
+			"When you have sent it, run:\n    settlectl journey done %s %s\n", short(id), marketplace.StepPack)
 	})
 }
 
 // ownerFlag says whose paragraphs or steps are meant.
 type ownerFlag struct {
-	Org string `placeholder:"ODS" help:"The organisation. Use system for all organisations. Default: yours."`
+	Org string `placeholder:"ODS" help:"The organisation. For all organisations, enter the word system. Default: your organisation."`
 }
 
 // with runs do with the organisation's code, which is "" for the whole system.
@@ -116,8 +117,8 @@ func (f ownerFlag) with(e *env, do func(s *sqlite.Store, org string) error) erro
 			return err
 		}
 		if !slices.ContainsFunc(rows, func(r marketplace.OrgRow) bool { return r.Code == string(org) }) {
-			return marketplace.Errorf(marketplace.NotFound, "There is no organisation %s in this system. "+
-				"See the list with settlectl organisations.", line(string(org)))
+			return marketplace.Errorf(marketplace.NotFound, "%s is not an organisation in this system. "+
+				"To see the list, run settlectl organisations.", line(string(org)))
 		}
 		return do(s, string(org))
 	})
@@ -125,10 +126,10 @@ func (f ownerFlag) with(e *env, do func(s *sqlite.Store, org string) error) erro
 
 // wordsCmd shows or writes the paragraphs of the pack.
 type wordsCmd struct {
-	Topic string `arg:"" optional:"" help:"The topic to show or change. Default: list them all."`
+	Topic string `arg:"" optional:"" help:"The topic to show or change. Default: list all topics."`
 	ownerFlag
 	Language string  `placeholder:"L" help:"The language, by name or code. Default: English."`
-	Set      *string `placeholder:"TEXT" help:"Replace the text for this topic. An empty value removes your text."`
+	Set      *string `placeholder:"TEXT" help:"The new text for this topic. Leave it empty to remove your text."`
 }
 
 type paragraphOut struct {

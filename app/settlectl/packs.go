@@ -20,10 +20,10 @@ type packsCmd struct {
 	To       marketplace.Date `placeholder:"DATE" help:"Only include people who arrive before this date."`
 	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation. Default: everyone you can create a pack for."`
 	Arrivals []string         `placeholder:"ID" help:"Create packs for these people, instead of choosing by date or organisation."`
-	Format   string           `enum:"pdf,html" default:"pdf" help:"The file format: pdf or html. A pack that cannot be shown as a PDF is saved as html."`
-	Language string           `placeholder:"L" help:"Language of your trust’s pack text, by name or code. Default: English."`
+	Format   string           `enum:"pdf,html" default:"pdf" help:"The file format: pdf or html. If a pack cannot be created as a PDF, it is saved as a web page."`
+	Language string           `placeholder:"L" help:"The language for your trust’s pack text, by name or code. Default: English."`
 	Large    bool             `help:"Use large print (18 point)."`
-	Complete bool             `help:"Only save packs that have no details missing."`
+	Complete bool             `help:"Only save packs that have no missing details."`
 	DryRun   bool             `help:"List the missing details without saving any packs."`
 }
 
@@ -67,7 +67,7 @@ func (c *packsCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can create packs. "+
-				"Ask one of them.")
+				"Ask one of them to do this for you.")
 		}
 		arrivals, err := c.chosen(e, s)
 		if err != nil {
@@ -126,7 +126,7 @@ func (c *packsCmd) save(e *env, cohort *pack.Cohort) (map[marketplace.ID]pack.Sa
 	for _, s := range saved {
 		byArrival[s.Arrival.Arrival] = s
 		if s.WhyWeb != "" {
-			e.say("The pack for %s is a web page, because a PDF cannot show %s.", line(s.Arrival.Name), line(s.WhyWeb))
+			e.say("The pack for %s has been saved as a web page, because a PDF cannot show %s.", line(s.Arrival.Name), line(s.WhyWeb))
 		}
 	}
 	return byArrival, err
@@ -151,7 +151,7 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 	}
 	for _, r := range cohort.Refused {
 		out.Refused = append(out.Refused, packRefusedOut{r.Arrival.String(), r.Why})
-		e.say("There is no pack for %s. %s", short(r.Arrival), line(r.Why))
+		e.say("Settle could not create a pack for %s. %s", short(r.Arrival), line(r.Why))
 	}
 	return e.answer(out, func(p *paper) {
 		if rows == nil {
@@ -162,9 +162,9 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 		for _, text := range out.Shared {
 			p.f("%s\n", line(text))
 		}
-		p.f("Saved %s. Complete: %d of %d.\n", plural.Of(len(saved), "pack"), len(cohort.Complete()), len(rows))
+		p.f("Saved %s. Packs with no missing details: %d of %d.\n", plural.Of(len(saved), "pack"), len(cohort.Complete()), len(rows))
 		if len(saved) > 0 {
-			p.f("%s lists who each pack is for. The files are not encrypted, so send each person only their own.\n", line(out.Index))
+			p.f("To see who each pack is for, open %s. The packs are not encrypted, so make sure each person only gets their own.\n", line(out.Index))
 		}
 	})
 }

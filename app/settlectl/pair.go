@@ -12,7 +12,7 @@ import (
 // pairingsCmd lists arrivals with their volunteers.
 type pairingsCmd struct {
 	Mine    bool   `help:"Only show matches where you are the volunteer or the lead."`
-	Open    bool   `help:"Only show matches that are active or waiting for an answer."`
+	Open    bool   `help:"Only show matches that are active or waiting for a reply."`
 	Arrival string `placeholder:"ARRIVAL" help:"Only show matches for this arrival."`
 	Limit   int    `default:"100" help:"The maximum number of rows to show, up to 1,000."`
 }
@@ -63,7 +63,7 @@ func showPairings(p *paper, rows []marketplace.PairingRow) {
 		}
 		cells = append(cells, []string{short(r.Pairing), r.Kind.Label(), r.State.Label(), r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts)), strings.Join(r.Details(), ", ")})
 	}
-	table(p, "MATCH|KIND|STATUS|GUEST|VOLUNTEER|WHEN|CONTACTS|DETAILS", cells)
+	table(p, "MATCH|HELP|STATUS|GUEST|VOLUNTEER|WHEN|CONTACTS|DETAILS", cells)
 }
 
 // Run lists them.
@@ -93,14 +93,14 @@ type pairCmd struct {
 	Ask         pairAskCmd         `cmd:"" help:"Ask one volunteer, or ask several one after another."`
 	Accept      pairAcceptCmd      `cmd:"" help:"Accept a request."`
 	Decline     pairDeclineCmd     `cmd:"" help:"Decline a request."`
-	Stop        pairStopCmd        `cmd:"" help:"Stop helping, without giving a reason. Settle will look for another volunteer."`
+	Stop        pairStopCmd        `cmd:"" help:"Stop helping someone. You do not need to give a reason. Settle will look for another volunteer."`
 	TakeBack    pairTakeBackCmd    `cmd:"" help:"Withdraw a request, or cancel one that was accepted."`
 	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help went ahead."`
 	NotDone     pairNotDoneCmd     `cmd:"" help:"Record that one-off help did not go ahead."`
 	End         pairEndCmd         `cmd:"" help:"Record that ongoing help, such as mentoring, has finished."`
-	Contact     pairContactCmd     `cmd:"" help:"Record that you have been in touch. What you talked about is not recorded."`
+	Contact     pairContactCmd     `cmd:"" help:"Record that you have been in touch. Settle does not record what you talked about."`
 	Phone       pairPhoneCmd       `cmd:"" help:"Add the volunteer’s phone number to the arrival pack."`
-	WantsToMove pairWantsToMoveCmd `cmd:"" help:"Tell a guest’s lead that the guest wants another room. The host is not told."`
+	WantsToMove pairWantsToMoveCmd `cmd:"" help:"Tell the recruitment lead that a guest wants to move to another room. The host will not be told."`
 }
 
 // printPairingState prints a pairing's state.
@@ -112,7 +112,7 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID) error {
 	for i := range rows {
 		if r := &rows[i]; r.Pairing == id {
 			if r.Consented {
-				e.say("The acceptance has been saved. It will take effect when it reaches the computer that manages this offer.")
+				e.say("The acceptance has been saved. It will be confirmed once the computer that manages this offer receives it.")
 			}
 			return e.answer(struct {
 				Pairing string `json:"pairing"`
@@ -127,7 +127,7 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID) error {
 
 // pairingArg is the pairing that a command is about.
 type pairingArg struct {
-	Pairing string `arg:"" help:"The match's ID, or its first characters."`
+	Pairing string `arg:"" help:"The ID of the match. You can enter just the first 6 characters."`
 }
 
 func (p *pairingArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
@@ -146,7 +146,7 @@ func (p *pairingArg) act(e *env, command func(id marketplace.ID) marketplace.Com
 // pairAcceptCmd accepts a request.
 type pairAcceptCmd struct {
 	pairingArg
-	Phone string `help:"Your phone number, for their arrival pack."`
+	Phone string `help:"Your phone number, to include in the person's arrival pack."`
 }
 
 // Run accepts it.
@@ -219,7 +219,7 @@ func (c *pairEndCmd) Run(e *env) error { return c.finish(e, marketplace.PairingE
 // pairContactCmd records a contact.
 type pairContactCmd struct {
 	pairingArg
-	How string `enum:"in_person,call,message,missed" default:"in_person" help:"How you were in touch: in_person, call, message or missed."`
+	How string `enum:"in_person,call,message,missed" default:"in_person" help:"The type of contact: in_person, call, message or missed."`
 	onFlag
 }
 
@@ -242,7 +242,7 @@ func (c *pairStopCmd) Run(e *env) error {
 // pairPhoneCmd records the volunteer's number.
 type pairPhoneCmd struct {
 	pairingArg
-	Number string `arg:"" help:"The phone number. An empty value removes it."`
+	Number string `arg:"" help:"The phone number. Leave it empty to remove the number."`
 }
 
 // Run records it.
@@ -255,7 +255,7 @@ func (c *pairPhoneCmd) Run(e *env) error {
 // pairWantsToMoveCmd passes on a wish for another room.
 type pairWantsToMoveCmd struct {
 	pairingArg
-	FollowedUp bool `help:"Record that this has been followed up."`
+	FollowedUp bool `help:"Record that the request to move has been followed up."`
 }
 
 // Run records it.

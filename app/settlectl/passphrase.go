@@ -14,12 +14,12 @@ import (
 // passphraseCmd sets or removes the data folder's passphrase.
 type passphraseCmd struct {
 	Set    setPassphraseCmd    `cmd:"" help:"Lock this computer's key with a passphrase, or change the passphrase."`
-	Remove removePassphraseCmd `cmd:"" help:"Remove the passphrase. The key moves to the computer's password store. If there is no password store, it is saved in a file that only you can read."`
+	Remove removePassphraseCmd `cmd:"" help:"Remove the passphrase. Settle will keep the key in the computer's password store instead. If there is no password store, the key is saved in a file that only you can read."`
 }
 
 // setPassphraseCmd sets it.
 type setPassphraseCmd struct {
-	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file whose first line is the new passphrase. Default: the file named in SETTLE_PASSPHRASE_FILE, if there is no passphrase yet. Otherwise you are asked in the terminal."`
+	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file with the new passphrase on its first line. If you leave this out, you will be asked to type it. When you first set a passphrase, the default is the file named in SETTLE_PASSPHRASE_FILE."`
 }
 
 // Run sets it.
@@ -51,7 +51,7 @@ func (c *setPassphraseCmd) Run(e *env) error {
 
 func (e *env) askTwice() (string, error) {
 	if !atTerminal() {
-		return "", usageError{errors.New("there is no terminal to enter a passphrase in, so use --passphrase-file")}
+		return "", usageError{errors.New("you cannot type a passphrase because there is no terminal. Use --passphrase-file instead")}
 	}
 	first, err := e.ask("New passphrase: ")
 	if err != nil {
@@ -96,7 +96,7 @@ func protection(way identity.Way) string {
 var protectionWords = map[identity.Way]string{
 	identity.WayPlain: "No password store is available, so this computer's key is in a file that only your account can read.",
 	identity.WayPassphrase: "This computer's key is locked with your passphrase. " +
-		"A forgotten passphrase cannot be recovered, so keep the recovery file safe.",
+		"You cannot reset the passphrase if you forget it, so keep the recovery file safe.",
 	identity.WaySecret: "This computer's key is encrypted and protected by the computer's password store.",
 }
 
@@ -125,16 +125,16 @@ func (c *renewCmd) Run(e *env) error {
 // renewed summarises the reissue of the old key's entries.
 func renewed(done sqlite.Reissued) string {
 	if done.Cut == 0 {
-		return "Changes made with the old key are not affected."
+		return "The changes you have already made are not affected."
 	}
-	said := plural.Count(done.Cut, "change was", "changes were") + " made after the data folder was copied, and removed from " +
-		"the old key's history on every computer. " + plural.Count(done.Entries, "change has", "changes have") +
-		" been saved again with the new key."
+	said := plural.Count(done.Cut, "change was", "changes were") + " made after the data folder was copied. " +
+		"The old key no longer applies to this work on any computer. " +
+		plural.Count(done.Entries, "change has", "changes have") + " been saved again with the new key."
 	if done.Left > 0 {
 		said += fmt.Sprintf(" %d could not be saved again, so check your most recent work.", done.Left)
 	}
 	if own := done.Cut - done.Entries - done.Left; own > 0 {
-		said += fmt.Sprintf(" %d only applied to the old key.", own)
+		said += fmt.Sprintf(" %d did not need to be saved again.", own)
 	}
 	return said + " Earlier changes are not affected."
 }

@@ -13,9 +13,9 @@ import (
 
 // termsFlags change payment terms. What is not given stays as it is.
 type termsFlags struct {
-	Nights *int   `placeholder:"N" help:"The trust pays for this many nights, and then the guest pays."`
-	To     string `enum:",host,trust" default:"" placeholder:"host|trust" help:"Who the guest pays. If they pay the trust, it passes the rent on to the host."`
-	When   string `enum:",weekly,monthly,month-end,unset" default:"" placeholder:"WHEN" help:"When the guest pays: weekly or monthly (in advance), month-end or unset."`
+	Nights *int   `placeholder:"N" help:"The number of nights the trust pays for. The guest pays for the rest."`
+	To     string `enum:",host,trust" default:"" placeholder:"host|trust" help:"Who the guest pays. If the guest pays the trust, the trust passes the rent on to the host."`
+	When   string `enum:",weekly,monthly,month-end,unset" default:"" placeholder:"WHEN" help:"When the guest pays: weekly (in advance), monthly (in advance), month-end or unset."`
 }
 
 var payerCodes = []string{marketplace.PayerUnset: "unset", marketplace.PayerGuest: "guest", marketplace.PayerTrust: "trust"}
@@ -27,7 +27,7 @@ func (f termsFlags) apply(t marketplace.PaymentTerms, payer string, until market
 	case f.Nights != nil && (*f.Nights < 1 || !until.IsZero()):
 		return t, false, usageError{errors.New("--nights must be 1 or more, and cannot be used with --until")}
 	case limited && payer != "" && payer != "trust":
-		return t, false, usageError{errors.New("--nights and --until set how long the trust pays, so they need --payer trust")}
+		return t, false, usageError{errors.New("you can only use --nights and --until when the trust is paying (--payer trust)")}
 	case limited:
 		t.Payer, t.Nights, t.Until = marketplace.PayerTrust, *cmp.Or(f.Nights, new(0)), until
 	case payer == "guest" || payer == "trust":
@@ -63,7 +63,7 @@ func termsOf(t marketplace.PaymentTerms) termsOut {
 // paysCmd shows or sets a trust's default.
 type paysCmd struct {
 	Org   organisation `placeholder:"TRUST" help:"The trust to show or change. Default: your organisation."`
-	Payer string       `enum:",guest,trust,unset" default:"" placeholder:"guest|trust|unset" help:"Who pays. Without --nights, a trust pays for every night."`
+	Payer string       `enum:",guest,trust,unset" default:"" placeholder:"guest|trust|unset" help:"Who pays the rent. If you choose trust, it pays for every night unless you use --nights."`
 	termsFlags
 	From marketplace.Date `placeholder:"DATE" help:"Apply this to people whose first night is on or after this date. Default: today."`
 }
@@ -106,14 +106,15 @@ func printDefaults(e *env, facts marketplace.PaymentFacts) error {
 		Org      string       `json:"org"`
 		Defaults []defaultOut `json:"defaults"`
 	}{facts.Org, list(all)}, func(p *paper) {
-		p.f("%s\n", cmp.Or(strings.Join(sentences, "\n"), "There is no default yet. For example, run:\n    settlectl pays --nights 28 --when weekly"))
+		p.f("%s\n", cmp.Or(strings.Join(sentences, "\n"), "You have not set who pays by default. "+
+			"To set this, run a command like:\n    settlectl pays --nights 28 --when weekly"))
 	})
 }
 
 // bookPaysCmd shows or sets who pays for one stay.
 type bookPaysCmd struct {
 	bookingArg
-	Payer string `enum:",guest,trust,default" default:"" placeholder:"guest|trust|default" help:"Who pays. Without --nights or --until, a trust pays for every night."`
+	Payer string `enum:",guest,trust,default" default:"" placeholder:"guest|trust|default" help:"Who pays the rent. If you choose trust, it pays for every night unless you use --nights or --until."`
 	termsFlags
 	Until   marketplace.Date   `placeholder:"DATE" help:"The last night that the trust pays for."`
 	Deposit *marketplace.Pence `placeholder:"AMOUNT" help:"The deposit that the host has asked for, such as £100 (or 10000 in pence). Use 0 to remove it."`

@@ -28,7 +28,7 @@ type peerOut struct {
 
 // takesNothing is the hint for a connected peer that accepts no entries.
 func takesNothing(idle time.Duration) string {
-	return fmt.Sprintf("has not accepted any changes for %d minutes, so its disk may be full", int(idle.Minutes()))
+	return fmt.Sprintf("has not saved any changes for %d minutes (its disk may be full)", int(idle.Minutes()))
 }
 
 // Run lists them, as reported by the connected process.
@@ -61,7 +61,7 @@ func (c *peersCmd) Run(e *env) error {
 			case p.InStep:
 				state = "up to date"
 			case p.Linked:
-				state = fmt.Sprintf("%d to receive, %d to send", p.Lacks, p.Owes)
+				state = fmt.Sprintf("changes: %d to receive, %d to send", p.Lacks, p.Owes)
 				if idle, told := p.TakesNothing(time.Now()); told {
 					state = takesNothing(idle)
 				}
@@ -71,7 +71,7 @@ func (c *peersCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if !status.Connected {
-				p.f("This computer is not connected, so this list is from the last connection. " +
+				p.f("This computer is not connected, so this list may be out of date. " +
 					"To connect, open Settle or run settlectl node.\n")
 			}
 			table(p, "COMPUTER|OWNER|ORGANISATION|ADDRESS|ALWAYS ON|STATUS|LAST SEEN", rows)

@@ -11,18 +11,18 @@ import (
 type memberCmd struct {
 	Add    memberAddCmd    `cmd:"" help:"Add a person who does not use Settle on a computer, such as a volunteer you contact by phone."`
 	Roles  memberRolesCmd  `cmd:"" help:"Change a person's roles or organisation."`
-	Choose memberChooseCmd `cmd:"" help:"Choose the correct computer when several have used the same invitation. The others are removed. You can also approve a computer that used an invitation while it was being withdrawn. The same applies to a computer that changed its key while it was being removed."`
+	Choose memberChooseCmd `cmd:"" help:"Choose which computer to keep when several have used the same invitation. The others are removed. You can also use this to approve a computer that joined just as its invitation was withdrawn, or changed its key just as it was removed."`
 
 	Withdraw   memberWithdrawCmd   `cmd:"" help:"Withdraw an unused invitation, for example if it was sent to the wrong person."`
 	Contact    memberContactCmd    `cmd:"" help:"Show or change a member’s email address and phone number, and whether they get emails."`
 	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s calendars and sends its emails."`
 	TakeOver   memberTakeOverCmd   `cmd:"" help:"Transfer all calendars and offers from a lost computer to this one."`
-	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost when 2 computers used the same key. Use this when settlectl today suggests it."`
+	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost because 2 computers were using the same key. Use this command if settlectl today tells you to."`
 }
 
 // memberAddCmd adds a person.
 type memberAddCmd struct {
-	Name  string            `required:"" help:"Their name, as colleagues know them."`
+	Name  string            `required:"" help:"The name that their colleagues know them by."`
 	Org   organisation      `required:"" placeholder:"TRUST" help:"Their organisation, by name or ODS code."`
 	Roles marketplace.Roles `required:"" placeholder:"ROLES" help:"Their roles, separated by commas."`
 }
@@ -43,10 +43,10 @@ func (c *memberAddCmd) Run(e *env) error {
 
 // memberRolesCmd changes what a person may do.
 type memberRolesCmd struct {
-	Person string            `arg:"" help:"The person's ID, or its first characters."`
-	Roles  marketplace.Roles `required:"" placeholder:"ROLES" help:"All the roles they will have from now on, separated by commas."`
-	Org    organisation      `placeholder:"TRUST" help:"Their organisation. Default: unchanged."`
-	AtOnce bool              `help:"End the old roles immediately, without waiting for their computer to receive the change. Use this if the person is not trusted."`
+	Person string            `arg:"" help:"The ID of the person. You can enter just the first 6 characters."`
+	Roles  marketplace.Roles `required:"" placeholder:"ROLES" help:"Their new roles, separated by commas. Include any roles they are keeping."`
+	Org    organisation      `placeholder:"TRUST" help:"Their new organisation. Default: no change."`
+	AtOnce bool              `help:"Remove their old roles immediately, without waiting for their computer to receive the change. Use this if you no longer trust the person."`
 }
 
 // Run changes it.

@@ -15,16 +15,16 @@ import (
 
 // placeCmd proposes beds for many arrivals and asks their hosts.
 type placeCmd struct {
-	Arrivals []string          `placeholder:"all|ID" help:"Who to find beds for. Default: everyone who needs a bed and does not have an open request."`
+	Arrivals []string          `placeholder:"all|ID" help:"The people to find beds for. Default: everyone who needs a bed and does not have an open request."`
 	From     marketplace.Date  `placeholder:"DATE" help:"Only include people who land on or after this date."`
 	To       marketplace.Date  `placeholder:"DATE" help:"Only include people who land before this date."`
 	Org      organisation      `placeholder:"TRUST" help:"Only include people at this organisation."`
 	Group    string            `help:"Only include people in this staff group, such as nurse."`
 	Within   float64           `default:"25" placeholder:"KM" help:"The maximum distance from work in kilometres. Use 0 for any distance. Default: 25."`
 	MaxRent  marketplace.Pence `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
-	Pin      []string          `placeholder:"ARRIVAL=ROOM" help:"Choose this room for this person, then find beds for everyone else."`
+	Pin      []string          `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else."`
 	Together []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
-	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"A second place that this person needs to be near. It is not saved."`
+	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"A second place that a person needs to live near. Settle does not save this."`
 	Options  string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
 	DryRun   bool              `help:"Show the suggestions without sending any requests."`
 }
@@ -77,7 +77,7 @@ func (c *placeCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can find beds for "+
-				"arrivals. Ask one of them.")
+				"arrivals. Ask one of them to do this for you.")
 		}
 		m, err := s.Market(e.ctx)
 		if err != nil {
@@ -96,7 +96,7 @@ func (c *placeCmd) Run(e *env) error {
 		}
 		switch calls := p.Calls(); {
 		case len(p.Lines) == 0:
-			e.say("There is no one to find a bed for. Everyone has a bed or an open request. See settlectl calls.")
+			e.say("Nobody needs a bed. Everyone already has a bed or an open request. To see the requests, run settlectl calls.")
 		case c.DryRun || p.Stopped || len(calls) == 0:
 			e.say("%s No requests were sent.", p.Summary())
 		default:
@@ -116,7 +116,7 @@ func (e *env) askHosts(s *sqlite.Store, p *cohort.Proposal) error {
 		return tally.Refused[0]
 	}
 	tally.DropRefused(p)
-	e.say("%s %s To see their answers, run settlectl calls.", p.Summary(), line(tally.Words("host", "asked")))
+	e.say("%s %s To see the hosts’ replies, run settlectl calls.", p.Summary(), line(tally.Words("host", "asked")))
 	e.sayWhoToPhone(s, marketplace.TaskAnswerRequest)
 	if err := e.showProposal(p); err != nil || len(tally.Refused) == 0 {
 		return err
@@ -182,9 +182,10 @@ func (e *env) toPlace(s *sqlite.Store, m *cohort.Market, typed ...string) (all [
 			return nil, err
 		}
 		if !a.Mine {
-			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only leads at %s or a coordinator can find a bed for %s.", a.Org, line(a.Name))
+			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator or a recruitment lead at %s can "+
+				"find a bed for %s.", a.Org, line(a.Name))
 		}
-		e.say("%s was left out because they do not need a bed or already have an open request.", line(a.Name))
+		e.say("%s has not been included because they do not need a bed or already have an open request.", line(a.Name))
 	}
 	return all, nil
 }
@@ -247,7 +248,7 @@ func (c *placeCmd) showOptions(e *env, s *sqlite.Store, p *cohort.Proposal) erro
 	}
 	l := p.LineOf(id)
 	if l == nil {
-		return marketplace.Errorf(marketplace.NotFound, "This arrival is not included in the suggestions. "+
+		return marketplace.Errorf(marketplace.NotFound, "This person is not included in the suggestions. "+
 			"Use --dry-run to see who is included.")
 	}
 	var out []proposedOut
@@ -281,7 +282,7 @@ func placeLine(c marketplace.CallHosts) string {
 
 // callsCmd follows what place began.
 type callsCmd struct {
-	Confirm bool     `xor:"act" help:"Confirm every accepted request that does not need checking first."`
+	Confirm bool     `xor:"act" help:"Confirm all accepted requests, except any that you need to check first."`
 	Stop    []string `xor:"act" placeholder:"all|ARRIVAL" help:"Stop searching for beds for these people, and withdraw unanswered requests."`
 }
 

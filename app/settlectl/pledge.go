@@ -68,10 +68,10 @@ func (c *pledgeListCmd) Run(e *env) error {
 }
 
 type pledgeAddCmd struct {
-	Text  string           `arg:"" optional:"" help:"The pledge, starting with 'I will' or 'We will'. Default: the suggestion for --item."`
+	Text  string           `arg:"" optional:"" help:"The wording of the pledge, starting with 'I will' or 'We will'. Default: the suggested pledge for the item you choose with --item."`
 	Due   marketplace.Date `required:"" placeholder:"DATE" help:"The date the pledge is due."`
-	Item  string           `help:"The self-assessment item that the pledge is for, such as welcome."`
-	Owner string           `placeholder:"PERSON" help:"Who is responsible, by name or ID. Default: you."`
+	Item  string           `help:"The self-assessment item that the pledge relates to, such as welcome."`
+	Owner string           `placeholder:"PERSON" help:"The person responsible for the pledge, by name or ID. Default: you."`
 	ownOrgFlag
 }
 
@@ -98,7 +98,7 @@ func (c *pledgeAddCmd) Run(e *env) error {
 }
 
 type pledgeChangeCmd struct {
-	Pledge string           `arg:"" help:"The pledge's ID, or its first characters."`
+	Pledge string           `arg:"" help:"The ID of the pledge. You can enter just the first 6 characters."`
 	Text   string           `help:"The new wording."`
 	Due    marketplace.Date `placeholder:"DATE" help:"The new due date."`
 	Owner  string           `placeholder:"PERSON" help:"The new owner, by name or ID."`
@@ -113,7 +113,7 @@ func (c *pledgeChangeCmd) Run(e *env) error {
 }
 
 type pledgeStateCmd struct {
-	Pledge string `arg:"" help:"The pledge's ID, or its first characters."`
+	Pledge string `arg:"" help:"The ID of the pledge. You can enter just the first 6 characters."`
 }
 
 // Run gives the pledge the state that the command names.
@@ -150,7 +150,8 @@ func (e *env) showPledge(s *sqlite.Store, id marketplace.ID) error {
 	}
 	out, show := pledgesOut(p, slices.DeleteFunc(p.Pledges, func(x marketplace.Pledge) bool { return x.ID != id }))
 	if len(out) == 0 {
-		return marketplace.Errorf(marketplace.NotFound, "The pledge is not in the action plan. Check this computer with settlectl status.")
+		return marketplace.Errorf(marketplace.NotFound, "Settle cannot find this pledge in the action plan. "+
+			"Run settlectl status to check for problems on this computer.")
 	}
 	return e.answer(out[0], show)
 }

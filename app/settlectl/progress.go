@@ -12,7 +12,7 @@ import (
 )
 
 type ownOrgFlag struct {
-	Org organisation `placeholder:"EMPLOYER" help:"The organisation, by name or code. Default: your own."`
+	Org organisation `placeholder:"EMPLOYER" help:"The organisation, by name or code. Default: your organisation."`
 }
 
 // withProgress reads the progress of all organisations, and the code of the chosen one.
@@ -31,7 +31,7 @@ func (e *env) withProgress(chosen organisation, f func(s *sqlite.Store, p *asses
 }
 
 type documentFlags struct {
-	Format string `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: the type of the --out file, or table."`
+	Format string `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
 	Out    string `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
 }
 
@@ -49,7 +49,7 @@ func (c documentFlags) writeDocument(e *env, r report.Report, asJSON any) error 
 }
 
 type coverCmd struct {
-	Months int `default:"12" help:"Count people who landed within this many months before today. Default: 12."`
+	Months int `default:"12" help:"How many months to look back. Only people who arrived in that time are counted. Default: 12."`
 	documentFlags
 }
 
@@ -109,7 +109,7 @@ func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
 }
 
 type boardCmd struct {
-	Months int              `help:"The number of months to cover. Default: 3, 6, 12 or 24, whichever is long enough to show figures."`
+	Months int              `help:"The number of months to cover. Default: the shortest period (3, 6, 12 or 24 months) with enough data to show figures."`
 	To     marketplace.Date `placeholder:"DATE" help:"Include only complete months before this date. Default: today."`
 	documentFlags
 }

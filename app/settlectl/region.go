@@ -11,13 +11,13 @@ import (
 )
 
 type employerCmd struct {
-	Add employerAddCmd `cmd:"" help:"Add a GP practice, care home, hospice, university or a trust from another board."`
+	Add employerAddCmd `cmd:"" help:"Add a GP practice, care home, hospice or university, or a trust from outside your care system."`
 }
 
 type employerAddCmd struct {
 	Name     string `arg:"" help:"The employer's name. For an NHS trust, use its full name or ODS code."`
-	Type     string `enum:"gp-practice,care-home,hospice,university,trust,community,icb,sub-icb,other" default:"other" help:"One of: ${enum}."`
-	Code     string `placeholder:"ODS" help:"The employer's ODS code. Default: a code created by Settle."`
+	Type     string `enum:"gp-practice,care-home,hospice,university,trust,community,icb,sub-icb,other" default:"other" help:"The type of employer: ${enum}."`
+	Code     string `placeholder:"ODS" help:"The employer's ODS code. If you leave this out, Settle creates a code."`
 	Postcode string `help:"The postcode of the employer's main workplace, so that leads can find rooms nearby."`
 }
 
@@ -32,7 +32,7 @@ func (c *employerAddCmd) Run(e *env) error {
 			return err
 		}
 		if add.Workplace == nil && len(ref.SitesOf(add.Record.Code)) == 0 {
-			e.say("This employer has no workplace yet. Add one with settlectl workplace add.")
+			e.say("This employer does not have a workplace yet. Add one with settlectl workplace add.")
 		}
 		return e.answer(organisationOut{Org: add.Record.Code, Name: add.Record.Name, Successors: []string{}}, func(p *paper) {
 			p.f("Added %s (%s).\n", line(add.Record.Name), add.Record.Code)
@@ -48,7 +48,7 @@ type workplaceOut struct {
 }
 
 type workplacesCmd struct {
-	Words []string `arg:"" optional:"" help:"Search all of England by name, town, postcode or employer. Default: local workplaces."`
+	Words []string `arg:"" optional:"" help:"Search for workplaces anywhere in England by name, town, postcode or employer. Default: list local workplaces."`
 }
 
 // Run lists workplaces.
@@ -72,7 +72,7 @@ type workplaceCmd struct {
 type workplaceAddCmd struct {
 	Name     string       `arg:"" help:"The name of the workplace."`
 	Postcode string       `required:"" help:"The workplace's full postcode."`
-	Org      organisation `placeholder:"EMPLOYER" help:"The employer, by name or code. Default: your own."`
+	Org      organisation `placeholder:"EMPLOYER" help:"The employer, by name or code. Default: your employer."`
 }
 
 // Run adds the workplace.
@@ -83,7 +83,7 @@ func (c *workplaceAddCmd) Run(e *env) error {
 }
 
 type workplaceChangeCmd struct {
-	Code     string       `arg:"" help:"The code that settlectl workplaces shows."`
+	Code     string       `arg:"" help:"The code for the workplace, from settlectl workplaces."`
 	Name     string       `help:"The new name."`
 	Postcode string       `help:"The new postcode."`
 	Org      organisation `placeholder:"EMPLOYER" help:"The new employer, by name or code."`

@@ -14,13 +14,13 @@ import (
 
 // reportFlags are the flags that the reports of nights and of help share.
 type reportFlags struct {
-	From     marketplace.Date     `placeholder:"DATE" help:"Count from this date."`
-	To       marketplace.Date     `placeholder:"DATE" help:"Count up to, but not including, this date."`
-	By       marketplace.NightsBy `placeholder:"WHAT" help:"Group by month, host_org, guest_org, area and staff_group, separated by commas."`
+	From     marketplace.Date     `placeholder:"DATE" help:"The start date for the report."`
+	To       marketplace.Date     `placeholder:"DATE" help:"The end date for the report. This date is not included."`
+	By       marketplace.NightsBy `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area or staff_group. Use commas to choose more than one."`
 	Follow   bool                 `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
-	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: the type of the --out file, or table."`
+	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
 	Out      string               `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
-	Internal bool                 `help:"Show small numbers, with a warning on every page. Only for coordinators."`
+	Internal bool                 `help:"Show the small numbers that are normally hidden, with a warning on every page. Only coordinators can do this."`
 }
 
 func (c *reportFlags) filter() marketplace.NightsFilter {
@@ -33,12 +33,12 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 		return err
 	}
 	if c.From != 0 && c.To != 0 && c.To <= c.From {
-		return marketplace.Errorf(marketplace.Invalid, "There are no days from %s to %s. Enter a later date for --to.", c.From.Long(), c.To.Long())
+		return marketplace.Errorf(marketplace.Invalid, "The dates %s to %s do not cover any days. Enter a later date for --to.", c.From.Long(), c.To.Long())
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if c.Internal && !me.Roles.Has(marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see small numbers in a report. "+
-				"Run the command without --internal.")
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see the small numbers that reports "+
+				"normally hide. Run the command again without --internal.")
 		}
 		orgs, err := s.Organisations(e.ctx)
 		if err != nil {
@@ -70,7 +70,8 @@ func (c *reportFlags) deliver(e *env, write func(io.Writer) error) error {
 	}
 	e.say("The report has been saved as %s.", c.Out)
 	if named := report.FormatOf(c.Out); named != "" && named != c.Format {
-		e.say("The file was saved as %s, but its name ends in .%s. Rename the file, or leave out --format.", c.Format, named)
+		e.say("The file was saved in %s format, but its name ends in .%s. "+
+			"Rename the file, or run the command again without --format.", c.Format, named)
 	}
 	return nil
 }

@@ -14,8 +14,8 @@ type helpReportCmd struct{ reportFlags }
 
 // Help explains the figures.
 func (*helpReportCmd) Help() string {
-	return report.HelpCounted + "\n\nWith --by, host_org is the volunteer's organisation, and area is the area of the guest's " +
-		"workplace."
+	return report.HelpCounted + "\n\nWhen you use --by, host_org means the volunteer's organisation, and area means the area " +
+		"where the guest works."
 }
 
 // Run reports it.

@@ -10,8 +10,8 @@ import (
 
 // retentionCmd shows or sets how long arrivals' details are kept.
 type retentionCmd struct {
-	Org  organisation `placeholder:"ODS" help:"The organisation. Default: yours."`
-	Days *int         `placeholder:"N" help:"How many days to keep an arrival's details after the last night they need. Details that are already saved keep their deletion date."`
+	Org  organisation `placeholder:"ODS" help:"The organisation. Default: your organisation."`
+	Days *int         `placeholder:"N" help:"How many days to keep a person's details after the last night they need a bed. This does not change the deletion date for details that are already saved."`
 }
 
 // Run shows or sets it.
@@ -29,14 +29,14 @@ func (c *retentionCmd) Run(e *env) error {
 		}
 		i := slices.IndexFunc(rows, func(r marketplace.OrgRow) bool { return r.Code == org })
 		if i < 0 {
-			return marketplace.Errorf(marketplace.NotFound, "There is no organisation %s in this system. "+
-				"See the list with settlectl organisations.", line(org))
+			return marketplace.Errorf(marketplace.NotFound, "%s is not an organisation in this system. "+
+				"To see the list, run settlectl organisations.", line(org))
 		}
 		return e.answer(struct {
 			Org  string `json:"org"`
 			Days int    `json:"days"`
 		}{org, rows[i].KeptDays}, func(p *paper) {
-			p.f("%s will keep new details about an arrival for %d days after the last night they need.\n", line(rows[i].NameText), rows[i].KeptDays)
+			p.f("From now on, %s will keep a person's details for %d days after the last night they need a bed.\n", line(rows[i].NameText), rows[i].KeptDays)
 		})
 	})
 }

@@ -9,8 +9,8 @@ import (
 
 // heldCmd answers a subject access request.
 type heldCmd struct {
-	Arrival string `arg:"" help:"The arrival's or colleague's ID, or its first characters."`
-	Out     string `required:"" placeholder:"FILE" type:"path" help:"The file to create. A name that ends in .html, .pdf, .xlsx, .csv or .json sets the format. Any other name gives plain text."`
+	Arrival string `arg:"" help:"The ID of the arrival or colleague. You can enter just the first 6 characters."`
+	Out     string `required:"" placeholder:"FILE" type:"path" help:"The file to create. End the name with .html, .pdf, .xlsx, .csv or .json to choose the format. Otherwise, it is saved as plain text."`
 }
 
 // Run writes the file.
@@ -42,7 +42,7 @@ func (c *heldCmd) Run(e *env) error {
 
 // eraseCmd erases a person's details.
 type eraseCmd struct {
-	Arrival string `arg:"" help:"The arrival's or colleague's ID, or its first characters."`
+	Arrival string `arg:"" help:"The ID of the arrival or colleague. You can enter just the first 6 characters."`
 }
 
 type erasedOut struct {
@@ -68,15 +68,17 @@ func (c *eraseCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if out.Waiting == 0 {
-				p.f("Their details have been erased here. Other computers will erase them when they next connect.\n")
+				p.f("Their details have been erased from this computer. They will be erased from other computers when " +
+					"those next connect.\n")
 			} else {
-				p.f("Everything you entered has been erased. Colleagues entered %s, which will be erased the next time "+
-					"they or a coordinator connect.\n",
+				p.f("Everything you entered about this person has been erased. "+
+					"Colleagues entered %s, which will be erased the next time they or a coordinator connect.\n",
 					plural.Of(out.Waiting, "more item"))
 			}
 			p.f("Backups, packs and other saved files still contain their details.\n")
 			if !out.Closed {
-				p.f("Their record is still open. If they are not coming, cancel their bookings and volunteers:\n    settlectl close %s\n", short(out.Arrival))
+				p.f("Their record is still open. If they are not coming, run this command to cancel their bookings and "+
+					"volunteer help:\n    settlectl close %s\n", short(out.Arrival))
 			}
 		})
 	})

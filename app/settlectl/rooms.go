@@ -19,9 +19,9 @@ type paging struct {
 
 // roomsCmd lists rooms.
 type roomsCmd struct {
-	Mine    bool         `help:"Only show your rooms, and your organisation's rooms that no host has claimed."`
+	Mine    bool         `help:"Only show your own rooms, and any rooms at your organisation that a host has not claimed yet."`
 	Org     organisation `placeholder:"TRUST" help:"Only show this organisation's rooms."`
-	Pending bool         `help:"Only show rooms where the host still has questions to answer."`
+	Pending bool         `help:"Only show rooms where the host still needs to answer some questions."`
 	Reprice bool         `help:"Only show rooms where the rent is over the current cap."`
 	Text    string       `placeholder:"WORDS" help:"Only show rooms whose title, location or host contains these words."`
 	paging
@@ -77,7 +77,7 @@ func (c *roomsCmd) Run(e *env) error {
 
 // roomCmd shows a room.
 type roomCmd struct {
-	Room string `arg:"" help:"The room's ID, or its first characters."`
+	Room string `arg:"" help:"The ID of the room. You can enter just the first 6 characters."`
 }
 
 // roomDetailOut is a room's page.
@@ -201,12 +201,12 @@ type searchRoomsCmd struct {
 	Arrive  marketplace.Date     `required:"" placeholder:"DATE" help:"The first night, such as 7 December 2026, 7/12/2026 or 2026-12-07."`
 	Leave   marketplace.Date     `required:"" placeholder:"DATE" help:"The leaving date."`
 	Near    string               `placeholder:"PLACE" help:"Search near a workplace (by name or code), postcode, airport or town."`
-	Within  float64              `placeholder:"KM" help:"The maximum distance from the --near place, in kilometres."`
+	Within  float64              `placeholder:"KM" help:"The maximum distance in kilometres from the place you enter with --near."`
 	MaxRent marketplace.Pence    `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
 	With    marketplace.Features `placeholder:"FEATURES" help:"Features that the room must have, such as wifi,desk,lock."`
 	Org     organisation         `placeholder:"TRUST" help:"Only show this organisation's rooms."`
 	Guests  int                  `help:"The number of people who will share the room."`
-	For     string               `placeholder:"ARRIVAL" help:"Leave out rooms that are too small for this person’s family, and show what to check about the others."`
+	For     string               `placeholder:"ARRIVAL" help:"Search on behalf of this person. This hides rooms that are too small for their family, and shows anything you need to check."`
 	Limit   int                  `default:"50" help:"The maximum number of rooms to show, up to 500."`
 }
 
@@ -245,7 +245,7 @@ func (c *searchRoomsCmd) Run(e *env) error {
 			"nights after the first night.", search.Dates)
 	}
 	if c.Within < 0 {
-		return marketplace.Errorf(marketplace.Invalid, "Enter a distance of 0 kilometres or more for --within.")
+		return marketplace.Errorf(marketplace.Invalid, "The distance for --within must be 0 kilometres or more.")
 	}
 	if c.Within > 0 && c.Near == "" {
 		return marketplace.Errorf(marketplace.Invalid, "Use --near to choose the place to measure the distance from.")
@@ -324,7 +324,7 @@ func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) (all []s
 func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay, near bool, guest *marketplace.ArrivalRow) {
 	if len(hits) == 0 {
 		if len(ways) == 0 {
-			p.f("No rooms are available, even with fewer filters. Try other dates.\n")
+			p.f("No rooms are available on these dates, even with fewer filters. Try different dates.\n")
 			return
 		}
 		p.f("No rooms match your search. Try one of these changes:\n")

@@ -17,7 +17,7 @@ import (
 // syncCmd syncs with peers once.
 type syncCmd struct {
 	Once    bool          `help:"Stop as soon as this computer is up to date with the computers it can reach."`
-	Timeout time.Duration `default:"1m" help:"How long to wait if no data is received."`
+	Timeout time.Duration `default:"1m" help:"How long to wait for data before giving up."`
 	networkFlags
 }
 
@@ -34,7 +34,7 @@ type syncOut struct {
 // Run syncs.
 func (c *syncCmd) Run(e *env) error {
 	if !c.Once {
-		return usageError{errors.New("add --once, or run settlectl node to stay connected")}
+		return usageError{errors.New("add --once to share changes now, or run settlectl node to stay connected")}
 	}
 	if c.Timeout <= 0 {
 		return usageError{errors.New("--timeout must be a length of time, such as 30s")}
@@ -64,7 +64,7 @@ func (e *env) catchUp(s *sqlite.Store, o replication.Options, timeout time.Durat
 	}
 	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
 	if err := e.answer(out, func(p *paper) {
-		p.f("This computer has %s (%d new). It is up to date with %s.\n", plural.Count(int(out.Entries), "change", "changes"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
+		p.f("This computer now has %s (%d new) and is up to date with %s.\n", plural.Count(int(out.Entries), "change", "changes"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
 	}); err != nil || done {
 		return err
 	}
@@ -88,7 +88,7 @@ func (e *env) once(s *sqlite.Store, o replication.Options, timeout time.Duration
 // printYield reports that the local log yielded to a fork.
 func (e *env) printYield(s *sqlite.Store) error {
 	said, err := s.WrittenAgain(e.ctx)
-	e.say("This computer's data was copied or replaced with an older version. %s", said)
+	e.say("This computer's data seems to have come from a backup or copy. %s", said)
 	return err
 }
 
@@ -108,7 +108,7 @@ func notInStep(s replication.Status) string {
 		return marketplace.OnlyHere(0, s.Photos) + ". All other changes have been shared. " +
 			"Sharing will continue when you connect again."
 	case s.Linked() > 0 && lacks > 0:
-		return fmt.Sprintf("This computer has %d of %d changes. Sharing will continue when you connect again.", s.Entries, s.Entries+lacks)
+		return fmt.Sprintf("This computer has received %d of %d changes so far. Sharing will continue when you connect again.", s.Entries, s.Entries+lacks)
 	case s.Linked() > 0 && owes > 0:
 		return fmt.Sprintf("%s still waiting to be sent. Sharing will continue when you connect again.", areOf(owes))
 	case s.Linked() > 0:
@@ -134,7 +134,7 @@ func nobodyAnswered(s replication.Status) string {
 	case len(s.Silent) > 0:
 		called = "There was no response from " + line(strings.Join(s.Silent, ", "))
 	case slices.ContainsFunc(s.Peers, func(p replication.Peer) bool { return p.Address != "" }):
-		called = "No computers in this system responded at the known addresses"
+		called = "None of the other computers responded at their saved addresses"
 	}
 	var last time.Time
 	for _, p := range s.Peers {
@@ -143,7 +143,7 @@ func nobodyAnswered(s replication.Status) string {
 		}
 	}
 	if !last.IsZero() {
-		called += ". Another computer was last seen on " + marketplace.InstantOf(last).String()
+		called += ". This computer last connected to another computer on " + marketplace.InstantOf(last).String()
 	}
 	return called + ". Nothing has been lost. Try again when the network is available."
 }
@@ -151,7 +151,7 @@ func nobodyAnswered(s replication.Status) string {
 // joinCmd joins with an invitation.
 type joinCmd struct {
 	Invitation string        `arg:"" help:"The invitation file or code."`
-	Timeout    time.Duration `default:"1m" help:"How long to look for other computers if no data is received."`
+	Timeout    time.Duration `default:"1m" help:"How long to wait for a response from other computers before giving up."`
 	networkFlags
 }
 
@@ -184,8 +184,9 @@ func invitationOf(text string) (replication.Invitation, error) {
 		return replication.ReadInvitation(text)
 	}
 	if !strings.HasPrefix(strings.ToUpper(strings.TrimSpace(text)), "SETTLE") {
-		return replication.Invitation{}, marketplace.Errorf(marketplace.Invalid, "%s is not an existing file or an "+
-			"invitation code. Check where the invitation file is saved, or enter its code, which starts with SETTLE.", line(text))
+		return replication.Invitation{}, marketplace.Errorf(marketplace.Invalid, "Settle cannot find a file called %s, and "+
+			"this is not an invitation code. Check where you saved the invitation file, or enter the code, which starts "+
+			"with SETTLE.", line(text))
 	}
 	return replication.ParseInvitation(text)
 }
@@ -206,7 +207,7 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 	if waits {
 		sentence := notInStep(status)
 		if status.Trouble == replication.TroubleUsed {
-			e.say("%s Use the new invitation with a different data folder. You can delete the contents of %s.", sentence, line(s.Dir()))
+			e.say("%s When you get a new invitation, use it with a different data folder. You can delete the contents of %s.", sentence, line(s.Dir()))
 			return errReported
 		}
 		e.say("%s Your invitation has been saved. Run settlectl sync --once to try again, or settlectl node to keep "+

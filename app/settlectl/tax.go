@@ -13,9 +13,9 @@ import (
 
 // taxCmd shows a host's own income against the Rent a Room limit.
 type taxCmd struct {
-	SharedSince marketplace.Date `xor:"share" placeholder:"DATE" help:"The date someone else also started getting income from letting in your home. The limit is halved from that tax year."`
-	AloneSince  marketplace.Date `xor:"share" placeholder:"DATE" help:"The date you became the only person getting income from letting in your home."`
-	Home        string           `placeholder:"HOME" help:"The home's ID, or its first characters. Default: the home that sets the limit for that tax year."`
+	SharedSince marketplace.Date `xor:"share" placeholder:"DATE" help:"The date someone else also started getting rental income from your home. Your Rent a Room limit is halved from that tax year onwards."`
+	AloneSince  marketplace.Date `xor:"share" placeholder:"DATE" help:"The date you became the only person getting rental income from your home."`
+	Home        string           `placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Default: the home that your limit for that tax year is based on."`
 	Out         string           `placeholder:"FILE" type:"path" help:"Also save a statement. The file name must end in .pdf or .html."`
 	forFlag
 }
@@ -68,7 +68,7 @@ func (c *taxCmd) Run(e *env) error {
 		return e.answer(out, func(p *paper) {
 			var cells [][]string
 			for _, y := range years {
-				crosses := "not with current bookings"
+				crosses := "not expected"
 				if !y.CrossesOn.IsZero() {
 					crosses = y.CrossesOn.Long()
 				}
@@ -88,7 +88,7 @@ func (c *taxCmd) Run(e *env) error {
 func (c *taxCmd) saveStatement(e *env, s *sqlite.Store, host marketplace.ID, system string) error {
 	write, ok := map[string]func(io.Writer, report.Report) error{"pdf": report.WritePDF, "html": report.WriteHTML}[report.FormatOf(c.Out)]
 	if !ok {
-		return usageError{errors.New("the name after --out must end in .pdf or .html")}
+		return usageError{errors.New("the file name for --out must end in .pdf or .html")}
 	}
 	statement, err := report.TaxStatement(e.ctx, s, host, system, e.time())
 	if err != nil {

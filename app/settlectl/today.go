@@ -17,9 +17,9 @@ import (
 type todayCmd struct {
 	All      bool                 `xor:"list" help:"List every task. Default: a summary, or the first 50 tasks with --json."`
 	Urgent   bool                 `xor:"list" help:"List everything that needs doing today. Each person appears once."`
-	Arriving bool                 `xor:"list" help:"List everyone who lands today or tonight."`
-	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List every task of one kind, such as place_arrival."`
-	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the first steps on this computer, such as view_rent_cap."`
+	Arriving bool                 `xor:"list" help:"List everyone who is arriving today or tonight."`
+	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List all tasks of one type, such as place_arrival."`
+	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide a Get started step on this computer, such as view_rent_cap."`
 }
 
 // taskOut is one thing that needs the user.
@@ -150,7 +150,7 @@ func showSummary(p *paper, a *today.Agenda) {
 		p.f("%s: %s\n", today.ArrivingHeadline(a.Arriving), words("today --arriving"))
 	}
 	if a.Urgent > len(a.First) {
-		p.f("View all %d for today: %s\n", a.Urgent, words("today --urgent"))
+		p.f("View all of today’s tasks (%d): %s\n", a.Urgent, words("today --urgent"))
 	}
 	heading("Your tasks", len(a.Lines))
 	for _, l := range a.Lines {

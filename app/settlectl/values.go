@@ -53,7 +53,7 @@ func (e *env) date(s string) (marketplace.Date, error) {
 	}
 	day := marketplace.NewDate(at.Date())
 	if !day.Valid() {
-		return 0, fmt.Errorf("%s is out of range. Enter a date from 2000 to 2199", day.Long())
+		return 0, fmt.Errorf("you cannot use %s. Enter a date between the years 2000 and 2199", day.Long())
 	}
 	return day, nil
 }
@@ -119,7 +119,7 @@ next:
 				continue next
 			}
 		}
-		return 0, errors.New("group by month, host_org, guest_org, area or staff_group, separated by commas")
+		return 0, errors.New("enter month, host_org, guest_org, area or staff_group. Use commas to choose more than one")
 	}
 	return by, nil
 }

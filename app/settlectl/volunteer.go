@@ -12,12 +12,12 @@ import (
 
 // volunteerCmd shows or changes what applies to all of a volunteer's offers.
 type volunteerCmd struct {
-	Person     string   `arg:"" optional:"" help:"The volunteer's ID, or its first characters. Default: you."`
+	Person     string   `arg:"" optional:"" help:"The ID of the volunteer. You can enter just the first 6 characters. Default: you."`
 	Limit      *int     `placeholder:"N" help:"The maximum number of people to support at one time, across all offers. Use 0 to remove the limit."`
-	Away       []string `placeholder:"FIRST..LAST" help:"Add days away, such as 2027-02-01..2027-02-14. Use none to remove them all."`
-	FromAbroad *string  `enum:"yes,no" placeholder:"yes|no" help:"Whether to tell other staff that you also moved to the UK from overseas."`
-	Group      *string  `help:"Staff group, such as nurse."`
-	Workplace  *string  `help:"Name or code of the hospital or other workplace."`
+	Away       []string `placeholder:"FIRST..LAST" help:"Add dates when you are away, such as 2027-02-01..2027-02-14. Enter none to clear all your away dates."`
+	FromAbroad *string  `enum:"yes,no" placeholder:"yes|no" help:"Whether to let other staff know that you have also moved to the UK from overseas."`
+	Group      *string  `help:"Your staff group, such as nurse."`
+	Workplace  *string  `help:"The name or code of your hospital or other workplace."`
 }
 
 type volunteerOut struct {
@@ -56,9 +56,9 @@ func (c *volunteerCmd) Run(e *env) error {
 			return err
 		}
 		out := volunteerOut{w.Person.String(), w.Name, w.Limit, w.Supporting, w.Asked, []awayOut{}, w.FromAbroad, w.Group, w.Site}
-		limit, away := "Set by each offer", []string{}
+		limit, away := "Set separately for each offer", []string{}
 		if w.Limit > 0 {
-			limit = fmt.Sprintf("%d at one time", w.Limit)
+			limit = fmt.Sprintf("%d at a time", w.Limit)
 		}
 		for _, r := range w.Away {
 			out.Away, away = append(out.Away, awayOut{r.From, r.To - 1}), append(away, r.From.Long()+" to "+(r.To-1).Long())
@@ -121,7 +121,8 @@ func (e *env) readJob(group, site, typedGroup, typedSite *string) (err error) {
 	}
 	place, err := e.placeNamed(*typedSite)
 	if *site = place.Code; err == nil && place.Kind != assets.PlaceSite {
-		return marketplace.Errorf(marketplace.Invalid, "%q is not a workplace. Find its code with settlectl workplaces.", line(clip(*typedSite)))
+		return marketplace.Errorf(marketplace.Invalid, "Settle cannot find the workplace %q. "+
+			"To find its code, run settlectl workplaces.", line(clip(*typedSite)))
 	}
 	return err
 }

@@ -20,7 +20,7 @@ type wayOut struct {
 func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
 	r, err := s.Do(e.ctx, c)
 	if off, failed := s.ClockOff(e.ctx); failed == nil && off.Endangers(c) {
-		e.say("%s Settle uses this clock for deadlines.", off.Sentence())
+		e.say("%s Settle uses this computer’s clock to work out deadlines.", off.Sentence())
 	}
 	for _, b := range r.Broke {
 		e.say("%s", line(b.Sentence))

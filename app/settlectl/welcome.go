@@ -11,12 +11,12 @@ import (
 
 // offersCmd lists what volunteers offer.
 type offersCmd struct {
-	Kind     string           `placeholder:"KIND" help:"Only show this kind of help: ${kinds}."`
+	Kind     string           `placeholder:"KIND" help:"Only show this type of help: ${kinds}."`
 	Language string           `placeholder:"LANGUAGE" help:"Only show volunteers who speak this language, such as Malayalam or ml."`
 	On       marketplace.Date `placeholder:"DATE" help:"Only show offers that are available on this date."`
 	Near     string           `placeholder:"POSTCODE" help:"Only show offers near this postcode. Enter a full postcode or its first part."`
 	Airport  string           `placeholder:"AIRPORT" help:"Only show volunteers who cover this airport, such as Heathrow or LHR."`
-	Open     bool             `help:"Only show offers that are open to requests."`
+	Open     bool             `help:"Only show offers that are currently taking requests."`
 	Mine     bool             `help:"Only show your own offers."`
 	paging
 }
@@ -88,14 +88,14 @@ func (c *offersCmd) Run(e *env) error {
 				r := &rows[i]
 				cells = append(cells, []string{short(r.Offer), r.Facts.Kind.Label(), r.State.Label(), fmt.Sprintf("%d of %d", r.Taken, r.Facts.Capacity), r.Volunteer, r.Facts.Org, r.Title})
 			}
-			table(p, "OFFER|KIND|STATUS|PLACES TAKEN|VOLUNTEER|ORGANISATION|TITLE", cells)
+			table(p, "OFFER|HELP|STATUS|PLACES TAKEN|VOLUNTEER|ORGANISATION|TITLE", cells)
 		})
 	})
 }
 
 // offerCmd shows an offer.
 type offerCmd struct {
-	Offer string `arg:"" help:"The offer's ID, or its first characters."`
+	Offer string `arg:"" help:"The ID of the offer. You can enter just the first 6 characters."`
 }
 
 // Run shows it.
@@ -124,7 +124,7 @@ func (e *env) showOffer(s *sqlite.Store, id marketplace.ID) error {
 	}
 	return e.answer(out, func(p *paper) {
 		f := &d.Facts
-		lines(p, "Offer", d.Offer.String(), "Kind", f.Kind.Label(), "Title", d.Title, "Note", d.Note, "Status", d.State.Label(), "Volunteer", d.Volunteer,
+		lines(p, "Offer", d.Offer.String(), "Type of help", f.Kind.Label(), "Title", d.Title, "Note", d.Note, "Status", d.State.Label(), "Volunteer", d.Volunteer,
 			"Organisation", d.OrgName, "Places taken", fmt.Sprintf("%d of %d", d.Taken, f.Capacity), "Languages", strings.Join(f.Languages, ", "),
 			"Areas", strings.Join(f.Outcodes, ", "), "Airports", strings.Join(f.Airports, ", "), "From", f.From.Short(), "Until", f.Until.Short())
 		if len(d.Pairings) > 0 {
@@ -144,8 +144,8 @@ type offeringCmd struct {
 
 // offeringAddCmd offers a welcome.
 type offeringAddCmd struct {
-	Kind      marketplace.OfferKind `required:"" placeholder:"KIND" help:"The kind of help: ${kinds}."`
-	Title     string                `help:"A title for the offer. Default: the kind of help."`
+	Kind      marketplace.OfferKind `required:"" placeholder:"KIND" help:"The type of help: ${kinds}."`
+	Title     string                `help:"A title for the offer. Default: the type of help."`
 	Note      string                `help:"Anything people should know about the offer."`
 	Capacity  int                   `default:"1" help:"How many people you can support at one time. For a pickup, enter the number of passenger seats."`
 	Days      []string              `enum:"mon,tue,wed,thu,fri,sat,sun" placeholder:"DAY" help:"Days you are available, such as sat,sun. Default: any day."`
@@ -201,7 +201,7 @@ func (c *offeringAddCmd) Run(e *env) error {
 
 // offerArg is the offer that a command is about.
 type offerArg struct {
-	Offer string `arg:"" help:"The offer's ID, or its first characters."`
+	Offer string `arg:"" help:"The ID of the offer. You can enter just the first 6 characters."`
 }
 
 func (o *offerArg) move(e *env, to marketplace.OfferState) error {

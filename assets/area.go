@@ -144,7 +144,7 @@ func (r *Reference) readRents(t *table, _ bool) {
 			a.Factor = x.decimal("factor", 0.5, 3)
 		}
 		if a.From.IsZero() {
-			x.bad("effective_from", "is empty. Enter the date the rate starts, like 2026-04-01")
+			x.bad("effective_from", "This cell is empty. Enter the date the rate starts, like 2026-04-01")
 		}
 		x.checkEstimate(a)
 		key := written.Fold(a.Area) + " " + a.From.Format(time.DateOnly)
@@ -171,10 +171,10 @@ func (r *Reference) readRents(t *table, _ bool) {
 // penny: the average is the allowance times median over percentile.
 func (r row) checkEstimate(a AreaRent) {
 	if (a.LHAWeekPence > 0) != (a.Percentile > 0) {
-		r.bad("percentile", "must be used with lha_week_pence. Fill in both or leave both empty")
+		r.bad("percentile", "This column must be used with lha_week_pence. Fill in both or leave both empty")
 	}
 	if a.LHAWeekPence > 0 && a.Factor == 0 {
-		r.bad("factor", "is empty. Enter the number that lha_week_pence is multiplied by to give the average, or 1")
+		r.bad("factor", "This cell is empty. Enter the number to multiply lha_week_pence by to get the average rent, or enter 1")
 		return
 	}
 	if a.LHAWeekPence == 0 || a.AverageWeekPence == 0 {
@@ -185,13 +185,15 @@ func (r row) checkEstimate(a AreaRent) {
 	if a.ListP30Pence > 0 && a.ListMedianPence > 0 {
 		exact := float64(a.ListMedianPence) / float64(a.ListP30Pence)
 		if math.Abs(exact-a.Factor) > 0.0001 {
-			r.bad("factor", "is %.4f, but list_median_pence divided by list_p30_pence is %.4f. Correct one of them", a.Factor, exact)
+			r.bad("factor", "The value is %.4f, but list_median_pence divided by list_p30_pence is %.4f. "+
+				"Correct one of these figures", a.Factor, exact)
 			return
 		}
 		want, off = float64(a.LHAWeekPence)*exact, 1
 	}
 	if math.Abs(want-float64(a.AverageWeekPence)) > off {
-		r.bad("estimated_average_week_pence", "is %d, but lha_week_pence multiplied by factor is %.0f. Correct one of them", a.AverageWeekPence, want)
+		r.bad("estimated_average_week_pence", "The value is %d, but lha_week_pence multiplied by factor is %.0f. "+
+			"Correct one of these figures", a.AverageWeekPence, want)
 	}
 }
 
@@ -218,7 +220,7 @@ func (r *Reference) readGuesses(t *table, custom bool) {
 		rents := r.areaRents[written.Fold(area)]
 		if len(rents) == 0 {
 			if custom && area != "" && len(r.rents) > 0 {
-				x.bad("area", "%q has no rent in %s. Add it there or correct the name", clip(area), rentalAreasFile)
+				x.bad("area", "%q is not listed in %s. Add the area to that file or correct the name", clip(area), rentalAreasFile)
 			}
 			continue
 		}

@@ -37,17 +37,17 @@ func (t *table) has(column string) bool {
 func readTable(dir fs.FS, file string, required []string, p *Problems) *table {
 	f, err := dir.Open(file)
 	if err != nil {
-		p.add(file, 0, "", "cannot be opened. Check that you have permission to read it")
+		p.add(file, 0, "", "The file cannot be opened. Check that you have permission to read it")
 		return nil
 	}
 	defer func() { _ = f.Close() }() // read to its end below
 	data, err := io.ReadAll(io.LimitReader(f, maxFileBytes+1))
 	switch {
 	case err != nil:
-		p.add(file, 0, "", "could not be read to the end. Copy it again")
+		p.add(file, 0, "", "Only part of the file could be read. Copy the file again")
 		return nil
 	case len(data) > maxFileBytes:
-		p.add(file, 0, "", "is larger than 16 MiB. Remove the rows you do not need")
+		p.add(file, 0, "", "The file is larger than 16 MiB. Remove the rows you do not need")
 		return nil
 	}
 	return parseTable(file, data, required, p)
@@ -57,7 +57,7 @@ func readTable(dir fs.FS, file string, required []string, p *Problems) *table {
 func parseTable(file string, data []byte, required []string, p *Problems) *table {
 	data = bytes.TrimPrefix(data, []byte("\ufeff"))
 	if !utf8.Valid(data) {
-		p.add(file, badLine(data), "", "is not UTF-8 text. Save it from your spreadsheet as \"CSV UTF-8\"")
+		p.add(file, badLine(data), "", "The file is not UTF-8 text. Save it from your spreadsheet as \"CSV UTF-8\"")
 		return nil
 	}
 	t := &table{file: file}
@@ -74,7 +74,7 @@ func parseTable(file string, data []byte, required []string, p *Problems) *table
 	r.FieldsPerRecord = -1
 	heading, err := r.Read()
 	if err != nil {
-		p.add(file, 0, "", "has no headings. The first line must name these columns: %s", strings.Join(required, ","))
+		p.add(file, 0, "", "The file has no headings. The first line must contain these headings: %s", strings.Join(required, ","))
 		return nil
 	}
 	if !t.setHeading(heading, skipped+1, required, p) {
@@ -90,7 +90,8 @@ func parseTable(file string, data []byte, required []string, p *Problems) *table
 			if pe, ok := errors.AsType[*csv.ParseError](err); ok {
 				line += pe.StartLine
 			}
-			p.add(file, line, "", "has a misplaced or missing quotation mark, so the rest of the file was not read")
+			p.add(file, line, "", "A quotation mark is missing or in the wrong place. "+
+				"Correct it so that Settle can read the rest of the file")
 			return t
 		}
 		first, _ := r.FieldPos(0)
@@ -99,12 +100,12 @@ func parseTable(file string, data []byte, required []string, p *Problems) *table
 			continue
 		}
 		if len(cells) != len(heading) {
-			p.add(file, line, "", "has %d columns, but there are %d headings. Put quotation marks around any text that "+
-				"contains a comma", len(cells), len(heading))
+			p.add(file, line, "", "This line has %d columns, but there are %d headings. "+
+				"Put quotation marks around any text that contains a comma", len(cells), len(heading))
 			continue
 		}
 		if len(t.rows) == maxRows {
-			p.add(file, line, "", "has more than 200,000 rows. Remove the rows you do not need")
+			p.add(file, line, "", "The file has more than 200,000 rows. Remove the rows you do not need")
 			return t
 		}
 		t.rows = append(t.rows, row{table: t, problems: p, line: line, cells: cells})
@@ -114,11 +115,11 @@ func parseTable(file string, data []byte, required []string, p *Problems) *table
 // setHeading records each column's index and reports missing columns.
 func (t *table) setHeading(heading []string, line int, required []string, p *Problems) bool {
 	if len(heading) > maxColumns {
-		p.add(t.file, line, "", "has %d columns, but the limit is %d", len(heading), maxColumns)
+		p.add(t.file, line, "", "The file has %d columns, but the limit is %d. Remove the columns you do not need", len(heading), maxColumns)
 		return false
 	}
 	if len(heading) == 1 && strings.ContainsAny(heading[0], ";\t") {
-		p.add(t.file, line, "", "uses semicolons or tabs between columns. Save it with commas instead")
+		p.add(t.file, line, "", "The file uses semicolons or tabs between columns. Save it with commas instead")
 		return false
 	}
 	t.columns = make(map[string]int, len(heading))
@@ -126,14 +127,14 @@ func (t *table) setHeading(heading []string, line int, required []string, p *Pro
 	for i, h := range heading {
 		h = strings.ToLower(strings.TrimSpace(h))
 		if _, twice := t.columns[h]; twice && h != "" {
-			p.add(t.file, line, clip(h), "appears twice in the headings. Remove one")
+			p.add(t.file, line, clip(h), "This heading appears twice. Remove one of the columns")
 			ok = false
 		}
 		t.columns[h] = i
 	}
 	for _, name := range required {
 		if !t.has(name) {
-			p.add(t.file, line, name, "is missing from the headings. Add it (the columns are %s)", strings.Join(required, ","))
+			p.add(t.file, line, name, "This column is missing from the headings. Add it (the columns are %s)", strings.Join(required, ","))
 			ok = false
 		}
 	}

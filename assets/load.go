@@ -24,7 +24,7 @@ func Load(dir fs.FS) (*Reference, error) {
 	p := &Problems{}
 	entries, err := fs.ReadDir(dir, ".")
 	if err != nil {
-		p.add("The folder", 0, "", "cannot be read. Check that it exists and that you have permission to open it")
+		p.add("Reference folder", 0, "", "The folder cannot be read. Check that it exists and that you have permission to open it")
 		return nil, p
 	}
 	custom := &customFolder{dir: dir, names: map[string]string{}}
@@ -34,7 +34,7 @@ func Load(dir fs.FS) (*Reference, error) {
 		}
 	}
 	if len(custom.names) == 0 {
-		p.add("The folder", 0, "", "does not contain any reference files. Use one of these file names: %s", strings.Join(customFiles, ", "))
+		p.add("Reference folder", 0, "", "The folder does not contain any reference files. Use one of these file names: %s", strings.Join(customFiles, ", "))
 		return nil, p
 	}
 	return load(files, custom)

@@ -100,10 +100,11 @@ func (r *Reference) readOrganisations(t *table, _ bool) {
 		}
 		o.Successors = x.successors("successors")
 		if !o.From.IsZero() && !o.Until.IsZero() && o.Until.Before(o.From) {
-			x.bad("valid_to", "is before valid_from. Swap or correct the dates")
+			x.bad("valid_to", "This date is before valid_from. Swap or correct the dates")
 		}
 		if len(o.Successors) > 0 && o.Until.IsZero() {
-			x.bad("valid_to", "is empty, but the organisation has successors. Enter its last day")
+			x.bad("valid_to", "This cell is empty, but the organisation has successors. "+
+				"Enter the last day that the organisation existed")
 		}
 		if !x.unique("code", o.Code, r.organisationAt) {
 			continue
@@ -143,7 +144,7 @@ func (r *Reference) refuseCycles(lines []row) {
 	}
 	for i, n := range waits {
 		if n > 0 {
-			lines[i].bad("successors", "form a loop. Remove the one that is wrong")
+			lines[i].bad("successors", "The successors form a loop. Remove the one that is wrong")
 		}
 	}
 }
@@ -156,7 +157,7 @@ func (r row) successors(column string) []Successor {
 	}
 	parts := strings.Split(s, ";")
 	if len(parts) > 20 {
-		r.bad(column, "lists more than 20 successors. Remove the ones you do not need")
+		r.bad(column, "This cell lists more than 20 successors. Remove the ones you do not need")
 		return nil
 	}
 	var out []Successor
@@ -165,13 +166,13 @@ func (r row) successors(column string) []Successor {
 		code, share, hasShare := strings.Cut(strings.TrimSpace(part), "=")
 		x := Successor{Code: strings.ToUpper(strings.TrimSpace(code))}
 		if !isCode(x.Code) || slices.ContainsFunc(out, func(y Successor) bool { return y.Code == x.Code }) {
-			r.bad(column, "%q is not a new code. Enter codes like QXU or QXU=0.4;QNX=0.6", clip(part))
+			r.bad(column, "%q is not a valid code, or is repeated. Enter codes like QXU or QXU=0.4;QNX=0.6", clip(part))
 			return nil
 		}
 		if hasShare {
 			f, err := strconv.ParseFloat(strings.TrimSpace(share), 64)
 			if err != nil || !(f > 0 && f <= 1) {
-				r.bad(column, "%q is not a share from 0 to 1. Enter it like %s=0.4", clip(share), x.Code)
+				r.bad(column, "%q is not a valid share. Enter a number from 0 to 1, like %s=0.4", clip(share), x.Code)
 				return nil
 			}
 			x.Share = f
@@ -184,7 +185,7 @@ func (r row) successors(column string) []Successor {
 	case len(out) == 1 && shares == 0:
 		out[0].Share = 1
 	case shares > 0 && (shares < len(out) || math.Abs(total-1) > 0.01):
-		r.bad(column, "has shares that do not add up to 1. Enter a share for all of them or for none")
+		r.bad(column, "The shares do not add up to 1. Enter a share for every successor, or leave all the shares out")
 	}
 	return out
 }

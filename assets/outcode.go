@@ -108,7 +108,7 @@ func (r row) postcode(column string) string {
 	}
 	p, ok := NormalisePostcode(s)
 	if !ok {
-		r.bad(column, "%q is not a postcode. Enter it like GU2 7XX", clip(s))
+		r.bad(column, "%q is not a postcode. Enter a full postcode, like GU2 7XX", clip(s))
 	}
 	return p
 }
@@ -128,7 +128,7 @@ func (r row) unique(column, key string, seen map[string]int) bool {
 		return false
 	}
 	if _, twice := seen[key]; twice {
-		r.bad(column, "%q is also on an earlier line. Remove one", clip(key))
+		r.bad(column, "%q is also on an earlier line. Remove one of the lines", clip(key))
 		return false
 	}
 	return true

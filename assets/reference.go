@@ -102,7 +102,7 @@ func load(files fs.FS, custom *customFolder) (*Reference, error) {
 			continue
 		}
 		if len(parsed.rows) == 0 {
-			p.add(name, 0, "", "has headings but no rows. Add some rows or remove the file")
+			p.add(name, 0, "", "The file has headings but no rows. Add some rows or remove the file")
 			continue
 		}
 		r.notes[t.file] = parsed.notes

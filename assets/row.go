@@ -34,11 +34,11 @@ func (r row) optional(column string) string {
 	}
 	s := strings.TrimSpace(r.cells[i])
 	if utf8.RuneCountInString(s) > maxText {
-		r.bad(column, "is longer than %d characters. Shorten it", maxText)
+		r.bad(column, "The text is longer than %d characters. Shorten it", maxText)
 		return ""
 	}
 	if strings.ContainsFunc(s, unicode.IsControl) {
-		r.bad(column, "contains a line break or another control character. Remove it")
+		r.bad(column, "The text contains a line break or another control character. Remove that character")
 		return ""
 	}
 	return s
@@ -49,7 +49,7 @@ func (r row) text(column string) string {
 	before := r.problems.count()
 	s := r.optional(column)
 	if s == "" && r.problems.count() == before {
-		r.bad(column, "is empty. Fill it in")
+		r.bad(column, "This cell is empty. Enter a value")
 	}
 	return s
 }
@@ -80,7 +80,7 @@ func (r row) date(column string) time.Time {
 	}
 	d, err := time.Parse(time.DateOnly, s)
 	if err != nil || d.Year() < 1700 || d.Year() > 2200 {
-		r.bad(column, "%q is not a date. Enter it like 2026-12-07", clip(s))
+		r.bad(column, "%q is not a valid date. Enter a date like 2026-12-07", clip(s))
 		return time.Time{}
 	}
 	return d
@@ -94,7 +94,7 @@ func (r row) number(column string, least, most int64) int64 {
 	}
 	n, err := strconv.ParseInt(s, 10, 64)
 	if err != nil || n < least || n > most {
-		r.bad(column, "%q is not a whole number from %d to %d. Correct it", clip(s), least, most)
+		r.bad(column, "%q is not valid. Enter a whole number from %d to %d", clip(s), least, most)
 		return 0
 	}
 	return n
@@ -116,7 +116,7 @@ func (r row) decimal(column string, least, most float64) float64 {
 	}
 	f, err := strconv.ParseFloat(s, 64)
 	if err != nil || math.IsNaN(f) || f < least || f > most {
-		r.bad(column, "%q is not a number from %g to %g. Correct it", clip(s), least, most)
+		r.bad(column, "%q is not valid. Enter a number from %g to %g", clip(s), least, most)
 		return 0
 	}
 	return f

@@ -112,12 +112,12 @@ func (r *Reference) readRules(t *table, _ bool) {
 			From: x.date("applies_from"), Confidence: x.text("confidence"), Source: x.text("source"), Checked: x.date("checked"),
 		}
 		if u.Checked.IsZero() {
-			x.bad("checked", "is empty. Enter the date the source was checked")
+			x.bad("checked", "This cell is empty. Enter the date the source was checked")
 		}
 		u.Value = placeholder.ReplaceAllStringFunc(u.Value, func(key string) string {
 			figure, ok := r.Rule(strings.Trim(key, "{}"), slices.MaxFunc([]time.Time{u.From, u.Checked}, time.Time.Compare))
 			if !ok {
-				x.bad("value", "refers to %s, which is not in any earlier row", key)
+				x.bad("value", "The text refers to %s, which is not in any earlier row", key)
 			}
 			return figure.String()
 		})
@@ -127,7 +127,7 @@ func (r *Reference) readRules(t *table, _ bool) {
 		case u.Unit == "month_day":
 			var err error
 			if u.day, err = time.Parse("01-02", u.Value); err != nil {
-				x.bad("value", "%q is not a day of the year. Enter it like 04-06", clip(u.Value))
+				x.bad("value", "%q is not valid. Enter a month and day, like 04-06", clip(u.Value))
 			}
 		case u.Unit != "text":
 			x.bad("unit", "%q is not recognised. Enter one of %v, month_day or text", clip(u.Unit), countedUnits)

@@ -128,7 +128,7 @@ func (r *Reference) readAirports(t *table, _ bool) {
 		a := Airport{Code: x.code("iata"), Name: x.text("name")}
 		a.Lat, a.Lon = x.position()
 		if a.Code != "" && len(a.Code) != 3 {
-			x.bad("iata", "%q is not an airport code. Enter its 3 letters, like LHR", a.Code)
+			x.bad("iata", "%q is not an airport code. Enter a 3-letter code, like LHR", a.Code)
 		}
 		if x.unique("iata", a.Code, seen) {
 			seen[a.Code] = len(r.airports)

@@ -83,6 +83,6 @@ func (r *Reference) readStaffGroups(t *table, _ bool) {
 		r.groups = append(r.groups, g)
 	}
 	if _, ok := seen[OtherStaff]; !ok && len(t.rows) > 0 {
-		t.rows[0].bad("code", "does not include %q. Add a line for it", OtherStaff)
+		t.rows[0].bad("code", "The file does not include %q. Add a line for it", OtherStaff)
 	}
 }

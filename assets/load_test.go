@@ -101,23 +101,23 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"empty file", folder("sites.csv", ""),
-			"sites.csv: has no headings. The first line must name these columns: code,name,operator,postcode,lat,lon,source.",
+			"sites.csv: The file has no headings. The first line must contain these headings: code,name,operator,postcode,lat,lon,source.",
 		},
 		{
 			"heading alone", folder("sites.csv", siteHead),
-			"sites.csv: has headings but no rows. Add some rows or remove the file.",
+			"sites.csv: The file has headings but no rows. Add some rows or remove the file.",
 		},
 		{
 			"missing column", folder("airports.csv", "iata,name,lat\nLBA,Leeds,53.8\n"),
-			"airports.csv, line 1, column lon: is missing from the headings. Add it (the columns are iata,name,lat,lon).",
+			"airports.csv, line 1, column lon: This column is missing from the headings. Add it (the columns are iata,name,lat,lon).",
 		},
 		{
 			"semicolons", folder("airports.csv", "# x\niata;name;lat;lon\n"),
-			"airports.csv, line 2: uses semicolons or tabs between columns. Save it with commas instead.",
+			"airports.csv, line 2: The file uses semicolons or tabs between columns. Save it with commas instead.",
 		},
 		{
 			"column twice", folder("airports.csv", "iata,name,lat,lon,Name\nLBA,a,53,-1,b\n"),
-			"airports.csv, line 1, column name: appears twice in the headings. Remove one.",
+			"airports.csv, line 1, column name: This heading appears twice. Remove one of the columns.",
 		},
 		{
 			"Latin-1", folder("sites.csv", siteHead+"X1,Ch\xe2teau,,LS1 3EX,53.8,-1.5,x\n"),
@@ -125,59 +125,59 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"a comma too many", folder("airports.csv", "iata,name,lat,lon\nLBA,Leeds, Bradford,53,-1\n"),
-			"airports.csv, line 2: has 5 columns, but there are 4 headings. Put quotation marks around any text that contains a comma.",
+			"airports.csv, line 2: This line has 5 columns, but there are 4 headings. Put quotation marks around any text that contains a comma.",
 		},
 		{
 			"open quote", folder("airports.csv", "# a\n# b\niata,name,lat,lon\nLBA,\"Leeds,53,-1\n"),
-			"airports.csv, line 4: has a misplaced or missing quotation mark, so the rest of the file was not read.",
+			"airports.csv, line 4: A quotation mark is missing or in the wrong place. Correct it so that Settle can read the rest of the file.",
 		},
 		{
 			"swapped position", folder("airports.csv", "iata,name,lat,lon\nLBA,Leeds,-1.6,53.8\n"),
-			"airports.csv, line 2, column lat: \"-1.6\" is not a number from 49 to 61. Correct it.",
+			"airports.csv, line 2, column lat: \"-1.6\" is not valid. Enter a number from 49 to 61.",
 		},
 		{
 			"not a number", folder("airports.csv", "iata,name,lat,lon\nLBA,Leeds,NaN,-1\n"),
-			"airports.csv, line 2, column lat: \"NaN\" is not a number from 49 to 61. Correct it.",
+			"airports.csv, line 2, column lat: \"NaN\" is not valid. Enter a number from 49 to 61.",
 		},
 		{
 			"code twice", folder("airports.csv", "iata,name,lat,lon\nLBA,a,53,-1\nlba,b,53,-1\n"),
-			"airports.csv, line 3, column iata: \"LBA\" is also on an earlier line. Remove one.",
+			"airports.csv, line 3, column iata: \"LBA\" is also on an earlier line. Remove one of the lines.",
 		},
 		{
 			"airport code", folder("airports.csv", "iata,name,lat,lon\nLEEDS,a,53,-1\n"),
-			"airports.csv, line 2, column iata: \"LEEDS\" is not an airport code. Enter its 3 letters, like LHR.",
+			"airports.csv, line 2, column iata: \"LEEDS\" is not an airport code. Enter a 3-letter code, like LHR.",
 		},
 		{
 			"postcode", folder("sites.csv", siteHead+"X1,a,,Leeds,53.8,-1.5,x\n"),
-			"sites.csv, line 2, column postcode: \"Leeds\" is not a postcode. Enter it like GU2 7XX.",
+			"sites.csv, line 2, column postcode: \"Leeds\" is not a postcode. Enter a full postcode, like GU2 7XX.",
 		},
 		{
 			"blank name", folder("sites.csv", siteHead+"X1, ,,LS1 3EX,53.8,-1.5,x\n"),
-			"sites.csv, line 2, column name: is empty. Fill it in.",
+			"The “sites.csv, line 2, column name:” column is empty in this row. Enter the missing details.",
 		},
 		{
 			"control character", folder("sites.csv", siteHead+"X1,\"a\nb\",,LS1 3EX,53.8,-1.5,x\n"),
-			"sites.csv, line 2, column name: contains a line break or another control character. Remove it.",
+			"sites.csv, line 2, column name: The text contains a line break or another control character. Remove that character.",
 		},
 		{
 			"British date", folder("organisations.csv", orgHead+"A1,a,ICB,31/03/2026,,,,x\n"),
-			"organisations.csv, line 2, column valid_from: \"31/03/2026\" is not a date. Enter it like 2026-12-07.",
+			"organisations.csv, line 2, column valid_from: \"31/03/2026\" is not a valid date. Enter a date like 2026-12-07.",
 		},
 		{
 			"ends before it begins", folder("organisations.csv", orgHead+"A1,a,ICB,2026-04-01,2026-03-31,,,x\n"),
-			"organisations.csv, line 2, column valid_to: is before valid_from. Swap or correct the dates.",
+			"organisations.csv, line 2, column valid_to: This date is before valid_from. Swap or correct the dates.",
 		},
 		{
 			"shares", folder("organisations.csv", orgHead+"A1,a,ICB,,2026-03-31,B=0.5;C=0.4,,x\n"),
-			"organisations.csv, line 2, column successors: has shares that do not add up to 1. Enter a share for all of them or for none.",
+			"organisations.csv, line 2, column successors: The shares do not add up to 1. Enter a share for every successor, or leave all the shares out.",
 		},
 		{
 			"a circle", folder("organisations.csv", orgHead+"A1,a,ICB,,2020-03-31,B1,,x\nB1,b,ICB,,2020-03-31,A1,,x\n"),
-			"organisations.csv, line 3, column successors: form a loop. Remove the one that is wrong.",
+			"organisations.csv, line 3, column successors: The successors form a loop. Remove the one that is wrong.",
 		},
 		{
 			"an heir of the living", folder("organisations.csv", orgHead+"A1,a,ICB,,,B1,,x\n"),
-			"organisations.csv, line 2, column valid_to: is empty, but the organisation has successors. Enter its last day.",
+			"organisations.csv, line 2, column valid_to: This cell is empty, but the organisation has successors. Enter the last day that the organisation existed.",
 		},
 		{
 			"outcode", folder("outcodes.csv", "outcode,lat,lon,town\nLS1 3EX,53,-1,Leeds\n"),
@@ -185,28 +185,28 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"a rent in pounds", folder("rental_areas.csv", rentHead+"Leeds,2026-04-01,100.50,x\n"),
-			"rental_areas.csv, line 2, column estimated_average_week_pence: \"100.50\" is not a whole number from 1 to 1000000. Correct it.",
+			"rental_areas.csv, line 2, column estimated_average_week_pence: \"100.50\" is not valid. Enter a whole number from 1 to 1000000.",
 		},
 		{
 			"a rent without a day", folder("rental_areas.csv", rentHead+"Leeds,,10050,x\n"),
-			"rental_areas.csv, line 2, column effective_from: is empty. Enter the date the rate starts, like 2026-04-01.",
+			"rental_areas.csv, line 2, column effective_from: This cell is empty. Enter the date the rate starts, like 2026-04-01.",
 		},
 		{
 			"an average that its factors contradict",
 			folder("rental_areas.csv", "area,effective_from,lha_week_pence,percentile,factor,estimated_average_week_pence,source\nLeeds,2026-04-01,10000,30,1.1,12000,x\n"),
-			"rental_areas.csv, line 2, column estimated_average_week_pence: is 12000, but lha_week_pence multiplied by factor is 11000. Correct one of them.",
+			"rental_areas.csv, line 2, column estimated_average_week_pence: The value is 12000, but lha_week_pence multiplied by factor is 11000. Correct one of these figures.",
 		},
 		{
 			"an area without a rent", folder("outcode_area.csv", "outcode,area,basis\nLS1,Atlantis,name\n"),
-			"outcode_area.csv, line 2, column area: \"Atlantis\" has no rent in rental_areas.csv. Add it there or correct the name.",
+			"outcode_area.csv, line 2, column area: \"Atlantis\" is not listed in rental_areas.csv. Add the area to that file or correct the name.",
 		},
 		{
 			"too large", folder("sites.csv", siteHead+strings.Repeat("x", 16<<20)),
-			"sites.csv: is larger than 16 MiB. Remove the rows you do not need.",
+			"sites.csv: The file is larger than 16 MiB. Remove the rows you do not need.",
 		},
 		{
 			"too many rows", folder("organisations.csv", manyOrganisations(200_001)),
-			"organisations.csv, line 200002: has more than 200,000 rows. Remove the rows you do not need.",
+			"organisations.csv, line 200002: The file has more than 200,000 rows. Remove the rows you do not need.",
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {

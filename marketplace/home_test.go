@@ -19,7 +19,7 @@ func TestHome(t *testing.T) {
 		t.Errorf("a lead of another trust changes the home: %v", err)
 	}
 	_, err := lead.Try(marketplace.ChangeHome{Home: id, LodgerLimit: 1})
-	if want := "This computer cannot read the address, so your change would delete it. Enter the address again with your change."; err == nil || err.Error() != want {
+	if want := "The saved address is not available on this computer. Enter the address again to save your change."; err == nil || err.Error() != want {
 		t.Errorf("a change that would lose the address says %v", err)
 	}
 	host.Do(marketplace.ChangeHome{Home: id, LodgerLimit: 1, Allowance: marketplace.AllowanceShared})

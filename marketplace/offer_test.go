@@ -73,7 +73,7 @@ func TestDeadlineOfAQuestion(t *testing.T) {
 		t.Errorf("after the flight the question stands at %v", got)
 	}
 	_, err := s.volunteer.Try(marketplace.AnswerPairing{Pairing: p, Accept: true})
-	if want := "This request expired on 7 December 2026, 06:05. There is nothing to do now."; err == nil || err.Error() != want {
+	if want := "This request expired on 7 December 2026, 06:05. You do not need to do anything."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 	late := s.volunteer.Write(marketplace.Draft{Subject: s.offer, Fact: &marketplace.PairingAnswered{Pairing: p, Accept: true}})[0]
@@ -121,7 +121,7 @@ func TestAskIsRefused(t *testing.T) {
 		{"for another trust's arrival", func(s welcome) error {
 			_, err := s.volunteer.Try(marketplace.AskVolunteer{Offer: s.offer, Arrival: s.arrival})
 			return err
-		}, "Only a lead at RXX or a coordinator can manage this arrival."},
+		}, "Only a lead at RXX or a coordinator can change this arrival’s record."},
 		{"a tour at no time", func(s welcome) error {
 			offer := s.volunteer.Offer(func(c *marketplace.MakeOffer) { c.Facts.Kind = marketplace.OfferTour })
 			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: offer, Arrival: s.arrival})
@@ -131,7 +131,7 @@ func TestAskIsRefused(t *testing.T) {
 			s.AdvanceTo(s.Today() + 91)
 			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: s.offer, Arrival: s.lead.Arrival()})
 			return err
-		}, "The volunteer has not confirmed this offer for 90 days. Choose someone else, or ask them to confirm it."},
+		}, "The volunteer has not confirmed in the last 90 days that they can still help. Ask them to confirm their offer, or choose someone else."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -152,7 +152,7 @@ func TestBuddyLogsContacts(t *testing.T) {
 	got := s.Pairing(p).Contacts
 	expect.Len(t, got, 2)
 	expect.Equal(t, got[1].How, marketplace.ContactMissed)
-	if _, err := s.volunteer.Try(marketplace.FinishPairing{Pairing: p, To: marketplace.PairingDone}); err == nil || err.Error() != "That outcome does not apply to this kind of help (Buddy). Choose Ended." {
+	if _, err := s.volunteer.Try(marketplace.FinishPairing{Pairing: p, To: marketplace.PairingDone}); err == nil || err.Error() != "That outcome does not apply to this type of help (Buddy). Choose Ended." {
 		t.Errorf("it says %v", err)
 	}
 	s.volunteer.Do(marketplace.FinishPairing{Pairing: p, To: marketplace.PairingEnded})

@@ -89,7 +89,7 @@ var roomRefusals = refusals{
 		s.draftRoom()
 		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, m.PriceRoom{Room: s.room, Week: 9000}).again()
 	},
-	"Still to confirm": func(s *refusal) {
+	"Details you still need to confirm": func(s *refusal) {
 		s.room = s.host.Room(func(l *m.ListRoom) { l.Live, l.Safety = false, m.RoomSafety{} })
 		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, s.newChecks()).again()
 	},

@@ -211,7 +211,7 @@ func TestSetInstantRulesIsRefused(t *testing.T) {
 	}{
 		{"by a lead", m.lead, marketplace.RoomRules{}, "Only the host can change this room. If you cannot reach them, ask a coordinator to suspend the listing."},
 		{"the wrong way round", m.host, marketplace.RoomRules{MinNights: 9, MaxNights: 8}, "The minimum number of nights (9) cannot be more than the maximum (8). Change one of them."},
-		{"nights below none", m.host, marketplace.RoomRules{MinNights: -1}, "Enter a stay of 1 to 1,200 nights, or leave it empty."},
+		{"nights below none", m.host, marketplace.RoomRules{MinNights: -1}, "Enter a number of nights from 1 to 1,200, or leave it empty."},
 		{"notice of years", m.host, marketplace.RoomRules{NoticeDays: 1000}, "Enter a notice period from 0 to 366 days."},
 		{"a gap below none", m.host, marketplace.RoomRules{GapDays: -1}, "Enter the number of days between guests, from 0 to 366."},
 		{"for nobody", m.host, marketplace.RoomRules{For: 9}, "Select which guests to accept automatically."},
@@ -228,7 +228,7 @@ func TestSetInstantRulesIsRefused(t *testing.T) {
 	}
 	good := marketplace.SetInstantRules{Room: m.room, RoomRules: marketplace.RoomRules{On: true, MinNights: 7, MaxNights: 28, NoticeDays: 14, GapDays: 1}}
 	m.host.Do(good)
-	if got, want := m.Room(m.room).Instant.Label(), "Automatic acceptance for guests from the host’s organisation, 7 to 28 nights, 14 days of notice, 1 day between guests"; got != want {
+	if got, want := m.Room(m.room).Instant.Label(), "Requests are accepted automatically for guests from the host’s organisation, 7 to 28 nights, 14 days of notice, 1 day between guests"; got != want {
 		t.Errorf("the rules read %q", got)
 	}
 	if again := m.host.Do(good); len(again.Refs) != 0 {

@@ -144,7 +144,7 @@ func TestRoomGoesLive(t *testing.T) {
 	sentence(t, err, marketplace.Refused, "no rent yet")
 	host.Do(marketplace.PriceRoom{Room: id, Week: 10500})
 	_, err = host.Try(marketplace.MoveRoom{Room: id, To: marketplace.RoomLive})
-	sentence(t, err, marketplace.Refused, "Still to confirm")
+	sentence(t, err, marketplace.Refused, "Details you still need to confirm")
 	today := w.Today()
 	host.Do(marketplace.ChangeRoom{Room: id, Facts: w.Room(id).Facts, Safety: &marketplace.RoomSafety{
 		VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today,

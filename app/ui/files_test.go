@@ -132,7 +132,7 @@ func TestOpenChoosesAFile(t *testing.T) {
 	b.typeIn("beds")
 	b.rows("Beds.XLSX")
 	b.typeIn("zzz")
-	expect.Contains(t, b.over(), "No files or folders here match “bedszzz”.")
+	expect.Contains(t, b.over(), "No files or folders match “bedszzz”.")
 	for range 3 {
 		b.press(fyne.KeyBackspace)
 	}

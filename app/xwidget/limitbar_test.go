@@ -35,7 +35,7 @@ func TestLimitBarSaysItsFigures(t *testing.T) {
 	test.NewTempApp(t)
 	b := xwidget.NewLimitBar(123_456, 500_000, 750_000)
 	b.Resize(fyne.NewSize(800, 50))
-	if got, want := b.AccessibilityLabel(), "£1,234.56 so far and £5,000 expected, of £7,500"; got != want {
+	if got, want := b.AccessibilityLabel(), "£1,234.56 so far, £5,000 expected in total. The limit is £7,500"; got != want {
 		t.Errorf("reads %q, want %q", got, want)
 	}
 	words := ""

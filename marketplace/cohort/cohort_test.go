@@ -68,19 +68,19 @@ func TestPropose(t *testing.T) {
 			people{anu, person("Iyer", 40, 28, family)},
 			rooms{large, far},
 			cohort.Choice{To: march + 31},
-			[]string{"Anu in Far: A better room is being saved for someone who needs it more. They land on 10 April 2027."},
+			[]string{"Anu in Far: A better room is being saved for someone who needs it more. That person is arriving on 10 April 2027."},
 		},
 		"but not at the price of a bed": {
 			people{anu, person("Iyer", 40, 28, family)}, rooms{large}, cohort.Choice{To: march + 31}, []string{"Anu in Large: The only suitable room available."},
 		},
 		"nor for somebody who has another": {people{anu, ben}, rooms{large, far}, cohort.Choice{To: march + 31}, []string{"Anu in Large/Far: Nearest and cheapest of 2 free rooms."}},
 		"a far room before a split":        {people{anu}, append(short, far), cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
-		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split."}},
+		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms."}},
 		"a women's home only for who asked": {
 			people{anu},
 			rooms{room("W", 1, m.RoomFacts{Features: m.WomenOnly})},
 			cohort.Choice{},
-			[]string{"Anu: No room has the kitchen, bathroom or household they need."},
+			[]string{"Anu: No room has the type of kitchen, bathroom or household they need."},
 		},
 		"step-free where a listing says so": {
 			people{person("Eve", 0, 28, m.NeedStepFree)},
@@ -98,14 +98,14 @@ func TestPropose(t *testing.T) {
 			people{noted},
 			rooms{far},
 			cohort.Choice{},
-			[]string{"Ada in Far: You will need to check this requirement yourself: “near a mosque”. Ask the host first: smoke-free home. The only suitable room available."},
+			[]string{"Ada in Far: You will need to check yourself whether a room meets their other needs: “near a mosque”. Ask the host first about these needs: smoke-free home. The only suitable room available."},
 		},
 		"a family of four": {
 			people{person("Iyer", 0, 28, family.WithFamily(4))}, rooms{large}, cohort.Choice{}, []string{"Iyer: No room is large enough. Sought for 4 people."},
 		},
 		"a host who is unwell": {people{anu}, rooms{unwell, far}, cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
 		"three nights short":   {people{anu}, rooms{late}, cohort.Choice{}, []string{"Anu in Late: No bed for 3 nights, from 1 March 2027 to 4 March 2027."}},
-		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split."}},
+		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split between rooms."}},
 		"two nights over the longest stay": {
 			people{person("Ada", 0, 32, 0)}, short[:1], cohort.Choice{}, []string{"Ada in A: No bed for 2 nights, from 31 March 2027 to 2 April 2027."},
 		},
@@ -116,7 +116,7 @@ func TestPropose(t *testing.T) {
 			cohort.Choice{WithinKM: 5, Pins: []cohort.Pin{{Arrival: id("Anu"), Room: far.ID}, {Arrival: id("Ben"), Room: far.ID}}},
 			[]string{
 				"Anu in Far: Pinned by you.", "Ben in Large: The only suitable room available.",
-				"The room pinned for Ben is not available from 10 April 2027 to 8 May 2027, or does not suit them.",
+				"The room you pinned for Ben is either not available from 10 April 2027 to 8 May 2027 or no longer suitable.",
 			},
 		},
 		"two who share": {
@@ -126,7 +126,7 @@ func TestPropose(t *testing.T) {
 			people{anu},
 			rooms{room("South", -7, m.RoomFacts{}), far},
 			cohort.Choice{Near: map[m.ID]assets.Place{id("Anu"): {Code: "S", Lat: 51.1}}},
-			[]string{"Anu in Far/South: Best for rent and distance out of 2 free rooms."},
+			[]string{"Anu in Far/South: Best balance of rent and distance out of 2 free rooms."},
 		},
 	} {
 		market := cohort.Market{People: c.people, Rooms: c.rooms}

@@ -84,7 +84,7 @@ func TestReadTellsLines(t *testing.T) {
 	if got := table.Rows[2].Cells; !slices.Equal(got, []string{"4", ""}) {
 		t.Errorf("a short row is %q", got)
 	}
-	if got := table.Rows[3].Problem; got != "The row has 3 cells, but the table has 2 columns. Remove the extra separator, or put quotation marks around the text that contains it." {
+	if got := table.Rows[3].Problem; got != "This row has 3 cells, but the table has 2 columns. Check for an extra comma or other separator. Remove it, or put quotation marks around that text." {
 		t.Errorf("a long row says %q", got)
 	}
 }
@@ -103,7 +103,7 @@ func TestReadRefuses(t *testing.T) {
 		{"a broken workbook", []byte("PK\x03\x04 and no more"), "people.csv is damaged or is not an Excel workbook. Save it as .xlsx or CSV and try again."},
 		{"many columns", []byte(strings.Repeat("a,", 200) + "a\n"), "Line 1 of people.csv has more than 200 columns. Remove the columns you do not need."},
 		{"many rows", []byte("a\n" + strings.Repeat("1\n", intake.MaxRows+1)), "This list has more than 100,000 rows. Split it, or delete any formulas below the last row."},
-		{"many bytes", bytes.Repeat([]byte("a"), intake.MaxBytes+1), "people.csv is larger than 32 MiB. Split it and import each part separately."},
+		{"many bytes", bytes.Repeat([]byte("a"), intake.MaxBytes+1), "people.csv is larger than 32 MB. Split it into smaller files and import each one separately."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -120,7 +120,7 @@ func TestReadLongCell(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := table.Rows[0].Problem; got != "The 2nd cell is 4001 characters long and the limit is 4000. Shorten it, or check for a quotation mark that is not closed." {
+	if got := table.Rows[0].Problem; got != "The 2nd cell has 4001 characters, but the limit is 4000. Shorten the text, or check for a missing quotation mark." {
 		t.Errorf("it says %q", got)
 	}
 	if table.Rows[1].Problem != "" {
@@ -212,11 +212,11 @@ func TestMissingColumn(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = intake.Map(table, intake.RoomColumns).Check(table, intake.RoomColumns)
-	if want := "Settle cannot find a column for the rent in rooms.csv. Select the column, give it the heading “Rent a week”, or enter one value for all rows. The columns are: étage, ref, outcode, rental_area."; err == nil || err.Error() != want {
+	if want := "Settle cannot find a column for the rent in rooms.csv. Select the right column or change its heading to “Rent a week”. You can also enter one value for all rows. The file has these columns: étage, ref, outcode, rental_area."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 	err = intake.Mapping{"ref": 9}.Check(table, intake.RoomColumns)
-	if want := "rooms.csv has no column number 10 for Reference. Select the columns again."; err == nil || err.Error() != want {
+	if want := "rooms.csv does not have a column 10, which was selected for “Reference”. Select the columns again."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 }

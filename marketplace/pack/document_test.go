@@ -15,7 +15,7 @@ func TestTheFirstQuestionsComeFirst(t *testing.T) {
 		}
 	}
 	expect.Equal(t, headings[:6], []string{
-		"Your first day", "Who will meet you", "Where you will stay, 14 January 2027 to 11 February 2027",
+		"Your first day", "Who will meet you", "Where you will stay from 14 January 2027 to 11 February 2027",
 		"What you will pay", "Where and when you start work", "Who to call",
 	})
 }

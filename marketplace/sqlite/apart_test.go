@@ -88,7 +88,7 @@ func TestTwoComputersOneArrival(t *testing.T) {
 	change(other, "LGW", marketplace.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 082", Phone: "+44 7700 900101", Reference: "A-17"})
 	even(t, founder, other)
 	want := "You and Ann Lee both changed the details for Adaeze Nwosu-Hill (flight. )" +
-		"The computers were not connected at the time. Their change was made later, so it replaced yours. Check that the details are correct."
+		"The 2 computers were not connected to each other at the time. Their change was made later, so it replaced yours. Check that the details are correct."
 	if got := told(founder); len(got) != 1 || got[0] != want || len(told(other)) > 0 {
 		t.Errorf("they read %q and %q", got, told(other))
 	}

@@ -94,7 +94,7 @@ func TestKeptRoomsAndTurns(t *testing.T) {
 		t.Errorf("it stands at %+v (%v)", turns, err)
 	}
 	do(t, s, marketplace.AcceptBooking{Booking: booking, Via: marketplace.ViaPhone})
-	if turns, err = s.Turns(ctx, []marketplace.ID{booking}); err != nil || turns[booking].Sentence(marketplace.InstantOf(c.now)) != "Waiting for the host’s computer, which has not been seen yet." {
+	if turns, err = s.Turns(ctx, []marketplace.ID{booking}); err != nil || turns[booking].Sentence(marketplace.InstantOf(c.now)) != "Waiting for the host’s computer, which has not connected yet." {
 		t.Errorf("then it stands at %+v (%v)", turns, err)
 	}
 	do(t, s, marketplace.TakeKeeper{Room: room})

@@ -56,7 +56,7 @@ func TestWhereARequestStands(t *testing.T) {
 		t.Errorf("it says %q", got)
 	}
 	do(t, s, marketplace.AcceptBooking{Booking: booking, Via: marketplace.ViaPhone})
-	if got, want := at(s).Sentence(now), "Waiting for the host’s computer, last seen 2 hours ago."; got != want {
+	if got, want := at(s).Sentence(now), "Waiting for the host’s computer, last connected 2 hours ago."; got != want {
 		t.Errorf("it says %q", got)
 	}
 	even(t, s, host)

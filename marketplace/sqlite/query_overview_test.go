@@ -20,7 +20,7 @@ func TestTheOverviewFollowsThePlan(t *testing.T) {
 		expect.Equal(t, []string{r[m.WantBed].Label, r[m.WantPickup].Label, r[m.WantBuddy].Label, r[m.WantPastoral].Label, r[m.WantPack].Label}, want)
 		return all[0]
 	}
-	shows("Booked", "Accepted", "No buddy", "No one", "Not sent")
+	shows("Booked", "Accepted", "No buddy", "Nobody", "Not sent")
 	expect.Len(t, sure(p.host.Overview(t.Context(), landing)), 0)
 
 	do(t, p.lead, m.NameTeam{Arrival: p.guest, Role: m.TeamPastoral, Name: "Frances Doyle"})

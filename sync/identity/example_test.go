@@ -25,5 +25,5 @@ func Example() {
 	fmt.Println(err)
 	// Output:
 	// 12 Invented Lane <nil>
-	// this is encrypted, and only other people can see it
+	// you do not have permission to see these encrypted details
 }

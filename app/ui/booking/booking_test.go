@@ -60,7 +60,7 @@ func TestThePageSaysWhereTheBookingStandsAndWhatHappensNext(t *testing.T) {
 		{"nobody answered", lapsed, []string{"Nobody answered by 20 November 2026, 18:00, so the request expired."}},
 		{"not confirmed in time", held, []string{"Jane Mercer did not confirm by 20 November 2026, 18:00. The nights are still held", "Release nights"}},
 		{"left early", ended(marketplace.StateEndedEarly, 0, marketplace.ReasonFoundOwnHome), []string{"They left on 20 November 2026: found a home of their own. 9 nights slept and counted"}},
-		{"completed", ended(marketplace.StateCompleted, 0, 0), []string{"The guest stayed for 9 nights. This counts towards the nights provided."}},
+		{"completed", ended(marketplace.StateCompleted, 0, 0), []string{"The guest stayed for 9 nights. The stay has been added to the figures."}},
 		{"declined", ended(marketplace.StateDeclined, host, marketplace.ReasonHomeRepairs), []string{"The host declined: repairs in the home.", "Find another room"}},
 		{"withdrawn", ended(marketplace.StateWithdrawn, guest, 0), []string{"The request was withdrawn."}},
 		{"cancelled", ended(marketplace.StateCancelled, host, marketplace.ReasonHostUnwell), []string{"The host’s side cancelled: the host is unwell."}},
@@ -210,7 +210,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 	uitest.Press(t, d, "Try again")
 	uitest.Wants(t, page, guest)
 
-	f.err = marketplace.Errorf(marketplace.NotFound, "This booking could not be found. It may not have reached this computer yet. Check the list of bookings.")
+	f.err = marketplace.Errorf(marketplace.NotFound, "Settle cannot find this booking. This computer may not be up to date. Check the list of bookings.")
 	d, page = open(t, f)
 	uitest.Wants(t, page, "Booking not found")
 	uitest.Press(t, d, "View bookings")
@@ -225,7 +225,7 @@ func TestSomebodyOfNeitherSideReadsNoMessages(t *testing.T) {
 	d := uitest.New(t)
 	d.Person.Roles = marketplace.RoleVolunteer
 	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
-	uitest.Wants(t, d.Page(), "Only the people who manage this booking for the host and the guest can read and send messages.")
+	uitest.Wants(t, d.Page(), "Only the people who manage this booking can read and send messages.")
 }
 
 func TestHelpIsThere(t *testing.T) {
@@ -285,9 +285,9 @@ func TestWhereARequestStandsBetweenTheComputers(t *testing.T) {
 		{"accepted by phone", phone, []string{"Sam Reed recorded that Amara Obi accepted by phone."}},
 		{"the host has to answer", waits, []string{"Waiting for the host’s answer", "Waiting for Amara Obi to answer. Their computer was last seen 2 hours ago."}},
 		{"the calendar has to", kept, []string{"Waiting for the calendar to update", "Waiting for Royal Surrey’s always-on computer, seen just now."}},
-		{"the host's rules do", rules, []string{"will be accepted automatically", "Waiting for the host’s computer, last seen 2 hours ago."}},
+		{"the host's rules do", rules, []string{"will be accepted automatically", "Waiting for the host’s computer, last connected 2 hours ago."}},
 		{"an earlier calendar said yes", claimed, []string{"still needs to check that the nights are still free"}},
-		{"accepted by itself", instant, []string{"Accepted automatically under the host’s rules for this room."}},
+		{"accepted by itself", instant, []string{"This request was accepted automatically because it met the host’s rules for this room."}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, page := open(t, c.f)

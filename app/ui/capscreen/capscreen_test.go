@@ -269,7 +269,7 @@ func TestTheFirstCapBeginsFromThePublishedAverages(t *testing.T) {
 	d, _ := open(t, &fake{})
 	uitest.Press(t, d, "Set the cap")
 	form := d.Dialogs[0].Content
-	uitest.Wants(t, form, "Out of 0 live rooms, none would be over this cap.")
+	uitest.Wants(t, form, "Settle has checked 0 live rooms. No rooms would be over this cap.")
 	reviewAndSave(d)
 	c := d.Done[0].(*rents.Proposal).Cap
 	want := policy(t, 1, 90, founded)

@@ -30,7 +30,7 @@ func TestCompareSaysWhatDiffers(t *testing.T) {
 	page := d.Window().Content()
 	uitest.Wants(t, page, "For Ngozi Adeyemi, 7 December 2026 to 4 January 2027, 28 nights", "Differences", "On these nights Free Not free",
 		"Rent for the stay £384.00 £352.00", "Distance About 1 km from Royal Surrey County Hospital About 3 km", "Lock on the door Yes No",
-		"Halal kitchen No Yes", "The same for all rooms", "“Room in a family house” is the cheapest. It saves £32.00 for the stay compared with the most expensive room.")
+		"Halal kitchen No Yes", "The same for all rooms", "“Room in a family house” is the cheapest. Compared with the most expensive room, it saves £32.00 for the stay.")
 	words := uitest.Painted(page)
 	differ, same, _ := strings.Cut(words, "The same for all rooms")
 	for _, alike := range []string{"Wi-Fi", "Bed Double bed", "Bathroom Shared bathroom"} {
@@ -38,7 +38,7 @@ func TestCompareSaysWhatDiffers(t *testing.T) {
 			t.Errorf("%q does not stand with what is the same: %s", alike, words)
 		}
 	}
-	for _, other := range []string{"2 adults and 1 child, who speak English and Malayalam", "Bills, Internet", "7 nights or more. Request at least 3 days before the first night."} {
+	for _, other := range []string{"2 adults and 1 child, who speak English and Malayalam", "Bills, Internet", "7 nights or more. Must be requested at least 3 days in advance."} {
 		if !strings.Contains(differ, other) {
 			t.Errorf("%q does not stand with what differs: %s", other, words)
 		}

@@ -61,7 +61,7 @@ func (f *fake) ArrivalDetail(_ context.Context, id marketplace.ID) (marketplace.
 			return marketplace.ArrivalDetail{ArrivalRow: a, Bookings: f.before}, nil
 		}
 	}
-	return marketplace.ArrivalDetail{}, marketplace.Errorf(marketplace.NotFound, "This arrival could not be found. It may not have reached this computer yet. Check the list again.")
+	return marketplace.ArrivalDetail{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this arrival. This computer may not be up to date. Check the list again.")
 }
 
 func (f *fake) Organisations(context.Context) ([]marketplace.OrgRow, error) {
@@ -94,7 +94,7 @@ func (f *fake) RoomDetail(_ context.Context, id marketplace.ID) (marketplace.Roo
 		}
 		return d, f.err
 	}
-	return marketplace.RoomDetail{}, marketplace.Errorf(marketplace.NotFound, "This room could not be found. It may not have reached this computer yet. Check the list again.")
+	return marketplace.RoomDetail{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this room. This computer may not be up to date. Check the list again.")
 }
 
 // Photo draws an invented room: a wall, a floor and a window, in colours of its own.

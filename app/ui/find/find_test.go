@@ -235,7 +235,7 @@ func TestNoRoomOffersWhatWouldHelp(t *testing.T) {
 	m := market()
 	_, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
 	uitest.Wants(t, page, "No room free for 28 nights", "No room within 20 km of Royal Surrey County Hospital is free for all 28 nights with “Halal kitchen” for up to",
-		"You can find a room if you make one of these changes:")
+		"To see some rooms, change your search in one of these ways:")
 	tap(t, page, "Leave on 3 January 2027: 1 room")
 	uitest.Wants(t, page, "1 room free for 27 nights", "Room in a family house", "3 January 2027")
 }
@@ -316,7 +316,7 @@ func TestTicksLeadToTheComparison(t *testing.T) {
 	d, page := open(t, market(), stay)
 	list := first[*xwidget.RowList](t, page)
 	list.OnTick(0)
-	uitest.Wants(t, page, "Tick 1 or 2 more to compare")
+	uitest.Wants(t, page, "Tick another room to compare")
 	uitest.Lacks(t, page, "Compare 1", "Compare 2")
 	list.OnTick(1)
 	list.OnTick(2)

@@ -70,7 +70,7 @@ func TestPastedRowsAreShownBeforeTheyAreImported(t *testing.T) {
 	if got, want := desk.Toasts[len(desk.Toasts)-1], "2 people added, 1 refused."; got != want {
 		t.Errorf("it says %q, want %q", got, want)
 	}
-	uitest.Press(t, desk, "Find them beds")
+	uitest.Press(t, desk, "Find beds")
 	if want := ui.To(ui.PageCohort); len(desk.Routes) != 1 || desk.Routes[0] != want {
 		t.Fatalf("went to %v", desk.Routes)
 	}

@@ -128,7 +128,7 @@ func TestWords(t *testing.T) {
 		}
 	}
 	terms := listing.Terms(marketplace.RoomFacts{MinNights: 7, MaxNights: 90, NoticeDays: 1, GapDays: 2, Guests: 2})
-	if len(terms) != 4 || terms[0] != "From 7 nights to 90 nights" || terms[1] != "Request at least 1 day before the first night" {
+	if len(terms) != 4 || terms[0] != "From 7 nights to 90 nights" || terms[1] != "Must be requested at least 1 day in advance" {
 		t.Errorf("terms %q", terms)
 	}
 	if got := listing.IncludedLabels(marketplace.IncludesBills | marketplace.IncludesLaundry); len(got) != 2 || got[1] != "Laundry" {

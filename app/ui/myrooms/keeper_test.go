@@ -126,7 +126,7 @@ func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	f := kept()
 	f.detail.Instant.RoomRules = want.RoomRules
 	d = start(t, f, single)
-	uitest.Wants(t, d.Page(), "Automatic acceptance for guests from the host’s organisation, 7 to 28 nights, 14 days of notice.")
+	uitest.Wants(t, d.Page(), "Requests are accepted automatically for guests from the host’s organisation, 7 to 28 nights, 14 days of notice.")
 	uitest.Press(t, d, "Change rules")
 	inDialog(d, func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
 	verb(d, 1)
@@ -138,14 +138,14 @@ func TestARequestThatTheHostAnsweredWaitsForTheCalendar(t *testing.T) {
 	f := kept()
 	f.turns = map[marketplace.ID]marketplace.Turn{{50}: {For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{AlwaysOn: true, OrgName: "Royal Surrey", Seen: hour(7)}}}
 	d := start(t, f, all)
-	uitest.Wants(t, d.Page(), "Waiting for the calendar to update", "You do not need to do anything else. Waiting for Royal Surrey’s always-on computer, last seen 2 hours ago.")
+	uitest.Wants(t, d.Page(), "Waiting for the calendar to update", "You do not need to do anything else. Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago.")
 	uitest.Lacks(t, d.Page(), "1 request waits for your answer.", "Decline")
 	uitest.Press(t, d, "View booking")
 	if d.Routes[0].ID != (marketplace.ID{50}) {
 		t.Errorf("went to %v", d.Routes)
 	}
 	f.turns[marketplace.ID{50}] = marketplace.Turn{For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{Here: true}}
-	uitest.Wants(t, start(t, f, single).Page(), "This computer will hold the nights shortly.")
+	uitest.Wants(t, start(t, f, single).Page(), "Settle will hold the nights for this guest shortly.")
 }
 
 func TestPicturesOfTheCalendarAndTheRules(t *testing.T) {

@@ -33,8 +33,8 @@ func start(t *testing.T, f *fake, r ui.Route) *uitest.Desk {
 
 func TestAHostSeesRoomsAndWhatTheyLack(t *testing.T) {
 	d := start(t, busy(), all)
-	uitest.Wants(t, d.Page(), "1 request is waiting for your answer.", "£110.00 a week · GU1, Guildford", "Next guest on 7 December 2026.", "Over the cap",
-		"The cap is now £117.71 a week.", "has not been confirmed for 6 months", "No rent yet")
+	uitest.Wants(t, d.Page(), "1 request is waiting for your answer.", "£110.00 a week · GU1, Guildford", "The next guest arrives on 7 December 2026.", "Over the cap",
+		"The cap is now £117.71 a week.", "has not been confirmed for 6 months", "Rent not set")
 	uitest.Press(t, d, "Change rent")
 	if want := ui.ToID(ui.PageListRoom, marketplace.ID{8}).Set("step", "price"); d.Routes[0] != want {
 		t.Errorf("went to %v", d.Routes)

@@ -45,7 +45,7 @@ func TestOnePressWritesThePageAndTheCalendar(t *testing.T) {
 	d, dir := uitest.New(t), t.TempDir()
 	d.Prefs[pack.SettingPhone], d.Pick = "+44 7700 900555", filepath.Join(dir, "p.html")
 	d.Put(packscreen.New(d, fake{changed: "the bed has changed"}, ui.To(ui.PagePack)))
-	uitest.Wants(t, d.Page(), "Changed since you sent it", "Save as a PDF", "Ada Price: +44 7700 900555")
+	uitest.Wants(t, d.Page(), "Plans have changed since you sent this pack", "Save as a PDF", "Ada Price: +44 7700 900555")
 	uitest.Lacks(t, d.Page(), "clocks go")
 
 	language := uitest.All[*xwidget.Select](d.Page())[0]

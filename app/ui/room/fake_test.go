@@ -28,7 +28,7 @@ func (f *fake) RoomDetail(_ context.Context, id marketplace.ID) (marketplace.Roo
 	if f.err != nil || id == f.room.ID {
 		return f.room, f.err
 	}
-	return marketplace.RoomDetail{}, marketplace.Errorf(marketplace.NotFound, "This room could not be found. It may not have reached this computer yet. Check the list again.")
+	return marketplace.RoomDetail{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this room. This computer may not be up to date. Check the list again.")
 }
 
 func (f *fake) Arrivals(_ context.Context, filter marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
@@ -42,13 +42,13 @@ func (f *fake) ArrivalDetail(_ context.Context, id marketplace.ID) (marketplace.
 			return marketplace.ArrivalDetail{ArrivalRow: a}, nil
 		}
 	}
-	return marketplace.ArrivalDetail{}, marketplace.Errorf(marketplace.NotFound, "This arrival could not be found. It may not have reached this computer yet. Check the list again.")
+	return marketplace.ArrivalDetail{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this arrival. This computer may not be up to date. Check the list again.")
 }
 
 func (f *fake) BookingDetail(_ context.Context, id marketplace.ID) (marketplace.BookingDetail, error) {
 	b, ok := f.bookings[id]
 	if !ok {
-		return b, marketplace.Errorf(marketplace.NotFound, "This booking could not be found. It may not have reached this computer yet. Check the list of bookings.")
+		return b, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this booking. This computer may not be up to date. Check the list of bookings.")
 	}
 	return b, nil
 }

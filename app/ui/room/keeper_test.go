@@ -44,5 +44,5 @@ func TestThePageSaysWhatTheRoomAcceptsByItself(t *testing.T) {
 	uitest.Lacks(t, page, "Automatic acceptance")
 	m.room.Instant.RoomRules = marketplace.RoomRules{On: true, For: marketplace.InstantAny, MaxNights: 28}
 	_, _, page = open(t, m, route)
-	uitest.Wants(t, page, "Automatic acceptance", "Automatic acceptance for guests from any organisation, up to 28 nights.")
+	uitest.Wants(t, page, "Automatic acceptance", "Requests are accepted automatically for guests from any organisation, up to 28 nights.")
 }

@@ -70,11 +70,11 @@ func TestNightsThatDoNotSuit(t *testing.T) {
 		name, arrive, leave string
 		want                []string
 	}{
-		{"taken", "2026-12-20", "2026-12-29", []string{"Some nights are not available", "The room is available for 9 nights from 31 December 2026."}},
-		{"free at first, then taken", "2026-12-10", "2026-12-29", []string{"Some nights are not available", "The room is available for 19 nights from 31 December 2026."}},
+		{"taken", "2026-12-20", "2026-12-29", []string{"Some nights are not available", "The next available stay of 9 nights starts on 31 December 2026."}},
+		{"free at first, then taken", "2026-12-10", "2026-12-29", []string{"Some nights are not available", "The next available stay of 19 nights starts on 31 December 2026."}},
 		{"too few", "2026-12-07", "2026-12-10", []string{"Cannot be requested", "The minimum stay is 7 nights."}},
 		{"too many", "2027-02-01", "2027-06-01", []string{"Cannot be requested", "The maximum stay is 90 nights."}},
-		{"too soon", "2026-11-22", "2026-12-02", []string{"Cannot be requested", "The host needs to know 3 days in advance. The earliest arrival date is 24 November 2026."}},
+		{"too soon", "2026-11-22", "2026-12-02", []string{"Cannot be requested", "You must request this room at least 3 days in advance. The earliest arrival date is 24 November 2026."}},
 		{"past", "2026-11-01", "2026-11-12", []string{"The first night is in the past."}},
 		{"none chosen", "", "", []string{"Choose the nights in the calendar", "within the 28 days before the first night"}},
 	} {
@@ -109,7 +109,7 @@ func TestNightsAreChosenInTheCalendar(t *testing.T) {
 		}
 	}
 	for night, want := range map[marketplace.Date]string{
-		dec(15): "Requested by another lead and waiting for the host’s answer", marketplace.NewDate(2027, 1, 12): "Jun Tanaka, confirmed", dec(27): "", dec(2): "",
+		dec(15): "Another lead has requested this night. The host has not answered yet.", marketplace.NewDate(2027, 1, 12): "Jun Tanaka, confirmed", dec(27): "", dec(2): "",
 	} {
 		if got := calendar.Note(night.Time()); got != want {
 			t.Errorf("%v says %q, want %q", night, got, want)
@@ -233,7 +233,7 @@ func TestTwoMayShare(t *testing.T) {
 	m.room.Facts.Guests = 2
 	d, _, page := open(t, m, route.Set("arrival", id(101).String()))
 	shown := form(t, d, page, "Request this room")
-	uitest.Wants(t, shown.Content, "Who will share the room?", "Nobody else")
+	uitest.Wants(t, shown.Content, "Who will share the room??", "Nobody else")
 	people := uitest.All[*xwidget.Select](shown.Content)
 	people[1].SetValue(id(102).String())
 	shown.Verbs[1].Do()
@@ -381,7 +381,7 @@ func TestResidencesHaveNoLodgers(t *testing.T) {
 	m := quietRoom()
 	m.room.Facts.Supply, m.room.HostName, m.room.HostOrgName = marketplace.SupplyUniversity, "", "University of Surrey"
 	_, _, page := open(t, m, route)
-	uitest.Wants(t, page, "No right to rent check is needed", "University of Surrey", "University residence", "The property and its rules")
+	uitest.Wants(t, page, "No right to rent check is needed", "University of Surrey", "University residence", "About the property")
 	uitest.Lacks(t, page, "Excluded occupier")
 }
 

@@ -173,7 +173,7 @@ func TestWhereItCanBeCalled(t *testing.T) {
 		want   string
 	}{
 		"at an address":   {func(*sharing.State) {}, "Other computers can connect to this one at 192.0.2.7:7946."},
-		"no network":      {func(s *sharing.State) { s.Listens = "" }, "This computer is not on a network. Once it is, other computers can connect to it on port 7946."},
+		"no network":      {func(s *sharing.State) { s.Listens = "" }, "This computer is not on a network. Once it is connected, other computers can reach it on port 7946."},
 		"it calls alone":  {func(s *sharing.State) { s.Listens, s.Listen = "", false }, "This computer does not accept incoming connections. It shares your changes by connecting to other computers."},
 		"a taken port":    {func(s *sharing.State) { s.PortTaken = true }, "Another program uses the port"},
 		"another program": {func(s *sharing.State) { s.Elsewhere = true }, "is sharing your data at 192.0.2.7:7946."},

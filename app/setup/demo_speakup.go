@@ -20,9 +20,11 @@ func (s *stage) speakUp() {
 	s.guardianDetails(founderName, "01632 960141", "Tuesday and Thursday, 9am to 5pm")
 	s.guardianDetails("Idris Penhale", "01632 960142", "Monday to Friday, 9am to 5pm")
 	s.concern(-48, "Our study days for the OSCE keep being cancelled. The exam is in 3 weeks and we have had no practice.",
-		"Thank you for telling me. The education team has now set aside 2 study days a week for you. I did not mention any names.", true)
+		"Thank you for telling me. The education team has now set aside 2 study days a week for you. "+
+			"I did not mention any names to them.", true)
 	s.concern(-9, "The nurses from overseas on my ward are given nearly all the weekend shifts. I am afraid to ask why.",
-		"Thank you for speaking up. I can ask for the rotas of several wards, so yours does not stand out. Would that be all right?", false)
+		"Thank you for speaking up. I can ask to see the rotas for several wards, so that yours does not stand out. "+
+			"Would that be all right?", false)
 	s.concern(-1, "On nights I am told not to call the doctor, even when I am worried about a patient. Who can I talk to?", "", false)
 }
 

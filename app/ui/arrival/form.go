@@ -96,16 +96,16 @@ func (f *form) cards() fyne.CanvasObject {
 				"Select a staff group", func() bool { return facts.Group != "" }), f.route())),
 		card("Travel and workplace",
 			pair(f.landing()),
-			pair(f.choice("Airport", "", "Select an airport", airports, &facts.Airport), f.text("Flight number", "Enter this if you know it", 20, &p.Flight)),
-			pair(f.text("Terminal", "Enter this to help the person who is meeting them", 20, &p.Terminal),
+			pair(f.choice("Airport", "", "Select an airport", airports, &facts.Airport), f.text("Flight number", "Leave this blank if you do not know it", 20, &p.Flight)),
+			pair(f.text("Terminal", "This helps the person who is meeting them at the airport", 20, &p.Terminal),
 				f.require(f.choice("Workplace", "If the workplace is not listed, ask your coordinator to add it", "Select a workplace", sites, &facts.Site),
 					"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() }))),
 		card("Accommodation", pair(f.nights(), f.budget()), f.needs(), pair(f.family())),
 		card("Contact details",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
 			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
-			xwidget.NewField("Note for the leads", "To see a reminder when you choose a room, start a line with “Needs:”. "+
-				"Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
+			xwidget.NewField("Note for the leads", "Start a line with “Needs:” to see that line as a reminder when you "+
+				"choose a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
 
 // require makes saving fail with a message at the field unless valid returns true.
@@ -233,7 +233,7 @@ func (f *form) needs() *xwidget.Field {
 
 // family follows needs, because partner and children count towards the number.
 func (f *form) family() *xwidget.Field {
-	options := []xwidget.Option{{Value: "0", Label: "Based on the needs selected"}}
+	options := []xwidget.Option{{Value: "0", Label: "Work it out from the needs selected"}}
 	for n := 2; n <= marketplace.MaxFamily; n++ {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(n), Label: strconv.Itoa(n) + " people"})
 	}
@@ -241,8 +241,8 @@ func (f *form) family() *xwidget.Field {
 	if needs := f.facts.Needs; needs != needs.WithFamily(0) {
 		value = strconv.Itoa(needs.Heads(1))
 	}
-	field := f.choice("How many people need a bed?", "Select the total, including children. "+
-		"If you do not, all their children will count as 1 person", "", options, &value)
+	field := f.choice("How many people need a bed?", "Select the total number, including children. "+
+		"If you do not select a number, Settle will count all their children as 1 person", "", options, &value)
 	f.readers = append(f.readers, func() {
 		n, _ := strconv.Atoi(value) // every option is a number
 		f.facts.Needs = f.facts.Needs.WithFamily(n)

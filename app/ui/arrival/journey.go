@@ -69,7 +69,7 @@ func (s *screen) steps() fyne.CanvasObject {
 		s.show()
 	})
 	toggle.On, s.targets[toggleKey] = s.showDone, toggle
-	legend := xwidget.NewText(xwidget.Caption, "* Every trust in the system must complete this step.")
+	legend := xwidget.NewText(xwidget.Caption, "* This step is required at every trust.")
 	return xwidget.NewTitledCard(s.phase.Label(), xwidget.Ruled(append(slices.Concat(rows, waived), legend)...), toggle)
 }
 
@@ -163,7 +163,7 @@ func (s *screen) team() fyne.CanvasObject {
 	if s.journey.PassOn {
 		rows.Add(compact(xwidget.Secondary, "Share with new trust", func() {
 			s.desk.Ask(ui.Question{
-				Title: "Has this person agreed to share their information?", Body: "The leads at their new trust will be " +
+				Title: "Has this person agreed to share their information with their new trust?", Body: "The leads at their new trust will be " +
 					"able to see this person’s questionnaire answers and private steps.", Verb: "Share information", Keep: "Not now",
 			}, func() {
 				s.desk.Act(marketplace.PassOnJourney{Arrival: s.journey.Arrival}, "The information has been shared with their new trust.", nil)

@@ -113,7 +113,7 @@ func (s *screen) stepForm(j *marketplace.Journey, step marketplace.PlannedStep, 
 	}
 	also := xwidget.NewCheckGroup(options, true, nil)
 	if len(peers) > 0 {
-		fields = append(fields, xwidget.NewField("Also apply this to", "", also))
+		fields = append(fields, xwidget.NewField("Make the same change for these people", "", also))
 	}
 	return ui.ActForm{Title: step.Title, Body: step.Why, Verb: "Save", Toast: "Saved.", Fields: fields, Command: func() marketplace.Command {
 		to, on := marketplace.StepState(state.Selected), day()
@@ -128,7 +128,7 @@ func (s *screen) stepForm(j *marketplace.Journey, step marketplace.PlannedStep, 
 }
 
 var roleHints = [...]string{
-	"The lead is the new colleague’s main contact, and is responsible for most of the steps before arrival.",
+	"The recruitment lead is the new colleague’s main contact. They are responsible for most of the steps before arrival.",
 	"If possible, choose someone other than the recruitment lead. " +
 		"If they use Settle, they will see the new colleague’s name, contact details, answers and private steps. " +
 		"They can also mark steps as done.",
@@ -162,7 +162,7 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 		case marketplace.TeamLead:
 			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who))
 		case marketplace.TeamPastoral:
-			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who), xwidget.NewField("Or the name of someone who does not use Settle", "The lead will need "+
+			fields = append(fields, xwidget.NewField("Colleague who uses Settle", "", who), xwidget.NewField("Or enter the name of someone who does not use Settle", "The lead will need "+
 				"to mark steps as done on this person’s behalf", outside))
 		default:
 			fields = append(fields, xwidget.NewField("Name", "", outside))
@@ -226,7 +226,7 @@ func (s *screen) askHome() {
 		ui.ActForm{
 			Title: "Next home for " + name(s.detail), Verb: "Save", Toast: "Saved.",
 			Body: "People who are new to the UK often need a guarantor to rent a home. " +
-				"If another stay is booked in Settle, it counts as their next home.",
+				"If they have another stay booked in Settle, that stay counts as their next home.",
 			Fields: []*xwidget.Field{xwidget.NewField("Status", "", state), from, xwidget.NewField("Guarantor", "", guarantor), xwidget.NewField("Who is the guarantor?", "", org)},
 			Command: func() marketplace.Command {
 				return marketplace.PlanNextHome{Arrival: s.journey.Arrival, Home: marketplace.NextHome{

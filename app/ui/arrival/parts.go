@@ -53,8 +53,8 @@ func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 		parts = append(parts, labelled(f[0], f[1]))
 	}
 	if d.Name == "" || d.Name == d.Alias {
-		parts = append(parts, xwidget.NewText(xwidget.Caption, "You cannot see this person’s details. Either only the leads at "+
-			s.desk.Reference().OrganisationName(d.Org)+" can see them, or they have been erased."))
+		parts = append(parts, xwidget.NewText(xwidget.Caption, "You cannot see this person’s details. "+
+			"They are only available to the leads at "+s.desk.Reference().OrganisationName(d.Org)+", or they have been erased."))
 	}
 	if d.Mine {
 		parts = append(parts, xwidget.NewRule(), s.recordActions(d))

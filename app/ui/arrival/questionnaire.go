@@ -116,9 +116,10 @@ func (s *screen) askQuestions() {
 	s.questions = q
 	s.put(xwidget.NewPage(
 		xwidget.NewPageHeader("Questions for "+name(s.detail),
-			strings.TrimPrefix(s.detail.Phone+" · All questions are optional. Answers about worries, reasons for coming "+
-				"and who is coming with them are private. Only their trust’s leads and the person giving pastoral support "+
-				"can see these. Coordinators can see the other answers, and volunteers can see how to get in touch.", " · "),
+			strings.TrimPrefix(s.detail.Phone+" · All questions are optional. Answers about their worries, their reasons "+
+				"for coming and who is coming with them are private. Only their trust’s leads and the person giving "+
+				"pastoral support can see these answers. Coordinators can see the other answers. "+
+				"Volunteers can see how and when to contact them.", " · "),
 			xwidget.NewButton(xwidget.Secondary, "Cancel", leave), xwidget.NewButton(xwidget.Primary, "Save answers", save)),
 		xwidget.NewForm(save, xwidget.VBox(look.Space16, wrong, xwidget.NewCard(all)))))
 	first.Focus()

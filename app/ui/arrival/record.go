@@ -33,7 +33,7 @@ func (s *screen) erase() {
 	d, note := s.detail, ""
 	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		note = "Any details entered by a colleague will be erased when that colleague’s computer next connects. " +
-			"If this is urgent, ask a coordinator to open Settle."
+			"If you need them erased urgently, ask a coordinator to open Settle."
 	}
 	ui.Erasing{
 		Note:  note,
@@ -41,11 +41,11 @@ func (s *screen) erase() {
 		Goes: []string{
 			"their name, contact details, flight, note and reference, including in merged records",
 			"their needs, languages, recruitment route, answers, private steps and team contacts",
-			"their details and messages in bookings and requests to volunteers",
+			"their details and messages in any bookings or volunteer requests",
 		},
 		Stays: []string{
 			"their trust, workplace, staff group, landing date, airport, length of stay and budget, without their name",
-			"their bookings and volunteers (close the arrival first if they are not coming)",
+			"their bookings and volunteer matches (if they are not coming, select “Close arrival” first)",
 			"a short encrypted code that stops them being added again if someone imports an old list",
 			"any needs, languages or recruitment route that an older version of Settle saved without encryption",
 		},
@@ -78,8 +78,9 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 	choice := xwidget.NewSelect("Select a record", others, nil)
 	field := xwidget.NewField("Which record is for the same person?", "", choice)
 	about := xwidget.NewText(xwidget.Body, "Settle will keep the record that has a bed booked. "+
-		"It will move the details, volunteers and steps across from the other record, then close that record. "+
-		"If a detail such as the landing date differs, Settle will use the most recently updated record. You cannot undo this.")
+		"The other record will be closed, and its details, volunteers and steps will be moved across. "+
+		"If a detail such as the landing date is different, Settle will take it from the most recently updated record. "+
+		"You cannot undo this.")
 	var dismiss func()
 	join := func() bool {
 		other, err := marketplace.ParseID(choice.Value())

@@ -237,25 +237,25 @@ func (s *screen) closeArrival() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The journey", Body: "The journey has 4 phases, from the job offer to 6 months after landing. " +
-			"The phase that needs attention opens first. Settle automatically ticks off steps such as arranging a bed, " +
-			"pickup or buddy. Leads and the person giving pastoral support tick off the rest. " +
+			"The phase that needs attention is shown first. Settle automatically marks some steps as done, such as " +
+			"arranging a bed, pickup or buddy. Leads and the person giving pastoral support mark the other steps as done. " +
 			"If the flight changes, the due dates change too."},
 		{Heading: "Updating a step", Body: "Select “More” to record that a step was done on an earlier date, or to plan it " +
-			"for later. You can also mark it as not needed, or reopen it. " +
+			"for later. You can also mark it as “Not needed”, or reopen it. " +
 			"You can apply the same change to other people who are arriving at about the same time."},
 		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
 			"the manager. If so, that step reopens and shows what has changed."},
 		{Heading: "Private steps", Body: "Steps about exams, registration, health, money, family and wellbeing are " +
-			"private. So are worries and other personal answers. Only the trust’s leads and the person giving pastoral " +
-			"support can see them. Coordinators cannot."},
+			"private. The person’s worries and other personal answers are also private. " +
+			"Only the trust’s leads and the person giving pastoral support can see them. Coordinators cannot see them."},
 		{Heading: "Who can see personal details", Body: "Names, contact details, flights, notes, needs, languages, " +
 			"recruitment routes and refugee status are encrypted. The organisation’s leads can see them. " +
 			"The person giving pastoral support can see everything except the note. " +
 			"Hosts and volunteers only see the name of someone they have a booking or match with. " +
 			"A host who gets a request also sees what the guest needs from the room."},
-		{Heading: "If they ask for their data", Body: "Select “Save a copy of their data” to create a file of everything " +
+		{Heading: "If someone asks about their data", Body: "Select “Save a copy of their data” to create a file of everything " +
 			"Settle holds about the person. Select “Erase personal details” to remove their details from every computer. " +
-			"They will not be added again if someone imports an old list. " +
+			"The person will not be added again if someone imports an old list. " +
 			"Their trust, workplace, landing date and bookings are kept, without their name."},
 		{Heading: "Faith, health and origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
 			"faith, health or origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +

@@ -79,7 +79,7 @@ func (s *screen) wishesToMove(d marketplace.ArrivalDetail) (banners []fyne.Canva
 			cmp.Or(p.Volunteer, "their volunteer"), p.WantsToMove.Long())
 		banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, name(d)+" wants to move", told,
 			compact(xwidget.Secondary, "Mark as followed up", func() {
-				s.desk.Act(marketplace.NoteWishToMove{Pairing: p.Pairing, Settled: true}, "Marked as followed up.", nil)
+				s.desk.Act(marketplace.NoteWishToMove{Pairing: p.Pairing, Settled: true}, "This has been marked as followed up.", nil)
 			})))
 	}
 	return banners

@@ -89,9 +89,9 @@ func (s *screen) bed(r row) xwidget.Cell {
 		case left < 0:
 			return xwidget.Cell{Tag: "No bed", Tone: look.Neutral}
 		case left == 0:
-			return xwidget.Cell{Tag: "No bed today", Tone: look.Danger}
+			return xwidget.Cell{Tag: "Needed today", Tone: look.Danger}
 		case left <= 21:
-			return xwidget.Cell{Tag: "No bed, " + xwidget.CountOf(left, "day", "days"), Tone: look.Danger}
+			return xwidget.Cell{Tag: "Needed in " + xwidget.CountOf(left, "day", "days"), Tone: look.Danger}
 		}
 		return xwidget.Cell{Tag: "No bed yet", Tone: look.Warning}
 	}

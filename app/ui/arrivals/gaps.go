@@ -203,7 +203,7 @@ func (s *gaps) put(o fyne.CanvasObject) {
 func (s *gaps) nobodyDue() fyne.CanvasObject {
 	if !s.leads() {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "You are not supporting anyone yet", "People will appear "+
-			"here when a lead assigns you to give them pastoral support.", nil))
+			"here when a lead assigns you as their pastoral contact.", nil))
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody is arriving in this period",
 		"Select a longer period, or import your list of arrivals.", xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))
@@ -213,14 +213,14 @@ func (s *gaps) nobodyDue() fyne.CanvasObject {
 func (s *gaps) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Who is listed", Body: "The list shows everyone who is arriving in the period you select. " +
-			"It also shows anyone else who needs something now, unless you select a month. " +
+			"Unless you select a month, it also shows anyone else who needs help now. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +
 			"To select everyone on a flight, search for the flight number and tick “Select all”. " +
 			"Select a name, or press Enter, to open that person’s page."},
-		{Heading: "Actions for several people", Body: "The number on a button shows how many of the selected people it " +
-			"applies to. Settle will not contact hosts or volunteers until you have checked its suggestions."},
-		{Heading: "Late steps", Body: "A step appears here when it is 3 days late. " +
+		{Heading: "Actions for several people", Body: "The number on each button shows how many of the selected people " +
+			"that action applies to. Settle will not contact hosts or volunteers until you have checked its suggestions."},
+		{Heading: "Late steps", Body: "A step appears on this page once it is 3 days late. " +
 			"In the week before and the week after someone arrives, late steps appear straight away."},
 	}
 }

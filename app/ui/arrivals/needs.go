@@ -28,7 +28,7 @@ var needs = []struct {
 const urgentDays = 7
 
 func (s *gaps) columns() []xwidget.Column[today.Person] {
-	all := []xwidget.Column[today.Person]{{Title: "Name and landing", Flex: 2.1, Sort: "lands", Cell: s.whoCell}}
+	all := []xwidget.Column[today.Person]{{Title: "Name and landing date", Flex: 2.1, Sort: "lands", Cell: s.whoCell}}
 	for _, n := range needs {
 		column := xwidget.Column[today.Person]{Title: n.title, Sort: string(n.want), Cell: func(p today.Person) xwidget.Cell {
 			return s.needCell(p, n.want)

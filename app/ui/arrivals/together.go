@@ -50,8 +50,8 @@ func (s *gaps) markPacksSent(people []today.Person) {
 func (s *gaps) arrangePickups(people []today.Person) {
 	s.desk.Ask(ui.Question{
 		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged", Keep: "Go back",
-		Body: "You have selected " + namesOf(people) + ". Only do this if you have arranged other transport, such as a taxi or " +
-			"coach. Settle will stop reminding you to find a driver.",
+		Body: "You have selected " + namesOf(people) + ". Only continue if you have arranged their transport outside Settle, " +
+			"such as a taxi or coach. Settle will stop reminding you to find a driver.",
 	}, func() {
 		s.desk.Act(forEach(people, func(p today.Person) marketplace.Command {
 			return marketplace.Arrange{Arrival: p.Arrival, Gap: marketplace.GapPickup}
@@ -64,9 +64,10 @@ func (s *gaps) setFirstDay(people []today.Person) {
 	day.Now = s.desk.Now
 	field := xwidget.NewField("First working day", "", day)
 	ui.ActForm{
-		Title: "First working day for " + countPeople(len(people)), Verb: "Save", Toast: "Saved for " + countPeople(len(people)) + ".",
-		Body: "You have selected " + namesOf(people) + ". This date will replace any existing date, and will be printed in the " +
-			"arrival pack.", Fields: []*xwidget.Field{field},
+		Title: "First working day for " + countPeople(len(people)), Verb: "Save", Toast: "Your changes have been saved for " +
+			countPeople(len(people)) + ".",
+		Body: "The date you enter will be the first working day for " + namesOf(people) + ". It will replace any date already " +
+			"recorded, and will be printed in the arrival pack.", Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {
 			start := ui.DateIn(day)
 			last := slices.MaxFunc(people, func(a, b today.Person) int { return cmp.Compare(a.Lands, b.Lands) })
@@ -115,13 +116,15 @@ func teamForm(people []today.Person, members []marketplace.MemberRow) ui.ActForm
 	}
 	role.OnChanged(roles[0])
 	memberField := xwidget.NewField("Colleague who uses Settle", "", member)
-	outsiderField := xwidget.NewField("Or the name of someone who does not use Settle", "", outsider)
+	outsiderField := xwidget.NewField("Or enter the name of someone who does not use Settle", "", outsider)
 	return ui.ActForm{
-		Title: "Assign a team member to " + countPeople(len(people)), Verb: "Save", Toast: "Saved for " + countPeople(len(people)) + ".",
-		Body: "You have selected " + namesOf(people) + ". The person you assign will replace anyone who already has this role. " +
-			"A pastoral contact who uses Settle can see the contact details and answers of the people they support.",
+		Title: "Assign a team member to " + countPeople(len(people)), Verb: "Save", Toast: "Your changes have been saved for " +
+			countPeople(len(people)) + ".",
+		Body: "You are assigning a team member to " + namesOf(people) + ". The person you choose will replace anyone who " +
+			"already has this role. A pastoral contact who uses Settle can see the contact details and questionnaire " +
+			"answers of the people they support.",
 		Fields: []*xwidget.Field{
-			xwidget.NewField("Role", "", role), memberField, outsiderField, xwidget.NewField("Phone or email for the pack (optional)", "", contact),
+			xwidget.NewField("Role", "", role), memberField, outsiderField, xwidget.NewField("Phone or email for the arrival pack (optional)", "", contact),
 		},
 		Command: func() marketplace.Command {
 			c := marketplace.NameTeam{Role: teamRoles[role.Selected], Name: strings.TrimSpace(outsider.Text()), Contact: contact.Text()}

@@ -48,7 +48,7 @@ func (s *gaps) loadFollowUps() {
 	}, func(n counts, _ error) { // the grid reports a store that cannot be read
 		f := &s.next
 		f.calls.Text, f.calls.Hidden = xwidget.CountOf(n.calls, "call", "calls")+" to make", n.calls == 0
-		f.confirm.Text, f.confirm.Hidden = xwidget.FormatCount(n.confirm)+" to confirm", n.confirm == 0
+		f.confirm.Text, f.confirm.Hidden = xwidget.CountOf(n.confirm, "bed", "beds")+" to confirm", n.confirm == 0
 		s.root.Refresh()
 	})
 }

@@ -27,8 +27,8 @@ func always(c marketplace.Command) func() (marketplace.Command, bool) {
 
 // send sends a draft. It can be undone, so it asks nothing.
 func (s *screen) send() {
-	s.desk.Act(marketplace.RequestBooking{Booking: s.b.Booking}, "The request has been saved. It is now waiting for an "+
-		"answer from "+s.host()+".", nil)
+	s.desk.Act(marketplace.RequestBooking{Booking: s.b.Booking}, "The request has been saved. You now need to wait for "+
+		s.host()+" to answer.", nil)
 }
 
 func (s *screen) withdraw() {
@@ -63,8 +63,8 @@ func (s *screen) accept() {
 	if !s.isHost() && s.hasHost() {
 		q.title, q.verb, q.toast = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance", "You have recorded that "+
 			s.hostPerson()+" accepted by phone."
-		q.body = []fyne.CanvasObject{paragraph(about), xwidget.NewInsetText("First, read out the dates, the rent and the " +
-			"guest’s needs to the host. The booking history will show that the host accepted by phone.")}
+		q.body = []fyne.CanvasObject{paragraph(about), xwidget.NewInsetText("Before you record this, read out the dates, " +
+			"the rent and the guest’s needs to the host. The booking history will show that the host accepted by phone.")}
 		q.command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
 	}
 	s.ask(q)
@@ -131,8 +131,8 @@ func (s *screen) decline() {
 func (s *screen) release() {
 	s.desk.Ask(ui.Question{
 		Title: "Release these nights?", Body: "Other people will be able to request “" + s.b.RoomTitle + "” from " +
-			s.b.Dates.String() + ". It is possible that " + s.lead() + " confirmed in time while offline. " +
-			"If so, you will both be told about a double booking.",
+			s.b.Dates.String() + ". There is a chance that " + s.lead() + " confirmed the booking in time, but their computer " +
+			"was offline. If this leads to a double booking, you will both be told.",
 		Verb: "Release nights", Keep: "Go back", Destructive: true,
 	}, func() {
 		s.desk.Act(marketplace.ReleaseBooking{Booking: s.b.Booking}, "The nights are available again.", nil)

@@ -54,8 +54,8 @@ func (s *screen) addressCard() fyne.CanvasObject {
 	confirmed := !s.b.Fold.ConfirmedAt.IsZero()
 	switch {
 	case s.b.Side == marketplace.SideHost && told && !confirmed:
-		parts.Add(xwidget.NewText(xwidget.Caption, "The guest’s lead cannot see these details until "+s.lead()+
-			" confirms the booking."))
+		parts.Add(xwidget.NewText(xwidget.Caption, "These details will not be shared with "+s.lead()+" until the booking "+
+			"is confirmed."))
 	case told && s.b.Side == marketplace.SideHost:
 		parts.Add(xwidget.NewText(xwidget.Caption, "These details have been shared with "+s.lead()+"."))
 	case told:
@@ -82,7 +82,7 @@ func (s *screen) addressCard() fyne.CanvasObject {
 				"appear here once the booking is confirmed."))))
 	}
 	parts.Objects = append(parts.Objects, s.missingAddress(confirmed)...)
-	return xwidget.NewTitledCard("Address and contact", parts)
+	return xwidget.NewTitledCard("Address and contact details", parts)
 }
 
 // history builds the card of all steps with names and times, the latest first.
@@ -92,7 +92,7 @@ func (s *screen) history() fyne.CanvasObject {
 		parts.Add(xwidget.VBox(2, paragraph(s.who(step.Who)+" "+marketplace.StepWords(step.What)), xwidget.NewText(xwidget.Caption, step.At.String())))
 	}
 	if len(s.b.Steps) == 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, "Nothing has happened yet."))
+		parts.Add(xwidget.NewText(xwidget.Muted, "This booking has no history yet."))
 	}
 	return xwidget.NewTitledCard("History", parts)
 }
@@ -113,7 +113,7 @@ func (s *screen) thread() fyne.CanvasObject {
 			"read its messages."))
 	}
 	caution := xwidget.NewText(xwidget.Caption, "Messages only appear in Settle and are not emailed. "+
-		"If it is urgent, phone instead.")
+		"If your message is urgent, phone instead.")
 	send := xwidget.NewIconButton(xwidget.Secondary, look.IconMessage, "Send message", s.write)
 	parts.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.VBox(look.Space8, s.message, caution, xwidget.Row(0, send))))
 	return xwidget.NewTitledCard("Messages", parts)

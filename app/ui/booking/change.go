@@ -30,12 +30,12 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 		return xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Muted, label), paragraph(is), t)
 	}
 	rent := s.b.Fold.TotalIf(c.Facts.Dates, c.Facts.Week, s.today())
-	who := "Proposed for the guest"
+	who := "Guest’s proposed change"
 	if c.Facts.Side == marketplace.SideHost {
-		who = "Proposed for the host"
+		who = "Host’s proposed change"
 	}
 	if mine {
-		who = "Proposed by you"
+		who = "Your proposed change"
 	}
 	parts := xwidget.VBox(look.Space8, xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Caption, ""), xwidget.NewText(xwidget.Caption, "Current booking"), xwidget.NewText(xwidget.Caption, who)),
 		xwidget.NewRule(),
@@ -69,7 +69,8 @@ func (s *screen) rentFrom(week marketplace.Pence) string {
 func (s *screen) agree(c *marketplace.BookingChange) {
 	s.ask(question{
 		title: "Accept this change?", verb: "Accept change", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted " +
-			"the change. The booking will be updated when your answer reaches the computer that manages the room’s calendar.",
+			"the change. The booking will be updated automatically once the computer that manages the room’s calendar has " +
+			"your answer.",
 		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(c.Facts.Dates), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
 		command: always(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}),
 	})
@@ -93,8 +94,8 @@ func (s *screen) propose() {
 	dates.SetNow(s.desk.Now)
 	dates.SetValue(s.b.Dates.From.Time(), s.b.Dates.To.Time())
 	rent.SetPence(int64(s.b.Week))
-	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "To change the rent, enter a lower "+
-		"amount or one that the room has been listed at before.", rent)
+	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "You can enter a lower rent, or a "+
+		"rent that was previously shown on this room’s listing.", rent)
 	sum := xwidget.NewText(xwidget.Muted, "")
 	tell := func() {
 		r, week, ok := s.proposed(dates, rent)
@@ -106,7 +107,7 @@ func (s *screen) propose() {
 	tell()
 	s.ask(question{
 		title: "Propose a change", verb: "Propose change", kind: xwidget.Primary, keep: "Not now", toast: "You have proposed " +
-			"the change. It is now waiting for an answer.",
+			"the change. You now need to wait for an answer.",
 		body:   []fyne.CanvasObject{paragraph("The booking will stay the same until the change is accepted."), nights, price, sum},
 		fields: []field{{"dates", nights}, {"rent", price}},
 		command: func() (marketplace.Command, bool) {

@@ -42,7 +42,7 @@ func (s *screen) confirm() {
 	}
 	if warning := lacks.Warning(); warning != "" {
 		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", warning+" You will see a reminder on the Home "+
-			"page until this is done."))
+			"page until the missing details are added."))
 	}
 	switch {
 	case !lacks.Address:

@@ -9,20 +9,20 @@ import (
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "How booking works", Body: "A lead requests a room, the host accepts and the lead confirms. " +
-			"The room is then booked. The nights are only held once the host accepts. " +
+			"The room is then booked. The nights are not held until the host accepts. " +
 			"Each step has a deadline, and the request expires if the deadline is missed."},
 		{Heading: "When a host answers by phone", Body: "Read out the dates and the rent, then record the host’s answer. " +
 			"To record several answers, use the call sheet on the Bookings page."},
 		{Heading: "Why you cannot see the address yet", Body: "A host’s address, phone number and instructions for getting " +
 			"in are encrypted. Once the booking is confirmed, all leads at the guest’s trust and the coordinators can see them."},
 		{Heading: "Changing dates or rent", Body: "Select “Propose a change”. The host and the lead must both agree before " +
-			"the booking changes. You can lower the rent. You can also use an earlier rent from the listing, if it was " +
-			"within the rent cap."},
+			"the booking changes. You can lower the rent. You can also change to a rent that was previously shown on the " +
+			"listing, if it was within the rent cap."},
 		{Heading: "Right to rent", Body: marketplace.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
 		{Heading: "Arriving and leaving", Body: "Record when the guest arrived and when they left. " +
-			"Only the nights between these dates are counted in the figures. You can correct both dates later."},
+			"Only the nights between these dates are counted in Settle’s figures. You can correct both dates later."},
 		{Heading: "Double bookings", Body: "A double booking can only happen if 2 computers have not shared changes for a " +
-			"while. Settle tells the host and the lead as soon as it finds one. " +
-			"Other available rooms are listed on this page, nearest first."},
+			"while. Settle tells the host and the lead as soon as it finds a double booking. " +
+			"This page then lists other available rooms, with the nearest first."},
 	}
 }

@@ -48,8 +48,8 @@ func (s *screen) arrived() {
 		cmp.Or(s.b.ArrivedOn, min(s.b.Dates.From, marketplace.NightOf(s.now()))))
 	s.ask(question{
 		title: "Record that " + s.guest() + " arrived", verb: "Record arrival", kind: xwidget.Primary, keep: "Not yet", toast: "You have recorded that " + s.guest() + " arrived.",
-		body: []fyne.CanvasObject{paragraph("The stay is counted from this date. To change the date later, select “Correct " +
-			"arrival date”."), on}, fields: []field{{"on", on}},
+		body: []fyne.CanvasObject{paragraph("Their stay will be counted from the date you enter. " +
+			"To change the date later, select “Correct arrival date”."), on}, fields: []field{{"on", on}},
 		command: func() (marketplace.Command, bool) {
 			day, ok := dayIn(d, on)
 			return marketplace.MarkArrived{Booking: s.b.Booking, On: day}, ok
@@ -61,7 +61,7 @@ func (s *screen) arrived() {
 func (s *screen) left() {
 	suggested := cmp.Or(s.b.LeftOn, min(s.today(), s.b.Dates.To))
 	choose, why := reasonField("Why did they leave early?", "", leaveReasons)
-	d, on := s.dayField("When did they leave?", "Enter the date they left. Their stay is counted up to the night before.", s.b.ArrivedOn, s.today(), suggested)
+	d, on := s.dayField("When did they leave?", "Enter the date they left. The night before this date counts as their last night.", s.b.ArrivedOn, s.today(), suggested)
 	early := func(t time.Time) bool { day := ui.DateOf(t); return !day.IsZero() && day < s.b.Dates.To }
 	why.Hidden = !early(suggested.Time())
 	content := xwidget.VBox(look.Space16, on, why)
@@ -71,7 +71,7 @@ func (s *screen) left() {
 	}
 	s.ask(question{
 		title: "Record that " + s.guest() + " left", verb: "Record departure", kind: xwidget.Primary, keep: "Not yet", toast: "You have recorded that " +
-			s.guest() + " left. The stay has been added to the figures.",
+			s.guest() + " left. Their stay is now included in Settle’s figures.",
 		body: []fyne.CanvasObject{content}, fields: []field{{"on", on}, {"reason", why}},
 		command: func() (marketplace.Command, bool) {
 			day, ok := dayIn(d, on)

@@ -63,7 +63,7 @@ func (s *screen) recordCheck() {
 	}
 	adult := xwidget.NewSelect("Select a person", names, nil)
 	adult.SetValue(strconv.Itoa(b.NextAdult(s.today())))
-	who := xwidget.NewRadioGroup([]xwidget.Option{{Value: "host", Label: s.host()}, {Value: "agent", Label: "An agent", Note: "who has agreed in writing to do the check"}}, nil)
+	who := xwidget.NewRadioGroup([]xwidget.Option{{Value: "host", Label: s.host()}, {Value: "agent", Label: "An agent", Note: "Someone who has agreed in writing to do the check"}}, nil)
 	if s.isHost() {
 		who.SetValue("host")
 	}
@@ -87,7 +87,8 @@ func (s *screen) recordCheck() {
 			last, err := ends.Value()
 			by.SetError("")
 			if who.Value() == "" {
-				by.SetError("Select who did the check. If it was not the host or an agent, ask the host to do it.")
+				by.SetError("Select who did the check. If someone other than the host or their agent did it, ask the host " +
+					"to do a new check.")
 			}
 			n, _ := strconv.Atoi(adult.Value()) // zero is the next
 			return marketplace.RecordRightToRent{

@@ -80,7 +80,7 @@ func (s *screen) heading() string {
 	case marketplace.StateRequested:
 		switch {
 		case s.b.Turn.For == marketplace.WaitsForKeeper:
-			return "Waiting for the calendar to update"
+			return "Waiting for the room’s calendar to update"
 		case s.can(marketplace.ActAccept) && s.isHost():
 			return "Waiting for your answer"
 		}
@@ -135,13 +135,14 @@ func (s *screen) next() string {
 		by := s.b.Fold.Facts.Deadline
 		switch {
 		case s.b.Turn.For == marketplace.WaitsForKeeper && s.b.Fold.Consent.IsZero() && s.b.Fold.Claim.IsZero():
-			return "This request will be accepted automatically when it reaches the computer that manages the room’s " +
-				"calendar. The nights will not be held until then."
+			return "This request will be accepted automatically when the computer that manages the room’s calendar " +
+				"connects. The nights will not be held until then."
 		case !s.b.Fold.Claim.IsZero():
 			return "This request was accepted, but a different computer now manages the room’s calendar. " +
-				"That computer needs to check that the nights are still available."
+				"Wait for that computer to connect and check that the nights are still available."
 		case !s.b.Fold.Consent.IsZero():
-			return "The host has accepted. The nights will be held once their answer reaches " + keeperWords(s.b.KeeperName) + "."
+			return "The host has accepted. The nights will be held automatically once their answer reaches " +
+				keeperWords(s.b.KeeperName) + "."
 		case s.b.TurnEnds > marketplace.InstantOf(now):
 			return "The host’s answer is due by " + deadline(s.b.TurnEnds) + ". After that, another host may also be asked. " +
 				"The nights are not being held yet."
@@ -192,12 +193,12 @@ func (s *screen) ended() string {
 	slept := xwidget.CountOf(max(0, int(s.b.LeftOn-s.b.ArrivedOn)), "night", "nights")
 	switch s.b.State {
 	case marketplace.StateCompleted:
-		return "The guest stayed for " + slept + ". The stay has been added to the figures."
+		return "The guest stayed for " + slept + ". Their stay is included in Settle’s figures."
 	case marketplace.StateEndedEarly:
 		return fmt.Sprintf("The guest left on %s%s. They stayed for %s. The remaining nights are available again.", s.b.LeftOn.Long(), why, slept)
 	case marketplace.StateDeclined:
 		if !s.b.TurnEnds.IsZero() {
-			return "The host declined" + why + ". If there is another reserve room, Settle will request it automatically."
+			return "The host declined" + why + ". If there are any reserve rooms left, Settle will automatically request the next one."
 		}
 		return "The host declined" + why + ". The nights are available for other guests. Find another room for " + s.guest() + "."
 	case marketplace.StateWithdrawn:
@@ -227,8 +228,8 @@ func (s *screen) expired() string {
 			"Request this room again, or find another room.", f.Facts.Deadline)
 	}
 	if s.can(marketplace.ActRelease) {
-		return fmt.Sprintf("This booking expired because %s did not confirm by %s. The nights are still being held. "+
-			"Release them for other guests, or send a message to ask what happened.", s.lead(), f.ConfirmBy)
+		return fmt.Sprintf("This booking expired because %s did not confirm it by %s. The nights are still being held. "+
+			"Select “Release nights” to make them available to other guests, or send a message to ask what happened.", s.lead(), f.ConfirmBy)
 	}
 	if f.Held.Nights() > 0 {
 		return fmt.Sprintf("This booking was not confirmed by %s. The host may still be holding the nights. "+

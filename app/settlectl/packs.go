@@ -15,13 +15,13 @@ import (
 
 // packsCmd saves many people's packs in one folder.
 type packsCmd struct {
-	Out      string           `placeholder:"FOLDER" type:"path" help:"Where to save the packs. The folder is created if needed."`
+	Out      string           `placeholder:"FOLDER" type:"path" help:"The folder to save the packs in. Settle creates the folder if it does not exist."`
 	From     marketplace.Date `placeholder:"DATE" help:"Only include people who arrive on or after this date. Default: today."`
 	To       marketplace.Date `placeholder:"DATE" help:"Only include people who arrive before this date."`
 	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation. Default: everyone you can create a pack for."`
 	Arrivals []string         `placeholder:"ID" help:"Create packs for these people, instead of choosing by date or organisation."`
 	Format   string           `enum:"pdf,html" default:"pdf" help:"The file format: pdf or html. If a pack cannot be created as a PDF, it is saved as a web page."`
-	Language string           `placeholder:"L" help:"The language for your trust’s pack text, by name or code. Default: English."`
+	Language string           `placeholder:"L" help:"The language to use for your trust’s own text in the packs. Enter its name or code. Default: English."`
 	Large    bool             `help:"Use large print (18 point)."`
 	Complete bool             `help:"Only save packs that have no missing details."`
 	DryRun   bool             `help:"List the missing details without saving any packs."`

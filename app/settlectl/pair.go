@@ -12,7 +12,7 @@ import (
 // pairingsCmd lists arrivals with their volunteers.
 type pairingsCmd struct {
 	Mine    bool   `help:"Only show matches where you are the volunteer or the lead."`
-	Open    bool   `help:"Only show matches that are active or waiting for a reply."`
+	Open    bool   `help:"Only show matches that are active or are waiting for a reply."`
 	Arrival string `placeholder:"ARRIVAL" help:"Only show matches for this arrival."`
 	Limit   int    `default:"100" help:"The maximum number of rows to show, up to 1,000."`
 }
@@ -95,10 +95,10 @@ type pairCmd struct {
 	Decline     pairDeclineCmd     `cmd:"" help:"Decline a request."`
 	Stop        pairStopCmd        `cmd:"" help:"Stop helping someone. You do not need to give a reason. Settle will look for another volunteer."`
 	TakeBack    pairTakeBackCmd    `cmd:"" help:"Withdraw a request, or cancel one that was accepted."`
-	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help went ahead."`
-	NotDone     pairNotDoneCmd     `cmd:"" help:"Record that one-off help did not go ahead."`
+	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help, such as an airport pickup, took place."`
+	NotDone     pairNotDoneCmd     `cmd:"" help:"Record that one-off help, such as an airport pickup, did not take place."`
 	End         pairEndCmd         `cmd:"" help:"Record that ongoing help, such as mentoring, has finished."`
-	Contact     pairContactCmd     `cmd:"" help:"Record that you have been in touch. Settle does not record what you talked about."`
+	Contact     pairContactCmd     `cmd:"" help:"Record that you have been in touch with the person you are helping. Settle does not record what you talked about."`
 	Phone       pairPhoneCmd       `cmd:"" help:"Add the volunteer’s phone number to the arrival pack."`
 	WantsToMove pairWantsToMoveCmd `cmd:"" help:"Tell the recruitment lead that a guest wants to move to another room. The host will not be told."`
 }
@@ -112,13 +112,14 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID) error {
 	for i := range rows {
 		if r := &rows[i]; r.Pairing == id {
 			if r.Consented {
-				e.say("The acceptance has been saved. It will be confirmed once the computer that manages this offer receives it.")
+				e.say("This request has been accepted. It will be confirmed automatically when the computer that manages " +
+					"this offer next connects.")
 			}
 			return e.answer(struct {
 				Pairing string `json:"pairing"`
 				State   string `json:"state"`
 			}{id.String(), r.State.String()}, func(p *paper) {
-				p.f("%s  %s: %s for %s, by %s\n", short(id), r.State.Label(), r.Kind.Label(), line(r.Guest), line(r.Volunteer))
+				p.f("%s  %s: %s for %s (volunteer: %s)\n", short(id), r.State.Label(), r.Kind.Label(), line(r.Guest), line(r.Volunteer))
 			})
 		}
 	}
@@ -242,7 +243,7 @@ func (c *pairStopCmd) Run(e *env) error {
 // pairPhoneCmd records the volunteer's number.
 type pairPhoneCmd struct {
 	pairingArg
-	Number string `arg:"" help:"The phone number. Leave it empty to remove the number."`
+	Number string `arg:"" help:"The phone number. To remove the number, enter an empty value."`
 }
 
 // Run records it.
@@ -255,7 +256,7 @@ func (c *pairPhoneCmd) Run(e *env) error {
 // pairWantsToMoveCmd passes on a wish for another room.
 type pairWantsToMoveCmd struct {
 	pairingArg
-	FollowedUp bool `help:"Record that the request to move has been followed up."`
+	FollowedUp bool `help:"Record that someone has followed up the guest’s request to move."`
 }
 
 // Run records it.

@@ -13,12 +13,12 @@ import (
 // pairAskCmd asks one volunteer, or several in turn.
 type pairAskCmd struct {
 	Who     string                 `arg:"" optional:"" name:"id" help:"The ID of the arrival or colleague. You can enter just the first 6 characters."`
-	Arrival string                 `placeholder:"ARRIVAL" help:"The ID of the arrival or colleague, if you have not entered it after the command."`
+	Arrival string                 `placeholder:"ARRIVAL" help:"The ID of the arrival or colleague. You can also enter the ID on its own, without --arrival."`
 	Kind    *marketplace.OfferKind `placeholder:"KIND" help:"Ask the most suitable volunteers for this type of help, one after another."`
-	Offers  []string               `placeholder:"OFFER" help:"Up to 8 volunteers to ask, in the order you list them. Use this with --kind."`
-	Offer   string                 `placeholder:"OFFER" help:"Ask only this volunteer."`
+	Offers  []string               `placeholder:"OFFER" help:"The IDs of up to 8 offers. Settle asks the volunteers in the order you list them. Use this with --kind."`
+	Offer   string                 `placeholder:"OFFER" help:"The ID of an offer. Settle only asks the volunteer who made this offer."`
 	Instead string                 `placeholder:"PAIRING" help:"The match to replace. Settle asks the same volunteer again, unless you choose another with --offer."`
-	At      time.Time              `placeholder:"INSTANT" help:"The date and time, such as 2026-12-08T10:00:00Z. For a pickup, the default is the time the flight lands."`
+	At      time.Time              `placeholder:"INSTANT" help:"The date and time the help is needed, such as 2026-12-08T10:00:00Z. For a pickup, the default is the time the flight lands."`
 	Note    string                 `help:"A note for the volunteer."`
 }
 
@@ -35,7 +35,7 @@ func (c *pairAskCmd) Run(e *env) error {
 	case !byHand && c.Kind == nil, byHand && len(c.Offers) > 0:
 		return usageError{errors.New("use either --kind to ask volunteers one after another, or --offer to ask only one")}
 	case !byHand && *c.Kind == marketplace.OfferPickup && !c.At.IsZero():
-		return usageError{errors.New("with --kind, a pickup is always at the landing time. " +
+		return usageError{errors.New("if you use --kind, the pickup must be at the time the flight lands. " +
 			"To ask for a different time, use --offer with --at")}
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {

@@ -19,7 +19,7 @@ type passphraseCmd struct {
 
 // setPassphraseCmd sets it.
 type setPassphraseCmd struct {
-	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file with the new passphrase on its first line. If you leave this out, you will be asked to type it. When you first set a passphrase, the default is the file named in SETTLE_PASSPHRASE_FILE."`
+	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file with the new passphrase on its first line. If you do not give a file, Settle asks you to type the passphrase. If you do not have a passphrase yet, Settle first checks for a file named in SETTLE_PASSPHRASE_FILE."`
 }
 
 // Run sets it.
@@ -51,7 +51,8 @@ func (c *setPassphraseCmd) Run(e *env) error {
 
 func (e *env) askTwice() (string, error) {
 	if !atTerminal() {
-		return "", usageError{errors.New("you cannot type a passphrase because there is no terminal. Use --passphrase-file instead")}
+		return "", usageError{errors.New("Settle cannot ask for a passphrase because this command is not running in a " +
+			"terminal. Use --passphrase-file instead")}
 	}
 	first, err := e.ask("New passphrase: ")
 	if err != nil {
@@ -128,7 +129,7 @@ func renewed(done sqlite.Reissued) string {
 		return "The changes you have already made are not affected."
 	}
 	said := plural.Count(done.Cut, "change was", "changes were") + " made after the data folder was copied. " +
-		"The old key no longer applies to this work on any computer. " +
+		"Changes made with the old key since then are no longer valid on any computer. " +
 		plural.Count(done.Entries, "change has", "changes have") + " been saved again with the new key."
 	if done.Left > 0 {
 		said += fmt.Sprintf(" %d could not be saved again, so check your most recent work.", done.Left)

@@ -14,8 +14,8 @@ import (
 // termsFlags change payment terms. What is not given stays as it is.
 type termsFlags struct {
 	Nights *int   `placeholder:"N" help:"The number of nights the trust pays for. The guest pays for the rest."`
-	To     string `enum:",host,trust" default:"" placeholder:"host|trust" help:"Who the guest pays. If the guest pays the trust, the trust passes the rent on to the host."`
-	When   string `enum:",weekly,monthly,month-end,unset" default:"" placeholder:"WHEN" help:"When the guest pays: weekly (in advance), monthly (in advance), month-end or unset."`
+	To     string `enum:",host,trust" default:"" placeholder:"host|trust" help:"Whether the guest pays the host or the trust. If the guest pays the trust, the trust passes the rent on to the host."`
+	When   string `enum:",weekly,monthly,month-end,unset" default:"" placeholder:"WHEN" help:"When the guest pays: weekly (in advance), monthly (in advance) or month-end. Use “unset” to clear this setting."`
 }
 
 var payerCodes = []string{marketplace.PayerUnset: "unset", marketplace.PayerGuest: "guest", marketplace.PayerTrust: "trust"}
@@ -62,10 +62,10 @@ func termsOf(t marketplace.PaymentTerms) termsOut {
 
 // paysCmd shows or sets a trust's default.
 type paysCmd struct {
-	Org   organisation `placeholder:"TRUST" help:"The trust to show or change. Default: your organisation."`
-	Payer string       `enum:",guest,trust,unset" default:"" placeholder:"guest|trust|unset" help:"Who pays the rent. If you choose trust, it pays for every night unless you use --nights."`
+	Org   organisation `placeholder:"TRUST" help:"The trust whose payment settings you want to see or change. Default: your organisation."`
+	Payer string       `enum:",guest,trust,unset" default:"" placeholder:"guest|trust|unset" help:"Who pays the rent. If you choose “trust”, the trust pays for every night unless you use --nights."`
 	termsFlags
-	From marketplace.Date `placeholder:"DATE" help:"Apply this to people whose first night is on or after this date. Default: today."`
+	From marketplace.Date `placeholder:"DATE" help:"Apply these settings to people whose first night is on or after this date. Default: today."`
 }
 
 // Run sets the default if a flag asks for that, and lists the defaults.
@@ -106,7 +106,7 @@ func printDefaults(e *env, facts marketplace.PaymentFacts) error {
 		Org      string       `json:"org"`
 		Defaults []defaultOut `json:"defaults"`
 	}{facts.Org, list(all)}, func(p *paper) {
-		p.f("%s\n", cmp.Or(strings.Join(sentences, "\n"), "You have not set who pays by default. "+
+		p.f("%s\n", cmp.Or(strings.Join(sentences, "\n"), "You have not set who normally pays the rent. "+
 			"To set this, run a command like:\n    settlectl pays --nights 28 --when weekly"))
 	})
 }
@@ -114,7 +114,7 @@ func printDefaults(e *env, facts marketplace.PaymentFacts) error {
 // bookPaysCmd shows or sets who pays for one stay.
 type bookPaysCmd struct {
 	bookingArg
-	Payer string `enum:",guest,trust,default" default:"" placeholder:"guest|trust|default" help:"Who pays the rent. If you choose trust, it pays for every night unless you use --nights or --until."`
+	Payer string `enum:",guest,trust,default" default:"" placeholder:"guest|trust|default" help:"Who pays the rent. If you choose “trust”, the trust pays for every night unless you use --nights or --until."`
 	termsFlags
 	Until   marketplace.Date   `placeholder:"DATE" help:"The last night that the trust pays for."`
 	Deposit *marketplace.Pence `placeholder:"AMOUNT" help:"The deposit that the host has asked for, such as £100 (or 10000 in pence). Use 0 to remove it."`

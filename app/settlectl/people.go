@@ -11,12 +11,12 @@ import (
 type memberCmd struct {
 	Add    memberAddCmd    `cmd:"" help:"Add a person who does not use Settle on a computer, such as a volunteer you contact by phone."`
 	Roles  memberRolesCmd  `cmd:"" help:"Change a person's roles or organisation."`
-	Choose memberChooseCmd `cmd:"" help:"Choose which computer to keep when several have used the same invitation. The others are removed. You can also use this to approve a computer that joined just as its invitation was withdrawn, or changed its key just as it was removed."`
+	Choose memberChooseCmd `cmd:"" help:"Choose which computer to keep when several have used the same invitation. The others are removed. You can also approve a computer that joined while its invitation was being withdrawn. The same applies to a computer that changed its key while it was being removed."`
 
 	Withdraw   memberWithdrawCmd   `cmd:"" help:"Withdraw an unused invitation, for example if it was sent to the wrong person."`
 	Contact    memberContactCmd    `cmd:"" help:"Show or change a member’s email address and phone number, and whether they get emails."`
-	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s calendars and sends its emails."`
-	TakeOver   memberTakeOverCmd   `cmd:"" help:"Transfer all calendars and offers from a lost computer to this one."`
+	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s room calendars and sends its emails."`
+	TakeOver   memberTakeOverCmd   `cmd:"" help:"Transfer all the room calendars and offers of help that a lost computer managed to this computer."`
 	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost because 2 computers were using the same key. Use this command if settlectl today tells you to."`
 }
 

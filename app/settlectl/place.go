@@ -24,7 +24,7 @@ type placeCmd struct {
 	MaxRent  marketplace.Pence `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
 	Pin      []string          `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else."`
 	Together []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
-	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"A second place that a person needs to live near. Settle does not save this."`
+	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"A place that a person needs to live near, as well as their workplace. Settle does not save this place."`
 	Options  string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
 	DryRun   bool              `help:"Show the suggestions without sending any requests."`
 }
@@ -96,7 +96,8 @@ func (c *placeCmd) Run(e *env) error {
 		}
 		switch calls := p.Calls(); {
 		case len(p.Lines) == 0:
-			e.say("Nobody needs a bed. Everyone already has a bed or an open request. To see the requests, run settlectl calls.")
+			e.say("There is nobody to find a bed for. Everyone already has a bed or an open request. " +
+				"To see the requests, run settlectl calls.")
 		case c.DryRun || p.Stopped || len(calls) == 0:
 			e.say("%s No requests were sent.", p.Summary())
 		default:
@@ -185,7 +186,7 @@ func (e *env) toPlace(s *sqlite.Store, m *cohort.Market, typed ...string) (all [
 			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator or a recruitment lead at %s can "+
 				"find a bed for %s.", a.Org, line(a.Name))
 		}
-		e.say("%s has not been included because they do not need a bed or already have an open request.", line(a.Name))
+		e.say("%s has not been included. Either they do not need a bed, or they already have an open request.", line(a.Name))
 	}
 	return all, nil
 }

@@ -16,8 +16,8 @@ type pledgeCmd struct {
 	Add    pledgeAddCmd    `cmd:"" help:"Add a pledge."`
 	Change pledgeChangeCmd `cmd:"" help:"Change the wording, owner or due date of a pledge."`
 	Done   pledgeStateCmd  `cmd:"" help:"Mark a pledge as done."`
-	Drop   pledgeStateCmd  `cmd:"" help:"Drop a pledge."`
-	Reopen pledgeStateCmd  `cmd:"" help:"Reopen a pledge that was done or dropped."`
+	Drop   pledgeStateCmd  `cmd:"" help:"Drop a pledge that will not go ahead."`
+	Reopen pledgeStateCmd  `cmd:"" help:"Reopen a pledge that was marked as done or dropped."`
 }
 
 type pledgeOut struct {
@@ -43,7 +43,7 @@ func pledgesOut(p *assess.Progress, pledges []marketplace.Pledge) ([]pledgeOut, 
 }
 
 type pledgeListCmd struct {
-	All bool `help:"Show the pledges of every organisation."`
+	All bool `help:"Show pledges from all organisations."`
 	ownOrgFlag
 }
 
@@ -70,7 +70,7 @@ func (c *pledgeListCmd) Run(e *env) error {
 type pledgeAddCmd struct {
 	Text  string           `arg:"" optional:"" help:"The wording of the pledge, starting with 'I will' or 'We will'. Default: the suggested pledge for the item you choose with --item."`
 	Due   marketplace.Date `required:"" placeholder:"DATE" help:"The date the pledge is due."`
-	Item  string           `help:"The self-assessment item that the pledge relates to, such as welcome."`
+	Item  string           `help:"The self-assessment item that the pledge relates to, such as “welcome”."`
 	Owner string           `placeholder:"PERSON" help:"The person responsible for the pledge, by name or ID. Default: you."`
 	ownOrgFlag
 }

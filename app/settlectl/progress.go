@@ -49,7 +49,7 @@ func (c documentFlags) writeDocument(e *env, r report.Report, asJSON any) error 
 }
 
 type coverCmd struct {
-	Months int `default:"12" help:"How many months to look back. Only people who arrived in that time are counted. Default: 12."`
+	Months int `default:"12" help:"The number of past months to include. Only people who arrived in those months are counted. Default: 12."`
 	documentFlags
 }
 

@@ -9,7 +9,7 @@ import (
 type recoverCmd struct {
 	File           string `arg:"" type:"path" help:"The recovery file."`
 	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file with the recovery passphrase on its first line."`
-	Stolen         string `and:"stolen" placeholder:"DEVICE" help:"The ID of a stolen computer to remove first. Settle will undo any changes made on it since it was stolen."`
+	Stolen         string `and:"stolen" placeholder:"DEVICE" help:"The ID of a stolen computer to remove before you recover access. Settle will undo any changes made on it since it was stolen."`
 	Since          string `and:"stolen" placeholder:"WHEN" help:"When the computer was stolen."`
 }
 
@@ -45,8 +45,8 @@ func (c *recoverCmd) Run(e *env) error {
 			if !stolen.IsZero() {
 				p.f("Computer %s has been removed with effect from %s.\n", stolen.String()[:shortDigits], since)
 			}
-			p.f("%s is now a registrar. The other registrars and coordinators will see a task telling them this. "+
-				"Next, invite a second registrar and put the recovery file back in a safe place.\n", line(me.Name))
+			p.f("%s is now a Settle registrar (who manages access). The other registrars and coordinators will be told "+
+				"about this in their tasks. Next, invite a second registrar and put the recovery file back in a safe place.\n", line(me.Name))
 		})
 	})
 }

@@ -48,7 +48,7 @@ type workplaceOut struct {
 }
 
 type workplacesCmd struct {
-	Words []string `arg:"" optional:"" help:"Search for workplaces anywhere in England by name, town, postcode or employer. Default: list local workplaces."`
+	Words []string `arg:"" optional:"" help:"Search for workplaces anywhere in England by name, town, postcode or employer. If you leave this out, Settle lists local workplaces."`
 }
 
 // Run lists workplaces.
@@ -83,7 +83,7 @@ func (c *workplaceAddCmd) Run(e *env) error {
 }
 
 type workplaceChangeCmd struct {
-	Code     string       `arg:"" help:"The code for the workplace, from settlectl workplaces."`
+	Code     string       `arg:"" help:"The workplace code. To find it, run settlectl workplaces."`
 	Name     string       `help:"The new name."`
 	Postcode string       `help:"The new postcode."`
 	Org      organisation `placeholder:"EMPLOYER" help:"The new employer, by name or code."`

@@ -20,7 +20,7 @@ type reportFlags struct {
 	Follow   bool                 `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
 	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
 	Out      string               `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
-	Internal bool                 `help:"Show the small numbers that are normally hidden, with a warning on every page. Only coordinators can do this."`
+	Internal bool                 `help:"Show the low figures that are normally hidden to protect privacy. Every page will include a warning. Only coordinators can do this."`
 }
 
 func (c *reportFlags) filter() marketplace.NightsFilter {
@@ -33,12 +33,13 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 		return err
 	}
 	if c.From != 0 && c.To != 0 && c.To <= c.From {
-		return marketplace.Errorf(marketplace.Invalid, "The dates %s to %s do not cover any days. Enter a later date for --to.", c.From.Long(), c.To.Long())
+		return marketplace.Errorf(marketplace.Invalid, "The end date must be after the start date. You entered %s to %s. "+
+			"Enter a later date for --to.", c.From.Long(), c.To.Long())
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if c.Internal && !me.Roles.Has(marketplace.RoleCoordinator) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see the small numbers that reports "+
-				"normally hide. Run the command again without --internal.")
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see the low figures that are "+
+				"normally hidden to protect privacy. Run the command again without --internal.")
 		}
 		orgs, err := s.Organisations(e.ctx)
 		if err != nil {

@@ -68,14 +68,14 @@ func (c *eraseCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if out.Waiting == 0 {
-				p.f("Their details have been erased from this computer. They will be erased from other computers when " +
-					"those next connect.\n")
+				p.f("This person’s details have been erased from this computer. " +
+					"They will be erased from each of the other computers when it next connects.\n")
 			} else {
-				p.f("Everything you entered about this person has been erased. "+
-					"Colleagues entered %s, which will be erased the next time they or a coordinator connect.\n",
+				p.f("Everything you entered about this person has been erased. Your colleagues entered %s. "+
+					"Settle will erase that information when those colleagues or a coordinator next connect.\n",
 					plural.Of(out.Waiting, "more item"))
 			}
-			p.f("Backups, packs and other saved files still contain their details.\n")
+			p.f("Backups, packs and other saved files still contain this person’s details.\n")
 			if !out.Closed {
 				p.f("Their record is still open. If they are not coming, run this command to cancel their bookings and "+
 					"volunteer help:\n    settlectl close %s\n", short(out.Arrival))

@@ -172,8 +172,8 @@ func showRoom(p *paper, d *marketplace.RoomDetail) {
 	f := &d.Facts
 	lines(p,
 		"Room", d.ID.String(), "Title", d.Title, "Status", d.StateNow.Label(), "Location", f.Outcode+", "+f.Area,
-		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
-		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of home", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
+		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average rent %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
+		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of property", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
 		"Features", strings.Join(f.Features.Labels(), ", "), "Still to complete", strings.Join(append(f.Guards.Missing(), d.Undeclared()...), "; "),
 		"Over the cap", yes(d.Reprice), "Requests", d.Instant.Label(), "House rules", d.Rules, "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Description", d.Description,
 	)
@@ -241,8 +241,8 @@ func (c *searchRoomsCmd) Run(e *env) error {
 		Guests: c.Guests, Limit: c.Limit,
 	}
 	if !search.Dates.Valid() {
-		return marketplace.Errorf(marketplace.Invalid, "You cannot search for %s. Enter a leaving date that is 1 to 1,200 "+
-			"nights after the first night.", search.Dates)
+		return marketplace.Errorf(marketplace.Invalid, "You cannot search for a stay from %s. "+
+			"Enter a leaving date that is between 1 and 1,200 days after the arrival date.", search.Dates)
 	}
 	if c.Within < 0 {
 		return marketplace.Errorf(marketplace.Invalid, "The distance for --within must be 0 kilometres or more.")
@@ -257,7 +257,7 @@ func (c *searchRoomsCmd) Run(e *env) error {
 		}
 		search.Near, search.Lat, search.Lon = true, place.Lat, place.Lon
 		if !e.json {
-			e.say("Near %s (%s)", place.Name, place.Code)
+			e.say("Searching near %s (%s)", place.Name, place.Code)
 		}
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {

@@ -17,7 +17,7 @@ import (
 // syncCmd syncs with peers once.
 type syncCmd struct {
 	Once    bool          `help:"Stop as soon as this computer is up to date with the computers it can reach."`
-	Timeout time.Duration `default:"1m" help:"How long to wait for data before giving up."`
+	Timeout time.Duration `default:"1m" help:"How long to wait for data before stopping, such as 30s."`
 	networkFlags
 }
 
@@ -64,7 +64,7 @@ func (e *env) catchUp(s *sqlite.Store, o replication.Options, timeout time.Durat
 	}
 	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
 	if err := e.answer(out, func(p *paper) {
-		p.f("This computer now has %s (%d new) and is up to date with %s.\n", plural.Count(int(out.Entries), "change", "changes"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
+		p.f("This computer is up to date with %[3]s. It now has %[1]s in total (%[2]d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
 	}); err != nil || done {
 		return err
 	}
@@ -129,7 +129,7 @@ func areOf(n uint64) string {
 
 // nobodyAnswered lists the addresses dialled and the time of the last contact.
 func nobodyAnswered(s replication.Status) string {
-	called := "This computer does not have an address to connect to. Enter one with --join"
+	called := "This computer does not have an address for any other computer. Enter one with --join"
 	switch {
 	case len(s.Silent) > 0:
 		called = "There was no response from " + line(strings.Join(s.Silent, ", "))
@@ -143,7 +143,7 @@ func nobodyAnswered(s replication.Status) string {
 		}
 	}
 	if !last.IsZero() {
-		called += ". This computer last connected to another computer on " + marketplace.InstantOf(last).String()
+		called += ". The last connection to another computer was on " + marketplace.InstantOf(last).String()
 	}
 	return called + ". Nothing has been lost. Try again when the network is available."
 }
@@ -151,7 +151,7 @@ func nobodyAnswered(s replication.Status) string {
 // joinCmd joins with an invitation.
 type joinCmd struct {
 	Invitation string        `arg:"" help:"The invitation file or code."`
-	Timeout    time.Duration `default:"1m" help:"How long to wait for a response from other computers before giving up."`
+	Timeout    time.Duration `default:"1m" help:"How long to wait for a response from other computers, such as 30s."`
 	networkFlags
 }
 
@@ -184,8 +184,8 @@ func invitationOf(text string) (replication.Invitation, error) {
 		return replication.ReadInvitation(text)
 	}
 	if !strings.HasPrefix(strings.ToUpper(strings.TrimSpace(text)), "SETTLE") {
-		return replication.Invitation{}, marketplace.Errorf(marketplace.Invalid, "Settle cannot find a file called %s, and "+
-			"this is not an invitation code. Check where you saved the invitation file, or enter the code, which starts "+
+		return replication.Invitation{}, marketplace.Errorf(marketplace.Invalid, "%s is not an invitation code, and Settle "+
+			"cannot find a file with that name. Check where you saved the invitation file, or enter the code, which starts "+
 			"with SETTLE.", line(text))
 	}
 	return replication.ParseInvitation(text)
@@ -210,8 +210,9 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 			e.say("%s When you get a new invitation, use it with a different data folder. You can delete the contents of %s.", sentence, line(s.Dir()))
 			return errReported
 		}
-		e.say("%s Your invitation has been saved. Run settlectl sync --once to try again, or settlectl node to keep "+
-			"trying. If there is no network, use settlectl bundle.", sentence)
+		e.say("%s Your invitation has been saved. To try again, run settlectl sync --once. "+
+			"To keep trying automatically, run settlectl node. If there is no network, use settlectl bundle to join with a "+
+			"transfer file.", sentence)
 	} else if err := replication.Joined(e.ctx, s); err != nil {
 		return err
 	}

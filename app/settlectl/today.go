@@ -19,7 +19,7 @@ type todayCmd struct {
 	Urgent   bool                 `xor:"list" help:"List everything that needs doing today. Each person appears once."`
 	Arriving bool                 `xor:"list" help:"List everyone who is arriving today or tonight."`
 	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List all tasks of one type, such as place_arrival."`
-	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide a Get started step on this computer, such as view_rent_cap."`
+	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the “Get started” steps, such as view_rent_cap. It is only hidden on this computer."`
 }
 
 // taskOut is one thing that needs the user.
@@ -162,7 +162,7 @@ func showSummary(p *paper, a *today.Agenda) {
 		p.f("    %s: %s\n", today.KindOf(t.Kind).Button, line(cmp.Or(firstStepLines[t.Kind], a.RecoveryFile)))
 		p.f("    Skip: %s\n", words("today --skip", string(t.Kind)))
 	}
-	heading("Journeys (settlectl gaps)", len(a.Journeys))
+	heading("Arrivals’ progress (for details, run settlectl gaps)", len(a.Journeys))
 	showTasks(p, a.Journeys)
 }
 

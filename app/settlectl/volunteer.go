@@ -14,7 +14,7 @@ import (
 type volunteerCmd struct {
 	Person     string   `arg:"" optional:"" help:"The ID of the volunteer. You can enter just the first 6 characters. Default: you."`
 	Limit      *int     `placeholder:"N" help:"The maximum number of people to support at one time, across all offers. Use 0 to remove the limit."`
-	Away       []string `placeholder:"FIRST..LAST" help:"Add dates when you are away, such as 2027-02-01..2027-02-14. Enter none to clear all your away dates."`
+	Away       []string `placeholder:"FIRST..LAST" help:"Add dates when you are away, such as 2027-02-01..2027-02-14. Enter “none” to clear all these dates."`
 	FromAbroad *string  `enum:"yes,no" placeholder:"yes|no" help:"Whether to let other staff know that you have also moved to the UK from overseas."`
 	Group      *string  `help:"Your staff group, such as nurse."`
 	Workplace  *string  `help:"The name or code of your hospital or other workplace."`
@@ -65,7 +65,7 @@ func (c *volunteerCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			lines(p, "Volunteer", w.Name, "Limit", limit, "Supporting", fmt.Sprint(w.Supporting), "Requests in the last 14 days", fmt.Sprint(w.Asked),
-				"Away", strings.Join(away, ", "), "Also moved to the UK", yes(w.FromAbroad), "Staff group", w.Group, "Workplace", ref.SiteName(w.Site))
+				"Away", strings.Join(away, ", "), "Moved to the UK from overseas", yes(w.FromAbroad), "Staff group", w.Group, "Workplace", ref.SiteName(w.Site))
 		})
 	})
 }

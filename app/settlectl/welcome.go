@@ -11,10 +11,10 @@ import (
 
 // offersCmd lists what volunteers offer.
 type offersCmd struct {
-	Kind     string           `placeholder:"KIND" help:"Only show this type of help: ${kinds}."`
+	Kind     string           `placeholder:"KIND" help:"Only show one type of help. Choose from: ${kinds}."`
 	Language string           `placeholder:"LANGUAGE" help:"Only show volunteers who speak this language, such as Malayalam or ml."`
 	On       marketplace.Date `placeholder:"DATE" help:"Only show offers that are available on this date."`
-	Near     string           `placeholder:"POSTCODE" help:"Only show offers near this postcode. Enter a full postcode or its first part."`
+	Near     string           `placeholder:"POSTCODE" help:"Only show offers near this postcode. Enter a full postcode or just the first part."`
 	Airport  string           `placeholder:"AIRPORT" help:"Only show volunteers who cover this airport, such as Heathrow or LHR."`
 	Open     bool             `help:"Only show offers that are currently taking requests."`
 	Mine     bool             `help:"Only show your own offers."`

@@ -10,7 +10,8 @@ func (s *stage) directory() {
 	s.listInDirectory("RA2", []directory.Details{
 		{Category: directory.Event, Name: "Welcome tea for new colleagues", Date: s.date(-12), Times: "3pm to 5pm", Address: "Education centre"},
 		{Category: directory.Event, Name: "Welcome tea for new colleagues", Date: s.date(16), Times: "3pm to 5pm", Address: "Education centre", Description: "Meet others who have just arrived. Families are welcome."},
-		{Category: directory.Wellbeing, Name: "Staff counselling", Phone: "01632 960 114", Times: "Monday to Friday, 8am to 6pm", Description: "Up to 6 free sessions. We will not tell your manager."},
+		{Category: directory.Wellbeing, Name: "Staff counselling", Phone: "01632 960 114", Times: "Monday to Friday, 8am to 6pm", Description: "You can have up to " +
+			"6 free sessions. We will not tell your manager."},
 		{Category: directory.Network, Name: "International staff network", Email: "network@example.org", Times: "First Tuesday of the month, 1pm", Description: "Run by colleagues who trained outside the UK."},
 		{Category: directory.Landlord, Name: "Tanyard Lane Lettings", Phone: "01632 960 552", Description: "Accepts a letter " +
 			"from the trust instead of a reference from a UK landlord."},

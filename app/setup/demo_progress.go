@@ -46,9 +46,9 @@ var demoTrusts = []demoTrust{
 var demoEvidence = map[string][3]string{
 	"data":      {"We do not hold exit interviews.", "Only nurses are offered an exit interview.", "We review exit interviews every quarter."},
 	"contact":   {"Most people only hear from the agency before they arrive.", "Welcome calls are often late when we are busy.", "We book a welcome call when we make the job offer."},
-	"welcome":   {"People have to make their own way here from the airport.", "There is often nobody to meet people who land at the weekend.", "Feedback on the first week is very good."},
+	"welcome":   {"People have to make their own way here from the airport.", "There is often nobody to meet people who land at the weekend.", "New staff give very good feedback about their first week."},
 	"belonging": {"We do not have our own buddy scheme.", "Night staff cannot get to network meetings.", "Every ward has a trained buddy."},
-	"growth":    {"Overseas experience does not count towards band 6.", "Only some managers offer career conversations.", "Our band 6 programme is full."},
+	"growth":    {"Overseas experience does not count when staff apply for band 6 posts.", "Only some managers offer career conversations.", "All the places on our band 6 programme have been filled."},
 }
 
 // progress schedules what the Progress page and the board paper show.
@@ -74,7 +74,7 @@ func (s *stage) progress() {
 	}
 	var kept marketplace.ID
 	s.founderActs(-190, 22, func() marketplace.Command {
-		return assess.MakePledge{Org: founderOrg, Item: "contact", Text: "I will book a welcome call with every job offer.", Due: s.date(-90)}
+		return assess.MakePledge{Org: founderOrg, Item: "contact", Text: "I will book a welcome call whenever we make a job offer.", Due: s.date(-90)}
 	}, func(id marketplace.ID) { kept = id })
 	founder(-100, func() marketplace.Command { return assess.ChangePledge{Pledge: kept, State: marketplace.PledgeDone} })
 	for _, c := range largerCohorts() {

@@ -70,7 +70,7 @@ func demoHosts() []demoHost {
 		{"Beth Carver", "RTK", "KT15", "41 Crouch Oak Lane, Addlestone", 1, 0, []string{"en", "de"}, "I have 2 cats. " +
 			"Please be quiet during the day if anyone is sleeping after a night shift.", "It’s the blue door next to the bakery.", 2, false},
 		{"Lucy Amankwah", "RXX", "KT22", "18 Gravel Hill, Leatherhead", 2, 0, []string{"en", "ak", "ee"}, "You’re welcome to " +
-			"join us for Sunday lunch. Please leave the bathroom free by 7am.", "Ring the top bell, and mind the step.", 1, false},
+			"join us for Sunday lunch. Please finish in the bathroom by 7am.", "Ring the top bell, and mind the step.", 1, false},
 		{"Peter Lindqvist", "RTP", "RH2", "5 Heathfield Close, Reigate", 2, 0, []string{"en", "sv"}, "Please keep bikes in " +
 			"the shed. The recycling goes out on Thursdays.", "Come through the garden to the back door.", 1, false},
 		{"Carol Deakin", "RA2", "GU7", "2 Weyside, Godalming", 1, 0, []string{"en"}, "This is a women-only home, and the kitchen is vegetarian.", "Number 2 is the cottage behind number 4.", 2, false},
@@ -84,7 +84,7 @@ func demoRooms() []demoRoom {
 		{key: "lark", host: founderName, org: "RA2", outcode: "GU1", share: 80, title: "Small room with a view of the garden", about: "A quiet single room " +
 			"at the back of the house. You’re welcome to use the garden too.", bed: single, bath: common, features: basics | marketplace.Garden | marketplace.Lock, look: picture{1, 1}},
 		{key: "sewing", host: founderName, org: "RA2", outcode: "GU1", share: 82, draft: true, title: "Small back bedroom", about: "This room is not ready yet.", bed: single, bath: common, features: basics, look: picture{4, 5}},
-		{key: "tannery", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 86, title: "Quiet double, five minutes from Royal Surrey", about: "I’m a retired " +
+		{key: "tannery", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 86, title: "Quiet double room, five minutes from Royal Surrey", about: "I’m a retired " +
 			"theatre nurse, so I know how tiring night shifts are. The room is very quiet and has blackout blinds.", bed: double, bath: common, features: quiet | marketplace.BusNearby, look: picture{2, 2}},
 		{key: "tannery2", host: "Joan Whitfield", org: "RA2", outcode: "GU2", share: 78, title: "Single room near the university", about: "A simple, warm room " +
 			"close to the shops and buses. There’s a bike you can borrow.", bed: single, bath: common, features: basics | marketplace.Bicycle | marketplace.Desk, look: picture{3, 3}},
@@ -97,9 +97,9 @@ func demoRooms() []demoRoom {
 			"full-size beds, 2 desks and plenty of storage. It would suit colleagues who already know each other.", bed: twin, bath: common, features: basics | marketplace.Desk | marketplace.CouplesWelcome, look: picture{1, 6}},
 		{key: "ferry", host: "Imran Siddiqui", org: "RTK", outcode: "KT16", share: 82, title: "Room by the river in Chertsey, halal kitchen", about: "St Peter's is 8 " +
 			"minutes away by bus. We have a prayer space at home, and there’s a mosque in Addlestone.", bed: double, bath: common, features: quiet | marketplace.HalalKitchen | marketplace.Parking, look: picture{2, 7}},
-		{key: "crouch", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 74, title: "Cosy double over the bakery", about: "You’ll wake up to " +
+		{key: "crouch", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 74, title: "Cosy double room above the bakery", about: "You’ll wake up to " +
 			"the smell of fresh bread. I work nights myself, so the flat is quiet during the day.", bed: double, bath: common, features: basics | marketplace.TrainNearby | marketplace.TV, look: picture{0, 8}},
-		{key: "crouch2", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 70, title: "Little single with a big desk", about: "Ideal if you’re " +
+		{key: "crouch2", host: "Beth Carver", org: "RTK", outcode: "KT15", share: 70, title: "Small single room with a big desk", about: "Ideal if you’re " +
 			"studying for an exam. You can use the printer in the hall.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.TrainNearby, look: picture{3, 9}},
 		{key: "gravel", host: "Lucy Amankwah", org: "RXX", outcode: "KT22", share: 84, title: "En-suite room above the High Street", about: "You’ll have your " +
 			"own shower and kettle, and a view over Leatherhead. There are trains to Epsom and Guildford.", bed: double, bath: private, features: quiet | marketplace.TrainNearby, look: picture{4, 10}},
@@ -115,7 +115,7 @@ func demoRooms() []demoRoom {
 		{key: "stag2", org: residences, supply: university, outcode: "GU2", share: 87, title: "Student residence: en-suite room on the ground floor", about: "There is step-free " +
 			"access from the street to the room and shower. The laundry is in the next block.", bed: single, bath: private, features: quiet | marketplace.StepFree, look: picture{3, 15}},
 		{key: "stag3", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: standard room", about: "The bathroom is shared by 4 people and the kitchen by 8. The bus stop is a minute’s walk away.", bed: single, bath: common, features: basics | marketplace.Desk | marketplace.Lock, look: picture{3, 16}},
-		{key: "stag4", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: standard room, quiet side", about: "This room overlooks " +
+		{key: "stag4", org: residences, supply: university, outcode: "GU2", share: 74, title: "Student residence: quiet standard room", about: "This room overlooks " +
 			"the playing fields. The bathroom is shared by 4 people.", bed: single, bath: common, features: quiet, look: picture{1, 17}},
 		{key: "stag5", org: residences, supply: university, outcode: "GU2", share: 90, title: "Student residence: studio for two", about: "A studio with a " +
 			"double bed and its own kitchen and shower. It is suitable for couples.", bed: double, bath: private, features: quiet | marketplace.CouplesWelcome, look: picture{4, 18}},
@@ -142,7 +142,7 @@ func demoRooms() []demoRoom {
 		{key: "m1", org: "RA2", outcode: "GU4", share: 75, title: "Double room in Burpham", bed: double, bath: common, features: basics | marketplace.Parking, look: picture{2, 28}},
 		{key: "m2", org: "RA2", outcode: "GU21", share: 77, title: "Room in Woking, close to the station", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: picture{4, 29}},
 		{key: "m3", org: "RA2", outcode: "GU22", share: 82, title: "Loft room in Old Woking", bed: double, bath: private, features: basics | marketplace.Desk, look: picture{0, 30}},
-		{key: "m4", org: "RA2", outcode: "GU3", share: 70, title: "Village room in Normandy, car needed", bed: single, bath: common, features: basics | marketplace.Parking | marketplace.Garden, look: picture{5, 31}},
+		{key: "m4", org: "RA2", outcode: "GU3", share: 70, title: "Room in Normandy village, car needed", bed: single, bath: common, features: basics | marketplace.Parking | marketplace.Garden, look: picture{5, 31}},
 		{key: "m5", org: "RTP", outcode: "RH6", share: 80, title: "Room in Horley, ten minutes from Gatwick", bed: double, bath: common, features: basics | marketplace.TrainNearby, look: picture{1, 32}},
 		{key: "m6", org: "RTP", outcode: "RH4", share: 84, title: "Room in Dorking with a view of the hills", bed: double, bath: common, features: basics | marketplace.Garden, look: picture{2, 33}},
 		{key: "m7", org: "RTP", outcode: "RH1", share: 72, title: "Single room near Redhill station", bed: single, bath: common, features: basics | marketplace.TrainNearby | marketplace.Lock, look: picture{3, 34}},

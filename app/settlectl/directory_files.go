@@ -21,7 +21,7 @@ type importDirectoryCmd struct {
 // Run imports them.
 func (c *importDirectoryCmd) Run(e *env) error {
 	if c.Source != "" {
-		e.say("Settle has ignored --source, because it identifies directory entries by their ID or name.")
+		e.say("You do not need --source for the directory, so Settle has ignored it. Entries are matched by their ID or name.")
 	}
 	return c.run(e, intake.DirectoryColumns, func(s *sqlite.Store, t *intake.Table, a intake.Answers, _ *assets.Reference) (*intake.Plan, error) {
 		a.All = map[string]string{"trust_ods": c.Org}
@@ -43,7 +43,7 @@ func (c *directoryExportCmd) Run(e *env) error {
 			return err
 		}
 		return e.answer(map[string]any{"file": c.File, "rows": len(own)}, func(p *paper) {
-			p.f("Saved %s in %s.\n", plural.Count(len(own), "entry", "entries"), line(c.File))
+			p.f("Saved %s to %s.\n", plural.Count(len(own), "entry", "entries"), line(c.File))
 		})
 	})
 }

@@ -67,7 +67,7 @@ func (c *exportCmd) Run(e *env) error {
 			p.f("In the other system, run settlectl import rooms rooms.csv --unavailable unavailable.csv. " +
 				"Then run settlectl import arrivals and settlectl import offers. " +
 				"You will need to invite people to the other system. Completed steps and encrypted answers have not been " +
-				"exported. The files contain names and addresses, so delete them afterwards.\n")
+				"exported. The files contain names and addresses, so delete them when you have imported them.\n")
 			if out.Rows["directory"] > 0 {
 				p.f("To copy the directory, use settlectl import directory directory.csv.\n")
 			}

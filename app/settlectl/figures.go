@@ -14,7 +14,7 @@ import (
 type figuresCmd struct {
 	Show     figuresShowCmd     `cmd:"" default:"withargs" help:"Show the figures for every year."`
 	Set      figuresSetCmd      `cmd:"" help:"Enter the figures for one group, or the staff survey results."`
-	Import   figuresImportCmd   `cmd:"" help:"Import figures from CSV or XLSX."`
+	Import   figuresImportCmd   `cmd:"" help:"Import figures from a CSV or XLSX file."`
 	Template figuresTemplateCmd `cmd:"" help:"Create an empty spreadsheet to fill in and import."`
 	Remove   figuresRemoveCmd   `cmd:"" help:"Remove the figures for one year."`
 }
@@ -111,8 +111,8 @@ func (c *figuresShowCmd) Run(e *env) error {
 }
 
 type figuresSetCmd struct {
-	Year           figuresYear `required:"" placeholder:"YEAR" help:"The year that the figures cover, such as 2025/26. You can also enter just the year they end in, such as 2026."`
-	Group          string      `default:"all" help:"Who the figures cover. Enter all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown)."`
+	Year           figuresYear `required:"" placeholder:"YEAR" help:"The year that the figures cover, such as 2025/26. You can also enter just the end year, such as 2026."`
+	Group          string      `default:"all" help:"The group that the figures cover. Enter all, a staff group (nursing, medical, ahp, support, other) or where people trained (uk, overseas, unknown)."`
 	Headcount      string      `placeholder:"N" help:"The average number of people in post."`
 	Leavers        string      `placeholder:"N" help:"The number of people who left."`
 	Reason         string      `help:"The main reason for leaving: pay, career, relocation, balance, treatment or other."`

@@ -12,7 +12,7 @@ import (
 
 // guardianCmd shows the Freedom to Speak Up guardians, or sets the details of one.
 type guardianCmd struct {
-	All           bool    `help:"Show the guardians for all organisations."`
+	All           bool    `help:"Show the Freedom to Speak Up guardians for all organisations."`
 	Set           bool    `help:"Enter your own details as a guardian. Any details you leave out will not change."`
 	Phone         *string `placeholder:"TEXT" help:"Your work phone number. All staff can see this."`
 	Hours         *string `placeholder:"TEXT" help:"The days and times when people can phone you."`
@@ -110,7 +110,7 @@ func (e *env) guardianNamed(s *sqlite.Store, typed string) (marketplace.Guardian
 	})
 	if len(all) != 1 {
 		return marketplace.Guardian{}, marketplace.Errorf(marketplace.NotFound,
-			"Settle cannot tell which guardian you mean by %q. Enter a full name from settlectl guardian --all, or an ID "+
+			"Settle is not sure which guardian you mean by %q. Enter a full name from settlectl guardian --all, or an ID "+
 				"from settlectl members.", line(clip(typed)))
 	}
 	return all[0], nil

@@ -18,7 +18,7 @@ type importFlags struct {
 	Rejects string `placeholder:"FILE" type:"path" help:"Save rejected rows to this file, with the reasons. You can then correct the file and import it."`
 	DryRun  bool   `help:"Show what would be imported without changing anything."`
 
-	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Choose which column to use for a field, such as arrival_local='Lands on'. Repeat this option for each field."`
+	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Choose which column to use for a field, such as arrival_local='Landing date'. Repeat this option for each field."`
 	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"Use the same value for every row, such as outcode=LS2, profession=Nurse, dates='month first', rent_per=month or marked=skip. Repeat this option for each field."`
 
 	afterwards func(*sqlite.Store, *intake.Plan, *importAnswer) error // runs once the rows are stored
@@ -156,7 +156,7 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 		if c.Rejects != "" {
 			where = "The full list is in " + c.Rejects
 		}
-		e.say("There are %d more problems with rejected rows. %s.", more, where)
+		e.say("There are %d more reasons why rows were rejected. %s.", more, where)
 	}
 	printed := 0
 	for i, note := range notes { // those about the whole list come first, and are never cut short

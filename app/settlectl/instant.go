@@ -8,11 +8,11 @@ import (
 // listingInstantCmd sets the rules by which requests are accepted at once.
 type listingInstantCmd struct {
 	Room      string `arg:"" help:"The ID of the room. You can enter just the first 6 characters."`
-	For       string `enum:"own,any,none" default:"own" help:"Which guests to accept automatically: own (from the host's organisation), any or none."`
+	For       string `enum:"own,any,none" default:"own" help:"Which guests to accept automatically: own (only guests from the host's organisation), any or none."`
 	MinNights int    `help:"The minimum number of nights."`
 	MaxNights int    `help:"The maximum number of nights."`
 	Notice    int    `placeholder:"DAYS" help:"The minimum number of days' notice before the first night."`
-	Gap       int    `placeholder:"DAYS" help:"The minimum number of days between guests."`
+	Gap       int    `placeholder:"DAYS" help:"The minimum number of days between one guest leaving and the next arriving."`
 }
 
 // instantOut is the rules in force.

@@ -22,7 +22,7 @@ type inviteCmd struct {
 	Person  string            `placeholder:"NAME" help:"The name their colleagues know them by."`
 	Roles   marketplace.Roles `placeholder:"ROLES" help:"Their roles, separated by commas."`
 	For     string            `placeholder:"ID" help:"The ID of an existing member who needs to add another computer. Use this instead of --org, --person and --roles."`
-	Found   bool              `help:"Use this with --for if their lost computer has been found and nobody else has had access to it. Settle will then accept any changes it had not shared."`
+	Found   bool              `help:"Use this with --for if their lost computer has been found and nobody else has had access to it. Settle will then accept any changes that the computer had not shared."`
 	Out     string            `required:"" placeholder:"FILE" help:"The invitation file to create. It must not already exist."`
 	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"The network address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the addresses of your always-on computers."`
 	Days    int               `default:"14" help:"The number of days until the invitation expires. Use 0 for no expiry date."`
@@ -85,7 +85,7 @@ func (c *inviteCmd) Run(e *env) error {
 		unwritten := identity.WriteInvitation(c.Out, i)
 		if unwritten != nil {
 			out.File = ""
-			e.say("The file %s could not be saved because %s. Give them the invitation code instead.", line(c.Out), writeFailure(unwritten))
+			e.say("The file %s could not be saved because %s. Give the person the invitation code instead.", line(c.Out), writeFailure(unwritten))
 		}
 		if err := e.answer(out, func(p *paper) { c.show(p, &out, command.Until) }); err != nil || unwritten == nil {
 			return err
@@ -99,7 +99,7 @@ func (e *env) warnStillLost(s *sqlite.Store, person marketplace.ID) error {
 	all, err := s.Computers(e.ctx)
 	for _, c := range all {
 		if c.Lost && c.Person == person {
-			e.say("Settle will still ignore any changes that their lost computer had not shared. " +
+			e.say("Settle will still ignore any changes that this person's lost computer had not shared. " +
 				"If the computer has been found and nobody else has had access to it, invite them again with --found.")
 		}
 	}
@@ -182,16 +182,16 @@ func (c *inviteCmd) show(p *paper, out *invitationOut, until marketplace.Instant
 	}
 	if out.File != "" {
 		p.f("The invitation for %s has been saved as %s. Do not give it to anyone else, because anyone who has it can join "+
-			"in their name. %s\n", line(out.Name), line(out.File), once)
+			"as this person. %s\n", line(out.Name), line(out.File), once)
 		p.f("They can enter this code instead of using the file:\n\n")
 	} else {
-		p.f("%s can enter this code to join. Do not give it to anyone else, because anyone who has it can join in their "+
-			"name. %s\n\n", line(out.Name), once)
+		p.f("%s can enter this code to join. Do not give it to anyone else, because anyone who has it can join as this "+
+			"person. %s\n\n", line(out.Name), once)
 	}
 	p.f("%s\n", identity.GroupCode(out.Code))
 	if len(out.Addresses) == 0 {
-		p.f("\nThis invitation does not include a network address. They can join over the local network or with a transfer " +
-			"file. To add an address, invite them again with --address.\n")
+		p.f("\nThis invitation does not include a network address. The person can join over the local network or by using a " +
+			"transfer file. To add an address, invite them again with --address.\n")
 	}
 	if !c.QR {
 		return

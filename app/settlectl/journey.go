@@ -13,7 +13,7 @@ import (
 
 // gapsCmd lists what is missing for whom.
 type gapsCmd struct {
-	Within string `placeholder:"21d" help:"Show people who are landing within this number of days or weeks, such as 21d or 6w. Anyone whose plans have fallen through is always shown."`
+	Within string `placeholder:"21d" help:"Show people who are landing within this number of days or weeks, such as 21d or 6w. Anyone whose arrangements need to be made again or changed is always shown."`
 	Org    string `placeholder:"ODS" help:"Only show arrivals at this organisation."`
 }
 
@@ -78,8 +78,8 @@ type journeyCmd struct {
 	Show      journeyShowCmd `cmd:"" default:"withargs" help:"Show the steps in an arrival's journey. This is the default."`
 	Done      doneCmd        `cmd:"" help:"Mark a step as done."`
 	NotNeeded notNeededCmd   `cmd:"" help:"Mark a step as not needed."`
-	Plan      planCmd        `cmd:"" help:"Set the planned date for a step. You can also set these key dates: start (first working day), registration, children (children arrive), heard (last heard from) or away (away until)."`
-	Undo      untickCmd      `cmd:"" help:"Reopen a step."`
+	Plan      planCmd        `cmd:"" help:"Set the planned date for a step. You can also set these dates: start (first working day), registration (professional registration), children (when their children arrive), heard (when you last heard from them) or away (the date they are away until)."`
+	Undo      untickCmd      `cmd:"" help:"Mark a step as not done."`
 	Home      nextHomeCmd    `cmd:"" help:"Show or record where someone will live next, and who their guarantor is."`
 	Template  templateCmd    `cmd:"" help:"Show the journey steps that a trust uses, or edit them in a spreadsheet."`
 }
@@ -291,7 +291,7 @@ func (c *nextHomeCmd) Run(e *env) error {
 // teamCmd shows and names who answers for an arrival.
 type teamCmd struct {
 	arrivalArg
-	Lead            *string `placeholder:"PERSON" help:"The name or ID of the recruitment lead. To remove someone from any role, enter an empty value."`
+	Lead            *string `placeholder:"PERSON" help:"The name or ID of the recruitment lead. To remove the person in this or any other role, leave the option empty, such as --lead ''."`
 	Pastoral        *string `placeholder:"PERSON" help:"The name or ID of the person giving pastoral support."`
 	Manager         *string `placeholder:"TEXT" help:"The manager's name and contact details."`
 	Supervisor      *string `placeholder:"TEXT" help:"The supervisor's name and contact details."`
@@ -375,7 +375,7 @@ type answersCmd struct {
 	Buddy      *string `enum:"yes,no" placeholder:"yes|no" help:"Whether they want a buddy."`
 	Contact    *string `placeholder:"HOW" help:"How and when they like to be contacted."`
 	HelpWith   *string `placeholder:"KIND,…" help:"The types of help they want: ${helps}. You can also use --help KIND,… for this."`
-	MatchBy    *string `placeholder:"language,abroad" help:"Whether they would like a volunteer who speaks the same language (language) or who has also moved to the UK (abroad)."`
+	MatchBy    *string `placeholder:"language,abroad" help:"What they would like to have in common with a volunteer. Enter language (speaks the same language), abroad (has also moved to the UK) or both, separated by a comma."`
 	Motives    *string `placeholder:"TEXT" help:"Their reasons for coming to the UK."`
 	Worries    *string `placeholder:"TEXT" help:"Anything they are worried about."`
 	Companions *string `placeholder:"TEXT" help:"Who is coming with them, now or later."`

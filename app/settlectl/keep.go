@@ -27,8 +27,8 @@ func (c *digestCmd) Run(e *env) error {
 		if n, err := waiting(e, s); err != nil {
 			return err
 		} else if n > 0 {
-			e.say("This computer cannot apply %s until it receives some earlier changes. "+
-				"Until then, computers with the same hash may still have different data.", plural.Count(n, "change", "changes"))
+			e.say("This computer cannot apply %s until it receives some earlier changes from other computers. "+
+				"Until then, computers that show the same hash may still have different data.", plural.Count(n, "change", "changes"))
 		}
 		return e.answer(struct {
 			Digest string `json:"digest"`
@@ -200,7 +200,7 @@ func (c *statusCmd) Run(e *env) error {
 			lines(p, "System", out.System, "You", fmt.Sprintf("%s, %s (%s)", me.Name, me.OrgName, strings.Join(out.Roles, ", ")), "Data folder", out.Folder,
 				"This computer", s.Device().String()[:shortDigits],
 				"Size", fmt.Sprintf("%.1f MiB", float64(size)/(1<<20)), "Known computers", fmt.Sprint(out.Devices), "Changes", fmt.Sprint(out.Entries),
-				"Waiting for other changes", fmt.Sprint(out.Waiting), "Waiting for a Settle update", fmt.Sprint(out.Unreadable), "Changes not applied", fmt.Sprint(out.NoEffect),
+				"Changes waiting for earlier ones", fmt.Sprint(out.Waiting), "Changes that need a newer Settle", fmt.Sprint(out.Unreadable), "Changes not applied", fmt.Sprint(out.NoEffect),
 				"Connected", yes(out.Connected), "Other computers", fmt.Sprintf("%d connected, %d up to date", out.Linked, out.InStep), "Waiting to be shared", fmt.Sprint(out.Waits))
 			for _, sentence := range []string{sharedWords(shared), shared.Clock.Sentence(), trouble(shared), emails.Sentence()} {
 				if sentence != "" {

@@ -10,7 +10,7 @@ import (
 // keeperCmd shows or changes the keeper of a room or an offer.
 type keeperCmd struct {
 	Room     string `arg:"" name:"room" help:"The ID of the room or offer. You can enter just the first 6 characters."`
-	HandTo   string `placeholder:"DEVICE" xor:"next" help:"Transfer the calendar or offer to another computer. Enter the ID of one of your computers, or an always-on computer at the host's or volunteer's organisation."`
+	HandTo   string `placeholder:"DEVICE" xor:"next" help:"Transfer the calendar or offer to another computer. Enter the ID of the computer. It must be yours, or an always-on computer at the host's or volunteer's organisation."`
 	TakeOver bool   `xor:"next" help:"Take over the calendar or offer from a lost computer. Only Settle registrars can do this."`
 }
 

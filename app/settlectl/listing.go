@@ -17,7 +17,7 @@ type listingCmd struct {
 	Add       listingAddCmd       `cmd:"" help:"List a room in your own home, or on behalf of a host who does not use Settle."`
 	Price     listingPriceCmd     `cmd:"" help:"Set a room's rent, within the rent cap."`
 	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
-	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of home, permission to let and safety check dates for a room."`
+	Declare   listingDeclareCmd   `cmd:"" help:"Record a room's type of property, permission to let it and the dates of safety checks."`
 	Block     listingBlockCmd     `cmd:"" help:"Block nights in a room's calendar."`
 	Open      listingOpenCmd      `cmd:"" help:"Make blocked nights available again."`
 	Instant   listingInstantCmd   `cmd:"" help:"Choose which requests are accepted automatically."`
@@ -34,7 +34,7 @@ type listingCmd struct {
 type homeAddCmd struct {
 	Address string `required:"" help:"The address of the home. The guest's recruitment leads can see it once a booking is confirmed."`
 	Lodgers int    `default:"1" help:"The maximum number of lodgers in the home at one time."`
-	Shared  bool   `help:"Record that someone else also gets rental income from this home. This halves the Rent a Room limit."`
+	Shared  bool   `help:"Record that someone else also gets rental income from this home. This halves your tax-free limit under the Rent a Room Scheme."`
 	forFlag
 }
 
@@ -126,7 +126,8 @@ func (c *listingAddCmd) facts(e *env) (marketplace.RoomFacts, error) {
 	outcode, _, _ := written.Postcode(c.Outcode)
 	lat, lon, ok := ref.OutcodePosition(outcode)
 	if !ok {
-		return marketplace.RoomFacts{}, marketplace.Errorf(marketplace.Invalid, "Settle cannot find the postcode %q. Check it, and enter its first part, like LS9.", line(clip(c.Outcode)))
+		return marketplace.RoomFacts{}, marketplace.Errorf(marketplace.Invalid, "Settle cannot find the postcode %q. "+
+			"Check the postcode and enter the first part, such as LS9.", line(clip(c.Outcode)))
 	}
 	area, warning, err := region.AreaFor(ref, outcode, c.Area)
 	if err != nil {
@@ -224,7 +225,7 @@ func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketpla
 type listingPriceCmd struct {
 	roomArg
 	Rent     marketplace.Pence `required:"" placeholder:"AMOUNT" help:"The weekly rent, such as £115 (or 11500 in pence)."`
-	Includes string            `placeholder:"LIST" help:"What the rent includes, such as bills,meals. If it includes no extras, enter the word nothing. Default: no change."`
+	Includes string            `placeholder:"LIST" help:"What the rent includes, such as bills,meals. If the rent includes no extras, enter “nothing”. Default: no change."`
 }
 
 // Run sets it.

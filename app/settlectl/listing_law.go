@@ -9,8 +9,8 @@ import (
 
 // declareFlags are what a host declares of a room.
 type declareFlags struct {
-	Premises string `enum:"unknown,main-home,converted-flat,annexe,second-home,student-hall,licence,tenancy" default:"unknown" help:"The type of home: main-home, converted-flat, annexe or second-home. For an organisation's room, use student-hall, licence or tenancy."`
-	Consents *bool  `negatable:"" help:"Confirm that your lender, freeholder or landlord has agreed, and that you have told your insurer."`
+	Premises string `enum:"unknown,main-home,converted-flat,annexe,second-home,student-hall,licence,tenancy" default:"unknown" help:"The type of property: main-home, converted-flat, annexe or second-home. For a room that an organisation provides, use student-hall, licence or tenancy."`
+	Consents *bool  `negatable:"" help:"Confirm that your mortgage lender, freeholder or landlord has agreed to you letting the room. This also confirms that you have told your insurer."`
 }
 
 // over applies the flags to the stored declaration.
@@ -26,7 +26,7 @@ func (f declareFlags) over(d marketplace.Declaration) marketplace.Declaration {
 
 // safetyFlags are who vouches, and the safety checks.
 type safetyFlags struct {
-	VouchedBy  string           `placeholder:"NAME" help:"The person at your employer who can vouch for you."`
+	VouchedBy  string           `placeholder:"NAME" help:"The name of someone at work who can vouch for you."`
 	Gas        marketplace.Date `placeholder:"DATE" help:"The date of the last gas safety check. You must give your guest a copy of the record."`
 	NoGas      bool             `help:"Confirm that there is no gas in the home."`
 	Burner     *bool            `negatable:"" help:"Whether any room used as living space has a fuel-burning boiler, stove or fire. Default: yes if the home has gas."`
@@ -52,7 +52,7 @@ func (f safetyFlags) over(s marketplace.RoomSafety) marketplace.RoomSafety {
 type listingDeclareCmd struct {
 	roomArg
 	declareFlags
-	Since marketplace.Date `placeholder:"DATE" help:"The date the type of home changed. Leave this out if it has never changed."`
+	Since marketplace.Date `placeholder:"DATE" help:"The date the type of property changed. Leave this out if it has never changed."`
 	safetyFlags
 }
 
@@ -78,7 +78,7 @@ func (e *env) caution(d *marketplace.RoomDetail) {
 	}
 	var flags []string
 	if d.Declared().Premises == marketplace.PremisesUnknown {
-		e.say("Record what type of home the room is in. If it is not the host’s main home, the guest may be a tenant.")
+		e.say("Record what type of property the room is in. If it is not the host’s main home, the guest may be a tenant.")
 		flags = append(flags, "--premises "+d.Facts.Supply.Premises()[0].String())
 	}
 	if d.Facts.Supply == marketplace.SupplyHome && !d.Declared().Consents {
@@ -86,6 +86,6 @@ func (e *env) caution(d *marketplace.RoomDetail) {
 		flags = append(flags, "--consents")
 	}
 	if len(flags) > 0 {
-		e.say("Check that these details are correct for the room, then run: settlectl listing declare %s %s", short(d.ID), strings.Join(flags, " "))
+		e.say("Check that the options in this command are correct for the room, then run it: settlectl listing declare %s %s", short(d.ID), strings.Join(flags, " "))
 	}
 }

@@ -19,7 +19,7 @@ import (
 type mailFlags struct {
 	SMTP             string `name:"smtp" placeholder:"HOST:PORT" help:"The mail server (SMTP relay) to send emails through. Default: no emails are sent."`
 	MailFrom         string `placeholder:"ADDR" help:"The email address to send from."`
-	MailReplyTo      string `placeholder:"ADDR" help:"The email address for replies. Use the mailbox for your trust’s recruitment leads."`
+	MailReplyTo      string `placeholder:"ADDR" help:"The email address for replies. Use the mailbox of your trust’s recruitment leads."`
 	SMTPPlain        bool   `name:"smtp-plain" xor:"tls" help:"Do not use STARTTLS."`
 	SMTPCA           string `name:"smtp-ca" xor:"tls" type:"path" placeholder:"FILE" help:"A file of PEM certificates for verifying the mail server. Default: the operating system’s certificates."`
 	SMTPUser         string `name:"smtp-user" and:"login" placeholder:"NAME" help:"The username for logging in to the mail server."`

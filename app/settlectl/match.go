@@ -75,7 +75,7 @@ type matchCmd struct {
 	From     marketplace.Date `placeholder:"DATE" help:"Only include people who land on or after this date."`
 	To       marketplace.Date `placeholder:"DATE" help:"Only include people who land before this date."`
 	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation."`
-	Pin      []string         `placeholder:"ARRIVAL=OFFER" help:"Choose which volunteer to ask first for a particular person."`
+	Pin      []string         `placeholder:"ARRIVAL=OFFER" help:"Choose which volunteer to ask first for a particular person. Enter the person's ID and the ID of the volunteer's offer."`
 	DryRun   bool             `help:"Show the suggested matches without sending any requests."`
 }
 

@@ -227,8 +227,8 @@ func (e *env) invitation(s *sqlite.Store, typed string) (marketplace.Ref, error)
 type revokeCmd struct {
 	Device   string             `arg:"" help:"The ID of the computer. You can enter just the first 6 characters."`
 	Reason   marketplace.Reason `default:"other" placeholder:"REASON" help:"${reasons}"`
-	LastGood *uint64            `placeholder:"N" help:"How many of the computer's changes to keep, counting from its first. Enter a lower number if someone else has used the computer. This also removes any new key it created. Default: all the changes received so far."`
-	Since    string             `placeholder:"WHEN" help:"When the computer was lost or stolen. Settle only keeps the changes that it had shared with other computers by then."`
+	LastGood *uint64            `placeholder:"N" help:"The number of the last change to keep from this computer. If someone else has used the computer, enter a number from before they used it. This also removes any key that the computer created after that change. Default: all the changes received so far."`
+	Since    string             `placeholder:"WHEN" help:"When the computer was lost or stolen. Settle only keeps the changes that the computer had shared by then."`
 }
 
 // Run ends it.
@@ -266,15 +266,16 @@ func (c *revokeCmd) Run(e *env) error {
 			p.f("Computer %s has been removed. ", id.String()[:shortDigits])
 			switch {
 			case c.Since != "":
-				p.f("Settle keeps the changes it had shared by %s and ignores the rest.\n", revoke.Since)
+				p.f("Settle will keep the changes that the computer had shared by %s. All its other changes will be ignored.\n", revoke.Since)
 			case c.LastGood == nil:
-				p.f("Settle keeps the changes it has already shared, even if you have not received them yet. " +
-					"Any new changes will be ignored.\n")
+				p.f("Settle will keep the changes that the computer has already shared, even if you have not received them " +
+					"yet. Any new changes from that computer will be ignored.\n")
 			default:
-				p.f("Settle keeps its changes up to and including number %d, and ignores the rest.\n", out.LastGood)
+				p.f("Settle will keep that computer's changes up to and including change number %d. "+
+					"Its later changes will be ignored.\n", out.LastGood)
 			}
-			p.f("Bookings accepted on that computer are not affected. If it managed a room's calendar, a registrar can " +
-				"take over the calendar by running: settlectl keeper ROOM --take-over\n")
+			p.f("Bookings accepted on that computer are not affected. If it managed a room's calendar, your Settle " +
+				"registrar (who manages access) can take over the calendar. They need to run: settlectl keeper ROOM --take-over\n")
 		})
 	})
 }

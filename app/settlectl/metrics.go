@@ -68,11 +68,10 @@ var gauges = []gauge{
 	measure("links", "Other computers that are currently connected.", level, func(s *sample) float64 { return float64(s.status.Linked()) }),
 	measure("links_in_step", "Connected computers that have exactly the same changes as this one.", level, func(s *sample) float64 { return float64(s.status.InStep) }),
 	measure("pool_members", "Computers in the same pool, including this one.", level, func(s *sample) float64 { return float64(s.status.Pool) }),
-	measure("waits_to_be_shared", "Changes and photos from this computer that are not yet confirmed as received by another "+
-		"computer.", level, func(s *sample) float64 { return float64(s.status.Waits()) }),
+	measure("waits_to_be_shared", "Changes and photos from this computer that no other computer has confirmed receiving yet.", level, func(s *sample) float64 { return float64(s.status.Waits()) }),
 	measure("photos_to_be_shared", "Photos that are waiting to be shared.", level, func(s *sample) float64 { return float64(s.status.Photos) }),
-	measure("clock_ahead_seconds", "How far this computer's clock is ahead of the others, in seconds. "+
-		"Shows 0 if the difference is 5 minutes or less.", level, func(s *sample) float64 { return s.status.Clock.Ahead.Seconds() }),
+	measure("clock_ahead_seconds", "The number of seconds that this computer's clock is fast, compared with the other "+
+		"computers. Shows 0 if the difference is 5 minutes or less.", level, func(s *sample) float64 { return s.status.Clock.Ahead.Seconds() }),
 	measure("connections_accepted_total", "Connections that completed the handshake.", counts, func(s *sample) float64 { return float64(s.Accepted) }),
 	measure("handshakes_failed_total", "Connections that failed to authenticate with a computer's key.", counts, func(s *sample) float64 { return float64(s.HandshakesFailed) }),
 	measure("connections_turned_away_total", "Connections refused because a limit was reached.", counts, func(s *sample) float64 { return float64(s.TurnedAway) }),

@@ -14,7 +14,7 @@ import (
 // networkFlags configure a command's networking.
 type networkFlags struct {
 	Listen    string   `placeholder:"HOST:PORT" help:"The address to listen on for connections from other computers. Enter none to make outgoing connections only, without opening a port."`
-	Join      []string `placeholder:"HOST:PORT" sep:"none" help:"The addresses of other computers to connect to, as well as any that Settle has already saved."`
+	Join      []string `placeholder:"HOST:PORT" sep:"none" help:"The addresses of other computers to connect to. Settle also uses any addresses it has already saved."`
 	Advertise string   `placeholder:"HOST:PORT" help:"The address that other computers in the pool use to reach this one, if different from --listen."`
 	Pool      string   `placeholder:"NAME" help:"The name of a pool (a group of computers that can all connect to each other). Default: your organisation's code."`
 	Discover  bool     `default:"true" negatable:"" help:"Look for other computers on the local network, and let them find this one."`
@@ -72,8 +72,8 @@ func (e *env) logger() *slog.Logger {
 func (e *env) start(s *sqlite.Store, o replication.Options) (*replication.Service, error) {
 	service, err := replication.Start(e.ctx, s, o)
 	if errors.Is(err, replication.ErrElsewhere) {
-		return nil, marketplace.Errorf(marketplace.Unavailable, "Another Settle window or settlectl is already connected "+
-			"on this computer. You can leave it running, or close it and try again.")
+		return nil, marketplace.Errorf(marketplace.Unavailable, "Settle is already running on this computer and sharing "+
+			"changes, in another window or command. You can leave it running, or close it and try again.")
 	}
 	return service, err
 }
@@ -85,8 +85,9 @@ func trouble(s replication.Status) string {
 		return "This computer has been removed from the system. To find out why, ask your Settle registrar (who manages " +
 			"access). You will need a new invitation to join again."
 	case replication.TroubleStranger:
-		return "The other computer did not recognise your invitation. It may be too new, or no longer valid. " +
-			"Leave Settle running so it can try again, or ask your Settle registrar (who manages access)."
+		return "The other computer did not recognise your invitation. If you have only just been invited, leave Settle " +
+			"running and it will try again. Otherwise, the invitation may no longer be valid. " +
+			"Ask your Settle registrar (who manages access) to check."
 	case replication.TroubleUsed:
 		return replication.UsedBefore
 	case replication.TroubleSystem:

@@ -84,7 +84,7 @@ func (e *env) showNotices(all []notice.Notice) error {
 			showWays(p, []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(now)}})
 			if all[0].ID == all[len(all)-1].ID && n.Email != "" && !n.Contact.MailOff { // too long for a list
 				link, _ := n.Mailto(now)
-				p.f("    Write email: %s\n", link)
+				p.f("    Send an email: %s\n", link)
 			}
 		}
 	})

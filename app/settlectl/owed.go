@@ -17,7 +17,7 @@ type owedCmd struct {
 	Month string       `placeholder:"YYYY-MM" help:"The month to show. Default: last month."`
 	Org   organisation `placeholder:"TRUST" help:"The trust to show. Default: your organisation."`
 	Out   string       `placeholder:"FILE" type:"path" help:"Also save the list to a file. The name must end in .xlsx, .csv, .pdf or .html."`
-	By    string       `enum:"host,stay" default:"host" help:"Whether a CSV file lists hosts or stays. Other formats include both."`
+	By    string       `enum:"host,stay" default:"host" help:"Whether to list hosts or stays in a CSV file. Other formats include both."`
 }
 
 type amountsOut struct {
@@ -93,10 +93,10 @@ func printOwed(e *env, m *payment.Month) error {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
 		table(p, "HOST|NIGHTS|OWED|TO COLLECT FROM GUESTS|BOOKED, NOT OWED YET", rows)
 		for _, l := range m.Unrecorded {
-			p.f("Record who is paying for %s: settlectl book pays %s\n", line(l.Guest), short(l.Booking))
+			p.f("To record who is paying for %s, run: settlectl book pays %s\n", line(l.Guest), short(l.Booking))
 		}
 		for _, l := range m.Unchecked() {
-			p.f("Record when %s arrived: settlectl book arrived %s --on DATE\n", line(l.Guest), short(l.Booking))
+			p.f("To record when %s arrived, run: settlectl book arrived %s --on DATE\n", line(l.Guest), short(l.Booking))
 		}
 	})
 }

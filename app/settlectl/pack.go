@@ -18,7 +18,7 @@ import (
 type packCmd struct {
 	Arrival  string   `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	Out      string   `required:"" placeholder:"FILE" type:"path" help:"The file to create. The name must end in .pdf or .html."`
-	ICS      string   `name:"ics" placeholder:"FILE" type:"path" help:"Also save a calendar file for the person’s first weeks."`
+	ICS      string   `name:"ics" placeholder:"FILE" type:"path" help:"Also save a calendar file with the key dates in the person’s first weeks."`
 	Language string   `placeholder:"L" help:"The language for your trust’s pack text, by name or code. Any text that has not been translated appears in English."`
 	Large    bool     `help:"Use large print (18 point)."`
 	Noon     bool     `help:"Confirm that 12:00 is the real landing time. Settle fills in 12:00 when an imported list does not give a time."`
@@ -58,8 +58,8 @@ func (c *packCmd) Run(e *env) error {
 			return err
 		}
 		if what := p.NoPDF(); what != "" && format == "pdf" {
-			return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show %s. To save the pack as a web page instead, "+
-				"use --out with a file name that ends in .html.", line(what))
+			return marketplace.Errorf(marketplace.Invalid, "Settle cannot display %s in a PDF. "+
+				"To save the pack as a web page instead, use --out with a file name that ends in .html.", line(what))
 		}
 		err = e.writeFile(c.Out, map[string]func(io.Writer) error{"pdf": p.WritePDF, "html": p.WriteHTML}[format])
 		if err == nil && c.ICS != "" {
@@ -99,7 +99,7 @@ func (c *packCmd) answer(e *env, p *pack.Pack) error {
 
 // ownerFlag says whose paragraphs or steps are meant.
 type ownerFlag struct {
-	Org string `placeholder:"ODS" help:"The organisation. For all organisations, enter the word system. Default: your organisation."`
+	Org string `placeholder:"ODS" help:"The organisation. For all organisations, enter “system”. Default: your organisation."`
 }
 
 // with runs do with the organisation's code, which is "" for the whole system.
@@ -186,8 +186,8 @@ func (c *wordsCmd) Run(e *env) error {
 type templateCmd struct {
 	ownerFlag
 	Export string           `placeholder:"FILE" type:"path" help:"Save the steps as a CSV file, or as a workbook if the name ends in .xlsx."`
-	Import string           `placeholder:"FILE" type:"path" and:"import" help:"Replace the steps with the ones in this spreadsheet. Any step that is not in the spreadsheet is removed."`
-	From   marketplace.Date `placeholder:"DATE" and:"import" help:"Apply the steps to people who land on or after this date. It must be tomorrow or later."`
+	Import string           `placeholder:"FILE" type:"path" and:"import" help:"Replace the journey steps with the ones in this spreadsheet. Any step that is not in the spreadsheet is removed."`
+	From   marketplace.Date `placeholder:"DATE" and:"import" help:"Apply the steps to people who land on or after this date. The date must be tomorrow or later."`
 }
 
 type templateStepOut struct {

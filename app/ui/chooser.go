@@ -147,7 +147,7 @@ func (c *chooser) filter() {
 		return order(a, b)
 	})
 	if up := filepath.Dir(c.at); up != c.at && part == "" {
-		c.shown = slices.Insert(c.shown, 0, fileEntry{name: "Up to " + filepath.Base(up), path: up, folder: true})
+		c.shown = slices.Insert(c.shown, 0, fileEntry{name: "Go up to " + filepath.Base(up), path: up, folder: true})
 	}
 	switch {
 	case c.path() != "":

@@ -39,15 +39,15 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 	f := ActForm{
 		Title: "Contact details for " + name, Verb: "Save details", Toast: "The contact details have been saved.",
 		Body: "Only this person, their trust’s leads and the coordinators can see these details. " +
-			"Their trust’s always-on computer also has access.",
+			"The computer that their trust keeps switched on for Settle can also read them.",
 	}
 	own := was.Person == me.Person
 	if own {
 		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see these "+
-			"details. Your trust’s always-on computer also has access."
+			"details. The computer that your trust keeps switched on for Settle can also read them."
 		options = []xwidget.Option{
 			{Value: "mail", Label: "Email me about requests and changes"}, {Value: "leads", Label: "Allow my recruitment " +
-				"leads to reply for me and see my address"},
+				"leads to answer requests for me and see my address"},
 		}
 	}
 	choices := xwidget.NewCheckGroup(options, false, nil)
@@ -89,5 +89,5 @@ func unreadableHint(value string, in marketplace.Ref) string {
 	if value != "" || in.IsZero() {
 		return ""
 	}
-	return "These details have been saved, but cannot be shown on this computer. Leave this box empty to keep them"
+	return "This has already been saved, but cannot be shown on this computer. Leave the box empty if you do not want to change it"
 }

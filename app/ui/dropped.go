@@ -31,6 +31,7 @@ func (s *Shell) forwardFiles(files []fyne.URI) {
 		d.Dropped(files)
 		return
 	}
-	s.Fail(marketplace.Errorf(marketplace.Invalid, "You cannot drop files on this page. Drop spreadsheets on the Arrivals "+
-		"page and transfer files on the Sharing page. Drop photos on the form when you list a room."))
+	s.Fail(marketplace.Errorf(marketplace.Invalid, "You cannot drag files onto this page. "+
+		"Drag a spreadsheet onto the Arrivals page, or a transfer file onto the Sharing page. "+
+		"To add photos, drag them onto the form when you list a room."))
 }

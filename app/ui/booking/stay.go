@@ -31,7 +31,7 @@ func (s *screen) stay() fyne.CanvasObject {
 		add("Rent", rents)
 	}
 	if nights, rent := s.b.Fold.SleptBy(s.today()); nights > 0 {
-		add("Stayed", xwidget.CountOf(nights, "night", "nights")+", "+rent.String())
+		add("Nights stayed", xwidget.CountOf(nights, "night", "nights")+" ("+rent.String()+" in rent)")
 	}
 	add("Guest", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", "+s.orgs.Name(s.b.GuestOrg))
 	if site, ok := s.desk.Reference().Workplace(s.b.Fold.Facts.Site); ok {

@@ -11,7 +11,7 @@ import (
 )
 
 // calendarAnswers is the next step of a booking that waits only for its keeper.
-const calendarAnswers = "Waiting for calendar"
+const calendarAnswers = "Waiting for an update"
 
 // turns loads the Turn of each booking that waits for another computer.
 func (s *screen) turns(ctx context.Context, rows []marketplace.BookingRow) (map[marketplace.ID]marketplace.Turn, error) {
@@ -57,7 +57,7 @@ func (s *screen) warn(c *standing.Conflict, n int) {
 		acts := []fyne.CanvasObject{see}
 		if len(c.Others) > 0 && c.Guest(s.desk.Me()) {
 			best := c.Others[0]
-			words += " Closest match: " + best.Title + ", " + best.Outcode + ", " + best.Week.Week() + "."
+			words += " The closest match is “" + best.Title + "” in " + best.Outcode + ", at " + best.Week.Week() + "."
 			ask := xwidget.NewButton(xwidget.Secondary, "Request that room", func() { c.Ask(s.desk, best) })
 			ask.Compact = true
 			acts = []fyne.CanvasObject{ask, see}

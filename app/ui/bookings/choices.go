@@ -60,7 +60,7 @@ var stateGroups = []stateGroup{
 	}},
 	{stateAny, "Any status", everyState},
 	{"asked", "Requested or draft", []marketplace.BookingState{marketplace.StateDraft, marketplace.StateRequested}},
-	{"booked", "Confirmed or in conflict", []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateConflict}},
+	{"booked", "Confirmed or double booked", []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateConflict}},
 	{"ended", "Ended", ended},
 }
 

@@ -102,6 +102,6 @@ func whoseOptions(me marketplace.Me) []xwidget.Option {
 		{Value: whoseMine, Label: "All our bookings"},
 		{Value: whoseGuests, Label: "Our guests"},
 		{Value: whoseRooms, Label: "Our rooms"},
-		{Value: whoseAll, Label: "The whole system"},
+		{Value: whoseAll, Label: "All organisations"},
 	}
 }

@@ -43,7 +43,7 @@ func monthName(n forecast.Night) string { return n.Date.Time().Format("January 2
 func forecastView(nights []forecast.Night) fyne.CanvasObject {
 	var months []string
 	needed, free := xwidget.Series{Name: "People who need a bed"}, xwidget.Series{Name: "Rooms available"}
-	headline := "There are enough rooms for everyone expected in the next " + xwidget.CountOf(len(nights), "month", "months")
+	headline := "There are enough rooms for everyone who is expected in the next " + xwidget.CountOf(len(nights), "month", "months")
 	short := false
 	for _, n := range nights {
 		months = append(months, n.Date.Time().Format("Jan"))
@@ -63,8 +63,8 @@ func forecastView(nights []forecast.Night) fyne.CanvasObject {
 		booked, figure("Need a bed", func(n forecast.Night) int { return n.Needed }), figure("Rooms available", func(n forecast.Night) int { return n.Free }),
 		{Title: "Balance", Right: true, Cell: balanceCell},
 	}, xwidget.RowsOf(&nights))
-	note := xwidget.NewText(xwidget.Caption, "These figures cover the whole system. They show the night in each month when "+
-		"rooms are in shortest supply. Some available rooms may be too far away, or not available for a whole stay. "+
+	note := xwidget.NewText(xwidget.Caption, "These figures cover all organisations. They show the night in each month "+
+		"when it is hardest to find a room. Some available rooms may be too far away, or not available for a whole stay. "+
 		"Use “Place a cohort” to check.")
 	m := look.PageMargin
 	return xwidget.Inset(0, m, m, m, xwidget.VBox(look.Space16,

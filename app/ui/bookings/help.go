@@ -15,14 +15,15 @@ func (s *screen) Help() []ui.HelpSection {
 			"Select a bar to open the booking, or use the arrow keys and press Enter."},
 		{Heading: "Beds needed", Body: "Leads and coordinators can compare the number of people who need a bed with the " +
 			"number of rooms available. The figures cover the next 6 months."},
-		{Heading: "Deadlines", Body: "A host has up to 72 hours to answer, and the lead has up to 3 working days to " +
-			"confirm. After that the request expires, even if Settle is closed. " +
-			"A deadline turns red when there is less than a day left."},
+		{Heading: "Deadlines", Body: "A host has up to 72 hours to answer a request. " +
+			"The lead then has up to 3 working days to confirm. If either deadline is missed, the request expires, even if " +
+			"Settle is closed. A deadline turns red when there is less than a day left."},
 		{Heading: "Double bookings", Body: "A room can occasionally be booked twice if 2 computers have not shared changes " +
-			"for a while. The host and the lead both see the booking marked “Conflict”. " +
-			"It appears at the top of the page, with the most suitable alternative room."},
-		{Heading: "Waiting for another computer", Body: "To prevent double bookings, each room’s calendar is managed by one " +
-			"computer. If a booking is waiting for that computer, you can see whose it is and when it last connected."},
+			"for a while. The host and the lead both see a “Double booking” warning at the top of this page. " +
+			"The lead also sees the most suitable alternative room."},
+		{Heading: "Waiting for another computer", Body: "To prevent double bookings, each room’s calendar is managed by " +
+			"one computer. A booking may need to wait until that computer connects, and will then update automatically. " +
+			"The booking shows whose computer it is and when it last connected."},
 		{Heading: "Which bookings you can see", Body: "You can see your own bookings, and the bookings of any organisation " +
 			"you are responsible for. You can only see a guest’s name if you manage their booking. Otherwise you see an alias."},
 	}

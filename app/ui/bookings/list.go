@@ -181,7 +181,7 @@ func next(r row, now time.Time) xwidget.Cell {
 	case text == "":
 		c.Text = outcome(r.BookingRow)
 	case r.turn.For == marketplace.WaitsForKeeper && !r.turn.Keeper.Here:
-		c.Text, c.Secondary = calendarAnswers, "managed by "+r.turn.Keeper.Label()
+		c.Text, c.Secondary = calendarAnswers, "from "+r.turn.Keeper.Label()
 	case waits && !r.Deadline.IsZero():
 		c.Secondary = "by " + standing.By(now, r.AnswerBy(marketplace.InstantOf(now)))
 	}

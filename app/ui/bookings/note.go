@@ -48,11 +48,12 @@ func (s *screen) noteStay() {
 
 func (s *screen) stayForm(c stayChoices, today marketplace.Date) ui.ActForm {
 	who, person := choice("Who stayed?", "Select who stayed", "If you cannot see the person’s name, look for their landing "+
-		"date instead. Or ask their lead to record the stay.", c.people)
+		"date or ask their lead to record the stay.", c.people)
 	where, room := choice("Which room did they stay in?", "Select a room", "", c.rooms)
 	when, nights := ui.NightsField(s.desk, marketplace.Range{From: today - 1, To: today})
 	return ui.ActForm{
-		Title: "Record a past stay", Verb: "Record stay", Toast: "The stay has been recorded and added to the figures.", Fields: []*xwidget.Field{who, where, when},
+		Title: "Record a past stay", Verb: "Record stay", Toast: "The stay has been recorded and will count towards the " +
+			"total number of nights.", Fields: []*xwidget.Field{who, where, when},
 		Body: "Use this for a stay that was agreed by phone or in person. If there is already a booking, correct its dates instead.",
 		Command: func() marketplace.Command {
 			slept, ok := nights()

@@ -188,8 +188,8 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 	}{
 		{marketplace.StateConflict, "double booking", "double bookings"},
 		{marketplace.StateRequested, "request waiting for an answer", "requests waiting for an answer"},
-		{marketplace.StateAccepted, "waiting to be confirmed", "waiting to be confirmed"},
-		{marketplace.StateArrived, "staying now", "staying now"},
+		{marketplace.StateAccepted, "booking to be confirmed", "bookings to be confirmed"},
+		{marketplace.StateArrived, "stay in progress", "stays in progress"},
 	} {
 		f := choices{whose: c.whose}.filter(s.desk)
 		f.States = []marketplace.BookingState{m.state}

@@ -53,10 +53,10 @@ func (s *screen) rowOf(r *row) fyne.CanvasObject {
 func (r *row) about(now marketplace.Instant) string {
 	text := "For " + cmp.Or(r.Guest, "a new colleague") + ". "
 	if r.NeedsAnswer() && r.Needs != 0 {
-		text += "Needs: " + strings.ToLower(strings.Join(r.Needs.Labels(), ", ")) + ". "
+		text += "Their needs: " + strings.ToLower(strings.Join(r.Needs.Labels(), ", ")) + ". "
 	}
 	if r.NeedsAnswer() && r.Due > now {
-		text += "Answer by " + r.Due.String() + ". "
+		text += "They need to answer by " + r.Due.String() + ". "
 	}
 	if r.NeedsAnswer() && r.UsesSettle && !r.Contact.LeadsAnswer {
 		text += "They usually answer in Settle. "
@@ -93,7 +93,7 @@ func (s *screen) accept(r *row) {
 	phone := xwidget.NewTextField("")
 	phone.SetText(r.Phone)
 	ui.ActForm{
-		Title: "Record that " + r.Who() + " has accepted?", Body: r.Summary(), Verb: "Accept pickup", Done: accepted,
+		Title: "Record that " + r.Who() + " has accepted?", Body: r.Summary(), Verb: "Record as accepted", Done: accepted,
 		Fields: []*xwidget.Field{xwidget.NewField("Driver’s phone number (optional)",
 			"Check that the driver is happy for their number to be printed in the arrival pack.", phone)},
 		Command: func() marketplace.Command { return marketplace.AcceptPairing{Pairing: r.ID, Phone: phone.Text()} },

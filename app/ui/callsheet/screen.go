@@ -147,6 +147,6 @@ func (s *screen) Help() []ui.HelpSection {
 			"Search here for the reference in the email, then record the answer."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
 		{Heading: "People at another trust", Body: "Only the leads at a person’s own trust can see their phone number. " +
-			"The call also appears on those leads’ call sheet."},
+			"Those leads also have this person on their call sheet."},
 	}
 }

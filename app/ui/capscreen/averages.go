@@ -61,7 +61,7 @@ func newAveragesPart(f *form, base *marketplace.Cap) *averagesPart {
 		{Value: enterAverages, Label: "Enter local averages or add an area"},
 		{Value: importAverages, Label: "Import local averages from a file"},
 		{Value: raiseAverages, Label: "Raise all averages by a percentage"},
-		{Value: loadRates, Label: "Load April’s Local Housing Allowance rates"},
+		{Value: loadRates, Label: "Import Local Housing Allowance rates for April"},
 		{Value: resetAverages, Label: "Go back to the built-in estimates"},
 	}, func(xwidget.Option) {
 		a.arrange()
@@ -100,7 +100,7 @@ func (a *averagesPart) arrange() {
 		a.fileName.Content = "Choose a file with the columns “Area” and “Average rent a week”."
 		fields = append(fields, chooser, a.sourceField)
 	case loadRates:
-		a.fileName.Content = "Use the England file from “Universal Credit Local Housing Allowance rates” on GOV.UK."
+		a.fileName.Content = "Download the file for England from the GOV.UK page “Universal Credit Local Housing Allowance rates”."
 		fields = append(fields, chooser, a.replace)
 	}
 	a.box.Objects = append([]fyne.CanvasObject{a.howField}, fields...)

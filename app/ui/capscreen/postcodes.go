@@ -43,7 +43,7 @@ func (s *screen) mismatchCard() fyne.CanvasObject {
 		parts.Add(row)
 	}
 	if more := len(s.mismatches) - shownGroups; more > 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, fmt.Sprintf("Deal with these rooms first to see the rest (%d more).", more)))
+		parts.Add(xwidget.NewText(xwidget.Muted, fmt.Sprintf("Review the rooms above to see the rest of the list (%d more).", more)))
 	}
 	return xwidget.NewTitledCard("Rooms to check", parts)
 }
@@ -67,7 +67,7 @@ func (s *screen) review(m region.Mismatch) {
 	reason := m.Reason()
 	policy, _ := s.inForce()
 	if limit, _, capped := policy.Limit(m.Expected.Area); capped {
-		reason += " The cap there is " + limit.Week() + " without bills."
+		reason += " The cap for this postcode is " + limit.Week() + " without bills."
 		verbs = append(verbs, ui.Verb{Text: "Correct the area", Kind: xwidget.Primary, Do: func() bool {
 			s.moveRooms(m)
 			return true
@@ -75,7 +75,7 @@ func (s *screen) review(m region.Mismatch) {
 	}
 	s.desk.Dialog("Rooms in "+m.Outcode, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, reason), grid.Tall(1, 6),
 		xwidget.NewText(xwidget.Muted, "You can check the rental area for an address at lha-direct.voa.gov.uk. "+
-			"If the host uses Settle, only they can change the area. Open the room to see who to contact, or to suspend "+
+			"If the host uses Settle, only they can change the area. Select a room to see who to contact, or to suspend "+
 			"the listing.")), verbs...)
 }
 
@@ -113,7 +113,8 @@ func (s *screen) showRefusedMoves(refusals []refusedMove) {
 func (s *screen) correctionsCard() fyne.CanvasObject {
 	ref := s.desk.Reference()
 	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Muted,
-		"Settle uses the first part of a postcode to find a new room’s rental area. If that gives the wrong area, you can correct it for everyone."))
+		"Settle uses the first part of a postcode to find a new room’s rental area. "+
+			"If Settle chooses the wrong area, you can correct it for everyone."))
 	for _, outcode := range ref.CorrectedOutcodes() {
 		area, _ := ref.MappedArea(outcode)
 		parts.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, outcode+" is in "+area.Area)),
@@ -121,7 +122,7 @@ func (s *screen) correctionsCard() fyne.CanvasObject {
 				s.desk.Act(region.SetArea{Postcode: outcode}, "Removed the correction for "+outcode+".", nil)
 			})))
 	}
-	return xwidget.NewTitledCard("Corrected postcodes", parts)
+	return xwidget.NewTitledCard("Postcodes with a corrected area", parts)
 }
 
 func (s *screen) correctPostcode() {

@@ -63,7 +63,7 @@ func changesOf(p *rents.Proposal) fyne.CanvasObject {
 		return box
 	}
 	box.Add(xwidget.NewGrid([]xwidget.Column[rents.Difference]{
-		{Title: xwidget.CountOf(len(p.Differences), "area", "areas") + " will change", Flex: 1, Text: func(d rents.Difference) string { return d.Area }},
+		{Title: "Changes in " + xwidget.CountOf(len(p.Differences), "area", "areas"), Flex: 1, Text: func(d rents.Difference) string { return d.Area }},
 		{Title: "Old cap", Width: 96, Right: true, Text: func(d rents.Difference) string {
 			if d.Old == 0 {
 				return "None"

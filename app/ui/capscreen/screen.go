@@ -194,7 +194,7 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 	lowest, highest := bounds(p, local)
 	tone, note := look.Success, "all rents are within the cap"
 	if p.Over > 0 {
-		tone, note = look.Danger, "rent must be lowered"
+		tone, note = look.Danger, "hosts must lower the rent"
 	} else if slices.ContainsFunc(s.mismatches, func(m region.Mismatch) bool { return m.OverCap > 0 }) {
 		tone, note = look.Warning, "but some postcodes need checking"
 	}
@@ -266,10 +266,10 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "About the rent cap", Body: "The cap is the highest weekly rent a host can charge. It is a percentage of the average rent for a room in that rental area."},
 		{Heading: "How the average is estimated", Body: "Settle uses the Local Housing Allowance for shared accommodation " +
-			"as a base rate. Only about 3 in 10 rooms cost less than this, so Settle adjusts it to estimate a typical " +
-			"(median) rent."},
-		{Heading: "Small samples", Body: "The Rents column shows how many rents each estimate is based on. " +
-			"An estimate may be less reliable if it is based on fewer than 30."},
+			"as a base rate. Only about 3 in 10 rooms cost less than this rate. " +
+			"Settle adjusts it to estimate a typical (median) rent."},
+		{Heading: "Small samples", Body: "The “Rents” column shows how many rents each estimate is based on. " +
+			"An estimate may be less reliable if it is based on fewer than 30 rents."},
 		{Heading: "Changing the cap", Body: "A coordinator can change the cap from today or a later date. " +
 			"The rent for agreed bookings does not change. Rooms over the new cap are hidden from searches until their " +
 			"rent is lowered."},

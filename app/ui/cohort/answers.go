@@ -117,7 +117,8 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 	for _, c := range calls {
 		n[c.State]++
 	}
-	s.header.SetTitle(answersTitle, fmt.Sprintf("%d requested, %d to confirm, %d booked, %d with no reserve rooms left.",
+	s.header.SetTitle(answersTitle, fmt.Sprintf("%d requested, %d waiting for you to confirm, %d booked and %d with no "+
+		"reserve rooms left.",
 		n[marketplace.CallAsking], n[marketplace.CallAccepted], n[marketplace.CallBooked], n[marketplace.CallRanOut]))
 	fill(s.body, s.card)
 }
@@ -125,8 +126,8 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 func (s *answers) confirm(verb string, yeses []marketplace.Command) {
 	s.desk.Ask(ui.Question{
 		Title: verb + "?", Verb: "Confirm", Keep: "Not yet",
-		Body: strings.TrimSpace(cohort.ConfirmWarning(s.calls) + " This does not include bookings that need checking. " +
-			"Open and confirm those one at a time."),
+		Body: strings.TrimSpace(cohort.ConfirmWarning(s.calls) + " Any bookings that need checking will not be confirmed " +
+			"now. Open and confirm them one at a time."),
 	}, func() {
 		var tally cohort.Tally
 		s.desk.Act(tally.Batch(yeses), "", func(marketplace.Receipt) { s.desk.Toast(tally.Words("booking", "confirmed"), nil) })

@@ -131,7 +131,7 @@ func (s *screen) filters() fyne.CanvasObject {
 
 func (s *screen) day(value marketplace.Date) *xwidget.DateField {
 	f := xwidget.NewDateField(nil)
-	f.Now, f.Placeholder = s.desk.Now, "Any day"
+	f.Now, f.Placeholder = s.desk.Now, "Any date"
 	f.SetValue(ui.DayOf(value))
 	normalise := f.OnBlur
 	f.OnDate = func(time.Time) { s.read() }

@@ -93,5 +93,5 @@ func (s *screen) openAt(w *workplace, rooms []int) {
 		words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, l.Name()), xwidget.NewText(xwidget.Muted, roomCell(l).Text))
 		rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(words), s.closing("View rooms", func() { s.open(l) })))
 	}
-	s.closeSheet = s.desk.Sheet("Proposed for this area", xwidget.Ruled(rows...))
+	s.closeSheet = s.desk.Sheet("Proposed rooms in this area", xwidget.Ruled(rows...))
 }

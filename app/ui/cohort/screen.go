@@ -108,7 +108,7 @@ func nights(r marketplace.Range) string {
 // Content builds the page and begins to place.
 func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Ask the hosts", s.askHosts)
-	s.header = xwidget.NewPageHeader("Place a cohort", "Nothing is sent to hosts until you choose to ask them.", xwidget.NewButton(xwidget.Secondary, "View hosts’ answers", s.seeAnswers), s.ask)
+	s.header = xwidget.NewPageHeader("Place a cohort", "Nothing is sent to hosts until you send the requests.", xwidget.NewButton(xwidget.Secondary, "View hosts’ answers", s.seeAnswers), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[*cohort.Line]{
 		{Title: "Name", Flex: 4, Cell: whoCell},
 		{Title: "Room", Flex: 5, Cell: roomCell},
@@ -222,7 +222,7 @@ func (s *screen) showNotes(warnings ...string) {
 			before := s.choice
 			s.choice.Pins, s.choice.Together, s.choice.Near = nil, nil, nil
 			s.place()
-			s.desk.Toast("Your pinned and shared rooms have been cleared.", func() {
+			s.desk.Toast("Your choices have been cleared, including pinned rooms and who shares a room.", func() {
 				s.choice.Pins, s.choice.Together, s.choice.Near = before.Pins, before.Together, before.Near
 				s.place()
 			})
@@ -266,7 +266,7 @@ func (s *screen) askHosts() {
 		s.desk.Act(tally.Batch(p.Calls()), "", func(marketplace.Receipt) {
 			words := tally.Words("room", "requested")
 			if before := len(p.Calls()) - tally.Done - len(tally.Refused); before > 0 {
-				words += fmt.Sprintf(" %d more had already been arranged.", before)
+				words += fmt.Sprintf(" Another %d had already been arranged.", before)
 			}
 			s.desk.Toast(words, nil)
 			if len(tally.Refused) > 0 {
@@ -289,16 +289,17 @@ func (*page) Help() []ui.HelpSection {
 		{Heading: "The proposal", Body: "Settle finds beds for as many people as possible, then keeps rents and distances " +
 			"as low as it can. When comparing rooms, it treats each kilometre from work as an extra £4 a week in rent. " +
 			"A stay is only split between rooms if the person would otherwise have no bed. " +
-			"Rooms in short supply are saved for people arriving later who need them."},
-		{Heading: "Changing the proposal", Body: "Select a row, or press Enter, to see other rooms and how choosing one " +
-			"would affect other people. The room you choose is pinned, so it will not change when Settle finds rooms for " +
-			"everyone else. Pinned rooms are saved on this computer until you send the requests."},
-		{Heading: "What “Ask the host first” means", Body: "The guest has a need that the room’s listing does not mention. " +
-			"The request asks the host to accept only if the room meets that need."},
-		{Heading: "Reserve rooms", Body: "Each request has up to 2 reserve rooms. A host has 2 working days to answer, or " +
-			"1 working day if the guest is arriving soon. After that the next host is also asked, but the first host can " +
-			"still accept. If this computer is switched off, another lead’s computer at your trust will ask the next host " +
-			"12 hours later."},
+			"If a type of room is in short supply, Settle saves it for later arrivals who need it."},
+		{Heading: "Changing the proposal", Body: "Select a row, or press Enter, to see other rooms for that person. " +
+			"You will also see how each choice would affect other people. " +
+			"The room you choose is pinned, so it will not change when Settle finds rooms for everyone else. " +
+			"Pinned rooms are saved on this computer until you send the requests."},
+		{Heading: "What “Ask the host first” means", Body: "The listing does not say whether the room has something the " +
+			"guest needs, such as step-free access. The request asks the host to accept only if the room is suitable."},
+		{Heading: "Reserve rooms", Body: "Each request has up to 2 reserve rooms, in case the first room is not available. " +
+			"A host has 2 working days to answer, or 1 working day if the guest is arriving soon. " +
+			"After that, the next host is also asked, but the first host can still accept. " +
+			"If this computer is switched off, another lead’s computer at your trust asks the next host 12 hours later."},
 		{Heading: "Hosts’ answers", Body: "You have up to 3 working days to confirm after a host accepts. " +
 			"Select “View hosts’ answers” to confirm several bookings at once. " +
 			"You will see a task on the Home page if someone else takes a room or no reserve rooms are left."},

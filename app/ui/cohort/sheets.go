@@ -126,8 +126,8 @@ func (s *screen) near(who marketplace.ID) fyne.CanvasObject {
 	if p := s.choice.Near[who]; p.Code != "" {
 		place.SetChosen(option(p))
 	}
-	return xwidget.NewField("Another place they need to be near", "Settle does not save this place. "+
-		"To keep the room it suggests, pin the room.", place)
+	return xwidget.NewField("Place they need to be near, as well as work", "Settle uses this place to suggest a room, but does not "+
+		"save it. Select “Pin room” to keep the suggested room.", place)
 }
 
 func (s *screen) wouldHelp() {
@@ -152,8 +152,8 @@ func (s *screen) wouldHelp() {
 			rows = append(rows, row)
 		}
 		if len(rows) == 0 {
-			rows = append(rows, xwidget.NewText(xwidget.Body, "Settle cannot find a single change that would place more "+
-				"people. Check the list to see why each person has no bed."))
+			rows = append(rows, xwidget.NewText(xwidget.Body, "Settle has no suggestions for placing more people. "+
+				"Check the list to see why each person has no bed."))
 		}
 		fill(content, xwidget.Ruled(rows...))
 	})

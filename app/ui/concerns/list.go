@@ -43,15 +43,16 @@ func (s *screen) computerBanners(d speakup.Details) (banners []fyne.CanvasObject
 	me, here := s.desk.Me().Person, 1
 	if !d.ReadsHere {
 		here = 0
-		banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, "", "You are not set up to receive new concerns "+
-			"on this computer.",
+		banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, "", "New concerns are not sent to this "+
+			"computer. To receive them here, select “Edit details”, then “I read concerns on this computer”.",
 			xwidget.NewButton(xwidget.Secondary, "Edit details", func() { s.editDetails(me) })))
 	}
 	for _, g := range s.guardians {
 		if others := len(g.Reading()) - here; g.Person == me && others > 0 {
 			banners = append(banners, xwidget.NewBanner(xwidget.BannerInfo, "",
 				"New concerns for you are sent to "+xwidget.CountOf(others, "other computer", "other computers")+
-					". If you did not set this up, ask your Settle registrar to remove any computer you do not use."))
+					". If you did not set this up, contact your Settle registrar (who manages access). "+
+					"Ask them to remove any computer you do not use."))
 		}
 	}
 	return banners
@@ -60,7 +61,8 @@ func (s *screen) computerBanners(d speakup.Details) (banners []fyne.CanvasObject
 func (s *screen) stateCards(all []speakup.Concern) (cards []fyne.CanvasObject) {
 	if len(all) == 0 {
 		return append(cards, xwidget.NewEmptyState(look.IconLock, "There are no concerns here",
-			"This page only shows concerns sent since you chose to read concerns on this computer, and any handed over to you.", nil))
+			"This page shows concerns sent after you selected “I read concerns on this computer”. "+
+				"It also shows any that were handed over to you.", nil))
 	}
 	var rows []fyne.CanvasObject
 	for i, c := range all {

@@ -220,7 +220,7 @@ func (s *screen) messageBox(lines int) (*xwidget.TextField, *view) {
 		if box.Text() == "" {
 			return ""
 		}
-		return "What you have typed has not been sent and will not be saved."
+		return "Your message has not been sent. If you leave this page, it will be lost."
 	}}
 }
 
@@ -255,8 +255,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Who can read a concern", Body: "Your concern can only be read by the guardians you choose and anyone " +
 			"who has your code. " + speakup.NotAnonymous},
 		{Heading: "Using a shared computer", Body: noTrace + " Anything you have copied is cleared when you finish."},
-		{Heading: "If you lose your code", Body: "You cannot get a new code. The guardian still has your concern, so phone " +
-			"them or write to them again."},
+		{Heading: "If you lose your code", Body: "You cannot get a new code. The guardian still has your concern, so you " +
+			"can phone them or write to them again."},
 		{Heading: "For guardians", Body: "Settle does not send you notifications about concerns. Check this page every working day."},
 	}
 }

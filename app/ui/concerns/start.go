@@ -49,7 +49,7 @@ func (s *screen) guardianCards() fyne.CanvasObject {
 	if len(speakup.Reading(s.guardians)) > 0 {
 		actions.Add(xwidget.NewButton(xwidget.Primary, "Write to a guardian", s.showForm))
 	}
-	actions.Add(xwidget.NewButton(xwidget.Secondary, "Read replies with your code", func() { s.showCodeEntry("") }))
+	actions.Add(xwidget.NewButton(xwidget.Secondary, "Enter your code to read replies", func() { s.showCodeEntry("") }))
 	cards := column(xwidget.NewTitledCard("Your Freedom to Speak Up guardian", column(
 		paragraph("A guardian will listen to you and support you. You do not need proof or your manager’s permission."), xwidget.Ruled(local...), actions)))
 	if others != nil {

@@ -32,7 +32,7 @@ func (r *readerChoice) offer(all []marketplace.Guardian) {
 	r.offered, r.list.Objects = all, nil
 	r.selected = slices.DeleteFunc(r.selected, func(g marketplace.Guardian) bool { return !slices.ContainsFunc(all, samePerson(g)) })
 	if len(speakup.Local(all)) == 0 {
-		r.list.Add(paragraph("No guardian at your organisation reads concerns in Settle."))
+		r.list.Add(paragraph("You cannot use Settle to write to a guardian at your own organisation."))
 	}
 	others := slices.DeleteFunc(slices.Clone(all), func(g marketplace.Guardian) bool { return g.Local })
 	org := ""

@@ -158,7 +158,7 @@ func (c *comparison) cheapest(rooms []marketplace.RoomDetail) string {
 		n := c.stay.Dates.Nights()
 		saved = (marketplace.Rent(most.Week, n) - marketplace.Rent(least.Week, n)).String() + " over the whole stay"
 	}
-	return "“" + least.Title + "” is the cheapest. Compared with the most expensive room, it saves " + saved + "."
+	return "“" + least.Title + "” is the cheapest. Choosing it instead of the most expensive room would save " + saved + "."
 }
 
 func (c *comparison) openButton(d marketplace.RoomDetail) fyne.CanvasObject {

@@ -9,7 +9,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"One guest can leave and another can arrive on the same day. " +
 			"Enter a date such as 7 12 2026 or 7 Dec, or press the Down arrow key to open a calendar."},
 		{Heading: "Select who the room is for", Body: "The list at the top right shows your arrivals who do not have a " +
-			"bed. Select a name, and Settle fills in their dates, location, budget, number of people and needs. " +
+			"bed. When you select a name, Settle fills in their dates, location, budget, number of people and needs. " +
 			"You can change any of these."},
 		{Heading: "Distances and the map", Body: "Distances are measured in a straight line, and room locations are " +
 			"accurate to about 1 km. Select a dot on the map to go to that room in the list. " +
@@ -18,8 +18,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"The green text shows how far the rent is below the estimated average for that area."},
 		{Heading: "Compare rooms", Body: "Tick 2 or 3 rooms using the mouse or the space bar, then select Compare. " +
 			"Differences are shown first."},
-		{Heading: "Incomplete listings", Body: "A listing is marked as incomplete if it was imported from a spreadsheet " +
-			"and some details, such as safety checks, are not confirmed. You can still request the room. " +
+		{Heading: "Incomplete listings", Body: "A listing imported from a spreadsheet is marked as incomplete if details " +
+			"such as safety checks are not confirmed. You can still request the room. " +
 			"The host will complete the listing when they answer."},
 	}
 }

@@ -81,9 +81,9 @@ func advice(ways []marketplace.SearchWay) string {
 	case 0:
 		return "No rooms are available, even with fewer filters. Try different dates."
 	case 1:
-		return "To see some rooms, change your search:"
+		return "To find a room, try changing your search:"
 	}
-	return "To see some rooms, change your search in one of these ways:"
+	return "To find a room, try one of these changes:"
 }
 
 // putWays explains an empty result and shows a button for each suggestion.

@@ -54,9 +54,10 @@ func newRoomStep(s *screen) *roomStep {
 	r.fGuests = xwidget.NewField("Maximum number of guests", "", r.guests)
 	r.fShared = xwidget.NewField("Will the guest share any space with the host’s household?", "This affects the guest’s legal rights "+
 		"and how much notice they must be given.", r.shared)
-	r.fFurnished = xwidget.NewField("Is the room furnished?", "For example, it has a bed, a lamp and somewhere to keep "+
-		"clothes. The Rent a Room scheme only applies to furnished rooms.", r.furnished)
-	r.fFeatures, r.fIncluded = xwidget.NewField("Features", "", r.features), xwidget.NewField("What the rent includes", "The cap is higher if the rent includes bills or meals.", r.included)
+	r.fFurnished = xwidget.NewField("Is the room furnished?", "A furnished room has, for example, a bed, a lamp and "+
+		"somewhere to keep clothes. The Rent a Room tax scheme only applies to furnished rooms.", r.furnished)
+	r.fFeatures, r.fIncluded = xwidget.NewField("Features", "", r.features), xwidget.NewField("What the rent includes", "The rent cap is "+
+		"higher if the rent includes bills or meals.", r.included)
 	r.fAdults, r.fChildren = xwidget.NewField("Adults in the household", "", r.adults), xwidget.NewField("Children in the household", "", r.children)
 	r.fLanguage = xwidget.NewField("Languages spoken at home (optional)", "", r.language)
 	r.box = xwidget.VBox(look.Space24, r.fTitle, r.fDescription, xwidget.Columns(3, 180, look.Space16, r.fBed, r.fBathroom), r.fGuests, r.fShared, r.fFurnished,
@@ -221,7 +222,7 @@ func (r *roomStep) showSpoken() {
 func (r *roomStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "What guests look for", Body: "Guests look for a lock on the door, a desk, Wi-Fi and a kitchen they can " +
-			"use. Only select features that are available now."},
+			"use. Only select features that the room already has."},
 		{Heading: "Sharing space", Body: r.s.rule("occupier_excluded", "occupier_basic", "notice_fixed")},
 		{Heading: "Furniture and television", Body: r.s.rule("furniture", "television")},
 		{Heading: "Household details", Body: "Settle only stores how many people live in the home and which languages they " +

@@ -41,7 +41,7 @@ func newRulesStep(s *screen) *rulesStep {
 	r.fNotice = xwidget.NewField("Days of notice (optional)", "Enter how many days’ notice is needed before a guest arrives.", r.notice)
 	r.fGap = xwidget.NewField("Days between guests (optional)", "Enter how many days are needed to get the room ready.", r.gap)
 	r.fRules = xwidget.NewField("House rules (optional)", "Add any rules, for example about noise, visitors or using the "+
-		"kitchen. They are included in the agreement that the host and guest can sign.", r.rules)
+		"kitchen. These rules will be included in the agreement between the host and guest.", r.rules)
 	r.instant = listing.NewInstant(r.relayout)
 	r.box = xwidget.VBox(look.Space24, xwidget.Columns(2, 220, look.Space16, r.fLeast, r.fMost), xwidget.Columns(2, 220, look.Space16, r.fNotice, r.fGap), r.fRules, r.instant.Content())
 	if s.room != nil {

@@ -28,8 +28,8 @@ func newSafetyStep(s *screen) *safetyStep {
 	f.noGas = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no gas in the home"}}, false, func([]string) { f.arrange() })
 	f.noBurner = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no fuel-burning boiler, stove or " +
 		"fire in any living space"}}, false, func([]string) { f.arrange() })
-	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "The host has any permission they need and " +
-		"has told their insurer"}}, false, nil)
+	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "The host has any permission they need to " +
+		"let the room, and has told their insurer"}}, false, nil)
 	f.fNoBurner = xwidget.NewField("Boilers, stoves and fires", "If there are none, a carbon monoxide alarm is not needed.", f.noBurner)
 	f.fConsents = xwidget.NewField("Permission to let the room", s.rule("consents"), f.consents)
 	today := marketplace.DateOf(s.desk.Now()).Time()
@@ -37,10 +37,11 @@ func newSafetyStep(s *screen) *safetyStep {
 		*d = xwidget.NewDateField(nil)
 		(*d).Now, (*d).Max = s.desk.Now, today
 	}
-	f.fVouched = xwidget.NewField("Who at work can vouch for the host?", "Enter the name of a colleague, such as their "+
+	f.fVouched = xwidget.NewField("Who at work can confirm the host’s identity?", "Enter the name of a colleague, such as their "+
 		"line manager. Guests cannot see this name.", f.vouched)
 	f.fNoGas = xwidget.NewField("Gas", "", f.noGas)
-	f.fGas = xwidget.NewField("Last gas check", "This must have been done by a Gas Safe engineer in the last year.", f.gas)
+	f.fGas = xwidget.NewField("Last gas check", "This check must have been done by a Gas Safe registered engineer in the "+
+		"last 12 months.", f.gas)
 	f.fSmoke = xwidget.NewField("Last smoke alarm test", "Press the alarm’s test button, then enter today’s date.", f.smoke)
 	f.fCO = xwidget.NewField("Last carbon monoxide alarm test", "Each room with a boiler or fire needs an alarm.", f.co)
 	f.fWiring = xwidget.NewField("Last electrical check", "Enter the date on the electrician’s report.", f.wiring)
@@ -93,7 +94,8 @@ func (f *safetyStep) read(a *answers) {
 }
 
 func (f *safetyStep) check(a *answers, how validation) []string {
-	setError(f.fVouched, how == forLive && a.Supply == marketplace.SupplyHome && a.VouchedBy == "", "Enter the name of someone who can vouch for the host.")
+	setError(f.fVouched, how == forLive && a.Supply == marketplace.SupplyHome && a.VouchedBy == "", "Enter the name of "+
+		"someone who can confirm the host’s identity.")
 	today := marketplace.DateOf(f.s.desk.Now())
 	for _, item := range []struct {
 		field  *xwidget.Field
@@ -116,7 +118,7 @@ func (f *safetyStep) check(a *answers, how validation) []string {
 		f.named(fieldOf(err)).SetError(marketplace.Sentence(err))
 	}
 	setError(f.fConsents, how == forLive && a.Supply == marketplace.SupplyHome && f.s.claimed() && !a.Declared.Consents, "Confirm that the "+
-		"host has any permission they need and has told their insurer.")
+		"host has any permission they need to let the room, and has told their insurer.")
 	return nil
 }
 
@@ -147,7 +149,7 @@ func (f *safetyStep) about() []ui.HelpSection {
 		{Heading: "Who can see these details?", Body: "Only you and the coordinator can see them. " +
 			"Guests can only see that the dates have been entered. Settle does not store certificates."},
 		{Heading: "Giving the guest the gas safety record", Body: f.s.rule("gas_record")},
-		{Heading: "Why does someone need to vouch for the host?", Body: "Someone who is known to the employer must confirm " +
-			"that the host is who they say they are. You only need to give one name."},
+		{Heading: "Why does someone need to confirm the host’s identity?", Body: "This shows that the host is who they say they " +
+			"are. Enter the name of one person who is known to the host’s employer."},
 	}
 }

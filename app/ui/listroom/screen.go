@@ -141,7 +141,8 @@ func (s *screen) begin(k pageData) {
 	s.room, s.homes, s.orgs, s.hosts, s.policy = k.room, k.homes, k.orgs, k.hosts, k.policy
 	switch {
 	case s.room != nil && !s.room.Mine:
-		s.refuse("You cannot edit this listing", "If something needs changing, contact the host or a lead at their organisation.")
+		s.refuse("You cannot edit this listing", "If something needs changing, contact the host or a recruitment lead at "+
+			"their organisation.")
 		return
 	case s.room == nil && len(s.supplies()) == 0:
 		s.refuse("You do not have the host role yet", "Ask your Settle registrar (who manages access) to give you this "+
@@ -243,7 +244,7 @@ func (s *screen) subtitle() string {
 	case d.StateNow == marketplace.RoomDraft:
 		return "This listing is a draft. Nobody else can see it yet."
 	}
-	return "Status: " + d.StateNow.Label() + ". Nobody can request this room at the moment."
+	return "This listing’s status is “" + d.StateNow.Label() + "”. Nobody can request the room at the moment."
 }
 
 func (s *screen) refuse(title, sentence string) {

@@ -120,7 +120,7 @@ func (s *cohort) show(p *match.Proposal) {
 	s.proposal = p
 	s.showLines()
 	if len(s.lines) == 0 {
-		why := "This list shows people who asked for this help in their questionnaire. " +
+		why := "This list only shows people who asked for this type of help in their questionnaire. " +
 			"To find a volunteer for anyone else, open their record on the Arrivals page."
 		if kind := s.choice.Kind; kind == marketplace.OfferPickup || kind == marketplace.OfferBuddy {
 			why = "This list does not include people who already have a volunteer or are waiting for one to answer. " +
@@ -135,7 +135,7 @@ func (s *cohort) show(p *match.Proposal) {
 	}
 	summary := p.Summary()
 	if len(p.Recruit) > 0 {
-		summary += " Most needed: " + p.Recruit[0].Who + "."
+		summary += " Volunteers most needed: " + p.Recruit[0].Who + "."
 	}
 	s.summarise(summary, s.soonestFirst(p)...)
 	fill(s.body, s.card)
@@ -149,7 +149,7 @@ func (s *cohort) soonestFirst(p *match.Proposal) []fyne.CanvasObject {
 	if s.choice.Kind != marketplace.OfferPickup || !soon || !later {
 		return nil
 	}
-	return []fyne.CanvasObject{button("Match the next 14 days first", func() {
+	return []fyne.CanvasObject{button("Match only the next 14 days", func() {
 		s.to.SetValue(end.Time())
 		s.changed()
 	})}
@@ -192,7 +192,7 @@ func (s *cohort) confirm() {
 	}
 	body := "Settle will send a request to the first-choice volunteer for each person. " + howTurnsWork
 	if len(p.Unmatched) > 0 {
-		body += " No requests will be sent for the " + people(len(p.Unmatched)) + " without a match."
+		body += " No requests will be sent for the " + people(len(p.Unmatched)) + " who could not be matched."
 	}
 	title := "Request help for " + people(len(p.Matched)) + "?"
 	s.desk.Ask(ui.Question{Title: title, Body: body, Verb: "Send requests", Keep: "Not yet"}, func() { s.send(p) })

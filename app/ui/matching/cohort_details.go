@@ -98,11 +98,11 @@ func (s *cohort) showRecruits() {
 		scope = s.desk.Reference().OrganisationName(cmp.Or(c.Org, me.Org))
 	}
 	if !c.From.IsZero() || !c.To.IsZero() {
-		scope += ", for the landing dates you entered"
+		scope += " for the landing dates you entered"
 	}
 	readAside(s, readShortages, c, func(all []match.Shortage) {
-		rows := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "This list shows where more drivers, buddies and other "+
-			"regular volunteers are needed at "+scope+".")}
+		rows := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "This list shows the drivers, buddies and other regular "+
+			"volunteers you need to recruit at "+scope+".")}
 		for _, shortage := range all {
 			rows = append(rows, titled(shortage.Who, people(shortage.People)+" waiting"))
 		}

@@ -79,7 +79,7 @@ func (s *colleagues) edit(c match.Colleague) {
 		return xwidget.NewField(label, "", texts[value])
 	}
 	fields := []fyne.CanvasObject{text("Given name", &record.Personal.Given), text("Family name", &record.Personal.Family)}
-	fields = append(append(fields, s.jobFields(&record)...), text("Manager (will not be asked to volunteer)", &record.Manager),
+	fields = append(append(fields, s.jobFields(&record)...), text("Their manager (will not be asked to help them)", &record.Manager),
 		text("Phone", &record.Personal.Phone), text("Preferred contact method", &record.ContactBy))
 	wrong := xwidget.NewErrorSummary()
 	content := xwidget.VBox(look.Space16, wrong, xwidget.Columns(2, 240, look.Space16, fields...), xwidget.Columns(2, 240, look.Space16,
@@ -95,7 +95,7 @@ func (s *colleagues) edit(c match.Colleague) {
 			*value = strings.TrimSpace(input.Text())
 		}
 		busy = true
-		s.desk.Try(record, "Their details have been saved.", func(marketplace.Receipt) { dismiss() }, func(err error) {
+		s.desk.Try(record, "The colleague’s details have been saved.", func(marketplace.Receipt) { dismiss() }, func(err error) {
 			if busy = false; err != nil {
 				wrong.Update(marketplace.Sentence(err))
 			}

@@ -114,9 +114,9 @@ const howTurnsWork = "If a volunteer declines or does not answer in time, Settle
 // Help implements [ui.Helper].
 func (*page) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "How volunteers are suggested", Body: "Settle suggests volunteers who are available and can take on " +
-			"another person. It only considers language or experience of moving to the UK if the person asked for this. " +
-			"It never suggests the person’s own manager, supervisor or recruitment lead."},
+		{Heading: "How volunteers are suggested", Body: "Settle suggests volunteers who are available and have time to " +
+			"help another person. It only matches by language or experience of moving to the UK if the person has asked " +
+			"for this. It never suggests the person’s own manager, supervisor or recruitment lead."},
 		{Heading: "Matching a cohort", Body: "Settle matches as many people as it can and shares the work between " +
 			"volunteers. People on the same flight share a car if there are enough seats. " +
 			"Select a row to change which volunteer is asked for that person."},
@@ -124,7 +124,7 @@ func (*page) Help() []ui.HelpSection {
 			"deadline if nobody else has accepted. No volunteer is asked more than 3 times in 14 days."},
 		{Heading: "Answers given by phone", Body: "On the Requests tab, you can record an answer for a volunteer from your " +
 			"own organisation. Other volunteers answer in Settle, or ask their own recruitment lead to record their answer."},
-		{Heading: "Confidential support", Body: "Settle does not find volunteers for counselling or places of worship. " +
-			"These are listed in the Directory, so that people can get in touch themselves."},
+		{Heading: "Confidential support", Body: "Settle does not match people with counsellors or places of worship. " +
+			"These are listed in the Directory, so that people can contact them directly."},
 	}
 }

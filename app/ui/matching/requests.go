@@ -37,7 +37,7 @@ func statusOf(s match.Search) (group int, tone look.Tone, label string) {
 	case s.AcceptedTwice():
 		return needsLead, look.Warning, "2 accepted"
 	case s.Stalled:
-		return needsLead, look.Warning, "Next request due"
+		return needsLead, look.Warning, "Request delayed"
 	case s.State == marketplace.CallAsking:
 		return waiting, look.Info, "Waiting"
 	case s.State == marketplace.CallAccepted:
@@ -53,8 +53,8 @@ func (s *requests) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Requests", "", xwidget.NewButton(xwidget.Secondary, "Open call sheet", s.goes(ui.To(ui.PageCallSheet))), s.stopAll)
 	s.list = pagedList[match.Search]{
 		row: s.row, words: func(x match.Search) string { return dotted(x.Name, x.Kind.Label(), x.Words) },
-		empty: emptyCard("Settle is not looking for any volunteers", "If you asked a volunteer directly from their offer, the "+
-			"request is on the “Arranged help” tab.",
+		empty: emptyCard("Settle is not looking for any volunteers", "If you asked a volunteer directly, you can find that "+
+			"request on the “Arranged help” tab.",
 			button("Match a cohort", s.goes(ui.To(ui.PageMatch)))),
 	}
 	s.list.layOut(s.page, "searches", "Search by name or type of help", s.offline)
@@ -86,8 +86,8 @@ func (s *requests) show(all []match.Search) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b match.Search) int { return s.places[a.Need] - s.places[b.Need] })
-	s.header.SetTitle("Requests", fmt.Sprintf("%s your attention, %d waiting for an answer, %d accepted.",
-		xwidget.CountOf(count[needsLead], "needs", "need"), count[waiting], count[accepted]))
+	s.header.SetTitle("Requests", fmt.Sprintf("%s your attention · %d waiting for an answer · %d accepted",
+		xwidget.CountOf(count[needsLead], "request needs", "requests need"), count[waiting], count[accepted]))
 	s.stopAll.Hidden = !slices.ContainsFunc(all, isRunning)
 	s.list.set(all)
 }
@@ -159,7 +159,7 @@ func (p *page) accept(s match.Search, a match.Answer) {
 func (p *page) decline(s match.Search, a match.Answer) {
 	p.desk.Ask(ui.Question{
 		Title: "Record that " + a.Name + " declined?", Verb: "Record as declined", Keep: "Go back",
-		Body: "This volunteer will not get the same request for " + s.Name + " again. Settle will ask the next volunteer on " +
+		Body: "This volunteer will not be asked again to give " + s.Name + " this help. Settle will ask the next volunteer on " +
 			"the list, if there is one.",
 	}, func() {
 		p.desk.Act(marketplace.AnswerPairing{Pairing: a.Pairing}, "You have recorded that "+a.Name+" declined.", nil)
@@ -194,5 +194,5 @@ func (p *page) stop(searches ...match.Search) {
 	p.desk.Ask(ui.Question{
 		Title: title, Body: "Unanswered requests will be withdrawn and nobody else will be asked.",
 		Verb: "Stop looking", Keep: "Keep looking", Destructive: true,
-	}, func() { p.desk.Act(all, "Nobody else will be asked.", nil) })
+	}, func() { p.desk.Act(all, "No more volunteers will be asked.", nil) })
 }

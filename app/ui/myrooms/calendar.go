@@ -59,8 +59,8 @@ func (c *calendar) show(d *marketplace.RoomDetail) {
 	words := ""
 	switch {
 	case len(d.Asks) > 0:
-		words = xwidget.CountOf(len(d.Asks), "change is", "changes are") + " waiting to be confirmed by the computer that " +
-			"manages this calendar."
+		words = xwidget.CountOf(len(d.Asks), "change is", "changes are") + " waiting to be confirmed. " +
+			"This will happen automatically when the computer that manages this calendar connects."
 	case !d.KeptHere:
 		words = "Another computer manages this room’s calendar. Nights will only be blocked once that computer receives " +
 			"your change."
@@ -102,8 +102,8 @@ func (c *calendar) offer() {
 func (c *calendar) act(command marketplace.Command, done string) {
 	toast := done + ": " + listing.Dates(c.chosen) + "."
 	if !c.s.d.KeptHere {
-		toast = "Your change to the nights from " + c.chosen.String() + " has been saved. It will take effect when the " +
-			"computer that manages this calendar receives it."
+		toast = "Your change has been saved for " + c.chosen.String() + ". It will take effect when the computer that manages " +
+			"this calendar receives it."
 	}
 	c.s.desk.Act(command, toast, func(marketplace.Receipt) {
 		c.clearSelection()

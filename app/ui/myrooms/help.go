@@ -13,8 +13,8 @@ func (s *list) Help() []ui.HelpSection {
 			"If you accept, the nights are held while the lead confirms the booking. " +
 			"If you do not answer by the deadline, the request expires."},
 		{Heading: "Your rooms", Body: "Open a room to see its calendar, guests and any missing details. If you manage many rooms, you can search by reference, host, title or postcode."},
-		{Heading: "Over the cap", Body: "If the cap for your area falls below your rent, your room is hidden from searches " +
-			"until you lower the rent. Agreed bookings are not affected."},
+		{Heading: "Over the cap", Body: "If your rent is higher than the rent cap for your area, your room is hidden from " +
+			"searches until you lower the rent. Agreed bookings are not affected."},
 		{Heading: "Imported rooms", Body: "If someone listed your room before you joined Settle, you can claim it at the " +
 			"bottom of this page. Then enter your address and safety check dates."},
 		{Heading: "Who to tell about a lodger", Body: marketplace.RuleText(today, "consents", "council_tax", "benefits")},
@@ -31,8 +31,8 @@ func (s *roomPage) Help() []ui.HelpSection {
 			"Then select “Block these nights”. You can unblock nights in the same way. " +
 			"You cannot block nights that are part of a booking."},
 		{Heading: "Using the keyboard", Body: "Press Tab to reach the calendar and use the arrow keys to move. " +
-			"Hold Shift and press an arrow key to select more nights, then press Enter. Press Tab to reach the button. " +
-			"Use Page Up and Page Down to change the month."},
+			"Hold Shift and press an arrow key to select more nights, then press Enter. " +
+			"Press Tab to reach the “Block these nights” button. Use Page Up and Page Down to change the month."},
 		{Heading: "Automatic acceptance", Body: "You can set rules for which guests you accept, how long they can stay and " +
 			"how much notice you need. Settle accepts requests that meet your rules straight away, on your behalf. " +
 			"You will need to answer any other requests yourself."},
@@ -40,23 +40,23 @@ func (s *roomPage) Help() []ui.HelpSection {
 			"cannot be double-booked. You can transfer the calendar to another of your computers, or to your " +
 			"organisation’s always-on computer. Settle can then deal with requests while this computer is switched off."},
 		{Heading: "Pausing a listing", Body: "Nobody can request a room while its listing is paused. Agreed bookings are not affected."},
-		{Heading: "Confirming the room is still available", Body: "A listing stays live for 6 months. Select “Confirm it is available” to keep it " +
-			"live for another 6 months."},
+		{Heading: "Confirming the room is still available", Body: "A listing stays live for 6 months. " +
+			"Select “Confirm it is available” to keep it live for another 6 months."},
 	}
 }
 
 // Help says what the page is for.
 func (s *tax) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Earned and expected income", Body: "Earned income is the rent for nights that guests have already stayed. " +
-			"Expected income also includes future nights that you have agreed."},
+		{Heading: "Earned and expected income", Body: "Earned income is the rent for nights that guests have already " +
+			"stayed. Expected income also includes the rent for future nights in bookings you have accepted."},
 		{Heading: "The Rent a Room limit", Body: "The limit is " + marketplace.RentARoomLimit(false, s.today()).String() +
 			" for each tax year. It drops to " + marketplace.RentARoomLimit(true, s.today()).String() + " in any year when " +
-			"someone else also has income from letting in your home. To record this, select the tax year when their income " +
-			"started. Then select “Someone else gets rent from my home”."},
+			"someone else also gets rent from your home. To record this, select the tax year when they started getting " +
+			"rent. Then select “Record that someone else gets rent”."},
 		{Heading: "Going over the limit", Body: "You are allowed to go over the limit. " +
 			marketplace.RuleText(s.today(), "rent_a_room_methods") + " If you go over, this page shows the deadline for " +
-			"choosing a method."},
+			"choosing how your tax is worked out."},
 		{Heading: "This is not tax advice", Body: "The Rent a Room scheme is based on how much you were paid and when. " +
 			"Check your own records for payments near the start or end of a tax year. " +
 			"Include anything you charge for meals or cleaning."},

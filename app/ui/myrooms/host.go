@@ -34,7 +34,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 		button("Change address", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "home")) })
 	}
 	for _, text := range []string{
-		cmp.Or(address, "The address is not available on this computer yet."), cmp.Or(d.Phone, d.OwnerDetails.Phone), cmp.Or(d.Email, d.OwnerDetails.Email),
+		cmp.Or(address, "This computer cannot show the address yet."), cmp.Or(d.Phone, d.OwnerDetails.Phone), cmp.Or(d.Email, d.OwnerDetails.Email),
 	} {
 		if text != "" {
 			lines.Add(xwidget.NewText(xwidget.Body, text))
@@ -62,7 +62,8 @@ func (s *roomPage) nameHost() {
 			return
 		}
 		choose := xwidget.NewSelect("Select a host", listing.HostOptions(hosts, s.d.Facts.HostOrg), nil)
-		field := xwidget.NewField("Host", "If the host is not listed, ask your Settle registrar to add them on the People page.", choose)
+		field := xwidget.NewField("Host", "If the host is not listed, ask your Settle registrar (who manages access) to "+
+			"add them on the People page.", choose)
 		ui.ActForm{
 			Title: "Whose room is this?", Verb: "Save host", Toast: "The host has been saved.", Fields: []*xwidget.Field{field},
 			Body: "The host’s name will appear on bookings, arrival packs and agreements. " +
@@ -96,10 +97,10 @@ func (s *list) contactCard(d marketplace.ContactDetails) fyne.CanvasObject {
 				s.desk.Act(marketplace.SetContact{LeadsAnswer: to}, "Your choice has been saved.", nil)
 			})
 		}
-		parts.Add(xwidget.NewText(xwidget.Strong, "Can your recruitment leads answer requests for you?"))
-		parts.Add(xwidget.NewText(xwidget.Body, "If they can, you can give them your answer by email or phone. "+
+		parts.Add(xwidget.NewText(xwidget.Strong, "Do you want your recruitment leads to answer requests for you?"))
+		parts.Add(xwidget.NewText(xwidget.Body, "If you do, you can give them your answer by email or phone. "+
 			"They will be able to see your address."))
-		parts.Add(xwidget.Flow(look.Space8, answer("Yes, they can", marketplace.SwitchOn), answer("No, I will answer in Settle", marketplace.SwitchOff)))
+		parts.Add(xwidget.Flow(look.Space8, answer("Yes, let them answer", marketplace.SwitchOn), answer("No, I will answer in Settle", marketplace.SwitchOff)))
 	}
 	return xwidget.NewTitledCard("How we contact you", parts, change)
 }

@@ -31,9 +31,10 @@ func (s *roomPage) askInstant() {
 	v.Write(s.d.Instant.RoomRules)
 	wrong := xwidget.NewErrorSummary(v.Fields()...)
 	content.Add(wrong)
-	content.Add(xwidget.NewText(xwidget.Body, "The computer that manages this room’s calendar will accept suitable "+
-		"requests for you straight away. Once the lead confirms a booking, they can see your address, phone number and "+
-		"instructions for getting in. These rules also apply to requests that you have not answered yet."))
+	content.Add(xwidget.NewText(xwidget.Body, "Settle will accept requests that meet your rules straight away, as long as "+
+		"the computer that manages this room’s calendar is connected. "+
+		"Once the recruitment lead confirms a booking, they can see your address, phone number and instructions for "+
+		"getting in. These rules also apply to requests that you have not answered yet."))
 	content.Add(v.Content())
 	var closing func()
 	busy := false

@@ -65,7 +65,7 @@ func requestsCard(desk ui.Desk, rows []marketplace.BookingRow, turns map[marketp
 	}
 	title := "Waiting for your answer"
 	if waiting(rows, turns) == 0 {
-		title = "Waiting for the calendar to update"
+		title = "Requests that do not need an answer"
 	}
 	return xwidget.NewTitledCard(title, all)
 }
@@ -84,17 +84,21 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, orgs
 	}
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, title), xwidget.NewText(xwidget.Muted, detail))
 	if b.Needs != 0 {
-		words.Add(xwidget.NewText(xwidget.Body, "Needs: "+strings.Join(b.Needs.Labels(), ", ")+"."))
+		words.Add(xwidget.NewText(xwidget.Body, "The guest’s needs: "+strings.Join(b.Needs.Labels(), ", ")+"."))
 	}
 	if answered(turn) {
 		waits := cmp.Or(turn.Sentence(marketplace.InstantOf(desk.Now())), "Settle will hold the nights for this guest shortly.")
-		words.Add(xwidget.NewText(xwidget.Body, "You do not need to do anything else. "+waits))
+		if !turn.Keeper.Revoked {
+			waits += " You do not need to do anything else."
+		}
+		words.Add(xwidget.NewText(xwidget.Body, waits))
 		see := xwidget.NewButton(xwidget.Quiet, "View booking", func() { desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		see.Compact = true
 		return xwidget.VBox(look.Space8, words, xwidget.Flow(look.Space8, see))
 	}
 	if by := b.AnswerBy(marketplace.InstantOf(desk.Now())); by != b.Deadline {
-		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+by.String()+". After that, the lead may also ask another host."))
+		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+by.String()+". After that, the recruitment lead may also ask "+
+			"another host."))
 	} else if !by.IsZero() {
 		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+b.Deadline.String()+", or the request will expire."))
 	}
@@ -113,13 +117,14 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, orgs
 func accept(desk ui.Desk, b marketplace.BookingRow) {
 	desk.Ask(ui.Question{
 		Title: "Accept the request for " + standing.Guest(b) + "?",
-		Body: "The stay is from " + listing.Dates(b.Dates) + ". The rent is " + b.Week.Week() + ". If you accept, the nights will " +
-			"be held straight away. Once the lead confirms the booking, they can see your address, phone number and " +
+		Body: "The stay is for " + xwidget.CountOf(b.Dates.Nights(), "night", "nights") + ", from " + b.Dates.String() +
+			". The rent is " + b.Week.Week() + ". If you accept, the nights will be held for the guest straight away. " +
+			"Once the recruitment lead confirms the booking, they can see your address, phone number and " +
 			"instructions for getting in.",
 		Verb: "Accept", Keep: "Not yet",
 	}, func() {
 		desk.Act(marketplace.AcceptBooking{Booking: b.Booking}, "You have accepted the request. "+
-			"The nights are held, and the lead can now confirm the booking.", nil)
+			"The nights are held for the guest, and the recruitment lead can now confirm the booking.", nil)
 	})
 }
 
@@ -130,7 +135,7 @@ func decline(desk ui.Desk, b marketplace.BookingRow) {
 		options[i] = xwidget.Option{Value: r.String(), Label: r.Label()}
 	}
 	reasons := xwidget.NewSelect("Select a reason", options, nil)
-	why := xwidget.NewField("Reason for declining", "The lead will see this reason. It helps them find another room.", reasons)
+	why := xwidget.NewField("Reason for declining", "The recruitment lead will see this reason. It helps them find another room.", reasons)
 	content := xwidget.VBox(look.Space16, listing.Declining(standing.Guest(b), marketplace.DateOf(desk.Now())), why)
 	var closing func()
 	closing = desk.Dialog("Decline the request?", content,
@@ -142,7 +147,7 @@ func decline(desk ui.Desk, b marketplace.BookingRow) {
 				return false
 			}
 			desk.Try(marketplace.DeclineBooking{Booking: b.Booking, Reason: r}, "You have declined the request. "+
-				"The lead will look for another room.",
+				"The recruitment lead will look for another room.",
 				func(marketplace.Receipt) { closing() }, func(err error) { why.SetError(marketplace.Sentence(err)) })
 			return false
 		}})

@@ -196,8 +196,8 @@ func (s *roomPage) explain() string {
 	case marketplace.RoomPaused:
 		return "Nobody can request this room. Agreed bookings are not affected."
 	case marketplace.RoomSuspended:
-		return "A coordinator has suspended this room. Reason: " + listing.Lower(d.Reason.Label()) + ". Contact the " +
-			"coordinator to ask for the suspension to be lifted."
+		return "A coordinator has suspended this listing. The reason given is “" + listing.Lower(d.Reason.Label()) +
+			"”. Contact the coordinator to ask them to end the suspension."
 	case marketplace.RoomLapsed:
 		return "Confirm that the room is still available. It will then appear in searches for another 6 months."
 	case marketplace.RoomRetired:

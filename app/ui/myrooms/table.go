@@ -63,7 +63,7 @@ func newTable(s *list) *table {
 			s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room))
 		}
 	}
-	t.none = xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms match", "Check your search, or select All.", nil))
+	t.none = xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms found", "Check your search, or select “All”.", nil))
 	t.none.Hide()
 	m := look.PageMargin
 	t.root = xwidget.CentreColumn(look.PageWidest, xwidget.NewListPage(
@@ -80,7 +80,7 @@ var columns = []xwidget.Column[marketplace.RoomRow]{
 		if r.Supply != marketplace.SupplyHome {
 			return r.Supply.Label()
 		}
-		return cmp.Or(r.HostName, "Not added")
+		return cmp.Or(r.HostName, "No host added")
 	}},
 	{Title: "Weekly rent", Width: 120, Right: true, HideBelow: 700, Text: func(r marketplace.RoomRow) string { return r.Week.String() }},
 	{Title: "Status", Width: 140, Cell: func(r marketplace.RoomRow) xwidget.Cell {

@@ -117,7 +117,7 @@ func (s *tax) tiles(y marketplace.HostYear) fyne.CanvasObject {
 		left, tone, label = -left, look.Warning, "Over the limit"
 	}
 	return xwidget.Columns(3, 200, look.PageGap,
-		xwidget.NewStatTile(look.Info, "Earned so far", y.Earned.String(), xwidget.CountOf(y.Nights, "night stayed", "nights stayed"), nil),
+		xwidget.NewStatTile(look.Info, "Earned so far", y.Earned.String(), "for "+xwidget.CountOf(y.Nights, "night", "nights"), nil),
 		xwidget.NewStatTile(look.Purple, "Expected for the year", y.Expected.String(), "including future bookings", nil),
 		xwidget.NewStatTile(tone, label, left.String(), note, nil))
 }
@@ -145,15 +145,15 @@ func (s *tax) limit(y marketplace.HostYear) fyne.CanvasObject {
 
 // share returns the button that halves the limit from this year on, or makes it whole again.
 func (s *tax) share(y marketplace.HostYear) fyne.CanvasObject {
-	label := "Someone else gets rent from my home"
+	label := "Record that someone else gets rent"
 	if y.Shared {
-		label = "Nobody else gets rent from my home"
+		label = "Record that nobody else gets rent"
 	}
 	limit := marketplace.RentARoomLimit(!y.Shared, y.From).String()
 	q := ui.Question{
 		Title: "Change your limit from " + y.Year + " onwards?", Verb: "Change the limit", Keep: "Cancel",
-		Body: "The limit is halved in any tax year when someone else, such as a joint owner, has income from letting in " +
-			"your home. Your limit will be " + limit + " for " + y.Year + " and later years. Earlier years will not change.",
+		Body: "The limit is halved in any tax year when someone else, such as a joint owner, also gets rent from your " +
+			"home. Your limit will be " + limit + " for " + y.Year + " and later years. Earlier years will not change.",
 	}
 	return xwidget.NewButton(xwidget.Secondary, label, func() {
 		s.desk.Ask(q, func() {

@@ -48,7 +48,7 @@ func (s *list) claimCard() (*xwidget.Card, *fyne.Container) {
 	found := xwidget.VBox(look.Space16)
 	return xwidget.NewTitledCard("Is one of these rooms yours?", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Muted, "Your recruitment leads manage these rooms. "+
-			"If one is yours, claim it so that you can answer requests yourself."),
+			"If one is yours, select “Claim this room” so that you can answer requests yourself."),
 		xwidget.FormColumn(360, search), found)), found
 }
 

@@ -75,7 +75,7 @@ func sumOf(stays []marketplace.Stay) string {
 	}
 	var parts []string
 	if sum.Nights > 0 {
-		parts = append(parts, fmt.Sprintf("%s provided (%s rent, %s saved)", plural.Of(sum.Nights, "night"), sum.Rent, sum.Saving))
+		parts = append(parts, fmt.Sprintf("%s provided (%s in rent, %s saved compared with average rent)", plural.Of(sum.Nights, "night"), sum.Rent, sum.Saving))
 	}
 	if sum.Planned > 0 {
 		parts = append(parts, plural.Of(sum.Planned, "night")+" planned")

@@ -44,16 +44,16 @@ func (s *screen) export() {
 		parts = append(parts, internal)
 	}
 	title, hidden := "Export nights", "To stop anyone being identified, figures that cover fewer than 8 people or only one "+
-		"room are replaced with a star (*). All formats except CSV also include the help given by volunteers."
+		"room are replaced with a star (*). All formats except CSV also include figures for help from volunteers."
 	if s.showsHelp() {
-		title, hidden = "Export help given", report.HelpSuppressed
+		title, hidden = "Export volunteer figures", report.HelpSuppressed
 	}
 	parts = append(parts, xwidget.NewInsetText(hidden))
 	if stars := s.stars(); stars != "" {
 		parts = append(parts, xwidget.NewText(xwidget.Strong, stars))
 		if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 			parts = append(parts, xwidget.NewText(xwidget.Body, "For a board meeting, go to the Progress page and select "+
-				"Create board paper. The paper’s dates are chosen so that fewer figures are hidden."))
+				"“Create board paper”. Settle chooses the dates for the paper so that fewer figures are hidden."))
 		}
 	}
 	s.desk.Dialog(title, xwidget.VBox(look.Space16, parts...),

@@ -65,13 +65,14 @@ func (s *screen) helpFigures() fyne.CanvasObject {
 	waiting := xwidget.NewText(xwidget.Muted, s.helpReport(true).WaitingNote())
 	waiting.Hidden = waiting.Content == ""
 	if len(s.help.Rows) == 0 {
-		title := "No help has been recorded yet"
+		title := "No volunteer help has been recorded yet"
 		action := xwidget.NewButton(xwidget.Secondary, "View volunteers", func() { s.desk.Go(ui.To(ui.PageWelcome)) })
 		if s.filters.any() {
-			title, action = "No help matches these filters", xwidget.NewButton(xwidget.Secondary, "Show all help", s.filters.clear)
+			title, action = "No volunteer help found for these filters", xwidget.NewButton(xwidget.Secondary, "Show all help", s.filters.clear)
 		}
 		return xwidget.VBox(look.PageGap, waiting, xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, title,
-			"Help will appear here once it is marked as done, or once a volunteer’s first contact is recorded.", action)))
+			"Volunteer help appears here once it is marked as done, or once a volunteer’s first contact with the person is "+
+				"recorded.", action)))
 	}
 	var tiles []fyne.CanvasObject
 	for kind := range helpcount.Kinds {

@@ -66,7 +66,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Nights", "Nights that colleagues stayed in rooms booked through Settle",
+	s.header = xwidget.NewPageHeader("Nights", "How many nights colleagues have stayed in rooms booked through Settle",
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Export", s.export))
 	if s.showsHelp() {
 		s.header.SetTitle(helpTitle, "Pickups, buddies, mentoring and other help from volunteers")
@@ -159,9 +159,9 @@ func (s *screen) put(o fyne.CanvasObject) {
 
 // subtitle returns the line under the title.
 func subtitle(whole marketplace.NightsRow) string {
-	line := plural.Of(whole.Nights, "night") + " provided for " + people(whole.People)
+	line := plural.Of(whole.Nights, "night") + " of accommodation provided for " + people(whole.People)
 	if whole.Planned > 0 {
-		line += ", " + xwidget.FormatCount(whole.Planned) + " more planned"
+		line += ", with " + xwidget.FormatCount(whole.Planned) + " more planned"
 	}
 	return line
 }
@@ -175,11 +175,11 @@ func people(n int) string {
 
 func (s *screen) empty() fyne.CanvasObject {
 	if s.filters.any() {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No nights found", "No nights were provided or "+
-			"planned for these organisations in this period.",
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No stays found", "There are no past or planned "+
+			"stays for these organisations in this period.",
 			xwidget.NewButton(xwidget.Secondary, "Show all nights", s.filters.clear)))
 	}
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No nights yet", "Once a guest is marked as arrived, "+
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconNights, "No stays yet", "Once a guest is marked as arrived, "+
 		"each night of their stay will be counted here.",
 		xwidget.NewButton(xwidget.Secondary, "View bookings", func() { s.desk.Go(ui.To(ui.PageBookings)) })))
 }
@@ -188,19 +188,19 @@ func (s *screen) empty() fyne.CanvasObject {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest arrives until the day they " +
-			"leave, using the dates recorded in Settle. If 2 people share a room, this counts as 1 night. " +
-			"Future nights are not counted. If they have been agreed, they are shown separately as planned nights."},
+			"leave, using the dates recorded in Settle. If 2 people share a room for a night, this counts as 1 night. " +
+			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights."},
 		{Heading: "How help is counted", Body: report.HelpCounted},
 		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, " +
 			"minus the agreed rent. It does not include planned nights. " +
-			"If the rent includes bills or meals, Settle adds the rent cap’s allowance for these to the average. " +
-			"Averages are estimates. You can see where each one comes from on the Rent cap page."},
+			"If the rent includes bills or meals, Settle increases the average by the amount that the rent cap allows for " +
+			"them. Averages are estimates. You can see where each one comes from on the Rent cap page."},
 		{Heading: "Viewing the stays that make up a total", Body: "Select a total or a row in the table to see the stays it " +
 			"includes. Then select a stay to open its booking."},
 		{Heading: "Exports", Body: "Small numbers are hidden in exports. Figures that cover fewer than 8 people, or only " +
 			"one room or volunteer, are replaced with a star. Settle also hides any figures that could be used to work " +
 			"them out. A coordinator can export an internal report that shows every figure."},
-		{Heading: "Organisations that have merged or closed", Body: "Select Combine merged organisations to add a closed " +
-			"organisation’s nights to those of the organisation that replaced it. This lets you compare figures over time."},
+		{Heading: "Organisations that have merged or closed", Body: "Select “Combine merged organisations” to count a " +
+			"closed organisation’s nights under the organisation that replaced it. This lets you compare figures over time."},
 	}
 }

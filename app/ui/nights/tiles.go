@@ -24,7 +24,7 @@ func newTiles(s *screen) *tiles {
 	t := &tiles{
 		slept:   xwidget.NewStatTile(look.Info, "Nights provided", "–", "", slept),
 		planned: xwidget.NewStatTile(look.Purple, "Nights planned", "–", "agreed for future dates", planned),
-		rent:    xwidget.NewStatTile(look.Neutral, "Rent agreed", "–", "for the nights provided", slept),
+		rent:    xwidget.NewStatTile(look.Neutral, "Rent agreed", "–", "for guests’ stays so far", slept),
 		saving:  xwidget.NewStatTile(look.Success, "Saved", "–", "compared with average rent", slept),
 	}
 	t.root = xwidget.Columns(4, 200, look.PageGap, t.slept, t.planned, t.rent, t.saving)
@@ -34,6 +34,6 @@ func newTiles(s *screen) *tiles {
 func (t *tiles) set(whole marketplace.NightsRow) {
 	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "for "+people(whole.People))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
-	t.rent.Set(look.Neutral, whole.Rent.String(), "for the nights provided")
+	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")
 	t.saving.Set(look.Success, whole.Saving.String(), "compared with average rent")
 }

@@ -42,6 +42,6 @@ func (c *airportChoice) show(ticked []string) {
 	c.ticks = xwidget.NewCheckGroup(shown, true, func([]string) { c.changed() })
 	c.ticks.SetValues(ticked...)
 	c.other.SetOptions(others)
-	c.box.Objects = []fyne.CanvasObject{xwidget.NewField("Airports", "Leave these blank if you can go to any airport", c.ticks), c.other}
+	c.box.Objects = []fyne.CanvasObject{xwidget.NewField("Airports", "If you can go to any airport, you do not need to select any", c.ticks), c.other}
 	c.box.Refresh()
 }

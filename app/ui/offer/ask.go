@@ -73,7 +73,8 @@ func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
 		options = append(options, xwidget.Option{Value: key, Label: name(r), Note: strings.TrimSpace(r.At.Date().Short() + " " + r.Airport)})
 	}
 	if len(options) == 0 {
-		s.desk.Toast("There is nobody on the Arrivals page who this volunteer could help. Add the person there first.", nil)
+		s.desk.Toast("This volunteer cannot help anyone who is on the Arrivals page. "+
+			"To request help for someone new, add them to that page first.", nil)
 		return
 	}
 	a.build(options)
@@ -118,7 +119,7 @@ func (a *requestDialog) build(options []xwidget.Option) {
 	a.fOn = xwidget.NewField("Date", "For example 7 12 2026", a.on)
 	a.fAt = xwidget.NewField("Time", "Enter the UK time, for example 14:30", a.at)
 	if a.s.detail.Facts.Kind == marketplace.OfferPickup {
-		a.fOn.Hint, a.fAt.Hint = "Enter the date the flight lands", "UK time"
+		a.fOn.Hint, a.fAt.Hint = "Enter the date when the flight lands", "UK time"
 	}
 	a.summary = xwidget.NewErrorSummary(a.fWho, a.fOn, a.fAt)
 	a.warning = xwidget.NewBanner(xwidget.BannerWarning, "", "")

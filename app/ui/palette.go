@@ -129,7 +129,7 @@ var acts = []act{
 	{"Import rooms", "spreadsheet csv excel upload supply", look.IconUpload, To(PageImport).Set("what", "rooms"), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Import offers", "spreadsheet csv excel upload volunteers welcome", look.IconUpload, To(PageImport).Set("what", "offers"), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Import directory entries", "spreadsheet csv excel upload services events", look.IconUpload, To(PageImport).Set("what", "directory"), marketplace.RoleLead | marketplace.RoleCoordinator},
-	{"View help given", "report figures pickups buddies mentoring", look.IconReports, To(PageNights).Set("show", "help"), 0},
+	{"View help given by volunteers", "report figures pickups buddies mentoring", look.IconReports, To(PageNights).Set("show", "help"), 0},
 	{"Who pays", "rent owed hosts finance payments export", look.IconPound, To(PagePayments), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Create arrival packs", "make cohort pdf folder missing", look.IconDownload, To(PagePacks), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Pack text", "paragraphs words welcome arrival language translate", look.IconEdit, To(PageWords), marketplace.RoleLead | marketplace.RoleCoordinator},

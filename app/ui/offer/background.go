@@ -20,7 +20,8 @@ type backgroundChoice struct {
 
 func newBackgroundChoice() *backgroundChoice {
 	c := &backgroundChoice{tick: xwidget.NewCheckBox("I also moved to the UK from overseas", nil)}
-	c.field = xwidget.NewField("Background (optional)", "Some people ask for a volunteer who has also moved to the UK. Other staff can see this.", c.tick)
+	c.field = xwidget.NewField("Background (optional)", "Some people ask for a volunteer who has also moved to the UK. "+
+		"Other staff can see your answer.", c.tick)
 	c.field.Hidden = true
 	return c
 }

@@ -34,8 +34,9 @@ var choices = []choice{
 	{marketplace.OfferNI, look.IconPaste, "Help someone apply for a National Insurance number."},
 	{marketplace.OfferSchool, look.IconBuilding, "Help a family apply for a school place."},
 	{marketplace.OfferFamily, look.IconPeople, "Keep in touch with a family while they settle in."},
-	{marketplace.OfferDialect, look.IconLanguages, "Meet regularly to practise local expressions and the language used on the ward."},
-	{marketplace.OfferExam, look.IconDesk, "Meet regularly to practise for a professional or English language exam."},
+	{marketplace.OfferDialect, look.IconLanguages, "Meet regularly to help someone practise local expressions and the " +
+		"words staff use on the ward."},
+	{marketplace.OfferExam, look.IconDesk, "Meet regularly to help someone prepare for a professional or English language exam."},
 	{marketplace.OfferMentor, look.IconStar, "Meet every few weeks to share your experience of working in the NHS."},
 	{marketplace.OfferCoach, look.IconMessage, "Meet regularly to help someone plan the next step in their career."},
 	{marketplace.OfferWorship, look.IconHome, "Show someone the way to a place of worship. " +
@@ -44,8 +45,8 @@ var choices = []choice{
 }
 
 const directoryNote = "Places of worship, psychological support and wellbeing coaching are listed in the Directory, so " +
-	"people can contact them privately. Settle never suggests volunteers for these. " +
-	"If you offer this type of support, ask a recruitment lead to add you to the Directory."
+	"people can get in touch privately. Settle never suggests volunteers for this type of support. " +
+	"If you offer it, ask a recruitment lead to add you to the Directory."
 
 // chips returns the kinds to choose from, one at a time.
 func (f *form) chips() fyne.CanvasObject {
@@ -89,7 +90,8 @@ func capacityQuestion(kind marketplace.OfferKind) (label, hint string) {
 	if kind == marketplace.OfferPickup {
 		return "Number of passenger seats", "Leave room for luggage. People on the same flight may share the car."
 	}
-	return "Maximum number of people at a time", "To set an overall limit for all your offers, go to the Volunteers page"
+	return "Maximum number of people at a time", "To limit how many people you help across all your offers, go to the " +
+		"Volunteers page"
 }
 
 // refresh lays the page out again, if it is built.

@@ -14,7 +14,7 @@ func (s *screen) erase() {
 		Goes: []string{"the offer’s title and the volunteer’s note", "the names and flight details in requests for this offer"},
 		Stays: []string{
 			"the record of who was helped and when", "the type of help, areas and languages",
-			"the offer itself, which stays available unless you close it",
+			"the offer itself, which will still be available unless you close it",
 		},
 		Command: marketplace.EraseSubject{Subject: d.Offer},
 	}.Ask(s.desk, s.load)

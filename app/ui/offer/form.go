@@ -63,7 +63,7 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	f.page = xwidget.NewPage(xwidget.NewPageHeader(title, line), xwidget.NewForm(f.save, xwidget.FormColumn(760, xwidget.VBox(look.PageGap,
 		f.summary, first,
 		xwidget.NewTitledCard("When", xwidget.VBox(look.Space24,
-			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "Leave these blank if any day suits you")), xwidget.Flow(look.Space8, week...)),
+			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "If you can help on any day, you do not need to select any")), xwidget.Flow(look.Space8, week...)),
 			xwidget.Columns(2, 280, look.Space16, f.fFrom, f.fUntil), f.fCapacity)),
 		xwidget.NewTitledCard("Where", xwidget.VBox(look.Space24, f.airports.box, f.fPlaces)),
 		xwidget.NewTitledCard("About you", xwidget.VBox(look.Space24, xwidget.VBox(look.Space8, f.fLanguage, f.spoken), f.abroad.field, f.fTitle, f.fNote)),
@@ -223,7 +223,7 @@ func (f *form) read() (marketplace.OfferFacts, bool) {
 	facts.From, facts.Until = dateIn(f.from, f.fFrom), dateIn(f.until, f.fUntil)
 	if f.fUntil.Error == "" {
 		f.fUntil.SetError(sentence(!facts.Until.IsZero() && facts.Until < max(facts.From, marketplace.DateOf(f.s.desk.Now())),
-			"The last day cannot be in the past or before the first day"))
+			"The last day must be today or later, and cannot be before the first day"))
 	}
 	wrong := ""
 	facts.Outcodes, wrong = f.outcodes()

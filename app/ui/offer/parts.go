@@ -47,14 +47,14 @@ func (s *screen) pairing(p marketplace.PairingRow) fyne.CanvasObject {
 	line = append(line, p.Details()...)
 	switch {
 	case p.Consented:
-		line = append(line, "accepted, but not confirmed yet")
+		line = append(line, "accepted, waiting for Settle to confirm")
 	case p.State == marketplace.PairingAsked:
 		line = append(line, "answer due by "+standing.By(s.desk.Now(), cmp.Or(p.AnswerBy, p.Deadline)))
 	case p.State == marketplace.PairingDeclined && p.Reason != marketplace.ReasonOther:
 		line = append(line, p.Reason.Label())
 	}
 	if n := len(p.Contacts); n > 0 {
-		line = append(line, xwidget.CountOf(n, "contact", "contacts"))
+		line = append(line, xwidget.CountOf(n, "contact recorded", "contacts recorded"))
 	}
 	words := []fyne.CanvasObject{xwidget.NewText(xwidget.Strong, p.Guest)}
 	if len(line) > 0 {

@@ -145,9 +145,12 @@ func (s *screen) stateNotice(d marketplace.OfferDetail) (xwidget.BannerKind, str
 		return xwidget.BannerInfo, choose(d.Mine, "This offer is paused. Reopen it to get requests again.", "This offer is paused. Ask another volunteer or check again later.")
 	case marketplace.OfferClosed:
 		return xwidget.BannerInfo, choose(d.Mine, "This offer is closed. Reopen it to get requests again. "+
-			"If the offer has passed its end date, change the last day first.", "This offer is closed. Ask another volunteer.")
+			"If its last day has passed, select “Edit offer” and change that date first.", "This offer is closed. Ask another volunteer.")
 	case marketplace.OfferLapsed:
-		return xwidget.BannerWarning, choose(d.Mine, "This offer has not been confirmed for 90 days. Confirm it to get requests again.", "The volunteer has not confirmed this offer for 90 days. Choose someone else, or ask them to confirm it.")
+		return xwidget.BannerWarning, choose(d.Mine, "This offer has not been confirmed in the last 90 days. "+
+			"Confirm that it is still available to get requests again.", "The volunteer has "+
+			"not confirmed this offer in the last 90 days. Choose someone else, or ask the volunteer to confirm that it is "+
+			"still available.")
 	case marketplace.OfferOpen, marketplace.OfferFull:
 	}
 	return xwidget.BannerInfo, ""
@@ -218,16 +221,18 @@ func (s *screen) closeOffer() {
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Number of places", Body: "Each offer has a set number of places or passenger seats. " +
-			"To stop 2 leads booking the same place, one computer manages the offer. " +
-			"This is usually the computer that was used to create it."},
-		{Heading: "Requests", Body: "Each request shows when an answer is due. The person’s name, contact details and flight are encrypted, and so is the lead’s note. Only the volunteer, the person’s recruitment leads and the coordinators can read them."},
+		{Heading: "Number of places", Body: "Each offer is for a set number of people or passenger seats. " +
+			"One computer manages the offer, so that 2 leads cannot book the same place. " +
+			"This is usually the computer that was used to create the offer."},
+		{Heading: "Requests", Body: "Each request shows when an answer is due. The name, contact details and flight of the " +
+			"person who needs help are encrypted. So is the lead’s note. " +
+			"Only the volunteer, the person’s recruitment leads and the coordinators can read them."},
 		{Heading: "Pausing and closing", Body: "Leads cannot send requests while an offer is paused or closed. " +
 			"Any help that has already been agreed will continue."},
 		{Heading: "Confirming an offer", Body: "Confirm your offer every 90 days, so that leads know you are still available."},
 		{Heading: "Volunteers who do not use Settle", Body: "A recruitment lead can add an offer on behalf of someone in " +
-			"their organisation. Select “Act for volunteer” to answer the volunteer’s requests, record contact or set " +
-			"their limit."},
+			"their organisation. Select “Act for volunteer” to answer the volunteer’s requests or record when they have " +
+			"been in touch with someone. You can also set how many people they can help."},
 		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
 	}
 }

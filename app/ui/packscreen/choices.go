@@ -39,8 +39,8 @@ func newChoices(desk ui.Desk, changed func()) *choices {
 // card shows the fields, with more options under the last.
 func (c *choices) card(more ...fyne.CanvasObject) fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.Columns(3, 220, look.PageGap,
-		xwidget.NewField("Language", "Only your trust’s own pack text will be in this language.", c.language),
-		xwidget.NewField("Your phone number", "Include +44. Settle will remember this number on this computer.", c.phone),
+		xwidget.NewField("Language", "Only your trust’s own text will be in this language. The rest of the pack will be in English.", c.language),
+		xwidget.NewField("Your phone number", "Include the country code (+44). Settle will remember this number on this computer.", c.phone),
 		xwidget.VBox(look.Space4, append([]fyne.CanvasObject{c.large}, more...)...)))
 }
 
@@ -90,6 +90,7 @@ func compact(label string, pressed func()) fyne.CanvasObject {
 func open(desk ui.Desk, path string) {
 	u, err := url.Parse(storage.NewFileURI(path).String())
 	if err != nil || fyne.CurrentApp().OpenURL(u) != nil {
-		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "Settle could not open %s. Open it from your file manager.", path))
+		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "Settle could not open %s. Find it on your computer and open "+
+			"it from there.", path))
 	}
 }

@@ -57,7 +57,7 @@ func NewCohort(desk ui.Desk, data CohortData, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (s *cohortScreen) Content() fyne.CanvasObject {
 	s.choices = newChoices(s.desk, s.load)
-	s.web = xwidget.NewCheckBox("Web pages instead of PDFs", nil)
+	s.web = xwidget.NewCheckBox("Save as web pages, not PDFs", nil)
 	s.onlyComplete = xwidget.NewCheckBox("Only save complete packs", func(bool) { s.show() })
 	s.header = xwidget.NewPageHeader("Arrival packs", "")
 	s.notices, s.list = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Checking the packs…")), xwidget.VBox(0)
@@ -164,8 +164,8 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 
 func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 	var sent marketplace.Batch
-	message := "To see who each pack is for, open " + pack.IndexName + " in " + s.folder + ". The files are not encrypted, so make " +
-		"sure each person only gets their own files."
+	message := "The packs are in " + s.folder + ". To see who each pack is for, open " + pack.IndexName + " in that folder. " +
+		"The files are not encrypted, so make sure that each person only gets their own files."
 	for _, saved := range s.saved {
 		i := slices.IndexFunc(s.cohort.Members, func(m pack.Member) bool { return m.Arrival.Arrival == saved.Arrival.Arrival })
 		if i >= 0 && !s.cohort.Members[i].SamePlans(saved.Pack) {
@@ -243,7 +243,7 @@ func (s *cohortScreen) Help() []ui.HelpSection {
 		{Heading: "The folder", Body: "The folder has a pack and a calendar file for each person. " +
 			"The file names do not include people’s names, so there is also a list of who each pack is for. " +
 			"Do not send this list."},
-		{Heading: "After you send the packs", Body: "Select “Mark as sent”. If someone’s flight, bed or pickup changes later, " +
-			"Settle will ask you to send them a new pack."},
+		{Heading: "After you send the packs", Body: "Select “Mark as sent”. If someone’s flight, room or pickup changes " +
+			"later, Settle will ask you to send them a new pack."},
 	}
 }

@@ -28,7 +28,7 @@ func (s *screen) whereToAdd(m pack.Missing) (label string, to ui.Route) {
 	case "landing_time", "pickup", "driver_phone", "bed", "workplace", "start", "bank_holiday":
 		return "View arrival", ui.ToID(ui.PageArrival, a.Arrival)
 	case "payer", "payment_time":
-		return "Set who pays", ui.To(ui.PagePayments).Set("org", a.Org)
+		return "Record who pays", ui.To(ui.PagePayments).Set("org", a.Org)
 	case "phone", "visa_text", "language":
 		return "Edit pack text", s.choices.textRoute(a.Org)
 	}

@@ -46,7 +46,7 @@ func New(desk ui.Desk, data pack.Source, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
 	s.choices = newChoices(s.desk, s.show)
-	s.noon = xwidget.NewCheckBox("Confirm the flight lands at 12:00", func(bool) { s.show() })
+	s.noon = xwidget.NewCheckBox("I confirm that the flight lands at 12:00", func(bool) { s.show() })
 	choices := s.choices.card(s.noon, xwidget.Row(0, xwidget.NewLink("Edit your trust’s pack text", s.editWords)))
 	s.header = xwidget.NewPageHeader("Arrival pack", "")
 	s.notices, s.preview = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Loading…")), xwidget.VBox(look.PageGap)
@@ -155,7 +155,7 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 		actions = append(actions, s.markSent())
 	}
 	return xwidget.NewBanner(xwidget.BannerSuccess, "Saved", "The pack and its calendar file are in "+filepath.Dir(s.path)+
-		". They are not encrypted, so only send them to this person.", actions...)
+		". They are not encrypted, so only send them to the person they are for.", actions...)
 }
 
 // changeClauses rewords the changes from [pack.Pack.Sent] to follow "because". Scripts read the original.
@@ -163,7 +163,9 @@ var changeClauses = strings.NewReplacer(
 	"lands on ", "the flight now lands on ",
 	"lands at ", "the flight now lands at ",
 	"starts on ", "they now start work on ",
-	"their people have changed", "their contacts have changed",
+	"their people have changed", "the people supporting them have changed",
+	"the bed is now confirmed", "their room is now confirmed",
+	"the bed has changed", "their room booking has changed",
 	"who pays has changed", "the payment arrangements have changed",
 	"; ", ", and ",
 )
@@ -178,8 +180,8 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	case on.IsZero():
 		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Save the pack, then send it with its calendar file.", s.markSent())
 	default:
-		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "Their flight, room, pickup, contacts and "+
-			"payment arrangements have not changed since then.")
+		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "Their flight, room, pickup, support "+
+			"contacts and payment arrangements have not changed since then.")
 	}
 }
 
@@ -250,11 +252,11 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "What is in the pack", Body: "The pack only includes what has been arranged. " +
 			"It shows an address once the room is confirmed, and a volunteer’s first name once they have accepted. " +
-			"It never includes the person’s needs, their answers to questions or private checklist steps."},
+			"It never includes the person’s needs, their answers to questions or any private steps on their checklist."},
 		{Heading: "PDF or web page", Body: "The web page works with a screen reader, and on a phone with no internet " +
 			"connection. Unlike the PDF, it can also show emoji and languages such as Malayalam, Tamil and Arabic."},
-		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, pickup or contacts " +
-			"change, Settle will ask you to send a new pack. Settle does not keep a copy of the pack."},
+		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, pickup or support " +
+			"contacts change, Settle will ask you to send a new pack. Settle does not keep a copy of the pack."},
 		{Heading: "The calendar file", Body: "The calendar file covers the day the person arrives and their first few " +
 			"weeks. It does not include names, addresses or phone numbers. " +
 			"If you send a new file, it updates the events in their calendar. " +

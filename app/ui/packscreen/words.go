@@ -113,9 +113,9 @@ func (s *wordsScreen) row(t pack.Topic) fyne.CanvasObject {
 		tag = "In English"
 	case found == nil:
 	case found[0].Org != s.org:
-		tone, tag = look.Info, "System-wide text"
+		tone, tag = look.Info, "Text for all trusts"
 	default:
-		tone, tag = look.Success, "Your text"
+		tone, tag = look.Success, "Your trust’s text"
 	}
 	write := xwidget.NewButton(xwidget.Secondary, "Edit", func() { s.edit(t) })
 	write.Compact = true
@@ -154,13 +154,13 @@ func (s *wordsScreen) edit(t pack.Topic) {
 // Help explains the page.
 func (s *wordsScreen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Which text is used", Body: "Packs use your trust’s text. If your trust has not added any, they use text " +
-			"that a coordinator wrote for all trusts, or Settle’s default text. " +
-			"To remove your text, delete it and select “Save text”."},
+		{Heading: "Which text is used", Body: "Packs use your trust’s text. If your trust has not added any, packs use the " +
+			"text that a coordinator wrote for all trusts. If there is none, they use Settle’s default text. " +
+			"To remove your trust’s text, delete it and select “Save text”."},
 		{Heading: "Languages", Body: "Select a language, then type or paste your text. " +
 			"Settle does not translate text, so packs use English where there is no translation. " +
 			"If the English text changes, packs show both languages until you save the translation again. " +
-			"Settle saves your text even if this computer cannot display its characters."},
+			"Your text will be saved even if this computer cannot display the language correctly."},
 		{Heading: "Who can read the text", Body: "All staff can read this text and its earlier versions. " +
 			"Only include work phone numbers. Do not include details about individual arrivals."},
 	}

@@ -52,7 +52,7 @@ func (s *screen) defaultCard() fyne.CanvasObject {
 	}
 	if len(lines.Objects) == 0 {
 		label = "Set a default"
-		lines.Add(xwidget.NewText(xwidget.Body, "You have not recorded who usually pays. "+
+		lines.Add(xwidget.NewText(xwidget.Body, "You have not recorded who usually pays the rent. "+
 			"Once you set a default, arrival packs and agreements will show who pays."))
 	}
 	return xwidget.NewTitledCard("Who usually pays", lines, button(label, func() { standing.EditPaymentDefault(s.desk, s.got.facts) }))
@@ -62,8 +62,8 @@ func (s *screen) monthCards() []fyne.CanvasObject {
 	m := s.got.month
 	all := []fyne.CanvasObject{xwidget.Columns(3, 200, look.Space16,
 		xwidget.NewStatTile(look.Info, "Owed to hosts", m.Owed.String(), "for "+plural.Of(m.Nights, "night")+" already stayed", nil),
-		xwidget.NewStatTile(look.Neutral, "To collect from guests", m.FromGuest.String(), "included in the amount owed", nil),
-		xwidget.NewStatTile(look.Neutral, "Booked", m.Booked.String(), "not owed yet", nil))}
+		xwidget.NewStatTile(look.Neutral, "To collect from guests", m.FromGuest.String(), "included in “Owed to hosts”", nil),
+		xwidget.NewStatTile(look.Neutral, "Booked", m.Booked.String(), "rent that is not owed yet", nil))}
 	for _, warning := range m.Warnings() {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
@@ -76,9 +76,9 @@ func (s *screen) monthCards() []fyne.CanvasObject {
 		rows = append(rows, box)
 	}
 	if rows == nil {
-		rows = append(rows, xwidget.NewText(xwidget.Muted, "No trust-paid stays have been recorded for this month."))
+		rows = append(rows, xwidget.NewText(xwidget.Muted, "There are no stays recorded for this month that the trust pays for."))
 	}
-	all = append(all, xwidget.NewTitledCard("Owed for "+m.Name(), xwidget.Ruled(rows...)))
+	all = append(all, xwidget.NewTitledCard("Rent owed for "+m.Name(), xwidget.Ruled(rows...)))
 	if m.Unrecorded != nil {
 		box := xwidget.VBox(look.Space4)
 		for _, l := range m.Unrecorded {
@@ -93,11 +93,11 @@ func describe(l payment.Line) string {
 	text := fmt.Sprintf("%s for %s", l.Owed, plural.Of(l.Nights, "night"))
 	switch {
 	case l.ArrivalUnchecked:
-		return "Arrival not recorded · " + l.Booked.String() + " booked"
+		return "Guest’s arrival not recorded · " + l.Booked.String() + " not owed yet"
 	case l.Nights == 0:
-		return l.Booked.String() + " booked"
+		return l.Booked.String() + " for future nights"
 	case l.Booked > 0:
-		return text + " · " + l.Booked.String() + " more booked"
+		return text + " · " + l.Booked.String() + " for future nights"
 	}
 	return text
 }

@@ -103,7 +103,7 @@ func (s *screen) export() {
 	}, nil)
 	format.SetValue("xlsx")
 	m := s.got.month
-	s.desk.Dialog("Export "+m.Name(), xwidget.NewField("Format", "The file includes people’s names, so only share it with "+
+	s.desk.Dialog("Export rent owed for "+m.Name(), xwidget.NewField("Format", "The file includes people’s names, so only share it with "+
 		"your finance team.", format),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
@@ -135,8 +135,8 @@ func (s *screen) save(m *payment.Month, format string, byStay bool) {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The default", Body: "The default applies to every booking for your trust’s new colleagues. " +
-			"If someone moves to another room, the number of nights the trust pays for does not reset. " +
-			"To change who pays for one stay, open the booking."},
+			"If someone moves to another room, the nights that the trust has already paid for still count towards their " +
+			"total. To change who pays for one stay, open the booking."},
 		{Heading: "Owed", Body: "This is the rent for nights that guests have already stayed. " +
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
 			"arrived. Cancelled bookings are not counted."},

@@ -27,9 +27,9 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
 	day := xwidget.NewField("When was it lost or stolen?", "Settle will only keep changes that the computer shared before "+
-		"this date. If nobody else has had the computer, leave this empty to keep all its changes so far.", since)
+		"this date. If you are sure that nobody else has used it, leave this empty to keep all its changes so far.", since)
 	day.Hidden = true
-	over := xwidget.NewCheckBox("Manage these calendars on my computer from now on", nil)
+	over := xwidget.NewCheckBox("Use my computer to manage these rooms’ calendars from now on", nil)
 	over.Checked = true
 	calendars := xwidget.VBox(look.Space8)
 	calendars.Hidden = true
@@ -85,13 +85,14 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 			n := xwidget.CountOf(len(rows), "room", "rooms")
 			if !s.desk.Me().Roles.Has(marketplace.RoleRegistrar) {
 				over.Checked = false
-				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages the calendar for "+n+
-					". New bookings cannot be accepted until a Settle registrar chooses another computer to take over."))
+				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages bookings for "+n+
+					". New bookings cannot be accepted until another computer takes over. "+
+					"Ask your Settle registrar (who manages access) to choose one."))
 			} else {
 				calendars.Add(xwidget.NewText(xwidget.Body, "The computer you are removing manages the calendar for "+n+
 					". It may have a booking that has not been shared yet. "+
-					"If so, the guest will get the nights if they are still available. "+
-					"Otherwise, the host and lead will see a double booking and a list of other rooms."))
+					"If so, the guest will keep the booking as long as the nights are still available. "+
+					"If they are not, Settle will show the host and lead a double booking and suggest other rooms."))
 				calendars.Add(over)
 			}
 			calendars.Refresh()
@@ -104,7 +105,7 @@ func (s *screen) date(c marketplace.ComputerRow) {
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
 	day := xwidget.NewField("When was the computer lost?", "Settle will only keep changes that the computer shared before "+
-		"this date. Leave this empty to use the date and time it was removed.", since)
+		"this date. Leave this empty to use the date and time that the computer was removed from Settle.", since)
 	s.ask(form{
 		title: "Enter the date the computer was lost", verb: "Save", toast: "The date has been saved.", fields: []field{{"last_good", day}},
 		command: func() (marketplace.Command, bool) {

@@ -48,16 +48,16 @@ func (v *invitations) subtitle(all []marketplace.InvitationRow) string {
 	twice, gone, again := count[marketplace.InvitationUsedTwice], count[marketplace.InvitationWithdrawn], count[marketplace.InvitationUsed]
 	switch unused := len(all) - twice - gone - again; {
 	case twice > 0:
-		return xwidget.CountOf(twice, "invitation was", "invitations were") + " used on 2 computers. Select the correct computer."
+		return xwidget.CountOf(twice, "invitation was", "invitations were") + " used on 2 computers. Select which computer can join."
 	case gone > 0:
 		return xwidget.CountOf(gone, "invitation was", "invitations were") + " used after being withdrawn. Check who tried to join."
 	case again > 0:
-		return xwidget.CountOf(again, "invitation was", "invitations were") + " entered again after being used. " +
+		return xwidget.CountOf(again, "invitation was", "invitations were") + " tried again after being used. " +
 			"Check who tried to join."
 	case unused > 0:
 		return xwidget.CountOf(unused, "invitation has", "invitations have") + " not been used"
 	}
-	return "There are no open invitations"
+	return "There are no unused invitations"
 }
 
 // show returns the invitations that match, those used twice first, or why there are none.
@@ -71,8 +71,8 @@ func (v *invitations) show(all pageData, text string) fyne.CanvasObject {
 	slices.SortStableFunc(v.rows, func(a, b marketplace.InvitationRow) int { return rank(a) - rank(b) })
 	switch {
 	case len(all.invited) == 0:
-		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No open invitations", "To invite someone new, select "+
-			"Add a person. To invite a member’s other computer, select their name on the People tab.", nil))
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No unused invitations", "To invite someone new, select "+
+			"“Add a person”. To add another computer for a member, select their name on the People tab.", nil))
 	case len(v.rows) == 0:
 		return xwidget.Middle(xwidget.NewEmptyState(look.IconMail, "No invitations found", "Try another name.",
 			xwidget.NewButton(xwidget.Secondary, "Show all invitations", func() {
@@ -168,25 +168,26 @@ func (v *invitations) open(at int) {
 		parts.Add(xwidget.Row(0, withdraw))
 	case marketplace.InvitationWithdrawn:
 		parts.Add(xwidget.NewText(xwidget.Body, "A computer used this invitation after it was withdrawn, so that computer "+
-			"has not joined. Ask "+invitee(r)+" if the computer is theirs. If it is, you can allow it to join."))
+			"has not joined. Ask "+invitee(r)+" whether the computer is theirs. If it is, you can allow it to join."))
 		parts.Add(v.candidates(r, func() { closing() }))
 		parts.Add(xwidget.Row(0, again))
 	case marketplace.InvitationUsed:
 		parts.Add(xwidget.NewText(xwidget.Body, triedAgain(r)+" Ask "+invitee(r)+" whether they tried to join again. "+
 			"If they did, send them a new invitation for that computer. "+
 			"If they did not, someone else has the invitation but cannot use it. "+
-			"Also check that the computer that has already joined is theirs. If it is not, remove it and invite them again."))
+			"Also check that they own the computer that has already joined. "+
+			"If they do not, remove that computer and invite them again."))
 		parts.Add(xwidget.Row(0, again))
 	case marketplace.InvitationRunOut:
 		parts.Add(xwidget.NewText(xwidget.Body, "This invitation expired on "+r.Until.Date().Long()+" and was never used."))
 		parts.Add(xwidget.Row(0, again))
 	default:
-		words := "This invitation can be used once."
+		words := "This invitation can only be used once."
 		if !r.Until.IsZero() {
-			words = "This invitation can be used once, until " + r.Until.Date().Long() + "."
+			words = "This invitation can only be used once, and is valid until " + r.Until.Date().Long() + "."
 		}
-		parts.Add(xwidget.NewText(xwidget.Body, words+" Settle does not keep a copy of the code. "+
-			"If the invitation is lost, invite the person again. Withdraw the invitation if you think someone else has it."))
+		parts.Add(xwidget.NewText(xwidget.Body, words+" Settle does not keep a copy of the invitation code. "+
+			"If the invitation is lost, invite the person again. Withdraw the invitation if you think that someone else has it."))
 		parts.Add(xwidget.Row(look.Space16, again, withdraw))
 	}
 	closing = v.s.desk.Sheet("Invitation for "+invitee(r), parts)
@@ -228,7 +229,8 @@ func (v *invitations) withdraw(r marketplace.InvitationRow) {
 		intro: "Nobody will be able to join with this invitation on any computer. " +
 			"You cannot undo this, but you can send a new invitation.",
 		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Someone may use the invitation before the other "+
-			"computers receive this change. If so, their computer will be listed here and you can choose whether it can join.")},
+			"computers are updated. If so, their computer will appear on the Invitations tab, and you can choose whether "+
+			"it can join.")},
 		command: func() (marketplace.Command, bool) { return marketplace.WithdrawInvitation{Invitation: r.Ref}, true },
 	})
 }

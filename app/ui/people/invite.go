@@ -41,7 +41,7 @@ func (s *screen) newInvitation() *invitation {
 	v.until.Min = s.today().Time()
 	v.until.SetValue((s.today() + defaultValidDays).Time())
 	v.untilF = xwidget.NewField("Expiry date", "Leave this empty if you do not want the invitation to expire.", v.until)
-	v.addressF = xwidget.NewField("Addresses to connect to", "Enter one address on each line, such as "+
+	v.addressF = xwidget.NewField("Network addresses to connect to", "Enter one address on each line, such as "+
 		"node.trust.example:7946. Leave this empty if the person will join using a transfer file.", v.addresses)
 	v.warning, v.box = xwidget.VBox(0), xwidget.VBox(look.Space16)
 	v.warning.Hide()
@@ -75,9 +75,9 @@ func (s *screen) listens() bool {
 
 func nobodyCanCall() fyne.CanvasObject {
 	return xwidget.NewBanner(xwidget.BannerWarning, "Other computers cannot connect to this one yet",
-		"Send a transfer file with the invitation, so the person can join without a connection. "+
-			"Or, before you invite them, turn on “Allow other computers to connect” on the Sharing page. "+
-			"You will need help from an IT administrator.")
+		"Send a transfer file with the invitation, so that the person can join without a connection. "+
+			"Or, before you invite them, ask your IT team to help you turn on “Allow other computers to connect”. "+
+			"This setting is on the Sharing page.")
 }
 
 // read returns the expiry and addresses, or false after setting an error on a field.
@@ -109,20 +109,20 @@ func (s *screen) send(c marketplace.InvitePerson, name string, at []string, done
 // invite invites another computer of a member.
 func (s *screen) invite(r *marketplace.MemberRow) {
 	v := s.newInvitation()
-	title := "Invite a computer for " + nameOf(*r)
+	title := "Add a computer for " + nameOf(*r)
 	if r.This {
-		title = "Invite your other computer"
+		title = "Add another computer for yourself"
 	}
 	found := xwidget.NewCheckBox("The lost computer has been found, and nobody else has had access to it", nil)
 	after := []fyne.CanvasObject{v.warning}
 	if slices.ContainsFunc(s.all.computers, func(c marketplace.ComputerRow) bool { return c.Lost && c.Person == r.Person.ID }) {
-		after = append(after, found, xwidget.NewText(xwidget.Caption, "Any changes that the computer had not shared will "+
-			"be applied once it joins with this invitation."))
+		after = append(after, found, xwidget.NewText(xwidget.Caption, "If you select this, any unshared changes on that "+
+			"computer will be applied when it joins with this invitation."))
 	}
 	s.ask(form{
 		after: after, box: v.box,
-		title: title, verb: "Invite", intro: "The computer will be added for " + nameOf(*r) + ", who will have the same roles " +
-			"on it. The invitation will work even if your computer is switched off.", fields: v.fields(),
+		title: title, verb: "Invite", intro: "This creates an invitation for " + nameOf(*r) + " to use on the computer. " +
+			"Their roles will stay the same. The invitation will work even if your computer is switched off.", fields: v.fields(),
 		do: func(done func(), failed func(error)) bool {
 			until, at, ok := v.read()
 			if ok {
@@ -207,12 +207,13 @@ func (m *members) orgs(was string) *xwidget.Select {
 
 // showInvitation shows an invitation to hand over: to save as a file, to show, and to read out.
 func (s *screen) showInvitation(i Invitation, name string, until marketplace.Instant) {
-	once := "It can be used once."
+	once := "The invitation can only be used once."
 	if !until.IsZero() {
-		once = "It can be used once, until " + until.Date().Long() + "."
+		once = "The invitation can only be used once, and is valid until " + until.Date().Long() + "."
 	}
 	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Only give this invitation to "+name+
-		", because anyone who has it can join in their name. "+once+" You cannot view it again. If it is lost, create a new one."))
+		", because anyone who has it can join in their name. "+once+" You will not be able to view it again after you "+
+		"close this window. If it is lost, create a new one."))
 	if i.Reaches == 0 && !s.listens() {
 		content.Add(nobodyCanCall())
 	} else if i.Reaches == 0 {
@@ -233,7 +234,7 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	})
 	copied := xwidget.NewIconButton(xwidget.Secondary, look.IconCopy, "Copy the code", func() {
 		fyne.CurrentApp().Clipboard().SetContent(i.Grouped)
-		say("The code has been copied. Keep it private when you paste it.")
+		say("The code has been copied. Only send it to the person you are inviting.")
 	})
 	bundle := xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", func() {
 		s.desk.Save("Save the transfer file", "Transfer file for "+fileWords(name)+ui.FileExtension, func(path string) { s.saveBundle(i, path, say) })
@@ -247,7 +248,7 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	code := xwidget.NewText(xwidget.Caption, i.Grouped)
 	code.Color = look.ColorText
 	content.Add(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or send a code"), code,
-		xwidget.NewText(xwidget.Caption, "Use the code if their email blocks the file. "+
+		xwidget.NewText(xwidget.Caption, "Send this code if the person’s email system blocks the file. "+
 			"Capital letters, spaces and line breaks do not matter.")))
 	if squares := squaresOf(i.Code); squares != nil {
 		content.Add(xwidget.TopRow(look.Space24, xwidget.NewQRCode(squares, 184, "QR code for "+name+"’s invitation"),

@@ -16,14 +16,14 @@ func (m *members) nodeButton(c marketplace.ComputerRow, then func(func()) func()
 	}
 	q := ui.Question{
 		Title: "Use this computer for calendars and emails?", Verb: "Use for calendars and emails", Keep: "Go back",
-		Body: "The computer will manage its trust’s calendars and offers of help, so it must stay switched on. " +
+		Body: "The computer will manage room calendars and offers of help for its trust, so it must stay switched on. " +
 			"It will also have access to the email addresses of that trust’s members. " +
-			"Your IT team will need to set up the emails.",
+			"Your IT team will need to set it up to send emails.",
 	}
 	if c.Named {
-		q.Title, q.Verb = "Stop using this computer for emails?", "Stop using for emails"
+		q.Title, q.Verb = "Stop sending emails from this computer?", "Stop sending emails"
 		q.Body = "Leads will need to phone hosts and volunteers instead. " +
-			"The computer will continue to manage its calendars until you choose another computer."
+			"The computer will continue to manage room calendars until you transfer them to another computer."
 	}
 	b := xwidget.NewButton(xwidget.Secondary, q.Verb, then(func() {
 		desk.Ask(q, func() {

@@ -91,11 +91,11 @@ func (o *orgs) validity(r marketplace.OrgRow) (stands, then string) {
 	case !r.ValidTo.IsZero() && today > r.ValidTo:
 		stands = "Closed on " + r.ValidTo.Long()
 	case !r.ValidTo.IsZero():
-		stands = "Until " + r.ValidTo.Long()
+		stands = "Closes on " + r.ValidTo.Long()
 	case !r.ValidFrom.IsZero() && today < r.ValidFrom:
-		stands = "From " + r.ValidFrom.Long()
+		stands = "Opens on " + r.ValidFrom.Long()
 	case !r.ValidFrom.IsZero():
-		stands = "Since " + r.ValidFrom.Long()
+		stands = "Open since " + r.ValidFrom.Long()
 	default:
 		stands = "Open"
 	}
@@ -149,8 +149,8 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 			"organisations that replaced it. Put the main one first.", next)},
 	}
 	kept := xwidget.NewNumberField(marketplace.MinRetention, marketplace.MaxRetention)
-	keptField := xwidget.NewField("Number of days to keep arrivals’ details", "Enter the number of days after the planned "+
-		"stay ends. The deletion dates of existing records will not change.", kept)
+	keptField := xwidget.NewField("Number of days to keep arrivals’ details", "This is counted from the end of the "+
+		"person’s planned stay. The deletion dates of existing records will not change.", kept)
 	keeps := r.KeptDays > 0
 	if keeps {
 		kept.SetValue(r.KeptDays)

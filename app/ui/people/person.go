@@ -28,9 +28,9 @@ func (m *members) open(i int) {
 	acts := xwidget.Flow(look.Space8)
 	if m.s.manages() {
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Change roles", then(func() { m.change(r) })))
-		invite := "Invite their computer"
+		invite := "Add a computer"
 		if r.This {
-			invite = "Invite another computer"
+			invite = "Add another computer"
 		}
 		acts.Add(xwidget.NewButton(xwidget.Secondary, invite, then(func() { m.s.invite(&r) })))
 	}
@@ -95,7 +95,7 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 		row = append(row, remove)
 	}
 	if c.Revoked && m.s.manages() {
-		date := xwidget.NewButton(xwidget.Quiet, "Enter date lost", then(func() { m.s.date(c) }))
+		date := xwidget.NewButton(xwidget.Quiet, "Enter date it was lost", then(func() { m.s.date(c) }))
 		date.Compact = true
 		row = append(row, date)
 	}
@@ -108,12 +108,12 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 // change asks for new roles or another organisation.
 func (m *members) change(r marketplace.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
-	atOnce := xwidget.NewCheckBox("Apply now, without waiting for their computer to connect", nil)
+	atOnce := xwidget.NewCheckBox("Apply this change now, without waiting for their computer to connect", nil)
 	m.s.ask(form{
 		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this "+
-			"person. Any of their changes that have not reached this computer yet may be rejected.")},
+			"person. Changes they have made may be rejected if this computer has not received them yet.")},
 		title: nameOf(r), verb: "Save", toast: nameOf(r) + "’s roles have been saved.",
-		intro:  m.computersText(r) + ". Changing their roles will not affect the work they have already done.",
+		intro:  "Changing their roles will not affect the work they have already done.",
 		fields: []field{{"org", xwidget.NewField("Organisation", "", org)}, {"roles", xwidget.NewField("Roles", "", held)}},
 		command: func() (marketplace.Command, bool) {
 			return marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}, true

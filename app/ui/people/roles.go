@@ -15,8 +15,8 @@ type role struct {
 
 var roles = []role{
 	{marketplace.RoleHost, "Host", "offers rooms in their home"},
-	{marketplace.RoleVolunteer, "Volunteer", "offers help, such as a pickup, a tour or being a buddy"},
-	{marketplace.RoleLead, "Recruitment lead", "books beds for their organisation’s arrivals"},
+	{marketplace.RoleVolunteer, "Volunteer", "offers help, such as an airport pickup, a tour or support as a buddy"},
+	{marketplace.RoleLead, "Recruitment lead", "books beds for colleagues joining their organisation from overseas"},
 	{marketplace.RoleCoordinator, "Coordinator", "is responsible for the whole system and sets the rent cap"},
 	{marketplace.RoleRegistrar, "Registrar", "manages access to Settle by adding people and changing roles"},
 	{marketplace.RoleGuardian, "Guardian", "is named in arrival packs as someone to raise concerns with"},

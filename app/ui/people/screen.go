@@ -273,20 +273,21 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Adding a person", Body: "A registrar or coordinator enters the person’s name, organisation and roles. " +
 			"People who have a computer get an invitation, as a file or a code. " +
 			"If someone does not have a computer, a lead phones them and records their replies."},
-		{Heading: "Hosts and volunteers who do not use Settle", Body: "Select Import to add everyone who filled in your sign-up " +
-			"form. Select a person’s name to change their contact details, list their room or add their offer of help."},
+		{Heading: "Hosts and volunteers who do not use Settle", Body: "Select “Import” to add everyone who filled in your " +
+			"sign-up form. Select a person’s name to change their contact details, list their room or add their offer of help."},
 		{Heading: "Invitations", Body: "An invitation can only be used once. It works even when your computer is switched " +
 			"off. If 2 computers use the same invitation, neither can join until you select the correct one. " +
 			"Unused invitations expire, and you can withdraw one that was sent by mistake."},
 		{Heading: "Computers", Body: "Select a person’s name to see their computers and when each one last connected. " +
 			"Remove any computer that is lost or no longer used. Work already done on it will be kept, and guests will " +
 			"keep their bookings."},
-		{Heading: "Changing roles", Body: "Select a person’s name, then select Change roles. " +
+		{Heading: "Changing roles", Body: "Select a person’s name, then select “Change roles”. " +
 			"This does not affect the work they have already done. There must always be at least one registrar."},
 		{Heading: "Employers and workplaces", Body: "A coordinator can add a GP practice, care home, hospice, university " +
 			"or another trust on the Organisations tab. They can add or edit hospitals and clinics on the Workplaces tab."},
 		{Heading: "Organisations that have closed", Body: "Closed organisations stay in the list, along with the " +
-			"organisations that replaced them. Reports can include their booked nights in the new organisation’s figures."},
+			"organisations that replaced them. Reports can include a closed organisation’s booked nights in the figures " +
+			"for the one that replaced it."},
 		{Heading: "Erasing personal details", Body: "You can erase your own details, and a coordinator can erase anyone’s. " +
 			"Names, addresses and notes are removed from every computer. " +
 			"Dates, rents and nights booked are kept without the person’s name."},

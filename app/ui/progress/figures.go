@@ -25,7 +25,7 @@ func (s *screen) figuresParts() []fyne.CanvasObject {
 	}
 	if len(years) == 0 {
 		return append(parts, xwidget.NewCard(xwidget.NewEmptyState(look.IconReports, "No workforce figures yet",
-			"A lead or coordinator can add headcount, leavers and staff survey results once a year.", nil)))
+			"Once a year, a lead or coordinator can add the headcount, number of leavers and staff survey results.", nil)))
 	}
 	if charts := chartsOf(years); len(charts) > 0 {
 		parts = append(parts, xwidget.Columns(2, 420, look.Space16, charts...))

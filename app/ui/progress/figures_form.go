@@ -24,8 +24,8 @@ type figuresForm struct {
 // editFigures changes a year, or adds one if it is empty.
 func (s *screen) editFigures(was assess.Year) {
 	f := &figuresForm{form: newForm("Workforce figures", "Save figures", "The figures have been saved."), was: was}
-	rows := []fyne.CanvasObject{muted("Enter the figures you have. Before saving, Settle rounds the numbers and replaces " +
-		"small numbers with a star (*).")}
+	rows := []fyne.CanvasObject{muted("Enter the figures you have. Settle rounds the numbers before it saves them, and " +
+		"replaces small numbers with an asterisk (*).")}
 	year := textField("")
 	if was.Empty() {
 		rows = append(rows, f.field("year", "Year", yearHint, year))

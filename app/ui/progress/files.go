@@ -31,8 +31,9 @@ func (s *screen) askForPaper() {
 	format.SetValue("pdf")
 	period := selectOf("Let Settle choose", monthChoices, "")
 	content := xwidget.VBox(look.Space16,
-		muted("The board paper covers every organisation in your system. Small numbers are hidden. "+
-			"Check the wording of the evidence and pledges before you share it."),
+		muted("The board paper covers every organisation in your system. "+
+			"Small numbers are hidden so that nobody can be identified. "+
+			"Check the wording of the evidence and pledges before you share the paper."),
 		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The paper covers whole months, up to the end "+
 			"of last month.", period))
 	s.desk.Dialog("Create board paper", content, cancel, ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {

@@ -23,7 +23,7 @@ func KeepApart(w fyne.Window, work *Work, file string, moved func(moved string, 
 		xwidget.NewIconButton(xwidget.Secondary, look.IconPrint, "Open file to print", func() {
 			if err := openFile(file); err != nil {
 				moved("", marketplace.Errorf(marketplace.Unavailable, "This computer does not have a program that can open "+
-					"the file. To print it, find the file at %s.", file))
+					"the file. To print it another way, use the file saved as %s.", file))
 			}
 		}),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Move to a USB stick", func() {
@@ -53,7 +53,8 @@ func move(ctx context.Context, from, to string) error {
 	}
 	content, err := os.ReadFile(from)
 	if err != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "The recovery file is no longer at %s.", from)
+		return marketplace.Errorf(marketplace.Unavailable, "Settle cannot find the recovery file at %s. "+
+			"Check whether it has already been moved.", from)
 	}
 	if err := WriteWhole(ctx, to, "The recovery file", func(w io.Writer) error {
 		_, err := w.Write(content)

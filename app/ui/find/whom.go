@@ -129,7 +129,8 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 		s += " Needs: " + listing.And(needs) + "."
 	}
 	if other := a.Personal.OtherNeeds(); other != nil {
-		s += " You will need to check yourself whether a room meets their other needs: “" + strings.Join(other, "; ") + "”."
+		s += " Settle cannot search for their other needs, so check that the room is suitable. They need “" +
+			strings.Join(other, "; ") + "”."
 	}
 	if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
 		s += " You have already requested “" + a.BedTitle + "”."

@@ -29,22 +29,23 @@ func (p *page) found() {
 		system: xwidget.NewTextField(""), person: xwidget.NewTextField(""), pass: xwidget.NewPasswordField(), again: xwidget.NewPasswordField(),
 		org: newOrganisationPart(p.reference, func() { p.window.Content().Refresh() }),
 		roles: xwidget.NewCheckGroup([]xwidget.Option{
-			{Value: "lead", Label: "Recruitment lead", Note: "books rooms for arrivals"},
+			{Value: "lead", Label: "Recruitment lead", Note: "books rooms for colleagues from overseas"},
 			{Value: "host", Label: "Host", Note: "offers a room in their home"},
 			{Value: "volunteer", Label: "Volunteer", Note: "helps new colleagues settle in"},
 			{Value: "guardian", Label: "Freedom to Speak Up guardian"},
 		}, false, nil),
 		kind: xwidget.NewRadioGroup([]xwidget.Option{
 			{Value: "real", Label: "Real work"},
-			{Value: "rehearsal", Label: "Practice or training", Note: "always labelled as a practice system"},
+			{Value: "rehearsal", Label: "Practice or training", Note: "the system will always be labelled “Practice”"},
 		}, nil),
 	}
 	f.system.MaxLength, f.person.MaxLength = 80, 80
 	f.roles.SetValues("lead", "host", "volunteer")
 	f.kind.SetValue("real")
-	f.systemField = xwidget.NewField("What is the system called?", "For example, the name of your integrated care system", f.system)
+	f.systemField = xwidget.NewField("What do you want to call the system?", "For example, the name of your integrated care system", f.system)
 	f.personField = xwidget.NewField("Your name", "Enter the name that your colleagues know you by", f.person)
-	f.passField = xwidget.NewField("Passphrase for the recovery file (optional)", "Use at least 12 characters, such as 4 words you can remember", f.pass)
+	f.passField = xwidget.NewField("Passphrase for the recovery file (optional)", "Use at least 12 characters, for example "+
+		"4 words that you will remember", f.pass)
 	f.againField = xwidget.NewField("Confirm the passphrase", "", f.again)
 	summary := xwidget.NewErrorSummary(f.systemField, f.personField, f.org.orgField, f.org.nameField, f.org.postcodeField, f.org.boardField, f.passField, f.againField)
 	submit := func() {
@@ -109,10 +110,10 @@ func needed(value, sentence string) string {
 
 // founded shows the recovery file and offers to move it off this computer.
 func (p *page) founded(file string) {
-	const heading, apart = "Your system is ready", "Keep it somewhere safe, away from this computer. " +
-		"You will need the file if this computer is lost. Anyone who has the file can unlock your data."
+	const heading, apart = "Your system is ready", "Keep the file somewhere safe, away from this computer. " +
+		"You will need it if this computer is lost. Anyone who has the file can unlock your data."
 	problem := xwidget.VBox(0)
-	p.showNotice(heading, "The recovery file is at "+file+". Move it to a USB stick or print it now. "+apart, problem,
+	p.showNotice(heading, "The recovery file has been saved as "+file+". Move it to a USB stick or print it now. "+apart, problem,
 		ui.KeepApart(p.window, p.work, file, func(moved string, err error) {
 			if err == nil {
 				p.showNotice(heading, "The recovery file has been moved to "+moved+". "+apart)

@@ -26,7 +26,7 @@ func (p *page) profileWarning() fyne.CanvasObject {
 	}
 	return xwidget.NewBanner(xwidget.BannerWarning, "Windows may delete your Settle data when you log off",
 		"Before you join or set up a system, ask your IT team for a folder that will not be deleted. "+
-			"They can choose the folder using Settle’s “Data” policy setting.")
+			"They can set this up using Settle’s “Data” policy setting.")
 }
 
 // goBack offers the copy from before an update. It is nil if there is none.
@@ -47,7 +47,7 @@ func (p *page) goBack(err error) fyne.CanvasObject {
 	}
 	return xwidget.NewTitledCard("Restore your data from before the update", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Settle saved a copy of your data on "+marketplace.DateOf(made).Long()+
-			". Any changes you have shared since then will be restored from other computers. "+
+			". If you restore it, any changes you have shared since then will be downloaded from other computers. "+
 			"You will need to enter any other changes again."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Restore this copy", restore))))
 }

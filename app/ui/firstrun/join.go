@@ -102,19 +102,20 @@ func (p *page) invited(i Invitation) {
 		until = "Until " + marketplace.DateOf(i.Until).Long()
 	}
 	rows = append(rows, fact("When you can use this invitation", until))
-	reach := "The invitation does not include a network address. You may need a transfer file from your registrar."
+	reach := "The invitation does not include a network address. You may need to ask your registrar for a transfer file to " +
+		"finish joining."
 	if len(i.Addresses) > 0 {
 		reach = strings.Join(i.Addresses, ", ")
 	}
-	rows = append(rows, fact("Where Settle will connect", reach))
+	rows = append(rows, fact("Network address", reach))
 	parts := []fyne.CanvasObject{
 		xwidget.NewText(xwidget.Title, "You have been invited to join"),
 		xwidget.NewText(xwidget.Muted, "Your Settle registrar (who manages access) entered your name and roles. You can ask them to change these later."),
 		xwidget.NewCard(xwidget.Ruled(rows...)),
 	}
 	if i.Rehearsal {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "This is a practice system", "The information in it is "+
-			"not real. It is always labelled “Practice”."))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "This is a practice system", "The information in this "+
+			"system is not real. The system is always labelled “Practice”."))
 	}
 	join := xwidget.NewButton(xwidget.Primary, "Join", func() {
 		p.run("Joining "+i.name(), nil, func(ctx context.Context, _ func(int, int)) (string, error) { return "", p.backend.Join(ctx) })

@@ -41,7 +41,7 @@ func (p *page) locked(err error, goOn func()) {
 		xwidget.NewText(xwidget.Muted, "Settle is locked with a passphrase on this computer. Enter the passphrase to continue."),
 		xwidget.NewCard(xwidget.VBox(look.Space24, field, xwidget.Row(0, xwidget.NewButton(xwidget.Primary, "Unlock", unlock)))),
 		xwidget.NewText(xwidget.Body, "If you have forgotten the passphrase, use your recovery file to restore your most "+
-			"recent backup. This computer will then rejoin the system with a new key."),
+			"recent backup. This computer will then rejoin the system with a new security key."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore)))
 	p.window.Canvas().Focus(pass.FocusTarget())
 }

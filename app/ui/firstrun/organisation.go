@@ -33,7 +33,7 @@ func newOrganisationPart(ref *assets.Reference, rearranged func()) *organisation
 	for _, b := range ref.Boards() {
 		boards = append(boards, xwidget.Option{Value: b.Code, Label: b.Name})
 	}
-	o.board = xwidget.NewSelect("Select your board", boards, nil)
+	o.board = xwidget.NewSelect("Select your integrated care board", boards, nil)
 	o.org = xwidget.NewLookup("Select your organisation", o.suggest, func(chosen xwidget.Option) {
 		o.board.SetValue(ref.BoardOf(chosen.Value))
 		o.nameField.Hidden, o.postcodeField.Hidden = chosen.Value != notListed, chosen.Value != notListed
@@ -42,7 +42,7 @@ func newOrganisationPart(ref *assets.Reference, rearranged func()) *organisation
 		}
 		rearranged()
 	})
-	o.orgField = xwidget.NewField("Your trust or board", "Start typing its name", o.org)
+	o.orgField = xwidget.NewField("Your trust or integrated care board", "Start typing its name", o.org)
 	o.nameField = xwidget.NewField("Name of your organisation", "", o.name)
 	o.postcodeField = xwidget.NewField("Postcode of your organisation", "", o.postcode)
 	o.boardField = xwidget.NewField("Your integrated care board", "Check that this is correct. Settle will add the trusts, "+
@@ -78,7 +78,7 @@ func (o *organisationPart) suggest(typed string) (options []xwidget.Option) {
 // read fills in the organisation, and sets or clears the errors of its fields.
 func (o *organisationPart) read(given *Founding) {
 	given.Org, given.Board = o.org.Chosen.Value, o.board.Value()
-	o.orgField.SetError(needed(given.Org, "Select your trust or board"))
+	o.orgField.SetError(needed(given.Org, "Select your trust or integrated care board"))
 	o.boardField.SetError(needed(given.Board, "Select your integrated care board"))
 	problems := map[string]string{}
 	if given.Org == notListed {

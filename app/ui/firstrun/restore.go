@@ -28,8 +28,8 @@ func (p *page) restore() {
 	}
 	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
 		xwidget.NewText(xwidget.Title, "Restore a backup"),
-		xwidget.NewText(xwidget.Muted, "This computer will rejoin your system under your name. "+
-			"Settle will keep a copy of any data that is already in the folder."),
+		xwidget.NewText(xwidget.Muted, "When you restore a backup, this computer will rejoin your system under your name. "+
+			"Settle will keep a copy of any data that is already in its data folder."),
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24,
 			xwidget.VBox(look.Space8, fileField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select backup file", func() { p.pick(file) }))),

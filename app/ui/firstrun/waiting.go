@@ -60,7 +60,7 @@ func (w *Waiting) build() {
 	w.shown = ""
 	title := "Joining " + w.about.name()
 	hello := "Settle is connecting to your colleagues’ computers to download the shared records. " +
-		"If you close Settle, it will continue the next time you open it."
+		"If you close Settle, the download will continue the next time you open it."
 	if w.about.Person != "" {
 		hello = "Welcome, " + w.about.Person + ". " + hello
 	}
@@ -74,8 +74,10 @@ func (w *Waiting) build() {
 		xwidget.NewText(xwidget.Muted, hello),
 		xwidget.NewCard(xwidget.VBox(look.Space16, w.now, w.panel, w.next, w.problem)),
 		xwidget.NewTitledCard("If Settle cannot connect", xwidget.VBox(look.Space16,
-			xwidget.NewText(xwidget.Body, "Ask your registrar for a transfer file, then import it or drag it onto this "+
-				"window. Your registrar may need a transfer file from you first. You can import a new invitation in the same way."),
+			xwidget.NewText(xwidget.Body, "Ask your registrar for a transfer file, which lets you get the records without "+
+				"a network. Import the file or drag it onto this window. "+
+				"Your registrar may need a transfer file from you first. "+
+				"If you are sent a new invitation, you can import it in the same way."),
 			w.result,
 			xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", w.choose),
 				xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", w.save)),
@@ -89,7 +91,7 @@ func (w *Waiting) build() {
 func (w *Waiting) Show(j Joining) {
 	now, next := w.words(j)
 	if j.Digits != "" {
-		next += " If your registrar asks, this computer’s ID starts with " + j.Digits + "."
+		next += " Your registrar may ask for this computer’s ID, which starts with " + j.Digits + "."
 	}
 	w.now.SetContent(now)
 	w.next.SetContent(next)
@@ -195,7 +197,8 @@ func (w *Waiting) add(address *xwidget.TextField, field *xwidget.Field) {
 
 // stop cancels joining, after confirmation.
 func (w *Waiting) stop() {
-	xwidget.NewQuestion("Stop joining?", "Settle will delete the records it has received. You may need a new invitation to join later.",
+	xwidget.NewQuestion("Stop joining?", "Settle will delete the records it has downloaded to this computer. "+
+		"You may need a new invitation to join later.",
 		xwidget.Destructive, "Stop joining", "Continue joining", func() {
 			w.p.run("Deleting the records", nil, func(ctx context.Context, _ func(int, int)) (string, error) { return "", w.p.backend.StopJoining(ctx) })
 		}).ShowIn(w.p.window.Canvas())

@@ -57,8 +57,8 @@ func (s *screen) showRecoveryFile(title, file string) {
 		s.desk.Toast("The recovery file has been moved to "+moved+". Store it somewhere safe, away from this computer.", nil)
 		s.load()
 	})
-	advice := xwidget.NewText(xwidget.Body, "Anyone who has this file and a copy of your Settle data can read all of that "+
-		"data. Move the file to a USB stick, or print it and then delete "+file+".")
+	advice := xwidget.NewText(xwidget.Body, "Anyone who has the recovery file and a copy of your Settle data can read all "+
+		"of that data. Move the file to a USB stick, or print it and then delete it. The file is saved as "+file+".")
 	dismiss = s.desk.Dialog(title, xwidget.VBox(look.Space16, advice, buttons), ui.Verb{Text: "Close", Kind: xwidget.Secondary, Do: func() bool {
 		s.load()
 		return true

@@ -77,7 +77,7 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, buttons...)}, rows...)
 	}
 	if s.query.Kind == marketplace.TaskMeetArrival && len(d.Tasks) > 0 {
-		all := compactButton(xwidget.Primary, "Match drivers for everyone", func() { s.desk.Go(matchDrivers) })
+		all := compactButton(xwidget.Primary, "Find drivers for everyone", func() { s.desk.Go(matchDrivers) })
 		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, all, s.buttonTo("View requests", ui.VolunteerRequests()))}, rows...)
 	}
 	var pages []fyne.CanvasObject

@@ -159,12 +159,13 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
 			"Each person is only listed once. You can also see who is arriving today."},
 		{Heading: "Your tasks", Body: "There is one row for each type of task. Select the button on a row to see the full list."},
-		{Heading: "Double bookings", Body: "A room can be booked twice if 2 computers are offline. " +
-			"The host and the lead both see the double booking on the Home page. " +
-			"The guest’s lead can request one of the suggested rooms."},
+		{Heading: "Double bookings", Body: "A room can be booked twice if 2 people book it while their computers are " +
+			"offline. The host and the lead both see the double booking on the Home page. " +
+			"The guest’s lead can then request one of the other rooms that Settle suggests."},
 		{Heading: "Late tasks", Body: "Late tasks have a red icon. A request expires if nobody answers it. " +
-			"Nights that are being held stay unavailable until the host releases them."},
-		{Heading: "Figures", Body: "Select a figure to see the details. Nights are only counted once a guest has stayed."},
-		{Heading: "Keyboard", Body: "Press Ctrl and K for a list of everything you can do. Press F1 for help."},
+			"If nights are being held for a guest, nobody else can book them until the host releases them."},
+		{Heading: "Figures", Body: "Select a figure to see the details. “Nights this month” only counts nights that guests " +
+			"have already stayed."},
+		{Heading: "Keyboard", Body: "Press Ctrl+K to see a list of everything you can do. Press F1 for help."},
 	}
 }

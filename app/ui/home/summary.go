@@ -112,7 +112,8 @@ func (s *screen) noTasks() fyne.CanvasObject {
 		sentence, label, to = "Requests for your help will appear here.", "View offers", ui.PageWelcome
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) { // or "no tasks" would read as "no concerns"
-		sentence, label, to = "Concerns never appear on the Home page. Check the Speak up page every working day.", "Open Speak up", ui.PageSpeakUp
+		sentence, label, to = "Concerns that colleagues raise never appear on the Home page. "+
+			"Check the Speak up page every working day.", "Open Speak up", ui.PageSpeakUp
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "You have no tasks today", sentence, s.buttonTo(label, ui.To(to))))
 }
@@ -127,7 +128,7 @@ func (s *screen) figures(t marketplace.Today) fyne.CanvasObject {
 	from, to := marketplace.NewDate(year, month, 1), marketplace.NewDate(year, month+1, 1)
 	var tiles []fyne.CanvasObject
 	if t.StayingNow > 0 || s.desk.Me().Roles.Has(marketplace.RoleHost|marketplace.RoleLead|marketplace.RoleCoordinator) {
-		tiles = append(tiles, tile(look.Info, "Staying now", t.StayingNow, "people in your bookings", ui.To(ui.PageBookings).Set("state", "arrived")))
+		tiles = append(tiles, tile(look.Info, "Staying now", t.StayingNow, "guests in your bookings", ui.To(ui.PageBookings).Set("state", "arrived")))
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		tiles = append(tiles,
@@ -136,7 +137,7 @@ func (s *screen) figures(t marketplace.Today) fyne.CanvasObject {
 			tile(look.Success, "Rooms available tonight", t.FreeTonight, "minimum stays may apply",
 				ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())))
 	}
-	tiles = append(tiles, tile(look.Info, "Nights this month", t.NightsMonth, "across the whole system",
+	tiles = append(tiles, tile(look.Info, "Nights this month", t.NightsMonth, "stayed by all guests",
 		ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String())))
 	return xwidget.VBox(look.Space16, tiles...)
 }

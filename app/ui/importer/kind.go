@@ -105,7 +105,7 @@ var kinds = []kind{
 	},
 	{
 		what: "offers", record: "offer", title: "Import offers of help", line: "Use one row for each offer. " +
-			"If the volunteers are new, import hosts and volunteers instead",
+			"If the volunteers are not in Settle yet, select “hosts and volunteers” instead",
 		one: "offer", many: "offers", columns: intake.OfferColumns, org: "trust_ods", done: ui.PageWelcome, see: "View offers",
 		plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
 			members, err := s.store.Members(ctx)

@@ -85,8 +85,8 @@ func (s *screen) notes() fyne.CanvasObject {
 	parts := xwidget.VBox(look.Space8)
 	for _, i := range slices.Sorted(maps.Keys(s.unsure)) {
 		if s.result == nil {
-			parts.Add(xwidget.NewText(xwidget.Body, "Settle may have misunderstood the column “"+s.columnLabel(i)+
-				"”. Check it under “Columns”."))
+			parts.Add(xwidget.NewText(xwidget.Body, "Settle is not sure what the “"+s.columnLabel(i)+"” column contains. "+
+				"Check it in the “Columns” section."))
 		}
 	}
 	notes, aboutRows := s.plan.Notes(), 0

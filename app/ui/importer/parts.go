@@ -218,38 +218,38 @@ func (s *screen) forAll() fyne.CanvasObject {
 	}
 	r := s.b.read
 	if _, said := r.Mapping[s.kind.org]; !said {
-		ask("Organisation for all rows", "Your list has no column for this", s.kind.org, s.b.answers.Org, s.trusts())
+		ask("Organisation for all rows", "Your list does not include this information", s.kind.org, s.b.answers.Org, s.trusts())
 	}
 	if _, said := r.Mapping["profession"]; !said && s.kind.what == "arrivals" {
 		options := []xwidget.Option{}
 		for _, g := range s.desk.Reference().StaffGroups() {
 			options = append(options, xwidget.Option{Value: g.Label, Label: g.Label})
 		}
-		hint := "Your list has no column for this"
+		hint := "Your list does not include this information"
 		if r.Title != "" {
-			hint = "Taken from “" + r.Title + "”"
+			hint = "Based on the title “" + r.Title + "”"
 		}
 		ask("Profession for all rows", hint, "profession", "", options)
 	}
 	if r.Matters || r.Swapped || s.b.answers.All[intake.AskDates] != "" {
-		hint := "Check this against your list"
+		hint := "Check how dates are written in your list"
 		if r.Shown != "" {
-			hint = "Based on “" + r.Shown + "”"
+			hint = "Based on the date “" + r.Shown + "”"
 		}
 		options := []xwidget.Option{{Value: intake.DatesDayFirst, Label: "Day first"}, {Value: intake.DatesMonthFirst, Label: "Month first"}}
 		if r.Swapped {
-			hint = "Some days and months look swapped"
+			hint = "The day and month may be swapped in some dates"
 			options = append(options, xwidget.Option{Value: intake.DatesSwapped, Label: "Correct swapped dates"})
 		}
 		ask("Date order", hint, intake.AskDates, order(r), options)
 	}
 	if r.RentPeriodMissing() || s.b.answers.All[intake.AskRentPeriod] != "" {
-		ask("Rent period", "Only used if your list does not say", intake.AskRentPeriod, "week", []xwidget.Option{
+		ask("Rent period", "Used for rents that do not show a period", intake.AskRentPeriod, "week", []xwidget.Option{
 			{Value: "night", Label: "Nightly"}, {Value: "week", Label: "Weekly"}, {Value: "month", Label: "Monthly"},
 		})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
-		ask("Marked rows", "Rows that are withdrawn or hidden", intake.AskMarked, "", []xwidget.Option{
+		ask("Withdrawn or hidden rows", "This includes rows that are crossed out", intake.AskMarked, "", []xwidget.Option{
 			{Value: "", Label: "Let Settle choose"},
 			{Value: intake.MarkedImport, Label: "Import them all"},
 			{Value: intake.MarkedSkip, Label: "Leave them all out"},
@@ -284,7 +284,7 @@ func (s *screen) columns() fyne.CanvasObject {
 		choose.SetValue(field)
 		hint := first(s.b.table, i)
 		if c.Field != "" && s.unsure[i] {
-			hint = "Is this right? " + hint
+			hint = "Check this column. " + hint
 		}
 		fields = append(fields, xwidget.NewField(s.columnLabel(i), hint, choose))
 	}

@@ -131,8 +131,8 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 	if !ok || s.signUps == nil || s.result == nil && s.plan.Accepted() > 0 {
 		return nil
 	}
-	text := "These people do not need to use Settle. Leads can email or phone them and record their answers. " +
-		"If they would like to use Settle, you can save a file of invitation codes for a mail merge."
+	text := "These people do not have to use Settle. Leads can email or phone them and record their answers. " +
+		"To invite them to use Settle, save a file of invitation codes and send the codes by mail merge."
 	if s.invited != "" {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Invitations", s.invited)
 	}
@@ -140,8 +140,9 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 		xwidget.NewButton(xwidget.Secondary, "Save invitations", func() {
 			s.desk.Ask(ui.Question{
 				Title: "Invite everyone in this list?", Verb: "Choose where to save", Keep: "Cancel",
-				Body: "Keep this file private, because anyone with a code can use it to join as that person. " +
-					"The file leaves out people who already use Settle or have an open invitation.",
+				Body: "Settle will save a file with an invitation code for each person. " +
+					"Keep the file private, because anyone with a code can use it to join as that person. " +
+					"People who already use Settle or have a valid invitation are not included.",
 			}, func() {
 				s.desk.Save("Save the invitations", "invitations.csv", func(path string) { s.invite(inviter, path) })
 			})

@@ -278,7 +278,7 @@ func (s *screen) undo() {
 				s.desk.Fail(err)
 				s.last = &last
 			} else {
-				s.desk.Toast("The import has been undone for "+s.kind.countUndone(undone.Taken)+".", nil)
+				s.desk.Toast("The import of "+s.kind.countUndone(undone.Taken)+" has been undone.", nil)
 			}
 			s.choose()
 		})
@@ -328,7 +328,7 @@ func (s *screen) action() []fyne.CanvasObject {
 	case s.result == nil && len(s.parts()) > 0 && s.accepted() > 0:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import all", s.do)}
 	case s.result == nil && s.accepted() > 0:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import "+xwidget.FormatCount(s.plan.Accepted()), s.do)}
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import "+s.kind.count(s.plan.Accepted()), s.do)}
 	}
 	return nil
 }
@@ -373,18 +373,19 @@ func (s *screen) lastImport() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Files you can import", Body: "You can import a CSV file or an Excel workbook (.xlsx), or paste rows from a spreadsheet. You do not need to remove titles or totals, or change how dates and rents are written."},
-		{Heading: "Columns", Body: "Settle recognises columns by their headings and contents, and lists any it has " +
+		{Heading: "Columns", Body: "Settle recognises columns by their headings and contents, and lists any columns it has " +
 			"ignored. You can change what each column is used for. Settle remembers your choices for the next list with " +
 			"the same headings."},
 		{Heading: "Crossed-out, withdrawn and hidden rows", Body: "Rows that are crossed out or have a status such as " +
 			"“Withdrawn” are left out. Hidden rows are imported, because a filter may have hidden them. " +
-			"Settle lists all these rows. Under “Marked rows”, you can choose to import them all or leave them all out."},
+			"Settle lists all these rows. Under “Withdrawn or hidden rows”, you can choose to import them all or leave " +
+			"them all out."},
 		{Heading: "Sign-up forms", Body: "Select “hosts and volunteers”, then choose the file exported from your form. " +
 			"Settle adds each person, their room and each type of help they ticked. " +
 			"It uses email addresses to identify people. If the room details look wrong, select “Leave out the rooms”. " +
 			"Then import the file again from the My rooms page."},
 		{Heading: "Addresses", Body: "Addresses, email addresses and phone numbers are encrypted. " +
-			"If several rooms have the same address, you only need to change it once."},
+			"If an address changes, you only need to update it once for all the rooms at that address."},
 		{Heading: "Team and questionnaire answers", Body: "A list of arrivals can include each person’s lead, pastoral support, manager, supervisor, first working day and questionnaire answers. An empty cell does not change anything."},
 		{Heading: "Before anything is saved", Body: "You can check which rows are new, changed, rejected or left out. " +
 			"A rejected row does not stop the other rows being imported."},

@@ -27,14 +27,14 @@ func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 	e := ui.Erasing{
 		Title: "Erase the details of “" + d.Title + "”?", Verb: "Erase details",
 		Goes: []string{
-			"the room’s title, description, house rules and photo captions", "the phone number, email address, " +
-				"instructions for getting in and name of the person who vouched for the host",
-			"the guests’ names, their needs and the instructions for getting in on each of the room’s bookings",
+			"the room’s title, description, house rules and photo captions", "the phone number, the email address, the " +
+				"instructions for getting in and the name of the person who vouched for the host",
+			"the guest’s name, needs and instructions for getting in, on every booking for this room",
 		},
 		Stays: []string{
-			"dates, rents and nights, because other people agreed to them", "the first part of the postcode, the room’s features, and " +
+			"the dates, rents and number of nights stayed, because other people agreed to them", "the first part of the postcode, the room’s features, and " +
 				"the household’s size and languages",
-			"the photos and the listing, with its text removed (if you are still offering the room, select “Stop offering” first)",
+			"the photos and the listing itself, without its text (if you are still offering the room, select “Stop offering” first)",
 		},
 		Command: marketplace.EraseSubject{Subject: d.ID},
 	}
@@ -50,7 +50,8 @@ func eraseHome(home marketplace.ID) ui.Erasing {
 		Goes: []string{"the address of the home, for all of its rooms"},
 		Stays: []string{
 			"the address on each accepted booking, until 1 year after the stay (select “Erase listing details” to erase this too)",
-			"the rooms and their listing details", "dates, rents and nights, because other people agreed to them",
+			"the rooms and their listing details", "the dates, rents and number of nights stayed, because other people " +
+				"agreed to them",
 		},
 		Command: marketplace.EraseSubject{Subject: home},
 	}

@@ -199,14 +199,14 @@ func (a *answers) missing(claimed bool) []missingValue {
 	add(claimed && a.Declared.Premises == marketplace.PremisesUnknown, stepHome, "premises", "The type of property")
 	add(a.Title == "", stepRoom, "title", "A title")
 	add(!a.Furnished, stepRoom, "furnished", "Confirmation that the room is furnished")
-	add(a.Shared == marketplace.SharedUnknown, stepRoom, "shared", "Whether any space is shared")
+	add(a.Shared == marketplace.SharedUnknown, stepRoom, "shared", "Whether any space is shared with the guest")
 	add(a.Week <= 0, stepPrice, "rent", "The rent")
 	add(home && a.VouchedBy == "", stepSafety, "name of who vouches", "The name of someone who can vouch for the host")
 	add(!a.NoGas && safety.Gas.IsZero(), stepSafety, "gas check", "The date of the last gas check")
 	add(safety.SmokeAlarm.IsZero(), stepSafety, "smoke alarm test", "The date of the smoke alarm test")
 	add(safety.NeedsCOAlarm() && safety.COAlarm.IsZero(), stepSafety, "carbon monoxide alarm test", "The date of the carbon monoxide alarm test")
 	add(a.needsReport() && safety.Electrical.IsZero(), stepSafety, "electrical check", "The date of the last electrical check")
-	add(home && claimed && !a.Declared.Consents, stepSafety, "consents", "Permission to let the room")
+	add(home && claimed && !a.Declared.Consents, stepSafety, "consents", "Confirmation that there is permission to let the room")
 	return all
 }
 

@@ -72,8 +72,8 @@ func (c *checkStep) verdict(a *answers) fyne.CanvasObject {
 		list.Add(xwidget.NewLink(l.words, func() { c.s.complete(l) }))
 	}
 	return xwidget.VBox(look.Space16, xwidget.NewBanner(xwidget.BannerInfo, "",
-		"You need to add "+xwidget.CountOf(len(lacks), "more detail", "more details")+" before you can publish this listing. "+
-			"You can save it now and finish it later."), list)
+		"You need to answer "+xwidget.CountOf(len(lacks), "more question", "more questions")+" before you can publish "+
+			"this listing. You can save it now and finish it later."), list)
 }
 
 func (c *checkStep) row(step int, title, words string) fyne.CanvasObject {
@@ -151,7 +151,7 @@ func (c *checkStep) safety(a *answers) string {
 			all++
 		}
 	}
-	words := "You have entered dates for " + strconv.Itoa(done) + " of " + xwidget.CountOf(all, "check", "checks") + "."
+	words := "You have entered dates for " + strconv.Itoa(done) + " of " + xwidget.CountOf(all, "safety check", "safety checks") + "."
 	switch {
 	case a.Supply != marketplace.SupplyHome:
 	case a.VouchedBy != "":
@@ -183,8 +183,8 @@ func (c *checkStep) about() []ui.HelpSection {
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Moving between steps", Body: "Select Continue for the next step, or Back for the previous one. " +
-			"To go to any step, select it in the list at the side. Pressing Enter in a field is the same as selecting Continue."},
+		{Heading: "Moving between steps", Body: "Select “Continue” for the next step, or “Back” for the previous one. " +
+			"To go to any step, select it in the list at the side. You can also press Enter in a field to continue."},
 		{Heading: "Drafts", Body: "Select “Save as a draft” to save your answers so far. Only you can see a draft. " +
 			"You can find it on the My rooms page. Nothing is stored until you save."},
 		{Heading: "The rent cap", Body: "The rent cannot be more than the cap for the area. " +

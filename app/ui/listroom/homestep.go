@@ -54,14 +54,15 @@ func newHomeStep(s *screen) *homeStep {
 	h.supply = xwidget.NewRadioGroup(s.supplyOptions(), func(xwidget.Option) { h.supplyChosen() })
 	h.org = xwidget.NewSelect("Select an organisation", orgOptions(s.orgs), func(xwidget.Option) { h.supplyChosen() })
 	h.host = xwidget.NewSelect("Select a host", listing.HostOptions(s.hosts, ""), func(xwidget.Option) { h.supplyChosen() })
-	h.fHost = xwidget.NewField("Who is the host?", "If the host is not listed, ask your Settle registrar to add them on "+
-		"the People page.", h.host)
+	h.fHost = xwidget.NewField("Who is the host?", "If the host is not listed, ask your Settle registrar (who manages "+
+		"access) to add them on the People page.", h.host)
 	h.home = xwidget.NewSelect("Select a home", nil, func(o xwidget.Option) { h.homeChosen(o.Value) })
 	h.address = line(marketplace.MaxLine)
 	h.lodgers = xwidget.NewNumberField(1, marketplace.NoLodgerLimit-1)
 	h.tax = xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: "full", Label: "1 person", Note: "up to " + marketplace.RentARoomLimit(false, s.today()).String() + " a year tax-free"},
-		{Value: "shared", Label: "2 or more people", Note: "up to " + marketplace.RentARoomLimit(true, s.today()).String() + " each"},
+		{Value: "shared", Label: "2 or more people", Note: "up to " + marketplace.RentARoomLimit(true, s.today()).String() +
+			" a year each, tax-free"},
 	}, nil)
 	h.outcode = line(10)
 	h.outcode.Chars = 10
@@ -76,15 +77,15 @@ func newHomeStep(s *screen) *homeStep {
 	h.fAddress = xwidget.NewField("Address", "Once a booking is accepted, the guest’s recruitment leads and the "+
 		"coordinators can see the address. It is also printed in the guest’s arrival pack.", h.address)
 	h.fLodgers = xwidget.NewField("Maximum number of lodgers", "Enter how many lodgers can stay in the whole home at the same time.", h.lodgers)
-	h.fTax = xwidget.NewField("Who receives rent from this home?", "This affects the tax-free Rent a Room limit, which "+
-		"only applies to a main home. Your answer will not affect earlier tax years.", h.tax)
+	h.fTax = xwidget.NewField("How many people receive rent from this home?", "This affects how much rent is tax-free under the Rent "+
+		"a Room Scheme. The scheme only applies to the host’s main home. Your answer will not affect earlier tax years.", h.tax)
 	h.fOutcode = xwidget.NewField("First part of the postcode", "Everyone who uses Settle can see this.", h.outcode)
-	h.fArea = xwidget.NewField("Rental area", "The rent cap depends on the area. If you select a different area, your "+
-		"coordinator will be asked to check it.", h.areas)
-	h.fPhone = xwidget.NewField("Phone (optional)", "Only people who can see the address can see this.", h.phone)
+	h.fArea = xwidget.NewField("Rental area", "The rent cap depends on the area. If the area you select does not match the "+
+		"postcode, your coordinator will be asked to check it.", h.areas)
+	h.fPhone = xwidget.NewField("Phone (optional)", "This is only shared with people who can see the address.", h.phone)
 	h.fEmail = xwidget.NewField("Email (optional)", "Guests cannot see this.", h.email)
-	h.fDoor = xwidget.NewField("How to get in (optional)", "For example, say which bell to ring. "+
-		"Only people who can see the address can see this.", h.door)
+	h.fDoor = xwidget.NewField("How to get in (optional)", "For example, say which doorbell to ring. "+
+		"This is only shared with people who can see the address.", h.door)
 	h.premises, h.law = newPremisesPart(s, h.arrange), newCautions()
 	h.lodgers.OnChanged = func(string) { h.arrange() }
 	h.found.Hide()

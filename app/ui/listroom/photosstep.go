@@ -45,7 +45,7 @@ func newPhotosStep(s *screen) *photosStep {
 	p.add = xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Add a photo", func() {
 		s.desk.Open("Select a photo of the room", photoExtensions, func(path string) { p.take([]string{path}) })
 	})
-	p.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Recruitment leads usually try rooms with photos "+
+	p.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Recruitment leads usually look at rooms with photos "+
 		"first. Add photos one at a time, or drag several into this window."),
 		xwidget.Row(look.Space16, p.add, xwidget.Grow(p.count)), p.list)
 	return p
@@ -194,8 +194,8 @@ func (p *photosStep) tile(i int) fyne.CanvasObject {
 			p.show()
 		}
 	}
-	earlier := xwidget.NewGlyphButton(look.IconArrowLeft, "Move photo "+n+" earlier", move(-1))
-	later := xwidget.NewGlyphButton(look.IconArrowRight, "Move photo "+n+" later", move(1))
+	earlier := xwidget.NewGlyphButton(look.IconArrowLeft, "Move photo "+n+" earlier in the list", move(-1))
+	later := xwidget.NewGlyphButton(look.IconArrowRight, "Move photo "+n+" later in the list", move(1))
 	if i == 0 {
 		earlier.Disable()
 	}

@@ -27,8 +27,8 @@ func newPremisesPart(s *screen, changed func()) *premisesPart {
 	}
 	p.since.Now, p.since.Max = s.desk.Now, s.today().Time()
 	p.fWhich = xwidget.NewField("What type of property is the room in?", "This affects whether the guest is a lodger or a tenant.", p.which)
-	p.fSince = xwidget.NewField("When did the type of property change? (optional)", "Leave this blank if it has not changed. "+
-		"The tax rules for nights before this date will stay the same.", p.since)
+	p.fSince = xwidget.NewField("When did the type of property change? (optional)", "Leave this blank if it has not "+
+		"changed. The change will not affect the tax rules for nights before this date.", p.since)
 	return p
 }
 

@@ -141,16 +141,16 @@ func (p *priceStep) meaning() string {
 	words += " If the room is let all year, the rent comes to " + year.String()
 	free := marketplace.RentARoomLimit(home.Allowance == marketplace.AllowanceShared, p.s.today())
 	if year <= free {
-		return words + ". This is within the Rent a Room limit of " + free.String() + "."
+		return words + ". This is within the tax-free Rent a Room limit of " + free.String() + "."
 	}
-	return words + ". This is over the Rent a Room limit of " + free.String() + ". The My rooms page shows hosts when they are " +
-		"close to the limit."
+	return words + ". This is over the tax-free Rent a Room limit of " + free.String() + ". The My rooms page warns hosts when " +
+		"they are close to the limit."
 }
 
 func (p *priceStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Why is there a cap?", Body: "It is hard for colleagues who have just arrived to know if a rent is fair. " +
-			"The cap keeps every rent below the average for the area. The same cap applies to all hosts there."},
+			"The cap keeps every rent below the average for the area. The same cap applies to all hosts in that area."},
 		{Heading: "Agreed bookings", Body: "The rent for an agreed booking stays the same, even if you change the " +
 			"rent here or the cap changes."},
 		{Heading: "Tax", Body: "There is no income tax on rent up to the Rent a Room limit for the tax year. " +

@@ -26,12 +26,12 @@ func main() {
 		debug.SetGCPercent(50)
 	}
 	o := app.Options{Size: app.FirstSize(), Ended: func() { os.Exit(0) }}
-	paint := flag.Bool("exit-after-paint", false, "show how long the first page took to open, in milliseconds, then exit")
-	answer := flag.Bool("answer", false, "print each line of standard input once the screen has finished updating")
+	paint := flag.Bool("exit-after-paint", false, "for tests: print how many milliseconds the first page takes to open, then exit")
+	answer := flag.Bool("answer", false, "for tests: print each line of standard input once the screen has finished updating")
 	flag.BoolVar(&o.Background, "background", false, "start in the system tray, without showing the window")
 	flag.StringVar(&o.Data, "data", "", "the data `folder` (default: this computer's application data folder)")
 	flag.StringVar(&o.Theme, "theme", "", "the theme, light or dark (default: this computer's setting)")
-	flag.StringVar(&o.Route, "route", "", "the `page` to open first, such as find")
+	flag.StringVar(&o.Route, "route", "", "the `page` to open first, such as \"find\" for Find a room")
 	flag.Func("now", "the date and `time` to use in a practice system, such as 2027-01-05T09:00:00Z", func(s string) (err error) {
 		if o.Now, err = time.Parse(time.RFC3339, s); err != nil {
 			err = errors.New("enter a date and time, such as 2027-01-05T09:00:00Z")
@@ -44,7 +44,7 @@ func main() {
 		}
 		return nil
 	})
-	version := flag.Bool("version", false, "show the version and the commit it was built from")
+	version := flag.Bool("version", false, "show the version number and the Git commit that Settle was built from")
 	flag.Usage = func() {
 		_, _ = fmt.Fprintln(flag.CommandLine.Output(), "Usage: settle [options] [invitation or transfer file]")
 		flag.PrintDefaults()

@@ -198,7 +198,7 @@ func (a *App) renew(ctx context.Context) error {
 	}
 	why := "This data folder was copied from another computer. "
 	if due == sqlite.RenewalForked {
-		why = "Settle has found that this computer’s disk was copied. "
+		why = "Settle has detected that this computer’s data was copied. "
 	}
 	a.notice = why + reissueSummary(done.Entries, done.Left)
 	return nil

@@ -253,8 +253,8 @@ func (c *connection) add(address string) error {
 	case c.session == nil:
 		return marketplace.Errorf(marketplace.Refused, "Sharing is turned off for this system. Turn on sharing first.")
 	case c.session.Status().Elsewhere:
-		return marketplace.Errorf(marketplace.Refused, "Another Settle window or settlectl is already connected on this "+
-			"computer. Add the address there instead.")
+		return marketplace.Errorf(marketplace.Refused, "Sharing is already running in another Settle window or in "+
+			"settlectl on this computer. Add the address there instead.")
 	}
 	c.session.AddPeers(gossip.Address{Address: address})
 	return nil

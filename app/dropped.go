@@ -32,7 +32,8 @@ func invitation(path, system string) error {
 		return err // it expired
 	case i.Name == system:
 		return marketplace.Errorf(marketplace.Refused, "This computer has already joined %.80s. "+
-			"Open the invitation on the computer that needs to join. If this computer was removed, go to the Sharing page.", system)
+			"Open the invitation on the computer that needs to join. If this computer has been removed from the system, go "+
+			"to the Sharing page.", system)
 	}
 	return marketplace.Errorf(marketplace.Refused, "This is an invitation to %.80s, but this computer has already joined "+
 		"%.80s. Open the invitation on the computer that needs to join, or ask your IT team to move your records.", cmp.Or(i.Name, "another system"), system)

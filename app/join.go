@@ -101,12 +101,12 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	}
 	switch {
 	case j.Problem == "" && st.Clock.Ahead != 0:
-		j.Problem = st.Clock.Sentence() + " Settle will then continue automatically."
+		j.Problem = st.Clock.Sentence() + " When the time is correct, Settle will continue automatically."
 	case j.Problem != "" || st.Linked() > 0:
 	case st.Trouble == replication.TroubleStranger:
-		j.Problem = "The other computer has not accepted your invitation yet. " +
-			"If you have only just been invited, leave Settle open. You will join as soon as that computer receives your " +
-			"details. If nothing happens, the invitation may have been withdrawn. " +
+		j.Problem = "The other computer does not recognise your invitation yet. " +
+			"If you have only just been invited, leave Settle open and you will join automatically. " +
+			"If nothing happens, the invitation may have been withdrawn. " +
 			"Ask your Settle registrar (who manages access) for a new one."
 	case st.Trouble == replication.TroubleUsed:
 		j.Problem = replication.UsedBefore
@@ -118,7 +118,7 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 		j.Problem = "The computer " + at + " belongs to a different system from the one in your invitation. " +
 			"Ask your Settle registrar (who manages access) for the correct address."
 	case st.Trouble == replication.TroubleRevoked:
-		j.Problem = "This invitation has been withdrawn, or has also been used on another computer. " +
+		j.Problem = "This invitation has been withdrawn, or someone has used it on another computer. " +
 			"Contact your Settle registrar (who manages access)."
 	case st.Trouble == replication.TroubleNewer:
 		j.Problem = "The other computer has a different version of Settle. Install the latest version on both computers."

@@ -152,9 +152,9 @@ func (n network) JoinAgain(ctx context.Context, file, code string) error {
 
 // reissueSummary reports how many entries a key renewal reissued, and how many it could not.
 func reissueSummary(entries, left int) string {
-	said := "This computer now has a new key."
+	said := "This computer now has a new security key."
 	if entries > 0 {
-		said += " " + xwidget.CountOf(entries, "change that had not been shared has been kept.", "changes that had not been shared have been kept.")
+		said += " " + xwidget.CountOf(entries, "change that you had not shared yet has been kept.", "changes that you had not shared yet have been kept.")
 	}
 	if left > 0 {
 		said += " " + xwidget.CountOf(left, "change", "changes") + " could not be kept. Check your most recent work."
@@ -205,7 +205,7 @@ func importSummary(done replication.Imported) string {
 	case done.NewPhotos > 0:
 		said = "Imported " + xwidget.CountOf(done.NewPhotos, "photo", "photos") + "."
 	case done.NewParts > 0:
-		said = "Imported the missing details of " + xwidget.CountOf(done.NewParts, "change", "changes") + "."
+		said = "Imported details that were missing from " + xwidget.CountOf(done.NewParts, "change", "changes") + "."
 	}
 	if done.GaveWay {
 		said = "Some changes were missing, possibly because this computer’s data came from a backup or copy. " +
@@ -218,7 +218,8 @@ func importSummary(done replication.Imported) string {
 		said += " Some changes were not imported because they are not valid."
 	}
 	if done.Forks > 0 {
-		said += " Another computer’s data appears to have been copied. That computer will send its recent changes again."
+		said += " Another computer’s data appears to have been copied. That computer will send its recent changes again, " +
+			"so you do not need to do anything."
 	}
 	return said
 }

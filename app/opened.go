@@ -110,7 +110,7 @@ func (a *App) offerRejoin(path string) {
 		}
 		shell.Ask(ui.Question{
 			Title: "Join again with this invitation?", Verb: "Join again",
-			Body: "This computer will get a new key. Your work and your calendars will be kept.",
+			Body: "This computer will get a new security key. Your work and your room calendars will be kept.",
 		}, func() {
 			shell.Long("Joining again", func(ctx context.Context, _ func(int, int)) error {
 				return network{a}.JoinAgain(ctx, path, "")

@@ -71,8 +71,8 @@ func (s Status) Sentence() string {
 	case catchingUp:
 		return "Emails will be sent once this computer has received the latest changes from another computer."
 	case notNamed:
-		return "This computer has not been chosen to send emails. Ask your Settle registrar to choose it using settlectl " +
-			"member node."
+		return "This computer is not set up to send emails. Ask your Settle registrar (who manages access) to set it up by " +
+			"running settlectl member node."
 	case stopped:
 		return "No emails are being sent. To send them, run settlectl node with --smtp."
 	}

@@ -76,8 +76,8 @@ func (j Job) Summary(n int) string {
 	if n == 0 {
 		return "Nobody needs an invitation. Everyone with an email address has already joined or been invited."
 	}
-	return plural.Count(n, "invitation is", "invitations are") + " in " + j.Path + ". Keep this file private and delete it after " +
-		"your mail merge. Until " + j.Until.Date().Long() + ", anyone who has a person’s code can join in their name."
+	return "Saved " + plural.Count(n, "invitation", "invitations") + " in " + j.Path + ". Keep this file private and delete it after " +
+		"your mail merge. Until " + j.Until.Date().Long() + ", anyone who has a person’s code can join as that person."
 }
 
 func uninvited(ctx context.Context, store Store, people []marketplace.KnownMember) ([]marketplace.KnownMember, error) {

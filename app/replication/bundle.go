@@ -35,11 +35,11 @@ type Progress func(done, total int)
 // Errors of bundles.
 var (
 	errNoBundle = marketplace.Errorf(marketplace.Invalid, "This is not a Settle transfer file. "+
-		"Choose the file that was saved in Settle on the other computer.")
+		"Choose the transfer file that was saved on the other computer.")
 	errTorn = marketplace.Errorf(marketplace.Damaged, "This transfer file is damaged or incomplete, so Settle could only "+
 		"import the first part. Copy the file again, then import the new copy.")
 	errNotForHere = marketplace.Errorf(marketplace.NotAllowed, "This transfer file cannot be opened on this computer. "+
-		"Ask for a file that was saved after this computer joined.")
+		"It may have been saved before this computer joined. Ask the sender for a new file.")
 	errForeign = marketplace.Errorf(marketplace.Refused, "This transfer file belongs to a different Settle system. "+
 		"Nothing has been imported.")
 	errNewer = marketplace.Errorf(marketplace.Invalid, "This transfer file was saved in a newer version of Settle. "+

@@ -153,16 +153,21 @@ func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
 	}
 	if system != i.System {
 		me, _ := store.Me(ctx)
-		return marketplace.Errorf(marketplace.Refused, "You are already a member of %s, and %s is a different system. "+
+		other := "a different system"
+		if i.Name != "" {
+			other += ", " + i.Name
+		}
+		return marketplace.Errorf(marketplace.Refused, "You are already a member of %s. This invitation is for %s. "+
 			"To move your rooms, arrivals and offers, first save them using settlectl export. "+
 			"Then join the new system using a different data folder, and import them there.",
-			orWord(me.System, "a system"), orWord(i.Name, "this one"))
+			orWord(me.System, "a system"), other)
 	}
 	switch out, err := needsInvitation(ctx, store, i); {
 	case err != nil:
 		return err
 	case !out:
-		return wrong(errMember, "This computer has already joined, or has used this invitation before. Nothing has been changed.")
+		return wrong(errMember, "You do not need to use this invitation. This computer has already joined, or has used the "+
+			"invitation before. Nothing has been changed.")
 	}
 	if err := store.JoinAgain(ctx, i.Invitation); err != nil {
 		return err

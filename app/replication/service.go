@@ -36,7 +36,7 @@ type Options struct {
 }
 
 // ErrElsewhere means that another process on this data folder connects it to the others already.
-var ErrElsewhere = errors.New("another Settle window or settlectl is already connected using this data folder")
+var ErrElsewhere = errors.New("sharing is already running for this data folder, in another Settle window or in settlectl")
 
 // Service keeps a store connected until it is closed.
 type Service struct {

@@ -28,7 +28,8 @@ const (
 
 // UsedBefore explains TroubleUsed to a person who is joining.
 const UsedBefore = "This invitation has already been used on another computer, and it only works once. " +
-	"Ask your Settle registrar (who manages access) for a new one. If you did not use it yourself, tell your registrar. " +
+	"Ask your Settle registrar (who manages access) for a new one. " +
+	"If you did not use it yourself, tell your registrar, as someone else may have used it. " +
 	"They can see that there was a second attempt to join."
 
 // troubleOf is the trouble that a refusal means.

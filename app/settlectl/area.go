@@ -15,8 +15,8 @@ type areaCmd struct {
 	Show    areaShowCmd    `cmd:"" help:"Show the rental area and rent cap for a postcode."`
 	Set     areaSetCmd     `cmd:"" help:"Correct the rental area for the first part of a postcode."`
 	Check   areaCheckCmd   `cmd:"" help:"List rooms whose rental area does not match their postcode."`
-	Confirm areaConfirmCmd `cmd:"" help:"Confirm that rooms listed by settlectl area check are already in the right rental area."`
-	Move    areaMoveCmd    `cmd:"" help:"Move rooms listed by settlectl area check to the rental area that matches their postcode."`
+	Confirm areaConfirmCmd `cmd:"" help:"Confirm that a room is in the right rental area, even though settlectl area check lists it."`
+	Move    areaMoveCmd    `cmd:"" help:"Move a room to the rental area for its postcode. To see which rooms may need moving, run settlectl area check."`
 }
 
 type areaShowCmd struct {
@@ -48,7 +48,7 @@ func (e *env) answerArea(s *sqlite.Store, postcode string) error {
 	limit, _, ok := policy.Limit(area)
 	if !ok {
 		return marketplace.Errorf(marketplace.Refused,
-			"%s is in the %s rental area, which has no cap yet. A coordinator can add it with settlectl cap set --all-areas.", outcode, line(area))
+			"%s is in the %s rental area, which has no rent cap yet. A coordinator can add one with settlectl cap set --all-areas.", outcode, line(area))
 	}
 	e.warn(warning)
 	return e.answer(struct {
@@ -57,7 +57,7 @@ func (e *env) answerArea(s *sqlite.Store, postcode string) error {
 		CapWeek marketplace.Pence `json:"cap_week_pence"`
 		Check   bool              `json:"check"`
 	}{outcode, area, limit, warning != ""}, func(p *paper) {
-		p.f("The rental area for %s is %s. The cap is %s without bills.\n", outcode, line(area), limit.Week())
+		p.f("The rental area for %s is %s. The rent cap is %s, not including bills.\n", outcode, line(area), limit.Week())
 	})
 }
 
@@ -131,7 +131,7 @@ func (c *areaCheckCmd) Run(e *env) error {
 }
 
 type mismatchArg struct {
-	Rooms string `arg:"" help:"The ID of the room. You can enter just the first 6 characters. Or enter the first part of a postcode to select all the rooms that need checking there."`
+	Rooms string `arg:"" help:"The ID of the room (or its first 6 characters). To select all the rooms that need checking in one place, enter the first part of the postcode instead."`
 }
 
 // with passes the chosen rooms to f.

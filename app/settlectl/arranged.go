@@ -11,7 +11,7 @@ type arrangedCmd struct {
 	What    string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
 	From    marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
 	To      marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
-	Undo    bool             `help:"Undo this arrangement."`
+	Undo    bool             `help:"Remove the record of this arrangement."`
 }
 
 var arrangedWords = map[marketplace.GapKind]string{marketplace.GapBed: "bed", marketplace.GapPickup: "pickup", marketplace.GapAstray: "dates"}

@@ -103,7 +103,7 @@ func (c *arrivalsCmd) Run(e *env) error {
 // arrivalCmd shows an arrival.
 type arrivalCmd struct {
 	Arrival string `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	SameAs  string `placeholder:"ARRIVAL" help:"Merge this record with a duplicate for the same person. Settle closes the record that does not have a bed."`
+	SameAs  string `placeholder:"ARRIVAL" help:"Merge this record with a duplicate for the same person. Settle closes the record that has no bed arranged."`
 }
 
 // arrivalDetailOut is an arrival's page.

@@ -11,9 +11,9 @@ import (
 )
 
 type assessCmd struct {
-	List     *string  `enum:"questions,checklist,doctors" help:"The part of the self-assessment to show: questions, checklist or doctors. Default: the part you are answering, or questions."`
+	List     *string  `enum:"questions,checklist,doctors" help:"The part of the self-assessment to show: questions, checklist or doctors. Default: the part you are answering. If you are not recording an answer, the default is questions."`
 	Answer   []string `sep:"none" placeholder:"ITEM=VALUE" help:"Record an answer, such as welcome=amber. To remove an answer, enter none as the value."`
-	Evidence []string `sep:"none" placeholder:"ITEM=TEXT" help:"One sentence of evidence for an answer. This appears in the board paper, so do not include names or small numbers."`
+	Evidence []string `sep:"none" placeholder:"ITEM=TEXT" help:"One sentence of evidence for an answer. This appears in the board paper, so do not include names, or small numbers that could identify someone."`
 	ownOrgFlag
 }
 

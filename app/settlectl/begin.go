@@ -71,8 +71,8 @@ func (c *foundCmd) Run(e *env) error {
 		Rehearsal bool   `json:"rehearsal"`
 		Recovery  string `json:"recovery_file"`
 	}{me.System, me.Person.String(), me.Device.String(), me.Rehearsal, recovery}, func(p *paper) {
-		p.f("%s has been set up for %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
-		p.f("The system includes the trusts in %s.\n", ref.OrganisationName(ref.BoardOf(cmp.Or(founding.Board, me.Org))))
+		p.f("%s has been set up. Its first member is %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
+		p.f("The system includes the trusts covered by %s.\n", ref.OrganisationName(ref.BoardOf(cmp.Or(founding.Board, me.Org))))
 	})
 }
 
@@ -135,7 +135,7 @@ func (c *demoCmd) Run(e *env) error {
 // restoreCmd restores a backup.
 type restoreCmd struct {
 	File           string `arg:"" type:"path" help:"The backup file."`
-	Recovery       string `placeholder:"FILE" type:"path" help:"The recovery file. You need this unless this computer still has the key that was in use when the backup was made."`
+	Recovery       string `placeholder:"FILE" type:"path" help:"The recovery file. You do not need it if you made the backup on this computer and its security key has not changed."`
 	PassphraseFile string `placeholder:"FILE" type:"path" help:"A file that has the recovery file's passphrase on its first line."`
 }
 
@@ -174,7 +174,7 @@ func (c *restoreCmd) Run(e *env) error {
 		MayWrite bool   `json:"may_write"`
 		Kept     string `json:"kept,omitempty"`
 	}{me.System, device, done.MayWrite, done.Kept}, func(p *paper) {
-		p.f("%s has been restored to %s.\n", line(me.System), dir)
+		p.f("%s has been restored. Its data is in %s.\n", line(me.System), dir)
 		if done.Kept != "" {
 			p.f("The previous data has been kept as %s.\n", done.Kept)
 		}

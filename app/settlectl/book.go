@@ -9,7 +9,7 @@ import (
 
 // bookCmd is the booking state machine.
 type bookCmd struct {
-	Request   bookRequestCmd   `cmd:"" help:"Request a room from its host."`
+	Request   bookRequestCmd   `cmd:"" help:"Send a host a request for their room."`
 	Send      bookSendCmd      `cmd:"" help:"Send a draft request."`
 	Accept    bookAcceptCmd    `cmd:"" help:"Accept a request as the host. The nights are then held for the guest."`
 	Decline   bookDeclineCmd   `cmd:"" help:"Decline a request as the host. Never decline because of race, colour, nationality or origin. See settlectl about rules."`
@@ -20,12 +20,12 @@ type bookCmd struct {
 	Arrived   bookArrivedCmd   `cmd:"" help:"Record that the guest has arrived."`
 	Left      bookLeftCmd      `cmd:"" help:"Record that the guest has left, either as planned or early."`
 	NoShow    bookNoShowCmd    `cmd:"" help:"Record that the guest did not arrive."`
-	Move      bookMoveCmd      `cmd:"" help:"Record that the guest is moving to another booking."`
+	Move      bookMoveCmd      `cmd:"" help:"Record that the guest is moving to another room that has been booked for them."`
 	Change    bookChangeCmd    `cmd:"" help:"Propose new dates or a new rent, or accept or decline a proposed change."`
 	Checked   bookCheckedCmd   `cmd:"" help:"Record a right to rent check for one adult. The host must keep a dated copy of the evidence."`
 	Adults    bookAdultsCmd    `cmd:"" help:"Record how many adults are moving in. Each adult needs a right to rent check."`
 	Agreement bookAgreementCmd `cmd:"" help:"Create a lodger agreement for the host and guest to sign."`
-	Pays      bookPaysCmd      `cmd:"" help:"Show or change the deposit and who pays for a stay."`
+	Pays      bookPaysCmd      `cmd:"" help:"Show or change the deposit for a stay, and who pays the rent."`
 	Message   bookMessageCmd   `cmd:"" help:"Send a message to the host or lead about a booking."`
 }
 
@@ -86,11 +86,11 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 type bookRequestCmd struct {
 	Room    string           `required:"" placeholder:"ROOM" help:"The ID of the room. You can enter just the first 6 characters."`
 	Arrival []string         `required:"" placeholder:"ARRIVAL" help:"The ID of the arrival. You can enter just the first 6 characters. Repeat this option for each person who will share the room."`
-	Arrive  marketplace.Date `required:"" placeholder:"DATE" help:"The first night of the stay. If any nights are in the past, Settle records that the guest has already stayed for them."`
+	Arrive  marketplace.Date `required:"" placeholder:"DATE" help:"The first night of the stay. If any nights are in the past, Settle records that the guest stayed on those nights."`
 	Leave   marketplace.Date `required:"" placeholder:"DATE" help:"The leaving date."`
 	Note    string           `help:"A note for the host."`
 	Draft   bool             `help:"Save the request as a draft. Send it later with settlectl book send."`
-	Instead string           `placeholder:"BOOKING" help:"The booking that this request replaces."`
+	Instead string           `placeholder:"BOOKING" help:"The ID of the booking that this request replaces."`
 }
 
 // Run asks for it.
@@ -215,7 +215,7 @@ func (c *bookWithdrawCmd) Run(e *env) error {
 
 // sideFlag is on whose side one acts.
 type sideFlag struct {
-	Side string `enum:"own,host,guest" default:"own" help:"Who you are acting for: host, guest or own (your own role in the booking)."`
+	Side string `enum:"own,host,guest" default:"own" help:"Who you are acting for: host or guest. Enter own to use your own role in the booking."`
 }
 
 func (f sideFlag) side() marketplace.Side {
@@ -252,12 +252,12 @@ func (c *bookReleaseCmd) Run(e *env) error {
 
 // nightFlag is the first night of a stay.
 type nightFlag struct {
-	On marketplace.Date `placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. Default: tonight, or last night if it is still the early hours."`
+	On marketplace.Date `placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. Default: tonight (or last night, if you run the command in the early hours of the morning)."`
 }
 
 // onFlag is the day on which something happened.
 type onFlag struct {
-	On marketplace.Date `placeholder:"DATE" help:"The date it happened. Default: today."`
+	On marketplace.Date `placeholder:"DATE" help:"The date this happened. Default: today."`
 }
 
 // bookArrivedCmd records that the guest came.
@@ -296,7 +296,7 @@ func (c *bookNoShowCmd) Run(e *env) error {
 // bookMoveCmd records that the guest goes on to another booking.
 type bookMoveCmd struct {
 	bookingArg
-	To string `required:"" placeholder:"BOOKING" help:"The booking that the guest is moving to."`
+	To string `required:"" placeholder:"BOOKING" help:"The ID of the guest's next booking."`
 	onFlag
 }
 
@@ -313,7 +313,7 @@ type bookChangeCmd struct {
 	bookingArg
 	Arrive marketplace.Date  `placeholder:"DATE" help:"Propose a new first night."`
 	Leave  marketplace.Date  `placeholder:"DATE" help:"Propose a new leaving date."`
-	Rent   marketplace.Pence `placeholder:"AMOUNT" help:"Propose a new weekly rent, such as £115 (or 11500 in pence)."`
+	Rent   marketplace.Pence `placeholder:"AMOUNT" help:"Propose a new weekly rent, such as £115. You can also enter it in pence, such as 11500."`
 	Agree  bool              `help:"Accept the proposed change."`
 	Refuse bool              `help:"Decline the proposed change, or withdraw a change that you proposed."`
 	sideFlag

@@ -14,10 +14,10 @@ import (
 type bookCheckedCmd struct {
 	bookingArg
 	onFlag
-	ByHost    bool             `xor:"by" help:"Record that the host did the check. Otherwise it is recorded in your name, and only counts if you are the host."`
+	ByHost    bool             `xor:"by" help:"Record that the host did the check. Without this option, the check is recorded in your name and is only valid if you are the host."`
 	ByAgent   bool             `xor:"by" help:"Record that an agent did the check. They must have agreed this with the host in writing."`
 	Adult     int              `placeholder:"N" help:"Which adult was checked, such as 1 for the first adult on the booking. Default: the next adult who needs a check."`
-	Unlimited bool             `xor:"end" help:"Record that they have an unlimited right to rent."`
+	Unlimited bool             `xor:"end" help:"Record that this adult has an unlimited right to rent."`
 	Until     marketplace.Date `xor:"end" placeholder:"DATE" help:"The last day of their permission to stay in the UK. Settle encrypts this date and uses it to work out when the follow-up check is due."`
 }
 
@@ -120,7 +120,7 @@ func (l lawOut) show(p *paper) {
 // bookAgreementCmd writes an agreement to sign.
 type bookAgreementCmd struct {
 	bookingArg
-	Out string `required:"" placeholder:"FILE" type:"path" help:"The file to save. Its name must end in .pdf or .html."`
+	Out string `required:"" placeholder:"FILE" type:"path" help:"The name of the file to create. It must end in .pdf or .html."`
 }
 
 // Run writes it.

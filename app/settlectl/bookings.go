@@ -189,7 +189,7 @@ func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 	}
 	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Room", d.RoomTitle+", "+d.Outcode,
 		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host's organisation", d.HostOrg,
-		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Stayed so far", slept,
+		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Nights and rent so far", slept,
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
 	if len(d.Steps) > 0 {
 		p.f("\n")

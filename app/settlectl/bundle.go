@@ -10,7 +10,7 @@ import (
 // bundleExportCmd exports a bundle.
 type bundleExportCmd struct {
 	File    string `arg:"" type:"path" help:"The transfer file to create. It must not already exist."`
-	Since   string `type:"path" placeholder:"FILE" help:"Only include the changes that the other computer is missing. Enter the name of a transfer file saved by that computer."`
+	Since   string `type:"path" placeholder:"FILE" help:"Only include the changes that the other computer is missing. Enter the name of a transfer file that came from that computer."`
 	For     string `placeholder:"FILE" help:"Let someone who has not joined yet open the transfer file. Enter their invitation file or code."`
 	Photos  bool   `default:"true" negatable:"" help:"Include photos."`
 	Replace bool   `help:"Replace any existing file with the same name. The old file is kept until the new one is complete."`
@@ -100,7 +100,8 @@ func (c *bundleImportCmd) Run(e *env) error {
 		}
 		if out.Copied > 0 {
 			e.say("The transfer file shows that the data folder on %s has been copied. "+
-				"Settle will ignore changes made there since the copy, until they are saved again on the same computer.", plural.Count(out.Copied, "computer", "computers"))
+				"Settle will ignore any changes made there after the copy. "+
+				"They must be saved again on the computer where they were made.", plural.Count(out.Copied, "computer", "computers"))
 		}
 		if done.Gaps > 0 {
 			e.say("This transfer file depends on an earlier one that you have not imported. " +
@@ -129,7 +130,7 @@ func (i *importedOut) show(p *paper) {
 		p.f("Imported %s. The transfer file contains %s in total.\n",
 			entriesAndPhotos(i.New, i.NewPhotos), entriesAndPhotos(int(i.Entries), i.Photos))
 	case i.NewParts > 0:
-		p.f("Imported the missing details for %s.\n", plural.Count(i.NewParts, "change", "changes"))
+		p.f("Imported details that were missing from %s.\n", plural.Count(i.NewParts, "change", "changes"))
 	}
 }
 

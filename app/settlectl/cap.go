@@ -9,8 +9,8 @@ import (
 
 // capCmd shows or sets the rent cap.
 type capCmd struct {
-	Show capShowCmd `cmd:"" default:"1" help:"Show the current cap for each area, starting with local areas."`
-	Set  capSetCmd  `cmd:"" help:"Change the percentage or the average rents. Settle's built-in averages are based on rents up to September 2023, so they are probably too low."`
+	Show capShowCmd `cmd:"" default:"1" help:"Show the current rent cap for each area, starting with local areas."`
+	Set  capSetCmd  `cmd:"" help:"Change the rent cap percentage or the average rents. Settle's built-in averages are based on rents up to September 2023, so they are probably too low."`
 }
 
 // capShowCmd shows the cap in force.

@@ -16,15 +16,15 @@ import (
 // capSetCmd sets the cap. Whatever no flag changes stays as it is.
 type capSetCmd struct {
 	Percent        *int              `help:"The cap as a percentage of each area's average rent, from 1 to 100. Default: unchanged."`
-	From           marketplace.Date  `placeholder:"DATE" help:"The date the cap starts. Default: today, or 1 April for next year's rates."`
-	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Set an area's average weekly rent without bills, such as Leeds=£110. Repeat this option for each area."`
+	From           marketplace.Date  `placeholder:"DATE" help:"The date the cap starts. Default: today, or 1 April if you are importing next year's rates."`
+	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Set an area's average weekly rent, not including bills, such as Leeds=£110. Repeat this option for each area."`
 	NewArea        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Add a rental area and its average weekly rent. Repeat this option for each area."`
 	Averages       string            `xor:"file" type:"path" placeholder:"FILE" help:"Import local averages from a CSV or XLSX file with the columns Area and Average."`
-	Rates          string            `xor:"file" type:"path" placeholder:"FILE" help:"Load the Local Housing Allowance rates that DWP publishes each April."`
+	Rates          string            `xor:"file" type:"path" placeholder:"FILE" help:"Import the Local Housing Allowance rates that the Department for Work and Pensions publishes each April."`
 	Sheet          string            `help:"The sheet to import, if the workbook has more than one."`
 	ReplaceEntered bool              `help:"Use with --rates to also replace averages that a coordinator has entered or raised."`
 	Raise          float64           `placeholder:"PERCENT" help:"Raise every average by this percentage."`
-	AllAreas       bool              `help:"Add any rental areas that do not have a cap, including any that were removed."`
+	AllAreas       bool              `help:"Set a cap for every rental area that does not have one, including areas that were removed."`
 	BuiltIn        bool              `help:"Go back to Settle's built-in estimates. This replaces any averages that have been entered."`
 	Source         string            `help:"Where the new figures come from. Required when you enter, import or raise averages."`
 	DryRun         bool              `help:"Show the old and new caps without saving anything."`

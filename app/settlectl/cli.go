@@ -23,7 +23,7 @@ type cli struct {
 	Found   foundCmd   `cmd:"" group:"begin" help:"Set up a new system for your trust or board, with you as its first member."`
 	Demo    demoCmd    `cmd:"" group:"begin" help:"Set up a demo system with made-up people and a year of activity."`
 	Join    joinCmd    `cmd:"" group:"begin" help:"Use an invitation to join an existing system."`
-	Restore restoreCmd `cmd:"" group:"begin" help:"Restore a backup. Settle will treat this computer as a new one that belongs to the same person."`
+	Restore restoreCmd `cmd:"" group:"begin" help:"Restore your data from a backup. This computer will then appear in Settle as a new computer, with the same owner."`
 
 	Import struct {
 		Rooms    importRoomsCmd    `cmd:"" help:"Import rooms, and the dates they are unavailable, from CSV or XLSX."`
@@ -43,7 +43,7 @@ type cli struct {
 	Arranged arrangedCmd `cmd:"" group:"work" help:"Record a bed or pickup arranged outside Settle."`
 	Reopen   reopenCmd   `cmd:"" group:"work" help:"Reopen an arrival's record after it has been closed."`
 	Held     heldCmd     `cmd:"" group:"work" help:"Save everything Settle holds about a person, for a subject access request."`
-	Erase    eraseCmd    `cmd:"" group:"work" help:"Erase a person’s details on every computer. This cannot be undone."`
+	Erase    eraseCmd    `cmd:"" group:"work" help:"Erase a person’s details from every computer. This cannot be undone."`
 	Place    placeCmd    `cmd:"" group:"work" help:"Suggest rooms for several arrivals at once, and send requests to the hosts."`
 	Calls    callsCmd    `cmd:"" group:"work" help:"Show hosts' answers to requests sent with settlectl place. You can also confirm bookings or stop searches."`
 	Bookings bookingsCmd `cmd:"" group:"work" help:"List bookings."`
@@ -51,26 +51,26 @@ type cli struct {
 	Book     bookCmd     `cmd:"" group:"work" help:"Request a room, answer a request or manage a stay."`
 	Pays     paysCmd     `cmd:"" group:"work" help:"Show or set who usually pays the rent for your trust’s new colleagues."`
 	Owed     owedCmd     `cmd:"" group:"work" help:"List or export what your trust owes each host for a month."`
-	Notices  noticesCmd  `cmd:"" group:"work" help:"Show which hosts and volunteers have been notified, and who you need to phone."`
+	Notices  noticesCmd  `cmd:"" group:"work" help:"Show which hosts and volunteers have been notified, and which of them you need to phone."`
 	Told     toldCmd     `cmd:"" group:"work" help:"Record that you have phoned a host or volunteer."`
 	Today    todayCmd    `cmd:"" group:"work" help:"Show your tasks, starting with today's."`
 
 	Volunteers volunteersCmd `cmd:"" group:"welcome" help:"List the most suitable volunteers for someone, and show why each one is suggested."`
 	Match      matchCmd      `cmd:"" group:"welcome" help:"Suggest volunteers for several people at once, then ask each volunteer in turn."`
 	Searches   searchesCmd   `cmd:"" group:"welcome" help:"Show volunteers' answers to your requests, or stop a search."`
-	Volunteer  volunteerCmd  `cmd:"" group:"welcome" help:"Show or set how much help a volunteer can give in total, and the days they are away."`
+	Volunteer  volunteerCmd  `cmd:"" group:"welcome" help:"Show or set the total amount of help a volunteer can give, and the dates they are away."`
 	Colleague  colleagueCmd  `cmd:"" group:"welcome" help:"Add or manage colleagues who already live in the UK and want a mentor or coach."`
 
-	Listing listingCmd `cmd:"" group:"host" help:"List your rooms, set their rent and manage their calendars."`
-	Tax     taxCmd     `cmd:"" group:"host" help:"Compare your rental income with the Rent a Room limit."`
+	Listing listingCmd `cmd:"" group:"host" help:"Add your rooms to Settle, set the rent and manage their calendars."`
+	Tax     taxCmd     `cmd:"" group:"host" help:"Compare your rental income with the tax-free limit for the Rent a Room Scheme."`
 	About   aboutCmd   `cmd:"" group:"host" help:"List the legal and tax rules that Settle follows."`
 
 	Gaps     gapsCmd     `cmd:"" group:"welcome" help:"List what each arrival still needs, starting with the most urgent."`
-	Journey  journeyCmd  `cmd:"" group:"welcome" help:"Show the steps in an arrival's journey, and mark them as done."`
+	Journey  journeyCmd  `cmd:"" group:"welcome" help:"Show the steps to help an arrival settle in, and mark them as done."`
 	Team     teamCmd     `cmd:"" group:"welcome" help:"Show or change who is responsible for an arrival."`
-	Answers  answersCmd  `cmd:"" group:"welcome" help:"Show or record an arrival's answers to the short questionnaire."`
+	Answers  answersCmd  `cmd:"" group:"welcome" help:"Show or record an arrival's questionnaire answers."`
 	Offers   offersCmd   `cmd:"" group:"welcome" help:"List volunteers' offers of help."`
-	Offer    offerCmd    `cmd:"" group:"welcome" help:"Show an offer."`
+	Offer    offerCmd    `cmd:"" group:"welcome" help:"Show a volunteer's offer of help."`
 	Offering offeringCmd `cmd:"" group:"welcome" help:"Offer help as a volunteer, or manage your offers."`
 	Pairings pairingsCmd `cmd:"" group:"welcome" help:"List matches between arrivals and volunteers."`
 	Pair     pairCmd     `cmd:"" group:"welcome" help:"Ask a volunteer to help an arrival, answer a request or manage a match."`
@@ -81,16 +81,16 @@ type cli struct {
 	Directory directoryCmd `cmd:"" group:"welcome" help:"Search or change the directory of services, groups and events."`
 
 	Report struct {
-		Board  boardCmd      `cmd:"" help:"Create a board paper on nights, savings, help, support, self-assessments and the action plan."`
-		Nights nightsCmd     `cmd:"" help:"Report on the nights provided."`
-		Help   helpReportCmd `cmd:"" help:"Report on pickups, buddies, mentoring and other help given."`
-	} `cmd:"" group:"answer" help:"Report on the nights provided and the help given."`
+		Board  boardCmd      `cmd:"" help:"Create a board paper on accommodation, savings, volunteer help, support, self-assessments and the action plan."`
+		Nights nightsCmd     `cmd:"" help:"Report on how many nights of accommodation were provided."`
+		Help   helpReportCmd `cmd:"" help:"Report on pickups, buddies, mentoring and other help from volunteers."`
+	} `cmd:"" group:"answer" help:"Report on accommodation and help from volunteers."`
 	Cap           capCmd           `cmd:"" group:"answer" help:"Show or set the rent cap."`
 	Members       membersCmd       `cmd:"" group:"answer" help:"List members, their computers and the people who have been invited."`
 	Member        memberCmd        `cmd:"" group:"answer" help:"Add people and change their roles."`
 	Invite        inviteCmd        `cmd:"" group:"answer" help:"Invite a new person, or add another computer for an existing member."`
-	Revoke        revokeCmd        `cmd:"" group:"answer" help:"Remove a computer that is lost or whose owner has left."`
-	Recover       recoverCmd       `cmd:"" group:"answer" help:"Use the recovery file to become a Settle registrar (who manages access) if your system no longer has one."`
+	Revoke        revokeCmd        `cmd:"" group:"answer" help:"Remove a computer if it has been lost or its owner has left."`
+	Recover       recoverCmd       `cmd:"" group:"answer" help:"Use the recovery file to become a Settle registrar (who manages access), if your system no longer has a registrar."`
 	Organisations organisationsCmd `cmd:"" group:"answer" help:"List the organisations in the system."`
 	Employer      employerCmd      `cmd:"" group:"answer" help:"Add an employer to the system."`
 	Workplaces    workplacesCmd    `cmd:"" group:"answer" help:"List hospitals and other workplaces, starting with local ones."`
@@ -98,20 +98,20 @@ type cli struct {
 	Area          areaCmd          `cmd:"" group:"answer" help:"Show, correct or check the rental area for a postcode."`
 	Retention     retentionCmd     `cmd:"" group:"answer" help:"Show or set how long an organisation keeps the details of its arrivals."`
 
-	Guardian guardianCmd `cmd:"" group:"speakup" help:"Show your Freedom to Speak Up guardian, or enter your details as a guardian."`
+	Guardian guardianCmd `cmd:"" group:"speakup" help:"Show your Freedom to Speak Up guardian. If you are a guardian, you can also enter your details."`
 	Concern  concernCmd  `cmd:"" group:"speakup" help:"Raise a concern with a guardian in confidence, or read and reply to concerns."`
 
-	Cover   coverCmd   `cmd:"" group:"progress" help:"Compare the support that each organisation offers and how much it has given."`
+	Cover   coverCmd   `cmd:"" group:"progress" help:"Compare the support that each organisation offers and how much support it has provided."`
 	Assess  assessCmd  `cmd:"" group:"progress" help:"Show or complete an organisation's self-assessment."`
 	Pledge  pledgeCmd  `cmd:"" group:"progress" help:"Show the action plan, and add or change pledges."`
 	Figures figuresCmd `cmd:"" group:"progress" help:"Show, enter or import yearly workforce figures."`
 
 	Node  nodeCmd  `cmd:"" group:"connect" help:"Keep this computer connected to the other computers until you stop the command."`
-	Mail  mailCmd  `cmd:"" group:"connect" help:"Test your trust’s email relay."`
+	Mail  mailCmd  `cmd:"" group:"connect" help:"Send a test email through your trust’s mail server (relay)."`
 	Sync  syncCmd  `cmd:"" group:"connect" help:"Share changes with other computers until this one is up to date."`
 	Peers peersCmd `cmd:"" group:"connect" help:"List the other computers and whether each was up to date when it last connected."`
 
-	Export exportCmd `cmd:"" group:"connect" help:"Save rooms, arrivals and offers as files that another system can import."`
+	Export exportCmd `cmd:"" group:"connect" help:"Save rooms, arrivals and offers as files that another Settle system can import."`
 
 	Bundle struct {
 		Export bundleExportCmd `cmd:"" help:"Save a transfer file with all the data, or only the changes another computer is missing."`
@@ -122,8 +122,8 @@ type cli struct {
 	Verify     verifyCmd     `cmd:"" group:"keep" help:"Check the database, change history, signatures and records for damage."`
 	Backup     backupCmd     `cmd:"" group:"keep" help:"Back up all data to one file. You do not need to close Settle first."`
 	Status     statusCmd     `cmd:"" group:"keep" help:"Show a summary of this computer's data, including any changes waiting to be shared."`
-	Passphrase passphraseCmd `cmd:"" group:"keep" help:"Lock this computer's key with a passphrase, or remove the passphrase."`
-	Renew      renewCmd      `cmd:"" group:"keep" help:"Give this computer a new key, for example if its clock was wrongly set to a future date."`
+	Passphrase passphraseCmd `cmd:"" group:"keep" help:"Protect this computer's security key with a passphrase, or remove the passphrase."`
+	Renew      renewCmd      `cmd:"" group:"keep" help:"Give this computer a new security key. You may need one if its clock was set to a future date by mistake."`
 	Keeper     keeperCmd     `cmd:"" group:"keep" help:"Show or change which computer manages a room's calendar or an offer."`
 
 	Completion completionCmd `cmd:"" group:"shell" help:"Print a tab completion script for bash, zsh or fish."`

@@ -28,7 +28,7 @@ type colleagueFlags struct {
 	Phone     *string      `help:"Their phone number. This is shared with the volunteer who agrees to help."`
 	Contact   *string      `placeholder:"HOW" help:"How and when they like to be contacted."`
 	Manager   *string      `placeholder:"NAME" help:"Their manager's name. Settle will never suggest their manager as their volunteer."`
-	MatchBy   *string      `placeholder:"language,abroad" help:"Whether they would like a volunteer who speaks the same language (language) or who has also moved to the UK (abroad)."`
+	MatchBy   *string      `placeholder:"language,abroad" help:"The type of volunteer they would prefer. Enter language for someone who speaks their language, or abroad for someone who has also moved to the UK."`
 }
 
 type colleagueArg struct {

@@ -16,10 +16,10 @@ import (
 
 // concernCmd groups the commands for concerns. Text and codes are never arguments, which the shell's history would keep.
 type concernCmd struct {
-	Write    concernWriteCmd    `cmd:"" help:"Send a concern to your guardian, and get a code to read the replies. The text is read from standard input."`
+	Write    concernWriteCmd    `cmd:"" help:"Send a concern to your guardian, and get a code for reading their replies. Type the concern when asked, or send it to standard input."`
 	List     concernListCmd     `cmd:"" help:"List the concerns sent to you as a guardian."`
 	Read     concernReadCmd     `cmd:"" help:"Show a concern and its replies."`
-	Reply    concernReplyCmd    `cmd:"" help:"Send a reply. The text is read from standard input."`
+	Reply    concernReplyCmd    `cmd:"" help:"Send a reply. Type the reply when asked, or send it to standard input."`
 	Close    concernCloseCmd    `cmd:"" help:"Close a concern. It will reopen if anyone replies."`
 	HandOver concernHandOverCmd `cmd:"" help:"Let another guardian read a concern. A guardian can suggest this, but the person who raised the concern must agree."`
 }
@@ -85,7 +85,7 @@ func (c *concernWriteCmd) chooseReaders(e *env, s *sqlite.Store) (to []marketpla
 	}
 	if len(to) == 0 && len(speakup.Reading(all)) > 0 {
 		return nil, marketplace.Errorf(marketplace.Refused, "Your concern has not been sent, because no guardian at this "+
-			"organisation reads concerns in Settle. Run settlectl guardian --all to list the guardians. "+
+			"organisation can receive concerns in Settle. Run settlectl guardian --all to list the guardians. "+
 			"You can phone one, or use --to to write to a different guardian.")
 	}
 	return to, speakup.CheckReaders(all, to)
@@ -96,7 +96,7 @@ const maxTyped = 1 << 20
 
 func (e *env) readTyped(what string) (string, error) {
 	if atTerminal() {
-		e.say("Type your %s. Then press Ctrl+D on a new line (Ctrl+Z and Enter on Windows).", what)
+		e.say("Type your %s. To finish, press Ctrl+D on a new line. On Windows, press Ctrl+Z and then Enter.", what)
 	}
 	var text []byte
 	done := make(chan error, 1)
@@ -215,7 +215,8 @@ func (e *env) printConcern(s *sqlite.Store, c speakup.Concern, forWriter bool) e
 			p.f("\n%s, %s\n  %s\n", line(cmp.Or(m.Guardian, "Person speaking up")), m.At, strings.ReplaceAll(m.Text, "\n", "\n  "))
 		}
 		if forWriter && len(c.Proposed) > 0 {
-			p.f("\nTo agree, run settlectl concern hand-over --to %s and add --code-file with the file that contains your code.\n", short(c.Proposed[0].Person))
+			p.f("\nTo agree, run settlectl concern hand-over --to %s --code-file FILE. "+
+				"Replace FILE with the name of the file that contains your code.\n", short(c.Proposed[0].Person))
 		}
 		switch {
 		case !forWriter || c.State == speakup.Closed:
@@ -281,7 +282,7 @@ func (c *concernCloseCmd) Run(e *env) error {
 
 type concernHandOverCmd struct {
 	concernChoice
-	To string `required:"" placeholder:"GUARDIAN" help:"The name or ID of the guardian. If you are a guardian, enter your own name to read the concern on your other computers."`
+	To string `required:"" placeholder:"GUARDIAN" help:"The name or ID of the guardian. If you are a guardian and want to read the concern on your other computers, enter your own name."`
 }
 
 // Run asks for the hand-over, or makes it.

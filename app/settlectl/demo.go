@@ -66,10 +66,10 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 			"All of this ran on your computer:\n\n")
 		p.f("  %s at %s and %s at %s joined by invitation and received all the data.\n", host.name, host.org, lead.name, lead.org)
 		p.f("  %s's computer was disconnected.\n", a.name)
-		p.f("  %s listed \"%s\". %s found the room and requested it for %s. %s accepted and %s confirmed.\n",
+		p.f("  %s listed \"%s\". %s found the room and requested it for %s. %s accepted the request and %s confirmed the booking.\n",
 			host.name, came.Room, lead.name, came.Guest, host.name, lead.name)
 		p.f("  While offline, %s offered to show new colleagues around.\n", a.name)
-		p.f("  The computer was then reconnected. Within %d milliseconds, all 3 computers had the same data (hash %s…).\n", came.Again.Milliseconds(), came.Digest[:12])
+		p.f("  That computer was then reconnected. Within %d milliseconds, all 3 computers had the same data (hash %s…).\n", came.Again.Milliseconds(), came.Digest[:12])
 		p.f("\nOpen the demo in the desktop app:   settle --data %s\n", dir)
 		p.f("Or open it as %s:   settle --data %s\n", lead.name, lead.folder)
 		p.f("Or try a command here:   settlectl --data %s bookings\n", dir)

@@ -129,8 +129,8 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 		s += " Needs: " + listing.And(needs) + "."
 	}
 	if other := a.Personal.OtherNeeds(); other != nil {
-		s += " Settle cannot search for their other needs, so check that the room is suitable. They need “" +
-			strings.Join(other, "; ") + "”."
+		s += " Other needs: “" +
+			strings.Join(other, "; ") + "”. Settle cannot search for these, so check that the room is suitable."
 	}
 	if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
 		s += " You have already requested “" + a.BedTitle + "”."

@@ -30,25 +30,25 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 	case s.Removed:
 		return look.IconWarning, "This computer has been removed. Find out more.", true
 	case s.Trouble:
-		return look.IconWarning, "Saved here, but not shared. Find out why.", true
+		return look.IconWarning, "Saved on this computer, but not shared. Find out why.", true
 	case s.Clock.Ahead != 0:
 		return look.IconWarning, s.Clock.Sentence(), true
 	case s.Alone:
-		return look.IconCheck, "Saved here.", false
+		return look.IconCheck, "Saved on this computer.", false
 	case s.Linked == 0 && s.Waits+s.Photos > 0:
 		return look.IconOffline, "Working offline. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.Linked == 0 && s.At.IsZero():
-		return look.IconOffline, "Working offline. Saved here.", false
+		return look.IconOffline, "Working offline. Saved on this computer.", false
 	case s.Linked == 0:
-		return look.IconOffline, "Working offline. Saved here. Last shared " + Ago(now, s.At) + ".", false
+		return look.IconOffline, "Working offline. Changes saved. Last shared " + Ago(now, s.At) + ".", false
 	case s.Coming > 0:
-		return look.IconRefresh, "Saved here. Receiving " + xwidget.CountOf(s.Coming, "change", "changes") + ".", false
+		return look.IconRefresh, "Your work is saved. Receiving " + xwidget.CountOf(s.Coming, "change", "changes") + ".", false
 	case s.Waits+s.Photos > 0:
 		return look.IconRefresh, "Sharing now. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.With == 0:
-		return look.IconRefresh, "Saved here. Checking " + xwidget.CountOf(s.Linked, "computer", "computers") + " for changes.", false
+		return look.IconRefresh, "Your work is saved. Checking " + xwidget.CountOf(s.Linked, "computer", "computers") + " for changes.", false
 	}
-	return look.IconSynced, "Saved here. Shared with " + xwidget.CountOf(s.With, "computer", "computers") + " " + Ago(now, s.At) + ".", false
+	return look.IconSynced, "Saved and shared with " + xwidget.CountOf(s.With, "computer", "computers") + " " + Ago(now, s.At) + ".", false
 }
 
 // Ago formats a past time: "just now", "2 minutes ago", "on 7 December 2026".
@@ -74,8 +74,8 @@ func (o *overlays) showRemoved(removed bool) {
 	switch {
 	case removed && o.dismissRemoved == nil:
 		o.dismissRemoved = o.toasts.Add(xwidget.Toast{
-			Kind: xwidget.BannerError, Message: "A Settle registrar has removed this computer, so your changes are no " +
-				"longer being shared. You will not lose anything you are typing.",
+			Kind: xwidget.BannerError, Message: "Your Settle registrar (who manages access) has removed this computer, so " +
+				"your changes are no longer being shared. You will not lose anything you are typing.",
 			Action: "Find out more", OnAction: func() { o.shell.Go(To(PageSharing)) }, Stays: true,
 		})
 	case !removed && o.dismissRemoved != nil:

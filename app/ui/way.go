@@ -95,11 +95,14 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body = "The volunteer will be told that they are no longer needed."
 	case match.StopSearch:
 		q.Body = "Unanswered requests will be withdrawn and nobody else will be asked."
-	case marketplace.TakeKeeper, marketplace.TakeOffer:
+	case marketplace.TakeOffer:
+		q.Body = "This computer will manage the offer from now on. Only do this if the computer that manages it now is " +
+			"lost or no longer used."
+	case marketplace.TakeKeeper:
 		q.Body = "This computer will manage the calendar from now on. Only do this if the computer that manages it now is " +
 			"lost or no longer used."
 	case marketplace.CloseArrival:
-		q.Body = fmt.Sprintf("This arrival’s record will be closed (%s). You can reopen it later.", c.Reason.Label())
+		q.Body = fmt.Sprintf("This arrival’s record will be closed with the reason “%s”. You can reopen it later.", c.Reason.Label())
 	case marketplace.RevokeDevice:
 		q.Body = "The computer will no longer be able to connect. Settle will keep the changes it shared before it was " +
 			"first removed."
@@ -115,9 +118,9 @@ func doneToast(c marketplace.Command) string {
 	case marketplace.CallHosts:
 		return "Your request has been saved and is waiting for the host’s reply."
 	case marketplace.Arrange:
-		return "Marked as arranged outside Settle."
+		return "You have recorded that this was arranged outside Settle."
 	case marketplace.ProposeChange:
-		return "The change is waiting for the host’s reply."
+		return "Your proposed change has been saved and is waiting for the host’s reply."
 	case marketplace.AskVolunteer:
 		return "Your request has been saved and is waiting for the volunteer’s reply."
 	}

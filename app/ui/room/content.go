@@ -99,7 +99,8 @@ func (s *screen) closed() string {
 	case marketplace.RoomSuspended:
 		return "A coordinator has suspended this room. Reason: " + listing.Lower(d.Reason.Label()) + "."
 	case marketplace.RoomLapsed:
-		return "The host has not confirmed this room is available in the last 6 months. You can request it once they do."
+		return "It is more than 6 months since the host confirmed that this room is available. " +
+			"You can request the room once they confirm it again."
 	default:
 		return "This room is no longer offered."
 	}

@@ -9,7 +9,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"the last. If you use a keyboard, move with the arrow keys and hold Shift to select more nights. " +
 			"Press Enter to confirm your selection, or Escape to clear it. " +
 			"The panel on the right shows the cost and whether the nights are available."},
-		{Heading: "Requesting the room", Body: "Select who will stay, then select “Send request”. " +
+		{Heading: "Requesting the room", Body: "Select the guest, then select “Send request”. " +
 			"The host has 3 days to answer, or less if the stay starts soon. " +
 			"The nights are not held until the host accepts. You then have up to 3 working days to confirm the booking. " +
 			"You can withdraw the request at any time."},
@@ -19,7 +19,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "The rent", Body: "The bar shows the rent, the current rent cap and the estimated average rent for the " +
 			"area. If the cap changes, agreed bookings are not affected."},
 		{Heading: "The address", Body: "The address, phone number and instructions for getting in are encrypted. " +
-			"Once the booking is confirmed, all leads at the guest’s trust and the coordinators can see them."},
+			"Once the booking is confirmed, coordinators and all leads at the guest’s trust can see these details."},
 		{Heading: "Suspending a room", Body: "A coordinator can suspend a room and must give a reason. " +
 			"Nobody can request a suspended room. If guests are already booked, their leads are asked to find them another bed."},
 	}

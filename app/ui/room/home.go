@@ -89,7 +89,7 @@ func (s *screen) host() fyne.CanvasObject {
 		content.Add(xwidget.NewText(xwidget.Muted, "Reference: "+d.Reference))
 	}
 	if d.Mine && d.Address != "" {
-		content.Add(fact("Address (a guest’s leads can only see this once a booking is confirmed)", d.Address))
+		content.Add(fact("Address (only shown to a guest’s leads once the booking is confirmed)", d.Address))
 	} else {
 		content.Add(xwidget.Row(10, xwidget.NewGlyph(look.IconLock, look.ColorSecondary, 20),
 			xwidget.Grow(xwidget.NewText(xwidget.Caption, "You can see the address and phone number once a booking is confirmed."))))

@@ -28,5 +28,5 @@ func (s *screen) keeper() fyne.CanvasObject {
 			})
 		})))
 	}
-	return xwidget.NewTitledCard("Which computer manages the calendar", content)
+	return xwidget.NewTitledCard("Computer that manages the calendar", content)
 }

@@ -65,7 +65,7 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, tod
 	case !d.Free(dates):
 		trouble = "Select different nights in the calendar."
 		if from, ok := d.FreeFrom(max(dates.From, today), nights); ok {
-			trouble = "The next available stay of " + xwidget.CountOf(nights, "night", "nights") + " starts on " + from.Long() + "."
+			trouble = "The room is next available for " + xwidget.CountOf(nights, "night", "nights") + " from " + from.Long() + "."
 		}
 	case f.MinNights > 0 && nights < f.MinNights:
 		trouble = "The minimum stay is " + xwidget.CountOf(f.MinNights, "night", "nights") + "."
@@ -82,7 +82,7 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, tod
 	case !d.Free(dates):
 		p.free.Set(look.Danger, "Some nights are not available")
 	default:
-		p.free.Set(look.Warning, "Cannot be requested")
+		p.free.Set(look.Warning, "You cannot request these nights")
 	}
 	p.trouble.Content, p.trouble.Hidden = trouble, trouble == ""
 }

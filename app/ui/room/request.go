@@ -102,7 +102,7 @@ func (f *request) addPerson(i int) {
 			note = g.Label + ", " + note
 		}
 		if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
-			note = "Room already requested, " + a.At.Date().Short()
+			note = "Already has a room request, arrival date " + a.At.Date().Short()
 		}
 		options = append(options, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: note})
 	}

@@ -33,7 +33,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	if b == nil {
 		return nil
 	}
-	title := "You have requested this room for " + b.Guest + ", " + listing.Dates(b.Dates)
+	title := "You have requested this room for " + b.Guest + " from " + listing.Dates(b.Dates)
 	next := "The host has until " + b.Deadline.String() + " to answer. You will see their answer on the Home page."
 	if b.State != marketplace.StateRequested {
 		next = "Booking status: " + listing.Lower(b.State.Label()) + "."

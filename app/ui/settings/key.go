@@ -24,8 +24,8 @@ const (
 
 // keyWords says how the key is kept, and what that is worth.
 var keyWords = map[KeyKept]string{
-	KeyInFile: "The key is in a file that only your account can read, because no password store was available. " +
-		"Anyone who can copy that file can open your data. Set a passphrase for better protection.",
+	KeyInFile: "The key is in a file that only your account can read, because this computer’s password store was not " +
+		"available. Anyone who can copy that file can open your data. Set a passphrase for better protection.",
 	KeyInKeyring: "The key is protected by your account's password store. " +
 		"If your data folder is copied, the copy cannot be opened anywhere else.",
 	KeyUnderPassphrase: "The key is locked with your passphrase, which Settle asks for when it starts.",
@@ -35,10 +35,11 @@ var keyWords = map[KeyKept]string{
 func (s *screen) key() fyne.CanvasObject {
 	s.keyText, s.keyActs = xwidget.NewText(xwidget.Body, ""), xwidget.Flow(look.Space16)
 	return xwidget.NewTitledCard("This computer's key", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Muted, "Settle uses this key to add a digital signature to your changes. "+
+		xwidget.NewText(xwidget.Muted, "This key is a secret code that Settle uses to show which changes are yours. "+
 			"The key also unlocks the encrypted details that you are allowed to see."), s.keyText, s.keyActs,
 		xwidget.NewText(xwidget.Muted, "If this computer's clock was set to a date far in the future, Settle may have "+
-			"stopped saving changes. Create a new key to continue straight away. You will keep all your work."),
+			"stopped saving changes. If this has happened, create a new key so that you can continue working straight "+
+			"away. You will keep all your work."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Create a new key", s.renew))))
 }
 
@@ -56,7 +57,7 @@ func (s *screen) showKey(kept KeyKept) {
 
 func (s *screen) setPassphrase() {
 	pass, again := xwidget.NewPasswordField(), xwidget.NewPasswordField()
-	passField := xwidget.NewField("New passphrase", "Use at least 12 characters, such as 4 words you can remember", pass)
+	passField := xwidget.NewField("New passphrase", "Use at least 12 characters. For example, choose 4 words that you can remember", pass)
 	againField := xwidget.NewField("Confirm passphrase", "", again)
 	wrong := xwidget.NewErrorSummary(passField, againField)
 	var dismiss func()
@@ -67,7 +68,7 @@ func (s *screen) setPassphrase() {
 		if pass.Text() == "" {
 			passField.SetError("Enter a passphrase")
 		} else if pass.Text() != again.Text() {
-			againField.SetError("Enter the same passphrase twice")
+			againField.SetError("Enter the same passphrase in both boxes")
 		}
 		if !wrong.Update() || busy {
 			return false

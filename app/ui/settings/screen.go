@@ -141,22 +141,22 @@ func setAside(rows []marketplace.AuditRow) string {
 		words   string
 	}{
 		{marketplace.Waiting, "waiting for information from another computer"},
-		{marketplace.Void, "rejected and kept as a record"},
+		{marketplace.Void, "recorded as rejected"},
 		{marketplace.Unreadable, "waiting for a newer version of Settle"},
 	} {
 		if n := count[of.outcome]; n > 0 {
-			said = append(said, fmt.Sprintf("%d %s", n, of.words))
+			said = append(said, fmt.Sprintf("%s %s", xwidget.CountOf(n, "change is", "changes are"), of.words))
 		}
 	}
-	return "Changes not applied: " + strings.Join(said, ", ") + "."
+	return "Not all changes have been applied. " + strings.Join(said, ". ") + "."
 }
 
 func (s *screen) where() fyne.CanvasObject {
 	return xwidget.NewTitledCard("Your data", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Everything is kept in "+s.machine.Folder()+"."), s.sizeText,
-		xwidget.NewText(xwidget.Muted, "A backup is one file that contains everything except your keys. "+
+		xwidget.NewText(xwidget.Muted, "A backup is one file that contains everything except this computer’s keys. "+
 			"Save a backup each week to a USB stick or a drive that your trust backs up. "+
-			"To restore it, start Settle with an empty data folder and select Restore a backup.")))
+			"To restore a backup, start Settle with an empty data folder and select “Restore a backup”.")))
 }
 
 func (s *screen) check() fyne.CanvasObject {
@@ -178,8 +178,8 @@ func (s *screen) appearance() fyne.CanvasObject {
 func (s *screen) about() fyne.CanvasObject {
 	me := s.desk.Me()
 	return xwidget.NewTitledCard("About", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Settle "+s.machine.Version()+". You have joined "+me.System+" as "+me.Name+" ("+
-			me.OrgName+")."),
+		xwidget.NewText(xwidget.Body, "Settle "+s.machine.Version()+". You are a member of "+me.System+". You are using "+
+			"Settle as "+me.Name+" ("+me.OrgName+")."),
 		xwidget.NewText(xwidget.Muted, "Information about rents, places, organisations and rules comes from public "+
 			"sources. You can see the date of each source."),
 		xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "View sources", func() {
@@ -242,7 +242,8 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Backups", Body: "You can make a backup while Settle is open. The backup does not contain this " +
 			"computer's keys, so personal details stay encrypted."},
-		{Heading: "If this computer is lost", Body: "Start Settle on another computer and select Restore a backup. You will need the recovery file."},
+		{Heading: "If this computer is lost", Body: "Start Settle on another computer and select “Restore a backup”. " +
+			"You will need the recovery file."},
 		{Heading: "This computer's key", Body: "The key is kept in your account's password store, if the computer has one. " +
 			"You can also set a passphrase to enter when Settle starts. " +
 			"This protects the key from other people who use the same account."},

@@ -14,7 +14,8 @@ func (s *screen) joinAgain() {
 	code.MaxLength = 4000
 	field := xwidget.NewField("Invitation code (if you do not have a file)", "", code)
 	s.desk.Dialog("Use a new invitation", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "This computer will join again with a new key. Your work and your calendars will be kept."), field),
+		xwidget.NewText(xwidget.Body, "This computer will rejoin the system with a new security key. "+
+			"You will keep your work and your room calendars."), field),
 		ui.Verb{Text: "Use code", Kind: xwidget.Secondary, Do: func() bool {
 			if code.Text() == "" {
 				field.SetError("Enter or paste the code.")
@@ -24,7 +25,7 @@ func (s *screen) joinAgain() {
 			return true
 		}},
 		ui.Verb{Text: "Choose file", Kind: xwidget.Primary, Do: func() bool {
-			s.desk.Open("Choose the invitation", nil, func(path string) { s.rejoin(path, "") })
+			s.desk.Open("Choose the invitation file", nil, func(path string) { s.rejoin(path, "") })
 			return true
 		}})
 }

@@ -78,9 +78,11 @@ func (s State) listenText() string {
 	case s.Apart:
 		return "Sharing is turned off for this system, so Settle is not looking for other computers."
 	case s.Elsewhere && s.Listens != "":
-		return "Another Settle window or settlectl is already connected on this computer, using the address " + s.Listens + "."
+		return "Another Settle window or the settlectl command is already sharing this computer’s data, using the address " +
+			s.Listens + ". You do not need to do anything."
 	case s.Elsewhere:
-		return "Another Settle window or settlectl is already connected on this computer."
+		return "Another Settle window or the settlectl command is already sharing this computer’s data. " +
+			"You do not need to do anything."
 	case s.Problem != "":
 		return "This computer is not connected at the moment."
 	case s.PortTaken:
@@ -148,8 +150,9 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Changes not applied", Body: "Some changes depend on information that has not arrived yet. " +
 			"Settle applies them automatically when the information arrives. " +
 			"Settle also keeps a record of rejected changes, so everyone can see who tried to make them."},
-		{Heading: "Transfer files", Body: "A transfer file contains all changes and photos. " +
-			"It is safe to import the same file twice. It can only be opened on computers that had joined before it was saved."},
+		{Heading: "Transfer files", Body: "A transfer file contains changes and photos to share with another computer. " +
+			"It is safe to import the same file twice. The file can only be opened on computers that joined the system " +
+			"before the file was saved."},
 		{Heading: "If incoming connections are blocked", Body: "Many trusts block incoming connections. " +
 			"Sharing still works if this computer can connect to one other computer, such as your trust’s always-on computer."},
 	}

@@ -127,11 +127,11 @@ func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 	case m.Removed:
 		return "Removed", "no longer a member", look.Danger
 	case m.Linked && m.TakesNothing:
-		return "Not receiving changes", "its disk may be full", look.Warning
+		return "Not accepting changes", "its disk may be full", look.Warning
 	case m.Linked && m.Lacks > 0:
-		return "Receiving " + xwidget.FormatCount(m.Lacks), rate(m.InRate), look.Info
+		return "Receiving " + xwidget.CountOf(m.Lacks, "change", "changes"), rate(m.InRate), look.Info
 	case m.Linked && m.Owes > 0:
-		return "Sending " + xwidget.FormatCount(m.Owes), rate(m.Rate), look.Info
+		return "Sending " + xwidget.CountOf(m.Owes, "change", "changes"), rate(m.Rate), look.Info
 	case m.Linked && m.InStep:
 		return "Up to date", "connected now", look.Success
 	case m.Linked:

@@ -91,7 +91,8 @@ func (s *screen) load() {
 		_, line, _ := now.Line(s.now())
 		s.header.SetTitle("Sharing", line)
 		s.share.SetContent(now.waits())
-		s.digits.SetContent("If your Settle registrar asks, this computer’s ID starts with " + now.Digits + ".")
+		s.digits.SetContent("This computer’s ID starts with " + now.Digits + ". Your Settle registrar (who manages access) may " +
+			"ask you for this.")
 		s.showTroubles()
 		s.showMachines()
 		s.showConnection(first)
@@ -134,9 +135,9 @@ var troubleWords = map[Trouble]struct{ title, body string }{
 		"new invitation."},
 	Foreign: {"The other computer belongs to a different system", "Nothing is being shared with that computer. " +
 		"Check the address, or ask your Settle registrar for the address of a computer in your system."},
-	Copied: {"Another computer is using a copy of this computer’s key", "This happens when a disk or data folder is " +
-		"copied, or an old backup is restored. This computer needs a new key so that Settle can tell the 2 computers " +
-		"apart. You will not lose any work, including changes that have not been shared yet."},
+	Copied: {"Another computer is using a copy of this computer’s security key", "This happens when a disk or data folder is " +
+		"copied, or an old backup is restored. Select “Create a new key” so that Settle can identify each computer. " +
+		"You will not lose any work, including changes that have not been shared yet."},
 	Full: {"Settle cannot save the changes it is receiving", "Free up some disk space and leave Settle open. " +
 		"Sharing will continue automatically."},
 	Used: {"Another computer has already used your invitation", "An invitation only works on one computer, so this " +

@@ -18,7 +18,7 @@ func (s *screen) stick() fyne.CanvasObject {
 	s.result.Hide()
 	return xwidget.NewTitledCard("Share without a network", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Save a transfer file on a USB stick and import it on the other computer. "+
-			"Then do the same in the other direction. Only members’ computers can open the file."),
+			"Then save a transfer file on that computer and import it here. Only members’ computers can open these files."),
 		s.result,
 		xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", s.export),
 			xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", s.choose))))
@@ -65,7 +65,7 @@ func (s *screen) export() {
 		ui.Verb{Text: "Choose a folder", Kind: xwidget.Primary, Do: func() bool {
 			b := Bundle{Since: since, Photos: photos.Checked}
 			if what.Value() == "since" && since == "" {
-				chosen.SetContent("Choose the other computer’s transfer file first, or select Everything.")
+				chosen.SetContent("Choose the other computer’s transfer file first, or select “Everything”.")
 				chosen.Show()
 				return false
 			}
@@ -115,5 +115,5 @@ func (s *screen) Dropped(files []fyne.URI) {
 		s.read(files[0].Path())
 		return
 	}
-	s.desk.Fail(marketplace.Errorf(marketplace.Invalid, "Drop one transfer file at a time."))
+	s.desk.Fail(marketplace.Errorf(marketplace.Invalid, "Drag and drop one transfer file at a time."))
 }

@@ -61,11 +61,11 @@ var groups = []struct {
 	outcome        marketplace.Outcome
 	title, meaning string
 }{
-	{marketplace.Waiting, "Waiting to be applied", "Settle applies waiting changes automatically when the missing " +
-		"information arrives."},
+	{marketplace.Waiting, "Waiting to be applied", "You do not need to do anything. Settle will apply the changes " +
+		"automatically when the missing information arrives."},
 	{marketplace.Unreadable, "Update needed", "Another computer has a newer version of Settle. Install the latest version on this computer. Nothing will be lost."},
-	{marketplace.Void, "Rejected", "A change is rejected if the person did not have permission, or if it clashes with an " +
-		"earlier change. Settle keeps a record that everyone can see."},
+	{marketplace.Void, "Rejected", "A change is rejected if the person who made it did not have permission, or if it " +
+		"clashes with an earlier change. Settle keeps a record that everyone can see."},
 }
 
 func (s *screen) showSetAside(rows []marketplace.AuditRow) {
@@ -108,7 +108,7 @@ func (s *screen) sheet(title string, rows []marketplace.AuditRow) {
 		who := cmp.Or(r.By, "Unknown computer")
 		lines = append(lines, xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.VBox(0,
 			xwidget.NewText(xwidget.Strong, who+", "+r.At.Date().Long()),
-			xwidget.NewText(xwidget.Body, "This change is about "+aboutKind(r.Kind)+". "+why(r.Verdict)+"."))))
+			xwidget.NewText(xwidget.Body, "This change relates to "+aboutKind(r.Kind)+". "+why(r.Verdict)+"."))))
 	}
 	if more := len(rows) - maxSetAside; more > 0 {
 		lines = append(lines, xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(more)+" more."))
@@ -120,8 +120,8 @@ func (s *screen) sheet(title string, rows []marketplace.AuditRow) {
 var kinds = map[string]string{
 	"room": "a room", "home": "a home", "booking": "a booking", "arrival": "an arrival", "offer": "an offer of help", "pairing": "a volunteer match",
 	"member": "a member", "ring": "access to encrypted details", "org": "an organisation", "organisation": "an organisation", "cap": "the rent cap",
-	"log": "the data stored on a computer", "node": "a computer’s address",
-	"keeper": "which computer manages a room’s calendar", "letter": "a message", "system": "the system itself", "erased": "personal details that were erased",
+	"log": "Settle’s record of a computer’s earlier changes", "node": "a computer’s connection settings",
+	"keeper": "a room’s calendar", "letter": "a message", "system": "how the system was set up", "erased": "personal details that were erased",
 }
 
 func aboutKind(kind string) string {
@@ -136,11 +136,12 @@ func aboutKind(kind string) string {
 func why(v marketplace.Verdict) string {
 	switch {
 	case v.Outcome == marketplace.Unreadable:
-		return "It needs a newer version of Settle"
+		return "Install the latest version of Settle to apply it"
 	case v.Why == "ahead":
-		return "It came from a computer whose clock is ahead. It will be applied when this computer’s clock catches up"
+		return "It has a future date or time, because a computer’s clock is wrong. " +
+			"Settle will apply the change automatically at that time"
 	case v.Outcome == marketplace.Waiting:
-		return "It depends on information that has not arrived yet"
+		return "Settle will apply it automatically when the missing information arrives from another computer"
 	case v.Why == "revoked":
 		return "It was made on a computer that had been removed"
 	}

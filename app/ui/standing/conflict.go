@@ -45,8 +45,8 @@ func ReadConflict(ctx context.Context, data ConflictData, booking marketplace.ID
 func (c Conflict) Happened() string {
 	if !c.Booking.Fold.ConfirmedAt.IsZero() {
 		lead := cmp.Or(c.Booking.LeadName, "The lead")
-		return lead + " confirmed in time, but the nights had already been given to someone else. Nobody is at fault. " +
-			"It happened because 2 computers had not yet shared their changes."
+		return lead + " confirmed the booking in time, but the nights had already been given to someone else. " +
+			"Nobody is at fault. It happened because 2 computers had not yet shared their changes."
 	}
 	return "This request was accepted on a computer that was offline, while a different computer was managing the room’s " +
 		"calendar. Nobody is at fault. The 2 computers had not yet shared their changes."

@@ -21,7 +21,7 @@ func TakeOver(title string) ui.Question {
 		Body: "Only do this if the computer that manages the calendar is lost or will never be used again. " +
 			"Existing bookings will not change. The old computer may have accepted a request that it has not shared yet. " +
 			"If so, that guest will get the room if the nights are still available. " +
-			"If they are not, the host and the lead will see a double booking and a list of other rooms.",
+			"If the nights are taken, the host and the lead will see a double booking and a list of other rooms.",
 		Verb: "Take over calendar", Keep: "Cancel", Destructive: true,
 	}
 }

@@ -42,7 +42,8 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 
 // WriteEmail shows a prepared message, to copy or to open in the user's own email program.
 func WriteEmail(desk ui.Desk, title, link, text string) {
-	caution := xwidget.NewText(xwidget.Body, "Other people may be able to read an email, so do not add the guest’s name or details.")
+	caution := xwidget.NewText(xwidget.Body, "Other people may be able to read this email, so do not add the guest’s name "+
+		"or details.")
 	desk.Dialog(title, xwidget.VBox(look.Space16, caution, xwidget.NewInsetText(text)),
 		ui.Verb{Text: "Copy text", Kind: xwidget.Secondary, Do: func() bool {
 			fyne.CurrentApp().Clipboard().SetContent(text)

@@ -16,5 +16,5 @@ func OfferPlaces(o marketplace.OfferRow) string {
 	case o.Facts.Kind.OneOff() || o.Taken == 0:
 		return places
 	}
-	return fmt.Sprintf("%s, %d accepted", places, o.Taken)
+	return fmt.Sprintf("%s (currently helping %d)", places, o.Taken)
 }

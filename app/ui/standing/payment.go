@@ -163,8 +163,8 @@ func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	}
 	from := xwidget.NewDateField(nil)
 	from.SetValue(ui.DayOf(marketplace.DateOf(desk.Now())))
-	field := xwidget.NewField("Applies from", "The default will apply to anyone whose first night is on or after this "+
-		"date, even if they are already booked.", from)
+	field := xwidget.NewField("Applies from", "These payment terms will be the default for anyone whose first night is on "+
+		"or after this date. This includes guests who are already booked.", from)
 	newTermsForm(terms, "No default", false).ask(desk, "Who usually pays", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
 		if ui.DateIn(from).IsZero() {
 			field.SetError("Enter a date, like 1 February 2027.")

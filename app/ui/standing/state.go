@@ -62,7 +62,7 @@ func How(b marketplace.BookingRow) string {
 func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 	today := marketplace.DateOf(now)
 	if b.HasChange {
-		return remains(now, b.Deadline) + " left to accept change", deadlineTone(b, now, true)
+		return remains(now, b.Deadline) + " left to accept the change", deadlineTone(b, now, true)
 	}
 	mine := b.Side == marketplace.SideHost
 	switch b.State {
@@ -72,7 +72,7 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 		b.Deadline = b.AnswerBy(marketplace.InstantOf(now))
 		switch {
 		case b.Deadline.IsZero(): // the host accepted on a computer that is not the keeper
-			return "Waiting for calendar", look.Neutral
+			return "Waiting for an update", look.Neutral
 		case mine:
 			return remains(now, b.Deadline) + " left to answer", deadlineTone(b, now, true)
 		}

@@ -13,7 +13,7 @@ import (
 var labels = map[string]string{
 	"hr":                  "HR",
 	"to six months":       "Up to 6 months",
-	"lands from abroad":   "They arrive from overseas",
+	"lands from abroad":   "They are arriving from overseas",
 	"route=international": "They were recruited from overseas",
 	"wants a buddy":       "They want a buddy",
 	"has a buddy":         "They have a buddy",

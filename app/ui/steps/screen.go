@@ -162,7 +162,7 @@ func (s *screen) notice(o ...fyne.CanvasObject) {
 }
 
 func (s *screen) show() {
-	subtitle := "These steps run from the job offer to 6 months after arrival. Select a step to change it."
+	subtitle := "These steps cover the time from the job offer to 6 months after arrival. Select a step to change it."
 	if !s.saved.From.IsZero() {
 		subtitle = "These steps apply to people who arrive on or after " + s.saved.From.Long() + ". Select a step to change it."
 	}
@@ -177,7 +177,7 @@ func (s *screen) show() {
 		s.draft, s.notes = slices.Clone(s.saved.Template), nil
 		s.show()
 	})
-	s.notice(xwidget.NewTitledCard(xwidget.CountOf(len(changes), "change", "changes")+" to save",
+	s.notice(xwidget.NewTitledCard(xwidget.CountOf(len(changes), "change", "changes")+" not saved yet",
 		xwidget.MainAside(320, 260, look.PageGap, xwidget.NewText(xwidget.Body, strings.Join(append(changes, s.notes...), "\n")), s.fromField),
 		discard, xwidget.NewButton(xwidget.Primary, "Save steps", s.save)))
 }
@@ -245,7 +245,7 @@ func (s *screen) read(path string) {
 		}
 		s.draft, s.notes = steps, notes
 		if s.show(); s.Leave() == "" {
-			s.desk.Toast(strings.Join(append(notes, "There are no changes to the steps in this file."), " "), nil)
+			s.desk.Toast(strings.Join(append(notes, "This file does not contain any changes to the steps."), " "), nil)
 		}
 	})
 }
@@ -255,7 +255,7 @@ func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "When changes apply", Body: "Changes apply to people who arrive on or after the date you select. " +
 			"The earliest date you can select is tomorrow. Anyone who arrives before your chosen date keeps their current " +
-			"steps. If you move a step that someone has completed, it stays marked as done."},
+			"steps. If you change when a completed step is due, it stays marked as done."},
 		{Heading: "Required steps", Body: "Every trust must include these steps. You can reword a required step or make " +
 			"someone else responsible for it. You can also make it due earlier, or up to 7 days later. " +
 			"A coordinator can add required steps under “The whole system”."},

@@ -115,12 +115,12 @@ func (r *Room) RightToRentNote(b *Booking, now Instant) string {
 		" before the first night. It can only be done earlier for someone with an unlimited right to rent."
 	switch {
 	case c.Due && today >= c.By:
-		note = "The right to rent check was due before the first night on " + c.By.Long() + ". Do it now and record the date."
+		note = "The right to rent check was due before the first night (" + c.By.Long() + "). Do it now and record the date."
 	case c.Due:
-		note = "Do the right to rent check now, before the first night on " + c.By.Long() + "."
+		note = "Do the right to rent check now. It must be done before the first night (" + c.By.Long() + ")."
 	}
 	if len(b.RightToRent) > 0 && len(b.Checks) == 0 {
-		note += " A lead’s check has been recorded, but it does not protect the host."
+		note += " A lead’s check has been recorded, but it does not give the host legal protection."
 	}
 	return note
 }
@@ -130,8 +130,8 @@ func (r *Room) exemption() string {
 	case r.Declared().Premises == StudentHall:
 		return "No right to rent check is needed because student accommodation is exempt."
 	case r.Facts.Supply == SupplyUniversity && r.Declared().Premises == PremisesUnknown:
-		return "No right to rent check is needed if this is a hall where mainly students live, because student accommodation is exempt. " +
-			"Other flats may need a check, so ask the university which type this is."
+		return "No right to rent check is needed if this is a hall where mainly students live, because student " +
+			"accommodation is exempt. For other university housing, a check may be needed. Ask the university which type this is."
 	}
 	return "No right to rent check is needed because accommodation that an employer provides with a job is exempt."
 }
@@ -153,8 +153,8 @@ func (b *Booking) AdultNotes(names []string, today Date) []string {
 		case c.On.IsZero():
 			note[1] = "not checked yet."
 		case !c.Counts:
-			note = append(note, "This is too early for a first night on "+b.movesIn().Long()+". Check again, unless they "+
-				"have an unlimited right to rent.")
+			note = append(note, "This check was done too early for a stay starting on "+b.movesIn().Long()+
+				". Do it again, unless they have an unlimited right to rent.")
 		case !c.FollowUp.IsZero() && c.FollowUp < b.Dates.To:
 			note = append(note, "A follow-up check is due before "+c.FollowUp.Long()+".")
 		}
@@ -335,10 +335,10 @@ func (c RecordRightToRent) Decide(v View) ([]Draft, error) {
 	case !c.On.Valid() || c.On > today:
 		return nil, Errorf(Invalid, "Enter the date of the check. It must be today or in the past.").On("on")
 	case c.Adult < 1 || c.Adult > b.Adults():
-		return nil, Errorf(Invalid, "This booking has %s. Select one of them, or change the number of adults first.", count(b.Adults(), "adult")).On("adult")
+		return nil, Errorf(Invalid, "This booking is for %s. Select an adult on the booking, or change the number of adults first.", count(b.Adults(), "adult")).On("adult")
 	case !c.Until.IsZero() && (c.Unlimited || !c.Until.Valid() || c.Until < c.On):
-		return nil, Errorf(Invalid, "Enter the last day of their permission to stay, or select that it is unlimited. "+
-			"The date cannot be before the check.").On("until")
+		return nil, Errorf(Invalid, "Enter the date their permission to stay ends, or confirm that it has no time limit. "+
+			"The end date cannot be before the date of the check.").On("until")
 	case len(b.Checks) >= maxRTRSeen*b.Adults(), !covers && len(b.RightToRent) >= maxRTRSeen:
 		return nil, Errorf(Refused, "This booking already has %d recorded checks, so you cannot add another.", max(len(b.Checks), len(b.RightToRent)))
 	}

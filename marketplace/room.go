@@ -381,7 +381,7 @@ func ParseIncluded(text string) (Included, error) {
 		case i >= 0:
 			in |= 1 << i
 		case name != "" && name != "nothing" && name != "none":
-			return 0, Errorf(Invalid, "Settle does not recognise %q as something a rent can include. "+
+			return 0, Errorf(Invalid, "Settle does not recognise %q as something that can be included in the rent. "+
 				"Enter “nothing”, or one or more of these: %s.", clip(strings.TrimSpace(part)), strings.Join(includedNames, ", ")).On("includes")
 		}
 	}

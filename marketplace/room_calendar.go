@@ -340,7 +340,7 @@ func (c BlockDates) Decide(v View) ([]Draft, error) {
 	ranges := subtractRanges(joinRanges(c.Ranges), r.blocked())
 	for _, b := range r.Bookings {
 		if b.Held.Nights() > 0 && overlapsAny(ranges, b.Held) {
-			return nil, Errorf(NotFree, "A guest is booked from %s. Choose other dates, or end that booking first.", b.Held).On("dates")
+			return nil, Errorf(NotFree, "A guest has a booking from %s. Choose other dates, or end that booking first.", b.Held).On("dates")
 		}
 	}
 	return r.calendarDrafts(v, ranges, false), nil
@@ -455,7 +455,7 @@ func checkDates(r Range) error {
 	case r.To <= r.From:
 		return Errorf(Invalid, "The leaving date (%s) must be after the first night (%s).", r.To.Long(), r.From.Long()).On("dates")
 	case !r.Valid():
-		return Errorf(Invalid, "The period from %s is %s nights. Choose a period of 1,200 nights or fewer.", r, thousands(r.Nights())).On("dates")
+		return Errorf(Invalid, "You can choose up to 1,200 nights at a time. The dates you entered (%s) cover %s nights.", r, thousands(r.Nights())).On("dates")
 	}
 	return nil
 }

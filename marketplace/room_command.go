@@ -306,8 +306,8 @@ func orderPrice(sys *System, r *Room, area string, priced, change []Draft, today
 		policy, _ := sys.CapByRef(p.Cap)
 		limit, _, ok := policy.Limit(r.Facts.Area)
 		if !ok {
-			return nil, Errorf(Refused, "You cannot change this room’s rental area, because %s is missing from the rent "+
-				"cap. Ask your coordinator to restore the missing areas.", clip(r.Facts.Area)).On("area")
+			return nil, Errorf(Refused, "You cannot change this room’s rental area, because there is no rent cap for %s. "+
+				"Ask your coordinator to restore the missing areas.", clip(r.Facts.Area)).On("area")
 		}
 		change = slices.Insert(change, 0, Draft{Subject: r.ID, Fact: &RoomPriced{Week: min(r.Week, limit), Cap: p.Cap}})
 	}

@@ -413,7 +413,7 @@ func (c SetInstantRules) Undo(Receipt) (Command, bool) {
 // Label describes the rules: "At once for guests of the host’s organisation, 7 to 28 nights, 14 days of notice".
 func (f RoomRules) Label() string {
 	if !f.On {
-		return "The host answers every request"
+		return "The host accepts or declines each request"
 	}
 	said := "Requests are accepted automatically for guests from the host’s organisation"
 	if f.For == InstantAny {
@@ -428,7 +428,7 @@ func (f RoomRules) Label() string {
 		said += ", for stays of up to " + count(f.MaxNights, "night")
 	}
 	if f.NoticeDays > 0 {
-		said += ", requested at least " + count(f.NoticeDays, "day") + " in advance"
+		said += ", if requested at least " + count(f.NoticeDays, "day") + " in advance"
 	}
 	if f.GapDays > 0 {
 		said += ", with " + count(f.GapDays, "day") + " between guests"

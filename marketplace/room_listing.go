@@ -346,9 +346,9 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 	case RoomRetired:
 		for _, b := range r.Bookings {
 			if b.StateAt(now).In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
-				return nil, Errorf(Refused, "A guest is booked from %s, so you cannot retire the room yet.", b.Dates).Instead(v,
+				return nil, Errorf(Refused, "A guest has a booking from %s, so you cannot retire the room yet.", b.Dates).Instead(v,
 					Way{Label: "Pause listing", Say: "Pause the listing to stop new requests.", Do: MoveRoom{Room: r.ID, To: RoomPaused}},
-					Way{Label: "View booking", Say: "You can retire it after the guest has left.", Open: true})
+					Way{Label: "View booking", Say: "You can retire the room after the guest has left.", Open: true})
 			}
 		}
 	case RoomDraft, RoomPaused, RoomSuspended, RoomLapsed:
@@ -457,5 +457,5 @@ func (r *Room) refuseOverdue(today Date) error {
 		return nil
 	}
 	return Errorf(Refused, "This room’s gas check or electrician’s report expired on %s. "+
-		"Enter the date of the new one to make the room available again.", r.CheckedUntil.Long()).On("gas check")
+		"Enter the date of the new check or report to make the room available again.", r.CheckedUntil.Long()).On("gas check")
 }

@@ -53,7 +53,8 @@ func (h *Home) nameOwner(sys *System, actor Actor, fact *RoomOwner, on Date) (Ou
 func managedHost(v View, person ID) (*Person, error) {
 	p, err := managedMember(v, person)
 	if err == nil && v.System().HasLeft(person, RoleHost) {
-		return nil, Errorf(Refused, "This person does not have the host role. Ask your Settle registrar to add it.").On("host")
+		return nil, Errorf(Refused, "This person does not have the host role. Ask your Settle registrar (who manages "+
+			"access) to add it.").On("host")
 	}
 	return p, err
 }

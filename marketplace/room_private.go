@@ -120,8 +120,8 @@ func (s RoomSafety) guards(report bool) (g Guards) {
 // CheckAge refuses a gas check that has run out, and an electrician's report likewise where one is needed.
 func (s RoomSafety) CheckAge(report bool, today Date) error {
 	if until := s.until(false); !until.IsZero() && until < today {
-		return Errorf(Invalid, "The gas check on %s was more than a year ago. A Gas Safe engineer must do a check every "+
-			"year. Enter the date of the new check.", s.Gas.Long()).On("gas check")
+		return Errorf(Invalid, "The gas check on %s was more than a year ago. A Gas Safe registered engineer must do a "+
+			"check every year. Enter the date of the new check.", s.Gas.Long()).On("gas check")
 	}
 	if every := RuleOn("electrical_check_every", today); report && s.Electrical.Valid() && afterRule(s.Electrical, every.Key) < today {
 		return Errorf(Invalid, "The electrician’s report dated %s is more than %s old. Enter the date of a new report.", s.Electrical.Long(), every).On("electrical check")

@@ -144,9 +144,9 @@ func (t Template) ChangesTo(next Template) (lines []string) {
 		switch was := t.Step(s.Key); {
 		case s.Off || s.Equal(was):
 		case was.Key == "" || was.Off:
-			lines = append(lines, "Added: "+s.Title+", "+next.When(s))
+			lines = append(lines, "Added: "+s.Title+", due "+next.When(s))
 		case was.From != s.From || was.Days != s.Days:
-			lines = append(lines, "Moved: "+s.Title+", now "+next.When(s))
+			lines = append(lines, "Moved: "+s.Title+", now due "+next.When(s))
 		default:
 			lines = append(lines, "Changed: "+s.Title)
 		}
@@ -232,7 +232,7 @@ func (s Steps) Revised(edited Template) (Template, error) {
 			return nil, Errorf(Invalid, "More than one step has the key %s. Leave the key empty for a new step.", step.Key).On("key")
 		case kept.From != step.From || kept.Days != step.Days:
 			kept.Days = s.Base.Step(step.Key).Days + FloorSlack
-			return nil, Errorf(Invalid, "“%s” is a required step. It must be due %s at the latest.", step.Title, next.When(kept)).On("days")
+			return nil, Errorf(Invalid, "“%s” is a required step. The latest it can be due is %s.", step.Title, next.When(kept)).On("days")
 		case kept.If != step.If || !slices.Equal(kept.rule().Groups, step.rule().Groups):
 			return nil, Errorf(Invalid, "“%s” is a required step. You cannot change who it applies to.", step.Title).On("if")
 		}

@@ -294,7 +294,7 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 func checkOver(on, today Date, what string) error {
 	switch {
 	case on > today:
-		return Errorf(Invalid, "%s is in the future. Wait until the %s has happened before you record it.", on.Long(), what).On("on")
+		return Errorf(Invalid, "%s is in the future. You can only record the %s after it has happened.", on.Long(), what).On("on")
 	case on < today-maxNoteAge:
 		return Errorf(Invalid, "%s is more than 2 years ago. You can only record nights from %s onwards.", on.Long(), (today - maxNoteAge).Long()).On("on")
 	}

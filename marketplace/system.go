@@ -441,7 +441,7 @@ func (c ClockOff) Sentence() string {
 	case c.Sure:
 		return fmt.Sprintf("This computer's clock is %s %s. Set it to the correct time.", roughly(c.Ahead.Abs()), is)
 	}
-	return fmt.Sprintf("This computer's clock is %s %s another computer's clock. Check which one is correct.", roughly(c.Ahead.Abs()), relation)
+	return fmt.Sprintf("The time on this computer is %s %s the time on another computer. Check which one is correct.", roughly(c.Ahead.Abs()), relation)
 }
 
 // roughly returns a duration in the largest unit of which it has about two or more.

@@ -55,7 +55,7 @@ func (in *Inbox) Concerns(ctx context.Context) ([]Concern, error) {
 	local := Local(guardians)
 	if !in.IsWriter() && !includes(local, me.Person) {
 		return nil, marketplace.Errorf(marketplace.NotAllowed,
-			"Only a Freedom to Speak Up guardian can see the concerns sent to them. To open a concern you wrote, use your code.")
+			"Only a Freedom to Speak Up guardian can see the concerns sent to them. To open a concern you raised, use your code.")
 	}
 	byConcern, err := in.openLetters(ctx)
 	if err != nil {

@@ -58,8 +58,8 @@ func CheckReaders(all, chosen []marketplace.Guardian) error {
 func chosenComputers(current, chosen []marketplace.Guardian) (ids []byte, err error) {
 	switch {
 	case len(Reading(current)) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardians read concerns in "+
-			"Settle. Please %s.", whoToCall(Local(current)))
+		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardians are using Settle "+
+			"to read concerns. Please %s.", whoToCall(Local(current)))
 	case len(chosen) == 0:
 		return nil, marketplace.Errorf(marketplace.Refused, "Nothing has been sent, because no guardian is selected. "+
 			"Select a guardian from any organisation.")
@@ -68,7 +68,8 @@ func chosenComputers(current, chosen []marketplace.Guardian) (ids []byte, err er
 		still := withComputers(current, func(c marketplace.GuardianComputer) bool { return c.Reads && slices.Contains(g.Computers, c) })
 		if len(still) == 0 {
 			return nil, marketplace.Errorf(marketplace.Refused,
-				"Nothing has been sent, because %s does not read concerns in Settle at the moment. Phone them or choose another guardian.", g.Name)
+				"Nothing has been sent, because %s is not using Settle to read concerns at the moment. "+
+					"Phone them or choose another guardian.", g.Name)
 		}
 		for _, c := range still[0].Computers {
 			ids = append(ids, c.ID[:]...)

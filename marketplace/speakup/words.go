@@ -41,9 +41,9 @@ func Names(all []marketplace.Guardian) string {
 func ReadsSince(g marketplace.Guardian) string {
 	switch computers := g.Reading(); len(computers) {
 	case 0:
-		return "Does not read concerns in Settle"
+		return "Does not use Settle to read concerns"
 	case 1:
-		return "Has been reading concerns in Settle since " + computers[0].Since.Long()
+		return "Has used Settle to read concerns since " + computers[0].Since.Long()
 	default:
 		return fmt.Sprintf("Reads concerns on %d computers. The most recent computer was added on %s", len(computers), computers[len(computers)-1].Since.Long())
 	}

@@ -74,13 +74,13 @@ func (t *tx) writer(ctx context.Context) (*identity.Device, error) {
 	}
 	if behind := t.meta.clock.Time().Sub(t.now); behind > oplog.FutureLimit && !t.meta.rehearsal {
 		return nil, marketplace.Errorf(marketplace.Unavailable,
-			"This computer's date is %s, but the latest change was saved on %s. Nothing was changed. "+
-				"Correct the clock and try again.",
+			"Nothing was saved, because this computer's date (%s) is earlier than the date of the latest change (%s). "+
+				"Correct the date on this computer and try again.",
 			marketplace.DateOf(t.now).Long(), marketplace.DateOf(t.meta.clock.Time()).Long())
 	}
 	return self, nil
 }
 
 var errReadOnlyCopy = marketplace.Errorf(marketplace.NotAMember,
-	"You cannot make changes, because this computer does not have a key for this system. "+
-		"Ask your Settle registrar to invite you, or restore a backup using the recovery file.")
+	"You cannot make changes, because this computer does not have a security key for this system. "+
+		"Ask your Settle registrar (who manages access) to invite you, or restore a backup using the recovery file.")

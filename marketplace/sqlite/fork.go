@@ -264,8 +264,8 @@ func upToCut(v oplog.Verified, cut Cut) (oplog.Verified, error) {
 
 // errCopied is returned while the local log has a proven fork.
 var errCopied = marketplace.Errorf(marketplace.Unavailable,
-	"You cannot make changes, because another computer has been using a copy of this computer's key. "+
-		"Open Settle and create a new key on the This computer page. Your work will be kept.")
+	"You cannot make changes, because another computer has been using a copy of this computer's security key. "+
+		"Open Settle, go to “This computer” and create a new key. Your work will be kept.")
 
 // refuseForked returns errCopied if the local log has a proven fork.
 func (t *tx) refuseForked(ctx context.Context) error {

@@ -239,8 +239,9 @@ func (s *Store) Abandon(ctx context.Context) error {
 		return err
 	}
 	if worked {
-		return marketplace.Errorf(marketplace.Refused, "Nothing was deleted, because this computer still has work that was "+
-			"saved before it was removed. Wait for it to finish joining, or ask your Settle registrar for a new invitation.")
+		return marketplace.Errorf(marketplace.Refused, "Nothing was deleted, because this computer still has work from "+
+			"before it was removed from the system. Wait for the computer to finish joining, or ask your Settle registrar "+
+			"(who manages access) for a new invitation.")
 	}
 	if err := s.Close(); err != nil {
 		return err

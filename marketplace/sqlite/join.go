@@ -64,8 +64,7 @@ func checkAddresses(addresses []identity.Address) error {
 			e.Err = err
 			return e
 		case a.Device.IsZero():
-			return marketplace.Errorf(marketplace.Invalid, "Settle needs to know which computer is at %.60s. "+
-				"Enter that computer’s ID.", a.HostPort).On("addresses")
+			return marketplace.Errorf(marketplace.Invalid, "Enter the ID of the computer at %.60s.", a.HostPort).On("addresses")
 		}
 	}
 	return nil

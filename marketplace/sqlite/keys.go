@@ -79,10 +79,10 @@ func (l *keyLocks) lockToOpen(file identity.KeyFile) (identity.Lock, error) {
 }
 
 const (
-	msgNoSecret = "Settle cannot unlock your data, because its password is not in this computer's password store. " +
+	msgNoSecret = "Settle cannot unlock your data, because the password is not in this computer's password store. " +
 		"The password is only saved for the account and computer where Settle was set up. " +
 		"If you copied the data folder, restore a backup using the recovery file. " +
-		"You can also ask your Settle registrar to invite you again."
+		"You can also ask your Settle registrar (who manages access) to invite you again."
 	msgNoVault = "Settle cannot unlock your data, because this computer's password store is not responding. " +
 		"Sign in to this computer with the account you use for Settle. Then unlock the password store and try again."
 )
@@ -146,7 +146,7 @@ func (l *keyLocks) create(dir string) (*identity.Device, error) {
 func lockFolder(dir string) (release func(), err error) {
 	release, ok, err := db.LockFile(filepath.Join(dir, "found.lock"))
 	if err == nil && !ok {
-		err = marketplace.Errorf(marketplace.Unavailable, "Another Settle window or settlectl is using %s. "+
+		err = marketplace.Errorf(marketplace.Unavailable, "Another Settle window or a settlectl command is using %s. "+
 			"Wait for it to finish, then try again.", dir)
 	}
 	return release, err
@@ -239,7 +239,7 @@ func (s *Store) SetPassphrase(_ context.Context, passphrase string) error {
 		return db.Explain(err)
 	}
 	if file.Device != self.ID() {
-		return marketplace.Errorf(marketplace.Changed, "This computer's key has changed since you opened Settle. "+
+		return marketplace.Errorf(marketplace.Changed, "This computer's security key has changed since you opened Settle. "+
 			"Close Settle and open it again, then set the passphrase.")
 	}
 	next := &keyLocks{passphrase: passphrase, vault: s.locks.vault}

@@ -155,8 +155,8 @@ func (s *Store) openKeys(self marketplace.DeviceID) error {
 	case errors.As(err, &userErr):
 		return userErr
 	case err != nil:
-		e := marketplace.Errorf(marketplace.Damaged, "Settle cannot read this computer's key (%s). "+
-			"Restore a backup using the recovery file, or ask your Settle registrar to invite you again.", err)
+		e := marketplace.Errorf(marketplace.Damaged, "Settle cannot read this computer's security key (%s). "+
+			"Restore a backup using the recovery file, or ask your Settle registrar (who manages access) to invite you again.", err)
 		e.Err = err
 		return e
 	case marketplace.DeviceID(key.ID()) == self:

@@ -86,8 +86,8 @@ func (s *Store) renew(ctx context.Context, p *proof) (Reissued, error) {
 
 // errNothingShared is for a device that was copied before it had joined.
 var errNothingShared = marketplace.Errorf(marketplace.NotAMember,
-	"This computer's key was copied before it was first used, so it cannot be replaced. "+
-		"Ask your Settle registrar to invite you again.")
+	"This computer's security key was copied before it was first used, so it cannot be replaced. "+
+		"Ask your Settle registrar (who manages access) to invite you again.")
 
 // continueFrom sets the writer's clock back to the end of the old log, so that reissued entries keep their order among
 // other devices' entries. It does nothing unless that log forked or gave way.
@@ -411,8 +411,8 @@ func (w *logWriter) writeAgain(ctx context.Context, device marketplace.DeviceID)
 		return err
 	}
 	if len(all) == 0 {
-		return marketplace.Errorf(marketplace.NotFound, "That computer has no changes that need saving again. "+
-			"Someone may have already saved them.")
+		return marketplace.Errorf(marketplace.NotFound, "There are no changes to restore from that computer. "+
+			"Someone may have already restored them.")
 	}
 	var first oplog.Hash
 	if _, err := one(ctx, w.t, `SELECT first FROM taken JOIN device ON device.id = taken.device WHERE device.key = ? ORDER BY taken.seq LIMIT 1`, []any{device}, &first); err != nil {

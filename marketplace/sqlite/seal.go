@@ -129,7 +129,7 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity
 		}
 	}
 	if len(to) > maxReaders {
-		return nil, marketplace.Errorf(marketplace.Refused, "You can send this to up to %d people. Choose fewer people.", maxReaders-1)
+		return nil, marketplace.Errorf(marketplace.Refused, "You cannot send this to more than %d people. Choose fewer people.", maxReaders-1)
 	}
 	return to, nil
 }
@@ -146,7 +146,8 @@ func (s *sealer) audience(ctx context.Context, a marketplace.Audience, class mar
 	switch {
 	case a.Ring == marketplace.RingGuardian:
 		return nil, marketplace.Errorf(marketplace.Refused, "%s has no guardian in Settle yet, so nobody would be able to "+
-			"read this. Ask your Settle registrar to add one, or use your trust's own Freedom to Speak Up service.", a.Org)
+			"read this. Ask your Settle registrar (who manages access) to add one, or use your trust's own Freedom to "+
+			"Speak Up service.", a.Org)
 	case a.Ring == marketplace.RingRecovery: // only another recovery key may substitute for a recovery key
 		return s.t.recovery(marketplace.Audience{Ring: marketplace.RingLeads, Org: a.Org}), nil
 	case class != marketplace.ClassB:

@@ -131,7 +131,7 @@ func (s *Store) SetSetting(ctx context.Context, key, value string) error {
 	const maxValue = 64 << 10
 	if key == "" || len(key) > 100 || len(value) > maxValue {
 		return marketplace.Errorf(marketplace.Invalid, "A setting’s name can have up to 100 characters, and its value can "+
-			"have up to %d.", maxValue)
+			"have up to %d characters.", maxValue)
 	}
 	err := s.writeLazy(ctx, func(t *tx) error {
 		if value == "" {
@@ -211,7 +211,7 @@ func machineSum(id string) string {
 // errMoved is returned while the folder is not on the machine that created its key.
 var errMoved = marketplace.Errorf(marketplace.Unavailable,
 	"You cannot make changes yet, because Settle's data folder was moved or copied from another computer. "+
-		"Open Settle and create a new key on the This computer page. Nothing will be lost.")
+		"Open Settle, go to “This computer” and create a new key. Nothing will be lost.")
 
 // checkMachine compares the machine with the one that the file remembers.
 func (s *Store) checkMachine(ctx context.Context) error {

@@ -116,8 +116,8 @@ func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof,
 		return nil, "", locked // the passphrase would open a key
 	}
 	if r.Recovery == "" {
-		return nil, "The backup has been restored as read-only. To make changes, ask your Settle registrar to invite you, " +
-			"or restore again using the recovery file.", nil
+		return nil, "The backup has been restored as read-only. To make changes, ask your Settle registrar (who manages " +
+			"access) to invite you, or restore again using the recovery file.", nil
 	}
 	rec, err := identity.ReadRecovery(r.Recovery, r.Passphrase)
 	if err != nil {
@@ -130,7 +130,7 @@ func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof,
 			"systems. Use the file that was created when this system was set up.")
 	case d == nil:
 		return nil, "The backup has been restored as read-only, because Settle cannot tell whose computer it came from. " +
-			"To make changes, ask your Settle registrar to invite you.", nil
+			"To make changes, ask your Settle registrar (who manages access) to invite you.", nil
 	}
 	return &proof{root: rec, person: d.Person}, "", nil
 }

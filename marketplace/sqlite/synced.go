@@ -158,9 +158,9 @@ func refuseSynced(dir string, o Options) error {
 // suggestedFolder returns the text that suggests a suitable folder.
 func (o Options) suggestedFolder() string {
 	if o.Folder == "" {
-		return "a folder that stays on this computer"
+		return "a folder that is only stored on this computer"
 	}
-	return o.Folder + ", which stays on this computer"
+	return o.Folder + ", which is only stored on this computer"
 }
 
 // Misplaced returns a warning, with advice, if another program synchronises the data folder. Otherwise it returns "".

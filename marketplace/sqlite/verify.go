@@ -278,7 +278,7 @@ func (v *verification) folds(ctx context.Context) error {
 		return nil
 	})
 	if stale > 0 {
-		v.problem(false, "Some rooms, bookings or other records are not shown correctly in Settle's lists (%d in total). "+
+		v.problem(false, "Settle's lists show the wrong details for %d of your rooms, bookings or other records. "+
 			"Your saved changes are not damaged, so Settle can rebuild the lists.", stale)
 	}
 	return err
@@ -374,7 +374,7 @@ func (v *verification) log(ctx context.Context, id marketplace.DeviceID, l devic
 	case broken != 0:
 		v.problem(true, "Change number %d from %s has been damaged or altered. %s", broken, v.whose(id), adviceRestore)
 	case tip != l.tip || !signed && l.tip.Seq > 0:
-		v.problem(true, "The saved changes from %s are incomplete or damaged. Settle found %d and expected %d. %s", v.whose(id), tip.Seq, l.tip.Seq, adviceRestore)
+		v.problem(true, "The saved changes from %s are incomplete or damaged. The number of changes is %d and should be %d. %s", v.whose(id), tip.Seq, l.tip.Seq, adviceRestore)
 	}
 	return nil
 }

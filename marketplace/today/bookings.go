@@ -43,7 +43,7 @@ func (r *reader) findBookingTasks() {
 	if accepted > fewAcceptances {
 		r.addWorded(together, text{
 			title:  fmt.Sprintf("Hosts have accepted %d room requests for your cohort", accepted),
-			detail: "You can confirm these bookings together. Rooms that are not confirmed in time may be released.",
+			detail: "You can confirm these bookings all at once. Rooms that are not confirmed in time may be released.",
 		})
 	}
 }
@@ -149,7 +149,7 @@ func (r *reader) findChanges(b booking) {
 			}
 			return text{
 				title: fmt.Sprintf("Can the booking for %s be changed to %s?", row.Guest, strings.Join(proposed, " at ")),
-				detail: fmt.Sprintf("%s is booked from %s at %s. Accept or decline the change by %s.",
+				detail: fmt.Sprintf("%s is currently booked from %s at %s. Accept or decline the change by %s.",
 					row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline),
 			}
 		})
@@ -182,8 +182,8 @@ func (r *reader) findWaitingConsent(b booking) {
 			t.detail = "Open Settle on your other computer."
 		}
 		if len(t.ways) == 0 {
-			t.detail += " Your Settle registrar (who manages access) also has this task and can transfer the room’s " +
-				"calendar to another computer."
+			t.detail += " Your Settle registrar (who manages access) can also see this task. " +
+				"They can transfer the room’s calendar to another computer."
 		}
 		return t
 	})
@@ -202,8 +202,8 @@ func (r *reader) findTwins() {
 		if twin.SameGuest {
 			same, t = b.Guest == other.Guest, text{
 				title: fmt.Sprintf("%s has 2 arrival records and is booked into both %s and another room", b.Guest, quoted(b.RoomTitle)),
-				detail: "This person was imported on 2 computers. Cancel one booking, then close the arrival record for " +
-					"that booking.",
+				detail: "This person’s details were imported on 2 computers. " +
+					"Cancel one booking, then close the arrival record for that booking.",
 			}
 		}
 		if same && !listed[b.Booking] {

@@ -172,7 +172,7 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 	b, host := x.Booking, "The host of "+room
 	switch state := b.StateAt(r.now); {
 	case state == marketplace.StateAccepted:
-		return fmt.Sprintf("%s has accepted. Confirm by %s.", host, b.ConfirmBy)
+		return fmt.Sprintf("%s has accepted. Confirm the booking by %s.", host, b.ConfirmBy)
 	case state >= marketplace.StateConfirmed && state <= marketplace.StateCompleted:
 		return room + " is booked."
 	case lostRoom(x):
@@ -188,10 +188,10 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 	case state == marketplace.StateExpired:
 		return host + " did not answer."
 	case state != marketplace.StateRequested:
-		return fmt.Sprintf("The booking for %s is marked as %s.", room, strings.ToLower(state.Label()))
+		return fmt.Sprintf("The status of the booking for %s is “%s”.", room, state.Label())
 	case b.Lapses().IsZero():
-		return host + " has accepted. Settle will check the nights are still available when the computer that manages the " +
-			"room next connects."
+		return host + " has accepted. Settle will check that the nights are still available when the computer that manages " +
+			"the room next connects."
 	}
 	return fmt.Sprintf("%s has until %s to answer.", host, s.TurnEnd(b.RequestedAt))
 }

@@ -17,7 +17,7 @@ func (r *reader) findComputerTasks() {
 		r.addWorded(task{kind: marketplace.TaskClock}, text{
 			title: strings.TrimSuffix(c.Clock.Sentence(), "."),
 			detail: fmt.Sprintf("The clock shows %s. Settle needs the correct time to work out deadlines. "+
-				"It will check the clock again when this computer next connects.", r.now),
+				"It will check the clock again when this computer next connects to another one.", r.now),
 		})
 	}
 	if r.isNews(c.ReissuedAt) && (c.Reissue.SetBack || c.Reissue.Left > 0) {
@@ -34,9 +34,8 @@ func (r *reader) findComputerTasks() {
 		}
 		r.addWorded(task{kind: marketplace.TaskWriteAgain, about: r.ownerOf(s.Device)}, text{
 			title: fmt.Sprintf("%s made by %s may need to be restored", plural.Of(s.Entries, "change"), r.ownerName(s.Device)),
-			detail: fmt.Sprintf("2 computers were using copies of the same data folder, so Settle ignored the changes from "+
-				"both. This computer can restore the changes to %s made since %s. "+
-				"Check who made the changes before you restore them.",
+			detail: fmt.Sprintf("Settle ignored changes from 2 computers because they were using copies of the same data "+
+				"folder. You can restore these changes to %s, made since %s. Check who made the changes before you restore them.",
 				strings.Join(s.About, ", "), s.Since),
 			ways: []marketplace.Way{{Label: "Restore changes", Do: marketplace.WriteAgain{Device: s.Device}}},
 		})

@@ -28,10 +28,11 @@ func (r *reader) replacedText(e taskrows.Edit) text {
 	} else if e.Title != "" {
 		record = quoted(e.Title)
 	}
-	title := fmt.Sprintf("You and %s both changed %s (%s)", r.nameOf(e.By), record, e.Fields)
+	title := fmt.Sprintf("You and %s both changed %s", r.nameOf(e.By), record)
 	kept := "Their change was made later, so it replaced yours."
 	if e.By == r.me.Person {
-		title, kept = fmt.Sprintf("You changed %s on 2 computers (%s)", record, e.Fields), "The later change was kept."
+		title, kept = fmt.Sprintf("You changed %s on 2 different computers", record), "The later change was kept."
 	}
-	return text{title: title, detail: sentences("The 2 computers were not connected to each other at the time.", kept, "Check that the details are correct.")}
+	return text{title: title, detail: sentences("The 2 computers were not connected to each other at the time.", kept,
+		"Check that these details are correct: "+e.Fields+".")}
 }

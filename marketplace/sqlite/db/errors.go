@@ -32,7 +32,7 @@ const (
 	msgFull     = "The disk is full, so nothing was saved. Free up some space and try again. Everything you saved earlier is safe."
 	msgReadOnly = "Settle does not have permission to write to its folder, so nothing was saved. " +
 		"Ask your IT team for write access to the folder, or choose another folder."
-	msgLocked = "Nothing was saved, because another Settle window or settlectl is busy. " +
+	msgLocked = "Nothing was saved, because another Settle window or a settlectl command is using the data. " +
 		"Wait for it to finish or close it, then try again."
 	msgDamaged = "The data file is damaged, so Settle cannot save to it. " +
 		"Restore your latest backup with settlectl restore. The damaged file will be kept."
@@ -90,7 +90,7 @@ func ErrFull() error { return marketplace.Errorf(marketplace.Unavailable, "%s", 
 
 // ErrClosed reports a file that is being closed.
 func ErrClosed() error {
-	return marketplace.Errorf(marketplace.Unavailable, "Settle is closing. Open it again.")
+	return marketplace.Errorf(marketplace.Unavailable, "Settle is closing. Open it again to continue.")
 }
 
 // ErrDamaged reports a file whose pages or rows are inconsistent.

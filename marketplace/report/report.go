@@ -12,7 +12,7 @@ import (
 )
 
 // InternalMark appears on every page, sheet and row of a report whose small numbers are not suppressed.
-const InternalMark = "Internal use only. Contains small numbers that could identify someone. Do not share."
+const InternalMark = "Internal: contains small numbers. Do not share."
 
 // SuppressionNote explains the stars and the rounding of a published report.
 const SuppressionNote = "A star (*) replaces a figure that could identify someone. " +

@@ -64,8 +64,8 @@ func (c ChangeArrival) Decide(v View) ([]Draft, error) {
 	}
 	if c.Personal == nil {
 		if _, open := opened[FieldGivenName]; !open {
-			return nil, Errorf(Refused, "You cannot change this arrival, because only the leads at %s can see their name. "+
-				"Ask one of those leads to make the change.", a.Facts.Org)
+			return nil, Errorf(Refused, "You cannot change this arrival’s record, because only the leads at %s can see the "+
+				"person’s name. Ask one of those leads to make the change.", a.Facts.Org)
 		}
 		p := PersonalOf(opened)
 		c.Personal = &p
@@ -155,13 +155,13 @@ func (f *ArrivalFacts) check() error {
 	case f.Nights < 0 || f.Nights > maxNights:
 		return Errorf(Invalid, "The number of nights must be %d or fewer. You entered %d.", maxNights, f.Nights).On("nights")
 	case f.Budget < 0 || f.Budget > maxWeek:
-		return Errorf(Invalid, "%s is not a valid weekly rent. Enter an amount up to %s, or leave it empty.", f.Budget, maxWeek).On("budget")
+		return Errorf(Invalid, "%s is not a valid weekly rent. Enter an amount up to %s, or leave it blank.", f.Budget, maxWeek).On("budget")
 	case len(f.Airport) > maxShortCode:
 		return Errorf(Invalid, "%q is not an airport code. Enter the 3-letter code, like LHR.", clip(f.Airport)).On("airport")
 	case len(f.Site) > maxShortCode:
 		return Errorf(Invalid, "%q is not a workplace code. Select a workplace from the list.", clip(f.Site)).On("site")
 	case !validLanguages(f.Languages):
-		return Errorf(Invalid, "Enter up to %d language codes, like en for English or yo for Yoruba.", maxLanguages).On("languages")
+		return Errorf(Invalid, "Enter up to %d language codes, like “en” for English or “yo” for Yoruba.", maxLanguages).On("languages")
 	}
 	return nil
 }

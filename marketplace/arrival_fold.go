@@ -180,7 +180,7 @@ func (a Arrangement) Label() string {
 	case GapPickup:
 		return "Travel from the airport has been arranged for " + a.Days.From.Long()
 	default:
-		return "The booked dates are correct for a landing on " + a.Days.From.Long()
+		return "The booking dates are correct for a flight landing on " + a.Days.From.Long()
 	}
 }
 
@@ -229,7 +229,7 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 	}
 	step, days := gapSteps[c.Gap], a.daysOf(c.Gap)
 	if step == "" {
-		return nil, Errorf(Invalid, "Choose what to mark as arranged: the bed, the pickup or the dates.")
+		return nil, Errorf(Invalid, "Choose what you want to mark as arranged. You can choose the bed, the pickup or the dates.")
 	}
 	if c.Gap == GapBed {
 		days = Range{cmp.Or(c.Nights.From, days.From), cmp.Or(c.Nights.To, days.To)}

@@ -217,7 +217,7 @@ func twinOf(v View, id ID) (twin, error) {
 	}
 	if a.Closed && a.Reason == ReasonReplaced || !a.JoinedTo.IsZero() {
 		return twin{}, Errorf(Refused, "One of these records has already been merged into another record. "+
-			"Choose that record instead.")
+			"Choose the record it was merged into instead.")
 	}
 	opened, err := a.Opened(v.Opened)
 	if err != nil {

@@ -89,8 +89,8 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		if _, err := v.System().checkRent(c.Week, &r.Facts, now.Date()); CodeOf(err) == OverCap {
 			return err
 		}
-		return Errorf(Refused, "You can only raise the rent to an amount that the room has been listed at. "+
-			"The host needs to change the listing to %s first.", c.Week.Week()).On("rent")
+		return Errorf(Refused, "You can only increase the rent to an amount that has been shown on the room’s listing. "+
+			"The host needs to change the rent on the listing to %s first.", c.Week.Week()).On("rent")
 	}
 	if err := r.checkFree(c.Dates, b.ID, now.Date()); err != nil {
 		return err
@@ -115,7 +115,8 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 	now := InstantOf(v.Now())
 	change, ok := b.OpenChange(now)
 	if !ok || !c.Change.IsZero() && change.ID != c.Change {
-		return nil, Errorf(Changed, "This change is no longer waiting for an answer. Check the booking again.")
+		return nil, Errorf(Changed, "This proposed change is no longer waiting for an answer. "+
+			"Open the booking to see the latest details.")
 	}
 	host, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
 	other := change.Facts.Side == SideHost && guest || change.Facts.Side == SideGuest && host

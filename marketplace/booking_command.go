@@ -140,13 +140,13 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 	case b.StateAt(now) != StateRequested:
 		return nil, b.refuse(v, r)
 	case !b.Consent.IsZero():
-		return nil, Errorf(Refused, "You have already accepted this request. Settle is waiting for the computer that "+
-			"manages this room’s calendar to hold the nights.").Offering(v, r.KeeperWays(v)...)
+		return nil, Errorf(Refused, "You have already accepted this request. The nights will be held when the computer "+
+			"that manages this room’s calendar connects.").Offering(v, r.KeeperWays(v)...)
 	case b.waits:
 		return nil, Errorf(Refused, "This request has already been accepted, but this computer is not up to date. "+
 			"Connect to the other computers, then check again.")
 	case r.NeedsNewer:
-		return nil, Errorf(Refused, "This room was changed in a newer version of Settle. "+
+		return nil, Errorf(Refused, "This room’s details were changed using a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
 	}
 	lost, err := r.checkFreed(v, b.Facts.Dates, b.ID)
@@ -226,7 +226,8 @@ func (c ReleaseBooking) Decide(v View) ([]Draft, error) {
 	}
 	now := InstantOf(v.Now())
 	if b.State == StateAccepted && b.StateAt(now) == StateAccepted {
-		return nil, Errorf(Refused, "The lead has until %s to confirm the booking. To cancel it before then, give a reason.", b.ConfirmBy)
+		return nil, Errorf(Refused, "The lead has until %s to confirm the booking. "+
+			"If you want to cancel the booking before then, you must give a reason.", b.ConfirmBy)
 	}
 	if b.State != StateAccepted || b.Held.Nights() <= 0 {
 		return nil, b.refuse(v, r)
@@ -318,7 +319,8 @@ func (c MoveBooking) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case to.ID == b.ID || to.Facts.People[0] != b.Facts.People[0]:
-		return nil, Errorf(Invalid, "Choose another booking for the same guest to move to.").On("to")
+		return nil, Errorf(Invalid, "Choose the booking that the guest is moving to. "+
+			"It must be a different booking for the same guest.").On("to")
 	case b.State == StateArrived:
 		if c.On.IsZero() {
 			c.On = min(now.Date(), b.Dates.To)

@@ -299,7 +299,7 @@ func (r *Room) checkTerms(dates Range, people int, today Date) error {
 			"Request fewer nights or choose another room.",
 			count(f.MaxNights, "night"), count(nights, "night")).On("dates")
 	case f.NoticeDays > 0 && dates.From < today+Date(f.NoticeDays):
-		return Errorf(Refused, "The host needs to know at least %s in advance. The first night must be %s or later.", count(f.NoticeDays, "day"), (today + Date(f.NoticeDays)).Long()).On("dates")
+		return Errorf(Refused, "The host needs to be told at least %s before a stay starts. The first night must be %s or later.", count(f.NoticeDays, "day"), (today + Date(f.NoticeDays)).Long()).On("dates")
 	}
 	return nil
 }
@@ -339,7 +339,8 @@ func (r *Room) checkGap(dates Range, except ID) error {
 	wide := Range{dates.From - gap, dates.To + gap}
 	for _, b := range r.Bookings {
 		if b.ID != except && b.Held.Nights() > 0 && b.Held.Overlaps(wide) {
-			return Errorf(NotFree, "The host needs %s between guests, and another guest is booked from %s. Choose other dates.",
+			return Errorf(NotFree, "The host needs a gap of %s between guests, and another guest is booked from %s. "+
+				"Choose other dates.",
 				count(r.Facts.GapDays, "day"), b.Held).On("dates")
 		}
 	}

@@ -81,7 +81,7 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
 	return ActForm{
 		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field},
-		Body: "Use this if the person is staying somewhere else, such as a hotel or with family. " +
+		Body: "Use this form if the person is staying somewhere else, such as in a hotel or with family. " +
 			"Settle will not count these nights or remind you about them. " +
 			"You will still be reminded about any other nights without a bed.",
 		Command: func() marketplace.Command {
@@ -104,7 +104,7 @@ func AddressForm(c marketplace.GiveAddress) ActForm {
 		Title: "Enter the address", Verb: "Save address", Toast: "The address has been saved.",
 		Body: "These details are encrypted. The guest’s recruitment leads can see them once a booking is confirmed.",
 		Fields: []*xwidget.Field{
-			needed, xwidget.NewField("Phone (optional)", "", phone), xwidget.NewField("How to get in (optional)", "", door),
+			needed, xwidget.NewField("Phone (optional)", "", phone), xwidget.NewField("How to get into the property (optional)", "", door),
 		},
 		Command: func() marketplace.Command {
 			if c.Address, c.Phone, c.DoorNotes = strings.TrimSpace(address.Text()), phone.Text(), door.Text(); c.Address == "" {

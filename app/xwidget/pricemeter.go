@@ -76,7 +76,7 @@ func (m *FairPriceMeter) against() string {
 	case d < 0:
 		return ", and " + FormatPounds(-d) + " over the area average"
 	}
-	return ", and matches the area average"
+	return ", and is the same as the area average"
 }
 
 // AccessibilityLabel describes what the meter shows.

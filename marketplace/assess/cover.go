@@ -30,7 +30,7 @@ var CoverSteps = []Choice{
 
 // otherSteps appear only beside answers.
 var otherSteps = []Choice{
-	{"manager_ready", "Manager briefed"}, {"peers", "Introduced to their cohort"}, {"dialect", "Help with ward language"},
+	{"manager_ready", "Manager briefed"}, {"peers", "Introduced to their cohort"}, {"dialect", "Help with language used on wards"},
 }
 
 func stepLabel(key string) string {
@@ -262,8 +262,8 @@ func (c *Cover) offerSections() []report.Section {
 			}
 		}})
 	}
-	return c.p.sideBySide(proseSection(heading, "This table shows how many more people volunteers can help, as of "+
-		c.p.Today.Long()+".")[0], "Help", c.Orgs, rows)
+	return c.p.sideBySide(proseSection(heading, "This table shows the number of extra people that volunteers could "+
+		"support, as of "+c.p.Today.Long()+".")[0], "Help", c.Orgs, rows)
 }
 
 func (c *Cover) loanSections() []report.Section {
@@ -276,8 +276,8 @@ func (c *Cover) loanSections() []report.Section {
 		return nil
 	}
 	return []report.Section{{Heading: "Help that could be shared", Table: t, Paragraphs: []string{
-		"If an organisation has arrivals of its own, no more than half of its volunteer places are shown as spare. " +
-			"Check how far its volunteers can travel.",
+		"If an organisation has its own arrivals, no more than half of its volunteers’ available places are shown as " +
+			"spare. Before you ask an organisation for help, check how far its volunteers can travel.",
 	}}}
 }
 

@@ -51,8 +51,8 @@ var (
 )
 
 // FiguresNote explains the workforce figures.
-const FiguresNote = "Workforce counts are rounded to the nearest 5. A star (*) replaces a count of 1 to 7, or a count that " +
-	"could be used to work one out. Turnover is the number of leavers divided by headcount. " +
+const FiguresNote = "Workforce counts are rounded to the nearest 5. A star (*) replaces any count from 1 to 7, and any " +
+	"other count that could reveal such a small number. Turnover is the number of leavers divided by headcount. " +
 	"Progression is the number of people promoted divided by headcount. " +
 	"Both use the rounded counts, so they are less accurate for small groups."
 

@@ -30,7 +30,8 @@ func ParseYear(text string) (int, error) {
 			return first + 1, nil
 		}
 	}
-	return 0, invalid("year", "Enter the year in which the 12-month period ended, like 2026 or 2025/26.")
+	return 0, invalid("year", "Enter the year in which the 12-month period ended, like 2026. "+
+		"You can also enter a financial year, like 2025/26.")
 }
 
 // otherNames are what workforce reports call groups and reasons, folded.
@@ -76,7 +77,7 @@ func (y Year) SetCount(group, measure, text string) error {
 	case text == report.Star, smallPattern.MatchString(text):
 		n = marketplace.FigureWithheld
 	case !countPattern.MatchString(text), n > marketplace.MaxFigure:
-		return invalid(group+"."+measure, "“%s” for “%s” must be a whole number or a star (*).", labelOf(Measures, measure), labelOf(Groups, group))
+		return invalid(group+"."+measure, "The “%s” figure for “%s” must be a whole number or a star (*).", labelOf(Measures, measure), labelOf(Groups, group))
 	}
 	y.putCount(group, measure, n)
 	return nil
@@ -118,5 +119,5 @@ func (y Year) SetSurvey(question, text string) error {
 			return nil
 		}
 	}
-	return invalid(question, "“%s” must be a percentage from 0 to 100, like 23.5%%.", label)
+	return invalid(question, "The figure for “%s” must be a percentage from 0 to 100, like 23.5%%.", label)
 }

@@ -42,11 +42,12 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 		[]report.Section{nights, periods.helpSection()},
 		cover.Report().Sections, p.workforceSections(), p.assessmentSections(cover), p.planSections(periods.now.From))
 	r.Notes = []string{
-		"“Nights” means the number of nights that guests stayed. Savings are estimated as the area’s average rent for a " +
-			"room minus the agreed rent.",
+		"“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the agreed rent from " +
+			"the average rent for a room in the area.",
 		"A star (*) replaces a figure that covers fewer than 8 people, or only one room or volunteer. " +
-			"This applies to nights, savings and help. Some other figures are also hidden, so that nobody can work out the " +
-			"small numbers. Figures for help are rounded to the nearest 5.",
+			"This applies to the figures for nights, savings and help from volunteers. " +
+			"Some other figures are also hidden, so that nobody can work out the small numbers. " +
+			"Figures for help from volunteers are rounded to the nearest 5.",
 		report.HelpCounted, CoverNote, FiguresNote,
 		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of " + p.Today.Long() + ".",
 	}
@@ -106,7 +107,7 @@ func (p *Progress) planSummary() string {
 		return "There are no open pledges."
 	}
 	if overdue == 0 {
-		return "The action plan has " + plural.Of(open, "open pledge") + ". Nothing is overdue."
+		return "The action plan has " + plural.Of(open, "open pledge") + ". No pledges are overdue."
 	}
 	return fmt.Sprintf("The action plan has %s, of which %s overdue.", plural.Of(open, "open pledge"), plural.Count(overdue, "is", "are"))
 }
@@ -187,21 +188,21 @@ func (p *Progress) workforceSections() []report.Section {
 	}
 	add("Year ending in", func(y Year) report.Cell { return report.Text(fmt.Sprint(y.Year)) })
 	add("Staff trained overseas", func(y Year) report.Cell { return y.Count(TrainedOverseas, Headcount) })
-	add("Turnover, trained overseas", func(y Year) report.Cell { return y.rateCell(TrainedOverseas, Leavers) })
-	add("Their turnover a year earlier", func(y Year) report.Cell {
+	add("Turnover (staff trained overseas)", func(y Year) report.Cell { return y.rateCell(TrainedOverseas, Leavers) })
+	add("Turnover in the previous year (staff trained overseas)", func(y Year) report.Cell {
 		return yearsOf(p.Figures, y.Org)[y.Year-1].rateCell(TrainedOverseas, Leavers)
 	})
-	add("Their main reason for leaving", func(y Year) report.Cell { return report.Text(labelOf(Reasons, y.Groups[TrainedOverseas].Reason)) })
-	add("Turnover, trained in the UK", func(y Year) report.Cell { return y.rateCell(TrainedUK, Leavers) })
-	add("Turnover, all staff", func(y Year) report.Cell { return y.rateCell(AllStaff, Leavers) })
+	add("Main reason for leaving (staff trained overseas)", func(y Year) report.Cell { return report.Text(labelOf(Reasons, y.Groups[TrainedOverseas].Reason)) })
+	add("Turnover (staff trained in the UK)", func(y Year) report.Cell { return y.rateCell(TrainedUK, Leavers) })
+	add("Turnover (all staff)", func(y Year) report.Cell { return y.rateCell(AllStaff, Leavers) })
 	for _, g := range staffGroups {
 		turnover := func(y Year) report.Cell { return y.rateCell(g.Key, Leavers) }
 		if slices.ContainsFunc(orgs, func(org string) bool { return turnover(p.latestYear(org)) != report.Cell{} }) {
-			add("Turnover, "+strings.ToLower(g.Label), turnover)
+			add("Turnover ("+strings.ToLower(g.Label)+")", turnover)
 		}
 	}
-	add("Progression, trained overseas", func(y Year) report.Cell { return y.rateCell(TrainedOverseas, Promoted) })
-	add("Progression, trained in the UK", func(y Year) report.Cell { return y.rateCell(TrainedUK, Promoted) })
+	add("Progression (staff trained overseas)", func(y Year) report.Cell { return y.rateCell(TrainedOverseas, Promoted) })
+	add("Progression (staff trained in the UK)", func(y Year) report.Cell { return y.rateCell(TrainedUK, Promoted) })
 	for _, q := range SurveyQuestions {
 		add(q.Label, func(y Year) report.Cell {
 			if tenths, given := y.Survey[q.Key]; given {

@@ -125,7 +125,7 @@ func nightsSentence(when string, total report.Published) string {
 	saving, _ := total.Saving.Number()
 	switch {
 	case !shown:
-		return "In " + when + ", there were too few guests or rooms to show the number of nights."
+		return "The number of nights in " + when + " is not shown, because there were too few guests or rooms."
 	case nights == 0:
 		return "No nights were recorded in " + when + "."
 	case saving > 0:
@@ -156,5 +156,5 @@ func (c periods) helpSection() report.Section {
 	for kind := range helpcount.Kinds {
 		t.Rows = append(t.Rows, append(textCells(kind.Label()), withChange(c.now.help[kind], c.previous.help[kind], report.Int)...))
 	}
-	return report.Section{Heading: "Help given", Table: t}
+	return report.Section{Heading: "Help given by volunteers", Table: t}
 }

@@ -124,7 +124,8 @@ func changeablePledge(v marketplace.View, id marketplace.ID) (*marketplace.Pledg
 	case err != nil:
 		return nil, err
 	case i < 0:
-		return nil, marketplace.Errorf(marketplace.NotFound, "This pledge cannot be found on this computer. Check the action plan.")
+		return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this pledge on this computer. "+
+			"Check that it is listed in the action plan.")
 	case !all[i].MayChange(v.System(), v.Actor(), today):
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the pledge’s owner, a lead at the organisation or a "+
 			"coordinator can change this pledge.")

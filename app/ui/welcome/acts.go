@@ -12,7 +12,7 @@ var contactLabels = [...]string{
 	marketplace.ContactInPerson: "We met",
 	marketplace.ContactCall:     "We spoke",
 	marketplace.ContactMessage:  "We messaged",
-	marketplace.ContactMissed:   "I tried but had no reply",
+	marketplace.ContactMissed:   "I tried but got no reply",
 }
 
 type buttonRow []fyne.CanvasObject
@@ -166,8 +166,8 @@ func (s *screen) recordOutcome(g group) {
 
 func (s *screen) finish(p marketplace.PairingRow) {
 	s.showWithDate(ui.ActForm{
-		Title: "Has this help finished?", Verb: "Mark as finished", Toast: "Thank you. This help has been marked as finished.",
-		Body: "Only do this if " + p.Guest + " no longer needs this help. Settle will not ask another volunteer.",
+		Title: "Mark this help as finished?", Verb: "Mark as finished", Toast: "Thank you. This has been marked as finished.",
+		Body: "Only continue if " + p.Guest + " no longer needs this help. Settle will not look for another volunteer.",
 	}, s.today(), func(on marketplace.Date) marketplace.Command {
 		return marketplace.FinishPairing{Pairing: p.Pairing, To: marketplace.PairingEnded, On: on}
 	})

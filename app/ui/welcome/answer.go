@@ -64,7 +64,7 @@ func (s *screen) phoneField(g group) (*xwidget.TextField, *xwidget.Field) {
 	phone.MaxLength = 32
 	phone.SetText(number)
 	return phone, xwidget.NewField(s.youOr("Your", s.got.name+"’s")+" phone number (optional)",
-		"This number appears in the arrival pack, so that the person can phone from the airport. "+
+		"This number appears in the arrival pack, so that the person being picked up can call from the airport. "+
 			"Their recruitment leads and the coordinators can also see it.", phone)
 }
 

@@ -35,7 +35,8 @@ func newArrangedList(s *screen) *arrangedList {
 	l.search.SetText(s.route.Get("text"))
 	l.search.OnChanged = func(string) { l.filtersChanged() }
 	l.grid = xwidget.NewTwoLineGrid(l.columns(), xwidget.RowsOf(&l.rows))
-	l.grid.Empty = xwidget.NewEmptyState(look.IconWelcome, "No requests match your search", "Try different words or another status.", nil)
+	l.grid.Empty = xwidget.NewEmptyState(look.IconWelcome, "No requests match your search", "Try searching for different "+
+		"words, or select another status.", nil)
 	l.grid.OnActivated = func(i int) {
 		if i < len(l.rows) {
 			s.desk.Go(ui.ToID(ui.PageWelcome, l.rows[i].Pairing).Set("view", viewAsked))
@@ -114,7 +115,8 @@ func (s *screen) showArranged() {
 			xwidget.NewButton(xwidget.Secondary, "Find volunteers", func() { s.desk.Go(ui.To(ui.PageMatch)) }))))
 	default:
 		waiting := countRows(rows, func(p marketplace.PairingRow) bool { return p.State == marketplace.PairingAsked })
-		s.header.SetTitle("Volunteers", xwidget.CountOf(waiting, "request is", "requests are")+" waiting · "+xwidget.FormatCount(len(rows)-waiting)+" accepted")
+		s.header.SetTitle("Volunteers", xwidget.CountOf(waiting, "request is", "requests are")+" waiting for an answer · "+
+			xwidget.FormatCount(len(rows)-waiting)+" accepted")
 		if s.arranged == nil {
 			s.arranged = newArrangedList(s)
 		}

@@ -9,8 +9,8 @@ import (
 // Help implements [ui.Helper].
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Offering help", Body: "Choose what you would like to do, where and when. " +
-			"You can limit how many people you help at a time and add the days when you are away. " +
+		{Heading: "Offering help", Body: "Choose how you would like to help, and where and when. " +
+			"You can limit how many people you help at a time and add the dates when you are away. " +
 			"Confirm each offer every 90 days to keep it available."},
 		{Heading: "Answering a request", Body: "Each request shows the deadline for your answer. " +
 			"You do not need to give a reason if you decline. The person’s name, flight and contact details are encrypted. " +

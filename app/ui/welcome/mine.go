@@ -41,7 +41,7 @@ func (s *screen) banners() (all []fyne.CanvasObject) {
 	if w := s.got.workload; w != nil && w.OverLimit() {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", fmt.Sprintf(
 			"%s agreed to support %d people at a time, but %s limit is %d. "+
-				"Raise the limit, or select “Stop helping” for one of the people.",
+				"Increase the limit, or select “Stop helping” for one of these people.",
 			s.youOr("You have", w.Name+" has"), w.Supporting, s.youOr("your", "their"), w.Limit)))
 	}
 	return all

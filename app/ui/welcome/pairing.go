@@ -105,7 +105,7 @@ func (s *screen) nextStep(g group) string {
 	switch {
 	case p.Consented:
 		return "This request has been accepted but is not confirmed yet. " +
-			"Settle will check that there is still a place when the computer that manages this offer next connects."
+			"If there is still a place, it will be confirmed automatically when the computer that manages this offer connects."
 	case p.State == marketplace.PairingAsked:
 		for _, person := range g {
 			p.Deadline = min(p.Deadline, person.Deadline)
@@ -139,7 +139,7 @@ func (s *screen) warnings(p marketplace.PairingRow) (all []string) {
 		return nil
 	}
 	if !p.Lands.IsZero() {
-		all = append(all, "The flight now lands on "+p.Lands.String()+". Their lead needs to rearrange this pickup.")
+		all = append(all, "The flight now lands on "+p.Lands.String()+". The recruitment lead needs to rearrange this pickup.")
 	}
 	day := p.Begins
 	if p.Kind.OneOff() {
@@ -161,7 +161,7 @@ func (s *screen) contactSummary(p marketplace.PairingRow) string {
 		summary = "Last in touch " + standing.Day(s.today(), last.On) + " (" + strings.ToLower(last.How.Label()) + ")"
 	}
 	if tried > last.On {
-		summary += " · Last tried " + standing.Day(s.today(), tried)
+		summary += " · Last attempt " + standing.Day(s.today(), tried)
 	}
 	return summary
 }

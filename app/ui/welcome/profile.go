@@ -24,7 +24,8 @@ func (s *screen) profileCard(w *match.Workload) fyne.CanvasObject {
 		limit = "Up to " + xwidget.CountOf(w.Limit, "person", "people") + " at a time, across all offers."
 	}
 	if w.AskedEnough {
-		limit += " Settle has paused automatic requests after " + xwidget.CountOf(w.Asked, "request", "requests") + " in 14 days."
+		limit += " Settle has paused automatic requests for now, because there have been " +
+			xwidget.CountOf(w.Asked, "request", "requests") + " in the last 14 days."
 	}
 	return xwidget.NewCard(xwidget.Ruled(
 		section(s.youOr("Your limit", "Their limit"), "Change limit", s.changeLimit, xwidget.NewText(xwidget.Body, limit)),
@@ -42,7 +43,7 @@ func (s *screen) daysAway(w *match.Workload) (rows []fyne.CanvasObject) {
 		row.add(xwidget.Quiet, "Remove", func() {
 			s.act(match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) {
 				p.Away = slices.DeleteFunc(p.Away, func(r marketplace.Range) bool { return r == away })
-			}}, "The days away have been removed.")
+			}}, "These dates have been removed.")
 		})
 		rows = append(rows, xwidget.Row(look.Space8, row...))
 	}
@@ -63,7 +64,7 @@ func (s *screen) background(w *match.Workload) string {
 		facts = append(facts, s.desk.Reference().SiteName(w.Site))
 	}
 	if w.FromAbroad {
-		facts = append(facts, "Also moved to the UK")
+		facts = append(facts, "Moved to the UK from overseas")
 	}
 	if len(facts) == 0 {
 		return "You do not have to add any details, but they help Settle suggest a good match."
@@ -95,10 +96,10 @@ func (s *screen) addDaysAway(w *match.Workload) {
 	first, last := xwidget.NewDateField(nil), xwidget.NewDateField(nil)
 	first.Now, last.Now = s.desk.Now, s.desk.Now
 	firstField := xwidget.NewField("First day away", "", first)
-	lastField := xwidget.NewField("Last day away", "Leave this blank if it is only 1 day", last)
+	lastField := xwidget.NewField("Last day away", "Leave this blank to add a single day", last)
 	ui.ActForm{
-		Title: "Add days away", Verb: "Save", Toast: "The days away have been saved.", Fields: []*xwidget.Field{firstField, lastField},
-		Body: "Leads cannot ask for help that starts on these days. Other staff who use Settle can see the dates.",
+		Title: "Add days away", Verb: "Save", Toast: "These dates have been saved.", Fields: []*xwidget.Field{firstField, lastField},
+		Body: "Recruitment leads cannot request help that starts on these dates. Other staff who use Settle can see the dates.",
 		Command: func() marketplace.Command {
 			from, firstErr := first.Value()
 			to, lastErr := last.Value()
@@ -110,7 +111,7 @@ func (s *screen) addDaysAway(w *match.Workload) {
 			case from.IsZero():
 				firstField.SetError("Enter the first day away")
 			case away.To <= max(away.From, s.today()):
-				lastField.SetError("The last day cannot be in the past or before the first day")
+				lastField.SetError("The last day away must be today or later, and cannot be before the first day")
 			default:
 				return match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) { p.Away = append(p.Away, away) }}
 			}
@@ -136,8 +137,8 @@ func (s *screen) changeDetails(w *match.Workload) {
 		sites = append(sites, xwidget.Option{Value: site.Code, Label: site.Name, Note: site.Postcode})
 	}
 	staffGroup, site := xwidget.NewSelect(notGiven, groups, nil), xwidget.NewSelect(notGiven, sites, nil)
-	abroad := xwidget.NewCheckBox(s.youOr("I also moved to the UK from overseas", "They also moved to the UK and are happy "+
-		"for others to know"), nil)
+	abroad := xwidget.NewCheckBox(s.youOr("I moved to the UK from overseas", "They moved to the UK from overseas and "+
+		"are happy for others to know"), nil)
 	staffGroup.SetValue(w.Group)
 	site.SetValue(w.Site)
 	abroad.SetChecked(w.FromAbroad)
@@ -146,7 +147,8 @@ func (s *screen) changeDetails(w *match.Workload) {
 		Body: "Leads see these details when they choose a volunteer. All other staff who use Settle can also read them.",
 		Fields: []*xwidget.Field{
 			xwidget.NewField("Staff group (optional)", "", staffGroup), xwidget.NewField("Workplace (optional)", "", site),
-			xwidget.NewField("Background (optional)", "Some people ask for a volunteer who has also moved to the UK", abroad),
+			xwidget.NewField("Background (optional)", "Some new colleagues ask for a volunteer who also moved to the UK "+
+				"from overseas", abroad),
 		},
 		Command: func() marketplace.Command {
 			groupCode, siteCode, fromAbroad := staffGroup.Value(), site.Value(), abroad.Checked

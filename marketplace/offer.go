@@ -231,7 +231,7 @@ func (c MakeOffer) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if facts.Volunteer != actor.Person && !v.System().actsFor(actor, facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "You can only offer help yourself. To add an offer for someone else, ask a lead at %s.", facts.Org)
+		return nil, Errorf(NotAllowed, "You can only add an offer for yourself. To add an offer for someone else, ask a lead at %s.", facts.Org)
 	}
 	if !facts.Until.IsZero() && facts.Until < DateOf(v.Now()) {
 		return nil, Errorf(Invalid, "The last day (%s) is in the past. Enter a later date or leave it empty.", facts.Until.Long()).On("until")
@@ -326,7 +326,7 @@ func (c MoveOffer) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "You can only open, pause or close an offer.").On("to")
 	}
 	if c.To == OfferOpen && !o.Facts.Until.IsZero() && o.Facts.Until < DateOf(v.Now()) {
-		return nil, Errorf(Refused, "This offer ended on %s. Enter a later last day before you reopen it.", o.Facts.Until.Long()).On("until")
+		return nil, Errorf(Refused, "This offer ended on %s. To reopen it, first change its last day to a future date.", o.Facts.Until.Long()).On("until")
 	}
 	return []Draft{{Subject: o.ID, Fact: &OfferMoved{To: c.To}}}, nil
 }
@@ -375,7 +375,7 @@ func (f OfferFacts) check(v View) (OfferFacts, error) {
 	case !c.From.IsZero() && !c.Until.IsZero() && c.Until < c.From:
 		return c, Errorf(Invalid, "The last day (%s) must be the same as or after the first day (%s).", c.Until.Long(), c.From.Long()).On("until")
 	case !validLanguages(c.Languages):
-		return c, Errorf(Invalid, "Enter up to %d language codes, like en for English or yo for Yoruba.", maxLanguages).On("languages")
+		return c, Errorf(Invalid, "Enter up to %d language codes, like “en” for English or “yo” for Yoruba.", maxLanguages).On("languages")
 	case !validCodes(c.Outcodes):
 		return c, Errorf(Invalid, "Enter up to %d areas. Use the first part of each postcode, like GU2.", maxPlaces).On("outcodes")
 	case !validCodes(c.Airports):

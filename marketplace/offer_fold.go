@@ -375,7 +375,7 @@ func (c HandOffer) Decide(v View) ([]Draft, error) {
 	sys, actor := v.System(), v.Actor()
 	if d := sys.Devices[o.Keeper]; actor.Device != o.Keeper && (d == nil || d.Person != actor.Person) {
 		return nil, Errorf(NotAllowed, "This offer is managed on someone else's computer. Ask them to transfer the offer. "+
-			"If their computer is lost, ask your Settle registrar to take over the offer.")
+			"If their computer is lost, ask your Settle registrar (who manages access) to take over the offer.")
 	}
 	to, err := sys.nextKeeper(o.Keeper, c.To, "this offer")
 	if err != nil {

@@ -118,7 +118,7 @@ func (c RecordOrganisation) Decide(v View) ([]Draft, error) {
 	}
 	for _, next := range c.Successors {
 		if next == c.Code {
-			return nil, Errorf(Invalid, "%s cannot be replaced by itself. Enter the organisation that replaced it.", c.Code).On("successors")
+			return nil, Errorf(Invalid, "%s is this organisation's own code. Enter the code of the organisation that replaced it.", c.Code).On("successors")
 		}
 		if !validOrgCode(next) {
 			return nil, badOrgCode(next)

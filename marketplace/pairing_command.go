@@ -172,13 +172,15 @@ func (o *Offer) without(pairing ID) *Offer {
 func (f *OfferFacts) takes(on Date, a *Arrival, day bool) error {
 	switch {
 	case !f.From.IsZero() && on < f.From:
-		return Errorf(Refused, "This offer starts on %s, which is after %s. Choose a later day or another volunteer.", f.From.Long(), on.Long()).On("at")
+		return Errorf(Refused, "This volunteer is not available until %s, so they cannot help on %s. "+
+			"Choose a later date or another volunteer.", f.From.Long(), on.Long()).On("at")
 	case !f.Until.IsZero() && on > f.Until:
-		return Errorf(Refused, "This offer ends on %s, which is before %s. Choose an earlier day or another volunteer.", f.Until.Long(), on.Long()).On("at")
+		return Errorf(Refused, "This volunteer is only available until %s, so they cannot help on %s. "+
+			"Choose an earlier date or another volunteer.", f.Until.Long(), on.Long()).On("at")
 	case day && f.Days != 0 && f.Days&dayOf(on) == 0:
-		return Errorf(Refused, "The volunteer is not free on a %s. Choose another day, or another volunteer.", on.Time().Weekday()).On("at")
+		return Errorf(Refused, "This volunteer is not available on %ss. Choose another day or another volunteer.", on.Time().Weekday()).On("at")
 	case f.Kind == OfferPickup && len(f.Airports) > 0 && a.Facts.Airport != "" && !slices.Contains(f.Airports, a.Facts.Airport):
-		return Errorf(Refused, "This volunteer drives to %s, but the flight lands at %s. Ask someone else.", strings.Join(f.Airports, ", "), a.Facts.Airport)
+		return Errorf(Refused, "This volunteer only offers pickups from %s, but the flight lands at %s. Ask someone else.", strings.Join(f.Airports, ", "), a.Facts.Airport)
 	}
 	return nil
 }
@@ -212,7 +214,7 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 	case PairingExpired:
 		return nil, Errorf(Refused, "This request expired on %s. You do not need to do anything.", p.Facts.Deadline)
 	default:
-		e := Errorf(Refused, "This request has already been answered or withdrawn (%s).", state.Label())
+		e := Errorf(Refused, "This request has already been answered or withdrawn. Its status is “%s”.", state.Label())
 		if c.Accept {
 			return nil, e
 		}
@@ -220,7 +222,7 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 	}
 	if !p.Claim.IsZero() {
 		return nil, Errorf(Refused, "This request has already been accepted on another computer. "+
-			"Settle will automatically check that the volunteer can still take it on.")
+			"You do not need to do anything. Settle will check that the volunteer is still available.")
 	}
 	answer := Draft{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Accept: c.Accept}}
 	if !c.Accept {
@@ -238,7 +240,8 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 			Way{Label: "Manage on this computer", Say: "Accept the request on that computer, or transfer the offer to this " +
 				"computer first.", Do: HandOffer{Offer: o.ID, To: v.Actor().Device}},
 			Way{Label: "Take over offer", Say: "Accept the request on that computer, or take over the offer first.", Do: TakeOffer{Offer: o.ID}},
-			Way{Say: "Accept the request on that computer. If it is lost, ask your Settle registrar to take over the offer.", Open: true})
+			Way{Say: "Accept the request on that computer. If that computer is lost, ask your Settle registrar (who " +
+				"manages access) to take over the offer.", Open: true})
 	}
 	if !o.Kept.Begun {
 		return nil, Errorf(Refused, "This computer is missing some earlier answers for this offer. "+
@@ -272,7 +275,7 @@ func (o *Offer) freeEnded() []Draft {
 }
 
 func (p *Pairing) takingBack(why Reason) Way {
-	return Way{Label: "Withdraw request", Say: "You can withdraw it.", Do: TakeBackPairing{Pairing: p.ID, Reason: why}}
+	return Way{Label: "Withdraw request", Say: "You can withdraw the request.", Do: TakeBackPairing{Pairing: p.ID, Reason: why}}
 }
 
 // TakeBackPairing withdraws a request or an accepted pairing. Either side may do it.
@@ -288,7 +291,7 @@ func (c TakeBackPairing) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if p.State != PairingAsked && p.State != PairingAccepted {
-		return nil, Errorf(Refused, "This match has already ended (%s).", p.State.Label())
+		return nil, Errorf(Refused, "This match has already ended. Its status is “%s”.", p.State.Label())
 	}
 	return []Draft{{Subject: o.ID, Fact: &PairingTakenBack{Pairing: p.ID, Reason: c.Reason}}}, nil
 }
@@ -322,9 +325,9 @@ func (c FinishPairing) Decide(v View) ([]Draft, error) {
 }
 
 func labelsOf(states []PairingState) string {
-	all := states[0].Label()
+	all := "“" + states[0].Label() + "”"
 	for _, s := range states[1:] {
-		all += " or " + s.Label()
+		all += " or “" + s.Label() + "”"
 	}
 	return all
 }
@@ -348,16 +351,18 @@ func (c LogContact) Decide(v View) ([]Draft, error) {
 	}
 	switch {
 	case o.Facts.Kind.OneOff():
-		return nil, Errorf(Refused, "You do not need to record contact for one-off help (%s). Mark the help as done instead.", o.Facts.Kind.Label())
+		return nil, Errorf(Refused, "You do not need to record when you were in touch for one-off help (%s). "+
+			"Mark the help as done instead.", o.Facts.Kind.Label())
 	case p.State != PairingAccepted && p.State != PairingEnded:
-		return nil, Errorf(Refused, "You cannot record contact, because the volunteer has not accepted the request.").
+		return nil, Errorf(Refused, "You cannot record a contact because the volunteer has not accepted the request.").
 			Instead(v, Way{Label: "Accept request", Say: "Accept the request first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
 	case !c.On.Valid() || c.On > today:
 		return nil, Errorf(Invalid, "Enter the date you were in touch. It must be today or in the past.").On("on")
 	case c.How > ContactMissed:
-		return nil, Errorf(Invalid, "Select the type of contact: in person, call, message or missed.").On("how")
+		return nil, Errorf(Invalid, "Select the type of contact: “in person”, “call”, “message” or “missed”.").On("how")
 	case len(p.Contacts) >= maxContacts:
-		return nil, Errorf(Refused, "This match has reached the limit for recorded contacts. End the match and send a new request.")
+		return nil, Errorf(Refused, "You cannot record any more contacts for this match. "+
+			"To continue, end the match and send the volunteer a new request.")
 	}
 	return []Draft{{Subject: o.ID, Fact: &ContactLogged{Pairing: p.ID, On: c.On, How: c.How}}}, nil
 }
@@ -369,7 +374,7 @@ func pairingOf(v View, id ID) (*Offer, *Pairing, error) {
 	}
 	p := o.pairing(id)
 	if p == nil {
-		return nil, nil, Errorf(NotFound, "Settle cannot find this request. This computer may not be up to date.")
+		return nil, nil, Errorf(NotFound, "Settle cannot find this request. Check that this computer is up to date, then try again.")
 	}
 	return o, p, nil
 }

@@ -254,7 +254,8 @@ func (c NoteWishToMove) Decide(v View) ([]Draft, error) {
 	if c.Settled {
 		said = 0
 	} else if p.accepted == 0 || o.Facts.Kind == OfferPickup {
-		return nil, Errorf(Refused, "You can only record this for someone you are supporting. Contact their recruitment lead instead.")
+		return nil, Errorf(Refused, "You can only record this for someone you are supporting. "+
+			"Contact your colleague’s recruitment lead instead.")
 	}
 	hosts, err := hostsOf(v, p.Facts.Arrival)
 	if err != nil {
@@ -262,7 +263,7 @@ func (c NoteWishToMove) Decide(v View) ([]Draft, error) {
 	}
 	to := v.System().leadsExcept(hosts, p.Facts.GuestOrg, DateOf(v.Now()))
 	if len(to) == 0 {
-		return nil, Errorf(Refused, "This has not been saved, because the only lead who could read it is your colleague’s "+
+		return nil, Errorf(Refused, "This has not been saved. The only lead who could read it is also your colleague’s "+
 			"host. Speak to your colleague’s manager or HR team instead.")
 	}
 	if !slices.Contains(hosts, o.Facts.Volunteer) && v.System().Reachable(o.Facts.Volunteer) {

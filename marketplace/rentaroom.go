@@ -50,20 +50,21 @@ func (y *HostYear) Notes(today Date) []string {
 		}
 		notes = append(notes, RuleText(today, "rent_a_room_methods"), fmt.Sprintf(
 			"If you choose to be taxed on your income above the limit, you would pay tax on %s. "+
-				"This is less than your profit if your costs are under %s. "+choose,
+				"If your costs are under %s, this amount is less than your profit. "+choose,
 			y.Expected-y.Limit, y.Limit, y.ChooseBy().Long()))
 	}
 	if y.Shared {
 		notes = append(notes, "The limit is halved, because somebody else also has income from letting in your home in this tax year.")
 	}
 	if y.OtherExpected > 0 {
-		notes = append(notes, fmt.Sprintf("Outside the Rent a Room scheme, you have earned %s for %s and can expect %s in "+
-			"total. This is ordinary property income, because the room is not part of your main home.",
+		notes = append(notes, fmt.Sprintf("You have earned %s for %s outside the Rent a Room scheme. "+
+			"You can expect this to reach %s in total. It counts as ordinary property income, because the room is not part "+
+			"of your main home.",
 			y.OtherEarned, count(y.OtherNights, "night"), y.OtherExpected))
 	}
 	if y.Unsaid {
-		notes = append(notes, "One of your rooms is not linked to a home, so Settle assumes it is in your main home. "+
-			"If this is wrong, change the listing.")
+		notes = append(notes, "One of your listings does not give the type of property. "+
+			"Settle assumes that the room is in your main home. If this is wrong, edit the listing.")
 	}
 	return notes
 }
@@ -74,7 +75,8 @@ func TaxNotes(today Date) []string {
 		RuleText(today, "rent_a_room_requires", "rent_a_room_flats", "rent_a_room_receipts", "rent_a_room_part_year"),
 		RuleText(today, "council_tax"), RuleText(today, "capital_gains"),
 		"Settle works out your income from the nights that guests stay. " +
-			"For the Rent a Room scheme, use the amounts you were paid and the dates you were paid. This is not tax advice.",
+			"When you work out your tax under the Rent a Room scheme, use the actual amounts and dates of payments. " +
+			"This is not tax advice.",
 	}
 }
 

@@ -114,7 +114,7 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	if key, _ := DigestKey(e.Person, now); len(r.Chores) > 0 {
 		e.keys = append(e.keys, key)
 	}
-	e.Body = strings.Join(append(paragraphs, "Reply to this email to give us your answer. "+
+	e.Body = strings.Join(append(paragraphs, "If we have asked you a question, you can answer by replying to this email. "+
 		"You can also reply to ask us to stop sending these emails.\n"), "\n\n")
 	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(nil, e.keys, e.address)))
 	return e, names.err

@@ -73,7 +73,7 @@ func TallyOf(all []Notice, kind marketplace.TaskKind) (t Tally) {
 	return t
 }
 
-// String returns "Unanswered requests: 3 to phone, 31 emailed."
+// String returns "Unanswered requests: 3 waiting for a phone call, 31 emailed."
 func (t Tally) String() string {
 	var parts []string
 	add := func(n int, what string) {
@@ -81,11 +81,11 @@ func (t Tally) String() string {
 			parts = append(parts, fmt.Sprint(n, " ", what))
 		}
 	}
-	add(t.ToPhone, "to phone")
+	add(t.ToPhone, "waiting for a phone call")
 	add(t.Emailed, "emailed")
 	add(t.Phoned, "phoned")
 	add(t.Waiting, "waiting to be emailed")
-	add(t.InSettle, "for leads to answer")
+	add(t.InSettle, "waiting for a lead to answer")
 	return "Unanswered requests: " + cmp.Or(strings.Join(parts, ", "), "none") + "."
 }
 
@@ -122,7 +122,7 @@ func (n *Notice) Status(now marketplace.Instant) string {
 	case n.Call != "":
 		return "Please phone"
 	case n.OfTrust:
-		return "For leads to answer"
+		return "A lead needs to answer"
 	case n.State == Waiting:
 		return "Email waiting to be sent"
 	}

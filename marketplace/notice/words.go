@@ -68,7 +68,7 @@ func (n *Notice) paragraph(now marketplace.Instant) string {
 	lines := []string{n.wording().opening, ""}
 	add := func(label, value string) { lines = append(lines, label+": "+value) }
 	if n.Room.IsZero() {
-		add("Help", n.Help.Label())
+		add("Type of help", n.Help.Label())
 	} else {
 		add("Room", typed(n.RoomTitle))
 		add("Dates", withNights(n.Dates))
@@ -85,12 +85,12 @@ func (n *Notice) paragraph(now marketplace.Instant) string {
 	}
 	lands := n.Lands > now && n.Stage != Cancelled && n.Stage != Withdrawn || n.Key.Kind == kindMoved
 	if !n.Meeting.IsZero() && (n.Meeting != n.Lands || !lands) {
-		add("Planned for", n.Meeting.String())
+		add("Date and time", n.Meeting.String())
 	}
 	if lands {
-		add("Landing", n.landing())
+		add("Flight lands", n.landing())
 	}
-	add("Lead", strings.TrimPrefix(typed(n.LeadName)+", "+typed(n.LeadOrgName), ", "))
+	add("Recruitment lead", strings.TrimPrefix(typed(n.LeadName)+", "+typed(n.LeadOrgName), ", "))
 	add("Reference", reference(n.ID))
 	if n.NeedsAnswer() {
 		lines = append(lines, "", n.howToAnswer(now))
@@ -119,7 +119,7 @@ func (n *Notice) howToAnswer(now marketplace.Instant) string {
 	if n.Due < now {
 		when = "Please answer as soon as you can. We may also have asked someone else."
 	}
-	how := " Reply with yes or no, and a lead will record your answer."
+	how := " Reply with “yes” or “no”, and a recruitment lead will record your answer."
 	if n.UsesSettle && !n.Contact.LeadsAnswer {
 		how = " Open Settle and select Accept or Decline."
 	}
@@ -137,10 +137,10 @@ func (c *Chore) paragraph() string {
 	case marketplace.TaskRenewCheck:
 		return fmt.Sprintf("A safety check for your room %s expires on %s. Please tell us the date of the new check.", title, by)
 	case marketplace.TaskRightToRent:
-		return fmt.Sprintf("Please check your guest's right to rent before they move into %s on %s. Your lead can help. "+
-			"Do not email any documents.\nReference: %s", title, by, reference(c.Key.About))
+		return fmt.Sprintf("Please check your guest's right to rent before they move into %s on %s. "+
+			"The recruitment lead can help. Do not email any documents.\nReference: %s", title, by, reference(c.Key.About))
 	case TaskConfirmOffer:
-		return fmt.Sprintf("Is your volunteering offer %s still available? Please confirm before %s.", title, by)
+		return fmt.Sprintf("Are you still available to help with %s? Please confirm before %s.", title, by)
 	case TaskTelephone:
 		return fmt.Sprintf("You have %s to make. Open the call sheet in Settle.", plural.Of(c.Count, "phone call"))
 	}

@@ -94,7 +94,7 @@ func (d *document) topic(key string, facts ...string) {
 
 func (d *document) firstWeek() {
 	d.page(pageWeek)
-	d.say("Anything marked “suggested” is not an appointment, so you can do it on another day.")
+	d.say("Activities marked “suggested” are not appointments, so you can do them on another day.")
 	events, first := d.agenda(), d.Arrival.At.Date()
 	last := first + 7
 	for _, e := range events {
@@ -213,16 +213,16 @@ func (d *document) rights() {
 	if d.needsRentCheck() {
 		d.say("Your host must check your right to rent. " + marketplace.RuleText(today, "right_to_rent_how"))
 	}
-	d.say("These rules apply if the home has gas. "+marketplace.RuleText(today, "gas_record"), marketplace.RuleText(today, "television"))
+	d.say("If the home has gas, these gas safety rules apply. "+marketplace.RuleText(today, "gas_record"), marketplace.RuleText(today, "television"))
 	d.heading = "The information we keep about you"
 	d.say(fmt.Sprintf("%s keeps your name, contact details, flight details, needs, answers to our questions and private "+
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
-		"If a different time limit applied when we recorded it, we use that limit instead.", d.Facts.OrgName, d.Facts.KeptDays),
+		"If our time limit was different when we recorded your information, we use that earlier limit.", d.Facts.OrgName, d.Facts.KeptDays),
 		"We keep your name on a booking for 1 year after your stay. "+
-			"If your host records when your permission to stay ends, we keep that date for the same time. "+
-			"We keep messages for 1 year.",
-		"After that, we keep some information without your name. This is your workplace, staff group, arrival details, "+
-			"budget, dates, rent, who paid the rent and other checklist items.",
+			"Your host may record the date that your permission to stay in the UK ends. "+
+			"We also keep that date for 1 year after your stay. We keep messages for 1 year.",
+		"After that, we keep some information without your name. We keep your workplace, staff group, arrival details, "+
+			"budget and other checklist items. We also keep the dates of your stay, the rent and who paid it.",
 		"Ask your recruitment lead if you want to see, correct or erase your information.")
 }
 

@@ -46,12 +46,12 @@ func (e event) line() string {
 // twelve events at most.
 var calendarSteps = []event{
 	{key: "home_called", title: "Get a UK SIM card", kind: shopErrand},
-	{key: "checkin_1", title: "Catch-up about your first night"},
+	{key: "checkin_1", title: "Chat about how your first night went"},
 	{key: "shops_transport", title: "Practise your journey to work and find your local shops", kind: shopErrand},
 	{key: "bank", title: "Open a bank account", kind: officeErrand},
 	{key: "ni_number", title: "Apply for a National Insurance number", kind: officeErrand},
 	{key: "gp", title: "Register with a GP", kind: officeErrand},
-	{key: "checkin_7", title: "Catch-up about your first week"},
+	{key: "checkin_7", title: "Chat about how your first week went"},
 	{key: "tour", title: "Look around the town"},
 	{key: "induction", title: "Induction at the trust"},
 	{key: "guardian_met", title: "Meet the Freedom to Speak Up guardian"},
@@ -180,7 +180,7 @@ func (p *Pack) agenda() (all []event) {
 	local := p.Arrival.At.Time().In(marketplace.London)
 	if _, change := local.ZoneBounds(); !change.IsZero() && change.IsDST() != local.IsDST() {
 		way := map[bool]string{true: "forward", false: "back"}[change.IsDST()]
-		all = append(all, event{title: "UK clocks go " + way + " 1 hour early this morning", day: marketplace.DateOf(change)})
+		all = append(all, event{title: "UK clocks go " + way + " by 1 hour today, in the early morning", day: marketplace.DateOf(change)})
 	}
 	for _, s := range p.stays {
 		if s.Dates.From > lands {

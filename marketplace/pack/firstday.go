@@ -46,7 +46,7 @@ func (d *document) whoMeetsYou() {
 			d.say("We do not have their phone number yet. Ask your recruitment lead for it before you fly.")
 		}
 	case a.PickupArranged:
-		d.stress("Use the travel arrangements you agreed with your recruitment lead to get from the airport.")
+		d.stress("To travel from the airport, follow the plan you agreed with your recruitment lead.")
 	default:
 		d.stress("We have not yet arranged for anyone to meet you.")
 		d.say("Before you fly, ask your recruitment lead how to get to your room.")
@@ -156,14 +156,14 @@ func (d *document) whatYouPay() {
 		if len(d.stays) > 1 {
 			rent = "The rent for “" + s.RoomTitle + "” is "
 		}
-		d.say(join(" ", rent+s.Fold.Rents()+", or "+s.Total.String()+" for the whole stay.", s.included()))
+		d.say(join(" ", rent+s.Fold.Rents()+". The total for your stay is "+s.Total.String()+".", s.included()))
 		d.stress(s.pay.ForGuest()...)
 		d.say(join(" ", s.pay.DepositForGuest(), s.openPayment()))
 	}
 }
 
 func (s *stay) included() string {
-	text := labelled("It includes ", andList(s.Fold.Included.Names()))
+	text := labelled("The rent includes ", andList(s.Fold.Included.Names()))
 	if text != "" {
 		text += "."
 	}

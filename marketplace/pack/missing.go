@@ -20,7 +20,7 @@ type Missing struct {
 func (p *Pack) Missing() (all []Missing) {
 	if p.Arrival.Closed {
 		return []Missing{{Code: "closed", Label: "Closed", Text: "This arrival’s record is closed. " +
-			"The pack says that the plans no longer apply, and the calendar file cancels their events."}}
+			"The pack says that the plans no longer apply. The calendar file marks all their events as cancelled."}}
 	}
 	return slices.Concat(p.missingTravel(), p.missingBeds(), p.missingWork(), p.missingText())
 }
@@ -56,8 +56,9 @@ func (p *Pack) missingTravel() (all missingList) {
 	if p.flies() {
 		driver := p.acceptedPickup()
 		all.add(!p.timed(), "landing_time", "Landing time",
-			"The landing time is recorded as 12:00, which may mean that no time was entered. The pack leaves it out. "+
-				"Enter the time on the ticket, or confirm that the flight lands at 12:00.")
+			"The landing time is recorded as 12:00, which may mean that no time was entered. "+
+				"The pack does not show this time. Enter the landing time from their ticket, or confirm that the flight "+
+				"lands at 12:00.")
 		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", "Nobody has agreed to meet them at the airport yet.")
 		all.add(driver != nil && driver.State == marketplace.PairingAccepted && driver.VolunteerPhone == "",
 			"driver_phone", "Driver’s number", "The driver has not given a phone number yet.")
@@ -76,10 +77,10 @@ func (p *Pack) missingBeds() (all missingList) {
 		all.add(p.address(&s) == "", "address", "Address", "The address of “"+s.RoomTitle+"” is not available on this "+
 			"computer. Ask the host for the address and add it to this pack.")
 		all.add(s.inHome() && s.room.Facts.Household.Adults == 0, "household", "Household", "The listing for “"+s.RoomTitle+"” does not say who lives there. Ask the host to add this.")
-		all.add(!s.pay.Recorded(), "payer", "Who pays", "Nobody has recorded who pays for “"+s.RoomTitle+
+		all.add(!s.pay.Recorded(), "payer", "Who pays", "Nobody has recorded who pays the rent for “"+s.RoomTitle+
 			"”. Record this on the booking, or set who usually pays at your trust.")
-		all.add(s.pay.WhenIsOpen(), "payment_time", "When to pay", "Nobody has recorded when the guest needs to pay for “"+
-			s.RoomTitle+"”.")
+		all.add(s.pay.WhenIsOpen(), "payment_time", "When to pay", "Nobody has recorded when the guest needs to pay the "+
+			"rent for “"+s.RoomTitle+"”.")
 	}
 	return all
 }
@@ -98,9 +99,10 @@ func (p *Pack) missingWork() (all missingList) {
 
 func (p *Pack) missingText() (all missingList) {
 	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s number",
-		"There is no phone number for your Freedom to Speak Up guardian. The guardian or your Settle registrar can add it on the Speak up page.")
-	all.addShared(p.written("visa") == nil, "visa_text", "Text about visas", "Your trust has not added any pack text about "+
-		"whether speaking up affects a visa.")
+		"There is no phone number for your Freedom to Speak Up guardian. "+
+			"The guardian or your Settle registrar (who manages access) can add it on the Speak up page.")
+	all.addShared(p.written("visa") == nil, "visa_text", "Text about visas", "The pack does not say whether speaking up "+
+		"affects a visa. Your trust can add this to the pack text.")
 	all.addShared(!slices.Equal(p.contacts, p.forPDF().contacts), "directory_text", "Directory text",
 		"Some text from the directory cannot be shown in a PDF. To include it, save the pack as a web page.")
 	all.addShared(p.unprintableName() != "", "name", "Name", "The name "+p.greetedAs()+" cannot be shown in a PDF, so it "+

@@ -38,8 +38,8 @@ var Topics = []Topic{
 		Key: "packing", Page: pageTravel, Heading: "What to pack", Hint: "Say what clothes to pack for the weather, and " +
 			"what else to bring.",
 		text: "From October to March it is cold and gets dark early. You will need a warm coat, a hat and gloves. " +
-			"It can rain at any time of year, so bring a waterproof jacket and shoes.\n" +
-			"Keep a coat, your documents, any medicines and this pack in your hand luggage. Bring an adapter for UK plug sockets.",
+			"It can rain at any time of year, so bring a waterproof jacket and waterproof shoes.\nKeep a coat, your " +
+			"documents, any medicines and this pack in your hand luggage. Bring an adapter for UK plug sockets.",
 	},
 	{
 		Key: "meeting", Page: pageTravel, Heading: "Where to meet", Hint: "Describe the meeting point. " +
@@ -56,11 +56,12 @@ var Topics = []Topic{
 
 	{
 		Key: "sim", Page: pageWeek, Heading: "Get a UK phone number", Hint: "Say where to get a SIM card.",
-		text: "Do this first, because your bank, doctor and manager will ask for your number. You can buy a pay-as-you-go SIM card at a supermarket. Your phone must be unlocked.",
+		text: "Do this first, because your bank, doctor and manager will ask for your number. " +
+			"You can buy a pay-as-you-go SIM card at a supermarket. Your phone must be unlocked, so that it works on any network.",
 	},
 	{
-		Key: "bank", Page: pageWeek, Heading: "Open a bank account", Hint: "List the banks that accept the trust’s letter, " +
-			"and the documents to take.",
+		Key: "bank", Page: pageWeek, Heading: "Open a bank account", Hint: "List the banks that accept a letter from the " +
+			"trust, and say which documents to take.",
 		text: "Apply early, because it can take 2 weeks to open an account. Take your passport. " +
 			"Ask your recruitment lead for a letter that confirms your job and your address.",
 	},
@@ -84,12 +85,13 @@ var Topics = []Topic{
 	},
 	{
 		Key: "wrong_work", Page: pageWrong, Heading: "Problems at work", Hint: "Say who they can talk to, as well as their manager.",
-		text: "Speak to your manager or your pastoral support contact. If you are asked to do something that you have not been trained to do, tell the person who asked you.",
+		text: "Speak to your manager or your pastoral support contact. " +
+			"If someone asks you to do a task that you are not trained for, tell them that you have not had the training.",
 	},
 	{
 		Key: "harassment", Page: pageWrong, Heading: "If you are bullied or harassed", Hint: "Explain how to report " +
 			"bullying or harassment, and what happens next.",
-		text: "Nobody has the right to bully or harass you, including colleagues, patients and hosts. " +
+		text: "Nobody has the right to bully or harass you. This applies to colleagues, patients and hosts. " +
 			"Write down what happened, when it happened and who saw it. " +
 			"Then tell someone named in this pack, a union or the Freedom to Speak Up guardian.",
 	},
@@ -101,8 +103,8 @@ var Topics = []Topic{
 	},
 	{
 		Key: "visa", Page: pageWrong, Heading: "Speaking up and your visa",
-		Hint: "Add this text only if your trust can make the promise. For example: “Speaking up will not affect your visa " +
-			"or our sponsorship of it.”",
+		Hint: "Only add this text if your trust can promise that it is true. " +
+			"For example: “Speaking up will not affect your visa or our sponsorship of it.”",
 	},
 
 	{
@@ -118,7 +120,8 @@ var Topics = []Topic{
 	{
 		Key: "transport", Page: pageAround, Heading: "Getting around", Hint: "Give details of buses to each hospital, " +
 			"staff tickets and how to get home after a late shift.",
-		text: "Traffic drives on the left. Practise your journey to work before your first day. Check the time of the last bus before you work a late shift.",
+		text: "In the UK, people drive on the left. Practise your journey to work before your first day. " +
+			"Check the time of the last bus before you work a late shift.",
 	},
 	{Key: "networks", Page: pageAround, Heading: "Staff networks and communities", Hint: "List the groups that staff can " +
 		"join, and where and when they meet."},

@@ -26,8 +26,8 @@ func (c SetDefault) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	switch latest := LatestDefault(facts); {
 	case !c.Terms.Until.IsZero():
-		return nil, marketplace.Errorf(marketplace.Invalid, "You cannot set an end date for a default. "+
-			"Enter the number of nights the trust pays for instead.").On("until")
+		return nil, marketplace.Errorf(marketplace.Invalid, "The trust’s default arrangement cannot have an end date. "+
+			"Enter the number of nights that the trust pays for instead.").On("until")
 	case !fact.From.Valid():
 		return nil, marketplace.Errorf(marketplace.Invalid, "Enter a date between 2000 and 2199.").On("from")
 	case latest.From <= fact.From && latest.Terms == c.Terms:
@@ -52,7 +52,7 @@ func (c Set) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	i := slices.IndexFunc(room.Bookings, func(b *marketplace.Booking) bool { return b.ID == c.Booking })
 	if i < 0 {
 		return nil, marketplace.Errorf(marketplace.NotFound, "This computer has not received this booking yet. "+
-			"Try again after it next connects.")
+			"Connect to the other computers, then try again.")
 	}
 	b := room.Bookings[i]
 	fact := marketplace.PaymentSet{Org: b.Facts.GuestOrg, Booking: b.ID, Terms: c.Terms, Deposit: c.Deposit}
@@ -68,8 +68,8 @@ func (c Set) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	case c.Deposit < 0 || c.Deposit > most && c.Deposit != was.Deposit:
 		return nil, marketplace.Errorf(marketplace.Invalid, "The deposit must be between £0 and %s (the rent for %s).", most, limit).On("deposit")
 	case !c.Terms.Until.IsZero() && c.Terms.Until < first:
-		return nil, marketplace.Errorf(marketplace.Invalid, "The last night the trust pays for must be on or after the "+
-			"first night of the stay (%s).", first.Long()).On("until")
+		return nil, marketplace.Errorf(marketplace.Invalid, "The trust cannot stop paying before the stay starts. "+
+			"Enter a last night on or after %s.", first.Long()).On("until")
 	}
 	return []marketplace.Draft{{Fact: &fact}}, nil
 }

@@ -24,7 +24,7 @@ func (m *Month) Unchecked() (all []Line) {
 // Warnings says why the total may be too low.
 func (m *Month) Warnings() (all []string) {
 	if n := len(m.Unrecorded); n > 0 {
-		all = append(all, plural.Count(n, "stay is", "stays are")+" not included because nobody has recorded who pays.")
+		all = append(all, plural.Count(n, "stay is", "stays are")+" not included because nobody has recorded who pays the rent.")
 	}
 	if n := len(m.Unchecked()); n > 0 {
 		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because nobody has recorded that the "+
@@ -52,8 +52,8 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 		Sections: []report.Section{{Heading: "By host", Table: m.hostTable()}, {Heading: "By stay", Table: m.stayTable()}},
 		Notes: append(m.Warnings(),
 			"“Owed” is the rent for nights that guests have already stayed. It includes any rent that guests pay through the trust.",
-			"“Booked” is not included in “Owed”. It covers future nights, and stays where the guest’s arrival has not been "+
-				"recorded.",
+			"“Booked” is the rent for future nights, and for stays where the guest’s arrival has not been recorded. "+
+				"It is not included in “Owed”.",
 			"Settle does not make payments or track what you have already paid. "+
 				"This file includes people’s names, so only share it with your finance team."),
 	}

@@ -109,7 +109,7 @@ func DescribeDefault(d marketplace.PaymentDefaultSet) string {
 	terms := "The " + guest + "."
 	switch {
 	case t.Payer == marketplace.PayerUnset:
-		terms = "There is no default."
+		terms = "No default has been set for who pays the rent."
 	case t.Payer == marketplace.PayerTrust && t.Nights == 0:
 		terms = "The trust pays for the whole stay."
 	case t.Payer == marketplace.PayerTrust:

@@ -24,11 +24,12 @@ func AreaFor(ref *assets.Reference, outcode, named string) (area, warning string
 	switch {
 	case !known && ref.OutsideEngland(outcode):
 		return "", "", marketplace.Errorf(marketplace.Refused, "%s is outside England, so Settle has no rent cap for it. "+
-			"Check the postcode, or ask your coordinator to add a rental area for it.", outcode).On("outcode")
+			"Check the postcode, or ask your coordinator to add a rental area for this postcode.", outcode).On("outcode")
 	case area == "":
 		return "", "", invalid("area", "Settle cannot find the rental area for %s. Check the postcode, or choose the rental area.", outcode)
 	case !known:
-		warning = fmt.Sprintf("Settle cannot find the rental area for %s. Your coordinator will be asked to check it.", outcode)
+		warning = fmt.Sprintf("Settle cannot find the rental area for %s. Your coordinator will be asked to check the area "+
+			"you chose.", outcode)
 	case area != mapped.Area && area == suggested.Area:
 		warning = fmt.Sprintf("%s is in the %s rental area, which has no rent cap yet. "+
 			"Settle will use the cap for %s until your coordinator checks this room.",
@@ -67,7 +68,7 @@ func UnknownArea(areas []string, typed string) error {
 	if similar := written.Closest(typed, areas, 3); len(similar) > 0 {
 		advice = "Did you mean " + strings.Join(similar, " or ") + "?"
 	}
-	return invalid("area", "The rent cap has no rental area called %.80q. %s", typed, advice)
+	return invalid("area", "There is no rental area called %.80q. %s", typed, advice)
 }
 
 // SetArea corrects the rental area of a postcode district. Rooms that are already listed keep theirs.

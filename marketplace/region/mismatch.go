@@ -68,11 +68,12 @@ func Mismatches(ref *assets.Reference, policy *marketplace.Cap, rooms []Room, co
 func (m Mismatch) Reason() string {
 	switch {
 	case m.Expected.Area == "":
-		return fmt.Sprintf("This room is listed in %s, but Settle cannot find the rental area for %s.", m.Area, m.Outcode)
+		return fmt.Sprintf("This room is listed in the %s rental area, but Settle cannot find the rental area for %s.", m.Area, m.Outcode)
 	case m.Expected.Second == m.Area:
-		return fmt.Sprintf("This room is listed in %s. That may be right, but %s is mainly in %s.", m.Area, m.Outcode, m.Expected.Area)
+		return fmt.Sprintf("This room is listed in the %s rental area. This may be correct, but most of %s is in the %s "+
+			"rental area.", m.Area, m.Outcode, m.Expected.Area)
 	}
-	return fmt.Sprintf("This room is listed in %s, but the rental area for %s is %s.", m.Area, m.Outcode, m.Expected.Area)
+	return fmt.Sprintf("This room is listed in the %s rental area, but %s is in the %s rental area.", m.Area, m.Outcode, m.Expected.Area)
 }
 
 func (r Room) confirmation() *marketplace.AreaConfirmed {

@@ -33,7 +33,8 @@ func NewWorkplace(ref *assets.Reference, site assets.Site) (SaveWorkplace, error
 			continue
 		}
 		if other.Postcode != site.Postcode {
-			return SaveWorkplace{}, invalid("name", "%s is already listed at %s. Change that workplace, or use a different name.", other.Name, other.Postcode)
+			return SaveWorkplace{}, invalid("name", "There is already a workplace called %s, with the postcode %s. "+
+				"Edit that workplace, or use a different name.", other.Name, other.Postcode)
 		}
 		site.Code = other.Code
 	}

@@ -79,8 +79,8 @@ func Propose(ref *assets.Reference, versions []marketplace.CapPolicy, c Change) 
 	var base marketplace.CapPolicy
 	if later := slices.IndexFunc(versions, func(v marketplace.CapPolicy) bool { return v.From <= c.From }); later >= 0 {
 		if later > 0 {
-			p.note("A new rent cap is due to start on %s. To include this change in that cap, make the change again with "+
-				"that start date.",
+			p.note("Another rent cap is due to start on %s. It will not include this change. "+
+				"To include it, make the same change again with that start date.",
 				versions[later-1].From.Long())
 		}
 		base, versions = versions[later], versions[later+1:]
@@ -186,7 +186,7 @@ func (p *Proposal) enterAverages(c Change) error {
 		case !ok && !average.New:
 			return region.UnknownArea(p.areaNames(), name)
 		case average.Week < leastAverage || average.Week > mostAverage:
-			return invalid("average", "The average for %.80s must be between %s and %s a week. You entered %s.", name, leastAverage, mostAverage, average.Week)
+			return invalid("average", "The average rent for %.80s must be between %s and %s a week. You entered %s.", name, leastAverage, mostAverage, average.Week)
 		}
 		p.areas[name], entered, known = marketplace.CapArea{Area: name, Average: average.Week}, append(entered, name), append(known, name)
 	}

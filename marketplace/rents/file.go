@@ -118,10 +118,10 @@ func (p *Proposal) describeFile(f *File, kept, missing []string) {
 		p.note("Settle has assumed that amounts are %s unless they say “week” or “month”.", period)
 	}
 	if kept, _ = p.ref.AreasLocalFirst(kept); len(kept) > 0 {
-		p.note("These areas will not change, because a coordinator entered or raised their averages: %s. "+
+		p.note("A coordinator entered or raised the average rents for %s, so these will not change. "+
 			"To use the new rates instead, choose the option to replace those averages.", someOf(kept))
 	}
 	if missing, _ = p.ref.AreasLocalFirst(missing); len(missing) > 0 {
-		p.note("These areas will not change, because the file has no rent for them: %s.", someOf(missing))
+		p.note("The file has no rent for %s, so the average rent there will not change.", someOf(missing))
 	}
 }

@@ -13,8 +13,8 @@ import (
 func CautionFor(policy *marketplace.Cap) string {
 	for _, area := range policy.Areas {
 		if !isEntered(area) && area.Effective <= lastFrozenRates {
-			return "The built-in averages are estimates from rents up to September 2023, so they are probably too low. " +
-				"A coordinator can enter local averages or raise them all by a percentage."
+			return "Settle’s built-in average rents are estimates based on rents up to September 2023, so they are " +
+				"probably too low. A coordinator can enter local averages or raise them all by a percentage."
 		}
 	}
 	return ""

@@ -51,12 +51,12 @@ func (s Shortfall) Words() (title, detail, action string) {
 	if s.Lost {
 		return "Some rental areas are missing from the rent cap that starts on " + s.From.Long(),
 			"This can happen if someone sets the cap using an older version of Settle. " +
-				"Restore the areas and their averages so that hosts can list rooms there.",
+				"Restore the areas and their average rents so that hosts can list rooms there.",
 			"Restore the missing areas"
 	}
 	return "The rent cap does not cover all of England yet",
-		"Add the other rental areas so that every new room gets the right cap. Your current averages will not change.",
-		"Add England’s other areas"
+		"Add the other rental areas so that every new room gets the right cap. Your current average rents will not change.",
+		"Add the other areas"
 }
 
 // Decide implements [marketplace.Command].

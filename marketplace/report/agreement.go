@@ -64,7 +64,7 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 }
 
 func rentClauses(b *marketplace.BookingDetail, pay Payment) []string {
-	all := []string{fmt.Sprintf("The rent is %s, which is %s for the whole stay. It includes: %s.",
+	all := []string{fmt.Sprintf("The rent is %s. The total for the stay is %s. The rent includes %s.",
 		b.Fold.Rents(), b.Total, cmp.Or(strings.Join(b.Fold.Included.Names(), ", "), longBlank))}
 	if all = append(all, pay.Sentences...); len(pay.Sentences) == 0 {
 		all = append(all, "The rent is paid by "+longBlank+" to "+longBlank+".")

@@ -10,9 +10,10 @@ import (
 )
 
 // HelpCounted explains the figures of help.
-const HelpCounted = "One-off help, such as a pickup, is counted once it is marked as done, using the date it was arranged " +
-	"for. Ongoing help, such as a buddy or mentor, is counted once, on the date of the first recorded contact. " +
-	"The figures do not include psychological support, help with worship or help with no recorded type."
+const HelpCounted = "One-off help, such as a pickup, is counted when it is marked as done. " +
+	"It is counted under the date it was arranged for. Ongoing help, such as a buddy or mentor, is counted only once, on " +
+	"the date of the first recorded contact. The figures do not include psychological support, help with worship or help " +
+	"with no recorded type."
 
 // HelpSuppressed explains the stars and the rounding in a published table of help.
 const HelpSuppressed = "A star (*) means the help was given to fewer than 8 people, or by only one volunteer. " +
@@ -90,7 +91,7 @@ func (h Help) WaitingNote() string {
 		return "Some help has been agreed but is not counted yet, because nobody has recorded that it took place."
 	}
 	return "Some help has been agreed but is not counted yet, because nobody has recorded that it took place. " +
-		"Number of people affected: " + h.PublishedWaiting().plain() + "."
+		"Number of people this applies to: " + h.PublishedWaiting().plain() + "."
 }
 
 // Withheld reports whether only stars and zeros are left of the help when it is shared.
@@ -142,7 +143,7 @@ func (h Help) Table() *Table {
 
 // Report returns the report of help given.
 func (h Help) Report() Report {
-	r := h.Scope.titled("Help given", h.Scope.period("All help so far")+h.Scope.scope("volunteers"))
+	r := h.Scope.titled("Help given", h.Scope.period("All dates")+h.Scope.scope("volunteers"))
 	return h.withSection(r, "")
 }
 

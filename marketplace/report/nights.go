@@ -139,15 +139,15 @@ func Nights(l Ledger) Report {
 	} else {
 		t.Rows = [][]Cell{figures(total)}
 	}
-	r := l.titled("Nights provided", l.period("All nights so far")+l.scope("hosts"))
+	r := l.titled("Nights provided", l.period("All dates")+l.scope("hosts"))
 	r.Notes = []string{
 		"“Nights slept” are nights that guests have stayed, up to the date of this report. " +
 			"“Nights planned” are future nights that have been agreed. " +
 			"If several people share a room, each night is counted once.",
-		"The saving is the area’s average rent for a room minus the agreed rent, for the nights slept. " +
+		"The saving is the area’s average rent for a room minus the agreed rent, for the nights that guests have stayed. " +
 			"The average comes from the rent cap that applied when the rent was set. " +
 			"It is estimated from the Local Housing Allowance, unless a coordinator entered or raised it. " +
-			"If the rent includes bills or meals, the extra amounts allowed for them are added to the average.",
+			"If the rent includes bills or meals, the rent cap’s extra amounts for these are added to the average.",
 	}
 	r.Sections = []Section{{Table: t}}
 	if late := l.Late(); late != "" {

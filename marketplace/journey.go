@@ -61,7 +61,7 @@ var JourneyDays = []string{DayStart, DayRegistration, DayChildren, DayHeard, Day
 // DayLabel names one of [JourneyDays].
 func DayLabel(key string) string {
 	return map[string]string{
-		DayStart: "First working day", DayRegistration: "Registration", DayChildren: "Children arrive", DayHeard: "Last heard from", DayAway: "Away until",
+		DayStart: "First working day", DayRegistration: "Registration", DayChildren: "Children arrive", DayHeard: "Date of last contact", DayAway: "Away until",
 	}[key]
 }
 

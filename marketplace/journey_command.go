@@ -34,7 +34,8 @@ func (a *Arrival) journeyDraft(sys *System, on Date, fact Fact, fields map[Field
 func (a *Arrival) sealAnew(v View, fact Fact, fields map[Field]string) ([]Draft, error) {
 	d := a.journeyDraft(v.System(), DateOf(v.Now()), fact, fields)
 	if len(fields) > 0 && d.DeleteAfter < DateOf(v.Now()) {
-		return nil, Errorf(Invalid, "You can no longer record private details for this person. %s only keeps them until %s.", a.Facts.Org, d.DeleteAfter.Long())
+		return nil, Errorf(Invalid, "You can no longer record private details for this person. "+
+			"%s could only keep these details until %s.", a.Facts.Org, d.DeleteAfter.Long())
 	}
 	if len(fields) > 0 && !a.Last.IsZero() {
 		if text, err := v.Text(a.Last); err != nil || len(text) == 0 || a.Erased {
@@ -108,7 +109,7 @@ func (c RecordAnswers) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if c.Buddy > WishNo {
-		return nil, Errorf(Invalid, "Select yes if they want a buddy, or no if they do not.").On("buddy")
+		return nil, Errorf(Invalid, "Select “Yes” if they want a buddy, or “No” if they do not.").On("buddy")
 	}
 	was, err := a.journey.readAnswers(v.Opened)
 	if err != nil {
@@ -282,7 +283,7 @@ func (c PlanNextHome) Decide(v View) ([]Draft, error) {
 		return nil, err
 	case !c.Home.valid():
 		return nil, Errorf(Invalid, "Select whether this person is looking for a home, has found one or does not need one. "+
-			"Then select a guarantor option.")
+			"Then select whether a guarantor has been asked or is needed.")
 	}
 	return []Draft{{Fact: &NextHomePlanned{Arrival: a.ID, Home: c.Home}}}, nil
 }

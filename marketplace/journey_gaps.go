@@ -267,14 +267,14 @@ func (j *Journey) StayLacks() (all []Lack) {
 	switch ends := "after " + j.StayEnds.Time().Format("2 January"); {
 	case due("next_home") && j.Home.State == HomeFound:
 		between := Range{max(j.StayEnds, j.Today), j.Home.From}
-		home.Label = count(between.Nights(), "night") + " without a bed before their next home"
+		home.Label = "no bed for " + count(between.Nights(), "night") + " before moving to their next home"
 		if j.Leads {
 			home.Way = findRoom("Find a room", []ID{j.Arrival}, between)
 		}
 	case due("next_home") && j.Home.State == HomeLooking:
 		home.Label = "still looking for a home " + ends
 	case due("next_home"):
-		home.Label = "no home " + ends
+		home.Label = "no home arranged " + ends
 	case j.chases("guarantor") && j.Home.Guarantor == GuarantorRefused:
 		home.Label = "guarantor refused"
 	}

@@ -62,7 +62,7 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		case g.All:
 			return Provided{ProvisionMissing, "No bed", ""}
 		default:
-			return Provided{ProvisionMissing, "Part booked", g.Words()}
+			return Provided{ProvisionMissing, "Partly booked", g.Words()}
 		}
 	}
 	other := slices.IndexFunc(gaps, func(g Gap) bool { return g.Kind != GapBed })
@@ -124,7 +124,7 @@ func (j *Journey) buddyProvided() Provided {
 	case j.Answers.Buddy == WishNo || j.Today > j.Lands.Date()+BuddyDays:
 		return providedNotNeeded
 	case j.Answers.Buddy == WishYes:
-		return Provided{ProvisionMissing, "No buddy", "Wants one"}
+		return Provided{ProvisionMissing, "No buddy", "Wants a buddy"}
 	}
 	return Provided{ProvisionMissing, "No buddy", ""}
 }
@@ -133,7 +133,7 @@ func (j *Journey) pastoralProvided() Provided {
 	tick, isTicked := j.ticked("named_pastoral", "Named")
 	switch who := j.Team[TeamPastoral]; {
 	case who.Gone:
-		return Provided{ProvisionMissing, "Nobody", "They have left"}
+		return Provided{ProvisionMissing, "Nobody", "Left this role"}
 	case who.Named:
 		return Provided{ProvisionDone, "Named", ""}
 	case isTicked:

@@ -288,7 +288,8 @@ func (c HandKeeper) Decide(v View) ([]Draft, error) {
 	sys, actor := v.System(), v.Actor()
 	if d := sys.Devices[r.Keeper]; actor.Device != r.Keeper && (d == nil || d.Person != actor.Person) {
 		return nil, Errorf(NotAllowed, "This room’s calendar is managed on someone else’s computer. "+
-			"Ask them to transfer the calendar. If their computer is lost, ask your Settle registrar to take over the calendar.")
+			"Ask them to transfer the calendar. If their computer is lost, ask your Settle registrar (who manages access) "+
+			"to take over the calendar.")
 	}
 	to, err := sys.nextKeeper(r.Keeper, c.To, "this room’s calendar")
 	if err != nil {
@@ -407,7 +408,7 @@ func (t Turn) Sentence(now Instant) string {
 			return ""
 		case t.Keeper.Revoked:
 			return "The computer that managed this room’s calendar has been removed. " +
-				"Ask your Settle registrar to choose another computer."
+				"Ask your Settle registrar (who manages access) to choose another computer."
 		}
 		return "Waiting for " + t.Keeper.Label() + seen(now, t.Keeper.Seen, t.Keeper.Linked) + "."
 	case WaitsForHost:

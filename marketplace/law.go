@@ -91,7 +91,7 @@ func tenure(supply Supply, p Premises, shared Shared, today Date) (occupier, not
 	case shared == SharedYes:
 		occupier, notice = ruleNote(today, "occupier_excluded"), ends("notice_fixed", "notice_excluded")
 	default:
-		occupier = LawNote{"Shared rooms have not been entered yet", "Ask the host which rooms are shared. " + RuleText(today, "occupier_excluded", "occupier_basic")}
+		occupier = LawNote{"The host has not said which rooms are shared", "Ask the host which rooms are shared. " + RuleText(today, "occupier_excluded", "occupier_basic")}
 		notice = ends("notice_fixed")
 		notice.Text += " After that, the notice period depends on which rooms are shared. The host has not entered this yet."
 	}
@@ -176,8 +176,8 @@ var premisesWords = []struct{ code, label string }{
 	{"annexe", "A separate annexe, or another flat in the same block"},
 	{"second-home", "A second home"},
 	{"student-hall", "A hall where mainly students live"},
-	{"licence", "Staff or other housing, on a licence"},
-	{"tenancy", "Staff or other housing, on a tenancy"},
+	{"licence", "Staff or other housing, with a licence agreement"},
+	{"tenancy", "Staff or other housing, with a tenancy agreement"},
 }
 
 // String returns the code of the premises in flags and JSON.
@@ -270,9 +270,10 @@ func (r *Room) declare(d Declaration, on Date) (Outcome, string) {
 func (d Declaration) check(s Supply, today Date) error {
 	switch {
 	case d.Premises != PremisesUnknown && !slices.Contains(s.Premises(), d.Premises):
-		return Errorf(Invalid, "%q cannot be used for this type of room. Choose one of %v.", d.Premises, s.Premises()).On("premises")
+		return Errorf(Invalid, "The property type %q cannot be used for this type of room. Choose one of these: %v.", d.Premises, s.Premises()).On("premises")
 	case !d.Since.IsZero() && (!d.Since.Valid() || d.Since > today):
-		return Errorf(Invalid, "The date of the change must be today or in the past. Leave it empty if this has always been the case.").On("since")
+		return Errorf(Invalid, "The date of the change must be today or in the past. "+
+			"Leave it empty if the type of property has never changed.").On("since")
 	}
 	return nil
 }
@@ -304,10 +305,11 @@ func (c DeclareRoom) Decide(v View) ([]Draft, error) {
 func (r *Room) Undeclared() []string {
 	var missing []string
 	if r.Declared().Premises == PremisesUnknown {
-		missing = append(missing, "The type of home or housing")
+		missing = append(missing, "The type of property")
 	}
 	if r.Facts.Supply == SupplyHome && !r.Declared().Consents {
-		missing = append(missing, "Confirmation that any lender, freeholder or landlord agrees, and the insurer has been told")
+		missing = append(missing, "Confirmation that any lender, freeholder or landlord has given permission, and that the "+
+			"insurer has been told")
 	}
 	return missing
 }

@@ -133,11 +133,11 @@ func (m MailRequest) lines() []string {
 		guest = "a colleague"
 	}
 	if m.People > 1 {
-		guest = fmt.Sprintf("%s and %d more", guest, m.People-1)
+		guest += " and " + count(m.People-1, "other guest")
 	}
 	return []string{
 		greeting, "",
-		fmt.Sprintf("Can %s stay in your room “%s” from %s (%s), at %s?", guest, m.Room, m.Dates, count(m.Dates.Nights(), "night"), m.Week.Week()), "",
+		fmt.Sprintf("Can %s stay in your room “%s” from %s (%s)? The rent would be %s.", guest, m.Room, m.Dates, count(m.Dates.Nights(), "night"), m.Week.Week()), "",
 		fmt.Sprintf("Please answer by %s. Open Settle and select Accept or Decline. "+
 			"You can also reply to this message or phone me, and I will record your answer.", m.Deadline), "",
 		"Nobody will see your address until you accept and we confirm the booking.", "",

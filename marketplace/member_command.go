@@ -166,8 +166,8 @@ func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 		return nil, nil
 	}
 	if p.Roles.Has(RoleRegistrar) && !c.Roles.Has(RoleRegistrar) && sys.Registrars() == 1 {
-		return nil, Errorf(Refused, "This person is the only registrar, and the system must have one. "+
-			"Make someone else a registrar first.").On("roles")
+		return nil, Errorf(Refused, "This person is the only Settle registrar (who manages access), and the system must "+
+			"have one. Make someone else a registrar first.").On("roles")
 	}
 	var until, gone []Ref
 	for id, d := range sys.Devices {
@@ -233,8 +233,8 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) or a coordinator can remove another "+
 			"person’s computer. Ask one of them.")
 	case sys.lastOfRegistrars(d):
-		return nil, Errorf(Refused, "You cannot remove the only computer that belongs to a registrar. "+
-			"Invite another registrar first.")
+		return nil, Errorf(Refused, "You cannot remove this computer, because no other computer belongs to a Settle "+
+			"registrar (who manages access). Invite another registrar first.")
 	}
 	last, successors := v.Head(c.Device), sys.SuccessorsOf(c.Device)
 	if c.Device == actor.Device {
@@ -242,12 +242,12 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 	}
 	if c.LastGood != nil {
 		if *c.LastGood > last {
-			return nil, Errorf(Invalid, "Settle has only received changes up to number %d from that computer. "+
+			return nil, Errorf(Invalid, "The last change that Settle received from that computer is number %d. "+
 				"Enter that number or a lower one.", last).On("last_good")
 		}
 		if c.Device == actor.Device && *c.LastGood < last {
 			return nil, Errorf(Refused, "You cannot discard this computer’s changes while you are using it. "+
-				"Remove it from another computer instead.")
+				"Use a different computer to remove this one.")
 		}
 		if *c.LastGood < v.Head(c.Device) {
 			successors = nil
@@ -270,8 +270,8 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 				return []Draft{{Fact: &MemberDated{Of: r.Ref, Since: c.Since}}}, nil // only the date changes
 			}
 		}
-		return nil, Errorf(Refused, "This computer has already been removed. Settle keeps the first %d changes it made and "+
-			"ignores the rest.", d.LastGood)
+		return nil, Errorf(Refused, "That computer has already been removed. Settle keeps the first %d changes made on it "+
+			"and ignores any later ones.", d.LastGood)
 	}
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberRevokedV2{Device: c.Device, LastGood: last, Reason: c.Reason, Successors: successors}}}
 	if c.Device == actor.Device || c.LastGood != nil && c.Since.IsZero() {

@@ -122,8 +122,8 @@ func (c TakeBack) people(v View, written []*Entry) (drafts []Draft, err error) {
 	return drafts, nil
 }
 
-var errMemberInUse = Errorf(Changed, "Settle has kept this person because they were invited, or had a room or offer added, "+
-	"after the import.")
+var errMemberInUse = Errorf(Changed, "Settle has not removed this person. Since the import, they have been invited, or a "+
+	"room or offer has been added for them.")
 
 func (c TakeBack) removeMember(v View, p *Person, _ *Entry) ([]Draft, error) {
 	sys := v.System()

@@ -384,8 +384,8 @@ type WriteAgain struct {
 // Decide implements [Command].
 func (c WriteAgain) Decide(v View) ([]Draft, error) {
 	if !v.System().AnswersFor(v.Actor(), c.Device) {
-		return nil, Errorf(Invalid, "You can only do this for your own computer, or for someone you are the lead for. "+
-			"Choose a computer named in today’s tasks.")
+		return nil, Errorf(Invalid, "You can only restore changes made on your own computer, or by someone in an "+
+			"organisation you are responsible for. Choose a computer named in today’s tasks.")
 	}
 	return nil, nil
 }

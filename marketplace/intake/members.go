@@ -135,7 +135,7 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 		}
 	case slices.ContainsFunc(namesakes, func(m *marketplace.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
 		r.fail("email", "This computer cannot check the email address for %s yet. "+
-			"Share changes with a lead’s computer, then try again.", short(c.Name))
+			"Share changes with a recruitment lead’s computer, then try again.", short(c.Name))
 	case c.Email == "" && len(namesakes) > 1:
 		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(namesakes), short(c.Name))
 	case len(l.emails[wordsOf(c.Name)]) <= 1:
@@ -186,7 +186,7 @@ func (r *reader) roles() (roles marketplace.Roles) {
 		case "both":
 			roles |= marketplace.ImportedRoles
 		default:
-			r.fail("roles", "You cannot give someone the role “%s” by importing a list. Enter host, volunteer or both.", short(part))
+			r.fail("roles", "You cannot give someone the role “%s” by importing a list. Enter “host”, “volunteer” or both roles.", short(part))
 		}
 	}
 	if roles == 0 {

@@ -42,7 +42,7 @@ func (m Mapping) Check(t *Table, columns []Column) error { return m.check(t, col
 func (m Mapping) check(t *Table, columns []Column, all map[string]string) error {
 	for key, i := range m {
 		if i < 0 || i >= len(t.Header) {
-			return invalid("%s does not have a column %d, which was selected for “%s”. Select the columns again.", t.Name, i+1, labelOf(columns, fieldOf(key)))
+			return invalid("%s has no column %d, but that column was selected for “%s”. Select the columns again.", t.Name, i+1, labelOf(columns, fieldOf(key)))
 		}
 	}
 	for _, c := range m.Missing(columns) {

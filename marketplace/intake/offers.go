@@ -53,8 +53,8 @@ func Volunteers(members []marketplace.MemberRow) func(name, org string) (marketp
 	return func(name, org string) (marketplace.ID, error) {
 		switch ids := known[who{wordsOf(name), org}]; len(ids) {
 		case 0:
-			return marketplace.ID{}, invalid("There is no member called %q at %s. Import the list as hosts and volunteers "+
-				"first, then import it again as offers.", short(name), short(org))
+			return marketplace.ID{}, invalid("There is no member called %q at %s. Import this list as “hosts and "+
+				"volunteers” first, then import it again to add the offers.", short(name), short(org))
 		case 1:
 			return ids[0], nil
 		default:
@@ -112,7 +112,7 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	title := r.text("title")
 	if kind := r.text("kind"); marketplace.IsConfidentialHelp(kind + " " + title) {
 		r.warn("This help is confidential, so Settle will not suggest it for anyone. " +
-			"Add it to the directory so that people can find it.")
+			"Add it to the Directory so that people can find it.")
 		if !marketplace.IsConfidentialHelp(title) {
 			title = strings.TrimSuffix(kind+": "+title, ": ")
 		}
@@ -233,8 +233,8 @@ func (r *offerReader) languages() []string {
 			code, ok = r.o.Language(name)
 		}
 		if !ok {
-			r.fail("languages", "Settle does not recognise the language %q. Enter a name or code, like Malayalam or ml, or "+
-				"leave it empty.", short(name))
+			r.fail("languages", "Settle does not recognise the language %q. Enter a name or code, like “Malayalam” or "+
+				"“ml”, or leave the cell empty.", short(name))
 		}
 		codes = append(codes, code)
 	}
@@ -280,7 +280,8 @@ func (r *offerReader) days() marketplace.Weekdays {
 	for _, part := range strings.FieldsFunc(r.text("days"), func(c rune) bool { return strings.ContainsRune(",;/|&\n", c) }) {
 		days, ok := daysIn(written.Fold(through.Replace(part)))
 		if !ok {
-			r.fail("days", "%q is not a day of the week. Enter days like Mon, Wed or Mon to Fri, or leave it empty for any day.", short(part))
+			r.fail("days", "%q is not a day of the week. Enter days like “Mon, Wed” or “Mon to Fri”. "+
+				"Leave the cell empty if any day is suitable.", short(part))
 		}
 		all |= days
 	}

@@ -94,8 +94,8 @@ func (r *offerReader) byEmail(name, org string) (id marketplace.ID, theirOrg str
 		return id, org, true
 	}
 	if email != "" {
-		r.fail("email", "Nobody in Settle has this email address. Import the list as hosts and volunteers first, then "+
-			"import it again as offers.")
+		r.fail("email", "Nobody in Settle has this email address. Import this list as “hosts and volunteers” first, then "+
+			"import it again to add the offers.")
 	}
 	return id, org, email != ""
 }

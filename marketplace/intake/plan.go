@@ -202,7 +202,7 @@ func (p *Plan) screen() []*Row {
 	first := describeLines(p.LeftOut, "left out")
 	if unwanted > 0 && p.one != "" {
 		first = append(first, Remark{Text: "Leaving out a row does not remove anything from Settle. If the " + p.one +
-			" has already been added, you will need to close the record yourself."})
+			" is already in Settle, you will need to close the record yourself."})
 	}
 	p.Remarks = slices.Concat(first, describeLines(included, "included, but may be out of date"),
 		describeLines(unknown, "included, but should be checked"), p.Remarks)

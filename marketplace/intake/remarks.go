@@ -31,7 +31,7 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 	}
 	if r.Swapped && r.all[AskDates] == "" {
 		say("Excel has probably swapped the day and month in dates from the 1st to the 12th. Check these dates. " +
-			"To correct them, choose the “swapped” option for the date order.")
+			"If they are wrong, select “Correct swapped dates” under “Date order”. In settlectl, set the date order to “swapped”.")
 	}
 	if r.Title != "" {
 		say("There is no profession column, so Settle has taken the profession from “%s”.", short(r.Title))
@@ -46,9 +46,9 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 			say("The details in %s belong to the person who filled in the form. "+
 				"Check that they did not fill it in for someone else.", name)
 		case t.isHidden(i):
-			say("Settle has used %s for “%s”, although the column is hidden. Check that this is right.", name, label)
+			say("Settle has matched %s to the “%s” field, although that column is hidden. Check that this is right.", name, label)
 		case !c.Sure:
-			say("Settle has used %s for “%s”. Check that this is right.", name, label)
+			say("Settle has matched %s to the “%s” field. Check that this is right.", name, label)
 		}
 		if c.Field == landingDate && r.formats[i].zone == nil && otherZone.MatchString(c.Heading) && !strings.Contains(c.Heading, "Local") {
 			say("Settle has assumed that the times in %s are UK times. If they are not, add the time zone to the heading, "+
@@ -70,7 +70,7 @@ func (r *Reading) remarks(t *Table, columns []Column) []Remark {
 		for _, i := range r.alternatives[key] {
 			names = append(names, t.columnName(i))
 		}
-		say("Settle has used %s where it is filled in. Where it is empty, Settle has used %s instead.", names[0], strings.Join(names[1:], " or "))
+		say("Settle has used %s for rows where that column is filled in. For the other rows, it has used %s.", names[0], strings.Join(names[1:], " or "))
 	}
 	return append(all, unreadColumns(t, r)...)
 }
@@ -82,7 +82,7 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 		switch {
 		case slices.ContainsFunc(readings, func(r *Reading) bool { return r.Columns[i].Field != "" }):
 		case statusRoleOf(heading, "", readings[0].Mapping.has(landingDate)) >= rowStatus:
-			unread = append(unread, t.columnName(i)+" (except to check for withdrawals)")
+			unread = append(unread, t.columnName(i)+" (only checked for withdrawals)")
 		default:
 			unread = append(unread, t.columnName(i))
 		}
@@ -90,7 +90,7 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 	if len(unread) == 0 {
 		return nil
 	}
-	return []Remark{{Text: "Settle has ignored these columns: " + strings.Join(unread, ", ") + "."}}
+	return []Remark{{Text: "Settle has not imported these columns: " + strings.Join(unread, ", ") + "."}}
 }
 
 var orderWords = map[written.DayOrder]string{written.DayFirst: DatesDayFirst, written.MonthFirst: DatesMonthFirst}

@@ -93,7 +93,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	// Only the outcode is stored, so another building in the same district looks like the same one.
 	if n := p.Updated + p.Unchanged; o.Source == "" && !byHost && n > 0 && len(postcodes) == 1 && (len(t.Rows) > 1 || o.All["outcode"] != "") {
 		text := fmt.Sprintf("Settle has matched %s of these rooms to rooms that are already listed. "+
-			"It cannot tell buildings apart if their postcodes have the same first part. "+
+			"Settle treats 2 buildings as the same if their postcodes have the same first part. "+
 			"%s If you have already imported this list and it changed the wrong rooms, undo that import first.",
 			thousands(n), howToNameList)
 		p.CheckBuilding, p.Remarks = true, append([]Remark{{Text: text}}, p.Remarks...)
@@ -122,7 +122,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 		Reference: ref, Number: r.roomNumber(ref), Week: week, AreaSuggested: r.text("rental_area") == "",
 	}
 	if f := &c.Facts; f.MaxNights > 0 && f.MinNights > f.MaxNights {
-		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum (%d). Correct one of them.", f.MinNights, f.MaxNights)
+		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum stay (%d). Correct one of them.", f.MinNights, f.MaxNights)
 	}
 	c.Facts.Cell = r.cell(c.Facts.Outcode, o.Position)
 	c.Facts.Features, c.Known = r.features()
@@ -158,7 +158,7 @@ func (p *Plan) askMonthly() {
 	}
 	if over > 2 && over*2 > len(p.table.Rows) && p.Reading.RentPeriodMissing() {
 		p.Remarks = append(p.Remarks, Remark{Text: "Most of these rents are over the weekly rent cap. " +
-			"If they are monthly rents, change the rent period or use the heading “Rent a month”."})
+			"If they are monthly rents, change the rent period, or change the column’s heading to “Rent a month”."})
 	}
 }
 
@@ -272,7 +272,7 @@ func supplyIn(s string) (marketplace.Supply, bool) {
 func (r *reader) supply() marketplace.Supply {
 	supply, ok := supplyIn(r.text("supply"))
 	if !ok {
-		r.fail("supply", "%q is not a type of accommodation. Enter home, university or trust.", short(r.text("supply")))
+		r.fail("supply", "%q is not a type of accommodation. Enter “home”, “university” or “trust”.", short(r.text("supply")))
 	}
 	return supply
 }

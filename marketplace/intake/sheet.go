@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"settle.example/settle/internal/plural"
 )
 
 // cellText is a cell's text without the words that are crossed out, unless all are.
@@ -217,8 +219,8 @@ func (s *sheetReader) endRow() error {
 // warnings describes the formulas that gave nothing to read.
 func (s *sheetReader) warnings() (all []string) {
 	if s.filledDown > 0 {
-		all = append(all, "Settle has left out rows that only contain formulas showing 0 or an error ("+
-			thousands(s.filledDown)+" in total).")
+		all = append(all, "Some rows only contain formulas that show 0 or an error. Settle has left out "+
+			plural.Count(s.filledDown, "row", "rows")+" for this reason.")
 	}
 	if s.uncalculated {
 		all = append(all, "Some formulas have not been calculated, so Settle has treated those cells as empty. "+

@@ -182,7 +182,7 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	if text := cell("private"); text != "" {
 		var ok bool
 		if s.Private, ok = written.YesNo(text); !ok {
-			return s, invalid("Settle cannot tell from “%s” whether the step is private. Enter yes or no.", short(text))
+			return s, invalid("Settle cannot tell from “%s” whether the step is private. Enter “yes” or “no”.", short(text))
 		}
 	}
 	switch word := written.Fold(cell("in_template")); word {
@@ -193,7 +193,7 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	default:
 		on, ok := written.YesNo(word)
 		if !ok {
-			return s, invalid("Settle cannot tell from “%s” whether to include the step in the journey. Enter on or off.", short(word))
+			return s, invalid("Settle cannot tell from “%s” whether to include the step in the journey. Enter “on” or “off”.", short(word))
 		}
 		s.Off = !on
 	}
@@ -207,7 +207,8 @@ func (r *stepReader) groups(cell string) (codes []string, err error) {
 			return slices.Contains([]string{g.Code, g.Code + "s", written.Fold(g.Label)}, written.Fold(name))
 		})
 		if i < 0 {
-			return nil, invalid("“%s” is not a staff group. Enter groups like nurse;midwife, or leave it empty for everyone.", short(name))
+			return nil, invalid("“%s” is not a staff group. Enter groups like “nurse;midwife”, or leave the cell empty if "+
+				"the step is for everyone.", short(name))
 		}
 		codes = append(codes, known[i].Code)
 	}

@@ -45,7 +45,11 @@ func mapSteps(t *Table) Mapping {
 func (r *stepReader) due(cell, countedFrom string) (days int, from string, err error) {
 	m := dueCell.FindStringSubmatch(unitFirst.ReplaceAllString(strings.ToLower(cell), "$2 $1"))
 	if m == nil {
-		return 0, "", invalid("The due day is “%s”. Enter a number of days, like 5 for 5 days after or -14 for 2 weeks before.", cmp.Or(short(cell), "empty"))
+		problem := "The due day is missing."
+		if short(cell) != "" {
+			problem = "Settle cannot read the due day “" + short(cell) + "”."
+		}
+		return 0, "", invalid("%s Enter a number of days, like 5 for 5 days after or -14 for 2 weeks before.", problem)
 	}
 	heading := written.Fold(r.heading("due_day"))
 	unit, known := r.unit("due_day")
@@ -60,7 +64,7 @@ func (r *stepReader) due(cell, countedFrom string) (days int, from string, err e
 	}
 	count, err := strconv.ParseFloat(strings.Replace(m[2], ",", ".", 1), 64)
 	if err != nil || !known || count != math.Trunc(count) && unit <= written.Night {
-		return 0, "", invalid("“%s” under “%s” is not a number of calendar days, weeks or months. "+
+		return 0, "", invalid("Settle cannot read “%s” in the “%s” column as calendar days, weeks or months. "+
 			"Enter a period like 5 days or 6 weeks.",
 			short(cell), r.heading("due_day"))
 	}

@@ -90,8 +90,8 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	}
 	text, assumed, err := decode(data)
 	if other, ok := errors.AsType[otherCodePage](err); ok {
-		return nil, invalid("%s is saved in a text format that Settle cannot read, so names would look like “%s”. "+
-			"Save it as .xlsx or “CSV UTF-8” and try again.", name, short(string(other)))
+		return nil, invalid("%s is saved in a text format that Settle cannot read correctly. Names would look like “%s”. "+
+			"Save the file as .xlsx or “CSV UTF-8” and try again.", name, short(string(other)))
 	}
 	if err != nil {
 		return nil, invalid("%s is not a type of file that Settle can read. Save it as CSV (UTF-8) or .xlsx, and try again.", name)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -100,10 +101,11 @@ func (u *unavailable) remarks(p *Plan) {
 	}
 	switch {
 	case left == 1:
-		p.Remarks = append(p.Remarks, Remark{Text: "1 set of unavailable dates was left out because the room was not imported."})
+		p.Remarks = append(p.Remarks, Remark{Text: "1 set of unavailable dates was left out because it is for a room that " +
+			"was not imported."})
 	case left > 1:
 		p.Remarks = append(p.Remarks, Remark{Text: fmt.Sprintf("%d sets of unavailable dates were left out because they "+
-			"are for rooms that were not imported (%d in total).", left, rooms)})
+			"are for %s that Settle did not import.", left, plural.Count(rooms, "room", "rooms"))})
 	}
 	if len(strangers) > 0 {
 		slices.Sort(strangers)

@@ -199,7 +199,8 @@ func (r *reader) degrees(field string, bound float64) (f float64, ok bool) {
 	}
 	f, err := strconv.ParseFloat(plainNumber(s), 64)
 	if err != nil || math.IsNaN(f) || math.Abs(f) > bound {
-		r.fail(field, "In the “%s” column, %q is not a number of degrees. Enter a number like 51.2362, or leave the cell empty.", labelOf(r.columns, field), short(s))
+		r.fail(field, "In the “%s” column, %q is not a valid latitude or longitude. "+
+			"Enter a number like 51.2362, or leave the cell empty.", labelOf(r.columns, field), short(s))
 		return 0, false
 	}
 	return f, true

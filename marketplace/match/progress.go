@@ -120,14 +120,14 @@ func (r *roster) describeRequest(s *search, x request) string {
 	case state == marketplace.PairingExpired:
 		return name + " did not answer."
 	case state == marketplace.PairingNotDone:
-		return name + " accepted, but the help did not go ahead."
+		return name + " accepted, but the arrangement did not go ahead."
 	case x.TakenBackBy == marketplace.SideGuest:
 		return "The request to " + name + " was withdrawn."
 	case state != marketplace.PairingAsked:
 		return r.hasStopped(x.pairing)
 	case !x.ConsentAt.IsZero():
-		return name + " has accepted. This will be confirmed when the computer that manages their offer next connects, if " +
-			"there is still a place."
+		return name + " has accepted. If they still have space, this will be confirmed when the computer that manages their " +
+			"offer connects. You do not need to do anything."
 	case s.turnEndOf(x) <= r.now:
 		return name + " has not answered, but can still accept."
 	}

@@ -150,7 +150,7 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	if s.room != (point{}) {
 		from = "the person’s room"
 	}
-	add(m.sameTrip, "Already asked about the same trip")
+	add(m.sameTrip, "Already asked to help with the same trip")
 	add(m.language != "", "Speaks "+r.ref.LanguageNames(m.language))
 	add(m.abroad, "Also moved to the UK")
 	add(m.sameRole, "Same staff group")
@@ -160,7 +160,7 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	add(pickup && len(o.Facts.Airports) > 0, "Offers pickups from "+r.airportName(s))
 	add(pickup, "Has "+plural.Of(o.Means, "seat"))
 	add(!pickup || m.supporting > 0, fmt.Sprintf("%d of %d places taken", m.supporting, m.places))
-	add(m.acceptedLast, "Accepted their last request")
-	add(m.asks > 0, plural.Of(m.asks, "request")+" in the last 14 days")
+	add(m.acceptedLast, "Accepted the last request they received")
+	add(m.asks > 0, "Received "+plural.Of(m.asks, "request")+" in the last 14 days")
 	return c
 }

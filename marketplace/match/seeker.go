@@ -32,7 +32,8 @@ func Kinds() []marketplace.OfferKind {
 func checkKind(kind marketplace.OfferKind) error {
 	switch kind {
 	case marketplace.OfferWorship:
-		return marketplace.Errorf(marketplace.Refused, "Settle does not find volunteers for places of worship. %s", pairingsAreVisible)
+		return marketplace.Errorf(marketplace.Refused, "Settle does not match people with volunteers for help with places "+
+			"of worship. %s", pairingsAreVisible)
 	case marketplace.OfferOther:
 		return marketplace.Errorf(marketplace.Refused, "Settle cannot suggest volunteers for “Something else”. "+
 			"Choose a volunteer from the list of offers instead.")
@@ -155,8 +156,8 @@ func (r *roster) whyNotAskable(s *seeker) string {
 	case s.kind == marketplace.OfferPickup && s.Facts.Airport == "":
 		return "Their airport has not been recorded"
 	case !s.known.Readable:
-		return "Only recruitment leads at " + r.ref.OrganisationName(s.Facts.Org) + " can read this person’s details and ask a " +
-			"volunteer"
+		return "Only recruitment leads at " + r.ref.OrganisationName(s.Facts.Org) + " can see this person’s details and ask a " +
+			"volunteer to help them"
 	}
 	return ""
 }

@@ -117,7 +117,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		return err
 	}
 	sealed, err := room.Opened(v.Opened)
-	a.RoomTitle, a.Reference = cmp.Or(words[marketplace.FieldTitle], "Room, "+room.Facts.Outcode), sealed[marketplace.FieldReference]
+	a.RoomTitle, a.Reference = cmp.Or(words[marketplace.FieldTitle], "Room in "+room.Facts.Outcode), sealed[marketplace.FieldReference]
 	a.Phone, a.Email = cmp.Or(a.Phone, sealed[marketplace.FieldPhone]), cmp.Or(a.Email, sealed[marketplace.FieldEmail])
 	return err
 }

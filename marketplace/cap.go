@@ -109,11 +109,11 @@ func (s Services) For(in Included) (sum Pence) {
 func (s Services) Note(today Date) string {
 	bare := RuleText(today, "average_bare")
 	if s == (Services{}) {
-		return bare + " The cap does not allow for bills or meals yet, so it is too low for rents that include them. " +
-			"A coordinator can fix this by saving the cap again."
+		return bare + " The cap does not include an amount for bills or meals yet. " +
+			"This makes it too low for rents that include them. A coordinator can fix this by saving the cap again."
 	}
-	return fmt.Sprintf("%s If a rent includes these, Settle adds to the weekly average: %s for bills, and %s for breakfast "+
-		"or %s for meals. This affects both the cap and the savings in reports.",
+	return fmt.Sprintf("%s If a rent includes these, Settle increases the average weekly rent that it is compared with. "+
+		"It adds %s for bills, and %s for breakfast or %s for meals. This affects both the cap and the savings shown in reports.",
 		bare, s.Bills, s.Breakfast, s.Meals)
 }
 
@@ -262,9 +262,9 @@ func (c *Cap) Basis(area string, in Included) string {
 	} else if with != "" {
 		source += ", with nothing added for " + with + " until a coordinator saves the cap again"
 	}
-	average := "an estimated average"
+	average := "an estimated average rent"
 	if a.Base == 0 {
-		average = "your coordinator’s average"
+		average, source = "an average rent", "entered by your coordinator for "+source
 	}
 	return fmt.Sprintf("%d%% of %s of %s (%s)", c.Percent, average, a.Average+sum, source)
 }
@@ -326,7 +326,7 @@ func (c SetCap) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(NotAllowed, "Only a coordinator can set the rent cap. Ask your coordinator.")
 	}
 	if c.Percent < 1 || c.Percent > 100 {
-		return nil, Errorf(Invalid, "The cap must be from 1%% to 100%% of the area’s average rent. You entered %d%%.", c.Percent).On("percent")
+		return nil, Errorf(Invalid, "The cap must be between 1%% and 100%% of the area’s average rent. You entered %d%%.", c.Percent).On("percent")
 	}
 	if !c.From.Valid() {
 		return nil, Errorf(Invalid, "Enter the date the cap starts.").On("from")
@@ -344,22 +344,22 @@ func (c SetCap) Decide(v View) ([]Draft, error) {
 	}
 	if !c.Services.valid() {
 		return nil, Errorf(Invalid, "Enter the weekly amounts for bills, breakfast and meals. "+
-			"The amount for meals cannot be less than for breakfast.").On("services")
+			"The amount for meals cannot be less than the amount for breakfast.").On("services")
 	}
 	return c.drafts(sys.ID, v.Next(0)), nil
 }
 
 func (c SetCap) checkAreas() error {
 	if len(c.Areas) == 0 || len(c.Areas) > maxCapAreas {
-		return Errorf(Invalid, "The rent cap must have 1 to %d rental areas. This one has %d.", maxCapAreas, len(c.Areas)).On("areas")
+		return Errorf(Invalid, "The rent cap must have between 1 and %d rental areas. This one has %d.", maxCapAreas, len(c.Areas)).On("areas")
 	}
 	seen := map[string]bool{}
 	for _, a := range c.Areas {
 		switch {
 		case a.Area == "" || len(a.Area) > maxAreaName:
-			return Errorf(Invalid, "The name of a rental area must be 1 to %d characters. Check the name %q.", maxAreaName, clip(a.Area)).On("areas")
+			return Errorf(Invalid, "The name of a rental area must be between 1 and %d characters. Check the name %q.", maxAreaName, clip(a.Area)).On("areas")
 		case seen[a.Area]:
-			return Errorf(Invalid, "The rental area %s is listed twice. Remove one of them.", a.Area).On("areas")
+			return Errorf(Invalid, "The rental area %s is listed twice. Remove the duplicate.", a.Area).On("areas")
 		case a.Average <= 0 || a.Average > maxWeek:
 			return Errorf(Invalid, "The average for %s (%s) is not a valid weekly rent. Enter an amount from £0.01 to %s.", a.Area, a.Average, maxWeek).On("areas")
 		}

@@ -478,7 +478,7 @@ var (
 		{"no_show", "Did not arrive"},
 		{"ended_early", "Left early"},
 		{"moved", "Moved"},
-		{"conflict", "Conflict"},
+		{"conflict", "Double booked"},
 	}
 
 	reasonSet = enumeration{

@@ -83,10 +83,11 @@ func (c ErasePerson) Decide(v View) ([]Draft, error) {
 	p := sys.Persons[c.Person]
 	switch {
 	case p == nil:
-		return nil, Errorf(NotFound, "Settle cannot find this person. This computer may not be up to date. "+
-			"Check the list of members.")
+		return nil, Errorf(NotFound, "Settle cannot find this person. Check the list of members. "+
+			"If they joined recently, this computer may not be up to date.")
 	case c.Person != actor.Person && !actor.Roles.Has(RoleCoordinator):
-		return nil, Errorf(NotAllowed, "Only this person or a coordinator can erase their details. Ask one of them.")
+		return nil, Errorf(NotAllowed, "These details can only be erased by the person themselves or a coordinator. "+
+			"Ask one of them to do it.")
 	}
 	return erase(v, c.Person, func(e *Entry) bool {
 		switch e.Fact.(type) {
@@ -205,7 +206,7 @@ func (c SetRetention) Decide(v View) ([]Draft, error) {
 	case !v.Actor().Speaks(c.Org):
 		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change how long details are kept. Ask one of them.", c.Org)
 	case c.Days < MinRetention || c.Days > MaxRetention:
-		return nil, Errorf(Invalid, "Enter how many days to keep personal details for, from %d to %s.", MinRetention, thousands(MaxRetention)).On("days")
+		return nil, Errorf(Invalid, "Enter the number of days to keep personal details. It must be between %d and %s.", MinRetention, thousands(MaxRetention)).On("days")
 	case c.Days == sys.Retention(c.Org):
 		return nil, nil
 	}

@@ -3,6 +3,7 @@ package marketplace
 import (
 	"math"
 	"slices"
+	"strings"
 )
 
 // How many days in advance a missing bed or pickup is shown. A broken agreement is shown at once.
@@ -587,7 +588,18 @@ func (g Gap) Words() string {
 		return "Dates do not match"
 	case "Did not come":
 		return "Did not arrive"
+	case "Two rooms":
+		return "2 rooms booked"
+	case "Two drivers":
+		return "Extra driver"
+	case "Counted twice":
+		return "Stays overlap"
+	case "Staying, not booked":
+		return "Needs rebooking"
 	default:
+		if day, ok := strings.CutPrefix(label, "No bed "); ok {
+			return "No bed on " + day
+		}
 		return label
 	}
 }

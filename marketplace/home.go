@@ -232,10 +232,10 @@ func (f *HomeAdded) check(v View) error {
 		return Errorf(NotFound, "This host has not been added to Settle yet. Add them first.").On("host")
 	}
 	if f.LodgerLimit < 1 || f.LodgerLimit > maxLodgers {
-		return Errorf(Invalid, "Enter how many lodgers the home can take at a time, from 1 to %d.", maxLodgers).On("lodger_limit")
+		return Errorf(Invalid, "Enter how many lodgers can stay in the home at the same time, from 1 to %d.", maxLodgers).On("lodger_limit")
 	}
 	if f.Allowance != AllowanceFull && f.Allowance != AllowanceShared {
-		return Errorf(Invalid, "The Rent a Room limit must be %s, or %s if someone else also has income from letting in the home.", AllowanceFull, AllowanceShared).On("allowance")
+		return Errorf(Invalid, "The Rent a Room limit must be %s, or %s if someone else also gets rent from the home.", AllowanceFull, AllowanceShared).On("allowance")
 	}
 	return nil
 }
@@ -300,7 +300,7 @@ func (c ShareHome) Decide(v View) ([]Draft, error) {
 	today := DateOf(v.Now())
 	fact := &HomeShared{Home: h.ID, Since: cmp.Or(c.Since, today), Shared: c.Shared}
 	if !fact.Since.Valid() || fact.Since > today {
-		return nil, Errorf(Invalid, "Enter the date this change started. It must be today or in the past.").On("since")
+		return nil, Errorf(Invalid, "Enter the date of this change. It must be today or in the past.").On("since")
 	}
 	// Older versions learn it from a change of the home. That is refused where the address cannot be read here.
 	drafts, err := ChangeHome{Home: h.ID, LodgerLimit: h.Facts.LodgerLimit, Allowance: fact.allowance()}.Decide(v)

@@ -100,7 +100,7 @@ func (t *Tally) DropRefused(p *Proposal) {
 func (t *Tally) Words(noun, verb string) string {
 	s := plural.Of(t.Done, noun) + " " + verb + "."
 	if len(t.Refused) > 0 {
-		s += fmt.Sprintf(" %d could not be completed. %s", len(t.Refused), t.Refused[0])
+		s += fmt.Sprintf(" %s could not be %s. %s", plural.Of(len(t.Refused), noun), verb, t.Refused[0])
 	}
 	return s
 }

@@ -185,8 +185,8 @@ func (m *Market) parties(c *Choice) (all []party, unmet []string) {
 		if len(group) < len(ids) || slices.ContainsFunc(group, func(p *Person) bool {
 			return p.Org != group[0].Org || !p.Stay.Overlaps(group[0].Stay) || p.Missing[0] != marketplace.Range{From: max(p.Stay.From, m.Now.Date()), To: p.Stay.To}
 		}) {
-			unmet = append(unmet, names(group)+" cannot share a room. To share, people must be at the same trust, be "+
-				"staying at the same time and not already have a bed.")
+			unmet = append(unmet, names(group)+" cannot share a room. People can only share if they work at the same trust "+
+				"and their stays overlap. They must not already have a bed.")
 			continue
 		}
 		for _, p := range group {

@@ -141,7 +141,7 @@ func (l *layout) fill(parties []party) (unmet []string) {
 	}
 	for i := range parties {
 		if p := &parties[i]; !p.pin.IsZero() && !l.pin(i) {
-			unmet = append(unmet, fmt.Sprintf("The room you pinned for %s is either not available from %s or no longer suitable.", names(p.people), p.nights))
+			unmet = append(unmet, fmt.Sprintf("The room you pinned for %s is no longer suitable, or is not available from %s.", names(p.people), p.nights))
 			p.pin = marketplace.ID{}
 		}
 	}

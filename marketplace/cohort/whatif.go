@@ -201,7 +201,7 @@ func (l *layout) costs(who int, plan *assign.Plan) string {
 		case is == assign.None && p.chosen:
 			lost = append(lost, names(p.people)+" would have no bed.")
 		case is == assign.None:
-			lost = append(lost, fmt.Sprintf("Someone arriving on %s would have no room.", p.people[0].At.Date().Long()))
+			lost = append(lost, fmt.Sprintf("Someone arriving on %s would have no bed.", p.people[0].At.Date().Long()))
 		case !p.chosen:
 		case was == assign.None:
 			moved = append(moved, names(p.people)+" would get a bed.")

@@ -58,7 +58,7 @@ func (p *Proposal) Summary() string {
 	whole, split, without := p.Counts()
 	s := fmt.Sprintf("%d placed", whole+split)
 	if split > 0 {
-		s += fmt.Sprintf(" (%d changing rooms during their stay)", split)
+		s += fmt.Sprintf(" (including %d who would change rooms during their stay)", split)
 	}
 	s += fmt.Sprintf(", %d without a bed", without)
 	if some := p.partlyPlaced(); some > 0 {
@@ -76,9 +76,9 @@ func (p *Proposal) Summary() string {
 	if stays == 0 {
 		return s
 	}
-	s += fmt.Sprintf(" On average, the rooms are £%.0f a week", rent/stays/100)
+	s += fmt.Sprintf(" On average, the rooms cost £%.0f a week", rent/stays/100)
 	if known > 0 {
-		s += fmt.Sprintf(" and %.1f km from work", km/known)
+		s += fmt.Sprintf(" and are %.1f km from work", km/known)
 	}
 	switch {
 	case p.Stopped:
@@ -86,7 +86,7 @@ func (p *Proposal) Summary() string {
 	case len(p.Pins()) > 0:
 		return s + ". This includes the rooms you chose."
 	case !p.proven || p.gap > 0.05:
-		return s + ". This is close to the best possible result."
+		return s + ". This is the best result Settle found. There may be a better one."
 	case p.gap <= 0 && split == 0:
 		return s + ". This is the best possible result."
 	}
@@ -111,9 +111,9 @@ func (l *layout) why(line *Line) string {
 		case l.split[i] && len(line.Without) == 0:
 			says = append(says, fmt.Sprintf("No room is available for all %d nights, so the stay is split between rooms", p.nights.Nights()))
 		case l.lacks(i) && !p.beside.IsZero():
-			says = append(says, "No bed for "+plural.Of(p.nights.Nights(), "night")+", from "+p.nights.String())
+			says = append(says, "They have no bed for "+plural.Of(p.nights.Nights(), "night")+", from "+p.nights.String())
 		case l.lacks(i) && len(line.parties) > 1:
-			says = append(says, "No bed from "+p.nights.String(), l.whyNone(i))
+			says = append(says, "They have no bed from "+p.nights.String(), l.whyNone(i))
 		case l.lacks(i):
 			says = append(says, l.whyNone(i))
 		}
@@ -129,11 +129,11 @@ func (l *layout) why(line *Line) string {
 	}
 	for _, x := range line.People {
 		if other := x.Personal.OtherNeeds(); other != nil {
-			says = append(says, "Check that the room meets this need: “"+strings.Join(other, "; ")+"”")
+			says = append(says, "Check that the room is suitable for the following: “"+strings.Join(other, "; ")+"”")
 		}
 	}
 	if ask != 0 {
-		says = append(says, "Ask the host first: "+strings.ToLower(strings.Join(ask.Labels(), ", ")))
+		says = append(says, "Ask the host first about these needs: "+strings.ToLower(strings.Join(ask.Labels(), ", ")))
 	}
 	if usual {
 		says = append(says, l.whyThis(line.parties[0]))
@@ -183,7 +183,7 @@ func (l *layout) whyThis(i int) string {
 func (l *layout) whyNotBetter(i int, better []assign.Option) string {
 	for _, o := range better {
 		if rivals := l.plan.Rivals(i, o.Room); len(rivals) > 0 && !slices.ContainsFunc(rivals, func(g int) bool { return l.parties[g].chosen }) {
-			return "A better room is being saved for someone who needs it more. That person is arriving on " +
+			return "A better room is being kept for someone who needs it more. That person is arriving on " +
 				l.parties[rivals[0]].people[0].At.Date().Long()
 		}
 	}

@@ -56,8 +56,8 @@ func (c TakeBack) Decide(v marketplace.View) (drafts []marketplace.Draft, _ erro
 		switch {
 		case refusal != nil:
 		case !versions[len(versions)-1].sameAs(undone.Item):
-			refusal = marketplace.Errorf(marketplace.Changed, "You cannot undo this, because someone has changed the entry "+
-				"since. Edit or remove the entry instead.")
+			refusal = marketplace.Errorf(marketplace.Changed, "You cannot undo this change, because the entry has been "+
+				"changed again. Edit or remove the entry instead.")
 		case i == 0 || versions[i-1].withdrawn():
 			drafts = append(drafts, withdrawal(undone.Org, undone.ID))
 		case versions[i-1].Name == "" && !versions[i-1].Removed:

@@ -156,7 +156,7 @@ func describeStatus(sys *marketplace.System, a *marketplace.Arrival) (pairs []st
 	}
 	return append(pairs, "How long details are kept", "Your personal details are deleted "+
 		plural.Of(sys.Retention(a.Facts.Org), "day")+" after the last night you need a room. "+
-		"Messages, and names in bookings, are kept for a year.")
+		"Messages and the names on bookings are kept for a year.")
 }
 
 func (g *gatherer) readPlan(ctx context.Context, src Source, a *marketplace.Arrival) error {
@@ -257,7 +257,7 @@ func day(d marketplace.Date) string {
 func (r *Record) Advice() string {
 	advice := "Read the file before you send it, because notes and messages can mention other people. The file is not encrypted."
 	if r.Unreadable > 0 {
-		advice = fmt.Sprintf("The file is incomplete because you do not have access to %s about this person. "+
+		advice = fmt.Sprintf("The file is incomplete because you do not have access to %s in this person’s record. "+
 			"Ask a lead at their trust to create the file. %s",
 			plural.Of(r.Unreadable, "item"), advice)
 	}
@@ -281,7 +281,8 @@ func (r *Record) Writer(path string) func(io.Writer) error {
 			return report.WriteXLSX(w, doc)
 		case "pdf":
 			if word := report.Unprintable(doc); word != "" {
-				return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show “%s”. Choose a file name that ends in .html.", word)
+				return marketplace.Errorf(marketplace.Invalid, "Settle cannot show “%s” in a PDF. "+
+					"Save the file as a web page instead, using a name that ends in .html.", word)
 			}
 			return report.WritePDF(w, doc)
 		}
@@ -294,14 +295,14 @@ func (r *Record) report() report.Report {
 		"Your employer uses Settle to arrange your first room and help you settle in. " +
 			"Your details come from you, your employer or your recruitment agency.",
 		"Your recruitment leads and the coordinators can see your details. " +
-			"Only your leads and the person who gives you pastoral support can see your personal answers and private " +
-			"steps. Hosts and volunteers can see the details in the request sent to them.",
+			"Only your leads and the person who gives you pastoral support can see your personal answers and the private " +
+			"steps in your journey. Hosts and volunteers can see the details in the request sent to them.",
 		"You can ask your recruitment lead to correct or erase your details. " +
 			"This file does not include anything you sent to a Freedom to Speak Up guardian.",
 	}}
 	if r.Unreadable > 0 {
 		doc.Notes = slices.Insert(doc.Notes, 0, "This file is incomplete. The person who created it did not have access to "+
-			plural.Of(r.Unreadable, "item")+".")
+			plural.Of(r.Unreadable, "item")+" in your record.")
 	}
 	for _, s := range r.Sections {
 		table := &report.Table{Columns: []report.Column{{Title: "Item"}, {Title: "Details"}}}

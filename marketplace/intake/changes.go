@@ -45,7 +45,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	if c, ok := w.Command.(marketplace.ImportRoom); ok {
 		if r, err := v.Room(recordOf(drafts)); err == nil && r.Facts.Outcode != c.Facts.Outcode {
-			w.row.moved = fmt.Sprintf("Room %s is already listed with the postcode %s, but this list shows %s.", short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
+			w.row.moved = fmt.Sprintf("Room %s is already in Settle with the postcode %s, but this list shows %s.", short(c.Reference), r.Facts.Outcode, c.Facts.Outcode)
 		}
 	}
 	w.row.change = Change{Line: w.row.source.Line, Subject: recordOf(drafts)}
@@ -88,7 +88,7 @@ func afterHome(drafts []marketplace.Draft) []marketplace.Draft {
 func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.Draft) error {
 	switch fact := d.Fact.(type) {
 	case *marketplace.ArrivalReopened:
-		c.add("This person is now expected to arrive after all.")
+		c.add("This person’s record was closed, but they are now expected to arrive.")
 	case *marketplace.ArrivalChanged:
 		a, err := v.Arrival(d.Subject)
 		if err != nil {
@@ -125,7 +125,7 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		c.text("rental area", r.Facts.Area, fact.Facts.Area)
 	case *marketplace.RoomOwner:
 		if r, err := v.Room(fact.Of); err == nil { // or else it is about the room's home
-			c.add("The room now has a named host.")
+			c.add("The room is now linked to a host.")
 			return c.room(v, r)
 		}
 	case *marketplace.MemberRoles:
@@ -142,7 +142,7 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		if err != nil {
 			return err
 		}
-		c.add("The room has %s of unavailable dates.", plural.Of(len(fact.Ranges), "new set"))
+		c.add("The room is now marked as unavailable for %s.", plural.Of(len(fact.Ranges), "more period"))
 		return c.room(v, r)
 	case *marketplace.OfferChanged:
 		c.Name = d.Private.Text[marketplace.FieldTitle]

@@ -93,7 +93,7 @@ func encodingWarning(text, assumed string) []string {
 	if len(words) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("Settle has assumed this is a %s text file. Check the spelling of “%s”. "+
+	return []string{fmt.Sprintf("Settle has assumed that this is a %s text file. Check the spelling of “%s”. "+
 		"If any letters are wrong, save the file as .xlsx or “CSV UTF-8”.",
 		assumed, strings.Join(words, "”, “"))}
 }

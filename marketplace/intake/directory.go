@@ -34,7 +34,8 @@ func Directory(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) 
 	for _, heading := range t.Header {
 		if aboutRecruits.MatchString(written.Fold(heading)) {
 			return nil, marketplace.Errorf(marketplace.Refused, "%s looks like a list of people. "+
-				"Everyone in your system can see the directory. If this is the right file, remove the column “%s”.", t.Name, short(heading))
+				"Everyone in your system can see the directory, so check that this is the right file. "+
+				"If it is, remove the column “%s” and try again.", t.Name, short(heading))
 		}
 	}
 	read, err := readingFor(t, DirectoryColumns, m, a)
@@ -150,12 +151,12 @@ func (r *directoryReader) merged() directory.Item {
 func itemChange(line int, was, is directory.Item) Change {
 	c := Change{Line: line, Subject: was.ID, Name: was.Name}
 	if was.Removed {
-		c.add("This entry was removed and is now back in the directory.")
+		c.add("This entry had been removed. It is now back in the directory.")
 	}
 	before := directoryCells(was)
 	for i, cell := range directoryCells(is) {
 		if cell != before[i] {
-			c.add("“%s” has changed to “%s”.", DirectoryColumns[i].Label, short(cell))
+			c.add("The “%s” field has changed to “%s”.", DirectoryColumns[i].Label, short(cell))
 		}
 	}
 	return c

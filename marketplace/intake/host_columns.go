@@ -140,7 +140,8 @@ func (r *reader) address() string {
 	}
 	inAddress := postcodeWithin.FindString(text)
 	if theirs, ours := firstPart(inAddress), firstPart(postcode); inAddress != "" && ours != "" && theirs != ours {
-		r.warn("The address is in %s, but the postcode column shows %s. Check which is right.", theirs, ours)
+		r.warn("The postcode in the address starts with %s, but the one in the postcode column starts with %s. "+
+			"Check which is right.", theirs, ours)
 	}
 	if full := postcodeWithin.FindString(postcode); inAddress == "" && full != "" {
 		return text + ", " + strings.ToUpper(full)

@@ -69,8 +69,8 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (by
 		c.Owner, c.Facts.HostOrg = host.ID, host.Org
 	case !expected:
 		c.Email, c.Phone = email, r.phone()
-		r.warn("The host has not been added to Settle, so the room is not linked to them and Settle cannot email them. " +
-			"Import this list as hosts and volunteers first, then import it again as rooms.")
+		r.warn("The host has not been added to Settle. The room is not linked to them, and Settle cannot email them. " +
+			"First use this list to import hosts and volunteers, then use it again to import rooms.")
 	}
 	if c.Reference != "" && !r.read.numbersRows(r.t) || c.Owner.IsZero() && email == "" && !expected {
 		return false

@@ -154,8 +154,8 @@ func (r *arrivalReader) member(role marketplace.TeamRole, org string) marketplac
 		r.leaveOut(field, "does not match a lead at "+org+" (or matches more than one)")
 		return marketplace.TeamMember{}
 	default:
-		r.warn("“%s” is listed for pastoral support, but does not match a member at %s (or matches more than one). "+
-			"Settle will record the name and send their reminders to the lead.", short(m.Name), org)
+		r.warn("“%s” is listed for pastoral support. Settle found no member at %s with this name, or found more than one. "+
+			"Settle will record the name and send the pastoral support reminders to the lead.", short(m.Name), org)
 	}
 	return m
 }

@@ -111,13 +111,14 @@ func (r *arrivalReader) addDays(m *moment, clock moment, said string) {
 			break
 		}
 		if leaves, ok := clockIn(r.row.Cells[r.takeOff]); ok && leaves.at.After(clock.at) {
-			r.warn("This may be an overnight flight. If it lands the day after “%s”, add +1 to the landing time.", short(m.text))
+			r.warn("This may be an overnight flight. If it lands the day after “%s”, enter “+1” after the landing time.", short(m.text))
 		}
 	case ofLanding:
 		r.warn("“%s” suggests an overnight flight. Check that “%s” is the day the flight lands, not the day it leaves.", short(said), short(m.text))
 	default:
 		m.later = clock.later
-		r.warn("“%s” suggests an overnight flight that leaves on “%s”. Settle has moved the landing date to match.", short(said), short(m.text))
+		r.warn("“%s” suggests an overnight flight that leaves on “%s”. "+
+			"Settle has changed the landing date to the day the flight arrives.", short(said), short(m.text))
 	}
 }
 

@@ -171,7 +171,7 @@ func (r *Reference) readRents(t *table, _ bool) {
 // penny: the average is the allowance times median over percentile.
 func (r row) checkEstimate(a AreaRent) {
 	if (a.LHAWeekPence > 0) != (a.Percentile > 0) {
-		r.bad("percentile", "This column must be used with lha_week_pence. Fill in both or leave both empty")
+		r.bad("percentile", "Fill in both this column and lha_week_pence, or leave both empty")
 	}
 	if a.LHAWeekPence > 0 && a.Factor == 0 {
 		r.bad("factor", "This cell is empty. Enter the number to multiply lha_week_pence by to get the average rent, or enter 1")
@@ -210,7 +210,7 @@ func (r *Reference) readGuesses(t *table, custom bool) {
 		}
 		check, known := needsCheck[basis]
 		if basis != "" && !known {
-			x.bad("basis", "%q is not recognised. Enter postcodes, split, border, council, name or nearest", clip(basis))
+			x.bad("basis", "%q is not recognised. Enter “postcodes”, “split”, “border”, “council”, “name” or “nearest”", clip(basis))
 			continue
 		}
 		if !x.unique("outcode", outcode, seen) {

@@ -134,7 +134,7 @@ func (t *table) setHeading(heading []string, line int, required []string, p *Pro
 	}
 	for _, name := range required {
 		if !t.has(name) {
-			p.add(t.file, line, name, "This column is missing from the headings. Add it (the columns are %s)", strings.Join(required, ","))
+			p.add(t.file, line, name, "This column is missing. Add its heading to the first line. The columns for this file are %s", strings.Join(required, ","))
 			ok = false
 		}
 	}

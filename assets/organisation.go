@@ -144,7 +144,8 @@ func (r *Reference) refuseCycles(lines []row) {
 	}
 	for i, n := range waits {
 		if n > 0 {
-			lines[i].bad("successors", "The successors form a loop. Remove the one that is wrong")
+			lines[i].bad("successors", "An organisation is listed as its own successor, directly or through other "+
+				"organisations. Remove the successor that is wrong")
 		}
 	}
 }

@@ -46,7 +46,7 @@ func (p *Problems) Error() string {
 		lines = append(lines, x.Error())
 	}
 	if p.More > 0 {
-		lines = append(lines, fmt.Sprintf("And %d more.", p.More))
+		lines = append(lines, fmt.Sprintf("Other problems not shown: %d.", p.More))
 	}
 	return strings.Join(lines, "\n")
 }

@@ -58,7 +58,7 @@ func (r row) text(column string) string {
 func (r row) code(column string) string {
 	s := strings.ToUpper(r.text(column))
 	if s != "" && !isCode(s) {
-		r.bad(column, "%q is not a code. Enter up to 20 letters and numbers", clip(s))
+		r.bad(column, "%q is not a valid code. Enter up to 20 letters and numbers", clip(s))
 		return ""
 	}
 	return s

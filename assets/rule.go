@@ -130,10 +130,10 @@ func (r *Reference) readRules(t *table, _ bool) {
 				x.bad("value", "%q is not valid. Enter a month and day, like 04-06", clip(u.Value))
 			}
 		case u.Unit != "text":
-			x.bad("unit", "%q is not recognised. Enter one of %v, month_day or text", clip(u.Unit), countedUnits)
+			x.bad("unit", "%q is not recognised. Enter one of these units: %s, month_day, text", clip(u.Unit), strings.Join(countedUnits, ", "))
 		}
 		if u.Confidence != "" && !slices.Contains(confidences, u.Confidence) {
-			x.bad("confidence", "%q is not recognised. Enter one of %v", clip(u.Confidence), confidences)
+			x.bad("confidence", "%q is not recognised. Enter one of these values: %s", clip(u.Confidence), strings.Join(confidences, ", "))
 		}
 		key := u.Key + " " + u.From.Format(time.DateOnly)
 		if x.unique("key", key, seen) {

@@ -190,7 +190,7 @@ func (c DescribeVolunteer) Decide(v View) ([]Draft, error) {
 	case next.Limit < 0 || next.Limit > maxCapacity:
 		return nil, Errorf(Invalid, "Enter a limit from 1 to %d people.", maxCapacity).On("limit")
 	case slices.ContainsFunc(next.Away, func(r Range) bool { return !r.Valid() }):
-		return nil, Errorf(Invalid, "The last day away must be the same as or after the first day.").On("away")
+		return nil, Errorf(Invalid, "The last day away must be on or after the first day away.").On("away")
 	}
 	next.Group = PlainGroup(next.Group)
 	next.Away = joinRanges(slices.DeleteFunc(slices.Clone(next.Away), func(r Range) bool { return r.To <= today }))
@@ -199,7 +199,8 @@ func (c DescribeVolunteer) Decide(v View) ([]Draft, error) {
 	}
 	fact := &VolunteerDescribed{person.ID, person.Org, next.Limit, next.Away, next.Group, next.Site}
 	if !fact.valid(today) {
-		return nil, Errorf(Invalid, "Enter up to %d periods away, and choose the role and workplace from the lists.", maxAway).On("away")
+		return nil, Errorf(Invalid, "You can enter up to %d periods of time away. "+
+			"Check the dates, and select the role and workplace from the lists.", maxAway).On("away")
 	}
 	if was, err := VolunteerOf(v, person.ID); err != nil || reflect.DeepEqual(was.VolunteerProfile, next) {
 		return nil, err

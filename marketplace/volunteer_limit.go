@@ -157,10 +157,10 @@ func (o *Offer) checkRoomFor(v View, p *Pairing) error {
 	case clash == ClashElsewhere:
 		return Errorf(Refused, "You have already agreed to help someone else at about that time. Decline this request.")
 	case clash == ClashLimit:
-		return Errorf(Refused, "You have set a limit of %d on how many people you help at a time. "+
-			"Raise your limit or decline this request.", w.Limit)
+		return Errorf(Refused, "Your limit for the number of people you help at a time is %d. "+
+			"Increase your limit or decline this request.", w.Limit)
 	}
-	return Errorf(Refused, "If you accept, you will be helping more people than you offered to (%d at a time). "+
+	return Errorf(Refused, "If you accept, you will be helping more people than your offer allows (%d at a time). "+
 		"Change your offer or decline this request.", o.Means)
 }
 

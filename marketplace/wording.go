@@ -52,7 +52,7 @@ var shownFields = map[string]string{
 	"phone":                    "phone number",
 	"e-mail":                   "email",
 	"site":                     "workplace",
-	"who vouches":              "who vouches for the host",
+	"who vouches":              "person who vouches for the host",
 	"name of who vouches":      "name of the person who vouches for the host",
 	"note on safety":           "safety note",
 	"paragraph":                "pack text",
@@ -60,7 +60,7 @@ var shownFields = map[string]string{
 	"what it has":              "features",
 	"least nights":             "minimum stay",
 	"most nights":              "maximum stay",
-	"what it needs to go live": "listing conditions",
+	"what it needs to go live": "requirements for publishing",
 }
 
 // fieldWords returns the name of a field as people read it.

@@ -30,17 +30,17 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	case marketplace.GapCountedTwice:
 		t.title = fmt.Sprintf("%s is recorded as staying in 2 rooms from %s", a.Name, g.Nights)
 		t.detail = fmt.Sprintf("Record when they left %s, or correct the dates of the other stay. "+
-			"This stops nights being counted twice.", b.RoomTitle)
+			"Otherwise, the same nights will be counted twice.", b.RoomTitle)
 	case marketplace.GapClosed:
-		t.title = fmt.Sprintf("%s is not coming, but %s is still held from %s", a.Name, b.RoomTitle, b.Dates)
+		t.title = fmt.Sprintf("%s is not coming, but %s is still held for them from %s", a.Name, b.RoomTitle, b.Dates)
 		t.detail = "Cancel the booking so that someone else can have the room."
 		if b.Booking.IsZero() {
 			t.title, t.detail = a.Name+" is not coming, but a volunteer is still expecting them", "Tell the volunteer that they are no longer needed."
 		}
 		if !a.JoinedTo.IsZero() {
-			t.title = "A room or volunteer was arranged on a duplicate record for " + a.Name
+			t.title = a.Name + " has a duplicate record with a booking or volunteer request on it"
 			t.detail = "The duplicate has been merged with the main record for " + r.ArrivalName(a.JoinedTo) +
-				". Cancel the room or volunteer, then send a new request from the main record."
+				". Cancel that booking or request, then send a new request from the main record."
 		}
 	default:
 		if call := r.openCallFor(&a, g.Nights); call != nil {
@@ -51,7 +51,8 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	}
 	r.sites[arrival], t.saysWhen = a.Site, strings.HasPrefix(t.title, r.whoArrivesWhen(&a))
 	if len(t.ways) == 0 {
-		t.detail += " You cannot do this yourself. The leads who made the arrangement also have this task."
+		t.detail += " You cannot do this yourself. The recruitment leads who made the arrangement have also been asked to " +
+			"deal with it."
 	}
 	for _, other := range gaps[1:] {
 		r.mentionGap(&t, &a, other)
@@ -67,7 +68,7 @@ func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Ga
 	case g.Cause == marketplace.CauseNone:
 		t.also = sentences(t.also, noPickup)
 	case g.Cause == marketplace.CauseMoved:
-		t.detail += " The driver collecting them has the wrong time or place."
+		t.detail += " The driver collecting them has out-of-date arrival details."
 	default:
 		t.detail = sentences(t.detail, noPickup)
 	}
@@ -128,7 +129,7 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 		detail = fmt.Sprintf("The booking for %s was not confirmed in time.", room)
 	case marketplace.CauseStaying:
 		return fmt.Sprintf("%s is staying in %s, but the booking has ended", a.Name, room),
-			"Ask the host to accept a new request for the remaining nights."
+			"Send the host a new request for the remaining nights."
 	case marketplace.CauseLeft:
 		title = fmt.Sprintf("%s has no bed from %s", a.Name, nights)
 		detail = fmt.Sprintf("They left %s early, on %s.", room, b.LeftOn.Long())
@@ -165,7 +166,7 @@ func (r *reader) describePickupGap(a *marketplace.ArrivalRow, g marketplace.Gap,
 	lands := fmt.Sprintf("They land at %s on %s. ", cmp.Or(a.Airport, "the airport"), a.At.Date().Long()+atTime(a.At))
 	switch g.Cause {
 	case marketplace.CauseMoved:
-		title = fmt.Sprintf("The driver collecting %s has the wrong time or place", a.Name)
+		title = fmt.Sprintf("The driver collecting %s has out-of-date arrival details", a.Name)
 		if firstWayIs[marketplace.AskVolunteer](ways) {
 			return title, lands + "Check that the driver can still come, or ask another volunteer."
 		}
@@ -208,11 +209,11 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 	case g.Cause == marketplace.CauseNotCome:
 		what = name + " did not arrive."
 	case g.Cause == marketplace.CauseMoved:
-		what = fmt.Sprintf("%s has a bed from %s, which does not match their arrival date.", name, from.Long())
+		what = fmt.Sprintf("The booking for %s starts on %s, which does not match their arrival date.", name, from.Long())
 	default:
 		what = fmt.Sprintf("%s had a booking from %s and now needs another bed.", name, from.Long())
 	}
-	who := fmt.Sprintf("The recruitment leads at %s now have a task to deal with this.", r.OrgName(org))
+	who := fmt.Sprintf("The recruitment leads at %s will see a reminder to deal with this.", r.OrgName(org))
 	if r.responsibleFor(org) {
 		who = "You will see a reminder about this on the Home page."
 	}

@@ -28,7 +28,7 @@ func (r *reader) findOverloads() {
 		for _, c := range w.Clashes {
 			why := has + " agreed to be somewhere else at about the same time."
 			if c.Why == marketplace.ClashFull {
-				why = has + " agreed to help more people than there are places for, once family members are included."
+				why = has + " agreed to help more people than the offer allows, including their family members."
 			}
 			help := helpPhrase(c.Kind, r.GuestName(c.Pairing, c.Arrival))
 			r.addWorded(task{kind: taskHelpClashes, about: c.Pairing, arrival: c.Arrival, due: c.Span.From}, text{
@@ -49,9 +49,9 @@ func (r *reader) findOutdatedHelp() {
 		r.add(task{kind: taskCancelHelp, about: h.Arrival, arrival: h.Arrival, due: h.At}, func() text {
 			volunteer, guest := cmp.Or(r.PersonName(h.Volunteer), "A volunteer"), r.GuestName(h.Pairing, h.Arrival)
 			why := fmt.Sprintf("This help is arranged for %s, but %s does not land until %s. "+
-				"Cancel it, then ask again for a later date.", h.At, guest, h.Lands)
+				"Cancel the help, then request it again for a later date.", h.At, guest, h.Lands)
 			if h.Closed {
-				why = "The record for " + guest + " has been closed."
+				why = "The record for " + guest + " has been closed, so this help is no longer needed."
 			}
 			cancel := marketplace.TakeBackPairing{Pairing: h.Pairing, Reason: marketplace.ReasonPlansChanged}
 			return text{

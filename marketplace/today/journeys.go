@@ -33,7 +33,7 @@ func (r *reader) findJourneyTasks() {
 		slices.SortStableFunc(due, func(x, y task) int { return cmp.Compare(x.due, y.due) })
 		next := due[fewJourneys]
 		r.addWorded(task{kind: next.kind, arrival: next.arrival, due: next.due + 1, count: more}, text{
-			title: fmt.Sprintf("%s more people have steps due", plural.Number(more)), detail: "Open the full list to see them all.",
+			title: fmt.Sprintf("%s more people have journey steps due", plural.Number(more)), detail: "Open the full list to see them all.",
 		})
 		due = due[:fewJourneys]
 	}

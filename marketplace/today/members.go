@@ -40,8 +40,8 @@ func (r *reader) findReusedInvitations() {
 		r.addWorded(task{kind: marketplace.TaskChooseInvitee, about: invitation.ID()}, text{
 			title: "The invitation for " + r.nameOf(invitation.Person) + " was used on 2 computers",
 			detail: fmt.Sprintf("Neither computer can join until you choose one. "+
-				"Phone the person you invited and ask them to open the Sharing page. "+
-				"Check whether their computer’s ID starts with %s. The computer you do not choose will be removed.", strings.Join(ids, " or ")),
+				"Phone the person you invited and ask for the computer ID on their Sharing page. It should start with %s. "+
+				"Choose the computer that matches. The other computer will be removed.", strings.Join(ids, " or ")),
 		})
 	}
 }
@@ -92,10 +92,10 @@ func (r *reader) findLeftOutWork() {
 		if stored := r.rows.Members.Stored[gone.Device]; stored > gone.LastGood {
 			r.addWorded(task{kind: marketplace.TaskDateRemoval, about: r.ownerOf(gone.Device)}, text{
 				title: fmt.Sprintf("A computer belonging to %s was removed, and %s not been applied",
-					r.ownerName(gone.Device), plural.Count(int(stored-gone.LastGood), "change has", "changes have")),
+					r.ownerName(gone.Device), plural.Count(int(stored-gone.LastGood), "change made on it has", "changes made on it have")),
 				detail: fmt.Sprintf("The person who removed the computer had not received these changes. "+
-					"You can keep any that were shared before %s. To do this, add a removal date on the People page or "+
-					"remove computer %s again.", gone.At, shortID(gone.Device)),
+					"You can keep any changes that were shared before %s. "+
+					"To keep them, add a removal date on the People page, or remove computer %s again.", gone.At, shortID(gone.Device)),
 			})
 		}
 	}
@@ -183,15 +183,15 @@ func (r *reader) findRemovedKeepers() {
 	for _, k := range r.rows.Members.Kept {
 		var what []string
 		if len(k.Rooms) > 0 {
-			what = append(what, plural.Of(len(k.Rooms), "calendar"))
+			what = append(what, plural.Of(len(k.Rooms), "room calendar"))
 		}
 		if len(k.Offers) > 0 {
-			what = append(what, plural.Of(len(k.Offers), "offer"))
+			what = append(what, plural.Of(len(k.Offers), "volunteer offer"))
 		}
 		r.addWorded(task{kind: marketplace.TaskKeeperGone, about: r.ownerOf(k.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s still manages %s", r.ownerName(k.Device), strings.Join(what, " and ")),
-			detail: "Nobody can accept new requests for these until you take over managing them or invite the computer " +
-				"again. Anything already agreed is not affected.",
+			detail: "New requests cannot be accepted until you select “Take over” or invite the computer’s owner again. " +
+				"Anything already agreed is not affected.",
 			ways: []marketplace.Way{{Label: "Take over", Do: k}},
 		})
 	}

@@ -15,8 +15,8 @@ var listingKinds = map[taskrows.Problem]marketplace.TaskKind{
 }
 
 var listingAdvice = map[taskrows.Problem]string{
-	taskrows.Incomplete: "Check that the listing covers furniture, shared spaces, safety check dates and who can vouch " +
-		"for the host.",
+	taskrows.Incomplete: "Check that the listing includes the furniture, shared spaces and safety check dates. " +
+		"It also needs the name of someone who can vouch for the host.",
 	taskrows.OverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
 	taskrows.Unconfirmed: "Ask the hosts whether their rooms are still available.",
 }
@@ -53,7 +53,8 @@ func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) te
 		}
 		return t
 	}
-	detail := fmt.Sprintf("Confirm that the room is still available before %s, or it will be hidden from searches.", room.Lapses.Long())
+	detail := fmt.Sprintf("You need to confirm before %s that the room is still available. "+
+		"If you do not, it will be hidden from searches.", room.Lapses.Long())
 	if room.Lapses <= r.today {
 		detail = "This room is hidden from searches because it has not been confirmed for 6 months. " +
 			"Confirm it is available or pause the listing."
@@ -87,7 +88,7 @@ func (r *reader) findMissingAddresses() {
 	for _, h := range r.rows.Homes {
 		r.addWorded(task{kind: marketplace.TaskTypeAddress, about: h.ID}, text{
 			title: "Your address is missing on this computer",
-			detail: "Your address was encrypted so that only your old computer could read it. " +
+			detail: "Your address is encrypted, and only your old computer can read it. " +
 				"Enter it again so that your guests’ recruitment leads can see it.",
 			ways: []marketplace.Way{{Label: "Enter address", Do: marketplace.GiveAddress{Home: h.ID, Rooms: h.Rooms}, Open: true}},
 		})

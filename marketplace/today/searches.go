@@ -71,7 +71,7 @@ func (r *reader) extendPickupTask(s *match.Search) bool {
 func (r *reader) findWishesToMove() {
 	for _, w := range r.rows.WishesToMove {
 		r.addWorded(task{kind: taskWantsToMove, about: w.Arrival, arrival: w.Arrival, urgent: true}, text{
-			title: r.GuestName(w.Pairing, w.Arrival) + " wants to move",
+			title: r.GuestName(w.Pairing, w.Arrival) + " wants to move to another room",
 			detail: fmt.Sprintf("They told %s on %s. Their host has not been told. "+
 				"Speak to the guest in private before you do anything else.",
 				cmp.Or(r.PersonName(w.Volunteer), "their volunteer"), w.On.Long()),

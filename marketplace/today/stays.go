@@ -13,9 +13,8 @@ func (r *reader) findStayTasks(b booking) {
 	if confirmed && from < r.today {
 		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
 			return text{
-				title: fmt.Sprintf("Did %s arrive on %s?", row.Guest, from.Long()),
-				detail: fmt.Sprintf("Record whether they arrived at %s. Their stay will not be included in the figures "+
-					"until you do.", row.RoomTitle),
+				title:  fmt.Sprintf("Did %s arrive on %s?", row.Guest, from.Long()),
+				detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
 			}
 		})
 	}
@@ -91,8 +90,8 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 	title := fmt.Sprintf("Check %s’s right to rent%s before %s", row.Guest, again, room.RightToRent(b, r.now).DueBy.Long())
 	if len(b.Checks) == 0 && b.Adults() == 1 {
 		kept := marketplace.RuleOn("right_to_rent_keep_record", r.today).String()
-		return text{title: title, detail: "The host must check each adult and keep a dated copy of the evidence for " + kept +
-			" after the stay."}
+		return text{title: title, detail: "The host must check each adult’s right to rent. " +
+			"They must keep a dated copy of the evidence until " + kept + " after the stay ends."}
 	}
 	names, _ := r.Party(b)
 	return text{title: title, detail: sentences(b.AdultNotes(names, r.today)...)}
@@ -112,8 +111,9 @@ func (r *reader) findBookingNews(b booking) {
 		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
 			name := r.GuestName(other.ID, other.Facts.People[0])
 			return text{
-				title:  fmt.Sprintf("%s and %s are both recorded as staying in %s on %s", row.Guest, name, row.RoomTitle, night.Long()),
-				detail: fmt.Sprintf("This night is only counted for %s. Correct the stay that has the wrong dates.", name),
+				title: fmt.Sprintf("%s and %s are both recorded as staying in %s on %s", row.Guest, name, row.RoomTitle, night.Long()),
+				detail: fmt.Sprintf("This night is only being counted for %s. Check the dates of both stays and correct "+
+					"any that are wrong.", name),
 			}
 		})
 		return

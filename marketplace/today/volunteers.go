@@ -37,8 +37,7 @@ func (r *reader) findPairingTasks() {
 		accepted, own := p.State == marketplace.PairingAccepted, p.Volunteer == r.me.Person
 		switch {
 		case accepted && !p.At.IsZero() && p.At < r.now:
-			add(marketplace.TaskFinishPairing, p.At, "Did %s %s?", "Record what happened, so that their "+
-				"recruitment lead knows.")
+			add(marketplace.TaskFinishPairing, p.At, "Did %s %s?", "Record what happened, to keep the recruitment lead up to date.")
 		case p.VolunteerLeft, p.State == marketplace.PairingAsked && p.Consented:
 		case accepted && own && !p.At.IsZero() && r.rows.Workload.AwayOn(p.At.Date()):
 			add(taskAwayForHelp, p.At, "You are due to %[2]s, but you will be away", "If you cannot go, select “Stop helping”. "+
@@ -67,7 +66,8 @@ func (r *reader) answerDue(p taskrows.Pairing) (due marketplace.Instant, detail 
 		due = min(due, match.TurnEnd(p.Asked, p.TurnHours, p.At))
 	}
 	if due < r.now {
-		return p.Deadline, "Other volunteers may also have been asked. You can still accept if nobody else has."
+		return p.Deadline, "Other volunteers may also have been asked. You can still accept this request if nobody else " +
+			"has accepted it."
 	}
 	return due, fmt.Sprintf("Answer by %s, so that there is time to ask someone else if you cannot help.", due)
 }

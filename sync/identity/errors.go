@@ -7,7 +7,7 @@ var (
 	// ErrNoDevice: there is no device key in the folder.
 	ErrNoDevice = errors.New("this computer has not joined a system yet, or its key is not in this folder")
 	// ErrDeviceExists: Create would have replaced a device key.
-	ErrDeviceExists = errors.New("this folder already has a key, and Settle will not overwrite it")
+	ErrDeviceExists = errors.New("this folder already contains a Settle key, which cannot be overwritten. Choose a different folder")
 	// ErrLocked: the key on disk is protected by a passphrase.
 	ErrLocked = errors.New("enter the passphrase to unlock this computer's key")
 	// ErrPassphrase: the passphrase does not open the file.

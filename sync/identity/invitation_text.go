@@ -167,7 +167,7 @@ func checkedRows(typed string) ([]byte, error) {
 	}
 	b, err := letters.DecodeString(all.String())
 	if err != nil || len(b) < codeCheck || letters.EncodeToString(b) != all.String() {
-		return nil, fmt.Errorf("%w because the end is missing", ErrInvitation)
+		return nil, fmt.Errorf("%w because the end of the code is missing", ErrInvitation)
 	}
 	b, sum := b[:len(b)-codeCheck], b[len(b)-codeCheck:]
 	if !bytes.Equal(sum, codeSum(b)) {
@@ -183,7 +183,7 @@ func typoError(row int, typed string) error {
 	if strings.Trim(begin, alphabet) != "" {
 		return fmt.Errorf("%w. Check line %d of the code for a typing mistake", ErrInvitation, row+1)
 	}
-	return fmt.Errorf("%w. Check line %d of the code, which starts with %s, for a typing mistake", ErrInvitation, row+1, begin)
+	return fmt.Errorf("%w. Check for a typing mistake in line %d of the code (the line that starts with %s)", ErrInvitation, row+1, begin)
 }
 
 func codeSum(b []byte) []byte {

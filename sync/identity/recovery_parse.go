@@ -17,12 +17,12 @@ import (
 // ErrNewer, or with ErrDamaged, which then says what line to look at.
 func ParseRecovery(text []byte, passphrase string) (Recovery, error) {
 	if len(text) > recoveryMax {
-		return Recovery{}, fmt.Errorf("%w. This is too long to be a recovery file", ErrDamaged)
+		return Recovery{}, fmt.Errorf("%w. This file is too large to be a recovery file", ErrDamaged)
 	}
 	if i := bytes.Index(text, []byte(armor.Header)); i >= 0 {
 		sealed, err := io.ReadAll(armor.NewReader(bytes.NewReader(text[i:])))
 		if err != nil {
-			return Recovery{}, fmt.Errorf("%w. The encrypted part is incomplete", ErrDamaged)
+			return Recovery{}, fmt.Errorf("%w. The encrypted part of the recovery file is incomplete", ErrDamaged)
 		}
 		if text, err = unprotect(sealed, passphrase); err != nil {
 			return Recovery{}, err

@@ -19,12 +19,12 @@ func TestWhatBundlesAndKeysCameTo(t *testing.T) {
 		"both":              {importSummary(full), "Imported 1,204 changes and 1 photo."},
 		"changes":           {importSummary(replication.Imported{New: 1}), "Imported 1 change."},
 		"photos":            {importSummary(replication.Imported{NewPhotos: 3}), "Imported 3 photos."},
-		"parts":             {importSummary(replication.Imported{NewParts: 2}), "Imported the missing details of 2 changes."},
+		"parts":             {importSummary(replication.Imported{NewParts: 2}), "Imported details that were missing from 2 changes."},
 		"a part that fails": {importSummary(worse), "Imported 1,204 changes and 1 photo. Some changes were not imported because they are not valid."},
-		"a copied disk":     {importSummary(replication.Imported{New: 1, Forks: 1}), "Imported 1 change. Another computer’s data appears to have been copied. That computer will send its recent changes again."},
+		"a copied disk":     {importSummary(replication.Imported{New: 1, Forks: 1}), "Imported 1 change. Another computer’s data appears to have been copied. That computer will send its recent changes again, so you do not need to do anything."},
 		"saved":             {exportSummary(replication.Contents{Entries: 18_353, Photos: 40}, "/media/stick/a.bundle"), "Saved 18,353 changes and 40 photos in a.bundle."},
-		"a new key":         {reissueSummary(0, 0), "This computer now has a new key."},
-		"written again":     {reissueSummary(3, 1), "This computer now has a new key. 3 changes that had not been shared have been kept. 1 change could not be kept. Check your most recent work."},
+		"a new key":         {reissueSummary(0, 0), "This computer now has a new security key."},
+		"written again":     {reissueSummary(3, 1), "This computer now has a new security key. 3 changes that you had not shared yet have been kept. 1 change could not be kept. Check your most recent work."},
 	} {
 		if c.got != c.want {
 			t.Errorf("%s: it says %q", name, c.got)

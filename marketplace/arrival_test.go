@@ -87,7 +87,7 @@ func TestSealedNamesAreNotLost(t *testing.T) {
 	lead := w.Join("Tom Price", "RXX", marketplace.RoleLead)
 	id := lead.Arrival()
 	_, err := w.Founder.Try(marketplace.ChangeArrival{Arrival: id, Facts: w.Arrival(id).Facts})
-	if want := "You cannot change this arrival, because only the leads at RXX can see their name. Ask one of those leads to make the change."; err == nil || err.Error() != want {
+	if want := "You cannot change this arrival’s record, because only the leads at RXX can see the person’s name. Ask one of those leads to make the change."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 }

@@ -107,17 +107,17 @@ func TestAskIsRefused(t *testing.T) {
 			a := s.lead.Arrival(func(c *marketplace.RecordArrival) { c.Facts.Airport = "LGW" })
 			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: s.offer, Arrival: a})
 			return err
-		}, "This volunteer drives to LHR, but the flight lands at LGW. Ask someone else."},
+		}, "This volunteer only offers pickups from LHR, but the flight lands at LGW. Ask someone else."},
 		{"on another day", func(s welcome) error {
 			offer := s.volunteer.Offer(func(c *marketplace.MakeOffer) { c.Facts.Days = 1 << 5 })
 			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: offer, Arrival: s.arrival})
 			return err
-		}, "The volunteer is not free on a Monday. Choose another day, or another volunteer."},
+		}, "This volunteer is not available on Mondays. Choose another day or another volunteer."},
 		{"after the last day", func(s welcome) error {
 			offer := s.volunteer.Offer(func(c *marketplace.MakeOffer) { c.Facts.Until = s.Today() + 3 })
 			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: offer, Arrival: s.arrival})
 			return err
-		}, "This offer ends on 5 November 2026, which is before 7 December 2026. Choose an earlier day or another volunteer."},
+		}, "This volunteer is only available until 5 November 2026, so they cannot help on 7 December 2026. Choose an earlier date or another volunteer."},
 		{"for another trust's arrival", func(s welcome) error {
 			_, err := s.volunteer.Try(marketplace.AskVolunteer{Offer: s.offer, Arrival: s.arrival})
 			return err

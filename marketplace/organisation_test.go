@@ -46,7 +46,7 @@ func TestOrganisationIsAmended(t *testing.T) {
 		t.Errorf("after the merger RYD is %s", got)
 	}
 	_, err := w.Founder.Try(marketplace.RecordOrganisation{Code: "RYD", Name: "Ambulances", Successors: []string{"RYD"}})
-	if want := "RYD cannot be replaced by itself. Enter the organisation that replaced it."; err == nil || err.Error() != want {
+	if want := "RYD is this organisation's own code. Enter the code of the organisation that replaced it."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 	w.CheckRefold(1, 4)
@@ -62,8 +62,8 @@ func TestChangeRolesIsRefused(t *testing.T) {
 		want string
 	}{
 		{"by a lead", lead, marketplace.ChangeRoles{Person: lead.Person, Org: "RXX", Roles: 255}, "Only a Settle registrar (who manages access) or a coordinator can change roles. Ask one of them."},
-		{"the last registrar", w.Founder, marketplace.ChangeRoles{Person: w.Founder.Person, Org: "RA2", Roles: marketplace.RoleHost}, "This person is the only registrar, and the system must have one. Make someone else a registrar first."},
-		{"nobody", w.Founder, marketplace.ChangeRoles{Person: marketplace.ID{1}, Org: "RA2"}, "Settle cannot find this person. This computer may not be up to date. Check the list of members."},
+		{"the last registrar", w.Founder, marketplace.ChangeRoles{Person: w.Founder.Person, Org: "RA2", Roles: marketplace.RoleHost}, "This person is the only Settle registrar (who manages access), and the system must have one. Make someone else a registrar first."},
+		{"nobody", w.Founder, marketplace.ChangeRoles{Person: marketplace.ID{1}, Org: "RA2"}, "Settle cannot find this person. Check the list of members. If they joined recently, this computer may not be up to date."},
 		{"nowhere", w.Founder, marketplace.ChangeRoles{Person: lead.Person, Org: "ZZZ"}, `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to record it.`},
 		{"a person without a name", w.Founder, marketplace.InvitePerson{Org: "RA2", Roles: 1}, "The name is missing. Fill it in."},
 		{"a person without a role", w.Founder, marketplace.InvitePerson{Name: "Ann Lee", Org: "RA2"}, "Choose at least one role for Ann Lee."},

@@ -37,7 +37,7 @@ func TestTurnIsSaidInASentence(t *testing.T) {
 		{"a lead's", with(func(k *marketplace.KeeperRow) { k.Hosts = false }), "Waiting for Siân Rees’s computer at Royal Surrey, which has not connected yet."},
 		{"of somebody without an organisation", marketplace.Turn{For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{Person: "Siân Rees"}}, "Waiting for Siân Rees’s computer at not heard of here yet."},
 		{"unknown", marketplace.Turn{For: marketplace.WaitsForKeeper}, "Waiting for another computer, which has not connected yet."},
-		{"revoked", with(func(k *marketplace.KeeperRow) { k.Revoked = true }), "The computer that managed this room’s calendar has been removed. Ask your Settle registrar to choose another computer."},
+		{"revoked", with(func(k *marketplace.KeeperRow) { k.Revoked = true }), "The computer that managed this room’s calendar has been removed. Ask your Settle registrar (who manages access) to choose another computer."},
 		{"the host", marketplace.Turn{For: marketplace.WaitsForHost, HostName: "Siân Rees", HostSeen: now - 2*3600}, "Waiting for Siân Rees to answer. Their computer was last seen 2 hours ago."},
 		{"the host, seen now", marketplace.Turn{For: marketplace.WaitsForHost, HostName: "Siân Rees", HostSeen: now}, "Waiting for Siân Rees to answer. Their computer was seen just now."},
 		{"connected", seen(2 * 3600).Linked(func(marketplace.DeviceID) bool { return true }), "Waiting for the host’s computer, connected now."},

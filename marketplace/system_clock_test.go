@@ -18,7 +18,7 @@ func TestWhatAnOwnerIsToldOfTheClock(t *testing.T) {
 		"nearly right":       {[]time.Duration{4 * m, -5 * m}, "", false},
 		"two agree":          {[]time.Duration{20 * h, 20*h + m}, "This computer's clock is 20 hours fast. Set it to the correct time.", true},
 		"a little slow":      {[]time.Duration{-7 * m, -7 * m}, "This computer's clock is 7 minutes slow. Set it to the correct time.", false},
-		"one against one":    {[]time.Duration{-72 * h}, "This computer's clock is 3 days behind another computer's clock. Check which one is correct.", true},
+		"one against one":    {[]time.Duration{-72 * h}, "The time on this computer is 3 days behind the time on another computer. Check which one is correct.", true},
 		"the other is wrong": {[]time.Duration{0, 20 * h}, "", false},
 	} {
 		off := marketplace.JudgeClock(c.ahead)

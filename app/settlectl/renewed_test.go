@@ -14,11 +14,11 @@ func TestWhatANewKeyCameTo(t *testing.T) {
 		"nothing was cut": {sqlite.Reissued{}, "The changes you have already made are not affected."},
 		"all again": {
 			sqlite.Reissued{Cut: 4, Entries: 4},
-			"4 entries were made after the data folder was copied. The old key no longer applies to this work on any computer. 4 of them are been saved again with the new key. All that was written before stays as it is.",
+			"4 entries were made after the data folder was copied. Changes made with the old key since then are no longer valid on any computer. 4 of them are been saved again with the new key. All that was written before stays as it is.",
 		},
 		"not all": {
 			sqlite.Reissued{Cut: 4, Entries: 1, Left: 2},
-			"4 entries were made after the data folder was copied. The old key no longer applies to this work on any computer. 1 of them is been saved again with the new key. 2 could not be saved again, so check your most recent work. 1 did not need to be saved again. All that was written before stays as it is.",
+			"4 entries were made after the data folder was copied. Changes made with the old key since then are no longer valid on any computer. 1 of them is been saved again with the new key. 2 could not be saved again, so check your most recent work. 1 did not need to be saved again. All that was written before stays as it is.",
 		},
 	} {
 		if got := renewed(c.done); got != c.want {

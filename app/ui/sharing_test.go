@@ -22,22 +22,22 @@ func TestTheLineAtTheFoot(t *testing.T) {
 		want  string
 		mark  look.Icon
 	}{
-		"alone":              {ui.Sharing{Alone: true, Waits: 9}, "Saved here.", look.IconCheck},
-		"shared":             {ui.Sharing{Linked: 3, With: 3, At: at(2 * time.Minute)}, "Saved here. Shared with 3 machines 2 minutes ago.", look.IconSynced},
-		"shared with one":    {ui.Sharing{Linked: 1, With: 1, At: at(10 * time.Second)}, "Saved here. Shared with 1 machine just now.", look.IconSynced},
+		"alone":              {ui.Sharing{Alone: true, Waits: 9}, "Saved on this computer.", look.IconCheck},
+		"shared":             {ui.Sharing{Linked: 3, With: 3, At: at(2 * time.Minute)}, "Saved and shared with 3 machines 2 minutes ago.", look.IconSynced},
+		"shared with one":    {ui.Sharing{Linked: 1, With: 1, At: at(10 * time.Second)}, "Saved and shared with 1 machine just now.", look.IconSynced},
 		"offline":            {ui.Sharing{Waits: 4, With: 3, At: at(time.Hour)}, "Working offline: 4 changes are only on this computer.", look.IconOffline},
 		"offline, one":       {ui.Sharing{Waits: 1}, "Working offline: 1 change is only on this computer.", look.IconOffline},
-		"offline, all there": {ui.Sharing{With: 3, At: at(3 * time.Hour)}, "Working offline. Saved here. Last shared 3 hours ago.", look.IconOffline},
-		"offline from ever":  {ui.Sharing{}, "Working offline. Saved here.", look.IconOffline},
+		"offline, all there": {ui.Sharing{With: 3, At: at(3 * time.Hour)}, "Working offline. Changes saved. Last shared 3 hours ago.", look.IconOffline},
+		"offline from ever":  {ui.Sharing{}, "Working offline. Saved on this computer.", look.IconOffline},
 		"catching up":        {ui.Sharing{Linked: 1, Coming: 1204, With: 2, At: at(time.Hour)}, "Saved here. Fetching 1,204 changes of others.", look.IconRefresh},
 		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Sharing: 2 changes are only on this computer.", look.IconRefresh},
 		"photos":             {ui.Sharing{Waits: 3, Photos: 2}, "Working offline: 3 changes and 2 photos are only on this computer.", look.IconOffline},
 		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing: 1 photo is only on this computer.", look.IconRefresh},
 		"a fast clock":       {ui.Sharing{Linked: 2, Clock: marketplace.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast. Set it to the correct time.", look.IconWarning},
-		"comparing":          {ui.Sharing{Linked: 2}, "Saved here. Checking 2 machines for changes.", look.IconRefresh},
-		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved here, but not shared. Find out why.", look.IconWarning},
+		"comparing":          {ui.Sharing{Linked: 2}, "Your work is saved. Checking 2 machines for changes.", look.IconRefresh},
+		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved on this computer, but not shared. Find out why.", look.IconWarning},
 		"removed":            {ui.Sharing{Trouble: true, Removed: true, Waits: 2}, "This computer has been removed. Find out more.", look.IconWarning},
-		"long ago":           {ui.Sharing{With: 2, At: at(30 * 24 * time.Hour)}, "Working offline. Saved here. Last shared on 22 October 2026.", look.IconOffline},
+		"long ago":           {ui.Sharing{With: 2, At: at(30 * 24 * time.Hour)}, "Working offline. Changes saved. Last shared on 22 October 2026.", look.IconOffline},
 	} {
 		t.Run(name, func(t *testing.T) {
 			mark, sentence, _ := c.state.Line(now)

@@ -120,9 +120,9 @@ func TestANarrowWindowFoldsTheNavigation(t *testing.T) {
 	if got := b.item("Home").Size().Width; got >= wide {
 		t.Errorf("the item is %v wide, was %v", got, wide)
 	}
-	expect.Lacks(t, b.all(), "Saved here.")
+	expect.Lacks(t, b.all(), "Saved on this computer.")
 	b.w.Resize(fyne.NewSize(1280, 800))
-	expect.Contains(t, b.all(), "Saved here.")
+	expect.Contains(t, b.all(), "Saved on this computer.")
 }
 
 // TestPicturesOfTheShell draws the overlays over the shell, and keeps the pictures in the folder that SETTLE_SHOTS

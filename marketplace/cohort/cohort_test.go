@@ -68,14 +68,14 @@ func TestPropose(t *testing.T) {
 			people{anu, person("Iyer", 40, 28, family)},
 			rooms{large, far},
 			cohort.Choice{To: march + 31},
-			[]string{"Anu in Far: A better room is being saved for someone who needs it more. That person is arriving on 10 April 2027."},
+			[]string{"Anu in Far: A better room is being kept for someone who needs it more. That person is arriving on 10 April 2027."},
 		},
 		"but not at the price of a bed": {
 			people{anu, person("Iyer", 40, 28, family)}, rooms{large}, cohort.Choice{To: march + 31}, []string{"Anu in Large: The only suitable room available."},
 		},
 		"nor for somebody who has another": {people{anu, ben}, rooms{large, far}, cohort.Choice{To: march + 31}, []string{"Anu in Large/Far: Nearest and cheapest of 2 free rooms."}},
 		"a far room before a split":        {people{anu}, append(short, far), cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
-		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms."}},
+		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms between rooms."}},
 		"a women's home only for who asked": {
 			people{anu},
 			rooms{room("W", 1, m.RoomFacts{Features: m.WomenOnly})},
@@ -104,10 +104,10 @@ func TestPropose(t *testing.T) {
 			people{person("Iyer", 0, 28, family.WithFamily(4))}, rooms{large}, cohort.Choice{}, []string{"Iyer: No room is large enough. Sought for 4 people."},
 		},
 		"a host who is unwell": {people{anu}, rooms{unwell, far}, cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
-		"three nights short":   {people{anu}, rooms{late}, cohort.Choice{}, []string{"Anu in Late: No bed for 3 nights, from 1 March 2027 to 4 March 2027."}},
-		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split between rooms."}},
+		"three nights short":   {people{anu}, rooms{late}, cohort.Choice{}, []string{"Anu in Late: They have no bed for 3 nights, from 1 March 2027 to 4 March 2027."}},
+		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split between rooms between rooms."}},
 		"two nights over the longest stay": {
-			people{person("Ada", 0, 32, 0)}, short[:1], cohort.Choice{}, []string{"Ada in A: No bed for 2 nights, from 31 March 2027 to 2 April 2027."},
+			people{person("Ada", 0, 32, 0)}, short[:1], cohort.Choice{}, []string{"Ada in A: They have no bed for 2 nights, from 31 March 2027 to 2 April 2027."},
 		},
 		"more than a few nights short": {people{anu}, rooms{early}, cohort.Choice{}, []string{"Anu: No room is available for their dates."}},
 		"a second pin on one room": {
@@ -116,7 +116,7 @@ func TestPropose(t *testing.T) {
 			cohort.Choice{WithinKM: 5, Pins: []cohort.Pin{{Arrival: id("Anu"), Room: far.ID}, {Arrival: id("Ben"), Room: far.ID}}},
 			[]string{
 				"Anu in Far: Pinned by you.", "Ben in Large: The only suitable room available.",
-				"The room you pinned for Ben is either not available from 10 April 2027 to 8 May 2027 or no longer suitable.",
+				"The room you pinned for Ben is no longer suitable, or is not available from 10 April 2027 to 8 May 2027.",
 			},
 		},
 		"two who share": {

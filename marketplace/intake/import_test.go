@@ -86,7 +86,7 @@ func TestImportRooms(t *testing.T) {
 		remarks[r.Text] = true
 	}
 	for _, text := range []string{
-		"1 set of unavailable dates was left out because the room was not imported.",
+		"1 set of unavailable dates was left out because it is for a room that was not imported.",
 		"Some dates were left out because these rooms are not in rooms.csv: Q9.",
 		"rooms.csv: Line 7: The end date (“2026-12-01”) must be 1 to 1,200 nights after the start date (“2027-12-02”). These dates were left out.",
 	} {
@@ -217,11 +217,11 @@ func TestRoomRows(t *testing.T) {
 		{"an unknown area", "rental_area", "Mars", "rental_area", `There is no rent cap for the rental area "Mars". Check the name, or ask your coordinator to add the area to the cap.`},
 		{"no rent", "rent_week", "", "rent_week", "The rent is missing. Enter the weekly rent in pounds."},
 		{"nought", "rent_week", "0", "rent_week", "The rent is missing. Enter the weekly rent in pounds."},
-		{"words for a rent", "rent_week", "cheap", "rent_week"In the “, `Rent a week” column, “cheap” is not an amount in pounds. Enter an amount like £110 or £110.50.`},
+		{"words for a rent", "rent_week", "cheap", "rent_week", `In the “Rent a week” column, “cheap” is not an amount in pounds. Enter an amount like £110 or £110.50.`},
 		{"half a position", "lat", "51.2", "lat", "Enter both the latitude and the longitude, or leave both empty."},
 		{"a position off the globe", "lat", "512", "lat", `Latitude: "512" is not a number of degrees. Write it like 51.2362, or leave it empty.`},
 		{"guests", "max_guests", "many", "max_guests", `Guests: "many" is not valid. Enter a whole number from 1 to 20, or leave it empty.`},
-		{"a stay", "min_nights", "-3", "min_nights"In the “, `Minimum stay” column, “-3” is not a length of stay. Enter a length like 28 nights or 3 months.`},
+		{"a stay", "min_nights", "-3", "min_nights", `In the “Minimum stay” column, “-3” is not a length of stay. Enter a length like 28 nights or 3 months.`},
 		{"supply", "supply", "caravan", "supply", `"caravan" is not a type of accommodation. Enter home, university or trust.`},
 	}
 	base := map[string]string{"ref": "Q1", "host_org": "RA2", "outcode": "GU2", "rental_area": "Guildford", "rent_week": "100"}

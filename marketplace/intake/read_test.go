@@ -216,7 +216,7 @@ func TestMissingColumn(t *testing.T) {
 		t.Errorf("it says %v", err)
 	}
 	err = intake.Mapping{"ref": 9}.Check(table, intake.RoomColumns)
-	if want := "rooms.csv does not have a column 10, which was selected for “Reference”. Select the columns again."; err == nil || err.Error() != want {
+	if want := "rooms.csv has no column 10, but that column was selected for “Reference”. Select the columns again."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 }

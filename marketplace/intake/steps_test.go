@@ -50,6 +50,6 @@ func TestAFileFromAnEarlierVersionNamesTheSameSteps(t *testing.T) {
 		expect.NoError(t, err)
 		expect.Equal(t, len(steps), len(builtin), name)
 		expect.Equal(t, steps.Step("checkin_7").Days, 9, name)
-		expect.Equal(t, steps.Step("checkin_7").Title, "Check in after 1 week", name)
+		expect.Equal(t, steps.Step("checkin_7").Title, "Catch up after 1 week", name)
 	}
 }

@@ -43,7 +43,7 @@ func TestWhatTheLeadReads(t *testing.T) {
 		"phoned":                    {given(m.NoticePhoned, 0), 12, "Phoned at 10:02"},
 		"phoned, and still silent":  {given(m.NoticePhoned, 0), 16, "Please phone"},
 		"no node":                   {func(a *notice.Agreement) { a.Node.Active = false }, 0, "Please phone"},
-		"a trust's own room":        {func(a *notice.Agreement) { a.OfTrust = true }, 20, "For leads to answer"},
+		"a trust's own room":        {func(a *notice.Agreement) { a.OfTrust = true }, 20, "A lead needs to answer"},
 		"confirmed before the node": {func(a *notice.Agreement) { a.Stage, a.BeforeNode, a.UsesSettle = notice.Confirmed, true, true }, 0, "Not emailed"},
 		"cancelled, and now past":   {func(a *notice.Agreement) { a.Stage, a.Dates.From = notice.Cancelled, asked.Date() }, 24, ""},
 	} {

@@ -198,7 +198,7 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	}
 	propose(marketplace.SideGuest)
 	d, page := open(t, f)
-	uitest.Wants(t, page, "Proposed for the guest", "10 December 2026 to 7 January 2027, 28 nights", "3 days left")
+	uitest.Wants(t, page, "Guest’s proposed change", "10 December 2026 to 7 January 2027, 28 nights", "3 days left")
 	uitest.Press(t, d, "Accept change")
 	say(t, d, "Accept change")
 	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77), Agree: true})
@@ -206,7 +206,7 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	propose(marketplace.SideHost)
 	d, page = open(t, f)
 	d.SayYes = true
-	uitest.Wants(t, page, "Proposed by you")
+	uitest.Wants(t, page, "Your proposed change")
 	uitest.Lacks(t, page, "Accept change")
 	uitest.Press(t, d, "Withdraw change")
 	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77)})

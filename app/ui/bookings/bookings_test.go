@@ -97,9 +97,9 @@ func TestFiltersAskForLess(t *testing.T) {
 		{"open again", choose("Any status", "open"), "11 bookings", "Ngozi Adeyemi"},
 		{"ended", choose("Any status", "ended"), "3 bookings", "31 nights slept"},
 		{"one state", choose("Any status", "declined"), "1 booking", "Did not stay"},
-		{"the whole system", choose("The whole system", "all"), "12 bookings", "Ngozi Adeyemi"},
-		{"our guests", choose("The whole system", "guests"), "10 bookings", "Ngozi Adeyemi"},
-		{"our rooms", choose("The whole system", "rooms"), "11 bookings", "Ngozi Adeyemi"},
+		{"the whole system", choose("All organisations", "all"), "12 bookings", "Ngozi Adeyemi"},
+		{"our guests", choose("All organisations", "guests"), "10 bookings", "Ngozi Adeyemi"},
+		{"our rooms", choose("All organisations", "rooms"), "11 bookings", "Ngozi Adeyemi"},
 		{"a month", choose("Any month", "2027-02"), "2 bookings", "Arjun Nair"},
 		{"a word", func(t *testing.T, d *uitest.Desk) {
 			text := find[*xwidget.TextField](t, d)
@@ -280,7 +280,7 @@ func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 	host.Person.Roles = marketplace.RoleHost
 	host.Put(bookings.New(host, &fake{}, ui.To(ui.PageBookings)))
 	uitest.Wants(t, host.Page(), "When a recruitment lead asks for your room")
-	uitest.Lacks(t, host.Page(), "The whole system", "Find a room")
+	uitest.Lacks(t, host.Page(), "All organisations", "Find a room")
 }
 
 func TestNothingMatchesOffersAllBookings(t *testing.T) {

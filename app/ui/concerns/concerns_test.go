@@ -95,7 +95,7 @@ func TestAConcernIsAnsweredAndLeavesNoTrace(t *testing.T) {
 	p.press("Close concern")
 	p.press("Back to concerns", "Closed")
 	p.press("Back to Speak up")
-	p.press("Read replies with your code")
+	p.press("Enter your code to read replies")
 	p.press("Open my concern", "Enter the 20 letters")
 	p.box().SetText(code)
 	p.press("Open my concern", "I will look into it.", "This concern is closed")

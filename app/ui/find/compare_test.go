@@ -30,7 +30,7 @@ func TestCompareSaysWhatDiffers(t *testing.T) {
 	page := d.Window().Content()
 	uitest.Wants(t, page, "For Ngozi Adeyemi, 7 December 2026 to 4 January 2027, 28 nights", "Differences", "On these nights Free Not free",
 		"Rent for the stay £384.00 £352.00", "Distance About 1 km from Royal Surrey County Hospital About 3 km", "Lock on the door Yes No",
-		"Halal kitchen No Yes", "The same for all rooms", "“Room in a family house” is the cheapest. Compared with the most expensive room, it saves £32.00 for the stay.")
+		"Halal kitchen No Yes", "The same for all rooms", "“Room in a family house” is the cheapest. Choosing it instead of the most expensive room would save £32.00 for the stay.")
 	words := uitest.Painted(page)
 	differ, same, _ := strings.Cut(words, "The same for all rooms")
 	for _, alike := range []string{"Wi-Fi", "Bed Double bed", "Bathroom Shared bathroom"} {

@@ -235,7 +235,7 @@ func TestNoRoomOffersWhatWouldHelp(t *testing.T) {
 	m := market()
 	_, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
 	uitest.Wants(t, page, "No room free for 28 nights", "No room within 20 km of Royal Surrey County Hospital is free for all 28 nights with “Halal kitchen” for up to",
-		"To see some rooms, change your search in one of these ways:")
+		"To find a room, try one of these changes:")
 	tap(t, page, "Leave on 3 January 2027: 1 room")
 	uitest.Wants(t, page, "1 room free for 27 nights", "Room in a family house", "3 January 2027")
 }

@@ -127,7 +127,7 @@ func TestAFullFormFounds(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)
 	press(t, w, "Set up a new system")
-	fields := map[string]string{"What is the system called?": "Surrey", "Your name": "Siân Rees"}
+	fields := map[string]string{"What do you want to call the system?": "Surrey", "Your name": "Siân Rees"}
 	for label, value := range fields {
 		f := uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == label })
 		f.Control.(*xwidget.TextField).SetText(value)

@@ -225,7 +225,7 @@ func TestWhatIsLeftOutOrUncertainIsShown(t *testing.T) {
 	s.(ui.Paster).Pasted("Name,When do you land?,Status,Tunic\nAmara Osei,18/02/2027,Booked,M\nDhruv Nayar,19/02/2027,Withdrawn,L\n")
 	uitest.Wants(t, desk.Page(), "1 other line left out", "“Dhruv Nayar”", "not sure about “When do you land?”")
 	uitest.Picture(t, desk, "import-notes")
-	fieldLabelled(t, desk, "Marked rows").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "import"})
+	fieldLabelled(t, desk, "Withdrawn or hidden rows").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "import"})
 	uitest.Press(t, desk, "Import 2")
 	uitest.Wants(t, desk.Page(), "“Tunic”", "may be out of date")
 }

@@ -189,6 +189,6 @@ func TestTheNextFortnightCanBeMatchedFirst(t *testing.T) {
 	o.arrival("Anu", "LHR")
 	o.lead.Arrival(func(c *marketplace.RecordArrival) { c.Facts.At, c.Facts.Airport = o.world.Instant()+4*24*3600, "LGW" })
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
-	o.press("Match the next 14 days first")
+	o.press("Match only the next 14 days")
 	o.wants("0 of 1 person")
 }

@@ -97,7 +97,7 @@ func TestACalendarElsewhereSaysWhereAndWhatToDo(t *testing.T) {
 
 func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	d := start(t, kept(), single)
-	uitest.Wants(t, d.Page(), "The host answers every request.")
+	uitest.Wants(t, d.Page(), "The host accepts or declines each request.")
 	uitest.Press(t, d, "Set acceptance rules")
 	inDialog(d, func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
 	number := func(label string) *xwidget.NumberField {
@@ -138,7 +138,7 @@ func TestARequestThatTheHostAnsweredWaitsForTheCalendar(t *testing.T) {
 	f := kept()
 	f.turns = map[marketplace.ID]marketplace.Turn{{50}: {For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{AlwaysOn: true, OrgName: "Royal Surrey", Seen: hour(7)}}}
 	d := start(t, f, all)
-	uitest.Wants(t, d.Page(), "Waiting for the calendar to update", "You do not need to do anything else. Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago.")
+	uitest.Wants(t, d.Page(), "Waiting for the room’s calendar to update to update", "You do not need to do anything else. Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago.")
 	uitest.Lacks(t, d.Page(), "1 request waits for your answer.", "Decline")
 	uitest.Press(t, d, "View booking")
 	if d.Routes[0].ID != (marketplace.ID{50}) {

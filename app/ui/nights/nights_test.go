@@ -212,7 +212,7 @@ func TestAFolderThatCannotBeWrittenIsOneSentence(t *testing.T) {
 
 func TestNoNightsYetSaysWhatIsCounted(t *testing.T) {
 	desk := put(t, &data{empty: true}, ui.To(ui.PageNights))
-	if !says(desk, "No nights yet") {
+	if !says(desk, "No stays yet") {
 		t.Fatal("an empty ledger does not explain itself")
 	}
 	desk = put(t, &data{err: marketplace.Errorf(marketplace.Damaged, "The database is damaged.")}, ui.To(ui.PageNights))

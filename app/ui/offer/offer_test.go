@@ -254,7 +254,7 @@ func TestAFormSaysWhatIsMissing(t *testing.T) {
 	field[*xwidget.NumberField](t, page, "Places").SetText("0")
 	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2026, 11, 20).Time())
 	uitest.Press(t, desk, "Save offer")
-	uitest.Wants(t, desk.Page(), "Select the type of help you would like to offer", "Enter how many people you can help, from 1 to 100", "The last day cannot be in the past or before the first day")
+	uitest.Wants(t, desk.Page(), "Select the type of help you would like to offer", "Enter how many people you can help, from 1 to 100", "The last day must be today or later, and cannot be before the first day")
 	expect.Len(t, desk.Done, 0)
 	uitest.Picture(t, desk, "offer-form-wrong")
 	if s.(ui.Leaver).Leave() != "" {

@@ -180,7 +180,7 @@ func TestDetailsAreErased(t *testing.T) {
 func TestARemovalIsDatedLater(t *testing.T) {
 	d, f := uitest.New(t), withComputers()
 	f.computers[2].Revoked = true
-	press(t, sheetOf(t, d, f, 0), "Enter date lost")
+	press(t, sheetOf(t, d, f, 0), "Enter date it was lost")
 	at[*xwidget.DateField](t, d, "When was the computer lost?").SetValue(time.Date(2026, 11, 17, 0, 0, 0, 0, time.UTC))
 	say(d)
 	want := marketplace.RevokeDevice{Device: marketplace.DeviceID{7, 0}, Reason: marketplace.ReasonLost, LastGood: new(uint64(41)), Since: moment(17, 0)}

@@ -21,7 +21,7 @@ func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
 	d, _ := open(t, f, ui.To(ui.PagePeople))
 	uitest.Press(t, d, "Add a person")
 	uitest.Wants(t, d.Dialogs[0].Content, "How will they use Settle?", "Expiry date")
-	if got := at[*xwidget.TextField](t, d, "Addresses to connect to").Text(); got != "node.invented.example:7946\n10.0.0.7:7946" {
+	if got := at[*xwidget.TextField](t, d, "Network addresses to connect to").Text(); got != "node.invented.example:7946\n10.0.0.7:7946" {
 		t.Errorf("the addresses are %q", got)
 	}
 	say(d)
@@ -41,7 +41,7 @@ func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
 		t.Fatalf("closed %t, %d dialogs", d.Dialogs[0].Closed, len(d.Dialogs))
 	}
 	shown := d.Dialogs[1].Content
-	uitest.Wants(t, shown, "This invitation can be used once, until 5 December 2026.", "SETT LE1A BCDE")
+	uitest.Wants(t, shown, "This invitation can only be used once, and is valid until 5 December 2026.", "SETT LE1A BCDE")
 	find[*xwidget.QRCode](t, shown)
 	press(t, shown, "Copy the code")
 	if got := fyne.CurrentApp().Clipboard().Content(); !strings.HasPrefix(got, "SETT LE1A") {
@@ -66,17 +66,17 @@ func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
 func TestAnotherComputerOfSomebodyIsInvited(t *testing.T) {
 	f := withComputers()
 	d := uitest.New(t)
-	press(t, sheetOf(t, d, f, 5), "Invite another computer")
-	if d.Dialogs[0].Title != "Invite your other computer" {
+	press(t, sheetOf(t, d, f, 5), "Add another computer")
+	if d.Dialogs[0].Title != "Add another computer for yourself" {
 		t.Errorf("it asks %q", d.Dialogs[0].Title)
 	}
 	at[*xwidget.DateField](t, d, "Expiry date").SetText("")
-	at[*xwidget.TextField](t, d, "Addresses to connect to").SetText("")
+	at[*xwidget.TextField](t, d, "Network addresses to connect to").SetText("")
 	say(d)
 	expect.Len(t, f.asked, 1)
 	expect.Equal(t, f.asked[0], marketplace.InvitePerson{Person: id(1)})
 	expect.Len(t, f.at, 0)
-	uitest.Wants(t, d.Dialogs[1].Content, "The invitation has no address", "This invitation can be used once.")
+	uitest.Wants(t, d.Dialogs[1].Content, "The invitation has no address", "This invitation can only be used once.")
 }
 
 func TestInvitationsSayWhatToDo(t *testing.T) {
@@ -84,7 +84,7 @@ func TestInvitationsSayWhatToDo(t *testing.T) {
 	f := invited()
 	d, _ := open(t, f, to)
 	page := d.Window().Content()
-	uitest.Wants(t, page, "1 invitation was used on 2 computers. Select the correct computer.", "Nadia Iqbal", "Used twice", "Expired", "Use by 24 November 2026", "Does not expire")
+	uitest.Wants(t, page, "1 invitation was used on 2 computers. Select which computer can join.", "Nadia Iqbal", "Used twice", "Expired", "Use by 24 November 2026", "Does not expire")
 	uitest.Lacks(t, page, "Jane Mercer")
 	grid := find[*xwidget.Grid](t, page)
 	grid.OnActivated(0)
@@ -102,7 +102,7 @@ func TestInvitationsSayWhatToDo(t *testing.T) {
 	expect.Equal(t, f.asked[0].Person, id(7))
 
 	none, _ := open(t, market(), to)
-	uitest.Wants(t, none.Window().Content(), "No open invitations")
+	uitest.Wants(t, none.Window().Content(), "No unused invitations")
 	lead := uitest.New(t)
 	lead.Person.Roles = marketplace.RoleLead
 	lead.Put(people.New(lead, invited(), to))

@@ -184,7 +184,7 @@ func TestPictures(t *testing.T) {
 			d.Put(onDialog{d.Dialogs[0].Content})
 		},
 		"people-invitation": func(d *uitest.Desk) {
-			press(t, sheet(t, d, 5), "Invite another computer")
+			press(t, sheet(t, d, 5), "Add another computer")
 			say(d)
 			d.Put(onDialog{d.Dialogs[1].Content})
 		},

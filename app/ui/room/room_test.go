@@ -70,11 +70,11 @@ func TestNightsThatDoNotSuit(t *testing.T) {
 		name, arrive, leave string
 		want                []string
 	}{
-		{"taken", "2026-12-20", "2026-12-29", []string{"Some nights are not available", "The next available stay of 9 nights starts on 31 December 2026."}},
-		{"free at first, then taken", "2026-12-10", "2026-12-29", []string{"Some nights are not available", "The next available stay of 19 nights starts on 31 December 2026."}},
-		{"too few", "2026-12-07", "2026-12-10", []string{"Cannot be requested", "The minimum stay is 7 nights."}},
-		{"too many", "2027-02-01", "2027-06-01", []string{"Cannot be requested", "The maximum stay is 90 nights."}},
-		{"too soon", "2026-11-22", "2026-12-02", []string{"Cannot be requested", "You must request this room at least 3 days in advance. The earliest arrival date is 24 November 2026."}},
+		{"taken", "2026-12-20", "2026-12-29", []string{"Some nights are not available", "The room is next available for 9 nights from 31 December 2026."}},
+		{"free at first, then taken", "2026-12-10", "2026-12-29", []string{"Some nights are not available", "The room is next available for 19 nights from 31 December 2026."}},
+		{"too few", "2026-12-07", "2026-12-10", []string{"You cannot request these nights", "The minimum stay is 7 nights."}},
+		{"too many", "2027-02-01", "2027-06-01", []string{"You cannot request these nights", "The maximum stay is 90 nights."}},
+		{"too soon", "2026-11-22", "2026-12-02", []string{"You cannot request these nights", "You must request this room at least 3 days in advance. The earliest arrival date is 24 November 2026."}},
 		{"past", "2026-11-01", "2026-11-12", []string{"The first night is in the past."}},
 		{"none chosen", "", "", []string{"Choose the nights in the calendar", "within the 28 days before the first night"}},
 	} {
@@ -160,7 +160,7 @@ func TestAskingForAnArrival(t *testing.T) {
 	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 || d.Toasts[0] != "You have requested “Quiet double room near the hospital” for Ngozi Adeyemi." {
 		t.Errorf("closed %v, said %q", d.Dialogs[0].Closed, d.Toasts)
 	}
-	uitest.Wants(t, page, "You have requested this room for Ngozi Adeyemi, 7 December 2026 to 21 December 2026, 14 nights", "The host answers by 24 November 2026, 09:00.")
+	uitest.Wants(t, page, "You have requested this room for Ngozi Adeyemi from 7 December 2026 to 21 December 2026, 14 nights", "The host answers by 24 November 2026, 09:00.")
 	uitest.Lacks(t, page, "Request this room")
 	tap(t, page, "View booking")
 	if r := d.Routes[0]; r.Page != ui.PageBooking || r.ID != id(80) {
@@ -233,7 +233,7 @@ func TestTwoMayShare(t *testing.T) {
 	m.room.Facts.Guests = 2
 	d, _, page := open(t, m, route.Set("arrival", id(101).String()))
 	shown := form(t, d, page, "Request this room")
-	uitest.Wants(t, shown.Content, "Who will share the room??", "Nobody else")
+	uitest.Wants(t, shown.Content, "Who will share the room???", "Nobody else")
 	people := uitest.All[*xwidget.Select](shown.Content)
 	people[1].SetValue(id(102).String())
 	shown.Verbs[1].Do()

@@ -51,7 +51,7 @@ func (n *network) JoinAgain(_ context.Context, file, code string) error {
 
 func (n *network) NewKey(context.Context) (string, error) {
 	n.keys++
-	return "This computer now has a new key.", n.err
+	return "This computer now has a new security key.", n.err
 }
 
 func (n *network) Export(_ context.Context, file string, b sharing.Bundle, _ func(int, int)) (string, error) {
@@ -131,7 +131,7 @@ func TestItSaysWhoIsInStepAndWhatWaits(t *testing.T) {
 		t.Errorf("the conflict leads to %v", desk.Routes)
 	}
 	uitest.Find(desk.Window().Content(), func(l *xwidget.Link) bool { return l.Text == "See it" }).Tapped(nil)
-	uitest.Wants(t, desk.Sheets[0].Content, "Tom Okafor, 21 November 2026", "About a booking: It depends on information that has not arrived yet.")
+	uitest.Wants(t, desk.Sheets[0].Content, "Tom Okafor, 21 November 2026", "About a booking: Settle will apply it automatically when the missing information arrives from another computer.")
 	if len(s.(ui.Helper).Help()) < 3 {
 		t.Error("there is no help")
 	}

@@ -58,7 +58,7 @@ func TestNextSaysWhoHasToDoWhat(t *testing.T) {
 		{"a draft", row(marketplace.StateDraft, marketplace.SideGuest, 5, 9, 0), "Not sent yet", look.Neutral},
 		{"the host answers", row(marketplace.StateRequested, marketplace.SideHost, 5, 9, at(24, 9)), "Answer: 3 days", look.Warning},
 		{"the lead waits", row(marketplace.StateRequested, marketplace.SideGuest, 5, 9, at(24, 9)), "Host: 3 days", look.Neutral},
-		{"the calendar has yet to answer", row(marketplace.StateRequested, marketplace.SideGuest, 5, 9, 0), "Waiting for calendar", look.Neutral},
+		{"the calendar has yet to answer", row(marketplace.StateRequested, marketplace.SideGuest, 5, 9, 0), "Waiting for an update", look.Neutral},
 		{"little time", row(marketplace.StateAccepted, marketplace.SideGuest, 5, 9, at(21, 18)), "Confirm: 9 hours", look.Danger},
 		{"the host waits", row(marketplace.StateAccepted, marketplace.SideHost, 5, 9, at(24, 9)), "Lead: 3 days", look.Neutral},
 		{"tomorrow", row(marketplace.StateConfirmed, marketplace.SideHost, 1, 9, 0), "Arrives tomorrow", look.Warning},

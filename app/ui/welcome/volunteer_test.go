@@ -107,7 +107,7 @@ func TestAVolunteersButtons(t *testing.T) {
 func TestAnAttemptOnAnotherDayIsLogged(t *testing.T) {
 	desk := pageWith(t, ongoing(m.OfferBuddy, 30))
 	uitest.Press(t, desk, "Record other contact")
-	input[*xwidget.RadioGroup](desk, 0).SetValue("I tried but had no reply")
+	input[*xwidget.RadioGroup](desk, 0).SetValue("I tried but got no reply")
 	input[*xwidget.DateField](desk, 0).SetText("31 2 2026")
 	expect.Equal(t, submit(desk), false)
 	input[*xwidget.DateField](desk, 0).SetValue(date(20).Time())

@@ -65,7 +65,7 @@ func (c ChangeArrival) Decide(v View) ([]Draft, error) {
 	if c.Personal == nil {
 		if _, open := opened[FieldGivenName]; !open {
 			return nil, Errorf(Refused, "You cannot change this arrival’s record, because only the leads at %s can see the "+
-				"person’s name. Ask one of those leads to make the change.", a.Facts.Org)
+				"person’s name. Ask one of those leads to make the change.", OrgLabel(a.Facts.Org))
 		}
 		p := PersonalOf(opened)
 		c.Personal = &p
@@ -109,7 +109,7 @@ func arrivalToChange(v View, id ID) (*Arrival, error) {
 		return nil, err
 	}
 	if !v.System().actsFor(v.Actor(), a.Facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change this arrival’s record.", a.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change this arrival’s record.", OrgLabel(a.Facts.Org))
 	}
 	return a, nil
 }
@@ -125,7 +125,7 @@ func arrivalDraft(v View, facts ArrivalFacts, alias string, p Personal, before A
 	}
 	if !v.System().actsFor(v.Actor(), facts.Org, DateOf(v.Now())) {
 		return facts, none, Errorf(NotAllowed, "Only a lead at %s or a coordinator can add arrivals for that organisation. "+
-			"Ask one of them.", facts.Org)
+			"Ask one of them.", OrgLabel(facts.Org))
 	}
 	if err := facts.check(); err != nil {
 		return facts, none, err

@@ -177,7 +177,7 @@ func (t twin) adoptPlan(v View, gone twin) ([]Draft, error) {
 	if hidden, err := gone.journey.hidesConfidences(v); err != nil || hidden {
 		return nil, cmp.Or(err, error(Errorf(Refused,
 			"You cannot merge these records, because one has private answers or steps that you cannot see. "+
-				"Ask a lead at %s to merge them.", gone.Facts.Org)))
+				"Ask a lead at %s to merge them.", OrgLabel(gone.Facts.Org))))
 	}
 	drafts, err := t.adoptJourney(v, &gone.journey)
 	if err != nil {
@@ -225,7 +225,7 @@ func twinOf(v View, id ID) (twin, error) {
 	}
 	if _, open := opened[FieldGivenName]; !open || a.Erased {
 		return twin{}, Errorf(Refused, "You cannot merge these records, because you cannot see the name in one of them. "+
-			"Ask a lead at %s to merge them.", a.Facts.Org)
+			"Ask a lead at %s to merge them.", OrgLabel(a.Facts.Org))
 	}
 	text, err := v.Text(a.AliasIn())
 	if err != nil {

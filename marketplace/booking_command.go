@@ -25,9 +25,9 @@ func onSide(v View, id ID, side Side) (*Room, *Booking, error) {
 	host, guest := r.Sides(v.System(), b, v.Actor(), DateOf(v.Now()))
 	switch {
 	case side == SideHost && !host:
-		return nil, nil, Errorf(NotAllowed, "Only the host, or a lead at %s acting for them, can do this.", r.Facts.HostOrg)
+		return nil, nil, Errorf(NotAllowed, "Only the host, or a lead at %s acting for them, can do this.", OrgLabel(r.Facts.HostOrg))
 	case side == SideGuest && !guest:
-		return nil, nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can do this.", b.Facts.GuestOrg)
+		return nil, nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can do this.", OrgLabel(b.Facts.GuestOrg))
 	case !host && !guest:
 		return nil, nil, Errorf(NotAllowed, "Only the host, the guest’s lead or someone acting for them can do this.")
 	}

@@ -488,7 +488,7 @@ var (
 		{"already_placed", "Already has a room"},
 		{"plans_changed", "Plans changed"},
 		{"arrival_delayed", "The arrival is delayed"},
-		{"arrival_cancelled", "The arrival is no longer coming"},
+		{"arrival_cancelled", "The person is no longer coming"},
 		{"host_unwell", "The host is unwell"},
 		{"home_repairs", "Repairs in the home"},
 		{"safety", "A safety concern"},

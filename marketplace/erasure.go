@@ -204,7 +204,7 @@ func (c SetRetention) Decide(v View) ([]Draft, error) {
 	case err != nil:
 		return nil, err
 	case !v.Actor().Speaks(c.Org):
-		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change how long details are kept. Ask one of them.", c.Org)
+		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can change how long details are kept. Ask one of them.", OrgLabel(c.Org))
 	case c.Days < MinRetention || c.Days > MaxRetention:
 		return nil, Errorf(Invalid, "Enter the number of days to keep personal details. It must be between %d and %s.", MinRetention, thousands(MaxRetention)).On("days")
 	case c.Days == sys.Retention(c.Org):

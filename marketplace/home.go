@@ -149,7 +149,7 @@ func (c AddHome) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !facts.mayBeWrittenBy(v.System(), actor, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "You can only add your own home. Ask a lead at %s to add someone else’s.", c.Org)
+		return nil, Errorf(NotAllowed, "You can only add your own home. Ask a lead at %s to add someone else’s.", OrgLabel(c.Org))
 	}
 	address, err := needed("address", c.Address, MaxLine)
 	if err != nil {
@@ -179,7 +179,7 @@ func (c ChangeHome) decide(v View, toLeads Switch) ([]Draft, error) {
 	sys, actor, today := v.System(), v.Actor(), DateOf(v.Now())
 	anothers := !h.Owner.IsZero() && !h.Facts.mayBeWrittenBy(sys, actor, today) && h.Owner != actor.Person
 	if anothers || !h.MayChange(sys, actor, today) {
-		return nil, Errorf(NotAllowed, "Only the host or a lead at %s can change this home.", h.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only the host or a lead at %s can change this home.", OrgLabel(h.Facts.Org))
 	}
 	if c.Was != nil {
 		c.LodgerLimit = rebase(h.Facts.LodgerLimit, c.Was.Facts.LodgerLimit, c.LodgerLimit)

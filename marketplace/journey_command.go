@@ -35,7 +35,7 @@ func (a *Arrival) sealAnew(v View, fact Fact, fields map[Field]string) ([]Draft,
 	d := a.journeyDraft(v.System(), DateOf(v.Now()), fact, fields)
 	if len(fields) > 0 && d.DeleteAfter < DateOf(v.Now()) {
 		return nil, Errorf(Invalid, "You can no longer record private details for this person. "+
-			"%s could only keep these details until %s.", a.Facts.Org, d.DeleteAfter.Long())
+			"%s could only keep these details until %s.", OrgLabel(a.Facts.Org), d.DeleteAfter.Long())
 	}
 	if len(fields) > 0 && !a.Last.IsZero() {
 		if text, err := v.Text(a.Last); err != nil || len(text) == 0 || a.Erased {
@@ -79,7 +79,7 @@ func (c NameTeam) Decide(v View) ([]Draft, error) {
 	case member && (sys.Persons[c.Person] == nil || sys.HasLeft(c.Person, 0)):
 		return nil, Errorf(Invalid, "This person no longer uses Settle. Choose someone else.").On(c.Role.String())
 	case c.Role == TeamLead && next.Named && !sys.canLead(c.Person, a.Facts.Org, DateOf(v.Now())):
-		return nil, Errorf(Invalid, "The lead must be a recruitment lead at %s or a coordinator.", a.Facts.Org).On("lead")
+		return nil, Errorf(Invalid, "Choose a coordinator, or a recruitment lead who works for %s.", OrgLabel(a.Facts.Org)).On("lead")
 	case !next.Named && next.Contact != "":
 		return nil, Errorf(Invalid, "Enter the person’s name as well as their contact details.").On(c.Role.String())
 	}

@@ -296,7 +296,7 @@ func (c HandKeeper) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if to.Person != actor.Person && !sys.belongs(to, r.Facts.HostOrg, DateOf(v.Now())) {
-		return nil, Errorf(Refused, "Transfer the calendar to another of your computers, or to an always-on computer at %s.", r.Facts.HostOrg)
+		return nil, Errorf(Refused, "Transfer the calendar to another of your computers, or to an always-on computer at %s.", OrgLabel(r.Facts.HostOrg))
 	}
 	return []Draft{{Subject: r.ID, Fact: &KeeperHanded{To: c.To, Ends: r.Kept.Opened, Last: r.Kept.last}}}, nil
 }

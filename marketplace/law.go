@@ -100,7 +100,7 @@ func tenure(supply Supply, p Premises, shared Shared, today Date) (occupier, not
 			occupier.Title += ", if it is the host’s main home"
 		}
 		occupier.Text += " The host has not said whether this is their main home. " + RuleText(today, "occupier_tenant")
-		notice.Text += " This does not apply to an assured tenant."
+		notice.Text += " These notice rules do not apply if the guest is an assured tenant."
 	}
 	return occupier, notice
 }

@@ -233,7 +233,7 @@ func managedMember(v View, person ID) (*Person, error) {
 	case p == nil:
 		return nil, Errorf(NotFound, "This person is not a member of this system. Check the list of people.")
 	case p.ID != v.Actor().Person && !v.System().actsFor(v.Actor(), p.Org, DateOf(v.Now())):
-		return nil, Errorf(NotAllowed, "Only this person, a lead at %s or a coordinator can do this. Ask one of them.", p.Org)
+		return nil, Errorf(NotAllowed, "Only this person, a lead at %s or a coordinator can do this. Ask one of them.", OrgLabel(p.Org))
 	}
 	return p, nil
 }

@@ -110,7 +110,8 @@ func (c NameNode) Decide(v View) ([]Draft, error) {
 	}
 	switch named := sys.NodeOf(owner.Org, DateOf(v.Now())).Device == c.Device; {
 	case !v.Actor().Roles.Has(RoleRegistrar):
-		return nil, Errorf(NotAllowed, "Only your Settle registrar (who manages access) can choose the always-on computer. Ask them.")
+		return nil, Errorf(NotAllowed, "Ask your Settle registrar (who manages access) to choose the always-on computer. "+
+			"Only a registrar can do this.")
 	case !member:
 		return nil, Errorf(NotFound, "That computer has not joined, or has been removed. Choose one from the list of members.")
 	case named != c.Stop:

@@ -231,7 +231,7 @@ func (c MakeOffer) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if facts.Volunteer != actor.Person && !v.System().actsFor(actor, facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "You can only add an offer for yourself. To add an offer for someone else, ask a lead at %s.", facts.Org)
+		return nil, Errorf(NotAllowed, "You can only add an offer for yourself. To add an offer for someone else, ask a lead at %s.", OrgLabel(facts.Org))
 	}
 	if !facts.Until.IsZero() && facts.Until < DateOf(v.Now()) {
 		return nil, Errorf(Invalid, "The last day (%s) is in the past. Enter a later date or leave it empty.", facts.Until.Long()).On("until")
@@ -337,7 +337,7 @@ func mayChangeOffer(v View, id ID) (*Offer, error) {
 		return nil, err
 	}
 	if !o.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change this offer.", o.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change this offer.", OrgLabel(o.Facts.Org))
 	}
 	return o, nil
 }

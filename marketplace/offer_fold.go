@@ -382,7 +382,7 @@ func (c HandOffer) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if to.Person != actor.Person && to.Person != o.Facts.Volunteer && !sys.belongs(to, o.Facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(Refused, "Transfer the offer to a computer that belongs to you, the volunteer or someone at %s.", o.Facts.Org)
+		return nil, Errorf(Refused, "Transfer the offer to a computer that belongs to you, the volunteer or someone at %s.", OrgLabel(o.Facts.Org))
 	}
 	return []Draft{{Subject: o.ID, Fact: &OfferHanded{To: c.To, Ends: o.Kept.Opened, Last: o.Kept.last}}}, nil
 }

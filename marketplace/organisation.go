@@ -156,6 +156,15 @@ func (s *System) knownOrg(code string) error {
 		"Check the code, or ask your coordinator to add the organisation.", clip(code)).On("org")
 }
 
+// OrgLabel names an organisation in a refusal, where only its code is at hand. An employer that a coordinator added keeps its code.
+func OrgLabel(code string) string {
+	ref, err := assets.Builtin()
+	if err != nil {
+		return code
+	}
+	return ref.OrganisationName(code)
+}
+
 // OrgNames names organisations: as the system recorded them, else as the reference data do. Both may be nil.
 type OrgNames struct {
 	Recorded  []OrgRow

@@ -207,7 +207,7 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 		return nil, err
 	}
 	if !o.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can answer this request.", o.Facts.Org)
+		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can answer this request.", OrgLabel(o.Facts.Org))
 	}
 	switch state := p.StateAt(InstantOf(v.Now())); state {
 	case PairingAsked:
@@ -387,7 +387,7 @@ func partyTo(v View, id ID) (*Offer, *Pairing, error) {
 	}
 	on := DateOf(v.Now())
 	if !o.MayChange(v.System(), v.Actor(), on) && !v.System().actsFor(v.Actor(), p.Facts.GuestOrg, on) {
-		return nil, nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change this request.", p.Facts.GuestOrg)
+		return nil, nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change this request.", OrgLabel(p.Facts.GuestOrg))
 	}
 	return o, p, nil
 }

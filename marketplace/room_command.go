@@ -113,13 +113,13 @@ func (f *RoomFacts) checkLive(week Pence) error {
 func (f *RoomFacts) notAllowedToList(a Actor) error {
 	switch {
 	case f.Host.IsZero():
-		return Errorf(NotAllowed, "Only a lead at %s or a coordinator can list that organisation’s rooms. Ask one of them.", f.HostOrg)
+		return Errorf(NotAllowed, "Only a lead at %s or a coordinator can list that organisation’s rooms. Ask one of them.", OrgLabel(f.HostOrg))
 	case f.Host != a.Person:
 		return Errorf(NotAllowed, "Only the host can list a room in their home. Ask them to list it.")
 	case !a.Roles.Has(RoleHost):
 		return Errorf(NotAllowed, "You do not have the host role yet. Ask your Settle registrar (who manages access) to add it.")
 	}
-	return Errorf(NotAllowed, "You must list your room under your own organisation, %s.", a.Org)
+	return Errorf(NotAllowed, "You must list your room under your own organisation, %s.", OrgLabel(a.Org))
 }
 
 // check validates the user's input.
@@ -352,7 +352,7 @@ func roomToChange(v View, id ID) (*Room, error) {
 	if !r.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
 		if r.Facts.Host.IsZero() {
 			return nil, Errorf(NotAllowed, "The host has not claimed this room yet, so only a lead at %s or a coordinator "+
-				"can change it.", r.Facts.HostOrg)
+				"can change it.", OrgLabel(r.Facts.HostOrg))
 		}
 		return nil, Errorf(NotAllowed, "Only the host can change this room. If you cannot reach them, ask a coordinator to "+
 			"suspend the listing.")

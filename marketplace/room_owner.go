@@ -83,12 +83,12 @@ func (c NameOwner) Decide(v View) ([]Draft, error) {
 	case err != nil:
 		return nil, err
 	case !sys.actsFor(v.Actor(), r.Facts.HostOrg, today):
-		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can record whose room this is.", r.Facts.HostOrg)
+		return nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can record whose room this is.", OrgLabel(r.Facts.HostOrg))
 	case r.Facts.Supply != SupplyHome || !r.Facts.Host.IsZero() && r.Facts.Host != p.ID:
 		return nil, Errorf(Refused, "This room belongs to an organisation or to another host. "+
 			"Create a new listing for this person’s room.")
 	case !sys.statesFor(r.Facts.HostOrg, p.Org, today):
-		return nil, Errorf(Refused, "This room is listed under %s. Choose a host who works there.", r.Facts.HostOrg).On("host")
+		return nil, Errorf(Refused, "Choose a host who works for %s, because the room is listed under that organisation.", OrgLabel(r.Facts.HostOrg)).On("host")
 	case r.Owner == p.ID:
 		return nil, nil
 	}

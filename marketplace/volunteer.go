@@ -186,7 +186,7 @@ func (c DescribeVolunteer) Decide(v View) ([]Draft, error) {
 	case person == nil:
 		return nil, Errorf(NotFound, "This volunteer is not a member of this system. Check the list of people.")
 	case person.ID != v.Actor().Person && !sys.actsFor(v.Actor(), person.Org, today):
-		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change these details.", person.Org)
+		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can change these details.", OrgLabel(person.Org))
 	case next.Limit < 0 || next.Limit > maxCapacity:
 		return nil, Errorf(Invalid, "Enter a limit from 1 to %d people.", maxCapacity).On("limit")
 	case slices.ContainsFunc(next.Away, func(r Range) bool { return !r.Valid() }):

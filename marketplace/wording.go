@@ -60,7 +60,7 @@ var shownFields = map[string]string{
 	"what it has":              "features",
 	"least nights":             "minimum stay",
 	"most nights":              "maximum stay",
-	"what it needs to go live": "requirements for publishing",
+	"what it needs to go live": "answers about furniture, shared space and safety",
 }
 
 // fieldWords returns the name of a field as people read it.

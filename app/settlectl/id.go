@@ -39,7 +39,7 @@ func pick(what, typed string, page func(offset int) ([]marketplace.ID, error)) (
 	}
 	if found.IsZero() {
 		return found, marketplace.Errorf(marketplace.NotFound, "There is no %s with an ID that starts with %s. "+
-			"Check the ID in the list.", strings.TrimPrefix(strings.TrimPrefix(what, "a "), "an "), typed)
+			"Check the ID and try again.", strings.TrimPrefix(strings.TrimPrefix(what, "a "), "an "), typed)
 	}
 	return found, nil
 }

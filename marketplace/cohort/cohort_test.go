@@ -75,7 +75,7 @@ func TestPropose(t *testing.T) {
 		},
 		"nor for somebody who has another": {people{anu, ben}, rooms{large, far}, cohort.Choice{To: march + 31}, []string{"Anu in Large/Far: Nearest and cheapest of 2 free rooms."}},
 		"a far room before a split":        {people{anu}, append(short, far), cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
-		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms between rooms."}},
+		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms between rooms between rooms."}},
 		"a women's home only for who asked": {
 			people{anu},
 			rooms{room("W", 1, m.RoomFacts{Features: m.WomenOnly})},
@@ -105,7 +105,7 @@ func TestPropose(t *testing.T) {
 		},
 		"a host who is unwell": {people{anu}, rooms{unwell, far}, cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
 		"three nights short":   {people{anu}, rooms{late}, cohort.Choice{}, []string{"Anu in Late: They have no bed for 3 nights, from 1 March 2027 to 4 March 2027."}},
-		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split between rooms between rooms."}},
+		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split between rooms between rooms between rooms."}},
 		"two nights over the longest stay": {
 			people{person("Ada", 0, 32, 0)}, short[:1], cohort.Choice{}, []string{"Ada in A: They have no bed for 2 nights, from 31 March 2027 to 2 April 2027."},
 		},

@@ -90,5 +90,5 @@ func requireEditor(v marketplace.View, org string) error {
 		return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can change the directory for the whole system.")
 	}
 	return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can change that organisation’s "+
-		"directory entries.", org)
+		"directory entries.", marketplace.OrgLabel(org))
 }

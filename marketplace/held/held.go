@@ -104,7 +104,7 @@ func (g *gatherer) readRecords(v marketplace.View, id marketplace.ID) (err error
 	}
 	kept, sys, me := g.records[0], v.System(), v.Actor()
 	if !me.Speaks(kept.Facts.Org) && !sys.IsLeadAt(me, kept.Facts.Org, marketplace.DateOf(v.Now())) {
-		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can do this. Ask one of them.", kept.Facts.Org)
+		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can do this. Ask one of them.", marketplace.OrgLabel(kept.Facts.Org))
 	}
 	g.Arrival, g.Made = kept.ID, v.Now().In(marketplace.London).Truncate(time.Second)
 	for i, a := range g.records {

@@ -93,7 +93,7 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 	}
 	if !p.Journey.Leads {
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can create this pack. "+
-			"Ask one of them.", p.Journey.Org)
+			"Ask one of them.", marketplace.OrgLabel(p.Journey.Org))
 	}
 	if p.Arrival, err = from.ArrivalDetail(ctx, arrival); err != nil {
 		return nil, err

@@ -102,7 +102,7 @@ func factsToChange(v marketplace.View, org, kind string) (marketplace.PaymentFac
 	facts := marketplace.PaymentFactsOf(v.System(), v.Actor(), entries, org, marketplace.DateOf(v.Now()))
 	if !facts.MayChange {
 		return facts, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can change who pays. "+
-			"Ask one of them.", org)
+			"Ask one of them.", marketplace.OrgLabel(org))
 	}
 	return facts, nil
 }

@@ -70,7 +70,7 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 	}
 	if !facts.MayChange {
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
-			"trust owes. Ask one of them.", org)
+			"trust owes. Ask one of them.", marketplace.OrgLabel(org))
 	}
 	year, month, _ := day.Time().Date()
 	first := marketplace.NewDate(year, month, 1)

@@ -147,7 +147,7 @@ func (s *sealer) audience(ctx context.Context, a marketplace.Audience, class mar
 	case a.Ring == marketplace.RingGuardian:
 		return nil, marketplace.Errorf(marketplace.Refused, "%s has no guardian in Settle yet, so nobody would be able to "+
 			"read this. Ask your Settle registrar (who manages access) to add one, or use your trust's own Freedom to "+
-			"Speak Up service.", a.Org)
+			"Speak Up service.", marketplace.OrgLabel(a.Org))
 	case a.Ring == marketplace.RingRecovery: // only another recovery key may substitute for a recovery key
 		return s.t.recovery(marketplace.Audience{Ring: marketplace.RingLeads, Org: a.Org}), nil
 	case class != marketplace.ClassB:

@@ -11,7 +11,7 @@ func GapList(src Source, rows *taskrows.Rows, f marketplace.GapFilter) (marketpl
 	all := r.listGaps(f)
 	if f.Org != "" && !r.mayActFor(f.Org) && len(all.Rows)+len(all.Next) == 0 {
 		return all, marketplace.Errorf(marketplace.Invalid, "Only coordinators and recruitment leads at %s can see what "+
-			"its new colleagues still need.", f.Org)
+			"its new colleagues still need.", marketplace.OrgLabel(f.Org))
 	}
 	marketplace.SortGaps(all.Rows)
 	for _, rows := range [][]marketplace.GapRow{all.Rows, all.Next} {

@@ -40,12 +40,13 @@ func (s *screen) erase() {
 		Title: "Erase the personal details of " + name(d) + "?", Verb: "Erase their details",
 		Goes: []string{
 			"their name, contact details, flight, note and reference, including in merged records",
-			"their needs, languages, recruitment route, answers, private steps and team contacts",
+			"their accommodation needs, languages, recruitment route, questionnaire answers, private journey steps and " +
+				"team contacts",
 			"their details and messages in any bookings or volunteer requests",
 		},
 		Stays: []string{
 			"their trust, workplace, staff group, landing date, airport, length of stay and budget, without their name",
-			"their bookings and volunteer matches (if they are not coming, select “Close arrival” first)",
+			"their bookings and volunteer matches, which are not cancelled unless you close the arrival",
 			"a short encrypted code that stops them being added again if someone imports an old list",
 			"any needs, languages or recruitment route that an older version of Settle saved without encryption",
 		},

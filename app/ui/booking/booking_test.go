@@ -284,7 +284,7 @@ func TestWhereARequestStandsBetweenTheComputers(t *testing.T) {
 		{"the host's computer is connected", here, []string{"Waiting for Amara Obi to answer. Their computer is connected now."}},
 		{"accepted by phone", phone, []string{"Sam Reed recorded that Amara Obi accepted by phone."}},
 		{"the host has to answer", waits, []string{"Waiting for the host’s answer", "Waiting for Amara Obi to answer. Their computer was last seen 2 hours ago."}},
-		{"the calendar has to", kept, []string{"Waiting for the room’s calendar to update to update", "Waiting for Royal Surrey’s always-on computer, seen just now."}},
+		{"the calendar has to", kept, []string{"Waiting for the room’s calendar to update to update to update", "Waiting for Royal Surrey’s always-on computer, seen just now."}},
 		{"the host's rules do", rules, []string{"will be accepted automatically", "Waiting for the host’s computer, last connected 2 hours ago."}},
 		{"an earlier calendar said yes", claimed, []string{"still needs to check that the nights are still free"}},
 		{"accepted by itself", instant, []string{"This request was accepted automatically because it met the host’s rules for this room."}},

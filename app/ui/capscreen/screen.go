@@ -196,7 +196,7 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 	if p.Over > 0 {
 		tone, note = look.Danger, "hosts must lower the rent"
 	} else if slices.ContainsFunc(s.mismatches, func(m region.Mismatch) bool { return m.OverCap > 0 }) {
-		tone, note = look.Warning, "but some postcodes need checking"
+		tone, note = look.Warning, "check the Postcodes tab"
 	}
 	return xwidget.Columns(4, 160, look.PageGap,
 		xwidget.NewStatTile(look.Info, "Cap", strconv.Itoa(p.Percent)+"%", "of the average rent", nil),

@@ -143,7 +143,7 @@ func waiting(t *testing.T, b *backend) (fyne.Window, *firstrun.Waiting) {
 
 func TestItSaysHowFarJoiningHasCome(t *testing.T) {
 	w, page := waiting(t, &backend{})
-	uitest.Wants(t, w.Content(), "Joining Surrey Heartlands", "Connecting to Surrey Heartlands…", "Settle is trying to connect to to connect to to connect to node.invented.example:7946")
+	uitest.Wants(t, w.Content(), "Joining Surrey Heartlands", "Connecting to Surrey Heartlands…", "Settle is trying to connect to to connect to to connect to to connect to node.invented.example:7946")
 	uitest.Keep(t, w, "joining")
 	page.Show(firstrun.Joining{Linked: 1, Entries: 1204, Lacks: 17_149})
 	uitest.Wants(t, w.Content(), "Connected to Surrey Heartlands.", "1,204 of 18,353 entries are here.")
@@ -176,7 +176,7 @@ func TestAnAddressCanBeAddedWhileJoining(t *testing.T) {
 	b.err = nil
 	address.SetText("10.0.0.7:7946")
 	press(t, w, "Add address")
-	uitest.Wants(t, w.Content(), "Settle is trying to connect to to connect to to connect to node.invented.example:7946, 10.0.0.7:7946")
+	uitest.Wants(t, w.Content(), "Settle is trying to connect to to connect to to connect to to connect to node.invented.example:7946, 10.0.0.7:7946")
 }
 
 func TestJoiningIsStoppedOnlyWhenOneSaysSo(t *testing.T) {

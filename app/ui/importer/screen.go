@@ -233,7 +233,8 @@ func (n *recordingStore) Do(ctx context.Context, c marketplace.Command) (marketp
 // do runs or resumes the import, and remembers the mapping for lists with the same layout.
 func (s *screen) do() {
 	if s.typedName != s.b.listName || s.typedAddress != s.b.answers.All["address"] {
-		s.desk.Toast("The list name or address has changed. Check the rooms again, then import them.", nil)
+		s.desk.Toast("Nothing has been imported yet, because you changed the list name or the rooms’ address. "+
+			"Check the rooms again, then import them.", nil)
 		s.makePlan()
 		return
 	}

@@ -27,8 +27,8 @@ func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 	e := ui.Erasing{
 		Title: "Erase the details of “" + d.Title + "”?", Verb: "Erase details",
 		Goes: []string{
-			"the room’s title, description, house rules and photo captions", "the phone number, the email address, the " +
-				"instructions for getting in and the name of the person who vouched for the host",
+			"the room’s title, description, house rules and photo captions", "the host’s phone number, email address and " +
+				"instructions for getting in, and who vouched for them",
 			"the guest’s name, needs and instructions for getting in, on every booking for this room",
 		},
 		Stays: []string{

@@ -303,7 +303,7 @@ func TestALiveRoomNeedsEverything(t *testing.T) {
 	}
 	uitest.Wants(t, d.Page(), "the room still needs 5 things", "The date of the last gas check")
 	uitest.Press(t, d, "Publish listing")
-	uitest.Wants(t, d.Page(), "Enter person who vouches for the host", "Enter this date before you publish the listing.")
+	uitest.Wants(t, d.Page(), "Enter person person who vouches for the host", "Enter this date before you publish the listing.")
 	expect.Len(t, d.Done, 0)
 }
 

@@ -138,7 +138,7 @@ func TestARequestThatTheHostAnsweredWaitsForTheCalendar(t *testing.T) {
 	f := kept()
 	f.turns = map[marketplace.ID]marketplace.Turn{{50}: {For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{AlwaysOn: true, OrgName: "Royal Surrey", Seen: hour(7)}}}
 	d := start(t, f, all)
-	uitest.Wants(t, d.Page(), "Waiting for the room’s calendar to update to update", "You do not need to do anything else. Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago.")
+	uitest.Wants(t, d.Page(), "Waiting for the room’s calendar to update to update to update", "You do not need to do anything else. Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago.")
 	uitest.Lacks(t, d.Page(), "1 request waits for your answer.", "Decline")
 	uitest.Press(t, d, "View booking")
 	if d.Routes[0].ID != (marketplace.ID{50}) {

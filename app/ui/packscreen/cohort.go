@@ -153,7 +153,7 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 				reasons = append(reasons, r.Why)
 			}
 		}
-		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "You cannot create "+plural.Of(len(refused), "pack"), strings.Join(reasons, "\n")))
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, plural.Of(len(refused), "pack")+" cannot be created", strings.Join(reasons, "\n")))
 	}
 	if shared := s.cohort.Shared; shared != nil {
 		edit := compact("Edit pack text", func() { s.desk.Go(s.choices.textRoute(s.cohort.Members[0].Arrival.Org)) })

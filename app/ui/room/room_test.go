@@ -160,7 +160,7 @@ func TestAskingForAnArrival(t *testing.T) {
 	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 || d.Toasts[0] != "You have requested “Quiet double room near the hospital” for Ngozi Adeyemi." {
 		t.Errorf("closed %v, said %q", d.Dialogs[0].Closed, d.Toasts)
 	}
-	uitest.Wants(t, page, "You have requested this room for Ngozi Adeyemi from 7 December 2026 to 21 December 2026, 14 nights", "The host answers by 24 November 2026, 09:00.")
+	uitest.Wants(t, page, "You have requested this room for Ngozi Adeyemi from 7 December 2026 to 21 December 2026 from 14 nights", "The host answers by 24 November 2026, 09:00.")
 	uitest.Lacks(t, page, "Request this room")
 	tap(t, page, "View booking")
 	if r := d.Routes[0]; r.Page != ui.PageBooking || r.ID != id(80) {
@@ -233,7 +233,7 @@ func TestTwoMayShare(t *testing.T) {
 	m.room.Facts.Guests = 2
 	d, _, page := open(t, m, route.Set("arrival", id(101).String()))
 	shown := form(t, d, page, "Request this room")
-	uitest.Wants(t, shown.Content, "Who will share the room???", "Nobody else")
+	uitest.Wants(t, shown.Content, "Who will share the room????", "Nobody else")
 	people := uitest.All[*xwidget.Select](shown.Content)
 	people[1].SetValue(id(102).String())
 	shown.Verbs[1].Do()

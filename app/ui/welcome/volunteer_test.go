@@ -87,14 +87,14 @@ func TestAVolunteersButtons(t *testing.T) {
 		row  m.PairingRow
 		want m.Command
 	}{
-		"Accept":                  {m.PairingRow{}, m.AcceptPairing{Pairing: id(1)}},
-		"Decline":                 {m.PairingRow{}, m.AnswerPairing{Pairing: id(1)}},
-		"We messaged today":       {mentor, m.LogContact{Pairing: id(1), How: m.ContactMessage}},
-		"Request a move":           {mentor, m.NoteWishToMove{Pairing: id(1)}},
+		"Accept":                {m.PairingRow{}, m.AcceptPairing{Pairing: id(1)}},
+		"Decline":               {m.PairingRow{}, m.AnswerPairing{Pairing: id(1)}},
+		"We messaged today":     {mentor, m.LogContact{Pairing: id(1), How: m.ContactMessage}},
+		"Request a move":        {mentor, m.NoteWishToMove{Pairing: id(1)}},
 		"Withdraw move request": {moving, m.NoteWishToMove{Pairing: id(1), Settled: true}},
-		"Stop helping":                    {mentor, m.StopHelping{Pairing: id(1)}},
-		"Mark as finished":        {mentor, m.FinishPairing{Pairing: id(1), To: m.PairingEnded, On: date(21)}},
-		"Record what happened":    {past, m.FinishPairing{Pairing: id(1), To: m.PairingDone, On: date(19)}},
+		"Stop helping":          {mentor, m.StopHelping{Pairing: id(1)}},
+		"Mark as finished":      {mentor, m.FinishPairing{Pairing: id(1), To: m.PairingEnded, On: date(21)}},
+		"Record what happened":  {past, m.FinishPairing{Pairing: id(1), To: m.PairingDone, On: date(19)}},
 	} {
 		desk := pageWith(t, c.row)
 		if uitest.Press(t, desk, label); len(desk.Dialogs) > 0 {

@@ -50,10 +50,10 @@ invites || fail "with the keyring nothing can be written: $(cat "$HOME/err.txt")
 say 'what is written is signed with it'
 
 ! invites SETTLE_KEYRING=off || fail 'without the keyring the key opens'
-refused 'with the keyring out of reach' 'which does not answer'
+refused 'with the keyring out of reach' 'password store is not responding'
 secret-tool clear service Settle
 ! invites || fail 'without its secret the key opens'
-refused 'with the secret gone' 'the keyring here has none for it'
+refused 'with the secret gone' 'the password is not in this computer'
 printf '%s' "$secret" | secret-tool store --label Settle --collection login service Settle username "$id"
 invites || fail "with the secret back the key does not open: $(cat "$HOME/err.txt")"
 say 'with the secret back it opens again'

@@ -54,7 +54,7 @@ type_text 130
 bottom
 press_green 'go on from a price over the cap'
 # The cap, where it comes from, and the price that would pass.
-see 'over the cap for Guildford' '31 January 2024' 'List it at £117.71 or less'
+see 'over the cap for Guildford' '31 January 2024' 'Enter £117.71 or less'
 expect 'refused a room over the cap' 0 'length' rooms
 press ctrl+a
 type_text 110

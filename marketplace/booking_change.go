@@ -68,8 +68,8 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		return b.refuse(v, r)
 	}
 	if open, ok := b.OpenChange(now); ok {
-		return Errorf(Refused, "There is already a request to change the dates to %s. It expires on %s. "+
-			"Answer or withdraw that request first.", open.Facts.Dates, open.Facts.Deadline)
+		return Errorf(Refused, "There is already a proposed change for the dates %s. It expires on %s. "+
+			"Answer or withdraw that change first.", open.Facts.Dates, open.Facts.Deadline)
 	}
 	if err := checkDates(c.Dates); err != nil {
 		return err

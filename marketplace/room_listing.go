@@ -397,7 +397,7 @@ func (c ClaimRoom) Decide(v View) ([]Draft, error) {
 	case !r.Owner.IsZero() && r.Owner != actor.Person:
 		return nil, Errorf(NotAllowed, "This room is listed for another host, so you cannot claim it. If it is yours, tell your recruitment lead.")
 	case r.Facts.Supply != SupplyHome:
-		return nil, Errorf(Refused, "You cannot claim this room because it belongs to an organisation (%s).", OrgLabel(r.Facts.HostOrg))
+		return nil, Errorf(Refused, "This room belongs to %s and has no host, so there is nothing to claim.", OrgLabel(r.Facts.HostOrg))
 	case !actor.Roles.Has(RoleHost):
 		return nil, Errorf(NotAllowed, "You do not have the host role yet. Ask your Settle registrar (who manages access) "+
 			"to add it.")

@@ -67,7 +67,7 @@ func statementsFor(v View, f statementFact) ([]Statement, error) {
 		if err := sys.knownOrg(org); err != nil {
 			return nil, err
 		}
-		who = "a lead at " + org + " or a coordinator"
+		who = "a lead at " + OrgLabel(org) + " or a coordinator"
 	}
 	if !sys.actsFor(v.Actor(), f.owner(), DateOf(v.Now())) {
 		return nil, Errorf(NotAllowed, "Only %s can change this. Ask them to make the change.", who)

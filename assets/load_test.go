@@ -97,7 +97,7 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 	}{
 		{
 			"nothing to read", folder("notes.txt", "hello"),
-			"The folder: holds none of the files that are read; name yours organisations.csv, sites.csv, airports.csv, outcodes.csv, rental_areas.csv, outcode_area.csv.",
+			"Reference folder: The folder does not contain any reference files. Use one of these file names: organisations.csv, sites.csv, airports.csv, outcodes.csv, rental_areas.csv, outcode_area.csv.",
 		},
 		{
 			"empty file", folder("sites.csv", ""),
@@ -105,7 +105,7 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"heading alone", folder("sites.csv", siteHead),
-			"sites.csv: The file The file The file has headings but no rows. Add some rows or remove the file.",
+			"sites.csv: The file has headings but no rows. Add some rows or remove the file.",
 		},
 		{
 			"missing column", folder("airports.csv", "iata,name,lat\nLBA,Leeds,53.8\n"),
@@ -113,7 +113,7 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"semicolons", folder("airports.csv", "# x\niata;name;lat;lon\n"),
-			"airports.csv, line 2: The file The file The file uses semicolons or tabs between columns. Save it with commas instead.",
+			"airports.csv, line 2: The file uses semicolons or tabs between columns. Save it with commas instead.",
 		},
 		{
 			"column twice", folder("airports.csv", "iata,name,lat,lon,Name\nLBA,a,53,-1,b\n"),
@@ -121,11 +121,11 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"Latin-1", folder("sites.csv", siteHead+"X1,Ch\xe2teau,,LS1 3EX,53.8,-1.5,x\n"),
-			"sites.csv, line 2: is not UTF-8 text; save it from your spreadsheet as \"CSV UTF-8\".",
+			"sites.csv, line 2: The file is not UTF-8 text. Save it from your spreadsheet as \"CSV UTF-8\".",
 		},
 		{
 			"a comma too many", folder("airports.csv", "iata,name,lat,lon\nLBA,Leeds, Bradford,53,-1\n"),
-			"airports.csv, line 2: This line This line This line has 5 columns, but there are 4 headings. Put quotation marks around any text that contains a comma.",
+			"airports.csv, line 2: This line has 5 columns, but there are 4 headings. Put quotation marks around any text that contains a comma.",
 		},
 		{
 			"open quote", folder("airports.csv", "# a\n# b\niata,name,lat,lon\nLBA,\"Leeds,53,-1\n"),
@@ -153,7 +153,7 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"blank name", folder("sites.csv", siteHead+"X1, ,,LS1 3EX,53.8,-1.5,x\n"),
-			"The “sites.csv, line 2, column name:” column is empty in this row. Enter the missing details.",
+			"sites.csv, line 2, column name: This cell is empty. Enter a value.",
 		},
 		{
 			"control character", folder("sites.csv", siteHead+"X1,\"a\nb\",,LS1 3EX,53.8,-1.5,x\n"),
@@ -165,7 +165,7 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"ends before it begins", folder("organisations.csv", orgHead+"A1,a,ICB,2026-04-01,2026-03-31,,,x\n"),
-			"organisations.csv, line 2, column valid_to: This date This date This date is before valid_from. Swap or correct the dates.",
+			"organisations.csv, line 2, column valid_to: This date is before valid_from. Swap or correct the dates.",
 		},
 		{
 			"shares", folder("organisations.csv", orgHead+"A1,a,ICB,,2026-03-31,B=0.5;C=0.4,,x\n"),
@@ -189,7 +189,7 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"a rent without a day", folder("rental_areas.csv", rentHead+"Leeds,,10050,x\n"),
-			"rental_areas.csv, line 2, column effective_from: This cell This cell This cell is empty. Enter the date the rate starts, like 2026-04-01.",
+			"rental_areas.csv, line 2, column effective_from: This cell is empty. Enter the date the rate starts, like 2026-04-01.",
 		},
 		{
 			"an average that its factors contradict",
@@ -202,11 +202,11 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 		},
 		{
 			"too large", folder("sites.csv", siteHead+strings.Repeat("x", 16<<20)),
-			"sites.csv: The file The file The file is larger than 16 MiB. Remove the rows you do not need.",
+			"sites.csv: The file is larger than 16 MiB. Remove the rows you do not need.",
 		},
 		{
 			"too many rows", folder("organisations.csv", manyOrganisations(200_001)),
-			"organisations.csv, line 200002: The file The file The file has more than 200,000 rows. Remove the rows you do not need.",
+			"organisations.csv, line 200002: The file has more than 200,000 rows. Remove the rows you do not need.",
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -233,7 +233,7 @@ func TestLoadSaysWhatIsWrong(t *testing.T) {
 
 func TestLoadCountsProblemsBeyondTwenty(t *testing.T) {
 	_, err := assets.Load(folder("airports.csv", "iata,name,lat,lon\n"+strings.Repeat("LBA,,53,-1\n", 30)))
-	if err == nil || !strings.HasSuffix(err.Error(), "\nAnd 39 more.") {
+	if err == nil || !strings.HasSuffix(err.Error(), "\nOther problems not shown: 39.") {
 		t.Errorf("got %v, want 20 problems and 39 more", err)
 	}
 }

@@ -62,12 +62,12 @@ func TestArrivalIsRefused(t *testing.T) {
 		p    marketplace.Personal
 		want string
 	}{
-		{"by a host", host, marketplace.ArrivalFacts{Group: "nurse", At: at}, marketplace.Personal{}, "Only a lead at RXX or a coordinator can add arrivals for that organisation. Ask one of them."},
-		{"for another trust", lead, marketplace.ArrivalFacts{Org: "RTP", Group: "nurse", At: at}, marketplace.Personal{}, "Only a lead at RTP or a coordinator can add arrivals for that organisation. Ask one of them."},
+		{"by a host", host, marketplace.ArrivalFacts{Group: "nurse", At: at}, marketplace.Personal{}, "Only a lead at Surrey and Borders Partnership NHS Foundation Trust or a coordinator can add arrivals for that organisation. Ask one of them."},
+		{"for another trust", lead, marketplace.ArrivalFacts{Org: "RTP", Group: "nurse", At: at}, marketplace.Personal{}, "Only a lead at Surrey and Sussex Healthcare NHS Trust or a coordinator can add arrivals for that organisation. Ask one of them."},
 		{"of no group", lead, marketplace.ArrivalFacts{At: at}, marketplace.Personal{}, "Select the arrival’s staff group."},
 		{"at no time", lead, marketplace.ArrivalFacts{Group: "nurse"}, marketplace.Personal{}, "Enter the landing date and time. The year must be from 2000 to 2199."},
 		{"for ever", lead, marketplace.ArrivalFacts{Group: "nurse", At: at, Nights: 4000}, marketplace.Personal{}, "The number of nights must be 1200 or fewer. You entered 4000."},
-		{"with a name that cannot be read", lead, marketplace.ArrivalFacts{Group: "nurse", At: at}, marketplace.Personal{Given: "\xff"}, "The given name holds characters that cannot be read. Type it again."},
+		{"with a name that cannot be read", lead, marketplace.ArrivalFacts{Group: "nurse", At: at}, marketplace.Personal{Given: "\xff"}, "Some characters in the given name cannot be read. Enter the text again."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -87,7 +87,7 @@ func TestSealedNamesAreNotLost(t *testing.T) {
 	lead := w.Join("Tom Price", "RXX", marketplace.RoleLead)
 	id := lead.Arrival()
 	_, err := w.Founder.Try(marketplace.ChangeArrival{Arrival: id, Facts: w.Arrival(id).Facts})
-	if want := "You cannot change this arrival’s record, because only the leads at RXX can see the person’s name. Ask one of those leads to make the change."; err == nil || err.Error() != want {
+	if want := "You cannot change this arrival’s record, because only the leads at Surrey and Borders Partnership NHS Foundation Trust can see the person’s name. Ask one of those leads to make the change."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 }

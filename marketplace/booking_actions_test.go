@@ -60,9 +60,9 @@ func TestLetters(t *testing.T) {
 		}
 	}
 	_, err := stranger.Try(marketplace.WriteLetter{About: id, Text: "Hello"})
-	sentence(t, err, marketplace.NotAllowed, "Only the two sides of this booking")
+	sentence(t, err, marketplace.NotAllowed, "Only the host, the guest’s lead or someone acting for them")
 	_, err = m.lead.Try(marketplace.WriteLetter{About: id, Text: " "})
-	sentence(t, err, marketplace.Invalid, "The message is missing.")
+	sentence(t, err, marketplace.Invalid, "Enter the message.")
 	_, err = m.lead.Try(marketplace.WriteLetter{About: marketplace.ID{1}, Text: "Hello"})
 	sentence(t, err, marketplace.NotFound, "not here")
 	offer := stranger.Offer()

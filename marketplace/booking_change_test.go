@@ -22,9 +22,9 @@ func TestChangeOfDates(t *testing.T) {
 	expect.Equal(t, c.By, m.lead.Person)
 	expect.Equal(t, b.Dates, m.dates)
 	_, err := m.lead.Try(marketplace.AnswerChange{Booking: id, Agree: true})
-	sentence(t, err, marketplace.NotAllowed, "The other side answers what you proposed.")
+	sentence(t, err, marketplace.NotAllowed, "You cannot accept or decline a change that you proposed")
 	_, err = m.host.Try(proposed)
-	sentence(t, err, marketplace.Refused, "waits for an answer")
+	sentence(t, err, marketplace.Refused, "Answer or withdraw that")
 	m.Later()
 	m.host.Do(marketplace.AnswerChange{Booking: id, Agree: true})
 	b = m.Booking(id)
@@ -45,7 +45,7 @@ func TestChangeIsRefusedOrTakenBack(t *testing.T) {
 		t.Errorf("refused it is %v", c.State)
 	}
 	_, err := m.lead.Try(marketplace.AnswerChange{Booking: id, Change: receipt.Began[0], Agree: true})
-	sentence(t, err, marketplace.Changed, "no longer waits for an answer")
+	sentence(t, err, marketplace.Changed, "no longer waiting for an answer")
 	receipt = m.host.Do(proposed)
 	undo, ok := marketplace.Undo(proposed, receipt)
 	if !ok {
@@ -80,11 +80,11 @@ func TestProposalIsRefused(t *testing.T) {
 		code marketplace.Code
 		want string
 	}{
-		{"nothing new", marketplace.ProposeChange{Dates: m.dates}, marketplace.Invalid, "This is what is agreed already."},
-		{"taken nights", marketplace.ProposeChange{Dates: marketplace.Range{From: m.dates.From, To: m.dates.To + 8}}, marketplace.NotFree, "is not free for all nights"},
-		{"a higher rent that was never listed", marketplace.ProposeChange{Week: 11500}, marketplace.Refused, "The rent can be lowered"},
+		{"nothing new", marketplace.ProposeChange{Dates: m.dates}, marketplace.Invalid, "The booking already has these dates and this rent."},
+		{"taken nights", marketplace.ProposeChange{Dates: marketplace.Range{From: m.dates.From, To: m.dates.To + 8}}, marketplace.NotFree, "is not available on some or all of the nights"},
+		{"a higher rent that was never listed", marketplace.ProposeChange{Week: 11500}, marketplace.Refused, "You can only increase the rent to an amount that has been shown"},
 		{"the past", marketplace.ProposeChange{Dates: m.Stay(-1, 10)}, marketplace.Invalid, "is in the past"},
-		{"backwards", marketplace.ProposeChange{Dates: marketplace.Range{From: m.dates.To, To: m.dates.From}}, marketplace.Invalid, "is not after the first night"},
+		{"backwards", marketplace.ProposeChange{Dates: marketplace.Range{From: m.dates.To, To: m.dates.From}}, marketplace.Invalid, "must be after the first night"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			c.ask.Booking = id
@@ -95,9 +95,9 @@ func TestProposalIsRefused(t *testing.T) {
 	m.AdvanceTo(m.dates.From + 3)
 	m.lead.Do(marketplace.MarkArrived{Booking: id, On: m.dates.From})
 	_, err := m.lead.Try(marketplace.ProposeChange{Booking: id, Dates: marketplace.Range{From: m.dates.From + 1, To: m.dates.To}})
-	sentence(t, err, marketplace.Refused, "the first night stays 7 December 2026")
+	sentence(t, err, marketplace.Refused, "cannot change the first night (7 December 2026)")
 	_, err = m.lead.Try(marketplace.ProposeChange{Booking: id, Dates: marketplace.Range{From: m.dates.From, To: m.dates.From + 1}})
-	sentence(t, err, marketplace.Refused, "Mark the departure instead.")
+	sentence(t, err, marketplace.Refused, "record their departure instead.")
 }
 
 func TestAgreedChangeMeetsTakenNights(t *testing.T) {

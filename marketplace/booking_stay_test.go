@@ -18,19 +18,19 @@ func TestStay(t *testing.T) {
 		_, err := m.lead.Try(c)
 		sentence(t, err, code, want)
 	}
-	try(marketplace.MarkArrived{Booking: id, On: first}, marketplace.Invalid, "7 December 2026 is still to come.")
-	try(marketplace.MarkNoShow{Booking: id}, marketplace.Refused, "The first night is 7 December 2026.")
+	try(marketplace.MarkArrived{Booking: id, On: first}, marketplace.Invalid, "7 December 2026 is in the future.")
+	try(marketplace.MarkNoShow{Booking: id}, marketplace.Refused, "Wait until the first night (7 December 2026)")
 	try(marketplace.MarkLeft{Booking: id}, marketplace.Refused, "The guest’s arrival has not been recorded.")
 	m.AdvanceTo(first + 2)
-	try(marketplace.MarkArrived{Booking: id, On: first - 800}, marketplace.Invalid, "is more than two years ago")
+	try(marketplace.MarkArrived{Booking: id, On: first - 800}, marketplace.Invalid, "is more than 2 years ago")
 	m.host.Do(marketplace.MarkArrived{Booking: id, On: first + 2})
 	m.lead.Do(marketplace.MarkArrived{Booking: id, On: first + 1}) // put right
 	if b := m.Booking(id); b.ArrivedOn != first+1 || b.State != marketplace.StateArrived {
 		t.Errorf("arrived on %s, %v", b.ArrivedOn.Long(), b.State)
 	}
 	try(marketplace.CancelBooking{Booking: id}, marketplace.Refused, "The guest has already arrived.")
-	try(marketplace.MarkLeft{Booking: id, On: last}, marketplace.Invalid, "4 January 2027 is still to come.")
-	try(marketplace.MarkLeft{Booking: id, On: first}, marketplace.Invalid, "came on 8 December 2026 and cannot have left")
+	try(marketplace.MarkLeft{Booking: id, On: last}, marketplace.Invalid, "4 January 2027 is in the future.")
+	try(marketplace.MarkLeft{Booking: id, On: first}, marketplace.Invalid, "arrived on 8 December 2026, so they cannot have left")
 	m.AdvanceTo(first + 10)
 	m.host.Do(marketplace.MarkLeft{Booking: id, On: first + 9, Reason: marketplace.ReasonFoundOwnHome})
 	b := m.Booking(id)
@@ -56,7 +56,7 @@ func TestNoShow(t *testing.T) {
 		t.Errorf("it is %v and holds %v", b.State, b.Held)
 	}
 	_, err := m.host.Try(marketplace.MarkArrived{Booking: id})
-	sentence(t, err, marketplace.Refused, "The booking stands at: did not arrive.")
+	sentence(t, err, marketplace.Refused, "the booking’s status is “Did not arrive”.")
 }
 
 func TestMoveBooking(t *testing.T) {
@@ -65,10 +65,10 @@ func TestMoveBooking(t *testing.T) {
 		id := m.booked()
 		other := m.Founder.Room()
 		_, err := m.lead.Try(marketplace.RequestBooking{Room: other, Arrivals: []marketplace.ID{m.arrival}, Dates: m.dates})
-		sentence(t, err, marketplace.Refused, "has a room on some of these nights already")
+		sentence(t, err, marketplace.Refused, "already has a room on some of these nights")
 		to := m.lead.Do(marketplace.RequestBooking{Room: other, Arrivals: []marketplace.ID{m.arrival}, Dates: m.dates, Instead: id}).Began[0]
 		_, err = m.lead.Try(marketplace.MoveBooking{Booking: id, To: to})
-		sentence(t, err, marketplace.Refused, "is not agreed yet")
+		sentence(t, err, marketplace.Refused, "has not accepted the request for the new room yet")
 		m.Founder.Do(marketplace.AcceptBooking{Booking: to})
 		m.lead.Do(marketplace.MoveBooking{Booking: id, To: to})
 		m.lead.Do(marketplace.ConfirmBooking{Booking: to})
@@ -91,10 +91,10 @@ func TestMoveBooking(t *testing.T) {
 		m.Founder.Do(marketplace.AcceptBooking{Booking: to})
 		m.lead.Do(marketplace.ConfirmBooking{Booking: to})
 		_, err := m.lead.Try(marketplace.MoveBooking{Booking: id, To: to, On: rest.From})
-		sentence(t, err, marketplace.Invalid, "Give the day on which the guest moved")
+		sentence(t, err, marketplace.Invalid, "Enter the date the guest moved")
 		m.AdvanceTo(rest.From)
 		_, err = m.lead.Try(marketplace.MoveBooking{Booking: id, To: id})
-		sentence(t, err, marketplace.Invalid, "is not for the same person")
+		sentence(t, err, marketplace.Invalid, "must be a different booking for the same guest")
 		m.lead.Do(marketplace.MoveBooking{Booking: id, To: to})
 		b := m.Booking(id)
 		if b.State != marketplace.StateMoved || b.LeftOn != rest.From || b.Held.To != rest.From {

@@ -126,7 +126,7 @@ func TestDraftIsSent(t *testing.T) {
 		t.Errorf("the note is %q", f[marketplace.FieldNote])
 	}
 	_, err = m.lead.Try(marketplace.RequestBooking{Booking: id})
-	sentence(t, err, marketplace.Refused, "was sent already")
+	sentence(t, err, marketplace.Refused, "has already been sent")
 	undo, ok := marketplace.Undo(draft, receipt)
 	if !ok {
 		t.Fatal("a draft cannot be undone")
@@ -166,27 +166,27 @@ func TestRequestIsRefused(t *testing.T) {
 		code marketplace.Code
 		want string
 	}{
-		{"nobody", m.lead, ask(m.room, free), marketplace.Invalid, "Select a guest"},
-		{"no dates", m.lead, ask(m.room, marketplace.Range{}, fresh), marketplace.Invalid, "Give a first night"},
-		{"since some days ago", m.lead, ask(m.room, m.Stay(-3, 10), fresh), marketplace.Refused, "14 days of notice"},
-		{"years ago", m.lead, ask(m.room, m.Stay(-900, 10), fresh), marketplace.Invalid, "is more than two years ago"},
-		{"too short", m.lead, ask(m.room, m.Stay(100, 6), fresh), marketplace.Refused, "at least 7 nights, and you ask for 6 nights"},
-		{"too long", m.lead, ask(m.room, m.Stay(100, 61), fresh), marketplace.Refused, "at most 60 nights"},
-		{"too soon", m.lead, ask(m.room, m.Stay(13, 10), fresh), marketplace.Refused, "14 days of notice: the first night can be 16 November 2026 or later"},
-		{"taken", m.lead, ask(m.room, m.Stay(40, 10), fresh), marketplace.NotFree, "The room is next available for so many nights from 6 January 2027."},
-		{"within the gap", m.lead, ask(m.room, marketplace.Range{From: m.dates.To + 1, To: m.dates.To + 10}, fresh), marketplace.NotFree, "The host wants 2 days between two guests"},
-		{"too many people", m.lead, ask(m.room, free, fresh, waiting), marketplace.Refused, "takes 1 guest, and you ask for 2 guests"},
+		{"nobody", m.lead, ask(m.room, free), marketplace.Invalid, "Choose who will stay"},
+		{"no dates", m.lead, ask(m.room, marketplace.Range{}, fresh), marketplace.Invalid, "Enter the first night"},
+		{"since some days ago", m.lead, ask(m.room, m.Stay(-3, 10), fresh), marketplace.Refused, "at least 14 days before"},
+		{"years ago", m.lead, ask(m.room, m.Stay(-900, 10), fresh), marketplace.Invalid, "is more than 2 years ago"},
+		{"too short", m.lead, ask(m.room, m.Stay(100, 6), fresh), marketplace.Refused, "minimum stay in this room is 7 nights, but your request is for 6 nights"},
+		{"too long", m.lead, ask(m.room, m.Stay(100, 61), fresh), marketplace.Refused, "maximum stay in this room is 60 nights"},
+		{"too soon", m.lead, ask(m.room, m.Stay(13, 10), fresh), marketplace.Refused, "at least 14 days before a stay starts. The first night must be 16 November 2026 or later"},
+		{"taken", m.lead, ask(m.room, m.Stay(40, 10), fresh), marketplace.NotFree, "It is available for the same length of stay from 6 January 2027."},
+		{"within the gap", m.lead, ask(m.room, marketplace.Range{From: m.dates.To + 1, To: m.dates.To + 10}, fresh), marketplace.NotFree, "The host needs a gap of 2 days between guests"},
+		{"too many people", m.lead, ask(m.room, free, fresh, waiting), marketplace.Refused, "sleeps 1 guest, but your request is for 2 guests"},
 		{"the same person twice", m.lead, ask(m.room, free, fresh, fresh), marketplace.Invalid, "twice"},
-		{"a closed arrival", m.lead, ask(m.room, free, closed), marketplace.Refused, "is closed: plans changed"},
-		{"another organisation's arrival", m.lead, ask(m.room, free, abroad), marketplace.NotAllowed, "Only the leads of RA2"},
-		{"asked already", m.lead, ask(m.room, free, waiting), marketplace.Refused, "You have asked for this room for Adaeze Nwosu already"},
-		{"booked elsewhere", m.lead, ask(elsewhere, m.dates, m.arrival), marketplace.Refused, "Adaeze Nwosu has a room on some of these nights already."},
-		{"the home is full", m.lead, ask(third, m.dates, fresh), marketplace.Refused, "takes 2 lodgers at one time, and 2 are there"},
-		{"paused", m.lead, ask(paused, free, fresh), marketplace.Refused, "has paused this room"},
-		{"a draft", m.lead, ask(draft, free, fresh), marketplace.Refused, "is not listed yet"},
-		{"retired", m.lead, ask(retired, free, fresh), marketplace.Refused, "no longer offered"},
+		{"a closed arrival", m.lead, ask(m.room, free, closed), marketplace.Refused, "is closed (plans changed)"},
+		{"another organisation's arrival", m.lead, ask(m.room, free, abroad), marketplace.NotAllowed, "Only a lead at Royal Surrey NHS Foundation Trust"},
+		{"asked already", m.lead, ask(m.room, free, waiting), marketplace.Refused, "You have already requested this room for Adaeze Nwosu"},
+		{"booked elsewhere", m.lead, ask(elsewhere, m.dates, m.arrival), marketplace.Refused, "Adaeze Nwosu already has a room on some of these nights."},
+		{"the home is full", m.lead, ask(third, m.dates, fresh), marketplace.Refused, "only take 2 lodgers at a time, and 2 are already booked"},
+		{"paused", m.lead, ask(paused, free, fresh), marketplace.Refused, "has paused this listing"},
+		{"a draft", m.lead, ask(draft, free, fresh), marketplace.Refused, "has not been published yet"},
+		{"retired", m.lead, ask(retired, free, fresh), marketplace.Refused, "no longer available"},
 		{"no such room", m.lead, ask(marketplace.ID{9}, free, fresh), marketplace.NotFound, "not here"},
-		{"a host", m.host, ask(m.room, free, fresh), marketplace.NotAllowed, "look after this arrival"},
+		{"a host", m.host, ask(m.room, free, fresh), marketplace.NotAllowed, "can change this arrival’s record"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := c.by.Try(c.ask)
@@ -195,7 +195,7 @@ func TestRequestIsRefused(t *testing.T) {
 	}
 	m.AdvanceTo(m.Room(m.room).ConfirmedUntil() + 1)
 	_, err := m.lead.Try(ask(m.room, m.Stay(100, 10), fresh))
-	sentence(t, err, marketplace.Refused, "has not confirmed this room for six months")
+	sentence(t, err, marketplace.Refused, "has not confirmed in the last 6 months that this room is available")
 }
 
 func TestTwoPeopleInOneRoom(t *testing.T) {
@@ -369,7 +369,7 @@ func TestLeadAcceptsByPhone(t *testing.T) {
 	expect.Equal(t, b.ConsentBy, theirLead.Person)
 	expect.AtMost(t, b.Held.Nights(), 0)
 	_, err := theirLead.Try(marketplace.AcceptBooking{Booking: id})
-	sentence(t, err, marketplace.Refused, "has yet to answer")
+	sentence(t, err, marketplace.Refused, "will be held when the computer that manages this room’s calendar connects")
 	m.Advance(96 * time.Hour) // the deadline passes while the keeper is off
 	if s := m.Booking(id).StateAt(m.Instant()); s != marketplace.StateRequested {
 		t.Errorf("a consent in time does not keep the request alive: %v", s)

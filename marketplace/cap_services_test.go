@@ -14,7 +14,7 @@ func withServices(m *market) {
 func TestTheCapComparesLikeWithLike(t *testing.T) {
 	m := newMarket(t)
 	_, err := m.host.Try(marketplace.PriceRoom{Room: m.room, Week: 130_00})
-	sentence(t, err, marketplace.OverCap, "nothing is added for bills until a coordinator sets the cap again")
+	sentence(t, err, marketplace.OverCap, "nothing added for bills until a coordinator saves the cap again")
 	withServices(m)
 	facts := m.Room(m.room).Facts
 	for _, c := range []struct {
@@ -25,7 +25,7 @@ func TestTheCapComparesLikeWithLike(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, err := m.host.Try(marketplace.ChangeRoom{Room: m.room, Facts: facts, Week: c.limit + 1})
-		sentence(t, err, marketplace.OverCap, "List it at "+c.limit.String())
+		sentence(t, err, marketplace.OverCap, "Enter a rent of "+c.limit.String())
 		m.host.Do(marketplace.ChangeRoom{Room: m.room, Facts: facts, Week: c.limit})
 		if r := m.Room(m.room); r.Week != c.limit || r.Reprice(m.System(), m.Today()) {
 			t.Errorf("with %s the room stands at %s", c.includes, r.Week)
@@ -33,7 +33,7 @@ func TestTheCapComparesLikeWithLike(t *testing.T) {
 	}
 	facts.Included = 0
 	_, err = m.host.Try(marketplace.ChangeRoom{Room: m.room, Facts: facts})
-	sentence(t, err, marketplace.OverCap, "List it at £117.71")
+	sentence(t, err, marketplace.OverCap, "Enter a rent of £117.71")
 }
 
 func TestARentWithBillsMovesToACheaperArea(t *testing.T) {

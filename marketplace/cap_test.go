@@ -76,7 +76,7 @@ func TestSetCapIsRefused(t *testing.T) {
 		{"a lead", lead, func(*marketplace.SetCap) {}, "Only a coordinator can set the rent cap. Ask your coordinator."},
 		{"120 %", w.Founder, func(c *marketplace.SetCap) { c.Percent = 120 }, "The cap must be between 1% and 100% of the area’s average rent. You entered 120%."},
 		{"in the past", w.Founder, func(c *marketplace.SetCap) { c.From-- }, "The start date (1 November 2026) is in the past. Choose 2 November 2026 or later."},
-		{"no source", w.Founder, func(c *marketplace.SetCap) { c.Source = " " }, "The source of the figures is missing. Fill it in."},
+		{"no source", w.Founder, func(c *marketplace.SetCap) { c.Source = " " }, "Enter the source of the figures."},
 		{"an area twice", w.Founder, func(c *marketplace.SetCap) { c.Areas = append(c.Areas, c.Areas[0]) }, "The rental area Guildford is listed twice. Remove the duplicate."},
 		{"no average", w.Founder, func(c *marketplace.SetCap) { c.Areas = []marketplace.CapArea{{Area: "Guildford"}} }, "The average for Guildford (£0.00) is not a valid weekly rent. Enter an amount from £0.01 to £10,000.00."},
 	}

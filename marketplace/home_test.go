@@ -43,11 +43,11 @@ func TestHomeIsRefused(t *testing.T) {
 		c    marketplace.AddHome
 		want string
 	}{
-		{"no address", marketplace.AddHome{LodgerLimit: 1}, "The address is missing. Fill it in."},
+		{"no address", marketplace.AddHome{LodgerLimit: 1}, "Enter the address."},
 		{"no lodgers", marketplace.AddHome{Address: "1 Mill Lane"}, "Enter how many lodgers can stay in the home at the same time, from 1 to 50."},
 		{"another allowance", marketplace.AddHome{LodgerLimit: 1, Allowance: 100, Address: "1 Mill Lane"}, "The Rent a Room limit must be £7,500.00, or £3,750.00 if someone else also gets rent from the home."},
-		{"another's home", marketplace.AddHome{LodgerLimit: 1, Host: w.Founder.Person, Address: "1 Mill Lane"}, "You can only add your own home. Ask a lead at RXX to add someone else’s."},
-		{"an organisation's", marketplace.AddHome{LodgerLimit: 1, OfOrganisation: true, Address: "1 Mill Lane"}, "You can only add your own home. Ask a lead at RXX to add someone else’s."},
+		{"another's home", marketplace.AddHome{LodgerLimit: 1, Host: w.Founder.Person, Address: "1 Mill Lane"}, "You can only add your own home. Ask a lead at Surrey and Borders Partnership NHS Foundation Trust to add someone else’s."},
+		{"an organisation's", marketplace.AddHome{LodgerLimit: 1, OfOrganisation: true, Address: "1 Mill Lane"}, "You can only add your own home. Ask a lead at Surrey and Borders Partnership NHS Foundation Trust to add someone else’s."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

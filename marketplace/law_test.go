@@ -15,14 +15,14 @@ func TestATextOlderThanItsTaxYearSaysSo(t *testing.T) {
 		next = marketplace.NewDate(checked.Time().Year()+1, 4, 6)
 	}
 	for on, stale := range map[marketplace.Date]bool{checked - 400: false, next - 1: false, next: true} {
-		if text := marketplace.RuleText(on, "hmo"); strings.Contains(text, "may be out of date") != stale || !strings.HasPrefix(text, "More than 2 lodgers") {
+		if text := marketplace.RuleText(on, "hmo"); strings.Contains(text, "may be out of date") != stale || !strings.HasPrefix(text, "If more than 2 lodgers") {
 			t.Errorf("on %s: %s", on, text)
 		}
 	}
 }
 
 func TestTenureDependsOnWhichHomeItIs(t *testing.T) {
-	const fixed, open = "runs to its agreed last day", "has no end date"
+	const fixed, open = "lasts until the agreed end date", "have had no end date"
 	for _, c := range []struct {
 		supply           marketplace.Supply
 		premises         marketplace.Premises
@@ -34,7 +34,7 @@ func TestTenureDependsOnWhichHomeItIs(t *testing.T) {
 		{marketplace.SupplyHome, marketplace.Annexe, "Probably a tenant", open},
 		{marketplace.SupplyHome, marketplace.SecondHome, "Probably a tenant", open},
 		{marketplace.SupplyTrust, marketplace.PremisesUnknown, "Staff housing", open},
-		{marketplace.SupplyTrust, marketplace.LetOnLicence, "On the organisation’s own agreement", fixed},
+		{marketplace.SupplyTrust, marketplace.LetOnLicence, "Covered by the organisation’s own agreement", fixed},
 	} {
 		r := marketplace.Room{Facts: marketplace.RoomFacts{Supply: c.supply, Shared: marketplace.SharedYes}, Declarations: []marketplace.Declaration{{Premises: c.premises}}}
 		if occupier, notice := r.Tenure(day(12, 1)); occupier.Title != c.occupier || !strings.Contains(notice.Text, c.notice) {
@@ -47,14 +47,14 @@ func TestAHostMovesOut(t *testing.T) {
 	m := newMarket(t, func(c *marketplace.ListRoom) { c.Declared.Premises = marketplace.MainHome })
 	moved := marketplace.DeclareRoom{Room: m.room, Declaration: marketplace.Declaration{Premises: marketplace.SecondHome, Since: m.Today()}}
 	_, err := m.lead.Try(moved)
-	sentence(t, err, marketplace.NotAllowed, "Only its host")
+	sentence(t, err, marketplace.NotAllowed, "Only the host")
 	m.host.Do(moved)
 	r := m.Room(m.room)
 	expect.Equal(t, r.PremisesOn(m.Today()-1), marketplace.MainHome)
 	expect.Equal(t, r.PremisesOn(m.Today()), marketplace.SecondHome)
 	moved.Premises = marketplace.StudentHall
 	_, err = m.host.Try(moved)
-	sentence(t, err, marketplace.Invalid, "does not fit")
+	sentence(t, err, marketplace.Invalid, "cannot be used for this type of room")
 }
 
 func TestSafetyChecksAreAskedOnlyWhereTheyAreNeeded(t *testing.T) {
@@ -62,7 +62,7 @@ func TestSafetyChecksAreAskedOnlyWhereTheyAreNeeded(t *testing.T) {
 	on, facts := m.Today(), m.Room(m.room).Facts
 	facts.Shared = marketplace.SharedNo
 	_, err := m.host.Try(marketplace.ChangeRoom{Room: m.room, Facts: facts})
-	sentence(t, err, marketplace.Refused, "must keep what it promised")
+	sentence(t, err, marketplace.Refused, "must meet all the listing conditions")
 	for _, c := range []struct {
 		name   string
 		shared marketplace.Shared

@@ -32,7 +32,7 @@ func TestMailtoRequest(t *testing.T) {
 	if got := q.Get("subject"); got != "Can you host a guest from 7 December 2026?" {
 		t.Errorf("the subject is %q", got)
 	}
-	want := "Hello Siân,\r\n\r\nMay a nurse stay in your room \"The \\\"blue\\\" room & bath\" from 7 December 2026 to 4 January 2027 (28 nights), at GBP 110.00 a week?\r\n\r\n" +
+	want := "Hello Siân,\r\n\r\nCan a nurse stay in your room \"The \\\"blue\\\" room & bath\" from 7 December 2026 to 4 January 2027 (28 nights)? The rent would be GBP 110.00 a week.\r\n\r\n" +
 		"Please answer by 5 November 2026, 00:00. Open Settle and select Accept or Decline. You can also reply to this message or phone me, and I will record your answer.\r\n\r\n" +
 		"Nobody will see your address until you accept and we confirm the booking.\r\n\r\nThank you\r\nTom Price\r\nSurrey & Sussex"
 	want = strings.ReplaceAll(want, `\"`, `"`)
@@ -41,7 +41,7 @@ func TestMailtoRequest(t *testing.T) {
 	}
 	ask.To, ask.Host, ask.Group, ask.People = "", "", "", 3
 	link = marketplace.MailtoRequest(ask)
-	if !strings.HasPrefix(link, "mailto:?subject=") || !strings.Contains(link, "May%20a%20colleague%20and%202%20more%20stay") {
+	if !strings.HasPrefix(link, "mailto:?subject=") || !strings.Contains(link, "Can%20a%20colleague%20and%202%20other%20guests%20stay") {
 		t.Errorf("without an address it is %s", link)
 	}
 }

@@ -121,7 +121,7 @@ func TestAskIsRefused(t *testing.T) {
 		{"for another trust's arrival", func(s welcome) error {
 			_, err := s.volunteer.Try(marketplace.AskVolunteer{Offer: s.offer, Arrival: s.arrival})
 			return err
-		}, "Only a lead at RXX or a coordinator can change this arrival’s record."},
+		}, "Only a lead at Surrey and Borders Partnership NHS Foundation Trust or a coordinator can change this arrival’s record."},
 		{"a tour at no time", func(s welcome) error {
 			offer := s.volunteer.Offer(func(c *marketplace.MakeOffer) { c.Facts.Kind = marketplace.OfferTour })
 			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: offer, Arrival: s.arrival})
@@ -152,7 +152,7 @@ func TestBuddyLogsContacts(t *testing.T) {
 	got := s.Pairing(p).Contacts
 	expect.Len(t, got, 2)
 	expect.Equal(t, got[1].How, marketplace.ContactMissed)
-	if _, err := s.volunteer.Try(marketplace.FinishPairing{Pairing: p, To: marketplace.PairingDone}); err == nil || err.Error() != "That outcome does not apply to this type of help (Buddy). Choose Ended." {
+	if _, err := s.volunteer.Try(marketplace.FinishPairing{Pairing: p, To: marketplace.PairingDone}); err == nil || err.Error() != "That outcome does not apply to this type of help (Buddy). Choose “Ended”." {
 		t.Errorf("it says %v", err)
 	}
 	s.volunteer.Do(marketplace.FinishPairing{Pairing: p, To: marketplace.PairingEnded})

@@ -27,7 +27,7 @@ func TestAPickupTakesNoOtherDay(t *testing.T) {
 	first, soon, later := ask(lands(10, 0)), ask(lands(10, 3)), ask(lands(40, 0))
 	driver.Do(marketplace.AnswerPairing{Pairing: first, Accept: true})
 	_, err := driver.Try(marketplace.AnswerPairing{Pairing: soon, Accept: true})
-	sentence(t, err, marketplace.Refused, "than the 1 you offered")
+	sentence(t, err, marketplace.Refused, "than your offer allows (1 at a time)")
 	driver.Do(marketplace.AnswerPairing{Pairing: later, Accept: true})
 	o := w.Offer(offer)
 	if o.Taken() != 2 || o.Means != 1 || o.StateAt(w.Instant()) != marketplace.OfferOpen {

@@ -63,11 +63,11 @@ func TestChangeRolesIsRefused(t *testing.T) {
 	}{
 		{"by a lead", lead, marketplace.ChangeRoles{Person: lead.Person, Org: "RXX", Roles: 255}, "Only a Settle registrar (who manages access) or a coordinator can change roles. Ask one of them."},
 		{"the last registrar", w.Founder, marketplace.ChangeRoles{Person: w.Founder.Person, Org: "RA2", Roles: marketplace.RoleHost}, "This person is the only Settle registrar (who manages access), and the system must have one. Make someone else a registrar first."},
-		{"nobody", w.Founder, marketplace.ChangeRoles{Person: marketplace.ID{1}, Org: "RA2"}, "Settle cannot find this person. Check the list of members. If they joined recently, this computer may not be up to date."},
-		{"nowhere", w.Founder, marketplace.ChangeRoles{Person: lead.Person, Org: "ZZZ"}, `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to record it.`},
-		{"a person without a name", w.Founder, marketplace.InvitePerson{Org: "RA2", Roles: 1}, "The name is missing. Fill it in."},
+		{"nobody", w.Founder, marketplace.ChangeRoles{Person: marketplace.ID{1}, Org: "RA2"}, "Settle cannot find this person. This computer may not be up to date. Check the list of members."},
+		{"nowhere", w.Founder, marketplace.ChangeRoles{Person: lead.Person, Org: "ZZZ"}, `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to add the organisation.`},
+		{"a person without a name", w.Founder, marketplace.InvitePerson{Org: "RA2", Roles: 1}, "Enter the name."},
 		{"a person without a role", w.Founder, marketplace.InvitePerson{Name: "Ann Lee", Org: "RA2"}, "Choose at least one role for Ann Lee."},
-		{"a name of two lines", w.Founder, marketplace.InvitePerson{Name: "Ann\nLee", Org: "RA2", Roles: 1}, "The name holds a line break or another control character. Write it on one line."},
+		{"a name of two lines", w.Founder, marketplace.InvitePerson{Name: "Ann\nLee", Org: "RA2", Roles: 1}, "Remove any line breaks or hidden characters from the name."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -85,8 +85,8 @@ func TestFoundingIsChecked(t *testing.T) {
 		want string
 	}{
 		{"sound", func(*marketplace.Founding) {}, ""},
-		{"no name", func(f *marketplace.Founding) { f.System = "" }, "The name of the system is missing. Fill it in."},
-		{"nobody", func(f *marketplace.Founding) { f.Person = " " }, "The name is missing. Fill it in."},
+		{"no name", func(f *marketplace.Founding) { f.System = "" }, "Enter the name of the system."},
+		{"nobody", func(f *marketplace.Founding) { f.Person = " " }, "Enter the name."},
 		{"an unknown organisation", func(f *marketplace.Founding) { f.Org = "RDU" }, "There is no organisation with the code RDU in the list. Choose one of the 5 organisations listed."},
 		{"no organisation", func(f *marketplace.Founding) { f.Org = "" }, `"" is not an organisation code. Enter the ODS code in capital letters and numbers, like RA2.`},
 	}

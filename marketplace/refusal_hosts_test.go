@@ -28,27 +28,27 @@ var roomRefusals = refusals{
 	"add your own home": func(s *refusal) {
 		s.no(s.driver, m.AddHome{OfOrganisation: true, LodgerLimit: 1, Address: "2 Mill Lane"}).by(s.lead)
 	},
-	"changes this home": func(s *refusal) {
+	"can change this home": func(s *refusal) {
 		s.no(s.driver, m.ChangeHome{Home: s.Room(s.room).Facts.Home, LodgerLimit: 1, Address: "2 Mill Lane"}).by(s.host, s.hostsLead())
 	},
-	"address cannot be read": func(s *refusal) {
+	"Enter the address again": func(s *refusal) {
 		home := s.Room(s.room).Facts.Home
 		s.no(s.hostsLead(), m.ChangeHome{Home: home, LodgerLimit: 1}).may(s.who, m.ChangeHome{Home: home, LodgerLimit: 1, Address: "2 Mill Lane"})
 	},
-	"keeps this room’s calendar. Ask": func(s *refusal) {
+	"Ask them to transfer the calendar": func(s *refusal) {
 		lead := s.hostsLead()
 		s.no(lead, m.HandKeeper{Room: s.room, To: lead.ID}).may(s.Founder, m.TakeKeeper{Room: s.room}).by(s.host)
 	},
-	"Hand the calendar to": func(s *refusal) {
+	"Transfer the calendar to": func(s *refusal) {
 		s.no(s.host, m.HandKeeper{Room: s.room, To: s.lead.ID})
 		s.may(s.host, m.HandKeeper{Room: s.room, To: s.host.Second().ID}).may(s.host, m.HandKeeper{Room: s.room, To: s.hostsLead().ID})
 	},
-	"takes a calendar over": func(s *refusal) { s.no(s.lead, m.TakeKeeper{Room: s.room}).by(s.Founder) },
-	"of this room already":  func(s *refusal) { s.no(s.host, m.HandKeeper{Room: s.room, To: s.host.ID}).final() },
+	"can take over a calendar":             func(s *refusal) { s.no(s.lead, m.TakeKeeper{Room: s.room}).by(s.Founder) },
+	"already manages this room’s calendar": func(s *refusal) { s.no(s.host, m.HandKeeper{Room: s.room, To: s.host.ID}).final() },
 	"end that booking first": func(s *refusal) {
 		s.no(s.host, m.BlockDates{Room: s.room, Ranges: []m.Range{s.dates}}).do(s.host, m.CancelBooking{Booking: s.booking}).again()
 	},
-	"no cap on rents": func(s *refusal) {
+	"No rent cap applies": func(s *refusal) {
 		c := s.listing(func(*m.RoomFacts) {})
 		s.World = markettest.NewWorldWith(s.t, markettest.Options{Founding: func(f *m.Founding) { f.Cap.From += 30 }})
 		s.no(s.Founder, c).do(s.Founder, s.capOf(90)).again()
@@ -56,7 +56,7 @@ var roomRefusals = refusals{
 	"is no rent cap": func(s *refusal) {
 		s.no(s.host, s.listing(func(f *m.RoomFacts) { f.Area = "Dover" })).do(s.Founder, s.capOf(90, m.CapArea{Area: "Dover", Average: 13000})).again()
 	},
-	"at £117.71 or less": func(s *refusal) {
+	"of £117.71 or less": func(s *refusal) {
 		s.no(s.host, m.PriceRoom{Room: s.room, Week: 20000}).may(s.host, m.PriceRoom{Room: s.room, Week: 11771})
 	},
 	"restore the missing areas": func(s *refusal) {
@@ -67,63 +67,63 @@ var roomRefusals = refusals{
 		s.do(s.Founder, cut).no(s.host, s.changing(func(f *m.RoomFacts) { f.Area = "Dover" }))
 		s.do(s.Founder, whole).again()
 	},
-	"Pause it first": func(s *refusal) {
+	"Pause the listing first": func(s *refusal) {
 		s.no(s.host, s.changing(func(f *m.RoomFacts) { f.Guards = 0 })).do(s.host, m.MoveRoom{Room: s.room, To: m.RoomPaused}).again()
 	},
-	"Type title and description": func(s *refusal) {
+	"Enter the title and description": func(s *refusal) {
 		c := s.changing(func(f *m.RoomFacts) { f.GapDays = 1 })
 		s.host.Write(m.Draft{Subject: s.room, Fact: &m.RoomChanged{Facts: c.Facts}})
 		s.no(s.host, c)
 		c.Words = &m.RoomWords{Title: "Garden room"}
 		s.may(s.host, c)
 	},
-	"until its host claims it": func(s *refusal) { s.no(s.host, m.ReconfirmRoom{Room: s.unclaimed()}).by(s.Founder) },
-	"Only its host changes": func(s *refusal) {
+	"has not claimed this room yet": func(s *refusal) { s.no(s.host, m.ReconfirmRoom{Room: s.unclaimed()}).by(s.Founder) },
+	"Only the host can change this room": func(s *refusal) {
 		s.no(s.lead, m.ReconfirmRoom{Room: s.room}).may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.host)
 	},
-	"is offered again": func(s *refusal) {
+	"make the room available again": func(s *refusal) {
 		s.AdvanceTo(s.Today() + 320)
 		s.no(s.host, m.ReconfirmRoom{Room: s.room}).do(s.host, s.newChecks()).may(s.lead, s.request(5, 7))
 	},
-	"then it can go live": func(s *refusal) {
+	"Set a rent before you publish": func(s *refusal) {
 		s.draftRoom()
 		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, m.PriceRoom{Room: s.room, Week: 9000}).again()
 	},
-	"Details you still need to confirm": func(s *refusal) {
+	"First confirm the following": func(s *refusal) {
 		s.room = s.host.Room(func(l *m.ListRoom) { l.Live, l.Safety = false, m.RoomSafety{} })
 		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, s.newChecks()).again()
 	},
-	"Add your home first": func(s *refusal) {
+	"Add the home first": func(s *refusal) {
 		c := s.listing(func(*m.RoomFacts) {})
 		c.Live = true
 		c.Facts.Home = s.no(s.host, c).host.Home()
 		s.may(s.host, c)
 	},
-	"are listed by its leads": func(s *refusal) {
+	"can list that organisation’s rooms": func(s *refusal) {
 		s.no(s.driver, s.listing(func(f *m.RoomFacts) { f.Supply = m.SupplyTrust })).by(s.lead, s.Founder)
 	},
-	"Only hosts themselves": func(s *refusal) { s.no(s.lead, s.listing(func(f *m.RoomFacts) { f.Host = s.host.Person })).by(s.host) },
-	"add that role": func(s *refusal) {
+	"Only the host can list": func(s *refusal) { s.no(s.lead, s.listing(func(f *m.RoomFacts) { f.Host = s.host.Person })).by(s.host) },
+	"do not have the host role yet": func(s *refusal) {
 		s.no(s.driver, s.listing(func(*m.RoomFacts) {})).do(s.Founder, m.ChangeRoles{Person: s.driver.Person, Org: "RXX", Roles: m.RoleHost}).again()
 	},
-	"own organisation, RTP": func(s *refusal) {
+	"own organisation, Surrey and Sussex Healthcare NHS Trust": func(s *refusal) {
 		s.no(s.host, s.listing(func(f *m.RoomFacts) { f.HostOrg = "RXX" })).may(s.host, s.listing(func(f *m.RoomFacts) { f.HostOrg = "RTP" }))
 	},
-	"belongs to somebody else": func(s *refusal) {
+	"belongs to someone else": func(s *refusal) {
 		s.no(s.host, s.listing(func(f *m.RoomFacts) { f.Home = s.Founder.Home() })).may(s.host, s.listing(func(f *m.RoomFacts) { f.Home = s.host.Home() }))
 	},
-	"suspends a room":      func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.Founder) },
-	"stands there already": func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).final() },
-	"cannot be retired":    func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomRetired}).way() },
-	"has a host already": func(s *refusal) {
+	"can suspend a listing":    func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.Founder) },
+	"status is already “Live”": func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).final() },
+	"cannot retire the room":   func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomRetired}).way() },
+	"already has a host": func(s *refusal) {
 		s.no(s.Join("Jo Marsh", "RTP", m.RoleHost), m.ClaimRoom{Room: s.room})
 		s.do(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).may(s.who, s.listing(func(*m.RoomFacts) {}))
 	},
 	"has no host": func(s *refusal) {
 		s.no(s.host, m.ClaimRoom{Room: s.lead.Do(s.listing(func(f *m.RoomFacts) { f.Supply = m.SupplyTrust })).Began[0]}).final()
 	},
-	"Only staff of RA2": func(s *refusal) { s.no(s.host, m.ClaimRoom{Room: s.unclaimed()}).by(s.Founder) },
-	"photo already":     func(s *refusal) { s.do(s.host, s.photo(1)).no(s.host, s.photo(1)).final() },
+	"Only staff at Royal Surrey NHS Foundation Trust": func(s *refusal) { s.no(s.host, m.ClaimRoom{Room: s.unclaimed()}).by(s.Founder) },
+	"photo has already been added":                    func(s *refusal) { s.do(s.host, s.photo(1)).no(s.host, s.photo(1)).final() },
 	"Remove one first": func(s *refusal) {
 		for n := range byte(m.MaxPhotos) {
 			s.do(s.host, s.photo(n+1))
@@ -173,27 +173,27 @@ func (s *refusal) reimported(edit func(*m.OfferFacts)) {
 }
 
 var welcomeRefusals = refusals{
-	"offers of your own":      func(s *refusal) { s.no(s.host, m.MakeOffer{Facts: s.Offer(s.offer).Facts}).by(s.lead, s.driver) },
-	"Change the number there": func(s *refusal) { s.no(s.lead, s.offering(func(f *m.OfferFacts) { f.Capacity = 2 })).by(s.driver) },
-	"can change this offer":   func(s *refusal) { s.no(s.host, m.MoveOffer{Offer: s.offer}).by(s.driver, s.lead) },
-	"a later last day": func(s *refusal) {
+	"an offer for yourself":       func(s *refusal) { s.no(s.host, m.MakeOffer{Facts: s.Offer(s.offer).Facts}).by(s.lead, s.driver) },
+	"Use that computer to change": func(s *refusal) { s.no(s.lead, s.offering(func(f *m.OfferFacts) { f.Capacity = 2 })).by(s.driver) },
+	"can change this offer":       func(s *refusal) { s.no(s.host, m.MoveOffer{Offer: s.offer}).by(s.driver, s.lead) },
+	"last day to a future date": func(s *refusal) {
 		s.offers(func(f *m.OfferFacts) { f.Until = s.Today() - 1 })
 		s.no(s.driver, m.MoveOffer{Offer: s.offer}).offers(func(f *m.OfferFacts) { f.Until += 9 }).again()
 	},
-	"of another kind":      func(s *refusal) { s.reimported(func(f *m.OfferFacts) { f.Kind = m.OfferBuddy }) },
+	"another type of help": func(s *refusal) { s.reimported(func(f *m.OfferFacts) { f.Kind = m.OfferBuddy }) },
 	"someone else's offer": func(s *refusal) { s.reimported(func(f *m.OfferFacts) { f.Volunteer = s.lead.Person }) },
-	"manages this offer. Ask": func(s *refusal) {
+	"Ask them to transfer the offer": func(s *refusal) {
 		s.no(s.lead, m.HandOffer{Offer: s.offer, To: s.lead.ID}).may(s.Founder, m.TakeOffer{Offer: s.offer}).by(s.driver)
 	},
 	"Transfer the offer to": func(s *refusal) {
 		s.no(s.driver, m.HandOffer{Offer: s.offer, To: s.host.ID}).may(s.driver, m.HandOffer{Offer: s.offer, To: s.lead.ID})
 	},
 	"can take over an offer": func(s *refusal) { s.no(s.lead, m.TakeOffer{Offer: s.offer}).by(s.Founder) },
-	"volunteer is no longer a member": func(s *refusal) {
+	"volunteer no longer uses Settle": func(s *refusal) {
 		s.do(s.Founder, m.RevokeDevice{Device: s.driver.ID, Reason: m.ReasonLeft}).no(s.lead, s.question(0)).anotherVolunteer()
 	},
 	"as many people as they can": func(s *refusal) { s.asBuddy(); s.do(s.driver, s.yes()).no(s.lead, s.question(0)).anotherVolunteer() },
-	"ask them to confirm it": func(s *refusal) {
+	"Ask them to confirm their offer": func(s *refusal) {
 		s.AdvanceTo(s.Today() + 100)
 		s.no(s.lead, s.question(100)).anotherVolunteer().do(s.driver, m.MoveOffer{Offer: s.offer}).again()
 	},
@@ -205,26 +205,26 @@ var welcomeRefusals = refusals{
 	"another volunteer or time": func(s *refusal) {
 		s.do(s.driver, s.yes()).no(s.lead, s.question(0)).anotherVolunteer().may(s.lead, s.question(1))
 	},
-	"Choose a later day": func(s *refusal) {
+	"Choose a later date": func(s *refusal) {
 		s.offers(func(f *m.OfferFacts) { f.From = s.Today() + 36 }).no(s.lead, s.question(0)).anotherVolunteer().may(s.lead, s.question(1))
 	},
-	"Choose an earlier day": func(s *refusal) {
+	"Choose an earlier date": func(s *refusal) {
 		s.offers(func(f *m.OfferFacts) { f.Until = s.Today() + 34 }).no(s.lead, s.question(0)).anotherVolunteer().may(s.lead, s.question(-1))
 	},
-	"not free on a Monday": func(s *refusal) {
+	"not available on Mondays": func(s *refusal) {
 		s.offers(func(f *m.OfferFacts) { f.Days = 2 }).no(s.lead, s.question(0)).anotherVolunteer().may(s.lead, s.question(1))
 	},
-	"drives to LGW": func(s *refusal) {
+	"pickups from LGW": func(s *refusal) {
 		s.offers(func(f *m.OfferFacts) { f.Airports = []string{"LGW"} }).no(s.lead, s.question(0)).anotherVolunteer()
 	},
 	"can answer this request": func(s *refusal) { s.no(s.host, m.AnswerPairing{Pairing: s.yes().Pairing}).by(s.driver, s.lead) },
 	"This request expired on": func(s *refusal) { yes := s.yes(); s.Advance(96 * time.Hour); s.no(s.driver, yes).final() },
 	"answered or withdrawn":   func(s *refusal) { s.no(s.driver, m.AnswerPairing{Pairing: s.pairing}).way() },
-	"to this one first":       func(s *refusal) { s.no(s.driver.Second(), s.yes()).way().again() },
-	"ask a registrar to": func(s *refusal) {
+	"to this computer first":  func(s *refusal) { s.no(s.driver.Second(), s.yes()).way().again() },
+	"on that computer. If that computer is lost": func(s *refusal) {
 		s.no(s.lead, s.yes()).do(s.Founder, m.TakeOffer{Offer: s.offer, To: s.lead.ID}).again()
 	},
-	"check automatically": func(s *refusal) {
+	"Settle will check": func(s *refusal) {
 		laptop, yes := s.driver.Second(), s.yes()
 		s.driver.Offline()
 		s.do(s.driver, yes).do(s.Founder, m.TakeOffer{Offer: s.offer, To: laptop.ID})
@@ -234,7 +234,7 @@ var welcomeRefusals = refusals{
 		laptop.Online()
 		s.holds(s.Pairing(yes.Pairing).State == m.PairingAccepted)
 	},
-	"all the earlier answers": func(s *refusal) {
+	"missing some earlier answers": func(s *refusal) {
 		laptop, yes := s.driver.Second(), s.yes()
 		s.driver.Offline()
 		last := s.driver.Do(m.MoveOffer{Offer: s.offer}).Refs[0]
@@ -242,16 +242,16 @@ var welcomeRefusals = refusals{
 		s.no(laptop, yes).driver.Online()
 		s.again()
 	},
-	"than the 1 you offered": (*refusal).overbooked,
-	"Change your offer or":   func(s *refusal) { s.asBuddy(); s.overbooked() },
-	"help has already ended": func(s *refusal) { c := m.TakeBackPairing{Pairing: s.pairing}; s.do(s.lead, c).no(s.lead, c).final() },
-	"only finish help":       func(s *refusal) { s.no(s.lead, m.FinishPairing{Pairing: s.yes().Pairing, To: m.PairingDone}).way() },
-	"it is done instead": func(s *refusal) {
+	"your offer allows (1 at a time)": (*refusal).overbooked,
+	"Change your offer or":            func(s *refusal) { s.asBuddy(); s.overbooked() },
+	"match has already ended":         func(s *refusal) { c := m.TakeBackPairing{Pairing: s.pairing}; s.do(s.lead, c).no(s.lead, c).final() },
+	"only end a match":                func(s *refusal) { s.no(s.lead, m.FinishPairing{Pairing: s.yes().Pairing, To: m.PairingDone}).way() },
+	"as done instead": func(s *refusal) {
 		s.no(s.driver, m.LogContact{Pairing: s.pairing}).may(s.driver, m.FinishPairing{Pairing: s.pairing, To: m.PairingDone})
 	},
-	"no contact to record":    func(s *refusal) { s.asBuddy(); s.no(s.driver, m.LogContact{Pairing: s.yes().Pairing}).way().again() },
+	"cannot record a contact": func(s *refusal) { s.asBuddy(); s.no(s.driver, m.LogContact{Pairing: s.yes().Pairing}).way().again() },
 	"can change this request": func(s *refusal) { s.no(s.host, m.TakeBackPairing{Pairing: s.pairing}).by(s.driver, s.lead) },
-	"End it and ask again": func(s *refusal) {
+	"end the match and send": func(s *refusal) {
 		s.asBuddy()
 		p := s.lead.Ask(s.offer, s.other)
 		s.do(s.driver, m.AnswerPairing{Pairing: p, Accept: true})

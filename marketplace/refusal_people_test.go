@@ -24,7 +24,7 @@ var peopleRefusals = refusals{
 		listing.For = s.Join("Jo Marsh", "RTP", m.RoleHost).Person
 		s.no(s.Founder, m.NameOwner{Room: s.room, Person: listing.For}).may(s.Founder, listing)
 	},
-	"a host who works there": func(s *refusal) {
+	"a host who works for Royal Surrey NHS Foundation Trust": func(s *refusal) {
 		room := s.unclaimed()
 		s.no(s.Founder, m.NameOwner{Room: room, Person: s.host.Person}).may(s.Founder, m.NameOwner{Room: room, Person: s.Founder.Person})
 	},

@@ -11,30 +11,30 @@ func (s *refusal) joins(invitation m.Ref) m.DeviceID {
 }
 
 var systemRefusals = refusals{
-	"changes this. Ask them": func(s *refusal) {
+	"can change this. Ask them": func(s *refusal) {
 		s.no(s.host, m.SetWords{Org: "RA2", Topic: "shops", Text: "Market on Friday."}).by(s.Founder)
 	},
-	"sets the cap":         func(s *refusal) { s.no(s.lead, s.capOf(80)).by(s.Founder) },
-	"begin in the past":    func(s *refusal) { c := s.capOf(80); c.From--; s.no(s.Founder, c).may(s.Founder, s.capOf(80)) },
-	"Only they themselves": func(s *refusal) { s.no(s.lead, m.ErasePerson{Person: s.host.Person}).by(s.host, s.Founder) },
-	"of a whole system": func(s *refusal) {
+	"can set the rent cap":     func(s *refusal) { s.no(s.lead, s.capOf(80)).by(s.Founder) },
+	"is in the past. Choose":   func(s *refusal) { c := s.capOf(80); c.From--; s.no(s.Founder, c).may(s.Founder, s.capOf(80)) },
+	"by the person themselves": func(s *refusal) { s.no(s.lead, m.ErasePerson{Person: s.host.Person}).by(s.host, s.Founder) },
+	"for the whole system": func(s *refusal) {
 		s.no(s.Founder, m.EraseSubject{Subject: s.System().ID}).may(s.Founder, m.EraseSubject{Subject: s.other})
 	},
-	"Others wrote this": func(s *refusal) { s.no(s.host, m.EraseSubject{Subject: s.other}).by(s.Founder) },
-	"records organisations": func(s *refusal) {
+	"Someone else entered": func(s *refusal) { s.no(s.host, m.EraseSubject{Subject: s.other}).by(s.Founder) },
+	"can add or change organisations": func(s *refusal) {
 		s.no(s.lead, m.RecordOrganisation{Code: "RTK", Name: "Ashford", Type: m.OrgTrust}).by(s.Founder)
 	},
-	"adds people": func(s *refusal) {
+	"can add people": func(s *refusal) {
 		s.no(s.lead, m.InvitePerson{Name: "Jo Marsh", Org: "RA2", Roles: m.RoleHost}).by(s.Founder)
 	},
-	"changes roles": func(s *refusal) {
+	"can change roles": func(s *refusal) {
 		s.no(s.lead, m.ChangeRoles{Person: s.host.Person, Org: "RA2", Roles: m.RoleHost}).by(s.Founder)
 	},
-	"the only registrar": func(s *refusal) {
+	"the only Settle registrar": func(s *refusal) {
 		s.no(s.Founder, m.ChangeRoles{Person: s.Founder.Person, Org: "RA2", Roles: m.RoleLead})
 		s.do(s.Founder, m.ChangeRoles{Person: s.lead.Person, Org: "RXX", Roles: m.RoleRegistrar}).again()
 	},
-	"no longer used first": func(s *refusal) {
+	"that they no longer use": func(s *refusal) {
 		c := m.ChangeRoles{Person: s.host.Person, Org: "RA2", Roles: m.RoleHost}
 		last := s.host
 		for _, err := c.Decide(s.Founder.View()); err == nil; _, err = c.Decide(s.Founder.View()) {
@@ -42,23 +42,23 @@ var systemRefusals = refusals{
 		}
 		s.no(s.Founder, c).do(s.Founder, m.RevokeDevice{Device: last.ID}).again()
 	},
-	"revokes another": func(s *refusal) { s.no(s.lead, m.RevokeDevice{Device: s.host.ID}).by(s.Founder) },
-	"only computer of a registrar": func(s *refusal) {
+	"can remove another": func(s *refusal) { s.no(s.lead, m.RevokeDevice{Device: s.host.ID}).by(s.Founder) },
+	"Invite another registrar first": func(s *refusal) {
 		s.no(s.Founder, m.RevokeDevice{Device: s.Founder.ID}).Join("Jo Marsh", "RA2", m.RoleRegistrar)
 		s.again()
 	},
-	"from another one": func(s *refusal) {
+	"Use a different computer": func(s *refusal) {
 		s.no(s.host, m.RevokeDevice{Device: s.host.ID, LastGood: new(uint64(1))}).by(s.Founder)
 	},
-	"revoked already": func(s *refusal) { c := m.RevokeDevice{Device: s.host.ID}; s.do(s.Founder, c).no(s.Founder, c).final() },
-	"chooses who was meant": func(s *refusal) {
+	"has already been removed": func(s *refusal) { c := m.RevokeDevice{Device: s.host.ID}; s.do(s.Founder, c).no(s.Founder, c).final() },
+	"the invitation was meant for": func(s *refusal) {
 		i := s.invited()
 		s.joins(i)
 		s.no(s.lead, m.ChooseInvitee{Device: s.joins(i)}).by(s.Founder)
 	},
-	"nothing to choose":       func(s *refusal) { s.no(s.Founder, m.ChooseInvitee{Device: s.host.ID}).final() },
-	"withdraws an invitation": func(s *refusal) { s.no(s.lead, m.WithdrawInvitation{Invitation: s.invited()}).by(s.Founder) },
-	"withdrawn already": func(s *refusal) {
+	"do not need to choose":      func(s *refusal) { s.no(s.Founder, m.ChooseInvitee{Device: s.host.ID}).final() },
+	"can withdraw an invitation": func(s *refusal) { s.no(s.lead, m.WithdrawInvitation{Invitation: s.invited()}).by(s.Founder) },
+	"has already been withdrawn": func(s *refusal) {
 		c := m.WithdrawInvitation{Invitation: s.invited()}
 		s.do(s.Founder, c).no(s.Founder, c).final()
 	},

@@ -87,7 +87,7 @@ func (s *refusal) holds(so bool) { s.followed = so }
 
 // final expects that the refusal says that nothing is left to do.
 func (s *refusal) final() {
-	s.followed = regexp.MustCompile(`already|nothing to`).MatchString(s.err.Message)
+	s.followed = regexp.MustCompile(`already|nothing to|do not need to (do anything|choose)`).MatchString(s.err.Message)
 }
 
 // TestNoRefusalLeadsNowhere meets every refusal in the package's source and follows its advice.
@@ -137,15 +137,29 @@ func refusalsInSource(t *testing.T) map[string]string {
 				continue
 			}
 			at := files.Position(call.Pos()).String()
-			text, ok := call.Args[1].(*ast.BasicLit)
+			text, ok := literal(call.Args[1])
 			if !ok {
-				t.Fatalf("%s: write the refusal as one literal", at)
+				t.Fatalf("%s: write the refusal as a literal, or literals joined by +", at)
 			}
-			all[at], _ = strconv.Unquote(text.Value) // it was parsed
+			all[at] = text
 		}
 	}
 	if len(all) < 100 {
 		t.Fatalf("found %d refusals in the source, want more than 100", len(all))
 	}
 	return all
+}
+
+// literal returns the text of a string literal, or of several joined by +.
+func literal(e ast.Expr) (string, bool) {
+	switch e := e.(type) {
+	case *ast.BasicLit:
+		text, err := strconv.Unquote(e.Value)
+		return text, err == nil
+	case *ast.BinaryExpr:
+		left, leftOK := literal(e.X)
+		right, rightOK := literal(e.Y)
+		return left + right, leftOK && rightOK
+	}
+	return "", false
 }

@@ -14,7 +14,7 @@ var volunteerRefusals = refusals{
 		away := m.VolunteerProfile{Away: []m.Range{s.Stay(35, 1)}}
 		s.do(s.driver, m.DescribeVolunteer{Profile: away}).no(s.lead, s.question(0)).anotherVolunteer()
 	},
-	"over your limit of 1": func(s *refusal) {
+	"is 1. Increase your limit": func(s *refusal) {
 		s.asBuddy()
 		yes := s.yes()
 		s.do(s.driver, limitOf(1)).no(s.driver, yes).do(s.driver, limitOf(2)).again()
@@ -28,7 +28,7 @@ var volunteerRefusals = refusals{
 		s.lead.TakeTurns()
 		s.do(s.host, m.AcceptPairing{Pairing: s.Offer(second).Pairings[0].ID}).no(s.driver, m.AcceptPairing{Pairing: late}).final()
 	},
-	"somewhere else at about": func(s *refusal) {
+	"someone else at about": func(s *refusal) {
 		s.offers(func(f *m.OfferFacts) { f.Airports, f.Capacity = nil, 4 })
 		gatwick := s.lead.Ask(s.offer, s.lead.Arrival(func(c *m.RecordArrival) { c.Facts.Airport = "LGW" }))
 		s.do(s.driver, s.yes()).no(s.driver, m.AcceptPairing{Pairing: gatwick}).may(s.driver, m.AnswerPairing{Pairing: gatwick})
@@ -38,7 +38,7 @@ var volunteerRefusals = refusals{
 		yes := s.yes()
 		s.no(s.driver, m.NoteWishToMove{Pairing: yes.Pairing}).do(s.driver, yes).again()
 	},
-	"host is the only lead": func(s *refusal) {
+	"also your colleague’s host": func(s *refusal) {
 		s.asBuddy()
 		guest := s.Founder.Arrival()
 		s.Founder.Booked(s.Founder, s.Founder.Room(), guest, s.Stay(35, 28))

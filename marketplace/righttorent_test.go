@@ -26,19 +26,19 @@ func TestRightToRent(t *testing.T) {
 			t.Errorf("%s: %q, want %q", where, got, note)
 		}
 	}
-	check("before the window", false, false, "can be made from 9 November 2026, 28 days before the first night")
+	check("before the window", false, false, "can be done from 9 November 2026, 28 days before the first night")
 	m.AdvanceTo(day(11, 8))
-	check("the day before it opens", false, false, "can be made from 9 November 2026")
+	check("the day before it opens", false, false, "can be done from 9 November 2026")
 	m.AdvanceTo(day(11, 9))
-	check("the window is open", true, false, "Make the right to rent check now, before the first night on 7 December 2026.")
+	check("the window is open", true, false, "Do the right to rent check now. It must be done before the first night (7 December 2026).")
 	m.AdvanceTo(day(12, 7))
-	check("the first night", true, false, "was to be made before the first night, 7 December 2026")
+	check("the first night", true, false, "was due before the first night (7 December 2026)")
 	_, err := m.host.Try(marketplace.RecordRightToRent{Booking: id, On: day(12, 8)})
-	sentence(t, err, marketplace.Invalid, "today or earlier")
+	sentence(t, err, marketplace.Invalid, "today or in the past")
 	_, err = m.lead.Try(marketplace.RecordRightToRent{Booking: id, By: m.Founder.Person})
 	sentence(t, err, marketplace.Invalid, "you or the host")
 	m.lead.Do(marketplace.RecordRightToRent{Booking: id, On: day(12, 5), By: m.host.Person})
-	check("seen", false, true, "was seen on 5 December 2026.")
+	check("seen", false, true, "was done on 5 December 2026.")
 	if c := m.Room(m.room).RightToRent(m.Booking(id), m.Instant()); c.SeenBy != m.host.Person {
 		t.Errorf("seen by %s", c.SeenBy)
 	}
@@ -54,7 +54,7 @@ func TestRightToRentIsNotAlwaysNeeded(t *testing.T) {
 	}{
 		{"a home", marketplace.SupplyHome, "RXX", "RXX", ""},
 		{"a university residence", marketplace.SupplyUniversity, "RXX", "RTP", "student accommodation is exempt"},
-		{"a trust's room for its own staff", marketplace.SupplyTrust, "RXX", "RXX", "accommodation that an employer provides with the job is exempt"},
+		{"a trust's room for its own staff", marketplace.SupplyTrust, "RXX", "RXX", "accommodation that an employer provides with a job is exempt"},
 		{"a trust's room for others' staff", marketplace.SupplyTrust, "RXX", "RTP", ""},
 	} {
 		r := &marketplace.Room{Facts: marketplace.RoomFacts{Supply: c.supply, HostOrg: c.hostOrg}}
@@ -74,9 +74,9 @@ func TestOccupier(t *testing.T) {
 		shared              marketplace.Shared
 		title, text, notice string
 	}{
-		{marketplace.SharedYes, "Excluded occupier", "no court order is needed", "reasonable notice, usually one rental payment period"},
+		{marketplace.SharedYes, "Excluded occupier", "does not need a court order", "reasonable notice. This is usually one rental payment period"},
 		{marketplace.SharedNo, "Occupier with basic protection", "the host needs a court order", "notice to quit"},
-		{marketplace.SharedUnknown, "Shared space is not known yet", "Ask the host", "the host has not said yet"},
+		{marketplace.SharedUnknown, "The host has not said which rooms are shared", "Ask the host", "The host has not entered this yet"},
 	} {
 		title, text := marketplace.OccupierNote(c.shared)
 		notice := marketplace.NoticeNote(c.shared)
@@ -100,7 +100,7 @@ func TestRightToRentForEachAdult(t *testing.T) {
 		expect.Len(t, b.RightToRent, forOlder, after)
 	}
 	_, err := m.host.Try(marketplace.RecordRightToRent{Booking: id, Adult: 2})
-	sentence(t, err, marketplace.Invalid, "This booking has 1 adult")
+	sentence(t, err, marketplace.Invalid, "This booking is for 1 adult")
 	m.lead.Do(marketplace.CountAdults{Booking: id, Adults: 2})
 	m.host.Do(marketplace.RecordRightToRent{Booking: id})
 	due("one of two", true, 0)
@@ -124,7 +124,7 @@ func TestALeadsWordDoesNotCoverTheHost(t *testing.T) {
 	m.AdvanceTo(day(11, 20))
 	m.lead.Do(marketplace.RecordRightToRent{Booking: id})
 	r, b := m.Room(m.room), m.Booking(id)
-	if note := r.RightToRentNote(b, m.Instant()); !r.RightToRent(b, m.Instant()).Due || !strings.Contains(note, "does not cover the host") {
+	if note := r.RightToRentNote(b, m.Instant()); !r.RightToRent(b, m.Instant()).Due || !strings.Contains(note, "does not give the host legal protection") {
 		t.Error(note)
 	}
 }

@@ -42,7 +42,7 @@ func TestBlockDates(t *testing.T) {
 		t.Errorf("undone, blocked are %v, want %v", got, want)
 	}
 	_, err := host.Try(undo)
-	sentence(t, err, marketplace.Changed, "The calendar has changed since.")
+	sentence(t, err, marketplace.Changed, "the calendar has changed since then.")
 
 	opening := marketplace.OpenDates{Room: id, Ranges: []marketplace.Range{{From: d + 2, To: d + 22}}}
 	receipt = host.Do(opening)
@@ -98,10 +98,10 @@ func TestBlockDatesIsRefused(t *testing.T) {
 		want  string
 	}{
 		{"no dates", host, nil, marketplace.Invalid, "Select the nights first."},
-		{"backwards", host, []marketplace.Range{{From: d + 5, To: d}}, marketplace.Invalid, "is not after the first night"},
-		{"too long", host, []marketplace.Range{{From: d, To: d + 1201}}, marketplace.Invalid, "is 1,201 nights; Settle takes up to 1,200"},
-		{"a guest's nights", host, []marketplace.Range{{From: stay.To - 1, To: stay.To + 3}}, marketplace.NotFree, "A guest is booked from 7 December 2026 to 4 January 2027."},
-		{"somebody else's room", lead, []marketplace.Range{w.Stay(1, 1)}, marketplace.NotAllowed, "You cannot edit this listing."},
+		{"backwards", host, []marketplace.Range{{From: d + 5, To: d}}, marketplace.Invalid, "must be after the first night"},
+		{"too long", host, []marketplace.Range{{From: d, To: d + 1201}}, marketplace.Invalid, "up to 1,200 nights at a time. The dates you entered (2 November 2026 to 15 February 2030) cover 1,201 nights"},
+		{"a guest's nights", host, []marketplace.Range{{From: stay.To - 1, To: stay.To + 3}}, marketplace.NotFree, "A guest has a booking from 7 December 2026 to 4 January 2027."},
+		{"somebody else's room", lead, []marketplace.Range{w.Stay(1, 1)}, marketplace.NotAllowed, "Only the host can change this room."},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := c.by.Try(marketplace.BlockDates{Room: id, Ranges: c.dates})
@@ -148,13 +148,13 @@ func TestPhotos(t *testing.T) {
 		host.Do(photo(n + 1))
 	}
 	_, err := host.Try(photo(99))
-	sentence(t, err, marketplace.Refused, "at most 8 photos")
+	sentence(t, err, marketplace.Refused, "up to 8 photos")
 	remove := marketplace.RemovePhoto{Room: id, Photo: marketplace.BlobID{3}}
 	receipt := host.Do(remove)
 	_, err = host.Try(photo(4))
-	sentence(t, err, marketplace.Refused, "shows this photo already")
+	sentence(t, err, marketplace.Refused, "photo has already been added")
 	_, err = host.Try(remove)
-	sentence(t, err, marketplace.NotFound, "does not show this photo")
+	sentence(t, err, marketplace.NotFound, "photo is not in the room’s listing")
 	undo, ok := marketplace.Undo(remove, receipt)
 	if !ok {
 		t.Fatal("removing a photo cannot be undone")

@@ -228,7 +228,7 @@ func TestSetInstantRulesIsRefused(t *testing.T) {
 	}
 	good := marketplace.SetInstantRules{Room: m.room, RoomRules: marketplace.RoomRules{On: true, MinNights: 7, MaxNights: 28, NoticeDays: 14, GapDays: 1}}
 	m.host.Do(good)
-	if got, want := m.Room(m.room).Instant.Label(), "Requests are accepted automatically for guests from the host’s organisation, 7 to 28 nights, 14 days of notice, 1 day between guests"; got != want {
+	if got, want := m.Room(m.room).Instant.Label(), "Requests are accepted automatically for guests from the host’s organisation, for stays of 7 to 28 nights, if requested at least 14 days in advance, with 1 day between guests"; got != want {
 		t.Errorf("the rules read %q", got)
 	}
 	if again := m.host.Do(good); len(again.Refs) != 0 {

@@ -60,9 +60,9 @@ func TestListRoomOverTheCap(t *testing.T) {
 		week marketplace.Pence
 		want string
 	}{
-		{"over", 13000, "£130.00 a week is over the cap for Guildford: £117.71 a week, which is 90 % of an estimated average of £130.79 " +
-			"(Local Housing Allowance as set on 31 January 2024, from rents up to September 2023; 106 rents). List it at £117.71 or less."},
-		{"a penny over", 11772, "£117.72 a week is over the cap for Guildford: £117.71 a week"},
+		{"over", 13000, "£130.00 a week is over the rent cap for Guildford. The cap is £117.71 a week, which is 90% of an estimated average rent of £130.79 " +
+			"(Local Housing Allowance as set on 31 January 2024, from rents up to September 2023, based on 106 rents). Enter a rent of £117.71 or less."},
+		{"a penny over", 11772, "£117.72 a week is over the rent cap for Guildford. The cap is £117.71 a week"},
 		{"at the cap", 11771, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -102,27 +102,27 @@ func TestListRoomIsRefused(t *testing.T) {
 		code marketplace.Code
 		want string
 	}{
-		{"no rent", host, func(c *marketplace.ListRoom) { c.Week = 0 }, marketplace.Refused, "The room has no rent yet."},
-		{"a negative rent", host, func(c *marketplace.ListRoom) { c.Week = -5 }, marketplace.Invalid, "is not a rent"},
-		{"not vouched for", host, func(c *marketplace.ListRoom) { c.Safety.VouchedBy = "" }, marketplace.Refused, "Still to confirm: Your employer vouches for you."},
-		{"shared space not said", host, func(c *marketplace.ListRoom) { c.Facts.Shared = 0 }, marketplace.Refused, "which space is shared"},
+		{"no rent", host, func(c *marketplace.ListRoom) { c.Week = 0 }, marketplace.Refused, "Set a rent before you publish this room."},
+		{"a negative rent", host, func(c *marketplace.ListRoom) { c.Week = -5 }, marketplace.Invalid, "is not a valid rent"},
+		{"not vouched for", host, func(c *marketplace.ListRoom) { c.Safety.VouchedBy = "" }, marketplace.Refused, "First confirm the following: Your employer vouches for you."},
+		{"shared space not said", host, func(c *marketplace.ListRoom) { c.Facts.Shared = 0 }, marketplace.Refused, "which rooms are shared"},
 		{"no smoke alarm test", host, func(c *marketplace.ListRoom) { c.Safety.SmokeAlarm = 0 }, marketplace.Refused, "The safety check dates have been entered"},
-		{"a test in the future", host, func(c *marketplace.ListRoom) { c.Safety.COAlarm = today + 1 }, marketplace.Invalid, "The carbon monoxide alarm test is dated"},
-		{"gas checked long ago", host, func(c *marketplace.ListRoom) { c.Safety.NoGas, c.Safety.Gas = false, today-400 }, marketplace.Invalid, "is more than a year old"},
-		{"no title", host, func(c *marketplace.ListRoom) { c.Words.Title = " " }, marketplace.Invalid, "The title is missing."},
-		{"no outcode", host, func(c *marketplace.ListRoom) { c.Facts.Outcode = "" }, marketplace.Invalid, "first half of the postcode"},
-		{"no area", host, func(c *marketplace.ListRoom) { c.Facts.Area = "" }, marketplace.Invalid, "Choose the rental area"},
+		{"a test in the future", host, func(c *marketplace.ListRoom) { c.Safety.COAlarm = today + 1 }, marketplace.Invalid, "The date of the carbon monoxide alarm test (3 November 2026) is not valid"},
+		{"gas checked long ago", host, func(c *marketplace.ListRoom) { c.Safety.NoGas, c.Safety.Gas = false, today-400 }, marketplace.Invalid, "was more than a year ago"},
+		{"no title", host, func(c *marketplace.ListRoom) { c.Words.Title = " " }, marketplace.Invalid, "Enter the title."},
+		{"no outcode", host, func(c *marketplace.ListRoom) { c.Facts.Outcode = "" }, marketplace.Invalid, "first part of the postcode"},
+		{"no area", host, func(c *marketplace.ListRoom) { c.Facts.Area = "" }, marketplace.Invalid, "Select the rental area"},
 		{"an area without a cap", host, func(c *marketplace.ListRoom) { c.Facts.Area = "Atlantis" }, marketplace.Refused, "is no rent cap for the rental area \"Atlantis\""},
-		{"least nights above the most", host, func(c *marketplace.ListRoom) { c.Facts.MinNights, c.Facts.MaxNights = 9, 3 }, marketplace.Invalid, "more than the greatest"},
-		{"no home", host, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{} }, marketplace.Refused, "Add your home first."},
-		{"somebody else's home", host, func(c *marketplace.ListRoom) { c.Facts.Home = theirs }, marketplace.NotAllowed, "belongs to somebody else"},
+		{"least nights above the most", host, func(c *marketplace.ListRoom) { c.Facts.MinNights, c.Facts.MaxNights = 9, 3 }, marketplace.Invalid, "cannot be longer than the maximum stay"},
+		{"no home", host, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{} }, marketplace.Refused, "Add the home first."},
+		{"somebody else's home", host, func(c *marketplace.ListRoom) { c.Facts.Home = theirs }, marketplace.NotAllowed, "belongs to someone else"},
 		{"a home that is not here", host, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{1} }, marketplace.NotFound, "not here"},
 		{"for somebody else", host, func(c *marketplace.ListRoom) { c.Facts.Host, c.Facts.Home = other.Person, theirs }, marketplace.NotAllowed, "Ask them to list it"},
-		{"not a host", lead, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{} }, marketplace.NotAllowed, "not recorded as a host"},
-		{"under another organisation", host, func(c *marketplace.ListRoom) { c.Facts.HostOrg = "RA2" }, marketplace.NotAllowed, "your own organisation, RXX"},
+		{"not a host", lead, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{} }, marketplace.NotAllowed, "do not have the host role"},
+		{"under another organisation", host, func(c *marketplace.ListRoom) { c.Facts.HostOrg = "RA2" }, marketplace.NotAllowed, "your own organisation, Surrey and Borders Partnership NHS Foundation Trust"},
 		{"another organisation's room", lead, func(c *marketplace.ListRoom) {
 			c.Facts.Supply, c.Facts.HostOrg, c.Facts.Home = marketplace.SupplyTrust, "RXX", marketplace.ID{}
-		}, marketplace.NotAllowed, "Rooms of RXX are listed by its leads"},
+		}, marketplace.NotAllowed, "Only a lead at Surrey and Borders Partnership NHS Foundation Trust or a coordinator can list"},
 		{"an organisation that is not here", host, func(c *marketplace.ListRoom) { c.Facts.HostOrg = "ZZZ" }, marketplace.NotFound, "no organisation with the code"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -141,10 +141,10 @@ func TestRoomGoesLive(t *testing.T) {
 		c.Live, c.Week, c.Safety = false, 0, marketplace.RoomSafety{}
 	})
 	_, err := host.Try(marketplace.MoveRoom{Room: id, To: marketplace.RoomLive})
-	sentence(t, err, marketplace.Refused, "no rent yet")
+	sentence(t, err, marketplace.Refused, "Set a rent before you publish")
 	host.Do(marketplace.PriceRoom{Room: id, Week: 10500})
 	_, err = host.Try(marketplace.MoveRoom{Room: id, To: marketplace.RoomLive})
-	sentence(t, err, marketplace.Refused, "Details you still need to confirm")
+	sentence(t, err, marketplace.Refused, "First confirm the following")
 	today := w.Today()
 	host.Do(marketplace.ChangeRoom{Room: id, Facts: w.Room(id).Facts, Safety: &marketplace.RoomSafety{
 		VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today,
@@ -155,7 +155,7 @@ func TestRoomGoesLive(t *testing.T) {
 		t.Fatalf("the room is %v", r.State)
 	}
 	_, err = host.Try(move)
-	sentence(t, err, marketplace.Refused, "stands there already")
+	sentence(t, err, marketplace.Refused, "status is already “Live”")
 
 	w.AdvanceTo(w.Room(id).ConfirmedUntil())
 	if s := w.Room(id).StateAt(w.Instant()); s != marketplace.RoomLive {
@@ -191,7 +191,7 @@ func TestSuspendedRoom(t *testing.T) {
 	lead := w.Join("Tom Price", "RTP", marketplace.RoleLead)
 	id := host.Room()
 	_, err := host.Try(marketplace.MoveRoom{Room: id, To: marketplace.RoomSuspended})
-	sentence(t, err, marketplace.NotAllowed, "Only a coordinator suspends")
+	sentence(t, err, marketplace.NotAllowed, "Only a coordinator can suspend")
 	suspend := marketplace.MoveRoom{Room: id, To: marketplace.RoomSuspended, Reason: marketplace.ReasonSafety}
 	receipt := w.Founder.Do(suspend)
 	if r := w.Room(id); r.State != marketplace.RoomSuspended || r.Reason != marketplace.ReasonSafety {
@@ -204,7 +204,7 @@ func TestSuspendedRoom(t *testing.T) {
 		t.Errorf("its host lifted the suspension: %v", r.State)
 	}
 	_, err = lead.Try(marketplace.RequestBooking{Room: id, Arrivals: []marketplace.ID{lead.Arrival()}, Dates: w.Stay(35, 28)})
-	sentence(t, err, marketplace.Refused, "A coordinator has suspended this room.")
+	sentence(t, err, marketplace.Refused, "A coordinator has suspended this listing.")
 	undo, ok := marketplace.Undo(suspend, receipt)
 	if !ok {
 		t.Fatal("a suspension cannot be undone")
@@ -237,10 +237,10 @@ func TestImportedRoom(t *testing.T) {
 		Facts: marketplace.RoomFacts{Import: [16]byte{8}, HostOrg: "RTP", Pending: true, Outcode: "RH1", Area: "Crawley and Reigate"},
 		Words: marketplace.RoomWords{Title: "R"}, Week: 12000, Live: true,
 	})
-	sentence(t, err, marketplace.OverCap, "£109.82 a week, which is 90 % of an estimated average of £122.03")
+	sentence(t, err, marketplace.OverCap, "£109.82 a week, which is 90% of an estimated average rent of £122.03")
 
 	_, err = stranger.Try(marketplace.ClaimRoom{Room: id})
-	sentence(t, err, marketplace.NotAllowed, "Only staff of RTP")
+	sentence(t, err, marketplace.NotAllowed, "Only staff at Surrey and Sussex Healthcare NHS Trust")
 	home := staff.Home()
 	_, err = stranger.Try(marketplace.ClaimRoom{Room: id, Home: home})
 	sentence(t, err, marketplace.NotAllowed, "")
@@ -252,9 +252,9 @@ func TestImportedRoom(t *testing.T) {
 	expect.Equal(t, r.Epoch, 2)
 	expect.Equal(t, r.Kept.Begun, true)
 	_, err = importer.Try(marketplace.PriceRoom{Room: id, Week: 9000})
-	sentence(t, err, marketplace.NotAllowed, "You cannot edit this listing")
+	sentence(t, err, marketplace.NotAllowed, "Only the host can change this room")
 	_, err = staff.Try(marketplace.ClaimRoom{Room: id})
-	sentence(t, err, marketplace.Refused, "has a host already")
+	sentence(t, err, marketplace.Refused, "already has a host")
 
 	today := w.Today()
 	facts := r.Facts
@@ -267,7 +267,7 @@ func TestImportedRoom(t *testing.T) {
 	expect.Equal(t, r.Facts.Guards, marketplace.AllGuards)
 	facts.Shared = marketplace.SharedUnknown
 	_, err = staff.Try(marketplace.ChangeRoom{Room: id, Facts: facts})
-	sentence(t, err, marketplace.Refused, "must keep what it promised")
+	sentence(t, err, marketplace.Refused, "must meet all the listing conditions")
 	w.CheckRefold(2, 5)
 }
 
@@ -302,7 +302,7 @@ func TestChangeRoom(t *testing.T) {
 	}
 	facts.Area = "Crawley and Reigate"
 	_, err := host.Try(marketplace.ChangeRoom{Room: id, Facts: facts})
-	sentence(t, err, marketplace.OverCap, "over the cap for Crawley and Reigate: £109.82 a week")
+	sentence(t, err, marketplace.OverCap, "over the rent cap for Crawley and Reigate. The cap is £109.82 a week")
 	if got := host.Do(marketplace.PriceRoom{Room: id, Week: 11000}); len(got.Refs) != 0 {
 		t.Errorf("the same rent again writes %d entries", len(got.Refs))
 	}
@@ -323,9 +323,9 @@ func TestReprice(t *testing.T) {
 		t.Errorf("the booking agreed before is %v at %s", b.State, b.Week.Week())
 	}
 	_, err := lead.Try(marketplace.RequestBooking{Room: id, Arrivals: []marketplace.ID{lead.Arrival()}, Dates: w.Stay(100, 28)})
-	sentence(t, err, marketplace.OverCap, "over the cap now in force")
+	sentence(t, err, marketplace.OverCap, "over the current rent cap")
 	_, err = host.Try(marketplace.PriceRoom{Room: id, Week: 10464})
-	sentence(t, err, marketplace.OverCap, "£104.63 a week, which is 80 %")
+	sentence(t, err, marketplace.OverCap, "£104.63 a week, which is 80%")
 	host.Do(marketplace.PriceRoom{Room: id, Week: 10463})
 	if r := w.Room(id); r.Reprice(w.System(), w.Today()) {
 		t.Error("at the cap it is still to re-price")

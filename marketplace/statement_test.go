@@ -45,7 +45,7 @@ func TestTheFloorHoldsWhateverAnEntrySays(t *testing.T) {
 	changes := func(org string, lands m.Date) []string {
 		return m.BuiltinTemplate().ChangesTo(m.StepsOf(sys, []m.Statement{{Entry: &m.Entry{Fact: set}}}, org, lands).Template)
 	}
-	expect.Equal(t, changes("RA2", from), []string{"Moved: Open a bank account, now 12 days after landing"})
+	expect.Equal(t, changes("RA2", from), []string{"Moved: Open a bank account, now due 12 days after landing"})
 	expect.Len(t, changes("RA2", from-1), 0)
 	expect.Len(t, changes("RXX", from), 0)
 }

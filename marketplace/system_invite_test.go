@@ -21,7 +21,7 @@ func TestInvitePersonIsRefused(t *testing.T) {
 		{"by a lead", lead, marketplace.InvitePerson{Name: "Ann Lee", Org: "RXX", Roles: 1}, "Only a Settle registrar (who manages access) or a coordinator can add people. Ask one of them."},
 		{"run out", w.Founder, marketplace.InvitePerson{Name: "Ann Lee", Org: "RXX", Roles: 1, Until: now}, "The invitation’s expiry date is in the past. Choose a later date."},
 		{"for ever and a day", w.Founder, marketplace.InvitePerson{Name: "Ann Lee", Org: "RXX", Roles: 1, Until: 1 << 60}, "The invitation’s expiry date is in the past. Choose a later date."},
-		{"another computer for nobody", w.Founder, marketplace.InvitePerson{Person: marketplace.ID{1}, Key: [32]byte{1}}, "Settle cannot find this person. Check the list of members. If they joined recently, this computer may not be up to date."},
+		{"another computer for nobody", w.Founder, marketplace.InvitePerson{Person: marketplace.ID{1}, Key: [32]byte{1}}, "Settle cannot find this person. This computer may not be up to date. Check the list of members."},
 		{"another computer without a key", w.Founder, marketplace.InvitePerson{Person: lead.Person}, "This person is already a member. To add another computer for them, create a new invitation."},
 	}
 	for _, c := range cases {

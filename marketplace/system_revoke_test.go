@@ -18,15 +18,15 @@ func TestRevokeDevice(t *testing.T) {
 	head := lead.View().Head(lead.ID)
 	tooMany, none := head+1, uint64(0)
 	_, err := other.Try(marketplace.RevokeDevice{Device: lead.ID})
-	sentence(t, err, marketplace.NotAllowed, "Only a registrar or coordinator")
+	sentence(t, err, marketplace.NotAllowed, "Only a Settle registrar (who manages access) or a coordinator")
 	_, err = w.Founder.Try(marketplace.RevokeDevice{Device: marketplace.DeviceID{9}})
-	sentence(t, err, marketplace.NotFound, "does not take part")
+	sentence(t, err, marketplace.NotFound, "has not joined this system")
 	_, err = w.Founder.Try(marketplace.RevokeDevice{Device: w.Founder.ID})
-	sentence(t, err, marketplace.Refused, "only computer of a registrar")
+	sentence(t, err, marketplace.Refused, "no other computer belongs to a Settle registrar")
 	_, err = w.Founder.Try(marketplace.RevokeDevice{Device: lead.ID, LastGood: &tooMany})
-	sentence(t, err, marketplace.Invalid, "up to that")
+	sentence(t, err, marketplace.Invalid, "Enter that number or a lower one")
 	_, err = lead.Try(marketplace.RevokeDevice{Device: lead.ID, LastGood: &none})
-	sentence(t, err, marketplace.Refused, "from another one")
+	sentence(t, err, marketplace.Refused, "Use a different computer")
 	laptop.Do(marketplace.RevokeDevice{Device: lead.ID, Reason: marketplace.ReasonOther}) // their own, lost
 	d := w.System().Devices[lead.ID]
 	expect.NotEqual(t, d, nil)
@@ -67,7 +67,7 @@ func TestInvitationUsedTwice(t *testing.T) {
 		t.Errorf("used once it is %v", state())
 	}
 	_, err := w.Founder.Try(marketplace.ChooseInvitee{Device: first.ID})
-	sentence(t, err, marketplace.Refused, "nothing to choose")
+	sentence(t, err, marketplace.Refused, "do not need to choose")
 	again := *join
 	second := w.Stranger(&again)
 	third := w.Stranger(&again)
@@ -80,7 +80,7 @@ func TestInvitationUsedTwice(t *testing.T) {
 		t.Errorf("used more than once it is %v", state())
 	}
 	_, err = w.Join("Eve", "RA2", marketplace.RoleHost).Try(marketplace.ChooseInvitee{Device: second.ID})
-	sentence(t, err, marketplace.NotAllowed, "chooses who was meant")
+	sentence(t, err, marketplace.NotAllowed, "can confirm which computer the invitation was meant for")
 	w.Founder.Do(marketplace.ChooseInvitee{Device: second.ID})
 	if a, ok := w.System().ActorOf(second.ID); !ok || a.Org != "RXX" {
 		t.Error("the one chosen is not in")

@@ -72,7 +72,7 @@ func TestRevokingSparesTheSuccessorsThatAreKnown(t *testing.T) {
 		t.Errorf("disowned are %v", got)
 	}
 	_, err := w.Join("Eve", "RA2", marketplace.RoleHost).Try(marketplace.ChooseInvitee{Device: second.ID})
-	sentence(t, err, marketplace.NotAllowed, "chooses who was meant")
+	sentence(t, err, marketplace.NotAllowed, "can confirm which computer the invitation was meant for")
 	w.Founder.Do(marketplace.ChooseInvitee{Device: second.ID})
 	if !isIn(w, second) || len(w.System().Disowned()) != 0 || len(w.Verdicts(arrival)) != 0 {
 		t.Error("let in all the same, it is not in")

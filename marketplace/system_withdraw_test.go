@@ -39,15 +39,15 @@ func TestWithdrawInvitation(t *testing.T) {
 	lead := w.Join("Ann Lee", "RXX", marketplace.RoleLead)
 	ref := invitation(w, marketplace.RoleHost)
 	_, err := lead.Try(marketplace.WithdrawInvitation{Invitation: ref})
-	sentence(t, err, marketplace.NotAllowed, "Only a registrar or coordinator")
+	sentence(t, err, marketplace.NotAllowed, "Only a Settle registrar (who manages access) or a coordinator")
 	_, err = w.Founder.Try(marketplace.WithdrawInvitation{Invitation: marketplace.Ref{Device: lead.ID, Seq: 9}})
-	sentence(t, err, marketplace.NotFound, "not here")
+	sentence(t, err, marketplace.NotFound, "cannot find this invitation")
 	w.Founder.Do(marketplace.WithdrawInvitation{Invitation: ref})
 	if got := stateOf(t, w, ref); got != marketplace.InvitationWithdrawn || got.String() != "withdrawn" {
 		t.Errorf("it is %v", got)
 	}
 	_, err = w.Founder.Try(marketplace.WithdrawInvitation{Invitation: ref})
-	sentence(t, err, marketplace.Refused, "withdrawn already")
+	sentence(t, err, marketplace.Refused, "has already been withdrawn")
 	if d := w.Stranger(uses(ref)); isIn(w, d) || stateOf(t, w, ref) != marketplace.InvitationWithdrawn {
 		t.Error("a withdrawn invitation let somebody in")
 	}
@@ -58,7 +58,7 @@ func TestWithdrawInvitation(t *testing.T) {
 	used := w.Founder.Do(marketplace.InvitePerson{Name: "Ola Berg", Org: "RXX", Roles: marketplace.RoleHost, Key: [32]byte{2}}).Refs[0]
 	w.Stranger(uses(used))
 	_, err = w.Founder.Try(marketplace.WithdrawInvitation{Invitation: used})
-	sentence(t, err, marketplace.Refused, "has been used already")
+	sentence(t, err, marketplace.Refused, "has already been used")
 	w.Stranger(uses(used))
 	w.Founder.Do(marketplace.WithdrawInvitation{Invitation: used}) // used twice, and nobody chosen
 	if got := stateOf(t, w, used); got != marketplace.InvitationWithdrawn {
@@ -94,13 +94,13 @@ func TestAWithdrawalBeatsAUseThatItDoesNotKnow(t *testing.T) {
 	w.CheckRefold(1, 10)
 
 	_, err := w.Join("Eve", "RA2", marketplace.RoleHost).Try(marketplace.ChooseInvitee{Device: joined.ID})
-	sentence(t, err, marketplace.NotAllowed, "chooses who was meant")
+	sentence(t, err, marketplace.NotAllowed, "can confirm which computer the invitation was meant for")
 	w.Founder.Do(marketplace.ChooseInvitee{Device: joined.ID})
 	if !isIn(w, joined) || !isIn(w, second) || stateOf(t, w, ref) != marketplace.InvitationUsed || len(w.Verdicts(home)) != 0 {
 		t.Error("the one that was let in all the same is not in")
 	}
 	_, err = w.Founder.Try(marketplace.ChooseInvitee{Device: joined.ID})
-	sentence(t, err, marketplace.Refused, "nothing to choose")
+	sentence(t, err, marketplace.Refused, "do not need to choose")
 
 	third := w.Stranger(uses(ref))
 	if !isIn(w, joined) || isIn(w, third) {

@@ -195,10 +195,15 @@ type ComputerRow struct {
 	Linked   bool    // connected with this computer now
 }
 
-// SeenAt describes when it was last seen: "Last seen 2 hours ago", "Connected now".
+// SeenAt describes when it was last seen: "Last connected 2 hours ago", "Connected now".
 func (c ComputerRow) SeenAt(now Instant) string {
-	if c.Here {
+	switch {
+	case c.Here:
 		return "This computer"
+	case c.Linked:
+		return "Connected now"
+	case c.Seen.IsZero():
+		return "Has not connected yet"
 	}
 	s := strings.TrimPrefix(seen(now, c.Seen, c.Linked), ", ")
 	return strings.ToUpper(s[:1]) + s[1:]

@@ -104,7 +104,7 @@ func newNav(me marketplace.Me, open func(Page), help func()) *nav {
 	}
 	n.allow(me.Roles)
 	n.help = xwidget.NewNavItem(look.IconHelp, "Help", help)
-	n.status = xwidget.NewStatusLine(look.IconCheck, "Saved here.", func() { open(PageSharing) })
+	n.status = xwidget.NewStatusLine(look.IconCheck, "Saved on this computer.", func() { open(PageSharing) })
 	top := xwidget.VBox(look.Space4, xwidget.Inset(look.Space8, look.Space8, look.Space16, look.Space16, n.name), n.list)
 	if me.Rehearsal {
 		n.small = xwidget.NewNavItem(look.IconInfo, "Practice", help)

@@ -179,7 +179,7 @@ func (c *OccupancyCalendar) describe(night time.Time) string {
 	s := FormatDayLong(night) + ": "
 	switch {
 	case c.chosen(night):
-		s += "chosen"
+		s += "selected"
 	case c.past(night) && c.state(night) == NightFree:
 		s += "past"
 	case c.past(night):

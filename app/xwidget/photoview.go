@@ -134,7 +134,7 @@ func (r *photoViewRenderer) Refresh() {
 	switch key, side := v.items[v.at].Key, largest(v.Size().Width); {
 	case v.photos.Away(key, side):
 		icon = look.IconOffline
-		v.caption.Content = "This photo is not on this computer yet. It will appear when Settle connects to a computer that has it."
+		v.caption.Content = "This photo will appear when a computer that has it connects."
 	case v.photos.Failed(key, side):
 		v.caption.Content = "This photo cannot be shown."
 	}

@@ -187,7 +187,7 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 		one, many string
 	}{
 		{marketplace.StateConflict, "double booking", "double bookings"},
-		{marketplace.StateRequested, "request waiting for an answer", "requests waiting for an answer"},
+		{marketplace.StateRequested, "request to be answered", "requests to be answered"},
 		{marketplace.StateAccepted, "booking to be confirmed", "bookings to be confirmed"},
 		{marketplace.StateArrived, "stay in progress", "stays in progress"},
 	} {

@@ -101,7 +101,7 @@ func TestAMemberOpensFiles(t *testing.T) {
 
 	expect.NoError(t, os.WriteFile(invitation.Path, []byte("title,outcode\n"), 0o600))
 	d.receive(invitation)
-	d.untilItSays("Choose the file that your registrar gave you")
+	d.untilItSays("Choose the file that your Settle registrar (who manages access) gave you")
 }
 
 func TestAnInvitationClosesTheDemo(t *testing.T) {
@@ -119,12 +119,12 @@ func TestAnOlderSettleOffersTheCopyFromBeforeTheUpdate(t *testing.T) {
 	t.Setenv("SETTLE_KEYRING", "off")
 	newer := fmt.Errorf("open: %w", sqlite.ErrNewer)
 	d.show(opened{}, newer)
-	expect.Lacks(t, d.says(), "Go back")
+	expect.Lacks(t, d.says(), "Restore this copy")
 
 	expect.NoError(t, d.outside.Backup(t.Context(), filepath.Join(d.dir, "before-update.db"), nil))
 	expect.NoError(t, d.outside.Close())
 	d.show(opened{}, os.ErrPermission)
-	expect.Lacks(t, d.says(), "Go back")
+	expect.Lacks(t, d.says(), "Restore this copy")
 	d.show(opened{}, newer)
 	d.press("Restore this copy")
 	d.untilItSays("Your data has been restored")

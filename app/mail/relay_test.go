@@ -118,7 +118,7 @@ func TestTheConnectionIsVerified(t *testing.T) {
 		"unknown certificate": {true, func(r *Relay) { r.Roots = x509.NewCertPool() }, "certificate"},
 		"a login":             {true, func(r *Relay) { r.User, r.Password = "settle", "right" }, ""},
 		"a wrong password":    {true, func(r *Relay) { r.User, r.Password = "settle", "wrong" }, "535"},
-		"a password, no TLS":  {false, func(r *Relay) { r.Plain, r.User = true, "settle" }, "only sent over TLS"},
+		"a password, no TLS":  {false, func(r *Relay) { r.Plain, r.User = true, "settle" }, "only be sent over a TLS connection"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, box := startRelay(t, c.withTLS)

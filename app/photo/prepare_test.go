@@ -146,8 +146,8 @@ func TestPrepareSaysWhatToChooseInstead(t *testing.T) {
 		file       io.Reader
 	}{
 		{"nothing", "is empty", strings.NewReader("")},
-		{"letters", "not a photo that Settle can read", strings.NewReader("Dear host")},
-		{"HEIC", "Save or send it as a JPEG", strings.NewReader("\x00\x00\x00\x18ftypheic\x00\x00\x00\x00mif1heic")},
+		{"letters", "cannot open this type of file", strings.NewReader("Dear host")},
+		{"HEIC", "Save or send the photo as a JPEG", strings.NewReader("\x00\x00\x00\x18ftypheic\x00\x00\x00\x00mif1heic")},
 		{"cut short", "damaged", bytes.NewReader(asJPEG(t, half(800, 400))[:2000])},
 		{"40 megapixels", "more than 40 megapixels", bytes.NewReader(wide)},
 		{"40 MB", "larger than 40 MB", io.LimitReader(zeroes{}, photo.MaxBytes+5)},

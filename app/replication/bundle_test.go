@@ -169,13 +169,13 @@ func TestABundleIsRefusedWithASentence(t *testing.T) {
 		file []byte
 		want string
 	}{
-		"empty":            {second, nil, "This file is not a Settle bundle."},
-		"a photo":          {second, []byte("\xff\xd8\xff\xe0 JFIF"), "This file is not a Settle bundle."},
-		"cut short":        {second, whole[:len(whole)-100], "This bundle is damaged or was not copied whole."},
-		"cut at the start": {second, whole[:100], "This file is not a Settle bundle."},
-		"changed":          {second, changed, "This bundle is damaged or was not copied whole."},
-		"not for here":     {stranger, whole, "This bundle was not made for this computer,"},
-		"of others":        {first, alien, "This bundle was not made for this computer,"},
+		"empty":            {second, nil, "This is not a Settle transfer file."},
+		"a photo":          {second, []byte("\xff\xd8\xff\xe0 JFIF"), "This is not a Settle transfer file."},
+		"cut short":        {second, whole[:len(whole)-100], "This transfer file is damaged or incomplete,"},
+		"cut at the start": {second, whole[:100], "This is not a Settle transfer file."},
+		"changed":          {second, changed, "This transfer file is damaged or incomplete,"},
+		"not for here":     {stranger, whole, "This transfer file cannot be opened on this computer."},
+		"of others":        {first, alien, "This transfer file cannot be opened on this computer."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "b")

@@ -121,7 +121,7 @@ func TestAJoinerKeepsItsKey(t *testing.T) {
 	defer stop(t, a)
 	second := join(t, invited(t, first, lead, at(first, a)))
 	before := second.Device()
-	if _, err := second.Reissue(t.Context()); !errors.Is(err, marketplace.ErrNotAMember) || !strings.Contains(marketplace.Sentence(err), "not taken part yet") {
+	if _, err := second.Reissue(t.Context()); !errors.Is(err, marketplace.ErrNotAMember) || !strings.Contains(marketplace.Sentence(err), "has not finished joining") {
 		t.Fatalf("asked for a new key: %v", err)
 	}
 	if second.Device() != before {

@@ -8,7 +8,7 @@ import (
 )
 
 func TestFilesOnTheWindowAreTakenOrSpokenOf(t *testing.T) {
-	const none = "This page takes no files."
+	const none = "You cannot drag files onto this page."
 	for _, c := range []struct {
 		name  string
 		page  ui.Page

@@ -35,8 +35,8 @@ func TestSaveAsksForAName(t *testing.T) {
 		{"spaces around", "  november  ", "", "november.csv"},
 		{"only spaces", "   ", "Enter a file name.", ""},
 		{"only the suffix", ".csv", "Enter a file name.", ""},
-		{"another folder", "../november", `Leave out the characters / \ : * ? " < > |`, ""},
-		{"a device of Windows", `c:\november`, `Leave out the characters / \ : * ? " < > |`, ""},
+		{"another folder", "../november", `The name cannot include these characters: / \ : * ? " < > |`, ""},
+		{"a device of Windows", `c:\november`, `The name cannot include these characters: / \ : * ? " < > |`, ""},
 		{"hidden", ".november", "The name cannot start or end with a full stop.", ""},
 	}
 	for _, tc := range tests {
@@ -74,7 +74,7 @@ func TestSaveAsksBeforeItReplaces(t *testing.T) {
 	got := ""
 	b.Save("Save the nights", "nights.csv", func(path string) { got = path })
 	b.click("Save")
-	expect.Contains(t, b.over(), "nights.csv is there already.")
+	expect.Contains(t, b.over(), "nights.csv already exists.")
 	b.click("Keep existing file")
 	if got != "" {
 		t.Fatal("it was chosen all the same")
@@ -97,12 +97,12 @@ func TestSaveSaysWhatIsInTheWay(t *testing.T) {
 	}
 	b.Save("Save the nights", "nights.csv", func(string) { t.Error("chosen") })
 	b.click("Save")
-	expect.Contains(t, b.over(), "There is a folder of this name.")
+	expect.Contains(t, b.over(), "A folder with this name already exists.")
 	if err := os.RemoveAll(folder); err != nil {
 		t.Fatal(err)
 	}
 	b.click("Save")
-	expect.Contains(t, b.over(), "The folder is not there any more.")
+	expect.Contains(t, b.over(), "This folder no longer exists.")
 	b.click("Cancel")
 	if b.top() != nil {
 		t.Error("still open")
@@ -120,13 +120,13 @@ func TestOpenChoosesAFile(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	up := "Up to " + filepath.Base(filepath.Dir(folder))
+	up := "Go up to " + filepath.Base(filepath.Dir(folder))
 	got := ""
 	b.Open("Choose the arrivals", []string{"csv", ".xlsx"}, func(path string) { got = path })
 	expect.Contains(t, b.over(), "Choose the arrivals")
 	b.rows(up, "cohort", "arrivals.csv", "Beds.XLSX")
 	b.row(1)
-	b.rows("Up to "+filepath.Base(folder), "december.csv")
+	b.rows("Go up to "+filepath.Base(folder), "december.csv")
 	b.row(0)
 	b.rows(up, "cohort", "arrivals.csv", "Beds.XLSX")
 	b.typeIn("beds")
@@ -163,7 +163,7 @@ func TestAPathThatIsPastedIsGoneTo(t *testing.T) {
 	got := ""
 	b.Open("Read a bundle", []string{".bundle"}, func(path string) { got = path })
 	enter(`"` + stick + `"`)
-	b.rows("Up to "+filepath.Base(folder), "settle.bundle")
+	b.rows("Go up to "+filepath.Base(folder), "settle.bundle")
 	enter(filepath.Join(folder, "gone"))
 	expect.Contains(t, b.over(), "Settle cannot open this folder: "+filepath.Join(folder, "gone"))
 	enter(bundle)
@@ -220,7 +220,7 @@ func TestTheChooserSorts(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	up := "Up to " + filepath.Base(filepath.Dir(folder))
+	up := "Go up to " + filepath.Base(filepath.Dir(folder))
 	b.Open("Choose", nil, nil)
 	grid := uitest.All[*xwidget.Grid](b.top())[0]
 	for _, tc := range []struct {
@@ -249,7 +249,7 @@ func TestAFolderThatCannotBeReadSaysSo(t *testing.T) {
 	expect.Contains(t, b.over(), "Settle cannot open this folder: ")
 	b.row(-1)
 	b.row(99)
-	b.rows("Up to " + filepath.Base(folder))
+	b.rows("Go up to " + filepath.Base(folder))
 	b.row(0)
 	b.w.Canvas().Unfocus()
 	b.press(fyne.KeyEscape)

@@ -53,7 +53,7 @@ func TestFailShowsASentence(t *testing.T) {
 	}{
 		{"a refusal", refused, "The room is taken from 7 December 2026."},
 		{"a wrapped refusal", fmt.Errorf("booking: %w", refused), "The room is taken from 7 December 2026."},
-		{"anything else", errors.New("sql: no rows in result set"), "Something went wrong inside Settle."},
+		{"anything else", errors.New("sql: no rows in result set"), "Something went wrong in Settle."},
 		{"what the person cancelled", fmt.Errorf("export: %w", context.Canceled), ""},
 		{"nothing", nil, ""},
 	}
@@ -85,7 +85,7 @@ func TestFailStandsOverAnOpenDialog(t *testing.T) {
 		return true
 	}})
 	b.click("Decline")
-	expect.Contains(t, b.over(), "That did not work It was withdrawn meanwhile.")
+	expect.Contains(t, b.over(), "There is a problem It was withdrawn meanwhile.")
 	b.click("Close")
 	if b.top() != nil {
 		t.Errorf("still open: %q", b.over())
@@ -99,10 +99,10 @@ func TestAskIsAnswered(t *testing.T) {
 		answer func(*bench)
 		yes    int
 	}{
-		{"the verb", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep existing file", Destructive: true}, func(b *bench) { b.click("Cancel booking") }, 1},
-		{"the other", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep existing file", Destructive: true}, func(b *bench) { b.click("Keep existing file") }, 0},
-		{"Escape", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep existing file", Destructive: true}, func(b *bench) { b.press(fyne.KeyEscape) }, 0},
-		{"Enter keeps what would be lost", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep existing file", Destructive: true}, func(b *bench) { b.press(fyne.KeyReturn) }, 0},
+		{"the verb", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep booking", Destructive: true}, func(b *bench) { b.click("Cancel booking") }, 1},
+		{"the other", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep booking", Destructive: true}, func(b *bench) { b.click("Keep booking") }, 0},
+		{"Escape", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep booking", Destructive: true}, func(b *bench) { b.press(fyne.KeyEscape) }, 0},
+		{"Enter keeps what would be lost", ui.Question{Title: "Cancel it?", Verb: "Cancel booking", Keep: "Keep booking", Destructive: true}, func(b *bench) { b.press(fyne.KeyReturn) }, 0},
 		{"Enter does what is harmless", ui.Question{Title: "Send it?", Verb: "Send"}, func(b *bench) { b.press(fyne.KeyReturn) }, 1},
 		{"the other has a word of its own", ui.Question{Title: "Send it?", Verb: "Send"}, func(b *bench) { b.click("Not now") }, 0},
 	}

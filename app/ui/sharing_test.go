@@ -23,18 +23,18 @@ func TestTheLineAtTheFoot(t *testing.T) {
 		mark  look.Icon
 	}{
 		"alone":              {ui.Sharing{Alone: true, Waits: 9}, "Saved on this computer.", look.IconCheck},
-		"shared":             {ui.Sharing{Linked: 3, With: 3, At: at(2 * time.Minute)}, "Saved and shared with 3 machines 2 minutes ago.", look.IconSynced},
-		"shared with one":    {ui.Sharing{Linked: 1, With: 1, At: at(10 * time.Second)}, "Saved and shared with 1 machine just now.", look.IconSynced},
-		"offline":            {ui.Sharing{Waits: 4, With: 3, At: at(time.Hour)}, "Working offline: 4 changes are only on this computer.", look.IconOffline},
-		"offline, one":       {ui.Sharing{Waits: 1}, "Working offline: 1 change is only on this computer.", look.IconOffline},
+		"shared":             {ui.Sharing{Linked: 3, With: 3, At: at(2 * time.Minute)}, "Saved and shared with 3 computers 2 minutes ago.", look.IconSynced},
+		"shared with one":    {ui.Sharing{Linked: 1, With: 1, At: at(10 * time.Second)}, "Saved and shared with 1 computer just now.", look.IconSynced},
+		"offline":            {ui.Sharing{Waits: 4, With: 3, At: at(time.Hour)}, "Working offline. 4 changes are only on this computer.", look.IconOffline},
+		"offline, one":       {ui.Sharing{Waits: 1}, "Working offline. 1 change is only on this computer.", look.IconOffline},
 		"offline, all there": {ui.Sharing{With: 3, At: at(3 * time.Hour)}, "Working offline. Changes saved. Last shared 3 hours ago.", look.IconOffline},
 		"offline from ever":  {ui.Sharing{}, "Working offline. Saved on this computer.", look.IconOffline},
-		"catching up":        {ui.Sharing{Linked: 1, Coming: 1204, With: 2, At: at(time.Hour)}, "Saved here. Fetching 1,204 changes of others.", look.IconRefresh},
-		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Sharing: 2 changes are only on this computer.", look.IconRefresh},
-		"photos":             {ui.Sharing{Waits: 3, Photos: 2}, "Working offline: 3 changes and 2 photos are only on this computer.", look.IconOffline},
-		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing: 1 photo is only on this computer.", look.IconRefresh},
+		"catching up":        {ui.Sharing{Linked: 1, Coming: 1204, With: 2, At: at(time.Hour)}, "Your work is saved. Receiving 1,204 changes.", look.IconRefresh},
+		"sending":            {ui.Sharing{Linked: 1, Waits: 2, With: 2, At: at(time.Hour)}, "Sharing now. 2 changes are only on this computer.", look.IconRefresh},
+		"photos":             {ui.Sharing{Waits: 3, Photos: 2}, "Working offline. 3 changes and 2 photos are only on this computer.", look.IconOffline},
+		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing now. 1 photo is only on this computer.", look.IconRefresh},
 		"a fast clock":       {ui.Sharing{Linked: 2, Clock: marketplace.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast. Set it to the correct time.", look.IconWarning},
-		"comparing":          {ui.Sharing{Linked: 2}, "Your work is saved. Checking 2 machines for changes.", look.IconRefresh},
+		"comparing":          {ui.Sharing{Linked: 2}, "Your work is saved. Checking 2 computers for changes.", look.IconRefresh},
 		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved on this computer, but not shared. Find out why.", look.IconWarning},
 		"removed":            {ui.Sharing{Trouble: true, Removed: true, Waits: 2}, "This computer has been removed. Find out more.", look.IconWarning},
 		"long ago":           {ui.Sharing{With: 2, At: at(30 * 24 * time.Hour)}, "Working offline. Changes saved. Last shared on 22 October 2026.", look.IconOffline},
@@ -50,7 +50,7 @@ func TestTheLineAtTheFoot(t *testing.T) {
 
 func TestWhoWasRemovedIsToldOnce(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
-	const told = "A registrar removed this computer"
+	const told = "A registrar has removed this computer"
 	b.page.unsaved = "Your message has not been sent yet."
 	on := b.page
 	b.Share(ui.Sharing{Linked: 1, With: 1}, time.Now())
@@ -58,6 +58,7 @@ func TestWhoWasRemovedIsToldOnce(t *testing.T) {
 	removed := ui.Sharing{Trouble: true, Removed: true}
 	b.Share(removed, time.Now())
 	expect.Contains(t, b.all(), told)
+	expect.Contains(t, b.all(), "Anything you are typing is kept.") // the end is not cut off
 	if b.page != on || b.top() != nil {
 		t.Error("the person was taken from what they were writing")
 	}
@@ -82,7 +83,7 @@ func TestTheLineIsAlwaysThereAndOpensItsPage(t *testing.T) {
 	}
 	line := lines[0]
 	b.Share(ui.Sharing{Waits: 4}, time.Now())
-	if line.Content != "Working offline: 4 changes are only on this computer." {
+	if line.Content != "Working offline. 4 changes are only on this computer." {
 		t.Errorf("it says %q", line.Content)
 	}
 	line.Tapped(nil)

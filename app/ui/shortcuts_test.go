@@ -30,8 +30,8 @@ func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 		roles marketplace.Roles
 		want  string
 	}{
-		{"a host", marketplace.RoleHost, "Wave a flag, Home, My rooms, Bookings, Welcome, Directory, Nights, Rent cap, This computer, Speak up, List a room, View help given, Action plan, Share with other computers, Search on this page, Help with this page"},
-		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Find a room, My rooms, Bookings, Arrivals, Welcome, Directory, Nights, Progress, People, Rent cap, This computer, Speak up, List a room, Import arrivals, Place a cohort, The hosts’ answers, Match a cohort, Requests to volunteers, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import offers, Import directory entries, View help given, Who pays, Make arrival packs, Pack text, Action plan, Steps of the journey, Share with other computers, Search on this page, Help with this page"},
+		{"a host", marketplace.RoleHost, "Wave a flag, Home, My rooms, Bookings, Volunteers, Directory, Nights, Rent cap, This computer, Speak up, List a room, View help given by volunteers, Action plan, Share with other computers, Search on this page, Help with this page"},
+		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Find a room, My rooms, Bookings, Arrivals, Volunteers, Directory, Nights, Progress, People, Rent cap, This computer, Speak up, List a room, Import arrivals, Place a cohort, Hosts’ answers, Match a cohort, Requests to volunteers, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import offers, Import directory entries, View help given by volunteers, Who pays, Create arrival packs, Pack text, Action plan, Journey steps, Share with other computers, Search on this page, Help with this page"},
 	}
 	for _, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {
@@ -107,7 +107,7 @@ func TestKeysThatWorkEverywhere(t *testing.T) {
 	}
 	b.press(fyne.KeyF1)
 	expect.Contains(t, b.over(), "Help: Find a room What this is All about find.")
-	expect.Contains(t, b.over(), "Ctrl+K Go anywhere, do anything")
+	expect.Contains(t, b.over(), "Ctrl+K Search for a page, person or action")
 	b.chord(fyne.KeyLeft, fyne.KeyModifierAlt)
 	b.ctrl(fyne.KeyK)
 	b.press(fyne.KeyF1)

@@ -18,7 +18,7 @@ func TestNewDatesAreShownBeforeTheyAreSent(t *testing.T) {
 	ui.WayButtons(desk, []m.Way{way})[0].(*xwidget.Button).Tapped(nil)
 	expect.Len(t, desk.Done, 0)
 	form := desk.Dialogs[0]
-	uitest.Wants(t, form.Content, "booked from 4 January 2027 to 1 February 2027", "Move it to 4 February 2027")
+	uitest.Wants(t, form.Content, "booked from 4 January 2027 to 1 February 2027", "Change it to 4 February 2027")
 	uitest.All[*xwidget.RadioGroup](form.Content)[0].TypedKey(&fyne.KeyEvent{Name: fyne.KeyDown})
 	form.Verbs[1].Do()
 	expect.Equal(t, desk.Done[0].(m.ProposeChange).Dates, m.Range{From: first + 3, To: first + 28})

@@ -45,14 +45,14 @@ func TestStatTileIsSkippedUnlessItOpensSomething(t *testing.T) {
 	if opened != 1 {
 		t.Errorf("opened %d times, want 1", opened)
 	}
-	if got, want := plain.AccessibilityLabel(), "Rooms free tonight: 38, of 112 offered"; got != want {
+	if got, want := plain.AccessibilityLabel(), "Rooms available tonight: 38, of 112 offered"; got != want {
 		t.Errorf("label %q, want %q", got, want)
 	}
 	if plain.AccessibilityRole() == open.AccessibilityRole() {
 		t.Error("a plain tile and an opening one have the same role")
 	}
 	plain.Set(look.Success, "40", "of 115 offered")
-	if got, want := plain.AccessibilityLabel(), "Rooms free tonight: 40, of 115 offered"; got != want {
+	if got, want := plain.AccessibilityLabel(), "Rooms available tonight: 40, of 115 offered"; got != want {
 		t.Errorf("label %q, want %q", got, want)
 	}
 }

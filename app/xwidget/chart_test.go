@@ -172,13 +172,13 @@ func TestFairPriceMeter(t *testing.T) {
 		tone                look.Tone
 		want                string
 	}{
-		{"under", 9500, 11771, 13079, look.Success, "This rent is This rent is This rent is This rent is £22.71 a week under the cap for Guildford, and £35.79 below the area average."},
+		{"under", 9500, 11771, 13079, look.Success, "This rent is £22.71 a week under the cap for Guildford, and £35.79 under the area average."},
 		{"over", 11852, 11771, 13079, look.Danger, "This rent is £0.81 a week over the cap for Guildford. Enter £117.71 or less."},
-		{"at the cap", 11771, 11771, 11771, look.Success, "Exactly the cap for Guildford, and is the same as the area average."},
-		{"over the average", 11000, 11771, 10000, look.Success, "This rent is This rent is This rent is This rent is £7.71 a week under the cap for Guildford, and £10 above the area average."},
+		{"at the cap", 11771, 11771, 11771, look.Success, "This rent is the same as the cap for Guildford, and is the same as the area average."},
+		{"over the average", 11000, 11771, 10000, look.Success, "This rent is £7.71 a week under the cap for Guildford, and £10 over the area average."},
 		{"no price", 0, 11771, 13079, look.Neutral, "The cap for Guildford is £117.71 a week. The area average is £130.79."},
 		{"no cap", 9500, 0, 0, look.Neutral, "There is no rent cap for Guildford yet."},
-		{"no average", 9500, 10000, 0, look.Success, "This rent is This rent is This rent is This rent is £5 a week under the cap for Guildford."},
+		{"no average", 9500, 10000, 0, look.Success, "This rent is £5 a week under the cap for Guildford."},
 	}
 	for _, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {

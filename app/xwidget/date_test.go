@@ -187,7 +187,7 @@ func TestDayPickerKeepsToItsBounds(t *testing.T) {
 	if chosen != 0 {
 		t.Error("a day before the first was chosen")
 	}
-	if got := p.AccessibilityLabel(); got != "Monday 23 November 2026, cannot be chosen" {
+	if got := p.AccessibilityLabel(); got != "Monday 23 November 2026, cannot be selected" {
 		t.Errorf("label %q", got)
 	}
 	press(w, fyne.KeyEnd, fyne.KeySpace)
@@ -227,7 +227,7 @@ func TestDateRangeField(t *testing.T) {
 		t.Errorf("the field shows %q", s)
 	}
 	f.Leave.SetText("7 December 2026")
-	if _, _, err := f.Value(); err == nil || !strings.Contains(err.Error(), "after the date of arriving") {
+	if _, _, err := f.Value(); err == nil || !strings.Contains(err.Error(), "after the arrival date") {
 		t.Errorf("no night gives %v", err)
 	}
 	f.SetValue(time.Time{}, time.Time{})

@@ -235,7 +235,7 @@ func TestSheet(t *testing.T) {
 		xwidget.NewKeyList(xwidget.KeyHint{Keys: "F1", Does: "Show this help"})))
 	s.OnClosed = func() { closed++ }
 	s.ShowIn(w.Canvas())
-	if got := textOf(s); !strings.Contains(got, "What to do Choose one.") || !strings.Contains(got, "F1 This help") {
+	if got := textOf(s); !strings.Contains(got, "What to do Choose one.") || !strings.Contains(got, "F1 Show this help") {
 		t.Errorf("the sheet says %q", got)
 	}
 	test.TapCanvas(w.Canvas(), fyne.NewPos(900, 500))

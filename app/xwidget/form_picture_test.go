@@ -77,7 +77,7 @@ func formScene() fyne.CanvasObject {
 		xwidget.NewField("Rent", "", rent),
 		xwidget.NewField("How many people live there?", "", people),
 		xwidget.NewField("Trust", "", trust),
-		xwidget.NewField("When do they pay?", "The day of arriving and the day of leaving", stay),
+		xwidget.NewField("When?", "The day of arriving and the day of leaving", stay),
 		xwidget.NewField("Notes", "", notes),
 		xwidget.NewField("Postcode", "Only those who book see it", off),
 		xwidget.NewField("Search", "", search),

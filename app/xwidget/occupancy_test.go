@@ -195,18 +195,18 @@ func TestOccupancySaysHowANightStands(t *testing.T) {
 		day  time.Time
 		want string
 	}{
-		{december(1), "Tuesday 1 December 2026: free"},
+		{december(1), "Tuesday 1 December 2026: available"},
 		{december(8), "Tuesday 8 December 2026: held"},
 		{december(15), "Tuesday 15 December 2026: booked. Amara O."},
 		{december(25), "Friday 25 December 2026: blocked"},
-		{today, "Tuesday 24 November 2026: free, today"},
+		{today, "Tuesday 24 November 2026: available, today"},
 		{xwidget.Day(2026, time.November, 22), "Sunday 22 November 2026: past"},
 		{xwidget.Day(2026, time.November, 3), "Tuesday 3 November 2026: past, booked"},
 	}
 	for _, tc := range tests {
 		t.Run(tc.want, func(t *testing.T) {
 			c.SetRange(tc.day, tc.day.AddDate(0, 0, 1))
-			if got := c.AccessibilityLabel(); !strings.Contains(got, "chosen") {
+			if got := c.AccessibilityLabel(); !strings.Contains(got, "selected") {
 				t.Errorf("a chosen night reads %q", got)
 			}
 			c.From, c.To = time.Time{}, time.Time{}
@@ -216,7 +216,7 @@ func TestOccupancySaysHowANightStands(t *testing.T) {
 		})
 	}
 	c.SetRange(december(1), december(5))
-	if got := c.Summary(); got != "Chosen: 1 December 2026 to 5 December 2026, 4 nights" {
+	if got := c.Summary(); got != "Selected: 1 December 2026 to 5 December 2026, 4 nights" {
 		t.Errorf("summary %q", got)
 	}
 	if s := textOf(c); !strings.Contains(s, "held") || !strings.Contains(s, "booked") || !strings.Contains(s, "blocked") {

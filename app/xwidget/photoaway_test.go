@@ -81,7 +81,7 @@ func TestALargePhotoOfAnotherComputerSaysSo(t *testing.T) {
 	g := xwidget.NewGallery(photos, photosOf("room")...)
 	w := show(t, g, 900, 600)
 	g.Open(0)
-	if got := textOf(top(w)); got != "This photo is not on this computer yet. It will appear when Settle connects to a computer that has it." {
+	if got := textOf(top(w)); got != "This photo will appear when a computer that has it connects." {
 		t.Errorf("says %q", got)
 	}
 	from.here["room"] = true

@@ -45,7 +45,7 @@ func TestAFormIsSaved(t *testing.T) {
 				}
 				w := show(t, page, 800, 600)
 				if dialog {
-					xwidget.NewDialog("When do they pay?", field, xwidget.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool { save(); return true }}).ShowIn(w.Canvas())
+					xwidget.NewDialog("When?", field, xwidget.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool { save(); return true }}).ShowIn(w.Canvas())
 				}
 				w.Canvas().Focus(on.FocusTarget())
 				typed(w, "7/12")
@@ -100,11 +100,11 @@ func TestAChoiceWithoutAMatchSaysSo(t *testing.T) {
 	s := xwidget.NewSelect("Choose", xwidget.Options("Ash", "Birch", "Cedar", "Elm", "Fir", "Holly", "Juniper", "Larch", "Oak"), nil)
 	w := show(t, xwidget.VBox(0, s), 400, 500)
 	test.Tap(s)
-	if strings.Contains(textOf(top(w)), "Nothing matches") {
+	if strings.Contains(textOf(top(w)), "No results found") {
 		t.Error("it says so at once")
 	}
 	typed(w, "palm")
-	if !strings.Contains(textOf(top(w)), "Nothing matches") {
+	if !strings.Contains(textOf(top(w)), "No results found") {
 		t.Errorf("the list says %q", textOf(top(w)))
 	}
 }

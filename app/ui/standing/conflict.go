@@ -64,7 +64,7 @@ func (c Conflict) Got() string {
 			free = false
 		case b.State == marketplace.StateAccepted || b.State == marketplace.StateConfirmed || b.State == marketplace.StateArrived:
 			who := cmp.Or(b.Who, "another guest")
-			return fmt.Sprintf("The room is reserved for %s from %s.", who, b.Range)
+			return fmt.Sprintf("The room is reserved for %s from %s (%s).", who, b.Range, xwidget.CountOf(b.Range.Nights(), "night", "nights"))
 		}
 	}
 	if free && c.Room.StateNow == marketplace.RoomLive {

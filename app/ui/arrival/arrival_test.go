@@ -107,7 +107,7 @@ func TestAFullFormRecordsWhatWasWritten(t *testing.T) {
 func TestChangingKeepsWhatWasNotTouchedAndARefusalIsShown(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
-	uitest.Press(t, desk, "Edit")
+	uitest.Press(t, desk, "Edit details")
 	desk.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Changed, "Somebody changed this arrival meanwhile. Look again.")
 	}
@@ -130,7 +130,7 @@ func TestTheFormKeepsWhatItDoesNotShow(t *testing.T) {
 	d.d.Needs = d.d.Needs.WithFamily(5)
 	d.d.At = marketplace.InstantOf(time.Date(2027, 10, 31, 0, 30, 0, 0, time.UTC)) // the first 01:30 of that night
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
-	uitest.Press(t, desk, "Edit")
+	uitest.Press(t, desk, "Edit details")
 	field(t, desk, "Phone").Control.(*xwidget.TextField).SetText("07700 900123")
 	field(t, desk, "What do they need from a room?").Control.(*xwidget.CheckGroup).SetValues("step-free")
 	uitest.Press(t, desk, "Save changes")
@@ -146,7 +146,7 @@ func TestTheFormKeepsWhatItDoesNotShow(t *testing.T) {
 func TestClosingAsksWhy(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
-	uitest.Press(t, desk, "Close")
+	uitest.Press(t, desk, "Close arrival")
 	desk.Dialogs[0].Verbs[0].Do()
 	got, ok := desk.Done[0].(marketplace.CloseArrival)
 	expect.Equal(t, ok, true)
@@ -206,7 +206,7 @@ func TestErasing(t *testing.T) {
 			says := func(words string) bool {
 				return uitest.Find(shown.Content, func(x *xwidget.Text) bool { return strings.Contains(x.Content, words) }) != nil
 			}
-			for _, words := range []string{"It cannot be undone", "What goes, on every computer", "their needs, languages and route", "These details will be kept", "place of work, staff group, landing, airport, nights, budget"} {
+			for _, words := range []string{"You cannot undo this", "These details will be erased from each computer", "their accommodation needs, languages, recruitment route", "These details will be kept", "workplace, staff group, landing date, airport, length of stay and budget"} {
 				if !says(words) {
 					t.Errorf("it does not say %q", words)
 				}

@@ -33,7 +33,7 @@ func TestThePhaseWithALateStepIsOpen(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
 	uitest.Wants(t, desk.Page(), "Open a bank account", "2 days late")
-	uitest.Press(t, desk, "Done")
+	uitest.Press(t, desk, "Mark as done")
 	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.TickStep{Arrival: marketplace.ID{1}, Step: "bank", State: marketplace.StepDone}})
 }
 

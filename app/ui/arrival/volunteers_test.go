@@ -20,7 +20,7 @@ func TestAWishToMoveAndTheDriversNumberAreShown(t *testing.T) {
 		{Pairing: marketplace.ID{7}, Volunteer: "Joan", PairingDetails: marketplace.PairingDetails{WantsToMove: marketplace.NewDate(2026, 11, 20)}},
 	}
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
-	uitest.Wants(t, desk.Page(), "07700 900123", "wants to move", "They told Joan on 20 November 2026")
+	uitest.Wants(t, desk.Page(), "07700 900123", "wants to move", "They mentioned this to Joan on 20 November 2026")
 	uitest.Press(t, desk, "Mark as followed up")
 	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.NoteWishToMove{Pairing: marketplace.ID{7}, Settled: true}})
 }

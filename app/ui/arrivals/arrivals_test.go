@@ -52,13 +52,13 @@ func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 	desk, d := uitest.New(t), cohort()
 	uitest.Shot(t, desk, "arrivals", arrivals.New(desk, d, ui.To(ui.PageArrivals)))
 	g := grid(desk)
-	for i, want := range []string{"No bed, 4 days", "Confirmed", "No bed yet", "Requested"} {
+	for i, want := range []string{"Needed in 4 days", "Confirmed", "No bed yet", "Requested"} {
 		if cells := g.Cells(i); cells[6].Tag != want {
 			t.Errorf("row %d says %q of the bed, want %q", i, cells[6].Tag, want)
 		}
 	}
 	desk.Time = desk.Time.AddDate(0, 0, 3)
-	if cells := g.Cells(0); cells[6].Tag != "No bed, 1 day" {
+	if cells := g.Cells(0); cells[6].Tag != "Needed in 1 day" {
 		t.Errorf("on the day before it says %q", cells[6].Tag)
 	}
 	header := uitest.Find(desk.Window().Content(), func(*xwidget.PageHeader) bool { return true })

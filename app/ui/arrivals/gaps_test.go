@@ -89,7 +89,7 @@ func TestSomeoneOutsideSettleCanSupportSeveralPeople(t *testing.T) {
 		keys.TypedKey(&fyne.KeyEvent{Name: key})
 	}
 	grid(desk).Tick(2, true)
-	uitest.Press(t, desk, "Name team (2)")
+	uitest.Press(t, desk, "Assign team (2)")
 	form := desk.Dialogs[0]
 	form.Verbs[1].Do()
 	uitest.Wants(t, form.Content, "José Rizal, Kofi Ansah", "Select a colleague, or enter a name")

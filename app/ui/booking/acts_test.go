@@ -90,7 +90,7 @@ func TestDecliningNeedsAReason(t *testing.T) {
 	uitest.Press(t, d, "Decline")
 	shown := dialog(t, d, "Decline this request?")
 	say(t, d, "Decline")
-	uitest.Wants(t, shown.Content, "Select a reason for declining.")
+	uitest.Wants(t, shown.Content, "Select the reason that fits best.")
 	expect.Len(t, d.Done, 0) // not without a reason
 	in[*xwidget.Select](t, shown.Content).SetValue("home_repairs")
 	say(t, d, "Decline")
@@ -101,7 +101,7 @@ func TestCancellingSaysWhoAndWhy(t *testing.T) {
 	d, _ := open(t, confirmed(marketplace.SideGuest, date(2026, 11, 25)))
 	uitest.Press(t, d, "Cancel booking")
 	shown := dialog(t, d, "Cancel this booking?")
-	uitest.Wants(t, shown.Content, "The first night is in 4 days.")
+	uitest.Wants(t, shown.Content, "The stay starts in 4 days.")
 	who := in[*xwidget.RadioGroup](t, shown.Content)
 	who.SetValue("host")
 	who.OnChanged(who.Options[1])
@@ -124,9 +124,9 @@ func TestLeavingEarlyNeedsAReasonAndLeavingOnTimeNone(t *testing.T) {
 	f := staying(marketplace.SideGuest)
 	d, _ := open(t, f)
 	uitest.Press(t, d, "Record departure")
-	shown := dialog(t, d, guest+" left")
+	shown := dialog(t, d, "Record that "+guest+" left")
 	say(t, d, "Record departure")
-	uitest.Wants(t, shown.Content, "Select a reason for declining.")
+	uitest.Wants(t, shown.Content, "Select the reason that fits best.")
 	in[*xwidget.Select](t, shown.Content).SetValue("found_own_home")
 	say(t, d, "Record departure")
 	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: id(9), On: date(2026, 11, 21), Reason: marketplace.ReasonFoundOwnHome})
@@ -134,7 +134,7 @@ func TestLeavingEarlyNeedsAReasonAndLeavingOnTimeNone(t *testing.T) {
 	f.detail.Fold.Dates.To, f.detail.Dates.To = date(2026, 11, 21), date(2026, 11, 21)
 	d, _ = open(t, f)
 	uitest.Press(t, d, "Record departure")
-	uitest.Lacks(t, dialog(t, d, guest+" left").Content, "Why did they leave early?")
+	uitest.Lacks(t, dialog(t, d, "Record that "+guest+" left").Content, "Why did they leave early?")
 	say(t, d, "Record departure")
 	expect.Equal[any](t, last(t, d), marketplace.MarkLeft{Booking: id(9), On: date(2026, 11, 21)})
 }
@@ -142,10 +142,10 @@ func TestLeavingEarlyNeedsAReasonAndLeavingOnTimeNone(t *testing.T) {
 func TestADateThatIsNotOneIsToldAtItsField(t *testing.T) {
 	d, _ := open(t, confirmed(marketplace.SideGuest, date(2026, 11, 20)))
 	uitest.Press(t, d, "Record arrival")
-	shown := dialog(t, d, guest+" arrived")
+	shown := dialog(t, d, "Record that "+guest+" arrived")
 	in[*xwidget.DateField](t, shown.Content).SetText("31 2 2026")
 	say(t, d, "Record arrival")
-	uitest.Wants(t, shown.Content, "Enter a date that exists")
+	uitest.Wants(t, shown.Content, "Enter a real date")
 	expect.Len(t, d.Done, 0)
 }
 
@@ -214,7 +214,7 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 
 func TestARightToRentCheckIsRecordedWithoutADocument(t *testing.T) {
 	d, page := open(t, confirmed(marketplace.SideGuest, december.From))
-	uitest.Wants(t, page, "Make the right to rent check now", "Due")
+	uitest.Wants(t, page, "Do the right to rent check now", "Due")
 	uitest.Press(t, d, "Record a check")
 	shown := dialog(t, d, "Right to rent check")
 	in[*xwidget.RadioGroup](t, shown.Content).SetValue("host")
@@ -238,7 +238,7 @@ func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
 		}
 		labels = append(labels, label)
 	})
-	want := []string{"Confirm the booking (green)", "Propose a change", "Cancel booking"}
+	want := []string{"Confirm booking (green)", "Propose a change", "Cancel booking"}
 	if len(labels) < len(want) || !slices.Equal(labels[:len(want)], want) {
 		t.Fatalf("the buttons are %q, want %q first", labels, want)
 	}

@@ -45,28 +45,28 @@ func TestThePageSaysWhereTheBookingStandsAndWhatHappensNext(t *testing.T) {
 		f    *fake
 		want []string
 	}{
-		{"a draft", draft(), []string{"This request has not been sent", "no nights are held."}},
-		{"the lead waits", requested(guest), []string{"Waiting for the host’s answer", "Amara Obi has until Tuesday, 04:12 (2 days left) to answer.", "You asked for the room"}},
-		{"the host is asked", requested(host), []string{"Answer by Tuesday, 04:12 (2 days left).", "Jane Mercer asked for the room"}},
-		{"asked in turn", inTurn(requested(host), at(23, 10, 0)), []string{"The answer is due by Monday, 10:00"}},
-		{"the turn is over", inTurn(requested(host), at(20, 10, 0)), []string{"If the guest still has no bed, the host can accept until Tuesday, 04:12"}},
-		{"declined in turn", inTurn(ended(marketplace.StateDeclined, marketplace.SideHost, 0), at(23, 10, 0)), []string{"Settle asks the next reserve"}},
-		{"the host said yes elsewhere", consented, []string{"The host has accepted. The computer that manages the room’s calendar, Amara Obi’s, still needs to hold the nights"}},
+		{"a draft", draft(), []string{"This request has not been sent", "the nights are not being held."}},
+		{"the lead waits", requested(guest), []string{"Waiting for the host’s answer", "Amara Obi has until Tuesday, 04:12 (2 days left) to answer.", "You requested the room"}},
+		{"the host is asked", requested(host), []string{"Answer by Tuesday, 04:12 (2 days left), or the request will expire.", "Jane Mercer requested the room"}},
+		{"asked in turn", inTurn(requested(host), at(23, 10, 0)), []string{"The host’s answer is due by Monday, 10:00"}},
+		{"the turn is over", inTurn(requested(host), at(20, 10, 0)), []string{"This host can accept until Tuesday, 04:12", "as long as the guest still needs a bed"}},
+		{"declined in turn", inTurn(ended(marketplace.StateDeclined, marketplace.SideHost, 0), at(23, 10, 0)), []string{"If there are any reserve rooms left, Settle will automatically request the next one"}},
+		{"the host said yes elsewhere", consented, []string{"The host has accepted. The nights will be held automatically once their answer reaches Amara Obi’s computer, which manages the room’s calendar."}},
 		{"accepted, for the lead", accepted(guest), []string{"Confirm by Tuesday, 08:30 (2 days left)", "Amara Obi accepted by phone"}},
-		{"accepted, for the host", accepted(host), []string{"The nights are held. Jane Mercer has until Tuesday, 08:30"}},
-		{"booked", confirmed(guest, december.From), []string{"They arrive on 7 December 2026, in 16 days."}},
-		{"nobody said that they came", confirmed(guest, date(2026, 11, 19)), []string{"They were due on 19 November 2026. Record whether they arrived."}},
+		{"accepted, for the host", accepted(host), []string{"The nights are being held. Next, Jane Mercer needs to confirm the booking by Tuesday, 08:30"}},
+		{"booked", confirmed(guest, december.From), []string{"The guest is due to arrive on 7 December 2026 (in 16 days)."}},
+		{"nobody said that they came", confirmed(guest, date(2026, 11, 19)), []string{"The guest was due to arrive on 19 November 2026. Record whether they arrived."}},
 		{"staying", staying(host), []string{"The guest arrived on 11 November 2026 and is due to leave on 9 December 2026 (in 18 days)."}},
-		{"nobody answered", lapsed, []string{"Nobody answered by 20 November 2026, 18:00, so the request expired."}},
-		{"not confirmed in time", held, []string{"Jane Mercer did not confirm by 20 November 2026, 18:00. The nights are still held", "Release nights"}},
-		{"left early", ended(marketplace.StateEndedEarly, 0, marketplace.ReasonFoundOwnHome), []string{"They left on 20 November 2026: found a home of their own. 9 nights slept and counted"}},
+		{"nobody answered", lapsed, []string{"This request expired because there was no answer by 20 November 2026, 18:00."}},
+		{"not confirmed in time", held, []string{"Jane Mercer did not confirm it by 20 November 2026, 18:00. The nights are still being held", "Release nights"}},
+		{"left early", ended(marketplace.StateEndedEarly, 0, marketplace.ReasonFoundOwnHome), []string{"The guest left on 20 November 2026 (found a home of their own). They stayed for 9 nights."}},
 		{"completed", ended(marketplace.StateCompleted, 0, 0), []string{"The guest stayed for 9 nights. Their stay is included in Settle’s figures."}},
-		{"declined", ended(marketplace.StateDeclined, host, marketplace.ReasonHomeRepairs), []string{"The host declined: repairs in the home.", "Find another room"}},
+		{"declined", ended(marketplace.StateDeclined, host, marketplace.ReasonHomeRepairs), []string{"The host declined (repairs in the home).", "Find another room"}},
 		{"withdrawn", ended(marketplace.StateWithdrawn, guest, 0), []string{"The request was withdrawn."}},
-		{"cancelled", ended(marketplace.StateCancelled, host, marketplace.ReasonHostUnwell), []string{"The host’s side cancelled: the host is unwell."}},
-		{"no show", ended(marketplace.StateNoShow, 0, 0), []string{"They did not come. No night is counted"}},
+		{"cancelled", ended(marketplace.StateCancelled, host, marketplace.ReasonHostUnwell), []string{"The host cancelled the booking (the host is unwell)."}},
+		{"no show", ended(marketplace.StateNoShow, 0, 0), []string{"The guest did not arrive, so no nights have been counted"}},
 		{"moved", ended(marketplace.StateMoved, 0, 0), []string{"The guest moved to another room."}},
-		{"of a newer Settle", ended(marketplace.BookingState(200), 0, 0), []string{"This booking needs a newer Settle"}},
+		{"of a newer Settle", ended(marketplace.BookingState(200), 0, 0), []string{"You need a newer version of Settle"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, page := open(t, c.f)
@@ -87,9 +87,9 @@ func TestTheWayInIsShownOnceItIsConfirmed(t *testing.T) {
 	none := confirmed(marketplace.SideGuest, december.From)
 	none.detail.Address, none.detail.Phone, none.detail.DoorNotes = "", "", ""
 	_, page = open(t, none)
-	uitest.Wants(t, page, "has not reached this computer yet")
+	uitest.Wants(t, page, "This computer has not received the address yet")
 	_, page = open(t, requested(marketplace.SideHost))
-	uitest.Wants(t, page, "Only your side sees this.")
+	uitest.Wants(t, page, "These details will not be shared with Jane Mercer until the booking is confirmed.")
 }
 
 func TestWhatALodgersStayAsks(t *testing.T) {
@@ -105,8 +105,8 @@ func TestWhatALodgersStayAsks(t *testing.T) {
 func TestAConflictIsExplainedAndOtherRoomsAreListed(t *testing.T) {
 	f := conflict()
 	d, page := open(t, f)
-	uitest.Wants(t, page, "Two bookings for the same nights", "Nobody did wrong", "The room is kept for Farah Khan", "Other rooms for the same nights",
-		"Garden room with its own bathroom", "Closest match", "£115.00 a week, £460.00 in all. £19.00 a week more.")
+	uitest.Wants(t, page, "Double booking", "Nobody is at fault", "The room is reserved for Farah Khan", "Other rooms for the same nights",
+		"Garden room with its own bathroom", "Closest match", "£115.00 a week, £460.00 in total. This room costs £19.00 a week more.")
 	uitest.Press(t, d, "Request room")
 	want := marketplace.RequestBooking{Room: id(51), Arrivals: []marketplace.ID{id(101)}, Dates: december, Instead: id(9)}
 	expect.Equal[any](t, last(t, d), want)
@@ -123,7 +123,7 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	if len(d.Sheets) != 1 {
 		t.Fatal("without another booking, no rooms to ask for are shown")
 	}
-	uitest.Wants(t, d.Sheets[0].Content, "First another host has to say yes.")
+	uitest.Wants(t, d.Sheets[0].Content, "You can move the guest once the new host has accepted.")
 
 	f.rows = []marketplace.BookingRow{{Booking: id(9)}, {Booking: id(10), RoomTitle: "Loft room with a desk", State: marketplace.StateConfirmed, Dates: december}}
 	d, _ = open(t, f)
@@ -147,7 +147,7 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 	}
 	f.detail.Steps = append(f.detail.Steps, marketplace.StepRow{At: at(21, 9, 0), Who: host, What: "saw the right to rent check on 21 November 2026"})
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, page, "saw the right to rent check")
+	uitest.Wants(t, page, "Amara Obi recorded a right to rent check on 21 November 2026")
 	if got := uitest.Find(page, func(f *xwidget.TextField) bool { return f.Placeholder != "" }); got != box || box.Text() != "Welcome from all of us" {
 		t.Error("what was typed is gone")
 	}
@@ -174,9 +174,9 @@ func TestTheTextForTheHostNamesNobody(t *testing.T) {
 	d, _ := open(t, requested(marketplace.SideGuest))
 	uitest.Press(t, d, "Email the host")
 	shown := dialog(t, d, "Email the host")
-	uitest.Wants(t, shown.Content, "Hello Amara Obi,", "May a nurse stay in your room", "GBP 96.00 a week")
+	uitest.Wants(t, shown.Content, "Hello Amara Obi,", "Can a nurse stay in your room", "GBP 96.00 a week")
 	uitest.Lacks(t, shown.Content, guest)
-	say(t, d, "Copy the text")
+	say(t, d, "Copy text")
 	if !strings.Contains(fyne.CurrentApp().Clipboard().Content(), "Please answer by") {
 		t.Error("nothing is copied")
 	}
@@ -241,13 +241,13 @@ func TestAConflictIsShownToTheHostTooAndWhereNothingIsFree(t *testing.T) {
 	d := uitest.New(t)
 	d.Person.Roles = marketplace.RoleHost
 	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
-	uitest.Wants(t, d.Page(), "The guest’s side asks for another room", "Garden room with its own bathroom")
+	uitest.Wants(t, d.Page(), "The guest’s lead needs to request another room", "Garden room with its own bathroom")
 	uitest.Lacks(t, d.Page(), "Request room", "Search for more rooms")
 
 	f = conflict()
 	f.others = nil
 	_, page := open(t, f)
-	uitest.Wants(t, page, "No other room is free for 7 December 2026", "Search for more rooms")
+	uitest.Wants(t, page, "No other room is available from 7 December 2026", "Search for more rooms")
 	f.broken = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
 	d, page = open(t, f)
 	uitest.Wants(t, page, "The database is damaged.")
@@ -283,10 +283,10 @@ func TestWhereARequestStandsBetweenTheComputers(t *testing.T) {
 	}{
 		{"the host's computer is connected", here, []string{"Waiting for Amara Obi to answer. Their computer is connected now."}},
 		{"accepted by phone", phone, []string{"Sam Reed recorded that Amara Obi accepted by phone."}},
-		{"the host has to answer", waits, []string{"Waiting for the host’s answer", "Waiting for Amara Obi to answer. Their computer was last seen 2 hours ago."}},
-		{"the calendar has to", kept, []string{"Waiting for the room’s calendar to update to update to update", "Waiting for Royal Surrey’s always-on computer, seen just now."}},
+		{"the host has to answer", waits, []string{"Waiting for the host’s answer", "Waiting for Amara Obi to answer. Their computer was last connected 2 hours ago."}},
+		{"the calendar has to", kept, []string{"Waiting for the room’s calendar to update", "Waiting for Royal Surrey’s always-on computer, last connected a moment ago."}},
 		{"the host's rules do", rules, []string{"will be accepted automatically", "Waiting for the host’s computer, last connected 2 hours ago."}},
-		{"an earlier calendar said yes", claimed, []string{"still needs to check that the nights are still free"}},
+		{"an earlier calendar said yes", claimed, []string{"Wait for that computer to connect and check that the nights are still available"}},
 		{"accepted by itself", instant, []string{"This request was accepted automatically because it met the host’s rules for this room."}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -298,7 +298,7 @@ func TestWhereARequestStandsBetweenTheComputers(t *testing.T) {
 	app.detail.Fold.Via, app.detail.RecordedBy = marketplace.ViaApp, "Amara Obi"
 	_, page := open(t, app)
 	uitest.Wants(t, page, "Amara Obi accepted in Settle.")
-	uitest.Lacks(t, page, "Accepted by itself", "yes by phone")
+	uitest.Lacks(t, page, "accepted automatically", "recorded that Amara Obi accepted by phone")
 
 	d := uitest.New(t)
 	s := booking.New(d, waits, ui.ToID(ui.PageBooking, id(9)))

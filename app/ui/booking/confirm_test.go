@@ -16,7 +16,7 @@ func TestConfirmingAnImportedRoomWarnsAndTakesItsAddress(t *testing.T) {
 	uitest.Press(t, d, "Confirm booking")
 	dialog := d.Dialogs[0].Content
 	uitest.Wants(t, dialog, "no address and no safety check dates")
-	uitest.Lacks(t, dialog, "you can see the address")
+	uitest.Lacks(t, dialog, "you will be able to see the address")
 	uitest.Find(dialog, func(*xwidget.TextField) bool { return true }).SetText("4 Invented Road ")
 	say(t, d, "Confirm")
 	expect.Equal[any](t, d.Done[0].(marketplace.Batch).Commands, []marketplace.Command{

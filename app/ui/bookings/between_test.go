@@ -14,8 +14,8 @@ func TestAConflictStandsOverTheBoardWithTheBestOtherRoom(t *testing.T) {
 	f := market()
 	f.others = []marketplace.RoomHit{{Room: id(51), Title: "Garden room", Outcode: "GU2", Week: 9900, DistanceKM: 1}}
 	d, s := open(t, f, ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "Double booking: Maria Santos, Quiet double room near the hospital", "Jane Mercer confirmed in time", "Closest match: Garden room, GU2, £99.00 a week.")
-	uitest.Lacks(t, d.Page(), "marked below")
+	uitest.Wants(t, d.Page(), "Double booking: Maria Santos, Quiet double room near the hospital", "Jane Mercer confirmed the booking in time", "The closest match is “Garden room” in GU2, at £99.00 a week.")
+	uitest.Lacks(t, d.Page(), "shown below")
 	uitest.Press(t, d, "Request that room")
 	c, ok := d.Done[0].(marketplace.RequestBooking)
 	expect.Equal(t, ok, true)
@@ -28,10 +28,10 @@ func TestAConflictStandsOverTheBoardWithTheBestOtherRoom(t *testing.T) {
 
 	f.rows = append(f.rows, row(90, "Second Guest", "Loft room", marketplace.StateConflict, 30, 28, nil))
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, d.Page(), "1 more conflict is marked below.")
+	uitest.Wants(t, d.Page(), "1 more double booking is shown below.")
 	f.rows = f.rows[:1]
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Lacks(t, d.Page(), "Two bookings for the same nights")
+	uitest.Lacks(t, d.Page(), "Double booking:")
 
 	host := uitest.New(t)
 	host.Person.Roles = marketplace.RoleHost
@@ -41,11 +41,11 @@ func TestAConflictStandsOverTheBoardWithTheBestOtherRoom(t *testing.T) {
 		lost.rows[i].Side, lost.rows[i].GuestOrg = marketplace.SideHost, "RTP"
 	}
 	host.Put(bookings.New(host, lost, ui.To(ui.PageBookings)))
-	uitest.Wants(t, host.Page(), "Two bookings for the same nights")
+	uitest.Wants(t, host.Page(), "Double booking:")
 	uitest.Lacks(t, host.Page(), "Request that room")
 	lost.lost = marketplace.Errorf(marketplace.NotFound, "Booking not found (yet).")
 	host.Put(bookings.New(host, lost, ui.To(ui.PageBookings)))
-	uitest.Lacks(t, host.Page(), "Two bookings for the same nights", "cannot be shown")
+	uitest.Lacks(t, host.Page(), "Double booking:", "could not be loaded")
 }
 
 func TestBookingsSayWhichComputerTheyWaitFor(t *testing.T) {
@@ -61,5 +61,5 @@ func TestBookingsSayWhichComputerTheyWaitFor(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Waiting for the host’s computer, last connected 2 hours ago.", "Waiting for an update")
 	uitest.Picture(t, d, "bookings-waits")
 	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
-	uitest.Wants(t, d.Page(), "kept by the host’s computer", "Waiting for an update")
+	uitest.Wants(t, d.Page(), "from the host’s computer", "Waiting for an update")
 }

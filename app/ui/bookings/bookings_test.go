@@ -17,8 +17,8 @@ import (
 
 func TestTheBoardShowsEveryStateAtAGlance(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "1 conflict · 2 requests waiting for an answer · 2 wait to be confirmed · 2 staying now",
-		"Requested", "Accepted", "Confirmed", "Staying", "Ended", "Answer: 7 hours", "Did they arrive?", "Conflict", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
+	uitest.Wants(t, d.Page(), "1 double booking · 2 requests to be answered · 2 bookings to be confirmed · 2 stays in progress",
+		"Requested", "Accepted", "Confirmed", "Staying", "Ended", "7 hours left to answer", "Did they arrive?", "Double booked", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
 	uitest.Lacks(t, d.Page(), "Somebody else’s", "Show all")
 }
 
@@ -95,7 +95,7 @@ func TestFiltersAskForLess(t *testing.T) {
 	}{
 		{"every state", choose("Any status", "any"), "14 bookings", "Tendai Ncube"},
 		{"open again", choose("Any status", "open"), "11 bookings", "Ngozi Adeyemi"},
-		{"ended", choose("Any status", "ended"), "3 bookings", "31 nights slept"},
+		{"ended", choose("Any status", "ended"), "3 bookings", "Stayed 31 nights"},
 		{"one state", choose("Any status", "declined"), "1 booking", "Did not stay"},
 		{"the whole system", choose("All organisations", "all"), "12 bookings", "Ngozi Adeyemi"},
 		{"our guests", choose("All organisations", "guests"), "10 bookings", "Ngozi Adeyemi"},
@@ -220,19 +220,19 @@ func TestReloadKeepsTheCardTheRowAndWhatIsTyped(t *testing.T) {
 }
 
 func TestWhoComesTodayPresses(t *testing.T) {
-	confirmed, today := marketplace.StateConfirmed, "arrives today"
+	confirmed, today := marketplace.StateConfirmed, "arriving today"
 	for name, test := range map[string]struct {
 		rows []marketplace.BookingRow
 		want string
 		not  []string
 	}{
-		"one today":         {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 0, 7, nil)}, "1 arrives today", []string{"Nothing is urgent", "before today"}},
-		"two today":         {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 0, 7, nil), row(2, "Kofi Mensah", "Loft room", confirmed, 0, 7, nil)}, "2 arrive today", nil},
-		"one of the past":   {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -2, 7, nil)}, "1 was due before today", []string{today}},
-		"a whole stay past": {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -20, 7, nil)}, "1 was due before today", []string{today}},
-		"a great many":      {late(260), "260 were due before today", nil},
+		"one today":         {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 0, 7, nil)}, "1 arriving today", []string{"Nothing is urgent", "overdue"}},
+		"two today":         {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 0, 7, nil), row(2, "Kofi Mensah", "Loft room", confirmed, 0, 7, nil)}, "2 arriving today", nil},
+		"one of the past":   {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -2, 7, nil)}, "1 arrival overdue", []string{today}},
+		"a whole stay past": {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -20, 7, nil)}, "1 arrival overdue", []string{today}},
+		"a great many":      {late(260), "260 arrivals overdue", nil},
 		"one tomorrow":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 1, 7, nil)}, "Nothing is urgent today", []string{today}},
-		"one who came":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateArrived, 0, 7, nil)}, "1 staying now", []string{today}},
+		"one who came":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateArrived, 0, 7, nil)}, "1 stay in progress", []string{today}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, _ := open(t, &fake{rows: test.rows}, ui.To(ui.PageBookings))
@@ -260,10 +260,10 @@ func TestTheWayOfTheYesIsSaid(t *testing.T) {
 		row(3, "Arjun Nair", "Loft room", marketplace.StateArrived, -3, 7, via(marketplace.ViaApp)),
 	}}
 	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
-	uitest.Wants(t, d.Page(), "accepted by phone", "accepted by rules", "accepted in person")
+	uitest.Wants(t, d.Page(), "accepted by phone", "auto-accepted", "accepted in Settle")
 	d, _ = open(t, f, ui.To(ui.PageBookings))
 	uitest.Wants(t, d.Page(), "Accepted by phone", "Auto-accepted")
-	uitest.Lacks(t, d.Page(), "in person")
+	uitest.Lacks(t, d.Page(), "in Settle")
 	f.rows = []marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateRequested, 3, 7, by(1, 0))}
 	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
 	uitest.Lacks(t, d.Page(), "accepted")
@@ -279,7 +279,7 @@ func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 	host := uitest.New(t)
 	host.Person.Roles = marketplace.RoleHost
 	host.Put(bookings.New(host, &fake{}, ui.To(ui.PageBookings)))
-	uitest.Wants(t, host.Page(), "When a recruitment lead asks for your room")
+	uitest.Wants(t, host.Page(), "When a recruitment lead requests your room")
 	uitest.Lacks(t, host.Page(), "All organisations", "Find a room")
 }
 

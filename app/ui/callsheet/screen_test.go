@@ -45,7 +45,7 @@ func TestOneClickRecordsAnAnswerAndTheRowStays(t *testing.T) {
 
 func TestAnotherTrustsLeadCannotAnswer(t *testing.T) {
 	desk, _, _ := open(t, notice.Details{Name: "Nora Field", OrgName: "Leeds"})
-	uitest.Wants(t, desk.Page(), "Ask the leads at Leeds to phone them them them them")
+	uitest.Wants(t, desk.Page(), "Ask the leads at Leeds to phone them")
 	uitest.Lacks(t, desk.Page(), "Decline")
 	uitest.Press(t, desk, "Mark as contacted")
 	expect.Equal(t, desk.Done[0].(m.RecordNotices)[0].Outcome, m.NoticePhoned)

@@ -44,12 +44,12 @@ func TestWidenChooseComeBackAndAsk(t *testing.T) {
 	d := uitest.New(t)
 	d.SayYes = true
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort).Set("within", "5")))
-	uitest.Wants(t, d.Page(), "1 without a bed", "Others need the 1 free room")
-	uitest.Press(t, d, "What would help")
-	uitest.Wants(t, sheet(d), "Look within 10 km", "1 more person has a bed")
+	uitest.Wants(t, d.Page(), "1 without a bed", "Other people need the 1 available room")
+	uitest.Press(t, d, "View suggestions")
+	uitest.Wants(t, sheet(d), "Search within 10 km", "1 more person would have a bed")
 	pressInSheet(d, "Apply change")
 	uitest.All[*xwidget.Grid](d.Page())[0].OnActivated(1)
-	uitest.Wants(t, sheet(d), "Anu then moves: 7.8 km further, £12.00 a week more")
+	uitest.Wants(t, sheet(d), "Anu would move to another room (7.8 km further away, £12.00 a week more)")
 	pressInSheet(d, "Choose room")
 
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))

@@ -79,18 +79,18 @@ func TestAConcernIsAnsweredAndLeavesNoTrace(t *testing.T) {
 	p.press("Write to a guardian", "not anonymous", "since 21 November 2026")
 	p.box().SetText("We get no breaks.")
 	p.screen.(ui.Reloader).Reload(marketplace.Change{})
-	p.press("Send concern", "no other computer has confirmed", "by 27 November 2026, call Gail Frost on 01632 960555")
+	p.press("Send concern", "may not have been sent yet", "by 27 November 2026, phone Gail Frost on 01632 960555")
 	code := regexp.MustCompile(`([A-Z]{4}-){4}[A-Z]{4}`).FindString(uitest.Said(p.desk.Page()))
 	p.shared = 1000
 	p.screen.(ui.Sharer).Shared(ui.Sharing{})
-	uitest.Wants(t, p.desk.Page(), "has left the computer")
+	uitest.Wants(t, p.desk.Page(), "Your message has been sent")
 	p.press("I have written down my code")
 	expect.Equal(t, uitest.Said(p.desk.Page()), start)
 
 	p.press("View concerns sent to you", "New", "We get no breaks.")
-	p.press("Read concern", "not to be named")
+	p.press("Read concern", "asked you not to give their name")
 	p.box().SetText("I will look into it.")
-	p.press("Send reply", "Waiting for the writer")
+	p.press("Send reply", "Waiting for a reply from the person who raised it")
 	p.desk.SayYes = true
 	p.press("Close concern")
 	p.press("Back to concerns", "Closed")
@@ -108,7 +108,7 @@ func TestAConcernIsAnsweredAndLeavesNoTrace(t *testing.T) {
 func TestARefusedConcernStaysInTheBox(t *testing.T) {
 	p := openPage(t, "write")
 	for text, refusal := range map[string]string{
-		strings.Repeat("word ", 800) + "end": "3 characters too long", "We get no breaks.": "no guardian reads concerns",
+		strings.Repeat("word ", 800) + "end": "3 characters too long", "We get no breaks.": "no guardians are using Settle to read concerns",
 	} {
 		p.box().SetText(text)
 		p.press("Send concern", refusal)
@@ -139,7 +139,7 @@ func TestAConcernIsOnlyClosedOnPurpose(t *testing.T) {
 	p := openPage(t, "")
 	p.write("We get no breaks.")
 	p.desk.SayYes = true
-	p.press("Add another message", "We get no breaks.", "You have asked not to be named")
+	p.press("Add another message", "We get no breaks.", "You have asked the guardian not to give your name")
 	uitest.Lacks(t, p.desk.Page(), "Close concern")
 	p.desk.SayYes = false
 	p.press("Mark as resolved", "If you have not had a reply")

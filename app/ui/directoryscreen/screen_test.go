@@ -36,7 +36,7 @@ func TestAVolunteerSearchesWithoutLeavingATrace(t *testing.T) {
 	field(d.Page(), 0).SetText("samaritan")
 	field(d.Page(), 0).OnChanged("samaritan")
 	uitest.All[*xwidget.Grid](d.Page())[0].OnActivated(0)
-	uitest.Wants(t, d.Sheets[0].Content, "116 123", "Contact them yourself", "Source: samaritans.org")
+	uitest.Wants(t, d.Sheets[0].Content, "116 123", "Contact these services directly", "Source: samaritans.org")
 	uitest.Lacks(t, d.Sheets[0].Content, "Remove")
 	expect.Equal(t, len(d.Noted)+len(d.Done)+len(d.Prefs), 0)
 }

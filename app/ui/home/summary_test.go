@@ -73,7 +73,7 @@ func TestFirstStepsReplaceTheZerosUntilDoneOrSkipped(t *testing.T) {
 func TestArrivalsThatDoNotFitAreCounted(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(home.New(desk, &agenda{summary: today.Summary{Arriving: 9, ArrivingShown: 4}}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "9 people arrive today or tonight")
+	uitest.Wants(t, desk.Page(), "9 people are arriving today or tonight")
 }
 
 func TestAHostDoesNotSeeALeadsFigures(t *testing.T) {
@@ -87,7 +87,7 @@ func TestNoTasksDoesNotMeanNoConcerns(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Person.Roles = marketplace.RoleGuardian
 	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
-	uitest.Wants(t, desk.Page(), "Concerns never appear on Home")
+	uitest.Wants(t, desk.Page(), "Concerns that colleagues raise never appear on the Home page")
 	uitest.Press(t, desk, "Check for concerns")
 	expect.Equal(t, desk.Routes, []ui.Route{ui.To(ui.PageSpeakUp).Set("show", "concerns")})
 }

@@ -28,15 +28,15 @@ func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
 	ranking, _ := match.Rank(o.lead.View(), need)
 	best := ranking.Candidates
 	o.open(ui.FindVolunteer(need))
-	o.wants("Find a volunteer for Anu", "5. "+best[4].Name, "Supporting 0 of 1")
-	o.press("Show more volunteers (5)", "Add", "Add", "Add", "Add", "Move "+best[1].Name+" up", "Leave out "+best[2].Name)
+	o.wants("Find a volunteer for Anu", "5. "+best[4].Name, "0 of 1 place taken")
+	o.press("Show more volunteers (5)", "Add", "Add", "Add", "Add", "Move "+best[1].Name+" up", "Remove "+best[2].Name+" from the list")
 	enter(o.Page(), "Note", "Works nights")
 	o.lead.Ask(best[3].Offer, o.arrival("Ben", "LHR"))
 	o.reload()
 	o.press("Send request")
 	want := []marketplace.ID{best[1].Offer, best[0].Offer, best[4].Offer, best[5].Offer, best[6].Offer, best[7].Offer}
 	expect.Equal(t, o.lastRequests(), []match.Request{{Need: need, Offers: want, Note: "Works nights"}})
-	o.wants(best[1].Name+" has until", best[0].Name+" is next")
+	o.wants(best[1].Name+" has until", best[0].Name+" will be asked next")
 }
 
 func TestOneOffHelpNeedsATimeAndSomeoneToAsk(t *testing.T) {
@@ -48,7 +48,7 @@ func TestOneOffHelpNeedsATimeAndSomeoneToAsk(t *testing.T) {
 	enter(o.Page(), "UK time", "14:30")
 	enter(o.Page(), "Date needed", "6 4 2027")
 	o.open(last(o.Noted))
-	o.press("Leave out Al", "Send request")
+	o.press("Remove Al from the list", "Send request")
 	o.wants("Add at least one volunteer")
 	expect.Len(t, o.Done, 0)
 	o.press("Add", "Send request")
@@ -61,7 +61,7 @@ func TestAMissingPickupLeadsToTheReason(t *testing.T) {
 	way := marketplace.Way{Label: "Ask", Do: marketplace.AskVolunteer{Arrival: o.arrival("Anu", "LGW"), Wanted: pickup}, Open: true}
 	o.pressIn(ui.WayButtons(o.Desk, []marketplace.Way{way})[0], "Ask")
 	o.open(last(o.Routes))
-	o.wants("Nobody drives to Gatwick")
+	o.wants("Nobody is offering pickups from Gatwick")
 	o.press("Mark as arranged")
 	o.wants("arranged outside Settle")
 }
@@ -73,11 +73,11 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	o.arrival("Ben", "LHR")
 	o.arrival("Chi", "LGW")
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
-	o.wants("2 of 3 people", "Sharing the car with Ben", "Nobody drives to Gatwick")
+	o.wants("2 out of 3 people", "Sharing the car with Ben", "Nobody is offering pickups from Gatwick")
 	uitest.Find(o.Page(), func(c *xwidget.Chip) bool { return c.Text == "Not matched (1)" }).Tapped(&fyne.PointEvent{})
-	uitest.Lacks(t, o.Page(), "Shares the car")
+	uitest.Lacks(t, o.Page(), "Sharing the car")
 	o.press("Volunteers to recruit")
-	uitest.Wants(t, last(o.Sheets).Content, "Drivers for Gatwick", "1 person waiting", "Buddy volunteers", "3 people waiting")
+	uitest.Wants(t, last(o.Sheets).Content, "Drivers for Gatwick", "1 person waiting", "Buddies near Royal Surrey", "3 people waiting")
 
 	enter(o.Page(), "Landing before", "31/4/2027")
 	o.press("Ask volunteers")
@@ -86,7 +86,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 
 	o.lead.Do(marketplace.CloseArrival{Arrival: anu})
 	o.reload()
-	o.press("Ask for 2 people")
+	o.press("Request help for 2 people")
 	expect.Equal(t, o.Toasts, []string{"You have requested help for 1 person."})
 	uitest.Wants(t, last(o.Sheets).Content, "Anu", "Their record is closed")
 }
@@ -97,11 +97,11 @@ func TestSomeoneLeftOutDoesNotComeBackAsAReserve(t *testing.T) {
 	o.arrival("Anu", "LHR")
 	o.open(ui.To(ui.PageMatch))
 	uitest.All[*xwidget.Grid](o.Page())[0].OnActivated(0)
-	o.pressIn(last(o.Dialogs).Content, "Leave out Al")
+	o.pressIn(last(o.Dialogs).Content, "Remove Al from the list")
 	o.confirmDialog()
 	o.open(last(o.Noted))
 	o.wants("Your choice")
-	o.press("Ask for 1 person")
+	o.press("Request help for 1 person")
 	expect.Equal(t, o.lastRequests()[0].Offers, []marketplace.ID{o.offers["Bo"]})
 	expect.Equal(t, o.Routes, []ui.Route{ui.VolunteerRequests()})
 }
@@ -144,8 +144,8 @@ func TestTwoAcceptancesComeFirstInALongList(t *testing.T) {
 		o.volunteers[name].Do(marketplace.AcceptPairing{Pairing: o.world.Offer(o.offers[name]).Pairings[0].ID})
 	}
 	o.open(ui.VolunteerRequests())
-	o.wants("1 needs your attention, 15 waiting")
-	o.press("Al is not needed")
+	o.wants("1 request needs your attention · 15 waiting")
+	o.press("Cancel Al’s help")
 	o.reload()
 	o.wants("Bo has accepted")
 	o.press("Next")
@@ -171,7 +171,7 @@ func TestAColleagueIsAddedChangedAndRemoved(t *testing.T) {
 	o.reload()
 	uitest.Lacks(t, o.Page(), "Other role")
 	o.press("Edit details")
-	enter(last(o.Dialogs).Content, "Manager", "Joan Mensah")
+	enter(last(o.Dialogs).Content, "Their manager", "Joan Mensah")
 	o.confirmDialog()
 	o.press("Find a mentor")
 	o.open(last(o.Routes))
@@ -190,5 +190,5 @@ func TestTheNextFortnightCanBeMatchedFirst(t *testing.T) {
 	o.lead.Arrival(func(c *marketplace.RecordArrival) { c.Facts.At, c.Facts.Airport = o.world.Instant()+4*24*3600, "LGW" })
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
 	o.press("Match only the next 14 days")
-	o.wants("0 of 1 person")
+	o.wants("0 out of 1 person")
 }

@@ -30,7 +30,7 @@ func TestADirectRequestWarnsOfAManagerAndStopsAtTheFourth(t *testing.T) {
 
 	lead.Do(marketplace.NameTeam{Arrival: anu, Role: marketplace.TeamManager, Name: "Joan Mensah"})
 	dialog.Verbs[0].Do()
-	uitest.Wants(t, dialog.Content, "appears to be their manager")
+	uitest.Wants(t, dialog.Content, "may be this person’s manager")
 	expect.Len(t, desk.Done, 0)
 	dialog.Verbs[0].Do()
 	expect.Len(t, desk.Done, 1)

@@ -100,7 +100,7 @@ func TestTheOfferSaysWhatItIsAndWhomItLooksAfter(t *testing.T) {
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "offer", offer.New(desk, lift(), ui.ToID(ui.PageOffer, id(11))))
 	uitest.Wants(t, desk.Page(), "A lift from Heathrow", "Tomasz Nowak, Royal Surrey NHS Foundation Trust · 2 passenger seats", "Saturday and Sunday", "31 March 2027",
-		"English, Polish", "Room for two large suitcases.", "29 November 2026, 06:30 · answer due by Tuesday, 09:30", "No time at present",
+		"English, Polish", "Room for two large suitcases.", "29 November 2026, 06:30 · answer due by Tuesday, 09:30", "Too busy at the moment",
 	)
 	uitest.Press(t, desk, "Answer request")
 	uitest.Press(t, desk, "View details")
@@ -154,7 +154,7 @@ func TestALeadAsksForAnArrival(t *testing.T) {
 	desk.Put(offer.New(desk, d, ui.ToID(ui.PageOffer, id(11)).Set("arrival", id(31).String())))
 	uitest.Press(t, desk, "Request help for Ikhidie Olaoluwa")
 	dialog := desk.Dialogs[0]
-	if at := field[*xwidget.ClockField](t, dialog.Content, "At what time").Text(); dialog.Title != "Ask Tomasz Nowak" || at != "06:30" {
+	if at := field[*xwidget.ClockField](t, dialog.Content, "Time").Text(); dialog.Title != "Request help from Tomasz Nowak" || at != "06:30" {
 		t.Errorf("%q asks for %q", dialog.Title, at)
 	}
 	note := field[*xwidget.TextField](t, dialog.Content, "Note for")
@@ -180,8 +180,8 @@ func TestWhatIsWrongWithAQuestionStaysInTheDialog(t *testing.T) {
 		}
 	}
 	field[*xwidget.Select](t, dialog.Content, "Who needs this help").SetValue(id(32).String())
-	field[*xwidget.DateField](t, dialog.Content, "On which day").SetValue(marketplace.NewDate(2026, 12, 8).Time())
-	field[*xwidget.ClockField](t, dialog.Content, "At what time").SetText("14:00")
+	field[*xwidget.DateField](t, dialog.Content, "Date").SetValue(marketplace.NewDate(2026, 12, 8).Time())
+	field[*xwidget.ClockField](t, dialog.Content, "Time").SetText("14:00")
 	desk.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "The volunteer is not free on a Tuesday.")
 	}
@@ -226,12 +226,12 @@ func TestAnOfferIsMadeInAMinute(t *testing.T) {
 	chip(t, desk, "Sat")
 	page := desk.Window().Content()
 	field[*xwidget.CheckGroup](t, page, "Airports").SetValues("LHR")
-	field[*xwidget.TextField](t, page, "Places").SetText("gu1, GU2 4")
+	field[*xwidget.TextField](t, page, "Postcode areas").SetText("gu1, GU2 4")
 	uitest.Press(t, desk, "Save offer")
 	uitest.Wants(t, desk.Page(), "“4” is not the first part of a postcode")
-	field[*xwidget.TextField](t, page, "Places").SetText("gu1, GU2")
+	field[*xwidget.TextField](t, page, "Postcode areas").SetText("gu1, GU2")
 	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2027, 3, 31).Time())
-	field[*xwidget.NumberField](t, page, "Places").SetValue(2)
+	field[*xwidget.NumberField](t, page, "Number of passenger seats").SetValue(2)
 	uitest.Picture(t, desk, "offer-form-filled")
 	uitest.Press(t, desk, "Save offer")
 	want := marketplace.MakeOffer{Facts: marketplace.OfferFacts{
@@ -251,7 +251,7 @@ func TestAFormSaysWhatIsMissing(t *testing.T) {
 	s := offer.New(desk, &data{}, ui.To(ui.PageOffer))
 	desk.Put(s)
 	page := desk.Window().Content()
-	field[*xwidget.NumberField](t, page, "Places").SetText("0")
+	field[*xwidget.NumberField](t, page, "Maximum number of people").SetText("0")
 	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2026, 11, 20).Time())
 	uitest.Press(t, desk, "Save offer")
 	uitest.Wants(t, desk.Page(), "Select the type of help you would like to offer", "Enter how many people you can help, from 1 to 100", "The last day must be today or later, and cannot be before the first day")
@@ -275,7 +275,7 @@ func TestChangingAnOfferKeepsWhatIsNotChanged(t *testing.T) {
 	s := offer.New(desk, d, ui.ToID(ui.PageOffer, id(11)))
 	desk.Put(s)
 	uitest.Press(t, desk, "Edit offer")
-	field[*xwidget.NumberField](t, desk.Window().Content(), "Places").SetValue(3)
+	field[*xwidget.NumberField](t, desk.Window().Content(), "Number of passenger seats").SetValue(3)
 	chip(t, desk, "Polish")
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Press(t, desk, "Save changes")
@@ -292,7 +292,7 @@ func TestANoteCanBeTakenAway(t *testing.T) {
 	desk, d := uitest.New(t), lift()
 	desk.Put(offer.New(desk, d, ui.ToID(ui.PageOffer, id(11))))
 	uitest.Press(t, desk, "Edit offer")
-	field[*xwidget.TextField](t, desk.Window().Content(), "Anything else").SetText("")
+	field[*xwidget.TextField](t, desk.Window().Content(), "Other information").SetText("")
 	uitest.Press(t, desk, "Save changes")
 	c, ok := desk.Done[0].(marketplace.ChangeOffer)
 	expect.Equal(t, ok, true)
@@ -308,7 +308,7 @@ func TestARefusalStaysInTheForm(t *testing.T) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "How many people this offer takes is kept on another computer.")
 	}
 	uitest.Press(t, desk, "Save changes")
-	uitest.Wants(t, desk.Page(), "How many people this offer takes is kept on another computer.", "Change “A lift from Heathrow”")
+	uitest.Wants(t, desk.Page(), "How many people this offer takes is kept on another computer.", "Edit “A lift from Heathrow”")
 }
 
 func TestAFailureIsASentenceWithAWayOn(t *testing.T) {

@@ -51,7 +51,7 @@ func TestTheFormHasEveryKindButWorship(t *testing.T) {
 		expect.Equal(t, found != nil, kind != m.OfferWorship)
 	}
 	chip(t, desk, "Airport pickup")
-	uitest.Wants(t, desk.Page(), "Number of passenger seats", "belong in the Directory")
+	uitest.Wants(t, desk.Page(), "Number of passenger seats", "are listed in the Directory")
 	uitest.Lacks(t, desk.Page(), "Who is offering")
 }
 
@@ -73,7 +73,7 @@ func TestABuddyGivesTheirBackgroundAndWholePostcodes(t *testing.T) {
 	desk := formOf(t, anju)
 	chip(t, desk, "Buddy")
 	uitest.Lacks(t, desk.Page(), "A lift from")
-	field[*xwidget.TextField](t, desk.Page(), "Places").SetText("gu2 7xx, GU12AB GU2 W1A 1AA E1")
+	field[*xwidget.TextField](t, desk.Page(), "Postcode areas").SetText("gu2 7xx, GU12AB GU2 W1A 1AA E1")
 	field[*xwidget.CheckBox](t, desk.Page(), "Background").SetChecked(true)
 	uitest.Press(t, desk, "Save offer")
 	expect.Equal(t, w.Offer(w.OfferIDs()[0]).Facts.Outcodes, []string{"GU2", "GU1", "W1A", "E1"})

@@ -37,7 +37,7 @@ func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 	d := uitest.New(t)
 	d.Pick = filepath.Join(t.TempDir(), "January")
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}, {3}, {1}})))
-	uitest.Wants(t, d.Page(), "2 people · 0 complete", "Kofi Ansah", "First working day", "You cannot make 1 pack")
+	uitest.Wants(t, d.Page(), "2 people · 0 complete", "Kofi Ansah", "First working day", "1 pack cannot be created")
 	uitest.Press(t, d, "Save 2 packs")
 	files, err := os.ReadDir(d.Pick)
 	expect.NoError(t, err)

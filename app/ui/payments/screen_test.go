@@ -43,7 +43,7 @@ func (fake) RoomDetail(context.Context, m.ID) (m.RoomDetail, error) {
 func TestALeadSetsTheDefault(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(payments.New(d, fake{}, ui.To(ui.PagePayments)))
-	uitest.Wants(t, d.Page(), "1 stay is left out", "Anju Kurian")
+	uitest.Wants(t, d.Page(), "1 stay is not included", "Anju Kurian")
 	uitest.Press(t, d, "Set a default")
 	d.Dialogs[0].Verbs[1].Do()
 	want := payment.SetDefault{Org: "RA2", From: m.DateOf(d.Time), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}}

@@ -68,9 +68,9 @@ func TestAConflictSaysWhatHappenedAndWhoGotTheNights(t *testing.T) {
 		happened string
 		got      string
 	}{
-		{"confirmed too late", late, "Jane Mercer confirmed in time", "The room is reserved for Farah Khan from 10 December 2026 to 4 January 2027, 25 nights."},
-		{"promised by a lost computer", other, "A yes was given on a computer that had lost touch", "The room is kept for another guest"},
-		{"free again", free, "Jane Mercer", "the same room can be asked for again"},
+		{"confirmed too late", late, "Jane Mercer confirmed the booking in time", "The room is reserved for Farah Khan from 10 December 2026 to 4 January 2027 (25 nights)."},
+		{"promised by a lost computer", other, "This request was accepted on a computer that was offline", "The room is reserved for another guest"},
+		{"free again", free, "Jane Mercer", "the same room can be requested again"},
 		{"blocked by the host", blocked, "Jane Mercer", "The room is not available for these nights."},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -104,7 +104,7 @@ func TestOtherRoomsAreAskedForInstead(t *testing.T) {
 			said = append(said, text.Content)
 		}
 	}
-	if want := []string{"£115.00 a week, £460.00 in all. £19.00 a week more.", "£96.00 a week, £384.00 in all. The same rent."}; !reflect.DeepEqual(said, want) {
+	if want := []string{"£115.00 a week, £460.00 in total. This room costs £19.00 a week more.", "£96.00 a week, £384.00 in total. The rent is the same."}; !reflect.DeepEqual(said, want) {
 		t.Errorf("it says %q", said)
 	}
 	d.Window().SetContent(rows[0])
@@ -124,7 +124,7 @@ func TestOtherRoomsAreAskedForInstead(t *testing.T) {
 	if b := uitest.Find(row, func(*xwidget.Button) bool { return true }); b != nil {
 		t.Errorf("the host may %q", b.Text)
 	}
-	if !strings.Contains(c.Todo(false), "The guest’s side asks for another room for Ngozi Adeyemi") || c.Guest(host.Person) {
+	if !strings.Contains(c.Todo(false), "The guest’s lead needs to request another room for Ngozi Adeyemi") || c.Guest(host.Person) {
 		t.Errorf("the host is told %q", c.Todo(false))
 	}
 }

@@ -44,7 +44,7 @@ func TestSavingKeepsWhatAColleagueChangedMeanwhile(t *testing.T) {
 	saved := d.Done[0].(marketplace.SetJourney)
 	expect.Equal(t, saved.From, marketplace.DateOf(d.Time)+1)
 	expect.Equal(t, marketplace.BuiltinTemplate().ChangesTo(saved.Steps),
-		[]string{"Moved: Open a bank account, now 3 days after landing", "Added: Order a uniform, by landing"})
+		[]string{"Moved: Open a bank account, now due 3 days after landing", "Added: Order a uniform, due by landing"})
 }
 
 func TestAnImportIsShownBeforeItIsSaved(t *testing.T) {
@@ -52,7 +52,7 @@ func TestAnImportIsShownBeforeItIsSaved(t *testing.T) {
 	d.Pick = filepath.Join(t.TempDir(), "steps.csv")
 	expect.NoError(t, os.WriteFile(d.Pick, []byte("key,due_day\nbank,2\n"), 0o600))
 	uitest.Press(t, d, "Import")
-	uitest.Wants(t, d.Page(), "now 2 days after landing", "Taken out: Check-in at one week")
+	uitest.Wants(t, d.Page(), "now due 2 days after landing", "Removed: Catch up after 1 week")
 	expect.Len(t, d.Done, 0)
 	expect.Contains(t, s.(ui.Leaver).Leave(), "not saved")
 	uitest.Press(t, d, "Discard changes")

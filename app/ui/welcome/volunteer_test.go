@@ -48,7 +48,7 @@ func ongoing(kind m.OfferKind, daysAgo m.Date, contacts ...m.ContactLogged) m.Pa
 func TestAVolunteerSeesOnlyTheirOwnHelp(t *testing.T) {
 	desk := volunteer(t)
 	uitest.Shot(t, desk, "welcome-mine", welcome.New(desk, busy(), ui.To(ui.PageWelcome)))
-	uitest.Wants(t, desk.Page(), "2 requests to answer", "Last in touch 8 days ago (call) · Tried yesterday", "2 passenger seats · weekends")
+	uitest.Wants(t, desk.Page(), "2 requests to answer", "Last in touch 8 days ago (call) · Last attempt yesterday", "2 passenger seats · weekends")
 	uitest.Lacks(t, desk.Page(), "Leila", "Arranged help")
 }
 
@@ -57,9 +57,9 @@ func TestWhatAPairingShows(t *testing.T) {
 		row          m.PairingRow
 		wants, lacks string
 	}{
-		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30. A late answer counts until Thursday", "Stop helping"},
-		{m.PairingRow{AnswerBy: at(20, 9), Deadline: at(26, 9)}, "Other volunteers may have been asked", "Answer by"},
-		{m.PairingRow{Consented: true}, "Accepted, but not confirmed yet", "Decline"},
+		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30. You can still answer until Thursday", "Stop helping"},
+		{m.PairingRow{AnswerBy: at(20, 9), Deadline: at(26, 9)}, "Other volunteers may also have been asked", "Answer by"},
+		{m.PairingRow{Consented: true}, "has been accepted but is not confirmed yet", "Decline"},
 		{m.PairingRow{Kind: m.OfferPickup, At: at(29, 6), Lands: at(30, 6)}, "now lands on 30 November", "Going to"},
 		{m.PairingRow{Kind: m.OfferPickup, PairingDetails: m.PairingDetails{Party: 3}}, "At least 3 passengers", "one car"},
 		{m.PairingRow{Kind: m.OfferPickup, Terminal: "5", Destination: "Leeds LS2"}, "Terminal 5 · 1 passenger\nGoing to Leeds LS2", "family"},
@@ -176,7 +176,7 @@ func TestACarTakesNoMoreThanItsSeats(t *testing.T) {
 	c := newCar(t, 2)
 	uitest.Press(t, c.desk, "Accept")
 	submit(c.desk)
-	expect.Contains(t, m.Sentence(c.desk.Failed[0]), "accepted for Ada and Bola, but not for Chi")
+	expect.Contains(t, m.Sentence(c.desk.Failed[0]), "accepted the request for Ada and Bola, but not for Chi")
 	uitest.Press(t, c.desk, "Show separately")
 	uitest.Press(t, c.desk, "Stop helping")
 	expect.Equal(t, c.states(), "withdrawn accepted asked")
@@ -205,13 +205,13 @@ func TestALeadSetsAVolunteersLimitDaysAwayAndDetails(t *testing.T) {
 	expect.Equal(t, w.VolunteerProfile, m.VolunteerProfile{Limit: 2, Away: []m.Range{{From: landing, To: landing + 1}}, Group: "nurse", FromAbroad: true})
 
 	c.open(c.world.Founder, theirPage)
-	uitest.Wants(t, desk.Page(), "You are acting for Tomasz Nowak", "3 people at once, and their limit is 2", "Tomasz Nowak is away on")
+	uitest.Wants(t, desk.Page(), "You are acting on behalf of Tomasz Nowak", "3 people at a time, but their limit is 2", "Tomasz Nowak is away on")
 	uitest.Press(t, desk, "Remove")
 	uitest.Lacks(t, desk.Page(), "is away on")
 }
 
 func TestATaskLeadsToItsPairing(t *testing.T) {
-	for pairing, want := range map[byte]string{2: "tour for Dhruv Nayar", 5: "Volunteer: Tomasz Nowak", 7: "Past Person", 99: "could not be found"} {
+	for pairing, want := range map[byte]string{2: "tour for Dhruv Nayar", 5: "Volunteer: Tomasz Nowak", 7: "Past Person", 99: "cannot find this request"} {
 		desk := uitest.New(t)
 		desk.Put(welcome.New(desk, busy(), ui.ToID(ui.PageWelcome, id(pairing))))
 		uitest.Wants(t, desk.Page(), want)
@@ -241,7 +241,7 @@ func TestALeadFindsOneOf500AndActsOnIt(t *testing.T) {
 	submit(desk)
 	uitest.Press(t, desk, "Act for volunteer")
 	desk.Put(welcome.New(desk, d, desk.Routes[2]))
-	uitest.Wants(t, desk.Page(), "You are acting for Mair Jones")
+	uitest.Wants(t, desk.Page(), "You are acting on behalf of Mair Jones")
 	desk.Put(welcome.New(desk, d, ui.ToID(ui.PageWelcome, p.Pairing))) // as from a task on Home
 	uitest.Press(t, desk, "Accept")
 	expect.Equal(t, desk.Done, []m.Command{m.TakeBackPairing{Pairing: p.Pairing, Reason: m.ReasonPlansChanged}, m.AcceptPairing{Pairing: p.Pairing}})
@@ -257,7 +257,7 @@ func TestAVolunteerEntersTheirEmailAddressAndStopsEmails(t *testing.T) {
 	desk := volunteer(t)
 	desk.Put(welcome.New(desk, &withContact{}, minePage))
 	uitest.Press(t, desk, "Your contact details")
-	uitest.Wants(t, lastDialog(desk).Content, "this computer cannot show it")
+	uitest.Wants(t, lastDialog(desk).Content, "cannot be shown on this computer")
 	input[*xwidget.TextField](desk, 0).SetText("tomasz@example.org")
 	input[*xwidget.CheckGroup](desk, 0).SetValues()
 	submit(desk)

@@ -124,7 +124,7 @@ func (s *screen) showCount() {
 	}
 	hint := ""
 	s.compareButton.Hidden = len(s.picked) < 2
-	s.compareButton.Text = "Compare " + strconv.Itoa(len(s.picked)) + " rooms"
+	s.compareButton.Text = "Compare (" + strconv.Itoa(len(s.picked)) + ")"
 	switch {
 	case len(s.picked) == 1:
 		hint = "Tick another room to compare"

@@ -39,7 +39,7 @@ func newOrgs(s *screen) *orgs {
 			return xwidget.Cell{Text: nameOfOrg(r), Secondary: r.Code, Bold: true}
 		}},
 		{Title: "Type", Flex: 1.3, HideBelow: 800, Text: func(r marketplace.OrgRow) string { return typeOf(r.Type).Label }},
-		{Title: "Status", Flex: 1.7, HideBelow: 480, Cell: func(r marketplace.OrgRow) xwidget.Cell {
+		{Title: "Status", Flex: 2.1, HideBelow: 480, Cell: func(r marketplace.OrgRow) xwidget.Cell {
 			stands, then := o.validity(r)
 			return xwidget.Cell{Text: stands, Secondary: then}
 		}},

@@ -34,7 +34,7 @@ func newNights(s *screen) *nights {
 		}
 		s.chooseNights(dates)
 	}
-	n.year = xwidget.NewButton(xwidget.Quiet, "Show 12 months", n.toggleYear)
+	n.year = xwidget.NewButton(xwidget.Quiet, "Show 1 year", n.toggleYear)
 	n.card = xwidget.NewTitledCard("Availability", n.calendar, n.year)
 	return n
 }
@@ -46,7 +46,7 @@ func (n *nights) toggleYear() {
 		n.year.SetText("Show 2 months")
 	} else {
 		n.calendar.Months = fewMonths
-		n.year.SetText("Show 12 months")
+		n.year.SetText("Show 1 year")
 	}
 	n.calendar.Refresh()
 	n.s.page.Refresh()

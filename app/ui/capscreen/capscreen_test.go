@@ -141,7 +141,7 @@ func (o onDialog) Content() fyne.CanvasObject {
 func TestTheCapInForceStandsWithTheFiguresBehindIt(t *testing.T) {
 	d, _ := open(t, market(t))
 	page := d.Window().Content()
-	uitest.Wants(t, page, "90% of each area’s average rent since 1 November 2026. A new cap starts on 1 April 2027.", "need a lower rent", "probably too low",
+	uitest.Wants(t, page, "90% of each area’s average rent since 1 November 2026. A new cap starts on 1 April 2027.", "hosts must lower the rent", "probably too low",
 		"Set by Siân Rees on 1 November 2026.", "Upcoming", "Current")
 	grid := in[*xwidget.Grid](t, page)
 	found := false
@@ -163,9 +163,9 @@ func TestTheCapInForceStandsWithTheFiguresBehindIt(t *testing.T) {
 func TestAnotherVersionShowsItsAreas(t *testing.T) {
 	d, s := open(t, market(t))
 	uitest.Press(t, d, "View areas")
-	uitest.Wants(t, d.Page(), "Rental areas, from 1 April 2027", "85%")
+	uitest.Wants(t, d.Page(), "Rental areas (cap starting 1 April 2027)", "85%")
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, d.Page(), "Rental areas, from 1 April 2027")
+	uitest.Wants(t, d.Page(), "Rental areas (cap starting 1 April 2027)")
 }
 
 func TestAChangeIsPreviewedAndSet(t *testing.T) {
@@ -173,11 +173,11 @@ func TestAChangeIsPreviewedAndSet(t *testing.T) {
 	d, _ := open(t, f)
 	uitest.Press(t, d, "Change the cap")
 	form := d.Dialogs[0].Content
-	uitest.Wants(t, form, "Of 1,205 live rooms, 225 would be over this cap and need a lower rent: 225 in Guildford.")
+	uitest.Wants(t, form, "Settle has checked 1,205 live rooms and found 225 over this cap (225 in Guildford). Hosts would need to lower these rents.")
 	percent := in[*xwidget.NumberField](t, form)
 	percent.SetValue(75)
 	percent.OnChanged("75")
-	uitest.Wants(t, form, "Of 1,205 live rooms, 778 would be over this cap and need a lower rent: 748 in Guildford, 30 in Walton.")
+	uitest.Wants(t, form, "Settle has checked 1,205 live rooms and found 778 over this cap (748 in Guildford, 30 in Walton). Hosts would need to lower these rents.")
 	percent.SetText("none")
 	percent.OnChanged("none")
 	uitest.Wants(t, form, "Enter a percentage from 1 to 100")
@@ -291,7 +291,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Current")
 	f.roomsErr = marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")
 	uitest.Press(t, d, "Change the cap")
-	uitest.Wants(t, d.Dialogs[0].Content, "that are listed. The disk does not answer.")
+	uitest.Wants(t, d.Dialogs[0].Content, "could not check the listed rooms. The disk does not answer.")
 }
 
 func TestHelpIsThere(t *testing.T) {
@@ -333,7 +333,7 @@ func TestACoordinatorReviewsRoomsAndRestoresAreas(t *testing.T) {
 	uitest.Press(t, d, "Restore the missing areas")
 	expect.Equal[any](t, d.Done[0], rents.Shortfall{From: marketplace.DateOf(d.Time), Lost: true})
 	uitest.Press(t, d, "Review")
-	uitest.Wants(t, d.Dialogs[0].Content, "Listed in York", "£76.59")
+	uitest.Wants(t, d.Dialogs[0].Content, "listed in the York rental area", "£76.59")
 	reviewAndSave(d)
 	expect.Equal(t, d.Done[1].(region.ConfirmAreas).Rooms, oddRooms)
 }

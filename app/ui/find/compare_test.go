@@ -28,9 +28,9 @@ func TestCompareSaysWhatDiffers(t *testing.T) {
 	}
 	d, _ := compare(t, m, withRooms(stay.Set("arrival", id(101).String()), 1, 4))
 	page := d.Window().Content()
-	uitest.Wants(t, page, "For Ngozi Adeyemi, 7 December 2026 to 4 January 2027, 28 nights", "Differences", "On these nights Free Not free",
-		"Rent for the stay £384.00 £352.00", "Distance About 1 km from Royal Surrey County Hospital About 3 km", "Lock on the door Yes No",
-		"Halal kitchen No Yes", "The same for all rooms", "“Room in a family house” is the cheapest. Choosing it instead of the most expensive room would save £32.00 for the stay.")
+	uitest.Wants(t, page, "For Ngozi Adeyemi, 7 December 2026 to 4 January 2027, 28 nights", "Differences", "Availability Available Not available",
+		"Total rent £384.00 £352.00", "Distance About 1 km from Royal Surrey County Hospital About 3 km", "Lock on the door Yes No",
+		"Halal kitchen No Yes", "The same for all rooms", "“Room in a family house” is the cheapest. Choosing it instead of the most expensive room would save £32.00 over the whole stay.")
 	words := uitest.Painted(page)
 	differ, same, _ := strings.Cut(words, "The same for all rooms")
 	for _, alike := range []string{"Wi-Fi", "Bed Double bed", "Bathroom Shared bathroom"} {
@@ -38,7 +38,7 @@ func TestCompareSaysWhatDiffers(t *testing.T) {
 			t.Errorf("%q does not stand with what is the same: %s", alike, words)
 		}
 	}
-	for _, other := range []string{"2 adults and 1 child, who speak English and Malayalam", "Bills, Internet", "7 nights or more. Must be requested at least 3 days in advance."} {
+	for _, other := range []string{"2 adults and 1 child, who speak English and Malayalam", "Bills, Internet", "Minimum stay of 7 nights. Must be requested at least 3 days in advance."} {
 		if !strings.Contains(differ, other) {
 			t.Errorf("%q does not stand with what differs: %s", other, words)
 		}
@@ -89,5 +89,5 @@ func TestCompareThatCannotBeRead(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Differences")
 	m.rooms[0].busy = append(m.rooms[0].busy, marketplace.Range{From: day(8, time.December), To: day(9, time.December)})
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, d.Page(), "On these nights Not free Free")
+	uitest.Wants(t, d.Page(), "Availability Not available Available")
 }

@@ -81,15 +81,15 @@ func open(t *testing.T, m *fake, r ui.Route) (*uitest.Desk, fyne.CanvasObject) {
 
 func TestRoomsThatAreFree(t *testing.T) {
 	_, page := open(t, market(), stay)
-	uitest.Wants(t, page, "5 rooms free for 28 nights, nearest first", "Quiet double room near the hospital", "About 1 km · GU2 · Guildford",
-		"£96.00 a week", "£35 below the area average", "University residence", "University of Surrey", "1 request waits", "Own bathroom",
-		"Leave, after 28 nights", "7 December 2026", "4 January 2027")
+	uitest.Wants(t, page, "5 rooms available for 28 nights, nearest first", "Quiet double room near the hospital", "About 1 km · GU2 · Guildford",
+		"£96.00 a week", "£35 below the area average", "University residence", "University of Surrey", "1 request waiting", "Own bathroom",
+		"Leaving date (28 nights)", "7 December 2026", "4 January 2027")
 	uitest.Lacks(t, page, "Room in a family house", "East Surrey") // one is taken from 3 January, the other too far away
 }
 
 func TestBeforeAnyDates(t *testing.T) {
 	d, page := open(t, market(), ui.To(ui.PageFind))
-	uitest.Wants(t, page, "7 rooms offered, cheapest first", "Host to complete", "1 colleague arriving in the next 21 days does not have a bed yet.")
+	uitest.Wants(t, page, "7 rooms listed, cheapest first", "Incomplete", "1 colleague arriving in the next 21 days does not have a bed yet.")
 	if focused := d.Window().Canvas().Focused(); focused == nil {
 		t.Error("the keyboard is nowhere")
 	}
@@ -107,7 +107,7 @@ func TestTypingDatesSearchesAtOnce(t *testing.T) {
 	if want := (marketplace.Range{From: day(7, time.December), To: day(4, time.January)}); last.Dates != want {
 		t.Errorf("asked for %v, want %v", last.Dates, want)
 	}
-	uitest.Wants(t, page, "6 rooms free for 28 nights")
+	uitest.Wants(t, page, "6 rooms available for 28 nights")
 	if r := d.Noted[len(d.Noted)-1]; r.Get("arrive") != "2026-12-07" || r.Get("leave") != "2027-01-04" {
 		t.Errorf("Back would return to %v", r)
 	}
@@ -126,7 +126,7 @@ func TestALaterDayOfArrivingKeepsTheNights(t *testing.T) {
 	c.Focus(field.FocusTarget())
 	field.SetText("")
 	typeIn(c, "10 1 2027")
-	uitest.Wants(t, page, "Leave, after 28 nights", "7 February 2027")
+	uitest.Wants(t, page, "Leaving date (28 nights)", "7 February 2027")
 }
 
 // first is the first shown widget of a type.
@@ -151,7 +151,7 @@ func TestAPlaceIsLookedUp(t *testing.T) {
 	c.Focus(first[*xwidget.Lookup](t, page))
 	typeIn(c, "east surrey h")
 	c.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	uitest.Wants(t, page, "1 room free for 28 nights", "About 2 km · RH1", "The cross is East Surrey Hospital")
+	uitest.Wants(t, page, "1 room available for 28 nights", "About 2 km · RH1", "The cross marks East Surrey Hospital")
 	last := m.searches[len(m.searches)-1]
 	expect.Equal(t, last.Near, true)
 	expect.Equal(t, last.WithinKM, 20)
@@ -161,20 +161,20 @@ func TestRentAndFeatures(t *testing.T) {
 	m := market()
 	d, page := open(t, m, stay)
 	tap(t, page, "Own bathroom, off")
-	uitest.Wants(t, page, "1 room free for 28 nights", "Garden room")
+	uitest.Wants(t, page, "1 room available for 28 nights", "Garden room")
 	tap(t, page, "Own bathroom, on")
 	tap(t, page, "More filters")
 	tap(t, page, "Bus nearby, off")
-	uitest.Wants(t, page, "1 room free", "Loft room with a desk")
+	uitest.Wants(t, page, "1 room available", "Loft room with a desk")
 	tap(t, page, "Bus nearby, on")
 	tap(t, page, "Fewer filters")
 	uitest.Lacks(t, page, "Bus nearby")
 	c := d.Window().Canvas()
 	c.Focus(first[*xwidget.MoneyField](t, page).FocusTarget())
 	typeIn(c, "100")
-	uitest.Wants(t, page, "2 rooms free")
+	uitest.Wants(t, page, "2 rooms available")
 	typeIn(c, "x")
-	uitest.Wants(t, page, "5 rooms free")
+	uitest.Wants(t, page, "5 rooms available")
 	for key, want := range map[string]string{"rent": "any", "with": "any", "bathroom": "any", "within": "20"} {
 		if got := d.Noted[len(d.Noted)-1].Get(key); got != want {
 			t.Errorf("Back would return to %s=%q, want %q", key, got, want)
@@ -185,18 +185,18 @@ func TestRentAndFeatures(t *testing.T) {
 func TestForAnArrival(t *testing.T) {
 	m := market()
 	d, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
-	uitest.Wants(t, page, "Find a room for Ngozi Adeyemi", "Nurse. Arrives 7 December 2026, 06:05 at London Heathrow, for Royal Surrey County Hospital.",
-		"Needs: halal kitchen and quiet by day.", "Leave, after 28 nights", "Halal kitchen")
+	uitest.Wants(t, page, "Find a room for Ngozi Adeyemi", "Nurse. Arrives 7 December 2026, 06:05 at London Heathrow and will work at Royal Surrey County Hospital.",
+		"Needs: halal kitchen and quiet by day.", "Leaving date (28 nights)", "Halal kitchen")
 	last := m.searches[0]
 	expect.Equal(t, last.Features, marketplace.HalalKitchen)
 	expect.Equal(t, last.MaxWeek, 12000)
 	expect.Equal(t, last.Dates.Nights(), 28)
 	expect.Equal(t, last.Near, true)
-	uitest.Lacks(t, page, "You have asked")
+	uitest.Lacks(t, page, "You have already requested")
 	tap(t, page, "Halal kitchen, on")
 	r := d.Noted[len(d.Noted)-1]
 	d2, page2 := open(t, m, r)
-	uitest.Wants(t, page2, "Find a room for Ngozi Adeyemi", "4 rooms free for 28 nights")
+	uitest.Wants(t, page2, "Find a room for Ngozi Adeyemi", "4 rooms available for 28 nights")
 	list := first[*xwidget.RowList](t, page2)
 	list.OnActivated(0)
 	if went := d2.Routes[0]; went.Page != ui.PageRoom || went.ID != id(1) || went.GetID("arrival") != id(101) || went.Get("arrive") != "2026-12-07" {
@@ -218,7 +218,7 @@ func TestAnArrivalThatIsAskedForAlready(t *testing.T) {
 	m := market()
 	m.arrivals[0].Booking, m.arrivals[0].BedState, m.arrivals[0].BedTitle = id(80), marketplace.StateRequested, "Loft room with a desk"
 	_, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
-	uitest.Wants(t, page, "You have asked for “Loft room with a desk” already.")
+	uitest.Wants(t, page, "You have already requested “Loft room with a desk”.")
 }
 
 func TestAnArrivalIsChosenFromTheList(t *testing.T) {
@@ -226,18 +226,18 @@ func TestAnArrivalIsChosenFromTheList(t *testing.T) {
 	_, page := open(t, m, ui.To(ui.PageFind))
 	whom := first[*xwidget.Select](t, page)
 	whom.OnChanged(whom.Options[2])
-	uitest.Wants(t, page, "Find a room for Jun Tanaka", "Leave, after 42 nights")
+	uitest.Wants(t, page, "Find a room for Jun Tanaka", "Leaving date (42 nights)")
 	whom.OnChanged(whom.Options[0])
-	uitest.Wants(t, page, "1 colleague who arrives within 21 days")
+	uitest.Wants(t, page, "1 colleague arriving in the next 21 days")
 }
 
 func TestNoRoomOffersWhatWouldHelp(t *testing.T) {
 	m := market()
 	_, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
-	uitest.Wants(t, page, "No room free for 28 nights", "No room within 20 km of Royal Surrey County Hospital is free for all 28 nights with “Halal kitchen” for up to",
+	uitest.Wants(t, page, "No rooms available for 28 nights", "No rooms match your search", "within 20 km of Royal Surrey County Hospital, available for 28 nights, with “Halal kitchen”, costing up to",
 		"To find a room, try one of these changes:")
 	tap(t, page, "Leave on 3 January 2027: 1 room")
-	uitest.Wants(t, page, "1 room free for 27 nights", "Room in a family house", "3 January 2027")
+	uitest.Wants(t, page, "1 room available for 27 nights", "Room in a family house", "3 January 2027")
 }
 
 func TestWhatIsOfferedFindsRooms(t *testing.T) {
@@ -301,12 +301,12 @@ func TestWhatCannotBeRead(t *testing.T) {
 	uitest.Wants(t, page, "The rooms could not be loaded", "The disk is full. Free some space and try again.")
 	m.err = nil
 	tap(t, page, "Try again")
-	uitest.Wants(t, page, "5 rooms free for 28 nights")
+	uitest.Wants(t, page, "5 rooms available for 28 nights")
 }
 
 func TestAnArrivalThatIsNotHere(t *testing.T) {
 	d, page := open(t, market(), stay.Set("arrival", id(99).String()))
-	uitest.Wants(t, page, "5 rooms free for 28 nights")
+	uitest.Wants(t, page, "5 rooms available for 28 nights")
 	if len(d.Failed) != 1 {
 		t.Errorf("said %v", d.Failed)
 	}
@@ -317,15 +317,15 @@ func TestTicksLeadToTheComparison(t *testing.T) {
 	list := first[*xwidget.RowList](t, page)
 	list.OnTick(0)
 	uitest.Wants(t, page, "Tick another room to compare")
-	uitest.Lacks(t, page, "Compare 1", "Compare 2")
+	uitest.Lacks(t, page, "Compare (1)", "Compare (2)")
 	list.OnTick(1)
 	list.OnTick(2)
 	list.OnTick(3)
-	if len(d.Toasts) != 1 || !strings.Contains(d.Toasts[0], "three rooms at a time") {
+	if len(d.Toasts) != 1 || !strings.Contains(d.Toasts[0], "up to 3 rooms at a time") {
 		t.Errorf("said %q", d.Toasts)
 	}
 	list.OnTick(2)
-	tap(t, page, "Compare 2")
+	tap(t, page, "Compare (2)")
 	r := d.Routes[0]
 	if r.Page != ui.PageCompare || len(strings.Split(r.Get("rooms"), ",")) != 2 || r.Get("arrive") != "2026-12-07" {
 		t.Errorf("went to %v", r)
@@ -348,7 +348,7 @@ func TestReloadKeepsTheRowAndWhatIsTyped(t *testing.T) {
 	if list.Current() != 2 {
 		t.Errorf("the current row is %d, want the room that was current", list.Current())
 	}
-	uitest.Wants(t, page, "4 rooms free for 28 nights")
+	uitest.Wants(t, page, "4 rooms available for 28 nights")
 }
 
 func TestRoomsThatComeAndGoDoNotMoveTheList(t *testing.T) {
@@ -424,7 +424,7 @@ func TestALongListIsAskedForInTwoSteps(t *testing.T) {
 	s := find.New(d, m, stay)
 	d.Put(s)
 	page := d.Window().Content()
-	uitest.Wants(t, page, "125 rooms free for 28 nights")
+	uitest.Wants(t, page, "125 rooms available for 28 nights")
 	expect.Equal(t, len(m.searches), 2)
 	expect.Equal(t, m.searches[0].Limit, 50)
 	expect.Equal(t, m.searches[1].Limit, 500)
@@ -446,7 +446,7 @@ func TestTheListIsWorkedByKeyboard(t *testing.T) {
 	for _, k := range []fyne.KeyName{fyne.KeyDown, fyne.KeySpace, fyne.KeyDown, fyne.KeySpace, fyne.KeyReturn} {
 		c.Focused().TypedKey(&fyne.KeyEvent{Name: k})
 	}
-	uitest.Wants(t, page, "Compare 2")
+	uitest.Wants(t, page, "Compare (2)")
 	if len(d.Routes) != 1 || d.Routes[0].ID != id(2) {
 		t.Errorf("went to %v", d.Routes)
 	}
@@ -459,7 +459,7 @@ func TestTheFiltersFoldAway(t *testing.T) {
 	page := d.Window().Content()
 	tap(t, page, "Hide filters")
 	uitest.Lacks(t, page, "Own bathroom, off", "Within 20 km")
-	uitest.Wants(t, page, "5 rooms free for 28 nights")
+	uitest.Wants(t, page, "5 rooms available for 28 nights")
 	s.(interface{ FocusSearch() }).FocusSearch()
 	uitest.Wants(t, page, "Within 20 km")
 	if d.Window().Canvas().Focused() != fyne.Focusable(first[*xwidget.Lookup](t, page)) {
@@ -468,7 +468,7 @@ func TestTheFiltersFoldAway(t *testing.T) {
 	d.Window().Resize(fyne.NewSize(420, 800))
 	narrow := find.New(d, market(), stay)
 	d.Window().SetContent(narrow.Content())
-	uitest.Wants(t, d.Page(), "5 rooms free")
+	uitest.Wants(t, d.Page(), "5 rooms available")
 	uitest.Lacks(t, d.Page(), "Within 20 km")
 	tap(t, d.Window().Content(), "Show filters")
 	uitest.Wants(t, d.Page(), "Within 20 km")
@@ -491,5 +491,5 @@ func TestARoomThatSaidNoIsMarked(t *testing.T) {
 		m.before = append(m.before, marketplace.BookingRow{Room: id(n), State: marketplace.StateDeclined})
 	}
 	_, page := open(t, m, stay.Set("arrival", m.arrivals[0].Arrival.String()))
-	uitest.Wants(t, page, marketplace.StateDeclined.Label()+" before")
+	uitest.Wants(t, page, "Previously declined")
 }

@@ -23,7 +23,7 @@ func TestTheMapFollowsTheResults(t *testing.T) {
 	d.Put(find.New(d, f, ui.To(ui.PageFind).Set("arrive", "2027-02-01").Set("leave", "2027-03-01").Set("near", "RA201")))
 	list, area := uitest.All[*xwidget.RowList](d.Page())[0], uitest.All[*xwidget.AreaMap](d.Page())[0]
 	expect.Equal(t, d.Window().Canvas().Focused() == list.FocusTarget(), true)
-	uitest.Wants(t, d.Page(), "The cross is Royal Surrey County Hospital")
+	uitest.Wants(t, d.Page(), "The cross marks Royal Surrey County Hospital")
 	uitest.Wants(t, area, "Guildford", " km")
 
 	area.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})

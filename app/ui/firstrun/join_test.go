@@ -102,9 +102,9 @@ func TestWhatIsWrongWithAFileStandsThere(t *testing.T) {
 	b := &backend{err: marketplace.Errorf(marketplace.Invalid, "This is not a whole Settle invitation because the end is missing.")}
 	w := start(t, b)
 	press(t, w, "Join with an invitation")
-	press(t, w, "Choose the file")
+	press(t, w, "Select file")
 	w.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	if uitest.Find(w.Content(), func(b *xwidget.Banner) bool { return strings.Contains(b.Message, "its end is missing") }) == nil {
+	if uitest.Find(w.Content(), func(b *xwidget.Banner) bool { return strings.Contains(b.Message, "the end is missing") }) == nil {
 		t.Error("it is not said")
 	}
 	if code := field(w, "Type or paste the code"); code.Error != "" {
@@ -143,10 +143,10 @@ func waiting(t *testing.T, b *backend) (fyne.Window, *firstrun.Waiting) {
 
 func TestItSaysHowFarJoiningHasCome(t *testing.T) {
 	w, page := waiting(t, &backend{})
-	uitest.Wants(t, w.Content(), "Joining Surrey Heartlands", "Connecting to Surrey Heartlands…", "Settle is trying to connect to to connect to to connect to to connect to node.invented.example:7946")
+	uitest.Wants(t, w.Content(), "Joining Surrey Heartlands", "Connecting to Surrey Heartlands…", "Settle is trying to connect to node.invented.example:7946")
 	uitest.Keep(t, w, "joining")
 	page.Show(firstrun.Joining{Linked: 1, Entries: 1204, Lacks: 17_149})
-	uitest.Wants(t, w.Content(), "Connected to Surrey Heartlands.", "1,204 of 18,353 entries are here.")
+	uitest.Wants(t, w.Content(), "Connected to Surrey Heartlands.", "1,204 of 18,353 changes received.")
 	uitest.Keep(t, w, "joining-found")
 	page.Show(firstrun.Joining{Problem: "The computer that answered has not heard of your invitation yet."})
 	problem := uitest.Find(w.Content(), func(*xwidget.Banner) bool { return true })
@@ -176,7 +176,7 @@ func TestAnAddressCanBeAddedWhileJoining(t *testing.T) {
 	b.err = nil
 	address.SetText("10.0.0.7:7946")
 	press(t, w, "Add address")
-	uitest.Wants(t, w.Content(), "Settle is trying to connect to to connect to to connect to to connect to node.invented.example:7946, 10.0.0.7:7946")
+	uitest.Wants(t, w.Content(), "Settle is trying to connect to node.invented.example:7946, 10.0.0.7:7946")
 }
 
 func TestJoiningIsStoppedOnlyWhenOneSaysSo(t *testing.T) {
@@ -200,7 +200,7 @@ func (*temporary) DeletedAtLogOff() bool                 { return true }
 func (*temporary) EarlierCopy(error) (string, time.Time) { return "", time.Time{} }
 
 func TestADeletedProfileIsPointedOutBeforeJoining(t *testing.T) {
-	const warning = "ask your IT team for a folder that is kept"
+	const warning = "ask your IT team for a folder that will not be deleted"
 	w := uitest.New(t).Window()
 	uitest.Lacks(t, firstrun.New(w, ui.InlineWork(), nil, &backend{}), warning)
 	start := firstrun.NewStart(w, ui.InlineWork(), nil, &temporary{})

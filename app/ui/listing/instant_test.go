@@ -32,7 +32,7 @@ func TestWhatARoomAcceptsByItselfIsWrittenAndRead(t *testing.T) {
 	if v.Check() {
 		t.Error("more nights at least than at most pass")
 	}
-	least := uitest.Find(fyne.CanvasObject(v.Content()), func(f *xwidget.Field) bool { return f.Label == "Minimum nights (optional)" })
+	least := uitest.Find(fyne.CanvasObject(v.Content()), func(f *xwidget.Field) bool { return f.Label == "Shortest stay in nights (optional)" })
 	least.Control.(*xwidget.NumberField).SetText("many")
 	if v.Check() {
 		t.Error("a word passes as a number")

@@ -128,7 +128,7 @@ func TestWords(t *testing.T) {
 		}
 	}
 	terms := listing.Terms(marketplace.RoomFacts{MinNights: 7, MaxNights: 90, NoticeDays: 1, GapDays: 2, Guests: 2})
-	if len(terms) != 4 || terms[0] != "From 7 nights to 90 nights" || terms[1] != "Must be requested at least 1 day in advance" {
+	if len(terms) != 4 || terms[0] != "Stays of 7 to 90 nights" || terms[1] != "Must be requested at least 1 day in advance" {
 		t.Errorf("terms %q", terms)
 	}
 	if got := listing.IncludedLabels(marketplace.IncludesBills | marketplace.IncludesLaundry); len(got) != 2 || got[1] != "Laundry" {
@@ -240,9 +240,9 @@ func TestErasingARoomAndItsHome(t *testing.T) {
 		says   []string
 		note   bool
 	}{
-		"a host erases what the room says": {marketplace.RoleHost, home, "Erase listing details", marketplace.EraseSubject{Subject: room}, []string{"telephone number", "the address, which all rooms of the home share"}, true},
+		"a host erases what the room says": {marketplace.RoleHost, home, "Erase listing details", marketplace.EraseSubject{Subject: room}, []string{"phone number", "the address, because it is used for every room in the home"}, true},
 		"a host erases the address":        {marketplace.RoleHost, home, "Erase address", marketplace.EraseSubject{Subject: home}, []string{"the address of the home, for all of its rooms"}, true},
-		"a coordinator erases the address": {marketplace.RoleCoordinator, home, "Erase address", marketplace.EraseSubject{Subject: home}, []string{"dates, rents and nights"}, false},
+		"a coordinator erases the address": {marketplace.RoleCoordinator, home, "Erase address", marketplace.EraseSubject{Subject: home}, []string{"dates, rents and number of nights"}, false},
 		"a room that is in no home":        {marketplace.RoleLead, marketplace.ID{}, "Erase address", nil, nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -267,7 +267,7 @@ func TestErasingARoomAndItsHome(t *testing.T) {
 			says := func(words string) bool {
 				return uitest.Find(shown.Content, func(x *xwidget.Text) bool { return strings.Contains(x.Content, words) }) != nil
 			}
-			for _, words := range append(tc.says, "It cannot be undone", "What goes, on every computer", "These details will be kept") {
+			for _, words := range append(tc.says, "You cannot undo this", "These details will be erased from each computer", "These details will be kept") {
 				if !says(words) {
 					t.Errorf("it does not say %q", words)
 				}
@@ -279,7 +279,7 @@ func TestErasingARoomAndItsHome(t *testing.T) {
 				return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotAllowed, "Someone else entered these details. Ask a coordinator to erase them.")
 			}
 			shown.Verbs[1].Do()
-			if shown.Closed || done != 0 || !says("Others wrote this.") {
+			if shown.Closed || done != 0 || !says("Someone else entered these details.") {
 				t.Errorf("after a refusal: closed %v, done %d", shown.Closed, done)
 			}
 			d.Do = nil
@@ -303,6 +303,6 @@ func TestARoomInADearerAreaIsNotShownAsABargain(t *testing.T) {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	note, tone := listing.PriceNoteIn(ref, "LS6", "Central London", 16000, 23300)
-	expect.Equal(t, note, "Priced for Central London")
+	expect.Equal(t, note, "Central London cap applies")
 	expect.Equal(t, tone, look.Warning)
 }

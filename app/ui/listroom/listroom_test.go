@@ -134,7 +134,7 @@ func fillHome(t *testing.T, d *uitest.Desk) {
 	t.Helper()
 	fill(t, d, "Address", "4 Invented Lane, Guildford")
 	fill(t, d, "First part", "GU2")
-	fill(t, d, "What is the room part of", field(t, d, "What is the room part of").Control.(*xwidget.Select).Options[0].Value)
+	fill(t, d, "What type of property", field(t, d, "What type of property").Control.(*xwidget.Select).Options[0].Value)
 	uitest.Press(t, d, "Continue")
 }
 
@@ -143,8 +143,8 @@ func fillRoom(t *testing.T, d *uitest.Desk) {
 	fill(t, d, "Title", "Quiet room in Merrow")
 	fill(t, d, "Bed", "double")
 	fill(t, d, "Bathroom", "shared")
-	fill(t, d, "Does the guest", "shared")
-	fill(t, d, "Is it furnished", "yes")
+	fill(t, d, "Will the guest share", "shared")
+	fill(t, d, "Is the room furnished", "yes")
 	fill(t, d, "Features", "lock,wifi,desk")
 	uitest.Press(t, d, "Continue")
 }
@@ -153,7 +153,7 @@ func fillSafety(t *testing.T, d *uitest.Desk) {
 	t.Helper()
 	fill(t, d, "Who at work", "Ward manager, Onslow ward")
 	fill(t, d, "Permission to let", "yes")
-	for _, label := range []string{"Last gas check", "Smoke alarm", "Carbon monoxide", "Last electrical"} {
+	for _, label := range []string{"Last gas check", "Last smoke alarm", "Last carbon monoxide", "Last electrical"} {
 		fill(t, d, label, "1 November 2026")
 	}
 	uitest.Press(t, d, "Continue")
@@ -180,32 +180,32 @@ func TestAHostListsARoomStepByStepAndTheMarketplaceTakesIt(t *testing.T) {
 	fillRoom(t, d)
 	fill(t, d, "Weekly rent", "120")
 	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "£120.00 a week is over the cap for Guildford: £117.71 a week", "List it at £117.71 or less.")
+	uitest.Wants(t, d.Page(), "£120.00 a week is over the rent cap for Guildford. The cap is £117.71 a week", "Enter a rent of £117.71 or less.")
 	if s.(ui.Leaver).Leave() == "" {
 		t.Error("what was filled in could be lost without a question")
 	}
 	fill(t, d, "Weekly rent", "119")
-	uitest.Wants(t, d.Page(), "£119.00 a week is over the cap for Guildford")
+	uitest.Wants(t, d.Page(), "£119.00 a week is over the rent cap for Guildford")
 	fill(t, d, "Weekly rent", "110")
-	if text := uitest.Said(d.Page()); strings.Contains(text, "over the cap for Guildford") {
+	if text := uitest.Said(d.Page()); strings.Contains(text, "over the cap for Guildford") || strings.Contains(text, "over the rent cap for Guildford") {
 		t.Errorf("of a price under the cap it says:\n%s", text)
 	}
-	uitest.Press(t, d, "List at £117.71")
+	uitest.Press(t, d, "Set rent to £117.71")
 	uitest.Press(t, d, "Continue")
-	fill(t, d, "Fewest nights", "7")
-	fill(t, d, "Most nights", "3")
+	fill(t, d, "Minimum nights", "7")
+	fill(t, d, "Maximum nights", "3")
 	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "The most nights are fewer than the fewest.")
-	fill(t, d, "Most nights", "90")
+	uitest.Wants(t, d.Page(), "The maximum number of nights cannot be less than the minimum.")
+	fill(t, d, "Maximum nights", "90")
 	byItself(t, d)
-	fill(t, d, "Nights, at most", "28")
+	fill(t, d, "Longest stay", "28")
 	uitest.Press(t, d, "Continue")
 	fillSafety(t, d)
 	uitest.Press(t, d, "Add a photo")
-	uitest.Wants(t, d.Page(), "1 photo of 8")
-	write(t, d, "What photo 1 shows", "The desk ")
+	uitest.Wants(t, d.Page(), "1 photo added (maximum 8)")
+	write(t, d, "Caption for photo 1", "The desk ")
 	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "Accepted by itself: at once for guests of the host’s organisation, up to 28 nights.", "Your listing is complete.", "£117.71 a week, or £16.82 a night")
+	uitest.Wants(t, d.Page(), "Automatic acceptance is on. Requests are accepted automatically for guests from the host’s organisation, for stays of up to 28 nights.", "The listing is complete.", "£117.71 a week, or £16.82 a night")
 	uitest.Press(t, d, "Publish listing")
 
 	if len(d.Routes) != 1 || d.Routes[0].Page != ui.PageMyRooms || len(f.stored) != 1 {
@@ -241,7 +241,7 @@ func TestWhatIsMissingIsSaidAtItsField(t *testing.T) {
 	start(t, d, market(), ui.To(ui.PageListRoom))
 	fill(t, d, "First part", "ZZ99")
 	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "There is a problem", "Enter the address so that guests can find the room.", "There is no postcode that begins with ZZ99.", "Choose the rental area")
+	uitest.Wants(t, d.Page(), "There is a problem", "Enter the address so that guests can find the room.", "No postcode starts with ZZ99.", "Select the rental area")
 	expect.Len(t, d.Done, 0)
 }
 
@@ -271,7 +271,7 @@ func TestEnterGoesOn(t *testing.T) {
 	start(t, d, market(), ui.To(ui.PageListRoom))
 	fill(t, d, "Address", "4 Invented Lane")
 	fill(t, d, "First part", "GU2")
-	fill(t, d, "What is the room part of", "main-home")
+	fill(t, d, "What type of property", "main-home")
 	for _, label := range []string{"Maximum number", "Title"} {
 		field(t, d, label).Control.FocusTarget().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	}
@@ -301,9 +301,9 @@ func TestALiveRoomNeedsEverything(t *testing.T) {
 	for range 4 {
 		uitest.Press(t, d, "Continue")
 	}
-	uitest.Wants(t, d.Page(), "the room still needs 5 things", "The date of the last gas check")
+	uitest.Wants(t, d.Page(), "You need to answer 5 more questions before", "The date of the last gas check")
 	uitest.Press(t, d, "Publish listing")
-	uitest.Wants(t, d.Page(), "Enter person person who vouches for the host", "Enter this date before you publish the listing.")
+	uitest.Wants(t, d.Page(), "Enter the name of someone who can confirm the host’s identity.", "Enter this date before you publish the listing.")
 	expect.Len(t, d.Done, 0)
 }
 
@@ -352,13 +352,13 @@ func TestWhatARoomAcceptsByItselfIsChanged(t *testing.T) {
 	to := ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", "rules")
 	d := host(t)
 	start(t, d, f, to)
-	fill(t, d, "Nights, at least", "40")
-	fill(t, d, "Nights, at most", "7")
+	fill(t, d, "Shortest stay", "40")
+	fill(t, d, "Longest stay", "7")
 	uitest.Press(t, d, "Save changes")
-	uitest.Wants(t, d.Page(), "The most nights are fewer than the fewest.")
+	uitest.Wants(t, d.Page(), "The maximum number of nights cannot be less than the minimum.")
 	expect.Len(t, d.Done, 0)
-	fill(t, d, "Nights, at least", "7")
-	fill(t, d, "Nights, at most", "40")
+	fill(t, d, "Shortest stay", "7")
+	fill(t, d, "Longest stay", "40")
 	uitest.Press(t, d, "Save changes")
 	want := marketplace.SetInstantRules{Room: marketplace.ID{7}, RoomRules: marketplace.RoomRules{On: true, NoticeDays: 14, MinNights: 7, MaxNights: 40}}
 	expect.Len(t, d.Done, 1)
@@ -399,7 +399,7 @@ func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
 			p, ok := c.(marketplace.ChangeRoom)
 			return ok && p.Words.Title == "Sunny room" && p.Words.Description == "Up the stairs." && p.Contact == nil && p.Safety == nil
 		}},
-		{"a date", "safety", "Smoke alarm", "20 November 2026", func(c marketplace.Command) bool {
+		{"a date", "safety", "Last smoke alarm", "20 November 2026", func(c marketplace.Command) bool {
 			p, ok := c.(marketplace.ChangeRoom)
 			return ok && p.Contact == nil && p.Safety.SmokeAlarm == marketplace.NewDate(2026, 11, 20) && p.Safety.VouchedBy == "Ward manager"
 		}},
@@ -426,7 +426,7 @@ func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
 func TestPhotosAreReordered(t *testing.T) {
 	d := host(t)
 	start(t, d, withRoom(), ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", "photos"))
-	uitest.Find(d.Window().Content(), func(b *xwidget.Button) bool { return b.Hint == "Move photo 3 forward" }).Tapped(nil)
+	uitest.Find(d.Window().Content(), func(b *xwidget.Button) bool { return b.Hint == "Move photo 3 earlier in the list" }).Tapped(nil)
 	uitest.Find(d.Window().Content(), func(b *xwidget.Button) bool { return b.Hint == "Remove photo 1" }).Tapped(nil)
 	uitest.Press(t, d, "Save changes")
 	expect.Len(t, d.Done, 2)
@@ -440,7 +440,7 @@ func TestACaptionIsWrittenOverWithoutAnotherPhoto(t *testing.T) {
 	d, f := host(t), withRoom()
 	f.room.Captions = []string{"The bed", "", "The window"}
 	start(t, d, f, ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", "photos"))
-	write(t, d, "What photo 2 shows", "The desk")
+	write(t, d, "Caption for photo 2", "The desk")
 	uitest.Press(t, d, "Save changes")
 	expect.Len(t, d.Done, 2)
 	want := []marketplace.Command{
@@ -502,7 +502,7 @@ func TestAFileThatIsNoPhotoIsNamed(t *testing.T) {
 	start(t, d, market(), ui.To(ui.PageListRoom).Set("step", "photos"))
 	uitest.Press(t, d, "Add a photo")
 	b := uitest.Find(d.Window().Content(), func(b *xwidget.Banner) bool {
-		return strings.HasPrefix(b.Message, "letter.jpg: This file is not a photo")
+		return strings.HasPrefix(b.Message, "letter.jpg: Settle cannot open this type of file. Choose a JPEG, PNG or WebP photo.")
 	})
 	if b == nil {
 		t.Errorf("it says\n%s", uitest.Said(d.Page()))
@@ -573,12 +573,12 @@ func TestALeadListsARoomOfTheOrganisation(t *testing.T) {
 	fill(t, d, "Bed", "single")
 	fill(t, d, "Bathroom", "private")
 	fill(t, d, "Is any space", "shared")
-	fill(t, d, "Is it furnished", "yes")
+	fill(t, d, "Is the room furnished", "yes")
 	uitest.Press(t, d, "Continue")
 	fill(t, d, "Weekly rent", "110")
 	uitest.Press(t, d, "Continue")
 	uitest.Press(t, d, "Continue")
-	for _, label := range []string{"Last gas check", "Smoke alarm", "Carbon monoxide", "Last electrical"} {
+	for _, label := range []string{"Last gas check", "Last smoke alarm", "Last carbon monoxide", "Last electrical"} {
 		fill(t, d, label, "1 November 2026")
 	}
 	uitest.Press(t, d, "Continue")

@@ -54,7 +54,7 @@ func TestTheCalendarIsHandedOn(t *testing.T) {
 	for _, o := range choose.Options {
 		labels = append(labels, o.Label+", "+o.Note)
 	}
-	if got, want := strings.Join(labels, "; "), "Your other computer, Last seen 2 hours ago, takes part since 21 November 2026; Royal Surrey’s always-on computer, Seen just now, takes part since 21 November 2026"; got != want {
+	if got, want := strings.Join(labels, "; "), "Your other computer, Last connected 2 hours ago · Joined on 21 November 2026; Royal Surrey’s always-on computer, Last connected a moment ago · Joined on 21 November 2026"; got != want {
 		t.Fatalf("it can go to %q, want %q", got, want)
 	}
 	verb(d, 1)
@@ -79,7 +79,7 @@ func TestACalendarElsewhereSaysWhereAndWhatToDo(t *testing.T) {
 	f.detail.Keeper = marketplace.DeviceID{3}
 	f.detail.KeptBy = marketplace.KeeperRow{Device: marketplace.DeviceID{3}, AlwaysOn: true, OrgName: "Royal Surrey", Seen: hour(7)}
 	d := start(t, f, single)
-	uitest.Wants(t, d.Page(), "This room’s calendar is managed by Royal Surrey’s always-on computer. Last seen 2 hours ago.")
+	uitest.Wants(t, d.Page(), "This room’s calendar is managed by Royal Surrey’s always-on computer. Last connected 2 hours ago.")
 	uitest.Lacks(t, d.Page(), "Transfer calendar", "Take over calendar")
 
 	f.detail.KeptBy.Revoked = true
@@ -87,11 +87,11 @@ func TestACalendarElsewhereSaysWhereAndWhatToDo(t *testing.T) {
 	uitest.Press(t, d, "Take over calendar")
 	expect.Len(t, d.Done, 1)
 	expect.Equal[any](t, d.Done[0], marketplace.TakeKeeper{Room: marketplace.ID{7}})
-	expect.Contains(t, d.Asked[0].Body, "both sides see a conflict")
+	expect.Contains(t, d.Asked[0].Body, "the host and the lead will see a double booking")
 	host := uitest.New(t)
 	host.Person.Roles = marketplace.RoleHost
 	host.Put(myrooms.New(host, f, single))
-	uitest.Wants(t, host.Page(), "Ask a registrar to have another one keep the calendar.")
+	uitest.Wants(t, host.Page(), "Ask your Settle registrar (who manages access) to transfer the calendar to another computer.")
 	uitest.Lacks(t, host.Page(), "Take over calendar")
 }
 
@@ -103,12 +103,12 @@ func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	number := func(label string) *xwidget.NumberField {
 		return inDialog(d, func(f *xwidget.Field) bool { return f.Label == label }).Control.(*xwidget.NumberField)
 	}
-	number("Minimum nights (optional)").SetText("28")
-	number("Maximum nights (optional)").SetText("7")
+	number("Shortest stay in nights (optional)").SetText("28")
+	number("Longest stay in nights (optional)").SetText("7")
 	verb(d, 1)
 	expect.Len(t, d.Done, 0)
-	number("Minimum nights (optional)").SetText("7")
-	number("Maximum nights (optional)").SetText("28")
+	number("Shortest stay in nights (optional)").SetText("7")
+	number("Longest stay in nights (optional)").SetText("28")
 	number("Days of notice (optional)").SetText("14")
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Invalid, "Notice is from 0 to 366 days.").On("notice")
@@ -126,7 +126,7 @@ func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	f := kept()
 	f.detail.Instant.RoomRules = want.RoomRules
 	d = start(t, f, single)
-	uitest.Wants(t, d.Page(), "Requests are accepted automatically for guests from the host’s organisation, 7 to 28 nights, 14 days of notice.")
+	uitest.Wants(t, d.Page(), "Requests are accepted automatically for guests from the host’s organisation, for stays of 7 to 28 nights, if requested at least 14 days in advance.")
 	uitest.Press(t, d, "Change rules")
 	inDialog(d, func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
 	verb(d, 1)
@@ -138,8 +138,8 @@ func TestARequestThatTheHostAnsweredWaitsForTheCalendar(t *testing.T) {
 	f := kept()
 	f.turns = map[marketplace.ID]marketplace.Turn{{50}: {For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{AlwaysOn: true, OrgName: "Royal Surrey", Seen: hour(7)}}}
 	d := start(t, f, all)
-	uitest.Wants(t, d.Page(), "Waiting for the room’s calendar to update to update to update", "You do not need to do anything else. Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago.")
-	uitest.Lacks(t, d.Page(), "1 request waits for your answer.", "Decline")
+	uitest.Wants(t, d.Page(), "Requests that do not need an answer", "Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago. You do not need to do anything else.")
+	uitest.Lacks(t, d.Page(), "1 request is waiting for your answer.", "Decline")
 	uitest.Press(t, d, "View booking")
 	if d.Routes[0].ID != (marketplace.ID{50}) {
 		t.Errorf("went to %v", d.Routes)

@@ -34,7 +34,7 @@ func start(t *testing.T, f *fake, r ui.Route) *uitest.Desk {
 func TestAHostSeesRoomsAndWhatTheyLack(t *testing.T) {
 	d := start(t, busy(), all)
 	uitest.Wants(t, d.Page(), "1 request is waiting for your answer.", "£110.00 a week · GU1, Guildford", "The next guest arrives on 7 December 2026.", "Over the cap",
-		"The cap is now £117.71 a week.", "has not been confirmed for 6 months", "Rent not set")
+		"The rent cap is now £117.71 a week.", "nobody has confirmed it is available in the last 6 months", "Rent not set")
 	uitest.Press(t, d, "Change rent")
 	if want := ui.ToID(ui.PageListRoom, marketplace.ID{8}).Set("step", "price"); d.Routes[0] != want {
 		t.Errorf("went to %v", d.Routes)
@@ -51,7 +51,7 @@ func TestARequestIsAccepted(t *testing.T) {
 	for name, r := range map[string]ui.Route{"among all rooms": all, "in its room": single} {
 		t.Run(name, func(t *testing.T) {
 			d := start(t, busy(), r)
-			uitest.Wants(t, d.Page(), "Amara Osei asks for", "7 December 2026 to 4 January 2027, 28 nights", "£440.00 in all", "Ashford and St Peter’s")
+			uitest.Wants(t, d.Page(), "Request for Amara Osei", "7 December 2026 to 4 January 2027, 28 nights", "£440.00 in total", "Ashford and St Peter’s")
 			uitest.Press(t, d, "Accept")
 			expect.Len(t, d.Asked, 1)
 			expect.Len(t, d.Done, 1)
@@ -107,7 +107,7 @@ func TestManyRoomsAreOneSearchableTableWithTrueCounts(t *testing.T) {
 		})
 	}
 	d := start(t, f, all)
-	uitest.Wants(t, d.Page(), "34 rooms that you manage", "Incomplete 30", "No address 12", "Over the cap 1")
+	uitest.Wants(t, d.Page(), "You manage 34 rooms", "Incomplete 30", "No address 12", "Over the cap 1")
 	grid := uitest.Find(d.Window().Content(), func(*xwidget.Grid) bool { return true })
 	expect.Equal(t, grid.Len(), 34)
 	search := uitest.Find(d.Window().Content(), func(f *xwidget.TextField) bool { return strings.HasPrefix(f.Placeholder, "Reference") })
@@ -204,7 +204,7 @@ func TestAChoiceOutlivesAReload(t *testing.T) {
 
 func TestThePriceIsSetUnderTheCap(t *testing.T) {
 	d := start(t, busy(), single)
-	uitest.Press(t, d, "Use the cap, £117.71")
+	uitest.Press(t, d, "Set rent to the cap (£117.71)")
 	uitest.Press(t, d, "Save rent")
 	expect.Len(t, d.Done, 1)
 	expect.Equal[any](t, d.Done[0], marketplace.PriceRoom{Room: marketplace.ID{7}, Week: 117_71})
@@ -213,7 +213,7 @@ func TestThePriceIsSetUnderTheCap(t *testing.T) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.OverCap, "£120.00 a week is over the cap for Guildford.").On("rent")
 	}
 	uitest.Find(d.Window().Content(), func(*xwidget.MoneyField) bool { return true }).SetText("120")
-	uitest.Press(t, d, "Use the cap, £117.71")
+	uitest.Press(t, d, "Set rent to the cap (£117.71)")
 	uitest.Find(d.Window().Content(), func(*xwidget.MoneyField) bool { return true }).SetText("120")
 	uitest.Press(t, d, "Save rent")
 	if f := uitest.Find(d.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Weekly rent" }); !strings.Contains(f.Error, "over the cap") {
@@ -252,8 +252,8 @@ func TestSomebodyElsesRoomIsNotChangedHere(t *testing.T) {
 
 func TestTheTaxYearSaysWhenTheLimitIsPassed(t *testing.T) {
 	d := start(t, busy(), taxes)
-	uitest.Wants(t, d.Page(), "Earned so far £2,640.00", "Expected in the year £4,180.00", "Above the limit £430.00", "Based on current bookings, you will go over your limit of £3,750.00 on 12 February 2027.",
-		"HS223", "This is not tax advice.", "somebody else also has income", "It taxes your whole profit", "tell HMRC by 31 January 2029", "council tax", "capital gains tax")
+	uitest.Wants(t, d.Page(), "Earned so far £2,640.00", "Expected for the year £4,180.00", "Over the limit £430.00", "Based on current bookings, you will go over your limit of £3,750.00 on 12 February 2027.",
+		"HS223", "This is not tax advice.", "somebody else also has income", "You pay tax on your whole profit", "tell HMRC by 31 January 2029", "council tax", "Capital Gains Tax")
 	grid := uitest.Find(d.Window().Content(), func(*xwidget.Grid) bool { return true })
 	grid.OnActivated(1)
 	if d.Routes[0] != ui.ToID(ui.PageBooking, marketplace.ID{52}) {
@@ -262,7 +262,7 @@ func TestTheTaxYearSaysWhenTheLimitIsPassed(t *testing.T) {
 	year := uitest.Find(d.Window().Content(), func(*xwidget.Select) bool { return true })
 	year.SetValue("2025-26")
 	year.OnChanged(xwidget.Option{Value: "2025-26"})
-	uitest.Wants(t, d.Page(), "Earned so far £210.00", "Left under the limit £7,290.00", "you stay within your limit")
+	uitest.Wants(t, d.Page(), "Earned so far £210.00", "Tax-free amount left £7,290.00", "you will stay within your limit")
 	if d.Noted[0].Get("year") != "2025-26" {
 		t.Errorf("noted %v", d.Noted)
 	}

@@ -105,7 +105,7 @@ func TestNightsShowsTheWholeTheMonthsAndTheTable(t *testing.T) {
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "nights", nights.New(desk, &data{}, ui.To(ui.PageNights)))
 	uitest.Shot(t, desk, "nights-orgs", nights.New(desk, &data{}, ui.To(ui.PageNights).Set("by", "host_org")))
-	for _, want := range []string{"1,480", "320", "1,480 nights slept by 61 people, 320 more planned"} {
+	for _, want := range []string{"1,480", "320", "1,480 nights of accommodation provided for 61 people, with 320 more planned"} {
 		if !says(desk, want) {
 			t.Errorf("it does not say %q", want)
 		}
@@ -125,7 +125,7 @@ func TestAFigureOpensToItsStaysAndAStayToItsBooking(t *testing.T) {
 	if len(desk.Sheets) != 1 {
 		t.Fatal("no sheet was shown")
 	}
-	const sum = "1 stay: 28 nights slept for £440.00, £80.00 saved"
+	const sum = "1 stay: 28 nights provided (£440.00 in rent, £80.00 saved compared with average rent)"
 	if uitest.Find(desk.Sheets[0].Content, func(x *xwidget.Text) bool { return strings.HasPrefix(x.Content, sum) }) == nil {
 		t.Errorf("the sheet does not say %q", sum)
 	}
@@ -180,7 +180,7 @@ func TestAnExportSaysWhatItCovers(t *testing.T) {
 		uitest.Press(t, desk, "Export")
 		desk.Dialogs[0].Verbs[0].Do()
 		got, err := os.ReadFile(desk.Pick)
-		if want := period + ", hosts of Royal Surrey"; !strings.Contains(string(got), want) {
+		if want := period + ", hosts from Royal Surrey"; !strings.Contains(string(got), want) {
 			t.Errorf("%s: the report does not say %q (%v)", button, want, err)
 		}
 	}

@@ -78,19 +78,19 @@ func sheetOf(t *testing.T, d *uitest.Desk, f *fake, row int) fyne.CanvasObject {
 func TestAPersonsComputersSayWhenTheyWereSeen(t *testing.T) {
 	d := uitest.New(t)
 	mine := sheet(t, d, 5)
-	uitest.Wants(t, mine, "This computer", "Takes part since 2 November 2026", "Last seen 2 hours ago", "Takes part since 3 November 2026. Always on")
+	uitest.Wants(t, mine, "This computer", "Joined on 2 November 2026", "Last connected 2 hours ago", "Joined on 3 November 2026. Always on")
 	if n := removable(mine); n != 1 {
 		t.Errorf("%d of them can be removed from here", n)
 	}
 	gone := sheet(t, d, 4)
-	uitest.Wants(t, gone, "Removed", "Took part from 2 November 2026")
+	uitest.Wants(t, gone, "Removed", "Joined on 2 November 2026")
 	if n := removable(gone); n != 0 {
 		t.Errorf("%d of those that are removed can be removed", n)
 	}
 
 	lead := uitest.New(t)
 	lead.Person.Roles = marketplace.RoleLead
-	uitest.Wants(t, sheet(t, lead, 5), "Remove", "invites another computer of yours", "Erase personal details")
+	uitest.Wants(t, sheet(t, lead, 5), "Remove", "To change your roles or add another computer, ask", "Erase personal details")
 	uitest.Lacks(t, sheet(t, lead, 0), "Remove", "Erase personal details", "Change roles")
 }
 
@@ -110,8 +110,8 @@ func TestAComputerIsRemovedWithWhatThatMeans(t *testing.T) {
 	if !d.Sheets[0].Closed || d.Dialogs[0].Title != "Remove Amara Obi’s computer?" {
 		t.Fatalf("closed %t, then %q", d.Sheets[0].Closed, d.Dialogs[0].Title)
 	}
-	uitest.Wants(t, d.Dialogs[0].Content, "Guests whom it accepted keep their nights.")
-	uitest.Lacks(t, d.Dialogs[0].Content, "calendar of", "When was it lost or stolen?")
+	uitest.Wants(t, d.Dialogs[0].Content, "Bookings that have already been accepted will not be affected.")
+	uitest.Lacks(t, d.Dialogs[0].Content, "The computer you are removing manages", "When was it lost or stolen?")
 	say(d)
 	expect.Equal[any](t, d.Done[0], marketplace.RevokeDevice{Device: marketplace.DeviceID{7, 0}})
 	if !d.Dialogs[0].Closed {
@@ -128,7 +128,7 @@ func TestWhatAStolenComputerWroteDoesNotCount(t *testing.T) {
 	day := at[*xwidget.DateField](t, d, "When was it lost or stolen?")
 	day.SetText("31 2 2026")
 	say(d)
-	uitest.Wants(t, d.Dialogs[0].Content, "Enter a date that exists")
+	uitest.Wants(t, d.Dialogs[0].Content, "Enter a real date.")
 	expect.Len(t, d.Done, 0)
 	day.SetValue(time.Date(2026, 11, 17, 0, 0, 0, 0, time.UTC))
 	say(d)
@@ -144,7 +144,7 @@ func TestTheCalendarsOfALostComputerAreTakenOver(t *testing.T) {
 	f.kept = []marketplace.RoomRow{{Room: id(50)}, {Room: id(51)}}
 	d := uitest.New(t)
 	press(t, sheetOf(t, d, f, 0), "Remove")
-	uitest.Wants(t, d.Dialogs[0].Content, "It keeps the calendar of 2 rooms.", "both sides see a conflict with other rooms")
+	uitest.Wants(t, d.Dialogs[0].Content, "The computer you are removing manages the calendar for 2 rooms.", "show the host and lead a double booking and suggest other rooms")
 	say(d)
 	want := marketplace.Batch{Commands: []marketplace.Command{
 		marketplace.RevokeDevice{Device: marketplace.DeviceID{7, 0}}, marketplace.TakeKeeper{Room: id(50)}, marketplace.TakeKeeper{Room: id(51)},
@@ -153,7 +153,7 @@ func TestTheCalendarsOfALostComputerAreTakenOver(t *testing.T) {
 	coordinator := uitest.New(t)
 	coordinator.Person.Roles = marketplace.RoleCoordinator
 	press(t, sheetOf(t, coordinator, f, 0), "Remove")
-	uitest.Wants(t, coordinator.Dialogs[0].Content, "until a registrar has another computer keep it")
+	uitest.Wants(t, coordinator.Dialogs[0].Content, "until another computer takes over. Ask your Settle registrar")
 	say(coordinator)
 	_, ok := coordinator.Done[0].(marketplace.RevokeDevice)
 	expect.Equal(t, ok, true)
@@ -162,7 +162,7 @@ func TestTheCalendarsOfALostComputerAreTakenOver(t *testing.T) {
 func TestDetailsAreErased(t *testing.T) {
 	d := uitest.New(t)
 	press(t, sheet(t, d, 0), "Erase personal details")
-	uitest.Wants(t, d.Dialogs[0].Content, "It cannot be undone", "What goes, on every computer", "These details will be kept", "Amara Obi’s name, address, telephone number and email")
+	uitest.Wants(t, d.Dialogs[0].Content, "You cannot undo this", "These details will be erased from each computer", "These details will be kept", "Amara Obi’s name, address, phone number and email address")
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotFound, "There are no details to erase.")
 	}

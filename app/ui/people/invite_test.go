@@ -37,11 +37,11 @@ func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
 	expect.Len(t, f.asked, 1)
 	expect.Equal(t, f.asked[0], marketplace.InvitePerson{Name: " Grace Okoro ", Org: "RA2", Roles: marketplace.RoleLead, Until: until})
 	expect.Len(t, f.at, 2)
-	if !d.Dialogs[0].Closed || len(d.Dialogs) != 2 || d.Dialogs[1].Title != "The invitation for Grace Okoro" {
+	if !d.Dialogs[0].Closed || len(d.Dialogs) != 2 || d.Dialogs[1].Title != "Invitation for Grace Okoro" {
 		t.Fatalf("closed %t, %d dialogs", d.Dialogs[0].Closed, len(d.Dialogs))
 	}
 	shown := d.Dialogs[1].Content
-	uitest.Wants(t, shown, "This invitation can only be used once, and is valid until 5 December 2026.", "SETT LE1A BCDE")
+	uitest.Wants(t, shown, "The invitation can only be used once, and is valid until 5 December 2026.", "SETT LE1A BCDE")
 	find[*xwidget.QRCode](t, shown)
 	press(t, shown, "Copy the code")
 	if got := fyne.CurrentApp().Clipboard().Content(); !strings.HasPrefix(got, "SETT LE1A") {
@@ -52,9 +52,9 @@ func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
 	uitest.Wants(t, shown, "Saved to /invented/stick/Grace.txt")
 	f.unwritten = marketplace.Errorf(marketplace.Refused, "You do not have permission to save in that folder. Choose another folder.")
 	press(t, shown, "Save as a file")
-	uitest.Wants(t, shown, "You may not write there.")
+	uitest.Wants(t, shown, "You do not have permission to save in that folder.")
 	press(t, shown, "Save a transfer file")
-	uitest.Wants(t, shown, "You may not write there.")
+	uitest.Wants(t, shown, "You do not have permission to save in that folder.")
 	f.unwritten, d.Pick = nil, "/invented/stick/Grace.bundle"
 	press(t, shown, "Save a transfer file")
 	uitest.Wants(t, shown, "Saved 7 changes in Grace.bundle.")
@@ -76,7 +76,7 @@ func TestAnotherComputerOfSomebodyIsInvited(t *testing.T) {
 	expect.Len(t, f.asked, 1)
 	expect.Equal(t, f.asked[0], marketplace.InvitePerson{Person: id(1)})
 	expect.Len(t, f.at, 0)
-	uitest.Wants(t, d.Dialogs[1].Content, "The invitation has no address", "This invitation can only be used once.")
+	uitest.Wants(t, d.Dialogs[1].Content, "This invitation does not include a network address", "The invitation can only be used once.")
 }
 
 func TestInvitationsSayWhatToDo(t *testing.T) {
@@ -88,14 +88,14 @@ func TestInvitationsSayWhatToDo(t *testing.T) {
 	uitest.Lacks(t, page, "Jane Mercer")
 	grid := find[*xwidget.Grid](t, page)
 	grid.OnActivated(0)
-	uitest.Wants(t, d.Sheets[0].Content, "neither takes part", "Joined on 20 November 2026, 10:00", "Last seen 1 hour ago")
+	uitest.Wants(t, d.Sheets[0].Content, "neither has joined", "Joined on 20 November 2026, 10:00", "Last connected 1 hour ago")
 	press(t, d.Sheets[0].Content, "Select")
 	expect.Equal[any](t, d.Done[0], marketplace.ChooseInvitee{Device: marketplace.DeviceID{40}})
 	expect.Equal(t, d.Sheets[0].Closed, true)
 	grid.OnActivated(1)
-	uitest.Wants(t, d.Sheets[1].Content, "Settle keeps no copy of its code.")
+	uitest.Wants(t, d.Sheets[1].Content, "Settle does not keep a copy of the invitation code.")
 	grid.OnActivated(3)
-	uitest.Wants(t, d.Sheets[2].Content, "It ran out on 12 November 2026")
+	uitest.Wants(t, d.Sheets[2].Content, "This invitation expired on 12 November 2026")
 	press(t, d.Sheets[2].Content, "Invite again")
 	say(d)
 	expect.Len(t, f.asked, 1)
@@ -130,7 +130,7 @@ func TestAnInvitationIsWithdrawn(t *testing.T) {
 			asks := &d.Dialogs[0]
 			expect.Equal(t, asks.Title, test.title)
 			expect.Len(t, d.Done, 0)
-			uitest.Wants(t, asks.Content, "It cannot be undone, but you can invite again.")
+			uitest.Wants(t, asks.Content, "You cannot undo this, but you can send a new invitation.")
 			if test.refused != "" {
 				d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 					return marketplace.Receipt{}, marketplace.Errorf(marketplace.Refused, "%s", test.refused)
@@ -157,10 +157,10 @@ func TestAWithdrawnInvitationThatSomebodyUsedIsListed(t *testing.T) {
 	withdrawn.Uses = []marketplace.DeviceID{{40}}
 	f.invited = []marketplace.InvitationRow{withdrawn, unused}
 	d, _ := open(t, f, ui.To(ui.PagePeople).Set("view", "invitations"))
-	uitest.Wants(t, d.Page(), "1 invitation was used although withdrawn", "Grace Okoro", "Withdrawn")
+	uitest.Wants(t, d.Page(), "1 invitation was used after being withdrawn", "Grace Okoro", "Withdrawn")
 	uitest.Lacks(t, d.Page(), "Zoe Cole")
 	find[*xwidget.Grid](t, d.Window().Content()).OnActivated(0)
-	uitest.Wants(t, d.Sheets[0].Content, "It was withdrawn", "Joined on 20 November 2026, 10:00")
+	uitest.Wants(t, d.Sheets[0].Content, "used this invitation after it was withdrawn", "Joined on 20 November 2026, 10:00")
 	press(t, d.Sheets[0].Content, "Allow to join")
 	expect.Equal[any](t, d.Done[0], marketplace.ChooseInvitee{Device: marketplace.DeviceID{40}})
 }
@@ -172,18 +172,18 @@ func TestAUsedInvitationThatSomebodyTriedAgainIsListed(t *testing.T) {
 		tries []marketplace.InvitationTry
 		says  string
 	}{
-		{"by one", one, "on 20 November 2026, 10:00 another computer tried to use it again from 192.0.2.7."},
-		{"by several", append(one, marketplace.InvitationTry{Device: marketplace.DeviceID{51}, At: moment(19, 10)}), "2 other computers tried to use it again, the last on 20 November 2026, 10:00 from 192.0.2.7."},
-		{"from nowhere that is known", []marketplace.InvitationTry{{At: moment(20, 10)}}, "tried to use it again. That one"},
+		{"by one", one, "On 20 November 2026, 10:00, another computer tried to use it from 192.0.2.7."},
+		{"by several", append(one, marketplace.InvitationTry{Device: marketplace.DeviceID{51}, At: moment(19, 10)}), "2 other computers have since tried to use it. The last attempt was on 20 November 2026, 10:00 from 192.0.2.7."},
+		{"from nowhere that is known", []marketplace.InvitationTry{{At: moment(20, 10)}}, "tried to use it. That computer"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			f := invited()
 			f.invited = f.invited[:1]
 			f.invited[0].Again = test.tries
 			d, _ := open(t, f, ui.To(ui.PagePeople).Set("view", "invitations"))
-			uitest.Wants(t, d.Page(), "1 used invitation was tried again", "Jane Mercer", "Somebody tried it again")
+			uitest.Wants(t, d.Page(), "1 invitation was tried again after being used", "Jane Mercer", "Check who tried to reuse it")
 			find[*xwidget.Grid](t, d.Window().Content()).OnActivated(0)
-			uitest.Wants(t, d.Sheets[0].Content, test.says, "Ask Jane Mercer whether that was them", "Invite again")
+			uitest.Wants(t, d.Sheets[0].Content, test.says, "Ask Jane Mercer whether they tried to join again", "Invite again")
 		})
 	}
 }

@@ -323,8 +323,8 @@ func TestARegistrarChangesPeopleButNoOrganisations(t *testing.T) {
 func TestOrganisationsStandWithThoseThatFollowedThem(t *testing.T) {
 	d, _ := open(t, market(), orgs())
 	page := d.Window().Content()
-	uitest.Wants(t, page, "5 organisations in this system", "Ended on 31 March 2026", "then NHS Surrey and Sussex Integrated Care Board", "Since 1 April 2026", "Until 31 March 2027",
-		"From 1 January 2027", "Open", "Integrated care board", "University")
+	uitest.Wants(t, page, "5 organisations in this system", "Closed on 31 March 2026", "Replaced by NHS Surrey and Sussex Integrated Care Board", "Open since 1 April 2026", "Closes on 31 March 2027",
+		"Opens on 1 January 2027", "Open", "Integrated care board", "University")
 	uitest.Lacks(t, page, "All roles")
 	text := find[*xwidget.TextField](t, page)
 	d.Window().Canvas().Focus(text.FocusTarget())
@@ -356,9 +356,9 @@ func TestAnOrganisationIsRecordedAndAmended(t *testing.T) {
 	}
 	at[*xwidget.DateField](t, d, "Opening date").SetText("31 2 2026")
 	say(d)
-	uitest.Wants(t, d.Dialogs[1].Content, "Enter a date that exists")
+	uitest.Wants(t, d.Dialogs[1].Content, "Enter a real date.")
 	at[*xwidget.DateField](t, d, "Opening date").SetText("")
-	at[*xwidget.TextField](t, d, "Followed by").SetText("s9b9j, ra2")
+	at[*xwidget.TextField](t, d, "Replaced by").SetText("s9b9j, ra2")
 	say(d)
 	want := marketplace.RecordOrganisation{Code: "RTP", Name: "Surrey and Sussex Healthcare NHS Trust", Type: marketplace.OrgTrust, ValidTo: date(2027, 3, 31), Successors: []string{"S9B9J", "RA2"}}
 	expect.Equal[any](t, d.Done[1], want)

@@ -16,7 +16,7 @@ func TestWhoKeepsTheCalendar(t *testing.T) {
 	m := quietRoom()
 	m.room.Mine = false
 	m.room.KeptBy = marketplace.KeeperRow{Hosts: true}
-	const kept = "This room’s calendar is managed by the host’s computer. Not heard of here yet."
+	const kept = "This room’s calendar is managed by the host’s computer. Has not connected yet."
 	_, _, page := open(t, m, route, as(marketplace.RoleLead))
 	uitest.Lacks(t, page, kept)
 	d, s, page := open(t, m, route, as(marketplace.RoleRegistrar))
@@ -27,15 +27,15 @@ func TestWhoKeepsTheCalendar(t *testing.T) {
 	expect.Equal(t, d.Asked[0].Verb, "Take over calendar")
 	m.room.KeptBy.Revoked = true
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, page, "nobody can be accepted until another one keeps the calendar")
+	uitest.Wants(t, page, "Requests cannot be accepted until another computer takes over")
 	m.room.KeptBy = marketplace.KeeperRow{Here: true}
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, page, "kept by this computer.")
+	uitest.Wants(t, page, "managed by this computer.")
 	uitest.Lacks(t, page, "Take over calendar")
 
 	m.room.Mine = true
 	_, _, page = open(t, m, route, as(marketplace.RoleHost))
-	uitest.Wants(t, page, "kept by this computer.")
+	uitest.Wants(t, page, "managed by this computer.")
 }
 
 func TestThePageSaysWhatTheRoomAcceptsByItself(t *testing.T) {
@@ -44,5 +44,5 @@ func TestThePageSaysWhatTheRoomAcceptsByItself(t *testing.T) {
 	uitest.Lacks(t, page, "Automatic acceptance")
 	m.room.Instant.RoomRules = marketplace.RoomRules{On: true, For: marketplace.InstantAny, MaxNights: 28}
 	_, _, page = open(t, m, route)
-	uitest.Wants(t, page, "Automatic acceptance", "Requests are accepted automatically for guests from any organisation, up to 28 nights.")
+	uitest.Wants(t, page, "Automatic acceptance", "Requests are accepted automatically for guests from any organisation, for stays of up to 28 nights.")
 }

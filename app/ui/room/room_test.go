@@ -32,11 +32,11 @@ func TestThePageSaysWhatTheRoomIs(t *testing.T) {
 	_, _, page := open(t, quietRoom(), route)
 	uitest.Wants(t, page, "Quiet double room near the hospital", "£96.00 a week, £192.00 for 14 nights. About 1 km from Royal Surrey County Hospital. GU2, Guildford.",
 		"or £13.71 a night", "7 December 2026 to 21 December 2026", "£192.00 for 14 nights", "Available on these nights",
-		"Another request for some of them waits", "£21.71 a week under the cap for Guildford", "The cap is 90 % of an estimated average",
-		"30 in 100 rents lay below that allowance, £115.07 a week", "Lock on the door", "Double bed",
-		"2 adults, who speak English and", "Bills, council tax and internet", "From 7 nights to 90 nights", "No smoking in the house.",
-		"Excluded occupier", "reasonable notice", "Right to rent", "9 November 2026", "The host checks each adult", "Amara Obi", "Royal Surrey NHS Foundation Trust",
-		"The address and the phone number are shown", "Suspend this room")
+		"Someone else has requested some of these nights", "£21.71 a week under the cap for Guildford", "The cap is 90 % of an estimated average",
+		"30% of rents in the area were below the Local Housing Allowance of £115.07 a week", "Lock on the door", "Double bed",
+		"2 adults, who speak English and", "Bills, council tax and internet", "Stays of 7 to 90 nights", "No smoking in the house.",
+		"Excluded occupier", "reasonable notice", "Right to rent", "9 November 2026", "The host must check every adult", "Amara Obi", "Royal Surrey NHS Foundation Trust",
+		"You can see the address and phone number once a booking is confirmed.", "Suspend this room")
 	uitest.Lacks(t, page, "Edit listing", "Incomplete listing")
 }
 
@@ -46,14 +46,14 @@ func TestRoomsThatCannotBeAskedFor(t *testing.T) {
 		is   func(*marketplace.RoomDetail)
 		want string
 	}{
-		{"paused", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomPaused }, "The host has paused this room."},
-		{"lapsed", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomLapsed }, "has not confirmed this room for six months"},
+		{"paused", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomPaused }, "The host has paused this listing."},
+		{"lapsed", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomLapsed }, "more than 6 months since the host confirmed that this room is available"},
 		{"draft", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomDraft }, "not listed yet"},
 		{"retired", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomRetired }, "no longer offered"},
 		{"suspended", func(d *marketplace.RoomDetail) {
 			d.StateNow, d.Reason = marketplace.RoomSuspended, marketplace.ReasonSafety
 		}, "A coordinator has suspended this room. Reason: a safety concern."},
-		{"over the cap", func(d *marketplace.RoomDetail) { d.Reprice, d.Week = true, 12500 }, "£125.00 a week, is over the cap now in force, £117.71 a week."},
+		{"over the cap", func(d *marketplace.RoomDetail) { d.Reprice, d.Week = true, 12500 }, "£125.00 a week is over the current cap of £117.71 a week."},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			m := quietRoom()
@@ -76,7 +76,7 @@ func TestNightsThatDoNotSuit(t *testing.T) {
 		{"too many", "2027-02-01", "2027-06-01", []string{"You cannot request these nights", "The maximum stay is 90 nights."}},
 		{"too soon", "2026-11-22", "2026-12-02", []string{"You cannot request these nights", "You must request this room at least 3 days in advance. The earliest arrival date is 24 November 2026."}},
 		{"past", "2026-11-01", "2026-11-12", []string{"The first night is in the past."}},
-		{"none chosen", "", "", []string{"Choose the nights in the calendar", "within the 28 days before the first night"}},
+		{"none chosen", "", "", []string{"Select nights in the calendar", "in the 28 days before the first night"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			_, _, page := open(t, quietRoom(), route.Set("arrive", tc.arrive).Set("leave", tc.leave))
@@ -95,8 +95,8 @@ func TestNightsAreChosenInTheCalendar(t *testing.T) {
 		t.Errorf("Back would return to %v", r)
 	}
 	calendar.OnRange(time.Time{}, time.Time{})
-	uitest.Wants(t, page, "Choose the nights in the calendar")
-	tap(t, page, "Show 12 months")
+	uitest.Wants(t, page, "Select nights in the calendar")
+	tap(t, page, "Show 1 year")
 	if calendar.Months != 12 {
 		t.Errorf("%d months are shown", calendar.Months)
 	}
@@ -130,7 +130,7 @@ func form(t *testing.T, d *uitest.Desk, page fyne.CanvasObject, button string) *
 	t.Helper()
 	tap(t, page, button)
 	shown := &d.Dialogs[len(d.Dialogs)-1]
-	expect.Equal(t, shown.Title, "Ask for “Quiet double room near the hospital”")
+	expect.Equal(t, shown.Title, "Request “Quiet double room near the hospital”")
 	expect.Equal(t, shown.Verbs[1].Text, "Send request")
 	shown.Content.Resize(fyne.NewSize(500, 900))
 	return shown
@@ -144,8 +144,8 @@ func TestAskingForAnArrival(t *testing.T) {
 		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
 	}
 	shown := form(t, d, page, "Request this room")
-	uitest.Wants(t, shown.Content, "Who will stay?", "Ngozi Adeyemi", "7 December 2026", "21 December 2026", "£192.00 in all, at £96.00 a week.",
-		"They need quiet by day after night shifts")
+	uitest.Wants(t, shown.Content, "Who will stay?", "Ngozi Adeyemi", "7 December 2026", "21 December 2026", "The total rent is £192.00 (£96.00 a week).",
+		"quiet during the day, because the guest needs to rest after night shifts")
 	uitest.All[*xwidget.TextField](shown.Content)[0].SetText("Works nights at first.")
 	if shown.Verbs[1].Do() {
 		t.Error("the dialog closes before it is known that the request was sent")
@@ -160,7 +160,7 @@ func TestAskingForAnArrival(t *testing.T) {
 	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 || d.Toasts[0] != "You have requested “Quiet double room near the hospital” for Ngozi Adeyemi." {
 		t.Errorf("closed %v, said %q", d.Dialogs[0].Closed, d.Toasts)
 	}
-	uitest.Wants(t, page, "You have requested this room for Ngozi Adeyemi from 7 December 2026 to 21 December 2026 from 14 nights", "The host answers by 24 November 2026, 09:00.")
+	uitest.Wants(t, page, "You have requested this room for Ngozi Adeyemi from 7 December 2026 to 21 December 2026, 14 nights", "The host has until 24 November 2026, 09:00 to answer.")
 	uitest.Lacks(t, page, "Request this room")
 	tap(t, page, "View booking")
 	if r := d.Routes[0]; r.Page != ui.PageBooking || r.ID != id(80) {
@@ -177,7 +177,7 @@ func TestTheOpenFormFollowsTheRoom(t *testing.T) {
 	note.SetText("Works nights")
 	m.room.Week = 9800
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, shown.Content, "£196.00 in all, at £98.00 a week.")
+	uitest.Wants(t, shown.Content, "The total rent is £196.00 (£98.00 a week).")
 	m.room.Blocks = append(slices.Clone(m.room.Blocks), marketplace.Block{Range: marketplace.Range{From: dec(10), To: dec(11)}})
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Wants(t, shown.Content, "Some of these nights are not available. Select different dates.")
@@ -190,7 +190,7 @@ func TestWhatIsMissingStandsAtItsField(t *testing.T) {
 	d, _, page := open(t, quietRoom(), route.Set("arrive", "").Set("leave", ""))
 	shown := form(t, d, page, "Request this room")
 	shown.Verbs[1].Do()
-	uitest.Wants(t, shown.Content, "Error: Choose who will stay.", "Error: Enter the nights.")
+	uitest.Wants(t, shown.Content, "Error: Select who will stay.", "Error: Enter the dates of the stay.")
 	expect.Len(t, d.Done, 0)
 	who := uitest.All[*xwidget.Select](shown.Content)[0]
 	who.SetValue(id(102).String())
@@ -233,7 +233,7 @@ func TestTwoMayShare(t *testing.T) {
 	m.room.Facts.Guests = 2
 	d, _, page := open(t, m, route.Set("arrival", id(101).String()))
 	shown := form(t, d, page, "Request this room")
-	uitest.Wants(t, shown.Content, "Who will share the room????", "Nobody else")
+	uitest.Wants(t, shown.Content, "Who will share the room?", "Nobody else")
 	people := uitest.All[*xwidget.Select](shown.Content)
 	people[1].SetValue(id(102).String())
 	shown.Verbs[1].Do()
@@ -280,7 +280,7 @@ func TestSomebodyOfOursIsAskedForAlready(t *testing.T) {
 	m := quietRoom()
 	m.room.Busy[2].Who = "Mei Lin"
 	_, _, page := open(t, m, route)
-	uitest.Wants(t, page, "It is asked for on some of them for Mei Lin.")
+	uitest.Wants(t, page, "Some of these nights have been requested for Mei Lin.")
 }
 
 func TestTheLetterToTheHost(t *testing.T) {
@@ -302,7 +302,7 @@ func TestTheLetterToTheHost(t *testing.T) {
 	}
 	tap(t, page, "Copy message")
 	text := before.Clipboard().Content()
-	for _, want := range []string{"Hello Amara Obi,\n\nMay a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "GBP 96.00 a week", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
+	for _, want := range []string{"Hello Amara Obi,\n\nCan a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "GBP 96.00 a week", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the text does not say %q: %s", want, text)
 		}
@@ -313,7 +313,7 @@ func TestTheLetterToTheHost(t *testing.T) {
 	before.Clipboard().SetContent("")
 	mail.err = marketplace.Errorf(marketplace.Unavailable, "no mail")
 	tap(t, page, "Email the host")
-	if before.Clipboard().Content() != text || !strings.Contains(d.Toasts[len(d.Toasts)-1], "No mail program answered") {
+	if before.Clipboard().Content() != text || !strings.Contains(d.Toasts[len(d.Toasts)-1], "could not open your email program") {
 		t.Errorf("without a mail program it said %q", d.Toasts)
 	}
 }
@@ -326,12 +326,12 @@ func TestARequestThatWasTakenBack(t *testing.T) {
 		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
 	}
 	form(t, d, page, "Request this room").Verbs[1].Do()
-	uitest.Wants(t, page, "You asked for this room")
+	uitest.Wants(t, page, "You have requested this room")
 	b := sent()
 	b.State = marketplace.StateWithdrawn
 	m.bookings[id(80)] = b
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Lacks(t, page, "You asked for this room")
+	uitest.Lacks(t, page, "You have requested this room")
 }
 
 func TestSuspending(t *testing.T) {
@@ -340,7 +340,7 @@ func TestSuspending(t *testing.T) {
 	tap(t, page, "Suspend this room")
 	shown := &d.Dialogs[0]
 	shown.Verbs[1].Do()
-	uitest.Wants(t, shown.Content, "Error: Choose a reason.")
+	uitest.Wants(t, shown.Content, "Error: Select a reason.")
 	uitest.All[*xwidget.RadioGroup](shown.Content)[0].SetValue("safety")
 	shown.Verbs[1].Do()
 	expect.Equal[any](t, d.Done[0], marketplace.MoveRoom{Room: id(1), To: marketplace.RoomSuspended, Reason: marketplace.ReasonSafety})
@@ -370,7 +370,7 @@ func TestTheHostChangesTheListing(t *testing.T) {
 	m := quietRoom()
 	m.room.Mine, m.room.Address, m.room.Facts.Pending, m.room.Facts.Guards, m.room.Facts.Host = true, "1 Mill Lane, Guildford", true, marketplace.Furnished, id(1)
 	d, _, page := open(t, m, route)
-	uitest.Wants(t, page, "Address. Others see it once a booking is", "1 Mill Lane, Guildford", "Incomplete listing", "your employer vouches for you")
+	uitest.Wants(t, page, "Address (only shown to a guest’s leads once the booking is", "1 Mill Lane, Guildford", "Incomplete listing", "your employer vouches for you")
 	tap(t, page, "Edit listing")
 	if r := d.Routes[0]; r != ui.ToID(ui.PageListRoom, id(1)) {
 		t.Errorf("went to %v", r)
@@ -387,7 +387,7 @@ func TestResidencesHaveNoLodgers(t *testing.T) {
 
 func TestARoomThatCannotBeShown(t *testing.T) {
 	_, _, page := open(t, quietRoom(), ui.ToID(ui.PageRoom, id(9)))
-	uitest.Wants(t, page, "Room not found", "Look at the list again.")
+	uitest.Wants(t, page, "Room not found", "Check the list again.")
 	m := quietRoom()
 	m.err = marketplace.Errorf(marketplace.Unavailable, "The disk cannot be read. Try again.")
 	_, _, page = open(t, m, route)

@@ -46,7 +46,7 @@ func TestTheBoxShowsWhatReallyStartsAtLogOn(t *testing.T) {
 	expect.Equal(t, box.Checked, false)
 	box.Tapped(nil)
 	expect.Equal(t, d.on, true)
-	uitest.Wants(t, desk.Page(), "keep running when you close its window")
+	uitest.Wants(t, desk.Page(), "keeps running after you close its window")
 
 	d.err, d.hasTray = marketplace.Errorf(marketplace.Unavailable, "Not allowed."), false
 	box.Tapped(nil)

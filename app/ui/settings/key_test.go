@@ -15,8 +15,8 @@ func TestThePageSaysHonestlyHowTheKeyIsKept(t *testing.T) {
 		kept  settings.KeyKept
 		words string
 	}{
-		"a file":       {settings.KeyInFile, "no keyring answered"},
-		"a keyring":    {settings.KeyInKeyring, "in your account's keyring"},
+		"a file":       {settings.KeyInFile, "password store was not available"},
+		"a keyring":    {settings.KeyInKeyring, "protected by your account's password store"},
 		"a passphrase": {settings.KeyUnderPassphrase, "which Settle asks for"},
 	} {
 		t.Run(name, func(t *testing.T) {

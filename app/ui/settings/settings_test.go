@@ -55,7 +55,7 @@ func (d data) Audit(context.Context) ([]marketplace.AuditRow, error) { return d,
 func TestTheCheckSaysThatAllIsWellOrWhatIsDamaged(t *testing.T) {
 	desk, m := uitest.New(t), &machine{left: "/home/mo/.local/share/settle/recovery.txt"}
 	uitest.Shot(t, desk, "settings", settings.New(desk, data{{Verdict: marketplace.Verdict{Outcome: marketplace.Void}}}, m))
-	uitest.Wants(t, desk.Page(), "Changes not applied: 1 are kept as evidence, without effect.")
+	uitest.Wants(t, desk.Page(), "Not all changes have been applied. 1 change is recorded as rejected.")
 	uitest.Press(t, desk, "Check now")
 	uitest.Wants(t, desk.Page(), "No problems found. Changes checked: 4217.")
 	m.damaged = []string{"An entry of 3 October 2026 was changed after it was signed."}

@@ -105,8 +105,8 @@ func TestWhatARemovedComputerWroteIsNotSaidToWait(t *testing.T) {
 	n.state.Sharing = ui.Sharing{Trouble: true, Removed: true, Waits: 2}
 	n.state.Troubles = []sharing.Trouble{sharing.Removed}
 	desk, _ := put(t, n, &data{})
-	uitest.Wants(t, desk.Page(), "This computer has been removed. Find out more.", "2 changes made here reached nobody")
-	uitest.Lacks(t, desk.Page(), "until another computer can be reached")
+	uitest.Wants(t, desk.Page(), "This computer has been removed. Find out more.", "2 changes were not shared")
+	uitest.Lacks(t, desk.Page(), "will be shared when Settle connects")
 }
 
 func TestItSaysWhoIsInStepAndWhatWaits(t *testing.T) {
@@ -123,15 +123,15 @@ func TestItSaysWhoIsInStepAndWhatWaits(t *testing.T) {
 	}
 	desk, s := put(t, three(), d)
 	uitest.Wants(t, desk.Page(),
-		"Saved here. Fetching 1,204 changes of others.", "Royal Surrey node", "always on", "Up to date", "Your other computer", "Fetching 1,204", "1.2 MB a second",
-		"Tom Okafor", "last seen 3 hours ago", "Removed", "Unknown computer", "Never connected", "4 changes made here wait",
-		"Other computers can connect to this one at 192.0.2.7:7946.", "Waiting: 1 change", "Without effect: 1 change", "Need a newer Settle: 1 change", "7 December 2026 to 4 January 2027")
+		"Your work is saved. Receiving 1,204 changes.", "Royal Surrey node", "always on", "Up to date", "Your other computer", "Receiving 1,204", "1.2 MB a second",
+		"Tom Okafor", "last seen 3 hours ago", "Removed", "Unknown computer", "Never connected", "4 changes are waiting to be shared",
+		"Other computers can connect to this one at 192.0.2.7:7946.", "Waiting to be applied: 1 change", "Rejected: 1 change", "Update needed: 1 change", "7 December 2026 to 4 January 2027")
 	uitest.Press(t, desk, "View double booking")
 	if len(desk.Routes) != 1 || desk.Routes[0] != ui.ToID(ui.PageBooking, marketplace.ID{7}) {
 		t.Errorf("the conflict leads to %v", desk.Routes)
 	}
-	uitest.Find(desk.Window().Content(), func(l *xwidget.Link) bool { return l.Text == "See it" }).Tapped(nil)
-	uitest.Wants(t, desk.Sheets[0].Content, "Tom Okafor, 21 November 2026", "About a booking: Settle will apply it automatically when the missing information arrives from another computer.")
+	uitest.Find(desk.Window().Content(), func(l *xwidget.Link) bool { return l.Text == "View change" }).Tapped(nil)
+	uitest.Wants(t, desk.Sheets[0].Content, "Tom Okafor, 21 November 2026", "This change relates to a booking. Settle will apply it automatically when the missing information arrives from another computer.")
 	if len(s.(ui.Helper).Help()) < 3 {
 		t.Error("there is no help")
 	}
@@ -159,7 +159,7 @@ func TestConflictsAreThoseOfThePerson(t *testing.T) {
 func TestNobodyElse(t *testing.T) {
 	n := &network{state: sharing.State{Sharing: ui.Sharing{Alone: true}, Connection: sharing.Connection{Apart: true, Listen: true, Port: 7946, Discover: true}}}
 	desk, _ := put(t, n, &data{})
-	uitest.Wants(t, desk.Page(), "Saved here.", "No other computers found yet", "All the changes received have been applied.", "kept to itself")
+	uitest.Wants(t, desk.Page(), "Saved on this computer.", "No other computers found yet", "All the changes received have been applied.", "Sharing is turned off for this system")
 	uitest.Picture(t, desk, "sharing-alone")
 	uitest.Press(t, desk, "Turn on sharing")
 	expect.Len(t, n.set, 1)
@@ -175,8 +175,8 @@ func TestWhereItCanBeCalled(t *testing.T) {
 		"at an address":   {func(*sharing.State) {}, "Other computers can connect to this one at 192.0.2.7:7946."},
 		"no network":      {func(s *sharing.State) { s.Listens = "" }, "This computer is not on a network. Once it is connected, other computers can reach it on port 7946."},
 		"it calls alone":  {func(s *sharing.State) { s.Listens, s.Listen = "", false }, "This computer does not accept incoming connections. It shares your changes by connecting to other computers."},
-		"a taken port":    {func(s *sharing.State) { s.PortTaken = true }, "Another program uses the port"},
-		"another program": {func(s *sharing.State) { s.Elsewhere = true }, "is sharing your data at 192.0.2.7:7946."},
+		"a taken port":    {func(s *sharing.State) { s.PortTaken = true }, "Another program is using the port"},
+		"another program": {func(s *sharing.State) { s.Elsewhere = true }, "is already sharing this computer’s data, using the address 192.0.2.7:7946."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := three()
@@ -214,7 +214,7 @@ func TestTroublesAreExplained(t *testing.T) {
 	}
 	n.state.Troubles, n.state.TroubleAt = []sharing.Trouble{sharing.Foreign}, "10.1.2.3:7946"
 	desk, _ = put(t, n, &data{})
-	uitest.Wants(t, desk.Page(), "The computer at 10.1.2.3:7946 belongs to a different system", "ask your registrar")
+	uitest.Wants(t, desk.Page(), "The computer at 10.1.2.3:7946 belongs to a different system", "ask your Settle registrar")
 	n.state.Troubles = []sharing.Trouble{sharing.Copied}
 	uitest.Shot(t, desk, "sharing-copied", sharing.New(desk, &data{}, n, func() time.Time { return now }))
 }

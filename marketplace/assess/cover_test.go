@@ -89,6 +89,6 @@ func TestTheWidestGapUsesOnlySharesThatAreShown(t *testing.T) {
 	s.add(30, "C", 1, 1, missed)
 	expect.Len(t, gap(), 0, "B is within rounding, and C is a star")
 	s.add(10, "B", 1, 1, missed)
-	expect.Equal(t, gap(), []string{"The widest gap in support is for “Airport pickup”. This support was recorded for 60% of arrivals at B, compared with 100% at A."})
-	expect.Contains(t, fmt.Sprint(s.paper(t, 3).Sections[0].Paragraphs), "at A. This is for people who landed from 1 January 2026")
+	expect.Equal(t, gap(), []string{"The biggest difference between organisations is in the figures for “Airport pickup”. This support was recorded for 60% of arrivals at B, compared with 100% at A."})
+	expect.Contains(t, fmt.Sprint(s.paper(t, 3).Sections[0].Paragraphs), "at A. These figures are for people who arrived in the period 1 January 2026")
 }

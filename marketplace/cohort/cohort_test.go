@@ -73,9 +73,9 @@ func TestPropose(t *testing.T) {
 		"but not at the price of a bed": {
 			people{anu, person("Iyer", 40, 28, family)}, rooms{large}, cohort.Choice{To: march + 31}, []string{"Anu in Large: The only suitable room available."},
 		},
-		"nor for somebody who has another": {people{anu, ben}, rooms{large, far}, cohort.Choice{To: march + 31}, []string{"Anu in Large/Far: Nearest and cheapest of 2 free rooms."}},
+		"nor for somebody who has another": {people{anu, ben}, rooms{large, far}, cohort.Choice{To: march + 31}, []string{"Anu in Large/Far: Nearest and cheapest of 2 available rooms."}},
 		"a far room before a split":        {people{anu}, append(short, far), cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
-		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms between rooms between rooms."}},
+		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms."}},
 		"a women's home only for who asked": {
 			people{anu},
 			rooms{room("W", 1, m.RoomFacts{Features: m.WomenOnly})},
@@ -86,26 +86,26 @@ func TestPropose(t *testing.T) {
 			people{person("Eve", 0, 28, m.NeedStepFree)},
 			rooms{large, room("Level", 20, m.RoomFacts{Features: m.StepFree})},
 			cohort.Choice{},
-			[]string{"Eve in Level/Large: Best match for their needs out of 2 free rooms."},
+			[]string{"Eve in Level/Large: Best match for their needs out of 2 available rooms."},
 		},
 		"an allergy outweighs the distance": {
 			people{person("Ada", 0, 28, m.NeedNoPets)},
 			rooms{large, room("Clean", 20, m.RoomFacts{Features: m.NoPets})},
 			cohort.Choice{},
-			[]string{"Ada in Clean/Large: Best match for their needs out of 2 free rooms."},
+			[]string{"Ada in Clean/Large: Best match for their needs out of 2 available rooms."},
 		},
 		"a need that was not understood": {
 			people{noted},
 			rooms{far},
 			cohort.Choice{},
-			[]string{"Ada in Far: You will need to check yourself whether a room meets their other needs: “near a mosque”. Ask the host first about these needs: smoke-free home. The only suitable room available."},
+			[]string{"Ada in Far: Check that the room is suitable for the following: “near a mosque”. Ask the host first about these needs: smoke-free home. The only suitable room available."},
 		},
 		"a family of four": {
-			people{person("Iyer", 0, 28, family.WithFamily(4))}, rooms{large}, cohort.Choice{}, []string{"Iyer: No room is large enough. Sought for 4 people."},
+			people{person("Iyer", 0, 28, family.WithFamily(4))}, rooms{large}, cohort.Choice{}, []string{"Iyer: No room is large enough. Settle looked for a room for 4 people."},
 		},
 		"a host who is unwell": {people{anu}, rooms{unwell, far}, cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
 		"three nights short":   {people{anu}, rooms{late}, cohort.Choice{}, []string{"Anu in Late: They have no bed for 3 nights, from 1 March 2027 to 4 March 2027."}},
-		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split between rooms between rooms between rooms."}},
+		"and a room for those": {people{anu}, rooms{late, early}, cohort.Choice{}, []string{"Anu in Early in Late: No room is available for all 56 nights, so the stay is split between rooms."}},
 		"two nights over the longest stay": {
 			people{person("Ada", 0, 32, 0)}, short[:1], cohort.Choice{}, []string{"Ada in A: They have no bed for 2 nights, from 31 March 2027 to 2 April 2027."},
 		},
@@ -126,7 +126,7 @@ func TestPropose(t *testing.T) {
 			people{anu},
 			rooms{room("South", -7, m.RoomFacts{}), far},
 			cohort.Choice{Near: map[m.ID]assets.Place{id("Anu"): {Code: "S", Lat: 51.1}}},
-			[]string{"Anu in Far/South: Best balance of rent and distance out of 2 free rooms."},
+			[]string{"Anu in Far/South: Best balance of rent and distance out of 2 available rooms."},
 		},
 	} {
 		market := cohort.Market{People: c.people, Rooms: c.rooms}

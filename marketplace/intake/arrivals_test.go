@@ -85,7 +85,7 @@ func TestImportArrivals(t *testing.T) {
 	expect.Equal(t, f.Airport, "")
 	expect.Equal(t, f.Needs, 0)
 	for line, want := range map[int]string{
-		5: `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to record it.`,
+		5: `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to add the organisation.`,
 		6: `“soon” is not a date. Import this row again when you know the date.`,
 	} {
 		if !slices.ContainsFunc(p.Rejected, func(r intake.Reject) bool { return r.Line == line && r.Reason == want }) {
@@ -93,7 +93,7 @@ func TestImportArrivals(t *testing.T) {
 		}
 	}
 	if !slices.ContainsFunc(p.Remarks, func(r intake.Remark) bool {
-		return r.Line == 4 && r.Text == `Needs: "a cot" was not recognised, so it has been added to the notes.`
+		return r.Line == 4 && r.Text == `Settle does not recognise "a cot" in the “Needs” column and has added it to the notes.`
 	}) {
 		t.Errorf("the remarks are %+v", p.Remarks)
 	}

@@ -34,17 +34,17 @@ func TestReadFigures(t *testing.T) {
 	expect.Equal(t, fmt.Sprint(years), "[{{ 2025 map[overseas:{map[headcount:80 leavers:-1] }] map[]} } {{ 2026 "+
 		"map[ahp:{map[headcount:400 leavers:11] } nursing:{map[headcount:1204 leavers:131] relocation}] map[harassment:235]} Our survey}]")
 	expect.Len(t, notes, 2)
-	expect.Contains(t, notes[0], "“Leavers %”, was not read")
+	expect.Contains(t, notes[0], "ignored the 5th column, “Leavers %”")
 }
 
 var wrongFigures = map[string]string{
-	"Year,Group,Headcount\n2026,all,12.5":                                  "line 2: Headcount",
+	"Year,Group,Headcount\n2026,all,12.5":                                  "line 2: The “Headcount” figure",
 	"Year,Group,Headcount\n2026,all,-20":                                   "whole number",
-	"Year,Group,Headcount\n2026,porters,20":                                "does not know the group",
+	"Year,Group,Headcount\n2026,porters,20":                                "does not recognise the group",
 	"Year,Group,Headcount\n2026,all,20\n2026,All staff,30":                 "Line 2 already",
 	"Year,Group,Headcount\n2026,other,20\n2026,Students,30":                "Line 2 already",
-	"Year,Group,Headcount\n2026,Estates and Ancillary,*\n2026,Students,30": "both need a number",
-	"Year,Group,Where trained,Headcount\n2026,nursing,UK,20":               "not both",
+	"Year,Group,Headcount\n2026,Estates and Ancillary,*\n2026,Students,30": "Fill in the same columns in both rows",
+	"Year,Group,Where trained,Headcount\n2026,nursing,UK,20":               "Use a separate row for each",
 	"Year,Group,Harassment\n2026,all,0.23":                                 "0.23% or 23%",
 	"Year,Group,Harassment\n2026,uk,20\n2026,overseas,30":                  "different survey",
 	"Group,Headcount\nall,20":                                              "no “Year” column",

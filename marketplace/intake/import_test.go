@@ -72,7 +72,7 @@ func TestImportRooms(t *testing.T) {
 		t.Fatal("the plan changed something")
 	}
 	want := map[int]string{
-		4: "£117.72 a week is over the cap for Guildford: £117.71 a week, which is 90 % of an estimated average of £130.79 (Local Housing Allowance as set on 31 January 2024, from rents up to September 2023; 106 rents). List it at £117.71 or less.",
+		4: "£117.72 a week is over the rent cap for Guildford. The cap is £117.71 a week, which is 90% of an estimated average rent of £130.79 (Local Housing Allowance as set on 31 January 2024, from rents up to September 2023, based on 106 rents). Enter a rent of £117.71 or less.",
 		5: "The rent is missing. Enter the weekly rent in pounds.",
 		7: "The reference Q1 is already used on line 3. Enter a different reference for each room.",
 	}
@@ -160,7 +160,7 @@ func TestRejectsCanBeCorrected(t *testing.T) {
 	if err := p.WriteRejects(&b); err != nil {
 		t.Fatal(err)
 	}
-	if strings.Count(b.String(), "reason") != 1 || strings.Contains(b.String(), "There is no price") || !strings.Contains(b.String(), "over the cap for Walton") {
+	if strings.Count(b.String(), "reason") != 1 || strings.Contains(b.String(), "The rent is missing") || !strings.Contains(b.String(), "over the rent cap for Walton") {
 		t.Errorf("the reason of a second time does not replace that of the first:\n%s", b.String())
 	}
 }
@@ -211,7 +211,7 @@ func TestRoomRows(t *testing.T) {
 		name, header, row, field, want string
 	}{
 		{"no organisation", "host_org", "", "host_org", "The “Organisation” column is empty in this row. Enter the missing details."},
-		{"an unknown organisation", "host_org", "ZZZ", "host_org", `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to record it.`},
+		{"an unknown organisation", "host_org", "ZZZ", "host_org", `There is no organisation with the code "ZZZ" in this system. Check the code, or ask your coordinator to add the organisation.`},
 		{"a bad postcode", "outcode", "Guildford", "outcode", `"Guildford" is not a postcode. Enter at least the first part, like GU2.`},
 		{"an unknown outcode", "outcode", "GU99", "outcode", "Settle cannot find the location of GU99. Check the first part of the postcode, or enter the latitude and longitude."},
 		{"an unknown area", "rental_area", "Mars", "rental_area", `There is no rent cap for the rental area "Mars". Check the name, or ask your coordinator to add the area to the cap.`},
@@ -219,10 +219,10 @@ func TestRoomRows(t *testing.T) {
 		{"nought", "rent_week", "0", "rent_week", "The rent is missing. Enter the weekly rent in pounds."},
 		{"words for a rent", "rent_week", "cheap", "rent_week", `In the “Rent a week” column, “cheap” is not an amount in pounds. Enter an amount like £110 or £110.50.`},
 		{"half a position", "lat", "51.2", "lat", "Enter both the latitude and the longitude, or leave both empty."},
-		{"a position off the globe", "lat", "512", "lat", `Latitude: "512" is not a number of degrees. Write it like 51.2362, or leave it empty.`},
-		{"guests", "max_guests", "many", "max_guests", `Guests: "many" is not valid. Enter a whole number from 1 to 20, or leave it empty.`},
+		{"a position off the globe", "lat", "512", "lat", `In the “Latitude” column, "512" is not a valid latitude or longitude. Enter a number like 51.2362, or leave the cell empty.`},
+		{"guests", "max_guests", "many", "max_guests", `In the “Guests” column, "many" is not a whole number from 1 to 20. Correct it, or leave the cell empty.`},
 		{"a stay", "min_nights", "-3", "min_nights", `In the “Minimum stay” column, “-3” is not a length of stay. Enter a length like 28 nights or 3 months.`},
-		{"supply", "supply", "caravan", "supply", `"caravan" is not a type of accommodation. Enter home, university or trust.`},
+		{"supply", "supply", "caravan", "supply", `"caravan" is not a type of accommodation. Enter “home”, “university” or “trust”.`},
 	}
 	base := map[string]string{"ref": "Q1", "host_org": "RA2", "outcode": "GU2", "rental_area": "Guildford", "rent_week": "100"}
 	for _, c := range cases {
@@ -248,7 +248,7 @@ func TestWhatIsNotNeededRefusesNobody(t *testing.T) {
 	p := planRooms(t, store{w.Founder}, "ref,host_org,outcode,lat,lon,rental_area,rent_week,parking\nQ1,RA2,GU2,51,-1,Guildford,100,street\n", intake.RoomOptions{})
 	expect.Len(t, p.Rejected, 0)
 	expect.Equal(t, slices.ContainsFunc(p.Remarks, func(r intake.Remark) bool {
-		return r.Text == `Parking: "street" was not recognised, so it has been added to the notes.`
+		return r.Text == `Settle does not recognise "street" in the “Parking” column and has added it to the notes.`
 	}), true)
 	apply(t, store{w.Founder}, p)
 	id := w.RoomIDs()[0]

@@ -18,11 +18,11 @@ func TestWhoIsWhoInAListOfPeople(t *testing.T) {
 		"answered twice":     {"Ann Lee,a@example.org,07700 900001,\nAnn Moss,A@example.org,,", "Ann Moss A@example.org 07700 900001", ""},
 		"copied from a mail": {`"Lee, Ann",Ann Lee <a@example.org>;,,`, "Ann Lee a@example.org", ""},
 		"not signed in":      {"Ann Lee,anonymous,07700 900001,", "Ann Lee 07700 900001", ""},
-		"a ward's mailbox":   {"Ann Lee,ward@example.org,,\nBen Cole,ward@example.org,,", "Ann Lee ward@example.org", "also given for Ann Lee"},
+		"a ward's mailbox":   {"Ann Lee,ward@example.org,,\nBen Cole,ward@example.org,,", "Ann Lee ward@example.org", "also listed for Ann Lee"},
 		"two addresses":      {"Ann Lee,a@example.org; b@example.org,,", "", "not an email address"},
-		"namesakes by phone": {"Ann Lee,,07700 900001,\nAnn Lee,,07700 900002,", "Ann Lee 07700 900001", "tell them apart"},
-		"a lead's role":      {"Ann Lee,a@example.org,,lead", "", "cannot give the role"},
-		"no name":            {",a@example.org,07700 900001,host", "", "name is empty"},
+		"namesakes by phone": {"Ann Lee,,07700 900001,\nAnn Lee,,07700 900002,", "Ann Lee 07700 900001", "Add an email address for each of them"},
+		"a lead's role":      {"Ann Lee,a@example.org,,lead", "", "cannot give someone the role “lead”"},
+		"no name":            {",a@example.org,07700 900001,host", "", "name is missing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := store{markettest.NewWorld(t).Founder}

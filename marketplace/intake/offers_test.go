@@ -64,8 +64,8 @@ func TestImportOffers(t *testing.T) {
 		reasons[r.Line] = r.Reason
 	}
 	for line, words := range map[int]string{
-		5: `no member called "Nobody Known"`, 6: "2 people at RA2", 7: "not a kind of offer", 8: "not a language", 9: "not a postcode",
-		10: "not an airport", 11: "not a day of the week", 12: "is in the past", 13: "already used on line 4", 14: "Volunteer is empty",
+		5: `no member called "Nobody Known"`, 6: "2 people at RA2", 7: "not a type of help", 8: "does not recognise the language", 9: "not a postcode",
+		10: "does not recognise the airport", 11: "not a day of the week", 12: "is in the past", 13: "already used on line 4", 14: "“Volunteer” column is empty",
 	} {
 		if !strings.Contains(reasons[line], words) {
 			t.Errorf("line %d: %q, want %q", line, reasons[line], words)
@@ -100,7 +100,7 @@ func TestASecondImportOfOffersChangesWhatChanged(t *testing.T) {
 	expect.Equal(t, p.Updated, 1)
 	expect.Equal(t, p.New, 1)
 	expect.Len(t, p.Rejected, 1)
-	expect.Contains(t, p.Rejected[0].Reason, "of another kind (Buddy)")
+	expect.Contains(t, p.Rejected[0].Reason, "for another type of help (Buddy)")
 	apply(t, s, p)
 	first := w.Offer(w.OfferIDs()[0])
 	text, err := w.Founder.View().Text(first.Text)

@@ -191,7 +191,10 @@ func TestThePlanNamesWhatChanges(t *testing.T) {
 	for _, c := range p.Changes {
 		said = append(said, c.String())
 	}
-	if want := []string{"Anju Kurian lands on 16 January, not 14.", "Ada Okafor lands at 21:05, not 20:35; email ada@example.org."}; !slices.Equal(said, want) {
+	if want := []string{
+		"Anju Kurian – The landing date has changed from 14 January to 16 January.",
+		"Ada Okafor – The landing time has changed from 20:35 to 21:05. The email address is now ada@example.org.",
+	}; !slices.Equal(said, want) {
 		t.Errorf("it says %q", said)
 	}
 	opened, _ := w.Founder.View().Opened(w.Arrival(w.ArrivalIDs()[0]).Last)

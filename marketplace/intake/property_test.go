@@ -56,7 +56,8 @@ func TestKnownPeopleInAnyLayout(t *testing.T) {
 		for _, p := range people {
 			switch {
 			case p.withdrawn:
-				expect.Contains(t, said, "left out: marked “Withdrawn”", about)
+				singular := strings.ReplaceAll(said, "because each one is", "because it is")
+				expect.Contains(t, singular, "left out because it is marked “Withdrawn”", about)
 				expect.Contains(t, said, p.given, about)
 			case p.undated:
 				expect.Contains(t, said, "“TBC” is not a date", about)
@@ -66,7 +67,7 @@ func TestKnownPeopleInAnyLayout(t *testing.T) {
 			}
 		}
 		expect.Equal(t, got, want, about)
-		_, unread, _ := strings.Cut(said, "Columns not read:")
+		_, unread, _ := strings.Cut(said, "has not imported these columns:")
 		for _, c := range irrelevant {
 			expect.Contains(t, unread, c.heading, about)
 		}

@@ -175,7 +175,7 @@ func TestReadWorkbook(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, first.Sheet, "Nurses")
 	_, err = intake.Read("people.xlsx", data, "Doctors")
-	if want := `people.xlsx has no sheet named "Doctors". It has: Sheet1, Nurses.`; err == nil || err.Error() != want {
+	if want := `people.xlsx has no sheet called "Doctors". The sheets are: Sheet1, Nurses.`; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 }
@@ -212,7 +212,7 @@ func TestMissingColumn(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = intake.Map(table, intake.RoomColumns).Check(table, intake.RoomColumns)
-	if want := "Settle cannot find a column for the rent in rooms.csv. Select the right column or change its heading to “Rent a week”. You can also enter one value for all rows. The file has these columns: étage, ref, outcode, rental_area."; err == nil || err.Error() != want {
+	if want := "Settle cannot find a column for the rent in rooms.csv. Select the right column or change its heading to “Weekly rent”. You can also enter one value for all rows. The file has these columns: étage, ref, outcode, rental_area."; err == nil || err.Error() != want {
 		t.Errorf("it says %v", err)
 	}
 	err = intake.Mapping{"ref": 9}.Check(table, intake.RoomColumns)

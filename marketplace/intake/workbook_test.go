@@ -79,24 +79,24 @@ func TestWhatAWorkbookShowsOfARow(t *testing.T) {
 	const mina, day = "Mina+Rao 2027-02-18 12:00", "18/02/2027"
 	o := newOffice(t)
 	for name, c := range map[string]struct{ rows, marked, want, says string }{
-		"crossed out":         {rawRow("~Mina Rao", "~"+day), "", "", "left out: crossed out"},
-		"only the name":       {rawRow("~Mina Rao", day), "", "", "left out: crossed out"},
+		"crossed out":         {rawRow("~Mina Rao", "~"+day), "", "", "left out because it is crossed out"},
+		"only the name":       {rawRow("~Mina Rao", day), "", "", "left out because it is crossed out"},
 		"wanted all the same": {rawRow("~Mina Rao", "~"+day), intake.MarkedImport, mina, "crossed out"},
-		"only the date":       {rawRow("Mina Rao", "~"+day), "", "", "is crossed out. Enter the new value"},
+		"only the date":       {rawRow("Mina Rao", "~"+day), "", "", "is crossed out. Enter the correct details"},
 		"an old date in the cell": {
-			rawRow("Mina Rao", `<c t="inlineStr"><is><r><rPr><strike/></rPr><t>14/01/2027</t></r><r><t> `+day+`</t></r></is></c>`), "", mina, "Crossed-out text",
+			rawRow("Mina Rao", `<c t="inlineStr"><is><r><rPr><strike/></rPr><t>14/01/2027</t></r><r><t> `+day+`</t></r></is></c>`), "", mina, "ignored the crossed-out text",
 		},
 		"the same by the cell's font": {
-			rawRow("Mina Rao", `<c s="1" t="inlineStr"><is><r><t>14/01/2027</t></r><r><rPr/><t> `+day+`</t></r></is></c>`), "", mina, "Crossed-out text",
+			rawRow("Mina Rao", `<c s="1" t="inlineStr"><is><r><t>14/01/2027</t></r><r><rPr/><t> `+day+`</t></r></is></c>`), "", mina, "ignored the crossed-out text",
 		},
 		"hidden":            {`<row hidden="true"` + rawRow("Mina Rao", day)[4:], "", mina, "hidden in the spreadsheet"},
-		"hidden, unwanted":  {`<row ht="0"` + rawRow("Mina Rao", day)[4:], intake.MarkedSkip, "", "left out: hidden"},
+		"hidden, unwanted":  {`<row ht="0"` + rawRow("Mina Rao", day)[4:], intake.MarkedSkip, "", "left out because it is hidden"},
 		"a hidden column":   {`<cols><col min="2" max="2" hidden="1"/></cols>` + rawRow("Mina Rao", day), "", mina, "column is hidden"},
 		"a strict date":     {rawRow("Mina Rao", `<c t="d"><v>2027-02-18T11:59:59.9999</v></c>`), "", mina, ""},
 		"escapes":           {rawRow("&#77;i<!-- <t> -->na_x0020_<![CDATA[Rao]]>", day), "", mina, ""},
 		"merged":            {rawRow("~Tayo Oni", day) + rawRow("Mina Rao") + `<x:mergeCell ref="B2:B1048576" />`, "", mina, ""},
 		"empty formulas":    {rawRow("Mina Rao", day) + strings.Repeat(rawRow(`<c t="str"><f>A1</f><v> </v></c>`), 120_000), "", mina, ""},
-		"formulas giving 0": {rawRow("Mina Rao", day) + strings.Repeat(rawRow("<c><f>A1</f><v>0</v></c>", `<c t="e"><f>A1</f><v>#N/A</v></c>`), 3), "", mina, "give 0 or an error: 3"},
+		"formulas giving 0": {rawRow("Mina Rao", day) + strings.Repeat(rawRow("<c><f>A1</f><v>0</v></c>", `<c t="e"><f>A1</f><v>#N/A</v></c>`), 3), "", mina, "show 0 or an error. Settle has left out 3 rows"},
 		"never calculated":  {rawRow("<c><f>Other!A1</f></c>", "<c><f>Other!B1</f><v/></c>"), "", "", "have not been calculated"},
 		"cut short":         {rawRow("Mina Rao", day) + "<row><c>", "", "", "damaged"},
 	} {

@@ -75,7 +75,7 @@ func TestMishaps(t *testing.T) {
 			asha := w.asking(m.OfferBuddy, "Ann", "Bea")
 			w.lead = w.Join("Mair Jones", "RXX", m.RoleCoordinator)
 			w.wait(4*24, w.lead)
-			expect.Contains(w.t, w.search(asha).Words, "can read their details")
+			expect.Contains(w.t, w.search(asha).Words, "can see this person’s details")
 		},
 	})
 }

@@ -40,8 +40,8 @@ func TestPropose(t *testing.T) {
 			refusals := map[int]error{}
 			expect.Len(w.t, w.lead.Do(p.Ask(refusals)).Refs, 0)
 			p.DropRefused(refusals)
-			expect.Contains(w.t, p.Unmatched[5].Why, "already being asked")
-			expect.Contains(w.t, w.propose(m.OfferBuddy).Summary(), "Nobody needs this help")
+			expect.Contains(w.t, p.Unmatched[5].Why, "A volunteer has already been asked")
+			expect.Contains(w.t, w.propose(m.OfferBuddy).Summary(), "nobody needs this type of help")
 		},
 		"a flight shares a car, counting families": func(w *world) {
 			w.offers(m.OfferPickup, 4, "Ann", "Bea", "Cy", "Di")
@@ -75,7 +75,7 @@ func TestPropose(t *testing.T) {
 			w.lead.Do(inTurn(first, m.OfferPickup))
 			w.answers("Ann", first, false)
 			later := read(w, match.Propose, match.Choice{Kind: m.OfferPickup, Arrivals: []m.ID{w.lead.Arrival()}})
-			expect.Contains(w.t, later.Unmatched[0].Why, "cannot make that time")
+			expect.Contains(w.t, later.Unmatched[0].Why, "already said they are not free at that time")
 		},
 		"two flights at one time are two trips": func(w *world) {
 			w.offers(m.OfferPickup, 4, "Ann", "Bea")

@@ -21,12 +21,12 @@ func TestLanguageAndOriginCountOnlyIfWanted(t *testing.T) {
 	asha := w.lead.Arrival(func(c *m.RecordArrival) { c.Facts.Languages, c.Facts.Site = []string{"en", "ml"}, "RA201" })
 
 	all := w.rank(asha, m.OfferBuddy).Candidates
-	expect.Equal(t, all[0].Reasons, []string{"Same staff group", "Same workplace", "About 1 km from their workplace", "Supporting 0 of 3"})
-	expect.Equal(t, all[1].Reasons, []string{"Supporting 0 of 3"})
+	expect.Equal(t, all[0].Reasons, []string{"Same staff group", "Same workplace", "About 1 km from the person’s workplace", "0 of 3 places taken"})
+	expect.Equal(t, all[1].Reasons, []string{"0 of 3 places taken"})
 
 	w.lead.Do(m.RecordAnswers{Arrival: asha, Texts: map[m.Field]string{m.FieldMatchBy: "abroad, language"}})
 	best := w.rank(asha, m.OfferBuddy).Candidates[0]
-	expect.Equal(t, best.Reasons, []string{"Speaks Malayalam", "Also moved to the UK", "Supporting 0 of 3"})
+	expect.Equal(t, best.Reasons, []string{"Speaks Malayalam", "Also moved to the UK", "0 of 3 places taken"})
 	expect.Equal(t, best.Points, 65)
 }
 
@@ -49,18 +49,18 @@ func TestConfidentialHelpIsNeverSuggested(t *testing.T) {
 	_, err := match.Propose(w.lead.View(), match.Choice{Kind: m.OfferWorship})
 	expect.Equal(t, m.CodeOf(err), m.Refused)
 	for _, offer := range append(w.offers(m.OfferWorship, 1, "Joan"), coaching) {
-		expect.Contains(t, read(w, match.CautionFor, m.AskVolunteer{Offer: offer, Arrival: asha}).Words, "visible to every computer")
+		expect.Contains(t, read(w, match.CautionFor, m.AskVolunteer{Offer: offer, Arrival: asha}).Words, "Everyone who uses Settle can see who is matched")
 	}
 }
 
 func TestAShortageIsExplained(t *testing.T) {
 	lands := m.NewDate(2026, 12, 6)
 	for why, facts := range map[string]m.OfferFacts{
-		"Nobody drives to Gatwick":                               {Capacity: 4, Airports: []string{"LHR"}},
-		"Nobody drives to Gatwick on Sundays":                    {Capacity: 4, Days: 0x3f},
-		"Nobody drives to Gatwick on 6 December 2026":            {Capacity: 4, Until: lands - 1},
-		"Nobody drives to Gatwick that day with 3 or more seats": {Capacity: 2},
-		"The volunteers who could help are away":                 {Capacity: 3},
+		"Nobody is offering pickups from Gatwick":                                  {Capacity: 4, Airports: []string{"LHR"}},
+		"Nobody is offering pickups from Gatwick on Sundays":                       {Capacity: 4, Days: 0x3f},
+		"Nobody is offering pickups from Gatwick on 6 December 2026":               {Capacity: 4, Until: lands - 1},
+		"Nobody is offering pickups from Gatwick on that day with 3 or more seats": {Capacity: 2},
+		"The volunteers who could help are away":                                   {Capacity: 3},
 	} {
 		w := newWorld(t)
 		facts.Kind = m.OfferPickup

@@ -29,7 +29,7 @@ func TestAreaFor(t *testing.T) {
 		{"CF10", "Bristol", "", "CF10 is outside England"},
 		{"EH1", "", "", "EH1 is outside England"},
 		{"BT1", "", "", "BT1 is outside England"},
-		{"SW1", "", "", "does not know the rental area"},
+		{"SW1", "", "", "cannot find the rental area"},
 	} {
 		area, says, err := region.AreaFor(ref, c.outcode, c.named)
 		if err != nil {

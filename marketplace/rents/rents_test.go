@@ -86,7 +86,7 @@ func TestRatesChangeOnlyTheAreasTheyName(t *testing.T) {
 	expect.Len(t, p.Differences, 1)
 	expect.Equal(t, h.versions[0].Areas["Bradford and South Dales"].Base, 9205)
 	expect.Len(t, p.Skipped, 2)
-	expect.Contains(t, h.save(rents.Change{Percent: 80}).Notes[0], "starts on 1 April 2027")
+	expect.Contains(t, h.save(rents.Change{Percent: 80}).Notes[0], "due to start on 1 April 2027")
 }
 
 func TestRaisingNeedsASourceAndEndsTheCaution(t *testing.T) {
@@ -117,13 +117,13 @@ func TestACapCutByAnOlderProgramIsRestored(t *testing.T) {
 func TestMistakesAreNamed(t *testing.T) {
 	h := newHistory(t)
 	for want, c := range map[string]rents.Change{
-		"Did you mean Leeds":  {Averages: []rents.Average{{Area: "Leedss", Week: 11000}}},
-		"You entered £1.10":   {Averages: []rents.Average{{Area: "Leeds", Week: 110}}},
-		"on one line":         {Averages: []rents.Average{{Area: "a\nb", Week: 11000, New: true}}},
-		"more than 0%":        {Raise: math.NaN()},
-		"characters or fewer": {Raise: 1, Source: strings.Repeat("x", 401)},
-		"No rents":            {File: ratesFile(rents.Row{Area: "Cardiff", Amount: 40000})},
-		"different rents":     {File: ratesFile(rents.Row{Area: "Leeds", Amount: 40000}, rents.Row{Area: "LEEDS", Amount: 41000})},
+		"Did you mean Leeds":       {Averages: []rents.Average{{Area: "Leedss", Week: 11000}}},
+		"You entered £1.10":        {Averages: []rents.Average{{Area: "Leeds", Week: 110}}},
+		"on one line":              {Averages: []rents.Average{{Area: "a\nb", Week: 11000, New: true}}},
+		"more than 0%":             {Raise: math.NaN()},
+		"characters or fewer":      {Raise: 1, Source: strings.Repeat("x", 401)},
+		"not use any of the rents": {File: ratesFile(rents.Row{Area: "Cardiff", Amount: 40000})},
+		"different rents":          {File: ratesFile(rents.Row{Area: "Leeds", Amount: 40000}, rents.Row{Area: "LEEDS", Amount: 41000})},
 	} {
 		c.From = today
 		_, err := rents.Propose(h.ref, h.versions, c)

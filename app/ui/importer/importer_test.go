@@ -55,7 +55,7 @@ func put(t *testing.T, what string) (*uitest.Desk, *markettest.World, ui.Screen)
 func TestPastedRowsAreShownBeforeTheyAreImported(t *testing.T) {
 	desk, w, s := put(t, "arrivals")
 	s.(ui.Paster).Pasted(strings.ReplaceAll(cohort, ",", "\t"))
-	uitest.Wants(t, desk.Page(), "3 people: 2 new, 1 refused", "“some day”")
+	uitest.Wants(t, desk.Page(), "3 people: 2 new, 1 rejected", "“some day”")
 	if n := len(w.ArrivalIDs()); n != 0 {
 		t.Fatalf("%d arrivals were recorded before the person said so", n)
 	}
@@ -63,11 +63,11 @@ func TestPastedRowsAreShownBeforeTheyAreImported(t *testing.T) {
 		t.Error("leaving now would lose the work without a question")
 	}
 	uitest.Picture(t, desk, "import")
-	uitest.Press(t, desk, "Import 2")
+	uitest.Press(t, desk, "Import 2 people")
 	if n := len(w.ArrivalIDs()); n != 2 {
 		t.Fatalf("%d arrivals were recorded, want 2", n)
 	}
-	if got, want := desk.Toasts[len(desk.Toasts)-1], "2 people added, 1 refused."; got != want {
+	if got, want := desk.Toasts[len(desk.Toasts)-1], "2 people added, 1 rejected."; got != want {
 		t.Errorf("it says %q, want %q", got, want)
 	}
 	uitest.Press(t, desk, "Find beds")
@@ -100,7 +100,7 @@ func TestAnImportUnderWayIsNotBegunAgain(t *testing.T) {
 	s := importer.New(desk, doer{w.Join("Siân Rees", "RA2", marketplace.RoleLead), map[string]string{}}, ui.To(ui.PageImport).Set("what", "arrivals"))
 	desk.Put(s)
 	s.(ui.Paster).Pasted(cohort)
-	uitest.Press(t, desk.Desk, "Import 2")
+	uitest.Press(t, desk.Desk, "Import 2 people")
 	if uitest.Find(desk.Window().Content(), func(b *xwidget.Button) bool { return b.Kind == xwidget.Primary }) != nil {
 		t.Error("the import can be begun a second time")
 	}
@@ -126,7 +126,7 @@ func TestRefusedRowsCanBeSavedCorrectedAndImported(t *testing.T) {
 	}
 	desk.Pick = path
 	uitest.Press(t, desk, "Choose a file")
-	uitest.Press(t, desk, "Import 2")
+	uitest.Press(t, desk, "Import 2 people")
 	rejects := filepath.Join(t.TempDir(), "rejects.csv")
 	desk.Pick = rejects
 	uitest.Press(t, desk, "Save the rejected rows")
@@ -139,7 +139,7 @@ func TestRefusedRowsCanBeSavedCorrectedAndImported(t *testing.T) {
 		t.Fatal(err)
 	}
 	uitest.Press(t, desk, "Choose a file")
-	uitest.Press(t, desk, "Import 1")
+	uitest.Press(t, desk, "Import 1 person")
 	if n := len(w.ArrivalIDs()); n != 3 {
 		t.Fatalf("%d arrivals, want 3", n)
 	}
@@ -159,9 +159,9 @@ func TestAMissingColumnIsOneSentenceAndCanBeChosen(t *testing.T) {
 	cells := grid.Cells(0)
 	expect.Equal(t, cells[1].Text, "8 February 2027, 06:30")
 	expect.Equal(t, cells[1].Secondary, "2027-02-08T06:30")
-	uitest.Press(t, desk, "Import 1")
+	uitest.Press(t, desk, "Import 1 person")
 	s.(ui.Paster).Pasted(strings.ReplaceAll(asked, "A1", "A2"))
-	uitest.Wants(t, desk.Page(), "Settle has used your choices from last time.", "Import 1")
+	uitest.Wants(t, desk.Page(), "Settle has used your choices from last time.", "Import 1 person")
 	uitest.Press(t, desk, "Reset choices")
 	uitest.Wants(t, desk.Page(), "column for the landing date")
 }
@@ -176,7 +176,7 @@ func TestWhatHoldsForAllIsAskedOnce(t *testing.T) {
 	field.Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "Nurse"})
 	field = uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "Organisation for all rows" })
 	field.Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "RTP"})
-	uitest.Press(t, desk, "Import 2")
+	uitest.Press(t, desk, "Import 2 people")
 	for _, id := range w.ArrivalIDs() {
 		if f := w.Arrival(id).Facts; f.Org != "RTP" || f.Group != "nurse" {
 			t.Errorf("recorded for %s as %s", f.Org, f.Group)
@@ -212,7 +212,7 @@ func TestAHallGetsOnePostcodeAndItsRentPeriod(t *testing.T) {
 	uitest.Press(t, desk, "Use for all rows")
 	expect.Lacks(t, uitest.Said(desk.Page()), "Set the rent cap")
 	fieldLabelled(t, desk, "Rent period").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "month"})
-	uitest.Press(t, desk, "Import 1")
+	uitest.Press(t, desk, "Import 1 room")
 	room := w.Room(w.RoomIDs()[0])
 	expect.Equal(t, room.Facts.Outcode, "GU2")
 	expect.Equal(t, room.Week, 90_00)
@@ -223,23 +223,23 @@ func TestAHallGetsOnePostcodeAndItsRentPeriod(t *testing.T) {
 func TestWhatIsLeftOutOrUncertainIsShown(t *testing.T) {
 	desk, _, s := put(t, "arrivals")
 	s.(ui.Paster).Pasted("Name,When do you land?,Status,Tunic\nAmara Osei,18/02/2027,Booked,M\nDhruv Nayar,19/02/2027,Withdrawn,L\n")
-	uitest.Wants(t, desk.Page(), "1 other line left out", "“Dhruv Nayar”", "not sure about “When do you land?”")
+	uitest.Wants(t, desk.Page(), "1 other line left out", "“Dhruv Nayar”", "not sure what the “When do you land?” column contains")
 	uitest.Picture(t, desk, "import-notes")
 	fieldLabelled(t, desk, "Withdrawn or hidden rows").Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "import"})
-	uitest.Press(t, desk, "Import 2")
+	uitest.Press(t, desk, "Import 2 people")
 	uitest.Wants(t, desk.Page(), "“Tunic”", "may be out of date")
 }
 
 func TestANamedListKeepsASecondHallSeparate(t *testing.T) {
 	desk, w, s := put(t, "rooms")
 	s.(ui.Paster).Pasted("Room,Postcode,Rent pw\nB1,GU2 7JG,90\nB2,GU2 7JG,90\n")
-	uitest.Press(t, desk, "Import 2")
+	uitest.Press(t, desk, "Import 2 rooms")
 	s.(ui.Paster).Pasted("Room,Postcode,Rent pw\nB1,GU2 7XH,80\nB2,GU2 7XH,80\n")
 	uitest.Wants(t, desk.Page(), "2 changed", "Is this the same building?")
 	uitest.Picture(t, desk, "import-hall")
 	fieldLabelled(t, desk, "List name (optional)").Control.(*xwidget.TextField).OnChanged("Elm Court")
-	uitest.Press(t, desk, "Import 2") // without "Use this name"
+	uitest.Press(t, desk, "Import 2 rooms") // without "Use this name"
 	uitest.Wants(t, desk.Page(), "2 new")
-	uitest.Press(t, desk, "Import 2")
+	uitest.Press(t, desk, "Import 2 rooms")
 	expect.Len(t, w.RoomIDs(), 4)
 }

@@ -122,7 +122,7 @@ func (y *year) setBack(c *computer) {
 	survived := y.seekVolunteer(c)
 	y.share(c)
 	survived()
-	if task := y.mustRead(c, marketplace.TaskWrittenAgain); !strings.Contains(task.Detail, "could not be applied") {
+	if task := y.mustRead(c, marketplace.TaskWrittenAgain); !strings.Contains(task.Detail, "could not be restored") {
 		y.Errorf("nothing is said of the second yes for one bed: %s", task.Detail)
 	}
 }

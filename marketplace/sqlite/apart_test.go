@@ -87,8 +87,8 @@ func TestTwoComputersOneArrival(t *testing.T) {
 	change(founder, "LGW", marketplace.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 080", Phone: "+44 7700 900101", Reference: "A-17"})
 	change(other, "LGW", marketplace.Personal{Given: "Adaeze", Family: "Nwosu-Hill", Flight: "BA 082", Phone: "+44 7700 900101", Reference: "A-17"})
 	even(t, founder, other)
-	want := "You and Ann Lee both changed the details for Adaeze Nwosu-Hill (flight. )" +
-		"The 2 computers were not connected to each other at the time. Their change was made later, so it replaced yours. Check that the details are correct."
+	want := "You and Ann Lee both changed the details for Adaeze Nwosu-Hill. " +
+		"The 2 computers were not connected to each other at the time. Their change was made later, so it replaced yours. Check that these details are correct: flight."
 	if got := told(founder); len(got) != 1 || got[0] != want || len(told(other)) > 0 {
 		t.Errorf("they read %q and %q", got, told(other))
 	}

@@ -108,7 +108,7 @@ var callings = map[string]func(*calling){
 		p.wait(49, p.lead)
 		p.stands(p.lead, "0 requested")
 		p.do(p.host, m.AcceptBooking{Booking: p.request(0).Booking})
-		p.reads(p.lead, "The request did not say this: arrives with a partner")
+		p.reads(p.lead, "The request did not mention these needs: arrives with a partner")
 		p.equal(len(cohort.Confirmations(sure(p.lead.Calls(p.t.Context())))), 0)
 	},
 	"a turn that began on a Saturday ends before midnight": func(p *calling) {
@@ -132,11 +132,11 @@ var callings = map[string]func(*calling){
 		for room := range 3 {
 			p.do(p.host, m.DeclineBooking{Booking: p.request(room).Booking})
 		}
-		p.reads(p.founder, "no reserve rooms left")
-		p.do(p.lead, p.reads(p.lead, "Next best: Quiet double room")[0].Do)
+		p.reads(p.founder, "no more rooms on the reserve list")
+		p.do(p.lead, p.reads(p.lead, "The next best room is Quiet double room")[0].Do)
 		p.stands(p.host, "0 declined, 1 declined, 2 declined, 3 requested")
 		p.do(p.host, m.DeclineBooking{Booking: p.request(3).Booking})
-		p.reads(p.lead, "has been asked already")
+		p.reads(p.lead, "All suitable hosts have already been asked")
 	},
 	"silence asks the next, and a late yes counts": func(p *calling) {
 		p.meet()
@@ -236,7 +236,7 @@ var callings = map[string]func(*calling){
 		p.do(p.lead, p.sent)
 		p.do(p.host, m.AcceptBooking{Booking: p.request(0).Booking})
 		p.equal(len(cohort.Confirmations(sure(p.lead.Calls(p.t.Context())))), 0)
-		p.reads(p.lead, "need a step-free home")
+		p.reads(p.lead, "needs a step-free home")
 	},
 }
 

@@ -35,10 +35,10 @@ var helpings = map[string]func(*calling){
 		other := p.colleague()
 		p.wait(7*24, other)
 		even(p.t, other, p.host)
-		p.reads(p.host, "Can you help? Buddy for Adaeze Nwosu")
-		p.hasNoTask(other, "needs a volunteer")
+		p.reads(p.host, "Can you support Adaeze Nwosu as their buddy?")
+		p.hasNoTask(other, "A volunteer is needed")
 		p.wait(7*24, other)
-		p.reads(other, "Buddy for Adaeze Nwosu needs a volunteer")
+		p.reads(other, "A volunteer is needed to support Adaeze Nwosu as their buddy")
 	},
 	"a lead finds one volunteer's offers, and who has no computer": func(p *calling) {
 		p.equal(p.pairingOn(p.lead, p.buddies()).WithoutSettle, false)
@@ -62,7 +62,7 @@ var helpings = map[string]func(*calling){
 		p.reads(p.lead, "Nobody has heard from Adaeze Nwosu")
 		p.do(p.founder, m.StopHelping{Pairing: id})
 		p.reads(p.lead, "finding a new volunteer")
-		p.reads(p.host, "Can you help?")
+		p.reads(p.host, "Can you support Adaeze Nwosu as their buddy?")
 	},
 	"a later answer and a phone number reach only the two sides, and are erased": func(p *calling) {
 		id := p.buddies()

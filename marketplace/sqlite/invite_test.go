@@ -87,6 +87,11 @@ func TestInviteIsRefused(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := s.Invite(context.Background(), try.c, try.addresses...)
+			if name == "nobody" { // complete, though shorter than wantSentence allows
+				expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid)
+				expect.Equal(t, marketplace.Sentence(err), "Enter the name.")
+				return
+			}
 			wantSentence(t, err)
 		})
 	}

@@ -57,7 +57,7 @@ var journeys = map[string]func(*plan){
 		p.tick(p.founder, "manager_ready", m.StepDone, 0)
 		p.equal(p.journey(p.lead).Step("bank").Due, p.dates.From+7)
 		p.equal(p.journey(p.lead).Step("pickup_arranged").Status, m.StatusOpen)
-		p.do(p.lead, p.reads(p.lead, "Tell them again: lands on "+(p.dates.From+2).Long())[0].Do)
+		p.do(p.lead, p.reads(p.lead, "Send them an update: they now land on "+(p.dates.From+2).Long())[0].Do)
 		p.equal(p.journey(p.founder).Step("manager_ready").Status, m.StatusDone)
 	},
 	"of two ticks the earlier day counts, and an undo takes only what it saw": func(p *plan) {
@@ -77,7 +77,7 @@ var journeys = map[string]func(*plan){
 		_, err := p.host.Do(p.t.Context(), m.TickStep{Arrival: p.guest, Step: "gp", State: m.StepDone})
 		p.equal(m.CodeOf(err), m.NotAllowed)
 		p.pastoral(p.host)
-		p.change(p.lead, func(a *m.ArrivalSeen) { a.Personal.Phone, a.Personal.Note = "07700 900111", "For recruitment leads" })
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Personal.Phone, a.Personal.Note = "07700 900111", "For leads" })
 		p.equal(p.page(p.host).Phone+p.page(p.host).Note, "07700 900111")
 		p.equal(p.journey(p.host).Answers.Texts[m.FieldWorries], "The cold")
 		p.reads(p.host, "Adaeze Nwosu: Hold a welcome call")

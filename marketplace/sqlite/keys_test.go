@@ -123,8 +123,8 @@ func TestASealedKeyNeedsItsVault(t *testing.T) {
 		says  string
 	}{
 		"another's":     {newVault(), "restore a backup"},
-		"none":          {nil, "does not answer"},
-		"one that left": {&vault{away: true}, "does not answer"},
+		"none":          {nil, "password store is not responding"},
+		"one that left": {&vault{away: true}, "password store is not responding"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			err := writes(dir, sqlite.Options{Now: o.Now, Vault: c.vault})

@@ -71,7 +71,7 @@ func TestLockedTooLong(t *testing.T) {
 	}
 	_, err = other.Do(context.Background(), pair())
 	wantSentence(t, err)
-	if marketplace.CodeOf(err) != marketplace.Unavailable || !strings.Contains(err.Error(), "Another copy") {
+	if marketplace.CodeOf(err) != marketplace.Unavailable || !strings.Contains(err.Error(), "another Settle window") {
 		t.Errorf("while another writes: %v", err)
 	}
 	if _, err := other.Me(context.Background()); err != nil {

@@ -101,7 +101,7 @@ var mailings = map[string]func(*mailing){
 		for range 2 {
 			p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
 			even(p.t, p.lead, p.node)
-			p.sends("guest's landing has changed", "your pickup has changed", p.page(p.lead).At.String())
+			p.sends("guest's landing time has changed", "you are picking up is now landing at a different time", p.page(p.lead).At.String())
 		}
 		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
 		p.sends("New dates", "35 nights")
@@ -123,7 +123,7 @@ var mailings = map[string]func(*mailing){
 		p.do(p.founder, m.SetContact{Email: new("lead@example.org")})
 		p.sends("lead@example.org", "1 phone call to make")
 		p.do(p.host, m.SetContact{Email: new("rees@example.org"), Mail: m.SwitchOff})
-		p.reads(p.lead, "asked not to get emails")
+		p.reads(p.lead, "asked not to receive emails")
 		p.do(p.founder, m.SetContact{Person: host, Mail: m.SwitchOn})
 		p.equal(p.due()[0].To, "rees@example.org")
 		p.equal(sure(p.node.Contact(p.t.Context(), host)).Phone, "")
@@ -145,7 +145,7 @@ var mailings = map[string]func(*mailing){
 		evenAll(p.t, p.node, p.founder, p.lead)
 		p.equal(sure(p.lead.Pairings(p.t.Context(), m.PairingFilter{Arrival: guest}))[0].State, m.PairingAccepted)
 		p.do(p.lead, m.ConfirmBooking{Booking: id})
-		p.sends("Thank you for hosting", "Thank you for helping")
+		p.sends("Thank you for hosting", "Thank you for volunteering")
 		p.do(p.node, m.HandKeeper{Room: p.room, To: p.host.Device()})
 		p.equal(detail(p.t, p.lead, p.room).Keeper, p.host.Device())
 	},
@@ -161,7 +161,7 @@ var mailings = map[string]func(*mailing){
 		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: sure(p.lead.BookingDetail(p.t.Context(), id)).Arrival})
 		p.wait(73)
 		expect.Len(p.t, p.due(), 0)
-		p.do(p.lead, p.reads(p.lead, "about helping (airport pickup)")[0].Do)
+		p.do(p.lead, p.reads(p.lead, "did not answer the request to meet Adaeze Second at the airport")[0].Do)
 		p.sends("Can you help")
 	},
 }

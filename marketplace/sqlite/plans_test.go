@@ -128,7 +128,7 @@ var plans = map[string]func(*plan){
 	"dates to which the host said no are not proposed again": func(p *plan) {
 		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At -= 86400 })
 		p.equal(p.lift().Lands, p.page(p.lead).At)
-		p.do(p.lead, p.reads(p.lead, "Propose new dates")[0].Do)
+		p.do(p.lead, p.reads(p.lead, "Propose the new dates")[0].Do)
 		p.do(p.host, m.AnswerChange{Booking: p.booking})
 		p.equal(p.reads(p.lead, "not available for the new dates")[0].Label, "Find a room")
 	},
@@ -160,12 +160,12 @@ var plans = map[string]func(*plan){
 	"a driver who is not needed is told": func(p *plan) {
 		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
 		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapPickup})
-		p.do(p.lead, p.reads(p.lead, "who is not needed")[0].Do)
+		p.do(p.lead, p.reads(p.lead, "Tell the second driver that the pickup is no longer needed")[0].Do)
 		p.reads(p.host, "has been cancelled")
 	},
 	"a driver reads the flight that came later": func(p *plan) {
 		p.change(p.lead, func(a *m.ArrivalSeen) {
-			a.Personal.Flight, a.Personal.Terminal, a.Personal.Note = "BA 76", "5", "For recruitment leads"
+			a.Personal.Flight, a.Personal.Terminal, a.Personal.Note = "BA 76", "5", "For leads"
 		})
 		p.equal(strings.Join(p.lift().Details(), ", "), "flight BA 76, LHR, terminal 5, going to Guildford GU2, note: Two suitcases")
 		p.equal(p.stay(p.lead).Pickups[0].Terminal, "5")
@@ -188,8 +188,8 @@ var plans = map[string]func(*plan){
 		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: p.dates.To + 7}})
 		p.do(p.host, m.AcceptBooking{Booking: p.booking})
 		p.c.now = p.c.now.AddDate(0, 0, 1)
-		p.reads(p.founder, "is waiting for the computer")
-		p.do(p.host, p.reads(p.host, "is waiting for the computer")[0].Do)
+		p.reads(p.founder, "cannot go ahead until the computer")
+		p.do(p.host, p.reads(p.host, "cannot go ahead until the computer")[0].Do)
 		p.equal(p.stay(p.lead).State, m.StateAccepted)
 	},
 	"a lead who moves reads no more what they wrote": func(p *plan) {
@@ -209,7 +209,7 @@ var plans = map[string]func(*plan){
 		do(p.t, p.host, m.NoteStay{Room: p.room, Arrivals: []m.ID{p.guest}, Nights: night})
 		p.c.now = p.c.now.Add(time.Minute)
 		p.do(p.lead, m.NoteStay{Room: p.room, Arrivals: []m.ID{arrival(p.t, p.lead, p.c, "RXX")}, Nights: night})
-		p.reads(p.lead, "Adaeze Nwosu: Siân Rees noted")
+		p.reads(p.lead, "Adaeze Nwosu: Siân Rees recorded that the guest")
 		p.reads(p.host, "” on 1 November")
 		p.equal(sure(p.founder.Today(p.t.Context())).NightsMonth, 1)
 	},
@@ -218,7 +218,7 @@ var plans = map[string]func(*plan){
 		other := live(p.t, p.founder, p.c, 1)
 		p.do(p.host, m.MarkArrived{Booking: p.booking, On: p.dates.From})
 		p.do(p.lead, m.NoteStay{Room: other, Arrivals: []m.ID{p.guest}, Nights: m.Range{From: p.dates.From + 3, To: p.dates.From + 5}})
-		p.do(p.lead, p.reads(p.lead, "recorded in two rooms")[0].Do)
+		p.do(p.lead, p.reads(p.lead, "recorded as staying in 2 rooms")[0].Do)
 		p.equal(sure(p.founder.Today(p.t.Context())).NightsMonth, 5)
 	},
 	"a buddy has a place again twelve weeks on": func(p *plan) {

@@ -39,7 +39,7 @@ func TestComputersSayWhenTheyJoinedAndWereSeen(t *testing.T) {
 	expect.Equal(t, r.Revoked, false)
 	expect.Equal(t, r.Joined, now)
 	expect.Equal(t, r.Seen, now)
-	for want, row := range map[string]marketplace.ComputerRow{"This computer": rows[0], "Last seen 2 hours ago": rows[1], "Not heard of here yet": {}} {
+	for want, row := range map[string]marketplace.ComputerRow{"This computer": rows[0], "Last connected 2 hours ago": rows[1], "Has not connected yet": {}} {
 		if got := row.SeenAt(now + 7200); got != want {
 			t.Errorf("it says %q, want %q", got, want)
 		}

@@ -24,7 +24,7 @@ func TestHelpThatNoLongerFitsBecomesATask(t *testing.T) {
 		task   m.TaskKind
 		says   string
 	}{
-		"a partner comes too": {m.OfferPickup, changing(func(f *m.ArrivalFacts) { f.Needs = m.NeedCouple }), "help_clashes", "including any family"},
+		"a partner comes too": {m.OfferPickup, changing(func(f *m.ArrivalFacts) { f.Needs = m.NeedCouple }), "help_clashes", "including their family members"},
 		"two airports":        {m.OfferPickup, changing(func(f *m.ArrivalFacts) { f.Airport = "LGW" }), "help_clashes", "somewhere else"},
 		"a later flight":      {m.OfferKeys, changing(func(f *m.ArrivalFacts) { f.At += 24 * 3600 }), "cancel_help", "does not land until"},
 		"they will not come": {m.OfferBuddy, func(c m.ChangeArrival, _ m.ID) m.Command {

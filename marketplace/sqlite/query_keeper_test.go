@@ -52,7 +52,7 @@ func TestWhereARequestStands(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := at(s).Sentence(now), "Waiting for Siân Rees to answer. Their computer was last seen 2 hours ago."; got != want {
+	if got, want := at(s).Sentence(now), "Waiting for Siân Rees to answer. Their computer was last connected 2 hours ago."; got != want {
 		t.Errorf("it says %q", got)
 	}
 	do(t, s, marketplace.AcceptBooking{Booking: booking, Via: marketplace.ViaPhone})

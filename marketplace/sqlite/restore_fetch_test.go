@@ -51,7 +51,7 @@ func TestRestoreOfACopiedFolder(t *testing.T) {
 			}
 			return dir
 		}, many, ""},
-		"without its log": {func(t *testing.T) string { return copied(t, "settle.db") }, 1, "settle.db-wal lies where it was copied from"},
+		"without its log": {func(t *testing.T) string { return copied(t, "settle.db") }, 1, "Check the original folder for a file called settle.db-wal"},
 		"a log cut short": {func(t *testing.T) string {
 			dir := copied(t, "settle.db", "settle.db-wal")
 			log := filepath.Join(dir, "settle.db-wal")
@@ -59,14 +59,14 @@ func TestRestoreOfACopiedFolder(t *testing.T) {
 				t.Fatalf("the log cannot be cut (%v)", err)
 			}
 			return dir
-		}, 2, "The end of settle.db-wal is missing"},
+		}, 2, "settle.db-wal is incomplete"},
 		"another's log": {func(t *testing.T) string {
 			dir := copied(t, "settle.db")
 			if err := copyFileTo(filepath.Join(dir, "settle.db-wal"), filepath.Join(other, "settle.db-wal")); err != nil {
 				t.Fatal(err)
 			}
 			return dir
-		}, 1, "settle.db-wal does not belong"},
+		}, 1, "settle.db-wal because it does not match"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			from := want.from(t)

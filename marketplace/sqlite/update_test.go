@@ -42,7 +42,7 @@ func TestAnUpdateWaitsForTheOtherWindow(t *testing.T) {
 		must[sql.Result](t)(old.Exec("UPDATE meta SET clock = clock"))
 
 		_, err := sqlite.Open(t.Context(), dir, atStart())
-		expect.Contains(t, marketplace.Sentence(err), "Settle was updated. Close the other window first.")
+		expect.Contains(t, marketplace.Sentence(err), "Settle has been updated. To continue, close any other Settle windows")
 		expect.Equal(t, tables(t, dir), before)
 		expect.Equal(t, hasUpdateCopy(dir), false)
 		must[sql.Result](t)(old.Exec("UPDATE meta SET clock = clock"))

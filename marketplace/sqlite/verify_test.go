@@ -40,19 +40,19 @@ func TestVerifyFinds(t *testing.T) {
 		stale bool
 	}{
 		"nothing":                {"SELECT 1", "", false},
-		"a changed entry":        {"UPDATE entry SET body = CAST(replace(CAST(body AS TEXT), 'RA2', 'RA3') AS BLOB) WHERE id = (SELECT id FROM entry WHERE instr(CAST(body AS TEXT), 'home.added') LIMIT 1)", "not what was signed", false},
-		"a changed hash":         {"UPDATE entry SET hash = zeroblob(32) WHERE id & 0xff = 3", "Entry 3 in the log of Maya Okafor's computer", false},
-		"a missing entry":        {"DELETE FROM part WHERE entry & 0xff = 5; DELETE FROM text WHERE entry & 0xff = 5; DELETE FROM entry WHERE id & 0xff = 5", "Entry 6 in the log", false},
-		"a missing subject":      {"DELETE FROM aggregate WHERE kind = 3", "A part of the data file is damaged", false},
-		"a missing system":       {"DELETE FROM aggregate WHERE kind = 1", "A part of the data file is damaged", false},
-		"a missing head":         {"DELETE FROM head", "ends at entry", false},
-		"a forged head":          {"UPDATE head SET signature = zeroblob(64)", "not what was signed", false},
-		"another private part":   {"UPDATE part SET bytes = zeroblob(80) WHERE entry = (SELECT max(entry) FROM part)", "private part", false},
+		"a changed entry":        {"UPDATE entry SET body = CAST(replace(CAST(body AS TEXT), 'RA2', 'RA3') AS BLOB) WHERE id = (SELECT id FROM entry WHERE instr(CAST(body AS TEXT), 'home.added') LIMIT 1)", "from Maya Okafor's computer has been damaged or altered", false},
+		"a changed hash":         {"UPDATE entry SET hash = zeroblob(32) WHERE id & 0xff = 3", "Change number 3 from Maya Okafor's computer", false},
+		"a missing entry":        {"DELETE FROM part WHERE entry & 0xff = 5; DELETE FROM text WHERE entry & 0xff = 5; DELETE FROM entry WHERE id & 0xff = 5", "Change number 6 from", false},
+		"a missing subject":      {"DELETE FROM aggregate WHERE kind = 3", "Part of the data file is damaged", false},
+		"a missing system":       {"DELETE FROM aggregate WHERE kind = 1", "Part of the data file is damaged", false},
+		"a missing head":         {"DELETE FROM head", "are incomplete or damaged", false},
+		"a forged head":          {"UPDATE head SET signature = zeroblob(64)", "from Maya Okafor's computer has been damaged or altered", false},
+		"another private part":   {"UPDATE part SET bytes = zeroblob(80) WHERE entry = (SELECT max(entry) FROM part)", "private detail", false},
 		"another title":          {"UPDATE text SET value = 'Palace' WHERE value = 'Quiet double room'", "title", false},
 		"an extra title":         {"INSERT INTO text (entry, field, value) VALUES ((SELECT max(id) FROM entry), 1, 'Palace')", "title", false},
-		"another fold":           {"UPDATE aggregate SET state = zeroblob(32) WHERE kind = 3", "can make the lists again", true},
-		"another outcome":        {"UPDATE entry SET outcome = 2, why = 'not_keeper' WHERE id = (SELECT max(id) FROM entry)", "can make the lists again", true},
-		"another member's state": {"UPDATE entry SET outcome = 2, why = 'x' WHERE id & 0xff = 2", "can make the lists again", true},
+		"another fold":           {"UPDATE aggregate SET state = zeroblob(32) WHERE kind = 3", "can rebuild the lists", true},
+		"another outcome":        {"UPDATE entry SET outcome = 2, why = 'not_keeper' WHERE id = (SELECT max(id) FROM entry)", "can rebuild the lists", true},
+		"another member's state": {"UPDATE entry SET outcome = 2, why = 'x' WHERE id & 0xff = 2", "can rebuild the lists", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := copyDir(t, template)

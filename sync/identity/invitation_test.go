@@ -123,7 +123,7 @@ func TestEverySlipInACodeIsNoticedInItsLine(t *testing.T) {
 		}
 		line := fmt.Sprintf("line %d of the code", (n-7)/50+1)
 		if row := (n - 7) % 50; row >= 5 {
-			line += ", which begins with " + code[n-row:n-row+5]
+			line += " (the line that starts with " + code[n-row:n-row+5] + ")"
 		}
 		if _, err := identity.ParseInvitation(bad); err == nil || !strings.Contains(err.Error(), line) {
 			t.Fatalf("letter %d changed from %c to %c: %v, want %s", n, code[n], bad[n], err, line)
@@ -152,17 +152,17 @@ func TestParseInvitationRefuses(t *testing.T) {
 		want       error
 		says       string
 	}{
-		{"nothing", "", identity.ErrInvitation, "begins with SETTLE1"},
-		{"another text", "Dear colleague,\n", identity.ErrInvitation, "begins with SETTLE1"},
-		{"a huge text", strings.Repeat("x\n", 20_000), identity.ErrInvitation, "much shorter"},
+		{"nothing", "", identity.ErrInvitation, "must start with SETTLE1"},
+		{"another text", "Dear colleague,\n", identity.ErrInvitation, "must start with SETTLE1"},
+		{"a huge text", strings.Repeat("x\n", 20_000), identity.ErrInvitation, "too long"},
 		{"a later code", "SETTLE2" + code[7:], identity.ErrNewer, ""},
 		{"a later file", strings.Replace(file, "invitation 1", "invitation 2", 1), identity.ErrNewer, ""},
-		{"a code that only begins", "SETTLE1", identity.ErrInvitation, "end is missing"},
+		{"a code that only begins", "SETTLE1", identity.ErrInvitation, "end of the code is missing"},
 		{"the last line missing", strings.Join(lines[:len(lines)-1], "\n"), identity.ErrInvitation, "line"},
 		{"two lines in each other's place", strings.Join(swapped, "\n"), identity.ErrInvitation, "line 1"},
 		{"a file without an end", strings.TrimSuffix(file, "end\n"), identity.ErrInvitation, "“end” is missing"},
 		{"a file with more after the end", file + "more", identity.ErrInvitation, "after “end”"},
-		{"a recovery file", string(must(identity.FormatRecovery(recovery(t), ""))), identity.ErrInvitation, "begins with"},
+		{"a recovery file", string(must(identity.FormatRecovery(recovery(t), ""))), identity.ErrInvitation, "must start with"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
@@ -242,7 +242,7 @@ func TestAnInvitationSpeaksToPeople(t *testing.T) {
 	i := invitation()
 	i.Name = "Invented\nsettle invitation 1\nend"
 	text := string(must(identity.FormatInvitation(i)))
-	for _, part := range []string{"This invites Ada Invented to", "until 17:00 on 7 December 2026", "a rehearsal", "hand it to that person only"} {
+	for _, part := range []string{"This invites Ada Invented to", "until 17:00 on 7 December 2026", "a practice system", "Only give this file to that person"} {
 		if !strings.Contains(text, part) {
 			t.Errorf("%q is missing from\n%s", part, text)
 		}

@@ -20,6 +20,19 @@ type invitationVectors struct {
 	File, Code      string
 }
 
+const invitationIntroduction = `SETTLE INVITATION FILE
+
+This invites Ada Invented to take part in the Settle system "Invented system".
+It can be used once, until 17:00 on 7 December 2026.
+This is a practice system. Nothing in it is real.
+
+Only give this file to that person. Anyone who has it can join in their name.
+
+* Choose this file when Settle asks for your invitation.
+* On a server, run: settlectl join FILE
+* Delete the file once you have joined.
+`
+
 func TestInvitationVectors(t *testing.T) {
 	var v invitationVectors
 	dec := json.NewDecoder(bytes.NewReader(must(os.ReadFile("testdata/invitation.json"))))
@@ -34,7 +47,7 @@ func TestInvitationVectors(t *testing.T) {
 		"the key that signs": {hex.EncodeToString(signing[:]), hex.EncodeToString(v.SigningKey)},
 		"what is opened":     {hex.EncodeToString(opening[:]), hex.EncodeToString(v.OpenedRecipient)},
 		"the bytes":          {hex.EncodeToString(identity.InvitationBytes(i)), hex.EncodeToString(v.Bytes)},
-		"the file":           {string(must(identity.FormatInvitation(i))), v.File},
+		"the file":           {string(must(identity.FormatInvitation(i))), reintroduced(v.File, "settle invitation 1", invitationIntroduction)},
 		"the code":           {must(i.Code()), v.Code},
 	} {
 		if pair[0] != pair[1] {

@@ -66,7 +66,7 @@ func TestARecoveryFileSaysWhatItIs(t *testing.T) {
 	r.Name = "Two\nlines \x1b[31mred " + strings.Repeat("long ", 40)
 	for _, p := range []string{"", passphrase} {
 		text := string(must(identity.FormatRecovery(r, p)))
-		for _, want := range []string{"SETTLE RECOVERY FILE\n", `Settle system "Two lines  [31mred long`, "Made on 7 December 2026.", "put the paper in a safe"} {
+		for _, want := range []string{"SETTLE RECOVERY FILE\n", `Settle system "Two lines  [31mred long`, "It was created on 7 December 2026.", "keep the paper in a safe"} {
 			if !strings.Contains(text, want) {
 				t.Errorf("%q is missing in:\n%s", want, text)
 			}
@@ -148,20 +148,20 @@ func TestParseRecoveryRefuses(t *testing.T) {
 	}{
 		{"nothing", "", "", identity.ErrDamaged, "“settle recovery 1” is missing"},
 		{"another file", "Dear colleague,\n", "", identity.ErrDamaged, "is missing"},
-		{"a huge file", strings.Repeat("x\n", 20_000), "", identity.ErrDamaged, "much shorter"},
+		{"a huge file", strings.Repeat("x\n", 20_000), "", identity.ErrDamaged, "too large"},
 		{"a later format", strings.Replace(plain, "settle recovery 1", "settle recovery 2", 1), "", identity.ErrNewer, ""},
-		{"no system", without("system"), "", identity.ErrDamaged, "one line each"},
-		{"no root", without("root"), "", identity.ErrDamaged, "one line each"},
-		{"no end", without("end"), "", identity.ErrDamaged, "one line each"},
+		{"no system", without("system"), "", identity.ErrDamaged, "one “system” line and one “root” line"},
+		{"no root", without("root"), "", identity.ErrDamaged, "one “system” line and one “root” line"},
+		{"no end", without("end"), "", identity.ErrDamaged, "one “system” line and one “root” line"},
 		{"text after the end", plain + "more", "", identity.ErrDamaged, "after “end”"},
-		{"a label that is none", strings.Replace(plain, "\nring ", "\nking ", 1), "", identity.ErrDamaged, "line 16"},
-		{"a ring called root", strings.Replace(plain, "\nring ", "\nroot ", 1), "", identity.ErrDamaged, "line 16"},
-		{"a group left out", strings.Replace(plain, ring, ring[:len(ring)-5], 1), "", identity.ErrDamaged, "line 17"},
-		{"65 rings", strings.Replace(plain, ring, strings.Repeat(ring+"\n", 64), 1), "", identity.ErrDamaged, "one line each"},
+		{"a label that is none", strings.Replace(plain, "\nring ", "\nking ", 1), "", identity.ErrDamaged, "line 18"},
+		{"a ring called root", strings.Replace(plain, "\nring ", "\nroot ", 1), "", identity.ErrDamaged, "line 18"},
+		{"a group left out", strings.Replace(plain, ring, ring[:len(ring)-5], 1), "", identity.ErrDamaged, "line 19"},
+		{"65 rings", strings.Replace(plain, ring, strings.Repeat(ring+"\n", 64), 1), "", identity.ErrDamaged, "one “system” line and one “root” line"},
 		{"no passphrase", sealed, "", identity.ErrLocked, ""},
 		{"a wrong passphrase", sealed, "incorrect horse", identity.ErrPassphrase, ""},
-		{"an encrypted part cut short", sealed[:len(sealed)-60], passphrase, identity.ErrDamaged, "not whole"},
-		{"text after the encrypted part", sealed + "more", passphrase, identity.ErrDamaged, "not whole"},
+		{"an encrypted part cut short", sealed[:len(sealed)-60], passphrase, identity.ErrDamaged, "is incomplete"},
+		{"text after the encrypted part", sealed + "more", passphrase, identity.ErrDamaged, "is incomplete"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

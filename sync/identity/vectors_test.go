@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"maps"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -43,6 +44,27 @@ type vectors struct {
 	KeyFile              hexBytes `json:"key_file"`
 	ProtectedKeyFile     hexBytes `json:"protected_key_file"`
 	Passphrase, Recovery string
+}
+
+const recoveryIntroduction = `SETTLE RECOVERY FILE
+
+This is the master key for the Settle system "Invented system".
+It was created on 7 December 2026.
+
+Anyone who has this file can appoint new registrars (who manage access) and
+unlock a lost computer's encrypted data. You do not need it for everyday work.
+
+* Print this file and keep the paper in a safe. Then delete the file from
+  this computer.
+* Do not send it by email, and do not keep it on a shared drive.
+* To use it, choose this file in Settle, or type in the lines below from
+  your printed copy.
+`
+
+// reintroduced returns a published file with today's introduction before the line begin. The published files have an
+// earlier wording, which must still be read.
+func reintroduced(file, begin, introduction string) string {
+	return introduction + file[strings.Index(file, "\n"+begin+"\n"):]
 }
 
 func TestVectors(t *testing.T) {
@@ -103,7 +125,7 @@ func TestVectors(t *testing.T) {
 		Name: "Invented system", Made: time.Date(2026, 12, 7, 0, 0, 0, 0, time.UTC),
 		System: system, Root: root, Rings: []identity.Key{ring},
 	}
-	equal("the recovery file", must(identity.FormatRecovery(recovery, "")), []byte(v.Recovery))
+	equal("the recovery file", must(identity.FormatRecovery(recovery, "")), []byte(reintroduced(v.Recovery, "settle recovery 1", recoveryIntroduction)))
 	got, err := identity.ParseRecovery([]byte(v.Recovery), "")
 	if err != nil {
 		t.Fatal(err)

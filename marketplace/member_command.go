@@ -270,8 +270,8 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 				return []Draft{{Fact: &MemberDated{Of: r.Ref, Since: c.Since}}}, nil // only the date changes
 			}
 		}
-		return nil, Errorf(Refused, "That computer has already been removed. Settle keeps the first %d changes made on it "+
-			"and ignores any later ones.", d.LastGood)
+		return nil, Errorf(Refused, "That computer has already been removed. Settle keeps %s made on it "+
+			"and ignores any later ones.", count(int(d.LastGood), "change"))
 	}
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberRevokedV2{Device: c.Device, LastGood: last, Reason: c.Reason, Successors: successors}}}
 	if c.Device == actor.Device || c.LastGood != nil && c.Since.IsZero() {

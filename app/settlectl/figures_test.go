@@ -170,7 +170,7 @@ func (y *demoYear) files(t *testing.T) {
 				t.Fatalf("%s lacks %q:\n%s", name, want, text)
 			}
 		}
-		if name != "nights.csv" && !strings.Contains(text, "1 of these nights was recorded after the month was over.") {
+		if name != "nights.csv" && !strings.Contains(text, "1 of these nights was recorded after the end of the month.") {
 			t.Errorf("%s does not tell of the late night", name)
 		}
 	}

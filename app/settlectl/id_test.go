@@ -18,11 +18,11 @@ func TestAnIDIsFoundByItsFirstDigits(t *testing.T) {
 		"the only one":          {"123456", held[2], ""},
 		"capitals and spaces":   {" ABCDEF01 ", held[0], ""},
 		"the whole id":          {held[1].String(), held[1], ""},
-		"more than one":         {"abcdef", marketplace.ID{}, "More than one id begins with abcdef"},
-		"none":                  {"ffffff", marketplace.ID{}, "no room here"},
-		"too short":             {"abcde", marketplace.ID{}, "at least its first 6 digits"},
-		"no id at all":          {"Sunny room", marketplace.ID{}, "not the id of a room"},
-		"what a terminal obeys": {"\x1b[2J\x1b[2J", marketplace.ID{}, "not the id of a room"},
+		"more than one":         {"abcdef", marketplace.ID{}, "More than one ID starts with abcdef"},
+		"none":                  {"ffffff", marketplace.ID{}, "no room with an ID that starts with ffffff"},
+		"too short":             {"abcde", marketplace.ID{}, "at least the first 6 characters"},
+		"no id at all":          {"Sunny room", marketplace.ID{}, "not a valid ID for a room"},
+		"what a terminal obeys": {"\x1b[2J\x1b[2J", marketplace.ID{}, "not a valid ID for a room"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := pick("a room", c.typed, page)

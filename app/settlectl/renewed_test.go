@@ -14,11 +14,11 @@ func TestWhatANewKeyCameTo(t *testing.T) {
 		"nothing was cut": {sqlite.Reissued{}, "The changes you have already made are not affected."},
 		"all again": {
 			sqlite.Reissued{Cut: 4, Entries: 4},
-			"4 entries were made after the data folder was copied. Changes made with the old key since then are no longer valid on any computer. 4 of them are been saved again with the new key. All that was written before stays as it is.",
+			"4 changes were made after the data folder was copied. Changes made with the old key since then are no longer valid on any computer. 4 changes have been saved again with the new key. Earlier changes are not affected.",
 		},
 		"not all": {
 			sqlite.Reissued{Cut: 4, Entries: 1, Left: 2},
-			"4 entries were made after the data folder was copied. Changes made with the old key since then are no longer valid on any computer. 1 of them is been saved again with the new key. 2 could not be saved again, so check your most recent work. 1 did not need to be saved again. All that was written before stays as it is.",
+			"4 changes were made after the data folder was copied. Changes made with the old key since then are no longer valid on any computer. 1 change has been saved again with the new key. 2 could not be saved again, so check your most recent work. 1 did not need to be saved again. Earlier changes are not affected.",
 		},
 	} {
 		if got := renewed(c.done); got != c.want {
@@ -28,7 +28,7 @@ func TestWhatANewKeyCameTo(t *testing.T) {
 }
 
 func TestHowMuchABundleHolds(t *testing.T) {
-	for want, c := range map[string][2]int{"1 entry": {1, 0}, "2 entries and 1 photo": {2, 1}, "3 photos": {0, 3}, "0 entries": {0, 0}} {
+	for want, c := range map[string][2]int{"1 change": {1, 0}, "2 changes and 1 photo": {2, 1}, "3 photos": {0, 3}, "0 changes": {0, 0}} {
 		if got := entriesAndPhotos(c[0], c[1]); got != want {
 			t.Errorf("it says %q, want %q", got, want)
 		}

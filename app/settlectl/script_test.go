@@ -46,15 +46,15 @@ func ends(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// says WORDS … checks that standard error is one plain message, beside the mark of a rehearsal, with these words.
+// says WORDS … checks that standard error is one plain message, beside the mark of a practice system, with these words.
 func says(ts *testscript.TestScript, neg bool, args []string) {
 	var said []string
 	for l := range strings.Lines(ts.ReadFile("stderr")) {
-		if !strings.HasPrefix(l, "Rehearsal system: ") {
+		if !strings.HasPrefix(l, "Practice system: ") {
 			said = append(said, strings.TrimSpace(l))
 		}
 	}
-	if neg || len(said) != 1 || !strings.HasSuffix(said[0], ".") && !strings.HasSuffix(said[0], "--help") {
+	if neg || len(said) != 1 || !strings.HasSuffix(said[0], ".") && !strings.HasSuffix(said[0], "?") && !strings.HasSuffix(said[0], "--help") {
 		ts.Fatalf("that is not one plain message: %q", said)
 	}
 	for _, words := range args {

@@ -9,5 +9,5 @@ import (
 
 func TestARemovedComputerIsToldBeforeItsLinkHasClosed(t *testing.T) {
 	s := replication.Status{Trouble: replication.TroubleRevoked, Peers: []replication.Peer{{Linked: true}}}
-	expect.Contains(t, notInStep(s), "removed this computer")
+	expect.Contains(t, notInStep(s), "This computer has been removed")
 }

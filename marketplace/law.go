@@ -270,7 +270,12 @@ func (r *Room) declare(d Declaration, on Date) (Outcome, string) {
 func (d Declaration) check(s Supply, today Date) error {
 	switch {
 	case d.Premises != PremisesUnknown && !slices.Contains(s.Premises(), d.Premises):
-		return Errorf(Invalid, "The property type %q cannot be used for this type of room. Choose one of these: %v.", d.Premises, s.Premises()).On("premises")
+		var codes []string
+		for _, p := range s.Premises() {
+			codes = append(codes, p.String())
+		}
+		return Errorf(Invalid, "The property type %q cannot be used for this type of room. Choose one of these: %s.",
+			d.Premises, strings.Join(codes, ", ")).On("premises")
 	case !d.Since.IsZero() && (!d.Since.Valid() || d.Since > today):
 		return Errorf(Invalid, "The date of the change must be today or in the past. "+
 			"Leave it empty if the type of property has never changed.").On("since")

@@ -17,7 +17,7 @@ type Column struct {
 	Required bool     // every row needs it
 }
 
-// plainerLabels rewords labels for the window. The labels themselves stay, because they are headings that files use.
+// plainerLabels rewords labels for the window and messages. The labels themselves stay, because they are headings that files use.
 var plainerLabels = map[string]string{
 	"Rent a week": "Weekly rent", "Budget a week": "Weekly budget", "Kind of supply": "Type of room", "Kind of offer": "Type of help",
 	"Postcode of the place of work": "Workplace postcode", "Nights wanted": "Nights needed", "Who comes along": "Who is coming too",
@@ -192,8 +192,13 @@ func (m Mapping) has(field string) bool {
 	return ok
 }
 
-// labelOf returns what people call a field.
+// labelOf returns what messages call a field.
 func labelOf(columns []Column, field string) string {
+	return Column{Label: storedLabel(columns, field)}.Name()
+}
+
+// storedLabel returns what a record's note calls a field. Rewording it would make the next import change the record.
+func storedLabel(columns []Column, field string) string {
 	if i := slices.IndexFunc(columns, func(c Column) bool { return c.Field == fieldOf(field) }); i >= 0 {
 		return columns[i].Label
 	}

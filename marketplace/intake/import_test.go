@@ -217,7 +217,7 @@ func TestRoomRows(t *testing.T) {
 		{"an unknown area", "rental_area", "Mars", "rental_area", `There is no rent cap for the rental area "Mars". Check the name, or ask your coordinator to add the area to the cap.`},
 		{"no rent", "rent_week", "", "rent_week", "The rent is missing. Enter the weekly rent in pounds."},
 		{"nought", "rent_week", "0", "rent_week", "The rent is missing. Enter the weekly rent in pounds."},
-		{"words for a rent", "rent_week", "cheap", "rent_week", `In the “Rent a week” column, “cheap” is not an amount in pounds. Enter an amount like £110 or £110.50.`},
+		{"words for a rent", "rent_week", "cheap", "rent_week", `In the “Weekly rent” column, “cheap” is not an amount in pounds. Enter an amount like £110 or £110.50.`},
 		{"half a position", "lat", "51.2", "lat", "Enter both the latitude and the longitude, or leave both empty."},
 		{"a position off the globe", "lat", "512", "lat", `In the “Latitude” column, "512" is not a valid latitude or longitude. Enter a number like 51.2362, or leave the cell empty.`},
 		{"guests", "max_guests", "many", "max_guests", `In the “Guests” column, "many" is not a whole number from 1 to 20. Correct it, or leave the cell empty.`},

@@ -114,7 +114,7 @@ func (r *arrivalReader) site(employer string) string {
 		r.keep(field, text)
 		return ""
 	}
-	r.kept = append(r.kept, labelOf(r.columns, field)+": "+text)
+	r.kept = append(r.kept, storedLabel(r.columns, field)+": "+text)
 	outcode, _ := assets.Outcode(cmp.Or(postcodeWithin.FindString(text), text))
 	if _, known := n.ref.Workplace(outcode); known {
 		r.remarks = append(r.remarks, fmt.Sprintf("Settle does not recognise the workplace “%s”, so it will look for rooms near %s.", short(text), outcode))

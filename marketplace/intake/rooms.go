@@ -345,7 +345,7 @@ func (r *reader) alarms() string {
 			if yes {
 				answer = "yes"
 			}
-			said = append(said, fmt.Sprintf("%s: %s.", labelOf(RoomColumns, field), answer))
+			said = append(said, fmt.Sprintf("%s: %s.", storedLabel(RoomColumns, field), answer))
 		}
 	}
 	if len(said) == 0 {

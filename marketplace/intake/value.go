@@ -217,7 +217,7 @@ func (r *reader) flag(field string) (yes, said bool) {
 	}
 	first, rest, _ := strings.Cut(strings.NewReplacer(",", " ", "(", " ", ";", " ", "-", " ", "–", " ").Replace(s), " ")
 	if yes, ok := written.YesNo(first); ok && len(first) > 1 && strings.TrimSpace(rest) != "" {
-		r.kept = append(r.kept, labelOf(r.columns, field)+": "+s)
+		r.kept = append(r.kept, storedLabel(r.columns, field)+": "+s)
 		return yes, true
 	}
 	r.keep(field, s)

@@ -373,8 +373,10 @@ func (v *verification) log(ctx context.Context, id marketplace.DeviceID, l devic
 		return err
 	case broken != 0:
 		v.problem(true, "Change number %d from %s has been damaged or altered. %s", broken, v.whose(id), adviceRestore)
-	case tip != l.tip || !signed && l.tip.Seq > 0:
+	case tip.Seq != l.tip.Seq:
 		v.problem(true, "The saved changes from %s are incomplete or damaged. The number of changes is %d and should be %d. %s", v.whose(id), tip.Seq, l.tip.Seq, adviceRestore)
+	case tip != l.tip || !signed && l.tip.Seq > 0:
+		v.problem(true, "The saved changes from %s are incomplete or damaged. %s", v.whose(id), adviceRestore)
 	}
 	return nil
 }

@@ -37,8 +37,8 @@ func NewInstant(changed func()) *Instant {
 	v.fWho = xwidget.NewField("Which guests can be accepted automatically?", "", v.who)
 	v.fLeast = xwidget.NewField("Shortest stay in nights (optional)", "", v.least)
 	v.fMost = xwidget.NewField("Longest stay in nights (optional)", "", v.most)
-	v.fNotice = xwidget.NewField("Days of notice (optional)", "Enter how many days’ notice is needed before a guest arrives.", v.notice)
-	v.fGap = xwidget.NewField("Days between guests (optional)", "", v.gap)
+	v.fNotice = xwidget.NewField("Notice needed in days (optional)", "Enter how many days’ notice is needed before a guest arrives.", v.notice)
+	v.fGap = xwidget.NewField("Gap between guests in days (optional)", "", v.gap)
 	v.when = xwidget.VBox(look.Space16, v.fWho, xwidget.Columns(2, 200, look.Space16, v.fLeast, v.fMost), xwidget.Columns(2, 200, look.Space16, v.fNotice, v.fGap))
 	v.root = xwidget.VBox(look.Space16, v.on, v.when)
 	v.when.Hidden = true

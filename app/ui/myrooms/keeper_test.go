@@ -109,12 +109,12 @@ func TestWhatTheRoomAcceptsByItselfIsSet(t *testing.T) {
 	expect.Len(t, d.Done, 0)
 	number("Shortest stay in nights (optional)").SetText("7")
 	number("Longest stay in nights (optional)").SetText("28")
-	number("Days of notice (optional)").SetText("14")
+	number("Notice needed in days (optional)").SetText("14")
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Invalid, "Notice is from 0 to 366 days.").On("notice")
 	}
 	verb(d, 1)
-	if f := inDialog(d, func(f *xwidget.Field) bool { return f.Label == "Days of notice (optional)" }); f.Error != "Notice is from 0 to 366 days." {
+	if f := inDialog(d, func(f *xwidget.Field) bool { return f.Label == "Notice needed in days (optional)" }); f.Error != "Notice is from 0 to 366 days." {
 		t.Errorf("the field says %q", f.Error)
 	}
 	d.Do = nil

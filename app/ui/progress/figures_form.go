@@ -25,7 +25,7 @@ type figuresForm struct {
 func (s *screen) editFigures(was assess.Year) {
 	f := &figuresForm{form: newForm("Workforce figures", "Save figures", "The figures have been saved."), was: was}
 	rows := []fyne.CanvasObject{muted("Enter the figures you have. Settle rounds the numbers before it saves them, and " +
-		"replaces small numbers with an asterisk (*).")}
+		"replaces small numbers with a star (*).")}
 	year := textField("")
 	if was.Empty() {
 		rows = append(rows, f.field("year", "Year", yearHint, year))

@@ -9,7 +9,7 @@ help:
 	@printf '%s\n' \
 		'make run        build and open Settle (shows a demo in the terminal if there is no display)' \
 		'make test       run every test once' \
-		'make race       run the long random tests, then every test with the race detector' \
+		'make race       run the long random tests, then the tests with the race detector' \
 		'make future     run the tests with the clock set 3 years ahead' \
 		'make lint       check the code and the scripts' \
 		'make fmt        format the code' \
@@ -76,10 +76,12 @@ test quick:
 
 # The race detector makes a trial about eight times slower, so all trials run without it, and a tenth again with it.
 # Without no_emoji Fyne copies a font of 4 MB for each text field. The root has no goroutines to check, but OpenGL to build.
+# Building the demo takes it a minute, so it sees that in two tests and skips these, which build the demo again.
+DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo)
 race:
 	@scripts/deps.sh window
 	$(GO_TEST) $(WITH_TRIALS)
-	GORACE=atexit_sleep_ms=0 $(GO_TEST) -short -race -tags no_emoji $(LONGEST) $$(go list ./... | grep -vxF "$$(go list .)")
+	GORACE=atexit_sleep_ms=0 $(GO_TEST) -short -race -tags no_emoji -skip '$(DEMO_AGAIN)' $(LONGEST) $$(go list ./... | grep -vxF "$$(go list .)")
 
 future:
 	@scripts/deps.sh window

@@ -95,6 +95,9 @@ func (c *CheckBox) AccessibilityLabel() string {
 // AccessibilityRole says that this is a button.
 func (c *CheckBox) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleButton }
 
+// HeightFor returns the height of the box and its words at a width.
+func (c *CheckBox) HeightFor(width float32) float32 { return choiceHeightFor(c.Label, c.Hint, width) }
+
 // CreateRenderer is called by Fyne.
 func (c *CheckBox) CreateRenderer() fyne.WidgetRenderer {
 	m := newChoiceMarks(false)
@@ -109,9 +112,14 @@ type checkRenderer struct {
 	marks *choiceMarks
 }
 
-func (r *checkRenderer) MinSize() fyne.Size { return choiceSize(r.c.Label, r.c.Hint) }
+func (r *checkRenderer) MinSize() fyne.Size {
+	return fyne.NewSize(choiceWidth(r.c.Label, r.c.Hint), r.c.HeightFor(0))
+}
 
-func (r *checkRenderer) Layout(size fyne.Size) { r.marks.layout(0, size.Width) }
+func (r *checkRenderer) Layout(size fyne.Size) {
+	r.marks.layout(0, size.Width)
+	r.objects = r.marks.objects()
+}
 
 func (r *checkRenderer) Refresh() {
 	c := r.c

@@ -1,6 +1,9 @@
 package xwidget
 
 import (
+	"image/color"
+	"slices"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
@@ -9,10 +12,14 @@ import (
 
 // A choice is a row of a check or radio group: 40 px high, with a mark of 28
 // that is a square or a circle, a label, and perhaps a hint under the label.
+// Both wrap where the row is too narrow, and each further line adds to its height.
 const (
 	choiceHeight float32 = 40
 	choiceMark   float32 = 28
 	choiceHint   float32 = 20
+	choiceIndent         = choiceMark + 3 + 12
+	labelLine    float32 = 22
+	hintLine             = choiceHint - 4
 )
 
 // choiceMarks draws the mark and the words of one choice.
@@ -20,13 +27,47 @@ type choiceMarks struct {
 	ring, box   *canvas.Rectangle
 	dot         *canvas.Rectangle
 	tick        *canvas.Image
-	label, hint *canvas.Text
+	label, hint choiceWords
 }
+
+// choiceWords is a label or hint, with a canvas text for each of its lines.
+type choiceWords struct {
+	font
+	text   string
+	colour color.Color
+	lines  []*canvas.Text
+}
+
+// wrapped returns the lines of a text in a row of a width. A row without a width yet has room for all of it.
+func wrapped(f font, text string, width float32) []string {
+	switch {
+	case text == "":
+		return nil
+	case width <= choiceIndent || f.advance(text) <= width-choiceIndent:
+		return []string{text}
+	}
+	return f.wrap(text, width-choiceIndent)
+}
+
+// layout puts the lines a step apart, the first in a band of a height at y.
+func (w *choiceWords) layout(y, width, height, step float32) {
+	texts := wrapped(w.font, w.text, width)
+	for len(w.lines) < len(texts) {
+		w.lines = append(w.lines, newText(w.size, false))
+	}
+	w.lines = w.lines[:len(texts)]
+	for i, line := range w.lines {
+		write(line, texts[i], w.colour)
+		setTextBounds(line, choiceIndent, y+float32(i)*step, width-choiceIndent, height)
+	}
+}
+
+var labelFont, hintFont = font{look.TextBody, false}, font{look.TextCaption, false}
 
 func newChoiceMarks(round bool) *choiceMarks {
 	m := &choiceMarks{
 		canvas.NewRectangle(noColour), canvas.NewRectangle(noColour), canvas.NewRectangle(noColour),
-		newIconImage(), newText(look.TextBody, false), newText(look.TextCaption, false),
+		newIconImage(), choiceWords{font: labelFont}, choiceWords{font: hintFont},
 	}
 	m.box.CornerRadius, m.ring.CornerRadius = look.ControlRadius, look.ControlRadius+ringWidth
 	if round {
@@ -37,19 +78,22 @@ func newChoiceMarks(round bool) *choiceMarks {
 }
 
 func (m *choiceMarks) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{m.ring, m.box, m.dot, m.tick, m.label, m.hint}
+	all := []fyne.CanvasObject{m.ring, m.box, m.dot, m.tick}
+	for _, line := range slices.Concat(m.label.lines, m.hint.lines) {
+		all = append(all, line)
+	}
+	return all
 }
 
-// layout puts the choice at y, in a row of a width.
+// layout puts the choice at y, in a row of a width. It can change the objects.
 func (m *choiceMarks) layout(y, width float32) {
 	top := y + (choiceHeight-choiceMark)/2
 	setBounds(m.ring, 3-ringWidth, top-ringWidth, choiceMark+2*ringWidth, choiceMark+2*ringWidth)
 	setStrokedBounds(m.box, 3, top, choiceMark, choiceMark)
 	setBounds(m.dot, 3+7, top+7, 14, 14)
 	setBounds(m.tick, 3+4, top+4, 20, 20)
-	x := choiceMark + 3 + 12
-	setTextBounds(m.label, x, y, width-x, choiceHeight)
-	setTextBounds(m.hint, x, y+choiceHeight-8, width-x, choiceHint)
+	m.label.layout(y, width, choiceHeight, labelLine)
+	m.hint.layout(y+choiceHeightFor(m.label.text, "", width)-8, width, choiceHint, hintLine)
 }
 
 type choiceState struct {
@@ -81,19 +125,17 @@ func (m *choiceMarks) paint(th fyne.Theme, label, hint string, s choiceState) {
 		tick = look.IconCheck
 	}
 	drawIcon(m.tick, tick, mark)
-	write(m.label, label, words)
-	write(m.hint, hint, look.Colour(th, look.ColorSecondary))
-	m.hint.Hidden = hint == ""
+	m.label.text, m.label.colour = label, words
+	m.hint.text, m.hint.colour = hint, look.Colour(th, look.ColorSecondary)
 }
 
-// choiceSize returns the minimum size of a choice.
-func choiceSize(label, hint string) fyne.Size {
-	x := choiceMark + 3 + 12
-	w := font{look.TextBody, false}.advance(label)
-	h := choiceHeight
-	if hint != "" {
-		w = max(w, font{look.TextCaption, false}.advance(hint))
-		h += choiceHint - 4
-	}
-	return fyne.NewSize(x+ceil(w), h)
+// choiceWidth returns the width at which a choice does not wrap.
+func choiceWidth(label, hint string) float32 {
+	return choiceIndent + ceil(max(labelFont.advance(label), hintFont.advance(hint)))
+}
+
+// choiceHeightFor returns the height of a choice at a width.
+func choiceHeightFor(label, hint string, width float32) float32 {
+	more := max(0, len(wrapped(labelFont, label, width))-1)
+	return choiceHeight + float32(more)*labelLine + float32(len(wrapped(hintFont, hint, width)))*hintLine
 }

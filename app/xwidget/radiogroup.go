@@ -129,10 +129,17 @@ func (g *RadioGroup) at(y float32) int {
 const choiceGap float32 = 4
 
 // top returns where an option begins.
-func (g *RadioGroup) top(i int) float32 {
+func (g *RadioGroup) top(i int) float32 { return g.topAt(i, g.Size().Width) }
+
+// HeightFor returns the height of the options at a width.
+func (g *RadioGroup) HeightFor(width float32) float32 {
+	return max(0, g.topAt(len(g.Options), width)-choiceGap)
+}
+
+func (g *RadioGroup) topAt(i int, width float32) float32 {
 	var y float32
 	for _, o := range g.Options[:i] {
-		y += choiceSize(o.Label, o.Note).Height + choiceGap
+		y += choiceHeightFor(o.Label, o.Note, width) + choiceGap
 	}
 	return y
 }
@@ -165,14 +172,16 @@ func (r *radioRenderer) MinSize() fyne.Size {
 	g := r.g
 	var w float32
 	for _, o := range g.Options {
-		w = max(w, choiceSize(o.Label, o.Note).Width)
+		w = max(w, choiceWidth(o.Label, o.Note))
 	}
-	return fyne.NewSize(w, max(0, g.top(len(g.Options))-choiceGap))
+	return fyne.NewSize(w, g.HeightFor(0))
 }
 
 func (r *radioRenderer) Layout(size fyne.Size) {
+	r.objects = nil
 	for i, m := range r.marks {
-		m.layout(r.g.top(i), size.Width)
+		m.layout(r.g.topAt(i, size.Width), size.Width)
+		r.objects = append(r.objects, m.objects()...)
 	}
 }
 
@@ -182,14 +191,12 @@ func (r *radioRenderer) Refresh() {
 		r.marks = append(r.marks, newChoiceMarks(true))
 	}
 	r.marks = r.marks[:len(g.Options)]
-	r.objects = r.objects[:0]
 	for i, o := range g.Options {
 		focused := g.focused && (i == g.Selected || g.Selected < 0 && i == 0)
 		r.marks[i].paint(g.Theme(), o.Label, o.Note, choiceState{
 			focused: focused, hovered: i == g.over, on: i == g.Selected,
 			invalid: g.invalid, disabled: g.disabled, round: true,
 		})
-		r.objects = append(r.objects, r.marks[i].objects()...)
 	}
 	r.Layout(g.Size())
 	canvas.Refresh(g)

@@ -2,7 +2,6 @@ package xwidget
 
 import (
 	"cmp"
-	"strconv"
 	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
@@ -190,7 +189,7 @@ func (f *TextField) left() string {
 	if n == 1 {
 		return "You have 1 character left"
 	}
-	return "You have " + strconv.Itoa(n) + " characters left"
+	return "You have " + FormatCount(n) + " characters left"
 }
 
 // sides is the space before and after the text.

@@ -43,7 +43,7 @@ func (s *screen) columns() []column {
 		}},
 		{gridColumn{Title: "Workplace", Flex: 1.5, HideBelow: 1240, Text: func(r row) string { return ref.SiteName(r.Site) }}, nil},
 		{gridColumn{Title: "Nights", Width: 52, HideBelow: 960, Right: true, Text: nights}, nil},
-		{gridColumn{Title: "Bed", Width: 128, Sort: "bed", Cell: s.bed}, []filter{
+		{gridColumn{Title: "Bed", Width: 148, Sort: "bed", Cell: s.bed}, []filter{
 			{key: "nobed", position: 4, label: "Without a bed", icon: look.IconBed, apply: func(q *query, _ string) { q.WithoutBed = true }},
 			{key: "closed", position: 6, label: "Include closed", icon: look.IconCheck, widens: true, apply: func(q *query, _ string) { q.Closed = true }},
 		}},

@@ -187,9 +187,9 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 		one, many string
 	}{
 		{marketplace.StateConflict, "double booking", "double bookings"},
-		{marketplace.StateRequested, "request to be answered", "requests to be answered"},
-		{marketplace.StateAccepted, "booking to be confirmed", "bookings to be confirmed"},
-		{marketplace.StateArrived, "stay in progress", "stays in progress"},
+		{marketplace.StateRequested, "open request", "open requests"},
+		{marketplace.StateAccepted, "to be confirmed", "to be confirmed"},
+		{marketplace.StateArrived, "current stay", "current stays"},
 	} {
 		f := choices{whose: c.whose}.filter(s.desk)
 		f.States = []marketplace.BookingState{m.state}

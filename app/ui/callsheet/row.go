@@ -56,7 +56,7 @@ func (r *row) about(now marketplace.Instant) string {
 		text += "Their needs: " + strings.ToLower(strings.Join(r.Needs.Labels(), ", ")) + ". "
 	}
 	if r.NeedsAnswer() && r.Due > now {
-		text += "They need to answer by " + r.Due.String() + ". "
+		text += "Answer needed by " + r.Due.String() + ". "
 	}
 	if r.NeedsAnswer() && r.UsesSettle && !r.Contact.LeadsAnswer {
 		text += "They usually answer in Settle. "

@@ -134,7 +134,7 @@ func (s *screen) figures(t marketplace.Today) fyne.CanvasObject {
 		tiles = append(tiles,
 			tile(look.Info, "Arriving within 7 days", t.ArrivingIn7, "at your organisation",
 				ui.To(ui.PageArrivals).Set("within7", "yes").Set("org", s.desk.Me().Org)),
-			tile(look.Success, "Rooms available tonight", t.FreeTonight, "minimum stays may apply",
+			tile(look.Success, "Rooms free tonight", t.FreeTonight, "minimum stays may apply",
 				ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())))
 	}
 	tiles = append(tiles, tile(look.Info, "Nights this month", t.NightsMonth, "stayed by all guests",

@@ -136,7 +136,7 @@ func (a *App) remind(now time.Time) {
 	if tasks := b.tasks; b.reminder.Due(now, a.shell.Sharing().Coming == 0) {
 		a.work.Start(func(context.Context) {
 			if err := b.icon.Notify(tasks); err != nil {
-				slog.Warn("no notification was shown", slog.Any("error", err))
+				slog.Warn("could not show the notification", slog.Any("error", err))
 			}
 		})
 	}

@@ -47,7 +47,7 @@ func Launch(o *Options) bool {
 func (o *Options) claimOrHandOver(dir string) bool {
 	var err error
 	if o.inbox, err = handover.Claim(dir); err != nil {
-		slog.Warn("files cannot be passed to this window", slog.Any("error", err))
+		slog.Warn("files opened from outside Settle cannot be passed to this window", slog.Any("error", err))
 	}
 	if o.inbox != nil || err != nil || o.wantsOwnWindow() {
 		return true

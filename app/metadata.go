@@ -23,7 +23,7 @@ func Metadata(file string) fyne.AppMetadata {
 		}
 	}
 	if _, err := toml.Decode(file, &parsed); err != nil {
-		panic(fmt.Sprintf("FyneApp.toml is compiled in and does not parse: %v", err))
+		panic(fmt.Sprintf("the built-in FyneApp.toml file could not be parsed: %v", err))
 	}
 	d := parsed.Details
 	return fyne.AppMetadata{ID: d.ID, Name: d.Name, Version: d.Version, Build: d.Build, Icon: fyne.NewStaticResource("icon.png", assets.Icon())}

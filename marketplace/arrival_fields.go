@@ -11,10 +11,10 @@ import (
 var guestFieldLabels = map[Field]string{
 	FieldGivenName: "Given name", FieldFamilyName: "Family name", FieldName: "Name", FieldPhone: "Phone or other contact", FieldEmail: "Email",
 	FieldFlight: "Flight", FieldTerminal: "Terminal", FieldNote: "Note", FieldReference: "Reference", FieldNeeds: "Needs",
-	FieldLanguages: "Languages", FieldRoute: "Route", FieldPermission: "Permission to stay", FieldContactBy: "How to get in touch",
+	FieldLanguages: "Languages", FieldRoute: "Route", FieldPermission: "Permission to stay in the UK", FieldContactBy: "How to get in touch",
 	FieldHelp: "Help wanted", FieldMotives: "Reasons for coming", FieldWorries: "Worries", FieldCompanions: "Who is coming with you",
-	FieldMatchBy: "Volunteer preference", FieldLetterText: "Text", fieldTick: "Private step", fieldParty: "People travelling",
-	fieldWantsMove: "Asked to move",
+	FieldMatchBy: "What you would like in a volunteer", FieldLetterText: "Text", fieldTick: "Private step", fieldParty: "People travelling",
+	fieldWantsMove: "Asked to move to another room",
 }
 
 // Describe returns a sealed field about a newcomer as they would read it. The text is empty for a field that is about
@@ -35,6 +35,10 @@ func (f Field) Describe(value string) (label, text string) {
 		if group := SealedGroup(map[Field]string{f: value}); group != "" {
 			text = strings.TrimSpace(text + " (staff group: " + group + ")")
 		}
+	case FieldHelp:
+		text = Answers{Texts: map[Field]string{f: text}}.helpWords()
+	case FieldMatchBy:
+		text = matchByWords.Replace(text)
 	case fieldWantsMove:
 		if n, err := strconv.ParseInt(text, 10, 32); err == nil && Date(n).Valid() {
 			text = Date(n).Long()

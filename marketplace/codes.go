@@ -483,7 +483,7 @@ var (
 
 	reasonSet = enumeration{
 		{"other", "Another reason"},
-		{"dates_no_longer_free", "The dates are no longer free"},
+		{"dates_no_longer_free", "The dates are no longer available"},
 		{"not_suitable", "The room is not suitable"},
 		{"already_placed", "Already has a room"},
 		{"plans_changed", "Plans changed"},

@@ -591,7 +591,7 @@ func (g Gap) Words() string {
 	case "Two rooms":
 		return "2 rooms booked"
 	case "Two drivers":
-		return "Extra driver"
+		return "Driver not needed"
 	case "Counted twice":
 		return "Stays overlap"
 	case "Staying, not booked":

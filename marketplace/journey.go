@@ -325,17 +325,22 @@ func (a Answers) MatchesBy(wish string) bool {
 	return slices.Contains(strings.Split(a.Texts[FieldMatchBy], ","), wish)
 }
 
-// Pairs is each question's label followed by its answer, which may be empty.
-func (a Answers) Pairs() []string {
+func (a Answers) helpWords() string {
 	help := a.Help()
 	for i, kind := range help {
 		help[i] = HelpLabel(kind)
 	}
+	return strings.Join(help, ", ")
+}
+
+var matchByWords = strings.NewReplacer(",", " and ", MatchByLanguage, "speaks their language", MatchByOrigin, "also moved to the UK")
+
+// Pairs is each question's label followed by its answer, which may be empty.
+func (a Answers) Pairs() []string {
 	return []string{
-		"Wants a buddy", a.Buddy.Label(), "How to get in touch", a.Texts[FieldContactBy], "Help wanted", strings.Join(help, ", "),
-		"Who is coming too", a.Texts[FieldCompanions], "Reasons for coming", a.Texts[FieldMotives], "Worries", a.Texts[FieldWorries],
-		"Would like a volunteer who", strings.NewReplacer(",", " and ", MatchByLanguage, "speaks their language",
-			MatchByOrigin, "also moved to the UK").Replace(a.Texts[FieldMatchBy]),
+		"Wants a buddy", a.Buddy.Label(), "How to get in touch", a.Texts[FieldContactBy], "Help wanted", a.helpWords(),
+		"Who is coming with them", a.Texts[FieldCompanions], "Reasons for coming", a.Texts[FieldMotives], "Worries", a.Texts[FieldWorries],
+		"Would like a volunteer who", matchByWords.Replace(a.Texts[FieldMatchBy]),
 	}
 }
 

@@ -422,7 +422,7 @@ func (p *planner) knownNotNeeded(key string) bool {
 // schedule adds when a step is due, whose turn it is and from when they are reminded.
 func (p *planner) schedule(s *PlannedStep) {
 	if s.Due, s.About = p.due(s, 0); s.Due.IsZero() {
-		s.Waits = cmp.Or(anchorWaits[s.From], "after an earlier step")
+		s.Waits = cmp.Or(anchorWaits[s.From], "due date depends on an earlier step")
 	}
 	s.Turn = p.TurnOf(s.Who)
 	if s.Answered() || s.Due.IsZero() || p.Stopped || s.Key == "buddy_named" && p.Answers.Buddy != WishYes {
@@ -441,7 +441,7 @@ func (p *planner) schedule(s *PlannedStep) {
 	}
 }
 
-var anchorWaits = map[string]string{DayRegistration: "after registration", fromStayEnd: "once they have a bed", fromChildren: "after the children arrive"}
+var anchorWaits = map[string]string{DayRegistration: "due after professional registration", fromStayEnd: "due date will be set once they have a bed", fromChildren: "due after the children arrive"}
 
 // lastUseful returns the last day on which doing the step still helps.
 func (p *planner) lastUseful(s *PlannedStep) Date {

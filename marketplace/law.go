@@ -47,7 +47,7 @@ func StaleNote(today Date, keys ...string) string {
 	if oldest >= taxYearOf(today).From {
 		return ""
 	}
-	return "This was last checked on " + oldest.Long() + ", before this tax year, and may be out of date."
+	return "This information was last checked on " + oldest.Long() + ", before this tax year, and may be out of date."
 }
 
 // RulesInForce returns the version of each rule that is in force on a day.

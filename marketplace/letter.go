@@ -140,7 +140,7 @@ func (m MailRequest) lines() []string {
 		fmt.Sprintf("Can %s stay in your room “%s” from %s (%s)? The rent would be %s.", guest, m.Room, m.Dates, count(m.Dates.Nights(), "night"), m.Week.Week()), "",
 		fmt.Sprintf("Please answer by %s. Open Settle and select Accept or Decline. "+
 			"You can also reply to this message or phone me, and I will record your answer.", m.Deadline), "",
-		"Nobody will see your address until you accept and we confirm the booking.", "",
+		"The guest will only get your address after you accept and we confirm the booking.", "",
 		"Thank you", m.Lead, m.LeadOrg,
 	}
 }

@@ -354,7 +354,7 @@ func (c LogContact) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "You do not need to record when you were in touch for one-off help (%s). "+
 			"Mark the help as done instead.", o.Facts.Kind.Label())
 	case p.State != PairingAccepted && p.State != PairingEnded:
-		return nil, Errorf(Refused, "You cannot record a contact because the volunteer has not accepted the request.").
+		return nil, Errorf(Refused, "You cannot record that you were in touch, because the volunteer has not accepted the request.").
 			Instead(v, Way{Label: "Accept request", Say: "Accept the request first.", Do: AnswerPairing{Pairing: p.ID, Accept: true}})
 	case !c.On.Valid() || c.On > today:
 		return nil, Errorf(Invalid, "Enter the date you were in touch. It must be today or in the past.").On("on")

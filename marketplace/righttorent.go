@@ -120,7 +120,7 @@ func (r *Room) RightToRentNote(b *Booking, now Instant) string {
 		note = "Do the right to rent check now. It must be done before the first night (" + c.By.Long() + ")."
 	}
 	if len(b.RightToRent) > 0 && len(b.Checks) == 0 {
-		note += " A lead’s check has been recorded, but it does not give the host legal protection."
+		note += " A recruitment lead’s right to rent check has been recorded, but it does not give the host legal protection."
 	}
 	return note
 }

@@ -10,11 +10,12 @@ import (
 
 // trailReasons holds the wording of reasons in [Booking.Trail], by name, where it differs from [Reason.Label].
 var trailReasons = map[string]string{
-	"not_suitable":      "The room does not suit",
-	"arrival_cancelled": "The arrival will not come",
-	"price":             "The price",
-	"not_recognised":    "The host does not know of it",
-	"too_busy":          "No time at present",
+	"dates_no_longer_free": "The dates are no longer free",
+	"not_suitable":         "The room does not suit",
+	"arrival_cancelled":    "The arrival will not come",
+	"price":                "The price",
+	"not_recognised":       "The host does not know of it",
+	"too_busy":             "No time at present",
 }
 
 var trailWords = func() *strings.Replacer {
@@ -55,6 +56,7 @@ var shownFields = map[string]string{
 	"who vouches":              "person who vouches for the host",
 	"name of who vouches":      "name of the person who vouches for the host",
 	"note on safety":           "safety note",
+	"door notes":               "instructions for getting in",
 	"paragraph":                "pack text",
 	"step":                     "name of the step",
 	"what it has":              "features",

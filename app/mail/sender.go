@@ -100,7 +100,7 @@ func (s *Sender) check(ctx context.Context) time.Time {
 	}
 	if err != nil && ctx.Err() == nil {
 		s.Failures.Add(1)
-		s.Log.Error("emails cannot be read or recorded", slog.Any("err", err))
+		s.Log.Error("could not read the emails waiting to be sent, or record which were sent", slog.Any("err", err))
 		status, next = Status{State: failing, Problem: marketplace.Sentence(err)}, time.Now().Add(firstRetry)
 	}
 	s.publish(ctx, status)

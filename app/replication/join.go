@@ -143,7 +143,7 @@ func joinAgain(ctx context.Context, dir string, i Invitation, o sqlite.Options, 
 	return store, nil
 }
 
-var errMember = errors.New("this computer needs no such invitation")
+var errMember = errors.New("this computer does not need this invitation")
 
 // JoinAgain uses an invitation in an open store whose device is no longer a member.
 func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {

@@ -156,7 +156,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 			"Close the other program or use another address.", config.Listen)
 	}
 	if err != nil {
-		return fmt.Errorf("connecting to the other computers: %w", err)
+		return fmt.Errorf("could not connect to the other computers: %w", err)
 	}
 	running, end := context.WithCancel(context.WithoutCancel(ctx))
 	s.end = end

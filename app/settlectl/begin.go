@@ -175,6 +175,9 @@ func (c *restoreCmd) Run(e *env) error {
 		Kept     string `json:"kept,omitempty"`
 	}{me.System, device, done.MayWrite, done.Kept}, func(p *paper) {
 		p.f("%s has been restored. Its data is in %s.\n", line(me.System), dir)
+		if c.Recovery != "" && me.Roles.Has(marketplace.RoleRegistrar) {
+			p.f("%s is a Settle registrar (who manages access). Restoring with the recovery file always gives this role.\n", line(me.Name))
+		}
 		if done.Kept != "" {
 			p.f("The previous data has been kept as %s.\n", done.Kept)
 		}

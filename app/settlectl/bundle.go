@@ -44,6 +44,9 @@ func (c *bundleExportCmd) Run(e *env) error {
 			Photos  int    `json:"photos"`
 		}{c.File, saved.Entries, saved.Photos}, func(p *paper) {
 			p.f("The transfer file %s contains %s. Only computers that have joined this system can open it.\n", line(c.File), entriesAndPhotos(int(saved.Entries), saved.Photos))
+			if c.For != "" {
+				p.f("The person you invited can also open it.\n")
+			}
 		})
 	})
 }

@@ -23,7 +23,7 @@ type cli struct {
 	Found   foundCmd   `cmd:"" group:"begin" help:"Set up a new system for your trust or board, with you as its first member."`
 	Demo    demoCmd    `cmd:"" group:"begin" help:"Set up a demo system with made-up people and a year of activity."`
 	Join    joinCmd    `cmd:"" group:"begin" help:"Use an invitation to join an existing system."`
-	Restore restoreCmd `cmd:"" group:"begin" help:"Restore your data from a backup. This computer will then appear in Settle as a new computer, with the same owner."`
+	Restore restoreCmd `cmd:"" group:"begin" help:"Restore your data from a backup. Settle will then list this computer as a new computer with the same owner."`
 
 	Import struct {
 		Rooms    importRoomsCmd    `cmd:"" help:"Import rooms, and the dates they are unavailable, from CSV or XLSX."`

@@ -246,7 +246,7 @@ func (concernListCmd) Run(e *env) error {
 				p.f("No concerns have been sent to you on this computer.\n")
 				return
 			}
-			table(p, "Concern|Status|Written|Next step", rows)
+			table(p, "Concern|Status|Date sent|Next step", rows)
 		})
 	})
 }

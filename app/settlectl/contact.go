@@ -102,5 +102,5 @@ func shownContact(value string, in marketplace.Ref) string {
 	if in.IsZero() {
 		return "none"
 	}
-	return cmp.Or(value, "saved, but this computer cannot show it")
+	return cmp.Or(value, "saved, but cannot be viewed on this computer")
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -56,7 +57,7 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 		p.f("%s contains made-up people and a year of activity up to today.\n\n", me.System)
 		p.f("  Hosts, trusts and a student residence have listed %d rooms, all within the rent cap for their area.\n", rooms)
 		p.f("  %d colleagues from overseas were expected, and %d bookings were made for them.\n", arrivals, bookings)
-		p.f("  Guests stayed for %d nights, saving %s compared with average local rents. Another %d nights are planned.\n", whole.Nights, whole.Saving, whole.Planned)
+		p.f("  Guests stayed for %s nights, saving %s compared with average local rents. Another %d nights are planned.\n", plural.Number(whole.Nights), whole.Saving, whole.Planned)
 		p.f("  %[2]s has %[1]d tasks today, starting with:\n", today.TotalTasks, me.Name)
 		for _, t := range today.Tasks[:min(3, len(today.Tasks))] {
 			p.f("    %s\n", line(t.Title))

@@ -39,7 +39,7 @@ const (
 )
 
 // errPartial marks a partial success that was already reported.
-var errPartial = errors.New("done in part")
+var errPartial = errors.New("the command was only partly successful")
 
 // errReported marks a failure that was already reported.
 var errReported = errors.New("failed")

@@ -29,18 +29,18 @@ func (c *importUndoCmd) Run(e *env) error {
 		for i, left := range u.Stays {
 			stays = append(stays, map[string]string{last.What: left.Subject.String(), "why": left.Why})
 			if i < maxPrinted {
-				e.say("Record %s was kept: %s", short(left.Subject), line(left.Why))
+				e.say("Record %s was not undone: %s", short(left.Subject), line(left.Why))
 			}
 		}
 		if more := len(u.Stays) - maxPrinted; more > 0 {
-			e.say("Other records that were kept: %d.", more)
+			e.say("Other records not undone: %d.", more)
 		}
 		if err := e.answer(struct {
 			File  string              `json:"file"`
 			Taken int                 `json:"taken_back"`
 			Stays []map[string]string `json:"stays"`
 		}{last.File, u.Taken, stays}, func(p *paper) {
-			p.f("%s\n", line(fmt.Sprintf("Settle has finished undoing the import of %s. Records undone: %d. Records kept: %d.", last.File, u.Taken, len(u.Stays))))
+			p.f("%s\n", line(fmt.Sprintf("Settle has finished undoing the import of %s. Records undone: %d. Records not undone: %d.", last.File, u.Taken, len(u.Stays))))
 		}); err != nil {
 			return err
 		}

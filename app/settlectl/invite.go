@@ -22,7 +22,7 @@ type inviteCmd struct {
 	Person  string            `placeholder:"NAME" help:"The name their colleagues know them by."`
 	Roles   marketplace.Roles `placeholder:"ROLES" help:"Their roles, separated by commas."`
 	For     string            `placeholder:"ID" help:"The ID of an existing member who needs to add another computer. Use this instead of --org, --person and --roles."`
-	Found   bool              `help:"Use this with --for if their lost computer has been found and nobody else has had access to it. Settle will then accept any changes that the computer had not shared."`
+	Found   bool              `help:"Use this with --for if the member's lost computer has been found and nobody else has had access to it. Settle will then accept any changes that the computer had not shared."`
 	Out     string            `required:"" placeholder:"FILE" help:"The invitation file to create. It must not already exist."`
 	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"The network address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the addresses of your always-on computers."`
 	Days    int               `default:"14" help:"The number of days until the invitation expires. Use 0 for no expiry date."`

@@ -13,7 +13,7 @@ import (
 
 // gapsCmd lists what is missing for whom.
 type gapsCmd struct {
-	Within string `placeholder:"21d" help:"Show people who are landing within this number of days or weeks, such as 21d or 6w. Anyone whose arrangements need to be made again or changed is always shown."`
+	Within string `placeholder:"21d" help:"Show people who are landing within this number of days or weeks, such as 21d or 6w. The list always includes anyone whose arrangements need to be replaced or changed."`
 	Org    string `placeholder:"ODS" help:"Only show arrivals at this organisation."`
 }
 
@@ -63,7 +63,7 @@ func (c *gapsCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if p.f("%s.\n", gaps.Headline()); len(rows) > 0 {
-				table(p, "Arrival|Lands|Name|Missing|Suggested action", rows)
+				table(p, "Arrival|Landing|Name|Still needed|Suggested action", rows)
 				return
 			}
 			for _, r := range gaps.Next {

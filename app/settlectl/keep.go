@@ -117,8 +117,8 @@ func (c *backupCmd) Run(e *env) error {
 			File  string `json:"file"`
 			Bytes int64  `json:"bytes"`
 		}{c.File, info.Size()}, func(p *paper) {
-			p.f("The backup has been saved as %s. Keep the recovery file with it, because the backup does not include this "+
-				"computer's key. Without the recovery file, you will be able to view the restored data but not change it.\n", c.File)
+			p.f("The backup has been saved as %s. It does not include this computer's key, so you will need the recovery "+
+				"file to restore it on another computer. Store the 2 files separately.\n", c.File)
 		})
 	})
 }
@@ -200,7 +200,7 @@ func (c *statusCmd) Run(e *env) error {
 			lines(p, "System", out.System, "You", fmt.Sprintf("%s, %s (%s)", me.Name, me.OrgName, strings.Join(out.Roles, ", ")), "Data folder", out.Folder,
 				"This computer", s.Device().String()[:shortDigits],
 				"Size", fmt.Sprintf("%.1f MiB", float64(size)/(1<<20)), "Known computers", fmt.Sprint(out.Devices), "Changes", fmt.Sprint(out.Entries),
-				"Changes waiting for earlier ones", fmt.Sprint(out.Waiting), "Changes that need a newer Settle", fmt.Sprint(out.Unreadable), "Changes not applied", fmt.Sprint(out.NoEffect),
+				"Changes waiting for earlier changes", fmt.Sprint(out.Waiting), "Changes that need a Settle update", fmt.Sprint(out.Unreadable), "Changes not applied", fmt.Sprint(out.NoEffect),
 				"Connected", yes(out.Connected), "Other computers", fmt.Sprintf("%d connected, %d up to date", out.Linked, out.InStep), "Waiting to be shared", fmt.Sprint(out.Waits))
 			for _, sentence := range []string{sharedWords(shared), shared.Clock.Sentence(), trouble(shared), emails.Sentence()} {
 				if sentence != "" {

@@ -10,7 +10,7 @@ import (
 // declareFlags are what a host declares of a room.
 type declareFlags struct {
 	Premises string `enum:"unknown,main-home,converted-flat,annexe,second-home,student-hall,licence,tenancy" default:"unknown" help:"The type of property: main-home, converted-flat, annexe or second-home. For a room that an organisation provides, use student-hall, licence or tenancy."`
-	Consents *bool  `negatable:"" help:"Confirm that your mortgage lender, freeholder or landlord has agreed to you letting the room. This also confirms that you have told your insurer."`
+	Consents *bool  `negatable:"" help:"Confirm that your mortgage lender, freeholder or landlord has given you permission to rent out the room. This also confirms that you have told your insurer."`
 }
 
 // over applies the flags to the stored declaration.

@@ -109,7 +109,7 @@ func (c *memberNodeCmd) Run(e *env) error {
 		said := "now manages the trust’s calendars and offers, so keep it running. " +
 			"If you run it with --smtp, it will also send the trust’s emails"
 		if c.Stop {
-			said = "is not set as the trust’s always-on computer, so it will not send emails"
+			said = "is no longer the trust’s always-on computer, so it will not send emails"
 		}
 		return e.answer(struct {
 			Device string `json:"device"`

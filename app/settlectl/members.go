@@ -226,7 +226,7 @@ func (e *env) invitation(s *sqlite.Store, typed string) (marketplace.Ref, error)
 // revokeCmd revokes a device.
 type revokeCmd struct {
 	Device   string             `arg:"" help:"The ID of the computer. You can enter just the first 6 characters."`
-	Reason   marketplace.Reason `default:"other" placeholder:"REASON" help:"${reasons}"`
+	Reason   marketplace.Reason `default:"other" placeholder:"REASON" help:"Why the computer is being removed, such as lost, left or replaced."`
 	LastGood *uint64            `placeholder:"N" help:"The number of the last change to keep from this computer. If someone else has used the computer, enter a number from before they used it. This also removes any key that the computer created after that change. Default: all the changes received so far."`
 	Since    string             `placeholder:"WHEN" help:"When the computer was lost or stolen. Settle only keeps the changes that the computer had shared by then."`
 }
@@ -274,8 +274,8 @@ func (c *revokeCmd) Run(e *env) error {
 				p.f("Settle will keep that computer's changes up to and including change number %d. "+
 					"Its later changes will be ignored.\n", out.LastGood)
 			}
-			p.f("Bookings accepted on that computer are not affected. If it managed a room's calendar, your Settle " +
-				"registrar (who manages access) can take over the calendar. They need to run: settlectl keeper ROOM --take-over\n")
+			p.f("Bookings accepted on that computer are not affected. A registrar can take over its calendars "+
+				"and offers by running: settlectl member take-over %s\n", id.String()[:shortDigits])
 		})
 	})
 }

@@ -67,11 +67,12 @@ var gauges = []gauge{
 	measure("entries", "Total changes stored on this computer, including those made on other computers.", level, func(s *sample) float64 { return float64(s.entries) }),
 	measure("links", "Other computers that are currently connected.", level, func(s *sample) float64 { return float64(s.status.Linked()) }),
 	measure("links_in_step", "Connected computers that have exactly the same changes as this one.", level, func(s *sample) float64 { return float64(s.status.InStep) }),
-	measure("pool_members", "Computers in the same pool, including this one.", level, func(s *sample) float64 { return float64(s.status.Pool) }),
+	measure("pool_members", "Computers in this computer's pool (a group of computers that can all connect to each other), "+
+		"including this one.", level, func(s *sample) float64 { return float64(s.status.Pool) }),
 	measure("waits_to_be_shared", "Changes and photos from this computer that no other computer has confirmed receiving yet.", level, func(s *sample) float64 { return float64(s.status.Waits()) }),
 	measure("photos_to_be_shared", "Photos that are waiting to be shared.", level, func(s *sample) float64 { return float64(s.status.Photos) }),
-	measure("clock_ahead_seconds", "The number of seconds that this computer's clock is fast, compared with the other "+
-		"computers. Shows 0 if the difference is 5 minutes or less.", level, func(s *sample) float64 { return s.status.Clock.Ahead.Seconds() }),
+	measure("clock_ahead_seconds", "How many seconds this computer's clock is ahead of the other computers. "+
+		"Shows 0 if the difference is 5 minutes or less.", level, func(s *sample) float64 { return s.status.Clock.Ahead.Seconds() }),
 	measure("connections_accepted_total", "Connections that completed the handshake.", counts, func(s *sample) float64 { return float64(s.Accepted) }),
 	measure("handshakes_failed_total", "Connections that failed to authenticate with a computer's key.", counts, func(s *sample) float64 { return float64(s.HandshakesFailed) }),
 	measure("connections_turned_away_total", "Connections refused because a limit was reached.", counts, func(s *sample) float64 { return float64(s.TurnedAway) }),
@@ -107,7 +108,7 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 	defer cancel()
 	vector, err := c.n.store.Vector(ctx)
 	if err != nil {
-		c.n.log.Error("metrics: the data cannot be read")
+		c.n.log.Error("could not read the data for the metrics")
 		return
 	}
 	s := &sample{status: service.Status(), entries: vector.Entries(), mail: c.n.mail, Metrics: service.Metrics()}

@@ -139,7 +139,7 @@ func (n *node) serve(address string) (stop func(), err error) {
 	go func() {
 		defer close(done)
 		if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
-			n.log.Error("metrics ended", slog.Any("err", err))
+			n.log.Error("the metrics server stopped because of an error", slog.Any("err", err))
 		}
 	}()
 	n.log.Info("metrics", slog.String("address", listener.Addr().String()))

@@ -162,7 +162,11 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 		for _, text := range out.Shared {
 			p.f("%s\n", line(text))
 		}
-		p.f("Saved %s. Packs with no missing details: %d of %d.\n", plural.Of(len(saved), "pack"), len(cohort.Complete()), len(rows))
+		done := "Saved " + plural.Of(len(saved), "pack")
+		if c.DryRun {
+			done = "Nothing has been saved"
+		}
+		p.f("%s. Packs with no missing details: %d of %d.\n", done, len(cohort.Complete()), len(rows))
 		if len(saved) > 0 {
 			p.f("To see who each pack is for, open %s. The packs are not encrypted, so make sure each person only gets their own.\n", line(out.Index))
 		}

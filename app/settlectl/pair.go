@@ -123,7 +123,7 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID) error {
 			})
 		}
 	}
-	return errors.New("the pairing was saved but is not listed")
+	return errors.New("the match was saved, but Settle cannot find it in the list of matches")
 }
 
 // pairingArg is the pairing that a command is about.

@@ -17,7 +17,7 @@ type memberCmd struct {
 	Contact    memberContactCmd    `cmd:"" help:"Show or change a member’s email address and phone number, and whether they get emails."`
 	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s room calendars and sends its emails."`
 	TakeOver   memberTakeOverCmd   `cmd:"" help:"Transfer all the room calendars and offers of help that a lost computer managed to this computer."`
-	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost because 2 computers were using the same key. Use this command if settlectl today tells you to."`
+	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost because 2 computers were using the same key. Use this command if “settlectl today” tells you to."`
 }
 
 // memberAddCmd adds a person.

@@ -24,7 +24,7 @@ type placeCmd struct {
 	MaxRent  marketplace.Pence `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
 	Pin      []string          `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else."`
 	Together []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
-	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"A place that a person needs to live near, as well as their workplace. Settle does not save this place."`
+	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"Another place that a person needs to live near, in addition to their workplace. Settle does not save this place."`
 	Options  string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
 	DryRun   bool              `help:"Show the suggestions without sending any requests."`
 }

@@ -16,7 +16,7 @@ type pledgeCmd struct {
 	Add    pledgeAddCmd    `cmd:"" help:"Add a pledge."`
 	Change pledgeChangeCmd `cmd:"" help:"Change the wording, owner or due date of a pledge."`
 	Done   pledgeStateCmd  `cmd:"" help:"Mark a pledge as done."`
-	Drop   pledgeStateCmd  `cmd:"" help:"Drop a pledge that will not go ahead."`
+	Drop   pledgeStateCmd  `cmd:"" help:"Mark a pledge as dropped because it will not go ahead."`
 	Reopen pledgeStateCmd  `cmd:"" help:"Reopen a pledge that was marked as done or dropped."`
 }
 

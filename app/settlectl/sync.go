@@ -17,7 +17,7 @@ import (
 // syncCmd syncs with peers once.
 type syncCmd struct {
 	Once    bool          `help:"Stop as soon as this computer is up to date with the computers it can reach."`
-	Timeout time.Duration `default:"1m" help:"How long to wait for data before stopping, such as 30s."`
+	Timeout time.Duration `default:"1m" help:"How long to wait for data before stopping, such as 30s (30 seconds)."`
 	networkFlags
 }
 
@@ -64,6 +64,10 @@ func (e *env) catchUp(s *sqlite.Store, o replication.Options, timeout time.Durat
 	}
 	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
 	if err := e.answer(out, func(p *paper) {
+		if out.Peers == 0 {
+			p.f("This computer has %s in total (%d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New)
+			return
+		}
 		p.f("This computer is up to date with %[3]s. It now has %[1]s in total (%[2]d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New, plural.Count(out.Peers, "other computer", "other computers"))
 	}); err != nil || done {
 		return err

@@ -69,7 +69,7 @@ func Demo(ctx context.Context, dir string, ref *assets.Reference, now time.Time,
 	}
 	// The demo is finished even if a virus scanner still holds one of the other computers' files.
 	if left := removeScene(scene); left != nil {
-		slog.Warn("the demo left temporary files", slog.Any("error", left))
+		slog.Warn("could not delete some of the demo's temporary files", slog.Any("error", left))
 	}
 	return err
 }

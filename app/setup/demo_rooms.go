@@ -57,8 +57,8 @@ const residences = "RESGU"
 func demoHosts() []demoHost {
 	return []demoHost{
 		{founderName, "RA2", "GU1", "14 Larkspur Rise, Guildford", 2, 0, []string{"en", "cy"}, "Please take your shoes off " +
-			"before going upstairs. Visitors are welcome until 10pm.", "Go through the side " +
-			"gate to the blue door. The bell sticks, so press it hard.", 2, true},
+			"before going upstairs. Visitors are welcome until 10pm.", "Go through the side gate to the blue door. " +
+			"The doorbell is stiff, so press it hard.", 2, true},
 		{"Joan Whitfield", "RA2", "GU2", "3 Tannery Walk, Guildford", 1, 0, []string{"en", "fr"}, "No smoking, please. Keep the noise down after 11pm.", "The key safe is by the back door. I’ll text you the code.", 2, false},
 		{"Daniel Osei", "RA2", "GU1", "Flat 6, Orchard Place, Guildford", 2, 1, []string{"en", "ak"}, "We cook a lot and " +
 			"are happy to share. Please label your shelf.", "Ring the bell for " +
@@ -107,7 +107,7 @@ func demoRooms() []demoRoom {
 			"lots of books. You can keep a bike in the shed. The hospital is 20 minutes away on the 430 bus.", bed: single, bath: private, features: quiet | marketplace.Bicycle | marketplace.Garden, look: picture{5, 11}},
 		{key: "weyside", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 81, title: "Cottage room in a women-only home", about: "An old cottage by " +
 			"the River Wey. Milford Hospital is a 5-minute drive, and Godalming station is a 10-minute walk.", bed: double, bath: common, features: quiet | marketplace.WomenOnly | marketplace.VegetarianKitchen | marketplace.NoPets, look: picture{0, 12}},
-		{key: "weyside2", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 72, title: "Box room with a river view", about: "A small, simple " +
+		{key: "weyside2", host: "Carol Deakin", org: "RA2", outcode: "GU7", share: 72, title: "Small bedroom with a river view", about: "A small, simple " +
 			"room with a bed, a clothes rail and a view of the river.", bed: single, bath: common, features: basics | marketplace.WomenOnly | marketplace.VegetarianKitchen, look: picture{1, 13}},
 
 		{key: "stag1", org: residences, supply: university, outcode: "GU2", share: 87, title: "Student residence: en-suite room with a shared kitchen", about: "This is room 12, in " +

@@ -25,7 +25,7 @@ func (s *stage) speakUp() {
 	s.concern(-9, "The nurses from overseas on my ward are given nearly all the weekend shifts. I am afraid to ask why.",
 		"Thank you for speaking up. I can ask to see the rotas for several wards, so that yours does not stand out. "+
 			"Would that be all right?", false)
-	s.concern(-1, "On nights I am told not to call the doctor, even when I am worried about a patient. Who can I talk to?", "", false)
+	s.concern(-1, "On night shifts I am told not to call the doctor, even when I am worried about a patient. Who can I talk to?", "", false)
 }
 
 func (s *stage) guardianDetails(name, phone, hours string) {

@@ -23,7 +23,7 @@ func demoOffers() []demoOffer {
 		{key: "gatwick", volunteer: "Sunil Rao", org: "RTP", day: -80, kind: marketplace.OfferPickup, capacity: 3, title: "A lift from Gatwick", note: "I finish work at " +
 			"2pm and drive past the airport on my way home.", languages: []string{"te", "hi"}, airports: []string{"LGW"}},
 		{key: "joan", volunteer: "Joan Whitfield", org: "RA2", day: -79, kind: marketplace.OfferBuddy, capacity: 2, title: "Tea and a walk once a week", note: "I worked in " +
-			"theatres for 30 years, so you can ask me anything.", languages: []string{"en", "fr"}, outcodes: []string{"GU1", "GU2"}},
+			"operating theatres for 30 years, so you can ask me anything.", languages: []string{"en", "fr"}, outcodes: []string{"GU1", "GU2"}},
 		{key: "abigail", volunteer: "Abigail Nkosi", org: "RA2", day: -78, kind: marketplace.OfferBuddy, capacity: 2, title: "A buddy from Harare", note: "I remember how hard my first winter here was.", languages: []string{"sn", "zu"}},
 		{key: "marites", volunteer: "Marites Villanueva", org: "RTP", day: -75, kind: marketplace.OfferBuddy, capacity: 3, title: "A buddy from Cebu", note: "Join us for Mass on " +
 			"Sunday, then lunch. There are usually about 14 of us.", languages: []string{"fil", "ceb"}},

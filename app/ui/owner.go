@@ -22,7 +22,7 @@ func OwnerField(desk Desk, r Route, orgs []marketplace.OrgRow) *xwidget.Field {
 	me := desk.Me()
 	shown := cmp.Or(r.Owner(me), wholeSystem)
 	var options []xwidget.Option
-	for _, o := range append([]marketplace.OrgRow{{Org: marketplace.Org{Code: wholeSystem}, NameText: "The whole system"}}, orgs...) {
+	for _, o := range append([]marketplace.OrgRow{{Org: marketplace.Org{Code: wholeSystem}, NameText: "All organisations"}}, orgs...) {
 		if o.Code == shown || me.Speaks(o.Code) && o.ValidOn(marketplace.DateOf(desk.Now())) {
 			options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})
 		}

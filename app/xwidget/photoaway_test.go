@@ -51,7 +51,7 @@ func TestAPhotoOfAnotherComputerSaysSoAndComes(t *testing.T) {
 			photos := xwidget.NewPhotos(10, from.load, inline)
 			o := tc.show(photos)
 			show(t, o, 900, 500)
-			if n := strings.Count(textOf(o), "Not received"); n != 1 || shownPhotos(o) != 0 {
+			if n := strings.Count(textOf(o), "No photo yet"); n != 1 || shownPhotos(o) != 0 {
 				t.Fatalf("it says %q and shows %d photos", textOf(o), shownPhotos(o))
 			}
 			told := 0
@@ -63,7 +63,7 @@ func TestAPhotoOfAnotherComputerSaysSoAndComes(t *testing.T) {
 			}
 			from.here["room"] = true
 			photos.Again()
-			if strings.Contains(textOf(o), "Not received") || shownPhotos(o) != 1 {
+			if strings.Contains(textOf(o), "No photo yet") || shownPhotos(o) != 1 {
 				t.Errorf("once it came it says %q and shows %d photos", textOf(o), shownPhotos(o))
 			}
 			tries = from.tries

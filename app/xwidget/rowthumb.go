@@ -21,7 +21,7 @@ type rowThumb struct {
 }
 
 // photoAway is the notice for a photo that is only on another computer.
-const photoAway = "Not received"
+const photoAway = "No photo yet"
 
 // awayMinWidth is the minimum width at which the notice fits.
 const awayMinWidth float32 = 96

@@ -65,7 +65,7 @@ func (s Share) Cell() report.Cell {
 	percent, orMore, shown := s.Percent()
 	switch {
 	case s.due == 0:
-		return report.Text("None due")
+		return report.Text("Not due for anyone")
 	case !shown:
 		return report.Suppressed()
 	case orMore:
@@ -245,7 +245,7 @@ func (c *Cover) widestGap() []string {
 }
 
 func (c *Cover) offerSections() []report.Section {
-	const heading = "Help on offer"
+	const heading = "Help available from volunteers"
 	if len(c.Kinds) == 0 {
 		return proseSection(heading, "No volunteers are offering help at the moment.")
 	}
@@ -267,7 +267,7 @@ func (c *Cover) offerSections() []report.Section {
 }
 
 func (c *Cover) loanSections() []report.Section {
-	t := tableOf(report.AlignLeft, "Help", "Has spare places", "Places", "Needs places")
+	t := tableOf(report.AlignLeft, "Help", "Organisation with spare places", "Places", "Organisations that need places")
 	t.Shares = []float64{4, 6, 2, 9}
 	for _, loan := range c.Loans() {
 		t.Rows = append(t.Rows, textCells(loan.Kind.Label(), c.p.Name(loan.From), plural.Number(loan.Places), c.borrowers(loan)))

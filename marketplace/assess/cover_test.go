@@ -19,7 +19,7 @@ func TestShareCountsOnlyPeopleWhoWereDue(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, c.Arrivals("A").String(), "20")
 	expect.Equal(t, c.Share("A", "pickup_arranged").Cell().String(), "70%")
-	for share, want := range map[Share]string{{}: "None due", {7, 0}: "*", {40, 7}: "*", {40, 0}: "0%", {300, 8}: "Under 5%", {10, 9}: "85% or more"} {
+	for share, want := range map[Share]string{{}: "Not due for anyone", {7, 0}: "*", {40, 7}: "*", {40, 0}: "0%", {300, 8}: "Under 5%", {10, 9}: "85% or more"} {
 		expect.Equal(t, share.Cell().String(), want, share)
 	}
 }

@@ -139,8 +139,8 @@ func (c periods) nightsSection(p *Progress) report.Section {
 		cells := append(textCells(label), withChange(now.Nights, previous.Nights, report.Int)...)
 		return append(cells, withChange(now.Saving, previous.Saving, report.Pence)...)
 	}
-	t := tableOf(report.AlignRight, "Guest’s organisation", "Nights", "Previous nights", "Change in nights",
-		"Savings", "Previous savings", "Change in savings")
+	t := tableOf(report.AlignRight, "Guest’s organisation", "Nights", "Nights in previous period", "Change in nights",
+		"Savings", "Savings in previous period", "Change in savings")
 	t.Shares = []float64{4, 2, 2, 2, 3, 3, 3}
 	orgs, none := maps.Clone(c.previous.byOrg), report.Exact(report.Count{})
 	maps.Copy(orgs, c.now.byOrg)

@@ -98,7 +98,7 @@ func TestPropose(t *testing.T) {
 			people{noted},
 			rooms{far},
 			cohort.Choice{},
-			[]string{"Ada in Far: Check that the room is suitable for the following: “near a mosque”. Ask the host first about these needs: smoke-free home. The only suitable room available."},
+			[]string{"Ada in Far: Check that the room meets this need: “near a mosque”. Ask the host first about: smoke-free home. The only suitable room available."},
 		},
 		"a family of four": {
 			people{person("Iyer", 0, 28, family.WithFamily(4))}, rooms{large}, cohort.Choice{}, []string{"Iyer: No room is large enough. Settle looked for a room for 4 people."},

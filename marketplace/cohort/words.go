@@ -56,7 +56,7 @@ func (p *Proposal) Counts() (whole, split, without int) {
 // Summary says how many are placed, and how well.
 func (p *Proposal) Summary() string {
 	whole, split, without := p.Counts()
-	s := fmt.Sprintf("%d placed", whole+split)
+	s := fmt.Sprintf("%d with a bed", whole+split)
 	if split > 0 {
 		s += fmt.Sprintf(" (including %d who would change rooms during their stay)", split)
 	}
@@ -129,11 +129,11 @@ func (l *layout) why(line *Line) string {
 	}
 	for _, x := range line.People {
 		if other := x.Personal.OtherNeeds(); other != nil {
-			says = append(says, "Check that the room is suitable for the following: “"+strings.Join(other, "; ")+"”")
+			says = append(says, "Check that the room meets this need: “"+strings.Join(other, "; ")+"”")
 		}
 	}
 	if ask != 0 {
-		says = append(says, "Ask the host first about these needs: "+strings.ToLower(strings.Join(ask.Labels(), ", ")))
+		says = append(says, "Ask the host first about: "+strings.ToLower(strings.Join(ask.Labels(), ", ")))
 	}
 	if usual {
 		says = append(says, l.whyThis(line.parties[0]))
@@ -190,7 +190,7 @@ func (l *layout) whyNotBetter(i int, better []assign.Option) string {
 	if slices.ContainsFunc(better, func(o assign.Option) bool { return l.plan.Free(i, o.Room) }) {
 		return "This is the room Settle first suggested. A better room is now available because of your changes"
 	}
-	return "This is the most suitable room left. Other people need the " + plural.Of(len(better), "better room")
+	return "This is the most suitable room left. " + neededByOthers(len(better), "better room")
 }
 
 // whyNone names the obstacle of the rooms that came closest.
@@ -214,7 +214,7 @@ func (l *layout) whyNone(i int) string {
 		refused:     "All suitable hosts have already been asked",
 		wrongLength: "No host accepts a stay of " + plural.Of(p.nights.Nights(), "night"),
 		notFree:     "No room is available for their dates",
-		noObstacle:  "Other people need the " + plural.Of(rooms[last], "available room"),
+		noObstacle:  neededByOthers(rooms[last], "available room"),
 	}[last]
 	var sought []string
 	if p.heads() > 1 {
@@ -233,4 +233,11 @@ func (l *layout) whyNone(i int) string {
 		return why
 	}
 	return why + ". Settle looked for a room " + strings.Join(sought, " ")
+}
+
+func neededByOthers(rooms int, noun string) string {
+	if rooms == 1 {
+		return "Someone else needs the only " + noun
+	}
+	return "Other people need the " + plural.Of(rooms, noun)
 }

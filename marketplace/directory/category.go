@@ -59,9 +59,9 @@ func (c Category) Label() string {
 func (c Category) Advice() string {
 	switch c {
 	case Wellbeing, Coaching, Worship:
-		return "Contact these services directly. You do not need to tell anyone, and Settle does not record who contacts them."
+		return "Contact these services directly. You do not need to tell anyone, and we do not record who contacts them."
 	case Landlord:
-		return "Settle does not check these homes, and the rent cap does not apply to them."
+		return "We do not check these homes, and the rent cap does not apply to them."
 	default:
 		return ""
 	}

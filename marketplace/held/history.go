@@ -44,15 +44,15 @@ func (g *gatherer) describeEntry(e *marketplace.Entry, fields map[marketplace.Fi
 	case *marketplace.ArrivalChanged:
 		return "Changed", g.firstMentions(append(pairs, g.describeFacts(fact.Facts, g.records[0].Resident)...))
 	case *marketplace.TeamNamed:
-		return fact.Role.Label() + " named", g.firstMentions(pairs)
+		return fact.Role.Label() + " assigned", g.firstMentions(pairs)
 	case *marketplace.LetterWritten:
 		return "Message", pairs
 	case *marketplace.BookingRequested, *marketplace.BookingDrafted, *marketplace.StayNoted:
-		return "Details for a host", g.describe(withoutOtherGuests(fields))
+		return "Details recorded for a host to see", g.describe(withoutOtherGuests(fields))
 	case *marketplace.PairingAskedFor:
-		return "Details for a volunteer", pairs
+		return "Details recorded for a volunteer to see", pairs
 	case *marketplace.PartyBriefed:
-		return "Updated details for a host or volunteer", g.describe(withoutOtherGuests(fields))
+		return "Updated details for a host or volunteer to see", g.describe(withoutOtherGuests(fields))
 	}
 	return "Details added", g.firstMentions(pairs)
 }

@@ -14,7 +14,9 @@ import (
 type otherCodePage string
 
 // Error implements error.
-func (word otherCodePage) Error() string { return "another code page: " + string(word) }
+func (word otherCodePage) Error() string {
+	return "the file uses a text encoding that Settle cannot read: " + string(word)
+}
 
 // foreign returns a word that shows that text was wrongly decoded as Windows-1252: "£ukasz", "Îëåíà", "ÍõÐ¡Ã÷". It
 // returns "" if most non-ASCII words look normal. It cannot distinguish Turkish from Icelandic.

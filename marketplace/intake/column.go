@@ -20,7 +20,8 @@ type Column struct {
 // plainerLabels rewords labels for the window and messages. The labels themselves stay, because they are headings that files use.
 var plainerLabels = map[string]string{
 	"Rent a week": "Weekly rent", "Budget a week": "Weekly budget", "Kind of supply": "Type of room", "Kind of offer": "Type of help",
-	"Postcode of the place of work": "Workplace postcode", "Nights wanted": "Nights needed", "Who comes along": "Who is coming too",
+	"Postcode of the place of work": "Workplace postcode", "Nights wanted": "Nights needed", "Who comes along": "Who is coming with them",
+	"People at one time": "Maximum people",
 }
 
 // Name returns what the window calls the column.

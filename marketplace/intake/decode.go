@@ -9,7 +9,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-var errNotText = errors.New("not text")
+var errNotText = errors.New("the file is not a text file")
 
 var utf8Mark = []byte("\xef\xbb\xbf")
 

@@ -48,7 +48,7 @@ func (g *grid) spend(bytes int) error {
 	return nil
 }
 
-var errTooMuchData = errors.New("too much data")
+var errTooMuchData = errors.New("the file contains too much data")
 
 func tooMuchData(name string) error {
 	return invalid("%s is too large to import. Copy only the rows and columns you need into a new file, or split it.", name)

@@ -82,7 +82,7 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 		switch {
 		case slices.ContainsFunc(readings, func(r *Reading) bool { return r.Columns[i].Field != "" }):
 		case statusRoleOf(heading, "", readings[0].Mapping.has(landingDate)) >= rowStatus:
-			unread = append(unread, t.columnName(i)+" (only checked for withdrawals)")
+			unread = append(unread, t.columnName(i)+" (only used to check whether a row has been withdrawn)")
 		default:
 			unread = append(unread, t.columnName(i))
 		}

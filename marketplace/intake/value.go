@@ -101,7 +101,7 @@ func (r *reader) fail(field, format string, args ...any) {
 // keep puts a value that is not understood into the note and says so.
 func (r *reader) keep(field, value string) {
 	label := labelOf(r.columns, field)
-	r.kept = append(r.kept, label+": "+value)
+	r.kept = append(r.kept, storedLabel(r.columns, field)+": "+value)
 	r.warn("Settle does not recognise %[2]q in the “%[1]s” column and has added it to the notes.", label, short(value))
 }
 

@@ -221,7 +221,7 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 	case busy:
 		return "The volunteers who could help are fully booked at that time", recruit
 	case askedEnough:
-		return "The volunteers who could help have already had the maximum of 3 requests in 14 days", recruit
+		return "All suitable volunteers have reached their limit of 3 requests in 14 days", recruit
 	}
 	return "", ""
 }

@@ -195,7 +195,7 @@ func (d *document) rights() {
 		d.sections = append(d.sections, report.Section{Heading: s.RoomTitle + ", " + s.Dates.String(), Minor: true, Picture: s.picture})
 		d.say(labelled("Room features: ", strings.Join(s.room.Facts.Features.Labels(), " · ")), labelled("House rules: ", s.room.Rules))
 		occupier, notice := s.room.Tenure(today)
-		if tenure := "Your legal status: " + occupier.Title + ". " + occupier.Text + "\n" + notice.Text; tenure != before {
+		if tenure := "Your housing rights: " + occupier.Title + ". " + occupier.Text + "\n" + notice.Text; tenure != before {
 			before = tenure
 			d.say(tenure)
 		} else {

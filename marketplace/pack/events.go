@@ -173,7 +173,7 @@ func (p *Pack) agenda() (all []event) {
 	lands := p.Arrival.At.Date()
 	for day := lands; day <= lands+agendaDays; day++ {
 		if isBankHoliday(day) {
-			all = append(all, event{title: "Today is a bank holiday, so banks and most GP surgeries are closed", day: day})
+			all = append(all, event{title: "This is a bank holiday (a public holiday), so banks and most GP surgeries are closed", day: day})
 		}
 	}
 	all = append(all, p.events()...)

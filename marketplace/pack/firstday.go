@@ -110,7 +110,7 @@ func (s *stay) host() string {
 	if s.inHome() {
 		return labelled("Your host: ", firstName(s.HostName, ""))
 	}
-	return labelled("This room is provided by ", s.room.HostOrgName)
+	return labelled("Room provided by: ", s.room.HostOrgName)
 }
 
 // household says only what the listing says. A feature that is not ticked may be unknown, so it is not denied.

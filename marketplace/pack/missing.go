@@ -61,9 +61,9 @@ func (p *Pack) missingTravel() (all missingList) {
 				"lands at 12:00.")
 		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", "Nobody has agreed to meet them at the airport yet.")
 		all.add(driver != nil && driver.State == marketplace.PairingAccepted && driver.VolunteerPhone == "",
-			"driver_phone", "Driver’s number", "The driver has not given a phone number yet.")
+			"driver_phone", "Driver’s phone number", "The driver has not given a phone number yet.")
 	}
-	all.add(!p.hasNumber(), "phone", "Number to call", "There is no number for them to call if they are delayed. "+
+	all.add(!p.hasNumber(), "phone", "Contact number for delays", "There is no number for them to call if they are delayed. "+
 		"Enter your phone number, or add a number for your trust to the pack text.")
 	return all
 }
@@ -90,7 +90,7 @@ func (p *Pack) missingWork() (all missingList) {
 	all.add(p.firstWorkingDay().IsZero(), "start", "First working day", "The pack does not show a first working day. "+
 		"Enter a date on or after the day they arrive.")
 	for _, e := range p.agenda() {
-		all.add(!e.clashes.IsZero(), "bank_holiday", "Step on a bank holiday",
+		all.add(!e.clashes.IsZero(), "bank_holiday", "Planned for a bank holiday",
 			"“"+e.title+"” is planned for "+e.clashes.Long()+", which is a bank holiday, so the pack suggests another day. "+
 				"Change the date of this step.")
 	}
@@ -98,7 +98,7 @@ func (p *Pack) missingWork() (all missingList) {
 }
 
 func (p *Pack) missingText() (all missingList) {
-	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s number",
+	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s phone number",
 		"There is no phone number for your Freedom to Speak Up guardian. "+
 			"The guardian or your Settle registrar (who manages access) can add it on the Speak up page.")
 	all.addShared(p.written("visa") == nil, "visa_text", "Text about visas", "The pack does not say whether speaking up "+

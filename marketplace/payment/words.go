@@ -80,7 +80,7 @@ func (s Stay) sentences(v voice) (all []string) {
 	}
 	text := fmt.Sprintf("%s %s %s for %s.", v.pays, payee, guest.Rent, describe(guest.Nights))
 	if when := Frequencies[s.Terms.When].Words; when != "" {
-		text += " This is paid " + when + "."
+		text += " This total is split into payments made " + when + "."
 	}
 	if s.Terms.ViaTrust {
 		text += " The trust then pays " + v.host + "."

@@ -90,8 +90,8 @@ func (h Help) WaitingNote() string {
 	if h.PublishedWaiting() == Suppressed() {
 		return "Some help has been agreed but is not counted yet, because nobody has recorded that it took place."
 	}
-	return "Some help has been agreed but is not counted yet, because nobody has recorded that it took place. " +
-		"Number of people this applies to: " + h.PublishedWaiting().plain() + "."
+	return "Help that has been agreed is not counted until someone records that it took place. People waiting for help: " +
+		h.PublishedWaiting().plain() + "."
 }
 
 // Withheld reports whether only stars and zeros are left of the help when it is shared.

@@ -46,7 +46,7 @@ func WritePDF(w io.Writer, r Report) error {
 		p.write()
 	}
 	if err := p.Error(); err != nil {
-		return fmt.Errorf("the PDF cannot be made: %w", err)
+		return fmt.Errorf("could not create the PDF: %w", err)
 	}
 	return p.Output(w)
 }

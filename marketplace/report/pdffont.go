@@ -51,7 +51,7 @@ func parseFonts(regular, bold []byte) (*fonts, error) {
 	for i, ttf := range f.ttf {
 		face, err := sfnt.Parse(ttf)
 		if err != nil {
-			return nil, fmt.Errorf("the font of PDFs cannot be read: %w", err)
+			return nil, fmt.Errorf("could not load the font for the PDF: %w", err)
 		}
 		f.faces[i] = face
 	}

@@ -121,7 +121,7 @@ const maxText = 8000
 func (r Report) ready() (Report, error) {
 	r.Title, r.Subtitle, r.System = line(r.Title), line(r.Subtitle), line(r.System)
 	if r.Title == "" {
-		return r, errors.New("the report has no title; give it one")
+		return r, errors.New("the report needs a title")
 	}
 	r.Notes = lines(r.Notes)
 	sections := make([]Section, len(r.Sections))
@@ -150,7 +150,7 @@ func (r Report) ready() (Report, error) {
 // ready returns a safe copy of the table; see Report.ready.
 func (t *Table) ready() (*Table, error) {
 	if len(t.Columns) == 0 {
-		return nil, fmt.Errorf("the table %q has no columns; give it at least one", t.Caption)
+		return nil, fmt.Errorf("the table %q needs at least one column", t.Caption)
 	}
 	out := &Table{Caption: line(t.Caption)}
 	if len(t.Shares) == len(t.Columns) && slices.Min(t.Shares) > 0 {
@@ -161,13 +161,14 @@ func (t *Table) ready() (*Table, error) {
 	}
 	for i, row := range t.Rows {
 		if len(row) != len(t.Columns) {
-			return nil, fmt.Errorf("row %d of the table %q has %d cells for %d columns; give it one a column", i+1, t.Caption, len(row), len(t.Columns))
+			return nil, fmt.Errorf("row %d of the table %q has %d cells, but the table has %d columns. Each column needs one cell", i+1, t.Caption, len(row), len(t.Columns))
 		}
 		out.Rows = append(out.Rows, readyRow(row))
 	}
 	if n := len(t.Total); n > 0 {
 		if n != len(t.Columns) {
-			return nil, fmt.Errorf("the total of the table %q has %d cells for %d columns; give it one a column", t.Caption, n, len(t.Columns))
+			return nil, fmt.Errorf("the total row of the table %q has %d cells, but the table has %d columns. "+
+				"Each column needs one cell", t.Caption, n, len(t.Columns))
 		}
 		out.Total = readyRow(t.Total)
 	}

@@ -70,10 +70,10 @@ func TestReportsThatCannotBeWritten(t *testing.T) {
 		in   report.Report
 		want string
 	}{
-		{"no title", report.Report{Title: " \n"}, "the report has no title; give it one"},
-		{"a short row", crooked, `row 2 of the table "Nights slept, rent agreed and saving, by month" has 3 cells for 6 columns; give it one a column`},
-		{"a short total", crookedTotal, `the total of the table "Nights slept, rent agreed and saving, by month" has 1 cells for 6 columns; give it one a column`},
-		{"no columns", noColumns, `the table "Nights slept, rent agreed and saving, by month" has no columns; give it at least one`},
+		{"no title", report.Report{Title: " \n"}, "the report needs a title"},
+		{"a short row", crooked, `row 2 of the table "Nights slept, rent agreed and saving, by month" has 3 cells, but the table has 6 columns. Each column needs one cell`},
+		{"a short total", crookedTotal, `the total row of the table "Nights slept, rent agreed and saving, by month" has 1 cells, but the table has 6 columns. Each column needs one cell`},
+		{"no columns", noColumns, `the table "Nights slept, rent agreed and saving, by month" needs at least one column`},
 	} {
 		for format, write := range formats {
 			t.Run(c.name+" as "+format, func(t *testing.T) {

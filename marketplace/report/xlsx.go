@@ -34,7 +34,7 @@ func WriteXLSX(w io.Writer, r Report) error {
 	defer func() { _ = f.Close() }() // holds temporary files alone
 	b := &workbook{file: f, report: r, names: map[string]bool{}}
 	if err := b.write(); err != nil {
-		return fmt.Errorf("the workbook cannot be made: %w", err)
+		return fmt.Errorf("could not create the Excel file: %w", err)
 	}
 	return f.Write(w)
 }
@@ -59,7 +59,7 @@ func (b *workbook) write() error {
 			heading = b.report.Title
 		}
 		if s.Table != nil && len(s.Table.Rows) > maxSheetRows {
-			return fmt.Errorf("the table %q has more than %d rows; write it as CSV", heading, maxSheetRows)
+			return fmt.Errorf("the table %q has more than %d rows, which is too many for an Excel file. Save it as CSV instead", heading, maxSheetRows)
 		}
 		if s.Table != nil {
 			b.tableSheet(heading, s, styles)

@@ -130,14 +130,14 @@ func (c *Concern) apply(l letter, guardians []marketplace.Guardian) {
 		}
 	case actionClose:
 		if m.Text = "The guardian closed this concern before receiving the last message, so it is still open."; !crossed {
-			c.State, c.ReplyDue, c.Proposed, m.Text = Closed, 0, nil, "Closed this concern."
+			c.State, c.ReplyDue, c.Proposed, m.Text = Closed, 0, nil, "This concern was closed."
 		}
 	case actionPropose:
 		c.Proposed, m.Text = named, "The guardian asked to hand this concern over to "+Names(named)+"."
 	case actionShare:
 		c.computers, c.shared = append(c.computers, l.readerIDs()...), true
 		if m.Text = "The guardian can now read this concern on another computer."; l.fromWriter() {
-			m.Text, c.ReplyDue = "Agreed that "+Names(named)+" can read this concern.", 0
+			m.Text, c.ReplyDue = "The person who raised this concern agreed that "+Names(named)+" can read it.", 0
 			c.awaitReply(m.At)
 		}
 	default:

@@ -45,7 +45,7 @@ func ReadsSince(g marketplace.Guardian) string {
 	case 1:
 		return "Has used Settle to read concerns since " + computers[0].Since.Long()
 	default:
-		return fmt.Sprintf("Reads concerns on %d computers. The most recent computer was added on %s", len(computers), computers[len(computers)-1].Since.Long())
+		return fmt.Sprintf("Can read concerns on %d computers. The most recent computer was added on %s", len(computers), computers[len(computers)-1].Since.Long())
 	}
 }
 

@@ -292,7 +292,7 @@ func (s *Store) GiveWay(ctx context.Context, theirs []*oplog.Run, shared uint64)
 	return done, err
 }
 
-var errCannotGiveWay = errors.New("the own log cannot give way to these entries")
+var errCannotGiveWay = errors.New("this computer's changes cannot be replaced with the changes from other computers")
 
 // giveWay replaces the end of the local log with the peers' history, and saves that end for reissue.
 func (t *tx) giveWay(ctx context.Context, p *proof) error {

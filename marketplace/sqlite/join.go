@@ -71,7 +71,7 @@ func checkAddresses(addresses []identity.Address) error {
 }
 
 // errNotAdmitted rolls back a proof that admits no device.
-var errNotAdmitted = errors.New("the proof makes no member")
+var errNotAdmitted = errors.New("the proof of invitation does not make this computer a member")
 
 // Admit stores an unknown device's proof only if it makes the device a member, because anybody can send one. A proof is
 // a chain of first entries, each as a run of one record: those of the device's predecessors, then the device's. A new

@@ -103,7 +103,7 @@ func (w *logWriter) inEffect(ctx context.Context, refs []marketplace.Ref) error 
 		}
 		e := marketplace.Errorf(marketplace.Changed, "You cannot do this at the moment. Nothing was changed. "+
 			"Check the latest details and try again.")
-		e.Err = errors.New("the fold makes of it: " + why)
+		e.Err = errors.New("the change was not applied: " + why)
 		return e
 	}
 	return nil

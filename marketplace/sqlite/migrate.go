@@ -86,7 +86,7 @@ func dueMigrations(c *db.Conn) (due map[int]string, current bool, err error) {
 		digits, _, _ := strings.Cut(f.Name(), "_")
 		number, err := strconv.Atoi(digits)
 		if err != nil || due[number] != "" {
-			return nil, false, fmt.Errorf("migration %s needs a number of its own", f.Name())
+			return nil, false, fmt.Errorf("the name of migration %s must start with a unique number", f.Name())
 		}
 		due[number] = f.Name()
 	}

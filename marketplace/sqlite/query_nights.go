@@ -170,7 +170,7 @@ func (a *asking) eachStay(ctx context.Context, condition string, args []any, tak
 	})
 }
 
-var errPacked = errors.New("packed stays do not unpack")
+var errPacked = errors.New("the saved details of the stays cannot be read")
 
 // unpacker decodes the output of packStays. It reuses its memory from room to room.
 type unpacker struct {

@@ -335,7 +335,7 @@ type UsedAgain struct {
 
 // Error implements error, for logs.
 func (u *UsedAgain) Error() string {
-	return fmt.Sprintf("the invitation %s was used by another device before", marketplace.SubjectOf(u.Invitation))
+	return fmt.Sprintf("the invitation %s has already been used by another computer", marketplace.SubjectOf(u.Invitation))
 }
 
 // usedAgain returns an error if the proof's first device shares its invitation with another, otherwise nil. added holds

@@ -81,7 +81,7 @@ func (s *Store) writeLazy(ctx context.Context, f func(*tx) error) error {
 	return err
 }
 
-var errNeedsDurable = errors.New("an entry of this device's own waits for the disk")
+var errNeedsDurable = errors.New("a change made on this computer must be saved to the disk straight away")
 
 func begun(ctx context.Context, f func(*tx) error) func(*tx) error {
 	return func(t *tx) error {
@@ -224,7 +224,7 @@ func readMeta(ctx context.Context, q querier) (meta, error) {
 	return m, nil
 }
 
-var errNotFounded = errors.New("the file holds no system yet")
+var errNotFounded = errors.New("the data file does not contain a Settle system yet")
 
 // exec runs a statement. Statements are prepared once by their text.
 func (t *tx) exec(_ context.Context, query string, args ...any) error {

@@ -36,7 +36,7 @@ func (r *reader) findAreaTasks() {
 		if rooms >= taskrows.MismatchesCounted {
 			title += " or more"
 		} else if overCap > 0 {
-			detail += " Based on the postcode, " + plural.Count(overCap, "rent is", "rents are") + " over the rent cap."
+			detail += " In the area that matches the postcode, " + plural.Count(overCap, "rent is", "rents are") + " over the rent cap."
 		}
 		r.addWorded(task{kind: taskCheckAreas}, text{title: title, detail: detail})
 	}

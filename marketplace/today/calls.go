@@ -215,7 +215,7 @@ func describeSilence(rooms []string) string {
 
 // describeNextTurn also returns the command that asks for the best remaining room, once a call has run out.
 func (r *reader) describeNextTurn(s *marketplace.CallStatus) (string, marketplace.Command) {
-	const noneLeft = "There are no more rooms on the reserve list."
+	const noneLeft = "There are no more reserve rooms to request."
 	switch {
 	case s.Next != nil:
 		return fmt.Sprintf("Settle will request %s next.", quoted(r.RoomTitle(s.Next.ID))), nil

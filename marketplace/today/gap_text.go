@@ -22,7 +22,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	case marketplace.GapPickup:
 		t.title, t.detail = r.describePickupGap(&a, g, t.ways)
 	case marketplace.GapDouble:
-		t.title = fmt.Sprintf("%s has 2 rooms from %s", a.Name, g.Nights)
+		t.title = fmt.Sprintf("%s has 2 rooms booked from %s", a.Name, g.Nights)
 		t.detail = fmt.Sprintf("Cancel either the booking for %s or the other booking.", b.RoomTitle)
 	case marketplace.GapTwoDrivers:
 		t.title = fmt.Sprintf("A second driver is expecting %s at the airport", a.Name)

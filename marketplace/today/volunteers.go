@@ -69,7 +69,7 @@ func (r *reader) answerDue(p taskrows.Pairing) (due marketplace.Instant, detail 
 		return p.Deadline, "Other volunteers may also have been asked. You can still accept this request if nobody else " +
 			"has accepted it."
 	}
-	return due, fmt.Sprintf("Answer by %s, so that there is time to ask someone else if you cannot help.", due)
+	return due, fmt.Sprintf("Answer by %s, so that there is time to ask someone else if needed.", due)
 }
 
 // findWorkloadTasks finds what a volunteer needs to know about their limit and their offers.
@@ -81,9 +81,13 @@ func (r *reader) findWorkloadTasks() {
 		})
 	}
 	for _, o := range r.rows.LapsingOffers {
+		detail := fmt.Sprintf("Confirm your offer before %s, or Settle will stop suggesting you to recruitment leads.", o.Lapses.Long())
+		if o.Lapses <= r.today {
+			detail = "Settle has stopped suggesting you to recruitment leads. Confirm your offer to get requests again."
+		}
 		r.addWorded(task{kind: taskConfirmOffer, about: o.ID}, text{
 			title:  fmt.Sprintf("Is your “%s” offer still available?", o.Kind.Label()),
-			detail: fmt.Sprintf("Confirm your offer before %s, or Settle will stop suggesting you to recruitment leads.", o.Lapses.Long()),
+			detail: detail,
 			ways: []marketplace.Way{
 				{Label: "Confirm offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferOpen}},
 				{Label: "Pause offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferPaused}},

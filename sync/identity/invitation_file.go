@@ -15,7 +15,7 @@ func WriteInvitation(path string, i Invitation) error {
 		return err
 	}
 	if err := writeNew(path, text); err != nil {
-		return fmt.Errorf("write the invitation: %w", err)
+		return fmt.Errorf("cannot save the invitation file: %w", err)
 	}
 	return nil
 }
@@ -24,12 +24,12 @@ func WriteInvitation(path string, i Invitation) error {
 func ReadInvitation(path string) (Invitation, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return Invitation{}, fmt.Errorf("open the invitation: %w", err)
+		return Invitation{}, fmt.Errorf("cannot open the invitation file: %w", err)
 	}
 	defer func() { _ = f.Close() }()
 	text, err := io.ReadAll(io.LimitReader(f, invitationMax+1))
 	if err != nil {
-		return Invitation{}, fmt.Errorf("read the invitation: %w", err)
+		return Invitation{}, fmt.Errorf("cannot read the invitation file: %w", err)
 	}
 	return ParseInvitation(text)
 }

@@ -39,10 +39,10 @@ func Create(dir string, d *Device, l Lock) error {
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return fmt.Errorf("make the folder for keys: %w", err)
+		return fmt.Errorf("cannot create the folder for keys: %w", err)
 	}
 	if err := Belong(dir); err != nil {
-		return fmt.Errorf("make the folder for keys: %w", err)
+		return fmt.Errorf("cannot create the folder for keys: %w", err)
 	}
 	return Protect(dir, d, l)
 }
@@ -130,17 +130,17 @@ func readKeyFile(path string) ([]byte, error) {
 		return nil, ErrNoDevice
 	}
 	if err != nil {
-		return nil, fmt.Errorf("open the device key: %w", err)
+		return nil, fmt.Errorf("cannot open this computer's key: %w", err)
 	}
 	defer func() { _ = f.Close() }()
 	if info, err := f.Stat(); err == nil && info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows" {
 		if err := f.Chmod(0o600); err != nil {
-			return nil, fmt.Errorf("close the device key to other people: %w", err)
+			return nil, fmt.Errorf("cannot stop other users from reading this computer's key: %w", err)
 		}
 	}
 	data, err := io.ReadAll(io.LimitReader(f, keyFileMax+1))
 	if err != nil {
-		return nil, fmt.Errorf("read the device key: %w", err)
+		return nil, fmt.Errorf("cannot read this computer's key: %w", err)
 	}
 	if len(data) > keyFileMax {
 		return nil, ErrDamaged
@@ -152,13 +152,13 @@ func readKeyFile(path string) ([]byte, error) {
 func writeFile(dir, name string, data []byte) (err error) {
 	f, err := os.CreateTemp(dir, name+".*.tmp") // mode 0600
 	if err != nil {
-		return fmt.Errorf("write the key: %w", err)
+		return fmt.Errorf("cannot save the key: %w", err)
 	}
 	defer func() {
 		if err != nil {
 			_ = f.Close()
 			_ = os.Remove(f.Name())
-			err = fmt.Errorf("write the key: %w", err)
+			err = fmt.Errorf("cannot save the key: %w", err)
 		}
 	}()
 	if _, err = f.Write(data); err != nil {

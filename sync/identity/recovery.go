@@ -41,7 +41,8 @@ const (
 	checkSize     = 3 // bytes; with the 32 of a key these make 14 groups of 4 letters
 )
 
-var errRecoveryNoKey = errors.New("a recovery file needs the root's key and at most 64 recovery rings")
+var errRecoveryNoKey = errors.New("a recovery file must contain the system's master key and no more than 64 recovery keys " +
+	"for trusts")
 
 // WriteRecovery writes a new recovery file, readable by its owner alone and on
 // the disk when it returns. It never overwrites a file. With a passphrase the
@@ -52,7 +53,7 @@ func WriteRecovery(path string, r Recovery, passphrase string) error {
 		return err
 	}
 	if err := writeNew(path, text); err != nil {
-		return fmt.Errorf("write the recovery file: %w", err)
+		return fmt.Errorf("cannot save the recovery file: %w", err)
 	}
 	return nil
 }
@@ -77,12 +78,12 @@ func writeNew(path string, text []byte) error {
 func ReadRecovery(path, passphrase string) (Recovery, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return Recovery{}, fmt.Errorf("open the recovery file: %w", err)
+		return Recovery{}, fmt.Errorf("cannot open the recovery file: %w", err)
 	}
 	defer func() { _ = f.Close() }()
 	text, err := io.ReadAll(io.LimitReader(f, recoveryMax+1))
 	if err != nil {
-		return Recovery{}, fmt.Errorf("read the recovery file: %w", err)
+		return Recovery{}, fmt.Errorf("cannot read the recovery file: %w", err)
 	}
 	return ParseRecovery(text, passphrase)
 }

@@ -102,7 +102,7 @@ func (in *Inbox) Watch(ctx context.Context, opened func(File)) {
 		case <-changes:
 			look.Reset(pause)
 		case err := <-missed:
-			slog.Warn("a change in the inbox was not reported", slog.Any("error", err)) // polling still finds each request
+			slog.Warn("could not detect a change in the folder used to pass files to this window", slog.Any("error", err)) // polling still finds each request
 		case <-look.C:
 			for _, file := range in.take(time.Now()) {
 				opened(file)

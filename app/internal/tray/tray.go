@@ -39,7 +39,7 @@ func (s *System) Show(open, quit func()) {
 
 func (s *System) build(open, quit func()) {
 	if icon, err := scaledIcon(runtime.GOOS == "windows"); err != nil {
-		slog.Warn("the tray has no icon", slog.Any("error", err))
+		slog.Warn("could not load the system tray icon", slog.Any("error", err))
 	} else {
 		systray.SetIcon(icon)
 	}

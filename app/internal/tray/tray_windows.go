@@ -49,7 +49,7 @@ func notify(words string) error {
 	copy(data.InfoTitle[:], windows.StringToUTF16("Settle"))
 	copy(data.Info[:len(data.Info)-1], windows.StringToUTF16(words))
 	if shown, _, _ := notifyIcon.Call(nimModify, uintptr(unsafe.Pointer(&data))); shown == 0 {
-		return errors.New("the taskbar refused the notification")
+		return errors.New("Windows could not show the notification in the taskbar")
 	}
 	return nil
 }

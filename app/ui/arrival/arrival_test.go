@@ -61,7 +61,7 @@ func TestAnArrivalWithoutABedLeadsToTheSearch(t *testing.T) {
 func TestAnEmptyFormSaysWhatIsMissing(t *testing.T) {
 	desk := uitest.New(t)
 	uitest.Shot(t, desk, "arrival-form", arrival.New(desk, someone(), ui.To(ui.PageArrival)))
-	uitest.Press(t, desk, "Record arrival")
+	uitest.Press(t, desk, "Add arrival")
 	if len(desk.Done) != 0 {
 		t.Fatal("an empty form recorded somebody")
 	}
@@ -83,7 +83,7 @@ func TestAFullFormRecordsWhatWasWritten(t *testing.T) {
 	field(t, desk, "Airport").Control.(*xwidget.Select).SetValue("LHR")
 	field(t, desk, "Landing date").Control.(*xwidget.DateField).SetValue(time.Date(2027, 7, 7, 0, 0, 0, 0, time.UTC))
 	field(t, desk, "What do they need from a room?").Control.(*xwidget.CheckGroup).SetValues("halal-kitchen")
-	uitest.Press(t, desk, "Record arrival")
+	uitest.Press(t, desk, "Add arrival")
 	if len(desk.Done) != 1 {
 		for _, l := range []string{"Given name", "Staff group", "Landing date", "Landing time", "Workplace", "Nights needed", "Maximum rent"} {
 			t.Logf("%s: %q", l, field(t, desk, l).Error)

@@ -39,7 +39,7 @@ type form struct {
 func (s *screen) edit(d marketplace.ArrivalDetail) {
 	title, verb := "Edit details for "+name(d), "Save changes"
 	if d.Arrival.IsZero() {
-		title, verb = "Record an arrival", "Record arrival"
+		title, verb = "Add an arrival", "Add arrival"
 		d.Route, d.Nights = marketplace.RouteInternational, 28
 	}
 	f := &form{s: s, id: d.Arrival, was: d.Seen()}
@@ -104,8 +104,8 @@ func (f *form) cards() fyne.CanvasObject {
 		card("Contact details",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
 			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
-			xwidget.NewField("Note for the leads", "To add a reminder for when you choose a room, start a line with "+
-				"“Needs:”. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
+			xwidget.NewField("Note for the leads", "Start a line with “Needs:” to see it as a reminder when you choose a "+
+				"room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
 
 // require makes saving fail with a message at the field unless valid returns true.
@@ -233,7 +233,7 @@ func (f *form) needs() *xwidget.Field {
 
 // family follows needs, because partner and children count towards the number.
 func (f *form) family() *xwidget.Field {
-	options := []xwidget.Option{{Value: "0", Label: "Count automatically"}}
+	options := []xwidget.Option{{Value: "0", Label: "Work out automatically"}}
 	for n := 2; n <= marketplace.MaxFamily; n++ {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(n), Label: strconv.Itoa(n) + " people"})
 	}
@@ -242,7 +242,7 @@ func (f *form) family() *xwidget.Field {
 		value = strconv.Itoa(needs.Heads(1))
 	}
 	field := f.choice("How many people need a bed?", "Select the total number, including children. "+
-		"Otherwise, Settle allows 1 extra place for any children", "", options, &value)
+		"If you do not select a number, Settle counts all their children as 1 person", "", options, &value)
 	f.readers = append(f.readers, func() {
 		n, _ := strconv.Atoi(value) // every option is a number
 		f.facts.Needs = f.facts.Needs.WithFamily(n)

@@ -214,7 +214,7 @@ func (s *screen) askHome() {
 			s.desk.Fail(err)
 			return
 		}
-		h, options := s.journey.Home, []xwidget.Option{{Label: "A person or a company"}}
+		h, options := s.journey.Home, []xwidget.Option{{Label: "A private individual or company"}}
 		for _, o := range orgs {
 			options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})
 		}

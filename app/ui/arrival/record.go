@@ -47,7 +47,7 @@ func (s *screen) erase() {
 		Stays: []string{
 			"their trust, workplace, staff group, landing date, airport, length of stay and budget, without their name",
 			"their bookings and volunteer matches, which are not cancelled unless you close the arrival",
-			"a short encrypted code that stops them being added again if someone imports an old list",
+			"a short encrypted code that stops the person being added again if someone imports an old list",
 			"any needs, languages or recruitment route that an older version of Settle saved without encryption",
 		},
 		Command: marketplace.EraseSubject{Subject: d.Arrival},
@@ -79,7 +79,7 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 	choice := xwidget.NewSelect("Select a record", others, nil)
 	field := xwidget.NewField("Which record is for the same person?", "", choice)
 	about := xwidget.NewText(xwidget.Body, "Settle will keep the record that has a bed booked. "+
-		"The other record will be closed, and its details, volunteers and steps will be moved across. "+
+		"The other record will be closed, and its details, volunteers and steps will be moved to the kept record. "+
 		"If a detail such as the landing date is different, Settle will take it from the most recently updated record. "+
 		"You cannot undo this.")
 	var dismiss func()

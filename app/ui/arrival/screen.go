@@ -257,8 +257,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"Settle holds about the person. Select “Erase personal details” to remove their details from every computer. " +
 			"The person will not be added again if someone imports an old list. " +
 			"Their trust, workplace, landing date and bookings are kept, without their name."},
-		{Heading: "Faith, health and origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
-			"faith, health or origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
+		{Heading: "Faith, health and ethnic origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
+			"faith, health or ethnic origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
 			" Do not include nationality, passport or visa details in the note."},
 	}
 }

@@ -26,7 +26,7 @@ type entrance struct{ desk ui.Desk }
 func (s entrance) actions() []fyne.CanvasObject {
 	return []fyne.CanvasObject{
 		xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a file", s.importFile),
-		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Record an arrival", s.record),
+		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add an arrival", s.record),
 	}
 }
 
@@ -181,6 +181,6 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Finding a room for someone", Body: "Select a row, then select “Find a room”. " +
 			"The search opens with the person’s dates and workplace filled in. To open their record instead, press Enter."},
 		{Heading: "Names", Body: "Names, contact details and flight details are encrypted. " +
-			"The organisation’s leads can see them. Everyone else sees an alias instead of a name."},
+			"The organisation’s leads can see them. Everyone else sees an alias (a label shown instead of the name)."},
 	}
 }

@@ -131,8 +131,8 @@ func (s *screen) decline() {
 func (s *screen) release() {
 	s.desk.Ask(ui.Question{
 		Title: "Release these nights?", Body: "Other people will be able to request “" + s.b.RoomTitle + "” from " +
-			s.b.Dates.String() + ". There is a chance that " + s.lead() + " confirmed the booking in time, but their computer " +
-			"was offline. If this leads to a double booking, you will both be told.",
+			s.b.Dates.String() + ". It is possible that " + s.lead() + " confirmed the booking in time while their computer was " +
+			"offline. If this leads to a double booking, you will both be told.",
 		Verb: "Release nights", Keep: "Go back", Destructive: true,
 	}, func() {
 		s.desk.Act(marketplace.ReleaseBooking{Booking: s.b.Booking}, "The nights are available again.", nil)

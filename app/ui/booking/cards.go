@@ -54,8 +54,7 @@ func (s *screen) addressCard() fyne.CanvasObject {
 	confirmed := !s.b.Fold.ConfirmedAt.IsZero()
 	switch {
 	case s.b.Side == marketplace.SideHost && told && !confirmed:
-		parts.Add(xwidget.NewText(xwidget.Caption, "These details will not be shared with "+s.lead()+" until the booking "+
-			"is confirmed."))
+		parts.Add(xwidget.NewText(xwidget.Caption, s.lead()+" will see these details in Settle once the booking is confirmed."))
 	case told && s.b.Side == marketplace.SideHost:
 		parts.Add(xwidget.NewText(xwidget.Caption, "These details have been shared with "+s.lead()+"."))
 	case told:

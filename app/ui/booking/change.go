@@ -69,8 +69,8 @@ func (s *screen) rentFrom(week marketplace.Pence) string {
 func (s *screen) agree(c *marketplace.BookingChange) {
 	s.ask(question{
 		title: "Accept this change?", verb: "Accept change", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted " +
-			"the change. The booking will be updated automatically once the computer that manages the room’s calendar has " +
-			"your answer.",
+			"the change. The booking will be updated automatically when the computer that manages the room’s calendar " +
+			"receives your answer.",
 		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(c.Facts.Dates), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
 		command: always(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}),
 	})

@@ -11,7 +11,7 @@ import (
 )
 
 // calendarAnswers is the next step of a booking that waits only for its keeper.
-const calendarAnswers = "Waiting for an update"
+const calendarAnswers = "Waiting for another computer"
 
 // turns loads the Turn of each booking that waits for another computer.
 func (s *screen) turns(ctx context.Context, rows []marketplace.BookingRow) (map[marketplace.ID]marketplace.Turn, error) {

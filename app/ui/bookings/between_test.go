@@ -58,8 +58,8 @@ func TestBookingsSayWhichComputerTheyWaitFor(t *testing.T) {
 		}
 	}
 	d, _ := open(t, f, ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "Waiting for the host’s computer, last connected 2 hours ago.", "Waiting for an update")
+	uitest.Wants(t, d.Page(), "Waiting for the host’s computer, last connected 2 hours ago.", "Waiting for another computer")
 	uitest.Picture(t, d, "bookings-waits")
 	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
-	uitest.Wants(t, d.Page(), "from the host’s computer", "Waiting for an update")
+	uitest.Wants(t, d.Page(), "from the host’s computer", "Waiting for another computer")
 }

@@ -55,12 +55,12 @@ func forecastView(nights []forecast.Night) fyne.CanvasObject {
 	figure := func(title string, of func(forecast.Night) int) xwidget.Column[forecast.Night] {
 		return xwidget.Column[forecast.Night]{Title: title, Right: true, Text: func(n forecast.Night) string { return xwidget.FormatCount(of(n)) }}
 	}
-	booked := figure("Have a bed", func(n forecast.Night) int { return n.Booked })
+	booked := figure("People with a bed", func(n forecast.Night) int { return n.Booked })
 	booked.HideBelow = 700
 	table := xwidget.NewGrid([]xwidget.Column[forecast.Night]{
 		{Title: "Month", Flex: 1.4, Bold: true, Text: monthName},
 		{Title: "Busiest night", HideBelow: 600, Text: func(n forecast.Night) string { return n.Date.Time().Format("2 January") }},
-		booked, figure("Need a bed", func(n forecast.Night) int { return n.Needed }), figure("Rooms available", func(n forecast.Night) int { return n.Free }),
+		booked, figure("People needing a bed", func(n forecast.Night) int { return n.Needed }), figure("Rooms available", func(n forecast.Night) int { return n.Free }),
 		{Title: "Balance", Right: true, Cell: balanceCell},
 	}, xwidget.RowsOf(&nights))
 	note := xwidget.NewText(xwidget.Caption, "These figures cover all organisations. They show the night in each month "+

@@ -43,7 +43,8 @@ func (s *screen) mismatchCard() fyne.CanvasObject {
 		parts.Add(row)
 	}
 	if more := len(s.mismatches) - shownGroups; more > 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, fmt.Sprintf("Review the rooms above to see the rest of the list (%d more).", more)))
+		parts.Add(xwidget.NewText(xwidget.Muted, fmt.Sprintf("After you review the rooms above, you will see the rest of "+
+			"the list (%d more).", more)))
 	}
 	return xwidget.NewTitledCard("Rooms to check", parts)
 }
@@ -131,7 +132,7 @@ func (s *screen) correctPostcode() {
 	postcode, area := xwidget.NewTextField(""), xwidget.NewSelect("Select an area", listing.AreaOptions(ref, &policy.Cap), nil)
 	const hint = "For example, LS9"
 	postcodeField := xwidget.NewField("First part of the postcode", hint, postcode)
-	areaField := xwidget.NewField("Correct rental area", "Rooms that are already listed will stay in their current area "+
+	areaField := xwidget.NewField("Rental area for this postcode", "Rooms that are already listed will stay in their current area "+
 		"until you review them", area)
 	postcode.MaxLength = 10
 	postcode.OnChanged = func(typed string) {
@@ -147,7 +148,7 @@ func (s *screen) correctPostcode() {
 		showRefusal(err, wrong, map[string]*xwidget.Field{"outcode": postcodeField, "area": areaField})
 	}
 	var dismiss func()
-	dismiss = s.desk.Dialog("Correct a postcode", xwidget.VBox(look.Space16, wrong, postcodeField, areaField),
+	dismiss = s.desk.Dialog("Correct a postcode’s rental area", xwidget.VBox(look.Space16, wrong, postcodeField, areaField),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
 			if area.Value() == "" {
 				refuse(incomplete("area", "Select the rental area."))

@@ -136,7 +136,7 @@ func (s *screen) showActions(postcodes bool) {
 		label += fmt.Sprintf(" (%d to check)", n)
 	}
 	if postcodes {
-		action = xwidget.NewButton(xwidget.Primary, "Correct a postcode", s.correctPostcode)
+		action = xwidget.NewButton(xwidget.Primary, "Correct a postcode’s area", s.correctPostcode)
 	}
 	s.header.SetActions(xwidget.Row(look.Space4, chip("Caps", ""), chip(label, viewPostcodes)), action)
 }

@@ -79,7 +79,7 @@ func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObjec
 	grid := xwidget.NewGrid([]xwidget.Column[areaRow]{
 		{Title: "Area", Flex: 2, Bold: true, Text: func(r areaRow) string { return r.name }},
 		{Title: "Base rate", Width: 88, Right: true, Text: func(r areaRow) string { return r.base }},
-		{Title: "Rate from", Width: 108, Right: true, HideBelow: 1060, Text: func(r areaRow) string { return r.from }},
+		{Title: "Rate starts", Width: 108, Right: true, HideBelow: 1060, Text: func(r areaRow) string { return r.from }},
 		{Title: "Percentile", Width: 92, Right: true, HideBelow: 940, Text: func(r areaRow) string { return r.percentile }},
 		{Title: "Rents", Width: 64, Right: true, HideBelow: 700, Text: func(r areaRow) string { return r.sample }},
 		{Title: "Factor", Width: 76, Right: true, HideBelow: 800, Text: func(r areaRow) string { return r.factor }},

@@ -37,7 +37,7 @@ var states = map[marketplace.CallState]struct {
 	label string
 }{
 	marketplace.CallRanOut:   {0, look.Danger, "No reserve rooms left"},
-	marketplace.CallAccepted: {1, look.Warning, "To confirm"},
+	marketplace.CallAccepted: {1, look.Warning, "Ready to confirm"},
 	marketplace.CallAsking:   {2, look.Info, "Requested"},
 	marketplace.CallStopped:  {3, look.Neutral, "Stopped"},
 	marketplace.CallBooked:   {4, look.Success, "Booked"},
@@ -98,7 +98,7 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 		xwidget.NewButton(xwidget.Secondary, "Place more people", func() { s.desk.Go(ui.To(ui.PageCohort)) }),
 	}
 	if stops := cohort.Stops(calls); len(stops) > 0 {
-		acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Stop asking", func() { s.stop(xwidget.CountOf(len(stops), "person", "people"), stops) }))
+		acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Stop requests", func() { s.stop(xwidget.CountOf(len(stops), "person", "people"), stops) }))
 	}
 	if yeses := cohort.Confirmations(calls); len(yeses) > 0 {
 		verb := "Confirm " + xwidget.CountOf(len(yeses), "booking", "bookings")
@@ -136,7 +136,7 @@ func (s *answers) confirm(verb string, yeses []marketplace.Command) {
 
 func (s *answers) stop(whom string, stops []marketplace.Command) {
 	s.desk.Ask(ui.Question{
-		Title: "Stop requesting rooms for " + whom + "?", Verb: "Withdraw requests", Keep: "Keep asking", Destructive: true,
+		Title: "Stop requesting rooms for " + whom + "?", Verb: "Withdraw requests", Keep: "Keep requests", Destructive: true,
 		Body: "Unanswered requests will be withdrawn, and no reserve rooms will be requested. " +
 			"Requests that hosts have already accepted are not affected.",
 	}, func() { s.desk.Act(marketplace.Batch{Commands: stops}, "The requests have been withdrawn.", nil) })
@@ -152,7 +152,7 @@ func (s *answers) open(c marketplace.CallRow) {
 	}
 	acts.Add(s.closing("View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, c.Arrival)) }))
 	if stops := cohort.Stops([]marketplace.CallRow{c}); len(stops) > 0 {
-		acts.Add(s.closing("Stop asking", func() { s.stop(c.Name, stops) }))
+		acts.Add(s.closing("Stop requests", func() { s.stop(c.Name, stops) }))
 	}
 	s.closeSheet = s.desk.Sheet(c.Name, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, nights(c.Nights)), xwidget.NewText(xwidget.Body, c.Words), acts))
 }

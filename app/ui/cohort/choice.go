@@ -87,7 +87,7 @@ func (s *screen) read() {
 		}
 	}
 	from, err := s.from.Value()
-	check("Landing from", s.from, err)
+	check("Landing on or after", s.from, err)
 	to, err := s.to.Value()
 	if err == nil && !to.After(from) {
 		err = marketplace.Errorf(marketplace.Invalid, "Enter a date after %s.", xwidget.FormatDay(from))
@@ -122,7 +122,7 @@ func (s *screen) filters() fyne.CanvasObject {
 		who = append(who, s.oneOf(204, "Trust", &c.Org, trusts))
 	}
 	s.from, s.to = s.day(c.From), s.day(c.To)
-	row := xwidget.Flow(look.Space8, sized(199, xwidget.NewField("Landing from", "", s.from)), sized(199, xwidget.NewField("Landing before", "", s.to)))
+	row := xwidget.Flow(look.Space8, sized(199, xwidget.NewField("Landing on or after", "", s.from)), sized(199, xwidget.NewField("Landing before", "", s.to)))
 	for _, o := range append(who, s.limits()...) {
 		row.Add(o)
 	}

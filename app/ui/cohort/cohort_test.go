@@ -44,7 +44,7 @@ func TestWidenChooseComeBackAndAsk(t *testing.T) {
 	d := uitest.New(t)
 	d.SayYes = true
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort).Set("within", "5")))
-	uitest.Wants(t, d.Page(), "1 without a bed", "Other people need the 1 available room")
+	uitest.Wants(t, d.Page(), "1 without a bed", "Someone else needs the only available room")
 	uitest.Press(t, d, "View suggestions")
 	uitest.Wants(t, sheet(d), "Search within 10 km", "1 more person would have a bed")
 	pressInSheet(d, "Apply change")
@@ -73,7 +73,7 @@ func TestAWrongDateTakesTheProposalAway(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))
 	days := uitest.All[*xwidget.DateField](d.Page())
-	for _, c := range [][3]string{{"", "31/4/2027", "Landing before:"}, {"1/5/2027", "1/3/2027", "after 1 May 2027"}, {"", "", "2 placed"}} {
+	for _, c := range [][3]string{{"", "31/4/2027", "Landing before:"}, {"1/5/2027", "1/3/2027", "after 1 May 2027"}, {"", "", "2 with a bed"}} {
 		for i, day := range days {
 			day.SetText(c[i])
 			day.OnBlur()

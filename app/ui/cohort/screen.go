@@ -107,7 +107,7 @@ func nights(r marketplace.Range) string {
 
 // Content builds the page and begins to place.
 func (s *screen) Content() fyne.CanvasObject {
-	s.ask = xwidget.NewButton(xwidget.Primary, "Ask the hosts", s.askHosts)
+	s.ask = xwidget.NewButton(xwidget.Primary, "Send requests to hosts", s.askHosts)
 	s.header = xwidget.NewPageHeader("Place a cohort", "Nothing is sent to hosts until you send the requests.", xwidget.NewButton(xwidget.Secondary, "View hosts’ answers", s.seeAnswers), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[*cohort.Line]{
 		{Title: "Name", Flex: 4, Cell: whoCell},
@@ -155,7 +155,7 @@ func (s *screen) place() {
 	s.ask.Disable()
 	fill(s.notes)
 	if s.fault != "" {
-		s.ask.SetText("Ask the hosts")
+		s.ask.SetText("Send requests to hosts")
 		fill(s.body, xwidget.VBox(0, xwidget.NewBanner(xwidget.BannerError, "", s.fault)))
 		return
 	}
@@ -195,7 +195,7 @@ func (s *screen) show(p *cohort.Proposal) {
 	slices.SortStableFunc(s.lines, func(a, b *cohort.Line) int { return min(len(b.Without), 1) - min(len(a.Without), 1) })
 	s.choice.Pins = append(s.pinsBut(func(id marketplace.ID) bool { return p.LineOf(id) != nil }), p.Pins()...)
 	s.remember()
-	s.ask.SetText("Ask the hosts")
+	s.ask.SetText("Send requests to hosts")
 	if n := len(p.Calls()); n > 0 {
 		s.ask.SetText("Ask " + xwidget.CountOf(n, "host", "hosts"))
 		s.ask.Enable()
@@ -266,7 +266,7 @@ func (s *screen) askHosts() {
 		s.desk.Act(tally.Batch(p.Calls()), "", func(marketplace.Receipt) {
 			words := tally.Words("room", "requested")
 			if before := len(p.Calls()) - tally.Done - len(tally.Refused); before > 0 {
-				words += fmt.Sprintf(" Another %d had already been arranged.", before)
+				words += fmt.Sprintf(" Rooms had already been arranged for another %d.", before)
 			}
 			s.desk.Toast(words, nil)
 			if len(tally.Refused) > 0 {

@@ -64,7 +64,7 @@ func (s *screen) open(l *cohort.Line) {
 		for _, a := range all {
 			note := a.Costs
 			if a.AskFirst != 0 {
-				note += " Ask the host first about these needs: " + strings.ToLower(strings.Join(a.AskFirst.Labels(), ", ")) + "."
+				note += " Ask the host first about: " + strings.ToLower(strings.Join(a.AskFirst.Labels(), ", ")) + "."
 			}
 			rows = append(rows, stayRow(a.Stay, note, s.closing("Choose room", func() { s.show(p.With(a)) })))
 		}
@@ -126,7 +126,7 @@ func (s *screen) near(who marketplace.ID) fyne.CanvasObject {
 	if p := s.choice.Near[who]; p.Code != "" {
 		place.SetChosen(option(p))
 	}
-	return xwidget.NewField("Place they need to be near, as well as work", "Settle uses this place to suggest a room, but does not "+
+	return xwidget.NewField("Another place they need to live near, besides work", "Settle uses this place to suggest a room, but does not "+
 		"save it. Select “Pin room” to keep the suggested room.", place)
 }
 

@@ -406,10 +406,10 @@ func TestPhotosOfAnotherComputerComeByThemselves(t *testing.T) {
 	s := find.New(d, m, stay)
 	d.Put(s)
 	page := d.Window().Content()
-	uitest.Wants(t, page, "Not received")
+	uitest.Wants(t, page, "No photo yet")
 	m.here = true
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Lacks(t, page, "Not received")
+	uitest.Lacks(t, page, "No photo yet")
 }
 
 func TestALongListIsAskedForInTwoSteps(t *testing.T) {

@@ -35,7 +35,7 @@ func (p *page) found() {
 			{Value: "guardian", Label: "Freedom to Speak Up guardian"},
 		}, false, nil),
 		kind: xwidget.NewRadioGroup([]xwidget.Option{
-			{Value: "real", Label: "Real work"},
+			{Value: "real", Label: "Real bookings and people"},
 			{Value: "rehearsal", Label: "Practice or training", Note: "the system will always be labelled “Practice”"},
 		}, nil),
 	}

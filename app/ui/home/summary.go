@@ -137,7 +137,7 @@ func (s *screen) figures(t marketplace.Today) fyne.CanvasObject {
 			tile(look.Success, "Rooms free tonight", t.FreeTonight, "minimum stays may apply",
 				ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())))
 	}
-	tiles = append(tiles, tile(look.Info, "Nights this month", t.NightsMonth, "stayed by all guests",
+	tiles = append(tiles, tile(look.Info, "Nights this month", t.NightsMonth, "for all guests",
 		ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String())))
 	return xwidget.VBox(look.Space16, tiles...)
 }

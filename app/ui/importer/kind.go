@@ -123,7 +123,7 @@ var kinds = []kind{
 				f := c.(marketplace.ImportOffer).Facts
 				return strings.Join(append(append([]string{}, f.Outcodes...), f.Airports...), ", ")
 			}},
-			{"People at a time", []string{"capacity"}, 1, func(_ *screen, c marketplace.Command) string {
+			{"Maximum people", []string{"capacity"}, 1, func(_ *screen, c marketplace.Command) string {
 				return xwidget.FormatCount(max(1, c.(marketplace.ImportOffer).Facts.Capacity))
 			}},
 			{"Trust", []string{"trust_ods"}, 1.4, func(s *screen, c marketplace.Command) string {

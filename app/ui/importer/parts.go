@@ -47,7 +47,7 @@ func (s *screen) source() fyne.CanvasObject {
 func (s *screen) datesButton() fyne.CanvasObject {
 	label := "Add a file of unavailable dates"
 	if s.b.unavailable != nil {
-		label = "Dates from " + filepath.Base(s.b.unavailable.Name)
+		label = "Unavailable dates: " + filepath.Base(s.b.unavailable.Name)
 	}
 	return xwidget.NewIconButton(xwidget.Secondary, look.IconCalendar, label, s.pickDates)
 }
@@ -244,7 +244,7 @@ func (s *screen) forAll() fyne.CanvasObject {
 		ask("Date order", hint, intake.AskDates, order(r), options)
 	}
 	if r.RentPeriodMissing() || s.b.answers.All[intake.AskRentPeriod] != "" {
-		ask("Rent period", "Used for rents that do not show a period", intake.AskRentPeriod, "week", []xwidget.Option{
+		ask("Rent period", "Used when your list does not say whether a rent is nightly, weekly or monthly", intake.AskRentPeriod, "week", []xwidget.Option{
 			{Value: "night", Label: "Nightly"}, {Value: "week", Label: "Weekly"}, {Value: "month", Label: "Monthly"},
 		})
 	}
@@ -261,7 +261,7 @@ func (s *screen) forAll() fyne.CanvasObject {
 func (s *screen) trusts() []xwidget.Option {
 	options := []xwidget.Option{}
 	if s.kind.done == ui.PageDirectory && s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		options = append(options, xwidget.Option{Value: "system", Label: "The whole system"})
+		options = append(options, xwidget.Option{Value: "system", Label: "All organisations"})
 	}
 	for _, o := range s.desk.Reference().LocalOrganisations() {
 		if o.Until.IsZero() {

@@ -23,7 +23,7 @@ func AreaOptions(ref *assets.Reference, policy *marketplace.Cap) (options []xwid
 // PriceNoteIn is [PriceNote], unless the room is in an unexpected rental area: a dearer area would make it look a bargain.
 func PriceNoteIn(ref *assets.Reference, outcode, area string, week, average marketplace.Pence) (string, look.Tone) {
 	if expected, ok := ref.MappedArea(outcode); ok && area != "" && expected.Area != area {
-		return area + " cap applies", look.Warning
+		return "Rent cap for " + area + " applies", look.Warning
 	}
 	return PriceNote(week, average)
 }

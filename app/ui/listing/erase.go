@@ -34,7 +34,7 @@ func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 		Stays: []string{
 			"the dates, rents and number of nights stayed, because other people agreed to them", "the first part of the postcode, the room’s features, and " +
 				"the household’s size and languages",
-			"the photos and the listing itself, without its text (if you are still offering the room, select “Stop offering” first)",
+			"the photos and the listing itself, without its text (if you are still offering the room, select “Stop offering room” first)",
 		},
 		Command: marketplace.EraseSubject{Subject: d.ID},
 	}

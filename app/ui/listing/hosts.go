@@ -71,7 +71,7 @@ func SaveTaxStatement(desk ui.Desk, source report.TaxSource, host marketplace.ID
 				desk.Fail(err)
 				return
 			}
-			ui.Saved(desk, "The statement has been saved as "+path+". Do not share it with anyone except the host.", path)
+			ui.Saved(desk, "The statement has been saved as "+path+". Keep it private.", path)
 		})
 	})
 }

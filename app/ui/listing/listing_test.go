@@ -303,6 +303,6 @@ func TestARoomInADearerAreaIsNotShownAsABargain(t *testing.T) {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	note, tone := listing.PriceNoteIn(ref, "LS6", "Central London", 16000, 23300)
-	expect.Equal(t, note, "Central London cap applies")
+	expect.Equal(t, note, "Rent cap for Central London applies")
 	expect.Equal(t, tone, look.Warning)
 }

@@ -89,7 +89,7 @@ func Terms(f marketplace.RoomFacts) []string {
 		all = append(all, "Must be requested at least "+xwidget.CountOf(f.NoticeDays, "day", "days")+" in advance")
 	}
 	if f.GapDays > 0 {
-		all = append(all, xwidget.CountOf(f.GapDays, "day", "days")+" needed between guests")
+		all = append(all, "The host needs "+xwidget.CountOf(f.GapDays, "day", "days")+" between guests")
 	}
 	if f.Guests > 1 {
 		all = append(all, "Up to "+xwidget.CountOf(f.Guests, "guest", "guests"))

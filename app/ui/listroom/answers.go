@@ -201,7 +201,7 @@ func (a *answers) missing(claimed bool) []missingValue {
 	add(!a.Furnished, stepRoom, "furnished", "Confirmation that the room is furnished")
 	add(a.Shared == marketplace.SharedUnknown, stepRoom, "shared", "Whether any space is shared with the guest")
 	add(a.Week <= 0, stepPrice, "rent", "The rent")
-	add(home && a.VouchedBy == "", stepSafety, "name of who vouches", "The name of someone who can vouch for the host")
+	add(home && a.VouchedBy == "", stepSafety, "name of who vouches", "The name of someone who can confirm the host’s identity")
 	add(!a.NoGas && safety.Gas.IsZero(), stepSafety, "gas check", "The date of the last gas check")
 	add(safety.SmokeAlarm.IsZero(), stepSafety, "smoke alarm test", "The date of the smoke alarm test")
 	add(safety.NeedsCOAlarm() && safety.COAlarm.IsZero(), stepSafety, "carbon monoxide alarm test", "The date of the carbon monoxide alarm test")

@@ -155,9 +155,9 @@ func (c *checkStep) safety(a *answers) string {
 	switch {
 	case a.Supply != marketplace.SupplyHome:
 	case a.VouchedBy != "":
-		words += " " + a.VouchedBy + " can vouch for the host."
+		words += " " + a.VouchedBy + " can confirm the host’s identity."
 	default:
-		words += " Nobody has vouched for the host yet."
+		words += " Nobody has been named to confirm the host’s identity yet."
 	}
 	return words
 }

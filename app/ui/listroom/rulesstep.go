@@ -38,7 +38,7 @@ func newRulesStep(s *screen) *rulesStep {
 	r.rules = xwidget.NewTextArea(4, marketplace.MaxProse)
 	r.fLeast = xwidget.NewField("Minimum nights (optional)", "", r.least)
 	r.fMost = xwidget.NewField("Maximum nights (optional)", "", r.most)
-	r.fNotice = xwidget.NewField("Days of notice (optional)", "Enter how many days’ notice is needed before a guest arrives.", r.notice)
+	r.fNotice = xwidget.NewField("Notice needed, in days (optional)", "Enter how many days’ notice is needed before a guest arrives.", r.notice)
 	r.fGap = xwidget.NewField("Days between guests (optional)", "Enter how many days are needed to get the room ready.", r.gap)
 	r.fRules = xwidget.NewField("House rules (optional)", "Add any rules, for example about noise, visitors or using the "+
 		"kitchen. These rules will be included in the agreement between the host and guest.", r.rules)

@@ -51,7 +51,7 @@ func (s *cohort) filters() fyne.CanvasObject {
 	s.help, s.from, s.to = s.newHelpFields(s.changed), s.newDayField(s.choice.From, s.changed), s.newDayField(s.choice.To, s.changed)
 	s.from.Placeholder, s.to.Placeholder, s.choice.Kind = "Any day", "Any day", s.help.kind()
 	row := xwidget.Flow(look.Space8, slices.Clone(s.help.boxes)...)
-	row.Add(sized(199, "Landing from", s.from))
+	row.Add(sized(199, "Landing on or after", s.from))
 	row.Add(sized(199, "Landing before", s.to))
 	if ref, org := s.desk.Reference(), s.choice.Org; s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || org != "" {
 		trusts := append([]xwidget.Option{{Label: "All trusts"}}, trustOptions(ref)...)

@@ -71,12 +71,12 @@ func (s *cohort) volunteerCell(l match.Line) xwidget.Cell {
 	if len(l.Volunteers) == 0 {
 		return xwidget.TagCell(look.Danger, "Not matched")
 	}
-	reserves := "No reserves"
+	reserves := "No backup volunteers"
 	if n := len(l.Volunteers) - 1; n > 0 {
-		reserves = xwidget.CountOf(n, "reserve", "reserves")
+		reserves = xwidget.CountOf(n, "backup volunteer", "backup volunteers")
 	}
 	if s.choice.Order[l.Arrival] != nil {
-		reserves = dotted("Your choice", reserves)
+		reserves = dotted("Chosen by you", reserves)
 	}
 	return xwidget.Cell{Text: l.Volunteers[0].Name, Secondary: reserves}
 }
@@ -95,7 +95,7 @@ func whyCell(l match.Line) xwidget.Cell {
 
 func (s *cohort) propose() {
 	s.proposal = nil
-	s.ask.SetText("Ask volunteers")
+	s.ask.SetText("Request help")
 	s.ask.Disable()
 	fill(s.notes)
 	if s.fault != "" {
@@ -149,7 +149,7 @@ func (s *cohort) soonestFirst(p *match.Proposal) []fyne.CanvasObject {
 	if s.choice.Kind != marketplace.OfferPickup || !soon || !later {
 		return nil
 	}
-	return []fyne.CanvasObject{button("Match only the next 14 days", func() {
+	return []fyne.CanvasObject{button("Only match people landing in the next 14 days", func() {
 		s.to.SetValue(end.Time())
 		s.changed()
 	})}

@@ -80,7 +80,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	uitest.Wants(t, last(o.Sheets).Content, "Drivers for Gatwick", "1 person waiting", "Buddies near Royal Surrey", "3 people waiting")
 
 	enter(o.Page(), "Landing before", "31/4/2027")
-	o.press("Ask volunteers")
+	o.press("Request help")
 	expect.Len(t, o.Done, 0)
 	enter(o.Page(), "Landing before", "")
 
@@ -100,7 +100,7 @@ func TestSomeoneLeftOutDoesNotComeBackAsAReserve(t *testing.T) {
 	o.pressIn(last(o.Dialogs).Content, "Remove Al from the list")
 	o.confirmDialog()
 	o.open(last(o.Noted))
-	o.wants("Your choice")
+	o.wants("Chosen by you")
 	o.press("Request help for 1 person")
 	expect.Equal(t, o.lastRequests()[0].Offers, []marketplace.ID{o.offers["Bo"]})
 	expect.Equal(t, o.Routes, []ui.Route{ui.VolunteerRequests()})
@@ -189,6 +189,6 @@ func TestTheNextFortnightCanBeMatchedFirst(t *testing.T) {
 	o.arrival("Anu", "LHR")
 	o.lead.Arrival(func(c *marketplace.RecordArrival) { c.Facts.At, c.Facts.Airport = o.world.Instant()+4*24*3600, "LGW" })
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
-	o.press("Match only the next 14 days")
+	o.press("Only match people landing in the next 14 days")
 	o.wants("0 out of 1 person")
 }

@@ -35,7 +35,7 @@ func statusOf(s match.Search) (group int, tone look.Tone, label string) {
 	case s.State == marketplace.CallRanOut:
 		return needsLead, look.Danger, "Needs a volunteer"
 	case s.AcceptedTwice():
-		return needsLead, look.Warning, "2 accepted"
+		return needsLead, look.Warning, "2 volunteers accepted"
 	case s.Stalled:
 		return needsLead, look.Warning, "Request delayed"
 	case s.State == marketplace.CallAsking:
@@ -125,8 +125,8 @@ func (p *page) searchRow(s match.Search, title fyne.CanvasObject, buttons ...fyn
 		case s.AcceptedTwice():
 			buttons = append(buttons, button("Cancel "+a.Name+"’s help", func() { p.release(s, a) }))
 		case isRunning(s) && a.MayAnswer && !a.Consented:
-			buttons = append(buttons, button(a.Name+" accepted", func() { p.accept(s, a) }),
-				button(a.Name+" declined", func() { p.decline(s, a) }))
+			buttons = append(buttons, button("Record that "+a.Name+" accepted", func() { p.accept(s, a) }),
+				button("Record that "+a.Name+" declined", func() { p.decline(s, a) }))
 		}
 	}
 	if isRunning(s) {
@@ -189,7 +189,7 @@ func (p *page) stop(searches ...match.Search) {
 		p.desk.Toast("There are no active searches in this list.", nil)
 		return
 	case n > 1:
-		title = fmt.Sprintf("Stop looking for %d volunteers?", n)
+		title = fmt.Sprintf("Stop these %d searches for volunteers?", n)
 	}
 	p.desk.Ask(ui.Question{
 		Title: title, Body: "Unanswered requests will be withdrawn and nobody else will be asked.",

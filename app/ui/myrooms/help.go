@@ -13,7 +13,7 @@ func (s *list) Help() []ui.HelpSection {
 			"If you accept, the nights are held while the lead confirms the booking. " +
 			"If you do not answer by the deadline, the request expires."},
 		{Heading: "Your rooms", Body: "Open a room to see its calendar, guests and any missing details. If you manage many rooms, you can search by reference, host, title or postcode."},
-		{Heading: "Over the cap", Body: "If your rent is higher than the rent cap for your area, your room is hidden from " +
+		{Heading: "Rooms over the rent cap", Body: "If your rent is higher than the rent cap for your area, your room is hidden from " +
 			"searches until you lower the rent. Agreed bookings are not affected."},
 		{Heading: "Imported rooms", Body: "If someone listed your room before you joined Settle, you can claim it at the " +
 			"bottom of this page. Then enter your address and safety check dates."},

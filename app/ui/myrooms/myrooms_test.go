@@ -230,7 +230,7 @@ func TestAListingIsMoved(t *testing.T) {
 		{marketplace.RoomLive, "Pause listing", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomPaused}},
 		{marketplace.RoomPaused, "Publish listing", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomLive}},
 		{marketplace.RoomLapsed, "Confirm it is available", marketplace.ReconfirmRoom{Room: marketplace.ID{7}}},
-		{marketplace.RoomLive, "Stop offering", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomRetired}},
+		{marketplace.RoomLive, "Stop offering room", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomRetired}},
 		{marketplace.RoomRetired, "Offer room again", marketplace.MoveRoom{Room: marketplace.ID{7}, To: marketplace.RoomLive}},
 	} {
 		t.Run(tc.press, func(t *testing.T) {

@@ -215,7 +215,7 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 	reconfirm := xwidget.NewButton(xwidget.Secondary, "Confirm it is available", func() {
 		s.desk.Act(marketplace.ReconfirmRoom{Room: d.ID}, title+" will appear in searches for the next 6 months.", nil)
 	})
-	retire := xwidget.NewButton(xwidget.Quiet, "Stop offering", s.retire)
+	retire := xwidget.NewButton(xwidget.Quiet, "Stop offering room", s.retire)
 	switch d.StateNow {
 	case marketplace.RoomDraft:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, d.ID).Set("step", "check")) }), retire}
@@ -239,7 +239,7 @@ func (s *roomPage) retire() {
 	s.desk.Ask(ui.Question{
 		Title: "Stop offering this room?", Body: "The room will no longer appear in searches. " +
 			"Settle will keep its history and income records, and you can offer it again later.",
-		Verb: "Stop offering", Keep: "Keep offering it", Destructive: true,
+		Verb: "Stop offering room", Keep: "Keep offering it", Destructive: true,
 	}, func() {
 		s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomRetired}, "“"+s.d.Title+"” is no longer offered.", nil)
 	})

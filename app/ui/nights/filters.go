@@ -20,8 +20,8 @@ type grouping struct {
 
 var groupings = []grouping{
 	{"month", marketplace.ByMonth, "Month"},
-	{"host_org", marketplace.ByHostOrg, "Host organisation"},
-	{"guest_org", marketplace.ByGuestOrg, "Guest organisation"},
+	{"host_org", marketplace.ByHostOrg, "Host’s organisation"},
+	{"guest_org", marketplace.ByGuestOrg, "Guest’s organisation"},
 	{"area", marketplace.ByArea, "Rental area"},
 	{"staff_group", marketplace.ByGroup, "Staff group"},
 }
@@ -79,13 +79,13 @@ func newFilters(s *screen) *filters {
 	if !s.f.To.IsZero() {
 		f.to.SetValue((s.f.To - 1).Time())
 	}
-	hosts, all := "Host organisation", "All nights"
+	hosts, all := "Host’s organisation", "All nights"
 	if s.showsHelp() {
-		hosts, all = "Volunteer organisation", "All help"
+		hosts, all = "Volunteer’s organisation", "All help"
 	}
 	f.root = xwidget.NewCard(xwidget.VBox(look.Space16,
 		xwidget.Columns(4, 200, look.Space16, xwidget.NewField("From", "", f.from), xwidget.NewField("Up to and including", "", f.to),
-			xwidget.NewField(hosts, "", f.host), xwidget.NewField("Guest organisation", "", f.guest)),
+			xwidget.NewField(hosts, "", f.host), xwidget.NewField("Guest’s organisation", "", f.guest)),
 		xwidget.Flow(look.Space16, f.follow, xwidget.NewButton(xwidget.Quiet, "Last quarter", func() { f.period(lastQuarter(s.today())) }),
 			xwidget.NewButton(xwidget.Quiet, "This tax year", func() { f.period(s.today().TaxYear()) }),
 			xwidget.NewButton(xwidget.Quiet, "Last 12 months", func() { f.period(lastYear(s.today())) }),

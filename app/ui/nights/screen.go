@@ -144,7 +144,7 @@ func (s *screen) show(got figures) {
 		slept[i], planned[i] = float64(m.Nights), float64(m.Nights+m.Planned)
 	}
 	s.chart.SetData(labels, xwidget.Series{Name: "Provided", Values: slept})
-	s.chart.SetGhost(xwidget.Series{Name: "Including planned", Values: planned})
+	s.chart.SetGhost(xwidget.Series{Name: "Including planned nights", Values: planned})
 	s.table.reload()
 	late := xwidget.NewText(xwidget.Muted, marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
 	late.Hidden = late.Content == ""

@@ -26,7 +26,7 @@ func newTable(s *screen) *table {
 	options := []xwidget.Option{}
 	for _, w := range groupings {
 		if w.by == marketplace.ByHostOrg && s.showsHelp() {
-			w.label = "Volunteer organisation"
+			w.label = "Volunteer’s organisation"
 		}
 		options = append(options, xwidget.Option{Value: w.name, Label: w.label})
 	}

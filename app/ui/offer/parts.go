@@ -106,7 +106,7 @@ func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
 	parts := []fyne.CanvasObject{xwidget.Row(0, xwidget.NewTag(standing.Tag(d.State)))}
 	if d.Mine {
 		page := ui.To(ui.PageWelcome).Set("view", "mine").Set("volunteer", choose(s.isMine(d), "", f.Volunteer.String()))
-		label := choose(s.isMine(d), "View my volunteering", "Act for volunteer")
+		label := choose(s.isMine(d), "View my volunteering", "Act on their behalf")
 		parts = append(parts, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, label, func() { s.desk.Go(page) })))
 	}
 	for _, fact := range facts {

@@ -231,7 +231,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Any help that has already been agreed will continue."},
 		{Heading: "Confirming an offer", Body: "Confirm your offer every 90 days, so that leads know you are still available."},
 		{Heading: "Volunteers who do not use Settle", Body: "A recruitment lead can add an offer on behalf of someone in " +
-			"their organisation. Select “Act for volunteer” to answer the volunteer’s requests or record when they have " +
+			"their organisation. Select “Act on their behalf” to answer the volunteer’s requests or record when they have " +
 			"been in touch with someone. You can also set how many people they can help."},
 		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
 	}

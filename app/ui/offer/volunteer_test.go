@@ -86,6 +86,6 @@ func TestABuddyGivesTheirBackgroundAndWholePostcodes(t *testing.T) {
 func TestALeadGoesFromAnOfferToItsVolunteer(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(offer.New(desk, lift(), ui.ToID(ui.PageOffer, id(11))))
-	uitest.Press(t, desk, "Act for volunteer")
+	uitest.Press(t, desk, "Act on their behalf")
 	expect.Equal(t, desk.Routes[0].GetID("volunteer"), id(9))
 }

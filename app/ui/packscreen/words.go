@@ -82,7 +82,7 @@ func (s *wordsScreen) languages() fyne.CanvasObject {
 	written := s.words.Languages()
 	for _, l := range s.desk.Reference().Languages() {
 		if slices.Contains(written, l.Code) {
-			used = append(used, xwidget.Option{Value: l.Code, Label: l.Name, Note: "in use"})
+			used = append(used, xwidget.Option{Value: l.Code, Label: l.Name, Note: "has pack text"})
 		} else {
 			others = append(others, xwidget.Option{Value: l.Code, Label: l.Name})
 		}
@@ -110,7 +110,7 @@ func (s *wordsScreen) row(t pack.Topic) fyne.CanvasObject {
 	case len(found) > 1:
 		tone, tag = look.Warning, "Translation out of date"
 	case s.language != marketplace.English && (found == nil || found[0].Language != s.language):
-		tag = "In English"
+		tag = "Not translated"
 	case found == nil:
 	case found[0].Org != s.org:
 		tone, tag = look.Info, "Text for all trusts"

@@ -46,14 +46,14 @@ func (s *screen) choices() fyne.CanvasObject {
 }
 
 func (s *screen) defaultCard() fyne.CanvasObject {
-	lines, label := xwidget.VBox(look.Space8), "Change default"
+	lines, label := xwidget.VBox(look.Space8), "Change who usually pays"
 	for _, d := range payment.Defaults(s.got.facts) {
 		lines.Add(xwidget.NewText(xwidget.Body, payment.DescribeDefault(d)))
 	}
 	if len(lines.Objects) == 0 {
-		label = "Set a default"
+		label = "Set who usually pays"
 		lines.Add(xwidget.NewText(xwidget.Body, "You have not recorded who usually pays the rent. "+
-			"Once you set a default, arrival packs and agreements will show who pays."))
+			"Once you do, arrival packs and agreements will show who pays."))
 	}
 	return xwidget.NewTitledCard("Who usually pays", lines, button(label, func() { standing.EditPaymentDefault(s.desk, s.got.facts) }))
 }

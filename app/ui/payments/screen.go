@@ -134,9 +134,9 @@ func (s *screen) save(m *payment.Month, format string, byStay bool) {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "The default", Body: "The default applies to every booking for your trust’s new colleagues. " +
-			"If someone moves to another room, the nights that the trust has already paid for still count towards their " +
-			"total. To change who pays for one stay, open the booking."},
+		{Heading: "Who usually pays", Body: "The “Who usually pays” setting applies to every booking for your trust’s new " +
+			"colleagues. If someone moves to another room, the nights that the trust has already paid for still count " +
+			"towards their total. To change who pays for one stay, open the booking."},
 		{Heading: "Owed", Body: "This is the rent for nights that guests have already stayed. " +
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
 			"arrived. Cancelled bookings are not counted."},

@@ -44,7 +44,7 @@ func TestALeadSetsTheDefault(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(payments.New(d, fake{}, ui.To(ui.PagePayments)))
 	uitest.Wants(t, d.Page(), "1 stay is not included", "Anju Kurian")
-	uitest.Press(t, d, "Set a default")
+	uitest.Press(t, d, "Set who usually pays")
 	d.Dialogs[0].Verbs[1].Do()
 	want := payment.SetDefault{Org: "RA2", From: m.DateOf(d.Time), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}}
 	expect.Equal(t, d.Done, []m.Command{want})

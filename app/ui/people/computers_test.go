@@ -78,7 +78,7 @@ func sheetOf(t *testing.T, d *uitest.Desk, f *fake, row int) fyne.CanvasObject {
 func TestAPersonsComputersSayWhenTheyWereSeen(t *testing.T) {
 	d := uitest.New(t)
 	mine := sheet(t, d, 5)
-	uitest.Wants(t, mine, "This computer", "Joined on 2 November 2026", "Last connected 2 hours ago", "Joined on 3 November 2026. Always on")
+	uitest.Wants(t, mine, "This computer", "Joined on 2 November 2026", "Last connected 2 hours ago", "Joined on 3 November 2026. Always-on computer")
 	if n := removable(mine); n != 1 {
 		t.Errorf("%d of them can be removed from here", n)
 	}
@@ -180,7 +180,7 @@ func TestDetailsAreErased(t *testing.T) {
 func TestARemovalIsDatedLater(t *testing.T) {
 	d, f := uitest.New(t), withComputers()
 	f.computers[2].Revoked = true
-	press(t, sheetOf(t, d, f, 0), "Enter date it was lost")
+	press(t, sheetOf(t, d, f, 0), "Enter the date it was lost")
 	at[*xwidget.DateField](t, d, "When was the computer lost?").SetValue(time.Date(2026, 11, 17, 0, 0, 0, 0, time.UTC))
 	say(d)
 	want := marketplace.RevokeDevice{Device: marketplace.DeviceID{7, 0}, Reason: marketplace.ReasonLost, LastGood: new(uint64(41)), Since: moment(17, 0)}

@@ -36,7 +36,7 @@ func (s *screen) addEmployer() {
 		{"name", xwidget.NewField("Name", "", name)},
 		{"postcode", xwidget.NewField("Postcode (optional)", "Enter the postcode where most staff work. "+
 			"Settle uses it to find rooms nearby.", postcode)},
-		{"org", xwidget.NewField("ODS code (optional)", "If you leave this empty, Settle will create a code.", code)},
+		{"org", xwidget.NewField("NHS organisation (ODS) code (optional)", "If you leave this empty, Settle will create a code.", code)},
 	}
 	f := form{title: "Add an employer", verb: "Add employer", box: xwidget.VBox(look.Space16)}
 	f.fields = append([]field{{"type", xwidget.NewField("Type of employer", "", kind)}, {fromList, listedField}}, byName...)

@@ -20,7 +20,7 @@ func typeOf(k marketplace.OrgType) region.EmployerType {
 			return t
 		}
 	}
-	return region.EmployerType{Label: "Update Settle to view"}
+	return region.EmployerType{Label: "Unknown type (update Settle)"}
 }
 
 // orgs is the view of organisations.

@@ -77,7 +77,7 @@ func (m *members) computers(r marketplace.MemberRow, then func(func()) func()) f
 func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, then func(func()) func()) fyne.CanvasObject {
 	title, note := c.SeenAt(m.s.now()), "Joined on "+c.Joined.Date().Long()
 	if c.AlwaysOn {
-		note += ". Always on"
+		note += ". Always-on computer"
 	}
 	if c.Revoked {
 		title, note = "Removed", "Joined on "+c.Joined.Date().Long()
@@ -95,7 +95,7 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 		row = append(row, remove)
 	}
 	if c.Revoked && m.s.manages() {
-		date := xwidget.NewButton(xwidget.Quiet, "Enter date it was lost", then(func() { m.s.date(c) }))
+		date := xwidget.NewButton(xwidget.Quiet, "Enter the date it was lost", then(func() { m.s.date(c) }))
 		date.Compact = true
 		row = append(row, date)
 	}
@@ -108,7 +108,7 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 // change asks for new roles or another organisation.
 func (m *members) change(r marketplace.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
-	atOnce := xwidget.NewCheckBox("Apply this change now, without waiting for their computer to connect", nil)
+	atOnce := xwidget.NewCheckBox("Apply this change immediately", nil)
 	m.s.ask(form{
 		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this "+
 			"person. Changes they have made may be rejected if this computer has not received them yet.")},

@@ -78,7 +78,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.asked = xwidget.NewChip(look.Icon{}, "Invitations", func(bool) { s.show(viewInvited) })
 	s.sites = xwidget.NewChip(look.Icon{}, "Workplaces", func(bool) { s.show(viewSites) })
 	s.header = xwidget.NewPageHeader("People", "")
-	s.text = xwidget.NewSearchField("Name, email or organisation")
+	s.text = xwidget.NewSearchField("Search")
 	s.text.MaxLength = marketplace.MaxName
 	s.text.SetText(s.route.Get("text"))
 	s.text.OnChanged = func(string) { s.chose() }

@@ -57,7 +57,7 @@ var (
 		{Key: assess.TrainedOverseas, Label: "Trained overseas"}, {Key: assess.TrainedUK, Label: "Trained in the UK"}, {Key: assess.AllStaff, Label: "All staff"},
 	}
 	surveyLines = []assess.Choice{
-		{Key: "harassment", Label: "Harassment"}, {Key: "discrimination", Label: "Discrimination"}, {Key: "progression", Label: "Fair progression"},
+		{Key: "harassment", Label: "Harassment"}, {Key: "discrimination", Label: "Discrimination"}, {Key: "progression", Label: "Fair career progression"},
 	}
 	groupBars = []assess.Choice{
 		{Key: "nursing", Label: "Nursing"},

@@ -140,7 +140,7 @@ func (f *request) noteHint() string {
 	hint := "Add anything that could help the host decide. They will already see the guest’s name and what the guest needs " +
 		"from a room. Do not include health details or other private information."
 	if a := f.s.arrival; a != nil && a.Needs&marketplace.NeedQuiet != 0 {
-		hint = "Ask if the home is quiet during the day, because the guest needs to rest after night shifts. " + hint
+		hint = "The guest needs to rest after night shifts, so ask the host whether the home is quiet during the day. " + hint
 	}
 	return hint
 }

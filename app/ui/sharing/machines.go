@@ -58,7 +58,7 @@ func rank(m Machine) int {
 func (s *screen) list(all []Machine) fyne.CanvasObject {
 	if len(all) == 0 {
 		return xwidget.VBox(look.Space8,
-			xwidget.NewText(xwidget.Strong, "No other computers found yet"),
+			xwidget.NewText(xwidget.Strong, "No other computers have connected yet"),
 			xwidget.NewText(xwidget.Muted, "Your Settle registrar (who manages access) invites people from the People "+
 				"page. When someone joins, their computer appears here. "+
 				"You can also add another computer’s address, or use a transfer file on a USB stick."))
@@ -110,7 +110,7 @@ func (m Machine) about() string {
 		said = append(said, m.Org)
 	}
 	if m.AlwaysOn {
-		said = append(said, "always on")
+		said = append(said, "always-on computer")
 	}
 	if m.Address != "" {
 		said = append(said, m.Address)

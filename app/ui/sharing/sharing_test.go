@@ -123,7 +123,7 @@ func TestItSaysWhoIsInStepAndWhatWaits(t *testing.T) {
 	}
 	desk, s := put(t, three(), d)
 	uitest.Wants(t, desk.Page(),
-		"Your work is saved. Receiving 1,204 changes.", "Royal Surrey node", "always on", "Up to date", "Your other computer", "Receiving 1,204", "1.2 MB a second",
+		"Your work is saved. Receiving 1,204 changes.", "Royal Surrey node", "always-on computer", "Up to date", "Your other computer", "Receiving 1,204", "1.2 MB a second",
 		"Tom Okafor", "last seen 3 hours ago", "Removed", "Unknown computer", "Never connected", "4 changes are waiting to be shared",
 		"Other computers can connect to this one at 192.0.2.7:7946.", "Waiting to be applied: 1 change", "Rejected: 1 change", "Update needed: 1 change", "7 December 2026 to 4 January 2027")
 	uitest.Press(t, desk, "View double booking")
@@ -159,7 +159,7 @@ func TestConflictsAreThoseOfThePerson(t *testing.T) {
 func TestNobodyElse(t *testing.T) {
 	n := &network{state: sharing.State{Sharing: ui.Sharing{Alone: true}, Connection: sharing.Connection{Apart: true, Listen: true, Port: 7946, Discover: true}}}
 	desk, _ := put(t, n, &data{})
-	uitest.Wants(t, desk.Page(), "Saved on this computer.", "No other computers found yet", "All the changes received have been applied.", "Sharing is turned off for this system")
+	uitest.Wants(t, desk.Page(), "Saved on this computer.", "No other computers have connected yet", "All the changes received have been applied.", "Sharing is turned off for this system")
 	uitest.Picture(t, desk, "sharing-alone")
 	uitest.Press(t, desk, "Turn on sharing")
 	expect.Len(t, n.set, 1)

@@ -62,7 +62,7 @@ func (s *screen) export() {
 	photos.SetChecked(true)
 	s.desk.Dialog("Save a transfer file", xwidget.VBox(look.Space16, xwidget.NewField("What do you want to include?", "", what), chosen, photos),
 		ui.Verb{Text: "Not now", Kind: xwidget.Secondary, Do: func() bool { return true }},
-		ui.Verb{Text: "Choose a folder", Kind: xwidget.Primary, Do: func() bool {
+		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			b := Bundle{Since: since, Photos: photos.Checked}
 			if what.Value() == "since" && since == "" {
 				chosen.SetContent("Choose the other computer’s transfer file first, or select “Everything”.")

@@ -11,7 +11,7 @@ import (
 func MatchByField(label string, wishes *string) *xwidget.Field {
 	input := xwidget.NewCheckGroup([]xwidget.Option{
 		{Value: marketplace.MatchByLanguage, Label: "Speaks the same language"},
-		{Value: marketplace.MatchByOrigin, Label: "Has also moved to the UK"},
+		{Value: marketplace.MatchByOrigin, Label: "Also moved to the UK from overseas"},
 	}, false, func(ticked []string) { *wishes = strings.Join(ticked, ",") })
 	input.SetValues(strings.Split(*wishes, ",")...)
 	return xwidget.NewField(label, "", input)

@@ -165,7 +165,7 @@ func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	from.SetValue(ui.DayOf(marketplace.DateOf(desk.Now())))
 	field := xwidget.NewField("Applies from", "These payment terms will be the default for anyone whose first night is on "+
 		"or after this date. This includes guests who are already booked.", from)
-	newTermsForm(terms, "No default", false).ask(desk, "Who usually pays", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
+	newTermsForm(terms, "No default", false).ask(desk, "Who usually pays the rent", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
 		if ui.DateIn(from).IsZero() {
 			field.SetError("Enter a date, like 1 February 2027.")
 			return nil

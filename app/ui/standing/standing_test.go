@@ -58,7 +58,7 @@ func TestNextSaysWhoHasToDoWhat(t *testing.T) {
 		{"a draft", row(marketplace.StateDraft, marketplace.SideGuest, 5, 9, 0), "Not sent yet", look.Neutral},
 		{"the host answers", row(marketplace.StateRequested, marketplace.SideHost, 5, 9, at(24, 9)), "3 days left to answer", look.Warning},
 		{"the lead waits", row(marketplace.StateRequested, marketplace.SideGuest, 5, 9, at(24, 9)), "Host has 3 days left", look.Neutral},
-		{"the calendar has yet to answer", row(marketplace.StateRequested, marketplace.SideGuest, 5, 9, 0), "Waiting for an update", look.Neutral},
+		{"the calendar has yet to answer", row(marketplace.StateRequested, marketplace.SideGuest, 5, 9, 0), "Waiting for another computer", look.Neutral},
 		{"little time", row(marketplace.StateAccepted, marketplace.SideGuest, 5, 9, at(21, 18)), "9 hours left to confirm", look.Danger},
 		{"the host waits", row(marketplace.StateAccepted, marketplace.SideHost, 5, 9, at(24, 9)), "Lead has 3 days left", look.Neutral},
 		{"tomorrow", row(marketplace.StateConfirmed, marketplace.SideHost, 1, 9, 0), "Arrives tomorrow", look.Warning},

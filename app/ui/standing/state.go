@@ -72,7 +72,7 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 		b.Deadline = b.AnswerBy(marketplace.InstantOf(now))
 		switch {
 		case b.Deadline.IsZero(): // the host accepted on a computer that is not the keeper
-			return "Waiting for an update", look.Neutral
+			return "Waiting for another computer", look.Neutral
 		case mine:
 			return remains(now, b.Deadline) + " left to answer", deadlineTone(b, now, true)
 		}

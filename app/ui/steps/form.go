@@ -30,6 +30,11 @@ var labels = map[string]string{
 // label returns an owner, phase or condition as people read it.
 func label(word string) string { return cmp.Or(labels[word], marketplace.Phase(word).Label()) }
 
+// sideLabel is not label, which takes "before" for the phase.
+func sideLabel(side string) string {
+	return map[string]string{"before": "Before", "after": "After"}[side]
+}
+
 // choice offers words. none, unless empty, labels the choice of no word.
 func choice[S ~string](none string, words []S, chosen S, label func(string) string) *xwidget.Select {
 	var options []xwidget.Option
@@ -70,10 +75,10 @@ func (s *screen) newForm(step marketplace.JourneyStep) *form {
 	}
 	f := &form{
 		step: step, title: xwidget.NewTextField(""), days: xwidget.NewNumberField(0, marketplace.JourneyLasts),
-		side: choice("", []string{"before", "after"}, side, label), from: choice("", anchors, step.From, s.draft.AnchorLabel),
+		side: choice("", []string{"before", "after"}, side, sideLabel), from: choice("", anchors, step.From, s.draft.AnchorLabel),
 		who: choice("", marketplace.StepOwners, step.Who, label), phase: choice("Based on the due date", marketplace.Phases, step.Phase, label),
 		condition: choice("Always", marketplace.StepConditions, step.If, label), groups: xwidget.NewCheckGroup(groups, true, nil),
-		included: xwidget.NewCheckBox("Include in the journey", nil), private: xwidget.NewCheckBox("Private", nil), floor: xwidget.NewCheckBox("Required", nil),
+		included: xwidget.NewCheckBox("Include this step in the journey", nil), private: xwidget.NewCheckBox("Private", nil), floor: xwidget.NewCheckBox("Required", nil),
 	}
 	f.title.MaxLength = marketplace.MaxLine
 	f.title.SetText(step.Title)

@@ -258,7 +258,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"steps. If you change when a completed step is due, it stays marked as done."},
 		{Heading: "Required steps", Body: "Every trust must include these steps. You can reword a required step or make " +
 			"someone else responsible for it. You can also make it due earlier, or up to 7 days later. " +
-			"A coordinator can add required steps under “The whole system”."},
+			"A coordinator can add required steps under “All organisations”."},
 		{Heading: "Editing steps in a spreadsheet", Body: "Export the steps, edit the file and then import it. " +
 			"Do not change anything in the Key column. Leave that column blank for new rows. " +
 			"If you delete a row, that step is removed. You can check the changes before you save them."},

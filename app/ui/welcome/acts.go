@@ -64,13 +64,13 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 		}
 		if last.On != s.today() {
 			row.add(xwidget.Secondary, contactLabels[last.How]+" today", func() {
-				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "Your contact with them has been recorded.")
+				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "The contact has been recorded.")
 			})
 		}
 		row.add(xwidget.Quiet, "Record other contact", func() { s.logContact(p) })
 	}
 	if p.WantsToMove.IsZero() {
-		row.add(xwidget.Quiet, "Request a move", func() { s.noteWishToMove(p) })
+		row.add(xwidget.Quiet, "Request a room move", func() { s.noteWishToMove(p) })
 	} else {
 		row.add(xwidget.Quiet, "Withdraw move request", func() {
 			s.act(marketplace.NoteWishToMove{Pairing: p.Pairing, Settled: true}, "You have recorded that they no longer want to move.")
@@ -102,7 +102,7 @@ func (s *screen) leadButtons(p marketplace.PairingRow) (row buttonRow) {
 		}
 	}
 	if p.MayAnswer && isOpen(p) {
-		row.add(xwidget.Secondary, "Act for volunteer", func() { s.desk.Go(ui.ToID(ui.PageWelcome, p.Pairing).Set("view", viewMine)) })
+		row.add(xwidget.Secondary, "Act on their behalf", func() { s.desk.Go(ui.ToID(ui.PageWelcome, p.Pairing).Set("view", viewMine)) })
 	}
 	if p.Side == marketplace.SideGuest {
 		row.add(xwidget.Quiet, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, p.Arrival)) })
@@ -156,7 +156,7 @@ func (s *screen) recordOutcome(g group) {
 	outcome := radioButtons("Yes", "No")
 	s.showWithDate(ui.ActForm{
 		Title: "Record what happened", Body: g.title() + ".", Verb: "Save", Toast: "Thank you. This has been saved.",
-		Fields: []*xwidget.Field{xwidget.NewField("Did it go ahead?", "", outcome)},
+		Fields: []*xwidget.Field{xwidget.NewField("Did the help take place?", "", outcome)},
 	}, g[0].At.Date(), func(on marketplace.Date) marketplace.Command {
 		return g.command(func(id marketplace.ID) marketplace.Command {
 			return marketplace.FinishPairing{Pairing: id, To: outcomes[outcome.Selected], On: on}
@@ -176,7 +176,7 @@ func (s *screen) finish(p marketplace.PairingRow) {
 func (s *screen) logContact(p marketplace.PairingRow) {
 	how := radioButtons(contactLabels[:]...)
 	s.showWithDate(ui.ActForm{
-		Title: "Record contact with " + p.Guest, Verb: "Record contact", Toast: "Your contact with them has been recorded.",
+		Title: "Record contact with " + p.Guest, Verb: "Record contact", Toast: "The contact has been recorded.",
 		Body:   "Settle never records what you talked about.",
 		Fields: []*xwidget.Field{xwidget.NewField("How were you in touch?", "", how)},
 	}, s.today(), func(on marketplace.Date) marketplace.Command {

@@ -17,15 +17,15 @@ func (s *screen) Help() []ui.HelpSection {
 			"Only you, their recruitment leads and the coordinators can read them."},
 		{Heading: "Airport pickups", Body: "People on the same flight are shown together. " +
 			"Select “Show separately” to accept or decline each person’s request. " +
-			"Add your phone number so that it appears in their arrival pack. Afterwards, record whether the pickup went ahead."},
+			"Add your phone number so that it appears in their arrival pack. Afterwards, record whether the pickup took place."},
 		{Heading: "Keeping in touch", Body: "A buddy gets in touch once a week for 12 weeks. " +
 			"Settle records when and how you were in touch, but never what you talked about. " +
-			"If someone wants a different room, select “Request a move”. " +
+			"If someone wants a different room, select “Request a room move”. " +
 			"Their recruitment lead will see the request, but their host will not."},
 		{Heading: "If you need to stop", Body: "You can select “Stop helping” at any time, and Settle will look for another " +
 			"volunteer. You do not need to give a reason. If mentoring is no longer needed, select “Mark as finished” instead."},
 		{Heading: "For recruitment leads", Body: "The “Arranged help” tab lists unanswered and accepted requests. " +
-			"To answer for a volunteer who does not use Settle, open their request or offer. Then select “Act for volunteer”."},
+			"To answer for a volunteer who does not use Settle, open their request or offer. Then select “Act on their behalf”."},
 	}
 }
 

@@ -192,9 +192,9 @@ func (s *screen) tag(p marketplace.PairingRow) (look.Tone, string) {
 	case p.Consented:
 		return look.Neutral, "Not confirmed yet"
 	case s.isPast(p):
-		return look.Warning, "Did it go ahead?"
+		return look.Warning, "Did it take place?"
 	case s.isContactDue(p):
-		return look.Warning, "Contact due"
+		return look.Warning, "Time to get in touch"
 	}
 	return standing.Tag(p.State)
 }

@@ -66,11 +66,11 @@ func TestWhatAPairingShows(t *testing.T) {
 		{m.PairingRow{State: m.PairingAccepted, PairingDetails: m.PairingDetails{ContactBy: "Text"}}, "Preferred contact: Text", "Week"},
 		{m.PairingRow{Job: "Nurse at Leeds General Infirmary"}, "Nurse at Leeds General Infirmary", "recruitment lead is"},
 		{m.PairingRow{Lead: "Megan Price"}, "Their recruitment lead is Megan Price.", "leads are"},
-		{ongoing(m.OfferBuddy, -3), "Starts on 24 November 2026", "Contact due"},
-		{ongoing(m.OfferBuddy, 6), "Week 1 of 12", "Contact due"},
-		{ongoing(m.OfferBuddy, 83), "Contact due", "Mark as finished"},
+		{ongoing(m.OfferBuddy, -3), "Starts on 24 November 2026", "Time to get in touch"},
+		{ongoing(m.OfferBuddy, 6), "Week 1 of 12", "Time to get in touch"},
+		{ongoing(m.OfferBuddy, 83), "Time to get in touch", "Mark as finished"},
 		{ongoing(m.OfferBuddy, 84), "Mark as finished", "of 12"},
-		{ongoing(m.OfferMentor, 30), "Week 5 ·", "Contact due"},
+		{ongoing(m.OfferMentor, 30), "Week 5 ·", "Time to get in touch"},
 		{ongoing(m.OfferBuddy, 30, m.ContactLogged{On: date(21)}), "Last in touch today", "We met today"},
 	} {
 		desk := pageWith(t, c.row)
@@ -90,7 +90,7 @@ func TestAVolunteersButtons(t *testing.T) {
 		"Accept":                {m.PairingRow{}, m.AcceptPairing{Pairing: id(1)}},
 		"Decline":               {m.PairingRow{}, m.AnswerPairing{Pairing: id(1)}},
 		"We messaged today":     {mentor, m.LogContact{Pairing: id(1), How: m.ContactMessage}},
-		"Request a move":        {mentor, m.NoteWishToMove{Pairing: id(1)}},
+		"Request a room move":   {mentor, m.NoteWishToMove{Pairing: id(1)}},
 		"Withdraw move request": {moving, m.NoteWishToMove{Pairing: id(1), Settled: true}},
 		"Stop helping":          {mentor, m.StopHelping{Pairing: id(1)}},
 		"Mark as finished":      {mentor, m.FinishPairing{Pairing: id(1), To: m.PairingEnded, On: date(21)}},
@@ -239,7 +239,7 @@ func TestALeadFindsOneOf500AndActsOnIt(t *testing.T) {
 	desk.Put(welcome.New(desk, d, desk.Routes[0]))
 	uitest.Press(t, desk, "Withdraw request")
 	submit(desk)
-	uitest.Press(t, desk, "Act for volunteer")
+	uitest.Press(t, desk, "Act on their behalf")
 	desk.Put(welcome.New(desk, d, desk.Routes[2]))
 	uitest.Wants(t, desk.Page(), "You are acting on behalf of Mair Jones")
 	desk.Put(welcome.New(desk, d, ui.ToID(ui.PageWelcome, p.Pairing))) // as from a task on Home

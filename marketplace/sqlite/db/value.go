@@ -85,7 +85,7 @@ func assign(dest any, v driver.Value) error {
 
 func assignReflect(p reflect.Value, v driver.Value) error {
 	if p.Kind() != reflect.Pointer || p.IsNil() {
-		return fmt.Errorf("a %s is no place to scan into", p.Type())
+		return fmt.Errorf("a database value cannot be read into a %s", p.Type())
 	}
 	d := p.Elem()
 	if v == nil {
@@ -134,5 +134,5 @@ func assignOther(d reflect.Value, v driver.Value) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("a %T does not fit a %s", v, d.Type())
+	return fmt.Errorf("a database value of type %T cannot be read into a %s", v, d.Type())
 }

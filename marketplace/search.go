@@ -189,7 +189,7 @@ func (w *searchWays) fewer(s RoomSearch) {
 		if s.Features.Has(feature) {
 			without := s
 			without.Features &^= feature
-			w.try("Remove the “"+feature.Labels()[0]+"” filter", without)
+			w.try("Without “"+feature.Labels()[0]+"”", without)
 		}
 	}
 	if s.HostOrg != "" {

@@ -74,8 +74,8 @@ func (o *overlays) showRemoved(removed bool) {
 	switch {
 	case removed && o.dismissRemoved == nil:
 		o.dismissRemoved = o.toasts.Add(xwidget.Toast{
-			Kind: xwidget.BannerError, Message: "A Settle registrar has removed this computer. " +
-				"Your changes are no longer shared. You will not lose anything you are typing.",
+			Kind: xwidget.BannerError, Message: "A registrar has removed this computer. Your changes are no longer shared. " +
+				"Anything you are typing is kept.",
 			Action: "Find out more", OnAction: func() { o.shell.Go(To(PageSharing)) }, Stays: true,
 		})
 	case !removed && o.dismissRemoved != nil:

@@ -132,7 +132,7 @@ var callings = map[string]func(*calling){
 		for room := range 3 {
 			p.do(p.host, m.DeclineBooking{Booking: p.request(room).Booking})
 		}
-		p.reads(p.founder, "no more rooms on the reserve list")
+		p.reads(p.founder, "no more reserve rooms to request")
 		p.do(p.lead, p.reads(p.lead, "The next best room is Quiet double room")[0].Do)
 		p.stands(p.host, "0 declined, 1 declined, 2 declined, 3 requested")
 		p.do(p.host, m.DeclineBooking{Booking: p.request(3).Booking})

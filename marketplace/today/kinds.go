@@ -157,7 +157,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	taskOverLimit: kind(followUp, TopicHelp, "View details",
 		"volunteer is supporting more people than their limit allows", "volunteers are supporting more people than their limits allow"),
 	taskHelpClashes: kind(deadline, TopicHelp, "View details",
-		"volunteering commitment has a clash", "volunteering commitments have a clash"),
+		"volunteering commitment clashes with another", "volunteering commitments clash"),
 	taskCancelHelp: kind(followUp, TopicArrival, "View arrival",
 		"volunteer needs to know that plans have changed", "volunteers need to know that plans have changed"),
 	taskConfirmOffer: kind(routine, TopicOffer, "View offer",

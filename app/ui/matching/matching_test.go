@@ -28,7 +28,7 @@ func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
 	ranking, _ := match.Rank(o.lead.View(), need)
 	best := ranking.Candidates
 	o.open(ui.FindVolunteer(need))
-	o.wants("Find a volunteer for Anu", "5. "+best[4].Name, "0 of 1 place taken")
+	o.wants("Find a volunteer for Anu", "5. "+best[4].Name, "0 of 1 place filled")
 	o.press("Show more volunteers (5)", "Add", "Add", "Add", "Add", "Move "+best[1].Name+" up", "Remove "+best[2].Name+" from the list")
 	enter(o.Page(), "Note", "Works nights")
 	o.lead.Ask(best[3].Offer, o.arrival("Ben", "LHR"))
@@ -115,12 +115,12 @@ func TestAnswersGivenByPhone(t *testing.T) {
 	o.ask(anu, buddy, "Cy")
 	o.open(ui.VolunteerRequests())
 	o.SayYes = false
-	o.press("Al declined")
+	o.press("Record that Al declined")
 	expect.Len(t, o.Done, 0)
 	o.SayYes = true
-	o.press("Al declined")
+	o.press("Record that Al declined")
 	o.reload()
-	o.press("Bo accepted")
+	o.press("Record that Bo accepted")
 	enter(last(o.Dialogs).Content, "Driver’s phone", "07700 900123")
 	o.confirmDialog()
 	expect.Equal(t, last(o.Done).(marketplace.AcceptPairing).Phone, "07700 900123")

@@ -145,7 +145,7 @@ func TestAskingForAnArrival(t *testing.T) {
 	}
 	shown := form(t, d, page, "Request this room")
 	uitest.Wants(t, shown.Content, "Who will stay?", "Ngozi Adeyemi", "7 December 2026", "21 December 2026", "The total rent is £192.00 (£96.00 a week).",
-		"quiet during the day, because the guest needs to rest after night shifts")
+		"needs to rest after night shifts, so ask the host whether the home is quiet during the day")
 	uitest.All[*xwidget.TextField](shown.Content)[0].SetText("Works nights at first.")
 	if shown.Verbs[1].Do() {
 		t.Error("the dialog closes before it is known that the request was sent")

@@ -250,7 +250,7 @@ var welcomeRefusals = refusals{
 		s.no(s.driver, m.LogContact{Pairing: s.pairing}).may(s.driver, m.FinishPairing{Pairing: s.pairing, To: m.PairingDone})
 	},
 	"cannot record that you were in touch": func(s *refusal) { s.asBuddy(); s.no(s.driver, m.LogContact{Pairing: s.yes().Pairing}).way().again() },
-	"can change this request": func(s *refusal) { s.no(s.host, m.TakeBackPairing{Pairing: s.pairing}).by(s.driver, s.lead) },
+	"can change this request":              func(s *refusal) { s.no(s.host, m.TakeBackPairing{Pairing: s.pairing}).by(s.driver, s.lead) },
 	"end the match and send": func(s *refusal) {
 		s.asBuddy()
 		p := s.lead.Ask(s.offer, s.other)

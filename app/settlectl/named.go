@@ -103,7 +103,7 @@ func organisationIn(ref *assets.Reference, typed string) (organisation, error) {
 	for i, name := range nearest {
 		nearest[i] = name + " (" + names[name] + ")"
 	}
-	return "", fmt.Errorf("Settle is not sure which organisation you mean by %q. Enter the name or code of one of these: %s", line(clip(typed)), strings.Join(nearest, ", "))
+	return "", fmt.Errorf("it is not clear which organisation you mean by %q. Enter the name or code of one of these: %s", line(clip(typed)), strings.Join(nearest, ", "))
 }
 
 // organisation is the code of an organisation.

@@ -51,7 +51,7 @@ func (c *setPassphraseCmd) Run(e *env) error {
 
 func (e *env) askTwice() (string, error) {
 	if !atTerminal() {
-		return "", usageError{errors.New("Settle cannot ask for a passphrase because this command is not running in a " +
+		return "", usageError{errors.New("this command cannot ask for a passphrase because it is not running in a " +
 			"terminal. Use --passphrase-file instead")}
 	}
 	first, err := e.ask("New passphrase: ")

@@ -67,7 +67,9 @@ var labelFont, hintFont = font{look.TextBody, false}, font{look.TextCaption, fal
 func newChoiceMarks(round bool) *choiceMarks {
 	m := &choiceMarks{
 		canvas.NewRectangle(noColour), canvas.NewRectangle(noColour), canvas.NewRectangle(noColour),
-		newIconImage(), choiceWords{font: labelFont}, choiceWords{font: hintFont},
+		newIconImage(),
+		choiceWords{font: labelFont},
+		choiceWords{font: hintFont},
 	}
 	m.box.CornerRadius, m.ring.CornerRadius = look.ControlRadius, look.ControlRadius+ringWidth
 	if round {

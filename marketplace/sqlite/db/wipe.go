@@ -16,7 +16,7 @@ import (
 // wiping is the name of the SQLite VFS that zeroes the remains of deleted data: see wipe.c.
 const wiping = "settle"
 
-var errNoWiping = errors.New("Settle could not set up the part of SQLite that erases deleted data")
+var errNoWiping = errors.New("could not set up the part of SQLite that erases deleted data")
 
 var registerWiping = sync.OnceValue(func() error {
 	if C.settle_register_wiping() != 0 {

@@ -56,17 +56,17 @@ func TestNextSaysWhoHasToDoWhat(t *testing.T) {
 		tone look.Tone
 	}{
 		{"a draft", row(marketplace.StateDraft, marketplace.SideGuest, 5, 9, 0), "Not sent yet", look.Neutral},
-		{"the host answers", row(marketplace.StateRequested, marketplace.SideHost, 5, 9, at(24, 9)), "3 days left to answer", look.Warning},
+		{"the host answers", row(marketplace.StateRequested, marketplace.SideHost, 5, 9, at(24, 9)), "3 days to answer", look.Warning},
 		{"the lead waits", row(marketplace.StateRequested, marketplace.SideGuest, 5, 9, at(24, 9)), "Host has 3 days left", look.Neutral},
 		{"the calendar has yet to answer", row(marketplace.StateRequested, marketplace.SideGuest, 5, 9, 0), "Waiting for another computer", look.Neutral},
-		{"little time", row(marketplace.StateAccepted, marketplace.SideGuest, 5, 9, at(21, 18)), "9 hours left to confirm", look.Danger},
+		{"little time", row(marketplace.StateAccepted, marketplace.SideGuest, 5, 9, at(21, 18)), "9 hours to confirm", look.Danger},
 		{"the host waits", row(marketplace.StateAccepted, marketplace.SideHost, 5, 9, at(24, 9)), "Lead has 3 days left", look.Neutral},
 		{"tomorrow", row(marketplace.StateConfirmed, marketplace.SideHost, 1, 9, 0), "Arrives tomorrow", look.Warning},
 		{"next week", row(marketplace.StateConfirmed, marketplace.SideHost, 8, 9, 0), "Arrives in 8 days", look.Neutral},
 		{"nobody said", row(marketplace.StateConfirmed, marketplace.SideHost, -2, 9, 0), "Did they arrive?", look.Danger},
 		{"staying", row(marketplace.StateArrived, marketplace.SideHost, -2, 9, 0), "Leaves in 9 days", look.Neutral},
 		{"overdue to leave", row(marketplace.StateArrived, marketplace.SideHost, -9, -1, 0), "Did they leave?", look.Danger},
-		{"a change", change, "3 days left to accept the change", look.Warning},
+		{"a change", change, "3 days to accept the change", look.Warning},
 		{"a conflict", row(marketplace.StateConflict, marketplace.SideHost, 1, 9, 0), "Find another room", look.Danger},
 		{"over", row(marketplace.StateCompleted, marketplace.SideHost, -9, -1, 0), "", look.Neutral},
 	} {

@@ -62,7 +62,7 @@ func How(b marketplace.BookingRow) string {
 func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 	today := marketplace.DateOf(now)
 	if b.HasChange {
-		return remains(now, b.Deadline) + " left to accept the change", deadlineTone(b, now, true)
+		return remains(now, b.Deadline) + " to accept the change", deadlineTone(b, now, true)
 	}
 	mine := b.Side == marketplace.SideHost
 	switch b.State {
@@ -74,12 +74,12 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 		case b.Deadline.IsZero(): // the host accepted on a computer that is not the keeper
 			return "Waiting for another computer", look.Neutral
 		case mine:
-			return remains(now, b.Deadline) + " left to answer", deadlineTone(b, now, true)
+			return remains(now, b.Deadline) + " to answer", deadlineTone(b, now, true)
 		}
 		return "Host has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
 	case marketplace.StateAccepted:
 		if b.Side == marketplace.SideGuest {
-			return remains(now, b.Deadline) + " left to confirm", deadlineTone(b, now, true)
+			return remains(now, b.Deadline) + " to confirm", deadlineTone(b, now, true)
 		}
 		return "Lead has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
 	case marketplace.StateConfirmed:

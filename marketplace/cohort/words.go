@@ -56,7 +56,7 @@ func (p *Proposal) Counts() (whole, split, without int) {
 // Summary says how many are placed, and how well.
 func (p *Proposal) Summary() string {
 	whole, split, without := p.Counts()
-	s := fmt.Sprintf("%d with a bed", whole+split)
+	s := fmt.Sprintf("%d matched to a bed", whole+split)
 	if split > 0 {
 		s += fmt.Sprintf(" (including %d who would change rooms during their stay)", split)
 	}

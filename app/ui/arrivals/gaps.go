@@ -220,7 +220,7 @@ func (s *gaps) Help() []ui.HelpSection {
 			"Select a name, or press Enter, to open that person’s page."},
 		{Heading: "Actions for several people", Body: "The number on each button shows how many of the selected people " +
 			"that action applies to. Settle will not contact hosts or volunteers until you have checked its suggestions."},
-		{Heading: "Overdue steps", Body: "A step appears on this page once it is 3 days overdue. " +
-			"In the week before and the week after someone arrives, overdue steps appear straight away."},
+		{Heading: "Late steps", Body: "A step appears on this page once it is 3 days late. " +
+			"In the week before and the week after someone arrives, late steps appear straight away."},
 	}
 }

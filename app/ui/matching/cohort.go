@@ -71,9 +71,9 @@ func (s *cohort) volunteerCell(l match.Line) xwidget.Cell {
 	if len(l.Volunteers) == 0 {
 		return xwidget.TagCell(look.Danger, "Not matched")
 	}
-	reserves := "No backup volunteers"
+	reserves := "No reserve volunteers"
 	if n := len(l.Volunteers) - 1; n > 0 {
-		reserves = xwidget.CountOf(n, "backup volunteer", "backup volunteers")
+		reserves = xwidget.CountOf(n, "reserve volunteer", "reserve volunteers")
 	}
 	if s.choice.Order[l.Arrival] != nil {
 		reserves = dotted("Chosen by you", reserves)

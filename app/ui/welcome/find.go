@@ -84,7 +84,7 @@ func (f *finder) build() {
 	f.near = xwidget.NewTextField("For example GU2")
 	f.near.MaxLength = 4
 	f.near.OnChanged = func(string) { f.changed() }
-	f.full = xwidget.NewChip(look.IconEye, "Include fully booked offers", func(bool) { f.changed() })
+	f.full = xwidget.NewChip(look.IconEye, "Include full offers", func(bool) { f.changed() })
 	f.filters = xwidget.Columns(2, 400, look.Space16, // four in a line, or two and two
 		xwidget.Columns(2, 192, look.Space16, xwidget.NewField("Type of help", "", f.kind), xwidget.NewField("Language", "", f.language)),
 		xwidget.Columns(2, 192, look.Space16, xwidget.NewField("Available on", "", f.on), xwidget.NewField("Postcode area", "", f.near)))

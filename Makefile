@@ -68,7 +68,7 @@ debian:
 GO_TEST := LANG=en_GB.UTF-8 GOGC=400 go test -p $$((2 * $$(getconf _NPROCESSORS_ONLN))) -vet=off -timeout 20m
 # Packages start in the order given, so the longest go first.
 LONGEST := ./marketplace/sqlite ./app/settlectl ./app/xwidget ./app/simulation ./sync/gossip
-WITH_TRIALS = $(sort $(dir $(shell grep -rl --include='*_test.go' expect.Rounds .)))
+WITH_TRIALS = $(sort $(dir $(shell grep -rl --exclude-dir=.bin --include='*_test.go' expect.Rounds .)))
 
 test quick:
 	@scripts/deps.sh window

@@ -1,9 +1,9 @@
 package marketplace
 
 import (
+	"cmp"
 	"math"
 	"slices"
-	"strings"
 )
 
 // How many days in advance a missing bed or pickup is shown. A broken agreement is shown at once.
@@ -542,66 +542,52 @@ func (g *Gap) proposal(v View, a *Arrival) []Way {
 	return nil
 }
 
-// Label returns the gap as a mark in a list; empty for the zero Gap.
+// Label returns the gap as a mark in a list; empty for the zero Gap. Scripts compare it, so it cannot be reworded.
 func (g Gap) Label() string {
-	switch {
-	case g.Kind == 0:
-		return ""
-	case g.Kind == GapClosed:
-		return "Still expected"
-	case g.Kind == GapDouble:
-		return "Two rooms"
-	case g.Kind == GapCountedTwice:
-		return "Counted twice"
-	case g.Kind == GapTwoDrivers:
-		return "Two drivers"
-	case g.Kind == GapPickup && g.Cause == CauseMoved:
-		return "Pickup: other time"
-	case g.Kind == GapPickup:
-		return "No pickup"
-	case g.Kind == GapAstray, g.Cause == CauseMoved:
-		return "Other dates"
-	case g.Cause == CauseSuspended:
-		return "Room suspended"
-	case g.Cause == CauseGone:
-		return "Host has left"
-	case g.Cause == CauseCancelled:
-		return "Host cancelled"
-	case g.Cause == CauseNotCome:
-		return "Did not come"
-	case g.Cause == CauseStaying:
-		return "Staying, not booked"
-	case g.All:
-		return "No bed"
-	}
-	return "No bed " + g.Nights.From.Time().Format("2 Jan")
+	label, _ := g.names()
+	return label
 }
 
-// Words is [Gap.Label] for a screen. Scripts compare the label, so it cannot be reworded.
+// Words is [Gap.Label] as people read it.
 func (g Gap) Words() string {
-	switch label := g.Label(); label {
-	case "Still expected":
-		return "Needs cancelling"
-	case "Pickup: other time":
-		return "Flight changed"
-	case "Other dates":
-		return "Dates do not match"
-	case "Did not come":
-		return "Did not arrive"
-	case "Two rooms":
-		return "2 rooms booked"
-	case "Two drivers":
-		return "Driver not needed"
-	case "Counted twice":
-		return "Stays overlap"
-	case "Staying, not booked":
-		return "Needs rebooking"
-	default:
-		if day, ok := strings.CutPrefix(label, "No bed "); ok {
-			return "No bed on " + day
-		}
-		return label
+	label, words := g.names()
+	return cmp.Or(words, label)
+}
+
+// names returns empty words where the label reads well.
+func (g Gap) names() (label, words string) {
+	switch {
+	case g.Kind == 0:
+		return "", ""
+	case g.Kind == GapClosed:
+		return "Still expected", "Needs cancelling"
+	case g.Kind == GapDouble:
+		return "Two rooms", "2 rooms booked"
+	case g.Kind == GapCountedTwice:
+		return "Counted twice", "Stays overlap"
+	case g.Kind == GapTwoDrivers:
+		return "Two drivers", "Driver not needed"
+	case g.Kind == GapPickup && g.Cause == CauseMoved:
+		return "Pickup: other time", "Flight changed"
+	case g.Kind == GapPickup:
+		return "No pickup", ""
+	case g.Kind == GapAstray, g.Cause == CauseMoved:
+		return "Other dates", "Dates do not match"
+	case g.Cause == CauseSuspended:
+		return "Room suspended", ""
+	case g.Cause == CauseGone:
+		return "Host has left", ""
+	case g.Cause == CauseCancelled:
+		return "Host cancelled", ""
+	case g.Cause == CauseNotCome:
+		return "Did not come", "Did not arrive"
+	case g.Cause == CauseStaying:
+		return "Staying, not booked", "Needs rebooking"
+	case g.All:
+		return "No bed", ""
 	}
+	day := g.Nights.From.Time().Format("2 Jan")
+	return "No bed " + day, "No bed on " + day
 }
 
 // OfPickup reports whether the gap is about who meets the newcomer, not about their bed.

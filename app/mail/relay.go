@@ -64,6 +64,7 @@ func (r *Relay) hostAndPort() (string, int) {
 // sendError is a failure whose text is one line without email addresses, so it can be logged.
 type sendError struct {
 	reason     string
+	advice     string
 	oneEmail   bool // the relay works, so other emails may still go
 	badAddress bool // trying again will not help
 }
@@ -79,7 +80,7 @@ var (
 func describeFailure(err error) *sendError {
 	text, _, _ := strings.Cut(err.Error(), ", affected ")
 	words := strings.FieldsFunc(anyAddress.ReplaceAllString(text, "[address]"), func(r rune) bool { return !unicode.IsPrint(r) })
-	failure := &sendError{reason: fmt.Sprintf("%.*s", maxReason, strings.Join(words, " "))}
+	failure := &sendError{reason: fmt.Sprintf("%.*s", maxReason, strings.Join(words, " ")), advice: adviceFor(err)}
 	if refusal, ok := errors.AsType[*gomail.SendError](err); ok && refusal.ErrorCode() != 0 {
 		failure.oneEmail = refusal.Reason == gomail.ErrSMTPRcptTo || refusal.Reason == gomail.ErrSMTPDataClose
 		failure.badAddress = refusal.Reason == gomail.ErrSMTPRcptTo && noSuchRecipient.MatchString(text) &&

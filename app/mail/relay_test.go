@@ -107,6 +107,25 @@ func TestOnlyAnUnknownRecipientIsFinal(t *testing.T) {
 	}
 }
 
+func TestAFailureComesWithAdvice(t *testing.T) {
+	for _, c := range []struct {
+		withTLS    bool
+		edit       func(*Relay)
+		to, advice string
+	}{
+		{false, func(*Relay) {}, "nora", "--smtp-plain"},
+		{true, func(r *Relay) { r.Roots = x509.NewCertPool() }, "nora", "--smtp-ca"},
+		{true, func(r *Relay) { r.Address = strings.Replace(r.Address, "127.0.0.1", "localhost", 1) }, "nora", "a different name"},
+		{true, func(r *Relay) { r.User, r.Password = "settle", "wrong" }, "nora", "--smtp-user"},
+		{true, func(*Relay) {}, "far", "--mail-from"},
+	} {
+		r, _ := startRelay(t, c.withTLS)
+		c.edit(r)
+		expect.Contains(t, Advice(r.Send(t.Context(), notice.Email{To: c.to + "@example.org"})), c.advice)
+	}
+	expect.Contains(t, adviceFor(&net.OpError{Op: "dial", Err: errors.New("connection refused")}), "firewall")
+}
+
 func TestTheConnectionIsVerified(t *testing.T) {
 	for name, c := range map[string]struct {
 		withTLS bool

@@ -84,7 +84,8 @@ func (c *mailTestCmd) Run(e *env) error {
 	test := notice.Email{To: to, Subject: "Test email from Settle", Body: "This is a test email. Reply to it to check that " +
 		"your recruitment leads receive replies.\n"}
 	if err := relay.Send(e.ctx, test); err != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "The test email was not sent: %s", err.Error())
+		return marketplace.Errorf(marketplace.Unavailable, "The test email was not sent. %s\nDetails: %s",
+			cmp.Or(mail.Advice(err), "Send these details to your mail team."), err.Error())
 	}
 	return e.answer(struct {
 		To string `json:"to"`

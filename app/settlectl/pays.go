@@ -84,6 +84,9 @@ func (c *paysCmd) Run(e *env) error {
 			if _, err = e.do(s, payment.SetDefault{Org: org, From: c.From, Terms: terms}); err != nil {
 				return err
 			}
+			for _, date := range payment.Replaced(facts, cmp.Or(c.From, marketplace.DateOf(e.time()))) {
+				e.say("This replaces the default from %s. If you still need that default, enter it again.", date.Long())
+			}
 			if facts, err = s.PaymentFacts(e.ctx, org); err != nil {
 				return err
 			}

@@ -113,6 +113,16 @@ func Defaults(facts marketplace.PaymentFacts) (all []marketplace.PaymentDefaultS
 	return all
 }
 
+// Replaced returns the start dates of the later defaults that a new one from this date would replace.
+func Replaced(facts marketplace.PaymentFacts, from marketplace.Date) (dates []marketplace.Date) {
+	for _, d := range Defaults(facts) {
+		if d.From > from {
+			dates = append(dates, d.From)
+		}
+	}
+	return dates
+}
+
 // LatestDefault returns the default that was set last, or zero.
 func LatestDefault(facts marketplace.PaymentFacts) marketplace.PaymentDefaultSet {
 	return defaultOn(facts.Entries, marketplace.MaxDate)

@@ -165,9 +165,16 @@ func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	from.SetValue(ui.DayOf(marketplace.DateOf(desk.Now())))
 	field := xwidget.NewField("Applies from", "These payment terms will be the default for anyone whose first night is on "+
 		"or after this date. This includes guests who are already booked.", from)
+	var warned marketplace.Date
 	newTermsForm(terms, "No default", false).ask(desk, "Who usually pays the rent", "from", field, func(t marketplace.PaymentTerms) marketplace.Command {
 		if ui.DateIn(from).IsZero() {
 			field.SetError("Enter a date, like 1 February 2027.")
+			return nil
+		}
+		if later := payment.Replaced(facts, ui.DateIn(from)); len(later) > 0 && warned != ui.DateIn(from) {
+			warned = ui.DateIn(from)
+			field.SetError("This will replace your defaults from " + later[0].Long() + " onwards. Select Save again to " +
+				"continue, or enter a later date.")
 			return nil
 		}
 		return payment.SetDefault{Org: facts.Org, From: ui.DateIn(from), Terms: t}

@@ -108,6 +108,14 @@ func (a *answers) takeHome(homes []marketplace.HomeRow) {
 
 func (a *answers) inOwnHome() bool { return a.Supply == marketplace.SupplyHome && !a.Managed }
 
+// whose returns "your" for a host's own listing, and "the host’s" for one that a lead enters.
+func (a *answers) whose() string {
+	if a.inOwnHome() {
+		return "your"
+	}
+	return "the host’s"
+}
+
 func (a *answers) lodgerLimit() int {
 	if a.Lodgers == 0 && !a.inOwnHome() {
 		return marketplace.NoLodgerLimit
@@ -201,7 +209,7 @@ func (a *answers) missing(claimed bool) []missingValue {
 	add(!a.Furnished, stepRoom, "furnished", "Confirmation that the room is furnished")
 	add(a.Shared == marketplace.SharedUnknown, stepRoom, "shared", "Whether any space is shared with the guest")
 	add(a.Week <= 0, stepPrice, "rent", "The rent")
-	add(home && a.VouchedBy == "", stepSafety, "name of who vouches", "The name of someone who can confirm the host’s identity")
+	add(home && a.VouchedBy == "", stepSafety, "name of who vouches", "The name of someone who can confirm "+a.whose()+" identity")
 	add(!a.NoGas && safety.Gas.IsZero(), stepSafety, "gas check", "The date of the last gas check")
 	add(safety.SmokeAlarm.IsZero(), stepSafety, "smoke alarm test", "The date of the smoke alarm test")
 	add(safety.NeedsCOAlarm() && safety.COAlarm.IsZero(), stepSafety, "carbon monoxide alarm test", "The date of the carbon monoxide alarm test")

@@ -155,9 +155,9 @@ func (c *checkStep) safety(a *answers) string {
 	switch {
 	case a.Supply != marketplace.SupplyHome:
 	case a.VouchedBy != "":
-		words += " " + a.VouchedBy + " can confirm the host’s identity."
+		words += " " + a.VouchedBy + " can confirm " + a.whose() + " identity."
 	default:
-		words += " Nobody has been named to confirm the host’s identity yet."
+		words += " Nobody has been named to confirm " + a.whose() + " identity yet."
 	}
 	return words
 }

@@ -78,7 +78,7 @@ func newHomeStep(s *screen) *homeStep {
 		"coordinators can see the address. It is also printed in the guest’s arrival pack.", h.address)
 	h.fLodgers = xwidget.NewField("Maximum number of lodgers", "Enter how many lodgers can stay in the whole home at the same time.", h.lodgers)
 	h.fTax = xwidget.NewField("How many people receive rent from this home?", "This affects how much rent is tax-free under the Rent "+
-		"a Room Scheme. The scheme only applies to the host’s main home. Your answer will not affect earlier tax years.", h.tax)
+		"a Room Scheme. The scheme only applies to a person’s main home. Your answer will not affect earlier tax years.", h.tax)
 	h.fOutcode = xwidget.NewField("First part of the postcode", "Everyone who uses Settle can see this.", h.outcode)
 	h.fArea = xwidget.NewField("Rental area", "The rent cap depends on the area. If the area you select does not match the "+
 		"postcode, your coordinator will be asked to check it.", h.areas)

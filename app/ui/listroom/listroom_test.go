@@ -303,7 +303,7 @@ func TestALiveRoomNeedsEverything(t *testing.T) {
 	}
 	uitest.Wants(t, d.Page(), "You need to answer 5 more questions before", "The date of the last gas check")
 	uitest.Press(t, d, "Publish listing")
-	uitest.Wants(t, d.Page(), "Enter the name of someone who can confirm the host’s identity.", "Enter this date before you publish the listing.")
+	uitest.Wants(t, d.Page(), "Enter the name of someone who can confirm your identity.", "Enter this date before you publish the listing.")
 	expect.Len(t, d.Done, 0)
 }
 

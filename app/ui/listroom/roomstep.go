@@ -52,7 +52,7 @@ func newRoomStep(s *screen) *roomStep {
 		"colleague. Do not include names or the address.", r.description)
 	r.fBed, r.fBathroom = xwidget.NewField("Bed", "", r.bed), xwidget.NewField("Bathroom", "", r.bathroom)
 	r.fGuests = xwidget.NewField("Maximum number of guests", "", r.guests)
-	r.fShared = xwidget.NewField("Will the guest share any space with the host’s household?", "This affects the guest’s legal rights "+
+	r.fShared = xwidget.NewField("Is any space shared?", "This affects the guest’s legal rights "+
 		"and how much notice they must be given.", r.shared)
 	r.fFurnished = xwidget.NewField("Is the room furnished?", "A furnished room has, for example, a bed, a lamp and "+
 		"somewhere to keep clothes. The Rent a Room tax scheme only applies to furnished rooms.", r.furnished)
@@ -184,7 +184,7 @@ func (r *roomStep) check(a *answers, how validation) []string {
 func (r *roomStep) shown(a *answers) {
 	home := a.Supply == marketplace.SupplyHome
 	r.fAdults.Hidden, r.fChildren.Hidden, r.fLanguage.Hidden, r.spoken.Hidden = !home, !home, !home, !home
-	r.fShared.Label = "Will the guest share any space with the host’s household?"
+	r.fShared.Label = "Will the guest share any space with " + a.whose() + " household?"
 	if !home {
 		r.fShared.Label = "Is any space shared with other residents?"
 	}

@@ -182,9 +182,9 @@ func (r *rulesStep) mark(kept bool) {
 func (r *rulesStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "This step is optional", Body: "If you skip this step, recruitment leads can request any dates. " +
-			"The host then accepts or declines each request."},
-		{Heading: "Automatic acceptance", Body: "Settle accepts requests that meet these rules straight away, on the " +
-			"host’s behalf. You can change the rules or turn them off at any time. " +
+			"Each request must then be accepted or declined."},
+		{Heading: "Automatic acceptance", Body: "Settle accepts requests that meet these rules straight away. " +
+			"You can change the rules or turn them off at any time. " +
 			"This does not affect requests that have already been accepted."},
 		{Heading: "What new colleagues need", Body: "New colleagues often need a room for 4 to 12 weeks from the day they arrive. " +
 			"They may only know their arrival date a few weeks in advance."},

@@ -28,8 +28,7 @@ func newSafetyStep(s *screen) *safetyStep {
 	f.noGas = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no gas in the home"}}, false, func([]string) { f.arrange() })
 	f.noBurner = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no fuel-burning boiler, stove or " +
 		"fire in any living space"}}, false, func([]string) { f.arrange() })
-	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "The host has any permission they need to " +
-		"let the room, and has told their insurer"}}, false, nil)
+	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes"}}, false, nil)
 	f.fNoBurner = xwidget.NewField("Boilers, stoves and fires", "If there are none, a carbon monoxide alarm is not needed.", f.noBurner)
 	f.fConsents = xwidget.NewField("Permission to let the room", s.rule("consents"), f.consents)
 	today := marketplace.DateOf(s.desk.Now()).Time()
@@ -37,8 +36,8 @@ func newSafetyStep(s *screen) *safetyStep {
 		*d = xwidget.NewDateField(nil)
 		(*d).Now, (*d).Max = s.desk.Now, today
 	}
-	f.fVouched = xwidget.NewField("Who at work can confirm the host’s identity?", "Enter the name of a colleague, such as their "+
-		"line manager. Guests cannot see this name.", f.vouched)
+	f.fVouched = xwidget.NewField("Who at work can confirm your identity?", "Enter the name of a colleague, such as a line "+
+		"manager. Guests cannot see this name.", f.vouched)
 	f.fNoGas = xwidget.NewField("Gas", "", f.noGas)
 	f.fGas = xwidget.NewField("Last gas check", "This check must have been done by a Gas Safe registered engineer in the "+
 		"last 12 months.", f.gas)
@@ -95,7 +94,7 @@ func (f *safetyStep) read(a *answers) {
 
 func (f *safetyStep) check(a *answers, how validation) []string {
 	setError(f.fVouched, how == forLive && a.Supply == marketplace.SupplyHome && a.VouchedBy == "", "Enter the name of "+
-		"someone who can confirm the host’s identity.")
+		"someone who can confirm "+a.whose()+" identity.")
 	today := marketplace.DateOf(f.s.desk.Now())
 	for _, item := range []struct {
 		field  *xwidget.Field
@@ -117,13 +116,19 @@ func (f *safetyStep) check(a *answers, how validation) []string {
 	if err := a.safety().CheckAge(a.needsReport(), today); err != nil {
 		f.named(fieldOf(err)).SetError(marketplace.Sentence(err))
 	}
-	setError(f.fConsents, how == forLive && a.Supply == marketplace.SupplyHome && f.s.claimed() && !a.Declared.Consents, "Confirm that the "+
-		"host has any permission they need to let the room, and has told their insurer.")
+	setError(f.fConsents, how == forLive && a.Supply == marketplace.SupplyHome && f.s.claimed() && !a.Declared.Consents, "Confirm this "+
+		"before you publish the listing.")
 	return nil
 }
 
 func (f *safetyStep) shown(a *answers) {
 	f.fVouched.Hidden = a.Supply != marketplace.SupplyHome
+	f.fVouched.Label = "Who at work can confirm " + a.whose() + " identity?"
+	consent := "The host has any permission they need to let the room, and has told their insurer"
+	if a.inOwnHome() {
+		consent = "I have any permission I need to let the room, and I have told my insurer"
+	}
+	f.consents.SetLabel(0, consent)
 	f.fConsents.Hidden = f.fVouched.Hidden || !f.s.claimed()
 	f.fWiring.Hint = "An electrical check is recommended for this room, but it is not required."
 	if a.needsReport() {
@@ -149,7 +154,7 @@ func (f *safetyStep) about() []ui.HelpSection {
 		{Heading: "Who can see these details?", Body: "Only you and the coordinator can see them. " +
 			"Guests can only see that the dates have been entered. Settle does not store certificates."},
 		{Heading: "Giving the guest the gas safety record", Body: f.s.rule("gas_record")},
-		{Heading: "Why does someone need to confirm the host’s identity?", Body: "This shows that the host is who they say they " +
+		{Heading: "Why does Settle ask for a colleague’s name?", Body: "They can confirm that a host is who they say they " +
 			"are. Enter the name of one person who is known to the host’s employer."},
 	}
 }

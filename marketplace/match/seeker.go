@@ -91,7 +91,7 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 	}
 	if kind == marketplace.OfferPickup {
 		s.wanted.Seats, s.wanted.Flight = known.Facts.Needs.Heads(1), known.Personal.Flight
-		s.timeAssumed = at.Time().In(marketplace.London).Format("15:04") == "12:00" // what an import uses when a list has none
+		s.timeAssumed = marketplace.MayLackTime(at)
 	}
 	if a.Resident { // they may be a volunteer themselves
 		s.team = append(s.team, nameWords(s.name))

@@ -102,12 +102,8 @@ func withNights(r marketplace.Range) string {
 	return fmt.Sprintf("%s (%s)", r, plural.Of(r.Nights(), "night"))
 }
 
-// landing leaves out midday, which an import enters when a list has no time.
 func (a *Agreement) landing() string {
-	when := a.Lands.String()
-	if a.Lands.Time().In(marketplace.London).Format("15:04") == "12:00" {
-		when = a.Lands.Date().Long()
-	}
+	when := marketplace.LandingWords(a.Lands, "2 January 2006")
 	if a.Airport != "" {
 		when += " (" + typed(a.Airport) + ")"
 	}

@@ -203,11 +203,8 @@ func (p *Pack) written(topic string) []marketplace.Paragraph {
 // flies returns false for somebody who lives in the UK already.
 func (p *Pack) flies() bool { return p.Journey.Step("pickup_arranged") != nil }
 
-// assumedTime is what an import gives to a landing without a time.
-const assumedTime = "12:00"
-
 // MayLackTime reports whether the landing time may be one that an import assumed. See [Pack.Noon].
-func (p *Pack) MayLackTime() bool { return p.flies() && clock(p.Arrival.At) == assumedTime }
+func (p *Pack) MayLackTime() bool { return p.flies() && marketplace.MayLackTime(p.Arrival.At) }
 
 func (p *Pack) timed() bool { return p.Noon || !p.MayLackTime() }
 

@@ -90,11 +90,10 @@ func firstWayIs[C marketplace.Command](ways []marketplace.Way) bool {
 
 // atTime returns " at 17:20". It leaves out midday, which an import enters when a list has no time.
 func atTime(at marketplace.Instant) string {
-	local := at.Time().In(marketplace.London)
-	if local.Hour() == 12 && local.Minute() == 0 {
+	if marketplace.MayLackTime(at) {
 		return ""
 	}
-	return local.Format(" at 15:04")
+	return at.Time().In(marketplace.London).Format(" at 15:04")
 }
 
 // whoArrivesWhen returns "Ada Obi arrives today at 17:20".

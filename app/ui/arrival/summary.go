@@ -53,7 +53,11 @@ func (s *screen) flightSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	if terminal != "" && !strings.Contains(strings.ToLower(terminal), "terminal") {
 		terminal = "terminal " + terminal
 	}
-	return fact(label, strong(d.At.String()), d.Flight, commas(airport, terminal))
+	flight := d.Flight
+	if marketplace.MayLackTime(d.At) && d.Airport != "" && !s.landed() {
+		flight = commas(flight, "12:00, or time not entered")
+	}
+	return fact(label, strong(marketplace.LandingWords(d.At, "2 January 2006")), flight, commas(airport, terminal))
 }
 
 func (s *screen) bedSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {

@@ -63,7 +63,7 @@ func nights(r row) string {
 
 // lands formats the time and airport: 8 Dec 2026, 06:30 LHR.
 func lands(r row) string {
-	return r.At.Time().In(marketplace.London).Format("2 Jan 2006, 15:04") + " " + r.Airport
+	return marketplace.LandingWords(r.At, "2 Jan 2006") + " " + r.Airport
 }
 
 // trustName returns an organisation's name without the suffix that all trusts share.

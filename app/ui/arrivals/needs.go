@@ -42,9 +42,8 @@ func (s *gaps) columns() []xwidget.Column[today.Person] {
 }
 
 func (s *gaps) whoCell(p today.Person) xwidget.Cell {
-	at := p.Lands.Time().In(marketplace.London)
-	when := strings.Join(strings.Fields(at.Format("2 Jan, 15:04 ")+p.Airport+" "+p.Flight), " ")
-	if at.Before(s.desk.Now()) {
+	when := strings.Join(strings.Fields(marketplace.LandingWords(p.Lands, "2 Jan")+" "+p.Airport+" "+p.Flight), " ")
+	if p.Lands.Time().Before(s.desk.Now()) {
 		when = "Landed " + p.Lands.Date().Short()
 	}
 	return xwidget.Cell{Text: p.Name, Bold: true, Secondary: when}

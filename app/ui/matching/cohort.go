@@ -62,7 +62,7 @@ func (s *cohort) Content() fyne.CanvasObject {
 func whoCell(l match.Line) xwidget.Cell {
 	when := l.Lands.Date().Short()
 	if l.Kind == marketplace.OfferPickup {
-		when += l.Lands.Time().In(marketplace.London).Format(", 15:04 ") + l.Airport
+		when = marketplace.LandingWords(l.Lands, "2 Jan 2006") + " " + l.Airport
 	}
 	return xwidget.Cell{Text: l.Name, Bold: true, Secondary: when}
 }

@@ -1,0 +1,20 @@
+package marketplace_test
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestAnAssumedLandingTimeIsNotShown(t *testing.T) {
+	for utc, want := range map[string]string{
+		"2027-01-14T12:00:00Z": "14 Jan", "2027-01-14T12:05:00Z": "14 Jan, 12:05", "2027-01-14T00:00:00Z": "14 Jan, 00:00",
+		"2027-07-14T11:00:00Z": "14 Jul", "2027-07-14T12:00:00Z": "14 Jul, 13:00",
+	} {
+		at, err := time.Parse(time.RFC3339, utc)
+		expect.NoError(t, err)
+		expect.Equal(t, marketplace.LandingWords(marketplace.InstantOf(at), "2 Jan"), want)
+	}
+}

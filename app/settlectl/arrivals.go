@@ -93,7 +93,7 @@ func (c *arrivalsCmd) Run(e *env) error {
 			var cells [][]string
 			for i := range rows {
 				r := &rows[i]
-				cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, r.At.String(), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle})
+				cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle})
 			}
 			table(p, "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM", cells)
 		})
@@ -143,6 +143,14 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	if err != nil {
 		return err
 	}
+	ref, err := e.reference()
+	if err != nil {
+		return err
+	}
+	lands := d.At.String()
+	if marketplace.MayLackTime(d.At) {
+		lands += " (or the time was not entered)"
+	}
 	out := arrivalDetailOut{
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
 		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
@@ -157,8 +165,9 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		out.Pairings = append(out.Pairings, pairingRow(&d.Pairings[i]))
 	}
 	return e.answer(out, func(p *paper) {
-		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", d.Org, "Workplace", d.Site, "Staff group", d.Group,
-			"Route", d.Route.Label(), "Lands", d.At.String(), "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", fmt.Sprint(d.Nights),
+		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", ref.OrganisationName(d.Org),
+			"Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
+			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", fmt.Sprint(d.Nights),
 			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note)
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -145,7 +146,7 @@ type letterOut struct {
 
 // Run shows it.
 func (c *bookingCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) error {
 		id, err := e.booking(s, c.Booking)
 		if err != nil {
 			return err
@@ -176,19 +177,20 @@ func (c *bookingCmd) Run(e *env) error {
 			out.Messages = append(out.Messages, letterOut{instant(l.At), l.From, l.Text})
 		}
 		return e.answer(out, func(p *paper) {
-			showBooking(p, d, letters, out.Waiting, slept)
+			showBooking(p, ref, d, letters, out.Waiting, slept)
 			out.Law.show(p)
 		})
 	})
 }
 
-func showBooking(p *paper, d *marketplace.BookingDetail, letters []marketplace.Letter, waiting, slept string) {
+func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, letters []marketplace.Letter, waiting, slept string) {
 	deadline := ""
 	if !d.Deadline.IsZero() {
 		deadline = d.Deadline.String()
 	}
 	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Room", d.RoomTitle+", "+d.Outcode,
-		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", d.GuestOrg, "Lead", d.LeadName, "Host", d.HostName, "Host's organisation", d.HostOrg,
+		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", ref.OrganisationName(d.GuestOrg),
+		"Lead", d.LeadName, "Host", d.HostName, "Host's organisation", ref.OrganisationName(d.HostOrg),
 		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Nights and rent so far", slept,
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
 	if len(d.Steps) > 0 {

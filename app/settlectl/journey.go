@@ -63,11 +63,11 @@ func (c *gapsCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if p.f("%s.\n", gaps.Headline()); len(rows) > 0 {
-				table(p, "Arrival|Landing|Name|Still needed|Suggested action", rows)
+				table(p, "ARRIVAL|LANDING|NAME|STILL NEEDED|SUGGESTED ACTION", rows)
 				return
 			}
 			for _, r := range gaps.Next {
-				p.f("%s lands on %s.\n", line(r.Name), r.Lands)
+				p.f("%s lands on %s.\n", line(r.Name), marketplace.LandingWords(r.Lands, "2 January 2006"))
 			}
 		})
 	})

@@ -153,6 +153,10 @@ func (c *wordsCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
+	ref, err := e.reference()
+	if err != nil {
+		return err
+	}
 	return c.with(e, func(s *sqlite.Store, org string) error {
 		if c.Set != nil {
 			if _, err := e.do(s, marketplace.SetWords{Org: org, Topic: c.Topic, Language: only(language), Text: *c.Set}); err != nil {
@@ -176,7 +180,8 @@ func (c *wordsCmd) Run(e *env) error {
 		return e.answer(all, func(out *paper) {
 			for _, p := range all {
 				t, _ := pack.TopicOf(p.Topic)
-				out.f("%s: %s (%s, by %s)\n    %s\n", p.Topic, p.Heading, p.Language, p.By, line(cmp.Or(p.Text, "No text yet. "+t.Hint)))
+				by := cmp.Or(map[string]string{"settle": "Settle", "system": "your coordinator"}[p.By], ref.OrganisationName(p.By))
+				out.f("%s: %s (%s, from %s)\n    %s\n", p.Topic, p.Heading, ref.LanguageNames(p.Language), by, line(cmp.Or(p.Text, "No text yet. "+t.Hint)))
 			}
 		})
 	})

@@ -53,8 +53,9 @@ func (c *peersCmd) Run(e *env) error {
 				Device: p.Device.String(), Name: m.Name, Org: m.Person.Org, Address: p.Address, AlwaysOn: p.AlwaysOn,
 				Linked: p.Linked, InStep: p.InStep, Lacks: p.Lacks, Owes: p.Owes,
 			}
-			if !p.Seen.IsZero() {
-				o.Seen = instant(marketplace.InstantOf(p.Seen))
+			seen := ""
+			if at := marketplace.InstantOf(p.Seen); !p.Seen.IsZero() {
+				o.Seen, seen = instant(at), at.String()
 			}
 			state := "not connected"
 			switch {
@@ -67,7 +68,7 @@ func (c *peersCmd) Run(e *env) error {
 				}
 			}
 			out = append(out, o)
-			rows = append(rows, []string{o.Device[:shortDigits], o.Name, o.Org, o.Address, yes(o.AlwaysOn), state, o.Seen})
+			rows = append(rows, []string{o.Device[:shortDigits], o.Name, o.Org, o.Address, yes(o.AlwaysOn), state, seen})
 		}
 		return e.answer(out, func(p *paper) {
 			if !status.Connected {

@@ -316,7 +316,13 @@ func (c *callsCmd) Run(e *env) error {
 			out = append(out, callOut{r.Arrival.String(), r.Name, r.Nights.From, r.Nights.To, r.State, idText(r.Booking), idText(r.Room), r.Words})
 			rows = append(rows, []string{short(r.Arrival), r.Name, r.Nights.From.Short(), short(r.Booking), r.Words})
 		}
-		return e.answer(list(out), func(p *paper) { table(p, "ARRIVAL|NAME|FROM|BOOKING|PROGRESS", rows) })
+		return e.answer(list(out), func(p *paper) {
+			if len(rows) == 0 {
+				p.f("There are no requests to show. To send some, use settlectl place.\n")
+				return
+			}
+			table(p, "ARRIVAL|NAME|FROM|BOOKING|PROGRESS", rows)
+		})
 	})
 }
 

@@ -36,7 +36,7 @@ func (c *retentionCmd) Run(e *env) error {
 			Org  string `json:"org"`
 			Days int    `json:"days"`
 		}{org, rows[i].KeptDays}, func(p *paper) {
-			p.f("From now on, %s will keep a person's details for %d days after the last night they need a bed.\n", line(rows[i].NameText), rows[i].KeptDays)
+			p.f("%s will keep a new arrival's details for %d days after the last night they need a bed.\n", line(rows[i].NameText), rows[i].KeptDays)
 		})
 	})
 }

@@ -125,6 +125,8 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	case st.Trouble == replication.TroubleDisk:
 		j.Problem = "Settle cannot save the changes it is receiving. Free up some disk space and Settle will continue " +
 			"automatically."
+	default:
+		j.Problem = st.Proxy
 	}
 	return j
 }

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"path/filepath"
@@ -25,7 +26,7 @@ func (n network) State(ctx context.Context) (sharing.State, error) {
 	status := c.status()
 	c.mu.Lock()
 	c.watched = time.Now()
-	s := sharing.State{Connection: c.how, Problem: status.Problem, Elsewhere: status.Elsewhere, Listens: reachable(status), PortTaken: status.PortTaken, TroubleAt: status.TroubleAt}
+	s := sharing.State{Connection: c.how, Problem: cmp.Or(status.Problem, status.Proxy), Elsewhere: status.Elsewhere, Listens: reachable(status), PortTaken: status.PortTaken, TroubleAt: status.TroubleAt}
 	c.mu.Unlock()
 	s.Digits = n.a.store.Device().String()[:4]
 	var err error

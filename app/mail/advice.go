@@ -26,7 +26,7 @@ func is[E error](err error) bool {
 func adviceFor(err error) string {
 	switch text := err.Error(); {
 	case is[*gomail.SendError](err):
-		return "Ask your mail team to let this computer send from the --mail-from address to this recipient."
+		return "The mail server did not accept the email. Check the --to and --mail-from addresses, then ask your mail team."
 	case is[x509.HostnameError](err):
 		return "The mail server’s certificate is for a different name. Use that name in --smtp."
 	case is[x509.UnknownAuthorityError](err), is[x509.SystemRootsError](err):

@@ -40,6 +40,7 @@ type Status struct {
 	Shared    uint64         `json:"shared"`              // how many of them some other machine is known to hold
 	Holders   []Holder       `json:"holders,omitempty"`   // who confirmed them
 	Silent    []string       `json:"silent,omitempty"`    // addresses that were dialled and where nobody answered
+	Proxy     string         `json:"proxy,omitzero"`      // what is wrong with the proxy, while no machine is linked
 	SharedAt  time.Time      `json:"shared_at,omitzero"`
 	SharedBy  int            `json:"shared_by,omitzero"` // machines that held it all then
 	Trouble   Trouble        `json:"trouble,omitzero"`
@@ -125,7 +126,7 @@ func Read(dir string) Status {
 		for i := range s.Peers {
 			s.Peers[i].Linked, s.Peers[i].InStep = false, false
 		}
-		s.InStep = 0
+		s.InStep, s.Proxy = 0, ""
 	}
 	return s
 }
@@ -235,6 +236,9 @@ func (s *Service) poll(ctx context.Context) {
 		return
 	}
 	s.pollNodes(ctx, n.Peers)
+	if now.Linked() == 0 {
+		now.Proxy = n.Proxy
+	}
 	s.mu.Lock()
 	now.Entries, now.PortTaken = s.entries, s.portTaken
 	now.Trouble, now.TroubleAt = s.trouble, s.troubleAt
@@ -264,7 +268,7 @@ func (s *Service) poll(ctx context.Context) {
 // same reports whether two statuses are equal, ignoring times and traffic.
 func (s Status) same(o Status) bool {
 	return s.Connected == o.Connected && s.Device == o.Device && s.Listens == o.Listens && s.PortTaken == o.PortTaken && s.Elsewhere == o.Elsewhere && s.Problem == o.Problem && s.Entries == o.Entries && s.Pool == o.Pool && s.InStep == o.InStep && s.Own == o.Own &&
-		s.Photos == o.Photos && s.Clock == o.Clock && s.Shared == o.Shared && s.Trouble == o.Trouble && s.TroubleAt == o.TroubleAt && s.Ahead == o.Ahead && slices.EqualFunc(s.Peers, o.Peers, func(a, b Peer) bool {
+		s.Proxy == o.Proxy && s.Photos == o.Photos && s.Clock == o.Clock && s.Shared == o.Shared && s.Trouble == o.Trouble && s.TroubleAt == o.TroubleAt && s.Ahead == o.Ahead && slices.EqualFunc(s.Peers, o.Peers, func(a, b Peer) bool {
 		a.Seen, a.In, a.Out, a.InSpeed, a.OutSpeed = b.Seen, b.In, b.Out, b.InSpeed, b.OutSpeed
 		return a == b
 	})

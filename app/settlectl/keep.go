@@ -186,6 +186,7 @@ func (c *statusCmd) Run(e *env) error {
 			SharedAt   string   `json:"shared_at,omitempty"`
 			Trouble    string   `json:"trouble,omitempty"`
 			TroubleAt  string   `json:"trouble_at,omitempty"`
+			Proxy      string   `json:"proxy_problem,omitempty"`
 			Photos     int      `json:"photos_to_be_shared"`
 			Clock      int64    `json:"clock_ahead_seconds,omitempty"`
 
@@ -194,7 +195,7 @@ func (c *statusCmd) Run(e *env) error {
 			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, list(me.Roles.Names()), me.Device.String(), s.Dir(), size, len(vector),
 			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], lost == nil,
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
-			shared.Photos, int64(shared.Clock.Ahead.Seconds()), emails,
+			shared.Proxy, shared.Photos, int64(shared.Clock.Ahead.Seconds()), emails,
 		}
 		return e.answer(out, func(p *paper) {
 			lines(p, "System", out.System, "You", fmt.Sprintf("%s, %s (%s)", me.Name, me.OrgName, strings.Join(out.Roles, ", ")), "Data folder", out.Folder,

@@ -102,7 +102,7 @@ func trouble(s replication.Status) string {
 	case replication.TroubleNewer:
 		return "The other computer is running a different version of Settle. Install the latest version on both computers."
 	}
-	return ""
+	return s.Proxy
 }
 
 // peerAt names the peer at an address.

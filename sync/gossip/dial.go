@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"settle.example/settle/sync/oplog"
@@ -21,6 +22,7 @@ type dialler struct {
 	cert     tls.Certificate
 	timeout  time.Duration // for a connection and its handshake
 	counters *counters
+	proxy    atomic.Value // the last proxyError, or an empty one once a dial has got through
 }
 
 // dial connects to the address with the protocol. want is the expected device; zero accepts any.
@@ -32,6 +34,9 @@ func (d *dialler) dial(ctx context.Context, address, protocol string, want oplog
 	defer cancel()
 	d.counters.dials.Add(1)
 	raw, err := d.network.Dial(ctx, address)
+	if fault, ok := errors.AsType[proxyError](err); ok || err == nil {
+		d.proxy.Store(fault)
+	}
 	if err != nil {
 		d.counters.dialsFailed.Add(1)
 		return nil, err

@@ -18,14 +18,20 @@ import (
 // maxProxyAnswer bounds the bytes of a proxy's answer to CONNECT.
 const maxProxyAnswer = 16 << 10
 
+// proxyError is a fault of the proxy or its setting, in sentences for people. It names no address, so it can be logged.
+type proxyError string
+
+func (e proxyError) Error() string { return string(e) }
+
 // What can go wrong with a proxy, each with what to do.
-var (
-	errProxyAddress = errors.New("the proxy address in HTTPS_PROXY is not valid. Enter it as http://name:port")
-	errProxyAnswer  = errors.New("the address in HTTPS_PROXY did not respond as a proxy. Check the name and port")
-	errProxyLogin   = errors.New("the proxy in HTTPS_PROXY needs a username and password. " +
-		"Ask your IT team to let this computer connect to the other address without them")
-	errProxyWindows = errors.New("the proxy in HTTPS_PROXY needs a Windows login (NTLM or Kerberos), which Settle does not " +
-		"support. Ask your IT team to let this computer connect to the other address without one")
+const (
+	errProxyAddress proxyError = "The proxy address in HTTPS_PROXY is not valid. Enter it as http://name:port."
+	errProxyDown    proxyError = "Settle cannot reach the proxy in HTTPS_PROXY. Check its name and port, and your network connection."
+	errProxyAnswer  proxyError = "The address in HTTPS_PROXY did not respond as a proxy. Check the name and port."
+	errProxyLogin   proxyError = "The proxy in HTTPS_PROXY needs a username and password. " +
+		"Ask your IT team to let this computer connect without them."
+	errProxyWindows proxyError = "The proxy in HTTPS_PROXY needs a Windows login (NTLM or Kerberos), which Settle does not " +
+		"support. Ask your IT team to let this computer connect without one."
 )
 
 // dialProxy asks the proxy to connect to address (RFC 9110 §9.3.6, CONNECT) and
@@ -48,7 +54,7 @@ func dialProxy(ctx context.Context, dialer *net.Dialer, proxy *url.URL, address 
 	}
 	conn, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(proxy.Hostname(), port))
 	if err != nil {
-		return nil, fmt.Errorf("reaching the proxy in HTTPS_PROXY: %w", err)
+		return nil, errors.Join(errProxyDown, err)
 	}
 	if secure {
 		conn = tls.Client(conn, &tls.Config{ServerName: proxy.Hostname(), MinVersion: tls.VersionTLS12})
@@ -56,7 +62,7 @@ func dialProxy(ctx context.Context, dialer *net.Dialer, proxy *url.URL, address 
 	// A connection has deadlines and no context: closing it ends both calls.
 	stop := context.AfterFunc(ctx, func() { shut(conn) })
 	err = connect(conn, proxy.User, address)
-	if !stop() && err == nil {
+	if !stop() { // a proxy is slow to answer when the other computer is off
 		err = context.Cause(ctx)
 	}
 	if err != nil {
@@ -110,8 +116,11 @@ func readConnectAnswer(r io.Reader) error {
 	switch {
 	case answer.StatusCode == http.StatusProxyAuthRequired:
 		return loginWanted(answer.Header.Values("Proxy-Authenticate"))
+	case answer.StatusCode >= http.StatusInternalServerError:
+		return fmt.Errorf("the proxy could not reach the address (status %d)", answer.StatusCode)
 	case answer.StatusCode < 200 || answer.StatusCode > 299:
-		return fmt.Errorf("the proxy in HTTPS_PROXY refused the connection (status %d). Ask your IT team to allow the address", answer.StatusCode)
+		return proxyError(fmt.Sprintf("The proxy in HTTPS_PROXY refused the connection (status %d). "+
+			"Ask your IT team to allow the other computer’s address and port.", answer.StatusCode))
 	case end < len(head):
 		// The TLS client speaks first, so these bytes are not from the peer.
 		return errProxyAnswer

@@ -29,6 +29,7 @@ func TestConnectAnswers(t *testing.T) {
 		{"a name and password", "HTTP/1.1 407 No\r\nProxy-Authenticate: Basic realm=\"x\"\r\n\r\n", gossip.ErrProxyLogin, ""},
 		{"a Windows login", "HTTP/1.1 407 No\r\nProxy-Authenticate: Negotiate\r\nProxy-Authenticate: NTLM\r\nProxy-Authenticate: Basic realm=\"x\"\r\n\r\n", gossip.ErrProxyWindows, ""},
 		{"no", "HTTP/1.1 403 Forbidden\r\n\r\n", nil, "status 403"},
+		{"the other computer is off", "HTTP/1.1 503 Unavailable\r\n\r\n", nil, "could not reach the address"},
 		{"moved", "HTTP/1.1 302 Found\r\nLocation: http://portal.example/\r\n\r\n", nil, "status 302"},
 		{"not HTTP", "SSH-2.0-x\r\n\r\n", gossip.ErrProxyAnswer, ""},
 		{"cut short", "HTTP/1.1 200 OK\r\n", gossip.ErrProxyAnswer, ""},

@@ -18,6 +18,7 @@ type Status struct {
 	Digest  replica.Digest
 	Peers   []Peer   // every device that is linked, in the pool or known by address
 	Silent  []string // addresses that were dialled and where nobody answered
+	Proxy   string   // what is wrong with the proxy, in sentences; empty: nothing is known
 }
 
 // Peer is another device.
@@ -46,6 +47,8 @@ func (n *Node) Status(ctx context.Context) Status {
 	case <-ctx.Done():
 	}
 	s.Digest = v.digest
+	fault, _ := n.dialler.proxy.Load().(proxyError)
+	s.Proxy = string(fault)
 	links := v.links
 	now := time.Now()
 	s.Peers, s.Silent = n.peers.all(now), n.peers.silent()

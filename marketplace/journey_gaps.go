@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"settle.example/settle/internal/plural"
 )
 
 // After how many days others hear of something.
@@ -65,7 +67,12 @@ const (
 
 var (
 	wantOrder = []Want{WantBed, WantTidying, WantPickup, WantContact, WantLead, WantPastoral, WantBuddy, WantNextHome, WantSteps}
-	wantWords = map[Want]string{WantTidying: "to fix", WantPastoral: "pastoral support", WantNextHome: "next home", WantSteps: "late steps"}
+	wantWords = map[Want]string{WantTidying: "to put right", WantPastoral: "pastoral support", WantNextHome: "next home", WantSteps: "late steps"}
+	wantNeeds = map[Want]string{
+		WantBed: "a bed", WantPickup: "a pickup", WantContact: "someone to get in touch", WantLead: "a lead",
+		WantPastoral: "pastoral support", WantBuddy: "a buddy", WantNextHome: "their next home",
+	}
+	wantHas = map[Want]string{WantTidying: "plans to check", WantSteps: "late steps"}
 )
 
 // Lack is one want, with its words and the act that helps.
@@ -157,8 +164,22 @@ func (g *GapList) Headline() string {
 	return count(len(g.Rows), "arrival") + " need something"
 }
 
-// Tally counts the people by want: "Bed 3 · pickup 2".
+// Tally counts the people by want: "Bed 3 · pickup 2". Scripts read it, so it cannot be reworded.
 func (g *GapList) Tally() string {
+	return g.tally(func(want Want, n int) string { return fmt.Sprintf("%s %d", cmp.Or(wantWords[want], string(want)), n) })
+}
+
+// TallyWords is [GapList.Tally] as people read it: "3 need a bed · 1 needs a pickup".
+func (g *GapList) TallyWords() string {
+	return g.tally(func(want Want, n int) string {
+		if words, ok := wantHas[want]; ok {
+			return plural.Count(n, "has", "have") + " " + words
+		}
+		return plural.Count(n, "needs", "need") + " " + wantNeeds[want]
+	})
+}
+
+func (g *GapList) tally(words func(Want, int) string) string {
 	var all []string
 	for _, want := range wantOrder {
 		n := 0
@@ -168,7 +189,7 @@ func (g *GapList) Tally() string {
 			}
 		}
 		if n > 0 {
-			all = append(all, fmt.Sprintf("%s %d", cmp.Or(wantWords[want], string(want)), n))
+			all = append(all, words(want, n))
 		}
 	}
 	return capitalised(strings.Join(all, " · "))

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"strings"
 
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
 // releasedLaw pairs phrases of the legal notes with the wording that released versions printed in JSON, which scripts
@@ -56,14 +56,15 @@ var releasedLaw = []string{
 var releasedCounts = []string{
 	"arrival needs something", "newcomer lacks something",
 	"arrivals need something", "newcomers lack something",
-	"to fix", "to put right",
-	"To fix", "To put right",
 	"10 or more days", "ten or more days",
 }
 
 // journeysOut returns the counts of journeys in their released wording.
-func journeysOut(counts []marketplace.Task) []taskOut {
-	out, released := tasksOut(counts), strings.NewReplacer(releasedCounts...)
+func journeysOut(a *today.Agenda) []taskOut {
+	out, released := tasksOut(a.Journeys), strings.NewReplacer(releasedCounts...)
+	if a.GapTally != "" {
+		out[0].Detail = a.GapTally
+	}
 	for i := range out {
 		out[i].Title, out[i].Detail = released.Replace(out[i].Title), released.Replace(out[i].Detail)
 	}

@@ -85,6 +85,7 @@ func (r *reader) findGapTasks() {
 		// housed outside Settle, and must not hide tonight's arrivals.
 		lost := g.Kind == marketplace.GapBed && g.Cause != marketplace.CauseNone && g.Cause != marketplace.CauseNotCome
 		t.urgent = lost && g.Nights.From <= r.today
+		t.bedless = g.Kind == marketplace.GapBed && g.Nights.From <= max(r.today, p.At.Date())
 		r.add(t, func() text { return r.gapText(p.Arrival, p.gaps) })
 	}
 }

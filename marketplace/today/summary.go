@@ -71,9 +71,17 @@ func compareTasks(x, y task) int {
 // land today.
 func (r *reader) urgentTasks() (all []task) {
 	listed, hasGap := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+	bedless := map[marketplace.ID]bool{}
+	for _, t := range r.tasks {
+		if t.urgent && t.bedless {
+			bedless[t.arrival] = true
+		}
+	}
 	var ready, later []task
 	for _, t := range r.tasks {
-		if !t.urgent || listed[t.arrival] {
+		// A task that was due sooner, such as finding a buddy, must not hide a missing bed.
+		givesWay := bedless[t.arrival] && !t.bedless && t.rank > int(emergency) && t.kind != taskWantsToMove
+		if !t.urgent || listed[t.arrival] || givesWay {
 			continue
 		}
 		listed[t.arrival] = !t.arrival.IsZero()

@@ -69,6 +69,7 @@ type Agenda struct {
 	marketplace.Today
 	Summary
 	Journeys []marketplace.Task // counts, without names
+	GapTally string             // the first count's detail, as scripts read it
 
 	Separate int                       // the number of tasks, counting each room or journey of a shared task
 	Placing  Placing                   // for a list of the people who need a bed
@@ -105,7 +106,8 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		a.Summary = r.summarise()
 	}
 	if q.Journeys {
-		a.Journeys = r.countJourneys()
+		gaps := r.listGaps(marketplace.GapFilter{})
+		a.Journeys, a.GapTally = r.countJourneys(&gaps), gaps.Tally()
 	}
 	listed := r.tasks
 	if q.Urgent || q.Arriving {
@@ -158,6 +160,7 @@ type task struct {
 	due     marketplace.Instant
 	count   int  // how many tasks it represents, if more than one
 	urgent  bool // must be done today; rankTasks also sets this from the table of kinds
+	bedless bool // its person has no bed for tonight or for their first night
 	landing bool // its person lands today or tonight
 	rank    int
 	words   func() text

@@ -82,6 +82,14 @@ func titles(tasks []marketplace.Task) (all []string) {
 	return all
 }
 
+func TestAnEarlierTaskDoesNotHideAMissingBed(t *testing.T) {
+	l := newLead()
+	ada := l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)
+	l.rows.Landings = []taskrows.Landing{ada}
+	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(0, 12)}}
+	expect.Equal(t, titles(l.agenda(today.Query{Summary: true}).First), []string{"Ada arrives today at 20:00 and has no bed"})
+}
+
 func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 	l := newLead()
 	for range 60 {

@@ -120,6 +120,9 @@ func (c *checkStep) room(a *answers) string {
 	if h := listing.Household(marketplace.Household{Adults: a.Adults, Children: a.Children, Languages: a.Languages}, c.s.desk.Reference()); h != "" {
 		words += ". Household: " + h
 	}
+	if words == "" {
+		return "No details have been entered yet."
+	}
 	return strings.TrimPrefix(words+".", ". ")
 }
 

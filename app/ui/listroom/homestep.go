@@ -74,8 +74,8 @@ func newHomeStep(s *screen) *homeStep {
 	h.fSupply = xwidget.NewField("Whose room is it?", "", h.supply)
 	h.fOrg = xwidget.NewField("Which organisation is offering the room?", "", h.org)
 	h.fHome = xwidget.NewField("Which home?", "", h.home)
-	h.fAddress = xwidget.NewField("Address", "Once a booking is accepted, the guest’s recruitment leads and the "+
-		"coordinators can see the address. It is also printed in the guest’s arrival pack.", h.address)
+	h.fAddress = xwidget.NewField("Address", "When a request is accepted, the address is shared with the guest’s "+
+		"recruitment leads and the coordinators. Settle shows it to them, and prints it in the arrival pack, once the booking is confirmed.", h.address)
 	h.fLodgers = xwidget.NewField("Maximum number of lodgers", "Enter how many lodgers can stay in the whole home at the same time.", h.lodgers)
 	h.fTax = xwidget.NewField("How many people receive rent from this home?", "This affects how much rent is tax-free under the Rent "+
 		"a Room Scheme. The scheme only applies to a person’s main home. Your answer will not affect earlier tax years.", h.tax)

@@ -546,8 +546,9 @@ func TestNightsAreKeptFromTheFirst(t *testing.T) {
 	from, to := marketplace.NewDate(2026, 12, 23), marketplace.NewDate(2026, 12, 28)
 	c.OnRange(from.Time(), to.Time())
 	uitest.Press(t, d, "Block these nights")
-	c.OnRange((to - 1).Time(), to.Time())
+	c.OnRange((to - 2).Time(), to.Time())
 	uitest.Press(t, d, "Unblock these nights")
+	c.OnRange((to - 2).Time(), (to - 1).Time()) // selected, without pressing the button
 	uitest.Press(t, d, "Save as a draft")
 	if len(d.Routes) != 1 {
 		t.Fatalf("says\n%s", uitest.Said(d.Page()))

@@ -92,6 +92,9 @@ func (r *rulesStep) read(a *answers) {
 	a.MinNights, a.MaxNights, a.Notice, a.Gap = number(r.least), number(r.most), number(r.notice), number(r.gap)
 	a.Rules = strings.TrimSpace(r.rules.Text())
 	a.Instant = r.instant.Read()
+	if r.calendar != nil && !r.keep.Hidden { // nights that are still selected were meant to be blocked
+		r.mark(true)
+	}
 	a.Blocks = rangesOf(r.blocks)
 }
 

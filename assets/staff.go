@@ -28,6 +28,11 @@ type staffWord struct {
 // StaffGroups returns every group in the order of the file.
 func (r *Reference) StaffGroups() []StaffGroup { return slices.Clone(r.groups) }
 
+// StaffGroupsByLabel returns every group in alphabetical order, for people to choose from.
+func (r *Reference) StaffGroupsByLabel() []StaffGroup {
+	return slices.SortedFunc(slices.Values(r.groups), func(a, b StaffGroup) int { return strings.Compare(a.Label, b.Label) })
+}
+
 // StaffGroup returns the group with the code.
 func (r *Reference) StaffGroup(code string) (StaffGroup, bool) {
 	for _, g := range r.groups {

@@ -122,10 +122,16 @@ const (
 	AllGuards      = Vouched | Furnished | SharedAnswered | SafetyDated
 )
 
-var guardLabels = []string{"Your employer vouches for you", "The room is furnished", "You have confirmed which rooms are shared", "The safety check dates have been entered"}
+var guardLabels = []string{
+	"The name of someone who can confirm the host’s identity", "Confirmation that the room is furnished",
+	"Whether any space is shared with the guest", "The dates of the safety checks",
+}
 
 // Missing returns the display names of the guards that are not met.
 func (g Guards) Missing() []string { return bitNames(uint64(AllGuards&^g), guardLabels) }
+
+// missingWords lists the guards that are not met, inside a sentence.
+func (g Guards) missingWords() string { return strings.ToLower(strings.Join(g.Missing(), "; ")) }
 
 // Shared says which space the lodger shares with the host's household. With the [Premises] it decides what kind of
 // occupier the lodger is.

@@ -587,7 +587,10 @@ func (g Gap) names() (label, words string) {
 		return "No bed", ""
 	}
 	day := g.Nights.From.Time().Format("2 Jan")
-	return "No bed " + day, "No bed on " + day
+	if g.Nights.Nights() == 1 {
+		return "No bed " + day, "No bed on " + day
+	}
+	return "No bed " + day, "No bed from " + day
 }
 
 // OfPickup reports whether the gap is about who meets the newcomer, not about their bed.

@@ -252,7 +252,7 @@ func TestRewordingAGapKeepsItsLabel(t *testing.T) {
 	for want, gap := range map[[2]string]marketplace.Gap{
 		{"", ""}:                                 {},
 		{"No bed", "No bed"}:                     {Kind: marketplace.GapBed, All: true},
-		{"No bed 1 Mar", "No bed on 1 Mar"}:      {Kind: marketplace.GapBed, Nights: nights},
+		{"No bed 1 Mar", "No bed from 1 Mar"}:    {Kind: marketplace.GapBed, Nights: nights},
 		{"Still expected", "Needs cancelling"}:   {Kind: marketplace.GapClosed},
 		{"Pickup: other time", "Flight changed"}: {Kind: marketplace.GapPickup, Cause: marketplace.CauseMoved},
 		{"Other dates", "Dates do not match"}:    {Kind: marketplace.GapBed, Cause: marketplace.CauseMoved},

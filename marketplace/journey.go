@@ -172,7 +172,7 @@ func (s *PlannedStep) Note(today Date) string {
 		note = "Not needed"
 	case s.Status == StatusDone:
 	case s.Changed != "":
-		return "Send them an update: " + changeWords.Replace(s.Changed)
+		return "Send an update: " + changeWords.Replace(s.Changed)
 	case s.Due.IsZero():
 		return capitalised(s.Waits)
 	case s.Due < today && s.Chased.IsZero():

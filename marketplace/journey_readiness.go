@@ -62,7 +62,7 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		case g.All:
 			return Provided{ProvisionMissing, "No bed", ""}
 		default:
-			return Provided{ProvisionMissing, "Partly booked", g.Words()}
+			return Provided{ProvisionMissing, "Part booked", g.Words()}
 		}
 	}
 	other := slices.IndexFunc(gaps, func(g Gap) bool { return g.Kind != GapBed })

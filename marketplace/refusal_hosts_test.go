@@ -89,7 +89,7 @@ var roomRefusals = refusals{
 		s.draftRoom()
 		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, m.PriceRoom{Room: s.room, Week: 9000}).again()
 	},
-	"First confirm the following": func(s *refusal) {
+	"First add these details": func(s *refusal) {
 		s.room = s.host.Room(func(l *m.ListRoom) { l.Live, l.Safety = false, m.RoomSafety{} })
 		s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).do(s.host, s.newChecks()).again()
 	},

@@ -102,7 +102,7 @@ func (f *RoomFacts) checkLive(week Pence) error {
 	case week <= 0:
 		return Errorf(Refused, "Set a rent before you publish this room.").On("rent")
 	case !f.ready():
-		return Errorf(Refused, "You cannot publish this room yet. First confirm the following: %s.", strings.Join(f.Guards.Missing(), "; ")).On("guards")
+		return Errorf(Refused, "You cannot publish this room yet. First add these details: %s.", f.Guards.missingWords()).On("guards")
 	case f.Home.IsZero() && !f.Host.IsZero() && f.Supply == SupplyHome && !f.Pending:
 		return Errorf(Refused, "This room is not linked to a home, so a guest would have no address. Add the home first.").On("home")
 	}
@@ -209,7 +209,7 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 	}
 	if r.State == RoomLive && !facts.ready() {
 		return nil, Errorf(Refused, "A published room must meet all the listing conditions. "+
-			"Pause the listing first, or confirm the following: %s.", strings.Join(facts.Guards.Missing(), "; ")).On("guards")
+			"Pause the listing first, or add these details: %s.", facts.Guards.missingWords()).On("guards")
 	}
 	text := standing
 	if c.Words != nil {

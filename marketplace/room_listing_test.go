@@ -104,9 +104,9 @@ func TestListRoomIsRefused(t *testing.T) {
 	}{
 		{"no rent", host, func(c *marketplace.ListRoom) { c.Week = 0 }, marketplace.Refused, "Set a rent before you publish this room."},
 		{"a negative rent", host, func(c *marketplace.ListRoom) { c.Week = -5 }, marketplace.Invalid, "is not a valid rent"},
-		{"not vouched for", host, func(c *marketplace.ListRoom) { c.Safety.VouchedBy = "" }, marketplace.Refused, "First confirm the following: Your employer vouches for you."},
-		{"shared space not said", host, func(c *marketplace.ListRoom) { c.Facts.Shared = 0 }, marketplace.Refused, "which rooms are shared"},
-		{"no smoke alarm test", host, func(c *marketplace.ListRoom) { c.Safety.SmokeAlarm = 0 }, marketplace.Refused, "The safety check dates have been entered"},
+		{"not vouched for", host, func(c *marketplace.ListRoom) { c.Safety.VouchedBy = "" }, marketplace.Refused, "First add these details: the name of someone who can confirm the host’s identity."},
+		{"shared space not said", host, func(c *marketplace.ListRoom) { c.Facts.Shared = 0 }, marketplace.Refused, "whether any space is shared"},
+		{"no smoke alarm test", host, func(c *marketplace.ListRoom) { c.Safety.SmokeAlarm = 0 }, marketplace.Refused, "the dates of the safety checks"},
 		{"a test in the future", host, func(c *marketplace.ListRoom) { c.Safety.COAlarm = today + 1 }, marketplace.Invalid, "The date of the carbon monoxide alarm test (3 November 2026) is not valid"},
 		{"gas checked long ago", host, func(c *marketplace.ListRoom) { c.Safety.NoGas, c.Safety.Gas = false, today-400 }, marketplace.Invalid, "was more than a year ago"},
 		{"no title", host, func(c *marketplace.ListRoom) { c.Words.Title = " " }, marketplace.Invalid, "Enter the title."},
@@ -144,7 +144,7 @@ func TestRoomGoesLive(t *testing.T) {
 	sentence(t, err, marketplace.Refused, "Set a rent before you publish")
 	host.Do(marketplace.PriceRoom{Room: id, Week: 10500})
 	_, err = host.Try(marketplace.MoveRoom{Room: id, To: marketplace.RoomLive})
-	sentence(t, err, marketplace.Refused, "First confirm the following")
+	sentence(t, err, marketplace.Refused, "First add these details")
 	today := w.Today()
 	host.Do(marketplace.ChangeRoom{Room: id, Facts: w.Room(id).Facts, Safety: &marketplace.RoomSafety{
 		VouchedBy: "Ward manager", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today,

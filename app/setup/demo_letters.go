@@ -21,7 +21,7 @@ func demoLetters() []letter {
 		{"Fatou Camara", -44, true, "The children have made a welcome poster. Is there anything she doesn’t eat?"},
 		{"Fatou Camara", -43, false, "The only thing she doesn’t eat is pork. She’s looking forward to seeing the poster."},
 		{"Liezl Garcia", -15, true, "Liezl arrived safe and sound. She beat me at chess on her first evening!"},
-		{"Meera Krishnan", -20, false, "Meera lands at 6am on Saturday. Megan will drive her over to you by 8am."},
+		{"Meera Krishnan", -20, false, "Meera lands at 6am on Saturday. I will drive her over to you by 8am."},
 		{"Meera Krishnan", -19, true, "That’s fine, we’ll be up. I hope she doesn’t mind a child who asks lots of questions!"},
 		{"Meera Krishnan", -19, false, "She has 2 little brothers, so she says she’s used to it."},
 	}

@@ -114,11 +114,14 @@ func question(w marketplace.Way) (Question, bool) {
 
 // doneToast returns the toast for a completed command.
 func doneToast(c marketplace.Command) string {
-	switch c.(type) {
+	switch c := c.(type) {
 	case marketplace.CallHosts:
 		return "Your request has been saved and is waiting for the host’s reply."
 	case marketplace.Arrange:
-		return "You have recorded that this was arranged outside Settle."
+		if c.Gap == marketplace.GapPickup {
+			return "You have recorded that the pickup was arranged outside Settle."
+		}
+		return "You have recorded that the bed was arranged outside Settle."
 	case marketplace.ProposeChange:
 		return "Your proposed change has been saved and is waiting for the host’s reply."
 	case marketplace.AskVolunteer:

@@ -202,7 +202,7 @@ func (c *OccupancyCalendar) describe(night time.Time) string {
 func (c *OccupancyCalendar) Summary() string {
 	switch {
 	case !c.From.IsZero():
-		return "Selected: " + FormatDay(c.From) + " to " + FormatDay(c.To) + ", " + CountOf(Nights(c.From, c.To), "night", "nights")
+		return "Selected: " + CountOf(Nights(c.From, c.To), "night", "nights") + ", from " + FormatDay(c.From) + " to the morning of " + FormatDay(c.To)
 	case !c.over.IsZero():
 		return c.describe(c.over)
 	case c.focused:

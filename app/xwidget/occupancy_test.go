@@ -216,7 +216,7 @@ func TestOccupancySaysHowANightStands(t *testing.T) {
 		})
 	}
 	c.SetRange(december(1), december(5))
-	if got := c.Summary(); got != "Selected: 1 December 2026 to 5 December 2026, 4 nights" {
+	if got := c.Summary(); got != "Selected: 4 nights, from 1 December 2026 to the morning of 5 December 2026" {
 		t.Errorf("summary %q", got)
 	}
 	if s := textOf(c); !strings.Contains(s, "held") || !strings.Contains(s, "booked") || !strings.Contains(s, "blocked") {

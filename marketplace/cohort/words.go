@@ -76,9 +76,13 @@ func (p *Proposal) Summary() string {
 	if stays == 0 {
 		return s
 	}
-	s += fmt.Sprintf(" On average, the rooms cost £%.0f a week", rent/stays/100)
+	cost, are := "On average, the rooms cost", "are"
+	if stays == 1 {
+		cost, are = "The room costs", "is"
+	}
+	s += fmt.Sprintf(" %s £%.0f a week", cost, rent/stays/100)
 	if known > 0 {
-		s += fmt.Sprintf(" and are %.1f km from work", km/known)
+		s += fmt.Sprintf(" and %s %.1f km from work", are, km/known)
 	}
 	switch {
 	case p.Stopped:

@@ -71,7 +71,7 @@ func (p *Pack) missingTravel() (all missingList) {
 func (p *Pack) missingBeds() (all missingList) {
 	for _, nights := range p.bedless() {
 		all.add(true, "bed", "Bed", "No bed has been confirmed from "+nights.String()+", so the pack has no address for "+
-			"those nights.")
+			"these dates.")
 	}
 	for _, s := range p.stays {
 		all.add(p.address(&s) == "", "address", "Address", "The address of “"+s.RoomTitle+"” is not available on this "+

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -61,7 +62,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 }
 
 func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Gap) {
-	switch noPickup := "They also need a pickup from " + cmp.Or(a.Airport, "the airport") + "."; {
+	switch noPickup := "They also need a pickup from " + airportName(a.Airport) + "."; {
 	case g.Kind == marketplace.GapBed:
 		t.also = sentences(t.also, fmt.Sprintf("They also need a bed from %s.", g.Ahead(r.today)))
 	case g.Kind != marketplace.GapPickup:
@@ -86,6 +87,15 @@ func firstWayIs[C marketplace.Command](ways []marketplace.Way) bool {
 	}
 	_, ok := ways[0].Do.(C)
 	return ok
+}
+
+func airportName(code string) string {
+	if ref, err := assets.Builtin(); err == nil {
+		if airport, known := ref.Airport(code); known {
+			return airport.Name
+		}
+	}
+	return cmp.Or(code, "the airport")
 }
 
 // atTime returns " at 17:20". It leaves out midday, which an import enters when a list has no time.
@@ -162,7 +172,7 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 }
 
 func (r *reader) describePickupGap(a *marketplace.ArrivalRow, g marketplace.Gap, ways []marketplace.Way) (title, detail string) {
-	lands := fmt.Sprintf("They land at %s on %s. ", cmp.Or(a.Airport, "the airport"), a.At.Date().Long()+atTime(a.At))
+	lands := fmt.Sprintf("They land at %s on %s. ", airportName(a.Airport), a.At.Date().Long()+atTime(a.At))
 	switch g.Cause {
 	case marketplace.CauseMoved:
 		title = fmt.Sprintf("The driver collecting %s has out-of-date arrival details", a.Name)

@@ -67,7 +67,7 @@ func (s *screen) Shown() {
 func (f *form) cards() fyne.CanvasObject {
 	ref, facts, p := f.s.desk.Reference(), &f.facts, &f.personal
 	var groups, sites []xwidget.Option
-	for _, g := range ref.StaffGroups() {
+	for _, g := range ref.StaffGroupsByLabel() {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
 	workplaces, _ := ref.SitesLocalFirst(cmp.Or(facts.Org, f.s.desk.Me().Org))
@@ -278,7 +278,7 @@ func (f *form) save() {
 		}
 	}
 	if f.id.IsZero() {
-		s.desk.Try(marketplace.RecordArrival{Facts: facts, Personal: personal}, "The arrival has been recorded.", func(r marketplace.Receipt) {
+		s.desk.Try(marketplace.RecordArrival{Facts: facts, Personal: personal}, "This person has been added to Arrivals.", func(r marketplace.Receipt) {
 			s.form = nil
 			to := ui.To(ui.PageArrivals)
 			if len(r.Began) > 0 {

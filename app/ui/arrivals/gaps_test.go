@@ -92,7 +92,7 @@ func TestSomeoneOutsideSettleCanSupportSeveralPeople(t *testing.T) {
 	uitest.Press(t, desk, "Assign team (2)")
 	form := desk.Dialogs[0]
 	form.Verbs[1].Do()
-	uitest.Wants(t, form.Content, "José Rizal, Kofi Ansah", "Select a colleague, or enter a name")
+	uitest.Wants(t, form.Content, "José Rizal and Kofi Ansah", "Select a colleague, or enter a name")
 	expect.Len(t, desk.Done, 0)
 	uitest.All[*xwidget.TextField](form.Content)[0].SetText("Frances Doyle")
 	form.Verbs[1].Do()

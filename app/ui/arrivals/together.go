@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -25,7 +26,7 @@ func namesOf(people []today.Person) string {
 	if more := len(people) - len(names); more > 0 {
 		return fmt.Sprintf("%s and %d more", strings.Join(names, ", "), more)
 	}
-	return strings.Join(names, ", ")
+	return listing.And(names)
 }
 
 // forEach returns one command for all the people. If it is refused for one of them, nothing is saved.

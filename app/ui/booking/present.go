@@ -46,10 +46,13 @@ func (s *screen) arrived() {
 	d, on := s.dayField("When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter "+
 		"the day before.", last-maxCorrectionDays, last,
 		cmp.Or(s.b.ArrivedOn, min(s.b.Dates.From, marketplace.NightOf(s.now()))))
+	title, verb, keep, note := "Record that "+s.guest()+" arrived", "Record arrival", "Not yet", " You can correct the date later."
+	if !s.b.ArrivedOn.IsZero() {
+		title, verb, keep, note = "Correct the arrival date for "+s.guest(), "Save date", "Cancel", ""
+	}
 	s.ask(question{
-		title: "Record that " + s.guest() + " arrived", verb: "Record arrival", kind: xwidget.Primary, keep: "Not yet", toast: "You have recorded that " + s.guest() + " arrived.",
-		body: []fyne.CanvasObject{paragraph("Their stay will be counted from the date you enter. " +
-			"To change the date later, select “Correct arrival date”."), on}, fields: []field{{"on", on}},
+		title: title, verb: verb, kind: xwidget.Primary, keep: keep, toast: "You have recorded that " + s.guest() + " arrived.",
+		body: []fyne.CanvasObject{paragraph("Their stay will be counted from the date you enter." + note), on}, fields: []field{{"on", on}},
 		command: func() (marketplace.Command, bool) {
 			day, ok := dayIn(d, on)
 			return marketplace.MarkArrived{Booking: s.b.Booking, On: day}, ok
@@ -69,9 +72,13 @@ func (s *screen) left() {
 		why.Hidden = !early(t)
 		content.Refresh()
 	}
+	title, verb, keep := "Correct the leaving date for "+s.guest(), "Save date", "Cancel"
+	if s.b.LeftOn.IsZero() {
+		title, verb, keep = "Record that "+s.guest()+" left", "Record departure", "Not yet"
+		content.Add(paragraph("This ends the booking, and any nights that are left become available again. You cannot reopen the booking."))
+	}
 	s.ask(question{
-		title: "Record that " + s.guest() + " left", verb: "Record departure", kind: xwidget.Primary, keep: "Not yet", toast: "You have recorded that " +
-			s.guest() + " left. Their stay is now included in Settle’s figures.",
+		title: title, verb: verb, kind: xwidget.Primary, keep: keep, toast: "You have recorded that " + s.guest() + " left.",
 		body: []fyne.CanvasObject{content}, fields: []field{{"on", on}, {"reason", why}},
 		command: func() (marketplace.Command, bool) {
 			day, ok := dayIn(d, on)

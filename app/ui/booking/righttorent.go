@@ -33,6 +33,9 @@ func (s *screen) rightToRent() (fyne.CanvasObject, bool) {
 		}
 		parts.Add(xwidget.Flow(look.Space8, compact(label, s.recordCheck), compact("Add other adults", s.adults)))
 	}
+	if st == marketplace.StateAccepted && check.Needed {
+		parts.Add(paragraph("You can record the check here once the booking is confirmed."))
+	}
 	if check.Needed && !check.Seen {
 		parts.Add(xwidget.NewText(xwidget.Caption, marketplace.RuleText(s.today(), "right_to_rent_who", "right_to_rent_how")))
 	}

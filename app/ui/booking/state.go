@@ -107,7 +107,7 @@ func (s *screen) lastStep() string {
 		return ""
 	}
 	last := s.b.Steps[len(s.b.Steps)-1]
-	return s.who(last.Who) + " " + marketplace.StepWords(last.What) + " · " + last.At.String()
+	return s.who(last.Who) + " " + marketplace.StepWords(last.What) + " (saved on " + last.At.String() + ")."
 }
 
 // who names a step's actor: "You" for this user.

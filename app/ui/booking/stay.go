@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
 )
 
 // stay builds the card of the nights and the rent, with who comes.
@@ -16,11 +17,20 @@ func (s *screen) stay() fyne.CanvasObject {
 	figure := func(label, value, note string) fyne.CanvasObject {
 		return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Heading, value), xwidget.NewText(xwidget.Caption, note))
 	}
+	day := func(planned, past string, booked, actual marketplace.Date) fyne.CanvasObject {
+		switch {
+		case actual.IsZero():
+			return figure(planned, booked.Short(), booked.Time().Format("Monday"))
+		case actual != booked:
+			return figure(past, actual.Short(), "booked for "+booked.Short())
+		}
+		return figure(past, actual.Short(), actual.Time().Format("Monday"))
+	}
 	figures := xwidget.Columns(4, 130, look.Space16,
-		figure("Arrives", d.From.Short(), d.From.Time().Format("Monday")),
-		figure("Leaves", d.To.Short(), d.To.Time().Format("Monday")),
+		day("Arrives", "Arrived", d.From, s.b.ArrivedOn),
+		day("Leaves", "Left", d.To, s.b.LeftOn),
 		figure("Rent", s.b.Week.String(), "a week"),
-		figure("Total", s.b.Total.String(), "for "+xwidget.CountOf(d.Nights(), "night", "nights")))
+		figure("Total booked", s.b.Total.String(), "for "+xwidget.CountOf(d.Nights(), "night", "nights")))
 	rows := xwidget.VBox(look.Space8)
 	add := func(label, value string) {
 		if value != "" {

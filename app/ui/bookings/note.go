@@ -34,7 +34,7 @@ func (s *screen) noteStay() {
 		away := func(a marketplace.ArrivalRow) marketplace.Date { return max(a.At.Date()-today, today-a.At.Date()) }
 		slices.SortStableFunc(people, func(a, b marketplace.ArrivalRow) int { return int(away(a) - away(b)) })
 		for _, a := range people {
-			c.people = append(c.people, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: a.Org + ", " + a.At.String()})
+			c.people = append(c.people, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: "arrival date " + a.At.Date().Long()})
 		}
 		return c, err
 	}, func(c stayChoices, err error) {

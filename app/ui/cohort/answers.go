@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -36,7 +37,7 @@ var states = map[marketplace.CallState]struct {
 	tone  look.Tone
 	label string
 }{
-	marketplace.CallRanOut:   {0, look.Danger, "No reserve rooms left"},
+	marketplace.CallRanOut:   {0, look.Danger, "Without a room"},
 	marketplace.CallAccepted: {1, look.Warning, "Ready to confirm"},
 	marketplace.CallAsking:   {2, look.Info, "Requested"},
 	marketplace.CallStopped:  {3, look.Neutral, "Stopped"},
@@ -117,17 +118,23 @@ func (s *answers) show(calls []marketplace.CallRow, err error) {
 	for _, c := range calls {
 		n[c.State]++
 	}
-	s.header.SetTitle(answersTitle, fmt.Sprintf("%d requested, %d waiting for you to confirm, %d booked and %d with no "+
-		"reserve rooms left.",
-		n[marketplace.CallAsking], n[marketplace.CallAccepted], n[marketplace.CallBooked], n[marketplace.CallRanOut]))
+	var counts []string
+	for _, state := range []marketplace.CallState{
+		marketplace.CallAsking, marketplace.CallAccepted, marketplace.CallBooked, marketplace.CallRanOut, marketplace.CallStopped,
+	} {
+		if n[state] > 0 {
+			counts = append(counts, fmt.Sprint(n[state], " ", listing.Lower(states[state].label)))
+		}
+	}
+	s.header.SetTitle(answersTitle, listing.And(counts)+".")
 	fill(s.body, s.card)
 }
 
 func (s *answers) confirm(verb string, yeses []marketplace.Command) {
 	s.desk.Ask(ui.Question{
 		Title: verb + "?", Verb: "Confirm", Keep: "Not yet",
-		Body: strings.TrimSpace(cohort.ConfirmWarning(s.calls) + " Any bookings that need checking will not be confirmed " +
-			"now. Open and confirm them one at a time."),
+		Body: strings.TrimSpace("Confirming books the room and shows you its address. If a booking needs checking, open it and " +
+			"confirm it separately. " + cohort.ConfirmWarning(s.calls)),
 	}, func() {
 		var tally cohort.Tally
 		s.desk.Act(tally.Batch(yeses), "", func(marketplace.Receipt) { s.desk.Toast(tally.Words("booking", "confirmed"), nil) })

@@ -108,7 +108,7 @@ func (s *screen) read() {
 func (s *screen) filters() fyne.CanvasObject {
 	c, ref := &s.choice, s.desk.Reference()
 	var groups, trusts []xwidget.Option
-	for _, g := range ref.StaffGroups() {
+	for _, g := range ref.StaffGroupsByLabel() {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
 	for _, o := range ref.LocalOrganisations() {

@@ -222,7 +222,7 @@ func (s *screen) forAll() fyne.CanvasObject {
 	}
 	if _, said := r.Mapping["profession"]; !said && s.kind.what == "arrivals" {
 		options := []xwidget.Option{}
-		for _, g := range s.desk.Reference().StaffGroups() {
+		for _, g := range s.desk.Reference().StaffGroupsByLabel() {
 			options = append(options, xwidget.Option{Value: g.Label, Label: g.Label})
 		}
 		hint := "Your list does not include this information"

@@ -26,7 +26,7 @@ func (s *screen) refused() fyne.CanvasObject {
 	if len(causes) == 0 {
 		return nil
 	}
-	rows := []fyne.CanvasObject{refusalRow(xwidget.Caption, "Rows", "First line", xwidget.NewText(xwidget.Caption, "Reason"))}
+	rows := []fyne.CanvasObject{refusalRow(xwidget.Caption, "Rows", "First row", xwidget.NewText(xwidget.Caption, "Reason"))}
 	for _, c := range causes[:min(len(causes), maxCauses)] {
 		first := ""
 		if len(c.Lines) > 0 {

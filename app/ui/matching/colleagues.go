@@ -112,7 +112,7 @@ func (s *colleagues) jobFields(record *marketplace.RecordColleague) (fields []fy
 		fields = append(fields, xwidget.NewField(label, "", selectOf(options, *value, name, func(o xwidget.Option) { *value = o.Value })))
 	}
 	groups, sites := []xwidget.Option{{Label: "Not known"}}, []xwidget.Option{{Label: "Not known"}}
-	for _, g := range ref.StaffGroups() {
+	for _, g := range ref.StaffGroupsByLabel() {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
 	workplaces, _ := ref.SitesLocalFirst(record.Org)

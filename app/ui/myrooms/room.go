@@ -161,8 +161,12 @@ func (s *roomPage) complete() {
 func (s *roomPage) state() fyne.CanvasObject {
 	d := &s.d
 	content := xwidget.VBox(look.Space16, xwidget.Row(0, xwidget.NewTag(standing.Tag(d.StateNow))), xwidget.NewText(xwidget.Body, s.explain()))
-	if missing := append(d.Facts.Guards.Missing(), d.Undeclared()...); len(missing) > 0 && d.StateNow != marketplace.RoomRetired {
-		lines := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Details you still need to confirm"))
+	missing := append(d.Facts.Guards.Missing(), d.Undeclared()...)
+	if d.Week <= 0 {
+		missing = append(missing, "The rent")
+	}
+	if len(missing) > 0 && d.StateNow != marketplace.RoomRetired {
+		lines := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Details you still need to add"))
 		for _, m := range missing {
 			lines.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(look.IconMinus, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, m))))
 		}

@@ -127,7 +127,7 @@ func (s *screen) banners() []fyne.CanvasObject {
 		}
 		words := "This room was imported from a spreadsheet. The host has not completed the listing yet."
 		if s.d.Facts.Host == s.desk.Me().Person && len(missing) > 0 {
-			words = "This room was imported from a spreadsheet. You still need to confirm the following: " +
+			words = "This room was imported from a spreadsheet. You still need to add these details: " +
 				strings.Join(missing, "; ") + "."
 		}
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "Incomplete listing", words))

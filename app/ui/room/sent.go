@@ -34,7 +34,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		return nil
 	}
 	title := "You have requested this room for " + b.Guest + " from " + listing.Dates(b.Dates)
-	next := "The host has until " + b.Deadline.String() + " to answer. You will see their answer on the Home page."
+	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Bookings page."
 	if b.State != marketplace.StateRequested {
 		next = "Booking status: " + listing.Lower(b.State.Label()) + "."
 	}

@@ -138,7 +138,7 @@ func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, 
 func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 	terms := stay.Terms
 	if !stay.Own {
-		terms = marketplace.PaymentTerms{}
+		terms = marketplace.PaymentTerms{ViaTrust: terms.ViaTrust, When: terms.When} // kept if only the payer is changed
 	}
 	deposit := xwidget.NewMoneyField("")
 	if stay.Deposit > 0 {

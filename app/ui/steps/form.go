@@ -70,7 +70,7 @@ func (s *screen) newForm(step marketplace.JourneyStep) *form {
 		side = "before"
 	}
 	var groups []xwidget.Option
-	for _, g := range s.desk.Reference().StaffGroups() {
+	for _, g := range s.desk.Reference().StaffGroupsByLabel() {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
 	f := &form{

@@ -55,7 +55,7 @@ func (s *screen) daysAway(w *match.Workload) (rows []fyne.CanvasObject) {
 
 func (s *screen) background(w *match.Workload) string {
 	var facts []string
-	for _, g := range s.desk.Reference().StaffGroups() {
+	for _, g := range s.desk.Reference().StaffGroupsByLabel() {
 		if g.Code == w.Group {
 			facts = append(facts, g.Label)
 		}
@@ -124,7 +124,7 @@ func (s *screen) changeDetails(w *match.Workload) {
 	const notGiven = "Prefer not to say"
 	ref := s.desk.Reference()
 	groups, sites := []xwidget.Option{{Label: notGiven}}, []xwidget.Option{{Label: notGiven}}
-	for _, g := range ref.StaffGroups() {
+	for _, g := range ref.StaffGroupsByLabel() {
 		if marketplace.PlainGroup(g.Code) == g.Code { // the others are too sensitive to store unencrypted
 			groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 		}

@@ -98,6 +98,8 @@ func (c *CheckBox) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessi
 // HeightFor returns the height of the box and its words at a width.
 func (c *CheckBox) HeightFor(width float32) float32 { return choiceHeightFor(c.Label, c.Hint, width) }
 
+func (c *CheckBox) preferredWidth() float32 { return choiceWidth(c.Label, c.Hint) }
+
 // CreateRenderer is called by Fyne.
 func (c *CheckBox) CreateRenderer() fyne.WidgetRenderer {
 	m := newChoiceMarks(false)
@@ -113,7 +115,7 @@ type checkRenderer struct {
 }
 
 func (r *checkRenderer) MinSize() fyne.Size {
-	return fyne.NewSize(choiceWidth(r.c.Label, r.c.Hint), r.c.HeightFor(0))
+	return fyne.NewSize(min(r.c.preferredWidth(), choiceLeast), r.c.HeightFor(0))
 }
 
 func (r *checkRenderer) Layout(size fyne.Size) {

@@ -194,7 +194,10 @@ type heightWatcher struct {
 	height float32
 }
 
-func (*heightWatcher) MinSize(objs []fyne.CanvasObject) fyne.Size { return objs[0].MinSize() }
+// MinSize asks for no width. Fyne would widen the content to it and the dialog would narrow it again, without end.
+func (*heightWatcher) MinSize(objs []fyne.CanvasObject) fyne.Size {
+	return fyne.NewSize(0, objs[0].MinSize().Height)
+}
 
 func (*heightWatcher) heightFor(objs []fyne.CanvasObject, width float32) float32 {
 	return HeightFor(objs[0], width)

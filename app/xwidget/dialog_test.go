@@ -266,3 +266,22 @@ func TestSheetInANarrowWindowLeavesNoPage(t *testing.T) {
 		t.Error("the cross did not close it")
 	}
 }
+
+func TestContentWiderThanTheDialogIsFitted(t *testing.T) {
+	long := strings.Repeat("Allow my recruitment leads to answer for me ", 3)
+	box := xwidget.NewCheckBox(long, nil)
+	for _, wide := range []fyne.CanvasObject{
+		box, xwidget.NewRadioGroup([]xwidget.Option{{Value: "yes", Label: long}}, nil), xwidget.NewButton(xwidget.Secondary, long, nil),
+	} {
+		w := show(t, xwidget.NewText(xwidget.Body, "The page"), 1366, 768)
+		d := xwidget.NewDialog("Title", xwidget.VBox(8, xwidget.NewText(xwidget.Body, long), wide))
+		d.ShowIn(w.Canvas())
+		d.Refresh()
+		if got := wide.Size().Width; got > d.MaxWidth {
+			t.Errorf("the %T is %v wide, in a dialog of %v", wide, got, d.MaxWidth)
+		}
+	}
+	if box.MinSize().Width > 300 {
+		t.Error("a long label would also widen a page")
+	}
+}

@@ -136,6 +136,9 @@ func choiceWidth(label, hint string) float32 {
 	return choiceIndent + ceil(max(labelFont.advance(label), hintFont.advance(hint)))
 }
 
+// choiceLeast is the most width that a choice insists on. A longer label wraps.
+const choiceLeast = 240
+
 // choiceHeightFor returns the height of a choice at a width.
 func choiceHeightFor(label, hint string, width float32) float32 {
 	more := max(0, len(wrapped(labelFont, label, width))-1)

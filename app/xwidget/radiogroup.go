@@ -169,12 +169,14 @@ type radioRenderer struct {
 }
 
 func (r *radioRenderer) MinSize() fyne.Size {
-	g := r.g
-	var w float32
+	return fyne.NewSize(min(r.g.preferredWidth(), choiceLeast), r.g.HeightFor(0))
+}
+
+func (g *RadioGroup) preferredWidth() (w float32) {
 	for _, o := range g.Options {
 		w = max(w, choiceWidth(o.Label, o.Note))
 	}
-	return fyne.NewSize(w, g.HeightFor(0))
+	return w
 }
 
 func (r *radioRenderer) Layout(size fyne.Size) {

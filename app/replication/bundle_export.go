@@ -98,7 +98,8 @@ func readersOf(ctx context.Context, store *sqlite.Store, o Exporting) ([]identit
 	switch {
 	case len(to) == 0:
 		return nil, marketplace.Errorf(marketplace.Refused, "You cannot save a transfer file until this computer has "+
-			"another member’s details. First, import a transfer file from a member or join using the invitation file.")
+			"another member’s details. First, import the transfer file that was made for your invitation. "+
+			"If there is none, ask for a new invitation with its own transfer file.")
 	case len(to) > identity.MaxReaders:
 		return nil, marketplace.Errorf(marketplace.Refused, "You cannot save a transfer file because this system has more "+
 			"than %d computers.", identity.MaxReaders)

@@ -162,9 +162,16 @@ func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
 			"Then join the new system using a different data folder, and import them there.",
 			orWord(me.System, "a system"), other)
 	}
+	_, joining, err := Waits(ctx, store)
+	if err != nil {
+		return err
+	}
 	switch out, err := needsInvitation(ctx, store, i); {
 	case err != nil:
 		return err
+	case !out && joining:
+		return wrong(errMember, "This computer is already joining with an invitation. To use a different one, select "+
+			"“Stop joining” and start again. With settlectl, use a new data folder.")
 	case !out:
 		return wrong(errMember, "You do not need to use this invitation. This computer has already joined, or has used the "+
 			"invitation before. Nothing has been changed.")

@@ -327,6 +327,7 @@ type ArrivalDetail struct {
 	Bookings      []BookingRow
 	Pairings      []PairingRow
 	Mine          bool
+	Erased        bool
 	Tasks         []Task // one for each gap that shows now
 	Arranged      []Arrangement
 }

@@ -55,7 +55,7 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 		Digest   string            `json:"digest"`
 	}{me.System, dir, rooms, arrivals, bookings, whole.Nights, whole.Planned, whole.Saving, machines, came.Booking.String(), came.Digest}, func(p *paper) {
 		p.f("%s contains made-up people and a year of activity up to today.\n\n", me.System)
-		p.f("  Hosts, trusts and a student residence have listed %d rooms, all within the rent cap for their area.\n", rooms)
+		p.f("  Hosts, trusts and a student residence have listed %d rooms.\n", rooms)
 		p.f("  %d colleagues from overseas were expected, and %d bookings were made for them.\n", arrivals, bookings)
 		p.f("  Guests stayed for %s nights, saving %s compared with average local rents. Another %d nights are planned.\n", plural.Number(whole.Nights), whole.Saving, whole.Planned)
 		p.f("  %[2]s has %[1]d tasks today, starting with:\n", today.TotalTasks, me.Name)

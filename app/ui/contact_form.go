@@ -39,12 +39,12 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 	f := ActForm{
 		Title: "Contact details for " + name, Verb: "Save details", Toast: "The contact details have been saved.",
 		Body: "Only this person, their trust’s leads and the coordinators can see these details. " +
-			"The computer that their trust keeps switched on for Settle can also read them.",
+			"If their trust sends emails from Settle, the computer that sends them can also read the email address.",
 	}
 	own := was.Person == me.Person
 	if own {
 		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see these "+
-			"details. The computer that your trust keeps switched on for Settle can also read them."
+			"details. If your trust sends emails from Settle, the computer that sends them can also read your email address."
 		options = []xwidget.Option{
 			{Value: "mail", Label: "Email me about requests and changes"}, {Value: "leads", Label: "Allow my recruitment " +
 				"leads to answer requests for me and see my address"},

@@ -122,6 +122,7 @@ var acts = []act{
 	{"Import arrivals", "spreadsheet csv excel upload cohort", look.IconUpload, To(PageImport).Set("what", "arrivals"), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Place a cohort", "beds many arrivals proposal allocate ask hosts", look.IconBed, To(PageCohort), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Hosts’ answers", "cohort confirm all reserves calls", look.IconBed, HostsAnswers(), marketplace.RoleLead | marketplace.RoleCoordinator},
+	{"Call sheet", "phone calls hosts volunteers", look.IconBookings, To(PageCallSheet), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Match a cohort", "volunteers buddies pickups drivers", look.IconWelcome, To(PageMatch), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Requests to volunteers", "answers accepted declined", look.IconWelcome, VolunteerRequests(), marketplace.RoleLead | marketplace.RoleCoordinator},
 	{"Volunteers to recruit", "shortage drivers buddies", look.IconWelcome, To(PageMatch).Set("show", "recruit"), marketplace.RoleLead | marketplace.RoleCoordinator},

@@ -2,6 +2,7 @@
 package held
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -132,7 +133,8 @@ func (g *gatherer) describeFacts(f marketplace.ArrivalFacts, resident bool) []st
 		pairs = append(pairs, "Route", f.Route.Label())
 	}
 	if !resident {
-		pairs = append(pairs, "Landing", f.At.String(), "Airport", f.Airport)
+		airport, _ := g.ref.Airport(f.Airport)
+		pairs = append(pairs, "Landing", f.At.String(), "Airport", cmp.Or(airport.Name, f.Airport))
 	}
 	if f.Nights > 0 {
 		pairs = append(pairs, "Nights needed", strconv.Itoa(f.Nights))
@@ -156,6 +158,7 @@ func describeStatus(sys *marketplace.System, a *marketplace.Arrival) (pairs []st
 	}
 	return append(pairs, "How long details are kept", "Your personal details are deleted "+
 		plural.Of(sys.Retention(a.Facts.Org), "day")+" after the last night you need a room. "+
+		"If your trust changed this period after your details were saved, the earlier period still applies. "+
 		"Messages and the names on bookings are kept for a year.")
 }
 

@@ -51,7 +51,7 @@ func offersNoHelp(answer string) bool {
 // signUp adjusts an offer from a form, whose other answers are for all the help that one person ticked.
 func (r *offerReader) signUp(f *marketplace.OfferFacts) {
 	if offersNoHelp(r.text("kind")) {
-		r.leftOut = "does not offer any help"
+		r.leftOut = "has no offer of help"
 		return
 	}
 	if f.Kind != marketplace.OfferPickup {

@@ -159,7 +159,7 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	add(m.km < 10, fmt.Sprintf("About %.0f km from %s", max(m.km, 1), from))
 	add(pickup && len(o.Facts.Airports) > 0, "Offers pickups from "+r.airportName(s))
 	add(pickup, "Has "+plural.Of(o.Means, "seat"))
-	add(!pickup || m.supporting > 0, fmt.Sprintf("%d of %s filled", m.supporting, plural.Of(m.places, "place")))
+	add(!pickup || m.supporting > 0, fmt.Sprintf("Helping %d now (limit %d)", m.supporting, m.places))
 	add(m.acceptedLast, "Accepted their last request")
 	add(m.asks > 0, "Received "+plural.Of(m.asks, "request")+" in the last 14 days")
 	return c

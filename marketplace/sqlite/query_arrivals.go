@@ -275,7 +275,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	d.Languages = f.arrival.Facts.Unsealed(fields).Languages
 	p := marketplace.PersonalOf(fields)
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Terminal, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Terminal, p.Note
-	d.Arranged = f.arrival.Arranged
+	d.Arranged, d.Erased = f.arrival.Arranged, f.arrival.Erased
 	var with where
 	with.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?)", d.Arrival)
 	if d.Bookings, err = a.bookingsWhere(ctx, with); err != nil {

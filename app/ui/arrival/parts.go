@@ -52,7 +52,9 @@ func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	for _, f := range facts {
 		parts = append(parts, labelled(f[0], f[1]))
 	}
-	if d.Name == "" || d.Name == d.Alias {
+	if unnamed := d.Name == "" || d.Name == d.Alias; unnamed && d.Erased {
+		parts = append(parts, xwidget.NewText(xwidget.Caption, "This person’s details have been erased."))
+	} else if unnamed {
 		parts = append(parts, xwidget.NewText(xwidget.Caption, "You cannot see this person’s details. "+
 			"They are only available to the leads at "+s.desk.Reference().OrganisationName(d.Org)+", or they have been erased."))
 	}

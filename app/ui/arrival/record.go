@@ -78,7 +78,7 @@ func (s *screen) chooseDuplicate() {
 func (s *screen) askToJoin(others []xwidget.Option) {
 	choice := xwidget.NewSelect("Select a record", others, nil)
 	field := xwidget.NewField("Which record is for the same person?", "", choice)
-	about := xwidget.NewText(xwidget.Body, "Settle will keep the record that has a bed booked. "+
+	about := xwidget.NewText(xwidget.Body, "Settle will keep one record. If either has a bed booked, that one is kept. "+
 		"The other record will be closed, and its details, volunteers and steps will be moved to the kept record. "+
 		"If a detail such as the landing date is different, Settle will take it from the most recently updated record. "+
 		"You cannot undo this.")

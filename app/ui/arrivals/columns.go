@@ -45,7 +45,7 @@ func (s *screen) columns() []column {
 		{gridColumn{Title: "Nights", Width: 52, HideBelow: 960, Right: true, Text: nights}, nil},
 		{gridColumn{Title: "Bed", Width: 148, Sort: "bed", Cell: s.bed}, []filter{
 			{key: "nobed", position: 4, label: "Without a bed", icon: look.IconBed, apply: func(q *query, _ string) { q.WithoutBed = true }},
-			{key: "closed", position: 6, label: "Include closed", icon: look.IconCheck, widens: true, apply: func(q *query, _ string) { q.Closed = true }},
+			{key: "closed", position: 6, label: "Include closed", icon: look.IconEye, widens: true, apply: func(q *query, _ string) { q.Closed = true }},
 		}},
 		{gridColumn{Title: "Volunteers", Width: 128, HideBelow: 720, Cell: welcome}, nil},
 	}

@@ -103,7 +103,7 @@ func (s *screen) accept(r *row) {
 func (s *screen) decline(r *row) {
 	s.desk.Ask(ui.Question{
 		Title: "Record that " + r.Who() + " has declined?", Body: r.Summary() + " You cannot undo this.",
-		Verb: "Decline", Keep: "Go back", Destructive: true,
+		Verb: "Record as declined", Keep: "Go back", Destructive: true,
 	}, func() { s.desk.Act(r.Answer(false), "", s.finish(r, "Declined")) })
 }
 

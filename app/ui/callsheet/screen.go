@@ -85,8 +85,11 @@ func (s *screen) load() {
 func (s *screen) update() {
 	sheet := notice.CallSheet(s.all)
 	calls := notice.CountCalls(sheet)
-	s.header.SetTitle("Call sheet", fmt.Sprintf("%s to make. %s waiting for an answer.",
-		plural.Of(calls, "phone call"), plural.Count(len(sheet)-calls, "other request is", "other requests are")))
+	counts := plural.Of(calls, "phone call") + " to make."
+	if others := len(sheet) - calls; others > 0 {
+		counts += " " + plural.Count(others, "other request is", "other requests are") + " waiting for an answer."
+	}
+	s.header.SetTitle("Call sheet", counts)
 	for _, n := range slices.Backward(s.all) {
 		if s.withTold.Checked && n.Current {
 			sheet = append(sheet, n)

@@ -141,7 +141,7 @@ func (o onDialog) Content() fyne.CanvasObject {
 func TestTheCapInForceStandsWithTheFiguresBehindIt(t *testing.T) {
 	d, _ := open(t, market(t))
 	page := d.Window().Content()
-	uitest.Wants(t, page, "90% of each area’s average rent since 1 November 2026. A new cap starts on 1 April 2027.", "hosts must lower the rent", "probably too low",
+	uitest.Wants(t, page, "90% of each area’s average rent since 1 November 2026. A new cap starts on 1 April 2027.", "the rent must be lowered", "probably too low",
 		"Set by Siân Rees on 1 November 2026.", "Upcoming", "Current")
 	grid := in[*xwidget.Grid](t, page)
 	found := false
@@ -269,7 +269,7 @@ func TestTheFirstCapBeginsFromThePublishedAverages(t *testing.T) {
 	d, _ := open(t, &fake{})
 	uitest.Press(t, d, "Set the cap")
 	form := d.Dialogs[0].Content
-	uitest.Wants(t, form, "Settle has checked 0 live rooms. No rooms would be over this cap.")
+	uitest.Wants(t, form, "There are no live rooms to check against this cap.")
 	reviewAndSave(d)
 	c := d.Done[0].(*rents.Proposal).Cap
 	want := policy(t, 1, 90, founded)

@@ -78,6 +78,9 @@ func changesOf(p *rents.Proposal) fyne.CanvasObject {
 // overCapText says how many rooms a cap would leave above it, and in which areas.
 func overCapText(p marketplace.CapPreview) string {
 	all := xwidget.CountOf(p.Live, "live room", "live rooms")
+	if p.Live == 0 {
+		return "There are no live rooms to check against this cap."
+	}
 	if p.Over == 0 {
 		return fmt.Sprintf("Settle has checked %s. No rooms would be over this cap.", all)
 	}

@@ -194,7 +194,7 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 	lowest, highest := bounds(p, local)
 	tone, note := look.Success, "all rents are within the cap"
 	if p.Over > 0 {
-		tone, note = look.Danger, "hosts must lower the rent"
+		tone, note = look.Danger, "the rent must be lowered"
 	} else if slices.ContainsFunc(s.mismatches, func(m region.Mismatch) bool { return m.OverCap > 0 }) {
 		tone, note = look.Warning, "check the Postcodes tab"
 	}

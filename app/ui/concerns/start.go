@@ -112,7 +112,7 @@ func (s *screen) editDetails(person marketplace.ID) {
 		}
 		ui.ActForm{
 			Title: "Guardian’s details", Body: "All staff can see these details. They also appear in arrival packs.",
-			Verb: "Save details", Fields: fields, Command: func() marketplace.Command {
+			Toast: "The guardian’s details have been saved.", Verb: "Save details", Fields: fields, Command: func() marketplace.Command {
 				d.Phone, d.Hours, d.Deputy, d.ReadsHere = phone.Text(), hours.Text(), deputy.Checked, reads.Checked
 				return d
 			},

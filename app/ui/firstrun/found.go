@@ -111,7 +111,7 @@ func needed(value, sentence string) string {
 // founded shows the recovery file and offers to move it off this computer.
 func (p *page) founded(file string) {
 	const heading, apart = "Your system is ready", "Keep the file somewhere safe, away from this computer. " +
-		"You will need it if this computer is lost. Anyone who has the file can unlock your data."
+		"You will need it if this computer is lost. Anyone who has the file, and its passphrase if you set one, can unlock your data."
 	problem := xwidget.VBox(0)
 	p.showNotice(heading, "The recovery file has been saved as "+file+". Move it to a USB stick or print it now. "+apart, problem,
 		ui.KeepApart(p.window, p.work, file, func(moved string, err error) {

@@ -25,7 +25,7 @@ type Invitation struct {
 
 // name returns what to call the system.
 func (i Invitation) name() string {
-	return cmp.Or(i.System, "the system that invited you")
+	return cmp.Or(i.System, "your colleagues’ system")
 }
 
 // join asks for the invitation.
@@ -93,7 +93,10 @@ func (p *page) open(get func(context.Context) (Invitation, error), wrong func(pr
 
 // invited shows the invitation and joins.
 func (p *page) invited(i Invitation) {
-	rows := []fyne.CanvasObject{fact("System", i.name())}
+	var rows []fyne.CanvasObject
+	if i.System != "" {
+		rows = append(rows, fact("System", i.System))
+	}
 	if i.Person != "" {
 		rows = append(rows, fact("Your name", i.Person))
 	}

@@ -28,7 +28,7 @@ func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
 	ranking, _ := match.Rank(o.lead.View(), need)
 	best := ranking.Candidates
 	o.open(ui.FindVolunteer(need))
-	o.wants("Find a volunteer for Anu", "5. "+best[4].Name, "0 of 1 place filled")
+	o.wants("Find a volunteer for Anu", "5. "+best[4].Name, "Helping 0 now (limit 1)")
 	o.press("Show more volunteers (5)", "Add", "Add", "Add", "Add", "Move "+best[1].Name+" up", "Remove "+best[2].Name+" from the list")
 	enter(o.Page(), "Note", "Works nights")
 	o.lead.Ask(best[3].Offer, o.arrival("Ben", "LHR"))

@@ -19,7 +19,7 @@ var roles = []role{
 	{marketplace.RoleLead, "Recruitment lead", "books beds for colleagues joining their organisation from overseas"},
 	{marketplace.RoleCoordinator, "Coordinator", "is responsible for the whole system and sets the rent cap"},
 	{marketplace.RoleRegistrar, "Registrar", "manages access to Settle by adding people and changing roles"},
-	{marketplace.RoleGuardian, "Guardian", "is named in arrival packs as someone to raise concerns with"},
+	{marketplace.RoleGuardian, "Guardian", "is a Freedom to Speak Up guardian, who reads and answers concerns"},
 }
 
 // rolesText is roles in everyday form: "Host, recruitment lead".

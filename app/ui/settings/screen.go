@@ -112,7 +112,8 @@ func (s *screen) warn(file string) {
 	if file != "" {
 		s.warning.Add(xwidget.NewBanner(xwidget.BannerWarning, "The recovery file is still on this computer",
 			"Move "+file+" to a USB stick or print it, and keep it away from this computer. "+
-				"You will need the file if this computer is lost. Anyone who has the file can unlock your data.",
+				"You will need the file if this computer is lost. Anyone who has the file, and its passphrase if you set one, "+
+				"can unlock your data.",
 			ui.KeepApart(s.desk.Window(), s.desk.Work(), file, func(moved string, err error) {
 				if err != nil {
 					s.desk.Fail(err)

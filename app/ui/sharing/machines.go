@@ -60,7 +60,7 @@ func (s *screen) list(all []Machine) fyne.CanvasObject {
 		return xwidget.VBox(look.Space8,
 			xwidget.NewText(xwidget.Strong, "No other computers have connected yet"),
 			xwidget.NewText(xwidget.Muted, "Your Settle registrar (who manages access) invites people from the People "+
-				"page. When someone joins, their computer appears here. "+
+				"page. Only computers that connect over a network appear here. "+
 				"You can also add another computer’s address, or use a transfer file on a USB stick."))
 	}
 	rows := make([]fyne.CanvasObject, 0, len(all))

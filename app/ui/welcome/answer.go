@@ -37,7 +37,7 @@ func (s *screen) accept(g group) {
 func (s *screen) acceptEach(g group, next int, phone string, saved func(), refused func(error)) {
 	if next == len(g) {
 		saved()
-		s.desk.Toast("Thank you. Your answer has been saved.", nil)
+		s.desk.Toast("Thank you. The request has been accepted.", nil)
 		s.load()
 		return
 	}

@@ -28,7 +28,9 @@ func (n network) State(ctx context.Context) (sharing.State, error) {
 	c.watched = time.Now()
 	s := sharing.State{Connection: c.how, Problem: cmp.Or(status.Problem, status.Proxy), Elsewhere: status.Elsewhere, Listens: reachable(status), PortTaken: status.PortTaken, TroubleAt: status.TroubleAt}
 	c.mu.Unlock()
-	s.Digits = n.a.store.Device().String()[:4]
+	if device := n.a.store.Device(); device != (marketplace.DeviceID{}) { // a read-only folder has none
+		s.Digits = device.String()[:4]
+	}
 	var err error
 	if s.Sharing, err = c.sharing(ctx, status); err != nil {
 		return s, err

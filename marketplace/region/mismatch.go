@@ -66,14 +66,18 @@ func Mismatches(ref *assets.Reference, policy *marketplace.Cap, rooms []Room, co
 
 // Reason says why the rooms need a check.
 func (m Mismatch) Reason() string {
+	rooms := "This room is"
+	if len(m.Rooms) > 1 {
+		rooms = "These rooms are"
+	}
 	switch {
 	case m.Expected.Area == "":
-		return fmt.Sprintf("This room is listed in the %s rental area, but Settle cannot find the rental area for %s.", m.Area, m.Outcode)
+		return rooms + fmt.Sprintf(" listed in the %s rental area, but Settle cannot find the rental area for %s.", m.Area, m.Outcode)
 	case m.Expected.Second == m.Area:
-		return fmt.Sprintf("This room is listed in the %s rental area. This may be correct, but most of %s is in the %s "+
+		return rooms + fmt.Sprintf(" listed in the %s rental area. This may be correct, but most of %s is in the %s "+
 			"rental area.", m.Area, m.Outcode, m.Expected.Area)
 	}
-	return fmt.Sprintf("This room is listed in the %s rental area, but %s is in the %s rental area.", m.Area, m.Outcode, m.Expected.Area)
+	return rooms + fmt.Sprintf(" listed in the %s rental area, but %s is in the %s rental area.", m.Area, m.Outcode, m.Expected.Area)
 }
 
 func (r Room) confirmation() *marketplace.AreaConfirmed {

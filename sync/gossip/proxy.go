@@ -26,9 +26,10 @@ func (e proxyError) Error() string { return string(e) }
 // What can go wrong with a proxy, each with what to do.
 const (
 	errProxyAddress proxyError = "The proxy address in HTTPS_PROXY is not valid. Enter it as http://name:port."
-	errProxyDown    proxyError = "Settle cannot reach the proxy in HTTPS_PROXY. Check its name and port, and your network connection."
-	errProxyAnswer  proxyError = "The address in HTTPS_PROXY did not respond as a proxy. Check the name and port."
-	errProxyLogin   proxyError = "The proxy in HTTPS_PROXY needs a username and password. " +
+	errProxyDown    proxyError = "Settle cannot reach the proxy in HTTPS_PROXY. Check your network connection, " +
+		"or ask your IT team to check that setting."
+	errProxyAnswer proxyError = "The address in HTTPS_PROXY did not respond as a proxy. Check the name and port."
+	errProxyLogin  proxyError = "The proxy in HTTPS_PROXY needs a username and password. " +
 		"Ask your IT team to let this computer connect without them."
 	errProxyWindows proxyError = "The proxy in HTTPS_PROXY needs a Windows login (NTLM or Kerberos), which Settle does not " +
 		"support. Ask your IT team to let this computer connect without one."

@@ -38,6 +38,7 @@ func (s *screen) rowOf(r *row) fyne.CanvasObject {
 	}
 	about, tag := r.about(now), standing.NoticeTag(&r.Notice, now)
 	if !r.open {
+		about = "For " + cmp.Or(r.Guest, "a new colleague") + "."
 		tag = xwidget.NewTag(look.Success, cmp.Or(r.outcome, "No answer needed now"))
 	}
 	page := ui.ToID(ui.PageBooking, r.ID)

@@ -203,7 +203,8 @@ func TestARestoreThatNeedsThePassphraseAsksAndGoesOn(t *testing.T) {
 	uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "Backup file" }).Control.(*xwidget.TextField).SetText("/b")
 	press(t, w, "Restore")
 	uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == "Passphrase" }).Control.(*xwidget.TextField).SetText("four words that last")
-	press(t, w, "Unlock")
+	uitest.Wants(t, w.Content(), "Restoring the backup")
+	press(t, w, "Unlock and continue")
 	press(t, w, "Open Settle") // it was restored after all
 	if len(b.tried) != 1 || b.opened != 1 {
 		t.Fatalf("tried %q, opened %d", b.tried, b.opened)

@@ -148,7 +148,7 @@ func (p *page) run(title string, report func(sentence string), do func(context.C
 			case err != nil && cancelled:
 				p.start()
 			case errors.Is(err, marketplace.ErrLocked):
-				p.locked(err, func() { p.run(title, report, do) })
+				p.locked(err, title, func() { p.run(title, report, do) })
 			case err != nil:
 				p.failed(err)
 			case sentence != "":

@@ -34,7 +34,7 @@ func (p *page) restore() {
 		xwidget.NewCard(xwidget.VBox(look.Space24,
 			xwidget.VBox(look.Space8, fileField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select backup file", func() { p.pick(file) }))),
 			xwidget.VBox(look.Space8, xwidget.NewField("Recovery file", "You need this file if you are using a new "+
-				"computer or have forgotten your passphrase", recovery),
+				"computer or have forgotten your passphrase. On a new computer, the data is read-only without it.", recovery),
 				xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Select recovery file", func() { p.pick(recovery) }))),
 			xwidget.NewField("Recovery file passphrase", "Leave this blank if you did not set one", pass))),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Restore", submit), xwidget.NewButton(xwidget.Secondary, "Back", p.start)))))

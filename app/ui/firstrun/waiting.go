@@ -77,7 +77,7 @@ func (w *Waiting) build() {
 			xwidget.NewText(xwidget.Body, "Ask your registrar for a transfer file, which lets you get the records without "+
 				"a network. Import the file or drag it onto this window. "+
 				"Your registrar may need a transfer file from you first. "+
-				"If you are sent a new invitation, you can import it in the same way."),
+				"If you are sent a new invitation, select “Stop joining” below and start again."),
 			w.result,
 			xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", w.choose),
 				xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", w.save)),

@@ -126,6 +126,9 @@ func greeting(now time.Time, name string) string {
 	case h >= 12 && h < 18:
 		hello = "Good afternoon"
 	}
+	if name == "" {
+		return hello
+	}
 	return hello + ", " + firstName(name)
 }
 

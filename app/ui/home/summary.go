@@ -16,6 +16,11 @@ import (
 func (s *screen) summary(d pageData) fyne.CanvasObject {
 	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date())
 	var cards []fyne.CanvasObject
+	if s.desk.Me().Person.IsZero() {
+		cards = append(cards, xwidget.NewBanner(xwidget.BannerWarning, "You cannot make changes on this computer",
+			"This can happen after restoring a backup without the recovery file. Ask your Settle registrar (who manages access) "+
+				"for a new invitation."))
+	}
 	add := func(title string, rows []fyne.CanvasObject) {
 		if len(rows) > 0 {
 			cards = append(cards, xwidget.NewTitledCard(title, xwidget.Ruled(rows...)))

@@ -103,3 +103,12 @@ func TestAVolunteerIsLedToTheirOwnPage(t *testing.T) {
 		expect.Equal(t, desk.Routes, []ui.Route{ui.To(ui.PageWelcome).Set("view", "mine")})
 	}
 }
+
+func TestAReadOnlyComputerSaysSo(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	uitest.Lacks(t, desk.Page(), "You cannot make changes")
+	desk.Person = marketplace.Me{}
+	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	uitest.Wants(t, desk.Page(), "You cannot make changes")
+}

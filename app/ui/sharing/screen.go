@@ -93,6 +93,7 @@ func (s *screen) load() {
 		s.share.SetContent(now.waits())
 		s.digits.SetContent("This computer’s ID starts with " + now.Digits + ". Your Settle registrar (who manages access) may " +
 			"ask you for this.")
+		s.digits.Hidden = now.Digits == ""
 		s.showTroubles()
 		s.showMachines()
 		s.showConnection(first)
@@ -102,7 +103,9 @@ func (s *screen) load() {
 // waits describes pending changes in both directions.
 func (s State) waits() string {
 	switch {
-	case s.Apart, s.Alone && s.Waits >= 0 && len(s.Machines) == 0:
+	case s.Apart:
+		return "Everything is saved on this computer. Settle is not connecting to other computers."
+	case s.Alone && s.Waits >= 0 && len(s.Machines) == 0:
 		return "Everything is saved on this computer. Nobody else has joined yet, so there is nothing to share."
 	case s.Removed && s.Waits > 0:
 		return xwidget.CountOf(s.Waits, "change was", "changes were") + " not shared. Other computers no longer accept changes from this one. " +

@@ -35,7 +35,7 @@ const (
 	msgLocked = "Nothing was saved, because another Settle window or a settlectl command is using the data. " +
 		"Wait for it to finish or close it, then try again."
 	msgDamaged = "The data file is damaged, so Settle cannot save to it. " +
-		"Restore your latest backup with settlectl restore. The damaged file will be kept."
+		"Restore your latest backup, in Settle or with settlectl restore. The damaged file will be kept."
 	msgDisk = "Settle could not read or write to the disk, so nothing was saved. " +
 		"Check the disk, make a backup somewhere else and try again."
 )

@@ -57,12 +57,14 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		case g.Kind != GapBed || overlapsAny(j.asked, g.Nights):
 		case g.Cause == CauseMoved || g.Cause == CauseNotCome || g.Cause == CauseStaying: // another room is not the answer
 			return Provided{ProvisionToCheck, "Check", g.Words()}
+		case g.Cause == CauseLeft || g.Cause == CauseLapsed || g.Cause == CauseConflict: // their words would repeat the tag
+			return Provided{ProvisionMissing, "No bed", g.Nights.From.Time().Format("From 2 Jan")}
 		case g.Cause != CauseNone:
 			return Provided{ProvisionMissing, "No bed", g.Words()}
 		case g.All:
 			return Provided{ProvisionMissing, "No bed", ""}
 		default:
-			return Provided{ProvisionMissing, "Part booked", g.Words()}
+			return Provided{ProvisionMissing, "Part booked", g.Label()} // the words are too long for the grid
 		}
 	}
 	other := slices.IndexFunc(gaps, func(g Gap) bool { return g.Kind != GapBed })

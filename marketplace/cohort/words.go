@@ -60,10 +60,11 @@ func (p *Proposal) Summary() string {
 	if split > 0 {
 		s += fmt.Sprintf(" (including %d who would change rooms during their stay)", split)
 	}
-	s += fmt.Sprintf(", %d without a bed", without)
-	if some := p.partlyPlaced(); some > 0 {
-		s += fmt.Sprintf(" (including %d with a bed for part of their stay)", some)
+	some := p.partlyPlaced()
+	if some > 0 {
+		s += fmt.Sprintf(", %d with a bed for only part of their stay", some)
 	}
+	s += fmt.Sprintf(", %d without a bed", without-some)
 	s += "."
 	var stays, known, km, rent float64
 	for _, l := range p.Lines {

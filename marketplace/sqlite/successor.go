@@ -117,7 +117,7 @@ func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof,
 	}
 	if r.Recovery == "" {
 		return nil, "The backup has been restored as read-only. To make changes, ask your Settle registrar (who manages " +
-			"access) to invite you, or run settlectl restore with the --recovery option.", nil
+			"access) to invite you, or restore again with the recovery file (settlectl restore --recovery).", nil
 	}
 	rec, err := identity.ReadRecovery(r.Recovery, r.Passphrase)
 	if err != nil {

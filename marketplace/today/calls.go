@@ -192,6 +192,8 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 	case b.Lapses().IsZero():
 		return host + " has accepted. Settle will check that the nights are still available when the computer that manages " +
 			"the room next connects."
+	case s.TurnEnd(b.RequestedAt) <= b.RequestedAt: // the bed is needed too soon to wait
+		return host + " has not answered yet."
 	}
 	return fmt.Sprintf("%s has until %s to answer.", host, s.TurnEnd(b.RequestedAt))
 }

@@ -220,7 +220,7 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 	case g.Cause == marketplace.CauseMoved:
 		what = fmt.Sprintf("The booking for %s starts on %s, which does not match their arrival date.", name, from.Long())
 	default:
-		what = fmt.Sprintf("%s had a booking from %s and now needs another bed.", name, from.Long())
+		what = fmt.Sprintf("%s now needs another bed. Their booking was for %s.", name, r.BookingRow(g.About).Dates)
 	}
 	who := fmt.Sprintf("The recruitment leads at %s will see a reminder to deal with this.", r.OrgName(org))
 	if r.responsibleFor(org) {

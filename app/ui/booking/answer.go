@@ -109,7 +109,7 @@ func reasonOptions(reasons []marketplace.Reason) []xwidget.Option {
 func reasonIn(choose *xwidget.Select, f *xwidget.Field) (marketplace.Reason, bool) {
 	r, err := marketplace.ParseReason(choose.Value())
 	if err != nil {
-		f.SetError("Select the reason that fits best. You can give more detail in a message.")
+		f.SetError("Select the reason that fits best.")
 		return 0, false
 	}
 	return r, true

@@ -72,6 +72,8 @@ func (s *screen) addressCard() fyne.CanvasObject {
 		parts.Add(xwidget.Row(0, b))
 	case confirmed && s.isHost() && !s.b.room.Facts.Lacks().Address:
 		parts.Add(paragraph("Your address is not saved on this computer. Go to the Home page to enter it again."))
+	case confirmed && !s.b.State.Open():
+		parts.Add(xwidget.NewText(xwidget.Muted, "There is no address to show for this booking."))
 	case confirmed: // missingAddress explains
 	case !s.b.State.Open():
 		parts.Add(xwidget.NewText(xwidget.Muted, "The address was not shared, because the booking was not confirmed."))

@@ -3,6 +3,7 @@ package booking
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -64,6 +65,9 @@ func (s *screen) arrived() {
 func (s *screen) left() {
 	suggested := cmp.Or(s.b.LeftOn, min(s.today(), s.b.Dates.To))
 	choose, why := reasonField("Why did they leave early?", "", leaveReasons)
+	if !s.b.LeftOn.IsZero() && slices.Contains(leaveReasons, s.b.Fold.Reason) {
+		choose.SetValue(s.b.Fold.Reason.String())
+	}
 	d, on := s.dayField("When did they leave?", "Enter the date they left. The night before this date counts as their last night.", s.b.ArrivedOn, s.today(), suggested)
 	early := func(t time.Time) bool { day := ui.DateOf(t); return !day.IsZero() && day < s.b.Dates.To }
 	why.Hidden = !early(suggested.Time())

@@ -22,7 +22,7 @@ func (s *screen) stay() fyne.CanvasObject {
 		case actual.IsZero():
 			return figure(planned, booked.Short(), booked.Time().Format("Monday"))
 		case actual != booked:
-			return figure(past, actual.Short(), "booked for "+booked.Short())
+			return figure(past, actual.Short(), "planned: "+booked.Short())
 		}
 		return figure(past, actual.Short(), actual.Time().Format("Monday"))
 	}

@@ -259,7 +259,7 @@ func (s *screen) askHosts() {
 		"They will be listed on the call sheet. If a host declines or does not answer in time, Settle will request the " +
 		"next reserve room. Nothing is booked until you confirm."
 	if _, _, without := p.Counts(); without > 0 {
-		body += fmt.Sprintf(" %s still without a bed.", xwidget.CountOf(without, "person is", "people are"))
+		body += fmt.Sprintf(" %s still without a bed for some or all of their stay.", xwidget.CountOf(without, "person is", "people are"))
 	}
 	s.desk.Ask(ui.Question{Title: s.ask.Text + "?", Body: body, Verb: "Send requests", Keep: "Not yet"}, func() {
 		var tally cohort.Tally

@@ -65,7 +65,7 @@ func (c *checkStep) verdict(a *answers) fyne.CanvasObject {
 		lacks = append(lacks, missingValue{stepHome, "outcode", "A postcode in England"})
 	}
 	if len(lacks) == 0 {
-		return xwidget.NewBanner(xwidget.BannerSuccess, "", "The listing is complete. Check your answers.")
+		return xwidget.NewBanner(xwidget.BannerSuccess, "", "The listing has everything it needs to go live. Check your answers.")
 	}
 	list := xwidget.VBox(look.Space4)
 	for _, l := range lacks {

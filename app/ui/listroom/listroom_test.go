@@ -205,7 +205,7 @@ func TestAHostListsARoomStepByStepAndTheMarketplaceTakesIt(t *testing.T) {
 	uitest.Wants(t, d.Page(), "1 photo added (maximum 8)")
 	write(t, d, "Caption for photo 1", "The desk ")
 	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "Automatic acceptance is on. Requests are accepted automatically for guests from the host’s organisation, for stays of up to 28 nights.", "The listing is complete.", "£117.71 a week, or £16.82 a night")
+	uitest.Wants(t, d.Page(), "Automatic acceptance is on. Requests are accepted automatically for guests from the host’s organisation, for stays of up to 28 nights.", "The listing has everything it needs to go live.", "£117.71 a week, or £16.82 a night")
 	uitest.Press(t, d, "Publish listing")
 
 	if len(d.Routes) != 1 || d.Routes[0].Page != ui.PageMyRooms || len(f.stored) != 1 {

@@ -58,7 +58,7 @@ func TestReplacingALaterDefaultNeedsConfirming(t *testing.T) {
 	expect.Len(t, d.Done, 0)
 	uitest.Wants(t, d.Dialogs[0].Content, "1 April 2027")
 	d.Dialogs[0].Verbs[1].Do()
-	expect.Len(t, d.Done, 1)
+	expect.Equal(t, d.Done[0].(payment.SetDefault).Terms.Payer, m.PayerTrust) // not April's
 }
 
 func TestAMonthIsExported(t *testing.T) {

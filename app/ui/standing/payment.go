@@ -157,7 +157,12 @@ func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 // EditPaymentDefault asks who usually pays at a trust.
 func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	const usualNights = 28
-	terms := payment.LatestDefault(facts).Terms
+	var terms marketplace.PaymentTerms
+	for _, d := range payment.Defaults(facts) { // the date starts as today, so the terms are today's
+		if d.From <= marketplace.DateOf(desk.Now()) {
+			terms = d.Terms
+		}
+	}
 	if terms.Payer == marketplace.PayerUnset {
 		terms = marketplace.PaymentTerms{Payer: marketplace.PayerTrust, Nights: usualNights}
 	}

@@ -117,6 +117,8 @@ func (s *screen) nextStep(g group) string {
 		}
 		if p.AnswerBy < marketplace.InstantOf(now) {
 			answer = "Other volunteers may also have been asked."
+		} else {
+			answer += " After that, other volunteers may be asked too."
 		}
 		return answer + " You can still answer until " + standing.By(now, p.Deadline) + ", unless someone else accepts first."
 	case p.State == marketplace.PairingDeclined && p.Reason != marketplace.ReasonOther:

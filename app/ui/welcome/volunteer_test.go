@@ -57,7 +57,7 @@ func TestWhatAPairingShows(t *testing.T) {
 		row          m.PairingRow
 		wants, lacks string
 	}{
-		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30. You can still answer until Thursday", "Stop helping"},
+		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30. After that, other volunteers may be asked too. You can still answer until Thursday", "Stop helping"},
 		{m.PairingRow{AnswerBy: at(20, 9), Deadline: at(26, 9)}, "Other volunteers may also have been asked", "Answer by"},
 		{m.PairingRow{Consented: true}, "has been accepted but is not confirmed yet", "Decline"},
 		{m.PairingRow{Kind: m.OfferPickup, At: at(29, 6), Lands: at(30, 6)}, "now lands on 30 November", "Going to"},

@@ -154,7 +154,7 @@ func setAside(rows []marketplace.AuditRow) string {
 
 func (s *screen) where() fyne.CanvasObject {
 	return xwidget.NewTitledCard("Your data", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Everything is kept in "+s.machine.Folder()+"."), s.sizeText,
+		xwidget.NewText(xwidget.Body, "Settle stores all its data in "+s.machine.Folder()+"."), s.sizeText,
 		xwidget.NewText(xwidget.Muted, "A backup is one file that contains everything except this computer’s keys. "+
 			"Save a backup each week to a USB stick or a drive that your trust backs up. "+
 			"To restore a backup, start Settle with an empty data folder and select “Restore a backup”.")))

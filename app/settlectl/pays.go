@@ -76,7 +76,8 @@ func (c *paysCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		terms, given, err := c.apply(payment.LatestDefault(facts).Terms, c.Payer, 0)
+		from := cmp.Or(c.From, marketplace.DateOf(e.time()))
+		terms, given, err := c.apply(payment.DefaultOn(facts, from).Terms, c.Payer, 0)
 		if err != nil {
 			return err
 		}
@@ -84,7 +85,7 @@ func (c *paysCmd) Run(e *env) error {
 			if _, err = e.do(s, payment.SetDefault{Org: org, From: c.From, Terms: terms}); err != nil {
 				return err
 			}
-			for _, date := range payment.Replaced(facts, cmp.Or(c.From, marketplace.DateOf(e.time()))) {
+			for _, date := range payment.Replaced(facts, from) {
 				e.say("This replaces the default from %s. If you still need that default, enter it again.", date.Long())
 			}
 			if facts, err = s.PaymentFacts(e.ctx, org); err != nil {

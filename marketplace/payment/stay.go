@@ -123,6 +123,11 @@ func Replaced(facts marketplace.PaymentFacts, from marketplace.Date) (dates []ma
 	return dates
 }
 
+// DefaultOn returns the default for somebody whose first night is this one, or zero.
+func DefaultOn(facts marketplace.PaymentFacts, night marketplace.Date) marketplace.PaymentDefaultSet {
+	return defaultOn(facts.Entries, night)
+}
+
 // LatestDefault returns the default that was set last, or zero.
 func LatestDefault(facts marketplace.PaymentFacts) marketplace.PaymentDefaultSet {
 	return defaultOn(facts.Entries, marketplace.MaxDate)

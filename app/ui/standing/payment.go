@@ -157,12 +157,7 @@ func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 // EditPaymentDefault asks who usually pays at a trust.
 func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	const usualNights = 28
-	var terms marketplace.PaymentTerms
-	for _, d := range payment.Defaults(facts) { // the date starts as today, so the terms are today's
-		if d.From <= marketplace.DateOf(desk.Now()) {
-			terms = d.Terms
-		}
-	}
+	terms := payment.DefaultOn(facts, marketplace.DateOf(desk.Now())).Terms
 	if terms.Payer == marketplace.PayerUnset {
 		terms = marketplace.PaymentTerms{Payer: marketplace.PayerTrust, Nights: usualNights}
 	}

@@ -34,7 +34,7 @@ func (d *dialler) dial(ctx context.Context, address, protocol string, want oplog
 	defer cancel()
 	d.counters.dials.Add(1)
 	raw, err := d.network.Dial(ctx, address)
-	if fault, ok := errors.AsType[proxyError](err); ok || err == nil {
+	if fault, ok := errors.AsType[proxyError](err); ok || err == nil || errors.Is(err, errBeyondProxy) {
 		d.proxy.Store(fault)
 	}
 	if err != nil {

@@ -35,6 +35,9 @@ const (
 		"support. Ask your IT team to let this computer connect without one."
 )
 
+// errBeyondProxy means that the proxy works, but the other computer did not answer it.
+var errBeyondProxy = errors.New("the proxy could not reach the address")
+
 // dialProxy asks the proxy to connect to address (RFC 9110 §9.3.6, CONNECT) and
 // returns the connection through it. The proxy sees the address and the size of
 // what passes, no more: TLS runs inside, end to end.
@@ -118,7 +121,7 @@ func readConnectAnswer(r io.Reader) error {
 	case answer.StatusCode == http.StatusProxyAuthRequired:
 		return loginWanted(answer.Header.Values("Proxy-Authenticate"))
 	case answer.StatusCode >= http.StatusInternalServerError:
-		return fmt.Errorf("the proxy could not reach the address (status %d)", answer.StatusCode)
+		return fmt.Errorf("%w (status %d)", errBeyondProxy, answer.StatusCode)
 	case answer.StatusCode < 200 || answer.StatusCode > 299:
 		return proxyError(fmt.Sprintf("The proxy in HTTPS_PROXY refused the connection (status %d). "+
 			"Ask your IT team to allow the other computer’s address and port.", answer.StatusCode))

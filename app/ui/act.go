@@ -60,7 +60,7 @@ func withBroken(said string, broke []marketplace.BrokenPlan) string {
 	}
 	said += broke[0].Sentence
 	if more := len(broke) - 1; more > 0 {
-		said += fmt.Sprintf(" You also need to check %s.", xwidget.CountOf(more, "other arrangement", "other arrangements"))
+		said += fmt.Sprintf(" This also affects %s.", xwidget.CountOf(more, "other arrangement", "other arrangements"))
 	}
 	return said
 }

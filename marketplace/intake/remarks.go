@@ -81,7 +81,6 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 	for i, heading := range t.Header {
 		switch {
 		case slices.ContainsFunc(readings, func(r *Reading) bool { return r.Columns[i].Field != "" }):
-		case heading == ReasonColumn: // Settle adds it to rejected rows
 		case statusRoleOf(heading, "", readings[0].Mapping.has(landingDate)) >= rowStatus:
 			unread = append(unread, t.columnName(i)+" (only used to check whether a row has been withdrawn)")
 		default:

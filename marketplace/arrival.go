@@ -8,118 +8,9 @@ import (
 	"strings"
 )
 
-// Arrival is the fold of an arrival's entries.
-type Arrival struct {
-	ID     ID
-	Facts  ArrivalFacts
-	Closed bool
-	Reason Reason
-	Last   Ref         // the entry whose private part holds alias and names
-	Apart  []HeldField // fields held by other entries after concurrent edits; see Opened
-	By     ID          // the person who recorded it
-
-	LandsSince   Instant // when the time of the landing was last changed
-	AirportSince Instant // and the airport
-
-	Arranged  []Arrangement
-	Calls     []Call
-	HelpCalls []Call // for volunteers
-	Resident  bool   // already lives here: see [ColleagueRecorded]
-
-	JoinedTo ID   // the record that stays, if this one is a duplicate; see [SamePerson]
-	Erased   bool // at the person's request; see [ArrivalErased]
-
-	absorbed []ID  // duplicates that were joined to this record
-	erasedIn []Ref // the entries that say so
-	changes  int   // in effect
-	journey  journeyLog
-	orgSince Instant // when it went to another organisation
-
-	Replaced []Replaced // changes that a concurrent edit overwrote, the newest last
-	Heads    []Ref      // see [Merged]
-}
-
-// ArrivalFacts describes a colleague who comes from overseas. Names, contacts and flight number are sealed to the
-// organisation's leads; the alias is plain text. Route, needs and languages are sealed too, so entries and folds lack
-// them: see [ArrivalFacts.Unsealed].
-type ArrivalFacts struct {
-	Org       string   `cbor:"1,keyasint"`
-	Site      string   `cbor:"2,keyasint,omitempty"`
-	Group     string   `cbor:"3,keyasint"` // staff group code
-	Route     Route    `cbor:"4,keyasint,omitzero"`
-	At        Instant  `cbor:"5,keyasint"`
-	Airport   string   `cbor:"6,keyasint,omitempty"` // IATA code
-	Nights    int      `cbor:"7,keyasint,omitzero"`
-	Needs     Needs    `cbor:"8,keyasint,omitzero"`
-	Budget    Pence    `cbor:"9,keyasint,omitzero"` // per week; zero if not given
-	Languages []string `cbor:"10,keyasint,omitempty"`
-	Import    [16]byte `cbor:"11,keyasint,omitzero"`
-}
-
-// ArrivalRecorded creates an arrival.
-type ArrivalRecorded struct {
-	Facts ArrivalFacts `cbor:"1,keyasint"`
-}
-
-// ArrivalChanged replaces what was recorded.
-type ArrivalChanged struct {
-	Facts ArrivalFacts `cbor:"1,keyasint"`
-}
-
-// ArrivalClosed records that the newcomer will not come, or has settled in.
-type ArrivalClosed struct {
-	Reason Reason `cbor:"1,keyasint,omitzero"`
-}
-
-// ArrivalReopened undoes ArrivalClosed.
-type ArrivalReopened struct{}
-
-func (ArrivalRecorded) Kind() string { return "arrival.recorded" }
-func (ArrivalChanged) Kind() string  { return "arrival.changed" }
-func (ArrivalClosed) Kind() string   { return "arrival.closed" }
-func (ArrivalReopened) Kind() string { return "arrival.reopened" }
-
-func (ArrivalRecorded) Version() uint { return 1 }
-func (ArrivalChanged) Version() uint  { return 1 }
-func (ArrivalClosed) Version() uint   { return 1 }
-func (ArrivalReopened) Version() uint { return 1 }
-
 // ArrivalKept is the default number of days for which an arrival's names and contacts are kept. An organisation can
 // change it with [SetRetention]. No law sets it.
 const ArrivalKept = 730
-
-// Personal holds the details of an arrival that only their organisation's leads may read. All fields are optional.
-type Personal struct {
-	Given, Family string
-	Email, Phone  string
-	Flight        string
-	Note          string
-	Reference     string // their id in the organisation's spreadsheet
-	Terminal      string
-}
-
-// personalField ties one text of [Personal] to the sealed field that stores it.
-type personalField struct {
-	field Field
-	name  string // in messages
-	most  int
-	added bool // older versions drop it when they edit; true of every new field
-	text  *string
-}
-
-// texts lists the fields of p. Sealing, reading, merging and importing all use this list.
-func (p *Personal) texts() []personalField {
-	return []personalField{
-		{FieldGivenName, "given name", MaxName, false, &p.Given},
-		{FieldFamilyName, "family name", MaxName, false, &p.Family},
-		{FieldPhone, "telephone number", MaxName, false, &p.Phone},
-		{FieldEmail, "email", MaxName, false, &p.Email},
-		{FieldFlight, "flight", MaxName, false, &p.Flight},
-		{FieldTerminal, "terminal", MaxName, true, &p.Terminal},
-		{FieldNote, "note", MaxProse, false, &p.Note},
-		{FieldReference, "reference", MaxName, false, &p.Reference},
-	}
-}
 
 // PersonalOf reads a [Personal] from opened fields.
 func PersonalOf(fields map[Field]string) Personal {
@@ -172,16 +63,6 @@ func (f *ArrivalFacts) Alias() string {
 func (f *ArrivalFacts) keptUntil(sys *System) Date {
 	return min(f.At.Date()+Date(f.Nights+sys.Retention(f.Org)), MaxDate)
 }
-
-// Needs, languages, route and the refugee staff group can reveal faith, health or origin. Commands take them in
-// [ArrivalFacts] and write them as sealed fields. Older versions write them as plain facts, so readers merge both.
-//
-// Everybody can see which fields an edit changed. So all needs are one field, and the group lies within the route's.
-const (
-	FieldNeeds     Field = 50 // the set as a number; in a request, of the whole party
-	FieldLanguages Field = 51 // codes with commas between
-	FieldRoute     Field = 52 // its number, then a space and the staff group where that is sealed
-)
 
 const (
 	groupRefugee = "refugee"

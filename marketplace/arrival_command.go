@@ -269,25 +269,6 @@ func (c CloseArrival) Decide(v View) ([]Draft, error) {
 	return append(drafts, Draft{Subject: a.ID, Fact: &ArrivalClosed{Reason: c.Reason}}), nil
 }
 
-const routeKey = 4
-
-var arrivalShape = recordShape{
-	fields: append(personalFields(false), FieldAlias, FieldNeeds, FieldLanguages, FieldRoute),
-	added:  append(personalFields(true), FieldNeeds, FieldLanguages, FieldRoute),
-	facts: map[uint]string{
-		1: "organisation", 2: "site", 3: "staff group", routeKey: "route", 5: "landing", 6: "airport", 7: "nights", 8: "needs", 9: "budget", 10: "languages",
-	},
-}
-
-func personalFields(onlyAdded bool) (fields []Field) {
-	for _, f := range new(Personal).texts() {
-		if f.added || !onlyAdded {
-			fields = append(fields, f.field)
-		}
-	}
-	return fields
-}
-
 // AliasIn returns the entry whose text holds the alias.
 func (a *Arrival) AliasIn() Ref { return heldIn(a.Last, a.Apart, FieldAlias) }
 

@@ -8,32 +8,6 @@ import (
 	"strings"
 )
 
-// ArrivalErased records that a person's details must not be kept. Every computer then erases what its user may,
-// including anything written later, and imports leave the person out.
-type ArrivalErased struct {
-	Arrival ID `cbor:"1,keyasint"`
-	// Lifts, if set, ends those earlier entries instead: a lead who knew of them has entered the person's name again.
-	Lifts []Ref `cbor:"2,keyasint,omitempty"`
-}
-
-// Kind implements [Fact].
-func (ArrivalErased) Kind() string { return "arrival.erased" }
-
-// Version implements [Fact].
-func (ArrivalErased) Version() uint { return 1 }
-
-// Record implements [Attached].
-func (f *ArrivalErased) Record() ID { return f.Arrival }
-
-func (a *Arrival) takeErasure(e *Entry, fact *ArrivalErased) (Outcome, string) {
-	if len(fact.Lifts) == 0 {
-		a.erasedIn = newest(append(a.erasedIn, e.Ref), maxJoined)
-	}
-	a.erasedIn = slices.DeleteFunc(a.erasedIn, func(r Ref) bool { return slices.Contains(fact.Lifts, r) })
-	a.Erased = len(a.erasedIn) > 0
-	return Applied, ""
-}
-
 // liftErasure lets a person's records hold their details again.
 func liftErasure(v View, id ID) (drafts []Draft, _ error) {
 	records, err := RecordsOf(v, id)
@@ -44,9 +18,6 @@ func liftErasure(v View, id ID) (drafts []Draft, _ error) {
 	}
 	return drafts, err
 }
-
-// fieldNameTraces is sealed in an ArrivalErased. It holds the nameTraces of every name that the record had.
-const fieldNameTraces Field = 53
 
 // nameTraces returns short hashes of a name, with and without its middle words. Each has 24 bits: enough to tell the
 // people of a list apart, while many possible names share it.

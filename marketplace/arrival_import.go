@@ -188,50 +188,6 @@ func (j *ImportedJourney) commands(v View, a *Arrival) (all []Command, err error
 	return all, nil
 }
 
-// JourneyRetracted undoes an import's journey entries: the fold passes over them. It reaches only its author's entries.
-type JourneyRetracted struct {
-	Arrival ID    `cbor:"1,keyasint"`
-	Refs    []Ref `cbor:"2,keyasint"`
-}
-
-// Kind implements [Fact].
-func (JourneyRetracted) Kind() string { return "arrival.retracted" }
-
-// Version implements [Fact].
-func (JourneyRetracted) Version() uint { return 1 }
-
-// Record implements [Attached].
-func (f *JourneyRetracted) Record() ID { return f.Arrival }
-
-// withoutRetracted returns the entries without the retractions in effect and what they name.
-func withoutRetracted(sys *System, entries []*Entry) []*Entry {
-	gone := map[Ref]bool{}
-	for _, e := range entries {
-		f, ok := e.Fact.(*JourneyRetracted)
-		if !ok {
-			continue
-		}
-		if actor, outcome, _ := sys.Author(e); outcome == Applied && actor.Roles.Has(RoleLead|RoleCoordinator) {
-			gone[e.Ref] = true
-			for _, ref := range f.Refs {
-				gone[ref] = gone[ref] || sys.authoredOrNames(actor.Person, ref)
-			}
-		}
-	}
-	if len(gone) == 0 {
-		return entries
-	}
-	return slices.DeleteFunc(slices.Clone(entries), func(e *Entry) bool {
-		_, retraction := e.Fact.(*JourneyRetracted)
-		return gone[e.Ref] && (retraction || ofJourney(e))
-	})
-}
-
-func ofJourney(e *Entry) bool {
-	_, ok := e.Fact.(journeyFact)
-	return ok
-}
-
 // retractJourney undoes the import's journey entries and erases their sealed parts.
 func (u *undoing) retractJourney(v View) ([]Draft, error) {
 	var refs []Ref

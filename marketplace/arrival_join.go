@@ -8,37 +8,6 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// ArrivalJoined links two records of one person. It is written once for each record, so that either leads to the other.
-type ArrivalJoined struct {
-	Arrival ID   `cbor:"1,keyasint"`
-	Other   ID   `cbor:"2,keyasint"`
-	Kept    bool `cbor:"3,keyasint,omitzero"` // Arrival is the record that stays
-}
-
-// Kind implements [Fact].
-func (ArrivalJoined) Kind() string { return "arrival.joined" }
-
-// Version implements [Fact].
-func (ArrivalJoined) Version() uint { return 1 }
-
-// Record implements [Attached].
-func (f *ArrivalJoined) Record() ID { return f.Arrival }
-
-// maxJoined bounds the records of one person.
-const maxJoined = 32
-
-func (a *Arrival) takeJoin(fact *ArrivalJoined) (Outcome, string) {
-	switch {
-	case fact.Other.IsZero() || fact.Other == a.ID || len(a.absorbed) >= maxJoined:
-		return Void, "invalid"
-	case !fact.Kept:
-		a.JoinedTo = fact.Other
-	case !slices.Contains(a.absorbed, fact.Other):
-		a.absorbed = append(a.absorbed, fact.Other)
-	}
-	return Applied, ""
-}
-
 // keptRecord follows an arrival's joins to the record that stays. It stops at a link that the other record does not
 // confirm, because that entry may not have arrived, or its author may not speak for both.
 func keptRecord(v View, id ID) (*Arrival, error) {

@@ -1,249 +1,6 @@
 package marketplace
 
-import (
-	"slices"
-	"time"
-)
-
-// Booking is one booking of a room.
-type Booking struct {
-	ID          ID
-	Began       Ref // the entry that began it; its private part holds the names
-	Facts       BookingFacts
-	State       BookingState // as the entries say; see StateAt for what lapsed
-	By          Side         // who ended it
-	Reason      Reason
-	Dates       Range // as agreed now
-	Week        Pence // as agreed now
-	Area        string
-	Included    Included // in the rent, when the room was asked for
-	Cap         Ref      // the cap policy version under which that rent was set
-	Held        Range    // the nights that the keeper blocks for it; zero when none
-	RequestedAt Instant
-	AcceptedAt  Instant
-	AcceptedBy  ID
-	Via         Via
-	Accepted    Ref // the keeper's entry; it or Consent holds the sealed address
-	WayIn       Ref // holds the sealed address if neither of them does, or if it has changed
-	WayInAt     Instant
-	Consent     Ref // the host's, where another device keeps the calendar, or the version of their rules
-	ConsentBy   ID  // the person who recorded it
-	ConsentAt   Instant
-	RecordedBy  ID      // who recorded the consent: the host, or a lead for them
-	Claim       Ref     // an earlier keeper's acceptance that the keeper has yet to answer
-	ConfirmBy   Instant // deadline for the confirmation
-	ConfirmedAt Instant
-	EndedAt     Instant
-	ArrivedOn   Date // as noted, else as marked
-	LeftOn      Date
-	MovedTo     ID
-	Changes     []BookingChange
-	Noted       *StayNotes // what was noted of the stay later; nil where nothing was
-	RightToRent []RightToRentSeen
-	Checks      []RentCheck // those that cover the host
-	AdultsSaid  int         // see Adults
-	Trail       []Step
-
-	Earlier []EarlierRent // the rents before Week, oldest first
-	Late    []LateNights  // nights that were recorded after they had passed
-	known   Range         // the stay as recorded so far
-
-	brief  briefing
-	ending Ref  // the entry that ended it
-	waits  bool // the keeper's acceptance holds nights but depends on missing entries
-}
-
-// Step is one step of a booking's history: who did what, when.
-type Step struct {
-	Ref  Ref
-	At   Instant
-	By   ID // the person
-	What string
-}
-
-// BookingFacts is what a lead asks a host for. Names and a note are sealed to the host and the guest's leads. Bookings
-// belong to their room's aggregate; a booking's id is SubjectOf the entry that began it.
-type BookingFacts struct {
-	People   []ID     `cbor:"1,keyasint"` // arrivals; the first is the one who leads the party
-	Groups   []string `cbor:"2,keyasint"` // staff group of each
-	GuestOrg string   `cbor:"3,keyasint"`
-	Site     string   `cbor:"4,keyasint,omitempty"` // where they will work
-	Dates    Range    `cbor:"5,keyasint"`
-	Week     Pence    `cbor:"6,keyasint"` // the rent as listed
-	Deadline Instant  `cbor:"7,keyasint"` // for the host's answer
-	Lead     ID       `cbor:"8,keyasint"` // the person who asks
-}
-
-// BookingDrafted prepares a request that is not sent yet.
-type BookingDrafted struct {
-	Facts BookingFacts `cbor:"1,keyasint"`
-}
-
-// BookingRequested sends the draft named in Booking. If that is zero, it creates a new booking.
-type BookingRequested struct {
-	Booking ID           `cbor:"1,keyasint,omitzero"`
-	Facts   BookingFacts `cbor:"2,keyasint"`
-}
-
-// BookingWithdrawn withdraws a request or draft.
-type BookingWithdrawn struct {
-	Booking ID `cbor:"1,keyasint"`
-}
-
-// BookingDeclined records that the host declined.
-type BookingDeclined struct {
-	Booking ID     `cbor:"1,keyasint"`
-	Reason  Reason `cbor:"2,keyasint,omitzero"`
-}
-
-// BookingConsented is the host's consent when another device keeps the calendar. The keeper follows it with
-// KeeperAccepted. Address and contacts are sealed to the guest's leads.
-type BookingConsented struct {
-	Booking ID  `cbor:"1,keyasint"`
-	Via     Via `cbor:"2,keyasint,omitzero"`
-}
-
-// KeeperAccepted holds a booking's nights and names the host's consent. It repeats the dates, so that the keeper's log
-// alone shows which nights are taken. If the keeper is the host's device, the address and contacts are sealed here to
-// the guest's leads; they are shown once the booking is confirmed.
-type KeeperAccepted struct {
-	Booking  ID      `cbor:"1,keyasint"`
-	By       ID      `cbor:"2,keyasint"` // the person whose consent it is
-	Via      Via     `cbor:"3,keyasint,omitzero"`
-	Consent  Ref     `cbor:"4,keyasint,omitzero"` // the BookingConsented or RoomRules behind it; zero if the author acts for the host
-	Deadline Instant `cbor:"5,keyasint"`          // for the lead's confirmation
-	Dates    Range   `cbor:"6,keyasint"`          // as requested
-}
-
-// KeeperReleased frees a booking's nights from a date on; with From zero, all of them.
-type KeeperReleased struct {
-	Booking ID     `cbor:"1,keyasint"`
-	From    Date   `cbor:"2,keyasint,omitzero"`
-	Reason  Reason `cbor:"3,keyasint,omitzero"`
-}
-
-// BookingConfirmed is the lead's confirmation, after which the address is shown.
-type BookingConfirmed struct {
-	Booking ID `cbor:"1,keyasint"`
-}
-
-// BookingCancelled ends a booking before the arrival. Notice is the days left before the first night. With Unconfirmed
-// the host gives up an acceptance that was not confirmed in time; it has no effect on one that was.
-type BookingCancelled struct {
-	Booking ID     `cbor:"1,keyasint"`
-	Side    Side   `cbor:"2,keyasint"`
-	Reason  Reason `cbor:"3,keyasint,omitzero"`
-	Notice  int    `cbor:"4,keyasint,omitzero"`
-
-	Unconfirmed bool `cbor:"5,keyasint,omitzero"`
-}
-
-// BookingArrivedOn says that the guest came.
-type BookingArrivedOn struct {
-	Booking ID   `cbor:"1,keyasint"`
-	On      Date `cbor:"2,keyasint"`
-}
-
-// BookingLeftOn says that the guest left: at the end of the booking or early.
-type BookingLeftOn struct {
-	Booking ID     `cbor:"1,keyasint"`
-	On      Date   `cbor:"2,keyasint"`
-	Reason  Reason `cbor:"3,keyasint,omitzero"`
-}
-
-// BookingNoShowed says that the guest did not come.
-type BookingNoShowed struct {
-	Booking ID `cbor:"1,keyasint"`
-}
-
-// BookingMovedTo says that the guest went on to another booking on a date.
-type BookingMovedTo struct {
-	Booking ID   `cbor:"1,keyasint"`
-	To      ID   `cbor:"2,keyasint"`
-	On      Date `cbor:"3,keyasint"`
-}
-
-// ChangeProposed proposes other dates or another rent. It does not affect the booking's state. The change's id is
-// SubjectOf this entry.
-type ChangeProposed struct {
-	Booking  ID      `cbor:"1,keyasint"`
-	Side     Side    `cbor:"2,keyasint"`
-	Dates    Range   `cbor:"3,keyasint"`
-	Week     Pence   `cbor:"4,keyasint"`
-	Deadline Instant `cbor:"5,keyasint"`
-}
-
-// ChangeAnswered is the other side's answer. An agreed change takes effect with the keeper's KeeperChanged.
-type ChangeAnswered struct {
-	Change ID   `cbor:"1,keyasint"`
-	Agree  bool `cbor:"2,keyasint,omitzero"`
-}
-
-// KeeperChanged moves a booking's nights to those of an agreed change. Like KeeperAccepted it names them itself.
-type KeeperChanged struct {
-	Change  ID    `cbor:"1,keyasint"`
-	Booking ID    `cbor:"2,keyasint"`
-	Dates   Range `cbor:"3,keyasint"`
-}
-
-// RightToRentSeen records that somebody saw a right to rent check, and when. Never a document, a share code or a
-// result other than seen.
-type RightToRentSeen struct {
-	Booking ID   `cbor:"1,keyasint"`
-	On      Date `cbor:"2,keyasint"`
-	By      ID   `cbor:"3,keyasint"`
-}
-
-func (BookingDrafted) Kind() string   { return "booking.drafted" }
-func (BookingRequested) Kind() string { return "booking.requested" }
-func (BookingWithdrawn) Kind() string { return "booking.withdrawn" }
-func (BookingDeclined) Kind() string  { return "booking.declined" }
-func (BookingConsented) Kind() string { return "booking.consented" }
-func (KeeperAccepted) Kind() string   { return "keeper.accepted" }
-func (KeeperReleased) Kind() string   { return "keeper.released" }
-func (BookingConfirmed) Kind() string { return "booking.confirmed" }
-func (BookingCancelled) Kind() string { return "booking.cancelled" }
-func (BookingArrivedOn) Kind() string { return "booking.arrived" }
-func (BookingLeftOn) Kind() string    { return "booking.left" }
-func (BookingNoShowed) Kind() string  { return "booking.no_show" }
-func (BookingMovedTo) Kind() string   { return "booking.moved" }
-func (ChangeProposed) Kind() string   { return "change.proposed" }
-func (ChangeAnswered) Kind() string   { return "change.answered" }
-func (KeeperChanged) Kind() string    { return "keeper.changed" }
-func (RightToRentSeen) Kind() string  { return "booking.right_to_rent_seen" }
-
-func (BookingDrafted) Version() uint   { return 1 }
-func (BookingRequested) Version() uint { return 1 }
-func (BookingWithdrawn) Version() uint { return 1 }
-func (BookingDeclined) Version() uint  { return 1 }
-func (BookingConsented) Version() uint { return 1 }
-func (KeeperAccepted) Version() uint   { return 1 }
-func (KeeperReleased) Version() uint   { return 1 }
-func (BookingConfirmed) Version() uint { return 1 }
-func (BookingCancelled) Version() uint { return 1 }
-func (BookingArrivedOn) Version() uint { return 1 }
-func (BookingLeftOn) Version() uint    { return 1 }
-func (BookingNoShowed) Version() uint  { return 1 }
-func (BookingMovedTo) Version() uint   { return 1 }
-func (ChangeProposed) Version() uint   { return 1 }
-func (ChangeAnswered) Version() uint   { return 1 }
-func (KeeperChanged) Version() uint    { return 1 }
-func (RightToRentSeen) Version() uint  { return 1 }
-
-// StateAt returns the booking's state at a time. An unanswered request and an unconfirmed acceptance expire at their
-// deadlines. A timely consent, or an earlier keeper's acceptance, keeps a request open until the keeper answers it.
-func (b *Booking) StateAt(now Instant) BookingState {
-	switch {
-	case b.State == StateRequested && !b.answered() && now > b.Facts.Deadline:
-		return StateExpired
-	case b.State == StateAccepted && now > b.ConfirmBy:
-		return StateExpired
-	}
-	return b.State
-}
-
-// answered reports whether the host's side has agreed, and only the keeper's entry or its dependencies are missing.
-func (b *Booking) answered() bool { return !b.Consent.IsZero() || !b.Claim.IsZero() || b.waits }
+import "time"
 
 // Lapses returns the deadline by which somebody must act or the booking expires; zero where there is none.
 func (b *Booking) Lapses() Instant {
@@ -272,17 +29,6 @@ func (b *Booking) OpenChange(now Instant) (*BookingChange, bool) {
 		}
 	}
 	return nil, false
-}
-
-// promised reports whether the booking is accepted, confirmed or arrived.
-func (b *Booking) promised() bool {
-	state := b.marked().state
-	return state == StateAccepted || state == StateConfirmed || state == StateArrived
-}
-
-// covers reports whether the nights held are those that the booking still needs.
-func (b *Booking) covers() bool {
-	return b.Held.Nights() > 0 && b.Held.From <= b.Dates.From && b.Held.To >= b.Dates.To
 }
 
 // ended reports whether the booking no longer needs its nights, and from which date; zero means all of them. It returns
@@ -487,5 +233,17 @@ type Letter struct {
 	Text string
 }
 
-// In reports whether the state is one of these.
-func (s BookingState) In(states ...BookingState) bool { return slices.Contains(states, s) }
+// SideOf returns the person's main side of a booking. The host is on the host's side. Anyone else who may act for both
+// sides is on the guest's.
+func (r *Room) SideOf(sys *System, b *Booking, a Actor, on Date) Side {
+	host, guest := r.Sides(sys, b, a, on)
+	switch {
+	case host && r.Facts.Host == a.Person:
+		return SideHost
+	case guest:
+		return SideGuest
+	case host:
+		return SideHost
+	}
+	return SideNone
+}

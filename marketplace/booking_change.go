@@ -5,29 +5,6 @@ import (
 	"strings"
 )
 
-// ChangeState is the state of a proposed change. Lapsed is derived when read.
-type ChangeState uint8
-
-// The states of a change.
-const (
-	ChangeOpen ChangeState = iota
-	ChangeAgreed
-	ChangeRefused
-	ChangeLapsed
-	ChangeInEffect
-	ChangeNotFree // agreed, but the keeper found the nights taken
-)
-
-// BookingChange is a proposed change of dates or rent.
-type BookingChange struct {
-	ID    ID
-	Facts ChangeProposed
-	By    ID // the person who proposed it
-	State ChangeState
-
-	AgreedOn Date // its rent holds from this night on
-}
-
 // ProposeChange proposes other dates or another rent to the other side. The booking is unchanged until they agree.
 type ProposeChange struct {
 	Booking ID
@@ -135,154 +112,6 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 	return []Draft{{Subject: r.ID, Fact: &ChangeAnswered{Change: change.ID, Agree: c.Agree}}}, nil
 }
 
-// changeOf locates a proposed change by its booking and index.
-type changeOf struct {
-	booking *Booking
-	index   int
-}
-
-func (c changeOf) change() *BookingChange { return &c.booking.Changes[c.index] }
-
-// proposeChange adds a proposed change to an active booking. A higher rent must be one that the room has been listed
-// at, because those were checked against the cap.
-func (f *roomFold) proposeChange(e *Entry, b *Booking, a Actor, fact *ChangeProposed) string {
-	at := e.Clock.Instant()
-	state := b.StateAt(at)
-	switch {
-	case fact.Side != SideHost && fact.Side != SideGuest, !fact.Dates.Valid(), !fact.Deadline.Valid(), fact.Week <= 0:
-		return "invalid"
-	case state != StateAccepted && state != StateConfirmed && state != StateArrived:
-		return "over"
-	case state == StateArrived && (fact.Dates.From != b.Dates.From || fact.Dates.To <= b.ArrivedOn):
-		return "invalid"
-	case fact.Dates == b.Dates && fact.Week == b.Week:
-		return "same"
-	case len(b.Changes) >= maxChanges:
-		return "full"
-	}
-	if _, had := f.room.capOf(fact.Week); fact.Week > b.Week && !had {
-		return "price"
-	}
-	id := SubjectOf(e.Ref)
-	f.changes[id] = changeOf{b, len(b.Changes)}
-	b.Changes = append(b.Changes, BookingChange{ID: id, Facts: *fact, By: a.Person})
-	b.step(e, a.Person, "proposed "+b.describeChange(fact))
-	return ""
-}
-
-// describeChange describes the values that a change would alter.
-func (b *Booking) describeChange(fact *ChangeProposed) string {
-	switch {
-	case fact.Week == b.Week:
-		return fact.Dates.String()
-	case fact.Dates == b.Dates:
-		return fact.Week.Week()
-	}
-	return fact.Dates.String() + " at " + fact.Week.Week()
-}
-
-// answerChange applies the other side's answer, or the proposer's withdrawal. A change that the keeper has applied
-// stays agreed even if the answer's author is revoked later.
-func (f *roomFold) answerChange(e *Entry, fact *ChangeAnswered) (Outcome, string) {
-	found, ok := f.changes[fact.Change]
-	if !ok {
-		return Waiting, "change"
-	}
-	b, c := found.booking, found.change()
-	actor, outcome, why := f.author(e)
-	if outcome != Applied {
-		if why != "revoked" || !fact.Agree || !f.occ.moved[c.ID] {
-			return outcome, why
-		}
-		actor = f.sys.formerActor(e.Ref)
-	}
-	host, guest := f.room.Sides(f.sys, b, actor, e.Clock.Instant().Date())
-	if other := c.Facts.Side == SideHost && guest || c.Facts.Side == SideGuest && host; !other && (fact.Agree || !host && !guest) {
-		return Void, "not_allowed"
-	}
-	switch {
-	case c.State != ChangeOpen:
-		return Void, "answered"
-	case e.Clock.Instant() > c.Facts.Deadline:
-		return Void, "late"
-	}
-	if c.State = ChangeRefused; fact.Agree {
-		c.State, c.AgreedOn = ChangeAgreed, e.date()
-		b.step(e, actor.Person, "agreed to the change")
-	} else {
-		b.step(e, actor.Person, "said no to the change")
-	}
-	return outcome, why
-}
-
-// formerActor returns the person and roles behind an entry, ignoring a revocation of its device.
-func (s *System) formerActor(ref Ref) Actor {
-	a := Actor{Device: ref.Device}
-	if d := s.Devices[ref.Device]; d != nil {
-		if p := s.Persons[d.Person]; p != nil {
-			a.Person = p.ID
-			a.Org, a.Roles = p.at(ref)
-		}
-	}
-	return a
-}
-
-// applyChange moves a booking's nights to those of an agreed change. The calendar always follows the keeper. The agreed
-// dates move only if both sides agreed; a booking whose nights are then not held becomes a conflict. If the new nights
-// are taken, the entry is applied as the keeper's refusal.
-func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) {
-	if !f.occ.counts(e.Ref) {
-		return f.keeperVerdict(e)
-	}
-	if b, held := f.bookings[fact.Booking], f.occ.after[e.Ref]; b != nil && held.Nights() > 0 {
-		b.Held = held
-		defer b.markConflict(e)
-	}
-	found, ok := f.changes[fact.Change]
-	if !ok {
-		return Waiting, "change"
-	}
-	b, c := found.booking, found.change()
-	switch {
-	case c.State != ChangeAgreed:
-		return Void, "not_agreed"
-	case b.ID != fact.Booking || c.Facts.Dates != fact.Dates:
-		return Void, "other_dates"
-	case b.Held != fact.Dates:
-		c.State = ChangeNotFree
-		b.step(e, f.writer(e), "could not change the booking: the nights are taken")
-		return Applied, ""
-	}
-	c.State = ChangeInEffect
-	b.Dates, b.Earlier = fact.Dates, b.rentsBefore(c.Facts.Week, c.AgreedOn)
-	if came := b.stay(f.notes[b.ID]).From; !came.IsZero() && came < b.Dates.From { // the guest came while the change waited
-		f.recordNote(e, b, &StayNoted{Came: came})
-	}
-	f.dateNights(e, b)
-	if policy, had := f.room.capOf(c.Facts.Week); had && c.Facts.Week != b.Week {
-		b.Cap = policy
-	}
-	b.Week = c.Facts.Week
-	b.step(e, f.writer(e), "changed the booking to "+b.Dates.String()+" at "+b.Week.Week())
-	return Applied, ""
-}
-
-// EarlierRent is a rent that applied until another was agreed.
-type EarlierRent struct {
-	Until   Date // the first night at the next rent
-	Week    Pence
-	Cap     Ref   // the cap policy version under which it was set
-	AvgWeek Pence // in a [Stay], the area average of that version
-}
-
-// rentsBefore returns the booking's earlier rents once week is agreed on a day.
-func (b *Booking) rentsBefore(week Pence, on Date) []EarlierRent {
-	if n := len(b.Earlier); week == b.Week || n > 0 && b.Earlier[n-1].Until >= on {
-		return b.Earlier
-	}
-	return append(slices.Clip(b.Earlier), EarlierRent{Until: on, Week: b.Week, Cap: b.Cap})
-}
-
 // Total returns the rent of the nights agreed.
 func (b *Booking) Total() Pence { return b.TotalIf(b.Dates, b.Week, 0) }
 
@@ -363,9 +192,6 @@ func (s *Stay) firstNight() Date {
 	}
 	return s.Planned.From
 }
-
-// notedStep is the prefix of the history text for a [StayNoted].
-const notedStep = "noted that the guest "
 
 // News returns the last step that the other side did not expect: a note of other nights, or an early end of what was
 // agreed. It is zero where there is none.

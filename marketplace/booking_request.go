@@ -5,8 +5,6 @@ import (
 	"math/bits"
 	"slices"
 	"strings"
-
-	"settle.example/settle/internal/plural"
 )
 
 // BookingKept is how long after the last night the names in a booking are kept, in days: a right to rent check is kept
@@ -423,9 +421,6 @@ func bedElsewhere(v View, person ID, dates Range, except ID) (bed *Booking, void
 	}
 	return nil, void, nil
 }
-
-// count returns a number with its noun: 1 night, 28 nights.
-func count(n int, noun string) string { return plural.Of(n, noun) }
 
 // are returns how many there are: "1 is", "2 are".
 func are(n int) string {

@@ -13,17 +13,6 @@ import (
 // MaxCallList is how many rooms or offers a call can list.
 const MaxCallList = maxCallList
 
-func (a *Arrival) openHelpCall(e *Entry, fact *ArrivalCall) (Outcome, string) {
-	if _, err := ParseOfferKind(fact.Help); err != nil {
-		return Applied, "" // a kind of a later version
-	}
-	if len(fact.List) == 0 || len(fact.List) > maxCallList || fact.Hours <= 0 || fact.Hours > maxCallHours || len(fact.With) > 1 {
-		return Void, "invalid"
-	}
-	a.HelpCalls = withCall(a.HelpCalls, e, fact, func(old *Call) bool { return old.Facts.Help == fact.Help })
-	return Applied, ""
-}
-
 // TurnHours returns the working hours that each host or volunteer has to answer.
 func TurnHours(needed, today Date) int {
 	if needed < today+callSoon {

@@ -4,28 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"settle.example/settle/internal/plural"
 )
-
-// Bounds on a cap policy.
-const (
-	maxCapAreas = 1000
-	maxAreaName = 80
-	maxWeek     = Pence(1_000_000) // £10,000 a week, to catch typing mistakes
-)
-
-// CapByRef returns the version of the cap policy that the entry at ref set.
-func (s *System) CapByRef(ref Ref) (*Cap, bool) {
-	for i := range s.Caps {
-		if s.Caps[i].Ref == ref {
-			return &s.Caps[i], true
-		}
-	}
-	return nil, false
-}
 
 // CapOn returns the policy in force on a date: the one with the latest From up to it, and of those the latest entry.
 func (s *System) CapOn(d Date) (*Cap, bool) {
@@ -36,51 +18,6 @@ func (s *System) CapOn(d Date) (*Cap, bool) {
 		}
 	}
 	return found, found != nil
-}
-
-// Limit returns the highest weekly rent without services that the policy allows in a rental area: its percentage of the
-// area's average, in whole pence rounded down. ok is false for an area that the policy does not name.
-func (c *Cap) Limit(area string) (limit Pence, a CapArea, ok bool) {
-	a, ok = c.Areas[area]
-	if !ok {
-		return 0, CapArea{}, false
-	}
-	return a.Average * Pence(c.Percent) / 100, a, true
-}
-
-func (s *System) setCap(e *Entry, actor Actor, m *CapSet) (Outcome, string) {
-	switch {
-	case !actor.Roles.Has(RoleCoordinator):
-		return Void, "not_allowed"
-	case !m.valid():
-		return Void, "invalid"
-	}
-	areas := make(map[string]CapArea, len(m.Areas))
-	for _, a := range m.Areas {
-		areas[a.Area] = a
-	}
-	s.Caps = append(s.Caps, Cap{Ref: e.Ref, Percent: m.Percent, From: m.From, Areas: areas})
-	return Applied, ""
-}
-
-func (m *CapSet) valid() bool {
-	if m.Percent < 1 || m.Percent > 100 || !m.From.Valid() || len(m.Areas) == 0 || len(m.Areas) > maxCapAreas {
-		return false
-	}
-	for _, a := range m.Areas {
-		if a.Area == "" || len(a.Area) > maxAreaName || a.Average <= 0 || a.Average > maxWeek {
-			return false
-		}
-	}
-	return true
-}
-
-// Services holds the amounts that a cap policy adds to an area's weekly average for a rent that includes them. The
-// average itself includes no services.
-type Services struct {
-	Bills     Pence `cbor:"1,keyasint,omitzero"`
-	Breakfast Pence `cbor:"2,keyasint,omitzero"`
-	Meals     Pence `cbor:"3,keyasint,omitzero"` // instead of Breakfast
 }
 
 // PricedServices is the part of [Included] that [Services] has sums for.
@@ -116,47 +53,6 @@ func (s Services) Note(today Date) string {
 		"It adds %s for bills, and %s for breakfast or %s for meals. This affects both the cap and the savings shown in reports.",
 		bare, s.Bills, s.Breakfast, s.Meals)
 }
-
-func (s Services) valid() bool {
-	return s.Bills >= 0 && s.Bills <= maxWeek && s.Breakfast >= 0 && s.Breakfast <= s.Meals && s.Meals <= maxWeek
-}
-
-// CapServiced gives a version of the cap policy its sums for services. It is attached to the system.
-//
-// Every version of Settle voids a rent above the plain limit of the CapSet that it names. So a rent that needs the sums
-// names Ceiling: a second CapSet, never in force, whose limits are those with all services.
-type CapServiced struct {
-	System   ID       `cbor:"1,keyasint"`
-	Cap      Ref      `cbor:"2,keyasint"`
-	Ceiling  Ref      `cbor:"3,keyasint"`
-	Services Services `cbor:"4,keyasint"`
-}
-
-// Record implements [Attached].
-func (f *CapServiced) Record() ID { return f.System }
-
-// Kind implements [Fact].
-func (CapServiced) Kind() string { return "cap.serviced" }
-
-// Version implements [Fact].
-func (CapServiced) Version() uint { return 1 }
-
-func (s *System) serviceCap(actor Actor, m *CapServiced) (Outcome, string) {
-	policy, _ := s.CapByRef(m.Cap)
-	ceiling, _ := s.CapByRef(m.Ceiling)
-	switch {
-	case !actor.Roles.Has(RoleCoordinator):
-		return Void, "not_allowed"
-	case policy == nil || ceiling == nil:
-		return Waiting, "cap"
-	case !m.Services.valid(), policy == ceiling, ceiling.From != MinDate, policy.paired(), ceiling.paired():
-		return Void, "invalid"
-	}
-	policy.Services, policy.Ceiling, ceiling.CeilingOf = m.Services, m.Ceiling, m.Cap
-	return Applied, ""
-}
-
-func (c *Cap) paired() bool { return !c.Ceiling.IsZero() || !c.CeilingOf.IsZero() }
 
 // drafts returns the policy's entry, whose ref will be first, followed by its ceiling and services if it has any.
 func (c SetCap) drafts(system ID, first Ref) []Draft {
@@ -398,29 +294,6 @@ type AreaCount struct {
 	Area  string
 	Rooms int
 }
-
-// Pence is an amount of money in whole pence. Amounts are never floating point.
-type Pence int64
-
-// String returns the amount in pounds: £118.52, £1,200.00, −£3.50.
-func (p Pence) String() string {
-	sign := ""
-	if p < 0 {
-		sign, p = "−", -p
-	}
-	pounds := strconv.FormatInt(int64(p)/100, 10)
-	for i := len(pounds) - 3; i > 0; i -= 3 {
-		pounds = pounds[:i] + "," + pounds[i:]
-	}
-	pence := strconv.FormatInt(int64(p)%100, 10)
-	if len(pence) == 1 {
-		pence = "0" + pence
-	}
-	return sign + "£" + pounds + "." + pence
-}
-
-// Week returns the amount as a weekly rent: £118.52 a week.
-func (p Pence) Week() string { return p.String() + " a week" }
 
 // Rent returns the cost of nights at a weekly rent, rounded to the nearest penny.
 func Rent(week Pence, nights int) Pence {

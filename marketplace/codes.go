@@ -1,32 +1,6 @@
 package marketplace
 
-import (
-	"strings"
-)
-
-// Roles is the set of roles that a person holds in their organisation.
-type Roles uint8
-
-// The roles.
-const (
-	RoleHost Roles = 1 << iota
-	RoleVolunteer
-	RoleLead
-	RoleCoordinator
-	RoleRegistrar
-	RoleGuardian
-)
-
-var roleNames = []string{"host", "volunteer", "lead", "coordinator", "registrar", "guardian"}
-
-// Has reports whether any of the roles in q is held.
-func (r Roles) Has(q Roles) bool { return r&q != 0 }
-
-// Names lists the roles by name: host, volunteer, lead, coordinator, registrar, guardian.
-func (r Roles) Names() []string { return bitNames(uint64(r), roleNames) }
-
-// String returns the names with commas between.
-func (r Roles) String() string { return strings.Join(r.Names(), ",") }
+import "strings"
 
 // MarshalText is String, for JSON.
 func (r Roles) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
@@ -39,35 +13,6 @@ func ParseRoles(s string) (Roles, error) {
 	}
 	return Roles(bits), nil
 }
-
-// Features is the set of things that a room or its home has.
-type Features uint32
-
-// The features. Bits are never reused.
-const (
-	Lock Features = 1 << iota // a lock on the room's own door
-	Wifi
-	Kitchen // use of the kitchen
-	Desk
-	Washer
-	Parking
-	Linen
-	StepFree
-	NoPets         // no pets in the home
-	NoSmoking      // nobody smokes in the home
-	WomenOnly      // a household of women that takes women
-	CouplesWelcome // two people may share the room
-	ChildrenWelcome
-	BusNearby
-	TrainNearby
-	Heating // heating that the lodger can set
-	Storage
-	Garden
-	VegetarianKitchen
-	HalalKitchen
-	Bicycle // somewhere to keep one
-	TV
-)
 
 var featureNames = []string{
 	"lock", "wifi", "kitchen", "desk", "washer", "parking", "linen", "step-free", "no-pets", "no-smoking", "women-only",
@@ -110,18 +55,6 @@ func ParseFeatures(s string) (Features, error) {
 	return Features(bits), nil
 }
 
-// Guards is the set of conditions that a room must meet to go live.
-type Guards uint8
-
-// The guards. A room's price is a guard too, but it is never pending.
-const (
-	Vouched        Guards = 1 << iota // the employer vouches for the host
-	Furnished                         // a furnished room: the Rent a Room scheme asks for it
-	SharedAnswered                    // the question which space is shared is answered
-	SafetyDated                       // gas, smoke alarm, carbon monoxide alarm and electrics are dated (the dates are class C)
-	AllGuards      = Vouched | Furnished | SharedAnswered | SafetyDated
-)
-
 var guardLabels = []string{
 	"The name of someone who can confirm the host’s identity", "Confirmation that the room is furnished",
 	"Whether any space is shared with the guest", "The dates of the safety checks",
@@ -133,167 +66,10 @@ func (g Guards) Missing() []string { return bitNames(uint64(AllGuards&^g), guard
 // missingWords lists the guards that are not met, inside a sentence.
 func (g Guards) missingWords() string { return strings.ToLower(strings.Join(g.Missing(), "; ")) }
 
-// Shared says which space the lodger shares with the host's household. With the [Premises] it decides what kind of
-// occupier the lodger is.
-type Shared uint8
-
-// The answers.
-const (
-	SharedUnknown Shared = iota
-	SharedYes            // kitchen, bathroom or living room is shared: an excluded occupier
-	SharedNo             // nothing is shared: an occupier with basic protection
-)
-
-// Bathroom says which bathroom the lodger uses.
-type Bathroom uint8
-
-// The kinds of bathroom.
-const (
-	BathroomUnknown Bathroom = iota
-	BathroomShared
-	BathroomPrivate
-)
-
-// Bed says what the lodger sleeps in.
-type Bed uint8
-
-// The kinds of bed.
-const (
-	BedUnknown Bed = iota
-	BedSingle
-	BedDouble
-	BedTwin
-	BedSofa
-)
-
-// Supply says who offers a room.
-type Supply uint8
-
-// The kinds of supply.
-const (
-	SupplyHome       Supply = iota // a spare room in a member of staff's home
-	SupplyUniversity               // a university residence
-	SupplyTrust                    // a room that a trust owns
-)
-
-// RoomState is the state of a listing.
-type RoomState uint8
-
-// The states of a room. Lapsed (not reconfirmed within six months) is never stored: it is derived when read.
-const (
-	RoomDraft RoomState = iota
-	RoomLive
-	RoomPaused
-	RoomSuspended // by a coordinator, with a reason
-	RoomRetired
-	RoomLapsed
-)
-
-// BookingState is the state of a booking.
-type BookingState uint8
-
-// The states of a booking. Expired is derived when read, for a request or acceptance whose deadline has passed.
-const (
-	StateDraft BookingState = iota
-	StateRequested
-	StateAccepted
-	StateConfirmed
-	StateArrived
-	StateCompleted
-	StateWithdrawn
-	StateDeclined
-	StateExpired
-	StateCancelled
-	StateNoShow
-	StateEndedEarly
-	StateMoved
-	StateConflict
-)
-
 // Open reports whether the booking has not ended.
 func (s BookingState) Open() bool {
 	return s <= StateArrived || s == StateConflict
 }
-
-// Reason is why somebody declined, cancelled, suspended or ended something. Facts hold no free text; that goes into a
-// letter.
-type Reason uint8
-
-// The reasons.
-const (
-	ReasonOther Reason = iota
-	ReasonDatesNoLongerFree
-	ReasonNotSuitable
-	ReasonAlreadyPlaced
-	ReasonPlansChanged
-	ReasonArrivalDelayed
-	ReasonArrivalCancelled
-	ReasonHostUnwell
-	ReasonHomeRepairs
-	ReasonSafety
-	ReasonFoundOwnHome
-	ReasonPrice
-	ReasonNotRecognised
-	ReasonTooFar
-	ReasonTooBusy
-	ReasonAddedByMistake
-	ReasonLost     // a computer that was lost or stolen
-	ReasonLeft     // its person has left
-	ReasonReplaced // by another
-)
-
-// Side is one of the two sides of a booking.
-type Side uint8
-
-// The sides.
-const (
-	SideNone  Side = iota
-	SideHost       // the host, or a lead of the host's organisation for them
-	SideGuest      // a recruitment lead of the guest's organisation
-)
-
-// Via says how a consent or a fact reached Settle.
-type Via uint8
-
-// The ways.
-const (
-	ViaApp   Via = iota // entered by the person themselves
-	ViaPhone            // told to the person who recorded it
-	ViaRules            // by a version of the host's rules for instant acceptance
-)
-
-// Route is how an arrival came to be recruited. Nationality is never recorded.
-type Route uint8
-
-// The routes.
-const (
-	RouteUnknown Route = iota
-	RouteInternational
-	RouteMSW // medical support worker towards GMC registration
-	RouteRefugee
-	RouteReturning
-	RouteDomestic // moves within the United Kingdom
-	RouteStudent
-)
-
-// Needs is the set of what an arrival needs of a room.
-type Needs uint16
-
-// The needs.
-const (
-	NeedStepFree Needs = 1 << iota
-	NeedVegetarianKitchen
-	NeedHalalKitchen
-	NeedWomenOnly
-	NeedCouple
-	NeedChildren
-	NeedParking
-	NeedOwnBathroom
-	NeedQuiet // sleeps by day after night shifts
-	NeedNoPets
-	NeedNoSmoking
-	needSleeps2 // and a bit for each further person; see [Needs.WithFamily]
-)
 
 var needNames = []string{
 	"step-free", "vegetarian-kitchen", "halal-kitchen", "women-only", "couple", "children", "parking", "own-bathroom", "quiet",
@@ -315,33 +91,6 @@ func (n Needs) Labels() []string { return bitNames(uint64(n), needLabels) }
 // MarshalText returns the names with commas between, for JSON.
 func (n Needs) MarshalText() ([]byte, error) { return []byte(strings.Join(n.Names(), ",")), nil }
 
-// OfferKind is what a volunteer offers.
-type OfferKind uint8
-
-// The kinds of offer. One-off kinds (see OneOff) have a time and place and end as done or not done. The others are
-// ongoing and log contacts.
-const (
-	OfferOther OfferKind = iota
-	OfferPickup
-	OfferBuddy
-	OfferMentor
-	OfferCoach
-	OfferTour
-	OfferBank
-	OfferGP
-	OfferSIM
-	OfferSchool
-	OfferWorship
-	OfferTransport
-	OfferDialect
-	OfferNI
-	OfferShopping
-	OfferFamily
-	OfferKeys
-	OfferKit
-	OfferExam
-)
-
 // OfferKinds returns every kind of offer, in order.
 func OfferKinds() []OfferKind {
 	all := make([]OfferKind, len(offerSet))
@@ -349,68 +98,6 @@ func OfferKinds() []OfferKind {
 		all[i] = OfferKind(i)
 	}
 	return all
-}
-
-func (k OfferKind) known() bool { return int(k) < len(offerSet) }
-
-// OneOff reports whether an offer of this kind happens once, at a time and place.
-func (k OfferKind) OneOff() bool {
-	switch k {
-	case OfferBuddy, OfferMentor, OfferCoach, OfferDialect, OfferFamily, OfferExam, OfferOther:
-		return false
-	}
-	return true
-}
-
-// Weekdays is a set of days of the week, Monday the lowest bit.
-type Weekdays uint8
-
-// OfferState is the state of an offer. Full and lapsed (90 days) are derived when read.
-type OfferState uint8
-
-// The states of an offer.
-const (
-	OfferOpen OfferState = iota
-	OfferPaused
-	OfferClosed
-	OfferFull
-	OfferLapsed
-)
-
-// PairingState is the state of a pairing between an arrival and a volunteer.
-type PairingState uint8
-
-// The states of a pairing. Expired is derived when read.
-const (
-	PairingAsked PairingState = iota
-	PairingAccepted
-	PairingDeclined
-	PairingWithdrawn
-	PairingExpired
-	PairingDone
-	PairingNotDone
-	PairingEnded
-)
-
-// ContactKind says how a buddy, mentor or coach was in touch.
-type ContactKind uint8
-
-// The kinds of contact.
-const (
-	ContactInPerson ContactKind = iota
-	ContactCall
-	ContactMessage
-	ContactMissed
-)
-
-func bitNames(bits uint64, names []string) []string {
-	out := []string{}
-	for i, n := range names {
-		if bits&(1<<i) != 0 {
-			out = append(out, n)
-		}
-	}
-	return out
 }
 
 // bitsOf reads names with commas between; bad is the first that is not known.
@@ -434,150 +121,21 @@ func bitsOf(s string, names []string) (bits uint64, bad string) {
 	return bits, ""
 }
 
-// enumeration is a small closed set of values, each with a machine name and a display label.
-type enumeration []struct{ name, label string }
-
-func (e enumeration) name(i uint8) string {
-	if int(i) < len(e) {
-		return e[i].name
-	}
-	return "unknown"
-}
-
-func (e enumeration) label(i uint8) string {
-	if int(i) < len(e) {
-		return e[i].label
-	}
-	return "Update Settle to see this"
-}
-
-func (e enumeration) parse(what, s string) (uint8, error) {
-	list := ""
-	for i, v := range e {
-		if v.name == s {
-			return uint8(i), nil
-		}
-		list += ", " + v.name
-	}
-	return 0, Errorf(Invalid, "%q is not a valid %s. Use one of these: %s.", clip(s), what, list[2:])
-}
-
-var (
-	sharedSet   = enumeration{{"unknown", "Not answered yet"}, {"shared", "Kitchen, bathroom or living room shared"}, {"not_shared", "No shared space"}}
-	bathroomSet = enumeration{{"unknown", "Not answered yet"}, {"shared", "Shared bathroom"}, {"private", "Own bathroom"}}
-	bedSet      = enumeration{{"unknown", "Not answered yet"}, {"single", "Single bed"}, {"double", "Double bed"}, {"twin", "Two single beds"}, {"sofa", "Sofa bed"}}
-	supplySet   = enumeration{{"home", "Room in a colleague's home"}, {"university", "University residence"}, {"trust", "Trust-owned room"}}
-
-	roomSet = enumeration{{"draft", "Draft"}, {"live", "Live"}, {"paused", "Paused"}, {"suspended", "Suspended"}, {"retired", "Retired"}, {"lapsed", "Needs reconfirming"}}
-
-	bookingSet = enumeration{
-		{"draft", "Draft"},
-		{"requested", "Requested"},
-		{"accepted", "Accepted"},
-		{"confirmed", "Confirmed"},
-		{"arrived", "Staying"},
-		{"completed", "Completed"},
-		{"withdrawn", "Withdrawn"},
-		{"declined", "Declined"},
-		{"expired", "Expired"},
-		{"cancelled", "Cancelled"},
-		{"no_show", "Did not arrive"},
-		{"ended_early", "Left early"},
-		{"moved", "Moved"},
-		{"conflict", "Double booked"},
-	}
-
-	reasonSet = enumeration{
-		{"other", "Another reason"},
-		{"dates_no_longer_free", "The dates are no longer available"},
-		{"not_suitable", "The room is not suitable"},
-		{"already_placed", "Already has a room"},
-		{"plans_changed", "Plans changed"},
-		{"arrival_delayed", "The arrival is delayed"},
-		{"arrival_cancelled", "The person is no longer coming"},
-		{"host_unwell", "The host is unwell"},
-		{"home_repairs", "Repairs in the home"},
-		{"safety", "A safety concern"},
-		{"found_own_home", "Found a home of their own"},
-		{"price", "The cost"},
-		{"not_recognised", "The host does not recognise this booking"},
-		{"too_far", "Too far away"},
-		{"too_busy", "Too busy at the moment"},
-		{"added_by_mistake", "Added by mistake"},
-		{"lost", "Lost or stolen"},
-		{"left", "Has left the organisation"},
-		{"replaced", "Replaced by another computer"},
-	}
-
-	sideSet  = enumeration{{"none", "Nobody"}, {"host", "Host"}, {"guest", "Lead"}}
-	viaSet   = enumeration{{"app", "In Settle"}, {"phone", "By phone"}, {"rules", "By the host's rules"}}
-	routeSet = enumeration{
-		{"unknown", "Not recorded"},
-		{"international", "International recruitment"},
-		{"msw", "Medical support worker"},
-		{"refugee", "Refugee with clinical training"},
-		{"returning", "Returning to practice"},
-		{"domestic", "Moving within the UK"},
-		{"student", "Student"},
-	}
-	offerSet = enumeration{
-		{"other", "Something else"},
-		{"pickup", "Airport pickup"},
-		{"buddy", "Buddy"},
-		{"mentor", "Mentor"},
-		{"coach", "Career coach"},
-		{"tour", "Local tour"},
-		{"bank", "Bank account"},
-		{"gp", "GP registration"},
-		{"sim", "UK SIM card"},
-		{"school", "Schools"},
-		{"worship", "Places of worship"},
-		{"transport", "Public transport"},
-		{"dialect", "Dialect and ward language"},
-		{"ni", "National Insurance number"},
-		{"shopping", "Shopping"},
-		{"family", "Family support"},
-		{"keys", "Keys and first evening"},
-		{"kit", "Starter kit"},
-		{"exam", "Exam practice"},
-	}
-	offerStateSet = enumeration{{"open", "Open"}, {"paused", "Paused"}, {"closed", "Closed"}, {"full", "Full"}, {"lapsed", "Needs reconfirming"}}
-	pairingSet    = enumeration{
-		{"asked", "Asked"},
-		{"accepted", "Accepted"},
-		{"declined", "Declined"},
-		{"withdrawn", "Withdrawn"},
-		{"expired", "Expired"},
-		{"done", "Done"},
-		{"not_done", "Did not happen"},
-		{"ended", "Ended"},
-	}
-	contactSet = enumeration{{"in_person", "In person"}, {"call", "Call"}, {"message", "Message"}, {"missed", "Missed"}}
-)
-
-// String is the machine name, Label the words for a person; MarshalText is String, for JSON.
-
-func (v Shared) String() string               { return sharedSet.name(uint8(v)) }
 func (v Shared) Label() string                { return sharedSet.label(uint8(v)) }
 func (v Shared) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (v Bathroom) String() string               { return bathroomSet.name(uint8(v)) }
 func (v Bathroom) Label() string                { return bathroomSet.label(uint8(v)) }
 func (v Bathroom) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (v Bed) String() string               { return bedSet.name(uint8(v)) }
 func (v Bed) Label() string                { return bedSet.label(uint8(v)) }
 func (v Bed) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (v Supply) String() string               { return supplySet.name(uint8(v)) }
 func (v Supply) Label() string                { return supplySet.label(uint8(v)) }
 func (v Supply) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (v RoomState) String() string               { return roomSet.name(uint8(v)) }
 func (v RoomState) Label() string                { return roomSet.label(uint8(v)) }
 func (v RoomState) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (s BookingState) String() string               { return bookingSet.name(uint8(s)) }
 func (s BookingState) Label() string                { return bookingSet.label(uint8(s)) }
 func (s BookingState) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
@@ -587,8 +145,6 @@ func ParseBookingState(s string) (BookingState, error) {
 	return BookingState(v), err
 }
 
-func (v Reason) String() string               { return reasonSet.name(uint8(v)) }
-func (v Reason) Label() string                { return reasonSet.label(uint8(v)) }
 func (v Reason) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
 // ParseReason reads a machine name.
@@ -597,36 +153,23 @@ func ParseReason(s string) (Reason, error) {
 	return Reason(v), err
 }
 
-func (v Side) String() string               { return sideSet.name(uint8(v)) }
 func (v Side) Label() string                { return sideSet.label(uint8(v)) }
 func (v Side) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (v Via) String() string               { return viaSet.name(uint8(v)) }
 func (v Via) Label() string                { return viaSet.label(uint8(v)) }
 func (v Via) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (v Route) String() string               { return routeSet.name(uint8(v)) }
 func (v Route) Label() string                { return routeSet.label(uint8(v)) }
 func (v Route) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (k OfferKind) String() string               { return offerSet.name(uint8(k)) }
 func (k OfferKind) Label() string                { return offerSet.label(uint8(k)) }
 func (k OfferKind) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
 
-// ParseOfferKind reads a machine name.
-func ParseOfferKind(s string) (OfferKind, error) {
-	v, err := offerSet.parse("type of help", s)
-	return OfferKind(v), err
-}
-
-func (v OfferState) String() string               { return offerStateSet.name(uint8(v)) }
 func (v OfferState) Label() string                { return offerStateSet.label(uint8(v)) }
 func (v OfferState) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (v PairingState) String() string               { return pairingSet.name(uint8(v)) }
 func (v PairingState) Label() string                { return pairingSet.label(uint8(v)) }
 func (v PairingState) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
-func (v ContactKind) String() string               { return contactSet.name(uint8(v)) }
 func (v ContactKind) Label() string                { return contactSet.label(uint8(v)) }
 func (v ContactKind) MarshalText() ([]byte, error) { return []byte(v.String()), nil }

@@ -5,16 +5,6 @@ import (
 	"strings"
 )
 
-// ColleagueRecorded creates the record of an international colleague who already lives here. It folds to an [Arrival]
-// that has pairings, answers and a team, but is in no list of arrivals and lacks no bed. Facts.At is when it was saved.
-type ColleagueRecorded ArrivalRecorded
-
-// Kind implements [Fact].
-func (ColleagueRecorded) Kind() string { return "colleague.recorded" }
-
-// Version implements [Fact].
-func (ColleagueRecorded) Version() uint { return 1 }
-
 // RecordColleague records or corrects somebody who wants a mentor, a coach or other help, and has no flight or stay.
 // [CloseArrival] and [EraseSubject] work on the record.
 type RecordColleague struct {

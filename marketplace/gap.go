@@ -13,20 +13,6 @@ const (
 	bedBehind   = 7 // after a landing without any bed
 )
 
-// GapKind says what a newcomer's plan lacks.
-type GapKind uint8
-
-// The kinds of gap, the worst first.
-const (
-	GapBed          GapKind = iota + 1 // nights without a bed
-	GapDouble                          // two beds for the same nights
-	GapClosed                          // will not come, and is still booked or met
-	GapPickup                          // nobody to meet them
-	GapAstray                          // a bed for nights on which they are not here
-	GapTwoDrivers                      // a volunteer expects them but is not needed
-	GapCountedTwice                    // noted in two rooms for one night
-)
-
 // GapCause is what broke a plan that was complete.
 type GapCause uint8
 
@@ -115,16 +101,6 @@ func (o *Offer) PickupOf(sys *System, p *Pairing) PlannedPickup {
 	return PlannedPickup{
 		Pairing: p.ID, State: p.State, Deadline: p.Facts.Deadline, At: p.Facts.At, Asked: p.AskedAt, By: p.TakenBackBy, Gone: sys.HasLeft(o.Facts.Volunteer, 0),
 	}
-}
-
-// Wanted returns the nights for which the arrival needs a bed, from the landing on. A landing before 04:00 also needs
-// the night in progress. If no number of nights is recorded, it returns one night.
-func (f *ArrivalFacts) Wanted() Range {
-	from := f.At.Date()
-	if f.At.Time().In(London).Hour() < 4 {
-		from--
-	}
-	return Range{from, from + Date(max(f.Nights, 1))}
 }
 
 // NightsToSearch returns the nights that a search for a room starts with: those to book and, for a landing from 04:00

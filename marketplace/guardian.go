@@ -7,41 +7,6 @@ import (
 	"strings"
 )
 
-// The sealed fields of a letter about a concern. Package speakup defines their content.
-const (
-	FieldConcernHeader    Field = 120
-	FieldConcernSignature Field = 121
-)
-
-// GuardianNamed is a statement of how to reach a Freedom to Speak Up guardian. Its text is the phone number and the hours,
-// a line each. A registrar may write one without a key.
-type GuardianNamed struct {
-	Org    string   `cbor:"1,keyasint"`
-	Person ID       `cbor:"2,keyasint"`
-	Deputy bool     `cbor:"3,keyasint,omitzero"`
-	Key    [32]byte `cbor:"4,keyasint,omitzero"` // X25519; only the author's computer holds the secret
-	Reads  bool     `cbor:"5,keyasint,omitzero"` // new concerns may be sealed to Key
-}
-
-// Kind implements [Fact].
-func (GuardianNamed) Kind() string { return "guardian.named" }
-
-// Version implements [Fact].
-func (GuardianNamed) Version() uint { return 1 }
-
-func (f *GuardianNamed) owner() string { return f.Org }
-
-func (f *GuardianNamed) valid(Date) bool {
-	return f.Org != "" && !f.Person.IsZero() && (!f.Reads || f.Key != [32]byte{})
-}
-
-func (f *GuardianNamed) allows(sys *System, a Actor, on Date) bool {
-	if a.Person == f.Person {
-		return a.Roles.Has(RoleGuardian) && sys.statesFor(f.Org, a.Org, on)
-	}
-	return a.Roles.Has(RoleRegistrar) && f.Key == [32]byte{}
-}
-
 // Guardian is what all staff may know about a present or former Freedom to Speak Up guardian of one organisation.
 type Guardian struct {
 	Person             ID

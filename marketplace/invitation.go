@@ -2,21 +2,6 @@ package marketplace
 
 import "slices"
 
-// Invitation is a single-use invitation for a device.
-type Invitation struct {
-	Ref    Ref
-	Person ID // the invited person
-	By     ID // who invited
-	At     Instant
-	Until  Instant // zero: it does not expire
-	// Uses lists, by id, the devices that used it and were not revoked from their first entry. If there are several, none
-	// is admitted until somebody chooses.
-	Uses []DeviceID
-	// Withdrawn means that only upheld devices are admitted.
-	Withdrawn bool
-	Upheld    []DeviceID // a subset of Uses; if there are several, none is admitted until somebody chooses
-}
-
 // ID names the invitation in lists.
 func (i *Invitation) ID() ID { return SubjectOf(i.Ref) }
 
@@ -66,27 +51,6 @@ func (i *Invitation) counted() []DeviceID {
 	return i.Uses
 }
 
-// countUses fills in the devices that used each invitation.
-func (s *System) countUses(f *systemFold) {
-	for n := range s.Invitations {
-		i := &s.Invitations[n]
-		for _, use := range f.uses[i.Ref] {
-			if id := use.Ref.Device; !f.revokedFromStart(id) && !slices.Contains(i.Uses, id) {
-				i.Uses = append(i.Uses, id)
-			}
-		}
-		slices.SortFunc(i.Uses, compareDevices)
-		if i.Withdrawn = s.withdrawn[i.Ref]; !i.Withdrawn {
-			continue
-		}
-		for _, id := range i.Uses {
-			if f.upheld[id] {
-				i.Upheld = append(i.Upheld, id)
-			}
-		}
-	}
-}
-
 // usedBy returns the invitation that the device used.
 func (s *System) usedBy(id DeviceID) (*Invitation, bool) {
 	for n := range s.Invitations {
@@ -132,54 +96,4 @@ func (s *System) InvitationByRef(ref Ref) (*Invitation, bool) {
 		}
 	}
 	return nil, false
-}
-
-func (f *systemFold) uninvite(actor Actor, m *MemberUninvited) (Outcome, string) {
-	switch inv := f.invitation(m.Invitation); {
-	case !actor.manages():
-		return Void, "not_allowed"
-	case inv == nil:
-		return Waiting, "invitation"
-	case inv.Key == [32]byte{}:
-		return Void, "invalid"
-	}
-	f.cur.withdrawn[m.Invitation] = true
-	return Applied, ""
-}
-
-func (f *systemFold) uphold(actor Actor, m *MemberUpheld) (Outcome, string) {
-	if !actor.manages() {
-		return Void, "not_allowed"
-	}
-	if m.Device.IsZero() {
-		return Void, "invalid"
-	}
-	return Applied, ""
-}
-
-// isWithdrawn also checks the previous round, because a withdrawal affects uses that precede it in fold order.
-func (f *systemFold) isWithdrawn(invitation Ref) bool {
-	return f.prev.withdrawn[invitation] || f.cur.withdrawn[invitation]
-}
-
-// competes reports whether a use of an invitation would admit its device if it were the only one.
-func (f *systemFold) competes(use *Entry, invitation Ref) bool {
-	id := use.Ref.Device
-	return !f.revokedFromStart(id) && (!f.isWithdrawn(invitation) || f.upheld[id])
-}
-
-// maxUpholdRounds limits how often the fold restarts because a device was upheld.
-const maxUpholdRounds = 8
-
-// upholdMore adds the devices that applied MemberUpheld entries name, and reports whether any is new. It runs only
-// after the fold has converged, so that a device cannot uphold itself, directly or through those that it admits.
-func (f *systemFold) upholdMore() bool {
-	more := false
-	for i, e := range f.entries {
-		if m, ok := e.Fact.(*MemberUpheld); ok && f.outcomes[i].outcome == Applied && !f.upheld[m.Device] {
-			f.upheld[m.Device] = true
-			more = true
-		}
-	}
-	return more
 }

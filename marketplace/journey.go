@@ -2,16 +2,12 @@ package marketplace
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"settle.example/settle/assets"
 )
-
-// Phase is one of the four parts of a journey.
-type Phase string
 
 // Label returns the phase as a heading.
 func (p Phase) Label() string {
@@ -81,8 +77,6 @@ type JourneyStep struct {
 	Helper  string   // the kind of offer that helps with it
 	Why     string
 }
-
-var stepKeyForm = regexp.MustCompile(`^[a-z][a-z0-9_]{0,47}$`)
 
 // Check reports the first thing that is wrong with the step.
 func (s JourneyStep) Check() error {
@@ -192,63 +186,6 @@ func (s *PlannedStep) Note(today Date) string {
 	return strings.TrimSuffix(note+", "+s.On.Long()+", "+s.ByName, ", ")
 }
 
-// TeamRole is what somebody is to a newcomer.
-type TeamRole uint8
-
-// The roles of a team.
-const (
-	TeamLead TeamRole = iota
-	TeamPastoral
-	TeamManager
-	TeamSupervisor
-	teamRoles
-)
-
-// Wish is a yes or no that may not have been said.
-type Wish uint8
-
-// The wishes.
-const (
-	WishUnsaid Wish = iota
-	WishYes
-	WishNo
-)
-
-// HomeState is how far the search for the next home has got.
-type HomeState uint8
-
-// The states of the next home.
-const (
-	HomeUnplanned HomeState = iota
-	HomeLooking
-	HomeFound
-	HomeNotNeeded
-)
-
-// Guarantor is how far the search for a guarantor has got.
-type Guarantor uint8
-
-// The states of a guarantor.
-const (
-	GuarantorNone Guarantor = iota
-	GuarantorAsked
-	GuarantorAgreed
-	GuarantorRefused
-	GuarantorNotNeeded
-)
-
-var (
-	teamSet      = enumeration{{"lead", "Recruitment lead"}, {"pastoral", "Pastoral support"}, {"manager", "Manager"}, {"supervisor", "Supervisor"}}
-	wishSet      = enumeration{{"not_said", "Not answered"}, {"yes", "Yes"}, {"no", "No"}}
-	nextHomeSet  = enumeration{{"not_planned", "Not planned yet"}, {"looking", "Looking"}, {"found", "Found"}, {"not_needed", "Not needed"}}
-	guarantorSet = enumeration{{"not_asked", "Not asked yet"}, {"asked", "Asked"}, {"agreed", "Agreed"}, {"refused", "Refused"}, {"not_needed", "Not needed"}}
-)
-
-func (r TeamRole) String() string  { return teamSet.name(uint8(r)) }
-func (w Wish) String() string      { return wishSet.name(uint8(w)) }
-func (h HomeState) String() string { return nextHomeSet.name(uint8(h)) }
-func (g Guarantor) String() string { return guarantorSet.name(uint8(g)) }
-
 // Label returns the role as people say it.
 func (r TeamRole) Label() string { return teamSet.label(uint8(r)) }
 
@@ -283,16 +220,6 @@ func (m TeamMember) Label() string {
 	}
 	return name
 }
-
-// The sealed fields of a journey.
-const (
-	FieldContactBy  Field = 80
-	FieldHelp       Field = 81 // of HelpKinds, with commas between
-	FieldMotives    Field = 82
-	FieldWorries    Field = 83
-	FieldCompanions Field = 84
-	fieldTick       Field = 85 // step, state and day of a private step
-)
 
 // HelpKinds is the help that a newcomer can ask for.
 var HelpKinds = []string{

@@ -10,9 +10,6 @@ import (
 // Confidences are a newcomer's personal answers and private steps. Coordinators share the leads' ring, so confidences
 // are sealed to each lead in person instead. That needs no new kind of ring, and leads on older versions can read them.
 
-// FieldConfidants is a plain text beside a confidence: the trust's code, then a token for each person it is sealed to.
-const FieldConfidants Field = 86
-
 var confidentialAnswers = []Field{FieldMotives, FieldWorries, FieldCompanions}
 
 func isConfidence(fields map[Field]string) bool {
@@ -34,11 +31,6 @@ func splitConfidences(answers map[Field]string) []map[Field]string {
 	return []map[Field]string{practical, confidential}
 }
 
-// IsLeadAt reports whether the actor is a lead at an organisation or its successor. Being a coordinator does not count.
-func (s *System) IsLeadAt(a Actor, org string, on Date) bool {
-	return a.Roles.Has(RoleLead) && s.belongs(a, org, on)
-}
-
 // confidants returns the trust's leads, and the pastoral person if they get no copies of their own.
 func (a *Arrival) confidants(sys *System, on Date) (people []ID) {
 	for id, p := range sys.Persons {
@@ -49,12 +41,6 @@ func (a *Arrival) confidants(sys *System, on Date) (people []ID) {
 	}
 	slices.SortFunc(people, func(x, y ID) int { return slices.Compare(x[:], y[:]) })
 	return people
-}
-
-// wasLedBy reports whether the actor is a lead at a trust for which some of the journey was sealed. After a move to
-// another trust, they may be the only people who can pass its confidences on.
-func (a *Arrival) wasLedBy(sys *System, actor Actor, on Date) bool {
-	return slices.ContainsFunc(a.journey.sealed(), func(o origin) bool { return sys.IsLeadAt(actor, o.org, on) })
 }
 
 // confidantToken names a reader. It changes when they get another computer, which may not open earlier seals.

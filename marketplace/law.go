@@ -154,44 +154,8 @@ func (f *RoomFacts) Cautions(p Premises, lodgers int, today Date) []LawNote {
 	return notes
 }
 
-// Premises says what a room is part of. The guest's rights, the right to rent check and Rent a Room depend on it.
-type Premises uint8
-
-// The premises of a person's room, then those of an organisation's.
-const (
-	PremisesUnknown Premises = iota
-	MainHome                 // the host's only or main home
-	ConvertedFlat            // a separate flat in the converted house in which the host lives
-	Annexe                   // a separate building, or another flat of a purpose-built block
-	SecondHome               // a home that is not the host's main one
-	StudentHall              // houses mainly students
-	LetOnLicence
-	LetOnTenancy
-)
-
-var premisesWords = []struct{ code, label string }{
-	{"unknown", "Not entered yet"},
-	{"main-home", "The host’s only or main home"},
-	{"converted-flat", "A separate flat in the house where the host lives"},
-	{"annexe", "A separate annexe, or another flat in the same block"},
-	{"second-home", "A second home"},
-	{"student-hall", "A hall where mainly students live"},
-	{"licence", "Staff or other housing, with a licence agreement"},
-	{"tenancy", "Staff or other housing, with a tenancy agreement"},
-}
-
-// String returns the code of the premises in flags and JSON.
-func (p Premises) String() string { return premisesWords[p.known()].code }
-
 // Label returns the premises in words.
 func (p Premises) Label() string { return premisesWords[p.known()].label }
-
-func (p Premises) known() Premises {
-	if int(p) >= len(premisesWords) {
-		return PremisesUnknown
-	}
-	return p
-}
 
 // ParsePremises returns the premises of a code; PremisesUnknown for any other text.
 func ParsePremises(code string) Premises {
@@ -203,42 +167,9 @@ func ParsePremises(code string) Premises {
 	return PremisesUnknown
 }
 
-// Premises returns what a room of this supply can be part of.
-func (s Supply) Premises() []Premises {
-	switch s {
-	case SupplyUniversity:
-		return []Premises{StudentHall, LetOnLicence, LetOnTenancy}
-	case SupplyTrust:
-		return []Premises{LetOnLicence, LetOnTenancy}
-	}
-	return []Premises{MainHome, ConvertedFlat, Annexe, SecondHome}
-}
-
 // RentARoom reports whether rent from a person's room counts under Rent a Room. A home counts until its host says that
 // it is not the main one.
 func (p Premises) RentARoom() bool { return p == MainHome || p == PremisesUnknown }
-
-// Declaration is what a host declares of a room for the law.
-type Declaration struct {
-	Premises Premises `cbor:"1,keyasint,omitzero"`
-	Since    Date     `cbor:"2,keyasint,omitzero"` // from when the premises are these; zero is always
-	Consents bool     `cbor:"3,keyasint,omitzero"` // lender, freeholder and landlord agree, and the insurer is told
-}
-
-// RoomDeclared replaces a room's declaration from its day on. It is attached to its room.
-type RoomDeclared struct {
-	Room        ID          `cbor:"1,keyasint"`
-	Declaration Declaration `cbor:"2,keyasint"`
-}
-
-// Record implements [Attached].
-func (f *RoomDeclared) Record() ID { return f.Room }
-
-// Kind implements [Fact].
-func (RoomDeclared) Kind() string { return "room.declared" }
-
-// Version implements [Fact].
-func (RoomDeclared) Version() uint { return 1 }
 
 // Declared returns the current declaration, or zero if there is none.
 func (r *Room) Declared() Declaration {
@@ -256,31 +187,6 @@ func (r *Room) PremisesOn(on Date) Premises {
 		}
 	}
 	return PremisesUnknown
-}
-
-// declare folds a declaration.
-func (r *Room) declare(d Declaration, on Date) (Outcome, string) {
-	if d.check(r.Facts.Supply, on) != nil {
-		return Void, "invalid"
-	}
-	r.Declarations = append(slices.DeleteFunc(r.Declarations, func(old Declaration) bool { return old.Since >= d.Since }), d)
-	return Applied, ""
-}
-
-func (d Declaration) check(s Supply, today Date) error {
-	switch {
-	case d.Premises != PremisesUnknown && !slices.Contains(s.Premises(), d.Premises):
-		var codes []string
-		for _, p := range s.Premises() {
-			codes = append(codes, p.String())
-		}
-		return Errorf(Invalid, "The property type %q cannot be used for this type of room. Choose one of these: %s.",
-			d.Premises, strings.Join(codes, ", ")).On("premises")
-	case !d.Since.IsZero() && (!d.Since.Valid() || d.Since > today):
-		return Errorf(Invalid, "The date of the change must be today or in the past. "+
-			"Leave it empty if the type of property has never changed.").On("since")
-	}
-	return nil
 }
 
 // drafts drafts the declaration if it differs from the current one.

@@ -334,31 +334,6 @@ func (d *distinct) of(numbers []int32) (n int) {
 	return n
 }
 
-// LateNights are nights that were recorded after they had passed. A report made in between lacks them.
-type LateNights struct {
-	Range
-	On Date // the day on which they were recorded
-}
-
-// dateNights updates b.Late: it adds the past nights that e added to the stay and drops those that e removed.
-func (f *roomFold) dateNights(e *Entry, b *Booking) {
-	stay := b.stay(f.notes[b.ID])
-	if stay == b.known {
-		return
-	}
-	kept := b.Late[:0]
-	for _, l := range b.Late {
-		if l.Range = l.Clip(stay); l.Nights() > 0 {
-			kept = append(kept, l)
-		}
-	}
-	today := e.date()
-	for _, added := range subtractRanges([]Range{some(Range{stay.From, min(stay.To, today)})}, []Range{b.known}) {
-		kept = append(kept, LateNights{added, today})
-	}
-	b.Late, b.known = kept, stay
-}
-
 // notedLater counts the nights that were recorded on or after end. A zero end means the end of each night's month.
 func (s *Stay) notedLater(nights Range, end Date) (n int) {
 	for _, l := range s.Late {
@@ -472,12 +447,4 @@ func (b *Booking) planned(today Date) Range {
 		return Range{}
 	}
 	return some(Range{max(b.Dates.From, today), b.Dates.To})
-}
-
-// some returns the range, or the zero range where it holds no night.
-func some(r Range) Range {
-	if r.Nights() <= 0 {
-		return Range{}
-	}
-	return r
 }

@@ -12,14 +12,6 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// LetterWritten is a message, a check-in or a concern. It is padded and sealed, so only its readers know which. It has
-// a separate subject and no plain content.
-type LetterWritten struct{}
-
-func (LetterWritten) Kind() string { return "letter.written" }
-
-func (LetterWritten) Version() uint { return 1 }
-
 // MaxLetter is the length of a message in characters.
 const MaxLetter = 4000
 
@@ -169,44 +161,6 @@ func mailEscape(s, keep string) string {
 // GroupInMail reports whether mail may name a staff group. It may name neither a sealed group nor its placeholder.
 func GroupInMail(group string) bool { return PlainGroup(group) != groupOther }
 
-// PartyBriefed seals the guests' details to a host or volunteer again: for a device that replaced a lost one, or after
-// the flight, terminal or telephone number changed. Leads' devices write it as a duty. It is attached to the room or
-// offer.
-type PartyBriefed struct {
-	Of      ID       `cbor:"1,keyasint"`
-	About   ID       `cbor:"2,keyasint"` // the booking or pairing
-	People  []ID     `cbor:"3,keyasint"` // whom it names, so that it is erased with them
-	For     DeviceID `cbor:"4,keyasint,omitzero"`
-	Changes int      `cbor:"5,keyasint,omitzero"` // how many changes of the arrival its author had seen
-}
-
-// Record implements [Attached].
-func (f *PartyBriefed) Record() ID { return f.Of }
-
-// Kind implements [Fact].
-func (PartyBriefed) Kind() string { return "party.briefed" }
-
-// Version implements [Fact].
-func (PartyBriefed) Version() uint { return 1 }
-
-// briefing is the fold of the PartyBriefed entries of a booking or pairing. changes and devices only grow, so devices
-// with different data cannot trigger each other for ever.
-type briefing struct {
-	entry   Ref
-	changes int
-	devices []DeviceID
-}
-
-func (b *briefing) take(e *Entry, fact *PartyBriefed) {
-	news := !fact.For.IsZero() && !slices.Contains(b.devices, fact.For)
-	if news {
-		b.devices = append(b.devices, fact.For)
-	}
-	if news || fact.Changes >= b.changes {
-		b.entry, b.changes = e.Ref, max(b.changes, fact.Changes)
-	}
-}
-
 func (b *briefing) owedTo(device DeviceID) bool {
 	return !device.IsZero() && !slices.Contains(b.devices, device)
 }
@@ -327,16 +281,4 @@ func (a *Arrival) forVolunteer(v View, note string) (fields map[Field]string, re
 // sealed seals fields to the volunteer and the guest's leads.
 func (o *Offer) sealed(guestOrg string, fields map[Field]string) Private {
 	return Private{Seal: []Seal{{Class: ClassB, To: []Audience{{Ring: RingPerson, Person: o.Facts.Volunteer}, {Ring: RingLeads, Org: guestOrg}}, Fields: fields}}}
-}
-
-func (f *offerFold) brief(e *Entry, actor Actor, fact *PartyBriefed) (Outcome, string) {
-	p := f.offer.pairing(fact.About)
-	switch {
-	case p == nil:
-		return Waiting, "pairing"
-	case !f.sys.actsFor(actor, p.Facts.GuestOrg, e.date()):
-		return Void, "not_allowed"
-	}
-	p.brief.take(e, fact)
-	return Applied, ""
 }

@@ -6,45 +6,12 @@ import (
 	"strings"
 )
 
-// Switch changes a setting that is on or off.
-type Switch uint8
-
-// The positions of a Switch.
-const (
-	SwitchKept Switch = iota // unchanged
-	SwitchOn
-	SwitchOff
-)
-
 // SwitchTo returns SwitchOn or SwitchOff.
 func SwitchTo(on bool) Switch {
 	if on {
 		return SwitchOn
 	}
 	return SwitchOff
-}
-
-// MemberContact is a statement of how to reach a member. It names only what changed, so a list imported on one computer
-// cannot undo an opt-out recorded on another. The email address and phone number are sealed to the member and their leads.
-type MemberContact struct {
-	Person      ID     `cbor:"1,keyasint"`
-	Org         string `cbor:"2,keyasint"`
-	Email       Switch `cbor:"3,keyasint,omitzero"` // on: FieldEmail holds a new one; off: removed
-	Phone       Switch `cbor:"4,keyasint,omitzero"` // the same for FieldPhone
-	Mail        Switch `cbor:"5,keyasint,omitzero"`
-	LeadsAnswer Switch `cbor:"6,keyasint,omitzero"`
-}
-
-// Kind implements [Fact].
-func (MemberContact) Kind() string { return "member.contact" }
-
-// Version implements [Fact].
-func (MemberContact) Version() uint { return 1 }
-
-func (f *MemberContact) owner() string { return f.Org }
-
-func (f *MemberContact) valid(Date) bool {
-	return !f.Person.IsZero() && f.Org != "" && max(f.Email, f.Phone, f.Mail, f.LeadsAnswer) <= SwitchOff
 }
 
 // ContactDetails is how to reach a member.

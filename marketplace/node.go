@@ -2,56 +2,6 @@ package marketplace
 
 import "slices"
 
-// NodeNamed names an organisation's one always-on computer, which keeps its calendars and offers and sends its emails.
-// It is attached to the system. The newest counts.
-type NodeNamed struct {
-	System ID       `cbor:"1,keyasint"`
-	Org    string   `cbor:"2,keyasint"`
-	Device DeviceID `cbor:"3,keyasint,omitzero"` // zero: none
-}
-
-// NodeReady is a named node's reply. It shows that the node runs a version that answers volunteers' consents.
-type NodeReady struct {
-	System ID `cbor:"1,keyasint"`
-}
-
-// Record implements [Attached].
-func (f *NodeNamed) Record() ID { return f.System }
-
-// Record implements [Attached].
-func (f *NodeReady) Record() ID { return f.System }
-
-// Kind implements [Fact].
-func (NodeNamed) Kind() string { return "node.named" }
-
-// Kind implements [Fact].
-func (NodeReady) Kind() string { return "node.ready" }
-
-// Version implements [Fact].
-func (NodeNamed) Version() uint { return 1 }
-
-// Version implements [Fact].
-func (NodeReady) Version() uint { return 1 }
-
-// NamedNode is the node that an organisation has named.
-type NamedNode struct {
-	Org    string
-	Device DeviceID // zero if there is none
-	Since  Clock    // from when the organisation has had one without a break
-	Active bool     // it is still a computer of the organisation
-}
-
-func (s *System) nameNode(e *Entry, actor Actor, f *NodeNamed) (Outcome, string) {
-	switch {
-	case !actor.Roles.Has(RoleRegistrar):
-		return Void, "not_allowed"
-	case !validOrgCode(f.Org):
-		return Void, "invalid"
-	}
-	s.named = append(s.named, NamedNode{Org: f.Org, Device: f.Device, Since: e.Clock})
-	return Applied, ""
-}
-
 // NodeOf returns the node that an organisation has named.
 func (s *System) NodeOf(org string, on Date) (node NamedNode) {
 	for _, next := range s.named {
@@ -120,4 +70,102 @@ func (c NameNode) Decide(v View) ([]Draft, error) {
 		c.Device = DeviceID{}
 	}
 	return []Draft{{Fact: &NodeNamed{System: sys.ID, Org: owner.Org, Device: c.Device}}}, nil
+}
+
+// nodeToHandTo returns the named node if this device should hand it a calendar or offer. That happens once, so a record
+// that somebody has moved away from the node stays there. again overrides this.
+func (e *Epoch) nodeToHandTo(v View, org string, again bool) (DeviceID, bool) {
+	sys, me := v.System(), v.Actor()
+	node := sys.NodeOf(org, DateOf(v.Now()))
+	if !node.Active || node.Device == e.Keeper {
+		return DeviceID{}, false
+	}
+	replaced := sys.WasNamed(e.Keeper)
+	if me.Device != e.Keeper { // a restored node takes over from its predecessor, which cannot hand anything on
+		return node.Device, replaced && me.Device == node.Device && sys.Devices[me.Device].Of == e.Keeper
+	}
+	keptBefore := slices.ContainsFunc(e.After, func(last Ref) bool { return last.Device == node.Device })
+	return node.Device, e.Begun && (again || replaced || !keptBefore)
+}
+
+func (r *Room) nodeDue(v View) []Draft {
+	to, due := r.Kept.nodeToHandTo(v, r.Facts.HostOrg, false)
+	if !due || r.State == RoomRetired || r.NeedsNewer {
+		return nil
+	}
+	return []Draft{{Subject: r.ID, Fact: &KeeperHanded{To: to, Ends: r.Kept.Opened, Last: r.Kept.last}}}
+}
+
+// A node needs no lead's role, but then the fold only lets it fill free slots. So an offer goes to the node with the
+// greatest capacity, and the node keeps to Means. When most slots are used up, it lends the offer to a computer that can
+// free them.
+const slotsBeforeFreeing = maxCapacity * 4 / 5
+
+func (o *Offer) nodeDue(v View) (due []Draft, err error) {
+	sys, me, today := v.System(), v.Actor(), DateOf(v.Now())
+	hand := func(to DeviceID) Draft {
+		return Draft{Subject: o.ID, Fact: &OfferHanded{To: to, Ends: o.Kept.Opened, Last: o.Kept.last}}
+	}
+	keeps, mayFree := o.Keeper == me.Device && o.Kept.Begun, o.MayChange(sys, me, today)
+	usedUp := o.holds >= slotsBeforeFreeing && len(o.freeEnded()) > maxCapacity-slotsBeforeFreeing
+	if usedUp && keeps && !mayFree {
+		if other, member := sys.ActorOf(o.consentedOn); member && o.MayChange(sys, other, today) {
+			return []Draft{hand(other.Device)}, nil
+		}
+	}
+	to, ok := o.Kept.nodeToHandTo(v, o.Facts.Org, usedUp && mayFree)
+	if !ok || o.NeedsNewer || o.State == OfferClosed || !slices.Contains(sys.ready, to) {
+		return nil, nil
+	}
+	if keeps && mayFree {
+		if due, err = o.openAllSlots(v); isRefusal(err) {
+			return nil, nil
+		}
+	}
+	return append(due, hand(to)), err
+}
+
+func (o *Offer) openAllSlots(v View) ([]Draft, error) {
+	if o.Facts.Capacity == maxCapacity {
+		return o.freeEnded(), nil
+	}
+	facts := o.Facts.clone()
+	facts.Capacity = maxCapacity
+	raised, err := ChangeOffer{Offer: o.ID, Facts: facts}.Decide(v)
+	return slices.Concat(o.freeEnded(), raised, []Draft{{Fact: &OfferLimited{Offer: o.ID}}}), err
+}
+
+// withoutHandOvers leaves out of a history the entries that only moved the record to another computer.
+func withoutHandOvers(history []*Entry) []*Entry {
+	raising := map[Ref]bool{}
+	for _, e := range history {
+		if f, ok := e.Fact.(*OfferLimited); ok && f.Means == 0 {
+			for back := range uint64(3) { // with its OfferChanged and RecordEdited
+				raising[Ref{e.Ref.Device, e.Ref.Seq - back}] = true
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(history), func(e *Entry) bool {
+		switch e.Fact.(type) {
+		case *KeeperHanded, *KeeperBegan, *OfferHanded, *OfferBegan:
+			return true
+		}
+		return raising[e.Ref]
+	})
+}
+
+// declineForNode declines the consents that no longer fit, where the keeper is a node that may not.
+func (w *Volunteer) declineForNode(v View, o *Offer, held []Commitment) (due []Draft) {
+	sys, today := v.System(), DateOf(v.Now())
+	keeper, _ := sys.ActorOf(o.Keeper)
+	if !sys.WasNamed(o.Keeper) || o.MayChange(sys, keeper, today) || !o.MayChange(sys, v.Actor(), today) {
+		return nil
+	}
+	for _, c := range w.Commitments {
+		p := o.pairing(c.Pairing)
+		if p != nil && !c.Accepted && !p.ConsentAt.IsZero() && p.Claim.IsZero() && w.ClashWith(o, &c, held) != NoClash {
+			due = append(due, Draft{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Reason: ReasonTooBusy}})
+		}
+	}
+	return due
 }

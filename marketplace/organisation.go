@@ -8,85 +8,9 @@ import (
 	"settle.example/settle/assets"
 )
 
-const maxSuccessors = 16
-
-// OrgOn returns an organisation's code on a date: the same code while it is valid, then its successor's, and so on. If
-// it was split, the first successor is used. An unknown code is returned unchanged.
-func (s *System) OrgOn(code string, on Date) string {
-	for range maxSuccessors {
-		o, ok := s.Orgs[code]
-		if !ok || o.ValidTo.IsZero() || on <= o.ValidTo || len(o.Successors) == 0 {
-			return code
-		}
-		code = o.Successors[0]
-	}
-	return code
-}
-
-// related reports whether one organisation succeeds the other, or they share a successor, on any date.
-func (s *System) related(a, b string) bool {
-	after := s.successorsOf(a)
-	return slices.ContainsFunc(s.successorsOf(b), func(code string) bool { return slices.Contains(after, code) })
-}
-
-// successorsOf returns the organisation and all that follow it.
-func (s *System) successorsOf(code string) []string {
-	all := []string{code}
-	for i := 0; i < len(all) && i < maxSuccessors; i++ {
-		if o := s.Orgs[all[i]]; o != nil {
-			for _, next := range o.Successors {
-				if !slices.Contains(all, next) {
-					all = append(all, next)
-				}
-			}
-		}
-	}
-	return all
-}
-
 // ValidOn reports whether the organisation exists on a date.
 func (o *Org) ValidOn(on Date) bool {
 	return (o.ValidFrom.IsZero() || on >= o.ValidFrom) && (o.ValidTo.IsZero() || on <= o.ValidTo)
-}
-
-// validOrgCode checks an organisation's code. An ODS code has three to six capital letters and digits; the limits are
-// wider for other schemes.
-func validOrgCode(code string) bool {
-	if len(code) < 2 || len(code) > maxOrgCode {
-		return false
-	}
-	for _, c := range []byte(code) {
-		if (c < 'A' || c > 'Z') && (c < '0' || c > '9') && c != '-' {
-			return false
-		}
-	}
-	return true
-}
-
-func (s *System) recordOrg(e *Entry, actor Actor, m *OrgRecorded) (Outcome, string) {
-	switch {
-	case !actor.Roles.Has(RoleCoordinator):
-		return Void, "not_allowed"
-	case !m.valid():
-		return Void, "invalid"
-	}
-	s.Orgs[m.Code] = &Org{
-		Code: m.Code, Type: m.Type, ValidFrom: m.ValidFrom, ValidTo: m.ValidTo,
-		Successors: slices.Clone(m.Successors), Name: e.Ref,
-	}
-	return Applied, ""
-}
-
-func (m *OrgRecorded) valid() bool {
-	if !validOrgCode(m.Code) || len(m.Successors) > maxSuccessors {
-		return false
-	}
-	for _, next := range m.Successors {
-		if !validOrgCode(next) {
-			return false
-		}
-	}
-	return (m.ValidFrom.IsZero() || m.ValidFrom.Valid()) && (m.ValidTo.IsZero() || m.ValidTo.Valid())
 }
 
 // RecordOrganisation creates or updates an organisation of the system. Only coordinators may do it.

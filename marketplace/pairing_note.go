@@ -8,77 +8,11 @@ import (
 	"strings"
 )
 
-// The sealed fields of matching.
-const (
-	FieldMatchBy        Field = 100 // an answer: MatchByLanguage, MatchByOrigin or both, with a comma between
-	fieldParty          Field = 101 // how many travel, if more than one
-	fieldVolunteerPhone Field = 102
-	fieldWantsMove      Field = 103 // the day it was said; 0 once a lead has followed it up
-)
-
 // What a newcomer can ask Settle to take into account when it suggests volunteers.
 const (
 	MatchByLanguage = "language"
 	MatchByOrigin   = "abroad"
 )
-
-// The events of a PairingNoted.
-const (
-	noteDetails   = iota // in its sealed fields
-	noteConsent          // accepted on a computer that does not keep the offer
-	noteStopped          // the volunteer stopped, so a replacement is wanted
-	noteOverLimit        // likewise, because of their limit
-	noteJoined           // the guest's record was joined to the one in Arrival
-)
-
-const (
-	maxNotes  = 16
-	noteWidth = 32 // a phone number and a wish to move are padded to this, so that they look alike
-)
-
-// PairingNoted adds to a pairing without changing its state. It is attached to the offer.
-type PairingNoted struct {
-	Offer   ID    `cbor:"1,keyasint"`
-	Pairing ID    `cbor:"2,keyasint"`
-	Arrival ID    `cbor:"3,keyasint"` // so that it is erased with them
-	Event   uint8 `cbor:"4,keyasint,omitzero"`
-	Answers int   `cbor:"5,keyasint,omitzero"` // how many of the arrival's answers its author had seen
-}
-
-// Record implements [Attached].
-func (f *PairingNoted) Record() ID { return f.Offer }
-
-// Kind implements [Fact].
-func (PairingNoted) Kind() string { return "pairing.noted" }
-
-// Version implements [Fact].
-func (PairingNoted) Version() uint { return 1 }
-
-func (f *offerFold) note(e *Entry, actor Actor, fact *PairingNoted) (Outcome, string) {
-	p, at := f.offer.pairing(fact.Pairing), e.Clock.Instant()
-	switch {
-	case p == nil:
-		return Waiting, "pairing"
-	case !f.offer.MayChange(f.sys, actor, e.date()) && (fact.Event == noteConsent || !f.sys.actsFor(actor, p.Facts.GuestOrg, e.date())):
-		return Void, "not_allowed"
-	}
-	switch fact.Event {
-	case noteDetails:
-		p.notes, p.NotedAt, p.answersSeen = newest(append(p.notes, e.Ref), maxNotes), at, max(p.answersSeen, fact.Answers)
-	case noteConsent:
-		p.ConsentAt, f.offer.consentedOn = at, e.Ref.Device
-	case noteStopped:
-		p.StoppedAt, p.CalledOff, p.TakenBackBy = at, 0, SideHost
-	case noteOverLimit:
-		p.StoppedAt, p.CalledOff, p.TakenBackBy = at, at, SideHost
-	case noteJoined:
-		if fact.Arrival.IsZero() || !f.sys.actsFor(actor, p.Facts.GuestOrg, e.date()) {
-			return Void, "not_allowed"
-		}
-		p.Facts.Arrival, p.brief.changes, p.answersSeen = fact.Arrival, 0, 0 // the counts were of the other record
-	}
-	return Applied, ""
-}
 
 func (o *Offer) note(p *Pairing, event uint8) Draft {
 	return Draft{Fact: &PairingNoted{Offer: o.ID, Pairing: p.ID, Arrival: p.Facts.Arrival, Event: event}}

@@ -3,6 +3,8 @@ package marketplace
 import (
 	"context"
 	"strings"
+
+	"settle.example/settle/assets"
 )
 
 // Queries reads the folded state. Each result comes from one consistent snapshot, and lists are paged. Names and other
@@ -58,9 +60,6 @@ type Me struct {
 	System    string
 	Rehearsal bool
 }
-
-// TaskKind says what a task asks for.
-type TaskKind string
 
 // The tasks.
 const (
@@ -227,4 +226,28 @@ type InvitationTry struct {
 	Device DeviceID
 	From   string // address that it called from, or was called at; empty: not known
 	At     Instant
+}
+
+// PaymentFacts is what one organisation has stated about who pays.
+type PaymentFacts struct {
+	Org       string // its code today, after any merger
+	OrgName   string
+	MayChange bool     // the reader is one of its leads, or a coordinator
+	Entries   []*Entry // oldest first
+}
+
+// PaymentFactsOf picks out an organisation's statements, and those of its predecessors. It leaves OrgName empty.
+func PaymentFactsOf(sys *System, reader Actor, all []*Entry, org string, today Date) PaymentFacts {
+	f := PaymentFacts{Org: sys.OrgOn(org, today), MayChange: sys.actsFor(reader, org, today)}
+	for _, e := range all {
+		if s, ok := e.Fact.(statementFact); ok && sys.OrgOn(s.owner(), today) == f.Org {
+			f.Entries = append(f.Entries, e)
+		}
+	}
+	return f
+}
+
+// ReferenceSource hands out the reference data with a system's corrections. The store is one.
+type ReferenceSource interface {
+	Reference(ctx context.Context) (*assets.Reference, error)
 }

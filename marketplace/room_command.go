@@ -360,27 +360,9 @@ func roomToChange(v View, id ID) (*Room, error) {
 	return r, nil
 }
 
-var roomShape = recordShape{
-	fields: []Field{FieldTitle, FieldDescription, FieldHouseRules},
-	facts: map[uint]string{
-		1: "home", 5: "postcode", 7: "rental area", 8: "bed", 9: "bathroom", 10: "shared space", 11: "what it has", 12: "what the rent includes",
-		13: "number of guests", 14: "household", 15: "least nights", 16: "most nights", 17: "notice", 18: "days between guests",
-		19: "what it needs to go live",
-	},
-}
-
 // Words returns the room's title, description and house rules, put together from the entries that hold them.
 func (r *Room) Words(text func(Ref) (map[Field]string, error)) (map[Field]string, error) {
 	return gatherFields(r.Text, r.Merged.Value().Apart, text)
-}
-
-// takeRules copies the facts that are never merged, because rules depend on them. It reports whether the result is valid.
-func (f *RoomFacts) takeRules(next *RoomFacts) bool {
-	if f.Area != next.Area {
-		f.Outcode, f.Cell = next.Outcode, next.Cell
-	}
-	f.Home, f.Area, f.Guards, f.Pending = next.Home, next.Area, next.Guards, next.Pending
-	return f.valid()
 }
 
 // edited drafts the RecordEdited for a change of the room. The change's seals hold only the edited fields.
@@ -483,9 +465,4 @@ func (c RemovePhoto) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(NotFound, "This photo is not in the room’s listing. It may have been removed.")
 	}
 	return []Draft{{Subject: r.ID, Fact: &RoomPhotoRemoved{Photo: c.Photo}}}, nil
-}
-
-func (f *RoomPhotoAdded) valid() bool {
-	return !f.Photo.IsZero() && f.Width >= 1 && f.Width <= MaxPhotoSide && f.Height >= 1 && f.Height <= MaxPhotoSide &&
-		f.Size >= 1 && f.Size <= MaxPhotoBytes
 }

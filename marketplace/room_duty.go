@@ -56,15 +56,6 @@ func (r *Room) owesWayIn(sys *System, b *Booking, actor Actor) bool {
 	return d == nil || d.Person != who
 }
 
-// setWayIn records the entry that holds the access details for the guest's side.
-func (b *Booking) setWayIn(e *Entry) string {
-	if b.State.In(StateAccepted, StateConfirmed, StateArrived) {
-		b.WayIn, b.WayInAt = e.Ref, e.Clock.Instant()
-		return ""
-	}
-	return "over"
-}
-
 // KeeperDuties returns the entries that are due if the device keeps the room's calendar. In order, they start its
 // epoch, release the nights of ended bookings, answer claims, answer block requests, answer consents and agreed
 // changes, and hand the calendar to a host who claimed the room. While the room has unreadable entries, it takes no
@@ -156,42 +147,6 @@ func (r *Room) answerDue(b *Booking, now Instant) Fact {
 	return nil
 }
 
-// A claim is an acceptance that an earlier keeper wrote after its epoch, because it did not know of the transfer or its
-// entry arrived too late. The request stays open until the current keeper adopts it or reports a conflict. So no
-// acceptance is dropped silently.
-
-// claimResolved reports whether the keeper has answered the claim.
-func (f *roomFold) claimResolved(claim Ref) bool {
-	_, adopted := f.occ.after[claim]
-	return f.occ.claimed[claim] != nil && (adopted || f.occ.refused[claim])
-}
-
-// adopted holds the nights of a claim. The original acceptance then applies at its position in fold order.
-func (f *roomFold) adopted(e *Entry, fact *KeeperAdopted) (Outcome, string) {
-	b, outcome, why := f.keeperBooking(e, fact.Booking)
-	if outcome != Applied {
-		return outcome, why
-	}
-	b.Held = f.occ.after[e.Ref]
-	b.step(e, f.writer(e), "took over the acceptance")
-	return Applied, ""
-}
-
-// conflicted ends an accepted or confirmed booking whose nights another guest has, unless it ended before.
-func (f *roomFold) conflicted(e *Entry, fact *BookingConflicted) (Outcome, string) {
-	b, outcome, why := f.keeperBooking(e, fact.Booking)
-	if outcome != Applied {
-		return outcome, why
-	}
-	if b.State.In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
-		if !b.covers() {
-			b.State, b.EndedAt = StateConflict, e.Clock.Instant()
-			b.step(e, f.writer(e), "found the nights taken")
-		}
-	}
-	return Applied, ""
-}
-
 // claimDue returns the keeper's answer to a claim: the nights are held where they are free.
 func (r *Room) claimDue(b *Booking) (Fact, bool) {
 	if b.State != StateRequested || b.Claim.IsZero() || b.waits {
@@ -201,82 +156,6 @@ func (r *Room) claimDue(b *Booking) (Fact, bool) {
 		return &KeeperAdopted{Booking: b.ID, Accepted: b.Claim, Dates: b.Facts.Dates}, true
 	}
 	return &BookingConflicted{Booking: b.ID, Accepted: b.Claim}, true
-}
-
-// RoomRules is a version of the host's rules for instant acceptance. It is a consent in advance, under which the keeper
-// accepts requests without asking. A version without On withdraws it.
-type RoomRules struct {
-	On         bool       `cbor:"1,keyasint,omitzero"`
-	For        InstantFor `cbor:"2,keyasint,omitzero"`
-	MinNights  int        `cbor:"3,keyasint,omitzero"` // 0: no minimum
-	MaxNights  int        `cbor:"4,keyasint,omitzero"` // 0: no maximum
-	NoticeDays int        `cbor:"5,keyasint,omitzero"` // between the answer and the first night
-	GapDays    int        `cbor:"6,keyasint,omitzero"` // between two guests
-}
-
-// InstantFor says whose guests are accepted at once.
-type InstantFor uint8
-
-// Whose guests.
-const (
-	InstantOwn InstantFor = iota // of the host's own organisation
-	InstantAny                   // of any organisation of the system
-)
-
-// BookingWayIn gives the guest's side the access details if the acceptance lacked them, because it was written by rules
-// or by telephone on a device that cannot read the address. Address and contacts are sealed to the guest's leads, and
-// shown once the booking is confirmed.
-type BookingWayIn struct {
-	Booking ID `cbor:"1,keyasint"`
-}
-
-func (RoomRules) Kind() string    { return "room.rules" }
-func (BookingWayIn) Kind() string { return "booking.way_in" }
-
-func (RoomRules) Version() uint    { return 1 }
-func (BookingWayIn) Version() uint { return 1 }
-
-// InstantRules is the version of a host's rules for instant acceptance that is in force.
-type InstantRules struct {
-	RoomRules
-	Ref Ref // that version: an acceptance by it names it as the host's consent
-	By  ID  // who set it
-	At  Instant
-}
-
-func (f *RoomRules) valid() bool {
-	switch {
-	case f.For > InstantAny, f.MinNights < 0, f.MinNights > maxNights, f.MaxNights < 0, f.MaxNights > maxNights:
-		return false
-	case f.NoticeDays < 0, f.NoticeDays > maxNoticeDays, f.GapDays < 0, f.GapDays > maxNoticeDays:
-		return false
-	}
-	return f.MaxNights == 0 || f.MinNights <= f.MaxNights
-}
-
-// allow reports whether the rules allow a stay of this length. The keeper checks notice and gap when it answers,
-// because they depend on the day and on other stays.
-func (f *RoomRules) allow(dates Range) bool {
-	nights := dates.Nights()
-	return f.On && nights >= f.MinNights && (f.MaxNights == 0 || nights <= f.MaxNights)
-}
-
-// setRules puts a version in force.
-func (r *Room) setRules(e *Entry, actor Actor, fact *RoomRules) (Outcome, string) {
-	if !fact.valid() {
-		return Void, "invalid"
-	}
-	r.Instant = InstantRules{RoomRules: *fact, Ref: e.Ref, By: actor.Person, At: e.Clock.Instant()}
-	return Applied, ""
-}
-
-// byRules checks an acceptance against the version of the rules that it names. A newer version does not matter, because
-// the keeper may not have had it.
-func (f *RoomRules) byRules(fact *KeeperAccepted) (Outcome, string) {
-	if fact.Via != ViaRules || !f.valid() || !f.allow(fact.Dates) {
-		return Void, "rules"
-	}
-	return Applied, ""
 }
 
 // instantDue drafts acceptances for the requests that the current rules cover. The others wait for the host.

@@ -2,22 +2,6 @@ package marketplace
 
 import "cmp"
 
-// RoomOwner names the member whose room, or home, the leads manage. The record itself has no host, so older versions
-// let the leads change it too. The newest counts.
-type RoomOwner struct {
-	Of     ID `cbor:"1,keyasint"`
-	Person ID `cbor:"2,keyasint,omitzero"` // zero withdraws it
-}
-
-// Record implements [Attached].
-func (f *RoomOwner) Record() ID { return f.Of }
-
-// Kind implements [Fact].
-func (RoomOwner) Kind() string { return "room.owner" }
-
-// Version implements [Fact].
-func (RoomOwner) Version() uint { return 1 }
-
 // HostPerson returns whose room it is: its host, or else the owner for whom leads manage it. It may be zero.
 func (r *Room) HostPerson() ID { return cmp.Or(r.Facts.Host, r.Owner) }
 
@@ -27,26 +11,6 @@ func (r *Room) OwnerContact(v View) (ContactDetails, error) {
 		return ContactDetails{}, nil
 	}
 	return ContactOf(v, r.Owner)
-}
-
-// nameOwner also applies after a claim, so that a claim by somebody else is noticed whichever came first.
-func (r *Room) nameOwner(sys *System, actor Actor, fact *RoomOwner, on Date) (Outcome, string) {
-	if r.Facts.Supply != SupplyHome || !sys.actsFor(actor, r.Facts.HostOrg, on) {
-		return Void, "not_allowed"
-	}
-	r.Owner = fact.Person
-	return Applied, ""
-}
-
-func (h *Home) nameOwner(sys *System, actor Actor, fact *RoomOwner, on Date) (Outcome, string) {
-	switch {
-	case h == nil:
-		return Waiting, "birth"
-	case !sys.actsFor(actor, h.Facts.Org, on):
-		return Void, "not_allowed"
-	}
-	h.Owner = fact.Person
-	return Applied, ""
 }
 
 // managedHost returns a member for whom the actor may list a room.

@@ -6,47 +6,6 @@ import (
 	"strings"
 )
 
-// A statement is what an organisation, or the whole system, sets for itself: a paragraph of the pack, the steps of the
-// journey. Each is one entry with its own subject and never changes. The newest for its key counts. Its text is class A.
-
-// statementFact is the fact of a statement.
-type statementFact interface {
-	Fact
-	// owner returns the organisation's code, or "" for the whole system.
-	owner() string
-	valid(written Date) bool
-}
-
-// authorRule is a statement with its own rule for who may write it.
-type authorRule interface {
-	allows(sys *System, author Actor, on Date) bool
-}
-
-// FoldStatement returns a statement's one entry, or nil where it is not in effect.
-func FoldStatement(sys *System, entries []*Entry) (*Entry, []Verdict) {
-	var statement *Entry
-	verdicts := foldEach(sys, entries, func(e *Entry, actor Actor) (Outcome, string) {
-		fact, ok := e.Fact.(statementFact)
-		rule, _ := e.Fact.(authorRule)
-		switch {
-		case !ok || e.Subject != SubjectOf(e.Ref):
-			return Void, "misplaced"
-		case !fact.valid(e.date()) || fact.owner() != "" && !validOrgCode(fact.owner()):
-			return Void, "invalid"
-		case rule != nil:
-			if !rule.allows(sys, actor, e.date()) {
-				return Void, "not_allowed"
-			}
-		case sys.pledgesForSelf(fact, actor, e.date()):
-		case !sys.actsFor(actor, fact.owner(), e.date()) && !describesSelf(fact, actor):
-			return Void, "not_allowed"
-		}
-		statement = e
-		return Applied, ""
-	})
-	return statement, verdicts
-}
-
 // Statement is a statement in effect, with its text. The text is empty while it has not arrived.
 type Statement struct {
 	*Entry
@@ -78,34 +37,8 @@ func statementsFor(v View, f statementFact) ([]Statement, error) {
 	return nil, nil
 }
 
-// statesFor reports whether owner's statements count as org's on a date. A successor and its predecessor share theirs.
-func (s *System) statesFor(owner, org string, on Date) bool {
-	return owner == org || owner == s.OrgOn(org, on) || s.OrgOn(owner, on) == org
-}
-
-// validKey reports whether s is a short code of lower-case letters, digits and underscores.
-func validKey(s string) bool {
-	return s != "" && len(s) <= maxShortCode && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789_") == ""
-}
-
 // English is the code of the language that Settle is written in.
 const English = "en"
-
-// WordsSet is a paragraph of the arrival pack, in FieldDescription. One without text withdraws the paragraph.
-type WordsSet struct {
-	Org      string `cbor:"1,keyasint,omitempty"`
-	Topic    string `cbor:"2,keyasint"`
-	Language string `cbor:"3,keyasint"`
-}
-
-// Kind implements [Fact].
-func (WordsSet) Kind() string { return "words.set" }
-
-// Version implements [Fact].
-func (WordsSet) Version() uint { return 1 }
-
-func (f *WordsSet) owner() string   { return f.Org }
-func (f *WordsSet) valid(Date) bool { return validKey(f.Topic) && validKey(f.Language) }
 
 // Paragraph is one version of what was written on a topic.
 type Paragraph struct {

@@ -11,49 +11,6 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-const (
-	// FloorSlack is how many days later a step of the floor may be due.
-	FloorSlack = 7
-
-	maxTemplateSteps = 150
-	maxTitlesBytes   = 16000
-)
-
-// JourneySet holds the steps in which an organisation differs from the system, or the system from [BuiltinTemplate]. It
-// replaces earlier ones for whoever lands from a date on. FieldDescription holds the titles, one a line.
-type JourneySet struct {
-	Org   string     `cbor:"1,keyasint,omitempty"`
-	From  Date       `cbor:"2,keyasint"`
-	Steps []StepRule `cbor:"3,keyasint,omitempty"`
-}
-
-// StepRule is a [JourneyStep] without its text.
-type StepRule struct {
-	Key     string   `cbor:"1,keyasint"`
-	Phase   Phase    `cbor:"2,keyasint"`
-	Who     string   `cbor:"3,keyasint"`
-	Groups  []string `cbor:"4,keyasint,omitempty"`
-	If      string   `cbor:"5,keyasint,omitempty"`
-	From    string   `cbor:"6,keyasint"`
-	Days    int      `cbor:"7,keyasint,omitzero"`
-	Floor   bool     `cbor:"8,keyasint,omitzero"`
-	Off     bool     `cbor:"9,keyasint,omitzero"`
-	Private bool     `cbor:"10,keyasint,omitzero"`
-}
-
-// Kind implements [Fact].
-func (JourneySet) Kind() string { return "journey.set" }
-
-// Version implements [Fact].
-func (JourneySet) Version() uint { return 1 }
-
-func (f *JourneySet) owner() string { return f.Org }
-
-// valid leaves the steps to the reader: the floor and the allowed words may differ between versions.
-func (f *JourneySet) valid(written Date) bool {
-	return f.From.Valid() && f.From > written && len(f.Steps) <= maxTemplateSteps
-}
-
 func (s JourneyStep) rule() StepRule {
 	groups := slices.Compact(slices.Sorted(slices.Values(s.Groups)))
 	return StepRule{s.Key, s.Phase, s.Who, groups, s.If, s.From, s.Days, s.Floor, s.Off, s.Private}

@@ -2,349 +2,229 @@ package marketplace
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 )
 
-// System is the fold of the system aggregate: members with their devices and roles, rings, organisations and the cap
-// policy.
-type System struct {
-	ID        ID  // the subject of the system's entries
-	Founded   Ref // the founding entry; its hash is the system's id on the wire. Its text: FieldTitle names the system, FieldName the founder
+// HasLeft reports whether a person has lost a role, or their last device was revoked because they left. A zero role
+// means all roles. It returns false for an unknown person.
+func (s *System) HasLeft(person ID, as Roles) bool {
+	p := s.Persons[person]
+	return p != nil && (p.Roles == 0 || as != 0 && !p.Roles.Has(as) || p.left && !p.present)
+}
+
+// Affairs lists the people and organisations that somebody is responsible for today.
+type Affairs struct {
+	People []ID     // whose rooms and offers, the person themselves first
+	Orgs   []string // whose newcomers, and whose rooms without a host
+	// Unled lists the organisations without a lead, for which the person must name one.
+	Unled []string
+}
+
+// StandsFor returns whom the actor is responsible for on a date. Leads act for people of their organisation who have no
+// device or have left. Coordinators, or else registrars, cover organisations without a lead. So somebody is always
+// responsible.
+func (s *System) StandsFor(a Actor, on Date) Affairs {
+	if a.Person.IsZero() {
+		return Affairs{}
+	}
+	all := Affairs{People: []ID{a.Person}}
+	led := map[string]bool{} // current codes of the organisations that have an active lead or coordinator
+	coordinated := false
+	for _, p := range s.Persons {
+		if !p.present {
+			continue
+		}
+		if p.Roles.Has(RoleLead | RoleCoordinator) {
+			led[s.OrgOn(p.Org, on)] = true
+		}
+		coordinated = coordinated || p.Roles.Has(RoleCoordinator)
+	}
+	mine := s.OrgOn(a.Org, on)
+	answers := a.Roles.Has(RoleLead | RoleCoordinator)
+	steps := a.Roles.Has(RoleCoordinator) || !coordinated && a.Roles.Has(RoleRegistrar)
+	for _, code := range s.codes() {
+		switch now := s.OrgOn(code, on); {
+		case answers && now == mine:
+			all.Orgs = append(all.Orgs, code)
+		case steps && !led[now]:
+			all.Unled = append(all.Unled, code)
+		}
+	}
+	if a.Roles.Has(RoleCoordinator) { // a registrar alone can only name somebody
+		all.Orgs = append(all.Orgs, all.Unled...)
+	}
+	if len(all.Orgs) == 0 {
+		return all
+	}
+	for id, p := range s.Persons {
+		if id != a.Person && (!p.present || p.Roles == 0) && slices.Contains(all.Orgs, p.Org) {
+			all.People = append(all.People, id)
+		}
+	}
+	slices.SortFunc(all.People[1:], func(x, y ID) int { return slices.Compare(x[:], y[:]) })
+	return all
+}
+
+// codes returns every organisation that is recorded or that somebody belongs to, in order.
+func (s *System) codes() []string {
+	all := make([]string, 0, len(s.Orgs))
+	for code := range s.Orgs {
+		all = append(all, code)
+	}
+	for _, p := range s.Persons {
+		all = append(all, p.Org)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// RingFor returns the newest ring of an audience that is not replaced.
+func (s *System) RingFor(a Audience) (Ring, bool) {
+	for _, v := range slices.Backward(s.Rings) {
+		if r := v; r.For == a && !r.Replaced {
+			return r, true
+		}
+	}
+	return Ring{}, false
+}
+
+// Founding is what a system is founded with. Keys and the nonce come from whoever makes them; the rest from a person
+// and from reference data.
+type Founding struct {
+	System    string // the system's name
+	Person    string // the founder's name
+	Org       string // ODS code of the founder's organisation
+	Roles     Roles  // the founder always becomes registrar and coordinator too, because a system needs both
 	Rehearsal bool
+
+	Device    DeviceID
+	Nonce     [16]byte
 	Roots     [][32]byte
-	Persons   map[ID]*Person
-	Devices   map[DeviceID]*Device
-	Rings     []Ring // in the order they were made
-	Orgs      map[string]*Org
-	Caps      []Cap // in the order of their entries
-
-	retention map[string]int // days, by organisation
-
-	Invitations []Invitation // that a device can use, in the order of their entries
-	Gone        []Device     // devices that joined and were revoked from their first entry, by their ids
-
-	left       map[DeviceID]bool   // revoked because their persons have left
-	cuts       map[DeviceID]uint64 // last seq in effect of each revoked device, member or not
-	refused    map[DeviceID]bool   // devices whose admission is void
-	candidates map[DeviceID]bool   // devices whose first entry could still admit them
-	invited    map[Ref]ID          // the person whom each invitation in effect is for
-
-	withdrawn map[Ref]bool            // invitations that nobody can use any more
-	ended     map[DeviceID]bool       // revoked by version 1: no successor that comes later in the order
-	spared    map[DeviceID][]DeviceID // revoked by version 2: the successors that stay, by their ids
-	disowned  map[DeviceID]DeviceID   // successors excluded by that, with their predecessors
-
-	removals []Removal           // in the order of their entries
-	reaches  map[DeviceID]uint64 // how far removed devices' logs count, except for membership
-	nodes    []Node              // each node's latest announcement, sorted by id
-	named    []NamedNode         // in the order of their entries
-	ready    []DeviceID          // see NodeReady
-}
-
-// Person is a member: somebody on the staff of one organisation, with roles there.
-type Person struct {
-	ID    ID
-	Org   string
-	Roles Roles
-	Name  Ref // the entry whose text holds the display name
-	Terms []Term
-
-	present bool // has an active device
-	left    bool // a device was revoked because they left
-
-	voidTerms []Term // roles whose grant has since become void; here Until is the start
-}
-
-// Term is a time during which a person held roles: each device's entries up to the seq in Until are judged by it. The
-// last term has none.
-type Term struct {
-	Org   string
-	Roles Roles
-	Until map[DeviceID]uint64
-
-	held, heard map[DeviceID]uint64 // see Removal
-}
-
-// Device is an admitted key with its log.
-type Device struct {
-	ID        DeviceID
-	Person    ID
 	Recipient [32]byte
-	Joined    Ref
-	Of        DeviceID // its predecessor; zero if it was admitted in another way
-	Root      bool     // admitted by the recovery file
-	Revoked   bool
-	LastGood  uint64 // the last seq in effect when revoked
-	Left      bool   // revoked because its person has left
+
+	Orgs []RecordOrganisation
+	Cap  SetCap // no policy without areas
 }
 
-// Ring is a key that several devices share.
-type Ring struct {
-	ID        ID
-	For       Audience
-	Recipient [32]byte
-	Made      Ref
-	Grants    []Ref // RingGranted entries, whose private parts hold the secret for further devices
-	Replaced  bool
+// Check validates the user's input for founding a system.
+func (f Founding) Check() error {
+	if _, err := needed("name of the system", f.System, MaxName); err != nil {
+		return err
+	}
+	if _, err := needed("name", f.Person, MaxName); err != nil {
+		return err
+	}
+	if !validOrgCode(f.Org) {
+		return badOrgCode(f.Org)
+	}
+	if !slices.ContainsFunc(f.Orgs, func(o RecordOrganisation) bool { return o.Code == f.Org }) {
+		return Errorf(Invalid, "There is no organisation with the code %s in the list. Choose one of the %d organisations listed.", clip(f.Org), len(f.Orgs)).On("org")
+	}
+	return nil
 }
 
-// Org is an organisation of the system.
-type Org struct {
-	Code       string
-	Type       OrgType
-	ValidFrom  Date
-	ValidTo    Date // the last day; zero is still open
-	Successors []string
-	Name       Ref
+// FoundingDrafts returns the first entries of a system: the founding fact, whose text names the system (FieldTitle) and
+// the founder (FieldName), the organisations and the first cap policy. Rings need keys: the store adds them.
+func FoundingDrafts(f Founding) []Draft {
+	system := SubjectOf(Ref{Device: f.Device, Seq: 1})
+	drafts := []Draft{{
+		Fact: &SystemFounded{
+			Nonce: f.Nonce, Rehearsal: f.Rehearsal, Roots: f.Roots, Org: f.Org,
+			Roles: f.Roles | RoleRegistrar | RoleCoordinator, Recipient: f.Recipient,
+		},
+		Private: Private{Text: map[Field]string{FieldTitle: f.System, FieldName: f.Person}},
+	}}
+	for _, o := range f.Orgs {
+		drafts = append(drafts, o.draft(system))
+	}
+	if len(f.Cap.Areas) > 0 {
+		drafts = append(drafts, f.Cap.drafts(system, Ref{Device: f.Device, Seq: uint64(len(drafts)) + 1})...)
+	}
+	return drafts
 }
 
-// Cap is one version of the cap policy.
-type Cap struct {
-	Ref     Ref
-	Percent int
-	From    Date
-	Areas   map[string]CapArea
-
-	Services  Services
-	Ceiling   Ref // what a rent above the plain limit names; see CapServiced
-	CeilingOf Ref // set where this is no version but the ceiling of one
+// ActorOf returns the actor for a device's next entry. ok is false unless the device is an active member.
+func (s *System) ActorOf(device DeviceID) (a Actor, ok bool) {
+	const next = ^uint64(0)
+	standing, a := s.StandingOf(Ref{Device: device, Seq: next})
+	return a, standing == StandingMember
 }
 
-// Standing is the membership status of an entry's device at that entry.
-type Standing uint8
-
-// The standings.
-const (
-	StandingUnknown Standing = iota // its membership has not arrived: the entry waits
-	StandingMember
-	StandingRevoked // after the last good seq: the entry is void
-)
-
-// SystemFounded is the first entry of a system. Its hash is the system's id. It makes its device the first member, and
-// its person the holder of the roles that it names.
-type SystemFounded struct {
-	Nonce     [16]byte   `cbor:"1,keyasint"`
-	Rehearsal bool       `cbor:"2,keyasint,omitzero"`
-	Roots     [][32]byte `cbor:"3,keyasint"` // ed25519 keys, any of which may admit or replace; private halves are in the recovery file
-	Org       string     `cbor:"4,keyasint"`
-	Roles     Roles      `cbor:"5,keyasint"`
-	Recipient [32]byte   `cbor:"6,keyasint"` // the device's X25519 key, for rings
+// ChangedDevices returns, in no order, the devices whose rights differ between the two states. The aggregates that they
+// wrote to must be folded again. It returns all devices if an organisation's end or successors changed, or a cap
+// version lost its effect.
+func ChangedDevices(before, after *System) []DeviceID {
+	rules := !maps.EqualFunc(before.Orgs, after.Orgs, sameSuccession) || before.hasCapBeyond(after)
+	var changed []DeviceID
+	all := union(before, after)
+	maps.Copy(all, before.candidates)
+	maps.Copy(all, after.candidates)
+	for id := range all {
+		if rules || !before.judgesAlike(after, id) {
+			changed = append(changed, id)
+		}
+	}
+	return changed
 }
 
-// MemberJoined makes the author's device a member. It is the first entry of the device's log.
-type MemberJoined struct {
-	Proof      Proof    `cbor:"1,keyasint"`
-	Of         DeviceID `cbor:"2,keyasint,omitzero"` // ProofSuccessor: the device whose person this is
-	Invitation Ref      `cbor:"3,keyasint,omitzero"` // ProofInvitation
-	Person     ID       `cbor:"4,keyasint,omitzero"` // ProofRoot: whose device it becomes
-	Signature  []byte   `cbor:"5,keyasint"`          // 64 bytes, over the message that sync/identity defines for the proof
-	Recipient  [32]byte `cbor:"6,keyasint"`
+// hasCapBeyond reports whether s has a cap version that o lacks. The opposite case voids nothing, because entries that
+// need a missing version wait.
+func (s *System) hasCapBeyond(o *System) bool {
+	return slices.ContainsFunc(s.Caps, func(c Cap) bool {
+		_, ok := o.CapByRef(c.Ref)
+		return !ok
+	})
 }
 
-// Proof says what admits a device.
-type Proof uint8
+// Known returns every device that membership entries name, including revoked ones, in no order.
+func (s *System) Known() []DeviceID { return slices.Collect(maps.Keys(union(s, s))) }
 
-// The proofs.
-const (
-	ProofInvitation Proof = 1 // the one-use key of an invitation signed this device's key
-	ProofSuccessor  Proof = 2 // an older device of the same person signed it (a restore, a second device)
-	ProofRoot       Proof = 3 // a root key signed it (from the recovery file)
-)
-
-// MemberInvited is a registrar's invitation. It introduces a person, or names one who takes another device.
-type MemberInvited struct {
-	Person ID       `cbor:"1,keyasint,omitzero"` // zero: a new person, whose id is PersonOf this entry
-	Org    string   `cbor:"2,keyasint"`
-	Roles  Roles    `cbor:"3,keyasint"`
-	Key    [32]byte `cbor:"4,keyasint"` // one-use ed25519 key; zero for a person who is recorded without a device yet
-	Until  Instant  `cbor:"5,keyasint,omitzero"`
+func sameSuccession(a, b *Org) bool {
+	return a.ValidTo == b.ValidTo && slices.Equal(a.Successors, b.Successors)
 }
 
-// MemberRoles replaces a person's roles and organisation. What each of their devices wrote up to the seq named here is
-// judged by the roles before.
-type MemberRoles struct {
-	Person ID     `cbor:"1,keyasint"`
-	Org    string `cbor:"2,keyasint"`
-	Roles  Roles  `cbor:"3,keyasint"`
-	Until  []Ref  `cbor:"4,keyasint,omitempty"` // each device's last seq under the old roles
+func union(a, b *System) map[DeviceID]bool {
+	all := map[DeviceID]bool{}
+	for _, s := range []*System{a, b} {
+		for id := range s.Devices {
+			all[id] = true
+		}
+		for id := range s.cuts {
+			all[id] = true
+		}
+		for id := range s.refused {
+			all[id] = true
+		}
+	}
+	return all
 }
 
-// MemberRevoked removes a device: its entries after LastGood are void. Successors that precede it in fold order stay.
-// Commands write MemberRevokedV2 instead.
-type MemberRevoked struct {
-	Device   DeviceID `cbor:"1,keyasint"`
-	LastGood uint64   `cbor:"2,keyasint,omitzero"`
-	Reason   Reason   `cbor:"3,keyasint,omitzero"`
-}
-
-// MemberRevokedV2 is version 2 of MemberRevoked. It also excludes the device's successors, except the listed ones,
-// whatever the clocks of their entries.
-type MemberRevokedV2 struct {
-	Device     DeviceID   `cbor:"1,keyasint"`
-	LastGood   uint64     `cbor:"2,keyasint,omitzero"`
-	Reason     Reason     `cbor:"3,keyasint,omitzero"`
-	Successors []DeviceID `cbor:"4,keyasint,omitempty"` // that the device named while its owner had it
-}
-
-// revocation is any version of member.revoked. Folds read only this. The two exported types define the bytes.
-type revocation struct {
-	MemberRevokedV2
-	version uint
-}
-
-type revoker interface{ revocation() revocation }
-
-func (f *MemberRevokedV2) revocation() revocation { return revocation{*f, 2} }
-
-func (f *MemberRevoked) revocation() revocation {
-	return revocation{MemberRevokedV2{Device: f.Device, LastGood: f.LastGood, Reason: f.Reason}, 1}
-}
-
-// MemberUninvited withdraws an invitation. No device that uses it, earlier or later, is admitted unless it is upheld.
-type MemberUninvited struct {
-	Invitation Ref `cbor:"1,keyasint"`
-}
-
-// MemberUpheld admits a device whose invitation was withdrawn or whose predecessor was revoked.
-type MemberUpheld struct {
-	Device DeviceID `cbor:"1,keyasint"`
-}
-
-// RingMade makes a ring. Its private part holds the ring's secret, sealed to devices and perhaps to a recovery ring.
-type RingMade struct {
-	For       Audience `cbor:"1,keyasint"`
-	Recipient [32]byte `cbor:"2,keyasint"` // the ring's X25519 public key
-	Replaces  ID       `cbor:"3,keyasint,omitzero"`
-}
-
-// RingGranted seals a ring's secret to further devices.
-type RingGranted struct {
-	Ring    ID         `cbor:"1,keyasint"` // SubjectOf the RingMade entry
-	Devices []DeviceID `cbor:"2,keyasint"`
-}
-
-// OrgRecorded records or amends an organisation of the system under its ODS code. Its name is text.
-type OrgRecorded struct {
-	Code       string   `cbor:"1,keyasint"`
-	Type       OrgType  `cbor:"2,keyasint,omitzero"`
-	ValidFrom  Date     `cbor:"3,keyasint,omitzero"`
-	ValidTo    Date     `cbor:"4,keyasint,omitzero"` // the last day
-	Successors []string `cbor:"5,keyasint,omitempty"`
-}
-
-// OrgType is what an organisation is.
-type OrgType uint8
-
-// The types of organisation.
-const (
-	OrgOther OrgType = iota
-	OrgTrust
-	OrgICB
-	OrgSubICB
-	OrgCommunity
-	OrgUniversity
-	OrgPractice
-	OrgCareHome
-	OrgHospice
-)
-
-// CapSet is a version of the cap policy: a percentage of the estimated average weekly rent of a shared room, for each
-// rental area. Rooms name the version that they were priced under.
-type CapSet struct {
-	Percent int       `cbor:"1,keyasint"` // 1 to 100
-	From    Date      `cbor:"2,keyasint"`
-	Areas   []CapArea `cbor:"3,keyasint"`
-}
-
-// CapArea is one rental area in a cap policy. Where the figures come from is the entry's text.
-type CapArea struct {
-	Area       string `cbor:"1,keyasint"`          // the broad rental market area's name
-	Average    Pence  `cbor:"2,keyasint"`          // estimated average, a week
-	Base       Pence  `cbor:"3,keyasint,omitzero"` // the published rate that it is estimated from, a week
-	Percentile int    `cbor:"4,keyasint,omitzero"` // of the base: 30 for the Local Housing Allowance
-	Sample     int    `cbor:"5,keyasint,omitzero"` // rents in the list behind the estimate
-	Effective  Date   `cbor:"6,keyasint,omitzero"` // of the base
-	Factor     int    `cbor:"7,keyasint,omitzero"` // median over percentile, in ten-thousandths
-}
-
-func (SystemFounded) Kind() string   { return "system.founded" }
-func (MemberJoined) Kind() string    { return "member.joined" }
-func (MemberInvited) Kind() string   { return "member.invited" }
-func (MemberRoles) Kind() string     { return "member.roles" }
-func (MemberRevoked) Kind() string   { return "member.revoked" }
-func (MemberRevokedV2) Kind() string { return "member.revoked" }
-func (MemberUninvited) Kind() string { return "member.uninvited" }
-func (MemberUpheld) Kind() string    { return "member.upheld" }
-func (RingMade) Kind() string        { return "ring.made" }
-func (RingGranted) Kind() string     { return "ring.granted" }
-func (OrgRecorded) Kind() string     { return "org.recorded" }
-func (CapSet) Kind() string          { return "cap.set" }
-
-func (SystemFounded) Version() uint   { return 1 }
-func (MemberJoined) Version() uint    { return 1 }
-func (MemberInvited) Version() uint   { return 1 }
-func (MemberRoles) Version() uint     { return 1 }
-func (MemberRevoked) Version() uint   { return 1 }
-func (MemberRevokedV2) Version() uint { return 2 }
-func (MemberUninvited) Version() uint { return 1 }
-func (MemberUpheld) Version() uint    { return 1 }
-func (RingMade) Version() uint        { return 1 }
-func (RingGranted) Version() uint     { return 1 }
-func (OrgRecorded) Version() uint     { return 1 }
-func (CapSet) Version() uint          { return 1 }
-
-// MemberDated gives the effective date of a revocation or change of roles. It is a birth entry that names that entry.
-// The last one wins.
-type MemberDated struct {
-	Of      Ref     `cbor:"1,keyasint"` // the MemberRevoked or MemberRoles
-	Since   Instant `cbor:"2,keyasint"`
-	Trusted bool    `cbor:"3,keyasint,omitzero"` // the owner's statement about their log counts
-}
-
-// LogHeld states how far its author held a log at the time in a MemberDated. About the author's log, it states the
-// length when the change of roles arrived.
-type LogHeld struct {
-	Answers Ref      `cbor:"1,keyasint"` // the MemberDated
-	Device  DeviceID `cbor:"2,keyasint"` // whose log
-	Seq     uint64   `cbor:"3,keyasint"`
-}
-
-// NodePlaced announces that the author's device is always on. Its text holds the addresses.
-type NodePlaced struct{}
-
-func (MemberDated) Kind() string { return "member.dated" }
-func (NodePlaced) Kind() string  { return "node.placed" }
-func (LogHeld) Kind() string     { return "log.held" }
-
-func (MemberDated) Version() uint { return 1 }
-func (NodePlaced) Version() uint  { return 1 }
-func (LogHeld) Version() uint     { return 1 }
-
-// LogRewritten records that its author has reissued entries removed from a log, so that nobody does so twice.
-type LogRewritten struct {
-	Device  DeviceID `cbor:"1,keyasint"` // whose log
-	First   [32]byte `cbor:"2,keyasint"` // SHA-256 of the first entry's body, which identifies the history
-	Through uint64   `cbor:"3,keyasint"` // the last seq
-}
-
-// MemberCalled records that a removed device tried to connect to the author.
-type MemberCalled struct {
-	Device DeviceID `cbor:"1,keyasint"`
-}
-
-func (LogRewritten) Kind() string { return "log.rewritten" }
-func (MemberCalled) Kind() string { return "member.called" }
-
-func (LogRewritten) Version() uint { return 1 }
-func (MemberCalled) Version() uint { return 1 }
-
-// Node is a device that announces that it is always on.
-type Node struct {
-	Device DeviceID
-	Placed Ref // the entry whose text holds its addresses
-	At     Instant
+func (s *System) judgesAlike(o *System, id DeviceID) bool {
+	cutS, isCutS := s.cuts[id]
+	cutO, isCutO := o.cuts[id]
+	if cutS != cutO || isCutS != isCutO || s.reaches[id] != o.reaches[id] || s.refused[id] != o.refused[id] || s.candidates[id] != o.candidates[id] {
+		return false
+	}
+	ds, do := s.Devices[id], o.Devices[id]
+	if ds == nil || do == nil {
+		return ds == do
+	}
+	if ds.Person != do.Person {
+		return false
+	}
+	ps, po := s.Persons[ds.Person], o.Persons[do.Person]
+	if ps == nil || po == nil {
+		return ps == po
+	}
+	same := func(t, u Term) bool {
+		untilT, okT := t.Until[id]
+		untilU, okU := u.Until[id]
+		return t.Org == u.Org && t.Roles == u.Roles && untilT == untilU && okT == okU && t.held[id] == u.held[id] && t.heard[id] == u.heard[id]
+	}
+	return slices.EqualFunc(ps.Terms, po.Terms, same) && slices.EqualFunc(ps.voidTerms, po.voidTerms, same)
 }
 
 // Nodes returns the active always-on devices, sorted by id.
@@ -353,20 +233,6 @@ func (s *System) Nodes() []Node {
 		_, ok := s.ActorOf(n.Device)
 		return !ok
 	})
-}
-
-func (s *System) announceNode(e *Entry) judgement {
-	if _, outcome, why := s.Author(e); outcome != Applied {
-		return judgement{outcome, why}
-	}
-	now := Node{Device: e.Ref.Device, Placed: e.Ref, At: e.Clock.Instant()}
-	at, known := slices.BinarySearchFunc(s.nodes, now, func(a, b Node) int { return compareDevices(a.Device, b.Device) })
-	if known {
-		s.nodes[at] = now
-	} else {
-		s.nodes = slices.Insert(s.nodes, at, now)
-	}
-	return judgement{Applied, ""}
 }
 
 // MaxNodeAddresses limits the addresses that a node announces.

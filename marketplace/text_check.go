@@ -6,13 +6,6 @@ import (
 	"unicode/utf8"
 )
 
-// Bounds on what people write, in characters.
-const (
-	MaxName  = 120  // a name, a title, a telephone number
-	MaxLine  = 400  // an address, a source
-	MaxProse = 4000 // a description, a note
-)
-
 // tidy trims a field's input and checks that it is valid text within the length limit. Only prose may contain line
 // breaks.
 func tidy(field, s string, maxLen int) (string, error) {

@@ -8,44 +8,8 @@ import (
 	"settle.example/settle/assets"
 )
 
-// maxAway bounds the periods away that a profile lists.
-const maxAway = 12
-
 // fromAbroad is the text of a VolunteerDescribed. It is text, not a fact, so that it can be erased.
 const fromAbroad = "abroad"
-
-// VolunteerDescribed is a statement that applies to all of a volunteer's offers. The newest counts.
-type VolunteerDescribed struct {
-	Person ID      `cbor:"1,keyasint"`
-	Org    string  `cbor:"2,keyasint"`
-	Limit  int     `cbor:"3,keyasint,omitzero"`
-	Away   []Range `cbor:"4,keyasint,omitempty"`
-	Group  string  `cbor:"5,keyasint,omitempty"`
-	Site   string  `cbor:"6,keyasint,omitempty"`
-}
-
-// Kind implements [Fact].
-func (VolunteerDescribed) Kind() string { return "volunteer.about" }
-
-// Version implements [Fact].
-func (VolunteerDescribed) Version() uint { return 1 }
-
-func (f *VolunteerDescribed) owner() string { return f.Org }
-
-func (f *VolunteerDescribed) valid(Date) bool {
-	return !f.Person.IsZero() && f.Limit >= 0 && f.Limit <= maxCapacity && len(f.Away) <= maxAway &&
-		!slices.ContainsFunc(f.Away, func(r Range) bool { return !r.Valid() }) &&
-		len(f.Group) <= maxShortCode && len(f.Site) <= maxShortCode
-}
-
-// describesSelf reports whether a statement is its writer's own profile, which needs no role.
-func describesSelf(f Fact, actor Actor) bool {
-	if contact, ok := f.(*MemberContact); ok {
-		return contact.Person == actor.Person
-	}
-	described, ok := f.(*VolunteerDescribed)
-	return ok && described.Person == actor.Person
-}
 
 // VolunteerProfile is what a volunteer has said about themselves. Every part is optional.
 type VolunteerProfile struct {

@@ -2,17 +2,6 @@ package marketplace
 
 import "cmp"
 
-// Way is a suggested command that fixes a problem: a button in the window, a command line for settlectl. The command
-// may still need input from the user, such as a room.
-type Way struct {
-	Label string // on a button: "Propose the new dates"
-	Do    Command
-	Say   string // the sentence that names it in a refusal; the label where it is empty
-	Open  bool   // the command needs more input, so it gets no dry run
-
-	Replaces Range // of a change of dates: the nights that are agreed now
-}
-
 // Instead adds to a refusal the first of the ways that passes a dry run. So the advice in a refusal never leads to
 // another refusal.
 func (e *Error) Instead(v View, ways ...Way) *Error {

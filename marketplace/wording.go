@@ -5,19 +5,6 @@ import (
 	"strings"
 )
 
-// Some texts are part of folded state, and so of the digest, or name a field in an [Error]. They cannot be reworded.
-// This file gives them the words that people read.
-
-// trailReasons holds the wording of reasons in [Booking.Trail], by name, where it differs from [Reason.Label].
-var trailReasons = map[string]string{
-	"dates_no_longer_free": "The dates are no longer free",
-	"not_suitable":         "The room does not suit",
-	"arrival_cancelled":    "The arrival will not come",
-	"price":                "The price",
-	"not_recognised":       "The host does not know of it",
-	"too_busy":             "No time at present",
-}
-
 var trailWords = func() *strings.Replacer {
 	pairs := []string{
 		"asked for the room", "requested the room",

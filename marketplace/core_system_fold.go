@@ -275,79 +275,6 @@ func newSystem() *System {
 	}
 }
 
-// HasLeft reports whether a person has lost a role, or their last device was revoked because they left. A zero role
-// means all roles. It returns false for an unknown person.
-func (s *System) HasLeft(person ID, as Roles) bool {
-	p := s.Persons[person]
-	return p != nil && (p.Roles == 0 || as != 0 && !p.Roles.Has(as) || p.left && !p.present)
-}
-
-// Affairs lists the people and organisations that somebody is responsible for today.
-type Affairs struct {
-	People []ID     // whose rooms and offers, the person themselves first
-	Orgs   []string // whose newcomers, and whose rooms without a host
-	// Unled lists the organisations without a lead, for which the person must name one.
-	Unled []string
-}
-
-// StandsFor returns whom the actor is responsible for on a date. Leads act for people of their organisation who have no
-// device or have left. Coordinators, or else registrars, cover organisations without a lead. So somebody is always
-// responsible.
-func (s *System) StandsFor(a Actor, on Date) Affairs {
-	if a.Person.IsZero() {
-		return Affairs{}
-	}
-	all := Affairs{People: []ID{a.Person}}
-	led := map[string]bool{} // current codes of the organisations that have an active lead or coordinator
-	coordinated := false
-	for _, p := range s.Persons {
-		if !p.present {
-			continue
-		}
-		if p.Roles.Has(RoleLead | RoleCoordinator) {
-			led[s.OrgOn(p.Org, on)] = true
-		}
-		coordinated = coordinated || p.Roles.Has(RoleCoordinator)
-	}
-	mine := s.OrgOn(a.Org, on)
-	answers := a.Roles.Has(RoleLead | RoleCoordinator)
-	steps := a.Roles.Has(RoleCoordinator) || !coordinated && a.Roles.Has(RoleRegistrar)
-	for _, code := range s.codes() {
-		switch now := s.OrgOn(code, on); {
-		case answers && now == mine:
-			all.Orgs = append(all.Orgs, code)
-		case steps && !led[now]:
-			all.Unled = append(all.Unled, code)
-		}
-	}
-	if a.Roles.Has(RoleCoordinator) { // a registrar alone can only name somebody
-		all.Orgs = append(all.Orgs, all.Unled...)
-	}
-	if len(all.Orgs) == 0 {
-		return all
-	}
-	for id, p := range s.Persons {
-		if id != a.Person && (!p.present || p.Roles == 0) && slices.Contains(all.Orgs, p.Org) {
-			all.People = append(all.People, id)
-		}
-	}
-	slices.SortFunc(all.People[1:], func(x, y ID) int { return slices.Compare(x[:], y[:]) })
-	return all
-}
-
-// codes returns every organisation that is recorded or that somebody belongs to, in order.
-func (s *System) codes() []string {
-	all := make([]string, 0, len(s.Orgs))
-	for code := range s.Orgs {
-		all = append(all, code)
-	}
-	for _, p := range s.Persons {
-		all = append(all, p.Org)
-	}
-	slices.Sort(all)
-	return slices.Compact(all)
-}
-
 // MayMakeRing reports whether the actor may make or grant the ring of an audience: a person's own devices their person
 // ring, a registrar or coordinator all others, and a guardian their organisation's guardian ring.
 func (a Actor) MayMakeRing(of Audience) bool {
@@ -360,16 +287,6 @@ func (a Actor) MayMakeRing(of Audience) bool {
 		return a.manages()
 	}
 	return false
-}
-
-// RingFor returns the newest ring of an audience that is not replaced.
-func (s *System) RingFor(a Audience) (Ring, bool) {
-	for _, v := range slices.Backward(s.Rings) {
-		if r := v; r.For == a && !r.Replaced {
-			return r, true
-		}
-	}
-	return Ring{}, false
 }
 
 func (s *System) ringByID(id ID) *Ring {
@@ -426,57 +343,52 @@ func holds(v Verifier, e *Entry, j *MemberJoined, key [32]byte) bool {
 	return v == nil || v.ProofHolds(e, j, key)
 }
 
-// Founding is what a system is founded with. Keys and the nonce come from whoever makes them; the rest from a person
-// and from reference data.
-type Founding struct {
-	System    string // the system's name
-	Person    string // the founder's name
-	Org       string // ODS code of the founder's organisation
-	Roles     Roles  // the founder always becomes registrar and coordinator too, because a system needs both
-	Rehearsal bool
-
-	Device    DeviceID
-	Nonce     [16]byte
-	Roots     [][32]byte
-	Recipient [32]byte
-
-	Orgs []RecordOrganisation
-	Cap  SetCap // no policy without areas
+// NodeNamed names an organisation's one always-on computer, which keeps its calendars and offers and sends its emails.
+// It is attached to the system. The newest counts.
+type NodeNamed struct {
+	System ID       `cbor:"1,keyasint"`
+	Org    string   `cbor:"2,keyasint"`
+	Device DeviceID `cbor:"3,keyasint,omitzero"` // zero: none
 }
 
-// Check validates the user's input for founding a system.
-func (f Founding) Check() error {
-	if _, err := needed("name of the system", f.System, MaxName); err != nil {
-		return err
-	}
-	if _, err := needed("name", f.Person, MaxName); err != nil {
-		return err
-	}
-	if !validOrgCode(f.Org) {
-		return badOrgCode(f.Org)
-	}
-	if !slices.ContainsFunc(f.Orgs, func(o RecordOrganisation) bool { return o.Code == f.Org }) {
-		return Errorf(Invalid, "There is no organisation with the code %s in the list. Choose one of the %d organisations listed.", clip(f.Org), len(f.Orgs)).On("org")
-	}
-	return nil
+// NodeReady is a named node's reply. It shows that the node runs a version that answers volunteers' consents.
+type NodeReady struct {
+	System ID `cbor:"1,keyasint"`
 }
 
-// FoundingDrafts returns the first entries of a system: the founding fact, whose text names the system (FieldTitle) and
-// the founder (FieldName), the organisations and the first cap policy. Rings need keys: the store adds them.
-func FoundingDrafts(f Founding) []Draft {
-	system := SubjectOf(Ref{Device: f.Device, Seq: 1})
-	drafts := []Draft{{
-		Fact: &SystemFounded{
-			Nonce: f.Nonce, Rehearsal: f.Rehearsal, Roots: f.Roots, Org: f.Org,
-			Roles: f.Roles | RoleRegistrar | RoleCoordinator, Recipient: f.Recipient,
-		},
-		Private: Private{Text: map[Field]string{FieldTitle: f.System, FieldName: f.Person}},
-	}}
-	for _, o := range f.Orgs {
-		drafts = append(drafts, o.draft(system))
+// Record implements [Attached].
+func (f *NodeNamed) Record() ID { return f.System }
+
+// Record implements [Attached].
+func (f *NodeReady) Record() ID { return f.System }
+
+// Kind implements [Fact].
+func (NodeNamed) Kind() string { return "node.named" }
+
+// Kind implements [Fact].
+func (NodeReady) Kind() string { return "node.ready" }
+
+// Version implements [Fact].
+func (NodeNamed) Version() uint { return 1 }
+
+// Version implements [Fact].
+func (NodeReady) Version() uint { return 1 }
+
+// NamedNode is the node that an organisation has named.
+type NamedNode struct {
+	Org    string
+	Device DeviceID // zero if there is none
+	Since  Clock    // from when the organisation has had one without a break
+	Active bool     // it is still a computer of the organisation
+}
+
+func (s *System) nameNode(e *Entry, actor Actor, f *NodeNamed) (Outcome, string) {
+	switch {
+	case !actor.Roles.Has(RoleRegistrar):
+		return Void, "not_allowed"
+	case !validOrgCode(f.Org):
+		return Void, "invalid"
 	}
-	if len(f.Cap.Areas) > 0 {
-		drafts = append(drafts, f.Cap.drafts(system, Ref{Device: f.Device, Seq: uint64(len(drafts)) + 1})...)
-	}
-	return drafts
+	s.named = append(s.named, NamedNode{Org: f.Org, Device: f.Device, Since: e.Clock})
+	return Applied, ""
 }

@@ -5,6 +5,102 @@ import (
 	"slices"
 )
 
+// Offer is the fold of a pastoral offer's entries with its pairings.
+type Offer struct {
+	ID          ID
+	Facts       OfferFacts
+	State       OfferState // open, paused or closed as stored; see StateAt
+	Keeper      DeviceID
+	ConfirmedAt Instant
+	Text        Ref
+	Pairings    []*Pairing
+	NeedsNewer  bool // has unreadable entries, so the keeper adopts no claims
+
+	Means int // how many the volunteer looks after at one time; Facts.Capacity may have been raised past it, see raise
+
+	Kept  Epoch // the current epoch
+	Epoch int   // its number
+
+	Merged *Merged
+
+	holds int // slots that the keeper holds, including those of missing pairings
+
+	consentedOn DeviceID // of the latest consent
+}
+
+// OfferFacts is what a volunteer offers. A title and a note are text. The volunteer's own device keeps its capacity.
+type OfferFacts struct {
+	Kind      OfferKind `cbor:"1,keyasint,omitzero"`
+	Volunteer ID        `cbor:"2,keyasint"`
+	Org       string    `cbor:"3,keyasint"`
+	Languages []string  `cbor:"4,keyasint,omitempty"`
+	Outcodes  []string  `cbor:"5,keyasint,omitempty"` // where; none is anywhere
+	Airports  []string  `cbor:"6,keyasint,omitempty"`
+	Days      Weekdays  `cbor:"7,keyasint,omitzero"` // zero is any day
+	Capacity  int       `cbor:"8,keyasint"`          // pairings at one time
+	From      Date      `cbor:"9,keyasint,omitzero"`
+	Until     Date      `cbor:"10,keyasint,omitzero"` // the last day
+	Import    [16]byte  `cbor:"11,keyasint,omitzero"` // see [ImportKey]
+}
+
+// OfferMade creates an offer.
+type OfferMade struct {
+	Facts OfferFacts `cbor:"1,keyasint"`
+}
+
+// OfferMadeV2 creates an offer of a kind after OfferDialect. Older versions would void those in an OfferMade, but they
+// keep and relay this.
+type OfferMadeV2 OfferMade
+
+// Kind implements [Fact].
+func (OfferMadeV2) Kind() string { return OfferMade{}.Kind() }
+
+// Version implements [Fact].
+func (OfferMadeV2) Version() uint { return 2 }
+
+// offerBirth returns either version of offer.made, and nil for any other fact.
+func offerBirth(f Fact) *OfferMade {
+	if second, ok := f.(*OfferMadeV2); ok {
+		return (*OfferMade)(second)
+	}
+	first, _ := f.(*OfferMade)
+	return first
+}
+
+// OfferChanged replaces the offer's facts.
+type OfferChanged struct {
+	Facts OfferFacts `cbor:"1,keyasint"`
+}
+
+// OfferMoved opens, pauses or closes an offer. Opening it again also says that it is still true, for 90 days.
+type OfferMoved struct {
+	To OfferState `cbor:"1,keyasint"`
+}
+
+// OfferHanded hands an offer to another keeper, as KeeperHanded does with a room's calendar.
+type OfferHanded KeeperHanded
+
+// OfferTaken is a registrar's transfer of an offer whose keeper is lost. It wins over an OfferHanded that ends the same
+// epoch.
+type OfferTaken KeeperHanded
+
+// OfferBegan is the first entry of a new keeper's epoch: its answers count from here on.
+type OfferBegan KeeperBegan
+
+func (OfferMade) Kind() string    { return "offer.made" }
+func (OfferChanged) Kind() string { return "offer.changed" }
+func (OfferMoved) Kind() string   { return "offer.moved" }
+func (OfferHanded) Kind() string  { return "offer.handed" }
+func (OfferTaken) Kind() string   { return "offer.taken" }
+func (OfferBegan) Kind() string   { return "offer.began" }
+
+func (OfferMade) Version() uint    { return 1 }
+func (OfferChanged) Version() uint { return 1 }
+func (OfferMoved) Version() uint   { return 1 }
+func (OfferHanded) Version() uint  { return 1 }
+func (OfferTaken) Version() uint   { return 1 }
+func (OfferBegan) Version() uint   { return 1 }
+
 // Limits for an offer's fields.
 const (
 	maxCapacity = 100
@@ -16,14 +112,6 @@ var offerShape = recordShape{
 	fields: []Field{FieldTitle, FieldOffers},
 	facts:  map[uint]string{3: "organisation", 4: "languages", 5: "places", 6: "airports", 7: "days", 9: "first day", 10: "last day"},
 }
-
-// Words returns the offer's title and note, put together from the entries that hold them.
-func (o *Offer) Words(text func(Ref) (map[Field]string, error)) (map[Field]string, error) {
-	return gatherFields(o.Text, o.Merged.Value().Apart, text)
-}
-
-// NoteIn returns the entry whose text holds the offer's note.
-func (o *Offer) NoteIn() Ref { return heldIn(o.Text, o.Merged.Value().Apart, FieldOffers) }
 
 // FoldOffer folds a pastoral offer's entries and its pairings. The offer is nil while no birth is in effect.
 //
@@ -310,104 +398,68 @@ func (f *offerFold) claim(e *Entry, p *Pairing) (Outcome, string) {
 // yields reports whether the pairing was declined by a device whose answer the keeper's acceptance overrides.
 func (p *Pairing) yields() bool { return p.State == PairingDeclined && !p.keeperSaidNo }
 
-// Duties returns the entries that this device must write for the offer now, as its keeper or for its guests' leads.
-func (o *Offer) Duties(v View) ([]Draft, error) {
-	if inherits(v, o.Keeper) {
-		return HandOffer{Offer: o.ID, To: v.Actor().Device}.Decide(v)
-	}
-	if due := o.keeperDuties(v); len(due) > 0 {
-		return due, nil
-	}
-	if due, err := o.joinsDue(v); err != nil || len(due) > 0 {
-		return due, err
-	}
-	if due, err := o.briefsDue(v); err != nil || len(due) > 0 {
-		return due, err
-	}
-	if due, err := o.contactNotesDue(v); err != nil || len(due) > 0 {
-		return due, err
-	}
-	return o.nodeDue(v)
+// OfferLimited sets how many people a volunteer helps at one time, while a node keeps their offer. With Means zero, it
+// marks the change before it as part of a hand-over, which does not confirm the offer.
+type OfferLimited struct {
+	Offer ID  `cbor:"1,keyasint"`
+	Means int `cbor:"2,keyasint,omitzero"`
 }
 
-// keeperDuties returns the entries that are due if this device keeps the offer: OfferBegan, then answers to claims. It
-// answers none while the offer has unreadable entries.
-func (o *Offer) keeperDuties(v View) []Draft {
-	if v.Actor().Device != o.Keeper {
-		return nil
+// Record implements [Attached].
+func (f *OfferLimited) Record() ID { return f.Offer }
+
+// Kind implements [Fact].
+func (OfferLimited) Kind() string { return "offer.limited" }
+
+// Version implements [Fact].
+func (OfferLimited) Version() uint { return 1 }
+
+func (f *offerFold) limit(e *Entry, actor Actor, fact *OfferLimited) (Outcome, string) {
+	switch {
+	case !f.offer.MayChange(f.sys, actor, e.date()):
+		return Void, "not_allowed"
+	case fact.Means < 0 || fact.Means > maxCapacity:
+		return Void, "invalid"
+	case fact.Means > 0:
+		f.offer.Means = fact.Means
+	case !f.confirmedBefore.IsZero():
+		f.offer.ConfirmedAt = f.confirmedBefore
 	}
-	if !o.Kept.Begun {
-		if !o.Kept.mayBegin(v) {
-			return nil
-		}
-		return []Draft{{Subject: o.ID, Fact: &OfferBegan{Opened: o.Kept.Opened}}}
-	}
-	if o.NeedsNewer {
-		return nil
-	}
-	for _, p := range o.Pairings {
-		if p.Claim.IsZero() {
-			continue
-		}
-		// One at a time, because each may take the last slot.
-		freed := o.freeEnded()
-		if raised, err := o.raise(v, len(freed)); err == nil && !o.fullFor(v, p) {
-			return append(append(freed, raised...), Draft{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Accept: true}})
-		}
-		return []Draft{{Subject: o.ID, Fact: &PairingAnswered{Pairing: p.ID, Reason: ReasonTooBusy}}}
-	}
-	return nil
+	return Applied, ""
 }
 
-// HandOffer hands an offer to another device of the same person, of the volunteer, or in the offer's organisation. It
-// runs on the keeper or on another device of the keeper's owner.
-type HandOffer struct {
-	Offer ID
-	To    DeviceID
+// maxAway bounds the periods away that a profile lists.
+const maxAway = 12
+
+// VolunteerDescribed is a statement that applies to all of a volunteer's offers. The newest counts.
+type VolunteerDescribed struct {
+	Person ID      `cbor:"1,keyasint"`
+	Org    string  `cbor:"2,keyasint"`
+	Limit  int     `cbor:"3,keyasint,omitzero"`
+	Away   []Range `cbor:"4,keyasint,omitempty"`
+	Group  string  `cbor:"5,keyasint,omitempty"`
+	Site   string  `cbor:"6,keyasint,omitempty"`
 }
 
-// Decide implements [Command].
-func (c HandOffer) Decide(v View) ([]Draft, error) {
-	o, err := v.Offer(c.Offer)
-	if err != nil {
-		return nil, err
-	}
-	sys, actor := v.System(), v.Actor()
-	if d := sys.Devices[o.Keeper]; actor.Device != o.Keeper && (d == nil || d.Person != actor.Person) {
-		return nil, Errorf(NotAllowed, "This offer is managed on someone else's computer. Ask them to transfer the offer. "+
-			"If their computer is lost, ask your Settle registrar (who manages access) to take over the offer.")
-	}
-	to, err := sys.nextKeeper(o.Keeper, c.To, "this offer")
-	if err != nil {
-		return nil, err
-	}
-	if to.Person != actor.Person && to.Person != o.Facts.Volunteer && !sys.belongs(to, o.Facts.Org, DateOf(v.Now())) {
-		return nil, Errorf(Refused, "Transfer the offer to a computer that belongs to you, the volunteer or someone at %s.", OrgLabel(o.Facts.Org))
-	}
-	return []Draft{{Subject: o.ID, Fact: &OfferHanded{To: c.To, Ends: o.Kept.Opened, Last: o.Kept.last}}}, nil
+// Kind implements [Fact].
+func (VolunteerDescribed) Kind() string { return "volunteer.about" }
+
+// Version implements [Fact].
+func (VolunteerDescribed) Version() uint { return 1 }
+
+func (f *VolunteerDescribed) owner() string { return f.Org }
+
+func (f *VolunteerDescribed) valid(Date) bool {
+	return !f.Person.IsZero() && f.Limit >= 0 && f.Limit <= maxCapacity && len(f.Away) <= maxAway &&
+		!slices.ContainsFunc(f.Away, func(r Range) bool { return !r.Valid() }) &&
+		len(f.Group) <= maxShortCode && len(f.Site) <= maxShortCode
 }
 
-// TakeOffer lets a registrar give an offer whose keeper is lost to another device. Acceptances by the old keeper that
-// arrive later become claims for the new one.
-type TakeOffer struct {
-	Offer ID
-	To    DeviceID // zero is this one
-}
-
-// Decide implements [Command].
-func (c TakeOffer) Decide(v View) ([]Draft, error) {
-	o, err := v.Offer(c.Offer)
-	if err != nil {
-		return nil, err
+// describesSelf reports whether a statement is its writer's own profile, which needs no role.
+func describesSelf(f Fact, actor Actor) bool {
+	if contact, ok := f.(*MemberContact); ok {
+		return contact.Person == actor.Person
 	}
-	if !v.Actor().Roles.Has(RoleRegistrar) {
-		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) can take over an offer from a lost computer. Ask them to do this.")
-	}
-	if c.To.IsZero() {
-		c.To = v.Actor().Device
-	}
-	if _, err := v.System().nextKeeper(o.Keeper, c.To, "this offer"); err != nil {
-		return nil, err
-	}
-	return []Draft{{Subject: o.ID, Fact: &OfferTaken{To: c.To, Ends: o.Kept.Opened, Last: o.Kept.last}}}, nil
+	described, ok := f.(*VolunteerDescribed)
+	return ok && described.Person == actor.Person
 }

@@ -1,10 +1,71 @@
 package marketplace
 
 import (
-	"fmt"
-	"maps"
+	"regexp"
 	"slices"
 )
+
+// Phase is one of the four parts of a journey.
+type Phase string
+
+var stepKeyForm = regexp.MustCompile(`^[a-z][a-z0-9_]{0,47}$`)
+
+// TeamRole is what somebody is to a newcomer.
+type TeamRole uint8
+
+// The roles of a team.
+const (
+	TeamLead TeamRole = iota
+	TeamPastoral
+	TeamManager
+	TeamSupervisor
+	teamRoles
+)
+
+// Wish is a yes or no that may not have been said.
+type Wish uint8
+
+// The wishes.
+const (
+	WishUnsaid Wish = iota
+	WishYes
+	WishNo
+)
+
+// HomeState is how far the search for the next home has got.
+type HomeState uint8
+
+// The states of the next home.
+const (
+	HomeUnplanned HomeState = iota
+	HomeLooking
+	HomeFound
+	HomeNotNeeded
+)
+
+// Guarantor is how far the search for a guarantor has got.
+type Guarantor uint8
+
+// The states of a guarantor.
+const (
+	GuarantorNone Guarantor = iota
+	GuarantorAsked
+	GuarantorAgreed
+	GuarantorRefused
+	GuarantorNotNeeded
+)
+
+var (
+	teamSet      = enumeration{{"lead", "Recruitment lead"}, {"pastoral", "Pastoral support"}, {"manager", "Manager"}, {"supervisor", "Supervisor"}}
+	wishSet      = enumeration{{"not_said", "Not answered"}, {"yes", "Yes"}, {"no", "No"}}
+	nextHomeSet  = enumeration{{"not_planned", "Not planned yet"}, {"looking", "Looking"}, {"found", "Found"}, {"not_needed", "Not needed"}}
+	guarantorSet = enumeration{{"not_asked", "Not asked yet"}, {"asked", "Asked"}, {"agreed", "Agreed"}, {"refused", "Refused"}, {"not_needed", "Not needed"}}
+)
+
+func (r TeamRole) String() string  { return teamSet.name(uint8(r)) }
+func (w Wish) String() string      { return wishSet.name(uint8(w)) }
+func (h HomeState) String() string { return nextHomeSet.name(uint8(h)) }
+func (g Guarantor) String() string { return guarantorSet.name(uint8(g)) }
 
 // TeamNamed says who has a role for an arrival. The contact and a non-member's name are sealed.
 type TeamNamed struct {
@@ -91,17 +152,6 @@ type CopyReader struct {
 	Keys int `cbor:"4,keyasint,omitzero"`
 }
 
-// readerOf returns a person as the reader of copies. They need new ones when it changes.
-func (s *System) readerOf(person ID) CopyReader {
-	r := CopyReader{Person: person, Device: s.Replacement(person)}
-	for _, d := range s.Devices {
-		if d.Person == person {
-			r.Keys++
-		}
-	}
-	return r
-}
-
 func (TeamNamed) Kind() string       { return "arrival.team" }
 func (AnswersGiven) Kind() string    { return "arrival.answers" }
 func (StepTicked) Kind() string      { return "arrival.ticked" }
@@ -168,14 +218,6 @@ type journeyFact interface {
 
 // Pastoral returns the pastoral person, if they are a member.
 func (a *Arrival) Pastoral() ID { return a.journey.team[TeamPastoral].fact.Person }
-
-// Lead returns the named recruitment lead, or who recorded the arrival.
-func (a *Arrival) Lead() ID {
-	if named := a.journey.team[TeamLead]; !named.ref.IsZero() {
-		return named.fact.Person
-	}
-	return a.By
-}
 
 // JourneyBegun reports whether anything of the journey was written.
 func (a *Arrival) JourneyBegun() bool { return !a.journey.begun.IsZero() }
@@ -255,82 +297,6 @@ func (f *JourneyCopied) apply(l *journeyLog, o origin, _ Date) bool {
 	return true
 }
 
-// opener is [View.Opened].
-type opener = func(Ref) (map[Field]string, error)
-
-// read opens an entry, or else its newest copy that opens here.
-func (l *journeyLog) read(open opener, ref Ref) (fields map[Field]string, err error) {
-	if !ref.IsZero() {
-		if fields, err = open(ref); err != nil || len(fields) > 0 {
-			return fields, err
-		}
-	}
-	changes := -1
-	for _, c := range slices.Backward(l.copies) {
-		if c.fact.Of != ref || c.fact.Changes <= changes {
-			continue
-		}
-		copied, err := open(c.ref)
-		if err != nil {
-			return nil, err
-		}
-		if len(copied) > 0 {
-			fields, changes = copied, c.fact.Changes
-		}
-	}
-	return fields, nil
-}
-
-// OpenedBy is [Arrival.Opened], or for the pastoral person the copy that they were given.
-func (a *Arrival) OpenedBy(actor Actor, open func(Ref) (map[Field]string, error)) (map[Field]string, error) {
-	fields, err := a.Opened(open)
-	if _, named := fields[FieldGivenName]; named || err != nil || actor.Roles == 0 || actor.Person != a.Pastoral() {
-		return fields, err
-	}
-	return a.journey.read(open, Ref{})
-}
-
-// readAnswers merges the answers. The later one counts, question by question.
-func (l *journeyLog) readAnswers(open opener) (Answers, error) {
-	all := Answers{Given: len(l.answers) > 0, Buddy: l.buddy, Texts: map[Field]string{}}
-	for _, o := range l.answers {
-		fields, err := l.read(open, o.ref)
-		if err != nil {
-			return all, err
-		}
-		maps.Copy(all.Texts, fields)
-	}
-	return all, nil
-}
-
-// readTicks returns the ticks by step, without private ones that do not open here.
-func (l *journeyLog) readTicks(open opener) (map[string][]signed[StepTicked], error) {
-	all := map[string][]signed[StepTicked]{}
-	for _, t := range l.ticks {
-		if f := &t.fact; f.Step == "" {
-			fields, err := l.read(open, t.ref)
-			if err != nil {
-				return nil, err
-			}
-			if _, err := fmt.Sscan(fields[fieldTick], &f.Step, &f.State, &f.On); err != nil || !f.valid() {
-				continue
-			}
-		}
-		all[t.fact.Step] = append(all[t.fact.Step], t)
-	}
-	return all, nil
-}
-
-// readMember returns who was named for a role. The caller adds the name of a member.
-func (l *journeyLog) readMember(open opener, role TeamRole) (TeamMember, error) {
-	named := l.team[role]
-	if !named.fact.Sealed {
-		return TeamMember{Named: !named.fact.Person.IsZero(), Person: named.fact.Person}, nil
-	}
-	fields, err := l.read(open, named.ref)
-	return TeamMember{Named: true, Person: named.fact.Person, Name: fields[FieldName], Contact: fields[FieldPhone]}, err
-}
-
 // sealed returns the entries in effect that may have sealed fields.
 func (l *journeyLog) sealed() []origin {
 	all := slices.Clone(l.answers)
@@ -347,17 +313,13 @@ func (l *journeyLog) sealed() []origin {
 	return all
 }
 
-// uncopied returns the sealed entries in effect that a reader cannot open yet, or only as sealed for a stay that ended
-// before a day.
-func (l *journeyLog) uncopied(to CopyReader, ends Date) []origin {
-	return slices.DeleteFunc(l.sealed(), func(o origin) bool {
-		wrote := o.by == to.Person && (to.Device.IsZero() || to.Device == o.ref.Device)
-		return (wrote || o.org == to.Org) && o.ends >= ends || l.copied(o.ref, to, 0, ends)
-	})
+// IsLeadAt reports whether the actor is a lead at an organisation or its successor. Being a coordinator does not count.
+func (s *System) IsLeadAt(a Actor, org string, on Date) bool {
+	return a.Roles.Has(RoleLead) && s.belongs(a, org, on)
 }
 
-func (l *journeyLog) copied(of Ref, to CopyReader, changes int, ends Date) bool {
-	return slices.ContainsFunc(l.copies, func(c signed[JourneyCopied]) bool {
-		return c.fact.Of == of && c.fact.For == to && c.fact.Changes >= changes && c.ends >= ends
-	})
+// wasLedBy reports whether the actor is a lead at a trust for which some of the journey was sealed. After a move to
+// another trust, they may be the only people who can pass its confidences on.
+func (a *Arrival) wasLedBy(sys *System, actor Actor, on Date) bool {
+	return slices.ContainsFunc(a.journey.sealed(), func(o origin) bool { return sys.IsLeadAt(actor, o.org, on) })
 }

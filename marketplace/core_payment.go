@@ -84,22 +84,3 @@ func (f *PaymentDefaultSet) valid(Date) bool {
 func (f *PaymentSet) valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && f.Terms.Valid() && f.Deposit >= 0
 }
-
-// PaymentFacts is what one organisation has stated about who pays.
-type PaymentFacts struct {
-	Org       string // its code today, after any merger
-	OrgName   string
-	MayChange bool     // the reader is one of its leads, or a coordinator
-	Entries   []*Entry // oldest first
-}
-
-// PaymentFactsOf picks out an organisation's statements, and those of its predecessors. It leaves OrgName empty.
-func PaymentFactsOf(sys *System, reader Actor, all []*Entry, org string, today Date) PaymentFacts {
-	f := PaymentFacts{Org: sys.OrgOn(org, today), MayChange: sys.actsFor(reader, org, today)}
-	for _, e := range all {
-		if s, ok := e.Fact.(statementFact); ok && sys.OrgOn(s.owner(), today) == f.Org {
-			f.Entries = append(f.Entries, e)
-		}
-	}
-	return f
-}

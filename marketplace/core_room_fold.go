@@ -306,21 +306,6 @@ func (r *Room) Sides(sys *System, b *Booking, a Actor, on Date) (host, guest boo
 	return r.mayAnswer(sys, a, on), sys.actsFor(a, b.Facts.GuestOrg, on)
 }
 
-// SideOf returns the person's main side of a booking. The host is on the host's side. Anyone else who may act for both
-// sides is on the guest's.
-func (r *Room) SideOf(sys *System, b *Booking, a Actor, on Date) Side {
-	host, guest := r.Sides(sys, b, a, on)
-	switch {
-	case host && r.Facts.Host == a.Person:
-		return SideHost
-	case guest:
-		return SideGuest
-	case host:
-		return SideHost
-	}
-	return SideNone
-}
-
 // Unasked is a range of nights held for a missing request, which is either late or lost in a fork (see View.Lost). They
 // are blocked for everyone except that guest.
 type Unasked struct {
@@ -328,136 +313,123 @@ type Unasked struct {
 	Nights  Range
 }
 
-// cutReach is how many entries after a fork point BornPast tries. A person needs decades to write that many.
-const cutReach = 1 << 16
+// setWayIn records the entry that holds the access details for the guest's side.
+func (b *Booking) setWayIn(e *Entry) string {
+	if b.State.In(StateAccepted, StateConfirmed, StateArrived) {
+		b.WayIn, b.WayInAt = e.Ref, e.Clock.Instant()
+		return ""
+	}
+	return "over"
+}
 
-// BornPast returns the ids that were created by entries after the cut of a device's log. An id is a hash of its entry's
-// ref, so the result is final and does not need the removed entries.
-func BornPast(ids []ID, device DeviceID, cut uint64) (born []ID) {
-	wanted := setOf(ids)
-	for seq := cut + 1; len(wanted) > len(born) && seq <= cut+cutReach; seq++ {
-		if id := SubjectOf(Ref{Device: device, Seq: seq}); wanted[id] {
-			born = append(born, id)
+// A claim is an acceptance that an earlier keeper wrote after its epoch, because it did not know of the transfer or its
+// entry arrived too late. The request stays open until the current keeper adopts it or reports a conflict. So no
+// acceptance is dropped silently.
+
+// claimResolved reports whether the keeper has answered the claim.
+func (f *roomFold) claimResolved(claim Ref) bool {
+	_, adopted := f.occ.after[claim]
+	return f.occ.claimed[claim] != nil && (adopted || f.occ.refused[claim])
+}
+
+// adopted holds the nights of a claim. The original acceptance then applies at its position in fold order.
+func (f *roomFold) adopted(e *Entry, fact *KeeperAdopted) (Outcome, string) {
+	b, outcome, why := f.keeperBooking(e, fact.Booking)
+	if outcome != Applied {
+		return outcome, why
+	}
+	b.Held = f.occ.after[e.Ref]
+	b.step(e, f.writer(e), "took over the acceptance")
+	return Applied, ""
+}
+
+// conflicted ends an accepted or confirmed booking whose nights another guest has, unless it ended before.
+func (f *roomFold) conflicted(e *Entry, fact *BookingConflicted) (Outcome, string) {
+	b, outcome, why := f.keeperBooking(e, fact.Booking)
+	if outcome != Applied {
+		return outcome, why
+	}
+	if b.State.In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
+		if !b.covers() {
+			b.State, b.EndedAt = StateConflict, e.Clock.Instant()
+			b.step(e, f.writer(e), "found the nights taken")
 		}
 	}
-	return born
+	return Applied, ""
 }
 
-func setOf(ids []ID) map[ID]bool {
-	set := make(map[ID]bool, len(ids))
-	for _, id := range ids {
-		set[id] = true
-	}
-	return set
+// RoomRules is a version of the host's rules for instant acceptance. It is a consent in advance, under which the keeper
+// accepts requests without asking. A version without On withdraws it.
+type RoomRules struct {
+	On         bool       `cbor:"1,keyasint,omitzero"`
+	For        InstantFor `cbor:"2,keyasint,omitzero"`
+	MinNights  int        `cbor:"3,keyasint,omitzero"` // 0: no minimum
+	MaxNights  int        `cbor:"4,keyasint,omitzero"` // 0: no maximum
+	NoticeDays int        `cbor:"5,keyasint,omitzero"` // between the answer and the first night
+	GapDays    int        `cbor:"6,keyasint,omitzero"` // between two guests
 }
 
-// lostCache is a view that computes Lost for all of a room's missing requests on first use, and caches the result.
-type lostCache struct {
-	View
-	room *Room
-	lost map[ID]bool // nil while unknown
+// InstantFor says whose guests are accepted at once.
+type InstantFor uint8
+
+// Whose guests.
+const (
+	InstantOwn InstantFor = iota // of the host's own organisation
+	InstantAny                   // of any organisation of the system
+)
+
+// BookingWayIn gives the guest's side the access details if the acceptance lacked them, because it was written by rules
+// or by telephone on a device that cannot read the address. Address and contacts are sealed to the guest's leads, and
+// shown once the booking is confirmed.
+type BookingWayIn struct {
+	Booking ID `cbor:"1,keyasint"`
 }
 
-// Lost implements [View].
-func (s *lostCache) Lost(bookings []ID) []ID {
-	if s.lost == nil {
-		all := make([]ID, len(s.room.Unasked))
-		for i, u := range s.room.Unasked {
-			all[i] = u.Booking
-		}
-		s.lost = setOf(s.View.Lost(all))
-	}
-	return slices.DeleteFunc(slices.Clone(bookings), func(id ID) bool { return !s.lost[id] })
+func (RoomRules) Kind() string    { return "room.rules" }
+func (BookingWayIn) Kind() string { return "booking.way_in" }
+
+func (RoomRules) Version() uint    { return 1 }
+func (BookingWayIn) Version() uint { return 1 }
+
+// InstantRules is the version of a host's rules for instant acceptance that is in force.
+type InstantRules struct {
+	RoomRules
+	Ref Ref // that version: an acceptance by it names it as the host's consent
+	By  ID  // who set it
+	At  Instant
 }
 
-// lostIn returns the lost requests that hold any of the nights. late is the range of the first missing request there
-// that may still arrive.
-func (r *Room) lostIn(v View, nights []Range) (lost []Unasked, late Range) {
-	var there []Unasked
-	var ids []ID
-	for _, u := range r.Unasked {
-		if overlapsAny(nights, u.Nights) {
-			there, ids = append(there, u), append(ids, u.Booking)
-		}
+func (f *RoomRules) valid() bool {
+	switch {
+	case f.For > InstantAny, f.MinNights < 0, f.MinNights > maxNights, f.MaxNights < 0, f.MaxNights > maxNights:
+		return false
+	case f.NoticeDays < 0, f.NoticeDays > maxNoticeDays, f.GapDays < 0, f.GapDays > maxNoticeDays:
+		return false
 	}
-	if len(there) == 0 {
-		return nil, late
-	}
-	gone := setOf(v.Lost(ids))
-	for _, u := range there {
-		switch {
-		case gone[u.Booking]:
-			lost = append(lost, u)
-		case late.Nights() == 0:
-			late = u.Nights
-		}
-	}
-	return lost, late
+	return f.MaxNights == 0 || f.MinNights <= f.MaxNights
 }
 
-// releaseLost drafts the keeper's releases of lost requests. Their nights outside the given ranges stay blocked.
-func (r *Room) releaseLost(lost []Unasked, nights []Range) []Draft {
-	var drafts []Draft
-	var held []Range
-	for _, u := range lost {
-		drafts = append(drafts, Draft{Subject: r.ID, Fact: &KeeperReleased{Booking: u.Booking}})
-		held = append(held, u.Nights)
-	}
-	rest := subtractRanges(joinRanges(held), joinRanges(nights))
-	for part := range slices.Chunk(splitRanges(rest), maxRanges) {
-		drafts = append(drafts, Draft{Subject: r.ID, Fact: &KeeperBlocked{Ranges: part}})
-	}
-	return drafts
+// allow reports whether the rules allow a stay of this length. The keeper checks notice and gap when it answers,
+// because they depend on the day and on other stays.
+func (f *RoomRules) allow(dates Range) bool {
+	nights := dates.Nights()
+	return f.On && nights >= f.MinNights && (f.MaxNights == 0 || nights <= f.MaxNights)
 }
 
-// lostDue releases lost requests whose nights are wanted: by a request to open them, or by a consent or claim for
-// another guest.
-func (r *Room) lostDue(v View) []Draft {
-	if len(r.Unasked) == 0 || r.NeedsNewer {
-		return nil
+// setRules puts a version in force.
+func (r *Room) setRules(e *Entry, actor Actor, fact *RoomRules) (Outcome, string) {
+	if !fact.valid() {
+		return Void, "invalid"
 	}
-	v = &lostCache{View: v, room: r}
-	var nights []Range
-	for _, a := range r.Asks {
-		if a.Open {
-			nights = append(nights, a.Ranges...)
-		}
-	}
-	for _, b := range r.Bookings {
-		if b.State == StateRequested && (!b.Claim.IsZero() || !b.Consent.IsZero() && b.AcceptedAt.IsZero()) && !b.waits {
-			if _, err := r.checkFreed(v, b.Facts.Dates, b.ID); err != nil {
-				continue
-			}
-			nights = append(nights, b.Facts.Dates)
-		}
-	}
-	lost, _ := r.lostIn(v, nights)
-	return r.releaseLost(lost, nights)
+	r.Instant = InstantRules{RoomRules: *fact, Ref: e.Ref, By: actor.Person, At: e.Clock.Instant()}
+	return Applied, ""
 }
 
-// checkFreed is like checkFree, but treats nights held for lost requests as free. It returns those requests.
-func (r *Room) checkFreed(v View, dates Range, except ID) (lost []Unasked, err error) {
-	if r.freeBut(dates, except) || len(r.Unasked) == 0 {
-		return nil, r.checkFree(dates, except, 0)
+// byRules checks an acceptance against the version of the rules that it names. A newer version does not matter, because
+// the keeper may not have had it.
+func (f *RoomRules) byRules(fact *KeeperAccepted) (Outcome, string) {
+	if fact.Via != ViaRules || !f.valid() || !f.allow(fact.Dates) {
+		return Void, "rules"
 	}
-	lost, late := r.lostIn(v, []Range{dates})
-	if late.Nights() > 0 {
-		return nil, errLate(late)
-	}
-	var held []Range
-	for _, u := range lost {
-		held = append(held, u.Nights)
-	}
-	without := *r
-	without.Blocks = nil
-	for _, b := range subtractRanges(r.blocked(), joinRanges(held)) {
-		without.Blocks = append(without.Blocks, Block{b})
-	}
-	return lost, without.checkFree(dates, except, 0)
-}
-
-func errLate(nights Range) error {
-	return Errorf(NotFree, "The nights from %s are held for another guest, but this computer does not have the details "+
-		"yet. Connect to the other computers, then check again.",
-		nights).On("dates")
+	return Applied, ""
 }

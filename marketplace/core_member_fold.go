@@ -1,9 +1,6 @@
 package marketplace
 
-import (
-	"maps"
-	"slices"
-)
+import "slices"
 
 // Bounds on what a membership entry may hold.
 const (
@@ -358,13 +355,6 @@ func (p *Person) everTo(ref Ref) []Term {
 	return terms
 }
 
-// ActorOf returns the actor for a device's next entry. ok is false unless the device is an active member.
-func (s *System) ActorOf(device DeviceID) (a Actor, ok bool) {
-	const next = ^uint64(0)
-	standing, a := s.StandingOf(Ref{Device: device, Seq: next})
-	return a, standing == StandingMember
-}
-
 // Author returns who wrote e, and Applied if they were a member; otherwise the outcome and its reason. Every fold calls
 // it first.
 func (s *System) Author(e *Entry) (Actor, Outcome, string) { return judged(s.StandingOf(e.Ref)) }
@@ -378,78 +368,4 @@ func judged(standing Standing, actor Actor) (Actor, Outcome, string) {
 	default:
 		return actor, Waiting, "membership"
 	}
-}
-
-// ChangedDevices returns, in no order, the devices whose rights differ between the two states. The aggregates that they
-// wrote to must be folded again. It returns all devices if an organisation's end or successors changed, or a cap
-// version lost its effect.
-func ChangedDevices(before, after *System) []DeviceID {
-	rules := !maps.EqualFunc(before.Orgs, after.Orgs, sameSuccession) || before.hasCapBeyond(after)
-	var changed []DeviceID
-	all := union(before, after)
-	maps.Copy(all, before.candidates)
-	maps.Copy(all, after.candidates)
-	for id := range all {
-		if rules || !before.judgesAlike(after, id) {
-			changed = append(changed, id)
-		}
-	}
-	return changed
-}
-
-// hasCapBeyond reports whether s has a cap version that o lacks. The opposite case voids nothing, because entries that
-// need a missing version wait.
-func (s *System) hasCapBeyond(o *System) bool {
-	return slices.ContainsFunc(s.Caps, func(c Cap) bool {
-		_, ok := o.CapByRef(c.Ref)
-		return !ok
-	})
-}
-
-// Known returns every device that membership entries name, including revoked ones, in no order.
-func (s *System) Known() []DeviceID { return slices.Collect(maps.Keys(union(s, s))) }
-
-func sameSuccession(a, b *Org) bool {
-	return a.ValidTo == b.ValidTo && slices.Equal(a.Successors, b.Successors)
-}
-
-func union(a, b *System) map[DeviceID]bool {
-	all := map[DeviceID]bool{}
-	for _, s := range []*System{a, b} {
-		for id := range s.Devices {
-			all[id] = true
-		}
-		for id := range s.cuts {
-			all[id] = true
-		}
-		for id := range s.refused {
-			all[id] = true
-		}
-	}
-	return all
-}
-
-func (s *System) judgesAlike(o *System, id DeviceID) bool {
-	cutS, isCutS := s.cuts[id]
-	cutO, isCutO := o.cuts[id]
-	if cutS != cutO || isCutS != isCutO || s.reaches[id] != o.reaches[id] || s.refused[id] != o.refused[id] || s.candidates[id] != o.candidates[id] {
-		return false
-	}
-	ds, do := s.Devices[id], o.Devices[id]
-	if ds == nil || do == nil {
-		return ds == do
-	}
-	if ds.Person != do.Person {
-		return false
-	}
-	ps, po := s.Persons[ds.Person], o.Persons[do.Person]
-	if ps == nil || po == nil {
-		return ps == po
-	}
-	same := func(t, u Term) bool {
-		untilT, okT := t.Until[id]
-		untilU, okU := u.Until[id]
-		return t.Org == u.Org && t.Roles == u.Roles && untilT == untilU && okT == okU && t.held[id] == u.held[id] && t.heard[id] == u.heard[id]
-	}
-	return slices.EqualFunc(ps.Terms, po.Terms, same) && slices.EqualFunc(ps.voidTerms, po.voidTerms, same)
 }

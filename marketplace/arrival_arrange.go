@@ -1,0 +1,87 @@
+package marketplace
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Label describes it for the user.
+func (a Arrangement) Label() string {
+	switch a.Gap {
+	case GapBed:
+		return "A bed has been arranged from " + a.Days.String()
+	case GapPickup:
+		return "Travel from the airport has been arranged for " + a.Days.From.Long()
+	default:
+		return "The booking dates are correct for a flight landing on " + a.Days.From.Long()
+	}
+}
+
+// ArrangedFor reports whether an arrangement covers a kind of gap for the current landing.
+func (a *Arrival) ArrangedFor(kind GapKind) bool {
+	days := a.daysOf(kind)
+	return slices.ContainsFunc(a.Arranged, func(x Arrangement) bool { return x.Gap == kind && x.Days.Overlaps(days) })
+}
+
+func (a *Arrival) daysOf(kind GapKind) Range {
+	if kind == GapBed {
+		return a.Facts.Wanted()
+	}
+	return Range{a.Facts.At.Date(), a.Facts.At.Date() + 1}
+}
+
+// Arrange says that something which an arrival lacks is taken care of outside Settle.
+type Arrange struct {
+	Arrival ID
+	Gap     GapKind // GapBed, GapPickup or GapAstray
+	Nights  Range   // for a bed; a zero end defaults to that of the nights wanted
+}
+
+// Decide implements [Command].
+func (c Arrange) Decide(v View) ([]Draft, error) {
+	a, err := arrivalToChange(v, c.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	step, days := gapSteps[c.Gap], a.daysOf(c.Gap)
+	if step == "" {
+		return nil, Errorf(Invalid, "Choose what you want to mark as arranged. You can choose the bed, the pickup or the dates.")
+	}
+	if c.Gap == GapBed {
+		days = Range{cmp.Or(c.Nights.From, days.From), cmp.Or(c.Nights.To, days.To)}
+	}
+	if err := checkDates(days); err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(a.Arranged, func(x Arrangement) bool { return x.Gap == c.Gap && x.Days == days }) {
+		return nil, nil
+	}
+	return []Draft{{Fact: &ArrivalStep{Arrival: a.ID, Step: step, State: StepNotNeeded, Days: days}}}, nil
+}
+
+// Undo implements [Undoable].
+func (c Arrange) Undo(r Receipt) (Command, bool) {
+	return Unarrange{Arrival: c.Arrival, Gap: c.Gap, Said: r.Refs[0]}, true
+}
+
+// Unarrange undoes [Arrange].
+type Unarrange struct {
+	Arrival ID
+	Gap     GapKind
+	Said    Ref // zero is all of that kind
+}
+
+// Decide implements [Command].
+func (c Unarrange) Decide(v View) ([]Draft, error) {
+	a, err := arrivalToChange(v, c.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	var drafts []Draft
+	for _, x := range a.Arranged {
+		if x.Gap == c.Gap && (c.Said.IsZero() || x.Said == c.Said) {
+			drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
+		}
+	}
+	return drafts, nil
+}

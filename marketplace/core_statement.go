@@ -1,0 +1,325 @@
+package marketplace
+
+import "strings"
+
+// A statement is what an organisation, or the whole system, sets for itself: a paragraph of the pack, the steps of the
+// journey. Each is one entry with its own subject and never changes. The newest for its key counts. Its text is class A.
+
+// statementFact is the fact of a statement.
+type statementFact interface {
+	Fact
+	// owner returns the organisation's code, or "" for the whole system.
+	owner() string
+	valid(written Date) bool
+}
+
+// authorRule is a statement with its own rule for who may write it.
+type authorRule interface {
+	allows(sys *System, author Actor, on Date) bool
+}
+
+// FoldStatement returns a statement's one entry, or nil where it is not in effect.
+func FoldStatement(sys *System, entries []*Entry) (*Entry, []Verdict) {
+	var statement *Entry
+	verdicts := foldEach(sys, entries, func(e *Entry, actor Actor) (Outcome, string) {
+		fact, ok := e.Fact.(statementFact)
+		rule, _ := e.Fact.(authorRule)
+		switch {
+		case !ok || e.Subject != SubjectOf(e.Ref):
+			return Void, "misplaced"
+		case !fact.valid(e.date()) || fact.owner() != "" && !validOrgCode(fact.owner()):
+			return Void, "invalid"
+		case rule != nil:
+			if !rule.allows(sys, actor, e.date()) {
+				return Void, "not_allowed"
+			}
+		case sys.pledgesForSelf(fact, actor, e.date()):
+		case !sys.actsFor(actor, fact.owner(), e.date()) && !describesSelf(fact, actor):
+			return Void, "not_allowed"
+		}
+		statement = e
+		return Applied, ""
+	})
+	return statement, verdicts
+}
+
+// statesFor reports whether owner's statements count as org's on a date. A successor and its predecessor share theirs.
+func (s *System) statesFor(owner, org string, on Date) bool {
+	return owner == org || owner == s.OrgOn(org, on) || s.OrgOn(owner, on) == org
+}
+
+// validKey reports whether s is a short code of lower-case letters, digits and underscores.
+func validKey(s string) bool {
+	return s != "" && len(s) <= maxShortCode && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789_") == ""
+}
+
+// WordsSet is a paragraph of the arrival pack, in FieldDescription. One without text withdraws the paragraph.
+type WordsSet struct {
+	Org      string `cbor:"1,keyasint,omitempty"`
+	Topic    string `cbor:"2,keyasint"`
+	Language string `cbor:"3,keyasint"`
+}
+
+// Kind implements [Fact].
+func (WordsSet) Kind() string { return "words.set" }
+
+// Version implements [Fact].
+func (WordsSet) Version() uint { return 1 }
+
+func (f *WordsSet) owner() string   { return f.Org }
+func (f *WordsSet) valid(Date) bool { return validKey(f.Topic) && validKey(f.Language) }
+
+const (
+	// FloorSlack is how many days later a step of the floor may be due.
+	FloorSlack = 7
+
+	maxTemplateSteps = 150
+	maxTitlesBytes   = 16000
+)
+
+// JourneySet holds the steps in which an organisation differs from the system, or the system from [BuiltinTemplate]. It
+// replaces earlier ones for whoever lands from a date on. FieldDescription holds the titles, one a line.
+type JourneySet struct {
+	Org   string     `cbor:"1,keyasint,omitempty"`
+	From  Date       `cbor:"2,keyasint"`
+	Steps []StepRule `cbor:"3,keyasint,omitempty"`
+}
+
+// StepRule is a [JourneyStep] without its text.
+type StepRule struct {
+	Key     string   `cbor:"1,keyasint"`
+	Phase   Phase    `cbor:"2,keyasint"`
+	Who     string   `cbor:"3,keyasint"`
+	Groups  []string `cbor:"4,keyasint,omitempty"`
+	If      string   `cbor:"5,keyasint,omitempty"`
+	From    string   `cbor:"6,keyasint"`
+	Days    int      `cbor:"7,keyasint,omitzero"`
+	Floor   bool     `cbor:"8,keyasint,omitzero"`
+	Off     bool     `cbor:"9,keyasint,omitzero"`
+	Private bool     `cbor:"10,keyasint,omitzero"`
+}
+
+// Kind implements [Fact].
+func (JourneySet) Kind() string { return "journey.set" }
+
+// Version implements [Fact].
+func (JourneySet) Version() uint { return 1 }
+
+func (f *JourneySet) owner() string { return f.Org }
+
+// valid leaves the steps to the reader: the floor and the allowed words may differ between versions.
+func (f *JourneySet) valid(written Date) bool {
+	return f.From.Valid() && f.From > written && len(f.Steps) <= maxTemplateSteps
+}
+
+// NoticeKey identifies one thing that a person is told once. Package notice defines the kinds and causes.
+type NoticeKey struct {
+	Person   ID       `cbor:"1,keyasint,omitzero"` // zero for a host who is not a member
+	Kind     TaskKind `cbor:"2,keyasint"`
+	About    ID       `cbor:"3,keyasint"`
+	Cause    int64    `cbor:"4,keyasint,omitzero"` // tells one change, landing or day from the next
+	Reminder bool     `cbor:"5,keyasint,omitzero"`
+}
+
+// NoticeOutcome is how an attempt to tell somebody ended.
+type NoticeOutcome uint8
+
+// The outcomes.
+const (
+	NoticeMailed  NoticeOutcome = iota + 1 // the relay took the email
+	NoticeRefused                          // the relay does not know the address
+	NoticePhoned
+)
+
+// NoticeGiven is a statement that somebody was told. An email counts only if its author was a named node. Readers check
+// that, because naming a node folds no statement again.
+type NoticeGiven struct {
+	Key     NoticeKey     `cbor:"1,keyasint"`
+	Outcome NoticeOutcome `cbor:"2,keyasint"`
+	Address Ref           `cbor:"3,keyasint,omitzero"` // the entry that holds the email address
+}
+
+// Kind implements [Fact].
+func (NoticeGiven) Kind() string { return "notice.given" }
+
+// Version implements [Fact].
+func (NoticeGiven) Version() uint { return 1 }
+
+func (f *NoticeGiven) owner() string { return "" }
+
+func (f *NoticeGiven) valid(Date) bool {
+	return validKey(string(f.Key.Kind)) && !f.Key.About.IsZero() && f.Outcome >= NoticeMailed && f.Outcome <= NoticePhoned
+}
+
+func (f *NoticeGiven) allows(_ *System, a Actor, _ Date) bool {
+	return f.Outcome != NoticePhoned || a.Roles.Has(RoleLead|RoleCoordinator)
+}
+
+// AddressCopied is a statement that seals a member's email address to their trust's node, and to nobody else.
+type AddressCopied struct {
+	Person ID       `cbor:"1,keyasint"`
+	Org    string   `cbor:"2,keyasint"`
+	Of     Ref      `cbor:"3,keyasint"` // the MemberContact, so that a late copy cannot bring an old address back
+	Node   DeviceID `cbor:"4,keyasint"`
+}
+
+// Kind implements [Fact].
+func (AddressCopied) Kind() string { return "node.address" }
+
+// Version implements [Fact].
+func (AddressCopied) Version() uint { return 1 }
+
+func (f *AddressCopied) owner() string { return f.Org }
+func (f *AddressCopied) valid(Date) bool {
+	return f.Org != "" && !f.Person.IsZero() && f.Of.Seq <= maxSeq
+}
+
+func (f *AddressCopied) allows(sys *System, a Actor, on Date) bool {
+	return a.Person == f.Person || sys.actsFor(a, f.Org, on)
+}
+
+// These statements correct the reference data for the whole system, so only coordinators make them. They name and
+// suggest, and no fold reads them: an older computer can pass over them. Their commands are in package region.
+
+// SiteRecorded adds or corrects a workplace. Its text is the name.
+type SiteRecorded struct {
+	Code     string `cbor:"1,keyasint"`
+	Employer string `cbor:"2,keyasint"`
+	Postcode string `cbor:"3,keyasint"`
+}
+
+// Kind implements [Fact].
+func (SiteRecorded) Kind() string { return "site.recorded" }
+
+// Version implements [Fact].
+func (SiteRecorded) Version() uint { return 1 }
+
+func (*SiteRecorded) owner() string { return "" }
+
+func (f *SiteRecorded) valid(Date) bool {
+	return boundedCode(f.Code, maxShortCode) && validOrgCode(f.Employer) && boundedCode(f.Postcode, len("SW1A 1AA"))
+}
+
+// OutcodeSet gives the rental area for new listings in an outcode.
+type OutcodeSet struct {
+	Outcode string `cbor:"1,keyasint"`
+	Area    string `cbor:"2,keyasint,omitempty"` // empty withdraws the correction
+}
+
+// Kind implements [Fact].
+func (OutcodeSet) Kind() string { return "outcode.set" }
+
+// Version implements [Fact].
+func (OutcodeSet) Version() uint { return 1 }
+
+func (*OutcodeSet) owner() string { return "" }
+
+func (f *OutcodeSet) valid(Date) bool {
+	return boundedCode(f.Outcode, maxOutcode) && len(f.Area) <= maxAreaName
+}
+
+// AreaConfirmed accepts a room's rental area although its outcode suggests another. It counts until either changes.
+type AreaConfirmed struct {
+	Room    ID     `cbor:"1,keyasint"`
+	Outcode string `cbor:"2,keyasint"`
+	Area    string `cbor:"3,keyasint"`
+}
+
+// Kind implements [Fact].
+func (AreaConfirmed) Kind() string { return "area.confirmed" }
+
+// Version implements [Fact].
+func (AreaConfirmed) Version() uint { return 1 }
+
+func (*AreaConfirmed) owner() string { return "" }
+
+func (f *AreaConfirmed) valid(Date) bool {
+	return !f.Room.IsZero() && boundedCode(f.Outcode, maxOutcode) && boundedCode(f.Area, maxAreaName)
+}
+
+func boundedCode(code string, most int) bool { return code != "" && len(code) <= most }
+
+// Switch changes a setting that is on or off.
+type Switch uint8
+
+// The positions of a Switch.
+const (
+	SwitchKept Switch = iota // unchanged
+	SwitchOn
+	SwitchOff
+)
+
+// MemberContact is a statement of how to reach a member. It names only what changed, so a list imported on one computer
+// cannot undo an opt-out recorded on another. The email address and phone number are sealed to the member and their leads.
+type MemberContact struct {
+	Person      ID     `cbor:"1,keyasint"`
+	Org         string `cbor:"2,keyasint"`
+	Email       Switch `cbor:"3,keyasint,omitzero"` // on: FieldEmail holds a new one; off: removed
+	Phone       Switch `cbor:"4,keyasint,omitzero"` // the same for FieldPhone
+	Mail        Switch `cbor:"5,keyasint,omitzero"`
+	LeadsAnswer Switch `cbor:"6,keyasint,omitzero"`
+}
+
+// Kind implements [Fact].
+func (MemberContact) Kind() string { return "member.contact" }
+
+// Version implements [Fact].
+func (MemberContact) Version() uint { return 1 }
+
+func (f *MemberContact) owner() string { return f.Org }
+
+func (f *MemberContact) valid(Date) bool {
+	return !f.Person.IsZero() && f.Org != "" && max(f.Email, f.Phone, f.Mail, f.LeadsAnswer) <= SwitchOff
+}
+
+// GuardianNamed is a statement of how to reach a Freedom to Speak Up guardian. Its text is the phone number and the hours,
+// a line each. A registrar may write one without a key.
+type GuardianNamed struct {
+	Org    string   `cbor:"1,keyasint"`
+	Person ID       `cbor:"2,keyasint"`
+	Deputy bool     `cbor:"3,keyasint,omitzero"`
+	Key    [32]byte `cbor:"4,keyasint,omitzero"` // X25519; only the author's computer holds the secret
+	Reads  bool     `cbor:"5,keyasint,omitzero"` // new concerns may be sealed to Key
+}
+
+// Kind implements [Fact].
+func (GuardianNamed) Kind() string { return "guardian.named" }
+
+// Version implements [Fact].
+func (GuardianNamed) Version() uint { return 1 }
+
+func (f *GuardianNamed) owner() string { return f.Org }
+
+func (f *GuardianNamed) valid(Date) bool {
+	return f.Org != "" && !f.Person.IsZero() && (!f.Reads || f.Key != [32]byte{})
+}
+
+func (f *GuardianNamed) allows(sys *System, a Actor, on Date) bool {
+	if a.Person == f.Person {
+		return a.Roles.Has(RoleGuardian) && sys.statesFor(f.Org, a.Org, on)
+	}
+	return a.Roles.Has(RoleRegistrar) && f.Key == [32]byte{}
+}
+
+// DirectorySet is a statement about one item of a directory. Package directory writes and reads it. Its text is the
+// item's name, phone, email, website, address and times, a line each, and then its description.
+type DirectorySet struct {
+	Org      string `cbor:"1,keyasint,omitempty"` // empty is the whole system
+	Item     ID     `cbor:"2,keyasint"`
+	Category string `cbor:"3,keyasint,omitempty"` // empty withdraws all that Org has stated about the item
+	Date     Date   `cbor:"4,keyasint,omitzero"`  // of an event
+	Removed  bool   `cbor:"5,keyasint,omitzero"`
+}
+
+// Kind implements [Fact].
+func (DirectorySet) Kind() string { return "directory.set" }
+
+// Version implements [Fact].
+func (DirectorySet) Version() uint { return 1 }
+
+func (f *DirectorySet) owner() string { return f.Org }
+
+// valid accepts any category, so that a later version can add one.
+func (f *DirectorySet) valid(Date) bool {
+	return !f.Item.IsZero() && (f.Category == "" || validKey(f.Category)) && (f.Date.IsZero() || f.Date.Valid())
+}

@@ -162,6 +162,7 @@ func (c *wordsCmd) Run(e *env) error {
 			if _, err := e.do(s, marketplace.SetWords{Org: org, Topic: c.Topic, Language: only(language), Text: *c.Set}); err != nil {
 				return err
 			}
+			e.warn(topics[0].Warning(strings.TrimSpace(*c.Set)))
 		}
 		words, err := s.Words(e.ctx, org)
 		if err != nil {

@@ -156,6 +156,7 @@ func (s *stage) runYear(progress func(done, total int)) error {
 	s.notices()
 	s.speakUp()
 	s.directory()
+	s.safetyContacts()
 	s.payments()
 	s.pastHelp()
 	s.welcome()

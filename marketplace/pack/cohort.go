@@ -22,7 +22,7 @@ type Cohort struct {
 	Refused []Refusal
 }
 
-// Member is one person's pack, with what only that pack is missing.
+// Member is one person's pack, with what makes it incomplete: their own details and the out-of-hours number.
 type Member struct {
 	*Pack
 	Gaps []Missing
@@ -62,16 +62,17 @@ func ReadCohort(ctx context.Context, from Source, arrivals []marketplace.ID, cho
 func (c *Cohort) add(p *Pack) {
 	member := Member{Pack: p}
 	for _, m := range p.Missing() {
-		if !m.Shared {
+		if !m.Shared || m.Code == topicOutOfHours { // no pack is complete without it
 			member.Gaps = append(member.Gaps, m)
-		} else if !slices.Contains(c.Shared, m) {
+		}
+		if m.Shared && !slices.Contains(c.Shared, m) {
 			c.Shared = append(c.Shared, m)
 		}
 	}
 	c.Members = append(c.Members, member)
 }
 
-// Complete returns the members whose own details are all there.
+// Complete returns the members who have no gaps.
 func (c *Cohort) Complete() []Member {
 	return slices.DeleteFunc(slices.Clone(c.Members), func(m Member) bool { return len(m.Gaps) > 0 })
 }

@@ -25,6 +25,7 @@ func (p *Pack) Document() report.Report {
 	d := document{Pack: p}
 	if p.Arrival.Closed {
 		d.page("These plans no longer apply", "Do not use any pack that we sent you before. If you have any questions, ask your recruitment lead.")
+		d.ifUnsafe()
 	} else {
 		d.firstDay()
 		d.travel()
@@ -84,12 +85,16 @@ func (d *document) topic(key string, facts ...string) {
 		d.say(t.Default(d.Journey.Today))
 	}
 	for _, p := range paragraphs {
-		var s report.Section
-		if p.Language != marketplace.English {
-			s.Language = p.Language
-		}
-		d.add(s, p.Text)
+		d.paragraph(p, false)
 	}
+}
+
+func (d *document) paragraph(p marketplace.Paragraph, strong bool) {
+	s := report.Section{Strong: strong}
+	if p.Language != marketplace.English {
+		s.Language = p.Language
+	}
+	d.add(s, p.Text)
 }
 
 func (d *document) firstWeek() {
@@ -165,6 +170,7 @@ func (d *document) people() {
 func (d *document) wrong() {
 	d.page(pageWrong)
 	d.stress(marketplace.RuleOn("urgent_help", d.Journey.Today).String())
+	d.ifUnsafe()
 	d.topic("wrong_room")
 	d.topic("wrong_work")
 	d.topic("harassment")

@@ -14,9 +14,9 @@ func TestTheFirstQuestionsComeFirst(t *testing.T) {
 			headings = append(headings, s.Heading)
 		}
 	}
-	expect.Equal(t, headings[:6], []string{
+	expect.Equal(t, headings[:7], []string{
 		"Your first day", "Who will meet you", "Where you will stay from 14 January 2027 to 11 February 2027",
-		"What you will pay", "Where and when you start work", "Who to call",
+		"If you do not feel safe", "What you will pay", "Where and when you start work", "Who to call",
 	})
 }
 
@@ -31,7 +31,9 @@ func TestWhatIsNotArrangedIsListedAndNeverGuessed(t *testing.T) {
 	for _, missing := range p.Missing() {
 		codes = append(codes, missing.Code)
 	}
-	expect.Equal(t, codes, []string{"landing_time", "pickup", "phone", "bed", "workplace", "start", "guardian", "visa_text"})
+	expect.Equal(t, codes, []string{
+		"landing_time", "pickup", "phone", "bed", "workplace", "start", "out_of_hours", "guardian", "visa_text",
+	})
 	for _, guess := range []string{"25 January", "12:00", "nduction", "eposit", "£"} {
 		expect.Lacks(t, text(p), guess)
 	}

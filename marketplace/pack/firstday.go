@@ -15,13 +15,14 @@ func (d *document) firstDay() {
 	d.topic("welcome")
 	d.whoMeetsYou()
 	d.whereYouStay()
+	d.ifUnsafe()
 	d.whatYouPay()
 	d.whenYouStart()
 	d.topic("phone", d.numbers()...)
 	if !d.hasNumber() {
-		d.say("Ask your recruitment lead for a number you can call for help. Write it here: ____________________")
+		d.say("Ask your recruitment lead for a number you can call for help.")
 	}
-	if strings.Contains(join("\n", append(d.numbers(), d.driverNumber())...), ": 0") {
+	if d.hasUKOnlyNumber() {
 		d.say("If you are calling from a non-UK phone, replace the first 0 with +44.")
 	}
 	d.say(marketplace.RuleOn("urgent_help", d.Journey.Today).String())

@@ -98,6 +98,8 @@ func (p *Pack) missingWork() (all missingList) {
 }
 
 func (p *Pack) missingText() (all missingList) {
+	all.addShared(p.outOfHours().Text == "", topicOutOfHours, "Out-of-hours number", "There is no out-of-hours phone "+
+		"number for "+p.Facts.OrgName+". Guests need one if they do not feel safe. Add the full number to the pack text.")
 	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s phone number",
 		"There is no phone number for your Freedom to Speak Up guardian. "+
 			"The guardian or your Settle registrar (who manages access) can add it on the Speak up page.")

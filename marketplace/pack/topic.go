@@ -15,6 +15,8 @@ const (
 	pageWrong  = "If something is wrong"
 	pageAround = "Your local area"
 	pageRoom   = "Your room and your rights"
+
+	pageNone = "For staff only"
 )
 
 // Topic is a paragraph that a trust may write.
@@ -28,11 +30,13 @@ type Topic struct {
 	rule string // and before it, the key of a text in assets/reference/uk_rules.csv
 }
 
-// Topics is all of them, in the order of the pack.
+// Topics is all of them, in the order of the pack. Those that are not printed in it come last.
 var Topics = []Topic{
 	{Key: "welcome", Page: pageDay, Heading: "A message from your trust", Hint: "Write a short welcome message of 2 or 3 lines."},
-	{Key: "phone", Page: pageDay, Heading: "Who to call", Hint: "Enter a work phone number that is answered at night and " +
-		"at weekends. Include +44."},
+	{Key: topicOutOfHours, Page: pageDay, Heading: "Out-of-hours number", Hint: "Enter a phone number that is answered at " +
+		"night and at weekends, and say who answers it. Include +44. Packs are incomplete without this number."},
+	{Key: "phone", Page: pageDay, Heading: "Who to call", Hint: "Enter a work phone number to call about delays and other " +
+		"questions. Include +44."},
 
 	{
 		Key: "packing", Page: pageTravel, Heading: "What to pack", Hint: "Say what clothes to pack for the weather, and " +
@@ -81,8 +85,7 @@ var Topics = []Topic{
 	{
 		Key: "wrong_room", Page: pageWrong, Heading: "Problems with your room", Hint: "Explain who to tell, and where to " +
 			"stay that night if the room is not safe.",
-		text: "Tell your recruitment lead. You do not have to speak to your host first, and you can ask for another room. " +
-			"If you do not feel safe, leave and call your recruitment lead.",
+		text: "Tell your recruitment lead. You do not have to speak to your host first, and you can ask for another room.",
 	},
 	{
 		Key: "wrong_work", Page: pageWrong, Heading: "Problems at work", Hint: "Say who they can talk to, as well as their manager.",
@@ -138,6 +141,9 @@ var Topics = []Topic{
 		text: "The hospital’s chaplaincy team can help you find a place of worship for any faith. " +
 			"They can also help you find a quiet room at work.",
 	},
+
+	{Key: "safeguarding", Page: pageNone, Heading: "Safeguarding contact", Hint: "Say in English how to contact your " +
+		"safeguarding team. Staff see this when they report an incident. It does not appear in packs."},
 }
 
 // TopicOf returns the topic with a key.

@@ -29,7 +29,7 @@ func (s *screen) whereToAdd(m pack.Missing) (label string, to ui.Route) {
 		return "View arrival", ui.ToID(ui.PageArrival, a.Arrival)
 	case "payer", "payment_time":
 		return "Record who pays", ui.To(ui.PagePayments).Set("org", a.Org)
-	case "phone", "visa_text", "language":
+	case "phone", "out_of_hours", "visa_text", "language":
 		return "Edit pack text", s.choices.textRoute(a.Org)
 	}
 	return "", to

@@ -72,6 +72,19 @@ func TestACoordinatorWritesForTheWholeSystem(t *testing.T) {
 	expect.Equal(t, d.Done, []m.Command{m.SetWords{Topic: "welcome", Language: "fr", Text: "Bienvenue"}})
 }
 
+// numberless is a trust whose out-of-hours text has no phone number.
+type numberless struct{ fake }
+
+func (numberless) Words(context.Context, string) (m.Words, error) {
+	return m.Words{{WordsSet: m.WordsSet{Topic: "out_of_hours", Language: m.English}, Text: "Ask for bleep 1234."}}, nil
+}
+
+func TestPackTextHasTheSafetyContactsAndMarksOneWithoutANumber(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(packscreen.NewWords(d, numberless{}, ui.To(ui.PageWords).Set("org", "system")))
+	uitest.Wants(t, d.Page(), "Out-of-hours number", "No phone number", "Packs will not use this text", "Safeguarding contact")
+}
+
 func TestOnlyAPacksCalendarIsReplaced(t *testing.T) {
 	d, dir := uitest.New(t), t.TempDir()
 	d.Pick = filepath.Join(dir, "rota.pdf")

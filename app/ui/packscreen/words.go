@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -107,6 +108,8 @@ func (s *wordsScreen) row(t pack.Topic) fyne.CanvasObject {
 	switch found := s.words.For(s.org, t.Key, s.language); {
 	case text.Content == "":
 		text, tag = xwidget.NewText(xwidget.Muted, t.Hint), "Not included"
+	case t.Warning(text.Content) != "":
+		text, tone, tag = xwidget.NewText(xwidget.Body, text.Content+"\n"+t.Warning(text.Content)), look.Warning, "No phone number"
 	case len(found) > 1:
 		tone, tag = look.Warning, "Translation out of date"
 	case s.language != marketplace.English && (found == nil || found[0].Language != s.language):
@@ -145,7 +148,8 @@ func (s *wordsScreen) edit(t pack.Topic) {
 	var done func()
 	done = s.desk.Dialog(t.Heading, content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Save text", Kind: xwidget.Primary, Do: func() bool {
-			s.desk.Try(marketplace.SetWords{Org: s.org, Topic: t.Key, Language: s.language, Text: area.Text()}, "Saved. New packs will use this text.",
+			saved := cmp.Or(t.Warning(strings.TrimSpace(area.Text())), "Saved. Settle will use this text from now on.")
+			s.desk.Try(marketplace.SetWords{Org: s.org, Topic: t.Key, Language: s.language, Text: area.Text()}, saved,
 				func(marketplace.Receipt) { done() }, func(err error) { field.SetError(marketplace.Sentence(err)) })
 			return false
 		}})

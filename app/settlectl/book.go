@@ -13,6 +13,7 @@ type bookCmd struct {
 	Send      bookSendCmd      `cmd:"" help:"Send a draft request."`
 	Accept    bookAcceptCmd    `cmd:"" help:"Accept a request as the host. The nights are then held for the guest."`
 	Decline   bookDeclineCmd   `cmd:"" help:"Decline a request as the host. Never decline because of race, colour, nationality or origin. See settlectl about rules."`
+	Offer     bookOfferCmd     `cmd:"" help:"Save a web page that shows the guest the room before you confirm. It does not include the address."`
 	Confirm   bookConfirmCmd   `cmd:"" help:"Confirm a booking as the lead. The room is then booked and you can see the address."`
 	Withdraw  bookWithdrawCmd  `cmd:"" help:"Withdraw a request."`
 	Cancel    bookCancelCmd    `cmd:"" help:"Cancel a booking before the guest arrives."`

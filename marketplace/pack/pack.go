@@ -130,6 +130,10 @@ func readStay(ctx context.Context, from Source, b marketplace.BookingRow) (s sta
 	if s.room, err = from.RoomDetail(ctx, b.Room); err != nil {
 		return s, err
 	}
+	if s.State == marketplace.StateDraft { // it will be requested on the listing's present terms
+		s.Week, s.Fold.Week, s.Fold.Included = s.room.Week, s.room.Week, s.room.Facts.Included
+		s.Total = s.Fold.Total()
+	}
 	if source, ok := from.(payment.Source); ok {
 		s.pay, err = payment.Read(ctx, source, &s.BookingDetail)
 	}

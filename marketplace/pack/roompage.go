@@ -1,0 +1,138 @@
+package pack
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/report"
+)
+
+// RoomPageSource is the queries that [RoomPage] reads from.
+type RoomPageSource interface {
+	Source
+	payment.Source
+	marketplace.ReferenceSource
+	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+}
+
+// RoomPage returns the page that shows a guest a booking's room, for [report.WriteHTML]. It does not say where the home
+// is or how to reach the host. Only the guest's leads and coordinators may ask. phone is as in [Pack], and may be empty.
+func RoomPage(
+	ctx context.Context, from RoomPageSource, booking marketplace.ID, phone string, now time.Time,
+) (report.Report, error) {
+	p, err := readForRoomPage(ctx, from, booking, now)
+	if err != nil {
+		return report.Report{}, err
+	}
+	p.Phone = strings.TrimSpace(phone)
+	d, s := document{Pack: p}, &p.stays[0]
+	d.sections = []report.Section{{Heading: s.RoomTitle, Minor: true, Picture: s.picture}}
+	d.stress(s.Dates.String() + " (" + plural.Of(s.Dates.Nights(), "night") + ")")
+	d.say(s.certainty())
+	d.whereItIs(s)
+	d.aboutTheHome(s)
+	d.whatYouPay()
+	d.youCanSayNo(s)
+	return report.Report{
+		Title: "A room for you", Subtitle: p.Facts.OrgName + " has found this room for you. You can say no.",
+		System: p.me.System, Made: p.made, Sections: d.sections, Handout: normalType,
+	}, nil
+}
+
+// readForRoomPage returns the guest's pack with this booking as its only stay.
+func readForRoomPage(ctx context.Context, from RoomPageSource, booking marketplace.ID, now time.Time) (*Pack, error) {
+	b, err := from.BookingDetail(ctx, booking)
+	if err != nil {
+		return nil, err
+	}
+	p, err := readWithoutPhotos(ctx, from, b.Arrival, now)
+	switch {
+	case err != nil && marketplace.CodeOf(err) == marketplace.NotAllowed:
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at the guest’s trust or a coordinator can "+
+			"create this page. Ask one of them.")
+	case err != nil:
+		return nil, err
+	case !b.State.Open() || b.State == marketplace.StateConflict:
+		return nil, marketplace.Errorf(marketplace.Refused, "You cannot show this room to the guest, because the booking "+
+			"has ended or is not going ahead. Request a room for them first.")
+	}
+	s, err := readStay(ctx, from, b.BookingRow)
+	if err != nil {
+		return nil, err
+	}
+	s.RoomTitle, s.room.Rules = s.withoutContacts(s.RoomTitle), s.withoutContacts(s.room.Rules)
+	p.stays = []stay{s}
+	return p.withPhotos(ctx)
+}
+
+func (s *stay) certainty() string {
+	switch s.State {
+	case marketplace.StateDraft:
+		return "We have not requested this room yet, so it may not be available."
+	case marketplace.StateRequested:
+		return "We have requested this room and are waiting for an answer."
+	case marketplace.StateAccepted:
+		return "This room is being held for you for a short time. We have not confirmed it yet."
+	}
+	return "This room is booked for you."
+}
+
+// whereItIs gives whole kilometres, because a listing's position is no more exact than that.
+func (d *document) whereItIs(s *stay) {
+	d.heading = "Where it is"
+	if town, ok := d.ref.OutcodeTown(s.Outcode); ok {
+		d.say("The room is in the " + town + " area.")
+	}
+	site, known := d.ref.Workplace(d.Arrival.Site)
+	if cell := s.room.Facts.Cell; known && cell != (marketplace.Cell{}) && (site.Lat != 0 || site.Lon != 0) {
+		km := max(1, math.Round(cell.DistanceKM(site.Lat, site.Lon)))
+		d.say(fmt.Sprintf("It is about %.0f km in a straight line from your workplace, %s.", km, site.Name))
+	} else {
+		d.say("Ask your recruitment lead how far it is from your workplace.")
+	}
+	d.say("Your recruitment lead can give you the address once the room is confirmed.")
+}
+
+func (d *document) aboutTheHome(s *stay) {
+	facts := s.room.Facts
+	d.heading = "Who you will live with"
+	if !s.inHome() {
+		d.heading = "Who provides the room"
+	}
+	d.say(s.host(), d.household(s))
+	var features []string
+	if facts.Bed != marketplace.BedUnknown {
+		features = append(features, facts.Bed.Label())
+	}
+	if facts.Bathroom != marketplace.BathroomUnknown {
+		features = append(features, facts.Bathroom.Label())
+	}
+	d.heading = "Room features"
+	d.say(strings.Join(append(features, facts.Features.Labels()...), " · "))
+	d.heading = "House rules"
+	d.say(cmp.Or(s.room.Rules, "The listing does not give any house rules."))
+}
+
+func (d *document) youCanSayNo(s *stay) {
+	d.heading = "You can say no"
+	d.stress("You do not have to take this room, and you do not have to give a reason.")
+	d.say("Tell your recruitment lead as soon as you can whether you agree or would like another room. " +
+		"You do not need to speak to the host.")
+	contacts := slices.DeleteFunc(d.numbers(), func(line string) bool { // the host may also be a lead
+		return strings.HasPrefix(strings.ToLower(line), strings.ToLower(s.HostName)+":")
+	})
+	if len(contacts) == 0 {
+		d.say("To give your answer, reply to the person who sent you this page.")
+		return
+	}
+	d.say("To give your answer, reply to the person who sent you this page, or contact:")
+	d.stress(contacts...)
+}

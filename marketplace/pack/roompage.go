@@ -81,8 +81,9 @@ func (s *stay) certainty() string {
 		return "We have requested this room and are waiting for an answer."
 	case marketplace.StateAccepted:
 		return "This room is being held for you for a short time. We have not confirmed it yet."
+	default:
+		return "This room is booked for you."
 	}
-	return "This room is booked for you."
 }
 
 // whereItIs gives whole kilometres, because a listing's position is no more exact than that.

@@ -112,6 +112,11 @@ func guestsIn(v View, e *Entry) []ID {
 		return fact.Facts.People
 	case *StayNoted:
 		return fact.Facts.People
+	case *LeadsNoted: // answers about a booking
+		if _, b, err := bookingOf(v, fact.Thread); err == nil {
+			return b.Facts.People
+		}
+		return nil
 	case *RightToRentChecked:
 		return []ID{fact.Arrival}
 	case *PartyBriefed:

@@ -193,6 +193,8 @@ type BookingDetail struct {
 	Turn       Turn
 	Cautions   []string // for the guest's side, until the stay begins; see [Cautions]
 
+	Clearance Clearance // of its room, for leads, until the booking ends; approval only until it is confirmed
+
 	RoomReference string // from the room's import, for the host's side
 }
 

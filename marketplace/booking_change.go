@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -69,7 +70,7 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		return Errorf(Refused, "You can only increase the rent to an amount that has been shown on the room’s listing. "+
 			"The host needs to change the rent on the listing to %s first.", c.Week.Week()).On("rent")
 	}
-	if err := r.checkFree(c.Dates, b.ID, now.Date()); err != nil {
+	if err := cmp.Or(r.refuseMoreNights(v, b, c.Dates), r.checkFree(c.Dates, b.ID, now.Date())); err != nil {
 		return err
 	}
 	return r.checkHomeHasRoom(v, c.Dates, len(b.Facts.People), b.ID)
@@ -102,10 +103,11 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 			"your behalf. You can withdraw it instead.")
 	}
 	if c.Agree {
-		if err := r.checkFree(change.Facts.Dates, b.ID, now.Date()); err != nil {
+		dates := change.Facts.Dates
+		if err := cmp.Or(r.refuseMoreNights(v, b, dates), r.checkFree(dates, b.ID, now.Date())); err != nil {
 			return nil, err
 		}
-		if err := r.checkHomeHasRoom(v, change.Facts.Dates, len(b.Facts.People), b.ID); err != nil {
+		if err := r.checkHomeHasRoom(v, dates, len(b.Facts.People), b.ID); err != nil {
 			return nil, err
 		}
 	}

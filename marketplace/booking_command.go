@@ -1,6 +1,9 @@
 package marketplace
 
-import "slices"
+import (
+	"errors"
+	"slices"
+)
 
 // bookingOf returns a booking with its room.
 func bookingOf(v View, id ID) (*Room, *Booking, error) {
@@ -191,6 +194,12 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 	if r.BedOf(v.System(), b).Out != CauseNone {
 		return nil, Errorf(Refused, "This room is not available because it has been suspended or its host has left.").Instead(v, findRoom("Find another room", b.Facts.People, b.Dates))
 	}
+	if err := r.refuseBarred(v); err != nil {
+		if refusal, ok := errors.AsType[*Error](err); ok && refusal.Code == Refused {
+			refusal.Offering(v, findRoom("Find another room", b.Facts.People, b.Dates))
+		}
+		return nil, err
+	}
 	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}
 	for i, person := range b.Facts.People {
 		elsewhere, void, err := bedElsewhere(v, person, b.Dates, b.ID)
@@ -311,7 +320,11 @@ func (c MoveBooking) Decide(v View) ([]Draft, error) {
 	}
 	now := InstantOf(v.Now())
 	switch to.StateAt(now) {
-	case StateAccepted, StateConfirmed, StateArrived:
+	case StateArrived:
+	case StateAccepted, StateConfirmed:
+		if err := other.refuseStopped(v); err != nil {
+			return nil, err
+		}
 	case StateRequested:
 		return nil, Errorf(Refused, "The host has not accepted the request for the new room yet. Wait for them to accept it.")
 	default:

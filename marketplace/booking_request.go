@@ -233,7 +233,7 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	if c.Dates.From < now.Date() {
 		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
 	}
-	if err := r.checkOffered(v.System(), now); err != nil {
+	if err := cmp.Or(r.refuseStopped(v), r.checkOffered(v.System(), now)); err != nil {
 		return err
 	}
 	if err := r.checkTerms(c.Dates, len(p.facts.People), now.Date()); err != nil {
@@ -409,7 +409,10 @@ func bedElsewhere(v View, person ID, dates Range, except ID) (bed *Booking, void
 			continue
 		}
 		r, b, err := bookingOf(v, id)
-		if err != nil || r.BedOf(v.System(), b).Out == CauseNone {
+		if err != nil {
+			return nil, nil, err
+		}
+		if c, err := r.Clearance(v); err != nil || !c.Stopped && r.BedOf(v.System(), b).Out == CauseNone {
 			return b, void, err
 		}
 		void = append(void, b)

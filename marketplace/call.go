@@ -49,6 +49,7 @@ type CallRow struct {
 	Words     string    // what happened, and what happens next
 	Check     string    // why a yes is not confirmed together with others
 	Lacks     RoomLacks // of the room that was accepted
+	Clearance Clearance // likewise
 	NextBest  Command   // asks for the best room that is left, once the call has run out
 }
 

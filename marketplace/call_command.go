@@ -185,6 +185,8 @@ type CallRequest struct {
 	Booking *Booking
 	Event   TurnEvent // also one that is due and not written yet
 
+	Clearance Clearance
+
 	drop TurnEvent // why it is to be withdrawn
 }
 
@@ -281,8 +283,14 @@ func (s *CallStatus) readAnswers(v View) error {
 		if err != nil {
 			return err
 		}
-		s.Requests, s.since = append(s.Requests, CallRequest{Room: r, Booking: b, Event: ask.Event}), max(s.since, b.EndedAt, b.ConfirmedAt)
+		clearance, err := r.Clearance(v)
+		if err != nil {
+			return err
+		}
+		s.Requests = append(s.Requests, CallRequest{Room: r, Booking: b, Event: ask.Event, Clearance: clearance})
+		s.since = max(s.since, b.EndedAt, b.ConfirmedAt)
 		switch state := b.StateAt(InstantOf(v.Now())); {
+		case clearance.Stopped && !s.Ended && state.In(StateRequested, StateAccepted): // the call goes on to the next host
 		case state == StateConfirmed || state == StateArrived || state == StateCompleted:
 			s.State, s.over = CallBooked, true
 		case state == StateAccepted && s.State != CallBooked:
@@ -310,6 +318,7 @@ func (s *CallStatus) judgeRequests(v View) error {
 		case state != StateRequested:
 		case s.over && !b.waits && b.Claim.IsZero():
 			x.drop = TurnSpare
+		case x.Clearance.Stopped: // withdrawing it now could alert the host
 		case b.answered(): // only the keeper is awaited
 			s.TurnEnds = max(s.TurnEnds, startOf(s.Nights.From-callUrgent))
 		case b.Dates != s.Nights:
@@ -381,7 +390,7 @@ func (s *CallStatus) standbyEnds(v View, a *Arrival) Instant {
 // check returns why the room is unavailable. A room that is requested for somebody else is left to them.
 func (s *CallStatus) check(v View, r *Room) error {
 	now, people := InstantOf(v.Now()), s.People()
-	if err := cmp.Or(r.checkOffered(v.System(), now), r.checkTerms(s.Nights, len(people), now.Date()), r.checkFree(s.Nights, ID{}, now.Date()),
+	if err := cmp.Or(r.refuseBarred(v), r.checkOffered(v.System(), now), r.checkTerms(s.Nights, len(people), now.Date()), r.checkFree(s.Nights, ID{}, now.Date()),
 		r.checkHomeHasRoom(v, s.Nights, len(people), ID{})); err != nil {
 		return err
 	}

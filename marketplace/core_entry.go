@@ -97,6 +97,8 @@ type Seal struct {
 	Fields map[Field]string
 	// Keys, if not nil, are the only recipients: neither To nor the author's ring is added.
 	Keys [][32]byte
+	// Devices are recipients as well as To, for people whose second device may not have their ring's key yet.
+	Devices []DeviceID
 }
 
 // Class is a class of personal data: A all signed-in staff, B the parties of that booking or pairing, C the coordinator
@@ -405,6 +407,10 @@ var kinds = func() map[string]kind {
 	add(of[SiteRecorded](AggregateStatement, true))
 	add(of[OutcodeSet](AggregateStatement, true))
 	add(of[AreaConfirmed](AggregateStatement, true))
+	add(of[LeadsNoted](AggregateStatement, true))
+	add(of[MemberChecked](AggregateStatement, true))
+	add(of[ChecksSet](AggregateStatement, true))
+	add(of[DeviceUpdated](AggregateStatement, true))
 	return m
 }()
 

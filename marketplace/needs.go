@@ -167,5 +167,10 @@ func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
 		}
 		guests = append(guests, &ArrivalRow{Needs: a.Facts.Unsealed(opened).Needs, Personal: PersonalOf(opened)})
 	}
-	return Cautions(&r.Facts, guests...), nil
+	all := Cautions(&r.Facts, guests...)
+	if guards, ok := safeguardsOf(v); ok {
+		more, err := guards.ConfirmCautions(v, r, b)
+		return append(all, more...), err
+	}
+	return all, nil
 }

@@ -96,6 +96,7 @@ type OfferFilter struct {
 // OfferRow is an offer in a list.
 type OfferRow struct {
 	Offer     ID
+	Clearance Clearance
 	Facts     OfferFacts
 	Title     string
 	Note      string

@@ -24,6 +24,7 @@ type PairingFilter struct {
 type PairingRow struct {
 	Pairing   ID
 	Offer     ID
+	Clearance Clearance // of the offer, while the pairing is open
 	Kind      OfferKind
 	Arrival   ID
 	Guest     string

@@ -103,6 +103,9 @@ func (c AskVolunteer) fits(v View, o *Offer, a *Arrival) error {
 	if v.System().HasLeft(o.Facts.Volunteer, 0) {
 		return Errorf(Refused, "This volunteer no longer uses Settle. Ask someone else.")
 	}
+	if err := o.refuseBarred(v); err != nil {
+		return err
+	}
 	o = o.without(c.Instead)
 	f := &o.Facts
 	switch state := o.StateAt(InstantOf(now)); state {
@@ -228,6 +231,11 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 	if !c.Accept {
 		answer.Fact.(*PairingAnswered).Reason = c.Reason
 		return []Draft{answer}, nil
+	}
+	if o.Facts.Volunteer != v.Actor().Person { // a lead who records the answer is placing the guest
+		if err := o.refuseBarred(v); err != nil {
+			return nil, err
+		}
 	}
 	if _, active := v.System().ActorOf(o.Keeper); mayConsent && active && o.Keeper != v.Actor().Device {
 		if err := o.checkRoomFor(v, p); err != nil || !p.ConsentAt.IsZero() {

@@ -158,12 +158,15 @@ type RoomRow struct {
 	Host     ID     // zero while leads manage it
 	Owner    ID     // see Room
 	Lacks    RoomLacks
+
+	Clearance Clearance
 }
 
 // RoomDetail is a room's page.
 type RoomDetail struct {
 	Room
 	StateNow    RoomState
+	Clearance   Clearance
 	Title       string
 	Description string
 	Rules       string

@@ -46,6 +46,7 @@ type RoomHit struct {
 	Asked      int // requests that others have sent for any of these nights and that still wait for an answer
 	Sleeps     int
 	HostAway   bool // see [Room.HostAwayUntil]
+	Clearance  Clearance
 }
 
 // SearchWay is a modified search that finds rooms.

@@ -1,7 +1,10 @@
 // Package plural writes a number with its noun.
 package plural
 
-import "strconv"
+import (
+	"strconv"
+	"strings"
+)
 
 // Count returns "1 person" or "1,200 people".
 func Count(n int, one, many string) string {
@@ -21,4 +24,12 @@ func Number(n int) string {
 		s = s[:i] + "," + s[i:]
 	}
 	return s
+}
+
+// And joins words as people do: "bills, internet and linen".
+func And(words []string) string {
+	if n := len(words); n > 1 {
+		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
+	}
+	return strings.Join(words, "")
 }

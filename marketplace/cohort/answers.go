@@ -3,6 +3,7 @@ package cohort
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -18,9 +19,9 @@ func Confirmations(calls []marketplace.CallRow) (all []marketplace.Command) {
 	return all
 }
 
-// ConfirmWarning says what the rooms of [Confirmations] lack. It is empty if they lack nothing.
+// ConfirmWarning says what the rooms of [Confirmations] lack. It is empty if they lack nothing, including approval.
 func ConfirmWarning(calls []marketplace.CallRow) string {
-	var noAddress, noSafetyDates int
+	var noAddress, noSafetyDates, unapproved int
 	for _, c := range calls {
 		if c.State != marketplace.CallAccepted || c.Check != "" {
 			continue
@@ -31,6 +32,9 @@ func ConfirmWarning(calls []marketplace.CallRow) string {
 		if c.Lacks.SafetyDates {
 			noSafetyDates++
 		}
+		if c.Clearance.Unapproved != "" {
+			unapproved++
+		}
 	}
 	warning := ""
 	if noAddress > 0 {
@@ -39,10 +43,13 @@ func ConfirmWarning(calls []marketplace.CallRow) string {
 	if noSafetyDates > 0 {
 		warning += plural.Count(noSafetyDates, "room has", "rooms have") + " no safety check dates. "
 	}
-	if warning == "" {
-		return ""
+	if warning != "" {
+		warning += "You will see a reminder on the Home page until the missing details have been entered. "
 	}
-	return warning + "You will see a reminder on the Home page until the missing details have been entered."
+	if unapproved > 0 {
+		warning += plural.Count(unapproved, "room has a host who is", "rooms have hosts who are") + " not approved."
+	}
+	return strings.TrimSpace(warning)
 }
 
 // Stops ends every call that has no yes.

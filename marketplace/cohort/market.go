@@ -40,6 +40,8 @@ type Room struct {
 	// OverLocalCap is set if only an unconfirmed rental area, which does not fit the postcode, allows the rent.
 	OverLocalCap bool
 	AwayUntil    marketplace.Date // see [marketplace.Room.HostAwayUntil]
+	Unapproved   string           // see [marketplace.Clearance]
+	Avoided      []marketplace.ID // arrivals who had a safety incident with its host
 }
 
 // UsualKM is how far from work rooms are sought unless the lead says otherwise.
@@ -140,7 +142,7 @@ func (m *Market) obstacle(p *party, r *Room, km float64, l leeway) obstacle {
 		return tooDear
 	case p.nights.From < r.AwayUntil && p.pin != r.ID:
 		return hostAway
-	case slices.ContainsFunc(p.people, func(x *Person) bool { return r.Tried(x.Arrival, p.nights, m.Now) }):
+	case slices.ContainsFunc(p.people, func(x *Person) bool { return r.isRuledOutFor(x, p.nights, m.Now) }):
 		return refused
 	case !l.anyLength && (nights < f.MinNights || f.MaxNights > 0 && nights > f.MaxNights):
 		return wrongLength
@@ -149,6 +151,10 @@ func (m *Market) obstacle(p *party, r *Room, km float64, l leeway) obstacle {
 		return notFree
 	}
 	return noObstacle
+}
+
+func (r *Room) isRuledOutFor(p *Person, nights marketplace.Range, now marketplace.Instant) bool {
+	return r.Tried(p.Arrival, nights, now) || slices.Contains(r.Avoided, p.Arrival)
 }
 
 // cost returns what counts against a room. A need of health weighs as much as four others.

@@ -19,7 +19,7 @@ func (d *Device) WithView(_ context.Context, read func(marketplace.View) error) 
 func (d *Device) TakeTurns() {
 	d.world.tb.Helper()
 	for range 2 * marketplace.MaxCallList {
-		people, _ := helpIndex{d.replica()}.Searching() // it never fails
+		people, _ := helpIndex{d, d.replica()}.Searching() // it never fails
 		due := make(match.Advance, len(people))
 		for i, id := range people {
 			due[i].Arrival = id
@@ -55,9 +55,9 @@ func (w *World) runVolunteerDuties(d *Device, o *marketplace.Offer) {
 	}
 }
 
-func (v view) HelpIndex() marketplace.HelpIndex { return helpIndex{v.r} }
+func (v view) HelpIndex() marketplace.HelpIndex { return helpIndex(v) }
 
-type helpIndex struct{ r *replica }
+type helpIndex view
 
 // listUnder adds an id to a sorted list, once.
 func listUnder(lists map[marketplace.ID][]marketplace.ID, key, id marketplace.ID) {

@@ -2,8 +2,10 @@ package markettest
 
 import (
 	"slices"
+	"sync"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // replica is the folds of a set of entries.
@@ -28,6 +30,9 @@ type replica struct {
 	clock    marketplace.Clock
 
 	offersBy, askedFor, described map[marketplace.ID][]marketplace.ID // see helpIndex
+
+	safety       map[safetyrows.List][]*marketplace.Entry
+	safetyCaches map[safetyCacheKey]*sync.Map
 }
 
 func newReplica() *replica {
@@ -51,6 +56,8 @@ func newReplica() *replica {
 
 		offersBy: map[marketplace.ID][]marketplace.ID{}, askedFor: map[marketplace.ID][]marketplace.ID{},
 		described: map[marketplace.ID][]marketplace.ID{},
+
+		safety: map[safetyrows.List][]*marketplace.Entry{}, safetyCaches: map[safetyCacheKey]*sync.Map{},
 	}
 }
 
@@ -127,6 +134,7 @@ func insert(sorted []*marketplace.Entry, e *marketplace.Entry) []*marketplace.En
 // foldSystem folds the system and adds to touched what its devices wrote to.
 func (r *replica) foldSystem(touched map[marketplace.ID]bool) {
 	before := r.sys
+	clear(r.safetyCaches)
 	var verdicts []marketplace.Verdict
 	r.sys, verdicts = marketplace.FoldSystem(r.system, nil)
 	r.verdicts[r.sys.ID] = verdicts
@@ -160,6 +168,7 @@ func (r *replica) fold(id marketplace.ID) {
 		}
 	case marketplace.AggregateStatement:
 		_, r.verdicts[id] = marketplace.FoldStatement(r.sys, entries)
+		r.indexSafety(entries[0], len(r.verdicts[id]) == 0)
 		if f, ok := entries[0].Fact.(*marketplace.MemberContact); ok {
 			listUnder(r.described, f.Person, id)
 		}

@@ -181,6 +181,9 @@ func CautionFor(v marketplace.View, c marketplace.AskVolunteer) (Caution, error)
 		if s.wanted.Seats > o.Means {
 			words = append(words, "This person is travelling with family, so the car may be too small.")
 		}
+		if warning := o.clearance.Warning(); warning != "" {
+			words = append(words, warning)
+		}
 		if r.isConfidential(o.Offer) {
 			words = append(words, pairingsAreVisible)
 		}

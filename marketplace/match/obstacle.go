@@ -21,6 +21,7 @@ const (
 	outsideDates
 	tooFewSeats
 	unconfirmed
+	unapproved
 	ownTeam
 	alreadyTried
 	away
@@ -33,10 +34,14 @@ const (
 const reachKM = 25
 
 func (s *seeker) obstacleTo(o *offer) obstacle {
-	if found := s.obstacleInTerms(o); found != noObstacle {
+	// A stop is not among the terms, because withdrawing a request that has been sent could alert the volunteer.
+	switch found := s.obstacleInTerms(o); {
+	case o.clearance.Stopped:
+		return notOffered
+	case found != noObstacle:
 		return found
-	}
-	switch {
+	case o.clearance.Barred():
+		return unapproved
 	case s.hasTried(o):
 		return alreadyTried
 	case o.by.AwayOn(s.today): // they could not answer
@@ -209,6 +214,8 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 		return nobody + " on that day" + seats, recruit + seats
 	case unconfirmed:
 		return "The volunteers who could help need to confirm that their offers are still available", recruit
+	case unapproved:
+		return "The volunteers who could help have not been approved yet", recruit
 	case ownTeam:
 		return "The only volunteer who could help is this person’s own manager, supervisor or lead", recruit
 	case alreadyTried:
@@ -228,7 +235,11 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 
 // explainObstacle says why one volunteer cannot be asked.
 func (r *roster) explainObstacle(s *seeker, o *offer) string {
+	if o.clearance.Stopped {
+		return o.by.name + " is not available. Ask a coordinator"
+	}
 	return o.by.name + " " + map[obstacle]string{
+		unapproved: "has not been approved yet",
 		notOffered: "is not offering this help at the moment", wrongAirport: "does not offer pickups from " + r.airportName(s),
 		tooFar: "does not cover that area", wrongDay: "is not available on " + s.begins.Time().Weekday().String() + "s",
 		outsideDates: "is not available on " + s.begins.Long(), tooFewSeats: "does not have enough seats",

@@ -32,6 +32,7 @@ type Candidate struct {
 	Name          string
 	Points        int
 	Reasons       []string
+	Unapproved    string // see [marketplace.Clearance]
 }
 
 // Ranking is who could help with a need, the best first.
@@ -140,7 +141,7 @@ func (m merits) points() int {
 
 func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	m, pickup := s.meritsOf(o), s.kind == marketplace.OfferPickup
-	c := Candidate{Offer: o.ID, Person: o.by.Person, Name: o.by.name, Points: m.points()}
+	c := Candidate{Offer: o.ID, Person: o.by.Person, Name: o.by.name, Points: m.points(), Unapproved: o.clearance.Unapproved}
 	add := func(applies bool, reason string) {
 		if applies {
 			c.Reasons = append(c.Reasons, reason)

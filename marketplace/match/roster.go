@@ -124,6 +124,8 @@ type offer struct {
 	by     *volunteer
 	state  marketplace.OfferState
 	places []point
+
+	clearance marketplace.Clearance
 }
 
 // offerByID is nil for an offer that is not here.
@@ -136,6 +138,8 @@ func (r *roster) offerByID(id marketplace.ID) *offer {
 	if r.System().HasLeft(o.Facts.Volunteer, 0) || r.isConfidential(folded) {
 		o.state = marketplace.OfferClosed
 	}
+	o.clearance, err = folded.Clearance(r.View)
+	r.succeeded(err)
 	for _, outcode := range o.Facts.Outcodes {
 		if lat, lon, ok := r.ref.OutcodePosition(outcode); ok {
 			o.places = append(o.places, point{lat, lon})

@@ -147,7 +147,7 @@ func (s *search) turnEndOf(x request) marketplace.Instant {
 func (r *roster) findNext(s *search) {
 	waiting, consented := 0, false
 	for _, x := range s.requests {
-		if end := s.turnEndOf(x); x.drop == 0 && x.StateAt(r.now) == marketplace.PairingAsked {
+		if end := s.turnEndOf(x); x.drop == 0 && x.StateAt(r.now) == marketplace.PairingAsked && !r.isStopped(x.offer) {
 			if s.turnEnds = max(s.turnEnds, end); end > r.now {
 				waiting, consented = waiting+1, consented || !x.ConsentAt.IsZero()
 			}
@@ -169,6 +169,11 @@ func (r *roster) findNext(s *search) {
 	case s.next != nil && rushed && waiting < rushAsks && !consented:
 		s.turnEnds = 0
 	}
+}
+
+func (r *roster) isStopped(o *marketplace.Offer) bool {
+	clearance, err := o.Clearance(r.View)
+	return r.succeeded(err) && clearance.Stopped
 }
 
 // vacancy is a need whose volunteer has stopped or left, and for which no search has begun since.

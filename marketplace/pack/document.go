@@ -237,14 +237,6 @@ func ruleText(today marketplace.Date, key string) string {
 	return join(" ", marketplace.RuleOn(key, today).String(), marketplace.StaleNote(today, key))
 }
 
-// andList returns "bills, internet and linen".
-func andList(words []string) string {
-	if n := len(words); n > 1 {
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
-	}
-	return strings.Join(words, "")
-}
-
 func firstName(name, otherwise string) string {
 	given, family := written.Person(name)
 	first, _, _ := strings.Cut(cmp.Or(given, family), " ")

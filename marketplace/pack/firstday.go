@@ -128,7 +128,7 @@ func (d *document) household(s *stay) string {
 		all = append(all, plural.Count(h.Adults, "adult lives", "adults live")+" there.")
 	}
 	if codes := facts.Household.Languages; len(codes) > 0 {
-		all = append(all, "They speak "+andList(strings.Split(d.ref.LanguageNames(codes...), ", "))+".")
+		all = append(all, "They speak "+plural.And(strings.Split(d.ref.LanguageNames(codes...), ", "))+".")
 	}
 	for _, f := range homeFeatures {
 		if facts.Features.Has(f.feature) {
@@ -164,7 +164,7 @@ func (d *document) whatYouPay() {
 }
 
 func (s *stay) included() string {
-	text := labelled("The rent includes ", andList(s.Fold.Included.Names()))
+	text := labelled("The rent includes ", plural.And(s.Fold.Included.Names()))
 	if text != "" {
 		text += "."
 	}

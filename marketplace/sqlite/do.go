@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -30,7 +31,7 @@ func (s *Store) Do(ctx context.Context, c marketplace.Command) (marketplace.Rece
 			return err
 		}
 		v := &view{ctx: ctx, t: t, w: w}
-		drafts, err := c.Decide(v)
+		drafts, err := safety.Guards{}.Guard(c).Decide(v)
 		if err = errors.Join(err, v.err); err != nil {
 			return err
 		}

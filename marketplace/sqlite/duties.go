@@ -11,7 +11,7 @@ import (
 )
 
 // maxDutyRounds limits how often duties can trigger more duties. In practice one or two rounds are enough.
-const maxDutyRounds = 8
+const maxDutyRounds = 12
 
 // close performs the duties that are due and signs the log.
 func (w *logWriter) close(ctx context.Context) error {
@@ -28,6 +28,9 @@ func (w *logWriter) performAll(ctx context.Context) error {
 	}
 	for range maxDutyRounds {
 		due, err := w.duties(ctx)
+		if err == nil && len(due) == 0 {
+			due, err = w.safetyDuties(ctx)
+		}
 		if err == nil && len(due) == 0 {
 			due, err = w.callDuties(ctx)
 		}
@@ -102,7 +105,7 @@ func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
 	}
 	// Reissued entries keep their original time, when a ring may not have existed yet. So grants wait until later.
 	if w.t.membersChanged && w.at.IsZero() {
-		w.t.membersChanged = false
+		w.t.membersChanged, w.t.safety.Members = false, true
 		if err := w.remakeRings(ctx); err != nil {
 			return nil, err
 		}

@@ -79,6 +79,9 @@ func (s *Store) Dump(ctx context.Context) ([]string, error) {
 	var all []string
 	err := s.readers.look(ctx, func(q querier) error {
 		for _, table := range slices.Backward(projections) {
+			if table == "safety_revision" { // differs from device to device
+				continue
+			}
 			rows, err := dump(ctx, q, table)
 			if err != nil {
 				return err

@@ -258,6 +258,10 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	if f.room != nil {
 		t.dutySources[a.subject] = f.room
 		t.replanAskers(f.room)
+		t.safety.NoteRoom(f.room)
+	}
+	if f.home != nil {
+		t.safety.Homes = append(t.safety.Homes, f.home.ID)
 	}
 	if f.arrival != nil && (f.arrival.JourneyBegun() || f.arrival.Erased) {
 		t.dutySources[a.subject] = journeyDuties{ctx, t, f.arrival}
@@ -351,6 +355,9 @@ func (t *tx) project(ctx context.Context, a *aggregate, f folded, isNew bool) er
 			return err
 		}
 		if err := projectVolunteer(ctx, t, a, f.statement); err != nil {
+			return err
+		}
+		if own, err := projectSafety(ctx, t, a, f.statement); own || err != nil {
 			return err
 		}
 		if own, err := projectNotice(ctx, t, a, f.statement); own || err != nil {

@@ -91,7 +91,7 @@ func (t *tx) foldSystem(ctx context.Context) error {
 	if err := t.putOutcomes(ctx, entries, outcomes); err != nil {
 		return err
 	}
-	t.sys, t.membersChanged = sys, true
+	t.sys, t.membersChanged, t.safetyCache = sys, true, nil
 	if err := t.putSystemState(ctx, entries, outcomes); err != nil {
 		return err
 	}

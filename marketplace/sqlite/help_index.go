@@ -23,7 +23,7 @@ func (v trialView) HelpIndex() marketplace.HelpIndex { return helpIndex(v) }
 
 func (v *view) HelpIndex() marketplace.HelpIndex {
 	now := marketplace.InstantOf(v.t.now)
-	return helpIndex{v.ctx, &asking{querier: v.t, s: v.t.s, sys: v.t.sys, now: now, today: now.Date(), orgs: map[string]string{}}}
+	return helpIndex{v.ctx, &asking{querier: v.t, s: v.t.s, sys: v.t.sys, me: v.w.actor, self: v.t.meta.self, now: now, today: now.Date(), orgs: map[string]string{}}}
 }
 
 func (x helpIndex) OffersBy(person marketplace.ID) ([]marketplace.ID, error) {

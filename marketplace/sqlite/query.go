@@ -56,6 +56,7 @@ type asking struct {
 	bedCalls  map[marketplace.ID][]marketplace.CallStatus
 	free      *cohort.Market
 	folded    map[marketplace.ID]*marketplace.Arrival // see foldArrivals
+	safety    *safetyCache
 }
 
 // ask runs f on one consistent snapshot of the store.
@@ -264,7 +265,9 @@ func (a *asking) fold(ctx context.Context, id marketplace.ID, kind marketplace.A
 	if err != nil {
 		return folded{}, err
 	}
-	return foldEntries(a.sys, kind, entries), nil
+	f := foldEntries(a.sys, kind, entries)
+	a.hideConcerns(&f)
+	return f, nil
 }
 
 // merged merges the readable sealed fields of several entries. Later entries override earlier ones.

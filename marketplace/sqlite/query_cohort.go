@@ -3,12 +3,14 @@ package sqlite
 import (
 	"cmp"
 	"context"
+	"maps"
 	"math"
 	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/safety"
 )
 
 // maxRoomsASite is how many of the rooms nearest to a place of work a proposal considers.
@@ -29,7 +31,13 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	}
 	m := &cohort.Market{Now: a.now, Homes: map[marketplace.ID]assign.Home{}}
 	var w where
-	w.and("a.closed = 0 AND a.arrival IN (SELECT arrival FROM gap WHERE kind = ? AND ends > ?)", int(marketplace.GapBed), a.today-marketplace.UsualNights)
+	displaced, err := a.displacedNights(ctx)
+	if err != nil {
+		return nil, err
+	}
+	w.and(`a.closed = 0 AND a.arrival IN (SELECT arrival FROM gap WHERE kind = ? AND ends > ?
+		UNION ALL SELECT g.id FROM json_each(?) j CROSS JOIN aggregate g ON g.subject = unhex(j.value))`,
+		int(marketplace.GapBed), a.today-marketplace.UsualNights, list(slices.Collect(maps.Keys(displaced))))
 	found, err := a.arrivalPage(ctx, w, "a.at, a.id", nil, -1, 0)
 	if err != nil {
 		return nil, err
@@ -40,7 +48,7 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	}
 	for i, row := range rows {
 		p := cohort.Person{ArrivalRow: row, Mine: a.actsFor(row.Org)}
-		if err := a.fillMissing(ctx, &p, found[i]); err != nil {
+		if err := a.fillMissing(ctx, &p, found[i], displaced[row.Arrival]); err != nil {
 			return nil, err
 		}
 		if len(p.Missing) > 0 {
@@ -51,8 +59,8 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	return m, a.fillVacancies(ctx, m)
 }
 
-// fillMissing finds the nights of the person's bed gaps for which no host is being asked.
-func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64) error {
+// fillMissing finds the nights of the person's bed gaps, and those in a stopped room, for which no host is being asked.
+func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, displaced []marketplace.Range) error {
 	v := trialView{ctx, a}
 	arrival, err := v.Arrival(p.Arrival)
 	if err != nil {
@@ -84,6 +92,10 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64) e
 		p.Missing = append(p.Missing, g.Nights.Without(asked...)...)
 		p.Moved = p.Moved || g.Cause == marketplace.CauseMoved && !arrival.LandsSince.IsZero()
 	}
+	for _, nights := range displaced {
+		p.Missing = append(p.Missing, nights.Without(slices.Concat(asked, p.Missing)...)...)
+		slices.SortFunc(p.Missing, func(x, y marketplace.Range) int { return cmp.Compare(x.From, y.From) })
+	}
 	return err
 }
 
@@ -104,7 +116,12 @@ func (a *asking) askedNights(ctx context.Context, arrival marketplace.ID) (asked
 	}
 	beds, err := plannedBeds(ctx, a, arrival)
 	for _, b := range beds {
-		if b.State == marketplace.StateRequested && !called[b.Booking] && (b.Deadline.IsZero() || b.Deadline >= a.now) {
+		if b.State != marketplace.StateRequested || called[b.Booking] || !b.Deadline.IsZero() && b.Deadline < a.now {
+			continue
+		}
+		if stopped, err := a.isStopped(ctx, b.Room); err != nil {
+			return nil, err
+		} else if !stopped {
 			asked = append(asked, b.Dates)
 		}
 	}
@@ -124,13 +141,24 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 	if err != nil {
 		return err
 	}
+	avoided, err := safety.Guards{}.Avoided(trialView{ctx, a})
+	if err != nil {
+		return err
+	}
 	for _, id := range near {
 		r, err := trialView{ctx, a}.Room(id)
 		if err != nil {
 			return err
 		}
-		room := cohort.Room{Room: r, Free: r.Vacancies(a.sys, a.now), OverLocalCap: overCap[id], AwayUntil: away[id]}
-		if len(room.Free) == 0 {
+		clearance, err := r.Clearance(trialView{ctx, a})
+		if err != nil {
+			return err
+		}
+		room := cohort.Room{
+			Room: r, Free: r.Vacancies(a.sys, a.now), OverLocalCap: overCap[id], AwayUntil: away[id],
+			Unapproved: clearance.Unapproved, Avoided: slices.Concat(avoided[r.HostPerson()], avoided[id]),
+		}
+		if len(room.Free) == 0 || clearance.Barred() {
 			continue
 		}
 		if room.Title, err = a.roomTitle(ctx, r); err != nil {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Bounds of a search.
@@ -34,26 +35,32 @@ type candidate struct {
 }
 
 // FindRooms implements marketplace.Queries. At equal distance the cheapest room comes first. It omits rooms that are
-// not live, not reconfirmed or over the current cap, and those whose home is at its lodger limit.
+// not live, not reconfirmed, stopped or over the current cap, and those whose home is at its lodger limit.
 func (s *Store) FindRooms(ctx context.Context, search marketplace.RoomSearch) ([]marketplace.RoomHit, error) {
 	var hits []marketplace.RoomHit
-	err := s.ask(ctx, func(a *asking) error {
-		f, err := newFinder(ctx, a, search)
-		if err != nil {
-			return err
-		}
-		if err := f.find(ctx); err != nil {
-			return err
-		}
-		if hits, err = f.hits(ctx); err != nil {
-			return err
-		}
-		away, err := a.hostsAway(ctx)
-		for i := range hits {
-			hits[i].HostAway = max(search.Dates.From, a.today) < away[hits[i].Room]
-		}
+	err := s.ask(ctx, func(a *asking) (err error) {
+		hits, err = a.findRooms(ctx, search)
 		return err
 	})
+	return hits, err
+}
+
+func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) ([]marketplace.RoomHit, error) {
+	f, err := newFinder(ctx, a, search)
+	if err != nil {
+		return nil, err
+	}
+	if err := f.find(ctx); err != nil {
+		return nil, err
+	}
+	hits, err := f.hits(ctx)
+	if err != nil {
+		return nil, err
+	}
+	away, err := a.hostsAway(ctx)
+	for i := range hits {
+		hits[i].HostAway = max(search.Dates.From, a.today) < away[hits[i].Room]
+	}
 	return hits, err
 }
 
@@ -295,7 +302,7 @@ func (f *finder) takeInOrder(ctx context.Context, query string, cell int64, dist
 	return nil
 }
 
-// take appends candidates in order, up to the limit. It skips rooms whose home is full.
+// take appends candidates in order, up to the limit. It skips stopped rooms, and those whose home is full.
 func (f *finder) take(ctx context.Context, batch []candidate) error {
 	for len(batch) > 0 && len(f.found) < f.limit {
 		n := min(len(batch), f.limit-len(f.found))
@@ -303,8 +310,12 @@ func (f *finder) take(ctx context.Context, batch []candidate) error {
 		if err != nil {
 			return err
 		}
+		stopped, err := f.stopped(ctx, batch[:n])
+		if err != nil {
+			return err
+		}
 		for _, c := range batch[:n] {
-			if !full[c.room] {
+			if !full[c.room] && !stopped[c.room] {
 				f.found = append(f.found, c)
 			}
 		}
@@ -352,7 +363,7 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 }
 
 const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features, r.bathroom, r.bed, r.supply, r.host_org, ifnull(r.host, r.owner), r.pending, r.photo,
-	r.min_nights, r.max_nights, t.value, max(r.guests, 1),
+	r.home, r.min_nights, r.max_nights, t.value, max(r.guests, 1),
 	(SELECT count(*) FROM booking b WHERE b.room = r.room AND b.starts < ?3 AND b.ends > ?4 AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?2) AND b.lead <> ?5)
 	FROM json_each(?1) j CROSS JOIN room r ON r.room = j.value LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
 	ORDER BY j.key`
@@ -364,23 +375,26 @@ func (f *finder) hits(ctx context.Context) ([]marketplace.RoomHit, error) {
 		rooms[i] = c.room
 	}
 	hits := make([]marketplace.RoomHit, 0, len(rooms))
-	hosts := make([]marketplace.ID, 0, len(rooms))
+	places := make([]safetyrows.Room, 0, len(rooms))
 	err := f.each(ctx, findHits, []any{list(rooms), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
 		var h marketplace.RoomHit
-		var host marketplace.ID
+		var host, home marketplace.ID
 		var in marketplace.Included
 		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
-			&h.MinNights, &h.MaxNights, &h.Title, &h.Sleeps, &h.Asked)
+			&home, &h.MinNights, &h.MaxNights, &h.Title, &h.Sleeps, &h.Asked)
 		h.DistanceKM, h.Cell = f.found[len(hits)].distance, cellOfSpot(f.found[len(hits)].cell)
 		h.CapWeek, h.AvgWeek = f.capOf(h.Area, in)
-		hits, hosts = append(hits, h), append(hosts, host)
+		hits = append(hits, h)
+		places = append(places, safetyrows.Room{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
 		return err
 	})
 	for i := range hits {
 		if err != nil {
 			break
 		}
-		hits[i].HostName, err = f.person(ctx, hosts[i])
+		if hits[i].HostName, err = f.person(ctx, places[i].Host); err == nil {
+			hits[i].Clearance, err = f.roomClearance(ctx, places[i])
+		}
 	}
 	return hits, err
 }

@@ -19,6 +19,7 @@ type keptFold struct {
 	foldKey
 	arrival *marketplace.Arrival
 	room    *marketplace.Room
+	reader  marketplace.Actor // of the room; see hideConcerns
 }
 
 // foldArrivals fills a.folded, reading only the arrivals that have changed since an earlier query.
@@ -61,12 +62,12 @@ func (a *asking) keptBooking(ctx context.Context, id marketplace.ID) (*marketpla
 		return nil, nil, err
 	}
 	kept, _ := a.s.keptFolds.get(key.id)
-	if kept.foldKey != key {
+	if kept.foldKey != key || kept.reader != a.me {
 		f, err := a.fold(ctx, key.id, marketplace.AggregateRoom)
 		if err != nil || f.room == nil {
 			return nil, nil, err
 		}
-		kept = keptFold{foldKey: key, room: f.room}
+		kept = keptFold{foldKey: key, room: f.room, reader: a.me}
 		a.s.keptFolds.put(key.id, kept)
 	}
 	if b, ok := kept.room.BookingByID(id); ok {

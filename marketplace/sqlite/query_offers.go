@@ -145,6 +145,9 @@ func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit
 		if r.Volunteer, err = a.person(ctx, r.Facts.Volunteer); err != nil {
 			return nil, err
 		}
+		if r.Clearance, err = a.helpClearance(ctx, r.Facts.Volunteer, r.Facts.Kind); err != nil {
+			return nil, err
+		}
 		r.OrgName, err = a.org(ctx, r.Facts.Org)
 	}
 	return rows, err
@@ -229,6 +232,9 @@ func (a *asking) pairings(ctx context.Context, f marketplace.PairingFilter) ([]m
 		}
 		r, h := &rows[i], more[i]
 		r.Side = a.pairingSide(h.volunteer, h.org, h.guestOrg)
+		if err = a.guardPairing(ctx, r, h.volunteer, h.guestOrg); err != nil {
+			return nil, err
+		}
 		if r.Volunteer, err = a.person(ctx, h.volunteer); err != nil {
 			return nil, err
 		}

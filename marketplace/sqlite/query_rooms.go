@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // roomStateAt is a room's state as Room.StateAt has it, with the date as its argument.
@@ -179,7 +180,12 @@ func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]marke
 		if err != nil {
 			return nil, err
 		}
-		rows[i].Ref, rows[i].Email = fields[marketplace.FieldReference], fields[marketplace.FieldEmail]
+		r := &rows[i]
+		r.Ref, r.Email = fields[marketplace.FieldReference], fields[marketplace.FieldEmail]
+		place := safetyrows.Room{ID: r.Room, Home: r.Home, Host: cmp.Or(r.Host, r.Owner), Outcode: r.Outcode, Supply: r.Supply}
+		if r.Clearance, err = a.roomClearance(ctx, place); err != nil {
+			return nil, err
+		}
 	}
 	return rows, nil
 }
@@ -230,6 +236,9 @@ func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.
 		}
 		d.Room = *f.room
 		d.StateNow = d.Room.StateAt(a.now)
+		if d.Clearance, err = f.room.Clearance(trialView{ctx, a}); err != nil {
+			return err
+		}
 		d.Mine = !a.me.Person.IsZero() && d.Room.MayChange(a.sys, a.me, a.today)
 		d.KeptHere = d.Keeper == a.self && !a.self.IsZero()
 		if d.KeptBy, err = a.keeper(ctx, f.room.Keeper, f.room.Facts.Host); err != nil {

@@ -206,6 +206,7 @@ CREATE INDEX booking_held ON booking (held_to, held_from, room) WHERE held_to > 
 CREATE INDEX booking_list ON booking (starts);
 CREATE INDEX booking_state ON booking (state, starts);
 CREATE INDEX booking_host_away ON booking (ends) WHERE reason IN ({reason: host_unwell, home_repairs});
+CREATE INDEX booking_unsafe ON booking (ended_at) WHERE reason = {reason: safety}; -- only older versions write it
 CREATE INDEX booking_news ON booking (news_at) WHERE news_at > 0;
 
 -- The arrivals of a booking's party.
@@ -442,6 +443,21 @@ CREATE TABLE gap (
     PRIMARY KEY (arrival, place)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX gap_shown ON gap (shown);
+
+-- The statements of package safety. Whom a stop or an incident is about is sealed.
+CREATE TABLE safety (
+    statement INTEGER PRIMARY KEY,
+    list      INTEGER NOT NULL, -- see safetyrows.Key
+    about     BLOB    NOT NULL,
+    entry     INTEGER NOT NULL
+) STRICT;
+CREATE INDEX safety_about ON safety (list, about);
+
+-- This device's revision at which that table last changed, apart from answers. Readers cache by it.
+CREATE TABLE safety_revision (
+    one      INTEGER PRIMARY KEY CHECK (one = 1),
+    revision INTEGER NOT NULL
+) STRICT;
 
 -- Statements in effect, superseded ones included. Their keys are in their entries.
 CREATE TABLE statement (

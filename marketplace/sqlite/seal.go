@@ -128,6 +128,11 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity
 			}
 		}
 	}
+	for _, id := range seal.Devices {
+		if d := s.t.sys.Devices[id]; d != nil && !d.Revoked && !slices.Contains(to, d.Recipient) {
+			to = append(to, d.Recipient)
+		}
+	}
 	if len(to) > maxReaders {
 		return nil, marketplace.Errorf(marketplace.Refused, "You cannot send this to more than %d people. Choose fewer people.", maxReaders-1)
 	}

@@ -69,6 +69,7 @@ type Store struct {
 	people      fieldCache
 	births      cache[birthKey, bool] // results of bornPast
 	keptFolds   cache[marketplace.ID, keptFold]
+	safety      atomic.Pointer[safetyCache]
 	letters     letterCache
 	localView   atomic.Pointer[localView]
 	owedAfter   atomic.Int64 // the cursor of Owed

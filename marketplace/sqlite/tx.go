@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
@@ -47,6 +48,8 @@ type tx struct {
 	newArrivals    map[marketplace.ID]newArrival // those of plans that have no stored gaps yet
 	broken         []brokenPlan                  // for the receipt
 	holdCalls      bool                          // calls are not advanced
+	safety         safetyrows.Changes            // for safetyDuties
+	safetyCache    *safetyCache
 }
 
 // meta is the one row of the table of that name.

@@ -36,7 +36,7 @@ func (r *reader) findBookingTasks() {
 		} else if r.isNews(b.NewsAt) {
 			r.olderNews = true
 		}
-		if b.forGuest && b.InCall && b.State == marketplace.StateAccepted && b.Deadline >= r.now {
+		if b.forGuest && b.InCall && b.State == marketplace.StateAccepted && b.Deadline >= r.now && !r.isDisplaced(b.ID) {
 			accepted, together.due = accepted+1, min(cmp.Or(together.due, b.Deadline), b.Deadline)
 		}
 	}
@@ -72,7 +72,7 @@ func (r *reader) findNextAnswer(b booking) {
 		r.addForBooking(b, marketplace.TaskAnswerRequest, b.Deadline, func(row marketplace.BookingRow) text {
 			return r.requestText(b, row)
 		})
-	case b.State == marketplace.StateAccepted && inTime && b.forGuest && !b.Suspended && !b.HostLeft:
+	case b.State == marketplace.StateAccepted && inTime && b.forGuest && !b.Suspended && !b.HostLeft && !r.isDisplaced(b.ID):
 		r.addForBooking(b, marketplace.TaskConfirmBooking, b.Deadline, func(row marketplace.BookingRow) text {
 			return r.confirmText(b, row)
 		})
@@ -121,7 +121,8 @@ func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
 	}
 	if room, err := r.View().RoomOfBooking(row.Booking); err == nil {
 		if folded, ok := room.BookingByID(row.Booking); ok {
-			detail = sentences(detail, r.cautions(room, folded))
+			clearance, _ := room.Clearance(r.View()) // confirming checks it again
+			detail = sentences(detail, r.cautions(room, folded), clearance.Warning())
 		}
 	}
 	host := cmp.Or(row.HostName, "The host")

@@ -111,7 +111,8 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 			row.Words = sentences(row.Words, r.describeRequest(s, x, quoted(title)))
 		}
 		state := x.Booking.StateAt(r.now)
-		if state > marketplace.StateCompleted || state < furthest || state == marketplace.StateRequested && x.Event != marketplace.TurnAsked {
+		passedOver := x.Clearance.Stopped && s.State != marketplace.CallAccepted && state < marketplace.StateConfirmed
+		if passedOver || state > marketplace.StateCompleted || state < furthest || state == marketplace.StateRequested && x.Event != marketplace.TurnAsked {
 			continue
 		}
 		switch {
@@ -123,7 +124,7 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 			row.Check = r.checkBeforeConfirming(s, x)
 		}
 		furthest, row.Booking, row.Room, row.RoomTitle = state, x.Booking.ID, x.Room.ID, title
-		row.Lacks = x.Room.Facts.Lacks()
+		row.Lacks, row.Clearance = x.Room.Facts.Lacks(), x.Clearance
 	}
 	next, best := r.describeNextTurn(s)
 	row.Words, row.NextBest = sentences(row.Words, describeSilence(silent), next, row.Check), best
@@ -140,6 +141,9 @@ func (r *reader) referencedTitle(room *marketplace.Room) string {
 }
 
 func (r *reader) checkBeforeConfirming(s *marketplace.CallStatus, x marketplace.CallRequest) string {
+	if x.Clearance.Barred() {
+		return x.Clearance.Warning()
+	}
 	_, needs := r.Party(x.Booking)
 	if x.Booking.Dates.To != s.Nights.To || x.Booking.Dates.From < s.Nights.From {
 		return "The host accepted different dates from the ones the guest now needs. Check the dates before you confirm."
@@ -171,6 +175,8 @@ func (r *reader) changedSinceRequest(b marketplace.BookingRow) string {
 func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRequest, room string) string {
 	b, host := x.Booking, "The host of "+room
 	switch state := b.StateAt(r.now); {
+	case x.Clearance.Stopped && state.Open():
+		return room + " is not available."
 	case state == marketplace.StateAccepted:
 		return fmt.Sprintf("%s has accepted. Confirm the booking by %s.", host, b.ConfirmBy)
 	case state >= marketplace.StateConfirmed && state <= marketplace.StateCompleted:
@@ -201,7 +207,7 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 // isUnanswered reports whether a request is still open after its host's turn.
 func (r *reader) isUnanswered(s *marketplace.CallStatus, x marketplace.CallRequest) bool {
 	b := x.Booking
-	return x.Event == marketplace.TurnAsked && b.StateAt(r.now) == marketplace.StateRequested &&
+	return x.Event == marketplace.TurnAsked && b.StateAt(r.now) == marketplace.StateRequested && !x.Clearance.Stopped &&
 		!b.Lapses().IsZero() && s.TurnEnd(b.RequestedAt) <= r.now
 }
 

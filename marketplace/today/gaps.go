@@ -63,6 +63,8 @@ func (r *reader) concernsReader(g *taskrows.Gap) bool {
 	switch {
 	case g.Cause == marketplace.CauseConflict: // the booking has its own task
 		return false
+	case r.isBeingMoved(g): // the way out would be to cancel either one
+		return false
 	case g.Kind == marketplace.GapPickup && !broken && !slices.Contains(served, "") && !slices.Contains(served, g.Airport):
 		return false // there is no one to ask
 	case r.responsibleFor(g.Org), !isMissing(g.Kind) && r.responsibleFor(g.AgreedBy):

@@ -13,7 +13,8 @@ import (
 type urgency uint8
 
 const (
-	emergency urgency = iota + 1 // always for today
+	danger    urgency = iota + 1 // not in the table: a safety incident that nobody is dealing with
+	emergency                    // always for today
 	tonight                      // not in the table: about someone who lands, or has lost their bed, tonight
 	dueToday                     // not in the table: a setback or deadline whose time has come
 	warning                      // about security or lost work; always for today
@@ -33,23 +34,26 @@ type Topic string
 
 // The topics.
 const (
-	TopicAreas    Topic = "areas"
-	TopicArrival  Topic = "arrival"
-	TopicBed      Topic = "bed"
-	TopicBooking  Topic = "booking"
-	TopicCalls    Topic = "calls"
-	TopicCap      Topic = "cap"
-	TopicCohort   Topic = "cohort"
-	TopicComputer Topic = "computer"
-	TopicHelp     Topic = "help"
-	TopicListing  Topic = "listing"
-	TopicMyRooms  Topic = "my_rooms"
-	TopicOffer    Topic = "offer"
-	TopicPeople   Topic = "people"
-	TopicPledge   Topic = "pledge"
-	TopicRoom     Topic = "room"
-	TopicSearches Topic = "searches"
-	TopicSharing  Topic = "sharing"
+	TopicApprovals Topic = "approvals"
+	TopicAreas     Topic = "areas"
+	TopicArrival   Topic = "arrival"
+	TopicBed       Topic = "bed"
+	TopicBooking   Topic = "booking"
+	TopicCalls     Topic = "calls"
+	TopicCap       Topic = "cap"
+	TopicCohort    Topic = "cohort"
+	TopicComputer  Topic = "computer"
+	TopicHelp      Topic = "help"
+	TopicIncident  Topic = "incident"
+	TopicListing   Topic = "listing"
+	TopicMyRooms   Topic = "my_rooms"
+	TopicOffer     Topic = "offer"
+	TopicPeople    Topic = "people"
+	TopicPledge    Topic = "pledge"
+	TopicRoom      Topic = "room"
+	TopicSearches  Topic = "searches"
+	TopicSharing   Topic = "sharing"
+	TopicStops     Topic = "stops"
 )
 
 // Kind is what all tasks of one kind have in common.
@@ -89,6 +93,23 @@ const taskLanding marketplace.TaskKind = "arrives_today"
 
 // kinds has a row for every kind of task. A test checks it against the constants.
 var kinds = map[marketplace.TaskKind]Kind{
+	taskIncident: kind(setback, TopicIncident, "View incident",
+		"incident needs your attention", "incidents need your attention"),
+	taskMoveGuest: kind(emergency, TopicBooking, "View booking",
+		"guest needs another room", "guests need another room"),
+	taskReplaceVolunteer: kind(emergency, TopicArrival, "View arrival",
+		"person needs another volunteer", "people need another volunteer"),
+	taskOlderComputers: kind(warning, TopicStops, "View stopped placements",
+		"stop cannot be seen on every lead’s computer", "stops cannot be seen on every lead’s computer"),
+	taskAwaitStops: kind(warning, TopicSharing, "Go to Sharing",
+		"computer is waiting for information", "computers are waiting for information"),
+	taskReviewStop: kind(followUp, TopicStops, "View stopped placements",
+		"stop on placements needs reviewing", "stops on placements need reviewing"),
+	taskRenewApproval: kind(routine, TopicApprovals, "View approvals",
+		"approval needs renewing", "approvals need renewing").listedBy("View approvals"),
+	taskApprove: kind(routine, TopicApprovals, "View approvals",
+		"person is waiting for approval", "people are waiting for approval").listedBy("View approvals"),
+
 	marketplace.TaskConflict: kind(emergency, TopicBooking, "Fix booking",
 		"room is double-booked", "rooms are double-booked"),
 	marketplace.TaskImportedTwice: kind(emergency, TopicBooking, "View booking",

@@ -50,6 +50,8 @@ func (r *reader) rankTasks(tasks []task) {
 	for i := range tasks {
 		t, u := &tasks[i], kinds[tasks[i].kind].urgency
 		switch timed := u == deadline || u == setback; {
+		case t.first:
+			u = danger
 		case t.urgent, timed && landing[t.arrival]:
 			u = tonight
 		case timed && soon.Has(t.due):

@@ -85,6 +85,7 @@ var finders = []func(*reader){
 	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes,
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findOverloads, (*reader).findOutdatedHelp,
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
+	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
 }
 
 // AgendaOf works out the tasks of the person whom src views.
@@ -160,6 +161,7 @@ type task struct {
 	due     marketplace.Instant
 	count   int  // how many tasks it represents, if more than one
 	urgent  bool // must be done today; rankTasks also sets this from the table of kinds
+	first   bool // goes before every other task
 	bedless bool // its person has no bed for tonight or for their first night
 	landing bool // its person lands today or tonight
 	rank    int

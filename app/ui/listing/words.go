@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -98,12 +99,7 @@ func Terms(f marketplace.RoomFacts) []string {
 }
 
 // And joins words as people do: "Wi-Fi, desk and parking".
-func And(words []string) string {
-	if n := len(words); n > 1 {
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
-	}
-	return strings.Join(words, "")
-}
+func And(words []string) string { return plural.And(words) }
 
 // Lower returns a label inside a sentence: "Own bathroom" as "own bathroom". Names such as "Wi-Fi" and "TV" keep theirs.
 func Lower(label string) string {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Rows is everything that may give one person a task. The store leaves out finished and distant records.
@@ -44,6 +45,9 @@ type Rows struct {
 	BusyVolunteers []match.Workload // those whom the person answers for, if they may have taken on too much
 	OutdatedHelp   []OutdatedHelp
 
+	Safety    safety.Attention
+	Rehousing map[marketplace.ID]Rehousing // by displaced booking
+
 	Computer Computer
 	Members  Members
 	Setup    Setup
@@ -64,6 +68,12 @@ type Booking struct {
 	NeedsCheck          bool             // of the right to rent
 	OldestCheck         marketplace.Date // zero while an adult has none
 	Changes             []Change         // open ones, the earliest deadline first
+}
+
+// Rehousing is how far the guests of a stopped room are from having another.
+type Rehousing struct {
+	Confirmed, Asked marketplace.ID        // another booking that covers the first night that they need
+	Rooms            []marketplace.RoomHit // otherwise; the best first
 }
 
 // Change is a proposal of other dates or another rent.

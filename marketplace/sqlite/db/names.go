@@ -25,7 +25,7 @@ var sets = map[string]map[string]int{
 	"part":      {"owed": int(oplog.Owed)},
 	"gap":       {"bed": int(marketplace.GapBed), "pickup": int(marketplace.GapPickup)},
 	"notice":    {"mailed": int(marketplace.NoticeMailed), "refused": int(marketplace.NoticeRefused)},
-	"reason":    {"host_unwell": int(marketplace.ReasonHostUnwell), "home_repairs": int(marketplace.ReasonHomeRepairs)},
+	"reason":    {"host_unwell": int(marketplace.ReasonHostUnwell), "home_repairs": int(marketplace.ReasonHomeRepairs), "safety": int(marketplace.ReasonSafety)},
 	"cause":     {"none": int(marketplace.CauseNone)},
 	"field": {
 		"title": int(marketplace.FieldTitle), "name": int(marketplace.FieldName),

@@ -1,0 +1,102 @@
+// Package safetyrows is what package safety reads from a store. It is internal so that it can change freely.
+package safetyrows
+
+import (
+	"cmp"
+	"sync"
+
+	"settle.example/settle/marketplace"
+)
+
+// Index finds the records that package safety needs. A [marketplace.HelpIndex] may implement it.
+type Index interface {
+	// Listed returns the statements in effect under a key, oldest first. A zero About returns the whole list.
+	Listed(Key) ([]*marketplace.Entry, error)
+	// Statements is as in [marketplace.StatementView].
+	Statements(kind string) ([]marketplace.Statement, error)
+	// Rooms returns rooms, each host's in the order in which they were listed.
+	Rooms(RoomFilter) ([]Room, error)
+	// Offers returns some people's offers that are not closed.
+	Offers(volunteers []marketplace.ID) ([]Offer, error)
+	// EndedForSafety returns the bookings whose plain reason is a safety concern.
+	EndedForSafety() ([]marketplace.ID, error)
+	// Cache keeps values until the members, the reader or a list other than Answers changes.
+	Cache() (*sync.Map, error)
+}
+
+// List is a group of statements that are read together.
+type List uint8
+
+// The lists.
+const (
+	Stops     = List(marketplace.NoteStop)
+	Incidents = List(marketplace.NoteIncident)
+	Answers   = List(marketplace.NoteAnswers)
+
+	Approvals List = 100
+	Policies  List = 101
+	Updates   List = 102
+)
+
+// Key says where a statement is listed.
+type Key struct {
+	List  List
+	About marketplace.ID // a thread, a booking or a person
+}
+
+// KeyOf returns where an entry is listed, if it is one of package safety's.
+func KeyOf(e *marketplace.Entry) (Key, bool) {
+	switch f := e.Fact.(type) {
+	case *marketplace.LeadsNoted:
+		return Key{List(f.Topic), cmp.Or(f.Thread, e.Subject)}, true
+	case *marketplace.MemberChecked:
+		return Key{Approvals, f.Person}, true
+	case *marketplace.ChecksSet:
+		return Key{List: Policies}, true
+	case *marketplace.DeviceUpdated:
+		return Key{List: Updates}, true
+	}
+	return Key{}, false
+}
+
+// RoomFilter selects the rooms that match any of its fields.
+type RoomFilter struct {
+	Hosts, Homes, IDs []marketplace.ID
+	Outcodes          []string
+	Booked            bool // of those, only the rooms that have had a booking
+}
+
+// Room is where a room is and whose it is.
+type Room struct {
+	ID, Home, Host marketplace.ID // Host is as in [marketplace.Room.HostPerson]
+	Outcode        string
+	Supply         marketplace.Supply
+	State          marketplace.RoomState
+}
+
+// RoomOf returns the row of a folded room.
+func RoomOf(r *marketplace.Room) Room {
+	return Room{r.ID, r.Facts.Home, r.HostPerson(), r.Facts.Outcode, r.Facts.Supply, r.State}
+}
+
+// Offer is who offers which help.
+type Offer struct {
+	Volunteer marketplace.ID
+	Kind      marketplace.OfferKind
+}
+
+// Changes is what has changed since the duties were last done.
+type Changes struct {
+	Members      bool
+	Lists        []Key
+	Rooms, Homes []marketplace.ID
+	PlainConcern bool // a room has a booking whose plain reason is a safety concern
+}
+
+// NoteRoom records that a room was folded.
+func (c *Changes) NoteRoom(r *marketplace.Room) {
+	c.Rooms = append(c.Rooms, r.ID)
+	for _, b := range r.Bookings {
+		c.PlainConcern = c.PlainConcern || b.Reason == marketplace.ReasonSafety
+	}
+}

@@ -1,0 +1,120 @@
+package markettest
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/safety"
+)
+
+var _ safetyrows.Index = helpIndex{}
+
+// DoSafetyDuties does what a store does by itself, as if everything had just changed.
+func (d *Device) DoSafetyDuties() {
+	d.world.tb.Helper()
+	if d.store != nil {
+		return
+	}
+	const rounds = 8
+	for range rounds {
+		r := d.replica()
+		changes := &safetyrows.Changes{Members: true}
+		for _, entries := range r.safety {
+			for _, e := range entries {
+				key, _ := safetyrows.KeyOf(e)
+				changes.Lists = append(changes.Lists, key)
+			}
+		}
+		due, err := safety.Guards{}.Duties(d.View(), changes)
+		if err != nil {
+			d.world.tb.Fatalf("the safety duties: %v", err)
+		}
+		// Nothing is ever erased in a world.
+		if due = slices.DeleteFunc(due, func(x marketplace.Draft) bool { return x.Fact.Kind() == marketplace.PartsErased{}.Kind() }); len(due) == 0 {
+			return
+		}
+		d.Write(due...)
+	}
+	d.world.tb.Fatalf("the safety duties never come to rest")
+}
+
+// indexSafety lists a statement of package safety while it is in effect.
+func (r *replica) indexSafety(e *marketplace.Entry, inEffect bool) {
+	key, ok := safetyrows.KeyOf(e)
+	if !ok {
+		return
+	}
+	r.safety[key.List] = slices.DeleteFunc(r.safety[key.List], func(other *marketplace.Entry) bool { return other == e })
+	if inEffect {
+		r.safety[key.List] = insert(r.safety[key.List], e)
+	}
+	clear(r.safetyCaches)
+}
+
+func (helpIndex) Safeguards() marketplace.Safeguards { return safety.Guards{} }
+
+type safetyCacheKey struct {
+	device marketplace.DeviceID
+	today  marketplace.Date
+}
+
+func (x helpIndex) Cache() (*sync.Map, error) {
+	key := safetyCacheKey{x.d.ID, x.d.world.Today()}
+	if x.r.safetyCaches[key] == nil {
+		x.r.safetyCaches[key] = &sync.Map{}
+	}
+	return x.r.safetyCaches[key], nil
+}
+
+func (x helpIndex) Listed(wanted safetyrows.Key) ([]*marketplace.Entry, error) {
+	return slices.DeleteFunc(slices.Clone(x.r.safety[wanted.List]), func(e *marketplace.Entry) bool {
+		key, _ := safetyrows.KeyOf(e)
+		return !wanted.About.IsZero() && key != wanted
+	}), nil
+}
+
+func (x helpIndex) Statements(kind string) (all []marketplace.Statement, _ error) {
+	for _, id := range x.r.births(marketplace.AggregateStatement) {
+		if e := x.r.entries[id][0]; e.Kind == kind && len(x.r.verdicts[id]) == 0 {
+			all = append(all, marketplace.Statement{Entry: e, Text: x.d.world.private[e.Ref].Text[marketplace.FieldDescription]})
+		}
+	}
+	return all, nil
+}
+
+func (x helpIndex) Rooms(f safetyrows.RoomFilter) (all []safetyrows.Room, _ error) {
+	ids := idsWhere(x.r.rooms, func(r *marketplace.Room) bool {
+		return (!f.Booked || len(r.Bookings) > 0) && (slices.Contains(f.Hosts, r.HostPerson()) ||
+			slices.Contains(f.Homes, r.Facts.Home) || slices.Contains(f.IDs, r.ID) || slices.Contains(f.Outcodes, r.Facts.Outcode))
+	})
+	slices.SortStableFunc(ids, func(a, b marketplace.ID) int { return cmp.Compare(x.r.entries[a][0].Clock, x.r.entries[b][0].Clock) })
+	for _, id := range ids {
+		all = append(all, safetyrows.RoomOf(x.r.rooms[id]))
+	}
+	return all, nil
+}
+
+func (x helpIndex) Offers(volunteers []marketplace.ID) (all []safetyrows.Offer, _ error) {
+	for _, person := range volunteers {
+		for _, id := range x.r.offersBy[person] {
+			if o := x.r.offers[id]; o != nil && o.State != marketplace.OfferClosed {
+				all = append(all, safetyrows.Offer{Volunteer: person, Kind: o.Facts.Kind})
+			}
+		}
+	}
+	return all, nil
+}
+
+func (x helpIndex) EndedForSafety() (all []marketplace.ID, _ error) {
+	for _, id := range idsWhere(x.r.rooms, func(r *marketplace.Room) bool { return len(r.Bookings) > 0 }) {
+		for _, b := range x.r.rooms[id].Bookings {
+			if b.Reason == marketplace.ReasonSafety {
+				all = append(all, b.ID)
+			}
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,162 @@
+package marketplace
+
+import (
+	"slices"
+	"strings"
+)
+
+// Clearance says whether guests may be placed in a room or with a volunteer, as far as the actor may know.
+type Clearance struct {
+	Stopped    bool   // always false for the person whom the stop is about
+	Unapproved string // a sentence, if the host or volunteer is not approved
+	Required   bool   // nobody may be placed without approval
+}
+
+// NotAvailable is all that a lead is told about a stop.
+const NotAvailable = "Not available. Ask a coordinator."
+
+// Barred reports whether the room or volunteer must not be proposed or confirmed.
+func (c Clearance) Barred() bool { return c.Stopped || c.Required && c.Unapproved != "" }
+
+// Warning returns what a lead must know before placing someone. It may be empty.
+func (c Clearance) Warning() string {
+	switch {
+	case c.Stopped:
+		return NotAvailable
+	case c.Barred():
+		return c.Unapproved + " You cannot place anyone with them until a lead at their trust has recorded the checks."
+	}
+	return c.Unapproved
+}
+
+// refusal returns an error if the room or volunteer is barred.
+func (c Clearance) refusal() error {
+	if !c.Barred() {
+		return nil
+	}
+	return Errorf(Refused, "%s", c.Warning())
+}
+
+// Safeguards lets commands apply the rules of package safety. A [HelpIndex] provides them with a method of that name.
+type Safeguards interface {
+	RoomClearance(v View, r *Room) (Clearance, error)
+	OfferClearance(v View, o *Offer) (Clearance, error)
+	// ConfirmCautions returns what else a lead must check before confirming a booking, in sentences.
+	ConfirmCautions(v View, r *Room, b *Booking) ([]string, error)
+}
+
+func safeguardsOf(v View) (Safeguards, bool) {
+	if index, ok := HelpIndexOf(v).(interface{ Safeguards() Safeguards }); ok {
+		return index.Safeguards(), true
+	}
+	return nil, false
+}
+
+// Clearance returns whether guests may be placed in the room. It is zero if the view has no [Safeguards].
+func (r *Room) Clearance(v View) (Clearance, error) {
+	if guards, ok := safeguardsOf(v); ok {
+		return guards.RoomClearance(v, r)
+	}
+	return Clearance{}, nil
+}
+
+// Clearance returns whether the volunteer may be asked. It is zero if the view has no [Safeguards].
+func (o *Offer) Clearance(v View) (Clearance, error) {
+	if guards, ok := safeguardsOf(v); ok {
+		return guards.OfferClearance(v, o)
+	}
+	return Clearance{}, nil
+}
+
+func (r *Room) refuseBarred(v View) error {
+	c, err := r.Clearance(v)
+	if err != nil {
+		return err
+	}
+	return c.refusal()
+}
+
+// refuseStopped ignores approval, which a request can wait for and an agreed stay does not need.
+func (r *Room) refuseStopped(v View) error {
+	c, err := r.Clearance(v)
+	if err != nil || !c.Stopped {
+		return err
+	}
+	return c.refusal()
+}
+
+// refuseMoreNights stops the guest's side from extending a stay in a stopped room.
+func (r *Room) refuseMoreNights(v View, b *Booking, dates Range) error {
+	if len(dates.Without(b.Dates)) == 0 {
+		return nil
+	}
+	return r.refuseStopped(v)
+}
+
+func (o *Offer) refuseBarred(v View) error {
+	c, err := o.Clearance(v)
+	if err != nil {
+		return err
+	}
+	return c.refusal()
+}
+
+// Older versions wrote "a safety concern" as a plain reason. The functions below hide it from people who could not read
+// the incident that it opens today.
+
+// MayKnowConcerns reports whether the actor may know of a safety concern about a guest of org, who was placed with a
+// host or volunteer.
+func (s *System) MayKnowConcerns(a Actor, org string, placedWith ID, on Date) bool {
+	return !a.Person.IsZero() && a.Person != placedWith && s.actsFor(a, org, on)
+}
+
+// SafetyStep returns the last step of the booking's history that gives a safety concern as its reason.
+func (b *Booking) SafetyStep() (Step, bool) {
+	for _, step := range slices.Backward(b.Trail) {
+		if strings.HasSuffix(step.What, becauseUnsafe) {
+			return step, true
+		}
+	}
+	return Step{}, false
+}
+
+// becauseUnsafe is part of folded state, so it can never be reworded.
+var becauseUnsafe = because(ReasonSafety)
+
+// HideConcerns removes the plain safety reasons that the actor may not know of from a freshly folded room.
+func (r *Room) HideConcerns(sys *System, a Actor, on Date) {
+	if r.Reason == ReasonSafety && !sys.MayKnowConcerns(a, r.Facts.HostOrg, r.HostPerson(), on) {
+		r.Reason = ReasonOther
+	}
+	for _, b := range r.Bookings {
+		if _, given := b.SafetyStep(); !given && b.Reason != ReasonSafety ||
+			sys.MayKnowConcerns(a, b.Facts.GuestOrg, r.HostPerson(), on) {
+			continue
+		}
+		if b.Reason == ReasonSafety {
+			b.Reason = ReasonOther
+		}
+		for i := range b.Trail {
+			b.Trail[i].What = strings.TrimSuffix(b.Trail[i].What, becauseUnsafe)
+		}
+	}
+}
+
+// HideConcerns is [Room.HideConcerns] for an offer.
+func (o *Offer) HideConcerns(sys *System, a Actor, on Date) {
+	for _, p := range o.Pairings {
+		if p.Reason == ReasonSafety && !sys.MayKnowConcerns(a, p.Facts.GuestOrg, o.Facts.Volunteer, on) {
+			p.Reason = ReasonOther
+		}
+	}
+}
+
+// HostsOf returns the members with whom an arrival may be staying, or is going to stay.
+func HostsOf(v View, arrival ID) ([]ID, error) { return hostsOf(v, arrival) }
+
+// HideConcerns is [Room.HideConcerns] for an arrival.
+func (a *Arrival) HideConcerns(sys *System, reader Actor, on Date) {
+	if a.Reason == ReasonSafety && !sys.MayKnowConcerns(reader, a.Facts.Org, ID{}, on) {
+		a.Reason = ReasonOther
+	}
+}

@@ -1,0 +1,261 @@
+package safety
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// Displaced is a guest who is staying with someone who is stopped, or is booked or matched with them.
+type Displaced struct {
+	Subject marketplace.ID // of the stop
+	Org     string         // of the guest
+	Guests  []marketplace.ID
+
+	Room    *marketplace.Room
+	Booking *marketplace.Booking
+	Nights  marketplace.Range // that need another bed
+
+	Offer   *marketplace.Offer
+	Pairing *marketplace.Pairing
+
+	// Unseen is set if it was requested on an older computer, or if no lead of the guest can see the stop.
+	Unseen bool
+}
+
+// DisplacedGuests returns the placements that the stops affect, for all trusts.
+func DisplacedGuests(v marketplace.View) ([]Displaced, error) {
+	return withDesk(v, func(d *desk) ([]Displaced, error) { return d.displaced(), nil })
+}
+
+func (d *desk) displaced() (all []Displaced) {
+	stops := d.stops().all
+	if len(stops) == 0 {
+		return nil
+	}
+	filter := safetyrows.RoomFilter{Booked: true}
+	for _, s := range stops {
+		filter.Hosts = with(filter.Hosts, s.person)
+		filter.Homes, filter.IDs = with(filter.Homes, s.homes...), with(filter.IDs, s.rooms...)
+	}
+	for _, row := range d.rooms(filter) {
+		s := stops[slices.IndexFunc(stops, func(s *stop) bool { return s.covers(row) })]
+		all = append(all, d.displacedFrom(s, row.ID)...)
+	}
+	for _, person := range filter.Hosts {
+		all = append(all, d.displacedBy(d.stops().about(person)[0])...)
+	}
+	return all
+}
+
+// stillNeeds returns the nights for which a booking's guests would need another bed.
+func (d *desk) stillNeeds(b *marketplace.Booking) (nights marketplace.Range, ok bool) {
+	state, tonight := b.StateAt(d.now), max(b.Dates.From, d.today)
+	staying := !b.ArrivedOn.IsZero() && b.LeftOn.IsZero()
+	planned := state.In(marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed) && b.Dates.To > d.today
+	if staying { // until someone records that they have left
+		tonight = d.today
+	}
+	return marketplace.Range{From: tonight, To: max(b.Dates.To, tonight+1)}, staying || planned && b.LeftOn.IsZero()
+}
+
+func (d *desk) displacedFrom(s *stop, room marketplace.ID) (all []Displaced) {
+	r, err := d.Room(room)
+	if !d.found(err) {
+		return nil
+	}
+	for _, b := range r.Bookings {
+		if nights, ok := d.stillNeeds(b); ok {
+			x := Displaced{Subject: s.subject(), Guests: b.Facts.People, Room: r, Booking: b, Nights: nights}
+			all = append(all, d.withLeads(x, s, b.Facts.GuestOrg, b.Began))
+		}
+	}
+	return all
+}
+
+func (d *desk) displacedBy(s *stop) (all []Displaced) {
+	offers, err := marketplace.HelpIndexOf(d.View).OffersBy(s.person)
+	d.found(err)
+	for _, id := range offers {
+		o, err := d.Offer(id)
+		if !d.found(err) {
+			continue
+		}
+		for _, p := range o.Pairings {
+			over := o.Facts.Kind.OneOff() && p.Facts.At.Date() < d.today
+			if state := p.StateAt(d.now); !over && (state == marketplace.PairingAsked || state == marketplace.PairingAccepted) {
+				x := Displaced{Subject: s.person, Guests: ids(p.Facts.Arrival), Offer: o, Pairing: p}
+				all = append(all, d.withLeads(x, s, p.Facts.GuestOrg, p.Asked))
+			}
+		}
+	}
+	return all
+}
+
+func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketplace.Ref) Displaced {
+	x.Org = agreedBy
+	if a, err := d.Arrival(x.Guests[0]); d.found(err) {
+		x.Org = a.Facts.Org
+	}
+	updated := d.updatedDevices()
+	canSee := func(r reader) bool {
+		return d.sys.IsLeadAt(r.Actor, x.Org, d.today) &&
+			slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return updated[id] })
+	}
+	_, asker := d.sys.StandingOf(request)
+	x.Unseen = !updated[request.Device] || slices.Contains(s.hidden, asker.Person) ||
+		!slices.ContainsFunc(d.readersFor(x.Org, s.hidden), canSee)
+	return x
+}
+
+// Attention is what a lead or coordinator needs to do. Package today words it.
+type Attention struct {
+	Incidents []IncidentDue
+	Displaced []Displaced
+	Stops     []StopNews // for a coordinator
+	Awaited   bool       // see [StopsAwaited]
+
+	OlderComputers []string // for a coordinator, while there are stops: the leads who have one, by name
+
+	Renewals  []Approval // that expire within 60 days, or expired as recently
+	Unchecked int        // people who are waiting, if approval is required
+}
+
+// IncidentDue is an open incident that needs the actor.
+type IncidentDue struct {
+	Incident
+	First   bool                // it goes before every other task
+	Quiet   marketplace.Instant // the time of its last note, if that is over 7 days ago
+	Deleted bool                // it will soon be deleted
+}
+
+// StopNews is a stop that a coordinator should look at.
+type StopNews struct {
+	Stop
+	ToReview bool // it began, or its incident closed, recently, and no incident about it is open
+
+	// StillOffered is set if an older computer can still request one of its rooms, which Live lists, or offers.
+	StillOffered bool
+	Live         []marketplace.ID
+}
+
+const (
+	day       marketplace.Instant = 24 * 60 * 60
+	quietDays                     = 7
+	newsDays                      = 14
+)
+
+// AttentionOf returns what needs the actor. orgs are the trusts that they are responsible for.
+func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
+	return withDesk(v, func(d *desk) (a Attention, _ error) {
+		if !isStaff(d.me) {
+			return a, nil
+		}
+		a.Incidents, a.Awaited = d.incidentsDue(orgs), d.stops().awaited
+		a.Displaced = slices.DeleteFunc(d.displaced(), func(x Displaced) bool {
+			return !slices.Contains(orgs, x.Org) && !(x.Unseen && d.isCoordinator())
+		})
+		if d.isCoordinator() && len(d.stops().all) > 0 {
+			a.OlderComputers = d.leadsWithOlderComputers()
+			a.Stops = d.stopNews(len(a.OlderComputers) > 0)
+		}
+		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
+		return a, nil
+	})
+}
+
+func (d *desk) incidentsDue(orgs []string) (all []IncidentDue) {
+	for _, x := range d.incidents() {
+		if x.ended || x.reporterOnly {
+			continue
+		}
+		owner, oversees := d.ownerOf(x), x.kind == KindSafety && (d.isCoordinator() || !d.hasCoordinator(x))
+		due := IncidentDue{Deleted: d.nearsDeletion(x)}
+		if !owner.IsZero() && d.now >= x.lastEvent()+quietDays*day {
+			due.Quiet = x.lastEvent()
+		}
+		// A lead who reported a safety incident has done their part, and has the task of moving the guest.
+		untaken := owner.IsZero() && (d.isCoordinator() || oversees || slices.Contains(orgs, x.thread.org) && x.read[0].by != d.me.Person)
+		chased := (due.Deleted || !due.Quiet.IsZero()) && (owner == d.me.Person || oversees || due.Deleted && d.isCoordinator())
+		if untaken || chased {
+			due.Incident, due.First = d.describeIncident(x), oversees && (untaken || !due.Quiet.IsZero())
+			all = append(all, due)
+		}
+	}
+	return all
+}
+
+func (d *desk) leadsWithOlderComputers() (names []string) {
+	updated := d.updatedDevices()
+	for _, r := range d.leadsAndCoordinators() {
+		if slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return !updated[id] }) {
+			names = append(names, d.personName(r.Person))
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func (d *desk) stopNews(olderComputers bool) (all []StopNews) {
+	var listed []marketplace.ID
+	for _, s := range slices.Backward(d.stops().all) {
+		if slices.Contains(listed, s.subject()) {
+			continue
+		}
+		listed = append(listed, s.subject())
+		news := StopNews{ToReview: d.needsReview(s)}
+		if olderComputers {
+			for _, r := range d.rooms(s.filter()) {
+				if r.State == marketplace.RoomLive {
+					news.Live = append(news.Live, r.ID)
+				}
+			}
+			offers, err := d.index.Offers(ids(s.person))
+			news.StillOffered = d.found(err) && len(news.Live)+len(offers) > 0
+		}
+		if news.ToReview || news.StillOffered {
+			news.Stop = d.describeStop(s)
+			all = append(all, news)
+		}
+	}
+	return all
+}
+
+func (d *desk) needsReview(s *stop) bool {
+	var latest marketplace.Instant
+	if s.by != d.me.Person {
+		latest = s.since
+	}
+	for _, x := range d.incidents() {
+		if x.place() != s.subject() || x.kind != KindSafety || x.reporterOnly {
+			continue
+		}
+		if !x.ended {
+			return false
+		}
+		latest = max(latest, x.lastEvent())
+	}
+	return d.now < latest+newsDays*day
+}
+
+func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int) {
+	required := d.policy().Required
+	anyApproved := cached(d, safetyrows.Approvals, func() bool { return len(d.listed(safetyrows.Approvals, marketplace.ID{})) > 0 })
+	if !required && !anyApproved {
+		return nil, 0
+	}
+	mine := func(p *marketplace.Person) bool {
+		return p.ID != d.me.Person && slices.Contains(orgs, p.Org) && !d.stops().people[p.ID]
+	}
+	for _, a := range d.approvals(mine) {
+		switch {
+		case a.State != Waiting && max(a.Until-d.today, d.today-a.Until) <= renewalDays:
+			a.Name = d.personName(a.Person)
+			renewals = append(renewals, a)
+		case a.State != Approved && required:
+			unchecked++
+		}
+	}
+	return renewals, unchecked
+}

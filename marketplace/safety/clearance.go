@@ -1,0 +1,85 @@
+package safety
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// Guards applies stops and approvals to the commands and queries of a store.
+type Guards struct{}
+
+var _ marketplace.Safeguards = Guards{}
+
+// RoomClearance implements [marketplace.Safeguards].
+func (g Guards) RoomClearance(v marketplace.View, r *marketplace.Room) (marketplace.Clearance, error) {
+	return g.RowClearance(v, safetyrows.RoomOf(r))
+}
+
+// RowClearance is RoomClearance for a room that has not been folded.
+func (Guards) RowClearance(v marketplace.View, r safetyrows.Room) (marketplace.Clearance, error) {
+	return withDesk(v, func(d *desk) (marketplace.Clearance, error) {
+		if !isStaff(d.me) {
+			return marketplace.Clearance{}, nil
+		}
+		return marketplace.Clearance{Stopped: d.stops().covers(r), Unapproved: d.hostWarning(r), Required: d.policy().Required}, nil
+	})
+}
+
+// OfferClearance implements [marketplace.Safeguards].
+func (g Guards) OfferClearance(v marketplace.View, o *marketplace.Offer) (marketplace.Clearance, error) {
+	return g.HelpClearance(v, safetyrows.Offer{Volunteer: o.Facts.Volunteer, Kind: o.Facts.Kind})
+}
+
+// HelpClearance is OfferClearance for an offer that has not been folded.
+func (Guards) HelpClearance(v marketplace.View, o safetyrows.Offer) (marketplace.Clearance, error) {
+	return withDesk(v, func(d *desk) (marketplace.Clearance, error) {
+		if !isStaff(d.me) {
+			return marketplace.Clearance{}, nil
+		}
+		return marketplace.Clearance{
+			Stopped: d.stops().people[o.Volunteer], Unapproved: d.volunteerWarning(o), Required: d.policy().Required,
+		}, nil
+	})
+}
+
+// ConfirmCautions implements [marketplace.Safeguards].
+func (Guards) ConfirmCautions(v marketplace.View, r *marketplace.Room, b *marketplace.Booking) ([]string, error) {
+	return withDesk(v, func(d *desk) (all []string, _ error) {
+		if d.stops().awaited && b.ConfirmedAt.IsZero() {
+			all = append(all, StopsAwaited)
+		}
+		if d.feedback(r, b).Choice == marketplace.WishNo {
+			all = append(all, "The guest has seen this room and would like another one.")
+		}
+		return all, nil
+	})
+}
+
+// StopsAwaited warns a lead whose computer joined after a stop, until another lead's computer has passed it on.
+const StopsAwaited = "This computer does not yet know which rooms and volunteers are unavailable. " +
+	"Check with a coordinator before you confirm a booking or ask a volunteer."
+
+// Avoided returns, by host or room, the guests who must not be proposed there again even after a stop has ended.
+func (Guards) Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error) {
+	return withDesk(v, func(d *desk) (map[marketplace.ID][]marketplace.ID, error) {
+		avoided := map[marketplace.ID][]marketplace.ID{}
+		for _, x := range d.incidents() {
+			if place := x.place(); x.kind == KindSafety && !x.reporterOnly && !place.IsZero() {
+				avoided[place] = slices.Concat(avoided[place], x.guests)
+			}
+		}
+		return avoided, nil
+	})
+}
+
+// Stopped returns a quick test of whether a room is stopped. It is nil if none is.
+func (Guards) Stopped(v marketplace.View) (func(safetyrows.Room) bool, error) {
+	return withDesk(v, func(d *desk) (func(safetyrows.Room) bool, error) {
+		if stops := d.stops(); len(stops.all) > 0 {
+			return stops.covers, nil
+		}
+		return nil, nil
+	})
+}

@@ -1,0 +1,164 @@
+package safety
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// cover is what a stop applies to. It only grows: each computer adds the addresses that it alone can read.
+type cover struct {
+	person              marketplace.ID
+	rooms, homes        []marketplace.ID
+	addresses, outcodes []string
+	hidden              []marketplace.ID // the person, and the other hosts who live there
+}
+
+func (c *cover) fields() fields {
+	return fields{
+		fieldAct: actCover, fieldPerson: idLines(c.person), fieldRooms: idLines(c.rooms...), fieldHomes: idLines(c.homes...),
+		fieldAddresses: strings.Join(c.addresses, "\n"), fieldOutcodes: strings.Join(c.outcodes, "\n"),
+		fieldHidden: idLines(c.hidden...),
+	}
+}
+
+func (c *cover) merge(f fields) {
+	if c.subject().IsZero() {
+		c.person = f.id(fieldPerson)
+	}
+	c.rooms, c.homes = with(c.rooms, f.ids(fieldRooms)...), with(c.homes, f.ids(fieldHomes)...)
+	c.addresses, c.outcodes = with(c.addresses, f.lines(fieldAddresses)...), with(c.outcodes, f.lines(fieldOutcodes)...)
+	c.hidden = with(with(c.hidden, c.person), f.ids(fieldHidden)...)
+}
+
+func (c *cover) size() int {
+	return len(c.rooms) + len(c.homes) + len(c.addresses) + len(c.outcodes) + len(c.hidden)
+}
+
+func (c *cover) covers(r safetyrows.Room) bool {
+	return !r.Host.IsZero() && r.Host == c.person || slices.Contains(c.homes, r.Home) || slices.Contains(c.rooms, r.ID)
+}
+
+func (c *cover) filter() safetyrows.RoomFilter {
+	return safetyrows.RoomFilter{Hosts: ids(c.person), Homes: c.homes, IDs: c.rooms}
+}
+
+// coverFor returns what a stop on a member or a room would cover.
+func (d *desk) coverFor(id marketplace.ID) (cover, error) {
+	if d.sys.Persons[id] != nil {
+		return d.coverOfPerson(id), nil
+	}
+	r, err := d.Room(id)
+	if !d.found(err) {
+		return cover{}, notHere("person or room")
+	}
+	return d.coverOfRoom(r), nil
+}
+
+func (d *desk) coverOfPerson(person marketplace.ID) cover {
+	return d.widened(cover{person: person, hidden: ids(person)})
+}
+
+// coverOfRoom covers a private host. In a hall it covers the one room, because the other residents are not affected.
+func (d *desk) coverOfRoom(r *marketplace.Room) cover {
+	if host := r.HostPerson(); !host.IsZero() && r.Facts.Supply == marketplace.SupplyHome {
+		return d.coverOfPerson(host)
+	}
+	return d.widened(cover{rooms: ids(r.ID), hidden: ids(r.HostPerson())})
+}
+
+// widened returns a cover with every home at its addresses, as far as this computer can read them.
+func (d *desk) widened(c cover) cover {
+	for _, r := range d.rooms(c.filter()) {
+		d.takeIn(&c, r)
+	}
+	if len(c.addresses) > 0 {
+		for _, r := range d.rooms(safetyrows.RoomFilter{Outcodes: c.outcodes}) {
+			d.takeIn(&c, r)
+		}
+	}
+	return c
+}
+
+// takeIn adds a private room's home to a cover, if the room is covered already or is at one of its addresses.
+func (d *desk) takeIn(c *cover, r safetyrows.Room) {
+	covered := c.covers(r)
+	if r.Supply != marketplace.SupplyHome || !covered && (len(c.addresses) == 0 || !slices.Contains(c.outcodes, r.Outcode)) {
+		return
+	}
+	address := d.addressOf(r)
+	if !covered && !slices.ContainsFunc(c.addresses, func(known string) bool { return sameAddress(known, address) }) {
+		return
+	}
+	c.homes, c.hidden = with(c.homes, r.Home), with(c.hidden, r.Host)
+	c.addresses, c.outcodes = with(c.addresses, address), with(c.outcodes, r.Outcode)
+}
+
+// addressOf returns a room's normalised address. A lead may have it from the listing or from a host's acceptance.
+func (d *desk) addressOf(r safetyrows.Room) string {
+	address, known := d.addresses[r.ID]
+	if known || r.Home.IsZero() {
+		return address
+	}
+	if h, err := d.Home(r.Home); d.found(err) {
+		address = d.open(h.Last)[marketplace.FieldAddress]
+	}
+	if address == "" {
+		address = d.addressSentFor(r.ID)
+	}
+	if d.addresses == nil {
+		d.addresses = map[marketplace.ID]string{}
+	}
+	d.addresses[r.ID] = normalAddress(address, r.Outcode)
+	return d.addresses[r.ID]
+}
+
+func (d *desk) addressSentFor(room marketplace.ID) string {
+	r, err := d.Room(room)
+	if !d.found(err) {
+		return ""
+	}
+	for _, b := range slices.Backward(r.Bookings) {
+		for _, ref := range with(nil, b.WayIn, b.Consent, b.Accepted) {
+			if address := d.open(ref)[marketplace.FieldAddress]; address != "" {
+				return address
+			}
+		}
+	}
+	return ""
+}
+
+var streetWords = map[string]string{
+	"rd": "road", "st": "street", "ln": "lane", "ave": "avenue", "av": "avenue", "cl": "close", "dr": "drive",
+	"cres": "crescent", "gdns": "gardens", "ct": "court", "pl": "place", "sq": "square",
+}
+
+// normalAddress returns the outcode and the words of an address, without case, punctuation or abbreviations.
+func normalAddress(address, outcode string) string {
+	address = strings.NewReplacer("'", "", "’", "").Replace(strings.ToLower(address))
+	words := strings.FieldsFunc(address, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	outcode = strings.ToLower(outcode)
+	if i := slices.IndexFunc(words, func(w string) bool { return outcode != "" && strings.HasPrefix(w, outcode) }); i >= 0 {
+		words = words[:i] // the postcode
+	}
+	for i, word := range words {
+		if whole, ok := streetWords[word]; ok {
+			words[i] = whole
+		}
+	}
+	if len(words) == 0 {
+		return ""
+	}
+	return outcode + " " + strings.Join(words, " ")
+}
+
+// sameAddress allows one of two normalised addresses to add the town after a number and a street.
+func sameAddress(a, b string) bool {
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	return a != "" && (a == b || strings.Count(a, " ") >= 3 && strings.HasPrefix(b, a+" "))
+}

@@ -1,0 +1,109 @@
+package safety
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// Duties returns what a lead's or coordinator's computer writes by itself after some changes.
+func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketplace.Draft, error) {
+	if !isStaff(v.Actor()) {
+		return nil, nil
+	}
+	return decide(v, func(d *desk) error {
+		if changes.Members && !d.updatedDevices()[d.me.Device] {
+			d.drafts = append(d.drafts, marketplace.Draft{Fact: &marketplace.DeviceUpdated{}})
+		}
+		changed := map[safetyrows.List][]marketplace.ID{}
+		for _, key := range changes.Lists {
+			changed[key.List] = append(changed[key.List], key.About)
+		}
+		d.keepApprovals(changed)
+		d.keepStops(changes, changed[safetyrows.Stops])
+		if changes.Members || len(changed[safetyrows.Incidents]) > 0 {
+			d.keepIncidents()
+		}
+		if changes.Members || changes.PlainConcern {
+			d.raiseOlderConcerns()
+		}
+		return nil
+	})
+}
+
+func (d *desk) updatedDevices() map[marketplace.DeviceID]bool {
+	return cached(d, safetyrows.Updates, func() map[marketplace.DeviceID]bool {
+		updated := map[marketplace.DeviceID]bool{}
+		for _, e := range d.listed(safetyrows.Updates, marketplace.ID{}) {
+			updated[e.Ref.Device] = true
+		}
+		return updated
+	})
+}
+
+func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {
+	people := changed[safetyrows.Approvals]
+	if len(changed[safetyrows.Policies]) > 0 {
+		for _, e := range d.listed(safetyrows.Approvals, marketplace.ID{}) {
+			people = append(people, e.Fact.(*marketplace.MemberChecked).Person)
+		}
+	}
+	slices.SortFunc(people, compareIDs)
+	for _, person := range slices.Compact(people) {
+		d.restate(person)
+	}
+}
+
+// keepStops passes the stops on to new leads, widens them to other homes at the same address, and erases ended ones.
+func (d *desk) keepStops(changes *safetyrows.Changes, changed []marketplace.ID) {
+	if !changes.Members && len(changed)+len(changes.Rooms)+len(changes.Homes) == 0 {
+		return
+	}
+	if d.isCoordinator() {
+		d.eraseResumed()
+	}
+	if len(d.stops().all) == 0 {
+		return
+	}
+	rooms := d.rooms(safetyrows.RoomFilter{IDs: changes.Rooms, Homes: changes.Homes})
+	for _, s := range d.stops().all {
+		wider, isNew := s.cover, slices.Contains(changed, s.id)
+		for _, r := range rooms {
+			d.takeIn(&wider, r)
+		}
+		if isNew || wider.size() > s.size() {
+			wider = d.widened(wider)
+		}
+		if changes.Members || isNew {
+			d.copyForNewReaders(s.thread, s.read, wider.hidden)
+		}
+		if wider.size() > s.size() {
+			d.add(s.thread, 0, wider.hidden, wider.fields())
+		}
+		if len(wider.hidden) > len(s.hidden) {
+			d.hideIncidents(&wider)
+		}
+	}
+}
+
+// hideIncidents hides the incidents about someone from hosts who turn out to live with them.
+func (d *desk) hideIncidents(c *cover) {
+	for _, x := range d.incidents() {
+		if x.place() == c.subject() && !x.reporterOnly && len(with(x.hidden, c.hidden...)) > len(x.hidden) {
+			d.add(x.thread, x.keptUntil(), with(x.hidden, c.hidden...), fields{fieldAct: actHide, fieldHidden: idLines(c.hidden...)})
+		}
+	}
+}
+
+// keepIncidents passes incidents on to new readers. It decrypts only those that someone lacks.
+func (d *desk) keepIncidents() {
+	for _, t := range d.threads(marketplace.NoteIncident, marketplace.ID{}) {
+		if !d.actsFor(d.me, t.org) || !d.anyLacking(t) {
+			continue
+		}
+		if x := d.readIncident(t); x != nil && !x.reporterOnly {
+			d.copyForNewReaders(t, x.read, x.hidden)
+		}
+	}
+}

@@ -1,0 +1,223 @@
+package safety
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// Going is how a stay is going. Empty means that it was not asked.
+type Going string
+
+// The answers.
+const (
+	GoingWell  Going = "well"
+	GoingOK    Going = "ok"
+	GoingBadly Going = "badly"
+)
+
+// Label returns the answer as people read it.
+func (g Going) Label() string {
+	return map[Going]string{GoingWell: "Well", GoingOK: "OK", GoingBadly: "Badly"}[g]
+}
+
+// Answers are the three questions that guests and hosts are asked. As a command, it records them. "I do not feel safe"
+// opens a safety incident.
+type Answers struct {
+	Booking marketplace.ID
+	From    marketplace.Side
+	Guest   marketplace.ID // of a shared room; zero is the first
+	Safe    marketplace.Wish
+	Going   Going
+	Again   marketplace.Wish
+}
+
+// Decide implements [marketplace.Command].
+func (c Answers) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		r, b, err := d.booking(c.Booking)
+		if err != nil {
+			return err
+		}
+		c.Guest = cmp.Or(c.Guest, b.Facts.People[0])
+		if err := cmp.Or(c.check(b), d.mayAnswer(r, b, c.From)); err != nil {
+			return err
+		}
+		if b.ConfirmedAt.IsZero() && b.ArrivedOn.IsZero() && c.Safe != marketplace.WishNo {
+			return marketplace.Errorf(marketplace.Refused, "These questions are about a stay, and this booking has not been "+
+				"confirmed. Ask them after the guest has moved in.")
+		}
+		m := d.matterOfBooking(r, b, otherSide(c.From))
+		if len(d.readersFor(m.org, m.hidden)) == 0 {
+			return marketplace.Errorf(marketplace.Refused, "These answers have not been saved. %s", d.nobodyCanRead(&m))
+		}
+		d.addAnswers(&m, fields{
+			fieldAct: actAnswers, fieldFrom: digits(c.From), fieldGuests: idLines(c.Guest),
+			fieldSafe: digits(c.Safe), fieldGoing: string(c.Going), fieldAgain: digits(c.Again),
+		})
+		switch {
+		case c.Safe != marketplace.WishNo:
+		case c.From == marketplace.SideHost:
+			d.raise(m, "", "The host said that they do not feel safe.")
+		case len(b.Facts.People) > 1:
+			d.raise(m, "", d.guestNames(ids(c.Guest))+" said that they do not feel safe there.")
+		default:
+			d.raise(m, "", "The guest said that they do not feel safe there.")
+		}
+		return nil
+	})
+}
+
+func (c Answers) check(b *marketplace.Booking) error {
+	invalid := func(field, sentence string) error {
+		return marketplace.Errorf(marketplace.Invalid, "%s", sentence).On(field)
+	}
+	switch {
+	case c.From != marketplace.SideHost && c.From != marketplace.SideGuest:
+		return invalid("from", "Select whether the answers are from the guest or the host.")
+	case !slices.Contains(b.Facts.People, c.Guest):
+		return invalid("guest", "Select a guest who is in this booking.")
+	case c.Safe != marketplace.WishYes && c.Safe != marketplace.WishNo:
+		return invalid("safe", "Select “Yes” or “No” for the question about feeling safe.")
+	case c.Going != "" && c.Going.Label() == "":
+		return invalid("going", "Select whether the stay is going well, OK or badly.")
+	case c.Again > marketplace.WishNo:
+		return invalid("again", "Select “Yes” or “No” for the question about doing it again.")
+	}
+	return nil
+}
+
+// mayAnswer checks that the actor may record what one side says.
+func (d *desk) mayAnswer(r *marketplace.Room, b *marketplace.Booking, from marketplace.Side) error {
+	isHost, org := r.HostPerson() == d.me.Person, d.guestOrg(b.Facts.GuestOrg, b.Facts.People[0])
+	switch {
+	case from == marketplace.SideHost && (isHost || d.actsFor(d.me, r.Facts.HostOrg)):
+	case isHost:
+		return marketplace.Errorf(marketplace.NotAllowed, "You cannot record what your own guest says. "+
+			"Ask another lead or a coordinator to speak to them.")
+	case !d.actsFor(d.me, org):
+		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can record this.", marketplace.OrgLabel(org))
+	}
+	return nil
+}
+
+func (d *desk) addAnswers(m *matter, content fields) {
+	content[fieldHidden] = idLines(m.hidden...)
+	d.add(&thread{id: m.booking, topic: marketplace.NoteAnswers, org: m.org}, d.keptUntil(m.org), m.hidden, content)
+}
+
+// RecordChoice records what a guest said after seeing a room. The host never sees it.
+type RecordChoice struct {
+	Booking marketplace.ID
+	Agreed  bool // otherwise they would like another room
+}
+
+// Decide implements [marketplace.Command].
+func (c RecordChoice) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		r, b, err := d.booking(c.Booking)
+		if err != nil {
+			return err
+		}
+		if err := d.mayAnswer(r, b, marketplace.SideGuest); err != nil {
+			return err
+		}
+		choice := marketplace.WishNo
+		if c.Agreed {
+			choice = marketplace.WishYes
+		}
+		if m := d.matterOfBooking(r, b, marketplace.SideHost); choice != d.feedback(r, b).Choice {
+			d.addAnswers(&m, fields{fieldAct: actChoice, fieldFrom: digits(marketplace.SideGuest), fieldAgain: digits(choice)})
+		}
+		return nil
+	})
+}
+
+// GivenAnswers is one set of answers.
+type GivenAnswers struct {
+	Answers
+	At         marketplace.Instant
+	RecordedBy string
+}
+
+// Words gives the answers in short sentences.
+func (a Answers) Words() string {
+	return strings.Join(with(nil,
+		map[marketplace.Wish]string{marketplace.WishYes: "Felt safe.", marketplace.WishNo: "Did not feel safe."}[a.Safe],
+		map[Going]string{GoingWell: "Going well.", GoingOK: "Going OK.", GoingBadly: "Going badly."}[a.Going],
+		map[marketplace.Wish]string{marketplace.WishYes: "Would do it again.", marketplace.WishNo: "Would not do it again."}[a.Again],
+	), " ")
+}
+
+// Feedback is what has been said about a booking, as far as the actor may read it. A host reads only what they entered.
+type Feedback struct {
+	Given []GivenAnswers // oldest first
+
+	Choice marketplace.Wish // after seeing the room: yes is agreed, and no is that they would like another
+	Chosen marketplace.Instant
+
+	ForGuest, ForHost bool // whose answers the actor may record
+}
+
+// FeedbackOn returns what has been said about a booking.
+func FeedbackOn(v marketplace.View, booking marketplace.ID) (Feedback, error) {
+	return withDesk(v, func(d *desk) (Feedback, error) {
+		r, b, err := d.booking(booking)
+		if err != nil {
+			return Feedback{}, err
+		}
+		f := d.feedback(r, b)
+		f.ForGuest, f.ForHost = d.mayAnswer(r, b, marketplace.SideGuest) == nil, d.mayAnswer(r, b, marketplace.SideHost) == nil
+		return f, nil
+	})
+}
+
+// GuestsSaid returns what earlier guests said about a room, the latest first.
+func GuestsSaid(v marketplace.View, room marketplace.ID) ([]GivenAnswers, error) {
+	return withDesk(v, func(d *desk) (all []GivenAnswers, _ error) {
+		r, err := d.Room(room)
+		if err != nil {
+			return nil, err
+		}
+		for _, b := range r.Bookings {
+			all = append(all, slices.DeleteFunc(d.feedback(r, b).Given, func(a GivenAnswers) bool { return a.From != marketplace.SideGuest })...)
+		}
+		slices.SortStableFunc(all, func(a, b GivenAnswers) int { return cmp.Compare(b.At, a.At) })
+		return all, nil
+	})
+}
+
+func (d *desk) feedback(r *marketplace.Room, b *marketplace.Booking) (f Feedback) {
+	for _, t := range d.threads(marketplace.NoteAnswers, b.ID) {
+		for _, e := range d.opened(t) {
+			from := marketplace.Side(e.number(fieldFrom))
+			author := d.authorOf(e.entries[0])
+			isHost := author.Person == r.HostPerson()
+			genuine := from == marketplace.SideHost && (isHost || isStaff(author)) || !isHost && d.actsFor(author, t.org)
+			own := from == marketplace.SideHost && e.by == d.me.Person
+			if !genuine || !own && (r.HostPerson() == d.me.Person || !d.readsAnswers(t, e)) {
+				continue
+			}
+			switch e.fields[fieldAct] {
+			case actChoice:
+				f.Choice, f.Chosen = marketplace.Wish(e.number(fieldAgain)), e.clock.Instant()
+			case actAnswers:
+				f.Given = append(f.Given, GivenAnswers{answersIn(b.ID, e), e.clock.Instant(), d.personName(e.by)})
+			}
+		}
+	}
+	return f
+}
+
+func (d *desk) readsAnswers(t *thread, e *event) bool {
+	return d.actsFor(d.me, t.org) && !slices.Contains(e.ids(fieldHidden), d.me.Person)
+}
+
+func answersIn(booking marketplace.ID, e *event) Answers {
+	return Answers{
+		Booking: booking, From: marketplace.Side(e.number(fieldFrom)), Guest: e.fields.id(fieldGuests),
+		Safe: marketplace.Wish(e.number(fieldSafe)), Going: Going(e.fields[fieldGoing]), Again: marketplace.Wish(e.number(fieldAgain)),
+	}
+}

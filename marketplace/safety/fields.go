@@ -1,0 +1,94 @@
+package safety
+
+import (
+	"strconv"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// fields is a sealed part. A value that does not parse reads as zero.
+type fields map[marketplace.Field]string
+
+// The sealed fields. Numbers are never reused.
+const (
+	fieldAct  marketplace.Field = 140
+	fieldBy   marketplace.Field = 141 // of a copy: the author of the original
+	fieldAt   marketplace.Field = 142 // of a copy: the clock of the original
+	fieldText marketplace.Field = 143
+
+	fieldPerson    marketplace.Field = 144 // the member whom it is about
+	fieldHidden    marketplace.Field = 145 // the members who must not read it
+	fieldRooms     marketplace.Field = 146
+	fieldHomes     marketplace.Field = 147
+	fieldAddresses marketplace.Field = 148 // a line each
+	fieldOutcodes  marketplace.Field = 149 // a line each
+
+	fieldKind    marketplace.Field = 150
+	fieldBooking marketplace.Field = 151
+	fieldPairing marketplace.Field = 152
+	fieldGuests  marketplace.Field = 153
+	fieldOrigin  marketplace.Field = 154
+	fieldOwner   marketplace.Field = 155
+	fieldAbout   marketplace.Field = 156 // the side whom it is about
+	fieldParty   marketplace.Field = 157 // the host or volunteer of the booking or pairing
+
+	fieldFrom  marketplace.Field = 160
+	fieldSafe  marketplace.Field = 161
+	fieldGoing marketplace.Field = 162
+	fieldAgain marketplace.Field = 163
+
+	fieldChecks marketplace.Field = 170 // a line each
+)
+
+// The values of fieldAct.
+const (
+	actReport = "report"
+	actNote   = "note"
+	actTake   = "take"
+	actClose  = "close"
+	actReopen = "reopen"
+	actHide   = "hide"
+
+	actCover  = "cover" // begins or widens a stop
+	actResume = "resume"
+
+	actAnswers = "answers"
+	actChoice  = "choice"
+)
+
+func (f fields) lines(field marketplace.Field) []string {
+	return with(nil, strings.Split(f[field], "\n")...)
+}
+
+func (f fields) id(field marketplace.Field) marketplace.ID {
+	id, _ := marketplace.ParseID(f[field]) // zero if it is not one
+	return id
+}
+
+func (f fields) ids(field marketplace.Field) (all []marketplace.ID) {
+	for _, line := range f.lines(field) {
+		if id, err := marketplace.ParseID(line); err == nil {
+			all = with(all, id)
+		}
+	}
+	return all
+}
+
+func (f fields) number(field marketplace.Field) uint64 {
+	n, err := strconv.ParseUint(f[field], 10, 64)
+	if err != nil {
+		return 0
+	}
+	return n
+}
+
+func idLines(all ...marketplace.ID) string {
+	var lines []string
+	for _, id := range ids(all...) {
+		lines = append(lines, id.String())
+	}
+	return strings.Join(lines, "\n")
+}
+
+func digits[N ~uint8 | ~uint64](n N) string { return strconv.FormatUint(uint64(n), 10) }

@@ -1,0 +1,146 @@
+package safety
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// deletionWarningDays is how long before an open incident is deleted its readers are warned.
+const deletionWarningDays = 30
+
+// nearsDeletion leaves half of a short retention period without a warning.
+func (d *desk) nearsDeletion(x *incident) bool {
+	return int(x.keptUntil()-d.today) < min(deletionWarningDays, d.sys.Retention(x.thread.org)/2)
+}
+
+// change returns an incident that the actor may add to.
+func (d *desk) change(id marketplace.ID) (*incident, error) {
+	x, err := d.incident(id)
+	if err == nil && x.reporterOnly {
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the people dealing with this report can change it. "+
+			"To tell them more, report the problem again.")
+	}
+	return x, err
+}
+
+// addEvent drafts an event. Closing an incident, or adding to one that is about to be deleted, starts its retention
+// period again. A deletion date never changes, so that takes copies.
+func (d *desk) addEvent(x *incident, content fields) {
+	until, renewed := x.keptUntil(), d.keptUntil(x.thread.org)
+	if renewed > until && (content[fieldAct] == actClose || d.nearsDeletion(x)) {
+		until = renewed
+		for _, e := range x.read {
+			d.copyEvent(x.thread, e, until, d.readersFor(x.thread.org, nil), x.hidden)
+		}
+	}
+	d.add(x.thread, until, x.hidden, content)
+}
+
+// AddNote adds a note to an incident. Its author takes an incident that has no owner, except that a lead's note leaves
+// a safety incident on the coordinators' Home page.
+type AddNote struct {
+	Incident marketplace.ID
+	Text     string
+}
+
+// Decide implements [marketplace.Command].
+func (c AddNote) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		x, err := d.change(c.Incident)
+		if err != nil {
+			return err
+		}
+		text, err := checkText("note", c.Text)
+		if err != nil {
+			return err
+		}
+		content := fields{fieldAct: actNote, fieldText: text}
+		if d.ownerOf(x).IsZero() && (d.isCoordinator() || x.kind != KindSafety || !d.hasCoordinator(x)) {
+			content[fieldOwner] = idLines(d.me.Person)
+		}
+		d.addEvent(x, content)
+		return nil
+	})
+}
+
+func (d *desk) hasCoordinator(x *incident) bool {
+	return slices.ContainsFunc(d.readersFor(x.thread.org, x.hidden), isCoordinator)
+}
+
+// TakeIncident makes someone the owner of an open incident.
+type TakeIncident struct {
+	Incident marketplace.ID
+	Owner    marketplace.ID // zero is oneself
+}
+
+// Decide implements [marketplace.Command].
+func (c TakeIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		x, err := d.change(c.Incident)
+		owner := cmp.Or(c.Owner, d.me.Person)
+		switch {
+		case err != nil:
+			return err
+		case x.ended:
+			return errClosed
+		case !slices.ContainsFunc(d.readersFor(x.thread.org, x.hidden), func(r reader) bool { return r.Person == owner }):
+			return marketplace.Errorf(marketplace.Refused, "This person cannot read the incident. "+
+				"Choose a coordinator or a lead who can.").On("owner")
+		case owner != x.owner:
+			d.addEvent(x, fields{fieldAct: actTake, fieldOwner: idLines(owner)})
+		}
+		return nil
+	})
+}
+
+var errClosed = marketplace.Errorf(marketplace.Refused, "This incident has already been closed. Reopen it if there is more to do.")
+
+// CloseIncident records an incident's outcome. It does not resume placements.
+type CloseIncident struct {
+	Incident marketplace.ID
+	Outcome  string
+}
+
+// Decide implements [marketplace.Command].
+func (c CloseIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		x, err := d.change(c.Incident)
+		if err != nil {
+			return err
+		}
+		if x.ended {
+			return errClosed
+		}
+		outcome, err := checkText("outcome", c.Outcome)
+		if err == nil {
+			d.addEvent(x, fields{fieldAct: actClose, fieldText: outcome, fieldOwner: idLines(cmp.Or(d.ownerOf(x), d.me.Person))})
+		}
+		return err
+	})
+}
+
+// ReopenIncident opens a closed incident again, and makes the actor its owner.
+type ReopenIncident struct {
+	Incident marketplace.ID
+	Text     string // why
+}
+
+// Decide implements [marketplace.Command].
+func (c ReopenIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		x, err := d.change(c.Incident)
+		if err != nil {
+			return err
+		}
+		if !x.ended {
+			return marketplace.Errorf(marketplace.Refused, "This incident is still open. Add a note instead.")
+		}
+		text, err := checkText("reason for reopening", c.Text)
+		if err == nil {
+			d.addEvent(x, fields{fieldAct: actReopen, fieldText: text, fieldOwner: idLines(d.me.Person)})
+		}
+		return err
+	})
+}

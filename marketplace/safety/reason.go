@@ -1,0 +1,159 @@
+package safety
+
+import (
+	"crypto/sha256"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// Guard returns a command that never writes "a safety concern" as a plain reason, which every member could read for
+// ever. It writes a neutral reason, and opens an incident with the real one. A store guards every command.
+func (Guards) Guard(c marketplace.Command) marketplace.Command { return guarded{c} }
+
+type guarded struct{ marketplace.Command }
+
+func (c guarded) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	drafts, err := c.Command.Decide(v)
+	if err != nil || !slices.ContainsFunc(drafts, givesSafety) {
+		return drafts, err
+	}
+	return decide(v, func(d *desk) error {
+		d.drafts = slices.Clone(drafts)
+		for _, draft := range drafts {
+			if !givesSafety(draft) {
+				continue
+			}
+			*reasonIn(draft.Fact) = marketplace.ReasonOther
+			if err := d.raiseFor(draft); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func givesSafety(d marketplace.Draft) bool {
+	reason := reasonIn(d.Fact)
+	return reason != nil && *reason == marketplace.ReasonSafety
+}
+
+func reasonIn(fact marketplace.Fact) *marketplace.Reason {
+	switch f := fact.(type) {
+	case *marketplace.BookingDeclined:
+		return &f.Reason
+	case *marketplace.BookingCancelled:
+		return &f.Reason
+	case *marketplace.BookingLeftOn:
+		return &f.Reason
+	case *marketplace.KeeperReleased:
+		return &f.Reason
+	case *marketplace.PairingAnswered:
+		return &f.Reason
+	case *marketplace.PairingTakenBack:
+		return &f.Reason
+	case *marketplace.RoomMoved:
+		return &f.Reason
+	case *marketplace.ArrivalClosed:
+		return &f.Reason
+	}
+	return nil
+}
+
+const (
+	leftText      = "The guest left because of a safety concern."
+	cancelledText = "The booking was cancelled because of a safety concern."
+	declinedText  = "The request was declined because of a safety concern."
+)
+
+// raiseFor opens the incident for a draft. It is about the other side from the one that gives the reason.
+func (d *desk) raiseFor(draft marketplace.Draft) error {
+	switch f := draft.Fact.(type) {
+	case *marketplace.BookingDeclined:
+		return d.raiseForBooking(f.Booking, marketplace.SideGuest, declinedText)
+	case *marketplace.BookingCancelled:
+		return d.raiseForBooking(f.Booking, otherSide(f.Side), cancelledText)
+	case *marketplace.BookingLeftOn:
+		return d.raiseForBooking(f.Booking, marketplace.SideHost, leftText)
+	case *marketplace.PairingAnswered:
+		return d.raiseForPairing(f.Pairing, marketplace.SideGuest, declinedText)
+	case *marketplace.PairingTakenBack:
+		if _, p, err := d.pairing(f.Pairing); err != nil || p.State == marketplace.PairingWithdrawn {
+			return err // a keeper repeats an earlier entry
+		}
+		return d.raiseForPairing(f.Pairing, marketplace.SideHost, "The match was ended because of a safety concern.")
+	case *marketplace.RoomMoved: // the suspension already keeps guests out, and lifting it must undo everything
+		r, err := d.Room(draft.Subject)
+		if err != nil {
+			return err
+		}
+		m := matter{cover: d.coverOfRoom(r), org: r.Facts.HostOrg, about: marketplace.SideHost, room: r.ID}
+		content := m.content(KindSafety, "The room was suspended because of a safety concern.")
+		d.add(&thread{topic: marketplace.NoteIncident, org: m.org}, d.keptUntil(m.org), m.hidden, content)
+	case *marketplace.ArrivalClosed:
+		a, err := d.Arrival(draft.Subject)
+		if err != nil {
+			return err
+		}
+		d.raise(d.matterOfGuest(a), originReason, "The arrival’s record was closed because of a safety concern.")
+	}
+	return nil
+}
+
+func otherSide(s marketplace.Side) marketplace.Side {
+	if s == marketplace.SideHost {
+		return marketplace.SideGuest
+	}
+	return marketplace.SideHost
+}
+
+func (d *desk) raiseForBooking(id marketplace.ID, about marketplace.Side, text string) error {
+	r, b, err := d.booking(id)
+	if err == nil {
+		d.raise(d.matterOfBooking(r, b, about), originReason, text)
+	}
+	return err
+}
+
+func (d *desk) raiseForPairing(id marketplace.ID, about marketplace.Side, text string) error {
+	o, p, err := d.pairing(id)
+	if err == nil {
+		d.raise(d.matterOfPairing(o, p, about), originReason, text)
+	}
+	return err
+}
+
+// olderConcernDays is how far back a reason from an older version opens an incident.
+const olderConcernDays = 366
+
+// raiseOlderConcerns is the duty to open the incidents that an older version could not. Their ids derive from the
+// booking, so computers that do it at the same time open one incident.
+func (d *desk) raiseOlderConcerns() {
+	bookings, err := d.index.EndedForSafety()
+	d.found(err)
+	for _, booking := range bookings {
+		sum := sha256.Sum256(append([]byte("settle/incident/1"), booking[:]...))
+		id := marketplace.ID(sum[:])
+		if d.hasThread(id) {
+			continue
+		}
+		r, b, err := d.booking(booking)
+		if !d.found(err) || b.EndedAt.Date() < d.today-olderConcernDays {
+			continue
+		}
+		about, text := otherSide(b.By), cancelledText
+		switch step, _ := b.SafetyStep(); {
+		case b.State == marketplace.StateDeclined:
+			about, text = marketplace.SideGuest, declinedText
+		case !b.LeftOn.IsZero() && step.By == r.HostPerson():
+			about, text = marketplace.SideGuest, leftText
+		case !b.LeftOn.IsZero():
+			text = leftText
+		}
+		if m := d.matterOfBooking(r, b, about); d.actsFor(d.me, m.org) && !slices.Contains(m.hidden, d.me.Person) {
+			content := m.content(KindSafety, text+" This was recorded on "+b.EndedAt.Date().Long()+", using an older version of Settle.")
+			content[fieldOrigin] = originReason
+			d.openIncident(id, m, content)
+		}
+	}
+}

@@ -1,0 +1,322 @@
+package safety
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// matter is what an incident is about.
+type matter struct {
+	cover                  // of the host or volunteer, if it is about them. Its hidden always applies
+	org                    string
+	about                  marketplace.Side
+	party                  marketplace.ID // the host or volunteer of the booking or pairing
+	room, booking, pairing marketplace.ID
+	guests                 []marketplace.ID
+}
+
+// place returns the host or volunteer who is involved or, failing that, the room.
+func (m *matter) place() marketplace.ID {
+	if m.about == marketplace.SideHost {
+		return cmp.Or(m.person, m.room)
+	}
+	return cmp.Or(m.party, m.room)
+}
+
+func (m *matter) content(kind Kind, text string) fields {
+	if m.room.IsZero() && m.person.IsZero() {
+		m.room = m.subject()
+	}
+	return fields{
+		fieldAct: actReport, fieldKind: string(kind), fieldText: text, fieldAbout: digits(m.about),
+		fieldPerson: idLines(m.person), fieldParty: idLines(m.party), fieldHidden: idLines(m.hidden...), fieldRooms: idLines(m.room),
+		fieldBooking: idLines(m.booking), fieldPairing: idLines(m.pairing), fieldGuests: idLines(m.guests...),
+	}
+}
+
+func matterIn(org string, f fields) matter {
+	return matter{
+		cover: cover{person: f.id(fieldPerson), hidden: with(f.ids(fieldHidden), f.id(fieldPerson))},
+		org:   org, about: marketplace.Side(f.number(fieldAbout)), party: f.id(fieldParty),
+		room: f.id(fieldRooms), booking: f.id(fieldBooking), pairing: f.id(fieldPairing), guests: f.ids(fieldGuests),
+	}
+}
+
+// guestOrg follows a guest who has moved to another trust, if the actor is one of its leads.
+func (d *desk) guestOrg(agreedBy string, guest marketplace.ID) string {
+	if a, err := d.Arrival(guest); d.found(err) && !d.sys.IsLeadAt(d.me, agreedBy, d.today) {
+		return a.Facts.Org
+	}
+	return agreedBy
+}
+
+// matterOfBooking hides it from the host's household even if it is about the guest, because notes give both sides.
+func (d *desk) matterOfBooking(r *marketplace.Room, b *marketplace.Booking, about marketplace.Side) matter {
+	m := matter{
+		cover: d.coverOfRoom(r), org: d.guestOrg(b.Facts.GuestOrg, b.Facts.People[0]), about: about,
+		party: r.HostPerson(), room: r.ID, booking: b.ID, guests: b.Facts.People,
+	}
+	if m.party == d.me.Person || about == marketplace.SideGuest {
+		m.about, m.cover = marketplace.SideGuest, cover{hidden: m.hidden}
+	}
+	return m
+}
+
+// matterOfPairing also hides what a volunteer reports from the guest's hosts, because it may be about them.
+func (d *desk) matterOfPairing(o *marketplace.Offer, p *marketplace.Pairing, about marketplace.Side) matter {
+	m := matter{
+		cover: d.coverOfPerson(o.Facts.Volunteer), org: d.guestOrg(p.Facts.GuestOrg, p.Facts.Arrival), about: about,
+		party: o.Facts.Volunteer, pairing: p.ID, guests: ids(p.Facts.Arrival),
+	}
+	if m.party == d.me.Person || about == marketplace.SideGuest {
+		m.about, m.cover = marketplace.SideGuest, cover{hidden: with(m.hidden, d.hostsOf(p.Facts.Arrival)...)}
+	}
+	return m
+}
+
+func (d *desk) matterOfGuest(a *marketplace.Arrival) matter {
+	return matter{cover: cover{hidden: d.hostsOf(a.ID)}, org: a.Facts.Org, about: marketplace.SideGuest, guests: ids(a.ID)}
+}
+
+func (d *desk) hostsOf(guest marketplace.ID) []marketplace.ID {
+	hosts, err := marketplace.HostsOf(d.View, guest)
+	d.found(err)
+	return ids(hosts...)
+}
+
+func (d *desk) pairing(id marketplace.ID) (*marketplace.Offer, *marketplace.Pairing, error) {
+	o, err := d.OfferOfPairing(id)
+	if err != nil {
+		return nil, nil, err
+	}
+	i := slices.IndexFunc(o.Pairings, func(p *marketplace.Pairing) bool { return p.ID == id })
+	if i < 0 {
+		return nil, nil, notHere("match")
+	}
+	return o, o.Pairings[i], nil
+}
+
+// describeMatter names whom an incident is about, and says who else is involved.
+func (d *desk) describeMatter(m *matter) (about, involves string) {
+	var others []string
+	guests := d.namesSentFor(m)
+	switch {
+	case m.about == marketplace.SideGuest:
+		about = cmp.Or(guests, "a guest")
+	case guests != "":
+		others = append(others, "Guest: "+guests+".")
+	}
+	switch {
+	case m.about != marketplace.SideGuest:
+		about = d.subjectName(m.place())
+	case !m.party.IsZero() && m.pairing.IsZero():
+		others = append(others, "Host: "+d.personName(m.party)+".")
+	case !m.party.IsZero():
+		others = append(others, "Volunteer: "+d.personName(m.party)+".")
+	}
+	if !m.room.IsZero() && (m.room != m.place() || m.about == marketplace.SideGuest) {
+		others = append(others, "Room: "+d.roomTitle(m.room)+".")
+	}
+	return about, strings.Join(others, " ")
+}
+
+// namesSentFor returns the guests' names. A host or volunteer has them from the request.
+func (d *desk) namesSentFor(m *matter) string {
+	var sent fields
+	if m.party == d.me.Person {
+		if _, b, err := d.booking(m.booking); d.found(err) {
+			sent = d.open(b.NamesIn())
+		} else if _, p, err := d.pairing(m.pairing); d.found(err) {
+			sent = d.open(p.NamesIn())
+		}
+	}
+	name := strings.TrimSpace(sent[marketplace.FieldGivenName] + " " + sent[marketplace.FieldFamilyName])
+	return cmp.Or(plural.And(sent.lines(marketplace.FieldName)), name, d.guestNames(m.guests))
+}
+
+// Report records an incident. Its id is the first in the receipt's Began. A safety incident about a host or volunteer
+// also stops placements with them.
+type Report struct {
+	Booking, Pairing marketplace.ID
+	Person           marketplace.ID // instead of those: a member, an arrival or a room
+	// AboutGuest is for a lead who records what a host or volunteer told them. Their own reports always are.
+	AboutGuest bool
+	Kind       Kind
+	Text       string
+}
+
+// Decide implements [marketplace.Command].
+func (c Report) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		m, err := c.matter(d)
+		if err != nil {
+			return err
+		}
+		if !slices.Contains(Kinds(), c.Kind) {
+			return marketplace.Errorf(marketplace.Invalid, "Select the type of problem.").On("kind")
+		}
+		return d.report(m, c.Kind, c.Text)
+	})
+}
+
+func (c Report) matter(d *desk) (matter, error) {
+	about := marketplace.SideHost
+	if c.AboutGuest {
+		about = marketplace.SideGuest
+	}
+	switch {
+	case len(ids(c.Booking, c.Pairing, c.Person)) != 1:
+		return matter{}, marketplace.Errorf(marketplace.Invalid, "Choose the one booking, match or person that the problem is about.")
+	case !c.Booking.IsZero():
+		r, b, err := d.booking(c.Booking)
+		if err != nil {
+			return matter{}, err
+		}
+		if r.HostPerson() == d.me.Person && b.State != marketplace.StateDraft || isStaff(d.me) {
+			return d.matterOfBooking(r, b, about), nil
+		}
+	case !c.Pairing.IsZero():
+		o, p, err := d.pairing(c.Pairing)
+		if err != nil {
+			return matter{}, err
+		}
+		if o.Facts.Volunteer == d.me.Person || isStaff(d.me) {
+			return d.matterOfPairing(o, p, about), nil
+		}
+	case isStaff(d.me):
+		return d.matterOfPerson(c.Person)
+	}
+	return matter{}, marketplace.Errorf(marketplace.NotAllowed, "You can only report a problem with your own booking or match. "+
+		"For anything else, speak to a recruitment lead or a coordinator.")
+}
+
+func (d *desk) matterOfPerson(id marketplace.ID) (matter, error) {
+	if a, err := d.Arrival(id); d.found(err) {
+		return d.matterOfGuest(a), nil
+	}
+	target, err := d.coverFor(id)
+	if err == nil && target.person == d.me.Person {
+		err = marketplace.Errorf(marketplace.Refused, "You cannot record an incident about yourself. Ask another lead or a coordinator.")
+	}
+	return matter{cover: target, org: d.me.Org, about: marketplace.SideHost}, err
+}
+
+// report drafts an incident that someone has typed.
+func (d *desk) report(m matter, kind Kind, typed string) error {
+	text, err := checkText("description of what happened", typed)
+	if err != nil {
+		return err
+	}
+	if len(d.readersFor(m.org, m.hidden)) == 0 {
+		return marketplace.Errorf(marketplace.Refused, "This has not been saved. %s", d.nobodyCanRead(&m)).On("text")
+	}
+	d.openIncident(marketplace.ID{}, m, m.content(kind, text))
+	return nil
+}
+
+// openIncident drafts a report, and the stop that it causes. id is zero unless several computers may draft the same one.
+func (d *desk) openIncident(id marketplace.ID, m matter, content fields) {
+	d.add(&thread{id: id, topic: marketplace.NoteIncident, org: m.org}, d.keptUntil(m.org), m.hidden, content)
+	if Kind(content[fieldKind]) == KindSafety && d.mayStop(&m) {
+		d.stop(id, m.cover)
+	}
+}
+
+func (d *desk) mayStop(m *matter) bool { return m.about == marketplace.SideHost && isStaff(d.me) }
+
+// raise opens a safety incident on someone's behalf, or adds to the one that is open about the same stay or match.
+func (d *desk) raise(m matter, origin, text string) {
+	i := slices.IndexFunc(d.incidents(), func(x *incident) bool {
+		same := x.booking == m.booking && x.pairing == m.pairing && x.about == m.about && x.place() == m.place()
+		return same && x.kind == KindSafety && !x.ended && !x.reporterOnly && slices.Equal(x.guests, m.guests)
+	})
+	if i < 0 {
+		content := m.content(KindSafety, text)
+		content[fieldOrigin] = origin
+		d.openIncident(marketplace.ID{}, m, content)
+		return
+	}
+	d.addEvent(d.incidents()[i], fields{fieldAct: actNote, fieldText: text, fieldOrigin: origin})
+	if d.mayStop(&m) && len(d.stops().about(m.subject())) == 0 {
+		d.stop(marketplace.ID{}, m.cover)
+	}
+}
+
+// Briefing is what someone should know before they report a problem.
+type Briefing struct {
+	Emergency string // 999, and the trust's own safeguarding contact
+	About     string // the name of the person or room
+	Readers   string // who can read the report
+	Warning   string // if no coordinator, or nobody at all, can read it
+	Stops     string // what a safety incident does, if it would stop placements
+}
+
+// BriefingFor describes a report before its type and text are known.
+func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
+	return withDesk(v, func(d *desk) (Briefing, error) {
+		m, err := c.matter(d)
+		if err != nil {
+			return Briefing{}, err
+		}
+		b := Briefing{Emergency: d.emergency(m.org)}
+		m.content(c.Kind, "") // names the room
+		b.About, _ = d.describeMatter(&m)
+		switch readers := d.readersFor(m.org, m.hidden); {
+		case len(readers) == 0:
+			b.Warning = d.nobodyCanRead(&m)
+		case !slices.ContainsFunc(readers, isCoordinator):
+			b.Warning = "No coordinator can read this report. " + d.guardianAdvice(&m)
+			fallthrough
+		default:
+			b.Readers = fmt.Sprintf("Only the coordinators and the recruitment leads at %s can read this report. "+
+				"It is hidden from anyone it is about.", marketplace.OrgLabel(m.org))
+		}
+		if d.mayStop(&m) {
+			b.Stops = fmt.Sprintf("A safety incident stops all placements with %s straight away. Settle will not tell them.", b.About)
+			if m.person.IsZero() {
+				b.Stops = fmt.Sprintf("A safety incident stops all placements in %s straight away.", b.About)
+			}
+		}
+		return b, nil
+	})
+}
+
+// topicSafeguarding is the key of the pack text in which a trust names its safeguarding contact.
+const topicSafeguarding = "safeguarding"
+
+func (d *desk) emergency(org string) string {
+	all, err := d.index.Statements(marketplace.WordsSet{}.Kind())
+	d.found(err)
+	contact := "Then contact your trust’s safeguarding team. Your switchboard has their number."
+	for _, p := range marketplace.WordsOf(d.sys, all, org, d.today).For(org, topicSafeguarding, marketplace.English) {
+		contact = "Safeguarding contact: " + strings.TrimRight(p.Text, ". \n") + "."
+	}
+	return "If anyone is in immediate danger, call 999. " + contact +
+		" Settle keeps a record, but does not replace your trust’s safeguarding procedure."
+}
+
+func (d *desk) nobodyCanRead(m *matter) string {
+	return "Nobody in Settle could read this report, because every lead and coordinator who would get it is involved. " +
+		d.guardianAdvice(m)
+}
+
+func (d *desk) guardianAdvice(m *matter) string {
+	statements, err := d.index.Statements(marketplace.GuardianNamed{}.Kind())
+	d.found(err)
+	var guardians []string
+	for _, g := range marketplace.GuardiansOf(d.sys, statements, d.today) {
+		local := g.Org == d.sys.OrgOn(m.org, d.today) || g.Org == d.sys.OrgOn(d.me.Org, d.today)
+		if name := d.personName(g.Person); g.Serving && local && !slices.Contains(m.hidden, g.Person) {
+			guardians = append(guardians, strings.TrimSuffix(name+" ("+g.Phone+")", " ()"))
+		}
+	}
+	if slices.Sort(guardians); len(guardians) == 0 {
+		return "Speak to your trust’s Freedom to Speak Up guardian or safeguarding team."
+	}
+	return "Speak to your Freedom to Speak Up guardian, " + strings.Join(guardians, " or ") + ", or your trust’s safeguarding team."
+}

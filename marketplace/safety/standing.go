@@ -1,0 +1,243 @@
+package safety
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// Standing says whether someone is approved.
+type Standing string
+
+// The standings.
+const (
+	Waiting  Standing = "waiting"
+	Approved Standing = "approved"
+	Expired  Standing = "expired"
+)
+
+// Label returns the standing as people read it.
+func (s Standing) Label() string {
+	return map[Standing]string{Waiting: "Waiting", Approved: "Approved", Expired: "Expired"}[s]
+}
+
+func (d *desk) standing(until marketplace.Date) Standing {
+	switch {
+	case until.IsZero():
+		return Waiting
+	case until < d.today:
+		return Expired
+	}
+	return Approved
+}
+
+// hostUntil returns the last day on which a room's host is approved for it, or zero.
+func (d *desk) hostUntil(r safetyrows.Room) marketplace.Date {
+	f := d.approved(r.Host)
+	until := f.AnyHome
+	for _, h := range f.Homes {
+		if h.Until > until && d.isAt(r, place{h.Place, h.Outcode}) {
+			until = h.Until
+		}
+	}
+	return until
+}
+
+func (d *desk) volunteerUntil(o safetyrows.Offer) marketplace.Date {
+	if o.Kind == marketplace.OfferPickup {
+		return d.approved(o.Volunteer).Driver
+	}
+	return d.approved(o.Volunteer).Volunteer
+}
+
+func (d *desk) hostWarning(r safetyrows.Room) string {
+	switch {
+	case r.Supply != marketplace.SupplyHome:
+		return ""
+	case r.Host.IsZero():
+		return "Nobody is named as this room’s host, so the host has not been approved."
+	}
+	until := d.hostUntil(r)
+	if until.IsZero() && len(d.approved(r.Host).Homes) > 0 {
+		return "This host has not been approved for this home yet."
+	}
+	return d.warning("host", until)
+}
+
+func (d *desk) volunteerWarning(o safetyrows.Offer) string {
+	if o.Kind == marketplace.OfferPickup {
+		return d.warning("driver", d.volunteerUntil(o))
+	}
+	return d.warning("volunteer", d.volunteerUntil(o))
+}
+
+func (d *desk) warning(role string, until marketplace.Date) string {
+	switch d.standing(until) {
+	case Waiting:
+		return "This " + role + " has not been approved yet."
+	case Expired:
+		return fmt.Sprintf("This %s’s approval expired on %s.", role, until.Long())
+	}
+	return ""
+}
+
+// Approval is where a host or volunteer stands.
+type Approval struct {
+	Person                  marketplace.ID
+	Name, Org               string
+	Host, Volunteer, Driver bool // what they need approval as
+	State                   Standing
+	Until                   marketplace.Date // the earliest of their approvals; zero while they are waiting
+	Needed                  Checks
+	MayRecord               bool // the actor may record their checks
+
+	// The rest is only for the person, their leads and the coordinators.
+	Missing Checks // needed, and not made or expired
+	Made    []MadeCheck
+}
+
+// MadeCheck is one check with its date.
+type MadeCheck struct {
+	Check   Checks
+	On      marketplace.Date
+	Outcode string // of the home that was seen, if it had been listed
+}
+
+// Progress says where someone stands, for a lead: "Waiting for home visit".
+func (a Approval) Progress() string { return a.progress("") }
+
+// OwnProgress says where someone stands, for themselves: "Waiting for your home visit".
+func (a Approval) OwnProgress() string { return a.progress("your ") }
+
+func (a Approval) progress(whose string) string {
+	switch {
+	case a.State == Approved:
+		return "Approved until " + a.Until.Long()
+	case a.State == Expired:
+		return "Approval expired on " + a.Until.Long()
+	case a.Missing == 0:
+		return "Waiting for " + whose + "checks"
+	}
+	return "Waiting for " + whose + a.Missing.Words()
+}
+
+// Approvals returns the hosts and volunteers by name. Anyone but a lead or coordinator gets only themselves.
+func Approvals(v marketplace.View) ([]Approval, error) {
+	return withDesk(v, func(d *desk) ([]Approval, error) {
+		all := d.approvals(func(p *marketplace.Person) bool { return isStaff(d.me) || p.ID == d.me.Person })
+		for i := range all {
+			d.describeApproval(&all[i])
+		}
+		slices.SortStableFunc(all, func(a, b Approval) int { return cmp.Compare(a.Name, b.Name) })
+		return all, nil
+	})
+}
+
+// ApprovalOf returns where one member stands, or the actor for a zero id. Its Person is zero if they need no approval,
+// or if the actor may not know.
+func ApprovalOf(v marketplace.View, person marketplace.ID) (Approval, error) {
+	return withDesk(v, func(d *desk) (a Approval, _ error) {
+		person = cmp.Or(person, d.me.Person)
+		for _, a = range d.approvals(func(p *marketplace.Person) bool { return p.ID == person && (isStaff(d.me) || person == d.me.Person) }) {
+			d.describeApproval(&a)
+		}
+		return a, nil
+	})
+}
+
+// approvals returns the plain standing of the members who need approval, in the order of their ids.
+func (d *desk) approvals(wanted func(*marketplace.Person) bool) (all []Approval) {
+	var people []marketplace.ID
+	for id, p := range d.sys.Persons {
+		if wanted(p) && !d.sys.HasLeft(id, 0) {
+			people = append(people, id)
+		}
+	}
+	if len(people) == 0 {
+		return nil
+	}
+	rooms, offers := map[marketplace.ID][]safetyrows.Room{}, map[marketplace.ID][]safetyrows.Offer{}
+	for _, r := range d.rooms(safetyrows.RoomFilter{Hosts: people}) {
+		rooms[r.Host] = append(rooms[r.Host], r)
+	}
+	offered, err := d.index.Offers(people)
+	d.found(err)
+	for _, o := range offered {
+		offers[o.Volunteer] = append(offers[o.Volunteer], o)
+	}
+	slices.SortFunc(people, compareIDs)
+	for _, id := range people {
+		if a := d.approval(d.sys.Persons[id], rooms[id], offers[id]); a.Needed != 0 {
+			all = append(all, a)
+		}
+	}
+	return all
+}
+
+// approval judges someone by what they offer or, until they offer anything, by their roles.
+func (d *desk) approval(p *marketplace.Person, rooms []safetyrows.Room, offers []safetyrows.Offer) Approval {
+	a, policy := Approval{Person: p.ID, Org: p.Org, Until: marketplace.MaxDate}, d.policy()
+	needs := func(as *bool, checks Checks, until marketplace.Date) {
+		*as, a.Needed, a.Until = true, a.Needed|checks, min(a.Until, until)
+	}
+	isNew := len(rooms)+len(offers) == 0
+	if isNew && p.Roles.Has(marketplace.RoleVolunteer) {
+		offers = []safetyrows.Offer{{Volunteer: p.ID}}
+	}
+	if f := d.approved(p.ID); isNew && p.Roles.Has(marketplace.RoleHost) {
+		until := f.AnyHome
+		for _, h := range f.Homes {
+			until = max(until, h.Until)
+		}
+		needs(&a.Host, policy.Host, until)
+	}
+	for _, r := range privateRooms(rooms) {
+		needs(&a.Host, policy.Host, d.hostUntil(r))
+	}
+	for _, o := range offers {
+		if o.Kind == marketplace.OfferPickup {
+			needs(&a.Driver, policy.Driver, d.volunteerUntil(o))
+		} else {
+			needs(&a.Volunteer, policy.Volunteer, d.volunteerUntil(o))
+		}
+	}
+	a.State, a.MayRecord = d.standing(a.Until), p.ID != d.me.Person && d.actsFor(d.me, p.Org)
+	return a
+}
+
+func (d *desk) describeApproval(a *Approval) {
+	a.Name = d.personName(a.Person)
+	if !a.MayRecord && a.Person != d.me.Person {
+		return
+	}
+	list, complete := d.checksOf(a.Person)
+	if !complete {
+		return
+	}
+	a.Missing = a.Needed
+	var visited []place
+	for _, c := range list {
+		if c.on.IsZero() {
+			continue
+		}
+		a.Made = append(a.Made, MadeCheck{c.check, c.on, c.outcode})
+		if expiryOf(c.on) < d.today {
+			continue
+		}
+		if a.Missing &^= c.check; c.check == CheckHome {
+			visited = append(visited, c.place)
+		}
+	}
+	slices.SortFunc(a.Made, func(x, y MadeCheck) int { return cmp.Or(cmp.Compare(x.Check, y.Check), cmp.Compare(x.On, y.On)) })
+	if len(visited) == 0 || a.State == Approved {
+		return
+	}
+	for _, r := range privateRooms(d.roomsOf(a.Person)) {
+		if !slices.ContainsFunc(visited, func(at place) bool { return d.isAt(r, at) }) {
+			a.Missing |= a.Needed & CheckHome
+		}
+	}
+}

@@ -1,0 +1,262 @@
+package safety
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// stop is one decision to stop placements.
+type stop struct {
+	*thread
+	cover
+	read  []*event
+	by    marketplace.ID
+	since marketplace.Instant
+}
+
+// subject returns the person whom a stop is about or, for a room without a private host, the room.
+func (c *cover) subject() marketplace.ID {
+	if c.person.IsZero() && len(c.rooms) > 0 {
+		return c.rooms[0]
+	}
+	return c.person
+}
+
+// stopList is the stops in force that the actor may know of.
+type stopList struct {
+	all                   []*stop
+	people, homes, rooms  map[marketplace.ID]bool
+	awaited               bool      // some have not been encrypted for this computer yet
+	resumedButStillStored []*thread // see eraseResumed
+}
+
+func (l *stopList) covers(r safetyrows.Room) bool {
+	return l.people[r.Host] || l.homes[r.Home] || l.rooms[r.ID]
+}
+
+func (l *stopList) about(subject marketplace.ID) []*stop {
+	return slices.DeleteFunc(slices.Clone(l.all), func(s *stop) bool { return s.subject() != subject })
+}
+
+func (d *desk) stops() *stopList {
+	if !isStaff(d.me) {
+		return &stopList{}
+	}
+	return cached(d, safetyrows.Stops, func() *stopList {
+		l := &stopList{people: map[marketplace.ID]bool{}, homes: map[marketplace.ID]bool{}, rooms: map[marketplace.ID]bool{}}
+		for _, t := range d.threads(marketplace.NoteStop, marketplace.ID{}) {
+			switch s := d.readStop(t); {
+			case slices.Contains(s.hidden, d.me.Person):
+			case d.ended(t, s.hidden):
+				if len(s.read) > 0 {
+					l.resumedButStillStored = append(l.resumedButStillStored, t)
+				}
+			case len(s.read) > 0:
+				l.add(s)
+			case !d.me.Device.IsZero() && !t.events[0].lists(d.me.Device):
+				l.awaited = true
+			}
+		}
+		return l
+	})
+}
+
+func (l *stopList) add(s *stop) {
+	l.all = append(l.all, s)
+	for _, id := range ids(s.person) {
+		l.people[id] = true
+	}
+	for _, id := range s.homes {
+		l.homes[id] = true
+	}
+	for _, id := range s.rooms {
+		l.rooms[id] = true
+	}
+}
+
+func (d *desk) readStop(t *thread) *stop {
+	s := &stop{thread: t}
+	for _, x := range t.events {
+		if factOf(x.entries[0]).Open != marketplace.SwitchKept || !d.openEvent(x) || x.fields[fieldAct] != actCover {
+			continue
+		}
+		s.read = append(s.read, x)
+		s.merge(x.fields)
+		if at := x.clock.Instant(); s.since.IsZero() || at < s.since {
+			s.by, s.since = x.by, at
+		}
+	}
+	return s
+}
+
+// Stop says that nobody may be placed with a person, or in a room that has no private host.
+type Stop struct {
+	Person, Room marketplace.ID // one of them
+	Name         string
+	Since        marketplace.Instant
+	By           marketplace.ID
+	ByName       string
+	MayResume    bool
+}
+
+// Subject returns the person or the room.
+func (s Stop) Subject() marketplace.ID { return cmp.Or(s.Person, s.Room) }
+
+// Stops returns the stops in force, oldest first. It is empty for anyone but a lead or coordinator, and never includes
+// one that affects the actor.
+func Stops(v marketplace.View) ([]Stop, error) {
+	return withDesk(v, func(d *desk) (all []Stop, _ error) {
+		for _, s := range d.stops().all {
+			if !slices.ContainsFunc(all, func(other Stop) bool { return other.Subject() == s.subject() }) {
+				all = append(all, d.describeStop(s))
+			}
+		}
+		return all, nil
+	})
+}
+
+func (d *desk) describeStop(s *stop) Stop {
+	described := Stop{
+		Person: s.person, Name: d.subjectName(s.subject()), Since: s.since, By: s.by, ByName: d.personName(s.by),
+		MayResume: d.isCoordinator(),
+	}
+	if s.person.IsZero() {
+		described.Room = s.subject()
+	}
+	return described
+}
+
+func (d *desk) subjectName(id marketplace.ID) string {
+	if d.sys.Persons[id] != nil {
+		return d.personName(id)
+	}
+	return d.roomTitle(id)
+}
+
+// StopPlacements stops all of a person's rooms and offers. Any lead or coordinator may do it. It cancels nothing.
+type StopPlacements struct {
+	Subject marketplace.ID // a member, or a room: its private host if it has one
+	Why     string         // optional; it opens a safety incident
+}
+
+// Decide implements [marketplace.Command].
+func (c StopPlacements) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		if !isStaff(d.me) {
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can stop placements. "+
+				"If you are worried about someone, report a problem instead.")
+		}
+		target, err := d.coverFor(c.Subject)
+		switch {
+		case err != nil:
+			return err
+		case slices.Contains(target.hidden, d.me.Person):
+			return marketplace.Errorf(marketplace.Refused, "You cannot stop placements with yourself or your own household. "+
+				"Pause the listings and offers instead, or ask another lead.")
+		case c.Why != "":
+			return d.report(matter{cover: target, org: d.me.Org, about: marketplace.SideHost}, KindSafety, c.Why)
+		case len(d.stops().about(target.subject())) == 0:
+			d.stop(marketplace.ID{}, target)
+		}
+		return nil
+	})
+}
+
+// stop drafts a stop. id is zero unless several computers may draft the same one.
+func (d *desk) stop(id marketplace.ID, target cover) {
+	d.add(&thread{id: id, topic: marketplace.NoteStop}, 0, target.hidden, target.fields())
+}
+
+// ResumePlacements ends the stops on a person or room that this computer knows of. Only a coordinator may do it.
+type ResumePlacements struct {
+	Subject marketplace.ID
+	Note    string // only coordinators can read it
+}
+
+// Decide implements [marketplace.Command].
+func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		stops := d.stops().about(c.Subject)
+		subject := c.Subject
+		if r, err := d.Room(subject); len(stops) == 0 && d.found(err) {
+			subject = r.HostPerson()
+			stops = d.stops().about(subject)
+		}
+		switch {
+		case !d.isCoordinator():
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can resume placements. Ask your coordinator.")
+		case subject == d.me.Person: // whether or not they are stopped
+			return marketplace.Errorf(marketplace.NotAllowed, "You cannot resume placements with yourself. "+
+				"Only another coordinator can do this.")
+		case len(stops) == 0:
+			return marketplace.Errorf(marketplace.Refused, "Placements with this person or room have not been stopped. "+
+				"Check the list of stopped placements.")
+		}
+		note, err := checkText("note on why placements can resume", c.Note)
+		if err != nil {
+			return err
+		}
+		coordinators := slices.DeleteFunc(d.readersFor("", nil), func(r reader) bool { return !isCoordinator(r) })
+		for _, s := range stops {
+			fact := marketplace.LeadsNoted{
+				Topic: marketplace.NoteStop, Thread: s.id, Open: marketplace.SwitchOff, Until: d.keptUntil(d.me.Org),
+			}
+			d.write(fact, coordinators, s.hidden, fields{fieldAct: actResume, fieldPerson: idLines(s.subject()), fieldText: note})
+		}
+		return nil
+	})
+}
+
+// Resumption is a coordinator's decision to end a stop.
+type Resumption struct {
+	Subject            marketplace.ID
+	Name, ByName, Note string
+	At                 marketplace.Instant
+}
+
+// Resumptions returns the ended stops that a coordinator can read, the latest first. It is empty for anyone else.
+func Resumptions(v marketplace.View) ([]Resumption, error) {
+	return withDesk(v, func(d *desk) (all []Resumption, _ error) {
+		if !d.isCoordinator() {
+			return nil, nil
+		}
+		for _, e := range slices.Backward(d.listed(safetyrows.Stops, marketplace.ID{})) {
+			if factOf(e).Open != marketplace.SwitchOff {
+				continue
+			}
+			f := d.open(e.Ref)
+			subject := f.id(fieldPerson)
+			r := Resumption{subject, d.subjectName(subject), d.personName(d.authorOf(e).Person), f[fieldText], e.Clock.Instant()}
+			if f[fieldAct] == actResume && subject != d.me.Person {
+				all = with(all, r) // one decision can end several stops
+			}
+		}
+		return all, nil
+	})
+}
+
+// eraseResumed erases the stops that have ended. A stop has no deletion date, because it must not lapse unnoticed.
+func (d *desk) eraseResumed() {
+	for _, t := range d.stops().resumedButStillStored {
+		var refs []marketplace.Ref
+		for _, x := range t.events {
+			for _, e := range x.entries {
+				if factOf(e).Open == marketplace.SwitchKept {
+					refs = append(refs, e.Ref)
+				}
+			}
+		}
+		for some := range slices.Chunk(refs, erasedAtOnce) {
+			d.drafts = append(d.drafts, marketplace.Draft{Fact: &marketplace.PartsErased{Refs: some}})
+		}
+	}
+}
+
+const erasedAtOnce = 500
+
+func (d *desk) keptUntil(org string) marketplace.Date {
+	return min(d.today+marketplace.Date(d.sys.Retention(org)), marketplace.MaxDate)
+}

@@ -1,0 +1,173 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
+)
+
+func (a *asking) roomClearance(ctx context.Context, r safetyrows.Room) (marketplace.Clearance, error) {
+	return safety.Guards{}.RowClearance(trialView{ctx, a}, r)
+}
+
+func (a *asking) helpClearance(ctx context.Context, volunteer marketplace.ID, kind marketplace.OfferKind) (marketplace.Clearance, error) {
+	return safety.Guards{}.HelpClearance(trialView{ctx, a}, safetyrows.Offer{Volunteer: volunteer, Kind: kind})
+}
+
+// stoppedRooms returns the row ids of the rooms that meet a condition and are stopped.
+func (a *asking) stoppedRooms(ctx context.Context, condition string, args ...any) (map[int64]bool, error) {
+	isStopped, err := safety.Guards{}.Stopped(trialView{ctx, a})
+	if isStopped == nil {
+		return nil, err
+	}
+	stopped := map[int64]bool{}
+	var row int64
+	var r safetyrows.Room
+	err = a.each(ctx, "SELECT room, id, home, ifnull(host, owner) FROM room WHERE "+condition, args, func(scan scanner) error {
+		r = safetyrows.Room{}
+		err := scan(&row, &r.ID, &r.Home, &r.Host)
+		if isStopped(r) {
+			stopped[row] = true
+		}
+		return err
+	})
+	return stopped, err
+}
+
+func (f *finder) stopped(ctx context.Context, batch []candidate) (map[int64]bool, error) {
+	rooms := make([]int64, len(batch))
+	for i, c := range batch {
+		rooms[i] = c.room
+	}
+	return f.stoppedRooms(ctx, "room IN (SELECT value FROM json_each(?))", list(rooms))
+}
+
+func (a *asking) isStopped(ctx context.Context, room marketplace.ID) (bool, error) {
+	stopped, err := a.stoppedRooms(ctx, "room = "+numberOf, room)
+	return len(stopped) > 0, err
+}
+
+// hideConcerns hides older versions' safety reasons from the owner of this computer, and from whomever a query is for.
+func (a *asking) hideConcerns(f *folded) {
+	owner, _ := a.sys.ActorOf(a.self)
+	for _, reader := range slices.Compact([]marketplace.Actor{a.me, owner}) {
+		switch {
+		case f.room != nil:
+			f.room.HideConcerns(a.sys, reader, a.today)
+		case f.offer != nil:
+			f.offer.HideConcerns(a.sys, reader, a.today)
+		case f.arrival != nil:
+			f.arrival.HideConcerns(a.sys, reader, a.today)
+		}
+	}
+}
+
+// guardBooking adds whether the booking's room is cleared, and a safety reason that only an incident holds.
+func (a *asking) guardBooking(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) (err error) {
+	v := trialView{ctx, a}
+	if !d.State.Open() {
+		unsafe, err := safety.Guards{}.EndedForSafety(v, d.Booking)
+		if unsafe {
+			d.Fold.Reason = marketplace.ReasonSafety
+		}
+		return err
+	}
+	if d.Clearance, err = r.Clearance(v); !d.Fold.ConfirmedAt.IsZero() || r.HostPerson() == a.me.Person {
+		d.Clearance.Unapproved = ""
+	}
+	return err
+}
+
+// guardPairing is guardBooking for a row of a list.
+func (a *asking) guardPairing(ctx context.Context, r *marketplace.PairingRow, volunteer marketplace.ID, guestOrg string) (err error) {
+	if r.Reason == marketplace.ReasonSafety && !a.sys.MayKnowConcerns(a.me, guestOrg, volunteer, a.today) {
+		r.Reason = marketplace.ReasonOther
+	}
+	if r.State != marketplace.PairingAsked && r.State != marketplace.PairingAccepted {
+		return nil
+	}
+	if r.Clearance, err = a.helpClearance(ctx, volunteer, r.Kind); r.State == marketplace.PairingAccepted || volunteer == a.me.Person {
+		r.Clearance.Unapproved = ""
+	}
+	return err
+}
+
+// otherBeds returns an arrival's requests and bookings that are still going ahead, in rooms that are not stopped.
+func (a *asking) otherBeds(ctx context.Context, arrival marketplace.ID) (others []marketplace.PlannedBed, _ error) {
+	beds, err := plannedBeds(ctx, a, arrival)
+	for _, b := range beds {
+		lapsed := !b.Deadline.IsZero() && b.Deadline < a.now
+		if b.State == marketplace.StateDraft || b.State > marketplace.StateArrived || lapsed || b.Out != marketplace.CauseNone {
+			continue
+		}
+		if stopped, err := a.isStopped(ctx, b.Room); err != nil {
+			return nil, err
+		} else if !stopped {
+			others = append(others, b)
+		}
+	}
+	return others, err
+}
+
+// displacedNights returns, by arrival, the nights for which they only have a bed in a stopped room.
+func (a *asking) displacedNights(ctx context.Context) (map[marketplace.ID][]marketplace.Range, error) {
+	displaced, err := safety.DisplacedGuests(trialView{ctx, a})
+	nights := map[marketplace.ID][]marketplace.Range{}
+	for _, x := range displaced {
+		if x.Booking == nil || x.Booking.State == marketplace.StateRequested { // a request leaves the gap open
+			continue
+		}
+		for _, guest := range x.Guests {
+			beds, err := a.otherBeds(ctx, guest)
+			if err != nil {
+				return nil, err
+			}
+			var covered []marketplace.Range
+			for _, b := range beds {
+				if b.State != marketplace.StateRequested {
+					covered = append(covered, b.Dates)
+				}
+			}
+			nights[guest] = append(nights[guest], x.Nights.Without(covered...)...)
+		}
+	}
+	return nights, err
+}
+
+func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error) {
+	if rows.Safety, err = safety.AttentionOf(trialView{ctx, a}, a.affairs().Orgs); err != nil {
+		return err
+	}
+	rows.Rehousing = map[marketplace.ID]taskrows.Rehousing{}
+	for _, x := range rows.Safety.Displaced {
+		if x.Booking != nil && err == nil {
+			rows.Rehousing[x.Booking.ID], err = a.rehousing(ctx, &x)
+		}
+	}
+	return err
+}
+
+func (a *asking) rehousing(ctx context.Context, x *safety.Displaced) (r taskrows.Rehousing, _ error) {
+	beds, err := a.otherBeds(ctx, x.Guests[0])
+	for _, b := range beds {
+		switch {
+		case !b.Dates.Overlaps(x.Nights):
+		case b.State >= marketplace.StateConfirmed:
+			r.Confirmed = b.Booking
+		default:
+			r.Asked = b.Booking
+		}
+	}
+	search, _ := x.Room.AlternativeSearch(&marketplace.Booking{Dates: x.Nights, Facts: x.Booking.Facts}, a.today)
+	if err != nil || !r.Confirmed.IsZero() || !r.Asked.IsZero() {
+		return r, err
+	}
+	hits, err := a.findRooms(ctx, search)
+	hits = slices.DeleteFunc(hits, func(h marketplace.RoomHit) bool { return h.Clearance.Barred() || h.HostAway })
+	r.Rooms = x.Room.RankAlternatives(x.Booking, hits)
+	return r, err
+}

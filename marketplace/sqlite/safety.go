@@ -1,0 +1,146 @@
+package sqlite
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/safety"
+)
+
+var (
+	_ safety.Source    = (*Store)(nil)
+	_ safetyrows.Index = helpIndex{}
+
+	_ interface{ Safeguards() marketplace.Safeguards } = helpIndex{}
+)
+
+// projectSafety lists a statement of package safety; nil removes it. It reports whether the statement is one.
+func projectSafety(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, err error) {
+	if e == nil {
+		return false, errors.Join(t.exec(ctx, "DELETE FROM safety WHERE statement = ?", a.id), t.noteSafetyChanged(ctx))
+	}
+	key, own := safetyrows.KeyOf(e)
+	if !own {
+		return false, nil
+	}
+	entry, err := entryRow(ctx, t, e.Ref)
+	if err == nil {
+		err = t.exec(ctx, "INSERT OR REPLACE INTO safety (statement, list, about, entry) VALUES (?, ?, ?, ?)",
+			a.id, int(key.List), key.About[:], entry)
+	}
+	if err != nil || key.List == safetyrows.Answers {
+		return true, err
+	}
+	t.safety.Lists = append(t.safety.Lists, key)
+	if key.List == safetyrows.Stops { // a search may be waiting for someone who is stopped now
+		err = errors.Join(t.exec(ctx, "UPDATE call SET wake = 0 WHERE open AND wake > 0"), t.exec(ctx, "UPDATE help_due SET wake = 0 WHERE wake > 0"))
+	}
+	return true, errors.Join(err, t.noteSafetyChanged(ctx))
+}
+
+func (t *tx) noteSafetyChanged(ctx context.Context) error {
+	t.safetyCache = nil
+	return t.exec(ctx, "INSERT OR REPLACE INTO safety_revision (one, revision) VALUES (1, ?)", t.nextRevision())
+}
+
+// safetyDuties comes before the duties that ask hosts and volunteers, so that those know the whole of a stop.
+func (w *logWriter) safetyDuties(ctx context.Context) ([]sealedDraft, error) {
+	changes := w.t.safety
+	if !w.at.IsZero() { // reissued entries keep their original time
+		return nil, nil
+	}
+	w.t.safety = safetyrows.Changes{}
+	v := &view{ctx: ctx, t: w.t, w: w}
+	drafts, err := safety.Guards{}.Duties(v, &changes)
+	if err = errors.Join(err, v.err); err != nil {
+		return nil, err
+	}
+	return w.sealDuties(ctx, drafts)
+}
+
+// safetyCache holds what package safety has decrypted and worked out, in memory only.
+type safetyCache struct {
+	key    safetyCacheKey
+	values sync.Map
+}
+
+type safetyCacheKey struct {
+	revision, members int64
+	reader            marketplace.Actor
+	today             marketplace.Date
+}
+
+// Cache implements safetyrows.Index.
+func (x helpIndex) Cache() (*sync.Map, error) {
+	held := &x.a.safety
+	t, writing := x.a.querier.(*tx)
+	if writing {
+		held = &t.safetyCache
+	}
+	if *held != nil && (*held).key.reader == x.a.me {
+		return &(*held).values, nil
+	}
+	_, members, committed, err := x.a.s.membersAt(x.ctx, x.a.querier)
+	key := safetyCacheKey{members: members, reader: x.a.me, today: x.a.today}
+	if err == nil {
+		_, err = one(x.ctx, x.a, "SELECT revision FROM safety_revision", nil, &key.revision)
+	}
+	if err != nil {
+		return nil, err
+	}
+	// A rollback would let a transaction's own revision be used again.
+	shared := committed && (!writing || key.revision <= t.metaBefore.revision)
+	if *held = x.a.s.safety.Load(); *held == nil || (*held).key != key || !shared {
+		if *held = (&safetyCache{key: key}); shared {
+			x.a.s.safety.Store(*held)
+		}
+	}
+	return &(*held).values, nil
+}
+
+// Safeguards is how commands find the rules of package safety.
+func (helpIndex) Safeguards() marketplace.Safeguards { return safety.Guards{} }
+
+// Listed implements safetyrows.Index.
+func (x helpIndex) Listed(key safetyrows.Key) ([]*marketplace.Entry, error) {
+	query, args := "id IN (SELECT entry FROM safety WHERE list = ?)", []any{int(key.List)}
+	if !key.About.IsZero() {
+		query, args = "id IN (SELECT entry FROM safety WHERE list = ? AND about = ?)", append(args, key.About)
+	}
+	entries, err := entriesWhere(x.ctx, x.a.querier, query, args...)
+	return foldable(entries), err
+}
+
+// Statements implements safetyrows.Index.
+func (x helpIndex) Statements(kind string) ([]marketplace.Statement, error) {
+	return x.a.s.statements(x.ctx, x.a.querier, kind)
+}
+
+// Rooms implements safetyrows.Index.
+func (x helpIndex) Rooms(f safetyrows.RoomFilter) ([]safetyrows.Room, error) {
+	return collect(x.ctx, x.a, `SELECT r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.state FROM room r WHERE r.room IN (
+			SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o.host = unhex(j.value)
+			UNION ALL SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o.owner = unhex(j.value) WHERE o.host IS NULL
+			UNION ALL SELECT o.room FROM json_each(?2) j CROSS JOIN room o ON o.home = unhex(j.value)
+			UNION ALL SELECT g.id FROM json_each(?3) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
+			UNION ALL SELECT o.room FROM json_each(?4) j CROSS JOIN room o ON o.outcode = j.value)
+		AND (NOT ?5 OR EXISTS (SELECT 1 FROM booking b WHERE b.room = r.room))
+		ORDER BY (SELECT min(e.clock) FROM entry e WHERE e.aggregate = r.room AND ?1 <> '[]'), r.id`,
+		[]any{list(f.Hosts), list(f.Homes), list(f.IDs), list(f.Outcodes), f.Booked}, func(r *safetyrows.Room) []any {
+			return []any{&r.ID, &r.Home, &r.Host, &r.Outcode, &r.Supply, &r.State}
+		})
+}
+
+// Offers implements safetyrows.Index.
+func (x helpIndex) Offers(volunteers []marketplace.ID) ([]safetyrows.Offer, error) {
+	return collect(x.ctx, x.a, "SELECT volunteer, kind FROM offer WHERE volunteer IN "+myPeople+" AND state <> {offer: closed}",
+		[]any{list(volunteers)}, func(o *safetyrows.Offer) []any { return []any{&o.Volunteer, &o.Kind} })
+}
+
+// EndedForSafety implements safetyrows.Index.
+func (x helpIndex) EndedForSafety() ([]marketplace.ID, error) {
+	return x.a.ids(x.ctx, "SELECT id FROM booking WHERE reason = {reason: safety} ORDER BY ended_at, id")
+}

@@ -1,0 +1,208 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
+)
+
+const (
+	taskIncident         marketplace.TaskKind = "see_incident"
+	taskMoveGuest        marketplace.TaskKind = "move_guest"
+	taskReplaceVolunteer marketplace.TaskKind = "replace_volunteer"
+	taskOlderComputers   marketplace.TaskKind = "older_computers"
+	taskAwaitStops       marketplace.TaskKind = "await_stops"
+	taskReviewStop       marketplace.TaskKind = "review_stop"
+	taskRenewApproval    marketplace.TaskKind = "renew_approval"
+	taskApprove          marketplace.TaskKind = "approve"
+)
+
+// findIncidentTasks never quotes an incident, because other people can see a Home page over a shoulder.
+func (r *reader) findIncidentTasks() {
+	for _, x := range r.rows.Safety.Incidents {
+		t := text{detail: fmt.Sprintf("%s reported it on %s.", x.ReportedBy, x.Reported.Date().Long())}
+		switch {
+		case x.Owner.IsZero():
+			t.title = x.Title + " needs an owner"
+			t.ways = []marketplace.Way{{Label: "Take incident", Do: safety.TakeIncident{Incident: x.ID}}}
+		case !x.Quiet.IsZero():
+			t.title = fmt.Sprintf("%s has had no note since %s", x.Title, x.Quiet.Date().Long())
+			t.detail = fmt.Sprintf("%s owns it. Add a note or close it.", x.OwnerName)
+			if x.Owner == r.me.Person {
+				t.detail = "You own it. Add a note or close it."
+			}
+		default:
+			t.title = x.Title + " is still open"
+		}
+		if !x.Stopped.IsZero() {
+			t.detail += " Placements have been stopped."
+		}
+		if x.Deleted {
+			t.also = fmt.Sprintf("It will be deleted after %s unless someone adds a note or closes it.", x.KeptUntil.Long())
+		}
+		r.addWorded(task{kind: taskIncident, about: x.ID, first: x.First, urgent: x.Deleted || x.Kind == safety.KindSafety}, t)
+	}
+}
+
+func (r *reader) isDisplaced(booking marketplace.ID) bool {
+	_, displaced := r.rows.Rehousing[booking]
+	return displaced
+}
+
+// isBeingMoved reports whether a gap is only that someone has a new room or driver as well as a stopped one.
+func (r *reader) isBeingMoved(g *taskrows.Gap) bool {
+	return slices.ContainsFunc(r.rows.Safety.Displaced, func(x safety.Displaced) bool {
+		twice := x.Booking != nil && g.Kind == marketplace.GapDouble || x.Pairing != nil && g.Kind == marketplace.GapTwoDrivers
+		return twice && slices.Contains(x.Guests, g.Arrival)
+	})
+}
+
+func (r *reader) findDisplacedGuests() {
+	for _, x := range r.rows.Safety.Displaced {
+		if x.Booking == nil {
+			t := task{kind: taskReplaceVolunteer, about: x.Guests[0], due: x.Pairing.Facts.At}
+			r.add(t, func() text { return r.replaceVolunteerText(&x) })
+			continue
+		}
+		t := task{kind: taskMoveGuest, about: x.Booking.ID, arrival: x.Guests[0], due: startOf(x.Nights.From)}
+		r.add(t, func() text { return r.moveGuestText(&x) })
+	}
+}
+
+// roomsOffered is how many other rooms a task requests directly.
+const roomsOffered = 2
+
+func (r *reader) moveGuestText(x *safety.Displaced) text {
+	b, plan := x.Booking, r.rows.Rehousing[x.Booking.ID]
+	guest, room := r.GuestName(b.ID, x.Guests[0]), quoted(r.RoomTitle(x.Room.ID))
+	t := text{title: fmt.Sprintf("%s needs another room from %s", guest, x.Nights.From.Long())}
+	end := marketplace.Way{Label: "Cancel booking", Do: marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideGuest}}
+	switch {
+	case !b.ArrivedOn.IsZero():
+		t.title = guest + " needs to move to another room"
+		t.detail = fmt.Sprintf("They are staying in %s, which is no longer available. Speak to them in private today.", room)
+		end = marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: b.ID}, Open: true}
+	case b.State == marketplace.StateConfirmed:
+		t.detail = fmt.Sprintf("They are booked into %s, which is no longer available.", room)
+	default:
+		t.detail = fmt.Sprintf("%s was requested for them, but it is no longer available.", room)
+		end = marketplace.Way{Label: "Withdraw request", Do: marketplace.WithdrawBooking{Booking: b.ID}}
+	}
+	t.detail = sentences(t.detail, "The host has not been told, so ask a coordinator before you contact them.", r.unseenWords(x))
+	switch other := r.BookingRow(cmp.Or(plan.Confirmed, plan.Asked)); {
+	case !plan.Confirmed.IsZero():
+		t.title = fmt.Sprintf("%s is moving from %s to %s", guest, room, quoted(other.RoomTitle))
+		t.detail = "End the first booking once they are safe. The host will see that it has ended, but not why."
+		t.ways = []marketplace.Way{end}
+		return t
+	case other.State == marketplace.StateAccepted && !plan.Asked.IsZero():
+		t.also = fmt.Sprintf("The host of %s has accepted.", quoted(other.RoomTitle))
+		t.ways = []marketplace.Way{{Label: "Confirm new booking", Do: marketplace.ConfirmBooking{Booking: other.Booking}}}
+		return t
+	case !plan.Asked.IsZero():
+		t.also = fmt.Sprintf("%s has been requested. Phone its host if they have not answered.", quoted(other.RoomTitle))
+	}
+	find := marketplace.RequestBooking{Arrivals: x.Guests, Dates: x.Nights}
+	t.ways = []marketplace.Way{{Label: "Find another room", Do: find, Open: true}}
+	for _, hit := range plan.Rooms {
+		request := find
+		if request.Room = hit.Room; len(t.ways) <= roomsOffered && r.suits(&hit, x.Guests) && r.wouldAccept(request) {
+			t.ways = append(t.ways, marketplace.Way{Label: "Request " + quoted(hit.Title), Do: request, Open: true})
+		}
+	}
+	return t
+}
+
+func (r *reader) suits(hit *marketplace.RoomHit, guests []marketplace.ID) bool {
+	rows := make([]*marketplace.ArrivalRow, len(guests))
+	for i, id := range guests {
+		rows[i] = new(r.ArrivalRow(id))
+	}
+	return len(marketplace.Cautions(hit.Facts(), rows...)) == 0
+}
+
+func (r *reader) wouldAccept(c marketplace.Command) bool {
+	_, err := c.Decide(r.View())
+	return err == nil
+}
+
+// unseenWords tells a coordinator why a placement is on their Home page.
+func (r *reader) unseenWords(x *safety.Displaced) string {
+	if !x.Unseen || !r.me.Roles.Has(marketplace.RoleCoordinator) {
+		return ""
+	}
+	return "Their lead may not be able to see this in Settle."
+}
+
+func (r *reader) replaceVolunteerText(x *safety.Displaced) text {
+	p, kind := x.Pairing, x.Offer.Facts.Kind
+	return text{
+		title: fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
+		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available. "+
+			"The volunteer has not been told, so ask a coordinator before you contact them.", r.unseenWords(x)),
+		ways: []marketplace.Way{
+			{Label: "Withdraw request", Do: marketplace.TakeBackPairing{Pairing: p.ID, Reason: marketplace.ReasonPlansChanged}},
+			{Label: "Find another volunteer", Do: marketplace.AskVolunteer{Arrival: x.Guests[0], Wanted: kind}, Open: true},
+		},
+	}
+}
+
+func (r *reader) findStopTasks() {
+	attention := &r.rows.Safety
+	if attention.Awaited {
+		r.addWorded(task{kind: taskAwaitStops}, text{
+			title:  "This computer is waiting for information from another lead’s computer",
+			detail: safety.StopsAwaited + " Settle will get the list when another lead or a coordinator next connects.",
+		})
+	}
+	for _, s := range attention.Stops {
+		if s.ToReview {
+			r.addWorded(task{kind: taskReviewStop, about: s.Subject()}, text{
+				title: fmt.Sprintf("Placements with %s are stopped", s.Name),
+				detail: fmt.Sprintf("%s stopped them on %s. They stay stopped until a coordinator resumes them.",
+					s.ByName, s.Since.Date().Long()),
+			})
+		}
+		if len(attention.OlderComputers) > 0 && s.StillOffered {
+			r.add(task{kind: taskOlderComputers, about: s.Subject()}, func() text { return r.olderComputersText(&s) })
+		}
+	}
+}
+
+func (r *reader) olderComputersText(s *safety.StopNews) text {
+	t := text{
+		title: fmt.Sprintf("Some leads cannot see that placements with %s are stopped", s.Name),
+		detail: fmt.Sprintf("An older version of Settle is on a computer that belongs to %s. Phone them, and ask them to update it.",
+			plural.And(r.rows.Safety.OlderComputers)),
+	}
+	for _, room := range s.Live {
+		t.also = "Suspending a room hides it on every computer, but the host will see that it is suspended."
+		suspend := marketplace.MoveRoom{Room: room, To: marketplace.RoomSuspended, Reason: marketplace.ReasonOther}
+		t.ways = append(t.ways, marketplace.Way{Label: "Suspend " + quoted(r.RoomTitle(room)), Do: suspend})
+	}
+	return t
+}
+
+func (r *reader) findApprovalTasks() {
+	for _, a := range r.rows.Safety.Renewals {
+		verb := "expires"
+		if a.State == safety.Expired {
+			verb = "expired"
+		}
+		r.addWorded(task{kind: taskRenewApproval, about: a.Person, due: startOf(a.Until + 1)}, text{
+			title:  fmt.Sprintf("%s’s approval %s on %s", a.Name, verb, a.Until.Long()),
+			detail: "Repeat their checks, then record them under Approvals on the People page.",
+		})
+	}
+	if n := r.rows.Safety.Unchecked; n > 0 {
+		r.addWorded(task{kind: taskApprove, count: n}, text{
+			title:  plural.Count(n, "host or volunteer is", "hosts and volunteers are") + " waiting for approval",
+			detail: "Nobody can be placed with them until their checks have been recorded.",
+		})
+	}
+}

@@ -1,0 +1,2 @@
+// Package safetyforms has the forms and notices about guests' safety that several screens share.
+package safetyforms

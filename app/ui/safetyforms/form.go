@@ -1,0 +1,82 @@
+package safetyforms
+
+import (
+	"context"
+	"errors"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// form is a dialog that stays open, with everything that was typed, until its command succeeds.
+type form struct {
+	title, verb, toast string
+	kind               xwidget.ButtonKind
+	body               []fyne.CanvasObject
+	fields             map[string]*xwidget.Field // by the name that a refusal uses
+	command            func() marketplace.Command
+	done               func(marketplace.Receipt)
+}
+
+func (f form) show(desk ui.Desk) {
+	var fields []*xwidget.Field
+	for _, o := range f.body {
+		if field, ok := o.(*xwidget.Field); ok {
+			fields = append(fields, field)
+		}
+	}
+	wrong := xwidget.NewErrorSummary(fields...)
+	var dismiss func()
+	busy := false
+	refused := func(err error) {
+		busy = false
+		if named, ok := errors.AsType[*marketplace.Error](err); ok && f.fields[named.Field] != nil {
+			f.fields[named.Field].SetError(named.Message)
+			wrong.Update()
+			return
+		}
+		wrong.Update(marketplace.Sentence(err))
+	}
+	save := func() bool {
+		if busy {
+			return false
+		}
+		busy = true
+		for _, field := range fields {
+			field.SetError("")
+		}
+		desk.Try(f.command(), f.toast, func(r marketplace.Receipt) {
+			dismiss()
+			f.done(r)
+		}, refused)
+		return false
+	}
+	dismiss = desk.Dialog(f.title, xwidget.VBox(look.Space16, append([]fyne.CanvasObject{wrong}, f.body...)...),
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: f.verb, Kind: f.kind, Do: save})
+}
+
+// prose returns a box that keeps text that is too long, so that the writer can shorten it.
+func prose(lines int) *xwidget.TextField {
+	box := xwidget.NewTextArea(lines, 0)
+	box.SoftLimit = safety.MaxText
+	return box
+}
+
+func paragraph(text string) *xwidget.Text { return xwidget.NewText(xwidget.Body, text) }
+
+// load runs a query in the background, and shows any error instead of calling open.
+func load[A any](desk ui.Desk, src safety.Source, query func(marketplace.View) (A, error), open func(A)) {
+	get := func(ctx context.Context) (A, error) { return safety.ReadAll(ctx, src, query) }
+	ui.Load(desk.Work(), new(ui.Latest), get, func(answer A, err error) {
+		if err != nil {
+			desk.Fail(err)
+			return
+		}
+		open(answer)
+	})
+}

@@ -1,0 +1,100 @@
+package safetyforms
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// briefings are those of a report about the host or volunteer, and of the same report about the guest.
+type briefings struct{ host, guest safety.Briefing }
+
+// Report opens the form that reports a problem with the booking, match or person that c names. done gets the new
+// incident, and may be nil.
+func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident marketplace.ID)) {
+	load(desk, src, func(v marketplace.View) (b briefings, err error) {
+		c := c
+		c.AboutGuest = false
+		if b.host, err = safety.BriefingFor(v, c); err != nil {
+			return b, err
+		}
+		c.AboutGuest = true
+		b.guest, err = safety.BriefingFor(v, c)
+		return b, err
+	}, func(b briefings) {
+		f := reportForm(c, b)
+		f.done = func(r marketplace.Receipt) {
+			if done != nil && len(r.Began) > 0 {
+				done(r.Began[0])
+			}
+		}
+		f.show(desk)
+	})
+}
+
+func reportForm(c safety.Report, b briefings) form {
+	var kinds []xwidget.Option
+	for _, k := range safety.Kinds() {
+		kinds = append(kinds, xwidget.Option{Value: string(k), Label: k.Label()})
+	}
+	kind, text := xwidget.NewSelect("Select a type", kinds, nil), prose(4)
+	kind.SetValue(string(c.Kind))
+	text.SetText(c.Text)
+	kindField, textField := xwidget.NewField("Type of problem", "", kind), xwidget.NewField("What happened?", "", text)
+
+	readers, warning := xwidget.NewText(xwidget.Muted, ""), xwidget.NewBanner(xwidget.BannerWarning, "", "")
+	brief := func() {
+		chosen := b.host
+		if c.AboutGuest {
+			chosen = b.guest
+		}
+		readers.Hidden, warning.Hidden, kindField.Hint = chosen.Readers == "", chosen.Warning == "", chosen.Stops
+		readers.SetContent(chosen.Readers)
+		warning.Set(xwidget.BannerWarning, "", chosen.Warning)
+		kindField.Refresh()
+	}
+	brief()
+	content := xwidget.VBox(look.Space8, xwidget.NewInsetText(b.host.Emergency), readers, warning)
+	f := form{
+		title: "Record an incident", verb: "Save incident", toast: "The incident has been saved.", kind: xwidget.Primary,
+		body: []fyne.CanvasObject{content}, fields: map[string]*xwidget.Field{"kind": kindField, "text": textField},
+		command: func() marketplace.Command {
+			c.Kind, c.Text = safety.Kind(kind.Value()), text.Text()
+			return c
+		},
+	}
+	switch {
+	case !c.Person.IsZero():
+		f.title += " about " + b.host.About
+	case b.host.Stops == "": // only a lead's report about someone else can stop placements
+		f.title, f.verb = "Report a problem", "Send report"
+		f.toast = "Your report has been saved. If it is urgent, phone a recruitment lead as well."
+	default:
+		f.body = append(f.body, aboutField(c, b, func(guest bool) {
+			c.AboutGuest = guest
+			brief()
+			content.Refresh()
+		}))
+	}
+	f.body = append(f.body, kindField, textField)
+	return f
+}
+
+func aboutField(c safety.Report, b briefings, changed func(guest bool)) *xwidget.Field {
+	host, guest := marketplace.SideHost.String(), marketplace.SideGuest.String()
+	role := "The host or room: "
+	if !c.Pairing.IsZero() {
+		role = "The volunteer: "
+	}
+	about := xwidget.NewRadioGroup([]xwidget.Option{
+		{Value: host, Label: role + b.host.About}, {Value: guest, Label: "The guest: " + b.guest.About},
+	}, func(o xwidget.Option) { changed(o.Value == guest) })
+	if about.SetValue(host); c.AboutGuest {
+		about.SetValue(guest)
+	}
+	return xwidget.NewField("Who is it about?", "", about)
+}

@@ -162,6 +162,9 @@ func (s *stage) runYear(progress func(done, total int)) error {
 	s.welcome()
 	s.journeys()
 	s.progress()
+	s.approvals()
+	s.answers()
+	s.incidents()
 	return s.play(progress)
 }
 

@@ -29,7 +29,7 @@ const (
 )
 
 // demoCohorts returns a year of arrivals: all of them invented.
-func demoCohorts() []cohort { return append(smallCohorts(), largerCohorts()...) }
+func demoCohorts() []cohort { return append(append(smallCohorts(), largerCohorts()...), unsafeCohort()) }
 
 func smallCohorts() []cohort {
 	return []cohort{

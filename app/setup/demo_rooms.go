@@ -225,7 +225,7 @@ func (s *stage) listings() {
 	}
 	move(-100, "m2", marketplace.RoomRetired, marketplace.ReasonOther)
 	move(-40, "m9", marketplace.RoomPaused, marketplace.ReasonOther)
-	move(-15, "m12", marketplace.RoomSuspended, marketplace.ReasonSafety)
+	move(-15, "m12", marketplace.RoomSuspended, marketplace.ReasonHomeRepairs)
 	block := func(key string, from, to int) {
 		s.founderActs(-24, 12, func() marketplace.Command {
 			return marketplace.BlockDates{Room: s.rooms[key].id, Ranges: []marketplace.Range{{From: s.date(from), To: s.date(to)}}}

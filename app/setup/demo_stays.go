@@ -66,6 +66,7 @@ func (s *stage) bookingScripts() []*bookingScript {
 		{guest: "Fatou Camara", room: "colliers", from: -16, nights: 42, until: arriveOnly},
 		{guest: "Liezl Garcia", room: "heath", from: -16, nights: 42, until: arriveOnly},
 		{guest: "Beena Paul", room: "canada", from: -16, nights: 42, until: arriveOnly},
+		{guest: unsafeGuest, room: "gravel", from: -12, nights: 35, until: arriveOnly},
 		{guest: "Ifeoma Okeke", room: "stag1", from: -6, nights: 35, until: arriveOnly},
 		{guest: "Harpreet Sandhu", room: "attic", from: -1, nights: 30, asked: -20, until: confirmOnly}, // nobody has said that she came
 

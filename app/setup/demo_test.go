@@ -74,6 +74,8 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	t.Run("progress", func(t *testing.T) { fourTrustsWithoutStars(t, s) })
 	t.Run("welcome", func(t *testing.T) { welcome(t, s) })
 	t.Run("matching", func(t *testing.T) { matching(t, s) })
+	t.Run("approvals", func(t *testing.T) { approvals(t, s) })
+	t.Run("incidents", func(t *testing.T) { incidents(t, s) })
 	if n, err := s.CountArrivals(ctx, marketplace.ArrivalFilter{Closed: true}); err != nil || n < 60 {
 		t.Errorf("%d arrivals, %v", n, err)
 	}

@@ -143,10 +143,15 @@ func (s *stage) founderActs(day, hour int, command func() marketplace.Command, b
 
 // volunteer records a person who has no computer of their own, once.
 func (s *stage) volunteer(name, org string) error {
+	return s.member(name, org, marketplace.RoleVolunteer)
+}
+
+// member is volunteer for any role.
+func (s *stage) member(name, org string, roles marketplace.Roles) error {
 	if _, ok := s.persons[name]; ok {
 		return nil
 	}
-	receipt, err := s.founder.store.Do(s.ctx, marketplace.InvitePerson{Name: name, Org: org, Roles: marketplace.RoleVolunteer})
+	receipt, err := s.founder.store.Do(s.ctx, marketplace.InvitePerson{Name: name, Org: org, Roles: roles})
 	if err == nil {
 		s.persons[name] = marketplace.PersonOf(receipt.Refs[0])
 	}

@@ -14,6 +14,7 @@ type bookCmd struct {
 	Accept    bookAcceptCmd    `cmd:"" help:"Accept a request as the host. The nights are then held for the guest."`
 	Decline   bookDeclineCmd   `cmd:"" help:"Decline a request as the host. Never decline because of race, colour, nationality or origin. See settlectl about rules."`
 	Offer     bookOfferCmd     `cmd:"" help:"Save a web page that shows the guest the room before you confirm. It does not include the address."`
+	Choice    bookChoiceCmd    `cmd:"" help:"Record whether the guest agreed to the room after seeing it. The host never sees this."`
 	Confirm   bookConfirmCmd   `cmd:"" help:"Confirm a booking as the lead. The room is then booked and you can see the address."`
 	Withdraw  bookWithdrawCmd  `cmd:"" help:"Withdraw a request."`
 	Cancel    bookCancelCmd    `cmd:"" help:"Cancel a booking before the guest arrives."`
@@ -64,16 +65,20 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 	if err != nil {
 		return err
 	}
-	for _, caution := range d.Cautions {
-		e.say("%s", line(caution))
-	}
+	return e.printBooking(&d, mailto)
+}
+
+func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
+	e.warn(d.Cautions...)
+	e.warn(d.Clearance.Warning())
 	return e.answer(struct {
 		Booking  string   `json:"booking"`
 		State    string   `json:"state"`
 		Mailto   string   `json:"mailto,omitempty"`
 		Cautions []string `json:"cautions,omitempty"`
-	}{id.String(), d.State.String(), mailto, d.Cautions}, func(p *paper) {
-		p.f("%s  %s: %s, from %s\n", short(id), cmp.Or(d.Gap.Words(), d.State.Label()), line(d.RoomTitle), d.Dates)
+		clearanceOut
+	}{d.Booking.String(), d.State.String(), mailto, d.Cautions, clearanceOf(d.Clearance)}, func(p *paper) {
+		p.f("%s  %s: %s, from %s\n", short(d.Booking), cmp.Or(d.Gap.Words(), d.State.Label()), line(d.RoomTitle), d.Dates)
 		if n := len(d.Steps); n > 0 && d.State != marketplace.StateDraft {
 			p.f("%s %s.\n", line(d.Steps[n-1].Who), marketplace.StepWords(d.Steps[n-1].What))
 		}
@@ -193,16 +198,31 @@ type bookConfirmCmd struct{ bookingArg }
 
 // Run confirms it.
 func (c *bookConfirmCmd) Run(e *env) error {
-	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
-		b, err := s.BookingDetail(e.ctx, id)
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.booking(s, c.Booking)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		room, err := s.RoomDetail(e.ctx, b.Room)
-		if b.State == marketplace.StateAccepted {
+		before, err := s.BookingDetail(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		room, err := s.RoomDetail(e.ctx, before.Room)
+		if err != nil {
+			return err
+		}
+		if before.State == marketplace.StateAccepted {
 			e.warn(room.Facts.Lacks().Warning())
 		}
-		return marketplace.ConfirmBooking{Booking: id}, err
+		if _, err := e.do(s, marketplace.ConfirmBooking{Booking: id}); err != nil {
+			return err
+		}
+		after, err := s.BookingDetail(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		after.Clearance.Unapproved = before.Clearance.Unapproved // a confirmed booking no longer carries it
+		return e.printBooking(&after, "")
 	})
 }
 

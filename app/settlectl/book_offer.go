@@ -43,6 +43,7 @@ func (c *bookOfferCmd) Run(e *env) error {
 		}{id.String(), c.Out}, func(p *paper) {
 			p.f("The page has been saved as %s. Check that the photo and house rules do not reveal the address. "+
 				"Only send the page to the guest.\n", line(c.Out))
+			p.f("To record their answer, run %s with --agreed or --another-room.\n", words("book choice", short(id)))
 		})
 	})
 }

@@ -109,6 +109,7 @@ type bookingCmd struct {
 // bookingDetailOut is a booking's page.
 type bookingDetailOut struct {
 	bookingOut
+	clearanceOut
 	Total     marketplace.Pence `json:"total_pence"`
 	Slept     int               `json:"nights_slept"`
 	SleptRent marketplace.Pence `json:"slept_pence"`
@@ -166,6 +167,7 @@ func (c *bookingCmd) Run(e *env) error {
 		}
 		out.Slept, out.SleptRent = d.Fold.SleptBy(marketplace.DateOf(e.time()))
 		slept := known(out.Slept > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
+		out.clearanceOut = clearanceOf(d.Clearance)
 		out.Law = e.lawOf(d, room)
 		for _, a := range d.Actions {
 			out.Actions = append(out.Actions, string(a))
@@ -188,7 +190,8 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 	if !d.Deadline.IsZero() {
 		deadline = d.Deadline.String()
 	}
-	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Room", d.RoomTitle+", "+d.Outcode,
+	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Warning", d.Clearance.Warning(),
+		"Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Room", d.RoomTitle+", "+d.Outcode,
 		"Guest", strings.Join(d.Names, ", "), "Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", ref.OrganisationName(d.GuestOrg),
 		"Lead", d.LeadName, "Host", d.HostName, "Host's organisation", ref.OrganisationName(d.HostOrg),
 		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Nights and rent so far", slept,

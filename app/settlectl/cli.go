@@ -11,6 +11,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // cli is the command grammar. Related commands are grouped in the help.
@@ -80,6 +81,12 @@ type cli struct {
 
 	Directory directoryCmd `cmd:"" group:"welcome" help:"Search or change the directory of services, groups and events."`
 
+	Approve    approveCmd    `cmd:"" group:"safety" help:"Record checks of hosts and volunteers. A person is approved once they have all the checks they need."`
+	Approvals  approvalsCmd  `cmd:"" group:"safety" help:"Show who is approved. Coordinators can also require approval and choose the checks."`
+	Incident   incidentCmd   `cmd:"" group:"safety" help:"Report a problem, or read and manage incidents."`
+	Placements placementsCmd `cmd:"" group:"safety" help:"Stop or resume placements with a host or volunteer."`
+	Feedback   feedbackCmd   `cmd:"" group:"safety" help:"Record or show what a guest or host says about a stay."`
+
 	Report struct {
 		Board  boardCmd      `cmd:"" help:"Create a board paper on accommodation, savings, volunteer help, support, self-assessments and the action plan."`
 		Nights nightsCmd     `cmd:"" help:"Report on how many nights of accommodation were provided."`
@@ -137,6 +144,7 @@ var groups = []kong.Group{
 	{Key: "work", Title: "Rooms, arrivals and bookings"},
 	{Key: "host", Title: "For hosts"},
 	{Key: "welcome", Title: "Volunteers and support for arrivals"},
+	{Key: "safety", Title: "Keeping guests safe"},
 	{Key: "answer", Title: "Managing the system"},
 	{Key: "speakup", Title: "Speak up"},
 	{Key: "progress", Title: "Progress"},
@@ -153,6 +161,7 @@ func parser(c *cli, e *env, args []string) (*kong.Kong, error) {
 	options := append([]kong.Option{
 		kong.Name("settlectl"), kong.Description(description),
 		kong.Vars{"version": setup.FullVersion(), "reasons": reasons(), "kinds": kinds(), "helps": strings.Join(marketplace.HelpKinds, ", ")},
+		kong.Vars{"checks": strings.Join(safety.AllChecks.Codes(), ", ")},
 		kong.Writers(e.out, e.err),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, NoExpandSubcommands: true, WrapUpperBound: 100}), kong.ExplicitGroups(groups), kong.Exit(os.Exit),
 	}, e.mappers()...)

@@ -25,7 +25,7 @@ func (c *closeCmd) Run(e *env) error {
 			return err
 		}
 		command, told := d.Closing(c.Reason)
-		if _, err := s.Do(e.ctx, command); err != nil {
+		if _, err := e.doExplained(s, command); err != nil {
 			return err
 		}
 		return e.answer(struct {

@@ -91,31 +91,6 @@ func (c *concernWriteCmd) chooseReaders(e *env, s *sqlite.Store) (to []marketpla
 	return to, speakup.CheckReaders(all, to)
 }
 
-// maxTyped bounds standard input and a code's file, in bytes.
-const maxTyped = 1 << 20
-
-func (e *env) readTyped(what string) (string, error) {
-	if atTerminal() {
-		e.say("Type your %s. To finish, press Ctrl+D on a new line. On Windows, press Ctrl+Z and then Enter.", what)
-	}
-	var text []byte
-	done := make(chan error, 1)
-	go func() { // so that Ctrl+C need not wait for the input to end
-		var err error
-		text, err = io.ReadAll(io.LimitReader(os.Stdin, maxTyped))
-		done <- err
-	}()
-	select {
-	case <-e.ctx.Done():
-		return "", e.ctx.Err()
-	case err := <-done:
-		if len(text) == maxTyped {
-			err = marketplace.Errorf(marketplace.Invalid, "Your %s is too long. It must be 4,000 characters or fewer.", what)
-		}
-		return string(text), err
-	}
-}
-
 // concernChoice is how a guardian or a writer names a concern.
 type concernChoice struct {
 	ID       string `arg:"" optional:"" help:"The ID of the concern, if you are a guardian. You can enter just the first 6 characters."`

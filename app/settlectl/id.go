@@ -44,6 +44,20 @@ func pick(what, typed string, page func(offset int) ([]marketplace.ID, error)) (
 	return found, nil
 }
 
+// pickAny resolves an id prefix against several lists.
+func pickAny(s *sqlite.Store, what, typed string, lists ...func(*sqlite.Store, string) (marketplace.ID, error)) (marketplace.ID, error) {
+	return pick(what, typed, func(int) (found []marketplace.ID, _ error) {
+		for _, resolve := range lists {
+			if id, err := resolve(s, typed); err == nil {
+				found = append(found, id)
+			} else if marketplace.CodeOf(err) != marketplace.NotFound {
+				return nil, err
+			}
+		}
+		return found, nil
+	})
+}
+
 // withPrefix returns the one id with the prefix, among these ids and an earlier match.
 func withPrefix[T interface {
 	comparable

@@ -37,10 +37,11 @@ type candidateOut struct {
 	Volunteer string   `json:"volunteer"`
 	Points    int      `json:"points"`
 	Reasons   []string `json:"reasons"`
+	clearanceOut
 }
 
 func candidateRow(c match.Candidate) candidateOut {
-	return candidateOut{c.Offer.String(), c.Person.String(), c.Name, c.Points, list(c.Reasons)}
+	return candidateOut{c.Offer.String(), c.Person.String(), c.Name, c.Points, list(c.Reasons), clearanceOut{Unapproved: c.Unapproved}}
 }
 
 // Run lists them, the best first.
@@ -62,9 +63,9 @@ func (c *volunteersCmd) Run(e *env) error {
 		out, cells := []candidateOut{}, [][]string{}
 		for _, x := range ranking.Candidates {
 			out = append(out, candidateRow(x))
-			cells = append(cells, []string{short(x.Offer), x.Name, fmt.Sprint(x.Points), strings.Join(x.Reasons, " · ")})
+			cells = append(cells, []string{short(x.Offer), x.Name, fmt.Sprint(x.Points), strings.Join(x.Reasons, " · "), x.Unapproved})
 		}
-		return e.answer(out, func(p *paper) { table(p, "OFFER|VOLUNTEER|POINTS|WHY", cells) })
+		return e.answer(out, func(p *paper) { table(p, "OFFER|VOLUNTEER|POINTS|WHY|CHECK", cells) })
 	})
 }
 
@@ -171,18 +172,20 @@ func (e *env) showMatches(proposal *match.Proposal) error {
 	for _, l := range proposal.Matched {
 		first := l.Volunteers[0]
 		out.Matched = append(out.Matched, matchedOut{l.Arrival.String(), l.Name, candidateRow(first)})
-		cells = append(cells, []string{short(l.Arrival), l.Name, l.Lands.Date().Short(), first.Name, strings.Join(first.Reasons, " · ")})
+		cells = append(cells, []string{
+			short(l.Arrival), l.Name, l.Lands.Date().Short(), first.Name, strings.Join(first.Reasons, " · "), first.Unapproved,
+		})
 	}
 	for _, l := range proposal.Unmatched {
 		out.Unmatched = append(out.Unmatched, unmatchedOut{l.Arrival.String(), l.Name, l.Why})
-		cells = append(cells, []string{short(l.Arrival), l.Name, l.Lands.Date().Short(), "None", l.Why})
+		cells = append(cells, []string{short(l.Arrival), l.Name, l.Lands.Date().Short(), "None", l.Why, ""})
 	}
 	var shortages [][]string
 	for _, x := range proposal.Recruit {
 		out.Recruit, shortages = append(out.Recruit, recruitOut(x)), append(shortages, []string{x.Who, fmt.Sprint(x.People)})
 	}
 	return e.answer(out, func(p *paper) {
-		table(p, "ARRIVAL|NAME|LANDS|VOLUNTEER|WHY", cells)
+		table(p, "ARRIVAL|NAME|LANDS|VOLUNTEER|WHY|CHECK", cells)
 		if len(shortages) > 0 {
 			p.f("\n")
 			table(p, "VOLUNTEERS TO RECRUIT|PEOPLE WAITING", shortages)

@@ -42,6 +42,7 @@ type pairingOut struct {
 	Begins         string `json:"begins,omitempty"`
 	Job            string `json:"job,omitempty"`
 	Lead           string `json:"lead,omitempty"`
+	clearanceOut
 }
 
 func pairingRow(r *marketplace.PairingRow) pairingOut {
@@ -50,7 +51,7 @@ func pairingRow(r *marketplace.PairingRow) pairingOut {
 		Volunteer: r.Volunteer, At: instant(r.At), Deadline: instant(r.Deadline), Contacts: len(r.Contacts),
 		Flight: r.Flight, Airport: r.Airport, Terminal: r.Terminal, Phone: r.Phone, Note: r.Note,
 		Destination: r.Destination, Party: r.Party, ContactBy: r.ContactBy, VolunteerPhone: r.VolunteerPhone, Begins: r.Begins.String(),
-		Job: r.Job, Lead: r.Lead,
+		Job: r.Job, Lead: r.Lead, clearanceOut: clearanceOf(r.Clearance),
 	}
 }
 
@@ -61,7 +62,8 @@ func showPairings(p *paper, rows []marketplace.PairingRow) {
 		if !r.At.IsZero() {
 			at = r.At.String()
 		}
-		cells = append(cells, []string{short(r.Pairing), r.Kind.Label(), r.State.Label(), r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts)), strings.Join(r.Details(), ", ")})
+		status := statusWithStop(r.State.Label(), r.Clearance)
+		cells = append(cells, []string{short(r.Pairing), r.Kind.Label(), status, r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts)), strings.Join(r.Details(), ", ")})
 	}
 	table(p, "MATCH|HELP|STATUS|GUEST|VOLUNTEER|WHEN|CONTACTS|DETAILS", cells)
 }
@@ -103,14 +105,15 @@ type pairCmd struct {
 	WantsToMove pairWantsToMoveCmd `cmd:"" help:"Tell the recruitment lead that a guest wants to move to another room. The host will not be told."`
 }
 
-// printPairingState prints a pairing's state.
-func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID) error {
+// printPairingState prints a pairing's state. warned is set if the user has already been given any warning.
+func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID, warned bool) error {
 	rows, err := s.Pairings(e.ctx, marketplace.PairingFilter{IDPrefix: id.String()})
 	if err != nil {
 		return err
 	}
 	for i := range rows {
 		if r := &rows[i]; r.Pairing == id {
+			e.warn(known(!warned, r.Clearance.Warning()))
 			if r.Consented {
 				e.say("This request has been accepted. It will be confirmed automatically when the computer that manages " +
 					"this offer next connects.")
@@ -118,7 +121,8 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID) error {
 			return e.answer(struct {
 				Pairing string `json:"pairing"`
 				State   string `json:"state"`
-			}{id.String(), r.State.String()}, func(p *paper) {
+				clearanceOut
+			}{id.String(), r.State.String(), clearanceOf(r.Clearance)}, func(p *paper) {
 				p.f("%s  %s: %s for %s (volunteer: %s)\n", short(id), r.State.Label(), r.Kind.Label(), line(r.Guest), line(r.Volunteer))
 			})
 		}
@@ -140,7 +144,7 @@ func (p *pairingArg) act(e *env, command func(id marketplace.ID) marketplace.Com
 		if _, err := e.do(s, command(id)); err != nil {
 			return err
 		}
-		return e.printPairingState(s, id)
+		return e.printPairingState(s, id, false)
 	})
 }
 

@@ -58,7 +58,7 @@ func (c *pairAskCmd) Run(e *env) error {
 		if err = cmp.Or(err, refusal); err != nil {
 			return err
 		}
-		return e.printPairingState(s, pairing)
+		return e.printPairingState(s, pairing, false)
 	})
 }
 
@@ -86,5 +86,5 @@ func (c *pairAskCmd) askOne(e *env, s *sqlite.Store, arrival marketplace.ID) (er
 	if caution.Words != "" {
 		e.say("Warning: %s", line(caution.Words))
 	}
-	return e.printPairingState(s, receipt.Began[len(receipt.Began)-1])
+	return e.printPairingState(s, receipt.Began[len(receipt.Began)-1], caution.Words != "")
 }

@@ -48,6 +48,7 @@ type proposedOut struct {
 	Week     marketplace.Pence `json:"rent_week_pence"`
 	Distance *float64          `json:"distance_km"`
 	Costs    string            `json:"costs,omitempty"`
+	clearanceOut
 }
 
 type helpOut struct {
@@ -57,6 +58,7 @@ type helpOut struct {
 
 func proposed(s cohort.Stay) proposedOut {
 	out := proposedOut{Room: s.Room.ID.String(), Arrive: s.Nights.From, Leave: s.Nights.To, Week: s.Room.Week}
+	out.Unapproved = s.Room.Unapproved
 	if s.DistanceKM >= 0 {
 		out.Distance = new(math.Round(s.DistanceKM*100) / 100)
 	}
@@ -214,7 +216,7 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 		var stays []proposedOut
 		who := []string{short(l.People[0].Arrival), l.Name()}
 		for _, s := range l.Stays {
-			stays, placed = append(stays, proposed(s)), append(placed, slices.Concat(who, stayCells(s), []string{l.Why}))
+			stays, placed = append(stays, proposed(s)), append(placed, slices.Concat(who, stayCells(s), []string{l.Why, s.Room.Unapproved}))
 		}
 		for _, x := range l.People {
 			if len(stays) > 0 {
@@ -236,7 +238,7 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 				table(p, headings, rows)
 			}
 		}
-		section("ARRIVAL|NAME|"+stayHeadings+"|WHY", placed)
+		section("ARRIVAL|NAME|"+stayHeadings+"|WHY|CHECK", placed)
 		section("ARRIVAL|WITHOUT A BED|WHY", unplaced)
 		section("SUGGESTED CHANGE|EXTRA PEOPLE PLACED", helps)
 	})
@@ -257,12 +259,12 @@ func (c *placeCmd) showOptions(e *env, s *sqlite.Store, p *cohort.Proposal) erro
 	for _, a := range p.Alternatives(l, marketplace.MaxAlternatives) {
 		o := proposed(a.Stay)
 		o.Costs = a.Costs
-		out, rows = append(out, o), append(rows, append(stayCells(a.Stay), a.Costs))
+		out, rows = append(out, o), append(rows, append(stayCells(a.Stay), a.Costs, o.Unapproved))
 	}
 	if len(out) == 0 {
 		e.say("No other rooms are available for %s.", line(l.Name()))
 	}
-	return e.answer(list(out), func(p *paper) { table(p, stayHeadings+"|EFFECT ON OTHERS", rows) })
+	return e.answer(list(out), func(p *paper) { table(p, stayHeadings+"|EFFECT ON OTHERS|CHECK", rows) })
 }
 
 // placeLine returns the line that asks for the first room of a call.
@@ -296,6 +298,7 @@ type callOut struct {
 	Booking string                `json:"booking,omitempty"`
 	Room    string                `json:"room,omitempty"`
 	Words   string                `json:"words"`
+	clearanceOut
 }
 
 // Run confirms or stops where asked to, and lists the calls.
@@ -313,15 +316,19 @@ func (c *callsCmd) Run(e *env) error {
 		var out []callOut
 		var rows [][]string
 		for _, r := range calls {
-			out = append(out, callOut{r.Arrival.String(), r.Name, r.Nights.From, r.Nights.To, r.State, idText(r.Booking), idText(r.Room), r.Words})
-			rows = append(rows, []string{short(r.Arrival), r.Name, r.Nights.From.Short(), short(r.Booking), r.Words})
+			out = append(out, callOut{
+				r.Arrival.String(), r.Name, r.Nights.From, r.Nights.To, r.State, idText(r.Booking), idText(r.Room), r.Words,
+				clearanceOf(r.Clearance),
+			})
+			check := known(!r.Clearance.Barred(), r.Clearance.Unapproved) // the words already say why it is barred
+			rows = append(rows, []string{short(r.Arrival), r.Name, r.Nights.From.Short(), short(r.Booking), r.Words, check})
 		}
 		return e.answer(list(out), func(p *paper) {
 			if len(rows) == 0 {
 				p.f("There are no requests to show. To send some, use settlectl place.\n")
 				return
 			}
-			table(p, "ARRIVAL|NAME|FROM|BOOKING|PROGRESS", rows)
+			table(p, "ARRIVAL|NAME|FROM|BOOKING|PROGRESS|CHECK", rows)
 		})
 	})
 }

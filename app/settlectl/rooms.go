@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -44,6 +45,7 @@ type roomOut struct {
 	Open     int               `json:"open_bookings"`
 	NextFrom string            `json:"next_from,omitempty"`
 	Ref      string            `json:"ref,omitempty"`
+	clearanceOut
 }
 
 // Run lists them.
@@ -62,13 +64,14 @@ func (c *roomsCmd) Run(e *env) error {
 			out[i] = roomOut{
 				Room: r.Room.String(), Title: r.Title, Outcode: r.Outcode, Area: r.Area, Week: r.Week, CapWeek: r.CapWeek, State: r.State.String(),
 				Pending: r.Pending, Reprice: r.Reprice, Supply: r.Supply.String(), HostOrg: r.HostOrg, Host: r.HostName, Open: r.Open,
-				NextFrom: r.NextFrom.String(), Ref: r.Ref,
+				NextFrom: r.NextFrom.String(), Ref: r.Ref, clearanceOut: clearanceOf(r.Clearance),
 			}
 		}
 		return e.answer(out, func(p *paper) {
 			var cells [][]string
 			for _, r := range rows {
-				cells = append(cells, []string{short(r.Room), r.Outcode, r.Week.String(), r.State.Label(), r.HostOrg, r.HostName, r.NextFrom.Short(), r.Title})
+				status := statusWithStop(r.State.Label(), r.Clearance)
+				cells = append(cells, []string{short(r.Room), r.Outcode, r.Week.String(), status, r.HostOrg, r.HostName, r.NextFrom.Short(), r.Title})
 			}
 			table(p, "ROOM|POSTCODE|WEEKLY RENT|STATUS|ORGANISATION|HOST|NEXT STAY|TITLE", cells)
 		})
@@ -120,6 +123,8 @@ type roomDetailOut struct {
 	KeptHere    bool              `json:"kept_here"`
 	Instant     instantOut        `json:"instant"`
 	Busy        []busyOut         `json:"busy"`
+	GuestsSaid  []feedbackOut     `json:"guests_said"`
+	clearanceOut
 }
 
 // busyOut is nights that are not free.
@@ -142,6 +147,10 @@ func (c *roomCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		said, err := safety.Read(e.ctx, s, safety.GuestsSaid, id)
+		if err != nil {
+			return err
+		}
 		f := &d.Facts
 		out := roomDetailOut{
 			Room: d.ID.String(), Title: d.Title, Description: d.Description, Rules: d.Rules, State: d.StateNow.String(), Outcode: f.Outcode, Area: f.Area,
@@ -151,6 +160,7 @@ func (c *roomCmd) Run(e *env) error {
 			Host: d.HostName, Address: d.Address, Phone: d.Phone, DoorNotes: d.DoorNotes, Photos: len(d.Photos), Confirmed: d.ConfirmedOn.String(),
 			Keeper: d.Keeper.String(), KeptHere: d.KeptHere, Instant: instantOf(&d.Instant.RoomRules), Busy: []busyOut{},
 			Includes: list(f.Included.Names()), Premises: d.Declared().Premises.String(), Consents: d.Declared().Consents,
+			GuestsSaid: feedbackRows(said), clearanceOut: clearanceOf(d.Clearance),
 		}
 		for _, b := range d.Busy {
 			o := busyOut{From: b.From.String(), To: b.To.String(), Booking: idText(b.Booking), Who: b.Who}
@@ -161,6 +171,10 @@ func (c *roomCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			showRoom(p, &d)
+			if len(said) > 0 {
+				p.f("\nWhat guests have said\n")
+				showFeedback(p, said)
+			}
 			for _, n := range d.LawNotes(marketplace.DateOf(e.time())) {
 				p.f("\n%s\n  %s\n", n.Title, n.Text)
 			}
@@ -171,7 +185,8 @@ func (c *roomCmd) Run(e *env) error {
 func showRoom(p *paper, d *marketplace.RoomDetail) {
 	f := &d.Facts
 	lines(p,
-		"Room", d.ID.String(), "Title", d.Title, "Status", d.StateNow.Label(), "Location", f.Outcode+", "+f.Area,
+		"Room", d.ID.String(), "Title", d.Title, "Status", d.StateNow.Label(), "Warning", d.Clearance.Warning(),
+		"Location", f.Outcode+", "+f.Area,
 		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average rent %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
 		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of property", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
 		"Features", strings.Join(f.Features.Labels(), ", "), "Missing details", strings.Join(append(f.Guards.Missing(), d.Undeclared()...), "; "),
@@ -232,6 +247,7 @@ type hitOut struct {
 	Asked     int               `json:"asked_by_others"`
 	Sleeps    int               `json:"sleeps"`
 	Cautions  []string          `json:"cautions,omitempty"`
+	clearanceOut
 }
 
 // Run finds them.
@@ -278,7 +294,7 @@ func (c *searchRoomsCmd) Run(e *env) error {
 				Room: h.Room.String(), Title: h.Title, Outcode: h.Outcode, Area: h.Area, Week: h.Week, CapWeek: h.CapWeek, AvgWeek: h.AvgWeek,
 				Features: list(h.Features.Names()), Bathroom: h.Bathroom.String(), Bed: h.Bed.String(), Supply: h.Supply.String(), HostOrg: h.HostOrg,
 				Host: h.HostName, Pending: h.Pending, MinNights: h.MinNights, MaxNights: h.MaxNights, Asked: h.Asked,
-				Sleeps: h.Sleeps, Cautions: hitCautions(&h, guest),
+				Sleeps: h.Sleeps, Cautions: hitCautions(&h, guest), clearanceOut: clearanceOf(h.Clearance),
 			}
 			if search.Near {
 				km := math.Round(h.DistanceKM*10) / 10
@@ -339,8 +355,9 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 		if near {
 			far = fmt.Sprintf("%.1f", h.DistanceKM)
 		}
+		check := strings.TrimSpace(h.Clearance.Warning() + " " + strings.Join(hitCautions(&h, guest), " "))
 		cells = append(cells, []string{
-			short(h.Room), h.Outcode, far, h.Week.String(), h.CapWeek.String(), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), strings.Join(hitCautions(&h, guest), " "),
+			short(h.Room), h.Outcode, far, h.Week.String(), h.CapWeek.String(), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), check,
 		})
 	}
 	table(p, "ROOM|POSTCODE|KM|WEEKLY RENT|CAP|ORGANISATION|TITLE|SLEEPS|CHECK", cells)

@@ -203,6 +203,8 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 			for _, l := range answerLines(x.Kind, short(x.About)) {
 				p.f("    %s\n", l)
 			}
+		} else if today.KindOf(x.Kind).Topic == today.TopicApprovals {
+			p.f("    View approvals: %s\n", words("approvals"))
 		}
 	}
 }
@@ -228,6 +230,12 @@ func answerLines(kind marketplace.TaskKind, id string) []string {
 		return []string{"Confirm: " + words("book confirm", id)}
 	case topic == today.TopicBooking:
 		return []string{"View booking: " + words("booking", id)}
+	case topic == today.TopicIncident:
+		return []string{"View incident: " + words("incident show", id)}
+	case topic == today.TopicStops:
+		return []string{"View stopped placements: " + words("placements stopped")}
+	case topic == today.TopicApprovals:
+		return []string{"Record checks: " + words("approve", id, "--checks CHECKS")}
 	case topic == today.TopicArrival:
 		return []string{"View journey: " + words("journey", id)}
 	}

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -18,7 +19,7 @@ type wayOut struct {
 
 // do runs a command and reports the plans that it broke.
 func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
-	r, err := s.Do(e.ctx, c)
+	r, err := e.doExplained(s, c)
 	if off, failed := s.ClockOff(e.ctx); failed == nil && off.Endangers(c) {
 		e.say("%s Settle uses this computer’s clock to work out deadlines.", off.Sentence())
 	}
@@ -139,6 +140,11 @@ func commandLine(c marketplace.Command) string {
 		if c.To == marketplace.RoomPaused {
 			return words("listing pause", short(c.Room))
 		}
+		if c.To == marketplace.RoomSuspended {
+			return words("listing suspend", short(c.Room), "--reason "+c.Reason.String())
+		}
+	case safety.TakeIncident:
+		return words("incident take", short(c.Incident))
 	case marketplace.ChangeRoom:
 		return words("listing declare", short(c.Room), "--gas DATE")
 	case marketplace.NameOwner:

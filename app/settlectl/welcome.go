@@ -37,6 +37,7 @@ type offerOut struct {
 	Airports  []string `json:"airports"`
 	From      string   `json:"from,omitempty"`
 	Until     string   `json:"until,omitempty"`
+	clearanceOut
 }
 
 func offerRow(r *marketplace.OfferRow) offerOut {
@@ -44,7 +45,7 @@ func offerRow(r *marketplace.OfferRow) offerOut {
 	return offerOut{
 		Offer: r.Offer.String(), Kind: f.Kind.String(), Title: r.Title, Note: r.Note, State: r.State.String(), Volunteer: r.Volunteer, Org: f.Org,
 		Capacity: f.Capacity, Taken: r.Taken, Languages: list(f.Languages), Outcodes: list(f.Outcodes), Airports: list(f.Airports), From: f.From.String(),
-		Until: f.Until.String(),
+		Until: f.Until.String(), clearanceOut: clearanceOf(r.Clearance),
 	}
 }
 
@@ -86,7 +87,8 @@ func (c *offersCmd) Run(e *env) error {
 			var cells [][]string
 			for i := range rows {
 				r := &rows[i]
-				cells = append(cells, []string{short(r.Offer), r.Facts.Kind.Label(), r.State.Label(), fmt.Sprintf("%d of %d", r.Taken, r.Facts.Capacity), r.Volunteer, r.Facts.Org, r.Title})
+				status := statusWithStop(r.State.Label(), r.Clearance)
+				cells = append(cells, []string{short(r.Offer), r.Facts.Kind.Label(), status, fmt.Sprintf("%d of %d", r.Taken, r.Facts.Capacity), r.Volunteer, r.Facts.Org, r.Title})
 			}
 			table(p, "OFFER|HELP|STATUS|PLACES TAKEN|VOLUNTEER|ORGANISATION|TITLE", cells)
 		})
@@ -124,7 +126,8 @@ func (e *env) showOffer(s *sqlite.Store, id marketplace.ID) error {
 	}
 	return e.answer(out, func(p *paper) {
 		f := &d.Facts
-		lines(p, "Offer", d.Offer.String(), "Type of help", f.Kind.Label(), "Title", d.Title, "Note", d.Note, "Status", d.State.Label(), "Volunteer", d.Volunteer,
+		lines(p, "Offer", d.Offer.String(), "Type of help", f.Kind.Label(), "Title", d.Title, "Note", d.Note, "Status", d.State.Label(),
+			"Warning", d.Clearance.Warning(), "Volunteer", d.Volunteer,
 			"Organisation", d.OrgName, "Places filled", fmt.Sprintf("%d of %d", d.Taken, f.Capacity), "Languages", strings.Join(f.Languages, ", "),
 			"Areas", strings.Join(f.Outcodes, ", "), "Airports", strings.Join(f.Airports, ", "), "From", f.From.Short(), "Until", f.Until.Short())
 		if len(d.Pairings) > 0 {

@@ -1,0 +1,134 @@
+package main
+
+import (
+	"errors"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// feedbackCmd records or shows how a stay is going.
+type feedbackCmd struct {
+	bookingArg
+	From  string       `enum:",guest,host" default:"" placeholder:"guest|host" help:"Who the answers are from. The other side never sees them."`
+	Safe  string       `enum:",yes,no" default:"" placeholder:"yes|no" help:"Do they feel safe? Answering no opens a safety incident."`
+	Going safety.Going `enum:",well,ok,badly" default:"" placeholder:"well|ok|badly" help:"How is the stay going?"`
+	Again string       `enum:",yes,no" default:"" placeholder:"yes|no" help:"Would they do it again?"`
+	Guest string       `placeholder:"ARRIVAL" help:"The ID of the guest who answered, if the room is shared. Default: the first guest."`
+}
+
+var (
+	wishNamed = map[string]marketplace.Wish{"yes": marketplace.WishYes, "no": marketplace.WishNo}
+	wishCodes = map[marketplace.Wish]string{marketplace.WishYes: "yes", marketplace.WishNo: "no"}
+	sideCodes = map[marketplace.Side]string{marketplace.SideGuest: "guest", marketplace.SideHost: "host"}
+)
+
+// Run records any answers, and shows those that the user may read.
+func (c *feedbackCmd) Run(e *env) error {
+	if *c == (feedbackCmd{bookingArg: c.bookingArg}) {
+		return c.showFeedbackAfter(e, nil)
+	}
+	if c.From == "" || c.Safe == "" {
+		return usageError{errors.New("to record answers, enter both --from and --safe")}
+	}
+	return c.showFeedbackAfter(e, func(s *sqlite.Store, id marketplace.ID) (_ marketplace.Command, err error) {
+		answers := safety.Answers{
+			Booking: id, From: sideFlag{c.From}.side(), Safe: wishNamed[c.Safe], Going: c.Going, Again: wishNamed[c.Again],
+		}
+		if c.Guest != "" {
+			answers.Guest, err = e.arrival(s, c.Guest)
+		}
+		return answers, err
+	})
+}
+
+// bookChoiceCmd records what a guest said after seeing the room.
+type bookChoiceCmd struct {
+	bookingArg
+	Agreed      bool `xor:"choice" required:"" help:"The guest has agreed to this room."`
+	AnotherRoom bool `xor:"choice" required:"" help:"The guest would like another room. This does not withdraw the request."`
+}
+
+// Run records it.
+func (c *bookChoiceCmd) Run(e *env) error {
+	return c.showFeedbackAfter(e, func(_ *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+		return safety.RecordChoice{Booking: id, Agreed: c.Agreed}, nil
+	})
+}
+
+// showFeedbackAfter runs a command if it is not nil, and prints what has been said about the booking.
+func (b *bookingArg) showFeedbackAfter(e *env, command func(*sqlite.Store, marketplace.ID) (marketplace.Command, error)) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.booking(s, b.Booking)
+		if err == nil && command != nil {
+			var c marketplace.Command
+			if c, err = command(s, id); err == nil {
+				_, err = e.do(s, c)
+			}
+		}
+		if err != nil {
+			return err
+		}
+		f, err := safety.Read(e.ctx, s, safety.FeedbackOn, id)
+		if err != nil {
+			return err
+		}
+		choice := guestChoices[f.Choice]
+		return e.answer(struct {
+			Booking string        `json:"booking"`
+			Answers []feedbackOut `json:"answers"`
+			Choice  string        `json:"choice,omitempty"`
+			Chosen  string        `json:"chosen_at,omitempty"`
+		}{id.String(), feedbackRows(f.Given), choice.code, instant(f.Chosen)}, func(p *paper) {
+			switch {
+			case choice.code != "":
+				p.f("%s This was recorded on %s.\n", choice.sentence, f.Chosen.Date().Long())
+			case len(f.Given) == 0:
+				p.f("There are no answers to show.\n")
+			}
+			showFeedback(p, f.Given)
+		})
+	})
+}
+
+var guestChoices = map[marketplace.Wish]struct{ code, sentence string }{
+	marketplace.WishYes: {"agreed", "The guest agreed to this room."},
+	marketplace.WishNo:  {"another_room", "The guest would like another room."},
+}
+
+type feedbackOut struct {
+	Booking    string       `json:"booking"`
+	From       string       `json:"from"`
+	Guest      string       `json:"guest,omitempty"`
+	Safe       string       `json:"safe"`
+	Going      safety.Going `json:"going,omitempty"`
+	Again      string       `json:"again,omitempty"`
+	At         string       `json:"recorded_at"`
+	RecordedBy string       `json:"recorded_by"`
+}
+
+func feedbackRows(given []safety.GivenAnswers) []feedbackOut {
+	out := []feedbackOut{}
+	for _, a := range given {
+		out = append(out, feedbackOut{
+			Booking: a.Booking.String(), From: sideCodes[a.From], Guest: known(a.From == marketplace.SideGuest, idText(a.Guest)),
+			Safe: wishCodes[a.Safe], Going: a.Going, Again: wishCodes[a.Again], At: instant(a.At), RecordedBy: a.RecordedBy,
+		})
+	}
+	return out
+}
+
+func showFeedback(p *paper, given []safety.GivenAnswers) {
+	var rows [][]string
+	for _, a := range given {
+		from := "Host"
+		if a.From == marketplace.SideGuest {
+			from = "Guest " + short(a.Guest)
+		}
+		rows = append(rows, []string{a.At.Date().Short(), from, a.RecordedBy, a.Words()})
+	}
+	if len(rows) > 0 {
+		table(p, "DATE|FROM|RECORDED BY|ANSWERS", rows)
+	}
+}

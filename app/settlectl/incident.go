@@ -1,0 +1,293 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// incidentCmd groups the commands for incidents.
+type incidentCmd struct {
+	Add    incidentAddCmd    `cmd:"" help:"Report a problem with a stay, a match or a person. Type what happened when asked, or send it to standard input."`
+	List   incidentListCmd   `cmd:"" help:"List the incidents that you can read."`
+	Show   incidentShowCmd   `cmd:"" help:"Show an incident and its notes."`
+	Take   incidentTakeCmd   `cmd:"" help:"Become the owner of an incident, or pass it to someone else."`
+	Note   incidentNoteCmd   `cmd:"" help:"Add a note. Type the note when asked, or send it to standard input."`
+	Close  incidentCloseCmd  `cmd:"" help:"Close an incident. Type the outcome when asked, or send it to standard input. This does not resume placements."`
+	Reopen incidentReopenCmd `cmd:"" help:"Reopen a closed incident. Type the reason when asked, or send it to standard input."`
+}
+
+type incidentAddCmd struct {
+	Booking string      `placeholder:"ID" help:"The booking that the problem is about."`
+	Pairing string      `placeholder:"ID" help:"The match that the problem is about."`
+	Person  string      `placeholder:"PERSON" help:"The member, arrival or room that the problem is about. Only leads and coordinators can use this."`
+	Kind    safety.Kind `required:"" enum:"safety,behaviour,home,money,other" placeholder:"KIND" help:"The type of problem: safety, behaviour, home, money or other. If a lead or coordinator records a safety incident about a host or volunteer, placements with that person stop."`
+	About   string      `enum:",host,volunteer,guest" default:"" placeholder:"WHO" help:"Enter guest to record a problem that a host or volunteer has with their guest. Default: the host or volunteer, unless that is you."`
+}
+
+// Run records the incident.
+func (c *incidentAddCmd) Run(e *env) error {
+	switch {
+	case btoi(c.Booking != "")+btoi(c.Pairing != "")+btoi(c.Person != "") != 1:
+		return usageError{errors.New("use one of --booking, --pairing or --person to choose what the problem is about")}
+	case c.About != "" && c.Person != "":
+		return usageError{errors.New("use --about with --booking or --pairing")}
+	}
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		report, err := c.report(e, s)
+		if err != nil {
+			return err
+		}
+		briefing, err := safety.Read(e.ctx, s, safety.BriefingFor, report)
+		if err != nil {
+			return err
+		}
+		stops := c.Kind == safety.KindSafety && briefing.Stops != ""
+		e.brief(briefing, stops)
+		receipt, err := e.doTyped(s, "description of what happened", func(text string) marketplace.Command {
+			report.Text = text
+			return report
+		})
+		if err != nil {
+			return err
+		}
+		if stops {
+			e.sayStopped(briefing.About)
+		}
+		id := receipt.Began[0]
+		return e.answer(struct {
+			Incident string `json:"incident"`
+			Stopped  bool   `json:"placements_stopped"`
+		}{id.String(), stops}, func(p *paper) {
+			p.f("%s  Your report about %s has been saved.\n", short(id), line(briefing.About))
+		})
+	})
+}
+
+func (c *incidentAddCmd) report(e *env, s *sqlite.Store) (r safety.Report, err error) {
+	r = safety.Report{Kind: c.Kind, AboutGuest: c.About == "guest"}
+	switch {
+	case c.Booking != "":
+		r.Booking, err = e.booking(s, c.Booking)
+	case c.Pairing != "":
+		r.Pairing, err = e.pairing(s, c.Pairing)
+	default:
+		r.Person, err = pickAny(s, "a person or room", c.Person, e.person, e.arrival, e.room)
+	}
+	return r, err
+}
+
+// brief says what someone must know before they type a report. If nobody can read it, the refusal says so instead.
+func (e *env) brief(b safety.Briefing, stops bool) {
+	e.warn(b.Emergency)
+	if b.Readers != "" {
+		e.warn(b.Readers, b.Warning, known(stops && atTerminal(), b.Stops))
+	}
+}
+
+type incidentOut struct {
+	Incident   string      `json:"incident"`
+	Kind       safety.Kind `json:"kind"`
+	State      string      `json:"state"`
+	Title      string      `json:"title"`
+	About      string      `json:"about"`
+	Person     string      `json:"person,omitempty"`
+	Room       string      `json:"room,omitempty"`
+	Booking    string      `json:"booking,omitempty"`
+	Pairing    string      `json:"pairing,omitempty"`
+	Reported   string      `json:"reported_at"`
+	ReportedBy string      `json:"reported_by"`
+	Owner      string      `json:"owner,omitempty"`
+	OwnerName  string      `json:"owner_name,omitempty"`
+	Stopped    bool        `json:"placements_stopped"`
+}
+
+func incidentRow(x *safety.Incident) incidentOut {
+	return incidentOut{
+		Incident: x.ID.String(), Kind: x.Kind, State: cmp.Or(known(x.Open, "open"), "closed"), Title: x.Title, About: x.About,
+		Person: idText(x.Person), Room: idText(x.Room), Booking: idText(x.Booking), Pairing: idText(x.Pairing),
+		Reported: instant(x.Reported), ReportedBy: x.ReportedBy, Owner: idText(x.Owner), OwnerName: x.OwnerName,
+		Stopped: !x.Stopped.IsZero(),
+	}
+}
+
+func incidentStatus(x *safety.Incident) string { return cmp.Or(known(x.Open, "Open"), "Closed") }
+
+// incidentOwner is empty for a reporter, who is not told the owner.
+func incidentOwner(x *safety.Incident) string {
+	return known(!x.ReporterOnly, cmp.Or(x.OwnerName, "Nobody yet"))
+}
+
+type incidentListCmd struct{}
+
+// Run lists the incidents without their text.
+func (incidentListCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		all, err := safety.ReadAll(e.ctx, s, safety.Incidents)
+		if err != nil {
+			return err
+		}
+		out, rows := []incidentOut{}, [][]string{}
+		for _, x := range all {
+			out = append(out, incidentRow(&x))
+			rows = append(rows, []string{
+				short(x.ID), x.Kind.Label(), incidentStatus(&x), x.Reported.Date().Short(), incidentOwner(&x), x.About,
+			})
+		}
+		return e.answer(out, func(p *paper) {
+			if len(rows) == 0 {
+				p.f("There are no incidents to show.\n")
+				return
+			}
+			table(p, "INCIDENT|TYPE|STATUS|REPORTED|OWNER|ABOUT", rows)
+		})
+	})
+}
+
+// incidentArg is the incident that a command is about.
+type incidentArg struct {
+	Incident string `arg:"" name:"id" help:"The ID of the incident. You can enter just the first 6 characters."`
+}
+
+// showAfter applies change if it is not nil, and prints the incident.
+func (a incidentArg) showAfter(e *env, change func(*sqlite.Store, marketplace.ID) error) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		// Only readable incidents are searched, so a short ID reveals nothing about the others.
+		id, err := pick("an incident", a.Incident, func(offset int) ([]marketplace.ID, error) {
+			if offset > 0 { // they come all at once
+				return nil, nil
+			}
+			all, err := safety.ReadAll(e.ctx, s, safety.Incidents)
+			return ids(all, err, func(x safety.Incident) marketplace.ID { return x.ID })
+		})
+		if err == nil && change != nil {
+			err = change(s, id)
+		}
+		if err != nil {
+			return err
+		}
+		x, err := safety.Read(e.ctx, s, safety.IncidentByID, id)
+		if err != nil {
+			return err
+		}
+		return e.answer(incidentDetail(&x), func(p *paper) { showIncident(p, &x) })
+	})
+}
+
+// addText is showAfter for a command that needs text.
+func (a incidentArg) addText(e *env, what string, command func(id marketplace.ID, text string) marketplace.Command) error {
+	return a.showAfter(e, func(s *sqlite.Store, id marketplace.ID) error {
+		_, err := e.doTyped(s, what, func(text string) marketplace.Command { return command(id, text) })
+		return err
+	})
+}
+
+type incidentDetailOut struct {
+	incidentOut
+	Text      string            `json:"text"`
+	Involves  string            `json:"involves,omitempty"`
+	History   []incidentStepOut `json:"history"`
+	Outcome   string            `json:"outcome,omitempty"`
+	Closed    string            `json:"closed_at,omitempty"`
+	KeptUntil string            `json:"kept_until"`
+	Readers   []readerOut       `json:"readers"`
+}
+
+type incidentStepOut struct {
+	stepOut
+	Text string `json:"text,omitempty"`
+}
+
+type readerOut struct {
+	Person string `json:"person"`
+	Name   string `json:"name"`
+}
+
+func incidentDetail(x *safety.Incident) incidentDetailOut {
+	out := incidentDetailOut{
+		incidentOut: incidentRow(x), Text: x.Text, Involves: x.Involves, History: []incidentStepOut{}, Outcome: x.Outcome,
+		Closed: instant(x.Closed), KeptUntil: x.KeptUntil.String(), Readers: []readerOut{},
+	}
+	for _, step := range x.History {
+		out.History = append(out.History, incidentStepOut{stepOut{instant(step.At), step.By, step.What}, step.Text})
+	}
+	for _, r := range x.Readers {
+		out.Readers = append(out.Readers, readerOut{r.Person.String(), r.Name})
+	}
+	return out
+}
+
+func showIncident(p *paper, x *safety.Incident) {
+	var readers []string
+	for _, r := range x.Readers {
+		readers = append(readers, r.Name)
+	}
+	lines(p, "Incident", x.ID.String(), "Type", x.Kind.Label(), "About", x.About, "Also involved", x.Involves,
+		"Booking", short(x.Booking), "Match", short(x.Pairing), "Status", incidentStatus(x), "Owner", incidentOwner(x),
+		"Who can read it", plural.And(readers), "Kept until", x.KeptUntil.Long())
+	p.f("\n%s  %s reported it\n%s\n", x.Reported, line(x.ReportedBy), paragraph(x.Text, "  "))
+	for _, step := range x.History {
+		if p.f("\n%s  %s %s\n", step.At, line(step.By), line(step.What)); step.Text != "" {
+			p.f("%s\n", paragraph(step.Text, "  "))
+		}
+	}
+	switch {
+	case x.ReporterOnly:
+		p.f("\nOnly the people dealing with your report can see its notes and outcome.\n")
+	case !x.Stopped.IsZero():
+		p.f("\nPlacements are stopped until a coordinator runs: %s\n", words("placements resume", short(x.Stopped)))
+	}
+}
+
+type (
+	incidentShowCmd   struct{ incidentArg }
+	incidentNoteCmd   struct{ incidentArg }
+	incidentCloseCmd  struct{ incidentArg }
+	incidentReopenCmd struct{ incidentArg }
+	incidentTakeCmd   struct {
+		incidentArg
+		Owner string `placeholder:"PERSON" help:"The ID of the new owner, who must be able to read the incident. Default: you."`
+	}
+)
+
+// Run shows the incident.
+func (c *incidentShowCmd) Run(e *env) error { return c.showAfter(e, nil) }
+
+// Run sets the owner.
+func (c *incidentTakeCmd) Run(e *env) error {
+	return c.showAfter(e, func(s *sqlite.Store, id marketplace.ID) (err error) {
+		take := safety.TakeIncident{Incident: id}
+		if c.Owner != "" {
+			if take.Owner, err = e.person(s, c.Owner); err != nil {
+				return err
+			}
+		}
+		_, err = e.do(s, take)
+		return err
+	})
+}
+
+// Run adds the note.
+func (c *incidentNoteCmd) Run(e *env) error {
+	return c.addText(e, "note", func(id marketplace.ID, text string) marketplace.Command {
+		return safety.AddNote{Incident: id, Text: text}
+	})
+}
+
+// Run closes the incident.
+func (c *incidentCloseCmd) Run(e *env) error {
+	return c.addText(e, "description of the outcome", func(id marketplace.ID, text string) marketplace.Command {
+		return safety.CloseIncident{Incident: id, Outcome: text}
+	})
+}
+
+// Run reopens the incident.
+func (c *incidentReopenCmd) Run(e *env) error {
+	return c.addText(e, "reason for reopening", func(id marketplace.ID, text string) marketplace.Command {
+		return safety.ReopenIncident{Incident: id, Text: text}
+	})
+}

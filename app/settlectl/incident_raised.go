@@ -1,0 +1,79 @@
+package main
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// concernIn returns what a command gives a safety concern about, if it gives one.
+func concernIn(c marketplace.Command) (about safety.Report, given bool) {
+	const unsafe = marketplace.ReasonSafety
+	switch c := c.(type) {
+	case marketplace.DeclineBooking:
+		return safety.Report{Booking: c.Booking}, c.Reason == unsafe
+	case marketplace.CancelBooking:
+		return safety.Report{Booking: c.Booking}, c.Reason == unsafe
+	case marketplace.MarkLeft:
+		return safety.Report{Booking: c.Booking}, c.Reason == unsafe
+	case marketplace.AnswerPairing:
+		return safety.Report{Pairing: c.Pairing, AboutGuest: true}, c.Reason == unsafe
+	case marketplace.TakeBackPairing:
+		return safety.Report{Pairing: c.Pairing}, c.Reason == unsafe
+	case marketplace.MoveRoom:
+		return safety.Report{Person: c.Room}, c.Reason == unsafe
+	case marketplace.CloseArrival:
+		return safety.Report{Person: c.Arrival}, c.Reason == unsafe
+	case safety.Answers:
+		return safety.Report{Booking: c.Booking}, c.Safe == marketplace.WishNo
+	}
+	return about, false
+}
+
+// doExplained runs a command. If it gives a safety concern, it says which incidents and stops came of that.
+func (e *env) doExplained(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
+	about, given := concernIn(c)
+	if !given {
+		return s.Do(e.ctx, c)
+	}
+	// Advice must never get in the way of the command, which makes its own checks.
+	briefing, _ := safety.Read(e.ctx, s, safety.BriefingFor, about)
+	before, _ := safety.ReadAll(e.ctx, s, safetyRecordsOf)
+	receipt, err := s.Do(e.ctx, c)
+	if err != nil || len(receipt.Refs) == 0 {
+		return receipt, err
+	}
+	after, _ := safety.ReadAll(e.ctx, s, safetyRecordsOf)
+	e.warn(briefing.Emergency)
+	for _, x := range after.incidents {
+		i := slices.IndexFunc(before.incidents, func(was safety.Incident) bool { return was.ID == x.ID })
+		if i >= 0 && len(before.incidents[i].History) == len(x.History) {
+			continue
+		}
+		what := cmp.Or(known(i < 0, "A safety incident has been opened"), "This has been added to the open safety incident")
+		e.say("%s about %s. The other side will not be shown the reason. To view the incident, run: %s",
+			what, line(x.About), words("incident show", short(x.ID)))
+	}
+	e.warn(briefing.Warning)
+	for _, stop := range after.stops {
+		if !slices.ContainsFunc(before.stops, func(was safety.Stop) bool { return was.Subject() == stop.Subject() }) {
+			e.sayStopped(stop.Name)
+		}
+	}
+	return receipt, nil
+}
+
+type safetyRecords struct {
+	incidents []safety.Incident
+	stops     []safety.Stop
+}
+
+func safetyRecordsOf(v marketplace.View) (r safetyRecords, err error) {
+	if r.incidents, err = safety.Incidents(v); err == nil {
+		r.stops, err = safety.Stops(v)
+	}
+	return r, err
+}

@@ -1,0 +1,210 @@
+package main
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// placementsCmd groups the commands for stops.
+type placementsCmd struct {
+	Stop    placementsStopCmd    `cmd:"" help:"Stop all placements with a host or volunteer, for every trust. Settle does not tell them or cancel anything."`
+	Resume  placementsResumeCmd  `cmd:"" help:"Resume placements. Only coordinators can do this. Type a note when asked, or send it to standard input."`
+	Stopped placementsStoppedCmd `cmd:"" help:"List the people and rooms whose placements are stopped."`
+	Resumed placementsResumedCmd `cmd:"" help:"List the stops that have ended, with their notes. Only coordinators can see these."`
+}
+
+// subjectArg is the person or room that a stop is about.
+type subjectArg struct {
+	Person string `arg:"" help:"The ID of the host, the volunteer or a room. You can enter just the first 6 characters."`
+}
+
+func (a subjectArg) subject(e *env, s *sqlite.Store) (marketplace.ID, error) {
+	return pickAny(s, "a person or room", a.Person, e.person, e.room)
+}
+
+// stopOn returns the stop on a person, on a room, or on the room's host. It is zero if the user knows of none.
+func stopOn(v marketplace.View, subject marketplace.ID) (safety.Stop, error) {
+	all, err := safety.Stops(v)
+	candidates := []marketplace.ID{subject}
+	if room, err := v.Room(subject); err == nil {
+		candidates = append(candidates, room.HostPerson())
+	}
+	for _, id := range candidates {
+		if i := slices.IndexFunc(all, func(s safety.Stop) bool { return s.Subject() == id }); i >= 0 {
+			return all[i], err
+		}
+	}
+	return safety.Stop{}, err
+}
+
+type stopOut struct {
+	Person string `json:"person"` // empty for a room without a private host
+	Room   string `json:"room,omitempty"`
+	Name   string `json:"name"`
+	Since  string `json:"since"`
+	By     string `json:"by"`
+}
+
+func stopRow(s safety.Stop) stopOut {
+	return stopOut{idText(s.Person), idText(s.Room), s.Name, instant(s.Since), s.ByName}
+}
+
+type placementsStopCmd struct {
+	subjectArg
+	Why bool `help:"Also open a safety incident. Type the reason when asked, or send it to standard input."`
+}
+
+// Run stops them.
+func (c *placementsStopCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := c.subject(e, s)
+		if err != nil {
+			return err
+		}
+		incident, err := c.stop(e, s, id)
+		if err != nil {
+			return err
+		}
+		stop, err := safety.Read(e.ctx, s, stopOn, id)
+		if err != nil {
+			return err
+		}
+		e.say("%s", afterStopping)
+		return e.answer(struct {
+			stopOut
+			Incident string `json:"incident,omitempty"`
+		}{stopRow(stop), idText(incident)}, func(p *paper) {
+			p.f("Placements with %s are stopped until a coordinator resumes them.\n", line(stop.Name))
+			if !incident.IsZero() {
+				p.f("A safety incident has been opened. To view it, run: %s\n", words("incident show", short(incident)))
+			}
+		})
+	})
+}
+
+// stop returns the incident that --why opens.
+func (c *placementsStopCmd) stop(e *env, s *sqlite.Store, subject marketplace.ID) (incident marketplace.ID, _ error) {
+	if !c.Why {
+		_, err := e.do(s, safety.StopPlacements{Subject: subject})
+		return incident, err
+	}
+	briefing, unbriefed := safety.Read(e.ctx, s, safety.BriefingFor, safety.Report{Person: subject})
+	e.brief(briefing, true)
+	receipt, err := e.doTyped(s, "reason for stopping placements", func(why string) marketplace.Command {
+		return safety.StopPlacements{Subject: subject, Why: why}
+	})
+	if err == nil {
+		return receipt.Began[0], nil
+	}
+	if unbriefed == nil {
+		e.say("This command has not stopped placements. To stop them without giving a reason, leave out --why.")
+	}
+	return incident, err
+}
+
+const afterStopping = "Settle will not tell the host or volunteer, and this does not cancel any bookings or matches. " +
+	"To see which of your guests are affected, run settlectl today."
+
+func (e *env) sayStopped(name string) {
+	e.say("Placements with %s have been stopped. %s", line(name), afterStopping)
+}
+
+type placementsResumeCmd struct{ subjectArg }
+
+// Run resumes them.
+func (c *placementsResumeCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := c.subject(e, s)
+		if err != nil {
+			return err
+		}
+		stop, err := safety.Read(e.ctx, s, stopOn, id)
+		if err != nil {
+			return err
+		}
+		_, err = e.doTyped(s, "note on why placements can resume", func(note string) marketplace.Command {
+			return safety.ResumePlacements{Subject: id, Note: note}
+		})
+		if err != nil {
+			return err
+		}
+		return e.answer(struct {
+			stopOut
+			Resumed bool `json:"resumed"`
+		}{stopRow(stop), true}, func(p *paper) { p.f("Placements with %s have been resumed.\n", line(stop.Name)) })
+	})
+}
+
+type placementsStoppedCmd struct{}
+
+// Run lists the stops. What it prints never depends on a stop about the user.
+func (placementsStoppedCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+		all, err := safety.ReadAll(e.ctx, s, safety.Stops)
+		if err != nil {
+			return err
+		}
+		attention, err := safety.Read(e.ctx, s, safety.AttentionOf, []string(nil))
+		if err != nil {
+			return err
+		}
+		e.warn(known(attention.Awaited, safety.StopsAwaited))
+		out, rows := []stopOut{}, [][]string{}
+		for _, stop := range all {
+			out = append(out, stopRow(stop))
+			rows = append(rows, []string{short(stop.Subject()), stop.Name, stop.Since.Date().Short(), stop.ByName})
+		}
+		return e.answer(out, func(p *paper) {
+			switch {
+			case !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator):
+				p.f("Only recruitment leads and coordinators can see this list.\n")
+			case len(rows) == 0:
+				p.f("There are no stopped placements to show.\n")
+			default:
+				table(p, "ID|PERSON OR ROOM|SINCE|STOPPED BY", rows)
+			}
+			if older := attention.OlderComputers; len(older) > 0 {
+				p.f("\nSome computers cannot see these stops, because they have an older version of Settle. "+
+					"Phone %s, and ask them to update it.\n", line(plural.And(older)))
+			}
+		})
+	})
+}
+
+type placementsResumedCmd struct{}
+
+// Run lists the resumptions.
+func (placementsResumedCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+		if !me.Roles.Has(marketplace.RoleCoordinator) {
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can see why placements were resumed.")
+		}
+		all, err := safety.ReadAll(e.ctx, s, safety.Resumptions)
+		if err != nil {
+			return err
+		}
+		type resumptionOut struct {
+			Subject string `json:"subject"`
+			Name    string `json:"name"`
+			At      string `json:"resumed_at"`
+			By      string `json:"by"`
+			Note    string `json:"note"`
+		}
+		out := []resumptionOut{}
+		for _, r := range all {
+			out = append(out, resumptionOut{r.Subject.String(), r.Name, instant(r.At), r.ByName, r.Note})
+		}
+		return e.answer(out, func(p *paper) {
+			if len(all) == 0 {
+				p.f("There are no resumed placements to show.\n")
+			}
+			for _, r := range all {
+				p.f("%s  %s resumed placements with %s\n%s\n", r.At, line(r.ByName), line(r.Name), paragraph(r.Note, "  "))
+			}
+		})
+	})
+}

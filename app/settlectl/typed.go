@@ -1,0 +1,87 @@
+package main
+
+import (
+	"bytes"
+	"encoding/binary"
+	"io"
+	"os"
+	"strings"
+	"unicode/utf16"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// maxTyped bounds standard input and a code's file, in bytes.
+const maxTyped = 1 << 20
+
+// readTyped reads text from standard input. Private text is never an argument, which the shell's history would keep.
+func (e *env) readTyped(what string) (string, error) {
+	if atTerminal() {
+		e.say("Type your %s. To finish, press Ctrl+D on a new line. On Windows, press Ctrl+Z and then Enter.", what)
+	}
+	var text []byte
+	done := make(chan error, 1)
+	go func() { // so that Ctrl+C need not wait for the input to end
+		var err error
+		text, err = io.ReadAll(io.LimitReader(os.Stdin, maxTyped))
+		done <- err
+	}()
+	select {
+	case <-e.ctx.Done():
+		return "", e.ctx.Err()
+	case err := <-done:
+		if len(text) == maxTyped {
+			err = marketplace.Errorf(marketplace.Invalid, "Your %s is too long. It must be 4,000 characters or fewer.", what)
+		}
+		return cleanText(text), err
+	}
+}
+
+// cleanText removes a byte-order mark and Windows line ends. PowerShell saves text as UTF-16.
+func cleanText(raw []byte) string {
+	text := string(raw)
+	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
+		if len(raw) >= 2 && len(raw)%2 == 0 && order.Uint16(raw) == byteOrderMark {
+			units := make([]uint16, len(raw)/2)
+			_ = binary.Read(bytes.NewReader(raw), order, units) // the sizes match
+			text = string(utf16.Decode(units))
+		}
+	}
+	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimLeft(text, string(byteOrderMark)))
+}
+
+const byteOrderMark = '\uFEFF'
+
+// doTyped runs a command that needs text. It refuses before anything is typed if no text would be accepted.
+func (e *env) doTyped(s *sqlite.Store, what string, command func(text string) marketplace.Command) (marketplace.Receipt, error) {
+	err := s.WithView(e.ctx, func(v marketplace.View) error {
+		_, err := command("any text").Decide(v)
+		return err
+	})
+	if err != nil {
+		return marketplace.Receipt{}, err
+	}
+	text, err := e.readTyped(what)
+	if err != nil {
+		return marketplace.Receipt{}, err
+	}
+	if strings.TrimSpace(text) == "" {
+		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Invalid, "Nothing has been saved. "+
+			"Type your %s when asked, or send it to standard input.", what)
+	}
+	receipt, err := e.do(s, command(text))
+	if err != nil && atTerminal() { // a file would leave private text unencrypted on the disk
+		e.say("\nHere is your %s, so that you can copy it and try again:\n\n%s\n", what, paragraph(text, ""))
+	}
+	return receipt, err
+}
+
+// paragraph indents each line of a text, and removes control characters.
+func paragraph(text, indent string) string {
+	rows := strings.Split(strings.TrimSpace(text), "\n")
+	for i, row := range rows {
+		rows[i] = indent + line(row)
+	}
+	return strings.Join(rows, "\n")
+}

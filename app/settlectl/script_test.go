@@ -24,7 +24,7 @@ type scriptCommand = func(ts *testscript.TestScript, neg bool, args []string)
 
 // scriptCommands are what the scripts use beside settlectl.
 func scriptCommands() map[string]scriptCommand {
-	return map[string]scriptCommand{"ends": ends, "says": says, "json": jsonIs, "keep": keep, "latin": latin, "spoil": spoil, "cut": cutFile, "ahead": ahead, "starts": starts, "snake": snake, "joins": joins, "meet": meet, "copies": copies, "await": await}
+	return map[string]scriptCommand{"ends": ends, "says": says, "json": jsonIs, "keep": keep, "latin": latin, "spoil": spoil, "cut": cutFile, "ahead": ahead, "starts": starts, "snake": snake, "joins": joins, "meet": meet, "copies": copies, "await": await, "repeat": repeat}
 }
 
 // ends CODE COMMAND … runs a command that must end with an exit code.
@@ -162,6 +162,13 @@ func latin(ts *testscript.TestScript, _ bool, args []string) {
 		out = append(out, byte(r))
 	}
 	ts.Check(os.WriteFile(ts.MkAbs(args[0]), out, 0o600))
+}
+
+// repeat FILE TEXT COUNT writes a text so many times.
+func repeat(ts *testscript.TestScript, _ bool, args []string) {
+	count, err := strconv.Atoi(args[2])
+	ts.Check(err)
+	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(strings.Repeat(args[1], count)), 0o600))
 }
 
 // spoil FILE writes nonsense over every fourth page of a database but the first.

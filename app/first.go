@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/firstrun"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -37,7 +38,12 @@ func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
 	if err != nil {
 		return err
 	}
-	return s.Close()
+	if given.RequireApproval {
+		policy := safety.UsualPolicy()
+		policy.Required = true
+		_, err = s.Do(context.WithoutCancel(ctx), policy) // the system exists by now
+	}
+	return errors.Join(err, s.Close())
 }
 
 // Restore brings a backup back into the folder.

@@ -29,6 +29,7 @@ type_text 'Ada Osei'
 press Tab Return
 type_text 'Royal Surrey'
 press Return Tab Tab Tab Tab Tab Tab Down
+press Tab space # do not require approval: Ada is the only member, and cannot approve herself as a host
 bottom
 press_green 'send the form'
 press Return # the button that opens Settle has the keyboard

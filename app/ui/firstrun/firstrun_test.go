@@ -137,6 +137,7 @@ func TestAFullFormFounds(t *testing.T) {
 	org.OnChosen(org.Chosen)
 	press(t, w, "Set up the system")
 	want := firstrun.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Board: "S9B9J", Roles: marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer}
+	want.RequireApproval = true
 	expect.Len(t, b.founded, 1)
 	expect.Equal(t, b.founded[0], want)
 	open, ok := w.Canvas().Focused().(*xwidget.Button)

@@ -19,6 +19,7 @@ type foundForm struct {
 	org                         *organisationPart
 	roles                       *xwidget.CheckGroup
 	kind                        *xwidget.RadioGroup
+	approval                    *xwidget.CheckBox
 
 	systemField, personField, passField, againField *xwidget.Field
 }
@@ -42,6 +43,8 @@ func (p *page) found() {
 	f.system.MaxLength, f.person.MaxLength = 80, 80
 	f.roles.SetValues("lead", "host", "volunteer")
 	f.kind.SetValue("real")
+	f.approval = xwidget.NewCheckBox("Require approval", nil)
+	f.approval.Checked = true
 	f.systemField = xwidget.NewField("What do you want to call the system?", "For example, the name of your integrated care system", f.system)
 	f.personField = xwidget.NewField("Your name", "Enter the name that your colleagues know you by", f.person)
 	f.passField = xwidget.NewField("Passphrase for the recovery file (optional)", "Use at least 12 characters, for example "+
@@ -64,6 +67,12 @@ func (p *page) found() {
 		summary,
 		xwidget.NewCard(xwidget.VBox(look.Space24, f.systemField, f.personField, f.org.orgField, f.org.nameField, f.org.postcodeField, f.org.boardField,
 			xwidget.NewField("What other roles do you have?", "You can change this later", f.roles), xwidget.NewField("What will you use the system for?", "", f.kind))),
+		xwidget.NewTitledCard("Keeping guests safe", xwidget.VBox(look.Space16,
+			xwidget.NewText(xwidget.Body, "If you require approval, nobody can be placed with a host or volunteer until a lead "+
+				"has recorded their checks. Otherwise Settle only warns. You can change this later on the People page."),
+			f.approval,
+			xwidget.NewText(xwidget.Muted, "Nobody can approve themselves. If you are also a host or volunteer, "+
+				"another lead will need to record your checks."))),
 		xwidget.NewTitledCard("The recovery file", xwidget.VBox(look.Space16,
 			xwidget.NewText(xwidget.Body, "Settle creates a recovery file, which unlocks your data if this computer is "+
 				"lost. Move the file to a USB stick or print it, and keep it away from this computer."),
@@ -76,7 +85,7 @@ func (p *page) found() {
 func (f *foundForm) read(summary *xwidget.ErrorSummary) (Founding, bool) {
 	given := Founding{
 		System: strings.TrimSpace(f.system.Text()), Person: strings.TrimSpace(f.person.Text()),
-		Rehearsal: f.kind.Value() == "rehearsal", Passphrase: f.pass.Text(),
+		Rehearsal: f.kind.Value() == "rehearsal", Passphrase: f.pass.Text(), RequireApproval: f.approval.Checked,
 	}
 	f.systemField.SetError(needed(given.System, "Enter a name for the system"))
 	f.personField.SetError(needed(given.Person, "Enter your name"))

@@ -33,6 +33,8 @@ import (
 	"settle.example/settle/app/xwidget"
 )
 
+var _ people.SafetyData = peopleData{}
+
 // screens maps each page to its screen.
 func (a *App) screens() map[ui.Page]ui.Maker {
 	seen := data{a.store, a.connection.status, a.connection.want}
@@ -40,6 +42,7 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 		ui.PageCallSheet: func(d ui.Desk, _ ui.Route) ui.Screen { return callsheet.New(d, seen) },
 		ui.PagePayments:  func(d ui.Desk, r ui.Route) ui.Screen { return payments.New(d, seen, r) },
 		ui.PageDirectory: func(d ui.Desk, r ui.Route) ui.Screen { return directoryscreen.New(d, seen, r) },
+		ui.PageIncident:  func(d ui.Desk, r ui.Route) ui.Screen { return people.NewIncident(d, seen, r) },
 
 		ui.PageHome:     func(d ui.Desk, r ui.Route) ui.Screen { return home.New(d, seen, r) },
 		ui.PageFind:     func(d ui.Desk, r ui.Route) ui.Screen { return find.New(d, seen, r) },

@@ -18,10 +18,11 @@ found_demo() {
     fail "the demo system could not be founded: $(tail -n 3 "$work/demo.log")"
 }
 
-# first_id KIND prints the id of the first room, booking, arrival or offer.
+# first_id KIND prints the id of the first room, booking, arrival, offer or incident.
 first_id() {
-  local list=${1/arrival/gap}s # the most pressing arrival has most to show
-  "$ctl" --data "$demo" --now "$now" --json "$list" |
+  local list=("${1/arrival/gap}s") # the most pressing arrival has most to show
+  [ "$1" != incident ] || list=(incident list)
+  "$ctl" --data "$demo" --now "$now" --json "${list[@]}" |
     jq -er --arg kind "$1" '[.. | objects | .[$kind] | strings] | first' ||
     fail "the demo system has no $1 to look at"
 }
@@ -29,7 +30,7 @@ first_id() {
 # fill ROUTE prints it with {room} and the like replaced.
 fill() {
   local route=$1 kind id
-  for kind in room booking arrival offer; do
+  for kind in room booking arrival offer incident; do
     if [[ $route == *"{$kind}"* ]]; then
       id=$(first_id "$kind")
       route=${route//"{$kind}"/$id}

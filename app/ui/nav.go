@@ -32,7 +32,7 @@ var navEntries = []navEntry{
 	{page: PageDirectory, icon: look.IconPin, label: "Directory"},
 	{page: PageNights, icon: look.IconNights, label: "Nights"},
 	{page: PageProgress, icon: look.IconReports, label: "Progress", roles: marketplace.RoleLead | marketplace.RoleCoordinator},
-	{page: PagePeople, icon: look.IconPeople, label: "People", roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar | marketplace.RoleLead},
+	{page: PagePeople, icon: look.IconPeople, label: "People", roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar | marketplace.RoleLead, pages: []Page{PageIncident}},
 	{page: PageCap, icon: look.IconPound, label: "Rent cap"},
 	{page: PageSettings, icon: look.IconSettings, label: "This computer", short: "Computer", pages: []Page{PageSharing}},
 	{page: PageSpeakUp, icon: look.IconMessage, label: "Speak up"}, // in the foot, which never scrolls away

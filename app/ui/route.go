@@ -44,6 +44,7 @@ const (
 	PagePacks     Page = "packs"     // of many arrivals: see PacksFor
 	PagePayments  Page = "who-pays"  // a trust's default, and what it owes for a month
 	PageDirectory Page = "directory" // services, groups and events; ID opens one
+	PageIncident  Page = "incident"  // one incident, by ID
 )
 
 // Route identifies a page, its subject and its parameters. Equal routes show the same thing.

@@ -31,7 +31,7 @@ func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 		want  string
 	}{
 		{"a host", marketplace.RoleHost, "Wave a flag, Home, My rooms, Bookings, Volunteers, Directory, Nights, Rent cap, This computer, Speak up, List a room, View help given by volunteers, Action plan, Share with other computers, Search on this page, Help with this page"},
-		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Find a room, My rooms, Bookings, Arrivals, Volunteers, Directory, Nights, Progress, People, Rent cap, This computer, Speak up, List a room, Import arrivals, Place a cohort, Hosts’ answers, Call sheet, Match a cohort, Requests to volunteers, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import offers, Import directory entries, View help given by volunteers, Who pays, Create arrival packs, Pack text, Action plan, Journey steps, Share with other computers, Search on this page, Help with this page"},
+		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Find a room, My rooms, Bookings, Arrivals, Volunteers, Directory, Nights, Progress, People, Rent cap, This computer, Speak up, List a room, Import arrivals, Place a cohort, Hosts’ answers, Call sheet, Match a cohort, Requests to volunteers, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import offers, Import directory entries, View help given by volunteers, Approvals, Incidents, Stopped placements, Who pays, Create arrival packs, Pack text, Action plan, Journey steps, Share with other computers, Search on this page, Help with this page"},
 	}
 	for _, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/safety"
 )
 
 // WayButtons returns a button for each way, best first. A button runs its command, after confirmation if there is no
@@ -25,6 +26,18 @@ func WayButtons(desk Desk, ways []marketplace.Way) (all []fyne.CanvasObject) {
 func follow(desk Desk, w marketplace.Way) {
 	if c, ok := w.Do.(marketplace.TickStep); ok && w.Open && c.Step == marketplace.StepPack {
 		desk.Go(ToID(PagePack, c.Arrival))
+		return
+	}
+	if c, ok := w.Do.(safety.TakeIncident); ok {
+		desk.Act(c, "You now own this incident.", func(marketplace.Receipt) { desk.Go(ToID(PageIncident, c.Incident)) })
+		return
+	}
+	if c, ok := w.Do.(marketplace.MarkLeft); ok && w.Open {
+		departureForm(desk, c).Show(desk)
+		return
+	}
+	if c, ok := w.Do.(marketplace.RequestBooking); ok && w.Open && !c.Room.IsZero() && len(c.Arrivals) > 0 {
+		openRequest(desk, w.Label, c)
 		return
 	}
 	if to, ok := completionRoute(w.Do); ok {
@@ -91,6 +104,13 @@ func question(w marketplace.Way) (Question, bool) {
 	switch c := w.Do.(type) {
 	case marketplace.CancelBooking:
 		q.Body = "The booking will be cancelled and the host will be told."
+	case marketplace.WithdrawBooking:
+		q.Body = "The host will see that the request has been withdrawn, but they will not see why."
+	case marketplace.MoveRoom:
+		q.Verb = "Suspend room"
+		q.Body = fmt.Sprintf("The host will see that the room has been suspended, with the reason “%s”. "+
+			"If a guest is staying there, make sure that they are safe first.", c.Reason.Label())
+		return q, c.To == marketplace.RoomSuspended
 	case marketplace.TakeBackPairing:
 		q.Body = "The volunteer will be told that they are no longer needed."
 	case match.StopSearch:
@@ -115,6 +135,12 @@ func question(w marketplace.Way) (Question, bool) {
 // doneToast returns the toast for a completed command.
 func doneToast(c marketplace.Command) string {
 	switch c := c.(type) {
+	case marketplace.WithdrawBooking:
+		return "The request has been withdrawn."
+	case marketplace.MoveRoom:
+		if c.To == marketplace.RoomSuspended {
+			return "The room has been suspended."
+		}
 	case marketplace.CallHosts:
 		return "Your request has been saved and is waiting for the host’s reply."
 	case marketplace.Arrange:

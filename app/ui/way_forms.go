@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -89,6 +90,54 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 			if c.Nights, ok = read(); !ok {
 				return nil
 			}
+			return c
+		},
+	}
+}
+
+// openRequest lets a lead check a request before it is sent. Guests who share get a form of their own, because a room's
+// page only offers to add people who have no bed.
+func openRequest(desk Desk, title string, c marketplace.RequestBooking) {
+	if len(c.Arrivals) == 1 {
+		to := ToID(PageRoom, c.Room).Set("do", "request").Set("arrival", c.Arrivals[0].String())
+		desk.Go(to.Set("arrive", c.Dates.From.String()).Set("leave", c.Dates.To.String()))
+		return
+	}
+	field, read := NightsField(desk, c.Dates)
+	ActForm{
+		Title: title, Verb: "Send request", Toast: "Your request has been saved and is waiting for the host’s reply.",
+		Body:   "This request is for the " + xwidget.CountOf(len(c.Arrivals), "guest", "guests") + " who share a room now.",
+		Fields: []*xwidget.Field{field},
+		Command: func() marketplace.Command {
+			var ok bool
+			if c.Dates, ok = read(); !ok {
+				return nil
+			}
+			return c
+		},
+	}.Show(desk)
+}
+
+// departureForm asks only for the date. It gives no reason, because the host would see it.
+func departureForm(desk Desk, c marketplace.MarkLeft) ActForm {
+	day := xwidget.NewDateField(nil)
+	day.Now = desk.Now
+	day.SetValue(cmp.Or(c.On, marketplace.DateOf(desk.Now())).Time())
+	field := xwidget.NewField("When did they leave?", "The night before this date counts as their last night.", day)
+	return ActForm{
+		Title: "Record that the guest has left", Verb: "Record departure", Toast: "The departure has been recorded.",
+		Body: "Only do this once the guest has moved out. The host will see that the booking has ended, but they will not " +
+			"see why. You cannot reopen the booking.",
+		Fields: []*xwidget.Field{field},
+		Command: func() marketplace.Command {
+			on, err := day.Value()
+			if err == nil && on.IsZero() {
+				err = xwidget.ErrNoDay
+			}
+			if !field.Check(err) {
+				return nil
+			}
+			c.On = DateOf(on)
 			return c
 		},
 	}

@@ -21,6 +21,11 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 			"This can happen after restoring a backup without the recovery file. Ask your Settle registrar (who manages access) "+
 				"for a new invitation."))
 	}
+	for _, t := range d.First {
+		if isIncident(t) {
+			cards = append(cards, s.incidentBanner(t))
+		}
+	}
 	add := func(title string, rows []fyne.CanvasObject) {
 		if len(rows) > 0 {
 			cards = append(cards, xwidget.NewTitledCard(title, xwidget.Ruled(rows...)))
@@ -51,7 +56,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 func (d *pageData) inUse() bool { return d.StayingNow+d.ArrivingIn7+d.FreeTonight+d.NightsMonth > 0 }
 
 func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
-	rows := s.taskRows(d, d.First)
+	rows := s.taskRows(d, slices.DeleteFunc(slices.Clone(d.First), isIncident))
 	// The line goes on top, because a double booking can fill the screen.
 	if d.Arriving > d.ArrivingShown || d.Arriving > 0 && len(d.conflicts) > 0 {
 		rows = slices.Insert(rows, 0, s.linkTo(today.ArrivingHeadline(d.Arriving), listRoute(listArriving)))
@@ -85,6 +90,9 @@ func (s *screen) routeOfKind(kind marketplace.TaskKind) ui.Route {
 	}
 	if (kind == marketplace.TaskAnswerPairing || kind == marketplace.TaskFinishPairing) && !leads {
 		return ui.To(ui.PageWelcome).Set("view", "mine")
+	}
+	if today.KindOf(kind).Topic == today.TopicApprovals {
+		return taskRoute(marketplace.Task{Kind: kind})
 	}
 	return listRoute(string(kind))
 }

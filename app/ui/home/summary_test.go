@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -111,4 +112,32 @@ func TestAReadOnlyComputerSaysSo(t *testing.T) {
 	desk.Person = marketplace.Me{}
 	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
 	uitest.Wants(t, desk.Page(), "You cannot make changes")
+}
+
+func TestAnIncidentIsAboveEverythingElse(t *testing.T) {
+	desk := uitest.New(t)
+	summary := today.Summary{Arriving: 3, First: []marketplace.Task{
+		{Kind: "see_incident", About: marketplace.ID{7}, Title: "Safety incident about Hana Host needs an owner"},
+		{Kind: marketplace.TaskPlaceArrival, Title: "Grace needs a bed"},
+	}}
+	desk.Put(home.New(desk, &agenda{summary: summary}, ui.To(ui.PageHome)))
+	_, after, _ := strings.Cut(uitest.Painted(desk.Page()), "Safety incident")
+	if !strings.Contains(after, today.ArrivingHeadline(3)) || !strings.Contains(after, "Grace") || strings.Contains(after, "Safety incident") {
+		t.Errorf("after the incident comes %q", after)
+	}
+	uitest.Press(t, desk, "View incident")
+	expect.Equal(t, desk.Routes, []ui.Route{ui.ToID(ui.PageIncident, marketplace.ID{7})})
+}
+
+func TestSafetyTasksOpenTheirTabs(t *testing.T) {
+	for kind, want := range map[marketplace.TaskKind]string{
+		"renew_approval": "people?show=expiring&view=approvals", "approve": "people?show=waiting&view=approvals",
+		"review_stop": "people?view=stops", "older_computers": "people?view=stops",
+	} {
+		desk := uitest.New(t)
+		summary := today.Summary{First: []marketplace.Task{{Kind: kind, About: marketplace.ID{7}, Title: "A task"}}}
+		desk.Put(home.New(desk, &agenda{summary: summary}, ui.To(ui.PageHome)))
+		uitest.Press(t, desk, today.KindOf(kind).Button)
+		expect.Equal(t, desk.Routes[0].String(), want)
+	}
 }

@@ -42,11 +42,23 @@ var topics = map[today.Topic]struct {
 	today.TopicPledge:   {look.IconReports, ui.PageProgress, ui.To(ui.PageProgress).Set("view", "plan")},
 	today.TopicRoom:     {look.IconRooms, ui.PageRoom, ui.To(ui.PageMyRooms)},
 	today.TopicSharing:  {look.IconWarning, "", ui.To(ui.PageSharing)},
+
+	today.TopicApprovals: {look.IconPeople, "", ui.To(ui.PagePeople).Set("view", "approvals")},
+	today.TopicIncident:  {look.IconWarning, ui.PageIncident, ui.To(ui.PagePeople).Set("view", "incidents")},
+	today.TopicStops:     {look.IconLock, "", ui.To(ui.PagePeople).Set("view", "stops")},
 }
+
+// taskRenewApproval is the code of the task about an approval that expires.
+const taskRenewApproval marketplace.TaskKind = "renew_approval"
 
 func taskRoute(t marketplace.Task) ui.Route {
 	topic := topics[today.KindOf(t.Kind).Topic]
-	if topic.record == "" || t.About.IsZero() {
+	switch {
+	case t.Kind == taskRenewApproval:
+		return topic.list.Set("show", "expiring")
+	case today.KindOf(t.Kind).Topic == today.TopicApprovals:
+		return topic.list.Set("show", "waiting")
+	case topic.record == "" || t.About.IsZero():
 		return topic.list
 	}
 	return ui.ToID(topic.record, t.About)
@@ -64,12 +76,24 @@ func (s *screen) taskRows(d pageData, tasks []marketplace.Task) (rows []fyne.Can
 }
 
 // task shows a task with its ways, best first, or else a button to its page.
-func (s *screen) task(t marketplace.Task) fyne.CanvasObject {
+func (s *screen) task(t marketplace.Task) fyne.CanvasObject { return taskRow(t, s.taskButtons(t)...) }
+
+func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	buttons := ui.WayButtons(s.desk, t.Ways())
-	if kind := today.KindOf(t.Kind); len(buttons) == 0 || kind.Topic == today.TopicCalls {
-		buttons = []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
+	switch kind := today.KindOf(t.Kind); {
+	case len(buttons) == 0 || kind.Topic == today.TopicCalls:
+		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
+	case kind.Topic == today.TopicIncident || kind.Topic == today.TopicStops: // to read before deciding
+		return append(buttons, compactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}
-	return taskRow(t, buttons...)
+	return buttons
+}
+
+func isIncident(t marketplace.Task) bool { return today.KindOf(t.Kind).Topic == today.TopicIncident }
+
+// incidentBanner shows an urgent incident above every other task.
+func (s *screen) incidentBanner(t marketplace.Task) fyne.CanvasObject {
+	return xwidget.NewBanner(xwidget.BannerError, t.Title, strings.TrimSpace(t.Detail+" "+t.Also), xwidget.VBox(2, s.taskButtons(t)...))
 }
 
 func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject {
@@ -78,7 +102,7 @@ func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject
 		words = append(words, xwidget.NewText(xwidget.Muted, strings.TrimSpace(t.Detail+" "+t.Also)))
 	}
 	color := look.ColorLink
-	if t.Overdue || t.Kind == marketplace.TaskConflict {
+	if t.Overdue || t.Kind == marketplace.TaskConflict || isIncident(t) {
 		color = look.ColorError
 	}
 	icon := xwidget.NewGlyph(topics[today.KindOf(t.Kind).Topic].icon, color, 24)

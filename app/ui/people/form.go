@@ -29,10 +29,14 @@ type form struct {
 	command func() (marketplace.Command, bool)
 	// do replaces command where one command is not enough.
 	do func(done func(), failed func(error)) bool
+	// done, if set, is called once the form has closed after succeeding.
+	done func()
 }
 
-// ask opens the form. It shows errors at their fields and closes when the command succeeds.
-func (s *screen) ask(f form) {
+func (s *screen) ask(f form) { f.show(s.desk) }
+
+// show opens the form. It shows errors at their fields and closes when the command succeeds.
+func (f form) show(desk ui.Desk) {
 	var all []*xwidget.Field
 	content, kind := f.box, xwidget.Primary
 	if content == nil {
@@ -59,14 +63,14 @@ func (s *screen) ask(f form) {
 		f.do = func(done func(), failed func(error)) bool {
 			c, ok := f.command()
 			if ok {
-				s.desk.Try(c, f.toast, func(marketplace.Receipt) { done() }, failed)
+				desk.Try(c, f.toast, func(marketplace.Receipt) { done() }, failed)
 			}
 			return ok
 		}
 	}
 	busy := false
 	var dismiss func()
-	dismiss = s.desk.Dialog(f.title, content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: f.verb, Kind: kind, Do: func() bool {
+	dismiss = desk.Dialog(f.title, content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: f.verb, Kind: kind, Do: func() bool {
 		if busy {
 			return false
 		}
@@ -74,7 +78,11 @@ func (s *screen) ask(f form) {
 			x.SetError("")
 		}
 		busy = true
-		ok := f.do(func() { dismiss() }, func(err error) {
+		ok := f.do(func() {
+			if dismiss(); f.done != nil {
+				f.done()
+			}
+		}, func(err error) {
 			busy = false
 			f.refused(err, wrong)
 		})

@@ -53,11 +53,7 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 	}
 	if len(m.rows) == 0 {
 		return xwidget.Middle(xwidget.NewEmptyState(look.IconPeople, "No people found", "Check the name, or select another role.",
-			xwidget.NewButton(xwidget.Secondary, "Show everyone", func() {
-				m.s.text.SetText("")
-				m.s.role.SetValue("")
-				m.s.chose()
-			})))
+			xwidget.NewButton(xwidget.Secondary, "Show everyone", m.s.clearFilters)))
 	}
 	m.grid.Reload()
 	if i := slices.IndexFunc(m.rows, func(r marketplace.MemberRow) bool { return r.Person.ID == was }); !was.IsZero() && i != m.grid.Current() {

@@ -14,6 +14,14 @@ func (m *members) open(i int) {
 		return
 	}
 	r := m.rows[i]
+	if !m.s.safeguards() {
+		m.sheet(r, standing{})
+		return
+	}
+	m.s.withStanding(r.Person.ID, func(p standing) { m.sheet(r, p) })
+}
+
+func (m *members) sheet(r marketplace.MemberRow, p standing) {
 	var closing func()
 	then := func(act func()) func() {
 		return func() {
@@ -24,6 +32,9 @@ func (m *members) open(i int) {
 	parts := xwidget.VBox(look.Space24, m.about(r))
 	if contact := m.contact(r, then); contact != nil {
 		parts.Add(contact)
+	}
+	if m.s.safeguards() {
+		parts.Objects = append(parts.Objects, m.s.standingParts(r.Person.ID, nameOf(r), p, then)...)
 	}
 	acts := xwidget.Flow(look.Space8)
 	if m.s.manages() {
@@ -53,10 +64,7 @@ func (m *members) open(i int) {
 
 // about shows a person's organisation and roles.
 func (m *members) about(r marketplace.MemberRow) fyne.CanvasObject {
-	line := func(label, text string) fyne.CanvasObject {
-		return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Body, text))
-	}
-	return xwidget.VBox(12, line("Organisation", m.s.all.orgs.Name(r.Person.Org)), line("Roles", rolesText(r.Person.Roles)))
+	return xwidget.VBox(12, labelled("Organisation", m.s.all.orgs.Name(r.Person.Org)), labelled("Roles", rolesText(r.Person.Roles)))
 }
 
 // computers returns the computers of a person, each with the way to remove it.

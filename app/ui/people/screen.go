@@ -22,7 +22,19 @@ const (
 	viewInvited = "invitations"
 	viewOrgs    = "organisations"
 	viewSites   = "workplaces"
+
+	viewApprovals = "approvals"
+	viewIncidents = "incidents"
+	viewStops     = "stops"
 )
+
+// tab is one view with its name.
+type tab struct{ view, label string }
+
+var tabs = []tab{
+	{viewPeople, "People"}, {viewApprovals, "Approvals"}, {viewIncidents, "Incidents"}, {viewStops, "Stopped placements"},
+	{viewInvited, "Invitations"}, {viewOrgs, "Organisations"}, {viewSites, "Workplaces"},
+}
 
 // pageData is all that the page shows.
 type pageData struct {
@@ -40,20 +52,24 @@ type screen struct {
 	view  string
 	all   pageData
 
-	latest, kept, reachable, inviting, writing ui.Latest
+	source SafetyData // nil if data is not one
+	safety safetyData
 
-	header        *xwidget.PageHeader
-	text          *xwidget.TextField
-	role          *xwidget.Select
-	line          *fyne.Container
-	people, asked *xwidget.Chip
-	groups, sites *xwidget.Chip
-	body          *fyne.Container
-	root          *xwidget.Scroll
-	members       *members
-	invitations   *invitations
-	orgs          *orgs
-	workplaces    *workplaces
+	latest, kept, reachable, inviting, writing, latestSafety, opening ui.Latest
+
+	header         *xwidget.PageHeader
+	text           *xwidget.TextField
+	role, standing *xwidget.Select
+	line           *fyne.Container
+	chips          []*xwidget.Chip // one for each of tabs
+	body           *fyne.Container
+	root           *xwidget.Scroll
+	members        *members
+	invitations    *invitations
+	orgs           *orgs
+	workplaces     *workplaces
+	approvals      *approvals
+	incidents      *incidents
 }
 
 var (
@@ -63,20 +79,29 @@ var (
 	_ ui.Searcher = (*screen)(nil)
 )
 
-// New makes the page for a route. Its route parameters are view, text, role and person.
+// New makes the page for a route. Its route parameters are view, text, role, show and person.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	s := &screen{desk: desk, data: data, route: r, view: r.Get("view")}
-	if s.view != viewOrgs && s.view != viewSites && (s.view != viewInvited || !s.manages()) {
+	s.source, _ = data.(SafetyData)
+	if !s.mayView(s.view) {
 		s.view = viewPeople
 	}
 	return s
 }
 
+func (s *screen) mayView(view string) bool {
+	return view == viewPeople || view == viewOrgs || view == viewSites || view == viewInvited && s.manages() ||
+		isSafetyView(view) && s.safeguards()
+}
+
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.people, s.groups = xwidget.NewChip(look.Icon{}, "People", func(bool) { s.show(viewPeople) }), xwidget.NewChip(look.Icon{}, "Organisations", func(bool) { s.show(viewOrgs) })
-	s.asked = xwidget.NewChip(look.Icon{}, "Invitations", func(bool) { s.show(viewInvited) })
-	s.sites = xwidget.NewChip(look.Icon{}, "Workplaces", func(bool) { s.show(viewSites) })
+	views := xwidget.Flow(look.Space4)
+	for _, t := range tabs {
+		chip := xwidget.NewChip(look.Icon{}, t.label, func(bool) { s.show(t.view) })
+		s.chips = append(s.chips, chip)
+		views.Add(chip)
+	}
 	s.header = xwidget.NewPageHeader("People", "")
 	s.text = xwidget.NewSearchField("Search")
 	s.text.MaxLength = marketplace.MaxName
@@ -84,17 +109,21 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.text.OnChanged = func(string) { s.chose() }
 	s.role = xwidget.NewSelect("All roles", roleOptions(), func(xwidget.Option) { s.chose() })
 	s.role.SetValue(s.route.Get("role"))
+	s.standing = xwidget.NewSelect("Everyone", standingOptions(), func(xwidget.Option) { s.chose() })
+	s.standing.SetValue(s.route.Get("show"))
 	wide := func(w float32, o fyne.CanvasObject) fyne.CanvasObject {
 		return container.NewGridWrap(fyne.NewSize(w, look.InputHeight), o)
 	}
-	s.line = xwidget.Flow(look.Space8, wide(300, s.text), wide(190, s.role))
+	s.line = xwidget.Flow(look.Space8, wide(300, s.text), wide(190, s.role), wide(210, s.standing))
 	s.members, s.invitations, s.orgs, s.workplaces = newMembers(s), newInvitations(s), newOrgs(s), newWorkplaces(s)
+	s.approvals, s.incidents = newApprovals(s), newIncidents(s)
 	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading members…")))
 	m := look.PageMargin
-	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, s.line)),
+	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, views, s.line)),
 		xwidget.Inset(0, m, m, m, s.body))
 	s.head()
 	s.load()
+	s.loadSafety()
 	return xwidget.CentreColumn(look.PageWidest, s.root)
 }
 
@@ -102,7 +131,10 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) FocusSearch() { s.desk.Window().Canvas().Focus(s.text.FocusTarget()) }
 
 // Reload reloads the members and keeps the search, selection and scroll position.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+func (s *screen) Reload(marketplace.Change) {
+	s.load()
+	s.loadSafety()
+}
 
 // Shared reads it again: a computer may have connected or disconnected.
 func (s *screen) Shared(ui.Sharing) { s.load() }
@@ -145,6 +177,9 @@ func (s *screen) load() {
 func (s *screen) fill() {
 	s.head()
 	switch s.view {
+	case viewApprovals, viewIncidents, viewStops:
+		s.put(s.safetyBody())
+		return
 	case viewOrgs:
 		s.put(s.orgs.show(s.all, s.text.Text()))
 		return
@@ -169,60 +204,70 @@ func (s *screen) put(o fyne.CanvasObject) {
 func (s *screen) show(view string) {
 	s.view = view
 	s.chose()
+	s.loadSafety()
+}
+
+func (s *screen) clearFilters() {
+	s.text.SetText("")
+	s.role.SetValue("")
+	s.standing.SetValue("")
+	s.chose()
 }
 
 // chose notes what is chosen, so that Back returns to it, and shows those that match.
 func (s *screen) chose() {
-	s.route = s.route.Set("view", s.view).Set("text", s.text.Text()).Set("role", s.role.Value())
+	s.route = s.route.Set("view", s.view).Set("text", s.text.Text()).Set("role", s.role.Value()).Set("show", s.standing.Value())
 	s.desk.Replace(s.route)
 	s.fill()
 }
 
 // head shows the title, the views, and what the user may do.
 func (s *screen) head() {
-	s.people.SetOn(s.view == viewPeople)
-	s.groups.SetOn(s.view == viewOrgs)
-	s.sites.SetOn(s.view == viewSites)
-	s.asked.SetOn(s.view == viewInvited)
-	views := xwidget.Row(look.Space4, s.people, s.groups, s.sites)
-	if s.manages() {
-		views = xwidget.Row(look.Space4, s.people, s.asked, s.groups, s.sites)
+	var title, line string
+	for i, t := range tabs {
+		s.chips[i].Hidden = !s.mayView(t.view)
+		if s.chips[i].SetOn(t.view == s.view); t.view == s.view {
+			title = t.label
+		}
 	}
-	actions := []fyne.CanvasObject{views}
-	title, line := "People", ""
+	var actions []fyne.CanvasObject
 	if n := len(s.all.members); n > 0 {
 		line = xwidget.CountOf(n, "member", "members") + " from " + xwidget.CountOf(len(s.homes()), "organisation", "organisations")
 	}
 	switch {
+	case isSafetyView(s.view):
+		line, actions = s.safetyHead()
 	case s.view == viewOrgs:
-		title, line = "Organisations", xwidget.CountOf(len(s.all.orgs.Recorded), "organisation", "organisations")+" in this system"
+		line = xwidget.CountOf(len(s.all.orgs.Recorded), "organisation", "organisations") + " in this system"
 		if s.coordinates() {
 			actions = append(actions, xwidget.NewButton(xwidget.Primary, "Add an employer", s.addEmployer))
 		}
 	case s.view == viewSites:
-		title, line = "Workplaces", "Search to find workplaces outside your area"
+		line = "Search to find workplaces outside your area"
 		if s.coordinates() {
 			actions = append(actions, xwidget.NewButton(xwidget.Primary, "Add a workplace", func() { s.workplaces.edit(assets.Site{}) }))
 		}
 	case s.view == viewInvited:
-		title, line = "Invitations", s.invitations.subtitle(s.all.invited)
+		line = s.invitations.subtitle(s.all.invited)
 		actions = append(actions, xwidget.NewButton(xwidget.Primary, "Add a person", s.members.add))
 	case s.manages():
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import", func() {
 			s.desk.Go(ui.To(ui.PageImport).Set("what", "people"))
 		}), xwidget.NewButton(xwidget.Primary, "Add a person", s.members.add))
 	}
-	role := s.view != viewPeople
-	if box := s.line.Objects[1]; box.Visible() == role {
-		if role {
-			box.Hide()
-		} else {
-			box.Show()
-		}
-	}
+	setVisible(s.line.Objects[1], s.view == viewPeople)
+	setVisible(s.line.Objects[2], s.view == viewApprovals)
 	s.header.Title, s.header.Subtitle = title, line
 	s.header.SetActions(actions...)
 	s.root.Refresh()
+}
+
+func setVisible(o fyne.CanvasObject, visible bool) {
+	if visible && !o.Visible() {
+		o.Show()
+	} else if !visible && o.Visible() {
+		o.Hide()
+	}
 }
 
 // homes returns the organisations that people belong to.
@@ -266,6 +311,9 @@ func matches(text string, words ...string) bool {
 
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
+	if isSafetyView(s.view) {
+		return safetyHelp(s.view)
+	}
 	return []ui.HelpSection{
 		{Heading: "Roles", Body: "Hosts offer rooms and volunteers offer help. Recruitment leads book rooms and manage " +
 			"their organisation’s listings. A coordinator is responsible for the whole system, and a registrar manages " +

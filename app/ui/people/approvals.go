@@ -1,0 +1,194 @@
+package people
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// The values of the route's "show" on the Approvals tab.
+const (
+	showWaiting  = "waiting"
+	showExpiring = "expiring"
+	showApproved = "approved"
+)
+
+// expiringDays is how long before an approval expires it is listed for renewal.
+const expiringDays = 60
+
+func standingOptions() []xwidget.Option {
+	return []xwidget.Option{
+		{Label: "Everyone"},
+		{Value: showWaiting, Label: "Not approved"},
+		{Value: showExpiring, Label: "Expiring or expired"},
+		{Value: showApproved, Label: "Approved"},
+	}
+}
+
+// approvals is the tab of hosts and volunteers with their checks.
+type approvals struct {
+	s      *screen
+	rows   []safety.Approval
+	ticked map[marketplace.ID]bool // only those who are shown count as selected
+	grid   *xwidget.Grid
+	all    *xwidget.CheckBox
+	record *xwidget.Button
+	card   *xwidget.Card
+}
+
+func newApprovals(s *screen) *approvals {
+	t := &approvals{s: s, ticked: map[marketplace.ID]bool{}}
+	t.grid = xwidget.NewTwoLineGrid([]xwidget.Column[safety.Approval]{
+		{Title: "Name", Flex: 2, Cell: t.nameCell},
+		{Title: "Status", Width: 110, Cell: t.statusCell},
+		{Title: "Checks", Flex: 3, HideBelow: 520, Cell: func(a safety.Approval) xwidget.Cell {
+			return xwidget.Cell{Text: a.Progress(), Secondary: approvedAs(a)}
+		}},
+	}, xwidget.RowsOf(&t.rows))
+	t.grid.OnActivated = func(i int) {
+		if i >= 0 && i < len(t.rows) {
+			s.openChecks(t.rows[i])
+		}
+	}
+	t.grid.AddTicks(func(i int) bool { return t.ticked[t.rows[i].Person] }, t.tick)
+	t.all = xwidget.NewCheckBox("", func(on bool) {
+		t.tick(0, len(t.rows)-1, on)
+		t.grid.Reload()
+	})
+	t.record = compactButton(xwidget.Primary, "", func() {
+		s.recordChecks(t.selected(), func() {
+			clear(t.ticked)
+			s.fill()
+		})
+	})
+	all := container.NewGridWrap(fyne.NewSize(170, look.InputHeight), t.all)
+	bar := xwidget.Inset(look.Space8, look.Space8, look.Space8, 13, xwidget.Row(look.Space8, all, t.record))
+	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.VBox(0, bar, xwidget.NewRule())}, t.grid))
+	return t
+}
+
+func (t *approvals) nameCell(a safety.Approval) xwidget.Cell {
+	name := cmp.Or(a.Name, "Someone")
+	if a.Person == t.s.desk.Me().Person {
+		name += " (you)"
+	}
+	return xwidget.Cell{Text: name, Secondary: t.s.all.orgs.Name(a.Org), Bold: true}
+}
+
+func (t *approvals) statusCell(a safety.Approval) xwidget.Cell {
+	switch {
+	case stopOn(t.s.safety.stops, a.Person) != nil:
+		return xwidget.TagCell(look.Danger, "Stopped")
+	case a.State == safety.Expired:
+		return xwidget.TagCell(look.Danger, a.State.Label())
+	case a.State == safety.Waiting:
+		return xwidget.TagCell(look.Warning, a.State.Label())
+	case t.isExpiring(a):
+		return xwidget.TagCell(look.Info, "Expiring")
+	}
+	return xwidget.TagCell(look.Success, a.State.Label())
+}
+
+func (t *approvals) isExpiring(a safety.Approval) bool {
+	return a.State != safety.Waiting && a.Until-t.s.today() <= expiringDays
+}
+
+// approvedAs names what someone needs approval as: "Host and driver".
+func approvedAs(a safety.Approval) string {
+	var as []string
+	for i, is := range []bool{a.Host, a.Volunteer, a.Driver} {
+		if is {
+			as = append(as, []string{"host", "volunteer", "driver"}[i])
+		}
+	}
+	if len(as) == 0 {
+		return ""
+	}
+	words := plural.And(as)
+	return strings.ToUpper(words[:1]) + words[1:]
+}
+
+func (t *approvals) subtitle() string {
+	all, approved := t.s.safety.approvals, 0
+	for _, a := range all {
+		if a.State == safety.Approved {
+			approved++
+		}
+	}
+	rule := "Approval is not required, so Settle only warns."
+	if t.s.safety.policy.Required {
+		rule = "Approval is required."
+	}
+	return plural.Number(approved) + " of " + plural.Number(len(all)) + " approved. " + rule
+}
+
+// show returns the people that match, those of the user's own trust first.
+func (t *approvals) show(text, standing string) fyne.CanvasObject {
+	var own, others []safety.Approval
+	for _, a := range t.s.safety.approvals {
+		switch {
+		case standing == showWaiting && a.State == safety.Approved, standing == showApproved && a.State != safety.Approved,
+			standing == showExpiring && !t.isExpiring(a),
+			text != "" && !matches(text, a.Name, t.s.all.orgs.Name(a.Org), approvedAs(a)):
+		case a.Org == t.s.desk.Me().Org:
+			own = append(own, a)
+		default:
+			others = append(others, a)
+		}
+	}
+	t.rows = slices.Concat(own, others)
+	t.grid.Reload()
+	t.showBar()
+	switch {
+	case len(t.s.safety.approvals) == 0:
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconPeople, "There are no hosts or volunteers yet",
+			"When they have been added, you can record their checks here.", nil))
+	case len(t.rows) == 0:
+		return xwidget.Middle(xwidget.NewEmptyState(look.IconPeople, "No people found", "Check the name, or change the filter.",
+			xwidget.NewButton(xwidget.Secondary, "Show everyone", t.s.clearFilters)))
+	}
+	return t.card
+}
+
+// selected leaves out anyone whom the search hides, so that nobody is approved out of sight.
+func (t *approvals) selected() []safety.Approval {
+	return slices.DeleteFunc(slices.Clone(t.rows), func(a safety.Approval) bool { return !t.ticked[a.Person] || !a.MayRecord })
+}
+
+func (t *approvals) tick(first, last int, on bool) {
+	for _, a := range t.rows[first : last+1] {
+		t.ticked[a.Person] = on && a.MayRecord
+	}
+	if a := t.rows[first]; on && first == last && !a.MayRecord {
+		t.s.desk.Toast(t.s.whoRecords(a), nil)
+	}
+	t.showBar()
+}
+
+func (t *approvals) showBar() {
+	n := len(t.selected())
+	left := slices.ContainsFunc(t.rows, func(a safety.Approval) bool { return a.MayRecord && !t.ticked[a.Person] })
+	t.all.Label, t.all.Checked, t.record.Text = "Select all shown", n > 0 && !left, "Record checks"
+	if n == 0 {
+		t.record.Disable()
+	} else {
+		t.record.Text += " for " + xwidget.CountOf(n, "person", "people")
+		t.record.Enable()
+	}
+	t.card.Refresh()
+}
+
+func compactButton(kind xwidget.ButtonKind, label string, pressed func()) *xwidget.Button {
+	b := xwidget.NewButton(kind, label, pressed)
+	b.Compact = true
+	return b
+}

@@ -1,0 +1,162 @@
+package people
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+const (
+	hostChecks = safety.CheckHome | safety.CheckHousehold
+
+	onlyThatChecked = "Settle stores only that a check was made, and its date. It never stores a document or a result."
+)
+
+// newCheckGroup returns a box for each of the offered checks.
+func newCheckGroup(offered safety.Checks, label func(safety.Checks) string) *xwidget.CheckGroup {
+	var options []xwidget.Option
+	for _, c := range offered.Each() {
+		options = append(options, xwidget.Option{Value: c.Codes()[0], Label: label(c)})
+	}
+	return xwidget.NewCheckGroup(options, false, nil)
+}
+
+func checksIn(g *xwidget.CheckGroup) safety.Checks {
+	checks, _ := safety.ParseChecks(g.Values()...) // the values are codes
+	return checks
+}
+
+// recordChecks asks which checks were made, and when. done may be nil.
+func (s *screen) recordChecks(people []safety.Approval, done func()) {
+	if len(people) == 1 && people[0].Host {
+		s.withStanding(people[0].Person, func(p standing) { s.askChecks(people, p.homes, done) })
+	} else if len(people) > 0 {
+		s.askChecks(people, nil, done)
+	}
+}
+
+func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done func()) {
+	who, hint, label := xwidget.CountOf(len(people), "person", "people"), "", safety.Checks.Label
+	var offered safety.Checks
+	for _, a := range people {
+		offered |= a.Needed
+	}
+	if a := people[0]; len(people) == 1 {
+		if who, offered = cmp.Or(a.Name, "Someone"), safety.AllChecks; !a.Host {
+			offered &^= hostChecks
+		}
+		label = func(c safety.Checks) string {
+			if a.Missing&c != 0 {
+				return c.Label() + " (needed)"
+			}
+			return c.Label()
+		}
+	} else {
+		hint = "Each person only gets the checks that they need. A home visit counts for all of a host’s current homes."
+	}
+	checks := newCheckGroup(offered, label)
+	day := xwidget.NewDateField(nil)
+	day.Now = s.desk.Now
+	day.SetValue(s.today().Time())
+	dayField := xwidget.NewField("Date of the checks", "Approval lasts for 2 years from the oldest check.", day)
+	room, homeFields := homeChoice("Which home was seen?", homes, checks)
+	f := form{
+		title: "Record checks for " + who, verb: "Save checks", toast: "The checks for " + who + " have been saved.",
+		intro:  onlyThatChecked,
+		fields: slices.Concat([]field{{"checks", xwidget.NewField("Which checks were made?", hint, checks)}}, homeFields, []field{{"on", dayField}}),
+		done:   done,
+	}
+	f.command = func() (marketplace.Command, bool) {
+		on, err := day.Value()
+		if err == nil && on.IsZero() {
+			err = xwidget.ErrNoDay
+		}
+		id, chosen := room()
+		c := safety.Approve{Checks: checksIn(checks), On: ui.DateOf(on), Room: id}
+		return approveEach(c, people), dayField.Check(err) && chosen
+	}
+	s.ask(f)
+}
+
+// approveEach gives each of several people only the checks that they need. Otherwise a volunteer who was selected
+// with some hosts would have a home visit on record when they later list a room.
+func approveEach(c safety.Approve, people []safety.Approval) marketplace.Command {
+	if len(people) == 1 || c.Checks == 0 {
+		c.People = []marketplace.ID{people[0].Person}
+		return c
+	}
+	groups := map[safety.Checks][]marketplace.ID{}
+	for _, a := range people {
+		if checks := c.Checks & a.Needed; checks != 0 {
+			groups[checks] = append(groups[checks], a.Person)
+		}
+	}
+	var batch marketplace.Batch
+	for _, checks := range slices.Sorted(maps.Keys(groups)) {
+		batch.Commands = append(batch.Commands, safety.Approve{People: groups[checks], Checks: checks, On: c.On})
+	}
+	return batch
+}
+
+// homeChoice asks which of several homes a visit was to. read returns false after it has set an error on the field.
+func homeChoice(question string, homes []safety.Home, checks *xwidget.CheckGroup) (read func() (marketplace.ID, bool), _ []field) {
+	if len(homes) < 2 {
+		return func() (marketplace.ID, bool) { return marketplace.ID{}, true }, nil
+	}
+	var options []xwidget.Option
+	for _, h := range homes {
+		options = append(options, xwidget.Option{Value: h.Room.String(), Label: h.Outcode + ", with “" + h.Title + "”"})
+	}
+	choice := xwidget.NewSelect("Select a home", append(options, xwidget.Option{Label: "All of their homes"}), nil)
+	f := xwidget.NewField(question, "Each home needs its own visit.", choice)
+	return func() (room marketplace.ID, ok bool) {
+		switch {
+		case checksIn(checks)&safety.CheckHome == 0:
+		case choice.Selected < 0:
+			f.SetError("Select a home.")
+			return room, false
+		case choice.Selected < len(homes):
+			room = homes[choice.Selected].Room
+		}
+		return room, true
+	}, []field{{"room", f}}
+}
+
+// removeChecks withdraws checks that were recorded by mistake.
+func (s *screen) removeChecks(p standing) {
+	var made safety.Checks
+	for _, c := range p.approval.Made {
+		made |= c.Check
+	}
+	checks, homes := newCheckGroup(made, safety.Checks.Label), p.homes
+	if made&safety.CheckHome == 0 {
+		homes = nil
+	}
+	room, homeFields := homeChoice("Which home was not seen?", homes, checks)
+	s.ask(form{
+		title: "Correct the checks for " + p.approval.Name, verb: "Remove checks", destructive: true,
+		toast:  "The checks have been removed.",
+		intro:  "If you remove a check that they need, they will no longer be approved.",
+		fields: append([]field{{"checks", xwidget.NewField("Which checks were recorded by mistake?", "", checks)}}, homeFields...),
+		after:  []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "If only the date is wrong, record the check again with the right date.")},
+		command: func() (marketplace.Command, bool) {
+			id, ok := room()
+			return safety.Approve{People: []marketplace.ID{p.approval.Person}, Checks: checksIn(checks), Room: id, Withdraw: true}, ok
+		},
+	})
+}
+
+// whoRecords says why the user cannot record someone's checks.
+func (s *screen) whoRecords(a safety.Approval) string {
+	if a.Person == s.desk.Me().Person {
+		return "You cannot record your own checks. Ask another lead or a coordinator."
+	}
+	return "Only a lead at " + s.all.orgs.Name(a.Org) + " or a coordinator can see and record this person’s checks."
+}

@@ -1,0 +1,162 @@
+package people
+
+import (
+	"context"
+	"errors"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// SafetyData is what Data must also be for the Approvals, Incidents and Stopped placements tabs.
+type SafetyData interface {
+	safety.Source
+	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
+	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+}
+
+// safetyData is what one of those tabs shows.
+type safetyData struct {
+	view  string // the tab that it was read for
+	stops []safety.Stop
+
+	approvals []safety.Approval
+	policy    safety.Policy
+
+	incidents []safety.Incident
+
+	attention   safety.Attention
+	displaced   []safety.Displaced
+	resumptions []safety.Resumption
+	roomTitles  map[marketplace.ID]string // of the rooms that older computers still offer
+}
+
+func isSafetyView(view string) bool {
+	return view == viewApprovals || view == viewIncidents || view == viewStops
+}
+
+// safeguards reports whether the user has the safety tabs.
+func (s *screen) safeguards() bool {
+	return s.source != nil && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+}
+
+// loadSafety reads the tab that is shown, and no other.
+func (s *screen) loadSafety() {
+	view := s.view
+	if !isSafetyView(view) {
+		return
+	}
+	ui.Load(s.desk.Work(), &s.latestSafety, func(ctx context.Context) (safetyData, error) {
+		got, err := safety.Read(ctx, s.source, readSafety, view)
+		for _, news := range got.attention.Stops {
+			for _, id := range news.Live {
+				room, roomErr := s.source.RoomDetail(ctx, id)
+				got.roomTitles[id], err = room.Title, errors.Join(err, roomErr)
+			}
+		}
+		return got, err
+	}, func(got safetyData, err error) {
+		switch {
+		case view != s.view:
+		case err != nil:
+			s.put(xwidget.VBox(0, ui.Failure(err, s.loadSafety)))
+		default:
+			s.safety = got
+			s.fill()
+		}
+	})
+}
+
+func readSafety(v marketplace.View, view string) (safetyData, error) {
+	got := safetyData{view: view, roomTitles: map[marketplace.ID]string{}}
+	var errs [5]error
+	got.stops, errs[0] = safety.Stops(v)
+	if view == viewApprovals {
+		got.approvals, errs[1] = safety.Approvals(v)
+		got.policy, errs[2] = safety.PolicyOf(v)
+	} else {
+		got.incidents, errs[1] = safety.Incidents(v)
+	}
+	if view == viewStops {
+		got.attention, errs[2] = safety.AttentionOf(v, nil)
+		got.displaced, errs[3] = safety.DisplacedGuests(v)
+		got.resumptions, errs[4] = safety.Resumptions(v)
+	}
+	return got, errors.Join(errs[:]...)
+}
+
+func (s *screen) safetyBody() fyne.CanvasObject {
+	switch {
+	case s.safety.view != s.view:
+		return xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading…"))
+	case s.view == viewApprovals:
+		return s.approvals.show(s.text.Text(), s.standing.Value())
+	case s.view == viewIncidents:
+		return s.incidents.show(s.text.Text())
+	}
+	return s.stopsBody(s.text.Text())
+}
+
+// safetyHead returns the line under a safety tab's title, and its action.
+func (s *screen) safetyHead() (subtitle string, actions []fyne.CanvasObject) {
+	switch {
+	case s.safety.view != s.view:
+		return "", nil
+	case s.view == viewIncidents:
+		return s.incidents.subtitle(), append(actions, xwidget.NewButton(xwidget.Primary, "Record an incident", s.chooseReported))
+	case s.view == viewStops:
+		return "No lead at any trust can place anyone with these people",
+			append(actions, xwidget.NewButton(xwidget.Secondary, "Stop placements", s.chooseStopped))
+	case s.coordinates():
+		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconSettings, "Approval rules", s.changePolicy))
+	}
+	return s.approvals.subtitle(), actions
+}
+
+func safetyHelp(view string) []ui.HelpSection {
+	switch view {
+	case viewApprovals:
+		return []ui.HelpSection{
+			{Heading: "Recording checks", Body: "Select a name, then select “Record checks”. A person is approved once all the " +
+				"checks that they need have been recorded. " + onlyThatChecked},
+			{Heading: "Several people at once", Body: "Tick each person, or search and then tick “Select all shown”. " +
+				"You can record checks for people at your own trust. A coordinator can do this for any trust. " +
+				"Nobody can record their own checks."},
+			{Heading: "How long approval lasts", Body: "Approval lasts for 2 years from the oldest check. You get a task 60 days " +
+				"before it expires. A new home needs its own visit. Rooms that a trust or university owns do not need approval."},
+			{Heading: "Mistakes", Body: "Select the name, then select “Correct a mistake” to remove a check. " +
+				"To change a date, record the check again."},
+			{Heading: "Requiring approval", Body: "A coordinator can select “Approval rules” to require approval or change the " +
+				"checks. If approval is not required, Settle only warns you about people who are not approved."},
+		}
+	case viewStops:
+		return []ui.HelpSection{
+			{Heading: "What a stop does", Body: "No lead at any trust can place anyone with the person. The stop covers all their " +
+				"rooms and offers, including new ones. Nothing is cancelled, but each guest’s lead gets an urgent task."},
+			{Heading: "Who knows", Body: "Leads and coordinators can see this list. It does not give reasons. Settle does not tell " +
+				"the person, because a guest may still be in their home. The coordinator decides when to speak to them."},
+			{Heading: "Resuming placements", Body: "Only a coordinator can resume placements, and they must add a note. " +
+				"Closing an incident does not resume them."},
+			{Heading: "Older computers", Body: "A computer with an older version of Settle cannot see a stop. Coordinators are " +
+				"told whose computer needs updating. Suspending a room hides it on every computer, but the host will see this."},
+		}
+	}
+	return []ui.HelpSection{
+		{Heading: "In an emergency", Body: "Call 999 if anyone is in danger. Settle keeps a record, but it does not replace your " +
+			"trust’s safeguarding procedure."},
+		{Heading: "Recording an incident", Body: "Select “Record an incident” on the Incidents tab, or record one from a booking " +
+			"or a match. A safety incident about a host or volunteer stops placements with them immediately."},
+		{Heading: "Who can read an incident", Body: "Coordinators can read it, and so can the leads at the guest’s trust. If there is " +
+			"no guest, the leads at the reporter’s trust can read it. The person it is about cannot, even if they are a lead or " +
+			"a coordinator."},
+		{Heading: "The owner", Body: "The owner is responsible for the incident until it is closed. They can pass it to anyone " +
+			"else who can read it. It returns to the Home page after 7 days without a note."},
+		{Heading: "Closing an incident", Body: "Record the outcome when you close an incident. You can reopen it later. " +
+			"Closing it does not resume placements. Only a coordinator can do that."},
+	}
+}

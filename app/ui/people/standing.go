@@ -1,0 +1,107 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// standing is what a lead may know about one member's checks and placements.
+type standing struct {
+	approval safety.Approval // zero if they need none
+	homes    []safety.Home
+	stop     *safety.Stop
+}
+
+// withStanding loads a member's standing and passes it to show.
+func (s *screen) withStanding(person marketplace.ID, show func(standing)) {
+	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (standing, error) {
+		return safety.ReadAll(ctx, s.source, func(v marketplace.View) (standing, error) {
+			approval, approvalErr := safety.ApprovalOf(v, person)
+			homes, homesErr := safety.HomesOf(v, person)
+			stops, stopsErr := safety.Stops(v)
+			return standing{approval, homes, stopOn(stops, person)}, errors.Join(approvalErr, homesErr, stopsErr)
+		})
+	}, func(p standing, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		show(p)
+	})
+}
+
+// openChecks shows one row of the Approvals tab in a sheet.
+func (s *screen) openChecks(a safety.Approval) {
+	s.withStanding(a.Person, func(p standing) {
+		var closing func()
+		then := func(act func()) func() {
+			return func() {
+				closing()
+				act()
+			}
+		}
+		name := cmp.Or(a.Name, "Someone")
+		parts := xwidget.VBox(look.Space24, labelled("Organisation", s.all.orgs.Name(a.Org)))
+		parts.Objects = append(parts.Objects, s.standingParts(a.Person, name, p, then)...)
+		closing = s.desk.Sheet(name, parts)
+	})
+}
+
+// standingParts returns the parts of a person's sheet that are about safety. then closes the sheet before an action.
+func (s *screen) standingParts(person marketplace.ID, name string, p standing, then func(func()) func()) (parts []fyne.CanvasObject) {
+	if p.stop != nil {
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", stoppedBy(p.stop)+" "+notTold(name)))
+	}
+	if !p.approval.Person.IsZero() {
+		parts = append(parts, s.checksPart(p, then))
+	}
+	if person == s.desk.Me().Person {
+		return parts
+	}
+	acts := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Record an incident", then(func() { s.report(person) })))
+	switch {
+	case p.stop == nil:
+		acts.Add(xwidget.NewButton(xwidget.Secondary, "Stop placements", then(func() { safetyforms.Stop(s.desk, person, name, nil) })))
+	case p.stop.MayResume:
+		acts.Add(xwidget.NewButton(xwidget.Secondary, "Resume placements", then(func() { askResume(s.desk, person, name) })))
+	}
+	return append(parts, xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Caption, "If there is a problem"), acts))
+}
+
+func (s *screen) checksPart(p standing, then func(func()) func()) fyne.CanvasObject {
+	a := p.approval
+	part := xwidget.VBox(look.Space8, labelled("Approval ("+approvedAs(a)+")", a.Progress()))
+	for _, c := range a.Made {
+		label := c.Check.Label()
+		if c.Outcode != "" {
+			label += " (" + c.Outcode + ")"
+		}
+		part.Add(xwidget.Row(look.Space8, xwidget.NewGlyph(look.IconCheck, look.Success.Figure(), 20),
+			xwidget.Grow(xwidget.VBox(0, xwidget.NewText(xwidget.Body, label), xwidget.NewText(xwidget.Caption, c.On.Long())))))
+	}
+	if !a.MayRecord {
+		part.Add(xwidget.NewText(xwidget.Muted, s.whoRecords(a)))
+		return part
+	}
+	acts := xwidget.Flow(look.Space8,
+		xwidget.NewButton(xwidget.Primary, "Record checks", then(func() { s.askChecks([]safety.Approval{a}, p.homes, nil) })))
+	if len(a.Made) > 0 {
+		acts.Add(xwidget.NewButton(xwidget.Secondary, "Correct a mistake", then(func() { s.removeChecks(p) })))
+	}
+	part.Add(acts)
+	return part
+}
+
+func labelled(label, text string) fyne.CanvasObject {
+	return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Body, text))
+}

@@ -1,0 +1,126 @@
+package people
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+func stopOn(stops []safety.Stop, subject marketplace.ID) *safety.Stop {
+	if i := slices.IndexFunc(stops, func(s safety.Stop) bool { return s.Subject() == subject }); i >= 0 {
+		return &stops[i]
+	}
+	return nil
+}
+
+func stoppedBy(s *safety.Stop) string {
+	return "Stopped by " + s.ByName + " on " + s.Since.Date().Long() + "."
+}
+
+func notTold(name string) string { return "Settle has not told " + name + "." }
+
+// stopsBody lists the stops in force and, for a coordinator, those that have ended.
+func (s *screen) stopsBody(text string) fyne.CanvasObject {
+	body, got := xwidget.VBox(look.Space16), &s.safety
+	if got.attention.Awaited {
+		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "This list may be incomplete", safety.StopsAwaited))
+	}
+	if older := got.attention.OlderComputers; len(older) > 0 {
+		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "Some leads cannot see these stops",
+			"An older version of Settle is on a computer that belongs to "+plural.And(older)+". Phone them, and ask them to "+
+				"update it. Suspending a room hides it on every computer, but the host will see that it is suspended."))
+	}
+	var rows, resumed []fyne.CanvasObject
+	for _, stop := range got.stops {
+		if matches(text, stop.Name, stop.ByName) {
+			rows = append(rows, s.stopRow(&stop))
+		}
+	}
+	switch {
+	case len(got.stops) == 0:
+		rows = append(rows, xwidget.NewEmptyState(look.IconCheck, "There are no stopped placements to show",
+			"If you are worried about a host or volunteer, you can stop placements with them.", nil))
+	case len(rows) == 0:
+		rows = append(rows, xwidget.NewEmptyState(look.IconFind, "No stopped placements found", "Check the name.", nil))
+	}
+	body.Add(xwidget.NewCard(xwidget.Ruled(rows...)))
+	for _, r := range got.resumptions {
+		if matches(text, r.Name, r.ByName) {
+			resumed = append(resumed, xwidget.VBox(2, xwidget.NewText(xwidget.Strong, r.Name),
+				xwidget.NewText(xwidget.Muted, "Resumed by "+r.ByName+" on "+r.At.Date().Long()+"."), xwidget.NewText(xwidget.Body, r.Note)))
+		}
+	}
+	if len(resumed) > 0 {
+		body.Add(xwidget.NewTitledCard("Resumed placements", xwidget.Ruled(resumed...)))
+	}
+	return body
+}
+
+func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
+	subject, detail := stop.Subject(), stoppedBy(stop)
+	if !stop.Person.IsZero() {
+		detail += " " + notTold(stop.Name)
+	}
+	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, stop.Name), xwidget.NewText(xwidget.Muted, detail))
+	var guests []marketplace.ID
+	for _, x := range s.safety.displaced {
+		for _, guest := range x.Guests {
+			if x.Subject == subject && !slices.Contains(guests, guest) {
+				guests = append(guests, guest)
+			}
+		}
+	}
+	if len(guests) > 0 {
+		words.Add(xwidget.NewText(xwidget.Body, xwidget.CountOf(len(guests), "guest is", "guests are")+
+			" still staying, booked or matched with them."))
+	}
+	if !stop.MayResume {
+		return words
+	}
+	var suspend []marketplace.Way
+	for _, news := range s.safety.attention.Stops {
+		for _, room := range news.Live {
+			if news.Subject() == subject {
+				c := marketplace.MoveRoom{Room: room, To: marketplace.RoomSuspended, Reason: marketplace.ReasonOther}
+				suspend = append(suspend, marketplace.Way{Label: "Suspend “" + s.safety.roomTitles[room] + "”", Do: c})
+			}
+		}
+	}
+	if len(suspend) > 0 {
+		words.Add(xwidget.Flow(look.Space8, ui.WayButtons(s.desk, suspend)...))
+	}
+	acts := xwidget.VBox(2, compactButton(xwidget.Secondary, "Resume placements", func() { askResume(s.desk, subject, stop.Name) }))
+	if i := slices.IndexFunc(s.safety.incidents, func(x safety.Incident) bool { return x.Stopped == subject }); i >= 0 {
+		to := ui.ToID(ui.PageIncident, s.safety.incidents[i].ID)
+		acts.Add(compactButton(xwidget.Quiet, "View incident", func() { s.desk.Go(to) }))
+	}
+	return xwidget.Row(look.Space16, xwidget.Grow(words), acts)
+}
+
+// askResume asks a coordinator why placements can resume.
+func askResume(desk ui.Desk, subject marketplace.ID, name string) {
+	note := proseField(3)
+	form{
+		title: "Resume placements with " + name + "?", verb: "Resume placements", toast: "Placements with " + name + " have resumed.",
+		intro: "Leads at every trust will be able to place people with them again. " +
+			"This does not close any incident, or lift a room’s suspension.",
+		fields: []field{{"text", xwidget.NewField("Why can placements resume?", "Only coordinators can read this note.", note)}},
+		command: func() (marketplace.Command, bool) {
+			return safety.ResumePlacements{Subject: subject, Note: note.Text()}, true
+		},
+	}.show(desk)
+}
+
+// proseField keeps text that is too long, so that the writer can shorten it.
+func proseField(lines int) *xwidget.TextField {
+	box := xwidget.NewTextArea(lines, 10*safety.MaxText)
+	box.SoftLimit = safety.MaxText
+	return box
+}

@@ -44,7 +44,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 			continue
 		}
 		kind := xwidget.Secondary
-		if i == 0 && s.primary(name) && !s.mustAnswer() {
+		if i == 0 && s.primary(name) && !s.mustAnswer() && !s.b.Clearance.Stopped {
 			kind = xwidget.Primary
 		}
 		if name == marketplace.ActAccept && !s.isHost() && s.hasHost() {
@@ -70,11 +70,11 @@ func (s *screen) buttons() []fyne.CanvasObject {
 	if !s.b.Fold.MovedTo.IsZero() {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "View new booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.MovedTo)) }))
 	}
-	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() {
+	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.b.Clearance.Stopped {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Email the host", s.mail))
 	}
 	leads := s.b.Side == marketplace.SideGuest || s.desk.Me().Speaks(s.b.GuestOrg)
-	if leads && slices.Contains([]marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}, s.b.State) {
+	if leads && s.b.State.In(agreed...) && !s.b.Clearance.Stopped {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, s.b.Arrival)) }))
 	}
 	return all

@@ -74,7 +74,8 @@ func (s *screen) accept() {
 var (
 	declineReasons = []marketplace.Reason{
 		marketplace.ReasonDatesNoLongerFree, marketplace.ReasonNotSuitable, marketplace.ReasonHostUnwell,
-		marketplace.ReasonHomeRepairs, marketplace.ReasonPlansChanged, marketplace.ReasonPrice, marketplace.ReasonNotRecognised, marketplace.ReasonOther,
+		marketplace.ReasonHomeRepairs, marketplace.ReasonPlansChanged, marketplace.ReasonPrice, marketplace.ReasonNotRecognised,
+		marketplace.ReasonSafety, marketplace.ReasonOther,
 	}
 	hostReasons = []marketplace.Reason{
 		marketplace.ReasonHostUnwell, marketplace.ReasonHomeRepairs, marketplace.ReasonPlansChanged,
@@ -90,6 +91,8 @@ var (
 		marketplace.ReasonTooFar, marketplace.ReasonPrice, marketplace.ReasonSafety, marketplace.ReasonHostUnwell, marketplace.ReasonHomeRepairs, marketplace.ReasonOther,
 	}
 )
+
+const whoSeesReason = "The host and the guest’s lead will see this reason, unless it is a safety concern."
 
 // reasonField returns a field that takes one of several reasons.
 func reasonField(label, hint string, reasons []marketplace.Reason) (*xwidget.Select, *xwidget.Field) {
@@ -117,6 +120,7 @@ func reasonIn(choose *xwidget.Select, f *xwidget.Field) (marketplace.Reason, boo
 
 func (s *screen) decline() {
 	choose, why := reasonField("Reason", "The lead will see your reason. It will help them find another room.", declineReasons)
+	s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideGuest })
 	s.ask(question{
 		title: "Decline this request?", verb: "Decline", kind: xwidget.Destructive, keep: "Go back", toast: "You have declined " +
 			"the request, so " + s.lead() + " will look for another room.",
@@ -141,8 +145,14 @@ func (s *screen) release() {
 
 // cancel asks who cancels, where the user may speak for both sides, and why.
 func (s *screen) cancel() {
-	choose, why := reasonField("Reason", "The host and the guest’s lead will see this reason.", guestReasons)
+	choose, why := reasonField("Reason", whoSeesReason, guestReasons)
 	side := s.b.Side
+	explain := s.explainSafety(choose, why, func() marketplace.Side {
+		if side == marketplace.SideHost {
+			return marketplace.SideGuest
+		}
+		return marketplace.SideHost
+	})
 	who := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.SideGuest.String(), Label: "The guest or their lead", Note: s.orgs.Name(s.b.GuestOrg)},
 		{Value: marketplace.SideHost.String(), Label: "The host", Note: s.host()},
@@ -152,6 +162,7 @@ func (s *screen) cancel() {
 			side = marketplace.SideHost
 		}
 		choose.SetOptions(reasonOptions(reasonsOf(side)))
+		explain()
 	})
 	who.SetValue(side.String())
 	choose.SetOptions(reasonOptions(reasonsOf(side)))
@@ -179,7 +190,7 @@ func reasonsOf(side marketplace.Side) []marketplace.Reason {
 // cancelling says what a cancellation means, by how near the first night is.
 func (s *screen) cancelling() string {
 	text := "You cannot undo this. The nights will become available for other guests."
-	if n := int(s.b.Dates.From - s.today()); n >= 0 && n <= 14 {
+	if n := int(s.b.Dates.From - s.today()); n >= 0 && n <= 14 && !s.b.Clearance.Stopped {
 		return fmt.Sprintf("The stay starts %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, "Please also phone the host or lead to let them know.")
 	}
 	return text

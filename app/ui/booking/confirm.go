@@ -7,18 +7,24 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
-func (s *screen) confirmIfAsked() {
-	if !s.confirmFirst {
+func (s *screen) openIfAsked() {
+	first := s.first
+	if first == "" {
 		return
 	}
-	s.confirmFirst = false
+	s.first = ""
 	s.desk.Replace(ui.ToID(ui.PageBooking, s.id)) // so that Back does not ask again
-	if _, guest := s.sides(); guest && s.b.State == marketplace.StateAccepted {
+	switch _, guest := s.sides(); {
+	case !guest:
+	case first == "confirm" && s.b.State == marketplace.StateAccepted && !s.b.Clearance.Barred():
 		s.confirm()
+	case first == "rehouse":
+		s.rehouse()
 	}
 }
 
@@ -36,6 +42,13 @@ func (s *screen) confirm() {
 			paragraph(fmt.Sprintf("You are booking “%s” from %s. The rent is %s, or %s in total.", s.b.RoomTitle, withNights(s.b.Dates), s.b.Week.Week(), s.b.Total)),
 		},
 		command: always(marketplace.ConfirmBooking{Booking: s.b.Booking}),
+	}
+	if s.b.Clearance.Warning() != "" {
+		q.body = append(q.body, safetyforms.Warning(s.b.Clearance))
+	}
+	if old := s.b.counterpart; !old.Booking.IsZero() && old.State.In(marketplace.StateConfirmed) && old.Dates.Overlaps(s.b.Dates) {
+		q.body = append(q.body, paragraph("This also cancels the guest’s booking for “"+old.RoomTitle+"”. "+
+			"Its host will see that the guest has another room."))
 	}
 	if len(s.b.Cautions) > 0 {
 		q.body = append(q.body, s.cautions())

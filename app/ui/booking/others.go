@@ -27,6 +27,9 @@ func (s *screen) remainingStay() listing.Stay {
 	if stay.Dates.From < s.today() {
 		stay.Dates.From = s.today()
 	}
+	if s.b.State == marketplace.StateArrived { // a guest who has stayed on still needs a bed tonight
+		stay.Dates.To = max(stay.Dates.To, stay.Dates.From+1)
+	}
 	if stay.Near == "" {
 		stay.Near = s.b.Outcode
 	}
@@ -124,6 +127,9 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 	total := marketplace.Rent(h.Week, s.remainingStay().Dates.Nights())
 	words := xwidget.VBox(2, xwidget.Row(0, xwidget.NewLink(h.Title, func() { s.desk.Go(s.remainingStay().On(ui.ToID(ui.PageRoom, h.Room))) })),
 		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in total"))
+	if h.Clearance.Unapproved != "" {
+		words.Add(xwidget.NewText(xwidget.Muted, h.Clearance.Warning()))
+	}
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
 	if guest {
 		b := xwidget.NewButton(xwidget.Secondary, "Request room", func() { s.askFor(h) })
@@ -136,7 +142,7 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 // askFor requests a replacement room. It can be undone.
 func (s *screen) askFor(h marketplace.RoomHit) {
 	s.desk.Act(marketplace.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Facts.People, Dates: s.remainingStay().Dates, Instead: s.b.Booking},
-		"You have requested “"+h.Title+"”. When the host accepts, move the guest to that room.", nil)
+		"You have requested “"+h.Title+"”. When the host accepts, move the guest to that room.", func(marketplace.Receipt) { s.closeRooms() })
 }
 
 // move asks which booking the guest moves to, or offers rooms to request.
@@ -152,7 +158,7 @@ func (s *screen) move() {
 			s.desk.Fail(err)
 			return
 		}
-		rows = slices.DeleteFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking == s.b.Booking })
+		rows = slices.DeleteFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking == s.b.Booking || s.b.stopped[r.Booking] })
 		if len(rows) == 0 {
 			s.offerRooms()
 			return
@@ -164,7 +170,7 @@ func (s *screen) move() {
 // offerRooms shows rooms to ask for, where no other booking is agreed yet.
 func (s *screen) offerRooms() {
 	s.seek(func(hits []marketplace.RoomHit, err error) {
-		s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
+		s.closeRooms = s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
 			paragraph("Request one of the rooms below. You can move the guest once the new host has accepted. "+
 				"The current booking will continue until then."), s.alternatives(hits, err))))
 	})

@@ -64,7 +64,8 @@ func (s *screen) arrived() {
 // left asks for the day of leaving, and for a reason if it is early.
 func (s *screen) left() {
 	suggested := cmp.Or(s.b.LeftOn, min(s.today(), s.b.Dates.To))
-	choose, why := reasonField("Why did they leave early?", "", leaveReasons)
+	choose, why := reasonField("Why did they leave early?", whoSeesReason, leaveReasons)
+	s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideHost })
 	if !s.b.LeftOn.IsZero() && slices.Contains(leaveReasons, s.b.Fold.Reason) {
 		choose.SetValue(s.b.Fold.Reason.String())
 	}
@@ -89,6 +90,9 @@ func (s *screen) left() {
 			c := marketplace.MarkLeft{Booking: s.b.Booking, On: day}
 			if ok && day < s.b.Dates.To {
 				c.Reason, ok = reasonIn(choose, why)
+			}
+			if c.Reason == marketplace.ReasonSafety && s.b.Fold.Reason == marketplace.ReasonSafety {
+				c.Reason = marketplace.ReasonOther // correcting the date must not raise the incident again
 			}
 			return c, ok
 		},

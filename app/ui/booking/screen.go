@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Data is what the page reads.
@@ -36,6 +37,11 @@ type pageData struct {
 	letters []marketplace.Letter
 	notices []notice.Notice
 	pay     payment.Stay
+
+	feedback    safety.Feedback
+	incidents   []safety.Incident
+	stopped     map[marketplace.ID]bool // bookings in stopped rooms
+	counterpart marketplace.BookingRow  // the booking that the guest is moving to from a stopped room, or from
 }
 
 type screen struct {
@@ -56,7 +62,8 @@ type screen struct {
 	message *xwidget.TextField
 	sending bool
 
-	confirmFirst bool // open the confirmation once the booking has loaded
+	first      string // what the route asks to open once the booking has loaded: confirm or rehouse
+	closeRooms func() // closes the sheet of other rooms
 }
 
 var (
@@ -68,7 +75,7 @@ var (
 
 // New makes the page of the booking that the route names.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	return &screen{desk: desk, data: data, id: r.ID, confirmFirst: r.Get("do") == "confirm", orgs: marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo)}
+	return &screen{desk: desk, data: data, id: r.ID, first: r.Get("do"), orgs: marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo)}
 }
 
 // Content builds the page and begins to load it.
@@ -126,7 +133,7 @@ func (s *screen) load() {
 			s.b, s.loaded = b, true
 			s.show()
 			s.loadOthers()
-			s.confirmIfAsked()
+			s.openIfAsked()
 		}
 	})
 }
@@ -147,6 +154,13 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	if err = s.readPayment(ctx, &b); err != nil {
 		return b, err
 	}
+	b.Actions = allowed(&b.BookingDetail)
+	if err = s.readSafety(ctx, &b); err != nil {
+		return b, err
+	}
+	if err = s.readRehousing(ctx, &b); err != nil {
+		return b, err
+	}
 	b.letters, err = s.data.Thread(ctx, s.id)
 	return b, err
 }
@@ -160,7 +174,11 @@ func (s *screen) put(cards ...fyne.CanvasObject) {
 func (s *screen) show() {
 	s.header.Title, s.header.Subtitle = s.guest(), strings.TrimSuffix(s.b.RoomTitle, ", "+s.b.Outcode)+", "+s.b.Outcode+" · "+listing.Dates(s.b.Dates)
 	s.header.SetActions(xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))
-	main := xwidget.VBox(look.PageGap, s.state())
+	main := xwidget.VBox(look.PageGap)
+	if warning, ok := s.clearanceBanner(); ok {
+		main.Add(warning)
+	}
+	main.Add(s.state())
 	if len(s.b.Cautions) > 0 { // needs can change after a booking is confirmed
 		main.Add(s.cautions())
 	}
@@ -170,10 +188,16 @@ func (s *screen) show() {
 	if s.b.State == marketplace.StateConflict {
 		main.Add(s.rooms)
 	}
+	if choice, ok := s.choiceCard(); ok {
+		main.Add(choice)
+	}
 	if told, ok := s.noticesCard(); ok {
 		main.Add(told)
 	}
 	main.Add(s.stay())
+	if card, ok := s.safetyCard(); ok {
+		main.Add(card)
+	}
 	s.addPayment(main)
 	main.Add(s.thread())
 	main.Add(s.history())

@@ -124,7 +124,14 @@ func (s *screen) next() string {
 	deadline := func(at marketplace.Instant) string {
 		return fmt.Sprintf("%s (%s)", standing.By(now, at), standing.Left(now, at))
 	}
-	if s.b.Gap.Kind != 0 && !s.b.HasChange {
+	switch {
+	case s.b.Clearance.Stopped && s.b.State == marketplace.StateConfirmed:
+		return "The guest is due to arrive on " + s.b.Dates.From.Long() + ". Do not send them to this room."
+	case s.b.Clearance.Stopped && s.b.State < marketplace.StateConfirmed:
+		return "This booking cannot be confirmed."
+	case s.b.Clearance.Barred() && s.b.State == marketplace.StateAccepted:
+		return "The host must be approved before you can confirm. The nights are being held until " + deadline(s.b.Fold.ConfirmBy) + "."
+	case s.b.Gap.Kind != 0 && !s.b.HasChange:
 		return "This booking needs attention (" + listing.Lower(s.b.Gap.Words()) + "). The guest’s lead has been given a " +
 			"task to sort it out."
 	}

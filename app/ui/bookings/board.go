@@ -143,6 +143,11 @@ func (b *board) card(col column, r marketplace.BookingRow, turn marketplace.Turn
 	if waits := turn.Sentence(marketplace.InstantOf(b.s.desk.Now())); waits != "" {
 		c.Note += "\n" + waits
 	}
+	if b.s.stopped[r.Booking] {
+		tone, tag := b.s.mark(r)
+		c.Tags = append(c.Tags, xwidget.BoardTag{Tone: tone, Text: tag})
+		return c
+	}
 	if tone, tag := standing.Mark(r); r.Gap.Kind != 0 || len(col.states) > 1 && tag != col.title {
 		c.Tags = append(c.Tags, xwidget.BoardTag{Tone: tone, Text: tag})
 	}

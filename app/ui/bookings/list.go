@@ -147,10 +147,15 @@ func (l *list) columns() []xwidget.Column[row] {
 		}},
 		{Title: "Weekly rent", Width: 108, HideBelow: 860, Right: true, Sort: "rent", Text: func(r row) string { return r.Week.String() }},
 		{Title: "Status", Width: 132, Sort: "state", Cell: func(r row) xwidget.Cell {
-			tone, tag := standing.Mark(r.BookingRow)
+			tone, tag := s.mark(r.BookingRow)
 			return xwidget.Cell{Tag: tag, Tone: tone, Secondary: listing.Lower(standing.How(r.BookingRow))}
 		}},
-		{Title: "Next step", Flex: 2.2, HideBelow: 760, Sort: "next", Cell: func(r row) xwidget.Cell { return next(r, s.desk.Now()) }},
+		{Title: "Next step", Flex: 2.2, HideBelow: 760, Sort: "next", Cell: func(r row) xwidget.Cell {
+			if s.stopped[r.Booking] {
+				return xwidget.Cell{Text: "Find another room"}
+			}
+			return next(r, s.desk.Now())
+		}},
 	}
 }
 

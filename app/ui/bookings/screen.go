@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -34,6 +35,8 @@ type screen struct {
 	c      choices
 	noting ui.Latest
 	orgs   marketplace.OrgNames
+
+	stopped map[marketplace.ID]bool // bookings in stopped rooms
 
 	names, latest ui.Latest
 
@@ -117,6 +120,7 @@ type pageData struct {
 	conflicts     int
 	stays         stays
 	nights        []forecast.Night
+	stopped       map[marketplace.ID]bool
 }
 
 // load reads the subtitle and the view's data.
@@ -128,6 +132,7 @@ func (s *screen) load() {
 				xwidget.NewButton(xwidget.Secondary, "Try again", s.load))))
 			return
 		}
+		s.stopped = got.stopped
 		s.header.SetTitle("Bookings", got.subtitle)
 		s.warn(got.firstConflict, got.conflicts)
 		switch {
@@ -148,11 +153,22 @@ func (s *screen) load() {
 	})
 }
 
+// mark is standing.Mark, unless the room is stopped.
+func (s *screen) mark(r marketplace.BookingRow) (look.Tone, string) {
+	if s.stopped[r.Booking] {
+		return look.Danger, "Not available"
+	}
+	return standing.Mark(r)
+}
+
 func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) {
 	if got.subtitle, err = s.subtitle(ctx, c); err != nil {
 		return got, err
 	}
 	if got.firstConflict, got.conflicts, err = s.firstConflict(ctx, c); err != nil {
+		return got, err
+	}
+	if got.stopped, err = safetyforms.Read(ctx, s.data, safetyforms.StoppedBookings); err != nil {
 		return got, err
 	}
 	switch c.view {

@@ -133,13 +133,14 @@ func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count i
 			continue
 		}
 		stay, guest := bar(nights), standing.Guest(b)
-		_, state := standing.Mark(b)
+		_, state := t.s.mark(b)
 		stay.Key, stay.Text, stay.Tone = b.Booking.String(), guest, barTone(b.State)
 		stay.Detail = strings.Join([]string{guest, state, listing.Dates(nights), b.Week.Week()}, " · ")
-		if b.Gap.Kind != 0 {
+		wrong := b.Gap.Kind != 0 || t.s.stopped[b.Booking]
+		if wrong {
 			stay.Tone = look.Danger
 		}
-		if b.State != marketplace.StateConfirmed || b.Gap.Kind != 0 { // colour is never the only sign
+		if b.State != marketplace.StateConfirmed || wrong { // colour is never the only sign
 			stay.Text += " · " + state
 		}
 		room := lanes[b.Room]

@@ -18,25 +18,30 @@ type form struct {
 	title, verb, toast string
 	kind               xwidget.ButtonKind
 	body               []fyne.CanvasObject
-	fields             map[string]*xwidget.Field // by the name that a refusal uses
-	command            func() marketplace.Command
+	fields             []*xwidget.Field
+	named              map[string]*xwidget.Field // by the name that a refusal uses
+	command            func() (marketplace.Command, error)
 	done               func(marketplace.Receipt)
 }
 
-func (f form) show(desk ui.Desk) {
-	var fields []*xwidget.Field
-	for _, o := range f.body {
-		if field, ok := o.(*xwidget.Field); ok {
-			fields = append(fields, field)
-		}
+// field returns a new field, which shows the refusals that name it.
+func (f *form) field(name, label, hint string, input xwidget.Input) *xwidget.Field {
+	if f.named == nil {
+		f.named = map[string]*xwidget.Field{}
 	}
-	wrong := xwidget.NewErrorSummary(fields...)
+	field := xwidget.NewField(label, hint, input)
+	f.fields, f.named[name] = append(f.fields, field), field
+	return field
+}
+
+func (f *form) show(desk ui.Desk) {
+	wrong := xwidget.NewErrorSummary(f.fields...)
 	var dismiss func()
 	busy := false
 	refused := func(err error) {
 		busy = false
-		if named, ok := errors.AsType[*marketplace.Error](err); ok && f.fields[named.Field] != nil {
-			f.fields[named.Field].SetError(named.Message)
+		if named, ok := errors.AsType[*marketplace.Error](err); ok && f.named[named.Field] != nil {
+			f.named[named.Field].SetError(named.Message)
 			wrong.Update()
 			return
 		}
@@ -47,10 +52,15 @@ func (f form) show(desk ui.Desk) {
 			return false
 		}
 		busy = true
-		for _, field := range fields {
+		for _, field := range f.fields {
 			field.SetError("")
 		}
-		desk.Try(f.command(), f.toast, func(r marketplace.Receipt) {
+		c, err := f.command()
+		if err != nil {
+			refused(err)
+			return false
+		}
+		desk.Try(c, f.toast, func(r marketplace.Receipt) {
 			dismiss()
 			f.done(r)
 		}, refused)
@@ -62,7 +72,7 @@ func (f form) show(desk ui.Desk) {
 
 // prose returns a box that keeps text that is too long, so that the writer can shorten it.
 func prose(lines int) *xwidget.TextField {
-	box := xwidget.NewTextArea(lines, 0)
+	box := xwidget.NewTextArea(lines, 10*safety.MaxText)
 	box.SoftLimit = safety.MaxText
 	return box
 }

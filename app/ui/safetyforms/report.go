@@ -13,11 +13,11 @@ import (
 // briefings are those of a report about the host or volunteer, and of the same report about the guest.
 type briefings struct{ host, guest safety.Briefing }
 
-// Report opens the form that reports a problem with the booking, match or person that c names. done gets the new
-// incident, and may be nil.
-func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident marketplace.ID)) {
+// own reports whether the user is the host or volunteer. Anyone else's report about them could stop placements.
+func (b briefings) own() bool { return b.host.Stops == "" }
+
+func loadBriefings(desk ui.Desk, src safety.Source, c safety.Report, open func(briefings)) {
 	load(desk, src, func(v marketplace.View) (b briefings, err error) {
-		c := c
 		c.AboutGuest = false
 		if b.host, err = safety.BriefingFor(v, c); err != nil {
 			return b, err
@@ -25,7 +25,13 @@ func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident
 		c.AboutGuest = true
 		b.guest, err = safety.BriefingFor(v, c)
 		return b, err
-	}, func(b briefings) {
+	}, open)
+}
+
+// Report opens the form that reports a problem with the booking, match or person that c names. done gets the new
+// incident, and may be nil.
+func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident marketplace.ID)) {
+	loadBriefings(desk, src, c, func(b briefings) {
 		f := reportForm(c, b)
 		f.done = func(r marketplace.Receipt) {
 			if done != nil && len(r.Began) > 0 {
@@ -44,7 +50,8 @@ func reportForm(c safety.Report, b briefings) form {
 	kind, text := xwidget.NewSelect("Select a type", kinds, nil), prose(4)
 	kind.SetValue(string(c.Kind))
 	text.SetText(c.Text)
-	kindField, textField := xwidget.NewField("Type of problem", "", kind), xwidget.NewField("What happened?", "", text)
+	f := form{title: "Record an incident", verb: "Save incident", toast: "The incident has been saved.", kind: xwidget.Primary}
+	kindField, textField := f.field("kind", "Type of problem", "", kind), f.field("text", "What happened?", "", text)
 
 	readers, warning := xwidget.NewText(xwidget.Muted, ""), xwidget.NewBanner(xwidget.BannerWarning, "", "")
 	brief := func() {
@@ -59,18 +66,15 @@ func reportForm(c safety.Report, b briefings) form {
 	}
 	brief()
 	content := xwidget.VBox(look.Space8, xwidget.NewInsetText(b.host.Emergency), readers, warning)
-	f := form{
-		title: "Record an incident", verb: "Save incident", toast: "The incident has been saved.", kind: xwidget.Primary,
-		body: []fyne.CanvasObject{content}, fields: map[string]*xwidget.Field{"kind": kindField, "text": textField},
-		command: func() marketplace.Command {
-			c.Kind, c.Text = safety.Kind(kind.Value()), text.Text()
-			return c
-		},
+	f.body = []fyne.CanvasObject{content}
+	f.command = func() (marketplace.Command, error) {
+		c.Kind, c.Text = safety.Kind(kind.Value()), text.Text()
+		return c, nil
 	}
 	switch {
 	case !c.Person.IsZero():
 		f.title += " about " + b.host.About
-	case b.host.Stops == "": // only a lead's report about someone else can stop placements
+	case b.own():
 		f.title, f.verb = "Report a problem", "Send report"
 		f.toast = "Your report has been saved. If it is urgent, phone a recruitment lead as well."
 	default:

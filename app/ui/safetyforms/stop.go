@@ -15,26 +15,25 @@ import (
 // or else the room's. done may be nil.
 func Stop(desk ui.Desk, subject marketplace.ID, name string, done func()) {
 	why := prose(3)
-	whyField := xwidget.NewField("Reason (optional)", "A reason opens a safety incident. "+
-		"Only the coordinators and the leads at your trust can read it.", why)
-	form{
+	f := form{
 		title: "Stop placements with " + name + "?", verb: "Stop placements", kind: xwidget.Destructive,
 		toast: "Placements with " + name + " have been stopped.",
-		body: []fyne.CanvasObject{
-			paragraph("No lead at any trust will be able to place anyone with them. For a host or volunteer, this covers " +
-				"all their rooms and offers. Only a coordinator can resume placements."),
-			xwidget.NewInsetText("Nothing is cancelled, and Settle does not tell the host or volunteer. " +
-				"If a guest is staying, booked or matched with them, the guest’s lead gets an urgent task."),
-			whyField,
-		},
-		fields: map[string]*xwidget.Field{"text": whyField},
-		command: func() marketplace.Command {
-			return safety.StopPlacements{Subject: subject, Why: strings.TrimSpace(why.Text())}
+		command: func() (marketplace.Command, error) {
+			return safety.StopPlacements{Subject: subject, Why: strings.TrimSpace(why.Text())}, nil
 		},
 		done: func(marketplace.Receipt) {
 			if done != nil {
 				done()
 			}
 		},
-	}.show(desk)
+	}
+	f.body = []fyne.CanvasObject{
+		paragraph("No lead at any trust will be able to place anyone with them. For a host or volunteer, this covers " +
+			"all their rooms and offers. Only a coordinator can resume placements."),
+		xwidget.NewInsetText("Nothing is cancelled, and Settle does not tell the host or volunteer. " +
+			"If a guest is staying, booked or matched with them, the guest’s lead gets an urgent task."),
+		f.field("text", "Reason (optional)", "A reason opens a safety incident. "+
+			"Only the coordinators and the leads at your trust can read it.", why),
+	}
+	f.show(desk)
 }

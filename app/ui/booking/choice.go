@@ -1,0 +1,80 @@
+package booking
+
+import (
+	"context"
+	"io"
+	"path/filepath"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
+)
+
+// choiceCard lets a lead show the guest the room before confirming it, and record what they said.
+func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
+	f := s.b.feedback
+	if !f.ForGuest || s.b.Clearance.Stopped || !s.b.State.In(marketplace.StateRequested, marketplace.StateAccepted) {
+		return nil, false
+	}
+	words := xwidget.NewText(xwidget.Muted, "You can send the guest a page about the room before you confirm it. "+
+		"The host never sees what the guest says.")
+	buttons := xwidget.Flow(look.Space8)
+	if source, ok := s.data.(pack.RoomPageSource); ok {
+		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Save page for guest", func() { s.offerPage(source) }))
+	}
+	record := func(label string, agreed bool) {
+		buttons.Add(xwidget.NewButton(xwidget.Secondary, label, func() {
+			s.desk.Act(safety.RecordChoice{Booking: s.id, Agreed: agreed}, "The guest’s answer has been saved.", nil)
+		}))
+	}
+	if f.Choice != marketplace.WishYes {
+		record("Agreed", true)
+	} else {
+		words = xwidget.NewText(xwidget.Strong, "The guest agreed to this room on "+f.Chosen.Date().Long()+".")
+	}
+	if f.Choice != marketplace.WishNo {
+		record("Would like another room", false)
+	} else {
+		words = xwidget.NewText(xwidget.Strong, "The guest asked for another room on "+f.Chosen.Date().Long()+".")
+		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Find another room", s.offerRooms))
+	}
+	return xwidget.NewTitledCard("Ask the guest (optional)", xwidget.VBox(12, words, buttons)), true
+}
+
+func (s *screen) offerPage(source pack.RoomPageSource) {
+	s.desk.Ask(ui.Question{
+		Title: "Save a page for the guest?", Verb: "Choose where to save", Keep: "Cancel",
+		Body: "The page shows the photo, household, house rules, distance and cost, but not the address. " +
+			"Check the page and its photo before you send it, in case they show where the host lives.",
+	}, func() {
+		s.desk.Save("Save the page", "room-"+s.b.Dates.From.String()+".html", func(path string) { s.savePage(source, path) })
+	})
+}
+
+func (s *screen) savePage(source pack.RoomPageSource, path string) {
+	if !strings.EqualFold(filepath.Ext(path), ".html") {
+		path += ".html"
+	}
+	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
+	s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
+		page, err := pack.RoomPage(ctx, source, s.id, phone, now)
+		if err != nil {
+			return err
+		}
+		return ui.WriteWhole(ctx, path, "The page", func(w io.Writer) error { return report.WriteHTML(w, page) })
+	}, func(err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		ui.Saved(s.desk, "The page has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+
+			". Check it and its photo before you send it.", path)
+	})
+}

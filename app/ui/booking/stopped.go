@@ -1,0 +1,90 @@
+package booking
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// readRehousing finds the other half of a move out of a stopped room.
+func (s *screen) readRehousing(ctx context.Context, b *pageData) (err error) {
+	if !b.feedback.ForGuest || !b.State.Open() {
+		return nil
+	}
+	if b.stopped, err = safetyforms.Read(ctx, s.data, safetyforms.StoppedBookings); err != nil || len(b.stopped) == 0 {
+		return err
+	}
+	rows, err := s.data.Bookings(ctx, marketplace.BookingFilter{Arrival: b.Arrival, Limit: 50, States: []marketplace.BookingState{
+		marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived,
+	}})
+	for _, r := range rows {
+		sameNights := r.Dates.From <= b.Dates.To && b.Dates.From <= r.Dates.To
+		if r.Booking != s.id && sameNights && b.stopped[r.Booking] != b.Clearance.Stopped && r.State >= b.counterpart.State {
+			b.counterpart = r
+		}
+	}
+	return err
+}
+
+// clearanceBanner warns of a stop or a missing approval, and leads from each step of a move to the next.
+func (s *screen) clearanceBanner() (fyne.CanvasObject, bool) {
+	other := s.b.counterpart
+	switch {
+	case s.b.Clearance.Stopped:
+		return s.stoppedBanner(), true
+	case s.b.State.In(agreed...) && other.State.In(agreed...):
+		old := ui.ToID(ui.PageBooking, other.Booking).Set("do", "rehouse")
+		return xwidget.NewBanner(xwidget.BannerWarning, "", "The guest is still booked into “"+other.RoomTitle+"”, which is not "+
+			"available. Record the move once they have left.", xwidget.NewButton(xwidget.Secondary, "Record move", func() { s.desk.Go(old) })), true
+	}
+	return safetyforms.Warning(s.b.Clearance), s.b.Clearance.Warning() != ""
+}
+
+// agreed are the states from which a guest can move.
+var agreed = []marketplace.BookingState{marketplace.StateConfirmed, marketplace.StateArrived}
+
+func (s *screen) stoppedBanner() fyne.CanvasObject {
+	if !s.b.feedback.ForGuest && s.b.Side != marketplace.SideGuest {
+		return safetyforms.Warning(s.b.Clearance)
+	}
+	other := s.b.counterpart
+	words, verb, do := "Find another room for the guest.", "Find another room", s.offerRooms
+	view := func() { s.desk.Go(ui.ToID(ui.PageBooking, other.Booking)) }
+	switch {
+	case other.Booking.IsZero():
+	case other.State == marketplace.StateRequested:
+		words, verb, do = "“"+other.RoomTitle+"” has been requested instead. Its host has not answered yet.", "View new booking", view
+	case other.State == marketplace.StateAccepted:
+		words, verb, do = "The host of “"+other.RoomTitle+"” has accepted. Confirm that booking next.", "View new booking", view
+	case s.b.State.In(agreed...):
+		words, verb, do = "“"+other.RoomTitle+"” is booked. Record the move once the guest has left.", "Record move", s.move
+	default:
+		words, verb, do = "“"+other.RoomTitle+"” is booked instead.", "View new booking", view
+	}
+	return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, words+" Settle has not told this host, but they can see "+
+		"your messages and any change to this booking.", xwidget.NewButton(xwidget.Primary, verb, do))
+}
+
+// rehouse takes the next step of a move, for a route that asks for it.
+func (s *screen) rehouse() {
+	switch other := s.b.counterpart; {
+	case !s.b.State.Open():
+	case other.Booking.IsZero():
+		s.offerRooms()
+	case s.b.State.In(agreed...) && other.State.In(agreed...):
+		s.move()
+	}
+}
+
+// allowed returns the actions without a confirmation that would be refused.
+func allowed(d *marketplace.BookingDetail) []marketplace.BookingAction {
+	return slices.DeleteFunc(slices.Clone(d.Actions), func(a marketplace.BookingAction) bool {
+		return a == marketplace.ActConfirm && d.Clearance.Barred() || a == marketplace.ActSend && d.Clearance.Stopped
+	})
+}

@@ -1,0 +1,106 @@
+package safetyforms
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Ask opens the three questions for the booking and side that c names. guests are those of a shared room to choose
+// from, and may be empty.
+func Ask(desk ui.Desk, src safety.Source, c safety.Answers, guests []xwidget.Option) {
+	loadBriefings(desk, src, safety.Report{Booking: c.Booking}, func(b briefings) {
+		f := answersForm(&c, b, guests)
+		f.done = func(marketplace.Receipt) {
+			if c.Safe == marketplace.WishNo {
+				explainUnsafe(desk, src, c, b)
+			} else {
+				desk.Toast("The answers have been saved.", nil)
+			}
+		}
+		f.show(desk)
+	})
+}
+
+func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) form {
+	f := form{title: "Record the guest’s answers", verb: "Save answers", kind: xwidget.Primary}
+	intro, feelSafe := "Ask the guest in private. The host never sees the answers.", "Do you feel safe there?"
+	unsafe := "“No” opens a safety incident and stops placements with the host."
+	if c.From == marketplace.SideHost {
+		f.title, intro = "Record the host’s answers", "Ask the host in private. The guest never sees the answers."
+		feelSafe, unsafe = "Do you feel safe with your guest?", "“No” opens a safety incident."
+	}
+	if b.own() {
+		f.title, intro = "Answer 3 questions", "Your guest never sees your answers."
+		unsafe = "“No” is reported to the coordinators as a safety problem."
+	}
+	yesNo := []xwidget.Option{{Value: "yes", Label: "Yes"}, {Value: "no", Label: "No"}}
+	wishes := map[string]marketplace.Wish{"yes": marketplace.WishYes, "no": marketplace.WishNo}
+	var ways []xwidget.Option
+	for _, g := range []safety.Going{safety.GoingWell, safety.GoingOK, safety.GoingBadly} {
+		ways = append(ways, xwidget.Option{Value: string(g), Label: g.Label()})
+	}
+	safe, going, again := xwidget.NewRadioGroup(yesNo, nil), xwidget.NewRadioGroup(ways, nil), xwidget.NewRadioGroup(yesNo, nil)
+	who := xwidget.NewSelect("Select a guest", guests, nil)
+	f.body = []fyne.CanvasObject{paragraph(intro + " Only the coordinators and the leads at the guest’s trust can read them.")}
+	chooses := len(guests) > 1 && c.From == marketplace.SideGuest
+	if chooses {
+		f.body = append(f.body, f.field("guest", "Which guest is answering?", "", who))
+	}
+	f.body = append(f.body, f.field("safe", feelSafe, unsafe, safe), xwidget.Columns(2, 200, look.Space16,
+		f.field("going", "How is it going?", "Optional", going), f.field("again", "Would you do it again?", "Optional", again)))
+	f.command = func() (marketplace.Command, error) {
+		c.Safe, c.Going, c.Again = wishes[safe.Value()], safety.Going(going.Value()), wishes[again.Value()]
+		if chooses {
+			var err error
+			if c.Guest, err = marketplace.ParseID(who.Value()); err != nil {
+				return nil, marketplace.Errorf(marketplace.Invalid, "Select the guest who is answering.").On("guest")
+			}
+		}
+		return *c, nil
+	}
+	return f
+}
+
+// explainUnsafe says what "I do not feel safe" has set in motion, and what is left for the user to do.
+func explainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers, b briefings) {
+	title, briefing := "A safety incident has been opened", b.guest
+	happened := "The guest has not been told, and the booking has not been cancelled."
+	next := "Ask the host what they need now. Then phone a coordinator, because their computer may be offline."
+	switch {
+	case b.own():
+		title, happened = "Your answer has been reported", "The coordinators and your guest’s recruitment leads will see "+
+			"that you do not feel safe. Your guest has not been told, and the booking has not been cancelled."
+		next = "Phone a recruitment lead now, because they may not open Settle today. " +
+			"You can add details with “Report a problem”."
+	case c.From == marketplace.SideGuest:
+		briefing, happened = b.host, "Placements with "+b.host.About+" have been stopped. Settle does not tell the host, "+
+			"and the booking has not been cancelled."
+		next = "Ask the guest whether they need somewhere else to sleep tonight, and find them another room. " +
+			"Phone a coordinator before anyone speaks to the host."
+	}
+	content := xwidget.VBox(look.Space16, paragraph(happened), xwidget.NewText(xwidget.Strong, next), xwidget.NewInsetText(briefing.Emergency))
+	if briefing.Warning != "" {
+		content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", briefing.Warning))
+	}
+	load(desk, src, safety.Incidents, func(all []safety.Incident) {
+		verbs := []ui.Verb{{Text: "Close", Kind: xwidget.Secondary}}
+		goes := func(kind xwidget.ButtonKind, text string, to ui.Route) {
+			verbs = append(verbs, ui.Verb{Text: text, Kind: kind, Do: func() bool { desk.Go(to); return true }})
+		}
+		for _, x := range all { // the latest first
+			if x.Booking == c.Booking && x.Open && x.Kind == safety.KindSafety && !x.ReporterOnly {
+				goes(xwidget.Secondary, "View incident", incidentRoute(x.ID))
+				break
+			}
+		}
+		if c.From == marketplace.SideGuest {
+			goes(xwidget.Primary, "Find another room", ui.ToID(ui.PageBooking, c.Booking).Set("do", "rehouse"))
+		}
+		desk.Dialog(title, content, verbs...)
+	})
+}

@@ -1,0 +1,124 @@
+package safetyforms_test
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
+)
+
+// stay is a confirmed booking, and a desk on which commands really run.
+type stay struct {
+	*uitest.Desk
+	lead, host    *markettest.Device
+	room, booking m.ID
+}
+
+func newStay(t *testing.T) *stay {
+	w := markettest.NewWorld(t)
+	s := &stay{Desk: uitest.New(t), lead: w.Join("Lea Lead", "RA2", m.RoleLead), host: w.Join("Hana Host", "RA2", m.RoleHost)}
+	s.room = s.host.Room()
+	s.booking = s.lead.Booked(s.host, s.room, s.lead.Arrival(), w.Stay(35, 28))
+	s.Do = s.lead.Try
+	return s
+}
+
+func (s *stay) dialog() *uitest.Shown { return &s.Dialogs[len(s.Dialogs)-1] }
+
+func (s *stay) submit() { s.dialog().Verbs[len(s.dialog().Verbs)-1].Do() }
+
+func input[W fyne.CanvasObject](s *stay, n int) W { return uitest.All[W](s.dialog().Content)[n] }
+
+func read[A any](t *testing.T, d *markettest.Device, query func(m.View) (A, error)) A {
+	t.Helper()
+	answer, err := query(d.View())
+	expect.NoError(t, err)
+	return answer
+}
+
+func TestARefusedIncidentKeepsItsText(t *testing.T) {
+	s := newStay(t)
+	var saved m.ID
+	safetyforms.Report(s, s.lead, safety.Report{Booking: s.booking}, func(id m.ID) { saved = id })
+	uitest.Wants(t, s.dialog().Content, "call 999", "Only the coordinators", "stops all placements with Hana Host")
+	expect.Len(t, uitest.Unlabelled(s.dialog().Content), 0)
+	long := strings.Repeat("Locked out. ", safety.MaxText/12+1)
+	input[*xwidget.TextField](s, 0).SetText(long)
+	s.submit()
+	uitest.Wants(t, s.dialog().Content, "Select the type")
+	input[*xwidget.Select](s, 0).SetValue(string(safety.KindSafety))
+	s.submit()
+	uitest.Wants(t, s.dialog().Content, "too long")
+	expect.Equal(t, input[*xwidget.TextField](s, 0).Text(), long)
+	expect.Equal(t, s.dialog().Closed, false)
+
+	input[*xwidget.TextField](s, 0).SetText("Locked out.")
+	s.submit()
+	expect.Equal(t, s.dialog().Closed, true)
+	expect.Equal(t, read(t, s.lead, safety.Incidents)[0].ID, saved)
+	expect.Len(t, read(t, s.lead, safety.Stops), 1)
+}
+
+func TestAnIncidentAboutTheGuestStopsNobody(t *testing.T) {
+	s := newStay(t)
+	safetyforms.Report(s, s.lead, safety.Report{Booking: s.booking, Kind: safety.KindSafety, Text: "Threats."}, nil)
+	about := input[*xwidget.RadioGroup](s, 0)
+	about.OnChanged(about.Options[1])
+	uitest.Lacks(t, s.dialog().Content, "stops all placements")
+	s.submit()
+	expect.Len(t, read(t, s.lead, safety.Incidents), 1)
+	expect.Len(t, read(t, s.lead, safety.Stops), 0)
+}
+
+func TestAHostReportsAProblem(t *testing.T) {
+	s := newStay(t)
+	safetyforms.Report(s, s.host, safety.Report{Booking: s.booking}, nil)
+	expect.Equal(t, s.dialog().Title, "Report a problem")
+	uitest.Lacks(t, s.dialog().Content, "Who is it about?", "placements")
+}
+
+func TestAStopNeedsNoReason(t *testing.T) {
+	s := newStay(t)
+	safetyforms.Stop(s, s.room, "Hana Host", nil)
+	uitest.Wants(t, s.dialog().Content, "Nothing is cancelled", "does not tell the host")
+	input[*xwidget.TextField](s, 0).SetText(" \n")
+	s.submit()
+	expect.Len(t, read(t, s.lead, safety.Incidents), 0)
+	expect.Equal(t, read(t, s.lead, safetyforms.StoppedBookings), map[m.ID]bool{s.booking: true})
+}
+
+func TestNotFeelingSafeSaysWhatHappensNext(t *testing.T) {
+	s := newStay(t)
+	safetyforms.Ask(s, s.lead, safety.Answers{Booking: s.booking, From: m.SideGuest}, nil)
+	s.submit()
+	uitest.Wants(t, s.dialog().Content, "the question about feeling safe")
+	input[*xwidget.RadioGroup](s, 0).SetValue("no")
+	s.submit()
+	uitest.Wants(t, s.dialog().Content, "Placements with Hana Host have been stopped", "somewhere else to sleep", "999")
+	s.dialog().Verbs[1].Do()
+	expect.Equal(t, s.Routes[0].GetID("incident"), read(t, s.lead, safety.Incidents)[0].ID)
+	s.submit()
+	expect.Equal(t, s.Routes[1].ID, s.booking)
+}
+
+func TestASharedRoomAsksWhichGuest(t *testing.T) {
+	s := newStay(t)
+	second := m.ID{2}
+	s.Do = nil
+	guests := []xwidget.Option{{Value: m.ID{1}.String(), Label: "Ada"}, {Value: second.String(), Label: "Bola"}}
+	safetyforms.Ask(s, s.lead, safety.Answers{Booking: s.booking, From: m.SideGuest}, guests)
+	input[*xwidget.RadioGroup](s, 0).SetValue("yes")
+	s.submit()
+	expect.Len(t, s.Done, 0)
+	input[*xwidget.Select](s, 0).SetValue(second.String())
+	s.submit()
+	expect.Equal(t, s.Done, []m.Command{safety.Answers{Booking: s.booking, From: m.SideGuest, Guest: second, Safe: m.WishYes}})
+}

@@ -1,0 +1,96 @@
+package safetyforms
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Read runs a query on a screen's data. The answer is zero if the data is not a [safety.Source], which the released
+// interfaces of screens cannot require.
+func Read[A any](ctx context.Context, data any, query func(marketplace.View) (A, error)) (answer A, err error) {
+	if src, ok := data.(safety.Source); ok {
+		return safety.ReadAll(ctx, src, query)
+	}
+	return answer, nil
+}
+
+// StoppedBookings returns the open bookings whose rooms the user knows to be stopped.
+func StoppedBookings(v marketplace.View) (map[marketplace.ID]bool, error) {
+	displaced, err := safety.DisplacedGuests(v)
+	stopped := map[marketplace.ID]bool{}
+	for _, x := range displaced {
+		if x.Booking != nil {
+			stopped[x.Booking.ID] = true
+		}
+	}
+	return stopped, err
+}
+
+// OwnApproval returns where the user stands as a host or volunteer.
+func OwnApproval(v marketplace.View) (safety.Approval, error) {
+	return safety.ApprovalOf(v, marketplace.ID{})
+}
+
+// Progress tells hosts and volunteers whether they have been approved. A stop never changes it.
+func Progress(a safety.Approval) fyne.CanvasObject {
+	if a.State == safety.Approved {
+		return xwidget.Row(look.Space8, xwidget.NewGlyph(look.IconCheck, look.Success.Figure(), 20), xwidget.Grow(paragraph(a.OwnProgress())))
+	}
+	return xwidget.NewBanner(xwidget.BannerInfo, a.OwnProgress(), "Every host and volunteer is checked, to keep everyone safe. "+
+		"Ask a recruitment lead at your trust if you have not heard from them.")
+}
+
+// Warning shows a clearance that has a warning. A missing approval is calm, because every host starts without one.
+func Warning(c marketplace.Clearance, actions ...fyne.CanvasObject) *xwidget.Banner {
+	switch {
+	case c.Stopped:
+		return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, "", actions...)
+	case c.Barred():
+		return xwidget.NewBanner(xwidget.BannerWarning, "", c.Warning(), actions...)
+	}
+	return xwidget.NewBanner(xwidget.BannerInfo, "", c.Warning(), actions...)
+}
+
+// ReasonHint says what giving a safety concern as the reason does. about is the side that the concern is about.
+func ReasonHint(about marketplace.Side) string {
+	if about == marketplace.SideHost {
+		return "This opens a safety incident and stops placements with the host. The host will not see this reason."
+	}
+	return "This opens a safety incident, which only the coordinators and the guest’s recruitment leads can read. " +
+		"The guest will not see this reason."
+}
+
+func incidentRoute(id marketplace.ID) ui.Route {
+	return ui.To(ui.PagePeople).Set("tab", "incidents").Set("incident", id.String())
+}
+
+// IncidentRow shows someone their own report, or gives a lead the way to an incident.
+func IncidentRow(desk ui.Desk, x safety.Incident) fyne.CanvasObject {
+	tag := xwidget.NewTag(look.Neutral, "Closed")
+	if x.Open {
+		tag = xwidget.NewTag(look.Warning, "Open")
+	}
+	if x.ReporterOnly {
+		return xwidget.TopRow(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, "Your report: "+x.Kind.Label()),
+			paragraph(x.Text), xwidget.NewText(xwidget.Caption, x.Reported.String()))), tag)
+	}
+	title := xwidget.NewLink(x.Title, func() { desk.Go(incidentRoute(x.ID)) })
+	return xwidget.TopRow(look.Space16, xwidget.Grow(xwidget.VBox(2, title,
+		xwidget.NewText(xwidget.Caption, "Reported by "+x.ReportedBy+" on "+x.Reported.Date().Long()))), tag)
+}
+
+// AnswersRow shows one set of answers. who gave them.
+func AnswersRow(who string, a safety.GivenAnswers) fyne.CanvasObject {
+	words := paragraph(a.Words())
+	if a.Safe == marketplace.WishNo {
+		words.Style, words.Color = xwidget.Strong, look.Danger.Figure()
+	}
+	return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, who+", "+a.At.Date().Long()), words)
+}

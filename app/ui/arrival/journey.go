@@ -97,6 +97,7 @@ func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
 		note.Color, mark = look.Danger.Figure(), xwidget.NewGlyph(look.IconWarning, look.ColorError, 20)
 	}
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, title), note)
+	words.Objects = append(words.Objects, s.checkInQuestions(step)...)
 	row := xwidget.Row(look.Space8, mark, xwidget.Grow(words))
 	if !j.MayTick || s.detail.Closed || step.Known {
 		return row

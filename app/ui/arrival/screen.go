@@ -27,6 +27,7 @@ type Data interface {
 type record struct {
 	detail  marketplace.ArrivalDetail
 	journey marketplace.Journey
+	stay    stayRecord
 }
 
 type screen struct {
@@ -94,6 +95,9 @@ func (s *screen) load() {
 		if r.detail, err = s.data.ArrivalDetail(ctx, id); err == nil {
 			r.journey, err = s.data.Journey(ctx, id)
 		}
+		if err == nil {
+			r.stay, err = readStay(ctx, s.data, &r.detail)
+		}
 		return r, err
 	},
 		func(r record, err error) {
@@ -129,7 +133,7 @@ func (s *screen) show() {
 	if s.header.SetActions(actions...); len(actions) > 0 && !d.Closed {
 		s.targets[mainAction], _ = actions[len(actions)-1].(fyne.Focusable)
 	}
-	parts := s.wishesToMove(d)
+	parts := append(s.stoppedBeds(d), s.wishesToMove(d)...)
 	if !d.JoinedTo.IsZero() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This is a duplicate record. "+
 			"It has been merged with another record for the same person."))
@@ -243,6 +247,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Updating a step", Body: "Select “More” to record that a step was done on an earlier date, or to plan it " +
 			"for later. You can also mark it as “Not needed”, or reopen it. " +
 			"You can apply the same change to other people who are arriving at about the same time."},
+		{Heading: "Catching up with a guest", Body: "Once a stay has begun, each catch-up has “Record guest’s answers”. Ask " +
+			"the 3 questions in private. The host never sees the answers. Not feeling safe opens a safety incident."},
 		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
 			"the manager. If so, that step reopens and shows what has changed."},
 		{Heading: "Private steps", Body: "Steps about exams, registration, health, money, family and wellbeing are " +

@@ -9,7 +9,6 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -72,7 +71,7 @@ func (s *screen) bedSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	}
 	b := d.Bookings[i]
 	box := fact("Bed", xwidget.NewLink(b.RoomTitle, func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) }), b.Dates.From.Short()+" to "+b.Dates.To.Short())
-	tags := xwidget.Flow(look.Space4, xwidget.NewTag(standing.Mark(b)))
+	tags := xwidget.Flow(look.Space4, s.bedTag(b))
 	if d.BedGap.Kind != 0 && b.Gap.Kind == 0 && b.State != marketplace.StateRequested { // some other nights have no bed
 		tags.Add(xwidget.NewTag(look.Danger, d.BedGap.Words()))
 	}
@@ -87,7 +86,7 @@ func pickupSummary(d marketplace.ArrivalDetail, landed bool) fyne.CanvasObject {
 		return fact("Pickup", tagged(look.Danger, d.PickupGap.Words()))
 	case d.HasPickup && i >= 0:
 		box := fact("Pickup", strong(cmp.Or(d.Pairings[i].Volunteer, "A volunteer")), d.Pairings[i].VolunteerPhone)
-		box.Add(tagged(standing.Tag(d.Pickup)))
+		box.Add(xwidget.Row(0, pairingTag(d.Pairings[i])))
 		return box
 	case d.PickupArranged:
 		return fact("Pickup", strong("Arranged outside Settle"))

@@ -9,7 +9,6 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -56,7 +55,7 @@ func (s *screen) pairingRow(p marketplace.PairingRow) fyne.CanvasObject {
 	if s.detail.Mine && p.Kind == marketplace.OfferPickup && p.State == marketplace.PairingAccepted {
 		words.Add(xwidget.Row(0, xwidget.NewLink(verb, func() { s.askDriversPhone(p) })))
 	}
-	return xwidget.Row(look.Space16, xwidget.Grow(words), xwidget.NewTag(standing.Tag(p.State)),
+	return xwidget.Row(look.Space16, xwidget.Grow(words), pairingTag(p),
 		compact(xwidget.Secondary, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, p.Offer)) }))
 }
 

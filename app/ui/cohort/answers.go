@@ -63,10 +63,21 @@ func (s *answers) Content() fyne.CanvasObject {
 
 // standsCell leaves the earlier refusals of a booked call to its sheet.
 func standsCell(c marketplace.CallRow) xwidget.Cell {
-	if c.State == marketplace.CallBooked && c.RoomTitle != "" {
-		return xwidget.Cell{Text: c.RoomTitle}
+	switch {
+	case c.State != marketplace.CallBooked || c.RoomTitle == "":
+		return sentences(callWords(c))
+	case c.Clearance.Stopped:
+		return xwidget.Cell{Text: c.RoomTitle, Secondary: marketplace.NotAvailable}
 	}
-	return sentences(c.Words)
+	return xwidget.Cell{Text: c.RoomTitle}
+}
+
+// callWords adds a missing approval until the booking is confirmed. If approval is required, Words has it already.
+func callWords(c marketplace.CallRow) string {
+	if c.State == marketplace.CallBooked || c.State == marketplace.CallAccepted && c.Clearance.Barred() {
+		return c.Words
+	}
+	return strings.TrimSpace(c.Words + " " + c.Clearance.Unapproved)
 }
 
 // Reload implements [ui.Reloader].
@@ -161,5 +172,5 @@ func (s *answers) open(c marketplace.CallRow) {
 	if stops := cohort.Stops([]marketplace.CallRow{c}); len(stops) > 0 {
 		acts.Add(s.closing("Stop requests", func() { s.stop(c.Name, stops) }))
 	}
-	s.closeSheet = s.desk.Sheet(c.Name, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, nights(c.Nights)), xwidget.NewText(xwidget.Body, c.Words), acts))
+	s.closeSheet = s.desk.Sheet(c.Name, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, nights(c.Nights)), xwidget.NewText(xwidget.Body, callWords(c)), acts))
 }

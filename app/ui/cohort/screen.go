@@ -212,8 +212,28 @@ func (s *screen) show(p *cohort.Proposal) {
 	s.showNotes(p.Unmet...)
 }
 
+// unapproved counts the proposed rooms whose hosts are not approved, in a sentence. It is empty if there are none.
+func unapproved(p *cohort.Proposal) string {
+	rooms := map[marketplace.ID]bool{}
+	for _, l := range p.Lines {
+		for _, stay := range l.Stays {
+			if stay.Room.Unapproved != "" {
+				rooms[stay.Room.ID] = true
+			}
+		}
+	}
+	if len(rooms) == 0 {
+		return ""
+	}
+	return xwidget.CountOf(len(rooms), "room has a host who is", "rooms have hosts who are") + " not approved."
+}
+
 func (s *screen) showNotes(warnings ...string) {
-	row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, s.proposal.Summary())))
+	summary := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, s.proposal.Summary()))
+	if words := unapproved(s.proposal); words != "" {
+		summary.Add(xwidget.NewText(xwidget.Muted, words+" Open a row for details."))
+	}
+	row := xwidget.Row(look.Space8, xwidget.Grow(summary))
 	if _, _, without := s.proposal.Counts(); without > 0 {
 		row.Add(button("View suggestions", s.wouldHelp))
 	}
@@ -258,6 +278,7 @@ func (s *screen) askHosts() {
 	body := "You will need to phone any hosts who do not use Settle and cannot be emailed. " +
 		"They will be listed on the call sheet. If a host declines or does not answer in time, Settle will request the " +
 		"next reserve room. Nothing is booked until you confirm."
+	body = strings.TrimSpace(body + " " + unapproved(p))
 	if _, _, without := p.Counts(); without > 0 {
 		body += fmt.Sprintf(" %s still without a bed for some or all of their stay.", xwidget.CountOf(without, "person is", "people are"))
 	}

@@ -1,6 +1,8 @@
 package find
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -88,7 +90,7 @@ func compared(desk ui.Desk, stay listing.Stay, rooms []marketplace.RoomDetail) (
 			add(listing.FeatureLabel(f), func(d *marketplace.RoomDetail) value { return yes(d.Facts.Features.Has(f)) })
 		}
 	}
-	addHome(add, desk)
+	addHome(add, desk, rooms)
 	return differ, same
 }
 
@@ -98,7 +100,7 @@ type adder func(label string, of func(*marketplace.RoomDetail) value)
 func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 	if stay.Whole() {
 		add("Availability", func(d *marketplace.RoomDetail) value {
-			if d.Free(stay.Dates) {
+			if d.Free(stay.Dates) && !d.Clearance.Stopped {
 				return value{text: "Available", tone: look.Success}
 			}
 			return value{text: "Not available", tone: look.Danger}
@@ -122,7 +124,7 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 }
 
 // addHome compares the home, its terms and whose it is.
-func addHome(add adder, desk ui.Desk) {
+func addHome(add adder, desk ui.Desk, rooms []marketplace.RoomDetail) {
 	add("The rent includes", func(d *marketplace.RoomDetail) value {
 		return textValue(strings.Join(listing.IncludedLabels(d.Facts.Included), ", "))
 	})
@@ -141,5 +143,8 @@ func addHome(add adder, desk ui.Desk) {
 		}
 		return textValue(d.HostName + ", " + d.HostOrgName)
 	})
+	if slices.ContainsFunc(rooms, func(d marketplace.RoomDetail) bool { return d.Clearance.Warning() != "" }) {
+		add("Approval", func(d *marketplace.RoomDetail) value { return textValue(cmp.Or(d.Clearance.Warning(), "No warnings")) })
+	}
 	add("Incomplete listing", func(d *marketplace.RoomDetail) value { return yes(d.Facts.Pending) })
 }

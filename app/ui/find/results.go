@@ -220,6 +220,9 @@ func tagsOf(h *marketplace.RoomHit) []xwidget.ItemTag {
 	if h.Asked > 0 {
 		all = append(all, xwidget.ItemTag{Text: xwidget.CountOf(h.Asked, "request waiting", "requests waiting"), Tone: look.Warning})
 	}
+	if h.Clearance.Unapproved != "" {
+		all = append(all, xwidget.ItemTag{Text: "Host not approved", Tone: look.Neutral})
+	}
 	if h.Bathroom == marketplace.BathroomPrivate {
 		all = append(all, xwidget.ItemTag{Text: "Own bathroom", Tone: look.Info})
 	}

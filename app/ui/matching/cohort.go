@@ -78,6 +78,9 @@ func (s *cohort) volunteerCell(l match.Line) xwidget.Cell {
 	if s.choice.Order[l.Arrival] != nil {
 		reserves = dotted("Chosen by you", reserves)
 	}
+	if l.Volunteers[0].Unapproved != "" {
+		reserves = dotted("Not approved", reserves)
+	}
 	return xwidget.Cell{Text: l.Volunteers[0].Name, Secondary: reserves}
 }
 

@@ -13,6 +13,8 @@ func (s *list) Help() []ui.HelpSection {
 			"If you accept, the nights are held while the lead confirms the booking. " +
 			"If you do not answer by the deadline, the request expires."},
 		{Heading: "Your rooms", Body: "Open a room to see its calendar, guests and any missing details. If you manage many rooms, you can search by reference, host, title or postcode."},
+		{Heading: "Being approved", Body: "A recruitment lead checks each host and sees their home. This page shows which " +
+			"checks you are waiting for. Approval lasts 2 years, and a new home needs its own visit."},
 		{Heading: "Rooms over the rent cap", Body: "If your rent is higher than the rent cap for your area, your room is hidden from " +
 			"searches until you lower the rent. Agreed bookings are not affected."},
 		{Heading: "Imported rooms", Body: "If someone listed your room before you joined Settle, you can claim it at the " +

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -21,7 +22,7 @@ const requestsShown = 50
 // declineReasons are those that a host may choose from.
 var declineReasons = []marketplace.Reason{
 	marketplace.ReasonDatesNoLongerFree, marketplace.ReasonNotSuitable, marketplace.ReasonPlansChanged, marketplace.ReasonHostUnwell,
-	marketplace.ReasonHomeRepairs, marketplace.ReasonNotRecognised, marketplace.ReasonOther,
+	marketplace.ReasonHomeRepairs, marketplace.ReasonNotRecognised, marketplace.ReasonSafety, marketplace.ReasonOther,
 }
 
 // requests loads the requests that wait for this host, for one room or all, with their Turns.
@@ -135,7 +136,14 @@ func decline(desk ui.Desk, b marketplace.BookingRow) {
 		options[i] = xwidget.Option{Value: r.String(), Label: r.Label()}
 	}
 	reasons := xwidget.NewSelect("Select a reason", options, nil)
-	why := xwidget.NewField("Reason for declining", "The recruitment lead will see this reason. It helps them find another room.", reasons)
+	const usual = "The recruitment lead will see this reason. It helps them find another room."
+	why := xwidget.NewField("Reason for declining", usual, reasons)
+	reasons.OnChanged = func(o xwidget.Option) {
+		if why.Hint = usual; o.Value == marketplace.ReasonSafety.String() {
+			why.Hint = safetyforms.ReasonHint(marketplace.SideGuest)
+		}
+		why.Refresh()
+	}
 	content := xwidget.VBox(look.Space16, listing.Declining(standing.Guest(b), marketplace.DateOf(desk.Now())), why)
 	var closing func()
 	closing = desk.Dialog("Decline the request?", content,

@@ -11,9 +11,11 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Data is what the pages read.
@@ -115,6 +117,7 @@ type listData struct {
 	rooms     []marketplace.RoomRow
 	counts    [len(subsets)]int
 	contact   marketplace.ContactDetails // a host's own
+	approval  safety.Approval            // likewise
 	requests  []marketplace.BookingRow
 	turns     map[marketplace.ID]marketplace.Turn
 	orgs      marketplace.OrgNames
@@ -155,6 +158,9 @@ func (s *list) get(ctx context.Context) (m listData, err error) {
 			return m, err
 		}
 	}
+	if m.approval, err = safetyforms.Read(ctx, s.data, safetyforms.OwnApproval); err != nil {
+		return m, err
+	}
 	if m.requests, m.turns, err = requests(ctx, s.data, marketplace.ID{}); err != nil {
 		return m, err
 	}
@@ -179,6 +185,9 @@ func (s *list) show(m listData) {
 		return
 	}
 	s.body.Objects = nil
+	if m.approval.Host {
+		s.body.Add(safetyforms.Progress(m.approval))
+	}
 	if len(m.requests) > 0 {
 		s.body.Add(requestsCard(s.desk, m.requests, m.turns, m.orgs, true))
 	}

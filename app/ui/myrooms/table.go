@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -139,6 +140,9 @@ func (t *table) show(m listData) {
 	if waiting(m.requests, m.turns) > 0 {
 		t.notices.Add(xwidget.NewBanner(xwidget.BannerInfo, "", "Some requests for these rooms are waiting for an answer.",
 			xwidget.NewButton(xwidget.Secondary, "Open call sheet", func() { t.s.desk.Go(ui.To(ui.PageCallSheet)) })))
+	}
+	if m.approval.Host {
+		t.notices.Add(safetyforms.Progress(m.approval))
 	}
 	t.notices.Hidden = len(t.notices.Objects) == 0
 	t.root.Refresh()

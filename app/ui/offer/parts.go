@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -69,7 +70,7 @@ func (s *screen) pairing(p marketplace.PairingRow) fyne.CanvasObject {
 	return xwidget.Row(look.Space16, parts...)
 }
 
-// nextStep returns the button of an open pairing, if the user is a participant.
+// nextStep returns the button of a pairing, if the user is a participant. Problems are often reported after the end.
 func nextStep(p marketplace.PairingRow) (label string, to ui.Route) {
 	to = ui.ToID(ui.PageWelcome, p.Pairing)
 	unanswered := p.State == marketplace.PairingAsked && !p.Consented
@@ -77,7 +78,8 @@ func nextStep(p marketplace.PairingRow) (label string, to ui.Route) {
 	case p.Side == marketplace.SideNone:
 	case unanswered && p.Side == marketplace.SideHost, unanswered && p.MayAnswer && p.WithoutSettle:
 		return "Answer request", to
-	case p.State == marketplace.PairingAsked, p.State == marketplace.PairingAccepted:
+	case p.State == marketplace.PairingAsked, p.State == marketplace.PairingAccepted,
+		p.State == marketplace.PairingDone, p.State == marketplace.PairingNotDone, p.State == marketplace.PairingEnded:
 		return "View details", to
 	}
 	return "", to
@@ -103,7 +105,11 @@ func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
 	if d.Note != "" {
 		facts = append(facts, [2]string{choose(s.isMine(d), "Your note", "Their note"), d.Note})
 	}
-	parts := []fyne.CanvasObject{xwidget.Row(0, xwidget.NewTag(standing.Tag(d.State)))}
+	state := xwidget.NewTag(standing.Tag(d.State))
+	if d.Clearance.Stopped {
+		state = xwidget.NewTag(look.Danger, "Not available")
+	}
+	parts := []fyne.CanvasObject{xwidget.Row(0, state)}
 	if d.Mine {
 		page := ui.To(ui.PageWelcome).Set("view", "mine").Set("volunteer", choose(s.isMine(d), "", f.Volunteer.String()))
 		label := choose(s.isMine(d), "View my volunteering", "Act on their behalf")
@@ -111,6 +117,11 @@ func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
 	}
 	for _, fact := range facts {
 		parts = append(parts, xwidget.VBox(0, xwidget.NewText(xwidget.Caption, fact[0]), xwidget.NewText(xwidget.Body, fact[1])))
+	}
+	if s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) && !s.isMine(d) && !d.Clearance.Stopped {
+		parts = append(parts, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Stop placements", func() {
+			safetyforms.Stop(s.desk, f.Volunteer, cmp.Or(d.Volunteer, "this volunteer"), s.load)
+		})))
 	}
 	if s.isMine(d) || s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		parts = append(parts, xwidget.Row(0, xwidget.NewButton(xwidget.Quiet, "Erase personal details", s.erase)))

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -117,6 +118,9 @@ func (s *screen) show() {
 	d := s.detail
 	header := xwidget.NewPageHeader(d.Title, s.subtitle(d), s.actions(d)...)
 	parts := []fyne.CanvasObject{}
+	if d.Clearance.Warning() != "" && !s.isMine(d) {
+		parts = append(parts, safetyforms.Warning(d.Clearance))
+	}
 	if kind, words := s.stateNotice(d); words != "" {
 		parts = append(parts, xwidget.NewBanner(kind, "", words))
 	}
@@ -185,6 +189,9 @@ func (s *screen) actions(d marketplace.OfferDetail) []fyne.CanvasObject {
 		case marketplace.OfferOpen, marketplace.OfferFull:
 		}
 	}
+	if d.Clearance.Barred() {
+		return out
+	}
 	later := d.State == marketplace.OfferFull && d.Facts.Kind == marketplace.OfferBuddy // may have a free slot by the landing
 	if (d.State == marketplace.OfferOpen || later) && s.desk.Me().Roles&(marketplace.RoleLead|marketplace.RoleCoordinator) != 0 && (!s.isMine(d) || s.arrival != nil) {
 		verb := "Request help"
@@ -233,6 +240,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Volunteers who do not use Settle", Body: "A recruitment lead can add an offer on behalf of someone in " +
 			"their organisation. Select “Act on their behalf” to answer the volunteer’s requests or record when they have " +
 			"been in touch with someone. You can also set how many people they can help."},
+		{Heading: "Approval and safety", Body: "Leads see a note if the volunteer has not been approved. A lead who has a " +
+			"safety concern can select “Stop placements”. To report a problem with a request, select “View details”."},
 		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -31,6 +32,9 @@ func (s *screen) show() {
 
 	main := xwidget.VBox(look.PageGap, s.gallery, s.about(), s.nights.card, s.home(), s.lodger())
 	aside := xwidget.VBox(look.PageGap, s.price.card, s.host())
+	if c := s.safetyCard(); c != nil {
+		aside.Add(c)
+	}
 	if c := s.coordination(); c != nil {
 		aside.Add(c)
 	}
@@ -90,6 +94,9 @@ func (s *screen) area() string {
 // closed says why nobody can ask for the room now, and what to do; empty if they can.
 func (s *screen) closed() string {
 	d := &s.d
+	if d.Clearance.Stopped {
+		return marketplace.NotAvailable
+	}
 	switch d.StateNow {
 	case marketplace.RoomLive:
 	case marketplace.RoomDraft:
@@ -117,7 +124,10 @@ func (s *screen) banners() []fyne.CanvasObject {
 	if b := s.sentBanner(); b != nil {
 		all = append(all, b)
 	}
-	if why := s.closed(); why != "" {
+	switch why := s.closed(); {
+	case s.d.Clearance.Stopped, why == "" && s.d.Clearance.Warning() != "":
+		all = append(all, safetyforms.Warning(s.d.Clearance))
+	case why != "":
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, s.d.StateNow.Label(), why))
 	}
 	if s.d.Facts.Pending {

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -70,6 +71,9 @@ func newRequest(s *screen) *request {
 	f.problem.Hide()
 	f.caution = xwidget.NewBanner(xwidget.BannerWarning, "", "")
 	f.content = xwidget.VBox(look.Space16, f.problem, f.caution)
+	if s.d.Clearance.Warning() != "" {
+		f.content.Add(safetyforms.Warning(s.d.Clearance))
+	}
 	for i := range min(max(1, s.d.Facts.Guests), 4) {
 		f.addPerson(i)
 	}

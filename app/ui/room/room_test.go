@@ -340,14 +340,15 @@ func TestSuspending(t *testing.T) {
 	tap(t, page, "Suspend this room")
 	shown := &d.Dialogs[0]
 	shown.Verbs[1].Do()
-	uitest.Wants(t, shown.Content, "Error: Select a reason.")
-	uitest.All[*xwidget.RadioGroup](shown.Content)[0].SetValue("safety")
+	uitest.Wants(t, shown.Content, "Error: Select a reason.", "Stop placements")
+	uitest.Lacks(t, shown.Content, marketplace.ReasonSafety.Label())
+	uitest.All[*xwidget.RadioGroup](shown.Content)[0].SetValue(marketplace.ReasonHomeRepairs.String())
 	shown.Verbs[1].Do()
-	expect.Equal[any](t, d.Done[0], marketplace.MoveRoom{Room: id(1), To: marketplace.RoomSuspended, Reason: marketplace.ReasonSafety})
+	expect.Equal[any](t, d.Done[0], marketplace.MoveRoom{Room: id(1), To: marketplace.RoomSuspended, Reason: marketplace.ReasonHomeRepairs})
 	expect.Equal(t, d.Dialogs[0].Closed, true)
-	m.room.StateNow, m.room.Reason = marketplace.RoomSuspended, marketplace.ReasonSafety
+	m.room.StateNow, m.room.Reason = marketplace.RoomSuspended, marketplace.ReasonHomeRepairs
 	s.(ui.Reloader).Reload(marketplace.Change{})
-	uitest.Wants(t, page, "A coordinator has suspended this room. Reason: a safety concern.")
+	uitest.Wants(t, page, "A coordinator has suspended this room. Reason: repairs in the home.")
 	tap(t, page, "Lift suspension")
 	expect.Equal[any](t, d.Done[1], marketplace.MoveRoom{Room: id(1), To: marketplace.RoomLive})
 }

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Data is what the page reads.
@@ -30,13 +31,14 @@ type screen struct {
 	stay  listing.Stay
 
 	d       marketplace.RoomDetail
+	said    []safety.GivenAnswers // by earlier guests
 	loaded  bool
 	waiting []marketplace.ArrivalRow   // without a bed, soonest first
 	arrival *marketplace.ArrivalRow    // for whom the page was opened
 	sent    *marketplace.BookingDetail // the request that was sent from here
 	asking  *request                   // the form that was opened last
 
-	room, whom, one, request ui.Latest
+	room, whom, one, request, answers ui.Latest
 
 	page    *fyne.Container
 	header  *xwidget.PageHeader
@@ -87,6 +89,7 @@ func (s *screen) Reload(marketplace.Change) {
 }
 
 func (s *screen) load() {
+	s.loadAnswers()
 	ui.Load(s.desk.Work(), &s.room, func(ctx context.Context) (marketplace.RoomDetail, error) { return s.data.RoomDetail(ctx, s.route.ID) },
 		func(d marketplace.RoomDetail, err error) {
 			if err != nil {

@@ -12,7 +12,7 @@ import (
 
 // suspendReasons are those for which a coordinator suspends a room.
 var suspendReasons = []marketplace.Reason{
-	marketplace.ReasonSafety, marketplace.ReasonNotSuitable, marketplace.ReasonHomeRepairs, marketplace.ReasonPrice,
+	marketplace.ReasonNotSuitable, marketplace.ReasonHomeRepairs, marketplace.ReasonPrice,
 	marketplace.ReasonNotRecognised, marketplace.ReasonAddedByMistake, marketplace.ReasonOther,
 }
 
@@ -46,7 +46,8 @@ func (s *screen) openSuspend() {
 	}
 	reason := xwidget.NewRadioGroup(options, nil)
 	field := xwidget.NewField("Reason for suspending", "The host and all leads can see this reason.", reason)
-	content := xwidget.VBox(look.Space16, field)
+	content := xwidget.VBox(look.Space16, xwidget.NewInsetText("If you have a safety concern, cancel and select "+
+		"“Stop placements” instead. The host can see a suspension, but is not told about a stop."), field)
 	var shut func()
 	shut = s.desk.Dialog("Suspend “"+s.d.Title+"”?", content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},

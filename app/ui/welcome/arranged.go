@@ -94,7 +94,7 @@ func (l *arrangedList) hasStatus(p marketplace.PairingRow) bool {
 	case "accepted":
 		return p.State == marketplace.PairingAccepted
 	case "follow-up":
-		return l.s.isPast(p) || l.s.isContactDue(p) || !p.Lands.IsZero() || !p.WantsToMove.IsZero()
+		return p.Clearance.Stopped || l.s.isPast(p) || l.s.isContactDue(p) || !p.Lands.IsZero() || !p.WantsToMove.IsZero()
 	}
 	return true
 }

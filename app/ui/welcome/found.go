@@ -90,7 +90,12 @@ func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 			}
 			return c
 		}},
-		{Title: "Volunteer", Flex: 1.7, Cell: func(o row) xwidget.Cell { return xwidget.Cell{Text: o.Volunteer, Secondary: o.OrgName} }},
+		{Title: "Volunteer", Flex: 1.7, Cell: func(o row) xwidget.Cell {
+			if o.Clearance.Unapproved != "" {
+				return xwidget.Cell{Text: o.Volunteer, Secondary: joinFacts("Not approved", o.OrgName)}
+			}
+			return xwidget.Cell{Text: o.Volunteer, Secondary: o.OrgName}
+		}},
 		{Title: "Languages", Flex: 1.2, HideBelow: 900, Text: func(o row) string { return f.s.desk.Reference().LanguageNames(o.Facts.Languages...) }},
 		{Title: "Where", Flex: 1.1, HideBelow: 700, Text: func(o row) string { return cmp.Or(where(o.Facts), "Anywhere") }},
 		{Title: "When", Flex: 1.2, HideBelow: 640, Cell: func(o row) xwidget.Cell {
@@ -100,7 +105,10 @@ func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 			}
 			return c
 		}},
-		{Title: "Places left", Width: 104, Cell: func(o row) xwidget.Cell {
+		{Title: "Places left", Width: 124, Cell: func(o row) xwidget.Cell {
+			if o.Clearance.Stopped {
+				return xwidget.TagCell(look.Danger, "Not available")
+			}
 			if o.State != marketplace.OfferOpen {
 				return xwidget.TagCell(standing.Tag(o.State))
 			}

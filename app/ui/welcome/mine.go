@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -30,6 +31,9 @@ func (s *screen) banners() (all []fyne.CanvasObject) {
 	if s.actsForOther() {
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", "You are acting on behalf of "+s.got.name+
 			". Check with them before you answer a request or change anything."))
+	}
+	if a := s.got.approval; (a.Volunteer || a.Driver) && !s.actsForOther() {
+		all = append(all, safetyforms.Progress(a))
 	}
 	if n := s.got.forOthers; n > 0 {
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "",

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -38,10 +39,14 @@ func (s *screen) groupView(g group, buttons []fyne.CanvasObject) fyne.CanvasObje
 	add(xwidget.Muted, g.leads())
 	add(xwidget.Muted, s.nextStep(g))
 	box := xwidget.VBox(look.Space8, lines)
+	if p.Clearance.Warning() != "" {
+		box.Add(safetyforms.Warning(p.Clearance))
+	}
 	for _, warning := range s.warnings(p) {
 		box.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
-	box.Add(xwidget.Flow(look.Space8, buttons...))
+	box.Objects = append(box.Objects, s.incidentRows(g)...)
+	box.Add(xwidget.Flow(look.Space8, append(buttons, s.reportButton(g)...)...))
 	return box
 }
 
@@ -191,6 +196,8 @@ func (s *screen) isContactDue(p marketplace.PairingRow) bool {
 // tag returns the pairing's state, or the action that it needs.
 func (s *screen) tag(p marketplace.PairingRow) (look.Tone, string) {
 	switch {
+	case p.Clearance.Stopped:
+		return look.Danger, "Not available"
 	case p.Consented:
 		return look.Neutral, "Not confirmed yet"
 	case s.isPast(p):

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/safety"
 )
 
 // pageData is what a volunteer's page or the list of arranged help shows.
@@ -15,6 +16,9 @@ type pageData struct {
 	view     string
 	pairings []marketplace.PairingRow // the open ones
 	focus    *marketplace.PairingRow  // the one that the route names
+
+	incidents []safety.Incident
+	approval  safety.Approval // the user's own
 
 	volunteer marketplace.ID
 	name      string

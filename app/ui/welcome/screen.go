@@ -128,7 +128,13 @@ func (s *screen) load() {
 		return
 	}
 	me, route := s.desk.Me(), s.route
-	read := func(ctx context.Context) (pageData, error) { return readPage(ctx, s.data, me, route) }
+	read := func(ctx context.Context) (pageData, error) {
+		got, err := readPage(ctx, s.data, me, route)
+		if err == nil {
+			err = got.readSafety(ctx, s.data)
+		}
+		return got, err
+	}
 	ui.Load(s.desk.Work(), &s.latest, read, func(got pageData, err error) {
 		if err != nil {
 			s.put(ui.Failure(err, s.load))

@@ -1,0 +1,93 @@
+package arrival
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// stayRecord is what the user may know about the safety of an arrival's beds.
+type stayRecord struct {
+	stopped  map[marketplace.ID]bool // bookings in stopped rooms
+	latest   marketplace.ID          // the booking that check-ins ask about
+	feedback safety.Feedback         // on that booking
+}
+
+func readStay(ctx context.Context, data Data, d *marketplace.ArrivalDetail) (stayRecord, error) {
+	return safetyforms.Read(ctx, data, func(v marketplace.View) (r stayRecord, err error) {
+		if r.stopped, err = safetyforms.StoppedBookings(v); err != nil {
+			return r, err
+		}
+		if r.latest = latestStay(d.Bookings, marketplace.DateOf(v.Now())); !r.latest.IsZero() {
+			r.feedback, err = safety.FeedbackOn(v, r.latest)
+		}
+		return r, err
+	})
+}
+
+// latestStay returns the stay that the guest is in, or else the last to begin. One that is due counts, because arrivals
+// are often recorded late.
+func latestStay(bookings []marketplace.BookingRow, today marketplace.Date) marketplace.ID {
+	var latest marketplace.BookingRow
+	for _, b := range bookings {
+		if b.State == marketplace.StateArrived {
+			return b.Booking
+		}
+		begun := !b.ArrivedOn.IsZero() || b.State == marketplace.StateConfirmed && b.Dates.From <= today
+		if begun && b.Dates.From >= latest.Dates.From {
+			latest = b
+		}
+	}
+	return latest.Booking
+}
+
+// checkInQuestions offers the three questions on a check-in, with the guest's last answers.
+func (s *screen) checkInQuestions(step marketplace.PlannedStep) (parts []fyne.CanvasObject) {
+	src, ok := s.data.(safety.Source)
+	if !ok || !s.stay.feedback.ForGuest || !strings.HasPrefix(step.Key, "checkin_") {
+		return nil
+	}
+	for _, a := range slices.Backward(s.stay.feedback.Given) {
+		if a.From == marketplace.SideGuest && a.Guest == s.detail.Arrival {
+			parts = append(parts, xwidget.NewText(xwidget.Caption, "Last answers, "+a.At.Date().Long()+": "+a.Words()))
+			break
+		}
+	}
+	answers := safety.Answers{Booking: s.stay.latest, From: marketplace.SideGuest, Guest: s.detail.Arrival}
+	return append(parts, xwidget.Row(0, xwidget.NewLink("Record guest’s answers", func() { safetyforms.Ask(s.desk, src, answers, nil) })))
+}
+
+func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.CanvasObject) {
+	for _, b := range d.Bookings {
+		if s.stay.stopped[b.Booking] {
+			banners = append(banners, xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable,
+				name(d)+" needs another room instead of “"+b.RoomTitle+"”. Settle has not told the host.",
+				compact(xwidget.Secondary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })))
+		}
+	}
+	return banners
+}
+
+func (s *screen) bedTag(b marketplace.BookingRow) *xwidget.Tag {
+	if s.stay.stopped[b.Booking] {
+		return xwidget.NewTag(look.Danger, "Not available")
+	}
+	return xwidget.NewTag(standing.Mark(b))
+}
+
+func pairingTag(p marketplace.PairingRow) *xwidget.Tag {
+	if p.Clearance.Stopped {
+		return xwidget.NewTag(look.Danger, "Not available")
+	}
+	return xwidget.NewTag(standing.Tag(p.State))
+}

@@ -1,0 +1,46 @@
+package arrival_test
+
+import (
+	"context"
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/arrival"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
+)
+
+// checkingIn is an arrival whose only step is a check-in.
+type checkingIn struct {
+	*data
+	safety.Source
+}
+
+func (c checkingIn) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
+	j, err := c.data.Journey(ctx, id)
+	j.Steps[0].Key = "checkin_7"
+	return j, err
+}
+
+func TestACheckInAsksTheGuestAndAStoppedBedIsFlagged(t *testing.T) {
+	w, d, desk := markettest.NewWorld(t), someone(), uitest.New(t)
+	lead, host := w.Founder, w.Join("Hana Host", "RA2", m.RoleHost)
+	d.d.Arrival = lead.Arrival()
+	d.d.Booking = lead.Booked(host, host.Room(), d.d.Arrival, w.Stay(35, 28))
+	d.d.Bookings = []m.BookingRow{{Booking: d.d.Booking, RoomTitle: "Box room", State: m.StateArrived}}
+	desk.Do = lead.Try
+	screen := arrival.New(desk, checkingIn{d, lead}, ui.ToID(ui.PageArrival, d.d.Arrival))
+	desk.Put(screen)
+	uitest.Lacks(t, desk.Page(), m.NotAvailable)
+
+	uitest.Find(desk.Page(), func(l *xwidget.Link) bool { return l.Text == "Record guest’s answers" }).OnTapped()
+	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("no")
+	desk.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, desk.Done, []m.Command{safety.Answers{Booking: d.d.Booking, From: m.SideGuest, Guest: d.d.Arrival, Safe: m.WishNo}})
+	screen.(ui.Reloader).Reload(m.Change{})
+	uitest.Wants(t, desk.Page(), m.NotAvailable, "needs another room instead of “Box room”", "Did not feel safe.")
+}

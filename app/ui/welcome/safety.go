@@ -1,0 +1,69 @@
+package welcome
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+func (d *pageData) readSafety(ctx context.Context, data Data) (err error) {
+	if d.view == viewAsked && d.focus == nil { // the list shows neither
+		return nil
+	}
+	if d.incidents, err = safetyforms.Read(ctx, data, safety.Incidents); err != nil {
+		return err
+	}
+	d.approval, err = safetyforms.Read(ctx, data, safetyforms.OwnApproval)
+	return err
+}
+
+func (s *screen) incidentRows(g group) (rows []fyne.CanvasObject) {
+	for _, x := range s.got.incidents {
+		if g.has(x.Pairing) {
+			rows = append(rows, safetyforms.IncidentRow(s.desk, x))
+		}
+	}
+	return rows
+}
+
+func (s *screen) reportButton(g group) (row buttonRow) {
+	src, ok := s.data.(safety.Source)
+	switch {
+	case !ok:
+	case isOwn(s.desk.Me(), g[0]):
+		row.add(xwidget.Quiet, "Report a problem", func() { s.report(src, g) })
+	case isLead(s.desk.Me()):
+		row.add(xwidget.Quiet, "Record an incident", func() { s.report(src, g) })
+	}
+	return row
+}
+
+// report first asks which passenger is involved, if several share a car.
+func (s *screen) report(src safety.Source, g group) {
+	open := func(p marketplace.PairingRow) {
+		safetyforms.Report(s.desk, src, safety.Report{Pairing: p.Pairing}, nil)
+	}
+	if len(g) == 1 {
+		open(g[0])
+		return
+	}
+	var names []string
+	for _, p := range g {
+		names = append(names, p.Guest)
+	}
+	who := radioButtons(names...)
+	var dismiss func()
+	dismiss = s.desk.Dialog("Which passenger is involved?", xwidget.NewField("Passenger", "", who),
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
+		ui.Verb{Text: "Continue", Kind: xwidget.Primary, Do: func() bool {
+			dismiss()
+			open(g[who.Selected])
+			return false
+		}})
+}

@@ -98,13 +98,11 @@ func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketpl
 	if a, err := d.Arrival(x.Guests[0]); d.found(err) {
 		x.Org = a.Facts.Org
 	}
-	updated := d.updatedDevices()
 	canSee := func(r reader) bool {
-		return d.sys.IsLeadAt(r.Actor, x.Org, d.today) &&
-			slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return updated[id] })
+		return d.sys.IsLeadAt(r.Actor, x.Org, d.today) && slices.ContainsFunc(r.devices, d.isUpdated)
 	}
 	_, asker := d.sys.StandingOf(request)
-	x.Unseen = !updated[request.Device] || slices.Contains(s.hidden, asker.Person) ||
+	x.Unseen = !d.isUpdated(request.Device) || slices.Contains(s.hidden, asker.Person) ||
 		!slices.ContainsFunc(d.readersFor(x.Org, s.hidden), canSee)
 	return x
 }
@@ -187,9 +185,8 @@ func (d *desk) incidentsDue(orgs []string) (all []IncidentDue) {
 }
 
 func (d *desk) leadsWithOlderComputers() (names []string) {
-	updated := d.updatedDevices()
 	for _, r := range d.leadsAndCoordinators() {
-		if slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return !updated[id] }) {
+		if slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return !d.isUpdated(id) }) {
 			names = append(names, d.personName(r.Person))
 		}
 	}

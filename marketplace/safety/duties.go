@@ -13,7 +13,7 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 		return nil, nil
 	}
 	return decide(v, func(d *desk) error {
-		if changes.Members && !d.updatedDevices()[d.me.Device] {
+		if !d.isUpdated(d.me.Device) {
 			d.drafts = append(d.drafts, marketplace.Draft{Fact: &marketplace.DeviceUpdated{}})
 		}
 		changed := map[safetyrows.List][]marketplace.ID{}
@@ -32,14 +32,9 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 	})
 }
 
-func (d *desk) updatedDevices() map[marketplace.DeviceID]bool {
-	return cached(d, safetyrows.Updates, func() map[marketplace.DeviceID]bool {
-		updated := map[marketplace.DeviceID]bool{}
-		for _, e := range d.listed(safetyrows.Updates, marketplace.ID{}) {
-			updated[e.Ref.Device] = true
-		}
-		return updated
-	})
+// isUpdated reports whether a device has said that it can see stops.
+func (d *desk) isUpdated(device marketplace.DeviceID) bool {
+	return cached(d, device, func() bool { return len(d.listed(safetyrows.Updates, marketplace.ID(device[:]))) > 0 })
 }
 
 func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {

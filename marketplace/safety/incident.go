@@ -79,7 +79,7 @@ func (d *desk) readIncident(t *thread) *incident {
 	report := events[first]
 	x := &incident{thread: t, matter: matterIn(t.org, report.fields), read: []*event{report}, kind: Kind(report.fields[fieldKind])}
 	for _, e := range events {
-		if e.fields[fieldAct] != actReport && !slices.Contains(x.hidden, e.by) {
+		if e.fields[fieldAct] != actReport && !slices.Contains(x.hidden, e.writer) {
 			x.apply(e)
 		}
 	}

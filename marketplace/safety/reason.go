@@ -15,11 +15,16 @@ type guarded struct{ marketplace.Command }
 
 func (c guarded) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	drafts, err := c.Command.Decide(v)
-	if err != nil || !slices.ContainsFunc(drafts, givesSafety) {
+	left, _ := c.Command.(marketplace.MarkLeft)
+	given := slices.ContainsFunc(drafts, givesSafety)
+	if err != nil || !given && left.Reason != marketplace.ReasonSafety {
 		return drafts, err
 	}
 	return decide(v, func(d *desk) error {
 		d.drafts = slices.Clone(drafts)
+		if !given { // the departure was recorded before the guest said why
+			return d.raiseForBooking(left.Booking, marketplace.SideHost, leftText)
+		}
 		for _, draft := range drafts {
 			if !givesSafety(draft) {
 				continue

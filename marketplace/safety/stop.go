@@ -83,6 +83,9 @@ func (d *desk) readStop(t *thread) *stop {
 		if factOf(x.entries[0]).Open != marketplace.SwitchKept || !d.openEvent(x) || x.fields[fieldAct] != actCover {
 			continue
 		}
+		if slices.Contains(s.hidden, x.writer) { // the person it is about could otherwise hide it from everyone
+			continue
+		}
 		s.read = append(s.read, x)
 		s.merge(x.fields)
 		if at := x.clock.Instant(); s.since.IsZero() || at < s.since {

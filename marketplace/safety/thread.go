@@ -25,8 +25,9 @@ type event struct {
 
 	// The rest is set once it has been opened.
 	fields
-	by    marketplace.ID
-	clock marketplace.Clock
+	by     marketplace.ID
+	writer marketplace.ID // of the entry that was opened, which may be a copy
+	clock  marketplace.Clock
 }
 
 func factOf(e *marketplace.Entry) *marketplace.LeadsNoted { return e.Fact.(*marketplace.LeadsNoted) }
@@ -50,20 +51,30 @@ func (d *desk) threads(topic marketplace.NoteTopic, id marketplace.ID) (all []*t
 	return all
 }
 
+// add keeps the thread's first event first, and an original before its copies, whatever the clocks say.
 func (t *thread) add(e *marketplace.Entry) {
 	id := cmp.Or(factOf(e).Of, e.Subject)
 	i := slices.IndexFunc(t.events, func(x *event) bool { return x.id == id })
 	if i < 0 {
-		i, t.events = len(t.events), append(t.events, &event{id: id})
+		if i = len(t.events); id == t.id {
+			i = 0
+		}
+		t.events = slices.Insert(t.events, i, &event{id: id})
 	}
 	x := t.events[i]
-	x.entries, x.until = append(x.entries, e), max(x.until, factOf(e).Until)
+	at := len(x.entries)
+	if e.Subject == id {
+		at = 0
+	}
+	x.entries, x.until = slices.Insert(x.entries, at, e), max(x.until, factOf(e).Until)
 }
 
 // opened returns the events that this computer can decrypt, in the order in which they happened.
 func (d *desk) opened(t *thread) []*event {
 	all := slices.DeleteFunc(slices.Clone(t.events), func(x *event) bool { return !d.openEvent(x) })
-	slices.SortStableFunc(all, func(x, y *event) int { return cmp.Compare(x.clock, y.clock) })
+	if len(all) > 0 {
+		slices.SortStableFunc(all[1:], func(x, y *event) int { return cmp.Compare(x.clock, y.clock) })
+	}
 	return all
 }
 
@@ -73,7 +84,8 @@ func (d *desk) openEvent(x *event) bool {
 			continue
 		}
 		x.fields = d.open(e.Ref)
-		if x.by, x.clock = d.authorOf(e).Person, e.Clock; e.Subject != x.id {
+		x.writer = d.authorOf(e).Person
+		if x.by, x.clock = x.writer, e.Clock; e.Subject != x.id {
 			x.by, x.clock = x.fields.id(fieldBy), marketplace.Clock(x.number(fieldAt))
 		}
 	}
@@ -106,7 +118,8 @@ func (x *event) lists(device marketplace.DeviceID) bool {
 // reader is a lead or coordinator with their computers.
 type reader struct {
 	marketplace.Actor
-	devices []marketplace.DeviceID
+	devices   []marketplace.DeviceID
+	computers int // all that they have; devices may be only some
 }
 
 // leadsAndCoordinators returns those who have a computer, in the order of their ids.
@@ -123,7 +136,7 @@ func (d *desk) leadsAndCoordinators() []reader {
 	for _, id := range slices.SortedFunc(maps.Keys(devices), compareIDs) {
 		p := d.sys.Persons[id]
 		slices.SortFunc(devices[id], func(a, b marketplace.DeviceID) int { return slices.Compare(a[:], b[:]) })
-		d.staff = append(d.staff, reader{marketplace.Actor{Person: id, Org: p.Org, Roles: p.Roles}, devices[id]})
+		d.staff = append(d.staff, reader{marketplace.Actor{Person: id, Org: p.Org, Roles: p.Roles}, devices[id], len(devices[id])})
 	}
 	return d.staff
 }
@@ -137,34 +150,62 @@ func (d *desk) readersFor(org string, except []marketplace.ID) []reader {
 
 func isCoordinator(r reader) bool { return r.Roles.Has(marketplace.RoleCoordinator) }
 
-// keysInASeal stays below the store's limit of recipients.
-const keysInASeal = 50
+// Limits that keep a note within what the store accepts.
+const (
+	keysInASeal = 50
+	bytesAKey   = 140
+	bytesASeal  = 1000
+	bytesANote  = 48 << 10
+)
 
 // write drafts a note for some readers, and returns its id. It lists the hidden ones too, and seals it for the rest.
-// It seals to each computer as well as to its owner, because a second computer may not have its owner's key yet.
+// Readers who do not fit get a copy from the next round of duties.
 func (d *desk) write(fact marketplace.LeadsNoted, readers []reader, hidden []marketplace.ID, content fields) marketplace.ID {
 	content = maps.Clone(content)
 	maps.DeleteFunc(content, func(_ marketplace.Field, value string) bool { return value == "" })
-	seals := []marketplace.Seal{{Class: marketplace.ClassC, Fields: content}}
-	for _, r := range readers {
-		for _, device := range r.devices {
-			fact.Readers = append(fact.Readers, marketplace.NoteReader(device[:]))
-		}
-		if slices.Contains(hidden, r.Person) {
-			continue
-		}
-		// A person takes up to 2 keys: their ring, or else their computers and a recovery key.
-		if last := seals[len(seals)-1]; 2*len(last.To)+len(last.Devices)+len(r.devices) > keysInASeal {
-			seals = append(seals, marketplace.Seal{Class: marketplace.ClassC, Fields: content})
-		}
-		seal := &seals[len(seals)-1]
-		seal.To = append(seal.To, marketplace.Audience{Ring: marketplace.RingPerson, Person: r.Person})
-		seal.Devices = append(seal.Devices, r.devices...)
+	sealSize := bytesASeal
+	for _, value := range content {
+		sealSize += len(value)
 	}
-	d.drafts = append(d.drafts, marketplace.Draft{
-		Fact: &fact, Private: marketplace.Private{Seal: seals}, DeleteAfter: fact.Until,
-	})
+	var seals []marketplace.Seal
+	size := 0
+	for _, r := range readers {
+		for devices := range slices.Chunk(r.devices, keysInASeal/2) {
+			keys := len(devices) + 2 // and their owner's ring or, failing that, a recovery key
+			full := len(seals) == 0 || keysIn(seals[len(seals)-1])+keys > keysInASeal
+			if size += keys * bytesAKey; full {
+				size += sealSize
+			}
+			if size > bytesANote {
+				break
+			}
+			if full {
+				seals = append(seals, marketplace.Seal{Class: marketplace.ClassC, Fields: content})
+			}
+			for _, device := range devices {
+				fact.Readers = append(fact.Readers, marketplace.NoteReader(device[:]))
+			}
+			if !slices.Contains(hidden, r.Person) {
+				r.addTo(&seals[len(seals)-1], devices)
+			}
+		}
+	}
+	if len(seals) == 0 { // the author alone
+		seals = []marketplace.Seal{{Class: marketplace.ClassC, Fields: content}}
+	}
+	d.drafts = append(d.drafts, marketplace.Draft{Fact: &fact, Private: marketplace.Private{Seal: seals}, DeleteAfter: fact.Until})
 	return marketplace.SubjectOf(d.Next(len(d.drafts) - 1))
+}
+
+func keysIn(s marketplace.Seal) int { return len(s.Devices) + 2*len(s.To) }
+
+// addTo seals to each computer, because a second one may not have its owner's key yet, and to that key, which a
+// restored computer inherits.
+func (r reader) addTo(seal *marketplace.Seal, devices []marketplace.DeviceID) {
+	seal.Devices = append(seal.Devices, devices...)
+	if len(devices) == r.computers { // without a ring, the store would add all their computers
+		seal.To = append(seal.To, marketplace.Audience{Ring: marketplace.RingPerson, Person: r.Person})
+	}
 }
 
 // add drafts an event for all who may read the thread.
@@ -186,14 +227,17 @@ func (d *desk) copyEvent(t *thread, x *event, until marketplace.Date, readers []
 	d.write(marketplace.LeadsNoted{Topic: t.topic, Org: t.org, Thread: t.id, Of: x.id, Until: until}, readers, hidden, content)
 }
 
-// lacking returns the readers who have a computer that an event does not list. It decrypts nothing.
-func (d *desk) lacking(t *thread, x *event) []reader {
+// lacking returns the readers' computers that an event does not list. It decrypts nothing.
+func (d *desk) lacking(t *thread, x *event) (all []reader) {
 	if !x.until.IsZero() && x.until < d.today {
 		return nil
 	}
-	return slices.DeleteFunc(d.readersFor(t.org, nil), func(r reader) bool {
-		return !slices.ContainsFunc(r.devices, func(device marketplace.DeviceID) bool { return !x.lists(device) })
-	})
+	for _, r := range d.readersFor(t.org, nil) {
+		if r.devices = slices.DeleteFunc(slices.Clone(r.devices), x.lists); len(r.devices) > 0 {
+			all = append(all, r)
+		}
+	}
+	return all
 }
 
 func (d *desk) anyLacking(t *thread) bool {

@@ -236,3 +236,21 @@ func ComesIn(s *Store, last time.Time) {
 	s.file.Wait()
 	s.giveWriter(c)
 }
+
+// DoUnguarded writes a command's entries as a version without package safety would.
+func (s *Store) DoUnguarded(ctx context.Context, c marketplace.Command) error {
+	return s.write(ctx, func(t *tx) error {
+		w, err := t.openLog(ctx, s.device())
+		if err != nil {
+			return err
+		}
+		drafts, err := c.Decide(&view{ctx: ctx, t: t, w: w})
+		if err == nil {
+			_, err = w.writeDrafts(ctx, drafts)
+		}
+		if err != nil {
+			return err
+		}
+		return w.sign(ctx)
+	})
+}

@@ -41,7 +41,7 @@ const (
 // Key says where a statement is listed.
 type Key struct {
 	List  List
-	About marketplace.ID // a thread, a booking or a person
+	About marketplace.ID // a thread, a booking, a person or the start of a device's key
 }
 
 // KeyOf returns where an entry is listed, if it is one of package safety's.
@@ -54,7 +54,7 @@ func KeyOf(e *marketplace.Entry) (Key, bool) {
 	case *marketplace.ChecksSet:
 		return Key{List: Policies}, true
 	case *marketplace.DeviceUpdated:
-		return Key{List: Updates}, true
+		return Key{Updates, marketplace.ID(e.Ref.Device[:])}, true
 	}
 	return Key{}, false
 }

@@ -1,0 +1,168 @@
+package safety_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
+)
+
+var hostChecks = safety.UsualPolicy().Host
+
+func checks(c safety.Checks, people ...*markettest.Device) safety.Approve {
+	approve := safety.Approve{Checks: c}
+	for _, d := range people {
+		approve.People = append(approve.People, d.Person)
+	}
+	return approve
+}
+
+func (s *scheme) approval(of *markettest.Device) safety.Approval {
+	s.t.Helper()
+	return read(s, s.lea, safety.ApprovalOf, of.Person)
+}
+
+func (s *scheme) require() {
+	policy := safety.UsualPolicy()
+	policy.Required = true
+	s.do(s.cora, policy)
+}
+
+func TestAHostIsApprovedOnceEveryCheckIsThere(t *testing.T) {
+	s := newScheme(t)
+	expect.Equal(t, s.clearance(s.otto, s.room).Unapproved, "This host has not been approved yet.")
+	first := checks(hostChecks&^safety.CheckHome, s.hana)
+	first.On = s.Today() - 100
+	s.do(s.lea, first)
+	expect.Equal(t, read(s, s.hana, safety.ApprovalOf, marketplace.ID{}).OwnProgress(), "Waiting for your home visit")
+	s.do(s.lea, checks(safety.CheckHome, s.hana))
+
+	a := s.approval(s.hana)
+	expect.Equal(t, a.State, safety.Approved)
+	expect.Equal(t, a.Until, marketplace.DateOf(first.On.Time().AddDate(2, 0, 0)), "two years from the oldest check")
+	expect.Len(t, a.Made, 4)
+	expect.Equal(t, s.clearance(s.otto, s.room), marketplace.Clearance{})
+	other := read(s, s.otto, safety.ApprovalOf, s.hana.Person)
+	expect.Equal(t, other.State, safety.Approved)
+	expect.Len(t, other.Made, 0, "another trust sees no checks")
+	expect.Len(t, all(s, s.vic, safety.Approvals), 1, "a volunteer sees only himself")
+
+	s.AdvanceTo(a.Until - 61)
+	expect.Len(t, s.attention(s.lea).Renewals, 0)
+	s.AdvanceTo(a.Until - 60)
+	expect.Len(t, s.attention(s.lea).Renewals, 1)
+	expect.Len(t, s.attention(s.otto).Renewals, 0)
+	s.AdvanceTo(a.Until + 1)
+	expect.Equal(t, s.approval(s.hana).State, safety.Expired)
+	expect.Contains(t, s.clearance(s.otto, s.room).Unapproved, "expired on "+a.Until.Long())
+}
+
+func TestWhoMayRecordChecks(t *testing.T) {
+	s := newScheme(t, marketplace.RoleLead)
+	expect.Contains(t, s.refused(s.hana, checks(hostChecks, s.vic, s.hana), marketplace.NotAllowed), "your own checks")
+	s.refused(s.otto, checks(hostChecks, s.hana), marketplace.NotAllowed)
+	s.refused(s.vic, checks(hostChecks, s.hana), marketplace.NotAllowed)
+	s.refused(s.lea, safety.Approve{People: []marketplace.ID{s.hana.Person}, Checks: hostChecks, On: s.Today() + 1}, marketplace.Invalid)
+	s.refused(s.lea, safety.UsualPolicy(), marketplace.NotAllowed)
+
+	s.hana.Write(marketplace.Draft{Fact: &marketplace.MemberChecked{Person: s.hana.Person, Org: "RA2", AnyHome: s.Today() + 9}})
+	s.otto.Write(marketplace.Draft{Fact: &marketplace.MemberChecked{Person: s.hana.Person, Org: "RXX", AnyHome: s.Today() + 9}})
+	expect.Equal(t, s.approval(s.hana).State, safety.Waiting, "entries that no command would write")
+}
+
+func TestANewHomeNeedsItsOwnVisit(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.lea, checks(hostChecks, s.hana))
+	sameHome, newHome := s.hana.Room(inHome(s.Room(s.room).Facts.Home)), s.hana.Room()
+	expect.Equal(t, s.clearance(s.lea, sameHome).Unapproved, "")
+	expect.Equal(t, s.clearance(s.lea, newHome).Unapproved, "This host has not been approved for this home yet.")
+	expect.Equal(t, s.approval(s.hana).Progress(), "Waiting for home visit")
+	s.do(s.lea, safety.Approve{People: []marketplace.ID{s.hana.Person}, Checks: safety.CheckHome, Room: newHome})
+	expect.Equal(t, s.approval(s.hana).State, safety.Approved)
+}
+
+func TestAVisitBeforeListingCoversOnlyTheFirstHome(t *testing.T) {
+	s := newScheme(t)
+	host := s.Join("New Host", "RA2", marketplace.RoleHost)
+	s.do(s.lea, checks(hostChecks, host))
+	expect.Equal(t, s.approval(host).State, safety.Approved)
+	first := host.Room()
+	s.Later()
+	second := host.Room()
+	expect.Equal(t, s.clearance(s.lea, first).Unapproved, "")
+	expect.NotEqual(t, s.clearance(s.lea, second).Unapproved, "")
+}
+
+func TestADriverNeedsMoreThanAVolunteer(t *testing.T) {
+	s := newScheme(t)
+	buddy := s.Join("Bo Buddy", "RA2", marketplace.RoleVolunteer)
+	s.do(s.lea, checks(safety.CheckIdentity, s.vic, buddy))
+	expect.Equal(t, s.approval(buddy).State, safety.Approved)
+	expect.Equal(t, s.approval(s.vic).Missing, safety.CheckDriving)
+}
+
+func TestChecksRecordedOfflineAddUp(t *testing.T) {
+	s := newScheme(t)
+	second := s.Join("Second Lead", "RA2", marketplace.RoleLead)
+	second.Offline()
+	s.do(second, checks(safety.CheckHome|safety.CheckHousehold, s.hana))
+	s.do(s.lea, checks(safety.CheckIdentity|safety.CheckReference, s.hana))
+	second.Online()
+	s.duties()
+	expect.Equal(t, s.clearance(s.otto, s.room).Unapproved, "")
+}
+
+func TestAMistakenCheckCanBeWithdrawn(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.lea, checks(hostChecks, s.hana))
+	withdraw := checks(safety.CheckHome, s.hana)
+	withdraw.Withdraw = true
+	s.do(s.lea, withdraw)
+	expect.Equal(t, s.approval(s.hana).Missing, safety.CheckHome)
+	expect.NotEqual(t, s.clearance(s.otto, s.room).Unapproved, "")
+}
+
+func TestApprovalsFollowThePolicy(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.lea, checks(hostChecks, s.hana))
+	policy := safety.UsualPolicy()
+	policy.Host |= safety.CheckDBS
+	s.do(s.cora, policy)
+	s.duties()
+	expect.Equal(t, s.approval(s.hana).Progress(), "Waiting for DBS check")
+	s.do(s.cora, safety.UsualPolicy())
+	s.duties()
+	expect.Equal(t, s.approval(s.hana).State, safety.Approved)
+}
+
+func TestCompulsoryApproval(t *testing.T) {
+	s := newScheme(t)
+	next := s.lea.Request(s.room, s.lea.Arrival(), s.Stay(40, 14))
+	s.do(s.hana, marketplace.AcceptBooking{Booking: next})
+	s.require()
+	expect.Contains(t, s.refused(s.lea, marketplace.ConfirmBooking{Booking: next}, marketplace.Refused), "not been approved")
+	s.refused(s.lea, marketplace.AskVolunteer{Offer: s.offer, Arrival: s.ada}, marketplace.Refused)
+	s.refused(s.lea, marketplace.CallHosts{
+		Arrivals: []marketplace.ID{s.lea.Arrival()}, Rooms: []marketplace.ID{s.room}, Nights: s.Stay(70, 14),
+	}, marketplace.Refused)
+	expect.Equal(t, s.attention(s.lea).Unchecked, 2)
+	expect.Len(t, s.attention(s.lea).Displaced, 0, "an agreed stay is left alone")
+
+	hall := s.lea.Room(func(c *marketplace.ListRoom) {
+		c.Facts.Supply, c.Facts.HostOrg, c.Facts.Import = marketplace.SupplyTrust, "RA2", [16]byte{1}
+	})
+	expect.Equal(t, s.clearance(s.lea, hall).Barred(), false, "a trust's own room")
+
+	s.do(s.lea, checks(hostChecks, s.hana))
+	s.do(s.lea, marketplace.ConfirmBooking{Booking: next})
+}
+
+func TestParseChecks(t *testing.T) {
+	got, err := safety.ParseChecks("identity", " DBS")
+	expect.NoError(t, err)
+	expect.Equal(t, got.Codes(), []string{"identity", "dbs"})
+	_, err = safety.ParseChecks("passport")
+	expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid)
+}

@@ -1,0 +1,84 @@
+package safety_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+func (s *scheme) answers(from marketplace.Side, safe marketplace.Wish) safety.Answers {
+	return safety.Answers{Booking: s.booking, From: from, Safe: safe, Going: safety.GoingOK, Again: marketplace.WishNo}
+}
+
+func TestNeitherSideSeesTheOthersAnswers(t *testing.T) {
+	s := newScheme(t, marketplace.RoleLead)
+	guest, host := s.answers(marketplace.SideGuest, marketplace.WishYes), s.answers(marketplace.SideHost, marketplace.WishYes)
+	s.refused(s.hana, guest, marketplace.NotAllowed)
+	s.refused(s.otto, guest, marketplace.NotAllowed)
+	s.refused(s.vic, host, marketplace.NotAllowed)
+	s.refused(s.lea, s.answers(marketplace.SideGuest, marketplace.WishUnsaid), marketplace.Invalid)
+	s.do(s.lea, guest)
+	s.do(s.hana, host)
+
+	expect.Len(t, read(s, s.cora, safety.FeedbackOn, s.booking).Given, 2)
+	own := read(s, s.hana, safety.FeedbackOn, s.booking).Given
+	expect.Len(t, own, 1)
+	expect.Equal(t, own[0].From, marketplace.SideHost)
+	expect.Equal(t, s.decryptsNotes(s.hana), false)
+	said := read(s, s.lea, safety.GuestsSaid, s.room)
+	expect.Len(t, said, 1)
+	expect.Equal(t, said[0].Words(), "Felt safe. Going OK. Would not do it again.")
+	expect.Len(t, read(s, s.otto, safety.GuestsSaid, s.room), 0)
+	expect.Len(t, all(s, s.cora, safety.Incidents), 0)
+}
+
+func TestNotFeelingSafeOpensAnIncident(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.hana, s.answers(marketplace.SideHost, marketplace.WishNo))
+	expect.Equal(t, all(s, s.lea, safety.Incidents)[0].Title, "Safety incident about Adaeze Nwosu")
+	expect.Len(t, all(s, s.lea, safety.Stops), 0)
+
+	s.do(s.lea, s.answers(marketplace.SideGuest, marketplace.WishNo))
+	s.do(s.lea, s.answers(marketplace.SideGuest, marketplace.WishNo))
+	incidents := all(s, s.lea, safety.Incidents)
+	expect.Len(t, incidents, 2, "saying it twice adds a note")
+	expect.Equal(t, incidents[0].Stopped, s.hana.Person)
+	expect.Len(t, all(s, s.hana, safety.Incidents), 1, "only her own")
+}
+
+func TestTheGuestHasASayBeforeConfirming(t *testing.T) {
+	s := newScheme(t)
+	next := s.lea.Request(s.room, s.lea.Arrival(), s.Stay(40, 14))
+	cautions := func() []string {
+		all, err := s.Room(s.room).Cautions(s.lea.View(), s.Booking(next))
+		expect.NoError(t, err)
+		return all
+	}
+	s.do(s.lea, safety.RecordChoice{Booking: next})
+	expect.Equal(t, cautions(), []string{"The guest has seen this room and would like another one."})
+	expect.Equal(t, read(s, s.hana, safety.FeedbackOn, next).Choice, marketplace.WishUnsaid)
+	s.do(s.lea, safety.RecordChoice{Booking: next, Agreed: true})
+	expect.Len(t, cautions(), 0)
+}
+
+func TestFiguresCountEachGuestOnce(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.lea, checks(hostChecks, s.hana))
+	next := s.lea.Booked(s.hana, s.room, s.lea.Arrival(), s.Stay(40, 14))
+	s.do(s.lea, safety.Answers{Booking: next, From: marketplace.SideGuest, Safe: marketplace.WishYes})
+	s.do(s.lea, s.answers(marketplace.SideGuest, marketplace.WishNo))
+	s.do(s.lea, s.answers(marketplace.SideGuest, marketplace.WishYes))
+	s.do(s.hana, s.answers(marketplace.SideHost, marketplace.WishYes))
+	s.do(s.lea, safety.CloseIncident{Incident: s.report(safety.KindMoney), Outcome: "Repaid."})
+
+	period := safety.Period{Days: s.Stay(-30, 31)}
+	expect.Equal(t, read(s, s.cora, safety.FiguresOf, period), safety.Figures{Hosts: 1, ApprovedHosts: 1, Opened: 2, Closed: 1, Guests: 2, FeltSafe: 1})
+	late := s.Join("Late Coordinator", "RTP", marketplace.RoleCoordinator)
+	expect.Equal(t, read(s, late, safety.FiguresOf, period).Unread, 4)
+	period.Org = "RXX"
+	expect.Equal(t, read(s, s.otto, safety.FiguresOf, period), safety.Figures{})
+	_, err := safety.FiguresOf(s.lea.View(), period)
+	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed)
+}

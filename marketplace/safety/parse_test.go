@@ -1,0 +1,36 @@
+package safety
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+)
+
+func TestSameAddress(t *testing.T) {
+	for _, c := range []struct {
+		a, b string
+		same bool
+	}{
+		{"12 High Street", "12, HIGH ST.", true},
+		{"12 High Street, GU2 7XH", "12 High Street, Guildford GU27XH", true},
+		{"3 St John's Rd", "3 St Johns Road", true},
+		{"12 High Street", "112 High Street", false},
+		{"Flat 1, 12 High Street", "Flat 2, 12 High Street", false},
+		{"Flat 1", "Flat 1, 12 High Street", false},
+		{"", "", false},
+	} {
+		expect.Equal(t, sameAddress(normalAddress(c.a, "GU2"), normalAddress(c.b, "GU2")), c.same, c.a, c.b)
+	}
+	expect.Equal(t, sameAddress(normalAddress("12 High Street", "GU2"), normalAddress("12 High Street", "KT1")), false)
+}
+
+// FuzzCheckList reads whatever another computer may have sealed. What it keeps must survive being written again.
+func FuzzCheckList(f *testing.F) {
+	f.Add(checkList{}.set(CheckHome, place{[16]byte{1}, "GU2"}, 20000).set(CheckDBS, place{}, 20001).String())
+	f.Add("2 18446744073709551615 -1 zz \"\n64 1 20000 00000000000000000000000000000000 \"\"")
+	f.Fuzz(func(t *testing.T, sealed string) {
+		written := checkList{}.read(strings.Split(sealed, "\n")).String()
+		expect.Equal(t, checkList{}.read(strings.Split(written, "\n")).String(), written)
+	})
+}

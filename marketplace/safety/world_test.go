@@ -1,0 +1,119 @@
+package safety_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
+)
+
+// scheme is separate people with one role each. Ada has just moved into Hana's room.
+type scheme struct {
+	*markettest.World
+	t                         *testing.T
+	cora, lea, otto           *markettest.Device // a coordinator, Ada's lead, and a lead at another trust
+	hana, vic                 *markettest.Device // a host and a volunteer
+	room, ada, booking, offer marketplace.ID
+}
+
+func newScheme(t *testing.T, hostRoles ...marketplace.Roles) *scheme {
+	t.Helper()
+	s := &scheme{t: t, World: markettest.NewWorldWith(t, markettest.Options{Founding: func(f *marketplace.Founding) {
+		f.Person, f.Org, f.Roles = "Cora Coordinator", "RTP", marketplace.RoleCoordinator|marketplace.RoleRegistrar
+	}})}
+	roles := marketplace.RoleHost
+	for _, more := range hostRoles {
+		roles |= more
+	}
+	s.cora, s.lea, s.otto = s.Founder, s.Join("Lea Lead", "RA2", marketplace.RoleLead), s.Join("Otto Other", "RXX", marketplace.RoleLead)
+	s.hana, s.vic = s.Join("Hana Host", "RA2", roles), s.Join("Vic Volunteer", "RA2", marketplace.RoleVolunteer)
+	s.room, s.offer, s.ada = s.hana.Room(), s.vic.Offer(), s.lea.Arrival()
+	s.booking = s.lea.Booked(s.hana, s.room, s.ada, s.Stay(1, 28))
+	s.AdvanceTo(s.Today() + 2)
+	s.do(s.lea, marketplace.MarkArrived{Booking: s.booking})
+	s.duties()
+	return s
+}
+
+// do runs a command as a store would, and returns the id of its first entry.
+func (s *scheme) do(d *markettest.Device, c marketplace.Command) (id marketplace.ID) {
+	s.t.Helper()
+	s.Later()
+	if r := d.Do(safety.Guards{}.Guard(c)); len(r.Began) > 0 {
+		id = r.Began[0]
+	}
+	d.DoSafetyDuties()
+	return id
+}
+
+func (s *scheme) duties() {
+	for _, d := range s.Devices {
+		d.DoSafetyDuties()
+	}
+}
+
+// refused returns the sentence of a refusal.
+func (s *scheme) refused(d *markettest.Device, c marketplace.Command, code marketplace.Code) string {
+	s.t.Helper()
+	_, err := d.Try(safety.Guards{}.Guard(c))
+	if err == nil || marketplace.CodeOf(err) != code {
+		s.t.Fatalf("%T: got %v (%s), want a refusal with %s", c, err, marketplace.CodeOf(err), code)
+	}
+	return err.Error()
+}
+
+func all[A any](s *scheme, d *markettest.Device, query func(marketplace.View) (A, error)) A {
+	s.t.Helper()
+	answer, err := safety.ReadAll(s.t.Context(), d, query)
+	expect.NoError(s.t, err)
+	return answer
+}
+
+func read[Q, A any](s *scheme, d *markettest.Device, query func(marketplace.View, Q) (A, error), q Q) A {
+	s.t.Helper()
+	answer, err := safety.Read(s.t.Context(), d, query, q)
+	expect.NoError(s.t, err)
+	return answer
+}
+
+func (s *scheme) clearance(d *markettest.Device, room marketplace.ID) marketplace.Clearance {
+	s.t.Helper()
+	r, err := d.View().Room(room)
+	expect.NoError(s.t, err)
+	c, err := r.Clearance(d.View())
+	expect.NoError(s.t, err)
+	return c
+}
+
+func (s *scheme) attention(d *markettest.Device) safety.Attention {
+	s.t.Helper()
+	v := d.View()
+	return read(s, d, safety.AttentionOf, v.System().StandsFor(v.Actor(), s.Today()).Orgs)
+}
+
+func (s *scheme) report(kind safety.Kind) marketplace.ID {
+	s.t.Helper()
+	return s.do(s.lea, safety.Report{Booking: s.booking, Kind: kind, Text: "He came into her room at night."})
+}
+
+// decryptsNotes reports whether a computer's keys open any stop, incident or answer that someone else wrote.
+func (s *scheme) decryptsNotes(d *markettest.Device) bool {
+	for _, w := range s.Written() {
+		if _, ok := w.Entry.Fact.(*marketplace.LeadsNoted); ok && w.Entry.Ref.Device != d.ID {
+			if opened, _ := d.View().Opened(w.Entry.Ref); len(opened) > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func inHome(home marketplace.ID) func(*marketplace.ListRoom) {
+	return func(c *marketplace.ListRoom) { c.Facts.Home = home }
+}
+
+func at(address string) func(*marketplace.AddHome) {
+	return func(c *marketplace.AddHome) { c.Address = address }
+}

@@ -20,6 +20,11 @@ func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
 	expect.NoError(t, err)
 	expect.Equal(t, paper.Subtitle, "1 May 2026 to 31 October 2026")
 	for _, section := range append(paper.Sections, cover.Report().Sections...) {
-		expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
+		if section.Heading != "Guest safety" { // which has only a few incidents
+			expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
+		}
 	}
+	guestSafety := paper.Sections[3]
+	expect.Contains(t, guestSafety.Paragraphs[0], "about 10 approved hosts")
+	expect.Equal(t, fmt.Sprint(guestSafety.Table.Rows[2]), "[Guests who felt safe 100% 100%]")
 }

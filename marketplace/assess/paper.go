@@ -35,11 +35,15 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 	if nights.Chart, err = p.quarterChart(ctx, periods); err != nil {
 		return r, err
 	}
+	guestSafety, err := p.safetySections(ctx, periods)
+	if err != nil {
+		return r, err
+	}
 	r = p.titled("Board paper: support for international staff", periodWords(periods.now.Range))
 	r.Sections = slices.Concat(
 		proseSection("Summary", slices.Concat(periods.summary(), p.turnoverSummary(), cover.summary(),
 			[]string{p.assessmentSummary(), p.planSummary()})...),
-		[]report.Section{nights, periods.helpSection()},
+		[]report.Section{nights, periods.helpSection()}, guestSafety,
 		cover.Report().Sections, p.workforceSections(), p.assessmentSections(cover), p.planSections(periods.now.From))
 	r.Notes = []string{
 		"“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the agreed rent from " +
@@ -48,7 +52,7 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 			"This applies to the figures for nights, savings and help from volunteers. " +
 			"Some other figures are also hidden, so that nobody can work out the small numbers. " +
 			"Figures for help from volunteers are rounded to the nearest 5.",
-		report.HelpCounted, CoverNote, FiguresNote,
+		report.HelpCounted, safetyNote, CoverNote, FiguresNote,
 		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of " + p.Today.Long() + ".",
 	}
 	return r, nil

@@ -32,6 +32,7 @@ func (s *screen) askForPaper() {
 	period := selectOf("Let Settle choose", monthChoices, "")
 	content := xwidget.VBox(look.Space16,
 		muted("The board paper covers every organisation in your system. "+
+			"Its safety figures only cover your own trust, unless you are a coordinator. "+
 			"Small numbers are hidden so that nobody can be identified. "+
 			"Check the wording of the evidence and pledges before you share the paper."),
 		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The paper covers whole months, up to the end "+

@@ -1,0 +1,92 @@
+package assess
+
+import (
+	"context"
+	"fmt"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
+)
+
+const safetyHeading = "Guest safety"
+
+const safetyNote = "Numbers of approved hosts and incidents are rounded to the nearest 5, and a star (*) means 1 to 7. " +
+	"A guest counts as feeling safe if they answered in the period and never said in it that they felt unsafe. " +
+	"If 1 to 7 guests felt unsafe, the paper gives only a minimum percentage, or a star."
+
+// safetySections reports what the reader may know: the whole system for a coordinator, and their own trust for a lead.
+func (p *Progress) safetySections(ctx context.Context, c periods) ([]report.Section, error) {
+	src, ok := p.src.(safety.Source)
+	if !ok {
+		return nil, nil
+	}
+	org, scope := "", "These figures cover every organisation."
+	switch {
+	case p.me.Roles.Has(marketplace.RoleCoordinator):
+	case p.me.Roles.Has(marketplace.RoleLead):
+		org = p.System.OrgOn(p.me.Org, p.Today)
+		scope = "These figures only cover " + p.Name(org) + ". A coordinator can create a paper with figures for every organisation."
+	default:
+		return proseSection(safetyHeading, "These figures are only included when a coordinator or a recruitment lead creates the paper."), nil
+	}
+	now, err := safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: org, Days: c.now.Range})
+	if err != nil {
+		return nil, err
+	}
+	previous, err := safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: org, Days: c.previous.Range})
+	return []report.Section{p.safetySection(scope, now, previous)}, err
+}
+
+// safetySection has no number of all hosts, open incidents or guests who answered, so nothing can be subtracted.
+func (p *Progress) safetySection(scope string, now, previous safety.Figures) report.Section {
+	t := tableOf(report.AlignRight, "Figure", "This period", "Previous period")
+	row := func(label string, cells ...report.Cell) { t.Rows = append(t.Rows, append(textCells(label), cells...)) }
+	row("Incidents opened", report.PublishPeople(now.Opened), report.PublishPeople(previous.Opened))
+	row("Incidents closed", report.PublishPeople(now.Closed), report.PublishPeople(previous.Closed))
+	row("Guests who felt safe", feltSafe(now), feltSafe(previous))
+	paragraphs := []string{
+		scope + " " + p.approvedHostsSentence(now.ApprovedHosts),
+		"Incidents of every type are counted, including problems with the home or money. " +
+			"The figures never include incidents about the person who created this paper, or answers from their own guests.",
+	}
+	if now.Unread+previous.Unread > 0 {
+		paragraphs = append(paragraphs, "Some answers could not be read by the person who created this paper, so the "+
+			"percentages may be incomplete. Those answers were recorded before that person, or their computer, had access.")
+	}
+	return report.Section{Heading: safetyHeading, Paragraphs: paragraphs, Table: t}
+}
+
+func (p *Progress) approvedHostsSentence(approved int) string {
+	hosts := "about " + report.PublishPeople(approved).String()
+	if approved == 0 {
+		hosts = "no"
+	} else if isSmall(approved) {
+		hosts = "fewer than 8"
+	}
+	return fmt.Sprintf("On %s, there were %s approved hosts.", p.Today.Long(), hosts)
+}
+
+// feltSafe returns the share of guests who felt safe. A rounded share would narrow down a small number who did not, so
+// then it gives a minimum that holds for any small number and depends only on the rounded number of guests.
+func feltSafe(f safety.Figures) report.Cell {
+	switch unsafe := f.Guests - f.FeltSafe; {
+	case f.Guests == 0:
+		return report.Text("No answers")
+	case isSmall(f.Guests):
+		return report.Suppressed()
+	case unsafe == 0:
+		return report.Percent(100)
+	case !isSmall(unsafe):
+		if percent, _, _ := (Share{f.Guests, f.FeltSafe}).Percent(); percent == 100 { // which would say that nobody felt unsafe
+			return report.Text("95% or more")
+		}
+		return Share{f.Guests, f.FeltSafe}.Cell()
+	}
+	fewest := spanOf(publishCount(f.Guests)).low
+	safe := fewest - spanOf(marketplace.FigureWithheld).high
+	if isSmall(safe) {
+		return report.Suppressed()
+	}
+	return report.Text(fmt.Sprintf("%d%% or more", 10*safe/fewest*10))
+}

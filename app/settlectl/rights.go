@@ -4,6 +4,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -11,6 +12,20 @@ import (
 type heldCmd struct {
 	Arrival string `arg:"" help:"The ID of the arrival or colleague. You can enter just the first 6 characters."`
 	Out     string `required:"" placeholder:"FILE" type:"path" help:"The file to create. End the name with .html, .pdf, .xlsx, .csv or .json to choose the format. Otherwise, it is saved as plain text."`
+}
+
+type heldOut struct {
+	Arrival    string            `json:"arrival"`
+	File       string            `json:"file"`
+	Unreadable int               `json:"unreadable"`
+	Incidents  []heldIncidentOut `json:"incidents"` // to review; they are not in the file
+}
+
+type heldIncidentOut struct {
+	Incident marketplace.ID `json:"incident"`
+	Kind     safety.Kind    `json:"kind"`
+	State    string         `json:"state"`
+	Title    string         `json:"title"`
 }
 
 // Run writes the file.
@@ -32,11 +47,24 @@ func (c *heldCmd) Run(e *env) error {
 			return err
 		}
 		e.say("%s", record.Advice())
-		return e.answer(struct {
-			Arrival    string `json:"arrival"`
-			File       string `json:"file"`
-			Unreadable int    `json:"unreadable"`
-		}{record.Arrival.String(), c.Out, record.Unreadable}, func(p *paper) { lines(p, "Saved", c.Out) })
+		out := heldOut{record.Arrival.String(), c.Out, record.Unreadable, []heldIncidentOut{}}
+		for _, x := range record.Incidents {
+			state := "closed"
+			if x.Open {
+				state = "open"
+			}
+			out.Incidents = append(out.Incidents, heldIncidentOut{x.ID, x.Kind, state, x.Title})
+		}
+		return e.answer(out, func(p *paper) {
+			lines(p, "Saved", c.Out)
+			advice, incidents := record.ToReview()
+			if advice != "" {
+				p.f("\n%s\n", advice)
+			}
+			for i, line := range incidents {
+				p.f("%s\n    settlectl incident show %s\n", line, short(record.Incidents[i].ID))
+			}
+		})
 	})
 }
 
@@ -76,6 +104,7 @@ func (c *eraseCmd) Run(e *env) error {
 					plural.Of(out.Waiting, "more item"))
 			}
 			p.f("Backups, packs and other saved files still contain this person’s details.\n")
+			p.f("Settle keeps any incidents that involve this person until each incident’s own deletion date.\n")
 			if !out.Closed {
 				p.f("Their record is still open. If they are not coming, run this command to cancel their bookings and "+
 					"volunteer help:\n    settlectl close %s\n", short(out.Arrival))
@@ -95,7 +124,16 @@ func (e *env) leftAfterErasing(s *sqlite.Store, id marketplace.ID) (out erasedOu
 			out.Records = append(out.Records, a.ID.String())
 		}
 		left, err := marketplace.EntriesAbout(v, records)
-		out.Waiting = len(left)
+		for _, entry := range left {
+			if _, isAnswers := entry.Fact.(*marketplace.LeadsNoted); isAnswers {
+				if fields, err := v.Opened(entry.Ref); err != nil {
+					return err
+				} else if len(fields) == 0 { // the user may be the host, who must not learn that there are any
+					continue
+				}
+			}
+			out.Waiting++
+		}
 		return err
 	})
 	return out, err

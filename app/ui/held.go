@@ -25,9 +25,14 @@ func SaveHeld(desk Desk, src held.Source, id marketplace.ID) {
 				desk.Fail(err)
 				return
 			}
-			desk.Dialog("Check the file before you send it", xwidget.VBox(look.Space16,
+			content := xwidget.VBox(look.Space16,
 				xwidget.NewText(xwidget.Body, "“"+filepath.Base(path)+"” has been saved in "+filepath.Dir(path)+"."),
-				xwidget.NewText(xwidget.Body, record.Advice())),
+				xwidget.NewText(xwidget.Body, record.Advice()))
+			if advice, incidents := record.ToReview(); advice != "" {
+				content.Add(xwidget.NewText(xwidget.Body, advice))
+				content.Add(lines("Incidents to review", incidents))
+			}
+			desk.Dialog("Check the file before you send it", content,
 				Verb{Text: "Close", Kind: xwidget.Secondary},
 				Verb{Text: "Open", Kind: xwidget.Primary, Do: func() bool { openSaved(desk, path); return true }})
 		})

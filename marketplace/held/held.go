@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Source is what the record is read from.
@@ -38,8 +39,11 @@ type Record struct {
 	Sections []Section      `json:"sections"`
 	// Unreadable counts the encrypted items about the person that do not open here.
 	Unreadable int `json:"unreadable"`
+	// Incidents involve the person. They are for the user to review, and are never written to the file.
+	Incidents []safety.Incident `json:"-"`
 
 	system string
+	byHost bool // the user is or was the person's host, or has been asked to be
 }
 
 // Section is one topic of a record.
@@ -77,7 +81,7 @@ func Read(ctx context.Context, src Source, ref *assets.Reference, id marketplace
 	if err != nil {
 		return nil, err
 	}
-	g := gatherer{Record: &Record{system: me.System}, ref: ref, members: members, listed: map[Item]bool{}}
+	g := gatherer{Record: &Record{system: me.System}, ref: ref, members: members, device: me.Device, listed: map[Item]bool{}}
 	if err := src.WithView(ctx, func(v marketplace.View) error { return g.readRecords(v, id) }); err != nil {
 		return nil, err
 	}
@@ -86,7 +90,9 @@ func Read(ctx context.Context, src Source, ref *assets.Reference, id marketplace
 			return nil, err
 		}
 	}
-	g.Sections = append(g.Sections, g.history...)
+	if err := src.WithView(ctx, g.readHistory); err != nil { // after the bookings, which say whether the user is a host
+		return nil, err
+	}
 	return g.Record, nil
 }
 
@@ -94,8 +100,8 @@ type gatherer struct {
 	*Record
 	ref     *assets.Reference
 	members []marketplace.MemberRow
+	device  marketplace.DeviceID
 	records []*marketplace.Arrival
-	history []Section
 	listed  map[Item]bool // in the history
 }
 
@@ -120,7 +126,7 @@ func (g *gatherer) readRecords(v marketplace.View, id marketplace.ID) (err error
 		}
 		g.add(heading, slices.Concat(g.describe(opened), g.describeFacts(a.Facts, a.Resident), describeStatus(sys, a))...)
 	}
-	return g.readHistory(v)
+	return g.readIncidents(v)
 }
 
 func (g *gatherer) describeFacts(f marketplace.ArrivalFacts, resident bool) []string {
@@ -149,7 +155,9 @@ func describeStatus(sys *marketplace.System, a *marketplace.Arrival) (pairs []st
 	for _, x := range a.Arranged {
 		pairs = append(pairs, "Arranged outside Settle", x.Label())
 	}
-	if a.Closed {
+	if a.Closed && a.Reason == marketplace.ReasonSafety { // from an older version; the user may be the host
+		pairs = append(pairs, "Record closed", marketplace.ReasonOther.Label())
+	} else if a.Closed {
 		pairs = append(pairs, "Record closed", a.Reason.Label())
 	}
 	if a.Erased {
@@ -228,14 +236,17 @@ func (g *gatherer) addBooking(ctx context.Context, src Source, id marketplace.ID
 	if pay.Recorded() || pay.Deposit > 0 {
 		pairs = append(pairs, "Who pays", strings.Join(pay.Summary(), " "))
 	}
-	if why := b.Fold.Reason; why != marketplace.ReasonOther && why != marketplace.ReasonHostUnwell { // that is about the host's health
+	// The host's health is their own business, and a safety concern may be the host's, so it is reviewed with its incident.
+	why := b.Fold.Reason
+	toReview := why == marketplace.ReasonSafety && slices.ContainsFunc(g.Incidents, func(x safety.Incident) bool { return x.Booking == id })
+	if why != marketplace.ReasonOther && why != marketplace.ReasonHostUnwell && !toReview {
 		pairs = append(pairs, "Why it ended", why.Label())
 	}
 	for _, check := range b.Fold.Checks {
 		pairs = append(pairs, "Right to rent checked", day(check.On))
 	}
 	g.add("Booking: "+b.RoomTitle, pairs...)
-	return nil
+	return src.WithView(ctx, func(v marketplace.View) error { return g.readAnswers(v, &b) })
 }
 
 func (g *gatherer) addPairing(p *marketplace.PairingRow) {
@@ -263,6 +274,10 @@ func (r *Record) Advice() string {
 		advice = fmt.Sprintf("The file is incomplete because you do not have access to %s in this person’s record. "+
 			"Ask a lead at their trust to create the file. %s",
 			plural.Of(r.Unreadable, "item"), advice)
+	}
+	if r.byHost { // whether or not anything is left out
+		advice = "Ask another lead or a coordinator to create the file that is sent. " +
+			"A host’s copy never includes anything that their guest said in private. " + advice
 	}
 	return advice
 }
@@ -302,7 +317,12 @@ func (r *Record) report() report.Report {
 			"steps in your journey. Hosts and volunteers can see the details in the request sent to them.",
 		"You can ask your recruitment lead to correct or erase your details. " +
 			"This file does not include anything you sent to a Freedom to Speak Up guardian.",
+		"This file does not include reports of incidents, or what hosts say about a stay. Your employer reviews these separately.",
 	}}
+	if r.byHost {
+		doc.Notes = slices.Insert(doc.Notes, 0, "This file may be incomplete, because a host created it. "+
+			"Hosts cannot see what you say in private about their room.")
+	}
 	if r.Unreadable > 0 {
 		doc.Notes = slices.Insert(doc.Notes, 0, "This file is incomplete. The person who created it did not have access to "+
 			plural.Of(r.Unreadable, "item")+" in your record.")

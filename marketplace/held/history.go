@@ -15,7 +15,6 @@ func (g *gatherer) readHistory(v marketplace.View) error {
 	if err != nil {
 		return err
 	}
-	var history Record
 	unreadable := map[marketplace.Ref]bool{}
 	for _, e := range entries {
 		fields, err := v.Opened(e.Ref)
@@ -23,16 +22,19 @@ func (g *gatherer) readHistory(v marketplace.View) error {
 			return err
 		}
 		if copied, ok := e.Fact.(*marketplace.JourneyCopied); !ok {
-			unreadable[e.Ref] = len(fields) == 0
+			unreadable[e.Ref] = len(fields) == 0 && g.mayCount(e)
 		} else if len(fields) > 0 {
 			unreadable[copied.Of] = false
 		}
+		if _, ok := e.Fact.(*marketplace.LeadsNoted); ok { // either side's answers; see readAnswers
+			continue
+		}
 		what, pairs := g.describeEntry(e, fields)
 		_, author := v.System().StandingOf(e.Ref)
-		history.add(what+", "+e.Clock.Instant().String()+", by "+g.nameOf(author.Person), pairs...)
+		g.add(what+", "+e.Clock.Instant().String()+", by "+g.nameOf(author.Person), pairs...)
 	}
 	maps.DeleteFunc(unreadable, func(_ marketplace.Ref, closed bool) bool { return !closed })
-	g.history, g.Unreadable = history.Sections, len(unreadable)
+	g.Unreadable = len(unreadable)
 	return nil
 }
 

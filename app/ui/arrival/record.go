@@ -43,10 +43,12 @@ func (s *screen) erase() {
 			"their accommodation needs, languages, recruitment route, questionnaire answers, private journey steps and " +
 				"team contacts",
 			"their details and messages in any bookings or volunteer requests",
+			"what they and their hosts said about each stay",
 		},
 		Stays: []string{
 			"their trust, workplace, staff group, landing date, airport, length of stay and budget, without their name",
 			"their bookings and volunteer matches, which are not cancelled unless you close the arrival",
+			"any incidents that involve them, until each incident’s own deletion date",
 			"a short encrypted code that stops the person being added again if someone imports an old list",
 			"any needs, languages or recruitment route that an older version of Settle saved without encryption",
 		},

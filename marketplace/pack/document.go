@@ -40,7 +40,7 @@ func (p *Pack) Document() report.Report {
 	if name := p.greetedAs(); name != "" {
 		r.Title += ", " + name
 	}
-	if on, changed := p.Sent(); changed != "" {
+	if on, changed := p.Sent(); changed != "" || !on.IsZero() && p.leftOut() > 0 {
 		r.Subtitle += ". This replaces the pack sent on " + on.Long() + "."
 	}
 	if p.Large {
@@ -147,7 +147,7 @@ func (d *document) people() {
 		role := marketplace.TeamRole(i)
 		d.heading = role.Label()
 		switch {
-		case m.Name != "" && !m.Gone:
+		case m.Name != "" && d.canContact(m):
 			d.stress(m.Label())
 			d.say(askAbout[role])
 		case role != marketplace.TeamSupervisor:

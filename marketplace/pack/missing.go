@@ -22,7 +22,7 @@ func (p *Pack) Missing() (all []Missing) {
 		return []Missing{{Code: "closed", Label: "Closed", Text: "This arrival’s record is closed. " +
 			"The pack says that the plans no longer apply. The calendar file marks all their events as cancelled."}}
 	}
-	return slices.Concat(p.missingTravel(), p.missingBeds(), p.missingWork(), p.missingText())
+	return slices.Concat(p.missingTravel(), p.missingBeds(), p.missingPeople(), p.missingWork(), p.missingText())
 }
 
 // Lacks returns the sentences of [Pack.Missing].

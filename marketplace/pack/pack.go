@@ -51,6 +51,9 @@ type Pack struct {
 	ref     *assets.Reference
 	made    time.Time
 
+	stopped      []marketplace.ID // people
+	stoppedStays int              // left out of stays
+
 	contacts []directory.Item
 	photos   photoSource // may be nil
 }
@@ -109,10 +112,14 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 		if err != nil {
 			return nil, err
 		}
+		if s.Clearance.Stopped {
+			p.stoppedStays++
+			continue
+		}
 		p.stays = append(p.stays, s)
 	}
 	slices.SortFunc(p.stays, func(a, b stay) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
-	if err = p.readContacts(ctx, from); err != nil {
+	if err = cmp.Or(p.readContacts(ctx, from), p.readStopped(ctx, from)); err != nil {
 		return nil, err
 	}
 	near := marketplace.OfferFilter{Kind: new(marketplace.OfferWorship), OpenOnly: true, Limit: maxWorship}
@@ -120,6 +127,7 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 		near.Outcode = p.stays[0].Outcode
 	}
 	p.worship, err = from.Offers(ctx, near)
+	p.worship = slices.DeleteFunc(p.worship, func(o marketplace.OfferRow) bool { return o.Clearance.Stopped })
 	return p, err
 }
 
@@ -227,8 +235,11 @@ func (p *Pack) firstWorkingDay() marketplace.Date {
 	return start
 }
 
-// helpers returns the volunteers who said yes and can be counted on. Worship is never personal in a pack.
-func (p *Pack) helpers() []marketplace.PairingRow {
+// helpers returns the volunteers whom the pack names.
+func (p *Pack) helpers() []marketplace.PairingRow { return slices.DeleteFunc(p.agreedHelpers(), p.isStopped) }
+
+// agreedHelpers returns the volunteers who said yes and can be counted on. Worship is never personal in a pack.
+func (p *Pack) agreedHelpers() []marketplace.PairingRow {
 	return slices.DeleteFunc(slices.Clone(p.Arrival.Pairings), func(h marketplace.PairingRow) bool {
 		agreed := h.State == marketplace.PairingAccepted || h.State == marketplace.PairingDone
 		missed := h.Kind.OneOff() && h.Kind != marketplace.OfferPickup && h.At < p.Arrival.At // the flight moved past it
@@ -279,7 +290,7 @@ func (p *Pack) hasNumber() bool { return p.numbers() != nil || p.written("phone"
 // numbers returns who to call, a line each.
 func (p *Pack) numbers() (all []string) {
 	for role, m := range p.Journey.Team[:marketplace.TeamManager] {
-		if m.Contact != "" && !m.Gone {
+		if m.Contact != "" && p.canContact(m) {
 			all = append(all, m.Name+": "+m.Contact+" ("+strings.ToLower(marketplace.TeamRole(role).Label())+")")
 		}
 	}

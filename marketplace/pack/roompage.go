@@ -63,6 +63,8 @@ func readForRoomPage(ctx context.Context, from RoomPageSource, booking marketpla
 	case !b.State.Open() || b.State == marketplace.StateConflict:
 		return nil, marketplace.Errorf(marketplace.Refused, "You cannot show this room to the guest, because the booking "+
 			"has ended or is not going ahead. Request a room for them first.")
+	case b.Clearance.Stopped:
+		return nil, marketplace.Errorf(marketplace.Refused, "%s", marketplace.NotAvailable)
 	}
 	s, err := readStay(ctx, from, b.BookingRow)
 	if err != nil {

@@ -37,5 +37,6 @@ func (p *Pack) MarkSent() marketplace.TickStep {
 
 // SamePlans reports whether two readings of a pack agree on the landing, beds, pickup, people and who pays.
 func (p *Pack) SamePlans(other *Pack) bool {
-	return p.MarkSent().Told == other.MarkSent().Told && slices.EqualFunc(p.stays, other.stays, func(a, b stay) bool { return a.pay.Same(b.pay) })
+	return p.MarkSent().Told == other.MarkSent().Told && p.leftOut() == other.leftOut() &&
+		slices.EqualFunc(p.stays, other.stays, func(a, b stay) bool { return a.pay.Same(b.pay) })
 }

@@ -1,0 +1,61 @@
+package pack
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// readStopped finds the people with whom placements are stopped. A row's clearance covers only what is still to come,
+// while a pack also gives the numbers of past helpers and of the team.
+func (p *Pack) readStopped(ctx context.Context, from Source) error {
+	src, ok := from.(safety.Source)
+	if !ok {
+		return nil
+	}
+	stops, err := safety.ReadAll(ctx, src, safety.Stops)
+	for _, s := range stops {
+		if !s.Person.IsZero() {
+			p.stopped = append(p.stopped, s.Person)
+		}
+	}
+	return err
+}
+
+func (p *Pack) isStopped(h marketplace.PairingRow) bool {
+	return h.Clearance.Stopped || slices.Contains(p.stopped, h.VolunteerID)
+}
+
+// canContact reports whether the pack may name a member of the team.
+func (p *Pack) canContact(m marketplace.TeamMember) bool {
+	return !m.Gone && !slices.Contains(p.stopped, m.Person)
+}
+
+// missingPeople lists the volunteers and contacts who are left out and have not been replaced. It gives no reason.
+func (p *Pack) missingPeople() (all missingList) {
+	const advice = " is not available, so the pack leaves them out. Ask a coordinator."
+	helpers := p.helpers()
+	for _, h := range p.agreedHelpers() {
+		replaced := slices.ContainsFunc(helpers, func(other marketplace.PairingRow) bool { return other.Kind == h.Kind })
+		all.add(!replaced && h.State == marketplace.PairingAccepted && h.Kind != marketplace.OfferPickup,
+			"volunteer", "Volunteer", "The volunteer for “"+h.Kind.Label()+"”"+advice)
+	}
+	for role, m := range p.Journey.Team {
+		label := marketplace.TeamRole(role).Label()
+		all.add(!m.Gone && !p.canContact(m), "contact", label, "The contact for “"+label+"”"+advice)
+	}
+	return all
+}
+
+// leftOut counts the beds and people that the plan has and the pack does not.
+func (p *Pack) leftOut() int {
+	n := p.stoppedStays + len(p.agreedHelpers()) - len(p.helpers())
+	for _, m := range p.Journey.Team {
+		if !m.Gone && !p.canContact(m) {
+			n++
+		}
+	}
+	return n
+}

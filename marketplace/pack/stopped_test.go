@@ -1,0 +1,87 @@
+package pack_test
+
+import (
+	"slices"
+	"testing"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/safety"
+)
+
+func (w *world) confirmedBed(from m.Date) (room, booking m.ID) {
+	ref, err := assets.Builtin()
+	expect.NoError(w.t, err)
+	area, _ := ref.AreaOf("GU1")
+	today := m.DateOf(now)
+	home := w.do(m.AddHome{OfOrganisation: true, Org: "RA2", LodgerLimit: 5, Address: "14 Elm Road, Guildford"}).Began[0]
+	room = w.do(m.ListRoom{
+		Facts: m.RoomFacts{
+			Home: home, HostOrg: "RA2", Supply: m.SupplyTrust, Outcode: "GU1", Area: area.Area, Guests: 1, Shared: m.SharedYes, Guards: m.Furnished,
+		},
+		Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: m.Declaration{Premises: m.SupplyTrust.Premises()[0]},
+		Safety: m.RoomSafety{VouchedBy: "Estates", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today},
+	}).Began[0]
+	booking = w.do(m.RequestBooking{Room: room, Arrivals: []m.ID{w.arrival}, Dates: m.Range{From: from, To: from + 28}}).Began[0]
+	w.do(m.AcceptBooking{Booking: booking})
+	w.do(m.ConfirmBooking{Booking: booking})
+	return room, booking
+}
+
+func (w *world) helper(name string, kind m.OfferKind) (person m.ID) {
+	person = m.PersonOf(w.do(m.InvitePerson{Name: name, Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
+	facts := m.OfferFacts{Kind: kind, Volunteer: person, Capacity: 1}
+	if kind == m.OfferPickup {
+		facts.Airports = []string{"LHR"}
+	}
+	pairing := w.do(m.AskVolunteer{Offer: w.do(m.MakeOffer{Facts: facts}).Began[0], Arrival: w.arrival}).Began[0]
+	w.do(m.AcceptPairing{Pairing: pairing, Phone: "07700 900123"})
+	return person
+}
+
+func (w *world) gaps() (codes []string) {
+	cohort, err := pack.ReadCohort(w.t.Context(), w.store, []m.ID{w.arrival}, pack.Choices{}, now)
+	expect.NoError(w.t, err)
+	for _, gap := range cohort.Members[0].Gaps {
+		codes = append(codes, gap.Code)
+	}
+	return codes
+}
+
+func TestAPackSendsNobodyToAStoppedRoomOrPerson(t *testing.T) {
+	lands := landing(1, 14, 12) - 3600
+	w := newWorld(t, lands)
+	room, booking := w.confirmedBed(lands.Date())
+	driver, buddy := w.helper("Dario Vale", m.OfferPickup), w.helper("Bindu Mathai", m.OfferBuddy)
+	w.do(m.NameTeam{Arrival: w.arrival, Role: m.TeamPastoral, Person: buddy, Contact: "07700 900456"})
+	w.do(w.pack().MarkSent())
+	before, gapsBefore := w.pack(), w.gaps()
+	stopped := []m.ID{room, driver, buddy}
+	for _, id := range stopped {
+		w.do(safety.StopPlacements{Subject: id})
+	}
+
+	after := w.pack()
+	for _, detail := range []string{"Elm Road", "Attic", "Dario", "Bindu", "900123", "900456"} {
+		expect.Contains(t, text(before), detail)
+		expect.Lacks(t, text(after), detail)
+	}
+	expect.Contains(t, text(after), "We have not yet confirmed a room for you.")
+	expect.Contains(t, text(after), "We have not yet arranged for anyone to meet you.")
+	expect.Contains(t, after.Document().Subtitle, "This replaces the pack sent on")
+	expect.Equal(t, after.SamePlans(before), false)
+	for _, code := range []string{"bed", "pickup", "volunteer", "contact"} {
+		expect.Equal(t, slices.Contains(gapsBefore, code), false, code)
+		expect.Equal(t, slices.Contains(w.gaps(), code), true, code)
+	}
+	_, err := pack.RoomPage(t.Context(), w.store, booking, "", now)
+	expect.Equal(t, m.CodeOf(err), m.Refused)
+	expect.Equal(t, m.Sentence(err), m.NotAvailable)
+
+	for _, id := range stopped {
+		w.do(safety.ResumePlacements{Subject: id, Note: "Checked."})
+	}
+	expect.Equal(t, text(w.pack()), text(before))
+}

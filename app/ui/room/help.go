@@ -20,9 +20,9 @@ func (s *screen) Help() []ui.HelpSection {
 			"area. If the cap changes, agreed bookings are not affected."},
 		{Heading: "The address", Body: "The address, phone number and instructions for getting in are encrypted. " +
 			"Once the booking is confirmed, coordinators and all leads at the guest’s trust can see these details."},
-		{Heading: "Approval and safety", Body: "Leads see a note if the host has not been approved, and any answers from " +
-			"earlier guests that they can read. A lead who has a safety concern can select “Stop placements”."},
-		{Heading: "Suspending a room", Body: "A coordinator can suspend a room and must give a reason, which the host can see. " +
+		{Heading: "Safety and suspending a room", Body: "Leads see whether the host is approved and what earlier guests said. " +
+			"A lead who has a safety concern can select “Stop placements”. " +
+			"For other problems, a coordinator can suspend a room and must give a reason, which the host can see. " +
 			"Nobody can request a suspended room. If guests are already booked, their leads are asked to find them another bed."},
 	}
 }

@@ -94,7 +94,7 @@ func explainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers, b briefing
 		}
 		for _, x := range all { // the latest first
 			if x.Booking == c.Booking && x.Open && x.Kind == safety.KindSafety && !x.ReporterOnly {
-				goes(xwidget.Secondary, "View incident", incidentRoute(x.ID))
+				goes(xwidget.Secondary, "View incident", ui.ToID(ui.PageIncident, x.ID))
 				break
 			}
 		}

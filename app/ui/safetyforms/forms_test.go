@@ -104,7 +104,7 @@ func TestNotFeelingSafeSaysWhatHappensNext(t *testing.T) {
 	s.submit()
 	uitest.Wants(t, s.dialog().Content, "Placements with Hana Host have been stopped", "somewhere else to sleep", "999")
 	s.dialog().Verbs[1].Do()
-	expect.Equal(t, s.Routes[0].GetID("incident"), read(t, s.lead, safety.Incidents)[0].ID)
+	expect.Equal(t, s.Routes[0].ID, read(t, s.lead, safety.Incidents)[0].ID)
 	s.submit()
 	expect.Equal(t, s.Routes[1].ID, s.booking)
 }

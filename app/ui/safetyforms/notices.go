@@ -67,10 +67,6 @@ func ReasonHint(about marketplace.Side) string {
 		"The guest will not see this reason."
 }
 
-func incidentRoute(id marketplace.ID) ui.Route {
-	return ui.To(ui.PagePeople).Set("tab", "incidents").Set("incident", id.String())
-}
-
 // IncidentRow shows someone their own report, or gives a lead the way to an incident.
 func IncidentRow(desk ui.Desk, x safety.Incident) fyne.CanvasObject {
 	tag := xwidget.NewTag(look.Neutral, "Closed")
@@ -81,7 +77,7 @@ func IncidentRow(desk ui.Desk, x safety.Incident) fyne.CanvasObject {
 		return xwidget.TopRow(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, "Your report: "+x.Kind.Label()),
 			paragraph(x.Text), xwidget.NewText(xwidget.Caption, x.Reported.String()))), tag)
 	}
-	title := xwidget.NewLink(x.Title, func() { desk.Go(incidentRoute(x.ID)) })
+	title := xwidget.NewLink(x.Title, func() { desk.Go(ui.ToID(ui.PageIncident, x.ID)) })
 	return xwidget.TopRow(look.Space16, xwidget.Grow(xwidget.VBox(2, title,
 		xwidget.NewText(xwidget.Caption, "Reported by "+x.ReportedBy+" on "+x.Reported.Date().Long()))), tag)
 }

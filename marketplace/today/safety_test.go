@@ -1,0 +1,39 @@
+package today_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
+)
+
+func TestASafetyIncidentComesBeforeTonightsArrivals(t *testing.T) {
+	l := newLead()
+	l.rows.Landings = []taskrows.Landing{l.withoutBed("Ada", at(0, 20), marketplace.CauseNone)}
+	l.rows.Safety.Incidents = []safety.IncidentDue{
+		{Incident: safety.Incident{ID: marketplace.ID{8}, Kind: safety.KindMoney, Title: "Money incident about Olive"}},
+		{First: true, Quiet: at(-8, 9), Incident: safety.Incident{
+			ID: marketplace.ID{9}, Kind: safety.KindSafety, Title: "Safety incident about Hana", Text: "What she told us.",
+			Owner: marketplace.ID{7}, OwnerName: "Cora",
+		}},
+	}
+	first := l.agenda(today.Query{Summary: true}).First
+	expect.Equal(t, titles(first), []string{
+		"Safety incident about Hana has had no note since 7 January 2027", "Ada arrives today at 20:00 and has no bed",
+	})
+	expect.Equal(t, first[0].Detail, "Cora owns it. Add a note or close it.")
+}
+
+func TestAGuestWhoIsBeingMovedIsNotAskedToGiveUpEitherRoom(t *testing.T) {
+	l := newLead()
+	ada := l.lands("Ada", at(-5, 12))
+	l.rows.Gaps = []taskrows.Gap{{Gap: marketplace.Gap{Kind: marketplace.GapDouble}, Landing: ada, Org: "RXX"}}
+	twoBeds := today.Query{Kind: marketplace.TaskTwoBeds}
+	expect.Equal(t, l.agenda(twoBeds).TotalTasks, 1)
+	l.rows.Safety.Displaced = []safety.Displaced{{Guests: []marketplace.ID{ada.Arrival}, Booking: &marketplace.Booking{}}}
+	expect.Equal(t, l.agenda(twoBeds).TotalTasks, 0)
+	expect.Equal(t, l.agenda(today.Query{Urgent: true}).TotalTasks, 1)
+}

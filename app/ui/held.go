@@ -25,16 +25,28 @@ func SaveHeld(desk Desk, src held.Source, id marketplace.ID) {
 				desk.Fail(err)
 				return
 			}
-			content := xwidget.VBox(look.Space16,
-				xwidget.NewText(xwidget.Body, "“"+filepath.Base(path)+"” has been saved in "+filepath.Dir(path)+"."),
-				xwidget.NewText(xwidget.Body, record.Advice()))
-			if advice, incidents := record.ToReview(); advice != "" {
-				content.Add(xwidget.NewText(xwidget.Body, advice))
-				content.Add(lines("Incidents to review", incidents))
-			}
-			desk.Dialog("Check the file before you send it", content,
-				Verb{Text: "Close", Kind: xwidget.Secondary},
-				Verb{Text: "Open", Kind: xwidget.Primary, Do: func() bool { openSaved(desk, path); return true }})
+			showHeld(desk, record, path)
 		})
 	})
+}
+
+// showHeld says what to check in the saved file, and links to the incidents to review.
+func showHeld(desk Desk, record *held.Record, path string) {
+	var dismiss func()
+	content := xwidget.VBox(look.Space16,
+		xwidget.NewText(xwidget.Body, "“"+filepath.Base(path)+"” has been saved in "+filepath.Dir(path)+"."),
+		xwidget.NewText(xwidget.Body, record.Advice()))
+	advice, incidents := record.ToReview()
+	if advice != "" {
+		content.Add(xwidget.NewText(xwidget.Body, advice))
+	}
+	for i, line := range incidents {
+		view := xwidget.NewLink("View incident", func() {
+			dismiss()
+			desk.Go(ToID(PageIncident, record.Incidents[i].ID))
+		})
+		content.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Strong, line)), view))
+	}
+	dismiss = desk.Dialog("Check the file before you send it", content, Verb{Text: "Close", Kind: xwidget.Secondary},
+		Verb{Text: "Open", Kind: xwidget.Primary, Do: func() bool { openSaved(desk, path); return true }})
 }

@@ -7,16 +7,26 @@ import (
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 )
 
-func TestAStopChangesNoEmail(t *testing.T) {
+func TestAStopChangesNoEmailOrCall(t *testing.T) {
 	n := newNode(t, 2)
+	soon := m.InstantOf(time.Date(2027, time.March, 1, 10, 0, 0, 0, time.UTC))
 	due := func() string {
-		emails, err := n.DueEmails(t.Context(), m.InstantOf(time.Date(2027, time.March, 1, 10, 0, 0, 0, time.UTC)))
+		emails, err := n.DueEmails(t.Context(), soon)
 		expect.NoError(t, err)
 		expect.Len(t, emails, 2)
-		return fmt.Sprint(emails[0].Subject, emails[0].Body, emails[1].Subject, emails[1].Body)
+		said := fmt.Sprint(emails[0].Subject, emails[0].Body, emails[1].Subject, emails[1].Body)
+		notices, err := n.Notices(t.Context(), m.ID{})
+		expect.NoError(t, err)
+		sheet := notice.CallSheet(notices)
+		expect.Len(t, sheet, 2)
+		for _, row := range sheet {
+			said += fmt.Sprint(row.Name, row.Summary(), row.Status(soon), row.Explanation(soon))
+		}
+		return said
 	}
 	before := due()
 	pairings, err := n.Pairings(t.Context(), m.PairingFilter{})

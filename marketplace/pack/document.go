@@ -229,7 +229,8 @@ func (d *document) rights() {
 			"We also keep that date for 1 year after your stay. We keep messages for 1 year.",
 		"After that, we keep some information without your name. We keep your workplace, staff group, arrival details, "+
 			"budget and other checklist items. We also keep the dates of your stay, the rent and who paid it.",
-		"Ask your recruitment lead if you want to see, correct or erase your information.")
+		"Ask your recruitment lead if you want to see, correct or erase your information. "+
+			"If anyone reports a problem with your stay, we keep that report separately until its own deletion date.")
 }
 
 // ruleText returns a rule without its sources, for advice that a reader will not look up.

@@ -59,7 +59,7 @@ func (p *Pack) missingTravel() (all missingList) {
 			"The landing time is recorded as 12:00, which may mean that no time was entered. "+
 				"The pack does not show this time. Enter the landing time from their ticket, or confirm that the flight "+
 				"lands at 12:00.")
-		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", "Nobody has agreed to meet them at the airport yet.")
+		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", p.whyNoPickup())
 		all.add(driver != nil && driver.State == marketplace.PairingAccepted && driver.VolunteerPhone == "",
 			"driver_phone", "Driver’s phone number", "The driver has not given a phone number yet.")
 	}
@@ -70,8 +70,7 @@ func (p *Pack) missingTravel() (all missingList) {
 
 func (p *Pack) missingBeds() (all missingList) {
 	for _, nights := range p.bedless() {
-		all.add(true, "bed", "Bed", "No bed has been confirmed from "+nights.String()+", so the pack has no address for "+
-			"these dates.")
+		all.add(true, "bed", "Bed", p.whyNoBed(nights))
 	}
 	for _, s := range p.stays {
 		all.add(p.address(&s) == "", "address", "Address", "The address of “"+s.RoomTitle+"” is not available on this "+

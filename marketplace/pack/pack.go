@@ -52,7 +52,7 @@ type Pack struct {
 	made    time.Time
 
 	stopped      []marketplace.ID // people
-	stoppedStays int              // left out of stays
+	stoppedStays []stay           // left out of stays
 
 	contacts []directory.Item
 	photos   photoSource // may be nil
@@ -113,7 +113,7 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 			return nil, err
 		}
 		if s.Clearance.Stopped {
-			p.stoppedStays++
+			p.stoppedStays = append(p.stoppedStays, s)
 			continue
 		}
 		p.stays = append(p.stays, s)
@@ -236,7 +236,9 @@ func (p *Pack) firstWorkingDay() marketplace.Date {
 }
 
 // helpers returns the volunteers whom the pack names.
-func (p *Pack) helpers() []marketplace.PairingRow { return slices.DeleteFunc(p.agreedHelpers(), p.isStopped) }
+func (p *Pack) helpers() []marketplace.PairingRow {
+	return slices.DeleteFunc(p.agreedHelpers(), p.isStopped)
+}
 
 // agreedHelpers returns the volunteers who said yes and can be counted on. Worship is never personal in a pack.
 func (p *Pack) agreedHelpers() []marketplace.PairingRow {

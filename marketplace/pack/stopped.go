@@ -33,25 +33,44 @@ func (p *Pack) canContact(m marketplace.TeamMember) bool {
 	return !m.Gone && !slices.Contains(p.stopped, m.Person)
 }
 
+const notAvailable = " is not available, and has been left out of the pack. Ask a coordinator."
+
+// whyNoBed tells the lead why some nights have no bed.
+func (p *Pack) whyNoBed(nights marketplace.Range) string {
+	for _, s := range p.stoppedStays {
+		if s.Dates.Overlaps(nights) {
+			return "The pack has no address for " + nights.String() + ". “" + s.RoomTitle + "”" + notAvailable
+		}
+	}
+	return "No bed has been confirmed from " + nights.String() + ", so the pack has no address for these dates."
+}
+
+// whyNoPickup tells the lead why the pack names no driver.
+func (p *Pack) whyNoPickup() string {
+	if slices.ContainsFunc(p.agreedHelpers(), func(h marketplace.PairingRow) bool { return h.Kind == marketplace.OfferPickup }) {
+		return "The driver" + notAvailable
+	}
+	return "Nobody has agreed to meet them at the airport yet."
+}
+
 // missingPeople lists the volunteers and contacts who are left out and have not been replaced. It gives no reason.
 func (p *Pack) missingPeople() (all missingList) {
-	const advice = " is not available, so the pack leaves them out. Ask a coordinator."
 	helpers := p.helpers()
 	for _, h := range p.agreedHelpers() {
 		replaced := slices.ContainsFunc(helpers, func(other marketplace.PairingRow) bool { return other.Kind == h.Kind })
 		all.add(!replaced && h.State == marketplace.PairingAccepted && h.Kind != marketplace.OfferPickup,
-			"volunteer", "Volunteer", "The volunteer for “"+h.Kind.Label()+"”"+advice)
+			"volunteer", "Volunteer", "The volunteer for “"+h.Kind.Label()+"”"+notAvailable)
 	}
 	for role, m := range p.Journey.Team {
 		label := marketplace.TeamRole(role).Label()
-		all.add(!m.Gone && !p.canContact(m), "contact", label, "The contact for “"+label+"”"+advice)
+		all.add(!m.Gone && !p.canContact(m), "contact", label, "The contact for “"+label+"”"+notAvailable)
 	}
 	return all
 }
 
 // leftOut counts the beds and people that the plan has and the pack does not.
 func (p *Pack) leftOut() int {
-	n := p.stoppedStays + len(p.agreedHelpers()) - len(p.helpers())
+	n := len(p.stoppedStays) + len(p.agreedHelpers()) - len(p.helpers())
 	for _, m := range p.Journey.Team {
 		if !m.Gone && !p.canContact(m) {
 			n++

@@ -2,6 +2,7 @@ package pack_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"settle.example/settle/assets"
@@ -76,6 +77,8 @@ func TestAPackSendsNobodyToAStoppedRoomOrPerson(t *testing.T) {
 		expect.Equal(t, slices.Contains(gapsBefore, code), false, code)
 		expect.Equal(t, slices.Contains(w.gaps(), code), true, code)
 	}
+	expect.Contains(t, strings.Join(after.Lacks(), " "), "“Attic” is not available")
+	expect.Contains(t, strings.Join(after.Lacks(), " "), "The driver is not available")
 	_, err := pack.RoomPage(t.Context(), w.store, booking, "", now)
 	expect.Equal(t, m.CodeOf(err), m.Refused)
 	expect.Equal(t, m.Sentence(err), m.NotAvailable)

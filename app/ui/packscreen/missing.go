@@ -25,7 +25,7 @@ func (s *screen) missingCard(all []pack.Missing) fyne.CanvasObject {
 func (s *screen) whereToAdd(m pack.Missing) (label string, to ui.Route) {
 	a := s.pack.Arrival
 	switch m.Code {
-	case "landing_time", "pickup", "driver_phone", "bed", "workplace", "start", "bank_holiday":
+	case "landing_time", "pickup", "driver_phone", "bed", "volunteer", "contact", "workplace", "start", "bank_holiday":
 		return "View arrival", ui.ToID(ui.PageArrival, a.Arrival)
 	case "payer", "payment_time":
 		return "Record who pays", ui.To(ui.PagePayments).Set("org", a.Org)

@@ -1,6 +1,7 @@
 package home
 
 import (
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -18,6 +19,9 @@ const (
 	conflictsShown = 3
 	roomsShown     = 3
 )
+
+// widestButtonBeside leaves room for a task's text. A wider button, such as one that names a room, goes below it.
+const widestButtonBeside = 280
 
 // topics gives each topic its icon and pages.
 var topics = map[today.Topic]struct {
@@ -106,6 +110,10 @@ func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject
 		color = look.ColorError
 	}
 	icon := xwidget.NewGlyph(topics[today.KindOf(t.Kind).Topic].icon, color, 24)
+	if slices.ContainsFunc(buttons, func(b fyne.CanvasObject) bool { return b.MinSize().Width > widestButtonBeside }) {
+		below := xwidget.VBox(look.Space8, xwidget.VBox(2, words...), xwidget.Flow(look.Space8, buttons...))
+		return xwidget.Row(look.Space16, icon, xwidget.Grow(below))
+	}
 	return xwidget.Row(look.Space16, icon, xwidget.Grow(xwidget.VBox(2, words...)), xwidget.VBox(2, buttons...))
 }
 

@@ -16,6 +16,8 @@ import (
 const (
 	hostChecks = safety.CheckHome | safety.CheckHousehold
 
+	slowToSave = 200 // people
+
 	onlyThatChecked = "Settle stores only that a check was made, and its date. It never stores a document or a result."
 )
 
@@ -80,7 +82,11 @@ func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done f
 		}
 		id, chosen := room()
 		c := safety.Approve{Checks: checksIn(checks), On: ui.DateOf(on), Room: id}
-		return approveEach(c, people), dayField.Check(err) && chosen
+		ok := dayField.Check(err) && chosen
+		if ok && c.Checks != 0 && c.On <= s.today() && len(people) > slowToSave {
+			s.desk.Toast("Saving the checks for "+who+". This may take a few seconds.", nil)
+		}
+		return approveEach(c, people), ok
 	}
 	s.ask(f)
 }

@@ -23,6 +23,10 @@ type YearOptions struct {
 	On Cluster
 	// Matching adds cohorts, journeys and volunteers of several kinds, and has hosts and volunteers asked in turn.
 	Matching bool
+	// Safety adds approvals, incidents, answers and stops, and implies Matching. Even seeds require approval.
+	Safety bool
+	// Seen, if set, is called for each of the year's "stops", "refusals" because of one, "moves", "resumptions" and so on.
+	Seen func(what string)
 }
 
 // Year simulates a realistic year: flights move, hosts fall ill, people leave, laptops get lost, guests come early and
@@ -34,7 +38,10 @@ type YearOptions struct {
 //   - each night slept is counted once, and no other,
 //   - only the parties can open a name, a telephone number or an address,
 //   - no volunteer is asked too often, or has taken on too much without being told,
-//   - a search for a volunteer, or for a replacement, either moves on or is shown to a lead.
+//   - a search for a volunteer, or for a replacement, either moves on or is shown to a lead,
+//   - a computer that knows of a stop never requests or confirms a place with that person, and shows who must move,
+//   - nobody is placed without an approval that is required,
+//   - nobody can open a stop, an incident or answers about themselves, and no entry gives safety as its plain reason.
 //
 // It returns the first broken promise, with the events needed to reproduce it.
 func Year(o YearOptions) error {
@@ -62,7 +69,8 @@ func Year(o YearOptions) error {
 			if len(trial) == len(without) {
 				continue
 			}
-			if again := play(YearOptions{Seed: o.Seed, Days: o.Days, Matching: o.Matching, Without: trial}); again != nil && again.promise == broken.promise {
+			o.Without, o.Seen = trial, nil
+			if again := play(o); again != nil && again.promise == broken.promise {
 				without, broken = trial, again
 			}
 		}
@@ -106,6 +114,9 @@ type year struct {
 	needs    map[need]marketplace.ID       // the request or stop that began each
 	doubts   map[string]string             // what seemed wrong at the last check, with its promise
 	scanned  int                           // how many entries noteRequests has seen
+
+	safety bool
+	safetyRecord
 }
 
 // event is something that happens to people. Each has its own random numbers, so that leaving one out changes no other.
@@ -136,13 +147,18 @@ func play(o YearOptions) (broken *brokenPromise) {
 		}
 	}()
 	if start := time.Date(2026, time.January, 5, 9, 0, 0, 0, time.UTC); o.On != nil {
-		y.World = newClusterWorld(halting{}, start, o.On)
+		y.World = newClusterWorld(halting{}, start, watched{o.On, y})
 	} else {
 		y.World = NewWorldWith(halting{}, Options{Now: start})
 	}
 	y.begin()
-	if y.matching, y.offers, y.needs = o.Matching, maps.Clone(y.drivers), map[need]marketplace.ID{}; y.matching {
+	y.safety = o.Safety
+	y.safetyRecord = safetyRecord{hidden: map[marketplace.ID]*colleague{}, holdings: map[marketplace.DeviceID][]holding{}, seen: o.Seen}
+	if y.matching, y.offers, y.needs = o.Matching || o.Safety, maps.Clone(y.drivers), map[need]marketplace.ID{}; y.matching {
 		y.beginHelp()
+	}
+	if y.safety {
+		y.beginSafety()
 	}
 	y.draw()
 	end := y.Today() + marketplace.Date(y.days)
@@ -157,6 +173,9 @@ func play(o YearOptions) (broken *brokenPromise) {
 		y.work()
 		y.sleep(day)
 		y.converge()
+		if y.safety {
+			y.checkSafety()
+		}
 		y.checkPlans()
 		y.checkNights()
 		y.checkSecrets()
@@ -166,6 +185,9 @@ func play(o YearOptions) (broken *brokenPromise) {
 	}
 	y.AdvanceTo(end) // the last night is over in the morning
 	y.reconnect()
+	if y.safety {
+		y.checkSafety()
+	}
 	y.checkNights()
 	y.checkEdits()
 	y.checkStores()

@@ -64,7 +64,7 @@ func (y *year) write(n note) bool {
 	if n.left { // an arrival marked on another device may have become void
 		y.try(c, marketplace.MarkArrived{Booking: n.booking, On: n.came})
 	}
-	if _, err := c.d.Try(cmd); err != nil {
+	if _, err := y.do(c, cmd); err != nil {
 		y.breaks("noted", "%s cannot write down that %s %s on %s: %s", c.name, n.who.name, map[bool]string{false: "came", true: "left"}[n.left], n.day.Long(), marketplace.Sentence(err))
 	}
 	return true

@@ -1,6 +1,10 @@
 package markettest
 
-import "settle.example/settle/marketplace"
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
 
 // night is one that a newcomer slept in somebody's room.
 type night struct {
@@ -103,7 +107,7 @@ func (y *year) bedOf(n *newcomer, day marketplace.Date) (*marketplace.Booking, m
 			dates.To += 2
 		}
 		room := y.shared.bookings[id]
-		if day < dates.From || day >= dates.To || room == n.barred || !y.empty(room, n, b, day) {
+		if day < dates.From || day >= dates.To || room == n.barred || slices.Contains(n.fled, id) || !y.empty(room, n, b, day) {
 			continue
 		}
 		return b, room

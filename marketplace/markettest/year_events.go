@@ -23,7 +23,8 @@ type newcomer struct {
 	until   marketplace.Date // an end that was not planned
 	booking marketplace.ID   // under which they sleep
 	came    marketplace.Date
-	barred  marketplace.ID // the room that they had to leave
+	barred  marketplace.ID   // the room that they had to leave
+	fled    []marketplace.ID // the bookings that they gave up because of a stop or a concern
 
 	firstOrg       string
 	hosts, drivers []*colleague // who were asked for them
@@ -95,6 +96,9 @@ func (y *year) draw() {
 	}
 	if y.matching {
 		y.drawHelp(r, add)
+	}
+	if y.safety {
+		y.drawSafety(r, add)
 	}
 	slices.SortStableFunc(y.events, func(a, b event) int { return int(a.on - b.on) })
 }

@@ -136,15 +136,18 @@ func (y *year) matchCohorts(r *rand.Rand) {
 
 // readAt runs a query on a colleague's computer.
 func readAt[Q, A any](y *year, c *colleague, query func(marketplace.View, Q) (A, error), q Q) A {
-	source, ok := c.d.store.(match.Source)
-	if !ok {
-		source = c.d
-	}
-	answer, err := match.Read(context.Background(), source, query, q)
+	answer, err := match.Read(context.Background(), sourceOf(c.d), query, q)
 	if err != nil {
 		y.breaks("world", "%s cannot look up volunteers: %v", c.name, err)
 	}
 	return answer
+}
+
+func sourceOf(d *Device) match.Source {
+	if source, ok := d.store.(match.Source); ok {
+		return source
+	}
+	return d
 }
 
 // help is a pairing with its offer and volunteer.
@@ -236,6 +239,9 @@ func (y *year) performDuties(c *colleague) {
 	if c.d.store != nil {
 		c.d.Do(looking(func(marketplace.View) {}))
 		return
+	}
+	if y.noteHolding(c.d); y.safety {
+		y.doSafetyDuties(c)
 	}
 	ours := func(p *marketplace.Pairing) bool { return y.isOpen(p) && actor.Speaks(p.Facts.GuestOrg) }
 	for _, id := range idsWhere(r.offers, func(o *marketplace.Offer) bool { return slices.ContainsFunc(o.Pairings, ours) }) {

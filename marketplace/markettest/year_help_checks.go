@@ -28,6 +28,7 @@ func (y *year) checkHelp() {
 	for n := range y.needs {
 		y.checkNeed(n)
 	}
+	y.checkStopsKnown()
 	for _, what := range slices.Sorted(maps.Keys(y.doubts)) {
 		if promise := yesterday[what]; promise != "" {
 			y.breaks(promise, "%s", what)

@@ -30,6 +30,10 @@ type colleague struct {
 	limit   int // as a volunteer
 	tasks   []marketplace.Task
 	tasksAt [2]int // the time, and the number of entries
+
+	approvals  []approval
+	tempted    bool // they have tried to place someone in spite of a stop
+	safetyHeld int  // see doSafetyDuties
 }
 
 // begin brings in the staff of three trusts: registrars, leads, hosts with their rooms, and drivers.
@@ -100,13 +104,16 @@ func (y *year) work() {
 		if y.matching {
 			y.followSearches(c, affairs)
 		}
+		if y.safety {
+			y.keepSafe(c, actor, affairs)
+		}
 	}
 }
 
 // try runs a command. If it is refused with a suggestion, the suggestion must work.
 func (y *year) try(c *colleague, cmd marketplace.Command) bool {
 	y.Later()
-	_, err := c.d.Try(cmd)
+	_, err := y.do(c, cmd)
 	if err == nil {
 		y.noteParties(c, cmd)
 		return true
@@ -189,7 +196,7 @@ func (y *year) closeGap(c *colleague, arrival marketplace.ID, g marketplace.Gap)
 		if w.Open {
 			continue
 		}
-		if _, err := c.d.Try(w.Do); err != nil {
+		if _, err := y.do(c, w.Do); err != nil {
 			y.breaks("advice", "%s is offered “%s”, and that is refused: %s", c.name, w.Label, marketplace.Sentence(err))
 		}
 		return

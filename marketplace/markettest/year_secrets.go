@@ -33,7 +33,9 @@ func (y *year) checkSecrets() {
 		var texts []string
 		c.d.look(func(v marketplace.View) {
 			for _, w := range y.written[c.read:] {
-				texts = append(texts, y.readable(v, w)...)
+				opened := y.readable(v, w)
+				y.checkHidden(c, w, opened)
+				texts = append(texts, opened...)
 			}
 		})
 		c.read = len(y.written)

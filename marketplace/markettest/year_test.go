@@ -30,8 +30,14 @@ func TestYears(t *testing.T) {
 	for n := range expect.Rounds(*years) {
 		t.Run(fmt.Sprint(*yearSeed+n), func(t *testing.T) {
 			t.Parallel()
-			if err := markettest.Year(markettest.YearOptions{Seed: *yearSeed + n, Days: *yearDays, Matching: true}); err != nil {
-				t.Error(err)
+			seen := map[string]int{}
+			o := markettest.YearOptions{Seed: *yearSeed + n, Days: *yearDays, Safety: true, Seen: func(what string) { seen[what]++ }}
+			if err := markettest.Year(o); err != nil {
+				t.Fatal(err)
+			}
+			t.Log(seen)
+			for _, what := range []string{"answers", "incidents", "stops", "refusals", "moves", "notes hidden from a lead"} {
+				expect.AtLeast(t, seen[what], 1, what)
 			}
 		})
 	}

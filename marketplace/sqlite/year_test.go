@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
@@ -50,8 +51,14 @@ func (s *stores) Exchange(a, b markettest.Computer) { even(s.t, a.(*sqlite.Store
 func TestYearsOnStores(t *testing.T) {
 	for seed := *yearSeed; seed < *yearSeed+*years; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			if err := markettest.Year(markettest.YearOptions{Seed: seed, Days: *yearDays, Matching: true, On: &stores{t: t}}); err != nil {
-				t.Error(err)
+			seen := map[string]int{}
+			o := markettest.YearOptions{Seed: seed, Days: *yearDays, Safety: true, Seen: func(what string) { seen[what]++ }, On: &stores{t: t}}
+			if err := markettest.Year(o); err != nil {
+				t.Fatal(err)
+			}
+			t.Log(seen)
+			for _, what := range []string{"answers", "incidents", "stops", "refusals", "moves", "notes hidden from a lead"} {
+				expect.AtLeast(t, seen[what], 1, what)
 			}
 		})
 	}

@@ -1,0 +1,105 @@
+package markettest
+
+import (
+	"reflect"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// checkSafety judges each new entry, whether a person or a duty wrote it.
+func (y *year) checkSafety() {
+	fresh := y.written[y.judged:]
+	y.judged = len(y.written)
+	for _, w := range fresh {
+		y.noteCopy(w.Entry)
+	}
+	for _, w := range fresh {
+		e := w.Entry
+		switch e.Fact.(type) {
+		case *marketplace.BookingRequested:
+			y.checkNotStopped(e, y.hosts[e.Subject])
+		case *marketplace.BookingConfirmed:
+			y.checkNotStopped(e, y.hosts[e.Subject])
+			y.checkApproved(e, y.hosts[e.Subject])
+		case *marketplace.PairingAskedFor:
+			y.checkNotStopped(e, y.offers[e.Subject])
+			y.checkApproved(e, y.offers[e.Subject])
+		}
+		for _, field := range reflect.Indirect(reflect.ValueOf(e.Fact)).Fields() {
+			if field.Equal(reflect.ValueOf(marketplace.ReasonSafety)) {
+				y.breaks("reason", "%s writes %s with a safety concern as its plain reason", y.authorOf(e).name, e.Kind)
+			}
+		}
+	}
+}
+
+func (y *year) authorOf(e *marketplace.Entry) *colleague {
+	return y.colleagueOf(y.byID[e.Ref.Device].Person)
+}
+
+func (y *year) checkNotStopped(e *marketplace.Entry, with *colleague) {
+	for _, s := range y.stops {
+		if s.about == with && y.knew(e.Ref, s) {
+			y.breaks("stopped", "%s’s computer knows that placements with %s are stopped, and writes %s", y.authorOf(e).name, with.name, e.Kind)
+		}
+	}
+}
+
+func (y *year) checkApproved(e *marketplace.Entry, with *colleague) {
+	valid := func(a approval) bool { return a.until >= e.Clock.Instant().Date() && y.heldAny(e.Ref, a.in) }
+	if !y.required.IsZero() && y.heldAny(e.Ref, y.required) && !slices.ContainsFunc(with.approvals, valid) {
+		y.breaks("approved", "%s’s computer holds no valid approval of %s, and writes %s", y.authorOf(e).name, with.name, e.Kind)
+	}
+}
+
+// checkStopsKnown doubts a stop that some lead's computer has not been told of, although all are up to date.
+func (y *year) checkStopsKnown() {
+	for _, c := range y.staff {
+		if actor, _ := y.System().ActorOf(c.d.ID); c.revoked || !actor.Roles.Has(marketplace.RoleLead) {
+			continue
+		}
+		for _, s := range y.stops {
+			if s.about != c && len(s.resumed) == 0 && !y.knew(y.nextOf(c), s) {
+				y.doubt("untold", "%s’s computer is not told that placements with %s are stopped", c.name, s.about.name)
+			}
+		}
+	}
+}
+
+// checkDisplaced checks that a lead is shown each of their guests who has a bed with someone who is stopped.
+func (y *year) checkDisplaced(c *colleague, affairs marketplace.Affairs, stopped []*colleague, shown []safety.Displaced) {
+	r := c.d.replica()
+	for _, n := range y.newcomers {
+		for _, id := range sorted(r.stays[n.id]) {
+			b, host := r.stays[n.id][id], y.hosts[r.bookings[id]]
+			if !b.StateAt(y.Instant()).In(marketplace.StateConfirmed, marketplace.StateArrived) || b.Dates.To <= y.Today() ||
+				!slices.Contains(stopped, host) || !slices.Contains(affairs.Orgs, r.arrivals[n.id].Facts.Org) {
+				continue
+			}
+			told := slices.ContainsFunc(shown, func(x safety.Displaced) bool { return x.Booking != nil && x.Booking.ID == id })
+			if told && c.d.store != nil {
+				told = slices.ContainsFunc(y.tasksOf(c), func(t marketplace.Task) bool { return t.Kind == "move_guest" && t.About == id })
+			}
+			if !told {
+				y.breaks("missed", "%s has a bed with %s, who is stopped, and %s is not told", n.name, host.name, c.name)
+			}
+		}
+	}
+}
+
+// checkHidden checks that a colleague can open no part of a stop, an incident or a guest's answers about themselves.
+func (y *year) checkHidden(c *colleague, w Written, opened []string) {
+	note, ok := w.Entry.Fact.(*marketplace.LeadsNoted)
+	if !ok || y.hidden[w.Entry.Subject] != c && y.hidden[note.Thread] != c {
+		return
+	}
+	forDevice := slices.ContainsFunc(w.Private.Seal, func(s marketplace.Seal) bool { return slices.Contains(s.Devices, c.d.ID) })
+	if len(opened) > 0 || forDevice || w.Entry.Ref.Device == c.d.ID {
+		y.breaks("secret", "%s can open a note that %s wrote about them", c.name, y.authorOf(w.Entry).name)
+	}
+	if actor, _ := y.System().ActorOf(c.d.ID); actor.Roles.Has(marketplace.RoleLead) {
+		y.count("notes hidden from a lead")
+	}
+}

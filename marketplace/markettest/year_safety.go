@@ -168,7 +168,7 @@ func (y *year) keepSafe(c *colleague, actor marketplace.Actor, affairs marketpla
 		if a.State == safety.Expired {
 			y.count("expiries")
 		}
-		if a.MayRecord && a.State != safety.Approved && chance(r, 30) {
+		if a.MayRecord && a.Host && a.State != safety.Approved && chance(r, 30) {
 			y.approve(c, y.colleagueOf(a.Person), y.Today())
 		}
 	}

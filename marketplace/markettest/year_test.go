@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	years    = flag.Uint64("years", 10, "how many years to play")
+	years    = flag.Uint64("years", 7, "how many years to play")
 	yearSeed = flag.Uint64("year", 0, "the first of them")
 	yearDays = flag.Int("days", 120, "how long each is")
 )

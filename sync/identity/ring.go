@@ -53,7 +53,7 @@ func SealRingKey(ring Key, to []Recipient) ([]byte, error) {
 // fails with ErrNotForYou, or with ErrDamaged where the grant holds another key
 // than the ring's.
 func OpenRingKey(grant []byte, ring Ring, keys ...Key) (Key, error) {
-	raw, err := decrypt(grant, keys)
+	raw, err := decrypt(grant, ageIdentities(keys))
 	if err != nil {
 		return Key{}, err
 	}

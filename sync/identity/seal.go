@@ -88,12 +88,7 @@ func hideReaders(to []Recipient) ([]Recipient, error) {
 // fails with ErrNotForYou, ErrAuthor, ErrDamaged, or oplog.ErrUnknownField where
 // the content needs a newer Settle.
 func Unseal(box oplog.SealedBox, author oplog.DeviceID, keys ...Key) (map[uint]string, error) {
-	if len(box.Rings) > 0 {
-		keys = slices.DeleteFunc(slices.Clone(keys), func(k Key) bool {
-			return !slices.Contains(box.Rings, RingIDOf(k.Recipient()))
-		})
-	}
-	padded, err := decrypt(box.Ciphertext, keys)
+	padded, err := decrypt(box.Ciphertext, identitiesFor(box, keys))
 	if err != nil {
 		return nil, err
 	}
@@ -116,6 +111,35 @@ func Unseal(box oplog.SealedBox, author oplog.DeviceID, keys ...Key) (map[uint]s
 		return nil, ErrAuthor
 	}
 	return p.Fields, nil
+}
+
+// identitiesFor returns the keys that a box names, or all of them if it names none.
+func identitiesFor(box oplog.SealedBox, keys []Key) (named []age.Identity) {
+	if len(box.Rings) == 0 {
+		return ageIdentities(keys)
+	}
+	for _, k := range keys {
+		if i := slices.Index(box.Rings, RingIDOf(k.Recipient())); i >= 0 && k.secret != nil {
+			named = append(named, namedKey{k.secret(), i})
+		}
+	}
+	return named
+}
+
+// namedKey is a key with its position among a box's recipients.
+type namedKey struct {
+	age.Identity
+	position int
+}
+
+// Unwrap tries the key's own stanza first, because each try costs a multiplication.
+func (k namedKey) Unwrap(stanzas []*age.Stanza) ([]byte, error) {
+	if k.position < len(stanzas) {
+		if fileKey, err := k.Identity.Unwrap(stanzas[k.position:][:1]); err == nil {
+			return fileKey, nil
+		}
+	}
+	return k.Identity.Unwrap(stanzas)
 }
 
 // padTo puts the length of content, as 4 bytes big-endian, before it and zeros
@@ -187,8 +211,7 @@ func encryptFor(plaintext []byte, to ...age.Recipient) ([]byte, error) {
 }
 
 // decrypt opens an age file of at most oplog.MaxEntry bytes.
-func decrypt(ciphertext []byte, keys []Key) ([]byte, error) {
-	identities := ageIdentities(keys)
+func decrypt(ciphertext []byte, identities []age.Identity) ([]byte, error) {
 	if len(identities) == 0 {
 		return nil, ErrNotForYou
 	}

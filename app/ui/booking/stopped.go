@@ -29,6 +29,9 @@ func (s *screen) readRehousing(ctx context.Context, b *pageData) (err error) {
 			b.counterpart = r
 		}
 	}
+	if !b.counterpart.Booking.IsZero() && b.Gap.Kind == marketplace.GapDouble { // a move needs 2 rooms for a while
+		b.Gap = marketplace.Gap{}
+	}
 	return err
 }
 
@@ -54,7 +57,7 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 		return safetyforms.Warning(s.b.Clearance)
 	}
 	other := s.b.counterpart
-	words, verb, do := "Find another room for the guest.", "Find another room", s.offerRooms
+	words, verb, do := "The guest needs another room.", "Find another room", s.offerRooms
 	view := func() { s.desk.Go(ui.ToID(ui.PageBooking, other.Booking)) }
 	switch {
 	case other.Booking.IsZero():

@@ -17,6 +17,7 @@ import (
 type form struct {
 	title, verb, toast string
 	kind               xwidget.ButtonKind
+	wide               bool // so that a long form fits a laptop's screen
 	body               []fyne.CanvasObject
 	fields             []*xwidget.Field
 	named              map[string]*xwidget.Field // by the name that a refusal uses
@@ -66,7 +67,11 @@ func (f *form) show(desk ui.Desk) {
 		}, refused)
 		return false
 	}
-	dismiss = desk.Dialog(f.title, xwidget.VBox(look.Space16, append([]fyne.CanvasObject{wrong}, f.body...)...),
+	var content fyne.CanvasObject = xwidget.VBox(look.Space16, append([]fyne.CanvasObject{wrong}, f.body...)...)
+	if f.wide {
+		content = xwidget.Wide(content)
+	}
+	dismiss = desk.Dialog(f.title, content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: f.verb, Kind: f.kind, Do: save})
 }
 

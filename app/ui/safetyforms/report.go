@@ -50,7 +50,7 @@ func reportForm(c safety.Report, b briefings) form {
 	kind, text := xwidget.NewSelect("Select a type", kinds, nil), prose(4)
 	kind.SetValue(string(c.Kind))
 	text.SetText(c.Text)
-	f := form{title: "Record an incident", verb: "Save incident", toast: "The incident has been saved.", kind: xwidget.Primary}
+	f := form{title: "Record an incident", verb: "Save incident", toast: "The incident has been saved.", kind: xwidget.Primary, wide: true}
 	kindField, textField := f.field("kind", "Type of problem", "", kind), f.field("text", "What happened?", "", text)
 
 	readers, warning := xwidget.NewText(xwidget.Muted, ""), xwidget.NewBanner(xwidget.BannerWarning, "", "")

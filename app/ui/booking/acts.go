@@ -67,7 +67,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 	if _, guest := s.sides(); guest && s.b.Gap.Kind != 0 {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "View tasks", func() { s.desk.Go(ui.ToID(ui.PageArrival, s.b.Arrival)) }))
 	}
-	if !s.b.Fold.MovedTo.IsZero() {
+	if _, guest := s.sides(); guest && !s.isOwnRoom() && !s.b.Fold.MovedTo.IsZero() { // a host is not shown where a guest went
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "View new booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.MovedTo)) }))
 	}
 	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.b.Clearance.Stopped {

@@ -185,8 +185,11 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 	choose := xwidget.NewRadioGroup(options, nil)
 	choose.SetValue(options[0].Value)
 	to := xwidget.NewField("Which booking is the guest moving to?", "", choose)
-	body, fields := []fyne.CanvasObject{paragraph("This room will be available for other guests after the move. " +
-		"You cannot undo this."), to}, []field{{"to", to}}
+	after, toast := "This room will be available for other guests after the move.", " has moved. This room is available again."
+	if s.b.Clearance.Stopped {
+		after, toast = "The host will see that the guest has moved, but not why.", " has moved."
+	}
+	body, fields := []fyne.CanvasObject{paragraph(after + " You cannot undo this."), to}, []field{{"to", to}}
 	last := min(s.today(), s.b.Dates.To)
 	d, on := s.dayField("When did they move?", "", s.b.ArrivedOn, last, last)
 	staying := s.b.State == marketplace.StateArrived
@@ -194,7 +197,7 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 		body, fields = append(body, on), append(fields, field{"on", on})
 	}
 	s.ask(question{
-		title: "Move to another room", verb: "Move guest", kind: xwidget.Primary, keep: "Not yet", toast: s.guest() + " has moved. This room is available again.",
+		title: "Move to another room", verb: "Move guest", kind: xwidget.Primary, keep: "Not yet", toast: s.guest() + toast,
 		body: body, fields: fields,
 		command: func() (marketplace.Command, bool) {
 			id, err := marketplace.ParseID(choose.Value())

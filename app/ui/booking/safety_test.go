@@ -109,3 +109,10 @@ func TestASafetyReasonSaysWhatItDoes(t *testing.T) {
 		uitest.Wants(t, content, "opens a safety incident", c.hint)
 	}
 }
+
+func TestAHostIsNotLedToTheGuestsNewRoom(t *testing.T) {
+	h := newHosted(t, staying(m.SideHost))
+	h.detail.State, h.detail.Fold.MovedTo = m.StateMoved, id(20)
+	uitest.Lacks(t, h.open(t, h.host, "").Page(), "View new booking")
+	uitest.Wants(t, h.open(t, h.lead, "").Page(), "View new booking")
+}

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // wantLabels checks the page and whatever is open over it.
@@ -63,6 +64,7 @@ func TestEveryControlOnEveryScreenHasALabel(t *testing.T) {
 		"{room}", firstOf[marketplace.RoomRow](t)(d.store.Rooms(ctx, marketplace.RoomFilter{})).Room.String(),
 		"{booking}", firstOf[marketplace.BookingRow](t)(d.store.Bookings(ctx, marketplace.BookingFilter{})).Booking.String(),
 		"{arrival}", firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(ctx, marketplace.ArrivalFilter{})).Arrival.String(),
+		"{incident}", firstOf[safety.Incident](t)(safety.ReadAll(ctx, d.store, safety.Incidents)).ID.String(),
 		"{offer}", firstOf[marketplace.OfferRow](t)(d.store.Offers(ctx, marketplace.OfferFilter{})).Offer.String())
 	screens, err := os.ReadFile("../scripts/screens.txt")
 	expect.NoError(t, err)

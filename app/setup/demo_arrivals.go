@@ -29,7 +29,9 @@ const (
 )
 
 // demoCohorts returns a year of arrivals: all of them invented.
-func demoCohorts() []cohort { return append(append(smallCohorts(), largerCohorts()...), unsafeCohort()) }
+func demoCohorts() []cohort {
+	return append(append(smallCohorts(), largerCohorts()...), unsafeCohort())
+}
 
 func smallCohorts() []cohort {
 	return []cohort{

@@ -131,13 +131,27 @@ func (l checkList) result(p *marketplace.Person, policy datedPolicy) *marketplac
 	return f
 }
 
+// readAllApprovals saves a query for each person, and reports whether there are any.
+func (d *desk) readAllApprovals() bool {
+	d.checked = map[marketplace.ID][]*marketplace.Entry{}
+	for _, e := range d.listed(safetyrows.Approvals, marketplace.ID{}) {
+		person := e.Fact.(*marketplace.MemberChecked).Person
+		d.checked[person] = append(d.checked[person], e)
+	}
+	return len(d.checked) > 0
+}
+
 // approvalEntries returns what a person's present trust has recorded, oldest first.
 func (d *desk) approvalEntries(person marketplace.ID) []*marketplace.Entry {
 	p := d.sys.Persons[person]
 	if p == nil {
 		return nil
 	}
-	return slices.DeleteFunc(d.listed(safetyrows.Approvals, person), func(e *marketplace.Entry) bool {
+	entries := slices.Clone(d.checked[person])
+	if d.checked == nil {
+		entries = d.listed(safetyrows.Approvals, person)
+	}
+	return slices.DeleteFunc(entries, func(e *marketplace.Entry) bool {
 		return d.sys.OrgOn(e.Fact.(*marketplace.MemberChecked).Org, d.today) != d.sys.OrgOn(p.Org, d.today)
 	})
 }
@@ -176,6 +190,9 @@ func (d *desk) writeChecks(p *marketplace.Person, list checkList) {
 func (d *desk) restate(person marketplace.ID) {
 	p, was, policy := d.sys.Persons[person], d.approved(person), d.policy()
 	if was.Person.IsZero() || person == d.me.Person || !d.actsFor(d.me, p.Org) || was.Policy > policy.clock {
+		return
+	}
+	if was.Policy == policy.clock && len(d.approvalEntries(person)) == 1 { // nothing to merge, so nothing to decrypt
 		return
 	}
 	list, complete := d.checksOf(person)

@@ -238,7 +238,7 @@ func (d *desk) needsReview(s *stop) bool {
 
 func (d *desk) approvalsDue(orgs []string) (renewals []Approval, unchecked int) {
 	required := d.policy().Required
-	anyApproved := cached(d, safetyrows.Approvals, func() bool { return len(d.listed(safetyrows.Approvals, marketplace.ID{})) > 0 })
+	anyApproved := cached(d, safetyrows.Approvals, d.readAllApprovals)
 	if !required && !anyApproved {
 		return nil, 0
 	}

@@ -47,8 +47,9 @@ type desk struct {
 	err   error
 
 	drafts    []marketplace.Draft
-	staff     []reader                  // see leadsAndCoordinators
-	addresses map[marketplace.ID]string // see addressOf
+	staff     []reader                                // see leadsAndCoordinators
+	addresses map[marketplace.ID]string               // see addressOf
+	checked   map[marketplace.ID][]*marketplace.Entry // see readAllApprovals
 }
 
 func withDesk[T any](v marketplace.View, f func(*desk) (T, error)) (none T, _ error) {

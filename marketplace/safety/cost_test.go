@@ -1,0 +1,37 @@
+package safety_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
+)
+
+// countingView counts the entries that are decrypted.
+type countingView struct {
+	marketplace.View
+	opened int
+}
+
+func (v *countingView) HelpIndex() marketplace.HelpIndex { return marketplace.HelpIndexOf(v.View) }
+
+func (v *countingView) Opened(ref marketplace.Ref) (map[marketplace.Field]string, error) {
+	v.opened++
+	return v.View.Opened(ref)
+}
+
+func TestAnApprovalIsDecryptedOnArrivalOnlyToMergeIt(t *testing.T) {
+	w := markettest.NewWorld(t)
+	lead, host := w.Join("Lea Lead", "RA2", marketplace.RoleLead), w.Join("Hana Host", "RA2", marketplace.RoleHost)
+	changes := &safetyrows.Changes{Lists: []safetyrows.Key{{List: safetyrows.Approvals, About: host.Person}}}
+	for i, check := range []safety.Checks{safety.CheckIdentity, safety.CheckReference} {
+		w.Founder.Do(safety.Approve{People: []marketplace.ID{host.Person}, Checks: check})
+		v := &countingView{View: lead.View()}
+		_, err := safety.Guards{}.Duties(v, changes)
+		expect.NoError(t, err)
+		expect.Equal(t, v.opened, 2*i)
+	}
+}

@@ -56,6 +56,7 @@ measure marketplace/cohort 'BenchmarkPropose$'
 measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1s
 measure internal/painter 'BenchmarkScroll$' -benchtime 2s
 measure bench/home 'BenchmarkHome$' -count 1 -benchtime 9x
+measure bench/safety 'BenchmarkSafety$' -count 1 -benchtime 25x
 measure app/replication 'Benchmark(Share|Act)$'
 SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
 if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
@@ -155,6 +156,7 @@ against_first() {
 }
 commands() { printf '%s · %s · %s ms' "$(figure Home/commands "$1-status-ms")" "$(figure Home/commands "$1-today-ms")" "$(figure Home/commands "$1-gaps-ms")"; }
 reloads() { printf '%s · %s · %s ms' "$(figure "Home/$1-home" p50-ms)" "$(figure "Home/$1-gaps" p50-ms)" "$(figure "Home/$1-list" p50-ms)"; }
+with_safety() { printf '%s · %s times' "$(number "Safety/3/$1" times)" "$(number "Safety/40/$1" times)"; }
 spread() { printf '%s ms p50, %s ms p95' "$(figure "$1" p50-ms)" "$(figure "$1" p95-ms)"; }
 act() {
   awk -F '\t' -v name="$1" '
@@ -189,6 +191,10 @@ END
   printf '| a proposal for 240 people and 800 rooms | 2 s | %s |\n' "$(seconds Propose)"
   printf '| its cost at worst: over the lower bound · over exact search, in 200 cases of 14 people | 2 %% | %s %% · %s %% |\n' \
     "$(figure 'Assign/240.*' %over-bound)" "$(figure Assign/exact %over-optimum)"
+  printf '| processor time of a search among 800 rooms with 50 stops, their incidents and 5,000 sets of answers, against none: 3 leads · 40 leads | 1.2 times | %s |\n' "$(with_safety search)"
+  printf '| the same for a proposal for 24 of 240 people who are waiting, including reading the store | 1.2 times | %s |\n' "$(with_safety propose)"
+  printf '| the same for settlectl search rooms, then for place --dry-run, each in a new process | 1.2 times | %s; %s |\n' \
+    "$(with_safety cold-search)" "$(with_safety cold-place)"
   printf '| buddies · pickups for 240 arrivals from 1,000 offers, including reading the store | 1 s | %s · %s |\n' \
     "$(seconds Match/buddy)" "$(seconds Match/pickup)"
   printf '| people matched in 400 small cohorts, as a share of what trying every assignment finds | 100 %% | %s %% |\n' \

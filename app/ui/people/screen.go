@@ -32,8 +32,13 @@ const (
 type tab struct{ view, label string }
 
 var tabs = []tab{
-	{viewPeople, "People"}, {viewApprovals, "Approvals"}, {viewIncidents, "Incidents"}, {viewStops, "Stopped placements"},
-	{viewInvited, "Invitations"}, {viewOrgs, "Organisations"}, {viewSites, "Workplaces"},
+	{viewPeople, "People"},
+	{viewApprovals, "Approvals"},
+	{viewIncidents, "Incidents"},
+	{viewStops, "Stopped placements"},
+	{viewInvited, "Invitations"},
+	{viewOrgs, "Organisations"},
+	{viewSites, "Workplaces"},
 }
 
 // pageData is all that the page shows.

@@ -11,22 +11,14 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-func TestAStopChangesNoEmailOrCall(t *testing.T) {
+func TestAStopChangesNoEmail(t *testing.T) {
 	n := newNode(t, 2)
 	soon := m.InstantOf(time.Date(2027, time.March, 1, 10, 0, 0, 0, time.UTC))
 	due := func() string {
 		emails, err := n.DueEmails(t.Context(), soon)
 		expect.NoError(t, err)
 		expect.Len(t, emails, 2)
-		said := fmt.Sprint(emails[0].Subject, emails[0].Body, emails[1].Subject, emails[1].Body)
-		notices, err := n.Notices(t.Context(), m.ID{})
-		expect.NoError(t, err)
-		sheet := notice.CallSheet(notices)
-		expect.Len(t, sheet, 2)
-		for _, row := range sheet {
-			said += fmt.Sprint(row.Name, row.Summary(), row.Status(soon), row.Explanation(soon))
-		}
-		return said
+		return fmt.Sprint(emails[0].Subject, emails[0].Body, emails[1].Subject, emails[1].Body)
 	}
 	before := due()
 	pairings, err := n.Pairings(t.Context(), m.PairingFilter{})
@@ -36,4 +28,7 @@ func TestAStopChangesNoEmailOrCall(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Len(t, stops, 1)
 	expect.Equal(t, due(), before)
+	notices, err := n.Notices(t.Context(), m.ID{})
+	expect.NoError(t, err)
+	expect.Len(t, notice.CallSheet(notices), 1, "no lead is asked to chase him")
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"slices"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -167,9 +166,8 @@ func (placementsStoppedCmd) Run(e *env) error {
 			default:
 				table(p, "ID|PERSON OR ROOM|SINCE|STOPPED BY", rows)
 			}
-			if older := attention.OlderComputers; len(older) > 0 {
-				p.f("\nSome computers cannot see these stops, because they have an older version of Settle. "+
-					"Phone %s, and ask them to update it.\n", line(plural.And(older)))
+			if len(attention.OlderComputers) > 0 {
+				p.f("\nSome leads may not see these stops. %s\n", line(attention.OlderComputersWords()))
 			}
 		})
 	})

@@ -21,7 +21,7 @@ func (d *Device) DoSafetyDuties() {
 	const rounds = 8
 	for range rounds {
 		r := d.replica()
-		changes := &safetyrows.Changes{Members: true}
+		changes := &safetyrows.Changes{Acted: true, Members: true}
 		for _, entries := range r.safety {
 			for _, e := range entries {
 				key, _ := safetyrows.KeyOf(e)

@@ -41,6 +41,7 @@ type Agreement struct {
 	ByThem            bool                // the host or volunteer brought that about
 	AnswerBy          marketplace.Instant // the end of their turn, if that is before the deadline
 	Deadline          marketplace.Instant
+	Stopped           bool // placements with them are, so no lead should chase them
 
 	Room    marketplace.ID // zero for a pairing
 	OfTrust bool           // the room has no host to tell

@@ -26,7 +26,7 @@ func CallSheet(all []Notice) (sheet []Notice) {
 	}
 	rows := map[marketplace.ID]int{}
 	for _, n := range all {
-		if !n.Current || n.Key.Reminder || n.Call == "" && !n.NeedsAnswer() {
+		if !n.Current || n.Stopped || n.Key.Reminder || n.Call == "" && !n.NeedsAnswer() {
 			continue
 		}
 		if i, listed := rows[n.ID]; listed { // the later notice says more, and one call covers both

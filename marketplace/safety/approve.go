@@ -253,6 +253,9 @@ func (c Approve) record(d *desk, person marketplace.ID) error {
 	if c.Withdraw {
 		c.On = 0
 	}
+	if len(c.People) > 1 && !p.Roles.Has(marketplace.RoleHost) && len(d.roomsOf(person)) == 0 {
+		c.Checks &^= CheckHome | CheckHousehold // or a volunteer's first room would count as visited
+	}
 	for _, check := range c.Checks.Each() {
 		places := []place{{}}
 		if check == CheckHome {

@@ -98,7 +98,8 @@ func TestAVisitBeforeListingCoversOnlyTheFirstHome(t *testing.T) {
 func TestADriverNeedsMoreThanAVolunteer(t *testing.T) {
 	s := newScheme(t)
 	buddy := s.Join("Bo Buddy", "RA2", marketplace.RoleVolunteer)
-	s.do(s.lea, checks(safety.CheckIdentity, s.vic, buddy))
+	s.do(s.lea, checks(safety.CheckIdentity|safety.CheckHome, s.vic, buddy))
+	expect.Len(t, s.approval(buddy).Made, 1, "he has no home to visit")
 	expect.Equal(t, s.approval(buddy).State, safety.Approved)
 	expect.Equal(t, s.approval(s.vic).Missing, safety.CheckDriving)
 }

@@ -3,6 +3,7 @@ package safety
 import (
 	"slices"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -34,11 +35,8 @@ func (d *desk) displaced() (all []Displaced) {
 	if len(stops) == 0 {
 		return nil
 	}
-	filter := safetyrows.RoomFilter{Booked: true}
-	for _, s := range stops {
-		filter.Hosts = with(filter.Hosts, s.person)
-		filter.Homes, filter.IDs = with(filter.Homes, s.homes...), with(filter.IDs, s.rooms...)
-	}
+	filter := d.stops().filter
+	filter.Booked = true
 	for _, row := range d.rooms(filter) {
 		s := stops[slices.IndexFunc(stops, func(s *stop) bool { return s.covers(row) })]
 		all = append(all, d.displacedFrom(s, row.ID)...)
@@ -98,12 +96,10 @@ func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketpl
 	if a, err := d.Arrival(x.Guests[0]); d.found(err) {
 		x.Org = a.Facts.Org
 	}
-	canSee := func(r reader) bool {
-		return d.sys.IsLeadAt(r.Actor, x.Org, d.today) && slices.ContainsFunc(r.devices, d.isUpdated)
-	}
+	isTheirLead := func(r reader) bool { return d.sys.IsLeadAt(r.Actor, x.Org, d.today) }
 	_, asker := d.sys.StandingOf(request)
 	x.Unseen = !d.isUpdated(request.Device) || slices.Contains(s.hidden, asker.Person) ||
-		!slices.ContainsFunc(d.readersFor(x.Org, s.hidden), canSee)
+		!slices.ContainsFunc(d.ableReaders(x.Org, s.hidden), isTheirLead)
 	return x
 }
 
@@ -120,11 +116,19 @@ type Attention struct {
 	Unchecked int        // people who are waiting, if approval is required
 }
 
+// OlderComputersWords tells a coordinator what to do about OlderComputers. Settle cannot tell an older version from a
+// new one that has neither been used nor connected since the first stop.
+func (a *Attention) OlderComputersWords() string {
+	return "These people have a computer that may have an older version of Settle: " + plural.And(a.OlderComputers) +
+		". Phone them, and ask them to update Settle and open it."
+}
+
 // IncidentDue is an open incident that needs the actor.
 type IncidentDue struct {
 	Incident
 	First   bool                // it goes before every other task
 	Quiet   marketplace.Instant // the time of its last note, if that is over 7 days ago
+	Passed  bool                // someone has passed it to the actor, and there has been no note since
 	Deleted bool                // it will soon be deleted
 }
 
@@ -174,9 +178,11 @@ func (d *desk) incidentsDue(orgs []string) (all []IncidentDue) {
 			due.Quiet = x.lastEvent()
 		}
 		// A lead who reported a safety incident has done their part, and has the task of moving the guest.
-		untaken := owner.IsZero() && (d.isCoordinator() || oversees || slices.Contains(orgs, x.thread.org) && x.read[0].by != d.me.Person)
+		untaken := owner.IsZero() && (d.isCoordinator() || oversees || slices.Contains(orgs, x.thread.org) && x.reporter() != d.me.Person)
 		chased := (due.Deleted || !due.Quiet.IsZero()) && (owner == d.me.Person || oversees || due.Deleted && d.isCoordinator())
-		if untaken || chased {
+		last := x.read[len(x.read)-1]
+		due.Passed = owner == d.me.Person && last.fields[fieldAct] == actTake && last.by != owner
+		if untaken || chased || due.Passed {
 			due.Incident, due.First = d.describeIncident(x), oversees && (untaken || !due.Quiet.IsZero())
 			all = append(all, due)
 		}

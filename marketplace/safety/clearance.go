@@ -74,11 +74,11 @@ func (Guards) Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, 
 	})
 }
 
-// Stopped returns a quick test of whether a room is stopped. It is nil if none is.
-func (Guards) Stopped(v marketplace.View) (func(safetyrows.Room) bool, error) {
-	return withDesk(v, func(d *desk) (func(safetyrows.Room) bool, error) {
+// StoppedRooms selects the rooms that are stopped. It is nil if there are no stops.
+func (Guards) StoppedRooms(v marketplace.View) (*safetyrows.RoomFilter, error) {
+	return withDesk(v, func(d *desk) (*safetyrows.RoomFilter, error) {
 		if stops := d.stops(); len(stops.all) > 0 {
-			return stops.covers, nil
+			return &stops.filter, nil
 		}
 		return nil, nil
 	})

@@ -59,7 +59,7 @@ func (d *desk) coverFor(id marketplace.ID) (cover, error) {
 }
 
 func (d *desk) coverOfPerson(person marketplace.ID) cover {
-	return d.widened(cover{person: person, hidden: ids(person)})
+	return d.withHousehold(cover{person: person, hidden: ids(person)})
 }
 
 // coverOfRoom covers a private host. In a hall it covers the one room, because the other residents are not affected.
@@ -67,20 +67,36 @@ func (d *desk) coverOfRoom(r *marketplace.Room) cover {
 	if host := r.HostPerson(); !host.IsZero() && r.Facts.Supply == marketplace.SupplyHome {
 		return d.coverOfPerson(host)
 	}
-	return d.widened(cover{rooms: ids(r.ID), hidden: ids(r.HostPerson())})
+	return d.withHousehold(cover{rooms: ids(r.ID), hidden: ids(r.HostPerson())})
+}
+
+// withHousehold returns a cover with its own homes, and those of any leads and coordinators who live there and so must
+// not be readers. That takes few decryptions. A stop gets the other homes from the duties.
+func (d *desk) withHousehold(c cover) cover {
+	var staff []marketplace.ID
+	for _, r := range d.leadsAndCoordinators() {
+		staff = append(staff, r.Person)
+	}
+	d.takeAll(&c, c.filter())
+	if len(c.addresses) > 0 {
+		d.takeAll(&c, safetyrows.RoomFilter{Hosts: staff})
+	}
+	return c
 }
 
 // widened returns a cover with every home at its addresses, as far as this computer can read them.
 func (d *desk) widened(c cover) cover {
-	for _, r := range d.rooms(c.filter()) {
-		d.takeIn(&c, r)
-	}
+	d.takeAll(&c, c.filter())
 	if len(c.addresses) > 0 {
-		for _, r := range d.rooms(safetyrows.RoomFilter{Outcodes: c.outcodes}) {
-			d.takeIn(&c, r)
-		}
+		d.takeAll(&c, safetyrows.RoomFilter{Outcodes: c.outcodes})
 	}
 	return c
+}
+
+func (d *desk) takeAll(c *cover, filter safetyrows.RoomFilter) {
+	for _, r := range d.rooms(filter) {
+		d.takeIn(c, r)
+	}
 }
 
 // takeIn adds a private room's home to a cover, if the room is covered already or is at one of its addresses.

@@ -13,13 +13,11 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 		return nil, nil
 	}
 	return decide(v, func(d *desk) error {
-		if !d.isUpdated(d.me.Device) {
-			d.drafts = append(d.drafts, marketplace.Draft{Fact: &marketplace.DeviceUpdated{}})
-		}
 		changed := map[safetyrows.List][]marketplace.ID{}
 		for _, key := range changes.Lists {
 			changed[key.List] = append(changed[key.List], key.About)
 		}
+		d.announceUpdate(changes)
 		d.keepApprovals(changed)
 		d.keepStops(changes, changed[safetyrows.Stops])
 		if changes.Members || len(changed[safetyrows.Incidents]) > 0 {
@@ -30,6 +28,17 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 		}
 		return nil
 	})
+}
+
+// announceUpdate waits until it matters or the user saves something, so that merely opening Settle or importing a
+// transfer file leaves nothing to share.
+func (d *desk) announceUpdate(changes *safetyrows.Changes) {
+	if !changes.Acted && !changes.Members && len(changes.Lists) == 0 || d.isUpdated(d.me.Device) {
+		return
+	}
+	if changes.Acted || len(d.listed(safetyrows.Stops, marketplace.ID{}))+len(d.listed(safetyrows.Incidents, marketplace.ID{})) > 0 {
+		d.drafts = append(d.drafts, marketplace.Draft{Fact: &marketplace.DeviceUpdated{}})
+	}
 }
 
 // isUpdated reports whether a device has said that it can see stops.

@@ -143,11 +143,11 @@ type GivenAnswers struct {
 }
 
 // Words gives the answers in short sentences.
-func (a Answers) Words() string {
+func (c Answers) Words() string {
 	return strings.Join(with(nil,
-		map[marketplace.Wish]string{marketplace.WishYes: "Felt safe.", marketplace.WishNo: "Did not feel safe."}[a.Safe],
-		map[Going]string{GoingWell: "Going well.", GoingOK: "Going OK.", GoingBadly: "Going badly."}[a.Going],
-		map[marketplace.Wish]string{marketplace.WishYes: "Would do it again.", marketplace.WishNo: "Would not do it again."}[a.Again],
+		map[marketplace.Wish]string{marketplace.WishYes: "Felt safe.", marketplace.WishNo: "Did not feel safe."}[c.Safe],
+		map[Going]string{GoingWell: "Going well.", GoingOK: "Going OK.", GoingBadly: "Going badly."}[c.Going],
+		map[marketplace.Wish]string{marketplace.WishYes: "Would do it again.", marketplace.WishNo: "Would not do it again."}[c.Again],
 	), " ")
 }
 

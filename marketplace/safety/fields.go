@@ -24,14 +24,15 @@ const (
 	fieldAddresses marketplace.Field = 148 // a line each
 	fieldOutcodes  marketplace.Field = 149 // a line each
 
-	fieldKind    marketplace.Field = 150
-	fieldBooking marketplace.Field = 151
-	fieldPairing marketplace.Field = 152
-	fieldGuests  marketplace.Field = 153
-	fieldOrigin  marketplace.Field = 154
-	fieldOwner   marketplace.Field = 155
-	fieldAbout   marketplace.Field = 156 // the side whom it is about
-	fieldParty   marketplace.Field = 157 // the host or volunteer of the booking or pairing
+	fieldKind     marketplace.Field = 150
+	fieldBooking  marketplace.Field = 151
+	fieldPairing  marketplace.Field = 152
+	fieldGuests   marketplace.Field = 153
+	fieldOrigin   marketplace.Field = 154
+	fieldOwner    marketplace.Field = 155
+	fieldAbout    marketplace.Field = 156 // the side whom it is about
+	fieldParty    marketplace.Field = 157 // the host or volunteer of the booking or pairing
+	fieldReporter marketplace.Field = 158 // if that is not the author
 
 	fieldFrom  marketplace.Field = 160
 	fieldSafe  marketplace.Field = 161

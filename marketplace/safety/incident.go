@@ -45,6 +45,10 @@ type incident struct {
 	reporterOnly bool // the actor sees their own report and whether it is closed, and nothing more
 }
 
+func (x *incident) reporter() marketplace.ID {
+	return cmp.Or(x.read[0].fields.id(fieldReporter), x.read[0].by)
+}
+
 func (x *incident) opened() marketplace.Instant { return x.read[0].clock.Instant() }
 
 func (x *incident) lastEvent() marketplace.Instant { return x.read[len(x.read)-1].clock.Instant() }
@@ -112,9 +116,13 @@ func (d *desk) incident(id marketplace.ID) (*incident, error) {
 	return d.incidents()[i], nil
 }
 
+func (d *desk) canOwn(x *incident, person marketplace.ID) bool {
+	return slices.ContainsFunc(d.ableReaders(x.thread.org, x.hidden), func(r reader) bool { return r.Person == person })
+}
+
 // ownerOf returns zero if nobody has taken an incident, or if its owner can no longer read it.
 func (d *desk) ownerOf(x *incident) marketplace.ID {
-	if slices.ContainsFunc(d.readersFor(x.thread.org, x.hidden), func(r reader) bool { return r.Person == x.owner }) {
+	if d.canOwn(x, x.owner) {
 		return x.owner
 	}
 	return marketplace.ID{}
@@ -193,7 +201,7 @@ func (d *desk) describeIncident(x *incident) Incident {
 	report := x.read[0]
 	described := Incident{
 		ID: x.id, Kind: x.kind, Open: !x.ended, Org: x.thread.org, Person: x.person, Room: x.room, Booking: x.booking,
-		Pairing: x.pairing, Guests: x.guests, Text: report.fields[fieldText], ReportedBy: d.personName(report.by),
+		Pairing: x.pairing, Guests: x.guests, Text: report.fields[fieldText], ReportedBy: d.personName(x.reporter()),
 		Reported: x.opened(), KeptUntil: x.keptUntil(), ReporterOnly: x.reporterOnly,
 	}
 	described.About, described.Involves = d.describeMatter(&x.matter)
@@ -215,7 +223,7 @@ func (d *desk) describeIncident(x *incident) Incident {
 			described.History = append(described.History, IncidentStep{e.clock.Instant(), d.personName(e.by), what, e.fields[fieldText]})
 		}
 	}
-	for _, r := range d.readersFor(x.thread.org, x.hidden) {
+	for _, r := range d.ableReaders(x.thread.org, x.hidden) {
 		described.Readers = append(described.Readers, Reader{r.Person, d.personName(r.Person)})
 	}
 	slices.SortStableFunc(described.Readers, func(a, b Reader) int { return cmp.Compare(a.Name, b.Name) })

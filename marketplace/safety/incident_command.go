@@ -66,7 +66,7 @@ func (c AddNote) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 }
 
 func (d *desk) hasCoordinator(x *incident) bool {
-	return slices.ContainsFunc(d.readersFor(x.thread.org, x.hidden), isCoordinator)
+	return slices.ContainsFunc(d.ableReaders(x.thread.org, x.hidden), isCoordinator)
 }
 
 // TakeIncident makes someone the owner of an open incident.
@@ -85,7 +85,7 @@ func (c TakeIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			return err
 		case x.ended:
 			return errClosed
-		case !slices.ContainsFunc(d.readersFor(x.thread.org, x.hidden), func(r reader) bool { return r.Person == owner }):
+		case !d.canOwn(x, owner):
 			return marketplace.Errorf(marketplace.Refused, "This person cannot read the incident. "+
 				"Choose a coordinator or a lead who can.").On("owner")
 		case owner != x.owner:

@@ -90,6 +90,7 @@ func TestSomeoneOwnsASafetyIncidentUntilItIsClosed(t *testing.T) {
 
 	s.do(s.cora, safety.TakeIncident{Incident: id, Owner: s.lea.Person})
 	expect.Len(t, s.attention(s.cora).Incidents, 0)
+	expect.Equal(t, s.attention(s.lea).Incidents[0].Passed, true)
 	s.do(s.cora, marketplace.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: marketplace.RoleVolunteer})
 	expect.Equal(t, isFirst(), true, "its owner can no longer read it")
 	expect.Len(t, all(s, s.lea, safety.Incidents), 0)
@@ -105,6 +106,16 @@ func TestSomeoneOwnsASafetyIncidentUntilItIsClosed(t *testing.T) {
 
 	s.do(s.cora, safety.ReopenIncident{Incident: id, Text: "Another guest has come forward."})
 	expect.Equal(t, read(s, s.cora, safety.IncidentByID, id).Open, true)
+}
+
+func TestSomeoneWithAnOlderComputerCannotOwnAnIncident(t *testing.T) {
+	s := newScheme(t)
+	old := s.Join("Olga Old", "RA2", marketplace.RoleLead)
+	pass := safety.TakeIncident{Incident: s.report(safety.KindHome), Owner: old.Person}
+	s.refused(s.lea, pass, marketplace.Refused)
+	old.DoSafetyDuties() // she updates Settle
+	s.do(s.lea, pass)
+	expect.Equal(t, read(s, old, safety.IncidentByID, pass.Incident).OwnerName, "Olga Old")
 }
 
 func TestAHostSeesHerOwnReportAndNoMore(t *testing.T) {
@@ -221,6 +232,7 @@ func TestAnOlderVersionsReasonOpensOneIncident(t *testing.T) {
 	s.cora.Online()
 	incidents := all(s, s.cora, safety.Incidents)
 	expect.Len(t, incidents, 1)
+	expect.Equal(t, incidents[0].ReportedBy, "Lea Lead")
 	expect.Contains(t, incidents[0].Text, "The guest left because of a safety concern")
 	expect.Equal(t, s.clearance(s.otto, s.room).Stopped, true)
 

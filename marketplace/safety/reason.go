@@ -147,7 +147,8 @@ func (d *desk) raiseOlderConcerns() {
 			continue
 		}
 		about, text := otherSide(b.By), cancelledText
-		switch step, _ := b.SafetyStep(); {
+		step, _ := b.SafetyStep()
+		switch {
 		case b.State == marketplace.StateDeclined:
 			about, text = marketplace.SideGuest, declinedText
 		case !b.LeftOn.IsZero() && step.By == r.HostPerson():
@@ -157,7 +158,7 @@ func (d *desk) raiseOlderConcerns() {
 		}
 		if m := d.matterOfBooking(r, b, about); d.actsFor(d.me, m.org) && !slices.Contains(m.hidden, d.me.Person) {
 			content := m.content(KindSafety, text+" This was recorded on "+b.EndedAt.Date().Long()+", using an older version of Settle.")
-			content[fieldOrigin] = originReason
+			content[fieldOrigin], content[fieldReporter] = originReason, idLines(step.By)
 			d.openIncident(id, m, content)
 		}
 	}

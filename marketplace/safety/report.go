@@ -266,10 +266,12 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 		b := Briefing{Emergency: d.emergency(m.org)}
 		m.content(c.Kind, "") // names the room
 		b.About, _ = d.describeMatter(&m)
-		switch readers := d.readersFor(m.org, m.hidden); {
-		case len(readers) == 0:
+		switch able := d.ableReaders(m.org, m.hidden); {
+		case len(d.readersFor(m.org, m.hidden)) == 0:
 			b.Warning = d.nobodyCanRead(&m)
-		case !slices.ContainsFunc(readers, isCoordinator):
+		case len(able) == 0:
+			b.Warning = "Nobody can read this report until they update Settle. " + d.guardianAdvice(&m)
+		case !slices.ContainsFunc(able, isCoordinator):
 			b.Warning = "No coordinator can read this report. " + d.guardianAdvice(&m)
 			fallthrough
 		default:

@@ -29,8 +29,9 @@ func (c *cover) subject() marketplace.ID {
 type stopList struct {
 	all                   []*stop
 	people, homes, rooms  map[marketplace.ID]bool
-	awaited               bool      // some have not been encrypted for this computer yet
-	resumedButStillStored []*thread // see eraseResumed
+	filter                safetyrows.RoomFilter // the same, for the index
+	awaited               bool                  // some have not been encrypted for this computer yet
+	resumedButStillStored []*thread             // see eraseResumed
 }
 
 func (l *stopList) covers(r safetyrows.Room) bool {
@@ -66,6 +67,8 @@ func (d *desk) stops() *stopList {
 
 func (l *stopList) add(s *stop) {
 	l.all = append(l.all, s)
+	f := &l.filter
+	f.Hosts, f.Homes, f.IDs = with(f.Hosts, s.person), with(f.Homes, s.homes...), with(f.IDs, s.rooms...)
 	for _, id := range ids(s.person) {
 		l.people[id] = true
 	}

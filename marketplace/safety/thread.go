@@ -148,6 +148,13 @@ func (d *desk) readersFor(org string, except []marketplace.ID) []reader {
 	})
 }
 
+// ableReaders is readersFor without those who will only be able to read once they update Settle.
+func (d *desk) ableReaders(org string, except []marketplace.ID) []reader {
+	return slices.DeleteFunc(d.readersFor(org, except), func(r reader) bool {
+		return r.Person != d.me.Person && !slices.ContainsFunc(r.devices, d.isUpdated)
+	})
+}
+
 func isCoordinator(r reader) bool { return r.Roles.Has(marketplace.RoleCoordinator) }
 
 // Limits that keep a note within what the store accepts.
@@ -158,9 +165,9 @@ const (
 	bytesANote  = 48 << 10
 )
 
-// write drafts a note for some readers, and returns its id. It lists the hidden ones too, and seals it for the rest.
+// write drafts a note for some readers. It lists the hidden ones too, and seals it for the rest.
 // Readers who do not fit get a copy from the next round of duties.
-func (d *desk) write(fact marketplace.LeadsNoted, readers []reader, hidden []marketplace.ID, content fields) marketplace.ID {
+func (d *desk) write(fact marketplace.LeadsNoted, readers []reader, hidden []marketplace.ID, content fields) {
 	content = maps.Clone(content)
 	maps.DeleteFunc(content, func(_ marketplace.Field, value string) bool { return value == "" })
 	sealSize := bytesASeal
@@ -194,7 +201,6 @@ func (d *desk) write(fact marketplace.LeadsNoted, readers []reader, hidden []mar
 		seals = []marketplace.Seal{{Class: marketplace.ClassC, Fields: content}}
 	}
 	d.drafts = append(d.drafts, marketplace.Draft{Fact: &fact, Private: marketplace.Private{Seal: seals}, DeleteAfter: fact.Until})
-	return marketplace.SubjectOf(d.Next(len(d.drafts) - 1))
 }
 
 func keysIn(s marketplace.Seal) int { return len(s.Devices) + 2*len(s.To) }
@@ -209,7 +215,7 @@ func (r reader) addTo(seal *marketplace.Seal, devices []marketplace.DeviceID) {
 }
 
 // add drafts an event for all who may read the thread.
-func (d *desk) add(t *thread, until marketplace.Date, hidden []marketplace.ID, content fields) marketplace.ID {
+func (d *desk) add(t *thread, until marketplace.Date, hidden []marketplace.ID, content fields) {
 	fact := marketplace.LeadsNoted{Topic: t.topic, Org: t.org, Thread: t.id, Until: until}
 	switch content[fieldAct] {
 	case actClose:
@@ -217,7 +223,7 @@ func (d *desk) add(t *thread, until marketplace.Date, hidden []marketplace.ID, c
 	case actReopen:
 		fact.Open = marketplace.SwitchOn
 	}
-	return d.write(fact, d.readersFor(t.org, nil), hidden, content)
+	d.write(fact, d.readersFor(t.org, nil), hidden, content)
 }
 
 // copyEvent drafts an opened event again, for other readers or until a later day.

@@ -46,6 +46,8 @@ type asking struct {
 	me    marketplace.Actor
 	self  marketplace.DeviceID
 
+	revision int64 // of the snapshot; zero within a command
+
 	people        map[marketplace.ID]string // names looked up so far
 	orgs          map[string]string
 	local         *assets.Reference
@@ -75,7 +77,7 @@ func (s *Store) ask(ctx context.Context, f func(a *asking) error) error {
 		}
 		now := marketplace.InstantOf(s.now())
 		a := &asking{
-			querier: q, s: s, now: now, today: now.Date(), sys: sys, self: m.self,
+			querier: q, s: s, now: now, today: now.Date(), sys: sys, self: m.self, revision: m.revision,
 			people: map[marketplace.ID]string{}, orgs: map[string]string{}, templates: map[templateKey]marketplace.Template{},
 		}
 		a.me, _ = sys.ActorOf(m.self)

@@ -207,11 +207,17 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 	}
 	if bed != 0 {
 		var outcode string
-		if _, err := one(ctx, a, "SELECT b.id, "+bookingStateAt+", r.id, t.value, r.outcode FROM booking b"+bookingJoin+" WHERE b.booking = ?",
-			[]any{a.now, bed}, &r.Booking, &r.BedState, &r.BedRoom, &r.BedTitle, &outcode); err != nil {
+		var w where
+		w.and("b.booking = ?", bed)
+		a.onlyOwnBeds(&w)
+		found, err := one(ctx, a, "SELECT b.id, "+bookingStateAt+", r.id, t.value, r.outcode FROM booking b"+bookingJoin+w.String(),
+			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedRoom, &r.BedTitle, &outcode)
+		if err != nil {
 			return err
 		}
-		r.BedTitle = titleOf(r.BedTitle, outcode)
+		if found {
+			r.BedTitle = titleOf(r.BedTitle, outcode)
+		}
 	}
 	if err := a.fillArrivalGaps(ctx, r); err != nil {
 		return err
@@ -278,6 +284,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	d.Arranged, d.Erased = f.arrival.Arranged, f.arrival.Erased
 	var with where
 	with.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?)", d.Arrival)
+	a.onlyOwnBeds(&with)
 	if d.Bookings, err = a.bookingsWhere(ctx, with); err != nil {
 		return err
 	}

@@ -45,6 +45,7 @@ func (s *Store) CountBookings(ctx context.Context, f marketplace.BookingFilter) 
 func (a *asking) whereBookings(ctx context.Context, f marketplace.BookingFilter) (where, error) {
 	var w where
 	a.noDraftsOfOthers(&w)
+	a.onlyOwnBeds(&w)
 	if len(f.States) > 0 {
 		states := make([]int, len(f.States))
 		for i, s := range f.States {
@@ -315,12 +316,15 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		var w where
 		w.and("b.id = ?", id)
 		a.noDraftsOfOthers(&w)
+		a.onlyOwnBeds(&w)
 		rows, err := a.bookingsWhere(ctx, w)
-		if err != nil {
+		switch {
+		case err != nil:
 			return err
-		}
-		if len(rows) == 0 {
+		case len(rows) == 0 && b.State == marketplace.StateDraft:
 			return notHere("booking")
+		case len(rows) == 0:
+			return marketplace.Errorf(marketplace.NotAllowed, "Only the host, a lead or a coordinator can see this booking.")
 		}
 		d.BookingRow, d.Fold = rows[0], *b
 		d.Total = b.Total()

@@ -310,7 +310,7 @@ func (f *finder) take(ctx context.Context, batch []candidate) error {
 		if err != nil {
 			return err
 		}
-		stopped, err := f.stopped(ctx, batch[:n])
+		stopped, err := f.stoppedRooms(ctx)
 		if err != nil {
 			return err
 		}

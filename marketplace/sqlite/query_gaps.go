@@ -32,7 +32,7 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow)
 		return err
 	}
 	r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
-	gaps, err := a.shownGaps(ctx, row)
+	gaps, err := a.gapsToShow(ctx, row, r.Arrival)
 	for _, g := range slices.Backward(gaps) {
 		if g.OfPickup() {
 			r.PickupGap = g
@@ -48,11 +48,20 @@ func (a *asking) fillBookingGap(ctx context.Context, r *marketplace.BookingRow) 
 	if staying := !r.ArrivedOn.IsZero() && r.LeftOn.IsZero(); !staying && r.State != marketplace.StateAccepted && r.State != marketplace.StateConfirmed {
 		return nil
 	}
-	return a.each(ctx, "SELECT "+gapColumns+" FROM gap g WHERE g.arrival = "+numberOf+" AND g.about = ? AND g.shows <= ? AND g.shown > ? ORDER BY g.kind LIMIT 1",
+	err := a.each(ctx, "SELECT "+gapColumns+" FROM gap g WHERE g.arrival = "+numberOf+" AND g.about = ? AND g.shows <= ? AND g.shown > ? ORDER BY g.kind LIMIT 1",
 		[]any{r.Arrival, r.Booking, a.now, a.now}, func(scan scanner) (err error) {
 			r.Gap, err = scanGap(scan)
 			return err
 		})
+	if err != nil || r.Gap.Kind != marketplace.GapDouble {
+		return err
+	}
+	// A host must not learn that a guest who is still in the house has another room.
+	moving, err := a.isBeingMoved(ctx, r.Arrival)
+	if moving || r.Side != marketplace.SideGuest {
+		r.Gap = marketplace.Gap{}
+	}
+	return err
 }
 
 // maxBroken limits the broken plans listed in a receipt.
@@ -77,7 +86,7 @@ func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []
 
 // arrivalTasks returns one task for each gap of an arrival that shows now.
 func (a *asking) arrivalTasks(ctx context.Context, row int64, id marketplace.ID) ([]marketplace.Task, error) {
-	gaps, err := a.shownGaps(ctx, row)
+	gaps, err := a.gapsToShow(ctx, row, id)
 	src := a.taskSource(ctx)
 	tasks := today.ArrivalTasks(src, id, gaps)
 	return tasks, cmp.Or(err, src.err)

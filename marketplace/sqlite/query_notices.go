@@ -22,7 +22,9 @@ func (s *Store) Notices(ctx context.Context, about marketplace.ID) (all []notice
 		if err != nil {
 			return err
 		}
-		all = a.noticesForUser(rows)
+		if all, err = a.noticesForUser(ctx, rows); err != nil {
+			return err
+		}
 		src := a.taskSource(ctx)
 		for i, n := range all {
 			if i == 0 || n.Agreement != all[i-1].Agreement {
@@ -40,15 +42,32 @@ func (a *asking) isNamedNode() bool {
 	return node.Active && node.Device == a.self
 }
 
-// noticesForUser asks nobody to phone themselves.
-func (a *asking) noticesForUser(rows []notice.Agreement) []notice.Notice {
+// noticesForUser asks nobody to phone themselves, or to chase someone who is stopped. Emails are not affected.
+func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([]notice.Notice, error) {
+	for i := range rows {
+		var err error
+		if rows[i].Stopped, err = a.isWithStopped(ctx, &rows[i]); err != nil {
+			return nil, err
+		}
+	}
 	all := notice.Of(rows, a.now)
 	for i := range all {
-		if all[i].Person == a.me.Person {
+		if all[i].Stopped || all[i].Person == a.me.Person {
 			all[i].Call = ""
 		}
 	}
-	return all
+	return all, nil
+}
+
+func (a *asking) isWithStopped(ctx context.Context, g *notice.Agreement) (bool, error) {
+	switch {
+	case g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn: // they must hear of that
+		return false, nil
+	case !g.Room.IsZero():
+		return a.isStopped(ctx, g.Room)
+	}
+	clearance, err := a.helpClearance(ctx, g.Person, g.Help)
+	return clearance.Stopped, err
 }
 
 // agreements returns one booking or pairing, or else those of some organisations that may have a current notice.

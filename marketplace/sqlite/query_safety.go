@@ -18,37 +18,46 @@ func (a *asking) helpClearance(ctx context.Context, volunteer marketplace.ID, ki
 	return safety.Guards{}.HelpClearance(trialView{ctx, a}, safetyrows.Offer{Volunteer: volunteer, Kind: kind})
 }
 
-// stoppedRooms returns the row ids of the rooms that meet a condition and are stopped.
-func (a *asking) stoppedRooms(ctx context.Context, condition string, args ...any) (map[int64]bool, error) {
-	isStopped, err := safety.Guards{}.Stopped(trialView{ctx, a})
-	if isStopped == nil {
-		return nil, err
-	}
-	stopped := map[int64]bool{}
-	var row int64
-	var r safetyrows.Room
-	err = a.each(ctx, "SELECT room, id, home, ifnull(host, owner) FROM room WHERE "+condition, args, func(scan scanner) error {
-		r = safetyrows.Room{}
-		err := scan(&row, &r.ID, &r.Home, &r.Host)
-		if isStopped(r) {
-			stopped[row] = true
-		}
-		return err
-	})
-	return stopped, err
+// stoppedRows is the row ids of the stopped rooms at one revision of the store.
+type stoppedRows struct {
+	revision int64
+	rooms    map[int64]bool
 }
 
-func (f *finder) stopped(ctx context.Context, batch []candidate) (map[int64]bool, error) {
-	rooms := make([]int64, len(batch))
-	for i, c := range batch {
-		rooms[i] = c.room
+// stoppedRooms returns the row ids of the stopped rooms. Queries share the result until the store changes.
+func (a *asking) stoppedRooms(ctx context.Context) (map[int64]bool, error) {
+	filter, err := safety.Guards{}.StoppedRooms(trialView{ctx, a})
+	if filter == nil {
+		return nil, err
 	}
-	return f.stoppedRooms(ctx, "room IN (SELECT value FROM json_each(?))", list(rooms))
+	if known := a.safety.stopped.Load(); known != nil && known.revision == a.revision {
+		return known.rooms, nil
+	}
+	rooms := map[int64]bool{}
+	err = a.each(ctx, roomsInFilter, filterArgs(filter), func(scan scanner) error {
+		var row int64
+		err := scan(&row)
+		rooms[row] = true
+		return err
+	})
+	if err == nil {
+		a.safety.stopped.Store(&stoppedRows{a.revision, rooms})
+	}
+	return rooms, err
+}
+
+// anyStopped reports whether a query returns the row id of a stopped room.
+func (a *asking) anyStopped(ctx context.Context, query string, args ...any) (bool, error) {
+	stopped, err := a.stoppedRooms(ctx)
+	if len(stopped) == 0 {
+		return false, err
+	}
+	rows, err := collect(ctx, a, query, args, func(row *int64) []any { return []any{row} })
+	return slices.ContainsFunc(rows, func(row int64) bool { return stopped[row] }), err
 }
 
 func (a *asking) isStopped(ctx context.Context, room marketplace.ID) (bool, error) {
-	stopped, err := a.stoppedRooms(ctx, "room = "+numberOf, room)
-	return len(stopped) > 0, err
+	return a.anyStopped(ctx, "SELECT "+numberOf, room)
 }
 
 // hideConcerns hides older versions' safety reasons from the owner of this computer, and from whomever a query is for.
@@ -111,6 +120,42 @@ func (a *asking) otherBeds(ctx context.Context, arrival marketplace.ID) (others 
 		}
 	}
 	return others, err
+}
+
+// isBeingMoved reports whether an arrival has a bed in a stopped room, and so may need 2 rooms for a while.
+func (a *asking) isBeingMoved(ctx context.Context, arrival marketplace.ID) (bool, error) {
+	return a.anyStopped(ctx, `SELECT b.room FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE p.arrival = ? AND b.state IN ({booking: accepted, confirmed, arrived})`, arrival)
+}
+
+// gapsToShow is shownGaps without a second room that is part of a move, or that only leads may know of.
+func (a *asking) gapsToShow(ctx context.Context, row int64, arrival marketplace.ID) ([]marketplace.Gap, error) {
+	isDouble := func(g marketplace.Gap) bool { return g.Kind == marketplace.GapDouble }
+	gaps, err := a.shownGaps(ctx, row)
+	if err != nil || !slices.ContainsFunc(gaps, isDouble) {
+		return gaps, err
+	}
+	moving, err := a.isBeingMoved(ctx, arrival)
+	if moving || !a.seesEveryBed() {
+		gaps = slices.DeleteFunc(gaps, isDouble)
+	}
+	return gaps, err
+}
+
+// seesEveryBed is false for members who are not leads or coordinators, so that a host cannot look up where a guest has gone.
+func (a *asking) seesEveryBed() bool {
+	return a.me.Person.IsZero() || a.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+}
+
+// onlyOwnBeds limits such a member to the bookings b of their rooms and of the people whom they support. A registrar also
+// needs those that wait for a keeper.
+func (a *asking) onlyOwnBeds(w *where) {
+	if a.seesEveryBed() {
+		return
+	}
+	w.and(`(? IN (b.host, b.owner) OR ? AND b.state = {booking: requested} AND b.consent_at > 0
+		OR b.booking IN (SELECT p.booking FROM arrival v CROSS JOIN booking_person p ON p.arrival = v.id WHERE v.pastoral = ?))`,
+		a.me.Person, a.me.Roles.Has(marketplace.RoleRegistrar), a.me.Person)
 }
 
 // displacedNights returns, by arrival, the nights for which they only have a bed in a stopped room.

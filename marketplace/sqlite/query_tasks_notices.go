@@ -13,7 +13,11 @@ func (a *asking) readCallSheet(ctx context.Context, rows *taskrows.Rows) error {
 		return nil
 	}
 	all, err := a.agreements(ctx, a.affairs().Orgs, marketplace.ID{})
-	rows.CallSheet = notice.CallSheet(a.noticesForUser(all))
+	if err != nil {
+		return err
+	}
+	notices, err := a.noticesForUser(ctx, all)
+	rows.CallSheet = notice.CallSheet(notices)
 	return err
 }
 

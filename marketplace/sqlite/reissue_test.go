@@ -515,7 +515,7 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 	}
 	before := ownLength(t, node)
 	expect.Equal(t, reissued(t, node).Rooms, 1)
-	if n := ownLength(t, node); n != 3 { // that it joins, that it keeps the room, and its version
+	if n := ownLength(t, node); n != 2 { // that it joins, and that it keeps the room
 		t.Errorf("it wrote %d entries, and %d before", n, before)
 	}
 	even(t, founder, host)
@@ -527,7 +527,7 @@ func TestRenewKeepsACalendarThatWaits(t *testing.T) {
 			t.Errorf("at the %s it is %v, holding %v, kept here %v (%v)", name, b.State, b.Fold.Held, b.KeptHere, err)
 		}
 	}
-	if n := ownLength(t, node); n != 4 { // and that it has begun
+	if n := ownLength(t, node); n != 3 { // and that it has begun
 		t.Errorf("with all that was promised it has written %d entries", n)
 	}
 }

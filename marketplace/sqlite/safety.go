@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
@@ -52,7 +53,7 @@ func (w *logWriter) safetyDuties(ctx context.Context) ([]sealedDraft, error) {
 	if !w.at.IsZero() { // reissued entries keep their original time
 		return nil, nil
 	}
-	w.t.safety = safetyrows.Changes{}
+	w.t.safety, changes.Acted = safetyrows.Changes{}, w.acted
 	v := &view{ctx: ctx, t: w.t, w: w}
 	drafts, err := safety.Guards{}.Duties(v, &changes)
 	if err = errors.Join(err, v.err); err != nil {
@@ -63,8 +64,9 @@ func (w *logWriter) safetyDuties(ctx context.Context) ([]sealedDraft, error) {
 
 // safetyCache holds what package safety has decrypted and worked out, in memory only.
 type safetyCache struct {
-	key    safetyCacheKey
-	values sync.Map
+	key     safetyCacheKey
+	values  sync.Map
+	stopped atomic.Pointer[stoppedRows]
 }
 
 type safetyCacheKey struct {
@@ -119,17 +121,23 @@ func (x helpIndex) Statements(kind string) ([]marketplace.Statement, error) {
 	return x.a.s.statements(x.ctx, x.a.querier, kind)
 }
 
+// roomsInFilter selects the row ids of rooms. Its arguments come from filterArgs.
+const roomsInFilter = `SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o.host = unhex(j.value)
+	UNION ALL SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o.owner = unhex(j.value) WHERE o.host IS NULL
+	UNION ALL SELECT o.room FROM json_each(?2) j CROSS JOIN room o ON o.home = unhex(j.value)
+	UNION ALL SELECT g.id FROM json_each(?3) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
+	UNION ALL SELECT o.room FROM json_each(?4) j CROSS JOIN room o ON o.outcode = j.value`
+
+func filterArgs(f *safetyrows.RoomFilter) []any {
+	return []any{list(f.Hosts), list(f.Homes), list(f.IDs), list(f.Outcodes)}
+}
+
 // Rooms implements safetyrows.Index.
 func (x helpIndex) Rooms(f safetyrows.RoomFilter) ([]safetyrows.Room, error) {
-	return collect(x.ctx, x.a, `SELECT r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.state FROM room r WHERE r.room IN (
-			SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o.host = unhex(j.value)
-			UNION ALL SELECT o.room FROM json_each(?1) j CROSS JOIN room o ON o.owner = unhex(j.value) WHERE o.host IS NULL
-			UNION ALL SELECT o.room FROM json_each(?2) j CROSS JOIN room o ON o.home = unhex(j.value)
-			UNION ALL SELECT g.id FROM json_each(?3) j CROSS JOIN aggregate g ON g.subject = unhex(j.value)
-			UNION ALL SELECT o.room FROM json_each(?4) j CROSS JOIN room o ON o.outcode = j.value)
-		AND (NOT ?5 OR EXISTS (SELECT 1 FROM booking b WHERE b.room = r.room))
+	return collect(x.ctx, x.a, `SELECT r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.state FROM room r
+		WHERE r.room IN (`+roomsInFilter+`) AND (NOT ?5 OR EXISTS (SELECT 1 FROM booking b WHERE b.room = r.room))
 		ORDER BY (SELECT min(e.clock) FROM entry e WHERE e.aggregate = r.room AND ?1 <> '[]'), r.id`,
-		[]any{list(f.Hosts), list(f.Homes), list(f.IDs), list(f.Outcodes), f.Booked}, func(r *safetyrows.Room) []any {
+		append(filterArgs(&f), f.Booked), func(r *safetyrows.Room) []any {
 			return []any{&r.ID, &r.Home, &r.Host, &r.Outcode, &r.Supply, &r.State}
 		})
 }

@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -106,6 +108,9 @@ func TestAGuestWhoFeelsUnsafeIsProtectedOnEveryComputer(t *testing.T) {
 
 	expect.Equal(t, h.pages(h.host), before, "a host who is a lead of the guest's trust")
 	expect.Equal(t, h.finds(h.other), false)
+	live(t, h.host, h.c, 2)
+	h.share()
+	expect.Len(t, must[[]marketplace.RoomHit](t)(h.other.FindRooms(t.Context(), marketplace.RoomSearch{})), 1, "nor her later room")
 	expect.Len(t, h.incidents(h.other), 0)
 	expect.Equal(t, h.tasks(h.coordinator)[0].Title, "Safety incident about Hana Host needs an owner")
 	move := h.tasks(h.lead)[0]
@@ -127,6 +132,57 @@ func TestAGuestWhoFeelsUnsafeIsProtectedOnEveryComputer(t *testing.T) {
 	market = must[*cohort.Market](t)(h.lead.Market(t.Context()))
 	i := slices.IndexFunc(market.Rooms, func(r cohort.Room) bool { return r.ID == h.room })
 	expect.Equal(t, market.Rooms[i].Avoided, []marketplace.ID{h.guest})
+}
+
+func TestNobodyIsAskedToPhoneAStoppedHost(t *testing.T) {
+	h := newPlacement(t, marketplace.RoleHost)
+	first := marketplace.DateOf(h.c.now) + 40
+	do(t, h.lead, marketplace.RequestBooking{
+		Room: h.room, Arrivals: []marketplace.ID{arrival(t, h.lead, h.c, "RXX")}, Dates: marketplace.Range{From: first, To: first + 7},
+	})
+	h.c.now = h.c.now.Add(60 * time.Hour)
+	calls := func() []notice.Notice {
+		return notice.CallSheet(must[[]notice.Notice](t)(h.lead.Notices(t.Context(), marketplace.ID{})))
+	}
+	expect.AtLeast(t, len(calls()), 1)
+	h.feelsUnsafe()
+	expect.Len(t, calls(), 0)
+}
+
+func TestAHostCannotLookUpWhereHerGuestIsMoving(t *testing.T) {
+	h := newPlacement(t, marketplace.RoleHost)
+	otherRoom := live(t, h.coordinator, h.c, 1)
+	do(t, h.coordinator, marketplace.GiveAddress{Rooms: []marketplace.ID{otherRoom}, Address: "9 Other Street"})
+	h.feelsUnsafe()
+	seen := func(s *sqlite.Store) ([]marketplace.BookingRow, marketplace.ArrivalDetail) {
+		return must[[]marketplace.BookingRow](t)(s.Bookings(t.Context(), marketplace.BookingFilter{})),
+			must[marketplace.ArrivalDetail](t)(s.ArrivalDetail(t.Context(), h.guest))
+	}
+	before, _ := seen(h.host)
+	tonight := marketplace.DateOf(h.c.now)
+	moved := do(t, h.lead, marketplace.RequestBooking{
+		Room: otherRoom, Arrivals: []marketplace.ID{h.guest}, Dates: marketplace.Range{From: tonight, To: tonight + 26},
+	}).Began[0]
+	h.share()
+	do(t, h.coordinator, marketplace.AcceptBooking{Booking: moved})
+	h.share()
+	do(t, h.lead, marketplace.ConfirmBooking{Booking: moved})
+	h.share()
+
+	bookings, guest := seen(h.host)
+	expect.Equal(t, bookings, before)
+	expect.Equal(t, guest.Bookings, before)
+	expect.Equal(t, guest.BedGap, marketplace.Gap{})
+	bookings, guest = seen(h.lead)
+	expect.Len(t, bookings, 2)
+	expect.Equal(t, []marketplace.Gap{bookings[0].Gap, bookings[1].Gap, guest.BedGap}, make([]marketplace.Gap, 3), "not a double booking")
+
+	do(t, h.lead, marketplace.MoveBooking{Booking: h.booking, To: moved})
+	h.share()
+	_, guest = seen(h.host)
+	expect.NotEqual(t, guest.BedRoom, otherRoom)
+	_, err := h.host.BookingDetail(t.Context(), moved)
+	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed)
 }
 
 func TestAResumedStopIsErased(t *testing.T) {

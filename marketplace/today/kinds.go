@@ -100,7 +100,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	taskReplaceVolunteer: kind(emergency, TopicArrival, "View arrival",
 		"person needs another volunteer", "people need another volunteer"),
 	taskOlderComputers: kind(warning, TopicStops, "View stopped placements",
-		"stop cannot be seen on every lead’s computer", "stops cannot be seen on every lead’s computer"),
+		"stop may not be seen on every lead’s computer", "stops may not be seen on every lead’s computer"),
 	taskAwaitStops: kind(warning, TopicSharing, "Go to Sharing",
 		"computer is waiting for information", "computers are waiting for information"),
 	taskReviewStop: kind(followUp, TopicStops, "View stopped placements",

@@ -30,6 +30,9 @@ func (r *reader) findIncidentTasks() {
 		case x.Owner.IsZero():
 			t.title = x.Title + " needs an owner"
 			t.ways = []marketplace.Way{{Label: "Take incident", Do: safety.TakeIncident{Incident: x.ID}}}
+		case x.Passed:
+			t.title = x.Title + " has been passed to you"
+			t.detail += " You own it now. Add a note to say what you will do."
 		case !x.Quiet.IsZero():
 			t.title = fmt.Sprintf("%s has had no note since %s", x.Title, x.Quiet.Date().Long())
 			t.detail = fmt.Sprintf("%s owns it. Add a note or close it.", x.OwnerName)
@@ -93,7 +96,7 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.detail = fmt.Sprintf("%s was requested for them, but it is no longer available.", room)
 		end = marketplace.Way{Label: "Withdraw request", Do: marketplace.WithdrawBooking{Booking: b.ID}}
 	}
-	t.detail = sentences(t.detail, "The host has not been told, so ask a coordinator before you contact them.", r.unseenWords(x))
+	t.detail = sentences(t.detail, r.notToldWords("host", x))
 	switch other := r.BookingRow(cmp.Or(plan.Confirmed, plan.Asked)); {
 	case !plan.Confirmed.IsZero():
 		t.title = fmt.Sprintf("%s is moving from %s to %s", guest, room, quoted(other.RoomTitle))
@@ -131,20 +134,22 @@ func (r *reader) wouldAccept(c marketplace.Command) bool {
 	return err == nil
 }
 
-// unseenWords tells a coordinator why a placement is on their Home page.
-func (r *reader) unseenWords(x *safety.Displaced) string {
-	if !x.Unseen || !r.me.Roles.Has(marketplace.RoleCoordinator) {
-		return ""
+func (r *reader) notToldWords(who string, x *safety.Displaced) string {
+	notTold := "The " + who + " has not been told"
+	switch {
+	case !r.me.Roles.Has(marketplace.RoleCoordinator):
+		return notTold + ", so ask a coordinator before you contact them."
+	case x.Unseen:
+		return notTold + ". The guest’s lead may not be able to see this in Settle, so phone the lead."
 	}
-	return "Their lead may not be able to see this in Settle."
+	return notTold + "."
 }
 
 func (r *reader) replaceVolunteerText(x *safety.Displaced) text {
 	p, kind := x.Pairing, x.Offer.Facts.Kind
 	return text{
-		title: fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
-		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available. "+
-			"The volunteer has not been told, so ask a coordinator before you contact them.", r.unseenWords(x)),
+		title:  fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
+		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", r.notToldWords("volunteer", x)),
 		ways: []marketplace.Way{
 			{Label: "Withdraw request", Do: marketplace.TakeBackPairing{Pairing: p.ID, Reason: marketplace.ReasonPlansChanged}},
 			{Label: "Find another volunteer", Do: marketplace.AskVolunteer{Arrival: x.Guests[0], Wanted: kind}, Open: true},
@@ -176,12 +181,11 @@ func (r *reader) findStopTasks() {
 
 func (r *reader) olderComputersText(s *safety.StopNews) text {
 	t := text{
-		title: fmt.Sprintf("Some leads cannot see that placements with %s are stopped", s.Name),
-		detail: fmt.Sprintf("An older version of Settle is on a computer that belongs to %s. Phone them, and ask them to update it.",
-			plural.And(r.rows.Safety.OlderComputers)),
+		title:  fmt.Sprintf("Some leads may not see that placements with %s are stopped", s.Name),
+		detail: r.rows.Safety.OlderComputersWords(),
 	}
 	for _, room := range s.Live {
-		t.also = "Suspending a room hides it on every computer, but the host will see that it is suspended."
+		t.also = "Suspending a room hides it on every computer. The host will see this, so move any guests out first."
 		suspend := marketplace.MoveRoom{Room: room, To: marketplace.RoomSuspended, Reason: marketplace.ReasonOther}
 		t.ways = append(t.ways, marketplace.Way{Label: "Suspend " + quoted(r.RoomTitle(room)), Do: suspend})
 	}

@@ -202,7 +202,7 @@ func (s *screen) ended() string {
 	case marketplace.StateCompleted:
 		return "The guest stayed for " + slept + ". Their stay is included in Settle’s figures."
 	case marketplace.StateEndedEarly:
-		return fmt.Sprintf("The guest left on %s%s. They stayed for %s. The remaining nights are available again.", s.b.LeftOn.Long(), why, slept)
+		return fmt.Sprintf("The guest left on %s%s. They stayed for %s. The remaining nights are no longer held.", s.b.LeftOn.Long(), why, slept)
 	case marketplace.StateDeclined:
 		if !s.b.TurnEnds.IsZero() {
 			return "The host declined" + why + ". If there are any reserve rooms left, Settle will automatically request the next one."
@@ -215,11 +215,11 @@ func (s *screen) ended() string {
 		if f.By == marketplace.SideHost {
 			by = "The host"
 		}
-		return by + " cancelled the booking" + why + ". The nights are available again."
+		return by + " cancelled the booking" + why + ". The nights are no longer held."
 	case marketplace.StateNoShow:
 		return "The guest did not arrive, so no nights have been counted. The room is available again."
 	case marketplace.StateMoved:
-		return "The guest moved to another room. This room is available again from the day they moved."
+		return "The guest moved to another room. This room is no longer held for them."
 	case marketplace.StateExpired:
 		return s.expired()
 	case marketplace.StateDraft, marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed,

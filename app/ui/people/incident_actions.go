@@ -25,7 +25,7 @@ func (p *incidentPage) pass() {
 	owner := xwidget.NewField("New owner", "Only people who can read the incident are listed.", choice)
 	form{
 		title: "Pass this incident to someone else", verb: "Pass incident", toast: "The incident has a new owner.",
-		intro:  "Speak to them first. Settle will not tell them that they own it.",
+		intro:  "They will get a task on their Home page. Phone them too if it is urgent.",
 		fields: []field{{"owner", owner}},
 		command: func() (marketplace.Command, bool) {
 			id, err := marketplace.ParseID(choice.Value())

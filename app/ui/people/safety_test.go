@@ -31,6 +31,7 @@ func newScheme(t *testing.T) *scheme {
 	w := &scheme{World: markettest.NewWorld(t)}
 	join := func(name, org string, roles marketplace.Roles) *markettest.Device {
 		d := w.Join(name, org, roles)
+		d.DoSafetyDuties()
 		w.members = append(w.members, marketplace.MemberRow{Person: marketplace.Person{ID: d.Person, Org: org, Roles: roles}, Name: name})
 		return d
 	}
@@ -297,7 +298,7 @@ func TestACoordinatorCanSuspendRoomsThatOlderComputersStillOffer(t *testing.T) {
 	w.Join("Olga Older", "RTP", marketplace.RoleLead) // her computer has never said that it can see stops
 	w.incident(safety.KindSafety)
 	d := w.at(t, w.Founder, tabNamed("stops"))
-	uitest.Wants(t, d.Page(), "Some leads cannot see these stops", "Olga Older")
+	uitest.Wants(t, d.Page(), "Some leads may not see these stops", "Olga Older")
 	d.SayYes = true
 	uitest.Press(t, d, "Suspend “Quiet room”")
 	expect.Len(t, d.Asked, 1)

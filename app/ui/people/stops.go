@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -32,10 +31,9 @@ func (s *screen) stopsBody(text string) fyne.CanvasObject {
 	if got.attention.Awaited {
 		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "This list may be incomplete", safety.StopsAwaited))
 	}
-	if older := got.attention.OlderComputers; len(older) > 0 {
-		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "Some leads cannot see these stops",
-			"An older version of Settle is on a computer that belongs to "+plural.And(older)+". Phone them, and ask them to "+
-				"update it. Suspending a room hides it on every computer, but the host will see that it is suspended."))
+	if len(got.attention.OlderComputers) > 0 {
+		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "Some leads may not see these stops", got.attention.OlderComputersWords()+
+			" Suspending a room hides it on every computer. The host will see this, so move any guests out first."))
 	}
 	var rows, resumed []fyne.CanvasObject
 	for _, stop := range got.stops {

@@ -413,3 +413,11 @@ func TestReloadKeepsTheChosenNights(t *testing.T) {
 		t.Errorf("%d paragraphs of help", n)
 	}
 }
+
+func TestARouteOpensTheRequestFormOnce(t *testing.T) {
+	d, s, _ := open(t, quietRoom(), route.Set("arrival", id(101).String()).Set("do", "request"))
+	s.(ui.Reloader).Reload(marketplace.Change{})
+	if len(d.Dialogs) != 1 || len(d.Done) > 0 {
+		t.Errorf("opened %d forms, and did %v", len(d.Dialogs), d.Done)
+	}
+}

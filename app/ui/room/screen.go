@@ -105,6 +105,7 @@ func (s *screen) load() {
 			if c := s.desk.Window().Canvas(); first && s.ask.Visible() && c.Focused() == nil {
 				c.Focus(s.ask)
 			}
+			s.openAskedRequest()
 		})
 }
 
@@ -139,8 +140,18 @@ func (s *screen) loadWhom() {
 			if err == nil {
 				s.arrival = &a.ArrivalRow
 				s.showHeader()
+				s.openAskedRequest()
 			}
 		})
+}
+
+// openAskedRequest opens the form, once, for a route that asks for it. The room and the guest load separately.
+func (s *screen) openAskedRequest() {
+	if s.route.Get("do") == "request" && s.loaded && s.arrival != nil && s.ask.Visible() {
+		s.route = s.route.Set("do", "")
+		s.desk.Replace(s.route)
+		s.openRequest()
+	}
 }
 
 // chooseNights takes over nights that were chosen in the calendar.

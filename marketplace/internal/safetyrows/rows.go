@@ -87,6 +87,7 @@ type Offer struct {
 
 // Changes is what has changed since the duties were last done.
 type Changes struct {
+	Acted        bool // the user has saved something
 	Members      bool
 	Lists        []Key
 	Rooms, Homes []marketplace.ID

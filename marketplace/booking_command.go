@@ -1,9 +1,6 @@
 package marketplace
 
-import (
-	"errors"
-	"slices"
-)
+import "slices"
 
 // bookingOf returns a booking with its room.
 func bookingOf(v View, id ID) (*Room, *Booking, error) {
@@ -195,9 +192,6 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "This room is not available because it has been suspended or its host has left.").Instead(v, findRoom("Find another room", b.Facts.People, b.Dates))
 	}
 	if err := r.refuseBarred(v); err != nil {
-		if refusal, ok := errors.AsType[*Error](err); ok && refusal.Code == Refused {
-			refusal.Offering(v, findRoom("Find another room", b.Facts.People, b.Dates))
-		}
 		return nil, err
 	}
 	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}

@@ -17,8 +17,16 @@ func TestTheShareWhoFeltSafe(t *testing.T) {
 		guests, unsafe int
 		want           string
 	}{
-		{0, 0, "No answers"}, {7, 0, "*"}, {8, 0, "100%"}, {17, 1, "*"}, {18, 1, "60% or more"}, {40, 7, "80% or more"},
-		{40, 8, "80%"}, {40, 33, "*"}, {500, 1, "90% or more"}, {500, 8, "95% or more"},
+		{0, 0, "No answers"},
+		{7, 0, "*"},
+		{8, 0, "100%"},
+		{17, 1, "*"},
+		{18, 1, "60% or more"},
+		{40, 7, "80% or more"},
+		{40, 8, "80%"},
+		{40, 33, "*"},
+		{500, 1, "90% or more"},
+		{500, 8, "95% or more"},
 	} {
 		expect.Equal(t, shareOf(c.guests, c.unsafe), c.want, c)
 	}

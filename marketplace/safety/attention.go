@@ -119,8 +119,7 @@ type Attention struct {
 // OlderComputersWords tells a coordinator what to do about OlderComputers. Settle cannot tell an older version from a
 // new one that has neither been used nor connected since the first stop.
 func (a *Attention) OlderComputersWords() string {
-	return "These people have a computer that may have an older version of Settle: " + plural.And(a.OlderComputers) +
-		". Phone them, and ask them to update Settle and open it."
+	return plural.And(a.OlderComputers) + " may have an older version of Settle. Phone them, and ask them to update it and open it."
 }
 
 // IncidentDue is an open incident that needs the actor.

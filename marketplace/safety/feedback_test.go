@@ -37,7 +37,7 @@ func TestNeitherSideSeesTheOthersAnswers(t *testing.T) {
 func TestNotFeelingSafeOpensAnIncident(t *testing.T) {
 	s := newScheme(t)
 	s.do(s.hana, s.answers(marketplace.SideHost, marketplace.WishNo))
-	expect.Equal(t, all(s, s.lea, safety.Incidents)[0].Title, "Safety incident about Adaeze Nwosu")
+	expect.Equal(t, all(s, s.lea, safety.Incidents)[0].Title, "Safety incident involving Adaeze Nwosu")
 	expect.Len(t, all(s, s.lea, safety.Stops), 0)
 
 	s.do(s.lea, s.answers(marketplace.SideGuest, marketplace.WishNo))

@@ -205,7 +205,7 @@ func (d *desk) describeIncident(x *incident) Incident {
 		Reported: x.opened(), KeptUntil: x.keptUntil(), ReporterOnly: x.reporterOnly,
 	}
 	described.About, described.Involves = d.describeMatter(&x.matter)
-	described.Title = cmp.Or(titles[x.kind], "Incident") + " about " + described.About
+	described.Title = x.title(described.About)
 	if x.reporterOnly {
 		return described
 	}
@@ -230,7 +230,16 @@ func (d *desk) describeIncident(x *incident) Incident {
 	return described
 }
 
-var titles = map[Kind]string{KindSafety: "Safety incident", KindBehaviour: "Behaviour incident", KindMoney: "Money incident"}
+// title never says that an incident is about a guest, who may be the person at risk.
+func (x *incident) title(name string) string {
+	kind := map[Kind]string{
+		KindSafety: "Safety incident", KindBehaviour: "Behaviour incident", KindHome: "Housing incident", KindMoney: "Money incident",
+	}[x.kind]
+	if kind = cmp.Or(kind, "Incident"); x.about == marketplace.SideGuest {
+		return kind + " involving " + name
+	}
+	return kind + " about " + name
+}
 
 func (d *desk) describeAct(e *event) string {
 	if owner := e.fields.id(fieldOwner); e.fields[fieldAct] == actTake && owner != e.by {

@@ -184,26 +184,26 @@ func TestASafetyReasonIsNeverPlain(t *testing.T) {
 		about   string
 		stopped bool
 	}{
-		"she leaves": {func(s *scheme) { s.do(s.lea, marketplace.MarkLeft{Booking: s.booking, Reason: why}) }, "Hana Host", true},
+		"she leaves": {func(s *scheme) { s.do(s.lea, marketplace.MarkLeft{Booking: s.booking, Reason: why}) }, "about Hana Host", true},
 		"she says why after her host recorded it": {func(s *scheme) {
 			s.do(s.hana, marketplace.MarkLeft{Booking: s.booking})
 			s.do(s.lea, marketplace.MarkLeft{Booking: s.booking, Reason: why})
-		}, "Hana Host", true},
+		}, "about Hana Host", true},
 		"she felt unsafe and then leaves": {func(s *scheme) {
 			s.do(s.lea, safety.Answers{Booking: s.booking, From: marketplace.SideGuest, Safe: marketplace.WishNo})
 			s.do(s.lea, marketplace.MarkLeft{Booking: s.booking, Reason: why})
-		}, "Hana Host", true},
-		"a lead cancels":   {func(s *scheme) { s.do(s.lea, marketplace.CancelBooking{Booking: later(s), Reason: why}) }, "Hana Host", true},
-		"the host cancels": {func(s *scheme) { s.do(s.hana, marketplace.CancelBooking{Booking: later(s), Reason: why}) }, "Adaeze Nwosu", false},
+		}, "about Hana Host", true},
+		"a lead cancels":   {func(s *scheme) { s.do(s.lea, marketplace.CancelBooking{Booking: later(s), Reason: why}) }, "about Hana Host", true},
+		"the host cancels": {func(s *scheme) { s.do(s.hana, marketplace.CancelBooking{Booking: later(s), Reason: why}) }, "involving Adaeze Nwosu", false},
 		"the host declines": {func(s *scheme) {
 			s.do(s.hana, marketplace.DeclineBooking{Booking: s.lea.Request(s.room, s.lea.Arrival(), s.Stay(40, 14)), Reason: why})
-		}, "Adaeze Nwosu", false},
+		}, "involving Adaeze Nwosu", false},
 		"a lead ends a match": {func(s *scheme) {
 			s.do(s.lea, marketplace.TakeBackPairing{Pairing: s.lea.Ask(s.offer, s.ada), Reason: why})
-		}, "Vic Volunteer", true},
+		}, "about Vic Volunteer", true},
 		"a room is suspended": {func(s *scheme) {
 			s.do(s.cora, marketplace.MoveRoom{Room: s.room, To: marketplace.RoomSuspended, Reason: why})
-		}, "Hana Host", false},
+		}, "about Hana Host", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newScheme(t)
@@ -211,7 +211,7 @@ func TestASafetyReasonIsNeverPlain(t *testing.T) {
 			s.duties()
 			incidents := all(s, s.lea, safety.Incidents)
 			expect.Len(t, incidents, 1)
-			expect.Equal(t, incidents[0].Title, "Safety incident about "+c.about)
+			expect.Equal(t, incidents[0].Title, "Safety incident "+c.about)
 			expect.Equal(t, len(all(s, s.otto, safety.Stops)) == 1, c.stopped)
 			expect.NotEqual(t, s.Room(s.room).Reason, why)
 			for _, b := range s.Room(s.room).Bookings {

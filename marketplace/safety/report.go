@@ -276,7 +276,13 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 			fallthrough
 		default:
 			b.Readers = fmt.Sprintf("Only the coordinators and the recruitment leads at %s can read this report. "+
-				"It is hidden from anyone it is about.", marketplace.OrgLabel(m.org))
+				"It is hidden from the host or volunteer involved, even if they are a lead.", marketplace.OrgLabel(m.org))
+			if m.party == d.me.Person {
+				b.Readers = fmt.Sprintf("Only the coordinators and the recruitment leads at %s can read this report.", marketplace.OrgLabel(m.org))
+				if !m.pairing.IsZero() {
+					b.Readers += " It is hidden from your colleague’s host."
+				}
+			}
 		}
 		if d.mayStop(&m) {
 			b.Stops = fmt.Sprintf("A safety incident stops all placements with %s straight away. Settle will not tell them.", b.About)

@@ -203,7 +203,7 @@ func checkText(what, text string) (string, error) {
 		return invalid("Enter the %s.", what)
 	case length > MaxText:
 		return invalid("The %s is too long, so it has not been saved. It must be %s or fewer, and you entered %s. "+
-			"Shorten it, and add the rest afterwards.", what, plural.Of(MaxText, "character"), plural.Of(length, "character"))
+			"Shorten it, or send it in 2 parts.", what, plural.Of(MaxText, "character"), plural.Of(length, "character"))
 	case !utf8.ValidString(text) || strings.ContainsFunc(text, hidden):
 		return invalid("Some characters in the %s cannot be read. Remove them, or enter the text again.", what)
 	}

@@ -2,6 +2,8 @@ package sqlite
 
 import (
 	"context"
+	"maps"
+	"slices"
 
 	"settle.example/settle/marketplace"
 )
@@ -28,15 +30,20 @@ func (a *asking) tally(ctx context.Context, today *marketplace.Today) error {
 	return err
 }
 
-// freeTonight counts the live rooms with nothing on their calendar tonight.
+// freeTonight counts the live rooms with nothing on their calendar tonight, apart from stopped ones.
 func (a *asking) freeTonight(ctx context.Context) (int, error) {
+	stopped, err := a.stoppedRooms(ctx)
+	if err != nil {
+		return 0, err
+	}
 	var live, taken int
 	if _, err := one(ctx, a, "SELECT count(*) FROM room WHERE state = {room: live} AND lapses > ?", []any{a.today}, &live); err != nil {
 		return 0, err
 	}
-	_, err := one(ctx, a, `SELECT count(*) FROM (SELECT room FROM block WHERE ends > ?1 AND starts <= ?1
-		UNION SELECT room FROM booking WHERE held_to > 0 AND held_to > ?1 AND held_from <= ?1) x CROSS JOIN room r ON r.room = x.room
-		WHERE r.state = {room: live} AND r.lapses > ?1`, []any{a.today}, &taken)
+	_, err = one(ctx, a, `SELECT count(*) FROM (SELECT room FROM block WHERE ends > ?1 AND starts <= ?1
+		UNION SELECT room FROM booking WHERE held_to > 0 AND held_to > ?1 AND held_from <= ?1
+		UNION SELECT value FROM json_each(?2)) x CROSS JOIN room r ON r.room = x.room
+		WHERE r.state = {room: live} AND r.lapses > ?1`, []any{a.today, list(slices.Collect(maps.Keys(stopped)))}, &taken)
 	return live - taken, err
 }
 

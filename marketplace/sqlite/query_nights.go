@@ -22,11 +22,16 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 	return rows, err
 }
 
-// Stays implements marketplace.Queries, in the order of their first nights.
+// Stays implements marketplace.Queries, in the order of their first nights. Anyone but a lead or coordinator gets only
+// the stays in their own rooms.
 func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error) {
 	var stays []marketplace.Stay
 	err := s.ask(ctx, func(a *asking) error {
-		all, err := a.ledger(ctx, "")
+		condition, args := "", []any{}
+		if !a.seesEveryBed() {
+			condition, args = staysHostedBy, append(args, a.me.Person)
+		}
+		all, err := a.ledger(ctx, condition, args...)
 		if err != nil {
 			return err
 		}
@@ -51,7 +56,7 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 			return marketplace.Errorf(marketplace.NotAllowed, "Only the host can see their income. "+
 				"If they do not use Settle, a lead at their trust can print it for them.")
 		}
-		stays, err := a.ledger(ctx, " WHERE y.room IN (SELECT room FROM room WHERE "+hostedBy+")", person)
+		stays, err := a.ledger(ctx, staysHostedBy, person)
 		if err != nil {
 			return err
 		}
@@ -68,6 +73,8 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 
 // hostedBy selects the homes or rooms of the person in ?1, including those that leads manage for them.
 const hostedBy = "host = ?1 OR owner = ?1 AND host IS NULL"
+
+const staysHostedBy = " WHERE y.room IN (SELECT room FROM room WHERE " + hostedBy + ")"
 
 // fillLettings adds a host's homes and rooms. It folds them, because projections hold no history.
 func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host marketplace.ID) error {

@@ -173,6 +173,9 @@ func TestAHostCannotLookUpWhereHerGuestIsMoving(t *testing.T) {
 	expect.Equal(t, bookings, before)
 	expect.Equal(t, guest.Bookings, before)
 	expect.Equal(t, guest.BedGap, marketplace.Gap{})
+	stays := must[[]marketplace.Stay](t)(h.host.Stays(t.Context(), marketplace.NightsFilter{}))
+	expect.Len(t, stays, 1, "behind the nights report")
+	expect.Equal(t, stays[0].Room, h.room)
 	bookings, guest = seen(h.lead)
 	expect.Len(t, bookings, 2)
 	expect.Equal(t, []marketplace.Gap{bookings[0].Gap, bookings[1].Gap, guest.BedGap}, make([]marketplace.Gap, 3), "not a double booking")
@@ -181,6 +184,7 @@ func TestAHostCannotLookUpWhereHerGuestIsMoving(t *testing.T) {
 	h.share()
 	_, guest = seen(h.host)
 	expect.NotEqual(t, guest.BedRoom, otherRoom)
+	expect.Equal(t, must[marketplace.Today](t)(h.lead.Today(t.Context())).FreeTonight, 0, "the empty room is stopped")
 	_, err := h.host.BookingDetail(t.Context(), moved)
 	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed)
 }

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -97,6 +98,9 @@ func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketpl
 	err = s.ask(ctx, func(a *asking) error {
 		var rows taskrows.Rows
 		if err := a.readGaps(ctx, &rows); err != nil {
+			return err
+		}
+		if rows.Safety.Displaced, err = safety.DisplacedGuests(trialView{ctx, a}); err != nil {
 			return err
 		}
 		if rows.Journeys, err = a.journeysUnderWay(ctx, journeyScope{GapFilter: f, withGaps: true}); err != nil {

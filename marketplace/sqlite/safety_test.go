@@ -179,6 +179,8 @@ func TestAHostCannotLookUpWhereHerGuestIsMoving(t *testing.T) {
 	bookings, guest = seen(h.lead)
 	expect.Len(t, bookings, 2)
 	expect.Equal(t, []marketplace.Gap{bookings[0].Gap, bookings[1].Gap, guest.BedGap}, make([]marketplace.Gap, 3), "not a double booking")
+	gaps := must[marketplace.GapList](t)(h.lead.Gaps(t.Context(), marketplace.GapFilter{}))
+	expect.Lacks(t, gaps.TallyWords(), "plans to check")
 
 	do(t, h.lead, marketplace.MoveBooking{Booking: h.booking, To: moved})
 	h.share()

@@ -1,6 +1,8 @@
 package today
 
 import (
+	"slices"
+
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
@@ -40,7 +42,9 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 	for _, j := range r.rows.Journeys {
 		if j.InCare && j.MayTick {
 			listed[j.Arrival] = true
-			list(j.Journey, j.Gaps)
+			list(j.Journey, slices.DeleteFunc(slices.Clone(j.Gaps), func(g marketplace.Gap) bool {
+				return r.isBeingMoved(&taskrows.Gap{Gap: g, Landing: taskrows.Landing{Arrival: j.Arrival}})
+			}))
 		}
 	}
 	for _, p := range r.plansWithGaps() {

@@ -151,8 +151,12 @@ func (f *request) noteHint() string {
 
 // showCost says what the stay costs, or that some of its nights are taken. The room may change while the form is open.
 func (f *request) showCost() {
+	const notHeld = "The nights are not held until they accept."
 	from, to, err := f.dates.Value()
-	f.total.Content = "The host has 3 days to answer. The nights are not held until they accept."
+	f.total.Content = "The host has 3 days to answer, or less if the stay starts soon. " + notHeld
+	if err == nil && !from.IsZero() && ui.DateOf(from) <= marketplace.DateOf(f.s.desk.Now())+1 {
+		f.total.Content = "The stay starts soon, so the host may have only a few hours to answer. " + notHeld
+	}
 	switch {
 	case err != nil || from.IsZero():
 	case !f.s.d.Free(marketplace.Range{From: marketplace.NewDate(from.Date()), To: marketplace.NewDate(to.Date())}):

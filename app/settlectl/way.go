@@ -79,6 +79,8 @@ func commandLine(c marketplace.Command) string {
 		return words("book arrived", short(c.Booking), flag("on", c.On))
 	case marketplace.MarkLeft:
 		return words("book left", short(c.Booking), flag("on", c.On))
+	case marketplace.MoveBooking:
+		return words("book move", short(c.Booking), "--to", orWord(c.To, "BOOKING"), flag("on", c.On))
 	case marketplace.AskVolunteer:
 		if !c.Instead.IsZero() && !c.At.IsZero() {
 			return words("pair ask --arrival", short(c.Arrival), "--instead "+short(c.Instead), "--at", instant(c.At))

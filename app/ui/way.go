@@ -87,6 +87,8 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 		return ToID(PageArrival, c.Arrival).Set("do", "home"), true
 	case marketplace.ConfirmBooking: // its dialog says what the room lacks
 		return ToID(PageBooking, c.Booking).Set("do", "confirm"), true
+	case marketplace.MoveBooking:
+		return ToID(PageBooking, c.Booking).Set("do", "rehouse"), true
 	case marketplace.ChangeRoom:
 		return ToID(PageListRoom, c.Room).Set("step", "safety"), true
 	case marketplace.InvitePerson:

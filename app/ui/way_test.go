@@ -43,6 +43,13 @@ func TestAnOpenRequestIsNotSentAtOnce(t *testing.T) {
 	expect.Equal(t, d.Done, []marketplace.Command{c})
 }
 
+func TestAMoveIsRecordedOnItsBooking(t *testing.T) {
+	move := marketplace.MoveBooking{Booking: marketplace.ID{7}, To: marketplace.ID{8}}
+	d := pressWay(t, marketplace.Way{Label: "Record move", Do: move, Open: true})
+	expect.Len(t, d.Done, 0)
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, move.Booking).Set("do", "rehouse")})
+}
+
 func TestAnOpenDepartureAsksForTheDateAndGivesNoReason(t *testing.T) {
 	d := pressWay(t, marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: marketplace.ID{7}}, Open: true})
 	expect.Len(t, d.Done, 0)

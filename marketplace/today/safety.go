@@ -88,8 +88,8 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	switch {
 	case !b.ArrivedOn.IsZero():
 		t.title = guest + " needs to move to another room"
-		t.detail = fmt.Sprintf("They are staying in %s, which is no longer available. Speak to them in private today.", room)
-		end = marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: b.ID}, Open: true}
+		t.detail = fmt.Sprintf("They are staying in %s, which is no longer available. Speak to the guest in private today.", room)
+		end = marketplace.Way{Label: "Record move", Do: marketplace.MoveBooking{Booking: b.ID, To: plan.Confirmed}, Open: true}
 	case b.State == marketplace.StateConfirmed:
 		t.detail = fmt.Sprintf("They are booked into %s, which is no longer available.", room)
 	default:
@@ -101,6 +101,9 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	case !plan.Confirmed.IsZero():
 		t.title = fmt.Sprintf("%s is moving from %s to %s", guest, room, quoted(other.RoomTitle))
 		t.detail = "End the first booking once they are safe. The host will see that it has ended, but not why."
+		if !b.ArrivedOn.IsZero() {
+			t.detail = "Record the move once they have left. The host will see that the guest has moved, but not why."
+		}
 		t.ways = []marketplace.Way{end}
 		return t
 	case other.State == marketplace.StateAccepted && !plan.Asked.IsZero():
@@ -112,13 +115,25 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	}
 	find := marketplace.RequestBooking{Arrivals: x.Guests, Dates: x.Nights}
 	t.ways = []marketplace.Way{{Label: "Find another room", Do: find, Open: true}}
-	for _, hit := range plan.Rooms {
+	for _, hit := range approvedFirst(plan.Rooms) {
 		request := find
 		if request.Room = hit.Room; len(t.ways) <= roomsOffered && r.suits(&hit, x.Guests) && r.wouldAccept(request) {
 			t.ways = append(t.ways, marketplace.Way{Label: "Request " + quoted(hit.Title), Do: request, Open: true})
 		}
 	}
 	return t
+}
+
+func approvedFirst(hits []marketplace.RoomHit) []marketplace.RoomHit {
+	var approved, others []marketplace.RoomHit
+	for _, hit := range hits {
+		if hit.Clearance.Unapproved == "" {
+			approved = append(approved, hit)
+		} else {
+			others = append(others, hit)
+		}
+	}
+	return append(approved, others...)
 }
 
 func (r *reader) suits(hit *marketplace.RoomHit, guests []marketplace.ID) bool {
@@ -138,7 +153,7 @@ func (r *reader) notToldWords(who string, x *safety.Displaced) string {
 	notTold := "The " + who + " has not been told"
 	switch {
 	case !r.me.Roles.Has(marketplace.RoleCoordinator):
-		return notTold + ", so ask a coordinator before you contact them."
+		return notTold + ". Ask a coordinator before you contact the " + who + "."
 	case x.Unseen:
 		return notTold + ". The guest’s lead may not be able to see this in Settle, so phone the lead."
 	}
@@ -185,7 +200,8 @@ func (r *reader) olderComputersText(s *safety.StopNews) text {
 		detail: r.rows.Safety.OlderComputersWords(),
 	}
 	for _, room := range s.Live {
-		t.also = "Suspending a room hides it on every computer. The host will see this, so move any guests out first."
+		t.also = "Suspending a room hides it on every computer. The host will see that it has been suspended. " +
+			"If a guest is staying or booked there, move them first."
 		suspend := marketplace.MoveRoom{Room: room, To: marketplace.RoomSuspended, Reason: marketplace.ReasonOther}
 		t.ways = append(t.ways, marketplace.Way{Label: "Suspend " + quoted(r.RoomTitle(room)), Do: suspend})
 	}

@@ -37,3 +37,21 @@ func TestAGuestWhoIsBeingMovedIsNotAskedToGiveUpEitherRoom(t *testing.T) {
 	expect.Equal(t, l.agenda(twoBeds).TotalTasks, 0)
 	expect.Equal(t, l.agenda(today.Query{Urgent: true}).TotalTasks, 1)
 }
+
+func (*lead) GuestName(_, _ marketplace.ID) string { return "Ada" }
+
+func (*lead) RoomTitle(marketplace.ID) string { return "Attic" }
+
+func (*lead) BookingRow(id marketplace.ID) marketplace.BookingRow { return marketplace.BookingRow{Booking: id} }
+
+func TestAGuestWhoHasArrivedIsMovedToTheConfirmedRoom(t *testing.T) {
+	l := newLead()
+	ada := l.lands("Ada", at(-5, 12))
+	old, next := &marketplace.Booking{ID: marketplace.ID{8}}, marketplace.ID{9}
+	old.ArrivedOn = at(-5, 12).Date()
+	l.rows.Safety.Displaced = []safety.Displaced{{Guests: []marketplace.ID{ada.Arrival}, Booking: old, Room: &marketplace.Room{}}}
+	l.rows.Rehousing = map[marketplace.ID]taskrows.Rehousing{old.ID: {Confirmed: next}}
+	expect.Equal(t, l.agenda(today.Query{Summary: true}).First[0].Ways(), []marketplace.Way{
+		{Label: "Record move", Do: marketplace.MoveBooking{Booking: old.ID, To: next}, Open: true},
+	})
+}

@@ -137,6 +137,8 @@ type question struct {
 	// other is a further verb, which closes the dialog; may be empty.
 	other string
 	then  func()
+	// done, if set, is called once the command has succeeded.
+	done func()
 }
 
 // field pairs a field with the name that errors use for it.
@@ -175,7 +177,11 @@ func (s *screen) ask(q question) {
 			return false
 		}
 		busy = true
-		s.desk.Try(c, q.toast, func(marketplace.Receipt) { dismiss() }, func(err error) {
+		s.desk.Try(c, q.toast, func(marketplace.Receipt) {
+			if dismiss(); q.done != nil {
+				q.done()
+			}
+		}, func(err error) {
 			busy = false
 			refused(err, q.fields, wrong)
 		})

@@ -2,6 +2,7 @@ package booking
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -25,6 +26,8 @@ func (s *screen) openIfAsked() {
 		s.confirm()
 	case first == "rehouse":
 		s.rehouse()
+	case first == "arrived" && s.b.ArrivedOn.IsZero() && slices.Contains(s.b.Actions, marketplace.ActArrived):
+		s.arrived()
 	}
 }
 

@@ -128,6 +128,7 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 	words := xwidget.VBox(2, xwidget.Row(0, xwidget.NewLink(h.Title, func() { s.desk.Go(s.remainingStay().On(ui.ToID(ui.PageRoom, h.Room))) })),
 		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in total"))
 	if h.Clearance.Unapproved != "" {
+		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, "Host not approved")))
 		words.Add(xwidget.NewText(xwidget.Muted, h.Clearance.Warning()))
 	}
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
@@ -206,6 +207,11 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 				c.On, ok = dayIn(d, on)
 			}
 			return c, ok
+		},
+		done: func() { // a move does not record the arrival in the new room
+			if id, err := marketplace.ParseID(choose.Value()); staying && err == nil {
+				s.desk.Go(ui.ToID(ui.PageBooking, id).Set("do", "arrived"))
+			}
 		},
 	})
 }

@@ -62,7 +62,7 @@ type screen struct {
 	message *xwidget.TextField
 	sending bool
 
-	first      string // what the route asks to open once the booking has loaded: confirm or rehouse
+	first      string // what the route asks to open once the booking has loaded: confirm, rehouse or arrived
 	closeRooms func() // closes the sheet of other rooms
 }
 

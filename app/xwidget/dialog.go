@@ -2,6 +2,7 @@ package xwidget
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -24,8 +25,8 @@ var (
 	_ keyHandler      = (*Dialog)(nil)
 )
 
-// Dialog is a modal with a title, content and buttons. Escape closes it. Enter triggers the Primary verb unless the
-// focused widget handles it, and never a Destructive one.
+// Dialog is a modal with a title, content and buttons. Escape closes it, but asks first if the user has written in a
+// text area. Enter triggers the Primary verb unless the focused widget handles it, and never a Destructive one.
 type Dialog struct {
 	modal
 	Title   string
@@ -50,7 +51,7 @@ func NewDialog(title string, content fyne.CanvasObject, verbs ...Verb) *Dialog {
 	slices.SortStableFunc(d.Verbs, func(a, b Verb) int { return weight(a.Kind) - weight(b.Kind) })
 	d.background = newPanel(look.CardRadius)
 	d.title = NewText(Heading, title)
-	d.cross = NewGlyphButton(look.IconClose, "Close", d.Close)
+	d.cross = NewGlyphButton(look.IconClose, "Close", d.cancel)
 	d.scroll = NewScroll(container.New(&heightWatcher{d: d}, Pad(ringWidth, content)))
 	d.row = container.New(&verbRow{})
 	for _, v := range d.Verbs {
@@ -108,15 +109,42 @@ func (d *Dialog) do(v Verb) {
 	if !d.IsOpen() {
 		return
 	}
-	if v.Do == nil || v.Do() {
+	if v.Do == nil {
+		d.cancel()
+	} else if v.Do() {
 		d.closeAlone() // the action may have opened another dialog
 	}
+}
+
+// cancel closes the dialog, once the user has agreed to lose anything that they have written.
+func (d *Dialog) cancel() {
+	if !d.IsOpen() || !hasWriting(d.Content) {
+		d.Close()
+		return
+	}
+	NewQuestion("Discard what you have written?", "It has not been saved.", Destructive, "Discard", "Continue writing", d.Close).
+		ShowIn(d.canvas)
+}
+
+// hasWriting reports whether o contains a text area in which the user has written.
+func hasWriting(o fyne.CanvasObject) bool {
+	switch o := o.(type) {
+	case *TextField:
+		return o.lines > 1 && o.edited && strings.TrimSpace(o.Text()) != ""
+	case *fyne.Container:
+		return slices.ContainsFunc(o.Objects, hasWriting)
+	case *Scroll:
+		return hasWriting(o.content)
+	case interface{ composedOf() fyne.CanvasObject }:
+		return hasWriting(o.composedOf())
+	}
+	return false
 }
 
 func (d *Dialog) handleKey(ev *fyne.KeyEvent) {
 	switch {
 	case ev.Name == fyne.KeyEscape:
-		d.Close()
+		d.cancel()
 	case isEnter(ev):
 		if i := d.defaultVerb(); i >= 0 && !d.buttons[i].Disabled() {
 			d.do(d.Verbs[i])

@@ -285,3 +285,32 @@ func TestContentWiderThanTheDialogIsFitted(t *testing.T) {
 		t.Error("a long label would also widen a page")
 	}
 }
+
+func TestADialogAsksBeforeWritingIsLost(t *testing.T) {
+	w := show(t, xwidget.NewText(xwidget.Body, "The page"), 800, 600)
+	box := xwidget.NewTextArea(3, 100)
+	box.SetText("Dear Hana, ")
+	d := xwidget.NewDialog("Report", xwidget.Wide(xwidget.VBox(0, xwidget.NewField("What happened?", "", box))))
+	d.ShowIn(w.Canvas())
+	if typeKey(w, fyne.KeyEscape); d.IsOpen() {
+		t.Fatal("it asked although the user had written nothing")
+	}
+
+	d.ShowIn(w.Canvas())
+	test.Type(box.FocusTarget(), "No heating")
+	typeKey(w, fyne.KeyEscape)
+	for _, name := range []fyne.KeyName{fyne.KeyEscape, fyne.KeyReturn} {
+		if typeKey(w, name); top(w) != d || !strings.Contains(box.Text(), "No heating") {
+			t.Fatalf("%s on the question lost the writing", name)
+		}
+		typeKey(w, fyne.KeyEscape)
+	}
+	for _, v := range top(w).(*xwidget.Dialog).Verbs {
+		if v.Text == "Discard" {
+			v.Do()
+		}
+	}
+	if top(w) != nil {
+		t.Error("Discard left a dialog open")
+	}
+}

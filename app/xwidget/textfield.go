@@ -53,6 +53,7 @@ type TextField struct {
 	wheel            *wheel
 	lines            int
 	focused, invalid bool
+	edited           bool // by the user
 	trailing         fyne.CanvasObject
 }
 
@@ -142,6 +143,7 @@ func (f *TextField) changed(s string) {
 		f.entry.SetText(cut) // calls this again with the truncated text
 		return
 	}
+	f.edited = true
 	if f.counts() {
 		f.Refresh()
 	}

@@ -42,8 +42,8 @@ func (f *form) show(desk ui.Desk) {
 	refused := func(err error) {
 		busy = false
 		if named, ok := errors.AsType[*marketplace.Error](err); ok && f.named[named.Field] != nil {
+			wrong.Update() // a summary would repeat the only error, and a long form has no room for both
 			f.named[named.Field].SetError(named.Message)
-			wrong.Update()
 			return
 		}
 		wrong.Update(marketplace.Sentence(err))

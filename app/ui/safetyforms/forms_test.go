@@ -122,3 +122,12 @@ func TestASharedRoomAsksWhichGuest(t *testing.T) {
 	s.submit()
 	expect.Equal(t, s.Done, []m.Command{safety.Answers{Booking: s.booking, From: m.SideGuest, Guest: second, Safe: m.WishYes}})
 }
+
+func TestALongReportShowsOnlyItsStart(t *testing.T) {
+	d := uitest.New(t)
+	row := safetyforms.IncidentRow(d, safety.Incident{ReporterOnly: true, Text: "First. " + strings.Repeat("Cold. ", 600) + "Last."})
+	uitest.Wants(t, row, "First.")
+	uitest.Lacks(t, row, "Last.")
+	uitest.All[*xwidget.Link](row)[0].OnTapped()
+	uitest.Wants(t, d.Dialogs[0].Content, "First.", "Last.")
+}

@@ -2,6 +2,7 @@ package safetyforms
 
 import (
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -75,11 +76,27 @@ func IncidentRow(desk ui.Desk, x safety.Incident) fyne.CanvasObject {
 	}
 	if x.ReporterOnly {
 		return xwidget.TopRow(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, "Your report: "+x.Kind.Label()),
-			paragraph(x.Text), xwidget.NewText(xwidget.Caption, x.Reported.String()))), tag)
+			reportStart(desk, x.Text), xwidget.NewText(xwidget.Caption, x.Reported.String()))), tag)
 	}
 	title := xwidget.NewLink(x.Title, func() { desk.Go(ui.ToID(ui.PageIncident, x.ID)) })
 	return xwidget.TopRow(look.Space16, xwidget.Grow(xwidget.VBox(2, title,
 		xwidget.NewText(xwidget.Caption, "Reported by "+x.ReportedBy+" on "+x.Reported.Date().Long()))), tag)
+}
+
+// reportStart shortens a long report, so that it does not push the page's buttons out of view.
+func reportStart(desk ui.Desk, text string) fyne.CanvasObject {
+	const mostCharacters, mostLines = 200, 3
+	start := []rune(strings.Join(strings.Fields(text), " "))
+	if len(start) <= mostCharacters && strings.Count(text, "\n") < mostLines {
+		return paragraph(text)
+	}
+	all := xwidget.NewLink("Read your full report", func() {
+		desk.Dialog("Your report", paragraph(text), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+	})
+	if len(start) > mostCharacters {
+		start = append(start[:mostCharacters], '…')
+	}
+	return xwidget.VBox(2, paragraph(string(start)), xwidget.Row(0, all))
 }
 
 // AnswersRow shows one set of answers. who gave them.

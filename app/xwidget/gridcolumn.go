@@ -40,6 +40,8 @@ type Cell struct {
 	// Tag, when set, is shown instead of Text in the tone's colours.
 	Tag  string
 	Tone look.Tone
+	// Warning is an amber tag before Secondary, in a left-aligned cell without a Tag.
+	Warning string
 }
 
 // TagCell returns a cell that shows a tag.

@@ -77,7 +77,7 @@ func (r *gridRow) fill(i int, state rowState) {
 // clearSecond drops second lines, for which a one-line row has no space.
 func clearSecond(cells []Cell) {
 	for i := range cells {
-		cells[i].Secondary = ""
+		cells[i].Secondary, cells[i].Warning = "", ""
 	}
 }
 
@@ -103,7 +103,7 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 	c.skeleton.Hidden = r.loaded || !s.shown
 	c.text.Hidden = !s.shown || !r.loaded || v.Tag != ""
 	c.second.Hidden = !s.shown || !r.loaded || v.Secondary == ""
-	c.tag.Hidden = !s.shown || !r.loaded || v.Tag == ""
+	c.tag.Hidden = !s.shown || !r.loaded || v.Tag == "" && v.Warning == ""
 	c.tagBackground.Hidden = c.tag.Hidden
 	if !s.shown {
 		return
@@ -125,11 +125,16 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 		c.text.TextStyle.Bold, c.text.Alignment = v.Bold, align
 		c.text.Text, c.text.Color = p.display(v.Text, s.width), words
 		y, room := float32(0), h
-		if v.Secondary != "" {
+		if v.Secondary != "" || v.Warning != "" {
 			y, room = h/2-21, 22
 		}
 		setTextBounds(c.text, s.x, y, s.width, room)
 		c.text.Refresh()
+	}
+	if v.Warning != "" {
+		r.drawTag(c, s, h, align)
+		taken := c.tagBackground.Size().Width + look.Space8
+		s.x, s.width = s.x+taken, max(0, s.width-taken)
 	}
 	if v.Secondary != "" {
 		c.second.Alignment = align
@@ -140,20 +145,23 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 }
 
 func (r *gridRow) drawTag(c *gridCell, s columnSpan, h float32, align fyne.TextAlign) {
-	c.tag.Text = cellTagFont.display(c.shows.Tag, s.width-2*tagSide)
+	text, tone, y, height := c.shows.Tag, c.shows.Tone, (h-tagHeight)/2, tagHeight
+	switch {
+	case c.shows.Warning != "": // as high as the second line
+		text, tone, y, height = c.shows.Warning, look.Warning, h/2+1, 20
+	case c.shows.Secondary != "":
+		y = h/2 - tagHeight
+	}
+	c.tag.Text = cellTagFont.display(text, s.width-2*tagSide)
 	w := ceil(cellTagFont.advance(c.tag.Text)) + 2*tagSide
 	x := s.x
 	if align == fyne.TextAlignTrailing {
 		x += s.width - w
 	}
-	y := (h - tagHeight) / 2
-	if c.shows.Secondary != "" {
-		y = h/2 - tagHeight
-	}
-	setBounds(c.tagBackground, x, y, w, tagHeight)
-	setTextBounds(c.tag, x, y, w, tagHeight)
-	c.tag.Color = r.themeColour(c.shows.Tone.Text())
-	paint(c.tagBackground, r.themeColour(c.shows.Tone.Ground()), nil, 0)
+	setBounds(c.tagBackground, x, y, w, height)
+	setTextBounds(c.tag, x, y, w, height)
+	c.tag.Color = r.themeColour(tone.Text())
+	paint(c.tagBackground, r.themeColour(tone.Ground()), nil, 0)
 	c.tag.Refresh()
 }
 
@@ -198,7 +206,7 @@ func (r *gridRow) AccessibilityLabel() string {
 		said = append(said, "Selected")
 	}
 	for i, c := range r.cells {
-		for _, s := range []string{c.shows.Text, c.shows.Tag, c.shows.Secondary} {
+		for _, s := range []string{c.shows.Text, c.shows.Tag, c.shows.Warning, c.shows.Secondary} {
 			if s != "" {
 				said = append(said, r.g.columns[i].title+" "+s)
 			}

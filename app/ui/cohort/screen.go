@@ -111,7 +111,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Place a cohort", "Nothing is sent to hosts until you send the requests.", xwidget.NewButton(xwidget.Secondary, "View hosts’ answers", s.seeAnswers), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[*cohort.Line]{
 		{Title: "Name", Flex: 4, Cell: whoCell},
-		{Title: "Room", Flex: 5, Cell: roomCell},
+		{Title: "Room", Flex: 7, Cell: roomCell},
 		{Title: "Reason", Flex: 8, HideBelow: 520, Cell: func(l *cohort.Line) xwidget.Cell { return sentences(l.Why) }},
 	}, xwidget.RowsOf(&s.lines))
 	s.grid.OnActivated = func(row int) { s.open(s.lines[row]) }
@@ -133,20 +133,26 @@ func whoCell(l *cohort.Line) xwidget.Cell {
 	return xwidget.Cell{Text: l.Name(), Bold: true, Secondary: nights(span)}
 }
 
+const hostNotApproved = "Host not approved"
+
 func roomCell(l *cohort.Line) xwidget.Cell {
 	if len(l.Stays) == 0 {
 		return xwidget.TagCell(look.Danger, "No bed")
 	}
 	var rooms, terms []string
+	warning := ""
 	for _, s := range l.Stays {
+		if s.Room.Unapproved != "" {
+			warning = hostNotApproved
+		}
 		rooms = append(rooms, s.Room.Facts.Outcode)
 		terms = append(terms, strings.TrimPrefix(s.Distance()+", "+s.Room.Week.String(), ", "))
 	}
 	if first := l.Stays[0]; len(l.Stays) == 1 {
-		return xwidget.Cell{Text: first.Room.Title, Secondary: rooms[0] + ", " + terms[0] + " a week"}
+		return xwidget.Cell{Text: first.Room.Title, Warning: warning, Secondary: rooms[0] + ", " + terms[0] + " a week"}
 	}
 	last := l.Stays[len(l.Stays)-1].Nights.From.Time().Format("2 Jan")
-	return xwidget.Cell{Text: strings.Join(rooms, ", then ") + " on " + last, Secondary: strings.Join(terms, " · ")}
+	return xwidget.Cell{Text: strings.Join(rooms, ", then ") + " on " + last, Warning: warning, Secondary: strings.Join(terms, " · ")}
 }
 
 // place works out a proposal for the choice. Stop keeps the best so far.

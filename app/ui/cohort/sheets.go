@@ -80,6 +80,7 @@ func stayRow(stay cohort.Stay, note string, act fyne.CanvasObject) fyne.CanvasOb
 	terms := strings.TrimPrefix(stay.Distance()+" · "+stay.Room.Week.Week()+" · "+nights(stay.Nights), " · ")
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, stay.Room.Title), xwidget.NewText(xwidget.Caption, terms), xwidget.NewText(xwidget.Muted, note))
 	if stay.Room.Unapproved != "" {
+		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, hostNotApproved)))
 		words.Add(xwidget.NewText(xwidget.Muted, stay.Room.Unapproved))
 	}
 	return xwidget.Row(look.Space8, xwidget.Grow(words), act)

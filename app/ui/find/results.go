@@ -221,7 +221,7 @@ func tagsOf(h *marketplace.RoomHit) []xwidget.ItemTag {
 		all = append(all, xwidget.ItemTag{Text: xwidget.CountOf(h.Asked, "request waiting", "requests waiting"), Tone: look.Warning})
 	}
 	if h.Clearance.Unapproved != "" {
-		all = append(all, xwidget.ItemTag{Text: "Host not approved", Tone: look.Neutral})
+		all = append(all, xwidget.ItemTag{Text: "Host not approved", Tone: look.Warning})
 	}
 	if h.Bathroom == marketplace.BathroomPrivate {
 		all = append(all, xwidget.ItemTag{Text: "Own bathroom", Tone: look.Info})

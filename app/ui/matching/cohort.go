@@ -39,7 +39,7 @@ func (s *cohort) Content() fyne.CanvasObject {
 		xwidget.NewButton(xwidget.Secondary, recruitTitle, s.showRecruits), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[match.Line]{
 		{Title: "Person", Flex: 3, Cell: whoCell},
-		{Title: "First choice", Flex: 2.6, Cell: s.volunteerCell},
+		{Title: "First choice", Flex: 4.5, Cell: s.volunteerCell},
 		{Title: "Reason", Flex: 8, HideBelow: 520, Cell: whyCell},
 	}, xwidget.RowsOf(&s.lines))
 	s.grid.OnActivated = func(row int) { s.open(s.lines[row]) }
@@ -78,10 +78,11 @@ func (s *cohort) volunteerCell(l match.Line) xwidget.Cell {
 	if s.choice.Order[l.Arrival] != nil {
 		reserves = dotted("Chosen by you", reserves)
 	}
+	cell := xwidget.Cell{Text: l.Volunteers[0].Name, Secondary: reserves}
 	if l.Volunteers[0].Unapproved != "" {
-		reserves = dotted("Not approved", reserves)
+		cell.Warning = notApproved
 	}
-	return xwidget.Cell{Text: l.Volunteers[0].Name, Secondary: reserves}
+	return cell
 }
 
 func whyCell(l match.Line) xwidget.Cell {
@@ -197,8 +198,26 @@ func (s *cohort) confirm() {
 	if len(p.Unmatched) > 0 {
 		body += " No requests will be sent for the " + people(len(p.Unmatched)) + " who could not be matched."
 	}
+	body += unapprovedWords(p)
 	title := "Request help for " + people(len(p.Matched)) + "?"
 	s.desk.Ask(ui.Question{Title: title, Body: body, Verb: "Send requests", Keep: "Not yet"}, func() { s.send(p) })
+}
+
+// unapprovedWords counts reserves too, because Settle asks them automatically.
+func unapprovedWords(p *match.Proposal) string {
+	unapproved := map[marketplace.ID]bool{}
+	for _, l := range p.Matched {
+		for _, c := range l.Volunteers {
+			if c.Unapproved != "" {
+				unapproved[c.Person] = true
+			}
+		}
+	}
+	if len(unapproved) == 0 {
+		return ""
+	}
+	return "\n\n" + xwidget.CountOf(len(unapproved), "volunteer who may be asked is", "volunteers who may be asked are") +
+		" not approved."
 }
 
 func (s *cohort) send(p *match.Proposal) {

@@ -73,7 +73,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	o.arrival("Ben", "LHR")
 	o.arrival("Chi", "LGW")
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
-	o.wants("2 out of 3 people", "Sharing the car with Ben", "Nobody is offering pickups from Gatwick")
+	o.wants("2 out of 3 people", "Not approved", "Sharing the car with Ben", "Nobody is offering pickups from Gatwick")
 	uitest.Find(o.Page(), func(c *xwidget.Chip) bool { return c.Text == "Not matched (1)" }).Tapped(&fyne.PointEvent{})
 	uitest.Lacks(t, o.Page(), "Sharing the car")
 	o.press("Volunteers to recruit")
@@ -87,6 +87,7 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	o.lead.Do(marketplace.CloseArrival{Arrival: anu})
 	o.reload()
 	o.press("Request help for 2 people")
+	expect.Contains(t, last(o.Asked).Body, "1 volunteer who may be asked is not approved.")
 	expect.Equal(t, o.Toasts, []string{"You have requested help for 1 person."})
 	uitest.Wants(t, last(o.Sheets).Content, "Anu", "Their record is closed")
 }

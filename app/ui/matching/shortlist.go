@@ -33,9 +33,15 @@ func newShortlist(desk ui.Desk) *shortlist {
 	return &shortlist{desk: desk, box: xwidget.VBox(look.Space16)}
 }
 
+const notApproved = "Not approved"
+
 // describe says why a volunteer is suggested, and first whether they are not approved.
-func describe(c match.Candidate) string {
-	return strings.TrimSpace(c.Unapproved + " " + dotted(c.Reasons...))
+func describe(title string, c match.Candidate) fyne.CanvasObject {
+	words := titled(title, strings.TrimSpace(c.Unapproved+" "+dotted(c.Reasons...)))
+	if c.Unapproved != "" {
+		words.Objects[0] = xwidget.Flow(look.Space8, words.Objects[0], xwidget.NewTag(look.Warning, notApproved))
+	}
+	return words
 }
 
 func indexOf(list []match.Candidate, c match.Candidate) int {
@@ -72,7 +78,7 @@ func (l *shortlist) show() {
 	var rows []fyne.CanvasObject
 	for i, c := range l.chosen {
 		leave := xwidget.NewGlyphButton(look.IconClose, "Remove "+c.Name+" from the list", nil)
-		rows = append(rows, xwidget.Row(look.Space4, xwidget.Grow(titled(fmt.Sprintf("%d. %s", i+1, c.Name), describe(c))),
+		rows = append(rows, xwidget.Row(look.Space4, xwidget.Grow(describe(fmt.Sprintf("%d. %s", i+1, c.Name), c)),
 			l.mover(i, i-1, look.IconChevronUp, "up"), l.mover(i, i+1, look.IconChevronDown, "down"),
 			l.editing(leave, fmt.Sprint("leave", i), func() { l.chosen, l.others = slices.Delete(l.chosen, i, i+1), l.others+1 })))
 	}
@@ -93,7 +99,7 @@ func (l *shortlist) otherRows() (rows []fyne.CanvasObject) {
 		if len(l.chosen) >= marketplace.MaxCallList {
 			add.Disable()
 		}
-		rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(titled(c.Name, describe(c))), add))
+		rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(describe(c.Name, c)), add))
 	}
 	if hidden := len(rest) - l.others; hidden > 0 {
 		more := button(fmt.Sprintf("Show more volunteers (%d)", hidden), nil)

@@ -92,7 +92,7 @@ func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 		}},
 		{Title: "Volunteer", Flex: 1.7, Cell: func(o row) xwidget.Cell {
 			if o.Clearance.Unapproved != "" {
-				return xwidget.Cell{Text: o.Volunteer, Secondary: joinFacts("Not approved", o.OrgName)}
+				return xwidget.Cell{Text: o.Volunteer, Warning: "Not approved", Secondary: o.OrgName}
 			}
 			return xwidget.Cell{Text: o.Volunteer, Secondary: o.OrgName}
 		}},

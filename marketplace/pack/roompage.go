@@ -11,6 +11,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 )
@@ -94,10 +95,14 @@ func (d *document) whereItIs(s *stay) {
 	if town, ok := d.ref.OutcodeTown(s.Outcode); ok {
 		d.say("The room is in the " + town + " area.")
 	}
-	site, known := d.ref.Workplace(d.Arrival.Site)
-	if cell := s.room.Facts.Cell; known && cell != (marketplace.Cell{}) && (site.Lat != 0 || site.Lon != 0) {
+	site := cohort.WorkplaceIn(d.ref, d.Arrival.Site, d.Arrival.Org)
+	if cell := s.room.Facts.Cell; cell != (marketplace.Cell{}) && (site.Lat != 0 || site.Lon != 0) {
 		km := max(1, math.Round(cell.DistanceKM(site.Lat, site.Lon)))
-		d.say(fmt.Sprintf("It is about %.0f km in a straight line from your workplace, %s.", km, site.Name))
+		place := "your workplace, " + site.Name + "."
+		if d.Arrival.Site == "" {
+			place = site.Name + ". Ask your recruitment lead whether you will work there."
+		}
+		d.say(fmt.Sprintf("It is about %.0f km in a straight line from %s", km, place))
 	} else {
 		d.say("Ask your recruitment lead how far it is from your workplace.")
 	}

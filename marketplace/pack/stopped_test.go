@@ -1,9 +1,11 @@
 package pack_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
@@ -21,6 +23,7 @@ func (w *world) confirmedBed(from m.Date) (room, booking m.ID) {
 	room = w.do(m.ListRoom{
 		Facts: m.RoomFacts{
 			Home: home, HostOrg: "RA2", Supply: m.SupplyTrust, Outcode: "GU1", Area: area.Area, Guests: 1, Shared: m.SharedYes, Guards: m.Furnished,
+			Cell: m.Cell{Lat: 5124, Lon: -57},
 		},
 		Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: m.Declaration{Premises: m.SupplyTrust.Premises()[0]},
 		Safety: m.RoomSafety{VouchedBy: "Estates", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today},
@@ -87,4 +90,12 @@ func TestAPackSendsNobodyToAStoppedRoomOrPerson(t *testing.T) {
 		w.do(safety.ResumePlacements{Subject: id, Note: "Checked."})
 	}
 	expect.Equal(t, text(w.pack()), text(before))
+}
+
+func TestARoomPageMeasuresFromTheTrustsMainSiteIfNoWorkplaceIsRecorded(t *testing.T) {
+	w := newWorld(t, landing(time.January, 11, 9))
+	_, booking := w.confirmedBed(landing(time.January, 11, 9).Date())
+	page, err := pack.RoomPage(t.Context(), w.store, booking, "", now)
+	expect.NoError(t, err)
+	expect.Contains(t, fmt.Sprint(page.Sections), "km in a straight line from Royal Surrey County Hospital. Ask your")
 }

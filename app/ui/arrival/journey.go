@@ -97,7 +97,6 @@ func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
 		note.Color, mark = look.Danger.Figure(), xwidget.NewGlyph(look.IconWarning, look.ColorError, 20)
 	}
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, title), note)
-	words.Objects = append(words.Objects, s.checkInQuestions(step)...)
 	row := xwidget.Row(look.Space8, mark, xwidget.Grow(words))
 	if !j.MayTick || s.detail.Closed || step.Known {
 		return row
@@ -189,7 +188,7 @@ func (s *screen) asides() []fyne.CanvasObject {
 	if !j.MayTick {
 		return cards
 	}
-	card("Their answers", "Edit answers", s.askQuestions, j.Answers.Pairs()...)
+	card("Questionnaire", "Edit answers", s.askQuestions, j.Answers.Pairs()...)
 	var days []string
 	for _, key := range marketplace.JourneyDays {
 		days = append(days, marketplace.DayLabel(key), long(j.Days[key]))

@@ -25,7 +25,7 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 	if len(missing) > 0 {
 		cards = append(cards, xwidget.NewTitledCard("Your tasks", xwidget.Ruled(missing...)))
 	}
-	cards = append(cards, s.steps())
+	cards = append(append(cards, s.stayQuestions()...), s.steps())
 	for _, a := range d.Arranged {
 		row := []fyne.CanvasObject{xwidget.Grow(xwidget.NewText(xwidget.Body, a.Label()))}
 		if d.Mine {

@@ -3,7 +3,6 @@ package arrival
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -19,7 +18,7 @@ import (
 // stayRecord is what the user may know about the safety of an arrival's beds.
 type stayRecord struct {
 	stopped  map[marketplace.ID]bool // bookings in stopped rooms
-	latest   marketplace.ID          // the booking that check-ins ask about
+	latest   marketplace.ID          // the booking that the three questions are about
 	feedback safety.Feedback         // on that booking
 }
 
@@ -51,20 +50,23 @@ func latestStay(bookings []marketplace.BookingRow, today marketplace.Date) marke
 	return latest.Booking
 }
 
-// checkInQuestions offers the three questions on a check-in, with the guest's last answers.
-func (s *screen) checkInQuestions(step marketplace.PlannedStep) (parts []fyne.CanvasObject) {
+// stayQuestions offers the three questions once a stay has begun, with the guest's last answers.
+func (s *screen) stayQuestions() []fyne.CanvasObject {
 	src, ok := s.data.(safety.Source)
-	if !ok || !s.stay.feedback.ForGuest || !strings.HasPrefix(step.Key, "checkin_") {
+	if !ok || !s.stay.feedback.ForGuest {
 		return nil
 	}
+	var words fyne.CanvasObject = xwidget.NewText(xwidget.Muted, "Ask in private whether they feel safe, how it is going and "+
+		"whether they would do it again. The host never sees the answers.")
 	for _, a := range slices.Backward(s.stay.feedback.Given) {
 		if a.From == marketplace.SideGuest && a.Guest == s.detail.Arrival {
-			parts = append(parts, xwidget.NewText(xwidget.Caption, "Last answers, "+a.At.Date().Long()+": "+a.Words()))
+			words = safetyforms.AnswersRow("Last answers", a)
 			break
 		}
 	}
 	answers := safety.Answers{Booking: s.stay.latest, From: marketplace.SideGuest, Guest: s.detail.Arrival}
-	return append(parts, xwidget.Row(0, xwidget.NewLink("Record guest’s answers", func() { safetyforms.Ask(s.desk, src, answers, nil) })))
+	ask := compact(xwidget.Secondary, "Record guest’s answers", func() { safetyforms.Ask(s.desk, src, answers, nil) })
+	return []fyne.CanvasObject{xwidget.NewTitledCard("3 questions about their stay", words, ask)}
 }
 
 func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.CanvasObject) {

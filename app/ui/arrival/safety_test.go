@@ -1,7 +1,6 @@
 package arrival_test
 
 import (
-	"context"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -14,16 +13,10 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// checkingIn is an arrival whose only step is a check-in.
+// checkingIn is an arrival whose guest can be asked about their stay.
 type checkingIn struct {
 	*data
 	safety.Source
-}
-
-func (c checkingIn) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
-	j, err := c.data.Journey(ctx, id)
-	j.Steps[0].Key = "checkin_7"
-	return j, err
 }
 
 func TestACheckInAsksTheGuestAndAStoppedBedIsFlagged(t *testing.T) {
@@ -37,7 +30,7 @@ func TestACheckInAsksTheGuestAndAStoppedBedIsFlagged(t *testing.T) {
 	desk.Put(screen)
 	uitest.Lacks(t, desk.Page(), m.NotAvailable)
 
-	uitest.Find(desk.Page(), func(l *xwidget.Link) bool { return l.Text == "Record guest’s answers" }).OnTapped()
+	uitest.Press(t, desk, "Record guest’s answers")
 	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("no")
 	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, desk.Done, []m.Command{safety.Answers{Booking: d.d.Booking, From: m.SideGuest, Guest: d.d.Arrival, Safe: m.WishNo}})

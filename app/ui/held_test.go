@@ -42,7 +42,7 @@ func TestSavingACopyListsIncidentsToReview(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Lacks(t, string(file), "borrowed")
 	content := d.Dialogs[0].Content
-	uitest.Wants(t, content, "involved in 1 incident", "Money incident about Anju Kurian")
+	uitest.Wants(t, content, "involved in 1 incident", "Money incident involving Anju Kurian")
 	uitest.All[*xwidget.Link](content)[0].Tapped(nil)
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageIncident, incident)})
 	expect.Equal(t, d.Dialogs[0].Closed, true)

@@ -50,7 +50,7 @@ func newApprovals(s *screen) *approvals {
 	t.grid = xwidget.NewTwoLineGrid([]xwidget.Column[safety.Approval]{
 		{Title: "Name", Flex: 2, Cell: t.nameCell},
 		{Title: "Status", Width: 110, Cell: t.statusCell},
-		{Title: "Checks", Flex: 3, HideBelow: 520, Cell: func(a safety.Approval) xwidget.Cell {
+		{Title: "Checks", Flex: 5, HideBelow: 520, Cell: func(a safety.Approval) xwidget.Cell {
 			return xwidget.Cell{Text: a.Progress(), Secondary: approvedAs(a)}
 		}},
 	}, xwidget.RowsOf(&t.rows))

@@ -95,6 +95,9 @@ func (p *incidentPage) show() {
 	main := xwidget.VBox(look.PageGap, p.statusCard(),
 		xwidget.NewTitledCard("What happened", historyRow(x.ReportedBy+" reported this", x.Reported, x.Text)))
 	if !x.ReporterOnly {
+		main.Add(p.noteCard())
+	}
+	if !x.ReporterOnly && len(x.History) > 0 {
 		main.Add(p.historyCard())
 	}
 	p.body.Add(xwidget.MainAside(440, 260, look.PageGap, main, p.detailsCard()))
@@ -162,13 +165,17 @@ func historyRow(what string, at marketplace.Instant, text string) fyne.CanvasObj
 	return row
 }
 
+// noteCard comes before the history, so that it stays in view as the history grows.
+func (p *incidentPage) noteCard() fyne.CanvasObject {
+	save := xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Save note", p.saveNote))
+	return xwidget.NewCard(xwidget.NewForm(p.saveNote, xwidget.VBox(look.Space8, p.noteField, save)))
+}
+
 func (p *incidentPage) historyCard() fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, step := range p.x.History {
 		rows = append(rows, historyRow(step.By+" "+step.What, step.At, step.Text))
 	}
-	save := xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Save note", p.saveNote))
-	rows = append(rows, xwidget.NewForm(p.saveNote, xwidget.VBox(look.Space8, p.noteField, save)))
 	return xwidget.NewTitledCard("History", xwidget.Ruled(rows...))
 }
 

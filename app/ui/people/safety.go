@@ -110,7 +110,7 @@ func (s *screen) safetyHead() (subtitle string, actions []fyne.CanvasObject) {
 	case s.view == viewIncidents:
 		return s.incidents.subtitle(), append(actions, xwidget.NewButton(xwidget.Primary, "Record an incident", s.chooseReported))
 	case s.view == viewStops:
-		return "No lead at any trust can place anyone with these people",
+		return "Do not place anyone with these people",
 			append(actions, xwidget.NewButton(xwidget.Secondary, "Stop placements", s.chooseStopped))
 	case s.coordinates():
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconSettings, "Approval rules", s.changePolicy))

@@ -33,7 +33,8 @@ func (s *screen) stopsBody(text string) fyne.CanvasObject {
 	}
 	if len(got.attention.OlderComputers) > 0 {
 		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "Some leads may not see these stops", got.attention.OlderComputersWords()+
-			" Suspending a room hides it on every computer. The host will see this, so move any guests out first."))
+			" Suspending a room hides it on every computer. The host will see that it has been suspended. "+
+			"If a guest is staying or booked there, move them first."))
 	}
 	var rows, resumed []fyne.CanvasObject
 	for _, stop := range got.stops {
@@ -92,7 +93,7 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 		}
 	}
 	if len(suspend) > 0 {
-		words.Add(xwidget.Flow(look.Space8, ui.WayButtons(s.desk, suspend)...))
+		words.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.Flow(look.Space8, ui.WayButtons(s.desk, suspend)...)))
 	}
 	acts := xwidget.VBox(2, compactButton(xwidget.Secondary, "Resume placements", func() { askResume(s.desk, subject, stop.Name) }))
 	if i := slices.IndexFunc(s.safety.incidents, func(x safety.Incident) bool { return x.Stopped == subject }); i >= 0 {

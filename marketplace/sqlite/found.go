@@ -160,6 +160,7 @@ func (s *Store) begin(ctx context.Context, f marketplace.Founding, keep func(sys
 		if err := t.fold(ctx); err != nil {
 			return err
 		}
+		w.acted = true
 		if err := w.close(ctx); err != nil {
 			return err
 		}

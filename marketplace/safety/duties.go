@@ -41,9 +41,16 @@ func (d *desk) announceUpdate(changes *safetyrows.Changes) {
 	}
 }
 
-// isUpdated reports whether a device has said that it can see stops.
+// isUpdated reports whether a device has said that it can see stops. A new key for the same data folder need not
+// say so again, because an older version cannot open that folder.
 func (d *desk) isUpdated(device marketplace.DeviceID) bool {
-	return cached(d, device, func() bool { return len(d.listed(safetyrows.Updates, marketplace.ID(device[:]))) > 0 })
+	return cached(d, device, func() bool {
+		if len(d.listed(safetyrows.Updates, marketplace.ID(device[:]))) > 0 {
+			return true
+		}
+		successor := d.sys.Devices[device]
+		return successor != nil && !successor.Of.IsZero() && d.isUpdated(successor.Of)
+	})
 }
 
 func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {

@@ -42,7 +42,9 @@ func (*lead) GuestName(_, _ marketplace.ID) string { return "Ada" }
 
 func (*lead) RoomTitle(marketplace.ID) string { return "Attic" }
 
-func (*lead) BookingRow(id marketplace.ID) marketplace.BookingRow { return marketplace.BookingRow{Booking: id} }
+func (*lead) BookingRow(id marketplace.ID) marketplace.BookingRow {
+	return marketplace.BookingRow{Booking: id}
+}
 
 func TestAGuestWhoHasArrivedIsMovedToTheConfirmedRoom(t *testing.T) {
 	l := newLead()

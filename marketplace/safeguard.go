@@ -24,7 +24,8 @@ func (c Clearance) Warning() string {
 	case c.Stopped:
 		return NotAvailable
 	case c.Barred():
-		return c.Unapproved + " You cannot place anyone with them until a lead at their trust has recorded the checks."
+		return c.Unapproved + " You cannot place anyone with them until a lead at their trust records the checks. " +
+			"To do this, go to Approvals on the People page."
 	}
 	return c.Unapproved
 }

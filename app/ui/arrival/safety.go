@@ -72,8 +72,8 @@ func (s *screen) stayQuestions() []fyne.CanvasObject {
 func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.CanvasObject) {
 	for _, b := range d.Bookings {
 		if s.stay.stopped[b.Booking] {
-			banners = append(banners, xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable,
-				name(d)+" needs another room instead of “"+b.RoomTitle+"”. Settle has not told the host.",
+			banners = append(banners, xwidget.NewBanner(xwidget.BannerError, name(d)+" needs another room",
+				"“"+b.RoomTitle+"” is not available. Settle has not told the host, so ask a coordinator before you contact the host.",
 				compact(xwidget.Secondary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })))
 		}
 	}

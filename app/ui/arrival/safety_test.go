@@ -28,12 +28,12 @@ func TestACheckInAsksTheGuestAndAStoppedBedIsFlagged(t *testing.T) {
 	desk.Do = lead.Try
 	screen := arrival.New(desk, checkingIn{d, lead}, ui.ToID(ui.PageArrival, d.d.Arrival))
 	desk.Put(screen)
-	uitest.Lacks(t, desk.Page(), m.NotAvailable)
+	uitest.Lacks(t, desk.Page(), "needs another room")
 
 	uitest.Press(t, desk, "Record guest’s answers")
 	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("no")
 	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, desk.Done, []m.Command{safety.Answers{Booking: d.d.Booking, From: m.SideGuest, Guest: d.d.Arrival, Safe: m.WishNo}})
 	screen.(ui.Reloader).Reload(m.Change{})
-	uitest.Wants(t, desk.Page(), m.NotAvailable, "needs another room instead of “Box room”", "Did not feel safe.")
+	uitest.Wants(t, desk.Page(), "needs another room", "“Box room” is not available", "Did not feel safe.")
 }

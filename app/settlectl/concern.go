@@ -183,6 +183,9 @@ func (e *env) printConcern(s *sqlite.Store, c speakup.Concern, forWriter bool) e
 	}
 	return e.answer(out, func(p *paper) {
 		p.f("This concern is %s. %s\n", c.State, line(c.About(forWriter)))
+		if warning := c.EndingWarning(marketplace.DateOf(e.time()), forWriter); warning != "" {
+			p.f("%s\n", warning)
+		}
 		for _, m := range c.Messages {
 			if m.Event {
 				m.Text = line(m.Text)
@@ -221,6 +224,9 @@ func (concernListCmd) Run(e *env) error {
 		out, rows := []concernOut{}, [][]string{}
 		for _, c := range all {
 			out, rows = append(out, concernSummary(c)), append(rows, []string{short(c.ID), string(c.State), c.Written.Long(), c.NextStep()})
+			if warning := c.EndingWarning(marketplace.DateOf(e.time()), false); warning != "" {
+				e.warn(short(c.ID) + ": " + warning)
+			}
 		}
 		return e.answer(out, func(p *paper) {
 			if len(rows) == 0 {

@@ -213,3 +213,12 @@ func TestCoverHasAsManyRecipientsAsAConcernFromHere(t *testing.T) {
 		expect.Equal(t, min(max(eights, c.least), c.most), eights, name)
 	}
 }
+
+func TestAnOpenConcernWarnsForItsLastThirtyDays(t *testing.T) {
+	c := Concern{State: Open, Written: marketplace.NewDate(2037, 3, 2)}
+	expect.Equal(t, c.EndingWarning(marketplace.NewDate(2038, 2, 1), false), "")
+	expect.Contains(t, c.EndingWarning(marketplace.NewDate(2038, 2, 2), false), "after 3 March 2038. Ask the person")
+	expect.Contains(t, c.EndingWarning(marketplace.NewDate(2038, 3, 3), true), "If you still need help")
+	c.State = Closed
+	expect.Equal(t, c.EndingWarning(marketplace.NewDate(2038, 3, 3), true), "")
+}

@@ -73,9 +73,13 @@ func (s *screen) stateCards(all []speakup.Concern) (cards []fyne.CanvasObject) {
 func (s *screen) concernRow(c speakup.Concern) fyne.CanvasObject {
 	start := xwidget.NewText(xwidget.Strong, strings.Join(strings.Fields(c.Messages[0].Text), " "))
 	start.MaxLines = 1
-	row := xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, start,
-		xwidget.NewText(xwidget.Muted, "Written on "+c.Written.Long()+". "+c.NextStep()+"."))))
-	if c.ReplyDue != 0 && c.ReplyDue < marketplace.DateOf(s.desk.Now()) {
+	lines := xwidget.VBox(2, start, xwidget.NewText(xwidget.Muted, "Written on "+c.Written.Long()+". "+c.NextStep()+"."))
+	row, today := xwidget.Row(look.Space16, xwidget.Grow(lines)), marketplace.DateOf(s.desk.Now())
+	if warning := c.EndingWarning(today, false); warning != "" {
+		lines.Add(xwidget.NewText(xwidget.Body, warning))
+		row.Add(xwidget.NewTag(look.Warning, "Will soon be deleted"))
+	}
+	if c.ReplyDue != 0 && c.ReplyDue < today {
 		row.Add(xwidget.NewTag(look.Warning, "Reply overdue"))
 	}
 	read := xwidget.NewButton(xwidget.Secondary, "Read concern", func() { s.showConcern(s.inbox, c) })

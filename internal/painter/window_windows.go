@@ -53,7 +53,8 @@ func (s *screen) copyTo(window uintptr, area image.Rectangle) bool {
 // Sleep waits for input to this thread's windows or for Wake. It also ends after 5 seconds, so that Fyne can tidy its
 // caches.
 func Sleep() {
-	const milliseconds, allInput, alsoSeenInput = 5000, 0x04ff, 0x0004
+	const milliseconds, alsoSeenInput = 5000, 0x0004
+	const allInput = 0x1cff // QS_ALLINPUT since Windows 8, which added touch and pen
 	_, _, _ = waitForInput.Call(1, uintptr(unsafe.Pointer(&alarm)), milliseconds, allInput, alsoSeenInput)
 }
 

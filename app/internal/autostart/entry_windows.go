@@ -9,10 +9,14 @@ import (
 	"golang.org/x/sys/windows/registry"
 )
 
-const (
-	runKey    = `Software\Microsoft\Windows\CurrentVersion\Run`
-	valueName = "Settle"
+// The keys are variables so that tests can leave the real ones alone.
+var (
+	runKey = `Software\Microsoft\Windows\CurrentVersion\Run`
+	// Task Manager's switch leaves the entry in place, and sets the lowest bit of a value here.
+	switchKey = `Software\Microsoft\Windows\CurrentVersion\Explorer\StartupApproved\Run`
 )
+
+const valueName = "Settle"
 
 func entry(command []string) string { return windows.ComposeCommandLine(command) }
 
@@ -27,27 +31,46 @@ func starts(saved string, command []string) bool {
 }
 
 func read() (entry string) {
-	_ = withKey(registry.QUERY_VALUE, func(key registry.Key) (err error) { // a missing value is no entry
+	if switchedOff() {
+		return ""
+	}
+	_ = withKey(runKey, registry.QUERY_VALUE, func(key registry.Key) (err error) { // a missing value is no entry
 		entry, _, err = key.GetStringValue(valueName)
 		return err
 	})
 	return entry
 }
 
-func write(entry string) error {
-	return withKey(registry.SET_VALUE, func(key registry.Key) error { return key.SetStringValue(valueName, entry) })
+func switchedOff() bool {
+	var state []byte
+	_ = withKey(switchKey, registry.QUERY_VALUE, func(key registry.Key) (err error) { // a missing value means on
+		state, _, err = key.GetBinaryValue(valueName)
+		return err
+	})
+	return len(state) > 0 && state[0]&1 != 0
 }
 
-func remove() error {
-	err := withKey(registry.SET_VALUE, func(key registry.Key) error { return key.DeleteValue(valueName) })
+// write also resets Task Manager's switch, since the person has now asked for the opposite.
+func write(entry string) error {
+	err := withKey(runKey, registry.SET_VALUE, func(key registry.Key) error { return key.SetStringValue(valueName, entry) })
+	if err != nil {
+		return err
+	}
+	return deleteFrom(switchKey)
+}
+
+func remove() error { return errors.Join(deleteFrom(runKey), deleteFrom(switchKey)) }
+
+func deleteFrom(path string) error {
+	err := withKey(path, registry.SET_VALUE, func(key registry.Key) error { return key.DeleteValue(valueName) })
 	if errors.Is(err, registry.ErrNotExist) {
 		return nil
 	}
 	return err
 }
 
-func withKey(access uint32, use func(registry.Key) error) error {
-	key, _, err := registry.CreateKey(registry.CURRENT_USER, runKey, access)
+func withKey(path string, access uint32, use func(registry.Key) error) error {
+	key, _, err := registry.CreateKey(registry.CURRENT_USER, path, access)
 	if err != nil {
 		return err
 	}

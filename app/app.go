@@ -255,6 +255,7 @@ func (a *App) show(start opened, err error) {
 		a.window.SetContent(a.startPage.Content())
 		a.painted()
 	case errors.Is(err, marketplace.ErrLocked):
+		a.passphrase = "" // a wrong guess must not lock the next key
 		firstrun.Lock(a.window, a.work, err, &firstRun{a: a})
 		a.painted()
 	default:

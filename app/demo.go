@@ -41,7 +41,7 @@ func (a *App) leaveDemo() {
 		inDataFolder := a.dirAfterDemo == ""
 		err := (&firstRun{a: a}).release()
 		if err == nil && inDataFolder {
-			err = moveDemoAside(a.dir)
+			_, err = moveAside(a.dir, demoFolder) // earlier versions left the demo there
 		}
 		if err != nil {
 			a.notice = marketplace.Sentence(err)
@@ -57,11 +57,12 @@ func (a *App) leaveDemo() {
 	})
 }
 
-// moveDemoAside frees a data folder that holds the demo itself, as earlier versions left it. It overwrites nothing.
-func moveDemoAside(dir string) error {
-	for n, name := 2, demoFolder; ; n, name = n+1, fmt.Sprint(demoFolder, "-", n) {
-		if err := sqlite.Move(dir, filepath.Join(dir, name)); !errors.Is(err, marketplace.ErrRefused) {
-			return err
+// moveAside frees a data folder, and returns the folder inside it that now has the data. It overwrites nothing.
+func moveAside(dir, folder string) (string, error) {
+	for n, name := 2, folder; ; n, name = n+1, fmt.Sprint(folder, "-", n) {
+		to := filepath.Join(dir, name)
+		if err := sqlite.Move(dir, to); !errors.Is(err, marketplace.ErrRefused) {
+			return to, err
 		}
 	}
 }

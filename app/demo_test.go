@@ -84,7 +84,9 @@ func TestMovingTheDemoAsideOverwritesNothing(t *testing.T) {
 	expect.NoError(t, os.Mkdir(taken, 0o700))
 	expect.NoError(t, os.WriteFile(filepath.Join(taken, "settle.db"), []byte("another system"), 0o600))
 
-	expect.NoError(t, moveDemoAside(d.dir))
+	to, err := moveAside(d.dir, demoFolder)
+	expect.NoError(t, err)
+	expect.Equal(t, to, taken+"-2")
 	files, err := os.ReadDir(taken)
 	expect.NoError(t, err)
 	expect.Len(t, files, 1)

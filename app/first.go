@@ -8,8 +8,10 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/firstrun"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/identity"
 )
 
 // firstRun is the backend of the first-run page.
@@ -19,8 +21,9 @@ type firstRun struct {
 }
 
 var (
-	_ firstrun.Backend = (*firstRun)(nil)
-	_ firstrun.Adviser = (*firstRun)(nil)
+	_ firstrun.Backend   = (*firstRun)(nil)
+	_ firstrun.Adviser   = (*firstRun)(nil)
+	_ firstrun.Restarter = (*firstRun)(nil)
 )
 
 // Found founds a system in the folder.
@@ -54,6 +57,9 @@ func (f *firstRun) Restore(ctx context.Context, file, recovery, passphrase strin
 	s, restored, err := sqlite.Restore(ctx, file, f.a.dir, sqlite.Restoring{
 		Recovery: recovery, Passphrase: passphrase, Progress: progress, Options: f.options(),
 	})
+	if errors.Is(err, marketplace.ErrLocked) {
+		f.a.passphrase = "" // a wrong guess must not lock the next key
+	}
 	if err != nil {
 		return "", err
 	}
@@ -77,6 +83,17 @@ func (f *firstRun) EarlierCopy(err error) (path string, made time.Time) {
 		path, made, _ = sqlite.CopyBeforeUpdate(f.a.dir)
 	}
 	return path, made
+}
+
+// KeyLost reports whether err means that the password store no longer has this folder's secret.
+func (f *firstRun) KeyLost(err error) bool { return errors.Is(err, identity.ErrNoSecret) }
+
+// SetAside moves the data into a folder of its own, and returns that.
+func (f *firstRun) SetAside() (string, error) {
+	if err := f.release(); err != nil {
+		return "", err
+	}
+	return moveAside(f.a.dir, "locked")
 }
 
 // Open opens the folder again and shows what it finds.

@@ -39,6 +39,7 @@ func (m machine) State() (settings.State, error) {
 		return now, err
 	}
 	now.Key = map[identity.Way]settings.KeyKept{identity.WayPassphrase: settings.KeyUnderPassphrase, identity.WaySecret: settings.KeyInKeyring}[way]
+	now.KeepPassphrase = setup.NeedsPassphrase(m.a.dir)
 	now.Size, err = m.size()
 	return now, err
 }

@@ -94,6 +94,9 @@ const (
 	internalCode Code = "internal"
 )
 
+// FieldNewPassphrase is the field of a Locked error that asks for a passphrase to be chosen, not remembered.
+const FieldNewPassphrase = "new_passphrase"
+
 // Error is a failure with a code for programs and a message for the user. The message says what is wrong and what to
 // do.
 type Error struct {

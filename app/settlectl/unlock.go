@@ -26,13 +26,22 @@ func (e *env) unlocking(open func(o sqlite.Options) error) error {
 		return err
 	}
 	if passphrase == "" && atTerminal() {
-		if passphrase, err = e.ask("Passphrase: "); err != nil {
+		if passphrase, err = e.askToUnlock(err); err != nil {
 			return err
 		}
 		return open(setup.Options(e.now, passphrase))
 	}
 	return marketplace.Errorf(marketplace.Locked, "%s Put the passphrase on the first line of a file that only you can "+
 		"read. Then set %s to the name of that file.", marketplace.Sentence(err), passphraseFile)
+}
+
+// askToUnlock asks for the passphrase that locked wants. A new one is typed twice.
+func (e *env) askToUnlock(locked error) (string, error) {
+	if own, ok := errors.AsType[*marketplace.Error](locked); ok && own.Field == marketplace.FieldNewPassphrase {
+		e.say("%s", own.Message)
+		return e.askTwice()
+	}
+	return e.ask("Passphrase: ")
 }
 
 // nowAsUsage makes --now on a real system a usage error, the exit code that scripts expect of join and restore.

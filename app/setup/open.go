@@ -17,7 +17,7 @@ const DefaultPercent = 90
 // and now as the current time if not zero.
 func Options(now time.Time, passphrase string) sqlite.Options {
 	o := sqlite.Options{Passphrase: passphrase, Vault: keychain.System(), MachineID: machineID()}
-	o.DiskID, o.FirstSettings = diskID, firstSettings(runtime.GOOS)
+	o.DiskID, o.FirstSettings, o.VaultForgets = diskID, firstSettings(runtime.GOOS), NeedsPassphrase
 	if dir, err := Folder(); err == nil {
 		o.Folder = dir
 	}

@@ -11,15 +11,16 @@ import (
 
 // The values that an IT team can set in HKLM\Software\Policies\Settle.
 const (
-	policyData   = "Data"
-	policyListen = "Listen"
+	policyData       = "Data"
+	policyListen     = "Listen"
+	policyPassphrase = "Passphrase"
 )
 
 // ListenPolicy reports whether the IT team has decided if other computers may call this one, and what it decided.
-func ListenPolicy() (listen, decided bool) { return parseListen(policy(policyListen)) }
+func ListenPolicy() (listen, decided bool) { return parseSwitch(policy(policyListen)) }
 
-// parseListen takes anything that is not clearly "on" for "off".
-func parseListen(value string) (listen, decided bool) {
+// parseSwitch takes anything that is not clearly "on" for "off".
+func parseSwitch(value string) (on, decided bool) {
 	switch strings.ToLower(strings.TrimSpace(value)) {
 	case "":
 		return false, false
@@ -66,9 +67,18 @@ type profile struct {
 // DeletedAtLogOff reports whether Windows may delete dir when its user logs off.
 func DeletedAtLogOff(dir string) bool { return userProfile().deletes(dir) }
 
-func (p profile) deletes(dir string) bool {
-	return (p.temporary || p.mandatory || p.roaming && p.cacheDeleted) && inside(p.folder, dir)
+func (p profile) deletes(dir string) bool { return p.wiped() && inside(p.folder, dir) }
+
+func (p profile) wiped() bool { return p.temporary || p.mandatory || p.roaming && p.cacheDeleted }
+
+// NeedsPassphrase reports whether dir outlives the password store. Credential Manager keeps its secrets in the part of
+// the profile that does not roam. The policy is for tools that reset profiles without Windows knowing.
+func NeedsPassphrase(dir string) bool {
+	required, _ := parseSwitch(policy(policyPassphrase))
+	return required || userProfile().outlivedBy(dir)
 }
+
+func (p profile) outlivedBy(dir string) bool { return p.wiped() && !inside(p.folder, dir) }
 
 // diskID identifies a personal disk that follows its user between servers, as with FSLogix. Other disks do not count,
 // because a cloned computer has the same serial numbers.

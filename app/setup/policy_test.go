@@ -34,7 +34,7 @@ func TestTheDataPolicy(t *testing.T) {
 
 func TestTheListenPolicy(t *testing.T) {
 	for value, want := range map[string][2]bool{"": {}, "1": {true, true}, " On": {true, true}, "0": {false, true}, "of": {false, true}} {
-		listen, decided := parseListen(value)
+		listen, decided := parseSwitch(value)
 		expect.Equal(t, [2]bool{listen, decided}, want, value)
 	}
 }
@@ -64,6 +64,8 @@ func TestWhichProfilesAreDeleted(t *testing.T) {
 		p.folder = home
 		expect.Equal(t, p.deletes(filepath.Join(home, "AppData", "Settle")), want, p)
 		expect.Equal(t, p.deletes(home+"-kept"), false, p)
+		expect.Equal(t, p.outlivedBy(home+"-kept"), want, p)
+		expect.Equal(t, p.outlivedBy(filepath.Join(home, "AppData", "Settle")), false, p)
 	}
 }
 

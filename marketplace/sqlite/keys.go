@@ -31,9 +31,13 @@ type keyLocks struct {
 	mu         sync.Mutex
 	passphrase string
 	vault      Vault // nil where there is none
+	forgetful  bool  // the folder outlives the vault, so nothing new may be kept there
 }
 
-func (o Options) locks() *keyLocks { return &keyLocks{passphrase: o.Passphrase, vault: o.Vault} }
+func (o Options) locks(dir string) *keyLocks {
+	forgetful := o.Vault != nil && o.VaultForgets != nil && o.VaultForgets(dir)
+	return &keyLocks{passphrase: o.Passphrase, vault: o.Vault, forgetful: forgetful}
+}
 
 // open opens the device key in dir. Errors of the identity package mean that there is none, or a damaged one.
 func (l *keyLocks) open(dir string) (*identity.Device, error) {
@@ -73,7 +77,7 @@ func (l *keyLocks) lockToOpen(file identity.KeyFile) (identity.Lock, error) {
 	}
 	lock, err := identity.WithSecret(secret)
 	if !ok || err != nil {
-		return identity.Lock{}, keyError(err, marketplace.Unavailable, msgNoSecret)
+		return identity.Lock{}, keyError(errors.Join(identity.ErrNoSecret, err), marketplace.Unavailable, msgNoSecret)
 	}
 	return lock, nil
 }
@@ -85,6 +89,8 @@ const (
 		"You can also ask your Settle registrar (who manages access) to invite you again."
 	msgNoVault = "Settle cannot unlock your data, because this computer's password store is not responding. " +
 		"Sign in to this computer with the account you use for Settle. Then unlock the password store and try again."
+	msgForgetful = "Windows does not keep saved passwords on this computer after you log off. " +
+		"Set a passphrase, so that you can open Settle again."
 )
 
 func keyError(err error, code marketplace.Code, sentence string) *marketplace.Error {
@@ -99,6 +105,9 @@ func (l *keyLocks) lockToSave(id oplog.DeviceID) (identity.Lock, error) {
 	defer l.mu.Unlock()
 	if l.passphrase != "" || l.vault == nil {
 		return identity.WithPassphrase(l.passphrase), nil
+	}
+	if l.forgetful {
+		return identity.Lock{}, keyError(nil, marketplace.Locked, msgForgetful).On(marketplace.FieldNewPassphrase)
 	}
 	name := id.String()
 	secret, ok, err := l.vault.Secret(name)
@@ -223,7 +232,8 @@ func (s *Store) Protection() (identity.Way, error) {
 
 // SetPassphrase encrypts this device's current and former keys with a passphrase, which Open then needs. With an empty
 // passphrase the vault protects them or, without a vault, only the file permissions. It fails with Invalid if the
-// passphrase is too short. After any error the current key is unchanged.
+// passphrase is too short, and with Locked if it is empty and the vault forgets. After any error the current key is
+// unchanged.
 func (s *Store) SetPassphrase(_ context.Context, passphrase string) error {
 	release, err := lockFolder(s.dir)
 	if err != nil {
@@ -242,7 +252,7 @@ func (s *Store) SetPassphrase(_ context.Context, passphrase string) error {
 		return marketplace.Errorf(marketplace.Changed, "This computer's security key has changed since you opened Settle. "+
 			"Close Settle and open it again, then set the passphrase.")
 	}
-	next := &keyLocks{passphrase: passphrase, vault: s.locks.vault}
+	next := &keyLocks{passphrase: passphrase, vault: s.locks.vault, forgetful: s.locks.forgetful}
 	for _, dir := range formerKeyDirs(s.dir) {
 		_ = s.locks.relock(dir, next) // one that cannot be opened stays as it is
 	}
@@ -253,6 +263,20 @@ func (s *Store) SetPassphrase(_ context.Context, passphrase string) error {
 	defer s.locks.mu.Unlock()
 	s.locks.passphrase = passphrase
 	return nil
+}
+
+// leaveForgetfulVault moves a key from the vault to the passphrase, while the vault still has its secret.
+func (s *Store) leaveForgetfulVault(ctx context.Context) error {
+	if !s.locks.forgetful || s.device() == nil {
+		return nil
+	}
+	if way, err := s.Protection(); err != nil || way != identity.WaySecret {
+		return err
+	}
+	if s.locks.passphrase == "" {
+		return keyError(nil, marketplace.Locked, msgForgetful).On(marketplace.FieldNewPassphrase)
+	}
+	return s.SetPassphrase(ctx, s.locks.passphrase)
 }
 
 // relock encrypts the key in dir again, using next.

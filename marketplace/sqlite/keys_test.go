@@ -203,3 +203,42 @@ func TestTwoProcessesDoNotSwapKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func wantsNewPassphrase(t *testing.T, err error) {
+	t.Helper()
+	own, ok := errors.AsType[*marketplace.Error](err)
+	if !ok || own.Code != marketplace.Locked || own.Field != marketplace.FieldNewPassphrase {
+		t.Fatalf("got %v, want a request for a new passphrase", err)
+	}
+}
+
+func TestNoKeyIsLeftToAVaultThatForgets(t *testing.T) {
+	ctx, dir, c, v := t.Context(), t.TempDir(), &clock{markettest.Start}, newVault()
+	o := sqlite.Options{Now: c.Now, Vault: v, VaultForgets: func(string) bool { return true }}
+	_, err := sqlite.Found(ctx, dir, founding(c.now), o)
+	wantsNewPassphrase(t, err)
+
+	o.Passphrase = words
+	s, err := sqlite.Found(ctx, dir, founding(c.now), o)
+	expect.NoError(t, err)
+	wantsNewPassphrase(t, s.SetPassphrase(ctx, ""))
+	expect.NoError(t, s.Close())
+	expect.Equal(t, len(v.kept), 0)
+	expect.NoError(t, writes(dir, o))
+}
+
+func TestAKeyLeavesAVaultBeforeItForgets(t *testing.T) {
+	dir, o := keyed(t, sqlite.Options{Vault: newVault()})
+	o.VaultForgets = func(string) bool { return true }
+	wantsNewPassphrase(t, writes(dir, o))
+	expect.Equal(t, way(t, dir), identity.WaySecret)
+
+	o.Passphrase = words
+	expect.NoError(t, writes(dir, o))
+	o.Vault = newVault() // the log-off
+	expect.NoError(t, writes(dir, o))
+
+	demo, o := keyed(t, sqlite.Options{})
+	o.Vault, o.VaultForgets = newVault(), func(string) bool { return true }
+	expect.NoError(t, writes(demo, o), "a key in a plain file is in no danger")
+}

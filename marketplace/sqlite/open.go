@@ -76,7 +76,7 @@ func openAt(path, dir string, o Options) (*Store, error) {
 	}
 	s := &Store{
 		dir: dir, timeSet: o.Now != nil, now: o.Now, writer: make(chan *conn, 1), readers: readers{pool}, file: w, closed: make(chan struct{}),
-		locks: o.locks(), machine: machineSum(o.MachineID), suggestedFolder: o.suggestedFolder(),
+		locks: o.locks(dir), machine: machineSum(o.MachineID), suggestedFolder: o.suggestedFolder(),
 	}
 	if s.now == nil {
 		s.now = time.Now
@@ -111,6 +111,9 @@ func (s *Store) start(ctx context.Context, o Options) error {
 		return o.RefuseReal
 	}
 	if err := s.openKeys(m.self); err != nil {
+		return err
+	}
+	if err := s.leaveForgetfulVault(ctx); err != nil {
 		return err
 	}
 	if !m.self.IsZero() {

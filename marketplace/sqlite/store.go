@@ -26,6 +26,9 @@ type Options struct {
 	Passphrase string
 	// Vault stores the secrets of keys without a passphrase. It may be nil.
 	Vault Vault
+	// VaultForgets may be nil. If it reports that a folder outlives the vault's secrets, its key needs a passphrase:
+	// without one, Open, Found, Join and Restore fail with Locked, on [marketplace.FieldNewPassphrase].
+	VaultForgets func(dir string) bool
 	// MachineID identifies this machine, or is empty if unknown. A folder that moves to another machine needs a new
 	// identity (see RenewalDue).
 	MachineID string

@@ -224,3 +224,24 @@ func TestTroubleSaysWhatAndWhereTheDataIs(t *testing.T) {
 		t.Fatal("Try again did nothing")
 	}
 }
+
+func TestANewPassphraseIsTypedTwiceAndTheJobGoesOn(t *testing.T) {
+	b := &backend{err: marketplace.Errorf(marketplace.Locked, "Set a passphrase.").On(marketplace.FieldNewPassphrase)}
+	w := start(t, b)
+	press(t, w, "Open the demo")
+	choose := func(first, second string) {
+		for label, text := range map[string]string{"New passphrase": first, "Confirm passphrase": second} {
+			uitest.Find(w.Content(), func(f *xwidget.Field) bool { return f.Label == label }).Control.(*xwidget.TextField).SetText(text)
+		}
+		press(t, w, "Set passphrase")
+	}
+	choose("too short", "too short")
+	uitest.Wants(t, w.Content(), "12 to 200 characters")
+	choose("four words that last", "four words that lost")
+	uitest.Wants(t, w.Content(), "the same passphrase")
+	expect.Len(t, b.tried, 0)
+
+	choose("four words that last", "four words that last")
+	expect.Len(t, b.tried, 1)
+	expect.Equal(t, b.opened, 1)
+}

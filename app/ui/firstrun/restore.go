@@ -54,12 +54,14 @@ func Trouble(window fyne.Window, work *ui.Work, err error, b Backend) fyne.Canva
 }
 
 func (p *page) trouble(err error) {
+	restarter, ok := p.backend.(Restarter)
 	parts := []fyne.CanvasObject{
 		xwidget.NewText(xwidget.Title, "Settle cannot open your data"),
 		xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)),
 		xwidget.NewText(xwidget.Body, "Nothing has been changed. Your data is in "+p.backend.Folder()+"."),
-		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Try again", p.backend.Open),
-			xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore)),
+		xwidget.Row(look.Space16, p.withStartAgain(ok && restarter.KeyLost(err),
+			xwidget.NewButton(xwidget.Primary, "Try again", p.backend.Open),
+			xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore))...),
 	}
 	if back := p.goBack(err); back != nil {
 		parts = append(parts, back)

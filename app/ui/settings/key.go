@@ -43,12 +43,15 @@ func (s *screen) key() fyne.CanvasObject {
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Create a new key", s.renew))))
 }
 
-func (s *screen) showKey(kept KeyKept) {
+func (s *screen) showKey(now State) {
+	kept := now.Key
 	s.keyText.SetContent(keyWords[kept])
 	s.keyActs.Objects = nil
 	if kept == KeyUnderPassphrase {
 		s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Change passphrase", s.setPassphrase))
-		s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Remove passphrase", s.removePassphrase))
+		if !now.KeepPassphrase {
+			s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Remove passphrase", s.removePassphrase))
+		}
 	} else {
 		s.keyActs.Add(xwidget.NewButton(xwidget.Secondary, "Set a passphrase", s.setPassphrase))
 	}

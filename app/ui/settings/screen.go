@@ -40,6 +40,8 @@ type State struct {
 	Size     int64  // what the data takes up, in bytes
 	Recovery string // path of the recovery file while it still lies beside the data, or nothing
 	Key      KeyKept
+
+	KeepPassphrase bool // it cannot be removed, because the password store does not last
 }
 
 // Data is what the page reads of the marketplace.
@@ -100,7 +102,7 @@ func (s *screen) load() {
 		}
 		s.sizeText.SetContent("Your data takes up " + bytes(now.Size) + " on this computer.")
 		s.warn(now.Recovery)
-		s.showKey(now.Key)
+		s.showKey(now)
 	})
 	ui.Load(s.desk.Work(), &s.audit, s.data.Audit, func(rows []marketplace.AuditRow, err error) {
 		if err != nil {

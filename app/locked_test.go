@@ -1,0 +1,38 @@
+package app
+
+import (
+	"path/filepath"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func TestSomeoneWhoIsLockedOutCanStartAgain(t *testing.T) {
+	t.Setenv("SETTLE_KEYRING", "off")
+	const passphrase = "four words that last"
+	d := newDesktop(t)
+	first := &firstRun{a: d.App}
+	expect.NoError(t, d.store.SetPassphrase(t.Context(), passphrase))
+	expect.NoError(t, d.outside.Close())
+	expect.NoError(t, first.release())
+	d.window.Resize(fyne.NewSize(1280, 800))
+
+	first.Unlock("four words that lost")
+	first.Open()
+	d.untilItSays("That passphrase is not correct")
+	expect.Equal(t, first.options().Passphrase, "", "the wrong guess would lock the next key")
+
+	for _, button := range []string{"Use a new invitation", "Start again", "Continue"} {
+		d.untilItSays(button)
+		uitest.Find(d.window.Content(), func(b *xwidget.Button) bool { return b.Text == button }).Tapped(nil)
+	}
+	d.untilItSays("Join with an invitation")
+	var err error
+	d.store, err = sqlite.Open(t.Context(), filepath.Join(d.dir, "locked"), sqlite.Options{Passphrase: passphrase})
+	expect.NoError(t, err, "nothing was deleted")
+}

@@ -1,0 +1,44 @@
+package firstrun
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+)
+
+// Restarter is a [Backend] that can make room for a new invitation, when nobody can unlock its folder.
+type Restarter interface {
+	// KeyLost reports whether err means that the folder's secret has gone from the password store.
+	KeyLost(err error) bool
+	// SetAside moves the data out of the way, and returns where it is now.
+	SetAside() (string, error)
+}
+
+// withStartAgain adds the way out for someone who is locked out to their other buttons.
+func (p *page) withStartAgain(lockedOut bool, buttons ...fyne.CanvasObject) []fyne.CanvasObject {
+	r, ok := p.backend.(Restarter)
+	if !ok || !lockedOut {
+		return buttons
+	}
+	return append(buttons, xwidget.NewButton(xwidget.Secondary, "Use a new invitation", func() { p.startAgain(r) }))
+}
+
+func (p *page) startAgain(r Restarter) {
+	move := func() {
+		p.run("Moving your locked data", func(folder string) {
+			p.end("Continue", p.backend.Open, xwidget.NewText(xwidget.Title, "You can now use a new invitation"),
+				xwidget.NewText(xwidget.Body, "Your locked data is in "+folder+"."))
+		}, func(context.Context, func(int, int)) (string, error) { return r.SetAside() })
+	}
+	back := xwidget.NewButton(xwidget.Secondary, "Back", p.start)
+	p.put(look.ReadableWidth,
+		xwidget.NewText(xwidget.Title, "Start again with a new invitation?"),
+		xwidget.NewText(xwidget.Body, "First ask your Settle registrar (who manages access) to remove this computer and invite you again. "+
+			"The work that you have shared will come back from other computers. You will need to enter any other work again."),
+		xwidget.NewText(xwidget.Body, "Settle will move your locked data to another folder. Nothing will be deleted."),
+		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Start again", move), back))
+	p.window.Canvas().Focus(back)
+}

@@ -96,7 +96,14 @@ type Instant int64
 func (i Instant) Time() time.Time { return time.Unix(int64(i), 0).UTC() }
 
 // Date returns the date in the United Kingdom at the instant.
-func (i Instant) Date() Date { return DateOf(i.Time()) }
+func (i Instant) Date() Date {
+	// Since 1970 the clocks have been at most an hour ahead of UTC, so only a day's last hour needs the slow look-up.
+	const hour, day = 3600, 86400
+	if i > 0 && i%day < day-hour {
+		return Date(i / day)
+	}
+	return DateOf(i.Time())
+}
 
 // IsZero reports whether no instant was set.
 func (i Instant) IsZero() bool { return i == 0 }

@@ -48,7 +48,9 @@ func (p *planner) mattersToday(s *JourneyStep) bool {
 		return false
 	case stepWants[s.Key] != "": // missed as soon as the landing is near
 		return true
-	case s.From == fromLanding && p.landing+Date(s.Days) > p.Today: // the usual case, made quick
+	case s.From == fromLanding && p.landing+Date(s.Days) > p.Today: // the usual cases, made quick
+		return false
+	case s.From == DayStart && cmp.Or(p.start(), p.landing+assumedStart)+Date(s.Days) > p.Today:
 		return false
 	case s.From == fromChildren:
 		return cmp.Or(p.Days[DayChildren], p.landing)+Date(s.Days) <= p.Today

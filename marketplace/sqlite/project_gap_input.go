@@ -75,7 +75,7 @@ type agreements struct {
 func readAgreements(ctx context.Context, q querier, arrivals []marketplace.ID) ([]agreements, error) {
 	all, ids := make([]agreements, len(arrivals)), list(arrivals)
 	err := eachPlannedBed(ctx, q, `SELECT j.key, `+plannedBedColumns+` FROM json_each(?) j
-		CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins, ids,
+		CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins, []any{ids},
 		func(i int, b marketplace.PlannedBed) { all[i].beds = append(all[i].beds, b) })
 	if err != nil {
 		return nil, err
@@ -103,12 +103,12 @@ const (
 
 func plannedBeds(ctx context.Context, q querier, arrival marketplace.ID) (all []marketplace.PlannedBed, err error) {
 	err = eachPlannedBed(ctx, q, `SELECT 0, `+plannedBedColumns+` FROM booking_person p `+plannedBedJoins+`
-		WHERE p.arrival = ? ORDER BY b.id`, arrival, func(_ int, b marketplace.PlannedBed) { all = append(all, b) })
+		WHERE p.arrival = ? ORDER BY b.id`, []any{arrival}, func(_ int, b marketplace.PlannedBed) { all = append(all, b) })
 	return all, err
 }
 
-// eachPlannedBed runs a query for an index followed by plannedBedColumns.
-func eachPlannedBed(ctx context.Context, q querier, query string, arg any, f func(int, marketplace.PlannedBed)) error {
+// eachPlannedBed runs a query for an index followed by plannedBedColumns, and any more columns.
+func eachPlannedBed(ctx context.Context, q querier, query string, args []any, f func(int, marketplace.PlannedBed), more ...any) error {
 	var row struct {
 		index    int
 		bed      marketplace.PlannedBed
@@ -122,7 +122,8 @@ func eachPlannedBed(ctx context.Context, q querier, query string, arg any, f fun
 		&row.index, &b.Booking, &b.State, &b.Deadline, &b.Dates.From, &b.Dates.To, &b.LeftOn, &b.By, &b.Reason, &b.Ended,
 		&row.room, &row.hostLeft, &b.Room, &b.ArrivedOn, &b.Shared, &row.isOff, &row.left.On, &row.left.OwnHome,
 	}
-	return q.each(ctx, query, []any{arg}, func(scan scanner) error {
+	columns = append(columns, more...)
+	return q.each(ctx, query, args, func(scan scanner) error {
 		*b = marketplace.PlannedBed{}
 		err := scan(columns...)
 		b.Reason = b.Reason.Plain() // plans need no private reason, and more people see them

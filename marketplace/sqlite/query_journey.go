@@ -45,9 +45,11 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 	if in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date()); err != nil {
 		return j, err
 	}
-	if in.Beds, err = a.journeyBeds(ctx, id); err != nil {
+	beds, err := a.journeyBeds(ctx, id)
+	if err != nil {
 		return j, err
 	}
+	in.Beds = beds[id]
 	if in.Pairings, err = a.journeyPairings(ctx, id); err != nil {
 		return j, err
 	}
@@ -71,16 +73,16 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 	return j, err
 }
 
-func (a *asking) journeyBeds(ctx context.Context, id marketplace.ID) ([]marketplace.JourneyBed, error) {
-	beds, err := plannedBeds(ctx, a, id)
-	all := make([]marketplace.JourneyBed, len(beds))
-	for i, b := range beds {
-		if all[i].PlannedBed = b; err == nil {
-			_, err = one(ctx, a, `SELECT r.supply = ?, b.rtr_on > 0, b.way_in_at, r.home IS NULL FROM booking_person p
-				CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room WHERE p.arrival = ? AND b.id = ?`,
-				[]any{marketplace.SupplyHome, id, b.Booking}, &all[i].InHome, &all[i].RightToRent, &all[i].WayInAt, &all[i].NoAddress)
-		}
-	}
+// journeyBeds returns the bookings of each arrival, ordered by id.
+func (a *asking) journeyBeds(ctx context.Context, arrivals ...marketplace.ID) (map[marketplace.ID][]marketplace.JourneyBed, error) {
+	all := make(map[marketplace.ID][]marketplace.JourneyBed, len(arrivals))
+	var bed marketplace.JourneyBed
+	err := eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL
+		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
+		[]any{list(arrivals), marketplace.SupplyHome}, func(i int, planned marketplace.PlannedBed) {
+			bed.PlannedBed = planned
+			all[arrivals[i]] = append(all[arrivals[i]], bed)
+		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress)
 	return all, err
 }
 

@@ -19,6 +19,7 @@ type traveller struct {
 	foldKey
 	row                    int64
 	inCare, booked, paired bool
+	beds                   []marketplace.JourneyBed
 }
 
 // journeysUnderWay works out a brief journey for everyone who may need something, by landing.
@@ -27,7 +28,7 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 	if err != nil {
 		return nil, err
 	}
-	if err := a.foldArrivals(ctx, people); err != nil {
+	if err := a.prepareJourneys(ctx, people); err != nil {
 		return nil, err
 	}
 	all, rows := make([]taskrows.Journey, 0, len(people)), make([]int64, 0, len(people))
@@ -91,15 +92,30 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		})
 }
 
+// prepareJourneys reads what foldedJourney needs for many people at once.
+func (a *asking) prepareJourneys(ctx context.Context, people []traveller) error {
+	var booked []marketplace.ID
+	for _, p := range people {
+		if p.booked {
+			booked = append(booked, p.id)
+		}
+	}
+	beds, err := a.journeyBeds(ctx, booked...)
+	if err != nil {
+		return err
+	}
+	for i := range people {
+		people[i].beds = beds[people[i].id]
+	}
+	return a.foldArrivals(ctx, people)
+}
+
 func (a *asking) foldedJourney(ctx context.Context, p traveller, brief bool) (j marketplace.Journey, err error) {
-	in := marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id], Brief: brief}
+	in := marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id], Beds: p.beds, Brief: brief}
 	if p.inCare {
 		in.Open = a.open(ctx)
 	}
 	in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date())
-	if err == nil && p.booked {
-		in.Beds, err = a.journeyBeds(ctx, p.id)
-	}
 	if err == nil && p.paired {
 		in.Pairings, err = a.journeyPairings(ctx, p.id)
 	}

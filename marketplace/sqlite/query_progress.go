@@ -49,7 +49,7 @@ func (s *Store) EachJourney(ctx context.Context, landed marketplace.Range, visit
 		if err != nil {
 			return err
 		}
-		if err := a.foldArrivals(ctx, people); err != nil {
+		if err := a.prepareJourneys(ctx, people); err != nil {
 			return err
 		}
 		for _, p := range people {

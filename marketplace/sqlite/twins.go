@@ -70,10 +70,10 @@ func (a *asking) readTwins(ctx context.Context, rows *taskrows.Rows) (err error)
 	const overlap = ` AND b.state IN ({booking: accepted, confirmed, arrived}) AND c.state IN ({booking: accepted, confirmed, arrived})
 		AND b.ends > ?1 AND c.starts < b.ends AND b.starts < c.ends AND b.guest_org IN (SELECT value FROM json_each(?2))`
 	rows.Twins, err = collect(ctx, a, `SELECT b.id, c.id, 0 FROM booking b CROSS JOIN room x ON x.room = b.room
-			CROSS JOIN room y ON y.import_key = x.import_key CROSS JOIN booking c ON c.room = y.room
+			CROSS JOIN room y INDEXED BY room_import ON y.import_key = x.import_key CROSS JOIN booking c ON c.room = y.room
 			WHERE y.room <> x.room AND y.outcode = x.outcode AND (x.state <> {room: live} OR y.state <> {room: live})`+overlap+`
 		UNION ALL SELECT b.id, c.id, 1 FROM booking b CROSS JOIN aggregate g ON g.subject = b.arrival
-			CROSS JOIN arrival x ON x.arrival = g.id CROSS JOIN arrival y ON y.import_key = x.import_key
+			CROSS JOIN arrival x ON x.arrival = g.id CROSS JOIN arrival y INDEXED BY arrival_import ON y.import_key = x.import_key
 			CROSS JOIN booking_person p ON p.arrival = y.id CROSS JOIN booking c ON c.booking = p.booking
 			WHERE y.id < x.id AND c.booking <> b.booking`+overlap,
 		[]any{a.today, list(a.affairs().Orgs)}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest} })

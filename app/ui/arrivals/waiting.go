@@ -7,7 +7,6 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/notice"
 )
 
 // followUps are the buttons to what a lead must do after asking: phone those who do not use Settle, and confirm beds.
@@ -25,19 +24,17 @@ func (s *gaps) buildFollowUps() {
 
 func (s *gaps) loadFollowUps() {
 	data, ok := s.data.(interface {
-		notice.Source
+		CallsToMake(ctx context.Context) (int, error)
 		Calls(ctx context.Context) ([]marketplace.CallRow, error)
 	})
 	if !ok || !s.leads() {
 		return
 	}
 	type counts struct{ calls, confirm int }
-	ui.Load(s.desk.Work(), &s.next.latest, func(ctx context.Context) (n counts, _ error) {
-		notices, err := data.Notices(ctx, marketplace.ID{})
-		if err != nil {
+	ui.Load(s.desk.Work(), &s.next.latest, func(ctx context.Context) (n counts, err error) {
+		if n.calls, err = data.CallsToMake(ctx); err != nil {
 			return n, err
 		}
-		n.calls = notice.CountCalls(notice.CallSheet(notices))
 		answers, err := data.Calls(ctx)
 		for _, c := range answers {
 			if c.State == marketplace.CallAccepted {

@@ -89,9 +89,12 @@ const (
 		"You can also ask your Settle registrar (who manages access) to invite you again."
 	msgNoVault = "Settle cannot unlock your data, because this computer's password store is not responding. " +
 		"Sign in to this computer with the account you use for Settle. Then unlock the password store and try again."
-	msgForgetful = "Windows does not keep saved passwords on this computer after you log off. " +
-		"Set a passphrase, so that you can open Settle again."
 )
+
+func needsPassphrase() error {
+	return marketplace.Errorf(marketplace.Locked, "Windows does not keep saved passwords on this computer after you log off. "+
+		"Set a passphrase, so that you can open Settle again.").On(marketplace.FieldNewPassphrase)
+}
 
 func keyError(err error, code marketplace.Code, sentence string) *marketplace.Error {
 	e := marketplace.Errorf(code, "%s", sentence)
@@ -107,7 +110,7 @@ func (l *keyLocks) lockToSave(id oplog.DeviceID) (identity.Lock, error) {
 		return identity.WithPassphrase(l.passphrase), nil
 	}
 	if l.forgetful {
-		return identity.Lock{}, keyError(nil, marketplace.Locked, msgForgetful).On(marketplace.FieldNewPassphrase)
+		return identity.Lock{}, needsPassphrase()
 	}
 	name := id.String()
 	secret, ok, err := l.vault.Secret(name)
@@ -274,7 +277,7 @@ func (s *Store) leaveForgetfulVault(ctx context.Context) error {
 		return err
 	}
 	if s.locks.passphrase == "" {
-		return keyError(nil, marketplace.Locked, msgForgetful).On(marketplace.FieldNewPassphrase)
+		return needsPassphrase()
 	}
 	return s.SetPassphrase(ctx, s.locks.passphrase)
 }

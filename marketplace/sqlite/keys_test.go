@@ -222,6 +222,16 @@ func TestNoKeyIsLeftToAVaultThatForgets(t *testing.T) {
 	s, err := sqlite.Found(ctx, dir, founding(c.now), o)
 	expect.NoError(t, err)
 	wantsNewPassphrase(t, s.SetPassphrase(ctx, ""))
+	invitation, err := s.Invite(ctx, marketplace.InvitePerson{Name: "Noor Haddad", Org: founding(c.now).Org, Roles: marketplace.RoleHost})
+	expect.NoError(t, err)
+	expect.NoError(t, s.Close())
+
+	second, without := t.TempDir(), o
+	without.Passphrase = ""
+	_, err = sqlite.Join(ctx, second, invitation, without)
+	wantsNewPassphrase(t, err)
+	s, err = sqlite.Join(ctx, second, invitation, o)
+	expect.NoError(t, err, "the first attempt left nothing in the way")
 	expect.NoError(t, s.Close())
 	expect.Equal(t, len(v.kept), 0)
 	expect.NoError(t, writes(dir, o))

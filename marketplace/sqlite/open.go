@@ -65,6 +65,9 @@ func openFile(dir string, o Options) (*Store, error) {
 	if err := db.RefuseNetwork(dir); err != nil {
 		return nil, err
 	}
+	if o.Passphrase == "" && o.locks(dir).forgetful && !Exists(dir) { // before anything is left in the folder
+		return nil, needsPassphrase()
+	}
 	return openAt(filepath.Join(dir, fileName), dir, o)
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Tries the Windows packages under Wine, on a screen without OpenGL: installs the setup, opens an invitation, books a
-# bed, upgrades while the window is open and uninstalls. Then it installs, upgrades and removes the MSI.
+# bed, upgrades while the window is open and uninstalls. Then it installs, upgrades and removes the MSI,
+# and uses it on a computer that deletes profiles at log-off.
 #
 #   BUILT=FOLDER scripts/wine.sh    tries the installers in that folder instead of building them
 set -euo pipefail
@@ -162,4 +163,49 @@ check 'it uninstalls' msi /x "$BUILT/Settle.msi"
 check 'and removes the programs' test ! -e "$machine"
 check 'and the PATH entry' not registry_has "$environment" 'Program Files\Settle'
 check 'and keeps the data' has_booking "$files/settlectl.exe"
+
+say 'A profile that is deleted at log-off'
+passphrase='four words that last'
+set_policy() { wine reg add 'HKLM\Software\Policies\Settle' /v "$1" /t "$2" /d "$3" /f >/dev/null; }
+has_saved_password() { registry_has 'HKCU\Software\Wine\Credential Manager' Settle; }
+log_off() {
+  wineserver --kill
+  wineserver --wait
+  rm -rf "$profile" "$WINEPREFIX/user.reg"
+  HOME=$work/home DISPLAY='' wineboot --update >>"$work/wineboot.log" 2>&1
+}
+office_opens() { office status >>"$work/office.log" 2>&1; }
+msi /i "$BUILT/Settle.msi"
+office invite --org RA2 --person 'Noor Haddad' --roles lead --address 127.0.0.1:7946 --out noor.settle >>"$work/office.log" 2>&1
+rm -rf "$profile/AppData/Local/Settle"
+set_policy Data REG_SZ 'C:\kept\%USERNAME%'
+set_policy Passphrase REG_DWORD 1
+open_window "$machine/settle.exe"
+double_click 'C:\office\noor.settle'
+see 'Noor Haddad'
+press Return
+see 'Choose a passphrase'
+type_text "$passphrase"
+press Tab Tab # past the button that shows it
+type_text "$passphrase"
+press Return
+see 'Arrivals'
+say '  joining asks for a passphrase'
+close_window
+check 'so does a data folder from before the policy' not office_opens
+printf '%s\n' "$passphrase" >"$files/passphrase.txt"
+export SETTLE_PASSPHRASE_FILE=passphrase.txt
+check 'which settlectl takes from a file' office_opens
+check 'Windows has saved passwords before the log-off' has_saved_password
+log_off
+check 'and none after it' not has_saved_password
+check 'the older folder still opens' office_opens
+open_window "$machine/settle.exe"
+see 'Settle is locked'
+type_text "$passphrase"
+press Return
+go_to Bookings
+see 'Anjali Menon'
+say '  and so does the window'
+close_window
 say 'The Windows packages work under Wine.'

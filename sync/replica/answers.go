@@ -41,7 +41,7 @@ func (e *Engine) answerTrace(l *link) {
 	a.reading = true
 	e.strand(at, func(run *oplog.Run) {
 		a.reading, a.trace = false, nil
-		l.control = append(l.control, strandFrame(at, run))
+		e.send(l, strandFrame(at, run))
 	})
 }
 
@@ -52,13 +52,14 @@ func (e *Engine) answerProof(l *link) {
 	a.reading = true
 	task(e, func(id TaskID) Task { return ReadProof{ID: id, Device: d} }, func(done ProofRead) {
 		a.reading = false
+		e.mark(l)
 		if done.Err != nil || done.A == nil || done.B == nil {
 			return
 		}
 		first, errA := forkFrame(0, done.A)
 		second, errB := forkFrame(1, done.B)
 		if errA == nil && errB == nil {
-			l.control = append(l.control, first, second)
+			e.send(l, first, second)
 			l.view.cuts[d] = e.logs.cuts[d].At
 			e.postponeCheck(l)
 		}
@@ -85,7 +86,7 @@ func (e *Engine) answerParts(l *link) {
 			}
 		}
 		a.parts = positions[looked:]
-		l.control = append(l.control, partsFrame(frame))
+		e.send(l, partsFrame(frame))
 	})
 }
 
@@ -123,6 +124,7 @@ func (e *Engine) answerBlob(l *link) {
 		}
 		if done.Blob == nil && a.blob.offset > 0 {
 			e.offered(id)
+			e.blobs.suppliers.note(l)
 		}
 		e.cached = cachedBlob{id: id, bytes: done.Blob, at: e.now}
 		e.sendChunk(l)
@@ -141,5 +143,5 @@ func (e *Engine) sendChunk(l *link) {
 			e.probeSoon(l) // the peer is about to store it
 		}
 	}
-	l.control = append(l.control, s.frame())
+	e.send(l, s.frame())
 }

@@ -51,6 +51,7 @@ func (e *Engine) queue(l *link, d oplog.DeviceID) {
 	if !l.asked.queued[d] {
 		l.asked.queued[d] = true
 		l.asked.todo = append(l.asked.todo, d)
+		e.mark(l)
 	}
 }
 
@@ -69,21 +70,35 @@ func (e *Engine) free() int {
 }
 
 // ask sends wants on idle links and widens the windows of busy ones. Each log is requested from one link only.
-func (e *Engine) ask() {
-	if e.now.Before(e.diskAfter) {
-		return
-	}
-	for _, l := range e.links {
+func (e *Engine) ask(links []*link) {
+	a, paused := &e.agenda, e.now.Before(e.diskAfter)
+	for _, l := range links {
 		switch {
-		case !l.isSource():
+		case e.mayAsk(l):
+			if !l.listed.inLine {
+				l.listed.inLine = true
+				a.line = append(a.line, l)
+			}
+		case paused || !l.isSource():
 		case len(l.asked.spans) > 0:
 			e.grant(l)
 		case e.unvetted(l):
 			e.fetchOtherHistory(l)
-		case len(l.asked.todo) > 0 && e.free() >= maxCost:
-			e.askOf(l)
 		}
 	}
+	for len(a.line) > 0 && !paused && e.free() >= maxCost {
+		l := a.line[0]
+		a.line[0], a.line, l.listed.inLine = nil, a.line[1:], false
+		if e.mayAsk(l) {
+			e.askOf(l)
+			e.mark(l)
+		}
+	}
+}
+
+// mayAsk reports whether the link lacks only memory for its next want.
+func (e *Engine) mayAsk(l *link) bool {
+	return len(l.asked.todo) > 0 && len(l.asked.spans) == 0 && l.isSource() && !e.unvetted(l)
 }
 
 func (e *Engine) askOf(l *link) {
@@ -191,7 +206,7 @@ func (e *Engine) onRuns(l *link, b []byte) Reason {
 		kept = !l.suspects[run.Device] && e.keep(l.id, run) || kept
 	}
 	if kept {
-		e.pendCost += r.cost
+		e.delivered(l, r)
 	}
 	if r.end {
 		local := l.asked.spans[e.c.Self] != nil
@@ -215,8 +230,15 @@ func (e *Engine) onPushed(l *link, r runs) {
 		}
 	}
 	if kept {
-		e.pendCost += r.cost
+		e.delivered(l, r)
 	}
+}
+
+// delivered accounts for runs that are to be stored. Their sender is the likeliest to have their photos and parts.
+func (e *Engine) delivered(l *link, r runs) {
+	e.pendCost += r.cost
+	e.parts.suppliers.note(l)
+	e.blobs.suppliers.note(l)
 }
 
 // keep adds a run to the next batch if it continues its log. It reports false if the run is dropped.

@@ -16,6 +16,8 @@ type blobFetcher struct {
 	due     bool // ask the log what is missing
 	after   time.Time
 	reading bool
+
+	suppliers suppliers
 }
 
 // fetch is the download of one photo. It tries links in turn.
@@ -105,6 +107,9 @@ func (e *Engine) fetchBlobs() {
 	w := &e.blobs
 	if len(w.waiting) > 0 && !w.retry.IsZero() && !e.now.Before(w.retry) {
 		w.retry = e.now.Add(e.c.Limits.Retry)
+		if !e.c.AlwaysOn { // there each reading of what is missing begins a round
+			w.suppliers.nextRound(len(e.links))
+		}
 		w.resume()
 	}
 	for len(w.queue) > 0 && len(w.fetches) < maxFetches {
@@ -122,6 +127,7 @@ func (e *Engine) fetchBlobs() {
 		return
 	}
 	w.reading = true
+	w.suppliers.nextRound(len(e.links))
 	task(e, func(id TaskID) Task { return ReadMissing{ID: id, Limit: maxMissing} }, func(done MissingRead) {
 		w.reading = false
 		w.due = done.Err != nil || len(done.Blobs) > 0
@@ -133,7 +139,7 @@ func (e *Engine) fetchBlobs() {
 // fetchFrom asks the next peer for the next chunk.
 func (e *Engine) fetchFrom(f *fetch) {
 	untried := false
-	for _, l := range e.links {
+	for _, l := range e.blobs.suppliers.among(e.links) {
 		if !l.member() || f.tried[l.id] {
 			continue
 		}
@@ -141,7 +147,7 @@ func (e *Engine) fetchFrom(f *fetch) {
 		if l.blobAsked == nil {
 			f.link, f.since = l, e.now
 			l.blobAsked = &f.id
-			l.control = append(l.control, wantBlobFrame(f.id, len(f.bytes)))
+			e.send(l, wantBlobFrame(f.id, len(f.bytes)))
 			return
 		}
 	}
@@ -189,6 +195,7 @@ func (e *Engine) onBlob(l *link, b []byte) Reason {
 	}
 	f.total = s.total
 	f.senders[l.id] = true
+	e.blobs.suppliers.note(l)
 	if f.bytes = append(f.bytes, s.bytes...); len(f.bytes) < f.total {
 		return NoReason
 	}

@@ -18,6 +18,8 @@ type Engine struct {
 	out   []Effect  // effects of the current step
 	due   time.Time // the next Wake
 
+	agenda agenda
+
 	tasks    map[TaskID]func(Event) // continuations of outstanding tasks
 	lastTask TaskID
 
@@ -32,7 +34,9 @@ type Engine struct {
 	granted   int       // unused windows of all links
 	diskAfter time.Time // after a failed Store nothing is asked for until then
 
-	reading int // outstanding reads for links
+	reading int                    // links that wait for a read
+	reads   map[string]*sharedRead // outstanding reads that other links may join, by their ranges
+	pushDue bool                   // some link may be waiting for a push
 	pushing bool
 	forks   int // outstanding Fork tasks
 	hints   map[oplog.DeviceID]*hint
@@ -63,7 +67,7 @@ func New(c Config, held []Held, cuts []Cut) *Engine {
 		c: c, logs: newVector(held, cuts),
 		tasks: map[TaskID]func(Event){},
 		asks:  map[oplog.DeviceID]LinkID{}, got: map[oplog.DeviceID]*batch{},
-		hints: map[oplog.DeviceID]*hint{},
+		hints: map[oplog.DeviceID]*hint{}, reads: map[string]*sharedRead{},
 	}
 	e.parts.due = true
 	e.blobs.due = c.AlwaysOn
@@ -99,11 +103,13 @@ func (e *Engine) handle(ev Event) {
 		}
 	case Received:
 		if l := e.link(ev.Link); l != nil {
+			e.mark(l)
 			e.received(l, ev.Frame)
 		}
 	case Written:
 		if l := e.link(ev.Link); l != nil {
 			l.busy = false
+			e.mark(l)
 		}
 	case Grown:
 		for _, h := range ev.Held {
@@ -158,21 +164,32 @@ func (e *Engine) taskDone(ev Event) {
 func (e *Engine) advance() {
 	e.expire()
 	e.requeueProbation()
-	for _, l := range e.links {
+	e.markWaiting()
+	for again := true; again; again = len(e.agenda.marked) > 0 {
+		e.visit(e.agenda.takeMarked())
+	}
+	e.wake()
+}
+
+// visit does the work of some links and that of the engine as a whole. It may mark links for another round.
+func (e *Engine) visit(links []*link) {
+	for _, l := range links {
 		e.vet(l)
 	}
-	e.ask()
+	e.ask(links)
 	e.store()
-	e.read()
+	for _, l := range links {
+		e.read(l)
+	}
 	e.push()
 	e.fetchParts()
 	e.fetchBlobs()
-	for _, l := range e.links {
+	for _, l := range links {
 		e.answer(l)
 		e.probe(l)
 		e.write(l)
+		e.plan(l)
 	}
-	e.wake()
 }
 
 func (e *Engine) emit(f Effect) { e.out = append(e.out, f) }
@@ -204,6 +221,9 @@ func (e *Engine) drop(l *link) {
 	}
 	e.links = slices.Delete(e.links, at, at+1)
 	l.closed = true
+	e.agenda.unlist(l)
+	e.parts.suppliers.forget(l)
+	e.blobs.suppliers.forget(l)
 	if l.view.confirmed > 0 {
 		e.emit(Notice{Kind: PeerLeft, Link: l.id, Peer: l.peer, Device: e.c.Self, Seq: l.view.confirmed, Level: l.level()})
 	}

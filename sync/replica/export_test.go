@@ -162,3 +162,41 @@ func (e *Engine) Links() int { return len(e.links) }
 
 // MaxCost bounds what a frame of runs counts.
 const MaxCost = maxCost
+
+// Visits counts how often steps have visited a link.
+func (e *Engine) Visits() int { return int(e.agenda.visits) }
+
+// Overlooked visits every link that is not waiting for Written, and returns what that does. It is nothing if the last
+// step marked all links that it should have. late is what the engine as a whole would have done in its next step.
+func (e *Engine) Overlooked() (late, overlooked []Effect) {
+	for again := true; again; again = len(e.out) > 0 {
+		late, e.out = append(late, e.out...), nil
+		e.advance()
+	}
+	for _, l := range e.links {
+		if !l.busy {
+			e.mark(l)
+		}
+	}
+	due := e.due
+	e.advance()
+	for _, f := range e.out {
+		if wake, ok := f.(Wake); ok && !due.IsZero() && wake.At.After(due) { // waking too early does no harm
+			late = append(late, f)
+		} else {
+			overlooked = append(overlooked, f)
+		}
+	}
+	e.out = nil
+	return late, overlooked
+}
+
+// RoomyLinks counts the links whose maps have grown.
+func (e *Engine) RoomyLinks() (n int) {
+	for _, l := range e.links {
+		if l.roomy {
+			n++
+		}
+	}
+	return n
+}

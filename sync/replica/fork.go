@@ -50,10 +50,11 @@ func (e *Engine) trace(l *link) {
 	c := l.searches[0]
 	c.ours, c.theirs, c.waits, c.nothing = nil, nil, 2, false
 	at := Place{Device: c.device, Seq: c.at}
-	l.control = append(l.control, traceFrame(at))
+	e.send(l, traceFrame(at))
 	e.strand(at, func(run *oplog.Run) {
 		if !l.closed && len(l.searches) > 0 && l.searches[0] == c {
 			c.ours = run
+			e.mark(l)
 			if r := e.compare(l, c); r != NoReason {
 				e.close(l, r)
 			}
@@ -238,6 +239,7 @@ func (e *Engine) applyCut(c Cut, held Held) {
 		if !l.greeted {
 			continue
 		}
+		e.mark(l)
 		delete(l.suspects, c.Device)
 		e.dropSearch(l, c.Device)
 		switch m, known := l.view.differ[c.Device]; {

@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -15,18 +14,14 @@ func (e *Engine) opened(ev Opened) {
 		return
 	}
 	l := &link{id: ev.Link, peer: ev.Peer, dialled: ev.Dialled, since: e.now}
-	l.view.differ = map[oplog.DeviceID]peerHead{}
+	l.newMaps()
 	l.view.cuts = map[oplog.DeviceID]uint64{}
-	l.view.sent = map[oplog.DeviceID]uint64{}
-	l.outbox.updates = map[oplog.DeviceID]bool{}
-	l.asked.spans = map[oplog.DeviceID]*span{}
 	l.suspects = map[oplog.DeviceID]bool{}
-	l.asked.queued = map[oplog.DeviceID]bool{}
 	l.asked.window = e.c.Limits.FirstWindow
-	at, _ := slices.BinarySearchFunc(e.links, l, func(a, b *link) int { return cmp.Compare(a.id, b.id) })
+	at, _ := slices.BinarySearchFunc(e.links, l, byID)
 	e.links = slices.Insert(e.links, at, l)
 	if ev.Standing == Unknown {
-		l.control = append(l.control, whoFrame())
+		e.send(l, whoFrame())
 		return
 	}
 	e.judge(l, ev.Standing, NoReason)
@@ -40,6 +35,7 @@ func (e *Engine) judged(ev Judged) {
 
 func (e *Engine) judge(l *link, s Standing, why Reason) {
 	l.standing = s
+	e.mark(l)
 	switch s {
 	case Member:
 		e.showProof(l)
@@ -67,7 +63,7 @@ func (e *Engine) greet(l *link) {
 	l.greeted = true
 	l.sentDigest, l.sentSeq = e.logs.sum(), e.logs.held[e.c.Self].Seq
 	l.view.whole = true
-	l.control = append(l.control, hello{version: version, system: e.c.System, digest: l.sentDigest, at: e.clock()}.frame())
+	e.send(l, hello{version: version, system: e.c.System, digest: l.sentDigest, at: e.clock()}.frame())
 	e.finishHandshake(l)
 }
 
@@ -153,7 +149,7 @@ func (e *Engine) showProof(l *link) {
 	}
 	l.sentProof = true
 	if frame, err := proofFrame(e.c.Proof); err == nil {
-		l.control = append(l.control, frame)
+		e.send(l, frame)
 	}
 }
 

@@ -28,10 +28,10 @@ func (e *Engine) list(l *link, flags byte) {
 		cuts = nil
 	}
 	for len(cuts) > maxCuts {
-		l.control = append(l.control, cutsFrame(cuts[:maxCuts]))
+		e.send(l, cutsFrame(cuts[:maxCuts]))
 		cuts = cuts[maxCuts:]
 	}
-	l.control = append(l.control, cutsFrame(cuts))
+	e.send(l, cutsFrame(cuts))
 	e.postponeCheck(l)
 }
 
@@ -65,6 +65,7 @@ func (e *Engine) nextList(l *link) []byte {
 	} else {
 		rest = rest[:maxHeads]
 	}
+	h.records = make([]headRecord, 0, len(rest))
 	for _, d := range rest {
 		o.from = d
 		if d != e.c.Self || !e.withholds(l) {
@@ -155,8 +156,9 @@ func (e *Engine) grow(h Held, from LinkID) {
 			delete(e.hints, h.Device)
 		}
 	}
-	for _, l := range slices.Clone(e.links) {
+	for _, l := range e.links {
 		if l.greeted {
+			e.mark(l)
 			e.announce(l, old, h, local, from)
 		}
 	}
@@ -184,7 +186,7 @@ func (e *Engine) announce(l *link, old, h Held, local bool, from LinkID) {
 		}
 	}
 	if local && l.member() && l.view.whole && !e.withholds(l) && (even || l.outbox.push) {
-		l.outbox.push = true
+		l.outbox.push, e.pushDue = true, true
 	}
 	// The sender gets the new head too, after a delay, as its acknowledgement.
 	l.outbox.updates[h.Device] = l.outbox.updates[h.Device] || behind && l.id != from
@@ -343,8 +345,7 @@ func (e *Engine) onCuts(l *link, b []byte) Reason {
 // nextCheck returns a digest check once the link is idle and quiet.
 func (e *Engine) nextCheck(l *link) []byte {
 	o := &l.outbox
-	early := o.check.IsZero() || e.now.Before(o.check)
-	if early && !l.view.partial || !e.idle(l) {
+	if !e.checkDue(l) || !e.idle(l) {
 		return nil
 	}
 	o.check = e.now.Add(recheck * e.c.Limits.Retry)
@@ -358,10 +359,18 @@ func (e *Engine) nextCheck(l *link) []byte {
 	return checkFrame(list, d)
 }
 
+// checkDue reports whether digests are to be compared as soon as the link is idle.
+func (e *Engine) checkDue(l *link) bool {
+	return l.view.partial || !l.outbox.check.IsZero() && !e.now.Before(l.outbox.check)
+}
+
 // idle reports whether the link has nothing to send or receive, and all received entries are stored.
-func (e *Engine) idle(l *link) bool {
+func (e *Engine) idle(l *link) bool { return len(e.got) == 0 && l.idle() }
+
+// idle reports whether the link has nothing to send or receive.
+func (l *link) idle() bool {
 	return l.member() && l.view.whole && !l.outbox.listing && l.asked.want == nil && len(l.asked.spans) == 0 &&
-		len(l.serving.ranges) == 0 && len(l.serving.ready) == 0 && !l.serving.reading && len(l.outbox.updates) == 0 && len(e.got) == 0
+		len(l.serving.ranges) == 0 && len(l.serving.ready) == 0 && !l.serving.reading && len(l.outbox.updates) == 0
 }
 
 // onCheck compares the peer's digest with ours. If they differ on an idle link, both ends send full lists, with

@@ -14,6 +14,8 @@ type link struct {
 	standing Standing
 	since    time.Time
 	closed   bool // closed: pending callbacks must not use it
+	listed   listed
+	roomy    bool // its maps have grown
 
 	// Traffic.
 	busy    bool     // a Send is outstanding
@@ -205,7 +207,7 @@ func (e *Engine) write(l *link) {
 func (e *Engine) next(l *link) []byte {
 	if len(l.control) > 0 {
 		frame := l.control[0]
-		l.control = l.control[1:]
+		l.control[0], l.control = nil, l.control[1:]
 		return frame
 	}
 	if l.probation && l.established {
@@ -220,7 +222,7 @@ func (e *Engine) next(l *link) []byte {
 	}
 	if len(l.pushes) > 0 {
 		frame := l.pushes[0]
-		l.pushes = l.pushes[1:]
+		l.pushes[0], l.pushes = nil, l.pushes[1:]
 		return frame
 	}
 	for _, make := range []func(*link) []byte{e.nextMore, e.nextList, e.nextWant, e.nextUpdate, e.nextRuns, e.nextCheck} {

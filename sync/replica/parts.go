@@ -8,8 +8,8 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// partFetcher fetches missing private parts in batches. It tries links in turn until a batch is complete or all were
-// asked.
+// partFetcher fetches missing private parts in batches. It tries its suppliers in turn until a batch is complete or all
+// were asked.
 type partFetcher struct {
 	due     bool
 	after   time.Time // not before
@@ -21,6 +21,8 @@ type partFetcher struct {
 	asked   []Place         // what has not been answered yet
 	since   time.Time
 	storing bool
+
+	suppliers suppliers
 }
 
 // partsBytes is the read size for a frame of parts. It leaves room for one more part of the largest size.
@@ -32,21 +34,23 @@ func (e *Engine) fetchParts() {
 	if w.reading || w.storing || w.link != nil || !w.due || e.now.Before(w.after) {
 		return
 	}
+	links := w.suppliers.among(e.links)
 	if len(w.batch) > 0 {
-		for _, l := range e.links {
+		for _, l := range links {
 			if l.member() && l.view.whole && !w.tried[l.id] && len(l.asked.spans) == 0 {
 				w.tried[l.id] = true
 				w.link, w.asked, w.since = l, slices.Clone(w.batch), e.now
-				l.control = append(l.control, wantPartsFrame(w.asked))
+				e.send(l, wantPartsFrame(w.asked))
 				return
 			}
 		}
 	}
-	if !slices.ContainsFunc(e.links, func(l *link) bool { return l.level() }) {
+	if !slices.ContainsFunc(links, (*link).level) {
 		return
 	}
 	if len(w.batch) > 0 && !w.found { // nobody has these now
 		w.batch, w.after = nil, e.now.Add(e.c.Limits.Retry)
+		w.suppliers.nextRound(len(e.links))
 		return
 	}
 	w.reading = true
@@ -87,6 +91,7 @@ func (e *Engine) onParts(l *link, b []byte) Reason {
 		return NoReason
 	}
 	w.found = true
+	w.suppliers.note(l)
 	w.batch = slices.DeleteFunc(w.batch, func(at Place) bool {
 		return slices.ContainsFunc(got, func(p Part) bool { return p.Place == at })
 	})

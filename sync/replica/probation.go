@@ -10,7 +10,7 @@ func (e *Engine) startProbation(l *link, why Reason) bool {
 		return false
 	}
 	l.probation, l.greeted = true, true
-	l.control = append(l.control, hello{version: version, system: e.c.System, at: e.clock()}.frame())
+	e.send(l, hello{version: version, system: e.c.System, at: e.clock()}.frame())
 	e.finishHandshake(l)
 	return true
 }
@@ -52,8 +52,8 @@ func (e *Engine) probationLimit(d oplog.DeviceID, seq uint64) uint64 {
 
 // requeueProbation queues logs again on links on probation: new entries may have admitted their devices.
 func (e *Engine) requeueProbation() {
-	for _, l := range e.links {
-		if !l.probation || len(l.asked.spans) > 0 {
+	for _, l := range e.agenda.watched {
+		if l.closed || !l.probation || len(l.asked.spans) > 0 {
 			continue
 		}
 		for _, d := range inOrder(l.view.differ) {

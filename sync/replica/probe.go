@@ -33,7 +33,10 @@ func (e *Engine) onUnshared(ev Unshared) {
 	}
 }
 
-func (e *Engine) probeSoon(l *link) { l.probing.pause, l.probing.next = 0, e.now.Add(ackDelay) }
+func (e *Engine) probeSoon(l *link) {
+	l.probing.pause, l.probing.next = 0, e.now.Add(ackDelay)
+	e.mark(l)
+}
 
 // probe asks for the next photo, once the peer has the entries that name it.
 func (e *Engine) probe(l *link) {
@@ -50,7 +53,7 @@ func (e *Engine) probe(l *link) {
 	}
 	p.asked, p.todo = &p.todo[0], p.todo[1:]
 	l.blobAsked = &p.asked.ID
-	l.control = append(l.control, wantBlobFrame(p.asked.ID, p.asked.Size-1))
+	e.send(l, wantBlobFrame(p.asked.ID, p.asked.Size-1))
 }
 
 // probed takes the peer's answer.

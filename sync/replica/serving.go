@@ -39,29 +39,51 @@ func (e *Engine) onMore(l *link, b []byte) Reason {
 	return NoReason
 }
 
-// read starts a disk read for every link with an open window.
-func (e *Engine) read() {
-	for _, l := range e.links {
-		s := &l.serving
-		if !s.active || s.reading || len(s.ready) > 0 || len(s.ranges) == 0 || s.window <= 0 || e.now.Before(s.retry) {
-			continue
-		}
-		if e.withholds(l) && slices.ContainsFunc(s.ranges, func(r oplog.Range) bool { return r.Device == e.c.Self }) {
-			continue // a run may reach past what was asked for
-		}
-		s.reading = true
-		e.reading++
-		size := e.c.Limits.ReadBytes
-		if e.reading > e.c.Limits.Readers {
-			size = packPlain
-		}
-		ranges := slices.Clone(s.ranges)
-		e.readRuns(ranges, size, func(done ReadDone) {
-			if !l.closed {
-				e.served(l, done)
-			}
-		})
+// sharedRead is a read for all links that want the same ranges, as a node's links do after each change.
+type sharedRead struct{ links []*link }
+
+// maxShared bounds the ranges of a read that other links may join.
+const maxShared = 16
+
+// read starts or joins a disk read if the link's window is open.
+func (e *Engine) read(l *link) {
+	s := &l.serving
+	if !s.active || s.reading || len(s.ready) > 0 || len(s.ranges) == 0 || s.window <= 0 || e.now.Before(s.retry) {
+		return
 	}
+	if e.withholds(l) && slices.ContainsFunc(s.ranges, func(r oplog.Range) bool { return r.Device == e.c.Self }) {
+		return // a run may reach past what was asked for
+	}
+	s.reading = true
+	e.reading++
+	ranges, key := s.ranges, e.shareKey(s.ranges)
+	if shared := e.reads[key]; shared != nil {
+		shared.links = append(shared.links, l)
+		return
+	}
+	shared := &sharedRead{links: []*link{l}}
+	if key != "" {
+		e.reads[key] = shared
+	}
+	size := e.c.Limits.ReadBytes
+	if e.reading > e.c.Limits.Readers {
+		size = packPlain
+	}
+	e.readRuns(slices.Clone(ranges), size, func(done ReadDone) {
+		delete(e.reads, key)
+		if open := slices.DeleteFunc(shared.links, func(l *link) bool { return l.closed }); len(open) > 0 {
+			e.served(open, ranges, done)
+		}
+	})
+}
+
+// shareKey names a read that other links may join, or is empty. All its entries must be held already, or a link that
+// joins later could be told that they do not exist.
+func (e *Engine) shareKey(ranges []oplog.Range) string {
+	if len(ranges) > maxShared || slices.ContainsFunc(ranges, func(r oplog.Range) bool { return r.To > e.logs.held[r.Device].Seq }) {
+		return ""
+	}
+	return string(want{ranges: ranges}.frame())
 }
 
 // readRuns reads entries to send. A run may end past the head that the engine knows. That head is raised first, so that
@@ -75,30 +97,43 @@ func (e *Engine) readRuns(ranges []oplog.Range, maxBytes int, then func(ReadDone
 	})
 }
 
-func (e *Engine) served(l *link, done ReadDone) {
-	e.stopReading(l)
-	s := &l.serving
+// served gives the links the frames of a read. They share the frames and the rest of the ranges, and change neither.
+func (e *Engine) served(links []*link, ranges []oplog.Range, done ReadDone) {
+	var rest []oplog.Range
 	frames, err := []packed(nil), done.Err
 	if err == nil {
-		rest := slices.Clone(s.ranges)
-		for _, run := range done.Runs {
-			for i := range rest {
-				if rest[i].Device == run.Device {
-					rest[i].From = max(rest[i].From, run.Last()+1)
-				}
-			}
+		rest = unread(ranges, done.Runs)
+		frames, err = pack(done.Runs, true, len(rest) == 0)
+	}
+	for _, l := range links {
+		e.stopReading(l)
+		e.mark(l)
+		if err == nil {
+			l.serving.ranges, l.serving.ready = rest, frames
+			continue
 		}
-		rest = slices.DeleteFunc(rest, func(r oplog.Range) bool { return r.From > r.To })
-		if len(done.Runs) == 0 { // nothing more is held
-			rest = nil
-		}
-		if frames, err = pack(done.Runs, true, len(rest) == 0); err == nil {
-			s.ranges, s.ready = rest, frames
-			return
+		l.serving.retry = e.now.Add(e.c.Limits.Retry)
+	}
+	if err != nil {
+		e.emit(Notice{Kind: DiskFailed, Link: links[0].id, Peer: links[0].peer, Err: err})
+	}
+}
+
+// unread returns what is left of ranges after runs. Without runs nothing more is held.
+func unread(ranges []oplog.Range, runs []*oplog.Run) (rest []oplog.Range) {
+	if len(runs) == 0 {
+		return nil
+	}
+	last := make(map[oplog.DeviceID]uint64, len(runs))
+	for _, run := range runs {
+		last[run.Device] = max(last[run.Device], run.Last())
+	}
+	for _, r := range ranges {
+		if r.From = max(r.From, last[r.Device]+1); r.From <= r.To {
+			rest = append(rest, r)
 		}
 	}
-	s.retry = e.now.Add(e.c.Limits.Retry)
-	e.emit(Notice{Kind: DiskFailed, Link: l.id, Peer: l.peer, Err: err})
+	return rest
 }
 
 func (e *Engine) stopReading(l *link) {
@@ -137,18 +172,18 @@ func (e *Engine) sent(l *link, p packed) {
 
 // push sends new local entries to every peer that was up to date, from one read. Large amounts are announced instead.
 func (e *Engine) push() {
-	if e.pushing {
+	if e.pushing || !e.pushDue {
 		return
 	}
 	var from uint64
-	any := false
+	e.pushDue = false
 	for _, l := range e.links {
 		if l.outbox.push {
-			any, from = true, max(from, l.view.differ[e.c.Self].seq)
+			e.pushDue, from = true, max(from, l.view.differ[e.c.Self].seq)
 		}
 	}
 	to := e.logs.held[e.c.Self].Seq
-	if !any || from >= to {
+	if !e.pushDue || from >= to {
 		return
 	}
 	e.pushing = true
@@ -175,6 +210,7 @@ const (
 // pushTo queues a frame if it continues the peer's copy of the local log. Otherwise the head is announced.
 func (e *Engine) pushTo(l *link, p packed, from, to uint64) {
 	l.outbox.push = false
+	e.mark(l)
 	m, behind := l.view.differ[e.c.Self]
 	if !behind || e.withholds(l) || p.frame == nil || m.seq != from || !l.view.whole || len(l.pushes) >= maxPushes {
 		return

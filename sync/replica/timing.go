@@ -49,7 +49,8 @@ func (e *Engine) expire() {
 	if e.due.IsZero() || e.now.Before(e.due) {
 		return
 	}
-	for _, l := range slices.Clone(e.links) {
+	for _, l := range e.agenda.timers.takeDue(e.now) {
+		e.mark(l)
 		old := e.now.Sub(l.since) >= e.c.Limits.GiveUp
 		switch {
 		case old && l.standing == Unknown:
@@ -107,38 +108,49 @@ func (e *Engine) coming(d oplog.DeviceID) bool {
 	return len(e.asks) > 0 || e.got[d] != nil || slices.ContainsFunc(e.links, func(l *link) bool { return l.member() && e.target(l, d) > 0 })
 }
 
+// soonest finds the earliest of some times after now.
+type soonest struct{ now, at time.Time }
+
+func (s *soonest) due(t time.Time) {
+	if t.After(s.now) {
+		s.at = earlier(s.at, t)
+	}
+}
+
+// nextDue returns when time alone gives the link work, or zero.
+func (e *Engine) nextDue(l *link) time.Time {
+	s, limits := soonest{now: e.now}, &e.c.Limits
+	if !l.established || l.standing == Unknown {
+		s.due(l.since.Add(limits.GiveUp))
+	}
+	if len(l.asked.spans) > 0 {
+		if !l.asked.stalled {
+			s.due(l.asked.since.Add(limits.Stall))
+		}
+		s.due(l.asked.since.Add(limits.GiveUp))
+	}
+	if len(l.outbox.updates) > 0 {
+		s.due(l.outbox.ackAt)
+	}
+	if l.idle() {
+		s.due(l.outbox.check)
+	}
+	s.due(l.outbox.again)
+	if len(e.unshared) > 0 {
+		s.due(l.probing.next)
+	}
+	if l.serving.active {
+		s.due(l.serving.retry)
+	}
+	return s.at
+}
+
 // wake asks for a Tick when something will be due next.
 func (e *Engine) wake() {
-	var at time.Time
-	due := func(t time.Time) {
-		if t.After(e.now) {
-			at = earlier(at, t)
-		}
-	}
-	limits := &e.c.Limits
-	for _, l := range e.links {
-		if !l.established {
-			due(l.since.Add(limits.GiveUp))
-		}
-		if len(l.asked.spans) > 0 {
-			if !l.asked.stalled {
-				due(l.asked.since.Add(limits.Stall))
-			}
-			due(l.asked.since.Add(limits.GiveUp))
-		}
-		if len(l.outbox.updates) > 0 {
-			due(l.outbox.ackAt)
-		}
-		if e.idle(l) {
-			due(l.outbox.check)
-		}
-		due(l.outbox.again)
-		if len(e.unshared) > 0 {
-			due(l.probing.next)
-		}
-		if l.serving.active {
-			due(l.serving.retry)
-		}
+	s, limits := soonest{now: e.now}, &e.c.Limits
+	due := s.due
+	if timers := e.agenda.timers; len(timers) > 0 {
+		due(timers[0].listed.due)
 	}
 	if e.parts.link != nil {
 		due(e.parts.since.Add(limits.GiveUp))
@@ -165,8 +177,8 @@ func (e *Engine) wake() {
 	if !e.storing && len(e.pending) > 0 && e.gathers() {
 		due(e.gather)
 	}
-	if at != e.due && !at.IsZero() {
-		e.emit(Wake{At: at})
+	if s.at != e.due && !s.at.IsZero() {
+		e.emit(Wake{At: s.at})
 	}
-	e.due = at
+	e.due = s.at
 }

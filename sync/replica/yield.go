@@ -89,7 +89,15 @@ func (e *Engine) vet(l *link) {
 // confirmLocal notes how far the peer has confirmed this device's log.
 func (e *Engine) confirmLocal(l *link, seq uint64) {
 	l.view.confirmed = seq
-	e.c.Shared = max(e.c.Shared, seq)
+	if seq <= e.c.Shared {
+		return
+	}
+	e.c.Shared = seq
+	for _, other := range e.links {
+		if e.unvetted(other) { // less is withheld from it now
+			e.mark(other)
+		}
+	}
 }
 
 // yield starts fetching the peer's history of the local log after common. It reports false if the local entries cannot

@@ -85,17 +85,20 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 		if !at.device.IsZero() && (p.of(at).linked > 0 || !allowed(at.device)) {
 			continue
 		}
+		if always > 0 && !p.alwaysOn && p.wasFull(at, staysAway, now) { // others need its places more
+			continue
+		}
 		can = append(can, at)
 	}
 	p.byRank(can, now)
 	var chosen []endpoint
-	take := func(wanted int, suits func(*deviceState) bool) {
+	take := func(wanted int, suits func(*endpoint, *deviceState) bool) {
 		for _, at := range can {
 			d := p.of(at)
 			if wanted <= 0 || calling >= maxDials {
 				return
 			}
-			if at.dial.busy || busy[at.device] || !suits(d) {
+			if at.dial.busy || busy[at.device] || !suits(at, d) {
 				continue
 			}
 			at.dial.busy, at.answered, at.dialled = true, false, now
@@ -107,14 +110,20 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 			calling++
 		}
 	}
-	take(1-abroad, func(d *deviceState) bool { return d.alwaysOn && d.pooled == "" }) // another trust's node
-	take(spare-always, func(d *deviceState) bool { return d.alwaysOn })
-	take(spare-outside, func(d *deviceState) bool { return d.pooled == "" })
-	if answered < maxOutbound(degree) {
-		take(1, func(d *deviceState) bool { return d.differs >= differsTwice || now.Sub(d.lacking) < lackingFor })
+	// A desktop leaves the places of further always-on machines to others, unless it was given their address.
+	modest := func(at *endpoint, d *deviceState) bool {
+		return p.alwaysOn || !d.alwaysOn || at.fixed || always < spare
 	}
-	take(degree-dialled, func(d *deviceState) bool { return d.alwaysOn })
-	take(degree-dialled, func(*deviceState) bool { return true })
+	take(1-abroad, func(_ *endpoint, d *deviceState) bool { return d.alwaysOn && d.pooled == "" }) // another trust's node
+	take(spare-always, func(_ *endpoint, d *deviceState) bool { return d.alwaysOn })
+	take(spare-outside, func(at *endpoint, d *deviceState) bool { return d.pooled == "" && modest(at, d) })
+	if answered < maxOutbound(degree) {
+		take(1, func(_ *endpoint, d *deviceState) bool {
+			return d.differs >= differsTwice || now.Sub(d.lacking) < lackingFor
+		})
+	}
+	take(degree-dialled, func(at *endpoint, d *deviceState) bool { return d.alwaysOn && modest(at, d) })
+	take(degree-dialled, modest)
 	return chosen
 }
 

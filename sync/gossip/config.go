@@ -60,8 +60,11 @@ type Config struct {
 	// Degree is the number of outbound links. Peers are chosen pseudo-randomly, so that entries reach everybody in few
 	// hops.
 	Degree int
-	// MaxLinks bounds the links to members, inbound and outbound.
+	// MaxLinks bounds the links that members open to this machine. More are told that it is busy, and take turns.
 	MaxLinks int
+	// Reserved reports whether a member always has a place, beyond MaxLinks. It must hold for few devices, and answer
+	// from memory. Nil reserves none.
+	Reserved func(oplog.DeviceID) bool
 	// Limits bound what others can make this machine do.
 	Limits Limits
 	// Pace sets intervals and timeouts.
@@ -134,6 +137,14 @@ func LAN() Config {
 		Limits: DefaultLimits(), Pace: LANPace(),
 	}
 }
+
+// SetMaxLinks sets MaxLinks, and leaves room beside it for the pool, handshakes, strangers and reserved places.
+func (c *Config) SetMaxLinks(n int) {
+	c.MaxLinks, c.Limits.Connections = n, n+otherConnections
+}
+
+// otherConnections is more than the pool, handshakes, strangers and reserved places take together.
+const otherConnections = 1280
 
 // Loopback returns a fast configuration for machines on one computer: for tests and demonstrations.
 func Loopback() Config {

@@ -7,9 +7,12 @@ import (
 	"crypto/tls"
 	"io"
 	"net"
+	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/mdns"
+	"github.com/hashicorp/memberlist"
 
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -136,4 +139,44 @@ func (c Calls) Linked(degree int, now time.Time) (linked []oplog.DeviceID) {
 		linked = append(linked, a.Device)
 	}
 	return linked
+}
+
+// PoolEnd is a machine's transport for its pool, without memberlist.
+type PoolEnd struct{ *transport }
+
+func NewPoolEnd(t *testing.T, network Network, key crypto.Signer) PoolEnd {
+	cert, self, err := certificate(key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	listener, err := network.Listen(":7946")
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &dialler{network: network, cert: cert, timeout: time.Second, counters: &counters{}}
+	end := newTransport(self, "", *listener.Addr().(*net.TCPAddr), d, func(oplog.DeviceID) bool { return true })
+	s := newServer(listener, cert, DefaultLimits(), d.counters, end.accept)
+	t.Cleanup(func() {
+		s.close()
+		_ = end.Shutdown()
+	})
+	return PoolEnd{end}
+}
+
+// Reaches sends a ping, and reports whether it arrives. It needs a bubble.
+func (p PoolEnd) Reaches(other PoolEnd) bool {
+	_, err := p.WriteToAddress([]byte{0, 0x80}, memberlist.Address{Name: other.self.String(), Addr: other.advertise.String()})
+	synctest.Wait()
+	select {
+	case <-other.packets:
+		return err == nil
+	default:
+		return false
+	}
+}
+
+func (p PoolEnd) Connections() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.conns)
 }

@@ -26,10 +26,13 @@ type link struct {
 	conn     *connection
 	standing replica.Standing
 	since    time.Time
+	placed   bool // it counts towards Config.MaxLinks
+	caughtUp bool // it was seen in step while this machine was full
 
 	out       chan []byte   // from the loop, with room for a frame and a refusal; closed when no more will come
 	gone      chan struct{} // closed when reading has ended
 	finishing atomic.Bool   // incoming frames are discarded
+	toldBusy  atomic.Bool   // the peer ended the link because it is busy
 }
 
 func newLink(id replica.LinkID, conn *connection, standing replica.Standing) *link {
@@ -43,7 +46,7 @@ func newLink(id replica.LinkID, conn *connection, standing replica.Standing) *li
 func (l *link) read(beat time.Duration, emit func(replica.Event) bool) {
 	defer close(l.gone)
 	defer shut(l.conn)
-	in := bufio.NewReaderSize(l.conn, 16<<10)
+	in := bufio.NewReaderSize(l.conn, 512) // TLS has a buffer too, and large frames pass this one by
 	var beats bucket
 	for {
 		if l.conn.SetReadDeadline(time.Now().Add(3*beat)) != nil {
@@ -51,6 +54,10 @@ func (l *link) read(beat time.Duration, emit func(replica.Event) bool) {
 		}
 		head, err := in.Peek(len(heartbeat))
 		if err != nil {
+			break
+		}
+		if bytes.Equal(head, busySignal) {
+			l.toldBusy.Store(true)
 			break
 		}
 		if bytes.Equal(head, heartbeat) {

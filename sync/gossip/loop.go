@@ -1,8 +1,11 @@
 package gossip
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
+	"maps"
+	"slices"
 	"time"
 
 	"settle.example/settle/sync/oplog"
@@ -25,7 +28,9 @@ type loop struct {
 	byDevice map[oplog.DeviceID]*link
 	last     replica.LinkID
 	hint     replica.Held // of the local log, not yet gossiped
+	hinted   time.Time    // when the last was
 	refused  refused
+	places   places
 
 	events        chan replica.Event // from links and disk
 	done          chan struct{}      // closed when the loop ends
@@ -37,6 +42,7 @@ func newLoop(n *Node, engine *replica.Engine) *loop {
 	return &loop{
 		node: n, engine: engine,
 		links: map[replica.LinkID]*link{}, byDevice: map[oplog.DeviceID]*link{},
+		places: places{waiting: map[oplog.DeviceID]waiter{}},
 		events: make(chan replica.Event, 16), done: make(chan struct{}),
 		reads: newQueue(), writes: newQueue(),
 		wake: time.NewTimer(time.Hour),
@@ -112,21 +118,16 @@ func (l *loop) event(ev replica.Event) {
 			return
 		}
 	case replica.Judged:
-		k := l.links[ev.Link]
-		if k == nil {
+		if k := l.links[ev.Link]; k == nil || !l.setStanding(k, ev.Standing) {
 			return
 		}
-		if k.standing != replica.Member && ev.Standing == replica.Member {
-			l.logOpened(k.conn)
-		}
-		k.standing = ev.Standing
 	case replica.Closed:
 		k := l.links[ev.Link]
 		if k == nil {
 			return
 		}
 		if k.standing == replica.Member {
-			l.node.logger.LogAttrs(l.node.ctx, slog.LevelInfo, "link ended", device("peer", k.conn.device))
+			l.node.logger.LogAttrs(l.node.ctx, slog.LevelInfo, "link ended", device("peer", k.conn.device), slog.Bool("busy", k.toldBusy.Load()))
 		} else {
 			l.refused.strangers++
 		}
@@ -171,32 +172,42 @@ func (l *loop) inbox(i *inbox) {
 	}
 }
 
-// open begins a link, unless there is one already or there are too many.
+// open begins a link, unless there is one already or it is not the caller's turn.
 func (l *loop) open(conn *connection) {
-	standing := l.node.standing(conn)
-	if !l.hasRoom(conn, standing) {
-		l.node.counters.turnedAway.Add(1)
+	standing, other := l.node.standing(conn), l.byDevice[conn.device]
+	if other != nil && time.Since(other.since) < bothDialled && !l.newer(conn, other.conn) {
 		l.refuse(conn)
 		return
 	}
-	if other := l.byDevice[conn.device]; other != nil {
-		if time.Since(other.since) < bothDialled && !l.newer(conn, other.conn) {
-			l.refuse(conn)
-			return
-		}
+	placed := standing == replica.Member && l.needsPlace(conn)
+	keeps := other != nil && other.placed
+	if other != nil {
 		l.drop(other)
+	}
+	if placed && !keeps && !l.findPlace(conn.device, time.Now()) {
+		l.turnAway(conn)
+		return
+	}
+	if standing != replica.Member {
+		l.makeRoomForStranger()
 	}
 	l.last++
 	k := newLink(l.last, conn, standing)
 	l.links[k.id], l.byDevice[conn.device] = k, k
+	l.setPlaced(k, placed)
 	l.node.peers.linked(conn.device, 1, k.since)
-	beat := l.node.config.Pace.Heartbeat
-	l.node.running.Go(func() { k.read(beat, l.emit) })
-	l.node.running.Go(func() { k.write(beat, l.emit) })
+	l.start(k, l.emit)
 	if standing == replica.Member {
 		l.logOpened(conn)
 	}
 	l.step(replica.Opened{Link: k.id, Peer: conn.device, Dialled: conn.dialled, Standing: standing})
+}
+
+// start runs a link's goroutines.
+func (l *loop) start(k *link, emit func(replica.Event) bool) {
+	beat := l.node.config.Pace.Heartbeat
+	l.node.running.Go(func() { k.read(beat, emit) })
+	l.node.running.Go(func() { k.write(beat, emit) })
 }
 
 // logOpened logs that a member is linked.
@@ -211,27 +222,21 @@ func (l *loop) newer(conn, than *connection) bool {
 	return conn.dialled == byUs && than.dialled != byUs
 }
 
-// hasRoom reports whether another link is allowed. For a stranger it evicts the oldest stranger if necessary.
-func (l *loop) hasRoom(conn *connection, standing replica.Standing) bool {
-	members, strangers := 0, 0
+// makeRoomForStranger evicts the oldest stranger if there are too many.
+func (l *loop) makeRoomForStranger() {
+	strangers := 0
 	var oldest *link
 	for _, k := range l.links {
 		if k.standing == replica.Member {
-			members++
 			continue
 		}
-		strangers++
-		if oldest == nil || k.id < oldest.id {
+		if strangers++; oldest == nil || k.id < oldest.id {
 			oldest = k
 		}
-	}
-	if standing == replica.Member {
-		return members < l.node.config.MaxLinks || l.byDevice[conn.device] != nil
 	}
 	if strangers >= max(1, l.node.config.Limits.Strangers) {
 		l.drop(oldest)
 	}
-	return true
 }
 
 // refuse closes a connection without making a link.
@@ -257,8 +262,12 @@ func (l *loop) forget(k *link) {
 	if l.byDevice[k.conn.device] == k {
 		delete(l.byDevice, k.conn.device)
 	}
+	l.setPlaced(k, false)
 	l.node.peers.linked(k.conn.device, -1, now)
-	if k.conn.dialled {
+	switch {
+	case k.conn.dialled && k.toldBusy.Load():
+		l.node.peers.toldBusy(k.conn.address, now.Sub(k.since), now)
+	case k.conn.dialled:
 		l.node.peers.linkEnded(k.conn.address, k.standing == replica.Member && now.Sub(k.since) > bothDialled, now)
 	}
 }
@@ -267,41 +276,36 @@ func (l *loop) forget(k *link) {
 func (l *loop) judge() {
 	for _, k := range l.sorted() {
 		standing := l.node.standing(k.conn)
-		if standing == k.standing {
-			continue
+		if standing != k.standing && l.links[k.id] == k && l.setStanding(k, standing) {
+			l.step(replica.Judged{Link: k.id, Standing: standing})
 		}
-		k.standing = standing
-		l.step(replica.Judged{Link: k.id, Standing: standing})
 	}
 	l.step(replica.Tick{}) // new members' logs may now be requested
 }
 
 // sorted returns the links in the order in which they began.
 func (l *loop) sorted() []*link {
-	all := make([]*link, 0, len(l.links))
-	for id := replica.LinkID(1); id <= l.last && len(all) < len(l.links); id++ {
-		if k := l.links[id]; k != nil {
-			all = append(all, k)
-		}
-	}
-	return all
+	return slices.SortedFunc(maps.Values(l.links), func(a, b *link) int { return cmp.Compare(a.id, b.id) })
 }
 
 // sweep drops expired strangers, and rechecks membership in case a notification was missed. It publishes the digest and
-// the newest hint to the pool; one hint a second is enough as a fallback.
+// the newest hint to the pool. Hints are a fallback that every member forwards, so a busy machine sends few.
 func (l *loop) sweep(now time.Time) {
-	if l.hint.Seq > 0 {
+	if l.hint.Seq > 0 && now.Sub(l.hinted) >= l.node.config.Pace.Heartbeat {
 		l.node.hint(l.hint)
-		l.hint = replica.Held{}
+		l.hint, l.hinted = replica.Held{}, now
 	}
-	digest := l.engine.Digest()
-	l.node.digested.Store(&digest)
-	for _, k := range l.sorted() {
+	if l.node.server != nil { // only a pool reads it
+		digest := l.engine.Digest()
+		l.node.digested.Store(&digest)
+	}
+	for _, k := range l.links {
 		if k.standing != replica.Member && now.Sub(k.since) > l.node.config.Limits.StrangerTime {
 			l.drop(k)
 		}
 	}
 	l.judge()
+	l.sweepPlaces(now)
 	l.logRefused(now)
 }
 

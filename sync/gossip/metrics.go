@@ -13,6 +13,7 @@ type counters struct {
 	packetsIn, packetsOut, packetsDropped, packetsBad    atomic.Uint64
 	hintsIn, hintsOut, hintsDropped                      atomic.Uint64
 	gossipWarnings, bookErrors, diskErrors               atomic.Uint64
+	placesTaken, waiting                                 atomic.Uint64
 }
 
 // Metrics are what a node has done since it started.
@@ -38,6 +39,11 @@ type Metrics struct {
 	GossipWarnings        uint64 // of memberlist
 	BookErrors            uint64 // address book not saved
 	DiskErrors            uint64 // tasks that failed, to be tried again
+
+	// These are levels, up to a second old.
+	Places      uint64 // Config.MaxLinks
+	PlacesTaken uint64
+	Waiting     uint64 // members that were told lately that this machine is busy, and have no link with it
 }
 
 // Metrics returns what the node has done so far.
@@ -54,5 +60,6 @@ func (n *Node) Metrics() Metrics {
 		PacketsDropped: c.packetsDropped.Load(), PacketsBad: c.packetsBad.Load(),
 		HintsIn: c.hintsIn.Load(), HintsOut: c.hintsOut.Load(), HintsDropped: c.hintsDropped.Load(),
 		GossipWarnings: c.gossipWarnings.Load(), BookErrors: c.bookErrors.Load(), DiskErrors: c.diskErrors.Load(),
+		Places: uint64(n.config.MaxLinks), PlacesTaken: c.placesTaken.Load(), Waiting: c.waiting.Load(),
 	}
 }

@@ -15,8 +15,9 @@ import (
 
 // peers tracks devices, endpoints, links and retry times. It is safe for concurrent use.
 type peers struct {
-	self oplog.DeviceID
-	pace Pace
+	self     oplog.DeviceID
+	pace     Pace
+	alwaysOn bool // this machine
 
 	mu        sync.Mutex
 	devices   map[oplog.DeviceID]*deviceState
@@ -49,6 +50,7 @@ type endpoint struct {
 
 	dialled  time.Time // when it was last dialled
 	answered bool      // and somebody answered
+	full     time.Time // when its last link ended because it was busy; zero if that ended otherwise
 }
 
 // age is 0 where somebody answered lately, 1 where that is longer ago, and 2
@@ -90,9 +92,11 @@ func (a *attempt) failed(pace Pace, good, now time.Time) {
 		wait *= longTimes
 	}
 	a.fails++
-	// Jitter keeps machines that failed together from retrying together.
-	a.busy, a.next = false, now.Add(wait*4/5+rand.N(wait*2/5+1))
+	a.busy, a.next = false, now.Add(jittered(wait))
 }
+
+// jittered keeps machines that failed together from retrying together.
+func jittered(wait time.Duration) time.Duration { return wait*4/5 + rand.N(wait*2/5+1) }
 
 func newPeers(self oplog.DeviceID, pace Pace) *peers {
 	return &peers{self: self, pace: pace, devices: map[oplog.DeviceID]*deviceState{}, endpoints: map[string]*endpoint{}}
@@ -158,17 +162,29 @@ func (p *peers) endpoint(address string, id oplog.DeviceID) *endpoint {
 	return at
 }
 
-// forgetOne evicts the endpoint that answered longest ago.
+// forgetOne evicts the endpoint that answered longest ago. Always-on machines go last, since a large pool would
+// otherwise push them out.
 func (p *peers) forgetOne() {
 	var oldest *endpoint
 	for _, at := range p.endpoints {
-		if !at.fixed && (oldest == nil || at.good.Before(oldest.good)) {
+		if !at.fixed && (oldest == nil || cmp.Or(alwaysOnFirst(p.of(oldest).alwaysOn, p.of(at).alwaysOn), at.good.Compare(oldest.good)) < 0) {
 			oldest = at
 		}
 	}
 	if oldest != nil {
 		delete(p.endpoints, oldest.address)
 	}
+}
+
+// alwaysOnFirst compares two machines by whether they are always on.
+func alwaysOnFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
 }
 
 // linked notes that a link with the device began (1) or ended (-1).
@@ -223,6 +239,7 @@ func (p *peers) linkEnded(address string, ok bool, now time.Time) {
 	if at == nil {
 		return
 	}
+	at.full = time.Time{}
 	if ok {
 		at.dial.fails = 0
 	}
@@ -342,7 +359,7 @@ func (p *peers) addresses() ([]Address, bool) {
 		}
 	}
 	slices.SortFunc(all, func(a, b Address) int {
-		return cmp.Or(b.Seen.Compare(a.Seen), a.Device.Compare(b.Device), cmp.Compare(a.Address, b.Address))
+		return cmp.Or(alwaysOnFirst(a.AlwaysOn, b.AlwaysOn), b.Seen.Compare(a.Seen), a.Device.Compare(b.Device), cmp.Compare(a.Address, b.Address))
 	})
 	return all[:min(len(all), maxBook)], changed
 }

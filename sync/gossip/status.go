@@ -28,6 +28,7 @@ type Peer struct {
 	AlwaysOn bool
 	InPool   bool
 	Silent   bool      // it was dialled and did not answer
+	Busy     bool      // it has said lately that it has no place for this machine
 	Seen     time.Time // when it was last connected with; zero: never
 	// Link is the state of the link with it; nil if there is none.
 	Link *replica.PeerState
@@ -52,9 +53,10 @@ func (n *Node) Status(ctx context.Context) Status {
 	links := v.links
 	now := time.Now()
 	s.Peers, s.Silent = n.peers.all(now), n.peers.silent()
+	known := len(s.Peers)
 	for i := range links {
-		at := slices.IndexFunc(s.Peers, func(p Peer) bool { return p.Device == links[i].Peer })
-		if at < 0 {
+		at, found := slices.BinarySearchFunc(s.Peers[:known], links[i].Peer, func(p Peer, id oplog.DeviceID) int { return p.Device.Compare(id) })
+		if !found {
 			at = len(s.Peers)
 			s.Peers = append(s.Peers, Peer{Device: links[i].Peer})
 		}
@@ -67,7 +69,7 @@ func (n *Node) Status(ctx context.Context) Status {
 func (p *peers) all(now time.Time) []Peer {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	var all []Peer
+	all := slices.Grow([]Peer(nil), len(p.devices))
 	for _, d := range p.devices {
 		peer := Peer{Device: d.id, Address: d.pooled, AlwaysOn: d.alwaysOn, InPool: d.pooled != "", Seen: d.seen}
 		if peer.InPool {
@@ -77,15 +79,16 @@ func (p *peers) all(now time.Time) []Peer {
 	}
 	slices.SortFunc(all, func(a, b Peer) int { return a.Device.Compare(b.Device) })
 	best := map[oplog.DeviceID]*endpoint{}
-	silent := map[oplog.DeviceID]bool{}
+	silent, busy := map[oplog.DeviceID]bool{}, map[oplog.DeviceID]bool{}
 	for _, at := range p.endpoints {
 		silent[at.device] = silent[at.device] || at.silent()
+		busy[at.device] = busy[at.device] || p.wasFull(at, waitsFor, now)
 		if at.before(best[at.device]) {
 			best[at.device] = at
 		}
 	}
 	for i := range all {
-		all[i].Silent = silent[all[i].Device]
+		all[i].Silent, all[i].Busy = silent[all[i].Device], busy[all[i].Device]
 		if b := best[all[i].Device]; b != nil && all[i].Address == "" {
 			all[i].Address = b.address
 		}

@@ -3,7 +3,6 @@ package gossip
 import (
 	"context"
 	"errors"
-	"io"
 	"net"
 	"sync"
 	"time"
@@ -18,6 +17,7 @@ const (
 	packetsWaiting  = 256              // in
 	packetsPerQueue = 64               // out, to one device
 	maxQueues       = 256              // devices with a packet queue
+	maxPoolConns    = 768              // beyond them callers are turned away, so that links always have room
 	queueIdle       = 90 * time.Second // then a connection for packets is closed
 	greetingTimeout = 5 * time.Second
 	writeTimeout    = 15 * time.Second
@@ -46,6 +46,7 @@ type transport struct {
 	queues   map[oplog.DeviceID]*sendQueue
 	conns    map[*connection]struct{}
 	refusals map[oplog.DeviceID]error // of members that rejected our greeting
+	uses     uint64                   // of queues
 	shut     bool
 }
 
@@ -145,6 +146,14 @@ func (t *transport) refusal(device oplog.DeviceID) error {
 
 // accept takes over a connection that a member opened.
 func (t *transport) accept(conn *connection) {
+	t.mu.Lock()
+	full := len(t.conns) >= maxPoolConns
+	t.mu.Unlock()
+	if full {
+		t.counters.turnedAway.Add(1)
+		shut(conn)
+		return
+	}
 	if !t.track(conn) {
 		return
 	}
@@ -161,7 +170,6 @@ func (t *transport) accept(conn *connection) {
 			}
 		default:
 			t.adopt(conn)
-			t.receive(conn)
 		}
 	})
 }
@@ -258,92 +266,4 @@ func deviceNamed(name string) (oplog.DeviceID, error) {
 		return d, errNoDeviceName
 	}
 	return d, nil
-}
-
-// sendQueue holds the outgoing packets for one device.
-type sendQueue struct {
-	out chan []byte
-}
-
-// send reports whether there was room.
-func (l *sendQueue) send(b []byte) bool {
-	select {
-	case l.out <- append([]byte(nil), b...): // memberlist may use b again
-		return true
-	default:
-		return false
-	}
-}
-
-// queueFor returns a device's queue, and dials if there is none. It returns nil if there are too many.
-func (t *transport) queueFor(device oplog.DeviceID, address string) *sendQueue {
-	return t.begin(device, func() (*connection, error) {
-		return t.call(t.ctx, address, device, kindPackets)
-	}, true)
-}
-
-// adopt sends over an inbound connection if the device has no queue yet.
-func (t *transport) adopt(conn *connection) {
-	t.begin(conn.device, func() (*connection, error) { return conn, nil }, false)
-}
-
-func (t *transport) begin(device oplog.DeviceID, open func() (*connection, error), read bool) *sendQueue {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	l := t.queues[device]
-	if l != nil || t.shut || len(t.queues) >= maxQueues {
-		return l
-	}
-	l = &sendQueue{out: make(chan []byte, packetsPerQueue)}
-	t.queues[device] = l
-	t.running.Go(func() {
-		defer t.dropQueue(device)
-		conn, err := open()
-		if err != nil {
-			return
-		}
-		defer t.drop(conn)
-		if read {
-			t.running.Go(func() { t.receive(conn) })
-		}
-		t.transmit(conn, l)
-	})
-	return l
-}
-
-func (t *transport) dropQueue(device oplog.DeviceID) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	delete(t.queues, device)
-}
-
-// transmit writes a queue's packets until it has been idle for queueIdle.
-func (t *transport) transmit(conn io.Writer, l *sendQueue) {
-	idle := time.NewTimer(queueIdle)
-	defer idle.Stop()
-	deadline := conn.(interface{ SetWriteDeadline(time.Time) error })
-	buffer := make([]byte, 0, 2*maxPacket)
-	for {
-		select {
-		case p := <-l.out:
-			buffer = appendPacket(buffer[:0], p)
-			n := uint64(1)
-			for len(buffer) < maxPacket && len(l.out) > 0 { // batch the queued packets
-				buffer = appendPacket(buffer, <-l.out)
-				n++
-			}
-			if deadline.SetWriteDeadline(time.Now().Add(writeTimeout)) != nil {
-				return
-			}
-			if _, err := conn.Write(buffer); err != nil {
-				return
-			}
-			t.counters.packetsOut.Add(n)
-			idle.Reset(queueIdle)
-		case <-idle.C:
-			return
-		case <-t.ctx.Done():
-			return
-		}
-	}
 }

@@ -189,6 +189,7 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 		}
 	}
 	if !apart {
+		now.Busy = st.Trouble == replication.TroubleBusy
 		troubles, err := c.troubles(ctx, st)
 		if err != nil {
 			return now, err

@@ -120,6 +120,9 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	case st.Trouble == replication.TroubleRevoked:
 		j.Problem = "This invitation has been withdrawn, or someone has used it on another computer. " +
 			"Contact your Settle registrar (who manages access)."
+	case st.Trouble == replication.TroubleBusy:
+		j.Problem = "The other computer is busy, so computers are taking turns to connect. " +
+			"Leave Settle open and you will join automatically."
 	case st.Trouble == replication.TroubleNewer:
 		j.Problem = "The other computer has a different version of Settle. Install the latest version on both computers."
 	case st.Trouble == replication.TroubleDisk:

@@ -288,7 +288,10 @@ func JudgeClock(ahead []time.Duration) ClockOff {
 	var off ClockOff
 	most := near(0)
 	for _, a := range slices.Sorted(slices.Values(ahead)) {
-		if n := near(a); n > most && a.Abs() > clockWarnAbove {
+		if a.Abs() <= clockWarnAbove {
+			continue
+		}
+		if n := near(a); n > most {
 			most, off = n, ClockOff{Ahead: a.Round(time.Minute), Sure: n > near(0)+1}
 		}
 	}

@@ -234,7 +234,7 @@ func (f *fifty) rest() {
 
 func (f *fifty) act(lasts time.Duration, rate int) {
 	b := f.b
-	began := time.Now()
+	began, used := time.Now(), processorTime()
 	ctx, end := context.WithTimeout(b.Context(), lasts)
 	defer end()
 	written := make([][]marketplace.Ref, len(f.stores))
@@ -261,6 +261,7 @@ func (f *fifty) act(lasts time.Duration, rate int) {
 	wrote := time.Since(began)
 	f.converge()
 	took := time.Since(began)
+	used = processorTime() - used
 	acts, delivered := 0, 0
 	for _, s := range f.stores {
 		has := vector(b, s)
@@ -275,6 +276,7 @@ func (f *fifty) act(lasts time.Duration, rate int) {
 		}
 	}
 	b.ReportMetric(float64(acts), "acts")
+	b.ReportMetric(used.Seconds()*1000/float64(acts), "cpu-ms/act")
 	b.ReportMetric(float64(acts)/took.Seconds(), "acts/s")
 	b.ReportMetric((took - wrote).Seconds(), "last-s")
 	b.ReportMetric(100*float64(delivered)/float64(acts*len(f.stores)), "%delivered")

@@ -43,9 +43,13 @@ func (s *Service) pollClock(ctx context.Context, peers []Peer) (marketplace.Cloc
 	}
 	f.polled, f.shown = now, shown
 	var ahead []time.Duration
+	linked := make(map[oplog.DeviceID]bool, len(peers))
+	for _, p := range peers {
+		linked[p.Device] = p.Linked
+	}
 	s.mu.Lock()
 	maps.DeleteFunc(s.readings, func(id oplog.DeviceID, r reading) bool {
-		return now.Sub(r.at) > findingFor && !slices.ContainsFunc(peers, func(p Peer) bool { return p.Device == id && p.Linked })
+		return now.Sub(r.at) > findingFor && !linked[id]
 	})
 	for _, r := range s.readings {
 		ahead = append(ahead, r.ahead)

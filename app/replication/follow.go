@@ -85,6 +85,7 @@ func (s *Service) follow(ctx context.Context, known *cursor, self oplog.DeviceID
 			if !joined && s.admission.Standing(self) == replica.Member {
 				joined = Joined(ctx, s.store) == nil
 			}
+			s.reserve(ctx)
 			s.publish(ctx)
 		}
 		s.notify(ctx, known)

@@ -35,7 +35,7 @@ func (s *Status) mergeHolders(said []Holder, member func(oplog.DeviceID) bool) {
 	if len(s.Holders)+len(said) == 0 {
 		return // an older version's status has Shared without holders
 	}
-	most := map[oplog.DeviceID]uint64{}
+	most := make(map[oplog.DeviceID]uint64, len(s.Holders)+len(said))
 	for _, h := range append(slices.Clone(s.Holders), said...) {
 		if member(h.Device) {
 			most[h.Device] = max(most[h.Device], h.Seq)
@@ -101,9 +101,14 @@ func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents) error {
 // replaced returns the nodes whose address another node has taken over. Their confirmations no longer count.
 func replaced(ctx context.Context, store *sqlite.Store, peers []Peer) (map[oplog.DeviceID]bool, error) {
 	published, err := store.Nodes(ctx)
-	seen := map[oplog.DeviceID]Peer{}
+	seen := make(map[oplog.DeviceID]Peer, len(published))
+	for _, n := range published {
+		seen[n.Device] = Peer{}
+	}
 	for _, p := range peers {
-		seen[p.Device] = p
+		if _, node := seen[p.Device]; node {
+			seen[p.Device] = p
+		}
 	}
 	gone := map[oplog.DeviceID]bool{}
 	for _, old := range published {

@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,7 @@ type Options struct {
 	Pool      string // machines that can all dial each other; usually the trust's code
 	Peers     []gossip.Address
 	AlwaysOn  bool
+	MaxLinks  int  // computers served at once; 0 means DefaultMaxLinks if AlwaysOn, and otherwise a desktop's few
 	Discover  bool // look for others on the local network, and be found there
 	// Outbound falls back to dialling only if another program has the port of Listen.
 	Outbound bool
@@ -66,6 +68,8 @@ type Service struct {
 	polling sync.Mutex // held during a poll; it guards what follows
 	probed  []sqlite.OwnPhoto
 	found   findings
+
+	otherNodes atomic.Pointer[map[oplog.DeviceID]bool] // that always have a place
 
 	self      marketplace.DeviceID
 	now       func() time.Time
@@ -134,6 +138,11 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	config.Listen, config.Advertise, config.Pool, config.Peers = o.Listen, o.Advertise, o.Pool, o.Peers
 	config.AlwaysOn, config.Discover, config.Logger, config.Book = o.AlwaysOn, o.Discover, o.Logger, book{s.store}
 	config.Twin, config.Notice, config.Removed, config.Clock = s.twin, s.notice, s.removed, s.now
+	if o.MaxLinks > 0 || o.AlwaysOn {
+		config.SetMaxLinks(cmp.Or(o.MaxLinks, DefaultMaxLinks))
+	}
+	s.reserve(ctx)
+	config.Reserved = s.reserved
 	if s.status, err = Now(ctx, s.store); err != nil {
 		return err
 	}

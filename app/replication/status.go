@@ -23,7 +23,7 @@ const (
 	statusEvery = time.Second      // between polls
 	statusAgain = 10 * time.Second // between writes where nothing changed
 	statusStale = 30 * time.Second // an older file means that its process has ended
-	maxStatus   = 4 << 20
+	maxStatus   = 16 << 20
 )
 
 // Status is the state of this machine's replication.
@@ -127,6 +127,9 @@ func Read(dir string) Status {
 			s.Peers[i].Linked, s.Peers[i].InStep = false, false
 		}
 		s.InStep, s.Proxy = 0, ""
+		if s.Trouble == TroubleBusy {
+			s.Trouble, s.TroubleAt = TroubleNone, ""
+		}
 	}
 	return s
 }
@@ -162,8 +165,14 @@ func (s *Service) watch(ctx context.Context) {
 	tick := time.NewTicker(statusEvery)
 	defer tick.Stop()
 	for {
+		began := time.Now()
 		s.takeAddresses(ctx)
 		s.poll(ctx)
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(restAfter(time.Since(began))):
+		}
 		select {
 		case <-ctx.Done():
 			return
@@ -172,6 +181,10 @@ func (s *Service) watch(ctx context.Context) {
 		}
 	}
 }
+
+// restAfter returns the pause after a poll that took so long. Every computer that comes or goes asks for a poll, and
+// on a Monday morning a node would do little else.
+func restAfter(took time.Duration) time.Duration { return min(20*took, statusEvery) }
 
 func (s *Service) pollSoon() {
 	select {
@@ -205,8 +218,11 @@ func (s *Service) poll(ctx context.Context) {
 	var confirmed []Holder
 	was := map[oplog.DeviceID]Peer{}
 	for _, p := range s.Status().Peers {
-		was[p.Device] = p
+		if !p.Idle.IsZero() {
+			was[p.Device] = p
+		}
 	}
+	now.Peers = slices.Grow(now.Peers, len(n.Peers))
 	for _, p := range n.Peers {
 		peer := Peer{Device: p.Device, Address: p.Address, AlwaysOn: p.AlwaysOn, InPool: p.InPool, Seen: p.Seen.UTC().Truncate(time.Second)}
 		if l := p.Link; l != nil && l.Standing == replica.Member {
@@ -248,6 +264,7 @@ func (s *Service) poll(ctx context.Context) {
 	now.Shared, now.Holders = s.status.Shared, s.status.Holders
 	now.mergeHolders(slices.Concat(confirmed, brought, s.visitors), counts)
 	now.countPhotos(photos)
+	now.noteBusy(n.Peers)
 	if now.copied(due, s.twinAt, time.Now()) {
 		now.Trouble, now.TroubleAt = TroubleCopied, ""
 	}

@@ -24,6 +24,7 @@ const (
 	TroubleCopied   Trouble = "copied"   // another machine has this device's key: a copied disk
 	TroubleDisk     Trouble = "disk"     // received entries could not be stored
 	TroubleNewer    Trouble = "newer"    // the machine reached needs a newer Settle here, or an older one there
+	TroubleBusy     Trouble = "busy"     // the machine reached has no place now, and this one is waiting for its turn
 )
 
 // UsedBefore explains TroubleUsed to a person who is joining.

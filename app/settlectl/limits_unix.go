@@ -3,9 +3,19 @@
 package main
 
 import (
+	"math"
 	"os/signal"
 	"syscall"
 )
 
 // handleFileSizeLimit turns the file size limit (ulimit -f) into a reported error, like a full disk, instead of a fatal signal.
 func handleFileSizeLimit() { signal.Ignore(syscall.SIGXFSZ) }
+
+// openFileLimit returns how many files the process may open. Go has already raised that as far as it is allowed to.
+func openFileLimit() int {
+	var limit syscall.Rlimit
+	if syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit) != nil {
+		return math.MaxInt32
+	}
+	return int(min(limit.Cur, math.MaxInt32))
+}

@@ -67,6 +67,9 @@ var gauges = []gauge{
 	measure("entries", "Total changes stored on this computer, including those made on other computers.", level, func(s *sample) float64 { return float64(s.entries) }),
 	measure("links", "Other computers that are currently connected.", level, func(s *sample) float64 { return float64(s.status.Linked()) }),
 	measure("links_in_step", "Connected computers that have exactly the same changes as this one.", level, func(s *sample) float64 { return float64(s.status.InStep) }),
+	measure("places", "How many computers can be connected at once. Other trusts' always-on computers do not count.", level, func(s *sample) float64 { return float64(s.Places) }),
+	measure("places_taken", "Connected computers that count towards settle_places.", level, func(s *sample) float64 { return float64(s.PlacesTaken) }),
+	measure("computers_waiting", "Computers that are waiting for a turn, because all places are taken.", level, func(s *sample) float64 { return float64(s.Waiting) }),
 	measure("pool_members", "Computers in this computer's pool (a group of computers that can all connect to each other), "+
 		"including this one.", level, func(s *sample) float64 { return float64(s.status.Pool) }),
 	measure("waits_to_be_shared", "Changes and photos from this computer that no other computer has confirmed receiving yet.", level, func(s *sample) float64 { return float64(s.status.Waits()) }),

@@ -99,6 +99,10 @@ func trouble(s replication.Status) string {
 			"This can happen when a data folder is copied. To fix this, run settlectl renew on both computers."
 	case replication.TroubleDisk:
 		return "Settle could not save the changes from other computers. Free up some disk space, then try again."
+	case replication.TroubleBusy:
+		return "The computer " + peerAt(s.TroubleAt) + " is busy, so computers are taking turns to connect. " +
+			"Nothing has been lost. Leave Settle running, or try again with a longer --timeout. " +
+			"If this happens often, tell your IT team."
 	case replication.TroubleNewer:
 		return "The other computer is running a different version of Settle. Install the latest version on both computers."
 	}

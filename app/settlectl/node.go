@@ -24,6 +24,8 @@ type nodeCmd struct {
 	networkFlags
 	mailFlags
 	Metrics string `placeholder:"HOST:PORT" help:"Serve /metrics (for Prometheus) and /healthz at this address."`
+
+	MaxComputers int `default:"1500" placeholder:"NUMBER" help:"How many computers can be connected at once, from 1 to 10000. Any others take turns. Other trusts' always-on computers do not count. Default: 1500."`
 }
 
 // defaultListen is a node's default listen address.
@@ -37,6 +39,9 @@ func (c *nodeCmd) Run(e *env) error {
 	if err := checkListen(c.Metrics); err != nil {
 		return usageError{errors.New("--metrics " + line(c.Metrics) + ": " + err.Error())}
 	}
+	if c.MaxComputers < 1 || c.MaxComputers > mostComputers {
+		return usageError{fmt.Errorf("--max-computers must be a number from 1 to %d", mostComputers)}
+	}
 	relay, err := c.relay()
 	if err != nil {
 		return err
@@ -46,8 +51,11 @@ func (c *nodeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		o.AlwaysOn = true
-		n := &node{store: s, log: o.Logger}
+		n := &node{store: s, log: o.Logger, capacity: capacity{wanted: c.MaxComputers, files: openFileLimit()}}
+		o.AlwaysOn, o.MaxLinks = true, n.capacity.computers()
+		if warning := n.capacity.filesWarning(); warning != "" {
+			n.log.Warn("too few open files are allowed", slog.String("advice", warning))
+		}
 		n.mail = &mail.Sender{Store: s, Log: o.Logger, CaughtUp: n.caughtUp}
 		if c.Metrics != "" {
 			stop, err := n.serve(c.Metrics)
@@ -75,6 +83,8 @@ type node struct {
 	log   *slog.Logger
 	live  live
 	mail  *mail.Sender
+
+	capacity capacity
 }
 
 func (n *node) caughtUp() bool {
@@ -157,7 +167,8 @@ func (n *node) serve(address string) (stop func(), err error) {
 func (n *node) health(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), 5*time.Second)
 	defer cancel()
-	if _, err := n.store.Length(ctx); err != nil || n.live.get() == nil {
+	service := n.live.get()
+	if _, err := n.store.Length(ctx); err != nil || service == nil {
 		http.Error(w, "unhealthy: check the log for details", http.StatusServiceUnavailable)
 		return
 	}
@@ -169,6 +180,7 @@ func (n *node) health(w http.ResponseWriter, r *http.Request) {
 	if free, err := n.store.FreeSpace(); err == nil {
 		said += spaceWarning(free)
 	}
+	said += n.capacity.warnings(service.Metrics())
 	_, _ = w.Write([]byte(said)) // whoever asked has gone
 }
 

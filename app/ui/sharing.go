@@ -14,6 +14,7 @@ type Sharing struct {
 	Alone   bool // there are no other members, or networking is off
 	Trouble bool // the user must act; the sharing page has details
 	Removed bool // a registrar revoked this computer
+	Busy    bool // the computer that it shares with is full, and this one is waiting for its turn
 	Linked  int  // computers that are connected now
 	Waits   int  // changes made here that no other computer is known to hold
 	Photos  int  // and photos
@@ -35,6 +36,8 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 		return look.IconWarning, s.Clock.Sentence(), true
 	case s.Alone:
 		return look.IconCheck, "Saved on this computer.", false
+	case s.Busy:
+		return look.IconRefresh, "Your work is saved. The other computer is busy, so Settle is waiting to share.", false
 	case s.Linked == 0 && s.Waits+s.Photos > 0:
 		return look.IconOffline, "Working offline. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
 	case s.Linked == 0 && s.At.IsZero():

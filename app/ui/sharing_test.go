@@ -32,6 +32,7 @@ func TestTheLineAtTheFoot(t *testing.T) {
 		"a photo alone":      {ui.Sharing{Linked: 1, With: 1, Photos: 1}, "Sharing now. 1 photo is only on this computer.", look.IconRefresh},
 		"a fast clock":       {ui.Sharing{Linked: 2, Clock: marketplace.ClockOff{Ahead: 20 * time.Hour, Sure: true}}, "This computer's clock is 20 hours fast. Set it to the correct time.", look.IconWarning},
 		"comparing":          {ui.Sharing{Linked: 2}, "Your work is saved. Checking 2 computers for changes.", look.IconRefresh},
+		"busy":               {ui.Sharing{Busy: true, Waits: 2}, "Your work is saved. The other computer is busy, so Settle is waiting to share.", look.IconRefresh},
 		"trouble":            {ui.Sharing{Trouble: true, Linked: 2}, "Saved on this computer, but not shared. Find out why.", look.IconWarning},
 		"removed":            {ui.Sharing{Trouble: true, Removed: true, Waits: 2}, "This computer has been removed. Find out more.", look.IconWarning},
 		"long ago":           {ui.Sharing{With: 2, At: at(30 * 24 * time.Hour)}, "Working offline. Changes saved. Last shared on 22 October 2026.", look.IconOffline},

@@ -152,7 +152,7 @@ var troubleWords = map[Trouble]struct{ title, body string }{
 
 func (s *screen) showTroubles() {
 	now := s.shown
-	told := fmt.Sprint(now.Troubles, now.TroubleAt, now.Problem, now.Apart)
+	told := fmt.Sprint(now.Troubles, now.TroubleAt, now.Problem, now.Apart, now.Busy)
 	if told == s.shownTroubles {
 		return // a button that has the focus keeps it
 	}
@@ -171,6 +171,11 @@ func (s *screen) showTroubles() {
 			acts = append(acts, xwidget.NewButton(xwidget.Secondary, "Create a new key", s.newKey))
 		}
 		s.troubles.Add(xwidget.NewBanner(xwidget.BannerWarning, words.title, words.body, acts...))
+	}
+	if now.Busy {
+		s.troubles.Add(xwidget.NewBanner(xwidget.BannerInfo, "The other computer is busy", "Computers are taking turns to "+
+			"connect to it. Leave Settle open and your changes will be shared automatically. "+
+			"If this happens often, tell your IT team."))
 	}
 	if now.Problem != "" {
 		s.troubles.Add(xwidget.NewBanner(xwidget.BannerError, "This computer is not connected", now.Problem))

@@ -219,6 +219,15 @@ func TestTroublesAreExplained(t *testing.T) {
 	uitest.Shot(t, desk, "sharing-copied", sharing.New(desk, &data{}, n, func() time.Time { return now }))
 }
 
+func TestABusyComputerIsExplained(t *testing.T) {
+	n := three()
+	n.state.Sharing = ui.Sharing{Busy: true, Waits: 2}
+	desk, _ := put(t, n, &data{})
+	uitest.Wants(t, desk.Page(), "Computers are taking turns", "Settle is waiting to share", "2 changes will be shared")
+	uitest.Lacks(t, desk.Page(), "Working offline")
+	uitest.Picture(t, desk, "sharing-busy")
+}
+
 func TestAnErrorCanBeTriedAgain(t *testing.T) {
 	n, d := three(), &data{err: marketplace.Errorf(marketplace.Unavailable, "The disk does not answer.")}
 	n.err = d.err

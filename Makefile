@@ -3,7 +3,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: future race soak wine wine-tests keyring mail netns fuzz help run settlectl windows install uninstall packages debian quick test lint fmt sim bench shots smoke trial cohort match clean
+.PHONY: future race soak wine wine-tests keyring mail netns crowd fuzz help run settlectl windows install uninstall packages debian quick test lint fmt sim bench shots smoke trial cohort match clean
 
 help:
 	@printf '%s\n' \
@@ -25,6 +25,7 @@ help:
 		'make mail       place a cohort with 200 made-up hosts, sending emails through a real Postfix on loopback (needs root)' \
 		'make keyring    test the key of a data folder with a real password store' \
 		'make netns      test sharing across separate networks, with outages, packet loss, crashes and a hostile computer (needs root)' \
+		'make crowd      connect 200 real settlectl processes to one always-on computer (COMPUTERS=N sets how many)' \
 		'make settlectl  build the command-line program, bin/settlectl' \
 		'make windows    build both programs for Windows into bin/windows' \
 		'make install    install both programs in /usr/local, or in PREFIX=FOLDER (make uninstall removes them)' \
@@ -145,6 +146,10 @@ netns:
 	@scripts/deps.sh cgo data netns
 	scripts/netns.sh
 	scripts/discover.sh
+
+crowd:
+	@scripts/deps.sh cgo data netns
+	scripts/crowd.sh
 
 clean:
 	rm -rf bin .bin dist

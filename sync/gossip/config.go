@@ -122,7 +122,7 @@ type Pace struct {
 // LANPace suits a trust's network and the internet between trusts. Links return within a minute after a partition.
 func LANPace() Pace {
 	return Pace{
-		Gossip: 200 * time.Millisecond, Probe: time.Second, Patience: 500 * time.Millisecond,
+		Gossip: 200 * time.Millisecond, Probe: 3 * time.Second, Patience: 1500 * time.Millisecond,
 		Exchange: 30 * time.Second, Dial: 8 * time.Second, Seek: time.Second,
 		Retry: time.Second, RetryCap: 15 * time.Second, Heartbeat: 10 * time.Second,
 		Save: 30 * time.Second, Discover: time.Minute, Refused: 10 * time.Second,

@@ -220,6 +220,10 @@ const (
 	ActAgree    BookingAction = "agree_change"
 	ActRefuse   BookingAction = "refuse_change"
 	ActRTR      BookingAction = "right_to_rent"
+
+	ActUndoArrived BookingAction = "undo_arrived"
+	ActUndoLeft    BookingAction = "undo_left" // also a move
+	ActUndoNoShow  BookingAction = "undo_no_show"
 )
 
 // StepRow is a step of the history with a name: "Siân Rees accepted".

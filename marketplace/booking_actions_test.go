@@ -37,10 +37,10 @@ func TestActions(t *testing.T) {
 	m.AdvanceTo(m.dates.From)
 	check(id, "the first night", "[arrived no_show cancel propose_change right_to_rent]", "[arrived no_show cancel move propose_change right_to_rent]")
 	m.lead.Do(marketplace.MarkArrived{Booking: id})
-	check(id, "staying", "[left propose_change right_to_rent arrived]", "[left move propose_change right_to_rent arrived]")
+	check(id, "staying", "[left propose_change right_to_rent arrived undo_arrived]", "[left move propose_change right_to_rent arrived undo_arrived]")
 	m.AdvanceTo(m.dates.To)
 	m.host.Do(marketplace.MarkLeft{Booking: id})
-	check(id, "completed", "[arrived left]", "[arrived left]")
+	check(id, "completed", "[arrived left undo_left]", "[arrived left undo_left]")
 	if got := may(m.Join("Ewa Nowak", "RA2", marketplace.RoleHost), id); got != "[]" {
 		t.Errorf("a stranger may %s", got)
 	}

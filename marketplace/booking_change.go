@@ -194,6 +194,49 @@ func (s *Stay) cost(nights Range) (rent, average Pence) {
 	return rent, average
 }
 
+// AtRent is consecutive nights at one weekly rent.
+type AtRent struct {
+	Nights Range
+	Week   Pence
+	Rent   Pence // differs from [Rent] of these nights by a penny at most, so that the parts of a stay add up
+}
+
+// ByRent divides some nights of the stay where the rent changes.
+func (s *Stay) ByRent(nights Range) (all []AtRent) {
+	from := MinDate
+	for _, r := range append(slices.Clip(s.Earlier), EarlierRent{Until: MaxDate, Week: s.Week}) {
+		if in := nights.Clip(Range{from, r.Until}); in.Nights() > 0 {
+			all = append(all, AtRent{in, r.Week, s.income(in)})
+		}
+		from = max(from, r.Until)
+	}
+	return all
+}
+
+// Calculation adds to a sum in words how an amount follows from its nights, which may be negative: "14 nights × £70.00 ÷ 7".
+func Calculation(sum string, nights int, week, amount Pence) string {
+	add := func(negative bool, term string) {
+		if negative {
+			term = "minus " + term
+		} else if sum != "" {
+			term = "plus " + term
+		}
+		sum = strings.TrimSpace(sum + " " + term)
+	}
+	n := max(nights, -nights)
+	rent := Rent(week, n)
+	if n > 0 {
+		add(nights < 0, count(n, "night")+" × "+week.String()+" ÷ 7")
+	}
+	if nights < 0 {
+		rent = -rent
+	}
+	if rounding := amount - rent; rounding != 0 {
+		add(rounding < 0, max(rounding, -rounding).String()+" rounding")
+	}
+	return sum
+}
+
 // firstNight returns where the stay began before a filter clipped it.
 func (s *Stay) firstNight() Date {
 	switch {
@@ -205,15 +248,15 @@ func (s *Stay) firstNight() Date {
 	return s.Planned.From
 }
 
-// News returns the last step that the other side did not expect: a note of other nights or other guests, or an early
-// end of what was agreed. It is zero where there is none.
+// News returns the last step that the other side did not expect: a note of other nights or other guests, an undoing,
+// or an early end of what was agreed. It is zero where there is none.
 func (b *Booking) News() (step Step, noted bool) {
 	ended := !b.AcceptedAt.IsZero() && slices.Contains([]BookingState{StateCancelled, StateWithdrawn, StateMoved, StateEndedEarly, StateNoShow}, b.State)
-	if !ended && b.Noted == nil && b.GuestsChanged.At.IsZero() {
+	if !ended && b.Noted == nil && b.GuestsChanged.At.IsZero() && b.undo.step.At.IsZero() {
 		return Step{}, false
 	}
 	for _, s := range slices.Backward(b.Trail) {
-		if noted := strings.HasPrefix(s.What, notedStep) || s == b.GuestsChanged; noted || ended && s.Ref == b.ending {
+		if noted := strings.HasPrefix(s.What, notedStep) || s == b.GuestsChanged || s == b.undo.step; noted || ended && s.Ref == b.ending {
 			return s, noted
 		}
 	}

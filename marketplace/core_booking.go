@@ -52,6 +52,8 @@ type Booking struct {
 	GuestsLeft    []GuestLeft // who has been taken off a shared booking; see Guests
 	GuestsChanged Step        // the last change to that
 	fit           roomFit     // the listing when a lead last chose it
+
+	undo stayUndo
 }
 
 // Step is one step of a booking's history: who did what, when.
@@ -385,6 +387,11 @@ func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) 
 	if b, held := f.bookings[fact.Booking], f.occ.after[e.Ref]; b != nil && held.Nights() > 0 {
 		b.Held = held
 		defer b.markConflict(e)
+	}
+	if b := f.bookings[fact.Booking]; b != nil && !b.undo.ask.IsZero() && (b.undo.ask == fact.Change || b.covers()) {
+		if f.answerUndo(e, b); f.changes[fact.Change].booking == nil {
+			return Applied, ""
+		}
 	}
 	found, ok := f.changes[fact.Change]
 	if !ok {

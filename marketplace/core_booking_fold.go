@@ -45,6 +45,10 @@ func (f *roomFold) applyLifecycle(e *Entry) (outcome Outcome, why string, mine b
 		outcome, why = f.act(e, fact.About, SideGuest, func(b *Booking, _ Actor) string { return f.briefHost(e, b, fact) })
 	case *GuestLeft:
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.guestLeft(e, b, a, fact) })
+	case *StayUndone:
+		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.undoStay(e, b, a, fact) })
+	case *KeeperRefusedUndo:
+		outcome, why = f.refuseUndo(e, fact)
 	case *BookingWayIn:
 		outcome, why = f.act(e, fact.Booking, SideHost, func(b *Booking, _ Actor) string { return b.setWayIn(e) })
 	case *RightToRentSeen:
@@ -83,6 +87,7 @@ func (f *roomFold) act(e *Entry, booking ID, side Side, do func(*Booking, Actor)
 	if why := do(b, actor); why != "" {
 		return Void, why
 	}
+	b.noteEnd(e.Fact, guest)
 	f.dateNights(e, b)
 	return Applied, ""
 }
@@ -154,7 +159,10 @@ func (f *roomFold) accept(e *Entry, fact *KeeperAccepted) (Outcome, string) {
 	if b == nil {
 		return Waiting, "booking"
 	}
-	b.Held = f.occ.after[e.Ref]
+	if b.Held = f.occ.after[e.Ref]; !b.undo.ask.IsZero() {
+		f.answerUndo(e, b)
+		return Applied, ""
+	}
 	if outcome, why := f.acceptable(e, b); outcome != Applied {
 		return outcome, why
 	}
@@ -346,6 +354,7 @@ func (f *roomFold) release(e *Entry, fact *KeeperReleased) (Outcome, string) {
 		return outcome, why
 	}
 	b.Held = f.occ.after[e.Ref]
+	f.endAgain(e, b)
 	at, by := e.Clock.Instant(), f.writer(e)
 	switch {
 	case b.State == StateAccepted && at > b.ConfirmBy:

@@ -84,3 +84,53 @@ func (f *PaymentDefaultSet) valid(Date) bool {
 func (f *PaymentSet) valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && f.Terms.Valid() && f.Deposit >= 0
 }
+
+// MaxRentRows is how many rows one [RentExported] holds, so that it fits into an entry.
+const MaxRentRows = 800
+
+// RentExported is a statement of the rows in a month's list of rent owed, as it was saved for finance. A longer list
+// continues in its author's next entries. It is not sealed: everyone who exports must read all earlier lists, and its
+// amounts follow from dates, rents and terms that every computer holds anyway.
+type RentExported struct {
+	Org      string    `cbor:"1,keyasint"`
+	Month    Date      `cbor:"2,keyasint"`           // its first day
+	Through  Date      `cbor:"3,keyasint"`           // the first night that had not been slept, or the next month's first
+	Covers   []string  `cbor:"4,keyasint,omitempty"` // Org and its predecessors at the time
+	Replaces []Ref     `cbor:"5,keyasint,omitempty"` // the month's earlier lists that its author knew
+	Part     int       `cbor:"6,keyasint,omitzero"`  // from 0
+	Parts    int       `cbor:"7,keyasint"`
+	Rows     []RentRow `cbor:"8,keyasint,omitempty"`
+}
+
+// RentRow is consecutive nights of one booking, in one month and at one rent.
+type RentRow struct {
+	Booking   ID    `cbor:"1,keyasint"`
+	From      Date  `cbor:"2,keyasint"`
+	Nights    int   `cbor:"3,keyasint,omitzero"` // negative if they are taken back; zero if only the rounding changed
+	Week      Pence `cbor:"4,keyasint,omitzero"`
+	Owed      Pence `cbor:"5,keyasint,omitzero"`
+	FromGuest bool  `cbor:"6,keyasint,omitzero"` // the guest pays this to the trust
+	Adjusts   bool  `cbor:"7,keyasint,omitzero"` // it corrects or completes an earlier list
+	Exported  Date  `cbor:"8,keyasint,omitzero"` // when it was first in a list
+}
+
+// Kind implements [Fact].
+func (RentExported) Kind() string { return "payment.exported" }
+
+// Version implements [Fact].
+func (RentExported) Version() uint { return 1 }
+
+func (f *RentExported) owner() string { return f.Org }
+
+func (f *RentExported) valid(Date) bool {
+	const most = 1 << 40 // pence, so that no sum overflows
+	for _, r := range f.Rows {
+		last := r.From + Date(max(r.Nights, -r.Nights, 1)) - 1
+		if r.Booking.IsZero() || !r.From.Valid() || r.Nights < -31 || r.Nights > 31 || last.Time().Month() != r.From.Time().Month() ||
+			r.Week < 0 || r.Week > most || r.Owed < -most || r.Owed > most || !r.Exported.Valid() {
+			return false
+		}
+	}
+	return f.Org != "" && f.Month.Valid() && f.Month.Time().Day() == 1 && f.Through >= f.Month && f.Through <= f.Month+31 &&
+		f.Part >= 0 && f.Part < f.Parts && len(f.Rows) <= MaxRentRows
+}

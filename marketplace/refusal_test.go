@@ -97,6 +97,7 @@ func TestNoRefusalLeadsNowhere(t *testing.T) {
 	maps.Copy(cases, noticeRefusals)
 	maps.Copy(cases, ownAnswerRefusals)
 	maps.Copy(cases, sharedRefusals)
+	maps.Copy(cases, undoRefusals)
 	for _, part := range []refusals{arrivalRefusals, requestRefusals, bookingRefusals, roomRefusals, welcomeRefusals, volunteerRefusals, systemRefusals} {
 		maps.Copy(cases, part)
 	}

@@ -88,6 +88,8 @@ type HostIncome struct {
 	Amount  Pence
 	Earned  Pence // of Amount, for the nights slept
 	Other   bool  // not under Rent a Room
+
+	Calculation string // of Amount; see [Calculation]
 }
 
 // AllowanceOf returns the limit of a host's homes: the lowest that they gave, AllowanceFull where they gave none.
@@ -241,6 +243,9 @@ func (y *HostYear) add(s *Stay, other bool) bool {
 	}
 	row := &y.PerBooking[len(y.PerBooking)-1]
 	row.Nights, row.Amount, row.Earned = row.Nights+nights, row.Amount+amount, row.Earned+earned
+	for _, part := range append(s.ByRent(slept), s.ByRent(planned)...) {
+		row.Calculation = Calculation(row.Calculation, part.Nights.Nights(), part.Week, part.Rent)
+	}
 	return true
 }
 

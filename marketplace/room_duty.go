@@ -57,9 +57,9 @@ func (r *Room) owesWayIn(sys *System, b *Booking, actor Actor) bool {
 }
 
 // KeeperDuties returns the entries that are due if the device keeps the room's calendar. In order, they start its
-// epoch, release the nights of ended bookings, answer claims, answer block requests, answer consents and agreed
-// changes, and hand the calendar to a host who claimed the room. While the room has unreadable entries, it takes no
-// nights.
+// epoch, release the nights of ended bookings, answer claims, answer block requests, undone departures, consents
+// and agreed changes, and hand the calendar to a host who claimed the room. While the room has unreadable entries, it
+// takes no nights.
 func (r *Room) KeeperDuties(device DeviceID, now Instant) []Draft {
 	if device != r.Keeper {
 		return nil
@@ -90,6 +90,11 @@ func (r *Room) KeeperDuties(device DeviceID, now Instant) []Draft {
 	}
 	if len(due) > 0 {
 		return due
+	}
+	for _, b := range r.Bookings {
+		if answer, ok := r.undoDue(b, now); ok { // a guest who never left goes before a new one
+			return []Draft{answer}
+		}
 	}
 	for _, b := range r.Bookings {
 		// One at a time, because each may take nights that the next one wants.

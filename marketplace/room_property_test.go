@@ -142,6 +142,10 @@ func (c *crowd) offered(d *markettest.Device, id marketplace.ID) (can []marketpl
 		marketplace.ActPropose: marketplace.ProposeChange{Booking: id, Dates: marketplace.Range{From: b.Dates.From, To: b.Dates.To + marketplace.Date(1+c.IntN(3))}},
 		marketplace.ActAgree:   marketplace.AnswerChange{Booking: id, Agree: true}, marketplace.ActRefuse: marketplace.AnswerChange{Booking: id},
 		marketplace.ActRTR: marketplace.RecordRightToRent{Booking: id},
+
+		marketplace.ActUndoArrived: marketplace.UndoArrival{Booking: id},
+		marketplace.ActUndoLeft:    marketplace.UndoDeparture{Booking: id},
+		marketplace.ActUndoNoShow:  marketplace.UndoDeparture{Booking: id},
 	}
 	for _, a := range r.ActionsFor(v.System(), b, v.Actor(), c.Instant()) {
 		can = append(can, commands[a])
@@ -198,6 +202,8 @@ func (c *crowd) write(d *markettest.Device) {
 		&marketplace.RoomMoved{To: marketplace.RoomState(c.IntN(7))},
 		&marketplace.RoomRules{On: true, For: marketplace.InstantFor(c.IntN(3)), MinNights: c.IntN(9) - 1},
 		&marketplace.BookingWayIn{Booking: b},
+		&marketplace.StayUndone{Room: c.room, Booking: b, Arrival: c.IntN(2) == 0},
+		&marketplace.KeeperRefusedUndo{Room: c.room, Booking: b},
 		&marketplace.RoomPriced{Week: marketplace.Pence(-1 + c.IntN(20002)), Cap: c.Room(c.room).Cap},
 	}
 	if d.ID == c.Room(c.room).Keeper { // what only the keeper's own log can spoil

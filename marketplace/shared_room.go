@@ -6,7 +6,7 @@ import (
 )
 
 // RemoveGuest takes one person off a shared booking. The room, dates and rent stay as they are for the others. It can be
-// repeated to correct the date.
+// repeated to correct the date or to add their own home, and each keeps the other.
 type RemoveGuest struct {
 	Booking ID
 	Arrival ID
@@ -21,7 +21,14 @@ func (c RemoveGuest) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	fact := &GuestLeft{Room: r.ID, Booking: b.ID, Arrival: c.Arrival, On: c.On, OwnHome: c.OwnHome}
-	switch was := b.Left(c.Arrival); {
+	was := b.Left(c.Arrival)
+	if was != nil {
+		if c.OwnHome {
+			fact.On = cmp.Or(c.On, was.On)
+		}
+		fact.OwnHome = c.OwnHome || was.OwnHome
+	}
+	switch {
 	case was != nil && *was == *fact:
 		return nil, nil
 	case was == nil && len(b.Guests()) == 1:

@@ -1,6 +1,9 @@
 package marketplace
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Unheld returns the nights on which the guest is noted to be in the room although the calendar does not hold them.
 // Nobody else is offered these.
@@ -53,7 +56,7 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	var drafts []Draft
-	if !plain || b.Noted != nil {
+	if !plain || b.Noted != nil || b.undo.noted {
 		note := &StayNoted{Room: r.ID, Booking: b.ID, Came: c.On}
 		if !b.LeftOn.IsZero() && b.LeftOn < c.On {
 			return nil, Errorf(Invalid, "The guest left on %s, so they cannot have arrived on %s. Correct the leaving date first.", b.LeftOn.Long(), c.On.Long()).On("on")
@@ -89,8 +92,12 @@ func (b *Booking) markArrival(room ID, on, today Date) []Draft {
 // years back. A departure on the day of arrival means that no night was slept.
 type MarkLeft struct {
 	Booking ID
-	On      Date   // the morning of leaving; zero is today, or the end of the booking where that is over
-	Reason  Reason // where it is early
+	// On is the morning of leaving. Zero is today, or the end of the booking where that is over. When only the reason
+	// of a recorded departure is corrected, zero keeps its date.
+	On Date
+	// Reason is for an early departure. In a correction, ReasonOther keeps the earlier reason, unless DropReason is set.
+	Reason     Reason
+	DropReason bool
 }
 
 // Decide implements [Command].
@@ -101,9 +108,13 @@ func (c MarkLeft) Decide(v View) ([]Draft, error) {
 	}
 	now := InstantOf(v.Now())
 	today, m := now.Date(), b.marked()
-	if c.On.IsZero() {
-		c.On = max(min(today, b.Dates.To), b.ArrivedOn)
+	explains := c.Reason != ReasonOther || c.DropReason
+	if explains {
+		c.On = cmp.Or(c.On, b.LeftOn)
+	} else if !b.LeftOn.IsZero() {
+		c.Reason = b.Reason.Plain() // the store's guard restores a private one
 	}
+	c.On = cmp.Or(c.On, max(min(today, b.Dates.To), b.ArrivedOn))
 	switch {
 	case b.ArrivedOn.IsZero() && (b.State == StateConfirmed || b.State != StateDraft && b.Dates.From <= today):
 		return nil, Errorf(Refused, "The guest’s arrival has not been recorded.").Instead(v,
@@ -125,14 +136,17 @@ func (c MarkLeft) Decide(v View) ([]Draft, error) {
 		}
 	}
 	var drafts []Draft
-	if (!plain || b.Noted != nil) && c.On != b.LeftOn {
+	// The same date is written again for another reason, or to withdraw an undoing. A private reason cannot be compared.
+	again := !b.undo.ask.IsZero() || c.DropReason ||
+		explains && (c.Reason.Plain() != b.Reason || c.Reason != c.Reason.Plain() && c.Reason != ReasonSafety)
+	if (!plain || b.Noted != nil || b.undo.noted) && (c.On != b.LeftOn || again) {
 		drafts = append(drafts, Draft{Fact: &StayNoted{Room: r.ID, Booking: b.ID, Left: c.On}})
 	}
-	return append(drafts, b.markDeparture(r.ID, c, last, today)...), nil
+	return append(drafts, b.markDeparture(r.ID, c, last, today, again)...), nil
 }
 
 // markDeparture is markArrival for the day of leaving.
-func (b *Booking) markDeparture(room ID, c MarkLeft, last, today Date) []Draft {
+func (b *Booking) markDeparture(room ID, c MarkLeft, last, today Date, again bool) []Draft {
 	m := b.marked()
 	var drafts []Draft
 	if m.state == StateConfirmed {
@@ -145,7 +159,7 @@ func (b *Booking) markDeparture(room ID, c MarkLeft, last, today Date) []Draft {
 		return drafts
 	}
 	on := max(m.came, min(c.On, last))
-	if on > today || m.state != StateArrived && on == m.left {
+	if on > today || m.state != StateArrived && on == m.left && !again {
 		return drafts
 	}
 	return append(drafts, Draft{Subject: room, Fact: &BookingLeftOn{Booking: b.ID, On: on, Reason: c.Reason}})

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -72,7 +73,7 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 
 func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 	e.warn(d.Cautions...)
-	e.warn(d.Clearance.Warning(), d.Tenancy)
+	e.warn(d.Clearance.Warning(), d.Tenancy, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
 	return e.answer(struct {
 		Booking  string   `json:"booking"`
 		State    string   `json:"state"`
@@ -287,10 +288,17 @@ type onFlag struct {
 type bookArrivedCmd struct {
 	bookingArg
 	nightFlag
+	Undo bool `help:"Undo an arrival that was recorded by mistake. The booking is confirmed again."`
 }
 
 // Run marks it.
 func (c *bookArrivedCmd) Run(e *env) error {
+	if c.Undo && !c.On.IsZero() {
+		return usageError{errors.New("--undo cannot be used with --on")}
+	}
+	if c.Undo {
+		return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.UndoArrival{Booking: id} })
+	}
 	return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.MarkArrived{Booking: id, On: c.On} })
 }
 
@@ -298,21 +306,37 @@ func (c *bookArrivedCmd) Run(e *env) error {
 type bookLeftCmd struct {
 	bookingArg
 	onFlag
-	reasonFlag
+	Reason *marketplace.Reason `placeholder:"REASON" help:"${reasons} If you correct the date, the earlier reason is kept."`
+	Undo   bool                `help:"Undo a departure or move that was recorded by mistake. The booking continues if its nights are still available."`
 }
 
 // Run marks it.
 func (c *bookLeftCmd) Run(e *env) error {
+	if c.Undo && (!c.On.IsZero() || c.Reason != nil) {
+		return usageError{errors.New("--undo cannot be used with --on or --reason")}
+	}
 	return c.simply(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.MarkLeft{Booking: id, On: c.On, Reason: c.Reason}
+		switch {
+		case c.Undo:
+			return marketplace.UndoDeparture{Booking: id}
+		case c.Reason == nil:
+			return marketplace.MarkLeft{Booking: id, On: c.On}
+		}
+		return marketplace.MarkLeft{Booking: id, On: c.On, Reason: *c.Reason, DropReason: *c.Reason == marketplace.ReasonOther}
 	})
 }
 
 // bookNoShowCmd records that the guest did not come.
-type bookNoShowCmd struct{ bookingArg }
+type bookNoShowCmd struct {
+	bookingArg
+	Undo bool `help:"Undo a no-show that was recorded by mistake. The booking continues if its nights are still available."`
+}
 
 // Run marks it.
 func (c *bookNoShowCmd) Run(e *env) error {
+	if c.Undo {
+		return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.UndoDeparture{Booking: id} })
+	}
 	return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.MarkNoShow{Booking: id} })
 }
 

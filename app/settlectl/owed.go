@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"errors"
+	"io"
 	"strconv"
 	"time"
 
@@ -17,7 +18,7 @@ import (
 type owedCmd struct {
 	Month string       `placeholder:"YYYY-MM" help:"The month to show. Default: last month."`
 	Org   organisation `placeholder:"TRUST" help:"The trust to show. Default: your organisation."`
-	Out   string       `placeholder:"FILE" type:"path" help:"Also save the list to a file. The name must end in .xlsx, .csv, .pdf or .html."`
+	Out   string       `placeholder:"FILE" type:"path" help:"Also export the list to a file. The name must end in .xlsx, .csv, .pdf or .html. Settle records the export, and shows later changes as adjustments in the next one."`
 	By    string       `enum:"host,stay" default:"host" help:"Whether to list hosts or stays in a CSV file. Other formats include both."`
 }
 
@@ -61,15 +62,54 @@ func (c *owedCmd) Run(e *env) error {
 			if write == nil {
 				return usageError{errors.New("the file name for --out must end in .xlsx, .csv, .pdf or .html")}
 			}
-			if err := e.exportFile(accesslog.Of(accesslog.RentOwed, m.People()), c.Out, write); err != nil {
+			if err := exportOwed(e, s, m, c.Out, write); err != nil {
 				return err
 			}
 		}
-		for _, warning := range m.Warnings() {
+		for _, warning := range append(m.Warnings(), m.ListNotes()...) {
 			e.say("%s", warning)
 		}
 		return printOwed(e, m)
 	})
+}
+
+// exportOwed keeps the file only if both the access log and the list were recorded.
+func exportOwed(e *env, s *sqlite.Store, m *payment.Month, path string, write func(io.Writer) error) error {
+	logged := accesslog.Of(accesslog.RentOwed, m.People()).Recording(e.ctx, s, write)
+	return e.writeFile(path, func(w io.Writer) error {
+		if err := logged(w); err != nil {
+			return err
+		}
+		_, err := s.Do(e.ctx, m.List)
+		return err
+	})
+}
+
+type adjustmentOut struct {
+	Month string `json:"month"`
+	Host  string `json:"host"`
+	owedStayOut
+	Calculation string `json:"calculation"`
+}
+
+func adjustmentsOf(m *payment.Month) (all []adjustmentOut) {
+	for _, a := range m.Adjustments() {
+		stay := owedStayOut{a.Booking.String(), a.Guest, a.Room, amountsOut(a.Amounts)}
+		all = append(all, adjustmentOut{a.Month.Time().Format("2006-01"), a.Host, stay, a.Calculation})
+	}
+	return list(all)
+}
+
+func printAdjustments(p *paper, m *payment.Month) {
+	var rows [][]string
+	for _, a := range m.Adjustments() {
+		rows = append(rows, []string{a.Month.Time().Format("January 2006"), a.Host, a.Guest, a.Calculation, a.Owed.String()})
+	}
+	if rows != nil {
+		p.f("\n")
+		table(p, "ADJUSTMENT FOR|HOST|GUEST|CALCULATION|AMOUNT", rows)
+		p.f("With adjustments, the exported list comes to %s.\n", m.List.Total())
+	}
 }
 
 func printOwed(e *env, m *payment.Month) error {
@@ -90,9 +130,16 @@ func printOwed(e *env, m *payment.Month) error {
 		Hosts      []owedHostOut `json:"hosts"`
 		Unrecorded []owedStayOut `json:"payer_not_recorded"`
 		Unchecked  []owedStayOut `json:"arrival_not_recorded"`
-	}{m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked())}, func(p *paper) {
+
+		Adjustments []adjustmentOut   `json:"adjustments"`
+		ListTotal   marketplace.Pence `json:"list_total_pence"`
+	}{
+		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
+		adjustmentsOf(m), m.List.Total(),
+	}, func(p *paper) {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
 		table(p, "HOST|NIGHTS|OWED|TO COLLECT FROM GUESTS|BOOKED, NOT OWED YET", rows)
+		printAdjustments(p, m)
 		for _, l := range m.Unrecorded {
 			p.f("To record who is paying for %s, run: settlectl book pays %s\n", line(l.Guest), short(l.Booking))
 		}

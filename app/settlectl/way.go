@@ -82,6 +82,10 @@ func commandLine(c marketplace.Command) string {
 		return words("book left", short(c.Booking), flag("on", c.On))
 	case marketplace.RemoveGuest:
 		return words("book remove", short(c.Booking), "--guest", short(c.Arrival), flag("left", c.On))
+	case marketplace.RestoreGuest:
+		return words("book remove", short(c.Booking), "--guest", short(c.Arrival), "--undo")
+	case marketplace.UndoDeparture:
+		return words("book left", short(c.Booking), "--undo")
 	case marketplace.KeepRoom:
 		return words("book keep", short(c.Booking))
 	case marketplace.StopHelping:

@@ -127,7 +127,7 @@ func departureForm(desk Desk, c marketplace.MarkLeft) ActForm {
 	return ActForm{
 		Title: "Record that the guest has left", Verb: "Record departure", Toast: "The departure has been recorded.",
 		Body: "Only do this once the guest has moved out. The host will see that the booking has ended, but they will not " +
-			"see why. You cannot reopen the booking.",
+			"see why.",
 		Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {
 			on, err := day.Value()

@@ -7,11 +7,12 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
 
 // Name returns the month as "January 2027".
-func (m *Month) Name() string { return m.Days.From.Time().Format("January 2006") }
+func (m *Month) Name() string { return monthName(m.Days.From) }
 
 // Unchecked returns the stays that would add to the total if somebody recorded the guest's arrival.
 func (m *Month) Unchecked() (all []Line) {
@@ -33,6 +34,45 @@ func (m *Month) Warnings() (all []string) {
 	return all
 }
 
+// Adjustment is a row of the list that corrects or completes an earlier list.
+type Adjustment struct {
+	Amounts
+	Booking           marketplace.ID
+	Host, Guest, Room string
+	Month, Exported   marketplace.Date
+	Calculation       string
+}
+
+// Adjustments returns those in the month's list.
+func (m *Month) Adjustments() (all []Adjustment) {
+	for _, r := range m.tableRows() {
+		if r.Adjusts {
+			all = append(all, Adjustment{
+				r.amounts(), r.Booking, r.host.Name, r.guest, r.room, monthOf(r.From).From, r.Exported,
+				marketplace.Calculation("", r.Nights, r.Week, r.Owed),
+			})
+		}
+	}
+	return all
+}
+
+// ListNotes says how the month's list relates to other lists, so that nothing is paid twice.
+func (m *Month) ListNotes() (all []string) {
+	switch l := m.List; {
+	case l.Before.IsZero():
+	case l.New == 0:
+		all = append(all, "This month was exported on "+l.Before.Long()+". This list has the same rows, so they must only be paid once.")
+	default:
+		all = append(all, "This month was exported on "+l.Before.Long()+". This list replaces that one. If it has been paid, "+
+			"only pay the difference, which is "+total(l.Rows[len(l.Rows)-l.New:]).Owed.String()+".")
+	}
+	own := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r marketplace.RentRow) bool { return r.From < m.Days.From })
+	if later := m.Owed - total(own).Owed; later != 0 && !m.List.Before.IsZero() {
+		all = append(all, "A later month’s list has already adjusted "+m.Name()+" by "+later.String()+".")
+	}
+	return all
+}
+
 // Rooms names the host's rooms, each once.
 func (h Host) Rooms() string {
 	var all []string
@@ -45,19 +85,25 @@ func (h Host) Rooms() string {
 }
 
 // Writer returns what writes the month as xlsx, pdf, html or csv; nil for any other format. A CSV file has one table and
-// no total, so that a finance system can import it: a row for each host, or else for each stay.
+// no total, so that a finance system can import it: rows by host, or else by stay. Once the file is
+// written, [Month.List] must be done as a command, or the next list will not show what has changed.
 func (m *Month) Writer(format string, byStay bool, system string, made time.Time) func(io.Writer) error {
 	r := report.Report{
 		Title: "Rent owed to hosts", Subtitle: m.Trust + ", " + m.Name(), System: system, Made: made,
 		Sections: []report.Section{{Heading: "By host", Table: m.hostTable()}, {Heading: "By stay", Table: m.stayTable()}},
-		Notes: append(m.Warnings(),
+		Notes: append(append(m.Warnings(), m.ListNotes()...),
 			"“Owed” is the rent for nights that guests have already stayed. It includes any rent that guests pay through the trust.",
 			"“Booked” is the rent for future nights, and for stays where the guest’s arrival has not been recorded. "+
 				"It is not included in “Owed”.",
+			"To check a row, multiply its nights by the weekly rent, divide by 7 and round to the nearest penny. "+
+				"Then add any rounding, which makes the rows of a stay add up to its total rent.",
 			"Settle does not make payments or track what you have already paid. "+
 				"This file includes people’s names, so only share it with your finance team."),
 	}
 	write := map[string]func(io.Writer, report.Report) error{"xlsx": report.WriteXLSX, "pdf": report.WritePDF, "html": report.WriteHTML}[format]
+	if format == "pdf" {
+		fitToPage(r.Sections[1].Table)
+	}
 	if format == "csv" {
 		if byStay {
 			r.Sections = r.Sections[1:]
@@ -69,48 +115,6 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 		return nil
 	}
 	return func(w io.Writer) error { return write(w, r) }
-}
-
-func (m *Month) hostTable() *report.Table {
-	t := m.newTable("Host", "Host’s organisation", "Rooms")
-	for _, h := range m.Hosts {
-		t.Rows = append(t.Rows, h.cells(report.Text(h.Name), report.Text(h.Org), report.Text(h.Rooms())))
-	}
-	return t
-}
-
-func (m *Month) stayTable() *report.Table {
-	t := m.newTable("Host", "Room", "Guest", "Booking", "First night", "Last night", "Weekly rent")
-	t.Shares = []float64{12, 16, 11, 10, 10, 10, 8, 6, 9, 9, 9}
-	for _, h := range m.Hosts {
-		for _, l := range h.Lines {
-			var first, last report.Cell
-			if l.Nights > 0 {
-				first, last = report.Date(l.First.Time()), report.Date(l.Last.Time())
-			}
-			t.Rows = append(t.Rows, l.cells(report.Text(h.Name), report.Text(l.Room), report.Text(l.Guest), report.Text(l.Booking.String()[:10]),
-				first, last, report.Pence(int64(l.Week))))
-		}
-	}
-	return t
-}
-
-// newTable returns a table with these columns, then the amounts, and the month's total.
-func (m *Month) newTable(titles ...string) *report.Table {
-	t := &report.Table{Total: m.cells(make([]report.Cell, len(titles))...)}
-	t.Total[0] = report.Text("Total")
-	for _, title := range titles {
-		t.Columns = append(t.Columns, report.Column{Title: title})
-	}
-	t.Columns = append(t.Columns, report.Column{Title: "Nights", Align: report.AlignRight})
-	for _, title := range []string{"Owed", "To collect from guests", "Booked"} {
-		t.Columns = append(t.Columns, report.Column{Title: title, Align: report.AlignRight, Unit: "£"})
-	}
-	return t
-}
-
-func (a Amounts) cells(first ...report.Cell) []report.Cell {
-	return append(first, report.Int(int64(a.Nights)), report.Pence(int64(a.Owed)), report.Pence(int64(a.FromGuest)), report.Pence(int64(a.Booked)))
 }
 
 // ForAgreement returns what an agreement says about paying.

@@ -60,6 +60,21 @@ type Month struct {
 	Days       marketplace.Range
 	Hosts      []Host
 	Unrecorded []Line // stays for which nobody has said who pays
+	List       List   // what an export holds, which includes adjustments for earlier months
+
+	booked []marketplace.RentRow
+	names  map[marketplace.ID]names // by booking
+}
+
+// names says whose a booking is.
+type names struct {
+	host        Host // without amounts or lines
+	guest, room string
+}
+
+func namesOf(b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
+	name := roomName(b.RoomTitle, room.Reference)
+	return names{hostOf(room, name), b.Guest, name}
 }
 
 // ReadMonth works out what an organisation owes for the month of a day. Only its leads and coordinators may ask.
@@ -72,9 +87,7 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
 			"trust owes. Ask one of them.", marketplace.OrgLabel(org))
 	}
-	year, month, _ := day.Time().Date()
-	first := marketplace.NewDate(year, month, 1)
-	m := &Month{Org: facts.Org, Trust: facts.OrgName, Days: marketplace.Range{From: first, To: marketplace.DateOf(first.Time().AddDate(0, 1, 0))}}
+	m := &Month{Org: facts.Org, Trust: facts.OrgName, Days: monthOf(day), names: map[marketplace.ID]names{}}
 	bookings, slept, err := m.readBookings(ctx, from)
 	if err != nil {
 		return nil, err
@@ -95,7 +108,38 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 		m.add(stay, &b, &room, slept[id], today)
 	}
 	slices.SortStableFunc(m.Hosts, func(a, b Host) int { return cmp.Compare(a.Name, b.Name) })
-	return m, nil
+	return m, m.readList(ctx, from)
+}
+
+// readList compares the month with what has been exported, if the source knows that.
+func (m *Month) readList(ctx context.Context, from MonthSource) error {
+	source, ok := from.(BooksSource)
+	if !ok {
+		return nil
+	}
+	books, err := source.PaymentBooks(ctx, m.Org)
+	if err != nil {
+		return err
+	}
+	m.List = books.List(m.Days.From)
+	for _, r := range m.List.Rows {
+		if _, known := m.names[r.Booking]; known {
+			continue
+		}
+		b, err := from.BookingDetail(ctx, r.Booking)
+		if marketplace.CodeOf(err) == marketplace.NotFound {
+			m.names[r.Booking] = names{host: Host{Name: "Booking not on this computer yet"}}
+			continue
+		} else if err != nil {
+			return err
+		}
+		room, err := from.RoomDetail(ctx, b.Room)
+		if err != nil {
+			return err
+		}
+		m.names[r.Booking] = namesOf(&b, &room)
+	}
+	return nil
 }
 
 // readBookings returns the organisation's bookings with nights in the month, and the nights slept in each.
@@ -136,42 +180,51 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 	if b.State == marketplace.StateAccepted {
 		return // not booked until it is confirmed
 	}
-	line := Line{Booking: b.Booking, Guest: b.Guest, Room: roomName(b.RoomTitle, room.Reference), Week: b.Week}
+	who := namesOf(b, room)
+	m.names[b.Booking] = who
+	line := Line{Booking: b.Booking, Guest: who.guest, Room: who.room, Week: b.Week}
 	if !stay.Recorded() {
 		m.Unrecorded = append(m.Unrecorded, line)
 		return
 	}
 	for _, s := range slept {
-		for _, part := range stay.paidByTrust(s, s.Slept) {
-			line.Nights, line.Owed = line.Nights+part.Nights.Nights(), line.Owed+part.Rent
-			line.First, line.Last = cmp.Or(line.First, part.Nights.From), part.Nights.To-1
-			if part.Nights.From >= stay.guestPaysFrom() {
-				line.FromGuest += part.Rent
-			}
+		rows := stay.rows(s, s.Slept)
+		for _, r := range rows {
+			line.First, line.Last = cmp.Or(line.First, r.From), r.From+marketplace.Date(r.Nights)-1
 		}
+		line.add(total(rows))
+		m.List.Rows = append(m.List.Rows, rows...)
 	}
 	if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
 		booked := b.Dates
 		if b.State == marketplace.StateArrived {
 			booked.From = max(booked.From, today)
 		}
-		for _, part := range stay.paidByTrust(stay.priced, booked.Clip(m.Days)) {
-			line.Booked += part.Rent
-			line.ArrivalUnchecked = line.ArrivalUnchecked || part.Nights.From < today
+		for _, r := range stay.rows(stay.priced, booked.Clip(m.Days)) {
+			line.Booked += r.Owed
+			line.ArrivalUnchecked = line.ArrivalUnchecked || r.From < today
+			m.booked = append(m.booked, r)
 		}
 	}
 	if line.Amounts != (Amounts{}) {
-		m.addLine(hostOf(room, line.Room), line)
+		m.addLine(who.host, line)
 	}
 }
 
-// paidByTrust returns the parts of some nights for which the host gets the money from the trust.
-func (s Stay) paidByTrust(priced marketplace.Stay, nights marketplace.Range) []Part {
+// rows returns those of some nights for which the host gets the money from the trust, by payer and by rent.
+func (s Stay) rows(priced marketplace.Stay, nights marketplace.Range) (all []marketplace.RentRow) {
 	trust, guest := s.divide(priced, nights)
-	if !s.Terms.ViaTrust {
-		guest = Part{}
+	add := func(p Part, fromGuest bool) {
+		for _, at := range priced.ByRent(p.Nights) {
+			all = append(all, marketplace.RentRow{
+				Booking: s.Booking, From: at.Nights.From, Nights: at.Nights.Nights(), Week: at.Week, Owed: at.Rent, FromGuest: fromGuest,
+			})
+		}
 	}
-	return slices.DeleteFunc([]Part{trust, guest}, func(p Part) bool { return p == Part{} })
+	if add(trust, false); s.Terms.ViaTrust {
+		add(guest, true)
+	}
+	return all
 }
 
 func (m *Month) addLine(host Host, line Line) {

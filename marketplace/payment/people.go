@@ -1,10 +1,12 @@
 package payment
 
+import "settle.example/settle/marketplace"
+
 // People counts the hosts in a month's list, and one guest for each stay.
 func (m *Month) People() int {
-	n := len(m.Hosts) + len(m.Unrecorded)
-	for _, h := range m.Hosts {
-		n += len(h.Lines)
+	hosts, stays := map[hostKey]bool{}, map[marketplace.ID]bool{}
+	for _, r := range m.tableRows() {
+		hosts[r.host.key], stays[r.Booking] = true, true
 	}
-	return n
+	return len(hosts) + len(stays) + len(m.Unrecorded)
 }

@@ -42,23 +42,32 @@ func Read(ctx context.Context, from Source, b *marketplace.BookingDetail) (Stay,
 }
 
 func readWith(ctx context.Context, from Source, facts marketplace.PaymentFacts, b *marketplace.BookingDetail) (Stay, error) {
-	s := Stay{Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange, entries: facts.Entries, nights: nightsOf(&b.BookingRow)}
+	s := newStay(facts, &b.BookingRow)
 	s.priced = marketplace.Stay{Week: b.Week, Earlier: b.Fold.Earlier, Began: s.nights.From}
-	s.firstEver = s.nights.From
 	if !b.Arrival.IsZero() && len(facts.Entries) > 0 {
 		others, err := from.Bookings(ctx, marketplace.BookingFilter{Arrival: b.Arrival, GuestOrg: b.GuestOrg})
 		if err != nil {
 			return Stay{}, err
 		}
-		for _, other := range others {
-			before := nightsOf(&other).Clip(marketplace.Range{From: marketplace.MinDate, To: s.nights.From})
-			if other.Booking != b.Booking && goesAhead(other.State) && before.Nights() > 0 {
-				s.firstEver, s.nightsBefore = min(s.firstEver, before.From), s.nightsBefore+before.Nights()
-			}
+		for i := range others {
+			s.follow(&others[i])
 		}
 	}
 	s.resolve()
 	return s, nil
+}
+
+func newStay(facts marketplace.PaymentFacts, b *marketplace.BookingRow) Stay {
+	nights := nightsOf(b)
+	return Stay{Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange, entries: facts.Entries, nights: nights, firstEver: nights.From}
+}
+
+// follow counts the nights that the same person had before, in another booking.
+func (s *Stay) follow(other *marketplace.BookingRow) {
+	before := nightsOf(other).Clip(marketplace.Range{From: marketplace.MinDate, To: s.nights.From})
+	if other.Booking != s.Booking && goesAhead(other.State) && before.Nights() > 0 {
+		s.firstEver, s.nightsBefore = min(s.firstEver, before.From), s.nightsBefore+before.Nights()
+	}
 }
 
 // nightsOf returns the nights as they happened, or else as they are booked.

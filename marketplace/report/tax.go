@@ -63,12 +63,13 @@ func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, sy
 func incomeTable(bookings []marketplace.HostIncome) *Table {
 	t := &Table{Caption: "Income by booking", Columns: []Column{
 		{Title: "Room"}, {Title: "Nights", Align: AlignRight}, {Title: "Earned", Align: AlignRight}, {Title: "Expected", Align: AlignRight},
+		{Title: "Calculation"},
 	}}
 	for _, b := range bookings {
 		if b.Other {
 			b.Title += " (not covered by Rent a Room)"
 		}
-		t.Rows = append(t.Rows, []Cell{Text(b.Title), Int(int64(b.Nights)), Pence(int64(b.Earned)), Pence(int64(b.Amount))})
+		t.Rows = append(t.Rows, []Cell{Text(b.Title), Int(int64(b.Nights)), Pence(int64(b.Earned)), Pence(int64(b.Amount)), Text(b.Calculation)})
 	}
 	return t
 }

@@ -17,6 +17,9 @@ type guarded struct{ marketplace.Command }
 func (c guarded) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	drafts, err := c.Command.Decide(v)
 	left, _ := c.Command.(marketplace.MarkLeft)
+	if err == nil && left.Reason == marketplace.ReasonOther && !left.DropReason && !left.Booking.IsZero() {
+		err = keepPrivateReason(v, left.Booking, drafts)
+	}
 	given, leftUnsafe := slices.ContainsFunc(drafts, givesSafety), left.Reason == marketplace.ReasonSafety
 	if err != nil || !leftUnsafe && !slices.ContainsFunc(drafts, needsHiding) {
 		return drafts, err

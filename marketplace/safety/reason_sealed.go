@@ -75,6 +75,24 @@ func (d *desk) reasonReaders(draft *marketplace.Draft) (to []marketplace.Audienc
 	return to, until
 }
 
+// keepPrivateReason copies the sealed reason of a departure into the draft that corrects its date, to be sealed again.
+func keepPrivateReason(v marketplace.View, booking marketplace.ID, drafts []marketplace.Draft) error {
+	r, err := v.RoomOfBooking(booking)
+	if err != nil {
+		return err
+	}
+	b, ok := r.BookingByID(booking)
+	for _, d := range drafts {
+		if _, leaves := d.Fact.(*marketplace.BookingLeftOn); leaves && ok && !b.EndedIn().IsZero() {
+			if b.Reason != marketplace.ReasonSafety { // an older version may have written a private one in the clear
+				*reasonIn(d.Fact) = b.Reason
+			}
+			return Guards{}.OpenReason(v, &marketplace.Entry{Ref: b.EndedIn(), Fact: d.Fact})
+		}
+	}
+	return nil
+}
+
 // OpenReason puts a sealed reason back into a freshly read entry, if the view can open it. Only queries may fold the
 // result: a command or duty might repeat the reason in the clear.
 func (Guards) OpenReason(v marketplace.View, e *marketplace.Entry) error {

@@ -4,22 +4,105 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/today"
+)
+
+var (
+	_ payment.BooksSource = (*Store)(nil)
+	_ today.BooksSource   = (*taskSource)(nil)
 )
 
 // PaymentFacts returns what an organisation has stated about who pays.
 func (s *Store) PaymentFacts(ctx context.Context, org string) (f marketplace.PaymentFacts, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?))",
-			marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind())
-		if err != nil {
-			return err
-		}
-		f = marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today)
-		if f.Entries, err = a.onlyOwnPayments(ctx, f.Entries); err != nil {
-			return err
-		}
-		f.OrgName, err = a.org(ctx, f.Org)
+		f, err = a.paymentFacts(ctx, org)
 		return err
 	})
 	return f, err
+}
+
+func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.PaymentFacts, _ error) {
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?))",
+		marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind())
+	if err != nil {
+		return f, err
+	}
+	f = marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today)
+	if f.Entries, err = a.onlyOwnPayments(ctx, f.Entries); err != nil {
+		return f, err
+	}
+	f.OrgName, err = a.org(ctx, f.Org)
+	return f, err
+}
+
+// PaymentBooks returns an organisation's stays and exported lists. Only its leads and coordinators may ask.
+func (s *Store) PaymentBooks(ctx context.Context, org string) (books *payment.Books, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		if !a.actsFor(org) {
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
+				"trust owes. Ask one of them.", marketplace.OrgLabel(org))
+		}
+		exports, err := a.rentExports(ctx)
+		if err == nil {
+			books, err = a.books(ctx, marketplace.PaymentFactsOf(a.sys, a.me, exports, org, a.today))
+		}
+		return err
+	})
+	return books, err
+}
+
+// Books implements [today.BooksSource].
+func (s *taskSource) Books() (all []*payment.Books) {
+	a := s.a
+	if len(a.affairs().Orgs) == 0 {
+		return nil
+	}
+	exports, err := a.rentExports(s.ctx)
+	s.keep(err)
+	for _, org := range a.affairs().Orgs {
+		own := marketplace.PaymentFactsOf(a.sys, a.me, exports, org, a.today)
+		if own.Org != org || !own.MayChange || len(own.Entries) == 0 {
+			continue
+		}
+		books, err := a.books(s.ctx, own)
+		if s.keep(err); err == nil {
+			all = append(all, books)
+		}
+	}
+	return all
+}
+
+func (a *asking) rentExports(ctx context.Context) ([]*marketplace.Entry, error) {
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", marketplace.RentExported{}.Kind())
+	return foldable(entries), err
+}
+
+func (a *asking) books(ctx context.Context, exports marketplace.PaymentFacts) (b *payment.Books, err error) {
+	b = &payment.Books{Orgs: a.orgCodes(exports.Org), Today: a.today, Exports: exports.Entries}
+	if b.Facts, err = a.paymentFacts(ctx, exports.Org); err != nil {
+		return nil, err
+	}
+	const ofTrust = " WHERE b.guest_org IN (SELECT value FROM json_each(?))"
+	err = a.each(ctx, `SELECT b.id, b.guest_org, b.arrival, b.state, b.deadline, b.starts, b.ends, b.arrived_on, b.left_on, p.arrival
+		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+ofTrust+" ORDER BY b.booking", []any{list(b.Orgs)},
+		func(scan scanner) error {
+			var r payment.Booking
+			var person marketplace.ID
+			err := scan(&r.Booking, &r.GuestOrg, &r.Arrival, &r.State, &r.Deadline, &r.Dates.From, &r.Dates.To, &r.ArrivedOn, &r.LeftOn, &person)
+			if r.State == marketplace.StateAccepted && a.now > r.Deadline {
+				r.State = marketplace.StateExpired
+			}
+			if n := len(b.Bookings); n == 0 || b.Bookings[n-1].Booking != r.Booking {
+				b.Bookings = append(b.Bookings, r)
+			}
+			last := &b.Bookings[len(b.Bookings)-1]
+			last.Everyone = append(last.Everyone, person)
+			return err
+		})
+	if err != nil {
+		return nil, err
+	}
+	b.Stays, err = a.ledger(ctx, " WHERE y.room IN (SELECT b.room FROM booking b"+ofTrust+")", list(b.Orgs))
+	return b, err
 }

@@ -84,6 +84,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Overview":      {{today.OverviewFilter{}}},
 		"PackFacts":     {{w.arrival, "RA2"}},
 		"Pairings":      {{marketplace.PairingFilter{}}, {marketplace.PairingFilter{Offer: w.offer}}},
+		"PaymentBooks":  {{"RA2"}},
 		"PaymentFacts":  {{"RA2"}},
 		"Photo":         {{marketplace.BlobID{}}},
 		"RoomDetail":    {{w.room}, {w.draft}, {w.paused}},

@@ -50,6 +50,7 @@ const (
 	TopicListing   Topic = "listing"
 	TopicMyRooms   Topic = "my_rooms"
 	TopicOffer     Topic = "offer"
+	TopicPayments  Topic = "payments"
 	TopicPeople    Topic = "people"
 	TopicPledge    Topic = "pledge"
 	TopicRoom      Topic = "room"
@@ -233,6 +234,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"guest’s arrival has not been recorded", "guests’ arrivals have not been recorded"),
 	marketplace.TaskMarkLeft: kind(followUp, TopicBooking, "Record departure",
 		"guest’s departure has not been recorded", "guests’ departures have not been recorded"),
+	taskRentChanged: kind(followUp, TopicPayments, "View rent owed",
+		"exported list of rent owed has changed", "exported lists of rent owed have changed"),
 	marketplace.TaskCorrectStay: kind(followUp, TopicArrival, "View arrival",
 		"person is recorded as staying in 2 rooms", "people are recorded as staying in 2 rooms"),
 	marketplace.TaskFinishPairing: kind(followUp, TopicHelp, "Record outcome",

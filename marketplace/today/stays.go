@@ -119,6 +119,12 @@ func (r *reader) findBookingNews(b booking) {
 		})
 		return
 	}
+	if why := whole.NotReopened(r.now); why != "" {
+		r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+			return text{title: fmt.Sprintf("%s’s booking for %s has not been reopened", row.Guest, row.RoomTitle), detail: why}
+		})
+		return
+	}
 	step, noted := whole.News()
 	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
 	if step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {

@@ -32,6 +32,10 @@ var acts = map[marketplace.BookingAction]act{
 	marketplace.ActNoShow:   {"Record no-show", false, (*screen).noShow},
 	marketplace.ActMove:     {"Move to another room", false, (*screen).move},
 	marketplace.ActPropose:  {"Propose a change", false, (*screen).propose},
+
+	marketplace.ActUndoArrived: {"Undo arrival", false, (*screen).undoArrival},
+	marketplace.ActUndoLeft:    {"Undo departure", false, (*screen).undoDeparture},
+	marketplace.ActUndoNoShow:  {"Undo no-show", false, (*screen).undoNoShow},
 }
 
 // buttons returns the allowed actions, the likeliest first and primary. Changes and right to rent checks have separate

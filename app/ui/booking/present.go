@@ -80,7 +80,7 @@ func (s *screen) left() {
 	title, verb, keep := "Correct the leaving date for "+s.guest(), "Save date", "Cancel"
 	if s.b.LeftOn.IsZero() {
 		title, verb, keep = "Record that "+s.guest()+" left", "Record departure", "Not yet"
-		content.Add(paragraph("This ends the booking, and any nights that are left become available again. You cannot reopen the booking."))
+		content.Add(paragraph("This ends the booking, and any nights that are left become available again. You can undo this while they are still available."))
 	}
 	s.ask(question{
 		title: title, verb: verb, kind: xwidget.Primary, keep: keep, toast: "You have recorded that " + s.guest() + " left.",
@@ -90,6 +90,8 @@ func (s *screen) left() {
 			c := marketplace.MarkLeft{Booking: s.b.Booking, On: day}
 			if ok && day < s.b.Dates.To {
 				c.Reason, ok = reasonIn(choose, why)
+				c.DropReason = c.Reason == marketplace.ReasonOther && s.b.Fold.Reason != marketplace.ReasonOther &&
+					slices.Contains(leaveReasons, s.b.Fold.Reason)
 			}
 			if c.Reason == marketplace.ReasonSafety && s.b.Fold.Reason == marketplace.ReasonSafety {
 				c.Reason = marketplace.ReasonOther // correcting the date must not raise the incident again

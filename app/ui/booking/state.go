@@ -43,6 +43,9 @@ func (s *screen) syncNotes() []note {
 	if waits := s.b.Turn.Sentence(s.now()); waits != "" {
 		all = append(all, note{look.IconClock, waits})
 	}
+	if why := s.b.Fold.NotReopened(s.now()); why != "" {
+		all = append(all, note{look.IconWarning, why})
+	}
 	switch f := &s.b.Fold; {
 	case f.AcceptedAt.IsZero() && f.Consent.IsZero():
 	case f.Via == marketplace.ViaPhone:

@@ -42,6 +42,7 @@ var topics = map[today.Topic]struct {
 	today.TopicListing:  {look.IconRooms, ui.PageListRoom, ui.To(ui.PageMyRooms)},
 	today.TopicMyRooms:  {look.IconRooms, ui.PageMyRooms, ui.To(ui.PageMyRooms)},
 	today.TopicOffer:    {look.IconWelcome, ui.PageOffer, ui.To(ui.PageWelcome).Set("view", "mine")},
+	today.TopicPayments: {look.IconPound, "", ui.To(ui.PagePayments)},
 	today.TopicPeople:   {look.IconPeople, "", ui.To(ui.PagePeople)},
 	today.TopicPledge:   {look.IconReports, ui.PageProgress, ui.To(ui.PageProgress).Set("view", "plan")},
 	today.TopicRoom:     {look.IconRooms, ui.PageRoom, ui.To(ui.PageMyRooms)},

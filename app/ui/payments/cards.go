@@ -67,6 +67,12 @@ func (s *screen) monthCards() []fyne.CanvasObject {
 	for _, warning := range m.Warnings() {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
+	for _, note := range m.ListNotes() {
+		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", note))
+	}
+	if adjustments := m.Adjustments(); adjustments != nil {
+		all = append(all, s.adjustmentsCard(adjustments))
+	}
 	var rows []fyne.CanvasObject
 	for _, h := range m.Hosts {
 		box := xwidget.VBox(look.Space4, xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Strong, h.Name)), xwidget.NewLine(xwidget.Strong, h.Owed.String())))
@@ -87,6 +93,17 @@ func (s *screen) monthCards() []fyne.CanvasObject {
 		all = append(all, xwidget.NewTitledCard("Stays with no payer recorded", box))
 	}
 	return all
+}
+
+func (s *screen) adjustmentsCard(all []payment.Adjustment) fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	for _, a := range all {
+		title := xwidget.NewText(xwidget.Strong, a.Host+", for "+a.Month.Time().Format("January 2006"))
+		rows = append(rows, xwidget.VBox(look.Space4, xwidget.Row(look.Space16, xwidget.Grow(title), xwidget.NewLine(xwidget.Strong, a.Owed.String())),
+			s.line(payment.Line{Booking: a.Booking, Guest: a.Guest, Room: a.Room}, a.Calculation)))
+	}
+	rows = append(rows, xwidget.NewText(xwidget.Body, "With adjustments, the exported list comes to "+s.got.month.List.Total().String()+"."))
+	return xwidget.NewTitledCard("Adjustments to earlier lists", xwidget.Ruled(rows...))
 }
 
 func describe(l payment.Line) string {

@@ -4,6 +4,7 @@ package payments
 import (
 	"cmp"
 	"context"
+	"io"
 	"path/filepath"
 	"time"
 
@@ -21,6 +22,12 @@ import (
 type Data interface {
 	payment.MonthSource
 	Organisations(ctx context.Context) ([]marketplace.OrgRow, error)
+}
+
+// Recorder is [Data] that remembers which lists have been exported.
+type Recorder interface {
+	payment.BooksSource
+	accesslog.Recorder
 }
 
 type pageData struct {
@@ -121,7 +128,12 @@ func (s *screen) save(m *payment.Month, format string, byStay bool) {
 	write := m.Writer(format, byStay, s.desk.Me().System, s.desk.Now())
 	s.desk.Save("Save the list of rent owed", "rent-owed-"+m.Org+"-"+m.Days.From.Time().Format(monthLayout)+"."+format, func(path string) {
 		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()), path, "The list", write)
+			return ui.WriteWhole(ctx, path, "The list", func(w io.Writer) error {
+				if err := write(w); err != nil {
+					return err
+				}
+				return s.record(ctx, m)
+			})
 		}, func(err error) {
 			if err != nil {
 				s.desk.Fail(err)
@@ -130,6 +142,15 @@ func (s *screen) save(m *payment.Month, format string, byStay bool) {
 			ui.Saved(s.desk, "Saved “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
 		})
 	})
+}
+
+// record adds the file to the access log, and records its rows so that later changes become adjustments.
+func (s *screen) record(ctx context.Context, m *payment.Month) error {
+	err := ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
+	if store, ok := s.data.(Recorder); ok && err == nil {
+		_, err = store.Do(ctx, m.List)
+	}
+	return err
 }
 
 // Help explains the page.
@@ -142,6 +163,9 @@ func (s *screen) Help() []ui.HelpSection {
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
 			"arrived. Cancelled bookings are not counted."},
 		{Heading: "Paying hosts", Body: "Settle does not make payments, store bank details or track what you have already " +
-			"paid. Export each month’s figures for your finance team. If you correct a stay later, export that month again."},
+			"paid. Export each month’s figures for your finance team."},
+		{Heading: "Adjustments", Body: "If a month changes after it was exported, the Home page tells your trust’s leads. " +
+			"The next export shows the difference in separate rows, so send every export to your finance team. " +
+			"If you export a month again, the new list replaces the earlier one."},
 	}
 }

@@ -1,0 +1,226 @@
+package payment
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// BooksSource is a source that also knows what has been exported. The store is one.
+type BooksSource interface {
+	PaymentBooks(ctx context.Context, org string) (*Books, error)
+}
+
+// Books is one reading of an organisation's stays and of the lists that it has exported.
+//
+// Only the latest list of each month counts. Their rows together are what finance has been told. Whatever differs from
+// the stays goes into the next list, so the lists add up to what is owed, whoever changed or exported what.
+type Books struct {
+	Facts    marketplace.PaymentFacts
+	Orgs     []string // the organisation and its predecessors
+	Today    marketplace.Date
+	Exports  []*marketplace.Entry // its statements of kind payment.exported, oldest first
+	Bookings []Booking
+	Stays    []marketplace.Stay // whole, as the ledger has them
+}
+
+// Booking is a booking's row, of which only the IDs, GuestOrg, State and dates are needed.
+type Booking struct {
+	marketplace.BookingRow
+	Everyone []marketplace.ID // whom it was requested for
+}
+
+// exported is a whole list.
+type exported struct {
+	marketplace.RentExported
+	ref    marketplace.Ref // of its first part
+	on     marketplace.Date
+	parts  int  // that have arrived
+	counts bool // it is the latest of its month
+}
+
+// unreplaced returns the lists that no later one has replaced knowingly, oldest first.
+func (b *Books) unreplaced() (all []*exported) {
+	begun := map[marketplace.Ref]*exported{}
+	for _, e := range b.Exports {
+		f, ok := e.Fact.(*marketplace.RentExported)
+		if !ok {
+			continue
+		}
+		first := marketplace.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - uint64(f.Part)}
+		list := begun[first]
+		if list == nil {
+			list = &exported{RentExported: *f, ref: first, on: e.Clock.Instant().Date()}
+			begun[first] = list
+		} else {
+			list.Rows = append(slices.Clip(list.Rows), f.Rows...)
+		}
+		if list.parts++; list.parts != list.Parts {
+			continue
+		}
+		all = slices.DeleteFunc(all, func(old *exported) bool { return old.Month == list.Month && slices.Contains(list.Replaces, old.ref) })
+		for _, old := range all {
+			old.counts = old.counts && (old.Month != list.Month || old.Org != list.Org)
+		}
+		list.counts = true
+		all = append(all, list)
+	}
+	return all
+}
+
+// account is what one booking owes for one month, from the trust's money or the guest's.
+type account struct {
+	month     marketplace.Date
+	booking   marketplace.ID
+	fromGuest bool
+}
+
+func accountOf(r marketplace.RentRow) account {
+	return account{monthOf(r.From).From, r.Booking, r.FromGuest}
+}
+
+// trustMonth is a month of the bookings made by one organisation.
+type trustMonth struct {
+	month marketplace.Date
+	org   string
+}
+
+// unexported returns the rows that would make the lists agree with the stays. It looks at the months that have been
+// exported and at the one that is being exported, which may be zero.
+func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows []marketplace.RentRow) {
+	through, told := map[trustMonth]marketplace.Date{}, map[account][]marketplace.RentRow{}
+	for _, list := range lists {
+		if !list.counts {
+			continue
+		}
+		for _, org := range list.Covers {
+			through[trustMonth{list.Month, org}] = list.Through
+		}
+		for _, r := range list.Rows {
+			told[accountOf(r)] = append(told[accountOf(r)], r)
+		}
+	}
+	orgOf := make(map[marketplace.ID]string, len(b.Bookings))
+	for i := range b.Bookings {
+		orgOf[b.Bookings[i].Booking] = b.Bookings[i].GuestOrg
+	}
+	owed := b.owed(func(m trustMonth) bool { return m.month == exporting || !through[m].IsZero() })
+	for a := range told {
+		if _, ok := owed[a]; !ok && orgOf[a.booking] != "" { // a booking that has not arrived here cannot be compared
+			owed[a] = nil
+		}
+	}
+	for a, now := range owed {
+		rows = append(rows, a.difference(told[a], now, through[trustMonth{a.month, orgOf[a.booking]}])...)
+	}
+	slices.SortStableFunc(rows, func(x, y marketplace.RentRow) int {
+		return cmp.Or(cmp.Compare(x.From, y.From), slices.Compare(x.Booking[:], y.Booking[:]), cmp.Compare(x.Owed, y.Owed))
+	})
+	return rows
+}
+
+// owed returns the rows of the wanted months, as the stays are now.
+func (b *Books) owed(wanted func(trustMonth) bool) map[account][]marketplace.RentRow {
+	byID, byPerson := map[marketplace.ID]*marketplace.BookingRow{}, map[marketplace.ID][]*marketplace.BookingRow{}
+	for i := range b.Bookings {
+		row := &b.Bookings[i].BookingRow
+		byID[row.Booking] = row
+		for _, person := range b.Bookings[i].Everyone {
+			byPerson[person] = append(byPerson[person], row)
+		}
+	}
+	all := map[account][]marketplace.RentRow{}
+	for _, s := range b.Stays {
+		row := byID[s.Booking]
+		if row == nil || row.State == marketplace.StateAccepted || s.Slept.Nights() <= 0 {
+			continue
+		}
+		stay := newStay(b.Facts, row)
+		for _, other := range byPerson[row.Arrival] {
+			if other.GuestOrg == row.GuestOrg {
+				stay.follow(other)
+			}
+		}
+		stay.resolve()
+		s.Began = s.Slept.From
+		for month := monthOf(s.Slept.From); month.From < s.Slept.To; month = monthOf(month.To) {
+			if wanted(trustMonth{month.From, row.GuestOrg}) {
+				for _, r := range stay.rows(s, s.Slept.Clip(month)) {
+					all[accountOf(r)] = append(all[accountOf(r)], r)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// difference returns the rows that turn told into owed. Nights before through are adjustments. Nights that only moved
+// within the month change no money, and need no row.
+func (a account) difference(told, owed []marketplace.RentRow, through marketplace.Date) (rows []marketplace.RentRow) {
+	rest := total(owed).Owed - total(told).Owed
+	if rest == 0 && total(owed).Nights == total(told).Nights {
+		return nil
+	}
+	missing := map[marketplace.Pence]*[31]int{} // by rent and day of the month
+	count := func(all []marketplace.RentRow, times int) {
+		for _, r := range all {
+			if missing[r.Week] == nil {
+				missing[r.Week] = &[31]int{}
+			}
+			for n := range max(r.Nights, -r.Nights) {
+				missing[r.Week][int(r.From-a.month)+n] += times * cmp.Compare(r.Nights, 0)
+			}
+		}
+	}
+	count(owed, 1)
+	count(told, -1)
+	for _, week := range slices.Sorted(maps.Keys(missing)) {
+		days := missing[week]
+		for first := range days {
+			for days[first] != 0 {
+				r := marketplace.RentRow{Booking: a.booking, From: a.month + marketplace.Date(first), Week: week, FromGuest: a.fromGuest}
+				r.Adjusts = r.From < through
+				sign := cmp.Compare(days[first], 0)
+				for d := first; d < len(days) && days[d]*sign > 0 && (a.month+marketplace.Date(d) < through) == r.Adjusts; d++ {
+					days[d], r.Nights = days[d]-sign, r.Nights+sign
+				}
+				r.Owed = multiplied(r)
+				rows, rest = append(rows, r), rest-r.Owed
+			}
+		}
+	}
+	if rows == nil {
+		rows = append(rows, marketplace.RentRow{Booking: a.booking, From: a.month, FromGuest: a.fromGuest, Adjusts: true})
+	}
+	rows[len(rows)-1].Owed += rest // a stay's rent is rounded once
+	return rows
+}
+
+// multiplied returns a row's nights times its weekly rent, divided by 7 and rounded to the nearest penny.
+func multiplied(r marketplace.RentRow) marketplace.Pence {
+	if r.Nights < 0 {
+		return -marketplace.Rent(r.Week, -r.Nights)
+	}
+	return marketplace.Rent(r.Week, r.Nights)
+}
+
+func total(rows []marketplace.RentRow) (sum Amounts) {
+	for _, r := range rows {
+		sum.Nights, sum.Owed = sum.Nights+r.Nights, sum.Owed+r.Owed
+		if r.FromGuest {
+			sum.FromGuest += r.Owed
+		}
+	}
+	return sum
+}
+
+func monthOf(day marketplace.Date) marketplace.Range {
+	year, month, _ := day.Time().Date()
+	first := marketplace.NewDate(year, month, 1)
+	return marketplace.Range{From: first, To: marketplace.DateOf(first.Time().AddDate(0, 1, 0))}
+}
+
+func monthName(day marketplace.Date) string { return day.Time().Format("January 2006") }

@@ -1,0 +1,117 @@
+package payment
+
+import (
+	"fmt"
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// List is the rows of a month's export. It keeps the rows of the month's earlier list, which it replaces, and adds
+// what no list has had yet. As a command it records that it was saved. Reading it records nothing.
+type List struct {
+	Rows   []marketplace.RentRow
+	New    int              // how many of the last rows no list has had
+	Before marketplace.Date // when the month was last exported; zero if never
+
+	record marketplace.RentExported // zero if saving the list changes nothing
+	known  int                      // how many statements it was worked out from
+}
+
+// List returns the list for the month of a day. It adjusts that month and earlier ones. A future month's is empty.
+func (b *Books) List(day marketplace.Date) List {
+	month, lists := monthOf(day), b.unreplaced()
+	if month.From > b.Today {
+		return List{}
+	}
+	l := List{known: len(b.Exports)}
+	record := marketplace.RentExported{Org: b.Facts.Org, Month: month.From, Through: min(b.Today, month.To), Covers: b.Orgs}
+	same := false
+	for _, old := range lists {
+		if old.Month != month.From {
+			continue
+		}
+		same = record.Replaces == nil && old.Through == record.Through && old.Org == record.Org
+		if record.Replaces = append(record.Replaces, old.ref); old.counts {
+			l.Rows, l.Before = append(l.Rows, old.Rows...), old.on
+		}
+	}
+	for _, r := range b.unexported(lists, month.From) {
+		if r.From < month.To {
+			r.Adjusts, r.Exported = r.Adjusts || r.From < month.From, b.Today
+			l.Rows, l.New = append(l.Rows, r), l.New+1
+		}
+	}
+	if !same || l.New > 0 {
+		l.record = record
+	}
+	return l
+}
+
+// Total returns what the list asks finance to pay, adjustments included.
+func (l List) Total() marketplace.Pence { return total(l.Rows).Owed }
+
+// Decide implements [marketplace.Command]. If it fails, the file must not be kept.
+func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+	if l.record.Org == "" {
+		return nil, nil
+	}
+	facts, err := factsToChange(v, l.record.Org, l.record.Kind())
+	if err != nil {
+		return nil, err
+	}
+	if _, reads := v.(marketplace.StatementView); reads && len(facts.Entries) != l.known {
+		return nil, marketplace.Errorf(marketplace.Changed, "Someone has just exported another list of rent owed. "+
+			"Export this month again, so that nothing is paid twice.")
+	}
+	parts := max(1, (len(l.Rows)+marketplace.MaxRentRows-1)/marketplace.MaxRentRows)
+	for i := range parts {
+		part, rest := l.record, l.Rows[i*marketplace.MaxRentRows:]
+		part.Part, part.Parts, part.Rows = i, parts, rest[:min(len(rest), marketplace.MaxRentRows)]
+		drafts = append(drafts, marketplace.Draft{Fact: &part})
+	}
+	return drafts, nil
+}
+
+// Change is something that a trust's leads must know about a month that has been exported.
+type Change struct {
+	Month         marketplace.Date
+	Title, Detail string
+}
+
+// Changes returns the exported months that have changed since, or that 2 computers exported differently. Nights that
+// were still to come at an export are no change.
+func (b *Books) Changes() (all []Change) {
+	lists := b.unreplaced()
+	for _, lost := range lists {
+		i := slices.IndexFunc(lists, func(l *exported) bool { return l.counts && l.Month == lost.Month && l.Org == lost.Org })
+		if i < 0 || total(lost.Rows).Owed == total(lists[i].Rows).Owed {
+			continue
+		}
+		all = append(all, Change{
+			lost.Month, "Rent owed for " + monthName(lost.Month) + " was exported on 2 computers with different totals",
+			fmt.Sprintf("Settle counts the later list (%s), not the earlier one (%s). Export the month again, and ask your "+
+				"finance team to check it against what they have paid.", total(lists[i].Rows).Owed, total(lost.Rows).Owed),
+		})
+	}
+	rows := slices.DeleteFunc(b.unexported(lists, 0), func(r marketplace.RentRow) bool { return !r.Adjusts })
+	for len(rows) > 0 {
+		month, stays, n := monthOf(rows[0].From), map[marketplace.ID]bool{}, 0
+		for ; n < len(rows) && rows[n].From < month.To; n++ {
+			stays[rows[n].Booking] = true
+		}
+		effect := "The total is the same."
+		if by := total(rows[:n]).Owed; by > 0 {
+			effect = "The trust owes " + by.String() + " more."
+		} else if by < 0 {
+			effect = "The trust owes " + (-by).String() + " less."
+		}
+		all = append(all, Change{
+			month.From, "Rent owed for " + monthName(month.From) + " has changed since it was exported",
+			plural.Count(len(stays), "stay has", "stays have") + " changed. " + effect + " Your next export will show this as an adjustment.",
+		})
+		rows = rows[n:]
+	}
+	return all
+}

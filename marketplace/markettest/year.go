@@ -27,6 +27,8 @@ type YearOptions struct {
 	Safety bool
 	// Sharing adds people who share a room and a car, and then cancel or move out.
 	Sharing bool
+	// Corrections adds mistyped dates, departures that are undone, changes of payer and monthly exports of rent owed.
+	Corrections bool
 	// Seen, if set, is called for each of the year's "stops", "refusals" because of one, "moves", "resumptions" and so on.
 	Seen func(what string)
 }
@@ -38,6 +40,8 @@ type YearOptions struct {
 //   - each gap in a plan is shown to somebody who is present and may close it,
 //   - what a refusal advises is accepted when followed,
 //   - each night slept is counted once, and no other,
+//   - no night is held for 2 bookings, even after a departure is undone,
+//   - the exported lists of rent, with their adjustments, equal what is owed,
 //   - nobody loses a bed or pickup because someone they share with has left,
 //   - only the parties can open a name, a telephone number or an address,
 //   - no volunteer is asked too often, or has taken on too much without being told,
@@ -118,7 +122,7 @@ type year struct {
 	doubts   map[string]string             // what seemed wrong at the last check, with its promise
 	scanned  int                           // how many entries noteRequests has seen
 
-	sharing bool
+	sharing, corrections bool
 
 	safety bool
 	safetyRecord
@@ -156,7 +160,7 @@ func play(o YearOptions) (broken *brokenPromise) {
 	} else {
 		y.World = NewWorldWith(halting{}, Options{Now: start})
 	}
-	y.sharing = o.Sharing
+	y.sharing, y.corrections = o.Sharing, o.Corrections
 	y.begin()
 	y.safety = o.Safety
 	y.safetyRecord = safetyRecord{hidden: map[marketplace.ID]*colleague{}, holdings: map[marketplace.DeviceID][]holding{}, seen: o.Seen}
@@ -184,6 +188,7 @@ func play(o YearOptions) (broken *brokenPromise) {
 		}
 		y.checkPlans()
 		y.checkNights()
+		y.checkCalendars()
 		y.checkSecrets()
 		if y.matching {
 			y.checkHelp()
@@ -195,6 +200,9 @@ func play(o YearOptions) (broken *brokenPromise) {
 		y.checkSafety()
 	}
 	y.checkNights()
+	if y.corrections {
+		y.exportAtLast()
+	}
 	y.checkEdits()
 	y.checkStores()
 	y.CheckRefold(o.Seed, 1)

@@ -107,6 +107,9 @@ func (y *year) draw() {
 	if y.sharing {
 		y.drawSharing(r, add)
 	}
+	if y.corrections {
+		y.drawCorrections(r, add)
+	}
 	slices.SortStableFunc(y.events, func(a, b event) int { return int(a.on - b.on) })
 }
 

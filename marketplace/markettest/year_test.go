@@ -31,12 +31,15 @@ func TestYears(t *testing.T) {
 		t.Run(fmt.Sprint(*yearSeed+n), func(t *testing.T) {
 			t.Parallel()
 			seen := map[string]int{}
-			o := markettest.YearOptions{Seed: *yearSeed + n, Days: *yearDays, Safety: true, Sharing: true, Seen: func(what string) { seen[what]++ }}
+			o := markettest.YearOptions{Seed: *yearSeed + n, Days: *yearDays, Safety: true, Sharing: true, Corrections: true, Seen: func(what string) { seen[what]++ }}
 			if err := markettest.Year(o); err != nil {
 				t.Fatal(err)
 			}
 			t.Log(seen)
-			for _, what := range []string{"answers", "incidents", "stops", "refusals", "moves", "notes hidden from a lead", "shared rooms", "shared cars"} {
+			for _, what := range []string{
+				"answers", "incidents", "stops", "refusals", "moves", "notes hidden from a lead", "shared rooms", "shared cars",
+				"undone departures", "corrected dates", "exports", "adjustments",
+			} {
 				expect.AtLeast(t, seen[what], 1, what)
 			}
 		})

@@ -52,7 +52,7 @@ func TestYearsOnStores(t *testing.T) {
 	for seed := *yearSeed; seed < *yearSeed+*years; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			seen := map[string]int{}
-			o := markettest.YearOptions{Seed: seed, Days: *yearDays, Safety: true, Sharing: true, Seen: func(what string) { seen[what]++ }, On: &stores{t: t}}
+			o := markettest.YearOptions{Seed: seed, Days: *yearDays, Safety: true, Sharing: true, Corrections: true, Seen: func(what string) { seen[what]++ }, On: &stores{t: t}}
 			if err := markettest.Year(o); err != nil {
 				t.Fatal(err)
 			}

@@ -212,6 +212,10 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		if err != nil {
 			return nil, err
 		}
+		if elsewhere != nil && elsewhere.State == StateConfirmed && elsewhere.isSharedBy(person) {
+			return nil, Errorf(Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
+				elsewhere.Dates).Offering(v, Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
+		}
 		if elsewhere != nil && elsewhere.State == StateConfirmed {
 			return nil, Errorf(Refused, "This guest already has a confirmed booking for another room from %s. "+
 				"Cancel one of the bookings.", elsewhere.Dates)

@@ -449,7 +449,7 @@ func (g *Gap) Ways(v View, arrival ID) []Way {
 	if err != nil {
 		return nil
 	}
-	return slices.DeleteFunc(g.candidates(v, a), func(w Way) bool { return !w.passes(v) })
+	return slices.DeleteFunc(append(g.moveWays(v, a), g.candidates(v, a)...), func(w Way) bool { return !w.passes(v) })
 }
 
 // Ahead returns the gap's remaining nights, or tonight if all have passed.

@@ -104,6 +104,20 @@ func (r *Room) ShortfallOf(v View, b *Booking) (s Shortfall, err error) {
 	return s, nil
 }
 
+// Affected returns the guests whose bed is in doubt. That is all of them if the room is too small.
+func (s Shortfall) Affected(v View, b *Booking) (all []ID, _ error) {
+	for _, id := range b.Guests() {
+		needs, err := needsNow(v, id)
+		if unlessMissing(err) != nil {
+			return nil, err
+		}
+		if s.TooSmall || needs&s.Needs != 0 {
+			all = append(all, id)
+		}
+	}
+	return all, nil
+}
+
 func needsNow(v View, arrival ID) (Needs, error) {
 	a, err := v.Arrival(arrival)
 	if err != nil {
@@ -167,8 +181,11 @@ func (o *Offer) MisfitOf(v View, p *Pairing) (Gap, error) {
 		return Gap{}, nil
 	}
 	needs, err := needsNow(v, p.Facts.Arrival)
-	if err != nil || needs.Heads(1) <= o.Means {
+	if err != nil {
 		return Gap{}, unlessMissing(err)
+	}
+	if others, err := o.otherPassengers(v, p); err != nil || needs.Heads(1)+others <= o.Means {
+		return Gap{}, err
 	}
 	// Whether one family fits is the driver's decision, so only ask again if it has grown since they decided.
 	sent, err := v.Opened(p.Asked)
@@ -176,6 +193,47 @@ func (o *Offer) MisfitOf(v View, p *Pairing) (Gap, error) {
 		return Gap{}, err
 	}
 	return misfit(CauseTooSmall, p.ID, Range{}, until), nil
+}
+
+// otherPassengers counts the people who share the car of a pickup, with their families where this computer can read them.
+func (o *Offer) otherPassengers(v View, p *Pairing) (n int, _ error) {
+	for _, other := range o.Pairings {
+		apart := other.Facts.At - p.Facts.At
+		if other.State != PairingAccepted || other.Facts.Arrival == p.Facts.Arrival || max(apart, -apart) >= SameTrip {
+			continue
+		}
+		needs, err := needsNow(v, other.Facts.Arrival)
+		if unlessMissing(err) != nil {
+			return 0, err
+		}
+		n += needs.Heads(1)
+	}
+	return n, nil
+}
+
+// moveWays offers to move a guest who has 2 rooms out of the one that they share or that no longer fits. The usual way
+// would cancel the room that was found instead.
+func (g *Gap) moveWays(v View, a *Arrival) []Way {
+	if g.Kind != GapDouble || g.Cause != CauseNone {
+		return nil
+	}
+	old, _, err := bedElsewhere(v, a.ID, g.Nights, g.About)
+	if err != nil || old == nil || g.Nights.From > max(old.Dates.From, DateOf(v.Now())) { // they need it until then
+		return nil
+	}
+	if !old.isSharedBy(a.ID) && !hasShortfall(v, old.ID) {
+		return nil
+	}
+	return []Way{{Label: "Record move", Do: MoveBooking{Booking: old.ID, To: g.About}}}
+}
+
+func hasShortfall(v View, booking ID) bool {
+	r, b, err := bookingOf(v, booking)
+	if err != nil {
+		return false
+	}
+	short, err := r.ShortfallOf(v, b)
+	return err == nil && short.Gap(b).Kind != 0
 }
 
 func (g *Gap) misfitWays(v View, a *Arrival) []Way {

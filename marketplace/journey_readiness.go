@@ -33,6 +33,7 @@ func (j *Journey) Readiness(gaps []Gap, now Instant) Readiness {
 	for _, g := range gaps {
 		switch {
 		case !g.Holds.Has(now) || now >= g.Shows.Until:
+		case g.Kind == GapMisfit && g.OfPickup() && !j.hasPickup(g.About): // other help, or a driver who declined
 		case g.OfPickup():
 			pickup = append(pickup, g)
 		default:
@@ -43,6 +44,12 @@ func (j *Journey) Readiness(gaps []Gap, now Instant) Readiness {
 		WantBed: j.bedProvided(bed), WantPickup: j.pickupProvided(pickup, now), WantBuddy: j.buddyProvided(),
 		WantPastoral: j.pastoralProvided(), WantPack: j.packProvided(now),
 	}
+}
+
+func (j *Journey) hasPickup(pairing ID) bool {
+	return slices.ContainsFunc(j.pairings, func(h JourneyPairing) bool {
+		return h.Pairing == pairing && h.Kind == OfferPickup && h.State == PairingAccepted
+	})
 }
 
 var (
@@ -70,7 +77,7 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 	other := slices.IndexFunc(gaps, func(g Gap) bool { return g.Kind != GapBed })
 	switch {
 	case other >= 0:
-		return Provided{ProvisionToCheck, "Check", gaps[other].Words()}
+		return Provided{ProvisionToCheck, "Check", gaps[other].note()}
 	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateAccepted }):
 		return Provided{ProvisionToCheck, "To confirm", ""}
 	case len(gaps) > 0:
@@ -86,7 +93,7 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 	switch {
 	case len(gaps) > 0 && gaps[0].Kind != GapPickup:
-		return Provided{ProvisionToCheck, "Check", gaps[0].Words()}
+		return Provided{ProvisionToCheck, "Check", gaps[0].note()}
 	case len(gaps) > 0 && gaps[0].Cause == CauseMoved:
 		return Provided{ProvisionToCheck, "Check", "Flight changed"}
 	case len(gaps) > 0:
@@ -101,6 +108,21 @@ func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 		return providedAsked
 	}
 	return providedNotNeeded
+}
+
+// note is [Gap.Words], short enough for the grid.
+func (g Gap) note() string {
+	switch {
+	case g.Kind == GapTwoDrivers:
+		return "Extra driver"
+	case g.Cause == CauseAway:
+		return "Driver away"
+	case g.Cause == CauseNeeds:
+		return "May not suit"
+	case g.Cause == CauseTooSmall && g.OfPickup():
+		return "Too few seats"
+	}
+	return g.Words()
 }
 
 // ticked returns what somebody recorded by ticking a step.

@@ -18,6 +18,12 @@ var sharedRefusals = refusals{
 		s.do(s.lead, m.RemoveGuest{Booking: stay, Arrival: s.other})
 		s.no(s.lead, m.RemoveGuest{Booking: stay, Arrival: s.Booking(stay).Guests()[0]}).way()
 	},
+	"still on a shared booking": func(s *refusal) {
+		stay, dates := s.share()
+		next := s.lead.Do(m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.other}, Dates: dates, Instead: stay}).Began[0]
+		s.do(s.host, m.AcceptBooking{Booking: next})
+		s.no(s.lead, m.ConfirmBooking{Booking: next}).do(s.lead, m.MoveBooking{Booking: stay, To: next}).again()
+	},
 	"leave out the date": func(s *refusal) {
 		stay, _ := s.share()
 		s.no(s.lead, m.RemoveGuest{Booking: stay, Arrival: s.other, On: s.Today()}).may(s.lead, m.RemoveGuest{Booking: stay, Arrival: s.other})

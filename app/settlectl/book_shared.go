@@ -47,5 +47,21 @@ type bookKeepCmd struct{ bookingArg }
 
 // Run records it.
 func (c *bookKeepCmd) Run(e *env) error {
-	return c.simply(e, func(id marketplace.ID) marketplace.Command { return marketplace.KeepRoom{Booking: id} })
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.booking(s, c.Booking)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, marketplace.KeepRoom{Booking: id}); err != nil {
+			return err
+		}
+		d, err := s.BookingDetail(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		// Keeping is not a step in the booking's history, and the cautions are about confirming.
+		d.Steps, d.Cautions = nil, nil
+		e.warn("You have kept this room. The host can see the guest’s needs.")
+		return e.printBooking(&d, "")
+	})
 }

@@ -155,6 +155,10 @@ func doneToast(c marketplace.Command) string {
 		if c.To == marketplace.RoomSuspended {
 			return "The room has been suspended."
 		}
+	case marketplace.KeepRoom:
+		return "You have kept this room. The host can see the guest’s needs."
+	case marketplace.RemoveGuest:
+		return "The guest has been removed. The booking continues for the others."
 	case marketplace.CallHosts:
 		return "Your request has been saved and is waiting for the host’s reply."
 	case marketplace.Arrange:

@@ -21,6 +21,8 @@ func (n *Notice) losesPassenger() bool { return n.Key.Kind == kindCancelled && n
 // stillOn says what still takes place for the others who share a room or a trip. It is empty if there are none.
 func (n *Notice) stillOn() string {
 	switch {
+	case n.Key.Kind == kindGuests && n.Stage == Asked:
+		return fmt.Sprintf("Our request is now for %s, with the same dates and rent.", plural.Of(n.People, "guest"))
 	case n.Key.Kind == kindGuests:
 		return fmt.Sprintf("The booking still goes ahead for %s, with the same dates and rent.", plural.Of(n.People, "guest"))
 	case n.Key.Kind == kindMoved && n.People > 1:

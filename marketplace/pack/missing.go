@@ -2,6 +2,7 @@ package pack
 
 import (
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -22,7 +23,7 @@ func (p *Pack) Missing() (all []Missing) {
 		return []Missing{{Code: "closed", Label: "Closed", Text: "This arrival’s record is closed. " +
 			"The pack says that the plans no longer apply. The calendar file marks all their events as cancelled."}}
 	}
-	return slices.Concat(p.missingTravel(), p.missingBeds(), p.missingPeople(), p.missingWork(), p.missingText())
+	return slices.Concat(p.missingTravel(), p.missingBeds(), p.plansInDoubt(), p.missingPeople(), p.missingWork(), p.missingText())
 }
 
 // Lacks returns the sentences of [Pack.Missing].
@@ -80,6 +81,15 @@ func (p *Pack) missingBeds() (all missingList) {
 			"”. Record this on the booking, or set who usually pays at your trust.")
 		all.add(s.pay.WhenIsOpen(), "payment_time", "When to pay", "Nobody has recorded when the guest needs to pay the "+
 			"rent for “"+s.RoomTitle+"”.")
+	}
+	return all
+}
+
+// plansInDoubt warns that the pack names a room or driver that the lead has been asked to check.
+func (p *Pack) plansInDoubt() (all missingList) {
+	for _, g := range []marketplace.Gap{p.Arrival.BedGap, p.Arrival.PickupGap} {
+		all.add(g.Kind == marketplace.GapMisfit || g.Cause == marketplace.CauseArranged, "plans", g.Words(),
+			"Their plans need checking ("+strings.ToLower(g.Words())+"). Deal with the task on their page before you send the pack.")
 	}
 	return all
 }

@@ -14,20 +14,24 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-func (w *world) confirmedBed(from m.Date) (room, booking m.ID) {
+func (w *world) room(guests int) m.ID {
 	ref, err := assets.Builtin()
 	expect.NoError(w.t, err)
 	area, _ := ref.AreaOf("GU1")
 	today := m.DateOf(now)
 	home := w.do(m.AddHome{OfOrganisation: true, Org: "RA2", LodgerLimit: 5, Address: "14 Elm Road, Guildford"}).Began[0]
-	room = w.do(m.ListRoom{
+	return w.do(m.ListRoom{
 		Facts: m.RoomFacts{
-			Home: home, HostOrg: "RA2", Supply: m.SupplyTrust, Outcode: "GU1", Area: area.Area, Guests: 1, Shared: m.SharedYes, Guards: m.Furnished,
+			Home: home, HostOrg: "RA2", Supply: m.SupplyTrust, Outcode: "GU1", Area: area.Area, Guests: guests, Shared: m.SharedYes, Guards: m.Furnished,
 			Cell: m.Cell{Lat: 5124, Lon: -57},
 		},
 		Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Declared: m.Declaration{Premises: m.SupplyTrust.Premises()[0]},
 		Safety: m.RoomSafety{VouchedBy: "Estates", Gas: today, SmokeAlarm: today, COAlarm: today, Electrical: today},
 	}).Began[0]
+}
+
+func (w *world) confirmedBed(from m.Date) (room, booking m.ID) {
+	room = w.room(1)
 	booking = w.do(m.RequestBooking{Room: room, Arrivals: []m.ID{w.arrival}, Dates: m.Range{From: from, To: from + 28}}).Began[0]
 	w.do(m.AcceptBooking{Booking: booking})
 	w.do(m.ConfirmBooking{Booking: booking})

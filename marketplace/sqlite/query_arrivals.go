@@ -271,12 +271,11 @@ func (a *asking) readArrival(ctx context.Context, id marketplace.ID, d *marketpl
 		return err
 	}
 	d.ArrivalRow = rows[0]
-	if d.Mine = a.actsFor(d.Org); d.Mine {
-		if d.Tasks, err = a.arrivalTasks(ctx, row, id); err != nil {
-			return err
-		}
+	d.Mine = a.actsFor(d.Org)
+	if err := a.fillArrivalDetail(ctx, d); err != nil || !d.Mine {
+		return err
 	}
-	return a.fillArrivalDetail(ctx, d)
+	return a.fillArrivalTasks(ctx, row, d)
 }
 
 func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDetail) error {
@@ -301,7 +300,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	if d.Bookings, err = a.bookingsWhere(ctx, with); err != nil {
 		return err
 	}
-	if err := a.ownShares(ctx, d.Arrival, d.Bookings); err != nil {
+	if err := a.ownShares(ctx, d); err != nil {
 		return err
 	}
 	if d.Pairings, err = a.pairings(ctx, marketplace.PairingFilter{Arrival: d.Arrival}); err != nil {

@@ -59,6 +59,9 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 				return err
 			}
 		}
+		if err := a.fillShortfall(ctx, &d, r); err != nil {
+			return err
+		}
 		if err := a.guardBooking(ctx, &d, r); err != nil {
 			return err
 		}

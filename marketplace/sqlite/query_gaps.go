@@ -85,19 +85,38 @@ func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []
 	return all
 }
 
-// arrivalTasks returns one task for each gap of an arrival that shows now.
-func (a *asking) arrivalTasks(ctx context.Context, row int64, id marketplace.ID) ([]marketplace.Task, error) {
-	gaps, err := a.gapsToShow(ctx, row, id)
+// fillArrivalTasks adds one task for each gap of an arrival that shows now, and marks a bed or pickup that no longer fits.
+func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *marketplace.ArrivalDetail) error {
+	gaps, err := a.gapsToShow(ctx, row, d.Arrival)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	misfits, err := a.misfits(ctx, id)
+	misfits, err := a.misfits(ctx, d.Arrival)
 	for _, g := range misfits {
 		gaps = append(gaps, g.Gap)
+		ofDriver := slices.ContainsFunc(d.Pairings, func(p marketplace.PairingRow) bool {
+			return p.Pairing == g.About && p.Kind == marketplace.OfferPickup && p.State == marketplace.PairingAccepted
+		})
+		if ofDriver {
+			d.PickupGap = cmp.Or(d.PickupGap, g.Gap)
+		} else if !g.OfPickup() {
+			d.BedGap = cmp.Or(d.BedGap, g.Gap)
+		}
 	}
 	src := a.taskSource(ctx)
-	tasks := today.ArrivalTasks(src, id, gaps)
-	return tasks, cmp.Or(err, src.err)
+	d.Tasks = today.ArrivalTasks(src, d.Arrival, gaps)
+	return cmp.Or(err, src.err)
+}
+
+// fillShortfall marks, for the guests' side, an agreed booking whose room no longer fits them.
+func (a *asking) fillShortfall(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) error {
+	agreed := d.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
+	if !agreed || d.Gap.Kind != 0 || d.Dates.To <= a.today || !a.actsFor(d.GuestOrg) {
+		return nil
+	}
+	short, err := r.ShortfallOf(trialView{ctx, a}, &d.Fold)
+	d.Gap = short.Gap(&d.Fold)
+	return err
 }
 
 // Gaps returns what this person's newcomers lack, the most pressing first.

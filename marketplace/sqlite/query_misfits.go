@@ -11,7 +11,7 @@ import (
 // The queries of misfits share their arguments: one arrival or NULL, the user's organisations, now and the oldest news.
 // They only choose what is worth checking, because checking means decrypting.
 const (
-	misfitArrival = "v.closed = 0 AND v.org IN " + myTrusts + " AND (?1 IS NULL OR v.id = ?1)"
+	misfitArrival = "v.closed = 0 AND v.org IN " + myTrusts
 	// No comparison with the time of the request, because an earlier edit can get here later.
 	wasEdited = `EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = v.arrival
 		AND e.clock < (SELECT clock FROM entry WHERE id = v.last_entry))`
@@ -20,7 +20,8 @@ const (
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
 		WHERE b.state IN ({booking: accepted, confirmed, arrived}) AND b.ends > ?4 AND (b.deadline = 0 OR b.deadline >= ?3)
-			AND p.left_on IS NULL AND ` + misfitArrival + ` AND (b.room_changed OR ` + wasEdited + `) ORDER BY b.id`
+			AND p.left_on IS NULL AND ` + misfitArrival + ` AND (b.room_changed OR ` + wasEdited + `)
+			AND (?1 IS NULL OR b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1)) ORDER BY b.id`
 
 	misfitPairings = `SELECT p.id, o.volunteer, p.state = {pairing: declined}, o.kind = {help: pickup} AND ` + wasEdited + `,
 			v.last_entry, v.needs
@@ -35,7 +36,7 @@ const (
 					AND f.kind = o.kind AND n.id <> p.id AND (n.state IN ({pairing: accepted, done})
 						OR n.state = {pairing: asked} AND n.deadline >= p.answered_at
 						OR n.state = {pairing: declined} AND (n.answered_at, n.id) > (p.answered_at, p.id))))
-			AND ` + misfitArrival + ` ORDER BY p.id`
+			AND ` + misfitArrival + ` AND (?1 IS NULL OR v.id = ?1) ORDER BY p.id`
 )
 
 // misfitCandidate is a booking or pairing that may no longer fit its guest.
@@ -89,7 +90,16 @@ func (a *asking) misfitRooms(ctx context.Context, arrival marketplace.ID) (all [
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, taskrows.Gap{Gap: short.Gap(b), Landing: taskrows.Landing{Arrival: short.Arrival}})
+		if short.Gap(b).Kind == 0 {
+			continue
+		}
+		guests, err := short.Affected(trialView{ctx, a}, b)
+		if err != nil {
+			return nil, err
+		}
+		for _, guest := range guests {
+			all = append(all, taskrows.Gap{Gap: short.Gap(b), Landing: taskrows.Landing{Arrival: guest}})
+		}
 	}
 	return all, nil
 }
@@ -164,7 +174,7 @@ func (a *asking) openNeeds(ctx context.Context, found []misfitCandidate) error {
 // addMisfits keeps each arrival's gaps together.
 func (a *asking) addMisfits(ctx context.Context, rows *taskrows.Rows) error {
 	misfits, err := a.misfits(ctx, marketplace.ID{})
-	for _, g := range misfits {
+	for _, g := range slices.Backward(misfits) { // so that a room comes before a car
 		at := slices.IndexFunc(rows.Gaps, func(other taskrows.Gap) bool { return other.Arrival == g.Arrival })
 		if at < 0 {
 			at = len(rows.Gaps)

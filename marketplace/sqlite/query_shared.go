@@ -8,15 +8,16 @@ import (
 )
 
 // ownShares changes the bookings that a guest was taken off to how they ended for that guest.
-func (a *asking) ownShares(ctx context.Context, arrival marketplace.ID, rows []marketplace.BookingRow) error {
+func (a *asking) ownShares(ctx context.Context, d *marketplace.ArrivalDetail) error {
 	return a.each(ctx, `SELECT b.id, p.left_on FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE p.arrival = ? AND p.left_on IS NOT NULL`, []any{arrival}, func(scan scanner) error {
+		WHERE p.arrival = ? AND p.left_on IS NOT NULL`, []any{d.Arrival}, func(scan scanner) error {
 		var left marketplace.GuestLeft
 		err := scan(&left.Booking, &left.On)
-		for i := range rows {
-			if r := &rows[i]; r.Booking == left.Booking {
+		for i := range d.Bookings {
+			if r := &d.Bookings[i]; r.Booking == left.Booking {
 				own := marketplace.PlannedBed{ArrivedOn: r.ArrivedOn, LeftOn: r.LeftOn}.For(&left)
 				r.State, r.ArrivedOn, r.LeftOn, r.Deadline, r.Gap = own.State, own.ArrivedOn, own.LeftOn, 0, marketplace.Gap{}
+				r.Arrival, r.Guest, r.People = d.Arrival, d.Name, 1
 			}
 		}
 		return err

@@ -34,7 +34,8 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 		return fmt.Sprintf("%s cannot %s", volunteer, help), "They declined the request, and nobody else has been asked."
 	}
 	return fmt.Sprintf("The car collecting %s may be too small", a.Name),
-		fmt.Sprintf("%d people are now travelling, which is more than %s agreed to take. Ask them again, or find another driver.",
+		fmt.Sprintf("%d people are now travelling, which is more than %s agreed to take. "+
+			"Check how many seats they have, or find another driver.",
 			a.Needs.Heads(1), volunteer)
 }
 
@@ -46,18 +47,30 @@ func (r *reader) describeShortfall(a *marketplace.ArrivalRow, g marketplace.Gap)
 		return title, detail
 	}
 	short, _ := room.ShortfallOf(r.View(), b) // it has just been read, and the title is true without it
+	short.Needs &= a.Needs                    // anyone who shares the room has their own task
+	if short.TooSmall {
+		short.Needs &^= marketplace.NeedCouple | marketplace.NeedChildren
+	}
 	if short.Needs != 0 {
 		detail = sentences("The listing does not cover these needs: "+strings.ToLower(strings.Join(short.Needs.Labels(), ", "))+".", detail)
 	}
 	if short.TooSmall {
 		title = "The room booked for " + a.Name + " is too small"
-		detail = sentences(fmt.Sprintf("%s sleeps %d, but %d people need a bed.", quoted(r.RoomTitle(room.ID)), short.Sleeps, short.People), detail)
+		people := fmt.Sprint(short.People)
+		if guests := len(b.Guests()); guests > 1 && short.People > guests { // one guest may be in another's family
+			people = "at least " + people
+		}
+		detail = sentences(fmt.Sprintf("%s sleeps %d, but %s people need a bed.", quoted(r.RoomTitle(room.ID)), short.Sleeps, people), detail)
 	}
 	return title, detail
 }
 
 // describeShared rewords a gap about a booking that other guests still need.
 func (r *reader) describeShared(t *text, a *marketplace.ArrivalRow, g marketplace.Gap, b *marketplace.BookingRow) {
+	if firstWayIs[marketplace.MoveBooking](t.ways) {
+		t.detail = fmt.Sprintf("If they are moving to %s, record the move. Anyone who is not moving will keep their bed.", b.RoomTitle)
+		return
+	}
 	if !slices.ContainsFunc(t.ways, func(w marketplace.Way) bool { _, is := w.Do.(marketplace.RemoveGuest); return is }) {
 		return
 	}
@@ -81,6 +94,14 @@ func (r *reader) describeShared(t *text, a *marketplace.ArrivalRow, g marketplac
 		t.detail = fmt.Sprintf("Keep the dates if they will move into %s later. Otherwise, remove them from the booking.", b.RoomTitle)
 	}
 	t.detail = sentences(t.detail, "The booking will continue for "+plural.And(others)+".")
+}
+
+// leftOn returns the day on which one guest left a booking, which may have continued for others.
+func (r *reader) leftOn(b *marketplace.BookingRow, arrival marketplace.ID) marketplace.Date {
+	if _, whole := r.Booking(b.Booking); whole != nil {
+		return marketplace.PlannedBed{ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}.For(whole.Left(arrival)).LeftOn
+	}
+	return b.LeftOn
 }
 
 // isLeftToCall reports whether a host's refusal needs no early task, because hosts are being asked in turn.
@@ -122,7 +143,7 @@ func (r *reader) guestsChangedText(row marketplace.BookingRow, b *marketplace.Bo
 		names = append(names, r.GuestName(b.ID, id))
 	}
 	return text{
-		title: fmt.Sprintf("The booking for %s is now for %s", quoted(row.RoomTitle), plural.And(names)),
+		title: fmt.Sprintf("The booking for %s is now for %s", row.RoomTitle, plural.And(names)),
 		detail: fmt.Sprintf("%s %s. The dates and rent have not changed.",
 			cmp.Or(r.PersonName(b.GuestsChanged.By), "Someone"), b.GuestsChanged.What),
 	}

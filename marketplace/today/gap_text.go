@@ -87,7 +87,7 @@ func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Ga
 	default:
 		t.detail = sentences(t.detail, noPickup)
 	}
-	if g.Kind == marketplace.GapTwoDrivers || g.Kind == marketplace.GapPickup && g.Cause != marketplace.CauseNone {
+	if g.Kind == marketplace.GapTwoDrivers || g.Kind == marketplace.GapMisfit || g.Kind == marketplace.GapPickup && g.Cause != marketplace.CauseNone {
 		if ways := g.Ways(r.View(), a.Arrival); len(ways) > 0 {
 			t.ways = append(t.ways, ways[0])
 		}
@@ -155,7 +155,7 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 			"Send the host a new request for the remaining nights."
 	case marketplace.CauseLeft:
 		title = fmt.Sprintf("%s has no bed from %s", a.Name, nights)
-		detail = fmt.Sprintf("They left %s early, on %s.", room, b.LeftOn.Long())
+		detail = fmt.Sprintf("They left %s early, on %s.", room, r.leftOn(b, a.Arrival).Long())
 	case marketplace.CauseNotCome:
 		return fmt.Sprintf("%s did not arrive on %s", a.Name, b.Dates.From.Long()),
 			"Enter their new arrival date, or record that they are not coming."

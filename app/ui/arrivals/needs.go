@@ -71,7 +71,8 @@ func (s *gaps) needCell(p today.Person, want marketplace.Want) xwidget.Cell {
 func otherCell(p today.Person) xwidget.Cell {
 	var labels []string
 	for _, l := range p.Lacks {
-		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil) {
+		misfit := l.Gap != nil && l.Gap.Kind == marketplace.GapMisfit // it may be about help that has no column
+		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil || misfit) {
 			labels = append(labels, l.Title())
 		}
 	}

@@ -69,7 +69,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		}
 		all = append(all, xwidget.NewButton(kind, "Find another room", s.find))
 	}
-	if _, guest := s.sides(); guest && s.b.Gap.Kind != 0 {
+	if _, guest := s.sides(); guest && s.b.Gap.Kind != 0 && s.b.Gap.Kind != marketplace.GapMisfit { // its buttons are on this page
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "View tasks", func() { s.desk.Go(ui.ToID(ui.PageArrival, s.b.Arrival)) }))
 	}
 	if _, guest := s.sides(); guest && !s.isOwnRoom() && !s.b.Fold.MovedTo.IsZero() { // a host is not shown where a guest went

@@ -100,6 +100,9 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 	switch {
 	case err != nil:
 		parts.Add(paragraph(marketplace.Sentence(err)))
+	case len(hits) == 0 && s.b.NeedsNow.Heads(s.b.People) > 1:
+		parts.Add(paragraph(fmt.Sprintf("No other room for %d people within %d km is available from %s.",
+			s.b.NeedsNow.Heads(s.b.People), otherWithin, withNights(s.remainingStay().Dates))))
 	case len(hits) == 0:
 		parts.Add(paragraph(fmt.Sprintf("No other room within %d km is available from %s. Try searching for fewer nights.", otherWithin, withNights(s.remainingStay().Dates))))
 	}
@@ -149,18 +152,38 @@ func (s *screen) askFor(h marketplace.RoomHit) {
 
 // move asks which booking the guest moves to, or offers rooms to request.
 func (s *screen) move() {
-	arrival := s.b.Arrival
-	ui.Load(s.desk.Work(), &s.moves, func(ctx context.Context) ([]marketplace.BookingRow, error) {
-		return s.data.Bookings(ctx, marketplace.BookingFilter{
-			Arrival: arrival, Limit: 50,
-			States: []marketplace.BookingState{marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived},
-		})
+	s.moveWithin(marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate})
+}
+
+// moveWithin is move for the bookings that have some of the nights. In a shared room, any guest may have one.
+func (s *screen) moveWithin(nights marketplace.Range) {
+	guests := []marketplace.ID{s.b.Arrival}
+	if all := s.b.Fold.Guests(); len(all) > 1 {
+		guests = all
+	}
+	ui.Load(s.desk.Work(), &s.moves, func(ctx context.Context) (all []marketplace.BookingRow, _ error) {
+		for _, guest := range guests {
+			rows, err := s.data.Bookings(ctx, marketplace.BookingFilter{
+				Arrival: guest, Limit: 50,
+				States: []marketplace.BookingState{marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived},
+			})
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, rows...)
+		}
+		return all, nil
 	}, func(rows []marketplace.BookingRow, err error) {
 		if err != nil {
 			s.desk.Fail(err)
 			return
 		}
-		rows = slices.DeleteFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking == s.b.Booking || s.b.stopped[r.Booking] })
+		seen := map[marketplace.ID]bool{s.b.Booking: true}
+		rows = slices.DeleteFunc(rows, func(r marketplace.BookingRow) bool {
+			again := seen[r.Booking]
+			seen[r.Booking] = true
+			return again || s.b.stopped[r.Booking] || !r.Dates.Overlaps(nights)
+		})
 		if len(rows) == 0 {
 			s.offerRooms()
 			return

@@ -8,13 +8,16 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// sharedButtons returns the actions for one guest of a shared booking.
+// sharedButtons returns the actions for one guest of a shared booking, and for a room that no longer fits.
 func (s *screen) sharedButtons() (all []fyne.CanvasObject) {
 	b := &s.b.Fold
 	host, guest := s.sides()
 	begun := s.today() >= b.Dates.From || !b.ArrivedOn.IsZero()
 	if !s.b.State.Open() || s.b.State == marketplace.StateDraft || !guest && (!host || !begun) {
 		return nil
+	}
+	if s.b.Gap.Kind == marketplace.GapMisfit {
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "Keep this room", s.keepRoom))
 	}
 	if len(b.Guests()) > 1 {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Remove one guest", s.removeGuest))
@@ -75,6 +78,15 @@ func (s *screen) removeGuest() {
 			}
 			return c, ok
 		},
+	})
+}
+
+func (s *screen) keepRoom() {
+	s.ask(question{
+		title: "Keep this room?", verb: "Keep this room", kind: xwidget.Primary, keep: "Go back",
+		toast:   "You have kept this room. The host can see the guest’s needs.",
+		body:    []fyne.CanvasObject{paragraph("Check with the host first. They will see the guest’s needs as they are now.")},
+		command: func() (marketplace.Command, bool) { return marketplace.KeepRoom{Booking: s.b.Booking}, true },
 	})
 }
 

@@ -28,3 +28,18 @@ func TestOneGuestCanBeRemovedAndPutBack(t *testing.T) {
 	say(t, d, "Put guest back")
 	expect.Equal[any](t, last(t, d), marketplace.RestoreGuest{Booking: id(9), Arrival: id(32)})
 }
+
+func TestARoomThatNoLongerFitsCanBeKeptOrLeft(t *testing.T) {
+	h := newHosted(t, staying(marketplace.SideGuest))
+	h.detail.Gap = marketplace.Gap{Kind: marketplace.GapMisfit, Cause: marketplace.CauseTooSmall, Nights: h.detail.Dates}
+	d := h.open(t, h.lead, "")
+	d.Do = func(marketplace.Command) (marketplace.Receipt, error) { return marketplace.Receipt{}, nil }
+	uitest.Wants(t, d.Page(), "room too small")
+	uitest.Press(t, d, "Keep this room")
+	say(t, d, "Keep this room")
+	expect.Equal[any](t, last(t, d), marketplace.KeepRoom{Booking: h.detail.Booking})
+
+	expect.Len(t, h.open(t, h.lead, "rehouse").Sheets, 1, "other rooms")
+	h.rows = []marketplace.BookingRow{{Booking: id(20), RoomTitle: "Loft room", State: marketplace.StateAccepted, Dates: h.detail.Dates}}
+	dialog(t, h.open(t, h.lead, "rehouse"), "Move to another room")
+}

@@ -44,7 +44,7 @@ func (s *screen) stay() fyne.CanvasObject {
 		add("Nights stayed", xwidget.CountOf(nights, "night", "nights")+" ("+rent.String()+" in rent)")
 	}
 	add("Guest", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", "+s.orgs.Name(s.b.GuestOrg))
-	add("No longer a guest", strings.Join(s.b.GuestsLeft(), " "))
+	add("Removed", strings.Join(s.b.GuestsLeft(), " "))
 	if site, ok := s.desk.Reference().Workplace(s.b.Fold.Facts.Site); ok {
 		add("Workplace", site.Name)
 	}

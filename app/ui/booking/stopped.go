@@ -79,7 +79,7 @@ func (s *screen) rehouse() {
 	switch other := s.b.counterpart; {
 	case !s.b.State.Open():
 	case other.Booking.IsZero():
-		s.offerRooms()
+		s.moveWithin(s.remainingStay().Dates)
 	case s.b.State.In(agreed...) && other.State.In(agreed...):
 		s.move()
 	}

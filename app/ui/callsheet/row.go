@@ -53,6 +53,9 @@ func (s *screen) rowOf(r *row) fyne.CanvasObject {
 
 func (r *row) about(now marketplace.Instant) string {
 	text := "For " + cmp.Or(r.Guest, "a new colleague") + ". "
+	if r.Stage == notice.Cancelled && r.Others > 0 { // the summary has just said that the trip goes ahead
+		text = cmp.Or(r.Guest, "One person") + " no longer needs this help. "
+	}
 	if r.NeedsAnswer() && r.Needs != 0 {
 		text += "Their needs: " + strings.ToLower(strings.Join(r.Needs.Labels(), ", ")) + ". "
 	}

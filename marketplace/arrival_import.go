@@ -56,6 +56,9 @@ func (c ImportArrival) record(v View, id ID) ([]Draft, error) {
 		c.Facts.At = a.Facts.At
 	}
 	facts, personal := c.Facts.over(a.Facts.Unsealed(opened)), c.Personal.over(PersonalOf(opened))
+	if facts.Org != a.Facts.Org && c.Facts.Site == "" {
+		facts.Site = "" // it was the old organisation's
+	}
 	change := ChangeArrival{Arrival: id, Facts: facts, Personal: &personal}
 	again := a.reopenedByImport(facts.At)
 	if again || facts.At != a.Facts.At || facts.Airport != a.Facts.Airport || PlainGroup(facts.Group) != PlainGroup(a.Facts.Group) {
@@ -64,6 +67,9 @@ func (c ImportArrival) record(v View, id ID) ([]Draft, error) {
 	drafts, err := change.Decide(v)
 	if err != nil {
 		return nil, err
+	}
+	if facts.Org != a.Facts.Org {
+		drafts = append(drafts, a.releaseTeam(v.System(), facts.Org, DateOf(v.Now()), c.Journey)...)
 	}
 	if again {
 		return append([]Draft{{Subject: id, Fact: &ArrivalReopened{}}}, drafts...), nil

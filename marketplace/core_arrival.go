@@ -31,6 +31,11 @@ type Arrival struct {
 
 	Replaced []Replaced // changes that a concurrent edit overwrote, the newest last
 	Heads    []Ref      // see [Merged]
+
+	Former       []FormerOrg // oldest first
+	MovingTo     string      // see [ArrivalMoveAsked]
+	movingToSite string
+	sealedApart  bool // the last change was a move, and left fields in entries that were sealed before it
 }
 
 // ArrivalFacts describes a colleague who comes from overseas. Names, contacts and flight number are sealed to the
@@ -215,6 +220,8 @@ func FoldArrival(sys *System, entries []*Entry) (*Arrival, []Verdict) {
 			return a.takeTurn(e, fact)
 		case *ArrivalJoined:
 			return a.takeJoin(fact)
+		case *ArrivalMoveAsked:
+			return a.takeMoveRequest(fact)
 		case *ArrivalErased:
 			return a.takeErasure(e, fact)
 		case *ArrivalClosed:
@@ -270,14 +277,15 @@ func (a *Arrival) change(sys *System, e *Entry, actor Actor, next *ArrivalFacts,
 	if next.Airport != a.Facts.Airport {
 		a.AirportSince = e.Clock.Instant()
 	}
-	if next.Org != a.Facts.Org {
-		a.orgSince = e.Clock.Instant()
+	moves := next.Org != a.Facts.Org
+	if moves {
+		a.noteMove(e)
 	}
 	a.changes++
 	key := a.Facts.Import
 	state := m.mergeState(e.Ref).Value()
 	a.Facts, a.Last, a.Apart, a.Heads, a.Replaced = next.clone(), e.Ref, state.Apart, state.Heads, state.Replaced
-	a.Facts.Import = key
+	a.Facts.Import, a.sealedApart = key, moves && len(a.Apart) > 0
 	return Applied, ""
 }
 

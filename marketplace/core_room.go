@@ -34,6 +34,8 @@ type Room struct {
 
 	Declarations []Declaration // in the order of their days; see Declared and PremisesOn
 	Merged       *Merged
+
+	FirstOwner ID // tells the rooms of two merged members apart
 }
 
 // Photo is one photo of a room.
@@ -311,7 +313,9 @@ func (r *Room) nameOwner(sys *System, actor Actor, fact *RoomOwner, on Date) (Ou
 	if r.Facts.Supply != SupplyHome || !sys.actsFor(actor, r.Facts.HostOrg, on) {
 		return Void, "not_allowed"
 	}
-	r.Owner = fact.Person
+	if r.Owner = fact.Person; r.FirstOwner.IsZero() {
+		r.FirstOwner = fact.Person
+	}
 	return Applied, ""
 }
 

@@ -81,8 +81,12 @@ func (s *System) expected(v View, name, org string) (found *Person, err error) {
 	for _, i := range s.Invitations {
 		had[i.Person] = had[i.Person] || len(i.Uses) > 0
 	}
+	merges, err := MergesOf(v)
+	if err != nil {
+		return nil, err
+	}
 	for id, p := range s.Persons {
-		if had[id] || p.Org != org || found != nil && slices.Compare(found.ID[:], id[:]) < 0 {
+		if had[id] || merges.Kept(id) != id || p.Org != org || found != nil && slices.Compare(found.ID[:], id[:]) < 0 {
 			continue
 		}
 		text, err := v.Text(p.Name)
@@ -191,6 +195,11 @@ func (c ChangeRoles) Decide(v View) ([]Draft, error) {
 	until = append(until, gone[:min(len(gone), maxUntil-len(until))]...)
 	slices.SortFunc(until, Ref.Compare)
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberRoles{Person: c.Person, Org: c.Org, Roles: c.Roles, Until: until}}}
+	others, err := c.forDuplicates(v)
+	if err != nil {
+		return nil, err
+	}
+	drafts = append(drafts, others...)
 	if c.AtOnce || !slices.ContainsFunc(until, func(last Ref) bool { return last.Device != v.Actor().Device }) {
 		return drafts, nil // no other device has to acknowledge it
 	}

@@ -21,7 +21,11 @@ type ErasePerson struct {
 // Decide implements [Command].
 func (c ErasePerson) Decide(v View) ([]Draft, error) {
 	actor := v.Actor()
-	m, err := RecordsOfMember(v, cmp.Or(c.Person, actor.Person))
+	merges, err := MergesOf(v)
+	if err != nil {
+		return nil, err
+	}
+	m, err := RecordsOfMember(v, merges.Kept(cmp.Or(c.Person, actor.Person)))
 	if err != nil {
 		return nil, err
 	}
@@ -191,13 +195,15 @@ func traceOfEmail(person ID, email string) string {
 // erasureMark drafts the statement, with traces of the name and of every email address that the member had.
 func (m *MemberRecords) erasureMark(v View) (Draft, error) {
 	p, mark := m.Person, Draft{Fact: &MemberErased{Person: m.Person.ID}}
-	text, err := v.Text(p.Name)
-	if err != nil {
-		return mark, err
-	}
 	var traces []string
-	if name := text[FieldName]; name != "" {
-		traces = append(traces, traceOfName(p.ID, name))
+	for _, record := range append([]*Person{p}, m.Duplicates...) {
+		text, err := v.Text(record.Name)
+		if err != nil {
+			return mark, err
+		}
+		if name := text[FieldName]; name != "" {
+			traces = append(traces, traceOfName(p.ID, name))
+		}
 	}
 	for _, e := range m.Entries {
 		switch e.Fact.(type) {

@@ -30,6 +30,9 @@ func (c ImportPerson) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "An import can only add hosts and volunteers. Add other roles on the People page.").On("roles")
 	}
 	if !c.Person.IsZero() {
+		if err := contact.dropDuplicatesDetails(v); err != nil {
+			return nil, err
+		}
 		drafts, err := contact.Decide(v)
 		if p := v.System().Persons[c.Person]; err == nil && p.Roles|c.Roles != p.Roles {
 			roles, err := ChangeRoles{Person: p.ID, Org: p.Org, Roles: p.Roles | c.Roles}.Decide(v)
@@ -54,6 +57,8 @@ type KnownMember struct {
 	Name    string
 	Contact ContactDetails
 	Emails  []string // every address that they have had, in lower case, so that an old list still finds them
+
+	Duplicates []KnownMember // records that were merged into this one. Emails includes theirs
 }
 
 // KnownMembers returns every member, in the order of their ids, with the details that this computer can read.
@@ -81,7 +86,7 @@ func KnownMembers(v View) ([]KnownMember, error) {
 		all = append(all, m)
 	}
 	slices.SortFunc(all, func(a, b KnownMember) int { return slices.Compare(a.ID[:], b.ID[:]) })
-	return all, nil
+	return withoutDuplicates(v, all)
 }
 
 // people undoes what an import wrote about members. A new member loses their roles, and their details are erased.

@@ -20,6 +20,9 @@ type MemberIndex interface {
 // MemberRecords is everything that belongs to one member.
 type MemberRecords struct {
 	Person *Person
+	// Duplicates are the records that were merged into this one. The fields below include what they hold.
+	Duplicates []*Person
+
 	Erased Clock // when they were first erased; zero if they never were
 	Homes  []*Home
 	Rooms  []*Room
@@ -39,6 +42,17 @@ func RecordsOfMember(v View, person ID) (*MemberRecords, error) {
 	parts, err := v.Parts(person)
 	if err != nil {
 		return nil, err
+	}
+	merges, err := MergesOf(v)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range merges.Duplicates(person) {
+		more, err := v.Parts(id)
+		if err != nil {
+			return nil, err
+		}
+		m.Duplicates, parts = append(m.Duplicates, v.System().Persons[id]), append(parts, more...)
 	}
 	for _, read := range []func(View, []*Entry) error{m.readErasure, m.readRooms, m.readHomes, m.readOffers, m.readEntries} {
 		if err := read(v, parts); err != nil {
@@ -195,7 +209,7 @@ func (m *MemberRecords) isDescribedBy(v View, e *Entry) (bool, error) {
 		fields, err := v.Opened(e.Ref)
 		return fields[FieldLetterKind] == LetterMessage && (m.predatesErasure(e) || m.isPartyTo(fields[FieldLetterAbout])), err
 	}
-	return e.Ref == m.Person.Name, nil
+	return e.Ref == m.Person.Name || slices.ContainsFunc(m.Duplicates, func(p *Person) bool { return e.Ref == p.Name }), nil
 }
 
 // predatesErasure lets people end an erased member's last bookings, and lets one who is also a lead or guardian carry on.

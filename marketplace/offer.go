@@ -314,7 +314,13 @@ func (c ImportOffer) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	merges, err := MergesOf(v)
+	if merges.Kept(c.Facts.Volunteer) == merges.Kept(o.Facts.Volunteer) {
+		c.Facts.Volunteer = o.Facts.Volunteer
+	}
 	switch {
+	case err != nil:
+		return nil, err
 	case c.Facts.Kind != o.Facts.Kind:
 		return nil, Errorf(Refused, "This reference code is already used for another type of help (%s). "+
 			"Give the new offer a different code.", o.Facts.Kind.Label()).On("kind")

@@ -169,6 +169,8 @@ type MemberRow struct {
 	Name    string
 	Devices []Device
 	This    bool
+
+	Duplicates []DuplicateRecord // merged into this record, and not listed themselves
 }
 
 // AuditRow is an entry that is not in effect.

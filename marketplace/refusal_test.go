@@ -95,6 +95,7 @@ func TestNoRefusalLeadsNowhere(t *testing.T) {
 	var met []string
 	cases := maps.Clone(peopleRefusals)
 	maps.Copy(cases, noticeRefusals)
+	maps.Copy(cases, moveRefusals)
 	maps.Copy(cases, ownAnswerRefusals)
 	maps.Copy(cases, sharedRefusals)
 	maps.Copy(cases, undoRefusals)

@@ -25,8 +25,8 @@ func (p *VolunteerProfile) AwayOn(day Date) bool { return overlapsAny(p.Away, Ra
 
 // HelpIndex finds the records that matching needs. See [HelpIndexOf].
 type HelpIndex interface {
-	// OffersBy returns a person's offers, OffersOfKind the offers that are not paused or closed, and OffersAskedFor the
-	// offers with a pairing for an arrival. All are in the order of their ids.
+	// OffersBy returns a person's offers, with those of records merged into theirs. OffersOfKind returns the offers that
+	// are not paused or closed, and OffersAskedFor the offers with a pairing for an arrival. All are in the order of their ids.
 	OffersBy(person ID) ([]ID, error)
 	OffersOfKind(OfferKind) ([]ID, error)
 	OffersAskedFor(arrival ID) ([]ID, error)
@@ -71,7 +71,12 @@ func VolunteerOf(v View, person ID) (*Volunteer, error) {
 	if index == nil {
 		return volunteer, nil
 	}
-	ids, err := index.OffersBy(person)
+	merges, err := MergesOf(v)
+	if err != nil {
+		return nil, err
+	}
+	volunteer.Person = merges.Kept(person)
+	ids, err := index.OffersBy(volunteer.Person)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +89,10 @@ func VolunteerOf(v View, person ID) (*Volunteer, error) {
 			return nil, err
 		}
 	}
-	return volunteer, volunteer.readProfile(v, index)
+	if err := volunteer.readProfile(v, index); err != nil {
+		return nil, err
+	}
+	return volunteer, volunteer.addProfilesOf(v, index, merges)
 }
 
 // volunteer returns the offer's volunteer, including this offer even if no index lists it yet.
@@ -145,8 +153,11 @@ type DescribeVolunteer struct {
 // Decide implements [Command].
 func (c DescribeVolunteer) Decide(v View) ([]Draft, error) {
 	sys, today, next := v.System(), DateOf(v.Now()), c.Profile
-	person := sys.Persons[cmp.Or(c.Person, v.Actor().Person)]
+	merges, err := MergesOf(v)
+	person := sys.Persons[merges.Kept(cmp.Or(c.Person, v.Actor().Person))]
 	switch {
+	case err != nil:
+		return nil, err
 	case person == nil:
 		return nil, Errorf(NotFound, "This volunteer is not a member of this system. Check the list of people.")
 	case person.ID != v.Actor().Person && !sys.actsFor(v.Actor(), person.Org, today):

@@ -43,6 +43,7 @@ type cli struct {
 	Close    closeCmd    `cmd:"" group:"work" help:"Record that someone is no longer coming, and cancel their requests, bookings and volunteer support."`
 	Arranged arrangedCmd `cmd:"" group:"work" help:"Record a bed or pickup arranged outside Settle."`
 	Reopen   reopenCmd   `cmd:"" group:"work" help:"Reopen an arrival's record after it has been closed."`
+	Move     moveCmd     `cmd:"" group:"work" help:"Move an arrival’s record to another trust."`
 	Held     heldCmd     `cmd:"" group:"work" help:"Save everything Settle holds about a person, for a subject access request."`
 	Erase    eraseCmd    `cmd:"" group:"work" help:"Erase a person’s details from every computer. This cannot be undone."`
 	Place    placeCmd    `cmd:"" group:"work" help:"Suggest rooms for several arrivals at once, and send requests to the hosts."`

@@ -24,6 +24,8 @@ type memberOut struct {
 	Devices     []deviceOut  `json:"devices"`
 	Invitations []invitedOut `json:"invitations"`
 	You         bool         `json:"you"`
+
+	Merged []duplicateOut `json:"merged,omitempty"`
 }
 
 type deviceOut struct {
@@ -101,7 +103,7 @@ func (e *env) members(s *sqlite.Store, text string) error {
 	}
 	out := []memberOut{}
 	for _, r := range rows {
-		m := memberOut{r.Person.ID.String(), r.Name, r.Person.Org, list(r.Person.Roles.Names()), []deviceOut{}, list(invited[r.Person.ID]), r.This}
+		m := memberOut{r.Person.ID.String(), r.Name, r.Person.Org, list(r.Person.Roles.Names()), []deviceOut{}, list(invited[r.Person.ID]), r.This, duplicatesOut(&r)}
 		for _, d := range r.Devices {
 			of := deviceOut{Device: d.ID.String(), Here: d.ID == s.Device(), Revoked: d.Revoked, Seen: instant(seen[d.ID]), Node: named[d.ID]}
 			if d.Revoked {
@@ -156,6 +158,7 @@ func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invita
 	table(p, "PERSON|NAME|ORGANISATION|ROLES|COMPUTERS|YOU", people)
 	p.f("\n")
 	table(p, "COMPUTER|OWNER|STATUS|LAST SEEN", devices)
+	showDuplicates(p, rows)
 	if len(invited) > 0 {
 		p.f("\n")
 		table(p, "INVITATION|FOR|INVITED BY|STATUS|EXPIRES|USED BY", invited)

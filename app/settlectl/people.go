@@ -15,6 +15,9 @@ type memberCmd struct {
 
 	Withdraw   memberWithdrawCmd   `cmd:"" help:"Withdraw an unused invitation, for example if it was sent to the wrong person."`
 	Contact    memberContactCmd    `cmd:"" help:"Show or change a member’s email address and phone number, and whether they get emails."`
+	Merge      memberMergeCmd      `cmd:"" help:"Merge 2 records of the same host or volunteer."`
+	Separate   memberSeparateCmd   `cmd:"" help:"Undo a merge of 2 records."`
+	SameBed    memberSameBedCmd    `cmd:"" help:"Keep only one of a host’s 2 listings for the same bed."`
 	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s room calendars and sends its emails."`
 	TakeOver   memberTakeOverCmd   `cmd:"" help:"Transfer all the room calendars and offers of help that a lost computer managed to this computer."`
 	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost because 2 computers were using the same key. Use this command if “settlectl today” tells you to."`

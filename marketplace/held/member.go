@@ -79,6 +79,11 @@ func (g *memberGatherer) lacks(what string) {
 func (g *memberGatherer) readPerson(v marketplace.View) (err error) {
 	sys := v.System()
 	g.me, g.now, g.Made = v.Actor(), marketplace.InstantOf(v.Now()), v.Now().In(marketplace.London).Truncate(time.Second)
+	merges, err := marketplace.MergesOf(v)
+	if err != nil {
+		return err
+	}
+	g.Member = merges.Kept(g.Member)
 	if g.MemberRecords, err = marketplace.RecordsOfMember(v, g.Member); err != nil {
 		return err
 	}
@@ -104,6 +109,13 @@ func (g *memberGatherer) readPerson(v marketplace.View) (err error) {
 	}
 	for _, t := range p.Terms[:max(0, len(p.Terms)-1)] {
 		pairs = append(pairs, "Earlier roles", rolesWords(t.Roles)+" at "+g.ref.OrganisationName(t.Org))
+	}
+	for _, other := range g.Duplicates {
+		text, err := v.Text(other.Name)
+		if err != nil {
+			return err
+		}
+		pairs = append(pairs, "Name on a merged record", text[marketplace.FieldName])
 	}
 	if g.Erased != 0 {
 		pairs = append(pairs, "Erased", "Your personal details were erased on "+g.Erased.Instant().Date().Long()+". "+

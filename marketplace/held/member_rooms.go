@@ -292,6 +292,10 @@ func (g *memberGatherer) readEarlierProfiles(v marketplace.View) error {
 		return nil
 	}
 	all, err := index.Descriptions(g.Member)
+	for _, other := range g.Duplicates {
+		more, failed := index.Descriptions(other.ID)
+		all, err = append(all, more...), cmp.Or(err, failed)
+	}
 	for _, e := range all {
 		if f, ok := e.Fact.(*marketplace.VolunteerDescribed); ok {
 			profile := marketplace.VolunteerProfile{Limit: f.Limit, Away: f.Away, Group: f.Group, Site: f.Site}

@@ -19,19 +19,20 @@ const (
 
 // person holds the values that identify a person, from a row or a stored arrival.
 type person struct {
-	given  []string // folded words
-	words  []string // of the whole name, in order of the alphabet
-	email  string   // empty if several people share it, such as an agency's
-	phone  string   // its last 9 digits, likewise
-	at     marketplace.Date
-	key    [16]byte
-	org    string
-	nobody bool // there are no identifying values
+	given     []string // folded words
+	words     []string // of the whole name, in order of the alphabet
+	email     string   // empty if several people share it, such as an agency's
+	phone     string   // its last 9 digits, likewise
+	at        marketplace.Date
+	key       [16]byte
+	org       string
+	reference string // as the list gave it
+	nobody    bool   // there are no identifying values
 }
 
 func personOf(p *marketplace.Personal, org string, at marketplace.Instant, key [16]byte) person {
 	who := person{
-		org:   org,
+		org: org, reference: p.Reference,
 		given: strings.Fields(written.Fold(p.Given)), words: strings.Fields(written.Fold(p.Given + " " + p.Family)),
 		email: strings.ToLower(strings.TrimSpace(p.Email)), phone: lastDigits(p.Phone), at: at.Date(), key: key,
 	}
@@ -240,6 +241,7 @@ func indexArrivals(known []marketplace.KnownArrival) *arrivalIndex {
 // never takes the arrival of a later row.
 var rules = []func(d *arrivalIndex, p *person) (int, bool){
 	(*arrivalIndex).byReference, (*arrivalIndex).byAddress, (*arrivalIndex).byName, (*arrivalIndex).byFormer, (*arrivalIndex).byCorrection,
+	(*arrivalIndex).byListedReference,
 }
 
 // byReference matches the same reference if the name, e-mail or telephone agrees too, or the row has none. An arrival
@@ -339,14 +341,18 @@ func (d *arrivalIndex) byCorrection(p *person) (int, bool) {
 	return i, shared(p.words, o.words) > 0 && p.within(o, sameFlight) && (p.similarName(o) || p.at == o.at)
 }
 
-// nearest returns the unmatched arrival with the same name and the nearest landing.
-func (d *arrivalIndex) nearest(p *person) (best int, ok bool) {
+// nearest returns the unmatched arrival with the same name and organisation, and the nearest landing.
+func (d *arrivalIndex) nearest(p *person) (int, bool) {
+	return d.nearestWhere(p, func(i int) bool { return p.org == d.who[i].org })
+}
+
+func (d *arrivalIndex) nearestWhere(p *person, fits func(i int) bool) (best int, ok bool) {
 	const most = 64 // candidates on each side, to bound the time for a list of equal names
 	for _, name := range p.names() {
 		all := d.names[name]
 		at, _ := slices.BinarySearchFunc(all, p.at, func(i int, at marketplace.Date) int { return cmp.Compare(d.who[i].at, at) })
 		for _, i := range all[max(0, at-most):min(len(all), at+most)] {
-			if !d.taken[i] && p.org == d.who[i].org && p.sameName(&d.who[i]) && (!ok || distance(p, &d.who[i]) < distance(p, &d.who[best])) {
+			if !d.taken[i] && fits(i) && p.sameName(&d.who[i]) && (!ok || distance(p, &d.who[i]) < distance(p, &d.who[best])) {
 				best, ok = i, true
 			}
 		}

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -30,8 +31,15 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 		if err != nil {
 			return nil, err
 		}
-		return p.recogniseArrivals(known, rows), nil
+		others, err := readOtherTrusts(ctx, store, rows)
+		if err != nil {
+			return nil, err
+		}
+		return p.recogniseArrivals(known, others, rows), nil
 	case marketplace.ImportRoom:
+		if err := p.followMergedHosts(ctx, store, rows); err != nil {
+			return nil, err
+		}
 		return rows, recogniseRooms(ctx, here, rows)
 	case marketplace.ImportOffer:
 		return rows, recogniseOffers(ctx, here, rows)
@@ -39,7 +47,7 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 	return rows, nil
 }
 
-func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, rows []row) []row {
+func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, others *otherTrusts, rows []row) []row {
 	d := indexArrivals(known)
 	people := make([]person, len(rows))
 	for i := range rows {
@@ -67,9 +75,19 @@ func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, rows []row) [
 		sealed[known[i].Org] = sealed[known[i].Org] || known[i].Sealed && !known[i].Closed
 	}
 	tried := rows[:0]
+	var shared []sharedLanding
 	for i, r := range rows {
 		c := r.command.(marketplace.ImportArrival)
+		var elsewhere string
+		if found[i] {
+			elsewhere = others.whyNotMatched(&c, &known[d.keptOf(record[i])])
+		} else {
+			elsewhere = others.whyNotNew(d, &people[i], &c)
+		}
 		switch {
+		case elsewhere != "":
+			p.reject(r.source, "trust_ods", marketplace.Refused, elsewhere)
+			continue
 		case found[i] && !d.claimKept(record[i]):
 			p.Unchanged++
 			p.remark(r.source, "This person is in the list twice, and their 2 records in Settle have already been merged. "+
@@ -86,6 +104,9 @@ func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, rows []row) [
 			continue
 		default:
 			r.alike = d.alike(&people[i])
+			if org := others.mayBeElsewhere(&c); org != "" {
+				shared = append(shared, sharedLanding{r.source, cmp.Or(nameOf(&c.Personal), "This person"), org})
+			}
 			if _, ok := d.keys[c.Facts.Import]; ok {
 				c.Facts.Import = [16]byte{} // it is somebody else's
 				r.command = c
@@ -93,7 +114,16 @@ func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, rows []row) [
 		}
 		tried = append(tried, r)
 	}
+	p.remarkOnSharedLandings(shared)
 	return tried
+}
+
+// keptOf returns the position of the record that stands for one.
+func (d *arrivalIndex) keptOf(record int) int {
+	if kept, joined := d.keptAs[record]; joined {
+		return kept
+	}
+	return record
 }
 
 // claimKept reports whether a row that matched a record may update the person. It may not if the record was joined to
@@ -150,13 +180,16 @@ func (a Alike) String() string {
 }
 
 // alike returns a possible duplicate of an unmatched person: one with the same name, or else with the same reference
-// and part of the name.
+// and part of the name, or else a namesake at another organisation.
 func (d *arrivalIndex) alike(p *person) *marketplace.KnownArrival {
 	if i, ok := d.nearest(p); ok {
 		return &d.known[i]
 	}
 	if i, ok := d.keys[p.key]; ok && !d.taken[i] && shared(p.words, d.who[i].words) > 0 {
 		return &d.known[i]
+	}
+	if i, ok := d.nearestWhere(p, func(i int) bool { return !d.known[i].Closed && p.within(&d.who[i], sameJourney) }); ok {
+		return &d.known[i] // at another organisation
 	}
 	return nil
 }

@@ -225,7 +225,7 @@ func (c Approve) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 				"It must be today or in the past.").On("on")
 		}
 		for _, id := range with(nil, c.People...) {
-			if err := c.record(d, id); err != nil {
+			if err := c.record(d, d.merges().Kept(id)); err != nil {
 				return err
 			}
 		}

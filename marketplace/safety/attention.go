@@ -42,7 +42,9 @@ func (d *desk) displaced() (all []Displaced) {
 		all = append(all, d.displacedFrom(s, row.ID)...)
 	}
 	for _, person := range filter.Hosts {
-		all = append(all, d.displacedBy(d.stops().about(person)[0])...)
+		if s := d.stops().about(person)[0]; s.person == person { // not again for a merged record
+			all = append(all, d.displacedBy(s)...)
+		}
 	}
 	return all
 }

@@ -13,7 +13,8 @@ import (
 // cover is what a stop applies to. It only grows: each computer adds the addresses that it alone can read.
 type cover struct {
 	person              marketplace.ID
-	name                string // the person's when it began, in case they are erased
+	duplicates          []marketplace.ID // the person's merged records; never stored
+	name                string           // the person's when it began, in case they are erased
 	rooms, homes        []marketplace.ID
 	addresses, outcodes []string
 	hidden              []marketplace.ID // the person, and the other hosts who live there
@@ -42,11 +43,12 @@ func (c *cover) size() int {
 }
 
 func (c *cover) covers(r safetyrows.Room) bool {
-	return !r.Host.IsZero() && r.Host == c.person || slices.Contains(c.homes, r.Home) || slices.Contains(c.rooms, r.ID)
+	return !r.Host.IsZero() && r.Host == c.person || slices.Contains(c.duplicates, r.Host) ||
+		slices.Contains(c.homes, r.Home) || slices.Contains(c.rooms, r.ID)
 }
 
 func (c *cover) filter() safetyrows.RoomFilter {
-	return safetyrows.RoomFilter{Hosts: ids(c.person), Homes: c.homes, IDs: c.rooms}
+	return safetyrows.RoomFilter{Hosts: with(c.duplicates, c.person), Homes: c.homes, IDs: c.rooms}
 }
 
 // coverFor returns what a stop on a member or a room would cover.
@@ -62,7 +64,8 @@ func (d *desk) coverFor(id marketplace.ID) (cover, error) {
 }
 
 func (d *desk) coverOfPerson(person marketplace.ID) cover {
-	return d.withHousehold(cover{person: person, hidden: ids(person)})
+	records := d.merges().Records(person)
+	return d.withHousehold(cover{person: person, duplicates: ids(records...), hidden: ids(records...)})
 }
 
 // coverOfRoom covers a private host. In a hall it covers the one room, because the other residents are not affected.

@@ -20,6 +20,9 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 		d.announceUpdate(changes)
 		d.keepApprovals(changed)
 		d.keepStops(changes, changed[safetyrows.Stops])
+		if len(changed[safetyrows.Merges])+len(changed[safetyrows.Stops]) > 0 {
+			d.stopOtherRecords()
+		}
 		if changes.Members || len(changed[safetyrows.Incidents]) > 0 {
 			d.keepIncidents()
 		}

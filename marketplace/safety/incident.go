@@ -87,6 +87,8 @@ func (d *desk) readIncident(t *thread) *incident {
 			x.apply(e)
 		}
 	}
+	d.followMerges(&x.cover)
+	x.party = d.merges().Kept(x.party)
 	if d.actsFor(d.me, t.org) && !slices.Contains(x.hidden, d.me.Person) {
 		return x
 	}

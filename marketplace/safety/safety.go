@@ -48,6 +48,7 @@ type desk struct {
 
 	drafts    []marketplace.Draft
 	staff     []reader                                // see leadsAndCoordinators
+	merged    *marketplace.Merges                     // see merges
 	addresses map[marketplace.ID]string               // see addressOf
 	checked   map[marketplace.ID][]*marketplace.Entry // see readAllApprovals
 }

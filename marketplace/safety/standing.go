@@ -47,10 +47,11 @@ func (d *desk) hostUntil(r safetyrows.Room) marketplace.Date {
 }
 
 func (d *desk) volunteerUntil(o safetyrows.Offer) marketplace.Date {
+	approved := d.approved(d.merges().Kept(o.Volunteer))
 	if o.Kind == marketplace.OfferPickup {
-		return d.approved(o.Volunteer).Driver
+		return approved.Driver
 	}
-	return d.approved(o.Volunteer).Volunteer
+	return approved.Volunteer
 }
 
 func (d *desk) hostWarning(r safetyrows.Room) string {
@@ -140,7 +141,7 @@ func Approvals(v marketplace.View) ([]Approval, error) {
 // or if the actor may not know.
 func ApprovalOf(v marketplace.View, person marketplace.ID) (Approval, error) {
 	return withDesk(v, func(d *desk) (a Approval, _ error) {
-		person = cmp.Or(person, d.me.Person)
+		person = d.merges().Kept(cmp.Or(person, d.me.Person))
 		for _, a = range d.approvals(func(p *marketplace.Person) bool { return p.ID == person && (isStaff(d.me) || person == d.me.Person) }) {
 			d.describeApproval(&a)
 		}
@@ -150,10 +151,11 @@ func ApprovalOf(v marketplace.View, person marketplace.ID) (Approval, error) {
 
 // approvals returns the plain standing of the members who need approval, in the order of their ids.
 func (d *desk) approvals(wanted func(*marketplace.Person) bool) (all []Approval) {
-	var people []marketplace.ID
+	var people, duplicates []marketplace.ID
+	merges := d.merges()
 	for id, p := range d.sys.Persons {
-		if wanted(p) && !d.sys.HasLeft(id, 0) {
-			people = append(people, id)
+		if wanted(p) && !d.sys.HasLeft(id, 0) && merges.Kept(id) == id {
+			people, duplicates = append(people, id), append(duplicates, merges.Duplicates(id)...)
 		}
 	}
 	if len(people) == 0 {
@@ -163,10 +165,11 @@ func (d *desk) approvals(wanted func(*marketplace.Person) bool) (all []Approval)
 	for _, r := range d.rooms(safetyrows.RoomFilter{Hosts: people}) {
 		rooms[r.Host] = append(rooms[r.Host], r)
 	}
-	offered, err := d.index.Offers(people)
+	offered, err := d.index.Offers(append(duplicates, people...))
 	d.found(err)
 	for _, o := range offered {
-		offers[o.Volunteer] = append(offers[o.Volunteer], o)
+		kept := merges.Kept(o.Volunteer)
+		offers[kept] = append(offers[kept], o)
 	}
 	slices.SortFunc(people, compareIDs)
 	for _, id := range people {

@@ -12,9 +12,10 @@ import (
 type stop struct {
 	*thread
 	cover
-	read  []*event
-	by    marketplace.ID
-	since marketplace.Instant
+	recorded marketplace.ID // the person as it was written, before any merge
+	read     []*event
+	by       marketplace.ID
+	since    marketplace.Instant
 }
 
 // subject returns the person whom a stop is about or, for a room without a private host, the room.
@@ -39,7 +40,7 @@ func (l *stopList) covers(r safetyrows.Room) bool {
 }
 
 func (l *stopList) about(subject marketplace.ID) []*stop {
-	return slices.DeleteFunc(slices.Clone(l.all), func(s *stop) bool { return s.subject() != subject })
+	return slices.DeleteFunc(slices.Clone(l.all), func(s *stop) bool { return s.subject() != subject && !slices.Contains(s.duplicates, subject) })
 }
 
 func (d *desk) stops() *stopList {
@@ -68,8 +69,8 @@ func (d *desk) stops() *stopList {
 func (l *stopList) add(s *stop) {
 	l.all = append(l.all, s)
 	f := &l.filter
-	f.Hosts, f.Homes, f.IDs = with(f.Hosts, s.person), with(f.Homes, s.homes...), with(f.IDs, s.rooms...)
-	for _, id := range ids(s.person) {
+	f.Hosts, f.Homes, f.IDs = with(f.Hosts, s.cover.filter().Hosts...), with(f.Homes, s.homes...), with(f.IDs, s.rooms...)
+	for _, id := range with(s.duplicates, s.person) {
 		l.people[id] = true
 	}
 	for _, id := range s.homes {
@@ -95,6 +96,8 @@ func (d *desk) readStop(t *thread) *stop {
 			s.by, s.since = x.by, at
 		}
 	}
+	s.recorded = s.person
+	d.followMerges(&s.cover)
 	return s
 }
 
@@ -210,7 +213,7 @@ func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error
 		switch {
 		case !d.isCoordinator():
 			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can resume placements. Ask your coordinator.")
-		case subject == d.me.Person: // whether or not they are stopped
+		case d.merges().Kept(subject) == d.me.Person: // whether or not they are stopped
 			return marketplace.Errorf(marketplace.NotAllowed, "You cannot resume placements with yourself. "+
 				"Only another coordinator can do this.")
 		case len(stops) == 0:

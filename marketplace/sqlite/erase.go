@@ -105,7 +105,7 @@ func (t *tx) wasErased(ctx context.Context, row int64, kind string) (bool, error
 	return one(ctx, t, `SELECT 1 FROM erased WHERE entry = ?`, []any{row}, nil)
 }
 
-// journeyDuties keeps a journey's sealed parts in step with erasures and with its pastoral person.
+// journeyDuties keeps a journey's sealed parts in step with erasures, moves and its pastoral person.
 type journeyDuties struct {
 	ctx     context.Context // of the transaction
 	t       *tx
@@ -128,6 +128,9 @@ func (d journeyDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, err
 	}
 	if due, err := d.arrival.ErasuresDue(v, erased); err != nil || len(due) > 0 || slices.Contains(erased, d.arrival.Last) {
+		return due, err
+	}
+	if due, err := d.arrival.MoveDue(v); err != nil || len(due) > 0 {
 		return due, err
 	}
 	return d.arrival.CopiesDue(v)

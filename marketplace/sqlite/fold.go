@@ -263,14 +263,14 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	if f.home != nil {
 		t.safety.Homes = append(t.safety.Homes, f.home.ID)
 	}
-	if f.arrival != nil && (f.arrival.JourneyBegun() || f.arrival.Erased) {
+	if f.arrival != nil && (f.arrival.JourneyBegun() || f.arrival.Erased || hasMoved(f.arrival)) {
 		t.dutySources[a.subject] = journeyDuties{ctx, t, f.arrival}
 	}
 	if f.offer != nil {
 		t.dutySources[a.subject] = f.offer
 	}
 	if person := f.member(); !person.IsZero() {
-		t.erasedDuties(ctx).people[person] = true
+		t.erasedDuties(ctx).people[person], t.mergedDuties()[person] = true, true
 	}
 	if err := t.project(ctx, a, f, isNew); err != nil {
 		return err

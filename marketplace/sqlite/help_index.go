@@ -27,7 +27,11 @@ func (v *view) HelpIndex() marketplace.HelpIndex {
 }
 
 func (x helpIndex) OffersBy(person marketplace.ID) ([]marketplace.ID, error) {
-	return x.a.ids(x.ctx, "SELECT id FROM offer WHERE volunteer = ? ORDER BY id", person)
+	records, err := x.a.withDuplicates(x.ctx, person)
+	if err != nil {
+		return nil, err
+	}
+	return x.a.ids(x.ctx, "SELECT id FROM offer WHERE volunteer IN "+myPeople+" ORDER BY id", records)
 }
 
 func (x helpIndex) OffersOfKind(kind marketplace.OfferKind) ([]marketplace.ID, error) {

@@ -30,7 +30,11 @@ func (x helpIndex) Erasures(person marketplace.ID) ([]*marketplace.Entry, error)
 }
 
 func (x helpIndex) NoticesTo(person marketplace.ID) ([]*marketplace.Entry, error) {
-	return x.entries("aggregate IN (SELECT statement FROM notice WHERE person = ?)", person)
+	records, err := x.a.withDuplicates(x.ctx, person)
+	if err != nil {
+		return nil, err
+	}
+	return x.entries("aggregate IN (SELECT statement FROM notice WHERE person IN "+myPeople+")", records)
 }
 
 func (x helpIndex) entries(where string, args ...any) ([]*marketplace.Entry, error) {
@@ -83,6 +87,8 @@ func (f *folded) member() marketplace.ID {
 	switch fact := f.statement.Fact.(type) {
 	case *marketplace.MemberErased:
 		return fact.Person
+	case *marketplace.MemberMerged:
+		return fact.Person
 	case *marketplace.MemberContact:
 		return fact.Person
 	case *marketplace.AddressCopied:
@@ -99,7 +105,12 @@ func (f *folded) member() marketplace.ID {
 func (d *erasedDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ error) {
 	erased, err := (&asking{querier: d.t}).ids(d.ctx, "SELECT DISTINCT person FROM member_erased ORDER BY 1")
 	for _, person := range erased {
-		if !d.everyone && !d.people[person] || d.t.sys.Persons[person] == nil {
+		merges, err := marketplace.MergesOf(v)
+		if err != nil {
+			return nil, err
+		}
+		changed := slices.ContainsFunc(merges.Records(person), func(id marketplace.ID) bool { return d.people[id] })
+		if !d.everyone && !changed || d.t.sys.Persons[person] == nil {
 			continue
 		}
 		records, err := marketplace.RecordsOfMember(v, person)

@@ -28,6 +28,9 @@ func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketpla
 		arrival = nil
 	}
 	t.rememberNewArrival(a, arrival, isNew)
+	if err := projectMove(ctx, t, a, arrival, isNew); err != nil {
+		return err
+	}
 	if err := projectCalls(ctx, t, a.id, arrival, isNew); err != nil {
 		return err
 	}

@@ -110,9 +110,10 @@ func (a *asking) person(ctx context.Context, id marketplace.ID) (string, error) 
 	if name, ok := a.people[id]; ok || id.IsZero() {
 		return name, nil
 	}
-	p, ok := a.sys.Persons[id]
-	if !ok {
-		return "", nil
+	kept, err := a.kept(ctx, id)
+	p, ok := a.sys.Persons[kept]
+	if !ok || err != nil {
+		return "", err
 	}
 	text, err := a.s.text(ctx, a.querier, p.Name)
 	a.people[id] = text[marketplace.FieldName]

@@ -24,6 +24,10 @@ func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []helpcount.
 		if err != nil {
 			return err
 		}
+		merges, err := helpIndex{ctx, a}.Merges()
+		if err != nil {
+			return err
+		}
 		numbered := map[marketplace.ID]marketplace.ID{}
 		return a.each(ctx, helpPairings, []any{marketplace.ContactMissed}, func(scan scanner) error {
 			var p helpcount.Pairing
@@ -32,6 +36,7 @@ func (s *Store) HelpPairings(ctx context.Context, follow bool) (all []helpcount.
 				&p.FinishedOn, &p.FirstContact, &p.Group, &workplace); err != nil {
 				return err
 			}
+			p.Volunteer = merges.Kept(p.Volunteer)
 			if site, ok := ref.Workplace(workplace); ok {
 				mapped, _ := ref.MappedArea(site.Postcode)
 				p.Area = mapped.Area

@@ -14,7 +14,12 @@ import (
 func (a *asking) readBusyVolunteers(ctx context.Context, rows *taskrows.Rows) error {
 	var people []marketplace.ID
 	accepted, soon := map[marketplace.ID]int{}, map[marketplace.ID]int{}
+	merges, err := helpIndex{ctx, a}.Merges()
+	if err != nil {
+		return err
+	}
 	for _, p := range rows.Pairings {
+		p.Volunteer = merges.Kept(p.Volunteer)
 		if p.State != marketplace.PairingAccepted || p.VolunteerLeft {
 			continue
 		}

@@ -207,6 +207,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		var hours int
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &state, &g.Deadline,
 			&consented, &calledOff, &byLead, &g.Since, &asked, &g.Lands, &g.Airport, &g.Moved, &hours)
+		if err == nil {
+			g.Person, err = a.toBeTold(ctx, g.Person)
+		}
 		if g.AnswerBy = g.Deadline; hours > 0 {
 			g.AnswerBy = min(g.Deadline, match.TurnEnd(asked, hours, g.Meeting))
 		}

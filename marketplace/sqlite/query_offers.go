@@ -36,8 +36,10 @@ func (s *Store) Offers(ctx context.Context, f marketplace.OfferFilter) ([]market
 	var rows []marketplace.OfferRow
 	err := s.ask(ctx, func(a *asking) error {
 		limit, offset := page(f.Limit, f.Offset)
-		var err error
-		rows, err = a.offers(ctx, a.whereOffers(f), max(f.On, f.Begins), limit, offset)
+		w, err := a.whereOffers(ctx, f)
+		if err == nil {
+			rows, err = a.offers(ctx, w, max(f.On, f.Begins), limit, offset)
+		}
 		return err
 	})
 	return rows, err
@@ -47,8 +49,10 @@ func (s *Store) Offers(ctx context.Context, f marketplace.OfferFilter) ([]market
 func (s *Store) CountOffers(ctx context.Context, f marketplace.OfferFilter) (int, error) {
 	n := 0
 	err := s.ask(ctx, func(a *asking) error {
-		w := a.whereOffers(f)
-		_, err := one(ctx, a, "SELECT count(*) FROM offer o"+w.String(), w.args, &n)
+		w, err := a.whereOffers(ctx, f)
+		if err == nil {
+			_, err = one(ctx, a, "SELECT count(*) FROM offer o"+w.String(), w.args, &n)
+		}
 		return err
 	})
 	return n, err
@@ -78,14 +82,14 @@ func (s *Store) OfferDetail(ctx context.Context, id marketplace.ID) (marketplace
 		if err != nil || f.offer == nil {
 			return err
 		}
-		d.Epoch = f.offer.Epoch
+		d.Epoch, d.Facts.Volunteer = f.offer.Epoch, f.offer.Facts.Volunteer // a change must repeat it, even after a merge
 		d.KeptBy, err = a.keeper(ctx, f.offer.Keeper, marketplace.ID{})
 		return err
 	})
 	return d, err
 }
 
-func (a *asking) whereOffers(f marketplace.OfferFilter) where {
+func (a *asking) whereOffers(ctx context.Context, f marketplace.OfferFilter) (where, error) {
 	var w where
 	a.onlyShownOffers(&w)
 	if f.Kind != nil {
@@ -95,7 +99,11 @@ func (a *asking) whereOffers(f marketplace.OfferFilter) where {
 		w.and("o.volunteer = ?", a.me.Person)
 	}
 	if !f.Volunteer.IsZero() {
-		w.and("o.volunteer = ?", f.Volunteer)
+		records, err := a.withDuplicates(ctx, f.Volunteer)
+		if err != nil {
+			return w, err
+		}
+		w.and("o.volunteer IN (SELECT unhex(value) FROM json_each(?))", records)
 	}
 	if f.Language != "" {
 		w.and("instr(o.languages, ?) > 0", joinCodes([]string{f.Language}))
@@ -112,7 +120,7 @@ func (a *asking) whereOffers(f marketplace.OfferFilter) where {
 	if f.OpenOnly {
 		w.and(offerStateAt+" = {offer: open}", a.today, a.today, max(a.today, f.On, f.Begins))
 	}
-	return w
+	return w, nil
 }
 
 // weekdayBit returns the day of the week within marketplace.Weekdays: Monday is the lowest bit. 1 January 1970 was a
@@ -148,6 +156,9 @@ func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit
 		offer := marketplace.Offer{Facts: r.Facts}
 		r.Mine = !a.me.Person.IsZero() && offer.MayChange(a.sys, a.me, a.today)
 		if r.Volunteer, err = a.person(ctx, r.Facts.Volunteer); err != nil {
+			return nil, err
+		}
+		if r.Facts.Volunteer, err = a.kept(ctx, r.Facts.Volunteer); err != nil {
 			return nil, err
 		}
 		if r.Clearance, err = a.helpClearance(ctx, r.Facts.Volunteer, r.Facts.Kind); err != nil {

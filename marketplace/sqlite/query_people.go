@@ -59,18 +59,28 @@ func (s *Store) Members(ctx context.Context) ([]marketplace.MemberRow, error) {
 		for _, d := range a.sys.Devices {
 			devices[d.Person] = append(devices[d.Person], *d)
 		}
+		merges, err := helpIndex{ctx, a}.Merges()
+		if err != nil {
+			return err
+		}
 		for id, p := range a.sys.Persons {
-			if a.removed && id != a.me.Person {
+			if a.removed && id != a.me.Person || merges.Kept(id) != id {
 				continue
 			}
 			name, err := a.person(ctx, id)
 			if err != nil {
 				return err
 			}
+			duplicates, err := a.duplicatesOf(ctx, merges, id)
+			if err != nil {
+				return err
+			}
 			slices.SortFunc(devices[id], func(x, y marketplace.Device) int { return slices.Compare(x.ID[:], y.ID[:]) })
 			person := *p
 			person.Terms = slices.Clone(p.Terms)
-			rows = append(rows, marketplace.MemberRow{Person: person, Name: name, Devices: devices[id], This: id == a.me.Person})
+			rows = append(rows, marketplace.MemberRow{
+				Person: person, Name: name, Devices: devices[id], This: id == a.me.Person, Duplicates: duplicates,
+			})
 		}
 		return nil
 	})

@@ -281,6 +281,13 @@ CREATE TABLE arrival_access (
     PRIMARY KEY (arrival, entry)
 ) STRICT, WITHOUT ROWID;
 
+-- Arrivals that have changed organisation, or are about to.
+CREATE TABLE arrival_move (
+    arrival   INTEGER PRIMARY KEY,
+    asked_for TEXT    NOT NULL, -- the organisation in a request that is waiting
+    at        INTEGER NOT NULL  -- of the last move; 0 if there was none
+) STRICT;
+
 -- Arrivals for whom hosts are or were asked in turn.
 CREATE TABLE call (
     arrival INTEGER PRIMARY KEY,

@@ -113,6 +113,13 @@ var kinds = map[marketplace.TaskKind]Kind{
 	taskApprove: kind(routine, TopicApprovals, "View approvals",
 		"person is waiting for approval", "people are waiting for approval").listedBy("View approvals"),
 
+	taskExpectedTwice: kind(setback, TopicArrival, "View arrival",
+		"person may be expected at 2 trusts", "people may be expected at 2 trusts"),
+	taskMovedIn: kind(setback, TopicArrival, "View arrival",
+		"person has moved to your trust", "people have moved to your trust"),
+	taskMoveWaiting: kind(followUp, TopicArrival, "View arrival",
+		"person is moving to another trust", "people are moving to another trust"),
+
 	taskComputerAdded: kind(warning, TopicAccess, "View access log",
 		"computer was added or invited in your name", "computers were added or invited in your name"),
 	taskSelfAppointed: kind(warning, TopicAccess, "View access log",

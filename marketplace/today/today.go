@@ -81,6 +81,7 @@ var finders = []func(*reader){
 	(*reader).findBookingTasks, (*reader).findTwins, (*reader).findPairingTasks, (*reader).findListingTasks,
 	(*reader).findExpiringChecks, (*reader).findMissingAddresses, (*reader).findReplacedEdits,
 	(*reader).findGapTasks, (*reader).findCallTasks, (*reader).findUnledOrgs, (*reader).findJourneyTasks,
+	(*reader).findMoveTasks,
 	(*reader).findSearchTasks, (*reader).findWishesToMove, (*reader).findWorkloadTasks,
 	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes,
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findOverloads, (*reader).findOutdatedHelp,

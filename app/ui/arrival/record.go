@@ -20,6 +20,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) fyne.CanvasObject {
 		add("View the main record", func() { s.desk.Go(ui.ToID(ui.PageArrival, d.JoinedTo)) })
 	} else if !d.Closed {
 		add("Merge with a duplicate record", s.chooseDuplicate)
+		add("Move to another trust", s.chooseTrust)
 	}
 	if src, ok := s.data.(held.Source); ok {
 		add("Save a copy of their data", func() { ui.SaveHeld(s.desk, src, d.Arrival) })
@@ -61,6 +62,9 @@ func (s *screen) chooseDuplicate() {
 	d := s.detail
 	const half = 180 // days; a visa can delay a landing by this much
 	filter := marketplace.ArrivalFilter{Org: d.Org, From: d.At.Date() - half, To: d.At.Date() + half, Sort: "name"}
+	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+		filter.Org = "" // two trusts may each have added the person
+	}
 	ui.Load(s.desk.Work(), &s.asking, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, filter) },
 		func(rows []marketplace.ArrivalRow, err error) {
 			if err != nil {
@@ -70,7 +74,7 @@ func (s *screen) chooseDuplicate() {
 			var options []xwidget.Option
 			for i := range rows {
 				if r := &rows[i]; r.Arrival != d.Arrival {
-					options = append(options, xwidget.Option{Value: r.Arrival.String(), Label: r.Name, Note: r.At.Date().Short()})
+					options = append(options, xwidget.Option{Value: r.Arrival.String(), Label: r.Name, Note: r.Org + ", " + r.At.Date().Short()})
 				}
 			}
 			s.askToJoin(options)

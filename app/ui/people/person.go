@@ -56,6 +56,9 @@ func (m *members) sheet(r marketplace.MemberRow, p standing) {
 		}
 		parts.Add(xwidget.NewText(xwidget.Muted, words))
 	}
+	if duplicates := m.duplicates(r, then); duplicates != nil {
+		parts.Add(duplicates)
+	}
 	if rights := m.s.rights(r, then); len(rights.Objects) > 0 {
 		parts.Add(rights)
 	}

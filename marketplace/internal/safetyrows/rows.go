@@ -36,6 +36,7 @@ const (
 	Approvals List = 100
 	Policies  List = 101
 	Updates   List = 102
+	Merges    List = 103 // of members
 )
 
 // Key says where a statement is listed.
@@ -51,6 +52,8 @@ func KeyOf(e *marketplace.Entry) (Key, bool) {
 		return Key{List(f.Topic), cmp.Or(f.Thread, e.Subject)}, true
 	case *marketplace.MemberChecked:
 		return Key{Approvals, f.Person}, true
+	case *marketplace.MemberMerged:
+		return Key{Merges, f.Person}, true
 	case *marketplace.ChecksSet:
 		return Key{List: Policies}, true
 	case *marketplace.DeviceUpdated:

@@ -35,6 +35,9 @@ type Rows struct {
 	Airports []string  // that volunteers drive from; "" is every airport
 	Journeys []Journey // by landing
 
+	Moved         []marketplace.ID    // arrivals who have just changed trust, or are waiting to
+	ExpectedTwice [][2]marketplace.ID // for a coordinator: arrivals at two trusts who may be one person
+
 	Searches      []match.Search // for volunteers, where a lead may be needed
 	WishesToMove  []WishToMove
 	Workload      match.Workload // the person's own, if they have a profile

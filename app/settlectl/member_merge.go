@@ -1,0 +1,159 @@
+package main
+
+import (
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// memberMergeCmd merges two records of one host or volunteer.
+type memberMergeCmd struct {
+	Keep      string `arg:"" help:"The ID of the record to keep. If the person has a computer, keep the record that they use."`
+	Duplicate string `arg:"" help:"The ID of the duplicate record."`
+}
+
+// Run merges them, and lists the rooms that may be the same.
+func (c *memberMergeCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		keep, err := e.anyRecord(s, c.Keep)
+		if err != nil {
+			return err
+		}
+		duplicate, err := e.anyRecord(s, c.Duplicate)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, membermerge.Merge{Keep: keep, Duplicate: duplicate}); err != nil {
+			return err
+		}
+		return e.showSameBeds(s, keep, func(p *paper) {
+			p.f("The records have been merged. To undo this: settlectl member separate %s\n", short(duplicate))
+		})
+	})
+}
+
+// anyRecord is person, but also finds records that have been merged into another.
+func (e *env) anyRecord(s *sqlite.Store, typed string) (marketplace.ID, error) {
+	return pick("a person", typed, func(offset int) (all []marketplace.ID, _ error) {
+		if offset > 0 { // they come all at once
+			return nil, nil
+		}
+		rows, err := s.Members(e.ctx)
+		for _, r := range rows {
+			all = append(all, r.Person.ID)
+			for _, d := range r.Duplicates {
+				all = append(all, d.Person)
+			}
+		}
+		return all, err
+	})
+}
+
+// sameBedOut is two listings that may be for one bed.
+type sameBedOut struct {
+	Room       string `json:"room"`
+	Title      string `json:"title"`
+	Other      string `json:"other"`
+	OtherTitle string `json:"other_title"`
+}
+
+func (e *env) showSameBeds(s *sqlite.Store, person marketplace.ID, first func(*paper)) error {
+	pairs, err := safety.Read(e.ctx, s, membermerge.SameBeds, person)
+	if err != nil {
+		return err
+	}
+	out := struct {
+		Person   string       `json:"person"`
+		SameBeds []sameBedOut `json:"may_be_same_bed"`
+	}{person.String(), []sameBedOut{}}
+	for _, x := range pairs {
+		out.SameBeds = append(out.SameBeds, sameBedOut{x.Own.Room.String(), x.Own.Title, x.Other.Room.String(), x.Other.Title})
+	}
+	return e.answer(out, func(p *paper) {
+		first(p)
+		for _, x := range pairs {
+			p.f("“%s” and “%s” are both in %s, and may be the same bed.\n", line(x.Own.Title), line(x.Other.Title), x.Own.Outcode)
+			p.f("    If they are, keep one: settlectl member same-bed %s %s\n", short(x.Own.Room), short(x.Other.Room))
+		}
+	})
+}
+
+// memberSeparateCmd undoes a merge.
+type memberSeparateCmd struct {
+	Duplicate string `arg:"" help:"The ID of the record that was merged, from settlectl members."`
+}
+
+// Run undoes it.
+func (c *memberSeparateCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.anyRecord(s, c.Duplicate)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, membermerge.Undo{Duplicate: id}); err != nil {
+			return err
+		}
+		return e.answer(struct {
+			Person string `json:"person"`
+		}{id.String()}, func(p *paper) {
+			p.f("The records are separate again. Check the contact details, checks and rooms of both people.\n")
+		})
+	})
+}
+
+// memberSameBedCmd keeps one of two listings for the same bed.
+type memberSameBedCmd struct {
+	Keep  string `arg:"" help:"The ID of the room to keep."`
+	Other string `arg:"" help:"The ID of the other listing. It is retired, or paused if it has bookings."`
+}
+
+// Run keeps it.
+func (c *memberSameBedCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		keep, err := e.room(s, c.Keep)
+		if err != nil {
+			return err
+		}
+		other, err := e.room(s, c.Other)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, membermerge.KeepListing{Keep: keep, Other: other}); err != nil {
+			return err
+		}
+		d, err := s.RoomDetail(e.ctx, keep)
+		if err != nil {
+			return err
+		}
+		return e.showSameBeds(s, d.HostPerson(), func(p *paper) {
+			p.f("The other listing is no longer offered. Its bookings continue, and those nights are blocked in the listing you kept.\n")
+		})
+	})
+}
+
+// duplicateOut is a record that was merged into a member's.
+type duplicateOut struct {
+	Person string `json:"person"`
+	Name   string `json:"name"`
+}
+
+func duplicatesOut(r *marketplace.MemberRow) (all []duplicateOut) {
+	for _, d := range r.Duplicates {
+		all = append(all, duplicateOut{d.Person.String(), d.Name})
+	}
+	return all
+}
+
+func showDuplicates(p *paper, rows []marketplace.MemberRow) {
+	var cells [][]string
+	for _, r := range rows {
+		for _, d := range r.Duplicates {
+			cells = append(cells, []string{short(d.Person), short(r.Person.ID)})
+		}
+	}
+	if len(cells) > 0 {
+		p.f("\n")
+		table(p, "MERGED RECORD|MERGED INTO", cells)
+	}
+}

@@ -1,0 +1,63 @@
+package main
+
+import (
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// moveCmd moves an arrival to another trust.
+type moveCmd struct {
+	Arrival string       `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	Org     organisation `required:"" placeholder:"TRUST" help:"Their new trust, by name or ODS code. To cancel a move that is waiting, enter their present trust."`
+	Site    string       `placeholder:"CODE" help:"Their new workplace, from settlectl workplaces. Default: none."`
+}
+
+// Run moves them, or asks a coordinator's computer to.
+func (c *moveCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.arrival(s, c.Arrival)
+		if err != nil {
+			return err
+		}
+		ref, err := e.reference()
+		if err != nil {
+			return err
+		}
+		site, known := ref.Workplace(c.Site)
+		if c.Site != "" && !known {
+			return marketplace.Errorf(marketplace.Invalid, "There is no workplace with the code %q. Find the code with settlectl workplaces.",
+				line(clip(c.Site))).On("site")
+		}
+		was, err := s.ArrivalDetail(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, marketplace.MoveArrival{Arrival: id, Org: string(c.Org), Site: site.Code}); err != nil {
+			return err
+		}
+		now, err := s.ArrivalDetail(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		out := struct {
+			Arrival string `json:"arrival"`
+			Org     string `json:"org"`
+			Waiting bool   `json:"waiting"`
+		}{id.String(), now.Org, now.Org != string(c.Org)}
+		return e.answer(out, func(p *paper) {
+			name, from, to := line(was.Name), ref.OrganisationName(was.Org), ref.OrganisationName(string(c.Org))
+			switch {
+			case out.Waiting:
+				p.f("%s will move to %s when a coordinator’s computer receives this change. Until then, you are responsible for them.\n", name, to)
+			case was.Org == now.Org:
+				p.f("The move has been cancelled. %s stays at %s.\n", name, from)
+				return
+			default:
+				p.f("%s has moved to %s. The leads there will see a task.\n", name, to)
+			}
+			p.f("Bookings and matches continue, and the trust that arranged each one still manages it.\n")
+			p.f("Answers and private steps stay with %s. If the person agrees, a lead there can share them: settlectl team %s --pass-on\n",
+				from, short(id))
+		})
+	})
+}

@@ -1,0 +1,57 @@
+package arrival
+
+import (
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// chooseTrust asks which trust the person is moving to.
+func (s *screen) chooseTrust() {
+	ui.Load(s.desk.Work(), &s.asking, s.data.Organisations, func(orgs []marketplace.OrgRow, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		var options []xwidget.Option
+		for _, o := range orgs {
+			if o.Code != s.detail.Org && (o.ValidTo.IsZero() || o.ValidTo >= marketplace.DateOf(s.desk.Now())) {
+				options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})
+			}
+		}
+		s.askToMove(options)
+	})
+}
+
+func (s *screen) askToMove(orgs []xwidget.Option) {
+	d := s.detail
+	choice := xwidget.NewSelect("Select an organisation", orgs, nil)
+	field := xwidget.NewField("Which trust are they moving to?", "", choice)
+	content := xwidget.VBox(look.Space16, field)
+	about := []string{
+		"The leads at the new trust will see this person’s details, including your note. They will choose a new workplace and team.",
+		"Bookings and matches continue. The trust that arranged each one still manages it, and pays any rent that it agreed to pay.",
+		"Answers and private steps are not shared. If the person agrees, a lead can then select “Share with new trust”.",
+	}
+	toast := name(d) + " has moved to their new trust."
+	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+		about = append(about, "The move finishes when a coordinator’s computer receives it. Until then, you can cancel it on the Home page.")
+		toast = name(d) + " will move when a coordinator’s computer receives this change."
+	}
+	for _, words := range about {
+		content.Add(xwidget.NewText(xwidget.Body, words))
+	}
+	var dismiss func()
+	move := func() bool {
+		if choice.Value() == "" {
+			field.SetError("Select their new trust")
+			return false
+		}
+		s.desk.Try(marketplace.MoveArrival{Arrival: d.Arrival, Org: choice.Value()}, toast, func(marketplace.Receipt) { dismiss() },
+			func(err error) { field.SetError(marketplace.Sentence(err)) })
+		return false
+	}
+	dismiss = s.desk.Dialog("Move "+name(d)+" to another trust", content,
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Move record", Kind: xwidget.Primary, Do: move})
+}

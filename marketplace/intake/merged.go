@@ -1,0 +1,71 @@
+package intake
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// followMergedHosts gives a row the room that was listed under its own email address. A merged host may have two rooms
+// with one title and postcode, and the row must not change the other.
+func (p *Plan) followMergedHosts(ctx context.Context, store Doer, rows []row) error {
+	_, err := store.Do(ctx, inspection(func(v marketplace.View) error {
+		merges, err := marketplace.MergesOf(v)
+		used := map[marketplace.ID]bool{}
+		for i := range rows {
+			c := rows[i].command.(marketplace.ImportRoom)
+			if len(merges.Duplicates(c.Owner)) == 0 || c.Room.IsZero() && !c.New { // or its reference decides
+				continue
+			}
+			r := newReader(p.table, p.Reading, RoomColumns, rows[i].source)
+			rooms, err := roomsListedUnder(v, merges, &c, r.memberEmail())
+			if err != nil {
+				return err
+			}
+			rooms = slices.DeleteFunc(rooms, func(id marketplace.ID) bool { return used[id] })
+			if len(rooms) > 0 && !slices.Contains(rooms, c.Room) {
+				c.Room, c.New = rooms[0], false
+				rows[i].command = c
+			}
+			used[c.Room] = true
+		}
+		return err
+	}))
+	if ctx.Err() != nil {
+		return stopped(ctx.Err())
+	}
+	return err
+}
+
+// roomsListedUnder returns the rooms with a row's title and postcode that were listed for the record with an email address.
+func roomsListedUnder(v marketplace.View, merges marketplace.Merges, c *marketplace.ImportRoom, email string) (all []marketplace.ID, _ error) {
+	record := c.Owner
+	for _, id := range merges.Duplicates(c.Owner) {
+		contact, err := marketplace.ContactOf(v, id)
+		if err != nil {
+			return nil, err
+		}
+		if email != "" && strings.EqualFold(contact.Email, email) {
+			record = id
+		}
+	}
+	records, err := marketplace.RecordsOfMember(v, c.Owner)
+	if err != nil {
+		return nil, err
+	}
+	anotherNumber := c.New && c.Words.Title == "" && c.Number != "" // a further room in the same home
+	for _, r := range records.Rooms {
+		words, err := r.Words(v.Text)
+		if err != nil {
+			return nil, err
+		}
+		sameTitle := c.Words.Title == "" || written.Fold(words[marketplace.FieldTitle]) == written.Fold(c.Words.Title)
+		if r.FirstOwner == record && r.Facts.Outcode == c.Facts.Outcode && sameTitle && !anotherNumber {
+			all = append(all, r.ID)
+		}
+	}
+	return all, nil
+}

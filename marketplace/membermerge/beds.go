@@ -1,0 +1,134 @@
+package membermerge
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// Listing is a room of a merged member.
+type Listing struct {
+	Room     marketplace.ID
+	Title    string
+	Outcode  string
+	Week     marketplace.Pence
+	Bookings int // that hold nights from today on
+}
+
+// Pair is two listings that may be for one bed.
+type Pair struct{ Own, Other Listing }
+
+// maxPairs bounds a list that grows with the square of a host's rooms.
+const maxPairs = 12
+
+// SameBeds pairs the listings that came from different records of a merged member and are in the same postcode area.
+// Settle cannot tell whether they are one bed. Those with the same title come first. It is empty for anyone but the
+// member's leads and the coordinators.
+func SameBeds(v marketplace.View, person marketplace.ID) (pairs []Pair, _ error) {
+	merges, err := marketplace.MergesOf(v)
+	p := v.System().Persons[merges.Kept(person)]
+	if err != nil || p == nil || len(merges.Duplicates(p.ID)) == 0 || !actsFor(v, p.Org) {
+		return nil, err
+	}
+	records, err := marketplace.RecordsOfMember(v, p.ID)
+	if err != nil {
+		return nil, err
+	}
+	var listings []Listing
+	var first []marketplace.ID // whom each was listed for
+	for _, r := range records.Rooms {
+		if r.State == marketplace.RoomRetired || r.State == marketplace.RoomPaused {
+			continue
+		}
+		words, err := r.Words(v.Text)
+		if err != nil {
+			return nil, err
+		}
+		title := cmp.Or(words[marketplace.FieldTitle], "Room in "+r.Facts.Outcode)
+		listings = append(listings, Listing{r.ID, title, r.Facts.Outcode, r.Week, len(heldNights(v, r))})
+		first = append(first, cmp.Or(r.FirstOwner, p.ID))
+	}
+	for i, a := range listings {
+		for k, b := range listings[:i] {
+			switch {
+			case first[i] == first[k] || a.Outcode != b.Outcode:
+			case first[i] == p.ID:
+				pairs = append(pairs, Pair{a, b})
+			default:
+				pairs = append(pairs, Pair{b, a})
+			}
+		}
+	}
+	slices.SortStableFunc(pairs, func(a, b Pair) int { return cmp.Compare(a.rank(), b.rank()) })
+	return pairs[:min(len(pairs), maxPairs)], nil
+}
+
+func (p Pair) rank() int {
+	if written.Fold(p.Own.Title) == written.Fold(p.Other.Title) {
+		return 0
+	}
+	return 1
+}
+
+// heldNights returns the nights of a room's bookings, from today on.
+func heldNights(v marketplace.View, r *marketplace.Room) (nights []marketplace.Range) {
+	for _, b := range r.Bookings {
+		held := b.Held.Clip(marketplace.Range{From: marketplace.DateOf(v.Now()), To: marketplace.MaxDate})
+		if held.Nights() > 0 && b.StateAt(marketplace.InstantOf(v.Now())).Open() {
+			nights = append(nights, held)
+		}
+	}
+	return nights
+}
+
+// KeepListing leaves one of two listings for the same bed on offer. The other is retired or, while it has bookings,
+// paused. Its booked and blocked nights are blocked in the listing that stays.
+type KeepListing struct{ Keep, Other marketplace.ID }
+
+// Decide implements [marketplace.Command].
+func (c KeepListing) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	keep, err := v.Room(c.Keep)
+	if err != nil {
+		return nil, err
+	}
+	other, err := v.Room(c.Other)
+	if err != nil {
+		return nil, err
+	}
+	switch host := keep.HostPerson(); {
+	case c.Keep == c.Other || host.IsZero() || host != other.HostPerson():
+		return nil, marketplace.Errorf(marketplace.Invalid, "Choose 2 different listings that have the same host.")
+	case keep.State == marketplace.RoomRetired:
+		return nil, refuse("The listing that you want to keep has been retired. Keep the other listing instead.")
+	}
+	end := marketplace.MoveRoom{Room: c.Other, To: marketplace.RoomRetired}
+	if len(heldNights(v, other)) > 0 {
+		end.To = marketplace.RoomPaused
+	}
+	nights := append(heldNights(v, other), blockedNights(v, other)...)
+	for _, booked := range heldNights(v, keep) {
+		if slices.ContainsFunc(nights, func(n marketplace.Range) bool { return n.Clip(booked).Nights() > 0 }) {
+			return nil, marketplace.Errorf(marketplace.Refused, "A guest is booked from %s, but the other listing is booked or "+
+				"blocked on some of those nights. Check with the host. Then move a guest or unblock the nights, and try again.", booked)
+		}
+	}
+	var commands []marketplace.Command
+	if other.State != end.To {
+		commands = append(commands, end)
+	}
+	if len(nights) > 0 {
+		commands = append(commands, marketplace.BlockDates{Room: c.Keep, Ranges: nights})
+	}
+	return marketplace.Batch{Commands: commands}.Decide(v)
+}
+
+func blockedNights(v marketplace.View, r *marketplace.Room) (nights []marketplace.Range) {
+	for _, b := range r.Blocks {
+		if ahead := b.Clip(marketplace.Range{From: marketplace.DateOf(v.Now()), To: marketplace.MaxDate}); ahead.Nights() > 0 {
+			nights = append(nights, ahead)
+		}
+	}
+	return nights
+}

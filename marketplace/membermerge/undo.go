@@ -1,0 +1,105 @@
+package membermerge
+
+import (
+	"errors"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Undo makes a merged record a member of its own again, with the rooms, contact details and checks that it had. What was
+// added since stays with the other record. So does a wish for no emails, and a stop holds for both.
+type Undo struct{ Duplicate marketplace.ID }
+
+// Decide implements [marketplace.Command].
+func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	merges, err := marketplace.MergesOf(v)
+	if err != nil {
+		return nil, err
+	}
+	since := merges.Since(c.Duplicate)
+	if since == 0 {
+		return nil, refuse("This record has not been merged into another record. Check the list of members.")
+	}
+	kept, err := marketplace.RecordsOfMember(v, merges.Kept(c.Duplicate))
+	if err != nil {
+		return nil, err
+	}
+	if err := requireManager(v, kept.Person); err != nil {
+		return nil, err
+	}
+	if kept.Erased != 0 {
+		return nil, refuse("You cannot separate these records, because their personal details have been erased.")
+	}
+	returned, err := c.handedOver(v, kept, since)
+	if err != nil {
+		return nil, err
+	}
+	drafts := []marketplace.Draft{{Fact: &marketplace.MemberMerged{Person: c.Duplicate, Org: kept.Person.Org}}}
+	for _, id := range returned {
+		drafts = append(drafts, nameOwner(id, c.Duplicate))
+	}
+	contact, err := c.copiedContact(v, kept.Person.ID, since)
+	if err != nil {
+		return nil, err
+	}
+	checks := safety.ReturnChecks{From: c.Duplicate, To: kept.Person.ID, Merged: since, Rooms: returned}
+	more, err := marketplace.Batch{Commands: []marketplace.Command{contact, checks}}.Decide(v)
+	return append(drafts, more...), err
+}
+
+// handedOver returns the kept record's rooms and homes that were the duplicate's until the merge or later.
+func (c Undo) handedOver(v marketplace.View, kept *marketplace.MemberRecords, since marketplace.Clock) (all []marketplace.ID, _ error) {
+	past, ok := v.(marketplace.PastView)
+	if !ok {
+		return nil, errors.New("this view cannot read earlier changes: run the command outside a batch")
+	}
+	var places []marketplace.ID
+	for _, r := range kept.Rooms {
+		places = append(places, r.ID)
+	}
+	for _, h := range kept.Homes {
+		places = append(places, h.ID)
+	}
+	for _, id := range places {
+		history, err := past.History(id)
+		if err != nil {
+			return nil, err
+		}
+		var owner marketplace.ID
+		for _, e := range history {
+			f, ok := e.Fact.(*marketplace.RoomOwner)
+			if !ok {
+				continue
+			}
+			if owner == c.Duplicate && e.Clock > since && !slices.Contains(all, id) {
+				all = append(all, id)
+			}
+			owner = f.Person
+		}
+	}
+	return all, nil
+}
+
+// copiedContact removes the details that the kept record has had from the duplicate since the merge.
+func (c Undo) copiedContact(v marketplace.View, kept marketplace.ID, since marketplace.Clock) (marketplace.SetContact, error) {
+	set := marketplace.SetContact{Person: kept}
+	index, ok := marketplace.HelpIndexOf(v).(marketplace.PeopleIndex)
+	if !ok {
+		return set, nil
+	}
+	own, ownErr := marketplace.ContactOf(v, kept)
+	other, otherErr := marketplace.ContactOf(v, c.Duplicate)
+	statements, err := index.Contacts(kept)
+	isNew := func(in marketplace.Ref) bool {
+		return slices.ContainsFunc(statements, func(e *marketplace.Entry) bool { return e.Ref == in && e.Clock > since })
+	}
+	if own.Email != "" && own.Email == other.Email && isNew(own.EmailIn) {
+		set.Email = new("")
+	}
+	if own.Phone != "" && own.Phone == other.Phone && isNew(own.PhoneIn) {
+		set.Phone = new("")
+	}
+	return set, errors.Join(err, ownErr, otherErr)
+}

@@ -1,0 +1,100 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/moverows"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/written"
+)
+
+var _ moverows.Index = helpIndex{}
+
+func hasMoved(a *marketplace.Arrival) bool {
+	return a != nil && (len(a.Former) > 0 || a.MovingTo != "")
+}
+
+// projectMove lists an arrival that has changed organisation, or is about to.
+func projectMove(ctx context.Context, t *tx, a *aggregate, arrival *marketplace.Arrival, isNew bool) error {
+	switch {
+	case hasMoved(arrival):
+		return t.exec(ctx, "INSERT OR REPLACE INTO arrival_move (arrival, asked_for, at) VALUES (?, ?, ?)", a.id, arrival.MovingTo, arrival.MovedAt())
+	case isNew:
+		return nil
+	}
+	return t.exec(ctx, "DELETE FROM arrival_move WHERE arrival = ?", a.id)
+}
+
+// Moved implements moverows.Index.
+func (x helpIndex) Moved() ([]marketplace.ID, error) {
+	return x.a.ids(x.ctx, "SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival ORDER BY a.at, a.id")
+}
+
+// LandingElsewhere implements moverows.Index.
+func (x helpIndex) LandingElsewhere(at []marketplace.Instant) (all []moverows.Landing, _ error) {
+	seconds := make([]int64, len(at)) // JSON would write an instant as text
+	for i := range at {
+		seconds[i] = int64(at[i])
+	}
+	err := x.a.each(x.ctx, `SELECT org, staff_group, airport, at, import_key FROM arrival
+		WHERE at IN (SELECT value FROM json_each(?)) AND NOT closed ORDER BY at, id`, []any{list(seconds)}, func(scan scanner) error {
+		var l moverows.Landing
+		var key []byte
+		err := scan(&l.Org, &l.Group, &l.Airport, &l.At, &key)
+		if copy(l.Import[:], key); !x.a.actsFor(l.Org) {
+			all = append(all, l)
+		}
+		return err
+	})
+	return all, err
+}
+
+// readMoves reads the arrivals who are waiting to move, and those who have moved to the user's trusts and have no lead.
+func (a *asking) readMoves(ctx context.Context, rows *taskrows.Rows) (err error) {
+	if len(a.affairs().Orgs) == 0 {
+		return nil
+	}
+	rows.Moved, err = a.ids(ctx, `SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival
+		WHERE NOT a.closed AND (m.asked_for <> '' OR a.lead IS NULL AND a.org IN `+myTrusts+` AND max(m.at, a.at) > ?3)
+		ORDER BY a.at, a.id`, a.withAffairs(a.now-taskrows.NewsDays*day)...)
+	if err != nil || !a.me.Roles.Has(marketplace.RoleCoordinator) {
+		return err
+	}
+	return a.readExpectedTwice(ctx, rows)
+}
+
+// namesCompared bounds the names that Home decrypts to find someone whom two trusts expect. The next to land come first.
+const namesCompared = 120
+
+// readExpectedTwice finds people with one name and landing time at two trusts. Only a coordinator can read both names.
+func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) error {
+	type candidate struct {
+		id   marketplace.ID
+		org  string
+		at   marketplace.Instant
+		last int64
+	}
+	all, err := collect(ctx, a, `SELECT id, org, at, last_entry FROM arrival WHERE NOT closed AND at IN
+		(SELECT at FROM arrival WHERE at > ? AND NOT closed GROUP BY at HAVING min(org) <> max(org) ORDER BY at LIMIT ?2)
+		ORDER BY at, id LIMIT ?2`, []any{a.now, namesCompared}, func(c *candidate) []any { return []any{&c.id, &c.org, &c.at, &c.last} })
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	lasts, names := make([]int64, len(all)), make([]string, len(all))
+	for i := range all {
+		lasts[i] = all[i].last
+	}
+	opened, err := a.personalAll(ctx, lasts)
+	if err != nil {
+		return err
+	}
+	for i, c := range all {
+		names[i] = written.Fold(nameIn(opened[i]))
+		if k := slices.Index(names, names[i]); names[i] != "" && all[k].at == c.at && all[k].org != c.org {
+			rows.ExpectedTwice = append(rows.ExpectedTwice, [2]marketplace.ID{all[k].id, c.id})
+		}
+	}
+	return nil
+}

@@ -1,0 +1,152 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// move is a plan at RXX, with a lead at the trust that the guest may move to.
+type move struct {
+	*plan
+	next *sqlite.Store
+}
+
+func (p *move) everyone() {
+	evenAll(p.t, p.founder, p.lead, p.next, p.host)
+	p.c.now = p.c.now.Add(time.Minute)
+}
+
+func (p *move) to(by *sqlite.Store, org string) {
+	do(p.t, by, m.MoveArrival{Arrival: p.guest, Org: org})
+	p.everyone()
+}
+
+func (p *move) imports(by *sqlite.Store, ref, org, lands string) *intake.Plan {
+	defer p.everyone()
+	o := intake.ArrivalsBy(sure(assets.Builtin()))
+	o.Answers = p.answers()
+	list := "ref,given_name,family_name,arrival_local,nights_wanted,profession,trust_ods\n" +
+		fmt.Sprintf("%s,Bisi,Elsewhere,%s %s,30,Nurse,%s\n", ref, p.dates.From, lands, org)
+	plan := sure(intake.Arrivals(p.t.Context(), by, p.table(list), o))
+	sure(plan.Apply(p.t.Context(), by, nil))
+	return plan
+}
+
+func (p *move) expects(orgs string) {
+	p.t.Helper()
+	var all []string
+	for _, k := range sure(p.founder.KnownArrivals(p.t.Context())) {
+		if k.Personal.Given == "Bisi" {
+			all = append(all, k.Org)
+		}
+	}
+	p.equal(strings.Join(all, " "), orgs)
+}
+
+func (p *move) rejects(plan *intake.Plan, words string) {
+	p.t.Helper()
+	expect.Len(p.t, plan.Rejected, 1)
+	if r := plan.Rejected[0]; r.Line != 2 || !strings.Contains(r.Reason, words) {
+		p.t.Errorf("line %d is rejected with %q, want line 2 and %q", r.Line, r.Reason, words)
+	}
+}
+
+var moves = map[string]func(*move){
+	"a coordinator moves her, and her bed and pickup continue": func(p *move) {
+		name := p.page(p.lead).Given
+		p.to(p.founder, "RTP")
+		d := p.page(p.next)
+		p.equal(fmt.Sprint(d.Org, d.Given, d.BedState, d.HasPickup, len(d.Tasks)), fmt.Sprint("RTP", name, m.StateConfirmed, true, 0))
+		p.equal(p.page(p.lead).Given, "")
+		p.equal([2]int{p.tasksOf(p.next, "moved_to_your_trust"), p.tasksOf(p.lead, "moved_to_your_trust")}, [2]int{1, 0})
+		do(p.t, p.next, m.NameTeam{Arrival: p.guest, Role: m.TeamLead, Person: p.person(p.next)})
+		p.equal(p.tasksOf(p.next, "moved_to_your_trust"), 0)
+	},
+	"only the new trust looks for another bed": func(p *move) {
+		p.to(p.founder, "RTP")
+		p.do(p.host, m.CancelBooking{Booking: p.booking, Side: m.SideHost, Reason: m.ReasonOther})
+		p.everyone()
+		p.equal([2]int{p.tasksOf(p.next, m.TaskPlaceArrival), p.tasksOf(p.lead, m.TaskPlaceArrival)}, [2]int{1, 0})
+		p.equal(len(sure(p.lead.Gaps(p.t.Context(), m.GapFilter{})).Rows), 0)
+	},
+	"a lead's move waits for a coordinator's computer, and can be cancelled": func(p *move) {
+		do(p.t, p.lead, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+		even(p.t, p.lead, p.next)
+		p.equal([2]int{p.tasksOf(p.lead, "move_waiting"), p.tasksOf(p.next, "move_waiting")}, [2]int{1, 1})
+		p.equal(p.page(p.next).Given, "")
+		p.to(p.lead, "RXX")
+		p.equal(p.page(p.next).Org, "RXX")
+		p.to(p.lead, "RTP")
+		p.equal(p.page(p.next).Org, "RTP")
+		p.equal([2]int{p.tasksOf(p.lead, "move_waiting"), p.tasksOf(p.next, "moved_to_your_trust")}, [2]int{0, 1})
+	},
+	"a lead cannot take another trust's arrival": func(p *move) {
+		_, err := p.next.Do(p.t.Context(), m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+		p.equal(m.CodeOf(err), m.NotAllowed)
+	},
+	"worries stay with the trust that heard them, also after moving back": func(p *move) {
+		p.pastoral(p.host)
+		p.worries(p.lead, "The cold")
+		p.to(p.lead, "RTP")
+		p.equal(p.journey(p.next).Answers.Texts[m.FieldWorries], "")
+		p.equal(p.journey(p.next).Team[m.TeamPastoral].Named, false)
+		do(p.t, p.next, m.RecordAnswers{Arrival: p.guest, Texts: map[m.Field]string{m.FieldMotives: "Her sister"}})
+		p.everyone()
+		p.to(p.next, "RXX")
+		texts := p.journey(p.lead).Answers.Texts
+		p.equal([2]string{texts[m.FieldWorries], texts[m.FieldMotives]}, [2]string{"The cold", ""})
+		p.equal(p.tasksOf(p.lead, "moved_to_your_trust"), 1)
+	},
+	"an edit that crossed with the move reaches the new trust": func(p *move) {
+		seen := new(p.page(p.lead)).Seen()
+		edited := seen.Personal
+		edited.Phone = "07700 900555"
+		do(p.t, p.lead, m.ChangeArrival{Arrival: p.guest, Facts: seen.Facts, Personal: &edited, Was: seen})
+		p.c.now = p.c.now.Add(time.Minute)
+		p.to(p.founder, "RTP")
+		p.equal(p.page(p.next).Phone, "07700 900555")
+	},
+	"a list with only the trust changed moves her, and the old list does not move her back": func(p *move) {
+		p.imports(p.founder, "N42", "RXX", "10:00")
+		p.equal(p.imports(p.founder, "N42", "RTP", "10:00").Updated, 1)
+		p.expects("RTP")
+		p.equal(p.imports(p.founder, "N42", "RTP", "10:00").Unchanged, 1)
+		for _, by := range []*sqlite.Store{p.founder, p.lead} {
+			for _, ref := range []string{"N42", ""} {
+				p.rejects(p.imports(by, ref, "RXX", "10:00"), "Bisi Elsewhere has moved")
+			}
+		}
+		p.equal(p.imports(p.next, "T7", "RTP", "11:00").Updated, 1)
+		p.expects("RTP")
+	},
+	"a coordinator imports both trusts' own lists": func(p *move) {
+		p.imports(p.founder, "N42", "RXX", "10:00")
+		p.rejects(p.imports(p.founder, "T7", "RTP", "15:00"), "Bisi Elsewhere may already be in Settle")
+		p.expects("RXX")
+	},
+	"each lead imports their own list": func(p *move) {
+		p.imports(p.lead, "N42", "RXX", "10:00")
+		expect.Contains(p.t, fmt.Sprint(p.imports(p.next, "T7", "RTP", "10:00").Remarks), "Bisi Elsewhere lands at the same time")
+		p.equal([2]int{p.tasksOf(p.founder, "expected_at_two_trusts"), p.tasksOf(p.next, "expected_at_two_trusts")}, [2]int{1, 0})
+	},
+}
+
+func TestMovingToAnotherTrust(t *testing.T) {
+	for name, play := range moves {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := &move{plan: newPlan(t)}
+			p.next = invite(t, p.founder, p.c, t.TempDir(), "Helen Marsh", "RTP", m.RoleLead)
+			p.everyone()
+			play(p)
+		})
+	}
+}

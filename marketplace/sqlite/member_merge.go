@@ -1,0 +1,84 @@
+package sqlite
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/membermerge"
+)
+
+// Merges is how [marketplace.MergesOf] finds the merged members. They are cached with the stops, which depend on them.
+func (x helpIndex) Merges() (marketplace.Merges, error) {
+	cache, err := x.Cache()
+	if err != nil {
+		return marketplace.Merges{}, err
+	}
+	if merges, ok := cache.Load(safetyrows.Merges); ok {
+		return merges.(marketplace.Merges), nil
+	}
+	statements, err := x.entries("id IN (SELECT entry FROM safety WHERE list = ?)", int(safetyrows.Merges))
+	if err != nil {
+		return marketplace.Merges{}, err
+	}
+	merges := marketplace.MergesIn(x.a.sys, statements)
+	cache.Store(safetyrows.Merges, merges)
+	return merges, nil
+}
+
+// kept returns the record that stands for a member.
+func (a *asking) kept(ctx context.Context, person marketplace.ID) (marketplace.ID, error) {
+	merges, err := helpIndex{ctx, a}.Merges()
+	return merges.Kept(person), err
+}
+
+// withDuplicates returns a member and the records that were merged into theirs, as an argument for json_each.
+func (a *asking) withDuplicates(ctx context.Context, person marketplace.ID) (string, error) {
+	merges, err := helpIndex{ctx, a}.Merges()
+	return list(append(merges.Duplicates(person), person)), err
+}
+
+// toBeTold returns who hears about a volunteer's match. Someone with a computer cannot answer for the offers of a merged
+// record, so leads go on contacting them by that record's details.
+func (a *asking) toBeTold(ctx context.Context, volunteer marketplace.ID) (marketplace.ID, error) {
+	kept, err := a.kept(ctx, volunteer)
+	if err != nil || a.sys.Reachable(kept) {
+		return volunteer, err
+	}
+	return kept, nil
+}
+
+// duplicatesOf names the records that were merged into a member's.
+func (a *asking) duplicatesOf(ctx context.Context, merges marketplace.Merges, kept marketplace.ID) (all []marketplace.DuplicateRecord, _ error) {
+	for _, id := range merges.Duplicates(kept) {
+		text, err := a.s.text(ctx, a.querier, a.sys.Persons[id].Name)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, marketplace.DuplicateRecord{Person: id, Name: text[marketplace.FieldName]})
+	}
+	return all, nil
+}
+
+// mergedDuties holds the members whose records have changed. A transaction has one, under mergedDutiesKey.
+type mergedDuties map[marketplace.ID]bool
+
+var mergedDutiesKey = marketplace.ID{15: 9}
+
+func (t *tx) mergedDuties() mergedDuties {
+	d, ok := t.dutySources[mergedDutiesKey].(mergedDuties)
+	if !ok {
+		d = mergedDuties{}
+		t.dutySources[mergedDutiesKey] = d
+	}
+	return d
+}
+
+// Duties implements dutySource.
+func (d mergedDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
+	people := slices.SortedFunc(maps.Keys(d), func(a, b marketplace.ID) int { return bytes.Compare(a[:], b[:]) })
+	return membermerge.RoomsDue(v, people)
+}

@@ -1,0 +1,71 @@
+package today
+
+import (
+	"fmt"
+
+	"settle.example/settle/marketplace"
+)
+
+const (
+	taskMovedIn       marketplace.TaskKind = "moved_to_your_trust"
+	taskMoveWaiting   marketplace.TaskKind = "move_waiting"
+	taskExpectedTwice marketplace.TaskKind = "expected_at_two_trusts"
+)
+
+func (r *reader) findMoveTasks() {
+	for _, id := range r.rows.Moved {
+		switch a, err := r.View().Arrival(id); {
+		case err != nil:
+		case a.MovingTo == "":
+			r.add(task{kind: taskMovedIn, about: id, arrival: id}, func() text { return r.movedInText(a) })
+		case r.mayActFor(a.Facts.Org) || r.responsibleFor(a.MovingTo):
+			r.add(task{kind: taskMoveWaiting, about: id, arrival: id}, func() text { return r.moveWaitingText(a) })
+		}
+	}
+	for _, pair := range r.rows.ExpectedTwice {
+		r.add(task{kind: taskExpectedTwice, about: pair[1], arrival: pair[1]}, func() text {
+			one, other := r.ArrivalRow(pair[0]), r.ArrivalRow(pair[1])
+			return text{
+				title: fmt.Sprintf("%s may be expected at both %s and %s", one.Name, r.OrgName(one.Org), r.OrgName(other.Org)),
+				detail: "The 2 records have the same name and landing time. Check with both trusts. " +
+					"If this is one person, merge the records or close the one that is not needed.",
+			}
+		})
+	}
+}
+
+func (r *reader) movedInText(a *marketplace.Arrival) text {
+	row, from := r.ArrivalRow(a.ID), r.OrgName(a.Former[len(a.Former)-1].Org)
+	t := text{
+		title:  fmt.Sprintf("%s has moved to %s from %s", row.Name, r.OrgName(row.Org), from),
+		detail: "Check their workplace and choose their team.",
+		ways: []marketplace.Way{
+			{Label: "Choose a lead", Do: marketplace.NameTeam{Arrival: a.ID, Role: marketplace.TeamLead}, Open: true},
+			marketplace.SeeJourney(a.ID),
+		},
+	}
+	if !row.Booking.IsZero() || row.HasPickup || row.HasBuddy {
+		t.detail += " Their bookings and matches continue. To change one, ask the trust that arranged it or a coordinator."
+	}
+	if a.AwaitsSharing() {
+		t.detail += " A lead at " + from + " can share their earlier answers and private steps, if they agree."
+	}
+	return t
+}
+
+func (r *reader) moveWaitingText(a *marketplace.Arrival) text {
+	from, to := r.OrgName(a.Facts.Org), r.OrgName(a.MovingTo)
+	t := text{title: fmt.Sprintf("%s is moving from %s to %s", r.ArrivalName(a.ID), from, to)}
+	const finishes = "The move will finish when a coordinator’s computer receives it. "
+	switch {
+	case r.me.Roles.Has(marketplace.RoleCoordinator):
+		t.detail = "This computer could not finish the move automatically. Check that it is up to date."
+		t.ways = []marketplace.Way{{Label: "Finish the move", Do: a.MoveAsked()}}
+	case r.responsibleFor(a.MovingTo):
+		t.detail = finishes + "You will then see their name and details. Do not add them again."
+	default:
+		t.detail = finishes + "Until then, you are responsible for them. If it is urgent, ask a coordinator to open Settle."
+		t.ways = []marketplace.Way{{Label: "Cancel the move", Do: marketplace.MoveArrival{Arrival: a.ID, Org: a.Facts.Org}}}
+	}
+	return t
+}

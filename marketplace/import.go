@@ -363,7 +363,7 @@ func (c TakeBack) Decide(v View) ([]Draft, error) {
 func importKind(f Fact) bool {
 	switch f.(type) {
 	case *ArrivalRecorded, *ArrivalChanged, *ArrivalReopened, *RoomListed, *RoomChanged, *RoomPriced, *KeeperBlocked, *RoomBlockAsked, *OfferMade, *OfferChanged,
-		*OfferMadeV2, *RoomOwner, *TeamNamed, *AnswersGiven, *StepTicked:
+		*OfferMadeV2, *OfferMoved, *RoomOwner, *TeamNamed, *AnswersGiven, *StepTicked:
 		return true
 	}
 	return false
@@ -426,7 +426,7 @@ func (u *undoing) drafts(v PastView) ([]Draft, error) {
 		return drafts, err
 	case *OfferMade, *OfferMadeV2:
 		return MoveOffer{Offer: u.id, To: OfferClosed}.Decide(v)
-	case *OfferChanged:
+	case *OfferChanged, *OfferMoved:
 		return u.offer(v)
 	}
 	return u.room(v)
@@ -466,13 +466,25 @@ func (u *undoing) offer(v View) ([]Draft, error) {
 	if was == nil {
 		return nil, errTouched
 	}
+	is, err := mayChangeOffer(v, u.id)
+	if err != nil {
+		return nil, err
+	}
+	var moved []Draft
+	if is.State != was.State {
+		moved = []Draft{{Subject: u.id, Fact: &OfferMoved{To: was.State}}}
+	}
+	if _, changed := u.imported[0].Fact.(*OfferChanged); !changed {
+		return moved, nil
+	}
 	text, err := was.Words(v.Text)
 	if err != nil {
 		return nil, err
 	}
 	note := text[FieldOffers]
 	was.Facts.Capacity = was.Means
-	return ChangeOffer{Offer: u.id, Facts: was.Facts, Title: text[FieldTitle], Note: &note}.Decide(v)
+	drafts, err := ChangeOffer{Offer: u.id, Facts: was.Facts, Title: text[FieldTitle], Note: &note}.Decide(v)
+	return append(drafts, moved...), err
 }
 
 // room restores the rent first, as an import does, then the listing, and unblocks the nights that the import blocked.

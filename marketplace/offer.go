@@ -298,6 +298,9 @@ type ImportOffer struct {
 	Title string
 	Note  string
 	Offer ID // the matched record; zero looks up the import key, or else creates one
+
+	Reopen bool // if it is closed
+	Close  bool // the volunteer no longer offers it; nothing else changes, and its pairings continue
 }
 
 // Decide implements [Command].
@@ -321,6 +324,10 @@ func (c ImportOffer) Decide(v View) ([]Draft, error) {
 	switch {
 	case err != nil:
 		return nil, err
+	case c.Close && o.State == OfferClosed:
+		return nil, nil
+	case c.Close:
+		return MoveOffer{Offer: id, To: OfferClosed}.Decide(v)
 	case c.Facts.Kind != o.Facts.Kind:
 		return nil, Errorf(Refused, "This reference code is already used for another type of help (%s). "+
 			"Give the new offer a different code.", o.Facts.Kind.Label()).On("kind")
@@ -345,7 +352,7 @@ func (c ImportOffer) Decide(v View) ([]Draft, error) {
 		drafts = nil
 	}
 	undone, err := importUndone(v, o)
-	if undone {
+	if undone || c.Reopen && o.State == OfferClosed {
 		drafts = append(drafts, Draft{Subject: id, Fact: &OfferMoved{To: OfferOpen}})
 	}
 	return drafts, err

@@ -32,7 +32,9 @@ func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all in
 			return p.result(), p.stoppedAfter(p.done, err)
 		}
 		n := min(all-p.done, batchRows)
-		outcomes, receipt, err := run(ctx, store, p.Commands[p.done:p.done+n], true)
+		outcomes, receipt, err := run(ctx, store, p.Commands[p.done:p.done+n], func(b marketplace.Batch) marketplace.Command {
+			return noted{b, p.list, p.answers[min(p.done, len(p.answers)):]}
+		})
 		if errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 			return p.result(), p.stoppedAfter(p.done, err)
 		}
@@ -51,7 +53,7 @@ func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all in
 			progress(p.done, all)
 		}
 	}
-	return p.result(), nil
+	return p.result(), p.noteAnswers(ctx, store)
 }
 
 // result returns the plan's result so far.

@@ -71,9 +71,11 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 		}
 		people = members.staff()
 	}
+	twice := arrivalsTwice{t.stampColumn(true) >= 0, map[string]*listedArrival{}}
 	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people, recorded: recorded, takeOff: takeOff}
 		c := r.arrival()
+		twice.add(&r.reader, &c)
 		return &r.reader, c, c.Facts.Import
 	})
 	if err := cmp.Or(err, recorded.err); err != nil {

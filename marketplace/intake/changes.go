@@ -57,6 +57,9 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			return nil, err
 		}
 	}
+	if c, ok := w.Command.(marketplace.ImportOffer); ok {
+		w.row.change.Name = strings.TrimPrefix(w.row.name+", "+cmp.Or(w.row.change.Name, c.Facts.Kind.Label()), ", ")
+	}
 	return drafts, nil
 }
 
@@ -147,6 +150,12 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 	case *marketplace.OfferChanged:
 		c.Name = d.Private.Text[marketplace.FieldTitle]
 		c.add("Some details have changed.")
+	case *marketplace.OfferMoved:
+		if fact.To == marketplace.OfferClosed {
+			c.add("The offer is now closed, because their latest answer does not include it.")
+		} else {
+			c.add("The offer is open again.")
+		}
 	}
 	return c.journey(v, d)
 }

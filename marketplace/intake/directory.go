@@ -57,10 +57,21 @@ func Directory(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) 
 		}
 		byOrg[org] = append(byOrg[org], r)
 	}
+	if err := p.recall(ctx, store); err != nil {
+		return nil, err
+	}
 	for _, org := range orgs {
+		var rows []row
 		d, err := source.Directory(ctx, org)
 		if err == nil {
-			err = p.try(ctx, store, p.directoryRows(d, byOrg[org]))
+			err = inspect(ctx, store, func(v marketplace.View) error {
+				versions, err := directory.Versions(v, org)
+				rows = p.directoryRows(v, d, versions, byOrg[org])
+				return err
+			})
+		}
+		if err == nil {
+			err = p.try(ctx, store, rows)
 		}
 		if err != nil {
 			return nil, err
@@ -69,11 +80,23 @@ func Directory(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) 
 	return p, nil
 }
 
-func (p *Plan) directoryRows(d *directory.Directory, readers []*directoryReader) (rows []row) {
-	recogniseItems(d, readers)
+// itemVersions holds the history of each item of a directory.
+type itemVersions = map[marketplace.ID][]directory.Version
+
+func (p *Plan) directoryRows(v marketplace.View, d *directory.Directory, versions itemVersions, readers []*directoryReader) (rows []row) {
+	recogniseItems(d, versions, readers)
 	lineOf := map[marketplace.ID]int{}
+	var removed []*Row
 	for _, r := range readers {
-		save := d.Save(r.merged())
+		save, past := d.Save(r.merged()), p.memory.Row(v, marketplace.ID{}, 0)
+		if past.Item(versions[save.Item.ID], &save.Item.Details, r.stored.Details) {
+			removed = append(removed, r.row)
+			continue
+		}
+		if len(past.Kept) > 0 {
+			save = d.Save(save.Item)
+			p.remarkKept(r.row, r.stored.Name, past)
+		}
 		if line := lineOf[save.Item.ID]; line != 0 {
 			p.reject(r.row, "title", marketplace.Invalid, fmt.Sprintf("This entry is already on line %d. "+
 				"Remove or rename one of the 2 entries.", line))
@@ -89,15 +112,21 @@ func (p *Plan) directoryRows(d *directory.Directory, readers []*directoryReader)
 		}
 		rows = append(rows, next)
 	}
+	p.leaveOut(removed, "is about an entry that has been removed. To show it again, restore or add it on the Directory page")
 	return rows
 }
 
 // recogniseItems finds each row's stored item, surest matches first. Two churches may share a name, so a different
 // address means a different item unless a contact detail is the same.
-func recogniseItems(d *directory.Directory, readers []*directoryReader) {
+func recogniseItems(d *directory.Directory, versions itemVersions, readers []*directoryReader) {
 	named, taken := map[string][]directory.Item{}, map[marketplace.ID]bool{}
 	for _, it := range d.Find(directory.Filter{All: true}) {
 		named[written.Fold(it.Name)] = append(named[written.Fold(it.Name)], it)
+	}
+	for _, it := range d.Find(directory.Filter{All: true}) { // an old list has an item as it used to be
+		for _, former := range versions[it.ID] {
+			named[written.Fold(former.Name)] = append(named[written.Fold(former.Name)], former.Item)
+		}
 	}
 	for _, r := range readers {
 		if id, err := marketplace.ParseID(strings.ToLower(r.text("ref"))); err == nil && !taken[id] {
@@ -124,7 +153,7 @@ func recogniseItems(d *directory.Directory, readers []*directoryReader) {
 				return r.stored.ID.IsZero() && !taken[it.ID] && it.Date == r.details.Date && same(it.Details, r.details)
 			})
 			if i >= 0 {
-				r.stored, taken[candidates[i].ID] = candidates[i], true
+				r.stored, taken[candidates[i].ID] = d.Item(candidates[i].ID)
 			}
 		}
 	}
@@ -153,7 +182,7 @@ func (r *directoryReader) merged() directory.Item {
 
 func itemChange(line int, was, is directory.Item) Change {
 	c := Change{Line: line, Subject: was.ID, Name: was.Name}
-	if was.Removed {
+	if was.Removed { // for the whole system
 		c.add("This entry had been removed. It is now back in the directory.")
 	}
 	before := directoryCells(was)

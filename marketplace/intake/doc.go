@@ -72,6 +72,12 @@
 // A row that matches the closed record then updates the one that stays. A row that matches nobody but an erased person
 // is left out.
 //
+// # Importing again
+//
+// Before the dry run, package reimport takes out of each row the cells that would undo a later change (again.go). The
+// rows of a form are read in the order of their timestamps, and a person's last answer replaces their others
+// (answers.go). Whatever is assumed about who is who becomes a remark (doubts.go).
+//
 // # Stopping, and taking back
 //
 // [Plan.Apply] stops between transactions when its context ends, and continues when called again. [LastImport] reports

@@ -1,11 +1,14 @@
 package intake
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/reimport"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -16,6 +19,20 @@ type hostList struct {
 	rooms    []marketplace.RoomRow               // the stored ones that no row has matched
 	signUps  bool                                // the list also has volunteers
 	onePass  bool                                // the same pass imports the list's people
+	help     int                                 // the column in which a form's answers say all that they offer, or -1
+
+	wasListedAs func(room marketplace.ID, outcode, title string) bool
+	err         error // of wasListedAs
+
+	listed  map[string]listedRoom     // the list's rooms, by host and by address
+	noRoom  map[marketplace.ID]Remark // hosts whose latest answer has no room
+	remarks []Remark
+}
+
+// listedRoom is a row with a host's room.
+type listedRoom struct {
+	line               int
+	who, name, outcode string
 }
 
 // newHostList returns nil for a list that says nothing about hosts.
@@ -23,12 +40,30 @@ func newHostList(ctx context.Context, store Doer, t *Table, read *Reading, o *Ro
 	if !slices.ContainsFunc([]string{"email", "phone", "host", "host:given", "host:family"}, read.says) {
 		return nil, nil
 	}
-	l = &hostList{expected: o.expected, onePass: o.onePass, signUps: listsOffers(Understand(t, OfferColumns, Answers{Today: o.Today, Reference: o.Reference}))}
+	offers := Understand(t, OfferColumns, Answers{Today: o.Today, Reference: o.Reference})
+	l = &hostList{
+		expected: o.expected, onePass: o.onePass, signUps: listsOffers(offers), help: -1,
+		listed: map[string]listedRoom{}, noRoom: map[marketplace.ID]Remark{},
+	}
+	if l.signUps && asksForAllHelp(t, offers.Mapping["kind"]) {
+		l.help = offers.Mapping["kind"]
+	}
+	l.wasListedAs = func(room marketplace.ID, outcode, title string) (was bool) {
+		l.err = cmp.Or(l.err, inspect(ctx, store, func(v marketplace.View) (err error) {
+			was, err = reimport.WasListedAs(v, room, outcode, title)
+			return err
+		}))
+		return was
+	}
 	if l.members, err = indexMembers(ctx, store); err != nil {
 		return nil, err
 	}
 	if here, ok := store.(Lister); ok {
 		l.rooms, err = here.Rooms(ctx, marketplace.RoomFilter{})
+		// Of two listings for one room, a row is about the one that is still in use.
+		retired := func(r marketplace.RoomRow) bool { return r.State == marketplace.RoomRetired }
+		inUse := slices.DeleteFunc(slices.Clone(l.rooms), retired)
+		l.rooms = append(inUse, slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return !retired(r) })...)
 	}
 	return l, err
 }
@@ -41,19 +76,17 @@ func listsOffers(offers *Reading) bool {
 
 // link adds the host to a row's room. It reports whether the room is known by its host, rather than by a reference.
 func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (byHost bool) {
+	name, email := r.hostName(), r.memberEmail()
+	host, who := l.hostOf(name, c.Facts.HostOrg, email)
 	if r.filledIn("rent_week") == "" && c.Address == "" && (l.signUps || r.filledIn("outcode") == "") {
 		r.leftOut = "does not describe a room"
+		l.noteNoRoom(r, host, who, name)
 		return false
 	}
-	name, email := r.hostName(), r.memberEmail()
 	if strings.Contains(name, " ") && (strings.Contains(written.Fold(c.Words.Title), written.Fold(name)) || wordsOf(c.Words.Title) == wordsOf(name)) {
 		r.warn("The room’s title contains the host’s name, which everyone in your system would see. " +
 			"Settle has used a general title instead.")
 		c.Words.Title = ""
-	}
-	host := l.members.withEmail(email)
-	if host == nil {
-		host = l.members.withName(name, c.Facts.HostOrg, email)
 	}
 	_, expected := l.expected[identity(name, c.Facts.HostOrg, email)]
 	erased := l.members.whyErased(name, c.Facts.HostOrg, email)
@@ -79,16 +112,89 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (by
 	if c.Reference != "" && !r.read.numbersRows(r.t) || c.Owner.IsZero() && email == "" && !expected {
 		return false
 	}
-	r.same = identity(name, c.Facts.HostOrg, email) + "\x00" + c.Facts.Outcode + "\x00" + written.Fold(c.Words.Title)
+	row := listedRoom{r.row.Line, who, name, c.Facts.Outcode}
+	if r.answerer = who; r.reason == "" {
+		delete(l.noRoom, c.Owner)
+		l.listed["host "+who] = cmp.Or(l.listed["host "+who], row)
+		l.warnOfSameAddress(r, row, c.Address)
+	}
+	r.same = who + "\x00" + c.Facts.Outcode + "\x00" + written.Fold(c.Words.Title)
 	if c.Words.Title == "" {
 		r.same += "\x00" + c.Number // rooms 1 and 2 are not two answers about one room
 	}
 	c.Facts.Import = importKey(marketplace.AggregateRoom, source, c.Facts.HostOrg, "\x00"+c.Owner.String()+c.Facts.Outcode+written.Fold(c.Words.Title))
 	formerRefs, formerTitles := r.formerTexts("ref", c.Reference), r.formerTexts("title", c.Words.Title)
 	r.recognise = func(c marketplace.Command) marketplace.Command {
-		return l.recognise(c.(marketplace.ImportRoom), name, email, formerRefs, formerTitles)
+		room := l.recognise(c.(marketplace.ImportRoom), name, email, formerRefs, formerTitles)
+		l.warnOfMove(&room, row)
+		return room
 	}
 	return true
+}
+
+// hostOf returns the member with a row's details, if there is one, and what tells the row's host from the list's others.
+func (l *hostList) hostOf(name, org, email string) (host *marketplace.KnownMember, who string) {
+	if host = l.members.withEmail(email); host == nil {
+		host = l.members.withName(name, org, email)
+	}
+	if host == nil {
+		return nil, identity(name, org, email)
+	}
+	return host, host.ID.String()
+}
+
+// noteNoRoom lets an answer that does not offer a room replace the same person's earlier ones.
+func (l *hostList) noteNoRoom(r *reader, host *marketplace.KnownMember, who, name string) {
+	owner := l.listed["host "+who].name
+	if host != nil {
+		owner = host.Name
+	}
+	if l.help < 0 || hasWord(foldedWords(r.row.Cells[l.help]), roomWords) || !mayBeOnePerson(owner, name) {
+		return
+	}
+	if r.answerer, r.wholeAnswer = who, true; host != nil {
+		l.noRoom[host.ID] = Remark{r.row.Line, fmt.Sprintf("%s has not offered a room in this answer, but their room is still listed. "+
+			"Ask them, and pause the listing if the room is no longer available.", name)}
+	}
+}
+
+func (l *hostList) warnOfSameAddress(r *reader, row listedRoom, address string) {
+	key := "address " + written.Fold(address)
+	switch other, ok := l.listed[key]; {
+	case address == "":
+	case !ok:
+		l.listed[key] = row
+	case other.who != row.who:
+		r.warn("%s has the same address as %s, on line %d. Settle has treated these as 2 rooms. "+
+			"If there is only one room, retire the other listing.", cmp.Or(row.name, "This host"), cmp.Or(other.name, "another host"), other.line)
+	}
+}
+
+// warnOfMove points out a new room whose host has one in another district, because they may have moved house.
+func (l *hostList) warnOfMove(c *marketplace.ImportRoom, row listedRoom) {
+	if !c.New || c.Words.Title != "" {
+		return
+	}
+	other := l.listed["host "+row.who].outcode
+	if i := slices.IndexFunc(l.rooms, func(r marketplace.RoomRow) bool {
+		return !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) && r.State != marketplace.RoomRetired && r.Outcode != row.outcode
+	}); i >= 0 {
+		other = l.rooms[i].Outcode
+	}
+	if other != row.outcode {
+		l.remarks = append(l.remarks, Remark{row.line, fmt.Sprintf("%s also has a room in %s. Settle has treated the one in %s as a second room. "+
+			"If they have moved house, retire the old listing.", cmp.Or(row.name, "This host"), other, row.outcode)})
+	}
+}
+
+// doubts returns the remarks that depend on the whole list.
+func (l *hostList) doubts() []Remark {
+	for _, room := range l.rooms {
+		if remark, ok := l.noRoom[room.Owner]; ok && room.State == marketplace.RoomLive && room.Host.IsZero() {
+			l.remarks = append(l.remarks, remark)
+		}
+	}
+	return l.remarks
 }
 
 // filledIn returns a cell's text, unless it is what people type to get past a required question, such as "N/A".
@@ -108,7 +214,7 @@ func (r *reader) refuseOthersEmail(name, email string, members *memberIndex, exp
 	if owner == "" || wordsOf(name) == "" || mayBeOnePerson(owner, name) {
 		return false
 	}
-	r.fail("email", "This email address belongs to %s. Enter a different email address for each person.", short(owner))
+	r.fail("email", othersEmail, short(owner), short(name))
 	return true
 }
 
@@ -129,6 +235,9 @@ func (l *hostList) recognise(c marketplace.ImportRoom, name, email string, forme
 		return !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) || email != "" && strings.EqualFold(r.Email, email)
 	}
 	titled := func(r marketplace.RoomRow, title string) bool { return written.Fold(r.Title) == written.Fold(title) }
+	otherNumber := func(r marketplace.RoomRow) bool {
+		return c.Words.Title == "" && c.Number != "" && r.Ref != "" && r.Ref != c.Reference
+	}
 	for _, is := range []func(marketplace.RoomRow) bool{
 		func(r marketplace.RoomRow) bool { return theirs(r) && titled(r, c.Title()) },
 		func(r marketplace.RoomRow) bool {
@@ -136,8 +245,10 @@ func (l *hostList) recognise(c marketplace.ImportRoom, name, email string, forme
 				(c.Words.Title == "" && slices.Contains(formerRefs, r.Ref) || slices.Contains(formerTitles, r.Title))
 		},
 		func(r marketplace.RoomRow) bool {
-			otherNumber := c.Words.Title == "" && c.Number != "" && r.Ref != "" && r.Ref != c.Reference
-			return theirs(r) && r.Outcode == c.Facts.Outcode && (c.Words.Title == "" || !r.Host.IsZero()) && !otherNumber
+			return theirs(r) && r.Outcode == c.Facts.Outcode && (c.Words.Title == "" || !r.Host.IsZero()) && !otherNumber(r)
+		},
+		func(r marketplace.RoomRow) bool { // its title or postcode has been changed in Settle
+			return theirs(r) && !otherNumber(r) && l.wasListedAs(r.Room, c.Facts.Outcode, c.Words.Title)
 		},
 		func(r marketplace.RoomRow) bool {
 			return r.Pending && r.Host.IsZero() && r.Owner.IsZero() && r.Email == "" && r.Lacks.Address && r.Supply == marketplace.SupplyHome &&

@@ -2,6 +2,8 @@ package intake
 
 import (
 	"context"
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -71,10 +73,17 @@ type peopleList struct {
 	org     string
 	earlier map[string]marketplace.ImportPerson // by identity
 	emails  map[string][]string                 // the list's addresses for each name
+	lines   map[string]int                      // of each identity's last row
+	others  namesakes
 }
 
 func (l *peopleList) findNamesakes(t *Table, read *Reading) {
-	l.emails = map[string][]string{}
+	l.emails, l.lines, l.others = map[string][]string{}, map[string]int{}, namesakes{}
+	for _, key := range slices.Sorted(maps.Keys(l.members.byName)) {
+		for _, m := range l.members.byName[key] {
+			l.others.add(m.Org, namesake{name: m.Name, phone: m.Contact.Phone})
+		}
+	}
 	for i := range t.Rows {
 		r := newReader(t, read, PeopleColumns, &t.Rows[i])
 		if name, email := wordsOf(r.fullName()), strings.ToLower(r.memberEmail()); email != "" {
@@ -104,11 +113,12 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	if r.leftOut = l.members.whyErased(c.Name, c.Org, c.Email); r.leftOut != "" {
 		return c
 	}
-	r.same = identity(c.Name, c.Org, c.Email)
-	before, again := l.earlier[r.same]
+	who := identity(c.Name, c.Org, c.Email)
+	before, again := l.earlier[who]
 	switch {
 	case again && !mayBeOnePerson(before.Name, c.Name):
-		r.fail("email", "This email address is also listed for %s. Enter a different email address for each person.", short(before.Name))
+		r.fail("email", "The email address for %s is also listed for %s, on line %d. Enter a different email address for each person.",
+			short(c.Name), short(before.Name), l.lines[who])
 	case again && c.Email == "" && before.Phone != "" && c.Phone != "" && before.Phone != c.Phone:
 		r.fail("email", "There are 2 people called %s. Add an email address for each of them.", short(c.Name))
 	case c.Email == "" && len(l.emails[wordsOf(c.Name)]) > 0:
@@ -119,32 +129,43 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	}
 	c.Roles |= before.Roles
 	asListed := c
-	if l.match(r, &c); r.reason == "" {
-		l.earlier[r.same] = asListed
+	if l.match(r, &c); r.reason != "" {
+		return c
 	}
+	switch r.same = who; {
+	case !c.Person.IsZero():
+		r.same = c.Person.String() // a member may have answered from two addresses
+	case again:
+		r.warnOfOtherName(c.Name, before.Name, fmt.Sprint("on line ", l.lines[who]))
+	default:
+		l.others.warn(r, &c)
+		l.others.add(c.Org, namesake{c.Name, c.Phone, c.Email, r.row.Line})
+	}
+	l.earlier[who], l.lines[who] = asListed, r.row.Line
 	return c
 }
 
 // match finds the member that a row is about, if there is one.
 func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 	m := l.members.withEmail(c.Email)
-	switch namesakes := l.members.byName[c.Org+" "+wordsOf(c.Name)]; {
+	switch sameName := l.members.byName[c.Org+" "+wordsOf(c.Name)]; {
 	case m != nil && !mayBeOnePerson(m.Name, c.Name):
-		r.fail("email", "This email address belongs to %s. Enter a different email address for each person.", short(m.Name))
+		r.fail("email", othersEmail, short(m.Name), short(c.Name))
 	case m != nil:
+		r.warnOfOtherName(c.Name, m.Name, "in Settle")
 		c.Email = "" // they may have a newer one
 		if r.text("roles") == "" {
 			c.Roles = 0 // the default must not restore a role that was removed
 		}
-	case slices.ContainsFunc(namesakes, func(m *marketplace.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
+	case slices.ContainsFunc(sameName, func(m *marketplace.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
 		r.fail("email", "This computer cannot check the email address for %s yet. "+
 			"Share changes with a recruitment lead’s computer, then try again.", short(c.Name))
-	case c.Email == "" && len(namesakes) > 1:
-		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(namesakes), short(c.Name))
+	case c.Email == "" && len(sameName) > 1:
+		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(sameName), short(c.Name))
 	case len(l.emails[wordsOf(c.Name)]) <= 1:
 		if m = l.members.withName(c.Name, c.Org, c.Email); m != nil && c.Email != "" {
-			r.warn("Someone with this name is already in Settle, without an email address. " +
-				"Settle has assumed they are the same person. Check that this is right.")
+			r.warn("Someone called %s is already in Settle, without an email address. "+
+				"Settle has assumed they are the same person. Check that this is right.", m.Name)
 		} else if m != nil && r.text("roles") == "" && m.Roles&marketplace.ImportedRoles != 0 {
 			c.Roles = 0
 		}
@@ -154,13 +175,25 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 	}
 	if m != nil {
 		c.Person, c.Name, c.Org = m.ID, m.Name, m.Org
+		r.dropRemovedRoles(c, m)
 	} else if c.Email == "" && c.Phone == "" {
 		r.warn("This person has no email address or phone number, so leads cannot contact them.")
 	}
 }
 
-// mayBeOnePerson allows for a short form or a new surname.
-func mayBeOnePerson(a, b string) bool { return shared(foldedWords(a), foldedWords(b)) > 0 }
+const othersEmail = "This email address belongs to %s. Enter a different email address for %s."
+
+// dropRemovedRoles stops a list from giving back a role that a member no longer has.
+func (r *reader) dropRemovedRoles(c *marketplace.ImportPerson, m *marketplace.KnownMember) {
+	var removed marketplace.Roles
+	for _, term := range m.Terms {
+		removed |= term.Roles & c.Roles &^ m.Roles
+	}
+	if c.Roles &^= removed; removed != 0 && r.text("roles") != "" {
+		r.warn("“%s” is no longer a %s, so Settle has not given them that role again. You can change their roles on the People page.",
+			m.Name, strings.Join(removed.Names(), " or "))
+	}
+}
 
 func (r *reader) fullName() string {
 	given, family := r.names()

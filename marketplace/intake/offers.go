@@ -33,6 +33,7 @@ type OfferOptions struct {
 	fromForm bool
 	expected map[string]marketplace.ImportPerson
 	primary  map[int]marketplace.OfferKind
+	allHelp  bool // each row has all the help that its volunteer offers
 }
 
 // wordsOf returns the folded words of a name in alphabetical order: "Okafor, Adaeze" is Adaeze Okafor.
@@ -76,15 +77,19 @@ func Offers(ctx context.Context, store Doer, t *Table, o OfferOptions) (*Plan, e
 	}
 	if o.fromForm = o.fromForm || read.says("email"); o.fromForm {
 		if column, ok := read.Mapping["kind"]; ok && read.all["kind"] == "" {
-			o.primary, t = primaryKinds(t, column), oneOfferARow(t, column)
+			o.allHelp, o.primary, t = asksForAllHelp(t, column), primaryKinds(t, column), oneOfferARow(t, column)
 		}
 	}
-	p := newPlan(t, read, OfferColumns)
+	p, latest := newPlan(t, read, OfferColumns), latestTicks{}
 	err = p.gather(ctx, store, "offer", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := &offerReader{newReader(t, read, OfferColumns, source), o}
 		c := r.offer()
+		latest.add(r, &c.Facts)
 		return &r.reader, c, c.Facts.Import
 	})
+	if err == nil {
+		err = p.closeUnticked(ctx, store, latest)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -98,8 +103,11 @@ type offerReader struct {
 
 func (r *offerReader) offer() marketplace.ImportOffer {
 	org := r.org("trust_ods", r.o.Org, r.o.Trust)
-	kind := r.kind()
 	volunteer, theirOrg := r.volunteer(org)
+	if r.person = r.volunteerName(); r.o.fromForm && r.reason == "" && r.leftOut == "" {
+		r.noteAnswerer(volunteer, theirOrg)
+	}
+	kind := r.kind()
 	f := marketplace.OfferFacts{
 		Kind: kind, Org: theirOrg, Volunteer: volunteer, Days: r.days(), Capacity: r.whole("capacity", 1, 100),
 		Languages: r.languages(), Outcodes: r.outcodes(), Airports: r.airports(),

@@ -45,7 +45,24 @@ func ticked(cell string) (answers []string) {
 
 // offersNoHelp reports whether an answer is empty, a no, or the offer of a room.
 func offersNoHelp(answer string) bool {
-	return saysNothing(answer) || hasWord(foldedWords(answer), wordSet("room bedroom host hosting accommodation"))
+	return saysNothing(answer) || hasWord(foldedWords(answer), roomWords)
+}
+
+var roomWords = wordSet("room bedroom host hosting accommodation")
+
+// who tells volunteers apart, including those who are not members yet.
+func (r *offerReader) who(volunteer marketplace.ID, org string) string {
+	if volunteer.IsZero() {
+		return identity(r.volunteerName(), org, r.memberEmail())
+	}
+	return volunteer.String()
+}
+
+// noteAnswerer makes the row replace the volunteer's earlier answers, unless a reference or title makes it a separate offer.
+func (r *offerReader) noteAnswerer(volunteer marketplace.ID, org string) {
+	if r.o.allHelp && r.text("title") == "" && (r.text("ref") == "" || r.read.numbersRows(r.t)) {
+		r.answerer, r.wholeAnswer, r.about = r.who(volunteer, org), true, volunteer
+	}
 }
 
 // signUp adjusts an offer from a form, whose other answers are for all the help that one person ticked.
@@ -63,7 +80,7 @@ func (r *offerReader) signUp(f *marketplace.OfferFacts) {
 	switch ref := r.text("ref"); {
 	case ref == "" || r.read.numbersRows(r.t):
 		f.Import = [16]byte{}
-		r.same = identity(r.volunteerName(), f.Org, r.memberEmail()) + "\x00" + f.Kind.String() + "\x00" + written.Fold(r.text("title"))
+		r.same = r.who(f.Volunteer, f.Org) + "\x00" + f.Kind.String() + "\x00" + written.Fold(r.text("title"))
 	case r.o.primary != nil && r.o.primary[r.row.Line] != f.Kind:
 		f.Import = r.keyFrom("ref", ref, func(ref string) [16]byte {
 			return importKey(marketplace.AggregateOffer, r.o.Source, f.Org, ref+"\x00"+f.Kind.String())

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/reimport"
 )
 
 // Doer does a command, as a marketplace.Store does.
@@ -41,6 +42,13 @@ type Plan struct {
 	people     map[string]marketplace.ImportPerson // of a list of people, by identity
 	partOf     string                              // what the whole import is of, if this plan is one part
 	rowsBefore int                                 // that its earlier parts stored
+
+	list        reimport.List
+	memory      *reimport.Memory
+	stamps      map[int]marketplace.Instant // of a form, by line
+	answers     []marketplace.FormAnswer    // of each command; At is zero without a timestamp
+	sameAnswers []marketplace.FormAnswer    // that are new, but change nothing
+	buildings   buildings
 }
 
 // newPlan returns the plan of a table before its rows are read.
@@ -99,6 +107,11 @@ type row struct {
 	same      string // see reader
 	recognise func(marketplace.Command) marketplace.Command
 
+	name     string              // of the volunteer
+	answerer string              // see reader
+	answered marketplace.Instant // the form's timestamp
+	about    marketplace.ID      // the record or volunteer whose earlier answer the row replaces
+
 	key        [16]byte
 	formerKeys [][16]byte // see reader
 }
@@ -114,54 +127,83 @@ func (p *Plan) remark(r *Row, text string) { p.Remarks = append(p.Remarks, Remar
 // no stable reference; a row number is not one.
 func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Row) (*reader, marketplace.Command, [16]byte)) error {
 	p.one = one
-	var rows []row
-	seen := map[[16]byte]int{}
-	var leftOut []LeftOut
-	namer := newScreener(p.table, p.Reading)
-	for _, source := range p.screen() {
-		r, c, key := read(source)
-		if r.leftOut != "" {
-			leftOut = append(leftOut, LeftOut{source.Line, namer.name(source), r.leftOut})
-			continue
-		}
-		if line := seen[key]; r.reason == "" && line != 0 && key != [16]byte{} {
-			r.fail("ref", "The reference %s is already used on line %d. Enter a different reference for each %s.", short(r.text("ref")), line, one)
-		}
-		if r.reason != "" {
-			p.reject(source, r.field, marketplace.Invalid, r.reason)
-			continue
-		}
-		seen[key] = source.Line
-		for _, text := range r.remarks {
-			p.remark(source, text)
-		}
-		next := row{source: source, command: c, same: r.same, recognise: r.recognise}
-		if key != [16]byte{} {
-			next.key, next.formerKeys = key, r.formerKeys
-		}
-		rows = append(rows, next)
-	}
-	if err := useFormerKeys(ctx, store, rows, seen); err != nil {
+	rows, seen := p.parse(read)
+	err := useFormerKeys(ctx, store, rows, seen)
+	if err != nil {
 		return err
 	}
 	rows, repeated := lastOfEach(rows)
-	for _, source := range repeated {
-		leftOut = append(leftOut, LeftOut{source.Line, namer.name(source), repeatedRow[one]})
+	p.leaveOut(repeated, repeatedRow[one])
+	if rows, err = p.recognise(ctx, store, rows); err != nil {
+		return err
 	}
-	p.LeftOut, p.Remarks = append(p.LeftOut, leftOut...), append(p.Remarks, describeLines(leftOut, "left out")...)
-	slices.SortStableFunc(p.LeftOut, func(a, b LeftOut) int { return a.Line - b.Line })
-	rows, err := p.recognise(ctx, store, rows)
-	if err != nil {
+	if err := p.recall(ctx, store); err != nil {
+		return err
+	}
+	if rows, err = p.dropOldValues(ctx, store, rows); err != nil {
 		return err
 	}
 	return p.try(ctx, store, rows)
 }
 
+// parse returns the rows that can be read, oldest answer first, and the line that uses each key.
+func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (rows []row, seen map[[16]byte]int) {
+	seen = map[[16]byte]int{}
+	var leftOut []LeftOut
+	namer, sources := newScreener(p.table, p.Reading), p.screen()
+	p.stamps = p.inOrderOfAnswers(sources)
+	sameAt, answers := map[int]string{}, map[string][]int{} // the lines of each person's latest answer, and of any after it
+	for _, source := range sources {
+		r, c, key := read(source)
+		if r.wholeAnswer {
+			answers[r.answerer] = nil
+		}
+		if r.answerer != "" {
+			answers[r.answerer] = append(answers[r.answerer], source.Line)
+		}
+		if r.leftOut != "" {
+			leftOut = append(leftOut, LeftOut{source.Line, namer.name(source), r.leftOut})
+			continue
+		}
+		if line := seen[key]; r.reason == "" && line != 0 && key != [16]byte{} && (r.same == "" || r.same != sameAt[line]) {
+			r.fail("ref", "The reference %s is already used on line %d. Enter a different reference for each %s.", short(r.text("ref")), line, p.one)
+		}
+		if r.reason != "" {
+			p.reject(source, r.field, marketplace.Invalid, r.reason)
+			continue
+		}
+		for _, text := range r.remarks {
+			p.remark(source, text)
+		}
+		next := row{
+			source: source, command: c, same: r.same, recognise: r.recognise,
+			name: r.person, answerer: r.answerer, answered: p.stamps[source.Line], about: r.about,
+		}
+		if key != [16]byte{} {
+			next.key, next.formerKeys = key, r.formerKeys
+			seen[key], sameAt[source.Line] = source.Line, r.same
+		}
+		rows = append(rows, next)
+	}
+	p.addLeftOut(leftOut)
+	var replaced []*Row
+	rows = slices.DeleteFunc(rows, func(r row) bool {
+		old := r.answerer != "" && !slices.Contains(answers[r.answerer], r.source.Line)
+		if old {
+			replaced = append(replaced, r.source)
+		}
+		return old
+	})
+	p.leaveOut(replaced, "has been replaced by a later answer from the same person")
+	return rows, seen
+}
+
 // repeatedRow says why an earlier answer to a form is left out.
 var repeatedRow = map[string]string{
-	"person": "has been replaced by a later line for the same person",
-	"room":   "has been replaced by a later line for the same host. To list a second room, give each room its own title",
-	"offer":  "has been replaced by a later line for the same volunteer and type of help",
+	"person":  "has been replaced by a later answer from the same person",
+	"arrival": "has been replaced by a later answer from the same person",
+	"room":    "has been replaced by a later line for the same host. To list a second room, give each room its own title",
+	"offer":   "has been replaced by a later line for the same volunteer and type of help",
 }
 
 // lastOfEach keeps the last answer of anyone who filled in a form twice.
@@ -232,7 +274,7 @@ func (p *Plan) try(ctx context.Context, store Doer, rows []row) error {
 		for i := range batch {
 			batch[i] = watched{rows[i].command, &rows[i], p.Reading.reference}
 		}
-		results, _, err := run(ctx, store, batch, false)
+		results, _, err := run(ctx, store, batch, func(b marketplace.Batch) marketplace.Command { return marketplace.Preview(b) })
 		if err != nil {
 			return err
 		}
@@ -254,7 +296,9 @@ func (p *Plan) sort(r *row, result outcome) {
 		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err)+r.advice)
 		return
 	case result.drafts == 0:
-		p.Unchanged++
+		if p.Unchanged++; !r.about.IsZero() && r.answered > p.memory.Answered(r.about) {
+			p.sameAnswers = append(p.sameAnswers, marketplace.FormAnswer{About: r.about, At: r.answered})
+		}
 		return
 	case result.birth && r.change.Subject.IsZero(): // a statement is a birth even if it replaces another
 		p.New++
@@ -269,6 +313,7 @@ func (p *Plan) sort(r *row, result outcome) {
 	}
 	p.Commands = append(p.Commands, r.command)
 	p.rows = append(p.rows, r.source)
+	p.answers = append(p.answers, marketplace.FormAnswer{About: r.about, At: r.answered})
 }
 
 // inFile maps the field names in the marketplace's errors to those of a file.
@@ -296,17 +341,13 @@ type outcome struct {
 	id     marketplace.ID // of what it is about, once it is done
 }
 
-// run executes commands in one transaction, or makes a dry run if write is false.
-func run(ctx context.Context, store Doer, all []marketplace.Command, write bool) ([]outcome, marketplace.Receipt, error) {
+// run does commands in one transaction, as the command that as makes of their batch.
+func run(ctx context.Context, store Doer, all []marketplace.Command, as func(marketplace.Batch) marketplace.Command) ([]outcome, marketplace.Receipt, error) {
 	outcomes := make([]outcome, len(all))
 	batch := marketplace.Batch{Commands: all, Each: func(i int, drafts []marketplace.Draft, err error) {
 		outcomes[i] = outcome{drafts: len(drafts), birth: len(drafts) > 0 && recordOf(drafts).IsZero(), err: err}
 	}}
-	var c marketplace.Command = marketplace.Preview(batch)
-	if write {
-		c = batch
-	}
-	receipt, err := store.Do(ctx, c)
+	receipt, err := store.Do(ctx, as(batch))
 	next := 0
 	for i := range outcomes {
 		if o := &outcomes[i]; o.drafts > 0 && next < len(receipt.Subjects) {

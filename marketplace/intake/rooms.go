@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -93,6 +94,9 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		}
 		return &r, c, c.Facts.Import
 	})
+	if hosts != nil {
+		err, p.Remarks = cmp.Or(err, hosts.err), append(p.Remarks, hosts.doubts()...)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -102,8 +106,11 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 			"rooms page first.",
 			p.moved[0], howToNameList)
 	}
-	// Only the outcode is stored, so another building in the same district looks like the same one.
-	if n := p.Updated + p.Unchanged; o.Source == "" && !byHost && n > 0 && len(postcodes) == 1 && (len(t.Rows) > 1 || o.All["outcode"] != "") {
+	if err := p.checkAddresses(o.Source != "" || byHost); err != nil {
+		return nil, err
+	}
+	// Without an address only the outcode is stored, so another building in the same district looks like the same one.
+	if n := p.Updated + p.Unchanged - p.buildings.confirmed - len(p.buildings.moved); o.Source == "" && !byHost && n > 0 && len(postcodes) == 1 && (len(t.Rows) > 1 || o.All["outcode"] != "") {
 		text := fmt.Sprintf("Settle has matched %s of these rooms to rooms that are already listed. "+
 			"Settle treats 2 buildings as the same if their postcodes have the same first part. "+
 			"%s If you have already imported this list and it changed the wrong rooms, undo that import first.",

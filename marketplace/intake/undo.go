@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/internal/reimport"
 )
 
 // Settings keeps preferences of this machine, which are never shared, as a marketplace.Store on disk does.
@@ -109,7 +110,7 @@ func (l *Last) Undo(ctx context.Context, store UndoStore, progress func(done, al
 		if l.What == directoryEntry {
 			undo = directory.TakeBack(back)
 		}
-		if _, err := store.Do(ctx, undo); err != nil {
+		if _, err := store.Do(ctx, reimport.Undo{Command: undo, Last: marketplace.Ref{Device: device, Seq: back.To}}); err != nil {
 			return u, err
 		}
 		u.Taken, u.Stays = u.Taken+taken, append(u.Stays, stays...)

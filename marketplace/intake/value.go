@@ -28,6 +28,11 @@ type reader struct {
 	same      string                                        // of the rows with the same value here, only the last counts
 	recognise func(marketplace.Command) marketplace.Command // finds the stored record, if the row counts
 
+	person      string         // the name of the row's volunteer
+	answerer    string         // who filled in the form, if a later answer can replace this row
+	wholeAnswer bool           // the row replaces all their earlier ones, even if it is rejected
+	about       marketplace.ID // the member who gave that answer
+
 	formerKeys [][16]byte // under which earlier versions may have imported the row
 }
 

@@ -117,7 +117,13 @@ var kinds = []kind{
 			return intake.Offers(ctx, s.store, b.table, o)
 		},
 		preview: []previewColumn{
-			{"Offer", []string{"kind"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportOffer).Facts.Kind.Label() }},
+			{"Offer", []string{"kind"}, 1, func(_ *screen, c marketplace.Command) string {
+				offer := c.(marketplace.ImportOffer)
+				if offer.Close {
+					return offer.Facts.Kind.Label() + " (to be closed)"
+				}
+				return offer.Facts.Kind.Label()
+			}},
 			{"Title", []string{"title"}, 1.4, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportOffer).Title }},
 			{"Where", []string{"outcodes", "airports"}, 1, func(_ *screen, c marketplace.Command) string {
 				f := c.(marketplace.ImportOffer).Facts

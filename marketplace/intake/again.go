@@ -1,0 +1,226 @@
+package intake
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/reimport"
+)
+
+// inspect reads the store, and writes nothing.
+func inspect(ctx context.Context, store Doer, read func(marketplace.View) error) error {
+	_, err := store.Do(ctx, inspection(read))
+	if ctx.Err() != nil {
+		return stopped(ctx.Err())
+	}
+	return err
+}
+
+// recall reads what is known of earlier imports of the plan's list.
+func (p *Plan) recall(ctx context.Context, store Doer) error {
+	var headings []string
+	for _, c := range p.Reading.Columns {
+		// A form of offers is known by its question about help, so that other questions can be added.
+		if c.Field == "kind" || c.Field != "" && p.one != reimport.Offers {
+			headings = append(headings, c.Heading)
+		}
+	}
+	p.list = reimport.ListOf(p.one, p.table.Name, headings)
+	return inspect(ctx, store, func(v marketplace.View) (err error) {
+		p.memory, err = reimport.Read(v, p.list)
+		return err
+	})
+}
+
+const answeredSince = "has been replaced by a later answer that is already in Settle"
+
+// dropOldValues takes out of each row whatever would undo a later change. It returns the rows that still count.
+func (p *Plan) dropOldValues(ctx context.Context, store Doer, rows []row) (kept []row, _ error) {
+	var outdated []*Row
+	for batch := range slices.Chunk(rows, batchRows) {
+		err := inspect(ctx, store, func(v marketplace.View) error {
+			for i := range batch {
+				r := &batch[i]
+				id, err := r.findRecord(v)
+				if r.answered != 0 && r.answered < p.memory.Answered(r.about) {
+					outdated = append(outdated, r.source)
+					continue
+				}
+				if err == nil && !id.IsZero() {
+					err = p.dropOld(p.memory.Row(v, r.about, r.answered), id, r)
+				}
+				if err != nil {
+					return err
+				}
+				if r.command == nil {
+					p.Unchanged++
+				} else {
+					kept = append(kept, *r)
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	p.leaveOut(outdated, answeredSince)
+	return kept, nil
+}
+
+// findRecord returns the stored record that a row updates, or zero, and sets r.about.
+func (r *row) findRecord(v marketplace.View) (id marketplace.ID, err error) {
+	var key [16]byte
+	switch c := r.command.(type) {
+	case marketplace.ImportPerson:
+		id = c.Person
+	case marketplace.ImportArrival:
+		id, key = c.Arrival, c.Facts.Import
+	case marketplace.ImportOffer:
+		id, key = c.Offer, c.Facts.Import
+	case marketplace.ImportRoom:
+		if id = c.Room; !c.New {
+			key = c.Facts.Import
+		}
+	}
+	if id.IsZero() && key != [16]byte{} {
+		id, err = v.Imported(key)
+	}
+	if r.about.IsZero() {
+		r.about = id
+	}
+	return id, err
+}
+
+// dropOld leaves the row without a command if it must change nothing.
+func (p *Plan) dropOld(past *reimport.Row, id marketplace.ID, r *row) (err error) {
+	name := r.name
+	switch c := r.command.(type) {
+	case marketplace.ImportPerson:
+		err = past.Person(&c)
+		r.command, name = c, c.Name
+	case marketplace.ImportArrival:
+		if name, err = past.Arrival(id, &c); len(past.Kept) > 0 {
+			c.Alias = alias(p.Reading.reference.StaffGroupLabel(marketplace.PlainGroup(c.Facts.Group)), &c.Facts)
+		}
+		r.command = c
+	case marketplace.ImportRoom:
+		var stored reimport.StoredRoom
+		stored, err = past.Room(id, &c, p.Reading.all["max_nights"]+p.mapping.cell(r.source, "max_nights") != "")
+		r.command, name = c, stored.Title
+		p.buildings.compare(r, stored)
+	case marketplace.ImportOffer:
+		var closed bool
+		closed, err = past.Offer(id, &c)
+		if r.command = c; closed {
+			r.command = nil
+			p.remark(r.source, fmt.Sprintf("The offer “%s” from “%s” has been closed in Settle, so it stays closed. "+
+				"If it is available again, reopen it on the offer’s page.", c.Facts.Kind.Label(), name))
+		}
+	}
+	p.remarkKept(r.source, name, past)
+	return err
+}
+
+// remarkKept says which of a row's cells were not used because they are out of date.
+func (p *Plan) remarkKept(source *Row, name string, past *reimport.Row) {
+	if len(past.Kept) == 0 {
+		return
+	}
+	if name == "" {
+		name = newScreener(p.table, p.Reading).name(source)
+	}
+	what, last := past.Kept[0], len(past.Kept)-1
+	if last > 0 {
+		what = strings.Join(past.Kept[:last], ", ") + " and " + past.Kept[last]
+	}
+	text := fmt.Sprintf("Settle has kept the current %s for “%s”. The list has older details that have since been changed.", what, name)
+	if past.Unsure {
+		text += " Settle cannot tell what this list said before."
+	}
+	p.remark(source, text+" If the list is right, change the details in Settle.")
+}
+
+// leaveOut accounts for lines that are not used. The parts of one line count once.
+func (p *Plan) leaveOut(sources []*Row, why string) {
+	var lines []LeftOut
+	namer := newScreener(p.table, p.Reading)
+	for _, source := range slices.CompactFunc(sources, func(a, b *Row) bool { return a.Line == b.Line }) {
+		lines = append(lines, LeftOut{source.Line, namer.name(source), why})
+	}
+	p.addLeftOut(lines)
+}
+
+func (p *Plan) addLeftOut(lines []LeftOut) {
+	byLine := func(a, b LeftOut) int { return a.Line - b.Line }
+	slices.SortStableFunc(lines, byLine)
+	p.LeftOut, p.Remarks = append(p.LeftOut, lines...), append(p.Remarks, describeLines(lines, "left out")...)
+	slices.SortStableFunc(p.LeftOut, byLine)
+}
+
+// noted is a batch of an import, followed by the statement that says so.
+type noted struct {
+	batch   marketplace.Batch
+	list    reimport.List
+	answers []marketplace.FormAnswer // one for each command. About is zero for a new record
+}
+
+// Decide implements marketplace.Command.
+func (c noted) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	var answers []marketplace.FormAnswer
+	each, written := c.batch.Each, 0
+	c.batch.Each = func(i int, drafts []marketplace.Draft, err error) {
+		each(i, drafts, err)
+		if i < len(c.answers) && c.answers[i].At != 0 && len(drafts) > 0 {
+			a := c.answers[i]
+			if a.About.IsZero() {
+				a.About = bornOf(v.Next(written+len(drafts)-len(afterHome(drafts))), drafts[0].Fact)
+			}
+			answers = append(answers, a)
+		}
+		written += len(drafts)
+	}
+	drafts, err := c.batch.Decide(v)
+	if err != nil {
+		return nil, err
+	}
+	return append(drafts, c.list.Statement(v, len(drafts), slices.Compact(answers))...), nil
+}
+
+func bornOf(birth marketplace.Ref, first marketplace.Fact) marketplace.ID {
+	if _, person := first.(*marketplace.MemberInvited); person {
+		return marketplace.PersonOf(birth)
+	}
+	return marketplace.SubjectOf(birth)
+}
+
+// laterAnswers records the times of new answers that changed nothing, so that an earlier answer cannot replace them.
+type laterAnswers struct {
+	list    reimport.List
+	answers []marketplace.FormAnswer
+}
+
+// Decide implements marketplace.Command.
+func (c laterAnswers) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+	for some := range slices.Chunk(c.answers, batchRows) {
+		drafts = append(drafts, c.list.Statement(v, 0, some)...)
+	}
+	return drafts, nil
+}
+
+// noteAnswers follows the plan's commands. It leaves out the answers that those recorded, which an undo must forget.
+func (p *Plan) noteAnswers(ctx context.Context, store Doer) error {
+	recorded := map[marketplace.FormAnswer]bool{}
+	for _, a := range p.answers {
+		recorded[a] = true
+	}
+	answers := slices.DeleteFunc(slices.Compact(p.sameAnswers), func(a marketplace.FormAnswer) bool { return recorded[a] })
+	if p.sameAnswers = nil; len(answers) == 0 {
+		return nil
+	}
+	_, err := store.Do(ctx, laterAnswers{p.list, answers})
+	return err
+}

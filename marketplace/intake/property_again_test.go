@@ -1,0 +1,158 @@
+package intake_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strconv"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/directory"
+)
+
+// editableCell is a cell of a list whose value can also be read and changed in Settle.
+type editableCell struct {
+	heading string
+	value   func(n int) string // different for each n below 90
+	read    func(*trust) string
+	edit    func(w *trust, value string)
+}
+
+// editableList has one row, whose other cells never change.
+type editableList struct {
+	what, headings, row string
+	cells               []editableCell
+}
+
+// TestImportingAgainChangesOnlyWhatChangedInTheList has two leads take turns to edit records in Settle, edit the lists and
+// import them. Each value must be the one that was changed last, in either place.
+func TestImportingAgainChangesOnlyWhatChangedInTheList(t *testing.T) {
+	for seed := range expect.Rounds(uint64(40)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			w, r := newTrust(t), rand.New(rand.NewPCG(seed, 45))
+			for _, list := range []editableList{editableForm(), editableRooms(), editableArrivals(), editableDirectory()} {
+				list.play(w, r)
+			}
+		})
+	}
+}
+
+func (l editableList) play(w *trust, r *rand.Rand) {
+	listed, want := make([][]string, len(l.cells)), make([]string, len(l.cells)) // every value that the list has had
+	n, renamed, story := 0, r.IntN(2), ""
+	for round := range 8 {
+		headings, row := l.headings, l.row
+		for i, c := range l.cells {
+			if n++; round > 0 && r.IntN(3) == 0 {
+				want[i] = c.value(40 + n)
+				c.edit(w, want[i])
+				story += "In Settle: " + want[i] + "\n"
+			}
+			if round == 0 || r.IntN(3) == 0 {
+				next := c.value(n)
+				if round > 0 && r.IntN(3) == 0 {
+					next = oneOf(r, listed[i]...)
+				}
+				if round == 0 || next != listed[i][len(listed[i])-1] {
+					listed[i], want[i] = append(listed[i], next), next
+				}
+			}
+			headings, row = headings+","+c.heading, row+","+listed[i][len(listed[i])-1]
+		}
+		if r.IntN(2) == 0 {
+			w.swap()
+		}
+		story += row + "\n" + w.bring(l.what, fmt.Sprint(l.what, round*renamed, ".csv"), headings+"\n"+row)
+		for i, c := range l.cells {
+			expect.Equal(w.t, c.read(w), want[i], c.heading, story)
+		}
+	}
+}
+
+func only[T any](w *trust, all []T) T {
+	w.t.Helper()
+	expect.Len(w.t, all, 1)
+	return all[0]
+}
+
+func numbered(format string) func(int) string {
+	return func(n int) string { return fmt.Sprintf(format, n) }
+}
+
+func editableForm() editableList {
+	offer := func(w *trust) m.OfferRow { return w.offer("Omar Reed", m.OfferBuddy) }
+	return editableList{"form", "Your full name,Work email,How can you help?", omar + "Buddy", []editableCell{
+		{"Mobile", numbered("07700 9000%02d"), func(w *trust) string { return w.phone("Omar Reed") }, func(w *trust, v string) {
+			w.do(m.SetContact{Person: w.member("Omar Reed"), Phone: &v})
+		}},
+		{"Notes", numbered("Ward %d"), func(w *trust) string { return offer(w).Note }, func(w *trust, v string) {
+			w.do(m.ChangeOffer{Offer: offer(w).Offer, Facts: offer(w).Facts, Note: &v})
+		}},
+	}}
+}
+
+func editableRooms() editableList {
+	room := func(w *trust) m.RoomDetail { return must(w.here.RoomDetail(w.t.Context(), only(w, w.rooms()).Room))(w) }
+	address := func(w *trust) (opened map[m.Field]string) {
+		home := room(w).Facts.Home
+		expect.NoError(w.t, w.here.WithView(w.t.Context(), func(v m.View) (err error) {
+			opened, err = v.Opened(must(v.Home(home))(w).Last)
+			return err
+		}))
+		return opened
+	}
+	return editableList{"rooms", "Reference,Postcode", "H1,GU2", []editableCell{
+		{"Weekly rent", numbered("£90.%02d"), func(w *trust) string { return room(w).Week.String() }, func(w *trust, v string) {
+			w.do(m.PriceRoom{Room: room(w).ID, Week: 9000 + m.Pence(must(strconv.Atoi(strings.TrimPrefix(v, "£90.")))(w))})
+		}},
+		{"Address", numbered("%d Elm Road"), func(w *trust) string { return address(w)[m.FieldAddress] }, func(w *trust, v string) {
+			w.do(m.GiveAddress{Home: room(w).Facts.Home, Address: v})
+		}},
+		{"Description", numbered("Sunny for %d days"), func(w *trust) string { return room(w).Description }, func(w *trust, v string) {
+			w.do(m.ChangeRoom{Room: room(w).ID, Facts: room(w).Facts, Words: &m.RoomWords{Title: room(w).Title, Description: v}})
+		}},
+	}}
+}
+
+func editableArrivals() editableList {
+	seen := func(w *trust) (m.ID, *m.ArrivalSeen) {
+		id := only(w, must(w.here.KnownArrivals(w.t.Context()))(w)).Arrival
+		detail := must(w.here.ArrivalDetail(w.t.Context(), id))(w)
+		return id, detail.Seen()
+	}
+	cell := func(heading string, value func(int) string, get func(*m.ArrivalSeen) string, set func(*trust, *m.ArrivalSeen, string)) editableCell {
+		return editableCell{heading, value, func(w *trust) string { _, a := seen(w); return get(a) }, func(w *trust, v string) {
+			id, a := seen(w)
+			set(w, a, v)
+			w.do(m.ChangeArrival{Arrival: id, Facts: a.Facts, Personal: &a.Personal})
+		}}
+	}
+	day := func(n int) string { return (m.NewDate(2027, 5, 1) + m.Date(n)).String() }
+	return editableList{"arrivals", "Candidate ID,Name", "C7,Mina Rao", []editableCell{
+		cell("Mobile", numbered("07700 9000%02d"), func(a *m.ArrivalSeen) string { return a.Personal.Phone },
+			func(_ *trust, a *m.ArrivalSeen, v string) { a.Personal.Phone = v }),
+		cell("Nights", numbered("%d"), func(a *m.ArrivalSeen) string { return strconv.Itoa(a.Facts.Nights) },
+			func(w *trust, a *m.ArrivalSeen, v string) { a.Facts.Nights = must(strconv.Atoi(v))(w) }),
+		cell("Arrival date", day, func(a *m.ArrivalSeen) string { return a.Facts.At.Date().String() },
+			func(w *trust, a *m.ArrivalSeen, v string) {
+				a.Facts.At = m.InstantOf(must(m.ParseDate(v))(w).Time()) + 6*60*60
+			}),
+	}}
+}
+
+func editableDirectory() editableList {
+	cell := func(heading, format string, field func(*directory.Item) *string) editableCell {
+		return editableCell{heading, numbered(format), func(w *trust) string { return *field(new(only(w, w.directory().Own()))) },
+			func(w *trust, v string) {
+				it := only(w, w.directory().Own())
+				*field(&it) = v
+				w.do(w.directory().Save(it))
+			}}
+	}
+	return editableList{"directory", "Name,Category", "Tanyard Lettings,landlord", []editableCell{
+		cell("Phone", "01632 9600%02d", func(it *directory.Item) *string { return &it.Phone }),
+		cell("Description", "Has %d flats", func(it *directory.Item) *string { return &it.Description }),
+	}}
+}

@@ -1,0 +1,157 @@
+package reimport
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+type arrivalCells struct {
+	marketplace.ArrivalFacts
+	marketplace.Personal
+}
+
+func arrivalCellsOf(f marketplace.ArrivalFacts, opened map[marketplace.Field]string) *arrivalCells {
+	return &arrivalCells{f.Unsealed(opened), marketplace.PersonalOf(opened)}
+}
+
+// Arrival removes the old values from a row about an arrival, and returns the person's name.
+func (r *Row) Arrival(id marketplace.ID, c *marketplace.ImportArrival) (name string, _ error) {
+	records, err := marketplace.RecordsOf(r.v, id)
+	if err != nil || records[0].Erased {
+		return "", err
+	}
+	a := records[0]
+	history, err := r.arrivalHistory(a.ID, id)
+	if err != nil || len(history) < 2 {
+		return "", err
+	}
+	t, row := trail{}, arrivalCells{c.Facts, c.Personal}
+	if a.ID != id { // the command ignores these of a duplicate
+		row.Given, row.Family, row.Reference = "", "", ""
+	}
+	for _, e := range history {
+		cells, err := r.readArrival(t, e)
+		if err != nil {
+			return "", err
+		}
+		if cells != nil && c.DayOnly && cells.At.Date() == c.Facts.At.Date() {
+			row.At = cells.At // a day without a time is the same landing
+		}
+	}
+	opened, err := a.Opened(r.v.Opened)
+	if err != nil {
+		return "", err
+	}
+	current := arrivalCellsOf(a.Facts, opened)
+	if r.keep(t, &row, current); row.At != current.At {
+		row.At = c.Facts.At
+	}
+	c.Facts, c.Personal = row.ArrivalFacts, row.Personal
+	if c.Journey != nil {
+		c.Journey = r.journey(t, *c.Journey)
+	}
+	return plain(current.Given + " " + current.Family), nil
+}
+
+// arrivalHistory returns the history of the record that was kept. If the row is about a duplicate that was merged into
+// it, the duplicate's details come just before the merge, because those are what the row's list said.
+func (r *Row) arrivalHistory(kept, id marketplace.ID) ([]*marketplace.Entry, error) {
+	history, err := r.history(kept)
+	if history = standing(r.m, history, refOf); err != nil || kept == id || len(history) == 0 {
+		return history, err
+	}
+	duplicate, err := r.history(id)
+	if err != nil || len(duplicate) == 0 {
+		return history, err
+	}
+	merged := duplicate[len(duplicate)-1]
+	at := slices.IndexFunc(history, func(e *marketplace.Entry) bool { return merged.Before(e) })
+	if at < 0 {
+		at = len(history)
+	}
+	before := slices.DeleteFunc(slices.Clone(history[:at]), func(e *marketplace.Entry) bool { return !describesArrival(e) })
+	return slices.Concat(history[:at], standing(r.m, duplicate, refOf), before[max(0, len(before)-1):], history[at:]), nil
+}
+
+func describesArrival(e *marketplace.Entry) bool {
+	switch e.Fact.(type) {
+	case *marketplace.ArrivalRecorded, *marketplace.ArrivalChanged:
+		return true
+	}
+	return false
+}
+
+// The cells of a journey.
+const (
+	cellBuddy = "buddy"
+	cellStart = "start"
+)
+
+func teamCell(role marketplace.TeamRole) string { return fmt.Sprint("team ", int(role)) }
+func answerCell(f marketplace.Field) string     { return fmt.Sprint("answer ", uint(f)) }
+
+// answerValue ignores the order of an answer's choices.
+func answerValue(f marketplace.Field, text string) string {
+	if f != marketplace.FieldHelp && f != marketplace.FieldMatchBy {
+		return plain(text)
+	}
+	return strings.Join(slices.Compact(slices.Sorted(strings.SplitSeq(text, ","))), ",")
+}
+
+// readArrival adds an entry to the trail. It returns the record as the entry has it, or nil for any other entry.
+func (r *Row) readArrival(t trail, e *marketplace.Entry) (cells *arrivalCells, _ error) {
+	opened, err := r.v.Opened(e.Ref)
+	switch f := e.Fact.(type) {
+	case *marketplace.ArrivalRecorded:
+		cells = arrivalCellsOf(f.Facts, opened)
+	case *marketplace.ArrivalChanged:
+		cells = arrivalCellsOf(f.Facts, opened)
+	case *marketplace.TeamNamed:
+		t.set(e.Ref, teamCell(f.Role), f.Person.String()+plain(opened[marketplace.FieldName]))
+		t.set(e.Ref, teamCell(f.Role)+" contact", plain(opened[marketplace.FieldPhone]))
+	case *marketplace.AnswersGiven:
+		if f.Buddy != marketplace.WishUnsaid {
+			t.set(e.Ref, cellBuddy, fmt.Sprint(f.Buddy))
+		}
+		for field, text := range opened {
+			t.set(e.Ref, answerCell(field), answerValue(field, text))
+		}
+	case *marketplace.StepTicked:
+		if f.Step == marketplace.DayStart && f.State == marketplace.StepOpen {
+			t.set(e.Ref, cellStart, "")
+		} else if f.Step == marketplace.DayStart {
+			t.set(e.Ref, cellStart, f.On.String())
+		}
+	}
+	if cells != nil {
+		t.add(e.Ref, cells)
+	}
+	return cells, err
+}
+
+// journey returns j with its old values emptied.
+func (r *Row) journey(t trail, j marketplace.ImportedJourney) *marketplace.ImportedJourney {
+	old := func(cell, value, label string) bool { return r.keeps(t[cell], value, t.last(cell), label) }
+	for role, m := range j.Team {
+		cell, who := teamCell(marketplace.TeamRole(role)), m.Person.String()+plain(m.Name)
+		if m.Named && (old(cell, who, "team") || who == t.last(cell) && old(cell+" contact", plain(m.Contact), "team")) {
+			j.Team[role] = marketplace.TeamMember{}
+		}
+	}
+	if j.Answers.Buddy != marketplace.WishUnsaid && old(cellBuddy, fmt.Sprint(j.Answers.Buddy), "answer about a buddy") {
+		j.Answers.Buddy = marketplace.WishUnsaid
+	}
+	texts := map[marketplace.Field]string{}
+	for field, text := range j.Answers.Texts {
+		if !old(answerCell(field), answerValue(field, text), "questionnaire answers") {
+			texts[field] = text
+		}
+	}
+	if j.Answers.Texts = texts; !j.Start.IsZero() && old(cellStart, j.Start.String(), "first working day") {
+		j.Start = 0
+	}
+	return &j
+}

@@ -1,0 +1,21 @@
+package reimport
+
+import (
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/directory"
+)
+
+// Item removes the old values from a row about an entry of the directory. staysRemoved reports that someone has removed
+// the entry.
+func (r *Row) Item(versions []directory.Version, row *directory.Details, current directory.Details) (staysRemoved bool) {
+	t := trail{}
+	versions = standing(r.m, append([]directory.Version{{}}, versions...), func(v directory.Version) marketplace.Ref { return v.Ref })
+	for _, v := range versions[1:] {
+		t.add(v.Ref, &v.Details)
+		staysRemoved = v.Removed
+	}
+	if !staysRemoved {
+		r.keep(t, row, &current)
+	}
+	return staysRemoved
+}

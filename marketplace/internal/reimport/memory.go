@@ -1,0 +1,177 @@
+// Package reimport stops a list that is imported again from bringing back values that have since been changed.
+//
+// Nothing from a list is stored twice. A record's history already has every value that it has had, and a
+// [marketplace.ListImported] statement says which of its entries an import wrote. A cell is out of date if the record
+// has had its value at any time since this list last changed that cell. If the list has never changed it, or an earlier
+// version of Settle did the import, the whole history counts.
+package reimport
+
+import (
+	"hash/crc32"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// Offers is [List.What] for offers of help.
+const Offers = "offer"
+
+// List identifies a file well enough to recognise it, or a newer copy of it, on any computer.
+type List struct {
+	What         string
+	name, layout uint16
+}
+
+// ListOf returns the identity of a file from its name and the headings that are read.
+func ListOf(what, file string, headings []string) List {
+	sum := func(text string) uint16 { return uint16(crc32.ChecksumIEEE([]byte(strings.ToLower(text)))) }
+	return List{what, sum(file), sum(strings.Join(slices.Sorted(slices.Values(headings)), "\x00"))}
+}
+
+// Statement drafts what must follow the entries that one transaction of an import writes.
+func (l List) Statement(v marketplace.View, entries int, answers []marketplace.FormAnswer) []marketplace.Draft {
+	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		answers = nil
+	}
+	if entries+len(answers) == 0 {
+		return nil
+	}
+	return []marketplace.Draft{{Fact: &marketplace.ListImported{Entries: entries, What: l.What, Name: l.name, Layout: l.layout, Answers: answers}}}
+}
+
+// Undo wraps the command that undoes a transaction of an import, so that the list's values count as new again.
+type Undo struct {
+	marketplace.Command
+	Last marketplace.Ref // of that transaction
+}
+
+// Decide implements [marketplace.Command].
+func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	drafts, err := c.Command.Decide(v)
+	if err != nil || len(drafts) == 0 {
+		return nil, err
+	}
+	return append(drafts, marketplace.Draft{Fact: &marketplace.ListImported{Entries: len(drafts), What: "undo", Undoes: c.Last}}), nil
+}
+
+// run is one transaction of an import or an undo.
+type run struct {
+	*marketplace.ListImported
+	ref marketplace.Ref // of the statement
+}
+
+func (r *run) isUndo() bool { return r != nil && !r.Undoes.IsZero() }
+
+// Memory is what all computers know of earlier imports, as it concerns one list.
+type Memory struct {
+	list     List
+	runs     map[marketplace.DeviceID][]run // in the order of each log
+	answered map[marketplace.ID]marketplace.Instant
+	seen     bool              // a file with this name has been imported
+	began    marketplace.Clock // of the first statement; earlier imports left none
+}
+
+// Read returns the memory for a list.
+func Read(v marketplace.View, list List) (*Memory, error) {
+	m := &Memory{list: list, runs: map[marketplace.DeviceID][]run{}, answered: map[marketplace.ID]marketplace.Instant{}}
+	source, ok := v.(marketplace.StatementView)
+	if !ok {
+		return m, nil
+	}
+	all, err := source.Statements(marketplace.ListImported{}.Kind())
+	undone := map[marketplace.Ref]bool{}
+	for _, s := range slices.Backward(all) {
+		f, ok := s.Fact.(*marketplace.ListImported)
+		if !ok {
+			continue
+		}
+		m.runs[s.Ref.Device], m.began = append(m.runs[s.Ref.Device], run{f, s.Ref}), s.Clock
+		if f.Undoes.Device == s.Ref.Device {
+			undone[f.Undoes] = true
+		}
+		if f.What != list.What || undone[s.Ref] {
+			continue
+		}
+		m.seen = m.seen || f.Name == list.name
+		if f.What == Offers && f.Layout != list.layout { // another form asks about other help
+			continue
+		}
+		for _, a := range f.Answers {
+			m.answered[a.About] = max(m.answered[a.About], a.At)
+		}
+	}
+	for _, runs := range m.runs {
+		slices.SortFunc(runs, func(a, b run) int { return a.ref.Compare(b.ref) })
+	}
+	return m, err
+}
+
+// Answered returns the time of the latest answer that has been imported about a record or member, or zero.
+func (m *Memory) Answered(about marketplace.ID) marketplace.Instant { return m.answered[about] }
+
+// runOf returns the transaction that wrote an entry, or nil if it was not an import or an undo.
+func (m *Memory) runOf(entry marketplace.Ref) *run {
+	runs := m.runs[entry.Device]
+	i, _ := slices.BinarySearchFunc(runs, entry, func(r run, entry marketplace.Ref) int { return r.ref.Compare(entry) })
+	if i == len(runs) || runs[i].ref.Seq-entry.Seq > uint64(runs[i].Entries) {
+		return nil
+	}
+	return &runs[i]
+}
+
+// standing removes from a history each undo, with the changes that it undid. The first entry always stays.
+func standing[E any](m *Memory, history []E, ref func(E) marketplace.Ref) (kept []E) {
+	undone := map[marketplace.Ref]bool{}
+	for _, e := range history {
+		if r := m.runOf(ref(e)); r.isUndo() {
+			undone[r.Undoes], undone[r.ref] = true, true
+		}
+	}
+	for i, e := range history {
+		if r := m.runOf(ref(e)); i == 0 || r == nil || !undone[r.ref] {
+			kept = append(kept, e)
+		}
+	}
+	return kept
+}
+
+func refOf(e *marketplace.Entry) marketplace.Ref { return e.Ref }
+
+// Row compares one row of the list with the history of its record.
+type Row struct {
+	m *Memory
+	v marketplace.View
+
+	answered marketplace.Instant // zero unless the row is a later answer to a form than any that has been imported
+
+	// Kept names the details that the row would have changed back, such as "phone number".
+	Kept []string
+	// Unsure means that the list may have changed: nothing shows what it said about one of those details before.
+	Unsure bool
+}
+
+// Row starts the comparison of a row about a record or member. answered is the row's timestamp, or zero.
+func (m *Memory) Row(v marketplace.View, about marketplace.ID, answered marketplace.Instant) *Row {
+	r := &Row{m: m, v: v}
+	if before := m.answered[about]; !before.IsZero() && answered > before {
+		r.answered = answered
+	}
+	return r
+}
+
+// wrote reports whether the row's list, or an earlier copy of it, wrote an entry. A file with a new name continues those
+// with the same headings. One whose name is known may be an old copy, so it only continues itself.
+func (r *Row) wrote(entry marketplace.Ref) bool {
+	run, list := r.m.runOf(entry), r.m.list
+	return run != nil && run.What == list.What &&
+		(run.Name == list.name || run.Layout == list.layout && (!r.m.seen || !r.answered.IsZero()))
+}
+
+func (r *Row) history(id marketplace.ID) ([]*marketplace.Entry, error) {
+	past, ok := r.v.(marketplace.PastView)
+	if !ok {
+		return nil, nil
+	}
+	return past.History(id)
+}

@@ -1,0 +1,257 @@
+package reimport
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// noMaximum stands for a maximum stay of zero, which unlike an empty cell is a value.
+const noMaximum = math.MaxInt32
+
+// The cells that hold sets, named as people call them.
+const (
+	cellFeatures = "features"
+	cellIncluded = "services included in the rent"
+)
+
+// roomFacts are the facts that a list can give, apart from the sets of features and services.
+type roomFacts struct {
+	Outcode, Area                string
+	Cell                         marketplace.Cell
+	Bed                          marketplace.Bed
+	Bathroom                     marketplace.Bathroom
+	Guests, MinNights, MaxNights int
+}
+
+func roomFactsOf(f *marketplace.RoomFacts) *roomFacts {
+	return &roomFacts{f.Outcode, f.Area, f.Cell, f.Bed, f.Bathroom, f.Guests, f.MinNights, cmp.Or(f.MaxNights, noMaximum)}
+}
+
+func roomWordsOf(text map[marketplace.Field]string) *marketplace.RoomWords {
+	return &marketplace.RoomWords{
+		Title: text[marketplace.FieldTitle], Description: text[marketplace.FieldDescription], HouseRules: text[marketplace.FieldHouseRules],
+	}
+}
+
+type (
+	roomContact struct{ Email, Phone string }
+	roomRent    struct{ Week marketplace.Pence }
+	roomAddress struct{ Address string }
+)
+
+// StoredRoom is what a row's room has now.
+type StoredRoom struct{ Title, Address string }
+
+// Room removes the old values from a row about a room, and fills its empty cells from the room. hasMaximum tells a
+// maximum stay of zero from an empty cell.
+func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool) (stored StoredRoom, _ error) {
+	room, err := r.v.Room(id)
+	if err != nil || !room.Facts.Host.IsZero() { // the command leaves a claimed room alone
+		return stored, err
+	}
+	text, err := room.Words(r.v.Text)
+	if err != nil {
+		return stored, err
+	}
+	history, err := r.history(id)
+	if err != nil {
+		return stored, err
+	}
+	history, t, words := standing(r.m, history, refOf), trail{}, roomWordsOf(text)
+	if stored.Address, err = r.readAddresses(t, history); err != nil {
+		return stored, err
+	}
+	for _, e := range history {
+		if err := r.readRoom(t, e, c.Email+c.Phone != ""); err != nil {
+			return stored, err
+		}
+	}
+	r.keepRoomFacts(t, &c.Facts, &room.Facts, c.AreaSuggested, hasMaximum)
+	c.Known = keepBits(r, t, cellFeatures, c.Known, c.Facts.Features, room.Facts.Features)
+	c.Includes = keepBits(r, t, cellIncluded, c.Includes, c.Facts.Included, room.Facts.Included)
+	rent, address := roomRent{c.Week}, roomAddress{c.Address}
+	r.keep(t, &rent, &roomRent{room.Week})
+	r.keep(t, &address, &roomAddress{stored.Address})
+	r.keep(t, &c.Words, words)
+	c.Week, c.Address, stored.Title = rent.Week, address.Address, words.Title
+	c.Words.Title = cmp.Or(c.Words.Title, words.Title)
+	c.Words.Description, c.Words.HouseRules = cmp.Or(c.Words.Description, words.Description), cmp.Or(c.Words.HouseRules, words.HouseRules)
+	c.Unavailable = r.withoutReopened(c.Unavailable, room, history)
+	if c.Email+c.Phone == "" {
+		return stored, nil
+	}
+	opened, err := room.Opened(r.v.Opened)
+	contact := roomContact{c.Email, c.Phone}
+	r.keep(t, &contact, &roomContact{opened[marketplace.FieldEmail], opened[marketplace.FieldPhone]})
+	c.Email, c.Phone = contact.Email, contact.Phone
+	return stored, err
+}
+
+func (r *Row) keepRoomFacts(t trail, f, stored *marketplace.RoomFacts, areaSuggested, hasMaximum bool) {
+	row, current := roomFactsOf(f), roomFactsOf(stored)
+	if !hasMaximum {
+		row.MaxNights = current.MaxNights
+	}
+	if areaSuggested {
+		row.Area = ""
+	}
+	if r.keep(t, row, current); row.Outcode != f.Outcode { // the position and area go with the postcode
+		row.Cell = current.Cell
+	}
+	f.Outcode, f.Area, f.Cell, f.Bed, f.Bathroom = row.Outcode, cmp.Or(row.Area, f.Area), row.Cell, row.Bed, row.Bathroom
+	f.Guests, f.MinNights = cmp.Or(row.Guests, current.Guests), cmp.Or(row.MinNights, current.MinNights)
+	if f.MaxNights = row.MaxNights; f.MaxNights == noMaximum {
+		f.MaxNights = 0
+	}
+}
+
+func listedFacts(e *marketplace.Entry) *marketplace.RoomFacts {
+	switch f := e.Fact.(type) {
+	case *marketplace.RoomListed:
+		return &f.Facts
+	case *marketplace.RoomChanged:
+		return &f.Facts
+	}
+	return nil
+}
+
+func (r *Row) readRoom(t trail, e *marketplace.Entry, withContact bool) error {
+	if f, ok := e.Fact.(*marketplace.RoomPriced); ok {
+		t.add(e.Ref, &roomRent{f.Week})
+	}
+	if f, ok := e.Fact.(*marketplace.RoomListed); ok {
+		t.add(e.Ref, &roomRent{f.Week})
+	}
+	facts := listedFacts(e)
+	if facts == nil {
+		return nil
+	}
+	t.add(e.Ref, roomFactsOf(facts))
+	t.set(e.Ref, cellFeatures, fmt.Sprint(uint64(facts.Features)))
+	t.set(e.Ref, cellIncluded, fmt.Sprint(uint64(facts.Included)))
+	text, err := r.v.Text(e.Ref)
+	if t.add(e.Ref, roomWordsOf(text)); err != nil || !withContact {
+		return err
+	}
+	opened, err := r.v.Opened(e.Ref) // only the fields that the entry changed
+	if email, ok := opened[marketplace.FieldEmail]; ok {
+		t.add(e.Ref, &struct{ Email string }{email})
+	}
+	if phone, ok := opened[marketplace.FieldPhone]; ok {
+		t.add(e.Ref, &struct{ Phone string }{phone})
+	}
+	return err
+}
+
+// keepBits treats each member of a set as a cell. It returns known without those for which the row is out of date.
+func keepBits[S ~uint16 | ~uint32](r *Row, t trail, cell string, known, row, current S) S {
+	for bit := S(1); bit != 0; bit <<= 1 {
+		if (row^current)&known&bit == 0 {
+			continue
+		}
+		one := trail{}
+		for _, s := range t[cell] {
+			var set uint64
+			if _, err := fmt.Sscan(s.value, &set); err == nil {
+				one.set(s.entry, cell, fmt.Sprint(S(set)&bit != 0))
+			}
+		}
+		if r.keeps(one[cell], fmt.Sprint(row&bit != 0), fmt.Sprint(current&bit != 0), cell) {
+			known &^= bit
+		}
+	}
+	return known
+}
+
+// readAddresses adds a room's addresses to the trail, and returns the last. A room gets a new address by moving to
+// another home, or when that of its home is changed.
+func (r *Row) readAddresses(t trail, history []*marketplace.Entry) (address string, _ error) {
+	all, homes := slices.Clone(history), map[marketplace.ID]string{}
+	for _, e := range history {
+		f := listedFacts(e)
+		if f == nil || f.Home.IsZero() {
+			continue
+		}
+		if _, read := homes[f.Home]; !read {
+			more, err := r.history(f.Home)
+			if err != nil {
+				return "", err
+			}
+			all, homes[f.Home] = append(all, more...), ""
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *marketplace.Entry) int { return cmp.Or(cmp.Compare(a.Clock, b.Clock), a.Ref.Compare(b.Ref)) })
+	var home marketplace.ID
+	for _, e := range all {
+		if f := listedFacts(e); f != nil {
+			home = f.Home
+		} else if _, ofHome := homes[e.Subject]; ofHome {
+			opened, err := r.v.Opened(e.Ref)
+			if err != nil {
+				return "", err
+			}
+			homes[e.Subject] = cmp.Or(opened[marketplace.FieldAddress], homes[e.Subject])
+		}
+		if address != homes[home] {
+			address = homes[home]
+			t.add(e.Ref, &roomAddress{address})
+		}
+	}
+	return address, nil
+}
+
+// withoutReopened returns the ranges without the nights that were blocked and that someone has made available again.
+func (r *Row) withoutReopened(ranges []marketplace.Range, room *marketplace.Room, history []*marketplace.Entry) (kept []marketplace.Range) {
+	var opened []marketplace.Range
+	for _, e := range history {
+		switch f := e.Fact.(type) {
+		case *marketplace.KeeperOpened:
+			if !r.m.runOf(f.Asked).isUndo() {
+				opened = append(opened, f.Ranges...)
+			}
+		case *marketplace.RoomBlockAsked:
+			if f.Open {
+				opened = append(opened, f.Ranges...)
+			}
+		}
+	}
+	if opened == nil {
+		return ranges
+	}
+	for _, wanted := range ranges {
+		for night := wanted.From; night < wanted.To; night++ {
+			blocked := false
+			for _, b := range room.Blocks {
+				blocked = blocked || b.From <= night && night < b.To
+			}
+			switch last := len(kept) - 1; {
+			case !blocked && slices.ContainsFunc(opened, func(o marketplace.Range) bool { return o.From <= night && night < o.To }):
+				r.note("available nights")
+			case last >= 0 && kept[last].To == night:
+				kept[last].To++
+			default:
+				kept = append(kept, marketplace.Range{From: night, To: night + 1})
+			}
+		}
+	}
+	return kept
+}
+
+// WasListedAs reports whether a room has ever had an outcode together with a title. An empty title matches any.
+func WasListedAs(v marketplace.View, room marketplace.ID, outcode, title string) (bool, error) {
+	history, err := (&Row{v: v}).history(room)
+	for _, e := range history {
+		if f := listedFacts(e); f != nil && f.Outcode == outcode {
+			text, err := v.Text(e.Ref)
+			if err != nil || title == "" || written.Fold(text[marketplace.FieldTitle]) == written.Fold(title) {
+				return err == nil, err
+			}
+		}
+	}
+	return false, err
+}

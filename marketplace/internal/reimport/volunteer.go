@@ -1,0 +1,152 @@
+package reimport
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// Person removes an old phone number from a row about a member.
+func (r *Row) Person(c *marketplace.ImportPerson) error {
+	index, ok := marketplace.HelpIndexOf(r.v).(marketplace.PeopleIndex)
+	if !ok || c.Phone == "" {
+		return nil
+	}
+	history, err := index.Contacts(c.Person)
+	if err != nil || len(history) < 2 {
+		return err
+	}
+	type contact struct{ Phone string }
+	t := trail{}
+	for _, e := range standing(r.m, slices.Insert(history, 0, &marketplace.Entry{}), refOf) { // a member begins with none
+		if f, ok := e.Fact.(*marketplace.MemberContact); ok && f.Phone != marketplace.SwitchKept {
+			opened, err := r.v.Opened(e.Ref)
+			if err != nil {
+				return err
+			}
+			t.add(e.Ref, &contact{opened[marketplace.FieldPhone]})
+		}
+	}
+	current, err := marketplace.ContactOf(r.v, c.Person)
+	row := contact{c.Phone}
+	r.keep(t, &row, &contact{current.Phone})
+	c.Phone = row.Phone
+	return err
+}
+
+type offerCells struct {
+	marketplace.OfferFacts
+	Title, Note string
+}
+
+// The cell for whether an offer is closed, and its values.
+const (
+	cellState = "state"
+	offered   = "offered"
+	closed    = "closed"
+)
+
+// offerTrail also returns the last entry that opened, paused or closed the offer, or else its first.
+func (r *Row) offerTrail(id marketplace.ID) (t trail, moved *marketplace.Entry, _ error) {
+	history, err := r.history(id)
+	t, moved = trail{}, &marketplace.Entry{}
+	for i, e := range history {
+		if _, ok := e.Fact.(*marketplace.OfferMoved); ok || i == 0 {
+			moved = e
+		}
+	}
+	for i, e := range standing(r.m, history, refOf) {
+		var facts *marketplace.OfferFacts
+		state := offered
+		switch f := e.Fact.(type) {
+		case *marketplace.OfferMade:
+			facts = &f.Facts
+		case *marketplace.OfferMadeV2:
+			facts = &f.Facts
+		case *marketplace.OfferChanged:
+			facts = &f.Facts
+		case *marketplace.OfferMoved:
+			if f.To == marketplace.OfferClosed {
+				state = closed
+			}
+			t.set(e.Ref, cellState, state)
+		}
+		if i == 0 {
+			t.set(e.Ref, cellState, state)
+		}
+		if facts != nil {
+			text, err := r.v.Text(e.Ref)
+			if err != nil {
+				return nil, nil, err
+			}
+			t.add(e.Ref, &offerCells{*facts, text[marketplace.FieldTitle], text[marketplace.FieldOffers]})
+		}
+	}
+	return t, moved, err
+}
+
+// Offer removes the old values from a row about an offer. It reopens a closed offer only if its import was undone, or the
+// volunteer has offered the help again. staysClosed reports that it has not.
+func (r *Row) Offer(id marketplace.ID, c *marketplace.ImportOffer) (staysClosed bool, _ error) {
+	o, err := r.v.Offer(id)
+	if err != nil || o.Facts.Kind != c.Facts.Kind { // the command refuses that
+		return false, err
+	}
+	text, err := o.Words(r.v.Text)
+	if err != nil {
+		return false, err
+	}
+	t, moved, err := r.offerTrail(id)
+	if err != nil {
+		return false, err
+	}
+	row, current := offerCells{c.Facts, c.Title, c.Note}, offerCells{o.Facts, text[marketplace.FieldTitle], text[marketplace.FieldOffers]}
+	current.Capacity = o.Means
+	r.keep(t, &row, &current)
+	c.Facts, c.Title, c.Note = row.OfferFacts, row.Title, row.Note
+	if o.State != marketplace.OfferClosed {
+		return false, nil
+	}
+	answeredSince := r.answered > moved.Clock.Instant() && r.answered <= marketplace.InstantOf(r.v.Now())
+	c.Reopen = answeredSince || r.m.runOf(moved.Ref).isUndo() || len(t[cellState]) > 0 && !r.isOld(t[cellState], offered)
+	return !c.Reopen, nil
+}
+
+// Unticked is what to do with an open offer that a volunteer's answer to a form does not include.
+type Unticked int
+
+// The choices.
+const (
+	Leave Unticked = iota // it did not come from this form
+	Close
+	Ask // it may have come from this form, or someone has reopened it
+)
+
+// Unticked decides about an offer that the row does not tick.
+func (r *Row) Unticked(o *marketplace.Offer) (Unticked, error) {
+	t, _, err := r.offerTrail(o.ID)
+	steps := t[cellState]
+	if err != nil || len(steps) == 0 {
+		return Leave, err
+	}
+	ofForm := func(s step) bool {
+		run := r.m.runOf(s.entry)
+		return run != nil && run.What == Offers && run.Layout == r.m.list.layout
+	}
+	switch {
+	case slices.ContainsFunc(steps, func(s step) bool { return ofForm(s) && r.wrote(s.entry) }) && !r.isOld(steps, closed):
+		return Close, nil
+	case slices.ContainsFunc(steps, ofForm):
+		return Ask, nil
+	}
+	history, err := r.history(o.ID)
+	if err != nil {
+		return Leave, err
+	}
+	birth := history[0]
+	if by := r.v.System().Devices[birth.Ref.Device]; by != nil && by.Person != o.Facts.Volunteer && r.m.runOf(birth.Ref) == nil &&
+		(r.m.began == 0 || birth.Clock < r.m.began) {
+		return Ask, nil // an earlier version may have imported it
+	}
+	return Leave, nil
+}

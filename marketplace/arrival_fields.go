@@ -14,7 +14,8 @@ var guestFieldLabels = map[Field]string{
 	FieldLanguages: "Languages", FieldRoute: "Route", FieldPermission: "Permission to stay in the UK", FieldContactBy: "How to get in touch",
 	FieldHelp: "Help wanted", FieldMotives: "Reasons for coming", FieldWorries: "Worries", FieldCompanions: "Who is coming with you",
 	FieldMatchBy: "What you would like in a volunteer", FieldLetterText: "Text", fieldTick: "Private step", fieldParty: "People travelling",
-	fieldWantsMove: "Asked to move to another room",
+	fieldWantsMove: "Asked to move to another room", fieldTaxi: "Taxi firm", fieldTaxiPhone: "Taxi phone number",
+	fieldVolunteerWish: "Your wish about a volunteer",
 }
 
 // Describe returns a sealed field about a newcomer as they would read it. The text is empty for a field that is about
@@ -56,6 +57,11 @@ func describeTick(sealed string) string {
 	var t StepTicked
 	if _, err := fmt.Sscan(sealed, &t.Step, &t.State, &t.On); err != nil || !t.valid() {
 		return sealed
+	}
+	if at, ok := t.unansweredAt(); ok {
+		return "Phone call with no answer: " + at.String()
+	} else if strings.HasPrefix(t.Step, noAnswerKey) {
+		return "A phone call on " + t.On.Long() + " was recorded by mistake"
 	}
 	if label := DayLabel(t.Step); label != "" && t.State != StepOpen {
 		return label + ": " + t.On.Long()

@@ -91,6 +91,9 @@ type Personal struct {
 	Note          string
 	Reference     string // their id in the organisation's spreadsheet
 	Terminal      string
+
+	Taxi, TaxiPhone string // the firm that takes them from the airport
+	Wish            string // about a volunteer; see [Personal.VolunteerWish]
 }
 
 // personalField ties one text of [Personal] to the sealed field that stores it.
@@ -113,6 +116,9 @@ func (p *Personal) texts() []personalField {
 		{FieldTerminal, "terminal", MaxName, true, &p.Terminal},
 		{FieldNote, "note", MaxProse, false, &p.Note},
 		{FieldReference, "reference", MaxName, false, &p.Reference},
+		{fieldTaxi, "taxi firm", MaxName, true, &p.Taxi},
+		{fieldTaxiPhone, "taxi phone number", MaxName, true, &p.TaxiPhone},
+		{fieldVolunteerWish, "wish about a volunteer", MaxProse, true, &p.Wish},
 	}
 }
 

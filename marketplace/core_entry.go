@@ -188,6 +188,16 @@ const (
 	FieldConcernSignature Field = 121
 )
 
+// The sealed fields of an arrival's taxi, and of their wish about a volunteer.
+const (
+	fieldTaxi          Field = 195
+	fieldTaxiPhone     Field = 196
+	fieldVolunteerWish Field = 197
+)
+
+// FieldLastDay is a plain text of a [DirectorySet]: the last day of an event that lasts several days, as YYYY-MM-DD.
+const FieldLastDay Field = 198
+
 // FieldConfidants is a plain text beside a confidence: the trust's code, then a token for each person it is sealed to.
 const FieldConfidants Field = 86
 
@@ -314,6 +324,7 @@ var kinds = func() map[string]kind {
 	add(of[NodeNamed](AggregateSystem, false))
 	add(of[NodeReady](AggregateSystem, false))
 	add(of[NoticeGiven](AggregateStatement, true))
+	add(of[NoticeUnanswered](AggregateStatement, true))
 	add(of[AddressCopied](AggregateStatement, true))
 	add(of[OfferLimited](AggregateOffer, false))
 	add(of[HomeAdded](AggregateHome, true))

@@ -155,6 +155,28 @@ func (f *NoticeGiven) allows(_ *System, a Actor, _ Date) bool {
 	return f.Outcome != NoticePhoned || a.Roles.Has(RoleLead|RoleCoordinator)
 }
 
+// NoticeUnanswered is a statement that a lead phoned about a notice and nobody answered, or undoes such a statement.
+type NoticeUnanswered struct {
+	Key    NoticeKey `cbor:"1,keyasint"`
+	Undoes ID        `cbor:"2,keyasint,omitzero"`
+}
+
+// Kind implements [Fact].
+func (NoticeUnanswered) Kind() string { return "notice.unanswered" }
+
+// Version implements [Fact].
+func (NoticeUnanswered) Version() uint { return 1 }
+
+func (f *NoticeUnanswered) owner() string { return "" }
+
+func (f *NoticeUnanswered) valid(Date) bool {
+	return validKey(string(f.Key.Kind)) && !f.Key.About.IsZero()
+}
+
+func (f *NoticeUnanswered) allows(_ *System, a Actor, _ Date) bool {
+	return a.Roles.Has(RoleLead | RoleCoordinator)
+}
+
 // AddressCopied is a statement that seals a member's email address to their trust's node, and to nobody else.
 type AddressCopied struct {
 	Person ID       `cbor:"1,keyasint"`

@@ -207,7 +207,7 @@ func (p *plan) closed(s Span) []Gap {
 	}
 	for _, h := range p.pickups {
 		if h.expects(s) {
-			return []Gap{{Kind: GapClosed, About: h.Pairing, Shows: Span{math.MinInt64, h.At}}}
+			return []Gap{{Kind: GapClosed, About: h.Pairing, Shows: Span{math.MinInt64, LandedBy(h.At)}}}
 		}
 	}
 	return nil
@@ -382,7 +382,7 @@ const (
 
 func (p *plan) pickupGaps(s Span) []Gap {
 	f := &p.arrival.Facts
-	g := Gap{Kind: GapPickup, Shows: Span{startOf(f.At.Date() - PickupAhead), f.At}}
+	g := Gap{Kind: GapPickup, Shows: Span{startOf(f.At.Date() - PickupAhead), LandedBy(f.At)}}
 	var meets *PlannedPickup
 	for i := range p.pickups {
 		switch h := &p.pickups[i]; {
@@ -418,7 +418,7 @@ func (p *plan) pickupGaps(s Span) []Gap {
 func (p *plan) spareDrivers(meets *PlannedPickup) (all []Gap) {
 	for i := range p.pickups {
 		if h := &p.pickups[i]; h != meets && h.State == PairingAccepted && !h.Gone {
-			all = append(all, Gap{Kind: GapTwoDrivers, About: h.Pairing, Shows: Span{math.MinInt64, h.At}})
+			all = append(all, Gap{Kind: GapTwoDrivers, About: h.Pairing, Shows: Span{math.MinInt64, LandedBy(h.At)}})
 		}
 	}
 	return all
@@ -435,6 +435,10 @@ func (p *plan) elsewhere(h *PlannedPickup) bool {
 	switch {
 	case h.Asked < p.arrival.AirportSince:
 		return true
+	case after != 0 && h.Asked <= since && (MayLackTime(h.At) || MayLackTime(p.arrival.Facts.At)):
+		return true // the time has become known, or is no longer known
+	case MayLackTime(p.arrival.Facts.At):
+		return h.At.Date() != p.arrival.Facts.At.Date()
 	case since.IsZero():
 		return max(after, -after) > clash
 	case h.Asked <= since:

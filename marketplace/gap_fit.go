@@ -48,7 +48,7 @@ func (a Arrangement) replaces(nights Range) bool {
 func (p *plan) replacedDrivers(s Span) (all []Gap) {
 	for _, h := range p.pickups {
 		if h.expects(s) {
-			all = append(all, Gap{Kind: GapTwoDrivers, Cause: CauseArranged, About: h.Pairing, Shows: Span{math.MinInt64, h.At}})
+			all = append(all, Gap{Kind: GapTwoDrivers, Cause: CauseArranged, About: h.Pairing, Shows: Span{math.MinInt64, LandedBy(h.At)}})
 		}
 	}
 	return all
@@ -161,7 +161,7 @@ func (r *Room) ChangedSince(b *Booking) bool { return b.fit != r.Facts.fit() }
 // MisfitOf returns the gap of help that was declined, falls on a day away, or is now for more people than the car takes.
 // Its Kind is zero if there is none. The caller must leave out a declined request that another has replaced.
 func (o *Offer) MisfitOf(v View, p *Pairing) (Gap, error) {
-	until := cmp.Or(p.Facts.At, endOfTime)
+	until := cmp.Or(o.Facts.Kind.Latest(p.Facts.At), endOfTime)
 	if p.State == PairingDeclined {
 		return misfit(CauseDeclined, p.ID, Range{}, until), nil
 	}

@@ -227,7 +227,8 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if was := countingTick(ticks[c.Step], c.Told).fact; was.covers(fact) && !c.Again {
+	if was := countingTick(ticks[c.Step], c.Told).fact; was.covers(fact) && !c.Again &&
+		(c.Step != DayHeard || len(a.journey.unanswered(ticks)) == 0) {
 		return arranged, nil
 	}
 	for _, t := range ticks[c.Step] {
@@ -235,12 +236,16 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 	}
 	var fields map[Field]string
 	if c.Private || day && c.Step != DayStart || slices.ContainsFunc(builtinSteps(), func(s JourneyStep) bool { return s.Key == c.Step && s.Private }) {
-		// Padded, because the length would reveal the step.
-		fields = map[Field]string{fieldTick: fmt.Sprintf("%-48s %d %d", fact.Step, fact.State, fact.On)}
+		fields = fact.sealed()
 		fact = &StepTicked{Arrival: a.ID, Undoes: fact.Undoes}
 	}
 	drafts, err := a.sealAnew(v, fact, fields)
 	return append(drafts, arranged...), err
+}
+
+// sealed returns the fields of a private tick. They are padded, because the length would reveal the step.
+func (f *StepTicked) sealed() map[Field]string {
+	return map[Field]string{fieldTick: fmt.Sprintf("%-48s %d %d", f.Step, f.State, f.On)}
 }
 
 // covers reports whether next adds nothing. Of two days on which a step was done the earlier counts.
@@ -410,6 +415,7 @@ func (a *Arrival) CopiesDue(v View) ([]Draft, error) {
 		fields = maps.Clone(fields)
 		delete(fields, FieldNote)
 		delete(fields, FieldReference)
+		delete(fields, fieldVolunteerWish)
 		due = append(due, a.journeyDraft(sys, today, &JourneyCopied{Arrival: a.ID, For: to, Changes: a.changes}, fields))
 	}
 	return due, err

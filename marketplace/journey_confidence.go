@@ -15,7 +15,8 @@ var confidentialAnswers = []Field{FieldMotives, FieldWorries, FieldCompanions}
 func isConfidence(fields map[Field]string) bool {
 	if tick, ok := fields[fieldTick]; ok {
 		step, _, _ := strings.Cut(tick, " ")
-		return step != DayHeard && step != DayAway // without these, a coordinator would be told that nobody is in touch
+		// Without these, a coordinator would be told that nobody is in touch, or that nobody has tried.
+		return step != DayHeard && step != DayAway && !strings.HasPrefix(step, noAnswerKey)
 	}
 	return slices.ContainsFunc(confidentialAnswers, func(f Field) bool { _, ok := fields[f]; return ok })
 }

@@ -128,7 +128,7 @@ func (r *GapRow) Summary() string {
 // When says how near the landing is: "Tomorrow", "In 3 days", "Landed".
 func (r *GapRow) When(now Instant) string {
 	switch days := int(r.Lands.Date() - now.Date()); {
-	case r.Lands < now:
+	case LandedBy(r.Lands) < now:
 		return "Landed"
 	case days < 2:
 		return []string{"Today", "Tomorrow"}[days]
@@ -223,24 +223,34 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		row.Lacks = append(row.Lacks, Lack{Want: WantTidying, Label: "room has no address", Way: AddressWay(b.Room), By: max(landing, j.Today)})
 	}
 	slices.SortStableFunc(row.Lacks, func(x, y Lack) int { return slices.Index(wantOrder, x.Want) - slices.Index(wantOrder, y.Want) })
-	if !near || j.Stopped {
+	if j.Stopped {
 		return row
 	}
-	if h := j.paired("pickup", PairingAsked); h != nil && j.chases("pickup_arranged") {
-		row.Lacks = append(row.Lacks, Lack{Want: WantPickup, Label: "pickup " + h.waiting(now), By: landing})
+	if near {
+		if h := j.paired("pickup", PairingAsked); h != nil && j.chases("pickup_arranged") {
+			row.Lacks = append(row.Lacks, Lack{Want: WantPickup, Label: "pickup " + h.waiting(now), By: landing})
+		}
+		row.Lacks = slices.Concat(row.Lacks, j.peopleLacks(now), j.StayLacks())
 	}
-	row.Lacks = append(row.Lacks, j.peopleLacks(now)...)
-	row.Lacks = append(row.Lacks, j.StayLacks()...)
-	late := slices.DeleteFunc(j.Late(leadHears), func(s *PlannedStep) bool {
-		return stepGaps[s.Key] != 0 && len(row.Lacks) > 0 || slices.Contains(row.Missing(), stepWants[s.Key])
-	})
-	for _, s := range late {
-		row.Late = append(row.Late, s.Key)
-	}
-	if len(late) > 0 {
-		row.Lacks = append(row.Lacks, Lack{Want: WantSteps, Label: count(len(late), "step") + " late", By: MaxDate})
+	if len(row.Lacks) > 0 || near && len(j.Late(leadHears)) > 0 {
+		j.addSteps(&row)
 	}
 	return row
+}
+
+// addSteps gives a row the same late steps as the journey shows, and the steps whose details have changed.
+func (j *Journey) addSteps(row *GapRow) {
+	for i := range j.Steps {
+		if j.Steps[i].Status == StatusLate {
+			row.Late = append(row.Late, j.Steps[i].Key)
+		}
+	}
+	if changed := slices.DeleteFunc(j.Late(leadHears), func(s *PlannedStep) bool { return s.Changed == "" }); len(changed) > 0 {
+		row.Lacks = append(row.Lacks, Lack{Want: WantTidying, Label: count(len(changed), "update") + " to send", By: MaxDate})
+	}
+	if len(row.Late) > 0 {
+		row.Lacks = append(row.Lacks, Lack{Want: WantSteps, Label: count(len(row.Late), "step") + " late", By: MaxDate})
+	}
 }
 
 // stepWants maps steps to the want that covers them.
@@ -264,7 +274,7 @@ func (j *Journey) chases(key string) bool {
 
 func (j *Journey) peopleLacks(now Instant) (all []Lack) {
 	by := j.Lands.Date()
-	if j.Lands < now { // after those who are about to land
+	if LandedBy(j.Lands) < now { // after those who are about to land
 		by = j.Today + nearLanding
 	}
 	for _, x := range [][2]string{{"named_lead", "no lead"}, {"named_pastoral", "no pastoral support"}, {"buddy_named", "no buddy"}} {
@@ -311,7 +321,7 @@ func (j *Journey) StayLacks() (all []Lack) {
 	return all
 }
 
-// Late returns the steps that have been asked for since some days. Near the landing a lead hears on the first late day.
+// Late returns the steps whose reminders began at least some days ago. Near the landing a lead hears on the first late day.
 func (j *Journey) Late(days Date) (all []*PlannedStep) {
 	apart := j.Lands.Date() - j.Today
 	atOnce := days == leadHears && max(apart, -apart) <= nearLanding
@@ -335,7 +345,7 @@ func (j *Journey) Overdue() (late, notNeeded int) {
 	for i := range j.Steps {
 		switch s := &j.Steps[i]; {
 		case s.Private:
-		case s.Status == StatusLate && !s.Chased.IsZero() && s.Chased+coordinatorHears <= j.Today:
+		case s.Status == StatusLate && s.Chased+coordinatorHears <= j.Today:
 			late++
 		case s.Status == StatusNotNeeded && s.Floor && !s.Known:
 			notNeeded++

@@ -71,6 +71,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 			return Journey{}, err
 		}
 	}
+	p.Tries = p.log.tries(p.ticks)
 	p.readDays()
 	p.readBeds()
 	p.readPairings()
@@ -419,7 +420,8 @@ func (p *planner) knownNotNeeded(key string) bool {
 	return false
 }
 
-// schedule adds when a step is due, whose turn it is and from when they are reminded.
+// schedule adds when a step is due, whose turn it is and from when they are reminded. It alone decides what is late:
+// a step that is past its day, that someone is reminded of, and that is still worth doing.
 func (p *planner) schedule(s *PlannedStep) {
 	if s.Due, s.About = p.due(s, 0); s.Due.IsZero() {
 		s.Waits = cmp.Or(anchorWaits[s.From], "due date depends on an earlier step")
@@ -428,16 +430,15 @@ func (p *planner) schedule(s *PlannedStep) {
 	if s.Answered() || s.Due.IsZero() || p.Stopped || s.Key == "buddy_named" && p.Answers.Buddy != WishYes {
 		return
 	}
-	if max(s.Due, p.log.recorded) < p.Today && s.Changed == "" { // nothing is late before it was entered
-		s.Status = StatusLate
-	}
 	switch {
 	case (s.Who == "host" || s.Who == "volunteer") && !s.Planned && !slices.Contains(p.Answers.Help(), s.Helper):
 	case p.Today > p.lastUseful(s):
 	case s.Changed != "":
 		s.Chased = min(s.Due, p.Today)
 	case s.From == fromStayEnd, (p.Begun || s.Floor) && max(s.Due, p.landing) >= cmp.Or(p.log.begun, p.Today)-lookBack:
-		s.Chased = max(s.Due, p.log.recorded)
+		if s.Chased = max(s.Due, p.log.recorded); s.Chased < p.Today { // nothing is late before it was entered
+			s.Status = StatusLate
+		}
 	}
 }
 

@@ -102,7 +102,7 @@ func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 		return Provided{ProvisionDone, "Accepted", ""}
 	case j.told.OwnWay:
 		return providedElsewhere
-	case j.Lands < now:
+	case LandedBy(j.Lands) < now:
 		return Provided{ProvisionNotNeeded, "Landed", ""}
 	case j.paired("pickup", PairingAsked) != nil:
 		return providedAsked
@@ -173,7 +173,7 @@ func (j *Journey) packProvided(now Instant) Provided {
 	if s := j.Step(StepPack); s != nil && s.Changed != "" {
 		return Provided{ProvisionToCheck, "Resend", "Plans changed"}
 	}
-	if j.Lands < now {
+	if LandedBy(j.Lands) < now {
 		return Provided{ProvisionNotNeeded, "Not sent", ""}
 	}
 	return Provided{ProvisionMissing, "Not sent", ""}

@@ -18,3 +18,17 @@ func TestAnAssumedLandingTimeIsNotShown(t *testing.T) {
 		expect.Equal(t, marketplace.LandingWords(marketplace.InstantOf(at), "2 Jan"), want)
 	}
 }
+
+func TestALandingWithoutATimeLastsAllDay(t *testing.T) {
+	for _, day := range []marketplace.Date{marketplace.NewDate(2027, time.January, 14), marketplace.NewDate(2027, time.March, 28)} {
+		unknown := marketplace.LandingOn(day)
+		expect.Equal(t, marketplace.LandingInFull(unknown), day.Long()+" (time not known)")
+		expect.Equal(t, marketplace.LandsFrom(unknown).String(), day.Long()+", 00:00")
+		expect.Equal(t, marketplace.LandedBy(unknown).String(), day.Long()+", 23:59")
+		expect.Equal(t, marketplace.OfferTour.Latest(unknown), unknown)
+
+		midday := marketplace.LandingAt(unknown.Time())
+		expect.Equal(t, marketplace.LandingInFull(midday), day.Long()+", 12:00")
+		expect.Equal(t, marketplace.LandedBy(midday), midday)
+	}
+}

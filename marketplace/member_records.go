@@ -13,7 +13,7 @@ type MemberIndex interface {
 	RoomsOf(person ID) ([]ID, error)
 	// HostsIn returns whose rooms are in a home, apart from retired ones. Zero stands for a room without a host.
 	HostsIn(home ID) ([]ID, error)
-	// NoticesTo returns the statements of kind notice.given for a person, oldest first.
+	// NoticesTo returns the statements of kinds notice.given and notice.unanswered for a person, oldest first.
 	NoticesTo(person ID) ([]*Entry, error)
 }
 

@@ -74,7 +74,7 @@ func (p *PairingRow) Details() (all []string) {
 	}
 	if p.Kind == OfferPickup {
 		if !p.Lands.IsZero() {
-			add("now landing ", p.Lands.String())
+			add("now landing ", LandingInFull(p.Lands))
 		}
 		add("flight ", p.Flight)
 		add("", p.Airport)

@@ -61,6 +61,8 @@ func (c AskVolunteer) Decide(v View) ([]Draft, error) {
 	}
 	if c.At.IsZero() && o.Facts.Kind == OfferPickup {
 		c.At = a.Facts.At
+	} else if o.Facts.Kind == OfferPickup && c.At != a.Facts.At {
+		c.At = LandingAt(c.At.Time()) // the lead chose this time, even if it is midday
 	}
 	if err := c.fits(v, o, a); err != nil {
 		return nil, err
@@ -79,7 +81,7 @@ func (c AskVolunteer) Decide(v View) ([]Draft, error) {
 	return append(before, Draft{
 		Subject: o.ID,
 		Fact: &PairingAskedFor{
-			Arrival: a.ID, GuestOrg: a.Facts.Org, Lead: v.Actor().Person, At: c.At, Deadline: c.deadline(a, v.Now()),
+			Arrival: a.ID, GuestOrg: a.Facts.Org, Lead: v.Actor().Person, At: c.At, Deadline: c.deadline(a, o.Facts.Kind, v.Now()),
 		},
 		Private:     o.sealed(a.Facts.Org, fields),
 		DeleteAfter: DateOf(v.Now()) + PairingKept,
@@ -87,9 +89,9 @@ func (c AskVolunteer) Decide(v View) ([]Draft, error) {
 }
 
 // deadline returns 72 hours from now, or the time of the pairing or the landing if that is sooner.
-func (c AskVolunteer) deadline(a *Arrival, now time.Time) Instant {
+func (c AskVolunteer) deadline(a *Arrival, kind OfferKind, now time.Time) Instant {
 	deadline := InstantOf(now.Add(AnswerWithin))
-	for _, event := range []Instant{c.At, a.Facts.At} {
+	for _, event := range []Instant{kind.Latest(c.At), LandedBy(a.Facts.At)} {
 		if event > InstantOf(now) {
 			deadline = min(deadline, event)
 		}
@@ -127,8 +129,8 @@ func (c AskVolunteer) fits(v View, o *Offer, a *Arrival) error {
 		switch {
 		case !at.Valid():
 			return Errorf(Invalid, "Enter the date and time.").On("at")
-		case at <= InstantOf(now):
-			return Errorf(Refused, "%s is in the past. Choose a time in the future.", at).On("at")
+		case f.Kind.Latest(at) <= InstantOf(now):
+			return Errorf(Refused, "%s is in the past. Choose a time in the future.", f.Kind.When(at)).On("at")
 		}
 	} else if at.IsZero() {
 		at = max(a.Facts.At, InstantOf(now))
@@ -155,6 +157,9 @@ func (c AskVolunteer) checkVolunteerFree(v View, o *Offer, a *Arrival) error {
 		return Errorf(Refused, "This volunteer is away on %s. Ask someone else.", day.Long())
 	case clash == NoClash:
 		return nil
+	case clash != ClashLimit && next.Kind == OfferPickup && MayLackTime(c.At):
+		return Errorf(Refused, "This volunteer is already helping someone on that day, and the landing time is not known. "+
+			"Enter the landing time, or choose another volunteer.").On("at")
 	case clash != ClashLimit && next.Kind.OneOff():
 		return Errorf(Refused, "This volunteer is already helping someone at about that time. Choose another volunteer or time.").On("at")
 	}

@@ -28,6 +28,12 @@ var volunteerRefusals = refusals{
 		s.lead.TakeTurns()
 		s.do(s.host, m.AcceptPairing{Pairing: s.Offer(second).Pairings[0].ID}).no(s.driver, m.AcceptPairing{Pairing: late}).final()
 	},
+	"the landing time is not known": func(s *refusal) {
+		guest := s.lead.Arrival(func(c *m.RecordArrival) { c.Facts.At = m.LandingOn(s.dates.From) })
+		evening := s.Arrival(guest).Facts
+		evening.At += 8 * 3600
+		s.no(s.lead, m.AskVolunteer{Offer: s.offer, Arrival: guest}).do(s.lead, m.ChangeArrival{Arrival: guest, Facts: evening}).again()
+	},
 	"someone else at about": func(s *refusal) {
 		s.offers(func(f *m.OfferFacts) { f.Airports, f.Capacity = nil, 4 })
 		gatwick := s.lead.Ask(s.offer, s.lead.Arrival(func(c *m.RecordArrival) { c.Facts.Airport = "LGW" }))

@@ -9,7 +9,8 @@ import (
 // Statement is a statement in effect, with its text. The text is empty while it has not arrived.
 type Statement struct {
 	*Entry
-	Text string
+	Text    string
+	LastDay string // see [FieldLastDay]
 }
 
 // StatementView is a [View] that also reads statements. The store's is one.

@@ -24,6 +24,8 @@ const continuedDays = 14
 func (a *Arrival) CommitmentFor(kind OfferKind, at, asked Instant) Commitment {
 	c := Commitment{Arrival: a.ID, Kind: kind, Seats: 1, changed: max(a.LandsSince, a.AirportSince)}
 	switch begins := max(a.Facts.At, asked).Date(); {
+	case kind == OfferPickup && MayLackTime(at): // the driver has to keep the whole day free
+		c.Span = Span{LandsFrom(at), startOf(at.Date() + 1)}
 	case kind.OneOff():
 		c.Span = Span{at, at + clash}
 	case kind == OfferBuddy:

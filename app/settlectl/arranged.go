@@ -1,17 +1,20 @@
 package main
 
 import (
+	"errors"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // arrangedCmd records an arrangement made outside Settle.
 type arrangedCmd struct {
-	Arrival string           `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	What    string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
-	From    marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
-	To      marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
-	Undo    bool             `help:"Remove the record of this arrangement."`
+	Arrival   string           `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	What      string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
+	From      marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
+	To        marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
+	Taxi      *string          `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
+	TaxiPhone *string          `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
+	Undo      bool             `help:"Remove the record of this arrangement, including any taxi details."`
 }
 
 var arrangedWords = map[marketplace.GapKind]string{marketplace.GapBed: "bed", marketplace.GapPickup: "pickup", marketplace.GapAstray: "dates"}
@@ -24,6 +27,10 @@ func (c *arrangedCmd) Run(e *env) error {
 			gap = kind
 		}
 	}
+	taxi := c.Taxi != nil || c.TaxiPhone != nil
+	if taxi && (gap != marketplace.GapPickup || c.Undo) {
+		return usageError{errors.New("use --taxi and --taxi-phone only when you record a pickup")}
+	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		id, err := e.arrival(s, c.Arrival)
 		if err != nil {
@@ -33,9 +40,23 @@ func (c *arrangedCmd) Run(e *env) error {
 		if c.Undo {
 			command = marketplace.Unarrange{Arrival: id, Gap: gap}
 		}
+		if taxi {
+			command = marketplace.Batch{Commands: []marketplace.Command{command, marketplace.EditPersonal{Arrival: id, Edit: c.setTaxi}}}
+		} else if c.Undo && gap == marketplace.GapPickup {
+			command = marketplace.Batch{Commands: []marketplace.Command{command, marketplace.RemoveTaxi(id)}}
+		}
 		if _, err := e.do(s, command); err != nil {
 			return err
 		}
 		return e.showArrival(s, id)
 	})
+}
+
+func (c *arrangedCmd) setTaxi(p *marketplace.Personal) {
+	if c.Taxi != nil {
+		p.Taxi = *c.Taxi
+	}
+	if c.TaxiPhone != nil {
+		p.TaxiPhone = *c.TaxiPhone
+	}
 }

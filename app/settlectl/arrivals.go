@@ -30,6 +30,7 @@ type arrivalOut struct {
 	Group    string            `json:"staff_group"`
 	Route    string            `json:"route"`
 	At       string            `json:"arrives_at"`
+	NoTime   bool              `json:"time_not_known,omitempty"` // only the date of At counts
 	Airport  string            `json:"airport,omitempty"`
 	Nights   int               `json:"nights_wanted"`
 	Needs    []string          `json:"needs"`
@@ -47,10 +48,11 @@ type arrivalOut struct {
 
 func arrivalRow(r *marketplace.ArrivalRow) arrivalOut {
 	o := arrivalOut{
-		Arrival: r.Arrival.String(), Name: r.Name, Alias: r.Alias, Org: r.Org, Site: r.Site, Group: r.Group, Route: r.Route.String(), At: instant(r.At),
+		Arrival: r.Arrival.String(), Name: r.Name, Alias: r.Alias, Org: r.Org, Site: r.Site, Group: r.Group, Route: r.Route.String(), At: landing(r.At),
 		Airport: r.Airport, Nights: r.Nights, Needs: list(r.Needs.Names()), Budget: r.Budget, Closed: r.Closed, Booking: idText(r.Booking),
 		Room: idText(r.BedRoom), Title: r.BedTitle, Ref: r.Ref, People: r.Needs.Heads(1), JoinedTo: idText(r.JoinedTo),
 	}
+	o.NoTime = marketplace.MayLackTime(r.At)
 	if !r.Booking.IsZero() {
 		o.Bed = r.BedState.String()
 	}
@@ -60,6 +62,14 @@ func arrivalRow(r *marketplace.ArrivalRow) arrivalOut {
 		}
 	}
 	return o
+}
+
+// landing formats a landing for JSON, without the second that marks a real midday.
+func landing(at marketplace.Instant) string {
+	if marketplace.MayLackTime(at - 1) {
+		at--
+	}
+	return instant(at)
 }
 
 // bedWords describes the state of an arrival's bed.
@@ -104,8 +114,9 @@ func (c *arrivalsCmd) Run(e *env) error {
 
 // arrivalCmd shows an arrival.
 type arrivalCmd struct {
-	Arrival string `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	SameAs  string `placeholder:"ARRIVAL" help:"Merge this record with a duplicate for the same person. Settle closes the record that has no bed arranged."`
+	Arrival string  `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	SameAs  string  `placeholder:"ARRIVAL" help:"Merge this record with a duplicate for the same person. Settle closes the record that has no bed arranged."`
+	Wish    *string `placeholder:"TEXT" help:"Record what they would like in a volunteer, such as 'a woman, please'. You then choose their volunteers yourself. To remove the wish, use --wish ''."`
 }
 
 // arrivalDetailOut is an arrival's page.
@@ -122,6 +133,9 @@ type arrivalDetailOut struct {
 	Bookings  []bookingOut `json:"bookings"`
 	Pairings  []pairingOut `json:"pairings"`
 	Arranged  []string     `json:"arranged,omitempty"` // outside Settle
+	Taxi      string       `json:"taxi,omitempty"`
+	TaxiPhone string       `json:"taxi_phone,omitempty"`
+	Wish      string       `json:"volunteer_wish,omitempty"`
 }
 
 // Run shows it.
@@ -133,6 +147,11 @@ func (c *arrivalCmd) Run(e *env) error {
 		}
 		if c.SameAs != "" {
 			if id, err = e.join(s, id, c.SameAs); err != nil {
+				return err
+			}
+		}
+		if c.Wish != nil {
+			if _, err = e.do(s, marketplace.EditPersonal{Arrival: id, Edit: func(p *marketplace.Personal) { p.Wish = *c.Wish }}); err != nil {
 				return err
 			}
 		}
@@ -149,13 +168,11 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	if err != nil {
 		return err
 	}
-	lands := d.At.String()
-	if marketplace.MayLackTime(d.At) {
-		lands += " (or the time was not entered)"
-	}
+	lands := marketplace.LandingInFull(d.At)
 	out := arrivalDetailOut{
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
 		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
+		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, Wish: d.Personal.VolunteerWish(),
 	}
 	for _, a := range d.Arranged {
 		out.Arranged = append(out.Arranged, a.Label())
@@ -170,7 +187,8 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", ref.OrganisationName(d.Org),
 			"Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
 			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", fmt.Sprint(d.Nights),
-			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note)
+			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note,
+			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish)
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)
 		}

@@ -62,6 +62,7 @@ type directoryItemOut struct {
 	By          string             `json:"by"` // an organisation's code, "system" or "settle"
 	Source      string             `json:"source,omitempty"`
 	Removed     bool               `json:"removed"`
+	LastDay     string             `json:"last_day,omitempty"`
 }
 
 func directoryItemOf(it directory.Item) directoryItemOut {
@@ -71,7 +72,7 @@ func directoryItemOf(it directory.Item) directoryItemOut {
 	}
 	return directoryItemOut{
 		it.ID.String(), it.Name, it.Category, it.Description, it.Phone, it.Email, it.Website, it.Address, it.Date.String(),
-		it.Times, by, it.Source, it.Removed,
+		it.Times, by, it.Source, it.Removed, it.LastDay.String(),
 	}
 }
 
@@ -137,7 +138,8 @@ type directoryFlags struct {
 	Email       *string          `placeholder:"TEXT" help:"Email address."`
 	Website     *string          `placeholder:"TEXT" help:"Website address."`
 	Address     *string          `placeholder:"TEXT" help:"Address or meeting place."`
-	Date        marketplace.Date `placeholder:"DATE" help:"The date of the event. The event is hidden after this date."`
+	Date        marketplace.Date `placeholder:"DATE" help:"The date of the event, or its first day. The event is hidden when it is over."`
+	LastDay     marketplace.Date `placeholder:"DATE" help:"The last day of an event that lasts several days. To make it a 1-day event again, enter its first day."`
 	Times       *string          `placeholder:"TEXT" help:"Opening hours or meeting times."`
 }
 
@@ -145,6 +147,9 @@ func (f *directoryFlags) applyTo(it *directory.Item) error {
 	category, err := f.parse()
 	if it.Category = cmp.Or(category, it.Category); it.Category != directory.Event || !f.Date.IsZero() {
 		it.Date = f.Date
+	}
+	if it.Category != directory.Event || !f.LastDay.IsZero() {
+		it.LastDay = f.LastDay
 	}
 	for detail, flag := range map[*string]*string{
 		&it.Name: f.Name, &it.Description: f.Description, &it.Phone: f.Phone, &it.Email: f.Email,

@@ -232,7 +232,8 @@ func exportArrivals(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, e
 	}
 	table := &sheet{name: "arrivals.csv"}
 	table.add("ref", "given_name", "family_name", "profession", "trust_ods", "work_site", "arrival_airport", "arrival_local", "nights_wanted", "need", "budget_week", "email", "phone", "flight", "note", "terminal",
-		"lead", "lead_contact", "pastoral", "pastoral_contact", "manager", "manager_contact", "supervisor", "supervisor_contact", "first_day", "buddy")
+		"lead", "lead_contact", "pastoral", "pastoral_contact", "manager", "manager_contact", "supervisor", "supervisor_contact", "first_day", "buddy",
+		"taxi", "taxi_phone", "volunteer_wish")
 	var after []marketplace.Command
 	for _, r := range rows {
 		d, err := s.ArrivalDetail(e.ctx, r.Arrival)
@@ -250,14 +251,19 @@ func exportArrivals(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, e
 		if err != nil {
 			return nil, nil, err
 		}
+		lands := d.At.Date().String()
+		if !marketplace.MayLackTime(d.At) {
+			lands += d.At.Time().In(marketplace.London).Format("T15:04")
+		}
 		row := []string{
-			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport, d.At.Time().In(marketplace.London).Format("2006-01-02T15:04"),
+			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport, lands,
 			orNothing(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note, d.Terminal,
 		}
 		for _, m := range j.Team {
 			row = append(row, known(j.Begun && !m.Gone, m.Name), known(!m.Gone, m.Contact))
 		}
-		table.add(append(row, dateText(j.Days[marketplace.DayStart]), known(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()))...)
+		table.add(append(row, dateText(j.Days[marketplace.DayStart]), known(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
+			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish)...)
 		table.people = append(table.people, r.Arrival.String())
 		after = append(after, marketplace.CloseArrival{Arrival: r.Arrival, Reason: marketplace.ReasonPlansChanged})
 	}

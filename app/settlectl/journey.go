@@ -25,6 +25,7 @@ type gapOut struct {
 	Act     string             `json:"act"`
 	Line    string             `json:"line"`
 	Late    []string           `json:"late_steps"`
+	NoTime  bool               `json:"time_not_known,omitempty"`
 }
 
 func (c *gapsCmd) filter(e *env) (f marketplace.GapFilter, err error) {
@@ -59,7 +60,9 @@ func (c *gapsCmd) Run(e *env) error {
 		var rows [][]string
 		for _, r := range gaps.Rows {
 			act := cmp.Or(commandLine(r.Act.Do), words("journey", short(r.Arrival)))
-			out = append(out, gapOut{idText(r.Arrival), r.Name, instant(r.Lands), list(r.Missing()), r.Act.Label, act, list(r.Late)})
+			out = append(out, gapOut{
+				idText(r.Arrival), r.Name, landing(r.Lands), list(r.Missing()), r.Act.Label, act, list(r.Late), marketplace.MayLackTime(r.Lands),
+			})
 			rows = append(rows, []string{short(r.Arrival), r.When(marketplace.InstantOf(e.time())), r.Name, r.Summary(), act})
 		}
 		return e.answer(out, func(p *paper) {
@@ -81,6 +84,7 @@ type journeyCmd struct {
 	NotNeeded notNeededCmd   `cmd:"" help:"Mark a step as not needed."`
 	Plan      planCmd        `cmd:"" help:"Set the planned date for a step. You can also set these dates: start (first working day), registration (professional registration), children (when their children arrive), heard (when you last heard from them) or away (the date they are away until)."`
 	Undo      untickCmd      `cmd:"" help:"Mark a step as not done."`
+	NoAnswer  noAnswerCmd    `cmd:"" help:"Record that you phoned an arrival to check in, and nobody answered."`
 	Home      nextHomeCmd    `cmd:"" help:"Show or record where someone will live next, and who their guarantor is."`
 	Template  templateCmd    `cmd:"" help:"Show the journey steps that a trust uses, or edit them in a spreadsheet."`
 }
@@ -136,6 +140,7 @@ type journeyOut struct {
 	Steps   []journeyStepOut            `json:"steps"`
 	Days    map[string]marketplace.Date `json:"days"`
 	Stopped bool                        `json:"stopped,omitempty"`
+	triesOut
 }
 
 type journeyStepOut struct {
@@ -160,7 +165,7 @@ func (c *journeyShowCmd) Run(e *env) error {
 
 // showJourney prints all steps as JSON. As text it prints only the named one, if any.
 func (e *env) showJourney(j *marketplace.Journey, key string) error {
-	out := journeyOut{idText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped}
+	out := journeyOut{idText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, triesOf(j.Tries)}
 	var rows [][]string
 	for _, s := range j.Steps {
 		step := journeyStepOut{s.Key, s.Title, s.Phase, &s.Due, s.Status, s.Who, s.Floor, s.About, s.Private, s.On, s.ByName, s.Changed}
@@ -174,6 +179,9 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 	return e.answer(out, func(p *paper) {
 		if j.Stopped {
 			p.f("This journey has ended, so you will not get any more reminders about its steps.\n")
+		}
+		if j.Tries.Count > 0 {
+			p.f("Phone calls: %s\n", j.Tries.Words(j.Today))
 		}
 		for _, day := range marketplace.JourneyDays {
 			if key == day || key == "" && !j.Days[day].IsZero() {

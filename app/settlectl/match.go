@@ -37,11 +37,12 @@ type candidateOut struct {
 	Volunteer string   `json:"volunteer"`
 	Points    int      `json:"points"`
 	Reasons   []string `json:"reasons"`
+	Wish      string   `json:"volunteer_wish,omitempty"` // of the person who needs help
 	clearanceOut
 }
 
-func candidateRow(c match.Candidate) candidateOut {
-	return candidateOut{c.Offer.String(), c.Person.String(), c.Name, c.Points, list(c.Reasons), clearanceOut{Unapproved: c.Unapproved}}
+func candidateRow(c match.Candidate, wish string) candidateOut {
+	return candidateOut{c.Offer.String(), c.Person.String(), c.Name, c.Points, list(c.Reasons), wish, clearanceOut{Unapproved: c.Unapproved}}
 }
 
 // Run lists them, the best first.
@@ -55,14 +56,14 @@ func (c *volunteersCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		for _, remark := range []string{ranking.Caution, ranking.Why} {
+		for _, remark := range []string{match.WishWords(ranking.Wish), ranking.Caution, ranking.Why} {
 			if remark != "" {
 				e.say("%s.", line(remark))
 			}
 		}
 		out, cells := []candidateOut{}, [][]string{}
 		for _, x := range ranking.Candidates {
-			out = append(out, candidateRow(x))
+			out = append(out, candidateRow(x, ranking.Wish))
 			cells = append(cells, []string{short(x.Offer), x.Name, fmt.Sprint(x.Points), strings.Join(x.Reasons, " · "), x.Unapproved})
 		}
 		return e.answer(out, func(p *paper) { table(p, "OFFER|VOLUNTEER|POINTS|WHY|CHECK", cells) })
@@ -171,7 +172,7 @@ func (e *env) showMatches(proposal *match.Proposal) error {
 	out, cells := matchOut{[]matchedOut{}, []unmatchedOut{}, []recruitOut{}}, [][]string{}
 	for _, l := range proposal.Matched {
 		first := l.Volunteers[0]
-		out.Matched = append(out.Matched, matchedOut{l.Arrival.String(), l.Name, candidateRow(first)})
+		out.Matched = append(out.Matched, matchedOut{l.Arrival.String(), l.Name, candidateRow(first, l.Wish)})
 		cells = append(cells, []string{
 			short(l.Arrival), l.Name, l.Lands.Date().Short(), first.Name, strings.Join(first.Reasons, " · "), first.Unapproved,
 		})

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -20,7 +21,16 @@ type noticeOut struct {
 	Reminder bool                 `json:"reminder"`
 	State    notice.State         `json:"state"`
 	At       string               `json:"at"`
+	triesOut
 }
+
+// triesOut counts the phone calls that nobody answered.
+type triesOut struct {
+	Tries     int    `json:"unanswered_calls,omitempty"`
+	LastTried string `json:"last_tried_at,omitempty"`
+}
+
+func triesOf(t marketplace.Tries) triesOut { return triesOut{t.Count, instant(t.Last)} }
 
 // Run lists who has been told.
 func (c *noticesCmd) Run(e *env) error {
@@ -62,7 +72,7 @@ func (e *env) noticesAbout(s *sqlite.Store, typed string) ([]notice.Notice, erro
 func (e *env) showNotices(all []notice.Notice) error {
 	out, now := make([]noticeOut, len(all)), marketplace.InstantOf(e.time())
 	for i, n := range all {
-		out[i] = noticeOut{"", n.ID, n.Key.Kind, n.Key.Reminder, n.State, instant(n.At)}
+		out[i] = noticeOut{"", n.ID, n.Key.Kind, n.Key.Reminder, n.State, instant(n.At), triesOf(n.Tries)}
 		if !n.Key.Person.IsZero() {
 			out[i].Person = n.Key.Person.String()
 		}
@@ -83,7 +93,7 @@ func (e *env) showNotices(all []notice.Notice) error {
 			} else if n.NeedsAnswer() && n.MayRecordAnswer() {
 				showWays(p, []marketplace.Way{{Label: "Accept", Do: n.Answer(true)}, {Label: "Decline", Do: n.Answer(false)}})
 			}
-			showWays(p, []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(now)}})
+			showWays(p, []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(now)}, {Label: "No answer", Do: n.NoAnswer()}})
 			if all[0].ID == all[len(all)-1].ID && n.Email != "" && !n.Contact.MailOff { // too long for a list
 				link, _ := n.Mailto(now)
 				p.f("    Send an email: %s\n", link)
@@ -93,11 +103,32 @@ func (e *env) showNotices(all []notice.Notice) error {
 }
 
 type toldCmd struct {
-	About string `arg:"" name:"booking-or-pairing" help:"The ID of the booking or match. You can enter just the first 6 characters."`
+	About    string `arg:"" name:"booking-or-pairing" help:"The ID of the booking or match. You can enter just the first 6 characters."`
+	NoAnswer bool   `help:"Record that nobody answered. They stay on the list of people to phone."`
+	Undo     bool   `help:"With --no-answer, undo the latest unanswered call."`
+}
+
+// command records the call, about the notice that the call sheet shows if there is one.
+func (c *toldCmd) command(all []notice.Notice, now marketplace.Instant) (marketplace.Command, error) {
+	n := append(notice.CallSheet(all), all[len(all)-1])[0]
+	switch {
+	case !c.NoAnswer:
+		return all[0].Told(now), nil
+	case c.Undo && n.Tries.Count == 0:
+		return nil, marketplace.Errorf(marketplace.Invalid, "There is no unanswered call to undo.")
+	case c.Undo:
+		return n.UndoNoAnswer(), nil
+	case n.OfTrust:
+		return nil, marketplace.Errorf(marketplace.Refused, "This room is managed by the trust, so there is no host to phone.")
+	}
+	return n.NoAnswer(), nil
 }
 
 // Run records a phone call.
 func (c *toldCmd) Run(e *env) error {
+	if c.Undo && !c.NoAnswer {
+		return usageError{errors.New("use --undo with --no-answer")}
+	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		all, err := e.noticesAbout(s, orText(c.About, "?"))
 		if err != nil {
@@ -107,7 +138,11 @@ func (c *toldCmd) Run(e *env) error {
 			return marketplace.Errorf(marketplace.Refused,
 				"This host or volunteer does not need to be contacted. To see who to phone, run settlectl notices --phone.")
 		}
-		if _, err = e.do(s, all[0].Told(marketplace.InstantOf(e.time()))); err == nil {
+		command, err := c.command(all, marketplace.InstantOf(e.time()))
+		if err != nil {
+			return err
+		}
+		if _, err = e.do(s, command); err == nil {
 			all, err = s.Notices(e.ctx, all[0].ID)
 		}
 		if err != nil {

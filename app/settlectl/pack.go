@@ -22,7 +22,7 @@ type packCmd struct {
 	ICS      string   `name:"ics" placeholder:"FILE" type:"path" help:"Also save a calendar file with the key dates in the person’s first weeks."`
 	Language string   `placeholder:"L" help:"The language for your trust’s pack text, by name or code. Any text that has not been translated appears in English."`
 	Large    bool     `help:"Use large print (18 point)."`
-	Noon     bool     `help:"Confirm that 12:00 is the real landing time. Settle fills in 12:00 when an imported list does not give a time."`
+	Noon     bool     `help:"Show 12:00 for a landing without a time. Older versions of Settle saved a landing at 12:00 in that way."`
 	Address  []string `sep:"none" placeholder:"TEXT" help:"The address of a confirmed room, if Settle does not have it. Repeat this option for each room, in date order. The address is only used for this pack."`
 }
 

@@ -42,16 +42,18 @@ type pairingOut struct {
 	Begins         string `json:"begins,omitempty"`
 	Job            string `json:"job,omitempty"`
 	Lead           string `json:"lead,omitempty"`
+	NoTime         bool   `json:"time_not_known,omitempty"`
 	clearanceOut
 }
 
 func pairingRow(r *marketplace.PairingRow) pairingOut {
 	return pairingOut{
 		Pairing: r.Pairing.String(), Offer: r.Offer.String(), Kind: r.Kind.String(), State: r.State.String(), Arrival: idText(r.Arrival), Guest: r.Guest,
-		Volunteer: r.Volunteer, At: instant(r.At), Deadline: instant(r.Deadline), Contacts: len(r.Contacts),
+		Volunteer: r.Volunteer, At: landing(r.At), Deadline: landing(r.Deadline), Contacts: len(r.Contacts),
 		Flight: r.Flight, Airport: r.Airport, Terminal: r.Terminal, Phone: r.Phone, Note: r.Note,
 		Destination: r.Destination, Party: r.Party, ContactBy: r.ContactBy, VolunteerPhone: r.VolunteerPhone, Begins: r.Begins.String(),
 		Job: r.Job, Lead: r.Lead, clearanceOut: clearanceOf(r.Clearance),
+		NoTime: r.Kind == marketplace.OfferPickup && marketplace.MayLackTime(r.At),
 	}
 }
 
@@ -60,7 +62,7 @@ func showPairings(p *paper, rows []marketplace.PairingRow) {
 	for _, r := range rows {
 		at := ""
 		if !r.At.IsZero() {
-			at = r.At.String()
+			at = r.Kind.When(r.At)
 		}
 		status := statusWithStop(r.State.Label(), r.Clearance)
 		cells = append(cells, []string{short(r.Pairing), r.Kind.Label(), status, r.Guest, r.Volunteer, at, fmt.Sprint(len(r.Contacts)), strings.Join(r.Details(), ", ")})

@@ -180,6 +180,10 @@ func commandLine(c marketplace.Command) string {
 		return words("pair accept", short(c.Pairing))
 	case marketplace.RecordNotices:
 		return words("told", short(c[0].Key.About))
+	case marketplace.RecordUnanswered:
+		return words("told", short(c.Key.About), "--no-answer")
+	case marketplace.RecordNoAnswer:
+		return words("journey no-answer", short(c.Arrival))
 	case accesslog.MarkRead:
 		return words("today --read", short(c.ID()))
 	case marketplace.NameNode:

@@ -147,6 +147,11 @@ func question(w marketplace.Way) (Question, bool) {
 // doneToast returns the toast for a completed command.
 func doneToast(c marketplace.Command) string {
 	switch c := c.(type) {
+	case marketplace.RecordNoAnswer:
+		if c.Remove {
+			return "The unanswered call has been removed."
+		}
+		return "You have recorded that nobody answered."
 	case accesslog.MarkRead:
 		return "The task has been marked as read."
 	case marketplace.WithdrawBooking:

@@ -29,12 +29,13 @@ type Directory struct {
 	own, inherited map[marketplace.ID]Item
 	items          []Item   // in order
 	searchable     []string // the folded text of each
+	revision       int
 }
 
 // Of works out the directory of org from all statements of kind directory.set, oldest first. Organisations that have
 // merged share their items.
 func Of(sys *marketplace.System, all []marketplace.Statement, org string, on marketplace.Date) *Directory {
-	d := &Directory{org: org, inherited: nationalItems()}
+	d := &Directory{org: org, inherited: nationalItems(), revision: len(all)}
 	if org != "" {
 		maps.Copy(d.inherited, d.nextLayer(all, func(owner string) bool { return owner == "" }))
 	}
@@ -67,7 +68,7 @@ func (d *Directory) nextLayer(all []marketplace.Statement, owned func(org string
 		case f.Removed && strings.TrimSpace(s.Text) == "": // erased, but an inherited item can still be restored
 			items[f.Item] = Item{ID: f.Item, Details: d.inherited[f.Item].Details, Removed: true, Org: f.Org}
 		default:
-			items[f.Item] = itemOf(f, s.Text)
+			items[f.Item] = itemOf(f, s)
 		}
 	}
 	return items
@@ -117,6 +118,9 @@ func (d *Directory) Item(id marketplace.ID) (Item, bool) {
 	}
 	return it, it.Name != ""
 }
+
+// Revision rises with every change to any directory.
+func (d *Directory) Revision() int { return d.revision }
 
 // Own returns the items that this organisation has listed or changed, and not removed.
 func (d *Directory) Own() []Item {

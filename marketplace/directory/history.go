@@ -32,7 +32,7 @@ func histories(v marketplace.View) (all [][]version, _ error) {
 		if _, seen := index[key]; !seen {
 			index[key], all = len(all), append(all, nil)
 		}
-		all[index[key]] = append(all[index[key]], version{itemOf(f, s.Text), s.Ref})
+		all[index[key]] = append(all[index[key]], version{itemOf(f, s), s.Ref})
 	}
 	return all, err
 }

@@ -3,6 +3,7 @@ package directory
 import (
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -13,12 +14,17 @@ import (
 // MaxDescription is the length of the longest description, in characters.
 const MaxDescription = 1000
 
+// maxEventDays is how long after its first day an event can end.
+const maxEventDays = 366
+
 // Details is the part of an item that people edit. Every member can read it.
 type Details struct {
 	Category Category
 	Date     marketplace.Date // of an event
 
 	Name, Phone, Email, Website, Address, Times, Description string
+
+	LastDay marketplace.Date // of an event that lasts several days
 }
 
 // Item is what screens call an entry of the directory.
@@ -31,14 +37,21 @@ type Item struct {
 }
 
 // Past reports whether it is an event that is over.
-func (d Details) Past(today marketplace.Date) bool { return !d.Date.IsZero() && d.Date < today }
+func (d Details) Past(today marketplace.Date) bool {
+	return !d.Date.IsZero() && max(d.Date, d.LastDay) < today
+}
 
 // When returns the date and times, as far as there are any.
 func (d Details) When() string {
 	if d.Date.IsZero() {
 		return d.Times
 	}
-	return strings.TrimSuffix(d.Date.Time().Format("Monday 2 January 2006")+", "+d.Times, ", ")
+	const layout = "Monday 2 January 2006"
+	days := d.Date.Time().Format(layout)
+	if d.LastDay > d.Date {
+		days += " to " + d.LastDay.Time().Format(layout)
+	}
+	return strings.TrimSuffix(days+", "+d.Times, ", ")
 }
 
 // Contacts returns when, where and how to reach it, a line each.
@@ -77,8 +90,11 @@ func (d *Details) texts() []textField {
 	}
 }
 
-// tidied leaves line breaks only in the description.
+// tidied leaves line breaks only in the description, and no last day for an event of one day.
 func (d Details) tidied() Details {
+	if d.LastDay == d.Date {
+		d.LastDay = 0
+	}
 	for _, f := range d.texts() {
 		var lines []string
 		for line := range strings.Lines(strings.ToValidUTF8(*f.value, "\ufffd")) {
@@ -115,8 +131,10 @@ func (d Details) validate() error {
 		return invalid("category", "Select a category.")
 	case d.Category == Event && !d.Date.Valid():
 		return invalid("date", "Enter the date of the event. For a group that meets regularly, use another category.")
-	case d.Category != Event && !d.Date.IsZero():
+	case d.Category != Event && (!d.Date.IsZero() || !d.LastDay.IsZero()):
 		return invalid("date", "Only an event can have a date. Remove the date or change the category.")
+	case !d.LastDay.IsZero() && !d.endsInTime():
+		return invalid("last_day", "The last day must be after the first day (%s), and within a year of it.", d.Date.Long())
 	case d.Phone != "" && (!strings.ContainsFunc(d.Phone, unicode.IsDigit) || written.SpoiltNumber(d.Phone)):
 		return invalid("phone", "Enter a phone number like 01632 960 001, or leave it empty.")
 	case d.Email != "" && !strings.Contains(strings.Trim(d.Email, "@"), "@"):
@@ -125,22 +143,33 @@ func (d Details) validate() error {
 	return nil
 }
 
+func (d Details) endsInTime() bool { return d.LastDay > d.Date && d.LastDay <= d.Date+maxEventDays }
+
 func (it Item) draft(org string) marketplace.Draft {
 	var lines []string
 	for _, f := range it.texts() {
 		lines = append(lines, *f.value)
 	}
+	text := map[marketplace.Field]string{marketplace.FieldDescription: strings.Join(lines, "\n")}
+	if !it.LastDay.IsZero() {
+		text[marketplace.FieldLastDay] = it.LastDay.String()
+	}
 	return marketplace.Draft{
 		Fact:    &marketplace.DirectorySet{Org: org, Item: it.ID, Category: string(it.Category), Date: it.Date, Removed: it.Removed},
-		Private: marketplace.Private{Text: map[marketplace.Field]string{marketplace.FieldDescription: strings.Join(lines, "\n")}},
+		Private: marketplace.Private{Text: text},
 	}
 }
 
 // itemOf bounds and tidies the text again, because another computer wrote it.
-func itemOf(f *marketplace.DirectorySet, text string) Item {
+func itemOf(f *marketplace.DirectorySet, s marketplace.Statement) Item {
 	d := Details{Category: Category(f.Category), Date: f.Date}
+	if last, err := time.Parse(time.DateOnly, s.LastDay); err == nil {
+		if d.LastDay = marketplace.NewDate(last.Date()); !d.endsInTime() {
+			d.LastDay = 0
+		}
+	}
 	fields := d.texts()
-	for i, line := range strings.SplitN(text, "\n", len(fields)) {
+	for i, line := range strings.SplitN(s.Text, "\n", len(fields)) {
 		letters := []rune(line)
 		*fields[i].value = string(letters[:min(len(letters), fields[i].limit)])
 	}

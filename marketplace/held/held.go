@@ -146,7 +146,7 @@ func (g *gatherer) describeFacts(f marketplace.ArrivalFacts, resident bool) []st
 	}
 	if !resident {
 		airport, _ := g.ref.Airport(f.Airport)
-		pairs = append(pairs, "Landing", f.At.String(), "Airport", cmp.Or(airport.Name, f.Airport))
+		pairs = append(pairs, "Landing", marketplace.LandingInFull(f.At), "Airport", cmp.Or(airport.Name, f.Airport))
 	}
 	if f.Nights > 0 {
 		pairs = append(pairs, "Nights needed", strconv.Itoa(f.Nights))
@@ -258,7 +258,7 @@ func (g *gatherer) addBooking(ctx context.Context, src Source, id marketplace.ID
 func (g *gatherer) addPairing(p *marketplace.PairingRow) {
 	pairs := []string{"Volunteer", p.Volunteer, "Status", p.State.Label()}
 	if !p.At.IsZero() {
-		pairs = append(pairs, "When", p.At.String())
+		pairs = append(pairs, "When", p.Kind.When(p.At))
 	}
 	for _, c := range p.Contacts {
 		pairs = append(pairs, "Contact on "+c.On.Long(), c.How.Label())

@@ -208,7 +208,7 @@ func (g *memberGatherer) readOffers() error {
 				"Ended", day(p.FinishedOn),
 			}
 			if !p.Facts.At.IsZero() {
-				pairs = append(pairs, "When", p.Facts.At.String())
+				pairs = append(pairs, "When", o.Facts.Kind.When(p.Facts.At))
 			}
 			for _, c := range p.Contacts {
 				pairs = append(pairs, "Contact on "+c.On.Long(), c.How.Label())
@@ -267,6 +267,13 @@ func (g *memberGatherer) readNotices(v marketplace.View) error {
 	for _, e := range all {
 		if f, ok := e.Fact.(*marketplace.NoticeGiven); ok {
 			pairs = append(pairs, how[f.Outcome]+", "+e.Clock.Instant().String(), cmp.Or(noticeTopics[f.Key.Kind], "About hosting or volunteering"))
+		}
+		if f, ok := e.Fact.(*marketplace.NoticeUnanswered); ok {
+			what := "Phone call with no answer, "
+			if !f.Undoes.IsZero() {
+				what = "Record of an unanswered call undone, "
+			}
+			pairs = append(pairs, what+e.Clock.Instant().String(), cmp.Or(noticeTopics[f.Key.Kind], "About hosting or volunteering"))
 		}
 	}
 	g.add("Emails and phone calls to you", pairs...)

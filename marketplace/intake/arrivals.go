@@ -106,7 +106,11 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 	var unknown []string
 	f.Needs, unknown = needs(r.wanted())
 	for _, n := range unknown {
-		r.keep("need", n)
+		if marketplace.IsVolunteerWish(n) {
+			r.kept = append(r.kept, storedLabel(r.columns, "need")+": "+n) // see Personal.VolunteerWish
+		} else {
+			r.keep("need", n)
+		}
 	}
 	journey := r.journey(org, at.Date()) // it may add to the note
 	who.Note = r.note(who.Given)
@@ -200,6 +204,7 @@ func (r *arrivalReader) personal(ref string) marketplace.Personal {
 		Email: r.email(),
 		Phone: r.phone(), Flight: r.text("flight"), Terminal: r.terminal(), Reference: ref,
 	}
+	r.details(&p)
 	p.Given, p.Family = r.names()
 	if p.Given+p.Family == "" && r.read.hasNames() {
 		r.warn("This row has no name. Add the name when you know it.")

@@ -198,6 +198,9 @@ func (c *Change) person(was, is *marketplace.Personal) {
 	c.text("phone number", was.Phone, is.Phone)
 	c.text("flight", was.Flight, is.Flight)
 	c.text("terminal", was.Terminal, is.Terminal)
+	c.text("taxi firm", was.Taxi, is.Taxi)
+	c.text("taxi’s phone number", was.TaxiPhone, is.TaxiPhone)
+	c.text("wish about a volunteer", was.Wish, is.Wish)
 	c.text("reference", was.Reference, is.Reference)
 	if was.Note != is.Note {
 		c.add("There is a new note.")
@@ -220,6 +223,8 @@ func (c *Change) text(what, was, is string) {
 func landing(was, is marketplace.Instant) string {
 	old, next := was.Time().In(marketplace.London), is.Time().In(marketplace.London)
 	switch {
+	case was.Date() == is.Date() && marketplace.MayLackTime(was):
+		return "time is now " + next.Format("15:04")
 	case was.Date() == is.Date():
 		return fmt.Sprintf("time has changed from %s to %s", old.Format("15:04"), next.Format("15:04"))
 	case old.Year() != next.Year():

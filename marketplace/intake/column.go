@@ -86,7 +86,7 @@ var (
 		{"flight", "Flight", []string{"flight number", "flight no"}, false},
 		{"note", "Note", []string{"notes", "comments", "comment", "remarks"}, false},
 		{"terminal", "Terminal", []string{"arrival terminal", "airport terminal"}, false},
-	}, journeyColumns...)
+	}, slices.Concat(journeyColumns, detailColumns)...)
 	OfferColumns = []Column{
 		{"ref", "Reference", []string{"reference", "id", "offer ref", "offer id"}, false},
 		{"kind", "Kind of offer", []string{"offer", "type", "support", "help", "what", "kind of support"}, true},

@@ -167,7 +167,9 @@ func (r *directoryReader) merged() directory.Item {
 		r.warn("The category is missing or was not recognised, so Settle has used “%s”.", is.Category.Label())
 	}
 	if is.Category == directory.Event {
-		is.Date = cmp.Or(is.Date, was.Date)
+		if is.Date = cmp.Or(is.Date, was.Date); is.Date == was.Date {
+			is.LastDay = cmp.Or(is.LastDay, was.LastDay)
+		}
 	}
 	is.Phone, is.Email, is.Website = cmp.Or(is.Phone, was.Phone), cmp.Or(is.Email, was.Email), cmp.Or(is.Website, was.Website)
 	is.Address, is.Times = cmp.Or(is.Address, was.Address), cmp.Or(is.Times, was.Times)
@@ -190,6 +192,9 @@ func itemChange(line int, was, is directory.Item) Change {
 		if cell != before[i] {
 			c.add("The “%s” field has changed to “%s”.", DirectoryColumns[i].Label, short(cell))
 		}
+	}
+	if was.LastDay != is.LastDay {
+		c.add("The event now ends on %s.", cmp.Or(is.LastDay, is.Date).Long())
 	}
 	return c
 }

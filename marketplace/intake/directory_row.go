@@ -24,14 +24,19 @@ var DirectoryColumns = []Column{
 	{"email", "Email", []string{"e mail", "email address", "e mail address", "contact email"}, false},
 	{"website", "Website", []string{"web", "web site", "web address", "url", "link"}, false},
 	{"address", "Address", []string{"location", "venue", "where", "place"}, false},
-	{"date", "Date", []string{"event date", "date of event", "date and time", "date time", "start date"}, false},
+	{"date", "Date", []string{"event date", "date of event", "date and time", "date time", "start date", "first day", "date from", "from date", "event start date"}, false},
 	{"times", "Times", []string{"time", "start time", "hours", "opening hours", "opening times", "open", "when", "meets"}, false},
 	{"ref", "ID", []string{"reference"}, false},
 	{"trust_ods", "Trust", []string{"ods", "ods code"}, false},
 	{"town", "Town", []string{"city", "town city"}, false},
 	{"postcode", "Postcode", []string{"post code"}, false},
 	{"contact", "Contact", []string{"contact details", "contact name", "contact person", "how to contact"}, false},
+	lastDayColumn,
 }
+
+var lastDayColumn = Column{"last_day", "Last day", []string{
+	"end date", "ends", "ends on", "until", "date to", "to date", "finish date", "last date", "event end date",
+}, false}
 
 func isDirectoryList(columns []Column) bool {
 	return len(columns) > 1 && columns[1].Field == DirectoryColumns[1].Field
@@ -50,11 +55,12 @@ func DirectoryTable(items []directory.Item, withTrust bool) [][]string {
 		if withTrust {
 			cells = append(cells, cmp.Or(it.Org, wholeSystem))
 		}
-		rows = append(rows, cells)
+		rows = append(rows, append(cells, it.LastDay.String()))
 	}
 	for i := range rows[0] {
 		rows[0][i] = DirectoryColumns[i].Label
 	}
+	rows[0][len(rows[0])-1] = lastDayColumn.Label
 	return rows
 }
 
@@ -160,7 +166,21 @@ func (r *directoryReader) readDate() {
 			r.warn("Settle has ignored the time zone. Check that %s is the correct time in the UK.", clock)
 		}
 	}
-	if d.Past(marketplace.DateOf(r.read.today)) {
+	if r.readLastDay(); d.Past(marketplace.DateOf(r.read.today)) {
 		r.warn("This event is in the past, so it will not be shown.")
+	}
+}
+
+// readLastDay takes a day without a year to be the first such day after the event starts.
+func (r *directoryReader) readLastDay() {
+	said := r.cell(lastDayColumn.Field)
+	if said == "" {
+		return
+	}
+	trial := r.reader // its failure must not reject the row
+	if m, ok := trial.moment(lastDayColumn.Field, r.details.Date.Time()); ok {
+		r.details.LastDay = m.date()
+	} else {
+		r.warn("Settle cannot read the last day “%s”, so it has been left out. Enter a date like 14 January 2027.", short(said))
 	}
 }

@@ -70,7 +70,7 @@ var vocabularies = sync.OnceValue(func() []*vocabulary {
 		{"people", PeopleColumns},
 	} {
 		v := &vocabulary{list: l.name, columns: l.columns, senses: map[string][]sense{}, words: map[string]map[string]bool{}, apart: map[string]bool{}}
-		columns := slices.DeleteFunc(slices.Clone(l.columns), func(c Column) bool { return ofJourney(c) || foundLater(l.name, c) })
+		columns := slices.DeleteFunc(slices.Clone(l.columns), func(c Column) bool { return ofJourney(c) || isDetail(c) || foundLater(l.name, c) })
 		for _, c := range columns {
 			v.learn(written.Fold(c.Field), sense{key: c.Field, exact: true})
 			v.learn(written.Fold(c.Label), sense{key: c.Field, exact: true})
@@ -92,6 +92,7 @@ var vocabularies = sync.OnceValue(func() []*vocabulary {
 		v.setApart()
 		if slices.ContainsFunc(l.columns, ofJourney) {
 			v.learnJourney()
+			v.learnDetails()
 		}
 		all = append(all, v)
 	}

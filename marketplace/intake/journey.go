@@ -218,7 +218,7 @@ func (r *arrivalReader) matchWishes() string {
 				wishes = append(wishes, wish)
 			}
 		}
-		if len(wishes) == before && said != "no preference" {
+		if len(wishes) == before && said != "no preference" && r.wishInPreference() == "" {
 			r.leaveOut("match_by", "is not one of the options (“same language”, “from abroad” or “both”)")
 			return ""
 		}

@@ -14,7 +14,7 @@ import (
 
 const landingDate, landingTime = "arrival_local", "arrival_local:time"
 
-// landing returns when somebody lands, and whether the time of day is known. If it is not, the time is noon.
+// landing returns when somebody lands, and whether the time of day is known.
 func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]byte) (marketplace.Instant, bool) {
 	m, ok := r.moment(landingDate, r.recently())
 	if !ok {
@@ -27,14 +27,14 @@ func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]b
 	r.addTime(&m)
 	year, month, day := m.at.AddDate(0, 0, m.later).Date()
 	if !m.timed {
-		r.warn("There is no landing time, so Settle has used midday. Correct the time when you have the flight details.")
-		return marketplace.InstantOf(time.Date(year, month, day, 12, 0, 0, 0, marketplace.London)), false
+		r.warn("There is no landing time. Add the time when you have the flight details.")
+		return marketplace.LandingOn(marketplace.NewDate(year, month, day)), false
 	}
 	at := time.Date(year, month, day, m.at.Hour(), m.at.Minute(), 0, 0, r.zone(m))
 	if uk := at.In(marketplace.London); uk.Hour() != at.Hour() || uk.Minute() != at.Minute() {
 		r.warn("Settle has converted %s %s to %s UK time. Check this against the ticket.", at.Format("15:04"), at.Location(), uk.Format("15:04"))
 	}
-	return marketplace.InstantOf(at), true
+	return marketplace.LandingAt(at), true
 }
 
 // checkLandingYear points out a new arrival whose landing is so far from today that the year may be mistyped.

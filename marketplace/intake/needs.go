@@ -157,6 +157,8 @@ func readNeed(part string, people *family) (all marketplace.Needs, understood bo
 	switch {
 	case said == "", written.NoName(part), said == "none required", said == "none known", noAllergy.MatchString(said):
 		return 0, true
+	case marketplace.IsVolunteerWish(part) && needsIn(said) == marketplace.NeedWomenOnly && !strings.Contains(said, " and "):
+		return 0, false // "female only buddy" says nothing about a home
 	case hasWord(strings.Fields(said), doubts) && !certainWithHome.MatchString(said):
 		return 0, false
 	}

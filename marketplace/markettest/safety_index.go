@@ -79,7 +79,8 @@ func (x helpIndex) Listed(wanted safetyrows.Key) ([]*marketplace.Entry, error) {
 func (x helpIndex) Statements(kind string) (all []marketplace.Statement, _ error) {
 	for _, id := range x.r.births(marketplace.AggregateStatement) {
 		if e := x.r.entries[id][0]; e.Kind == kind && len(x.r.verdicts[id]) == 0 {
-			all = append(all, marketplace.Statement{Entry: e, Text: x.d.world.private[e.Ref].Text[marketplace.FieldDescription]})
+			text := x.d.world.private[e.Ref].Text
+			all = append(all, marketplace.Statement{Entry: e, Text: text[marketplace.FieldDescription], LastDay: text[marketplace.FieldLastDay]})
 		}
 	}
 	return all, nil

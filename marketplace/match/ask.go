@@ -92,6 +92,8 @@ func (w *writer) begin(request Request, replaces ...marketplace.ID) (none market
 	case len(offers) == 0:
 		why, _ := w.explainShortage(s)
 		return none, refuse(why)
+	case len(request.Offers) == 0 && s.wish != "":
+		return none, refuse(s.whyLeadChooses())
 	case first < 0:
 		return none, refuse(w.explainObstacle(s, offers[0]))
 	}
@@ -143,7 +145,7 @@ func (w *writer) ask(s *seeker, call *marketplace.Call, o *offer, note string) (
 		return marketplace.ID{}, err
 	}
 	request := &drafts[len(drafts)-1]
-	deadline := cmp.Or(s.at, max(s.Facts.At, w.now)+openFor)
+	deadline := cmp.Or(s.latest(), max(s.Facts.At, w.now)+openFor)
 	request.Fact.(*marketplace.PairingAskedFor).Deadline = deadline
 	w.drafts = append(w.drafts, drafts...)
 	id := marketplace.SubjectOf(w.Next(len(w.drafts) - 1))
@@ -179,11 +181,17 @@ func CautionFor(v marketplace.View, c marketplace.AskVolunteer) (Caution, error)
 		if caution.AskedEnough = !allowsAnother(o.by.asks, s.askOf(o)); caution.AskedEnough {
 			words = append(words, o.by.name+" has already been asked 3 times in the last 14 days.")
 		}
+		if s.wish != "" && r.mayActFor(a.Facts.Org) {
+			words = append(words, WishWords(s.wish)+".")
+		}
 		if s.answersTo(o.by) {
 			words = append(words, o.by.name+" may be this person’s manager, supervisor or recruitment lead.")
 		}
 		if s.wanted.Seats > o.Means {
 			words = append(words, "This person is travelling with family, so the car may be too small.")
+		}
+		if s.mayBeInTheAir() && s.kind != marketplace.OfferPickup {
+			words = append(words, "This person’s landing time is not known, so they may not be here yet.")
 		}
 		if warning := o.clearance.Warning(); warning != "" {
 			words = append(words, warning)

@@ -226,6 +226,9 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 	case away:
 		return "The volunteers who could help are away", recruit
 	case busy:
+		if s.timeAssumed {
+			return "The landing time is not known, and the volunteers who could help are not free all day", recruit
+		}
 		return "The volunteers who could help are fully booked at that time", recruit
 	case askedEnough:
 		return "All suitable volunteers have reached their limit of 3 requests in 14 days", recruit

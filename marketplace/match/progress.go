@@ -76,7 +76,7 @@ func (r *roster) hasStopped(p pairing) string {
 func (r *roster) describeVacancy(gone vacancy) Search {
 	out := gone.asSearch(marketplace.CallRanOut)
 	why, _ := r.explainShortage(gone.seeker)
-	out.Replacing, out.Words = true, r.hasStopped(gone.left)+" "+cmp.Or(why, "Another volunteer is available but has not been asked yet")+"."
+	out.Replacing, out.Words = true, r.hasStopped(gone.left)+" "+cmp.Or(why, gone.whyLeadChooses(), "Another volunteer is available but has not been asked yet")+"."
 	return out
 }
 
@@ -149,6 +149,8 @@ func (r *roster) describeNextStep(s *search, open []Answer) string {
 		return s.whyNotNeeded() + ". Choose a new time."
 	case s.isStalled() && r.whyNotAskable(s.seeker) != "":
 		return r.whyNotAskable(s.seeker) + "."
+	case s.wishIsNew:
+		return s.whyLeadChooses() + "."
 	case s.next != nil:
 		return s.next.by.name + " will be asked next."
 	case s.state == marketplace.CallAsking:

@@ -30,6 +30,7 @@ type Line struct {
 	Name    string
 	Lands   marketplace.Instant
 	Airport string
+	Wish    string // see [Ranking]
 
 	Volunteers []Candidate // in the order they would be asked
 	Why        string      // if there are none
@@ -171,6 +172,8 @@ func (p *proposer) share(people []*applicant) {
 			p.held[a] = why
 		case len(p.order[a.ID]) > 0:
 			p.pin(a)
+		case len(a.options) > 0 && a.wish != "":
+			p.held[a] = a.whyLeadChooses()
 		case len(a.options) > 0:
 			p.people = append(p.people, a)
 		}
@@ -196,7 +199,7 @@ func (p *proposer) pin(a *applicant) {
 	case a.obstacleTo(first) != noObstacle:
 		p.held[a] = p.explainObstacle(a.seeker, first)
 	default:
-		if len(chosen) > 1 {
+		if len(chosen) > 1 || a.wish != "" {
 			a.options = chosen
 		}
 		p.move(a, &chosen[0])
@@ -205,7 +208,7 @@ func (p *proposer) pin(a *applicant) {
 
 // listFor returns a person's volunteer and reserves. People in one car get the same reserves, so that they stay together.
 func (p *proposer) listFor(a *applicant) []option {
-	if len(p.order[a.ID]) > 1 {
+	if len(p.order[a.ID]) > 1 || a.wish != "" {
 		return onePerVolunteer(a.options, marketplace.MaxCallList)
 	}
 	leader, seats := a, a.wanted.Seats
@@ -239,7 +242,7 @@ func (p *proposer) describe(people []*applicant) *Proposal {
 	var matched []*applicant
 	var lists [][]option
 	for _, a := range people {
-		line := Line{Need: Need{a.ID, a.kind, a.at}, Name: a.name, Lands: a.Facts.At, Airport: a.Facts.Airport, Why: p.held[a]}
+		line := Line{Need: Need{a.ID, a.kind, a.at}, Name: a.name, Lands: a.Facts.At, Airport: a.Facts.Airport, Wish: a.wish, Why: p.held[a]}
 		switch {
 		case line.Why != "":
 		case a.has != nil:
@@ -271,7 +274,7 @@ func (p *proposer) describe(people []*applicant) *Proposal {
 	return out
 }
 
-// withSharing adds who else the proposal gives to a person's volunteer.
+// withSharing adds who else the proposal gives to a person's volunteer, and the person's wish.
 func (p *proposer) withSharing(a *applicant, reasons []string) []string {
 	var names []string
 	others := 0
@@ -289,6 +292,9 @@ func (p *proposer) withSharing(a *applicant, reasons []string) []string {
 			names = []string{strings.Join(names[:last], ", "), names[last]}
 		}
 		reasons = slices.Insert(reasons, 0, "Sharing the car with "+strings.Join(names, " and "))
+	}
+	if a.wish != "" {
+		reasons = slices.Insert(reasons, 0, "Their wish: “"+a.wish+"”")
 	}
 	if others > 0 {
 		reasons = append(reasons, "Also suggested for "+plural.Of(others, "other"))

@@ -41,6 +41,7 @@ type Ranking struct {
 	Candidates []Candidate
 	Why        string // if there are none
 	Caution    string // why [AskInTurn] would refuse, if it would
+	Wish       string // what the person would like in a volunteer, which the order ignores
 }
 
 // Rank lists the volunteers who could be asked now.
@@ -50,7 +51,7 @@ func Rank(v marketplace.View, n Need) (Ranking, error) {
 		if err != nil {
 			return ranking, err
 		}
-		ranking.Name, ranking.Caution = s.name, r.whyNotNow(s)
+		ranking.Name, ranking.Caution, ranking.Wish = s.name, r.whyNotNow(s), s.wish
 		for _, o := range onePerVolunteer(r.rankOptions(s), -1) {
 			ranking.Candidates = append(ranking.Candidates, r.describeCandidate(s, o.offer))
 		}
@@ -151,6 +152,7 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	if s.room != (point{}) {
 		from = "the person’s room"
 	}
+	add(s.mayBeInTheAir(), "Landing time not known")
 	add(m.sameTrip, "Already asked to help with the same trip")
 	add(m.language != "", "Speaks "+r.ref.LanguageNames(m.language))
 	add(m.abroad, "Also moved to the UK")

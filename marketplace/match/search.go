@@ -29,6 +29,8 @@ type search struct {
 	since    marketplace.Instant // of the last thing that happened
 	next     *offer
 	over     bool
+
+	wishIsNew bool // so the rest of the list is not asked
 }
 
 // request is a pairing that a call asked for.
@@ -78,7 +80,7 @@ func (r *roster) searchOf(a *marketplace.Arrival, call *marketplace.Call) *searc
 		s.state, s.over = marketplace.CallStopped, true
 	case s.needsNewTime(): // only a lead can choose one
 		s.state = marketplace.CallRanOut
-	case len(s.requests) < max(len(call.Asks), 1) && r.now < TurnEnd(call.At, call.Facts.Hours, s.at):
+	case len(s.requests) < max(len(call.Asks), 1) && r.now < TurnEnd(call.At, call.Facts.Hours, s.latest()):
 		// It waits for a log, but only for one turn, since the offer may be void.
 		return s
 	}
@@ -139,9 +141,9 @@ func (r *roster) whyDrop(s *search, i int) marketplace.TurnEvent {
 
 func (s *search) turnEndOf(x request) marketplace.Instant {
 	if !x.ConsentAt.IsZero() {
-		return TurnEnd(x.ConsentAt, consentHours, s.at)
+		return TurnEnd(x.ConsentAt, consentHours, s.latest())
 	}
-	return TurnEnd(x.AskedAt, s.call.Facts.Hours, s.at)
+	return TurnEnd(x.AskedAt, s.call.Facts.Hours, s.latest())
 }
 
 func (r *roster) findNext(s *search) {
@@ -162,6 +164,9 @@ func (r *roster) findNext(s *search) {
 			s.next = o
 			break
 		}
+	}
+	if s.next != nil && r.wishCameAfter(s.seeker, s.call) {
+		s.next, s.wishIsNew = nil, true
 	}
 	switch rushed := marketplace.EndOfTurn(r.now, 1, neededBy(s.at)) == r.now && !s.at.IsZero(); {
 	case s.next == nil && waiting == 0:

@@ -46,6 +46,7 @@ type seeker struct {
 	*marketplace.Arrival
 	known    marketplace.MatchFacts
 	name     string
+	wish     string // about a volunteer
 	kind     marketplace.OfferKind
 	at, now  marketplace.Instant
 	pairings []pairing // of this kind
@@ -82,7 +83,7 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 	}
 	s := &seeker{
 		Arrival: a, known: known, kind: kind, at: at, now: r.now, today: r.today, wanted: a.CommitmentFor(kind, at, r.now),
-		name:       cmp.Or(fullName(known.Personal), a.Facts.Alias()),
+		name: cmp.Or(fullName(known.Personal), a.Facts.Alias()), wish: known.Personal.VolunteerWish(),
 		byLanguage: known.Answers.MatchesBy(marketplace.MatchByLanguage), byOrigin: known.Answers.MatchesBy(marketplace.MatchByOrigin),
 		pairings: slices.DeleteFunc(r.pairingsOf(a.ID), func(p pairing) bool { return p.offer.Facts.Kind != kind }),
 	}
@@ -117,6 +118,14 @@ func (r *roster) locate(s *seeker) {
 
 func (s *seeker) askOf(o *offer) ask { return ask{offer: o.ID, arrival: s.ID, at: s.at, sent: s.now} }
 
+// latest is the last moment at which one-off help can begin.
+func (s *seeker) latest() marketplace.Instant { return s.kind.Latest(s.at) }
+
+// mayBeInTheAir reports whether one-off help is on the day of a landing whose time is not known.
+func (s *seeker) mayBeInTheAir() bool {
+	return !s.at.IsZero() && !s.Resident && marketplace.MayLackTime(s.Facts.At) && s.at.Date() == s.Facts.At.Date()
+}
+
 // neededBy is the day near which turns get shorter. Ongoing help can start late, so it has none.
 func neededBy(at marketplace.Instant) marketplace.Date {
 	if at.IsZero() {
@@ -131,14 +140,14 @@ func (s *seeker) whyNotNeeded() string {
 	switch {
 	case s.Closed:
 		return "Their record is closed"
-	case pickup && (s.Resident || s.at <= s.now):
+	case pickup && (s.Resident || s.latest() <= s.now):
 		return "They have already arrived"
 	case pickup && s.ArrangedFor(marketplace.GapPickup):
 		return "Their pickup has been arranged outside Settle"
-	case !s.at.IsZero() && s.at <= s.now:
+	case !s.at.IsZero() && s.latest() <= s.now:
 		return "The time for this help has passed"
 	case s.needsNewTime():
-		return "They do not land until " + s.Facts.At.String()
+		return "They do not land until " + marketplace.LandingInFull(s.Facts.At)
 	case buddy && s.known.Answers.Buddy == marketplace.WishNo:
 		return "They said they do not want a buddy"
 	}
@@ -147,7 +156,7 @@ func (s *seeker) whyNotNeeded() string {
 
 // needsNewTime reports whether one-off help would come before the landing.
 func (s *seeker) needsNewTime() bool {
-	return !s.Closed && s.now < s.at && s.at < s.Facts.At && s.kind != marketplace.OfferKit
+	return !s.Closed && s.now < s.at && s.at < marketplace.LandsFrom(s.Facts.At) && s.kind != marketplace.OfferKit
 }
 
 // whyNotAskable is empty if this computer can send a useful request.
@@ -170,7 +179,7 @@ func (s *seeker) isOutdated(p pairing) bool {
 // inState returns the seeker's pairings in a state, leaving out earlier flights and volunteers who have left.
 func (r *roster) inState(s *seeker, state marketplace.PairingState) []pairing {
 	return slices.DeleteFunc(slices.Clone(s.pairings), func(p pairing) bool {
-		missed := state == marketplace.PairingAccepted && !p.Facts.At.IsZero() && p.Facts.At < r.now && s.at > r.now
+		missed := state == marketplace.PairingAccepted && !p.Facts.At.IsZero() && s.kind.Latest(p.Facts.At) < r.now && s.latest() > r.now
 		return p.StateAt(r.now) != state || missed || s.isOutdated(p) || r.System().HasLeft(p.offer.Facts.Volunteer, 0)
 	})
 }

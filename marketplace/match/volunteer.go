@@ -127,7 +127,8 @@ type Workload struct {
 // guest's plans may have changed since.
 type Clash struct {
 	marketplace.Commitment
-	Why marketplace.Clash // ClashElsewhere or ClashFull
+	Why marketplace.Clash   // ClashElsewhere or ClashFull
+	At  marketplace.Instant // of the help
 }
 
 // clashesAfter blames whichever was accepted later.
@@ -138,7 +139,9 @@ func (w *volunteer) clashesAfter(now marketplace.Instant) (all []Clash) {
 			pairings[p.ID] = pairing{p, o}
 		}
 	}
-	coming := slices.DeleteFunc(w.Accepted(marketplace.ID{}), func(c marketplace.Commitment) bool { return !c.Kind.OneOff() || c.Span.From <= now })
+	coming := slices.DeleteFunc(w.Accepted(marketplace.ID{}), func(c marketplace.Commitment) bool {
+		return !c.Kind.OneOff() || c.Kind.Latest(pairings[c.Pairing].Facts.At) <= now
+	})
 	slices.SortStableFunc(coming, func(a, b marketplace.Commitment) int {
 		return cmp.Compare(pairings[a.Pairing].AnsweredAt, pairings[b.Pairing].AnsweredAt)
 	})
@@ -146,7 +149,7 @@ func (w *volunteer) clashesAfter(now marketplace.Instant) (all []Clash) {
 	var held []marketplace.Commitment
 	for _, c := range coming {
 		if why := unlimited.ClashWith(pairings[c.Pairing].offer, &c, held); why != marketplace.NoClash {
-			all = append(all, Clash{c, why})
+			all = append(all, Clash{c, why, pairings[c.Pairing].Facts.At})
 		} else {
 			held = append(held, c)
 		}

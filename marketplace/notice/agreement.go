@@ -65,6 +65,7 @@ type Agreement struct {
 	Reach
 	BeforeNode bool // it reached its stage before the trust named a node
 	Given      []Given
+	Unanswered []Try // since a lead last reached them
 
 	Details
 }

@@ -51,9 +51,11 @@ type Notice struct {
 	Current bool                // it is still true and still useful
 	Call    string              // why a lead must phone, in a sentence; empty if there is no need
 	Due     marketplace.Instant // for the answer, or for the call
+	Tries   marketplace.Tries
 
-	arose  marketplace.Instant
-	change Change
+	lastTry Try
+	arose   marketplace.Instant
+	change  Change
 }
 
 // Of returns the notices of the agreements. Each one's history comes before its current notices.
@@ -116,6 +118,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	for _, c := range a.Changes {
 		add(marketplace.TaskAnswerChange, fingerprint(c.ID), Notice{arose: c.Asked, Due: c.Deadline, change: c})
 	}
+	a.countTries(all)
 	return all
 }
 
@@ -127,18 +130,18 @@ func fingerprint(of ...any) int64 {
 
 // starts returns when they expect the guest, or the landing if that is sooner. It is zero for ongoing help.
 func (a *Agreement) starts() marketplace.Instant {
-	expected := a.Meeting
+	expected := a.Help.Latest(a.Meeting)
 	if !a.Room.IsZero() {
 		expected = marketplace.InstantOf(a.Dates.From.Time()) + day - 1
 	}
-	return min(expected, cmp.Or(a.Lands, expected))
+	return min(expected, cmp.Or(marketplace.LandedBy(a.Lands), expected))
 }
 
 func (a *Agreement) isPast(now marketplace.Instant) bool {
 	if a.Room.IsZero() {
-		return !a.Meeting.IsZero() && max(a.Meeting, a.Lands) < now
+		return !a.Meeting.IsZero() && max(a.Help.Latest(a.Meeting), marketplace.LandedBy(a.Lands)) < now
 	}
-	return a.Dates.From < marketplace.NightOf(now) && a.Lands < now
+	return a.Dates.From < marketplace.NightOf(now) && marketplace.LandedBy(a.Lands) < now
 }
 
 // NeedsAnswer reports whether the notice is a question.
@@ -208,7 +211,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return "They have not answered yet."
 	case n.State == Telephoned:
 		return ""
-	case upsets && !n.Due.IsZero() && n.arose >= n.Due-nearLanding:
+	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:
 		return "The plans changed at short notice."
 	case !n.NeedsAnswer() && !upsets && (n.UsesSettle || n.ByThem || n.Person.IsZero() && len(n.Given) == 0):
 		return ""

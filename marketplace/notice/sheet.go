@@ -131,10 +131,11 @@ func (n *Notice) Status(now marketplace.Instant) string {
 
 // Explanation goes with Status. It may be empty.
 func (n *Notice) Explanation(now marketplace.Instant) string {
+	progress := strings.TrimSpace(n.progress(now) + " " + n.Tries.Words(now.Date()))
 	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Stage == Asked && n.Tenancy != "" && !n.OfTrust {
-		return strings.TrimSpace(n.progress(now) + " The guest will probably be a tenant, so ask the host to get advice first.")
+		return strings.TrimSpace(progress + " The guest will probably be a tenant, so ask the host to get advice first.")
 	}
-	return n.progress(now)
+	return progress
 }
 
 func (n *Notice) progress(now marketplace.Instant) string {
@@ -184,7 +185,7 @@ func (n *Notice) Summary() string {
 	} else if !n.Meeting.IsZero() && n.Meeting == n.Lands {
 		what += ", " + n.landing()
 	} else if !n.Meeting.IsZero() {
-		what += ", " + n.Meeting.String()
+		what += ", " + n.Help.When(n.Meeting)
 	}
 	switch {
 	case n.Lands.IsZero() || n.Stage == Cancelled || n.Stage == Withdrawn:

@@ -84,9 +84,9 @@ func (n *Notice) paragraph(now marketplace.Instant) string {
 	if cmp.Or(n.change.Week, n.Week) != n.Week {
 		add("New rent", n.change.Week.Week())
 	}
-	lands := n.Lands > now && n.Stage != Cancelled && n.Stage != Withdrawn || n.Key.Kind == kindMoved
+	lands := marketplace.LandedBy(n.Lands) > now && n.Stage != Cancelled && n.Stage != Withdrawn || n.Key.Kind == kindMoved
 	if !n.Meeting.IsZero() && (n.Meeting != n.Lands || !lands) {
-		add("Date and time", n.Meeting.String())
+		add("Date and time", n.Help.When(n.Meeting))
 	}
 	if lands {
 		add("Flight lands", n.landing())
@@ -110,6 +110,9 @@ func (a *Agreement) landing() string {
 	when := marketplace.LandingWords(a.Lands, "2 January 2006")
 	if a.Airport != "" {
 		when += " (" + typed(a.Airport) + ")"
+	}
+	if marketplace.MayLackTime(a.Lands) {
+		when += ", time not known"
 	}
 	return when
 }

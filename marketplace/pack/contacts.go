@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/report"
 )
@@ -20,8 +21,29 @@ func (p *Pack) readContacts(ctx context.Context, from Source) error {
 	d, err := source.Directory(ctx, p.Arrival.Org)
 	if err == nil {
 		p.contacts = d.Find(directory.Filter{From: max(p.Journey.Today, p.Arrival.At.Date())})
+		p.directory = d
 	}
 	return err
+}
+
+// directoryEvents returns the directory's events in the first weeks, for the calendar. Once a pack has been sent, one
+// that was removed is cancelled.
+func (p *Pack) directoryEvents() (all []event) {
+	if p.directory == nil {
+		return nil
+	}
+	lands, sent := p.Arrival.At.Date(), p.firstTick(marketplace.StepPack) >= 0
+	for _, it := range p.directory.Find(directory.Filter{Category: directory.Event, All: true}) {
+		if it.Past(max(p.Journey.Today, lands)) || it.Date > lands+agendaDays || it.Removed && !sent {
+			continue
+		}
+		e := event{key: it.ID.String(), title: it.Name, day: it.Date, lastDay: it.LastDay, listed: true, cancelled: it.Removed}
+		if it.Removed {
+			e.title = "Local event"
+		}
+		all = append(all, e)
+	}
+	return all
 }
 
 func (d *document) usefulContacts() {

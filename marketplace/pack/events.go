@@ -18,6 +18,8 @@ type event struct {
 	kind       eventKind
 	suggested  bool // the day is advice, not an appointment
 	cancelled  bool
+	listed     bool             // in the directory, for anyone who wants to come
+	lastDay    marketplace.Date // if it lasts several days
 	clashes    marketplace.Date // the bank holiday for which somebody planned it
 }
 
@@ -99,6 +101,9 @@ func (p *Pack) scheduled(e event, s *marketplace.PlannedStep) event {
 	for _, h := range p.helpers() {
 		if h.Kind.OneOff() && h.Kind.String() == s.Helper {
 			e.day, e.at, e.with = h.At.Date(), h.At, firstName(h.Volunteer, "")
+			if h.Kind == marketplace.OfferPickup && marketplace.MayLackTime(h.At) {
+				e.at = 0
+			}
 		}
 	}
 	if e.kind == officeErrand && !e.day.IsZero() && isHoliday(e.day) && !s.Answered() {

@@ -33,24 +33,32 @@ func (d *document) whoMeetsYou() {
 	if !d.flies() {
 		d.heading = "When you arrive"
 		d.say("We are expecting you on " + fullDay(a.At.Date()) + ".")
+		if a.PickupArranged {
+			d.say(d.taxi())
+		} else {
+			d.unconfirmedTaxi()
+		}
 		return
 	}
 	d.heading = "Who will meet you"
 	switch driver := d.acceptedPickup(); {
 	case driver != nil:
 		meets := " will meet you at the airport"
-		if driver.At > a.At && d.timed() {
+		if !marketplace.MayLackTime(driver.At) && (driver.At > a.At+1 || !d.timed()) {
 			meets += " at " + clock(driver.At)
 		}
 		d.stress(firstName(driver.Volunteer, "A colleague") + meets + ". " + d.driverNumber())
 		if driver.VolunteerPhone == "" {
 			d.say("We do not have their phone number yet. Ask your recruitment lead for it before you fly.")
 		}
+	case a.PickupArranged && a.Personal.TaxiWords() != "":
+		d.stress("A taxi has been arranged for you. " + d.taxi())
 	case a.PickupArranged:
 		d.stress("To travel from the airport, follow the plan you agreed with your recruitment lead.")
 	default:
 		d.stress("We have not yet arranged for anyone to meet you.")
 		d.say("Before you fly, ask your recruitment lead how to get to your room.")
+		d.unconfirmedTaxi()
 	}
 	when, unknown := fullDay(a.At.Date()), " Please confirm your landing time with your recruitment lead."
 	if d.timed() {
@@ -58,6 +66,17 @@ func (d *document) whoMeetsYou() {
 	}
 	where := join(", ", d.airportName(), labelled("terminal ", a.Terminal), labelled("flight ", a.Flight))
 	d.say("You land on "+when+"."+unknown, where)
+}
+
+func (p *Pack) taxi() string {
+	return join(" · ", labelled("Taxi firm: ", p.Arrival.Personal.Taxi), labelled("Taxi phone: ", p.Arrival.Personal.TaxiPhone))
+}
+
+// unconfirmedTaxi gives a taxi that is on the record, but is not marked as arranged for this landing.
+func (d *document) unconfirmedTaxi() {
+	if taxi := d.taxi(); taxi != "" {
+		d.say("Ask your recruitment lead whether this taxi is booked for you.", taxi)
+	}
 }
 
 func (p *Pack) driverNumber() string {

@@ -57,10 +57,10 @@ func (p *Pack) missingTravel() (all missingList) {
 	if p.flies() {
 		driver := p.acceptedPickup()
 		all.add(!p.timed(), "landing_time", "Landing time",
-			"The landing time is recorded as 12:00, which may mean that no time was entered. "+
-				"The pack does not show this time. Enter the landing time from their ticket, or confirm that the flight "+
-				"lands at 12:00.")
+			"The landing time is not known, so the pack shows only the date. Enter the landing time from their ticket.")
 		all.add(driver == nil && !p.Arrival.PickupArranged, "pickup", "Pickup", p.whyNoPickup())
+		all.add(driver == nil && p.Arrival.Personal.Taxi != "" && p.Arrival.Personal.TaxiPhone == "",
+			"taxi_phone", "Taxi’s phone number", "The taxi firm has no phone number. Add the number to this person’s details.")
 		all.add(driver != nil && driver.State == marketplace.PairingAccepted && driver.VolunteerPhone == "",
 			"driver_phone", "Driver’s phone number", "The driver has not given a phone number yet.")
 	}

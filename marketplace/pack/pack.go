@@ -36,7 +36,7 @@ type Pack struct {
 	Language string // of the trust's paragraphs; empty is English
 	Large    bool   // 18 point
 	Phone    string // of the person who makes it
-	// Noon confirms a landing at 12:00, which is also what an import records for a list without times.
+	// Noon says that a landing without a time is at 12:00. Older versions stored both in the same way.
 	Noon bool
 	// Addresses holds what the lead typed for [Pack.WithoutAddress], by booking.
 	Addresses map[marketplace.ID]string
@@ -45,11 +45,12 @@ type Pack struct {
 	Journey marketplace.Journey
 	Facts   marketplace.PackFacts
 
-	stays   []stay // confirmed, in the order of their nights
-	worship []marketplace.OfferRow
-	me      marketplace.Me
-	ref     *assets.Reference
-	made    time.Time
+	stays     []stay // confirmed, in the order of their nights
+	worship   []marketplace.OfferRow
+	me        marketplace.Me
+	ref       *assets.Reference
+	directory *directory.Directory // nil if the source has none
+	made      time.Time
 
 	stopped      []marketplace.ID // people
 	stoppedStays []stay           // left out of stays
@@ -244,7 +245,7 @@ func (p *Pack) helpers() []marketplace.PairingRow {
 func (p *Pack) agreedHelpers() []marketplace.PairingRow {
 	return slices.DeleteFunc(slices.Clone(p.Arrival.Pairings), func(h marketplace.PairingRow) bool {
 		agreed := h.State == marketplace.PairingAccepted || h.State == marketplace.PairingDone
-		missed := h.Kind.OneOff() && h.Kind != marketplace.OfferPickup && h.At < p.Arrival.At // the flight moved past it
+		missed := h.Kind.OneOff() && h.Kind != marketplace.OfferPickup && h.At < marketplace.LandsFrom(p.Arrival.At) // the flight moved past it
 		return !agreed || missed || h.Kind == marketplace.OfferWorship || !p.Journey.CountsOn(h.Pairing)
 	})
 }

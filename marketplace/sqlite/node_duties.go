@@ -1,10 +1,17 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/sync/oplog"
+)
+
+// The outcomes in the table of notices that tell nobody anything. Their address is the id of the unanswered call.
+const (
+	noticeUnanswered marketplace.NoticeOutcome = iota + 100
+	noticeUndone
 )
 
 // projectNotice writes the rows of the statements behind emails; nil removes them. It reports whether the statement
@@ -19,6 +26,14 @@ func projectNotice(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entr
 		return true, t.exec(ctx, `INSERT OR REPLACE INTO notice (statement, about, person, kind, cause, reminder, outcome, address, author, at)
 			VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`, a.id, k.About[:], k.Person[:], string(k.Kind), k.Cause, k.Reminder, f.Outcome,
 			marketplace.SubjectOf(f.Address), e.Ref.Device, e.Clock.Instant())
+	case *marketplace.NoticeUnanswered:
+		k, outcome := f.Key, noticeUnanswered
+		if !f.Undoes.IsZero() {
+			outcome = noticeUndone
+		}
+		return true, t.exec(ctx, `INSERT OR REPLACE INTO notice (statement, about, person, kind, cause, reminder, outcome, address, author, at)
+			VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`, a.id, k.About[:], k.Person[:], string(k.Kind), k.Cause, k.Reminder, outcome,
+			cmp.Or(f.Undoes, e.Subject), e.Ref.Device, e.Clock.Instant())
 	case *marketplace.AddressCopied: // listed with the contact details, so that it is erased with them
 		entry, err := entryRow(ctx, t, e.Ref)
 		if err != nil {

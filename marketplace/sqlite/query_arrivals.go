@@ -59,7 +59,7 @@ func (a *asking) whereArrivals(ctx context.Context, f marketplace.ArrivalFilter)
 		w.and("a.at < ?", startOf(f.To))
 	}
 	if f.Within7 {
-		w.and("a.at >= ? AND a.at < ?", a.now, a.now+7*day)
+		w.and("a.at >= ? AND (a.at >= ? OR a.at = ?) AND a.at < ?", startOf(a.today), a.now, marketplace.LandingOn(a.today), a.now+7*day)
 	}
 	if f.Within7 && !f.EveryOrg {
 		w.and("a.org IN (SELECT value FROM json_each(?))", list(a.myOrgs()))

@@ -26,7 +26,7 @@ func (a *asking) readBusyVolunteers(ctx context.Context, rows *taskrows.Rows) er
 		if accepted[p.Volunteer]++; accepted[p.Volunteer] == 2 {
 			people = append(people, p.Volunteer)
 		}
-		if p.At > a.now && p.At.Date() <= a.today+marketplace.PickupAhead+1 {
+		if p.Kind.Latest(p.At) > a.now && p.At.Date() <= a.today+marketplace.PickupAhead+1 {
 			soon[p.Volunteer]++
 		}
 	}
@@ -62,5 +62,8 @@ func (a *asking) readOutdatedHelp(ctx context.Context, rows *taskrows.Rows) (err
 		[]any{a.now, a.now - taskrows.NewsDays*day, marketplace.OfferKit}, func(h *taskrows.OutdatedHelp) []any {
 			return []any{&h.Pairing, &h.Arrival, &h.Volunteer, &h.Org, &h.Kind, &h.At, &h.Lands, &h.Closed}
 		})
+	rows.OutdatedHelp = slices.DeleteFunc(rows.OutdatedHelp, func(h taskrows.OutdatedHelp) bool {
+		return !h.Closed && h.At >= marketplace.LandsFrom(h.Lands)
+	})
 	return err
 }

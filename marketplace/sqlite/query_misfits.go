@@ -27,8 +27,8 @@ const (
 			v.last_entry, v.needs
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE p.guest_org IN ` + myTrusts + ` AND (p.state = {pairing: accepted} AND p.at > ?3 AND NOT o.volunteer_left
-			OR p.state = {pairing: declined} AND iif(p.at > 0, p.at > ?3, p.answered_at > ?4)
+		WHERE p.guest_org IN ` + myTrusts + ` AND (p.state = {pairing: accepted} AND (p.at > ?3 OR p.at = ?5) AND NOT o.volunteer_left
+			OR p.state = {pairing: declined} AND iif(p.at > 0, p.at > ?3 OR p.at = ?5, p.answered_at > ?4)
 				AND NOT EXISTS (SELECT 1 FROM help_call c WHERE c.arrival = p.arrival AND c.kind = o.kind AND (c.open OR c.at >= p.asked_at))
 				AND (o.kind <> {help: pickup} OR EXISTS (SELECT 1 FROM gap x WHERE x.arrival = v.arrival AND x.kind = {gap: pickup}
 					AND x.holds <= ?3 AND x.held > ?3))
@@ -105,7 +105,8 @@ func (a *asking) misfitRooms(ctx context.Context, arrival marketplace.ID) (all [
 }
 
 func (a *asking) misfitHelp(ctx context.Context, arrival marketplace.ID) (all []taskrows.Gap, err error) {
-	found, err := collect(ctx, a, misfitPairings, []any{orNull(arrival), list(a.affairs().Orgs), a.now, a.now - taskrows.NewsDays*day},
+	args := []any{orNull(arrival), list(a.affairs().Orgs), a.now, a.now - taskrows.NewsDays*day, marketplace.LandingOn(a.today)}
+	found, err := collect(ctx, a, misfitPairings, args,
 		func(c *misfitCandidate) []any {
 			return []any{&c.id, &c.volunteer, &c.changed, &c.edited, &c.last, &c.needs}
 		})

@@ -97,9 +97,9 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 			return nil, err
 		}
 	}
-	given, err := a.noticesGiven(ctx, ids)
+	given, tries, err := a.noticesAndTries(ctx, ids)
 	for i := range all {
-		all[i].Given = given[all[i].ID]
+		all[i].Given, all[i].Unanswered = given[all[i].ID], tries[all[i].ID]
 	}
 	return all, err
 }
@@ -211,7 +211,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 			g.Person, err = a.toBeTold(ctx, g.Person)
 		}
 		if g.AnswerBy = g.Deadline; hours > 0 {
-			g.AnswerBy = min(g.Deadline, match.TurnEnd(asked, hours, g.Meeting))
+			g.AnswerBy = min(g.Deadline, match.TurnEnd(asked, hours, g.Help.Latest(g.Meeting)))
 		}
 		if g.Help != marketplace.OfferPickup {
 			g.Lands = 0
@@ -289,16 +289,32 @@ func (a *asking) reach(ctx context.Context, person marketplace.ID) (r notice.Rea
 	return r, err
 }
 
-// noticesGiven returns the notices in the log by what they are about, oldest first.
 func (a *asking) noticesGiven(ctx context.Context, about []marketplace.ID) (map[marketplace.ID][]notice.Given, error) {
-	all := map[marketplace.ID][]notice.Given{}
-	return all, a.each(ctx, `SELECT about, person, kind, cause, reminder, outcome, at, author FROM notice
+	all, _, err := a.noticesAndTries(ctx, about)
+	return all, err
+}
+
+// noticesAndTries returns the notices in the log by what they are about, and the unanswered calls since the last answered one.
+// Both are oldest first.
+func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
+	all map[marketplace.ID][]notice.Given, tries map[marketplace.ID][]notice.Try, _ error,
+) {
+	all, tries = map[marketplace.ID][]notice.Given{}, map[marketplace.ID][]notice.Try{}
+	return all, tries, a.each(ctx, `SELECT about, person, kind, cause, reminder, outcome, at, author, address FROM notice
 		WHERE about IN `+myPeople+` ORDER BY at, statement`, []any{list(about)}, func(scan scanner) error {
 		var g notice.Given
 		var author marketplace.DeviceID
-		err := scan(&g.Key.About, &g.Key.Person, &g.Key.Kind, &g.Key.Cause, &g.Key.Reminder, &g.Outcome, &g.At, &author)
-		if g.Outcome == marketplace.NoticePhoned || a.sys.WasNamed(author) {
-			all[g.Key.About] = append(all[g.Key.About], g)
+		var call marketplace.ID
+		err := scan(&g.Key.About, &g.Key.Person, &g.Key.Kind, &g.Key.Cause, &g.Key.Reminder, &g.Outcome, &g.At, &author, &call)
+		switch id := g.Key.About; {
+		case g.Outcome == noticeUnanswered:
+			tries[id] = append(tries[id], notice.Try{ID: call, Key: g.Key, At: g.At})
+		case g.Outcome == noticeUndone:
+			tries[id] = slices.DeleteFunc(tries[id], func(t notice.Try) bool { return t.ID == call })
+		case g.Outcome == marketplace.NoticePhoned:
+			all[id], tries[id] = append(all[id], g), nil
+		case a.sys.WasNamed(author):
+			all[id] = append(all[id], g)
 		}
 		return err
 	})

@@ -34,7 +34,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow)
 		r.MayAnswer = r.MayAnswer && (!r.InPerson || r.VolunteerID == a.me.Person)
 	}
 	if r.AnswerBy = r.Deadline; hours > 0 {
-		r.AnswerBy = min(r.Deadline, match.TurnEnd(asked, hours, r.At))
+		r.AnswerBy = min(r.Deadline, match.TurnEnd(asked, hours, r.Kind.Latest(r.At)))
 	}
 	if r.PairingDetails, err = a.pairingDetails(ctx, r.Pairing, r.Arrival); err != nil {
 		return err

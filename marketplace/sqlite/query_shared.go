@@ -44,8 +44,14 @@ func (a *asking) fillLatestLanding(ctx context.Context, g *notice.Agreement) err
 
 // fillSameTrip counts the other people whom a volunteer has agreed to help on the same trip.
 func (a *asking) fillSameTrip(ctx context.Context, g *notice.Agreement) error {
+	trip, untimed := marketplace.Span{From: g.Meeting - marketplace.SameTrip, Until: g.Meeting + marketplace.SameTrip}, marketplace.Instant(0)
+	if day := g.Meeting.Date(); g.Help == marketplace.OfferPickup {
+		if untimed = marketplace.LandingOn(day); g.Meeting == untimed { // it could be with anyone who lands that day
+			trip = marketplace.Span{From: startOf(day) - 1, Until: startOf(day + 1)}
+		}
+	}
 	_, err := one(ctx, a, `SELECT count(DISTINCT n.arrival), max(n.at) FROM pairing p CROSS JOIN pairing n ON n.offer = p.offer
-		WHERE p.id = ? AND n.arrival <> p.arrival AND n.state = {pairing: accepted} AND abs(n.at - p.at) < ?`,
-		[]any{g.ID, marketplace.SameTrip}, &g.Others, &g.OthersAt)
+		WHERE p.id = ? AND n.arrival <> p.arrival AND n.state = {pairing: accepted} AND (n.at > ? AND n.at < ? OR n.at = ?)`,
+		[]any{g.ID, trip.From, trip.Until, untimed}, &g.Others, &g.OthersAt)
 	return err
 }

@@ -35,12 +35,12 @@ func (a *asking) readExpired(ctx context.Context, rows *taskrows.Rows) (err erro
 		UNION ALL SELECT p.id, p.arrival, o.volunteer, p.deadline, 1
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer CROSS JOIN aggregate g ON g.subject = p.arrival
 			LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE p.state = {pairing: asked} AND p.deadline < ?1 AND iif(p.at > 0, p.at > ?1, p.deadline > ?4) AND p.guest_org IN `+myTrusts+`
+		WHERE p.state = {pairing: asked} AND p.deadline < ?1 AND iif(p.at > 0, p.at > ?1 OR o.kind = ?5 AND p.at = ?6, p.deadline > ?4) AND p.guest_org IN `+myTrusts+`
 			AND (v.closed = 0 OR p.arrival IN (SELECT id FROM colleague)) AND `+turnHours+` IS NULL
 			AND (o.kind <> ?5 OR v.arranged = '' OR EXISTS (`+gapOpen+` AND x.kind = {gap: pickup}))
 			AND NOT EXISTS (SELECT 1 FROM pairing n CROSS JOIN offer f ON f.offer = n.offer WHERE n.arrival = p.arrival
 				AND f.kind = o.kind AND ((n.asked_at, n.id) > (p.asked_at, p.id) OR n.state = {pairing: accepted}))`,
-		[]any{a.now, list(a.affairs().Orgs), a.today, a.now - taskrows.NewsDays*day, marketplace.OfferPickup},
+		[]any{a.now, list(a.affairs().Orgs), a.today, a.now - taskrows.NewsDays*day, marketplace.OfferPickup, marketplace.LandingOn(a.today)},
 		func(e *taskrows.Expired) []any { return []any{&e.ID, &e.Arrival, &e.Person, &e.Deadline, &e.IsPairing} })
 	return err
 }

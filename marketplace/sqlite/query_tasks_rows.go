@@ -182,8 +182,8 @@ func (a *asking) readLandings(ctx context.Context, rows *taskrows.Rows) (err err
 func (a *asking) readUnled(ctx context.Context, rows *taskrows.Rows) (err error) {
 	if unled := a.affairs().Unled; len(unled) > 0 {
 		rows.Unled, err = collect(ctx, a, `SELECT org, count(*), min(at) FROM arrival
-			WHERE closed = 0 AND at > ? AND org IN (SELECT value FROM json_each(?)) GROUP BY org`,
-			[]any{a.now, list(unled)}, func(u *taskrows.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
+			WHERE closed = 0 AND at >= ? AND (at > ? OR at = ?) AND org IN (SELECT value FROM json_each(?)) GROUP BY org`,
+			[]any{startOf(a.today), a.now, marketplace.LandingOn(a.today), list(unled)}, func(u *taskrows.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })
 	}
 	return err
 }

@@ -33,7 +33,7 @@ func (s *Store) statements(ctx context.Context, q querier, kind string) ([]marke
 		if err != nil {
 			return nil, err
 		}
-		all[i] = marketplace.Statement{Entry: e.entry, Text: text[marketplace.FieldDescription]}
+		all[i] = marketplace.Statement{Entry: e.entry, Text: text[marketplace.FieldDescription], LastDay: text[marketplace.FieldLastDay]}
 	}
 	return all, nil
 }

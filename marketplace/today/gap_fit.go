@@ -126,7 +126,11 @@ func (r *reader) stillGoing(cancelled taskrows.Pairing) string {
 	var names []string
 	for _, p := range r.rows.Pairings {
 		same := p.Volunteer == cancelled.Volunteer && p.Kind == cancelled.Kind && p.Arrival != cancelled.Arrival
-		if same && p.State == marketplace.PairingAccepted && !p.At.IsZero() && max(p.At-cancelled.At, cancelled.At-p.At) < marketplace.SameTrip {
+		together := max(p.At-cancelled.At, cancelled.At-p.At) < marketplace.SameTrip
+		if p.Kind == marketplace.OfferPickup && (marketplace.MayLackTime(p.At) || marketplace.MayLackTime(cancelled.At)) {
+			together = p.At.Date() == cancelled.At.Date()
+		}
+		if same && p.State == marketplace.PairingAccepted && !p.At.IsZero() && together {
 			names = append(names, r.GuestName(p.ID, p.Arrival))
 		}
 	}

@@ -29,7 +29,7 @@ func (r *reader) listGaps(f marketplace.GapFilter) (all marketplace.GapList) {
 	r.eachInCare(f, func(j *marketplace.Journey, gaps []marketplace.Gap) {
 		if row := j.Lacks(gaps, r.now, f.Within); len(row.Lacks) > 0 {
 			all.Rows = append(all.Rows, row)
-		} else if !j.Leads || j.Lands >= r.now && len(all.Next) < taskrows.NextShown {
+		} else if !j.Leads || marketplace.LandedBy(j.Lands) >= r.now && len(all.Next) < taskrows.NextShown {
 			all.Next = append(all.Next, row)
 		}
 	})

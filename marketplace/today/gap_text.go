@@ -112,7 +112,7 @@ func airportName(code string) string {
 	return cmp.Or(code, "the airport")
 }
 
-// atTime returns " at 17:20". It leaves out midday, which an import enters when a list has no time.
+// atTime returns " at 17:20". It is empty if the time is not known.
 func atTime(at marketplace.Instant) string {
 	if marketplace.MayLackTime(at) {
 		return ""

@@ -75,14 +75,14 @@ func (r *reader) concernsReader(g *taskrows.Gap) bool {
 	}
 	soon := r.today + escalationDays
 	return r.me.Roles.Has(marketplace.RoleCoordinator) &&
-		(g.Kind == marketplace.GapBed && g.Nights.From < soon || broken && g.At > r.now && g.At < startOf(soon))
+		(g.Kind == marketplace.GapBed && g.Nights.From < soon || broken && marketplace.LandedBy(g.At) > r.now && g.At < startOf(soon))
 }
 
 // findGapTasks gives each arrival one task, about their worst gap.
 func (r *reader) findGapTasks() {
 	for _, p := range r.plansWithGaps() {
 		g := p.gaps[0]
-		t := task{kind: gapKinds[g.Kind], about: p.Arrival, arrival: p.Arrival, due: p.At}
+		t := task{kind: gapKinds[g.Kind], about: p.Arrival, arrival: p.Arrival, due: marketplace.LandedBy(p.At), anyTime: marketplace.MayLackTime(p.At)}
 		if g.Kind == marketplace.GapBed && !g.All {
 			t.due = startOf(g.Nights.From)
 		}

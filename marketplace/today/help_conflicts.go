@@ -31,8 +31,8 @@ func (r *reader) findOverloads() {
 				why = has + " agreed to help more people than the offer allows, including their family members."
 			}
 			help := helpPhrase(c.Kind, r.GuestName(c.Pairing, c.Arrival))
-			r.addWorded(task{kind: taskHelpClashes, about: c.Pairing, arrival: c.Arrival, due: c.Span.From}, text{
-				title:  fmt.Sprintf("%s may not be able to %s on %s", who, help, c.Span.From),
+			r.addWorded(task{kind: taskHelpClashes, about: c.Pairing, arrival: c.Arrival, due: c.Kind.Latest(c.At)}, text{
+				title:  fmt.Sprintf("%s may not be able to %s on %s", who, help, c.Kind.When(c.At)),
 				detail: why,
 				ways:   []marketplace.Way{{Label: "Ask someone else", Do: marketplace.StopHelping{Pairing: c.Pairing}}},
 			})
@@ -49,7 +49,7 @@ func (r *reader) findOutdatedHelp() {
 		r.add(task{kind: taskCancelHelp, about: h.Arrival, arrival: h.Arrival, due: h.At}, func() text {
 			volunteer, guest := cmp.Or(r.PersonName(h.Volunteer), "A volunteer"), r.GuestName(h.Pairing, h.Arrival)
 			why := fmt.Sprintf("This help is arranged for %s, but %s does not land until %s. "+
-				"Cancel the help, then request it again for a later date.", h.At, guest, h.Lands)
+				"Cancel the help, then request it again for a later date.", h.At, guest, marketplace.LandingInFull(h.Lands))
 			if h.Closed {
 				why = "The record for " + guest + " has been closed, so this help is no longer needed."
 			}

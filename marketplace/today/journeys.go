@@ -48,8 +48,8 @@ func (r *reader) findSilence(j *marketplace.Journey) {
 		r.add(task{kind: marketplace.TaskNoContact, about: j.Arrival, arrival: j.Arrival}, func() text {
 			return text{
 				title:  fmt.Sprintf("Nobody has heard from %s since %s", r.ArrivalName(j.Arrival), j.Contact.Since.Long()),
-				detail: "Phone them or check with their buddy.",
-				ways:   []marketplace.Way{l.Way, marketplace.SeeJourney(j.Arrival)},
+				detail: sentences("Phone them or check with their buddy.", j.Tries.Words(j.Today)),
+				ways:   []marketplace.Way{l.Way, marketplace.SeeJourney(j.Arrival), j.NoAnswerWays()[0]},
 			}
 		})
 	}
@@ -69,6 +69,12 @@ func (r *reader) stepsTask(j *marketplace.Journey, steps []*marketplace.PlannedS
 		}
 		if way := j.WayTo(s.Key); way.Do != nil {
 			t.ways = []marketplace.Way{way, marketplace.SeeJourney(j.Arrival)}
+		}
+		if s.IsCheckIn() && t.ways != nil {
+			t.ways = append(t.ways, j.NoAnswerWays()[0])
+		}
+		if slices.ContainsFunc(steps, (*marketplace.PlannedStep).IsCheckIn) {
+			t.detail = sentences(t.detail, j.Tries.Words(j.Today))
 		}
 		return t
 	}

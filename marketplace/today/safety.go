@@ -68,7 +68,7 @@ func (r *reader) isBeingMoved(g *taskrows.Gap) bool {
 func (r *reader) findDisplacedGuests() {
 	for _, x := range r.rows.Safety.Displaced {
 		if x.Booking == nil {
-			t := task{kind: taskReplaceVolunteer, about: x.Guests[0], due: x.Pairing.Facts.At}
+			t := task{kind: taskReplaceVolunteer, about: x.Guests[0], due: x.Offer.Facts.Kind.Latest(x.Pairing.Facts.At)}
 			r.add(t, func() text { return r.replaceVolunteerText(&x) })
 			continue
 		}

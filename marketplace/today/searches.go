@@ -21,7 +21,8 @@ const (
 // It runs after findGapTasks, whose task for a missing pickup it extends.
 func (r *reader) findSearchTasks() {
 	for _, s := range r.rows.Searches {
-		t := task{kind: taskFindVolunteer, about: s.Arrival, arrival: s.Arrival, due: s.At}
+		t := task{kind: taskFindVolunteer, about: s.Arrival, arrival: s.Arrival, due: s.Kind.Latest(s.At)}
+		t.anyTime = t.due != s.At
 		help, asking := helpPhrase(s.Kind, s.Name), s.State == marketplace.CallAsking
 		words := text{title: "A volunteer is needed to " + help, detail: s.Words, ways: searchWays(&s)}
 		switch {

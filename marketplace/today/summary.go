@@ -54,7 +54,7 @@ func (r *reader) rankTasks(tasks []task) {
 			u = danger
 		case t.urgent, timed && landing[t.arrival]:
 			u = tonight
-		case timed && soon.Has(t.due):
+		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))):
 			u = dueToday
 		}
 		t.rank, t.urgent, t.landing = int(u), u <= warning, landing[t.arrival]

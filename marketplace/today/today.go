@@ -166,6 +166,7 @@ type task struct {
 	first   bool // goes before every other task
 	bedless bool // its person has no bed for tonight or for their first night
 	landing bool // its person lands today or tonight
+	anyTime bool // it is due at a landing whose time is not known, so it may be needed early that day
 	rank    int
 	words   func() text
 }

@@ -23,7 +23,7 @@ func (r *reader) findPairingTasks() {
 			r.add(task{kind: kind, about: p.ID, arrival: p.Arrival, due: due}, func() text {
 				help := helpPhrase(p.Kind, r.GuestName(p.ID, p.Arrival))
 				if !p.At.IsZero() {
-					help += " on " + p.At.String()
+					help += " on " + p.Kind.When(p.At)
 				}
 				t, who := text{detail: detail}, "you"
 				if p.Volunteer != r.me.Person {
@@ -34,13 +34,13 @@ func (r *reader) findPairingTasks() {
 				return t
 			})
 		}
-		accepted, own := p.State == marketplace.PairingAccepted, p.Volunteer == r.me.Person
+		accepted, own, latest := p.State == marketplace.PairingAccepted, p.Volunteer == r.me.Person, p.Kind.Latest(p.At)
 		switch {
-		case accepted && !p.At.IsZero() && p.At < r.now:
-			add(marketplace.TaskFinishPairing, p.At, "Did %s %s?", "Record what happened, to keep the recruitment lead up to date.")
+		case accepted && !p.At.IsZero() && latest < r.now:
+			add(marketplace.TaskFinishPairing, latest, "Did %s %s?", "Record what happened, to keep the recruitment lead up to date.")
 		case p.VolunteerLeft, p.State == marketplace.PairingAsked && p.Consented:
 		case accepted && own && !p.At.IsZero() && r.rows.Workload.AwayOn(p.At.Date()):
-			add(taskAwayForHelp, p.At, "You are due to %[2]s, but you will be away", "If you cannot go, select “Stop helping”. "+
+			add(taskAwayForHelp, latest, "You are due to %[2]s, but you will be away", "If you cannot go, select “Stop helping”. "+
 				"Settle will ask another volunteer.")
 		case accepted && own && p.Kind == marketplace.OfferPickup && !p.Noted && p.At < r.now+marketplace.BedAhead*day:
 			add(taskGivePhone, 0, "Add your phone number before you %[2]s", "Your number will appear in their arrival pack, so that "+
@@ -48,7 +48,7 @@ func (r *reader) findPairingTasks() {
 		case p.State == marketplace.PairingAsked && p.Deadline >= r.now:
 			due, detail := r.answerDue(p)
 			add(marketplace.TaskAnswerPairing, due, "Can %s %s?", detail)
-		case !p.CalledOff.IsZero() && !p.AcceptedAgain && (r.isNews(p.CalledOff) || p.At > r.now):
+		case !p.CalledOff.IsZero() && !p.AcceptedAgain && (r.isNews(p.CalledOff) || latest > r.now):
 			why := "Their recruitment lead says that plans have changed."
 			if p.Reason == marketplace.ReasonTooBusy {
 				why = "You had already accepted other requests, and this one would have put you over your limit."
@@ -63,7 +63,7 @@ func (r *reader) findPairingTasks() {
 
 func (r *reader) answerDue(p taskrows.Pairing) (due marketplace.Instant, detail string) {
 	if due = p.Deadline; p.TurnHours > 0 {
-		due = min(due, match.TurnEnd(p.Asked, p.TurnHours, p.At))
+		due = min(due, match.TurnEnd(p.Asked, p.TurnHours, p.Kind.Latest(p.At)))
 	}
 	if due < r.now {
 		return p.Deadline, "Other volunteers may also have been asked. You can still accept this request if nobody else " +

@@ -227,3 +227,21 @@ func TestErasing(t *testing.T) {
 		})
 	}
 }
+
+func TestTheFormTellsNoTimeFromMidday(t *testing.T) {
+	unknown := marketplace.LandingOn(marketplace.NewDate(2026, time.December, 8))
+	for typed, want := range map[string]marketplace.Instant{"": unknown, "12:00": marketplace.LandingAt(unknown.Time())} {
+		desk, d := uitest.New(t), someone()
+		d.d.At = unknown
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+		uitest.Press(t, desk, "Edit details")
+		clock := field(t, desk, "Landing time").Control.(*xwidget.ClockField)
+		expect.Equal(t, clock.Text(), "")
+		clock.SetText(typed)
+		field(t, desk, "Taxi phone").Control.(*xwidget.TextField).SetText("01632 960555")
+		uitest.Press(t, desk, "Save changes")
+		got := desk.Done[0].(marketplace.ChangeArrival)
+		expect.Equal(t, got.Facts.At, want)
+		expect.Equal(t, got.Personal.TaxiPhone, "01632 960555")
+	}
+}

@@ -99,11 +99,15 @@ func (f *form) cards() fyne.CanvasObject {
 			pair(f.choice("Airport", "", "Select an airport", airports, &facts.Airport), f.text("Flight number", "Leave this blank if you do not know it", 20, &p.Flight)),
 			pair(f.text("Terminal", "This helps the person who is meeting them at the airport", 20, &p.Terminal),
 				f.require(f.choice("Workplace", "If the workplace is not listed, ask your coordinator to add it", "Select a workplace", sites, &facts.Site),
-					"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() }))),
+					"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() })),
+			pair(f.text("Taxi firm", "This is shown in their arrival pack", 80, &p.Taxi),
+				f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone))),
 		card("Accommodation", pair(f.nights(), f.budget()), f.needs(), pair(f.family())),
 		card("Contact details",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
 			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
+			f.text("Wish about a volunteer", "For example “a woman, please”. You will then choose their volunteers yourself. "+
+				"Volunteers cannot see this", 200, &p.Wish),
 			xwidget.NewField("Note for the leads", "Start a line with “Needs:” to see it as a reminder when you choose a "+
 				"room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
@@ -166,22 +170,28 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 	stored := f.facts.At.Time().In(marketplace.London)
 	if !f.id.IsZero() {
 		on.SetValue(f.facts.At.Date().Time())
+	}
+	timed := !f.id.IsZero() && !marketplace.MayLackTime(f.facts.At)
+	if timed {
 		at.SetText(stored.Format("15:04"))
 	}
 	var clockErr error
 	f.readers = append(f.readers, func() {
 		var hour, minute int
 		hour, minute, clockErr = at.Value()
-		// The fields show neither seconds nor which 01:30 is meant when the clocks go back.
-		if date := ui.DateIn(on); date != f.facts.At.Date() || hour != stored.Hour() || minute != stored.Minute() {
+		switch date := ui.DateIn(on); {
+		case strings.TrimSpace(at.Text()) == "":
+			f.facts.At, clockErr = marketplace.LandingOn(date), nil
+		case !timed || date != f.facts.At.Date() || hour != stored.Hour() || minute != stored.Minute():
+			// The fields show neither seconds nor which 01:30 is meant when the clocks go back.
 			y, m, d := date.Time().Date()
-			f.facts.At = marketplace.InstantOf(time.Date(y, m, d, hour, minute, 0, 0, marketplace.London))
+			f.facts.At = marketplace.LandingAt(time.Date(y, m, d, hour, minute, 0, 0, marketplace.London))
 		}
 	})
 	day = f.require(xwidget.NewField("Landing date", "For example 7 12 2026", on),
 		"Enter the landing date, for example 7 12 2026", func() bool { return !ui.DateIn(on).IsZero() })
-	return day, f.require(xwidget.NewField("Landing time", "UK time, for example 06:05", at),
-		"Enter the landing time, for example 06:05", func() bool { return clockErr == nil })
+	return day, f.require(xwidget.NewField("Landing time", "UK time if you know it, for example 06:05", at),
+		"Enter the landing time, for example 06:05, or leave it blank", func() bool { return clockErr == nil })
 }
 
 func (f *form) nights() *xwidget.Field {

@@ -108,10 +108,32 @@ func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
 		find := ui.FindVolunteer(match.Need{Arrival: j.Arrival, Kind: kind})
 		words.Add(xwidget.Row(0, xwidget.NewLink("Find a volunteer", func() { s.desk.Go(find) })))
 	}
+	if step.IsCheckIn() && step.Key == nextCheckIn(j) {
+		words.Add(s.unansweredCalls())
+	}
 	more := compact(xwidget.Quiet, "More", func() { s.askStep(step) })
 	s.targets[step.Key] = more
 	row.Add(more)
 	return row
+}
+
+// nextCheckIn returns the key of the first check-in that is still to do, once the person may have landed.
+func nextCheckIn(j *marketplace.Journey) string {
+	for _, step := range j.Steps {
+		if step.IsCheckIn() && !step.Answered() && j.Lands.Date() <= j.Today {
+			return step.Key
+		}
+	}
+	return ""
+}
+
+func (s *screen) unansweredCalls() fyne.CanvasObject {
+	box := xwidget.VBox(look.Space4)
+	if tries := s.journey.Tries.Words(s.journey.Today); tries != "" {
+		box.Add(xwidget.NewText(xwidget.Caption, tries))
+	}
+	box.Add(xwidget.Flow(look.Space8, ui.WayButtons(s.desk, s.journey.NoAnswerWays())...))
+	return box
 }
 
 // act returns the button that gets a step done.

@@ -41,7 +41,10 @@ func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	if len(d.Languages) > 0 {
 		facts = append(facts, [2]string{"Languages", s.desk.Reference().LanguageNames(d.Languages...)})
 	}
-	sealed := [][2]string{{"Note", d.Note}, {"Your reference for this person", d.Ref}}
+	sealed := [][2]string{
+		{"Taxi", d.Personal.TaxiWords()}, {"Wish about a volunteer", d.Personal.VolunteerWish()},
+		{"Note", d.Note}, {"Your reference for this person", d.Ref},
+	}
 	for _, f := range sealed {
 		if f[1] != "" {
 			facts = append(facts, f)

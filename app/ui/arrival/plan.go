@@ -2,6 +2,7 @@ package arrival
 
 import (
 	"fyne.io/fyne/v2"
+	"strings"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -18,7 +19,12 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 			xwidget.Flow(look.Space8, ui.WayButtons(s.desk, t.Ways())...)))
 	}
 	for _, l := range s.journey.StayLacks() {
-		if s.journey.MayTick {
+		if s.journey.MayTick && l.Want == marketplace.WantContact {
+			ways := append([]marketplace.Way{l.Way}, s.journey.NoAnswerWays()...)
+			missing = append(missing, xwidget.VBox(look.Space8,
+				xwidget.NewText(xwidget.Strong, strings.TrimSpace(l.Title()+". "+s.journey.Tries.Words(s.journey.Today))),
+				xwidget.Flow(look.Space8, ui.WayButtons(s.desk, ways)...)))
+		} else if s.journey.MayTick {
 			missing = append(missing, xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Strong, l.Title())), ui.WayButtons(s.desk, []marketplace.Way{l.Way})[0]))
 		}
 	}
@@ -30,6 +36,12 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 		row := []fyne.CanvasObject{xwidget.Grow(xwidget.NewText(xwidget.Body, a.Label()))}
 		if d.Mine {
 			back := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
+			if a.Gap == marketplace.GapPickup {
+				row = append(row, compact(xwidget.Secondary, "Edit taxi details", func() { s.askTaxi(d) }))
+			}
+			if a.Gap == marketplace.GapPickup && a.Days.From == d.At.Date() && d.Personal.TaxiWords() != "" {
+				back.Do = marketplace.Batch{Commands: []marketplace.Command{back.Do, marketplace.RemoveTaxi(d.Arrival)}}
+			}
 			row = append(row, ui.WayButtons(s.desk, []marketplace.Way{back})...)
 		}
 		arranged = append(arranged, xwidget.Row(look.Space16, row...))
@@ -38,4 +50,19 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 		cards = append(cards, xwidget.NewTitledCard("Arranged outside Settle", xwidget.Ruled(arranged...)))
 	}
 	return cards
+}
+
+func (s *screen) askTaxi(d marketplace.ArrivalDetail) {
+	firm, phone := xwidget.NewTextField(""), xwidget.NewTextField("")
+	firm.SetText(d.Personal.Taxi)
+	phone.SetText(d.Personal.TaxiPhone)
+	ui.ActForm{
+		Title: "Taxi for " + name(d), Body: "These details are encrypted, and are shown in their arrival pack.",
+		Verb: "Save", Toast: "The taxi details have been saved.",
+		Fields: []*xwidget.Field{xwidget.NewField("Taxi firm", "", firm), xwidget.NewField("Taxi phone", "", phone)},
+		Command: func() marketplace.Command {
+			taxi, number := firm.Text(), phone.Text()
+			return marketplace.EditPersonal{Arrival: d.Arrival, Edit: func(p *marketplace.Personal) { p.Taxi, p.TaxiPhone = taxi, number }}
+		},
+	}.Show(s.desk)
 }

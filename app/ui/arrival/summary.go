@@ -18,7 +18,7 @@ func (s *screen) summary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.Columns(4, 150, look.Space16, s.flightSummary(d), s.bedSummary(d), pickupSummary(d, s.landed()), contactSummary(d)))
 }
 
-func (s *screen) landed() bool { return s.detail.At.Time().Before(s.desk.Now()) }
+func (s *screen) landed() bool { return marketplace.LandedBy(s.detail.At).Time().Before(s.desk.Now()) }
 
 // fact shows a value under its label, then any details that are not empty.
 func fact(label string, value fyne.CanvasObject, details ...string) *fyne.Container {
@@ -54,7 +54,7 @@ func (s *screen) flightSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	}
 	flight := d.Flight
 	if marketplace.MayLackTime(d.At) && d.Airport != "" && !s.landed() {
-		flight = commas(flight, "12:00, or time not entered")
+		flight = commas(flight, "time not known")
 	}
 	return fact(label, strong(marketplace.LandingWords(d.At, "2 January 2006")), flight, commas(airport, terminal))
 }
@@ -89,7 +89,7 @@ func pickupSummary(d marketplace.ArrivalDetail, landed bool) fyne.CanvasObject {
 		box.Add(xwidget.Row(0, pairingTag(d.Pairings[i])))
 		return box
 	case d.PickupArranged:
-		return fact("Pickup", strong("Arranged outside Settle"))
+		return fact("Pickup", strong("Arranged outside Settle"), d.Personal.Taxi, d.Personal.TaxiPhone)
 	case landed:
 		return fact("Pickup", strong("None recorded"))
 	}

@@ -18,7 +18,7 @@ import (
 func (s *screen) findVolunteer() {
 	d, kind := s.detail, marketplace.OfferMentor
 	switch unmet := !d.HasPickup || d.PickupGap.Kind == marketplace.GapPickup; {
-	case unmet && !d.PickupArranged && d.Airport != "" && d.At.Time().After(s.desk.Now()):
+	case unmet && !d.PickupArranged && d.Airport != "" && !s.landed():
 		kind = marketplace.OfferPickup
 	case !d.HasBuddy && s.journey.Answers.Buddy != marketplace.WishNo:
 		kind = marketplace.OfferBuddy
@@ -44,7 +44,7 @@ func (s *screen) volunteers(d marketplace.ArrivalDetail) fyne.CanvasObject {
 func (s *screen) pairingRow(p marketplace.PairingRow) fyne.CanvasObject {
 	who := p.Volunteer
 	if !p.At.IsZero() {
-		who += " · " + p.At.String()
+		who += " · " + p.Kind.When(p.At)
 	}
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, p.Kind.Label()), xwidget.NewText(xwidget.Muted, who))
 	verb := "Add the driver’s number"

@@ -43,7 +43,7 @@ func (s *gaps) columns() []xwidget.Column[today.Person] {
 
 func (s *gaps) whoCell(p today.Person) xwidget.Cell {
 	when := strings.Join(strings.Fields(marketplace.LandingWords(p.Lands, "2 Jan")+" "+p.Airport+" "+p.Flight), " ")
-	if p.Lands.Time().Before(s.desk.Now()) {
+	if marketplace.LandedBy(p.Lands).Time().Before(s.desk.Now()) {
 		when = "Landed " + p.Lands.Date().Short()
 	}
 	return xwidget.Cell{Text: p.Name, Bold: true, Secondary: when}

@@ -75,3 +75,15 @@ func TestADriversNumberIsRecordedWithTheirAnswer(t *testing.T) {
 	expect.Equal(t, desk.Done[0], m.Command(m.AcceptPairing{Pairing: m.ID{1}, Phone: "07700 900123"}))
 	uitest.Wants(t, desk.Page(), "Accepted")
 }
+
+func TestAnUnansweredCallKeepsTheRowOpen(t *testing.T) {
+	desk, data, screen := open(t, notice.Details{Name: "Nora Field", MayAnswer: true})
+	uitest.Press(t, desk, "No answer")
+	key := desk.Done[0].(m.RecordUnanswered).Key
+	data.open = []notice.Agreement{data.open[0]}
+	data.open[0].Unanswered = []notice.Try{{ID: m.ID{9}, Key: key, At: data.now}}
+	screen.(ui.Reloader).Reload(m.Change{})
+	uitest.Wants(t, desk.Page(), "1 phone call to make", "Please phone", "No answer at")
+	uitest.Press(t, desk, "Undo no answer")
+	expect.Equal(t, desk.Done[1], m.Command(m.RecordUnanswered{Key: key, Undoes: m.ID{9}}))
+}

@@ -19,6 +19,7 @@ type form struct {
 	fields   map[string]*xwidget.Field      // by the name that errors use
 	category *xwidget.Select
 	date     *xwidget.DateField
+	lastDay  *xwidget.DateField
 	content  *fyne.Container
 }
 
@@ -44,13 +45,16 @@ func (s *screen) newForm(item directory.Item) *form {
 	f.date = xwidget.NewDateField(nil)
 	f.date.Now = s.desk.Now
 	f.date.SetValue(ui.DayOf(item.Date))
-	date := f.field("date", "Date", f.date)
+	f.lastDay = xwidget.NewDateField(nil)
+	f.lastDay.Now = s.desk.Now
+	f.lastDay.SetValue(ui.DayOf(item.LastDay))
+	dates := xwidget.Columns(2, 180, look.Space16, f.field("date", "Date", f.date), f.field("last_day", "Last day (optional)", f.lastDay))
 	f.category = xwidget.NewSelect("Select a category", categoryOptions(), func(xwidget.Option) {
-		date.Hidden = !f.isEvent()
+		dates.Hidden = !f.isEvent()
 		f.content.Refresh()
 	})
 	f.category.SetValue(string(item.Category))
-	date.Hidden = !f.isEvent()
+	dates.Hidden = !f.isEvent()
 	note := "Everyone who uses Settle can read this entry, and it is printed in arrival packs. " +
 		"Ask permission before you list someone’s personal details."
 	if s.directory.Inherits(item.ID) {
@@ -59,7 +63,7 @@ func (s *screen) newForm(item directory.Item) *form {
 	it := &f.item
 	pair := func(a, b fyne.CanvasObject) fyne.CanvasObject { return xwidget.Columns(2, 180, look.Space16, a, b) }
 	f.content = xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Muted, note),
-		f.text("name", "Name", &it.Name), pair(f.field("category", "Category", f.category), date),
+		pair(f.text("name", "Name", &it.Name), f.field("category", "Category", f.category)), dates,
 		f.text("description", "Description (optional)", &it.Description),
 		pair(f.text("phone", "Phone (optional)", &it.Phone), f.text("email", "Email (optional)", &it.Email)),
 		pair(f.text("website", "Website (optional)", &it.Website), f.text("times", "Times (optional)", &it.Times)),
@@ -67,7 +71,7 @@ func (s *screen) newForm(item directory.Item) *form {
 	return f
 }
 
-// read fills f.item, and reports whether the date could be read.
+// read fills f.item, and reports whether the dates could be read.
 func (f *form) read() bool {
 	for _, field := range f.fields {
 		field.SetError("")
@@ -75,12 +79,13 @@ func (f *form) read() bool {
 	for detail, input := range f.texts {
 		*detail = input.Text()
 	}
-	if f.item.Category, f.item.Date = directory.Category(f.category.Value()), 0; !f.isEvent() {
+	if f.item.Category, f.item.Date, f.item.LastDay = directory.Category(f.category.Value()), 0, 0; !f.isEvent() {
 		return true
 	}
 	day, err := f.date.Value()
-	f.item.Date = ui.DateOf(day)
-	return f.fields["date"].Check(err)
+	last, errLast := f.lastDay.Value()
+	f.item.Date, f.item.LastDay = ui.DateOf(day), ui.DateOf(last)
+	return f.fields["date"].Check(err) && f.fields["last_day"].Check(errLast)
 }
 
 func (f *form) showRefusal(err error) {

@@ -111,7 +111,7 @@ func (s *screen) headline() (title, subtitle string) {
 
 // describe says who an arrival is, when and where they land, and what they need.
 func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
-	s := "Arrives " + a.At.String()
+	s := "Arrives " + marketplace.LandingInFull(a.At)
 	if g, ok := desk.Reference().StaffGroup(a.Group); ok {
 		s = g.Label + ". " + s
 	}

@@ -43,7 +43,12 @@ func (s *cohort) open(line match.Line) {
 		content, verbs := xwidget.VBox(look.Space16, wrong), []ui.Verb{{Text: "Cancel", Kind: xwidget.Secondary}}
 		available := ranking.Caution == "" && len(ranking.Candidates) > 0
 		if line.Why != "" && available && s.choice.Order[line.Arrival] == nil {
-			line.Why = "All the volunteers who could help have been suggested for other people"
+			if line.Why = ""; ranking.Wish == "" {
+				line.Why = "All the volunteers who could help have been suggested for other people"
+			}
+		}
+		if ranking.Wish != "" {
+			content.Add(wishBanner(ranking.Wish))
 		}
 		if line.Why != "" {
 			content.Add(xwidget.NewText(xwidget.Body, line.Why+"."))

@@ -103,10 +103,10 @@ func (p *page) landing(at marketplace.Instant) string {
 	switch {
 	case at.IsZero():
 		return ""
-	case at.Time().Before(p.desk.Now()):
+	case marketplace.LandedBy(at).Time().Before(p.desk.Now()):
 		return "Landed " + at.Date().Long()
 	}
-	return "Lands " + at.String()
+	return "Lands " + marketplace.LandingInFull(at)
 }
 
 const howTurnsWork = "If a volunteer declines or does not answer in time, Settle automatically asks the next one."

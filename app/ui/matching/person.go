@@ -86,6 +86,9 @@ func (s *person) show(p prospects) {
 		s.back.SetText("View arrival")
 	}
 	cards, underWay := xwidget.VBox(look.Space16), false
+	if p.Wish != "" {
+		cards.Add(wishBanner(p.Wish))
+	}
 	for _, search := range p.searches {
 		cards.Add(xwidget.NewCard(s.searchRow(search, xwidget.NewText(xwidget.Strong, helpWords(search.Need)))))
 		underWay = search.State == marketplace.CallAsking || search.State == marketplace.CallAccepted && len(search.Open) > 0
@@ -107,6 +110,11 @@ func (s *person) show(p prospects) {
 		cards.Add(xwidget.MainAside(480, 320, look.Space16, xwidget.NewTitledCard("Volunteers in the order they will be asked", s.list.box), xwidget.NewCard(aside)))
 	}
 	fill(s.body, cards)
+}
+
+func wishBanner(wish string) fyne.CanvasObject {
+	return xwidget.NewBanner(xwidget.BannerWarning, "", match.WishWords(wish)+". Settle cannot check this, so make sure that "+
+		"everyone you ask is suitable. Volunteers cannot see this wish.")
 }
 
 func (s *person) otherWays(p prospects) []fyne.CanvasObject {

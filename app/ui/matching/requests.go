@@ -96,7 +96,7 @@ func helpWords(n match.Need) string {
 	if n.At.IsZero() {
 		return n.Kind.Label()
 	}
-	return n.Kind.Label() + " on " + n.At.String()
+	return n.Kind.Label() + " on " + n.Kind.When(n.At)
 }
 
 func (s *requests) row(x match.Search) fyne.CanvasObject {

@@ -119,7 +119,7 @@ func (a *requestDialog) build(options []xwidget.Option) {
 	a.fOn = xwidget.NewField("Date", "For example 7 12 2026", a.on)
 	a.fAt = xwidget.NewField("Time", "Enter the UK time, for example 14:30", a.at)
 	if a.s.detail.Facts.Kind == marketplace.OfferPickup {
-		a.fOn.Hint, a.fAt.Hint = "Enter the date when the flight lands", "UK time"
+		a.fOn.Hint, a.fAt.Hint = "Enter the date when the flight lands", "UK time. Leave this blank if the landing time is not known"
 	}
 	a.summary = xwidget.NewErrorSummary(a.fWho, a.fOn, a.fAt)
 	a.warning = xwidget.NewBanner(xwidget.BannerWarning, "", "")
@@ -135,7 +135,9 @@ func (a *requestDialog) chosen() {
 	}
 	if a.s.detail.Facts.Kind == marketplace.OfferPickup {
 		a.on.SetValue(r.At.Date().Time())
-		a.at.SetText(r.At.Time().In(marketplace.London).Format("15:04"))
+		if a.at.SetText(""); !marketplace.MayLackTime(r.At) {
+			a.at.SetText(r.At.Time().In(marketplace.London).Format("15:04"))
+		}
 	}
 	a.check(marketplace.AskVolunteer{Offer: a.s.detail.Offer, Arrival: r.Arrival}, func(match.Caution, bool) {})
 }
@@ -195,6 +197,10 @@ func (a *requestDialog) instant() marketplace.Instant {
 	hour, minute, errAt := a.at.Value()
 	a.fOn.SetError("")
 	a.fAt.SetError("")
+	pickup := a.s.detail.Facts.Kind == marketplace.OfferPickup
+	if lands := a.rows[a.who.Value()].At; pickup && a.at.Text() == "" && errOn == nil && lands == marketplace.LandingOn(ui.DateOf(on)) {
+		return lands
+	}
 	if errOn != nil || on.IsZero() {
 		a.fOn.SetError("Enter a date, for example 7 12 2026")
 	}
@@ -204,5 +210,9 @@ func (a *requestDialog) instant() marketplace.Instant {
 	if errOn != nil || errAt != nil || on.IsZero() {
 		return 0
 	}
-	return marketplace.InstantOf(time.Date(on.Year(), on.Month(), on.Day(), hour, minute, 0, 0, marketplace.London))
+	at := time.Date(on.Year(), on.Month(), on.Day(), hour, minute, 0, 0, marketplace.London)
+	if pickup {
+		return marketplace.LandingAt(at)
+	}
+	return marketplace.InstantOf(at)
 }

@@ -47,7 +47,7 @@ func (s *screen) pairings(d marketplace.OfferDetail) fyne.CanvasObject {
 func (s *screen) pairing(p marketplace.PairingRow) fyne.CanvasObject {
 	line := []string{}
 	if !p.At.IsZero() {
-		line = append(line, p.At.String())
+		line = append(line, p.Kind.When(p.At))
 	}
 	line = append(line, p.Details()...)
 	switch {

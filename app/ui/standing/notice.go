@@ -34,10 +34,19 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 		link, text := n.Mailto(now)
 		WriteEmail(desk, "Email "+n.Who(), link, text)
 	})
-	if mark.Compact, write.Compact = true, true; n.Contact.MailOff {
-		return []fyne.CanvasObject{mark}
+	missed := xwidget.NewButton(xwidget.Quiet, "No answer", func() { desk.Act(n.NoAnswer(), "You have recorded that nobody answered.", nil) })
+	undo := xwidget.NewButton(xwidget.Quiet, "Undo no answer", func() {
+		desk.Act(n.UndoNoAnswer(), "The unanswered call has been removed.", nil)
+	})
+	mark.Compact, write.Compact, missed.Compact, undo.Compact = true, true, true, true
+	all := []fyne.CanvasObject{mark, missed}
+	if n.Tries.Count > 0 {
+		all = append(all, undo)
 	}
-	return []fyne.CanvasObject{mark, write}
+	if !n.Contact.MailOff {
+		all = append(all, write)
+	}
+	return all
 }
 
 // WriteEmail shows a prepared message, to copy or to open in the user's own email program.

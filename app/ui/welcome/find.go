@@ -162,7 +162,7 @@ func (f *finder) load() {
 
 func (f *finder) lacksPickup() bool {
 	a := f.arrival
-	return a != nil && (!a.HasPickup || a.PickupGap.Kind == marketplace.GapPickup) && !a.PickupArranged && a.Airport != "" && a.At.Time().After(f.s.desk.Now())
+	return a != nil && (!a.HasPickup || a.PickupGap.Kind == marketplace.GapPickup) && !a.PickupArranged && a.Airport != "" && marketplace.LandedBy(a.At).Time().After(f.s.desk.Now())
 }
 
 // preset chooses what the arrival lacks first: somebody at the airport, then a buddy.
@@ -235,10 +235,13 @@ func (f *finder) title() (title, line string) {
 	if a := f.arrival; a != nil {
 		title = "Offers of help for " + a.Name
 		verb := "Lands "
-		if a.At.Time().Before(f.s.desk.Now()) {
+		if marketplace.LandedBy(a.At).Time().Before(f.s.desk.Now()) {
 			verb = "Landed "
 		}
-		line = verb + a.At.String() + " " + a.Airport + " · " + lower(line)
+		line = verb + marketplace.LandingInFull(a.At) + " " + a.Airport + " · " + lower(line)
+		if wish := a.Personal.VolunteerWish(); wish != "" {
+			line += " · Their wish: “" + wish + "”"
+		}
 	}
 	return title, line
 }

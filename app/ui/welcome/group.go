@@ -32,7 +32,8 @@ func groupByCar(rows []marketplace.PairingRow, separate map[marketplace.ID]bool)
 
 func sharesCar(a, b *marketplace.PairingRow) bool {
 	return a.Kind == marketplace.OfferPickup && a.Offer == b.Offer && a.State == b.State && a.Consented == b.Consented &&
-		a.At == b.At && a.Lands == b.Lands && a.Airport == b.Airport && a.Flight == b.Flight
+		a.At == b.At && a.Lands == b.Lands && a.Airport == b.Airport && a.Flight == b.Flight &&
+		(a.Flight != "" || !marketplace.MayLackTime(a.At))
 }
 
 func (g group) names() string {

@@ -52,14 +52,14 @@ func (s *screen) groupView(g group, buttons []fyne.CanvasObject) fyne.CanvasObje
 
 // isPast reports whether the time of accepted one-off help has passed.
 func (s *screen) isPast(p marketplace.PairingRow) bool {
-	return p.State == marketplace.PairingAccepted && p.Kind.OneOff() && p.At < marketplace.InstantOf(s.desk.Now())
+	return p.State == marketplace.PairingAccepted && p.Kind.OneOff() && p.Kind.Latest(p.At) < marketplace.InstantOf(s.desk.Now())
 }
 
 // timing returns the time of one-off help, or the week of ongoing help.
 func (s *screen) timing(p marketplace.PairingRow) string {
 	switch n := p.Week(s.today()); {
 	case p.Kind.OneOff():
-		return p.At.String()
+		return p.Kind.When(p.At)
 	case p.Begins > s.today():
 		return "Starts on " + p.Begins.Long()
 	case n == 0:
@@ -146,7 +146,7 @@ func (s *screen) warnings(p marketplace.PairingRow) (all []string) {
 		return nil
 	}
 	if !p.Lands.IsZero() {
-		all = append(all, "The flight now lands on "+p.Lands.String()+". The recruitment lead needs to rearrange this pickup.")
+		all = append(all, "The flight now lands on "+marketplace.LandingInFull(p.Lands)+". The recruitment lead needs to rearrange this pickup.")
 	}
 	day := p.Begins
 	if p.Kind.OneOff() {

@@ -1,0 +1,76 @@
+package intake
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// detailColumns are an arrival's taxi and their wish about a volunteer.
+var detailColumns = []Column{
+	{"taxi", "Taxi firm", []string{
+		"taxi company", "taxi name", "taxi provider", "taxi details", "cab firm", "cab company", "minicab firm", "transfer company",
+	}, false},
+	{"taxi_phone", "Taxi phone", []string{
+		"taxi number", "taxi no", "taxi tel", "taxi telephone", "taxi mobile", "taxi contact", "taxi phone number", "taxi phone no",
+		"taxi telephone number", "taxi contact number", "taxi firm phone", "taxi firm number", "taxi firm phone number", "taxi firm tel",
+		"taxi company phone", "taxi company number", "taxi company phone number", "taxi driver phone", "taxi driver number",
+		"cab phone", "cab number",
+	}, false},
+	{"volunteer_wish", "Wish about a volunteer", []string{
+		"wish", "wishes", "buddy wish", "buddy wishes", "volunteer wishes", "buddy gender", "volunteer gender", "driver preference",
+		"preferred buddy gender", "buddy gender preference", "preferred gender of buddy", "preferred volunteer gender",
+	}, false},
+}
+
+func isDetail(c Column) bool {
+	return slices.ContainsFunc(detailColumns, func(d Column) bool { return d.Field == c.Field })
+}
+
+// learnDetails adds the headings without their single words, so that "Phone" stays the person's own.
+func (v *vocabulary) learnDetails() {
+	for _, c := range detailColumns {
+		for _, name := range append([]string{written.Fold(c.Field), written.Fold(c.Label)}, c.Aliases...) {
+			v.senses[name] = []sense{{key: c.Field}}
+		}
+	}
+}
+
+// details reads detailColumns. A yes or no names no firm and no wish.
+func (r *arrivalReader) details(p *marketplace.Personal) {
+	stated := func(field string) string {
+		said := r.answer(field)
+		if _, flag := written.YesNo(said); flag || slices.Contains([]string{"no preference", "any", "either"}, written.Fold(said)) {
+			return ""
+		}
+		return said
+	}
+	p.Taxi, p.TaxiPhone, p.Wish = stated("taxi"), written.Telephone(stated("taxi_phone")), cmp.Or(stated("volunteer_wish"), r.wishInPreference())
+	if written.SpoiltNumber(p.TaxiPhone) {
+		r.warn("The taxi’s phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(p.TaxiPhone), howToSave)
+		p.TaxiPhone = ""
+	}
+}
+
+// wishInPreference returns a buddy preference that only a lead can meet, such as "female".
+func (r *arrivalReader) wishInPreference() string {
+	said := r.answer("match_by")
+	if slices.ContainsFunc(listed(strings.ReplaceAll(said, " and ", ",")), func(item string) bool {
+		return !isMatchPhrase(written.Fold(item)) && marketplace.IsVolunteerWish("buddy "+item)
+	}) {
+		return said
+	}
+	return ""
+}
+
+func isMatchPhrase(said string) bool {
+	for _, phrases := range matchPhrases {
+		if slices.Contains(phrases, said) {
+			return true
+		}
+	}
+	return false
+}

@@ -45,11 +45,13 @@ func (f *systemFold) invite(e *Entry, actor Actor, m *MemberInvited) (Outcome, s
 	}
 	f.cur.invited[e.Ref] = person
 	if m.Key != [32]byte{} {
-		f.cur.Invitations = append(f.cur.Invitations, Invitation{
-			Ref: e.Ref, Person: person, By: actor.Person, At: e.Clock.Instant(), Until: m.Until,
-		})
+		f.cur.Invitations = append(f.cur.Invitations, m.invitation(e, person, actor))
 	}
 	return Applied, ""
+}
+
+func (m *MemberInvited) invitation(e *Entry, person ID, by Actor) Invitation {
+	return Invitation{Ref: e.Ref, Person: person, By: by.Person, At: e.Clock.Instant(), Until: m.Until}
 }
 
 // introduce adds a person with a first term.

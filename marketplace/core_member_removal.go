@@ -38,6 +38,7 @@ func comesLate(f Fact) bool {
 func (f *systemFold) applyLate(late []*Entry) []Verdict {
 	s := f.cur
 	s.removals = f.removals()
+	f.removalAt = indexRemovals(s.removals, func(r *Removal) Ref { return r.Ref })
 	judged := make([]judgement, len(late))
 	for i, e := range late {
 		switch fact := e.Fact.(type) {
@@ -47,6 +48,7 @@ func (f *systemFold) applyLate(late []*Entry) []Verdict {
 			judged[i] = s.announceNode(e)
 		}
 	}
+	f.removalDate = indexRemovals(s.removals, func(r *Removal) Ref { return r.Dated })
 	// A statement counts only within its author's valid log, which another statement may extend. Repeat until stable.
 	counted := map[int]bool{}
 	for more := true; more; {
@@ -103,18 +105,27 @@ func (f *systemFold) removals() []Removal {
 	return all
 }
 
+// indexRemovals returns the index of the first removal with each key.
+func indexRemovals(all []Removal, key func(*Removal) Ref) map[Ref]int {
+	index := make(map[Ref]int, len(all))
+	for i := len(all) - 1; i >= 0; i-- {
+		index[key(&all[i])] = i
+	}
+	return index
+}
+
 // dateRemoval sets a removal's date. The device that wrote the removal may do so, and so may registrars and coordinators.
 func (f *systemFold) dateRemoval(e *Entry, m *MemberDated) judgement {
 	actor, outcome, why := f.cur.Author(e)
-	at := slices.IndexFunc(f.cur.removals, func(r Removal) bool { return r.Ref == m.Of })
+	at, found := f.removalAt[m.Of]
 	switch {
 	case outcome != Applied:
 		return judgement{outcome, why}
 	case m.Of.Device != e.Ref.Device && !actor.manages():
 		return judgement{Void, "not_allowed"}
-	case at < 0 && slices.ContainsFunc(f.entries, func(e *Entry) bool { return e.Ref == m.Of }):
+	case !found && slices.ContainsFunc(f.entries, func(e *Entry) bool { return e.Ref == m.Of }):
 		return judgement{Void, "no_removal"}
-	case at < 0:
+	case !found:
 		return judgement{Waiting, "removal"}
 	}
 	r := &f.cur.removals[at]
@@ -128,8 +139,8 @@ func (f *systemFold) applyLogHeld(e *Entry, h *LogHeld) judgement {
 	if _, outcome, why := s.Author(e); outcome != Applied {
 		return judgement{outcome, why}
 	}
-	at := slices.IndexFunc(s.removals, func(r Removal) bool { return r.Dated == h.Answers })
-	if at < 0 {
+	at, found := f.removalDate[h.Answers]
+	if !found {
 		if f.dated[h.Answers] { // the removal has a newer date, which gets new statements
 			return judgement{Void, "superseded"}
 		}

@@ -11,8 +11,13 @@ import "slices"
 // wins. If the rounds do not converge (a cycle of three or more revocations), all disputed revocations apply and all
 // other disputed entries are void. A root key can then admit devices again.
 func FoldSystem(entries []*Entry, v Verifier) (*System, []Verdict) {
-	f := &systemFold{verifier: v, upheld: map[DeviceID]bool{}, dated: map[Ref]bool{}}
-	var late []*Entry
+	f, late := foldMembers(entries, v)
+	return f.cur, append(f.verdicts(), f.applyLate(late)...)
+}
+
+// foldMembers runs the rounds, and returns the entries that are folded after them.
+func foldMembers(entries []*Entry, v Verifier) (f *systemFold, late []*Entry) {
+	f = &systemFold{verifier: v, entries: make([]*Entry, 0, len(entries)), upheld: map[DeviceID]bool{}, dated: map[Ref]bool{}}
 	for _, e := range entries {
 		if comesLate(e.Fact) {
 			late = append(late, e)
@@ -29,20 +34,21 @@ func FoldSystem(entries []*Entry, v Verifier) (*System, []Verdict) {
 		}
 		f.fold()
 	}
-	return f.cur, append(f.verdicts(), f.applyLate(late)...)
+	return f, late
 }
 
 // fold runs rounds until one changes nothing.
 func (f *systemFold) fold() {
 	f.prev, f.outcomes, f.disputed = &System{}, nil, nil
-	f.flips = map[int]map[bool]int{}
-	for range maxRounds {
+	f.timesApplied = make([]int, len(f.entries))
+	for round := range maxRounds {
+		f.mostRounds = max(f.mostRounds, round+1)
 		last := f.outcomes
 		f.round()
 		if slices.Equal(f.outcomes, last) {
 			return
 		}
-		f.countFlips()
+		f.countApplied()
 		f.prev = f.cur
 	}
 	f.breakCycle()
@@ -62,15 +68,21 @@ type systemFold struct {
 	verifier Verifier
 	entries  []*Entry
 	founding *Entry
-	byRef    map[Ref]int          // index of each invitation in entries
-	uses     map[Ref][]*Entry     // entries with a valid proof for each invitation
-	prev     *System              // the previous round's result
-	cur      *System              // this round's state so far
-	outcomes []judgement          // this round's judgements
-	flips    map[int]map[bool]int // how often an entry was in effect and not, in the rounds so far
+	byRef    map[Ref]int      // index of each invitation in entries
+	uses     map[Ref][]*Entry // entries with a valid proof for each invitation
+	prev     *System          // the previous round's result
+	cur      *System          // this round's state so far
+	outcomes []judgement      // this round's judgements
+	rings    map[ID]int       // index of each ring in cur.Rings
 	disputed map[int]bool
 	upheld   map[DeviceID]bool // admitted by a MemberUpheld
 	dated    map[Ref]bool      // entries that are folded after the rounds; see comesLate
+
+	timesApplied []int // in how many rounds so far each entry was in effect
+	mostRounds   int   // that any call of fold has needed
+
+	removalAt   map[Ref]int // index in cur.removals, by the removal's entry
+	removalDate map[Ref]int // and by its MemberDated
 }
 
 // survey finds what does not depend on the order: the founding entry and the uses of each invitation.
@@ -100,7 +112,7 @@ func (f *systemFold) survey() {
 
 // round goes over the entries once.
 func (f *systemFold) round() {
-	f.cur = newSystem()
+	f.cur, f.rings = newSystem(len(f.byRef), len(f.uses)), make(map[ID]int, len(f.rings))
 	f.outcomes = make([]judgement, len(f.entries))
 	for i, e := range f.entries {
 		if f.disputed[i] {
@@ -129,7 +141,7 @@ func (f *systemFold) apply(e *Entry) (Outcome, string) {
 		return Applied, ""
 	case f.founding == nil:
 		return Waiting, "founding"
-	case e.Subject != SubjectOf(f.founding.Ref):
+	case e.Subject != f.founding.Subject:
 		return Void, "other_system"
 	}
 	if j, ok := e.Fact.(*MemberJoined); ok {
@@ -156,9 +168,9 @@ func (f *systemFold) apply(e *Entry) (Outcome, string) {
 	case *MemberUpheld:
 		return f.uphold(actor, fact)
 	case *RingMade:
-		return f.cur.makeRing(e, actor, fact)
+		return f.makeRing(e, actor, fact)
 	case *RingGranted:
-		return f.cur.grantRing(e, actor, fact)
+		return f.grantRing(e, actor, fact)
 	case *OrgRecorded:
 		return f.cur.recordOrg(e, actor, fact)
 	case *CapSet:
@@ -202,23 +214,21 @@ func (f *systemFold) found(e *Entry, fact *SystemFounded) {
 	s.Devices[e.Ref.Device] = &Device{ID: e.Ref.Device, Person: p.ID, Recipient: fact.Recipient, Joined: e.Ref}
 }
 
-// countFlips counts, for each entry, the rounds in which it was in effect.
-func (f *systemFold) countFlips() {
+func (f *systemFold) countApplied() {
 	for i, j := range f.outcomes {
-		if f.flips[i] == nil {
-			f.flips[i] = map[bool]int{}
+		if j.outcome == Applied {
+			f.timesApplied[i]++
 		}
-		f.flips[i][j.outcome == Applied]++
 	}
 }
 
 // breakCycle ends a fold whose rounds do not converge.
 func (f *systemFold) breakCycle() {
 	f.disputed = map[int]bool{}
-	f.prev = newSystem()
-	for i, n := range f.flips {
+	f.prev = newSystem(0, 0)
+	for i, applied := range f.timesApplied {
 		// Outcomes change in the first rounds anyway. An entry is disputed if it had each outcome several times.
-		if n[true] < maxRounds/8 || n[false] < maxRounds/8 {
+		if applied < maxRounds/8 || maxRounds-applied < maxRounds/8 {
 			continue
 		}
 		f.disputed[i] = true
@@ -267,10 +277,12 @@ func (f *systemFold) verdicts() []Verdict {
 	return all
 }
 
-func newSystem() *System {
+// newSystem returns an empty system with room for so many invitations and devices.
+func newSystem(invitations, devices int) *System {
 	return &System{
-		Persons: map[ID]*Person{}, Devices: map[DeviceID]*Device{}, Orgs: map[string]*Org{},
-		left: map[DeviceID]bool{}, cuts: map[DeviceID]uint64{}, refused: map[DeviceID]bool{}, candidates: map[DeviceID]bool{}, invited: map[Ref]ID{}, withdrawn: map[Ref]bool{},
+		Persons: make(map[ID]*Person, invitations), Devices: make(map[DeviceID]*Device, devices), Orgs: map[string]*Org{},
+		candidates: make(map[DeviceID]bool, devices), invited: make(map[Ref]ID, invitations),
+		left: map[DeviceID]bool{}, cuts: map[DeviceID]uint64{}, refused: map[DeviceID]bool{}, withdrawn: map[Ref]bool{},
 		ended: map[DeviceID]bool{}, spared: map[DeviceID][]DeviceID{}, disowned: map[DeviceID]DeviceID{},
 	}
 }
@@ -289,31 +301,34 @@ func (a Actor) MayMakeRing(of Audience) bool {
 	return false
 }
 
-func (s *System) ringByID(id ID) *Ring {
-	for i := range s.Rings {
-		if s.Rings[i].ID == id {
-			return &s.Rings[i]
-		}
+func (f *systemFold) ringByID(id ID) *Ring {
+	if i, ok := f.rings[id]; ok {
+		return &f.cur.Rings[i]
 	}
 	return nil
 }
 
-func (s *System) makeRing(e *Entry, actor Actor, m *RingMade) (Outcome, string) {
+func (m *RingMade) ring(e *Entry) Ring {
+	return Ring{ID: SubjectOf(e.Ref), For: m.For, Recipient: m.Recipient, Made: e.Ref}
+}
+
+func (f *systemFold) makeRing(e *Entry, actor Actor, m *RingMade) (Outcome, string) {
 	switch {
 	case !actor.MayMakeRing(m.For):
 		return Void, "not_allowed"
 	case m.Recipient == [32]byte{}:
 		return Void, "invalid"
 	}
-	if old := s.ringByID(m.Replaces); old != nil && old.For == m.For {
+	if old := f.ringByID(m.Replaces); old != nil && old.For == m.For {
 		old.Replaced = true
 	}
-	s.Rings = append(s.Rings, Ring{ID: SubjectOf(e.Ref), For: m.For, Recipient: m.Recipient, Made: e.Ref})
+	ring := m.ring(e)
+	f.rings[ring.ID], f.cur.Rings = len(f.cur.Rings), append(f.cur.Rings, ring)
 	return Applied, ""
 }
 
-func (s *System) grantRing(e *Entry, actor Actor, m *RingGranted) (Outcome, string) {
-	r := s.ringByID(m.Ring)
+func (f *systemFold) grantRing(e *Entry, actor Actor, m *RingGranted) (Outcome, string) {
+	r := f.ringByID(m.Ring)
 	switch {
 	case r == nil:
 		return Waiting, "ring"

@@ -180,16 +180,17 @@ func (p *Pairing) NamesIn() Ref { return cmp.Or(p.brief.entry, p.Asked) }
 // do not count, because they inherit keys. It returns zero if there is no such device.
 func (s *System) Replacement(person ID) (device DeviceID) {
 	lost := false
-	for id := range s.cuts {
-		lost = lost || s.Devices[id] != nil && s.Devices[id].Person == person
-	}
-	if !lost {
-		return device
-	}
 	for id, d := range s.Devices {
-		if d.Person == person && !d.Revoked && d.Of.IsZero() && (device.IsZero() || compareDevices(id, device) < 0) {
+		switch {
+		case d.Person != person:
+		case d.Revoked:
+			lost = true
+		case d.Of.IsZero() && (device.IsZero() || compareDevices(id, device) < 0):
 			device = id
 		}
+	}
+	if !lost {
+		return DeviceID{}
 	}
 	return device
 }

@@ -16,16 +16,20 @@ type Memory struct {
 // than already counts. next is the ref of its next entry.
 func (s *System) Answers(next Ref, m Memory) []Draft {
 	var drafts []Draft
+	owned := map[ID][]DeviceID{} // by those whose roles have changed
+	for id, d := range s.Devices {
+		if p := s.Persons[d.Person]; p != nil && len(p.Terms) > 1 {
+			owned[p.ID] = append(owned[p.ID], id)
+		}
+	}
 	for i := range s.removals {
 		r := &s.removals[i]
-		var of []DeviceID
-		for id, d := range s.Devices {
-			if id == r.Device && id != next.Device || !r.Person.IsZero() && d.Person == r.Person && id != r.Dated.Device {
-				of = append(of, id)
-			}
-		}
 		if r.Dated.IsZero() {
 			continue
+		}
+		of := slices.DeleteFunc(slices.Clone(owned[r.Person]), func(id DeviceID) bool { return id == r.Dated.Device })
+		if s.Devices[r.Device] != nil && r.Device != next.Device {
+			of = append(of, r.Device)
 		}
 		slices.SortFunc(of, compareDevices)
 		for _, id := range of {

@@ -57,6 +57,8 @@ measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1s
 measure internal/painter 'BenchmarkScroll$' -benchtime 2s
 measure bench/home 'BenchmarkHome$' -count 1 -benchtime 9x
 measure bench/safety 'BenchmarkSafety$' -count 1 -benchtime 25x
+SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/(join|lead|commands)' -count 1 -benchtime 25x
+SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/import' -count 1 -benchtime "${runs}x"
 measure app/replication 'Benchmark(Share|Act)$'
 SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
 if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
@@ -157,6 +159,7 @@ against_first() {
 commands() { printf '%s · %s · %s ms' "$(figure Home/commands "$1-status-ms")" "$(figure Home/commands "$1-today-ms")" "$(figure Home/commands "$1-gaps-ms")"; }
 reloads() { printf '%s · %s · %s ms' "$(figure "Home/$1-home" p50-ms)" "$(figure "Home/$1-gaps" p50-ms)" "$(figure "Home/$1-list" p50-ms)"; }
 with_safety() { printf '%s · %s times' "$(number "Safety/3/$1" times)" "$(number "Safety/40/$1" times)"; }
+by_members() { printf '%s · %s ms: %s times' "$(number "Members/$1" "$2-200-ms")" "$(number "Members/$1" "$2-2000-ms")" "$(number "Members/$1" "$2-times")"; }
 spread() { printf '%s ms p50, %s ms p95' "$(figure "$1" p50-ms)" "$(figure "$1" p95-ms)"; }
 act() {
   awk -F '\t' -v name="$1" '
@@ -188,6 +191,13 @@ END
   printf '| the same with all 2,400 journeys started and 400 bookings | – | %s |\n' "$(commands begun)"
   printf '| Home · Gaps · All arrivals after a change, with 2,400 arrivals: query and layout, without painting | 100 ms | %s |\n' "$(reloads new)"
   printf '| the same with all 2,400 journeys started and 400 bookings | 100 ms | %s |\n' "$(reloads begun)"
+  for role in host lead registrar; do
+    printf '| processor time for a new host, on the computer of a %s, with 200 · 2,000 members | 3 times | %s |\n' "$role" "$(by_members join "$role")"
+    printf '| the same for a new lead | 3 times | %s |\n' "$(by_members lead "$role")"
+  done
+  printf '| processor time of status with 200 · 2,000 members | 3 times | %s |\n' "$(by_members commands status)"
+  printf '| importing 200 people with invitations, against without, with 200 · 2,000 members | 2 times | %s · %s times |\n' \
+    "$(number Members/import inviting-200-times)" "$(number Members/import inviting-2000-times)"
   printf '| a proposal for 240 people and 800 rooms | 2 s | %s |\n' "$(seconds Propose)"
   printf '| its cost at worst: over the lower bound · over exact search, in 200 cases of 14 people | 2 %% | %s %% · %s %% |\n' \
     "$(figure 'Assign/240.*' %over-bound)" "$(figure Assign/exact %over-optimum)"
@@ -233,7 +243,8 @@ Both ends of a catch-up, and all fifty machines, share the two cores. bench/peer
 The desktop runs in a window of 1280 × 800 on a virtual screen. It is rendered in software, on the same cores. A separate
 tool counts frames: it samples the screen's memory 500 times a second while the wheel turns 66 notches a second. Memory is
 the resident size, including about 70 MiB for software rendering. A virtual machine's disk may acknowledge a flush before
-it is durable. The large system is written directly as the projections that its log would give.
+it is durable. The system of 100,000 rooms is written directly as the projections that its log would give.
+Those of 200 and 2,000 members are built with real commands: see [large systems](scale.md).
 Compare two trees within minutes: a virtual machine's speed changes by half from one quarter of an hour to the next.
 
 ## Separate measurements

@@ -2,8 +2,10 @@
 package mailmerge
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -12,6 +14,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
 	"settle.example/settle/sync/identity"
 )
@@ -29,6 +32,16 @@ type Store interface {
 	Invite(ctx context.Context, c marketplace.InvitePerson, addresses ...identity.Address) (identity.Invitation, error)
 }
 
+// batchStore is a Store that can invite many people in one transaction.
+type batchStore interface {
+	InviteMany(ctx context.Context, people []marketplace.InvitePerson, addresses []identity.Address, save func([]identity.Invitation) error) error
+}
+
+var _ batchStore = (*sqlite.Store)(nil)
+
+// batchSize is how many people are invited in one transaction, between reports of progress.
+const batchSize = 100
+
 // Job invites those of People who have an email address, but no computer and no open invitation.
 type Job struct {
 	People    []marketplace.KnownMember
@@ -38,7 +51,7 @@ type Job struct {
 	Progress  func(done, all int) // may be nil
 }
 
-// Run writes each code as soon as it exists, because Settle keeps no copy. So after an error the file has the n
+// Run writes the codes as soon as they exist, because Settle keeps no copy. So after an error the file has the n
 // invitations that were made. It creates no file if there is nobody to invite.
 func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 	people, err := uninvited(ctx, store, j.People)
@@ -58,23 +71,61 @@ func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 	if err := writeRow(file, true, "name", "email", "code"); err != nil {
 		return 0, writeError(j.Path, err)
 	}
-	for _, p := range people {
-		invitation, err := store.Invite(ctx, marketplace.InvitePerson{Person: p.ID, Until: j.Until}, j.Addresses...)
-		if err != nil {
+	invite, size := j.inviteOne, 1
+	if _, ok := store.(batchStore); ok {
+		invite, size = j.inviteBatch, batchSize
+	}
+	for some := range slices.Chunk(people, size) {
+		if err := invite(ctx, store, file, some); err != nil {
 			return n, err
 		}
-		code, err := invitation.Code()
-		if err != nil {
-			return n, err
-		}
-		if err := writeRow(file, false, p.Name, p.Contact.Email, code); err != nil {
-			return n, writeError(j.Path, err)
-		}
-		if n++; j.Progress != nil {
+		if n += len(some); j.Progress != nil {
 			j.Progress(n, len(people))
 		}
 	}
 	return n, nil
+}
+
+func (j Job) inviteOne(ctx context.Context, store Store, file *os.File, people []marketplace.KnownMember) error {
+	invitation, err := store.Invite(ctx, marketplace.InvitePerson{Person: people[0].ID, Until: j.Until}, j.Addresses...)
+	if err != nil {
+		return err
+	}
+	return j.writeCodes(file, people, []identity.Invitation{invitation})
+}
+
+// inviteBatch saves the codes before the invitations, and takes them out of the file again if those are not saved.
+func (j Job) inviteBatch(ctx context.Context, store Store, file *os.File, people []marketplace.KnownMember) error {
+	commands := make([]marketplace.InvitePerson, len(people))
+	for i, p := range people {
+		commands[i] = marketplace.InvitePerson{Person: p.ID, Until: j.Until}
+	}
+	before, err := file.Seek(0, io.SeekCurrent)
+	if err != nil {
+		return writeError(j.Path, err)
+	}
+	err = store.(batchStore).InviteMany(ctx, commands, j.Addresses, func(all []identity.Invitation) error {
+		return j.writeCodes(file, people, all)
+	})
+	if err != nil {
+		return errors.Join(err, writeError(j.Path, file.Truncate(before)))
+	}
+	return nil
+}
+
+func (j Job) writeCodes(file *os.File, people []marketplace.KnownMember, invitations []identity.Invitation) error {
+	var rows bytes.Buffer
+	for i, p := range people {
+		code, err := invitations[i].Code()
+		if err == nil {
+			err = writeRow(&rows, false, p.Name, p.Contact.Email, code)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	_, err := rows.WriteTo(file)
+	return writeError(j.Path, errors.Join(err, file.Sync()))
 }
 
 // Summary says what Run did, and how to treat the file.
@@ -105,7 +156,7 @@ func uninvited(ctx context.Context, store Store, people []marketplace.KnownMembe
 	}), err
 }
 
-func writeRow(file *os.File, first bool, cells ...string) error {
+func writeRow(file io.Writer, first bool, cells ...string) error {
 	out := written.NewCSV(file, written.CSVForm{Mark: first})
 	out.Text(cells)
 	return out.Close()

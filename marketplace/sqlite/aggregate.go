@@ -27,7 +27,10 @@ type aggregate struct {
 
 // pending holds the aggregates that a transaction still has to fold, and caches those that it has looked up.
 type pending struct {
-	system  bool
+	system      bool
+	wholeSystem bool          // more has happened to the system than that it gained ofSystem
+	ofSystem    []storedEntry // its new entries
+
 	rows    map[int64]*aggregate
 	cached  map[marketplace.ID]*aggregate // nil for a subject that is known to have no row
 	unsaved []*aggregate
@@ -160,7 +163,7 @@ func (t *tx) load(ctx context.Context, a *aggregate) error {
 // touch marks the aggregate to be folded.
 func (t *tx) touch(a *aggregate) {
 	if a.kind == marketplace.AggregateSystem {
-		t.pending.system = true
+		t.touchSystem()
 		return
 	}
 	t.pending.rows[a.id] = a
@@ -185,7 +188,7 @@ func (t *tx) classify(ctx context.Context, a *aggregate, e *storedEntry) error {
 		return nil
 	}
 	if a.kind == marketplace.AggregateSystem {
-		t.pending.system = true
+		t.touchSystem()
 	}
 	a.kind, a.born = kind, born
 	if a.unsaved {

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -30,12 +31,31 @@ func (s *Store) Digest(ctx context.Context) (string, error) {
 			AND id NOT IN (SELECT statement FROM statement WHERE kind = ?) ORDER BY subject`, exports, func(scan scanner) error {
 			var subject, state []byte
 			err := scan(&subject, &state)
+			if err == nil && bytes.Equal(state, stateUnhashed) {
+				state, err = s.systemState(ctx, q)
+			}
 			h.Write(subject)
 			h.Write(state)
 			return err
 		})
 	})
 	return hex.EncodeToString(h.Sum(nil)), err
+}
+
+// stateUnhashed is stored as the system's state. Its hash grows with the members, so only Digest works it out.
+var stateUnhashed = []byte{0}
+
+func (s *Store) systemState(ctx context.Context, q querier) ([]byte, error) {
+	sys, err := s.systemAt(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	aside, err := entriesWhere(ctx, q, `aggregate = `+numberOf+` AND +outcome <> {outcome: applied}`, sys.ID)
+	outcomes := make([]verdict, len(aside))
+	for i := range aside {
+		outcomes[i] = verdict{aside[i].outcome, aside[i].why}
+	}
+	return hashState(marketplace.AggregateSystem, sys, aside, outcomes), err
 }
 
 // stateHash hashes an aggregate's folded value, and the entries that are not in effect with their reasons. Order of
@@ -45,6 +65,10 @@ func stateHash(kind marketplace.AggregateKind, value any, all []storedEntry, out
 	if !slices.ContainsFunc(all, func(e storedEntry) bool { return !e.futureDated() }) {
 		return nil
 	}
+	return hashState(kind, value, all, outcomes)
+}
+
+func hashState(kind marketplace.AggregateKind, value any, all []storedEntry, outcomes []verdict) []byte {
 	buf := stateBuffers.Get().(*[]byte)
 	defer stateBuffers.Put(buf)
 	b := append((*buf)[:0], "settle/state/1"...)

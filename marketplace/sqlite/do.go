@@ -17,6 +17,11 @@ import (
 // refusals, it fails with NotAMember if this device may not write, and with Unavailable if the disk or the clock
 // prevents it.
 func (s *Store) Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error) {
+	return s.do(ctx, c, func(*tx, marketplace.Receipt) error { return nil })
+}
+
+// do is like Do, but calls last just before it commits.
+func (s *Store) do(ctx context.Context, c marketplace.Command, last func(*tx, marketplace.Receipt) error) (marketplace.Receipt, error) {
 	var r marketplace.Receipt
 	var done *tx
 	err := s.write(ctx, func(t *tx) error {
@@ -49,7 +54,10 @@ func (s *Store) Do(ctx context.Context, c marketplace.Command) (marketplace.Rece
 			}
 		}
 		w.acted = true
-		return w.close(ctx)
+		if err := w.close(ctx); err != nil {
+			return err
+		}
+		return last(t, r)
 	})
 	if err != nil {
 		return marketplace.Receipt{}, err

@@ -105,26 +105,9 @@ func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
 		due = append(due, sealed...)
 	}
 	// Reissued entries keep their original time, when a ring may not have existed yet. So grants wait until later.
-	if w.t.membersChanged && w.at.IsZero() {
-		w.t.membersChanged, w.t.safety.Members = false, true
-		if err := w.remakeRings(ctx); err != nil {
-			return nil, err
-		}
-		rings, err := w.leadRings(ctx)
-		if err != nil {
-			return nil, err
-		}
-		due = append(due, rings...)
-		grants, err := w.t.ringDuties(ctx, w.self, w.actor)
-		if err != nil {
-			return nil, err
-		}
-		due = append(due, grants...)
-		answers, err := w.heldStatements(ctx)
-		if err != nil {
-			return nil, err
-		}
-		due = append(due, answers...)
+	if !w.at.IsZero() {
+		return due, nil
 	}
-	return due, nil
+	ofMembers, err := w.memberDuties(ctx)
+	return append(due, ofMembers...), err
 }

@@ -4,83 +4,37 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"sync"
 	"time"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/accessrows"
 	"settle.example/settle/marketplace/sqlite/db"
-	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
-
-// systemCache caches the folded system between transactions. It is valid for one value of meta.members, whichever
-// process wrote that.
-type systemCache struct {
-	mu      sync.Mutex
-	members int64 // meta.members; −1 while empty
-	sys     *marketplace.System
-
-	membership []accessrows.Row // of sys; nil until it is read
-}
-
-// put keeps the fold of a revision that was just committed.
-func (c *systemCache) put(members int64, sys *marketplace.System) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.members, c.sys, c.membership = members, sys, nil
-}
-
-// systemAt returns the system in q's snapshot. The value is shared and must not be modified.
-func (s *Store) systemAt(ctx context.Context, q querier) (*marketplace.System, error) {
-	var members int64
-	if found, err := one(ctx, q, `SELECT members FROM meta WHERE id = 1`, nil, &members); err != nil || !found {
-		return &marketplace.System{}, err
-	}
-	s.cache.mu.Lock()
-	defer s.cache.mu.Unlock()
-	if s.cache.sys != nil && s.cache.members == members {
-		return s.cache.sys, nil
-	}
-	m, err := readMeta(ctx, q)
-	if err != nil {
-		return nil, err
-	}
-	entries, err := s.systemEntries(ctx, q)
-	if err != nil {
-		return nil, err
-	}
-	sys, _ := marketplace.FoldSystem(foldable(entries), s.verifier(m.system, entries))
-	s.cache.sys, s.cache.members, s.cache.membership = sys, members, accessRows(entries, accessrows.IsMembership)
-	return sys, nil
-}
-
-// systemEntries reads the entries of all system aggregates, including forged ones, in fold order.
-func (s *Store) systemEntries(ctx context.Context, q querier) ([]storedEntry, error) {
-	return entriesWhere(ctx, q, `aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system})`)
-}
 
 // refoldSystem folds the system and marks its dependants as pending: the aggregates written by devices whose rights
 // changed and, after a new cap version, those that may depend on a cap. Nothing else depends on the system, so a
 // catch-up does not fold all waiting entries again with every batch.
 func (t *tx) refoldSystem(ctx context.Context) error {
+	if done, err := t.extendSystem(ctx); done || err != nil {
+		return err
+	}
 	before := t.sys
-	if err := t.foldSystem(ctx); err != nil {
+	if err := t.foldSystem(ctx, false); err != nil {
 		return err
 	}
 	newCap := slices.ContainsFunc(t.sys.Caps, func(c marketplace.Cap) bool {
 		_, ok := before.CapByRef(c.Ref)
 		return !ok
 	})
-	if err := t.touchLeavers(ctx, before, t.sys); err != nil {
+	if err := t.touchMembers(ctx, before); err != nil {
 		return err
 	}
 	return t.touchDependants(ctx, marketplace.ChangedDevices(before, t.sys), newCap)
 }
 
-// foldSystem folds and projects the system aggregate.
-func (t *tx) foldSystem(ctx context.Context) error {
-	t.pending.system = false
+// foldSystem folds and projects the system aggregate. With strict, it checks the proofs of stored joins again.
+func (t *tx) foldSystem(ctx context.Context, strict bool) error {
+	t.pending.system, t.pending.wholeSystem, t.pending.ofSystem = false, false, nil
 	if err := t.flush(); err != nil {
 		return err
 	}
@@ -88,52 +42,125 @@ func (t *tx) foldSystem(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sys, verdicts := marketplace.FoldSystem(foldable(entries), t.s.verifier(t.meta.system, entries))
+	v := t.s.verifier(t.meta.system, entries)
+	v.strict = strict
+	fold, verdicts := marketplace.NewSystemFold(foldable(entries), v)
 	outcomes := make([]verdict, len(entries))
 	fillOutcomes(entries, verdicts, outcomes)
 	if err := t.putOutcomes(ctx, entries, outcomes); err != nil {
 		return err
 	}
-	t.sys, t.membersChanged, t.safetyCache = sys, true, nil
+	t.sys, t.membersChanged, t.safetyCache = fold.System, true, nil
 	if err := t.putSystemState(ctx, entries, outcomes); err != nil {
 		return err
 	}
-	return projectSystem(ctx, t, sys)
+	t.system = newFoldedSystem(fold, entries, t.meta.members)
+	return projectSystem(ctx, t, t.sys)
 }
 
-// putSystemState writes the state hash of each subject that claims to be a system.
+// putSystemState notes that the system changed, and writes the state hash of other subjects that claim to be a system.
 func (t *tx) putSystemState(ctx context.Context, entries []storedEntry, outcomes []verdict) error {
 	bySubject := map[marketplace.ID][]int{}
 	for i := range entries {
-		bySubject[entries[i].entry.Subject] = append(bySubject[entries[i].entry.Subject], i)
+		if subject := entries[i].entry.Subject; subject != t.sys.ID || subject.IsZero() {
+			bySubject[subject] = append(bySubject[subject], i)
+		}
 	}
 	for subject, indexes := range bySubject {
-		a, err := t.aggregate(ctx, subject)
-		if err != nil {
-			return err
-		}
-		if a == nil { // the entry's aggregate has no row
-			return db.ErrDamaged
+		mine, judged := make([]storedEntry, len(indexes)), make([]verdict, len(indexes))
+		for n, i := range indexes {
+			mine[n], judged[n] = entries[i], outcomes[i]
 		}
 		var value any
 		if subject == t.sys.ID {
 			value = t.sys
 		}
-		mine, judged := make([]storedEntry, len(indexes)), make([]verdict, len(indexes))
-		for n, i := range indexes {
-			mine[n], judged[n] = entries[i], outcomes[i]
-		}
-		if err := t.putState(ctx, a, stateHash(marketplace.AggregateSystem, value, mine, judged)); err != nil {
+		if err := t.putStateOf(ctx, subject, stateHash(marketplace.AggregateSystem, value, mine, judged)); err != nil {
 			return err
 		}
 	}
+	return t.putSystemChanged(ctx)
+}
+
+// putSystemChanged starts a new value of meta.members.
+func (t *tx) putSystemChanged(ctx context.Context) (err error) {
+	if !t.sys.ID.IsZero() {
+		err = t.putStateOf(ctx, t.sys.ID, stateUnhashed)
+	}
 	t.meta.members = t.meta.revision
+	return err
+}
+
+func (t *tx) putStateOf(ctx context.Context, subject marketplace.ID, state []byte) error {
+	a, err := t.aggregate(ctx, subject)
+	if err != nil {
+		return err
+	}
+	if a == nil { // the entry's aggregate has no row
+		return db.ErrDamaged
+	}
+	return t.putState(ctx, a, state)
+}
+
+// deviceChange says how a person's devices have changed.
+type deviceChange uint8
+
+const (
+	deviceAdded deviceChange = 1 << iota
+	deviceAltered
+)
+
+// touchMembers marks as pending the records that depend on people whose roles or devices have changed.
+func (t *tx) touchMembers(ctx context.Context, before *marketplace.System) error {
+	changes := map[marketplace.ID]deviceChange{}
+	for id, d := range t.sys.Devices {
+		if was := before.Devices[id]; was == nil {
+			changes[d.Person] |= deviceAdded
+		} else if *was != *d {
+			changes[d.Person] |= deviceAltered
+			changes[was.Person] |= deviceAltered
+		}
+	}
+	for id, was := range before.Devices {
+		if t.sys.Devices[id] == nil {
+			changes[was.Person] |= deviceAltered
+		}
+	}
+	for id := range t.sys.Persons {
+		if err := t.touchRecordsOf(ctx, id, changes[id], before); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 
-// touchDependants marks as pending the aggregates that the devices wrote to, and all erasures. With caps it adds those with
-// a rent that may depend on a cap version: one that is missing, or whose author has been revoked.
-func (t *tx) touchDependants(ctx context.Context, devices []marketplace.DeviceID, caps bool) error {
+// touchRecordsOf marks as pending the records of someone who has just joined, left, returned or replaced a device.
+func (t *tx) touchRecordsOf(ctx context.Context, id marketplace.ID, devices deviceChange, before *marketplace.System) error {
+	after, was, is := t.sys, before.Persons[id], t.sys.Persons[id]
+	replaced := devices != 0 && before.Replacement(id) != after.Replacement(id)
+	if was == nil || replaced || devices&deviceAdded != 0 || was.Roles != is.Roles || was.Org != is.Org || before.Reachable(id) != after.Reachable(id) {
+		// A pastoral person or a lead may be owed copies now.
+		if err := t.touchWhere(ctx, "SELECT arrival FROM arrival WHERE pastoral = ?", id); err != nil {
+			return err
+		}
+		if is.Roles.Has(marketplace.RoleLead) {
+			if err := t.touchWhere(ctx, "SELECT arrival FROM arrival WHERE begun AND org = ?", is.Org); err != nil {
+				return err
+			}
+		}
+	}
+	if replaced || before.HasLeft(id, marketplace.RoleHost) != after.HasLeft(id, marketplace.RoleHost) {
+		if err := t.touchWhere(ctx, "SELECT room FROM room WHERE host = ?1 OR owner = ?1", id); err != nil {
+			return err
+		}
+	}
+	if replaced || before.HasLeft(id, 0) != after.HasLeft(id, 0) {
+		return t.touchWhere(ctx, "SELECT offer FROM offer WHERE volunteer = ?", id)
+	}
+	return nil
+}
+
+func (t *tx) touchWrittenBy(ctx context.Context, devices []marketplace.DeviceID) error {
 	for _, id := range devices {
 		number, err := deviceNumber(ctx, t, id)
 		if err != nil {
@@ -145,6 +172,15 @@ func (t *tx) touchDependants(ctx context.Context, devices []marketplace.DeviceID
 		if err := t.touchWhere(ctx, `SELECT aggregate FROM entry WHERE id BETWEEN ? AND ?`, rowID(number, 0), rowID(number, maxSeq)); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// touchDependants marks as pending the aggregates that the devices wrote to, and all erasures. With caps it adds those with
+// a rent that may depend on a cap version: one that is missing, or whose author has been revoked.
+func (t *tx) touchDependants(ctx context.Context, devices []marketplace.DeviceID, caps bool) error {
+	if err := t.touchWrittenBy(ctx, devices); err != nil {
+		return err
 	}
 	if len(devices) > 0 { // an erasure also depends on the authors of the entries that it names
 		if err := t.touchWhere(ctx, `SELECT id FROM aggregate WHERE kind = ?`, marketplace.AggregateErasure); err != nil {
@@ -175,66 +211,6 @@ func (t *tx) touchWhere(ctx context.Context, query string, args ...any) error {
 		}
 		return nil
 	})
-}
-
-// verifier checks hashes and signatures for the system's fold. It caches the results while the store is open, because
-// one signature costs as much as folding twenty entries.
-type verifier struct {
-	system oplog.Hash
-	hashes map[marketplace.Ref]oplog.Hash
-	proofs *sync.Map // proofKey → bool
-}
-
-type proofKey struct {
-	ref marketplace.Ref
-	key [32]byte
-}
-
-func (s *Store) verifier(system oplog.Hash, entries []storedEntry) marketplace.Verifier {
-	v := verifier{system: system, hashes: map[marketplace.Ref]oplog.Hash{}, proofs: &s.proofs}
-	for i := range entries {
-		if _, ok := entries[i].entry.Fact.(*marketplace.SystemFounded); ok {
-			v.hashes[entries[i].entry.Ref] = entries[i].hash
-		}
-	}
-	return v
-}
-
-// Founds implements marketplace.Verifier.
-func (v verifier) Founds(e *marketplace.Entry) bool { return v.hashes[e.Ref] == v.system }
-
-// ProofHolds implements marketplace.Verifier.
-func (v verifier) ProofHolds(e *marketplace.Entry, j *marketplace.MemberJoined, key [32]byte) bool {
-	at := proofKey{e.Ref, key}
-	if held, ok := v.proofs.Load(at); ok {
-		return held.(bool)
-	}
-	held := v.check(e, j, key)
-	v.proofs.Store(at, held)
-	return held
-}
-
-func (v verifier) check(e *marketplace.Entry, j *marketplace.MemberJoined, key [32]byte) bool {
-	if len(j.Signature) != len(oplog.Signature{}) {
-		return false
-	}
-	device, signature := oplog.DeviceID(e.Ref.Device), oplog.Signature(j.Signature)
-	switch j.Proof {
-	case marketplace.ProofInvitation:
-		return identity.CheckInvitation(identity.PublicKey(key), v.system, device, signature) == nil
-	case marketplace.ProofSuccessor:
-		return identity.CheckSuccessor(oplog.DeviceID(key), v.system, device, signature) == nil
-	case marketplace.ProofRoot:
-		return identity.CheckRootAct(identity.PublicKey(key), v.system, device, e.Ref.Seq, rootAct(j.Person, j.Recipient), signature) == nil
-	}
-	return false
-}
-
-// rootAct returns the bytes that a root key signs to admit a device: "member.joined", the person, and the device's
-// public key for ring grants.
-func rootAct(person marketplace.ID, recipient [32]byte) []byte {
-	act := append([]byte("member.joined"), person[:]...)
-	return append(act, recipient[:]...)
 }
 
 // How many minutes the times of receipt are kept: first exact to the minute, then to the hour.

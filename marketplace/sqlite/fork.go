@@ -182,7 +182,7 @@ func (t *tx) reclassify(ctx context.Context, a *aggregate) error {
 		}
 	}
 	if system {
-		t.pending.system = true
+		t.touchSystem()
 	}
 	if a.kind == marketplace.AggregateSystem && !system { // the system's fold would not delete the old projection
 		if err := t.project(ctx, a, folded{kind: a.projectedAs}, false); err != nil {

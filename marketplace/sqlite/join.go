@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -16,38 +17,73 @@ import (
 // Invite runs the command with a new key and returns the invitation, which holds the only copy of its secret. The
 // joining device reaches the system at the addresses. It fails like Do, and with Invalid for a malformed address.
 func (s *Store) Invite(ctx context.Context, c marketplace.InvitePerson, addresses ...identity.Address) (identity.Invitation, error) {
-	i := identity.Invitation{Person: c.Name, OneUse: identity.NewOneUseKey(), Addresses: addresses}
-	if err := checkAddresses(addresses); err != nil {
-		return identity.Invitation{}, err
-	}
-	c.Key = i.OneUse.Signing().PublicKey()
-	if !c.Until.IsZero() {
-		i.Until = c.Until.Time().In(marketplace.London)
-	}
-	receipt, err := s.Do(ctx, c)
+	var made identity.Invitation
+	err := s.InviteMany(ctx, []marketplace.InvitePerson{c}, addresses, func(all []identity.Invitation) error {
+		made = all[0]
+		return nil
+	})
 	if err != nil {
 		return identity.Invitation{}, err
 	}
-	i.Inviter, i.Seq = oplog.DeviceID(receipt.Refs[0].Device), receipt.Refs[0].Seq
-	err = s.ask(ctx, func(a *asking) error {
-		m, err := readMeta(ctx, a.querier)
-		if err != nil {
-			return err
+	return made, nil
+}
+
+// InviteMany is like Invite for several people, in one transaction. It gives save their invitations, in order, just before
+// it commits, so that none exists whose secret could not be saved. After any error nobody has been invited. save must not
+// use the store.
+func (s *Store) InviteMany(ctx context.Context, people []marketplace.InvitePerson, addresses []identity.Address, save func([]identity.Invitation) error) error {
+	if err := checkAddresses(addresses); err != nil {
+		return err
+	}
+	all, firstDraft, drafted := make([]identity.Invitation, len(people)), make([]int, len(people)), 0
+	var refusal error
+	batch := marketplace.Batch{Each: func(i int, drafts []marketplace.Draft, err error) {
+		firstDraft[i], drafted, refusal = drafted, drafted+len(drafts), cmp.Or(refusal, err)
+	}}
+	for n, c := range people {
+		all[n] = identity.Invitation{Person: c.Name, OneUse: identity.NewOneUseKey(), Addresses: addresses}
+		if !c.Until.IsZero() {
+			all[n].Until = c.Until.Time().In(marketplace.London)
 		}
-		i.System, i.Subject, i.Rehearsal = m.system, oplog.ID(a.sys.ID), a.sys.Rehearsal
-		if d := a.sys.Devices[receipt.Refs[0].Device]; d != nil {
-			i.Recipient = d.Recipient
+		c.Key = all[n].OneUse.Signing().PublicKey()
+		batch.Commands = append(batch.Commands, c)
+	}
+	_, err := s.do(ctx, batch, func(t *tx, r marketplace.Receipt) error {
+		if refusal != nil {
+			return errNotInvited
 		}
-		if i.Person == "" {
-			if i.Person, err = a.person(ctx, c.Person); err != nil {
+		for n := range all {
+			if err := t.describeInvitation(ctx, &all[n], r.Refs[firstDraft[n]], people[n].Person); err != nil {
 				return err
 			}
 		}
-		text, err := s.text(ctx, a.querier, a.sys.Founded)
-		i.Name = text[marketplace.FieldTitle]
-		return err
+		if refusal = save(all); refusal != nil {
+			return errNotInvited // not save's error, which may be about another disk
+		}
+		return nil
 	})
-	return i, err
+	return cmp.Or(refusal, err)
+}
+
+var errNotInvited = errors.New("nobody was invited")
+
+// describeInvitation adds what the joining device needs to know about the system and the entry at ref.
+func (t *tx) describeInvitation(ctx context.Context, i *identity.Invitation, ref marketplace.Ref, person marketplace.ID) error {
+	i.Inviter, i.Seq = oplog.DeviceID(ref.Device), ref.Seq
+	i.System, i.Subject, i.Rehearsal = t.meta.system, oplog.ID(t.sys.ID), t.sys.Rehearsal
+	if d := t.sys.Devices[ref.Device]; d != nil {
+		i.Recipient = d.Recipient
+	}
+	if p := t.sys.Persons[person]; p != nil && i.Person == "" {
+		text, err := t.s.text(ctx, t, p.Name)
+		if err != nil {
+			return err
+		}
+		i.Person = text[marketplace.FieldName]
+	}
+	text, err := t.s.text(ctx, t, t.sys.Founded)
+	i.Name = text[marketplace.FieldTitle]
+	return err
 }
 
 func checkAddresses(addresses []identity.Address) error {

@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -34,9 +35,12 @@ func (s *Store) ringKeys(ctx context.Context, q querier) ([]identity.Key, error)
 	if self == nil {
 		return nil, nil
 	}
-	sys, members, committed, err := s.membersAt(ctx, q)
+	sys, members, _, err := s.membersAt(ctx, q)
 	if err != nil {
 		return nil, err
+	}
+	if f := s.foldOf(q, sys); f != nil {
+		members = f.keysSince
 	}
 	s.keyring.mu.Lock()
 	defer s.keyring.mu.Unlock()
@@ -44,7 +48,8 @@ func (s *Store) ringKeys(ctx context.Context, q querier) ([]identity.Key, error)
 		if err := s.fillKeyring(ctx, q, sys, self); err != nil {
 			return nil, err
 		}
-		s.keyring.members, s.keyring.filled = members, committed
+		t, writing := q.(*tx) // a rollback would let its own revision be used again
+		s.keyring.members, s.keyring.filled = members, !writing || members <= t.metaBefore.members
 	}
 	keys := make([]identity.Key, 0, len(s.keyring.keys)+1)
 	keys = append(keys, self.Key())
@@ -174,7 +179,7 @@ func (s *Store) opened(ctx context.Context, q querier, ref marketplace.Ref) (map
 		// Do not serve cached fields that this or another process has erased since.
 		state, err := partState(ctx, q, row)
 		if err != nil || state == oplog.Present {
-			return fields, err
+			return copyForCommand(q, fields), err
 		}
 	}
 	p, ok, err := s.openable(ctx, q, row)
@@ -182,10 +187,18 @@ func (s *Store) opened(ctx context.Context, q querier, ref marketplace.Ref) (map
 		return map[marketplace.Field]string{}, err
 	}
 	fields = unseal(p, ref.Device, keys)
-	if _, writing := q.(*tx); !writing {
+	if t, writing := q.(*tx); !writing || t.unchanged() { // otherwise the entry may be rolled back
 		s.fields.put(at, fields)
 	}
-	return fields, nil
+	return copyForCommand(q, fields), nil
+}
+
+// copyForCommand protects cached fields from a command, which may edit them for a new entry.
+func copyForCommand(q querier, fields map[marketplace.Field]string) map[marketplace.Field]string {
+	if _, writing := q.(*tx); writing {
+		return maps.Clone(fields)
+	}
+	return fields
 }
 
 // openedKey is the cache key for decrypted fields. It counts the keys, because a ring granted later may open more.

@@ -97,6 +97,19 @@ func deviceKey(ctx context.Context, q querier, number int64) (id marketplace.Dev
 	return id, err
 }
 
+// loadDeviceNumbers fills an empty cache with one query, before most of it is needed.
+func loadDeviceNumbers(ctx context.Context, q querier) error {
+	known := deviceNumbersOf(q)
+	if len(known.keys) > 0 {
+		return nil
+	}
+	keys, err := deviceKeys(ctx, q)
+	for number, id := range keys {
+		known.put(number, id)
+	}
+	return err
+}
+
 // deviceNumbersOf returns the connection's cache of device numbers. A rollback clears it, because it may remove a device.
 func deviceNumbersOf(q querier) *deviceNumbers {
 	switch q := q.(type) {
@@ -282,15 +295,17 @@ func scanEntry(ctx context.Context, q querier, scan scanner) (storedEntry, error
 }
 
 func sortEntries(all []storedEntry) {
-	slices.SortFunc(all, func(a, b storedEntry) int {
-		switch {
-		case a.entry.Before(b.entry):
-			return -1
-		case b.entry.Before(a.entry):
-			return 1
-		}
-		return 0
-	})
+	slices.SortFunc(all, func(a, b storedEntry) int { return compareEntries(a.entry, b.entry) })
+}
+
+func compareEntries(a, b *marketplace.Entry) int {
+	switch {
+	case a.Before(b):
+		return -1
+	case b.Before(a):
+		return 1
+	}
+	return 0
 }
 
 // entryAt reads the entry in that row. found is false where there is none.

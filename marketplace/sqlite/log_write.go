@@ -203,7 +203,7 @@ func (t *tx) add(ctx context.Context, device int64, l *oplog.Link, d decoded) er
 	if a.loaded {
 		a.entries = append(a.entries, e)
 	}
-	t.touch(a)
+	t.touchWith(a, e)
 	return t.addPrivate(ctx, e.row, l, d.text)
 }
 

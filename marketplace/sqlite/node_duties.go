@@ -106,8 +106,12 @@ func (d *addressDuties) Duties(v marketplace.View) (due []marketplace.Draft, err
 		orgs, _ = d.t.orgsWithNode()
 	}
 	me := v.Actor()
+	of := `c.person IN ` + myPeople // without the OR, SQLite reads only those people
+	if len(orgs) > 0 {
+		of += ` OR p.org IN ` + myTrusts
+	}
 	people, err := (&asking{querier: d.t}).ids(d.ctx, `SELECT DISTINCT c.person FROM member_contact c CROSS JOIN person p ON p.id = c.person
-		WHERE (p.id IN `+myPeople+` OR p.org IN `+myTrusts+`) AND (p.id = ?3 OR ?4) ORDER BY 1`,
+		WHERE (`+of+`) AND (p.id = ?3 OR ?4) ORDER BY 1`,
 		list(d.people), list(orgs), me.Person, me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator))
 	for _, person := range people {
 		contact, err := marketplace.ContactChoicesOf(v, person)

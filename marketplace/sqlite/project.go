@@ -269,15 +269,33 @@ var personTable = table{
 	remove: "DELETE FROM person WHERE id = ?",
 }
 
+func personRow(ctx context.Context, t *tx, p *marketplace.Person) (keyedRow, error) {
+	name, err := entryRow(ctx, t, p.Name)
+	return keyedRow{p.ID[:], row{p.Org, p.Roles, name}}, err
+}
+
+// projectPerson writes one new member.
+func projectPerson(ctx context.Context, t *tx, p *marketplace.Person) error {
+	r, err := personRow(ctx, t, p)
+	if err != nil {
+		return err
+	}
+	sum, err := r.row.sum()
+	if err != nil {
+		return err
+	}
+	return t.exec(ctx, personTable.write, append(row{r.key, sum}, r.row...)...)
+}
+
 // projectSystem writes the members and the cap policy. Queries read the rest of the system from the cached fold.
 func projectSystem(ctx context.Context, t *tx, sys *marketplace.System) error {
 	var persons []keyedRow
-	for id, p := range sys.Persons {
-		name, err := entryRow(ctx, t, p.Name)
+	for _, p := range sys.Persons {
+		r, err := personRow(ctx, t, p)
 		if err != nil {
 			return err
 		}
-		persons = append(persons, keyedRow{id[:], row{p.Org, p.Roles, name}})
+		persons = append(persons, r)
 	}
 	if err := t.replace(ctx, personTable, persons); err != nil {
 		return err

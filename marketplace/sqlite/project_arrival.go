@@ -201,38 +201,3 @@ func newlyBroken(arrival marketplace.ID, before, after []marketplace.Gap) (all [
 	}
 	return all
 }
-
-// touchLeavers marks as pending the rooms and offers of people who have just left, returned or replaced a device.
-func (t *tx) touchLeavers(ctx context.Context, before, after *marketplace.System) error {
-	newKey := map[marketplace.ID]bool{}
-	for id, d := range after.Devices {
-		if before.Devices[id] == nil {
-			newKey[d.Person] = true
-		}
-	}
-	for id := range after.Persons {
-		replaced := before.Replacement(id) != after.Replacement(id)
-		if was, is := before.Persons[id], after.Persons[id]; was == nil || replaced || newKey[id] || was.Roles != is.Roles || was.Org != is.Org || before.Reachable(id) != after.Reachable(id) {
-			// A pastoral person or a lead may be owed copies now.
-			if err := t.touchWhere(ctx, "SELECT arrival FROM arrival WHERE pastoral = ?", id); err != nil {
-				return err
-			}
-			if is.Roles.Has(marketplace.RoleLead) {
-				if err := t.touchWhere(ctx, "SELECT arrival FROM arrival WHERE begun AND org = ?", is.Org); err != nil {
-					return err
-				}
-			}
-		}
-		if replaced || before.HasLeft(id, marketplace.RoleHost) != after.HasLeft(id, marketplace.RoleHost) {
-			if err := t.touchWhere(ctx, "SELECT room FROM room WHERE host = ?1 OR owner = ?1", id); err != nil {
-				return err
-			}
-		}
-		if replaced || before.HasLeft(id, 0) != after.HasLeft(id, 0) {
-			if err := t.touchWhere(ctx, "SELECT offer FROM offer WHERE volunteer = ?", id); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}

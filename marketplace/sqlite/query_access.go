@@ -60,24 +60,11 @@ func accessRows(entries []storedEntry, want func(*marketplace.Entry) bool) (rows
 
 // Membership implements accessrows.Index. The rows are cached with the system that they belong to.
 func (x helpIndex) Membership() ([]accessrows.Row, error) {
-	c := &x.a.s.cache
-	c.mu.Lock()
-	rows, current := c.membership, c.sys == x.a.sys
-	c.mu.Unlock()
-	if current && rows != nil {
-		return rows, nil
+	if f := x.a.s.foldOf(x.a.querier, x.a.sys); f != nil {
+		return f.accessRows(), nil
 	}
 	entries, err := x.a.s.systemEntries(x.ctx, x.a.querier)
-	if err != nil {
-		return nil, err
-	}
-	rows = accessRows(entries, accessrows.IsMembership)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.sys == x.a.sys {
-		c.membership = rows
-	}
-	return rows, nil
+	return accessRows(entries, accessrows.IsMembership), err
 }
 
 // Stated implements accessrows.Index.

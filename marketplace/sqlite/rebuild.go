@@ -18,7 +18,7 @@ func (s *Store) Rebuild(ctx context.Context) error {
 		if err := clearProjections(ctx, t); err != nil {
 			return err
 		}
-		if err := t.foldSystem(ctx); err != nil {
+		if err := t.foldSystem(ctx, true); err != nil {
 			return err
 		}
 		strays, err := t.foldAll(ctx)
@@ -275,7 +275,7 @@ func (t *tx) leaveToSystem(ctx context.Context, r *refolded) error {
 	if !r.misfiled() {
 		return nil
 	}
-	t.pending.system = true
+	t.touchSystem()
 	a, err := t.aggregateRow(ctx, r.id)
 	if err != nil {
 		return err

@@ -155,7 +155,7 @@ func (w *logWriter) succeed(ctx context.Context, was marketplace.DeviceID, p *pr
 // whose key cannot be opened now stay for later.
 func (w *logWriter) reissuePending(ctx context.Context) error {
 	waiting := map[marketplace.DeviceID]int64{}
-	err := w.t.each(ctx, `SELECT DISTINCT device.key, tail.device FROM tail JOIN device ON device.id = tail.device`, nil, func(scan scanner) error {
+	err := w.t.each(ctx, `SELECT DISTINCT device.key, tail.device FROM tail CROSS JOIN device ON device.id = tail.device`, nil, func(scan scanner) error {
 		var id marketplace.DeviceID
 		var number int64
 		err := scan(&id, &number)

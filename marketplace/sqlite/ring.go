@@ -16,8 +16,10 @@ import (
 func (t *tx) ringDevices(a marketplace.Audience) []*marketplace.Device {
 	var all []*marketplace.Device
 	for id, d := range t.sys.Devices {
-		actor, ok := t.sys.ActorOf(id)
-		if ok && !d.Revoked && belongs(actor, a) {
+		if d.Revoked || a.Ring == marketplace.RingPerson && d.Person != a.Person {
+			continue
+		}
+		if actor, ok := t.sys.ActorOf(id); ok && belongs(actor, a) {
 			all = append(all, d)
 		}
 	}
@@ -124,15 +126,19 @@ func ringClass(kind marketplace.RingKind) oplog.Class {
 }
 
 // ringDuties drafts grants for devices that lack a ring key which this device holds and may grant. It includes replaced
-// rings, because new devices need older data too.
-func (t *tx) ringDuties(ctx context.Context, self *identity.Device, actor marketplace.Actor) ([]sealedDraft, error) {
+// rings, because new devices need older data too. It looks only at the audiences that wanted selects.
+func (t *tx) ringDuties(ctx context.Context, self *identity.Device, actor marketplace.Actor, wanted func(marketplace.Audience) bool) ([]sealedDraft, error) {
 	var due []sealedDraft
+	devices := map[marketplace.Audience][]*marketplace.Device{}
 	for i := range t.sys.Rings {
 		r := &t.sys.Rings[i]
-		if !actor.MayMakeRing(r.For) || r.For.Ring == marketplace.RingRecovery {
+		if !actor.MayMakeRing(r.For) || r.For.Ring == marketplace.RingRecovery || !wanted(r.For) {
 			continue
 		}
-		missing, err := t.ungranted(ctx, r)
+		if _, listed := devices[r.For]; !listed {
+			devices[r.For] = t.ringDevices(r.For)
+		}
+		missing, err := t.ungranted(ctx, r, slices.Clone(devices[r.For]))
 		if err != nil {
 			return nil, err
 		}
@@ -164,10 +170,9 @@ func (t *tx) ringDuties(ctx context.Context, self *identity.Device, actor market
 	return due, nil
 }
 
-// ungranted returns the ring's devices that have no grant of its key. It returns none if a grant's private part is
+// ungranted returns those of the ring's devices that have no grant of its key. It returns none if a grant's private part is
 // missing, because the recipients are then unknown.
-func (t *tx) ungranted(ctx context.Context, r *marketplace.Ring) ([]*marketplace.Device, error) {
-	devices := t.ringDevices(r.For)
+func (t *tx) ungranted(ctx context.Context, r *marketplace.Ring, devices []*marketplace.Device) ([]*marketplace.Device, error) {
 	for _, ref := range append([]marketplace.Ref{r.Made}, r.Grants...) {
 		row, err := entryRow(ctx, t, ref)
 		if err != nil {
@@ -371,6 +376,9 @@ func (s *sealer) members(ctx context.Context, a marketplace.Audience) ([]identit
 // others used them in good faith, and reading needs only the key. Grants that lost their effect count for the same
 // reason.
 func (s *Store) readableRings(ctx context.Context, q querier, sys *marketplace.System) ([]marketplace.Ring, error) {
+	if f := s.foldOf(q, sys); f != nil && !f.ringsUndone {
+		return sys.Rings, nil
+	}
 	// The limit guards against a flood of entries. The + makes SQLite use the index by aggregate, because the index by
 	// outcome may match many more entries.
 	undone, err := entriesWhere(ctx, q, `aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system}) AND +outcome <> {outcome: applied} AND why IN ('revoked', 'membership', 'not_allowed', 'ring')

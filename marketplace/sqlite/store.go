@@ -65,7 +65,7 @@ type Store struct {
 	self        atomic.Pointer[identity.Device] // nil while this device may not write
 	opening     sync.Mutex                      // held while the key files are swapped and loaded
 	cache       systemCache
-	proofs      sync.Map // proofKey → bool
+	proofs      sync.Map // proofKey → proofResult
 	keyring     keyring
 	compromised compromisedRings
 	fields      cache[openedKey, map[marketplace.Field]string]
@@ -110,7 +110,7 @@ func (s *Store) Close() error {
 func (s *Store) committed(t *tx) {
 	s.expireUpdateCopy()
 	if t.meta.members != t.metaBefore.members {
-		s.cache.put(t.meta.members, t.sys)
+		s.cache.put(t.system)
 	}
 	if t.truncate {
 		s.fields.clear()

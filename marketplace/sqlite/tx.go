@@ -22,9 +22,10 @@ type conn struct {
 // tx is a write transaction with a fixed time. It is not safe for concurrent use.
 type tx struct {
 	*conn
-	s   *Store
-	now time.Time
-	sys *marketplace.System // as folded within the transaction; never nil
+	s      *Store
+	now    time.Time
+	sys    *marketplace.System // as folded within the transaction; never nil
+	system *foldedSystem       // of sys
 
 	meta           meta
 	metaBefore     meta    // at the start of the transaction
@@ -44,6 +45,7 @@ type tx struct {
 	anyErased      *bool                         // whether anything was ever erased by request; nil while unknown
 	truncate       bool                          // something was erased, so the WAL must be truncated
 	membersChanged bool                          // the system was folded: grants may be due
+	joiners        []marketplace.Actor           // devices that joined without that; only their grants may be due
 	plans          map[marketplace.ID]bool       // arrivals whose gaps must be recomputed
 	newArrivals    map[marketplace.ID]newArrival // those of plans that have no stored gaps yet
 	broken         []brokenPlan                  // for the receipt
@@ -168,8 +170,11 @@ func (t *tx) begin(ctx context.Context) error {
 		return err
 	}
 	t.metaBefore = t.meta
-	t.sys, err = t.s.systemAt(ctx, t)
-	return err
+	if t.system, err = t.s.foldedAt(ctx, t); err != nil {
+		return err
+	}
+	t.sys = t.system.System
+	return nil
 }
 
 func (t *tx) commit(ctx context.Context) error {
@@ -191,6 +196,9 @@ func (t *tx) commit(ctx context.Context) error {
 	if err := t.deleteUnusedPhotos(ctx); err != nil {
 		return err
 	}
+	if err := t.noteMemberDuties(ctx); err != nil {
+		return err
+	}
 	if t.meta != t.metaBefore {
 		err := t.exec(ctx, `UPDATE meta SET self = ?, clock = ?, revision = ?, members = ?, rules = ? WHERE id = 1`,
 			t.meta.selfColumn(), t.meta.clock, t.meta.revision, t.meta.members, t.meta.rules)
@@ -205,6 +213,11 @@ func (t *tx) commit(ctx context.Context) error {
 		t.awaitedCheckedAt = t.meta.revision
 	}
 	return nil
+}
+
+// unchanged reports whether the transaction has added no entry and folded nothing so far.
+func (t *tx) unchanged() bool {
+	return t.meta == t.metaBefore && !t.pending.system && len(t.pending.rows) == 0
 }
 
 // selfColumn is NULL while no device may write.

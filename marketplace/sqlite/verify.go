@@ -252,7 +252,9 @@ func (v *verification) folds(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sys, verdicts := marketplace.FoldSystem(foldable(entries), v.s.verifier(m.system, entries))
+	proofs := v.s.verifier(m.system, entries)
+	proofs.strict = true
+	sys, verdicts := marketplace.FoldSystem(foldable(entries), proofs)
 	outcomes := make([]verdict, len(entries))
 	fillOutcomes(entries, verdicts, outcomes)
 	stale := 0

@@ -64,6 +64,10 @@ func newExact(t reflect.Type) exactDecoder {
 		if t.Elem().Kind() != reflect.Uint8 {
 			return exactList(t)
 		}
+		return func(r *reader, v reflect.Value) bool {
+			v.SetBytes(slices.Clone(r.bytes()))
+			return v.Len() > 0 // empty and null differ: leave it to the library
+		}
 	case reflect.Struct:
 		return exactStruct(t)
 	}

@@ -1,0 +1,79 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"runtime"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// allocationsOf stands in for time: reading or folding an entry, and running a statement, each allocate several times.
+func allocationsOf(f func()) int {
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	f()
+	runtime.ReadMemStats(&after)
+	return int(after.Mallocs - before.Mallocs)
+}
+
+// crowded returns a registrar's, a lead's and a host's computer in a system of hosts, a third of whom have left.
+func crowded(t *testing.T, members int) (map[string]*sqlite.Store, *clock) {
+	l := newLogs(t, t.TempDir(), false)
+	for i := range members {
+		host := l.world.Join(fmt.Sprint("Host ", i), "RA2", m.RoleHost)
+		if i%3 == 0 {
+			l.world.Founder.Do(m.RevokeDevice{Device: host.ID, Reason: m.ReasonLeft})
+		}
+	}
+	registrar, c := hosted(t, l.filled(t), l), &clock{l.world.Now()}
+	all := map[string]*sqlite.Store{
+		"registrar": registrar,
+		"lead":      invite(t, registrar, c, t.TempDir(), "Tom Price", "RA2", m.RoleLead),
+		"host":      invite(t, registrar, c, t.TempDir(), "Ann Lee", "RA2", m.RoleHost),
+	}
+	for _, name := range []string{"lead", "host", "lead"} {
+		even(t, registrar, all[name])
+	}
+	return all, c
+}
+
+// costOfMember returns what each computer spends on a new member's invitation, join and ring, and on the grants to them.
+func costOfMember(t *testing.T, all map[string]*sqlite.Store, c *clock, roles m.Roles) map[string]int {
+	ctx, registrar, costs := t.Context(), all["registrar"], map[string]int{}
+	share := func(from *sqlite.Store) {
+		for name, to := range all {
+			runs := runsFor(t, from.Device(), from, to)
+			costs[name] += allocationsOf(func() { sure(to.Append(ctx, runs...)) })
+		}
+	}
+	joiner := invite(t, registrar, c, t.TempDir(), fmt.Sprint("Sam Example ", int(roles)), "RA2", roles)
+	share(registrar)
+	share(joiner)
+	share(registrar)
+	carry(t, registrar, joiner)
+	email := "sam@example.org"
+	do(t, joiner, m.SetContact{Email: &email})
+	share(joiner)
+	return costs
+}
+
+func TestTheCostOfMembersDoesNotGrow(t *testing.T) {
+	const few, many = 15, 150
+	small, smallClock := crowded(t, few)
+	large, largeClock := crowded(t, many)
+	for _, roles := range []m.Roles{m.RoleVolunteer, m.RoleHost, m.RoleLead} {
+		among := costOfMember(t, small, smallClock, roles)
+		for name, cost := range costOfMember(t, large, largeClock, roles) {
+			expect.AtMost(t, cost, among[name]*5/4, "allocations for a new member on the computer of a", name, roles)
+		}
+	}
+
+	opening := func(s *sqlite.Store, c *clock) int {
+		return allocationsOf(func() { expect.Equal(t, sqlite.ProofsChecked(reopen(t, s, c)), 0, "proofs checked again on opening") })
+	}
+	each := (opening(large["host"], largeClock) - opening(small["host"], smallClock)) / (many - few)
+	expect.AtMost(t, each, 100, "allocations for each member on opening")
+}

@@ -1,0 +1,218 @@
+package sqlite_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
+)
+
+func reopen(t testing.TB, s *sqlite.Store, c *clock) *sqlite.Store {
+	t.Helper()
+	again := sure(sqlite.Open(context.Background(), s.Dir(), sqlite.Options{Now: c.Now}))
+	t.Cleanup(closing(t, again))
+	return again
+}
+
+// runsFor returns what to lacks of one device's log, as far as from has it.
+func runsFor(t testing.TB, device m.DeviceID, from, to *sqlite.Store) (runs []*oplog.Run) {
+	t.Helper()
+	ctx, id := context.Background(), oplog.DeviceID(device)
+	lacking := oplog.Range{Device: id, From: sure(to.Vector(ctx))[id] + 1, To: sure(from.Vector(ctx))[id]}
+	expect.NoError(t, from.Runs(ctx, lacking, func(r *oplog.Run) error {
+		runs = append(runs, r)
+		return nil
+	}))
+	return runs
+}
+
+// growing is a system that people keep joining. Its founder, lead and host each have two processes on their folder.
+type growing struct {
+	*rand.Rand
+	t           *testing.T
+	c           *clock
+	watched     [3][2]*sqlite.Store
+	all         []*sqlite.Store
+	invitations []identity.Invitation
+	direct      int
+}
+
+func newGrowing(t *testing.T, seed uint64) *growing {
+	founder, c := found(t)
+	g := &growing{Rand: rand.New(rand.NewPCG(seed, 1)), t: t, c: c}
+	g.all = []*sqlite.Store{founder, invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", m.RoleLead), invite(t, founder, c, t.TempDir(), "Ann Lee", "RA2", m.RoleHost)}
+	even(t, founder, g.all[2])
+	do(t, founder, m.NameNode{Device: g.all[2].Device()})
+	for i, s := range g.all {
+		even(t, g.all[1], founder)
+		even(t, g.all[2], founder)
+		g.watched[i] = [2]*sqlite.Store{s, reopen(t, s, c)}
+		expect.NoError(t, errors.Join(sqlite.Volatile(s), sqlite.Volatile(g.watched[i][1])))
+	}
+	return g
+}
+
+// process returns one of a watched folder's processes, usually the first.
+func (g *growing) process(folder int) *sqlite.Store { return g.watched[folder][g.IntN(6)/5] }
+
+// send carries only what from wrote itself.
+func (g *growing) send(from, to *sqlite.Store) {
+	expect.Len(g.t, sure(to.Append(g.t.Context(), runsFor(g.t, from.Device(), from, to)...)).Faults, 0)
+}
+
+func (g *growing) invitation() m.InvitePerson {
+	if g.IntN(5) == 0 {
+		return m.InvitePerson{Person: sure(g.all[g.IntN(len(g.all))].Me(g.t.Context())).Person, Name: "Sam Example", Org: "RA2", Roles: m.RoleHost}
+	}
+	roles := []m.Roles{m.RoleHost, m.RoleVolunteer, m.RoleLead, m.RoleCoordinator, m.RoleGuardian}[g.IntN(5)]
+	return m.InvitePerson{Name: fmt.Sprint("Sam Example", g.Int()), Org: []string{"RA2", "RXX"}[g.IntN(2)], Roles: roles}
+}
+
+// join uses an invitation, sometimes one that has been used, on a computer whose clock may be slow.
+func (g *growing) join() {
+	if len(g.invitations) == 0 {
+		return
+	}
+	slow := time.Duration(g.IntN(2)*g.IntN(20)) * time.Minute
+	s := sure(sqlite.Join(g.t.Context(), g.t.TempDir(), g.invitations[0], sqlite.Options{Now: func() time.Time { return g.c.now.Add(-slow) }}))
+	g.t.Cleanup(closing(g.t, s))
+	expect.NoError(g.t, sqlite.Volatile(s))
+	if g.all = append(g.all, s); g.IntN(8) > 0 {
+		g.invitations = g.invitations[1:]
+	}
+}
+
+// step ignores refusals: a computer may not have been admitted, or may have been removed.
+func (g *growing) step() {
+	ctx, founder, newest := g.t.Context(), g.process(0), g.all[len(g.all)-1-g.IntN(3)]
+	g.c.now = g.c.now.Add(2 * time.Minute)
+	switch g.IntN(16) {
+	case 0, 1, 2:
+		g.invitations = append(g.invitations, sure(founder.Invite(ctx, g.invitation())))
+	case 3, 4, 5:
+		g.join()
+	case 6:
+		lost := errors.New("the codes could not be saved")
+		err := founder.InviteMany(ctx, []m.InvitePerson{g.invitation(), g.invitation()}, nil, func([]identity.Invitation) error { return lost })
+		expect.Equal(g.t, errors.Is(err, lost), true, err)
+	case 7:
+		email := fmt.Sprint("sam", g.IntN(99), "@example.org")
+		carry(g.t, founder, newest)
+		_, _ = newest.Do(ctx, m.SetContact{Email: &email})
+	case 8:
+		if len(g.all) > 5 {
+			me := sure(newest.Me(ctx))
+			_, _ = founder.Do(ctx, []m.Command{
+				m.RevokeDevice{Device: newest.Device(), Reason: m.ReasonLeft}, m.ChangeRoles{Person: me.Person, Org: "RA2", Roles: m.RoleVolunteer},
+			}[g.IntN(2)])
+		}
+	case 9: // rolled back unless the last of the two admits its device, and the first is known
+		proof := append(sure(newest.Proof(ctx, 1)), sure(g.all[len(g.all)-1].Proof(ctx, 1))...)
+		_, _, _ = g.process(g.IntN(3)).Admit(ctx, proof)
+	case 10, 11:
+		g.send(founder, g.process(1+g.IntN(2)))
+	case 12:
+		carry(g.t, g.process(g.IntN(3)), g.process(g.IntN(3)))
+	default:
+		for folder := range g.watched {
+			if g.IntN(3) > 0 {
+				g.send(newest, g.process(folder))
+			}
+		}
+	}
+}
+
+// compare checks each running process against one that has just opened the folder, and so has folded the whole system.
+func (g *growing) compare() {
+	t, ctx := g.t, g.t.Context()
+	for _, both := range g.watched {
+		fresh := sure(sqlite.Open(ctx, both[0].Dir(), sqlite.Options{Now: g.c.Now}))
+		want, _, err := sqlite.Membership(ctx, fresh)
+		expect.NoError(t, err)
+		for _, s := range both {
+			got, direct, err := sqlite.Membership(ctx, s)
+			expect.NoError(t, err)
+			expect.Equal(t, got, want, "the access log")
+			expect.Equal(t, digest(t, s), digest(t, fresh))
+			g.direct += min(direct, 1)
+		}
+		length := sure(fresh.Length(ctx))
+		expect.NoError(t, sqlite.DoAllMemberDuties(ctx, fresh))
+		expect.Equal(t, sure(fresh.Length(ctx)), length, "a duty was left undone")
+		expect.NoError(t, fresh.Close())
+	}
+}
+
+func TestTakingInMembersEqualsAFullFold(t *testing.T) {
+	for seed := range expect.Rounds(uint64(20)) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			g, ctx := newGrowing(t, seed), t.Context()
+			for i := range 80 {
+				if g.step(); i%4 == 3 {
+					g.compare()
+				}
+			}
+			expect.AtLeast(t, g.direct, 10, "comparisons after entries were applied directly")
+			for _, both := range g.watched {
+				s := both[0]
+				expect.Len(t, sure(s.Verify(ctx, nil)).Problems, 0)
+				state, rows := digest(t, s), sure(s.Dump(ctx))
+				expect.NoError(t, s.Rebuild(ctx))
+				expect.Equal(t, digest(t, s), state)
+				expect.Equal(t, sure(s.Dump(ctx)), rows)
+			}
+		})
+	}
+}
+
+func TestAGrantThatCouldNotBeWrittenFollowsTheNextNewMember(t *testing.T) {
+	ctx, c := t.Context(), &clock{markettest.Start}
+	founder := foundIn(t, t.TempDir(), c, func(f *sqlite.Founding) { f.Rehearsal = false })
+	arrival := do(t, founder, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(c.now.AddDate(0, 0, 35)), Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"},
+	}).Began[0]
+	lead := invite(t, founder, c, t.TempDir(), "Tom Price", "RA2", m.RoleLead)
+	c.now = c.now.AddDate(0, 0, 30)
+	do(t, founder, m.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"})
+	length := sure(founder.Length(ctx))
+
+	c.now = c.now.AddDate(0, 0, -30) // a computer whose clock is behind writes nothing
+	carry(t, lead, founder)
+	expect.Equal(t, sure(founder.Length(ctx)), length)
+
+	c.now = c.now.AddDate(0, 0, 30)
+	sure(reopen(t, founder, c).Invite(ctx, m.InvitePerson{Name: "Ann Lee", Org: "RA2", Roles: m.RoleHost}))
+	carry(t, founder, lead)
+	expect.Equal(t, sure(lead.ArrivalDetail(ctx, arrival)).Given, "Adaeze")
+}
+
+func TestOnlyOpeningReliesOnTheStoredOutcomeOfAJoin(t *testing.T) {
+	ctx := t.Context()
+	s, c := found(t)
+	forged := sure(s.Invite(ctx, m.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: m.RoleLead}))
+	forged.OneUse = identity.NewOneUseKey()
+	stranger := joinWith(t, c, forged)
+	admission := func(s *sqlite.Store) sqlite.Admission {
+		return sure(s.Admission(ctx, oplog.DeviceID(stranger.Device())))
+	}
+	carry(t, stranger, s)
+	expect.Equal(t, admission(s), sqlite.AdmissionRevoked)
+	expect.Equal(t, admission(reopen(t, s, c)), sqlite.AdmissionRevoked)
+
+	tamper(t, s.Dir(), "UPDATE entry SET outcome = 0, why = NULL WHERE why = 'proof'")
+	altered := reopen(t, s, c)
+	expect.Equal(t, sure(altered.Verify(ctx, nil)).Stale, true)
+	expect.NoError(t, altered.Rebuild(ctx))
+	expect.Equal(t, admission(altered), sqlite.AdmissionRevoked)
+	expect.Len(t, sure(altered.Verify(ctx, nil)).Problems, 0)
+}

@@ -17,7 +17,10 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	// memberlist's Shutdown does not wait for its last probe, which takes seconds at the pace of the benchmarks.
+	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/hashicorp/memberlist.(*Memberlist).probeNode"))
+}
 
 func now() time.Time { return markettest.Start }
 

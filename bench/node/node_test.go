@@ -28,6 +28,7 @@ const (
 	members     = 2000
 	few         = 127
 	changes     = 10
+	rush        = 200
 	apart       = 3 * time.Second // between changes, so that each includes the digests that follow it
 	weekendLogs = 100             // that each computer lacks when it starts
 	patience    = 5 * time.Minute
@@ -78,6 +79,7 @@ func BenchmarkNode(b *testing.B) {
 	b.ReportMetric(time.Since(began).Seconds(), "monday-s")
 	b.ReportMetric((t.node.used() - used).Seconds(), "monday-cpu-s")
 	b.ReportMetric(t.measureChanges("many")/costOfFew, "times")
+	t.measureRush()
 	peak := t.node.memory("VmHWM")
 
 	t.node.stop()
@@ -175,6 +177,20 @@ func (t *trust) measureChanges(name string) (ms float64) {
 	t.b.ReportMetric(slowest.Seconds(), name+"-slowest-s")
 	t.b.ReportMetric(t.node.memory("VmRSS"), name+"-MiB")
 	return ms
+}
+
+// measureRush makes ten changes a second, which is more than a node can pass on one by one.
+func (t *trust) measureRush() {
+	used, began := t.node.used(), time.Now()
+	var last oplog.Held
+	for range rush {
+		time.Sleep(100 * time.Millisecond)
+		last = t.change()
+	}
+	made := time.Now()
+	t.await(last)
+	t.b.ReportMetric(time.Since(made).Seconds(), "rush-last-s")
+	t.b.ReportMetric(100*float64(t.node.used()-used)/float64(time.Since(began)), "rush-%")
 }
 
 // await waits until every computer has received these heads.

@@ -28,7 +28,10 @@ import (
 	"settle.example/settle/sync/replica/replicatest"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	// memberlist's Shutdown does not wait for its last probe, which takes seconds at the pace of the benchmarks.
+	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/hashicorp/memberlist.(*Memberlist).probeNode"))
+}
 
 // loopback is the i-th machine on this computer.
 func loopback(i int, admission gossip.Admission) gossip.Config {

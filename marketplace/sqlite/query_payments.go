@@ -52,25 +52,47 @@ func (s *Store) PaymentBooks(ctx context.Context, org string) (books *payment.Bo
 	return books, err
 }
 
-// Books implements [today.BooksSource].
-func (s *taskSource) Books() (all []*payment.Books) {
-	a := s.a
-	if len(a.affairs().Orgs) == 0 {
-		return nil
+// rentChangesKey is everything outside the log that [payment.Books.Changes] depends on.
+type rentChangesKey struct {
+	reader marketplace.Actor
+	org    string
+	today  marketplace.Date
+}
+
+// keptRentChanges saves Home from comparing years of lists after a change that cannot affect rent.
+type keptRentChanges struct {
+	revision int64
+	changes  []payment.Change
+}
+
+// RentChanges implements [today.BooksSource].
+func (s *taskSource) RentChanges(org string) []payment.Change {
+	a, key := s.a, rentChangesKey{s.a.me, org, s.a.today}
+	var revision int64
+	_, err := one(s.ctx, a, `SELECT revision FROM aggregate INDEXED BY aggregate_revision
+		WHERE kind IN ({aggregate: system, room, statement}) ORDER BY revision DESC LIMIT 1`, nil, &revision)
+	kept, ok := a.s.rentChanges.get(key)
+	if err == nil && (!ok || kept.revision != revision) {
+		kept.revision = revision
+		if kept.changes, err = a.compareRentExports(s.ctx, org); err == nil {
+			a.s.rentChanges.put(key, kept)
+		}
 	}
-	exports, err := a.rentExports(s.ctx)
 	s.keep(err)
-	for _, org := range a.affairs().Orgs {
-		own := marketplace.PaymentFactsOf(a.sys, a.me, exports, org, a.today)
-		if own.Org != org || !own.MayChange || len(own.Entries) == 0 {
-			continue
-		}
-		books, err := a.books(s.ctx, own)
-		if s.keep(err); err == nil {
-			all = append(all, books)
-		}
+	return kept.changes
+}
+
+func (a *asking) compareRentExports(ctx context.Context, org string) ([]payment.Change, error) {
+	exports, err := a.rentExports(ctx)
+	own := marketplace.PaymentFactsOf(a.sys, a.me, exports, org, a.today)
+	if err != nil || own.Org != org || !own.MayChange || len(own.Entries) == 0 {
+		return nil, err
 	}
-	return all
+	books, err := a.books(ctx, own)
+	if err != nil {
+		return nil, err
+	}
+	return books.Changes(), nil
 }
 
 func (a *asking) rentExports(ctx context.Context) ([]*marketplace.Entry, error) {

@@ -72,6 +72,7 @@ type Store struct {
 	people      fieldCache
 	births      cache[birthKey, bool] // results of bornPast
 	keptFolds   cache[marketplace.ID, keptFold]
+	rentChanges cache[rentChangesKey, keptRentChanges]
 	safety      atomic.Pointer[safetyCache]
 	letters     letterCache
 	localView   atomic.Pointer[localView]

@@ -9,8 +9,8 @@ const taskRentChanged marketplace.TaskKind = "exported_rent_changed"
 
 // BooksSource is a [Source] that knows what has been exported for finance.
 type BooksSource interface {
-	// Books returns those of the person's trusts that have exported a list.
-	Books() []*payment.Books
+	// RentChanges returns the exported months that have changed, if the person may export the organisation's lists.
+	RentChanges(org string) []payment.Change
 }
 
 // findRentChanges finds the months that no longer agree with what a trust's finance team was sent.
@@ -19,10 +19,10 @@ func (r *reader) findRentChanges() {
 	if !ok {
 		return
 	}
-	for _, books := range source.Books() {
-		for _, c := range books.Changes() {
-			if books.Facts.Org != r.sys.OrgOn(r.me.Org, r.today) {
-				c.Detail = sentences("This is for "+r.OrgName(books.Facts.Org)+".", c.Detail)
+	for _, org := range r.affairs.Orgs {
+		for _, c := range source.RentChanges(org) {
+			if org != r.sys.OrgOn(r.me.Org, r.today) {
+				c.Detail = sentences("This is for "+r.OrgName(org)+".", c.Detail)
 			}
 			r.addWorded(task{kind: taskRentChanged}, text{title: c.Title, detail: c.Detail})
 		}

@@ -13,6 +13,7 @@ import (
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -290,6 +291,21 @@ func TestDoubtAboutWhoIsWhoIsShown(t *testing.T) {
 			expect.Len(t, w.rooms(), tc.rooms)
 		})
 	}
+}
+
+func TestEitherAddressFindsAMergedMember(t *testing.T) {
+	const first, second = "Robert Twice,work@example.org,07700 900001,Buddy", "Bob Twice,home@example.net,07700 900002,Buddy"
+	w := newTrust(t)
+	w.bring("form", "a", form+first+"\n"+second)
+	w.do(membermerge.Merge{Keep: w.member("Robert Twice"), Duplicate: w.member("Bob Twice")})
+	for _, rows := range []string{first, second, first + "\n" + second} {
+		plans, _, err := w.plan("form", "a", form+rows)
+		expect.NoError(t, err)
+		expect.Equal(t, plans[0].Result(), intake.Result{Unchanged: 1}, rows)
+		expect.Equal(t, plans[2].Result(), intake.Result{Unchanged: 1}, rows)
+	}
+	w.bring("form", "a", form+strings.Replace(second, "900002", "900003", 1))
+	expect.Equal(t, w.phone("Robert Twice"), "07700 900003")
 }
 
 func TestARecruitsLaterAnswerReplacesTheEarlierOne(t *testing.T) {

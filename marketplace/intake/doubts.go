@@ -23,6 +23,16 @@ func mayBeOnePerson(a, b string) bool {
 	return n >= min(len(x), len(y)) || x[0] == y[0] || shortFor(x[0], y[0]) || shortFor(y[0], x[0])
 }
 
+// nameLike returns a member's name, or that of a record that was merged into theirs if a row has that one.
+func nameLike(m *marketplace.KnownMember, name string) string {
+	for i := range m.Duplicates {
+		if other := m.Duplicates[i].Name; wordsOf(other) == wordsOf(name) {
+			return other
+		}
+	}
+	return m.Name
+}
+
 // warnOfOtherName points out that one email address has two names, which Settle takes for one person.
 func (r *reader) warnOfOtherName(name, other, where string) {
 	if wordsOf(name) != wordsOf(other) {
@@ -69,7 +79,8 @@ func (all namesakes) warn(r *reader, c *marketplace.ImportPerson) {
 	}
 }
 
-const howToMergePeople = "If they are the same person, merge the 2 records on the People page after the import."
+const howToMergePeople = "If they are the same person, open either record on the People page after the import. " +
+	"Then select “Merge with a duplicate”. In settlectl, use member merge."
 
 // buildings tells a corrected address from another building with the same room numbers.
 type buildings struct {

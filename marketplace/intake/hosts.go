@@ -118,6 +118,9 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (by
 		l.listed["host "+who] = cmp.Or(l.listed["host "+who], row)
 		l.warnOfSameAddress(r, row, c.Address)
 	}
+	if host != nil && len(host.Duplicates) > 0 { // each of their merged records has its own rooms
+		who = identity(name, c.Facts.HostOrg, email)
+	}
 	r.same = who + "\x00" + c.Facts.Outcode + "\x00" + written.Fold(c.Words.Title)
 	if c.Words.Title == "" {
 		r.same += "\x00" + c.Number // rooms 1 and 2 are not two answers about one room
@@ -147,7 +150,7 @@ func (l *hostList) hostOf(name, org, email string) (host *marketplace.KnownMembe
 func (l *hostList) noteNoRoom(r *reader, host *marketplace.KnownMember, who, name string) {
 	owner := l.listed["host "+who].name
 	if host != nil {
-		owner = host.Name
+		owner = nameLike(host, name)
 	}
 	if l.help < 0 || hasWord(foldedWords(r.row.Cells[l.help]), roomWords) || !mayBeOnePerson(owner, name) {
 		return
@@ -209,7 +212,7 @@ func (r *reader) filledIn(field string) string {
 func (r *reader) refuseOthersEmail(name, email string, members *memberIndex, expected map[string]marketplace.ImportPerson) bool {
 	owner := expected[strings.ToLower(email)].Name
 	if m := members.withEmail(email); m != nil {
-		owner = m.Name
+		owner = nameLike(m, name)
 	}
 	if owner == "" || wordsOf(name) == "" || mayBeOnePerson(owner, name) {
 		return false

@@ -149,10 +149,10 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 	m := l.members.withEmail(c.Email)
 	switch sameName := l.members.byName[c.Org+" "+wordsOf(c.Name)]; {
-	case m != nil && !mayBeOnePerson(m.Name, c.Name):
+	case m != nil && !mayBeOnePerson(nameLike(m, c.Name), c.Name):
 		r.fail("email", othersEmail, short(m.Name), short(c.Name))
 	case m != nil:
-		r.warnOfOtherName(c.Name, m.Name, "in Settle")
+		r.warnOfOtherName(c.Name, nameLike(m, c.Name), "in Settle")
 		c.Email = "" // they may have a newer one
 		if r.text("roles") == "" {
 			c.Roles = 0 // the default must not restore a role that was removed
@@ -267,7 +267,11 @@ func indexMembers(ctx context.Context, store Doer) (*memberIndex, error) {
 		if m.Name == "" || x.erased.has(m.ID) { // the founder's name cannot be erased
 			continue
 		}
-		x.byName[m.Org+" "+wordsOf(m.Name)] = append(x.byName[m.Org+" "+wordsOf(m.Name)], m)
+		for _, record := range append([]marketplace.KnownMember{*m}, m.Duplicates...) {
+			if key := m.Org + " " + wordsOf(record.Name); !slices.Contains(x.byName[key], m) {
+				x.byName[key] = append(x.byName[key], m)
+			}
+		}
 		for _, email := range m.Emails {
 			if x.byEmail[email] == nil || strings.EqualFold(m.Contact.Email, email) {
 				x.byEmail[email] = m

@@ -6,17 +6,36 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Person removes an old phone number from a row about a member.
+type memberCells struct{ Phone string }
+
+// Person removes an old phone number from a row about a member, including one of a record that was merged into theirs.
 func (r *Row) Person(c *marketplace.ImportPerson) error {
 	index, ok := marketplace.HelpIndexOf(r.v).(marketplace.PeopleIndex)
 	if !ok || c.Phone == "" {
 		return nil
 	}
-	history, err := index.Contacts(c.Person)
-	if err != nil || len(history) < 2 {
+	merges, err := marketplace.MergesOf(r.v)
+	if err != nil {
 		return err
 	}
-	type contact struct{ Phone string }
+	row := memberCells{c.Phone}
+	for _, record := range merges.Records(c.Person) {
+		history, err := index.Contacts(record)
+		if err != nil {
+			return err
+		}
+		if record == c.Person && len(history) < 2 {
+			continue
+		}
+		if err := r.keepPhone(history, c.Person, &row); err != nil {
+			return err
+		}
+	}
+	c.Phone = row.Phone
+	return nil
+}
+
+func (r *Row) keepPhone(history []*marketplace.Entry, person marketplace.ID, row *memberCells) error {
 	t := trail{}
 	for _, e := range standing(r.m, slices.Insert(history, 0, &marketplace.Entry{}), refOf) { // a member begins with none
 		if f, ok := e.Fact.(*marketplace.MemberContact); ok && f.Phone != marketplace.SwitchKept {
@@ -24,13 +43,11 @@ func (r *Row) Person(c *marketplace.ImportPerson) error {
 			if err != nil {
 				return err
 			}
-			t.add(e.Ref, &contact{opened[marketplace.FieldPhone]})
+			t.add(e.Ref, &memberCells{opened[marketplace.FieldPhone]})
 		}
 	}
-	current, err := marketplace.ContactOf(r.v, c.Person)
-	row := contact{c.Phone}
-	r.keep(t, &row, &contact{current.Phone})
-	c.Phone = row.Phone
+	current, err := marketplace.ContactOf(r.v, person)
+	r.keep(t, row, &memberCells{current.Phone})
 	return err
 }
 

@@ -59,6 +59,7 @@ measure bench/home 'BenchmarkHome$' -count 1 -benchtime 9x
 measure bench/safety 'BenchmarkSafety$' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/(join|lead|commands)' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/import' -count 1 -benchtime "${runs}x"
+SETTLE_BENCH_MEMBERS=$work/members measure bench/node 'BenchmarkNode$' -count 1 -benchtime 1x
 measure app/replication 'Benchmark(Share|Act)$'
 SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
 if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
@@ -232,6 +233,12 @@ END
     "$(hundredths NATS/act/flush=false/mirror)" "$(hundredths NATS/act/flush=true/mirror)" "$(hundredths Rqlite/act)"
   printf '| fifty machines in one process, each with its store: cold join · acts that reach all, for 15 seconds | 15 s · 300 a second, 100 %% | %s s · %s a second, %s %% |\n' \
     "$(figure FiftyStores join-s)" "$(number FiftyStores 'acts/s')" "$(number FiftyStores '%delivered')"
+  printf '| one node in a system of 2,000 members: most memory with 1,000 computers | 250 MiB | %s MiB |\n' "$(number Node peak-MiB)"
+  printf '| its processor time for one change, with 127 · 1,000 computers | 8 times | %s · %s ms: %s times |\n' \
+    "$(number Node few-cpu-ms)" "$(number Node many-cpu-ms)" "$(number Node times)"
+  printf '| until all 1,000 have a change, the slowest of 10 | 2 s | %s s |\n' "$(number Node many-slowest-s)"
+  printf '| until all have caught up from one address: when they start · when the node restarts | 300 s | %s · %s s |\n' \
+    "$(number Node monday-s)" "$(number Node restart-s)"
   printf '| catch-up of %s entries: memory of both sides · µs an entry in the first and the last tenth | 64 MiB each · the same | %s MiB · %s, %s |\n' \
     "$(number CatchUpLong/both entries)" "$(number CatchUpLong/both MiB/peak)" "$(number CatchUpLong/both µs/first)" "$(number CatchUpLong/both µs/last)"
   printf '| bytes on the wire for each byte of entries | 1.1 | %s |\n' "$(number CatchUpLong/both wire/entry-bytes)"

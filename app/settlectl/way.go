@@ -86,6 +86,8 @@ func commandLine(c marketplace.Command) string {
 		return words("book remove", short(c.Booking), "--guest", short(c.Arrival), "--undo")
 	case marketplace.UndoDeparture:
 		return words("book left", short(c.Booking), "--undo")
+	case marketplace.MoveArrival:
+		return words("move", short(c.Arrival), "--org", c.Org)
 	case marketplace.KeepRoom:
 		return words("book keep", short(c.Booking))
 	case marketplace.StopHelping:

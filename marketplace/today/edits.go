@@ -10,7 +10,6 @@ import (
 
 // findReplacedEdits finds the reader's changes that someone replaced without having seen them.
 func (r *reader) findReplacedEdits() {
-	r.findMoveTasks()
 	for _, e := range r.rows.Edits {
 		t := task{kind: marketplace.TaskSeeReplaced, about: cmp.Or(e.Room, e.Offer, e.Arrival), arrival: e.Arrival}
 		if !e.Room.IsZero() {

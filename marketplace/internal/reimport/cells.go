@@ -18,6 +18,7 @@ var labels = map[string]string{
 	"Week": "rent", "Outcode": "postcode", "Cell": "location", "Area": "rental area", "Guests": "number of guests",
 	"MinNights": "minimum stay", "MaxNights": "maximum stay", "HouseRules": "house rules", "Outcodes": "areas",
 	"Capacity": "number of people", "From": "first day", "Until": "last day",
+	"Taxi": "taxi firm", "TaxiPhone": "taxi phone number", "Wish": "wish about a volunteer", "LastDay": "last day",
 }
 
 // fieldsOf returns the fields of the struct that p points to, with those of its embedded structs. Each is one cell, so a

@@ -70,7 +70,8 @@ func (s *taskSource) RentChanges(org string) []payment.Change {
 	a, key := s.a, rentChangesKey{s.a.me, org, s.a.today}
 	var revision int64
 	_, err := one(s.ctx, a, `SELECT revision FROM aggregate INDEXED BY aggregate_revision
-		WHERE kind IN ({aggregate: system, room, statement}) ORDER BY revision DESC LIMIT 1`, nil, &revision)
+		WHERE kind IN (?, ?, ?) ORDER BY revision DESC LIMIT 1`,
+		[]any{marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement}, &revision)
 	kept, ok := a.s.rentChanges.get(key)
 	if err == nil && (!ok || kept.revision != revision) {
 		kept.revision = revision

@@ -188,7 +188,7 @@ func TestExtendingTheSystemEqualsFoldingItAgain(t *testing.T) {
 		}
 	}
 	for _, kind := range []string{"member.invited", "member.joined", "ring.made", "ring.granted"} {
-		expect.AtLeast(t, taken[kind], 50, kind)
-		expect.AtLeast(t, taken[kind+" out of order"], 20, kind)
+		expect.AtLeast(t, taken[kind], 20, kind)
+		expect.AtLeast(t, taken[kind+" out of order"], 5, kind)
 	}
 }

@@ -21,7 +21,8 @@ type office struct {
 }
 
 func newOffice(t *testing.T, terms m.PaymentTerms) *office {
-	o := &office{view: markettest.NewWorld(t).Founder.View(), files: map[m.Date]payment.List{}}
+	// The office keeps its own exports, so the view must not offer any statements.
+	o := &office{view: struct{ m.View }{markettest.NewWorld(t).Founder.View()}, files: map[m.Date]payment.List{}}
 	o.Orgs, o.Today, o.Facts.Org = []string{"RA2"}, march+40, "RA2"
 	o.Facts.Entries = []*m.Entry{{Fact: &m.PaymentDefaultSet{From: january - 100, Terms: terms}}}
 	return o

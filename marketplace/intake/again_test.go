@@ -293,6 +293,29 @@ func TestDoubtAboutWhoIsWhoIsShown(t *testing.T) {
 	}
 }
 
+func TestAFormAppliedThroughAPlainWrapperAddsNothingTwice(t *testing.T) {
+	const text = hosts + "Emrys Twice,emrys@example.org,07700 900104,A spare room;Buddy,21 Sample Street,GU2 9XX,90\n"
+	w := newTrust(t)
+	for range 2 {
+		table, answers := must(intake.Read("a.csv", []byte(text), ""))(w), intake.Answers{Org: "RA2", Today: w.now, Reference: w.ref}
+		signUps := must(intake.PlanSignUps(t.Context(), w.here, table, nil, answers))(w)
+		must(signUps.Apply(t.Context(), struct{ intake.Doer }{w.here}, nil))(w) // as the window does
+	}
+	expect.Len(t, w.rooms(), 1)
+	expect.Equal(t, w.openOffers(), "Emrys Twice buddy")
+}
+
+func TestAHostsLaterAnswerReplacesTheirOldHome(t *testing.T) {
+	const hal = "Hal Mover,hal@example.org,07700 900108,A spare room;Buddy,"
+	w := newTrust(t)
+	said := w.bring("form", "a", hosts+hal+"1 Old Road,GU1 3XX,80\n"+hal+"9 New Close,GU4 8XX,85")
+	expect.Contains(t, said, "To list a second room, give each room its own title")
+	expect.Lacks(t, said, "also has a room")
+	expect.Len(t, w.rooms(), 1)
+	expect.Equal(t, w.rooms()[0].Outcode, "GU4")
+	expect.Contains(t, w.bring("form", "a", hosts+hal+"9 New Close,GU4 8XX,86"), "Hal Mover, Room")
+}
+
 func TestEitherAddressFindsAMergedMember(t *testing.T) {
 	const first, second = "Robert Twice,work@example.org,07700 900001,Buddy", "Bob Twice,home@example.net,07700 900002,Buddy"
 	w := newTrust(t)

@@ -157,6 +157,11 @@ func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
 	if index == nil {
 		return nil, nil
 	}
+	merges, err := marketplace.MergesOf(v)
+	if err != nil {
+		return nil, err
+	}
+	merged := len(merges.Duplicates(t.volunteer)) > 0 // the offer may come from their other record's answer
 	ids, err := index.OffersBy(t.volunteer)
 	for _, id := range ids {
 		o, err := v.Offer(id)
@@ -169,7 +174,7 @@ func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
 		switch what, err := p.memory.Row(v, t.volunteer, at).Unticked(o); {
 		case err != nil:
 			return nil, err
-		case what == reimport.Ask:
+		case what == reimport.Ask, what == reimport.Close && merged:
 			p.remark(t.source, fmt.Sprintf("%s has not selected “%s” in this answer. Settle has left that offer open, because it "+
 				"cannot tell whether this answer is newer. Ask them, and close the offer if they have stopped.", t.name, o.Facts.Kind.Label()))
 		case what == reimport.Close:

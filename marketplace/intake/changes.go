@@ -57,6 +57,9 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			return nil, err
 		}
 	}
+	if _, ok := w.Command.(marketplace.ImportRoom); ok && w.row.name != "" {
+		w.row.change.Name = strings.TrimSuffix(w.row.name+", "+w.row.change.Name, ", ")
+	}
 	if c, ok := w.Command.(marketplace.ImportOffer); ok {
 		w.row.change.Name = strings.TrimPrefix(w.row.name+", "+cmp.Or(w.row.change.Name, c.Facts.Kind.Label()), ", ")
 	}

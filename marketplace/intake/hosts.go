@@ -19,6 +19,7 @@ type hostList struct {
 	rooms    []marketplace.RoomRow               // the stored ones that no row has matched
 	signUps  bool                                // the list also has volunteers
 	onePass  bool                                // the same pass imports the list's people
+	stamped  bool                                // each row is an answer to a form
 	help     int                                 // the column in which a form's answers say all that they offer, or -1
 
 	wasListedAs func(room marketplace.ID, outcode, title string) bool
@@ -42,7 +43,7 @@ func newHostList(ctx context.Context, store Doer, t *Table, read *Reading, o *Ro
 	}
 	offers := Understand(t, OfferColumns, Answers{Today: o.Today, Reference: o.Reference})
 	l = &hostList{
-		expected: o.expected, onePass: o.onePass, signUps: listsOffers(offers), help: -1,
+		expected: o.expected, onePass: o.onePass, signUps: listsOffers(offers), stamped: t.stampColumn(false) >= 0, help: -1,
 		listed: map[string]listedRoom{}, noRoom: map[marketplace.ID]Remark{},
 	}
 	if l.signUps && asksForAllHelp(t, offers.Mapping["kind"]) {
@@ -113,15 +114,24 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string) (by
 		return false
 	}
 	row := listedRoom{r.row.Line, who, name, c.Facts.Outcode}
+	replacesAnswer := (l.help >= 0 || l.stamped) && c.Words.Title == "" // even in another district, because they may have moved house
+	if c.Words.Title == "" {
+		r.person = name // many rooms get the same general title
+	}
 	if r.answerer = who; r.reason == "" {
 		delete(l.noRoom, c.Owner)
-		l.listed["host "+who] = cmp.Or(l.listed["host "+who], row)
+		if l.listed["host "+who] = cmp.Or(l.listed["host "+who], row); replacesAnswer {
+			l.listed["host "+who] = row
+		}
 		l.warnOfSameAddress(r, row, c.Address)
 	}
 	if host != nil && len(host.Duplicates) > 0 { // each of their merged records has its own rooms
 		who = identity(name, c.Facts.HostOrg, email)
 	}
 	r.same = who + "\x00" + c.Facts.Outcode + "\x00" + written.Fold(c.Words.Title)
+	if replacesAnswer {
+		r.same = who + "\x00\x00"
+	}
 	if c.Words.Title == "" {
 		r.same += "\x00" + c.Number // rooms 1 and 2 are not two answers about one room
 	}
@@ -169,7 +179,7 @@ func (l *hostList) warnOfSameAddress(r *reader, row listedRoom, address string) 
 		l.listed[key] = row
 	case other.who != row.who:
 		r.warn("%s has the same address as %s, on line %d. Settle has treated these as 2 rooms. "+
-			"If there is only one room, retire the other listing.", cmp.Or(row.name, "This host"), cmp.Or(other.name, "another host"), other.line)
+			"If there is only one room, stop offering the other one.", cmp.Or(row.name, "This host"), cmp.Or(other.name, "another host"), other.line)
 	}
 }
 
@@ -186,7 +196,7 @@ func (l *hostList) warnOfMove(c *marketplace.ImportRoom, row listedRoom) {
 	}
 	if other != row.outcode {
 		l.remarks = append(l.remarks, Remark{row.line, fmt.Sprintf("%s also has a room in %s. Settle has treated the one in %s as a second room. "+
-			"If they have moved house, retire the old listing.", cmp.Or(row.name, "This host"), other, row.outcode)})
+			"If they have moved house, stop offering the old room.", cmp.Or(row.name, "This host"), other, row.outcode)})
 	}
 }
 

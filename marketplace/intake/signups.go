@@ -18,6 +18,7 @@ type SignUps struct {
 	// RoomsProblem says why a list that seems to describe rooms cannot be read as rooms.
 	RoomsProblem error
 
+	store   Doer // that made the previews. The one that applies them may be a wrapper that lists no records
 	table   *Table
 	answers Answers
 	planned bool // for real, after the people were added
@@ -25,7 +26,7 @@ type SignUps struct {
 
 // PlanSignUps makes a dry run. m and a are those of the list of people.
 func PlanSignUps(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (s *SignUps, err error) {
-	s = &SignUps{table: t, answers: a}
+	s = &SignUps{store: store, table: t, answers: a}
 	if s.People, err = People(ctx, store, t, m, a); err != nil {
 		return nil, err
 	}
@@ -121,7 +122,7 @@ func (s *SignUps) Apply(ctx context.Context, store Doer, progress func(done, all
 			people = result
 		}
 		if err == nil && !s.planned {
-			err = s.planAgain(ctx, store)
+			err = s.planAgain(ctx)
 		}
 		if err != nil {
 			return people, err
@@ -130,13 +131,13 @@ func (s *SignUps) Apply(ctx context.Context, store Doer, progress func(done, all
 	return people, nil
 }
 
-func (s *SignUps) planAgain(ctx context.Context, store Doer) (err error) {
+func (s *SignUps) planAgain(ctx context.Context) (err error) {
 	rooms, offers := s.Rooms, s.Offers
 	if rooms != nil {
-		rooms, err = s.planRooms(ctx, store, nil)
+		rooms, err = s.planRooms(ctx, s.store, nil)
 	}
 	if offers != nil && err == nil {
-		offers, err = s.planOffers(ctx, store, nil)
+		offers, err = s.planOffers(ctx, s.store, nil)
 	}
 	if err == nil {
 		s.Rooms, s.Offers, s.planned = rooms, offers, true

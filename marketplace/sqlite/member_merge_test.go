@@ -100,6 +100,7 @@ var merges = map[string]func(*twice){
 		for _, form := range []string{secondSignUp, firstSignUp} {
 			s := p.signUp(form)
 			p.equal(fmt.Sprint(s.Accepted(), s.People.Rejected, s.Rooms.Rejected, s.Offers.Rejected), "0 [] [] []")
+			p.equal(fmt.Sprint(s.People.Changes, s.Rooms.Changes, s.Offers.Changes), "[] [] []")
 		}
 	},
 	"a stop on either record holds for both, even after an undo": func(p *twice) {

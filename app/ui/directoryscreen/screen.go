@@ -112,7 +112,11 @@ func (s *screen) columns() []xwidget.Column[directory.Item] {
 		{Title: "Category", Width: 250, HideBelow: 860, Text: func(it directory.Item) string { return it.Category.Label() }},
 		{Title: "Contact or date", Flex: 3, Cell: func(it directory.Item) xwidget.Cell {
 			if it.Category == directory.Event {
-				return xwidget.Cell{Text: it.Date.Long(), Secondary: cmp.Or(it.Times, it.Address)}
+				days := it.Date.Long()
+				if it.LastDay > it.Date {
+					days += " to " + it.LastDay.Long()
+				}
+				return xwidget.Cell{Text: days, Secondary: cmp.Or(it.Times, it.Address)}
 			}
 			return xwidget.Cell{Text: cmp.Or(it.Phone, it.Email, it.Website, it.Address), Secondary: it.Times}
 		}},

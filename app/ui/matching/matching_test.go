@@ -39,6 +39,19 @@ func TestTheLeadsOrderSurvivesAReloadAndIsAsked(t *testing.T) {
 	o.wants(best[1].Name+" has until", best[0].Name+" will be asked next")
 }
 
+func TestOnlyChosenVolunteersAreAskedForSomeoneWithAWish(t *testing.T) {
+	o := newOffice(t)
+	o.offer("RA2", buddy, 1, "Al", "Bo")
+	amina := o.lead.Arrival(func(c *marketplace.RecordArrival) {
+		c.Personal = marketplace.Personal{Given: "Amina", Wish: "A woman, please"}
+	})
+	o.open(ui.FindVolunteer(match.Need{Arrival: amina, Kind: buddy}))
+	o.press("Send request")
+	o.wants("A woman, please", "Add at least one volunteer")
+	o.press("Add", "Send request")
+	expect.Len(t, o.lastRequests()[0].Offers, 1)
+}
+
 func TestOneOffHelpNeedsATimeAndSomeoneToAsk(t *testing.T) {
 	o := newOffice(t)
 	o.offer("RA2", marketplace.OfferBank, 1, "Al")

@@ -88,6 +88,7 @@ func (s *person) show(p prospects) {
 	cards, underWay := xwidget.VBox(look.Space16), false
 	if p.Wish != "" {
 		cards.Add(wishBanner(p.Wish))
+		s.list.leaveToLead()
 	}
 	for _, search := range p.searches {
 		cards.Add(xwidget.NewCard(s.searchRow(search, xwidget.NewText(xwidget.Strong, helpWords(search.Need)))))

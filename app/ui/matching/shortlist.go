@@ -48,6 +48,14 @@ func indexOf(list []match.Candidate, c match.Candidate) int {
 	return slices.IndexFunc(list, func(x match.Candidate) bool { return x.Person == c.Person })
 }
 
+// leaveToLead suggests nobody, so that only those whom the lead adds are asked.
+func (l *shortlist) leaveToLead() {
+	if !l.edited {
+		l.edited, l.chosen, l.others = true, nil, shownAtFirst
+		l.show()
+	}
+}
+
 // update takes a new ranking. The lead's own order stays, without anyone who is no longer available.
 func (l *shortlist) update(all []match.Candidate) {
 	if reflect.DeepEqual(all, l.all) {

@@ -27,7 +27,6 @@ type screen struct {
 	path   string     // of that file
 
 	choices *choices
-	noon    *xwidget.CheckBox
 	typed   map[marketplace.ID]*xwidget.TextField // addresses, by booking
 
 	header                            *xwidget.PageHeader
@@ -47,8 +46,7 @@ func New(desk ui.Desk, data pack.Source, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
 	s.choices = newChoices(s.desk, s.show)
-	s.noon = xwidget.NewCheckBox("I confirm that the flight lands at 12:00", func(bool) { s.show() })
-	choices := s.choices.card(s.noon, xwidget.Row(0, xwidget.NewLink("Edit your trust’s pack text", s.editWords)))
+	choices := s.choices.card(xwidget.Row(0, xwidget.NewLink("Edit your trust’s pack text", s.editWords)))
 	s.header = xwidget.NewPageHeader("Arrival pack", "")
 	s.notices, s.preview = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Loading…")), xwidget.VBox(look.PageGap)
 	s.addresses, s.typed = xwidget.VBox(look.Space16), map[marketplace.ID]*xwidget.TextField{}
@@ -111,7 +109,6 @@ func (s *screen) show() {
 	}
 	chosen := s.choices.chosen()
 	p.Language, p.Large, p.Phone = chosen.Language, chosen.Large, chosen.Phone
-	p.Noon, s.noon.Hidden = s.noon.Checked, !p.MayLackTime()
 	p.Addresses = map[marketplace.ID]string{}
 	for booking, input := range s.typed {
 		p.Addresses[booking] = input.Text()

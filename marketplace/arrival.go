@@ -211,6 +211,9 @@ type ArrivalDetail struct {
 	Erased        bool
 	Tasks         []Task // one for each gap that shows now
 	Arranged      []Arrangement
+
+	MovingTo  string // the organisation of a move that is waiting for a coordinator's computer
+	MovedAway bool   // from the user's organisation
 }
 
 // KnownArrival holds the readable values by which an import recognises an existing arrival.

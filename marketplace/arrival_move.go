@@ -105,3 +105,10 @@ func (a *Arrival) WasAt(org string) bool {
 func (a *Arrival) AwaitsSharing() bool {
 	return len(a.journey.uncopied(CopyReader{Org: a.Facts.Org}, 0)) > 0
 }
+
+// MovedGuest is a guest who is no longer at the organisation that made their booking.
+type MovedGuest struct {
+	Arrival ID
+	Org     string // where they are now
+	Mine    bool   // the user acts for Org
+}

@@ -198,6 +198,8 @@ type BookingDetail struct {
 
 	RoomReference string // from the room's import, for the host's side
 	NeedsNow      Needs  // of the guests, for their side while the booking is open
+
+	MovedGuests []MovedGuest // a host is only told while the booking is open
 }
 
 // BookingAction is something that can be done with a booking now.

@@ -185,7 +185,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	}
 	return e.answer(out, func(p *paper) {
 		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", ref.OrganisationName(d.Org),
-			"Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
+			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
 			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", fmt.Sprint(d.Nights),
 			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note,
 			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish)

@@ -192,10 +192,15 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 	if !d.Deadline.IsZero() {
 		deadline = d.Deadline.String()
 	}
+	var moved []string
+	for _, g := range d.MovedGuests {
+		moved = append(moved, ref.OrganisationName(g.Org))
+	}
 	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Warning", d.Clearance.Warning(),
 		"Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Room", d.RoomTitle+", "+d.Outcode,
 		"Guest", strings.Join(d.GuestNames(), ", "), "No longer a guest", strings.Join(d.GuestsLeft(), " "),
 		"Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", ref.OrganisationName(d.GuestOrg),
+		"Moved to", strings.Join(moved, ", "),
 		"Lead", d.LeadName, "Host", d.HostName, "Host's organisation", ref.OrganisationName(d.HostOrg),
 		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Nights and rent so far", slept,
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)

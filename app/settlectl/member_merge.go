@@ -98,6 +98,7 @@ func (c *memberSeparateCmd) Run(e *env) error {
 			Person string `json:"person"`
 		}{id.String()}, func(p *paper) {
 			p.f("The records are separate again. Check the contact details, checks and rooms of both people.\n")
+			p.f("A listing that was retired or paused as the same bed stays that way. To offer it again: settlectl listing live ROOM\n")
 		})
 	})
 }

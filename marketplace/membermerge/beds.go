@@ -15,6 +15,9 @@ type Listing struct {
 	Outcode  string
 	Week     marketplace.Pence
 	Bookings int // that hold nights from today on
+
+	ListedFor marketplace.ID // the record that it came from
+	ListedAt  marketplace.Instant
 }
 
 // Pair is two listings that may be for one bed.
@@ -37,7 +40,6 @@ func SameBeds(v marketplace.View, person marketplace.ID) (pairs []Pair, _ error)
 		return nil, err
 	}
 	var listings []Listing
-	var first []marketplace.ID // whom each was listed for
 	for _, r := range records.Rooms {
 		if r.State == marketplace.RoomRetired || r.State == marketplace.RoomPaused {
 			continue
@@ -47,14 +49,13 @@ func SameBeds(v marketplace.View, person marketplace.ID) (pairs []Pair, _ error)
 			return nil, err
 		}
 		title := cmp.Or(words[marketplace.FieldTitle], "Room in "+r.Facts.Outcode)
-		listings = append(listings, Listing{r.ID, title, r.Facts.Outcode, r.Week, len(heldNights(v, r))})
-		first = append(first, cmp.Or(r.FirstOwner, p.ID))
+		listings = append(listings, Listing{r.ID, title, r.Facts.Outcode, r.Week, len(heldNights(v, r)), cmp.Or(r.FirstOwner, p.ID), r.ListedAt})
 	}
 	for i, a := range listings {
-		for k, b := range listings[:i] {
+		for _, b := range listings[:i] {
 			switch {
-			case first[i] == first[k] || a.Outcode != b.Outcode:
-			case first[i] == p.ID:
+			case a.ListedFor == b.ListedFor || a.Outcode != b.Outcode:
+			case a.ListedFor == p.ID:
 				pairs = append(pairs, Pair{a, b})
 			default:
 				pairs = append(pairs, Pair{b, a})

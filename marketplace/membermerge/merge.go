@@ -8,6 +8,7 @@ package membermerge
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -64,6 +65,31 @@ func (c Merge) check(v marketplace.View) (keep, duplicate *marketplace.MemberRec
 		return nil, nil, refuse("You cannot merge these records, because the personal details in one of them have been erased.")
 	}
 	return keep, duplicate, refuseAccess(v, keep.Person, duplicate.Person)
+}
+
+// Possible returns the merges with a member that the user may make, by the other record. Each keeps the member's own
+// record, unless only the other one can be kept.
+func Possible(v marketplace.View, person marketplace.ID) (map[marketplace.ID]Merge, error) {
+	sys, today := v.System(), marketplace.DateOf(v.Now())
+	all, own := map[marketplace.ID]Merge{}, sys.Persons[person]
+	for id, other := range sys.Persons {
+		if own == nil || !other.Roles.Has(marketplace.ImportedRoles) || sys.OrgOn(own.Org, today) != sys.OrgOn(other.Org, today) {
+			continue
+		}
+		for _, c := range []Merge{{person, id}, {id, person}} {
+			if refuseAccess(v, sys.Persons[c.Keep], sys.Persons[c.Duplicate]) != nil { // before reading their rooms
+				continue
+			}
+			var refusal *marketplace.Error
+			if _, _, err := c.check(v); err == nil {
+				all[id] = c
+			} else if !errors.As(err, &refusal) {
+				return nil, err
+			}
+			break
+		}
+	}
+	return all, nil
 }
 
 // requireManager leaves members with wider roles to a coordinator, because a merge can hide a stop or incident from them.

@@ -61,14 +61,20 @@ func (m *Month) ListNotes() (all []string) {
 	switch l := m.List; {
 	case l.Before.IsZero():
 	case l.New == 0:
-		all = append(all, "This month was exported on "+l.Before.Long()+". This list has the same rows, so they must only be paid once.")
+		all = append(all, "This month was exported on "+l.Before.Long()+". The exported list still has the same rows, so they "+
+			"must only be paid once.")
 	default:
 		all = append(all, "This month was exported on "+l.Before.Long()+". This list replaces that one. If it has been paid, "+
 			"only pay the difference, which is "+total(l.Rows[len(l.Rows)-l.New:]).Owed.String()+".")
 	}
 	own := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r marketplace.RentRow) bool { return r.From < m.Days.From })
 	if later := m.Owed - total(own).Owed; later != 0 && !m.List.Before.IsZero() {
-		all = append(all, "A later month’s list has already adjusted "+m.Name()+" by "+later.String()+".")
+		note := "The exported list comes to " + m.List.Total().String() + ", but the nights in " + m.Name() + " now cost " + m.Owed.String() +
+			". A later month’s list has already adjusted " + m.Name() + " by " + later.String() + ", so that change is not exported again."
+		if earlier := m.List.Total() - total(own).Owed; earlier != 0 {
+			note += " The exported list also adjusts earlier months by " + earlier.String() + "."
+		}
+		all = append(all, note)
 	}
 	return all
 }

@@ -98,3 +98,26 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) err
 	}
 	return nil
 }
+
+// fillMovedGuests adds the guests who have changed organisation since the booking was made.
+func (a *asking) fillMovedGuests(ctx context.Context, d *marketplace.BookingDetail) error {
+	for _, id := range d.Fold.Guests() {
+		now, _, err := plannedArrival(ctx, a, id)
+		if err != nil {
+			return err
+		}
+		org := now.Facts.Org
+		moved := org != "" && a.sys.OrgOn(org, a.today) != a.sys.OrgOn(d.GuestOrg, a.today)
+		if moved && (d.State.Open() || a.actsFor(d.GuestOrg) || a.actsFor(org)) {
+			d.MovedGuests = append(d.MovedGuests, marketplace.MovedGuest{Arrival: id, Org: org, Mine: a.actsFor(org)})
+		}
+	}
+	return nil
+}
+
+func (a *asking) fillMove(d *marketplace.ArrivalDetail, arrival *marketplace.Arrival) {
+	if !arrival.Closed && !arrival.Erased {
+		d.MovingTo = arrival.MovingTo
+	}
+	d.MovedAway = !a.actsFor(d.Org) && slices.ContainsFunc(arrival.Former, func(f marketplace.FormerOrg) bool { return a.actsFor(f.Org) })
+}

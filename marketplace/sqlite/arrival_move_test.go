@@ -70,6 +70,22 @@ var moves = map[string]func(*move){
 		do(p.t, p.next, m.NameTeam{Arrival: p.guest, Role: m.TeamLead, Person: p.person(p.next)})
 		p.equal(p.tasksOf(p.next, "moved_to_your_trust"), 0)
 	},
+	"her booking and her page say where she has gone": func(p *move) {
+		moved := func(s *sqlite.Store) []m.MovedGuest {
+			return sure(s.BookingDetail(p.t.Context(), p.booking)).MovedGuests
+		}
+		do(p.t, p.lead, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+		p.equal(p.page(p.lead).MovingTo, "RTP")
+		expect.Len(p.t, moved(p.lead), 0)
+		p.everyone()
+		p.everyone()
+		p.equal([2]bool{p.page(p.lead).MovedAway, p.page(p.next).MovedAway}, [2]bool{true, false})
+		for _, s := range []*sqlite.Store{p.lead, p.next, p.host} {
+			expect.Equal(p.t, moved(s), []m.MovedGuest{{Arrival: p.guest, Org: "RTP", Mine: s == p.next}})
+		}
+		p.do(p.host, m.CancelBooking{Booking: p.booking, Side: m.SideHost, Reason: m.ReasonOther})
+		expect.Len(p.t, moved(p.host), 0)
+	},
 	"only the new trust looks for another bed": func(p *move) {
 		p.to(p.founder, "RTP")
 		p.do(p.host, m.CancelBooking{Booking: p.booking, Side: m.SideHost, Reason: m.ReasonOther})

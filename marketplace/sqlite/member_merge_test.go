@@ -161,6 +161,14 @@ var merges = map[string]func(*twice){
 		p.do(p.founder, unchecked{Fact: &m.MemberMerged{Person: sian, Into: p.nora, Org: "RA2"}})
 		p.equal(p.listed(sian), true)
 	},
+	"only merges that would succeed are offered": func(p *twice) {
+		elsewhere, sian := p.add("N F", "RXX", m.RoleHost), p.person(p.host)
+		all := sure(safety.Read(p.t.Context(), p.founder, membermerge.Possible, p.nora))
+		p.equal(all[p.again], membermerge.Merge{Keep: p.nora, Duplicate: p.again})
+		p.equal([2]membermerge.Merge{all[elsewhere], all[p.nora]}, [2]membermerge.Merge{})
+		p.equal(all[sian].Duplicate == sian, false)
+		p.equal(len(sure(safety.Read(p.t.Context(), p.lead, membermerge.Possible, p.nora))), 0)
+	},
 	"two leads merge in opposite directions": func(p *twice) {
 		lena := p.localLead()
 		p.merge()
@@ -175,6 +183,7 @@ var merges = map[string]func(*twice){
 		p.merge()
 		pairs := sure(safety.Read(p.t.Context(), p.founder, membermerge.SameBeds, p.nora))
 		expect.Len(p.t, pairs, 1)
+		p.equal([2]m.ID{pairs[0].Own.ListedFor, pairs[0].Other.ListedFor}, [2]m.ID{p.nora, p.again})
 		p.equal(fmt.Sprint(pairs[0].Own.Room, pairs[0].Other.Room, pairs[0].Other.Bookings), fmt.Sprint(p.ownRoom, p.sameRoom, 1))
 		expect.Len(p.t, sure(safety.Read(p.t.Context(), p.host, membermerge.SameBeds, p.nora)), 0)
 		p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})

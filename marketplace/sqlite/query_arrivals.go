@@ -294,6 +294,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	p := marketplace.PersonalOf(fields)
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Terminal, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Terminal, p.Note
 	d.Arranged, d.Erased = f.arrival.Arranged, f.arrival.Erased
+	a.fillMove(d, f.arrival)
 	var with where
 	with.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?)", d.Arrival)
 	a.onlyOwnBeds(&with)

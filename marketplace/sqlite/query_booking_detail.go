@@ -68,7 +68,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		if err := a.fillParties(ctx, &d, r); err != nil {
 			return err
 		}
-		return a.fillSteps(ctx, &d)
+		return cmp.Or(a.fillMovedGuests(ctx, &d), a.fillSteps(ctx, &d))
 	})
 	return d, err
 }

@@ -1,6 +1,8 @@
 package arrival
 
 import (
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -36,7 +38,7 @@ func (s *screen) askToMove(orgs []xwidget.Option) {
 	}
 	toast := name(d) + " has moved to their new trust."
 	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		about = append(about, "The move finishes when a coordinator’s computer receives it. Until then, you can cancel it on the Home page.")
+		about = append(about, "The move finishes when a coordinator’s computer receives it. Until then, you can cancel it.")
 		toast = name(d) + " will move when a coordinator’s computer receives this change."
 	}
 	for _, words := range about {
@@ -54,4 +56,25 @@ func (s *screen) askToMove(orgs []xwidget.Option) {
 	}
 	dismiss = s.desk.Dialog("Move "+name(d)+" to another trust", content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Move record", Kind: xwidget.Primary, Do: move})
+}
+
+// moveBanners explain a move that is waiting, or one that has taken the person from the user's trust.
+func (s *screen) moveBanners(d marketplace.ArrivalDetail) (all []fyne.CanvasObject) {
+	trust := s.desk.Reference().OrganisationName
+	if d.MovedAway {
+		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "This person has moved to "+trust(d.Org),
+			"The leads there are now responsible for them, so you no longer see their name or details here. "+
+				"Your trust still manages any bookings and matches that it arranged."))
+	}
+	if d.MovingTo == "" {
+		return all
+	}
+	var actions []fyne.CanvasObject
+	if d.Mine {
+		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Cancel the move", func() {
+			s.desk.Act(marketplace.MoveArrival{Arrival: d.Arrival, Org: d.Org}, "The move has been cancelled.", nil)
+		}))
+	}
+	return append(all, xwidget.NewBanner(xwidget.BannerInfo, "This person is moving to "+trust(d.MovingTo),
+		"The move will finish when a coordinator’s computer receives it. Until then, "+trust(d.Org)+" is responsible for them.", actions...))
 }

@@ -134,6 +134,7 @@ func (s *screen) show() {
 		s.targets[mainAction], _ = actions[len(actions)-1].(fyne.Focusable)
 	}
 	parts := append(s.stoppedBeds(d), s.wishesToMove(d)...)
+	parts = append(parts, s.moveBanners(d)...)
 	if !d.JoinedTo.IsZero() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This is a duplicate record. "+
 			"It has been merged with another record for the same person."))

@@ -129,3 +129,23 @@ func TestPastedRowsGoToTheImport(t *testing.T) {
 		t.Fatalf("went to %v", desk.Routes)
 	}
 }
+
+// landed has 3 arrivals, who all landed long ago.
+type landed struct{ data }
+
+func (*landed) CountArrivals(_ context.Context, f marketplace.ArrivalFilter) (int, error) {
+	if f.From.IsZero() {
+		return 3, nil
+	}
+	return 0, nil
+}
+
+func TestAnEmptyListSaysWhoItLeavesOut(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Put(arrivals.New(desk, &data{}, ui.To(ui.PageArrivals)))
+	uitest.Wants(t, desk.Page(), "No arrivals yet")
+	desk.Put(arrivals.New(desk, &landed{}, ui.To(ui.PageArrivals)))
+	uitest.Wants(t, desk.Page(), "3 past or closed arrivals are not shown", "Nobody is expected")
+	uitest.Press(t, desk, "Show past and closed arrivals")
+	expect.Equal(t, desk.Routes[0].Get("past"), "yes")
+}

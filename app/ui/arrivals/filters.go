@@ -124,13 +124,15 @@ func monthOf(d marketplace.Date) (from, to marketplace.Date) {
 	return marketplace.NewDate(y, m, 1), marketplace.NewDate(y, m+1, 1)
 }
 
-// empty says what the page is for, or that nothing matches.
-func (s *screen) empty() fyne.CanvasObject {
-	if s.narrowed {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "No matching arrivals", "Try a different search, or remove a filter.",
-			xwidget.NewButton(xwidget.Secondary, "Show everyone", func() { s.desk.Go(standing.AllArrivals()) })))
-	}
-	return s.nobody()
+func (s *screen) noMatches() fyne.CanvasObject {
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "No matching arrivals", "Try a different search, or remove a filter.",
+		xwidget.NewButton(xwidget.Secondary, "Show everyone", func() { s.desk.Go(standing.AllArrivals()) })))
+}
+
+func (s *screen) nobodyExpected() fyne.CanvasObject {
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody is expected",
+		"People leave this list "+xwidget.CountOf(recentDays, "day", "days")+" after they land, or when their record is closed.",
+		xwidget.NewButton(xwidget.Secondary, "Show past and closed arrivals", func() { s.desk.Go(s.route.SetFlag("past", true).SetFlag("closed", true)) })))
 }
 
 func (s entrance) nobody() fyne.CanvasObject {

@@ -127,10 +127,10 @@ func (s *screen) FocusSearch() { s.desk.Window().Canvas().Focus(s.search.FocusTa
 func (s *screen) Reload(marketplace.Change) { s.rows.Reset() }
 
 func (s *screen) changed() {
-	if s.rows.Len() == 0 {
-		s.put(s.empty())
-	} else {
+	if s.rows.Len() > 0 {
 		s.put(s.card)
+	} else if s.narrowed {
+		s.put(s.noMatches())
 	}
 	s.grid.Reload()
 	s.count()
@@ -150,14 +150,16 @@ func (s *screen) put(o fyne.CanvasObject) {
 
 // count says how many there are, and how many of the next three weeks have no bed.
 func (s *screen) count() {
+	if s.rows.Len() == 0 && !s.narrowed {
+		s.countHidden()
+		return
+	}
 	f := marketplace.ArrivalFilter{Org: s.f.Org, WithoutBed: true, From: marketplace.DateOf(s.desk.Now())}
 	f.To = f.From + 22 // today and the 21 days after it
 	ui.Load(s.desk.Work(), &s.bedless, func(ctx context.Context) (int, error) { return s.data.CountArrivals(ctx, f) }, func(n int, err error) {
 		line := strconv.Itoa(s.rows.Len()) + " shown"
 		switch {
 		case err != nil:
-		case s.rows.Len() == 0 && !s.narrowed:
-			line = "No arrivals have been recorded yet"
 		case n == 1:
 			line = "1 person arriving in the next 21 days has no bed · " + line
 		case n > 1:
@@ -166,6 +168,23 @@ func (s *screen) count() {
 			line = "Everyone arriving in the next 21 days has a bed · " + line
 		}
 		s.header.SetTitle("Arrivals", line)
+	})
+}
+
+// countHidden explains an empty list, which leaves out past and closed arrivals even when no filter is set.
+func (s *screen) countHidden() {
+	f := marketplace.ArrivalFilter{Org: s.f.Org, Closed: true}
+	ui.Load(s.desk.Work(), &s.bedless, func(ctx context.Context) (int, error) { return s.data.CountArrivals(ctx, f) }, func(n int, err error) {
+		switch {
+		case err != nil:
+			s.failed(err)
+		case n == 0:
+			s.header.SetTitle("Arrivals", "No arrivals have been recorded yet")
+			s.put(s.nobody())
+		default:
+			s.header.SetTitle("Arrivals", xwidget.CountOf(n, "past or closed arrival is", "past or closed arrivals are")+" not shown")
+			s.put(s.nobodyExpected())
+		}
 	})
 }
 

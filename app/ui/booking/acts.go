@@ -54,23 +54,31 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		if name == marketplace.ActAccept && !s.isHost() && s.hasHost() {
 			a.label = "Record acceptance"
 		}
+		if name == marketplace.ActMove && len(s.b.MovedGuests) > 0 && !s.mayRehouse() {
+			a.label = "Record move"
+		}
 		if corrects := s.correctionLabel(name); corrects != "" {
 			a.label = corrects
 		}
 		all = append(all, xwidget.NewButton(kind, a.label, func() { a.do(s) }))
 	}
-	all = append(all, s.sharedButtons()...)
+	return s.withLinks(append(all, s.sharedButtons()...))
+}
+
+// withLinks adds the buttons that lead to other pages.
+func (s *screen) withLinks(all []fyne.CanvasObject) []fyne.CanvasObject {
+	own := s.ownGuest()
 	if _, guest := s.sides(); guest && !s.b.TurnEnds.IsZero() && !s.b.State.Open() {
 		all = append(all, xwidget.NewButton(xwidget.Primary, "View hosts’ answers", func() { s.desk.Go(ui.HostsAnswers()) }))
-	} else if guest && !s.b.State.Open() && s.b.State != marketplace.StateCompleted && s.b.State != marketplace.StateMoved {
+	} else if s.mayRehouse() && !s.b.State.Open() && s.b.State != marketplace.StateCompleted && s.b.State != marketplace.StateMoved {
 		kind := xwidget.Secondary
 		if len(all) == 0 {
 			kind = xwidget.Primary
 		}
 		all = append(all, xwidget.NewButton(kind, "Find another room", s.find))
 	}
-	if _, guest := s.sides(); guest && s.b.Gap.Kind != 0 && s.b.Gap.Kind != marketplace.GapMisfit { // its buttons are on this page
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "View tasks", func() { s.desk.Go(ui.ToID(ui.PageArrival, s.b.Arrival)) }))
+	if !own.IsZero() && s.b.Gap.Kind != 0 && s.b.Gap.Kind != marketplace.GapMisfit { // its buttons are on this page
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "View tasks", func() { s.desk.Go(ui.ToID(ui.PageArrival, own)) }))
 	}
 	if _, guest := s.sides(); guest && !s.isOwnRoom() && !s.b.Fold.MovedTo.IsZero() { // a host is not shown where a guest went
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "View new booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.MovedTo)) }))
@@ -78,9 +86,11 @@ func (s *screen) buttons() []fyne.CanvasObject {
 	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.b.Clearance.Stopped {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Email the host", s.mail))
 	}
-	leads := s.b.Side == marketplace.SideGuest || s.desk.Me().Speaks(s.b.GuestOrg)
-	if leads && s.b.State.In(agreed...) && !s.b.Clearance.Stopped {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, s.b.Arrival)) }))
+	if _, guest := s.sides(); !guest && s.mayRehouse() && s.b.State.In(agreed...) { // the guest has moved to the user's trust
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "Find another room", s.offerRooms))
+	}
+	if !own.IsZero() && s.b.State.In(agreed...) && !s.b.Clearance.Stopped {
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, own)) }))
 	}
 	return all
 }

@@ -27,7 +27,7 @@ func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
 	words := xwidget.NewText(xwidget.Muted, "You can send the guest a page about the room before you confirm it. "+
 		"The host never sees what the guest says.")
 	buttons := xwidget.Flow(look.Space8)
-	if source, ok := s.data.(pack.RoomPageSource); ok {
+	if source, ok := s.data.(pack.RoomPageSource); ok && (len(s.b.MovedGuests) == 0 || s.ownGuest() == s.b.Arrival) {
 		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Save page for guest", func() { s.offerPage(source) }))
 	}
 	record := func(label string, agreed bool) {
@@ -44,7 +44,9 @@ func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
 		record("Would like another room", false)
 	} else {
 		words = xwidget.NewText(xwidget.Strong, "The guest asked for another room on "+f.Chosen.Date().Long()+".")
-		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Find another room", s.offerRooms))
+		if len(s.b.MovedGuests) == 0 || s.mayRehouse() {
+			buttons.Add(xwidget.NewButton(xwidget.Secondary, "Find another room", s.offerRooms))
+		}
 	}
 	return xwidget.NewTitledCard("Ask the guest (optional)", xwidget.VBox(12, words, buttons)), true
 }

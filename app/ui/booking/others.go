@@ -30,7 +30,7 @@ func (s *screen) remainingStay() listing.Stay {
 	if s.b.State == marketplace.StateArrived { // a guest who has stayed on still needs a bed tonight
 		stay.Dates.To = max(stay.Dates.To, stay.Dates.From+1)
 	}
-	if stay.Near == "" {
+	if stay.Near == "" || len(s.b.MovedGuests) > 0 {
 		stay.Near = s.b.Outcode
 	}
 	return stay
@@ -106,7 +106,7 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 	case len(hits) == 0:
 		parts.Add(paragraph(fmt.Sprintf("No other room within %d km is available from %s. Try searching for fewer nights.", otherWithin, withNights(s.remainingStay().Dates))))
 	}
-	_, guest := s.sides()
+	guest := s.mayRehouse()
 	for i, h := range hits {
 		if i > 0 {
 			parts.Add(xwidget.NewRule())
@@ -155,24 +155,30 @@ func (s *screen) move() {
 	s.moveWithin(marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate})
 }
 
-// moveWithin is move for the bookings that have some of the nights. In a shared room, any guest may have one.
-func (s *screen) moveWithin(nights marketplace.Range) {
-	guests := []marketplace.ID{s.b.Arrival}
-	if all := s.b.Fold.Guests(); len(all) > 1 {
-		guests = all
+// agreedBookings returns the bookings that hold nights for a booking's guests. In a shared room, any guest may have one.
+func (s *screen) agreedBookings(ctx context.Context, b *marketplace.BookingDetail) (all []marketplace.BookingRow, _ error) {
+	guests := []marketplace.ID{b.Arrival}
+	if sharing := b.Fold.Guests(); len(sharing) > 1 {
+		guests = sharing
 	}
-	ui.Load(s.desk.Work(), &s.moves, func(ctx context.Context) (all []marketplace.BookingRow, _ error) {
-		for _, guest := range guests {
-			rows, err := s.data.Bookings(ctx, marketplace.BookingFilter{
-				Arrival: guest, Limit: 50,
-				States: []marketplace.BookingState{marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived},
-			})
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, rows...)
+	for _, guest := range guests {
+		rows, err := s.data.Bookings(ctx, marketplace.BookingFilter{
+			Arrival: guest, Limit: 50,
+			States: []marketplace.BookingState{marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived},
+		})
+		if err != nil {
+			return nil, err
 		}
-		return all, nil
+		all = append(all, rows...)
+	}
+	return all, nil
+}
+
+// moveWithin is move for the bookings that have some of the nights.
+func (s *screen) moveWithin(nights marketplace.Range) {
+	b := s.b.BookingDetail
+	ui.Load(s.desk.Work(), &s.moves, func(ctx context.Context) ([]marketplace.BookingRow, error) {
+		return s.agreedBookings(ctx, &b)
 	}, func(rows []marketplace.BookingRow, err error) {
 		if err != nil {
 			s.desk.Fail(err)
@@ -194,6 +200,9 @@ func (s *screen) moveWithin(nights marketplace.Range) {
 
 // offerRooms shows rooms to ask for, where no other booking is agreed yet.
 func (s *screen) offerRooms() {
+	if len(s.b.MovedGuests) > 0 && !s.mayRehouse() { // a task can lead here, and the banner says who finds the room
+		return
+	}
 	s.seek(func(hits []marketplace.RoomHit, err error) {
 		s.closeRooms = s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
 			paragraph("Request one of the rooms below. You can move the guest once the new host has accepted. "+

@@ -161,6 +161,9 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	if err = s.readRehousing(ctx, &b); err != nil {
 		return b, err
 	}
+	if err = s.readMoved(ctx, &b); err != nil {
+		return b, err
+	}
 	b.letters, err = s.data.Thread(ctx, s.id)
 	return b, err
 }
@@ -178,6 +181,7 @@ func (s *screen) show() {
 	if warning, ok := s.clearanceBanner(); ok {
 		main.Add(warning)
 	}
+	main.Objects = append(main.Objects, s.movedBanners()...)
 	main.Add(s.state())
 	if len(s.b.Cautions) > 0 { // needs can change after a booking is confirmed
 		main.Add(s.cautions())

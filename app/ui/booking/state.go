@@ -189,15 +189,15 @@ func (s *screen) nextOfStay() string {
 	today, d := s.today(), s.b.Dates
 	if s.b.State == marketplace.StateArrived {
 		if d.To < today {
-			return fmt.Sprintf("The guest was due to leave on %s. Record when they left, so that their stay is counted correctly.", d.To.Long())
+			return fmt.Sprintf("The guest was due to leave on %s.", d.To.Long()) + s.prompt("Record when they left, so that their stay is counted correctly.")
 		}
 		return fmt.Sprintf("The guest arrived on %s and is due to leave on %s (%s).", s.b.ArrivedOn.Long(), d.To.Long(), standing.Day(today, d.To))
 	}
 	if d.From < today {
-		return fmt.Sprintf("The guest was due to arrive on %s. Record whether they arrived. "+
-			"Their stay will not be counted until you do.", d.From.Long())
+		return fmt.Sprintf("The guest was due to arrive on %s.", d.From.Long()) +
+			s.prompt("Record whether they arrived. Their stay will not be counted until you do.")
 	}
-	return fmt.Sprintf("The guest is due to arrive on %s (%s). Record their arrival on the day.", d.From.Long(), standing.Day(today, d.From))
+	return fmt.Sprintf("The guest is due to arrive on %s (%s).", d.From.Long(), standing.Day(today, d.From)) + s.prompt("Record their arrival on the day.")
 }
 
 // ended describes how a booking ended, and what is left to do.

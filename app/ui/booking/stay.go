@@ -43,13 +43,16 @@ func (s *screen) stay() fyne.CanvasObject {
 	if nights, rent := s.b.Fold.SleptBy(s.today()); nights > 0 {
 		add("Nights stayed", xwidget.CountOf(nights, "night", "nights")+" ("+rent.String()+" in rent)")
 	}
-	add("Guest", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", "+s.orgs.Name(s.b.GuestOrg))
+	add("Guest", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", "+listing.And(s.guestOrgs()))
 	add("Removed", strings.Join(s.b.GuestsLeft(), " "))
-	if site, ok := s.desk.Reference().Workplace(s.b.Fold.Facts.Site); ok {
+	if site, ok := s.desk.Reference().Workplace(s.b.Fold.Facts.Site); ok && len(s.b.MovedGuests) == 0 {
 		add("Workplace", site.Name)
 	}
 	add("Needs", strings.Join(s.b.Needs.Labels(), ", "))
 	add("Requested by", s.lead())
+	if len(s.b.MovedGuests) > 0 {
+		add("Managed by", s.orgs.Name(s.b.GuestOrg))
+	}
 	add("Host", s.host()+hostOrg(s.b.HostName, s.orgs.Name(s.b.HostOrg)))
 	if note, _ := listing.PriceNote(s.b.Week, s.b.AvgWeek); note != "" {
 		add("Price check", s.b.Week.Week()+" is "+note)

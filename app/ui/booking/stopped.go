@@ -60,12 +60,14 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 	words, verb, do := "The guest needs another room.", "Find another room", s.offerRooms
 	view := func() { s.desk.Go(ui.ToID(ui.PageBooking, other.Booking)) }
 	switch {
+	case other.Booking.IsZero() && len(s.b.MovedGuests) > 0 && !s.mayRehouse():
+		return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, words+" Ask a lead at their trust to find one.")
 	case other.Booking.IsZero():
 	case other.State == marketplace.StateRequested:
 		words, verb, do = "“"+other.RoomTitle+"” has been requested instead. Its host has not answered yet.", "View new booking", view
 	case other.State == marketplace.StateAccepted:
 		words, verb, do = "The host of “"+other.RoomTitle+"” has accepted. Confirm that booking next.", "View new booking", view
-	case s.b.State.In(agreed...):
+	case s.b.State.In(agreed...) && (len(s.b.MovedGuests) == 0 || s.can(marketplace.ActMove)):
 		words, verb, do = "“"+other.RoomTitle+"” is booked. Record the move once the guest has left.", "Record move", s.move
 	default:
 		words, verb, do = "“"+other.RoomTitle+"” is booked instead.", "View new booking", view

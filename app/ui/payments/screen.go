@@ -111,8 +111,9 @@ func (s *screen) export() {
 	}, nil)
 	format.SetValue("xlsx")
 	m := s.got.month
-	s.desk.Dialog("Export rent owed for "+m.Name(), xwidget.NewField("Format", "The file includes people’s names, so only share it with "+
-		"your finance team.", format),
+	s.desk.Dialog("Export rent owed for "+m.Name(), xwidget.VBox(look.Space16,
+		xwidget.NewText(xwidget.Strong, "The exported list comes to "+m.List.Total().String()+"."),
+		xwidget.NewField("Format", "The file includes people’s names, so only share it with your finance team.", format)),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			if format.Value() == byStay {

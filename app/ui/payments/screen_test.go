@@ -68,6 +68,7 @@ func TestAMonthIsExported(t *testing.T) {
 	d.Put(payments.New(d, fake{[]*m.Entry{{Fact: usual}}}, ui.To(ui.PagePayments)))
 	uitest.Wants(t, d.Page(), "Joan Whitfield", "£114.29 for 8 nights")
 	uitest.Press(t, d, "Export November 2026")
+	uitest.Wants(t, d.Dialogs[0].Content, "The exported list comes to £114.29.")
 	uitest.All[*xwidget.RadioGroup](d.Dialogs[0].Content)[0].SetValue("csv")
 	d.Dialogs[0].Verbs[1].Do()
 	got, err := os.ReadFile(d.Pick)

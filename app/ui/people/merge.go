@@ -46,24 +46,42 @@ func (m *members) recordWords(person marketplace.ID, name string) string {
 }
 
 func (m *members) chooseDuplicate(r marketplace.MemberRow) {
+	s := m.s
+	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (map[marketplace.ID]membermerge.Merge, error) {
+		return safety.Read(ctx, s.source, membermerge.Possible, r.Person.ID)
+	}, func(possible map[marketplace.ID]membermerge.Merge, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		m.offerDuplicates(r, possible)
+	})
+}
+
+const mergeRules = "Both records must be at the same organisation. The duplicate must not have a computer, an unused invitation " +
+	"or a role that the kept record lacks."
+
+func (m *members) offerDuplicates(r marketplace.MemberRow, possible map[marketplace.ID]membermerge.Merge) {
 	var options []xwidget.Option
+	rows := map[marketplace.ID]marketplace.MemberRow{r.Person.ID: r}
 	for _, other := range m.s.all.members {
-		if id := other.Person.ID; id != r.Person.ID && !other.This && other.Person.Roles.Has(marketplace.ImportedRoles) {
-			options = append(options, xwidget.Option{Value: id.String(), Label: m.recordWords(id, nameOf(other)), Note: other.Person.Org})
+		if id := other.Person.ID; !possible[id].Keep.IsZero() {
+			rows[id] = other
+			options = append(options, xwidget.Option{Value: id.String(), Label: m.recordWords(id, nameOf(other))})
 		}
 	}
-	m.s.choosePerson("Merge "+nameOf(r)+" with a duplicate", "Which record is for the same person?", "", options,
+	if len(options) == 0 {
+		m.s.desk.Dialog("There are no records that you can merge with this one", xwidget.NewText(xwidget.Body, mergeRules+
+			" Only a coordinator can merge someone who has a role other than host or volunteer."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+		return
+	}
+	m.s.choosePerson("Merge "+nameOf(r)+" with a duplicate", "Which record is for the same person?", mergeRules, options,
 		func(id marketplace.ID, _ string) {
-			if i := slices.IndexFunc(m.s.all.members, func(x marketplace.MemberRow) bool { return x.Person.ID == id }); i >= 0 {
-				m.confirmMerge(r, m.s.all.members[i])
-			}
+			m.confirmMerge(rows[possible[id].Keep], rows[possible[id].Duplicate])
 		})
 }
 
 func (m *members) confirmMerge(keep, duplicate marketplace.MemberRow) {
-	if len(keep.Devices) == 0 && len(duplicate.Devices) > 0 {
-		keep, duplicate = duplicate, keep
-	}
 	contact := "Settle will use the kept record’s contact details, and fill any gaps from the duplicate."
 	if len(keep.Devices) > 0 {
 		contact = "This person uses Settle, so their contact details will not change. They will see the duplicate’s rooms and " +
@@ -90,6 +108,8 @@ func (m *members) separate(duplicate marketplace.ID, name string) {
 		title: "Make " + name + " a separate record again?", verb: "Undo merge", toast: "The records are separate again.",
 		intro: "This record will get back the rooms, offers, contact details and checks that it had. Anything added since the merge " +
 			"stays with the other record. If placements are stopped, they stay stopped for both until a coordinator resumes them.",
+		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "If you kept only one of 2 listings for a bed, the other stays retired "+
+			"or paused. You can offer it again from the My rooms page. Any nights that were blocked in the kept listing stay blocked.")},
 		command: func() (marketplace.Command, bool) { return membermerge.Undo{Duplicate: duplicate}, true },
 	})
 }
@@ -112,27 +132,52 @@ func (m *members) checkBeds(person marketplace.ID, asked bool) {
 	})
 }
 
+// listingOption says which record a listing came from and when, because 2 listings for one bed are often identical.
+func (m *members) listingOption(person marketplace.ID, l membermerge.Listing) xwidget.Option {
+	record := "the duplicate"
+	if l.ListedFor == person {
+		record = "the kept record"
+	}
+	return xwidget.Option{
+		Value: l.Room.String(), Label: l.Title + ", from " + record,
+		Note: l.Week.Week() + ", " + plural.Of(l.Bookings, "booking") + ", added " + l.ListedAt.Date().Short() + ", ID " + l.Room.String()[:10],
+	}
+}
+
 func (m *members) showBeds(person marketplace.ID, pairs []membermerge.Pair) {
-	var dismiss func()
+	var chosen membermerge.KeepListing
+	var groups []*xwidget.RadioGroup
 	wrong := xwidget.NewErrorSummary()
-	option := func(keep, other membermerge.Listing) fyne.CanvasObject {
-		button := xwidget.NewButton(xwidget.Secondary, "Keep only this one", func() {
-			m.s.desk.Try(membermerge.KeepListing{Keep: keep.Room, Other: other.Room}, "The other listing is no longer offered.",
-				func(marketplace.Receipt) {
-					dismiss()
-					m.checkBeds(person, false)
-				}, func(err error) { wrong.Update(marketplace.Sentence(err)) })
-		})
-		button.Compact = true
-		facts := keep.Outcode + ", " + keep.Week.String() + " a week, " + plural.Of(keep.Bookings, "booking")
-		return xwidget.Row(12, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Body, keep.Title), xwidget.NewText(xwidget.Caption, facts))), button)
+	content := xwidget.VBox(look.Space16, wrong, xwidget.NewText(xwidget.Body, "If 2 listings are for one bed, keep only one so that it "+
+		"cannot be booked twice. The other is retired, or paused if it has bookings. Its bookings continue, and Settle blocks those "+
+		"nights in the listing that you keep."))
+	for i, p := range pairs {
+		groups = append(groups, xwidget.NewRadioGroup([]xwidget.Option{m.listingOption(person, p.Own), m.listingOption(person, p.Other)},
+			func(o xwidget.Option) {
+				chosen = membermerge.KeepListing{Keep: p.Own.Room, Other: p.Other.Room}
+				if o.Value != p.Own.Room.String() {
+					chosen.Keep, chosen.Other = chosen.Other, chosen.Keep
+				}
+				for k, g := range groups { // one pair at a time, because pairs can share a listing
+					if k != i {
+						g.SetValue("")
+					}
+				}
+			}))
+		content.Add(xwidget.NewField("Which listing in "+p.Own.Outcode+" do you want to keep?", "", groups[i]))
 	}
-	var rows []fyne.CanvasObject
-	for _, p := range pairs {
-		rows = append(rows, xwidget.VBox(look.Space8, option(p.Own, p.Other), option(p.Other, p.Own)))
+	var dismiss func()
+	keep := func() bool {
+		if chosen.Keep.IsZero() {
+			wrong.Update("Select the listing to keep, or select “Keep all listings”.")
+			return false
+		}
+		m.s.desk.Try(chosen, "The other listing is no longer offered.", func(marketplace.Receipt) {
+			dismiss()
+			m.checkBeds(person, false)
+		}, func(err error) { wrong.Update(marketplace.Sentence(err)) })
+		return false
 	}
-	about := xwidget.NewText(xwidget.Body, "If 2 listings are for one bed, keep only one so that it cannot be booked twice. "+
-		"Bookings for the other listing continue, and Settle blocks those nights in the one that you keep.")
-	dismiss = m.s.desk.Dialog("Is the same bed listed twice?", xwidget.VBox(look.Space16, wrong, about, xwidget.Ruled(rows...)),
-		ui.Verb{Text: "Keep all listings", Kind: xwidget.Secondary})
+	dismiss = m.s.desk.Dialog("Is the same bed listed twice?", content,
+		ui.Verb{Text: "Keep all listings", Kind: xwidget.Secondary}, ui.Verb{Text: "Keep only this one", Kind: xwidget.Primary, Do: keep})
 }

@@ -29,7 +29,15 @@ func TestAMergeIsUndoneFromThePersonsSheet(t *testing.T) {
 	sheet := sheetNamed(t, d, "Vik Volunteer")
 	uitest.Wants(t, sheet, "Merged with Victor V")
 	tap(t, sheet, "Undo merge")
+	uitest.Wants(t, lastDialog(d).Content, "stays retired")
 	verbs := lastDialog(d).Verbs
 	verbs[len(verbs)-1].Do()
 	expect.Equal[marketplace.Command](t, done, membermerge.Undo{Duplicate: duplicate.Person})
+}
+
+func TestMembersWhoCannotBeMergedAreNotOffered(t *testing.T) {
+	w := newScheme(t)
+	d := w.at(t, w.lead, tabNamed("people"))
+	tap(t, sheetNamed(t, d, "Vik Volunteer"), "Merge with a duplicate")
+	expect.Equal(t, lastDialog(d).Title, "There are no records that you can merge with this one")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -89,9 +90,18 @@ func (c Conflict) Todo(guest bool) string {
 	return "The guest’s lead needs to request another room for " + who + ". If you can help, send the lead a message."
 }
 
-// Guest reports whether the user may act for the guest's side.
-func (c Conflict) Guest(me marketplace.Me) bool {
-	return c.Booking.Side == marketplace.SideGuest || me.Speaks(c.Booking.GuestOrg)
+// Guest reports whether the user may request another room for the guests.
+func (c Conflict) Guest(me marketplace.Me) bool { return MayRehouse(&c.Booking, me) }
+
+// MayRehouse reports whether the user may request another room for all of a booking's guests. They must be at one trust,
+// which is not the booking's if they have moved.
+func MayRehouse(b *marketplace.BookingDetail, me marketplace.Me) bool {
+	moved := b.MovedGuests
+	if len(moved) == 0 {
+		return b.Side == marketplace.SideGuest || me.Speaks(b.GuestOrg)
+	}
+	elsewhere := func(g marketplace.MovedGuest) bool { return g.Org != moved[0].Org }
+	return moved[0].Mine && len(moved) == len(b.Fold.Guests()) && !slices.ContainsFunc(moved, elsewhere)
 }
 
 // Left returns the nights that another room would have to take: those that are still to come.

@@ -1,0 +1,86 @@
+package booking
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// readMoved leaves a guest's former trust with a move to record only once the new trust has another room for them.
+func (s *screen) readMoved(ctx context.Context, b *pageData) error {
+	if len(b.MovedGuests) == 0 || !slices.Contains(b.Actions, marketplace.ActMove) || standing.MayRehouse(&b.BookingDetail, s.desk.Me()) {
+		return nil
+	}
+	rows, err := s.agreedBookings(ctx, &b.BookingDetail)
+	if !slices.ContainsFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking != b.Booking && !b.stopped[r.Booking] }) {
+		b.Actions = slices.DeleteFunc(b.Actions, func(a marketplace.BookingAction) bool { return a == marketplace.ActMove })
+	}
+	return err
+}
+
+func (s *screen) mayRehouse() bool { return standing.MayRehouse(&s.b.BookingDetail, s.desk.Me()) }
+
+// ownGuest returns the first guest whose record the user manages, or zero.
+func (s *screen) ownGuest() marketplace.ID {
+	_, guestSide := s.sides()
+	for _, id := range s.b.Fold.Guests() {
+		i := slices.IndexFunc(s.b.MovedGuests, func(g marketplace.MovedGuest) bool { return g.Arrival == id })
+		if i < 0 && guestSide || i >= 0 && s.b.MovedGuests[i].Mine {
+			return id
+		}
+	}
+	return marketplace.ID{}
+}
+
+// guestOrgs names the trusts where the guests are now.
+func (s *screen) guestOrgs() (names []string) {
+	if len(s.b.MovedGuests) == 0 || len(s.b.MovedGuests) < len(s.b.Fold.Guests()) {
+		names = append(names, s.orgs.Name(s.b.GuestOrg))
+	}
+	for _, g := range s.b.MovedGuests {
+		if name := s.orgs.Name(g.Org); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// movedBanners say which trust each guest has moved to, and who does what now.
+func (s *screen) movedBanners() (all []fyne.CanvasObject) {
+	for _, g := range s.b.MovedGuests {
+		who := s.guest()
+		if len(s.b.Fold.Facts.People) > 1 {
+			who = s.b.Fold.AdultName(slices.Index(s.b.Fold.Facts.People, g.Arrival)+1, s.b.Names)
+		}
+		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, who+" has moved to "+s.orgs.Name(g.Org), s.whoDoesWhat()))
+	}
+	return all
+}
+
+func (s *screen) whoDoesWhat() string {
+	manages := s.orgs.Name(s.b.GuestOrg) + " still manages this booking, and pays any rent that it agreed to pay. "
+	switch _, guestSide := s.sides(); {
+	case !s.b.State.Open():
+		return "Their new trust arranges any other room that they need."
+	case !guestSide && !s.ownGuest().IsZero():
+		return manages + "To change it, ask a lead there or a coordinator. Your trust sends the pack and finds any other room."
+	case !guestSide:
+		return manages + "The booking has not changed."
+	case len(s.guestOrgs()) > 1:
+		return manages + "Each guest’s own trust sends their pack and finds any other room for them."
+	}
+	return manages + "The new trust sends the pack and finds any other room."
+}
+
+// prompt returns words that ask for something to be recorded, unless another trust manages the booking.
+func (s *screen) prompt(words string) string {
+	if host, guest := s.sides(); len(s.b.MovedGuests) > 0 && !host && !guest {
+		return ""
+	}
+	return " " + words
+}

@@ -64,6 +64,11 @@ func Unmarshal(data []byte, v any) error {
 	if unmarshalExactly(data, v) {
 		return nil
 	}
+	return unmarshalByLibrary(data, v)
+}
+
+// unmarshalByLibrary is the general path of Unmarshal.
+func unmarshalByLibrary(data []byte, v any) error {
 	if err := Checked(data); err != nil {
 		return err
 	}

@@ -215,6 +215,38 @@ func TestSomebodyInvitedIsSaidToBe(t *testing.T) {
 	uitest.Lacks(t, d.Page(), "Invited, not joined yet")
 }
 
+// busy calls meanwhile during the next reading of the members.
+type busy struct {
+	*fake
+	meanwhile func()
+	readings  int
+}
+
+func (b *busy) Members(ctx context.Context) ([]marketplace.MemberRow, error) {
+	b.readings++
+	rows, err := b.fake.Members(ctx)
+	if f := b.meanwhile; f != nil {
+		b.meanwhile = nil
+		f()
+	}
+	return rows, err
+}
+
+func TestChangesDuringAReadingCauseOneMore(t *testing.T) {
+	d, b := uitest.New(t), &busy{fake: market()}
+	s := people.New(d, b, ui.To(ui.PagePeople))
+	b.meanwhile = func() {
+		b.members = b.members[:2]
+		for range 10 {
+			s.(ui.Reloader).Reload(marketplace.Change{})
+			s.(ui.Sharer).Shared(ui.Sharing{Linked: 1})
+		}
+	}
+	d.Put(s)
+	expect.Equal(t, b.readings, 2, "readings")
+	uitest.Wants(t, d.Page(), "2 members from")
+}
+
 func TestPeopleAreFoundByNameOrganisationAndRole(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PagePeople))
 	page := d.Window().Content()

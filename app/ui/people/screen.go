@@ -59,6 +59,9 @@ type screen struct {
 	view  string
 	all   pageData
 
+	loading  bool // all is being read
+	outdated bool // and may have changed since that began
+
 	source SafetyData // nil if data is not one
 	safety safetyData
 
@@ -153,7 +156,14 @@ func (s *screen) Reload(marketplace.Change) {
 // Shared reads it again: a computer may have connected or disconnected.
 func (s *screen) Shared(ui.Sharing) { s.load() }
 
+// load reads the members. It lets a reading that has begun finish first: in a large, busy system, changes can come faster
+// than the page is read, and it would never be shown.
 func (s *screen) load() {
+	if s.loading {
+		s.outdated = true
+		return
+	}
+	s.loading, s.outdated = true, false
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (got pageData, err error) {
 		if got.members, err = s.data.Members(ctx); err != nil {
 			return got, err
@@ -175,6 +185,10 @@ func (s *screen) load() {
 		got.invited = slices.DeleteFunc(slices.Clone(all), func(i marketplace.InvitationRow) bool { return !needsAttention(i) })
 		return got, err
 	}, func(got pageData, err error) {
+		s.loading = false
+		if s.outdated {
+			defer s.load()
+		}
 		if err != nil {
 			s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "Settle could not load the members", marketplace.Sentence(err),
 				xwidget.NewButton(xwidget.Secondary, "Try again", s.load))))

@@ -2,7 +2,6 @@ package marketplace
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -128,16 +127,22 @@ func (s *System) trustAgain(person ID, found bool) []Draft {
 }
 
 // LostBy returns the computer of a person that was last removed as lost and is not trusted again; zero for none.
-func (s *System) LostBy(person ID) DeviceID {
-	for _, r := range slices.Backward(s.removals) {
-		if d := s.Devices[r.Device]; d != nil && d.Person == person && r.Reason == ReasonLost && !r.Dated.IsZero() {
-			if r.Trusted {
-				break
-			}
-			return r.Device
+func (s *System) LostBy(person ID) DeviceID { return s.Lost()[person] }
+
+// Lost is [System.LostBy] for everyone who has such a computer.
+func (s *System) Lost() map[ID]DeviceID {
+	lost := map[ID]DeviceID{}
+	for i := range s.removals {
+		r := &s.removals[i]
+		switch d := s.Devices[r.Device]; {
+		case d == nil || r.Reason != ReasonLost || r.Dated.IsZero():
+		case r.Trusted:
+			delete(lost, d.Person)
+		default:
+			lost[d.Person] = r.Device
 		}
 	}
-	return DeviceID{}
+	return lost
 }
 
 // ChangeRoles changes a person's roles or organisation. Their earlier entries stay in effect. Registrars and
@@ -368,11 +373,8 @@ func OnlyHere(changes, photos int) string {
 		n    int
 		name string
 	}{{changes, "change"}, {photos, "photo"}} {
-		switch {
-		case of.n == 1:
-			what = append(what, "1 "+of.name)
-		case of.n > 1:
-			what = append(what, fmt.Sprintf("%d %ss", of.n, of.name))
+		if of.n > 0 {
+			what = append(what, count(of.n, of.name))
 		}
 	}
 	switch changes + photos {

@@ -63,6 +63,33 @@ func TestComputersSayWhenTheyJoinedAndWereSeen(t *testing.T) {
 	expect.Equal(t, rows[1].Revoked, true)
 }
 
+func TestAComputerCountsAsLostUntilItIsFound(t *testing.T) {
+	ctx := context.Background()
+	s, c := found(t)
+	lost := invite(t, s, c, t.TempDir(), "Siân Rees", "RA2", marketplace.RoleHost)
+	sold := invite(t, s, c, t.TempDir(), "Farah Khan", "RA2", marketplace.RoleHost)
+	even(t, s, lost)
+	even(t, s, sold)
+	do(t, s, marketplace.RevokeDevice{Device: lost.Device(), Reason: marketplace.ReasonLost})
+	do(t, s, marketplace.RevokeDevice{Device: sold.Device()})
+	check := func(want marketplace.DeviceID) (person marketplace.ID) {
+		t.Helper()
+		rows, err := s.Computers(ctx)
+		expect.NoError(t, err)
+		expect.Len(t, rows, 3)
+		for _, r := range rows {
+			expect.Equal(t, r.Lost, r.Device == want)
+			if r.Lost {
+				person = r.Person
+			}
+		}
+		return person
+	}
+	_, err := s.Invite(ctx, marketplace.InvitePerson{Person: check(lost.Device()), Found: true})
+	expect.NoError(t, err)
+	check(marketplace.DeviceID{})
+}
+
 func TestKeptRoomsAndTurns(t *testing.T) {
 	ctx := context.Background()
 	s, c := found(t)

@@ -117,8 +117,9 @@ func (a *asking) guardians(ctx context.Context, org string) ([]string, error) {
 func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error) {
 	rows := []marketplace.ComputerRow{}
 	err := s.askEvenIfRemoved(ctx, func(a *asking) error {
+		lost := a.sys.Lost()
 		for _, d := range a.sys.Devices {
-			rows = append(rows, marketplace.ComputerRow{Device: d.ID, Person: d.Person, Revoked: d.Revoked, Lost: d.Revoked && a.sys.LostBy(d.Person) == d.ID})
+			rows = append(rows, marketplace.ComputerRow{Device: d.ID, Person: d.Person, Revoked: d.Revoked, Lost: d.Revoked && lost[d.Person] == d.ID})
 		}
 		for _, i := range a.sys.Invitations {
 			for _, id := range i.Uses {
@@ -131,31 +132,52 @@ func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error
 			rows = append(rows, marketplace.ComputerRow{Device: id, Revoked: true})
 		}
 		named := a.sys.NamedNodes(a.today)
+		activities, err := a.activities(ctx)
 		for n := range rows {
-			r := &rows[n]
+			r, of := &rows[n], activities[rows[n].Device]
 			r.Here = r.Device == a.self && !a.self.IsZero()
 			r.Named = slices.ContainsFunc(named, func(n marketplace.NamedNode) bool { return n.Device == r.Device })
-			first, err := entryRow(ctx, a.querier, marketplace.Ref{Device: r.Device, Seq: 1})
-			if err != nil {
-				return err
-			}
-			e, found, err := entryAt(ctx, a.querier, first)
-			if err != nil {
-				return err
-			}
-			if found {
-				r.Joined = e.entry.Clock.Instant()
-			}
-			if r.Seen, r.AlwaysOn, err = a.lastActive(ctx, r.Device); err != nil {
-				return err
-			}
+			r.Joined, r.Seen, r.AlwaysOn = of.joined, of.last, of.alwaysOn
 		}
-		return nil
+		return err
 	})
 	slices.SortFunc(rows, func(x, y marketplace.ComputerRow) int {
 		return cmp.Or(cmp.Compare(x.Joined, y.Joined), slices.Compare(x.Device[:], y.Device[:]))
 	})
 	return rows, err
+}
+
+// activity is when a device wrote its first entry, and what lastActive returns for it.
+type activity struct {
+	joined, last marketplace.Instant
+	alwaysOn     bool
+}
+
+// activities returns the activity of every device, with two statements however many there are.
+func (a *asking) activities(ctx context.Context) (map[marketplace.DeviceID]activity, error) {
+	all := make(map[marketplace.DeviceID]activity, len(a.sys.Devices))
+	err := a.each(ctx, `SELECT d.key, e.clock, d.clock FROM device d CROSS JOIN entry e ON e.id = (d.id << 40) + 1`, nil, func(scan scanner) error {
+		var id marketplace.DeviceID
+		var first, newest marketplace.Clock
+		err := scan(&id, &first, &newest)
+		of := activity{joined: first.Instant()}
+		if id != a.self && newest.Instant() <= a.now {
+			of.last = newest.Instant()
+		}
+		all[id] = of
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return all, a.each(ctx, `SELECT device, max(at), max(always_on) FROM address GROUP BY device`, nil, func(scan scanner) error {
+		var id marketplace.DeviceID
+		var contact marketplace.Instant
+		var alwaysOn bool
+		err := scan(&id, &contact, &alwaysOn)
+		all[id] = activity{all[id].joined, max(all[id].last, contact), alwaysOn}
+		return err
+	})
 }
 
 // KeptRooms returns the rooms whose calendar a device keeps, by outcode, rent and id. It includes rooms that were

@@ -1,0 +1,14 @@
+package marketplace_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestOnlyHereCountsLikeTheRestOfTheWindow(t *testing.T) {
+	expect.Equal(t, marketplace.OnlyHere(0, 0), "")
+	expect.Equal(t, marketplace.OnlyHere(0, 1), "1 photo is only on this computer")
+	expect.Equal(t, marketplace.OnlyHere(3204, 1), "3,204 changes and 1 photo are only on this computer")
+}

@@ -235,15 +235,9 @@ func SubjectOf(ref Ref) ID { return derive("settle/subject/1", ref) }
 func PersonOf(ref Ref) ID { return derive("settle/person/1", ref) }
 
 func derive(domain string, ref Ref) ID {
-	h := sha256.New()
-	h.Write([]byte(domain))
-	h.Write(ref.Device[:])
-	var seq [8]byte
-	binary.BigEndian.PutUint64(seq[:], ref.Seq)
-	h.Write(seq[:])
-	var id ID
-	copy(id[:], h.Sum(nil))
-	return id
+	text := append(append(make([]byte, 0, sha256.BlockSize), domain...), ref.Device[:]...)
+	sum := sha256.Sum256(binary.BigEndian.AppendUint64(text, ref.Seq))
+	return ID(sum[:len(ID{})])
 }
 
 // IsZero reports whether no id was set.

@@ -45,7 +45,7 @@ func (f *systemFold) invite(e *Entry, actor Actor, m *MemberInvited) (Outcome, s
 	}
 	f.cur.invited[e.Ref] = person
 	if m.Key != [32]byte{} {
-		f.cur.Invitations = append(f.cur.Invitations, m.invitation(e, person, actor))
+		f.cur.Invitations = append(withRoom(f.cur.Invitations, f.sizes.invitations), m.invitation(e, person, actor))
 	}
 	return Applied, ""
 }

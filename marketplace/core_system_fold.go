@@ -46,6 +46,7 @@ func (f *systemFold) fold() {
 		last := f.outcomes
 		f.round()
 		if slices.Equal(f.outcomes, last) {
+			f.cur.countUses(f)
 			return
 		}
 		f.countApplied()
@@ -68,6 +69,7 @@ type systemFold struct {
 	verifier Verifier
 	entries  []*Entry
 	founding *Entry
+	sizes    systemSizes
 	byRef    map[Ref]int      // index of each invitation in entries
 	uses     map[Ref][]*Entry // entries with a valid proof for each invitation
 	prev     *System          // the previous round's result
@@ -97,6 +99,13 @@ func (f *systemFold) survey() {
 			}
 		case *MemberInvited:
 			f.byRef[e.Ref] = i
+			f.sizes.invitations++
+		case *MemberJoined:
+			f.sizes.devices++
+		case *RingMade:
+			f.sizes.rings++
+		case revoker:
+			f.sizes.revocations++
 		}
 	}
 	for _, e := range f.entries {
@@ -112,7 +121,7 @@ func (f *systemFold) survey() {
 
 // round goes over the entries once.
 func (f *systemFold) round() {
-	f.cur, f.rings = newSystem(len(f.byRef), len(f.uses)), make(map[ID]int, len(f.rings))
+	f.cur, f.rings = newSystem(f.sizes), make(map[ID]int, f.sizes.rings)
 	f.outcomes = make([]judgement, len(f.entries))
 	for i, e := range f.entries {
 		if f.disputed[i] {
@@ -129,7 +138,6 @@ func (f *systemFold) round() {
 		}
 	}
 	f.cur.close()
-	f.cur.countUses(f)
 }
 
 func (f *systemFold) apply(e *Entry) (Outcome, string) {
@@ -225,7 +233,7 @@ func (f *systemFold) countApplied() {
 // breakCycle ends a fold whose rounds do not converge.
 func (f *systemFold) breakCycle() {
 	f.disputed = map[int]bool{}
-	f.prev = newSystem(0, 0)
+	f.prev = newSystem(systemSizes{})
 	for i, applied := range f.timesApplied {
 		// Outcomes change in the first rounds anyway. An entry is disputed if it had each outcome several times.
 		if applied < maxRounds/8 || maxRounds-applied < maxRounds/8 {
@@ -251,6 +259,7 @@ func (f *systemFold) breakCycle() {
 	}
 	cuts := f.prev.cuts
 	f.round()
+	f.cur.countUses(f)
 	for id, seq := range cuts {
 		f.cur.setCut(id, seq)
 	}
@@ -277,14 +286,26 @@ func (f *systemFold) verdicts() []Verdict {
 	return all
 }
 
-// newSystem returns an empty system with room for so many invitations and devices.
-func newSystem(invitations, devices int) *System {
+// systemSizes counts a system's entries of the commonest kinds, so that a round need not grow its lists.
+type systemSizes struct{ invitations, devices, rings, revocations int }
+
+// newSystem returns an empty system with room for so many entries.
+func newSystem(n systemSizes) *System {
 	return &System{
-		Persons: make(map[ID]*Person, invitations), Devices: make(map[DeviceID]*Device, devices), Orgs: map[string]*Org{},
-		candidates: make(map[DeviceID]bool, devices), invited: make(map[Ref]ID, invitations),
-		left: map[DeviceID]bool{}, cuts: map[DeviceID]uint64{}, refused: map[DeviceID]bool{}, withdrawn: map[Ref]bool{},
-		ended: map[DeviceID]bool{}, spared: map[DeviceID][]DeviceID{}, disowned: map[DeviceID]DeviceID{},
+		Persons: make(map[ID]*Person, n.invitations), Devices: make(map[DeviceID]*Device, n.devices), Orgs: map[string]*Org{},
+		candidates: make(map[DeviceID]bool, n.devices), invited: make(map[Ref]ID, n.invitations),
+		cuts: make(map[DeviceID]uint64, n.revocations), spared: make(map[DeviceID][]DeviceID, n.revocations),
+		left: map[DeviceID]bool{}, refused: map[DeviceID]bool{}, withdrawn: map[Ref]bool{},
+		ended: map[DeviceID]bool{}, disowned: map[DeviceID]DeviceID{},
 	}
+}
+
+// withRoom returns the list, or in place of nil an empty one with room for n elements.
+func withRoom[T any](list []T, n int) []T {
+	if list == nil {
+		return make([]T, 0, n)
+	}
+	return list
 }
 
 // MayMakeRing reports whether the actor may make or grant the ring of an audience: a person's own devices their person
@@ -323,7 +344,7 @@ func (f *systemFold) makeRing(e *Entry, actor Actor, m *RingMade) (Outcome, stri
 		old.Replaced = true
 	}
 	ring := m.ring(e)
-	f.rings[ring.ID], f.cur.Rings = len(f.cur.Rings), append(f.cur.Rings, ring)
+	f.rings[ring.ID], f.cur.Rings = len(f.cur.Rings), append(withRoom(f.cur.Rings, f.sizes.rings), ring)
 	return Applied, ""
 }
 

@@ -133,6 +133,7 @@ type statusCmd struct{}
 
 // Run records it.
 func (c *statusCmd) Run(e *env) error {
+	collectLessOften()
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		vector, err := s.Vector(e.ctx)
 		if err != nil {

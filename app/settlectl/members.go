@@ -56,6 +56,7 @@ type triedOut struct {
 
 // Run lists them.
 func (c *membersCmd) Run(e *env) error {
+	collectLessOften()
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return e.members(s, c.Text) })
 }
 

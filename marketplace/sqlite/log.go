@@ -267,7 +267,11 @@ func (t *tx) entriesOf(ctx context.Context, aggregate int64) ([]storedEntry, err
 
 // entriesWhere reads the matching entries, in fold order.
 func entriesWhere(ctx context.Context, q querier, where string, args ...any) ([]storedEntry, error) {
-	var all []storedEntry
+	return entriesInto(ctx, q, nil, where, args...)
+}
+
+// entriesInto is like entriesWhere, but fills all, an empty list that may have room for them.
+func entriesInto(ctx context.Context, q querier, all []storedEntry, where string, args ...any) ([]storedEntry, error) {
 	err := q.each(ctx, `SELECT id, hash, body, outcome, why FROM entry WHERE `+where, args, func(scan scanner) error {
 		e, err := scanEntry(ctx, q, scan)
 		all = append(all, e)

@@ -101,7 +101,12 @@ func (s *Store) systemEntries(ctx context.Context, q querier) ([]storedEntry, er
 	if err := loadDeviceNumbers(ctx, q); err != nil { // every member has written one
 		return nil, err
 	}
-	return entriesWhere(ctx, q, `aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system})`)
+	const ofSystem = `aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system})`
+	var n int
+	if _, err := one(ctx, q, `SELECT count(*) FROM entry WHERE `+ofSystem, nil, &n); err != nil {
+		return nil, err
+	}
+	return entriesInto(ctx, q, make([]storedEntry, 0, n), ofSystem)
 }
 
 // accessRows returns the entries that change who has access, oldest first.

@@ -53,7 +53,7 @@ func follow(desk Desk, w marketplace.Way) {
 		form.Show(desk)
 		return
 	}
-	act := func() { desk.Act(w.Do, doneToast(w.Do), nil) }
+	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), nil) }
 	if q, ok := question(w); ok {
 		desk.Ask(q, act)
 		return
@@ -142,6 +142,20 @@ func question(w marketplace.Way) (Question, bool) {
 		return q, false
 	}
 	return q, true
+}
+
+// MoveCancelled is the toast for cancelling a move to another trust.
+const MoveCancelled = "The move has been cancelled, unless a coordinator’s computer has already finished it."
+
+// wayToast is doneToast for a task. A coordinator's task finishes a move, and a lead's cancels it.
+func wayToast(c marketplace.Command, me marketplace.Me) string {
+	if _, isMove := c.(marketplace.MoveArrival); !isMove {
+		return doneToast(c)
+	}
+	if me.Roles.Has(marketplace.RoleCoordinator) {
+		return "The move has finished."
+	}
+	return MoveCancelled
 }
 
 // doneToast returns the toast for a completed command.

@@ -72,7 +72,7 @@ func (s *screen) moveBanners(d marketplace.ArrivalDetail) (all []fyne.CanvasObje
 	var actions []fyne.CanvasObject
 	if d.Mine {
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Cancel the move", func() {
-			s.desk.Act(marketplace.MoveArrival{Arrival: d.Arrival, Org: d.Org}, "The move has been cancelled.", nil)
+			s.desk.Act(marketplace.MoveArrival{Arrival: d.Arrival, Org: d.Org}, ui.MoveCancelled, nil)
 		}))
 	}
 	return append(all, xwidget.NewBanner(xwidget.BannerInfo, "This person is moving to "+trust(d.MovingTo),

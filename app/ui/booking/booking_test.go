@@ -123,7 +123,7 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	if len(d.Sheets) != 1 {
 		t.Fatal("without another booking, no rooms to ask for are shown")
 	}
-	uitest.Wants(t, d.Sheets[0].Content, "You can move the guest once the new host has accepted.")
+	uitest.Wants(t, d.Sheets[0].Content, "When the host accepts, move the guest to that room.")
 
 	f.rows = []marketplace.BookingRow{{Booking: id(9)}, {Booking: id(10), RoomTitle: "Loft room with a desk", State: marketplace.StateConfirmed, Dates: december}}
 	d, _ = open(t, f)

@@ -84,3 +84,11 @@ func (s *screen) prompt(words string) string {
 	}
 	return " " + words
 }
+
+// afterRequest says who records the move to another room.
+func (s *screen) afterRequest() string {
+	if _, guest := s.sides(); !guest && len(s.b.MovedGuests) > 0 {
+		return "When the host accepts, ask a lead at " + s.orgs.Name(s.b.GuestOrg) + " to record the move."
+	}
+	return "When the host accepts, move the guest to that room."
+}

@@ -37,4 +37,6 @@ func TestAGuestsNewTrustSendsThePack(t *testing.T) {
 	uitest.Lacks(t, d.Page(), "Record their arrival")
 	uitest.Press(t, d, "Create pack")
 	expect.Equal(t, d.Routes[0] == ui.ToID(ui.PagePack, id(101)), true)
+	uitest.Press(t, d, "Find another room")
+	uitest.Wants(t, d.Sheets[0].Content, "ask a lead at Royal Surrey")
 }

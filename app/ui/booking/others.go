@@ -147,7 +147,7 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 // askFor requests a replacement room. It can be undone.
 func (s *screen) askFor(h marketplace.RoomHit) {
 	s.desk.Act(marketplace.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Guests(), Dates: s.remainingStay().Dates, Instead: s.b.Booking},
-		"You have requested “"+h.Title+"”. When the host accepts, move the guest to that room.", func(marketplace.Receipt) { s.closeRooms() })
+		"You have requested “"+h.Title+"”. "+s.afterRequest(), func(marketplace.Receipt) { s.closeRooms() })
 }
 
 // move asks which booking the guest moves to, or offers rooms to request.
@@ -205,8 +205,8 @@ func (s *screen) offerRooms() {
 	}
 	s.seek(func(hits []marketplace.RoomHit, err error) {
 		s.closeRooms = s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
-			paragraph("Request one of the rooms below. You can move the guest once the new host has accepted. "+
-				"The current booking will continue until then."), s.alternatives(hits, err))))
+			paragraph("Request one of the rooms below. "+s.afterRequest()+
+				" The current booking will continue until then."), s.alternatives(hits, err))))
 	})
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )

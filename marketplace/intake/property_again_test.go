@@ -144,12 +144,14 @@ func editableArrivals() editableList {
 
 func editableDirectory() editableList {
 	cell := func(heading, format string, field func(*directory.Item) *string) editableCell {
-		return editableCell{heading, numbered(format), func(w *trust) string { return *field(new(only(w, w.directory().Own()))) },
+		return editableCell{
+			heading, numbered(format), func(w *trust) string { return *field(new(only(w, w.directory().Own()))) },
 			func(w *trust, v string) {
 				it := only(w, w.directory().Own())
 				*field(&it) = v
 				w.do(w.directory().Save(it))
-			}}
+			},
+		}
 	}
 	return editableList{"directory", "Name,Category", "Tanyard Lettings,landlord", []editableCell{
 		cell("Phone", "01632 9600%02d", func(it *directory.Item) *string { return &it.Phone }),

@@ -62,7 +62,10 @@ func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, sy
 
 func incomeTable(bookings []marketplace.HostIncome) *Table {
 	t := &Table{Caption: "Income by booking", Columns: []Column{
-		{Title: "Room"}, {Title: "Nights", Align: AlignRight}, {Title: "Earned", Align: AlignRight}, {Title: "Expected", Align: AlignRight},
+		{Title: "Room"},
+		{Title: "Nights", Align: AlignRight},
+		{Title: "Earned", Align: AlignRight},
+		{Title: "Expected", Align: AlignRight},
 		{Title: "Calculation"},
 	}}
 	for _, b := range bookings {

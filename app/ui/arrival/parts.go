@@ -42,8 +42,10 @@ func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 		facts = append(facts, [2]string{"Languages", s.desk.Reference().LanguageNames(d.Languages...)})
 	}
 	sealed := [][2]string{
-		{"Taxi", d.Personal.TaxiWords()}, {"Wish about a volunteer", d.Personal.VolunteerWish()},
-		{"Note", d.Note}, {"Your reference for this person", d.Ref},
+		{"Taxi", d.Personal.TaxiWords()},
+		{"Wish about a volunteer", d.Personal.VolunteerWish()},
+		{"Note", d.Note},
+		{"Your reference for this person", d.Ref},
 	}
 	for _, f := range sealed {
 		if f[1] != "" {

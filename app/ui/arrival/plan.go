@@ -1,8 +1,9 @@
 package arrival
 
 import (
-	"fyne.io/fyne/v2"
 	"strings"
+
+	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"

@@ -257,9 +257,9 @@ func (s *Service) poll(ctx context.Context) {
 	if now.Linked() == 0 {
 		now.Proxy = n.Proxy
 	}
+	now.Trouble, now.TroubleAt = s.savedTrouble(ctx)
 	s.mu.Lock()
 	now.Entries, now.PortTaken = s.entries, s.portTaken
-	now.Trouble, now.TroubleAt = s.trouble, s.troubleAt
 	now.SharedAt, now.SharedBy, now.Ahead = s.status.SharedAt, s.status.SharedBy, s.status.Ahead
 	now.Shared, now.Holders = s.status.Shared, s.status.Holders
 	now.mergeHolders(slices.Concat(confirmed, brought, s.visitors), counts)

@@ -97,6 +97,16 @@ func (s *Service) note(t Trouble, at string) {
 	s.trouble, s.troubleAt = t, at
 }
 
+// savedTrouble returns the trouble, after saving a removal that has just been heard. A command may end as soon as it
+// sees the trouble.
+func (s *Service) savedTrouble(ctx context.Context) (_ Trouble, at string) {
+	s.mu.Lock()
+	t, at := s.trouble, s.troubleAt
+	s.mu.Unlock()
+	s.pollGreetings(ctx)
+	return t, at
+}
+
 // twin notes that another machine has shown this device's key.
 func (s *Service) twin() {
 	s.mu.Lock()

@@ -80,10 +80,9 @@ func Possible(v marketplace.View, person marketplace.ID) (map[marketplace.ID]Mer
 			if refuseAccess(v, sys.Persons[c.Keep], sys.Persons[c.Duplicate]) != nil { // before reading their rooms
 				continue
 			}
-			var refusal *marketplace.Error
 			if _, _, err := c.check(v); err == nil {
 				all[id] = c
-			} else if !errors.As(err, &refusal) {
+			} else if _, refused := errors.AsType[*marketplace.Error](err); !refused {
 				return nil, err
 			}
 			break

@@ -175,6 +175,12 @@ func fold(sys *members, kind marketplace.AggregateKind, all []*entry) *folded {
 		_, f.verdicts = marketplace.FoldStatement(sys.System, entries)
 	case marketplace.AggregateErasure:
 		f.erasure, f.verdicts = marketplace.FoldErasure(sys.System, entries)
+	case marketplace.AggregateLetter: // as in the store, only its author decides
+		for _, e := range entries {
+			if _, outcome, why := sys.Author(e); outcome != marketplace.Applied {
+				f.verdicts = append(f.verdicts, marketplace.Verdict{Ref: e.Ref, Outcome: outcome, Why: why})
+			}
+		}
 	}
 	return f
 }

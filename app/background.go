@@ -97,7 +97,9 @@ func (a *App) setBackground(on, available bool) {
 		a.raise()
 	case on && available && !b.shown && !b.noIcon:
 		b.shown = true
-		b.icon.Show(func() { a.work.Deliver(a.raise) }, b.quit)
+		b.icon.Show(func() { a.work.Deliver(a.raise) }, func() {
+			a.work.Deliver(func() { a.quit(func() { go b.quit() }) })
+		})
 		b.icon.SetCount(b.tasks)
 	}
 }
@@ -106,12 +108,21 @@ func (a *App) setBackground(on, available bool) {
 func (a *App) closeWindow() {
 	b := &a.background
 	if !b.on || !b.shown || a.shell == nil || !b.icon.Available() {
-		a.window.Close()
+		a.quit(a.window.Close)
 		return
 	}
 	a.shell.Conceal()
 	a.window.Hide()
 	b.hidden, b.inFront = true, false
+}
+
+// quit ends Settle, or shows the window with a question if work would be lost.
+func (a *App) quit(end func()) {
+	if a.shell == nil {
+		end()
+	} else if a.shell.Quit(end) {
+		a.raise()
+	}
 }
 
 // counted takes the number of tasks from the shell. Those of the demo are nobody's work.

@@ -146,7 +146,32 @@ func (s *Shell) LeaveDemo() {
 	})
 }
 
+// Quit runs end, but asks first if a dialog or the page has unsaved work. It reports whether it is asking.
+func (s *Shell) Quit(end func()) (asks bool) {
+	unsaved := ""
+	if leaver, ok := s.screen.(Leaver); ok {
+		unsaved = leaver.Leave()
+	}
+	if unsaved == "" && xwidget.HasTyping(s.over.canvas()) {
+		unsaved = "What you have typed has not been saved."
+	}
+	if unsaved == "" {
+		end()
+		return false
+	}
+	s.Ask(Question{Title: "Close Settle?", Body: unsaved, Verb: "Close Settle", Keep: "Continue editing", Destructive: true}, end)
+	return true
+}
+
 func (s *Shell) leave(then func()) {
+	if c := s.over.canvas(); xwidget.HasUnsentTyping(c) {
+		xwidget.AskToDiscard(c, func() { s.leavePage(then) })
+		return
+	}
+	s.leavePage(then)
+}
+
+func (s *Shell) leavePage(then func()) {
 	leaver, ok := s.screen.(Leaver)
 	if !ok || leaver.Leave() == "" {
 		then()

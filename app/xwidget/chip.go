@@ -14,7 +14,8 @@ var (
 	_ fyne.Accessible = (*Chip)(nil)
 )
 
-// Chip is a pill-shaped toggle, ticked and tinted when on. It has a field's height, so the two align.
+// Chip is a pill that filters a list, ticked and tinted when on. It has a field's height, so the two align. For a view
+// use [Tabs], for an action a [Button] and for an answer a [CheckBox].
 type Chip struct {
 	control
 	Text string

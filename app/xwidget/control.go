@@ -96,11 +96,18 @@ func (p *pressable) Tapped(*fyne.PointEvent) {
 
 // TypedKey runs the action on Space and Enter.
 func (p *pressable) TypedKey(ev *fyne.KeyEvent) {
-	if activates(ev) {
+	if !activates(ev) {
+		forwardKey(p.self, ev)
+	} else if !p.hasGone() {
 		p.Tapped(nil)
-		return
 	}
-	forwardKey(p.self, ev)
+}
+
+// hasGone reports whether the widget was removed or hidden while it had the focus. Fyne still sends it keys, so Enter
+// would repeat an action that is no longer offered.
+func (p *pressable) hasGone() bool {
+	c := canvasOf(p.self)
+	return c != nil && any(c.Focused()) == any(p.self) && !onTop(c, p.self)
 }
 
 // MouseDown shows the press.

@@ -2,7 +2,6 @@ package xwidget
 
 import (
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -15,7 +14,7 @@ import (
 type Verb struct {
 	Text string
 	Kind ButtonKind
-	// Do runs the action and reports whether the dialog may close. Nil just closes.
+	// Do runs the action and reports whether the dialog may close. Nil cancels, as Escape does.
 	Do func() bool
 }
 
@@ -25,8 +24,8 @@ var (
 	_ keyHandler      = (*Dialog)(nil)
 )
 
-// Dialog is a modal with a title, content and buttons. Escape closes it, but asks first if the user has written in a
-// text area. Enter triggers the Primary verb unless the focused widget handles it, and never a Destructive one.
+// Dialog is a modal with a title, content and buttons. Escape closes it, but asks first if the user has typed in a
+// field. Enter triggers the Primary verb unless the focused widget handles it, and never a Destructive one.
 type Dialog struct {
 	modal
 	Title   string
@@ -41,7 +40,8 @@ type Dialog struct {
 	scroll     *Scroll
 	buttons    []*Button
 	row        *fyne.Container
-	inLayout   bool // guards against a recursive layout
+	inLayout   bool     // guards against a recursive layout
+	sent       []string // what had been typed when a verb last ran
 }
 
 // NewDialog returns a hidden dialog. It sorts the verbs so that the most important is rightmost.
@@ -111,35 +111,14 @@ func (d *Dialog) do(v Verb) {
 	}
 	if v.Do == nil {
 		d.cancel()
-	} else if v.Do() {
+		return
+	}
+	if d.sent = typedIn(d.Content); v.Do() {
 		d.closeAlone() // the action may have opened another dialog
 	}
 }
 
-// cancel closes the dialog, once the user has agreed to lose anything that they have written.
-func (d *Dialog) cancel() {
-	if !d.IsOpen() || !hasWriting(d.Content) {
-		d.Close()
-		return
-	}
-	NewQuestion("Discard what you have written?", "It has not been saved.", Destructive, "Discard", "Continue writing", d.Close).
-		ShowIn(d.canvas)
-}
-
-// hasWriting reports whether o contains a text area in which the user has written.
-func hasWriting(o fyne.CanvasObject) bool {
-	switch o := o.(type) {
-	case *TextField:
-		return o.lines > 1 && o.edited && strings.TrimSpace(o.Text()) != ""
-	case *fyne.Container:
-		return slices.ContainsFunc(o.Objects, hasWriting)
-	case *Scroll:
-		return hasWriting(o.content)
-	case interface{ composedOf() fyne.CanvasObject }:
-		return hasWriting(o.composedOf())
-	}
-	return false
-}
+func (d *Dialog) cancel() { d.closeUnlessTyped(d.Content) }
 
 func (d *Dialog) handleKey(ev *fyne.KeyEvent) {
 	switch {

@@ -24,8 +24,8 @@ const (
 
 // choiceMarks draws the mark and the words of one choice.
 type choiceMarks struct {
-	ring, box   *canvas.Rectangle
-	dot         *canvas.Rectangle
+	ring, bar   *canvas.Rectangle // the focus, around the mark and the words
+	box, dot    *canvas.Rectangle
 	tick        *canvas.Image
 	label, hint choiceWords
 }
@@ -66,21 +66,20 @@ var labelFont, hintFont = font{look.TextBody, false}, font{look.TextCaption, fal
 
 func newChoiceMarks(round bool) *choiceMarks {
 	m := &choiceMarks{
-		canvas.NewRectangle(noColour), canvas.NewRectangle(noColour), canvas.NewRectangle(noColour),
+		canvas.NewRectangle(noColour), canvas.NewRectangle(noColour), canvas.NewRectangle(noColour), canvas.NewRectangle(noColour),
 		newIconImage(),
 		choiceWords{font: labelFont},
 		choiceWords{font: hintFont},
 	}
-	m.box.CornerRadius, m.ring.CornerRadius = look.ControlRadius, look.ControlRadius+ringWidth
+	m.box.CornerRadius, m.ring.CornerRadius = look.ControlRadius, look.ControlRadius
 	if round {
-		m.box.CornerRadius, m.ring.CornerRadius = choiceMark/2, choiceMark/2+ringWidth
-		m.dot.CornerRadius = 7
+		m.box.CornerRadius, m.dot.CornerRadius = choiceMark/2, 7
 	}
 	return m
 }
 
 func (m *choiceMarks) objects() []fyne.CanvasObject {
-	all := []fyne.CanvasObject{m.ring, m.box, m.dot, m.tick}
+	all := []fyne.CanvasObject{m.ring, m.bar, m.box, m.dot, m.tick}
 	for _, line := range slices.Concat(m.label.lines, m.hint.lines) {
 		all = append(all, line)
 	}
@@ -90,7 +89,10 @@ func (m *choiceMarks) objects() []fyne.CanvasObject {
 // layout puts the choice at y, in a row of a width. It can change the objects.
 func (m *choiceMarks) layout(y, width float32) {
 	top := y + (choiceHeight-choiceMark)/2
-	setBounds(m.ring, 3-ringWidth, top-ringWidth, choiceMark+2*ringWidth, choiceMark+2*ringWidth)
+	w := min(choiceWidth(m.label.text, m.hint.text)+look.Space8, width+ringWidth) + ringWidth
+	h := choiceHeightFor(m.label.text, m.hint.text, width)
+	setStrokedBounds(m.ring, -ringWidth, y, w, h)
+	setBounds(m.bar, -ringWidth, y+h-look.ButtonEdge, w, look.ButtonEdge)
 	setStrokedBounds(m.box, 3, top, choiceMark, choiceMark)
 	setBounds(m.dot, 3+7, top+7, 14, 14)
 	setBounds(m.tick, 3+4, top+4, 20, 20)
@@ -104,22 +106,25 @@ type choiceState struct {
 }
 
 func (m *choiceMarks) paint(th fyne.Theme, label, hint string, s choiceState) {
-	ring, background, border, width := noColour, look.Colour(th, look.ColorInput), look.Colour(th, look.ColorInputBorder), look.InputBorder
+	ring, bar := noColour, noColour
+	if s.focused { // never on the mark itself, where a thick border looks like a selection
+		ring, bar = look.Colour(th, look.ColorFocus), look.Colour(th, look.ColorInputFocus)
+	}
+	background, border := look.Colour(th, look.ColorInput), look.Colour(th, look.ColorInputBorder)
 	words, mark := look.Colour(th, look.ColorText), look.Colour(th, look.ColorText)
 	switch {
 	case s.disabled:
 		background, border = look.Colour(th, look.ColorDisabledFace), look.Colour(th, look.ColorBorder)
 		words = look.Colour(th, look.ColorDisabledText)
 		mark = words
-	case s.focused:
-		ring, border, width = look.Colour(th, look.ColorFocus), look.Colour(th, look.ColorInputFocus), look.ButtonEdge
 	case s.invalid:
 		border = look.Colour(th, look.Danger.Line())
 	case s.hovered:
 		border = look.Colour(th, look.ColorMark)
 	}
-	paint(m.ring, ring, nil, 0)
-	paint(m.box, background, border, width)
+	paint(m.ring, noColour, ring, ringWidth)
+	paint(m.bar, bar, nil, 0)
+	paint(m.box, background, border, look.InputBorder)
 	m.dot.Hidden = !s.on || !s.round
 	paint(m.dot, mark, nil, 0)
 	tick := look.Icon{}

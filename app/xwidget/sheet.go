@@ -14,7 +14,8 @@ var (
 	_ keyHandler      = (*Sheet)(nil)
 )
 
-// Sheet is a panel over the right edge of the page. Escape, its close button or a click outside closes it.
+// Sheet is a panel over the right edge of the page. Escape, its close button or a click outside closes it,
+// but asks first if the user has typed in a field.
 type Sheet struct {
 	modal
 	Title   string
@@ -39,7 +40,7 @@ func NewSheet(title string, content fyne.CanvasObject) *Sheet {
 	}
 	s.background = newPanel(0)
 	s.title = NewText(Heading, title)
-	s.cross = NewGlyphButton(look.IconClose, "Close", s.Close)
+	s.cross = NewGlyphButton(look.IconClose, "Close", s.cancel)
 	s.rule = NewRule()
 	s.scroll = NewScroll(Inset(look.Space24, look.Space24, look.Space24, look.Space24, content))
 	s.extend(s)
@@ -67,13 +68,15 @@ func (s *Sheet) ShowIn(c fyne.Canvas) {
 // Tapped closes the sheet when the click was outside it.
 func (s *Sheet) Tapped(ev *fyne.PointEvent) {
 	if ev.Position.X < s.background.Position().X {
-		s.Close()
+		s.cancel()
 	}
 }
 
+func (s *Sheet) cancel() { s.closeUnlessTyped(s.Content) }
+
 func (s *Sheet) handleKey(ev *fyne.KeyEvent) {
 	if ev.Name == fyne.KeyEscape {
-		s.Close()
+		s.cancel()
 		return
 	}
 	scrollByKey(s.scroll, ev)

@@ -53,7 +53,9 @@ type TextField struct {
 	wheel            *wheel
 	lines            int
 	focused, invalid bool
-	edited           bool // by the user
+	edited           bool   // by the user
+	given            string // the text before the user edited it
+	searches         bool
 	trailing         fyne.CanvasObject
 }
 
@@ -75,7 +77,7 @@ func NewTextArea(lines, maxLength int) *TextField {
 // NewSearchField returns a field with a magnifying glass.
 func NewSearchField(placeholder string) *TextField {
 	f := NewTextField(placeholder)
-	f.Icon = look.IconFind
+	f.Icon, f.searches = look.IconFind, true
 	return f
 }
 
@@ -97,6 +99,9 @@ func (f *TextField) Text() string { return f.entry.Text }
 func (f *TextField) SetText(s string) {
 	f.entry.OnChanged = nil
 	s = f.limited(s)
+	if !f.edited {
+		f.given = s
+	}
 	f.entry.SetText(s)
 	if f.lines == 1 {
 		f.entry.CursorColumn = utf8.RuneCountInString(s)

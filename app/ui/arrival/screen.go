@@ -235,7 +235,7 @@ func (s *screen) closeArrival() {
 			s.desk.Act(close, done, nil)
 			return true
 		}},
-		ui.Verb{Text: "Go back", Kind: xwidget.Secondary, Do: func() bool { return true }})
+		ui.Verb{Text: "Go back", Kind: xwidget.Secondary})
 }
 
 // Help says what the page is for.

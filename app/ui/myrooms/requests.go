@@ -166,7 +166,7 @@ func decline(desk ui.Desk, b marketplace.BookingRow) {
 	content := xwidget.VBox(look.Space16, listing.Declining(standing.Guest(b), marketplace.DateOf(desk.Now())), why)
 	var closing func()
 	closing = desk.Dialog("Decline the request?", content,
-		ui.Verb{Text: "Go back", Kind: xwidget.Secondary, Do: func() bool { return true }},
+		ui.Verb{Text: "Go back", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Decline", Kind: xwidget.Destructive, Do: func() bool {
 			r, err := marketplace.ParseReason(reasons.Value())
 			if err != nil {

@@ -66,7 +66,7 @@ func (s *screen) export() {
 			}
 			return true
 		}},
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary, Do: func() bool { return true }})
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary})
 }
 
 // stars counts the rows that a shared report would suppress.

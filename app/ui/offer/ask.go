@@ -93,7 +93,7 @@ func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
 			a.send()
 			return false
 		}},
-		ui.Verb{Text: "Not now", Kind: xwidget.Secondary, Do: func() bool { return true }})
+		ui.Verb{Text: "Not now", Kind: xwidget.Secondary})
 }
 
 // drivesTo reports whether the volunteer serves an airport. It matters only for a pickup.

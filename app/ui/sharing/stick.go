@@ -61,7 +61,7 @@ func (s *screen) export() {
 	photos := xwidget.NewCheckBox("Include photos", nil)
 	photos.SetChecked(true)
 	s.desk.Dialog("Save a transfer file", xwidget.VBox(look.Space16, xwidget.NewField("What do you want to include?", "", what), chosen, photos),
-		ui.Verb{Text: "Not now", Kind: xwidget.Secondary, Do: func() bool { return true }},
+		ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			b := Bundle{Since: since, Photos: photos.Checked}
 			if what.Value() == "since" && since == "" {

@@ -16,8 +16,7 @@ import (
 type filters struct {
 	text                *xwidget.TextField
 	whose, state, month *xwidget.Select
-	views               map[string]*xwidget.Chip
-	tabs                *fyne.Container
+	tabs                *xwidget.Tabs
 	stateBox, monthBox  *fyne.Container
 	root                *fyne.Container
 }
@@ -48,22 +47,13 @@ func newFilters(s *screen) *filters {
 		c.month = o.Value
 		s.changed(c)
 	})
-	view := func(v string) func(bool) {
-		return func(bool) {
-			c := s.c
-			c.view = v
-			s.desk.SetSetting(ui.SettingBookingsView, v)
-			s.changed(c)
-			f.show(s.c) // also where it was the view already: one is always on
-		}
-	}
-	f.views, f.tabs = map[string]*xwidget.Chip{}, xwidget.Flow(look.Space8)
-	for _, v := range [][2]string{{viewBoard, "Board"}, {viewList, "List"}, {viewTimeline, "Timeline"}, {viewForecast, "Beds needed"}} {
-		if v[0] != viewForecast || s.forecastSource() != nil {
-			f.views[v[0]] = xwidget.NewChip(look.Icon{}, v[1], view(v[0]))
-			f.tabs.Add(f.views[v[0]])
-		}
-	}
+	views := []xwidget.Option{{Value: viewBoard, Label: "Board"}, {Value: viewList, Label: "List"}, {Value: viewTimeline, Label: "Timeline"}}
+	f.tabs = xwidget.NewTabs(views, s.c.view, func(view string) {
+		c := s.c
+		c.view = view
+		s.desk.SetSetting(ui.SettingBookingsView, view)
+		s.changed(c)
+	})
 	wide := func(w float32, o fyne.CanvasObject) *fyne.Container {
 		return container.NewGridWrap(fyne.NewSize(w, look.InputHeight), o)
 	}
@@ -83,9 +73,8 @@ func (f *filters) show(c choices) {
 	f.whose.SetValue(c.whose)
 	f.state.SetValue(cmp.Or(c.state, stateOpen))
 	f.month.SetValue(c.month)
-	for view, chip := range f.views {
-		chip.SetOn(c.view == view)
-	}
+	f.tabs.Hidden = c.view == viewForecast // it is a report, with its own item in the menu
+	f.tabs.SetCurrent(c.view)
 	if c.text == "" && f.text.Text() != "" {
 		f.text.SetText("")
 	}

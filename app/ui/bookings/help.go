@@ -13,8 +13,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"Press Ctrl and F to search."},
 		{Heading: "The timeline", Body: "Each row is a room that has a stay in the 10 weeks shown. " +
 			"Select a bar to open the booking, or use the arrow keys and press Enter."},
-		{Heading: "Beds needed", Body: "Leads and coordinators can compare the number of people who need a bed with the " +
-			"number of rooms available. The figures cover the next 6 months."},
+		{Heading: "Beds needed", Body: "Leads and coordinators can find this page under Reports. It compares the number of " +
+			"people who need a bed with the number of rooms available, for the next 6 months."},
 		{Heading: "Deadlines", Body: "A host has up to 72 hours to answer a request. " +
 			"The lead then has up to 3 working days to confirm. If either deadline is missed, the request expires, even if " +
 			"Settle is closed. A deadline turns red when there is less than a day left."},

@@ -78,6 +78,9 @@ func (s *screen) Content() fyne.CanvasObject {
 	}
 	s.filters = newFilters(s)
 	s.header = xwidget.NewPageHeader("Bookings", "", actions...)
+	if s.c.view == viewForecast {
+		s.header = xwidget.NewPageHeader("Beds needed", "")
+	}
 	s.board, s.list, s.weeks = newBoard(s), newList(s), newTimeline(s)
 	s.alarm = xwidget.VBox(0)
 	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading the bookings…")))
@@ -134,8 +137,10 @@ func (s *screen) load() {
 			return
 		}
 		s.stopped = got.stopped
-		s.header.SetTitle("Bookings", got.subtitle)
-		s.warn(got.firstConflict, got.conflicts)
+		if c.view != viewForecast {
+			s.header.SetTitle("Bookings", got.subtitle)
+			s.warn(got.firstConflict, got.conflicts)
+		}
 		switch {
 		case c.view == viewForecast:
 			s.put(forecastView(got.nights))

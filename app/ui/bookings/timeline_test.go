@@ -47,6 +47,9 @@ func TestOnlyThoseWhoPlanSeeTheBedsNeeded(t *testing.T) {
 	d, route := uitest.New(t), ui.To(ui.PageBookings).Set("view", "forecast")
 	d.Put(bookings.New(d, &planning{}, route))
 	uitest.Wants(t, d.Page(), "There is a shortage of 3 rooms in January 2027", "14 January", "4 spare")
+	d.Prefs[ui.SettingBookingsView] = "forecast"
+	d.Put(bookings.New(d, &planning{}, ui.To(ui.PageBookings)))
+	uitest.Wants(t, d.Page(), "Timeline")
 	d.Person.Roles = m.RoleHost
 	d.Put(bookings.New(d, &planning{}, route))
 	uitest.Lacks(t, d.Page(), "Beds needed", "short")

@@ -35,6 +35,7 @@ type screen struct {
 	latest, live ui.Latest
 
 	header     *xwidget.PageHeader
+	tabs       *xwidget.Tabs
 	search     *xwidget.TextField
 	searchNote *xwidget.Text
 	body       *fyne.Container
@@ -57,7 +58,13 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.search, s.searchNote = xwidget.NewSearchField("Area or postcode"), xwidget.NewText(xwidget.Caption, "")
 	s.search.MaxLength = marketplace.MaxName
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the cap…")))
-	s.page = xwidget.NewPage(s.header, s.body)
+	s.tabs = xwidget.NewTabs(nil, "", func(view string) {
+		s.route = s.route.Set("view", view)
+		s.desk.Replace(s.route)
+		s.show()
+	})
+	s.tabs.Hide()
+	s.page = xwidget.NewPage(xwidget.VBox(look.Space8, s.header, s.tabs), s.body)
 	s.load()
 	return s.page
 }
@@ -118,27 +125,21 @@ func (s *screen) show() {
 }
 
 func (s *screen) showActions(postcodes bool) {
-	if !s.mayChange() {
+	if s.tabs.Hidden = !s.mayChange(); s.tabs.Hidden {
 		s.header.SetActions()
 		return
-	}
-	chip := func(label, view string) fyne.CanvasObject {
-		c := xwidget.NewChip(look.Icon{}, label, func(bool) {
-			s.route = s.route.Set("view", view)
-			s.desk.Replace(s.route)
-			s.show()
-		})
-		c.SetOn(postcodes == (view == viewPostcodes))
-		return c
 	}
 	label, action := "Postcodes", xwidget.NewButton(xwidget.Primary, "Change the cap", s.change)
 	if n := len(s.mismatches); n > 0 {
 		label += fmt.Sprintf(" (%d to check)", n)
 	}
+	current := ""
 	if postcodes {
-		action = xwidget.NewButton(xwidget.Primary, "Correct a postcode’s area", s.correctPostcode)
+		current, action = viewPostcodes, xwidget.NewButton(xwidget.Primary, "Correct a postcode’s area", s.correctPostcode)
 	}
-	s.header.SetActions(xwidget.Row(look.Space4, chip("Caps", ""), chip(label, viewPostcodes)), action)
+	s.tabs.Options = []xwidget.Option{{Label: "Caps"}, {Value: viewPostcodes, Label: label}}
+	s.tabs.SetCurrent(current)
+	s.header.SetActions(action)
 }
 
 // mayChange reports whether the user sets the cap.

@@ -24,17 +24,22 @@ func Languages(ref *assets.Reference, typed string, chosen []string) []xwidget.O
 	return all
 }
 
+// ChosenLanguages shows each language with a button that removes it. set receives a new list of those that are left.
+func ChosenLanguages(ref *assets.Reference, codes []string, set func([]string)) (all []fyne.CanvasObject) {
+	for i, code := range codes {
+		name := ref.LanguageNames(code)
+		remove := xwidget.NewGlyphButton(look.IconClose, "Remove "+name, func() { set(slices.Concat(codes[:i], codes[i+1:])) })
+		all = append(all, xwidget.Row(0, xwidget.NewLine(xwidget.Body, name), remove))
+	}
+	return all
+}
+
 // LanguagesField edits a list of language codes. It replaces the list and never changes it in place.
 func LanguagesField(ref *assets.Reference, label string, codes *[]string) fyne.CanvasObject {
-	chips, box := xwidget.Flow(look.Space8), xwidget.VBox(look.Space8)
+	chosen, box := xwidget.Flow(look.Space16), xwidget.VBox(look.Space8)
 	var set func([]string)
 	set = func(to []string) {
-		*codes, chips.Objects, chips.Hidden = to, nil, len(to) == 0
-		for i, code := range to {
-			chip := xwidget.NewChip(look.Icon{}, ref.LanguageNames(code), func(bool) { set(slices.Concat(to[:i], to[i+1:])) })
-			chip.On = true
-			chips.Add(chip)
-		}
+		*codes, chosen.Objects, chosen.Hidden = to, ChosenLanguages(ref, to, set), len(to) == 0
 		box.Refresh()
 	}
 	var input *xwidget.Lookup
@@ -44,7 +49,7 @@ func LanguagesField(ref *assets.Reference, label string, codes *[]string) fyne.C
 			set(append(slices.Clone(*codes), o.Value))
 		}
 	})
-	box.Objects = []fyne.CanvasObject{xwidget.NewField(label, "", input), chips}
+	box.Objects = []fyne.CanvasObject{xwidget.NewField(label, "", input), chosen}
 	set(*codes)
 	return box
 }

@@ -205,18 +205,12 @@ func (r *roomStep) add(o xwidget.Option) {
 	r.s.page.Refresh()
 }
 
-// showSpoken shows each language as a chip that removes it.
 func (r *roomStep) showSpoken() {
-	r.spoken.Objects = nil
-	for _, code := range r.languages {
-		chip := xwidget.NewChip(look.Icon{}, r.s.desk.Reference().LanguageNames(code), func(bool) {
-			r.languages = slices.DeleteFunc(r.languages, func(c string) bool { return c == code })
-			r.showSpoken()
-			r.s.page.Refresh()
-		})
-		chip.On = true
-		r.spoken.Add(chip)
-	}
+	r.spoken.Objects = listing.ChosenLanguages(r.s.desk.Reference(), r.languages, func(left []string) {
+		r.languages = left
+		r.showSpoken()
+		r.s.page.Refresh()
+	})
 }
 
 func (r *roomStep) about() []ui.HelpSection {

@@ -20,18 +20,12 @@ func (s *screen) showsHelp() bool { return s.route.Get("show") == "help" }
 
 // tabs switch between nights and help, and keep the filters.
 func (s *screen) tabs() fyne.CanvasObject {
-	tab := func(label, show string, on bool) fyne.CanvasObject {
-		chip := xwidget.NewChip(look.Icon{}, label, nil)
-		chip.On = on
-		chip.OnChanged = func(bool) {
-			chip.SetOn(on)
-			if !on {
-				s.desk.Go(s.route.Set("show", show))
-			}
-		}
-		return chip
+	current := ""
+	if s.showsHelp() {
+		current = "help"
 	}
-	return xwidget.Flow(look.Space8, tab("Nights provided", "", !s.showsHelp()), tab(helpTitle, "help", s.showsHelp()))
+	return xwidget.NewTabs([]xwidget.Option{{Label: "Nights provided"}, {Value: "help", Label: helpTitle}}, current,
+		func(show string) { s.desk.Go(s.route.Set("show", show)) })
 }
 
 func (s *screen) countHelp(ctx context.Context, f marketplace.NightsFilter, by marketplace.NightsBy) (helpcount.Counts, error) {

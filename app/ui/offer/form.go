@@ -23,12 +23,12 @@ type form struct {
 
 	volunteer *volunteerChoice
 	abroad    *backgroundChoice
-	kinds     []*xwidget.Chip
+	kinds     []*xwidget.CheckBox
 	what      *xwidget.Text
 	title     *xwidget.TextField
 	places    *xwidget.TextField
 	airports  *airportChoice
-	days      [7]*xwidget.Chip
+	days      [7]*xwidget.CheckBox
 	capacity  *xwidget.NumberField
 	seats     *xwidget.NumberField
 	from      *xwidget.DateField
@@ -53,7 +53,7 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	s.form = f
 	f.build()
 	title, line, verb := "Offer help", "You can pause or close an offer at any time", "Save offer"
-	first := xwidget.NewTitledCard("What would you like to do?", xwidget.VBox(look.Space16, f.volunteer.field, f.chips(), f.what, xwidget.NewText(xwidget.Muted, directoryNote)))
+	first := xwidget.NewTitledCard("What would you like to do?", xwidget.VBox(look.Space16, f.volunteer.field, f.kindBoxes(), f.what, xwidget.NewText(xwidget.Muted, directoryNote)))
 	if d != nil {
 		title, line, verb = "Edit “"+d.Title+"”", d.Facts.Kind.Label()+" · Your changes will not affect help that has "+
 			"already been agreed", "Save changes"
@@ -67,7 +67,7 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	f.page = xwidget.NewPage(xwidget.NewPageHeader(title, line), xwidget.NewForm(f.save, xwidget.FormColumn(760, xwidget.VBox(look.PageGap,
 		f.summary, first,
 		xwidget.NewTitledCard("When", xwidget.VBox(look.Space24,
-			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "If you can help on any day, you do not need to select any")), xwidget.Flow(look.Space8, week...)),
+			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "If you can help on any day, you do not need to select any")), xwidget.Flow(look.Space16, week...)),
 			xwidget.Columns(2, 280, look.Space16, f.fFrom, f.fUntil), f.fCapacity, f.fSeats)),
 		xwidget.NewTitledCard("Where", xwidget.VBox(look.Space24, f.airports.box, f.fPlaces)),
 		xwidget.NewTitledCard("About you", xwidget.VBox(look.Space24, f.contactBox, xwidget.VBox(look.Space8, f.fLanguage, f.spoken), f.abroad.field, f.fTitle, f.fNote)),
@@ -105,7 +105,7 @@ func (f *form) build() {
 	})
 	f.what = xwidget.NewText(xwidget.Body, "")
 	for i := range f.days {
-		f.days[i] = xwidget.NewChip(look.Icon{}, time.Weekday((i + 1) % 7).String()[:3], func(bool) { f.touch() })
+		f.days[i] = xwidget.NewCheckBox(time.Weekday((i + 1) % 7).String()[:3], func(bool) { f.touch() })
 	}
 	f.title, f.places = xwidget.NewTextField(""), xwidget.NewTextField("")
 	f.title.MaxLength, f.places.MaxLength = 80, 600
@@ -155,7 +155,7 @@ func (f *form) fill() {
 		f.places.SetText(strings.Join(o.Outcodes, ", "))
 		f.airports.show(o.Airports)
 		for i, c := range f.days {
-			c.SetOn(o.Days&(1<<i) != 0)
+			c.SetChecked(o.Days&(1<<i) != 0)
 		}
 		f.capacity.SetValue(o.Capacity)
 		f.seats.SetValue(o.Capacity)
@@ -214,7 +214,7 @@ func (f *form) read() (marketplace.OfferFacts, bool) {
 		facts.Volunteer, facts.Org = f.volunteer.read()
 	}
 	for i, c := range f.days {
-		if c.On {
+		if c.Checked {
 			facts.Days |= 1 << i
 		}
 	}

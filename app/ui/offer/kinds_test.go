@@ -28,10 +28,10 @@ func TestSeveralKindsOfHelpAreOfferedInOneForm(t *testing.T) {
 	expect.Equal(t, field[*xwidget.TextField](t, desk.Page(), "Email").Text(), "anju@example.org")
 
 	for _, kind := range []m.OfferKind{m.OfferBuddy, m.OfferTour, m.OfferMentor, m.OfferTour} { // the tour is ticked by mistake
-		chip(t, desk, kind.Label())
+		tick(t, desk, kind.Label())
 	}
 	uitest.Lacks(t, desk.Page(), "Number of passenger seats", "Airports", "Title")
-	chip(t, desk, "Airport pickup")
+	tick(t, desk, "Airport pickup")
 	field[*xwidget.NumberField](t, desk.Page(), "Number of passenger seats").SetValue(3)
 	field[*xwidget.NumberField](t, desk.Page(), "Maximum number of people").SetValue(2)
 	field[*xwidget.CheckGroup](t, desk.Page(), "Airports").SetValues("LHR")

@@ -87,11 +87,11 @@ func field[W fyne.CanvasObject](t *testing.T, o fyne.CanvasObject, label string)
 	return w
 }
 
-func chip(t *testing.T, desk *uitest.Desk, text string) {
+func tick(t *testing.T, desk *uitest.Desk, text string) {
 	t.Helper()
-	c := uitest.Find(desk.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == text })
+	c := uitest.Find(desk.Window().Content(), func(c *xwidget.CheckBox) bool { return c.Label == text })
 	if c == nil {
-		t.Fatalf("there is no chip %q", text)
+		t.Fatalf("there is no tick box %q", text)
 	}
 	c.Tapped(nil)
 }
@@ -219,11 +219,11 @@ func TestAnOfferIsMadeInAMinute(t *testing.T) {
 		return marketplace.Receipt{Began: []marketplace.ID{id(77)}}, nil
 	}
 	uitest.Shot(t, desk, "offer-form", offer.New(desk, &data{}, ui.To(ui.PageOffer)))
-	if first, ok := desk.Window().Canvas().Focused().(*xwidget.Chip); !ok || first.Text != "Airport pickup" {
+	if first, ok := desk.Window().Canvas().Focused().(*xwidget.CheckBox); !ok || first.Label != "Airport pickup" {
 		t.Error("the keyboard is not at the first choice")
 	}
-	chip(t, desk, "Airport pickup")
-	chip(t, desk, "Sat")
+	tick(t, desk, "Airport pickup")
+	tick(t, desk, "Sat")
 	page := desk.Window().Content()
 	field[*xwidget.CheckGroup](t, page, "Airports").SetValues("LHR")
 	field[*xwidget.TextField](t, page, "Postcode areas").SetText("gu1, GU2 4")
@@ -260,7 +260,7 @@ func TestAFormSaysWhatIsMissing(t *testing.T) {
 	if s.(ui.Leaver).Leave() != "" {
 		t.Error("it asks before nothing is lost")
 	}
-	chip(t, desk, "Buddy")
+	tick(t, desk, "Buddy")
 	if s.(ui.Leaver).Leave() == "" {
 		t.Error("it does not ask before what was written is lost")
 	}
@@ -276,7 +276,7 @@ func TestChangingAnOfferKeepsWhatIsNotChanged(t *testing.T) {
 	desk.Put(s)
 	uitest.Press(t, desk, "Edit offer")
 	field[*xwidget.NumberField](t, desk.Window().Content(), "Number of passenger seats").SetValue(3)
-	chip(t, desk, "Polish")
+	uitest.Find(desk.Page(), func(b *xwidget.Button) bool { return b.Hint == "Remove Polish" }).Tapped(nil)
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Press(t, desk, "Save changes")
 	facts := lift().offer.Facts

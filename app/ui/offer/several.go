@@ -16,7 +16,7 @@ func (f *form) pick(kind marketplace.OfferKind, on bool) {
 	f.picked = nil
 	for i, c := range choices {
 		ticked := c.kind == kind && on || c.kind != kind && slices.Contains(was, c.kind)
-		if f.kinds[i].SetOn(ticked); ticked {
+		if f.kinds[i].SetChecked(ticked); ticked {
 			f.picked = append(f.picked, c.kind)
 		}
 	}

@@ -37,7 +37,7 @@ func TestALeadOffersForAMemberWithoutSettle(t *testing.T) {
 	expect.Len(t, who.Options, 2)
 	who.OnChanged(who.Options[1])
 	uitest.Lacks(t, desk.Page(), "I also moved to the UK from overseas")
-	chip(t, desk, "Exam practice")
+	tick(t, desk, "Exam practice")
 	uitest.Press(t, desk, "Save offer")
 	made := w.Offer(w.OfferIDs()[0]).Facts
 	expect.Equal(t, w.System().Persons[made.Volunteer].Name, mair)
@@ -47,10 +47,10 @@ func TestALeadOffersForAMemberWithoutSettle(t *testing.T) {
 func TestTheFormHasEveryKindButWorship(t *testing.T) {
 	desk := volunteerForm(t)
 	for _, kind := range m.OfferKinds() {
-		found := uitest.Find(desk.Page(), func(c *xwidget.Chip) bool { return c.Text == kind.Label() })
+		found := uitest.Find(desk.Page(), func(c *xwidget.CheckBox) bool { return c.Label == kind.Label() })
 		expect.Equal(t, found != nil, kind != m.OfferWorship)
 	}
-	chip(t, desk, "Airport pickup")
+	tick(t, desk, "Airport pickup")
 	uitest.Wants(t, desk.Page(), "Number of passenger seats", "are listed in the Directory")
 	uitest.Lacks(t, desk.Page(), "Who is offering")
 }
@@ -71,7 +71,7 @@ func TestABuddyGivesTheirBackgroundAndWholePostcodes(t *testing.T) {
 	anju := w.Join("Anju Thomas", "RA2", m.RoleVolunteer)
 	anju.Do(m.DescribeVolunteer{Profile: m.VolunteerProfile{Limit: 2}})
 	desk := formOf(t, anju)
-	chip(t, desk, "Buddy")
+	tick(t, desk, "Buddy")
 	uitest.Lacks(t, desk.Page(), "A lift from")
 	field[*xwidget.TextField](t, desk.Page(), "Postcode areas").SetText("gu2 7xx, GU12AB GU2 W1A 1AA E1")
 	field[*xwidget.CheckBox](t, desk.Page(), "Background").SetChecked(true)

@@ -10,7 +10,6 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
@@ -41,7 +40,7 @@ func NewWords(desk ui.Desk, data WordsData, r ui.Route) ui.Screen {
 func (s *wordsScreen) Content() fyne.CanvasObject {
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewText(xwidget.Muted, "Loading…"))
 	s.page = xwidget.NewPage(xwidget.NewPageHeader("Pack text", "Write your trust’s own text to include in every arrival pack."),
-		xwidget.VBox(look.Space16, standing.ArrivalChoices(s.desk, "paragraphs"), s.body))
+		s.body)
 	s.load()
 	return s.page
 }

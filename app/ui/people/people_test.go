@@ -348,7 +348,7 @@ func TestARegistrarChangesPeopleButNoOrganisations(t *testing.T) {
 	d.Person.Roles = marketplace.RoleRegistrar
 	d.Put(people.New(d, market(), ui.To(ui.PagePeople)))
 	uitest.Wants(t, d.Page(), "Add a person")
-	test.Tap(uitest.Find(d.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "Organisations" }))
+	uitest.OpenTab(t, d, "Organisations")
 	uitest.Lacks(t, d.Page(), "Add an employer", "Add a person")
 }
 

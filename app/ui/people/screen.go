@@ -71,7 +71,7 @@ type screen struct {
 	text           *xwidget.TextField
 	role, standing *xwidget.Select
 	line           *fyne.Container
-	chips          []*xwidget.Chip // one for each of tabs
+	tabs           *xwidget.Tabs
 	body           *fyne.Container
 	root           *xwidget.Scroll
 	members        *members
@@ -107,12 +107,7 @@ func (s *screen) mayView(view string) bool {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	views := xwidget.Flow(look.Space4)
-	for _, t := range tabs {
-		chip := xwidget.NewChip(look.Icon{}, t.label, func(bool) { s.show(t.view) })
-		s.chips = append(s.chips, chip)
-		views.Add(chip)
-	}
+	s.tabs = xwidget.NewTabs(nil, s.view, s.show)
 	s.header = xwidget.NewPageHeader("People", "")
 	s.text = xwidget.NewSearchField("Search")
 	s.text.MaxLength = marketplace.MaxName
@@ -130,7 +125,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.approvals, s.incidents, s.log = newApprovals(s), newIncidents(s), newAccessLog(s)
 	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading members…")))
 	m := look.PageMargin
-	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, views, s.line, s.log.filters)),
+	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, s.tabs, s.line, s.log.filters)),
 		xwidget.Inset(0, m, m, m, s.body))
 	s.head()
 	s.load()
@@ -256,9 +251,12 @@ func (s *screen) chose() {
 // head shows the title, the views, and what the user may do.
 func (s *screen) head() {
 	var title, line string
-	for i, t := range tabs {
-		s.chips[i].Hidden = !s.mayView(t.view)
-		if s.chips[i].SetOn(t.view == s.view); t.view == s.view {
+	s.tabs.Options, s.tabs.Current = nil, s.view
+	for _, t := range tabs {
+		if s.mayView(t.view) {
+			s.tabs.Options = append(s.tabs.Options, xwidget.Option{Value: t.view, Label: t.label})
+		}
+		if t.view == s.view {
 			title = t.label
 		}
 	}

@@ -75,17 +75,11 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	header := xwidget.NewPageHeader("Progress", "See how each trust supports its international staff and what it plans to do next.",
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Create board paper", s.askForPaper))
-	tabs := xwidget.Flow(look.Space8)
+	var options []xwidget.Option
 	for _, v := range views {
-		chip := xwidget.NewChip(look.Icon{}, v.Label, nil)
-		chip.On = v.Key == s.view
-		chip.OnChanged = func(bool) {
-			if chip.SetOn(v.Key == s.view); v.Key != s.view {
-				s.goWith("view", v.Key)
-			}
-		}
-		tabs.Add(chip)
+		options = append(options, xwidget.Option{Value: v.Key, Label: v.Label})
 	}
+	tabs := xwidget.NewTabs(options, s.view, func(view string) { s.goWith("view", view) })
 	s.body = xwidget.VBox(look.Space16, muted("Loading…"))
 	s.page = xwidget.NewPage(xwidget.VBox(look.Space16, header, tabs), s.body)
 	s.load()

@@ -12,7 +12,6 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
@@ -70,7 +69,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.grid.OnActivated = func(row int) { s.edit(s.rows[row]) }
 	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "No steps match your search", "Try different words, or add a step.", nil)
 	s.owner, s.pending = xwidget.Stack(), xwidget.Stack()
-	top := xwidget.VBox(look.Space16, s.header, standing.ArrivalChoices(s.desk, "steps"), s.pending,
+	top := xwidget.VBox(look.Space16, s.header, s.pending,
 		xwidget.Columns(2, 240, look.PageGap, s.owner, xwidget.NewField("Find a step", "", s.search)))
 	s.page = xwidget.NewListPage(xwidget.Inset(look.Space24, look.PageMargin, look.Space16, look.PageMargin, top),
 		xwidget.Inset(0, look.PageMargin, look.Space24, look.PageMargin, xwidget.NewPlainCard(s.grid)))

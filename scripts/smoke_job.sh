@@ -100,7 +100,8 @@ press Return
 still
 press_green 'send the request'
 expect 'asked for the room' requested "$the_booking" bookings
-press_green 'open the booking'
+still
+press Return # “View booking” has the keyboard, not the button that opens the request
 press_green 'accept'
 press Return
 expect 'accepted' accepted "$the_booking" bookings

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -83,7 +84,7 @@ func pickupSummary(d marketplace.ArrivalDetail, landed bool) fyne.CanvasObject {
 	i := slices.IndexFunc(d.Pairings, func(p marketplace.PairingRow) bool { return p.Kind == marketplace.OfferPickup && p.State == d.Pickup })
 	switch {
 	case d.PickupGap.Kind != 0:
-		return fact("Pickup", tagged(look.Danger, d.PickupGap.Words()))
+		return fact("Pickup", tagged(standing.GapTag(d.PickupGap)))
 	case d.HasPickup && i >= 0:
 		box := fact("Pickup", strong(cmp.Or(d.Pairings[i].Volunteer, "A volunteer")), d.Pairings[i].VolunteerPhone)
 		box.Add(xwidget.Row(0, pairingTag(d.Pairings[i])))

@@ -87,7 +87,7 @@ func (s *screen) bed(r row) xwidget.Cell {
 		case left < 0 && r.BedGap.Kind != 0:
 			return xwidget.Cell{Tag: "No bed", Tone: look.Danger}
 		case left < 0:
-			return xwidget.Cell{Tag: "No bed", Tone: look.Neutral}
+			return xwidget.Cell{Tag: "None recorded", Tone: look.Neutral}
 		case left == 0:
 			return xwidget.Cell{Tag: "Needed today", Tone: look.Danger}
 		case left <= 21:
@@ -101,10 +101,8 @@ func (s *screen) bed(r row) xwidget.Cell {
 // welcome shows the pickup's state, or the buddy's if there is no pickup.
 func welcome(r row) xwidget.Cell {
 	switch {
-	case !r.PickupGap.About.IsZero():
-		return xwidget.Cell{Tag: r.PickupGap.Words(), Tone: look.Danger}
 	case r.PickupGap.Kind != 0:
-		return xwidget.Cell{Tag: r.PickupGap.Words(), Tone: look.Warning}
+		return xwidget.TagCell(standing.GapTag(r.PickupGap))
 	case r.HasPickup:
 		return pairing("Pickup", r.Pickup)
 	case r.HasBuddy:
@@ -114,5 +112,5 @@ func welcome(r row) xwidget.Cell {
 }
 
 func pairing(what string, state marketplace.PairingState) xwidget.Cell {
-	return xwidget.TagCell(standing.Tone(state), what+": "+strings.ToLower(state.Label()))
+	return xwidget.TagCell(standing.Tone(state), what+": "+strings.ToLower(standing.Word(state)))
 }

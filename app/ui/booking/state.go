@@ -94,7 +94,7 @@ func (s *screen) heading() string {
 	case marketplace.StateAccepted:
 		return "Accepted and waiting to be confirmed"
 	case marketplace.StateConfirmed:
-		return "Booked"
+		return "Confirmed"
 	case marketplace.StateArrived:
 		return "Staying now"
 	case marketplace.StateCompleted:

@@ -19,18 +19,18 @@ const boardCards = 10
 
 // column is one column of the board.
 type column struct {
-	key, title, empty string
-	tone              look.Tone
-	states            []marketplace.BookingState
-	latest            bool // the latest first, else the soonest
+	key, empty string
+	status     standing.State // for its title and colour
+	states     []marketplace.BookingState
+	latest     bool // the latest first, else the soonest
 }
 
 var columns = []column{
-	{key: "asked", title: "Requested", empty: "No requests are waiting.", tone: look.Warning, states: statesOf("asked")},
-	{key: "accepted", title: "Accepted", empty: "No bookings to confirm.", tone: look.Warning, states: statesOf("accepted")},
-	{key: "booked", title: "Confirmed", empty: "No confirmed bookings.", tone: look.Success, states: statesOf("booked")},
-	{key: "arrived", title: "Staying", empty: "Nobody is staying at the moment.", tone: look.Info, states: statesOf("arrived")},
-	{key: "ended", title: "Ended", empty: "No bookings have ended.", tone: look.Neutral, states: ended, latest: true},
+	{key: "asked", status: marketplace.StateRequested, empty: "No requests are waiting.", states: statesOf("asked")},
+	{key: "accepted", status: marketplace.StateAccepted, empty: "No bookings to confirm.", states: statesOf("accepted")},
+	{key: "booked", status: marketplace.StateConfirmed, empty: "No confirmed bookings.", states: statesOf("booked")},
+	{key: "arrived", status: marketplace.StateArrived, empty: "Nobody is staying at the moment.", states: statesOf("arrived")},
+	{key: "ended", status: marketplace.PairingEnded, empty: "No bookings have ended.", states: ended, latest: true},
 }
 
 // filled is a column with the bookings that it shows.
@@ -102,7 +102,7 @@ func newBoard(s *screen) *board {
 func (b *board) show(all []filled, turns map[marketplace.ID]marketplace.Turn) {
 	var to []xwidget.BoardColumn
 	for _, col := range all {
-		c := xwidget.BoardColumn{Title: col.title, Tone: col.tone, Total: col.total, Empty: col.empty}
+		c := xwidget.BoardColumn{Title: standing.Word(col.status), Tone: standing.Tone(col.status), Total: col.total, Empty: col.empty}
 		rows := slices.Clone(col.rows)
 		if !col.latest {
 			slices.SortStableFunc(rows, func(x, y marketplace.BookingRow) int { return cmp.Compare(b.rank(x), b.rank(y)) })
@@ -148,7 +148,7 @@ func (b *board) card(col column, r marketplace.BookingRow, turn marketplace.Turn
 		c.Tags = append(c.Tags, xwidget.BoardTag{Tone: tone, Text: tag})
 		return c
 	}
-	if tone, tag := standing.Mark(r); r.Gap.Kind != 0 || len(col.states) > 1 && tag != col.title {
+	if tone, tag := standing.Mark(r); r.Gap.Kind != 0 || len(col.states) > 1 && tag != standing.Word(col.status) {
 		c.Tags = append(c.Tags, xwidget.BoardTag{Tone: tone, Text: tag})
 	}
 	if turn.For == marketplace.WaitsForKeeper && !turn.Keeper.Here {

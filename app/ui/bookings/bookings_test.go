@@ -18,7 +18,7 @@ import (
 func TestTheBoardShowsEveryStateAtAGlance(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
 	uitest.Wants(t, d.Page(), "1 double booking · 2 open requests · 2 to be confirmed · 2 current stays",
-		"Requested", "Accepted", "Confirmed", "Staying", "Ended", "7 hours to answer", "Did they arrive?", "Double booked", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
+		"Requested", "To confirm", "Confirmed", "Staying", "Ended", "7 hours to answer", "Did they arrive?", "Double booked", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
 	uitest.Lacks(t, d.Page(), "Somebody else’s", "Show all")
 }
 
@@ -51,14 +51,8 @@ func TestAFullColumnLeadsToTheList(t *testing.T) {
 
 func TestTheViewIsKeptOnThisMachine(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
-	list := uitest.Find(d.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "List" })
-	test.Tap(list)
-	if d.Prefs[ui.SettingBookingsView] != "list" || !list.On {
-		t.Fatalf("kept %v, on %t", d.Prefs, list.On)
-	}
-	test.Tap(list) // it stays the view
-	if !list.On {
-		t.Error("neither view is on")
+	if tabs := uitest.OpenTab(t, d, "List"); d.Prefs[ui.SettingBookingsView] != "list" || tabs.Current != "list" {
+		t.Fatalf("kept %v, on the tab %q", d.Prefs, tabs.Current)
 	}
 	uitest.Wants(t, d.Page(), "11 bookings", "Next step")
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -74,7 +75,9 @@ var everyState = slices.Concat([]marketplace.BookingState{
 func choicesOf(r ui.Route, view string) choices {
 	c := choices{view: r.Get("view"), whose: r.Get("whose"), state: r.Get("state"), month: r.Get("month"), text: r.Get("text"), sort: r.Get("sort"), desc: r.Get("desc") == "yes"}
 	if c.view == "" {
-		c.view = view
+		if view != viewForecast { // which older versions remembered as a view of Bookings
+			c.view = view
+		}
 		if c.state != "" {
 			c.view = viewList
 		}
@@ -172,7 +175,7 @@ func stateOptions() []xwidget.Option {
 		options = append(options, xwidget.Option{Value: s.key, Label: s.label})
 	}
 	for _, s := range everyState {
-		options = append(options, xwidget.Option{Value: s.String(), Label: s.Label()})
+		options = append(options, xwidget.Option{Value: s.String(), Label: standing.Word(s)})
 	}
 	return options
 }

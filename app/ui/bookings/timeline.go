@@ -65,21 +65,13 @@ func newTimeline(s *screen) *timeline {
 	top := xwidget.Row(look.Space8, xwidget.Grow(t.title), move("Earlier", -timelineStep), move("This week", 0), move("Later", timelineStep))
 	key := xwidget.Flow(look.Space8)
 	for _, state := range timelineStates[:4] {
-		key.Add(xwidget.NewTag(barTone(state), state.Label()))
+		key.Add(xwidget.NewTag(standing.Tag(state)))
 	}
 	key.Add(xwidget.NewLine(xwidget.Caption, "Shaded nights have been marked as unavailable by the host."))
 	head := xwidget.VBox(0, xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.VBox(look.Space4, top, key)), xwidget.NewRule())
 	m := look.PageMargin
 	t.root = xwidget.Inset(0, m, m, m, xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: head}, t.chart)))
 	return t
-}
-
-// barTone tells a request from a stay in progress, which have the same colour as tags.
-func barTone(state marketplace.BookingState) look.Tone {
-	if state == marketplace.StateRequested {
-		return look.Neutral
-	}
-	return standing.Tone(state)
 }
 
 func mondayOf(d marketplace.Date) marketplace.Date {
@@ -134,7 +126,7 @@ func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count i
 		}
 		stay, guest := bar(nights), standing.Guest(b)
 		_, state := t.s.mark(b)
-		stay.Key, stay.Text, stay.Tone = b.Booking.String(), guest, barTone(b.State)
+		stay.Key, stay.Text, stay.Tone = b.Booking.String(), guest, standing.Tone(b.State)
 		stay.Detail = strings.Join([]string{guest, state, listing.Dates(nights), b.Week.Week()}, " · ")
 		wrong := b.Gap.Kind != 0 || t.s.stopped[b.Booking]
 		if wrong {

@@ -230,7 +230,7 @@ func tagsOf(h *marketplace.RoomHit) []xwidget.ItemTag {
 		all = append(all, xwidget.ItemTag{Text: "Own bathroom", Tone: look.Info})
 	}
 	if h.Pending {
-		all = append(all, xwidget.ItemTag{Text: "Incomplete", Tone: look.Neutral})
+		all = append(all, xwidget.ItemTag{Text: "Incomplete", Tone: look.Warning})
 	}
 	return all
 }

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -157,5 +158,5 @@ func (c *calendar) note(night time.Time) string {
 	if b.State == marketplace.StateRequested {
 		return "Requested for " + cmp.Or(b.Who, "a colleague")
 	}
-	return cmp.Or(b.Who, "A colleague") + ", " + listing.Lower(b.State.Label())
+	return cmp.Or(b.Who, "A colleague") + ", " + listing.Lower(standing.Word(b.State))
 }

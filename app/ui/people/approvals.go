@@ -89,7 +89,7 @@ func (t *approvals) statusCell(a safety.Approval) xwidget.Cell {
 	case stopOn(t.s.safety.stops, a.Person) != nil:
 		return xwidget.TagCell(look.Danger, "Stopped")
 	case a.State == safety.Expired:
-		return xwidget.TagCell(look.Danger, a.State.Label())
+		return xwidget.TagCell(look.Danger, "Out of date")
 	case a.State == safety.Waiting:
 		return xwidget.TagCell(look.Warning, a.State.Label())
 	case t.isExpiring(a):

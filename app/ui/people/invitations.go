@@ -115,7 +115,7 @@ func stateOf(s marketplace.InvitationState) (string, look.Tone) {
 	case marketplace.InvitationUsed:
 		return "Used", look.Success
 	case marketplace.InvitationWithdrawn:
-		return "Withdrawn", look.Warning
+		return "Withdrawn", look.Neutral
 	case marketplace.InvitationRunOut:
 	}
 	return "Expired", look.Neutral

@@ -42,7 +42,7 @@ func (s *screen) planParts() []fyne.CanvasObject {
 }
 
 func (s *screen) pledgeRow(p marketplace.Pledge) fyne.CanvasObject {
-	tone := map[marketplace.PledgeState]look.Tone{marketplace.PledgeOpen: look.Info, marketplace.PledgeDone: look.Success}[p.State]
+	tone := map[marketplace.PledgeState]look.Tone{marketplace.PledgeOpen: look.Warning, marketplace.PledgeDone: look.Success}[p.State]
 	if p.Overdue(s.progress.Today) {
 		tone = look.Danger
 	}

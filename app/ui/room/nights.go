@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -108,7 +109,7 @@ func (n *nights) note(night time.Time) string {
 	case b.State == marketplace.StateRequested:
 		return "Another lead has requested this night. The host has not answered yet."
 	case b.Who != "":
-		return b.Who + ", " + listing.Lower(b.State.Label())
+		return b.Who + ", " + listing.Lower(standing.Word(b.State))
 	}
 	return ""
 }

@@ -9,20 +9,29 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
 // loadSent reads the request that was sent from here, to say what happens next.
 func (s *screen) loadSent(id marketplace.ID) {
+	c := s.desk.Window().Canvas()
+	if c.Focused() == s.ask { // or Enter would open the same request again
+		c.Unfocus()
+	}
 	ui.Load(s.desk.Work(), &s.request, func(ctx context.Context) (marketplace.BookingDetail, error) { return s.data.BookingDetail(ctx, id) },
 		func(b marketplace.BookingDetail, err error) {
+			first := s.sent == nil
 			s.sent = nil
 			if err == nil && b.State.Open() {
 				s.sent = &b
 			}
 			if s.loaded {
 				s.show()
+			}
+			if first && s.sent != nil && c.Focused() == nil && c.Overlays().Top() == nil {
+				c.Focus(s.booking)
 			}
 		})
 }
@@ -36,7 +45,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	title := "You have requested this room for " + b.Guest + " from " + listing.Dates(b.Dates)
 	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Bookings page."
 	if b.State != marketplace.StateRequested {
-		next = "Booking status: " + listing.Lower(b.State.Label()) + "."
+		next = "Booking status: " + listing.Lower(standing.Word(b.State)) + "."
 	}
 	if b.State != marketplace.StateRequested {
 		return xwidget.NewBanner(xwidget.BannerSuccess, title, next)

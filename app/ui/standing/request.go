@@ -3,7 +3,6 @@ package standing
 import (
 	"time"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -37,36 +36,8 @@ const (
 	RequestOver
 )
 
-// requests holds the one word and colour of each status. A word that a booking or match also has keeps its colour.
-var requests = [...]struct {
-	label string
-	tone  look.Tone
-}{
-	RequestNeedsRoom:      {"Needs a room", look.Danger},
-	RequestNeedsVolunteer: {"Needs a volunteer", look.Danger},
-	RequestUnavailable:    {"Not available", look.Danger},
-	RequestAcceptedTwice:  {"Accepted twice", look.Warning},
-	RequestDelayed:        {"Request delayed", look.Warning},
-	RequestToCheck:        {"Check first", look.Warning},
-	RequestReady:          {"Ready to confirm", look.Info},
-	RequestToPhone:        {"Please phone", look.Warning},
-	RequestToAnswer:       {"Needs an answer", look.Warning},
-	RequestToFollowUp:     {"Follow up", look.Warning},
-	RequestWaiting:        {"Waiting", look.Neutral},
-	RequestUnsettled:      {"Not confirmed yet", look.Neutral},
-	RequestUnsaved:        {"Saving soon", look.Purple},
-	RequestSaved:          {"Answer saved", look.Neutral},
-	RequestDeclined:       {"Declined", tones[marketplace.StateDeclined]},
-	RequestContacted:      {"Contacted", look.Neutral},
-	RequestAccepted:       {"Accepted", tones[marketplace.PairingAccepted]},
-	RequestConfirmed:      {"Confirmed", tones[marketplace.StateConfirmed]},
-	RequestStopped:        {"Stopped", look.Neutral},
-	RequestNews:           {"For information", look.Neutral},
-	RequestOver:           {"Nothing to do", look.Neutral},
-}
-
 // Label implements [State].
-func (r Request) Label() string { return requests[r].label }
+func (r Request) Label() string { return statuses[r].word }
 
 // OfSearch returns the status of a search for a volunteer.
 func OfSearch(s match.Search) Request {

@@ -78,15 +78,3 @@ func TestNextSaysWhoHasToDoWhat(t *testing.T) {
 		})
 	}
 }
-
-func TestEveryStateHasATone(t *testing.T) {
-	want := map[marketplace.BookingState]look.Tone{
-		marketplace.StateDraft: look.Purple, marketplace.StateRequested: look.Warning, marketplace.StateConfirmed: look.Success,
-		marketplace.StateArrived: look.Info, marketplace.StateConflict: look.Danger, marketplace.StateMoved: look.Neutral,
-	}
-	for s, tone := range want {
-		if got := standing.Tone(s); got != tone {
-			t.Errorf("%s: got %v, want %v", s.Label(), got, tone)
-		}
-	}
-}

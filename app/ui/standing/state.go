@@ -9,45 +9,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// State is the state of a booking, a room, an offer or a pairing. An arrival shows those of its bed and its pairings.
-type State interface{ Label() string }
-
-// tones holds the colour of every state that is not grey.
-var tones = map[State]look.Tone{
-	marketplace.StateDraft:     look.Purple,
-	marketplace.StateRequested: look.Warning,
-	marketplace.StateAccepted:  look.Warning,
-	marketplace.StateConfirmed: look.Success,
-	marketplace.StateArrived:   look.Info,
-	marketplace.StateConflict:  look.Danger,
-	marketplace.StateNoShow:    look.Danger,
-
-	marketplace.RoomLive:      look.Success,
-	marketplace.RoomLapsed:    look.Warning,
-	marketplace.RoomPaused:    look.Warning,
-	marketplace.RoomSuspended: look.Danger,
-
-	marketplace.OfferOpen:   look.Success,
-	marketplace.OfferFull:   look.Info,
-	marketplace.OfferLapsed: look.Warning,
-
-	marketplace.PairingAsked:    look.Info,
-	marketplace.PairingAccepted: look.Success,
-	marketplace.PairingDone:     look.Success,
-	marketplace.PairingNotDone:  look.Danger,
-}
-
-// Tone returns the colour of a state.
-func Tone(s State) look.Tone {
-	if r, ok := s.(Request); ok {
-		return requests[r].tone
-	}
-	return tones[s]
-}
-
-// Tag returns the colour and label of a state. Labels are in package marketplace, because settlectl prints them too.
-func Tag(s State) (look.Tone, string) { return Tone(s), s.Label() }
-
 // How describes how an agreed booking was accepted: "Accepted by phone or email".
 func How(b marketplace.BookingRow) string {
 	switch {

@@ -30,7 +30,7 @@ func (f *finder) showWhom() {
 		}
 	}
 	for _, p := range a.Pairings {
-		tags = append(tags, xwidget.NewTag(standing.Tone(p.State), p.Kind.Label()+": "+lower(p.State.Label())+by(p.Volunteer)))
+		tags = append(tags, xwidget.NewTag(standing.Tone(p.State), p.Kind.Label()+": "+lower(standing.Word(p.State))+by(p.Volunteer)))
 	}
 	if len(a.Languages) > 0 {
 		tags = append(tags, xwidget.NewTag(look.Neutral, "Speaks "+f.s.desk.Reference().LanguageNames(a.Languages...)))

@@ -1,0 +1,116 @@
+package standing
+
+import (
+	"settle.example/settle/app/look"
+	"settle.example/settle/marketplace"
+)
+
+// State is the state of a booking, a room, an offer, a pairing or a [Request]. An arrival shows those of its bed and its
+// pairings.
+type State interface{ Label() string }
+
+// status is how the window shows a state. Green is settled and good, blue is under way, purple waits for a lead to
+// confirm, amber waits for someone else to act, red is a problem, and grey needs nothing.
+type status struct {
+	word string
+	tone look.Tone
+}
+
+// The statuses that several types of record share.
+var (
+	draft       = status{"Draft", look.Neutral}
+	requested   = status{"Requested", look.Warning}
+	toConfirm   = status{"To confirm", look.Purple} // not "Accepted", which is final for a volunteer
+	confirmed   = status{"Confirmed", look.Success}
+	accepted    = status{"Accepted", look.Success}
+	declined    = status{"Declined", look.Neutral}
+	withdrawn   = status{"Withdrawn", look.Neutral}
+	expired     = status{"Expired", look.Neutral}
+	paused      = status{"Paused", look.Neutral}
+	toReconfirm = status{"Needs reconfirming", look.Warning}
+)
+
+// statuses holds the one word and colour of each state.
+var statuses = map[State]status{
+	marketplace.StateDraft:      draft,
+	marketplace.StateRequested:  requested,
+	marketplace.StateAccepted:   toConfirm,
+	marketplace.StateConfirmed:  confirmed,
+	marketplace.StateArrived:    {"Staying", look.Info},
+	marketplace.StateCompleted:  {"Completed", look.Neutral},
+	marketplace.StateWithdrawn:  withdrawn,
+	marketplace.StateDeclined:   declined,
+	marketplace.StateExpired:    expired,
+	marketplace.StateCancelled:  {"Cancelled", look.Neutral},
+	marketplace.StateNoShow:     {"Did not arrive", look.Danger},
+	marketplace.StateEndedEarly: {"Left early", look.Neutral},
+	marketplace.StateMoved:      {"Moved", look.Neutral},
+	marketplace.StateConflict:   {"Double booked", look.Danger},
+
+	marketplace.RoomDraft:     draft,
+	marketplace.RoomLive:      {"Live", look.Success},
+	marketplace.RoomPaused:    paused,
+	marketplace.RoomSuspended: {"Suspended", look.Danger},
+	marketplace.RoomRetired:   {"Retired", look.Neutral},
+	marketplace.RoomLapsed:    toReconfirm,
+
+	marketplace.OfferOpen:   {"Available", look.Success}, // an open incident is not good
+	marketplace.OfferPaused: paused,
+	marketplace.OfferClosed: {"Closed", look.Neutral},
+	marketplace.OfferFull:   {"Full", look.Info},
+	marketplace.OfferLapsed: toReconfirm,
+
+	marketplace.PairingAsked:     requested,
+	marketplace.PairingAccepted:  accepted,
+	marketplace.PairingDeclined:  declined,
+	marketplace.PairingWithdrawn: withdrawn,
+	marketplace.PairingExpired:   expired,
+	marketplace.PairingDone:      {"Done", look.Success},
+	marketplace.PairingNotDone:   {"Did not happen", look.Danger},
+	marketplace.PairingEnded:     {"Ended", look.Neutral},
+
+	RequestNeedsRoom:      {"Needs a room", look.Danger},
+	RequestNeedsVolunteer: {"Needs a volunteer", look.Danger},
+	RequestUnavailable:    {"Not available", look.Danger},
+	RequestAcceptedTwice:  {"Accepted twice", look.Warning},
+	RequestDelayed:        {"Request delayed", look.Warning},
+	RequestToCheck:        {"Check first", look.Warning},
+	RequestReady:          toConfirm,
+	RequestToPhone:        {"Please phone", look.Warning},
+	RequestToAnswer:       {"Needs an answer", look.Warning},
+	RequestToFollowUp:     {"Follow up", look.Warning},
+	RequestWaiting:        requested,
+	RequestUnsettled:      {"Not confirmed yet", look.Neutral},
+	RequestUnsaved:        {"Saving soon", look.Info},
+	RequestSaved:          {"Answer saved", look.Neutral},
+	RequestDeclined:       declined,
+	RequestContacted:      {"Contacted", look.Neutral},
+	RequestAccepted:       accepted,
+	RequestConfirmed:      confirmed,
+	RequestStopped:        {"Search stopped", look.Neutral},
+	RequestNews:           {"For information", look.Neutral},
+	RequestOver:           {"Nothing to do", look.Neutral},
+}
+
+// Tone returns the colour of a state.
+func Tone(s State) look.Tone { return statuses[s].tone }
+
+// Word returns the window's word for a state. Use it instead of the state's Label, which follows settlectl's codes.
+func Word(s State) string {
+	if row, ok := statuses[s]; ok {
+		return row.word
+	}
+	return s.Label()
+}
+
+// Tag returns the colour and word of a state.
+func Tag(s State) (look.Tone, string) { return Tone(s), Word(s) }
+
+// GapTag returns the colour and words of a gap in an arrival's plan. A pickup that has still to be arranged is amber,
+// because they could take a taxi. A missing bed, or a plan that has broken, is red.
+func GapTag(g marketplace.Gap) (look.Tone, string) {
+	if g.Kind == marketplace.GapPickup && g.About.IsZero() {
+		return look.Warning, g.Words()
+	}
+	return look.Danger, g.Words()
+}

@@ -1,0 +1,105 @@
+package standing
+
+import (
+	"io/fs"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/marketplace"
+)
+
+// statesOf returns each value of a type that has a label of its own. Unknown values all have the same label.
+func statesOf[S interface {
+	~uint8
+	State
+}]() (all []State) {
+	for s := S(0); s.Label() != S(255).Label(); s++ {
+		all = append(all, s)
+	}
+	return all
+}
+
+func TestEveryStateHasARow(t *testing.T) {
+	var requests []State
+	for r := range RequestOver + 1 {
+		requests = append(requests, r)
+	}
+	rows := 0
+	for _, states := range [][]State{
+		statesOf[marketplace.BookingState](), statesOf[marketplace.RoomState](), statesOf[marketplace.OfferState](),
+		statesOf[marketplace.PairingState](), requests,
+	} {
+		for _, s := range states {
+			if rows++; statuses[s].word == "" {
+				t.Errorf("%T %d has no row", s, s)
+			}
+		}
+	}
+	if rows != len(statuses) {
+		t.Errorf("checked %d states, and the table has %d", rows, len(statuses))
+	}
+}
+
+func TestOnlyWhatIsSettledAndGoodIsGreen(t *testing.T) {
+	good := map[string]bool{"Confirmed": true, "Accepted": true, "Done": true, "Live": true, "Available": true}
+	for state, s := range statuses {
+		if (s.tone == look.Success) != good[s.word] {
+			t.Errorf("%T %q is %v", state, s.word, s.tone)
+		}
+	}
+}
+
+func TestARequestLooksTheSameEverywhere(t *testing.T) {
+	for _, s := range []State{marketplace.StateRequested, marketplace.PairingAsked, RequestWaiting} {
+		if tone, word := Tag(s); tone != look.Warning || word != "Requested" {
+			t.Errorf("%T: %v %q", s, tone, word)
+		}
+	}
+}
+
+const (
+	tonePattern = `look\.(?P<tone>Neutral|Info|Success|Warning|Danger|Purple)\b`
+	wordPattern = `"(?P<word>[A-Z][^"]*)"`
+)
+
+// The ways in which a screen writes a tag of its own.
+var ownTags = []*regexp.Regexp{
+	regexp.MustCompile(tonePattern + `, ` + wordPattern + `[)}\n]`),
+	regexp.MustCompile(wordPattern + `, (?:Tone: )?` + tonePattern),
+}
+
+func TestNoWordHasTwoColours(t *testing.T) {
+	tones, seenIn := map[string]string{}, map[string]string{}
+	see := func(word, tone, where string) {
+		if was, ok := tones[word]; !ok {
+			tones[word], seenIn[word] = tone, where
+		} else if was != tone {
+			t.Errorf("%q is %s in %s, but %s in %s", word, tone, where, was, seenIn[word])
+		}
+	}
+	for _, s := range statuses {
+		see(s.word, s.tone.String(), "the table")
+	}
+	inTable, screens := len(tones), os.DirFS("..")
+	paths, _ := fs.Glob(screens, "*/*.go") // the pattern is valid
+	for _, path := range paths {
+		source, err := fs.ReadFile(screens, path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if strings.HasSuffix(path, "_test.go") {
+			continue
+		}
+		for _, pattern := range ownTags {
+			for _, m := range pattern.FindAllStringSubmatch(string(source), -1) {
+				see(m[pattern.SubexpIndex("word")], strings.ToLower(m[pattern.SubexpIndex("tone")]), path)
+			}
+		}
+	}
+	if len(tones) == inTable {
+		t.Error("found no tags in the screens")
+	}
+}

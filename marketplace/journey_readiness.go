@@ -53,7 +53,7 @@ func (j *Journey) hasPickup(pairing ID) bool {
 }
 
 var (
-	providedAsked     = Provided{State: ProvisionAsked, Label: "Asked"}
+	providedAsked     = Provided{State: ProvisionAsked, Label: "Requested"}
 	providedNotNeeded = Provided{State: ProvisionNotNeeded, Label: "Not needed"}
 	providedElsewhere = Provided{State: ProvisionDone, Label: "Arranged", Note: "Outside Settle"}
 )
@@ -82,8 +82,10 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		return Provided{ProvisionToCheck, "To confirm", ""}
 	case len(gaps) > 0:
 		return providedAsked
+	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateArrived }):
+		return Provided{ProvisionDone, "Staying", j.StayEnds.Time().Format("Until 2 Jan")}
 	case len(j.beds) > 0:
-		return Provided{ProvisionDone, "Booked", j.StayEnds.Time().Format("Until 2 Jan")}
+		return Provided{ProvisionDone, "Confirmed", j.StayEnds.Time().Format("Until 2 Jan")}
 	case j.told.OwnBed > 0:
 		return providedElsewhere
 	}
@@ -97,7 +99,7 @@ func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 	case len(gaps) > 0 && gaps[0].Cause == CauseMoved:
 		return Provided{ProvisionToCheck, "Check", "Flight changed"}
 	case len(gaps) > 0:
-		return Provided{ProvisionMissing, "No driver", ""}
+		return Provided{ProvisionMissing, "No pickup", ""}
 	case !j.told.Pickup.IsZero():
 		return Provided{ProvisionDone, "Accepted", ""}
 	case j.told.OwnWay:
@@ -174,7 +176,7 @@ func (j *Journey) packProvided(now Instant) Provided {
 		return Provided{ProvisionToCheck, "Resend", "Plans changed"}
 	}
 	if LandedBy(j.Lands) < now {
-		return Provided{ProvisionNotNeeded, "Not sent", ""}
+		return Provided{ProvisionNotNeeded, "Landed", "Not sent"}
 	}
 	return Provided{ProvisionMissing, "Not sent", ""}
 }

@@ -20,13 +20,13 @@ func TestTheOverviewFollowsThePlan(t *testing.T) {
 		expect.Equal(t, []string{r[m.WantBed].Label, r[m.WantPickup].Label, r[m.WantBuddy].Label, r[m.WantPastoral].Label, r[m.WantPack].Label}, want)
 		return all[0]
 	}
-	shows("Booked", "Accepted", "No buddy", "Nobody", "Not sent")
+	shows("Confirmed", "Accepted", "No buddy", "Nobody", "Not sent")
 	expect.Len(t, sure(p.host.Overview(t.Context(), landing)), 0)
 
 	do(t, p.lead, m.NameTeam{Arrival: p.guest, Role: m.TeamPastoral, Name: "Frances Doyle"})
 	do(t, p.lead, m.NameTeam{Arrival: p.guest, Role: m.TeamManager, Name: "Claire Denholm"})
-	do(t, p.lead, shows("Booked", "Accepted", "No buddy", "Named", "Not sent").PackSent)
-	shows("Booked", "Accepted", "No buddy", "Named", "Sent")
+	do(t, p.lead, shows("Confirmed", "Accepted", "No buddy", "Named", "Not sent").PackSent)
+	shows("Confirmed", "Accepted", "No buddy", "Named", "Sent")
 	whole := sure(p.lead.Journey(t.Context(), p.guest))
 	expect.Equal(t, whole.Step(m.StepPack).Status, m.StatusDone)
 
@@ -37,7 +37,7 @@ func TestTheOverviewFollowsThePlan(t *testing.T) {
 	again := m.Range{From: p.dates.From - 2, To: p.dates.To - 2}
 	p.meet()
 	booking := p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: again})
-	shows("Asked", "Check", "No buddy", "Named", "Resend")
+	shows("Requested", "Check", "No buddy", "Named", "Resend")
 	p.do(p.host, m.AcceptBooking{Booking: booking})
 	shows("To confirm", "Check", "No buddy", "Named", "Resend")
 }

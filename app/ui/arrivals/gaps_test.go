@@ -37,10 +37,10 @@ func (d *overview) Overview(_ context.Context, f today.OverviewFilter) (all []to
 		lands := m.InstantOf(time.Date(2027, 1, 14+i/2, 6, 30, 0, 0, time.UTC))
 		all = append(all, today.Person{
 			GapRow: m.GapRow{Arrival: m.ID{byte(i + 1)}, Name: name, Org: "RA2", Lands: lands}, Airport: "LHR", Flight: []string{"AI 131", "BA 78"}[i/2],
-			Ready: m.Readiness{m.WantBed: {Label: "No bed"}, m.WantPickup: {Label: "No driver"}, m.WantPack: {Label: "Not sent"}},
+			Ready: m.Readiness{m.WantBed: {Label: "No bed"}, m.WantPickup: {Label: "No pickup"}, m.WantPack: {Label: "Not sent"}},
 		})
 	}
-	all[0].Ready[m.WantBed] = m.Provided{State: m.ProvisionDone, Label: "Booked"}
+	all[0].Ready[m.WantBed] = m.Provided{State: m.ProvisionDone, Label: "Confirmed"}
 	return all, nil
 }
 
@@ -59,7 +59,7 @@ func pressIn(o fyne.CanvasObject, text string) {
 func TestAnActionIsOnlyForThoseWhoNeedIt(t *testing.T) {
 	desk, d := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").Set("month", "2027-01-01"))
 	expect.Equal(t, d.asked.Landing, m.Range{From: m.NewDate(2027, 1, 1), To: m.NewDate(2027, 2, 1)})
-	uitest.Wants(t, desk.Page(), "3 people. Still to arrange: 2 beds, 3 pickups, 3 packs.", "14 Jan, 06:30 LHR AI 131", "Booked")
+	uitest.Wants(t, desk.Page(), "3 people. Still to arrange: 2 beds, 3 pickups, 3 packs.", "14 Jan, 06:30 LHR AI 131", "Confirmed")
 	selectAll(desk)
 	uitest.Press(t, desk, "Find beds (2)")
 	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]m.ID{{2}, {3}}))

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -24,14 +24,11 @@ var needs = []struct {
 	{marketplace.WantPack, "Pack", "pack", "packs"},
 }
 
-// urgentDays is how close a landing must be for a missing need to be red.
-const urgentDays = 7
-
 func (s *gaps) columns() []xwidget.Column[today.Person] {
 	all := []xwidget.Column[today.Person]{{Title: "Name and landing date", Flex: 2.1, Sort: "lands", Cell: s.whoCell}}
 	for _, n := range needs {
 		column := xwidget.Column[today.Person]{Title: n.title, Sort: string(n.want), Cell: func(p today.Person) xwidget.Cell {
-			return s.needCell(p, n.want)
+			return needCell(p, n.want)
 		}}
 		if n.want != marketplace.WantBed && n.want != marketplace.WantPickup {
 			column.HideBelow = 700
@@ -49,22 +46,10 @@ func (s *gaps) whoCell(p today.Person) xwidget.Cell {
 	return xwidget.Cell{Text: p.Name, Bold: true, Secondary: when}
 }
 
-func (s *gaps) needCell(p today.Person, want marketplace.Want) xwidget.Cell {
+func needCell(p today.Person, want marketplace.Want) xwidget.Cell {
 	need := p.Ready[want]
-	cell := xwidget.Cell{Tag: need.Label, Secondary: need.Note, Tone: look.Warning}
-	switch need.State {
-	case marketplace.ProvisionMissing, marketplace.ProvisionToCheck:
-		if p.Lands.Date() < marketplace.DateOf(s.desk.Now())+urgentDays {
-			cell.Tone = look.Danger
-		}
-	case marketplace.ProvisionAsked:
-		cell.Tone = look.Info
-	case marketplace.ProvisionDone:
-		cell.Tone = look.Success
-	case marketplace.ProvisionNotNeeded:
-		cell.Tone = look.Neutral
-	}
-	return cell
+	tone, word := standing.NeedTag(want, need)
+	return xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone}
 }
 
 // otherCell lists what is missing but has no column.

@@ -106,6 +106,24 @@ func Word(s State) string {
 // Tag returns the colour and word of a state.
 func Tag(s State) (look.Tone, string) { return Tone(s), Word(s) }
 
+// NeedTag returns the colour and word of one of an arrival's needs. The colour does not depend on how soon they land.
+func NeedTag(want marketplace.Want, need marketplace.Provided) (look.Tone, string) {
+	for _, s := range statuses {
+		if s.word == need.Label { // the word of a booking or match keeps its colour
+			return s.tone, s.word
+		}
+	}
+	switch {
+	case need.State == marketplace.ProvisionMissing && want == marketplace.WantBed:
+		return look.Danger, need.Label
+	case need.State == marketplace.ProvisionDone:
+		return look.Success, need.Label
+	case need.State == marketplace.ProvisionNotNeeded:
+		return look.Neutral, need.Label
+	}
+	return look.Warning, need.Label
+}
+
 // GapTag returns the colour and words of a gap in an arrival's plan. A pickup that has still to be arranged is amber,
 // because they could take a taxi. A missing bed, or a plan that has broken, is red.
 func GapTag(g marketplace.Gap) (look.Tone, string) {

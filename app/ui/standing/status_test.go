@@ -60,6 +60,27 @@ func TestARequestLooksTheSameEverywhere(t *testing.T) {
 	}
 }
 
+func TestANeedHasTheColourOfItsWord(t *testing.T) {
+	for _, c := range []struct {
+		want  marketplace.Want
+		state marketplace.Provision
+		word  string
+		tone  look.Tone
+	}{
+		{marketplace.WantBed, marketplace.ProvisionMissing, "No bed", look.Danger},
+		{marketplace.WantBed, marketplace.ProvisionAsked, "Requested", Tone(marketplace.StateRequested)},
+		{marketplace.WantBed, marketplace.ProvisionToCheck, "To confirm", Tone(marketplace.StateAccepted)},
+		{marketplace.WantBed, marketplace.ProvisionDone, "Staying", Tone(marketplace.StateArrived)},
+		{marketplace.WantPickup, marketplace.ProvisionMissing, "No pickup", look.Warning},
+		{marketplace.WantPack, marketplace.ProvisionDone, "Sent", look.Success},
+		{marketplace.WantBuddy, marketplace.ProvisionNotNeeded, "Not needed", look.Neutral},
+	} {
+		if tone, word := NeedTag(c.want, marketplace.Provided{State: c.state, Label: c.word}); tone != c.tone || word != c.word {
+			t.Errorf("%q is shown as %v %q, want %v", c.word, tone, word, c.tone)
+		}
+	}
+}
+
 const (
 	tonePattern = `look\.(?P<tone>Neutral|Info|Success|Warning|Danger|Purple)\b`
 	wordPattern = `"(?P<word>[A-Z][^"]*)"`

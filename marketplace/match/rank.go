@@ -14,6 +14,7 @@ import (
 // What counts for and against a volunteer.
 const (
 	pointsSameTrip     = 150 // more than all the rest, so that one flight needs few cars
+	pointsApprovedTrip = 400 // as well, so that however busy they are, nobody who is not approved comes first
 	pointsLanguage     = 40
 	pointsAbroad       = 25
 	pointsSameRole     = 20
@@ -98,6 +99,7 @@ func onePerVolunteer(options []option, most int) (kept []option) {
 type merits struct {
 	language                                                    string
 	sameTrip, abroad, sameRole, sameSite, sameOrg, acceptedLast bool
+	approvedTrip                                                bool
 	km                                                          float64
 	supporting, places, asks                                    int
 }
@@ -123,6 +125,7 @@ func (s *seeker) meritsOf(o *offer) merits {
 			counted = append(counted, c)
 		}
 	}
+	m.approvedTrip = m.sameTrip && o.clearance.Unapproved == ""
 	m.supporting = marketplace.MostPeople(counted, s.wanted.Span)
 	return m
 }
@@ -137,7 +140,7 @@ func (m merits) points() int {
 	return given(m.sameTrip, pointsSameTrip) + given(m.language != "", pointsLanguage) + given(m.abroad, pointsAbroad) +
 		given(m.sameRole, pointsSameRole) + given(m.sameSite, pointsSameSite) + given(m.sameOrg, pointsSameOrg) +
 		max(given(m.km < 5, pointsWithin5KM), given(m.km < 10, pointsWithin10KM)) + given(m.acceptedLast, pointsAcceptedLast) +
-		pointsFull*m.supporting/m.places + pointsEachAsk*m.asks
+		given(m.approvedTrip, pointsApprovedTrip) + pointsFull*m.supporting/m.places + pointsEachAsk*m.asks
 }
 
 func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {

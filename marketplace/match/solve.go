@@ -21,7 +21,7 @@ type applicant struct {
 	visited bool
 }
 
-// plan gives volunteers first to the most people, then for the most points. It keeps every limit at all times.
+// plan gives volunteers to the most people, then to the earliest, then for the most points. It keeps every limit at all times.
 type plan struct {
 	people []*applicant
 	load   map[*volunteer][]*applicant
@@ -42,10 +42,15 @@ func (p *plan) move(a *applicant, to *option) {
 }
 
 func (p *plan) solve() {
+	movable := make(map[*applicant]bool, len(p.people)) // not those for whom the lead has chosen
+	for _, a := range p.people {
+		movable[a] = true
+	}
+	p.joinApprovedTrips()
 	p.fillCars()
 	p.assignRest()
 	for _, a := range p.people {
-		if a.has == nil && p.makeRoom(a) {
+		if a.has == nil && p.makeRoom(a, movable) {
 			for _, other := range p.people { // after a failure, those visited are still dead ends
 				other.visited = false
 			}
@@ -54,6 +59,7 @@ func (p *plan) solve() {
 	if len(p.people) <= exactUpTo {
 		p.searchExactly()
 	}
+	p.favourEarliest(movable)
 	for _, a := range slices.Concat(p.people, p.people) { // twice, since a move can free a place
 		if a.has == nil || len(p.companions(a, a.has)) == 0 {
 			p.move(a, nil)
@@ -191,20 +197,25 @@ func (s *seeker) placesAt(o *offer) int {
 }
 
 // makeRoom finds a volunteer for a person, if need be by moving a chain of others.
-func (p *plan) makeRoom(a *applicant) bool {
+func (p *plan) makeRoom(a *applicant, movable map[*applicant]bool) bool {
 	a.visited = true
 	if p.move(a, p.bestFree(a)); a.has != nil {
 		return true
 	}
+	return p.moveAside(a, movable, func(other *applicant) bool { return p.makeRoom(other, movable) })
+}
+
+// moveAside gives a person the place of somebody for whom rehome finds another.
+func (p *plan) moveAside(a *applicant, movable map[*applicant]bool, rehome func(*applicant) bool) bool {
 	for i := range a.options {
 		o := &a.options[i]
 		for _, other := range slices.Clone(p.load[o.by]) {
 			had := other.has
-			if other.visited || !slices.Contains(p.people, other) {
+			if other.visited || !movable[other] {
 				continue
 			}
 			if p.move(other, nil); a.fits(o) {
-				if p.move(a, o); p.makeRoom(other) {
+				if p.move(a, o); rehome(other) {
 					return true
 				}
 				p.move(a, nil)

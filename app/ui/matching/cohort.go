@@ -1,6 +1,7 @@
 package matching
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -141,22 +142,8 @@ func (s *cohort) show(p *match.Proposal) {
 	if len(p.Recruit) > 0 {
 		summary += " Volunteers most needed: " + p.Recruit[0].Who + "."
 	}
-	s.summarise(summary, s.soonestFirst(p)...)
+	s.summarise(summary)
 	fill(s.body, s.card)
-}
-
-// soonestFirst offers a shorter period when later flights may be using the few requests that each driver can be sent.
-func (s *cohort) soonestFirst(p *match.Proposal) []fyne.CanvasObject {
-	end := marketplace.DateOf(s.desk.Now()) + 15
-	soon := slices.ContainsFunc(p.Unmatched, func(l match.Line) bool { return l.Lands.Date() < end })
-	later := slices.ContainsFunc(p.Matched, func(l match.Line) bool { return l.Lands.Date() >= end })
-	if s.choice.Kind != marketplace.OfferPickup || !soon || !later {
-		return nil
-	}
-	return []fyne.CanvasObject{button("Only match people landing in the next 14 days", func() {
-		s.to.SetValue(end.Time())
-		s.changed()
-	})}
 }
 
 func (s *cohort) showLines() {
@@ -169,7 +156,15 @@ func (s *cohort) showLines() {
 	if s.lines = p.Unmatched; !s.leftOver.On {
 		s.lines = slices.Concat(p.Matched, p.Unmatched)
 	}
+	s.lines = soonestFirst(s.lines, marketplace.DateOf(s.desk.Now()))
 	s.grid.Reload()
+}
+
+// soonestFirst orders people by their landing, whether or not they are matched. Those who have landed come last.
+func soonestFirst(lines []match.Line, today marketplace.Date) []match.Line {
+	byLanding := slices.SortedStableFunc(slices.Values(lines), func(a, b match.Line) int { return cmp.Compare(a.Lands, b.Lands) })
+	landed := max(0, slices.IndexFunc(byLanding, func(l match.Line) bool { return l.Lands.Date() >= today }))
+	return slices.Concat(byLanding[landed:], byLanding[:landed])
 }
 
 func (s *cohort) summarise(words string, buttons ...fyne.CanvasObject) {

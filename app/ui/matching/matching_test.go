@@ -167,12 +167,13 @@ func TestAColleagueIsAddedChangedAndRemoved(t *testing.T) {
 	o.wants("No colleagues have been added")
 }
 
-func TestTheNextFortnightCanBeMatchedFirst(t *testing.T) {
+func TestWhoeverLandsSoonestIsFirstEvenWithoutAVolunteer(t *testing.T) {
 	o := newOffice(t)
 	o.offer("RA2", pickup, 1, "Al")
 	o.arrival("Anu", "LHR")
 	o.lead.Arrival(func(c *marketplace.RecordArrival) { c.Facts.At, c.Facts.Airport = o.world.Instant()+4*24*3600, "LGW" })
 	o.open(ui.FindVolunteer(match.Need{Kind: pickup}))
-	o.press("Only match people landing in the next 14 days")
-	o.wants("0 out of 1 person")
+	grid := uitest.All[*xwidget.Grid](o.Page())[0]
+	expect.Contains(t, grid.Cells(0)[0].Secondary, "LGW")
+	expect.Contains(t, grid.Cells(1)[0].Text, "Anu")
 }

@@ -116,7 +116,8 @@ func (*page) Help() []ui.HelpSection {
 			"help another person. It only matches by language or experience of moving to the UK if the person has asked " +
 			"for this. It never suggests the person’s own manager, supervisor or recruitment lead."},
 		{Heading: "Matching a cohort", Body: "Settle matches as many people as it can and shares the work between " +
-			"volunteers. People on the same flight share a car if there are enough seats. " +
+			"volunteers. If there are not enough volunteers, the people who arrive first get them. " +
+			"People on the same flight share a car if there are enough seats. " +
 			"Select a row to change which volunteer is asked for that person."},
 		{Heading: "Asking volunteers one at a time", Body: howTurnsWork + " A volunteer can still accept after their " +
 			"deadline if nobody else has accepted. No volunteer is asked more than 3 times in 14 days."},

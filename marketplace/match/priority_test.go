@@ -1,0 +1,58 @@
+package match_test
+
+import (
+	"slices"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/safety"
+)
+
+func matched(p *match.Proposal) (all []m.ID) {
+	for _, line := range p.Matched {
+		all = append(all, line.Arrival)
+	}
+	return all
+}
+
+func TestScarceVolunteersGoToTheEarliest(t *testing.T) {
+	for _, people := range []int{4, 30} { // with and without the exact search
+		w := newWorld(t)
+		w.offer("Ann", m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1, Outcodes: []string{"GU2"}})
+		w.offers(m.OfferBuddy, 1, "Bea")
+		w.describe("Ann", m.VolunteerProfile{Group: "doctor"})
+		earliest := []m.ID{w.landing(-48, "LHR", 0), w.landing(-24, "LHR", 0)}
+		for i := range people - 2 { // who all suit Ann better
+			w.lead.Arrival(func(c *m.RecordArrival) { c.Facts.Group, c.Facts.At = "doctor", c.Facts.At+m.Instant(i*3600) })
+		}
+		expect.Equal(t, matched(w.propose(m.OfferBuddy)), earliest, people)
+	}
+}
+
+func TestFullCarsThatLandWeeksLaterDoNotUseUpADriver(t *testing.T) {
+	w := newWorld(t)
+	w.offers(m.OfferPickup, 4, "Ann")
+	first := w.landing(-14*24, "LHR", 0)
+	for i := range 6 {
+		w.landing(i/2*24, "LHR", 0)
+	}
+	all := matched(w.propose(m.OfferPickup))
+	expect.Equal(t, slices.Index(all, first), 0)
+	expect.Len(t, all, 5)
+}
+
+func TestAnApprovedDriverOnTheSameTripComesFirst(t *testing.T) {
+	w := newWorld(t)
+	ann, bea := w.offers(m.OfferPickup, 2, "Ann")[0], w.offers(m.OfferPickup, 4, "Bea")[0]
+	w.describe("Bea", m.VolunteerProfile{Group: "nurse"})
+	w.Founder.Do(safety.Approve{People: []m.ID{w.helpers["Ann"].Person}, Checks: safety.AllChecks})
+	for _, car := range []m.ID{ann, bea} {
+		w.lead.Do(inTurn(w.lead.Arrival(), m.OfferPickup, car))
+	}
+	next := w.lead.Arrival()
+	expect.Equal(t, w.rank(next, m.OfferPickup).Candidates[0].Name, "Ann")
+	w.lead.Arrival()
+	expect.Equal(t, loads(w.propose(m.OfferPickup)), []int{1, 1}, "her last seat is used, though Bea has room for both")
+}

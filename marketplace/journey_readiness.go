@@ -84,6 +84,8 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		return providedAsked
 	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateArrived }):
 		return Provided{ProvisionDone, "Staying", j.StayEnds.Time().Format("Until 2 Jan")}
+	case j.awaitsAddress() != nil:
+		return Provided{ProvisionToCheck, "Check", "No address"}
 	case len(j.beds) > 0:
 		return Provided{ProvisionDone, "Confirmed", j.StayEnds.Time().Format("Until 2 Jan")}
 	case j.told.OwnBed > 0:

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/travel"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -44,6 +45,15 @@ type arrivalOut struct {
 	Ref      string            `json:"ref,omitempty"`
 	JoinedTo string            `json:"joined_to,omitempty"`
 	Problems []string          `json:"problems,omitempty"` // what the plan lacks
+	Ready    *bool             `json:"ready_to_travel,omitempty"`
+}
+
+// isReady returns nil if the check does not apply.
+func isReady(c travel.Check) *bool {
+	if !c.Applies {
+		return nil
+	}
+	return new(c.IsReady())
 }
 
 func arrivalRow(r *marketplace.ArrivalRow) arrivalOut {
@@ -97,17 +107,28 @@ func (c *arrivalsCmd) Run(e *env) error {
 			return err
 		}
 		e.sayWhichArrivals(me)
-		out := make([]arrivalOut, len(rows))
+		out, ready := make([]arrivalOut, len(rows)), make([]string, len(rows))
 		for i := range rows {
+			check, isFinal := travel.Glance(&rows[i], e.time())
+			if !isFinal {
+				if check, err = travel.Read(e.ctx, s, rows[i].Arrival, e.time()); err != nil {
+					return err
+				}
+			}
 			out[i] = arrivalRow(&rows[i])
+			if out[i].Ready = isReady(check); check.IsReady() {
+				ready[i] = travel.Ready
+			} else if check.Applies {
+				ready[i] = check.Missing[0].Label
+			}
 		}
 		return e.answer(out, func(p *paper) {
 			var cells [][]string
 			for i := range rows {
 				r := &rows[i]
-				cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle})
+				cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle, ready[i]})
 			}
-			table(p, "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM", cells)
+			table(p, "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL", cells)
 		})
 	})
 }
@@ -136,6 +157,7 @@ type arrivalDetailOut struct {
 	Taxi      string       `json:"taxi,omitempty"`
 	TaxiPhone string       `json:"taxi_phone,omitempty"`
 	Wish      string       `json:"volunteer_wish,omitempty"`
+	ToTravel  []string     `json:"needed_to_travel,omitempty"`
 }
 
 // Run shows it.
@@ -174,6 +196,11 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
 		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, Wish: d.Personal.VolunteerWish(),
 	}
+	check, err := travel.Read(e.ctx, s, id, e.time())
+	if err != nil {
+		return err
+	}
+	out.Ready, out.ToTravel = isReady(check), check.Codes()
 	for _, a := range d.Arranged {
 		out.Arranged = append(out.Arranged, a.Label())
 	}
@@ -191,6 +218,9 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish)
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)
+		}
+		if check.Applies {
+			p.f("%s\n", check.Sentence())
 		}
 		if len(d.Tasks) > 0 {
 			p.f("\n")

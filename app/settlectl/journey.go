@@ -73,6 +73,9 @@ func (c *gapsCmd) Run(e *env) error {
 			for _, r := range gaps.Next {
 				p.f("%s lands on %s.\n", line(r.Name), marketplace.LandingWords(r.Lands, "2 January 2006"))
 			}
+			if len(gaps.Next) > 0 {
+				p.f("This list does not check packs. To see who is ready to travel, run %s.\n", words("arrivals"))
+			}
 		})
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/travel"
 )
 
 // todayCmd lists the user's tasks.
@@ -99,6 +100,9 @@ func (c *todayCmd) Run(e *env) error {
 		}
 		a, err := s.Agenda(e.ctx, q)
 		if err != nil {
+			return err
+		}
+		if err := cmp.Or(travel.AddTo(e.ctx, s, a.First, e.time()), travel.AddTo(e.ctx, s, a.Tasks, e.time())); err != nil {
 			return err
 		}
 		return e.answer(agendaOut(&a), func(p *paper) {

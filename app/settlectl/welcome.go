@@ -88,7 +88,11 @@ func (c *offersCmd) Run(e *env) error {
 			for i := range rows {
 				r := &rows[i]
 				status := statusWithStop(r.State.Label(), r.Clearance)
-				cells = append(cells, []string{short(r.Offer), r.Facts.Kind.Label(), status, fmt.Sprintf("%d of %d", r.Taken, r.Facts.Capacity), r.Volunteer, r.Facts.Org, r.Title})
+				places := fmt.Sprintf("%d of %d", r.Taken, r.Facts.Capacity)
+				if r.Facts.Kind.OneOff() { // each trip has its own places
+					places = fmt.Sprintf("%d (%d at a time)", r.Taken, r.Facts.Capacity)
+				}
+				cells = append(cells, []string{short(r.Offer), r.Facts.Kind.Label(), status, places, r.Volunteer, r.Facts.Org, r.Title})
 			}
 			table(p, "OFFER|HELP|STATUS|PLACES TAKEN|VOLUNTEER|ORGANISATION|TITLE", cells)
 		})

@@ -307,15 +307,15 @@ func (s *Shell) Conceal() {
 	}
 }
 
-// count updates the task count on Home's navigation entry.
+// count updates the count of urgent tasks on Home's navigation entry. The tray is told of all tasks.
 func (s *Shell) count() {
 	s.o.Work.Start(func(ctx context.Context) {
-		tasks, err := s.countTasks(ctx)
+		urgent, tasks, err := s.countTasks(ctx)
 		if err != nil && !errors.Is(err, visibility.ErrRemoved) {
 			return // the home page itself says what is wrong
 		}
 		s.o.Work.Deliver(func() {
-			s.nav.home.SetCount(tasks)
+			s.nav.home.SetCount(urgent)
 			if s.o.Counted != nil {
 				s.o.Counted(tasks)
 			}
@@ -324,15 +324,15 @@ func (s *Shell) count() {
 }
 
 // countTasks avoids wording the tasks, if the store can.
-func (s *Shell) countTasks(ctx context.Context) (int, error) {
+func (s *Shell) countTasks(ctx context.Context) (urgent, all int, _ error) {
 	if store, ok := s.o.Store.(interface {
 		Agenda(context.Context, today.Query) (today.Agenda, error)
 	}); ok {
-		agenda, err := store.Agenda(ctx, today.Query{})
-		return agenda.Separate, err
+		agenda, err := store.Agenda(ctx, today.Query{Urgent: true})
+		return agenda.TotalTasks, agenda.Separate, err
 	}
-	all, err := s.o.Store.Today(ctx)
-	return all.TotalTasks, err
+	tasks, err := s.o.Store.Today(ctx)
+	return tasks.TotalTasks, tasks.TotalTasks, err
 }
 
 // Me returns the person at this device.

@@ -59,12 +59,20 @@ func ReadCohort(ctx context.Context, from Source, arrivals []marketplace.ID, cho
 	return c, nil
 }
 
+// ReadGaps reads only enough of a pack to tell whether it is complete and up to date, so the result is not for saving.
+// phone is [Pack.Phone].
+func ReadGaps(ctx context.Context, from Source, arrival marketplace.ID, phone string, now time.Time) (Member, error) {
+	p, err := readPlans(ctx, from, arrival, now)
+	if err != nil {
+		return Member{}, err
+	}
+	p.Phone = phone
+	return Member{p, p.gaps()}, nil
+}
+
 func (c *Cohort) add(p *Pack) {
-	member := Member{Pack: p}
+	member := Member{p, p.gaps()}
 	for _, m := range p.Missing() {
-		if !m.Shared || m.Code == topicOutOfHours { // no pack is complete without it
-			member.Gaps = append(member.Gaps, m)
-		}
 		if m.Shared && !slices.Contains(c.Shared, m) {
 			c.Shared = append(c.Shared, m)
 		}

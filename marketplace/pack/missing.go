@@ -20,10 +20,18 @@ type Missing struct {
 // Missing lists what the pack cannot tell its reader yet.
 func (p *Pack) Missing() (all []Missing) {
 	if p.Arrival.Closed {
+		return p.gaps()
+	}
+	return slices.Concat(p.gaps(), p.missingText())
+}
+
+// gaps lists what makes a pack incomplete: the person's own details, and the out-of-hours number.
+func (p *Pack) gaps() []Missing {
+	if p.Arrival.Closed {
 		return []Missing{{Code: "closed", Label: "Closed", Text: "This arrival’s record is closed. " +
 			"The pack says that the plans no longer apply. The calendar file marks all their events as cancelled."}}
 	}
-	return slices.Concat(p.missingTravel(), p.missingBeds(), p.plansInDoubt(), p.missingPeople(), p.missingWork(), p.missingText())
+	return slices.Concat(p.missingTravel(), p.missingBeds(), p.plansInDoubt(), p.missingPeople(), p.missingWork(), p.missingOutOfHours())
 }
 
 // Lacks returns the sentences of [Pack.Missing].
@@ -106,9 +114,13 @@ func (p *Pack) missingWork() (all missingList) {
 	return all
 }
 
-func (p *Pack) missingText() (all missingList) {
+func (p *Pack) missingOutOfHours() (all missingList) {
 	all.addShared(p.outOfHours().Text == "", topicOutOfHours, "Out-of-hours number", "There is no out-of-hours phone "+
 		"number for "+p.Facts.OrgName+". Guests need one if they do not feel safe. Add the full number to the pack text.")
+	return all
+}
+
+func (p *Pack) missingText() (all missingList) {
 	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s phone number",
 		"There is no phone number for your Freedom to Speak Up guardian. "+
 			"The guardian or your Settle registrar (who manages access) can add it on the Speak up page.")

@@ -79,7 +79,25 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 	return p.withPhotos(ctx)
 }
 
-func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (_ *Pack, err error) {
+func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (*Pack, error) {
+	p, err := readPlans(ctx, from, arrival, now)
+	if err != nil {
+		return nil, err
+	}
+	if err = p.readContacts(ctx, from); err != nil {
+		return nil, err
+	}
+	near := marketplace.OfferFilter{Kind: new(marketplace.OfferWorship), OpenOnly: true, Limit: maxWorship}
+	if len(p.stays) > 0 {
+		near.Outcode = p.stays[0].Outcode
+	}
+	p.worship, err = from.Offers(ctx, near)
+	p.worship = slices.DeleteFunc(p.worship, func(o marketplace.OfferRow) bool { return o.Clearance.Stopped })
+	return p, err
+}
+
+// readPlans reads the part of a pack that is about its person.
+func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (_ *Pack, err error) {
 	p := &Pack{made: now.In(marketplace.London)}
 	p.photos, _ = from.(photoSource)
 	if local, ok := from.(marketplace.ReferenceSource); ok {
@@ -122,16 +140,7 @@ func readWithoutPhotos(ctx context.Context, from Source, arrival marketplace.ID,
 		p.stays = append(p.stays, s)
 	}
 	slices.SortFunc(p.stays, func(a, b stay) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
-	if err = cmp.Or(p.readContacts(ctx, from), p.readStopped(ctx, from), p.readLeadPhone(ctx, from)); err != nil {
-		return nil, err
-	}
-	near := marketplace.OfferFilter{Kind: new(marketplace.OfferWorship), OpenOnly: true, Limit: maxWorship}
-	if len(p.stays) > 0 {
-		near.Outcode = p.stays[0].Outcode
-	}
-	p.worship, err = from.Offers(ctx, near)
-	p.worship = slices.DeleteFunc(p.worship, func(o marketplace.OfferRow) bool { return o.Clearance.Stopped })
-	return p, err
+	return p, cmp.Or(p.readStopped(ctx, from), p.readLeadPhone(ctx, from))
 }
 
 func readStay(ctx context.Context, from Source, b marketplace.BookingRow) (s stay, err error) {

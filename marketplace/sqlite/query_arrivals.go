@@ -19,15 +19,19 @@ func (s *Store) Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]ma
 		}
 		limit, offset := page(f.Limit, f.Offset)
 		if f.Sort == "name" {
-			rows, err = a.arrivalsByName(ctx, w, f.Desc, limit, offset)
-			return err
+			if rows, err = a.arrivalsByName(ctx, w, f.Desc, limit, offset); err != nil {
+				return err
+			}
+			return a.markMisfitArrivals(ctx, rows)
 		}
 		found, err := a.arrivalPage(ctx, w, arrivalOrder(f), a.orderArgs(f), limit, offset)
 		if err != nil {
 			return err
 		}
-		rows, err = a.arrivals(ctx, found)
-		return err
+		if rows, err = a.arrivals(ctx, found); err != nil {
+			return err
+		}
+		return a.markMisfitArrivals(ctx, rows)
 	})
 	return rows, err
 }
@@ -35,14 +39,19 @@ func (s *Store) Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]ma
 // CountArrivals implements marketplace.Queries.
 func (s *Store) CountArrivals(ctx context.Context, f marketplace.ArrivalFilter) (int, error) {
 	n := 0
-	err := s.ask(ctx, func(a *asking) error {
-		w, err := a.whereArrivals(ctx, f)
-		if err != nil {
-			return err
-		}
-		_, err = one(ctx, a, "SELECT count(*) FROM arrival a"+w.String(), w.args, &n)
+	err := s.ask(ctx, func(a *asking) (err error) {
+		n, err = a.countArrivals(ctx, f)
 		return err
 	})
+	return n, err
+}
+
+func (a *asking) countArrivals(ctx context.Context, f marketplace.ArrivalFilter) (n int, _ error) {
+	w, err := a.whereArrivals(ctx, f)
+	if err != nil {
+		return 0, err
+	}
+	_, err = one(ctx, a, "SELECT count(*) FROM arrival a"+w.String(), w.args, &n)
 	return n, err
 }
 
@@ -59,10 +68,10 @@ func (a *asking) whereArrivals(ctx context.Context, f marketplace.ArrivalFilter)
 		w.and("a.at < ?", startOf(f.To))
 	}
 	if f.Within7 {
-		w.and("a.at >= ? AND (a.at >= ? OR a.at = ?) AND a.at < ?", startOf(a.today), a.now, marketplace.LandingOn(a.today), a.now+7*day)
+		w.and("a.at >= ? AND a.at < ?", startOf(a.today), a.now+7*day) // Home lists today's arrivals all day
 	}
 	if f.Within7 && !f.EveryOrg {
-		w.and("a.org IN (SELECT value FROM json_each(?))", list(a.myOrgs()))
+		w.and("(a.org IN (SELECT value FROM json_each(?)) OR a.pastoral = ?)", list(a.myOrgs()), orNull(a.me.Person))
 	}
 	if !f.Closed {
 		w.and("a.closed = 0")

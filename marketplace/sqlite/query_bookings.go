@@ -22,8 +22,10 @@ func (s *Store) Bookings(ctx context.Context, f marketplace.BookingFilter) ([]ma
 		if err != nil {
 			return err
 		}
-		rows, err = a.bookings(ctx, found)
-		return err
+		if rows, err = a.bookings(ctx, found); err != nil {
+			return err
+		}
+		return a.markMisfitBookings(ctx, rows)
 	})
 	return rows, err
 }

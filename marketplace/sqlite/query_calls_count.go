@@ -7,9 +7,9 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
-// CallsToMake counts the calls on the user's call sheet. It is much quicker than [Store.Notices], which describes each.
+// CallsToMake counts the people whom the user has to phone. It is much quicker than [Store.Notices].
 func (s *Store) CallsToMake(ctx context.Context) (int, error) {
 	var rows taskrows.Rows
 	err := s.ask(ctx, func(a *asking) error { return a.readCallSheet(ctx, &rows) })
-	return notice.CountCalls(rows.CallSheet), err
+	return notice.CountPeople(rows.CallSheet, (*notice.Notice).NeedsCall), err
 }

@@ -6,16 +6,14 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
 )
 
 // tally fills in the four figures of the home page.
 func (a *asking) tally(ctx context.Context, today *marketplace.Today) error {
-	w, err := a.whereArrivals(ctx, marketplace.ArrivalFilter{Within7: true})
-	if err != nil {
-		return err
-	}
-	if _, err := one(ctx, a, "SELECT count(*) FROM arrival a"+w.String(), w.args, &today.ArrivingIn7); err != nil {
+	var err error
+	if today.ArrivingIn7, err = a.countArrivals(ctx, marketplace.ArrivalFilter{Within7: true}); err != nil {
 		return err
 	}
 	var staying where
@@ -31,6 +29,23 @@ func (a *asking) tally(ctx context.Context, today *marketplace.Today) error {
 		return err
 	}
 	today.NightsMonth, err = a.nightsThisMonth(ctx)
+	return err
+}
+
+// tallyLists fills in the figures that open a list, with that list's own query.
+func (a *asking) tallyLists(ctx context.Context, agenda *today.Agenda) (err error) {
+	if agenda.ArrivingSoon = agenda.ArrivingIn7; a.me.Roles.Has(marketplace.RoleCoordinator) {
+		agenda.ArrivingSoon, err = a.countArrivals(ctx, marketplace.ArrivalFilter{Within7: true, EveryOrg: true})
+	}
+	if err != nil || !a.seesAll(visibility.Figures) {
+		return err
+	}
+	f, err := newFinder(ctx, a, marketplace.RoomSearch{Dates: today.NightsCounted(a.today), Limit: today.MostRoomsCounted})
+	if err != nil {
+		return err
+	}
+	err = f.find(ctx)
+	agenda.RoomsToBook = min(len(f.found), f.limit)
 	return err
 }
 

@@ -49,16 +49,16 @@ func (a *asking) fillBookingGap(ctx context.Context, r *marketplace.BookingRow) 
 	if staying := !r.ArrivedOn.IsZero() && r.LeftOn.IsZero(); !staying && r.State != marketplace.StateAccepted && r.State != marketplace.StateConfirmed {
 		return nil
 	}
-	err := a.each(ctx, "SELECT "+gapColumns+" FROM gap g WHERE g.arrival = "+numberOf+" AND g.about = ? AND g.shows <= ? AND g.shown > ? ORDER BY g.kind LIMIT 1",
-		[]any{r.Arrival, r.Booking, a.now, a.now}, func(scan scanner) (err error) {
-			r.Gap, err = scanGap(scan)
-			return err
-		})
+	var guest marketplace.ID // any of those who share it
+	_, err := one(ctx, a, "SELECT "+gapColumns+`, p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN gap g ON g.arrival = x.id
+		WHERE b.id = ?1 AND p.left_on IS NULL AND g.about = ?1 AND g.shows <= ?2 AND g.shown > ?2 ORDER BY g.kind LIMIT 1`,
+		[]any{r.Booking, a.now}, append(gapFields(&r.Gap), &guest)...)
 	if err != nil || r.Gap.Kind != marketplace.GapDouble {
 		return err
 	}
 	// A host must not learn that a guest who is still in the house has another room.
-	moving, err := a.isBeingMoved(ctx, r.Arrival)
+	moving, err := a.isBeingMoved(ctx, guest)
 	if moving || r.Side != marketplace.SideGuest {
 		r.Gap = marketplace.Gap{}
 	}

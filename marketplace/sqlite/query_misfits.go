@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -170,6 +171,49 @@ func (a *asking) openNeeds(ctx context.Context, found []misfitCandidate) error {
 		c.needs |= marketplace.NeedsOf(opened[i])
 	}
 	return nil
+}
+
+// markMisfitArrivals gives a page of arrivals the gaps that their own pages show for a room or car that no longer fits.
+func (a *asking) markMisfitArrivals(ctx context.Context, rows []marketplace.ArrivalRow) error {
+	if !slices.ContainsFunc(rows, func(r marketplace.ArrivalRow) bool { return r.HasPickup || !r.Booking.IsZero() }) {
+		return nil
+	}
+	misfits, err := a.misfits(ctx, marketplace.ID{})
+	for _, g := range misfits {
+		i := slices.IndexFunc(rows, func(r marketplace.ArrivalRow) bool { return r.Arrival == g.Arrival })
+		switch {
+		case i < 0:
+		case !g.OfPickup():
+			rows[i].BedGap = cmp.Or(rows[i].BedGap, g.Gap)
+		default:
+			ofDriver, err := one(ctx, a, `SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+				WHERE p.id = ? AND p.state = {pairing: accepted} AND o.kind = {help: pickup}`, []any{g.About}, nil)
+			if err != nil {
+				return err
+			}
+			if ofDriver {
+				rows[i].PickupGap = cmp.Or(rows[i].PickupGap, g.Gap)
+			}
+		}
+	}
+	return err
+}
+
+// markMisfitBookings marks, for the guests' leads, the bookings of a page whose rooms no longer fit.
+func (a *asking) markMisfitBookings(ctx context.Context, rows []marketplace.BookingRow) error {
+	isAgreed := func(r marketplace.BookingRow) bool {
+		return r.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
+	}
+	if len(a.affairs().Orgs) == 0 || !slices.ContainsFunc(rows, isAgreed) {
+		return nil
+	}
+	misfits, err := a.misfitRooms(ctx, marketplace.ID{})
+	for _, g := range misfits {
+		if i := slices.IndexFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking == g.About }); i >= 0 {
+			rows[i].Gap = cmp.Or(rows[i].Gap, g.Gap)
+		}
+	}
+	return err
 }
 
 // addMisfits keeps each arrival's gaps together.

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -17,6 +18,9 @@ func (s *Store) Overview(ctx context.Context, f today.OverviewFilter) (all []tod
 		}
 		var rows taskrows.Rows
 		if err := a.readGaps(ctx, &rows); err != nil {
+			return err
+		}
+		if rows.Safety.Displaced, err = safety.DisplacedGuests(trialView{ctx, a}); err != nil {
 			return err
 		}
 		if rows.Journeys, err = a.journeysUnderWay(ctx, journeyScope{GapFilter: f.GapFilter, withGaps: true}); err != nil {

@@ -50,7 +50,10 @@ func (s *Store) agenda(ctx context.Context, q today.Query, withFigures bool) (ag
 		if agenda = today.AgendaOf(src, rows, q); src.err != nil || !withFigures {
 			return src.err
 		}
-		return a.tally(ctx, &agenda.Today)
+		if err := a.tally(ctx, &agenda.Today); err != nil || !q.Summary {
+			return err
+		}
+		return a.tallyLists(ctx, &agenda)
 	})
 	return agenda, err
 }

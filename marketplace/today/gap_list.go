@@ -15,7 +15,7 @@ func GapList(src Source, rows *taskrows.Rows, f marketplace.GapFilter) (marketpl
 		return all, marketplace.Errorf(marketplace.Invalid, "Only coordinators and recruitment leads at %s can see what "+
 			"its new colleagues still need.", marketplace.OrgLabel(f.Org))
 	}
-	marketplace.SortGaps(all.Rows)
+	r.sortByUrgency(all.Rows, nil)
 	for _, rows := range [][]marketplace.GapRow{all.Rows, all.Next} {
 		for i := range rows {
 			rows[i].Name, rows[i].Act = r.ArrivalName(rows[i].Arrival), r.bestAction(&rows[i])

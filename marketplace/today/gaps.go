@@ -88,9 +88,7 @@ func (r *reader) findGapTasks() {
 		}
 		// Someone who has lost tonight's bed stays urgent. Someone who landed weeks ago and never had one is probably
 		// housed outside Settle, and must not hide tonight's arrivals.
-		lost := g.Kind == marketplace.GapBed && g.Cause != marketplace.CauseNone && g.Cause != marketplace.CauseNotCome &&
-			g.Cause != marketplace.CauseDeclined
-		t.urgent = lost && g.Nights.From <= r.today
+		t.urgent = isLost(&g) && g.Nights.From <= r.today
 		t.bedless = g.Kind == marketplace.GapBed && g.Nights.From <= max(r.today, p.At.Date())
 		r.add(t, func() text { return r.gapText(p.Arrival, p.gaps) })
 	}

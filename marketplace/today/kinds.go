@@ -17,7 +17,7 @@ const (
 	emergency                    // always for today
 	tonight                      // not in the table: about someone who lands, or has lost their bed, tonight
 	dueToday                     // not in the table: a setback or deadline whose time has come
-	warning                      // about security or lost work; always for today
+	warning                      // about security, lost work or an unread message; always for today
 	setback                      // needs a new plan, however far off
 	deadline
 	followUp
@@ -188,7 +188,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"guest’s plans have changed", "guests’ plans have changed"),
 	taskHelpChanged: kind(news, TopicHelp, "View details",
 		"volunteering commitment has changed", "volunteering commitments have changed"),
-	taskReadMessage: kind(deadline, TopicBooking, "View booking",
+	taskReadMessage: kind(warning, TopicBooking, "View booking",
 		"booking has new messages", "bookings have new messages"),
 
 	taskNameNode: kind(warning, TopicPeople, "View people",

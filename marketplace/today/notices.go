@@ -24,6 +24,18 @@ func (r *reader) findPhoneCalls() {
 	}
 }
 
+// countContacts counts the people whom a lead has to phone, or whose answers are awaited. It is zero for other kinds.
+func (r *reader) countContacts(kind marketplace.TaskKind) int {
+	switch kind {
+	case taskTelephone:
+		return notice.CountPeople(r.rows.CallSheet, (*notice.Notice).NeedsCall)
+	case marketplace.TaskAnswerRequest, marketplace.TaskAnswerPairing:
+		ofHelp := kind == marketplace.TaskAnswerPairing
+		return notice.CountPeople(r.rows.CallSheet, func(n *notice.Notice) bool { return n.NeedsAnswer() && n.Room.IsZero() == ofHelp })
+	}
+	return 0
+}
+
 func (r *reader) phoneText(n notice.Notice) text {
 	t := text{title: "Please phone the host or volunteer", detail: n.Call, ways: []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(r.now)}}}
 	if n.Describe(r.View()) != nil { // the call sheet reports the error

@@ -14,6 +14,8 @@ type OverviewFilter struct {
 	marketplace.GapFilter
 	// Landing, if set, lists everyone who lands on these days instead.
 	Landing marketplace.Range
+	// Lacking leaves out everyone who lacks nothing yet. The rest are the people whom the Home page counts.
+	Lacking bool
 }
 
 // Person is one row of an overview. Lacks is empty if nothing needs attention yet.
@@ -28,32 +30,59 @@ type Person struct {
 // the filter asks for days of landing. The store adds the flights.
 func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 	r, byLanding := newReader(src, rows), f.Landing.Valid()
-	var lacking, others []marketplace.GapRow
-	people := map[marketplace.ID]Person{}
+	var listed []marketplace.GapRow
+	people, neededBy := map[marketplace.ID]Person{}, map[marketplace.ID]marketplace.Date{}
 	r.eachInCare(f.GapFilter, func(j *marketplace.Journey, gaps []marketplace.Gap) {
 		lands := j.Lands.Date()
 		if byLanding && (lands < f.Landing.From || lands >= f.Landing.To) {
 			return
 		}
 		soon := lands >= j.Today && lands <= j.Today+marketplace.Date(cmp.Or(f.Within, marketplace.BedAhead))
-		switch row := j.Lacks(gaps, r.now, f.Within); {
-		case len(row.Lacks) > 0 && !byLanding:
-			lacking = append(lacking, row)
-		case byLanding || soon || !j.Leads:
-			others = append(others, row)
-		default:
+		row := j.Lacks(gaps, r.now, f.Within)
+		if len(row.Lacks) == 0 && (f.Lacking || !byLanding && !soon && j.Leads) {
 			return
 		}
-		people[j.Arrival] = Person{Ready: j.Readiness(gaps, r.now), PackSent: j.Tick(marketplace.StepPack, marketplace.StepDone, 0)}
+		ready := j.Readiness(gaps, r.now)
+		if displaced := r.markDisplaced(j, ready); displaced || lands >= j.Today && !hasEssentials(ready) {
+			neededBy[j.Arrival] = max(lands, j.Today)
+		}
+		listed = append(listed, row)
+		people[j.Arrival] = Person{Ready: ready, PackSent: j.Tick(marketplace.StepPack, marketplace.StepDone, 0)}
 	})
-	marketplace.SortGaps(lacking)
-	slices.SortStableFunc(others, func(x, y marketplace.GapRow) int { return cmp.Compare(x.Lands, y.Lands) })
+	if byLanding {
+		slices.SortStableFunc(listed, func(x, y marketplace.GapRow) int { return cmp.Compare(x.Lands, y.Lands) })
+	} else {
+		r.sortByUrgency(listed, neededBy)
+	}
 	all := make([]Person, 0, len(people))
-	for _, row := range append(lacking, others...) {
+	for _, row := range listed {
 		p := people[row.Arrival]
 		row.Name, row.Act = r.ArrivalName(row.Arrival), r.bestAction(&row)
 		p.GapRow = row
 		all = append(all, p)
 	}
 	return all
+}
+
+func hasEssentials(ready marketplace.Readiness) bool {
+	return min(ready[marketplace.WantBed].State, ready[marketplace.WantPickup].State, ready[marketplace.WantPack].State) >=
+		marketplace.ProvisionDone
+}
+
+var helpWants = map[marketplace.OfferKind]marketplace.Want{
+	marketplace.OfferPickup: marketplace.WantPickup, marketplace.OfferBuddy: marketplace.WantBuddy,
+}
+
+// markDisplaced corrects a bed, pickup or buddy that is with someone who is stopped. It gives no reason.
+func (r *reader) markDisplaced(j *marketplace.Journey, ready marketplace.Readiness) (marked bool) {
+	for _, x := range r.rows.Safety.Displaced {
+		want := marketplace.WantBed
+		if x.Booking == nil {
+			want = helpWants[x.Offer.Facts.Kind]
+		}
+		if j.Leads && slices.Contains(x.Guests, j.Arrival) && ready[want].State != marketplace.ProvisionMissing {
+			ready[want], marked = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: "Not available"}, true
+		}
+	}
+	return marked
 }

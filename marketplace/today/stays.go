@@ -77,6 +77,8 @@ func (r *reader) findRightToRent(b booking) {
 		}
 	}
 	r.addForBooking(b, marketplace.TaskRightToRent, startOf(due), r.rightToRentText)
+	// Many hosts can only make the check when the guest reaches their door.
+	r.tasks[len(r.tasks)-1].allDay = b.ArrivedOn.IsZero()
 }
 
 func (r *reader) rightToRentText(row marketplace.BookingRow) text {
@@ -89,6 +91,9 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 		again = " again"
 	}
 	title := fmt.Sprintf("Check %s’s right to rent%s before %s", row.Guest, again, room.RightToRent(b, r.now).DueBy.Long())
+	if b.ArrivedOn.IsZero() && b.Dates.From == r.today {
+		title = fmt.Sprintf("Check %s’s right to rent%s today, before they move in", row.Guest, again)
+	}
 	if len(b.Checks) == 0 && b.Adults() == 1 {
 		kept := marketplace.RuleOn("right_to_rent_keep_record", r.today).String()
 		if room.HostPerson() == r.me.Person {

@@ -19,6 +19,10 @@ type Summary struct {
 	Arriving, ArrivingShown int  // the people who land today or tonight, and how many of them are in First
 	OlderNews               bool // some bookings are only searched for news when every task is listed
 
+	// ArrivingSoon counts the people who land within 7 days: at every trust for a coordinator, whose tasks can be about
+	// any of them. RoomsToBook counts what a search for [NightsCounted] finds, up to [MostRoomsCounted].
+	ArrivingSoon, RoomsToBook int
+
 	Coming      []Coming // the next guests and help, including any that are in First
 	ComingLater int      // how many more there are
 
@@ -33,7 +37,20 @@ type Line struct {
 	Title  string            // "22 people need a bed"
 	Button string            // opens the list
 	Only   *marketplace.Task // the task itself, if there is only one and its person is not shown already
+	People int               // for calls and requests: the hosts or volunteers whom the Requests page lists
 }
+
+// MostRoomsCounted limits [Summary.RoomsToBook].
+const MostRoomsCounted = 500
+
+// NightsCounted returns the usual stay, starting in a week. Few hosts take a guest without notice.
+func NightsCounted(today marketplace.Date) marketplace.Range {
+	const week = 7
+	return marketplace.Range{From: today + week, To: today + week + marketplace.UsualNights}
+}
+
+// IsLanding reports whether a task only announces that someone lands today.
+func IsLanding(kind marketplace.TaskKind) bool { return kind == taskLanding }
 
 // firstShown is how many of today's tasks fit on a small screen.
 const firstShown = 4
@@ -145,7 +162,7 @@ func (r *reader) summarise() Summary {
 		if n == shown[t.kind] || isComing(t.kind) {
 			continue
 		}
-		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list")}
+		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list"), People: r.countContacts(t.kind)}
 		if t.kind == marketplace.TaskPlaceArrival && r.placing().Before.IsZero() {
 			line.Title, line.Button = line.Title+" (hosts have been asked)", "View list"
 		}

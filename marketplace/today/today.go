@@ -168,6 +168,7 @@ type task struct {
 	bedless bool // its person has no bed for tonight or for their first night
 	landing bool // its person lands today or tonight
 	anyTime bool // it is due at a landing whose time is not known, so it may be needed early that day
+	allDay  bool // it can still be done in time on the day that it is due
 	rank    int
 	words   func() text
 }
@@ -206,7 +207,7 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 
 // isOverdue allows the rest of the day for a record that was entered after its deadline.
 func (r *reader) isOverdue(t task) bool {
-	if t.due.IsZero() || t.due >= r.now || isComing(t.kind) {
+	if t.due.IsZero() || t.due >= r.now || isComing(t.kind) || t.allDay && t.due.Date() == r.today {
 		return false
 	}
 	entered := r.Entered(cmp.Or(t.about, t.arrival))

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/travel"
 )
 
 // Data is what the page reads.
@@ -28,6 +29,7 @@ type record struct {
 	detail  marketplace.ArrivalDetail
 	journey marketplace.Journey
 	stay    stayRecord
+	travel  travel.Check
 }
 
 type screen struct {
@@ -90,13 +92,16 @@ func (s *screen) Leave() string {
 }
 
 func (s *screen) load() {
-	id := s.route.ID
+	id, now := s.route.ID, s.desk.Now()
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (r record, err error) {
 		if r.detail, err = s.data.ArrivalDetail(ctx, id); err == nil {
 			r.journey, err = s.data.Journey(ctx, id)
 		}
 		if err == nil {
 			r.stay, err = readStay(ctx, s.data, &r.detail)
+		}
+		if err == nil {
+			r.travel, err = readTravel(ctx, s.data, &r.detail, now)
 		}
 		return r, err
 	},

@@ -16,7 +16,8 @@ import (
 
 // summary answers what a lead is asked on the phone: when they land, where they sleep, who meets them and their number.
 func (s *screen) summary(d marketplace.ArrivalDetail) fyne.CanvasObject {
-	return xwidget.NewCard(xwidget.Columns(4, 150, look.Space16, s.flightSummary(d), s.bedSummary(d), pickupSummary(d, s.landed()), contactSummary(d)))
+	facts := xwidget.Columns(4, 150, look.Space16, s.flightSummary(d), s.bedSummary(d), pickupSummary(d, s.landed()), contactSummary(d))
+	return xwidget.NewCard(s.withTravel(facts))
 }
 
 func (s *screen) landed() bool { return marketplace.LandedBy(s.detail.At).Time().Before(s.desk.Now()) }

@@ -26,7 +26,7 @@ func (d *data) Arrivals(_ context.Context, f marketplace.ArrivalFilter) ([]marke
 }
 
 func (d *data) CountArrivals(_ context.Context, f marketplace.ArrivalFilter) (int, error) {
-	if f.WithoutBed && !f.To.IsZero() {
+	if f.WithoutBed {
 		return 2, d.err
 	}
 	return len(d.rows), d.err
@@ -62,7 +62,7 @@ func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 		t.Errorf("on the day before it says %q", cells[6].Tag)
 	}
 	header := uitest.Find(desk.Window().Content(), func(*xwidget.PageHeader) bool { return true })
-	if want := "2 people arriving in the next 21 days have no bed · 4 shown"; header.Subtitle != want {
+	if want := "4 people listed, 2 without a bed"; header.Subtitle != want {
 		t.Errorf("it says %q", header.Subtitle)
 	}
 }

@@ -45,6 +45,9 @@ func (s *screen) readRoute() {
 			s.narrowed = s.narrowed || !f.widens
 		}
 	}
+	if q.EveryOrg = q.Within7 && seesAllTrusts(s.desk); q.Within7 && !q.EveryOrg {
+		q.Org = "" // the same people as the Home page counts
+	}
 	s.f = q
 }
 

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/travel"
 	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/marketplace/written"
 )
@@ -39,6 +40,7 @@ func Open(desk ui.Desk, data GapData, r ui.Route) ui.Screen {
 		return New(desk, data, r.Set("show", "all"))
 	}
 	s := &gaps{entrance: entrance{desk}, data: data, route: r.Set("show", "gaps"), ticked: map[marketplace.ID]bool{}}
+	s.travel = newChecker(desk, data, s.show)
 	for _, id := range r.People() {
 		s.ticked[id] = true
 	}
@@ -54,6 +56,8 @@ type gaps struct {
 	all, shown []today.Person // shown is searched and sorted
 	loaded     bool
 	ticked     map[marketplace.ID]bool // only those who are shown count as selected
+	travel     *checker
+	checks     map[marketplace.ID]travel.Check // of those whose packs have been sent
 
 	header *xwidget.PageHeader
 	search *xwidget.TextField
@@ -99,10 +103,11 @@ func (s *gaps) filters() fyne.CanvasObject {
 	}
 	periods := append([]xwidget.Option{
 		{Value: "7", Label: "Next 7 days"}, {Label: "Next 3 weeks"}, {Value: "56", Label: "Next 8 weeks"}, {Value: "366", Label: "Next 12 months"},
+		{Value: standing.InNeed, Label: "Needs something"},
 	}, s.months()...)
 	period := xwidget.NewSelect("Next 3 weeks", periods, func(o xwidget.Option) {
 		key := "month"
-		if _, err := strconv.Atoi(o.Value); err == nil {
+		if _, err := strconv.Atoi(o.Value); err == nil || o.Value == standing.InNeed {
 			key = "days"
 		}
 		s.route = s.route.Set("days", "").Set("month", "").Set(key, o.Value)
@@ -149,6 +154,7 @@ func (s *gaps) FocusSearch() { s.desk.Go(standing.AllArrivals().SetFlag("search"
 
 func (s *gaps) load() {
 	f := today.OverviewFilter{GapFilter: marketplace.GapFilter{Org: s.route.Get("org")}}
+	f.Lacking = s.route.Get("days") == standing.InNeed
 	if days, err := strconv.Atoi(s.route.Get("days")); err == nil {
 		f.Within = max(0, min(days, marketplace.JourneyLasts))
 	}
@@ -161,6 +167,7 @@ func (s *gaps) load() {
 			s.put(ui.Failure(err, s.load))
 			return
 		}
+		s.travel.expire()
 		s.show()
 		s.loadFollowUps()
 	})
@@ -182,12 +189,13 @@ func (s *gaps) show() {
 		return
 	}
 	words := strings.Fields(written.Fold(s.search.Text()))
-	s.shown = slices.DeleteFunc(slices.Clone(s.all), func(p today.Person) bool {
+	people := s.checked()
+	s.header.SetTitle("Arrivals", headline(people, s.countReady()))
+	s.shown = slices.DeleteFunc(people, func(p today.Person) bool {
 		text := written.Fold(strings.Join([]string{p.Name, p.Airport, p.Flight, strings.ReplaceAll(p.Flight, " ", "")}, " "))
 		return slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
 	})
 	sortPeople(s.shown, s.grid.Sort, s.grid.SortDescending)
-	s.header.SetTitle("Arrivals", headline(s.all))
 	s.grid.Reload()
 	s.showBar()
 	if len(s.all) == 0 {
@@ -207,6 +215,9 @@ func (s *gaps) nobodyDue() fyne.CanvasObject {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "You are not supporting anyone yet", "People will appear "+
 			"here when a lead assigns you as their pastoral contact.", nil))
 	}
+	if s.route.Get("days") == standing.InNeed {
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "Nobody needs anything now", "Select a period to see who is arriving.", nil))
+	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody is arriving in this period",
 		"Select a longer period, or import your list of arrivals.", xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))
 }
@@ -217,6 +228,7 @@ func (s *gaps) Help() []ui.HelpSection {
 		{Heading: "Who is listed", Body: "The list shows everyone who is arriving in the period you select. " +
 			"Unless you select a month, it also shows anyone else who needs help now. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
+		readyHelp,
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +
 			"To select everyone on a flight, search for the flight number and tick “Select all”. " +
 			"Select a name, or press Enter, to open that person’s page."},

@@ -35,7 +35,7 @@ func (s *gaps) columns() []xwidget.Column[today.Person] {
 		}
 		all = append(all, column)
 	}
-	return append(all, xwidget.Column[today.Person]{Title: "Also needs attention", Flex: 1.6, HideBelow: 940, Cell: otherCell})
+	return append(all, xwidget.Column[today.Person]{Title: "Notes", Flex: 1.6, HideBelow: 940, Cell: s.notesCell})
 }
 
 func (s *gaps) whoCell(p today.Person) xwidget.Cell {
@@ -52,15 +52,20 @@ func needCell(p today.Person, want marketplace.Want) xwidget.Cell {
 	return xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone}
 }
 
-// otherCell lists what is missing but has no column.
-func otherCell(p today.Person) xwidget.Cell {
-	var labels []string
+// otherLacks lists what is missing but has no column.
+func otherLacks(p today.Person) (labels []string) {
 	for _, l := range p.Lacks {
 		misfit := l.Gap != nil && l.Gap.Kind == marketplace.GapMisfit // it may be about help that has no column
 		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil || misfit) {
 			labels = append(labels, l.Title())
 		}
 	}
+	return labels
+}
+
+func dotted(labels []string) string { return strings.Join(labels, " · ") }
+
+func listCell(labels []string) xwidget.Cell {
 	if len(labels) == 0 {
 		return xwidget.Cell{}
 	}
@@ -70,7 +75,7 @@ func otherCell(p today.Person) xwidget.Cell {
 			labels = append([]string{first[:space], first[space+1:]}, labels[1:]...)
 		}
 	}
-	return xwidget.Cell{Text: labels[0], Secondary: strings.Join(labels[1:], " · ")}
+	return xwidget.Cell{Text: labels[0], Secondary: dotted(labels[1:])}
 }
 
 // sortPeople keeps the store's order for an empty key.
@@ -97,7 +102,7 @@ func having(people []today.Person, want marketplace.Want, states ...marketplace.
 }
 
 // headline counts the people, and what is not yet in place for them.
-func headline(people []today.Person) string {
+func headline(people []today.Person, ready int) string {
 	if len(people) == 0 {
 		return ""
 	}
@@ -107,10 +112,14 @@ func headline(people []today.Person) string {
 			counts = append(counts, xwidget.CountOf(len(left), n.one, n.many))
 		}
 	}
-	if len(counts) == 0 {
-		return countPeople(len(people))
+	line := countPeople(len(people))
+	if ready > 0 {
+		line += ", " + xwidget.FormatCount(ready) + " ready to travel"
 	}
-	return countPeople(len(people)) + ". Still to arrange: " + strings.Join(counts, ", ") + "."
+	if len(counts) == 0 {
+		return line
+	}
+	return line + ". Still to arrange: " + strings.Join(counts, ", ") + "."
 }
 
 func countPeople(n int) string { return xwidget.CountOf(n, "person", "people") }

@@ -2,7 +2,6 @@ package arrivals
 
 import (
 	"context"
-	"strconv"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -39,6 +38,7 @@ type screen struct {
 
 	rows    *ui.Pages[marketplace.ArrivalRow]
 	bedless ui.Latest
+	travel  *checker
 
 	header *xwidget.PageHeader
 	search *xwidget.TextField
@@ -59,6 +59,7 @@ var (
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	s := &screen{entrance: entrance{desk}, data: data, route: r}
 	s.readRoute()
+	s.travel = newChecker(desk, data, func() { s.grid.Reload() })
 	s.rows = ui.NewPages(desk.Work(),
 		func(ctx context.Context) (int, error) { return data.CountArrivals(ctx, s.f) },
 		func(ctx context.Context, offset, limit int) ([]marketplace.ArrivalRow, error) {
@@ -124,7 +125,10 @@ func (s *screen) Shown() {
 func (s *screen) FocusSearch() { s.desk.Window().Canvas().Focus(s.search.FocusTarget()) }
 
 // Reload reloads the rows and keeps the selection and scroll position.
-func (s *screen) Reload(marketplace.Change) { s.rows.Reset() }
+func (s *screen) Reload(marketplace.Change) {
+	s.travel.expire()
+	s.rows.Reset()
+}
 
 func (s *screen) changed() {
 	if s.rows.Len() > 0 {
@@ -148,24 +152,18 @@ func (s *screen) put(o fyne.CanvasObject) {
 	s.body.Refresh()
 }
 
-// count says how many there are, and how many of the next three weeks have no bed.
+// count says how many are listed, and how many of those have no bed.
 func (s *screen) count() {
 	if s.rows.Len() == 0 && !s.narrowed {
 		s.countHidden()
 		return
 	}
-	f := marketplace.ArrivalFilter{Org: s.f.Org, WithoutBed: true, From: marketplace.DateOf(s.desk.Now())}
-	f.To = f.From + 22 // today and the 21 days after it
+	f := s.f
+	f.WithoutBed = true
 	ui.Load(s.desk.Work(), &s.bedless, func(ctx context.Context) (int, error) { return s.data.CountArrivals(ctx, f) }, func(n int, err error) {
-		line := strconv.Itoa(s.rows.Len()) + " shown"
-		switch {
-		case err != nil:
-		case n == 1:
-			line = "1 person arriving in the next 21 days has no bed · " + line
-		case n > 1:
-			line = strconv.Itoa(n) + " people arriving in the next 21 days have no bed · " + line
-		default:
-			line = "Everyone arriving in the next 21 days has a bed · " + line
+		line := countPeople(s.rows.Len()) + " listed"
+		if err == nil && n > 0 && !s.f.WithoutBed {
+			line += ", " + xwidget.FormatCount(n) + " without a bed"
 		}
 		s.header.SetTitle("Arrivals", line)
 	})
@@ -194,6 +192,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Who is listed", Body: "The list shows everyone who is expected, in order of landing date. " +
 			"A red tag means that someone is arriving within 21 days and has no bed. " +
 			"It can also mean that there is a problem with their booking or pickup."},
+		readyHelp,
 		{Heading: "Adding arrivals from a spreadsheet", Body: "Copy rows with their headings, then press Ctrl and V on this page. " +
 			"You can also drag a file onto this window, or select “Import a file”. " +
 			"You can check the results before anything is saved."},

@@ -17,7 +17,7 @@ type followUps struct {
 
 func (s *gaps) buildFollowUps() {
 	f := &s.next
-	f.calls = xwidget.NewIconButton(xwidget.Secondary, look.IconPhone, "", func() { s.desk.Go(ui.To(ui.PageCallSheet)) })
+	f.calls = xwidget.NewIconButton(xwidget.Secondary, look.IconPhone, "", func() { s.desk.Go(ui.To(ui.PageCallSheet).Set("status", "phone")) })
 	f.confirm = xwidget.NewIconButton(xwidget.Secondary, look.IconBed, "", func() { s.desk.Go(ui.HostsAnswers().Set("status", "confirm")) })
 	f.calls.Hidden, f.confirm.Hidden = true, true
 }
@@ -25,7 +25,7 @@ func (s *gaps) buildFollowUps() {
 func (s *gaps) loadFollowUps() {
 	data, ok := s.data.(interface {
 		CallsToMake(ctx context.Context) (int, error)
-		Calls(ctx context.Context) ([]marketplace.CallRow, error)
+		Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	})
 	if !ok || !s.leads() {
 		return
@@ -35,16 +35,16 @@ func (s *gaps) loadFollowUps() {
 		if n.calls, err = data.CallsToMake(ctx); err != nil {
 			return n, err
 		}
-		answers, err := data.Calls(ctx)
-		for _, c := range answers {
-			if c.State == marketplace.CallAccepted {
+		accepted, err := data.Bookings(ctx, marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateAccepted}})
+		for _, b := range accepted {
+			if b.Side == marketplace.SideGuest {
 				n.confirm++
 			}
 		}
 		return n, err
 	}, func(n counts, _ error) { // the grid reports a store that cannot be read
 		f := &s.next
-		f.calls.Text, f.calls.Hidden = xwidget.CountOf(n.calls, "call", "calls")+" to make", n.calls == 0
+		f.calls.Text, f.calls.Hidden = countPeople(n.calls)+" to phone", n.calls == 0
 		f.confirm.Text, f.confirm.Hidden = xwidget.CountOf(n.confirm, "bed", "beds")+" to confirm", n.confirm == 0
 		s.root.Refresh()
 	})

@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/travel"
 )
 
 // Data is what the page reads. It shows a summary if the data also has the store's Agenda method, and otherwise a
@@ -70,7 +72,9 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) Reload(marketplace.Change) { s.load() }
 
 func (s *screen) load() {
-	ui.Load(s.desk.Work(), &s.latest, s.read, func(d pageData, err error) {
+	now := s.desk.Now()
+	read := func(ctx context.Context) (pageData, error) { return s.read(ctx, now) }
+	ui.Load(s.desk.Work(), &s.latest, read, func(d pageData, err error) {
 		switch {
 		case err != nil:
 			s.body.Objects[0] = ui.Failure(err, s.load)
@@ -85,9 +89,14 @@ func (s *screen) load() {
 
 // read loads the tasks and the details of the first conflicts. A conflict whose details fail to load is shown as a
 // plain task.
-func (s *screen) read(ctx context.Context) (d pageData, err error) {
+func (s *screen) read(ctx context.Context, now time.Time) (d pageData, err error) {
 	if d.Agenda, err = s.agenda(ctx); err != nil {
 		return d, err
+	}
+	if source, ok := s.data.(travel.Source); ok {
+		if err := cmp.Or(travel.AddTo(ctx, source, d.First, now), travel.AddTo(ctx, source, d.Tasks, now)); err != nil {
+			return d, err
+		}
 	}
 	d.conflicts = map[marketplace.ID]standing.Conflict{}
 	for _, t := range slices.Concat(d.First, d.Tasks) {
@@ -109,6 +118,7 @@ func (s *screen) agenda(ctx context.Context) (a today.Agenda, err error) {
 		return a, err
 	}
 	a.First, a.Urgent = a.Tasks, len(a.Tasks)
+	a.ArrivingSoon, a.RoomsToBook = a.ArrivingIn7, a.FreeTonight
 	a.Journeys, err = s.data.JourneyCounts(ctx)
 	return a, err
 }
@@ -146,7 +156,8 @@ func firstName(name string) string {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
-			"Each person is only listed once. You can also see who is arriving today."},
+			"Each person is only listed once. You can also see who is arriving today. " +
+			"The number beside Home in the menu only counts these tasks."},
 		{Heading: "Coming up", Body: "Your next guests and pickups are listed here, with anything that has changed since you " +
 			"agreed. They move to Today on the day before."},
 		{Heading: "Incidents", Body: "A safety incident appears in red at the top of each coordinator’s Home page until " +

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -56,7 +57,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	}
 	add("Journeys", s.journeyRows(d.Journeys))
 	main := xwidget.VBox(look.PageGap, cards...)
-	figures := s.figures(d.Today)
+	figures := s.figures(&d.Agenda)
 	if len(figures.Objects) == 0 || len(steps) > 0 && !d.inUse() {
 		return main
 	}
@@ -64,7 +65,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 }
 
 // inUse reports whether any of the figures is above zero.
-func (d *pageData) inUse() bool { return d.StayingNow+d.ArrivingIn7+d.FreeTonight+d.NightsMonth > 0 }
+func (d *pageData) inUse() bool { return d.StayingNow+d.ArrivingSoon+d.FreeTonight+d.NightsMonth > 0 }
 
 func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
 	rows := s.taskRows(d, slices.DeleteFunc(slices.Clone(d.First), isIncident))
@@ -83,7 +84,8 @@ func (s *screen) kindRows(summary today.Summary) (rows []fyne.CanvasObject) {
 		if l.Only != nil {
 			rows = append(rows, s.task(*l.Only))
 		} else {
-			rows = append(rows, taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, s.buttonTo(l.Button, s.routeOfKind(l.Kind))))
+			title, to := s.listOf(l)
+			rows = append(rows, taskRow(marketplace.Task{Kind: l.Kind, Title: title}, s.buttonTo(l.Button, to)))
 		}
 	}
 	if len(summary.Lines) > 1 || summary.OlderNews {
@@ -92,13 +94,22 @@ func (s *screen) kindRows(summary today.Summary) (rows []fyne.CanvasObject) {
 	return rows
 }
 
-// routeOfKind sends leads to the call sheet for anything that they can answer there, and volunteers to their own page.
-func (s *screen) routeOfKind(kind marketplace.TaskKind) ui.Route {
-	asks := kind == marketplace.TaskAnswerRequest || kind == marketplace.TaskAnswerPairing
-	leads := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	if today.KindOf(kind).Topic == today.TopicCalls || asks && leads {
-		return ui.To(ui.PageCallSheet)
+// listOf returns a line's title and the page that lists what it counts. The Requests page has a row for each person.
+func (s *screen) listOf(l today.Line) (title string, to ui.Route) {
+	switch {
+	case l.People == 0:
+		return l.Title, s.routeOfKind(l.Kind)
+	case l.Kind == marketplace.TaskAnswerRequest:
+		return plural.Count(l.People, "host has", "hosts have") + " not answered yet", ui.HostsAnswers().Set("status", "waiting")
+	case l.Kind == marketplace.TaskAnswerPairing:
+		return plural.Count(l.People, "volunteer has", "volunteers have") + " not answered yet", ui.VolunteerRequests().Set("status", "waiting")
 	}
+	return plural.Count(l.People, "person", "people") + " to phone", ui.To(ui.PageCallSheet).Set("status", "phone")
+}
+
+// routeOfKind sends volunteers to their own page.
+func (s *screen) routeOfKind(kind marketplace.TaskKind) ui.Route {
+	leads := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 	if (kind == marketplace.TaskAnswerPairing || kind == marketplace.TaskFinishPairing) && !leads {
 		return ui.To(ui.PageWelcome).Set("view", "mine")
 	}
@@ -115,7 +126,11 @@ func (s *screen) linkTo(label string, to ui.Route) fyne.CanvasObject {
 func (s *screen) journeyRows(counts []marketplace.Task) (rows []fyne.CanvasObject) {
 	for _, t := range counts {
 		if t.Kind == marketplace.TaskSeeGaps {
-			rows = append(rows, s.task(t))
+			to := ui.To(ui.PageArrivals)
+			if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+				to = to.Set("days", standing.InNeed)
+			}
+			rows = append(rows, taskRow(t, s.buttonTo(today.KindOf(t.Kind).Button, to)))
 		} else {
 			rows = append(rows, taskRow(t))
 		}
@@ -143,7 +158,7 @@ func (s *screen) noTasks() fyne.CanvasObject {
 }
 
 // figures returns the tiles at the side. Each opens the records behind it.
-func (s *screen) figures(t marketplace.Today) *fyne.Container {
+func (s *screen) figures(t *today.Agenda) *fyne.Container {
 	tile := func(tone look.Tone, label string, n int, note string, to ui.Route) fyne.CanvasObject {
 		return xwidget.NewStatTile(tone, label, plural.Number(n), note, func() { s.desk.Go(to) })
 	}
@@ -159,11 +174,19 @@ func (s *screen) figures(t marketplace.Today) *fyne.Container {
 		tiles = append(tiles, tile(look.Info, "Staying now", t.StayingNow, note, ui.To(ui.PageBookings).Set("state", "arrived")))
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		where := "at your organisation"
+		if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+			where = "at all trusts"
+		}
+		nights := today.NightsCounted(tonight)
+		stay := "for " + plural.Of(nights.Nights(), "night") + nights.From.Time().Format(" from 2 Jan")
+		if t.RoomsToBook >= today.MostRoomsCounted {
+			stay = nights.From.Time().Format("or more, from 2 Jan")
+		}
 		tiles = append(tiles,
-			tile(look.Info, "Arriving within 7 days", t.ArrivingIn7, "at your organisation",
-				ui.To(ui.PageArrivals).Set("within7", "yes").Set("org", s.desk.Me().Org)),
-			tile(look.Success, "Rooms free tonight", t.FreeTonight, "minimum stays may apply",
-				ui.To(ui.PageFind).Set("arrive", tonight.String()).Set("leave", (tonight+1).String())))
+			tile(look.Info, "Arriving within 7 days", t.ArrivingSoon, where, ui.To(ui.PageArrivals).Set("within7", "yes")),
+			tile(look.Success, "Rooms available", t.RoomsToBook, stay,
+				ui.To(ui.PageFind).Set("arrive", nights.From.String()).Set("leave", nights.To.String())))
 	}
 	if visibility.Figures.OpenTo(s.desk.Me().Roles) {
 		tiles = append(tiles, tile(look.Info, "Nights this month", t.NightsMonth, "for all guests",

@@ -112,7 +112,7 @@ func (s *screen) incidentBanner(t marketplace.Task) fyne.CanvasObject {
 
 func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject {
 	words := []fyne.CanvasObject{xwidget.NewText(xwidget.Strong, t.Title)}
-	if t.Detail != "" {
+	if t.Detail+t.Also != "" {
 		words = append(words, xwidget.NewText(xwidget.Muted, strings.TrimSpace(t.Detail+" "+t.Also)))
 	}
 	color := look.ColorLink

@@ -1,0 +1,161 @@
+package arrivals
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/travel"
+)
+
+// checker finds out in the background who is ready to travel, so that a list does not wait for their packs.
+type checker struct {
+	desk    ui.Desk
+	source  travel.Source // nil if the data has no packs
+	changed func()
+	latest  ui.Latest
+
+	known        map[marketplace.ID]travel.Check
+	asked        map[marketplace.ID]bool // since the data last changed
+	queue        []marketplace.ID
+	busy, asking bool
+}
+
+func newChecker(desk ui.Desk, data Data, changed func()) *checker {
+	c := &checker{desk: desk, changed: changed, known: map[marketplace.ID]travel.Check{}, asked: map[marketplace.ID]bool{}}
+	c.source, _ = data.(travel.Source)
+	return c
+}
+
+// expire makes everyone be checked again. Their last results are shown until then.
+func (c *checker) expire() { clear(c.asked) }
+
+// of returns a person's check, or false while the first one is being read.
+func (c *checker) of(id marketplace.ID) (travel.Check, bool) {
+	if c.source != nil && !c.asked[id] {
+		c.asked[id], c.queue, c.asking = true, append(c.queue, id), true
+		c.readQueue()
+		c.asking = false
+	}
+	check, ok := c.known[id]
+	return check, ok || c.source == nil
+}
+
+func (c *checker) readQueue() {
+	if c.busy || len(c.queue) == 0 {
+		return
+	}
+	ids, now := c.queue, c.desk.Now()
+	c.queue, c.busy = nil, true
+	ui.Load(c.desk.Work(), &c.latest, func(ctx context.Context) (_ map[marketplace.ID]travel.Check, failed error) {
+		all := make(map[marketplace.ID]travel.Check, len(ids))
+		for _, id := range ids {
+			check, err := travel.Read(ctx, c.source, id, now)
+			all[id], failed = check, cmp.Or(failed, err)
+		}
+		return all, failed
+	}, func(all map[marketplace.ID]travel.Check, _ error) { // whoever could not be read is shown as not checked
+		maps.Copy(c.known, all)
+		if c.busy = false; !c.asking {
+			c.changed()
+		}
+		c.readQueue()
+	})
+}
+
+var readyHelp = ui.HelpSection{Heading: travel.Ready, Body: "Someone is ready to travel when they have a confirmed bed with an " +
+	"address, and a pickup if they need one. Their pack must also be complete, sent and up to date. " +
+	"Open the person’s page to see everything that is missing."}
+
+const (
+	checking   = "Checking…"
+	notChecked = "Not checked"
+)
+
+// travelCell shows whether someone is ready to travel, or else the first thing missing that has no other column.
+func (s *screen) travelCell(r row) xwidget.Cell {
+	check, isFinal := travel.Glance(&r, s.desk.Now())
+	switch {
+	case isFinal && check.Applies:
+		return xwidget.TagCell(standing.TravelTag(check))
+	case isFinal:
+		return xwidget.Cell{}
+	}
+	check, known := s.travel.of(r.Arrival)
+	tone, tag := standing.TravelTag(check)
+	switch {
+	case !known:
+		tag = checking
+	case !check.Applies:
+		tag = notChecked
+	case !check.IsReady():
+		tag = check.Missing[0].Label
+	}
+	return xwidget.TagCell(tone, tag)
+}
+
+// mayBeReady reports whether only the pack's contents can tell if someone is ready to travel.
+func (s *gaps) mayBeReady(p *today.Person) bool {
+	return marketplace.LandedBy(p.Lands) >= marketplace.InstantOf(s.desk.Now()) && isMet(p, marketplace.WantPack)
+}
+
+func isMet(p *today.Person, want marketplace.Want) bool {
+	state := p.Ready[want].State
+	return state == marketplace.ProvisionDone || state == marketplace.ProvisionNotNeeded
+}
+
+// checked returns the people with their packs checked, and notes the results. A pack is only green once it is known to be
+// complete.
+func (s *gaps) checked() []today.Person {
+	people := slices.Clone(s.all)
+	s.checks = map[marketplace.ID]travel.Check{}
+	for i := range people {
+		p := &people[i]
+		if !s.mayBeReady(p) {
+			continue
+		}
+		check, known := s.travel.of(p.Arrival)
+		*p = check.Correct(*p)
+		switch pack := p.Ready[marketplace.WantPack]; {
+		case !check.Applies && pack.State == marketplace.ProvisionDone:
+			pack = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: notChecked, Note: "Marked as sent"}
+			if !known {
+				pack.Label = checking
+			}
+			p.Ready[marketplace.WantPack] = pack
+		case !check.IsReady() || isMet(p, marketplace.WantBed) && isMet(p, marketplace.WantPickup):
+			s.checks[p.Arrival] = check
+		}
+	}
+	return people
+}
+
+func (s *gaps) countReady() (n int) {
+	for _, check := range s.checks {
+		if check.IsReady() {
+			n++
+		}
+	}
+	return n
+}
+
+// notesCell says that someone is ready to travel, or lists what is missing but has no column.
+func (s *gaps) notesCell(p today.Person) xwidget.Cell {
+	check, labels := s.checks[p.Arrival], otherLacks(p)
+	if check.IsReady() {
+		tone, tag := standing.TravelTag(check)
+		return xwidget.Cell{Tag: tag, Tone: tone, Secondary: dotted(labels)}
+	}
+	for _, m := range check.Missing {
+		if m.Detail != "" {
+			labels = slices.Insert(labels, 0, "Missing from pack: "+m.Detail)
+		}
+	}
+	return listCell(labels)
+}

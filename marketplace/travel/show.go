@@ -1,0 +1,43 @@
+package travel
+
+import (
+	"context"
+	"maps"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+)
+
+// Correct returns a person's row with nothing shown as done that the check found wrong.
+func (c Check) Correct(p today.Person) today.Person {
+	p.Ready = maps.Clone(p.Ready)
+	for _, m := range c.Missing {
+		if state := p.Ready[m.Want].State; state != marketplace.ProvisionDone && state != marketplace.ProvisionNotNeeded {
+			continue
+		}
+		need := marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: m.Label}
+		switch m.Code {
+		case codeIncomplete:
+			need.Label, need.Note = "Incomplete", ""
+		case codeOutOfDate: // in a way that the journey does not record, such as who pays
+			need.Label, need.Note, p.PackSent.Again = "Resend", "Plans changed", true
+		}
+		p.Ready[m.Want] = need
+	}
+	return p
+}
+
+// AddTo adds the result of the check to each task that only announces a landing.
+func AddTo(ctx context.Context, from Source, tasks []marketplace.Task, now time.Time) error {
+	for i := range tasks {
+		if t := &tasks[i]; today.IsLanding(t.Kind) {
+			c, err := Read(ctx, from, t.About, now)
+			if err != nil {
+				return err
+			}
+			t.Also = c.Sentence()
+		}
+	}
+	return nil
+}

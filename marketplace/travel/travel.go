@@ -1,0 +1,186 @@
+// Package travel decides whether an arrival is ready to travel. They are when they have a confirmed bed with an address,
+// a way to get there, and a complete pack that was sent after their plans last changed.
+package travel
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+)
+
+// Source is the queries that a check is read from.
+type Source interface {
+	pack.Source
+	Setting(ctx context.Context, key string) (string, error)
+}
+
+// The two results, as people read them.
+const (
+	Ready    = "Ready to travel"
+	NotReady = "Not ready to travel"
+)
+
+// Check is what someone still needs before they travel. The zero Check says nothing: they have landed, their record is
+// closed, or the reader cannot see their pack.
+type Check struct {
+	Applies bool
+	Missing []Missing // the bed first, then the pickup, then the pack
+}
+
+// Missing is one reason why someone is not ready.
+type Missing struct {
+	Want   marketplace.Want // bed, pickup or pack
+	Code   string           // for programs; it never changes
+	Label  string           // "No address"
+	Detail string           // what an incomplete pack lacks, other than the bed and pickup
+}
+
+// IsReady reports whether the person is ready to travel.
+func (c Check) IsReady() bool { return c.Applies && len(c.Missing) == 0 }
+
+// Codes returns the code of everything that is missing, each once.
+func (c Check) Codes() (all []string) {
+	for _, m := range c.Missing {
+		if !slices.Contains(all, m.Code) {
+			all = append(all, m.Code)
+		}
+	}
+	return all
+}
+
+// Summary lists what is missing in a line.
+func (c Check) Summary() string {
+	parts := make([]string, len(c.Missing))
+	for i, m := range c.Missing {
+		if parts[i] = m.Label; m.Detail != "" {
+			parts[i] += " (" + m.Detail + ")"
+		}
+	}
+	return strings.Join(parts, " · ")
+}
+
+// Sentence gives the result with what is missing. It is empty if the check does not apply.
+func (c Check) Sentence() string {
+	switch {
+	case !c.Applies:
+		return ""
+	case c.IsReady():
+		return Ready + "."
+	}
+	return NotReady + ": " + c.Summary() + "."
+}
+
+func (c *Check) add(m Missing) {
+	if !slices.Contains(c.Missing, m) {
+		c.Missing = append(c.Missing, m)
+	}
+}
+
+func (c *Check) lacks(want marketplace.Want) bool {
+	return slices.ContainsFunc(c.Missing, func(m Missing) bool { return m.Want == want })
+}
+
+// The codes that do not come from the pack.
+const (
+	codePlans      = "plans"
+	codeNotSent    = "pack_not_sent"
+	codeOutOfDate  = "pack_out_of_date"
+	codeIncomplete = "pack_incomplete"
+)
+
+var (
+	noBed    = Missing{Want: marketplace.WantBed, Code: "bed", Label: "No confirmed bed"}
+	noPickup = Missing{Want: marketplace.WantPickup, Code: "pickup", Label: "No pickup"}
+)
+
+// ofPlans has the codes of a pack's gaps that are about the bed or the pickup.
+var ofPlans = map[string]Missing{
+	"bed":          noBed,
+	"pickup":       noPickup,
+	"address":      {Want: marketplace.WantBed, Code: "address", Label: "No address"},
+	"landing_time": {Want: marketplace.WantPickup, Code: "landing_time", Label: "No landing time"},
+	"driver_phone": {Want: marketplace.WantPickup, Code: "driver_phone", Label: "No driver’s number"},
+	"taxi_phone":   {Want: marketplace.WantPickup, Code: "taxi_phone", Label: "No taxi number"},
+}
+
+// Glance returns what a row of a list shows to be missing. It needs no query. If isFinal is false, the row shows nothing
+// wrong and only [Read] can tell.
+func Glance(a *marketplace.ArrivalRow, now time.Time) (c Check, isFinal bool) {
+	if a.Closed || marketplace.LandedBy(a.At) < marketplace.InstantOf(now) {
+		return c, true
+	}
+	c.Applies = true
+	switch g := a.BedGap; {
+	case g.Kind == marketplace.GapBed && g.Cause != marketplace.CauseMoved:
+		c.add(noBed)
+	case g.Kind != 0:
+		c.add(Missing{Want: marketplace.WantBed, Code: codePlans, Label: g.Words()})
+	case !a.BedArranged && !a.BedState.In(marketplace.StateConfirmed, marketplace.StateArrived):
+		c.add(noBed)
+	}
+	flies := a.Airport != "" && a.Route != marketplace.RouteDomestic
+	switch g := a.PickupGap; {
+	case g.Kind == marketplace.GapPickup && g.Cause != marketplace.CauseMoved:
+		c.add(noPickup)
+	case g.Kind != 0:
+		c.add(Missing{Want: marketplace.WantPickup, Code: codePlans, Label: g.Words()})
+	case flies && !a.PickupArranged && (!a.HasPickup || a.Pickup == marketplace.PairingAsked):
+		c.add(noPickup)
+	}
+	return c, len(c.Missing) > 0
+}
+
+// Read checks one arrival. It reads their pack, which takes several queries, so only call it for people who are shown.
+func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Time) (Check, error) {
+	phone, err := from.Setting(ctx, pack.SettingPhone)
+	if err != nil {
+		return Check{}, err
+	}
+	p, err := pack.ReadGaps(ctx, from, arrival, phone, now)
+	if err != nil {
+		if code := marketplace.CodeOf(err); code == marketplace.NotAllowed || code == marketplace.NotFound {
+			return Check{}, nil
+		}
+		return Check{}, err
+	}
+	c, _ := Glance(&p.Arrival.ArrivalRow, now)
+	if !c.Applies || p.Arrival.Name == p.Arrival.Alias { // details that cannot be read here would seem to be missing
+		return Check{}, nil
+	}
+	c.addPack(p)
+	order := []marketplace.Want{marketplace.WantBed, marketplace.WantPickup, marketplace.WantPack}
+	slices.SortStableFunc(c.Missing, func(x, y Missing) int { return slices.Index(order, x.Want) - slices.Index(order, y.Want) })
+	return c, nil
+}
+
+func (c *Check) addPack(p pack.Member) {
+	var lacking []string
+	for _, gap := range p.Gaps {
+		m, isPlan := ofPlans[gap.Code]
+		switch label := strings.ToLower(gap.Label); {
+		case (m == noBed || m == noPickup) && c.lacks(m.Want), gap.Code == codePlans: // the row has said why
+		case isPlan:
+			c.add(m)
+		case !slices.Contains(lacking, label):
+			lacking = append(lacking, label)
+		}
+	}
+	step := p.Journey.Step(marketplace.StepPack)
+	if step != nil && step.Status == marketplace.StatusNotNeeded {
+		return
+	}
+	switch sent, changed := p.Sent(); {
+	case step == nil: // the trust does not record it
+	case sent.IsZero():
+		c.add(Missing{Want: marketplace.WantPack, Code: codeNotSent, Label: "Pack not sent"})
+	case changed != "":
+		c.add(Missing{Want: marketplace.WantPack, Code: codeOutOfDate, Label: "Pack out of date"})
+	}
+	if len(p.Gaps) > 0 {
+		c.add(Missing{Want: marketplace.WantPack, Code: codeIncomplete, Label: "Pack incomplete", Detail: strings.Join(lacking, ", ")})
+	}
+}

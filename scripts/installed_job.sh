@@ -56,7 +56,8 @@ join_and_book() {
   press_green 'send the request'
   check 'the request reached the other computer' until_true 60 booking_is requested
   office book accept "$(office --json bookings | jq -r '.[0].booking')" >>"$work/office.log" 2>&1
-  press_green 'open the booking'
+  still
+  press Return # “View booking” has the keyboard
   see 'Confirm'
   press_green confirm
   press Return

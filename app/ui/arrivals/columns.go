@@ -47,7 +47,7 @@ func (s *screen) columns() []column {
 			{key: "nobed", position: 4, label: "Without a bed", icon: look.IconBed, apply: func(q *query, _ string) { q.WithoutBed = true }},
 			{key: "closed", position: 6, label: "Include closed", icon: look.IconEye, widens: true, apply: func(q *query, _ string) { q.Closed = true }},
 		}},
-		{gridColumn{Title: "Volunteers", Width: 128, HideBelow: 840, Cell: welcome}, nil},
+		{gridColumn{Title: "Volunteers", Width: 140, HideBelow: 840, Cell: welcome}, nil},
 		{gridColumn{Title: "Travel", Width: 148, Cell: s.travelCell}, nil},
 	}
 	return slices.DeleteFunc(all, func(c column) bool {

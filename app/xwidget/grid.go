@@ -43,10 +43,10 @@ type Grid struct {
 	ticks       *gridTicks // nil without boxes
 }
 
-// NewGrid returns a grid of one-line rows.
+// NewGrid returns a grid whose cells have one text or tag.
 func NewGrid[T any](columns []Column[T], rows Rows[T]) *Grid { return newGrid(columns, rows, false) }
 
-// NewTwoLineGrid returns a grid whose cells have room for a second line.
+// NewTwoLineGrid returns a grid whose cells may also have a second line.
 func NewTwoLineGrid[T any](columns []Column[T], rows Rows[T]) *Grid {
 	return newGrid(columns, rows, true)
 }
@@ -100,14 +100,14 @@ func newGrid[T any](columns []Column[T], rows Rows[T], twoLines bool) *Grid {
 // Whole returns the grid at the height of all its rows, for a short table on a scrolling page.
 func (g *Grid) Whole() fyne.CanvasObject {
 	room := NewSurface("")
-	room.Least = fyne.NewSize(1, gridHead+float32(g.Len())*g.rowHeight())
+	room.Least = fyne.NewSize(1, gridHead+float32(g.Len())*rowPlain)
 	return Stack(room, g)
 }
 
 // Tall returns the grid with room for its rows, but for no fewer than least and no more than most.
 func (g *Grid) Tall(least, most int) fyne.CanvasObject {
 	space := NewSurface("")
-	space.Least = fyne.NewSize(1, float32(min(most, max(least, g.Len()))+1)*g.rowHeight()+look.Space8)
+	space.Least = fyne.NewSize(1, float32(min(most, max(least, g.Len()))+1)*rowPlain+look.Space8)
 	return Stack(space, g)
 }
 
@@ -152,13 +152,6 @@ func (g *Grid) ScrollToOffset(offset float32) { g.list.ScrollToOffset(offset) }
 
 // FocusTarget returns the child that takes the focus.
 func (g *Grid) FocusTarget() fyne.Focusable { return g.list }
-
-func (g *Grid) rowHeight() float32 {
-	if g.twoLines {
-		return rowTwoLines
-	}
-	return rowPlain
-}
 
 // sortColumn returns the index of the sorted column, or -1.
 func (g *Grid) sortColumn() int {

@@ -142,14 +142,14 @@ func TestGridByMouse(t *testing.T) {
 	g.OnActivated = func(i int) { opened = append(opened, i) }
 	g.OnMoved = func(i int) { moved = append(moved, i) }
 	w := show(t, g, 800, 440)
-	test.TapCanvas(w.Canvas(), fyne.NewPos(100, 40+44*2+10))
+	test.TapCanvas(w.Canvas(), fyne.NewPos(100, 28+44*2+10))
 	if fmt.Sprint(opened, moved, g.Current()) != "[2] [2] 2" {
 		t.Errorf("opened %v, moved %v, current %d", opened, moved, g.Current())
 	}
 	if focused(w) != g.FocusTarget() {
 		t.Error("a click does not give the grid the keyboard")
 	}
-	test.MoveMouse(w.Canvas(), fyne.NewPos(100, 40+44*4+10))
+	test.MoveMouse(w.Canvas(), fyne.NewPos(100, 28+44*4+10))
 	g.Select(-1)
 	if g.Current() != -1 {
 		t.Errorf("after taking the mark away the current row is %d", g.Current())
@@ -239,7 +239,7 @@ func TestRowList(t *testing.T) {
 	if s := textOf(l); !strings.Contains(s, "£22 under the average") || !strings.Contains(s, "Instant") || !strings.Contains(s, "…") {
 		t.Errorf("the list shows %q", s)
 	}
-	l.ScrollToOffset(104 * 600)
+	l.ScrollToOffset(92 * 600)
 	if s := textOf(l); strings.TrimSpace(s) != "" {
 		t.Errorf("rows that are not loaded show %q", s)
 	}

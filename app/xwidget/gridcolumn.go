@@ -33,6 +33,7 @@ type gridColumn struct {
 // Cell is what one column of a row shows: a text with perhaps a second line,
 // or a tag.
 type Cell struct {
+	// Text continues on the second line if it is too long and that line is free.
 	Text string
 	// Secondary is a smaller, muted line below the text.
 	Secondary string
@@ -79,9 +80,9 @@ type columnSpan struct {
 const (
 	gridSide     float32 = 16
 	gridGap      float32 = 16
-	gridHead     float32 = 40
-	rowPlain     float32 = 44
-	rowTwoLines  float32 = 60
+	gridHead     float32 = 28
+	rowPlain     float32 = 44 // two lines fit, and a laptop shows 12 rows
+	cellLine     float32 = 20
 	flexMinWidth float32 = 80
 )
 

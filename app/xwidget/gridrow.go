@@ -1,6 +1,7 @@
 package xwidget
 
 import (
+	"cmp"
 	"image/color"
 	"strings"
 
@@ -34,7 +35,10 @@ type gridCell struct {
 	tagBackground, skeleton *canvas.Rectangle
 	shows                   Cell
 	width                   float32
+	textCut                 bool // shows.Text does not fit
 }
+
+func (c *gridCell) tagText() string { return cmp.Or(c.shows.Warning, c.shows.Tag) }
 
 func newGridRow(g *Grid, l *listView) *gridRow {
 	r := &gridRow{g: g, background: newPlain(), bar: canvas.NewRectangle(noColour), line: canvas.NewRectangle(noColour)}
@@ -74,7 +78,7 @@ func (r *gridRow) fill(i int, state rowState) {
 	r.fillCells()
 }
 
-// clearSecond drops second lines, for which a one-line row has no space.
+// clearSecond drops second lines, which a plain grid does not show.
 func clearSecond(cells []Cell) {
 	for i := range cells {
 		cells[i].Secondary, cells[i].Warning = "", ""
@@ -104,7 +108,7 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 	c.text.Hidden = !s.shown || !r.loaded || v.Tag != ""
 	c.second.Hidden = !s.shown || !r.loaded || v.Secondary == ""
 	c.tag.Hidden = !s.shown || !r.loaded || v.Tag == "" && v.Warning == ""
-	c.tagBackground.Hidden = c.tag.Hidden
+	c.tagBackground.Hidden, c.textCut = c.tag.Hidden, false
 	if !s.shown {
 		return
 	}
@@ -118,18 +122,7 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 	if v.Tag != "" {
 		r.drawTag(c, s, h, align)
 	} else {
-		p := cellFont
-		if v.Bold {
-			p = cellBoldFont
-		}
-		c.text.TextStyle.Bold, c.text.Alignment = v.Bold, align
-		c.text.Text, c.text.Color = p.display(v.Text, s.width), words
-		y, room := float32(0), h
-		if v.Secondary != "" || v.Warning != "" {
-			y, room = h/2-21, 22
-		}
-		setTextBounds(c.text, s.x, y, s.width, room)
-		c.text.Refresh()
+		c.drawText(s, h, align, words)
 	}
 	if v.Warning != "" {
 		r.drawTag(c, s, h, align)
@@ -137,20 +130,46 @@ func (r *gridRow) drawCell(i int, s columnSpan) {
 		s.x, s.width = s.x+taken, max(0, s.width-taken)
 	}
 	if v.Secondary != "" {
-		c.second.Alignment = align
+		c.second.Alignment, c.second.TextSize, c.second.TextStyle.Bold = align, cellMutedFont.size, false
 		c.second.Text, c.second.Color = cellMutedFont.display(v.Secondary, s.width), quiet
-		setTextBounds(c.second, s.x, h/2+1, s.width, 20)
+		setTextBounds(c.second, s.x, h/2, s.width, cellLine)
 		c.second.Refresh()
 	}
 }
 
+// drawText draws the main text, on both lines if it needs them and the second is free.
+func (c *gridCell) drawText(s columnSpan, h float32, align fyne.TextAlign, ink color.Color) {
+	v, p := c.shows, cellFont
+	if v.Bold {
+		p = cellBoldFont
+	}
+	first, rest, taken := v.Text, "", v.Secondary != "" || v.Warning != ""
+	if c.textCut = p.advance(first) > s.width; c.textCut && !taken {
+		first, rest = p.splitLine(v.Text, s.width)
+		c.textCut = rest == "" || p.advance(rest) > s.width
+	}
+	draw := func(t *canvas.Text, text string, y float32) {
+		t.Hidden, t.TextSize, t.TextStyle.Bold, t.Alignment = false, p.size, p.bold, align
+		t.Text, t.Color = p.display(text, s.width), ink
+		setTextBounds(t, s.x, y, s.width, cellLine)
+		t.Refresh()
+	}
+	if !taken && rest == "" {
+		draw(c.text, first, (h-cellLine)/2)
+		return
+	}
+	if draw(c.text, first, h/2-cellLine+1); rest != "" {
+		draw(c.second, rest, h/2)
+	}
+}
+
 func (r *gridRow) drawTag(c *gridCell, s columnSpan, h float32, align fyne.TextAlign) {
-	text, tone, y, height := c.shows.Tag, c.shows.Tone, (h-tagHeight)/2, tagHeight
+	text, tone, y, height := c.tagText(), c.shows.Tone, (h-tagHeight)/2, tagHeight
 	switch {
 	case c.shows.Warning != "": // as high as the second line
-		text, tone, y, height = c.shows.Warning, look.Warning, h/2+1, 20
+		tone, y, height = look.Warning, h/2+1, cellLine-2
 	case c.shows.Secondary != "":
-		y = h/2 - tagHeight
+		y, height = h/2-cellLine+1, cellLine
 	}
 	c.tag.Text = cellTagFont.display(text, s.width-2*tagSide)
 	w := ceil(cellTagFont.advance(c.tag.Text)) + 2*tagSide
@@ -236,7 +255,7 @@ type gridRowRenderer struct {
 	r *gridRow
 }
 
-func (rr *gridRowRenderer) MinSize() fyne.Size { return fyne.NewSize(160, rr.r.g.rowHeight()) }
+func (rr *gridRowRenderer) MinSize() fyne.Size { return fyne.NewSize(160, rowPlain) }
 
 func (rr *gridRowRenderer) Layout(size fyne.Size) {
 	r := rr.r

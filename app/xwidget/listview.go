@@ -49,6 +49,7 @@ type listView struct {
 	// pinned means that the current row was set before the list had a size, and
 	// is kept in view until the list is used.
 	pinned bool
+	full   *fullText
 }
 
 // AccessibilityLabel reads out the row that the keyboard acts on, or else the number of rows.
@@ -64,7 +65,7 @@ func (l *listView) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessi
 
 func newListView(length func() int, newRow func(*listView) listRow) *listView {
 	l := &listView{length: length, current: -1, filled: map[int]listRow{}}
-	l.HideSeparators = true
+	l.HideSeparators, l.full = true, newFullText(l)
 	l.Length = length
 	l.CreateItem = func() fyne.CanvasObject { return newRow(l) }
 	l.UpdateItem = func(i widget.ListItemID, o fyne.CanvasObject) { l.fill(i, o.(listRow)) }
@@ -76,6 +77,7 @@ func (l *listView) fill(i int, row listRow) {
 	l.forget()
 	l.filled[i] = row
 	row.fill(i, l.state(i))
+	l.full.filled(i)
 }
 
 // forget drops the rows that are no longer visible.
@@ -101,7 +103,7 @@ func (l *listView) refill() {
 func (l *listView) flush() fyne.CanvasObject {
 	turns := newWheel()
 	turns.rows = l
-	return Stack(container.NewThemeOverride(l, flushTheme{}), turns)
+	return Stack(container.NewThemeOverride(l, flushTheme{}), l.full.layer, turns)
 }
 
 func (l *listView) state(i int) rowState {
@@ -118,6 +120,7 @@ func (l *listView) setCurrent(i int) {
 	}
 	i = max(0, min(n-1, i))
 	changed := i != l.current
+	l.full.hide()
 	l.current = i
 	l.pinned = l.Size().Height <= 0
 	if !l.pinned {
@@ -131,6 +134,9 @@ func (l *listView) setCurrent(i int) {
 
 // Resize keeps a pinned row in view. A new window resizes its list several times, at first too small for the row.
 func (l *listView) Resize(size fyne.Size) {
+	if size != l.Size() {
+		l.full.hide()
+	}
 	l.List.Resize(size)
 	if l.pinned && size.Height > 0 {
 		l.ScrollToOffset(0)
@@ -173,6 +179,7 @@ func (l *listView) FocusGained() {
 // FocusLost removes the mark.
 func (l *listView) FocusLost() {
 	l.focused = false
+	l.full.hide()
 	l.Refresh()
 	if l.ring != nil {
 		l.ring()
@@ -187,8 +194,9 @@ func (l *listView) TypedRune(r rune) {
 }
 
 // TypedKey moves with the arrows, Page Up and Down, Home and End, and
-// activates with Enter and Space.
+// activates with Enter and Space. Escape hides the row's full text.
 func (l *listView) TypedKey(ev *fyne.KeyEvent) {
+	l.full.hide()
 	if !l.move(ev) {
 		forwardKey(l, ev)
 	}
@@ -216,14 +224,16 @@ func (l *listView) move(ev *fyne.KeyEvent) bool {
 		l.setCurrent(l.length() - 1)
 	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
 		if ev.Name == fyne.KeySpace && l.space != nil && l.current >= 0 && l.current < l.length() && l.space(l.current) {
-			break
+			return true
 		}
 		if l.current >= 0 && l.current < l.length() && l.activate != nil {
 			l.activate(l.current)
 		}
+		return true
 	default:
 		return false
 	}
+	l.full.show(l.filled[l.current], l.current, wholeRow)
 	return true
 }
 

@@ -101,6 +101,16 @@ func (p font) truncate(s string, width float32) string {
 // display truncates s and puts right-to-left names in visual order, for a canvas text.
 func (p font) display(s string, width float32) string { return written.AsDrawn(p.truncate(s, width)) }
 
+// splitLine breaks s at the last space that leaves head no wider than width. Without one, head is all of s.
+func (p font) splitLine(s string, width float32) (head, rest string) {
+	fits := len(p.fitting(s, width))
+	space := strings.LastIndexByte(s[:min(fits+1, len(s))], ' ')
+	if space <= 0 {
+		return s, ""
+	}
+	return s[:space], s[space+1:]
+}
+
 // wrap breaks s into lines no wider than width: at line breaks, then at
 // spaces, then inside a word that is wider than a line.
 func (p font) wrap(s string, width float32) []string {

@@ -55,6 +55,8 @@ type RowList struct {
 	OnTick func(row int)
 	// Empty is shown instead of rows when there are none.
 	Empty fyne.CanvasObject
+	// NoPhotos says that no row has a photo, so the text takes their place.
+	NoPhotos bool
 
 	photos *Photos
 	list   *listView

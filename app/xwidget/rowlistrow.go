@@ -38,9 +38,10 @@ type itemTagMarks struct {
 }
 
 const (
-	itemHeight   float32 = 104
-	itemThumb    float32 = 112
-	itemThumbTop float32 = 10
+	itemHeight   float32 = 92 // a laptop shows 6 rows
+	itemThumb    float32 = 104
+	itemThumbTop float32 = 8
+	itemTitleTop float32 = 11
 	itemFigure   float32 = 190
 )
 
@@ -79,9 +80,10 @@ func (r *itemRow) fill(i int, state rowState) {
 	item := &r.of.item
 	*item = Item{}
 	loaded := r.of.Source.Item(i, item)
-	same := r.drawn && r.state == state && r.loaded == loaded && r.shows == *item
+	same := r.drawn && r.state == state && r.loaded == loaded && r.shows == *item && (r.thumb == nil || r.thumb.hidden == r.of.NoPhotos)
 	r.index, r.state, r.loaded, r.shows = i, state, loaded, *item
 	if r.thumb != nil {
+		r.thumb.omit(r.Theme(), loaded && item.Photo == "", r.of.NoPhotos)
 		r.thumb.show(r.Theme(), r.of.photos, item.Photo, int(itemThumb)*2)
 	}
 	if !same {
@@ -166,32 +168,29 @@ func (r *itemRow) arrange(size fyne.Size) {
 		setBounds(r.tick, x+4, (size.Height-choiceMark)/2+4, 20, 20)
 		x += choiceMark + gridSide
 	}
-	if r.thumb != nil {
+	if r.thumb != nil && !r.of.NoPhotos {
 		r.thumb.layout(x, itemThumbTop)
 		x += itemThumb + gridSide
 	}
-	figure := float32(0)
-	if v.Figure != "" || v.FigureNote != "" {
-		figure = min(itemFigure, size.Width/3)
-	}
 	room := size.Width - x - gridSide
-	if figure > 0 {
-		room -= figure + gridSide
+	// atRight draws a text at the end of a line, and returns the width that is left.
+	atRight := func(t *canvas.Text, p font, text string, y, h float32) float32 {
+		w := min(itemFigure, size.Width/3, ceil(p.advance(text)))
+		t.Text = p.display(text, w)
+		setTextBounds(t, x+room-w, y, w, h)
+		return room - w - min(w, gridSide)
 	}
-	at := size.Width - gridSide - figure
-	r.figure.Text = itemFigurePen.display(v.Figure, figure)
-	r.note.Text = cellMutedFont.display(v.FigureNote, figure)
-	setTextBounds(r.figure, at, 15, figure, 24)
-	setTextBounds(r.note, at, 41, figure, 20)
+	first := atRight(r.figure, itemFigurePen, v.Figure, itemTitleTop, 24)
+	second := atRight(r.note, cellMutedFont, v.FigureNote, itemTitleTop+27, 20)
 
-	tags := r.arrangeTags(x, room)
-	r.title.Text = itemTitlePen.display(v.Title, room-tags)
+	tags := r.arrangeTags(x, first)
+	r.title.Text = itemTitlePen.display(v.Title, first-tags)
 	r.moveTags(x + ceil(itemTitlePen.advance(r.title.Text)) + 12)
-	r.subtitle.Text = cellFont.display(v.Subtitle, room)
+	r.subtitle.Text = cellFont.display(v.Subtitle, second)
 	r.detail.Text = cellMutedFont.display(v.Detail, room)
-	setTextBounds(r.title, x, 15, room-tags, 24)
-	setTextBounds(r.subtitle, x, 41, room, 22)
-	setTextBounds(r.detail, x, 65, room, 20)
+	setTextBounds(r.title, x, itemTitleTop, first-tags, 24)
+	setTextBounds(r.subtitle, x, itemTitleTop+26, second, 22)
+	setTextBounds(r.detail, x, itemTitleTop+50, room, 20)
 	setBounds(r.skeleton[0], x, 22, room*0.5, 14)
 	setBounds(r.skeleton[1], x, 50, room*0.8, 12)
 }
@@ -211,7 +210,7 @@ func (r *itemRow) arrangeTags(x, room float32) float32 {
 		if hidden {
 			continue
 		}
-		setBounds(m.background, x, 15, w, tagHeight)
+		setBounds(m.background, x, itemTitleTop, w, tagHeight)
 		paint(m.background, r.themeColour(v.Tone.Ground()), nil, 0)
 		write(m.text, v.Text, r.themeColour(v.Tone.Text()))
 		all += w + 8
@@ -230,8 +229,8 @@ func (r *itemRow) moveTags(x float32) {
 			continue
 		}
 		w := m.background.Size().Width
-		setBounds(m.background, x, 15, w, tagHeight)
-		setTextBounds(m.text, x, 15, w, tagHeight)
+		setBounds(m.background, x, itemTitleTop, w, tagHeight)
+		setTextBounds(m.text, x, itemTitleTop, w, tagHeight)
 		x += w + 8
 	}
 }

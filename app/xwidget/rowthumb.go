@@ -10,7 +10,7 @@ import (
 )
 
 // rowThumb is a row's thumbnail, or a grey placeholder. The placeholder has a notice if the photo is only on another
-// computer.
+// computer. A row without a photo has only a small icon.
 type rowThumb struct {
 	background    *rounded
 	glyph, image  *canvas.Image
@@ -18,6 +18,7 @@ type rowThumb struct {
 	width, height float32
 	shown         image.Image
 	away          bool
+	none, hidden  bool // this row has no photo; no row has
 }
 
 // photoAway is the notice for a photo that is only on another computer.
@@ -58,7 +59,7 @@ func (t *rowThumb) paint(th fyne.Theme) {
 	}
 	drawIcon(t.glyph, icon, look.Colour(th, look.ColorSecondary))
 	write(t.words, words, look.Colour(th, look.ColorSecondary))
-	t.background.Hidden, t.glyph.Hidden, t.words.Hidden = t.shown != nil, t.shown != nil, !t.showsNotice()
+	t.background.Hidden, t.glyph.Hidden, t.words.Hidden = t.shown != nil || t.none, t.shown != nil || t.hidden, !t.showsNotice()
 }
 
 // awayHeight is the notice's height.
@@ -66,6 +67,14 @@ const awayHeight float32 = 20
 
 // showsNotice reports whether the notice is shown.
 func (t *rowThumb) showsNotice() bool { return t.away && t.width >= awayMinWidth }
+
+// omit takes the placeholder's box away, or all of the placeholder.
+func (t *rowThumb) omit(th fyne.Theme, none, hidden bool) {
+	if t.none != none || t.hidden != hidden {
+		t.none, t.hidden = none, hidden
+		t.paint(th)
+	}
+}
 
 // show puts a photo into the frame when it is there.
 func (t *rowThumb) show(th fyne.Theme, photos *Photos, key string, largest int) {

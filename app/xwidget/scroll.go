@@ -34,7 +34,7 @@ func NewScroll(content fyne.CanvasObject) *Scroll {
 // body scrolling under the header.
 func NewPage(header, body fyne.CanvasObject) *fyne.Container {
 	m := look.PageMargin
-	page := Frame(Edges{Top: Inset(look.Space24, m, look.Space16, m, CentreColumn(look.PageWidest, header))},
+	page := Frame(Edges{Top: Inset(look.Space8, m, look.Space8, m, CentreColumn(look.PageWidest, header))},
 		NewScroll(Inset(0, m, m, m, CentreColumn(look.PageWidest, body))))
 	slices.Reverse(page.Objects) // Fyne sends a click to the last object hit, even a row scrolled under the header
 	return page

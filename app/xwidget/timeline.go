@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-
-	"settle.example/settle/app/look"
 )
 
 // TimelineBar is a run of nights in a row of a [Timeline].
@@ -45,15 +43,11 @@ type Timeline struct {
 	bar          int // the current one in the current row
 	list         *listView
 	header       *timelineHeader
-	detail       *Text
 }
-
-const timelineHint = "Select a stay to open it, or use the arrow keys and Enter."
 
 // NewTimeline returns an empty timeline. heading is the title of its first column.
 func NewTimeline(heading string) *Timeline {
-	t := &Timeline{weeks: 1, detail: NewText(Caption, timelineHint)}
-	t.detail.MaxLines = 1
+	t := &Timeline{weeks: 1}
 	t.header = &timelineHeader{of: t, heading: heading}
 	t.header.ExtendBaseWidget(t.header)
 	t.list = newListView(func() int { return len(t.rows) }, func(l *listView) listRow { return newTimelineRow(t, l) })
@@ -65,8 +59,7 @@ func NewTimeline(heading string) *Timeline {
 	t.list.moved = func(int) { t.setBar(t.bar) }
 	t.list.ring = func() { t.setBar(t.bar) }
 	t.list.sideways = func(by int) { t.setBar(t.bar + by) }
-	foot := VBox(0, NewRule(), Inset(look.Space8, gridSide, look.Space8, gridSide, t.detail))
-	t.compose(t, Frame(Edges{Top: t.header, Bottom: foot}, t.list.flush()))
+	t.compose(t, Frame(Edges{Top: t.header}, t.list.flush()))
 	return t
 }
 
@@ -93,15 +86,7 @@ func (t *Timeline) setBar(bar int) {
 	if i := t.list.current; i >= 0 && i < len(t.rows) {
 		t.bar = max(0, min(bar, len(t.rows[i].Bars)-1))
 	}
-	t.describe(t.Current())
 	t.list.refill()
-}
-
-func (t *Timeline) describe(b TimelineBar, ok bool) {
-	if !ok {
-		b.Detail = timelineHint
-	}
-	t.detail.SetContent(b.Detail)
 }
 
 // FocusTarget returns the child that takes the focus.

@@ -5,7 +5,6 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
-	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/widget"
 
 	"settle.example/settle/app/look"
@@ -16,7 +15,7 @@ var (
 	_ fyne.Accessible = (*timelineRow)(nil)
 )
 
-const timelineRowHeight, timelineBarHeight float32 = 48, 28
+const timelineRowHeight, timelineBarHeight float32 = rowPlain, 28
 
 // timelineRow draws one row of a timeline.
 type timelineRow struct {
@@ -56,15 +55,6 @@ func (r *timelineRow) Tapped(ev *fyne.PointEvent) {
 	r.list.setCurrent(row)
 	if r.of.setBar(bar); bar >= 0 {
 		r.list.activate(row)
-	}
-}
-
-// MouseMoved describes the bar under the pointer.
-func (r *timelineRow) MouseMoved(ev *desktop.MouseEvent) {
-	if i := r.barAt(ev.Position.X); i >= 0 {
-		r.of.describe(r.shows().Bars[i], true)
-	} else {
-		r.of.describe(r.of.Current())
 	}
 }
 
@@ -113,8 +103,8 @@ func (rr *timelineRowRenderer) Layout(size fyne.Size) {
 		rr.rect(x(t.today), 0, 2, size.Height, r.themeColour(look.ColorMark))
 	}
 	room := x(0) - gridSide - look.Space8
-	rr.text(cellFont.truncate(row.Title, room), cellFont, r.themeColour(look.ColorText), gridSide, 4, 22)
-	rr.text(cellMutedFont.truncate(row.Note, room), cellMutedFont, r.themeColour(look.ColorSecondary), gridSide, 25, 19)
+	rr.text(cellFont.truncate(row.Title, room), cellFont, r.themeColour(look.ColorText), gridSide, 3, cellLine)
+	rr.text(cellMutedFont.truncate(row.Note, room), cellMutedFont, r.themeColour(look.ColorSecondary), gridSide, 22, cellLine)
 	for i, b := range row.Bars {
 		fill, line, ink, edge := b.Tone.Ground(), b.Tone.Line(), b.Tone.Text(), float32(1)
 		if r.state.current && r.state.focused && i == t.bar {

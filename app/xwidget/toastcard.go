@@ -32,7 +32,7 @@ func newToastCard(toast Toast) *toastCard {
 	c := &toastCard{toast: toast, background: NewSurface(""), bar: NewSurface(""), glyph: NewGlyph(look.Icon{}, "", 20), words: NewText(Body, toast.Message)}
 	c.background.Radius, c.background.Raised, c.background.Stroke = look.CardRadius, true, look.ColorBorder
 	c.bar.Radius, c.bar.Least = 2, fyne.NewSize(4, 1)
-	c.words.MaxLines = 6
+	c.words.MaxLines = 20 // room for any message, but not for a pasted file
 	c.action = NewIconButton(Quiet, toast.Icon, toast.Action, c.act)
 	c.action.Compact, c.action.Hidden = true, toast.Action == ""
 	c.cross = NewGlyphButton(look.IconClose, "Close this message", func() { c.close() })

@@ -35,6 +35,7 @@ func (w *wheel) Scrolled(ev *fyne.ScrollEvent) {
 		}
 	}
 	if w.rows != nil {
+		w.rows.full.hide()
 		w.rows.ScrollToOffset(w.rows.GetScrollOffset() - ev.Scrolled.DY)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -73,12 +72,12 @@ func (s *screen) filterBar() fyne.CanvasObject {
 	s.search = xwidget.NewSearchField("Search by name or alias")
 	s.search.SetText(s.f.Text)
 	s.search.OnChanged = func(text string) { s.choose(s.route.Set("text", text)) }
-	filters, line := s.filters(), xwidget.Flow(look.Space8)
+	filters, line := s.filters(), []fyne.CanvasObject{xwidget.Sized(230, s.search)}
 	slices.SortStableFunc(filters, func(a, b filter) int { return a.position - b.position })
 	for _, f := range filters {
-		line.Add(s.control(f))
+		line = append(line, s.control(f))
 	}
-	return xwidget.VBox(look.Space8, s.search, line)
+	return xwidget.NewFilterBar(line...)
 }
 
 func (s *screen) control(f filter) fyne.CanvasObject {
@@ -93,7 +92,7 @@ func (s *screen) control(f filter) fyne.CanvasObject {
 	if f.width == 0 {
 		return choice
 	}
-	return container.NewGridWrap(fyne.NewSize(f.width, look.InputHeight), choice)
+	return xwidget.Sized(f.width, choice)
 }
 
 func (s entrance) trusts(chosen string) (options []xwidget.Option) {

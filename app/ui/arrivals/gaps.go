@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -77,18 +76,18 @@ func (s *gaps) Content() fyne.CanvasObject {
 	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PageArrival, s.shown[row].Arrival)) }
 	s.grid.OnSort = func(string, bool) { s.show() }
 	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Nobody matches your search.")
-	top, edges := xwidget.VBox(12, s.header), xwidget.Edges{}
+	var tabs fyne.CanvasObject
+	var filters []fyne.CanvasObject
+	var edges xwidget.Edges
 	if s.leads() {
 		s.header.SetActions(s.actions()...)
-		top.Objects = append(top.Objects, standing.ArrivalChoices(s.desk, "gaps"), s.filters())
+		tabs, filters = standing.ArrivalChoices(s.desk, "gaps"), append(filters, s.filters())
 		s.grid.AddTicks(func(row int) bool { return s.ticked[s.shown[row].Arrival] }, s.tick)
 		edges.Top = s.buildBar()
 	}
 	s.card = xwidget.NewPlainCard(xwidget.Frame(edges, s.grid))
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
-	m := look.PageMargin
-	s.root = xwidget.CentreColumn(look.PageWidest,
-		xwidget.NewListPage(xwidget.Inset(look.Space24, m, 12, m, top), xwidget.Inset(0, m, look.Space16, m, s.body)))
+	s.root = xwidget.NewTablePage(s.header, tabs, s.body, filters...)
 	s.load()
 	return s.root
 }
@@ -98,9 +97,6 @@ func (s *gaps) leads() bool {
 }
 
 func (s *gaps) filters() fyne.CanvasObject {
-	sized := func(width float32, o fyne.CanvasObject) fyne.CanvasObject {
-		return container.NewGridWrap(fyne.NewSize(width, look.InputHeight), o)
-	}
 	periods := append([]xwidget.Option{
 		{Value: "7", Label: "Next 7 days"}, {Label: "Next 3 weeks"}, {Value: "56", Label: "Next 8 weeks"}, {Value: "366", Label: "Next 12 months"},
 		{Value: standing.InNeed, Label: "Needs something"},
@@ -120,18 +116,19 @@ func (s *gaps) filters() fyne.CanvasObject {
 		s.show()
 		s.remember()
 	}
-	row := xwidget.Flow(look.Space8, sized(176, period), sized(220, s.search))
+	row := []fyne.CanvasObject{xwidget.Sized(176, period), xwidget.Sized(220, s.search)}
 	if org := s.route.Get("org"); seesAllTrusts(s.desk) {
 		trust := xwidget.NewSelect("", append([]xwidget.Option{{Label: "Everyone you support"}}, s.trusts(org)...), func(o xwidget.Option) {
 			s.route = s.route.Set("org", o.Value)
 			s.chooseOthers()
 		})
 		trust.SetValue(org)
-		row.Add(sized(210, trust))
+		row = append(row, xwidget.Sized(210, trust))
 	}
 	s.buildFollowUps()
-	row.Objects = append(row.Objects, s.next.calls, s.next.confirm)
-	return row
+	bar := xwidget.NewFilterBar(append(row, s.next.calls, s.next.confirm)...)
+	bar.Always = 2
+	return bar
 }
 
 // chooseOthers starts again with nobody selected.

@@ -75,17 +75,15 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Arrivals", "", s.actions()...)
 	s.build()
-	m := look.PageMargin
 	s.find = xwidget.NewIconButton(xwidget.Secondary, look.IconFind, "Find a room", s.findRoom)
 	s.find.Compact = true
 	s.find.Disable()
 	keys := xwidget.NewText(xwidget.Caption, "Press Enter to open an arrival. Press Ctrl and V to paste rows from a spreadsheet.")
 	s.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: xwidget.VBox(0, xwidget.NewRule(),
-		xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.Row(look.Space16, xwidget.Grow(keys), s.find)))}, s.grid))
+		xwidget.Inset(look.Space4, look.Space8, look.Space4, look.Space16, xwidget.Row(look.Space16, xwidget.Grow(keys), s.find)))}, s.grid))
 	s.body = container.NewStack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
 	s.rows.Reset()
-	return xwidget.CentreColumn(look.PageWidest, xwidget.NewListPage(
-		xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, standing.ArrivalChoices(s.desk, "all"), s.filterBar())), xwidget.Inset(0, m, m, m, s.body)))
+	return xwidget.NewTablePage(s.header, standing.ArrivalChoices(s.desk, "all"), s.body, s.filterBar())
 }
 
 func (s *screen) build() {

@@ -81,8 +81,7 @@ func (s *gaps) buildBar() fyne.CanvasObject {
 	b.more = compact(xwidget.Quiet, "More", s.showMore)
 	row.Add(b.more)
 	all := container.NewGridWrap(fyne.NewSize(140, look.InputHeight), b.all) // the buttons stay put when the count changes
-	b.root = xwidget.VBox(0, xwidget.Inset(look.Space8, look.Space8, look.Space8, 13,
-		xwidget.Row(look.Space8, all, xwidget.Grow(row))), xwidget.NewRule())
+	b.root = xwidget.Bar(xwidget.Row(look.Space8, all, xwidget.Grow(row)))
 	return b.root
 }
 

@@ -20,6 +20,7 @@ func (s *gaps) buildFollowUps() {
 	f.calls = xwidget.NewIconButton(xwidget.Secondary, look.IconPhone, "", func() { s.desk.Go(ui.To(ui.PageCallSheet).Set("status", "phone")) })
 	f.confirm = xwidget.NewIconButton(xwidget.Secondary, look.IconBed, "", func() { s.desk.Go(ui.HostsAnswers().Set("status", "confirm")) })
 	f.calls.Hidden, f.confirm.Hidden = true, true
+	f.calls.Compact, f.confirm.Compact = true, true
 }
 
 func (s *gaps) loadFollowUps() {

@@ -67,6 +67,7 @@ func (s *screen) warn(c *standing.Conflict, n int) {
 		}
 		s.alarm.Add(xwidget.NewBanner(xwidget.BannerError, title, words, acts...))
 	}
-	s.alarm.Refresh()
+	s.alarm.Hidden = len(s.alarm.Objects) == 0
+	s.root.Refresh()
 	s.root.Refresh()
 }

@@ -93,8 +93,7 @@ func newBoard(s *screen) *board {
 			s.open(id)
 		}
 	})
-	m := look.PageMargin
-	b.root = xwidget.NewScroll(xwidget.Inset(4, m, m, m, b.widget))
+	b.root = xwidget.NewScroll(b.widget)
 	return b
 }
 

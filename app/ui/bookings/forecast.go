@@ -66,9 +66,8 @@ func forecastView(nights []forecast.Night) fyne.CanvasObject {
 	note := xwidget.NewText(xwidget.Caption, "These figures cover all organisations. They show the night in each month "+
 		"when it is hardest to find a room. Some available rooms may be too far away, or not available for a whole stay. "+
 		"Use “Place a cohort” to check.")
-	m := look.PageMargin
-	return xwidget.Inset(0, m, m, m, xwidget.VBox(look.Space16,
-		xwidget.NewTitledCard(headline, xwidget.VBox(look.Space8, xwidget.NewBarChart(months, "", needed, free), note)), xwidget.NewPlainCard(table.Whole())))
+	return xwidget.VBox(look.Space16,
+		xwidget.NewTitledCard(headline, xwidget.VBox(look.Space8, xwidget.NewBarChart(months, "", needed, free), note)), xwidget.NewPlainCard(table.Whole()))
 }
 
 func balanceCell(n forecast.Night) xwidget.Cell {

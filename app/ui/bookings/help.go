@@ -12,6 +12,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"to reverse the order. You can filter by status or month, or search by name, room, host or postcode. " +
 			"Press Ctrl and F to search."},
 		{Heading: "The timeline", Body: "Each row is a room that has a stay in the 10 weeks shown. " +
+			"The host has marked the shaded nights as unavailable. " +
 			"Select a bar to open the booking, or use the arrow keys and press Enter."},
 		{Heading: "Beds needed", Body: "Leads and coordinators can find this page under Reports. It compares the number of " +
 			"people who need a bed with the number of rooms available, for the next 6 months."},

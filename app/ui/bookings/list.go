@@ -10,7 +10,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -39,9 +38,7 @@ type list struct {
 func newList(s *screen) *list {
 	l := &list{s: s, count: xwidget.NewText(xwidget.Strong, ""), hold: container.NewStack()}
 	l.build()
-	line := xwidget.Inset(12, look.Space16, 12, look.Space16, l.count)
-	m := look.PageMargin
-	l.root = xwidget.Inset(0, m, m, m, xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.VBox(0, line, xwidget.NewRule())}, l.hold)))
+	l.root = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(l.count)}, l.hold))
 	return l
 }
 

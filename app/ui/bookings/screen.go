@@ -84,8 +84,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.board, s.list, s.weeks = newBoard(s), newList(s), newTimeline(s)
 	s.alarm = xwidget.VBox(0)
 	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading the bookings…")))
-	m := look.PageMargin
-	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(12, s.header, s.alarm, s.filters.tabs, s.filters.root)), s.body)
+	s.root = xwidget.NewTablePage(s.header, s.filters.tabs, s.body, s.alarm, s.filters.root)
 	s.loadNames()
 	s.load()
 	return s.root

@@ -62,15 +62,12 @@ func newTimeline(s *screen) *timeline {
 		b.Compact = true
 		return b
 	}
-	top := xwidget.Row(look.Space8, xwidget.Grow(t.title), move("Earlier", -timelineStep), move("This week", 0), move("Later", timelineStep))
-	key := xwidget.Flow(look.Space8)
+	key := xwidget.Flow(look.Space8, xwidget.Inset(1, look.Space8, 0, 0, t.title))
 	for _, state := range timelineStates[:4] {
 		key.Add(xwidget.NewTag(standing.Tag(state)))
 	}
-	key.Add(xwidget.NewLine(xwidget.Caption, "Shaded nights have been marked as unavailable by the host."))
-	head := xwidget.VBox(0, xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.VBox(look.Space4, top, key)), xwidget.NewRule())
-	m := look.PageMargin
-	t.root = xwidget.Inset(0, m, m, m, xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: head}, t.chart)))
+	top := xwidget.Row(look.Space8, xwidget.Grow(key), move("Earlier", -timelineStep), move("This week", 0), move("Later", timelineStep))
+	t.root = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(top)}, t.chart))
 	return t
 }
 

@@ -9,10 +9,9 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -87,7 +86,7 @@ func (s *screen) read() {
 		}
 	}
 	from, err := s.from.Value()
-	check("Landing on or after", s.from, err)
+	check("Landing from", s.from, err)
 	to, err := s.to.Value()
 	if err == nil && !to.After(from) {
 		err = marketplace.Errorf(marketplace.Invalid, "Enter a date after %s.", xwidget.FormatDay(from))
@@ -117,16 +116,16 @@ func (s *screen) filters() fyne.CanvasObject {
 		}
 	}
 	slices.SortFunc(trusts, func(a, b xwidget.Option) int { return cmp.Compare(a.Label, b.Label) })
-	who := []fyne.CanvasObject{s.oneOf(118, "Staff group", &c.Group, groups)}
+	who := []fyne.CanvasObject{s.oneOf(164, "All staff groups", &c.Group, groups)}
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || c.Org != "" {
-		who = append(who, s.oneOf(204, "Trust", &c.Org, trusts))
+		who = append(who, s.oneOf(204, "All trusts", &c.Org, trusts))
 	}
 	s.from, s.to = s.day(c.From), s.day(c.To)
-	row := xwidget.Flow(look.Space8, sized(199, xwidget.NewField("Landing on or after", "", s.from)), sized(199, xwidget.NewField("Landing before", "", s.to)))
-	for _, o := range append(who, s.limits()...) {
-		row.Add(o)
+	when := []fyne.CanvasObject{
+		standing.SelectedOnly(s.desk, len(c.Arrivals), ui.To(ui.PageCohort)),
+		xwidget.Prefixed(310, "Landing from", &s.from.TextField), xwidget.Prefixed(268, "Before", &s.to.TextField),
 	}
-	return row
+	return xwidget.NewFilterBar(slices.Concat(when, who, s.limits())...)
 }
 
 func (s *screen) day(value marketplace.Date) *xwidget.DateField {
@@ -142,17 +141,13 @@ func (s *screen) day(value marketplace.Date) *xwidget.DateField {
 	return f
 }
 
-func (s *screen) oneOf(width float32, label string, part *string, options []xwidget.Option) fyne.CanvasObject {
-	f := xwidget.NewSelect("All", append([]xwidget.Option{{Label: "All"}}, options...), func(o xwidget.Option) {
+func (s *screen) oneOf(width float32, all string, part *string, options []xwidget.Option) fyne.CanvasObject {
+	f := xwidget.NewSelect(all, append([]xwidget.Option{{Label: all}}, options...), func(o xwidget.Option) {
 		*part = o.Value
 		s.place()
 	})
 	f.SetValue(*part)
-	return sized(width, xwidget.NewField(label, "", f))
-}
-
-func sized(width float32, f *xwidget.Field) fyne.CanvasObject {
-	return container.NewGridWrap(fyne.NewSize(width, f.HeightFor(width)), f)
+	return xwidget.Sized(width, f)
 }
 
 func (s *screen) limits() []fyne.CanvasObject {
@@ -160,7 +155,7 @@ func (s *screen) limits() []fyne.CanvasObject {
 	s.km.Suffix, s.km.Placeholder, s.rent.Placeholder = "km", "Any", "Cap"
 	s.showLimits()
 	s.km.OnBlur, s.rent.OnBlur = s.read, s.read
-	return []fyne.CanvasObject{xwidget.NewField("Within", "", s.km), xwidget.NewField("Maximum rent", "", s.rent)}
+	return []fyne.CanvasObject{xwidget.Prefixed(176, "Within", &s.km.TextField), xwidget.Prefixed(220, "Maximum rent £", &s.rent.TextField)}
 }
 
 func (s *screen) showLimits() {

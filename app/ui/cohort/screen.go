@@ -2,6 +2,7 @@
 package cohort
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -70,10 +71,8 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 }
 
 func (p *page) layOut(above ...fyne.CanvasObject) fyne.CanvasObject {
-	m := look.PageMargin
 	p.body, p.card = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading…"))), xwidget.NewPlainCard(p.grid)
-	top := xwidget.VBox(look.Space16, append([]fyne.CanvasObject{p.header, standing.ArrivalChoices(p.desk, "cohort")}, above...)...)
-	return xwidget.CentreColumn(look.PageWidest, xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, top), xwidget.Inset(0, m, m, m, p.body)))
+	return xwidget.NewTablePage(p.header, standing.ArrivalChoices(p.desk, "cohort"), p.body, above...)
 }
 
 func (p *page) failed(err error, again func()) {
@@ -91,12 +90,6 @@ func button(text string, tapped func()) *xwidget.Button {
 	return b
 }
 
-// sentences returns a cell with the first sentence above the rest.
-func sentences(s string) xwidget.Cell {
-	first, rest, _ := strings.Cut(strings.TrimSuffix(s, "."), ". ")
-	return xwidget.Cell{Text: first, Secondary: rest}
-}
-
 func nights(r marketplace.Range) string {
 	return r.From.Short() + ", " + xwidget.CountOf(r.Nights(), "night", "nights")
 }
@@ -104,15 +97,15 @@ func nights(r marketplace.Range) string {
 // Content builds the page and begins to place.
 func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Send requests to hosts", s.askHosts)
-	s.header = xwidget.NewPageHeader("Place a cohort", "Nothing is sent to hosts until you send the requests.", xwidget.NewButton(xwidget.Secondary, "View requests", s.seeAnswers), s.ask)
+	s.header = xwidget.NewPageHeader("Place a cohort", nothingSent, xwidget.NewButton(xwidget.Secondary, "View requests", s.seeAnswers), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[*cohort.Line]{
 		{Title: "Name", Flex: 4, Cell: whoCell},
-		{Title: "Room", Flex: 7, Cell: roomCell},
-		{Title: "Reason", Flex: 8, HideBelow: 520, Cell: func(l *cohort.Line) xwidget.Cell { return sentences(l.Why) }},
+		{Title: "Room", Flex: 6.5, Cell: roomCell},
+		{Title: "Reason", Flex: 10, HideBelow: 520, Text: func(l *cohort.Line) string { return strings.TrimSuffix(l.Why, ".") }},
 	}, xwidget.RowsOf(&s.lines))
 	s.grid.OnActivated = func(row int) { s.open(s.lines[row]) }
 	s.notes = xwidget.VBox(look.Space8)
-	content := s.layOut(s.filters(), standing.SelectedOnly(s.desk, len(s.choice.Arrivals), ui.To(ui.PageCohort)), s.notes)
+	content := s.layOut(s.filters(), s.notes)
 	s.place()
 	return content
 }
@@ -130,6 +123,8 @@ func whoCell(l *cohort.Line) xwidget.Cell {
 }
 
 const hostNotApproved = "Host not approved"
+
+const nothingSent = "Nothing is sent to hosts until you send the requests."
 
 func roomCell(l *cohort.Line) xwidget.Cell {
 	if len(l.Stays) == 0 {
@@ -155,6 +150,7 @@ func roomCell(l *cohort.Line) xwidget.Cell {
 func (s *screen) place() {
 	s.proposal = nil
 	s.ask.Disable()
+	s.header.SetTitle(s.header.Title, nothingSent)
 	fill(s.notes)
 	if s.fault != "" {
 		s.ask.SetText("Send requests to hosts")
@@ -231,11 +227,9 @@ func unapproved(p *cohort.Proposal) string {
 }
 
 func (s *screen) showNotes(warnings ...string) {
-	summary := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, s.proposal.Summary()))
-	if words := unapproved(s.proposal); words != "" {
-		summary.Add(xwidget.NewText(xwidget.Muted, words+" Open a row for details."))
-	}
-	row := xwidget.Row(look.Space8, xwidget.Grow(summary))
+	counts, averages, _ := strings.Cut(s.proposal.Summary(), ". ") // one line has no room for both
+	s.header.SetTitle(s.header.Title, cmp.Or(strings.TrimSpace(unapproved(s.proposal)+" "+averages), nothingSent))
+	row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, strings.TrimSuffix(counts, ".")+".")))
 	if _, _, without := s.proposal.Counts(); without > 0 {
 		row.Add(button("View suggestions", s.wouldHelp))
 	}

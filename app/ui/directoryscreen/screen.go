@@ -78,18 +78,21 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.grid.OnActivated = func(row int) { s.showItem(s.rows[row]) }
 	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "No entries match your search", "Try fewer words or another category.", nil)
 	s.owner, s.body = xwidget.Stack(), xwidget.Stack()
-	filters := []fyne.CanvasObject{xwidget.NewField("Search", "", s.search), xwidget.NewField("Category", "", s.category)}
+	filters := []fyne.CanvasObject{
+		xwidget.Sized(280, xwidget.NewField("Search", "", s.search)), xwidget.Sized(280, xwidget.NewField("Category", "", s.category)),
+	}
 	if s.coordinates() {
 		filters = append(filters, s.owner)
 	}
-	top := xwidget.VBox(look.Space16, s.header, xwidget.Columns(len(filters), 220, look.PageGap, filters...))
+	always := len(filters)
 	if s.mayEdit() {
-		top.Add(xwidget.Flow(look.Space16, s.all, s.erase))
+		filters = append(filters, s.all, s.erase)
 	}
-	s.page = xwidget.NewListPage(xwidget.Inset(look.Space24, look.PageMargin, look.Space16, look.PageMargin, top),
-		xwidget.Inset(0, look.PageMargin, look.Space24, look.PageMargin, xwidget.NewPlainCard(s.body)))
+	bar := xwidget.NewFilterBar(filters...)
+	bar.Always = always
+	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.body), bar)
 	s.load()
-	return xwidget.CentreColumn(look.PageWidest, s.page)
+	return s.page
 }
 
 func categoryOptions() (options []xwidget.Option) {
@@ -151,7 +154,7 @@ func (s *screen) load() {
 }
 
 func (s *screen) firstLoaded() {
-	s.owner.Objects = []fyne.CanvasObject{ui.OwnerField(s.desk, ui.Route{Page: s.route.Page, With: s.route.With}, s.orgs.Recorded)}
+	s.owner.Objects = []fyne.CanvasObject{xwidget.Sized(330, ui.OwnerField(s.desk, ui.Route{Page: s.route.Page, With: s.route.With}, s.orgs.Recorded))}
 	if s.mayEdit() {
 		s.header.SetActions(
 			xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Export", s.export),

@@ -1,10 +1,10 @@
 package find
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -14,10 +14,10 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// filters is the card of search criteria. It reports every change at once.
+// filters is the line of search criteria. It reports every change at once.
 type filters struct {
-	s    *screen
-	card *xwidget.Card
+	s   *screen
+	bar *xwidget.FilterBar
 
 	arrive, leave *xwidget.DateField
 	leaveField    *xwidget.Field
@@ -27,12 +27,9 @@ type filters struct {
 	rent          *xwidget.MoneyField
 	bathroom      *xwidget.Chip
 	chips         map[marketplace.Features]*xwidget.Chip
-	more          *xwidget.Button
-	open          bool // all features show
-	line          *fyne.Container
 }
 
-// commonFeatures are always shown. Other features appear when set or on request.
+// commonFeatures come before the others.
 var commonFeatures = []marketplace.Features{marketplace.Desk, marketplace.Lock}
 
 var distances = []xwidget.Option{
@@ -84,15 +81,9 @@ func newFilters(s *screen) *filters {
 			s.changed(c)
 		})
 	}
-	f.more = xwidget.NewButton(xwidget.Quiet, "", func() {
-		f.open = !f.open
-		f.arrange()
-		s.root.Refresh()
-	})
 	f.leaveField = xwidget.NewField("Leaving date", "", f.leave)
-	f.line = xwidget.Flow(look.Space8)
-	f.card = xwidget.NewCard(xwidget.VBox(look.Space16,
-		xwidget.Columns(3, 200, look.Space16, xwidget.NewField("Arrival date", "", f.arrive), f.leaveField, xwidget.NewField("Near", "", f.near)), f.line))
+	f.bar = xwidget.NewFilterBar(f.inOrder()...)
+	f.bar.Always = 3
 	f.show(s.c)
 	return f
 }
@@ -122,37 +113,22 @@ func (f *filters) show(c criteria) {
 	for feature, chip := range f.chips {
 		chip.SetOn(c.features.Has(feature))
 	}
-	f.arrange()
+	f.bar.Refresh()
 }
 
-// arrange puts the usual features on the line, those that are on, and with more all of them.
-func (f *filters) arrange() {
-	f.line.Objects = []fyne.CanvasObject{
-		container.NewGridWrap(fyne.NewSize(206, look.InputHeight), f.rent), container.NewGridWrap(fyne.NewSize(146, look.InputHeight), f.within),
-		container.NewGridWrap(fyne.NewSize(146, look.InputHeight), f.sleeps), f.bathroom,
+// inOrder returns the filters, the most used first.
+func (f *filters) inOrder() []fyne.CanvasObject {
+	all := []fyne.CanvasObject{
+		xwidget.Sized(200, xwidget.NewField("Arrival date", "", f.arrive)), xwidget.Sized(210, f.leaveField),
+		xwidget.Sized(310, xwidget.NewField("Near", "", f.near)), xwidget.Sized(146, f.within),
+		xwidget.Sized(206, f.rent), xwidget.Sized(146, f.sleeps), f.bathroom,
 	}
-	shown := map[marketplace.Features]bool{}
-	add := func(feature marketplace.Features) {
-		if !shown[feature] {
-			shown[feature] = true
-			f.line.Objects = append(f.line.Objects, f.chips[feature])
+	for _, feature := range slices.Concat(commonFeatures, marketplace.AllFeatures()) {
+		if chip := fyne.CanvasObject(f.chips[feature]); !slices.Contains(all, chip) {
+			all = append(all, chip)
 		}
 	}
-	for _, feature := range commonFeatures {
-		add(feature)
-	}
-	for _, feature := range marketplace.AllFeatures() {
-		if f.open || f.chips[feature].On {
-			add(feature)
-		}
-	}
-	f.more.Text, f.more.Icon = "More filters", look.IconChevronDown
-	if f.open {
-		f.more.Text, f.more.Icon = "Fewer filters", look.IconChevronUp
-	}
-	f.line.Objects = append(f.line.Objects, f.more)
-	f.more.Refresh()
-	f.line.Refresh()
+	return all
 }
 
 // bound keeps the day of leaving after that of arriving, and says how many nights lie between.

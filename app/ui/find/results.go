@@ -65,6 +65,7 @@ func (s *screen) showHits(hits []marketplace.RoomHit, limit int, fromTop bool) {
 		return
 	}
 	s.put(s.list)
+	s.list.NoPhotos = !slices.ContainsFunc(hits, func(h marketplace.RoomHit) bool { return listing.PhotoKey(h.Photo) != "" })
 	s.list.Reload()
 	current, above := -1, 0
 	for i, h := range hits {

@@ -52,7 +52,7 @@ type screen struct {
 	header        *xwidget.PageHeader
 	forWhom       *xwidget.Select
 	filters       *filters
-	card          *fyne.Container
+	card          *xwidget.Card
 	count         *xwidget.Text
 	hint          *xwidget.Text
 	fold          *xwidget.Button
@@ -83,21 +83,19 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.body = container.NewStack(s.list)
 	s.buildMap()
 
-	m := look.PageMargin
 	s.hint.MaxLines = 1
-	s.fold = xwidget.NewGlyphButton(look.IconFilter, "", func() { s.toggleFilters(s.filters.card.Visible()) })
+	s.fold = xwidget.NewGlyphButton(look.IconFilter, "", func() { s.toggleFilters(s.filters.bar.Visible()) })
 	s.compareButton = xwidget.NewButton(xwidget.Primary, "", s.compare)
 	s.compareButton.Compact = true
 	s.line = xwidget.Row(look.Space8, xwidget.Grow(s.count), s.hint, xwidget.Flow(look.Space8, s.compareButton, s.area.toggle), s.fold)
-	top := xwidget.Inset(look.Space8, look.Space8, look.Space8, look.Space16, s.line)
-	results := xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.VBox(0, top, xwidget.NewRule())},
-		container.New(besideLayout{}, s.body, s.area.panel)))
-	s.card = xwidget.Inset(0, m, m, m, results)
-	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, s.filters.card)), s.card)
+	s.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(s.line)}, container.New(besideLayout{}, s.body, s.area.panel)))
+	s.root = xwidget.NewTablePage(s.header, nil, s.card, s.filters.bar)
 	s.showHeader()
-	s.toggleFilters(s.c.Whole() && s.desk.Window().Canvas().Size().Width < collapseBelow)
+	narrow := s.desk.Window().Canvas().Size().Width < collapseBelow
+	s.fold.Hidden = !narrow
+	s.toggleFilters(s.c.Whole() && narrow)
 	s.load()
-	return xwidget.CentreColumn(look.PageWidest, s.root)
+	return s.root
 }
 
 // Shown focuses the arrival date or, if the dates are known, the results.
@@ -189,10 +187,10 @@ func (s *screen) openRoom(row int) {
 // toggleFilters collapses or expands the filters.
 func (s *screen) toggleFilters(away bool) {
 	s.fold.Hint = "Hide filters"
-	s.filters.card.Show()
+	s.filters.bar.Show()
 	if away {
 		s.fold.Hint = "Show filters"
-		s.filters.card.Hide()
+		s.filters.bar.Hide()
 	}
 	s.root.Refresh()
 }

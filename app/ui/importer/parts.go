@@ -283,8 +283,13 @@ func (s *screen) columns() fyne.CanvasObject {
 	}
 	fields := []fyne.CanvasObject{}
 	for i, c := range s.b.read.Columns {
-		choose := xwidget.NewSelect("Do not import", options, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
-		field, _, _ := strings.Cut(c.Field, ":")
+		field, part, _ := strings.Cut(c.Field, ":")
+		choices := options
+		if field == "arrival_local" && strings.HasPrefix(part, "time") { // the date is in another column
+			choices = slices.Clone(options)
+			choices[slices.IndexFunc(options, func(o xwidget.Option) bool { return o.Value == field })].Label = "Landing time"
+		}
+		choose := xwidget.NewSelect("Do not import", choices, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
 		choose.SetValue(field)
 		hint := first(s.b.table, i)
 		if c.Field != "" && s.unsure[i] {

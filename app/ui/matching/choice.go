@@ -7,8 +7,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -50,17 +50,21 @@ func routeOf(c match.Choice) ui.Route {
 func (s *cohort) filters() fyne.CanvasObject {
 	s.help, s.from, s.to = s.newHelpFields(s.changed), s.newDayField(s.choice.From, s.changed), s.newDayField(s.choice.To, s.changed)
 	s.from.Placeholder, s.to.Placeholder, s.choice.Kind = "Any day", "Any day", s.help.kind()
-	row := xwidget.Flow(look.Space8, slices.Clone(s.help.boxes)...)
-	row.Add(sized(199, "Landing on or after", s.from))
-	row.Add(sized(199, "Landing before", s.to))
+	row := []fyne.CanvasObject{
+		xwidget.Sized(200, s.help.kinds), s.help.boxes[1], s.help.boxes[2], s.leftOver,
+		standing.SelectedOnly(s.desk, len(s.choice.Arrivals), s.route.WithPeople(nil)),
+		xwidget.Prefixed(310, "Landing from", &s.from.TextField), xwidget.Prefixed(268, "Before", &s.to.TextField),
+	}
 	if ref, org := s.desk.Reference(), s.choice.Org; s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || org != "" {
 		trusts := append([]xwidget.Option{{Label: "All trusts"}}, trustOptions(ref)...)
-		row.Add(sized(280, "Trust", selectOf(trusts, org, ref.OrganisationName(org), func(o xwidget.Option) {
+		row = append(row, xwidget.Sized(280, selectOf(trusts, org, ref.OrganisationName(org), func(o xwidget.Option) {
 			s.choice.Org = o.Value
 			s.propose()
 		})))
 	}
-	return row
+	bar := xwidget.NewFilterBar(row...)
+	bar.Always = 4
+	return bar
 }
 
 func (s *cohort) changed() {

@@ -49,10 +49,7 @@ func (s *cohort) Content() fyne.CanvasObject {
 		s.grid.ScrollToTop()
 	})
 	s.card = xwidget.NewPlainCard(s.grid)
-	m, top := look.PageMargin, xwidget.VBox(look.Space16, s.header, standing.WelcomeTabs(s.desk, "cohort"), s.filters(),
-		standing.SelectedOnly(s.desk, len(s.choice.Arrivals), s.route.WithPeople(nil)), s.notes)
-	s.root = xwidget.CentreColumn(look.PageWidest,
-		xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, top), xwidget.Inset(0, m, m, m, s.body)))
+	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "cohort"), s.body, s.filters(), s.notes)
 	if s.readFields(); s.route.Get("show") == "recruit" {
 		s.showRecruits()
 	}
@@ -102,6 +99,7 @@ func (s *cohort) propose() {
 	s.proposal = nil
 	s.ask.SetText("Request help")
 	s.ask.Disable()
+	s.leftOver.Hidden = true
 	fill(s.notes)
 	if s.fault != "" {
 		fill(s.body, xwidget.VBox(0, xwidget.NewBanner(xwidget.BannerWarning, "", s.fault)))
@@ -169,7 +167,7 @@ func soonestFirst(lines []match.Line, today marketplace.Date) []match.Line {
 
 func (s *cohort) summarise(words string, buttons ...fyne.CanvasObject) {
 	row := append([]fyne.CanvasObject{xwidget.Grow(xwidget.NewText(xwidget.Strong, words))}, buttons...)
-	fill(s.notes, xwidget.Row(look.Space8, append(row, s.leftOver)...))
+	fill(s.notes, xwidget.Row(look.Space8, row...))
 }
 
 // Reload leaves a proposal as it is, so that nobody sends one that they have not seen.

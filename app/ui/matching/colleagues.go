@@ -2,6 +2,7 @@ package matching
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -14,12 +15,15 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/written"
 )
 
 // colleagues lists the international colleagues who have no flight or stay in Settle.
 type colleagues struct {
 	*page
-	list pagedList[match.Colleague]
+	all, shown []match.Colleague
+	search     *xwidget.TextField
+	grid       *xwidget.Grid
 }
 
 // Content implements [ui.Screen].
@@ -27,17 +31,42 @@ func (s *colleagues) Content() fyne.CanvasObject {
 	add := func() { s.edit(match.Colleague{}) }
 	s.header = xwidget.NewPageHeader("Colleagues", "International colleagues who already live in the UK and would like support.",
 		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add a colleague", add))
-	s.list = pagedList[match.Colleague]{
-		row: s.row, words: func(c match.Colleague) string { return dotted(c.Name, s.job(c), dotted(c.Helpers...)) },
-		empty: emptyCard("No colleagues have been added", "Add someone who would like a mentor or a career coach, however long ago they arrived.", nil),
-	}
-	s.list.layOut(s.page, "colleagues", "Search by name, workplace or volunteer")
+	s.search = xwidget.NewSearchField("Search by name, workplace or volunteer")
+	s.search.OnChanged = func(string) { s.list() }
+	s.grid = xwidget.NewGrid([]xwidget.Column[match.Colleague]{
+		{Title: "Name", Bold: true, Text: func(c match.Colleague) string { return c.Name }},
+		{Title: "Job and workplace", Flex: 1.6, HideBelow: 560, Text: s.job},
+		{Title: "Volunteers", Flex: 1.6, Text: helpers},
+	}, xwidget.RowsOf(&s.shown))
+	s.grid.OnActivated = func(row int) { s.open(s.shown[row]) }
+	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Nobody matches your search.")
+	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "colleagues"), s.body, xwidget.NewFilterBar(xwidget.Sized(350, s.search)))
 	s.Reload(marketplace.Change{})
 	return s.root
 }
 
 // Reload implements [ui.Reloader].
-func (s *colleagues) Reload(marketplace.Change) { read(s.page, match.Colleagues, "", s.list.set) }
+func (s *colleagues) Reload(marketplace.Change) {
+	read(s.page, match.Colleagues, "", func(all []match.Colleague) {
+		if s.all = all; len(all) == 0 {
+			fill(s.body, emptyCard("No colleagues have been added", "Add someone who would like a mentor or a career coach, however long ago they arrived.", nil))
+			return
+		}
+		s.list()
+		fill(s.body, xwidget.NewPlainCard(s.grid))
+	})
+}
+
+func (s *colleagues) list() {
+	typed := strings.Fields(written.Fold(s.search.Text()))
+	s.shown = slices.DeleteFunc(slices.Clone(s.all), func(c match.Colleague) bool {
+		text := written.Fold(dotted(c.Name, s.job(c), dotted(c.Helpers...)))
+		return slices.ContainsFunc(typed, func(word string) bool { return !strings.Contains(text, word) })
+	})
+	s.grid.Reload()
+}
+
+func helpers(c match.Colleague) string { return cmp.Or(dotted(c.Helpers...), "No volunteer yet") }
 
 func (s *colleagues) job(c match.Colleague) string {
 	ref := s.desk.Reference()
@@ -48,17 +77,24 @@ func (s *colleagues) job(c match.Colleague) string {
 	return dotted(ref.StaffGroupLabel(c.Group), place)
 }
 
-func (s *colleagues) row(c match.Colleague) fyne.CanvasObject {
-	find := func(text string, kind marketplace.OfferKind) fyne.CanvasObject {
-		return button(text, s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: kind})))
+// open shows what can be done for a colleague.
+func (s *colleagues) open(c match.Colleague) {
+	var dismiss func()
+	actions := xwidget.Flow(look.Space8)
+	add := func(newButton func(string, func()) *xwidget.Button, text string, do func()) {
+		actions.Add(newButton(text, func() {
+			dismiss()
+			do()
+		}))
 	}
-	actions := xwidget.Flow(look.Space8, find("Find a mentor", marketplace.OfferMentor), find("Find a career coach", marketplace.OfferCoach),
-		quietButton("Edit details", func() { s.edit(c) }))
+	add(button, "Find a mentor", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferMentor})))
+	add(button, "Find a career coach", s.goes(ui.FindVolunteer(match.Need{Arrival: c.Colleague, Kind: marketplace.OfferCoach})))
+	add(quietButton, "Edit details", func() { s.edit(c) })
 	if src, ok := s.data.(held.Source); ok {
-		actions.Add(quietButton("Save a copy of their data", func() { ui.SaveHeld(s.desk, src, c.Colleague) }))
+		add(quietButton, "Save a copy of their data", func() { ui.SaveHeld(s.desk, src, c.Colleague) })
 	}
-	actions.Add(quietButton("Remove", func() { s.remove(c) }))
-	return xwidget.VBox(look.Space8, titled(c.Name, dotted(s.job(c), cmp.Or(dotted(c.Helpers...), "No volunteer yet"))), actions)
+	add(quietButton, "Remove", func() { s.remove(c) })
+	dismiss = s.desk.Sheet(c.Name, xwidget.VBox(look.Space16, titled(s.job(c), helpers(c)), actions))
 }
 
 func (s *colleagues) remove(c match.Colleague) {

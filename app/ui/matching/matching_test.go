@@ -154,15 +154,19 @@ func TestAColleagueIsAddedChangedAndRemoved(t *testing.T) {
 	o.confirmDialog()
 	o.reload()
 	uitest.Lacks(t, o.Page(), "Other role")
-	o.press("Edit details")
+	pressFor := func(text string) { // the only colleague
+		uitest.All[*xwidget.Grid](o.Page())[0].OnActivated(0)
+		uitest.Find(last(o.Sheets).Content, func(b *xwidget.Button) bool { return b.Text == text }).Tapped(nil)
+	}
+	pressFor("Edit details")
 	enter(last(o.Dialogs).Content, "Their manager", "Joan Mensah")
 	o.confirmDialog()
-	o.press("Find a mentor")
+	pressFor("Find a mentor")
 	o.open(last(o.Routes))
 	o.wants("Find a volunteer for Leela", "1. Sunil Rao")
 	uitest.Lacks(t, o.Page(), "Joan Mensah", "Landed", "View arrival")
 	o.open(list)
-	o.press("Remove")
+	pressFor("Remove")
 	o.reload()
 	o.wants("No colleagues have been added")
 }

@@ -341,7 +341,9 @@ func lacks(r marketplace.RoomRow) string {
 	return ""
 }
 
-// thumb keeps a picture at the size of a thumbnail.
+// thumb keeps a picture at the size of a thumbnail. It is hidden for a room without a photo.
 func thumb(p *xwidget.Picture) fyne.CanvasObject {
-	return container.NewGridWrap(fyne.NewSize(176, 132), p)
+	box := container.NewGridWrap(fyne.NewSize(176, 132), p)
+	box.Hidden = p.Key == ""
+	return box
 }

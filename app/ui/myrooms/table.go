@@ -66,10 +66,7 @@ func newTable(s *list) *table {
 	}
 	t.none = xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms found", "Check your search, or select “All”.", nil))
 	t.none.Hide()
-	m := look.PageMargin
-	t.root = xwidget.CentreColumn(look.PageWidest, xwidget.NewListPage(
-		xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, t.notices, filters)),
-		xwidget.Inset(0, m, m, m, container.NewStack(xwidget.NewPlainCard(t.grid), t.none))))
+	t.root = xwidget.NewTablePage(s.header, nil, container.NewStack(xwidget.NewPlainCard(t.grid), t.none), t.notices, filters)
 	return t
 }
 

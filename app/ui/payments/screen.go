@@ -43,8 +43,12 @@ type screen struct {
 	latest ui.Latest
 	got    pageData
 
-	header     *xwidget.PageHeader
-	body, page *fyne.Container
+	rows []row
+
+	header      *xwidget.PageHeader
+	grid        *xwidget.Grid
+	card, page  fyne.CanvasObject
+	above, body *fyne.Container
 }
 
 var (
@@ -62,12 +66,21 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Who pays", "")
-	s.body = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Loading…"))
-	s.page = xwidget.NewPage(s.header, s.body)
+	s.header = xwidget.NewPageHeader("Rent owed", "")
+	if s.onlyDefault() {
+		s.header.SetTitle("Who pays", "")
+	}
+	s.grid = xwidget.NewTwoLineGrid(columns, xwidget.RowsOf(&s.rows))
+	s.grid.OnActivated = func(i int) { s.desk.Go(ui.ToID(ui.PageBooking, s.rows[i].booking)) }
+	s.grid.Empty = xwidget.NewText(xwidget.Muted, "There are no stays recorded for this month that the trust pays for.")
+	s.card, s.above = xwidget.NewPlainCard(s.grid), xwidget.VBox(look.Space8)
+	s.body = xwidget.Stack(xwidget.NewText(xwidget.Muted, "Loading…"))
+	s.page = xwidget.NewTablePage(s.header, nil, s.body, s.above)
 	s.load()
 	return s.page
 }
+
+func (s *screen) onlyDefault() bool { return s.route.Get("show") == "default" }
 
 // Reload implements [ui.Reloader].
 func (s *screen) Reload(marketplace.Change) { s.load() }
@@ -91,18 +104,21 @@ func (s *screen) load() {
 		defer s.page.Refresh()
 		actions := []fyne.CanvasObject{xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back)}
 		if err != nil {
-			s.body.Objects = []fyne.CanvasObject{ui.Failure(err, s.load)}
+			s.above.Objects, s.body.Objects = nil, []fyne.CanvasObject{xwidget.VBox(0, ui.Failure(err, s.load))}
 			s.header.SetActions(actions...)
 			return
 		}
 		s.got = d
-		s.header.SetTitle("Who pays", d.facts.OrgName)
-		if s.route.Get("show") == "default" {
-			s.body.Objects = []fyne.CanvasObject{s.defaultCard()}
+		if s.onlyDefault() {
+			s.header.SetTitle("Who pays", d.facts.OrgName)
+			s.header.SetActions(actions...)
+			s.body.Objects = []fyne.CanvasObject{xwidget.VBox(0, s.defaultCard())}
 			return
 		}
+		s.header.SetTitle("Rent owed", totals(d.month))
 		s.header.SetActions(append(actions, xwidget.NewButton(xwidget.Primary, "Export "+d.month.Name(), s.export))...)
-		s.body.Objects = append([]fyne.CanvasObject{s.choices(), s.defaultCard()}, s.monthCards()...)
+		s.rows, s.above.Objects, s.body.Objects = rowsOf(d.month), append([]fyne.CanvasObject{s.choices()}, notices(d.month)...), []fyne.CanvasObject{s.card}
+		s.grid.Reload()
 	})
 }
 
@@ -167,7 +183,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"towards their total. To change who pays for one stay, open the booking."},
 		{Heading: "Owed", Body: "This is the rent for nights that guests have already stayed. " +
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
-			"arrived. Cancelled bookings are not counted."},
+			"arrived. Cancelled bookings are not counted. Select a row to open its booking."},
 		{Heading: "Paying hosts", Body: "Settle does not make payments, store bank details or track what you have already " +
 			"paid. Export each month’s figures for your finance team."},
 		{Heading: "Adjustments", Body: "If a month changes after it was exported, the Home page tells your trust’s leads. " +

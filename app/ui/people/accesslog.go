@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -43,12 +42,8 @@ func newAccessLog(s *screen) *accessLog {
 		xwidget.NewSelect("All organisations", nil, chose)
 	t.from, t.to = xwidget.NewDateField(func(time.Time) { s.chose() }), xwidget.NewDateField(func(time.Time) { s.chose() })
 	t.from.Now, t.to.Now = s.desk.Now, s.desk.Now
-	field := func(label string, width float32, o xwidget.Input) fyne.CanvasObject {
-		f := xwidget.NewField(label, "", o)
-		return container.NewGridWrap(fyne.NewSize(width, f.MinSize().Height), f)
-	}
-	t.filters = xwidget.Flow(look.Space8, field("Type", 150, t.kind), field("Person", 200, t.person), field("Organisation", 220, t.org),
-		field("From", 190, t.from), field("To", 190, t.to))
+	t.filters = xwidget.Stack(xwidget.NewFilterBar(xwidget.Sized(150, t.kind), xwidget.Sized(180, t.person), xwidget.Sized(200, t.org),
+		xwidget.Prefixed(258, "From", &t.from.TextField), xwidget.Prefixed(240, "To", &t.to.TextField)))
 	t.grid = xwidget.NewTwoLineGrid([]xwidget.Column[accesslog.Event]{
 		{Title: "When", Width: 170, Cell: func(e accesslog.Event) xwidget.Cell {
 			return xwidget.Cell{Text: e.At.Date().Long(), Secondary: e.At.Time().In(marketplace.London).Format("15:04")}

@@ -71,8 +71,7 @@ func newApprovals(s *screen) *approvals {
 		})
 	})
 	all := container.NewGridWrap(fyne.NewSize(170, look.InputHeight), t.all)
-	bar := xwidget.Inset(look.Space8, look.Space8, look.Space8, 13, xwidget.Row(look.Space8, all, t.record))
-	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.VBox(0, bar, xwidget.NewRule())}, t.grid))
+	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(xwidget.Row(look.Space8, all, t.record))}, t.grid))
 	return t
 }
 

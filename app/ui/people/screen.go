@@ -124,14 +124,12 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.members, s.invitations, s.orgs, s.workplaces = newMembers(s), newInvitations(s), newOrgs(s), newWorkplaces(s)
 	s.approvals, s.incidents, s.log = newApprovals(s), newIncidents(s), newAccessLog(s)
 	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading members…")))
-	m := look.PageMargin
-	s.root = xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.VBox(look.Space16, s.header, s.tabs, s.line, s.log.filters)),
-		xwidget.Inset(0, m, m, m, s.body))
+	s.root = xwidget.NewTablePage(s.header, s.tabs, s.body, s.line, s.log.filters)
 	s.head()
 	s.load()
 	s.loadSafety()
 	s.log.load()
-	return xwidget.CentreColumn(look.PageWidest, s.root)
+	return s.root
 }
 
 // FocusSearch focuses the search field.

@@ -88,7 +88,7 @@ func (s *screen) row(m Machine) fyne.CanvasObject {
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Strong, m.name()), xwidget.NewText(xwidget.Caption, m.about()))
 	right := xwidget.VBox(look.Space4, xwidget.Row(0, xwidget.Grow(xwidget.NewText(xwidget.Caption, "")), xwidget.NewTag(tone, state)))
 	if note != "" {
-		said := xwidget.NewLine(xwidget.Caption, note)
+		said := xwidget.NewText(xwidget.Caption, note)
 		said.Align = fyne.TextAlignTrailing
 		right.Add(said)
 	}

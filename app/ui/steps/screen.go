@@ -69,12 +69,10 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.grid.OnActivated = func(row int) { s.edit(s.rows[row]) }
 	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "No steps match your search", "Try different words, or add a step.", nil)
 	s.owner, s.pending = xwidget.Stack(), xwidget.Stack()
-	top := xwidget.VBox(look.Space16, s.header, s.pending,
+	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.pending,
 		xwidget.Columns(2, 240, look.PageGap, s.owner, xwidget.NewField("Find a step", "", s.search)))
-	s.page = xwidget.NewListPage(xwidget.Inset(look.Space24, look.PageMargin, look.Space16, look.PageMargin, top),
-		xwidget.Inset(0, look.PageMargin, look.Space24, look.PageMargin, xwidget.NewPlainCard(s.grid)))
 	s.load()
-	return xwidget.CentreColumn(look.PageWidest, s.page)
+	return s.page
 }
 
 func (s *screen) tomorrow() marketplace.Date { return marketplace.DateOf(s.desk.Now()) + 1 }

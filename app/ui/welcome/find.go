@@ -58,14 +58,12 @@ func (f *finder) page() fyne.CanvasObject {
 	if f.grid == nil {
 		f.build()
 	}
-	m := look.PageMargin
 	f.s.header.SetTitle(f.title())
 	over := f.s.tabs
 	if !f.s.route.GetID("arrival").IsZero() {
 		over = f.whom
 	}
-	top := xwidget.VBox(look.Space16, f.s.header, xwidget.Row(look.Space16, xwidget.Grow(over), f.full), f.filters)
-	return xwidget.CentreColumn(look.PageWidest, xwidget.NewListPage(xwidget.Inset(look.Space24, m, look.Space16, m, top), xwidget.Inset(0, m, m, m, f.body)))
+	return xwidget.NewTablePage(f.s.header, over, f.body, f.filters)
 }
 
 func (f *finder) build() {
@@ -81,13 +79,12 @@ func (f *finder) build() {
 	f.language = xwidget.NewSelect("Any language", languages, func(xwidget.Option) { f.changed() })
 	f.on = xwidget.NewDateField(func(time.Time) { f.changed() })
 	f.on.Now = f.s.desk.Now
-	f.near = xwidget.NewTextField("For example GU2")
+	f.near = xwidget.NewTextField("Any")
 	f.near.MaxLength = 4
 	f.near.OnChanged = func(string) { f.changed() }
 	f.full = xwidget.NewChip(look.IconEye, "Include full offers", func(bool) { f.changed() })
-	f.filters = xwidget.Columns(2, 400, look.Space16, // four in a line, or two and two
-		xwidget.Columns(2, 192, look.Space16, xwidget.NewField("Type of help", "", f.kind), xwidget.NewField("Language", "", f.language)),
-		xwidget.Columns(2, 192, look.Space16, xwidget.NewField("Available on", "", f.on), xwidget.NewField("Postcode area", "", f.near)))
+	f.filters = xwidget.NewFilterBar(xwidget.Sized(200, f.kind), xwidget.Sized(164, f.language),
+		xwidget.Prefixed(310, "Available on", &f.on.TextField), xwidget.Prefixed(194, "Postcode area", f.near), f.full)
 	f.fill()
 
 	f.grid = xwidget.NewTwoLineGrid(f.columns(), xwidget.RowsOf(&f.rows))

@@ -11,10 +11,10 @@ import (
 var (
 	_ fyne.Widget     = (*Tag)(nil)
 	_ fyne.Accessible = (*Tag)(nil)
+	_ WidthAware      = (*Tag)(nil)
 )
 
-// Tag is a state in a word or two: dark text on a tinted background of its hue. In too little space it ends in an
-// ellipsis.
+// Tag is a state in a word or two: dark text on a tinted background of its hue. In too little space it wraps.
 type Tag struct {
 	widget.BaseWidget
 	Text string
@@ -43,17 +43,29 @@ func (t *Tag) AccessibilityLabel() string { return t.Text }
 // AccessibilityRole says that this is text.
 func (t *Tag) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleText }
 
+// HeightFor returns the height of the tag's lines at a width.
+func (t *Tag) HeightFor(width float32) float32 {
+	return tagHeight + float32(len(t.lines(width))-1)*tagLine
+}
+
+func (t *Tag) lines(width float32) []string {
+	if room := width - 2*tagSide; room > 0 && tagFont.advance(t.Text) > room {
+		return tagFont.wrap(t.Text, room)
+	}
+	return []string{t.Text}
+}
+
 // CreateRenderer is called by Fyne.
 func (t *Tag) CreateRenderer() fyne.WidgetRenderer {
 	t.ExtendBaseWidget(t)
-	r := &tagRenderer{t: t, background: canvas.NewRectangle(noColour), text: newText(look.TextCaption, true)}
+	r := &tagRenderer{t: t, background: canvas.NewRectangle(noColour)}
 	r.background.CornerRadius = look.ControlRadius
-	r.objects = objects{r.background, r.text}
+	r.objects = objects{r.background}
 	r.Refresh()
 	return r
 }
 
-const tagHeight, tagSide float32 = 24, 8
+const tagHeight, tagSide, tagLine float32 = 24, 8, 18
 
 var tagFont = font{look.TextCaption, true}
 
@@ -61,7 +73,6 @@ type tagRenderer struct {
 	objects
 	t          *Tag
 	background *canvas.Rectangle
-	text       *canvas.Text
 }
 
 func (r *tagRenderer) MinSize() fyne.Size {
@@ -70,17 +81,21 @@ func (r *tagRenderer) MinSize() fyne.Size {
 
 func (r *tagRenderer) Layout(size fyne.Size) {
 	r.background.Resize(size)
-	if size.Width > 0 {
-		r.text.Text = tagFont.display(r.t.Text, size.Width-2*tagSide)
+	lines := r.t.lines(size.Width)
+	for len(r.objects) <= len(lines) {
+		r.objects = append(r.objects, newText(tagFont.size, tagFont.bold))
 	}
-	setTextBounds(r.text, tagSide, 0, size.Width-2*tagSide, size.Height)
+	r.objects = r.objects[:1+len(lines)]
+	top := (size.Height - float32(len(lines))*tagLine) / 2
+	for i, line := range lines {
+		text := r.objects[1+i].(*canvas.Text)
+		write(text, line, look.Colour(r.t.Theme(), r.t.Tone.Text()))
+		setTextBounds(text, tagSide, top+float32(i)*tagLine, size.Width-2*tagSide, tagLine)
+	}
 }
 
 func (r *tagRenderer) Refresh() {
-	th := r.t.Theme()
-	r.text.Text, r.text.Color = r.t.Text, look.Colour(th, r.t.Tone.Text())
-	paint(r.background, look.Colour(th, r.t.Tone.Ground()), nil, 0)
+	paint(r.background, look.Colour(r.t.Theme(), r.t.Tone.Ground()), nil, 0)
 	r.Layout(r.t.Size())
-	r.text.Refresh()
 	canvas.Refresh(r.t)
 }

@@ -69,5 +69,4 @@ func (s *screen) warn(c *standing.Conflict, n int) {
 	}
 	s.alarm.Hidden = len(s.alarm.Objects) == 0
 	s.root.Refresh()
-	s.root.Refresh()
 }

@@ -148,7 +148,7 @@ func (s *screen) summary() fyne.CanvasObject {
 		}
 		card.Add(xwidget.FormColumn(float32(len(fields))*350, xwidget.Columns(len(fields), 300, look.Space16, fields...)))
 	}
-	row := xwidget.Flow(look.Space16)
+	row := xwidget.Flow(look.Space16, s.previewButtons()...)
 	if s.kind.what == "rooms" {
 		row.Add(s.datesButton())
 	}

@@ -44,6 +44,15 @@ func (c *choices) card(more ...fyne.CanvasObject) fyne.CanvasObject {
 		xwidget.VBox(look.Space4, append([]fyne.CanvasObject{c.large}, more...)...)))
 }
 
+// bar shows the fields on one line, with more options after them.
+func (c *choices) bar(more ...fyne.CanvasObject) fyne.CanvasObject {
+	c.phone.Placeholder = "Start with +44"
+	fields := []fyne.CanvasObject{xwidget.Prefixed(280, "Your phone", c.phone), xwidget.Sized(150, c.language), c.large}
+	bar := xwidget.NewFilterBar(append(fields, more...)...)
+	bar.Noun = "options"
+	return bar
+}
+
 // keepPhone stores the number, and reports whether it has changed.
 func (c *choices) keepPhone() bool {
 	changed := c.desk.Setting(ui.SettingPhone) != c.phone.Text()

@@ -1,0 +1,83 @@
+package app
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+)
+
+// rowsInView returns the height of the page's rows that is inside the window, without headings, and how many whole
+// rows that is.
+func (d *desktop) rowsInView() (height float32, rows int) {
+	uitest.Walk(d.window.Content(), func(o fyne.CanvasObject) {
+		switch o.(type) {
+		case *xwidget.Grid, *xwidget.RowList, *xwidget.Timeline:
+			list := o.(interface{ FocusTarget() fyne.Focusable }).FocusTarget().(fyne.CanvasObject)
+			top := d.fyne.Driver().AbsolutePositionForObject(list).Y
+			height = min(list.Size().Height, d.window.Canvas().Size().Height-top)
+			rows = int(height / list.MinSize().Height)
+		}
+	})
+	return height, rows
+}
+
+func TestListsGetMostOfALaptopsScreen(t *testing.T) {
+	d := newDesktop(t)
+	first := d.emptyFolder()
+	d.o.Now = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
+	expect.NoError(t, setup.Demo(t.Context(), d.dir, d.reference, d.o.Now, nil))
+	first.Open()
+	d.until("the demo is open", func() bool { return !d.work.Busy() })
+	laptop := fyne.NewSize(1366, 768)
+	d.window.Resize(laptop)
+
+	check := func(page string, least int) {
+		t.Helper()
+		height, rows := d.rowsInView()
+		share := 100 * height / laptop.Height
+		t.Logf("%s: %.1f%%, %d rows", page, share, rows)
+		if share < 70 || rows < least {
+			t.Errorf("%s: rows get %.1f%% of the height and %d fit, want 70%% and %d", page, share, rows, least)
+		}
+		if need := d.window.Content().MinSize().Width; need > 1366/1.5 {
+			t.Errorf("%s needs a width of %.0f, which a laptop at 150%% does not have", page, need)
+		}
+	}
+	open := func(page string) {
+		t.Helper()
+		route, err := ui.ParseRoute(page)
+		expect.NoError(t, err)
+		d.shell.Go(route)
+		d.until(page+" has loaded", func() bool { return !d.work.Busy() })
+	}
+	open("find?arrive=2027-02-01&leave=2027-03-01&near=RA201")
+	check("find", 6)
+	for _, page := range []string{
+		"arrivals", "arrivals?show=all", "cohort", "steps", "packs", "call-sheet", "bookings?view=list", "bookings?view=timeline",
+		"my-rooms", "match?kind=pickup", "match?kind=buddy", "match?view=colleagues", "welcome?view=offers", "directory", "who-pays",
+		"people", "people?view=approvals", "people?view=incidents", "people?view=invitations", "people?view=organisations",
+		"people?view=workplaces", "people?view=log",
+	} {
+		open(page)
+		check(page, 12)
+	}
+
+	list, path := "Name,Landing date,Airport,Profession\n", filepath.Join(t.TempDir(), "list.csv")
+	for i := range 20 {
+		list += fmt.Sprintf("Ada Number%c,%d March 2027,LHR,Nurse\n", 'a'+i, i+1)
+	}
+	expect.NoError(t, os.WriteFile(path, []byte(list), 0o600))
+	open(ui.To(ui.PageImport).Set("what", "arrivals").Set("file", path).String())
+	d.press("Preview all 20 people")
+	check("import", 12)
+}

@@ -1,0 +1,29 @@
+package importer_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+)
+
+func TestEveryRowCanBePreviewedAndTheTimeIsNotCalledADate(t *testing.T) {
+	desk, w, s := put(t, "arrivals")
+	list := "Name\tProfession\tAirport\tDay of arrival\tETA\n"
+	for i := range 7 {
+		list += fmt.Sprintf("Ada Number%c\tNurse\tLHR\t%d March 2027\t06:30\n", 'a'+i, i+1)
+	}
+	s.(ui.Paster).Pasted(list)
+	for heading, want := range map[string]string{"Day of arrival": "Landing date", "ETA": "Landing time"} {
+		field := uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == heading })
+		expect.Equal(t, field.Control.(*xwidget.Select).AccessibilityLabel(), want)
+	}
+	uitest.Lacks(t, desk.Page(), "Ada Numberg")
+	uitest.Press(t, desk, "Preview all 7 people")
+	uitest.Wants(t, desk.Page(), "Ada Numberg", "7 March 2027, 06:30", "Back to summary")
+	uitest.Press(t, desk, "Import 7 people")
+	expect.Len(t, w.ArrivalIDs(), 7)
+}

@@ -275,6 +275,9 @@ func (s *screen) trusts() []xwidget.Option {
 	return options
 }
 
+// landingParts names the columns that complete a landing date.
+var landingParts = map[string]string{"time": "Landing time", "zone": "Landing time zone"}
+
 // columns lets the user map each column, and shows its first value.
 func (s *screen) columns() fyne.CanvasObject {
 	options := []xwidget.Option{{Value: "", Label: "Do not import"}}
@@ -285,9 +288,10 @@ func (s *screen) columns() fyne.CanvasObject {
 	for i, c := range s.b.read.Columns {
 		field, part, _ := strings.Cut(c.Field, ":")
 		choices := options
-		if field == "arrival_local" && strings.HasPrefix(part, "time") { // the date is in another column
+		part, _, _ = strings.Cut(part, ":")
+		if label := landingParts[part]; field == "arrival_local" && label != "" {
 			choices = slices.Clone(options)
-			choices[slices.IndexFunc(options, func(o xwidget.Option) bool { return o.Value == field })].Label = "Landing time"
+			choices[slices.IndexFunc(options, func(o xwidget.Option) bool { return o.Value == field })].Label = label
 		}
 		choose := xwidget.NewSelect("Do not import", choices, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
 		choose.SetValue(field)

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
 )
 
 // TimelineBar is a run of nights in a row of a [Timeline].

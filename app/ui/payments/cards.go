@@ -4,7 +4,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"

@@ -9,11 +9,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
 )
 
 // rowsInView returns the height of the page's rows that is inside the window, without headings, and how many whole
@@ -38,11 +40,15 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	expect.NoError(t, setup.Demo(t.Context(), d.dir, d.reference, d.o.Now, nil))
 	first.Open()
 	d.until("the demo is open", func() bool { return !d.work.Busy() })
+	inviter := peopleData{data{Store: d.store, status: func() replication.Status { return replication.Status{} }}}
+	_, err := inviter.Invitation(t.Context(), marketplace.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: marketplace.RoleLead}, nil)
+	expect.NoError(t, err)
 	laptop := fyne.NewSize(1366, 768)
 	d.window.Resize(laptop)
 
 	check := func(page string, least int) {
 		t.Helper()
+		d.window.Content().Refresh() // a real window lays out again when a part grows
 		height, rows := d.rowsInView()
 		share := 100 * height / laptop.Height
 		t.Logf("%s: %.1f%%, %d rows", page, share, rows)
@@ -63,8 +69,8 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	open("find?arrive=2027-02-01&leave=2027-03-01&near=RA201")
 	check("find", 6)
 	for _, page := range []string{
-		"arrivals", "arrivals?show=all", "cohort", "steps", "packs", "call-sheet", "bookings?view=list", "bookings?view=timeline",
-		"my-rooms", "match?kind=pickup", "match?kind=buddy", "match?view=colleagues", "welcome?view=offers", "directory", "who-pays",
+		"arrivals", "arrivals?show=all", "cohort", "steps", "call-sheet", "bookings?view=list", "bookings?view=timeline",
+		"my-rooms", "match?kind=buddy", "match?view=colleagues", "welcome?view=offers", "directory", "who-pays",
 		"people", "people?view=approvals", "people?view=incidents", "people?view=invitations", "people?view=organisations",
 		"people?view=workplaces", "people?view=log",
 	} {

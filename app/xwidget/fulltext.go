@@ -56,8 +56,8 @@ func (t *fullText) show(drawn fyne.Widget, row int, x float32) {
 	}
 	if t.words == nil {
 		t.words = NewText(Body, "")
-		background := newPanel(look.ControlRadius)
-		background.Stroke = look.ColorInputBorder
+		background := NewSurface(look.ColorText) // reversed, so that it is not read as part of the row that it covers
+		background.Radius, t.words.Color = look.ControlRadius, look.ColorCard
 		t.layer.Objects = []fyne.CanvasObject{Stack(background, Inset(look.Space4, look.Space8, look.Space4, look.Space8, t.words))}
 	}
 	same := !t.layer.Hidden && t.row == row && t.left == left && t.words.Content == text
@@ -96,9 +96,9 @@ func (t *fullText) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 		w := min(preferredWidth(panel), look.ReadableWidth, size.Width-2*look.Space4)
 		h, row := HeightFor(panel, w), t.list.MinSize().Height
 		top := float32(t.row)*row - t.offset
-		y := top - h
+		y := top - h + look.Space4 // it overlaps its own row a little
 		if y < 0 && top+row+h <= size.Height {
-			y = top + row
+			y = top + row - look.Space4
 		}
 		setBounds(panel, max(0, min(t.left-look.Space8, size.Width-w-look.Space4)), y, w, h)
 	}

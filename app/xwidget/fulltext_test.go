@@ -27,7 +27,7 @@ func fullText(list fyne.CanvasObject) (text string) {
 
 func narrowGrid(rows *[]xwidget.Cell) *xwidget.Grid {
 	return xwidget.NewTwoLineGrid([]xwidget.Column[xwidget.Cell]{
-		{Title: "First", Width: 220, Cell: func(c xwidget.Cell) xwidget.Cell { return c }},
+		{Title: "First", Width: 250, Cell: func(c xwidget.Cell) xwidget.Cell { return c }},
 		{Title: "Second", Text: func(xwidget.Cell) string { return "Fits" }},
 	}, xwidget.RowsOf(rows))
 }

@@ -456,9 +456,9 @@ func TestTheListIsWorkedByKeyboard(t *testing.T) {
 func TestTheFiltersFoldAway(t *testing.T) {
 	d := uitest.New(t)
 	s := find.New(d, market(), stay)
+	d.Window().Resize(fyne.NewSize(420, 800))
 	d.Put(s)
 	page := d.Window().Content()
-	tap(t, page, "Hide filters")
 	uitest.Lacks(t, page, "Own bathroom, off", "Within 20 km")
 	uitest.Wants(t, page, "5 rooms available for 28 nights")
 	s.(interface{ FocusSearch() }).FocusSearch()

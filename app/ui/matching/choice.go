@@ -51,9 +51,9 @@ func (s *cohort) filters() fyne.CanvasObject {
 	s.help, s.from, s.to = s.newHelpFields(s.changed), s.newDayField(s.choice.From, s.changed), s.newDayField(s.choice.To, s.changed)
 	s.from.Placeholder, s.to.Placeholder, s.choice.Kind = "Any day", "Any day", s.help.kind()
 	row := []fyne.CanvasObject{
-		xwidget.Sized(200, s.help.kinds), s.help.boxes[1], s.help.boxes[2], s.leftOver,
+		xwidget.Sized(190, s.help.kinds), s.help.boxes[1], s.help.boxes[2], s.leftOver,
 		standing.SelectedOnly(s.desk, len(s.choice.Arrivals), s.route.WithPeople(nil)),
-		xwidget.Prefixed(310, "Landing from", &s.from.TextField), xwidget.Prefixed(268, "Before", &s.to.TextField),
+		xwidget.Prefixed(300, "Landing from", &s.from.TextField), xwidget.Prefixed(260, "Before", &s.to.TextField),
 	}
 	if ref, org := s.desk.Reference(), s.choice.Org; s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || org != "" {
 		trusts := append([]xwidget.Option{{Label: "All trusts"}}, trustOptions(ref)...)

@@ -91,10 +91,13 @@ func TestACohortSharesACarAndReportsWhatWasRefused(t *testing.T) {
 	o.press("Volunteers to recruit")
 	uitest.Wants(t, last(o.Sheets).Content, "Drivers for Gatwick", "1 person waiting", "Buddies near Royal Surrey", "3 people waiting")
 
-	enter(o.Page(), "Landing before", "31/4/2027")
+	before := last(uitest.All[*xwidget.DateField](o.Page()))
+	before.SetText("31/4/2027")
+	before.OnBlur()
 	o.press("Request help")
 	expect.Len(t, o.Done, 0)
-	enter(o.Page(), "Landing before", "")
+	before.SetText("")
+	before.OnBlur()
 
 	o.lead.Do(marketplace.CloseArrival{Arrival: anu})
 	o.reload()

@@ -37,13 +37,14 @@ const (
 
 // table shows many rooms, for the leads who manage them.
 type table struct {
-	s       *list
-	search  *xwidget.TextField
-	chips   [len(subsets)]*xwidget.Chip
-	notices *fyne.Container
-	grid    *xwidget.Grid
-	none    fyne.CanvasObject
-	root    fyne.CanvasObject
+	s        *list
+	search   *xwidget.TextField
+	chips    [len(subsets)]*xwidget.Chip
+	notices  *fyne.Container
+	requests *xwidget.Button
+	grid     *xwidget.Grid
+	none     fyne.CanvasObject
+	root     fyne.CanvasObject
 
 	pages, pending *ui.Pages[marketplace.RoomRow] // pending replaces pages once its first rows are here
 }
@@ -58,6 +59,8 @@ func newTable(s *list) *table {
 		t.chips[i] = xwidget.NewChip(look.Icon{}, subset.label, func(bool) { t.choose(s.route.Set("show", subset.value)) })
 		filters.Add(t.chips[i])
 	}
+	t.requests = xwidget.NewButton(xwidget.Secondary, "", func() { s.desk.Go(ui.To(ui.PageCallSheet)) })
+	filters.Add(t.requests)
 	t.grid = xwidget.NewTwoLineGrid(columns, t)
 	t.grid.OnActivated = func(i int) {
 		if r, ok := t.At(i); ok {
@@ -134,10 +137,8 @@ func (t *table) show(m listData) {
 		chip.Refresh()
 	}
 	t.notices.Objects = nil
-	if waiting(m.requests, m.turns) > 0 {
-		t.notices.Add(xwidget.NewBanner(xwidget.BannerInfo, "", "Some requests for these rooms are waiting for an answer.",
-			xwidget.NewButton(xwidget.Secondary, "View requests", func() { t.s.desk.Go(ui.To(ui.PageCallSheet)) })))
-	}
+	n := waiting(m.requests, m.turns)
+	t.requests.Text, t.requests.Hidden = xwidget.CountOf(n, "request", "requests")+" to answer", n == 0
 	if m.approval.Host {
 		t.notices.Add(safetyforms.Progress(m.approval))
 	}

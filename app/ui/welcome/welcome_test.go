@@ -146,6 +146,7 @@ func TestChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
 	expect.Equal(t, last.Language, "pl")
 	expect.Equal(t, last.Outcode, "GU2")
 	expect.Equal(t, last.On, marketplace.NewDate(2026, 12, 7))
+	uitest.Press(t, desk, "More filters")
 	full := uitest.Find(desk.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "Include full offers" })
 	full.Tapped(nil)
 	last = d.asked[len(d.asked)-1]

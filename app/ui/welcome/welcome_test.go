@@ -187,7 +187,7 @@ func TestReloadKeepsTheViewAndTheChoices(t *testing.T) {
 	desk, d := uitest.New(t), busy()
 	s := welcome.New(desk, d, ui.To(ui.PageWelcome))
 	desk.Put(s)
-	near := uitest.Find(desk.Window().Content(), func(f *xwidget.TextField) bool { return f.Placeholder == "For example GU2" })
+	near := uitest.Find(desk.Window().Content(), func(f *xwidget.TextField) bool { return f.Prefix == "Postcode area" })
 	near.SetText("GU1")
 	near.OnChanged("GU1")
 	s.(ui.Reloader).Reload(marketplace.Change{})

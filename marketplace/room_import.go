@@ -160,6 +160,9 @@ func (c ImportRoom) over(old *RoomFacts) RoomFacts {
 	}
 	f.Bed, f.Bathroom = cmp.Or(c.Facts.Bed, f.Bed), cmp.Or(c.Facts.Bathroom, f.Bathroom)
 	f.Guests, f.MinNights, f.MaxNights = c.Facts.Guests, c.Facts.MinNights, c.Facts.MaxNights
+	if h := c.Facts.Household; h.Adults > 0 {
+		f.Household.Adults, f.Household.Children = h.Adults, h.Children
+	}
 	f.Features = f.Features&^c.Known | c.Facts.Features&c.Known
 	f.Included = f.Included&^c.Includes | c.Facts.Included&c.Includes
 	return f

@@ -21,7 +21,7 @@ var (
 func foundLater(list string, c Column) bool {
 	same := func(h Column) bool { return h.Field == c.Field }
 	return (list == "rooms" || list == "offers") && slices.ContainsFunc(hostColumns, same) ||
-		list == "rooms" && slices.ContainsFunc(roomDateColumns, same)
+		list == "rooms" && (slices.ContainsFunc(roomDateColumns, same) || slices.ContainsFunc(householdColumns, same))
 }
 
 // addHostColumns finds who a room or offer belongs to, and a room's address. points has each column's score.
@@ -30,6 +30,7 @@ func (m Mapping) addHostColumns(list string, t *Table, samples []*sample, points
 		return
 	}
 	m.addRoomDates(list, t, points)
+	m.addHousehold(list, t, points)
 	delete(m, "email")
 	delete(m, "phone")
 	person, scores := listsOf(PeopleColumns)[0].match(t, samples)

@@ -1,7 +1,10 @@
 package intake
 
 import (
+	"maps"
 	"regexp"
+	"slices"
+	"strconv"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
@@ -62,4 +65,46 @@ func (r *reader) isWomenOnly() (yes, said bool) {
 	words := written.Fold(r.text("title") + " " + r.texts("description") + " " + r.text("house_rules"))
 	yes = onlyWomen.MatchString(words) && !notOnlyThem.MatchString(words)
 	return yes, yes
+}
+
+// householdColumns say who lives in a home, which an arrival pack needs.
+var householdColumns = []Column{{Field: "adults", Label: "Adults in the home"}, {Field: "children", Label: "Children in the home"}}
+
+// residentsHeading must name the home, because "Adults" alone may be how many the room sleeps.
+var residentsHeading = regexp.MustCompile(`^(?:how many |number of |no of )?(adults|children)(?: including you(?:rself)?)?` +
+	`(?:(?: live| living)? (?:in (?:the |your )?(?:home|house|household)|at home)| live there)(?: including you(?:rself)?)?$`)
+
+// addHousehold gives those columns to a list of rooms, and takes them from a list of offers.
+func (m Mapping) addHousehold(list string, t *Table, points []float64) {
+	for i, heading := range t.Header {
+		found := residentsHeading.FindStringSubmatch(written.Fold(unbracketed(heading)))
+		if found == nil || m.has(found[1]) {
+			continue
+		}
+		maps.DeleteFunc(m, func(_ string, column int) bool { return column == i })
+		if points[i] = 0; list == "rooms" {
+			m[found[1]], points[i] = i, sure
+		}
+	}
+}
+
+// mostResidents is the largest number of adults, or of children, that a list may give for a home.
+const mostResidents = 20
+
+// residents needs both numbers, or a pack could say that only adults live in a home with children.
+func (r *reader) residents() (h marketplace.Household) {
+	adults, children := r.text("adults"), r.text("children")
+	if adults == "" && children == "" {
+		return h
+	}
+	if slices.Contains([]string{"no", "none"}, written.Fold(children)) {
+		children = "0"
+	}
+	a, errAdults := strconv.Atoi(wholeNumber(adults))
+	c, errChildren := strconv.Atoi(wholeNumber(children))
+	if errAdults != nil || errChildren != nil || a < 1 || c < 0 || max(a, c) > mostResidents {
+		r.warn("Settle has not recorded who lives in this home. Enter a number of adults and a number of children, such as 2 and 0.")
+		return h
+	}
+	return marketplace.Household{Adults: a, Children: c}
 }

@@ -151,6 +151,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	}
 	c.Facts.Cell = r.cell(c.Facts.Outcode, o.Position)
 	c.Facts.Features, c.Known = r.features()
+	c.Facts.Household = r.residents()
 	c.Facts.Included, c.Includes = r.included()
 	c.Safety, c.Address = r.alarms(), r.address()
 	c.Words = marketplace.RoomWords{

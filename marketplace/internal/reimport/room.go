@@ -26,10 +26,17 @@ type roomFacts struct {
 	Bed                          marketplace.Bed
 	Bathroom                     marketplace.Bathroom
 	Guests, MinNights, MaxNights int
+	Household                    household
 }
 
+// household is one cell, because no children is only a value beside a number of adults.
+type household struct{ adults, children int }
+
 func roomFactsOf(f *marketplace.RoomFacts) *roomFacts {
-	return &roomFacts{f.Outcode, f.Area, f.Cell, f.Bed, f.Bathroom, f.Guests, f.MinNights, cmp.Or(f.MaxNights, noMaximum)}
+	return &roomFacts{
+		f.Outcode, f.Area, f.Cell, f.Bed, f.Bathroom, f.Guests, f.MinNights, cmp.Or(f.MaxNights, noMaximum),
+		household{f.Household.Adults, f.Household.Children},
+	}
 }
 
 func roomWordsOf(text map[marketplace.Field]string) *marketplace.RoomWords {
@@ -105,6 +112,7 @@ func (r *Row) keepRoomFacts(t trail, f, stored *marketplace.RoomFacts, areaSugge
 	}
 	f.Outcode, f.Area, f.Cell, f.Bed, f.Bathroom = row.Outcode, cmp.Or(row.Area, f.Area), row.Cell, row.Bed, row.Bathroom
 	f.Guests, f.MinNights = cmp.Or(row.Guests, current.Guests), cmp.Or(row.MinNights, current.MinNights)
+	f.Household.Adults, f.Household.Children = row.Household.adults, row.Household.children
 	if f.MaxNights = row.MaxNights; f.MaxNights == noMaximum {
 		f.MaxNights = 0
 	}

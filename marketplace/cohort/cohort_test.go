@@ -56,6 +56,8 @@ func TestPropose(t *testing.T) {
 	short := rooms{room("A", 1, m.RoomFacts{MaxNights: 30}), room("B", 2, m.RoomFacts{MaxNights: 30})}
 	unwell, late, early := room("Unwell", 1, m.RoomFacts{}), room("Late", 1, m.RoomFacts{}), room("Early", 1, m.RoomFacts{})
 	unwell.AwayUntil, late.Free[0].From, early.Free[0].To = march+1, march+3, march+3
+	addressed, unapproved := room("Addressed", 15, m.RoomFacts{Home: id("home")}), room("Unapproved", 1, m.RoomFacts{Home: id("other")})
+	unapproved.Unapproved = "This host has not been approved yet."
 	noted := person("Ada", 0, 28, m.NeedNoSmoking)
 	noted.Personal.Note = "Likes tea\nNeeds: near a mosque"
 	for name, c := range map[string]struct {
@@ -93,6 +95,18 @@ func TestPropose(t *testing.T) {
 			rooms{large, room("Clean", 20, m.RoomFacts{Features: m.NoPets})},
 			cohort.Choice{},
 			[]string{"Ada in Clean/Large: Best match for their needs out of 2 available rooms."},
+		},
+		"an address and an approved host outweigh the distance": {
+			people{anu},
+			rooms{large, unapproved, addressed},
+			cohort.Choice{},
+			[]string{"Anu in Addressed/Large/Unapproved: Nearer or cheaper rooms have no address or no approved host."},
+		},
+		"but not a need of health": {
+			people{person("Eve", 0, 28, m.NeedStepFree)},
+			rooms{addressed, room("Level", 15, m.RoomFacts{Features: m.StepFree})},
+			cohort.Choice{},
+			[]string{"Eve in Level/Addressed: Nearest and cheapest of 2 available rooms."},
 		},
 		"a need that was not understood": {
 			people{noted},

@@ -77,6 +77,7 @@ const (
 	penceAKM       = 400
 	penceASecondKM = 200
 	penceUnsaid    = 4000 // for each need that another listing promises to meet and this one does not
+	penceUnready   = 7500 // for having no address, and for having no approved host, if another room has one
 )
 
 // party is people who need one room for a run of nights.
@@ -157,11 +158,23 @@ func (r *Room) isRuledOutFor(p *Person, nights marketplace.Range, now marketplac
 	return r.Tried(p.Arrival, nights, now) || slices.Contains(r.Avoided, p.Arrival)
 }
 
-// cost returns what counts against a room. A need of health weighs as much as four others.
+// cost returns what counts against a room. A need of health weighs as much as four others, and more than being unready.
 func (p *party) cost(r *Room, km float64) (cost, unsaid int64) {
 	cost = int64(r.Week) + int64(math.Round(penceAKM*max(km, 0)+penceASecondKM*max(distance(p.near, r), 0)))
 	open := p.needs.Unsaid(&r.Facts)
-	return cost, penceUnsaid * int64(bits.OnesCount16(uint16(open))+3*bits.OnesCount16(uint16(open&marketplace.NeedsOfHealth)))
+	needs := bits.OnesCount16(uint16(open)) + 3*bits.OnesCount16(uint16(open&marketplace.NeedsOfHealth))
+	return cost, int64(penceUnsaid*needs + penceUnready*r.unready())
+}
+
+// unready counts what must be put right before a guest can be sent to the room.
+func (r *Room) unready() (n int) {
+	if r.Facts.Lacks().Address {
+		n++
+	}
+	if r.Unapproved != "" {
+		n++
+	}
+	return n
 }
 
 // distance is -1 from a place that is not known.

@@ -177,6 +177,10 @@ func (l *layout) whyThis(i int) string {
 		return l.whyNotBetter(i, options[:at])
 	case beaten(func(s Stay) bool { return s.AskFirst&^own.AskFirst != 0 }):
 		return "Best match for their needs out" + of
+	case !nearest && !beaten(func(s Stay) bool {
+		return (s.DistanceKM < own.DistanceKM || s.Room.Week < own.Room.Week) && s.Room.unready() <= own.Room.unready()
+	}) && beaten(func(s Stay) bool { return s.Room.unready() > own.Room.unready() }):
+		return "Nearer or cheaper rooms have no address or no approved host"
 	case nearest:
 		return "Nearest" + of
 	case cheapest && beaten(func(s Stay) bool { return s.Room.Week > own.Room.Week }):

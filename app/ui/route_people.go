@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -23,4 +24,28 @@ func (r Route) People() (arrivals []marketplace.ID) {
 		}
 	}
 	return arrivals
+}
+
+// SetID sets a parameter to an ID. Zero removes it.
+func (r Route) SetID(key string, id marketplace.ID) Route {
+	if id.IsZero() {
+		return r.Set(key, "")
+	}
+	return r.Set(key, id.String())
+}
+
+// mostSelected limits the people in a route.
+const mostSelected = 500
+
+// GapsOf returns the route of the grid of needs with some arrivals selected. landings are the days on which they land.
+func GapsOf(arrivals []marketplace.ID, landings []marketplace.Date) Route {
+	r := To(PageArrivals).Set("show", "gaps")
+	if len(arrivals) <= mostSelected {
+		r = r.WithPeople(arrivals)
+	}
+	monthOf := func(day marketplace.Date) marketplace.Date { return day + 1 - marketplace.Date(day.Time().Day()) }
+	if len(landings) > 0 && monthOf(slices.Min(landings)) == monthOf(slices.Max(landings)) {
+		return r.Set("month", monthOf(landings[0]).String())
+	}
+	return r.Set("days", "366")
 }

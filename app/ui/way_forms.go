@@ -99,7 +99,7 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 // page only offers to add people who have no bed.
 func openRequest(desk Desk, title string, c marketplace.RequestBooking) {
 	if len(c.Arrivals) == 1 {
-		to := ToID(PageRoom, c.Room).Set("do", "request").Set("arrival", c.Arrivals[0].String())
+		to := ToID(PageRoom, c.Room).Set("do", "request").Set("arrival", c.Arrivals[0].String()).SetID("instead", c.Instead)
 		desk.Go(to.Set("arrive", c.Dates.From.String()).Set("leave", c.Dates.To.String()))
 		return
 	}

@@ -111,7 +111,7 @@ func TestAConflictIsExplainedAndOtherRoomsAreListed(t *testing.T) {
 	want := marketplace.RequestBooking{Room: id(51), Arrivals: []marketplace.ID{id(101)}, Dates: december, Instead: id(9)}
 	expect.Equal[any](t, last(t, d), want)
 	uitest.Press(t, d, "Search for more rooms")
-	if r := d.Routes[len(d.Routes)-1]; r.Page != ui.PageFind || r.Get("arrive") != "2026-12-07" || r.Get("near") != "RA201" {
+	if r := d.Routes[len(d.Routes)-1]; r.Page != ui.PageFind || r.Get("arrive") != "2026-12-07" || r.Get("near") != "RA201" || r.GetID("instead") != id(9) {
 		t.Errorf("went to %v", r)
 	}
 }

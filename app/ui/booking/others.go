@@ -23,7 +23,7 @@ const (
 
 // remainingStay returns the stay that another room must cover: the remaining nights, near the workplace.
 func (s *screen) remainingStay() listing.Stay {
-	stay := listing.Stay{Arrival: s.b.Arrival, Dates: s.b.Dates, Near: s.b.Fold.Facts.Site}
+	stay := listing.Stay{Arrival: s.b.Arrival, Dates: s.b.Dates, Near: s.b.Fold.Facts.Site, Instead: s.b.Booking}
 	if stay.Dates.From < s.today() {
 		stay.Dates.From = s.today()
 	}

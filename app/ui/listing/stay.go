@@ -10,12 +10,13 @@ import (
 type Stay struct {
 	Arrival marketplace.ID
 	Dates   marketplace.Range
-	Near    string // the Code of an assets.Place
+	Near    string         // the Code of an assets.Place
+	Instead marketplace.ID // the booking that a request would replace
 }
 
 // StayOf reads a stay from a route and ignores malformed values.
 func StayOf(r ui.Route) Stay {
-	s := Stay{Arrival: r.GetID("arrival"), Near: r.Get("near")}
+	s := Stay{Arrival: r.GetID("arrival"), Near: r.Get("near"), Instead: r.GetID("instead")}
 	from, err := marketplace.ParseDate(r.Get("arrive"))
 	if err == nil {
 		s.Dates.From = from
@@ -29,11 +30,8 @@ func StayOf(r ui.Route) Stay {
 
 // On returns the route with the stay in it.
 func (s Stay) On(r ui.Route) ui.Route {
-	arrival := ""
-	if !s.Arrival.IsZero() {
-		arrival = s.Arrival.String()
-	}
-	return r.Set("arrival", arrival).Set("arrive", s.Dates.From.String()).Set("leave", s.Dates.To.String()).Set("near", s.Near)
+	return r.SetID("arrival", s.Arrival).SetID("instead", s.Instead).
+		Set("arrive", s.Dates.From.String()).Set("leave", s.Dates.To.String()).Set("near", s.Near)
 }
 
 // Whole reports whether both dates are set and span at least one night.

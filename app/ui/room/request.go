@@ -192,7 +192,7 @@ func (f *request) refresh() {
 
 // command builds the request. ok is false after it has set an error on a field.
 func (f *request) command() (c marketplace.RequestBooking, ok bool) {
-	c = marketplace.RequestBooking{Room: f.s.d.ID, Note: f.note.Text()}
+	c = marketplace.RequestBooking{Room: f.s.d.ID, Note: f.note.Text(), Instead: f.s.stay.Instead}
 	for _, person := range f.people {
 		if id, err := marketplace.ParseID(person.Value()); err == nil {
 			c.Arrivals = append(c.Arrivals, id)

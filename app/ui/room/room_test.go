@@ -139,7 +139,7 @@ func form(t *testing.T, d *uitest.Desk, page fyne.CanvasObject, button string) *
 func TestAskingForAnArrival(t *testing.T) {
 	m := quietRoom()
 	m.bookings[id(80)] = sent()
-	d, _, page := open(t, m, route.Set("arrival", id(101).String()))
+	d, _, page := open(t, m, route.SetID("arrival", id(101)).SetID("instead", id(79)))
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
 	}
@@ -157,6 +157,7 @@ func TestAskingForAnArrival(t *testing.T) {
 	expect.Equal(t, got.Arrivals, want.Arrivals)
 	expect.Equal(t, got.Dates, want.Dates)
 	expect.Equal(t, got.Note, want.Note)
+	expect.Equal(t, got.Instead, id(79))
 	if !d.Dialogs[0].Closed || len(d.Toasts) != 1 || d.Toasts[0] != "You have requested “Quiet double room near the hospital” for Ngozi Adeyemi." {
 		t.Errorf("closed %v, said %q", d.Dialogs[0].Closed, d.Toasts)
 	}

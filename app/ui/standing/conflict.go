@@ -121,7 +121,7 @@ func (c Conflict) Rooms(desk ui.Desk, most int) []fyne.CanvasObject {
 
 func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.CanvasObject {
 	left := c.Left(marketplace.DateOf(desk.Now()))
-	stay := listing.Stay{Arrival: c.Booking.Arrival, Dates: left, Near: c.Booking.Fold.Facts.Site}
+	stay := listing.Stay{Arrival: c.Booking.Arrival, Dates: left, Near: c.Booking.Fold.Facts.Site, Instead: c.Booking.Booking}
 	title := []fyne.CanvasObject{xwidget.NewLink(h.Title, func() { desk.Go(stay.On(ui.ToID(ui.PageRoom, h.Room))) })}
 	if best {
 		title = append(title, xwidget.NewTag(look.Success, "Closest match"))

@@ -2,14 +2,12 @@ package callsheet
 
 import (
 	"slices"
-	"strings"
 	"unicode"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/match"
 )
 
@@ -128,53 +126,11 @@ func (s *screen) addSearchActions(all *actions, search *match.Search) {
 		for _, a := range search.Open {
 			all.add(xwidget.Secondary, "Cancel "+a.Name+"’s help", 0, func() { standing.ReleaseVolunteer(s.desk, *search, a) })
 		}
-	case search.State == marketplace.CallRanOut || search.State == marketplace.CallStopped:
+	case search.State == marketplace.CallRanOut:
 		all.add(xwidget.Secondary, "Find other volunteers", 'v', s.goes(ui.FindVolunteer(search.Need)))
 	default:
 		all.add(xwidget.Quiet, "View search", 0, s.goes(ui.FindVolunteer(search.Need)))
 	}
-}
-
-func (s *screen) confirm(it *item) {
-	s.desk.Ask(ui.Question{
-		Title: "Confirm the booking for " + it.guest + "?", Verb: "Confirm", Keep: "Not yet",
-		Body: strings.Join(append([]string{it.lines[0]}, it.warnings...), "\n\n"),
-	}, func() {
-		s.desk.Act(marketplace.ConfirmBooking{Booking: it.id}, "The booking for "+it.guest+" is confirmed.", func(marketplace.Receipt) {
-			if s.closed {
-				return
-			}
-			s.finish(it, standing.RequestConfirmed)
-			if s.show(); s.current() != nil && s.current().key == it.key && len(s.current().those((*item).canConfirm)) == 0 {
-				s.moveOn()
-			}
-			s.load()
-		})
-	})
-}
-
-// readyBeds returns the bookings that can be confirmed together.
-func readyBeds(items []*item) (ready []marketplace.CallRow) {
-	for _, it := range items {
-		if it.status == standing.RequestReady {
-			ready = append(ready, it.bed.CallRow)
-		}
-	}
-	return ready
-}
-
-func (s *screen) confirmAll() {
-	ready := readyBeds(s.shownItems())
-	s.desk.Ask(ui.Question{
-		Title: s.confirmButton.Text + "?", Verb: "Confirm", Keep: "Not yet",
-		Body: strings.TrimSpace("Confirming books the room and shows you its address. Bookings that are marked “Check first” " +
-			"are not included. " + cohort.ConfirmWarning(ready)),
-	}, func() {
-		var tally cohort.Tally
-		s.desk.Act(tally.Batch(cohort.Confirmations(ready)), "", func(marketplace.Receipt) {
-			s.desk.Toast(tally.Words("booking", "confirmed"), nil)
-		})
-	})
 }
 
 // stopsOf returns a command for each search that is still running.

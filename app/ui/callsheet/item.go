@@ -163,12 +163,13 @@ func (l *lister) addNews(n *notice.Notice) {
 var bedStatuses = map[marketplace.CallState]standing.Request{
 	marketplace.CallRanOut: standing.RequestNeedsRoom, marketplace.CallAsking: standing.RequestWaiting,
 	marketplace.CallAccepted: standing.RequestReady, marketplace.CallBooked: standing.RequestConfirmed,
-	marketplace.CallStopped: standing.RequestStopped,
 }
 
 func (l *lister) addBed(b *bed) {
 	it := l.byID[b.Booking]
 	switch {
+	case b.State == marketplace.CallStopped: // if the guest still needs a bed, the Arrivals page says so
+		return
 	case b.State == marketplace.CallAsking && it != nil:
 		it.bed, it.lines, it.warnings = b, append(it.lines, b.Words), append(it.warnings, b.Clearance.Unapproved)
 		return
@@ -277,7 +278,7 @@ func (l *lister) addSearch(s *match.Search) {
 			it.search, it.lines, listed = s, append(it.lines, s.Words), true
 		}
 	}
-	if listed || status == standing.RequestAccepted {
+	if listed || status == standing.RequestAccepted || s.State == marketplace.CallStopped {
 		return
 	}
 	it := l.add(&item{

@@ -27,21 +27,22 @@ type screen struct {
 	latest ui.Latest
 	filter filter
 
-	items    []*item // as they are stored
-	finished []*item // what the user has finished during this visit
+	items    []*item          // as they are stored
+	finished []*item          // what the user has finished during this visit
+	housed   []marketplace.ID // the guests whose bookings they have confirmed
 	held     []*answer
 	rows     []*row
 	loaded   bool
 	closed   bool
 
-	header                    *xwidget.PageHeader
-	stopButton, confirmButton *xwidget.Button
-	search                    *xwidget.TextField
-	grid                      *xwidget.Grid
-	pane                      pane
-	list, body, offline       *fyne.Container
-	page                      fyne.CanvasObject
-	replies                   *replies.Panel // nil if the source cannot import them
+	header                 *xwidget.PageHeader
+	stopButton, nextButton *xwidget.Button
+	search                 *xwidget.TextField
+	grid                   *xwidget.Grid
+	pane                   pane
+	list, body, offline    *fyne.Container
+	page                   fyne.CanvasObject
+	replies                *replies.Panel // nil if the source cannot import them
 }
 
 var (
@@ -74,11 +75,11 @@ func (s *screen) Content() fyne.CanvasObject {
 		s.focusList()
 		s.stop(s.found())
 	})
-	s.confirmButton = xwidget.NewButton(xwidget.Primary, "Confirm bookings", func() {
+	s.nextButton = xwidget.NewButton(xwidget.Primary, "Confirm bookings", func() {
 		s.focusList()
-		s.confirmAll()
+		s.takeNextStep()
 	})
-	s.stopButton.Hidden, s.confirmButton.Hidden = true, true
+	s.stopButton.Hidden, s.nextButton.Hidden = true, true
 	s.offline = xwidget.VBox(0)
 	actions, parts := []fyne.CanvasObject{xwidget.NewGlyphButton(look.IconArrowLeft, "Back", s.desk.Back), s.stopButton}, []fyne.CanvasObject{s.offline}
 	if store, ok := s.data.(reply.Store); ok && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
@@ -86,7 +87,7 @@ func (s *screen) Content() fyne.CanvasObject {
 		parts = append(parts, s.replies.Content())
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Import replies", s.replies.Open))
 	}
-	s.header = xwidget.NewPageHeader(title, "", append(actions, s.confirmButton)...)
+	s.header = xwidget.NewPageHeader(title, "", append(actions, s.nextButton)...)
 	s.grid = xwidget.NewGrid(columns(), xwidget.RowsOf(&s.rows))
 	s.grid.OnMoved, s.grid.OnTyped = func(int) { s.showPane() }, s.typed
 	s.buildPane()
@@ -219,8 +220,7 @@ func (s *screen) current() *row {
 func (s *screen) show() {
 	items := s.shownItems()
 	s.rows = arrange(s.rows[:min(s.grid.Current()+1, len(s.rows))], rowsOf(items, s.filter))
-	ready := len(readyBeds(items))
-	s.confirmButton.Text, s.confirmButton.Hidden = "Confirm "+xwidget.CountOf(ready, "booking", "bookings"), ready == 0
+	s.showNextStep(items)
 	s.stopButton.Hidden = len(stopsOf(s.found())) == 0
 	s.header.Subtitle = counts(items)
 	if s.grid.Reload(); s.grid.Current() < 0 {
@@ -255,7 +255,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"It saves sooner if you leave this page or close Settle. You cannot undo a saved answer, because Settle may " +
 			"already have sent emails or asked someone else."},
 		{Heading: "Confirming bookings", Body: "You have up to 3 working days to confirm after a host accepts. The green button confirms " +
-			"every booking that is ready. If a booking is marked “Check first”, read its warning and confirm it separately."},
+			"every booking that is ready. If a booking is marked “Check first”, read its warning and tick its box to include it. " +
+			"Then select “Create packs” for the guests you have confirmed."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
 		{Heading: "People at another trust", Body: "Only the leads at a person’s own trust can see their phone number. " +
 			"Those leads also have this person on their Requests page."},

@@ -210,8 +210,8 @@ func TestAnUnansweredCallKeepsTheRowOpen(t *testing.T) {
 	expect.Equal(t, o.Done[1].(m.Batch).Commands, []m.Command{m.RecordUnanswered{Key: key, Undoes: m.ID{9}}})
 }
 
-func TestTheCountOfBookingsAgreesAndAWarningIsConfirmedHere(t *testing.T) {
-	o := newOffice(t)
+// accepting has three hosts accept a guest each. The first home is for women only.
+func (o *office) accepting() {
 	for i, name := range []string{"Wendy Women", "Hana Host", "Ivy Host"} {
 		host := o.world.Join(name, "RA2", m.RoleHost)
 		room, arrival, dates := host.Room(func(c *m.ListRoom) {
@@ -224,15 +224,65 @@ func TestTheCountOfBookingsAgreesAndAWarningIsConfirmedHere(t *testing.T) {
 		host.Do(m.AcceptBooking{Booking: booking})
 		o.accepted = append(o.accepted, m.BookingRow{Booking: booking, Room: room, Arrival: arrival, Dates: dates, Guest: "Ada", Side: m.SideGuest})
 	}
+}
+
+func (o *office) confirmations(i int) (all []m.ID) {
+	for _, c := range o.Done[i].(m.Batch).Commands {
+		all = append(all, c.(m.ConfirmBooking).Booking)
+	}
+	return all
+}
+
+func TestTheCountOfBookingsAgreesAndAWarningIsConfirmedHere(t *testing.T) {
+	o := newOffice(t)
+	o.accepting()
 	b := o.accepted[1] // from a cohort, so that both lists have it
-	o.calls = []m.CallRow{{State: m.CallAccepted, Booking: b.Booking, Room: b.Room, Arrival: b.Arrival}}
+	o.calls = []m.CallRow{{State: m.CallAccepted, Booking: b.Booking, Room: b.Room, Arrival: b.Arrival, Name: "Ada"}}
 	o.show(ui.HostsAnswers().Set("text", "wendy"))
 	o.wants("2 ready to confirm · 1 to check first", "women")
 	o.press("Confirm 2 bookings")
-	expect.Equal(t, o.Done[0].(m.Batch).Commands, []m.Command{m.ConfirmBooking{Booking: b.Booking}, m.ConfirmBooking{Booking: o.accepted[2].Booking}})
+	uitest.Wants(t, o.Dialogs[0].Content, "Ada with Hana Host", "This home is for women only")
+	o.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, o.confirmations(0), []m.ID{b.Booking, o.accepted[2].Booking})
 	o.keys("c")
-	expect.Contains(t, o.Asked[1].Body, "women")
+	expect.Contains(t, o.Asked[0].Body, "women")
 	expect.Equal(t, o.Done[1], m.Command(m.ConfirmBooking{Booking: o.accepted[0].Booking}))
+}
+
+func TestABookingToCheckNeedsItsOwnTickAndThePacksComeNext(t *testing.T) {
+	o := newOffice(t)
+	o.accepting()
+	o.show(page)
+	o.press("Confirm 2 bookings")
+	uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content)[0].SetChecked(true)
+	accepted := o.accepted
+	o.accepted = nil
+	o.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, o.confirmations(0)[2], accepted[0].Booking)
+	o.press("Create packs")
+	for _, b := range accepted {
+		expect.Contains(t, o.Routes[0].Get("arrivals"), b.Arrival.String())
+	}
+}
+
+func TestTwoHostsForOneGuestAreNeverConfirmedTogether(t *testing.T) {
+	o := newOffice(t)
+	o.accepting()
+	o.accepted[1].Arrival = o.accepted[0].Arrival
+	o.show(page)
+	o.press("Confirm 1 booking")
+	expect.Len(t, uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content), 0)
+}
+
+func TestASearchThatHasEndedIsNotListed(t *testing.T) {
+	o := newOffice(t)
+	anu := o.Arrival()
+	o.calls = []m.CallRow{{State: m.CallStopped, Arrival: anu, Name: "Anu"}}
+	offer := o.world.Join("Al", "RA2", m.RoleVolunteer).Do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}}).Began[0]
+	o.Device.Do(match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: anu, Kind: m.OfferBuddy}, Offers: []m.ID{offer}}}})
+	o.Device.Do(match.StopSearch{Arrival: anu, Kind: m.OfferBuddy})
+	o.show(page)
+	o.wants("You have no open requests")
 }
 
 func TestSearchesThatNeedTheLead(t *testing.T) {

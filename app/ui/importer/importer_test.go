@@ -70,9 +70,10 @@ func TestPastedRowsAreShownBeforeTheyAreImported(t *testing.T) {
 	if got, want := desk.Toasts[len(desk.Toasts)-1], "2 people added, 1 rejected."; got != want {
 		t.Errorf("it says %q, want %q", got, want)
 	}
-	uitest.Press(t, desk, "Find beds")
-	if want := ui.To(ui.PageCohort); len(desk.Routes) != 1 || desk.Routes[0] != want {
-		t.Fatalf("went to %v", desk.Routes)
+	uitest.Press(t, desk, "Arrange beds and help")
+	expect.Equal(t, desk.Routes[0].WithPeople(nil).String(), "arrivals?month=2027-02-01&show=gaps")
+	for _, id := range w.ArrivalIDs() {
+		expect.Contains(t, desk.Routes[0].Get("people"), id.String())
 	}
 	desk.SayYes = true
 	uitest.Press(t, desk, "Undo import")

@@ -146,23 +146,34 @@ func (s *screen) outcome() string {
 	return cmp.Or(strings.Join(parts, ", "), "No "+s.kind.many) + "." + s.partsOutcome()
 }
 
-// next returns the follow-up buttons. For arrivals, one places them all, or searches a room for the only one.
+// next returns the follow-up buttons. The last one is the next step.
 func (s *screen) next() []fyne.CanvasObject {
 	see := xwidget.NewButton(xwidget.Primary, s.kind.see, func() { s.desk.Go(ui.To(s.kind.done).Set("org", s.route.Get("org"))) })
-	if s.b.table.FromEmail() && s.kind.what == peopleKind.what {
-		see = xwidget.NewButton(xwidget.Primary, "View approvals", func() { s.desk.Go(ui.To(ui.PagePeople).Set("view", "approvals")) })
-	}
-	if s.kind.what != "arrivals" || s.first.IsZero() {
+	label, to := s.nextStep()
+	if label == "" {
 		return []fyne.CanvasObject{see}
 	}
 	see.Kind = xwidget.Secondary
-	return []fyne.CanvasObject{see, xwidget.NewButton(xwidget.Primary, "Find beds", func() {
-		if s.result.Accepted > 1 {
-			s.desk.Go(ui.To(ui.PageCohort))
-			return
+	return []fyne.CanvasObject{see, xwidget.NewButton(xwidget.Primary, label, func() { s.desk.Go(to) })}
+}
+
+// nextStep has no label if viewing the records is all that is left.
+func (s *screen) nextStep() (label string, to ui.Route) {
+	switch {
+	case s.kind.what == peopleKind.what:
+		return "View approvals", ui.To(ui.PagePeople).Set("view", "approvals")
+	case s.kind.what != "arrivals" || len(s.changed) == 0:
+		return "", to
+	case s.result.Accepted == 1:
+		return "Find a room", ui.To(ui.PageFind).SetID("arrival", s.changed[0])
+	}
+	var landings []marketplace.Date
+	for _, c := range s.plan.Commands {
+		if arrival, ok := c.(marketplace.ImportArrival); ok {
+			landings = append(landings, arrival.Facts.At.Date())
 		}
-		s.desk.Go(ui.To(ui.PageFind).Set("arrival", s.first.String()))
-	})}
+	}
+	return "Arrange beds and help", ui.GapsOf(s.changed, landings)
 }
 
 // previewRows is how many rows show as they are understood.

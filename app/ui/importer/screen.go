@@ -39,11 +39,11 @@ type screen struct {
 
 	typedName, typedAddress string // in their fields; the plan may not have used them yet
 
-	importing bool           // the plan is being imported
-	ended     error          // why it stopped before its end
-	result    *intake.Result // once it is done
-	first     marketplace.ID // of those who came in
-	last      *intake.Last   // the import that can be undone, or nil
+	importing bool             // the plan is being imported
+	ended     error            // why it stopped before its end
+	result    *intake.Result   // once it is done
+	changed   []marketplace.ID // the records that it added or changed
+	last      *intake.Last     // the import that can be undone, or nil
 
 	stays   []intake.Stays // what the undo kept
 	isPart  bool           // it describes the rooms or offers of a list of people
@@ -181,7 +181,7 @@ func (s *screen) detectColumns() {
 // makePlan plans the import, and calls then if it is set.
 func (s *screen) makePlan() {
 	at := s.scroll.Offset() // where the choice was made
-	s.planned, s.result, s.ended, s.invited = planned{}, nil, nil, ""
+	s.planned, s.result, s.ended, s.invited, s.changed = planned{}, nil, nil, "", nil
 	s.wait("Checking the rows…")
 	if s.b.listName = s.typedName; s.kind.what == "rooms" {
 		s.b.answers.All["address"] = s.typedAddress
@@ -220,18 +220,16 @@ func (s *screen) pickDates() {
 	})
 }
 
-// recordingStore wraps the store and records the first imported id.
+// recordingStore wraps the store and notes which records are imported.
 type recordingStore struct {
 	Store
-	first marketplace.ID
+	changed []marketplace.ID
 }
 
 // Do implements [intake.Doer].
 func (n *recordingStore) Do(ctx context.Context, c marketplace.Command) (marketplace.Receipt, error) {
 	r, err := n.Store.Do(ctx, c)
-	if n.first.IsZero() && len(r.Subjects) > 0 {
-		n.first = r.Subjects[0]
-	}
+	n.changed = append(n.changed, r.Subjects...)
 	return r, err
 }
 
@@ -243,7 +241,7 @@ func (s *screen) do() {
 		s.makePlan()
 		return
 	}
-	plan, b, store := s.planned, s.b, &recordingStore{Store: s.store, first: s.first}
+	plan, b, store := s.planned, s.b, &recordingStore{Store: s.store, changed: s.changed}
 	s.importing = true
 	s.wait("Importing the list. You can use other pages while you wait.")
 	var came intake.Result
@@ -256,7 +254,7 @@ func (s *screen) do() {
 		}
 		return errors.Join(err, intake.Remember(ctx, s.store, s.kind.what, b.table, b.read, b.answers))
 	}, func(err error) {
-		s.importing, s.result, s.ended, s.first, s.last = false, &came, err, store.first, last
+		s.importing, s.result, s.ended, s.changed, s.last = false, &came, err, store.changed, last
 		s.show(nil)
 		if err == nil {
 			s.desk.Toast(s.outcome(), nil)

@@ -156,6 +156,7 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 		}
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, plural.Of(len(refused), "pack")+" cannot be created", strings.Join(reasons, "\n")))
 	}
+	all = append(all, s.sharedFixes()...)
 	shared := s.cohort.Shared
 	if members := s.cohort.Members; len(members) > 0 && members[0].LinksWarning() != "" {
 		shared = append(slices.Clone(shared), pack.Missing{Text: members[0].LinksWarning()})

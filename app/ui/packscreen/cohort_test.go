@@ -56,3 +56,12 @@ func TestWithoutASelectionEveryoneDueIsListed(t *testing.T) {
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.To(ui.PagePacks)))
 	uitest.Wants(t, d.Page(), "Anjali Menon", "Save 1 pack")
 }
+
+func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}})))
+	uitest.Wants(t, d.Page(), "2 people still need")
+	uitest.Press(t, d, "View in Arrivals")
+	expect.Equal(t, d.Routes[0].People(), []m.ID{{1}, {2}})
+	expect.Equal(t, d.Routes[0].Get("month"), "2026-12-01")
+}

@@ -75,6 +75,8 @@ func (p *Panel) Dropped(files []fyne.URI) {
 	})
 }
 
+func (p *Panel) addFile(path string) { p.add(func(m *reply.Mail) { m.AddFile(path) }) }
+
 // Reload implements [ui.Reloader].
 func (p *Panel) Reload(marketplace.Change) {
 	if p.plan != nil {
@@ -115,7 +117,7 @@ func (p *Panel) next() {
 }
 
 func (p *Panel) save() {
-	shown, result := p.plan, p.plan
+	shown, result, read := p.plan, p.plan, len(p.mail.Messages)
 	p.desk.Long("Saving replies", func(ctx context.Context, _ func(done, total int)) (err error) {
 		result, err = shown.Save(ctx, p.store)
 		return err
@@ -131,6 +133,9 @@ func (p *Panel) save() {
 		if n := result.Count(reply.Saved); n > 0 {
 			p.desk.Toast("You have saved "+plural.Count(n, "reply", "replies")+".", nil)
 		}
+		if err == nil && len(p.mail.Messages) == read && result.Count(reply.Ready)+result.Count(reply.ToDecide)+len(result.Problems()) == 0 {
+			p.close() // nothing is left to read, and the requests are underneath
+		}
 		p.Reload(marketplace.Change{})
 	})
 }
@@ -138,11 +143,12 @@ func (p *Panel) save() {
 func (p *Panel) show() {
 	paste := xwidget.NewButton(xwidget.Secondary, "Paste replies", func() { p.Pasted(fyne.CurrentApp().Clipboard().Content()) })
 	choose := xwidget.NewButton(xwidget.Secondary, "Choose a file", func() {
-		p.desk.Open("Choose a saved email or CSV export", []string{".eml", ".csv", ".txt"}, func(path string) {
-			p.add(func(m *reply.Mail) { m.AddFile(path) })
-		})
+		p.desk.Open("Choose a saved email or CSV export", []string{".eml", ".csv", ".txt"}, p.addFile)
 	})
-	actions := []fyne.CanvasObject{paste, choose, xwidget.NewButton(xwidget.Quiet, "Close replies", p.close)}
+	folder := xwidget.NewButton(xwidget.Secondary, "Choose a folder", func() {
+		ui.ChooseFolder(p.desk.Window(), p.desk.Work(), "Choose a folder of saved emails", p.addFile)
+	})
+	actions := []fyne.CanvasObject{paste, choose, folder, xwidget.NewButton(xwidget.Quiet, "Close replies", p.close)}
 	parts := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "Select the replies in your inbox, copy them and paste them here. "+
 		"You can also drag saved emails (.eml) or a CSV export onto this page. You can check them before you save.")}
 	if p.plan != nil {

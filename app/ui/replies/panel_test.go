@@ -77,3 +77,11 @@ func TestTheLeadDecidesADoubtfulReply(t *testing.T) {
 	expect.Equal(t, desk.Done[0], s.request.Answer(true))
 	uitest.Wants(t, desk.Page(), "1 reply saved.")
 }
+
+func TestThePanelClosesWhenNothingIsLeftToRead(t *testing.T) {
+	desk, s, panel := open(t)
+	panel.Pasted(s.row("Nora Field"))
+	uitest.Press(t, desk, "Save 1 reply")
+	expect.Equal(t, desk.Toasts, []string{"You have saved 1 reply."})
+	expect.Equal(t, panel.Content().Visible(), false)
+}

@@ -44,7 +44,9 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 			shown.Items[i], counted.Items[i].Outcome = d.Item, reply.Saved
 		}
 	}
-	slices.SortStableFunc(shown.Items, func(a, b reply.Item) int { return slices.Index(order, a.Outcome) - slices.Index(order, b.Outcome) })
+	slices.SortStableFunc(shown.Items, func(a, b reply.Item) int { // the few declines come before the many acceptances
+		return cmp.Or(slices.Index(order, a.Outcome)-slices.Index(order, b.Outcome), cmp.Compare(b.Answer(), a.Answer()))
+	})
 	parts = append(parts, xwidget.NewText(xwidget.Strong, counted.String()))
 	for _, problem := range p.plan.Problems()[:min(len(p.plan.Problems()), maxProblems)] {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "", problem))

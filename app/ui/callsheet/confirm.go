@@ -1,0 +1,151 @@
+package callsheet
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+)
+
+func (s *screen) confirm(it *item) {
+	s.desk.Ask(ui.Question{
+		Title: "Confirm the booking for " + it.guest + "?", Verb: "Confirm", Keep: "Not yet",
+		Body: strings.Join(append([]string{it.lines[0]}, it.warnings...), "\n\n"),
+	}, func() {
+		s.desk.Act(marketplace.ConfirmBooking{Booking: it.id}, "The booking for "+it.guest+" is confirmed.", func(marketplace.Receipt) {
+			if s.closed {
+				return
+			}
+			s.confirmed(it)
+			if s.show(); s.current() != nil && s.current().key == it.key && len(s.current().those((*item).canConfirm)) == 0 {
+				s.moveOn()
+			}
+			s.load()
+		})
+	})
+}
+
+func (s *screen) confirmed(it *item) {
+	s.housed = slices.Concat(s.housed, []marketplace.ID{it.arrival}, it.bed.With)
+	s.finish(it, standing.RequestConfirmed)
+}
+
+// having returns the items with a status.
+func having(items []*item, status standing.Request) []*item {
+	return slices.DeleteFunc(slices.Clone(items), func(it *item) bool { return it.status != status })
+}
+
+// showNextStep makes the green button confirm the bookings that are ready, and then create those guests' packs.
+func (s *screen) showNextStep(items []*item) {
+	ready, b := len(having(items, standing.RequestReady)), s.nextButton
+	b.Text, b.Hidden = "Confirm "+xwidget.CountOf(ready, "booking", "bookings"), ready == 0 && len(s.housed) == 0
+	if ready == 0 {
+		b.Text = "Create packs"
+	}
+}
+
+func (s *screen) takeNextStep() {
+	items := s.shownItems()
+	if ready := having(items, standing.RequestReady); len(ready) > 0 {
+		s.confirmTogether(ready, tickable(items))
+		return
+	}
+	s.desk.Go(ui.PacksFor(s.housed))
+}
+
+// tickable returns the bookings to check first, except those where the lead has to choose between two hosts.
+func tickable(items []*item) []*item {
+	return slices.DeleteFunc(having(items, standing.RequestToCheck), func(it *item) bool {
+		return !it.canConfirm() || slices.ContainsFunc(items, func(other *item) bool {
+			return other != it && other.isAgreed && other.bed != nil && other.arrival == it.arrival && other.bed.Nights.Overlaps(it.bed.Nights)
+		})
+	})
+}
+
+// confirmTogether shows every warning in full. A booking to check first is only confirmed if its own box is ticked.
+func (s *screen) confirmTogether(ready, toCheck []*item) {
+	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Confirming books each room and shows you its address."))
+	content.Objects = append(content.Objects, sharedWarnings(ready)...)
+	if len(toCheck) > 0 {
+		content.Add(xwidget.NewText(xwidget.Strong, "Check first. These bookings are only confirmed if you tick them."))
+	}
+	boxes := make([]*xwidget.CheckBox, len(toCheck))
+	for i, it := range toCheck {
+		boxes[i] = xwidget.NewCheckBox("I have checked this. Confirm the booking for "+it.guest, nil)
+		content.Add(xwidget.VBox(look.Space4,
+			xwidget.NewBanner(xwidget.BannerWarning, it.guestAndHost(), strings.Join(it.warnings, " ")), boxes[i]))
+	}
+	list := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Ready to confirm"))
+	for _, it := range ready {
+		list.Add(xwidget.NewText(xwidget.Muted, it.guestAndHost()+", "+it.bed.Nights.String()+", "+it.bed.week.Week()))
+	}
+	content.Add(list)
+	s.desk.Dialog(s.nextButton.Text+"?", content, ui.Verb{Text: "Not yet", Kind: xwidget.Secondary},
+		ui.Verb{Text: "Confirm", Kind: xwidget.Primary, Do: func() bool {
+			for i, box := range boxes {
+				if box.Checked {
+					ready = append(ready, toCheck[i])
+				}
+			}
+			s.confirmAll(ready)
+			return true
+		}})
+}
+
+func (it *item) guestAndHost() string { return it.guest + " with " + it.name }
+
+// sharedWarnings shows each warning once, with the guests that it is about.
+func sharedWarnings(items []*item) (banners []fyne.CanvasObject) {
+	var warnings []string
+	guests := map[string][]string{}
+	for _, it := range items {
+		for _, warning := range it.warnings {
+			if guests[warning] == nil {
+				warnings = append(warnings, warning)
+			}
+			guests[warning] = append(guests[warning], it.guest)
+		}
+	}
+	for _, warning := range warnings {
+		who := "For " + plural.And(guests[warning])
+		if n := len(guests[warning]); n > 1 && n == len(items) {
+			who = "For all " + plural.Of(n, "booking")
+		}
+		banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, who, warning))
+	}
+	return banners
+}
+
+func (s *screen) confirmAll(items []*item) {
+	var commands []marketplace.Command
+	for _, it := range items {
+		commands = append(commands, marketplace.ConfirmBooking{Booking: it.id})
+	}
+	var tally cohort.Tally
+	batch, refused := tally.Batch(commands), make([]bool, len(items))
+	count := batch.Each
+	batch.Each = func(i int, drafts []marketplace.Draft, err error) {
+		refused[i] = err != nil
+		count(i, drafts, err)
+	}
+	s.desk.Act(batch, "", func(marketplace.Receipt) {
+		if s.desk.Toast(tally.Words("booking", "confirmed"), nil); s.closed {
+			return
+		}
+		for i, it := range items {
+			if !refused[i] {
+				s.confirmed(it)
+			}
+		}
+		s.show()
+		s.load()
+	})
+}

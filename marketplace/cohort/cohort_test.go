@@ -216,3 +216,21 @@ func BenchmarkPropose(b *testing.B) {
 		b.ReportMetric(float64(without), "without")
 	}
 }
+
+func TestReadyRoomsAreSharedAsReservesBeforeOthersAreUsed(t *testing.T) {
+	var market cohort.Market
+	for i := range 6 {
+		market.Rooms = append(market.Rooms, room(fmt.Sprint("Ready", i), int32(5+i), m.RoomFacts{Home: id(fmt.Sprint(i))}),
+			room(fmt.Sprint("No address", i), 1, m.RoomFacts{}))
+	}
+	for i := range 4 {
+		market.People = append(market.People, person(fmt.Sprint("Guest", i), 0, 28, 0))
+	}
+	first, second := map[string]int{}, map[string]int{}
+	for _, l := range market.Propose(t.Context(), cohort.Choice{}, nil).Lines {
+		first[l.Stays[0].Reserves[0].Title]++
+		second[l.Stays[0].Reserves[1].Title]++
+	}
+	expect.Equal(t, first, map[string]int{"Ready4": 2, "Ready5": 2})
+	expect.Equal(t, second, first)
+}

@@ -271,7 +271,7 @@ func (l *layout) lines() (all []Line) {
 	return all
 }
 
-// reserves finds each party rooms that nobody was given. Two parties share a reserve only where no other is left.
+// reserves finds each party rooms that nobody was given. Two parties share a reserve only where no other is as ready for a guest.
 func (l *layout) reserves() map[int][]*Room {
 	var order []int
 	free, found, promised := map[int][]assign.Option{}, map[int][]*Room{}, map[int][]marketplace.Range{}
@@ -292,12 +292,35 @@ func (l *layout) reserves() map[int][]*Room {
 				continue
 			}
 			nights := l.parties[i].nights
-			at := max(0, slices.IndexFunc(free[i], func(o assign.Option) bool { return !slices.ContainsFunc(promised[o.Room], nights.Overlaps) }))
+			at := l.leastPromised(free[i], promised, nights)
 			room := free[i][at].Room
 			found[i], promised[room], free[i] = append(found[i], &l.Rooms[room]), append(promised[room], nights), slices.Delete(free[i], at, at+1)
 		}
 	}
 	return found
+}
+
+// leastPromised returns the first option that the fewest others have in reserve, among those as ready as the best.
+func (l *layout) leastPromised(options []assign.Option, promised map[int][]marketplace.Range, nights marketplace.Range) (at int) {
+	fewest, unready := math.MaxInt, l.Rooms[options[0].Room].unready()
+	for i, o := range options {
+		if l.Rooms[o.Room].unready() > unready {
+			continue
+		}
+		others := 0
+		for _, theirs := range promised[o.Room] {
+			if theirs.Overlaps(nights) {
+				others++
+			}
+		}
+		if others < fewest {
+			at, fewest = i, others
+		}
+		if fewest == 0 {
+			break
+		}
+	}
+	return at
 }
 
 // spare reports whether a room is free for the party, or kept only for people who are not chosen and have another.

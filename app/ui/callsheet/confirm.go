@@ -43,10 +43,10 @@ func having(items []*item, status standing.Request) []*item {
 	return slices.DeleteFunc(slices.Clone(items), func(it *item) bool { return it.status != status })
 }
 
-// showNextStep makes the green button confirm the bookings that are ready, and then create those guests' packs.
+// showNextStep makes the green button confirm the bookings that are ready, and then create the guests' packs.
 func (s *screen) showNextStep(items []*item) {
 	ready, b := len(having(items, standing.RequestReady)), s.nextButton
-	b.Text, b.Hidden = "Confirm "+xwidget.CountOf(ready, "booking", "bookings"), ready == 0 && len(s.housed) == 0
+	b.Text, b.Hidden = "Confirm "+xwidget.CountOf(ready, "booking", "bookings"), ready == 0 && len(s.expected(items)) == 0
 	if ready == 0 {
 		b.Text = "Create packs"
 	}
@@ -58,7 +58,18 @@ func (s *screen) takeNextStep() {
 		s.confirmTogether(ready, tickable(items))
 		return
 	}
-	s.desk.Go(ui.PacksFor(s.housed))
+	s.desk.Go(ui.PacksFor(s.expected(items)).SetFlag("unsent", true))
+}
+
+// expected returns the guests who have a confirmed booking that is still to start.
+func (s *screen) expected(items []*item) []marketplace.ID {
+	guests, today := slices.Clone(s.housed), marketplace.DateOf(s.desk.Now())
+	for _, it := range items {
+		if b := it.bed; b != nil && b.State == marketplace.CallBooked && b.Nights.From > today {
+			guests = append(append(guests, b.Arrival), b.With...)
+		}
+	}
+	return guests
 }
 
 // tickable returns the bookings to check first, except those where the lead has to choose between two hosts.
@@ -72,7 +83,7 @@ func tickable(items []*item) []*item {
 
 // confirmTogether shows every warning in full. A booking to check first is only confirmed if its own box is ticked.
 func (s *screen) confirmTogether(ready, toCheck []*item) {
-	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Confirming books each room and shows you its address."))
+	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "When you confirm, each room is booked and you can see its address."))
 	content.Objects = append(content.Objects, sharedWarnings(ready)...)
 	if len(toCheck) > 0 {
 		content.Add(xwidget.NewText(xwidget.Strong, "Check first. These bookings are only confirmed if you tick them."))
@@ -85,7 +96,8 @@ func (s *screen) confirmTogether(ready, toCheck []*item) {
 	}
 	list := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Ready to confirm"))
 	for _, it := range ready {
-		list.Add(xwidget.NewText(xwidget.Muted, it.guestAndHost()+", "+it.bed.Nights.String()+", "+it.bed.week.Week()))
+		list.Add(xwidget.VBox(0, xwidget.NewText(xwidget.Body, it.guestAndHost()),
+			xwidget.NewText(xwidget.Caption, it.bed.Nights.String()+", "+it.bed.week.Week())))
 	}
 	content.Add(list)
 	s.desk.Dialog(s.nextButton.Text+"?", content, ui.Verb{Text: "Not yet", Kind: xwidget.Secondary},

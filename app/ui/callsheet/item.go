@@ -231,7 +231,7 @@ func (l *lister) addPairing(p *marketplace.PairingRow) {
 		status = standing.RequestUnavailable
 	case p.Consented:
 		status = standing.RequestUnsettled
-	case p.State == marketplace.PairingAsked && p.WithoutSettle && it.canAnswer() && it.notice.State != notice.Mailed:
+	case p.State == marketplace.PairingAsked && p.WithoutSettle && it.canAnswer() && !isEmailed(it.notice):
 		status = standing.RequestToAnswer
 	case len(followUps) > 0:
 		status = standing.RequestToFollowUp
@@ -241,6 +241,9 @@ func (l *lister) addPairing(p *marketplace.PairingRow) {
 	it.warnings, it.isAgreed = append(followUps, p.Clearance.Warning()), p.State == marketplace.PairingAccepted
 	it.status, it.due = min(it.status, status), cmp.Or(it.due, p.At)
 }
+
+// isEmailed includes an email that is about to be sent. If that takes too long, the notice asks for a call.
+func isEmailed(n *notice.Notice) bool { return n.State == notice.Mailed || n.State == notice.Waiting }
 
 func (l *lister) timing(p *marketplace.PairingRow) string {
 	switch {

@@ -256,7 +256,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"already have sent emails or asked someone else."},
 		{Heading: "Confirming bookings", Body: "You have up to 3 working days to confirm after a host accepts. The green button confirms " +
 			"every booking that is ready. If a booking is marked “Check first”, read its warning and tick its box to include it. " +
-			"Then select “Create packs” for the guests you have confirmed."},
+			"Then select “Create packs” to see who has not been sent a pack yet."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
 		{Heading: "People at another trust", Body: "Only the leads at a person’s own trust can see their phone number. " +
 			"Those leads also have this person on their Requests page."},

@@ -338,3 +338,13 @@ func TestThePageSaysWhenRequestsHaveNotLeft(t *testing.T) {
 	o.screen.(ui.Sharer).Shared(ui.Sharing{Linked: 1})
 	uitest.Lacks(t, o.Page(), "You are offline")
 }
+
+func TestPacksAreOfferedForBookingsThatWereConfirmedEarlier(t *testing.T) {
+	o := newOffice(t)
+	o.calls = []m.CallRow{
+		{State: m.CallBooked, Arrival: m.ID{7}, Nights: o.world.Stay(30, 28)}, {State: m.CallBooked, Arrival: m.ID{8}, Nights: o.world.Stay(-3, 28)},
+	}
+	o.show(page)
+	o.press("Create packs")
+	expect.Equal(t, o.Routes[0], ui.PacksFor([]m.ID{{7}}).SetFlag("unsent", true))
+}

@@ -244,3 +244,11 @@ func TestANamedListKeepsASecondHallSeparate(t *testing.T) {
 	uitest.Press(t, desk, "Import 2 rooms")
 	expect.Len(t, w.RoomIDs(), 4)
 }
+
+func TestOnlyThoseWhoCanAddPeopleAreOfferedThatImport(t *testing.T) {
+	desk, _, s := put(t, "arrivals")
+	desk.Person.Roles = marketplace.RoleLead
+	uitest.Lacks(t, s.Content(), "hosts and volunteers")
+	desk.Person.Roles |= marketplace.RoleRegistrar
+	uitest.Wants(t, s.Content(), "hosts and volunteers")
+}

@@ -38,13 +38,17 @@ func (s *screen) source() fyne.CanvasObject {
 	if s.b.table == nil {
 		others := xwidget.Flow(look.Space16, xwidget.NewText(xwidget.Muted, "Or import"))
 		for _, k := range kinds {
-			if k.what != s.kind.what {
+			if k.what != s.kind.what && (k.what != peopleKind.what || mayAddPeople(s.desk.Me().Roles)) {
 				others.Add(xwidget.NewLink(cmp.Or(k.link, k.many), func() { s.desk.Go(ui.To(ui.PageImport).Set("what", k.what)) }))
 			}
 		}
 		parts.Add(others)
 	}
 	return xwidget.NewTitledCard(title, parts)
+}
+
+func mayAddPeople(roles marketplace.Roles) bool {
+	return roles.Has(marketplace.RoleCoordinator) || roles.Has(marketplace.RoleLead) && roles.Has(marketplace.RoleRegistrar)
 }
 
 // datesButton adds the file of dates on which the rooms are not free, or names the one that is added.

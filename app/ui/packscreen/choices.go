@@ -40,7 +40,7 @@ func newChoices(desk ui.Desk, changed func()) *choices {
 func (c *choices) card(more ...fyne.CanvasObject) fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.Columns(3, 220, look.PageGap,
 		xwidget.NewField("Language", "This only applies to your trust’s own text. The rest is in English.", c.language),
-		xwidget.NewField("Your phone number", "Include the country code (+44). Settle will remember this number on this computer.", c.phone),
+		xwidget.NewField("Your phone number", "Include the country code (+44). If this is empty, packs use the lead’s contact details.", c.phone),
 		xwidget.VBox(look.Space4, append([]fyne.CanvasObject{c.large}, more...)...)))
 }
 

@@ -34,6 +34,7 @@ type cohortScreen struct {
 	latest ui.Latest
 	cohort *pack.Cohort
 	limit  int
+	sent   map[marketplace.ID]bool // who is left out; nil until the first reading
 
 	folder string // where saved is
 	saved  []pack.Saved
@@ -51,6 +52,7 @@ var (
 )
 
 // NewCohort makes the page of the packs of [ui.PacksFor]. Without a list, it shows everyone who is due at the user's trust.
+// With unsent=yes, it leaves out those whose packs had been sent when it opened.
 func NewCohort(desk ui.Desk, data CohortData, r ui.Route) ui.Screen {
 	return &cohortScreen{desk: desk, data: data, route: r, limit: pageRows}
 }
@@ -96,11 +98,22 @@ func (s *cohortScreen) load() {
 			s.page.Refresh()
 			return
 		}
-		if len(c.Members) > 0 {
+		if s.leaveOutSent(); len(c.Members) > 0 {
 			s.choices.offer(c.Members[0].Facts.Words)
 		}
 		s.show()
 	})
+}
+
+func (s *cohortScreen) leaveOutSent() {
+	if s.sent == nil && s.route.Get("unsent") == "yes" {
+		s.sent = map[marketplace.ID]bool{}
+		for _, m := range s.cohort.Members {
+			on, changed := m.Sent()
+			s.sent[m.Arrival.Arrival] = !on.IsZero() && changed == ""
+		}
+	}
+	s.cohort.Members = slices.DeleteFunc(s.cohort.Members, func(m pack.Member) bool { return s.sent[m.Arrival.Arrival] })
 }
 
 func (s *cohortScreen) toSave() []pack.Member {
@@ -126,7 +139,10 @@ func (s *cohortScreen) show() {
 	s.notices.Objects = s.banners()
 	s.notices.Hidden = len(s.notices.Objects) == 0
 	var rows []fyne.CanvasObject
-	for _, m := range c.Members[:min(len(c.Members), s.limit)] {
+	incompleteFirst := slices.SortedStableFunc(slices.Values(c.Members), func(a, b pack.Member) int {
+		return min(len(b.Gaps), 1) - min(len(a.Gaps), 1)
+	})
+	for _, m := range incompleteFirst[:min(len(c.Members), s.limit)] {
 		rows = append(rows, s.row(m))
 	}
 	if more := len(c.Members) - len(rows); more > 0 {
@@ -136,8 +152,11 @@ func (s *cohortScreen) show() {
 		})))
 	}
 	if rows == nil {
-		rows = append(rows, xwidget.NewEmptyState(look.IconArrivals, "There are no packs to create", "Go to the Arrivals "+
-			"page and select people from your trust.", nil))
+		advice := "Go to the Arrivals page and select people from your trust."
+		if len(s.sent) > 0 {
+			advice = "These guests have all been sent their packs. To create a pack again, select the person on the Arrivals page."
+		}
+		rows = append(rows, xwidget.NewEmptyState(look.IconArrivals, "There are no packs to create", advice, nil))
 	}
 	s.list.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.Ruled(rows...))}
 	s.page.Refresh()
@@ -161,7 +180,7 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 	if members := s.cohort.Members; len(members) > 0 && members[0].LinksWarning() != "" {
 		shared = append(slices.Clone(shared), pack.Missing{Text: members[0].LinksWarning()})
 	}
-	if shared != nil {
+	if shared != nil && len(s.cohort.Members) > 0 {
 		edit := compact("Edit pack text", func() { s.desk.Go(s.choices.textRoute(s.cohort.Members[0].Arrival.Org)) })
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", sentences(shared), edit))
 	}

@@ -65,3 +65,11 @@ func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
 	expect.Equal(t, d.Routes[0].People(), []m.ID{{1}, {2}})
 	expect.Equal(t, d.Routes[0].Get("month"), "2026-12-01")
 }
+
+func TestPacksThatHaveBeenSentAreLeftOutUnlessPlansHaveChanged(t *testing.T) {
+	for changed, want := range map[string]string{"": "have all been sent", "the flight has changed": "Save 1 pack"} {
+		d := uitest.New(t)
+		d.Put(packscreen.NewCohort(d, cohort{fake{changed: changed}}, ui.PacksFor([]m.ID{{1}}).SetFlag("unsent", true)))
+		uitest.Wants(t, d.Page(), want)
+	}
+}

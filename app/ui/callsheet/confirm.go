@@ -94,7 +94,7 @@ func (s *screen) confirmTogether(ready, toCheck []*item) {
 		content.Add(xwidget.VBox(look.Space4,
 			xwidget.NewBanner(xwidget.BannerWarning, it.guestAndHost(), strings.Join(it.warnings, " ")), boxes[i]))
 	}
-	list := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Ready to confirm"))
+	list := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Bookings to confirm"))
 	for _, it := range ready {
 		list.Add(xwidget.VBox(0, xwidget.NewText(xwidget.Body, it.guestAndHost()),
 			xwidget.NewText(xwidget.Caption, it.bed.Nights.String()+", "+it.bed.week.Week())))

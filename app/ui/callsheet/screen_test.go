@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/callsheet"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
@@ -347,4 +348,13 @@ func TestPacksAreOfferedForBookingsThatWereConfirmedEarlier(t *testing.T) {
 	o.show(page)
 	o.press("Create packs")
 	expect.Equal(t, o.Routes[0], ui.PacksFor([]m.ID{{7}}).SetFlag("unsent", true))
+}
+
+func TestAVolunteerWhoseEmailIsAboutToGoNeedsNothing(t *testing.T) {
+	o := newOffice(t)
+	a := o.request(1, "Nora Field", 40)
+	a.Room, a.Help, a.Node.Active, a.Contact.EmailIn.Seq = m.ID{}, m.OfferBuddy, true, 1
+	o.pairings = []m.PairingRow{{Pairing: a.ID, Kind: m.OfferBuddy, State: m.PairingAsked, WithoutSettle: true}}
+	o.show(page)
+	expect.Equal(t, o.rows(), []string{"Nora Field: " + standing.RequestWaiting.Label()})
 }

@@ -115,7 +115,9 @@ func (p Personal) OtherNeeds() (all []string) {
 }
 
 // Cautions returns what a lead must check before these people are booked into a room, in sentences.
-func Cautions(f *RoomFacts, guests ...*ArrivalRow) (all []string) {
+func Cautions(f *RoomFacts, guests ...*ArrivalRow) []string { return cautionsFor(f, guests, false) }
+
+func cautionsFor(f *RoomFacts, guests []*ArrivalRow, confirmed bool) (all []string) {
 	var needs Needs
 	var other []string
 	for _, g := range guests {
@@ -128,8 +130,14 @@ func Cautions(f *RoomFacts, guests ...*ArrivalRow) (all []string) {
 		all = append(all, "This home is for women only. Check that everyone in the booking is a woman.")
 	}
 	for _, c := range needCautions {
-		if needs.Unsaid(f)&c.need != 0 {
-			all = append(all, c.words)
+		switch {
+		case needs.Unsaid(f)&c.need == 0:
+		case confirmed:
+			all = append(all, c.doubt+" Check with the host, and find another room if this one is not suitable.")
+		case c.need == NeedStepFree:
+			all = append(all, StepFreeCaution)
+		default:
+			all = append(all, c.doubt+" Ask the host first.")
 		}
 	}
 	if other != nil {
@@ -140,12 +148,12 @@ func Cautions(f *RoomFacts, guests ...*ArrivalRow) (all []string) {
 
 var needCautions = []struct {
 	need  Needs
-	words string
+	doubt string
 }{
-	{NeedStepFree, StepFreeCaution},
-	{NeedNoPets, "The guest needs a home without pets, but this home may have pets. Ask the host first."},
-	{NeedNoSmoking, "The guest needs a smoke-free home, but someone in this home may smoke. Ask the host first."},
-	{NeedWomenOnly, "The guest asked for a women-only home, but men may live in this home. Ask the host first."},
+	{NeedStepFree, "The guest needs a step-free home, but this home may have steps."},
+	{NeedNoPets, "The guest needs a home without pets, but this home may have pets."},
+	{NeedNoSmoking, "The guest needs a smoke-free home, but someone in this home may smoke."},
+	{NeedWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
 }
 
 // Facts returns what [Cautions] needs to know about a room that a search found.
@@ -167,7 +175,7 @@ func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
 		}
 		guests = append(guests, &ArrivalRow{Needs: a.Facts.Unsealed(opened).Needs, Personal: PersonalOf(opened)})
 	}
-	all := Cautions(&r.Facts, guests...)
+	all := cautionsFor(&r.Facts, guests, b.State.In(StateConfirmed, StateArrived))
 	if awaited, err := r.AwaitsOwnAnswer(v, b); err != nil {
 		return nil, err
 	} else if awaited {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/sqlite"
@@ -237,6 +238,11 @@ var callings = map[string]func(*calling){
 		p.do(p.host, m.AcceptBooking{Booking: p.request(0).Booking})
 		p.equal(len(cohort.Confirmations(sure(p.lead.Calls(p.t.Context())))), 0)
 		p.reads(p.lead, "needs a step-free home")
+		booking := p.request(0).Booking
+		expect.Equal(p.t, sure(p.lead.BookingDetail(p.t.Context(), booking)).Cautions, []string{m.StepFreeCaution})
+		p.do(p.lead, m.ConfirmBooking{Booking: booking})
+		expect.Equal(p.t, sure(p.lead.BookingDetail(p.t.Context(), booking)).Cautions, []string{"The guest needs a step-free home, but " +
+			"this home may have steps. Check with the host, and find another room if this one is not suitable."})
 	},
 }
 

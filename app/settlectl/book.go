@@ -153,7 +153,7 @@ func (e *env) mailto(s *sqlite.Store, me marketplace.Me, booking marketplace.ID)
 	}
 	letter := d.MailToHost(me, ref, marketplace.InstantOf(e.time()))
 	pay, err := s.WhoPays(e.ctx, d.Booking)
-	letter.Pays = strings.Join(pay.ForHost(), " ")
+	letter.Pays = strings.Join(pay.ForReader(true), " ")
 	return marketplace.MailtoRequest(letter), err
 }
 

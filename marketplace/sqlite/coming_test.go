@@ -83,6 +83,18 @@ var comings = map[string]func(*mailing){
 		p.do(p.lead, m.ConfirmBooking{Booking: next})
 		p.equal(sure(p.host.Plan(p.t.Context(), next)).Guests[0].Phone.Text, "+234 555 0100")
 	},
+	"emails speak to the host about who pays": func(p *mailing) {
+		p.do(p.lead, payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+		next := p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: p.dates.To + 28}})
+		p.do(p.lead, payment.Set{Booking: next, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+		expect.Contains(p.t, p.emails(), "Who pays: The guest pays you £")
+		p.do(p.lead, m.WithdrawBooking{Booking: next})
+		p.emails()
+		p.at(-1, 8)
+		reminders := p.emails()
+		expect.Contains(p.t, reminders, "a reminder that your guest is coming")
+		expect.Contains(p.t, reminders, "Trust pays you £")
+	},
 	"reminders come the day before, and again after a delay": func(p *mailing) {
 		p.at(-2, 12)
 		p.equal(p.tasksOf(p.host, "guest_due")+p.tasksOf(p.host, "help_due"), 0)

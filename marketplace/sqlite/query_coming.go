@@ -296,7 +296,7 @@ func (a *asking) reminders(ctx context.Context, orgs []string) (all []notice.Pro
 		} else if sent {
 			continue
 		}
-		if err := a.describeOpenly(ctx, &p); err != nil {
+		if err := a.describeOpenly(ctx, &p, true); err != nil {
 			return nil, err
 		}
 		all = append(all, notice.Reminder(&p, a.now))

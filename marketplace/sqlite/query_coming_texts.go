@@ -36,20 +36,21 @@ func (s *taskSource) WhoPays(booking marketplace.ID) []string {
 	return pay.ForReader(room != nil && room.HostPerson() == s.a.me.Person)
 }
 
-// describeOpenly adds the texts that every computer can read.
-func (a *asking) describeOpenly(ctx context.Context, p *coming.Plan) error {
+// describeOpenly adds the texts that every computer can read, addressed to the host if toHost is set.
+func (a *asking) describeOpenly(ctx context.Context, p *coming.Plan, toHost bool) error {
 	src := a.taskSource(ctx)
 	p.LeadName, p.LeadOrgName = src.PersonName(p.Lead), src.OrgName(p.GuestOrg)
 	if p.IsStay() {
 		pay, err := a.whoPays(ctx, p.ID)
-		p.RoomTitle, p.Pays = src.RoomTitle(p.Room), pay.ForReader(!p.Person.IsZero() && p.Person == a.me.Person)
+		p.RoomTitle, p.Pays = src.RoomTitle(p.Room), pay.ForReader(toHost)
 		src.keep(err)
 	}
 	return src.err
 }
 
 func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
-	if err := cmp.Or(a.describeOpenly(ctx, p), a.describeLead(ctx, p)); err != nil {
+	isHost := !p.Person.IsZero() && p.Person == a.me.Person
+	if err := cmp.Or(a.describeOpenly(ctx, p, isHost), a.describeLead(ctx, p)); err != nil {
 		return err
 	}
 	if !p.IsStay() {
@@ -198,6 +199,6 @@ func (a *asking) fillWhoPays(ctx context.Context, g *notice.Agreement) error {
 		return nil
 	}
 	pay, err := a.whoPays(ctx, g.ID)
-	g.Pays = strings.Join(pay.ForHost(), " ")
+	g.Pays = strings.Join(pay.ForReader(true), " ")
 	return err
 }

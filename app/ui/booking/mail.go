@@ -14,7 +14,9 @@ import (
 // mail shows a prepared request for the lead to send.
 func (s *screen) mail() {
 	letter := s.b.MailToHost(s.desk.Me(), s.desk.Reference(), s.now())
-	letter.Pays = strings.TrimSpace(s.whoPays())
+	if !s.b.pay.Booking.IsZero() {
+		letter.Pays = strings.Join(s.b.pay.ForReader(true), " ")
+	}
 	standing.WriteEmail(s.desk, "Email the host", marketplace.MailtoRequest(letter), letter.Text())
 }
 

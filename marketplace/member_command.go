@@ -284,8 +284,8 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 				return []Draft{{Fact: &MemberDated{Of: r.Ref, Since: c.Since}}}, nil // only the date changes
 			}
 		}
-		return nil, Errorf(Refused, "That computer has already been removed. Settle keeps %s made on it "+
-			"and ignores any later ones.", count(int(d.LastGood), "change"))
+		return nil, Errorf(Refused, "That computer has already been removed. Settle has kept its earlier work (%s) "+
+			"and will not accept anything newer from it.", count(int(d.LastGood), "saved change"))
 	}
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberRevokedV2{Device: c.Device, LastGood: last, Reason: c.Reason, Successors: successors}}}
 	if c.Device == actor.Device || c.LastGood != nil && c.Since.IsZero() {

@@ -113,9 +113,9 @@ func question(w marketplace.Way) (Question, bool) {
 	case marketplace.RemoveGuest:
 		q.Body = "The booking will continue for the other guests, and the host will be told."
 	case marketplace.KeepRoom:
-		q.Body, q.Destructive = "Check with the host first. They will see the guest’s needs as they are now.", false
+		q.Body, q.Destructive = "Check with the host first. They will see the guest’s current needs.", false
 	case marketplace.StopHelping:
-		q.Body = "This volunteer’s help will be cancelled for this person, and Settle will look for another volunteer."
+		q.Body = "This volunteer will no longer help this person. Settle will look for another volunteer."
 	case marketplace.WithdrawBooking:
 		q.Body = "The host will see that the request has been withdrawn, but they will not see why."
 	case marketplace.MoveRoom:
@@ -136,8 +136,8 @@ func question(w marketplace.Way) (Question, bool) {
 	case marketplace.CloseArrival:
 		q.Body = fmt.Sprintf("This arrival’s record will be closed with the reason “%s”. You can reopen it later.", c.Reason.Label())
 	case marketplace.RevokeDevice:
-		q.Body = "The computer will no longer be able to connect. Settle will keep the changes it shared before it was " +
-			"first removed."
+		q.Body = "The computer will no longer be able to connect. Settle will keep any work that the computer shared before " +
+			"it was first removed."
 	default:
 		return q, false
 	}

@@ -106,10 +106,10 @@ func (f *form) cards() fyne.CanvasObject {
 		card("Contact details",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
 			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
-			f.text("Wish about a volunteer", "For example “a woman, please”. You will then choose their volunteers yourself. "+
-				"Volunteers cannot see this", 200, &p.Wish),
-			xwidget.NewField("Note for the leads", "Start a line with “Needs:” to see it as a reminder when you choose a "+
-				"room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
+			f.text("Wish about a volunteer", "For example “a woman, please”. "+
+				"If you enter a wish, you will need to choose their volunteers yourself. Volunteers cannot see this", 200, &p.Wish),
+			xwidget.NewField("Note for the leads", "If you start a line with “Needs:”, Settle shows that line when you choose "+
+				"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
 
 // require makes saving fail with a message at the field unless valid returns true.

@@ -38,7 +38,8 @@ func (s *screen) askToMove(orgs []xwidget.Option) {
 	}
 	toast := name(d) + " has moved to their new trust."
 	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		about = append(about, "The move finishes when a coordinator’s computer receives it. Until then, you can cancel it.")
+		about = append(about, "The move takes effect when a coordinator’s computer receives this change. "+
+			"Until then, you can cancel it.")
 		toast = name(d) + " will move when a coordinator’s computer receives this change."
 	}
 	for _, words := range about {
@@ -76,5 +77,6 @@ func (s *screen) moveBanners(d marketplace.ArrivalDetail) (all []fyne.CanvasObje
 		}))
 	}
 	return append(all, xwidget.NewBanner(xwidget.BannerInfo, "This person is moving to "+trust(d.MovingTo),
-		"The move will finish when a coordinator’s computer receives it. Until then, "+trust(d.Org)+" is responsible for them.", actions...))
+		"The move will take effect when a coordinator’s computer receives this change. "+
+			"Until then, "+trust(d.Org)+" is responsible for them.", actions...))
 }

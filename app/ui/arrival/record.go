@@ -84,7 +84,8 @@ func (s *screen) chooseDuplicate() {
 func (s *screen) askToJoin(others []xwidget.Option) {
 	choice := xwidget.NewSelect("Select a record", others, nil)
 	field := xwidget.NewField("Which record is for the same person?", "", choice)
-	about := xwidget.NewText(xwidget.Body, "Settle will keep one record. If either has a bed booked, that one is kept. "+
+	about := xwidget.NewText(xwidget.Body, "Settle will keep one record. "+
+		"If one of them has a bed booked, Settle will keep that one. "+
 		"The other record will be closed, and its details, volunteers and steps will be moved to the kept record. "+
 		"If a detail such as the landing date is different, Settle will take it from the most recently updated record. "+
 		"You cannot undo this.")

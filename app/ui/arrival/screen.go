@@ -254,7 +254,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"for later. You can also mark it as “Not needed”, or reopen it. " +
 			"You can apply the same change to other people who are arriving at about the same time."},
 		{Heading: "Catching up with a guest", Body: "Once a stay has begun, ask the “3 questions about their stay” at each " +
-			"catch-up, in private. The host never sees the answers. Not feeling safe opens a safety incident."},
+			"catch-up, in private. The host never sees the answers. If the guest says that they do not feel safe, Settle opens " +
+			"a safety incident."},
 		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
 			"the manager. If so, that step reopens and shows what has changed."},
 		{Heading: "Private steps", Body: "Steps about exams, registration, health, money, family and wellbeing are " +

@@ -58,7 +58,7 @@ func (s *screen) accept() {
 			paragraph(about),
 			xwidget.NewInsetText("The nights will be held for this guest straight away. Your address, phone number and " +
 				"instructions for getting in will be shared with the guest’s recruitment leads and the coordinators. " +
-				"The booking shows them once " + s.lead() + " confirms it. " + standing.PhoneAlreadyShown),
+				"The booking will show these details once " + s.lead() + " confirms it. " + standing.PhoneAlreadyShown),
 		},
 		command: always(marketplace.AcceptBooking{Booking: s.b.Booking}),
 	}

@@ -24,8 +24,8 @@ func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
 	if !f.ForGuest || s.b.Clearance.Stopped || !s.b.State.In(marketplace.StateRequested, marketplace.StateAccepted) {
 		return nil, false
 	}
-	words := xwidget.NewText(xwidget.Muted, "You can send the guest a page about the room before you confirm it. "+
-		"The host never sees what the guest says.")
+	words := xwidget.NewText(xwidget.Muted, "You can send the guest a page about the room before you confirm the "+
+		"booking. The host never sees the guest’s answer.")
 	buttons := xwidget.Flow(look.Space8)
 	if source, ok := s.data.(pack.RoomPageSource); ok && (len(s.b.MovedGuests) == 0 || s.ownGuest() == s.b.Arrival) {
 		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Save page for guest", func() { s.offerPage(source) }))

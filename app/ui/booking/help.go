@@ -24,9 +24,10 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Asking the guest first", Body: "Before confirming, a lead can select “Save page for guest” and send the " +
 			"page to the guest’s phone. Then select “Agreed” or “Would like another room”. This is optional."},
 		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Hosts can select “Report a " +
-			"problem”, and leads can select “Record an incident”. A report is hidden from anyone it is about."},
+			"problem”, and leads can select “Record an incident”. Nobody can see a report that is about them."},
 		{Heading: "The 3 questions", Body: "Guests and hosts are asked whether they feel safe, how the stay is going and " +
-			"whether they would do it again. They never see each other’s answers. Not feeling safe opens a safety incident."},
+			"whether they would do it again. They never see each other’s answers. If someone says that they do not feel safe, " +
+			"Settle opens a safety incident."},
 		{Heading: "Double bookings", Body: "A double booking can only happen if 2 computers have not shared changes for a " +
 			"while. Settle tells the host and the lead as soon as it finds a double booking. " +
 			"This page then lists other available rooms, with the nearest first."},

@@ -66,15 +66,16 @@ func (s *screen) whoDoesWhat() string {
 	manages := s.orgs.Name(s.b.GuestOrg) + " still manages this booking, and pays any rent that it agreed to pay. "
 	switch _, guestSide := s.sides(); {
 	case !s.b.State.Open():
-		return "Their new trust arranges any other room that they need."
+		return "If they need another room, their new trust will arrange it."
 	case !guestSide && !s.ownGuest().IsZero():
-		return manages + "To change it, ask a lead there or a coordinator. Your trust sends the pack and finds any other room."
+		return manages + "To change it, ask a lead there or a coordinator. Your trust sends the arrival pack, and finds " +
+			"another room if one is needed."
 	case !guestSide:
 		return manages + "The booking has not changed."
 	case len(s.guestOrgs()) > 1:
-		return manages + "Each guest’s own trust sends their pack and finds any other room for them."
+		return manages + "Each guest’s own trust sends their arrival pack, and finds another room if they need one."
 	}
-	return manages + "The new trust sends the pack and finds any other room."
+	return manages + "The new trust sends the arrival pack, and finds another room if one is needed."
 }
 
 // prompt returns words that ask for something to be recorded, unless another trust manages the booking.

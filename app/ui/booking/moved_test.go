@@ -33,7 +33,7 @@ func TestAGuestsFormerTrustOnlyManagesTheBooking(t *testing.T) {
 
 func TestAGuestsNewTrustSendsThePack(t *testing.T) {
 	d := movedAway(t, "RTP")
-	uitest.Wants(t, d.Page(), "Your trust sends the pack", "Find another room")
+	uitest.Wants(t, d.Page(), "Your trust sends the arrival pack", "Find another room")
 	uitest.Lacks(t, d.Page(), "Record their arrival")
 	uitest.Press(t, d, "Create pack")
 	expect.Equal(t, d.Routes[0] == ui.ToID(ui.PagePack, id(101)), true)

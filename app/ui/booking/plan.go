@@ -65,5 +65,5 @@ func (s *screen) phoneToo() string {
 	if c := s.b.conversation; c.Phone != "" {
 		return "Please also phone " + c.Reader + " on " + c.Phone + " to let them know."
 	}
-	return "Please also let the host or lead know yourself."
+	return "Please also contact the host or lead to let them know."
 }

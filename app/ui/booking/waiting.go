@@ -20,8 +20,8 @@ func (s *screen) explainLaterComputer(q *question) {
 			"after you accept. Your address and phone number will be shared with the guest’s leads and the coordinators.")}
 	}
 	if s.b.AwaitsAddress {
-		q.body = append(q.body, xwidget.NewInsetText("Your address has not reached this computer yet. It will be sent once it "+
-			"has. You can also enter it again on the Home page."))
+		q.body = append(q.body, xwidget.NewInsetText("This computer has not received your address yet, so it cannot share "+
+			"it. Your address will be shared as soon as it arrives. You can also enter it again on the Home page."))
 	}
 }
 

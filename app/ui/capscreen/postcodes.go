@@ -120,7 +120,7 @@ func (s *screen) correctionsCard() fyne.CanvasObject {
 		area, _ := ref.MappedArea(outcode)
 		parts.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, outcode+" is in "+area.Area)),
 			xwidget.NewButton(xwidget.Quiet, "Remove correction", func() {
-				s.desk.Act(region.SetArea{Postcode: outcode}, "Removed the correction for "+outcode+".", nil)
+				s.desk.Act(region.SetArea{Postcode: outcode}, "You have removed the correction for "+outcode+".", nil)
 			})))
 	}
 	return xwidget.NewTitledCard("Postcodes with a corrected area", parts)

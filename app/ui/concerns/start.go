@@ -67,7 +67,7 @@ func (s *screen) markCard() fyne.CanvasObject {
 		s.desk.SetSetting(ui.SettingConcernMark, map[bool]string{true: "on"}[on])
 	})
 	box.Checked = s.desk.Setting(ui.SettingConcernMark) != ""
-	box.Hint = "It appears beside Speak up in the menu, on this computer only. Anyone who sees your screen will see it."
+	box.Hint = "The mark appears beside Speak up in the menu, on this computer only. Anyone who sees your screen will see it."
 	return xwidget.NewTitledCard("Your settings as a guardian", box)
 }
 

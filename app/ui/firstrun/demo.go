@@ -31,7 +31,8 @@ func (p *page) chooseDemoRole() {
 	}
 	p.put(1040,
 		xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Title, "Choose a role in the demo"),
-			xwidget.NewText(xwidget.Muted, "To try another role, leave the demo and open it again. Each role sees what you did in the others.")),
+			xwidget.NewText(xwidget.Muted, "To try another role, leave the demo and open it again. Any changes that you have "+
+				"made will still be there.")),
 		xwidget.Columns(2, 380, look.PageGap,
 			as(look.IconRooms, marketplace.RoleHost, "Host", "host", "You have a guest in your spare room, and a new request to answer."),
 			as(look.IconWelcome, marketplace.RoleVolunteer, "Volunteer", "volunteer", "You meet new colleagues at Heathrow and drive them to their rooms."),

@@ -185,7 +185,7 @@ func (r *rulesStep) mark(kept bool) {
 func (r *rulesStep) about() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "This step is optional", Body: "If you skip this step, recruitment leads can request any dates. " +
-			"Each request must then be accepted or declined."},
+			"Each request will then need an answer."},
 		{Heading: "Automatic acceptance", Body: "Settle accepts requests that meet these rules straight away. " +
 			"You can change the rules or turn them off at any time. " +
 			"This does not affect requests that have already been accepted."},

@@ -55,7 +55,7 @@ func (s *tax) Help() []ui.HelpSection {
 		{Heading: "The Rent a Room limit", Body: "The limit is " + marketplace.RentARoomLimit(false, s.today()).String() +
 			" for each tax year. It drops to " + marketplace.RentARoomLimit(true, s.today()).String() + " in any year when " +
 			"someone else also gets rent from your home. To record this, select the tax year when they started getting " +
-			"rent. Then select “Record that someone else gets rent”."},
+			"rent. Then select “Record that someone else gets rent from your home”."},
 		{Heading: "Going over the limit", Body: "You are allowed to go over the limit. " +
 			marketplace.RuleText(s.today(), "rent_a_room_methods") + " If you go over, this page shows the deadline for " +
 			"choosing how your tax is worked out."},

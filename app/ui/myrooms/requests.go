@@ -140,7 +140,7 @@ func accept(desk ui.Desk, b marketplace.BookingRow) {
 		Body: "The stay is for " + xwidget.CountOf(b.Dates.Nights(), "night", "nights") + ", from " + b.Dates.String() +
 			". The rent is " + b.Week.Week() + ". If you accept, the nights will be held for the guest straight away. " +
 			"Your address, phone number and instructions for getting in will be shared with the guest’s recruitment " +
-			"leads and the coordinators. The booking shows them once it is confirmed. " + standing.PhoneAlreadyShown,
+			"leads and the coordinators. The booking will show these details once it is confirmed. " + standing.PhoneAlreadyShown,
 		Verb: "Accept", Keep: "Not yet",
 	}, func() {
 		desk.Act(marketplace.AcceptBooking{Booking: b.Booking}, "You have accepted the request. "+

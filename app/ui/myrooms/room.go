@@ -196,7 +196,7 @@ func (s *roomPage) explain() string {
 	switch d.StateNow {
 	case marketplace.RoomDraft:
 		if !d.OfferedAt.IsZero() {
-			return "Your trust has your offer. The room will appear in searches when you finish the listing and publish it."
+			return "Your trust has received your offer. The room will appear in searches when you finish the listing and publish it."
 		}
 		return "This room does not appear in searches yet. The draft is already stored on every member’s computer, " +
 			"but Settle does not show it to other members."

@@ -145,9 +145,9 @@ func (s *tax) limit(y marketplace.HostYear) fyne.CanvasObject {
 
 // share returns the button that halves the limit from this year on, or makes it whole again.
 func (s *tax) share(y marketplace.HostYear) fyne.CanvasObject {
-	label := "Record that someone else gets rent"
+	label := "Record that someone else gets rent from your home"
 	if y.Shared {
-		label = "Record that nobody else gets rent"
+		label = "Record that nobody else gets rent from your home"
 	}
 	limit := marketplace.RentARoomLimit(!y.Shared, y.From).String()
 	q := ui.Question{

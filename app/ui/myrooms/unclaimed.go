@@ -78,7 +78,7 @@ func (s *list) showUnclaimed(rows []marketplace.RoomRow) {
 // listedForMe shows a room that leads listed in the user's name.
 func (s *list) listedForMe(r marketplace.RoomRow) fyne.CanvasObject {
 	return xwidget.NewTitledCard(r.Title, xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Your trust listed this room from the details that you gave. "+
+		xwidget.NewText(xwidget.Body, "Your trust listed this room using the details that you gave. "+
 			"Claim it to finish the listing and answer requests yourself."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Claim this room", func() { s.askClaim(r) }))))
 }

@@ -73,7 +73,7 @@ func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
 		options = append(options, xwidget.Option{Value: key, Label: name(r), Note: strings.TrimSpace(r.At.Date().Short() + " " + r.Airport)})
 	}
 	if len(options) == 0 {
-		s.desk.Toast("This volunteer cannot help anyone who is on the Arrivals page. "+
+		s.desk.Toast("This volunteer cannot help any of the people on the Arrivals page. "+
 			"To request help for someone new, add them to that page first.", nil)
 		return
 	}

@@ -130,7 +130,7 @@ func (f *form) build() {
 	f.fTitle = xwidget.NewField("Title (optional)", titleHint(marketplace.OfferOther), f.title)
 	f.fPlaces = xwidget.NewField("Postcode areas (optional)", "Enter the first part of each postcode, for example LS1, LS2. "+
 		"Leave this blank if you can go anywhere.", f.places)
-	f.fCapacity = xwidget.NewField("Maximum number of people at a time", "This is for each type of help. "+
+	f.fCapacity = xwidget.NewField("Maximum number of people at a time", "This limit applies to each type of help. "+
 		"You can also set one limit for all your offers afterwards.", f.capacity)
 	f.fSeats = xwidget.NewField("Number of passenger seats", "Leave room for luggage. People on the same flight may share the car.", f.seats)
 	f.fFrom = xwidget.NewField("First day (optional)", "For example 7 12 2026", f.from)

@@ -72,7 +72,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	}
 	s.grid = xwidget.NewTwoLineGrid(columns, xwidget.RowsOf(&s.rows))
 	s.grid.OnActivated = func(i int) { s.desk.Go(ui.ToID(ui.PageBooking, s.rows[i].booking)) }
-	s.grid.Empty = xwidget.NewText(xwidget.Muted, "There are no stays recorded for this month that the trust pays for.")
+	s.grid.Empty = xwidget.NewText(xwidget.Muted, "No stays this month are recorded as paid for by the trust.")
 	s.card, s.above = xwidget.NewPlainCard(s.grid), xwidget.VBox(look.Space8)
 	s.body = xwidget.Stack(xwidget.NewText(xwidget.Muted, "Loading…"))
 	s.page = xwidget.NewTablePage(s.header, nil, s.body, s.above)
@@ -186,7 +186,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"arrived. Cancelled bookings are not counted. Select a row to open its booking."},
 		{Heading: "Paying hosts", Body: "Settle does not make payments, store bank details or track what you have already " +
 			"paid. Export each month’s figures for your finance team."},
-		{Heading: "Adjustments", Body: "If a month changes after it was exported, the Home page tells your trust’s leads. " +
+		{Heading: "Adjustments", Body: "If a month’s figures change after you export them, your trust’s leads get a task on " +
+			"the Home page. " +
 			"The next export shows the difference in separate rows, so send every export to your finance team. " +
 			"If you export a month again, the new list replaces the earlier one."},
 	}

@@ -19,7 +19,8 @@ func (s *screen) whoGetsAccess(r marketplace.MemberRow) fyne.CanvasObject {
 	}
 	return xwidget.VBox(look.Space16, labelled("This invitation is for", nameOf(r)+" · "+strings.Join(facts, " · ")),
 		xwidget.NewBanner(xwidget.BannerWarning, "Check that it is really them", "Whoever uses the invitation will see everything "+
-			"that "+nameOf(r)+" can see. Phone them on a number that you already have, and send it only to their work email address."))
+			"that "+nameOf(r)+" can see. Phone them on a number that you already have. "+
+			"Only send the invitation to their work email address."))
 }
 
 // namesakes returns the members whom a new person may be.

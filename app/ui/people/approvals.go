@@ -123,7 +123,7 @@ func (t *approvals) subtitle() string {
 			approved++
 		}
 	}
-	rule := "Approval is not required, so Settle only warns."
+	rule := "Approval is not required, so leads only see a warning."
 	if t.s.safety.policy.Required {
 		rule = "Approval is required."
 	}

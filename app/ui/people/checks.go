@@ -18,7 +18,7 @@ const (
 
 	slowToSave = 200 // people
 
-	onlyThatChecked = "Settle stores only that a check was made, and its date. It never stores a document or a result."
+	onlyThatChecked = "Settle only records that a check was done, and when. It never stores documents or results."
 )
 
 // newCheckGroup returns a box for each of the offered checks.
@@ -61,18 +61,18 @@ func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done f
 			return c.Label()
 		}
 	} else {
-		hint = "Each person only gets the checks that they need. A home visit counts for all of a host’s current homes."
+		hint = "Settle only records the checks that each person needs. A home visit counts for all of a host’s current homes."
 	}
 	checks := newCheckGroup(offered, label)
 	day := xwidget.NewDateField(nil)
 	day.Now = s.desk.Now
 	day.SetValue(s.today().Time())
 	dayField := xwidget.NewField("Date of the checks", "Approval lasts for 2 years from the oldest check.", day)
-	room, homeFields := homeChoice("Which home was seen?", homes, checks)
+	room, homeFields := homeChoice("Which home was visited?", homes, checks)
 	f := form{
 		title: "Record checks for " + who, verb: "Save checks", toast: "The checks for " + who + " have been saved.",
 		intro:  onlyThatChecked,
-		fields: slices.Concat([]field{{"checks", xwidget.NewField("Which checks were made?", hint, checks)}}, homeFields, []field{{"on", dayField}}),
+		fields: slices.Concat([]field{{"checks", xwidget.NewField("Which checks were done?", hint, checks)}}, homeFields, []field{{"on", dayField}}),
 		done:   done,
 	}
 	f.command = func() (marketplace.Command, bool) {
@@ -145,7 +145,7 @@ func (s *screen) removeChecks(p standing) {
 	if made&safety.CheckHome == 0 {
 		homes = nil
 	}
-	room, homeFields := homeChoice("Which home was not seen?", homes, checks)
+	room, homeFields := homeChoice("Which home was not visited?", homes, checks)
 	s.ask(form{
 		title: "Correct the checks for " + p.approval.Name, verb: "Remove checks", destructive: true,
 		toast:  "The checks have been removed.",

@@ -39,7 +39,8 @@ func (s *screen) chooseReported() {
 }
 
 func (s *screen) chooseStopped() {
-	s.choosePerson("Stop placements", "Which host or volunteer?", "To stop a room that has no private host, open the room’s page.",
+	s.choosePerson("Stop placements", "Which host or volunteer?", "To stop placements in a room that has no private "+
+		"host, open the room’s page.",
 		s.otherMembers(), func(id marketplace.ID, name string) { safetyforms.Stop(s.desk, id, name, nil) })
 }
 

@@ -26,8 +26,9 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 	since := xwidget.NewDateField(nil)
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
-	day := xwidget.NewField("When was it lost or stolen?", "Settle will only keep changes that the computer shared before "+
-		"this date. If you are sure that nobody else has used it, leave this empty to keep all its changes so far.", since)
+	day := xwidget.NewField("When was it lost or stolen?", "Settle will only keep work that the computer shared before "+
+		"this date. If you are sure that nobody else has used the computer, leave the date empty to keep everything it has "+
+		"shared.", since)
 	day.Hidden = true
 	over := xwidget.NewCheckBox("Use my computer to manage these rooms’ calendars from now on", nil)
 	over.Checked = true
@@ -108,8 +109,8 @@ func (s *screen) date(c marketplace.ComputerRow) {
 	since := xwidget.NewDateField(nil)
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
-	day := xwidget.NewField("When was the computer lost?", "Settle will only keep changes that the computer shared before "+
-		"this date. Leave this empty to use the date and time that the computer was removed from Settle.", since)
+	day := xwidget.NewField("When was the computer lost?", "Settle will only keep work that the computer shared before "+
+		"this date. If you leave the date empty, Settle uses the time when the computer was removed.", since)
 	s.ask(form{
 		title: "Enter the date the computer was lost", verb: "Save", toast: "The date has been saved.", fields: []field{{"last_good", day}},
 		command: func() (marketplace.Command, bool) {

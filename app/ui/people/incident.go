@@ -133,7 +133,7 @@ func (p *incidentPage) statusCard() fyne.CanvasObject {
 	case x.Owner == p.desk.Me().Person:
 		sentence = "You own this incident."
 	case x.Owner.IsZero():
-		sentence = "Nobody has taken this incident yet."
+		sentence = "This incident does not have an owner yet."
 		button(xwidget.Primary, "Take incident", p.take)
 	default:
 		sentence = x.OwnerName + " owns this incident."
@@ -190,7 +190,8 @@ func (p *incidentPage) detailsCard() fyne.CanvasObject {
 		card.Add(labelled("Owner", cmp.Or(x.OwnerName, "Nobody yet")))
 		card.Add(labelled("Who can read it", plural.And(readers)))
 		for _, r := range x.NotShared {
-			card.Add(xwidget.NewText(xwidget.Muted, r.Name+" cannot read this incident, because they appointed themselves."))
+			card.Add(xwidget.NewText(xwidget.Muted, r.Name+" cannot read this incident, because they gave themselves their "+
+				"role after it was reported."))
 			card.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Share incident", func() { p.share(r) })))
 		}
 	}

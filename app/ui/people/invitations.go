@@ -229,7 +229,8 @@ func (v *invitations) withdraw(r marketplace.InvitationRow) {
 		intro: "Nobody will be able to join with this invitation on any computer. " +
 			"You cannot undo this, but you can send a new invitation.",
 		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Someone may use the invitation before the other "+
-			"computers are updated. If so, their computer will appear on the Invitations tab, and you can choose whether "+
+			"computers know that you have withdrawn "+
+			"it. If so, their computer will appear on the Invitations tab, and you can choose whether "+
 			"it can join.")},
 		command: func() (marketplace.Command, bool) { return marketplace.WithdrawInvitation{Invitation: r.Ref}, true },
 	})

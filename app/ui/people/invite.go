@@ -119,8 +119,8 @@ func (s *screen) invite(r *marketplace.MemberRow) {
 	found := xwidget.NewCheckBox("The lost computer has been found, and nobody else has had access to it", nil)
 	after := []fyne.CanvasObject{v.warning}
 	if slices.ContainsFunc(s.all.computers, func(c marketplace.ComputerRow) bool { return c.Lost && c.Person == r.Person.ID }) {
-		after = append(after, found, xwidget.NewText(xwidget.Caption, "If you select this, any unshared changes on that "+
-			"computer will be applied when it joins with this invitation."))
+		after = append(after, found, xwidget.NewText(xwidget.Caption, "If you select this, the computer’s unshared work "+
+			"will be accepted when it joins again with this invitation."))
 	}
 	s.ask(form{
 		after: after, box: v.box,

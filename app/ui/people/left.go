@@ -61,7 +61,7 @@ func (s *screen) askSuccessor(r marketplace.MemberRow, c leaver.Choices) {
 	s.ask(form{
 		title: nameOf(r) + " has left", verb: "Continue", intro: "You will see what will happen before anything changes.",
 		fields: []field{
-			{"successor", xwidget.NewField(question, "Only colleagues whose roles allow it are listed.", who)},
+			{"successor", xwidget.NewField(question, "The list only shows colleagues who have the roles needed to take over.", who)},
 			{"phone", xwidget.NewField("That colleague’s work phone number (optional)", "All members can see this number, and it goes in "+
 				"emails to hosts and volunteers. If you leave it empty, packs use the number in their contact details.", phone)},
 		},

@@ -58,8 +58,8 @@ func (m *members) chooseDuplicate(r marketplace.MemberRow) {
 	})
 }
 
-const mergeRules = "Both records must be at the same organisation. The duplicate must not have a computer, an unused invitation " +
-	"or a role that the kept record lacks."
+const mergeRules = "Both records must be at the same organisation. The duplicate must not have a computer or an " +
+	"unused invitation. If the duplicate has a role, the record you keep must have it too."
 
 func (m *members) offerDuplicates(r marketplace.MemberRow, possible map[marketplace.ID]membermerge.Merge) {
 	var options []xwidget.Option
@@ -82,7 +82,7 @@ func (m *members) offerDuplicates(r marketplace.MemberRow, possible map[marketpl
 }
 
 func (m *members) confirmMerge(keep, duplicate marketplace.MemberRow) {
-	contact := "Settle will use the kept record’s contact details, and fill any gaps from the duplicate."
+	contact := "Settle will use the contact details in the record you keep, and add any missing ones from the duplicate."
 	if len(keep.Devices) > 0 {
 		contact = "This person uses Settle, so their contact details will not change. They will see the duplicate’s rooms and " +
 			"bookings. Leads will still answer requests for the duplicate’s offers of help."
@@ -108,8 +108,10 @@ func (m *members) separate(duplicate marketplace.ID, name string) {
 		title: "Make " + name + " a separate record again?", verb: "Undo merge", toast: "The records are separate again.",
 		intro: "This record will get back the rooms, offers, contact details and checks that it had. Anything added since the merge " +
 			"stays with the other record. If placements are stopped, they stay stopped for both until a coordinator resumes them.",
-		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "If you kept only one of 2 listings for a bed, the other stays retired "+
-			"or paused. You can offer it again from the My rooms page. Any nights that were blocked in the kept listing stay blocked.")},
+		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "If a bed was listed twice and you kept one listing, the "+
+			"other will still not be offered. You can offer it again from the My rooms "+
+			"page. Any nights that were blocked in the listing you kept "+
+			"stay blocked.")},
 		command: func() (marketplace.Command, bool) { return membermerge.Undo{Duplicate: duplicate}, true },
 	})
 }

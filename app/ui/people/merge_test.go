@@ -29,7 +29,7 @@ func TestAMergeIsUndoneFromThePersonsSheet(t *testing.T) {
 	sheet := sheetNamed(t, d, "Vik Volunteer")
 	uitest.Wants(t, sheet, "Merged with Victor V")
 	tap(t, sheet, "Undo merge")
-	uitest.Wants(t, lastDialog(d).Content, "stays retired")
+	uitest.Wants(t, lastDialog(d).Content, "will still not be offered")
 	verbs := lastDialog(d).Verbs
 	verbs[len(verbs)-1].Do()
 	expect.Equal[marketplace.Command](t, done, membermerge.Undo{Duplicate: duplicate.Person})

@@ -149,7 +149,7 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 			"organisations that replaced it. Put the main one first.", next)},
 	}
 	kept := xwidget.NewNumberField(marketplace.MinRetention, marketplace.MaxRetention)
-	keptField := xwidget.NewField("Number of days to keep arrivals’ details", "This is counted from the end of the "+
+	keptField := xwidget.NewField("How many days to keep arrivals’ details", "This is counted from the end of the "+
 		"person’s planned stay. The deletion dates of existing records will not change.", kept)
 	keeps := r.KeptDays > 0
 	if keeps {

@@ -125,7 +125,7 @@ func (m *members) change(r marketplace.MemberRow) {
 	atOnce := xwidget.NewCheckBox("Apply this change immediately", nil)
 	m.s.ask(form{
 		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this "+
-			"person. Changes they have made may be rejected if this computer has not received them yet.")},
+			"person. Settle may reject any of their work that has not reached this computer yet.")},
 		title: nameOf(r), verb: "Save", toast: nameOf(r) + "’s roles have been saved.",
 		intro:  "Changing their roles will not affect the work they have already done.",
 		fields: []field{{"org", xwidget.NewField("Organisation", "", org)}, {"roles", xwidget.NewField("Roles", "", held)}},

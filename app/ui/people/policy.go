@@ -21,7 +21,7 @@ var checkNames = map[safety.Checks]string{
 func (s *screen) changePolicy() {
 	was := s.safety.policy
 	required := xwidget.NewCheckBox("Require approval", nil)
-	required.Hint, required.Checked = "Otherwise Settle only warns leads about people who are not approved.", was.Required
+	required.Hint, required.Checked = "If this is off, leads only see a warning about people who are not approved.", was.Required
 	group := func(offered, needed safety.Checks) *xwidget.CheckGroup {
 		g := newCheckGroup(offered|needed, func(c safety.Checks) string { return checkNames[c] })
 		g.SetValues(needed.Codes()...)

@@ -141,13 +141,14 @@ func safetyHelp(view string) []ui.HelpSection {
 		}
 	case viewStops:
 		return []ui.HelpSection{
-			{Heading: "What a stop does", Body: "No lead at any trust can place anyone with the person. The stop covers all their " +
+			{Heading: "What happens when you stop placements", Body: "No lead at any trust can place anyone with the person. The stop covers all their " +
 				"rooms and offers, including new ones. Nothing is cancelled, but each guest’s lead gets an urgent task."},
 			{Heading: "Who knows", Body: "Leads and coordinators can see this list. It does not give reasons. Settle does not tell " +
 				"the person, because a guest may still be in their home. The coordinator decides when to speak to them."},
 			{Heading: "Resuming placements", Body: "Only a coordinator can resume placements, and they must add a note. " +
 				"Closing an incident does not resume them."},
-			{Heading: "Older computers", Body: "A computer with an older version of Settle cannot see a stop. Coordinators are " +
+			{Heading: "Older computers", Body: "An older version of Settle does not show that placements have been " +
+				"stopped. Coordinators are " +
 				"told whose computer needs updating. Suspending a room hides it on every computer, but the host will see this."},
 		}
 	}
@@ -159,8 +160,8 @@ func safetyHelp(view string) []ui.HelpSection {
 		{Heading: "Who can read an incident", Body: "Coordinators can read it, and so can the leads at the guest’s trust. If there is " +
 			"no guest, the leads at the reporter’s trust can read it. The person it is about cannot, even if they are a lead or " +
 			"a coordinator."},
-		{Heading: "The owner", Body: "The owner is responsible for the incident until it is closed. They can pass it to anyone " +
-			"else who can read it. It returns to the Home page after 7 days without a note."},
+		{Heading: "The owner", Body: "The owner is responsible for the incident until it is closed. They can pass it to " +
+			"anyone else who can read it. If nobody adds a note for 7 days, the incident appears on the Home page again."},
 		{Heading: "Closing an incident", Body: "Record the outcome when you close an incident. You can reopen it later. " +
 			"Closing it does not resume placements. Only a coordinator can do that."},
 	}

@@ -140,10 +140,10 @@ func TestSelectingEveryoneRecordsOnlyTheChecksThatEachNeeds(t *testing.T) {
 	d := w.at(t, w.host, tabNamed("approvals")) // she is also a lead
 	find[*xwidget.CheckBox](t, d.Page()).Tapped(nil)
 	uitest.Press(t, d, "Record checks for 2 people") // the founder and Vik
-	uitest.Wants(t, lastDialog(d).Content, "only that a check was made")
+	uitest.Wants(t, lastDialog(d).Content, "only records that a check was done")
 	say(d)
 	uitest.Wants(t, lastDialog(d).Content, "Select at least 1 check")
-	at[*xwidget.CheckGroup](t, d, "Which checks were made?").SetValues(safety.UsualPolicy().Host.Codes()...)
+	at[*xwidget.CheckGroup](t, d, "Which checks were done?").SetValues(safety.UsualPolicy().Host.Codes()...)
 	say(d)
 	expect.Equal(t, lastDialog(d).Closed, true)
 	expect.Equal(t, w.approval(t, w.Founder).State, safety.Approved)
@@ -159,10 +159,10 @@ func TestAVisitIsRecordedForOneHomeAndCanBeRemoved(t *testing.T) {
 	d := w.at(t, w.lead, tabNamed("approvals"))
 	record := func(home int) {
 		tap(t, sheetNamed(t, d, "Hana Host"), "Record checks")
-		at[*xwidget.CheckGroup](t, d, "Which checks were made?").SetValues(safety.UsualPolicy().Host.Codes()...)
+		at[*xwidget.CheckGroup](t, d, "Which checks were done?").SetValues(safety.UsualPolicy().Host.Codes()...)
 		say(d)
 		uitest.Wants(t, lastDialog(d).Content, "Select a home.")
-		at[*xwidget.Select](t, d, "Which home was seen?").Selected = home
+		at[*xwidget.Select](t, d, "Which home was visited?").Selected = home
 		say(d)
 	}
 	record(0)
@@ -298,7 +298,7 @@ func TestACoordinatorCanSuspendRoomsThatOlderComputersStillOffer(t *testing.T) {
 	w.Join("Olga Older", "RTP", marketplace.RoleLead) // her computer has never said that it can see stops
 	w.incident(safety.KindSafety)
 	d := w.at(t, w.Founder, tabNamed("stops"))
-	uitest.Wants(t, d.Page(), "Some leads may not see these stops", "Olga Older")
+	uitest.Wants(t, d.Page(), "Some leads may not see that placements are stopped", "Olga Older")
 	d.SayYes = true
 	uitest.Press(t, d, "Suspend “Quiet room”")
 	expect.Len(t, d.Asked, 1)

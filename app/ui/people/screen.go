@@ -367,7 +367,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "A second computer", Body: "Select the person’s name, then select “Add a computer”. Do not add them as a new " +
 			"person. Check that it was really them who asked."},
 		{Heading: "When someone leaves", Body: "Select their name, then select “This person has left”. Settle removes their " +
-			"access and hands their work to a colleague who you choose. It never cancels a booking."},
+			"access and hands their work to the colleague you choose. It never cancels a booking."},
 		{Heading: "Changing roles", Body: "Select a person’s name, then select “Change roles”. " +
 			"This does not affect the work they have already done. There must always be at least one registrar."},
 		{Heading: "Employers and workplaces", Body: "A coordinator can add a GP practice, care home, hospice, university " +

@@ -32,7 +32,7 @@ func (s *screen) stopsBody(text string) fyne.CanvasObject {
 		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "This list may be incomplete", safety.StopsAwaited))
 	}
 	if len(got.attention.OlderComputers) > 0 {
-		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "Some leads may not see these stops", got.attention.OlderComputersWords()+
+		body.Add(xwidget.NewBanner(xwidget.BannerWarning, "Some leads may not see that placements are stopped", got.attention.OlderComputersWords()+
 			" Suspending a room hides it on every computer. The host will see that it has been suspended. "+
 			"If a guest is staying or booked there, move them first."))
 	}

@@ -54,7 +54,7 @@ func (s *screen) safetyCard() fyne.CanvasObject {
 		card.Add(xwidget.NewDetails("Earlier answers", older))
 	}
 	if len(s.said) == 0 {
-		card.Add(xwidget.NewText(xwidget.Muted, "There are no answers from earlier guests that you can read."))
+		card.Add(xwidget.NewText(xwidget.Muted, "There is no feedback from earlier guests for you to read."))
 	}
 	if !s.d.Clearance.Stopped {
 		name := "“" + s.d.Title + "”"

@@ -47,7 +47,7 @@ func (s *screen) openSuspend() {
 	reason := xwidget.NewRadioGroup(options, nil)
 	field := xwidget.NewField("Reason for suspending", "The host, the leads at their trust and coordinators can see this reason.", reason)
 	content := xwidget.VBox(look.Space16, xwidget.NewInsetText("If you have a safety concern, cancel and select "+
-		"“Stop placements” instead. The host can see a suspension, but is not told about a stop."), field)
+		"“Stop placements” instead. The host can see if their room is suspended, but is not told if placements are stopped."), field)
 	var shut func()
 	shut = s.desk.Dialog("Suspend “"+s.d.Title+"”?", content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},

@@ -34,7 +34,7 @@ func (s *screen) connection() fyne.CanvasObject {
 		c.Discover = on
 		s.set(c)
 	})
-	s.discover.Hint = "Other computers will only be able to see that this one is running Settle"
+	s.discover.Hint = "Other computers on the network will see that this one is running Settle, but nothing else"
 	if runtime.GOOS == "windows" {
 		s.listen.Hint = "Ask your IT team first. On Windows, an administrator needs to allow this"
 		s.discover.Hint = s.listen.Hint

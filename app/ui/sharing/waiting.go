@@ -140,8 +140,8 @@ func why(v marketplace.Verdict) string {
 	case v.Outcome == marketplace.Unreadable:
 		return "Install the latest version of Settle to apply it"
 	case v.Why == "ahead":
-		return "It has a future date or time, because a computer’s clock is wrong. " +
-			"Settle will apply the change automatically at that time"
+		return "It is dated in the future, because a computer’s clock is wrong. " +
+			"Settle will apply the change automatically when that time comes"
 	case v.Outcome == marketplace.Waiting:
 		return "Settle will apply it automatically when the missing information arrives from another computer"
 	case v.Why == "revoked":

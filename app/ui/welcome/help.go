@@ -25,10 +25,11 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "If you need to stop", Body: "You can select “Stop helping” at any time, and Settle will look for another " +
 			"volunteer. You do not need to give a reason. If mentoring is no longer needed, select “Mark as finished” instead."},
 		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Volunteers can select “Report " +
-			"a problem”, and leads can select “Record an incident”. A report is hidden from anyone it is about. " +
+			"a problem”, and leads can select “Record an incident”. Nobody can see a report that is about them. " +
 			"For help that has ended, open the offer and select “View details”."},
 		{Heading: "For recruitment leads", Body: "The Requests page lists unanswered and accepted requests. " +
-			"To do more for a volunteer who does not use Settle, open their request or offer. Then select “Act on their behalf”."},
+			"To record anything else for a volunteer who does not use Settle, open their request or " +
+			"offer. Then select “Act on their behalf”."},
 	}
 }
 

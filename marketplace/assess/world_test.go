@@ -1,0 +1,71 @@
+package assess_test
+
+import (
+	"context"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/markettest"
+)
+
+// trusts is a system with a lead and two hosts at one trust, and a lead at another.
+type trusts struct {
+	*markettest.World
+	t                             *testing.T
+	lead, host, colleague, remote *markettest.Device
+}
+
+const org = "RA2"
+
+func newTrusts(t *testing.T) *trusts {
+	w := markettest.NewWorld(t)
+	return &trusts{
+		w, t, w.Join("Lena Ward", org, marketplace.RoleLead), w.Join("Hal Moss", org, marketplace.RoleHost),
+		w.Join("Ida Penn", org, marketplace.RoleHost), w.Join("Rob Vale", "RXX", marketplace.RoleLead),
+	}
+}
+
+// viewSource supplies what [assess.Read] needs from a computer's view.
+type viewSource struct {
+	assess.Source
+	v marketplace.StatementView
+}
+
+func (s viewSource) Me(context.Context) (marketplace.Me, error) {
+	return marketplace.Me{Actor: s.v.Actor()}, nil
+}
+
+func (viewSource) Organisations(context.Context) ([]marketplace.OrgRow, error) { return nil, nil }
+
+func (s viewSource) ProgressFacts(context.Context) (f marketplace.ProgressFacts, err error) {
+	f.System = s.v.System()
+	if f.Assessments, err = s.v.Statements(marketplace.AssessmentGiven{}.Kind()); err != nil {
+		return f, err
+	}
+	if f.Figures, err = s.v.Statements(marketplace.FiguresGiven{}.Kind()); err != nil {
+		return f, err
+	}
+	f.Pledges, err = marketplace.PledgesOf(f.System, s.v.Statements, marketplace.DateOf(s.v.Now()))
+	return f, err
+}
+
+func (w *trusts) progressOf(d *markettest.Device) *assess.Progress {
+	w.t.Helper()
+	p, err := assess.Read(w.t.Context(), viewSource{v: d.View().(marketplace.StatementView)}, w.Now())
+	expect.NoError(w.t, err)
+	return p
+}
+
+func (w *trusts) progress() *assess.Progress { return w.progressOf(w.lead) }
+
+func (w *trusts) refuses(d *markettest.Device, c marketplace.Command, code marketplace.Code, words string) {
+	w.t.Helper()
+	_, err := d.Try(c)
+	if err == nil {
+		w.t.Fatalf("%+v was not refused, want %q", c, words)
+	}
+	expect.Equal(w.t, marketplace.CodeOf(err), code, err)
+	expect.Contains(w.t, marketplace.Sentence(err), words)
+}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -42,6 +41,12 @@ const CoverNote = "Percentages are based on the support recorded in Settle and a
 	"They do not include people who did not need the support or are not due to get it yet. " +
 	"Numbers of arrivals are rounded to the nearest 5. A star (*) means that fewer than 8 people needed or received the support."
 
+// Cells without a figure.
+var (
+	notDue     = report.Text("Not due for anyone")
+	notOffered = report.Text("–")
+)
+
 // Share is how many of the people who were due some support received it.
 type Share struct{ due, received int }
 
@@ -65,7 +70,7 @@ func (s Share) Cell() report.Cell {
 	percent, orMore, shown := s.Percent()
 	switch {
 	case s.due == 0:
-		return report.Text("Not due for anyone")
+		return notDue
 	case !shown:
 		return report.Suppressed()
 	case orMore:
@@ -195,7 +200,7 @@ func (c *Cover) Loans() (all []Loan) {
 // Report returns the comparison. It has no total across organisations, so nothing can be subtracted to find a star.
 func (c *Cover) Report() report.Report {
 	r := c.p.titled("Support comparison", "Support in each organisation")
-	r.Sections, r.Notes = slices.Concat(c.supportSections(), c.offerSections(), c.loanSections()), []string{CoverNote, report.CompareNote}
+	r.Sections, r.Notes = slices.Concat(c.supportSections(), c.offerSections(c.Orgs, c.Kinds), c.loanSections(c.Kinds)), []string{CoverNote, report.CompareNote}
 	return r
 }
 
@@ -244,33 +249,42 @@ func (c *Cover) widestGap() []string {
 	return []string{opening + " between organisations is in the figures for " + gapWords}
 }
 
-func (c *Cover) offerSections() []report.Section {
-	const heading = "Help available from volunteers"
-	if len(c.Kinds) == 0 {
-		return proseSection(heading, "No volunteers are offering help at the moment.")
+const offersHeading = "Help available from volunteers"
+
+func (c *Cover) offerSections(orgs []string, kinds []marketplace.OfferKind) []report.Section {
+	if len(kinds) == 0 {
+		return proseSection(offersHeading, "No volunteers are offering help at the moment.")
 	}
 	var rows []comparison
-	for _, kind := range c.Kinds {
-		rows = append(rows, comparison{kind.Label(), func(org string) report.Cell {
-			switch places, offered := c.Places(org, kind); {
-			case !offered:
-				return report.Text("Not offered")
-			case places == 0:
-				return report.Text("Full")
-			default:
-				return report.Text(plural.Of(places, "place"))
-			}
-		}})
+	key := ""
+	for _, kind := range kinds {
+		rows = append(rows, comparison{kind.Label(), func(org string) report.Cell { return c.placesCell(org, kind) }})
+		if slices.ContainsFunc(orgs, func(org string) bool { return c.placesCell(org, kind) == notOffered }) {
+			key = " A dash (–) means that nobody there offers that help."
+		}
 	}
-	return c.p.sideBySide(proseSection(heading, "This table shows the number of extra people that volunteers could "+
-		"support, as of "+c.p.Today.Long()+".")[0], "Help", c.Orgs, rows)
+	return c.p.sideBySide(proseSection(offersHeading, "This table shows the number of extra people that volunteers could "+
+		"support, as of "+c.p.Today.Long()+"."+key)[0], "Help", orgs, rows)
 }
 
-func (c *Cover) loanSections() []report.Section {
+func (c *Cover) placesCell(org string, kind marketplace.OfferKind) report.Cell {
+	switch places, offered := c.Places(org, kind); {
+	case !offered:
+		return notOffered
+	case places == 0:
+		return report.Text("Full")
+	default:
+		return report.Text(plural.Of(places, "place"))
+	}
+}
+
+func (c *Cover) loanSections(kinds []marketplace.OfferKind) []report.Section {
 	t := tableOf(report.AlignLeft, "Help", "Organisation with spare places", "Places", "Organisations that need places")
 	t.Shares = []float64{4, 6, 2, 9}
 	for _, loan := range c.Loans() {
-		t.Rows = append(t.Rows, textCells(loan.Kind.Label(), c.p.Name(loan.From), plural.Number(loan.Places), c.borrowers(loan)))
+		if slices.Contains(kinds, loan.Kind) {
+			t.Rows = append(t.Rows, textCells(loan.Kind.Label(), c.p.Name(loan.From), plural.Number(loan.Places), c.borrowers(loan)))
+		}
 	}
 	if len(t.Rows) == 0 {
 		return nil
@@ -285,9 +299,5 @@ func (c *Cover) borrowers(loan Loan) string {
 	if len(loan.To) > 2 && len(loan.To) == len(c.Orgs)-1 {
 		return "All other organisations"
 	}
-	var names []string
-	for _, org := range loan.To {
-		names = append(names, c.p.Name(org))
-	}
-	return strings.Join(names, ", ")
+	return c.p.nameList(loan.To)
 }

@@ -76,7 +76,6 @@ func TestManyOrganisationsContinueInFurtherTables(t *testing.T) {
 
 func TestTheWidestGapUsesOnlySharesThatAreShown(t *testing.T) {
 	var s source
-	missed := marketplace.PlannedStep{Due: today - 1}
 	gap := func() []string {
 		c, err := s.read(t).Cover(t.Context(), 12)
 		expect.NoError(t, err)
@@ -90,5 +89,5 @@ func TestTheWidestGapUsesOnlySharesThatAreShown(t *testing.T) {
 	expect.Len(t, gap(), 0, "B is within rounding, and C is a star")
 	s.add(10, "B", 1, 1, missed)
 	expect.Equal(t, gap(), []string{"The biggest difference between organisations is in the figures for “Airport pickup”. This support was recorded for 60% of arrivals at B, compared with 100% at A."})
-	expect.Contains(t, fmt.Sprint(s.paper(t, 3).Sections[0].Paragraphs), "at A. These figures are for people who arrived in the period 1 January 2026")
+	expect.Contains(t, fmt.Sprint(sectionOf(s.paper(t, 3), "Support received").Paragraphs), "1 January 2026 to 31 December 2026. The biggest")
 }

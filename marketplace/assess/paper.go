@@ -18,43 +18,60 @@ type PaperPeriod struct {
 	Before marketplace.Date // a day in the first month that is left out; zero is today
 }
 
-// BoardPaper returns a paper about the whole system.
+// paper is what a board paper is made from.
+type paper struct {
+	*Progress
+	periods periods
+	cover   *Cover
+	safety  *guestSafety // nil if the source has no safety records
+}
+
+// topic is one part of a paper. Without sections it is left out, and only named on the front page.
+type topic struct {
+	name     string
+	sections []report.Section
+	notes    []string
+	why      omission // if it has no sections
+}
+
+// omission is why a topic is left out.
+type omission int
+
+const (
+	notRecorded omission = iota
+	tooFewPeople
+	notAllowed
+)
+
+// BoardPaper returns a paper about the whole system: a front page to act on, then the topics that have figures.
 //
 // No two tables add up the same people: nights have one breakdown and a chart of totals, the two periods do not overlap, help and cover have
 // no totals, and every change and sentence is made from cells that are shown.
 func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report.Report, err error) {
-	periods, err := p.choosePeriods(ctx, wanted)
+	b := &paper{Progress: p}
+	if b.periods, err = p.choosePeriods(ctx, wanted); err != nil {
+		return r, err
+	}
+	if b.cover, err = p.coverOf(ctx, monthsBefore(b.periods.now.To, max(b.periods.months, CoverMonths))); err != nil {
+		return r, err
+	}
+	if b.safety, err = p.readSafety(ctx, b.periods); err != nil {
+		return r, err
+	}
+	chart, err := p.quarterChart(ctx, b.periods)
 	if err != nil {
 		return r, err
 	}
-	cover, err := p.coverOf(ctx, monthsBefore(periods.now.To, max(periods.months, CoverMonths)))
-	if err != nil {
-		return r, err
+	topics := slices.Concat([]topic{b.nightsTopic(chart), b.periods.helpTopic()}, b.safetyTopics(),
+		[]topic{b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
+	r = p.titled("Board paper: support for international staff", periodWords(b.periods.now.Range))
+	r.Sections = b.frontPage(topics)
+	r.Front = len(r.Sections)
+	for _, t := range topics {
+		r.Sections, r.Notes = append(r.Sections, t.sections...), append(r.Notes, t.notes...)
 	}
-	nights := periods.nightsSection(p)
-	if nights.Chart, err = p.quarterChart(ctx, periods); err != nil {
-		return r, err
-	}
-	guestSafety, err := p.safetySections(ctx, periods)
-	if err != nil {
-		return r, err
-	}
-	r = p.titled("Board paper: support for international staff", periodWords(periods.now.Range))
-	r.Sections = slices.Concat(
-		proseSection("Summary", slices.Concat(periods.summary(), p.turnoverSummary(), cover.summary(),
-			[]string{p.assessmentSummary(), p.planSummary()})...),
-		[]report.Section{nights, periods.helpSection()}, guestSafety,
-		cover.Report().Sections, p.workforceSections(), p.assessmentSections(cover), p.planSections(periods.now.From))
-	r.Notes = []string{
-		"“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the agreed rent from " +
-			"the average rent for a room in the area.",
-		"A star (*) replaces a figure that covers fewer than 8 people, or only one room or volunteer. " +
-			"This applies to the figures for nights, savings and help from volunteers. " +
-			"Some other figures are also hidden, to make it harder to work out the small numbers. " +
-			"Figures for help from volunteers are rounded to the nearest 5.",
-		report.HelpCounted, safetyNote, CoverNote, FiguresNote, report.CompareNote,
-		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of " + p.Today.Long() + ".",
-	}
+	r.Notes = append(slices.Compact(r.Notes), report.CompareNote,
+		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of "+p.Today.Long()+".")
 	return r, nil
 }
 
@@ -69,23 +86,12 @@ func (p *Progress) currentOrgs(wanted func(org string) bool) []string {
 	return orgsByName(p, orgs)
 }
 
-// summary gives its own dates, because cover can use a longer period than the paper.
-func (c *Cover) summary() (all []string) {
-	for _, gap := range c.widestGap() {
-		all = append(all, gap+" These figures are for people who arrived in the period "+periodWords(c.Landed)+".")
-	}
-	return all
-}
-
 func (p *Progress) hasAnswered(org string, list List) bool {
 	return slices.ContainsFunc(p.Assessment(org, list), func(s Standing) bool { return s.Now.Rating != 0 })
 }
 
 func (p *Progress) assessmentSummary() string {
 	orgs := p.currentOrgs(func(org string) bool { return p.hasAnswered(org, Lists[0]) })
-	if len(orgs) == 0 {
-		return "No organisation has answered the 5 self-assessment questions yet."
-	}
 	count := map[marketplace.Rating]int{}
 	for _, org := range orgs {
 		for _, s := range p.Assessment(org, Lists[0]) {
@@ -116,19 +122,36 @@ func (p *Progress) planSummary() string {
 	return fmt.Sprintf("The action plan has %s, of which %s overdue.", plural.Of(open, "open pledge"), plural.Count(overdue, "is", "are"))
 }
 
-// assessmentSections includes organisations that have arrivals but no answers, so that the board sees the gap.
-func (p *Progress) assessmentSections(cover *Cover) (all []report.Section) {
+// unanswered returns the organisations that have arrivals but no answers to a list.
+func (b *paper) unanswered(list List) []string {
+	return b.currentOrgs(func(org string) bool { return b.cover.arrivals[org] > 0 && !b.hasAnswered(org, list) })
+}
+
+// assessmentIntro names the organisations without answers, so that the board sees the gap.
+func (b *paper) assessmentIntro(list List) report.Section {
+	intro := report.Section{Heading: list.Label}
+	if list.Key == Lists[0].Key {
+		intro.Paragraphs = []string{list.Scale, b.assessmentSummary()}
+	}
+	if orgs := b.unanswered(list); len(orgs) > 0 {
+		intro.Paragraphs = append(intro.Paragraphs, "No answers yet from: "+b.nameList(orgs)+".")
+	}
+	return intro
+}
+
+func (b *paper) assessmentTopic() topic {
 	evidence := tableOf(report.AlignLeft, "Organisation", "Topic", "Answer", "Evidence")
-	evidence.Shares = []float64{6, 4, 2, 7}
+	evidence.Shares = []float64{7.2, 4, 2.2, 11}
+	var all []report.Section
 	for _, list := range Lists {
-		orgs := p.currentOrgs(func(org string) bool { return p.hasAnswered(org, list) || cover.arrivals[org] > 0 })
-		if !slices.ContainsFunc(orgs, func(org string) bool { return p.hasAnswered(org, list) }) {
+		orgs := b.currentOrgs(func(org string) bool { return b.hasAnswered(org, list) })
+		if len(orgs) == 0 {
 			continue
 		}
 		var rows []comparison
 		for _, it := range list.Items {
 			rows = append(rows, comparison{it.Label + ": " + it.Question, func(org string) report.Cell {
-				s := p.StandingOn(org, list, it)
+				s := b.StandingOn(org, list, it)
 				if was := s.lastDifferent(); was.Rating != 0 && s.Now.Rating != 0 {
 					return report.Rated(list.Word(s.Now.Rating)+" (was "+strings.ToLower(list.Word(was.Rating))+")", ratingTones[s.Now.Rating])
 				}
@@ -137,9 +160,9 @@ func (p *Progress) assessmentSections(cover *Cover) (all []report.Section) {
 		}
 		reviewed := map[string]marketplace.Date{}
 		for _, org := range orgs {
-			for _, s := range p.Assessment(org, list) {
+			for _, s := range b.Assessment(org, list) {
 				if reviewed[org] = max(reviewed[org], s.Now.On); s.Now.Evidence != "" {
-					evidence.Rows = append(evidence.Rows, append(textCells(p.Name(org), s.Label), list.cell(s.Now.Rating), report.Text(s.Now.Evidence)))
+					evidence.Rows = append(evidence.Rows, append(textCells(b.Name(org), s.Label), list.cell(s.Now.Rating), report.Text(s.Now.Evidence)))
 				}
 			}
 		}
@@ -149,61 +172,59 @@ func (p *Progress) assessmentSections(cover *Cover) (all []report.Section) {
 			}
 			return report.Date(reviewed[org].Time())
 		}})
-		intro := report.Section{Heading: list.Label}
-		if list.Scale != "" {
-			intro.Paragraphs = []string{list.Scale}
-		}
-		for _, section := range p.sideBySide(intro, "Self-assessment", orgs, rows) {
-			section.Table.Shares[0] = 2.2 // for the questions
+		for _, section := range withoutRowsOf(list.cell(0), b.sideBySide(b.assessmentIntro(list), "Self-assessment", orgs, rows)) {
+			widenLabels(section.Table)
 			all = append(all, section)
 		}
 	}
 	if len(evidence.Rows) > 0 {
 		all = append(all, report.Section{Heading: "Evidence for the answers", Table: evidence})
 	}
-	return all
+	return topic{name: "self-assessments", sections: all}
 }
 
-func (p *Progress) planSections(since marketplace.Date) []report.Section {
+func (b *paper) planTopic() topic {
+	plan := topic{name: "pledges"}
 	t := tableOf(report.AlignLeft, "Pledge", "Organisation", "Owner", "Due", "Status")
 	t.Shares = []float64{7, 4, 3, 4, 2}
-	for _, x := range p.Pledges {
-		if x.State == marketplace.PledgeOpen || x.ClosedOn >= since {
-			status := report.Text(p.Status(x))
-			if x.Overdue(p.Today) {
-				status = report.Rated(p.Status(x), report.Red)
+	for _, x := range b.Pledges {
+		if x.State == marketplace.PledgeOpen || x.ClosedOn >= b.periods.now.From {
+			status := report.Text(b.Status(x))
+			if x.Overdue(b.Today) {
+				status = report.Rated(b.Status(x), report.Red)
 			}
-			t.Rows = append(t.Rows, append(textCells(x.Text, p.Name(x.Org), OwnerOf(x)), report.Date(x.Due.Time()), status))
+			t.Rows = append(t.Rows, append(textCells(x.Text, b.Name(x.Org), OwnerOf(x)), report.Date(x.Due.Time()), status))
 		}
 	}
-	if len(t.Rows) == 0 {
-		return nil
+	if len(t.Rows) > 0 {
+		plan.sections = []report.Section{{Heading: "Action plan", Paragraphs: []string{b.planSummary()}, Table: t}}
 	}
-	return []report.Section{{Heading: "Action plan", Table: t}}
+	return plan
 }
 
-func (p *Progress) workforceSections() []report.Section {
-	orgs := p.currentOrgs(func(org string) bool { return !p.latestYear(org).Empty() })
+func (b *paper) workforceTopic() topic {
+	workforce, missing := topic{name: "workforce figures"}, report.Text("Not available")
+	orgs := b.currentOrgs(func(org string) bool { return !b.latestYear(org).Empty() })
+	if len(orgs) == 0 {
+		return workforce
+	}
 	var rows []comparison
 	add := func(label string, cell func(Year) report.Cell) {
 		rows = append(rows, comparison{label, func(org string) report.Cell {
-			return cmp.Or(cell(p.latestYear(org)), report.Text("Not available"))
+			return cmp.Or(cell(b.latestYear(org)), missing)
 		}})
 	}
 	add("Year ending in", func(y Year) report.Cell { return report.Text(fmt.Sprint(y.Year)) })
 	add("Staff trained overseas", func(y Year) report.Cell { return y.Count(TrainedOverseas, Headcount) })
 	add("Turnover (staff trained overseas)", func(y Year) report.Cell { return y.rateCell(TrainedOverseas, Leavers) })
 	add("Turnover in the previous year (staff trained overseas)", func(y Year) report.Cell {
-		return yearsOf(p.Figures, y.Org)[y.Year-1].rateCell(TrainedOverseas, Leavers)
+		return yearsOf(b.Figures, y.Org)[y.Year-1].rateCell(TrainedOverseas, Leavers)
 	})
 	add("Main reason for leaving (staff trained overseas)", func(y Year) report.Cell { return report.Text(labelOf(Reasons, y.Groups[TrainedOverseas].Reason)) })
 	add("Turnover (staff trained in the UK)", func(y Year) report.Cell { return y.rateCell(TrainedUK, Leavers) })
 	add("Turnover (all staff)", func(y Year) report.Cell { return y.rateCell(AllStaff, Leavers) })
 	for _, g := range staffGroups {
-		turnover := func(y Year) report.Cell { return y.rateCell(g.Key, Leavers) }
-		if slices.ContainsFunc(orgs, func(org string) bool { return turnover(p.latestYear(org)) != report.Cell{} }) {
-			add("Turnover ("+strings.ToLower(g.Label)+")", turnover)
-		}
+		add("Turnover ("+strings.ToLower(g.Label)+")", func(y Year) report.Cell { return y.rateCell(g.Key, Leavers) })
 	}
 	add("Progression (staff trained overseas)", func(y Year) report.Cell { return y.rateCell(TrainedOverseas, Promoted) })
 	add("Progression (staff trained in the UK)", func(y Year) report.Cell { return y.rateCell(TrainedUK, Promoted) })
@@ -216,11 +237,16 @@ func (p *Progress) workforceSections() []report.Section {
 		})
 	}
 	add("Survey source", func(y Year) report.Cell { return report.Text(y.Source) })
-	all := p.sideBySide(report.Section{Heading: "Workforce"}, "Figure", orgs, rows)
-	if bars := p.turnoverBars(); len(bars) > 1 {
+	intro := report.Section{Heading: "Workforce", Paragraphs: b.turnoverSummary()}
+	all := withoutRowsOf(missing, b.sideBySide(intro, "Figure", orgs, rows))
+	for _, section := range all {
+		widenLabels(section.Table)
+	}
+	if bars := b.turnoverBars(); len(bars) > 1 {
 		all[len(all)-1].Chart = &report.Chart{Title: "Turnover of staff trained overseas", Unit: "%", Bars: bars}
 	}
-	return all
+	workforce.sections, workforce.notes = all, []string{FiguresNote}
+	return workforce
 }
 
 // turnoverBars returns each organisation's latest turnover of staff trained overseas, lowest first.

@@ -5,8 +5,8 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
 	"settle.example/settle/marketplace/report"
@@ -115,46 +115,75 @@ func withChange(now, previous report.Cell, cell func(int64) report.Cell) []repor
 	return []report.Cell{now, previous, cell(a - b)}
 }
 
-func (c periods) summary() []string {
-	covers := fmt.Sprintf("This paper covers %s. The previous period is %s.", plural.Of(c.months, "month"), periodWords(c.previous.Range))
-	return []string{covers, nightsSentence("this period", c.now.total) + " " + nightsSentence("the previous period", c.previous.total)}
-}
-
-func nightsSentence(when string, total report.Published) string {
+func nightsSentence(total report.Published) string {
 	nights, shown := total.Nights.Number()
 	saving, _ := total.Saving.Number()
 	switch {
 	case !shown:
-		return "The number of nights in " + when + " is not shown, because there were too few guests or rooms."
+		return "The number of nights in this period is not shown, because there were too few guests or rooms."
 	case nights == 0:
-		return "No nights were recorded in " + when + "."
+		return "No nights were recorded in this period."
 	case saving > 0:
-		return fmt.Sprintf("In %s, guests stayed for %s nights and saved an estimated %s.", when, total.Nights, total.Saving)
+		return fmt.Sprintf("In this period, guests stayed for %s nights and saved an estimated %s.", total.Nights, total.Saving)
 	}
-	return fmt.Sprintf("In %s, guests stayed for %s nights.", when, total.Nights)
+	return fmt.Sprintf("In this period, guests stayed for %s nights.", total.Nights)
 }
 
-func (c periods) nightsSection(p *Progress) report.Section {
+const nightsNote = "“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the " +
+	"agreed rent from the average rent for a room in the area."
+
+const starNote = "In the figures for nights, savings and help from volunteers, a star (*) replaces a figure that covers " +
+	"fewer than 8 people, or only one room or volunteer. " +
+	"Some other figures are also hidden, to make it harder to work out the small numbers."
+
+// omissionOf says whether some cells show a figure above zero and, if not, why.
+func omissionOf(cells ...report.Cell) (why omission, shown bool) {
+	for _, cell := range cells {
+		if n, _ := cell.Number(); n > 0 {
+			return why, true
+		}
+		if cell == report.Suppressed() {
+			why = tooFewPeople
+		}
+	}
+	return why, false
+}
+
+func (b *paper) nightsTopic(chart *report.Chart) topic {
+	c, nights := b.periods, topic{name: "nights"}
+	var shown bool
+	if nights.why, shown = omissionOf(c.now.total.Nights, c.previous.total.Nights); !shown {
+		return nights
+	}
 	row := func(label string, now, previous report.Published) []report.Cell {
 		cells := append(textCells(label), withChange(now.Nights, previous.Nights, report.Int)...)
 		return append(cells, withChange(now.Saving, previous.Saving, report.Pence)...)
 	}
 	t := tableOf(report.AlignRight, "Guest’s organisation", "Nights", "Nights in previous period", "Change in nights",
 		"Savings", "Savings in previous period", "Change in savings")
-	t.Shares = []float64{4, 2, 2, 2, 3, 3, 3}
+	t.Shares = []float64{6, 2, 2.4, 2.2, 3, 3, 3}
 	orgs, none := maps.Clone(c.previous.byOrg), report.Exact(report.Count{})
 	maps.Copy(orgs, c.now.byOrg)
-	for _, org := range orgsByName(p, orgs) {
-		t.Rows = append(t.Rows, row(p.Name(org), cmp.Or(c.now.byOrg[org], none), cmp.Or(c.previous.byOrg[org], none)))
+	for _, org := range orgsByName(b.Progress, orgs) {
+		t.Rows = append(t.Rows, row(b.Name(org), cmp.Or(c.now.byOrg[org], none), cmp.Or(c.previous.byOrg[org], none)))
 	}
 	t.Total = row("Total", c.now.total, c.previous.total)
-	return report.Section{Heading: "Nights and savings", Table: t}
+	nights.sections = []report.Section{{Heading: "Nights and savings", Table: t, Chart: chart}}
+	nights.notes = []string{nightsNote, starNote}
+	return nights
 }
 
-func (c periods) helpSection() report.Section {
+func (c periods) helpTopic() topic {
+	help := topic{name: "help given by volunteers"}
+	var shown bool
+	if help.why, shown = omissionOf(slices.Concat(c.now.help[:], c.previous.help[:])...); !shown {
+		return help
+	}
 	t := tableOf(report.AlignRight, "Help from volunteers", "This period", "Previous period", "Change")
 	for kind := range helpcount.Kinds {
 		t.Rows = append(t.Rows, append(textCells(kind.Label()), withChange(c.now.help[kind], c.previous.help[kind], report.Int)...))
 	}
-	return report.Section{Heading: "Help given by volunteers", Table: t}
+	help.sections = withoutRowsOf(report.Int(0), []report.Section{{Heading: "Help given by volunteers", Table: t}})
+	help.notes = []string{starNote, "Figures for help from volunteers are rounded to the nearest 5. " + report.HelpCounted}
+	return help
 }

@@ -15,27 +15,52 @@ const safetyNote = "Numbers of approved hosts and incidents are rounded to the n
 	"A guest counts as feeling safe if they answered in the period and never said in it that they felt unsafe. " +
 	"If 1 to 7 guests felt unsafe, the paper gives only a minimum percentage, or a star."
 
-// safetySections reports what the reader may know: the whole system for a coordinator, and their own trust for a lead.
-func (p *Progress) safetySections(ctx context.Context, c periods) ([]report.Section, error) {
+// guestSafety is what the paper's author may know: the whole system for a coordinator, and their own trust for a lead.
+type guestSafety struct {
+	allowed       bool
+	org           string // empty for the whole system
+	now, previous safety.Figures
+}
+
+func (p *Progress) readSafety(ctx context.Context, c periods) (s *guestSafety, err error) {
 	src, ok := p.src.(safety.Source)
 	if !ok {
 		return nil, nil
 	}
-	org, scope := "", "These figures cover every organisation."
+	s = &guestSafety{allowed: true}
 	switch {
 	case p.me.Roles.Has(marketplace.RoleCoordinator):
 	case p.me.Roles.Has(marketplace.RoleLead):
-		org = p.System.OrgOn(p.me.Org, p.Today)
-		scope = "These figures only cover " + p.Name(org) + ". A coordinator can create a paper with figures for every organisation."
+		s.org = p.System.OrgOn(p.me.Org, p.Today)
 	default:
-		return proseSection(safetyHeading, "These figures are only included when a coordinator or a recruitment lead creates the paper."), nil
+		return &guestSafety{}, nil
 	}
-	now, err := safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: org, Days: c.now.Range})
-	if err != nil {
+	if s.now, err = safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.now.Range}); err != nil {
 		return nil, err
 	}
-	previous, err := safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: org, Days: c.previous.Range})
-	return []report.Section{p.safetySection(scope, now, previous)}, err
+	s.previous, err = safety.Read(ctx, src, safety.FiguresOf, safety.Period{Org: s.org, Days: c.previous.Range})
+	return s, err
+}
+
+// safetyTopics returns the topic, unless the source has no safety records.
+func (b *paper) safetyTopics() []topic {
+	s, t := b.safety, topic{name: "guest safety"}
+	recorded := func(f safety.Figures) bool { return f != safety.Figures{Hosts: f.Hosts} }
+	switch {
+	case s == nil:
+		return nil
+	case !s.allowed:
+		t.why = notAllowed
+	case recorded(s.now) || recorded(s.previous):
+		scope := "These figures cover every organisation."
+		if s.org != "" {
+			scope = "These figures only cover " + b.Name(s.org) + ". A coordinator can create a paper with figures for every organisation."
+		}
+		t.sections, t.notes = []report.Section{b.safetySection(scope, s.now, s.previous)}, []string{safetyNote}
+	case s.org != "":
+		t.name += " at " + b.Name(s.org)
+	}
+	return []topic{t}
 }
 
 // safetySection has no number of all hosts, open incidents or guests who answered, so nothing can be subtracted.

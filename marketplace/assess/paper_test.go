@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/expect"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -29,9 +28,9 @@ func TestPaperComparesWithThePreviousPeriod(t *testing.T) {
 	s.add(8, "A", 4, 10, met)
 	s.add(9, "B", 6, 5, met)
 	r := s.paper(t, 0)
-	expect.Equal(t, fmt.Sprint(r.Sections[1].Table.Rows), "[[A 140 80 60 £700.00 £400.00 £300.00] [B 0 45 -45 £0.00 £225.00 -£225.00]]")
-	expect.Equal(t, fmt.Sprint(r.Sections[1].Table.Total), "[Total 140 125 15 £700.00 £625.00 £75.00]")
-	expect.Equal(t, fmt.Sprint(r.Sections[2].Table.Rows[0]), "[Airport pickups 15 15 0]")
+	expect.Equal(t, fmt.Sprint(sectionOf(r, "Nights and savings").Table.Rows), "[[A 140 80 60 £700.00 £400.00 £300.00] [B 0 45 -45 £0.00 £225.00 -£225.00]]")
+	expect.Equal(t, fmt.Sprint(sectionOf(r, "Nights and savings").Table.Total), "[Total 140 125 15 £700.00 £625.00 £75.00]")
+	expect.Equal(t, fmt.Sprint(sectionOf(r, "Help given by volunteers").Table.Rows), "[[Airport pickups 15 15 0]]")
 }
 
 // A figure cannot be worked out if a different one would give exactly the same paper.
@@ -44,7 +43,7 @@ func TestNoHiddenNightsOrSavingsFollowFromThePaper(t *testing.T) {
 			s.add(random.IntN(14), org, 4, 3+random.IntN(12), met)
 		}
 		paper := s.paper(t, 3)
-		for _, row := range paper.Sections[1].Table.Rows {
+		for _, row := range sectionOf(paper, "Nights and savings").Table.Rows {
 			for column, monthsAgo := range map[int]int{1: 1, 2: 4} {
 				inRow := func(g guest) bool { return g.org == row[0].String() && g.lands == monthsBefore(today, monthsAgo).From }
 				others := slices.DeleteFunc(slices.Clone(s.guests), inRow)
@@ -80,7 +79,6 @@ func hasTwin(t *testing.T, s source, changed int, paper report.Report) bool {
 func TestSmallCountsOfPeopleAllGiveTheSamePaper(t *testing.T) {
 	paperWith := func(people int) report.Report {
 		var s source
-		missed := marketplace.PlannedStep{Due: today - 1}
 		s.add(20, "A", 1, 10, missed)
 		s.add(30, "B", 1, 10, missed)
 		s.add(20, "A", 4, 10, met)
@@ -100,6 +98,6 @@ func TestTheChartSplitsAPeriodOnlyIfEveryQuarterCanBeShown(t *testing.T) {
 	s.add(8, "A", 4, 10, met)
 	s.add(9, "A", 7, 10, met)
 	s.add(2, "A", 10, 10, met)
-	expect.Equal(t, fmt.Sprint(s.paper(t, 6).Sections[1].Chart.Bars), "[{Jan 2026 to Jun 2026 110} {Jul 2026 to Sep 2026 80} {Oct 2026 to Dec 2026 90}]")
-	expect.Equal(t, fmt.Sprint(s.paper(t, 3).Sections[1].Chart.Bars[:2]), "[{Jan 2026 to Mar 2026 *} {Apr 2026 to Jun 2026 90}]")
+	expect.Equal(t, fmt.Sprint(sectionOf(s.paper(t, 6), "Nights and savings").Chart.Bars), "[{Jan 2026 to Jun 2026 110} {Jul 2026 to Sep 2026 80} {Oct 2026 to Dec 2026 90}]")
+	expect.Equal(t, fmt.Sprint(sectionOf(s.paper(t, 3), "Nights and savings").Chart.Bars[:2]), "[{Jan 2026 to Mar 2026 *} {Apr 2026 to Jun 2026 90}]")
 }

@@ -28,6 +28,7 @@ type guest struct {
 type source struct {
 	guests []guest
 	offers []marketplace.OfferRow
+	facts  marketplace.ProgressFacts
 }
 
 var met = marketplace.PlannedStep{Status: marketplace.StatusDone}
@@ -37,11 +38,55 @@ func (s *source) add(people int, org string, monthsAgo, nights int, pickup marke
 	s.guests = append(s.guests, slices.Repeat([]guest{{org, monthsBefore(today, monthsAgo).From, nights, pickup}}, people)...)
 }
 
-func (*source) Me(context.Context) (marketplace.Me, error)                  { return marketplace.Me{}, nil }
-func (*source) Organisations(context.Context) ([]marketplace.OrgRow, error) { return nil, nil }
+func (*source) Me(context.Context) (marketplace.Me, error) { return marketplace.Me{}, nil }
 
-func (*source) ProgressFacts(context.Context) (marketplace.ProgressFacts, error) {
-	return marketplace.ProgressFacts{System: &marketplace.System{}}, nil
+func (*source) Organisations(context.Context) (all []marketplace.OrgRow, _ error) {
+	for _, code := range "ABCDEFG" {
+		all = append(all, marketplace.OrgRow{Org: marketplace.Org{Code: string(code)}})
+	}
+	return all, nil
+}
+
+func (s *source) ProgressFacts(context.Context) (marketplace.ProgressFacts, error) {
+	facts := s.facts
+	facts.System = &marketplace.System{}
+	return facts, nil
+}
+
+func statementOf(f marketplace.Fact) marketplace.Statement {
+	return marketplace.Statement{Entry: &marketplace.Entry{Fact: f, Clock: marketplace.Clock(testNow.UnixMilli()) << 16}}
+}
+
+func (s *source) answer(org, item string, rating marketplace.Rating) {
+	s.facts.Assessments = append(s.facts.Assessments, statementOf(&marketplace.AssessmentGiven{Org: org, Item: item, Rating: rating}))
+}
+
+// leavers records how many of 100 staff in each group left.
+func (s *source) leavers(org string, year, overseas, uk int) {
+	y := NewYear(year)
+	y.Org = org
+	for group, left := range map[string]int{TrainedOverseas: overseas, TrainedUK: uk} {
+		y.putCount(group, Headcount, 100)
+		y.putCount(group, Leavers, publishCount(left))
+	}
+	s.facts.Figures = append(s.facts.Figures, statementOf(&y.FiguresGiven))
+}
+
+// pledge adds an open pledge. Like the store, tests list them in order of date.
+func (s *source) pledge(org, item, text string, due marketplace.Date) *marketplace.Pledge {
+	made := marketplace.PledgeMade{Org: org, Item: item, Due: due}
+	s.facts.Pledges = append(s.facts.Pledges, marketplace.Pledge{PledgeMade: made, Text: text, State: marketplace.PledgeOpen, OwnerName: "Ada Price"})
+	return &s.facts.Pledges[len(s.facts.Pledges)-1]
+}
+
+// sectionOf returns a paper's section, or one with an empty table if the paper leaves it out.
+func sectionOf(r report.Report, heading string) report.Section {
+	for _, s := range r.Sections {
+		if s.Heading == heading {
+			return s
+		}
+	}
+	return report.Section{Table: &report.Table{}}
 }
 
 func (s *source) Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error) {

@@ -2,6 +2,7 @@ package assess
 
 import (
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -52,6 +53,33 @@ func (p *Progress) sideBySide(first report.Section, corner string, orgs []string
 		all, section = append(all, section), report.Section{Heading: first.Heading + " (continued)", Paragraphs: first.Paragraphs[:min(1, len(first.Paragraphs))]}
 	}
 	return all
+}
+
+// widenLabels gives long labels all the width that the organisations' names can spare.
+func widenLabels(t *report.Table) {
+	t.Shares[0] = 3.4
+	if len(t.Columns) > orgsAcross {
+		t.Shares[0] = 2.2
+	}
+}
+
+// withoutRowsOf removes the rows that have only one cell, such as "Not answered", after their label.
+func withoutRowsOf(blank report.Cell, sections []report.Section) []report.Section {
+	for _, s := range sections {
+		s.Table.Rows = slices.DeleteFunc(s.Table.Rows, func(row []report.Cell) bool {
+			return !slices.ContainsFunc(row[1:], func(c report.Cell) bool { return c != blank })
+		})
+	}
+	return sections
+}
+
+// nameList joins names with commas, because many contain "and".
+func (p *Progress) nameList(orgs []string) string {
+	var all []string
+	for _, org := range orgs {
+		all = append(all, p.Name(org))
+	}
+	return strings.Join(all, ", ")
 }
 
 func proseSection(heading string, paragraphs ...string) []report.Section {

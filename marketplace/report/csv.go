@@ -19,8 +19,8 @@ type CSV struct {
 // money is in pounds (118.52), days are 2026-12-07, what is withheld is a star.
 //
 // A report with one table contains only that table. With several, each follows a record with its heading, and all
-// records are padded to the same number of fields. Charts repeat the tables, so they are written only if there is no
-// table. In an internal report the last field of every record carries the mark.
+// records are padded to the same number of fields. Charts and the front page repeat the tables, so they are written
+// only if there is no other table. In an internal report the last field of every record carries the mark.
 //
 // A text that a spreadsheet could take for a formula gets an apostrophe first.
 func WriteCSV(w io.Writer, r Report, o CSV) error {
@@ -37,7 +37,7 @@ func WriteCSV(w io.Writer, r Report, o CSV) error {
 	}
 	out := written.NewCSV(w, written.CSVForm{Mark: o.BOM, CRLF: true})
 	for _, b := range blocks {
-		if len(blocks) > 1 {
+		if len(blocks) > 1 || r.Front > 0 {
 			b.records = slices.Insert(b.records, 0, []string{written.AsText(b.heading)})
 		}
 		for _, record := range b.records {
@@ -59,15 +59,17 @@ type csvBlock struct {
 	records [][]string
 }
 
-// csvBlocks turns the tables into records or, where there is none, the charts.
+// csvBlocks turns the tables into records or, where there is none, the charts and the front page.
 func csvBlocks(r Report) []csvBlock {
-	var tables, charts []csvBlock
-	for _, s := range r.Sections {
+	var tables, repeats []csvBlock
+	for i, s := range r.Sections {
 		heading := s.Heading
 		if heading == "" {
 			heading = r.Title
 		}
-		if s.Table != nil {
+		if s.Table != nil && i < r.Front {
+			repeats = append(repeats, csvBlock{heading, tableRecords(s.Table)})
+		} else if s.Table != nil {
 			tables = append(tables, csvBlock{heading, tableRecords(s.Table)})
 		}
 		if s.Chart != nil {
@@ -75,11 +77,11 @@ func csvBlocks(r Report) []csvBlock {
 			for _, b := range s.Chart.Bars {
 				records = append(records, []string{written.AsText(b.Label), field(b.Value)})
 			}
-			charts = append(charts, csvBlock{heading, records})
+			repeats = append(repeats, csvBlock{heading, records})
 		}
 	}
 	if len(tables) == 0 {
-		return charts
+		return repeats
 	}
 	return tables
 }

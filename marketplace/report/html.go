@@ -37,10 +37,11 @@ func WriteHTML(w io.Writer, r Report) error {
 		Report
 		Byline, Mark string
 		Wide         bool
-	}{r, r.byline(), InternalMark, r.maxColumns() > portraitColumns})
+	}{r, r.byline(), InternalMark, r.Front == 0 && r.maxColumns() > portraitColumns})
 }
 
-// portraitColumns is how many columns fit in portrait. A wider table prints in landscape.
+// portraitColumns is how many columns fit in portrait. A wider table prints in landscape, unless the
+// report has a front page.
 const portraitColumns = 6
 
 // maxColumns returns how many columns the widest table has.

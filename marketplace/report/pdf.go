@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 
@@ -36,14 +37,24 @@ func WritePDF(w io.Writer, r Report) error {
 		r = r.withTexts(font.simplify)
 	}
 	r = font.fit(r)
-	p := newPDF(r, font, "P")
+	p, orientation := newPDF(r, font, "P"), "P"
 	if p.widest() > p.width() {
-		p = newPDF(r, font, "L")
+		p, orientation = newPDF(r, font, "L"), "L"
 	}
-	if r.Handout > 0 {
+	switch {
+	case r.Handout > 0:
 		p.handout()
-	} else {
-		p.write()
+	case r.Front > 0:
+		p.AddPage()
+		p.frontPage(newPDF(r, font, orientation))
+		if len(r.rest()) > 0 {
+			p.AddPage()
+		}
+		p.remainder()
+	default:
+		p.AddPage()
+		p.opening()
+		p.remainder()
 	}
 	if err := p.Error(); err != nil {
 		return fmt.Errorf("could not create the PDF: %w", err)
@@ -56,7 +67,8 @@ func WritePDF(w io.Writer, r Report) error {
 type pdf struct {
 	*fpdf.Fpdf
 	report Report
-	again  func() // repeats the table's headings after a page break
+	again  func()  // repeats the table's headings after a page break
+	scale  float64 // above 0 while a front page is fitted to one page
 }
 
 // newPDF returns an empty document, portrait (P) or landscape (L).
@@ -81,24 +93,41 @@ func newPDF(r Report, font *fonts, orientation string) *pdf {
 	return p
 }
 
-// write writes the whole report.
-func (p *pdf) write() {
-	p.AddPage()
+// opening writes the title and any front sections.
+func (p *pdf) opening() {
 	p.prose(p.report.Title, "B", 20, 9, colourText)
 	p.prose(p.report.Subtitle, "", 12, 6, colourText)
 	p.prose(p.report.byline(), "", bodySize, lineHeight, colourQuiet)
-	for _, s := range p.report.Sections {
-		p.heading(s.Heading, p.keptTogether(s))
+	for _, s := range p.report.front() {
+		p.SetY(p.GetY() - 1.5) // closer together than later sections
+		p.heading(s.Heading, 0)
+		p.section(s)
+	}
+}
+
+// section writes what follows a section's heading.
+func (p *pdf) section(s Section) {
+	if s.Bullets {
+		p.bullets(s.Paragraphs)
+	} else {
 		for _, text := range s.Paragraphs {
 			p.prose(text, "", bodySize, lineHeight, colourText)
 			p.Ln(1.5)
 		}
-		if s.Table != nil {
-			p.table(s.Table)
-		}
-		if s.Chart != nil {
-			p.chart(*s.Chart)
-		}
+	}
+	if s.Table != nil {
+		p.table(s.Table)
+	}
+	if s.Chart != nil {
+		p.chart(*s.Chart)
+	}
+}
+
+// remainder writes the other sections and the notes.
+func (p *pdf) remainder() {
+	for _, s := range p.report.rest() {
+		p.heading(s.Heading, p.keptTogether(s))
+		p.section(s)
 	}
 	if len(p.report.Notes) > 0 {
 		p.heading("Notes", 15)
@@ -177,7 +206,7 @@ func (p *pdf) prose(s, style string, size, height float64, colour string) {
 // whether it did.
 func (p *pdf) room(height float64) bool {
 	_, page := p.GetPageSize()
-	if p.GetY()+height <= page-footHeight {
+	if p.scale > 0 || p.GetY()+height <= page-footHeight {
 		return false
 	}
 	p.AddPage()
@@ -190,5 +219,5 @@ func (p *pdf) room(height float64) bool {
 // width returns the page width between the margins.
 func (p *pdf) width() float64 {
 	w, _ := p.GetPageSize()
-	return w - 2*pageMargin
+	return (w - 2*pageMargin) / cmp.Or(p.scale, 1)
 }

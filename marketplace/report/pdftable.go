@@ -104,7 +104,7 @@ func (p *pdf) keptTogether(s Section) float64 {
 		for i, c := range row {
 			lines = max(lines, len(p.wrap(c.String(), widths[i]-2*cellPad)))
 		}
-		height += float64(lines)*lineHeight + 2*cellPad
+		height += float64(lines)*lineHeight + 2*p.rowPad()
 	}
 	if height > most {
 		return least
@@ -137,6 +137,14 @@ func (p *pdf) table(t *Table) {
 	p.Ln(3)
 }
 
+// rowPad returns the space above and below a cell. A report with a front page has many tables, so its rows are closer.
+func (p *pdf) rowPad() float64 {
+	if p.report.Front > 0 {
+		return cellPad / 2
+	}
+	return cellPad
+}
+
 // rowLook is how a row of a table looks.
 type rowLook int
 
@@ -161,7 +169,7 @@ func (p *pdf) row(cols []Column, row []Cell, widths []float64, look rowLook) {
 		}
 		most = max(most, len(cells[i]))
 	}
-	height := float64(most)*lineHeight + 2*cellPad
+	height := float64(most)*lineHeight + 2*p.rowPad()
 	if look != rowHead {
 		p.room(height)
 	}
@@ -184,7 +192,7 @@ func (p *pdf) row(cols []Column, row []Cell, widths []float64, look rowLook) {
 			side = "R"
 		}
 		for j, l := range cells[i] {
-			p.SetXY(x+cellPad, y+cellPad+float64(j)*lineHeight)
+			p.SetXY(x+cellPad, y+p.rowPad()+float64(j)*lineHeight)
 			p.CellFormat(w-2*cellPad, lineHeight, l, "", 0, side, false, 0, "")
 		}
 		x += w

@@ -42,6 +42,8 @@ type Report struct {
 	// Handout, when above 0, is the type size in points of a document for one reader. It is black on white, and its
 	// phone numbers, web addresses and email addresses are links.
 	Handout float64
+	// Front is how many of the first sections make up a summary of the rest, on a page or sheet of its own.
+	Front int
 }
 
 // Section is one part of a report. A part may be missing.
@@ -50,6 +52,7 @@ type Section struct {
 	Paragraphs []string
 	Table      *Table
 	Chart      *Chart
+	Bullets    bool // on the front page: the paragraphs are a list
 
 	Minor    bool   // in a handout: part of the section before it
 	Strong   bool   // in a handout: the paragraphs are bold
@@ -139,7 +142,7 @@ func (r Report) ready() (Report, error) {
 	if r.Title == "" {
 		return r, errors.New("the report needs a title")
 	}
-	r.Notes = lines(r.Notes)
+	r.Notes, r.Front = lines(r.Notes), min(max(r.Front, 0), len(r.Sections))
 	sections := make([]Section, len(r.Sections))
 	for i, s := range r.Sections {
 		s.Heading, s.Paragraphs = line(s.Heading), lines(s.Paragraphs)

@@ -24,16 +24,22 @@ func WriteTable(w io.Writer, r Report) error {
 	out := bufio.NewWriter(w)
 	t := textWriter{out}
 	t.title(r)
-	for _, s := range r.Sections {
+	for i, s := range r.Sections {
 		if s.Heading != "" {
 			t.line("")
 			t.underlined(s.Heading, "-")
 		}
 		for _, p := range s.Paragraphs {
+			if s.Bullets {
+				t.prose(p, "- ", "  ")
+				continue
+			}
 			t.line("")
 			t.prose(p, "", "")
 		}
-		if s.Table != nil {
+		if s.Table != nil && i < r.Front {
+			t.table(narrowed(s.Table))
+		} else if s.Table != nil {
 			t.table(s.Table)
 		}
 		if s.Chart != nil {

@@ -53,7 +53,10 @@ func (b *workbook) write() error {
 	if err != nil {
 		return err
 	}
-	for _, s := range b.report.Sections {
+	if b.report.Front > 0 {
+		b.frontSheet(styles)
+	}
+	for _, s := range b.report.rest() {
 		heading := s.Heading
 		if heading == "" {
 			heading = b.report.Title
@@ -185,7 +188,7 @@ func (b *workbook) aboutSheet(styles xlsxStyles) {
 	}
 	add(b.report.Subtitle, styles.prose)
 	add(b.report.byline(), styles.prose)
-	for _, s := range b.report.Sections {
+	for _, s := range b.report.rest() {
 		if len(s.Paragraphs) > 0 {
 			row++
 			add(s.Heading, styles.bold)

@@ -1,0 +1,62 @@
+package assess
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
+)
+
+func (b *paper) supportTopic() topic {
+	support := topic{name: "support received"}
+	var arrivals []report.Cell
+	for _, org := range b.cover.Orgs {
+		arrivals = append(arrivals, b.cover.Arrivals(org))
+	}
+	var shown bool
+	if support.why, shown = omissionOf(arrivals...); shown {
+		support.sections, support.notes = withoutRowsOf(notDue, b.cover.supportSections()), []string{CoverNote}
+	}
+	return support
+}
+
+// offersTopic compares only the help that several organisations offer. The rest would be a table of gaps, so it is
+// put in sentences.
+func (b *paper) offersTopic() topic {
+	c, offers := b.cover, topic{name: "offers of help"}
+	if len(c.Kinds) == 0 {
+		return offers
+	}
+	var common []marketplace.OfferKind
+	onlyAt := map[string][]string{}
+	for _, kind := range c.Kinds {
+		if orgs := c.offering(kind); len(orgs) > 1 {
+			common = append(common, kind)
+		} else {
+			onlyAt[orgs[0]] = append(onlyAt[orgs[0]], kind.Label()+" ("+strings.ToLower(c.placesCell(orgs[0], kind).String())+")")
+		}
+	}
+	offering := c.offering(c.Kinds...)
+	if len(common) == 0 || len(offering) == 1 {
+		common, onlyAt = c.Kinds, nil
+	}
+	offers.sections = withoutRowsOf(notOffered, c.offerSections(c.offering(common...), common))
+	intro := &offers.sections[0]
+	for _, org := range orgsByName(b.Progress, onlyAt) {
+		intro.Paragraphs = append(intro.Paragraphs, "Only "+b.Name(org)+" offers this help: "+plural.And(onlyAt[org])+".")
+	}
+	if none := slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool { return slices.Contains(offering, org) }); len(none) > 0 {
+		intro.Paragraphs = append(intro.Paragraphs, "No offers at the moment from: "+b.nameList(none)+".")
+	}
+	offers.sections = append(offers.sections, c.loanSections(common)...)
+	return offers
+}
+
+// offering returns the organisations whose volunteers offer any of some kinds of help.
+func (c *Cover) offering(kinds ...marketplace.OfferKind) []string {
+	return slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool {
+		return !slices.ContainsFunc(kinds, func(kind marketplace.OfferKind) bool { return c.placesCell(org, kind) != notOffered })
+	})
+}

@@ -1,0 +1,197 @@
+package assess
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
+)
+
+func headingsOf(sections []report.Section) (all []string) {
+	for _, s := range sections {
+		all = append(all, s.Heading)
+	}
+	return all
+}
+
+func rowsOf(r report.Report, heading string) (all []string) {
+	for _, row := range sectionOf(r, heading).Table.Rows {
+		all = append(all, fmt.Sprint(row))
+	}
+	return all
+}
+
+var missed = marketplace.PlannedStep{Due: today - 1}
+
+func TestANewSystemsPaperIsOnlyAFrontPage(t *testing.T) {
+	r := (&source{}).paper(t, 0)
+	expect.Equal(t, headingsOf(r.Sections), []string{"Summary", "The board is asked to", "Next steps", "Not in this paper"})
+	expect.Equal(t, r.Front, len(r.Sections))
+	expect.Equal(t, r.Sections[1].Paragraphs[0], "Note that there are no figures to report yet.")
+	expect.Equal(t, rowsOf(r, "Next steps"), []string{
+		"[Suggested: Answer the 5 self-assessment questions in Settle. Not agreed Not agreed]",
+		"[Suggested: Enter the latest workforce figures in Settle. Not agreed Not agreed]",
+	})
+	expect.Equal(t, r.Sections[3].Paragraphs, []string{"Not yet recorded for these dates: nights, help given by volunteers, " +
+		"support received, offers of help, workforce figures, self-assessments, pledges."})
+}
+
+func TestHiddenFiguresAreNotCalledUnrecorded(t *testing.T) {
+	var s source
+	s.add(3, "A", 1, 10, met)
+	r := s.paper(t, 3)
+	expect.Equal(t, r.Front, len(r.Sections))
+	expect.Contains(t, sectionOf(r, "Not in this paper").Paragraphs[0], "Too few people to show: nights, help given by volunteers, support received.")
+	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs[0], "Note that there are no figures to report yet.")
+}
+
+func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
+	var s source
+	s.add(20, "A", 1, 10, met)
+	s.add(10, "B", 1, 10, met)
+	s.add(10, "B", 1, 10, missed)
+	s.leavers("A", 2026, 30, 30)
+	s.leavers("B", 2025, 15, 10)
+	s.leavers("B", 2026, 20, 10)
+	s.answer("A", "data", marketplace.RatingRed)
+	s.answer("B", "welcome", marketplace.RatingRed)
+	s.answer("B", "growth", marketplace.RatingAmber)
+	s.pledge("A", "data", "We will ask leavers why.", today-1)
+	s.pledge("B", "", "We will meet every flight.", today).OwnerLeft = true
+	s.pledge("B", "", "We will write a guide.", today).State = marketplace.PledgeDone
+	r := s.paper(t, 3)
+	expect.Equal(t, rowsOf(r, "Key figures"), []string{
+		"[Nights that guests stayed 400 0]", "[Estimated savings for guests £2,000.00 £0.00]", "[Airport pickups (to the nearest 5) 30 0]",
+	})
+	expect.Equal(t, sectionOf(r, "Main risks").Paragraphs, []string{
+		"Support: “Airport pickup” was recorded for 50% of people who arrived at B from 1 January 2026 to 31 December 2026. " +
+			"Some support may have been given but not recorded.",
+		"Retention: Turnover of staff trained overseas at B was 20% in the year ending in 2026, compared with 15% the year " +
+			"before and 10% for staff trained in the UK.",
+		"Self-assessment: A rates itself red for “Data”. B rates itself red for “Welcome”.",
+		"Action plan: 1 pledge is overdue. 1 pledge belongs to someone who has left.",
+	})
+	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs, []string{
+		"Note the figures and the main risks.",
+		"Agree a new date for each overdue pledge, and a new owner for each pledge whose owner has left.",
+		"Ask B to report back on support for arrivals and staff turnover.",
+		"Decide whether to take each suggested step, and agree its owner and date.",
+	})
+	expect.Equal(t, rowsOf(r, "Next steps"), []string{
+		"[We will ask leavers why. Ada Price, A 14 January 2027 (overdue)]",
+		"[We will meet every flight. Ada Price (has left), B 15 January 2027]",
+		"[Suggested: We will confirm a bed and an airport pickup for everyone before they fly. Not agreed (B) Not agreed]",
+	})
+}
+
+func TestGoodFiguresAskForNoDecision(t *testing.T) {
+	var s source
+	s.add(20, "A", 1, 10, met)
+	s.leavers("A", 2026, 10, 10)
+	s.answer("A", "data", marketplace.RatingGreen)
+	r := s.paper(t, 3)
+	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs, []string{"Note the figures in this paper."})
+	expect.Contains(t, sectionOf(r, "Main risks").Paragraphs[0], "found no risks")
+	expect.Len(t, rowsOf(r, "Next steps"), 0)
+}
+
+func TestNoRiskIsMadeFromAHiddenFigure(t *testing.T) {
+	var s source
+	s.add(3, "A", 1, 10, met)
+	s.add(30, "A", 1, 10, missed)
+	s.leavers("A", 2026, 7, 0)
+	expect.Contains(t, sectionOf(s.paper(t, 3), "Main risks").Paragraphs[0], "found no risks")
+
+	p := s.read(t)
+	b := &paper{Progress: p}
+	riskOf := func(f safety.Figures) risk {
+		b.safety = &guestSafety{now: f}
+		return b.safetyRisk()
+	}
+	b.periods.now.total.Nights = report.Int(0)
+	expect.Equal(t, riskOf(safety.Figures{Hosts: 1}), risk{}, "nobody has stayed")
+	b.periods.now.total.Nights = report.Suppressed()
+	for guests := 1; guests < 18; guests++ {
+		expect.Equal(t, riskOf(safety.Figures{Guests: guests, FeltSafe: guests - 1}), risk{}, guests)
+	}
+	for n := 1; n <= 7; n++ {
+		expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40 - n, Opened: n, Hosts: n}).text,
+			"Guest safety: Not every guest felt safe. At least one incident was opened. No host is recorded as approved.", n)
+	}
+	expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40, Opened: 12, Hosts: 9, ApprovedHosts: 1}).text, "Guest safety: About 10 incidents were opened.")
+}
+
+func TestALeadsSafetyFiguresNameTheirTrust(t *testing.T) {
+	b := &paper{Progress: (&source{}).read(t), safety: &guestSafety{allowed: true, org: "A", now: safety.Figures{Opened: 2}}}
+	expect.Contains(t, b.safetyRisk().text, "Guest safety (A only):")
+	expect.Equal(t, fmt.Sprint(b.keyFigures()[0].Table.Rows), "[[Incidents opened (A only) * 0]]")
+	b.safety = &guestSafety{}
+	expect.Equal(t, leftOut(b.safetyTopics()), []string{"Only a coordinator or a recruitment lead can include figures on guest safety."})
+}
+
+func TestGapsAreNamedOnceInsteadOfFillingTables(t *testing.T) {
+	var s source
+	for _, org := range []string{"A", "B", "C"} {
+		s.add(10, org, 1, 10, met)
+	}
+	for kind, orgs := range map[marketplace.OfferKind]string{marketplace.OfferBuddy: "AB", marketplace.OfferMentor: "B"} {
+		for _, org := range orgs {
+			facts := marketplace.OfferFacts{Org: string(org), Kind: kind, Capacity: 2}
+			s.offers = append(s.offers, marketplace.OfferRow{Facts: facts, State: marketplace.OfferOpen})
+		}
+	}
+	s.answer("A", "data", marketplace.RatingGreen)
+	s.leavers("A", 2026, 10, 10)
+	r := s.paper(t, 3)
+	expect.Equal(t, rowsOf(r, offersHeading), []string{"[Buddy 2 places 2 places]"})
+	expect.Equal(t, sectionOf(r, offersHeading).Paragraphs[1:], []string{
+		"Only B offers this help: " + marketplace.OfferMentor.Label() + " (2 places).", "No offers at the moment from: C.",
+	})
+	expect.Contains(t, fmt.Sprint(sectionOf(r, "Five questions").Paragraphs), "No answers yet from: B, C.")
+	var text strings.Builder
+	expect.NoError(t, report.WriteTable(&text, r))
+	for _, gap := range []string{"Not offered", "Not answered", "Not available", "Not due", "Retention checklist", "Action plan"} {
+		expect.Lacks(t, text.String(), gap)
+	}
+}
+
+func TestTheBusiestFrontPageIsStillOnePage(t *testing.T) {
+	var s source
+	for _, org := range []string{"A", "B", "C", "D", "E", "F", "G"} {
+		s.add(10, org, 1, 10, met)
+		s.add(10, org, 1, 10, missed)
+		s.leavers(org, 2026, 20, 10)
+		for _, it := range Lists[0].Items {
+			s.answer(org, it.Key, marketplace.RatingRed)
+		}
+		s.pledge(org, "", "We will"+strings.Repeat(" welcome many more", 21), today-1).OwnerLeft = true
+	}
+	r := s.paper(t, 3)
+	expect.Len(t, rowsOf(r, "Next steps"), maxSteps)
+	expect.Contains(t, rowsOf(r, "Next steps")[maxSteps-1], "Not agreed (7 organisations)")
+	expect.Contains(t, sectionOf(r, "Next steps").Paragraphs[0], "has 4 more open pledges.")
+	r.Sections, r.Notes = r.Sections[:r.Front], nil
+	var pdf bytes.Buffer
+	expect.NoError(t, report.WritePDF(&pdf, r))
+	expect.Equal(t, regexp.MustCompile(`/Count \d+`).FindString(pdf.String()), "/Count 1")
+}
+
+func TestAPaperCoversOnlyMonthsThatHaveEnded(t *testing.T) {
+	p := (&source{}).read(t)
+	for wanted, want := range map[PaperPeriod]string{
+		{Months: 37}: "1 to 36 months", {Months: -1}: "1 to 36 months", {Before: today + 17}: "months that have ended",
+	} {
+		_, err := p.BoardPaper(t.Context(), wanted)
+		expect.Equal(t, marketplace.CodeOf(err), marketplace.Invalid, wanted)
+		expect.Contains(t, marketplace.Sentence(err), want)
+	}
+	r, err := p.BoardPaper(t.Context(), PaperPeriod{Months: 1, Before: today + 16})
+	expect.NoError(t, err)
+	expect.Equal(t, r.Subtitle, "1 December 2026 to 31 December 2026")
+}

@@ -1,0 +1,147 @@
+package assess
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
+)
+
+// lowShare is the highest percentage of arrivals with some support that counts as a risk.
+const lowShare = 70
+
+// risk is something in the figures that a board should act on.
+type risk struct {
+	text string
+	ask  string // what the board is asked to do, if anything
+
+	org, subject string // or who it should ask for a report, by name, and on what
+}
+
+// risks returns at most one risk of each kind, with safety first.
+func (b *paper) risks() []risk {
+	all := []risk{b.safetyRisk(), b.supportRisk(), b.turnoverRisk(), b.assessmentRisk(), b.planRisk()}
+	return slices.DeleteFunc(all, func(r risk) bool { return r.text == "" })
+}
+
+// safetyRisk says nothing about feeling safe if that share is a star, because it would show what the star hides.
+func (b *paper) safetyRisk() risk {
+	if b.safety == nil {
+		return risk{}
+	}
+	var facts, assured []string
+	f := b.safety.now
+	if f.FeltSafe < f.Guests && feltSafe(f) != report.Suppressed() {
+		facts, assured = []string{"Not every guest felt safe."}, []string{"every guest who felt unsafe has been supported"}
+	}
+	if f.Opened > 0 {
+		opened := "About " + report.PublishPeople(f.Opened).String() + " incidents were opened."
+		if isSmall(f.Opened) {
+			opened = "At least one incident was opened."
+		}
+		facts, assured = append(facts, opened), append(assured, "every incident has been followed up")
+	}
+	if f.Hosts > 0 && f.ApprovedHosts == 0 && b.periods.now.total.Nights != report.Int(0) {
+		facts, assured = append(facts, "No host is recorded as approved."), append(assured, "hosts are checked before guests stay")
+	}
+	if len(facts) == 0 {
+		return risk{}
+	}
+	return risk{
+		text: "Guest safety" + b.safetyScope() + ": " + strings.Join(facts, " "),
+		ask:  "Seek assurance that " + plural.And(assured) + ".",
+	}
+}
+
+// supportRisk names the lowest share that is shown. It gives its own dates, which can differ from the paper's.
+func (b *paper) supportRisk() (r risk) {
+	lowest := lowShare + 1
+	for _, step := range CoverSteps {
+		for _, org := range b.cover.Orgs {
+			share := b.cover.Share(org, step.Key)
+			if percent, _, shown := share.Percent(); shown && percent < lowest {
+				lowest, r = percent, risk{
+					text: fmt.Sprintf("Support: “%s” was recorded for %s of people who arrived at %s from %s. "+
+						"Some support may have been given but not recorded.",
+						step.Label, strings.ToLower(share.Cell().String()), b.Name(org), periodWords(b.cover.Landed)),
+					org: b.Name(org), subject: "support for arrivals",
+				}
+			}
+		}
+	}
+	return r
+}
+
+// turnoverRisk names the highest turnover of staff trained overseas that has risen, or is above that of UK staff.
+func (b *paper) turnoverRisk() (r risk) {
+	highest := 0
+	for _, org := range b.currentOrgs(func(string) bool { return true }) {
+		year := b.latestYear(org)
+		rate, _ := year.Rate(TrainedOverseas, Leavers)
+		var against []string
+		if before, shown := yearsOf(b.Figures, org)[year.Year-1].Rate(TrainedOverseas, Leavers); shown && rate > before {
+			against = append(against, fmt.Sprintf("%d%% the year before", before))
+		}
+		if uk, shown := year.Rate(TrainedUK, Leavers); shown && rate > uk {
+			against = append(against, fmt.Sprintf("%d%% for staff trained in the UK", uk))
+		}
+		if len(against) > 0 && rate > highest {
+			highest, r = rate, risk{
+				text: fmt.Sprintf("Retention: Turnover of staff trained overseas at %s was %d%% in the year ending in %d, compared with %s.",
+					b.Name(org), rate, year.Year, plural.And(against)),
+				org: b.Name(org), subject: "staff turnover",
+			}
+		}
+	}
+	return r
+}
+
+func (b *paper) assessmentRisk() risk {
+	var each []string
+	for _, org := range b.currentOrgs(func(string) bool { return true }) {
+		var red []string
+		for _, s := range b.Assessment(org, Lists[0]) {
+			if s.Now.Rating == marketplace.RatingRed {
+				red = append(red, "“"+s.Label+"”")
+			}
+		}
+		if len(red) > 0 {
+			each = append(each, b.Name(org)+" rates itself red for "+plural.And(red)+".")
+		}
+	}
+	switch {
+	case len(each) == 0:
+		return risk{}
+	case len(each) > maxNames:
+		return risk{text: fmt.Sprintf("Self-assessment: %d organisations rate themselves red on at least one of the 5 questions.", len(each))}
+	}
+	return risk{text: "Self-assessment: " + strings.Join(each, " ")}
+}
+
+func (b *paper) planRisk() risk {
+	overdue, ownerless := 0, 0
+	for _, x := range b.Pledges {
+		if x.Overdue(b.Today) {
+			overdue++
+		}
+		if x.State == marketplace.PledgeOpen && x.OwnerLeft {
+			ownerless++
+		}
+	}
+	var facts, asks []string
+	if overdue > 0 {
+		facts = append(facts, plural.Count(overdue, "pledge is", "pledges are")+" overdue.")
+		asks = append(asks, "a new date for each overdue pledge")
+	}
+	if ownerless > 0 {
+		facts = append(facts, plural.Count(ownerless, "pledge belongs", "pledges belong")+" to someone who has left.")
+		asks = append(asks, "a new owner for each pledge whose owner has left")
+	}
+	if len(facts) == 0 {
+		return risk{}
+	}
+	return risk{text: "Action plan: " + strings.Join(facts, " "), ask: "Agree " + strings.Join(asks, ", and ") + "."}
+}

@@ -106,7 +106,8 @@ func openRequest(desk Desk, title string, c marketplace.RequestBooking) {
 	field, read := NightsField(desk, c.Dates)
 	ActForm{
 		Title: title, Verb: "Send request", Toast: "Your request has been saved and is waiting for the host’s reply.",
-		Body:   "This request is for the " + xwidget.CountOf(len(c.Arrivals), "guest", "guests") + " who share a room now.",
+		Body: "This request is for the " + xwidget.CountOf(len(c.Arrivals), "guest", "guests") + " who are currently " +
+			"sharing a room.",
 		Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {
 			var ok bool

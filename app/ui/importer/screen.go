@@ -100,7 +100,7 @@ func (s *screen) Dropped(files []fyne.URI) {
 // Pasted reads rows from the clipboard.
 func (s *screen) Pasted(text string) {
 	if strings.TrimSpace(text) == "" {
-		s.desk.Toast("There is nothing to paste. Copy an offer email, or rows and their headings from a spreadsheet, first.", nil)
+		s.desk.Toast("There is nothing to paste. First copy an offer email, or some spreadsheet rows with their headings.", nil)
 		return
 	}
 	if !s.importing && signup.IsEmail(text) {

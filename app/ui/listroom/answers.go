@@ -214,7 +214,7 @@ func (a *answers) missing(claimed bool) []missingValue {
 	add(safety.SmokeAlarm.IsZero(), stepSafety, "smoke alarm test", "The date of the smoke alarm test")
 	add(safety.NeedsCOAlarm() && safety.COAlarm.IsZero(), stepSafety, "carbon monoxide alarm test", "The date of the carbon monoxide alarm test")
 	add(a.needsReport() && safety.Electrical.IsZero(), stepSafety, "electrical check", "The date of the last electrical check")
-	add(home && claimed && !a.Declared.Consents, stepSafety, "consents", "Confirmation that there is permission to let the room")
+	add(home && claimed && !a.Declared.Consents, stepSafety, "consents", "Confirmation of permission to let the room")
 	return all
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -157,7 +158,7 @@ func (m Mapping) addAlternatives(t *Table, all []match, taken map[int]bool, poin
 func (r *reader) column(key string) (int, bool) {
 	for _, i := range r.read.alternatives[key] {
 		cell := r.row.Cells[i]
-		if !saysNothing(cell) && r.row.strikeOf(i) != whollyStruck {
+		if !saysNothing(cell) && r.row.markup.StrikeOf(i) != spreadsheet.WhollyStruck {
 			return i, true
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -73,10 +74,10 @@ func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
 		r.fail(field, "%s", whyNoDate(m.text, since, err))
 		return m, false
 	}
-	if r.markup(field).hiddenTime {
+	if r.markup(field).HiddenTime {
 		r.checkHiddenTime(field, &m)
 	}
-	if month, ok := strings.CutPrefix(s, unshownDay); ok {
+	if month, ok := strings.CutPrefix(s, spreadsheet.UnshownDay); ok {
 		r.warn("The spreadsheet only shows the month (“%s”). Settle has used the first day of that month. Check the date.", month)
 	}
 	if r.read.all[AskDates] == DatesSwapped {
@@ -157,29 +158,14 @@ func whyNoDate(s string, today time.Time, err error) string {
 // dayCount matches a spreadsheet's serial date from 2009 to 2064. A CSV file has these if the column had no date format.
 var dayCount = regexp.MustCompile(`^[45]\d{4}(\.\d+)?$`)
 
-// maxDays is the highest serial date that is read.
-const maxDays = 200_000
-
-// dayZero starts the serial dates. They are wrong only before March 1900.
-var dayZero = time.Date(1899, time.December, 30, 0, 0, 0, 0, time.UTC)
-
-// afterDays returns a serial date: days since dayZero or 1 January 1904, with the time as the fraction.
-func afterDays(days float64, from1904 bool) time.Time {
-	whole, fraction := math.Modf(days)
-	if from1904 {
-		whole += 1462
-	}
-	return dayZero.AddDate(0, 0, int(whole)).Add(time.Duration(fraction * float64(24*time.Hour)))
-}
-
 // fromDays reads a serial date that has lost its format. It may have lost digits too, so it is rounded to the nearest
 // minute of its day. The day's last second is how exports store a date without a time.
 func fromDays(s string, from1904 bool) (at time.Time, timed, ok bool) {
 	f, err := strconv.ParseFloat(s, 64)
-	if err != nil || math.IsNaN(f) || f < 1 || f > maxDays {
+	if err != nil || math.IsNaN(f) || f < 1 || f > spreadsheet.MaxDays {
 		return time.Time{}, false, false
 	}
-	exact := afterDays(f, from1904).Round(time.Millisecond)
+	exact := spreadsheet.AfterDays(f, from1904).Round(time.Millisecond)
 	if at = exact.Round(time.Minute); at.Day() != exact.Day() {
 		at = exact.Truncate(24 * time.Hour)
 	}

@@ -118,7 +118,7 @@ func (r *directoryReader) readDetails() {
 		Name: r.needed("title"), Description: r.cell("description"), Phone: written.Telephone(r.cell("phone")),
 		Email: r.orLinkedEmail(r.cell("email")), Website: r.website(), Address: r.cell("address"), Times: r.cell("times"),
 	}
-	if said := r.cell("phone"); r.markup("phone").isNumber && r.phoneWasRounded(said) {
+	if said := r.cell("phone"); r.markup("phone").IsNumber && r.phoneWasRounded(said) {
 		r.fail("phone", "The spreadsheet has rounded the phone number “%s”. Format the column as text and enter the number again.", short(said))
 	}
 	if digits := strings.TrimSuffix(d.Phone, ".0"); lostZero.MatchString(digits) {

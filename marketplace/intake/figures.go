@@ -13,6 +13,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -59,8 +60,8 @@ func figureField(heading string) string {
 	return ""
 }
 
-func figureHeaderPoints(l *line) (points int) {
-	for _, cell := range l.cells {
+func figureHeaderPoints(l *spreadsheet.Line) (points int) {
+	for _, cell := range l.Cells {
 		if figureField(cell) != "" {
 			points += 3
 		}
@@ -154,7 +155,7 @@ func (r *figureReader) cell(row *Row, field string) string {
 	if !r.has(field) {
 		return ""
 	}
-	text := narrow(written.FromText(row.Cells[r.columns[field]]))
+	text := spreadsheet.Narrow(written.FromText(row.Cells[r.columns[field]]))
 	if slices.Contains([]string{"-", "–", "—", "n/a", "na", "null"}, strings.ToLower(text)) {
 		return ""
 	}
@@ -162,7 +163,7 @@ func (r *figureReader) cell(row *Row, field string) string {
 }
 
 func (r *figureReader) count(row *Row, field string) string {
-	return wholeNumber(row.markupOf(r.columns[field]).asCount(r.cell(row, field)))
+	return wholeNumber(row.markup.Of(r.columns[field]).AsCount(r.cell(row, field)))
 }
 
 func (r *figureReader) readRow(row *Row) error {
@@ -170,7 +171,7 @@ func (r *figureReader) readRow(row *Row) error {
 		return invalid("%s", row.Problem)
 	}
 	for _, column := range r.columns {
-		if row.strikeOf(column) != notStruck {
+		if row.markup.StrikeOf(column) != spreadsheet.NotStruck {
 			return invalid("This row has crossed-out text. Correct the text or remove the row.")
 		}
 	}
@@ -279,7 +280,7 @@ func FiguresTemplate(name string, year int) func(io.Writer) error {
 	each := func(row func([]string)) {
 		row(header)
 		for _, g := range assess.Groups {
-			row(padded([]string{strconv.Itoa(year), g.Label}, len(header)))
+			row(spreadsheet.Padded([]string{strconv.Itoa(year), g.Label}, len(header)))
 		}
 	}
 	return func(w io.Writer) error {

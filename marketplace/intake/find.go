@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -29,13 +30,10 @@ type finder struct {
 	lists   []*vocabulary
 }
 
-// isComment reports whether a line starts with # and a text. A single # is the heading of a column of numbers.
-func isComment(l *line) bool { return len(l.cell(0)) > 1 && l.cells[0][0] == '#' }
-
 // skipComments drops the comments that start a file, but not headings such as "# of nights" or a row such as "#17".
-func (f *finder) skipComments(lines []line) []line {
-	for n := 0; len(lines) > 0 && isComment(&lines[0]); n++ {
-		if l := &lines[0]; n < headerWithin && len(l.cells) > 1 && len(l.cells[0]) < 16 && (looksLikeData(l.cells[0]) || f.points(l) > 2) {
+func (f *finder) skipComments(lines []spreadsheet.Line) []spreadsheet.Line {
+	for n := 0; len(lines) > 0 && spreadsheet.IsComment(&lines[0]); n++ {
+		if l := &lines[0]; n < headerWithin && len(l.Cells) > 1 && len(l.Cells[0]) < 16 && (looksLikeData(l.Cells[0]) || f.points(l) > 2) {
 			break
 		}
 		lines = lines[1:]
@@ -43,9 +41,11 @@ func (f *finder) skipComments(lines []line) []line {
 	return lines
 }
 
-// find fills the table from the lines of a file.
-func (f *finder) find(t *Table, lines []line) error {
-	if lines = f.skipComments(lines); len(lines) == 0 {
+// fill fills the table from the lines of a file.
+func (f *finder) fill(t *Table, read *spreadsheet.Contents) error {
+	t.Separator, t.hidden, t.warnings = read.Separator, read.Hidden, append(t.warnings, read.Warnings...)
+	lines := f.skipComments(read.Lines)
+	if len(lines) == 0 {
 		return f.noTable()
 	}
 	head, _ := f.heading(lines)
@@ -59,10 +59,10 @@ func (f *finder) find(t *Table, lines []line) error {
 	width := len(t.Header)
 	if t.workbook || head < 0 {
 		for _, l := range body {
-			width = max(width, len(l.cells))
+			width = max(width, len(l.Cells))
 		}
 	}
-	t.Header, t.upper, t.hidden = padded(t.Header, width), padded(t.upper, width), padded(t.hidden, width)[:width]
+	t.Header, t.upper, t.hidden = spreadsheet.Padded(t.Header, width), spreadsheet.Padded(t.upper, width), spreadsheet.Padded(t.hidden, width)[:width]
 	if err := t.readBody(f, body); err != nil {
 		return err
 	}
@@ -78,9 +78,9 @@ func (f *finder) noTable() error {
 
 // heading finds the header: the line with the most known headings and at most a fifth of cells that look like data, or
 // else the first line of words above data. It returns the index, or -1 without a header, and the score.
-func (f *finder) heading(lines []line) (at, points int) {
+func (f *finder) heading(lines []spreadsheet.Line) (at, points int) {
 	at = -1
-	if len(lines) > 0 && slices.ContainsFunc(f.lists, func(v *vocabulary) bool { return v.complete(lines[0].cells) }) {
+	if len(lines) > 0 && slices.ContainsFunc(f.lists, func(v *vocabulary) bool { return v.complete(lines[0].Cells) }) {
 		return 0, f.points(&lines[0])
 	}
 	for i, l := range lines[:min(len(lines), headerWithin)] {
@@ -105,7 +105,7 @@ func (f *finder) heading(lines []line) (at, points int) {
 
 // points scores a line as a header: the number of fields that it names, for the best-fitting kind of list. A key field
 // counts three times. It returns 0 if the line is not a header.
-func (f *finder) points(l *line) int {
+func (f *finder) points(l *spreadsheet.Line) int {
 	if f.figures {
 		return figureHeaderPoints(l)
 	}
@@ -113,7 +113,7 @@ func (f *finder) points(l *line) int {
 		return rentHeaderPoints(l)
 	}
 	filled, data, best := 0, 0, 0
-	for _, c := range l.cells {
+	for _, c := range l.Cells {
 		if c == "" {
 			continue
 		}
@@ -128,7 +128,7 @@ func (f *finder) points(l *line) int {
 	for _, v := range f.lists {
 		fields := map[string]bool{}
 		n := 0
-		for _, c := range l.cells {
+		for _, c := range l.Cells {
 			field, distinctive := v.named(c)
 			if field == "" || fields[field] {
 				continue
@@ -172,16 +172,16 @@ func isDatedRentHeading(cell string) bool {
 	return hasWord(foldedWords(clip(cell[:max(0, strings.IndexFunc(cell, unicode.IsDigit))], maxHeading)), rentWords)
 }
 
-func holdsData(l *line) bool { return slices.ContainsFunc(l.cells, looksLikeData) }
+func holdsData(l *spreadsheet.Line) bool { return slices.ContainsFunc(l.Cells, looksLikeData) }
 
-func wordsOnly(l *line) bool {
-	n, _ := l.filled()
+func wordsOnly(l *spreadsheet.Line) bool {
+	n, _ := l.Filled()
 	return n > 1 && !holdsData(l)
 }
 
 // readHeader reads the header from one line, or from two if the upper groups the lower. It returns the lines below.
-func (t *Table) readHeader(f *finder, lines []line, head int) (body []line) {
-	names, upper, next := &lines[head], (*line)(nil), head+1
+func (t *Table) readHeader(f *finder, lines []spreadsheet.Line, head int) (body []spreadsheet.Line) {
+	names, upper, next := &lines[head], (*spreadsheet.Line)(nil), head+1
 	switch {
 	case next < len(lines) && f.continuesHeader(names, &lines[next]):
 		upper, names, next = names, &lines[next], next+1
@@ -189,23 +189,23 @@ func (t *Table) readHeader(f *finder, lines []line, head int) (body []line) {
 		upper = &lines[head-1]
 		t.LeftOut = t.LeftOut[:len(t.LeftOut)-1]
 	}
-	t.HeaderLine = names.number
-	width := max(len(names.cells), names.wide)
+	t.HeaderLine = names.Number
+	width := max(len(names.Cells), names.Wide)
 	if upper != nil {
-		width = max(width, len(upper.cells))
+		width = max(width, len(upper.Cells))
 	}
 	width = min(width, MaxColumns)
 	t.Header, t.upper = make([]string, width), make([]string, width)
 	group := ""
 	for i := range width {
-		name := names.cell(i)
+		name := names.Cell(i)
 		if upper != nil {
-			if u := upper.cell(i); u != "" {
+			if u := upper.Cell(i); u != "" {
 				group = u
 			}
 			switch {
 			case name == "":
-				name = upper.cell(i)
+				name = upper.Cell(i)
 			case written.Fold(group) != written.Fold(name):
 				t.upper[i] = clip(group, maxHeading)
 			}
@@ -244,20 +244,20 @@ func (f *finder) needsGroup(group, heading string) bool {
 }
 
 // continuesHeader reports whether the next line continues the header, with known headings under the ones that group them.
-func (f *finder) continuesHeader(names, next *line) bool {
-	filled, _ := next.filled()
-	if filled < 2 || next.number != names.number+1 || holdsData(next) {
+func (f *finder) continuesHeader(names, next *spreadsheet.Line) bool {
+	filled, _ := next.Filled()
+	if filled < 2 || next.Number != names.Number+1 || holdsData(next) {
 		return false
 	}
 	under := 0
-	for i, c := range next.cells {
+	for i, c := range next.Cells {
 		if c == "" {
 			continue
 		}
 		if !f.knows(c) && !strings.HasPrefix(c, "(") {
 			return false
 		}
-		if names.cell(i) == "" {
+		if names.Cell(i) == "" {
 			under++
 		}
 	}
@@ -265,24 +265,24 @@ func (f *finder) continuesHeader(names, next *line) bool {
 }
 
 // groups reports whether the line above a header groups its headings: it has several cells, or one over a later column.
-func groups(above, names *line) bool {
-	n, _ := above.filled()
+func groups(above, names *spreadsheet.Line) bool {
+	n, _ := above.Filled()
 	long := func(cell string) bool {
 		return len(cell) > 48 || strings.HasPrefix(cell, "#") || strings.HasSuffix(cell, ":")
 	} // a note
-	if n == 0 || above.number != names.number-1 || holdsData(above) || slices.ContainsFunc(above.cells, long) {
+	if n == 0 || above.Number != names.Number-1 || holdsData(above) || slices.ContainsFunc(above.Cells, long) {
 		return false
 	}
-	return n > 1 || above.cell(0) == "" && names.cell(0) != ""
+	return n > 1 || above.Cell(0) == "" && names.Cell(0) != ""
 }
 
-func (t *Table) leaveOut(l *line, why string) {
-	_, first := l.filled()
-	t.LeftOut = append(t.LeftOut, LeftOut{l.number, clip(first, MaxCell), why})
+func (t *Table) leaveOut(l *spreadsheet.Line, why string) {
+	_, first := l.Filled()
+	t.LeftOut = append(t.LeftOut, LeftOut{l.Number, clip(first, MaxCell), why})
 }
 
 // readBody reads the data rows and skips other lines.
-func (t *Table) readBody(f *finder, body []line) error {
+func (t *Table) readBody(f *finder, body []spreadsheet.Line) error {
 	heading := make([]string, len(t.Header))
 	for i, h := range t.Header {
 		heading[i] = written.Fold(h)
@@ -297,40 +297,40 @@ func (t *Table) readBody(f *finder, body []line) error {
 			t.leaveOut(l, "repeats the headings")
 		case other != "":
 			t.leaveOut(l, other)
-		case changed, l.number > before+1 && before > 0 && wordsOnly(l) && f.points(l) > 2:
+		case changed, l.Number > before+1 && before > 0 && wordsOnly(l) && f.points(l) > 2:
 			other = "is part of another table"
 			t.leaveOut(l, other)
 		default:
 			if why := t.noRow(l); why != "" {
 				t.leaveOut(l, why)
 				for i := 0; why == whyUnits && i < len(t.upper); i++ {
-					t.upper[i] = clip(strings.TrimSpace(t.upper[i]+" "+l.cell(i)), maxHeading)
+					t.upper[i] = clip(strings.TrimSpace(t.upper[i]+" "+l.Cell(i)), maxHeading)
 				}
 				break
 			}
 			if len(t.Rows) == MaxRows {
-				return tooManyRows()
+				return spreadsheet.TooManyRows()
 			}
-			t.Rows, l.cells = append(t.Rows, t.row(l)), nil
+			t.Rows, l.Cells = append(t.Rows, t.row(l)), nil
 			for _, cell := range t.Rows[len(t.Rows)-1].Cells { // padding and ditto marks make a row grow
-				size += cellBytes + len(cell)
+				size += spreadsheet.CellBytes + len(cell)
 			}
-			if size > maxTable {
-				return tooMuchData(t.Name)
+			if size > spreadsheet.MaxTable {
+				return spreadsheet.TooMuchData(t.Name)
 			}
 		}
-		before = l.number
+		before = l.Number
 	}
 	return nil
 }
 
 // repeats reports whether a line has the headings again, as on each new page, or has them changed: in another order,
 // or with "Rent pcm" for "Rent pw". The rows under changed headings cannot be read like those above.
-func (t *Table) repeats(f *finder, l *line, heading []string) (again, changed bool) {
-	filled, _ := l.filled()
+func (t *Table) repeats(f *finder, l *spreadsheet.Line, heading []string) (again, changed bool) {
+	filled, _ := l.Filled()
 	known, others := 0, 0
 	var moved []string
-	for i, c := range l.cells {
+	for i, c := range l.Cells {
 		if c == "" {
 			continue
 		}
@@ -358,8 +358,8 @@ var (
 )
 
 // noRow returns why a line is not a data row, or "" if it is one.
-func (t *Table) noRow(l *line) string {
-	filled, first := l.filled()
+func (t *Table) noRow(l *spreadsheet.Line) string {
+	filled, first := l.Filled()
 	if utf8.RuneCountInString(first) <= 80 {
 		said := written.Fold(first)
 		begins := func(w string) bool { return said == w || strings.HasPrefix(said, w+" ") }
@@ -380,9 +380,9 @@ func (t *Table) noRow(l *line) string {
 }
 
 // numbersFollow reports whether a line holds numbers alone behind its first cell.
-func numbersFollow(l *line) bool {
+func numbersFollow(l *spreadsheet.Line) bool {
 	words, numbers := 0, 0
-	for _, c := range l.cells {
+	for _, c := range l.Cells {
 		if _, err := strconv.ParseFloat(strings.Trim(c, "£ %"), 64); err == nil {
 			numbers++
 		} else if c != "" {
@@ -393,16 +393,16 @@ func numbersFollow(l *line) bool {
 }
 
 // row converts a line to a row, expanding ditto marks.
-func (t *Table) row(l *line) Row {
-	r := Row{Line: l.number, Cells: l.cells, markup: l.markup}
+func (t *Table) row(l *spreadsheet.Line) Row {
+	r := Row{Line: l.Number, Cells: l.Cells, markup: l.Markup}
 	width := len(t.Header)
 	if len(r.Cells) > width {
 		r.Problem = fmt.Sprintf("This row has %d cells, but the table has %d columns. "+
-			"Check for an extra comma or other separator. Remove it, or put quotation marks around that text.", len(l.cells), width)
+			"Check for an extra comma or other separator. Remove it, or put quotation marks around that text.", len(l.Cells), width)
 	}
 	if len(r.Cells) < width {
 		r.Cells = make([]string, width)
-		copy(r.Cells, l.cells)
+		copy(r.Cells, l.Cells)
 	}
 	for i, c := range r.Cells {
 		if n := utf8.RuneCountInString(c); n > MaxCell {
@@ -440,16 +440,8 @@ func (t *Table) dropEmptyColumns() {
 	width := len(t.Header)
 	for i := range t.Rows {
 		r := &t.Rows[i]
-		r.Cells = keepColumns(r.Cells, keep, width)
-		r.keepColumns(keep, width)
+		r.Cells = spreadsheet.KeepColumns(r.Cells, keep, width)
+		r.markup.KeepColumns(keep, width)
 	}
-	t.Header, t.upper, t.hidden = keepColumns(t.Header, keep, width), keepColumns(t.upper, keep, width), keepColumns(t.hidden, keep, width)
-}
-
-// keepColumns removes the other columns of a table's row, in place. Cells beyond the table's width stay.
-func keepColumns[T any](row []T, keep []int, width int) []T {
-	for to, from := range keep {
-		row[to] = row[from]
-	}
-	return append(row[:len(keep)], row[width:]...)
+	t.Header, t.upper, t.hidden = spreadsheet.KeepColumns(t.Header, keep, width), spreadsheet.KeepColumns(t.upper, keep, width), spreadsheet.KeepColumns(t.hidden, keep, width)
 }

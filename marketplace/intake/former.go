@@ -1,57 +1,22 @@
 package intake
 
 import (
-	"cmp"
 	"context"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 )
 
 // Earlier versions read a number as the workbook stores it, so room 1 from Google Sheets was imported as "1.0". Those
 // records keep their import keys, and a row finds them by its former spellings.
 
-var lastDigit = regexp.MustCompile(`^.*\d`)
-
-// formerSpellings returns how earlier versions read a whole number from Google Sheets, given how it is read now.
-func formerSpellings(text string, isNumber bool) []string {
-	if text == "" || !isNumber && !onlyDigits(text) || strings.Contains(text, ".") {
-		return nil
-	}
-	front := lastDigit.FindString(text)
-	all := []string{front + ".0" + text[len(front):]}
-	if onlyDigits(text) && len(text) > len("9999999") && text[0] != '0' {
-		all = append(all, text[:1]+"."+cmp.Or(strings.TrimRight(text[1:], "0"), "0")+"E"+strconv.Itoa(len(text)-1))
-	}
-	return all
-}
-
-func onlyDigits(text string) bool { return strings.Trim(text, "0123456789") == "" }
-
-// formerText returns what earlier versions read in a cell with a number, if formerSpellings does not give it.
-func (s *formatSection) formerText(cell, number, text string) string {
-	if s.percent || cell == number || cell == number+".0" && s.decimals == 0 {
-		return ""
-	}
-	mantissa, _, _ := strings.Cut(strings.ToUpper(strings.TrimLeft(cell, "-0.")), "E")
-	if len(mantissa) >= 12 { // these were already read by their value
-		return ""
-	}
-	if former := s.showNumber(cell); former != text && !slices.Contains(formerSpellings(text, true), former) {
-		return former
-	}
-	return ""
-}
-
 // formerTexts returns what earlier versions may have read as the row's value for a key.
 func (r *reader) formerTexts(key, text string) []string {
 	cell := r.markup(key)
-	all := formerSpellings(text, cell.isNumber)
-	if cell.former != "" && text != "" {
-		return append([]string{cell.former}, all...)
+	all := spreadsheet.FormerSpellings(text, cell.IsNumber)
+	if cell.Former != "" && text != "" {
+		return append([]string{cell.Former}, all...)
 	}
 	return all
 }

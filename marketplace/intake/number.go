@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -61,8 +62,8 @@ func isError(cell string) bool {
 }
 
 // saysUnits reports whether a line below the header only gives units: £, nights, (dd/mm/yyyy).
-func saysUnits(l *line) bool {
-	for _, c := range l.cells {
+func saysUnits(l *spreadsheet.Line) bool {
+	for _, c := range l.Cells {
 		said := written.Fold(c)
 		if said != "" && said != "gbp" && zoneNamed(c) == nil && !strings.HasPrefix(c, "(") && !strings.Contains(said, "yyyy") && !strings.Contains(said, "hh mm") &&
 			(written.UnitIn(c) == written.Unsaid || len(strings.Fields(said)) > 2 || looksLikeData(c)) {
@@ -70,14 +71,4 @@ func saysUnits(l *line) bool {
 		}
 	}
 	return true
-}
-
-// narrow converts full-width characters, from East Asian keyboards, to ASCII.
-func narrow(cell string) string {
-	return strings.Map(func(r rune) rune {
-		if r >= '！' && r <= '～' {
-			return r - '！' + '!'
-		}
-		return r
-	}, cell)
 }

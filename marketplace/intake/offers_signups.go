@@ -14,7 +14,7 @@ func oneOfferARow(t *Table, column int) *Table {
 	split.Rows = nil
 	for _, row := range t.Rows {
 		answers := ticked(row.Cells[column])
-		if len(answers) == 0 || row.strikeOf(column) != 0 {
+		if len(answers) == 0 || row.markup.StrikeOf(column) != 0 {
 			split.Rows = append(split.Rows, row)
 			continue
 		}

@@ -246,7 +246,7 @@ func (p *Plan) screen() []*Row {
 		}
 		if s.crossedOut(r) { // the user wants it all the same
 			r = new(*r)
-			r.struck = nil
+			r.markup.Struck = nil
 		}
 		rows = append(rows, r)
 	}

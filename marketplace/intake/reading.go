@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -149,7 +150,7 @@ func dayOf(at time.Time) time.Time {
 }
 
 func samplesOf(t *Table, today time.Time, ref *assets.Reference) []*sample {
-	t.upper = padded(t.upper, len(t.Header))
+	t.upper = spreadsheet.Padded(t.upper, len(t.Header))
 	samples, n := make([]*sample, len(t.Header)), namesIn(ref)
 	for i := range samples {
 		samples[i] = sampleOf(t, i, today, n)

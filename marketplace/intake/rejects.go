@@ -74,11 +74,11 @@ func (p *Plan) written(r Reject) []string {
 	if at, ok := slices.BinarySearchFunc(p.table.Rows, r.Line, func(row Row, line int) int { return row.Line - line }); ok {
 		for key, i := range p.mapping {
 			key, _, _ = strings.Cut(key, ":else")
-			switch cell := p.table.Rows[at].markupOf(i); {
+			switch cell := p.table.Rows[at].markup.Of(i); {
 			case kindOfKey[key] == isMoney:
-				cells[i] = cell.asAmount(cells[i])
+				cells[i] = cell.AsAmount(cells[i])
 			case kindOfKey[key] == isNights, key == "max_guests", key == "capacity":
-				cells[i] = cell.asCount(cells[i])
+				cells[i] = cell.AsCount(cells[i])
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/written"
 )
@@ -35,8 +36,8 @@ func isRentList(columns []Column) bool {
 }
 
 // rentHeaderPoints scores a line that has a heading for areas, and another for rents.
-func rentHeaderPoints(l *line) int {
-	t := &Table{Header: l.cells}
+func rentHeaderPoints(l *spreadsheet.Line) int {
+	t := &Table{Header: l.Cells}
 	areas := headingsLike(t, areaHeading)
 	amounts := slices.Concat(headingsLike(t, rateHeading), headingsLike(t, averageHeading), headingsLike(t, rentHeading))
 	if len(areas) == 0 || !slices.ContainsFunc(amounts, func(i int) bool { return i != areas[0] }) {
@@ -76,7 +77,7 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 	for _, row := range t.Rows {
 		pence, unit, ok := written.Money(row.amount(amount))
 		switch {
-		case row.strikeOf(area) != notStruck || row.strikeOf(amount) != notStruck:
+		case row.markup.StrikeOf(area) != spreadsheet.NotStruck || row.markup.StrikeOf(amount) != spreadsheet.NotStruck:
 			row.Problem = "The area or rent is crossed out."
 		case row.Cells[area] == "":
 			row.Problem = cmp.Or(row.Problem, "The rental area is missing.")

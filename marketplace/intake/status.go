@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -99,7 +100,7 @@ func (s *screener) name(r *Row) string {
 	if name := strings.TrimSpace(strings.Join(parts, " ")); name != "" {
 		return name
 	}
-	_, first := (&line{cells: r.Cells}).filled()
+	_, first := (&spreadsheet.Line{Cells: r.Cells}).Filled()
 	return first
 }
 
@@ -120,13 +121,13 @@ func (s *screener) markOf(r *Row) (mark string, certain bool) {
 	switch {
 	case s.crossedOut(r):
 		return "is crossed out", true
-	case r.hidden:
+	case r.markup.Hidden:
 		mark = "is hidden in the spreadsheet"
 	case mentionsEnd(s.section):
 		mark = "is listed under “" + s.section + "”"
 	}
 	for i, role := range s.roles {
-		if role == noStatus || r.Cells[i] == "" || r.strikeOf(i) == whollyStruck {
+		if role == noStatus || r.Cells[i] == "" || r.markup.StrikeOf(i) == spreadsheet.WhollyStruck {
 			continue
 		}
 		if marked, certain := s.status(role, r.Cells[i]); marked {
@@ -171,7 +172,7 @@ var ordinaryStatusWords = wordSet("active live current open new ok yes y true co
 // unknownStatus returns a row's status if Settle cannot tell from it that the row still applies.
 func (s *screener) unknownStatus(r *Row) string {
 	for i, role := range s.roles {
-		if role < rowStatus || r.Cells[i] == "" || r.strikeOf(i) == whollyStruck {
+		if role < rowStatus || r.Cells[i] == "" || r.markup.StrikeOf(i) == spreadsheet.WhollyStruck {
 			continue
 		}
 		words := foldedWords(clip(r.Cells[i], maxHeading))
@@ -201,7 +202,7 @@ func mentionsEnd(cell string) bool {
 
 // crossedOut reports whether a row's name, or most of the row, is struck through.
 func (s *screener) crossedOut(r *Row) bool {
-	if r.struck == nil {
+	if r.markup.Struck == nil {
 		return false
 	}
 	struck, filled, struckNames, names := 0, 0, 0, 0
@@ -210,7 +211,7 @@ func (s *screener) crossedOut(r *Row) bool {
 			continue
 		}
 		n := 0
-		if r.strikeOf(i) == whollyStruck {
+		if r.markup.StrikeOf(i) == spreadsheet.WhollyStruck {
 			n = 1
 		}
 		if struck, filled = struck+n, filled+1; slices.Contains(s.names, i) {

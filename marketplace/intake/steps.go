@@ -163,7 +163,7 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	s.Key, s.Title = key, cmp.Or(title, s.Title)
 	s.Who = cmp.Or(allowedWord(cell("who"), marketplace.StepOwners), s.Who, "lead")
 	var from string
-	if s.Days, from, err = r.due(r.markup("due_day").asCount(cell("due_day")), cell("counted_from")); err != nil {
+	if s.Days, from, err = r.due(r.markup("due_day").AsCount(cell("due_day")), cell("counted_from")); err != nil {
 		return s, err
 	}
 	s.From = cmp.Or(allowedWord(from, marketplace.StepAnchors), s.From, marketplace.StepAnchors[0])

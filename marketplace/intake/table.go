@@ -12,17 +12,18 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
 )
 
 // Bounds on a file. A cell that is too long refuses its row; everything else refuses the file.
 const (
-	MaxBytes   = 32 << 20
-	MaxRows    = 100_000
-	MaxColumns = 200
-	MaxCell    = 4000 // characters
-	maxHeading = 200  // longer headings are truncated
+	MaxBytes   = spreadsheet.MaxBytes
+	MaxRows    = spreadsheet.MaxRows
+	MaxColumns = spreadsheet.MaxColumns
+	MaxCell    = spreadsheet.MaxCell // characters
+	maxHeading = spreadsheet.MaxHeading
 )
 
 // Table is a file as rows of text.
@@ -49,7 +50,7 @@ type Row struct {
 	Line    int // in the file, from 1
 	Cells   []string
 	Problem string // why the row is rejected, if it is
-	markup
+	markup  spreadsheet.Markup
 }
 
 // fromText takes the marks away by which cells stay text in a spreadsheet.
@@ -93,8 +94,8 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	case bytes.HasPrefix(data, []byte("%PDF")):
 		return nil, invalid("%s is a PDF. Ask for the original spreadsheet as .xlsx or CSV.", name)
 	}
-	text, assumed, err := decode(data)
-	if other, ok := errors.AsType[otherCodePage](err); ok {
+	text, assumed, err := spreadsheet.Decode(data)
+	if other, ok := errors.AsType[spreadsheet.OtherCodePage](err); ok {
 		return nil, invalid("%s is saved in a text format that Settle cannot read correctly. Names would look like “%s”. "+
 			"Save the file as .xlsx or “CSV UTF-8” and try again.", name, short(string(other)))
 	}
@@ -103,7 +104,7 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	}
 	t, decoded := &Table{Name: name}, string(text)
 	if assumed != "" {
-		t.warnings = encodingWarning(decoded, assumed)
+		t.warnings = spreadsheet.EncodingWarning(decoded, assumed)
 	}
 	if signup.IsEmail(decoded) {
 		if err := t.readEmails(decoded, columns); err != nil {
@@ -118,7 +119,11 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	if strings.EqualFold(filepath.Ext(name), ".eml") {
 		return nil, invalid("Settle cannot find an offer in %s. Open the email, then copy its text and paste it instead.", name)
 	}
-	if err := f.readCSV(t, decoded); err != nil {
+	read, err := spreadsheet.ReadCSV(name, decoded, looksLikeData)
+	if err == nil {
+		err = f.fill(t, read)
+	}
+	if err != nil {
 		return nil, err
 	}
 	return t, nil
@@ -164,16 +169,6 @@ func invalidError(format string, args ...any) *marketplace.Error {
 
 func thousands(n int) string { return plural.Number(n) }
 
-// clip returns the first n characters.
-func clip(s string, n int) string {
-	for i := range s {
-		if n--; n < 0 {
-			return s[:i]
-		}
-	}
-	return s
-}
-
 func ordinal(n int) string {
 	suffix := "th"
 	if n%100 < 11 || n%100 > 13 {
@@ -188,3 +183,7 @@ func ordinal(n int) string {
 	}
 	return fmt.Sprintf("%d%s", n, suffix)
 }
+
+func clip(s string, n int) string { return spreadsheet.Clip(s, n) }
+
+func short(s string) string { return spreadsheet.Short(s) }

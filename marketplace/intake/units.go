@@ -178,7 +178,7 @@ func (r *reader) money(field string) (week marketplace.Pence, ok bool) {
 	if s == "" {
 		return 0, false
 	}
-	rest, own := cutPeriod(r.markup(field).asAmount(s))
+	rest, own := cutPeriod(r.markup(field).AsAmount(s))
 	if strings.Contains(rest, "E+") {
 		rest = plainNumber(rest)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -50,11 +51,11 @@ func (r *reader) text(key string) string {
 		return ""
 	}
 	s := r.row.Cells[i]
-	if r.row.strikeOf(i) == partlyStruck {
+	if r.row.markup.StrikeOf(i) == spreadsheet.PartlyStruck {
 		r.warn("Settle has ignored the crossed-out text in %s.", r.t.columnName(i))
 	}
 	switch {
-	case r.row.strikeOf(i) == whollyStruck:
+	case r.row.markup.StrikeOf(i) == spreadsheet.WhollyStruck:
 		r.warn("Settle has ignored “%s” in %s because it is crossed out.", short(s), r.t.columnName(i))
 		return ""
 	case isError(s):
@@ -122,7 +123,7 @@ func (r *reader) needed(field string) string {
 	switch i, ok := r.column(field); {
 	case !ok || r.row.Cells[i] == "":
 		r.fail(field, "The “%s” column is empty in this row. Enter the missing details.", label)
-	case r.row.strikeOf(i) == whollyStruck:
+	case r.row.markup.StrikeOf(i) == spreadsheet.WhollyStruck:
 		r.fail(field, "In the “%s” column, “%s” is crossed out. Enter the correct details.", label, short(r.row.Cells[i]))
 	default:
 		r.fail(field, "The “%s” column shows the spreadsheet error “%s”. Replace it with the correct details.", label, short(r.row.Cells[i]))
@@ -229,11 +230,4 @@ func (r *reader) flag(field string) (yes, said bool) {
 	}
 	r.keep(field, s)
 	return false, false
-}
-
-func short(s string) string {
-	if start := clip(s, 30); start != s {
-		return start + "…"
-	}
-	return s
 }

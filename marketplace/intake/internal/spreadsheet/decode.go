@@ -1,4 +1,4 @@
-package intake
+package spreadsheet
 
 import (
 	"bytes"
@@ -13,9 +13,9 @@ var errNotText = errors.New("the file is not a text file")
 
 var utf8Mark = []byte("\xef\xbb\xbf")
 
-// decode converts a file to UTF-8. It follows a byte-order mark that matches the content. For text that is not Unicode
+// Decode converts a file to UTF-8. It follows a byte-order mark that matches the content. For text that is not Unicode
 // it also returns the kind of computer whose code page it assumed.
-func decode(data []byte) (text []byte, assumed string, err error) {
+func Decode(data []byte) (text []byte, assumed string, err error) {
 	switch {
 	case bytes.HasPrefix(data, []byte("\xff\xfe")), bytes.HasPrefix(data, []byte("\xfe\xff")),
 		len(data) >= 4 && data[0] != 0 && data[1] == 0 && data[2] != 0 && data[3] == 0:
@@ -45,7 +45,7 @@ func decode(data []byte) (text []byte, assumed string, err error) {
 	}
 	text = fromCodePage(data, page, false)
 	if word := foreign(string(text)); word != "" {
-		return nil, "", otherCodePage(word)
+		return nil, "", OtherCodePage(word)
 	}
 	return text, assumed, nil
 }

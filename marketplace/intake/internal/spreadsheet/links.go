@@ -1,7 +1,6 @@
-package intake
+package spreadsheet
 
 import (
-	"net/url"
 	"path"
 	"regexp"
 	"strings"
@@ -31,7 +30,7 @@ func (l *sheetLinks) afford(bytes int) bool {
 	if l.bytes > maxLinkBytes || bytes > maxLink {
 		return false
 	}
-	l.bytes += bytes + 3*cellBytes
+	l.bytes += bytes + 3*CellBytes
 	return true
 }
 
@@ -82,53 +81,13 @@ func (s *sheetReader) addLinks(part string) {
 		if address != "" && a.fragment != "" && s.links.afford(len(address)) {
 			address += "#" + a.fragment
 		}
-		for i, _ := s.lineAt(a.top); i < len(s.lines) && s.lines[i].number <= a.bottom && s.links.afford(0); i++ {
+		for i, _ := s.lineAt(a.top); i < len(s.lines) && s.lines[i].Number <= a.bottom && s.links.afford(0); i++ {
 			l := &s.lines[i]
-			for column := max(a.left, 1) - 1; column < min(a.right, len(l.cells)) && s.links.afford(0); column++ {
-				c := l.markupOf(column)
-				c.link = strings.ToValidUTF8(address, "\ufffd")
-				l.setMarkup(column, c)
+			for column := max(a.left, 1) - 1; column < min(a.right, len(l.Cells)) && s.links.afford(0); column++ {
+				c := l.Markup.Of(column)
+				c.Link = strings.ToValidUTF8(address, "\ufffd")
+				l.Markup.Set(column, c)
 			}
 		}
 	}
-}
-
-// webAddress finds a web address in a text, with or without https://.
-var webAddress = regexp.MustCompile(`(?i)https?://\S|[\pL\d]\.\pL{2,}`)
-
-// website returns the row's web address. That is the link behind the cell if the cell shows other words.
-func (r *directoryReader) website() string {
-	text, link := r.cell("website"), r.markup("website").link
-	if text == "" || webAddress.MatchString(text) && (link == "" || !isShortenedLink(text, link)) {
-		return text
-	}
-	if u, err := url.Parse(link); err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Host != "" && u.User == nil {
-		r.warn("“%s” is a link, so Settle has used its web address: %s", short(text), clip(link, maxHeading))
-		return link
-	}
-	r.warn("The website “%s” is not a web address. Enter an address like www.example.org.", short(text))
-	return text
-}
-
-// isShortenedLink reports whether a text is only the start of its link: "example.org/reg…".
-func isShortenedLink(text, link string) bool {
-	start := strings.TrimRight(text, ".…")
-	return len(text)-len(start) >= len("...") && strings.Contains(link, start)
-}
-
-// orLinkedEmail returns a cell's text, or the address behind it if it shows other words, such as "Email Nora".
-func (r *reader) orLinkedEmail(text string) string {
-	if text == "" || strings.Contains(text, "@") {
-		return text
-	}
-	u, err := url.Parse(r.markup("email").link)
-	if err != nil || u.Scheme != "mailto" {
-		return text
-	}
-	address, err := url.PathUnescape(u.Opaque)
-	if err != nil || !strings.Contains(address, "@") {
-		return text
-	}
-	r.warn("“%s” is a link, so Settle has used its email address. Check that this is the right address.", short(text))
-	return address
 }

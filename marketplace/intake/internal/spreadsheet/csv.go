@@ -1,4 +1,4 @@
-package intake
+package spreadsheet
 
 import (
 	"fmt"
@@ -9,30 +9,32 @@ import (
 // separators are those that a text file may have, the more usual first.
 const separators = ",;\t|"
 
-func (f *finder) readCSV(t *Table, text string) error {
+// ReadCSV splits a text into lines of cells. isData says whether a cell is a value rather than a heading, which helps to
+// tell a stray quotation mark from a cell of several lines.
+func ReadCSV(name, text string, isData func(cell string) bool) (*Contents, error) {
 	for _, lineEnd := range []string{"\r\r\n", "\r\n", "\r"} {
 		text = strings.ReplaceAll(text, lineEnd, "\n")
 	}
-	r := csvReader{rest: strings.TrimSuffix(text, "\x1a")}
+	r := csvReader{rest: strings.TrimSuffix(text, "\x1a"), isData: isData}
 	if r.readDeclaration(); r.separator == "" {
-		r.separator = separatorOf(r.rest)
+		r.separator = separatorOf(r.rest, isData)
 	}
-	t.Separator = rune(r.separator[0])
-	g := grid{name: f.name, text: len(text)}
+	g := grid{name: name, text: len(text)}
 	for r.rest != "" {
 		l, ok := r.next()
 		if !ok {
-			return tooManyColumns(f.name, l.number)
+			return nil, tooManyColumns(name, l.Number)
 		}
 		if err := g.add(l); err != nil {
-			return err
+			return nil, err
 		}
 	}
+	read := &Contents{Lines: g.lines, Separator: rune(r.separator[0])}
 	if r.unclosed > 0 {
-		t.warnings = append(t.warnings, fmt.Sprintf(
+		read.Warnings = append(read.Warnings, fmt.Sprintf(
 			"Line %d is missing a closing quotation mark. Settle has treated the lines below it as separate rows.", r.unclosed))
 	}
-	return f.find(t, g.lines)
+	return read, nil
 }
 
 // A csvReader reads RFC 4180, and quotation marks as people type them: a stray one is text and never swallows rows.
@@ -45,6 +47,7 @@ type csvReader struct {
 	gaps      int    // the separators in that line
 	unclosed  int    // the first line with an unclosed quotation mark
 	cells     []string
+	isData    func(cell string) bool
 }
 
 // readDeclaration reads a first line such as sep=; which spreadsheets write and obey.
@@ -57,9 +60,9 @@ func (r *csvReader) readDeclaration() {
 }
 
 // next returns a record, which is valid until the next call. It fails at a value beyond the last column allowed.
-func (r *csvReader) next() (l line, ok bool) {
+func (r *csvReader) next() (l Line, ok bool) {
 	r.lines++
-	l.number, r.cells = r.lines, r.cells[:0]
+	l.Number, r.cells = r.lines, r.cells[:0]
 	r.first, _, _ = strings.Cut(r.rest, "\n")
 	r.gaps = strings.Count(r.first, r.separator)
 	for more := true; more; {
@@ -71,9 +74,9 @@ func (r *csvReader) next() (l line, ok bool) {
 		r.rest, more = strings.CutPrefix(r.rest, r.separator)
 	}
 	r.rest = strings.TrimPrefix(r.rest, "\n")
-	l.cells, l.wide = r.cells, len(r.cells)
-	if !isComment(&l) {
-		r.width = max(r.width, l.wide)
+	l.Cells, l.Wide = r.cells, len(r.cells)
+	if !IsComment(&l) {
+		r.width = max(r.width, l.Wide)
 	}
 	return l, true
 }
@@ -159,11 +162,11 @@ func (r *csvReader) looksLikeRow(text string, gaps int) bool {
 	}
 	above := strings.Split(r.first, r.separator)
 	for i, cell := range strings.SplitN(text, r.separator, len(above)) {
-		if looksLikeData(cell) && looksLikeData(above[i]) {
+		if r.isData(cell) && r.isData(above[i]) {
 			return true
 		}
 	}
-	return gaps == r.width-1 && gaps == r.gaps && gaps > 1 && !slices.ContainsFunc(above, looksLikeData)
+	return gaps == r.width-1 && gaps == r.gaps && gaps > 1 && !slices.ContainsFunc(above, r.isData)
 }
 
 // countGaps counts the separators in a text, but not the commas of prose, which have a space after them.
@@ -173,18 +176,18 @@ func (r *csvReader) countGaps(text string) int {
 
 // separatorOf returns the separator that gives the most lines of one width at the start of a text. Wide lines count
 // more, because names and notes have commas too. It is a comma if none gives more than one cell.
-func separatorOf(text string) string {
+func separatorOf(text string, isData func(cell string) bool) string {
 	const lines, bytes = 200, 1 << 20
 	best, most := ",", 0
 	for separator := range strings.SplitSeq(separators, "") {
 		widths := map[int]int{}
-		r := csvReader{rest: strings.TrimLeft(text[:min(len(text), bytes)], "\n"), separator: separator}
+		r := csvReader{rest: strings.TrimLeft(text[:min(len(text), bytes)], "\n"), separator: separator, isData: isData}
 		for n := 0; n < lines && r.rest != ""; n++ {
 			l, ok := r.next()
 			if !ok {
 				widths[MaxColumns]++
-			} else if l.wide > 1 && !isComment(&l) {
-				widths[l.wide]++
+			} else if l.Wide > 1 && !IsComment(&l) {
+				widths[l.Wide]++
 			}
 		}
 		for width, n := range widths {

@@ -1,4 +1,4 @@
-package intake
+package spreadsheet
 
 import (
 	"archive/zip"
@@ -20,20 +20,22 @@ const (
 	maxFormats  = 1 << 16  // Excel allows no more cell formats
 )
 
-// A workbook is an XLSX file, in the transitional or the strict form. Its parts are streamed, never unpacked whole.
-type workbook struct {
+// A Workbook is an XLSX file, in the transitional or the strict form. Its parts are streamed, never unpacked whole.
+type Workbook struct {
+	name     string // of the file, for messages
 	files    map[string]*zip.File
 	unread   int64             // bytes that may still be unpacked, since many sheets can name one part
 	parts    map[string]string // paths, by the ID and by the type of their relationship
-	sheets   []sheet
-	from1904 bool
+	Sheets   []Sheet
+	From1904 bool
 	styles   []cellStyle
 	shared   []cellText
 }
 
-type sheet struct {
-	name, part string
-	hidden     bool
+// A Sheet is one tab of a workbook.
+type Sheet struct {
+	Name, part string
+	Hidden     bool
 }
 
 type cellStyle struct {
@@ -41,24 +43,24 @@ type cellStyle struct {
 	struck bool
 }
 
-// openWorkbook checks a workbook's size and lists its sheets.
-func openWorkbook(name string, data []byte) (*workbook, error) {
+// OpenWorkbook checks a workbook's size and lists its sheets.
+func OpenWorkbook(name string, data []byte) (*Workbook, error) {
 	z, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
 	if err != nil {
 		return nil, notAWorkbook(name, err)
 	}
-	w := &workbook{files: map[string]*zip.File{}, parts: map[string]string{}, unread: 2 * maxUnpacked}
+	w := &Workbook{name: name, files: map[string]*zip.File{}, parts: map[string]string{}, unread: 2 * maxUnpacked}
 	total := uint64(0)
 	for _, f := range z.File {
 		if total += min(f.UncompressedSize64, maxUnpacked+1); total > maxUnpacked {
-			return nil, tooMuchData(name)
+			return nil, TooMuchData(name)
 		}
 		w.files[partName(f.Name)] = f
 	}
 	if err := w.checkFormat(name); err != nil {
 		return nil, err
 	}
-	if err := w.readIndex(); err != nil || len(w.sheets) == 0 {
+	if err := w.readIndex(); err != nil || len(w.Sheets) == 0 {
 		return nil, notAWorkbook(name, err)
 	}
 	return w, nil
@@ -69,7 +71,7 @@ func partName(name string) string {
 }
 
 // scan visits the tags of a part of at most limit bytes. The zip reader refuses a part that is longer than declared.
-func (w *workbook) scan(part string, limit uint64, visit func(*tag) error) error {
+func (w *Workbook) scan(part string, limit uint64, visit func(*tag) error) error {
 	f := w.files[partName(part)]
 	if f == nil {
 		return fs.ErrNotExist
@@ -96,13 +98,13 @@ func optional(err error) error {
 }
 
 // readLinks records the parts that a part refers to.
-func (w *workbook) readLinks(from string) error {
+func (w *Workbook) readLinks(from string) error {
 	folder, file := path.Split(from)
 	return w.scan(folder+"_rels/"+file+".rels", maxIndex, func(t *tag) error {
 		if t.starts("Relationship") {
 			target := t.attr("Target")
 			if !path.IsAbs(target) {
-				target = path.Join(clip(folder, maxHeading), target)
+				target = path.Join(Clip(folder, MaxHeading), target)
 			}
 			w.parts[t.attr("Id")], w.parts[path.Base(t.attr("Type"))] = target, target
 		}
@@ -110,7 +112,7 @@ func (w *workbook) readLinks(from string) error {
 	})
 }
 
-func (w *workbook) readIndex() error {
+func (w *Workbook) readIndex() error {
 	if err := optional(w.readLinks("")); err != nil {
 		return err
 	}
@@ -121,16 +123,16 @@ func (w *workbook) readIndex() error {
 	return w.scan(index, maxStyles, func(t *tag) error { // old workbooks gather megabytes of named ranges
 		switch {
 		case t.starts("workbookPr"):
-			w.from1904 = w.from1904 || t.flag("date1904")
-		case t.starts("sheet") && len(w.sheets) < len(w.files):
+			w.From1904 = w.From1904 || t.flag("date1904")
+		case t.starts("sheet") && len(w.Sheets) < len(w.files):
 			hidden := cmp.Or(t.attr("state"), "visible") != "visible"
-			w.sheets = append(w.sheets, sheet{clip(t.attr("name"), maxHeading), w.parts[t.attr("id")], hidden})
+			w.Sheets = append(w.Sheets, Sheet{Clip(t.attr("name"), MaxHeading), w.parts[t.attr("id")], hidden})
 		}
 		return nil
 	})
 }
 
-func (w *workbook) readStyles() error {
+func (w *Workbook) readStyles(zoneIn func(text string) string) error {
 	formats, within := map[int]numberFormat{}, ""
 	var struck []bool // by font
 	return w.scan(cmp.Or(w.parts["styles"], "xl/styles.xml"), maxStyles, func(t *tag) error {
@@ -142,7 +144,7 @@ func (w *workbook) readStyles() error {
 		case !t.closes && (t.starts("numFmts") || t.starts("fonts") || t.starts("cellXfs")):
 			within = string(t.name)
 		case within == "numFmts" && t.starts("numFmt"):
-			formats[t.number("numFmtId")] = parseFormat(t.attr("formatCode"))
+			formats[t.number("numFmtId")] = parseFormat(t.attr("formatCode"), zoneIn)
 		case within == "fonts" && t.starts("font"):
 			struck = append(struck, false)
 		case within == "fonts" && len(struck) > 0 && strikes(t):
@@ -150,7 +152,7 @@ func (w *workbook) readStyles() error {
 		case within == "cellXfs" && t.starts("xf"):
 			id, font := t.number("numFmtId"), t.number("fontId")
 			if formats[id] == nil {
-				formats[id] = parseFormat(builtinFormat(id))
+				formats[id] = parseFormat(builtinFormat(id), zoneIn)
 			}
 			w.styles = append(w.styles, cellStyle{formats[id], font < len(struck) && struck[font]})
 		}
@@ -160,13 +162,13 @@ func (w *workbook) readStyles() error {
 
 func strikes(t *tag) bool { return t.starts("strike") && (t.raw("val") == nil || t.flag("val")) }
 
-func (w *workbook) readShared() error {
+func (w *Workbook) readShared() error {
 	var text richText
 	size := 0
 	return w.scan(cmp.Or(w.parts["sharedStrings"], "xl/sharedStrings.xml"), maxUnpacked, func(t *tag) error {
 		if text.read(t); t.ends("si") {
 			c := text.take()
-			if size += len(c.text) + 2*cellBytes; size > maxShared {
+			if size += len(c.text) + 2*CellBytes; size > maxShared {
 				return errTooMuchData
 			}
 			w.shared = append(w.shared, c)

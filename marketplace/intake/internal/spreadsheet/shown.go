@@ -1,4 +1,4 @@
-package intake
+package spreadsheet
 
 import (
 	"cmp"
@@ -18,6 +18,7 @@ type formatSection struct {
 	bound         float64
 	dateCodes     string // the letters d, m, y, h and s that it has
 	before, after string // literal text
+	zone          string // a time zone in that text, after a space
 	digits        string // placeholders before the decimal point, and the text between them
 	decimals      int    // places that are always shown
 	places        int    // places that are shown at most
@@ -60,19 +61,22 @@ var (
 	scalingComma    = regexp.MustCompile(`[0#],+($|[^0#?,])`)
 )
 
-func parseFormat(code string) numberFormat {
+func parseFormat(code string, zoneIn func(text string) string) numberFormat {
 	const longest, sections = 255, 4 // Excel's limits
 	format := numberFormat{{}}
-	for _, token := range formatToken.FindAllString(clip(code, longest), -1) {
+	for _, token := range formatToken.FindAllString(Clip(code, longest), -1) {
 		if token != ";" {
 			format[len(format)-1].add(token)
 		} else if len(format) < sections {
 			format = append(format, formatSection{})
 		}
 	}
-	scaled := scalingComma.MatchString(clip(code, longest))
+	scaled := scalingComma.MatchString(Clip(code, longest))
 	for i := range format {
 		format[i].scaled = scaled
+		if zone := zoneIn(format[i].after); zone != "" {
+			format[i].zone = " " + zone
+		}
 	}
 	return format
 }
@@ -114,15 +118,15 @@ func (s *formatSection) add(token string) {
 
 // show writes a number with what its format adds to its meaning: 2027-01-14, 20:35, 00123, 25.3%, 425 pcm. It never
 // rounds, because only the column can say whether the digits that are not shown matter. See stored.go.
-func (f numberFormat) show(cell string, from1904 bool) (text string, c cellMarkup) {
+func (f numberFormat) show(cell string, from1904 bool) (text string, c CellMarkup) {
 	n, err := strconv.ParseFloat(cell, 64)
 	if err != nil || math.IsNaN(n) || math.IsInf(n, 0) {
 		return cell, c
 	}
 	s, number := f.sectionFor(n), exactNumber(cell, n)
-	c.isNumber, c.places = true, generalPlaces
+	c.IsNumber, c.places = true, generalPlaces
 	if s.dateCodes != "" {
-		if text, c.hiddenTime = s.showMoment(n, from1904); text != "" {
+		if text, c.HiddenTime = s.showMoment(n, from1904); text != "" {
 			return text, c
 		}
 		s = unformatted
@@ -137,7 +141,7 @@ func (f numberFormat) show(cell string, from1904 bool) (text string, c cellMarku
 		return number + s.unit(), c
 	}
 	text = s.showNumber(number)
-	c.former = s.formerText(cell, number, text)
+	c.Former = s.formerText(cell, number, text)
 	return text, c
 }
 
@@ -162,19 +166,19 @@ func (s *formatSection) unit() string {
 	return strings.TrimRight(strings.TrimLeft(s.after, ")-"), ")- ")
 }
 
-// unshownDay starts a date of which only the month is shown. Excel adds the 1st when somebody types a month.
-const unshownDay = "(1) "
+// UnshownDay starts a date of which only the month is shown. Excel adds the 1st when somebody types a month.
+const UnshownDay = "(1) "
 
 // showMoment returns "" for a number that cannot be a date or time, such as 2035 typed into a cell for times.
 func (s *formatSection) showMoment(days float64, from1904 bool) (text string, hiddenTime bool) {
 	switch {
 	case days >= 0 && days < 2 && s.showsTime():
 		at := minuteShown(dayZero.Add(time.Duration(days * float64(24*time.Hour))))
-		return at.Format("15:04") + strings.Repeat(" +1", int(at.Sub(dayZero).Hours())/24) + s.zone(), false
-	case days < 2400 || days > maxDays:
+		return at.Format("15:04") + strings.Repeat(" +1", int(at.Sub(dayZero).Hours())/24) + s.zone, false
+	case days < 2400 || days > MaxDays:
 		return "", false
 	}
-	return s.showDay(afterDays(days, from1904))
+	return s.showDay(AfterDays(days, from1904))
 }
 
 func (s *formatSection) showDay(exact time.Time) (text string, hiddenTime bool) {
@@ -182,22 +186,15 @@ func (s *formatSection) showDay(exact time.Time) (text string, hiddenTime bool) 
 	timed := at.Hour()+at.Minute() > 0
 	if s.dateCodes != "" && !s.showsTime() {
 		if at.Day() == 1 && !strings.Contains(s.dateCodes, "d") {
-			return unshownDay + at.Format("January 2006"), false
+			return UnshownDay + at.Format("January 2006"), false
 		}
 		timed = timed && at.Format("15:04") != "23:59" // exports store a day as its last second
 		hiddenTime = timed
 	}
-	return writtenDay(at, timed) + s.zone(), hiddenTime
+	return writtenDay(at, timed) + s.zone, hiddenTime
 }
 
 func (s *formatSection) showsTime() bool { return strings.ContainsAny(s.dateCodes, "hs") }
-
-func (s *formatSection) zone() string {
-	if name := zoneName.FindString(s.after); name != "" {
-		return " " + name
-	}
-	return ""
-}
 
 // minuteShown rounds to the second and drops the seconds, as spreadsheets do. 23:59:59.999 stays in its day.
 func minuteShown(at time.Time) time.Time {
@@ -229,7 +226,7 @@ func (s *formatSection) showNumber(number string) string {
 }
 
 // showISO writes a date of a strict workbook like any other. Excel shows it as written, even with a final Z.
-func (f numberFormat) showISO(cell string) (text string, c cellMarkup) {
+func (f numberFormat) showISO(cell string) (text string, c CellMarkup) {
 	for _, layout := range []string{"2006-01-02T15:04:05", time.TimeOnly} {
 		at, err := time.Parse(layout, strings.Trim(cell, "TZ"))
 		if err != nil {
@@ -238,8 +235,8 @@ func (f numberFormat) showISO(cell string) (text string, c cellMarkup) {
 		if at.Year() <= 1904 {
 			return minuteShown(at).Format("15:04"), c
 		}
-		c.isNumber = true
-		text, c.hiddenTime = f.sectionFor(0).showDay(at)
+		c.IsNumber = true
+		text, c.HiddenTime = f.sectionFor(0).showDay(at)
 		return text, c
 	}
 	return cell, c

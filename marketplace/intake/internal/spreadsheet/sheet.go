@@ -1,4 +1,4 @@
-package intake
+package spreadsheet
 
 import (
 	"errors"
@@ -12,17 +12,18 @@ import (
 // cellText is a cell's text without the words that are crossed out, unless all are.
 type cellText struct {
 	text      string
-	strike    strike
+	strike    Strike
 	inherited int32 // bytes at the start that have the cell's font
 }
 
-// strike is how much of a cell is crossed out.
-type strike uint8
+// Strike is how much of a cell is crossed out.
+type Strike uint8
 
+// The degrees of a Strike.
 const (
-	notStruck strike = iota
-	partlyStruck
-	whollyStruck
+	NotStruck Strike = iota
+	PartlyStruck
+	WhollyStruck
 )
 
 // richText gathers the runs of a text. Runs without a font have that of their cell.
@@ -62,9 +63,9 @@ var escapedCharacter = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
 func (r *richText) take() cellText {
 	c := cellText{text: string(r.kept), inherited: int32(r.inherited)}
 	if len(r.struck) > 0 {
-		c.strike = partlyStruck
+		c.strike = PartlyStruck
 		if strings.TrimSpace(c.text) == "" {
-			c = cellText{text: string(r.struck), strike: whollyStruck}
+			c = cellText{text: string(r.struck), strike: WhollyStruck}
 		}
 	}
 	*r = richText{kept: r.kept[:0], struck: r.struck[:0]}
@@ -72,11 +73,11 @@ func (r *richText) take() cellText {
 }
 
 // in returns the text as a cell of this style shows it.
-func (c cellText) in(style cellStyle) (string, strike) {
+func (c cellText) in(style cellStyle) (string, Strike) {
 	if style.struck && c.inherited > 0 {
-		c.strike = whollyStruck
+		c.strike = WhollyStruck
 		if rest := c.text[c.inherited:]; strings.TrimSpace(rest) != "" {
-			c.text, c.strike = rest, partlyStruck
+			c.text, c.strike = rest, PartlyStruck
 		}
 	}
 	if strings.Contains(c.text, "_x") {
@@ -91,13 +92,13 @@ func (c cellText) in(style cellStyle) (string, strike) {
 // A sheetReader turns the tags of a sheet into lines.
 type sheetReader struct {
 	grid
-	book    *workbook
-	preview bool // read only enough to find the headings
+	book    *Workbook
+	preview int // if not 0, only this many lines are read
 	merged  []mergedCell
 	links   sheetLinks
 	hidden  [MaxColumns]bool
 
-	row      line
+	row      Line
 	column   int // from 1
 	cellType string
 	style    cellStyle
@@ -127,8 +128,8 @@ func (s *sheetReader) visit(t *tag) error {
 		if !t.opens {
 			return s.endRow()
 		}
-		s.row = line{number: max(t.number("r"), s.row.number+1), cells: s.row.cells[:0]}
-		s.row.hidden, s.column = t.flag("hidden") || string(t.raw("ht")) == "0", 0
+		s.row = Line{Number: max(t.number("r"), s.row.Number+1), Cells: s.row.Cells[:0]}
+		s.row.Hidden, s.column = t.flag("hidden") || string(t.raw("ht")) == "0", 0
 	case "f":
 		if s.formula = true; t.opens {
 			s.link = s.links.inFormula(t)
@@ -148,7 +149,7 @@ func (s *sheetReader) visit(t *tag) error {
 		column, first := coordinates([]byte(from))
 		if _, last := coordinates([]byte(to)); last > first && column > 0 {
 			s.merged = append(s.merged, mergedCell{column - 1, first, last})
-			return s.spend(4 * cellBytes)
+			return s.spend(4 * CellBytes)
 		}
 	default:
 		s.content.read(t)
@@ -200,43 +201,43 @@ func (s *sheetReader) endCell() error {
 	}
 	text, struck := c.in(s.style)
 	switch {
-	case text == "" || s.column < 1 || s.column > MaxColumns && s.preview:
+	case text == "" || s.column < 1 || s.column > MaxColumns && s.preview > 0:
 		return nil
 	case s.column > MaxColumns:
-		return tooManyColumns(s.name, s.row.number)
+		return tooManyColumns(s.name, s.row.Number)
 	}
 	shown, cell := s.show(text)
-	cell.strike, cell.link = struck, s.link
+	cell.Strike, cell.Link = struck, s.link
 	s.entered = s.entered || !s.formula || c.text != "0" && c.text != "0.0" && s.cellType != "e"
 	s.row.set(s.column-1, shown, cell)
 	return s.spend(max(0, len(shown)-len(c.text)) + cell.extraBytes())
 }
 
 // show returns what the current cell shows for its value.
-func (s *sheetReader) show(value string) (string, cellMarkup) {
+func (s *sheetReader) show(value string) (string, CellMarkup) {
 	switch {
 	case s.cellType == "d":
 		return s.style.format.showISO(value)
 	case s.cellType == "" || s.cellType == "n":
-		return s.style.format.show(value, s.book.from1904)
+		return s.style.format.show(value, s.book.From1904)
 	case s.cellType == "b" && value == "1":
 		value = "TRUE"
 	case s.cellType == "b" && value == "0":
 		value = "FALSE"
 	}
-	return value, cellMarkup{}
+	return value, CellMarkup{}
 }
 
 func (s *sheetReader) endRow() error {
-	if s.preview && len(s.lines) == headerWithin {
+	if s.preview > 0 && len(s.lines) == s.preview {
 		return errPreviewed
 	}
 	row, entered := s.row, s.entered
-	s.row.cells, s.row.markup, s.entered = row.cells[:0], markup{}, false
+	s.row.Cells, s.row.Markup, s.entered = row.Cells[:0], Markup{}, false
 	if entered {
 		return s.add(row)
 	}
-	s.filledDown += min(len(row.cells), 1)
+	s.filledDown += min(len(row.Cells), 1)
 	return nil
 }
 
@@ -257,12 +258,12 @@ func (s *sheetReader) warnings() (all []string) {
 func (s *sheetReader) fillMerged() error {
 	for _, m := range s.merged {
 		top, ok := s.lineAt(m.first)
-		if !ok || s.lines[top].cell(m.column) == "" {
+		if !ok || s.lines[top].Cell(m.column) == "" {
 			continue
 		}
-		text, cell := s.lines[top].cell(m.column), s.lines[top].markupOf(m.column)
-		for i := top + 1; i < len(s.lines) && s.lines[i].number <= m.last; i++ {
-			if s.lines[i].cell(m.column) == "" {
+		text, cell := s.lines[top].Cell(m.column), s.lines[top].Markup.Of(m.column)
+		for i := top + 1; i < len(s.lines) && s.lines[i].Number <= m.last; i++ {
+			if s.lines[i].Cell(m.column) == "" {
 				s.lines[i].set(m.column, text, cell)
 			}
 			if err := s.spend(len(text) + cell.extraBytes()); err != nil {

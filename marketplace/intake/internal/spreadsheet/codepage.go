@@ -1,4 +1,4 @@
-package intake
+package spreadsheet
 
 import (
 	"fmt"
@@ -10,11 +10,11 @@ import (
 	"unicode/utf8"
 )
 
-// otherCodePage is the error for an unsupported code page. Its value is a garbled word from the text.
-type otherCodePage string
+// OtherCodePage is the error for an unsupported code page. Its value is a garbled word from the text.
+type OtherCodePage string
 
 // Error implements error.
-func (word otherCodePage) Error() string {
+func (word OtherCodePage) Error() string {
 	return "the file uses a text encoding that Settle cannot read: " + string(word)
 }
 
@@ -70,7 +70,7 @@ func garbled(word []rune) bool {
 func accentedWords(text string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return r < 0x80 && !unicode.IsLetter(r) }) {
-			if utf8.RuneCountInString(word) < len(word) && strings.ContainsFunc(word, unicode.IsLetter) && !yield(clip(word, maxHeading)) {
+			if utf8.RuneCountInString(word) < len(word) && strings.ContainsFunc(word, unicode.IsLetter) && !yield(Clip(word, MaxHeading)) {
 				return
 			}
 		}
@@ -82,11 +82,11 @@ var plausibleLetter = regexp.MustCompile(`\pL[à-ÿ][^A-Z]|\pL’([A-Z]|[st]\b)|
 // plausibleLetters counts the accents, apostrophes and dashes that are where a reader expects them.
 func plausibleLetters(text []byte) int { return len(plausibleLetter.FindAllIndex(text, -1)) }
 
-// encodingWarning quotes the first words whose spelling depends on the code page that was assumed.
-func encodingWarning(text, assumed string) []string {
+// EncodingWarning quotes the first words whose spelling depends on the code page that was assumed.
+func EncodingWarning(text, assumed string) []string {
 	var words []string
 	for word := range accentedWords(text) {
-		if word = short(word); !strings.HasPrefix(word, "£p") && !slices.Contains(words, word) {
+		if word = Short(word); !strings.HasPrefix(word, "£p") && !slices.Contains(words, word) {
 			if words = append(words, word); len(words) == 3 {
 				break
 			}

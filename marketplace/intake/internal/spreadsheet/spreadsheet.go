@@ -1,0 +1,36 @@
+// Package spreadsheet turns a CSV or XLSX file into lines of text, as a person would see them. It knows nothing of what
+// the columns mean. Every part of a file is read within a limit, and a refusal says what to do with the file.
+package spreadsheet
+
+import "settle.example/settle/marketplace"
+
+// Bounds on a file.
+const (
+	MaxBytes   = 32 << 20
+	MaxRows    = 100_000
+	MaxColumns = 200
+	MaxCell    = 4000 // characters
+	MaxHeading = 200  // longer headings are truncated
+)
+
+func invalid(format string, args ...any) *marketplace.Error {
+	return marketplace.Errorf(marketplace.Invalid, format, args...)
+}
+
+// Clip returns the first n characters.
+func Clip(s string, n int) string {
+	for i := range s {
+		if n--; n < 0 {
+			return s[:i]
+		}
+	}
+	return s
+}
+
+// Short returns the start of a text, to quote in a message.
+func Short(s string) string {
+	if start := Clip(s, 30); start != s {
+		return start + "…"
+	}
+	return s
+}

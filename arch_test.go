@@ -106,7 +106,7 @@ var rules = []rule{
 		why: "a concern leaves its package only on a screen or in a sealed letter: never in a report, a notice, a file or a log",
 	},
 	{
-		from: []string{"~/..."}, except: []string{"~/app", "~/app/settlectl", "~/app/setup", "~/app/ui/concerns"}, direct: []string{speakup},
+		from: []string{"~/..."}, except: []string{"~/app", "~/app/settlectl", "~/app/setup/internal/demo", "~/app/ui/concerns"}, direct: []string{speakup},
 		why: "no task, report or notice may mention or count concerns",
 	},
 	{

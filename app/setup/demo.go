@@ -1,40 +1,14 @@
 package setup
 
 import (
-	"cmp"
 	"context"
-	"errors"
-	"log/slog"
-	"os"
-	"path/filepath"
-	"slices"
-	"strings"
 	"time"
 
+	"settle.example/settle/app/setup/internal/demo"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/rename"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
-
-// The demo's founder, who is its user.
-const (
-	founderName = "Megan Ellis"
-	founderOrg  = "RA2"
-	demoSystem  = "Surrey Heartlands demo"
-)
-
-// offlineSetting is the setting that turns networking off, so that a demo never appears on a real network.
-const offlineSetting = "share.apart"
-
-// firstDay is the day, counted from today, on which the demo system was founded.
-const firstDay = -365
-
-// demoCap is the cap of the demo's first months in per cent; DefaultPercent follows.
-const demoCap = 92
-
-// demoLeads is the leads with a computer of their own, by trust. The founder looks after the others.
-var demoLeads = map[string]string{"RTP": "Tom Okafor", "RTK": "Helen Marsh"}
 
 // Demo creates a rehearsal system in dir with a year of invented history, and closes it. All of it comes from commands
 // on several stores. progress may be nil. The content is the same for the same day; ids and keys are not.
@@ -42,141 +16,19 @@ var demoLeads = map[string]string{"RTP": "Tom Okafor", "RTK": "Helen Marsh"}
 //
 // It fails with Refused where the folder has a system already. When it fails it leaves nothing behind.
 func Demo(ctx context.Context, dir string, ref *assets.Reference, now time.Time, progress func(done, total int)) (err error) {
-	if progress == nil {
-		progress = func(int, int) {}
-	}
-	if err := vacantFolder(ctx, dir, now); err != nil {
-		return err
-	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return err
-	}
-	// Build under a temporary name, so that a folder never holds half a demo.
-	scene, err := os.MkdirTemp(dir, "demo-in-the-making-")
-	if err != nil {
-		return err
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel() // stops the background drawing
-	s, err := foundDemo(ctx, scene, ref, now)
-	if err != nil {
-		return errors.Join(err, os.RemoveAll(scene))
-	}
-	if err = s.runYear(progress); err == nil {
-		err = s.prepareRoles()
-	}
-	if err = errors.Join(err, s.close()); err == nil {
-		err = keepRoles(scene)
-	}
-	if err == nil {
-		err = moveInto(dir, filepath.Join(scene, "founder"))
-	}
-	// The demo is finished even if a virus scanner still holds one of the other computers' files.
-	if left := removeScene(scene); left != nil {
-		slog.Warn("could not delete some of the demo's temporary files", slog.Any("error", left))
-	}
-	return err
+	return demo.Build(ctx, dir, ref, now, progress)
 }
 
-// removeScene is replaced in tests.
-var removeScene = os.RemoveAll
-
-// vacantFolder refuses a folder that holds a system or its remains.
-func vacantFolder(ctx context.Context, dir string, now time.Time) error {
-	store, err := sqlite.Open(ctx, dir, sqlite.Options{Now: func() time.Time { return now }, RefuseReal: systemThere(dir)})
-	switch {
-	case err == nil:
-		return errors.Join(store.Close(), systemThere(dir))
-	case errors.Is(err, marketplace.ErrNotAMember):
-		return nil
-	case errors.Is(err, marketplace.ErrLocked):
-		return systemThere(dir)
-	}
-	return err
+// IsDemo reports whether Demo made the system, in this version or an earlier one.
+func IsDemo(ctx context.Context, s *sqlite.Store, me marketplace.Me) (bool, error) {
+	return demo.Made(ctx, s, me)
 }
 
-func systemThere(dir string) error {
-	return marketplace.Errorf(marketplace.Refused, "There is already a Settle system in %s. Choose another folder for the demo.", dir)
-}
+// DemoFolder returns the data folder of the host, volunteer or lead of the demo in dir. For any other role it returns dir.
+func DemoFolder(dir string, role marketplace.Roles) string { return demo.Folder(dir, role) }
 
-// moveInto moves the files of from into dir. The database goes last, because it marks the system as present.
-func moveInto(dir, from string) error {
-	entries, err := os.ReadDir(from)
-	if err != nil {
-		return err
-	}
-	slices.SortStableFunc(entries, func(a, b os.DirEntry) int {
-		return cmp.Compare(strings.Count(a.Name(), ".db"), strings.Count(b.Name(), ".db"))
-	})
-	for _, e := range entries {
-		if err := rename.Retry(filepath.Join(from, e.Name()), filepath.Join(dir, e.Name())); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// foundDemo founds the system a year before now.
-func foundDemo(ctx context.Context, scene string, ref *assets.Reference, now time.Time) (*stage, error) {
-	s := &stage{
-		ctx: ctx, ref: ref, today: marketplace.DateOf(now), dir: scene, players: map[string]*player{}, persons: map[string]marketplace.ID{},
-		rooms: map[string]*demoRoom{}, arrivals: map[string]marketplace.ID{}, orgs: map[string]string{}, booked: map[string]*bookingScript{}, blobs: map[picture]storedPhoto{},
-	}
-	s.end, s.clock = now, s.time(firstDay, 9)
-	limit := FirstCap(ref, s.date(firstDay))
-	limit.Percent = demoCap
-	dir := filepath.Join(scene, "founder")
-	store, err := sqlite.Found(ctx, dir, sqlite.Founding{
-		System: demoSystem, Person: founderName, Org: founderOrg, Rehearsal: true, Orgs: Organisations(ref), Cap: limit,
-		Roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar | marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer |
-			marketplace.RoleGuardian,
-	}, sqlite.Options{Now: s.now})
-	if err != nil {
-		return nil, err
-	}
-	s.founder = &player{founderName, store}
-	s.players[founderName] = s.founder
-	me, err := store.Me(ctx)
-	if err != nil {
-		return nil, errors.Join(err, s.close())
-	}
-	s.persons[founderName] = me.Person
-	for _, r := range demoRooms() {
-		s.order = append(s.order, &r)
-		s.rooms[r.key] = &r
-	}
-	return s, nil
-}
-
-// runYear schedules the year's events and runs them.
-func (s *stage) runYear(progress func(done, total int)) error {
-	pictures := s.draw()
-	s.people()
-	s.on(firstDay+1, 12, func() error { return s.addPhotos(pictures) })
-	s.listings()
-	s.recordArrivals()
-	s.stays()
-	s.letters()
-	s.ownContacts()
-	s.notices()
-	s.speakUp()
-	s.directory()
-	s.safetyContacts()
-	s.payments()
-	s.pastHelp()
-	s.welcome()
-	s.journeys()
-	s.progress()
-	s.approvals()
-	s.answers()
-	s.incidents()
-	return s.play(progress)
-}
-
-// demoNear is the rooms that a trust's lead looks at, the nearest first.
-var demoNear = map[string][]string{
-	"RA2": {"attic", "tannery", "stag1", "orchard", "gardenview", "tannery2", "weyside", "stag3", "gardenview2", "stag2", "weyside2", "m1", "stag4", "farnham", "m3", "m2"},
-	"RTP": {"colliers", "canada", "heath", "canada2", "m5", "m7", "m6", "colliers2"},
-	"RTK": {"ferry", "abbey", "crouch", "abbey2", "crouch2", "m8", "m9", "abbey3"},
-	"RXX": {"tannery2", "gravel", "stag3", "farnham", "m10", "m11", "crouch2", "stag4"},
+// ShareDemo exchanges changes between the demo's host, volunteer or lead and its coordinator, who passes them on to the
+// others. It does nothing for any other store.
+func ShareDemo(ctx context.Context, store *sqlite.Store, o sqlite.Options) error {
+	return demo.Share(ctx, store, func(dir string) (*sqlite.Store, error) { return Open(ctx, dir, o) })
 }

@@ -1,4 +1,4 @@
-package setup
+package demo
 
 import (
 	"settle.example/settle/marketplace"

@@ -1,4 +1,4 @@
-package setup
+package demo
 
 import (
 	"context"
@@ -8,9 +8,9 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// IsDemo reports whether Demo made the system, in this version or an earlier one. Anyone can give a practice system the
+// Made reports whether Build made the system, in this version or an earlier one. Anyone can give a practice system the
 // demo's name, so it also looks for the demo's first cap, which stays in the history.
-func IsDemo(ctx context.Context, s *sqlite.Store, me marketplace.Me) (bool, error) {
+func Made(ctx context.Context, s *sqlite.Store, me marketplace.Me) (bool, error) {
 	if !me.Rehearsal || me.System != demoSystem {
 		return false, nil
 	}

@@ -1,4 +1,4 @@
-package setup
+package demo
 
 import "image/color"
 

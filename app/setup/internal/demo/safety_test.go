@@ -1,4 +1,4 @@
-package setup_test
+package demo_test
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package setup
+package demo
 
 import (
 	"context"
@@ -31,8 +31,8 @@ var demoRoles = []demoRole{
 	{marketplace.RoleLead, shownLead, "as-lead"},
 }
 
-// DemoFolder returns the data folder of the host, volunteer or lead of the demo in dir. For any other role it returns dir.
-func DemoFolder(dir string, role marketplace.Roles) string {
+// Folder returns the data folder of the host, volunteer or lead of the demo in dir. For any other role it returns dir.
+func Folder(dir string, role marketplace.Roles) string {
 	for _, r := range demoRoles {
 		if r.role == role {
 			return filepath.Join(dir, r.folder)
@@ -41,14 +41,14 @@ func DemoFolder(dir string, role marketplace.Roles) string {
 	return dir
 }
 
-// ShareDemo exchanges changes between the demo's host, volunteer or lead and its coordinator, who passes them on to the
-// others. It does nothing for any other store.
-func ShareDemo(ctx context.Context, store *sqlite.Store, o sqlite.Options) (err error) {
+// Share exchanges changes between the demo's host, volunteer or lead and its coordinator, who passes them on to the
+// others. It does nothing for any other store. open opens the coordinator's folder.
+func Share(ctx context.Context, store *sqlite.Store, open func(dir string) (*sqlite.Store, error)) (err error) {
 	dir, folder := filepath.Split(filepath.Clean(store.Dir()))
 	if !slices.ContainsFunc(demoRoles, func(r demoRole) bool { return r.folder == folder }) || !sqlite.Exists(dir) {
 		return nil
 	}
-	founder, err := Open(ctx, dir, o)
+	founder, err := open(dir)
 	if err != nil {
 		return err
 	}

@@ -1,9 +1,10 @@
-package setup
+package demo
 
 import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rents"
 )
 
 // people schedules the joining of leads and hosts, and the recording of homes.
@@ -47,7 +48,7 @@ func (s *stage) people() {
 		}
 	}
 	// The cap drops to the default. One house stays over it.
-	s.founderActs(-60, 9, func() marketplace.Command { return FirstCap(s.ref, s.date(-60)) }, nil)
+	s.founderActs(-60, 9, func() marketplace.Command { return rents.FirstCap(s.ref, s.date(-60)) }, nil)
 }
 
 // houses records the houses that organisations offer.

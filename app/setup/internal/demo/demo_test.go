@@ -1,4 +1,4 @@
-package setup_test
+package demo_test
 
 import (
 	"bytes"
@@ -23,7 +23,7 @@ import (
 
 var demoNow = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
 
-func demo(t *testing.T, dir string, now time.Time) error {
+func build(t *testing.T, dir string, now time.Time) error {
 	t.Helper()
 	ref, err := assets.Builtin()
 	if err != nil {
@@ -55,7 +55,7 @@ func open(t *testing.T, dir string, now time.Time) *sqlite.Store {
 
 func TestDemoIsALivedInSystem(t *testing.T) {
 	ctx, dir := context.Background(), t.TempDir()
-	if err := demo(t, dir, demoNow); err != nil {
+	if err := build(t, dir, demoNow); err != nil {
 		t.Fatal(err)
 	}
 	s := open(t, dir, demoNow)
@@ -96,7 +96,7 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := demo(t, dir, demoNow); marketplace.CodeOf(err) != marketplace.Refused {
+		if err := build(t, dir, demoNow); marketplace.CodeOf(err) != marketplace.Refused {
 			t.Errorf("got %v", err)
 		}
 		if after, err := s.Digest(ctx); err != nil || after != before {
@@ -105,7 +105,7 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	})
 	t.Run("the same day brings the same demo", func(t *testing.T) {
 		again := t.TempDir()
-		if err := demo(t, again, demoNow.Add(3*time.Hour)); err != nil {
+		if err := build(t, again, demoNow.Add(3*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
 		if diff := cmp.Diff(story(t, s), story(t, open(t, again, demoNow))); diff != "" {
@@ -259,7 +259,7 @@ func TestDemoKeepsWhatElseIsInTheFolder(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(dir, "keys"), 0o700); err != nil { // the rest of a system whose data file is lost
 		t.Fatal(err)
 	}
-	if err := demo(t, dir, demoNow); marketplace.CodeOf(err) != marketplace.Damaged {
+	if err := build(t, dir, demoNow); marketplace.CodeOf(err) != marketplace.Damaged {
 		t.Errorf("got %v", err)
 	}
 }

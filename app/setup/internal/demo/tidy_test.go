@@ -1,4 +1,4 @@
-package setup
+package demo
 
 import (
 	"os"
@@ -16,6 +16,6 @@ func TestAFinishedDemoSurvivesAFileThatCannotBeDeleted(t *testing.T) {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	dir := t.TempDir()
-	expect.NoError(t, Demo(t.Context(), dir, ref, time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC), nil))
+	expect.NoError(t, Build(t.Context(), dir, ref, time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC), nil))
 	expect.Equal(t, sqlite.Exists(dir), true)
 }

@@ -30,6 +30,7 @@ const (
 	memberlist = "github.com/hashicorp/memberlist"
 	written    = "~/marketplace/written" // knows no domain types
 	plural     = "~/internal/plural"
+	measure    = "~/internal/measure"
 	speakup    = "~/marketplace/speakup"
 	letterrows = "~/marketplace/internal/letterrows"
 )
@@ -45,11 +46,11 @@ var rules = []rule{
 		why:    "only main.go may bring OpenGL in, so that every test builds and runs without it",
 	},
 	{
-		from: []string{"~/marketplace"}, only: []string{"std", written, plural, "~/assets"},
+		from: []string{"~/marketplace"}, only: []string{"std", written, plural, measure, "~/assets"},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},
 	{
-		from: []string{written, plural}, only: []string{"std"},
+		from: []string{written, plural, measure}, only: []string{"std", measure},
 		why: "what people write is read alike in files, fields, flags and searches, so the package for it must be light enough for all of them",
 	},
 	{
@@ -118,7 +119,7 @@ var rules = []rule{
 		why: "an email leaves the system, so nothing that writes or sends one may reach a concern",
 	},
 	{
-		from: []string{"~/assets/..."}, only: []string{"std", "~/assets/...", written},
+		from: []string{"~/assets/..."}, only: []string{"std", "~/assets/...", written, measure},
 		why: "reference data is for everyone, so it depends on no one",
 	},
 }

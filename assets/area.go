@@ -116,15 +116,6 @@ func (r *Reference) OutsideEngland(postcode string) bool {
 	return !english && (slices.Contains(otherNations, letters) || exists && (letters == "CH" || letters == "SY"))
 }
 
-// kilometres returns the distance of two near positions on a sphere of 6,371 km, taking the ground between them as
-// flat; good to 0.1 % at this size.
-func kilometres(lat1, lon1, lat2, lon2 float64) float64 {
-	const rad = math.Pi / 180
-	x := (lon2 - lon1) * rad * math.Cos((lat1+lat2)/2*rad)
-	y := (lat2 - lat1) * rad
-	return 6371 * math.Hypot(x, y)
-}
-
 // readRents fills rents and areaRents.
 func (r *Reference) readRents(t *table, _ bool) {
 	const most = 1_000_000 // £10,000 a week; more suggests a missing decimal point

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"settle.example/settle/internal/measure"
 )
 
 // Local is what one system has recorded about its own part of England.
@@ -77,7 +79,7 @@ func (r *Reference) fromSites(lat, lon float64) float64 {
 			nearest, least = i, squared
 		}
 	}
-	return kilometres(lat, lon, sites[nearest].Lat, sites[nearest].Lon)
+	return measure.Kilometres(lat, lon, sites[nearest].Lat, sites[nearest].Lon)
 }
 
 // InSystem reports whether the system has recorded an organisation.

@@ -1,9 +1,11 @@
 package assets
 
 import (
+	"math"
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -162,10 +164,10 @@ func middleOf(list []OutcodeCentre) OutcodeCentre {
 		lat += c.Lat / float64(len(list))
 		lon += c.Lon / float64(len(list))
 	}
-	best := list[0]
-	for _, c := range list[1:] {
-		if kilometres(lat, lon, c.Lat, c.Lon) < kilometres(lat, lon, best.Lat, best.Lon) {
-			best = c
+	best, nearest := list[0], math.Inf(1)
+	for _, c := range list {
+		if km := measure.Kilometres(lat, lon, c.Lat, c.Lon); km < nearest {
+			best, nearest = c, km
 		}
 	}
 	return best

@@ -6,6 +6,7 @@ import (
 	"sort"
 	"strings"
 
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -138,7 +139,7 @@ func (x *placeIndex) find(query string, saysWhere bool) (found []Place, clear bo
 			found = append(found, x.places[h.place].Place)
 		}
 		a, b := &x.places[hits[0].place], &x.places[h.place]
-		asWell := hits[0].rank != byCode && alike[h.rank] <= alike[hits[0].rank] && kilometres(a.Lat, a.Lon, b.Lat, b.Lon) > beside
+		asWell := hits[0].rank != byCode && alike[h.rank] <= alike[hits[0].rank] && measure.Kilometres(a.Lat, a.Lon, b.Lat, b.Lon) > beside
 		ownSiteWins := a.km == 0 && b.km > 0 && b.Kind == PlaceSite
 		clear = clear && !(asWell && (saysWhere || a.km > near || b.km <= near && !ownSiteWins))
 	}

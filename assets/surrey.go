@@ -3,6 +3,8 @@ package assets
 import (
 	"slices"
 	"strings"
+
+	"settle.example/settle/internal/measure"
 )
 
 // The first releases knew only Surrey. This file keeps what their systems, lists and programs rely on.
@@ -28,7 +30,7 @@ func (r *Reference) nearestSurreyArea(outcode string) (area string, ok bool) {
 	nearest := 12.0
 	for _, code := range surreyOutcodes {
 		other, _ := r.outcode(code)
-		if km := kilometres(home.Lat, home.Lon, other.Lat, other.Lon); placed && km < nearest {
+		if km := measure.Kilometres(home.Lat, home.Lon, other.Lat, other.Lon); placed && km < nearest {
 			area, nearest = r.guesses[code].Area, km
 		}
 	}

@@ -2,7 +2,9 @@ package marketplace
 
 import (
 	"slices"
-	"strconv"
+	"strings"
+
+	"settle.example/settle/internal/plural"
 )
 
 // Bounds on a cap policy.
@@ -112,21 +114,7 @@ func (c *Cap) paired() bool { return !c.Ceiling.IsZero() || !c.CeilingOf.IsZero(
 type Pence int64
 
 // String returns the amount in pounds: £118.52, £1,200.00, −£3.50.
-func (p Pence) String() string {
-	sign := ""
-	if p < 0 {
-		sign, p = "−", -p
-	}
-	pounds := strconv.FormatInt(int64(p)/100, 10)
-	for i := len(pounds) - 3; i > 0; i -= 3 {
-		pounds = pounds[:i] + "," + pounds[i:]
-	}
-	pence := strconv.FormatInt(int64(p)%100, 10)
-	if len(pence) == 1 {
-		pence = "0" + pence
-	}
-	return sign + "£" + pounds + "." + pence
-}
+func (p Pence) String() string { return strings.Replace(plural.Pounds(int64(p)), "-", "−", 1) }
 
 // Week returns the amount as a weekly rent: £118.52 a week.
 func (p Pence) Week() string { return p.String() + " a week" }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"settle.example/settle/assets"
 )
@@ -19,7 +18,7 @@ func afterRule(from Date, key string) Date {
 	if rule.Unit == "years" {
 		rule.Number *= 12
 	}
-	return addMonths(from, time.Month(rule.Number))
+	return from.addMonths(int(rule.Number))
 }
 
 // RuleText returns the sentences of some rules, then their sources, then the [StaleNote].

@@ -3,8 +3,8 @@ package marketplace
 import (
 	"slices"
 	"strings"
-	"time"
 
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -28,19 +28,14 @@ func (r *Room) ConfirmedUntil() Date {
 	if r.ConfirmedOn.IsZero() {
 		return 0
 	}
-	until := addMonths(r.ConfirmedOn, reconfirmMonths)
+	until := r.ConfirmedOn.addMonths(reconfirmMonths)
 	if !r.CheckedUntil.IsZero() {
 		until = min(until, r.CheckedUntil)
 	}
 	return until
 }
 
-// addMonths returns the same day so many months later, or the last of that month where it has no such day.
-func addMonths(from Date, months time.Month) Date {
-	y, m, d := from.Time().Date()
-	last := time.Date(y, m+months+1, 0, 0, 0, 0, 0, time.UTC).Day()
-	return NewDate(y, m+months, min(d, last))
-}
+func (d Date) addMonths(months int) Date { return NewDate(measure.AddMonths(d.Time(), months).Date()) }
 
 // StateAt returns the listing's state at a time. A live one lapses after six months without confirmation, or when its
 // safety checks expire.

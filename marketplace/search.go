@@ -3,8 +3,9 @@ package marketplace
 import (
 	"context"
 	"fmt"
-	"math"
 	"slices"
+
+	"settle.example/settle/internal/measure"
 )
 
 // RoomSearch asks for free rooms. Zero fields do not restrict.
@@ -253,15 +254,11 @@ func (w *searchWays) several(s RoomSearch) {
 }
 
 // EarthRadiusKM is the mean radius of the earth (IUGG).
-const EarthRadiusKM = 6371.0088
+const EarthRadiusKM = measure.EarthRadiusKM
 
-// DistanceKM returns the great-circle distance from a place to the middle of the cell, by the haversine formula.
+// DistanceKM returns the great-circle distance from a place to the middle of the cell.
 func (c Cell) DistanceKM(lat, lon float64) float64 {
-	radians := func(degrees float64) float64 { return degrees * math.Pi / 180 }
-	φ1, φ2 := radians(lat), radians(float64(c.Lat)/100)
-	dφ, dλ := φ2-φ1, radians(float64(c.Lon)/100-lon)
-	h := math.Pow(math.Sin(dφ/2), 2) + math.Cos(φ1)*math.Cos(φ2)*math.Pow(math.Sin(dλ/2), 2)
-	return 2 * EarthRadiusKM * math.Asin(math.Sqrt(min(h, 1)))
+	return measure.Kilometres(lat, lon, float64(c.Lat)/100, float64(c.Lon)/100)
 }
 
 // requestRespected is for how many days a request without an answer keeps proposals for others out of its room.

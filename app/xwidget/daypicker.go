@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/measure"
 )
 
 var (
@@ -114,9 +115,9 @@ func (p *DayPicker) Tapped(ev *fyne.PointEvent) {
 	case cell >= 0:
 		p.choose(p.day(cell))
 	case ev.Position.Y < pickHead && ev.Position.X < pickCell:
-		p.moveTo(addMonths(p.cursor, -1))
+		p.moveTo(measure.AddMonths(p.cursor, -1))
 	case ev.Position.Y < pickHead && ev.Position.X >= 6*pickCell:
-		p.moveTo(addMonths(p.cursor, 1))
+		p.moveTo(measure.AddMonths(p.cursor, 1))
 	}
 }
 

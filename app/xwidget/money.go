@@ -68,27 +68,10 @@ func allDigits(s string) bool {
 
 // FormatPounds writes pence as pounds: £118.52, £1,200, £0.50. Whole pounds
 // have no pence.
-func FormatPounds(pence int64) string {
-	sign := ""
-	if pence < 0 {
-		sign, pence = "-", -pence
-	}
-	s := sign + "£" + group(strconv.FormatInt(pence/100, 10))
-	if rest := pence % 100; rest != 0 {
-		s += "." + pad2(int(rest))
-	}
-	return s
-}
+func FormatPounds(pence int64) string { return strings.TrimSuffix(plural.Pounds(pence), ".00") }
 
 // FormatCount writes a whole number with commas: 12,345.
 func FormatCount(n int) string { return plural.Number(n) }
-
-func group(digits string) string {
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits
-}
 
 func pad2(n int) string {
 	if n < 10 {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
+
+	"settle.example/settle/internal/measure"
 )
 
 // The weekdays of a calendar, Monday first, whatever the system's locale.
@@ -12,17 +14,6 @@ var weekdayHeads = [7]string{"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"}
 
 // firstOfMonth returns the first day of the month that t is in.
 func firstOfMonth(t time.Time) time.Time { return Day(t.Year(), t.Month(), 1) }
-
-// addMonths moves by whole months and keeps to the month's last day: a month
-// after 31 January is 28 February.
-func addMonths(t time.Time, n int) time.Time {
-	first := firstOfMonth(t).AddDate(0, n, 0)
-	return first.AddDate(0, 0, min(t.Day(), daysIn(first))-1)
-}
-
-func daysIn(month time.Time) int {
-	return firstOfMonth(month).AddDate(0, 1, -1).Day()
-}
 
 // weekdayColumn is 0 for Monday to 6 for Sunday.
 func weekdayColumn(t time.Time) int { return (int(t.Weekday()) + 6) % 7 }
@@ -32,7 +23,7 @@ func monthTitle(t time.Time) string { return t.Month().String() + " " + strconv.
 // dayAfterKey returns the day to which a key moves a calendar's cursor from d, or false if the key does not move it.
 func dayAfterKey(d time.Time, key fyne.KeyName) (time.Time, bool) {
 	if months, ok := map[fyne.KeyName]int{fyne.KeyPageUp: -1, fyne.KeyPageDown: 1}[key]; ok {
-		return addMonths(d, months), true
+		return measure.AddMonths(d, months), true
 	}
 	days, ok := map[fyne.KeyName]int{
 		fyne.KeyLeft: -1, fyne.KeyRight: 1, fyne.KeyUp: -7, fyne.KeyDown: 7, fyne.KeyHome: -weekdayColumn(d), fyne.KeyEnd: 6 - weekdayColumn(d),

@@ -5,6 +5,8 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
+
+	"settle.example/settle/internal/measure"
 )
 
 // KeyDown notes that Shift is held.
@@ -138,7 +140,7 @@ func (c *OccupancyCalendar) Tapped(ev *fyne.PointEvent) {
 	}
 	focusOn(c)
 	if turn := c.arrowAt(ev.Position); turn != 0 {
-		c.ShowMonth(addMonths(firstOfMonth(c.Month), turn))
+		c.ShowMonth(measure.AddMonths(firstOfMonth(c.Month), turn))
 		return
 	}
 	night, ok := c.nightAt(ev.Position)

@@ -1,4 +1,4 @@
-// Package plural writes a number with its noun.
+// Package plural writes numbers as people do: with a noun, as a position or as pounds.
 package plural
 
 import (
@@ -32,4 +32,22 @@ func And(words []string) string {
 		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
 	}
 	return strings.Join(words, "")
+}
+
+// Ordinal returns "1st", "12th" or "23rd".
+func Ordinal(n int) string {
+	suffix := "th"
+	if last := n % 10; last >= 1 && last <= 3 && n%100/10 != 1 {
+		suffix = []string{"st", "nd", "rd"}[last-1]
+	}
+	return strconv.Itoa(n) + suffix
+}
+
+// Pounds writes pence as "£1,200.00" or "-£3.50".
+func Pounds(pence int64) string {
+	sign, pounds, rest := "", pence/100, pence%100
+	if pence < 0 {
+		sign, pounds, rest = "-", -pounds, -rest
+	}
+	return sign + "£" + Number(int(pounds)) + "." + strconv.FormatInt(100+rest, 10)[1:]
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
@@ -135,7 +136,7 @@ func (r *figureReader) readHeadings(t *Table) error {
 	for i, heading := range t.Header {
 		switch field := figureField(heading); {
 		case field == "":
-			r.notes = append(r.notes, fmt.Sprintf("Settle has ignored the %s column, “%s”.", ordinal(i+1), short(heading)))
+			r.notes = append(r.notes, fmt.Sprintf("Settle has ignored the %s column, “%s”.", plural.Ordinal(i+1), short(heading)))
 		case r.has(field):
 			return invalid("The columns “%s” and “%s” mean the same thing. Remove one of them.", t.Header[r.columns[field]], heading)
 		default:

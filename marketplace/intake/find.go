@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
@@ -408,7 +409,7 @@ func (t *Table) row(l *spreadsheet.Line) Row {
 		if n := utf8.RuneCountInString(c); n > MaxCell {
 			r.Cells[i] = clip(c, MaxCell)
 			r.Problem = fmt.Sprintf("The %s cell has %d characters, but the limit is %d. "+
-				"Shorten the text, or check for a missing quotation mark.", ordinal(i+1), n, MaxCell)
+				"Shorten the text, or check for a missing quotation mark.", plural.Ordinal(i+1), n, MaxCell)
 		}
 		if above := len(t.Rows) - 1; above >= 0 && i < len(t.Rows[above].Cells) && isDitto(c) {
 			r.repeatAbove(&t.Rows[above], i)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
 )
@@ -13,7 +14,7 @@ import (
 // columnName returns what to call a column in a sentence.
 func (t *Table) columnName(column int) string {
 	if t.Header[column] == "" {
-		return "the " + ordinal(column+1) + " column"
+		return "the " + plural.Ordinal(column+1) + " column"
 	}
 	return "“" + t.Header[column] + "”"
 }

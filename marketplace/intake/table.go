@@ -3,7 +3,6 @@ package intake
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -168,21 +167,6 @@ func invalidError(format string, args ...any) *marketplace.Error {
 }
 
 func thousands(n int) string { return plural.Number(n) }
-
-func ordinal(n int) string {
-	suffix := "th"
-	if n%100 < 11 || n%100 > 13 {
-		switch n % 10 {
-		case 1:
-			suffix = "st"
-		case 2:
-			suffix = "nd"
-		case 3:
-			suffix = "rd"
-		}
-	}
-	return fmt.Sprintf("%d%s", n, suffix)
-}
 
 func clip(s string, n int) string { return spreadsheet.Clip(s, n) }
 

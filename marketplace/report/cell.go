@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"settle.example/settle/internal/plural"
 )
 
 // Kind says what a Cell holds.
@@ -91,9 +93,9 @@ func (c Cell) Day() (time.Time, bool) { return c.day, c.kind == KindDate }
 func (c Cell) String() string {
 	switch c.kind {
 	case KindInt:
-		return grouped(c.n)
+		return plural.Number(int(c.n))
 	case KindPence:
-		return money(c.n)
+		return plural.Pounds(c.n)
 	case KindDate:
 		return longDate(c.day)
 	case KindSuppressed:
@@ -114,43 +116,12 @@ func (c Cell) plain() string {
 	case KindInt:
 		return strconv.FormatInt(c.n, 10)
 	case KindPence:
-		return strings.ReplaceAll(strings.Replace(money(c.n), "£", "", 1), ",", "")
+		return strings.ReplaceAll(strings.Replace(plural.Pounds(c.n), "£", "", 1), ",", "")
 	case KindDate:
 		return c.day.Format(time.DateOnly)
 	default:
 		return c.String()
 	}
-}
-
-// grouped writes a number with a comma between thousands.
-func grouped(n int64) string {
-	sign, digits := "", strconv.FormatUint(magnitude(n), 10)
-	if n < 0 {
-		sign = "-"
-	}
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return sign + digits
-}
-
-// money writes pence as "£1,234.50".
-func money(pence int64) string {
-	m := magnitude(pence)
-	rest := strconv.FormatUint(100+m%100, 10)[1:]
-	s := "£" + grouped(int64(m/100)) + "." + rest
-	if pence < 0 {
-		return "-" + s
-	}
-	return s
-}
-
-// magnitude returns the absolute value; it is right for the least int64 too.
-func magnitude(n int64) uint64 {
-	if n < 0 {
-		return -uint64(n)
-	}
-	return uint64(n)
 }
 
 // longDate writes a day as "7 December 2026".

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"settle.example/settle/internal/measure"
 )
 
 // maxNights is the longest stay that is read: ten years.
@@ -137,14 +139,7 @@ func nightsOf(all []length, from time.Time) (int, bool) {
 		return int(math.Round(months*365.25/12 + days)), true
 	}
 	whole, part := math.Modf(months)
-	return daysBetween(from, addMonths(from, int(whole))) + int(math.Ceil(30*part+days)), true
-}
-
-// addMonths returns the same day of a later month, or its last day where it has none: a month from 31 January ends in February.
-func addMonths(t time.Time, months int) time.Time {
-	y, m, d := t.Date()
-	last := time.Date(y, m+time.Month(months)+1, 0, 0, 0, 0, 0, time.UTC).Day()
-	return time.Date(y, m+time.Month(months), min(d, last), 0, 0, 0, 0, time.UTC)
+	return daysBetween(from, measure.AddMonths(from, int(whole))) + int(math.Ceil(30*part+days)), true
 }
 
 func daysBetween(from, to time.Time) int {

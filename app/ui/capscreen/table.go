@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/written"
@@ -46,31 +47,15 @@ func areaRows(p marketplace.CapPolicy, areas []string) (rows []areaRow) {
 		withBills, _ := p.LimitWith(name, marketplace.IncludesBills)
 		r := areaRow{name: name, average: area.Average.String(), limit: limit.String(), withBills: withBills.String()}
 		if area.Base > 0 {
-			r.base, r.from, r.percentile = area.Base.String(), area.Effective.Short(), ordinal(area.Percentile)
+			r.base, r.from = area.Base.String(), area.Effective.Short()
+			if area.Percentile > 0 {
+				r.percentile = plural.Ordinal(area.Percentile)
+			}
 			r.sample, r.factor = xwidget.FormatCount(area.Sample), fmt.Sprintf("%.4f", float64(area.Factor)/10000)
 		}
 		rows = append(rows, r)
 	}
 	return rows
-}
-
-// ordinal returns a percentile in everyday form: 30th, 51st.
-func ordinal(n int) string {
-	if n <= 0 {
-		return ""
-	}
-	suffix := "th"
-	if n%100 < 11 || n%100 > 13 {
-		switch n % 10 {
-		case 1:
-			suffix = "st"
-		case 2:
-			suffix = "nd"
-		case 3:
-			suffix = "rd"
-		}
-	}
-	return fmt.Sprintf("%d%s", n, suffix)
 }
 
 // table builds the card of a policy's areas with the figures behind every cap.

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -40,9 +41,7 @@ func Away(km float64, place string) string {
 
 // Kilometres returns the distance between two positions in degrees, along the ground.
 func Kilometres(lat1, lon1, lat2, lon2 float64) float64 {
-	const earth, degree = 6371.0, math.Pi / 180
-	a := math.Pow(math.Sin((lat2-lat1)*degree/2), 2) + math.Cos(lat1*degree)*math.Cos(lat2*degree)*math.Pow(math.Sin((lon2-lon1)*degree/2), 2)
-	return 2 * earth * math.Asin(math.Sqrt(min(1, a)))
+	return measure.Kilometres(lat1, lon1, lat2, lon2)
 }
 
 // Household says who lives in the home, in counts and languages; empty if neither is said.

@@ -3,12 +3,12 @@ package offer
 import (
 	"cmp"
 	"strings"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -96,7 +96,7 @@ func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
 	if len(f.Airports) > 0 {
 		facts = append(facts, [2]string{"Airports", s.airports(f.Airports)})
 	}
-	facts = append(facts, [2]string{"Where", s.places(f.Outcodes)}, [2]string{"Days", days(f.Days)}, [2]string{"Places", standing.OfferPlaces(d.OfferRow)})
+	facts = append(facts, [2]string{"Where", s.places(f.Outcodes)}, [2]string{"Days", listing.Days(f.Days)}, [2]string{"Places", standing.OfferPlaces(d.OfferRow)})
 	if len(f.Languages) > 0 {
 		facts = append(facts, [2]string{"Languages", s.desk.Reference().LanguageNames(f.Languages...)})
 	}
@@ -131,25 +131,6 @@ func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
 		parts = append(parts, xwidget.Row(0, xwidget.NewButton(xwidget.Quiet, "Erase personal details", s.erase)))
 	}
 	return xwidget.NewTitledCard("Offer details", xwidget.VBox(look.Space16, parts...))
-}
-
-// days returns a set of weekdays in words.
-func days(d marketplace.Weekdays) string {
-	switch d {
-	case 0, 0x7f:
-		return "Any day"
-	case 0x1f:
-		return "Monday to Friday"
-	case 0x60:
-		return "Saturday and Sunday"
-	}
-	var names []string
-	for i := range 7 {
-		if d&(1<<i) != 0 {
-			names = append(names, time.Weekday((i+1)%7).String())
-		}
-	}
-	return strings.Join(names, ", ")
 }
 
 func (s *screen) airports(codes []string) string {

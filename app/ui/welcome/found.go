@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -99,7 +99,7 @@ func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 		{Title: "Languages", Flex: 1.2, HideBelow: 900, Text: func(o row) string { return f.s.desk.Reference().LanguageNames(o.Facts.Languages...) }},
 		{Title: "Where", Flex: 1.1, HideBelow: 700, Text: func(o row) string { return cmp.Or(where(o.Facts), "Anywhere") }},
 		{Title: "When", Flex: 1.2, HideBelow: 640, Cell: func(o row) xwidget.Cell {
-			c := xwidget.Cell{Text: upper(days(o.Facts.Days))}
+			c := xwidget.Cell{Text: listing.Days(o.Facts.Days)}
 			if !o.Facts.Until.IsZero() {
 				c.Secondary = "until " + o.Facts.Until.Short()
 			}
@@ -118,12 +118,4 @@ func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 			return xwidget.Cell{Text: strconv.Itoa(max(0, o.Facts.Capacity-o.Taken)), Bold: true}
 		}},
 	}
-}
-
-// upper begins a line with a capital.
-func upper(s string) string {
-	if s == "" {
-		return s
-	}
-	return strings.ToUpper(s[:1]) + s[1:]
 }

@@ -46,7 +46,7 @@ func ongoing(kind m.OfferKind, daysAgo m.Date, contacts ...m.ContactLogged) m.Pa
 func TestAVolunteerSeesOnlyTheirOwnHelp(t *testing.T) {
 	desk := volunteer(t)
 	uitest.Shot(t, desk, "welcome-mine", welcome.New(desk, busy(), ui.To(ui.PageWelcome)))
-	uitest.Wants(t, desk.Page(), "2 requests to answer", "Last in touch 8 days ago (call) · Last attempt yesterday", "2 passenger seats · weekends")
+	uitest.Wants(t, desk.Page(), "2 requests to answer", "Last in touch 8 days ago (call) · Last attempt yesterday", "2 passenger seats · Weekends")
 	uitest.Lacks(t, desk.Page(), "Leila", "Arranged help")
 }
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/marketplace"
 )
 
@@ -23,7 +23,7 @@ func labelled(label, value string) string {
 
 // when says on which days and until when.
 func when(f marketplace.OfferFacts) string {
-	words := days(f.Days)
+	words := listing.Days(f.Days)
 	if !f.From.IsZero() {
 		words += " from " + f.From.Short()
 	}
@@ -31,25 +31,6 @@ func when(f marketplace.OfferFacts) string {
 		words += " until " + f.Until.Short()
 	}
 	return words
-}
-
-// days formats weekdays compactly: "any day", "weekdays", "weekends", "Mon, Wed".
-func days(d marketplace.Weekdays) string {
-	switch d {
-	case 0, 0x7f:
-		return "any day"
-	case 0x1f:
-		return "weekdays"
-	case 0x60:
-		return "weekends"
-	}
-	var names []string
-	for i := range 7 {
-		if d&(1<<i) != 0 {
-			names = append(names, time.Weekday((i + 1) % 7).String()[:3])
-		}
-	}
-	return strings.Join(names, ", ")
 }
 
 // where says the places of an offer by their codes; nothing for anywhere.

@@ -151,10 +151,6 @@ func (s *PlannedStep) Pressing() bool {
 	return !s.Chased.IsZero() && (s.Status == StatusLate || s.Changed != "")
 }
 
-// changeWords rewords [PlannedStep.Changed] for a screen. Scripts read the original.
-var changeWords = strings.NewReplacer("their people have changed", "the people supporting them have changed", "; ", ", ",
-	"lands on", "they now land on", "lands at", "they now land at", "starts on", "they now start on")
-
 // Note describes the step's status: "11 days late", "Due 9 December 2026".
 func (s *PlannedStep) Note(today Date) string {
 	note, about := "Done", ""
@@ -166,7 +162,7 @@ func (s *PlannedStep) Note(today Date) string {
 		note = "Not needed"
 	case s.Status == StatusDone:
 	case s.Changed != "":
-		return "Send an update: " + changeWords.Replace(s.Changed)
+		return "Send an update: " + s.Changed
 	case s.Due.IsZero():
 		return capitalised(s.Waits)
 	case s.Due < today && s.Chased.IsZero():

@@ -533,16 +533,17 @@ func (t Told) changes(step string, now Told) string {
 		}
 	}
 	was, is := t.Lands.Date(), now.Lands.Date()
-	add(was != is, "lands on "+is.Long()+", not "+was.Long())
-	add(was == is && t.Lands != now.Lands, "lands at a different time")
+	add(was != is, "the flight now lands on "+is.Long()+", not "+was.Long())
+	add(was == is && t.Lands != now.Lands, "the flight now lands at a different time")
 	add(t.Airport != now.Airport, "the airport has changed")
-	add(!t.Start.IsZero() && !now.Start.IsZero() && t.Start != now.Start, "starts on "+now.Start.Long()+", not "+t.Start.Long())
-	add(step == "pack_sent" && t.Start.IsZero() && !now.Start.IsZero(), "starts on "+now.Start.Long())
+	add(!t.Start.IsZero() && !now.Start.IsZero() && t.Start != now.Start, "they now start work on "+now.Start.Long()+", not "+t.Start.Long())
+	add(step == "pack_sent" && t.Start.IsZero() && !now.Start.IsZero(), "they now start work on "+now.Start.Long())
 	add(t.Bed.IsZero() && !now.Bed.IsZero(), "the bed is now confirmed")
 	add(!t.Bed.IsZero() && (t.Bed != now.Bed || t.Nights != now.Nights || t.LastBed != now.LastBed || t.InAll != now.InAll), "the bed has changed")
 	add(t.Bed == now.Bed && t.WayIn < now.WayIn, "the host has now sent the address")
 	add(t.OwnBed != now.OwnBed, "the nights arranged outside Settle have changed")
 	add(t.Pickup != now.Pickup || t.OwnWay != now.OwnWay, "the pickup has changed")
-	add(t.Buddy != now.Buddy || t.Lead != now.Lead || t.Pastoral != now.Pastoral || !t.Manager.IsZero() && t.Manager != now.Manager, "their people have changed")
+	add(t.Buddy != now.Buddy || t.Lead != now.Lead || t.Pastoral != now.Pastoral || !t.Manager.IsZero() && t.Manager != now.Manager,
+		"the people supporting them have changed")
 	return strings.Join(all, "; ")
 }

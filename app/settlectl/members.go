@@ -154,7 +154,11 @@ func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invita
 		for _, id := range i.Uses {
 			uses = append(uses, id.String()[:shortDigits])
 		}
-		invited = append(invited, []string{short(i.ID()), i.Name, i.ByName, strings.Replace(i.State.String(), "run out", "expired", 1), until, strings.Join(uses, ", ")})
+		status := i.State.String()
+		if i.State == marketplace.InvitationRunOut {
+			status = "expired" // JSON keeps the released name
+		}
+		invited = append(invited, []string{short(i.ID()), i.Name, i.ByName, status, until, strings.Join(uses, ", ")})
 	}
 	table(p, "PERSON|NAME|ORGANISATION|ROLES|COMPUTERS|YOU", people)
 	p.f("\n")

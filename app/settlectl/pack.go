@@ -92,8 +92,7 @@ func (c *packCmd) answer(e *env, p *pack.Pack) error {
 	}{id.String(), c.Out, c.ICS, sent.String(), changed, lacks, missing}, func(out *paper) {
 		lines(out, "Pack", c.Out, "Calendar", c.ICS, "Last sent", sent.String())
 		if changed != "" {
-			out.f("The pack has changed since you sent it: %s.\n",
-				strings.Replace(changed, "their people have changed", "the people supporting them have changed", 1))
+			out.f("The pack has changed since you sent it: %s.\n", changed)
 		}
 		for _, lack := range lacks {
 			out.f("%s\n", line(lack))

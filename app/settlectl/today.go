@@ -137,7 +137,7 @@ func checkKind(flag string, kind marketplace.TaskKind, known []marketplace.TaskK
 
 func agendaOut(a *today.Agenda) todayOut {
 	out := todayOut{
-		Tasks: tasksOut(a.Tasks), Total: a.TotalTasks, Journeys: journeysOut(a),
+		Tasks: tasksOut(a.Tasks), Total: a.TotalTasks, Journeys: tasksOut(a.Journeys),
 		Coming: a.ArrivingIn7, Here: a.StayingNow, Free: a.FreeTonight, Nights: a.NightsMonth,
 		Urgent: tasksOut(a.First), TotalUrgent: a.Urgent, Kinds: []kindOut{}, FirstSteps: tasksOut(a.FirstSteps),
 		Plans: comingsOut(a.Coming),

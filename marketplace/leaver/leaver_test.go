@@ -111,7 +111,7 @@ func TestALeadLeaves(t *testing.T) {
 			w.do(by, leave)
 
 			expect.Equal(t, w.team(), "Sue Marsh|01632 960001|Sue Marsh")
-			contains(t, new(sure(w.sue.Journey(ctx, w.guest))).Step(m.StepPack).Changed, "their people have changed")
+			contains(t, new(sure(w.sue.Journey(ctx, w.guest))).Step(m.StepPack).Changed, "the people supporting them have changed")
 			expect.Equal(t, sure(w.hana.BookingDetail(ctx, w.booking)).LeadName, "Sue Marsh")
 			expect.Equal(t, sure(w.hana.Pairings(ctx, m.PairingFilter{}))[0].Lead, "Sue Marsh")
 			expect.Equal(t, sure(w.sue.RoomDetail(ctx, w.trustsRoom)).KeptHere, true)

@@ -3,7 +3,6 @@ package report
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
@@ -106,9 +105,7 @@ func (h Help) Withheld() bool {
 }
 
 // FileName returns the report's file name, with its period and without an extension.
-func (h Help) FileName() string {
-	return strings.NewReplacer("nights", "help", "hosts", "volunteers").Replace(h.Scope.FileName())
-}
+func (h Help) FileName() string { return h.Scope.fileName("help", "volunteers") }
 
 // Table returns the figures, grouped as the scope is.
 func (h Help) Table() *Table {

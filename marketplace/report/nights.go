@@ -100,13 +100,14 @@ func (l Ledger) Late() string {
 }
 
 // FileName returns the report's file name, with its period and without an extension.
-func (l Ledger) FileName() string {
-	name := "nights"
+func (l Ledger) FileName() string { return l.fileName("nights", "hosts") }
+
+func (l Ledger) fileName(name, providers string) string {
 	if l.Internal {
-		name = "internal-nights"
+		name = "internal-" + name
 	}
 	if l.HostOrg != "" {
-		name += "-hosts-" + l.HostOrg
+		name += "-" + providers + "-" + l.HostOrg
 	}
 	if l.GuestOrg != "" {
 		name += "-guests-" + l.GuestOrg

@@ -57,7 +57,7 @@ var journeys = map[string]func(*plan){
 		p.tick(p.founder, "manager_ready", m.StepDone, 0)
 		p.equal(p.journey(p.lead).Step("bank").Due, p.dates.From+7)
 		p.equal(p.journey(p.lead).Step("pickup_arranged").Status, m.StatusOpen)
-		p.do(p.lead, p.reads(p.lead, "Send an update: they now land on "+(p.dates.From+2).Long())[0].Do)
+		p.do(p.lead, p.reads(p.lead, "Send an update: the flight now lands on "+(p.dates.From+2).Long())[0].Do)
 		p.equal(p.journey(p.founder).Step("manager_ready").Status, m.StatusDone)
 	},
 	"of two ticks the earlier day counts, and an undo takes only what it saw": func(p *plan) {

@@ -159,23 +159,10 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 		". They are not encrypted, so only send them to the person they are for.", actions...)
 }
 
-// changeClauses rewords the changes from [pack.Pack.Sent] to follow "because". Scripts read the original.
-var changeClauses = strings.NewReplacer(
-	"lands on ", "the flight now lands on ",
-	"lands at ", "the flight now lands at ",
-	"starts on ", "they now start work on ",
-	"their people have changed", "the people supporting them have changed",
-	"the bed is now confirmed", "their room is now confirmed",
-	"the bed has changed", "their room booking has changed",
-	"who pays has changed", "the payment arrangements have changed",
-	"; ", ", and ",
-)
-
 // sentBanner says whether the newcomer has the pack as it is now.
 func (s *screen) sentBanner() fyne.CanvasObject {
 	switch on, changed := s.pack.Sent(); {
 	case changed != "":
-		changed = changeClauses.Replace(changed)
 		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you sent this pack", "You sent this pack on "+on.Long()+
 			". Send a new one, because "+changed+".", s.markSent())
 	case on.IsZero():

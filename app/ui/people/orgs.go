@@ -40,8 +40,11 @@ func newOrgs(s *screen) *orgs {
 		}},
 		{Title: "Type", Flex: 1.3, HideBelow: 800, Text: func(r marketplace.OrgRow) string { return typeOf(r.Type).Label }},
 		{Title: "Status", Flex: 2.1, HideBelow: 480, Cell: func(r marketplace.OrgRow) xwidget.Cell {
-			stands, then := o.validity(r)
-			return xwidget.Cell{Text: stands, Secondary: then}
+			stands, successors := o.validity(r)
+			if successors == "" {
+				return xwidget.Cell{Text: stands}
+			}
+			return xwidget.Cell{Text: stands, Secondary: "Replaced by " + successors}
 		}},
 		{Title: "People", Width: 84, Right: true, Text: func(r marketplace.OrgRow) string { return xwidget.FormatCount(o.count[r.Code]) }},
 	}, xwidget.RowsOf(&o.rows))
@@ -86,7 +89,7 @@ func (o *orgs) show(all pageData, text string) fyne.CanvasObject {
 func nameOfOrg(r marketplace.OrgRow) string { return cmp.Or(r.NameText, r.Code) }
 
 // validity says from when to when an organisation exists, and who followed it.
-func (o *orgs) validity(r marketplace.OrgRow) (stands, then string) {
+func (o *orgs) validity(r marketplace.OrgRow) (stands, successors string) {
 	switch today := o.s.today(); {
 	case !r.ValidTo.IsZero() && today > r.ValidTo:
 		stands = "Closed on " + r.ValidTo.Long()
@@ -104,9 +107,9 @@ func (o *orgs) validity(r marketplace.OrgRow) (stands, then string) {
 		for i, code := range r.Successors {
 			names[i] = o.s.all.orgs.Name(code)
 		}
-		then = "Replaced by " + strings.Join(names, ", ")
+		successors = strings.Join(names, ", ")
 	}
-	return stands, then
+	return stands, successors
 }
 
 // open shows an organisation: to amend it, or only to read where the user may not.
@@ -115,13 +118,13 @@ func (o *orgs) open(r marketplace.OrgRow) {
 		o.edit(&r)
 		return
 	}
-	stands, then := o.validity(r)
+	stands, successors := o.validity(r)
 	line := func(label, text string) fyne.CanvasObject {
 		return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Body, text))
 	}
 	parts := xwidget.VBox(12, line("Code", r.Code), line("Type", typeOf(r.Type).Label), line("Status", stands))
-	if then != "" {
-		parts.Add(line("Replaced by", strings.TrimPrefix(then, "Replaced by ")))
+	if successors != "" {
+		parts.Add(line("Replaced by", successors))
 	}
 	o.s.desk.Sheet(nameOfOrg(r), xwidget.VBox(look.Space16, parts, xwidget.NewText(xwidget.Muted, "If any of this is wrong, ask your coordinator to change it.")))
 }

@@ -4,9 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/app/ui/payments"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -16,11 +14,6 @@ type data struct {
 	status func() replication.Status
 	want   func(marketplace.BlobID) // asks the others for a photo
 }
-
-var (
-	_ payments.Recorder = data{}
-	_ reply.Store       = data{}
-)
 
 // linked reports which devices are connected with this computer.
 func linked(status replication.Status) func(marketplace.DeviceID) bool {

@@ -87,7 +87,7 @@ func (a *App) offerImport(path string) {
 		shell.Long("Importing the transfer file", func(ctx context.Context, progress func(done, total int)) (err error) {
 			summary, err = network{a}.Import(ctx, path, progress)
 			return err
-		}, func(err error) { report(shell, summary, err) })
+		}, func(err error) { reportOutcome(shell, summary, err) })
 	})
 }
 
@@ -115,13 +115,13 @@ func (a *App) offerRejoin(path string) {
 			shell.Long("Joining again", func(ctx context.Context, _ func(int, int)) error {
 				return network{a}.JoinAgain(ctx, path, "")
 			}, func(err error) {
-				report(shell, "This computer will rejoin when it next connects to another computer.", err)
+				reportOutcome(shell, "This computer will rejoin when it next connects to another computer.", err)
 			})
 		})
 	})
 }
 
-func report(shell *ui.Shell, success string, err error) {
+func reportOutcome(shell *ui.Shell, success string, err error) {
 	if err != nil {
 		shell.Fail(err)
 		return

@@ -11,19 +11,12 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui/people"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/held"
-	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
 // peopleData is the backend of the people page. It adds addresses and invitations to the store.
 type peopleData struct{ data }
-
-var (
-	_ held.MemberSource = peopleData{}
-	_ held.MemberSource = (*sqlite.Store)(nil) // for the page This computer
-)
 
 // Reachable returns the advertised addresses of nodes, then this computer's if it listens.
 func (p peopleData) Reachable(ctx context.Context) ([]string, error) {

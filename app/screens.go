@@ -35,12 +35,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-var (
-	_ people.SafetyData = peopleData{}
-	_ ui.OfferSource    = data{}
-	_ ui.GuestFinder    = data{}
-)
-
 // screens maps each page to its screen.
 func (a *App) screens() map[ui.Page]ui.Maker {
 	seen := data{a.store, a.connection.status, a.connection.want}

@@ -2,15 +2,17 @@ package marketplace
 
 // awaits reports whether an entry has details for the user that only their other computers can open so far.
 func awaits(v View, ref Ref) (bool, error) {
-	index, ok := HelpIndexOf(v).(interface{ Awaits(Ref) (bool, error) })
+	index, ok := HelpIndexOf(v).(SealedIndex)
 	if !ok || ref.IsZero() {
 		return false, nil
 	}
 	return index.Awaits(ref)
 }
 
-// sealedIndex knows who an entry is sealed to. The store's index is one.
-type sealedIndex interface {
+// SealedIndex knows who an entry is sealed to. The store's index is one.
+type SealedIndex interface {
+	// Awaits reports whether an entry has details for the user that only their other computers can open so far.
+	Awaits(entry Ref) (bool, error)
 	// LeavesOut reports whether an entry has sealed details, and none of them is for a key of the person.
 	LeavesOut(entry Ref, person ID) (bool, error)
 }
@@ -21,7 +23,7 @@ func (b *briefing) owedDevice(v View, person ID, namesIn Ref, replacement Device
 	if b.owedTo(replacement) {
 		return replacement, nil
 	}
-	index, ok := HelpIndexOf(v).(sealedIndex)
+	index, ok := HelpIndexOf(v).(SealedIndex)
 	if !ok || len(b.devices) > 0 || !v.System().Reachable(person) {
 		return DeviceID{}, nil
 	}

@@ -13,9 +13,14 @@ type Merges struct {
 	duplicates map[ID][]ID   // by the record that stays
 }
 
+// MergeIndex is a [HelpIndex] that knows which members have been merged.
+type MergeIndex interface {
+	Merges() (Merges, error)
+}
+
 // MergesOf returns the merges in force.
 func MergesOf(v View) (Merges, error) {
-	if index, ok := HelpIndexOf(v).(interface{ Merges() (Merges, error) }); ok {
+	if index, ok := HelpIndexOf(v).(MergeIndex); ok {
 		return index.Merges()
 	}
 	return Merges{}, nil

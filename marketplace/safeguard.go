@@ -50,8 +50,13 @@ type Safeguards interface {
 	ConfirmCautions(v View, r *Room, b *Booking) ([]string, error)
 }
 
+// SafeguardIndex is a [HelpIndex] that applies approvals and stops to commands.
+type SafeguardIndex interface {
+	Safeguards() Safeguards
+}
+
 func safeguardsOf(v View) (Safeguards, bool) {
-	if index, ok := HelpIndexOf(v).(interface{ Safeguards() Safeguards }); ok {
+	if index, ok := HelpIndexOf(v).(SafeguardIndex); ok {
 		return index.Safeguards(), true
 	}
 	return nil, false

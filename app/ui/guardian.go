@@ -1,17 +1,14 @@
 package ui
 
 import (
-	"context"
-
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
 // reloadGuardians reads the guardians for the help of every page, if the store knows them.
 func (s *Shell) reloadGuardians() {
-	if source, ok := s.o.Store.(interface {
-		Guardians(context.Context) ([]marketplace.Guardian, error)
-	}); ok {
+	if source, ok := s.o.Store.(optional.Guardians); ok {
 		// After an error, the help only points to the page.
 		Load(s.o.Work, &s.guardianLoad, source.Guardians, func(all []marketplace.Guardian, _ error) { s.guardians = all })
 	}

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
@@ -325,9 +326,7 @@ func (s *Shell) count() {
 
 // countTasks avoids wording the tasks, if the store can.
 func (s *Shell) countTasks(ctx context.Context) (urgent, all int, _ error) {
-	if store, ok := s.o.Store.(interface {
-		Agenda(context.Context, today.Query) (today.Agenda, error)
-	}); ok {
+	if store, ok := s.o.Store.(optional.Agenda); ok {
 		agenda, err := store.Agenda(ctx, today.Query{Urgent: true})
 		return agenda.TotalTasks, agenda.Separate, err
 	}

@@ -12,6 +12,8 @@ type photoSource interface {
 	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
 }
 
+var _ photoSource = marketplace.Queries(nil)
+
 // withPhotos returns a copy with the first photo of each room. A photo that has not reached this computer is left out.
 func (p *Pack) withPhotos(ctx context.Context) (*Pack, error) {
 	with := *p

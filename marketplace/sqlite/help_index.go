@@ -9,7 +9,14 @@ import (
 	"settle.example/settle/marketplace/match"
 )
 
-var _ match.Source = (*Store)(nil)
+var (
+	_ match.Source               = (*Store)(nil)
+	_ marketplace.MergeIndex     = helpIndex{}
+	_ marketplace.SafeguardIndex = helpIndex{}
+	_ marketplace.SealedIndex    = helpIndex{}
+
+	_ interface{ HelpIndex() marketplace.HelpIndex } = (*view)(nil)
+)
 
 // WithView calls read with a snapshot, which it must not keep. Commands can be tried on it but are not written.
 func (s *Store) WithView(ctx context.Context, read func(marketplace.View) error) error {

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -25,10 +26,6 @@ type GapData interface {
 	Data
 	Gaps(ctx context.Context, f marketplace.GapFilter) (marketplace.GapList, error)
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
-}
-
-type overviewData interface {
-	Overview(ctx context.Context, f today.OverviewFilter) ([]today.Person, error)
 }
 
 // Open makes the grid of people and needs. With show=gaps its choices are days or month, org, text and people.
@@ -171,7 +168,7 @@ func (s *gaps) load() {
 }
 
 func (s *gaps) read(ctx context.Context, f today.OverviewFilter) (all []today.Person, err error) {
-	if data, ok := s.data.(overviewData); ok {
+	if data, ok := s.data.(optional.Overview); ok {
 		return data.Overview(ctx, f)
 	}
 	list, err := s.data.Gaps(ctx, f.GapFilter)

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -13,13 +14,9 @@ import (
 
 const forecastMonths = 6
 
-type forecastData interface {
-	BedForecast(ctx context.Context) (forecast.Beds, error)
-}
-
 // forecastSource returns nil unless the user plans beds for others.
-func (s *screen) forecastSource() forecastData {
-	data, _ := s.data.(forecastData)
+func (s *screen) forecastSource() optional.BedForecast {
+	data, _ := s.data.(optional.BedForecast)
 	if !s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return nil
 	}

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -23,10 +24,6 @@ const timelineWeeks, timelineStep, timelineStays = 10, 4, 2000
 var timelineStates = []marketplace.BookingState{
 	marketplace.StateRequested, marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived,
 	marketplace.StateConflict, marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateMoved,
-}
-
-type closedData interface {
-	ClosedNights(ctx context.Context, rooms []marketplace.ID, period marketplace.Range) (map[marketplace.ID][]marketplace.Range, error)
 }
 
 // stays is what the timeline has read.
@@ -87,7 +84,7 @@ func (t *timeline) read(ctx context.Context, c choices) (got stays, err error) {
 	if got.rows, err = t.s.data.Bookings(ctx, f); err != nil {
 		return got, err
 	}
-	if data, ok := t.s.data.(closedData); ok {
+	if data, ok := t.s.data.(optional.ClosedNights); ok {
 		var rooms []marketplace.ID
 		for _, b := range got.rows {
 			if !slices.Contains(rooms, b.Room) {

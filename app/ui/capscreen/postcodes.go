@@ -1,7 +1,6 @@
 package capscreen
 
 import (
-	"context"
 	"fmt"
 
 	"fyne.io/fyne/v2"
@@ -16,11 +15,6 @@ import (
 )
 
 const viewPostcodes = "postcodes"
-
-// mismatchSource is a [Data] that also finds rooms in an unexpected rental area.
-type mismatchSource interface {
-	AreaMismatches(ctx context.Context) ([]region.Mismatch, error)
-}
 
 // shownGroups keeps the page quick. The next groups appear as these are dealt with.
 const shownGroups = 20

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -80,7 +81,7 @@ func (s *screen) load() {
 	checksRooms := s.mayChange()
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (got loaded, err error) {
 		got.policies, err = s.data.CapPolicies(ctx)
-		if rooms, ok := s.data.(mismatchSource); ok && checksRooms && err == nil {
+		if rooms, ok := s.data.(optional.AreaMismatches); ok && checksRooms && err == nil {
 			got.mismatches, err = rooms.AreaMismatches(ctx)
 		}
 		return got, err

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -22,10 +23,6 @@ type Data interface {
 	Today(ctx context.Context) (marketplace.Today, error)
 	JourneyCounts(ctx context.Context) ([]marketplace.Task, error)
 	standing.ConflictData
-}
-
-type agendaData interface {
-	Agenda(ctx context.Context, q today.Query) (today.Agenda, error)
 }
 
 // pageData is what the page shows.
@@ -111,7 +108,7 @@ func (s *screen) read(ctx context.Context, now time.Time) (d pageData, err error
 }
 
 func (s *screen) agenda(ctx context.Context) (a today.Agenda, err error) {
-	if data, ok := s.data.(agendaData); ok {
+	if data, ok := s.data.(optional.Agenda); ok {
 		return data.Agenda(ctx, s.query)
 	}
 	if a.Today, err = s.data.Today(ctx); err != nil {

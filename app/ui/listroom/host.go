@@ -25,6 +25,8 @@ type roomSource interface {
 	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
 }
 
+var _ roomSource = marketplace.Queries(nil)
+
 // offersOwnRoom reports whether the route begins a host's own offer.
 func (s *screen) offersOwnRoom() bool {
 	r := s.route

@@ -17,6 +17,11 @@ type memberSource interface {
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 }
 
+var _ memberSource = (interface {
+	match.Source
+	marketplace.Queries
+})(nil)
+
 // volunteerChoice lets a lead choose a member who does not use Settle.
 type volunteerChoice struct {
 	chosen  marketplace.ID // zero is the user

@@ -10,6 +10,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -69,7 +70,7 @@ func (v *invitation) hide(hidden bool) {
 
 // listens reports whether other computers may call this one.
 func (s *screen) listens() bool {
-	l, ok := s.data.(interface{ Listens() bool })
+	l, ok := s.data.(optional.Listener)
 	return !ok || l.Listens()
 }
 

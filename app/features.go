@@ -1,0 +1,67 @@
+package app
+
+import (
+	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/callsheet"
+	"settle.example/settle/app/ui/importer"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/payments"
+	"settle.example/settle/app/ui/people"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// Screens and features look for these interfaces in their data at run time, and leave a part out if one is missing.
+// Listing them here turns a changed signature into a build error.
+var (
+	_ optional.Agenda         = data{}
+	_ optional.AreaMismatches = data{}
+	_ optional.BedForecast    = data{}
+	_ optional.ClosedNights   = data{}
+	_ optional.Guardians      = data{}
+	_ optional.Overview       = data{}
+
+	_ callsheet.Data     = data{}
+	_ listing.HostSource = data{}
+	_ payments.Recorder  = data{}
+	_ ui.ContactSource   = data{}
+	_ ui.GuestFinder     = data{}
+	_ ui.OfferSource     = data{}
+
+	_ accesslog.Recorder        = data{}
+	_ coming.Source             = data{}
+	_ directory.Source          = data{}
+	_ held.Source               = data{}
+	_ helpcount.Source          = data{}
+	_ intake.Lister             = data{}
+	_ intake.Settings           = data{}
+	_ marketplace.Queries       = data{}
+	_ match.Source              = data{}
+	_ notice.ConversationSource = data{}
+	_ notice.Source             = data{}
+	_ pack.RoomPageSource       = data{}
+	_ payment.Source            = data{}
+	_ reply.Store               = data{}
+	_ report.TaxSource          = data{}
+	_ safety.Source             = data{}
+
+	_ held.MemberSource = (*sqlite.Store)(nil) // for the page This computer
+	_ held.MemberSource = peopleData{}
+	_ importer.Inviter  = peopleData{}
+	_ optional.Listener = peopleData{}
+	_ people.SafetyData = peopleData{}
+)

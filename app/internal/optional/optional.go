@@ -1,0 +1,47 @@
+// Package optional names the queries that a screen uses if its data has them. A released Data interface cannot gain a
+// method, so screens look for these at run time. Package app checks at compile time that the store has each one.
+package optional
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/forecast"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/today"
+)
+
+// Agenda gives the tasks on Home, and counts them without wording them.
+type Agenda interface {
+	Agenda(ctx context.Context, q today.Query) (today.Agenda, error)
+}
+
+// Overview gives what each arrival has and lacks.
+type Overview interface {
+	Overview(ctx context.Context, f today.OverviewFilter) ([]today.Person, error)
+}
+
+// BedForecast compares the beds that are needed with the rooms that are free.
+type BedForecast interface {
+	BedForecast(ctx context.Context) (forecast.Beds, error)
+}
+
+// ClosedNights gives the nights that hosts do not offer.
+type ClosedNights interface {
+	ClosedNights(ctx context.Context, rooms []marketplace.ID, period marketplace.Range) (map[marketplace.ID][]marketplace.Range, error)
+}
+
+// AreaMismatches finds rooms in an unexpected rental area.
+type AreaMismatches interface {
+	AreaMismatches(ctx context.Context) ([]region.Mismatch, error)
+}
+
+// Guardians gives the people who receive concerns.
+type Guardians interface {
+	Guardians(ctx context.Context) ([]marketplace.Guardian, error)
+}
+
+// Listener says whether other computers can connect to this one.
+type Listener interface {
+	Listens() bool
+}

@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -152,6 +153,30 @@ var comings = map[string]func(*mailing){
 		p.do(p.host, m.AnswerPairing{Pairing: p.lift().Pairing})
 		p.equal(sure(p.lead.Notices(p.t.Context(), was))[0].Label(), "Cancellation")
 		p.expects(p.host, "The driver has changed", "Driver: not arranged yet")
+	},
+	"a backlog is only searched for the numbers that its own lead owes": func(p *mailing) {
+		colleague := invite(p.t, p.founder, p.c, p.t.TempDir(), "Una Vale", "RXX", m.RoleLead)
+		next := p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: p.dates.To + 28}})
+		p.do(p.host, m.AcceptBooking{Booking: next})
+		evenAll(p.t, p.lead, colleague, p.founder)
+		// The number and the confirmation cross, so neither author can pass the number on.
+		arrival := p.page(colleague)
+		seen := arrival.Seen()
+		seen.Personal.Phone = "+234 555 0100"
+		do(p.t, colleague, m.ChangeArrival{Arrival: p.guest, Facts: seen.Facts, Personal: &seen.Personal})
+		do(p.t, p.lead, m.ConfirmBooking{Booking: next})
+		for _, s := range []*sqlite.Store{colleague, p.lead} {
+			carry(p.t, s, p.host)
+		}
+		do(p.t, p.host, m.Batch{Commands: slices.Repeat([]m.Command{m.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}}, 200)})
+		for _, c := range []struct {
+			lead *sqlite.Store
+			want string
+		}{{colleague, ""}, {p.lead, "+234 555 0100"}} {
+			carry(p.t, p.host, c.lead)
+			carry(p.t, c.lead, p.host)
+			p.equal(sure(p.host.Plan(p.t.Context(), next)).Guests[0].Phone.Text, c.want)
+		}
 	},
 	"a host gets the number of a lead's successor": func(p *mailing) {
 		colleague := invite(p.t, p.founder, p.c, p.t.TempDir(), "Una Vale", "RXX", m.RoleLead)

@@ -33,7 +33,7 @@ func (s *Store) Append(ctx context.Context, runs ...*oplog.Run) (Appended, error
 	}
 	var done Appended
 	err := s.writeLazy(ctx, func(t *tx) (err error) {
-		t.large = entries >= manyEntries
+		t.large, t.catchingUp = entries >= manyEntries, entries >= backlogEntries
 		done, err = t.appendRuns(ctx, runs)
 		return err
 	})
@@ -45,6 +45,9 @@ func (s *Store) Append(ctx context.Context, runs ...*oplog.Run) (Appended, error
 
 // manyEntries is the number of entries from which a transaction counts as large.
 const manyEntries = 2048
+
+// backlogEntries is how many entries at once show that this computer has just joined, or has been away.
+const backlogEntries = 200
 
 func (t *tx) appendRuns(ctx context.Context, runs []*oplog.Run) (Appended, error) {
 	var done Appended

@@ -95,7 +95,7 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 		return nil, err
 	}
 	for _, s := range rows {
-		if !a.sys.Reachable(s.reader) || s.reader == me.Person {
+		if !a.sys.Reachable(s.reader) || s.reader == me.Person || d.leavesToOthers(s, me.Person) {
 			continue
 		}
 		lead, err := d.leadsNumber(a, v, s)
@@ -109,6 +109,12 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 		due = append(append(due, lead...), guest...)
 	}
 	return due, nil
+}
+
+// leavesToOthers reports whether a computer that is catching up passes over another lead's guest. Computers that were up to
+// date have looked at them already, and each look decrypts the guest's details.
+func (d *shareDuties) leavesToOthers(s sharing, me marketplace.ID) bool {
+	return d.t.catchingUp && s.named != me && s.asked != me && !slices.Contains(d.joined, s.reader)
 }
 
 func (d *shareDuties) touchedArrivals(a *asking) ([]marketplace.ID, error) {

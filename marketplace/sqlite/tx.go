@@ -42,6 +42,7 @@ type tx struct {
 	received       map[int64]uint64              // others' logs that grew, by their devices' numbers
 	dated          []marketplace.Ref             // the MemberDated entries added in this transaction
 	large          bool                          // a large transaction
+	catchingUp     bool                          // it appends a backlog
 	anyErased      *bool                         // whether anything was ever erased by request; nil while unknown
 	truncate       bool                          // something was erased, so the WAL must be truncated
 	membersChanged bool                          // the system was folded: grants may be due

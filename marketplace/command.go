@@ -54,7 +54,7 @@ type Store interface {
 	// durable.
 	Do(ctx context.Context, c Command) (Receipt, error)
 	Queries
-	// Subscribe calls f after each change, also by another process on the same folder (within 100 ms). f must only copy
+	// Subscribe calls f after each change, also by another process on the same folder (within 250 ms). f must only copy
 	// and enqueue. The returned function ends the subscription.
 	Subscribe(f func(Change)) (cancel func())
 }

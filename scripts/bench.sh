@@ -174,13 +174,14 @@ act() {
 
 Written by `make bench`; do not edit. Figures are medians of several runs, except that the rebuild is a mean, and the long
 catch-up, the fifty machines and rqlite run once. p50, p95 and p99 are taken within a run.
-The limits are what Settle promises on a machine with two cores.
+The aims were set on two cores of an AMD EPYC. A slower processor misses some times and rates, so compare the ratios.
+[Large systems](scale.md#aims-that-are-not-met) explains the other misses.
 
 END
   printf 'Measured on %s, %s cores, %s, %s, on %s. Load average at the start and the end: %s and %s.\n\n' \
     "$(awk -F ': ' '/^cpu: /{ sub(/ +$/, "", $2); print $2; exit }' "$raw")" "$(nproc)" "$(go env GOOS)" "$(go env GOVERSION)" "$(date -u +'%-d %B %Y')" \
     "$load" "$(cut -d ' ' -f 1 /proc/loadavg)"
-  printf '| what | at most | measured |\n| --- | --- | --- |\n'
+  printf '| what | aim, at most | measured |\n| --- | --- | --- |\n'
   printf '| search: free rooms for dates, near a place, with features, first 50, at 100,000 rooms and 36,000 stays (about 1,000,000 nights) | 5 ms p50, 10 ms p95 | %s |\n' "$(spread AtSize/search_near)"
   printf '| the same search, the cheapest anywhere | the same | %s |\n' "$(spread AtSize/search_cheapest)"
   printf '| the same search where nothing matches, the slowest of its kinds | the same | %s |\n' "$(spread 'AtSize/search_hopeless_.*')"
@@ -224,7 +225,7 @@ END
     "$(milliseconds Scroll/ours)" "$(milliseconds Scroll/fyne)"
   printf '| a machine that has just joined catches up over loopback: %s entries, admitted, verified, folded, on disk | 0.5 s | %s |\n' \
     "$(number Share/catch-up entries)" "$(seconds Share/catch-up)"
-  printf '| the same on one log, in turn: this version · the first release (%s) | 1.1 times | %s · %s: %s times (processor time: %s times) |\n' \
+  printf '| the same on one log, in turn: this version · the 0.1.0 preview (%s) | 1.1 times | %s · %s: %s times (processor time: %s times) |\n' \
     "$first_release" "$(seconds SameLog)" "$(seconds FirstSameLog)" "$(against_first ns/op)" "$(against_first cpu-s)"
   printf '| of others, 20,000: NATS mirror · flushing always · rqlite, with the start of its process | – | %s · %s · %s (start: %s s) |\n' \
     "$(seconds NATS/catch-up/flush=false)" "$(seconds NATS/catch-up/flush=true)" "$(seconds Rqlite/catch-up)" "$(figure Rqlite/catch-up start-s)"
@@ -259,8 +260,8 @@ Compare two trees within minutes: a virtual machine's speed changes by half from
 `make bench` does not repeat these. Profile a catch-up with `go test ./app/replication -run '^$' -bench SameLog -cpuprofile FILE`.
 
 A catch-up spends about 45 % of its processor time in the receiver's single writer, mostly inserting rows. Folding, verifying
-and compressing take about 9 % each. A NATS mirror only stores the bytes. Working out each arrival's gaps, which the first
-release did not do, takes about 5 %. Without the fast decoder of facts (sync/oplog/exact.go), a catch-up takes 14 % more.
+and compressing take about 9 % each. A NATS mirror only stores the bytes. Working out each arrival's gaps, which the 0.1.0
+preview did not do, takes about 5 %. Without the fast decoder of facts (sync/oplog/exact.go), a catch-up takes 14 % more.
 
 `settlectl gaps` spends half its time or more decrypting the names that it prints. Each needs one X25519 multiplication, and
 keeping decrypted names on disk would undo their encryption. The window keeps them in memory.

@@ -55,7 +55,7 @@
 // # Numbers in workbooks
 //
 // A cell's text has its exact number, written in one way whichever program stored it (shown.go). The row remembers that it
-// is a number and how many places are shown, and the column then decides what that means (stored.go).
+// is a number and how many places are shown, and the column then decides what that means (cell.go).
 //
 // # Who is who
 //

@@ -52,7 +52,7 @@ type Job struct {
 }
 
 // Run writes the codes as soon as they exist, because Settle keeps no copy. So after an error the file has the n
-// invitations that were made. It creates no file if there is nobody to invite.
+// invitations that were made. It leaves no file if there are none, because that would stop the next attempt.
 func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 	people, err := uninvited(ctx, store, j.People)
 	if err != nil || len(people) == 0 {
@@ -62,7 +62,11 @@ func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 	if err != nil {
 		return 0, writeError(j.Path, err)
 	}
-	defer func() { err = errors.Join(err, writeError(j.Path, errors.Join(file.Sync(), file.Close()))) }()
+	defer func() {
+		if err = errors.Join(err, writeError(j.Path, errors.Join(file.Sync(), file.Close()))); n == 0 {
+			_ = os.Remove(j.Path) // err already says what went wrong
+		}
+	}()
 	if log, ok := store.(accesslog.Recorder); ok {
 		if err := accesslog.Of(accesslog.Invitations, len(people)).Record(ctx, log); err != nil {
 			return 0, err

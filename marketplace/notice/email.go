@@ -75,9 +75,9 @@ func Emails(v marketplace.View, people []Recipient, began marketplace.Instant) (
 		if err != nil {
 			return nil, err
 		}
-		due[e.Person] = marketplace.InstantOf(marketplace.MaxDate.Time())
+		due[e.Person] = noDeadline
 		for _, n := range r.Notices {
-			due[e.Person] = min(due[e.Person], n.Due)
+			due[e.Person] = min(due[e.Person], n.urgency())
 		}
 		for _, p := range r.Prompts {
 			due[e.Person] = min(due[e.Person], p.due)

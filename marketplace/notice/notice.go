@@ -147,6 +147,12 @@ func (a *Agreement) isPast(now marketplace.Instant) bool {
 	return a.Dates.From < marketplace.NightOf(now) && marketplace.LandedBy(a.Lands) < now
 }
 
+// noDeadline is later than any deadline.
+var noDeadline = marketplace.InstantOf(marketplace.MaxDate.Time())
+
+// urgency orders notices by deadline. News without one, such as that a buddy is confirmed, goes last.
+func (n *Notice) urgency() marketplace.Instant { return cmp.Or(n.Due, noDeadline) }
+
 // NeedsAnswer reports whether the notice is a question.
 func (n *Notice) NeedsAnswer() bool {
 	k := n.Key.Kind

@@ -37,7 +37,7 @@ func CallSheet(all []Notice) (sheet []Notice) {
 		}
 	}
 	slices.SortStableFunc(sheet, func(x, y Notice) int {
-		return cmp.Or(rank(x)-rank(y), cmp.Compare(x.Due, y.Due), cmp.Compare(x.Name, y.Name), cmp.Compare(x.Reference, y.Reference))
+		return cmp.Or(rank(x)-rank(y), cmp.Compare(x.urgency(), y.urgency()), cmp.Compare(x.Name, y.Name), cmp.Compare(x.Reference, y.Reference))
 	})
 	return sheet
 }

@@ -1,0 +1,180 @@
+package notice_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+type edit = func(*notice.Agreement)
+
+func edited(a notice.Agreement, edits ...edit) notice.Agreement {
+	for _, e := range edits {
+		e(&a)
+	}
+	return a
+}
+
+func stage(s notice.Stage) edit { return func(a *notice.Agreement) { a.Stage = s } }
+
+func landsIn(hours m.Instant) edit {
+	return func(a *notice.Agreement) {
+		a.Lands = asked + hours*hour
+		a.Dates = m.Range{From: a.Lands.Date(), To: a.Lands.Date() + 28}
+	}
+}
+
+func help(kind m.OfferKind) edit {
+	return func(a *notice.Agreement) { a.Room, a.Dates, a.Help = m.ID{}, m.Range{}, kind }
+}
+
+func noAddress(a *notice.Agreement)  { a.Contact.EmailIn = m.Ref{} }
+func usesSettle(a *notice.Agreement) { a.UsesSettle = true }
+func moved(a *notice.Agreement)      { a.Moved = asked }
+
+func newest(a notice.Agreement) *notice.Notice {
+	all := notice.Of([]notice.Agreement{a}, asked)
+	return &all[len(all)-1]
+}
+
+func TestWhenALeadMustPhone(t *testing.T) {
+	emailed, cancelled := given(m.NoticeMailed, 0), stage(notice.Cancelled)
+	for name, c := range map[string]struct {
+		edits []edit
+		after m.Instant // seconds
+		phone bool
+	}{
+		"no email address":              {[]edit{noAddress}, 0, true},
+		"an address that was refused":   {[]edit{func(a *notice.Agreement) { a.Refused = true }}, 0, true},
+		"they want no emails":           {[]edit{func(a *notice.Agreement) { a.Contact.MailOff = true }}, 0, true},
+		"unsent for under an hour":      {nil, hour - 1, false},
+		"unsent for an hour":            {nil, hour, true},
+		"before two thirds of the time": {[]edit{emailed}, 16*hour - 1, false},
+		"after two thirds of the time":  {[]edit{emailed}, 16 * hour, true},
+		"phoned after two thirds":       {[]edit{given(m.NoticePhoned, 17)}, 18 * hour, false},
+		"cancelled 48 hours before":     {[]edit{cancelled, landsIn(48), emailed}, 0, true},
+		"cancelled 49 hours before":     {[]edit{cancelled, landsIn(49), emailed}, 0, false},
+		"cancelled by the host":         {[]edit{cancelled, landsIn(5), func(a *notice.Agreement) { a.ByThem = true }}, 0, false},
+		"a landing moved to tomorrow":   {[]edit{stage(notice.Accepted), landsIn(24), moved, emailed}, 0, true},
+		"confirmed, and cannot be told": {[]edit{stage(notice.Confirmed), noAddress}, 0, true},
+		"confirmed, and uses Settle":    {[]edit{stage(notice.Confirmed), noAddress, usesSettle}, 0, false},
+		"cancelled, and uses Settle":    {[]edit{cancelled, noAddress, usesSettle}, 0, true},
+		"placements have been stopped":  {[]edit{noAddress, func(a *notice.Agreement) { a.Stopped = true }}, 0, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			sheet := notice.CallSheet(notice.Of([]notice.Agreement{edited(request(), c.edits...)}, asked+c.after))
+			expect.Equal(t, notice.CountCalls(sheet) == 1, c.phone)
+		})
+	}
+}
+
+func TestWhatThereIsToTell(t *testing.T) {
+	proposed := func(a *notice.Agreement) {
+		a.Changes = []notice.Change{{ID: m.ID{7}, Asked: asked, Deadline: asked + 72*hour}}
+	}
+	for name, c := range map[string]struct {
+		edits []edit
+		days  m.Instant
+		want  string
+	}{
+		"accepted":                        {[]edit{stage(notice.Accepted)}, 0, ""},
+		"withdrawn after they heard":      {[]edit{given(m.NoticeMailed, 0), stage(notice.Withdrawn)}, 0, "withdrawn"},
+		"withdrawn before they heard":     {[]edit{stage(notice.Withdrawn)}, 0, ""},
+		"withdrawn after a refused email": {[]edit{given(m.NoticeRefused, 0), stage(notice.Withdrawn)}, 0, ""},
+		"confirmed 13 days ago":           {[]edit{stage(notice.Confirmed)}, 13, "confirmed"},
+		"confirmed 14 days ago":           {[]edit{stage(notice.Confirmed)}, 14, ""},
+		"the landing moved":               {[]edit{stage(notice.Confirmed), landsIn(200), moved}, 0, "confirmed landing_moved"},
+		"moved, but cancelled":            {[]edit{stage(notice.Cancelled), landsIn(200), moved}, 0, "cancelled"},
+		"a change during the stay":        {[]edit{stage(notice.Over), proposed}, 0, string(m.TaskAnswerChange)},
+		"the lead has left":               {[]edit{stage(notice.Accepted), func(a *notice.Agreement) { a.LeadChanged = asked }}, 0, "lead_changed"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := edited(request(), c.edits...)
+			var kinds []string
+			for _, told := range a.Told(asked + c.days*24*hour) {
+				kinds = append(kinds, string(told.Key.Kind))
+			}
+			expect.Equal(t, strings.Join(kinds, " "), c.want)
+		})
+	}
+}
+
+func TestALandingThatMovesAgainIsToldAgain(t *testing.T) {
+	a := edited(request(), stage(notice.Accepted), landsIn(200), moved, given(m.NoticeMailed, 0))
+	expect.Equal(t, newest(a).State, notice.Mailed)
+	expect.Equal(t, newest(edited(a, landsIn(203))).State, notice.Waiting)
+}
+
+func TestCallsComeFirstByDeadline(t *testing.T) {
+	row := func(name string, hours m.Instant, edits ...edit) notice.Agreement {
+		a := request()
+		a.ID, a.Name, a.AnswerBy, a.MayAnswer = m.ID{byte(hours)}, name, asked+hours*hour, true
+		return edited(a, edits...)
+	}
+	var names []string
+	for _, n := range notice.CallSheet(notice.Of([]notice.Agreement{
+		row("no host", 1, func(a *notice.Agreement) { a.OfTrust = true }),
+		row("emailed", 2),
+		row("another trust's call", 3, noAddress, func(a *notice.Agreement) { a.MayAnswer = false }),
+		row("no deadline", 4, noAddress, help(m.OfferBuddy), stage(notice.Confirmed)),
+		row("later", 6, noAddress),
+		row("sooner", 5, noAddress),
+	}, asked)) {
+		names = append(names, n.Name)
+	}
+	expect.Equal(t, names, []string{"sooner", "later", "no deadline", "another trust's call", "emailed", "no host"})
+}
+
+func TestAnUnansweredCallTellsNobody(t *testing.T) {
+	a := edited(request(), noAddress)
+	key := newest(a).NoAnswer().Key
+	a.Unanswered = []notice.Try{{ID: m.ID{4}, Key: key, At: asked}, {ID: m.ID{5}, Key: key, At: asked + 1}, {ID: m.ID{6}}}
+	n := newest(a)
+	expect.NotEqual(t, n.Call, "")
+	expect.Equal(t, n.Tries.Count, 2)
+	expect.Equal(t, n.UndoNoAnswer().Undoes, m.ID{5})
+}
+
+func TestAnAnswerIsRecordedForTheQuestionThatWasAsked(t *testing.T) {
+	id, change := request().ID, m.ID{7}
+	for name, c := range map[string]struct {
+		edit            edit
+		accept, decline m.Command
+	}{
+		"a room": {func(*notice.Agreement) {}, m.AcceptBooking{Booking: id, Via: m.ViaPhone}, m.DeclineBooking{Booking: id}},
+		"help":   {help(m.OfferBuddy), m.AcceptPairing{Pairing: id}, m.AnswerPairing{Pairing: id}},
+		"a change": {
+			func(a *notice.Agreement) { a.Stage, a.Changes = notice.Confirmed, []notice.Change{{ID: change}} },
+			m.AnswerChange{Booking: id, Change: change, Agree: true},
+			m.AnswerChange{Booking: id, Change: change},
+		},
+	} {
+		n := newest(edited(request(), c.edit))
+		expect.Equal(t, []m.Command{n.Answer(true), n.Answer(false)}, []m.Command{c.accept, c.decline}, name)
+	}
+}
+
+func TestAReplyDoesNotAcceptOtherTerms(t *testing.T) {
+	room, pickup := request(), edited(request(), help(m.OfferPickup))
+	for name, c := range map[string]struct {
+		was    notice.Agreement
+		change edit
+	}{
+		"rent":    {room, func(a *notice.Agreement) { a.Week++ }},
+		"dates":   {room, func(a *notice.Agreement) { a.Dates.To++ }},
+		"guests":  {room, func(a *notice.Agreement) { a.People++ }},
+		"landing": {pickup, func(a *notice.Agreement) { a.Lands = asked + 99*hour }},
+		"airport": {pickup, func(a *notice.Agreement) { a.Airport = "LGW" }},
+	} {
+		expect.NotEqual(t, newest(edited(c.was, c.change)).Check(), newest(c.was).Check(), name)
+	}
+}
+
+func TestAnEmailThatCrossesWithACallDoesNotAskForAnother(t *testing.T) {
+	a := edited(request(), stage(notice.Cancelled), landsIn(24), given(m.NoticePhoned, 0))
+	a.Given = append(a.Given, notice.Given{Key: a.Given[0].Key, Outcome: m.NoticeMailed, At: asked})
+	expect.Equal(t, newest(a).Call, "")
+}

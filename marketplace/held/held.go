@@ -311,7 +311,9 @@ func (r *Record) Writer(path string) func(io.Writer) error {
 		case "xlsx":
 			return report.WriteXLSX(w, doc)
 		case "pdf":
-			if word := report.Unprintable(doc); word != "" {
+			prose := r.report()
+			r.asParagraphs(&prose) // Unprintable does not read tables
+			if word := report.Unprintable(prose); word != "" {
 				return marketplace.Errorf(marketplace.Invalid, "Settle cannot show “%s” in a PDF. "+
 					"Save the file as a web page instead, using a name that ends in .html.", word)
 			}

@@ -1,6 +1,7 @@
 package payment_test
 
 import (
+	"errors"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -17,4 +18,50 @@ func TestOnlyATrustsOwnLeadsSetItsDefault(t *testing.T) {
 		expect.Equal(t, m.CodeOf(err), m.NotAllowed)
 	}
 	expect.Len(t, w.Join("Tom Price", "RA2", m.RoleLead).Do(set).Refs, 1)
+}
+
+func TestChangingWhoPays(t *testing.T) {
+	w := markettest.NewWorld(t)
+	host, lead := w.Join("Sam Reed", "RA2", m.RoleHost), w.Join("Ruth Vale", "RXX", m.RoleLead)
+	hostsLead, dates := w.Join("Tom Price", "RA2", m.RoleLead), w.Stay(35, 28)
+	id := lead.Booked(host, host.Room(), lead.Arrival(), dates) // at £110 a week
+	until := func(last m.Date) m.PaymentTerms { return m.PaymentTerms{Payer: m.PayerTrust, Until: last} }
+	for name, c := range map[string]struct {
+		by      *markettest.Device
+		command m.Command
+		code    m.Code
+		field   string
+	}{
+		"by the host":            {host, payment.Set{Booking: id, Terms: trustPays(0)}, m.NotAllowed, ""},
+		"by the host's own lead": {hostsLead, payment.Set{Booking: id, Terms: trustPays(0)}, m.NotAllowed, ""},
+		"a deposit over 5 weeks": {lead, payment.Set{Booking: id, Deposit: 55001}, m.Invalid, "deposit"},
+		"a negative deposit":     {lead, payment.Set{Booking: id, Deposit: -1}, m.Invalid, "deposit"},
+		"until before the stay":  {lead, payment.Set{Booking: id, Terms: until(dates.From - 1)}, m.Invalid, "until"},
+		"too many nights":        {lead, payment.Set{Booking: id, Terms: trustPays(732)}, m.Invalid, "nights"},
+		"nights without a payer": {lead, payment.Set{Booking: id, Terms: m.PaymentTerms{Nights: 7}}, m.Invalid, "payer"},
+		"nights for a guest":     {lead, payment.Set{Booking: id, Terms: m.PaymentTerms{Payer: m.PayerGuest, Nights: 7}}, m.Invalid, "payer"},
+		"a default with an end":  {lead, payment.SetDefault{Org: "RXX", Terms: until(dates.To)}, m.Invalid, "until"},
+		"an unknown trust":       {w.Founder, payment.SetDefault{Org: "ZZZ", Terms: trustPays(0)}, m.NotFound, "org"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := c.by.Try(c.command)
+			refusal, ok := errors.AsType[*m.Error](err)
+			expect.Equal(t, ok, true, err)
+			expect.Equal(t, refusal.Code, c.code)
+			expect.Equal(t, refusal.Field, c.field)
+		})
+	}
+	most := payment.Set{Booking: id, Terms: until(dates.From), Deposit: 55000}
+	expect.Len(t, lead.Do(most).Refs, 1)
+	expect.Len(t, w.Founder.Do(most).Refs, 0, "the same terms again")
+}
+
+func TestAListIsRefusedIfAnotherWasJustExported(t *testing.T) {
+	w, o := markettest.NewWorld(t), newOffice(t, trustPays(0))
+	o.stay(0, nights(january, 7), 7000)
+	_, err := w.Join("Ruth Vale", "RXX", m.RoleLead).Try(o.List(january))
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	w.Founder.Do(o.List(january))
+	_, err = w.Founder.Try(o.List(february))
+	expect.Equal(t, m.CodeOf(err), m.Changed)
 }

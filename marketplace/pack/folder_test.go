@@ -1,0 +1,67 @@
+package pack_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/csv"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+)
+
+func writeFile(_ context.Context, path, _ string, write func(io.Writer) error) error {
+	var file bytes.Buffer
+	if err := write(&file); err != nil {
+		return err
+	}
+	return os.WriteFile(path, file.Bytes(), 0o600)
+}
+
+// save saves some people's packs, and returns the rows of the folder's index.
+func (w *world) save(folder pack.Folder, arrivals ...m.ID) [][]string {
+	cohort, err := pack.ReadCohort(w.t.Context(), w.store, arrivals, pack.Choices{}, now)
+	expect.NoError(w.t, err)
+	_, err = folder.Save(w.t.Context(), cohort.Members)
+	expect.NoError(w.t, err)
+	index, err := os.ReadFile(filepath.Join(folder.Path, pack.IndexName))
+	expect.NoError(w.t, err)
+	rows, err := csv.NewReader(bytes.NewReader(index)).ReadAll()
+	expect.NoError(w.t, err)
+	return rows[1:]
+}
+
+func TestAFolderHasOneCurrentPackForEachPerson(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 9))
+	other := w.do(m.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: m.Personal{Given: "=Bea", Family: "../Second", Email: "bea@example.org"}}).Began[0]
+	folder := pack.Folder{Path: t.TempDir(), Web: true, Write: writeFile}
+	first := w.save(folder, other, w.arrival, other)
+	expect.Len(t, first, 2)
+	bea := "arrival-pack-2027-01-14-bea-second-" + other.String()[:6]
+	expect.Equal(t, first[1][:5], []string{bea + ".html", bea + ".ics", "'=Bea ../Second", "bea@example.org", "2027-01-14"})
+	page, err := os.ReadFile(filepath.Join(folder.Path, bea+".html"))
+	expect.NoError(t, err)
+	expect.Contains(t, string(page), "Bea")
+	expect.Lacks(t, string(page), "Anju")
+
+	w.land(landing(2, 2, 9))
+	second := w.save(folder, w.arrival)
+	expect.Len(t, second, 2)
+	expect.Equal(t, second[0], first[1], "the other person's row")
+	expect.Contains(t, second[1][0], "2027-02-02-anju-kurian")
+	files, err := os.ReadDir(folder.Path)
+	expect.NoError(t, err)
+	expect.Len(t, files, 5, "2 packs, 2 calendars and the index")
+}
+
+func TestANameThatAPDFCannotShowGetsAWebPage(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 9))
+	other := w.do(m.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: m.Personal{Given: "അഞ്ജലി"}}).Began[0]
+	rows := w.save(pack.Folder{Path: t.TempDir(), Write: writeFile}, w.arrival, other)
+	expect.Equal(t, []bool{strings.HasSuffix(rows[0][0], ".pdf"), strings.HasSuffix(rows[1][0], ".html")}, []bool{true, true}, rows)
+}

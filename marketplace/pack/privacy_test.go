@@ -1,0 +1,119 @@
+package pack_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func (w *world) roomPage(booking m.ID) (string, error) {
+	page, err := pack.RoomPage(w.t.Context(), w.store, booking, "", now)
+	return fmt.Sprint(page.Sections), err
+}
+
+func TestTheAddressIsOnlyInThePackOfAConfirmedBooking(t *testing.T) {
+	lands := landing(1, 14, 9)
+	w := newWorld(t, lands)
+	room := w.room(1)
+	listing, err := w.store.RoomDetail(t.Context(), room)
+	expect.NoError(t, err)
+	w.do(m.ChangeRoom{Room: room, Facts: listing.Facts, Words: &m.RoomWords{Title: "Attic at 14 Elm Road", HouseRules: "Text 07700 900321"}})
+	booking := w.do(m.RequestBooking{Room: room, Arrivals: []m.ID{w.arrival}, Dates: m.Range{From: lands.Date(), To: lands.Date() + 28}}).Began[0]
+	for _, step := range []struct {
+		command   m.Command
+		confirmed bool
+	}{{m.AcceptBooking{Booking: booking}, false}, {m.ConfirmBooking{Booking: booking}, true}} {
+		w.do(step.command)
+		expect.Equal(t, strings.Contains(text(w.pack()), "14 Elm Road, Guildford"), step.confirmed)
+		expect.Equal(t, slices.Contains(w.gaps(), "bed"), !step.confirmed)
+		page, err := w.roomPage(booking)
+		expect.NoError(t, err)
+		expect.Contains(t, page, "£90.00")
+		expect.Lacks(t, page, "Elm Road")
+		expect.Lacks(t, page, "900321")
+	}
+	w.do(m.CancelBooking{Booking: booking, Side: m.SideGuest})
+	expect.Lacks(t, text(w.pack()), "Elm Road")
+	_, err = w.roomPage(booking)
+	expect.Equal(t, m.CodeOf(err), m.Refused)
+}
+
+func TestWhatThePackAndItsCalendarLeaveOut(t *testing.T) {
+	lands := landing(1, 14, 9)
+	w := newWorld(t, lands)
+	w.confirmedBed(lands.Date())
+	w.helper("Dario Vale", m.OfferPickup)
+	ask := func(name string, kind m.OfferKind) m.ID {
+		person := m.PersonOf(w.do(m.InvitePerson{Name: name, Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
+		offer := w.do(m.MakeOffer{Facts: m.OfferFacts{Kind: kind, Volunteer: person, Capacity: 1}}).Began[0]
+		request := m.AskVolunteer{Offer: offer, Arrival: w.arrival}
+		if kind.OneOff() {
+			request.At = landing(1, 15, 13)
+		}
+		return w.do(request).Began[0]
+	}
+	w.do(m.AcceptPairing{Pairing: ask("Imran Shah", m.OfferWorship)})
+	ask("Bindu Mathai", m.OfferBuddy) // who has not accepted
+	w.do(m.RecordAnswers{Arrival: w.arrival, Texts: map[m.Field]string{m.FieldWorries: "My debts"}})
+	w.do(m.EditPersonal{Arrival: w.arrival, Edit: func(p *m.Personal) { p.Note = "Has asthma" }})
+
+	page := w.webPage()
+	for _, private := range []string{"Vale", "Imran", "Bindu", "My debts", "asthma"} {
+		expect.Lacks(t, page, private)
+	}
+	var calendar strings.Builder
+	expect.NoError(t, w.pack().WriteCalendar(&calendar))
+	for _, detail := range []string{"Anju", "Dario", "900123", "Elm Road", "Attic"} {
+		expect.Contains(t, page, detail)
+		expect.Lacks(t, strings.ReplaceAll(calendar.String(), "\r\n ", "")+w.pack().FileName(), detail)
+	}
+
+	w.do(m.CloseArrival{Arrival: w.arrival})
+	expect.Lacks(t, text(w.pack()), "Elm Road")
+	expect.Equal(t, w.gaps(), []string{"closed"})
+}
+
+// pastoral is the store of someone who may read a journey, but is not one of its leads.
+type pastoral struct{ *sqlite.Store }
+
+func (p pastoral) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
+	j, err := p.Store.Journey(ctx, id)
+	j.Leads = false
+	return j, err
+}
+
+func TestOnlyLeadsCreatePacksAndRoomPages(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 9))
+	_, booking := w.confirmedBed(landing(1, 14, 9).Date())
+	_, err := pack.Read(t.Context(), pastoral{w.store}, w.arrival, now)
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	_, err = pack.RoomPage(t.Context(), pastoral{w.store}, booking, "", now)
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	cohort, err := pack.ReadCohort(t.Context(), pastoral{w.store}, []m.ID{w.arrival}, pack.Choices{}, now)
+	expect.NoError(t, err)
+	expect.Equal(t, []int{len(cohort.Members), len(cohort.Refused)}, []int{0, 1})
+}
+
+func TestAChangeToWhoPaysOutdatesAPackThatWasSent(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 9))
+	_, booking := w.confirmedBed(landing(1, 14, 9).Date())
+	w.do(w.pack().MarkSent())
+	outdated := func() bool { _, changed := w.pack().Sent(); return changed != "" }
+	expect.Equal(t, []bool{outdated(), slices.Contains(w.gaps(), "payer")}, []bool{false, true})
+
+	w.do(payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 7}, Deposit: 4500})
+	expect.Equal(t, []bool{outdated(), slices.Contains(w.gaps(), "payer"), slices.Contains(w.gaps(), "payment_time")}, []bool{true, false, true})
+	for _, amount := range []string{"£360.00", "£270.00", "£45.00"} { // the total, the guest's part and the deposit
+		expect.Contains(t, text(w.pack()), amount)
+	}
+	w.do(w.pack().MarkSent())
+	expect.Equal(t, outdated(), false)
+}

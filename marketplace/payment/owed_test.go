@@ -1,0 +1,198 @@
+package payment_test
+
+import (
+	"context"
+	"encoding/csv"
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// today is the day on which these tests look at a month.
+var today = february + 14
+
+// ledger is a store whose bookings each have their own room, guest and host.
+type ledger struct {
+	terms    m.PaymentTerms
+	bookings []m.BookingRow
+	outsider bool
+}
+
+func (l *ledger) book(state m.BookingState, dates m.Range) *m.BookingRow {
+	id := m.ID{byte(len(l.bookings) + 1)}
+	l.bookings = append(l.bookings, m.BookingRow{
+		Booking: id, Room: id, Arrival: id, GuestOrg: "RA2", State: state, Dates: dates, Week: 7000, Guest: "Bea Lodger", RoomTitle: "Attic",
+	})
+	return &l.bookings[len(l.bookings)-1]
+}
+
+func (l *ledger) PaymentFacts(_ context.Context, org string) (m.PaymentFacts, error) {
+	usual := &m.Entry{Fact: &m.PaymentDefaultSet{From: january - 100, Terms: l.terms}}
+	return m.PaymentFacts{Org: org, MayChange: !l.outsider, Entries: []*m.Entry{usual}}, nil
+}
+
+func (l *ledger) Bookings(_ context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
+	return slices.DeleteFunc(slices.Clone(l.bookings), func(b m.BookingRow) bool {
+		return b.Arrival != f.Arrival && !b.State.In(f.States...)
+	}), nil
+}
+
+func (l *ledger) Stays(_ context.Context, f m.NightsFilter) (all []m.Stay, _ error) {
+	past := m.Range{From: f.WithMonth, To: min(today, m.DateOf(f.WithMonth.Time().AddDate(0, 1, 0)))}
+	for _, b := range l.bookings {
+		s := m.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg, Week: b.Week, Began: b.Dates.From}
+		if b.State.In(m.StateArrived, m.StateCompleted) {
+			s.Slept = b.Dates.Clip(past)
+		}
+		if b.State != m.StateConfirmed {
+			all = append(all, s)
+		}
+	}
+	return all, nil
+}
+
+func (l *ledger) BookingDetail(_ context.Context, id m.ID) (m.BookingDetail, error) {
+	return m.BookingDetail{BookingRow: l.bookings[id[0]-1]}, nil
+}
+
+func (l *ledger) RoomDetail(_ context.Context, id m.ID) (m.RoomDetail, error) {
+	return m.RoomDetail{Room: m.Room{ID: id, Facts: m.RoomFacts{Supply: m.SupplyHome, Host: id}}, HostName: "Sam Reed"}, nil
+}
+
+func readMonth(t *testing.T, from payment.MonthSource, day m.Date) *payment.Month {
+	t.Helper()
+	month, err := payment.ReadMonth(t.Context(), from, "RA2", day, today)
+	expect.NoError(t, err)
+	return month
+}
+
+// exportedCells returns some columns of a month's CSV file, a line for each row.
+func exportedCells(t *testing.T, month *payment.Month, byStay bool, columns ...string) (lines []string) {
+	t.Helper()
+	var file strings.Builder
+	expect.NoError(t, month.Writer("csv", byStay, "Trial", today.Time())(&file))
+	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(file.String(), "\ufeff"))).ReadAll()
+	expect.NoError(t, err)
+	for _, row := range rows[1:] {
+		var cells []string
+		for _, title := range columns {
+			i := slices.IndexFunc(rows[0], func(heading string) bool { return strings.TrimSuffix(heading, " (£)") == title })
+			expect.AtLeast(t, i, 0, title, rows[0])
+			cells = append(cells, row[i])
+		}
+		lines = append(lines, strings.Join(cells, " | "))
+	}
+	return lines
+}
+
+func TestWhatATrustOwesForFebruary(t *testing.T) {
+	type amounts = payment.Amounts
+	over, begun := nights(february-7, 14), nights(february+9, 28) // at £10 a night
+	for name, c := range map[string]struct {
+		terms                 m.PaymentTerms
+		state                 m.BookingState
+		dates                 m.Range
+		want                  amounts
+		unchecked, unrecorded int
+	}{
+		"only the month's nights":    {trustPays(0), m.StateCompleted, over, amounts{Nights: 7, Owed: 7000}, 0, 0},
+		"paid nights began earlier":  {trustPays(10), m.StateCompleted, over, amounts{Nights: 3, Owed: 3000}, 0, 0},
+		"the guest pays the host":    {m.PaymentTerms{Payer: m.PayerGuest}, m.StateCompleted, over, amounts{}, 0, 0},
+		"a guest who is still there": {trustPays(0), m.StateArrived, begun, amounts{Nights: 5, Owed: 5000, Booked: 14000}, 0, 0},
+		"an arrival nobody recorded": {trustPays(0), m.StateConfirmed, begun, amounts{Booked: 19000}, 1, 0},
+		"a guest who is due later":   {trustPays(0), m.StateConfirmed, nights(today+5, 28), amounts{Booked: 9000}, 0, 0},
+		"accepted but not confirmed": {m.PaymentTerms{}, m.StateAccepted, begun, amounts{}, 0, 0},
+		"cancelled":                  {trustPays(0), m.StateCancelled, begun, amounts{}, 0, 0},
+		"nobody has said who pays":   {m.PaymentTerms{}, m.StateCompleted, over, amounts{}, 0, 1},
+		"the guest then pays the trust": {
+			m.PaymentTerms{Payer: m.PayerTrust, Nights: 10, ViaTrust: true},
+			m.StateCompleted, over,
+			amounts{Nights: 7, Owed: 7000, FromGuest: 4000},
+			0, 0,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := &ledger{terms: c.terms}
+			l.book(c.state, c.dates)
+			l.book(m.StateCompleted, over).GuestOrg = "RXX"
+			month := readMonth(t, l, today)
+			expect.Equal(t, month.Amounts, c.want)
+			expect.Equal(t, month.List.Total(), c.want.Owed, "the exported list")
+			expect.Len(t, month.Unchecked(), c.unchecked)
+			expect.Len(t, month.Unrecorded, c.unrecorded)
+			expect.Len(t, month.Warnings(), c.unchecked+c.unrecorded)
+		})
+	}
+}
+
+func TestOnlyThoseWhoSetTheTermsSeeWhatIsOwed(t *testing.T) {
+	_, err := payment.ReadMonth(t.Context(), &ledger{outsider: true}, "RA2", today, today)
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+}
+
+func TestHostsWithTheSameNameArePaidSeparately(t *testing.T) {
+	l := &ledger{terms: trustPays(0)}
+	l.book(m.StateCompleted, nights(february, 7))
+	l.book(m.StateCompleted, nights(february, 3))
+	month := readMonth(t, l, today)
+	expect.Len(t, month.Hosts, 2)
+	expect.Equal(t, exportedCells(t, month, false, "Host", "Owed"), []string{"Sam Reed | 70.00", "Sam Reed | 30.00"})
+}
+
+func TestAStaysRentIsRoundedOnceAcrossMonths(t *testing.T) {
+	l := &ledger{terms: trustPays(0)}
+	l.book(m.StateCompleted, nights(february-1, 2)).Week = 10000 // £14.29 a night, but £28.57 for 2
+	columns := []string{"Nights", "Weekly rent", "Rounding", "Owed"}
+	expect.Equal(t, exportedCells(t, readMonth(t, l, january), true, columns...), []string{"1 | 100.00 | 0.00 | 14.29"})
+	expect.Equal(t, exportedCells(t, readMonth(t, l, february), true, columns...), []string{"1 | 100.00 | -0.01 | 14.28"})
+}
+
+func TestTypedNamesAreNotFormulasInTheExport(t *testing.T) {
+	l := &ledger{terms: trustPays(0)}
+	b := l.book(m.StateCompleted, nights(february, 7))
+	b.Guest, b.RoomTitle = "=1+1", "@SUM(A1)"
+	expect.Equal(t, exportedCells(t, readMonth(t, l, today), true, "Guest", "Room"), []string{"'=1+1 | '@SUM(A1)"})
+}
+
+// exportingLedger also knows what has been exported.
+type exportingLedger struct {
+	*ledger
+	*office
+}
+
+func (l exportingLedger) PaymentBooks(context.Context, string) (*payment.Books, error) {
+	return &l.Books, nil
+}
+
+func (l exportingLedger) Bookings(ctx context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
+	return l.ledger.Bookings(ctx, f)
+}
+
+func (l exportingLedger) Stays(ctx context.Context, f m.NightsFilter) ([]m.Stay, error) {
+	return l.ledger.Stays(ctx, f)
+}
+
+func TestAShortenedStayIsAnAdjustmentInTheNextExport(t *testing.T) {
+	l := exportingLedger{&ledger{terms: trustPays(0)}, newOffice(t, trustPays(0))}
+	l.stay(0, nights(january+4, 14), 7700)
+	l.export(january)
+	l.stay(0, nights(january+4, 9), 7700)
+	l.book(m.StateCompleted, nights(january+4, 9)).Week = 7700
+
+	month := readMonth(t, l, february)
+	expect.Equal(t, month.Owed, 0)
+	expect.Len(t, month.Adjustments(), 1)
+	expect.Equal(t, exportedCells(t, month, true, "Guest", "First night", "Last night", "Nights", "Owed", "Type"),
+		[]string{"Bea Lodger | 2027-01-14 | 2027-01-18 | -5 | -55.00 | Adjustment for January 2027"})
+
+	l.export(february)
+	again := readMonth(t, l, january)
+	expect.Equal(t, []m.Pence{again.List.Total(), again.Owed}, []m.Pence{15400, 9900}, "the list keeps its total")
+	for _, amount := range []string{"£154.00", "£99.00"} {
+		expect.Contains(t, strings.Join(again.ListNotes(), " "), amount)
+	}
+}

@@ -69,7 +69,7 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	open("find?arrive=2027-02-01&leave=2027-03-01&near=RA201")
 	check("find", 6)
 	for _, page := range []string{
-		"arrivals", "arrivals?show=all", "cohort", "steps", "call-sheet", "bookings?view=list", "bookings?view=timeline",
+		"arrivals", "arrivals?show=all", "cohort", "steps", "packs", "call-sheet", "bookings?view=list", "bookings?view=timeline",
 		"my-rooms", "match?kind=pickup", "match?kind=buddy", "match?view=colleagues", "welcome?view=offers", "directory", "who-pays",
 		"people", "people?view=approvals", "people?view=incidents", "people?view=invitations", "people?view=organisations",
 		"people?view=workplaces", "people?view=log",

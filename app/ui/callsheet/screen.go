@@ -4,7 +4,6 @@ package callsheet
 
 import (
 	"context"
-	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -93,9 +92,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.buildPane()
 	s.list = container.New(listAndPane{}, xwidget.NewPlainCard(s.grid), s.pane.card)
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading requests…")))
-	top, m := xwidget.VBox(look.Space8, slices.Concat([]fyne.CanvasObject{s.header}, parts, []fyne.CanvasObject{s.filters()})...), look.PageMargin
-	s.page = xwidget.CentreColumn(look.PageWidest, xwidget.NewListPage(
-		xwidget.Inset(look.Space16, m, look.Space8, m, top), xwidget.Inset(0, m, look.Space16, m, s.body)))
+	s.page = xwidget.NewTablePage(s.header, nil, s.body, append(parts, s.filters())...)
 	s.Shared(s.desk.Sharing())
 	s.load()
 	return s.page

@@ -179,25 +179,12 @@ func (s *screen) nextStep() (label string, to ui.Route) {
 // previewRows is how many rows show as they are understood.
 const previewRows = 5
 
-// preview shows the first rows as parsed, with the source text beneath where it differs.
+// preview is the card of the first rows.
 func (s *screen) preview() fyne.CanvasObject {
 	if s.result != nil || len(s.plan.Commands) == 0 {
 		return nil
 	}
-	// The grid may be drawn after the screen has dropped the plan, so the cells are made now.
-	rows := make([][]xwidget.Cell, min(previewRows, len(s.plan.Commands)))
-	var columns []xwidget.Column[[]xwidget.Cell]
-	for j, c := range s.kind.preview {
-		columns = append(columns, xwidget.Column[[]xwidget.Cell]{Title: c.title, Flex: c.flex, Cell: func(row []xwidget.Cell) xwidget.Cell { return row[j] }})
-		for i := range rows {
-			cell := xwidget.Cell{Text: c.text(s, s.plan.Commands[i]), Bold: j == 0}
-			if source := s.sourceText(i, c.fields); written.Fold(source) != written.Fold(cell.Text) {
-				cell.Secondary = source
-			}
-			rows[i] = append(rows[i], cell)
-		}
-	}
-	return xwidget.NewTitledCard("Preview of the first rows", xwidget.NewTwoLineGrid(columns, xwidget.RowsOf(&rows)).Whole())
+	return xwidget.NewTitledCard("Preview of the first rows", s.previewGrid(previewRows).Whole())
 }
 
 // sourceText joins up to three cells that a row of the file has for some fields.

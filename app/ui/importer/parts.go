@@ -279,8 +279,19 @@ func (s *screen) trusts() []xwidget.Option {
 	return options
 }
 
-// landingParts names the columns that complete a landing date.
-var landingParts = map[string]string{"time": "Landing time", "zone": "Landing time zone"}
+// landingPart names a column that completes the landing date, or returns "".
+func (s *screen) landingPart(column int) string {
+	for key, at := range s.b.read.Mapping {
+		switch {
+		case at != column:
+		case strings.HasPrefix(key, "arrival_local:time"):
+			return "Landing time"
+		case strings.HasPrefix(key, "arrival_local:zone"):
+			return "Landing time zone"
+		}
+	}
+	return ""
+}
 
 // columns lets the user map each column, and shows its first value.
 func (s *screen) columns() fyne.CanvasObject {
@@ -290,10 +301,9 @@ func (s *screen) columns() fyne.CanvasObject {
 	}
 	fields := []fyne.CanvasObject{}
 	for i, c := range s.b.read.Columns {
-		field, part, _ := strings.Cut(c.Field, ":")
+		field, _, _ := strings.Cut(c.Field, ":")
 		choices := options
-		part, _, _ = strings.Cut(part, ":")
-		if label := landingParts[part]; field == "arrival_local" && label != "" {
+		if label := s.landingPart(i); field == "arrival_local" && label != "" {
 			choices = slices.Clone(options)
 			choices[slices.IndexFunc(options, func(o xwidget.Option) bool { return o.Value == field })].Label = label
 		}

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
 )
 
@@ -16,6 +17,10 @@ func TestEveryRowCanBePreviewedAndTheTimeIsNotCalledADate(t *testing.T) {
 		list += fmt.Sprintf("Ada Number%c\tNurse\tLHR\t%d March 2027\t06:30\n", 'a'+i, i+1)
 	}
 	s.(ui.Paster).Pasted(list)
+	for heading, want := range map[string]string{"Day of arrival": "Landing date", "ETA": "Landing time"} {
+		field := uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == heading })
+		expect.Equal(t, field.Control.(*xwidget.Select).AccessibilityLabel(), want)
+	}
 	uitest.Lacks(t, desk.Page(), "Ada Numberg")
 	uitest.Press(t, desk, "Preview all 7 people")
 	uitest.Wants(t, desk.Page(), "Ada Numberg", "7 March 2027, 06:30", "Back to summary")

@@ -24,16 +24,12 @@ type CohortData interface {
 	Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
 }
 
-// pageRows is how many people are listed at a time.
-const pageRows = 50
-
 type cohortScreen struct {
 	desk   ui.Desk
 	data   CohortData
 	route  ui.Route
 	latest ui.Latest
 	cohort *pack.Cohort
-	limit  int
 	sent   map[marketplace.ID]bool // who is left out; nil until the first reading
 
 	folder string // where saved is
@@ -42,8 +38,10 @@ type cohortScreen struct {
 	choices           *choices
 	web, onlyComplete *xwidget.CheckBox
 	header            *xwidget.PageHeader
-	notices, list     *fyne.Container
-	page              *fyne.Container
+	notices           *fyne.Container
+	grid              *xwidget.Grid
+	rows              []pack.Member
+	page              fyne.CanvasObject
 }
 
 var (
@@ -54,7 +52,7 @@ var (
 // NewCohort makes the page of the packs of [ui.PacksFor]. Without a list, it shows everyone who is due at the user's trust.
 // With unsent=yes, it leaves out those whose packs had been sent when it opened.
 func NewCohort(desk ui.Desk, data CohortData, r ui.Route) ui.Screen {
-	return &cohortScreen{desk: desk, data: data, route: r, limit: pageRows}
+	return &cohortScreen{desk: desk, data: data, route: r}
 }
 
 // Content builds the page and begins to load it.
@@ -63,8 +61,11 @@ func (s *cohortScreen) Content() fyne.CanvasObject {
 	s.web = xwidget.NewCheckBox("Save as web pages, not PDFs", nil)
 	s.onlyComplete = xwidget.NewCheckBox("Only save complete packs", func(bool) { s.show() })
 	s.header = xwidget.NewPageHeader("Arrival packs", "")
-	s.notices, s.list = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Checking the packs…")), xwidget.VBox(0)
-	s.page = xwidget.NewPage(s.header, xwidget.VBox(look.Space16, s.notices, s.choices.card(s.web, s.onlyComplete), s.list))
+	s.notices = xwidget.VBox(2)
+	s.grid = xwidget.NewTwoLineGrid(memberColumns, xwidget.RowsOf(&s.rows))
+	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PagePack, s.rows[row].Arrival.Arrival)) }
+	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Checking the packs…")
+	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.choices.bar(s.onlyComplete, s.web), s.notices)
 	s.load()
 	return s.page
 }
@@ -93,7 +94,8 @@ func (s *cohortScreen) load() {
 		return pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
 	}, func(c *pack.Cohort, err error) {
 		if s.cohort = c; err != nil {
-			s.list.Objects, s.notices.Objects = nil, []fyne.CanvasObject{ui.Failure(err, s.load)}
+			s.rows, s.grid.Empty = nil, nil
+			s.notices.Objects, s.notices.Hidden = []fyne.CanvasObject{ui.Failure(err, s.load)}, false
 			s.header.SetActions()
 			s.page.Refresh()
 			return
@@ -138,27 +140,15 @@ func (s *cohortScreen) show() {
 	s.header.SetActions(xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back), save)
 	s.notices.Objects = s.banners()
 	s.notices.Hidden = len(s.notices.Objects) == 0
-	var rows []fyne.CanvasObject
-	incompleteFirst := slices.SortedStableFunc(slices.Values(c.Members), func(a, b pack.Member) int {
+	s.rows = slices.SortedStableFunc(slices.Values(c.Members), func(a, b pack.Member) int { // incomplete first
 		return min(len(b.Gaps), 1) - min(len(a.Gaps), 1)
 	})
-	for _, m := range incompleteFirst[:min(len(c.Members), s.limit)] {
-		rows = append(rows, s.row(m))
+	advice := "Go to the Arrivals page and select people from your trust."
+	if len(s.sent) > 0 {
+		advice = "These guests have all been sent their packs. To create a pack again, select the person on the Arrivals page."
 	}
-	if more := len(c.Members) - len(rows); more > 0 {
-		rows = append(rows, xwidget.Row(0, compact(fmt.Sprintf("Show more (%d left)", more), func() {
-			s.limit += pageRows
-			s.show()
-		})))
-	}
-	if rows == nil {
-		advice := "Go to the Arrivals page and select people from your trust."
-		if len(s.sent) > 0 {
-			advice = "These guests have all been sent their packs. To create a pack again, select the person on the Arrivals page."
-		}
-		rows = append(rows, xwidget.NewEmptyState(look.IconArrivals, "There are no packs to create", advice, nil))
-	}
-	s.list.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.Ruled(rows...))}
+	s.grid.Empty = xwidget.NewEmptyState(look.IconArrivals, "There are no packs to create", advice, nil)
+	s.grid.Reload()
 	s.page.Refresh()
 }
 
@@ -181,8 +171,7 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 		shared = append(slices.Clone(shared), pack.Missing{Text: members[0].LinksWarning()})
 	}
 	if shared != nil && len(s.cohort.Members) > 0 {
-		edit := compact("Edit pack text", func() { s.desk.Go(s.choices.textRoute(s.cohort.Members[0].Arrival.Org)) })
-		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", sentences(shared), edit))
+		all = append(all, s.notice(sentences(shared), "Edit pack text", s.choices.textRoute(s.cohort.Members[0].Arrival.Org)))
 	}
 	return all
 }
@@ -213,23 +202,26 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 		}))
 }
 
-func (s *cohortScreen) row(m pack.Member) fyne.CanvasObject {
-	about := "Arrives " + m.Arrival.At.Date().Long()
-	tags := []fyne.CanvasObject{xwidget.NewTag(look.Success, "Complete")}
-	if labels := m.Labels(); labels != nil {
-		tags = []fyne.CanvasObject{xwidget.NewLine(xwidget.Muted, "Missing:")}
-		for _, label := range labels {
-			tags = append(tags, xwidget.NewTag(look.Warning, label))
+var memberColumns = []xwidget.Column[pack.Member]{
+	{Title: "Name", Flex: 2, Cell: func(m pack.Member) xwidget.Cell {
+		return xwidget.Cell{Text: m.Arrival.Name, Bold: true, Secondary: "Arrives " + m.Arrival.At.Date().Long()}
+	}},
+	{Title: "Status", Width: 110, Cell: func(m pack.Member) xwidget.Cell {
+		if m.Labels() != nil {
+			return xwidget.TagCell(look.Warning, "Incomplete")
 		}
-	}
-	if on, changed := m.Sent(); changed != "" {
-		about += " · Plans changed after the pack was sent"
-	} else if !on.IsZero() {
-		about += " · Sent on " + on.Long()
-	}
-	who := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, m.Arrival.Name), xwidget.NewText(xwidget.Muted, about))
-	return xwidget.Row(look.Space16, xwidget.Grow(xwidget.Columns(2, 240, look.Space8, who, xwidget.Flow(look.Space8, tags...))),
-		compact("View pack", func() { s.desk.Go(ui.ToID(ui.PagePack, m.Arrival.Arrival)) }))
+		return xwidget.TagCell(look.Success, "Complete")
+	}},
+	{Title: "Missing details", Flex: 3.5, Text: func(m pack.Member) string { return strings.Join(m.Labels(), " · ") }},
+	{Title: "Sent", Flex: 1.7, HideBelow: 600, Text: func(m pack.Member) string {
+		switch on, changed := m.Sent(); {
+		case changed != "":
+			return "Plans changed after the pack was sent"
+		case !on.IsZero():
+			return on.Long()
+		}
+		return ""
+	}},
 }
 
 // save reads the packs again first, to include a phone number that is still being typed.
@@ -267,7 +259,9 @@ func (s *cohortScreen) save() {
 func (s *cohortScreen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Missing details", Body: "If a detail is missing, the pack says that it has not been arranged yet. " +
-			"Select “View pack” to find out how to add the detail."},
+			"Select a person to view their pack and find out how to add the detail."},
+		{Heading: "Language and phone number", Body: "The language only applies to your trust’s own text. The rest is in English. " +
+			"Include the country code (+44) in your phone number. If you leave it empty, packs use the lead’s contact details."},
 		{Heading: "The folder", Body: "The folder has a pack and a calendar file for each person. " +
 			"Each file’s name includes the person’s name. There is also a list of their email addresses. " +
 			"Do not send this list."},

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/packscreen"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
@@ -61,7 +62,7 @@ func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}})))
 	uitest.Wants(t, d.Page(), "2 people still need")
-	uitest.Press(t, d, "View in Arrivals")
+	uitest.Find(d.Page(), func(l *xwidget.Link) bool { return l.Text == "View in Arrivals" }).Tapped(nil)
 	expect.Equal(t, d.Routes[0].People(), []m.ID{{1}, {2}})
 	expect.Equal(t, d.Routes[0].Get("month"), "2026-12-01")
 }

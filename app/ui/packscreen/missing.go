@@ -17,13 +17,24 @@ import (
 func (s *screen) missingCard(all []pack.Missing) fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space4)
 	for _, m := range all {
-		row := xwidget.Row(look.Space16, xwidget.NewGlyph(look.IconWarning, look.Warning.Line(), 16), xwidget.Grow(xwidget.NewText(xwidget.Body, m.Text)))
+		row := warningLine(m.Text)
 		if label, to := s.whereToAdd(m); label != "" {
 			row.Add(xwidget.NewLink(label, func() { s.desk.Go(to) }))
 		}
 		rows.Add(row)
 	}
 	return xwidget.NewTitledCard("Check before you save", rows)
+}
+
+func warningLine(text string) *fyne.Container {
+	return xwidget.Row(look.Space16, xwidget.NewGlyph(look.IconWarning, look.Warning.Line(), 16), xwidget.Grow(xwidget.NewText(xwidget.Body, text)))
+}
+
+// notice is a line about many packs. Banners would leave too little room for the list.
+func (s *cohortScreen) notice(text, link string, to ui.Route) fyne.CanvasObject {
+	line := warningLine(text)
+	line.Add(xwidget.NewLink(link, func() { s.desk.Go(to) }))
+	return line
 }
 
 func (s *screen) whereToAdd(m pack.Missing) (label string, to ui.Route) {
@@ -44,10 +55,8 @@ func (s *screen) whereToAdd(m pack.Missing) (label string, to ui.Route) {
 }
 
 // sharedFixes offers a way to add a detail for everyone whose pack lacks it.
-func (s *cohortScreen) sharedFixes() (banners []fyne.CanvasObject) {
-	add := func(message, label string, to ui.Route) {
-		banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, "", message, compact(label, func() { s.desk.Go(to) })))
-	}
+func (s *cohortScreen) sharedFixes() (lines []fyne.CanvasObject) {
+	add := func(message, label string, to ui.Route) { lines = append(lines, s.notice(message, label, to)) }
 	if without := s.lacking("payer", "payment_time"); len(without) > 0 {
 		add(plural.Count(len(without), "pack does", "packs do")+" not say who pays the rent, or when.", "Record who pays",
 			ui.To(ui.PagePayments).Set("show", "default").Set("org", without[0].Arrival.Org))
@@ -61,7 +70,7 @@ func (s *cohortScreen) sharedFixes() (banners []fyne.CanvasObject) {
 		add(plural.Count(len(arrivals), "person still needs", "people still need")+" a bed, a pickup or a first working day.",
 			"View in Arrivals", ui.GapsOf(arrivals, landings))
 	}
-	return banners
+	return lines
 }
 
 // lacking returns the people whose packs have a gap with one of the codes.

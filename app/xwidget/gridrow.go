@@ -71,8 +71,8 @@ func (r *gridRow) fill(i int, state rowState) {
 	if repaint {
 		r.paintBackground()
 	}
-	if r.tick != nil && r.tick.on != g.ticks.ticked(i) {
-		r.tick.on = !r.tick.on
+	if r.tick != nil && (repaint || r.tick.on != g.ticks.ticked(i)) {
+		r.tick.on = g.ticks.ticked(i)
 		r.drawTick()
 	}
 	r.fillCells()

@@ -65,8 +65,13 @@ func (r *gridRow) drawTick() {
 	if r.tick.on {
 		border, icon = look.ColorMark, look.IconCheck
 	}
-	paint(r.tick.box, r.themeColour(look.ColorInput), r.themeColour(border), look.InputBorder)
-	drawIcon(r.tick.mark, icon, r.themeColour(look.ColorText))
+	fill := r.themeColour(look.ColorInput)
+	if r.state.current && r.state.focused {
+		fill, border = noColour, look.ColorFocusText // a dark fill would look ticked
+	}
+	words, _ := r.colours()
+	paint(r.tick.box, fill, r.themeColour(border), look.InputBorder)
+	drawIcon(r.tick.mark, icon, words)
 	y := (r.Size().Height - choiceMark) / 2
 	setStrokedBounds(r.tick.box, gridSide, y, choiceMark, choiceMark)
 	setBounds(r.tick.mark, gridSide+4, y+4, 20, 20)

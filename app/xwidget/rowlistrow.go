@@ -135,14 +135,14 @@ func (r *itemRow) drawBox(words color.Color) {
 		border = r.themeColour(look.ColorMark)
 	}
 	if r.state.current && r.state.focused {
-		border = words
+		background, border = noColour, words // a dark fill would look ticked
 	}
 	paint(r.box, background, border, look.InputBorder)
 	icon := look.Icon{}
 	if !r.box.Hidden && r.shows.Ticked {
 		icon = look.IconCheck
 	}
-	drawIcon(r.tick, icon, r.themeColour(look.ColorText))
+	drawIcon(r.tick, icon, words)
 }
 
 // Tapped ticks the row's box where the click was there, else opens the row.

@@ -71,7 +71,7 @@ func newApprovals(s *screen) *approvals {
 		})
 	})
 	all := container.NewGridWrap(fyne.NewSize(170, look.InputHeight), t.all)
-	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(xwidget.Row(look.Space8, all, t.record))}, t.grid))
+	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(xwidget.Row(look.Space8, xwidget.Inset(0, 0, 0, -3, all), t.record))}, t.grid)) // its box is above those of the rows
 	return t
 }
 

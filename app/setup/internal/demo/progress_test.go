@@ -19,12 +19,12 @@ func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
 	paper, err := p.BoardPaper(t.Context(), assess.PaperPeriod{})
 	expect.NoError(t, err)
 	expect.Equal(t, paper.Subtitle, "1 May 2026 to 31 October 2026")
-	for _, section := range append(paper.Sections, cover.Report().Sections...) {
+	for _, section := range append(paper.Sections[paper.Front:], cover.Report().Sections...) {
 		if section.Heading != "Guest safety" { // which has only a few incidents
 			expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
 		}
 	}
-	guestSafety := paper.Sections[3]
+	guestSafety := paper.Sections[paper.Front+2]
 	expect.Contains(t, guestSafety.Paragraphs[0], "about 10 approved hosts")
 	expect.Equal(t, fmt.Sprint(guestSafety.Table.Rows[2]), "[Guests who felt safe 100% 100%]")
 }

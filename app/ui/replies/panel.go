@@ -124,7 +124,11 @@ func (p *Panel) save() {
 	}, func(err error) {
 		for i := range result.Items {
 			if it := &result.Items[i]; it.Outcome == reply.Saved {
-				p.dealt[keyOf(it)] = dealt{*it, it.Status()}
+				status := it.Status()
+				if !it.IsArrival { // the tag is about the reply, and a host's booking has still to be confirmed
+					status += " by email"
+				}
+				p.dealt[keyOf(it)] = dealt{*it, status}
 			}
 		}
 		if err != nil {

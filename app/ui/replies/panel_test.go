@@ -64,7 +64,7 @@ func TestRepliesArePreviewedThenSaved(t *testing.T) {
 	expect.Len(t, s.saved, 0)
 	uitest.Press(t, desk, "Save 1 reply")
 	expect.Len(t, s.saved, 1)
-	uitest.Wants(t, desk.Page(), "1 reply saved.", "Accepted")
+	uitest.Wants(t, desk.Page(), "1 reply saved.", "Accepted by email")
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 }
 

@@ -110,8 +110,8 @@ func (p *Panel) actions(it *reply.Item, decided bool) (all []fyne.CanvasObject) 
 	}
 	if n := it.Request; n != nil {
 		all = append(all,
-			button(xwidget.Secondary, "Record as accepted", func() { standing.RecordAccepted(p.desk, n, done("Accepted")) }),
-			button(xwidget.Secondary, "Record as declined", func() { standing.RecordDeclined(p.desk, n, done("Declined")) }))
+			button(xwidget.Secondary, "Record as accepted", func() { standing.RecordAccepted(p.desk, n, done("Accepted by email")) }),
+			button(xwidget.Secondary, "Record as declined", func() { standing.RecordDeclined(p.desk, n, done("Declined by email")) }))
 	}
 	if command := it.SaveAnyway(); command != nil {
 		all = append(all, button(xwidget.Secondary, "Save as a task", func() {

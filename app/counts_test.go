@@ -1,0 +1,143 @@
+package app
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/travel"
+)
+
+// tour opens pages of the demo on a desk that loads them at once.
+type tour struct {
+	*uitest.Desk
+	screens map[ui.Page]ui.Maker
+}
+
+func (d tour) open(r ui.Route) fyne.CanvasObject {
+	d.Put(d.screens[r.Page](d.Desk, r))
+	return d.Page()
+}
+
+// counts returns each count on a page with the route that it opens: figures, and lines or buttons that start with a number.
+func (d tour) counts(r ui.Route) map[string]ui.Route {
+	all, line := map[string]ui.Route{}, ""
+	follow := func(words string, tapped func()) {
+		if d.Routes = nil; firstNumber(words) >= 0 {
+			tapped()
+			all[words] = d.Routes[0]
+		}
+	}
+	uitest.Walk(d.open(r), func(o fyne.CanvasObject) {
+		switch o := o.(type) {
+		case *xwidget.StatTile:
+			follow(o.Figure+" "+o.Label, o.OnTapped)
+		case *xwidget.Text:
+			if o.Style == xwidget.Strong {
+				line = o.Content
+			}
+		case *xwidget.Button:
+			if r.Page != ui.PageHome {
+				line = o.Text
+			}
+			follow(line, o.OnTapped)
+			line = ""
+		}
+	})
+	return all
+}
+
+func firstNumber(words string) int {
+	first, _, _ := strings.Cut(words, " ")
+	if n, err := strconv.Atoi(first); err == nil {
+		return n
+	}
+	return -1
+}
+
+func TestThePagesOfTheDemoAgree(t *testing.T) {
+	d := newDesktop(t)
+	first := d.emptyFolder()
+	d.o.Now = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
+	expect.NoError(t, setup.Demo(t.Context(), d.dir, d.reference, d.o.Now, nil))
+	first.Open()
+	d.untilItSays("Leave the demo")
+
+	agenda, err := d.store.Agenda(t.Context(), today.Query{Summary: true})
+	expect.NoError(t, err)
+	badge := uitest.Find(d.window.Content(), func(i *xwidget.NavItem) bool { return i.Label == "Home" })
+	expect.Equal(t, badge.Count, agenda.Urgent)
+
+	desk := tour{uitest.New(t), d.screens()}
+	desk.Person, desk.Time = d.shell.Me(), d.o.Now
+	t.Run("a count is the number of rows that it opens", func(t *testing.T) { checkCounts(t, desk) })
+	t.Run("the same people are ready to travel", func(t *testing.T) {
+		meera := firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: "Meera"}))
+		pairings, err := d.store.Pairings(t.Context(), marketplace.PairingFilter{Arrival: meera.Arrival})
+		expect.NoError(t, err)
+		pickup := pairings[slices.IndexFunc(pairings, func(p marketplace.PairingRow) bool { return p.Kind == marketplace.OfferPickup })]
+		for _, phone := range []string{"07700 900123", ""} {
+			_, err := d.store.Do(t.Context(), marketplace.GivePhone{Pairing: pickup.Pairing, Phone: phone})
+			expect.NoError(t, err)
+			expect.Equal(t, whoIsReady(t, desk)[meera.Name], phone != "", "with the driver’s number "+phone)
+		}
+	})
+}
+
+func checkCounts(t *testing.T, desk tour) {
+	opened := map[ui.Page]bool{}
+	for _, from := range []ui.Page{ui.PageHome, ui.PageArrivals} {
+		for words, to := range desk.counts(ui.To(from)) {
+			page, n := desk.open(to), firstNumber(words)
+			switch opened[to.Page] = true; to.Page {
+			case ui.PageHome:
+				expect.Equal(t, firstNumber(uitest.All[*xwidget.PageHeader](page)[0].Title), n, words)
+			case ui.PageFind:
+				uitest.Wants(t, page, strconv.Itoa(n)+" rooms available")
+			case ui.PageNights:
+				expect.NotEqual(t, uitest.Find(page, func(s *xwidget.StatTile) bool { return s.Figure == strconv.Itoa(n) }), nil, words)
+			default:
+				expect.Equal(t, uitest.All[*xwidget.Grid](page)[0].Len(), n, words)
+			}
+		}
+	}
+	for _, page := range []ui.Page{ui.PageHome, ui.PageArrivals, ui.PageCallSheet, ui.PageBookings, ui.PageFind} {
+		expect.Equal(t, opened[page], true, page)
+	}
+}
+
+// whoIsReady reads the list of all arrivals, and checks that Gaps and each person's page agree.
+func whoIsReady(t *testing.T, desk tour) map[string]bool {
+	isReady := map[string]bool{}
+	for _, show := range []string{"all", "gaps"} {
+		grid := uitest.All[*xwidget.Grid](desk.open(ui.To(ui.PageArrivals).Set("show", show)))[0]
+		routes := map[string]ui.Route{}
+		for i := range grid.Len() {
+			cells := grid.Cells(i)
+			name, ready := cells[0].Text, cells[len(cells)-1].Tag == travel.Ready
+			if show == "all" {
+				isReady[name] = ready
+			}
+			expect.Equal(t, ready, isReady[name], name)
+			grid.OnActivated(i)
+			routes[name] = desk.Routes[len(desk.Routes)-1]
+		}
+		for name, route := range routes {
+			if show == "gaps" {
+				expect.Equal(t, strings.Contains(uitest.Said(desk.open(route)), travel.Ready), isReady[name], name)
+			}
+		}
+	}
+	return isReady
+}

@@ -92,6 +92,8 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 			expect.NoError(t, err)
 			expect.Equal(t, whoIsReady(t, desk)[meera.Name], phone != "", "with the driver’s number "+phone)
 		}
+		gaps := uitest.All[*xwidget.Grid](desk.open(ui.To(ui.PageArrivals)))[0]
+		expect.Equal(t, gaps.Cells(2)[0].Text, meera.Name, "with the others on the next flight")
 	})
 }
 

@@ -18,6 +18,12 @@ func (c Check) Correct(p today.Person) today.Person {
 		}
 		need := marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: m.Label}
 		switch m.Code {
+		case "driver_phone", "taxi_phone": // a cell has little room, and its column says what it is about
+			need.Note = "No number"
+		case "landing_time":
+			need.Note = "No time"
+		case noBed.Code:
+			need.Note = "Not confirmed"
 		case codeIncomplete:
 			need.Label, need.Note = "Incomplete", ""
 		case codeOutOfDate: // in a way that the journey does not record, such as who pays

@@ -132,8 +132,20 @@ func (s *gaps) checked() []today.Person {
 		case !check.IsReady() || isMet(p, marketplace.WantBed) && isMet(p, marketplace.WantPickup):
 			s.checks[p.Arrival] = check
 		}
+		if len(check.Missing) > 0 {
+			moveUp(people[:i+1])
+		}
 	}
 	return people
+}
+
+// moveUp puts the last person, who has turned out not to be ready, before those who land later.
+func moveUp(people []today.Person) {
+	last := people[len(people)-1]
+	if at := slices.IndexFunc(people, func(p today.Person) bool { return p.Lands > last.Lands }); at >= 0 {
+		copy(people[at+1:], people[at:])
+		people[at] = last
+	}
 }
 
 func (s *gaps) countReady() (n int) {

@@ -32,6 +32,7 @@ var (
 	_ optional.AreaMismatches = data{}
 	_ optional.BedForecast    = data{}
 	_ optional.ClosedNights   = data{}
+	_ optional.FollowUps      = data{}
 	_ optional.Guardians      = data{}
 	_ optional.Overview       = data{}
 

@@ -71,7 +71,7 @@ func (r *reader) callText(a *marketplace.ArrivalRow, s *marketplace.CallStatus, 
 		t.title = fmt.Sprintf("The room requested for %s has been taken by someone else", a.Name)
 	}
 	if a.At.Date() >= r.today && a.At.Date() <= r.today+1 && s.Nights.From <= a.At.Date() {
-		t.title = r.whoArrivesWhen(a) + " and still needs a bed"
+		t.title, t.saysWhen = r.whoArrivesWhen(a)+" and still needs a bed", true
 	}
 	if row.NextBest != nil {
 		t.ways = []marketplace.Way{{Label: askNextBest, Do: row.NextBest}}

@@ -3,7 +3,6 @@ package today
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
@@ -21,7 +20,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	t := text{ways: g.Ways(r.View(), arrival)}
 	switch g.Kind {
 	case marketplace.GapPickup:
-		t.title, t.detail = r.describePickupGap(&a, g, t.ways)
+		t.title, t.detail = r.describePickupGap(&t, &a, g)
 	case marketplace.GapMisfit:
 		t.title, t.detail = r.describeMisfit(&a, g)
 	case marketplace.GapDouble:
@@ -57,11 +56,11 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 		if call := r.openCallFor(&a, g.Nights); call != nil {
 			t = r.callText(&a, call, g.Nights)
 		} else {
-			t.title, t.detail = r.describeBedGap(&a, g, &b, t.ways)
+			t.title, t.detail = r.describeBedGap(&t, &a, g, &b)
 		}
 	}
 	r.describeShared(&t, &a, g, &b)
-	r.sites[arrival], t.saysWhen = a.Site, strings.HasPrefix(t.title, r.whoArrivesWhen(&a))
+	r.sites[arrival] = a.Site
 	if len(t.ways) == 0 {
 		t.detail += " You cannot do this yourself. The recruitment leads who made the arrangement have also been asked to " +
 			"deal with it."
@@ -136,8 +135,14 @@ func (r *reader) whoArrivesWhen(a *marketplace.ArrivalRow) string {
 	}
 }
 
+// sayWhen is whoArrivesWhen for the title of t, so that the detail will not repeat it.
+func (r *reader) sayWhen(t *text, a *marketplace.ArrivalRow) string {
+	t.saysWhen = true
+	return r.whoArrivesWhen(a)
+}
+
 // describeBedGap describes nights without a bed. b is the booking that should have covered them.
-func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b *marketplace.BookingRow, ways []marketplace.Way) (title, detail string) {
+func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplace.Gap, b *marketplace.BookingRow) (title, detail string) {
 	nights, room := g.Ahead(r.today), b.RoomTitle
 	title = fmt.Sprintf("%s needs another bed from %s", a.Name, nights)
 	next := "Find a room."
@@ -160,11 +165,11 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 		return fmt.Sprintf("%s did not arrive on %s", a.Name, b.Dates.From.Long()),
 			"Enter their new arrival date, or record that they are not coming."
 	case marketplace.CauseMoved:
-		title = fmt.Sprintf("%s, but their bed is booked from %s", r.whoArrivesWhen(a), b.Dates)
+		title = fmt.Sprintf("%s, but their bed is booked from %s", r.sayWhen(t, a), b.Dates)
 		switch {
 		case b.HasChange:
 			return title, fmt.Sprintf("New dates have been proposed for %s. If the new dates are declined, find another room.", room)
-		case firstWayIs[marketplace.ProposeChange](ways):
+		case firstWayIs[marketplace.ProposeChange](t.ways):
 			return title, fmt.Sprintf("Propose the new dates to the host of %s, or find another room.", room)
 		case g.Kind == marketplace.GapAstray:
 			return title, fmt.Sprintf("Check the dates. If they are wrong, cancel the booking for %s.", room)
@@ -176,7 +181,7 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 	default:
 		title = fmt.Sprintf("%s has no bed from %s", a.Name, nights)
 		if g.All {
-			title = r.whoArrivesWhen(a) + " and has no bed"
+			title = r.sayWhen(t, a) + " and has no bed"
 		}
 		if g.Cause == marketplace.CauseDeclined {
 			detail = fmt.Sprintf("The host of %s has declined.", room)
@@ -191,18 +196,18 @@ func (r *reader) describeBedGap(a *marketplace.ArrivalRow, g marketplace.Gap, b 
 	return title, sentences(detail, next)
 }
 
-func (r *reader) describePickupGap(a *marketplace.ArrivalRow, g marketplace.Gap, ways []marketplace.Way) (title, detail string) {
+func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketplace.Gap) (title, detail string) {
 	lands := fmt.Sprintf("They land at %s on %s. ", airportName(a.Airport), a.At.Date().Long()+atTime(a.At))
 	switch g.Cause {
 	case marketplace.CauseMoved:
 		title = fmt.Sprintf("The driver collecting %s has out-of-date arrival details", a.Name)
-		if firstWayIs[marketplace.AskVolunteer](ways) {
+		if firstWayIs[marketplace.AskVolunteer](t.ways) {
 			return title, lands + "Check that the driver can still come, or ask another volunteer."
 		}
 	case marketplace.CauseGone, marketplace.CauseCancelled:
 		title = fmt.Sprintf("The driver for %s can no longer come", a.Name)
 	default:
-		return r.whoArrivesWhen(a) + " and has no pickup", lands + "Ask a volunteer to meet them."
+		return r.sayWhen(t, a) + " and has no pickup", lands + "Ask a volunteer to meet them."
 	}
 	return title, lands + "Ask another volunteer."
 }

@@ -21,6 +21,12 @@ type Overview interface {
 	Overview(ctx context.Context, f today.OverviewFilter) ([]today.Person, error)
 }
 
+// FollowUps gives the calls and confirmations that wait for a lead.
+type FollowUps interface {
+	CallsToMake(ctx context.Context) (int, error)
+	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+}
+
 // BedForecast compares the beds that are needed with the rooms that are free.
 type BedForecast interface {
 	BedForecast(ctx context.Context) (forecast.Beds, error)

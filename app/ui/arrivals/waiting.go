@@ -3,6 +3,7 @@ package arrivals
 import (
 	"context"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -24,10 +25,7 @@ func (s *gaps) buildFollowUps() {
 }
 
 func (s *gaps) loadFollowUps() {
-	data, ok := s.data.(interface {
-		CallsToMake(ctx context.Context) (int, error)
-		Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
-	})
+	data, ok := s.data.(optional.FollowUps)
 	if !ok || !s.leads() {
 		return
 	}

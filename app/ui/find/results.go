@@ -185,8 +185,8 @@ func (s *screen) where(h *marketplace.RoomHit) string {
 	}
 	town, _ := s.desk.Reference().OutcodeTown(h.Outcode)
 	away := listing.Away(h.DistanceKM, name)
-	if s.area.panel.Visible() { // the map names the place, and leaves less room
-		away = strings.TrimSuffix(away, " from "+name)
+	if away != "" && s.area.panel.Visible() { // the map names the place, and leaves less room
+		away = listing.About(h.DistanceKM)
 	}
 	return joined(away, h.Outcode, town)
 }

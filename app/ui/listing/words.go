@@ -36,7 +36,12 @@ func Away(km float64, place string) string {
 	if km < 0 || math.IsNaN(km) || place == "" {
 		return ""
 	}
-	return fmt.Sprintf("About %s km from %s", xwidget.FormatCount(int(max(1, math.Round(km)))), place)
+	return About(km) + " from " + place
+}
+
+// About rounds a distance: "About 3 km".
+func About(km float64) string {
+	return "About " + xwidget.FormatCount(int(max(1, math.Round(km)))) + " km"
 }
 
 // Kilometres returns the distance between two positions in degrees, along the ground.

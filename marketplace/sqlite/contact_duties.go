@@ -12,7 +12,8 @@ import (
 type contactDuties struct {
 	ctx      context.Context // of the transaction
 	t        *tx
-	people   map[marketplace.ID]bool
+	people   map[marketplace.ID]bool             // all their rooms are read
+	changed  map[marketplace.ID][]marketplace.ID // for other people, only these rooms
 	everyone bool
 }
 
@@ -21,16 +22,17 @@ var contactDutiesKey = marketplace.ID{15: 31}
 func (t *tx) contactDuties(ctx context.Context) *contactDuties {
 	d, ok := t.dutySources[contactDutiesKey].(*contactDuties)
 	if !ok {
-		d = &contactDuties{ctx: ctx, t: t, people: map[marketplace.ID]bool{}}
+		d = &contactDuties{ctx: ctx, t: t, people: map[marketplace.ID]bool{}, changed: map[marketplace.ID][]marketplace.ID{}}
 		t.dutySources[contactDutiesKey] = d
 	}
 	return d
 }
 
-// watchListedContact notes the host of a room whose contact details may have been entered on this device.
+// watchListedContact notes a room whose contact details may have been entered on this device.
 func (t *tx) watchListedContact(ctx context.Context, r *marketplace.Room) {
 	if !r.HostPerson().IsZero() && slices.ContainsFunc(r.Sealed, func(ref marketplace.Ref) bool { return ref.Device == t.meta.self }) {
-		t.contactDuties(ctx).people[r.HostPerson()] = true
+		d := t.contactDuties(ctx)
+		d.changed[r.HostPerson()] = append(d.changed[r.HostPerson()], r.ID)
 	}
 }
 
@@ -51,12 +53,15 @@ func (d *contactDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ e
 			d.people[id] = true
 		}
 	}
-	for _, person := range slices.SortedFunc(maps.Keys(d.people), func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) }) {
+	for person := range d.people {
 		rooms, err := a.ids(d.ctx, "SELECT id FROM room WHERE host = ?1 OR owner = ?1 ORDER BY id", person)
 		if err != nil {
 			return nil, err
 		}
-		drafts, err := marketplace.ContactDuties(v, person, rooms)
+		d.changed[person] = rooms
+	}
+	for _, person := range slices.SortedFunc(maps.Keys(d.changed), func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) }) {
+		drafts, err := marketplace.ContactDuties(v, person, d.changed[person])
 		if err != nil {
 			return nil, err
 		}

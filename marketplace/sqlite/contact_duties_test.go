@@ -96,3 +96,18 @@ func TestContactDetailsAreGivenOnce(t *testing.T) {
 		})
 	}
 }
+
+func TestAChangeToOneRoomDoesNotReadItsHostsOtherRooms(t *testing.T) {
+	s, c := found(t)
+	statementsToBlock := func(room m.ID) int {
+		before := sqlite.WriterStatements(s)
+		from := m.DateOf(c.now) + 100
+		do(t, s, m.BlockDates{Room: room, Ranges: []m.Range{{From: from, To: from + 7}}})
+		return sqlite.WriterStatements(s) - before
+	}
+	withOneRoom := statementsToBlock(lodging(t, s))
+	for range 10 {
+		lodging(t, s)
+	}
+	expect.AtMost(t, statementsToBlock(lodging(t, s)), withOneRoom, "statements with 12 rooms")
+}

@@ -223,6 +223,7 @@ func (d *keyDuties) messagesTo(a *asking, members map[marketplace.ID][]*marketpl
 // laterComputer is a computer that joined after another of the same member.
 type laterComputer struct {
 	*marketplace.Device
+	owner               marketplace.Actor
 	joined, memberSince marketplace.Clock
 	members, held       map[oplog.RingID]bool // all the member's keys, and those that this computer has
 	lacksRing           bool
@@ -249,32 +250,44 @@ func (d *keyDuties) laterComputers(devices []*marketplace.Device) (later []*late
 			continue
 		}
 		c.memberSince = all[0].joined
-		if err := c.readKeys(d.ctx, d.t); err != nil {
-			return nil, err
-		}
 		later = append(later, c)
 	}
-	return later, nil
+	if len(later) == 0 {
+		return nil, nil
+	}
+	return later, d.readKeys(later)
 }
 
-func (c *laterComputer) readKeys(ctx context.Context, t *tx) error {
-	rings, devices := keysOf(t.sys, c.Person)
-	c.members, c.held = map[oplog.RingID]bool{}, map[oplog.RingID]bool{t.keyOf(c.ID): true}
-	for _, id := range slices.Concat(rings, devices) {
-		c.members[id] = true
+// readKeys finds which keys the later computers of one member hold. It reads each ring's grants once for all of them.
+func (d *keyDuties) readKeys(later []*laterComputer) error {
+	rings, own := keysOf(d.t.sys, later[0].Person)
+	members := map[oplog.RingID]bool{}
+	for _, id := range slices.Concat(rings, own) {
+		members[id] = true
 	}
-	owner, _ := t.sys.ActorOf(c.ID)
-	for i := range t.sys.Rings {
-		r := &t.sys.Rings[i]
-		if !belongs(owner, r.For) {
-			continue
+	for _, c := range later {
+		c.owner, _ = d.t.sys.ActorOf(c.ID)
+		c.members, c.held = members, map[oplog.RingID]bool{d.t.keyOf(c.ID): true}
+	}
+	for i := range d.t.sys.Rings {
+		r := &d.t.sys.Rings[i]
+		var entitled []*marketplace.Device
+		for _, c := range later {
+			if belongs(c.owner, r.For) {
+				entitled = append(entitled, c.Device)
+			}
 		}
-		missing, err := t.ungranted(ctx, r, []*marketplace.Device{c.Device})
+		missing, err := d.t.ungranted(d.ctx, r, entitled)
 		if err != nil {
 			return err
 		}
-		c.held[ringID(r)] = len(missing) == 0
-		c.lacksRing = c.lacksRing || len(missing) > 0 && r.For.Ring == marketplace.RingPerson
+		for _, c := range later {
+			if slices.Contains(missing, c.Device) {
+				c.lacksRing = c.lacksRing || r.For.Ring == marketplace.RingPerson
+			} else if belongs(c.owner, r.For) {
+				c.held[ringID(r)] = true
+			}
+		}
 	}
 	return nil
 }

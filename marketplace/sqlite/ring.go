@@ -193,6 +193,9 @@ func (t *tx) ungranted(ctx context.Context, r *marketplace.Ring, devices []*mark
 			id := identity.RingIDOf(identity.Recipient(d.Recipient))
 			return slices.ContainsFunc(p.Sealed, func(b oplog.SealedBox) bool { return slices.Contains(b.Rings, id) })
 		})
+		if len(devices) == 0 {
+			break
+		}
 	}
 	return devices, nil
 }

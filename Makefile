@@ -78,8 +78,8 @@ test quick:
 
 # The race detector makes a trial about eight times slower, so all trials run without it, and a tenth again with it.
 # Without no_emoji Fyne copies a font of 4 MB for each text field. The root has no goroutines to check, but OpenGL to build.
-# Building the demo takes it a minute, so it sees that in two tests and skips these, which build the demo again.
-DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo)
+# Building the demo takes it a minute, so it sees that in two tests and skips these, which go through the demo again.
+DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo|ThePagesOfTheDemo|ListsGetMost)
 race:
 	@scripts/deps.sh window
 	$(GO_TEST) $(WITH_TRIALS)

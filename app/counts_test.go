@@ -5,11 +5,9 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -69,8 +67,7 @@ func firstNumber(words string) int {
 func TestThePagesOfTheDemoAgree(t *testing.T) {
 	d := newDesktop(t)
 	first := d.emptyFolder()
-	d.o.Now = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
-	expect.NoError(t, setup.Demo(t.Context(), d.dir, d.reference, d.o.Now, nil))
+	d.putDemo()
 	first.Open()
 	d.untilItSays("Leave the demo")
 

@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -26,11 +25,11 @@ func TestLeavingTheDemoFreesTheDataFolderAndKeepsTheDemo(t *testing.T) {
 	d, dir := newDesktop(t), t.TempDir()
 	first := &firstRun{a: d.App}
 	expect.NoError(t, first.release())
-	d.dir, d.o.Now = dir, time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
+	d.dir = dir
 	d.window.Resize(fyne.NewSize(1280, 800))
 
 	// Earlier versions built the demo in the data folder.
-	expect.NoError(t, setup.Demo(t.Context(), dir, d.reference, d.o.Now, nil))
+	d.putDemo()
 	notes := filepath.Join(dir, "notes.txt")
 	expect.NoError(t, os.WriteFile(notes, nil, 0o600))
 	first.Open()

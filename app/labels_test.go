@@ -4,11 +4,9 @@ import (
 	"os"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/app/ui/uitest"
@@ -56,8 +54,7 @@ func TestEveryControlOnEveryScreenHasALabel(t *testing.T) {
 	firstrun.NewWaiting(d.window, d.work, firstrun.Invitation{}, first)
 	d.wantLabels("joining")
 
-	d.o.Now = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
-	expect.NoError(t, setup.Demo(ctx, d.dir, d.reference, d.o.Now, nil))
+	d.putDemo()
 	first.Open()
 	d.wantLabels("the demo")
 	ids := strings.NewReplacer(

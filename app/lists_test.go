@@ -5,12 +5,10 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -36,8 +34,7 @@ func (d *desktop) rowsInView() (height float32, rows int) {
 func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	d := newDesktop(t)
 	first := d.emptyFolder()
-	d.o.Now = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
-	expect.NoError(t, setup.Demo(t.Context(), d.dir, d.reference, d.o.Now, nil))
+	d.putDemo()
 	first.Open()
 	d.until("the demo is open", func() bool { return !d.work.Busy() })
 	inviter := peopleData{data{Store: d.store, status: func() replication.Status { return replication.Status{} }}}

@@ -95,7 +95,10 @@ func (s *gaps) leads() bool {
 
 func (s *gaps) filters() fyne.CanvasObject {
 	periods := append([]xwidget.Option{
-		{Value: "7", Label: "Next 7 days"}, {Label: "Next 3 weeks"}, {Value: "56", Label: "Next 8 weeks"}, {Value: "366", Label: "Next 12 months"},
+		{Value: "7", Label: "Next 7 days"},
+		{Label: "Next 3 weeks"},
+		{Value: "56", Label: "Next 8 weeks"},
+		{Value: "366", Label: "Next 12 months"},
 		{Value: standing.InNeed, Label: "Needs something"},
 	}, s.months()...)
 	period := xwidget.NewSelect("Next 3 weeks", periods, func(o xwidget.Option) {

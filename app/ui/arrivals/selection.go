@@ -80,7 +80,7 @@ func (s *gaps) buildBar() fyne.CanvasObject {
 	}
 	b.more = compact(xwidget.Quiet, "More", s.showMore)
 	row.Add(b.more)
-	all := container.NewGridWrap(fyne.NewSize(140, look.InputHeight), b.all) // the buttons stay put when the count changes
+	all := container.NewGridWrap(fyne.NewSize(140, look.InputHeight), b.all)                           // the buttons stay put when the count changes
 	b.root = xwidget.Bar(xwidget.Row(look.Space8, xwidget.Inset(0, 0, 0, -3, all), xwidget.Grow(row))) // its box is above those of the rows
 	return b.root
 }

@@ -31,14 +31,20 @@ var columns = []xwidget.Column[row]{
 func rowsOf(m *payment.Month) (rows []row) {
 	for _, l := range m.Unrecorded {
 		rows = append(rows, row{
-			l.Booking, xwidget.Cell{Text: "Not included", Warning: "No payer recorded"},
-			xwidget.Cell{Text: l.Guest, Secondary: l.Room}, xwidget.Cell{Text: l.Week.Week()}, "",
+			l.Booking,
+			xwidget.Cell{Text: "Not included", Warning: "No payer recorded"},
+			xwidget.Cell{Text: l.Guest, Secondary: l.Room},
+			xwidget.Cell{Text: l.Week.Week()},
+			"",
 		})
 	}
 	for _, a := range m.Adjustments() {
 		rows = append(rows, row{
-			a.Booking, xwidget.Cell{Text: a.Host, Bold: true, Secondary: "Adjustment for " + a.Month.Time().Format("January 2006")},
-			xwidget.Cell{Text: a.Guest, Secondary: a.Room}, xwidget.Cell{Text: a.Calculation}, a.Owed.String(),
+			a.Booking,
+			xwidget.Cell{Text: a.Host, Bold: true, Secondary: "Adjustment for " + a.Month.Time().Format("January 2006")},
+			xwidget.Cell{Text: a.Guest, Secondary: a.Room},
+			xwidget.Cell{Text: a.Calculation},
+			a.Owed.String(),
 		})
 	}
 	for _, h := range m.Hosts {

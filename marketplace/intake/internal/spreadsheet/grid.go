@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	// MaxTable bounds the memory of a table: its text, and cellBytes for each cell, empty or not.
-	MaxTable  = 80 << 20
+	// MaxTable bounds the memory of a table: its text, and CellBytes for each cell.
+	MaxTable = 80 << 20
+	// CellBytes is the memory that a cell takes, empty or not.
 	CellBytes = 16
 	// maxLines allows for titles, totals and repeated headings around MaxRows rows.
 	maxLines = MaxRows + MaxRows/10

@@ -277,6 +277,7 @@ func (a *Arrival) change(sys *System, e *Entry, actor Actor, next *ArrivalFacts,
 		return true
 	})
 	next = &facts
+	a.journey.edited.note(e.Clock, m.edits[e.Ref], next.Site != a.Facts.Site)
 	if next.At != a.Facts.At {
 		a.LandsSince = e.Clock.Instant()
 	}

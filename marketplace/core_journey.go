@@ -196,14 +196,16 @@ type journeyLog struct {
 	ticks    []signed[StepTicked]
 	home     NextHome
 	copies   []signed[JourneyCopied]
+	edited   packEdits
 }
 
 // origin is an entry with its writer, and the trust whose leads it was sealed for.
 type origin struct {
-	ref  Ref
-	by   ID
-	org  string
-	ends Date // of the nights wanted at that time, from which its retention counts
+	ref   Ref
+	by    ID
+	org   string
+	ends  Date // of the nights wanted at that time, from which its retention counts
+	clock Clock
 }
 
 type signed[F any] struct {
@@ -239,7 +241,7 @@ func (a *Arrival) takeJourney(sys *System, e *Entry, actor Actor, fact journeyFa
 	switch {
 	case !allowed:
 		return Void, "not_allowed"
-	case !fact.apply(&a.journey, origin{e.Ref, actor.Person, a.Facts.Org, a.Facts.Wanted().To}, on):
+	case !fact.apply(&a.journey, origin{e.Ref, actor.Person, a.Facts.Org, a.Facts.Wanted().To, e.Clock}, on):
 		return Void, "invalid"
 	case !a.JourneyBegun():
 		a.journey.begun = on
@@ -256,6 +258,9 @@ func (f *TeamNamed) apply(l *journeyLog, o origin, on Date) bool {
 			l.relieved = map[ID]Date{}
 		}
 		l.relieved[was] = on
+	}
+	if f.Role <= TeamPastoral && (f.Sealed || l.team[f.Role].fact.Sealed) {
+		l.edited.numbers[f.Role] = o.clock
 	}
 	l.team[f.Role] = signed[TeamNamed]{o, *f}
 	return true

@@ -292,12 +292,13 @@ type Journey struct {
 	// NotShared is who appointed themselves and cannot read earlier confidences: see [ShareConfidences].
 	NotShared []TeamMember
 
-	told      Told
-	wanted    Range
-	asked     []Range // nights for which a host has yet to answer
-	reachable [teamRoles]ID
-	beds      []JourneyBed
-	pairings  []JourneyPairing
+	packEdited bool // see [planner.editsSince]
+	told       Told
+	wanted     Range
+	asked      []Range // nights for which a host has yet to answer
+	reachable  [teamRoles]ID
+	beds       []JourneyBed
+	pairings   []JourneyPairing
 }
 
 // Step finds a step of the plan. It is nil where the step does not apply.

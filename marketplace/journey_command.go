@@ -190,7 +190,7 @@ func (j *Journey) Tick(key string, state StepState, on Date) TickStep {
 		c.Private = s.Private
 	}
 	if state == StepDone && !c.Private {
-		c.Told = j.told.by(key)
+		c.Told, c.Again = j.told.by(key), key == StepPack && j.packEdited
 	}
 	return c
 }

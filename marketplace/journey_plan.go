@@ -29,9 +29,10 @@ type JourneyPairing struct {
 	Kind      OfferKind
 	Volunteer ID
 	Answered  Instant
-	Heard     Date // the last contact
-	Tried     int  // missed contacts since then
-	Logged    Date // the last contact, missed or not
+	Noted     Instant // when its sealed details last changed. For a pickup, they are the driver's number
+	Heard     Date    // the last contact
+	Tried     int     // missed contacts since then
+	Logged    Date    // the last contact, missed or not
 }
 
 // JourneyInput is all that a plan is worked out from.
@@ -340,6 +341,9 @@ func (p *planner) answer(step *JourneyStep) PlannedStep {
 			s.Status = StatusNotNeeded
 		}
 		s.Changed = t.fact.Told.changes(s.Key, p.told.by(s.Key))
+		if edits := p.editsSince(&t.fact); edits != "" {
+			s.Changed, p.packEdited = strings.TrimPrefix(s.Changed+"; "+edits, "; "), true
+		}
 		if s.Changed != "" && p.Today <= p.lastUseful(&s) {
 			s.Status = StatusOpen
 		}

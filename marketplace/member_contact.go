@@ -20,6 +20,7 @@ type ContactDetails struct {
 	Email, Phone     string  // empty if there is none, it was erased, or this computer may not read it
 	EmailIn, PhoneIn Ref     // the entries that hold them; zero if there is none. Every computer knows these
 	EmailAt          Instant // when the email address last changed
+	PhoneSince       Clock   // of the last change to the phone number
 	MailOff          bool    // they asked for no emails
 	LeadsAnswer      bool    // their leads may answer for them; the default for somebody without a computer
 	Asked            bool    // LeadsAnswer is an answer, not the default
@@ -78,7 +79,7 @@ func (d *ContactDetails) apply(e *Entry, f *MemberContact, own bool) {
 		d.EmailIn, d.EmailAt = holder[f.Email], e.Clock.Instant()
 	}
 	if f.Phone != SwitchKept {
-		d.PhoneIn = holder[f.Phone]
+		d.PhoneIn, d.PhoneSince = holder[f.Phone], e.Clock
 	}
 	if f.Mail != SwitchKept {
 		d.MailOff = f.Mail == SwitchOff

@@ -158,4 +158,11 @@ type PackFacts struct {
 	KeptDays  int        // see [System.Retention]
 	Words     Words
 	History   []*Entry // of the arrival, its volunteers' offers and the templates, oldest first
+	Listings  []*Entry // each version of the rooms that were booked for the arrival, oldest first
+
+	// When the number in [SettingLeadPhone] was last entered where there was none, and last replaced or removed.
+	PhoneAdded, PhoneReplaced Instant
 }
+
+// SettingLeadPhone is the key under which a computer keeps the number that its user gives to guests.
+const SettingLeadPhone = "lead.phone"

@@ -18,7 +18,7 @@ import (
 )
 
 // SettingPhone is the key under which a computer keeps [Pack.Phone].
-const SettingPhone = "lead.phone"
+const SettingPhone = marketplace.SettingLeadPhone
 
 // Source is the queries that a pack is read from.
 type Source interface {
@@ -55,7 +55,8 @@ type Pack struct {
 	stopped      []marketplace.ID // people
 	stoppedStays []stay           // left out of stays
 
-	leadPhone string // from the contact details of the responsible lead
+	leadPhone      string // from the contact details of the responsible lead
+	leadPhoneSince marketplace.Clock
 
 	contacts []directory.Item
 	photos   photoSource // may be nil
@@ -317,7 +318,7 @@ func (p *Pack) readLeadPhone(ctx context.Context, from Source) error {
 	if code := marketplace.CodeOf(err); code == marketplace.NotAllowed || code == marketplace.NotFound {
 		return nil
 	}
-	p.leadPhone = contact.Phone
+	p.leadPhone, p.leadPhoneSince = contact.Phone, contact.PhoneSince
 	return err
 }
 

@@ -12,31 +12,118 @@ func (p *Pack) Sent() (on marketplace.Date, changed string) {
 	if s == nil || s.Status == marketplace.StatusNotNeeded {
 		return 0, ""
 	}
-	if !s.On.IsZero() && p.paymentChanged() {
-		return s.On, join("; ", s.Changed, "who pays has changed")
+	if s.On.IsZero() {
+		return 0, s.Changed
 	}
-	return s.On, s.Changed
+	return s.On, join("; ", s.Changed, p.otherChanges())
 }
 
-// paymentChanged reports whether who pays is different from when the pack was last marked as sent.
-func (p *Pack) paymentChanged() bool {
-	for _, e := range slices.Backward(p.Facts.History) {
-		if tick, ok := e.Fact.(*marketplace.StepTicked); ok && tick.Step == marketplace.StepPack {
-			return slices.ContainsFunc(p.stays, func(s stay) bool { return s.pay.ChangedSince(e.Clock) })
+// otherChanges says what has changed since the pack was last marked as sent, of the things that a journey does not read.
+func (p *Pack) otherChanges() string {
+	step, sent := p.Journey.Step(marketplace.StepPack), p.lastTick()
+	if step == nil || sent == 0 {
+		return ""
+	}
+	var all []string
+	add := func(changed bool, what string) {
+		if changed {
+			all = append(all, what)
 		}
 	}
-	return false
+	add(slices.ContainsFunc(p.stays, func(s stay) bool { return s.pay.ChangedSince(sent) }), "who pays has changed")
+	if p.Journey.Today <= p.Arrival.At.Date() {
+		then := p.asOf(sent)
+		add(slices.ContainsFunc(p.stays, func(s stay) bool { return p.householdChanged(&s, sent) }), "who lives in the home has changed")
+		add(then.writtenNumbers(topicOutOfHours) != p.writtenNumbers(topicOutOfHours), "the out-of-hours number has changed")
+		add(p.leadPhoneSince > sent || step.By == p.me.Person && p.ownPhoneChanged(sent.Instant()) ||
+			then.writtenNumbers("phone") != p.writtenNumbers("phone"), "the number to call for help has changed")
+		add(step.Changed == "" && p.driverNotedSince(sent), "the driver’s phone number has changed")
+	}
+	return join("; ", all...)
+}
+
+// lastTick returns the clock of the last entry about sending the pack, or zero.
+func (p *Pack) lastTick() marketplace.Clock {
+	for _, e := range slices.Backward(p.Facts.History) {
+		if tick, ok := e.Fact.(*marketplace.StepTicked); ok && tick.Step == marketplace.StepPack {
+			return e.Clock
+		}
+	}
+	return 0
+}
+
+// asOf returns the pack with the trust's text as it was then.
+func (p *Pack) asOf(then marketplace.Clock) *Pack {
+	was := *p
+	was.Facts.Words = slices.DeleteFunc(slices.Clone(p.Facts.Words), func(w marketplace.Paragraph) bool { return w.Clock > then })
+	return &was
+}
+
+// writtenNumbers returns the phone numbers in a topic's English text, so that rewording the text is not a change.
+func (p *Pack) writtenNumbers(topic string) string {
+	for _, owner := range []string{p.Arrival.Org, ""} {
+		if all := phoneNumber.FindAllString(p.Facts.Words.Current(owner, topic, marketplace.English).Text, -1); all != nil {
+			return join(", ", all...)
+		}
+	}
+	return ""
+}
+
+// ownPhoneChanged reports whether the number that the user gives to guests has changed, or is new and the only one.
+func (p *Pack) ownPhoneChanged(since marketplace.Instant) bool {
+	without := *p
+	without.Phone = ""
+	return p.Facts.PhoneReplaced > since || p.Facts.PhoneAdded > since && !without.hasNumber()
+}
+
+// driverNotedSince finds a number that was given in the same second as the tick. A journey only compares seconds.
+func (p *Pack) driverNotedSince(sent marketplace.Clock) bool {
+	driver := p.acceptedPickup()
+	return driver != nil && slices.ContainsFunc(p.Facts.History, func(e *marketplace.Entry) bool {
+		note, ok := e.Fact.(*marketplace.PairingNoted)
+		return ok && note.Pairing == driver.Pairing && note.IsDetails() && e.Clock > sent
+	})
+}
+
+// householdChanged reports whether a different number of adults or children lived in a host's home then.
+func (p *Pack) householdChanged(s *stay, then marketplace.Clock) bool {
+	is := s.room.Facts.Household
+	was := is
+	for _, e := range p.Facts.Listings {
+		if e.Subject != s.Room || e.Clock > then {
+			continue
+		}
+		switch f := e.Fact.(type) {
+		case *marketplace.RoomListed:
+			was = f.Facts.Household
+		case *marketplace.RoomChanged:
+			was = f.Facts.Household
+		}
+	}
+	return s.inHome() && (was.Adults != is.Adults || was.Children != is.Children)
 }
 
 // MarkSent returns the command that records that the pack was sent as it is now.
 func (p *Pack) MarkSent() marketplace.TickStep {
 	tick := p.Journey.Tick(marketplace.StepPack, marketplace.StepDone, 0)
-	tick.Again = p.paymentChanged()
+	tick.Again = tick.Again || p.otherChanges() != ""
 	return tick
 }
 
-// SamePlans reports whether two readings of a pack agree on the landing, beds, pickup, people and who pays.
+// SamePlans reports whether two readings of a pack agree on the landing, beds, pickup, people, numbers and who pays.
 func (p *Pack) SamePlans(other *Pack) bool {
-	return p.MarkSent().Told == other.MarkSent().Told && p.leftOut() == other.leftOut() &&
-		slices.EqualFunc(p.stays, other.stays, func(a, b stay) bool { return a.pay.Same(b.pay) })
+	return p.MarkSent().Told == other.MarkSent().Told && p.leftOut() == other.leftOut() && p.details() == other.details() &&
+		slices.EqualFunc(p.stays, other.stays, func(a, b stay) bool {
+			x, y := a.room.Facts.Household, b.room.Facts.Household
+			return a.pay.Same(b.pay) && x.Adults == y.Adults && x.Children == y.Children
+		})
+}
+
+// details returns the texts that put a pack out of date if they change.
+func (p *Pack) details() [10]string {
+	team := &p.Journey.Team
+	return [...]string{
+		p.driverNumber(), p.taxi(), p.Arrival.Flight, p.Arrival.Terminal, p.Arrival.Site, p.leadPhone, team[marketplace.TeamLead].Contact,
+		team[marketplace.TeamPastoral].Contact, p.writtenNumbers(topicOutOfHours), p.writtenNumbers("phone"),
+	}
 }

@@ -89,11 +89,11 @@ func (a *asking) journeyBeds(ctx context.Context, arrivals ...marketplace.ID) (m
 func (a *asking) journeyPairings(ctx context.Context, id marketplace.ID) (all []marketplace.JourneyPairing, err error) {
 	const contacts = "FROM contact c WHERE c.pairing = p.pairing"
 	const heard = "(SELECT ifnull(max(happened), 0) " + contacts + " AND how <> ?2)"
-	err = a.each(ctx, `SELECT p.id, p.state, p.deadline, p.at, p.asked_at, p.answered_at, o.volunteer_left, o.volunteer, o.kind, `+heard+`,
+	err = a.each(ctx, `SELECT p.id, p.state, p.deadline, p.at, p.asked_at, p.answered_at, p.noted_at, o.volunteer_left, o.volunteer, o.kind, `+heard+`,
 			(SELECT count(DISTINCT happened) `+contacts+` AND happened > `+heard+`), (SELECT ifnull(max(happened), 0) `+contacts+`)
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = ?1 ORDER BY p.id`, []any{id, marketplace.ContactMissed}, func(scan scanner) error {
 		var p marketplace.JourneyPairing
-		err := scan(&p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.Answered, &p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged)
+		err := scan(&p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.Answered, &p.Noted, &p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged)
 		all = append(all, p)
 		return err
 	})

@@ -94,6 +94,9 @@ func (s *Store) PackFacts(ctx context.Context, arrival marketplace.ID, org strin
 		if f.Words, err = a.paragraphs(ctx, org); err != nil {
 			return err
 		}
+		if err := a.fillPackChanges(ctx, arrival, &f); err != nil {
+			return err
+		}
 		entries, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT id FROM aggregate WHERE subject = ?1
 			UNION SELECT offer FROM pairing WHERE arrival = ?1 UNION SELECT statement FROM statement WHERE kind = ?2)`, arrival, marketplace.JourneySet{}.Kind())
 		sortEntries(entries)

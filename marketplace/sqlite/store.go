@@ -139,6 +139,11 @@ func (s *Store) SetSetting(ctx context.Context, key, value string) error {
 			"have up to %d characters.", maxValue)
 	}
 	err := s.writeLazy(ctx, func(t *tx) error {
+		if key == marketplace.SettingLeadPhone {
+			if err := t.noteLeadPhone(ctx, value); err != nil {
+				return err
+			}
+		}
 		if value == "" {
 			return t.exec(ctx, `DELETE FROM setting WHERE key = ?`, key)
 		}

@@ -25,6 +25,8 @@ type world struct {
 	now                         time.Time
 	facts                       m.ArrivalFacts
 	anju, room, booking, driver m.ID
+	pickup                      m.ID
+	supply                      m.Supply
 }
 
 func sure[T any](v T, err error) T {
@@ -35,7 +37,7 @@ func sure[T any](v T, err error) T {
 }
 
 func newWorld(t testing.TB) *world {
-	w := &world{t: t, now: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)}
+	w := &world{t: t, supply: m.SupplyTrust, now: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)}
 	founding := setup.Founding{System: "Trial", Person: "Ada Price", Org: "RA2", Roles: m.RoleLead | m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
 	w.store = sure(setup.Found(t.Context(), t.TempDir(), sure(assets.Builtin()), founding, sqlite.Options{Now: func() time.Time { return w.now }}))
 	t.Cleanup(func() { expect.NoError(t, w.store.Close()) })
@@ -43,7 +45,8 @@ func newWorld(t testing.TB) *world {
 	w.anju = w.arrival("Anju", w.facts)
 	w.driver = m.PersonOf(w.do(m.InvitePerson{Name: "Dario Vale", Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
 	car := w.do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Volunteer: w.driver, Capacity: 1, Airports: []string{"LHR"}}}).Began[0]
-	w.do(m.AcceptPairing{Pairing: w.do(m.AskVolunteer{Offer: car, Arrival: w.anju}).Began[0], Phone: "07700 900123"})
+	w.pickup = w.do(m.AskVolunteer{Offer: car, Arrival: w.anju}).Began[0]
+	w.do(m.AcceptPairing{Pairing: w.pickup, Phone: "07700 900123"})
 	w.do(m.TickStep{Arrival: w.anju, Step: m.DayStart, State: m.StepPlanned, On: w.facts.At.Date() + 11})
 	w.do(m.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "+44 1632 960150"})
 	w.do(payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust}})
@@ -63,8 +66,8 @@ func (w *world) arrival(name string, facts m.ArrivalFacts) m.ID {
 // book confirms an imported room, which has no address.
 func (w *world) book(guests ...m.ID) *world {
 	w.room = w.do(m.ListRoom{Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Facts: m.RoomFacts{
-		HostOrg: "RA2", Supply: m.SupplyTrust, Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Guests: len(guests),
-		Pending: true, Import: [16]byte{1},
+		HostOrg: "RA2", Supply: w.supply, Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Guests: len(guests),
+		Pending: true, Import: [16]byte{1}, Household: m.Household{Adults: 1},
 	}}).Began[0]
 	w.booking = w.do(m.RequestBooking{Room: w.room, Arrivals: guests, Dates: w.facts.Wanted()}).Began[0]
 	w.do(m.AcceptBooking{Booking: w.booking})

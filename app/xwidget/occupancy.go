@@ -14,13 +14,14 @@ type NightState int
 
 // The states of a night.
 const (
-	NightFree    NightState = iota
-	NightHeld               // asked for, not yet answered
-	NightBooked             // taken
-	NightBlocked            // blocked by the host
+	NightFree      NightState = iota
+	NightHeld                 // accepted, not yet confirmed
+	NightBooked               // taken
+	NightBlocked              // blocked by the host
+	NightRequested            // asked for, not yet answered
 )
 
-var nightWords = [...]string{"", "held", "booked", "blocked"}
+var nightWords = [...]string{"", "held", "booked", "blocked", "requested"}
 
 // String returns the state as it is read out.
 func (s NightState) String() string {
@@ -233,6 +234,9 @@ func (c *OccupancyCalendar) look(night time.Time) nightLook {
 	if state != NightFree {
 		word = state.String()
 	}
+	if state == NightRequested {
+		word = "request" // "requested" is wider than a cell
+	}
 	switch {
 	case c.chosen(night):
 		word = ""
@@ -242,7 +246,9 @@ func (c *OccupancyCalendar) look(night time.Time) nightLook {
 		return nightLook{look.ColorChosen, look.ColorChosenText, word}
 	case c.past(night):
 		return nightLook{look.ColorPast, look.ColorPastText, word}
-	case state == NightHeld:
+	case state == NightHeld: // the colour of a booking that waits for a lead to confirm it
+		return nightLook{look.Purple.Ground(), look.Purple.Text(), word}
+	case state == NightRequested:
 		return nightLook{look.ColorHeld, look.ColorHeldText, word}
 	case state == NightBooked:
 		return nightLook{look.ColorBooked, look.ColorBookedText, word}

@@ -101,7 +101,7 @@ type occupancyRenderer struct {
 	months   []*monthCells
 	back, on *canvas.Image
 	summary  *canvas.Text
-	legend   [5]legendKey
+	legend   [len(legendEntries)]legendKey
 }
 
 // monthCells are the canvas objects of one month.
@@ -154,11 +154,12 @@ func newLegendKey() legendKey {
 	return k
 }
 
-var legendEntries = [5]struct {
+var legendEntries = [6]struct {
 	background fyne.ThemeColorName
 	words      string
 }{
-	{look.ColorFree, "Available"}, {look.ColorHeld, "Held"}, {look.ColorBooked, "Booked"}, {look.ColorBlocked, "Blocked"}, {look.ColorChosen, "Selected"},
+	{look.ColorFree, "Available"}, {look.ColorHeld, "Requested"}, {look.Purple.Ground(), "Held"},
+	{look.ColorBooked, "Booked"}, {look.ColorBlocked, "Blocked"}, {look.ColorChosen, "Selected"},
 }
 
 func (r *occupancyRenderer) MinSize() fyne.Size {
@@ -223,7 +224,8 @@ func (r *occupancyRenderer) Refresh() {
 	drawIcon(r.on, look.IconChevronRight, c.themeColour(look.ColorLink))
 	r.objects = append(r.objects, r.back, r.on, r.summary)
 	for i, k := range r.legend {
-		hidden := c.ReadOnly && i == len(r.legend)-1
+		// Only a host is shown requests, because other people may still ask for those nights.
+		hidden := c.ReadOnly && i == len(r.legend)-1 || !c.AnyNight && legendEntries[i].background == look.ColorHeld
 		k.swatch.Hidden, k.words.Hidden = hidden, hidden
 		paint(k.swatch, c.themeColour(legendEntries[i].background), c.themeColour(look.ColorInputBorder), 1)
 		write(k.words, legendEntries[i].words, c.themeColour(look.ColorSecondary))

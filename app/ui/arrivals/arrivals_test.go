@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/uitest"
@@ -52,14 +53,13 @@ func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 	desk, d := uitest.New(t), cohort()
 	uitest.Shot(t, desk, "arrivals", arrivals.New(desk, d, ui.To(ui.PageArrivals)))
 	g := grid(desk)
-	for i, want := range []string{"Needed in 4 days", "Confirmed", "No bed yet", "Requested"} {
+	for i, want := range []string{"No bed", "Confirmed", "No bed", "Requested"} {
 		if cells := g.Cells(i); cells[6].Tag != want {
 			t.Errorf("row %d says %q of the bed, want %q", i, cells[6].Tag, want)
 		}
 	}
-	desk.Time = desk.Time.AddDate(0, 0, 3)
-	if cells := g.Cells(0); cells[6].Tag != "Needed in 1 day" {
-		t.Errorf("on the day before it says %q", cells[6].Tag)
+	if soon, later := g.Cells(0)[6].Tone, g.Cells(2)[6].Tone; soon != look.Danger || later != look.Danger {
+		t.Errorf("no bed is %v in 4 days and %v in 44, but always red on Gaps", soon, later)
 	}
 	header := uitest.Find(desk.Window().Content(), func(*xwidget.PageHeader) bool { return true })
 	if want := "4 people listed, 2 without a bed"; header.Subtitle != want {

@@ -72,29 +72,23 @@ func (s entrance) trustName(code string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(s.desk.Reference().OrganisationName(code), " NHS Foundation Trust"), " NHS Trust")
 }
 
-// bed shows the booking's state, or the days left to find a bed.
+// bed shows the booking's state, or that there is no bed.
 func (s *screen) bed(r row) xwidget.Cell {
 	if g := r.BedGap; g.Kind != 0 && r.BedState != marketplace.StateRequested && (!g.All || g.Cause != marketplace.CauseNone) {
-		return xwidget.Cell{Tag: g.Words(), Tone: look.Danger}
+		return xwidget.TagCell(standing.GapTag(g))
 	}
 	if r.Closed {
 		return xwidget.Cell{Tag: "Closed", Tone: look.Neutral}
 	}
 	if r.Booking.IsZero() {
-		left := int(r.At.Date() - marketplace.DateOf(s.desk.Now()))
+		need := marketplace.Provided{State: marketplace.ProvisionMissing, Label: "No bed"}
 		switch {
 		case r.BedArranged:
-			return xwidget.Cell{Tag: "Arranged", Tone: look.Success}
-		case left < 0 && r.BedGap.Kind != 0:
-			return xwidget.Cell{Tag: "No bed", Tone: look.Danger}
-		case left < 0:
-			return xwidget.Cell{Tag: "None recorded", Tone: look.Neutral}
-		case left == 0:
-			return xwidget.Cell{Tag: "Needed today", Tone: look.Danger}
-		case left <= 21:
-			return xwidget.Cell{Tag: "Needed in " + xwidget.CountOf(left, "day", "days"), Tone: look.Danger}
+			need = marketplace.Provided{State: marketplace.ProvisionDone, Label: "Arranged"}
+		case r.At.Date() < marketplace.DateOf(s.desk.Now()) && r.BedGap.Kind == 0:
+			need = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
 		}
-		return xwidget.Cell{Tag: "No bed yet", Tone: look.Warning}
+		return xwidget.TagCell(standing.NeedTag(marketplace.WantBed, need))
 	}
 	return xwidget.TagCell(standing.Tag(r.BedState))
 }

@@ -80,7 +80,7 @@ func (c *calendar) offer() {
 			blocked++
 		case xwidget.NightFree:
 			free++
-		case xwidget.NightHeld, xwidget.NightBooked:
+		case xwidget.NightRequested, xwidget.NightHeld, xwidget.NightBooked:
 		}
 	}
 	c.words.Content = ""
@@ -124,11 +124,19 @@ func (c *calendar) clearSelection() {
 func (c *calendar) at(night time.Time) (found marketplace.Busy, ok bool) {
 	date := marketplace.NewDate(night.Date())
 	for _, b := range c.busy {
-		if date >= b.From && date < b.To && (!ok || stateOf(b) > stateOf(found)) {
+		if date >= b.From && date < b.To && (!ok || rank(b) > rank(found)) {
 			found, ok = b, true
 		}
 	}
 	return found, ok
+}
+
+// rank orders the entries of a night, with a request last.
+func rank(b marketplace.Busy) xwidget.NightState {
+	if b.State == marketplace.StateRequested {
+		return xwidget.NightFree
+	}
+	return stateOf(b)
 }
 
 // stateOf returns a range's state as its host sees it.
@@ -136,7 +144,9 @@ func stateOf(b marketplace.Busy) xwidget.NightState {
 	switch {
 	case b.Booking.IsZero():
 		return xwidget.NightBlocked
-	case b.State == marketplace.StateRequested, b.State == marketplace.StateAccepted:
+	case b.State == marketplace.StateRequested:
+		return xwidget.NightRequested
+	case b.State == marketplace.StateAccepted:
 		return xwidget.NightHeld
 	}
 	return xwidget.NightBooked

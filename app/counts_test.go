@@ -84,10 +84,11 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 		pairings, err := d.store.Pairings(t.Context(), marketplace.PairingFilter{Arrival: meera.Arrival})
 		expect.NoError(t, err)
 		pickup := pairings[slices.IndexFunc(pairings, func(p marketplace.PairingRow) bool { return p.Kind == marketplace.OfferPickup })]
+		expect.Equal(t, whoIsReady(t, desk)[meera.Name], true)
 		for _, phone := range []string{"07700 900123", ""} {
 			_, err := d.store.Do(t.Context(), marketplace.GivePhone{Pairing: pickup.Pairing, Phone: phone})
 			expect.NoError(t, err)
-			expect.Equal(t, whoIsReady(t, desk)[meera.Name], phone != "", "with the driver’s number "+phone)
+			expect.Equal(t, whoIsReady(t, desk)[meera.Name], false, "after the driver’s number changed to "+phone)
 		}
 		gaps := uitest.All[*xwidget.Grid](desk.open(ui.To(ui.PageArrivals)))[0]
 		expect.Equal(t, gaps.Cells(2)[0].Text, meera.Name, "with the others on the next flight")

@@ -166,6 +166,7 @@ func (s *stage) runYear(progress func(done, total int)) error {
 	s.pastHelp()
 	s.welcome()
 	s.journeys()
+	s.sendPacks()
 	s.progress()
 	s.approvals()
 	s.answers()

@@ -73,6 +73,7 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 	t.Run("rooms", func(t *testing.T) { rooms(t, s) })
 	t.Run("progress", func(t *testing.T) { fourTrustsWithoutStars(t, s) })
 	t.Run("welcome", func(t *testing.T) { welcome(t, s) })
+	t.Run("ready to travel", func(t *testing.T) { readyToTravel(t, s) })
 	t.Run("matching", func(t *testing.T) { matching(t, s) })
 	t.Run("approvals", func(t *testing.T) { approvals(t, s) })
 	t.Run("incidents", func(t *testing.T) { incidents(t, s) })

@@ -6,6 +6,9 @@ import (
 	"settle.example/settle/marketplace"
 )
 
+// leadPhones is the number that each lead gives to guests.
+var leadPhones = map[string]string{founderName: "07700 900800", "Tom Okafor": "07700 900803", "Helen Marsh": "07700 900804"}
+
 // journeys plans teams, answers and ticks for those who landed lately or land soon. A few are left with a gap.
 func (s *stage) journeys() {
 	for _, c := range demoCohorts() {
@@ -30,7 +33,7 @@ func (s *stage) welcomeCall(name string, c cohort) marketplace.Command {
 			marketplace.FieldMotives: "To train in critical care and be closer to family in Leeds.", marketplace.FieldWorries: "Having enough money " +
 				"until the first payday, and the cold weather.",
 		}},
-		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamLead, Person: s.persons[leadOf(c.org)], Contact: "07700 900800"},
+		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamLead, Person: s.persons[leadOf(c.org)], Contact: leadPhones[leadOf(c.org)]},
 		marketplace.NameTeam{Arrival: id, Role: marketplace.TeamManager, Name: "Claire Denholm", Contact: "07700 900801"},
 		marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: s.date(c.day + 6)},
 	}

@@ -1,6 +1,42 @@
 package demo
 
-import "settle.example/settle/marketplace"
+import (
+	"cmp"
+	"errors"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+)
+
+// sendPacks makes 2 people ready to travel: Meera has a driver, and Kofi has a taxi. Their packs are sent last.
+func (s *stage) sendPacks() {
+	const byCar, byTaxi = "Meera Krishnan", "Kofi Ansah"
+	s.founderActs(-2, 18, func() marketplace.Command {
+		all, err := s.founder.store.Pairings(s.ctx, marketplace.PairingFilter{Arrival: s.arrivals[byCar]})
+		for _, p := range all {
+			if p.Kind == marketplace.OfferPickup {
+				return marketplace.GivePhone{Pairing: p.Pairing, Phone: leadPhones[founderName]} // she is also the driver
+			}
+		}
+		return failed{cmp.Or(err, errors.New("the demo has no pickup for "+byCar))}
+	}, nil)
+	s.founderActs(-2, 19, func() marketplace.Command {
+		id := s.arrivals[byTaxi]
+		return marketplace.Batch{Commands: []marketplace.Command{
+			marketplace.EditPersonal{Arrival: id, Edit: func(p *marketplace.Personal) { p.Taxi, p.TaxiPhone = "Wey Valley Cars", "01632 960160" }},
+			marketplace.TickStep{Arrival: id, Step: "pickup_arranged", State: marketplace.StepDone},
+		}}
+	}, nil)
+	for _, name := range []string{byCar, byTaxi} {
+		s.founderActs(-1, 23, func() marketplace.Command {
+			p, err := pack.Read(s.ctx, s.founder.store, s.arrivals[name], s.clock)
+			if err != nil {
+				return failed{err}
+			}
+			return p.MarkSent()
+		}, nil)
+	}
+}
 
 // safetyContacts schedules the out-of-hours numbers and safeguarding contacts, from the range that is reserved for
 // drama, and a mailbox. The other trusts use the system's.

@@ -158,8 +158,12 @@ var legendEntries = [6]struct {
 	background fyne.ThemeColorName
 	words      string
 }{
-	{look.ColorFree, "Available"}, {look.ColorHeld, "Requested"}, {look.Purple.Ground(), "Held"},
-	{look.ColorBooked, "Booked"}, {look.ColorBlocked, "Blocked"}, {look.ColorChosen, "Selected"},
+	{look.ColorFree, "Available"},
+	{look.ColorHeld, "Requested"},
+	{look.Purple.Ground(), "Held"},
+	{look.ColorBooked, "Booked"},
+	{look.ColorBlocked, "Blocked"},
+	{look.ColorChosen, "Selected"},
 }
 
 func (r *occupancyRenderer) MinSize() fyne.Size {

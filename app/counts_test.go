@@ -91,7 +91,8 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 			expect.Equal(t, whoIsReady(t, desk)[meera.Name], false, "after the driver’s number changed to "+phone)
 		}
 		gaps := uitest.All[*xwidget.Grid](desk.open(ui.To(ui.PageArrivals)))[0]
-		expect.Equal(t, gaps.Cells(2)[0].Text, meera.Name, "with the others on the next flight")
+		nextFlight := []string{gaps.Cells(0)[0].Text, gaps.Cells(1)[0].Text, gaps.Cells(2)[0].Text} // ties go by random IDs
+		expect.Equal(t, slices.Contains(nextFlight, meera.Name), true, "with the others on the next flight")
 	})
 }
 

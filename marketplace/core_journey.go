@@ -199,6 +199,28 @@ type journeyLog struct {
 	edited   packEdits
 }
 
+// packEdits holds when details in a pack were last edited. Most are sealed, so a tick cannot repeat them in [Told].
+type packEdits struct {
+	taxi, flight, workplace Clock
+	numbers                 [TeamPastoral + 1]Clock
+}
+
+// note records a change to the arrival. edit is nil if an older version wrote the change.
+func (p *packEdits) note(at Clock, edit *RecordEdited, newWorkplace bool) {
+	if newWorkplace {
+		p.workplace = at
+	}
+	if edit == nil {
+		return
+	}
+	if slices.Contains(edit.Fields, fieldTaxi) || slices.Contains(edit.Fields, fieldTaxiPhone) {
+		p.taxi = at
+	}
+	if slices.Contains(edit.Fields, FieldFlight) || slices.Contains(edit.Fields, FieldTerminal) {
+		p.flight = at
+	}
+}
+
 // origin is an entry with its writer, and the trust whose leads it was sealed for.
 type origin struct {
 	ref   Ref

@@ -5,28 +5,6 @@ import (
 	"strings"
 )
 
-// packEdits holds when details in a pack were last edited. Most are sealed, so a tick cannot repeat them in [Told].
-type packEdits struct {
-	taxi, flight, workplace Clock
-	numbers                 [TeamPastoral + 1]Clock
-}
-
-// note records a change to the arrival. edit is nil if an older version wrote the change.
-func (p *packEdits) note(at Clock, edit *RecordEdited, newWorkplace bool) {
-	if newWorkplace {
-		p.workplace = at
-	}
-	if edit == nil {
-		return
-	}
-	if slices.Contains(edit.Fields, fieldTaxi) || slices.Contains(edit.Fields, fieldTaxiPhone) {
-		p.taxi = at
-	}
-	if slices.Contains(edit.Fields, FieldFlight) || slices.Contains(edit.Fields, FieldTerminal) {
-		p.flight = at
-	}
-}
-
 // editsSince says which details were edited after the pack was last marked as sent, until the day of the landing. It
 // compares the times of entries, so it decrypts nothing.
 func (p *planner) editsSince(tick *StepTicked) string {

@@ -37,7 +37,7 @@ func (a *asking) fillPackChanges(ctx context.Context, arrival marketplace.ID, f 
 	}
 	listings, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT b.room FROM booking_person p
 			CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ?1)
-		AND +outcome = 0 AND (instr(body, ?2) OR instr(body, ?3))`,
+		AND +outcome = {outcome: applied} AND (instr(body, ?2) OR instr(body, ?3))`,
 		arrival, []byte(marketplace.RoomListed{}.Kind()), []byte(marketplace.RoomChanged{}.Kind()))
 	f.PhoneAdded, f.PhoneReplaced, f.Listings = added.at(), replaced.at(), foldable(listings)
 	return err

@@ -91,7 +91,10 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 			expect.Equal(t, whoIsReady(t, desk)[meera.Name], false, "after the driver’s number changed to "+phone)
 		}
 		gaps := uitest.All[*xwidget.Grid](desk.open(ui.To(ui.PageArrivals)))[0]
-		nextFlight := []string{gaps.Cells(0)[0].Text, gaps.Cells(1)[0].Text, gaps.Cells(2)[0].Text} // ties go by random IDs
+		var nextFlight []string // in any order, because ties go by random IDs
+		for row := range 3 {
+			nextFlight = append(nextFlight, gaps.Cells(row)[0].Text)
+		}
 		expect.Equal(t, slices.Contains(nextFlight, meera.Name), true, "with the others on the next flight")
 	})
 }

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/assets"
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
@@ -23,11 +23,12 @@ func (c *importDirectoryCmd) Run(e *env) error {
 	if c.Source != "" {
 		e.say("You do not need --source for the directory, so Settle has ignored it. Entries are matched by their ID or name.")
 	}
-	return c.run(e, intake.DirectoryColumns, func(s *sqlite.Store, t *intake.Table, a intake.Answers, _ *assets.Reference) (*intake.Plan, error) {
-		a.All = map[string]string{"trust_ods": c.Org}
-		maps.Copy(a.All, c.All)
-		return intake.Directory(e.ctx, s, t, nil, a)
-	})
+	c.prepare = func(l *imports.List) error {
+		l.Answers.All = map[string]string{imports.Directory.OrgField: c.Org}
+		maps.Copy(l.Answers.All, c.All)
+		return nil
+	}
+	return c.run(e, imports.Directory)
 }
 
 type directoryExportCmd struct {

@@ -4,9 +4,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/mailmerge"
 	"settle.example/settle/app/replication"
-	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
@@ -27,9 +27,7 @@ func (c *importPeopleCmd) Run(e *env) error {
 		c.afterwards = func(s *sqlite.Store, p *intake.Plan, a *importAnswer) error { return c.invite(e, s, p, a) }
 	}
 	c.emails = c.importEmails
-	return c.run(e, intake.PeopleColumns, func(s *sqlite.Store, t *intake.Table, a intake.Answers, _ *assets.Reference) (*intake.Plan, error) {
-		return intake.People(e.ctx, s, t, nil, a)
-	})
+	return c.run(e, imports.People)
 }
 
 func (c *importPeopleCmd) invite(e *env, s *sqlite.Store, p *intake.Plan, a *importAnswer) (err error) {

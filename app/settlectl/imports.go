@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"settle.example/settle/assets"
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/intake"
@@ -22,6 +22,7 @@ type importFlags struct {
 	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Choose which column to use for a field, such as arrival_local='Landing date'. Repeat this option for each field."`
 	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"Use the same value for every row, such as outcode=LS2, profession=Nurse, dates='month first', rent_per=month or marked=skip. Repeat this option for each field."`
 
+	prepare    func(*imports.List) error                                      // adds what the command's other flags say
 	afterwards func(*sqlite.Store, *intake.Plan, *importAnswer) error         // runs once the rows are stored
 	emails     func(*env, *sqlite.Store, *intake.Table, intake.Answers) error // imports offer emails instead, if it is set
 }
@@ -34,17 +35,13 @@ type importRoomsCmd struct {
 
 // Run imports them.
 func (c *importRoomsCmd) Run(e *env) error {
-	return c.run(e, intake.RoomColumns, func(s *sqlite.Store, t *intake.Table, a intake.Answers, ref *assets.Reference) (*intake.Plan, error) {
-		o := intake.RoomsBy(ref)
-		o.Source, o.Answers = c.Source, a
+	c.prepare = func(l *imports.List) (err error) {
 		if c.Unavailable != "" {
-			var err error
-			if o.Unavailable, err = intake.ReadListFile(c.Unavailable, "", intake.UnavailableColumns); err != nil {
-				return nil, err
-			}
+			l.Unavailable, err = intake.ReadListFile(c.Unavailable, "", intake.UnavailableColumns)
 		}
-		return intake.Rooms(e.ctx, s, t, o)
-	})
+		return err
+	}
+	return c.run(e, imports.Rooms)
 }
 
 // importArrivalsCmd imports arrivals.
@@ -52,11 +49,7 @@ type importArrivalsCmd struct{ importFlags }
 
 // Run imports them.
 func (c *importArrivalsCmd) Run(e *env) error {
-	return c.run(e, intake.ArrivalColumns, func(s *sqlite.Store, t *intake.Table, a intake.Answers, ref *assets.Reference) (*intake.Plan, error) {
-		o := intake.ArrivalsBy(ref)
-		o.Source, o.Answers = c.Source, a
-		return intake.Arrivals(e.ctx, s, t, o)
-	})
+	return c.run(e, imports.Arrivals)
 }
 
 // importOffersCmd imports what volunteers offer.
@@ -64,24 +57,16 @@ type importOffersCmd struct{ importFlags }
 
 // Run imports them.
 func (c *importOffersCmd) Run(e *env) error {
-	return c.run(e, intake.OfferColumns, func(s *sqlite.Store, t *intake.Table, a intake.Answers, ref *assets.Reference) (*intake.Plan, error) {
-		members, err := s.Members(e.ctx)
-		if err != nil {
-			return nil, err
-		}
-		o := intake.OffersBy(ref, members)
-		o.Source, o.Answers = c.Source, a
-		return intake.Offers(e.ctx, s, t, o)
-	})
+	return c.run(e, imports.Offers)
 }
 
 // run reads the file, plans the import, applies it unless it is a dry run, and prints the result.
-func (c *importFlags) run(e *env, columns []intake.Column, plan func(*sqlite.Store, *intake.Table, intake.Answers, *assets.Reference) (*intake.Plan, error)) error {
-	t, err := c.table(e, columns)
+func (c *importFlags) run(e *env, kind imports.Kind) error {
+	t, err := c.table(e, kind.Columns)
 	if err != nil {
 		return err
 	}
-	if err := c.check(t, columns); err != nil {
+	if err := c.check(t, kind.Columns); err != nil {
 		return err
 	}
 	ref, err := e.reference()
@@ -93,9 +78,9 @@ func (c *importFlags) run(e *env, columns []intake.Column, plan func(*sqlite.Sto
 		if t.FromEmail() && c.emails != nil {
 			return c.emails(e, s, t, answers)
 		}
-		p, err := plan(s, t, answers, ref)
+		p, err := c.plan(e, s, kind, imports.List{Table: t, Answers: answers, Source: c.Source})
 		if marketplace.CodeOf(err) == marketplace.Invalid {
-			return c.explainRefusal(e, t, columns, answers, err)
+			return c.explainRefusal(e, t, kind.Columns, answers, err)
 		}
 		if err != nil {
 			return err
@@ -134,6 +119,15 @@ func (c *importFlags) run(e *env, columns []intake.Column, plan func(*sqlite.Sto
 		}
 		return nil
 	})
+}
+
+func (c *importFlags) plan(e *env, s *sqlite.Store, kind imports.Kind, l imports.List) (*intake.Plan, error) {
+	if c.prepare != nil {
+		if err := c.prepare(&l); err != nil {
+			return nil, err
+		}
+	}
+	return kind.Plan(e.ctx, s, l)
 }
 
 // stoppedAfter adds to an error how much was imported before it.

@@ -2,21 +2,17 @@ package importer
 
 import (
 	"cmp"
-	"context"
 
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
-	"settle.example/settle/marketplace/intake"
 )
 
 var directoryKind = kind{
-	what: "directory", record: "entry", title: "Import directory entries", line: "Use one row for each service, group or " +
+	Kind: imports.Directory, title: "Import directory entries", line: "Use one row for each service, group or " +
 		"event. Everyone in your system can see these entries",
-	one: "directory entry", many: "directory entries", columns: intake.DirectoryColumns, org: "trust_ods", done: ui.PageDirectory, see: "View directory",
-	plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
-		return intake.Directory(ctx, s.store, b.table, b.read.Mapping, b.answers)
-	},
+	one: "directory entry", many: "directory entries", done: ui.PageDirectory, see: "View directory",
 	preview: []previewColumn{
 		{"Name", []string{"title"}, 1.4, ofItem(func(it directory.Item) string { return it.Name })},
 		{"Category", []string{"category"}, 1, ofItem(func(it directory.Item) string { return it.Category.Label() })},

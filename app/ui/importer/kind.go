@@ -2,28 +2,24 @@ package importer
 
 import (
 	"cmp"
-	"context"
 	"strings"
 
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 )
 
-// kind describes one kind of import.
+// kind is how the window presents one kind of import.
 type kind struct {
-	what      string // as the route has it
-	record    string // as [intake.Last] has it
+	imports.Kind
 	title     string
 	line      string
 	one, many string
-	link      string // from the other imports, if many would not be clear
-	columns   []intake.Column
-	org       string  // the field for the trust
+	link      string  // from the other imports, if many would not be clear
 	done      ui.Page // the page that lists the imported records
 	see       string
-	plan      func(ctx context.Context, s *screen, b input) (*intake.Plan, error)
 	// preview defines the preview. Each column names its source fields.
 	preview []previewColumn
 }
@@ -48,13 +44,8 @@ type input struct {
 
 var kinds = []kind{
 	{
-		what: "arrivals", record: "arrival", title: "Import arrivals", line: "Use your recruitment spreadsheet, with one row for each person",
-		one: "person", many: "people", link: "arrivals", columns: intake.ArrivalColumns, org: "trust_ods", done: ui.PageArrivals, see: "View arrivals",
-		plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
-			o := intake.ArrivalsBy(s.desk.Reference())
-			o.Mapping, o.Answers = b.read.Mapping, b.answers
-			return intake.Arrivals(ctx, s.store, b.table, o)
-		},
+		Kind: imports.Arrivals, title: "Import arrivals", line: "Use your recruitment spreadsheet, with one row for each person",
+		one: "person", many: "people", link: "arrivals", done: ui.PageArrivals, see: "View arrivals",
 		preview: []previewColumn{
 			{"Name", []string{"name", "given_name", "family_name"}, 1.4, func(_ *screen, c marketplace.Command) string {
 				p := c.(marketplace.ImportArrival).Personal
@@ -83,13 +74,8 @@ var kinds = []kind{
 		},
 	},
 	{
-		what: "rooms", record: "room", title: "Import rooms", line: "Use one row for each room. Rooms within the rent cap are listed straight away",
-		one: "room", many: "rooms", columns: intake.RoomColumns, org: "host_org", done: ui.PageMyRooms, see: "View rooms",
-		plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
-			o := intake.RoomsBy(s.desk.Reference())
-			o.Mapping, o.Answers, o.Unavailable, o.Source = b.read.Mapping, b.answers, b.unavailable, b.listName
-			return intake.Rooms(ctx, s.store, b.table, o)
-		},
+		Kind: imports.Rooms, title: "Import rooms", line: "Use one row for each room. Rooms within the rent cap are listed straight away",
+		one: "room", many: "rooms", done: ui.PageMyRooms, see: "View rooms",
 		preview: []previewColumn{
 			{"Room", []string{"title"}, 2, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportRoom).Title() }},
 			{"Address", nil, 2, func(_ *screen, c marketplace.Command) string {
@@ -104,18 +90,9 @@ var kinds = []kind{
 		},
 	},
 	{
-		what: "offers", record: "offer", title: "Import offers of help", line: "Use one row for each offer. " +
+		Kind: imports.Offers, title: "Import offers of help", line: "Use one row for each offer. " +
 			"If the volunteers are not in Settle yet, select “hosts and volunteers” instead",
-		one: "offer", many: "offers", columns: intake.OfferColumns, org: "trust_ods", done: ui.PageWelcome, see: "View offers",
-		plan: func(ctx context.Context, s *screen, b input) (*intake.Plan, error) {
-			members, err := s.store.Members(ctx)
-			if err != nil {
-				return nil, err
-			}
-			o := intake.OffersBy(s.desk.Reference(), members)
-			o.Mapping, o.Answers = b.read.Mapping, b.answers
-			return intake.Offers(ctx, s.store, b.table, o)
-		},
+		one: "offer", many: "offers", done: ui.PageWelcome, see: "View offers",
 		preview: []previewColumn{
 			{"Offer", []string{"kind"}, 1, func(_ *screen, c marketplace.Command) string {
 				offer := c.(marketplace.ImportOffer)
@@ -143,7 +120,7 @@ var kinds = []kind{
 
 func kindOf(r ui.Route) kind {
 	for _, k := range kinds {
-		if k.what == r.Get("what") {
+		if k.Name == r.Get("what") {
 			return k
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -51,7 +52,7 @@ func (k kind) page(id marketplace.ID) ui.Route {
 	if k.done == ui.PagePeople {
 		return ui.To(ui.PagePeople).Set("person", id.String())
 	}
-	return ui.ToID(map[string]ui.Page{"arrivals": ui.PageArrival, "rooms": ui.PageRoom, "offers": ui.PageOffer, "directory": ui.PageDirectory}[k.what], id)
+	return ui.ToID(map[string]ui.Page{"arrivals": ui.PageArrival, "rooms": ui.PageRoom, "offers": ui.PageOffer, "directory": ui.PageDirectory}[k.Name], id)
 }
 
 // changes names whom the list would change, before anything is written.
@@ -160,9 +161,9 @@ func (s *screen) next() []fyne.CanvasObject {
 // nextStep has no label if viewing the records is all that is left.
 func (s *screen) nextStep() (label string, to ui.Route) {
 	switch {
-	case s.kind.what == peopleKind.what:
+	case s.kind.Name == imports.People.Name:
 		return "View approvals", ui.To(ui.PagePeople).Set("view", "approvals")
-	case s.kind.what != "arrivals" || len(s.changed) == 0:
+	case s.kind.Name != imports.Arrivals.Name || len(s.changed) == 0:
 		return "", to
 	case s.result.Accepted == 1:
 		return "Find a room", ui.To(ui.PageFind).SetID("arrival", s.changed[0])

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -20,7 +21,7 @@ import (
 func (s *screen) source() fyne.CanvasObject {
 	sentence := "Choose a file or drag one onto this window. You can also copy rows and their headings from a spreadsheet, then press Ctrl+V."
 	paste := "Paste rows"
-	if s.kind.what == peopleKind.what {
+	if s.kind.Name == imports.People.Name {
 		sentence, paste = sentence+" You can paste offer emails in the same way.", "Paste rows or emails"
 	}
 	first, title := xwidget.Primary, "Choose your list"
@@ -31,15 +32,15 @@ func (s *screen) source() fyne.CanvasObject {
 		xwidget.NewIconButton(first, look.IconUpload, "Choose a file", s.pick),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconPaste, paste, func() { s.Pasted(fyne.CurrentApp().Clipboard().Content()) }),
 	}
-	if s.kind.what == "rooms" && s.b.table == nil {
+	if s.kind.Name == imports.Rooms.Name && s.b.table == nil {
 		acts = append(acts, s.datesButton())
 	}
 	parts := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, sentence), xwidget.Flow(look.Space16, acts...))
 	if s.b.table == nil {
 		others := xwidget.Flow(look.Space16, xwidget.NewText(xwidget.Muted, "Or import"))
 		for _, k := range kinds {
-			if k.what != s.kind.what && (k.what != peopleKind.what || mayAddPeople(s.desk.Me().Roles)) {
-				others.Add(xwidget.NewLink(cmp.Or(k.link, k.many), func() { s.desk.Go(ui.To(ui.PageImport).Set("what", k.what)) }))
+			if k.Name != s.kind.Name && (k.Name != imports.People.Name || mayAddPeople(s.desk.Me().Roles)) {
+				others.Add(xwidget.NewLink(cmp.Or(k.link, k.many), func() { s.desk.Go(ui.To(ui.PageImport).Set("what", k.Name)) }))
 			}
 		}
 		parts.Add(others)
@@ -138,13 +139,13 @@ func (s *screen) summary() fyne.CanvasObject {
 		}
 		card.Add(lines)
 	}
-	for _, column := range s.b.read.Mapping.Missing(s.kind.columns) {
+	for _, column := range s.b.read.Mapping.Missing(s.kind.Columns) {
 		if column.Example() != "" {
 			card.Add(s.valueForAll(column))
 		}
 	}
 	card.Add(s.forAll())
-	if s.kind.what == "rooms" {
+	if s.kind.Name == imports.Rooms.Name {
 		fields := []fyne.CanvasObject{s.listNameField()}
 		if _, said := s.b.read.Mapping["address"]; !said {
 			const hint = "If all the rooms are in one building, enter its address and postcode."
@@ -153,7 +154,7 @@ func (s *screen) summary() fyne.CanvasObject {
 		card.Add(xwidget.FormColumn(float32(len(fields))*350, xwidget.Columns(len(fields), 300, look.Space16, fields...)))
 	}
 	row := xwidget.Flow(look.Space16, s.previewButtons()...)
-	if s.kind.what == "rooms" {
+	if s.kind.Name == imports.Rooms.Name {
 		row.Add(s.datesButton())
 	}
 	for _, other := range t.Others {
@@ -225,10 +226,10 @@ func (s *screen) forAll() fyne.CanvasObject {
 		fields = append(fields, xwidget.NewField(label, hint, choose))
 	}
 	r := s.b.read
-	if _, said := r.Mapping[s.kind.org]; !said {
-		ask("Organisation for all rows", "Your list does not include this information", s.kind.org, s.b.answers.Org, s.trusts())
+	if _, said := r.Mapping[s.kind.OrgField]; !said {
+		ask("Organisation for all rows", "Your list does not include this information", s.kind.OrgField, s.b.answers.Org, s.trusts())
 	}
-	if _, said := r.Mapping["profession"]; !said && s.kind.what == "arrivals" {
+	if _, said := r.Mapping["profession"]; !said && s.kind.Name == imports.Arrivals.Name {
 		options := []xwidget.Option{}
 		for _, g := range s.desk.Reference().StaffGroupsByLabel() {
 			options = append(options, xwidget.Option{Value: g.Label, Label: g.Label})
@@ -296,7 +297,7 @@ func (s *screen) landingPart(column int) string {
 // columns lets the user map each column, and shows its first value.
 func (s *screen) columns() fyne.CanvasObject {
 	options := []xwidget.Option{{Value: "", Label: "Do not import"}}
-	for _, c := range s.kind.columns {
+	for _, c := range s.kind.Columns {
 		options = append(options, xwidget.Option{Value: c.Field, Label: c.Name()})
 	}
 	fields := []fyne.CanvasObject{}

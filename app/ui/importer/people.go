@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -19,11 +20,10 @@ type Inviter interface {
 		progress func(done, all int)) (string, error)
 }
 
-// peopleKind has no plan of its own: see planFor.
 var peopleKind = kind{
-	what: "people", record: "person", title: "Import hosts and volunteers", line: "Use the file exported from your sign-up " +
+	Kind: imports.People, title: "Import hosts and volunteers", line: "Use the file exported from your sign-up " +
 		"form, or paste offer emails. People’s rooms and offers are imported too",
-	one: "person", many: "people", link: "hosts and volunteers", columns: intake.PeopleColumns, org: "trust_ods", done: ui.PagePeople, see: "View people",
+	one: "person", many: "people", link: "hosts and volunteers", done: ui.PagePeople, see: "View people",
 	preview: []previewColumn{
 		{"Name", []string{"name", "given_name", "family_name"}, 1.2, ofPerson(func(c marketplace.ImportPerson) string { return c.Name })},
 		{"Email", []string{"email"}, 1.6, ofPerson(func(c marketplace.ImportPerson) string { return c.Email })},
@@ -45,8 +45,10 @@ type planned struct {
 }
 
 func (s *screen) planFor(ctx context.Context, b input) (p planned, err error) {
-	if s.kind.plan != nil {
-		p.plan, err = s.kind.plan(ctx, s, b)
+	if s.kind.Name != imports.People.Name {
+		p.plan, err = s.kind.Plan(ctx, s.store, imports.List{
+			Table: b.table, Mapping: b.read.Mapping, Answers: b.answers, Source: b.listName, Unavailable: b.unavailable,
+		})
 	} else if p.signUps, err = intake.PlanSignUps(ctx, s.store, b.table, b.read.Mapping, b.answers); err == nil {
 		p.plan = p.signUps.People
 	}
@@ -78,7 +80,7 @@ func (s *screen) parts() (all []*screen) {
 	}
 	for i, p := range []*intake.Plan{s.signUps.Rooms, s.signUps.Offers} {
 		if p != nil {
-			what := ui.To(ui.PageImport).Set("what", []string{"rooms", "offers"}[i])
+			what := ui.To(ui.PageImport).Set("what", []string{imports.Rooms.Name, imports.Offers.Name}[i])
 			all = append(all, &screen{
 				desk: s.desk, store: s.store, kind: kindOf(what), planned: planned{plan: p}, result: s.result, isPart: true,
 				b: input{table: s.b.table, read: p.Reading},
@@ -171,7 +173,7 @@ func (s *screen) invite(inviter Inviter, path string) {
 
 // countUndone counts records if the import had several kinds.
 func (k kind) countUndone(n int) string {
-	if k.plan == nil {
+	if k.Name == imports.People.Name {
 		return xwidget.CountOf(n, "record", "records")
 	}
 	return k.count(n)

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -107,12 +108,12 @@ func (s *screen) Pasted(text string) {
 		s.kind = peopleKind // whichever import is open
 	}
 	s.read("", func(sheet string) (*intake.Table, error) {
-		return intake.ReadList("Clipboard", []byte(text), sheet, s.kind.columns)
+		return intake.ReadList("Clipboard", []byte(text), sheet, s.kind.Columns)
 	})
 }
 
 func (s *screen) file(path string) {
-	s.read("", func(sheet string) (*intake.Table, error) { return intake.ReadListFile(path, sheet, s.kind.columns) })
+	s.read("", func(sheet string) (*intake.Table, error) { return intake.ReadListFile(path, sheet, s.kind.Columns) })
 }
 
 func (s *screen) pick() {
@@ -146,7 +147,7 @@ func (s *screen) recall() {
 		ok   bool
 	}
 	ui.Load(s.desk.Work(), &s.reading, func(ctx context.Context) (r read, err error) {
-		r.Reading, r.with, r.ok, err = intake.Remembered(ctx, s.store, s.kind.what, t, a)
+		r.Reading, r.with, r.ok, err = intake.Remembered(ctx, s.store, s.kind.Name, t, a)
 		return r, err
 	}, func(r read, err error) {
 		if s.recalled = err == nil && r.ok; !s.recalled {
@@ -156,7 +157,7 @@ func (s *screen) recall() {
 		}
 		s.b.read, s.b.answers = r.Reading, r.with
 		if s.kind.done == ui.PageDirectory { // all exports have one layout, so the last trust is no guide
-			delete(s.b.answers.All, s.kind.org)
+			delete(s.b.answers.All, s.kind.OrgField)
 		}
 		s.makePlan()
 	})
@@ -169,7 +170,7 @@ func (s *screen) defaultAnswers() intake.Answers {
 
 // detectColumns detects the columns that the user has not mapped.
 func (s *screen) detectColumns() {
-	s.b.read = intake.Understand(s.b.table, s.kind.columns, s.b.answers)
+	s.b.read = intake.Understand(s.b.table, s.kind.Columns, s.b.answers)
 	for i, c := range s.b.read.Columns {
 		if c.Field != "" && !c.Sure {
 			s.unsure[i] = true
@@ -183,7 +184,7 @@ func (s *screen) makePlan() {
 	at := s.scroll.Offset() // where the choice was made
 	s.planned, s.result, s.ended, s.invited, s.changed = planned{}, nil, nil, "", nil
 	s.wait("Checking the rows…")
-	if s.b.listName = s.typedName; s.kind.what == "rooms" {
+	if s.b.listName = s.typedName; s.kind.Name == imports.Rooms.Name {
 		s.b.answers.All["address"] = s.typedAddress
 	}
 	b := s.b
@@ -252,7 +253,7 @@ func (s *screen) do() {
 		if l, ok, wrong := intake.LastImport(ctx, s.store); wrong == nil && ok {
 			last = &l
 		}
-		return errors.Join(err, intake.Remember(ctx, s.store, s.kind.what, b.table, b.read, b.answers))
+		return errors.Join(err, intake.Remember(ctx, s.store, s.kind.Name, b.table, b.read, b.answers))
 	}, func(err error) {
 		s.importing, s.result, s.ended, s.changed, s.last = false, &came, err, store.changed, last
 		s.show(nil)
@@ -362,7 +363,7 @@ func (s *screen) choose() {
 func (s *screen) lastImport() {
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (*intake.Last, error) {
 		last, ok, err := intake.LastImport(ctx, s.store)
-		if !ok || last.What != s.kind.record {
+		if !ok || last.What != s.kind.Record {
 			return nil, err
 		}
 		return &last, err

@@ -18,6 +18,8 @@ type PairingFilter struct {
 	Limit   int
 
 	IDPrefix string // hexadecimal digits
+	Declined bool
+	DueAfter Instant // the deadline for the answer is later than this
 }
 
 // PairingRow is a pairing in a list.

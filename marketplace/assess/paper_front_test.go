@@ -74,7 +74,7 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 			"Some support may have been given but not recorded.",
 		"Retention: Turnover of staff trained overseas at B was 20% in the year ending in 2026, compared with 15% the year " +
 			"before and 10% for staff trained in the UK.",
-		"Self-assessment: A rates itself red for “Data”. B rates itself red for “Welcome”.",
+		"Self-assessment: A rates itself red for knowing why staff leave. B rates itself red for welcoming new staff.",
 		"Action plan: 1 pledge is overdue. 1 pledge belongs to someone who has left.",
 	})
 	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs, []string{
@@ -88,6 +88,12 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 		"[We will meet every flight. Ada Price (has left), B 15 January 2027]",
 		"[Suggested: We will confirm a bed and an airport pickup for everyone before they fly. Not agreed (B) Not agreed]",
 	})
+}
+
+func TestTheFrontPageDescribesEachQuestion(t *testing.T) {
+	for _, it := range Lists[0].Items {
+		expect.Contains(t, questionTopics[it.Key], " ")
+	}
 }
 
 func TestGoodFiguresAskForNoDecision(t *testing.T) {

@@ -99,13 +99,19 @@ func (b *paper) turnoverRisk() (r risk) {
 	return r
 }
 
+// questionTopics describes each of the five questions to someone who has not read them.
+var questionTopics = map[string]string{
+	"data": "knowing why staff leave", "contact": "keeping in touch before arrival", "welcome": "welcoming new staff",
+	"belonging": "helping staff feel they belong", "growth": "career development",
+}
+
 func (b *paper) assessmentRisk() risk {
 	var each []string
 	for _, org := range b.currentOrgs(func(string) bool { return true }) {
 		var red []string
 		for _, s := range b.Assessment(org, Lists[0]) {
 			if s.Now.Rating == marketplace.RatingRed {
-				red = append(red, "“"+s.Label+"”")
+				red = append(red, questionTopics[s.Key])
 			}
 		}
 		if len(red) > 0 {

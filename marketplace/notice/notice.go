@@ -242,7 +242,7 @@ func (n *Notice) obstacle() string {
 	case n.Contact.MailOff:
 		return "They have asked not to receive emails."
 	case n.Node.Active:
-		return "They were not emailed because this happened before emails were set up."
+		return "This happened before emails were set up."
 	}
 	return "Their trust has not set up emails from Settle."
 }

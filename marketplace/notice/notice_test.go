@@ -75,3 +75,13 @@ func FuzzTypedTextStaysText(f *testing.F) {
 		expect.Lacks(t, text, "://")
 	})
 }
+
+func TestHelpWithoutADateIsSummarisedInASentence(t *testing.T) {
+	for stage, want := range map[notice.Stage]string{
+		notice.Asked: "They have been asked to be a buddy.", notice.Confirmed: "They have agreed to be a buddy.",
+		notice.Cancelled: "They are no longer expected to be a buddy.", notice.Withdrawn: "The request to be a buddy has been withdrawn.",
+	} {
+		n := notice.Notice{Agreement: &notice.Agreement{Help: m.OfferBuddy, Stage: stage}}
+		expect.Equal(t, n.Summary(), want)
+	}
+}

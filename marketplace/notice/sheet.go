@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/helpwords"
 )
 
 // CallSheet returns one notice for each agreement that needs a call or an answer: calls first, starting with
@@ -181,13 +182,16 @@ func (n *Notice) Label() string {
 
 // Summary says what a call is about: the room or help, and its dates.
 func (n *Notice) Summary() string {
-	what := n.Help.Label()
-	if !n.Room.IsZero() {
-		what = strings.TrimSpace(n.Reference+" “"+n.RoomTitle) + "”, " + cmp.Or(n.change.Dates, n.Dates).String() + ", " +
+	what := n.Label() + ": " + n.Help.Label()
+	switch {
+	case !n.Room.IsZero():
+		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+n.RoomTitle) + "”, " + cmp.Or(n.change.Dates, n.Dates).String() + ", " +
 			cmp.Or(n.change.Week, n.Week).Week()
-	} else if !n.Meeting.IsZero() && n.Meeting == n.Lands {
+	case n.Meeting.IsZero():
+		what = n.undatedHelp()
+	case n.Meeting == n.Lands:
 		what += ", " + n.landing()
-	} else if !n.Meeting.IsZero() {
+	default:
 		what += ", " + n.Help.When(n.Meeting)
 	}
 	switch {
@@ -202,7 +206,23 @@ func (n *Notice) Summary() string {
 	if n.hasLeadNews() {
 		what += ". Their contact is now " + n.newContact()
 	}
-	return strings.TrimSpace(n.Label() + ": " + what + ". " + n.stillOn())
+	return strings.TrimSpace(what + ". " + n.stillOn())
+}
+
+// undatedHelp describes help such as a buddy, which has no date to read out.
+func (n *Notice) undatedHelp() string {
+	task := helpwords.Task(n.Help)
+	switch {
+	case n.Replaced:
+		return "The request to " + task + " has been replaced by a new one"
+	case n.Stage == Asked:
+		return "They have been asked to " + task
+	case n.Stage == Withdrawn:
+		return "The request to " + task + " has been withdrawn"
+	case n.Stage == Cancelled:
+		return "They are no longer expected to " + task
+	}
+	return "They have agreed to " + task
 }
 
 // maxLink is the longest link that Outlook opens.

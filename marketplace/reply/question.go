@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/helpwords"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
 )
@@ -153,7 +154,7 @@ func ofChange(booking marketplace.ID, c *marketplace.BookingChange, now marketpl
 }
 
 func ofPairing(o *marketplace.Offer, p *marketplace.Pairing, now marketplace.Instant) *question {
-	q := &question{about: p.ID, person: o.Facts.Volunteer, summary: "Request: " + o.Facts.Kind.Label() + ".", closed: closedWithdrawn}
+	q := &question{about: p.ID, person: o.Facts.Volunteer, summary: "They were asked to " + helpwords.Task(o.Facts.Kind) + ".", closed: closedWithdrawn}
 	switch state := p.StateAt(now); {
 	case state == marketplace.PairingDeclined:
 		q.recorded = saysNo

@@ -135,6 +135,19 @@ var mailings = map[string]func(*mailing){
 			return nil
 		}))
 	},
+	"declined help is listed until its deadline": func(p *mailing) {
+		guest := sure(p.lead.BookingDetail(p.t.Context(), p.request())).Arrival
+		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: guest})
+		p.sends("Can you help", "stay in your room")
+		asked := sure(p.lead.Pairings(p.t.Context(), m.PairingFilter{Arrival: guest}))[0]
+		declined := func(after m.Instant) int {
+			return len(sure(p.founder.Pairings(p.t.Context(), m.PairingFilter{Declined: true, DueAfter: after})))
+		}
+		p.equal(declined(0), 0)
+		do(p.t, p.founder, m.AnswerPairing{Pairing: asked.Pairing})
+		p.equal(declined(asked.Deadline-1), 1)
+		p.equal(declined(asked.Deadline), 0)
+	},
 	"the node answers while the host's computer is off": func(p *mailing) {
 		id := p.request()
 		guest := sure(p.lead.BookingDetail(p.t.Context(), id)).Arrival

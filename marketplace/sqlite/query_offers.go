@@ -221,6 +221,12 @@ func (a *asking) wherePairings(f marketplace.PairingFilter) where {
 	if f.Open {
 		w.and(pairingStateAt+" IN ({pairing: asked, accepted})", a.now)
 	}
+	if f.Declined {
+		w.and(pairingStateAt+" IN ({pairing: declined})", a.now)
+	}
+	if !f.DueAfter.IsZero() {
+		w.and("p.deadline > ?", f.DueAfter)
+	}
 	return w
 }
 

@@ -42,18 +42,15 @@ func (s *screen) typed(key rune) {
 // rowActions apply to all of a person's requests.
 func (s *screen) rowActions(r *row) (all actions) {
 	open, calls := r.those((*item).canAnswer), r.those((*item).needsCall)
-	if every := ""; len(open) > 0 {
-		if len(open) > 1 {
-			every = " all"
-		}
-		all.add(xwidget.Secondary, "Accept"+every, 'a', func() { s.accept(open) })
-		all.add(xwidget.Secondary, "Decline"+every, 'd', func() { s.decline(open) })
+	if len(open) > 1 { // a single request has its buttons under its own title
+		all.add(xwidget.Secondary, "Accept all", 'a', func() { s.accept(open) })
+		all.add(xwidget.Secondary, "Decline all", 'd', func() { s.decline(open) })
 	}
 	if len(calls) > 0 {
 		all.add(xwidget.Secondary, "No answer", 'n', func() { s.noAnswer(calls) })
 		all.add(xwidget.Quiet, "Mark as contacted", 'm', func() { s.contacted(calls) })
 	}
-	if slices.ContainsFunc(open, asksDriver) {
+	if len(open) > 1 && slices.ContainsFunc(open, asksDriver) {
 		all.add(xwidget.Quiet, "Accept with another number", 0, func() { s.acceptWithNumber(open) })
 	}
 	var tries marketplace.Batch
@@ -71,9 +68,12 @@ func (s *screen) rowActions(r *row) (all actions) {
 func asksDriver(it *item) bool { return it.canAnswer() && it.notice.AsksDriver() }
 
 func (s *screen) itemActions(r *row, it *item) (all actions) {
-	if it.canAnswer() && len(r.those((*item).canAnswer)) > 1 {
-		all.add(xwidget.Secondary, "Accept", 0, func() { s.accept([]*item{it}) })
-		all.add(xwidget.Secondary, "Decline", 0, func() { s.decline([]*item{it}) })
+	if it.canAnswer() {
+		all.add(xwidget.Secondary, "Accept", 'a', func() { s.accept([]*item{it}) })
+		all.add(xwidget.Secondary, "Decline", 'd', func() { s.decline([]*item{it}) })
+	}
+	if asksDriver(it) && len(r.those((*item).canAnswer)) == 1 {
+		all.add(xwidget.Quiet, "Accept with another number", 0, func() { s.acceptWithNumber([]*item{it}) })
 	}
 	if it.bed != nil {
 		s.addBedActions(&all, it)

@@ -96,10 +96,20 @@ func (s *screen) hold(items []*item, did string, outcome standing.Request, comma
 	s.moveOn()
 }
 
-func (s *screen) isHeld(it *item) bool {
-	return slices.ContainsFunc(s.held, func(a *answer) bool {
-		return slices.ContainsFunc(a.items, func(held *item) bool { return held.id == it.id })
-	})
+func (s *screen) isHeld(it *item) bool { return s.heldFor(it) != nil }
+
+func (s *screen) heldFor(it *item) *answer {
+	for _, a := range s.held {
+		if slices.ContainsFunc(a.items, func(held *item) bool { return held.id == it.id }) {
+			return a
+		}
+	}
+	return nil
+}
+
+// outcomeWords name each answer until it is saved.
+var outcomeWords = map[standing.Request]string{
+	standing.RequestSaved: "Accepted", standing.RequestDeclined: "Declined", standing.RequestWaiting: "No answer", standing.RequestContacted: "Contacted",
 }
 
 func (s *screen) release(a *answer) {
@@ -198,6 +208,7 @@ func (s *screen) shownItems() (all []*item) {
 		}
 		if delete(finished, it.id); s.isHeld(it) {
 			it = it.withStatus(standing.RequestUnsaved)
+			it.unsaved = outcomeWords[s.heldFor(it).outcome]
 		}
 		all = append(all, it)
 	}

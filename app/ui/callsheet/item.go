@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/marketplace"
@@ -45,6 +46,7 @@ type item struct {
 	due         marketplace.Instant
 	lines       []string
 	warnings    []string
+	unsaved     string // the answer that is waiting to be saved
 	words       string // what a search looks in
 
 	notice   *notice.Notice // if it needs a call or an answer
@@ -56,6 +58,13 @@ type item struct {
 
 func (it *item) title() string {
 	return it.what + " for " + cmp.Or(it.guest, "a new colleague")
+}
+
+func (it *item) tag() (look.Tone, string) {
+	if it.status == standing.RequestUnsaved {
+		return standing.Tone(it.status), it.unsaved + " (saving)"
+	}
+	return standing.Tag(it.status)
 }
 
 func (it *item) canAnswer() bool {
@@ -93,6 +102,7 @@ func itemsOf(r records, now time.Time) []*item {
 	for i := range slices.Backward(r.notices) {
 		l.addNews(&r.notices[i])
 	}
+	l.addDeclined(r.declined)
 	for _, it := range l.items {
 		it.lines = slices.DeleteFunc(it.lines, func(s string) bool { return s == "" })
 		it.warnings = slices.DeleteFunc(it.warnings, func(s string) bool { return s == "" })
@@ -197,6 +207,9 @@ func (l *lister) addBed(b *bed) {
 		status, it.warnings = standing.RequestToFollowUp, []string{b.Lacks.Warning()}
 	}
 	if status < it.status {
+		if it.isUnanswered() && !it.due.IsZero() { // a proposed change has its own deadline
+			due = min(cmp.Or(due, it.due), it.due)
+		}
 		it.status, it.due = status, due
 	}
 }
@@ -213,13 +226,17 @@ func (b *bed) warnings() []string {
 	return all
 }
 
+func itemOfPairing(p *marketplace.PairingRow, status standing.Request) *item {
+	return &item{
+		contact: contact{key: contactKey{id: cmp.Or(p.VolunteerID, p.Pairing)}, name: cmp.Or(p.Volunteer, "The volunteer")},
+		id:      p.Pairing, arrival: p.Arrival, guest: p.Guest, what: p.Kind.Label(), status: status,
+	}
+}
+
 func (l *lister) addPairing(p *marketplace.PairingRow) {
 	it := l.byID[p.Pairing]
 	if it == nil {
-		it = l.add(&item{
-			contact: contact{key: contactKey{id: cmp.Or(p.VolunteerID, p.Pairing)}, name: cmp.Or(p.Volunteer, "The volunteer")},
-			id:      p.Pairing, arrival: p.Arrival, guest: p.Guest, what: p.Kind.Label(), status: standing.RequestOver,
-		})
+		it = l.add(itemOfPairing(p, standing.RequestOver))
 		it.lines = []string{l.timing(p)}
 	}
 	if p.Kind == marketplace.OfferPickup && p.Flight != "" {
@@ -239,7 +256,9 @@ func (l *lister) addPairing(p *marketplace.PairingRow) {
 		status = standing.RequestWaiting
 	}
 	it.warnings, it.isAgreed = append(followUps, p.Clearance.Warning()), p.State == marketplace.PairingAccepted
-	it.status, it.due = min(it.status, status), cmp.Or(it.due, p.At)
+	if it.status = min(it.status, status); !standing.HelpIsPast(p, l.now) { // or it would hide a deadline that is still to come
+		it.due = cmp.Or(it.due, p.At)
+	}
 }
 
 // isEmailed includes an email that is about to be sent. If that takes too long, the notice asks for a call.
@@ -268,7 +287,7 @@ func (l *lister) followUps(p *marketplace.PairingRow) (all []string) {
 		all = append(all, "The flight now lands on "+marketplace.LandingInFull(p.Lands)+". You need to rearrange this pickup.")
 	}
 	if !p.WantsToMove.IsZero() {
-		all = append(all, "This person wants to move to another room.")
+		all = append(all, cmp.Or(p.Guest, "The guest")+" wants to move to another room.")
 	}
 	return all
 }

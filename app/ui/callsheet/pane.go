@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 )
 
@@ -21,20 +20,35 @@ type pane struct {
 	buttons []*xwidget.Button
 	body    *fyne.Container
 	scroll  *xwidget.Scroll
-
-	status  *xwidget.Text
-	undoing *fyne.Container
 	card    fyne.CanvasObject
+}
+
+// undoBar offers to undo the latest answer. It is under the list, because messages cover the foot of the pane.
+type undoBar struct {
+	status       *xwidget.Text
+	buttons, bar *fyne.Container
+	card         fyne.CanvasObject // the list with the bar
+}
+
+func footer(parts ...fyne.CanvasObject) *fyne.Container {
+	return xwidget.VBox(0, xwidget.NewRule(), xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.VBox(look.Space8, parts...)))
 }
 
 func (s *screen) buildPane() {
 	p := &s.pane
-	p.body, p.status = xwidget.VBox(look.Space8), xwidget.NewText(xwidget.Caption, "")
+	p.body = xwidget.VBox(look.Space8)
 	p.scroll = xwidget.NewScroll(xwidget.Pad(look.Space16, p.body))
-	p.undoing = xwidget.Row(look.Space8, s.button(action{label: "Undo", kind: xwidget.Secondary, do: s.undo}),
+	keys := xwidget.NewText(xwidget.Caption, "Keys: A accept, D decline, N no answer, C confirm, U undo. Press F1 for more.")
+	p.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: footer(keys)}, p.scroll))
+}
+
+func (s *screen) buildUndoBar() {
+	u := &s.undoing
+	u.status = xwidget.NewText(xwidget.Caption, "")
+	u.buttons = xwidget.Row(look.Space8, s.button(action{label: "Undo", kind: xwidget.Secondary, do: s.undo}),
 		s.button(action{label: "Save now", kind: xwidget.Quiet, do: s.saveAll}))
-	foot := xwidget.VBox(0, xwidget.NewRule(), xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.VBox(look.Space8, p.status, p.undoing)))
-	p.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: foot}, p.scroll))
+	u.bar = footer(u.status, u.buttons)
+	u.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: xwidget.VBox(0, u.bar)}, s.grid))
 }
 
 // button returns the focus to the list, because the button may be gone once it has acted.
@@ -57,21 +71,20 @@ func (s *screen) buttons(all actions) fyne.CanvasObject {
 	return flow
 }
 
-// showHeld says which answer Undo would drop, or else names the keys.
+// showHeld says which answer Undo would drop.
 func (s *screen) showHeld() {
-	p, held := &s.pane, s.undoable()
-	p.status.Content = "Keys: A accept, D decline, N no answer, C confirm, U undo. Press F1 for more."
+	u, held := &s.undoing, s.undoable()
 	if n := len(held); n > 0 {
-		p.status.Content = fmt.Sprintf("%s You have %.0f seconds to undo this before it is saved.", held[n-1].words, undoTime.Seconds())
+		u.status.Content = fmt.Sprintf("%s You have %.0f seconds to undo this before it is saved.", held[n-1].words, undoTime.Seconds())
 		if n > 1 {
-			p.status.Content += " " + xwidget.CountOf(n-1, "earlier answer is", "earlier answers are") + " also waiting to be saved."
+			u.status.Content += " " + xwidget.CountOf(n-1, "earlier answer is", "earlier answers are") + " also waiting to be saved."
 		}
 	}
 	focused, _ := s.focused().(fyne.CanvasObject)
-	if p.undoing.Hidden = len(held) == 0; p.undoing.Hidden && slices.Contains(p.undoing.Objects, focused) {
+	if u.bar.Hidden = len(held) == 0; u.bar.Hidden && slices.Contains(u.buttons.Objects, focused) {
 		s.focusList()
 	}
-	p.card.Refresh()
+	u.card.Refresh()
 }
 
 func (s *screen) showPane() {
@@ -85,7 +98,7 @@ func (s *screen) showPane() {
 		}
 		p.body.Objects = s.paneParts(r)
 	}
-	s.showHeld()
+	p.card.Refresh()
 	switch i := slices.IndexFunc(before, func(b *xwidget.Button) bool { return fyne.Focusable(b) == focused }); {
 	case i < 0:
 	case len(before) == len(p.buttons) && before[i].Text == p.buttons[i].Text:
@@ -121,7 +134,7 @@ func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 }
 
 func (s *screen) itemView(r *row, it *item) fyne.CanvasObject {
-	title := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, it.title())), xwidget.NewTag(standing.Tag(it.status)))
+	title := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, it.title())), xwidget.NewTag(it.tag()))
 	parts, style := []fyne.CanvasObject{title}, xwidget.Body
 	for _, line := range it.lines {
 		parts, style = append(parts, xwidget.NewText(style, line)), xwidget.Muted
@@ -140,7 +153,7 @@ func (listAndPane) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(
 
 // Layout implements [fyne.Layout].
 func (listAndPane) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	const gap, leastBeside = look.Space16, 640
+	const gap, leastBeside = look.Space16, 710
 	list, at := fyne.NewSize(size.Width, size.Height*0.4), fyne.NewPos(0, size.Height*0.4+gap)
 	if size.Width >= leastBeside {
 		list = fyne.NewSize(size.Width-gap-max(340, size.Width*0.36), size.Height)

@@ -27,6 +27,7 @@ type records struct {
 	beds     []bed
 	searches []match.Search
 	pairings []marketplace.PairingRow
+	declined []*item
 }
 
 // bed is a search for a room, or an accepted booking that was requested singly.
@@ -40,7 +41,7 @@ type bed struct {
 }
 
 // read returns only the notices unless the source is a [Data].
-func read(ctx context.Context, source notice.Source) (r records, err error) {
+func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r records, err error) {
 	data, ok := source.(Data)
 	if r.notices, err = source.Notices(ctx, marketplace.ID{}); err != nil || !ok {
 		return r, err
@@ -51,7 +52,10 @@ func read(ctx context.Context, source notice.Source) (r records, err error) {
 	if r.searches, err = match.Read(ctx, data, match.Searches, nil); err != nil {
 		return r, err
 	}
-	r.pairings, err = data.Pairings(ctx, marketplace.PairingFilter{Mine: true, Open: true})
+	if r.pairings, err = data.Pairings(ctx, marketplace.PairingFilter{Mine: true, Open: true}); err != nil {
+		return r, err
+	}
+	r.declined, err = readDeclined(ctx, data, now)
 	return r, err
 }
 
@@ -94,9 +98,8 @@ func (b *bed) readRoom(v marketplace.View, accepted []marketplace.BookingRow) er
 	if err != nil {
 		return err
 	}
-	host := &notice.Agreement{ID: b.Booking, Room: room.ID, Person: cmp.Or(room.Facts.Host, room.Owner), Org: room.Facts.HostOrg}
-	host.OfTrust = host.Person.IsZero() && room.Facts.Supply != marketplace.SupplyHome
-	if err := host.Describe(v); err != nil {
+	host, err := hostOf(v, room, b.Booking)
+	if err != nil {
 		return err
 	}
 	b.host, b.Lacks, b.Tenancy = host, room.Facts.Lacks(), room.ProbablyTenancy()
@@ -112,6 +115,12 @@ func (b *bed) readRoom(v marketplace.View, accepted []marketplace.BookingRow) er
 	}
 	b.confirmBy = booking.ConfirmBy
 	return b.readChecks(v, room, booking, accepted)
+}
+
+func hostOf(v marketplace.View, room *marketplace.Room, booking marketplace.ID) (*notice.Agreement, error) {
+	host := &notice.Agreement{ID: booking, Room: room.ID, Person: cmp.Or(room.Facts.Host, room.Owner), Org: room.Facts.HostOrg}
+	host.OfTrust = host.Person.IsZero() && room.Facts.Supply != marketplace.SupplyHome
+	return host, host.Describe(v)
 }
 
 // readChecks finds every reason not to confirm a booking together with others.

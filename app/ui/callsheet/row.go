@@ -32,20 +32,20 @@ func (r *row) those(are func(*item) bool) []*item {
 	return slices.DeleteFunc(slices.Clone(r.items), func(it *item) bool { return !are(it) })
 }
 
-// urgency is lowest for what the user can do now. Deadlines decide between those.
-func (it *item) urgency() int {
-	switch {
-	case it.status == standing.RequestToPhone && !it.notice.MayAnswer: // only another trust's leads have the number
-		return 1
-	case it.status <= standing.RequestToAnswer:
-		return 0
+// urgency is lowest for anything that is still open, whoever has to act. Deadlines decide between those.
+func (it *item) urgency() int { return int(max(it.status, standing.RequestWaiting)) }
+
+// turn puts the calls that only another trust's leads can make after others with the same deadline.
+func (it *item) turn() standing.Request {
+	if it.status == standing.RequestToPhone && !it.notice.MayAnswer {
+		return standing.RequestToFollowUp
 	}
-	return int(it.status)
+	return it.status
 }
 
 func compareItems(a, b *item) int {
 	const never = marketplace.Instant(math.MaxInt32)
-	return cmp.Or(a.urgency()-b.urgency(), cmp.Compare(cmp.Or(a.due, never), cmp.Or(b.due, never)), cmp.Compare(a.status, b.status),
+	return cmp.Or(a.urgency()-b.urgency(), cmp.Compare(cmp.Or(a.due, never), cmp.Or(b.due, never)), cmp.Compare(a.turn(), b.turn()),
 		cmp.Compare(a.name, b.name))
 }
 
@@ -137,14 +137,14 @@ func arrange(pinned, all []*row) (rows []*row) {
 func columns() []xwidget.Column[*row] {
 	return []xwidget.Column[*row]{
 		{Title: "Name", Flex: 5, Bold: true, Text: func(r *row) string { return r.name }},
-		{Title: "Requests", Flex: 5, HideBelow: 440, Text: (*row).summary},
-		{Title: "Due", Width: 56, HideBelow: 600, Text: func(r *row) string {
+		{Title: "Requests", Flex: 5, HideBelow: 560, Text: (*row).summary},
+		{Title: "Due", Width: 56, HideBelow: 340, Text: func(r *row) string {
 			if it := r.first(); it.status <= standing.RequestWaiting && !it.due.IsZero() {
 				return it.due.Date().Time().Format("2 Jan")
 			}
 			return ""
 		}},
-		{Title: "Status", Width: 142, Cell: func(r *row) xwidget.Cell { return xwidget.TagCell(standing.Tag(r.first().status)) }},
+		{Title: "Status", Width: 150, Cell: func(r *row) xwidget.Cell { return xwidget.TagCell(r.first().tag()) }},
 	}
 }
 

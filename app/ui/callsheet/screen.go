@@ -39,6 +39,7 @@ type screen struct {
 	search                 *xwidget.TextField
 	grid                   *xwidget.Grid
 	pane                   pane
+	undoing                undoBar
 	list, body, offline    *fyne.Container
 	page                   fyne.CanvasObject
 	replies                *replies.Panel // nil if the source cannot import them
@@ -90,7 +91,8 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.grid = xwidget.NewGrid(columns(), xwidget.RowsOf(&s.rows))
 	s.grid.OnMoved, s.grid.OnTyped = func(int) { s.showPane() }, s.typed
 	s.buildPane()
-	s.list = container.New(listAndPane{}, xwidget.NewPlainCard(s.grid), s.pane.card)
+	s.buildUndoBar()
+	s.list = container.New(listAndPane{}, s.undoing.card, s.pane.card)
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading requests…")))
 	s.page = xwidget.NewTablePage(s.header, nil, s.body, append(parts, s.filters())...)
 	s.Shared(s.desk.Sharing())
@@ -191,7 +193,7 @@ func (s *screen) focusList() {
 func (s *screen) load() {
 	now := s.desk.Now()
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) ([]*item, error) {
-		r, err := read(ctx, s.data)
+		r, err := read(ctx, s.data, marketplace.InstantOf(now))
 		return itemsOf(r, now), err
 	}, func(items []*item, err error) {
 		switch isFirst := !s.loaded; {
@@ -224,6 +226,7 @@ func (s *screen) show() {
 		s.grid.Select(0)
 	}
 	s.showPane()
+	s.showHeld()
 	switch {
 	case len(s.rows) > 0:
 		s.put(s.list)

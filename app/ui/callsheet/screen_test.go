@@ -25,23 +25,31 @@ import (
 // store has a world in memory for its view, and lists that each test fills in.
 type store struct {
 	*markettest.Device
-	now      m.Instant
-	open     []notice.Agreement
-	calls    []m.CallRow
-	accepted []m.BookingRow
-	pairings []m.PairingRow
-	direct   []m.Command // saved without the desk
+	now           m.Instant
+	open          []notice.Agreement
+	calls         []m.CallRow
+	accepted      []m.BookingRow
+	pairings      []m.PairingRow
+	declinedRooms []m.BookingRow
+	declinedHelp  []m.PairingRow
+	direct        []m.Command // saved without the desk
 }
 
 func (s *store) Notices(context.Context, m.ID) ([]notice.Notice, error) {
 	return notice.Of(s.open, s.now), nil
 }
 func (s *store) Calls(context.Context) ([]m.CallRow, error) { return s.calls, nil }
-func (s *store) Bookings(context.Context, m.BookingFilter) ([]m.BookingRow, error) {
+func (s *store) Bookings(_ context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
+	if f.States[0] == m.StateDeclined {
+		return s.declinedRooms, nil
+	}
 	return s.accepted, nil
 }
 
-func (s *store) Pairings(context.Context, m.PairingFilter) ([]m.PairingRow, error) {
+func (s *store) Pairings(_ context.Context, f m.PairingFilter) ([]m.PairingRow, error) {
+	if f.Declined {
+		return s.declinedHelp, nil
+	}
 	return s.pairings, nil
 }
 
@@ -118,7 +126,7 @@ func TestEachPersonIsOneRowAndIsAnsweredByKeyboard(t *testing.T) {
 	o.request(1, "Ann Lee", 30)
 	o.request(2, "Nora Field", 40)
 	o.request(2, "Nora Field", 20)
-	o.request(3, "Cy Other", 10).MayAnswer = false
+	o.request(3, "Cy Other", 30).MayAnswer = false
 	o.show(page)
 	expect.Equal(t, o.rows(), []string{"Nora Field: Please phone", "Ann Lee: Please phone", "Cy Other: Please phone"})
 	o.wants("3 people to phone · 4 not answered", "07700 900123", "Room for Guest 2", "Room for Guest 3", "Accept all")
@@ -143,7 +151,7 @@ func TestUndoSavesNothingAndReturnsToTheRow(t *testing.T) {
 	o.show(page)
 	o.Window().Canvas().Focus(uitest.Find(o.Page(), func(b *xwidget.Button) bool { return b.Text == "Decline" }))
 	o.press("Decline")
-	expect.Equal(t, o.rows()[0], "Ann Lee: Saving soon")
+	expect.Equal(t, o.rows()[0], "Ann Lee: Declined (saving)")
 	expect.Equal(t, o.grid().Current(), 1)
 	o.keys("u")
 	o.wait()

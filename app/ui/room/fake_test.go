@@ -53,6 +53,14 @@ func (f *fake) BookingDetail(_ context.Context, id marketplace.ID) (marketplace.
 	return b, nil
 }
 
+func (*fake) PaymentFacts(context.Context, string) (marketplace.PaymentFacts, error) {
+	return marketplace.PaymentFacts{}, nil
+}
+
+func (*fake) Bookings(context.Context, marketplace.BookingFilter) ([]marketplace.BookingRow, error) {
+	return nil, nil
+}
+
 // Photo draws an invented room: a wall, a floor, a window and a bed, in colours of its own.
 func (f *fake) Photo(_ context.Context, id marketplace.BlobID) ([]byte, error) {
 	return uitest.Photo(id)

@@ -297,13 +297,14 @@ func TestTheLetterToTheHost(t *testing.T) {
 	fyne.SetCurrentApp(mail)
 	t.Cleanup(func() { fyne.SetCurrentApp(before) })
 
+	uitest.Wants(t, page, "on the Requests page")
 	tap(t, page, "Email the host")
 	if len(mail.opened) != 1 || mail.opened[0].Scheme != "mailto" || !strings.HasPrefix(mail.opened[0].String(), "mailto:host@example.org?subject=") {
 		t.Fatalf("opened %v", mail.opened)
 	}
 	tap(t, page, "Copy message")
 	text := before.Clipboard().Content()
-	for _, want := range []string{"Hello Amara Obi,\n\nCan a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "GBP 96.00 a week", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
+	for _, want := range []string{"Hello Amara Obi,\n\nCan a nurse stay in your room", "Quiet double room near the hospital", "14 nights", "GBP 96.00 a week. The trust has not yet recorded who pays the rent.", "Siân Rees\nRoyal Surrey NHS Foundation Trust"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the text does not say %q: %s", want, text)
 		}

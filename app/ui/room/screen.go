@@ -33,10 +33,10 @@ type screen struct {
 	d       marketplace.RoomDetail
 	said    []safety.GivenAnswers // by earlier guests
 	loaded  bool
-	waiting []marketplace.ArrivalRow   // without a bed, soonest first
-	arrival *marketplace.ArrivalRow    // for whom the page was opened
-	sent    *marketplace.BookingDetail // the request that was sent from here
-	asking  *request                   // the form that was opened last
+	waiting []marketplace.ArrivalRow // without a bed, soonest first
+	arrival *marketplace.ArrivalRow  // for whom the page was opened
+	sent    *sentRequest             // the request that was sent from here
+	asking  *request                 // the form that was opened last
 
 	room, whom, one, request, answers ui.Latest
 

@@ -3,6 +3,7 @@ package room
 import (
 	"context"
 	"net/url"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -12,7 +13,24 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
+
+// sentRequest is a booking, with who pays in words for the host.
+type sentRequest struct {
+	marketplace.BookingDetail
+	pays string
+}
+
+func (s *screen) readSent(ctx context.Context, id marketplace.ID) (b sentRequest, err error) {
+	source, ok := s.data.(payment.Source)
+	if b.BookingDetail, err = s.data.BookingDetail(ctx, id); err != nil || !ok {
+		return b, err
+	}
+	pay, err := payment.Read(ctx, source, &b.BookingDetail)
+	b.pays = strings.Join(pay.ForReader(true), " ")
+	return b, err
+}
 
 // loadSent reads the request that was sent from here, to say what happens next.
 func (s *screen) loadSent(id marketplace.ID) {
@@ -20,8 +38,8 @@ func (s *screen) loadSent(id marketplace.ID) {
 	if c.Focused() == s.ask { // or Enter would open the same request again
 		c.Unfocus()
 	}
-	ui.Load(s.desk.Work(), &s.request, func(ctx context.Context) (marketplace.BookingDetail, error) { return s.data.BookingDetail(ctx, id) },
-		func(b marketplace.BookingDetail, err error) {
+	ui.Load(s.desk.Work(), &s.request, func(ctx context.Context) (sentRequest, error) { return s.readSent(ctx, id) },
+		func(b sentRequest, err error) {
 			first := s.sent == nil
 			s.sent = nil
 			if err == nil && b.State.Open() {
@@ -43,7 +61,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		return nil
 	}
 	title := "You have requested this room for " + b.Guest + " from " + listing.Dates(b.Dates)
-	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Bookings page."
+	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Requests page."
 	if b.State != marketplace.StateRequested {
 		next = "Booking status: " + listing.Lower(standing.Word(b.State)) + "."
 	}
@@ -51,6 +69,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerSuccess, title, next)
 	}
 	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
+	letter.Pays = b.pays
 	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Email the host", func() { s.write(letter) })
 	paste := xwidget.NewIconButton(xwidget.Quiet, look.IconCopy, "Copy message", func() {
 		s.copy(letter, "The message has been copied. Paste it into an email or text message and send it to the host.")

@@ -1,0 +1,76 @@
+package callsheet_test
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+)
+
+// laptop is the page's part of a window of this width.
+func laptop(width float32) fyne.Size { return fyne.NewSize(width-220, 768) }
+
+func TestARowHasTheDateAndPlaceOfItsEarliestOpenRequest(t *testing.T) {
+	o := newOffice(t)
+	o.request(1, "Ann Lee", 72)
+	a := o.request(2, "Emeka Nwosu", 24)
+	a.Room, a.Help, a.Node.Active, a.Contact.EmailIn.Seq = m.ID{}, m.OfferBuddy, true, 1
+	o.pairings = []m.PairingRow{
+		{Pairing: m.ID{7}, VolunteerID: a.Person, Guest: "Ifeoma", Kind: m.OfferBuddy, State: m.PairingAccepted},
+		{Pairing: m.ID{8}, VolunteerID: a.Person, Guest: "Jun", Kind: m.OfferPickup, State: m.PairingAccepted, At: o.now - 3*86400},
+	}
+	o.pairings[0].WantsToMove = o.now.Date()
+	o.show(page)
+	o.Window().Resize(laptop(1024))
+	expect.Equal(t, o.rows(), []string{"Emeka Nwosu: Requested", "Ann Lee: Please phone"})
+	expect.Contains(t, uitest.Painted(o.grid()), a.AnswerBy.Date().Time().Format("2 Jan"))
+	rest := uitest.Said(o.Page())
+	for _, next := range []string{"Buddy for Guest 2", "Decline", "Buddy for Ifeoma", "Ifeoma wants to move"} {
+		expect.Contains(t, rest, next)
+		_, rest, _ = strings.Cut(rest, next)
+	}
+}
+
+func TestSomeoneWhoHasJustDeclinedDoesNotLookAccepted(t *testing.T) {
+	o := newOffice(t)
+	person := o.world.Join("Abigail Nkosi", "RA2", m.RoleVolunteer|m.RoleHost)
+	offer, room, arrival := person.Offer(), person.Room(), o.Arrival()
+	pairing, booking := o.Device.Ask(offer, arrival), o.Request(room, arrival, o.world.Stay(35, 28))
+	o.world.Later()
+	person.Do(m.AnswerPairing{Pairing: pairing})
+	person.Do(m.DeclineBooking{Booking: booking})
+	id := o.world.Offer(offer).Facts.Volunteer
+	o.pairings = []m.PairingRow{{Pairing: m.ID{7}, VolunteerID: id, Volunteer: "Abigail Nkosi", Kind: m.OfferMentor, State: m.PairingAccepted}}
+	for _, decline := range []func(){
+		func() {
+			o.declinedHelp = []m.PairingRow{{Pairing: pairing, Offer: offer, VolunteerID: id, Volunteer: "Abigail Nkosi"}}
+		},
+		func() { o.declinedHelp, o.declinedRooms = nil, []m.BookingRow{{Booking: booking, Room: room}} },
+	} {
+		decline()
+		for days, want := range []string{"Declined", "Accepted"} {
+			o.Time = o.world.Now().AddDate(0, 0, 2*days)
+			o.show(page)
+			expect.Equal(t, o.rows(), []string{"Abigail Nkosi: " + want})
+		}
+	}
+}
+
+func TestAWaitingAnswerIsNamedAndItsUndoIsClearOfMessages(t *testing.T) {
+	for key, want := range map[string]string{"a": "Accepted", "d": "Declined", "n": "No answer", "m": "Contacted"} {
+		o := newOffice(t)
+		o.request(1, "Ann Lee", 10)
+		o.show(page)
+		o.Window().Resize(laptop(1024))
+		o.keys(key)
+		expect.Equal(t, o.rows(), []string{"Ann Lee: " + want + " (saving)"})
+		undo := uitest.Find(o.Page(), func(b *xwidget.Button) bool { return b.Text == "Undo" })
+		right := fyne.CurrentApp().Driver().AbsolutePositionForObject(undo).X + undo.Size().Width
+		expect.Equal(t, undo.Size().Width > 0 && right < laptop(1024).Width/3, true, "messages appear at the right")
+	}
+}

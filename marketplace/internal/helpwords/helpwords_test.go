@@ -1,0 +1,18 @@
+package helpwords
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestEveryNamedTypeOfHelpHasItsOwnWords(t *testing.T) {
+	const unknown = marketplace.OfferKind(255)
+	seen := map[string]bool{Task(unknown): true}
+	for kind := marketplace.OfferPickup; kind.Label() != unknown.Label(); kind++ {
+		expect.Equal(t, seen[Task(kind)], false, kind)
+		seen[Task(kind)] = true
+	}
+	expect.Equal(t, len(seen), len(tasks)+1)
+}

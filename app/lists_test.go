@@ -65,6 +65,19 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	}
 	open("find?arrive=2027-02-01&leave=2027-03-01&near=RA201")
 	check("find", 6)
+	arrivals, err := d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{WithoutBed: true})
+	expect.NoError(t, err)
+	full := 0
+	for _, a := range arrivals { // their budget and family put the filters on two lines
+		open(ui.To(ui.PageFind).Set("arrival", a.Arrival.String()).String())
+		d.window.Content().Refresh()
+		if height, rows := d.rowsInView(); rows >= 6 {
+			full++
+		} else if height > 0 {
+			t.Errorf("%d rooms fit for %s, in a height of %.0f", rows, a.Name, height)
+		}
+	}
+	expect.Equal(t, full > 0, true, "rooms are found for somebody")
 	for _, page := range []string{
 		"arrivals", "arrivals?show=all", "cohort", "steps", "packs", "call-sheet", "bookings?view=list", "bookings?view=timeline",
 		"my-rooms", "match?kind=pickup", "match?kind=buddy", "match?view=colleagues", "welcome?view=offers", "directory", "who-pays",

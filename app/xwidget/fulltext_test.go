@@ -86,11 +86,17 @@ func TestTheFullTextNeverOutlivesItsRow(t *testing.T) {
 
 func TestARowListNamesTheTagsThatItHasNoRoomFor(t *testing.T) {
 	l := xwidget.NewRowList(&rooms{n: 3}, fakePhotos(5))
-	w := show(t, l, 460, 400)
+	w := show(t, l, 280, 400)
 	expect.Equal(t, strings.Contains(textOf(l), "Instant"), false)
 	w.Canvas().Focus(l.FocusTarget())
 	press(w, fyne.KeyUp)
 	expect.Contains(t, fullText(l), "Double room, own bathroom\nInstant")
+}
+
+func TestTagsDoNotCutATitleShort(t *testing.T) {
+	l := xwidget.NewRowList(&rooms{n: 1}, fakePhotos(5))
+	show(t, l, 520, 400)
+	expect.Contains(t, textOf(l), "Double room, own bathroom", "Available", "Instant")
 }
 
 func TestATagWraps(t *testing.T) {

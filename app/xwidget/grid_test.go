@@ -230,7 +230,7 @@ func TestRowList(t *testing.T) {
 	l := xwidget.NewRowList(&rooms{n: 1000, notYet: 500}, fakePhotos(20))
 	opened := -1
 	l.OnActivated = func(i int) { opened = i }
-	w := show(t, l, 900, 500)
+	w := show(t, l, 700, 500)
 	w.Canvas().FocusNext()
 	press(w, fyne.KeyDown, fyne.KeyDown, fyne.KeyReturn)
 	if opened != 2 || l.Current() != 2 {

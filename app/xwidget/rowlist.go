@@ -11,7 +11,7 @@ type Item struct {
 	Title string
 	// Subtitle is shown under the title; Detail under that.
 	Subtitle, Detail string
-	// Tags are shown after the title, at most three.
+	// Tags are shown after the title, or before Detail if they would cut the title short.
 	Tags [3]ItemTag
 	// Figure is shown at the right, such as "£95 a week", and FigureNote under it, in the colour of FigureTone.
 	Figure, FigureNote string

@@ -38,10 +38,10 @@ type itemTagMarks struct {
 }
 
 const (
-	itemHeight   float32 = 92 // a laptop shows 6 rows
+	itemHeight   float32 = 88 // a laptop shows 6 rows under two lines of filters
 	itemThumb    float32 = 104
 	itemThumbTop float32 = 8
-	itemTitleTop float32 = 11
+	itemTitleTop float32 = 8
 	itemFigure   float32 = 190
 )
 
@@ -183,54 +183,52 @@ func (r *itemRow) arrange(size fyne.Size) {
 	first := atRight(r.figure, itemFigurePen, v.Figure, itemTitleTop, 24)
 	second := atRight(r.note, cellMutedFont, v.FigureNote, itemTitleTop+27, 20)
 
-	tags := r.arrangeTags(x, first)
-	r.title.Text = itemTitlePen.display(v.Title, first-tags)
-	r.moveTags(x + ceil(itemTitlePen.advance(r.title.Text)) + 12)
+	r.title.Text = itemTitlePen.display(v.Title, first)
+	title, tags, indent := ceil(itemTitlePen.advance(v.Title))+12, r.arrangeTags(room), float32(0)
+	if title+tags <= first {
+		r.moveTags(x+title, itemTitleTop)
+	} else { // the detail matters less than the title
+		r.moveTags(x, itemTitleTop+49)
+		indent = tags
+	}
 	r.subtitle.Text = cellFont.display(v.Subtitle, second)
-	r.detail.Text = cellMutedFont.display(v.Detail, room)
-	setTextBounds(r.title, x, itemTitleTop, first-tags, 24)
+	r.detail.Text = cellMutedFont.display(v.Detail, room-indent)
+	setTextBounds(r.title, x, itemTitleTop, first, 24)
 	setTextBounds(r.subtitle, x, itemTitleTop+26, second, 22)
-	setTextBounds(r.detail, x, itemTitleTop+50, room, 20)
+	setTextBounds(r.detail, x+indent, itemTitleTop+51, room-indent, 20)
 	setBounds(r.skeleton[0], x, 22, room*0.5, 14)
 	setBounds(r.skeleton[1], x, 50, room*0.8, 12)
 }
 
-// arrangeTags sizes the tags and returns the space they take after the title.
-func (r *itemRow) arrangeTags(x, room float32) float32 {
+// arrangeTags sizes the tags and returns the space they take.
+func (r *itemRow) arrangeTags(room float32) float32 {
 	var all float32
 	for i := range r.tags {
 		m, v := r.tags[i], r.shows.Tags[i]
 		w := ceil(cellTagFont.advance(v.Text)) + 2*tagSide
-		share := float32(0.6)
-		if i == 0 { // the first matters most, so the title gives way to it
-			share = 0.85
-		}
-		hidden := v.Text == "" || !r.loaded || all+w+12 > room*share
+		hidden := v.Text == "" || !r.loaded || all+w+8 > room
 		m.background.Hidden, m.text.Hidden = hidden, hidden
 		if hidden {
 			continue
 		}
-		setBounds(m.background, x, itemTitleTop, w, tagHeight)
+		m.background.Resize(fyne.NewSize(w, tagHeight))
 		paint(m.background, r.themeColour(v.Tone.Ground()), nil, 0)
 		write(m.text, v.Text, r.themeColour(v.Tone.Text()))
 		all += w + 8
-	}
-	if all > 0 {
-		all += 4
 	}
 	return all
 }
 
 // moveTags puts the shown tags side by side from x on.
-func (r *itemRow) moveTags(x float32) {
+func (r *itemRow) moveTags(x, y float32) {
 	for i := range r.tags {
 		m := r.tags[i]
 		if m.background.Hidden {
 			continue
 		}
 		w := m.background.Size().Width
-		setBounds(m.background, x, itemTitleTop, w, tagHeight)
-		setTextBounds(m.text, x, itemTitleTop, w, tagHeight)
+		setBounds(m.background, x, y, w, tagHeight)
+		setTextBounds(m.text, x, y, w, tagHeight)
 		x += w + 8
 	}
 }

@@ -186,7 +186,7 @@ func TestRentAndFeatures(t *testing.T) {
 func TestForAnArrival(t *testing.T) {
 	m := market()
 	d, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
-	uitest.Wants(t, page, "Find a room for Ngozi Adeyemi", "Nurse. Arrives 7 December 2026, 06:05 at London Heathrow and will work at Royal Surrey County Hospital.",
+	uitest.Wants(t, page, "Ngozi Adeyemi (nurse) arrives on 7 December 2026, 06:05 and will work at Royal Surrey County Hospital.",
 		"Needs: halal kitchen and quiet by day.", "Leaving date (28 nights)", "Halal kitchen")
 	last := m.searches[0]
 	expect.Equal(t, last.Features, marketplace.HalalKitchen)
@@ -197,7 +197,7 @@ func TestForAnArrival(t *testing.T) {
 	tap(t, page, "Halal kitchen, on")
 	r := d.Noted[len(d.Noted)-1]
 	d2, page2 := open(t, m, r)
-	uitest.Wants(t, page2, "Find a room for Ngozi Adeyemi", "4 rooms available for 28 nights")
+	uitest.Wants(t, page2, "Ngozi Adeyemi (nurse) arrives", "4 rooms available for 28 nights")
 	list := first[*xwidget.RowList](t, page2)
 	list.OnActivated(0)
 	if went := d2.Routes[0]; went.Page != ui.PageRoom || went.ID != id(1) || went.GetID("arrival") != id(101) || went.Get("arrive") != "2026-12-07" {
@@ -227,7 +227,7 @@ func TestAnArrivalIsChosenFromTheList(t *testing.T) {
 	_, page := open(t, m, ui.To(ui.PageFind))
 	whom := first[*xwidget.Select](t, page)
 	whom.OnChanged(whom.Options[2])
-	uitest.Wants(t, page, "Find a room for Jun Tanaka", "Leaving date (42 nights)")
+	uitest.Wants(t, page, "Jun Tanaka", "Leaving date (42 nights)")
 	whom.OnChanged(whom.Options[0])
 	uitest.Wants(t, page, "1 colleague arriving in the next 21 days")
 }

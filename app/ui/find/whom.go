@@ -89,7 +89,7 @@ func (s *screen) chooseWhom(value string) {
 // headline returns the page's title and subtitle.
 func (s *screen) headline() (title, subtitle string) {
 	if a := s.arrival; a != nil {
-		return "Find a room for " + a.Name, describe(s.desk, *a)
+		return "Find a room", describe(s.desk, *a) // a longer title would push these words onto a line of their own
 	}
 	soon := marketplace.DateOf(s.desk.Now()) + soonDays
 	n := 0
@@ -109,15 +109,13 @@ func (s *screen) headline() (title, subtitle string) {
 	return "Find a room", "Enter the dates first. The results update as you type."
 }
 
-// describe says who an arrival is, when and where they land, and what they need.
+// describe says who an arrival is, when they land, where they will work and what they need.
 func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
-	s := "Arrives " + marketplace.LandingInFull(a.At)
+	s := a.Name
 	if g, ok := desk.Reference().StaffGroup(a.Group); ok {
-		s = g.Label + ". " + s
+		s += " (" + listing.Lower(g.Label) + ")"
 	}
-	if airport, ok := desk.Reference().Airport(a.Airport); ok {
-		s += " at " + airport.Name
-	}
+	s += " arrives on " + marketplace.LandingInFull(a.At)
 	if site, ok := desk.Reference().Workplace(a.Site); ok {
 		s += " and will work at " + site.Name
 	}

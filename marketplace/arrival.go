@@ -182,6 +182,7 @@ type ArrivalRow struct {
 	Closed    bool
 	Booking   ID // the most certain booking; zero if there is no bed
 	BedState  BookingState
+	BedFrom   Date // the booking's first night
 	BedRoom   ID
 	BedTitle  string
 	Pickup    PairingState

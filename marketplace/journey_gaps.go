@@ -89,8 +89,8 @@ func (l Lack) Title() string { return capitalised(l.Label) }
 
 // GapFilter chooses whose gaps are listed.
 type GapFilter struct {
-	// Within is how many days ahead landings count. Zero is BedAhead, and later landings where a step is late. A broken plan
-	// always counts.
+	// Within is how many days ahead landings count. Zero is BedAhead, and later landings where a step is late or, up to
+	// PlannedAhead, a bed is waiting to be confirmed. A broken plan always counts.
 	Within int
 	Org    string
 }
@@ -199,7 +199,7 @@ func (g *GapList) tally(words func(Want, int) string) string {
 func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 	row := GapRow{Arrival: j.Arrival, Org: j.Org, Lands: j.Lands}
 	horizon, landing := j.Today+Date(cmp.Or(within, BedAhead)), j.Lands.Date()
-	near := landing <= horizon || within == 0 && len(j.Late(leadHears)) > 0
+	near := landing <= horizon || within == 0 && (len(j.Late(leadHears)) > 0 || landing <= j.Today+PlannedAhead && j.hasBedToConfirm())
 	if near {
 		horizon = max(horizon, landing)
 	}

@@ -5,6 +5,9 @@ import "slices"
 // WantPack is the arrival pack. Only [Readiness] uses it: in a [GapRow] an overdue pack is a late step.
 const WantPack Want = "pack"
 
+// PlannedAhead is how many days before a landing a bed is usually due to be booked.
+const PlannedAhead = 35
+
 // Provision is how far one need has been met.
 type Provision uint8
 
@@ -58,32 +61,50 @@ var (
 	providedElsewhere = Provided{State: ProvisionDone, Label: "Arranged", Note: "Outside Settle"}
 )
 
+// Provided returns the state of the bed or pickup that a gap is about.
+func (g Gap) Provided() Provided {
+	switch {
+	case g.Kind == GapPickup && g.Cause != CauseMoved:
+		return Provided{ProvisionMissing, "No pickup", ""}
+	case g.Kind != GapBed:
+		return Provided{ProvisionToCheck, "Check", g.note()}
+	case g.Cause == CauseMoved || g.Cause == CauseNotCome || g.Cause == CauseStaying: // another room is not the answer
+		return Provided{ProvisionToCheck, "Check", g.Words()}
+	case g.Cause == CauseLeft || g.Cause == CauseLapsed || g.Cause == CauseConflict: // their words would repeat the tag
+		return Provided{ProvisionMissing, "No bed", g.Nights.From.Time().Format("From 2 Jan")}
+	case g.Cause != CauseNone && g.Cause != CauseDeclined:
+		return Provided{ProvisionMissing, "No bed", g.Words()}
+	case g.All:
+		return Provided{ProvisionMissing, "No bed", ""}
+	}
+	return Provided{ProvisionMissing, "Part booked", g.Label()} // the words are too long for the grid
+}
+
+// DidTheyArrive labels a confirmed bed whose first night has passed with no arrival recorded.
+const DidTheyArrive = "Did they arrive?"
+
+func (j *Journey) hasBedToConfirm() bool {
+	return slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateAccepted })
+}
+
 func (j *Journey) bedProvided(gaps []Gap) Provided {
 	for _, g := range gaps {
-		switch {
-		case g.Kind != GapBed || overlapsAny(j.asked, g.Nights):
-		case g.Cause == CauseMoved || g.Cause == CauseNotCome || g.Cause == CauseStaying: // another room is not the answer
-			return Provided{ProvisionToCheck, "Check", g.Words()}
-		case g.Cause == CauseLeft || g.Cause == CauseLapsed || g.Cause == CauseConflict: // their words would repeat the tag
-			return Provided{ProvisionMissing, "No bed", g.Nights.From.Time().Format("From 2 Jan")}
-		case g.Cause != CauseNone && g.Cause != CauseDeclined:
-			return Provided{ProvisionMissing, "No bed", g.Words()}
-		case g.All:
-			return Provided{ProvisionMissing, "No bed", ""}
-		default:
-			return Provided{ProvisionMissing, "Part booked", g.Label()} // the words are too long for the grid
+		if g.Kind == GapBed && !overlapsAny(j.asked, g.Nights) {
+			return g.Provided()
 		}
 	}
 	other := slices.IndexFunc(gaps, func(g Gap) bool { return g.Kind != GapBed })
 	switch {
 	case other >= 0:
-		return Provided{ProvisionToCheck, "Check", gaps[other].note()}
-	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateAccepted }):
+		return gaps[other].Provided()
+	case j.hasBedToConfirm():
 		return Provided{ProvisionToCheck, "To confirm", ""}
 	case len(gaps) > 0:
 		return providedAsked
 	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateArrived }):
 		return Provided{ProvisionDone, "Staying", j.StayEnds.Time().Format("Until 2 Jan")}
+	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateConfirmed && b.Dates.From < j.Today }):
+		return Provided{ProvisionDone, DidTheyArrive, ""}
 	case j.awaitsAddress() != nil:
 		return Provided{ProvisionToCheck, "Check", "No address"}
 	case len(j.beds) > 0:
@@ -96,12 +117,10 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 
 func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 	switch {
-	case len(gaps) > 0 && gaps[0].Kind != GapPickup:
-		return Provided{ProvisionToCheck, "Check", gaps[0].note()}
-	case len(gaps) > 0 && gaps[0].Cause == CauseMoved:
-		return Provided{ProvisionToCheck, "Check", "Flight changed"}
 	case len(gaps) > 0:
-		return Provided{ProvisionMissing, "No pickup", ""}
+		return gaps[0].Provided()
+	case LandedBy(j.Lands) < now && j.paired("pickup", PairingDone) != nil:
+		return Provided{ProvisionDone, "Done", ""}
 	case !j.told.Pickup.IsZero():
 		return Provided{ProvisionDone, "Accepted", ""}
 	case j.told.OwnWay:

@@ -224,9 +224,9 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 		var w where
 		w.and("b.booking = ? AND p.arrival = ?", bed, r.Arrival)
 		a.onlyOwnBeds(&w)
-		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, r.id, t.value, r.outcode
+		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, r.id, t.value, r.outcode
 			FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+bookingJoin+w.String(),
-			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedRoom, &r.BedTitle, &outcode)
+			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedFrom, &r.BedRoom, &r.BedTitle, &outcode)
 		if err != nil {
 			return err
 		}

@@ -84,7 +84,8 @@ func (r *reader) stepsTask(j *marketplace.Journey, steps []*marketplace.PlannedS
 // countJourneys says how many people lack something and, for a coordinator, how many steps are very late in each trust.
 func (r *reader) countJourneys(gaps *marketplace.GapList) (all []marketplace.Task) {
 	if len(gaps.Rows) > 0 {
-		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: gaps.Headline(), Detail: gaps.TallyWords()})
+		detail := gaps.TallyWords() + ". These numbers only include what is due now."
+		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: gaps.Headline(), Detail: detail})
 	} else if len(gaps.Next) > 0 && len(r.affairs.Orgs) == 0 { // a pastoral person has no other link to them
 		title := "You are supporting " + plural.Count(len(gaps.Next), "person", "people")
 		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: title, Detail: gaps.Headline() + "."})

@@ -10,7 +10,8 @@ import (
 
 // OverviewFilter chooses who is in an overview.
 type OverviewFilter struct {
-	// GapFilter lists everyone who lacks something, and everyone else who lands within its days.
+	// GapFilter lists everyone who lacks something, and everyone else who lands within its days. The default is
+	// [marketplace.PlannedAhead], so that nobody leaves the list as soon as their overdue bed is booked.
 	marketplace.GapFilter
 	// Landing, if set, lists everyone who lands on these days instead.
 	Landing marketplace.Range
@@ -37,7 +38,7 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 		if byLanding && (lands < f.Landing.From || lands >= f.Landing.To) {
 			return
 		}
-		soon := lands >= j.Today && lands <= j.Today+marketplace.Date(cmp.Or(f.Within, marketplace.BedAhead))
+		soon := lands >= j.Today && lands <= j.Today+marketplace.Date(cmp.Or(f.Within, marketplace.PlannedAhead))
 		row := j.Lacks(gaps, r.now, f.Within)
 		if len(row.Lacks) == 0 && (f.Lacking || !byLanding && !soon && j.Leads) {
 			return

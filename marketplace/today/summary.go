@@ -76,6 +76,8 @@ func (r *reader) rankTasks(tasks []task) {
 			u = tonight
 		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))):
 			u = dueToday
+		case t.bedless && t.due >= r.now && t.due.Date() < r.today+escalationDays: // hosts need days to answer
+			u = dueToday
 		}
 		t.rank, t.urgent, t.landing = int(u), u <= warning, landing[t.arrival]
 	}
@@ -93,17 +95,19 @@ func compareTasks(x, y task) int {
 // land today.
 func (r *reader) urgentTasks() (all []task) {
 	listed, hasGap := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
-	bedless := map[marketplace.ID]bool{}
-	for _, t := range r.tasks {
-		if t.urgent && t.bedless {
-			bedless[t.arrival] = true
+	bedless := map[marketplace.ID]*task{}
+	for i := range r.tasks {
+		if t := &r.tasks[i]; t.urgent && t.bedless && bedless[t.arrival] == nil {
+			bedless[t.arrival] = t
 		}
 	}
 	var ready, later []task
 	for _, t := range r.tasks {
-		// A task that was due sooner, such as finding a buddy, must not hide a missing bed.
-		givesWay := bedless[t.arrival] && !t.bedless && t.rank > int(emergency) && t.kind != taskWantsToMove
-		if !t.urgent || listed[t.arrival] || givesWay {
+		// A task that was due sooner, such as finding a buddy, gives its place to a missing bed.
+		if bed := bedless[t.arrival]; bed != nil && t.urgent && t.rank > int(emergency) && t.kind != taskWantsToMove {
+			t = *bed
+		}
+		if !t.urgent || listed[t.arrival] {
 			continue
 		}
 		listed[t.arrival] = !t.arrival.IsZero()

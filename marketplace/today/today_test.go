@@ -90,6 +90,17 @@ func TestAnEarlierTaskDoesNotHideAMissingBed(t *testing.T) {
 	expect.Equal(t, titles(l.agenda(today.Query{Summary: true}).First), []string{"Ada arrives today at 20:00 and has no bed"})
 }
 
+func TestNoBedWithinAWeekIsForToday(t *testing.T) {
+	l := newLead()
+	l.withoutBed("Later", at(7, 12), marketplace.CauseNone)
+	l.withoutBed("Ben", at(5, 12), marketplace.CauseNone)
+	ada := l.withoutBed("Ada", at(6, 12), marketplace.CauseNone)
+	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(0, 12)}}
+	expect.Equal(t, titles(l.agenda(today.Query{Urgent: true, Limit: 9}).Tasks), []string{
+		"Ada arrives on 21 January 2027 and has no bed", "Ben arrives on 20 January 2027 and has no bed",
+	})
+}
+
 func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 	l := newLead()
 	for range 60 {

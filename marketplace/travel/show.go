@@ -3,6 +3,7 @@ package travel
 import (
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -32,6 +33,12 @@ func (c Check) Correct(p today.Person) today.Person {
 		p.Ready[m.Want] = need
 	}
 	return p
+}
+
+// Need is [Check.Correct] for one need.
+func (c Check) Need(want marketplace.Want, need marketplace.Provided) marketplace.Provided {
+	c.Missing = slices.DeleteFunc(slices.Clone(c.Missing), func(m Missing) bool { return m.Want != want })
+	return c.Correct(today.Person{Ready: marketplace.Readiness{want: need}}).Ready[want]
 }
 
 // AddTo adds the result of the check to each task that only announces a landing.

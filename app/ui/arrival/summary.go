@@ -16,7 +16,7 @@ import (
 
 // summary answers what a lead is asked on the phone: when they land, where they sleep, who meets them and their number.
 func (s *screen) summary(d marketplace.ArrivalDetail) fyne.CanvasObject {
-	facts := xwidget.Columns(4, 150, look.Space16, s.flightSummary(d), s.bedSummary(d), pickupSummary(d, s.landed()), contactSummary(d))
+	facts := xwidget.Columns(4, 150, look.Space16, s.flightSummary(d), s.bedSummary(d), s.pickupSummary(d), contactSummary(d))
 	return xwidget.NewCard(s.withTravel(facts))
 }
 
@@ -63,39 +63,45 @@ func (s *screen) flightSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 
 func (s *screen) bedSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	i := slices.IndexFunc(d.Bookings, func(b marketplace.BookingRow) bool { return b.Booking == d.Booking })
-	switch {
-	case i < 0 && d.BedGap.Kind != 0:
-		return fact("Bed", tagged(look.Danger, d.BedGap.Words()))
-	case i < 0 && d.BedArranged:
-		return fact("Bed", strong("Arranged outside Settle"))
-	case i < 0:
-		return fact("Bed", strong("Not booked"))
+	need := s.travel.Need(marketplace.WantBed, standing.BedOf(&d.ArrivalRow, s.desk.Now()))
+	if i < 0 {
+		return needFact("Bed", marketplace.WantBed, need)
 	}
 	b := d.Bookings[i]
 	box := fact("Bed", xwidget.NewLink(b.RoomTitle, func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) }), b.Dates.From.Short()+" to "+b.Dates.To.Short())
-	tags := xwidget.Flow(look.Space4, s.bedTag(b))
-	if d.BedGap.Kind != 0 && b.Gap.Kind == 0 && b.State != marketplace.StateRequested { // some other nights have no bed
-		tags.Add(xwidget.NewTag(look.Danger, d.BedGap.Words()))
+	tags := xwidget.Flow(look.Space4, xwidget.NewTag(standing.NeedTag(marketplace.WantBed, need)))
+	if s.stay.stopped[b.Booking] {
+		tags.Objects[0] = s.bedTag(b)
+	} else if b.State == marketplace.StateDraft {
+		need.Note = "The request is still a draft"
 	}
-	box.Add(tags)
+	if box.Add(tags); need.Note != "" {
+		box.Add(xwidget.NewText(xwidget.Body, need.Note))
+	}
 	return box
 }
 
-func pickupSummary(d marketplace.ArrivalDetail, landed bool) fyne.CanvasObject {
+func needFact(label string, want marketplace.Want, need marketplace.Provided, details ...string) fyne.CanvasObject {
+	return fact(label, tagged(standing.NeedTag(want, need)), append([]string{need.Note}, details...)...)
+}
+
+func (s *screen) pickupSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	i := slices.IndexFunc(d.Pairings, func(p marketplace.PairingRow) bool { return p.Kind == marketplace.OfferPickup && p.State == d.Pickup })
+	need := s.travel.Need(marketplace.WantPickup, standing.PickupOf(&d.ArrivalRow, s.desk.Now()))
 	switch {
 	case d.PickupGap.Kind != 0:
-		return fact("Pickup", tagged(standing.GapTag(d.PickupGap)))
 	case d.HasPickup && i >= 0:
-		box := fact("Pickup", strong(cmp.Or(d.Pairings[i].Volunteer, "A volunteer")), d.Pairings[i].VolunteerPhone)
-		box.Add(xwidget.Row(0, pairingTag(d.Pairings[i])))
+		driver, tag := d.Pairings[i], pairingTag(d.Pairings[i])
+		if need.State == marketplace.ProvisionToCheck && !driver.Clearance.Stopped {
+			tag = xwidget.NewTag(standing.NeedTag(marketplace.WantPickup, need))
+		}
+		box := fact("Pickup", strong(cmp.Or(driver.Volunteer, "A volunteer")), driver.VolunteerPhone)
+		box.Add(xwidget.Row(0, tag))
 		return box
 	case d.PickupArranged:
-		return fact("Pickup", strong("Arranged outside Settle"), d.Personal.Taxi, d.Personal.TaxiPhone)
-	case landed:
-		return fact("Pickup", strong("None recorded"))
+		return needFact("Pickup", marketplace.WantPickup, need, d.Personal.Taxi, d.Personal.TaxiPhone)
 	}
-	return fact("Pickup", strong("Not arranged"))
+	return needFact("Pickup", marketplace.WantPickup, need)
 }
 
 func contactSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {

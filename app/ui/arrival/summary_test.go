@@ -15,6 +15,7 @@ func TestThePageStartsWithFlightBedAndPhone(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Phone, d.d.Terminal, d.d.Booking, d.d.HasPickup, d.d.Pickup = "07700 900456", "5", m.ID{7}, true, m.PairingAccepted
 	d.d.Bookings = []m.BookingRow{{Booking: m.ID{7}, RoomTitle: "Loft room", State: m.StateConfirmed}}
+	d.d.BedState = m.StateConfirmed
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
 	first := uitest.All[*xwidget.Card](desk.Page())[0]
 	uitest.Wants(t, first, "8 December 2026, 06:05", "BA 74", "London Heathrow, terminal 5", "Loft room", "Confirmed", "Tom Bright", "07700 900456")

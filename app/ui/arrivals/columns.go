@@ -43,11 +43,11 @@ func (s *screen) columns() []column {
 		}},
 		{gridColumn{Title: "Workplace", Flex: 1.5, HideBelow: 1400, Text: func(r row) string { return ref.SiteName(r.Site) }}, nil},
 		{gridColumn{Title: "Nights", Width: 52, HideBelow: 1240, Right: true, Text: nights}, nil},
-		{gridColumn{Title: "Bed", Width: 148, Sort: "bed", Cell: s.bed}, []filter{
+		{gridColumn{Title: "Bed", Width: bedWidth, Sort: "bed", Cell: s.bed}, []filter{
 			{key: "nobed", position: 4, label: "Without a bed", icon: look.IconBed, apply: func(q *query, _ string) { q.WithoutBed = true }},
 			{key: "closed", position: 6, label: "Include closed", icon: look.IconEye, widens: true, apply: func(q *query, _ string) { q.Closed = true }},
 		}},
-		{gridColumn{Title: "Volunteers", Width: 140, HideBelow: 840, Cell: welcome}, nil},
+		{gridColumn{Title: "Pickup", Width: pickupWidth, HideBelow: 800, Cell: s.pickup}, nil},
 		{gridColumn{Title: "Travel", Width: 148, Cell: s.travelCell}, nil},
 	}
 	return slices.DeleteFunc(all, func(c column) bool {
@@ -72,40 +72,10 @@ func (s entrance) trustName(code string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(s.desk.Reference().OrganisationName(code), " NHS Foundation Trust"), " NHS Trust")
 }
 
-// bed shows the booking's state, or that there is no bed.
 func (s *screen) bed(r row) xwidget.Cell {
-	if g := r.BedGap; g.Kind != 0 && r.BedState != marketplace.StateRequested && (!g.All || g.Cause != marketplace.CauseNone) {
-		return xwidget.TagCell(standing.GapTag(g))
-	}
-	if r.Closed {
-		return xwidget.Cell{Tag: "Closed", Tone: look.Neutral}
-	}
-	if r.Booking.IsZero() {
-		need := marketplace.Provided{State: marketplace.ProvisionMissing, Label: "No bed"}
-		switch {
-		case r.BedArranged:
-			need = marketplace.Provided{State: marketplace.ProvisionDone, Label: "Arranged"}
-		case r.At.Date() < marketplace.DateOf(s.desk.Now()) && r.BedGap.Kind == 0:
-			need = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
-		}
-		return xwidget.TagCell(standing.NeedTag(marketplace.WantBed, need))
-	}
-	return xwidget.TagCell(standing.Tag(r.BedState))
+	return s.travel.cell(r.Arrival, r.At, marketplace.WantBed, standing.BedOf(&r, s.desk.Now()))
 }
 
-// welcome shows the pickup's state, or the buddy's if there is no pickup.
-func welcome(r row) xwidget.Cell {
-	switch {
-	case r.PickupGap.Kind != 0:
-		return xwidget.TagCell(standing.GapTag(r.PickupGap))
-	case r.HasPickup:
-		return pairing("Pickup", r.Pickup)
-	case r.HasBuddy:
-		return pairing("Buddy", r.Buddy)
-	}
-	return xwidget.Cell{}
-}
-
-func pairing(what string, state marketplace.PairingState) xwidget.Cell {
-	return xwidget.TagCell(standing.Tone(state), what+": "+strings.ToLower(standing.Word(state)))
+func (s *screen) pickup(r row) xwidget.Cell {
+	return s.travel.cell(r.Arrival, r.At, marketplace.WantPickup, standing.PickupOf(&r, s.desk.Now()))
 }

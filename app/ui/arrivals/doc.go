@@ -1,3 +1,2 @@
-// Package arrivals is the recruitment lead's cohort as a grid: who comes when, and who has no bed, no pickup and no
-// buddy yet.
+// Package arrivals is the recruitment lead's cohort as a grid: who comes when, and what they still need.
 package arrivals

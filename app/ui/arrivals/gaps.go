@@ -93,15 +93,21 @@ func (s *gaps) leads() bool {
 	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 }
 
+// A period also lists anyone outside it who needs help now, and its label says so.
+const (
+	andProblems = ", plus problems"
+	usualPeriod = "Next 5 weeks" + andProblems
+)
+
 func (s *gaps) filters() fyne.CanvasObject {
 	periods := append([]xwidget.Option{
-		{Value: "7", Label: "Next 7 days"},
-		{Label: "Next 3 weeks"},
-		{Value: "56", Label: "Next 8 weeks"},
-		{Value: "366", Label: "Next 12 months"},
+		{Value: "7", Label: "Next 7 days" + andProblems},
+		{Label: usualPeriod},
+		{Value: "56", Label: "Next 8 weeks" + andProblems},
+		{Value: "366", Label: "Next 12 months" + andProblems},
 		{Value: standing.InNeed, Label: "Needs something"},
 	}, s.months()...)
-	period := xwidget.NewSelect("Next 3 weeks", periods, func(o xwidget.Option) {
+	period := xwidget.NewSelect(usualPeriod, periods, func(o xwidget.Option) {
 		key := "month"
 		if _, err := strconv.Atoi(o.Value); err == nil || o.Value == standing.InNeed {
 			key = "days"
@@ -116,7 +122,7 @@ func (s *gaps) filters() fyne.CanvasObject {
 		s.show()
 		s.remember()
 	}
-	row := []fyne.CanvasObject{xwidget.Sized(176, period), xwidget.Sized(220, s.search)}
+	row := []fyne.CanvasObject{xwidget.Sized(272, period), xwidget.Sized(220, s.search)}
 	if org := s.route.Get("org"); seesAllTrusts(s.desk) {
 		trust := xwidget.NewSelect("", append([]xwidget.Option{{Label: "Everyone you support"}}, s.trusts(org)...), func(o xwidget.Option) {
 			s.route = s.route.Set("org", o.Value)
@@ -223,7 +229,7 @@ func (s *gaps) nobodyDue() fyne.CanvasObject {
 func (s *gaps) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Who is listed", Body: "The list shows everyone who is arriving in the period you select. " +
-			"Unless you select a month, it also shows anyone else who needs help now. " +
+			"“Plus problems” adds anyone else who needs help now, until their problem is fixed. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
 		readyHelp,
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +

@@ -59,7 +59,7 @@ func pressIn(o fyne.CanvasObject, text string) {
 func TestAnActionIsOnlyForThoseWhoNeedIt(t *testing.T) {
 	desk, d := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").Set("month", "2027-01-01"))
 	expect.Equal(t, d.asked.Landing, m.Range{From: m.NewDate(2027, 1, 1), To: m.NewDate(2027, 2, 1)})
-	uitest.Wants(t, desk.Page(), "3 people. Still to arrange: 2 beds, 3 pickups, 3 packs.", "14 Jan, 06:30 LHR AI 131", "Confirmed")
+	uitest.Wants(t, desk.Page(), "3 people listed. To arrange: 2 beds, 3 pickups, 3 packs.", "14 Jan, 06:30 LHR AI 131", "Confirmed")
 	selectAll(desk)
 	uitest.Press(t, desk, "Find beds (2)")
 	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]m.ID{{2}, {3}}))

@@ -5,37 +5,38 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/written"
 )
 
-// needs are the grid's columns, with the noun for a count of what is still to do.
+// bedWidth and pickupWidth fit the longest status, on Gaps and in the list.
+const bedWidth, pickupWidth = 128, 98
+
+// needs are the grid's columns, with the noun for a count of what is still to do. A narrow grid hides a column rather
+// than cut its statuses.
 var needs = []struct {
 	want             marketplace.Want
 	title, one, many string
+	width, hideBelow float32
 }{
-	{marketplace.WantBed, "Bed", "bed", "beds"},
-	{marketplace.WantPickup, "Pickup", "pickup", "pickups"},
-	{marketplace.WantBuddy, "Buddy", "buddy", "buddies"},
-	{marketplace.WantPastoral, "Pastoral", "pastoral contact", "pastoral contacts"},
-	{marketplace.WantPack, "Pack", "pack", "packs"},
+	{marketplace.WantBed, "Bed", "bed", "beds", bedWidth, 0},
+	{marketplace.WantPickup, "Pickup", "pickup", "pickups", pickupWidth, 0},
+	{marketplace.WantBuddy, "Buddy", "buddy", "buddies", 96, 680},
+	{marketplace.WantPastoral, "Pastoral", "pastoral contact", "pastoral contacts", 96, 800},
+	{marketplace.WantPack, "Pack", "pack", "packs", 102, 570},
 }
 
 func (s *gaps) columns() []xwidget.Column[today.Person] {
 	all := []xwidget.Column[today.Person]{{Title: "Name and landing date", Flex: 2.1, Sort: "lands", Cell: s.whoCell}}
 	for _, n := range needs {
-		column := xwidget.Column[today.Person]{Title: n.title, Sort: string(n.want), Cell: func(p today.Person) xwidget.Cell {
-			return needCell(p, n.want)
-		}}
-		if n.want != marketplace.WantBed && n.want != marketplace.WantPickup {
-			column.HideBelow = 700
-		}
-		all = append(all, column)
+		all = append(all, xwidget.Column[today.Person]{
+			Title: n.title, Width: n.width, HideBelow: n.hideBelow, Sort: string(n.want),
+			Cell: func(p today.Person) xwidget.Cell { return s.travel.cell(p.Arrival, p.Lands, n.want, p.Ready[n.want]) },
+		})
 	}
-	return append(all, xwidget.Column[today.Person]{Title: "Notes", Flex: 1.6, HideBelow: 940, Cell: s.notesCell})
+	return append(all, xwidget.Column[today.Person]{Title: "Notes", Flex: 1.6, HideBelow: 950, Cell: s.notesCell})
 }
 
 func (s *gaps) whoCell(p today.Person) xwidget.Cell {
@@ -44,12 +45,6 @@ func (s *gaps) whoCell(p today.Person) xwidget.Cell {
 		when = "Landed " + p.Lands.Date().Short()
 	}
 	return xwidget.Cell{Text: p.Name, Bold: true, Secondary: when}
-}
-
-func needCell(p today.Person, want marketplace.Want) xwidget.Cell {
-	need := p.Ready[want]
-	tone, word := standing.NeedTag(want, need)
-	return xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone}
 }
 
 // otherLacks lists what is missing but has no column.
@@ -101,25 +96,37 @@ func having(people []today.Person, want marketplace.Want, states ...marketplace.
 	})
 }
 
-// headline counts the people, and what is not yet in place for them.
+// headline counts the people, and what is not yet in place for them. As on Home, a bed or pickup that only has to be
+// checked is not counted as missing.
 func headline(people []today.Person, ready int) string {
 	if len(people) == 0 {
 		return ""
 	}
-	var counts []string
+	var toArrange, toCheck []string
 	for _, n := range needs {
-		if left := having(people, n.want, marketplace.ProvisionMissing, marketplace.ProvisionToCheck, marketplace.ProvisionAsked); len(left) > 0 {
-			counts = append(counts, xwidget.CountOf(len(left), n.one, n.many))
+		left := len(having(people, n.want, marketplace.ProvisionMissing, marketplace.ProvisionAsked))
+		doubtful := len(having(people, n.want, marketplace.ProvisionToCheck))
+		if n.want == marketplace.WantPack {
+			left, doubtful = left+doubtful, 0
+		}
+		if left > 0 {
+			toArrange = append(toArrange, xwidget.CountOf(left, n.one, n.many))
+		}
+		if doubtful > 0 {
+			toCheck = append(toCheck, xwidget.CountOf(doubtful, n.one, n.many))
 		}
 	}
-	line := countPeople(len(people))
+	line := countPeople(len(people)) + " listed"
 	if ready > 0 {
 		line += ", " + xwidget.FormatCount(ready) + " ready to travel"
 	}
-	if len(counts) == 0 {
-		return line
+	if len(toArrange) > 0 {
+		line += ". To arrange: " + strings.Join(toArrange, ", ")
 	}
-	return line + ". Still to arrange: " + strings.Join(counts, ", ") + "."
+	if len(toCheck) > 0 {
+		line += ". To check: " + strings.Join(toCheck, ", ")
+	}
+	return line + "."
 }
 
 func countPeople(n int) string { return xwidget.CountOf(n, "person", "people") }

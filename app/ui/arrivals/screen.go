@@ -95,7 +95,7 @@ func (s *screen) build() {
 			sort = c.Sort
 		}
 	}
-	s.grid = xwidget.NewGrid(columns, s.rows)
+	s.grid = xwidget.NewTwoLineGrid(columns, s.rows)
 	s.grid.Sort, s.grid.SortDescending = sort, s.f.Desc
 	s.grid.OnActivated = func(i int) {
 		if row, ok := s.rows.At(i); ok {
@@ -188,8 +188,8 @@ func (s *screen) countHidden() {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Who is listed", Body: "The list shows everyone who is expected, in order of landing date. " +
-			"A red tag means that someone is arriving within 21 days and has no bed. " +
-			"It can also mean that there is a problem with their booking or pickup."},
+			"A red tag means that someone has no bed. " +
+			"It can also mean that they were due at their room and nobody has recorded their arrival."},
 		readyHelp,
 		{Heading: "Adding arrivals from a spreadsheet", Body: "Copy rows with their headings, then press Ctrl and V on this page. " +
 			"You can also drag a file onto this window, or select “Import a file”. " +

@@ -100,6 +100,17 @@ func (s *screen) travelCell(r row) xwidget.Cell {
 	return xwidget.TagCell(tone, tag)
 }
 
+// cell shows one need of someone who is on the screen. A bed or pickup is not green if their pack shows a problem with it.
+func (c *checker) cell(id marketplace.ID, lands marketplace.Instant, want marketplace.Want, need marketplace.Provided) xwidget.Cell {
+	inPack := want == marketplace.WantBed || want == marketplace.WantPickup
+	if inPack && need.State == marketplace.ProvisionDone && marketplace.LandedBy(lands) >= marketplace.InstantOf(c.desk.Now()) {
+		check, _ := c.of(id)
+		need = check.Need(want, need)
+	}
+	tone, word := standing.NeedTag(want, need)
+	return xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone}
+}
+
 // mayBeReady reports whether only the pack's contents can tell if someone is ready to travel.
 func (s *gaps) mayBeReady(p *today.Person) bool {
 	return marketplace.LandedBy(p.Lands) >= marketplace.InstantOf(s.desk.Now()) && isMet(p, marketplace.WantPack)

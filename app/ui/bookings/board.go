@@ -103,6 +103,9 @@ func (b *board) show(all []filled, turns map[marketplace.ID]marketplace.Turn) {
 	for _, col := range all {
 		c := xwidget.BoardColumn{Title: standing.Word(col.status), Tone: standing.Tone(col.status), Total: col.total, Empty: col.empty}
 		rows := slices.Clone(col.rows)
+		if slices.ContainsFunc(rows, func(r marketplace.BookingRow) bool { return r.State == marketplace.StateDraft }) {
+			c.Title += " or draft"
+		}
 		if !col.latest {
 			slices.SortStableFunc(rows, func(x, y marketplace.BookingRow) int { return cmp.Compare(b.rank(x), b.rank(y)) })
 		}

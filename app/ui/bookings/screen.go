@@ -209,6 +209,7 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 	}{
 		{marketplace.StateConflict, "double booking", "double bookings"},
 		{marketplace.StateRequested, "open request", "open requests"},
+		{marketplace.StateDraft, "draft", "drafts"},
 		{marketplace.StateAccepted, "to be confirmed", "to be confirmed"},
 		{marketplace.StateArrived, "current stay", "current stays"},
 	} {

@@ -50,7 +50,7 @@ func Next(b marketplace.BookingRow, now time.Time) (string, look.Tone) {
 		return "Lead has " + remains(now, b.Deadline) + " left", deadlineTone(b, now, false)
 	case marketplace.StateConfirmed:
 		if b.Dates.From < today {
-			return "Did they arrive?", look.Danger
+			return marketplace.DidTheyArrive, look.Danger
 		}
 		return "Arrives " + Day(today, b.Dates.From), dateTone(b.Dates.From - today)
 	case marketplace.StateArrived:

@@ -51,6 +51,7 @@ type CallRow struct {
 	Lacks     RoomLacks // of the room that was accepted
 	Clearance Clearance // likewise
 	Tenancy   bool      // likewise: see [Room.ProbablyTenancy]
+	Question  string    // likewise: see [Needs.Question]
 	NextBest  Command   // asks for the best room that is left, once the call has run out
 }
 

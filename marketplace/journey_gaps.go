@@ -82,6 +82,8 @@ type Lack struct {
 	Way   Way    // without a command where somebody else has to answer
 	Gap   *Gap   // of bed or pickup; its ways come instead of Way
 	By    Date   // the day on which it is needed
+
+	Reported bool // by the newcomer: see [Journey.Reported]
 }
 
 // Title returns the label as a heading.
@@ -197,7 +199,7 @@ func (g *GapList) tally(words func(Want, int) string) string {
 
 // Lacks returns all that the newcomer lacks now. gaps is [GapsOf] the arrival; within is that of [GapFilter].
 func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
-	row := GapRow{Arrival: j.Arrival, Org: j.Org, Lands: j.Lands}
+	row := GapRow{Arrival: j.Arrival, Org: j.Org, Lands: j.Lands, Lacks: j.reportedLacks(now)}
 	horizon, landing := j.Today+Date(cmp.Or(within, BedAhead)), j.Lands.Date()
 	near := landing <= horizon || within == 0 && (len(j.Late(leadHears)) > 0 || landing <= j.Today+PlannedAhead && j.hasBedToConfirm())
 	if near {

@@ -43,10 +43,10 @@ func (j *Journey) Readiness(gaps []Gap, now Instant) Readiness {
 			bed = append(bed, g)
 		}
 	}
-	return Readiness{
+	return j.withReported(Readiness{
 		WantBed: j.bedProvided(bed), WantPickup: j.pickupProvided(pickup, now), WantBuddy: j.buddyProvided(),
 		WantPastoral: j.pastoralProvided(), WantPack: j.packProvided(now),
-	}
+	}, now)
 }
 
 func (j *Journey) hasPickup(pairing ID) bool {

@@ -156,6 +156,19 @@ var needCautions = []struct {
 	{NeedWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
 }
 
+// Question returns what to ask a host before confirming: the needs that the listing does not mention, apart from those in
+// [Cautions]. It may be empty. A need can reveal a religion, so this must never go into an email.
+func (n Needs) Question(f *RoomFacts) string {
+	n = n.Unsaid(f) &^ needsOfSize
+	for _, c := range needCautions {
+		n &^= c.need
+	}
+	if n == 0 {
+		return ""
+	}
+	return "Ask the host first about: " + strings.ToLower(strings.Join(n.Labels(), ", ")) + ". Emails to hosts do not mention needs."
+}
+
 // Facts returns what [Cautions] needs to know about a room that a search found.
 func (h *RoomHit) Facts() *RoomFacts {
 	return &RoomFacts{Guests: h.Sleeps, Features: h.Features, Bathroom: h.Bathroom}

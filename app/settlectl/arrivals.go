@@ -222,6 +222,9 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		if check.Applies {
 			p.f("%s\n", check.Sentence())
 		}
+		if check.Note != "" {
+			p.f("%s.\n", check.Note)
+		}
 		if len(d.Tasks) > 0 {
 			p.f("\n")
 			showTasks(p, d.Tasks)

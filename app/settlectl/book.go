@@ -219,7 +219,7 @@ func (c *bookConfirmCmd) Run(e *env) error {
 			return err
 		}
 		if before.State == marketplace.StateAccepted {
-			e.warn(room.Facts.Lacks().Warning(), before.Tenancy)
+			e.warn(before.NeedsNow.Question(&room.Facts), room.Facts.Lacks().Warning(), before.Tenancy)
 		}
 		if _, err := e.do(s, marketplace.ConfirmBooking{Booking: id}); err != nil {
 			return err

@@ -145,6 +145,7 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 	if c.Format == "html" && len(cohort.Members) > 0 {
 		e.warn(cohort.Members[0].LinksWarning())
 	}
+	e.warn(cohort.EmailWarning())
 	var rows [][]string
 	for _, m := range cohort.Members {
 		a := m.Arrival

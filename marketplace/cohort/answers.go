@@ -20,9 +20,10 @@ func Confirmations(calls []marketplace.CallRow) (all []marketplace.Command) {
 }
 
 // ConfirmWarning says what the rooms of [Confirmations] lack, including approval, and how many are probably tenancies.
-// It may be empty.
+// It ends with what to ask the hosts, and may be empty.
 func ConfirmWarning(calls []marketplace.CallRow) string {
 	var noAddress, noSafetyDates, unapproved, tenancies int
+	var questions []string
 	for _, c := range calls {
 		if c.State != marketplace.CallAccepted || c.Check != "" {
 			continue
@@ -38,6 +39,9 @@ func ConfirmWarning(calls []marketplace.CallRow) string {
 		}
 		if c.Tenancy {
 			tenancies++
+		}
+		if c.Question != "" {
+			questions = append(questions, c.Name+" has needs that the listing does not cover. "+c.Question)
 		}
 	}
 	warning := ""
@@ -55,9 +59,9 @@ func ConfirmWarning(calls []marketplace.CallRow) string {
 	}
 	if tenancies > 0 {
 		warning += plural.Count(tenancies, "booking is probably an assured tenancy", "bookings are probably assured tenancies") +
-			". A tenancy has no fixed end date and needs a written statement of its terms. Get advice before you confirm."
+			". A tenancy has no fixed end date and needs a written statement of its terms. Get advice before you confirm. "
 	}
-	return strings.TrimSpace(warning)
+	return strings.TrimSpace(warning + strings.Join(questions, " "))
 }
 
 // Stops ends every call that has no yes.

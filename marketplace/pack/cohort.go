@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -83,6 +84,25 @@ func (c *Cohort) add(p *Pack) {
 // Complete returns the members who have no gaps.
 func (c *Cohort) Complete() []Member {
 	return slices.DeleteFunc(slices.Clone(c.Members), func(m Member) bool { return len(m.Gaps) > 0 })
+}
+
+// WithoutEmail counts the people who have no email address to send their pack to.
+func (c *Cohort) WithoutEmail() (n int) {
+	for _, m := range c.Members {
+		if a := &m.Arrival; a.Email == "" && a.Name != a.Alias { // an alias means that the details cannot be read here
+			n++
+		}
+	}
+	return n
+}
+
+// EmailWarning says how many people have no email address. It is empty if everyone has one.
+func (c *Cohort) EmailWarning() string {
+	n := c.WithoutEmail()
+	if n == 0 {
+		return ""
+	}
+	return plural.Count(n, "person has", "people have") + " no email address in Settle to send their pack to."
 }
 
 // Labels names what is missing, each thing once.

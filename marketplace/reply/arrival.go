@@ -157,6 +157,8 @@ func (g *guestEmail) doubt(v marketplace.View, followedUp bool) (string, error) 
 	switch {
 	case !g.subject.is(g.link.Subject) || g.subject.edited || g.bounced:
 		return "This email was forwarded, is a reply or has a changed subject. Read it before you save it.", nil
+	case g.Address != "" && g.guest.email == "" && g.guest.name != "":
+		return noAddress(who), nil
 	case !g.isFrom(g.guest.name, g.guest.email):
 		return "The sender does not match the details recorded for " + who + ". Check that the email came from them.", nil
 	case g.partial:

@@ -91,6 +91,8 @@ func doubt(it *Item, s subject, n *notice.Notice, now marketplace.Instant) strin
 		return "Placements with this person have been stopped. View the details before you record an answer."
 	case s.forwarded:
 		return "This email was forwarded. Check that the answer came from " + who + "."
+	case it.Address != "" && n.Email == "":
+		return noAddress(who)
 	case !it.theirs && it.Address != "":
 		return "This email is not from the address recorded for " + who + ". Check that the answer came from them."
 	case !it.theirs:
@@ -113,6 +115,10 @@ func doubt(it *Item, s subject, n *notice.Notice, now marketplace.Instant) strin
 		return "An answer was needed by " + n.Due.String() + ". Check whether someone else has been asked."
 	}
 	return ""
+}
+
+func noAddress(who string) string {
+	return "No email address is recorded for " + who + ". Check that this email came from them."
 }
 
 // reconcile holds back an answer if the same person has also said something else, and counts a repeat only once.

@@ -125,6 +125,10 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 		}
 		furthest, row.Booking, row.Room, row.RoomTitle = state, x.Booking.ID, x.Room.ID, title
 		row.Lacks, row.Clearance, row.Tenancy = x.Room.Facts.Lacks(), x.Clearance, x.Room.ProbablyTenancy()
+		if state == marketplace.StateAccepted {
+			needs, _ := x.Booking.NeedsNow(r.View()) // Check says if they cannot be read
+			row.Question = needs.Question(&x.Room.Facts)
+		}
 	}
 	next, best := r.describeNextTurn(s)
 	row.Words, row.NextBest = sentences(row.Words, describeSilence(silent), next, row.Check), best

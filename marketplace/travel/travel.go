@@ -1,5 +1,6 @@
 // Package travel decides whether an arrival is ready to travel. They are when they have a confirmed bed with an address,
-// a way to get there, and a complete pack that was sent after their plans last changed.
+// a way to get there, and a complete pack that was sent after their plans last changed. A lead must also have
+// dealt with any changed flight or refused room that they have reported.
 package travel
 
 import (
@@ -29,6 +30,7 @@ const (
 type Check struct {
 	Applies bool
 	Missing []Missing // the bed first, then the pickup, then the pack
+	Note    string    // worth knowing, but no reason not to travel
 }
 
 // Missing is one reason why someone is not ready.
@@ -152,6 +154,12 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 		return Check{}, nil
 	}
 	c.addPack(p)
+	if err := c.addReported(ctx, from, p, now); err != nil {
+		return Check{}, err
+	}
+	if p.LacksSafetyDates() {
+		c.Note = "No safety check dates"
+	}
 	order := []marketplace.Want{marketplace.WantBed, marketplace.WantPickup, marketplace.WantPack}
 	slices.SortStableFunc(c.Missing, func(x, y Missing) int { return slices.Index(order, x.Want) - slices.Index(order, y.Want) })
 	return c, nil

@@ -27,6 +27,35 @@ func (s *screen) withTravel(summary fyne.CanvasObject) fyne.CanvasObject {
 		return summary
 	}
 	missing := xwidget.NewText(xwidget.Body, s.travel.Summary())
-	return xwidget.VBox(look.Space8, summary, xwidget.NewRule(),
+	box := xwidget.VBox(look.Space8, summary, xwidget.NewRule(),
 		xwidget.Row(look.Space8, xwidget.NewTag(standing.TravelTag(s.travel)), xwidget.Grow(missing)))
+	refusedByPhone := s.travel.RefusesRoom()
+	for _, m := range s.journey.Reported(marketplace.InstantOf(s.desk.Now())) {
+		box.Add(s.reported(m))
+		refusedByPhone = refusedByPhone && m.Topic != marketplace.MessageMove
+	}
+	if refusedByPhone {
+		box.Add(xwidget.NewText(xwidget.Body, "Find another room. If they now agree to this one, record that on the booking."))
+	}
+	if s.travel.Note != "" {
+		box.Add(xwidget.NewText(xwidget.Muted, s.travel.Note+". Ask the host about their gas check and alarms before the guest moves in."))
+	}
+	return box
+}
+
+// reported shows an email that stops someone from being ready to travel.
+func (s *screen) reported(m marketplace.ArrivalMessage) fyne.CanvasObject {
+	words := "Their email was imported on " + m.On.Long() + ". "
+	if m.Words != "" {
+		words += "They wrote: “" + m.Words + "”. "
+	}
+	if m.Topic == marketplace.MessageFlight {
+		words += "Check the new details and update their flight before you mark this as followed up."
+	} else {
+		words += "Their host has not been told. Speak to the guest in private."
+	}
+	return xwidget.NewBanner(xwidget.BannerWarning, name(s.detail)+" has "+m.Topic.Label(), words,
+		compact(xwidget.Secondary, "Mark as followed up", func() {
+			s.desk.Act(marketplace.FollowUpMessage{Arrival: s.detail.Arrival, Key: m.Key}, "The email is marked as followed up.", nil)
+		}))
 }

@@ -51,7 +51,7 @@ func (s *gaps) whoCell(p today.Person) xwidget.Cell {
 func otherLacks(p today.Person) (labels []string) {
 	for _, l := range p.Lacks {
 		misfit := l.Gap != nil && l.Gap.Kind == marketplace.GapMisfit // it may be about help that has no column
-		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil || misfit) {
+		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil || misfit || l.Reported) {
 			labels = append(labels, l.Title())
 		}
 	}

@@ -71,6 +71,7 @@ func (c *checker) readQueue() {
 
 var readyHelp = ui.HelpSection{Heading: travel.Ready, Body: "Someone is ready to travel when they have a confirmed bed with an " +
 	"address, and a pickup if they need one. Their pack must also be complete, sent and up to date. " +
+	"If they report a changed flight or ask for another room, you must follow that up first. " +
 	"Open the person’s page to see everything that is missing."}
 
 const (
@@ -171,6 +172,9 @@ func (s *gaps) countReady() (n int) {
 // notesCell says that someone is ready to travel, or lists what is missing but has no column.
 func (s *gaps) notesCell(p today.Person) xwidget.Cell {
 	check, labels := s.checks[p.Arrival], otherLacks(p)
+	if note := s.travel.known[p.Arrival].Note; note != "" {
+		labels = append(labels, note)
+	}
 	if check.IsReady() {
 		tone, tag := standing.TravelTag(check)
 		return xwidget.Cell{Tag: tag, Tone: tone, Secondary: dotted(labels)}

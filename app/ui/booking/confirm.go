@@ -56,6 +56,9 @@ func (s *screen) confirm() {
 	if len(s.b.Cautions) > 0 {
 		q.body = append(q.body, s.cautions())
 	}
+	if ask := s.b.NeedsNow.Question(&s.b.room.Facts); ask != "" {
+		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", ask))
+	}
 	s.warnOfTenancy(&q)
 	if warning := lacks.Warning(); warning != "" {
 		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", warning+" You will see a reminder on the Home "+

@@ -38,3 +38,11 @@ func TestAConfirmedBookingWarnsWhenTheFamilyNoLongerFits(t *testing.T) {
 	_, page := open(t, f)
 	uitest.Wants(t, page, "This room sleeps 1, but 4 people are coming.")
 }
+
+func TestConfirmingSaysWhatToAskTheHost(t *testing.T) {
+	f := accepted(marketplace.SideGuest)
+	f.detail.NeedsNow, f.room.Facts.Features = marketplace.NeedHalalKitchen|marketplace.NeedParking, marketplace.Parking
+	d, _ := open(t, f)
+	uitest.Press(t, d, "Confirm booking")
+	uitest.Wants(t, d.Dialogs[0].Content, "Ask the host first about: halal kitchen.")
+}

@@ -216,7 +216,7 @@ func (l *lister) addBed(b *bed) {
 
 // warnings returns all that a lead must read before confirming.
 func (b *bed) warnings() []string {
-	all := []string{b.Check, b.Lacks.Warning()}
+	all := []string{b.Check, b.Question, b.Lacks.Warning()}
 	if !b.Clearance.Barred() { // else Check has it
 		all = append(all, b.Clearance.Warning())
 	}

@@ -137,6 +137,8 @@ func (b *bed) readChecks(v marketplace.View, room *marketplace.Room, booking *ma
 	if err != nil {
 		checks = []string{"Settle could not check whether this room meets the guest’s needs. Check this yourself before you confirm."}
 	}
+	needs, _ := booking.NeedsNow(v) // the checks say if they cannot be read
+	b.Question = needs.Question(&room.Facts)
 	if len(drafts) > 1 {
 		checks = append(checks, "Confirming this booking also cancels the guest’s booking for a room that is no longer available.")
 	}

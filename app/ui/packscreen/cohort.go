@@ -131,8 +131,14 @@ func (s *cohortScreen) show() {
 		return
 	}
 	complete := len(c.Complete())
-	s.header.SetTitle("Arrival packs", fmt.Sprintf("%s · %d complete · %d with details missing",
-		plural.Count(len(c.Members), "person", "people"), complete, len(c.Members)-complete))
+	counts := fmt.Sprintf("%s · %d complete", plural.Count(len(c.Members), "person", "people"), complete)
+	if n := len(c.Members) - complete; n > 0 {
+		counts += fmt.Sprintf(" · %d incomplete", n)
+	}
+	if n := c.WithoutEmail(); n > 0 {
+		counts += fmt.Sprintf(" · %d with no email address", n)
+	}
+	s.header.SetTitle("Arrival packs", counts)
 	save := xwidget.NewButton(xwidget.Primary, "Save "+plural.Of(len(s.toSave()), "pack"), s.save)
 	if len(s.toSave()) == 0 {
 		save.Disable()
@@ -178,7 +184,11 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 
 func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 	var sent marketplace.Batch
-	message := "The packs are in " + s.folder + ". For each person’s email address, open " + pack.IndexName + " in that folder. " +
+	index := "For each person’s email address, open " + pack.IndexName + " in that folder."
+	if warning := s.cohort.EmailWarning(); warning != "" {
+		index = "To see who each pack is for, open " + pack.IndexName + " in that folder. " + warning
+	}
+	message := "The packs are in " + s.folder + ". " + index + " " +
 		"The files are not encrypted, so make sure that each person only gets their own files."
 	for _, saved := range s.saved {
 		i := slices.IndexFunc(s.cohort.Members, func(m pack.Member) bool { return m.Arrival.Arrival == saved.Arrival.Arrival })

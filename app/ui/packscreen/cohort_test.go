@@ -25,6 +25,7 @@ func (cohort) Arrivals(context.Context, m.ArrivalFilter) ([]m.ArrivalRow, error)
 func (c cohort) ArrivalDetail(ctx context.Context, id m.ID) (m.ArrivalDetail, error) {
 	a, err := c.fake.ArrivalDetail(ctx, id)
 	a.Arrival, a.Name = id, map[m.ID]string{{1}: "Anjali Menon", {2}: "Kofi Ansah"}[id]
+	a.Email = map[m.ID]string{{1}: "anjali@example.org"}[id]
 	return a, err
 }
 
@@ -40,6 +41,7 @@ func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}, {3}, {1}})))
 	uitest.Wants(t, d.Page(), "2 people · 0 complete", "Kofi Ansah", "First working day", "1 pack cannot be created")
 	uitest.Press(t, d, "Save 2 packs")
+	uitest.Wants(t, d.Page(), "1 with no email address", "1 person has no email address")
 	files, err := os.ReadDir(d.Pick)
 	expect.NoError(t, err)
 	expect.Len(t, files, 5)

@@ -1,0 +1,32 @@
+package app
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestAReportedFlightChangeShowsUntilItIsFollowedUp(t *testing.T) {
+	d := newDesktop(t)
+	first := d.emptyFolder()
+	d.putDemo()
+	first.Open()
+	d.untilItSays("Leave the demo")
+	desk := tour{uitest.New(t), d.screens()}
+	desk.Person, desk.Time = d.shell.Me(), d.o.Now
+
+	meera := firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: "Meera"}))
+	_, err := d.store.Do(t.Context(), marketplace.RecordMessage{Arrival: meera.Arrival, Topic: marketplace.MessageFlight, Words: "Now ZZ 417"})
+	expect.NoError(t, err)
+	expect.Equal(t, whoIsReady(t, desk)[meera.Name], false)
+	uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "Flight change", "New flight")
+	uitest.Wants(t, desk.open(ui.ToID(ui.PageArrival, meera.Arrival)), "Flight change reported", "Now ZZ 417")
+
+	uitest.Press(t, desk.Desk, "Mark as followed up")
+	_, err = d.store.Do(t.Context(), desk.Done[0])
+	expect.NoError(t, err)
+	expect.Equal(t, whoIsReady(t, desk)[meera.Name], true)
+}

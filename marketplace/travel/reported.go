@@ -1,0 +1,54 @@
+package travel
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/safety"
+)
+
+var (
+	newFlight   = Missing{Want: marketplace.WantPickup, Code: "flight_reported", Label: marketplace.MessageFlight.Doubt()}
+	roomRefused = Missing{Want: marketplace.WantBed, Code: "room_refused", Label: marketplace.MessageMove.Doubt()}
+)
+
+// RefusesRoom reports whether the person would like another room.
+func (c Check) RefusesRoom() bool { return slices.Contains(c.Missing, roomRefused) }
+
+// addReported adds what the person has told their leads, and nobody has dealt with.
+func (c *Check) addReported(ctx context.Context, from Source, p pack.Member, now time.Time) error {
+	for _, m := range p.Journey.Reported(marketplace.InstantOf(now)) {
+		if m.Topic == marketplace.MessageFlight {
+			c.add(newFlight)
+		} else {
+			c.add(roomRefused)
+		}
+	}
+	// A refusal by phone has no task to follow up, so it lasts until they agree or have another room. It is always a caution.
+	bookings := slices.DeleteFunc(p.WithCautions(), func(booking marketplace.ID) bool {
+		return slices.ContainsFunc(p.Journey.Messages, func(m marketplace.ArrivalMessage) bool {
+			return m.Topic == marketplace.MessageMove && m.IsAbout(booking)
+		})
+	})
+	store, ok := from.(interface {
+		WithView(ctx context.Context, read func(marketplace.View) error) error
+	})
+	if !ok || len(bookings) == 0 {
+		return nil
+	}
+	return store.WithView(ctx, func(v marketplace.View) error {
+		for _, booking := range bookings {
+			said, err := safety.FeedbackOn(v, booking)
+			if err != nil {
+				return err
+			}
+			if said.Choice == marketplace.WishNo {
+				c.add(roomRefused)
+			}
+		}
+		return nil
+	})
+}

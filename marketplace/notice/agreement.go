@@ -57,6 +57,7 @@ type Agreement struct {
 
 	Help    marketplace.OfferKind
 	Meeting marketplace.Instant // of one-off help
+	Arrives marketplace.Date    // the day of the landing, for ongoing help
 
 	Others   int                 // who still share the trip, where this person's part in it has changed
 	OthersAt marketplace.Instant // when the last of them is to be met

@@ -51,6 +51,8 @@ type Recipient struct {
 	Prompts []Prompt // likewise
 }
 
+const closing = "If you need to tell us anything, reply to this email. You can also ask us to stop sending these emails.\n"
+
 // digestHour is when the day's digests start.
 const digestHour = 8
 
@@ -106,7 +108,11 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		e.Subject, e.keys, paragraphs = n.subject(), append(e.keys, n.Key), append(paragraphs, n.paragraph(now))
 		e.ask(&n, now)
 	}
-	paragraphs = r.addPrompts(&e, paragraphs)
+	contacts, err := r.leadContacts(v)
+	if err != nil {
+		return e, err
+	}
+	paragraphs = append(r.addPrompts(&e, paragraphs), contacts...)
 	if updates := len(r.Notices) + len(r.Prompts); updates > 1 {
 		e.Subject = fmt.Sprintf("You have %d updates from Settle", updates)
 		if slices.ContainsFunc(r.Notices, func(n Notice) bool { return n.NeedsAnswer() }) {
@@ -121,8 +127,7 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	if key, _ := DigestKey(e.Person, now); len(r.Chores) > 0 {
 		e.keys = append(e.keys, key)
 	}
-	e.Body = strings.Join(append(paragraphs, "If we have asked you a question, you can answer by replying to this email. "+
-		"You can also reply to ask us to stop sending these emails.\n"), "\n\n")
+	e.Body = strings.Join(append(paragraphs, closing), "\n\n")
 	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(nil, e.keys, e.address)))
 	return e, names.err
 }

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/notice"
 )
@@ -27,12 +28,13 @@ func newNode(t *testing.T) node {
 type contacts struct {
 	m.HelpIndex
 	m.PeopleIndex
+	safetyrows.Index
 	w *markettest.World
 }
 
 func (n node) HelpIndex() m.HelpIndex {
 	index := m.HelpIndexOf(n.View)
-	return contacts{index, index.(m.PeopleIndex), n.w}
+	return contacts{index, index.(m.PeopleIndex), index.(safetyrows.Index), n.w}
 }
 
 func (c contacts) Contacts(person m.ID) ([]*m.Entry, error) {

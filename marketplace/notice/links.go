@@ -34,20 +34,20 @@ func (n *Notice) AsksDriver() bool {
 
 // question is a paragraph of an email that is followed by links.
 type question struct {
-	paragraph string
+	paragraph string // as it is in the body
+	linked    string // what replaces it above the links
 	tag       replylink.Tag
 }
 
 // ask adds links after the notice's paragraph, if it is a question that a lead may record the answer to.
 func (e *Email) ask(n *Notice, now marketplace.Instant) {
 	if n.NeedsAnswer() && !n.InPerson {
-		e.questions = append(e.questions, question{n.paragraph(now), n.tag()})
+		e.questions = append(e.questions, question{n.paragraph(now), n.paragraphWith(linksAdvice, now), n.tag()})
 	}
 }
 
 const (
-	linksAdvice = "To answer, select Accept or Decline, then send the email that opens without changing it. " +
-		"If you need to tell us anything else, reply to this email instead."
+	linksAdvice = "Select Accept or Decline below, then send the email that opens without changing it."
 	buttonStyle = "display:inline-block;padding:12px 24px;font-weight:bold;text-decoration:none;color:#ffffff;background:"
 )
 
@@ -60,7 +60,7 @@ func (e *Email) WithLinks(replyTo string) (text, page string) {
 	rest := e.Body
 	for _, q := range e.questions {
 		before, after, _ := strings.Cut(rest, q.paragraph)
-		asked := before + q.paragraph + "\n\n" + linksAdvice
+		asked := before + q.linked
 		accept := replylink.Mailto(replyTo, q.tag.Subject(replylink.Accept), "")
 		decline := replylink.Mailto(replyTo, q.tag.Subject(replylink.Decline), "")
 		text += asked + "\n\nAccept: <" + accept + ">\nDecline: <" + decline + ">"

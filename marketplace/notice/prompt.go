@@ -20,6 +20,7 @@ type Prompt struct {
 
 	subject, paragraph string
 	due                marketplace.Instant
+	lead               leadAt // who to contact about it, if anyone
 }
 
 // ReminderKey returns the key of a plan's reminder, and whether it is time to send it: from 08:00 on the day before,
@@ -37,7 +38,7 @@ func ReminderKey(p *coming.Plan, now marketplace.Instant) (marketplace.NoticeKey
 	return key, p.IsClose(now) && !p.InDoubt() && now <= p.Starts() && marketplace.IsCivilHour(now)
 }
 
-// Reminder words the reminder of a plan. Like every email, it names no guest, flight or phone number.
+// Reminder words the reminder of a plan. Like every email, it names no guest or flight.
 func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	key, _ := ReminderKey(p, now)
 	when := p.When(now.Date())
@@ -64,7 +65,7 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	add("Recruitment lead", strings.TrimPrefix(typed(p.LeadName)+", "+typed(p.LeadOrgName), ", "))
 	add("Reference", reference(p.ID))
 	return Prompt{
-		Key: key, due: p.Starts(), subject: subject + " (" + reference(p.ID) + ")",
+		Key: key, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg}, subject: subject + " (" + reference(p.ID) + ")",
 		paragraph: opening + "\n\n" + strings.Join(lines, "\n") + "\n\nWe do not put names, flight numbers or phone numbers " +
 			"of guests in emails. Open Settle to see them, or reply to ask the recruitment lead to phone you.",
 	}

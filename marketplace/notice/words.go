@@ -43,7 +43,7 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerPairing: {"Can you help a colleague?", "Can you help a colleague?"},
 
 	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed. " +
-		"The recruitment lead can tell you who you will be meeting."},
+		"We do not put names in emails, so ask the recruitment lead who you will be meeting."},
 	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
 		"Thank you for offering to help."},
 	kindWithdrawn: {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
@@ -67,7 +67,28 @@ func (n *Notice) wording() wording {
 
 func (n *Notice) subject() string { return n.tag().Subject(n.wording().subject) }
 
+// paragraph is the notice as it reads without links.
 func (n *Notice) paragraph(now marketplace.Instant) string {
+	how := "Reply with “yes” or “no”, and a recruitment lead will record your answer."
+	if n.UsesSettle && !n.Contact.LeadsAnswer {
+		how = "Open Settle and select Accept or Decline."
+	}
+	return n.paragraphWith(how, now)
+}
+
+// paragraphWith gives one way to answer, if the notice is a question.
+func (n *Notice) paragraphWith(how string, now marketplace.Instant) string {
+	text := n.terms(now)
+	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Tenancy != "" {
+		text += "\n\n" + n.Tenancy
+	}
+	if n.NeedsAnswer() {
+		text += "\n\n" + n.howToAnswer(how, now)
+	}
+	return text
+}
+
+func (n *Notice) terms(now marketplace.Instant) string {
 	lines := []string{n.wording().opening, ""}
 	add := func(label, value string) { lines = append(lines, label+": "+value) }
 	if n.Room.IsZero() {
@@ -96,15 +117,23 @@ func (n *Notice) paragraph(now marketplace.Instant) string {
 	if lands {
 		add("Flight lands", n.landing())
 	}
+	if start := n.start(now); start != "" {
+		add("Starts", start)
+	}
 	add("Recruitment lead", strings.TrimPrefix(typed(n.LeadName)+", "+typed(n.LeadOrgName), ", "))
 	add("Reference", reference(n.ID))
-	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Tenancy != "" {
-		lines = append(lines, "", n.Tenancy)
-	}
-	if n.NeedsAnswer() {
-		lines = append(lines, "", n.howToAnswer(now))
-	}
 	return strings.Join(lines, "\n")
+}
+
+// start says when ongoing help begins. It is empty for other help, and for help that is not going ahead.
+func (a *Agreement) start(now marketplace.Instant) string {
+	switch {
+	case a.Arrives.IsZero() || a.Stage != Asked && a.Stage != Confirmed:
+		return ""
+	case a.Arrives < now.Date():
+		return "Straight away. Your colleague’s arrival date was " + a.Arrives.Long()
+	}
+	return a.Arrives.Long() + ", when your colleague arrives"
 }
 
 func withNights(r marketplace.Range) string {
@@ -122,14 +151,10 @@ func (a *Agreement) landing() string {
 	return when
 }
 
-func (n *Notice) howToAnswer(now marketplace.Instant) string {
+func (n *Notice) howToAnswer(how string, now marketplace.Instant) string {
 	when := fmt.Sprintf("Please answer by %s.", n.Due)
 	if n.Due < now {
 		when = "Please answer as soon as you can. We may also have asked someone else."
-	}
-	how := " Reply with “yes” or “no”, and a recruitment lead will record your answer."
-	if n.UsesSettle && !n.Contact.LeadsAnswer {
-		how = " Open Settle and select Accept or Decline."
 	}
 	if n.Key.Kind == marketplace.TaskAnswerRequest {
 		how += " We will only give the guest your address once you have accepted and we have confirmed the booking."
@@ -138,7 +163,7 @@ func (n *Notice) howToAnswer(now marketplace.Instant) string {
 		how += " If you accept by email, we will give the person you are meeting the phone number that we have for you. " +
 			"If you do not want that, reply and tell us."
 	}
-	return when + how
+	return when + " " + how
 }
 
 func (c *Chore) paragraph() string {

@@ -1,16 +1,15 @@
 package pack
 
 import (
-	"regexp"
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/outofhours"
 )
 
-const topicOutOfHours = "out_of_hours"
+const topicOutOfHours = outofhours.Topic
 
-// phoneNumber finds a whole number that can be dialled from outside a hospital: not 999, an extension or opening hours.
-var phoneNumber = regexp.MustCompile(`\+(?:[\p{Zs}\p{Pd}().]{0,3}\d){10,}|\(?\b0(?:[\p{Zs}\p{Pd}().]{0,3}\d){9,}`)
+var phoneNumber = outofhours.Dialable
 
 // Warning says why packs will not use a text that was written for this topic. It is empty if they will.
 func (t Topic) Warning(text string) string {

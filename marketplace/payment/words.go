@@ -101,13 +101,26 @@ func (s Stay) sentences(v voice) (all []string) {
 		payee = s.Trust
 	}
 	text := fmt.Sprintf("%s %s %s for %s.", v.pays, payee, guest.Rent, describe(guest.Nights))
-	if when := Frequencies[s.Terms.When].Words; when != "" {
-		text += " This total is split into payments made " + when + "."
-	}
+	text += timing(s.Terms.When, guest.Nights)
 	if s.Terms.ViaTrust {
 		text += " The trust then pays " + v.host + "."
 	}
 	return append(all, text)
+}
+
+// timing says when the rent for some nights is paid. A stay within one period has nothing to split.
+func timing(when marketplace.Frequency, nights marketplace.Range) string {
+	const week, shortestMonth = 7, 28
+	sameMonth := nights.From.Time().Format("2006-01") == (nights.To - 1).Time().Format("2006-01")
+	switch n := nights.Nights(); {
+	case when == marketplace.FrequencyUnset:
+		return ""
+	case when == marketplace.WeeklyInAdvance && n <= week, when == marketplace.MonthlyInAdvance && (n <= shortestMonth || sameMonth):
+		return " This is one payment, made in advance."
+	case when == marketplace.MonthlyInArrears && sameMonth:
+		return " This is one payment, made at the end of the month."
+	}
+	return " This total is split into payments made " + Frequencies[when].Words + "."
 }
 
 // describe names the first and last night, since "until" leaves a reader unsure about the last.

@@ -238,16 +238,16 @@ func line(s string) string {
 	return s
 }
 
-// byline says whose figures these are and when they were made.
+// byline says whose figures these are and when they were made. A handout's reader does not know the system's name.
 func (r Report) byline() string {
 	parts := make([]string, 0, 2)
-	if r.System != "" {
+	if r.System != "" && r.Handout == 0 {
 		parts = append(parts, r.System)
 	}
 	if !r.Made.IsZero() {
-		parts = append(parts, "created on "+longDate(r.Made)+" at "+r.Made.Format("15:04"))
+		parts = append(parts, "Created on "+longDate(r.Made)+" at "+r.Made.Format("15:04"))
 	}
-	return strings.Join(parts, ", ")
+	return strings.Join(parts, " · ")
 }
 
 // withTexts passes every text of a ready report through text.

@@ -98,10 +98,11 @@ var mailings = map[string]func(*mailing){
 		expect.Len(p.t, p.due(), 0)
 	},
 	"changes of plan reach host and driver": func(p *mailing) {
+		p.do(p.founder, m.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
 		for range 2 {
 			p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
 			even(p.t, p.lead, p.node)
-			p.sends("guest's landing time has changed", "you are picking up is now landing at a different time", p.page(p.lead).At.String())
+			p.sends("guest's landing time has changed", "01632 960150", "you are picking up is now landing at a different time", p.page(p.lead).At.String())
 		}
 		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
 		p.sends("New dates", "35 nights")

@@ -219,6 +219,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		if g.AnswerBy = g.Deadline; hours > 0 {
 			g.AnswerBy = min(g.Deadline, match.TurnEnd(asked, hours, g.Help.Latest(g.Meeting)))
 		}
+		if !g.Help.OneOff() && !g.Lands.IsZero() {
+			g.Arrives = g.Lands.Date()
+		}
 		if g.Help != marketplace.OfferPickup {
 			g.Lands = 0
 		}

@@ -63,7 +63,7 @@ func (r *reader) rankTasks(tasks []task) {
 		next++
 	}
 	soon := marketplace.Span{From: startOf(marketplace.NightOf(r.now)), Until: startOf(next) + 12*hour + 1}
-	landing := map[marketplace.ID]bool{}
+	landing, awaited := map[marketplace.ID]bool{}, r.awaitedRequests()
 	for _, l := range r.rows.Landings {
 		landing[l.Arrival] = true
 	}
@@ -74,6 +74,7 @@ func (r *reader) rankTasks(tasks []task) {
 			u = danger
 		case t.urgent, timed && landing[t.arrival]:
 			u = tonight
+		case t.asksForAnswer() && awaited[t.about]: // one line counts these, and opens the Requests page
 		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))):
 			u = dueToday
 		case t.bedless && t.due >= r.now && t.due.Date() < r.today+escalationDays: // hosts need days to answer

@@ -61,6 +61,7 @@ type gaps struct {
 	next   followUps
 	grid   *xwidget.Grid
 	card   fyne.CanvasObject
+	later  fyne.CanvasObject // offers the people who arrive outside an empty period
 	body   *fyne.Container
 	root   fyne.CanvasObject
 }
@@ -170,9 +171,12 @@ func (s *gaps) load() {
 			s.put(ui.Failure(err, s.load))
 			return
 		}
+		s.later = nil
 		s.travel.expire()
 		s.show()
-		s.loadFollowUps()
+		if s.loadFollowUps(); len(all) == 0 && s.leads() && !f.Lacking {
+			s.offerLater()
+		}
 	})
 }
 
@@ -220,6 +224,9 @@ func (s *gaps) nobodyDue() fyne.CanvasObject {
 	}
 	if s.route.Get("days") == standing.InNeed {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "Nobody needs anything now", "Select a period to see who is arriving.", nil))
+	}
+	if s.later != nil {
+		return s.later
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody is arriving in this period",
 		"Select a longer period, or import your list of arrivals.", xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))

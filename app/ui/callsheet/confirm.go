@@ -35,6 +35,7 @@ func (s *screen) confirm(it *item) {
 
 func (s *screen) confirmed(it *item) {
 	s.housed = slices.Concat(s.housed, []marketplace.ID{it.arrival}, it.bed.With)
+	s.packsDue = true
 	s.finish(it, standing.RequestConfirmed)
 }
 
@@ -46,7 +47,7 @@ func having(items []*item, status standing.Request) []*item {
 // showNextStep makes the green button confirm the bookings that are ready, and then create the guests' packs.
 func (s *screen) showNextStep(items []*item) {
 	ready, b := len(having(items, standing.RequestReady)), s.nextButton
-	b.Text, b.Hidden = "Confirm "+xwidget.CountOf(ready, "booking", "bookings"), ready == 0 && len(s.expected(items)) == 0
+	b.Text, b.Hidden = "Confirm "+xwidget.CountOf(ready, "booking", "bookings"), ready == 0 && (!s.packsDue || len(s.expected(items)) == 0)
 	if ready == 0 {
 		b.Text = "Create packs"
 	}
@@ -83,14 +84,26 @@ func tickable(items []*item) []*item {
 
 // confirmTogether shows every warning in full. A booking to check first is only confirmed if its own box is ticked.
 func (s *screen) confirmTogether(ready, toCheck []*item) {
-	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "When you confirm, each room is booked and you can see its address."))
+	heading, total := s.nextButton.Text+"?", xwidget.NewText(xwidget.Body, totalWords(len(ready)))
+	content := xwidget.VBox(look.Space16, total)
 	content.Objects = append(content.Objects, sharedWarnings(ready)...)
 	if len(toCheck) > 0 {
+		heading = "Confirm these bookings?" // the number depends on the ticks
 		content.Add(xwidget.NewText(xwidget.Strong, "Check first. These bookings are only confirmed if you tick them."))
 	}
 	boxes := make([]*xwidget.CheckBox, len(toCheck))
+	chosen := func() []*item {
+		all := slices.Clone(ready)
+		for i, box := range boxes {
+			if box.Checked {
+				all = append(all, toCheck[i])
+			}
+		}
+		return all
+	}
+	recount := func(bool) { total.SetContent(totalWords(len(chosen()))) }
 	for i, it := range toCheck {
-		boxes[i] = xwidget.NewCheckBox("I have checked this. Confirm the booking for "+it.guest, nil)
+		boxes[i] = xwidget.NewCheckBox("I have checked this. Confirm the booking for "+it.guest, recount)
 		content.Add(xwidget.VBox(look.Space4,
 			xwidget.NewBanner(xwidget.BannerWarning, it.guestAndHost(), strings.Join(it.warnings, " ")), boxes[i]))
 	}
@@ -100,16 +113,15 @@ func (s *screen) confirmTogether(ready, toCheck []*item) {
 			xwidget.NewText(xwidget.Caption, it.bed.Nights.String()+", "+it.bed.week.Week())))
 	}
 	content.Add(list)
-	s.desk.Dialog(s.nextButton.Text+"?", content, ui.Verb{Text: "Not yet", Kind: xwidget.Secondary},
+	s.desk.Dialog(heading, content, ui.Verb{Text: "Not yet", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Confirm", Kind: xwidget.Primary, Do: func() bool {
-			for i, box := range boxes {
-				if box.Checked {
-					ready = append(ready, toCheck[i])
-				}
-			}
-			s.confirmAll(ready)
+			s.confirmAll(chosen())
 			return true
 		}})
+}
+
+func totalWords(n int) string {
+	return "You are confirming " + plural.Of(n, "booking") + ". Each room will be booked, and you will see its address."
 }
 
 func (it *item) guestAndHost() string { return it.guest + " with " + it.name }
@@ -129,7 +141,9 @@ func sharedWarnings(items []*item) (banners []fyne.CanvasObject) {
 	for _, warning := range warnings {
 		who := "For " + plural.And(guests[warning])
 		if n := len(guests[warning]); n > 1 && n == len(items) {
-			who = "For all " + plural.Of(n, "booking")
+			who = "Each of the " + plural.Of(n, "booking") + " listed below has this warning"
+		} else if n > 1 {
+			who = plural.And(guests[warning]) + " each have this warning"
 		}
 		banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, who, warning))
 	}

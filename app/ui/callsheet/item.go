@@ -155,7 +155,7 @@ func noticeWords(n *notice.Notice, now marketplace.Instant) (text string) {
 	if n.Call == "" && !n.OfTrust {
 		text += n.Status(now) + ". "
 	}
-	return strings.TrimSpace(text + n.Explanation(now))
+	return strings.TrimSpace(strings.TrimSpace(text+n.Explanation(now)) + " " + n.ToPassOn())
 }
 
 // addNews adds whether someone has been told of a confirmation or change that needs no call.

@@ -34,6 +34,9 @@ type screen struct {
 	loaded   bool
 	closed   bool
 
+	packsDue    bool // a guest with a confirmed bed needs to be sent a pack
+	latestPacks ui.Latest
+
 	header                 *xwidget.PageHeader
 	stopButton, nextButton *xwidget.Button
 	search                 *xwidget.TextField
@@ -205,6 +208,7 @@ func (s *screen) load() {
 			if s.show(); isFirst && s.focused() == nil && s.page.Size().Width > 0 {
 				s.focusList()
 			}
+			s.checkPacks()
 		}
 	})
 }

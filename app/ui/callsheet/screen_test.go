@@ -263,7 +263,8 @@ func TestABookingToCheckNeedsItsOwnTickAndThePacksComeNext(t *testing.T) {
 	o.accepting()
 	o.show(page)
 	o.press("Confirm 2 bookings")
-	uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content)[0].SetChecked(true)
+	uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content)[0].Tapped(nil)
+	uitest.Wants(t, o.Dialogs[0].Content, "You are confirming 3 bookings.")
 	accepted := o.accepted
 	o.accepted = nil
 	o.Dialogs[0].Verbs[1].Do()

@@ -194,7 +194,7 @@ func (s *screen) show(p *cohort.Proposal) {
 	s.choice.Pins = append(s.pinsBut(func(id marketplace.ID) bool { return p.LineOf(id) != nil }), p.Pins()...)
 	s.remember()
 	s.ask.SetText("Send requests to hosts")
-	if n := len(p.Calls()); n > 0 {
+	if n := countHosts(p); n > 0 {
 		s.ask.SetText("Ask " + xwidget.CountOf(n, "host", "hosts"))
 		s.ask.Enable()
 	}
@@ -274,6 +274,9 @@ func (s *screen) askHosts() {
 	body := "You will need to phone any hosts who do not use Settle and cannot be emailed. " +
 		"They will be listed on the Requests page. If a host declines or does not answer in time, Settle will request the " +
 		"next reserve room. Nothing is booked until you confirm."
+	if n := len(p.Calls()); n > countHosts(p) {
+		body = fmt.Sprintf("There are %d requests, so some hosts will get more than one. %s", n, body)
+	}
 	body = strings.TrimSpace(body + " " + unapproved(p))
 	if _, _, without := p.Counts(); without > 0 {
 		body += fmt.Sprintf(" %s still without a bed for some or all of their stay.", xwidget.CountOf(without, "person is", "people are"))

@@ -48,7 +48,7 @@ func open(t *testing.T) (*uitest.Desk, *store, *replies.Panel) {
 	room, now := w.Join("Nora Field", "RA2", m.RoleHost).Room(), m.InstantOf(s.View().Now())
 	s.request = notice.Of([]notice.Agreement{{
 		ID: s.Request(room, s.Arrival(), w.Stay(30, 28)), Room: room, Dates: w.Stay(30, 28), Stage: notice.Asked, AnswerBy: now + 60,
-		Details: notice.Details{Name: "Nora Field", MayAnswer: true},
+		Details: notice.Details{Name: "Nora Field", Guest: "Anu Roy", MayAnswer: true}, Lands: now + 86400, Airport: "LHR",
 	}}, now)[0]
 	desk := uitest.New(t)
 	panel := replies.New(desk, s, func() {})
@@ -71,7 +71,7 @@ func TestRepliesArePreviewedThenSaved(t *testing.T) {
 func TestTheLeadDecidesADoubtfulReply(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(s.row("Norman Field"))
-	uitest.Wants(t, desk.Page(), "For you to decide", "name does not match Nora Field")
+	uitest.Wants(t, desk.Page(), "For you to decide", "name does not match Nora Field", "for Anu Roy. The flight lands on", "(LHR)")
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 	uitest.Press(t, desk, "Record as accepted")
 	expect.Equal(t, desk.Done[0], s.request.Answer(true))

@@ -82,6 +82,9 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 		xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, it.Sender())), tag),
 		xwidget.NewText(xwidget.Body, cmp.Or(it.Summary, it.Subject, it.Source)),
 	}
+	if it.Outcome == reply.ToDecide && it.Request != nil {
+		lines = append(lines, xwidget.NewText(xwidget.Body, it.Request.GuestWords()))
+	}
 	if it.Outcome == reply.ToDecide {
 		lines = append(lines, xwidget.NewText(xwidget.Muted, "Subject: "+it.Subject))
 	}

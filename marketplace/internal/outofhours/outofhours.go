@@ -1,0 +1,31 @@
+// Package outofhours finds the phone number that a trust answers day and night, for packs and emails.
+package outofhours
+
+import (
+	"regexp"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// Topic is the key of the pack text that holds the number.
+const Topic = "out_of_hours"
+
+// Dialable finds a whole number that can be dialled from outside a hospital: not 999, an extension or opening hours.
+var Dialable = regexp.MustCompile(`\+(?:[\p{Zs}\p{Pd}().]{0,3}\d){10,}|\(?\b0(?:[\p{Zs}\p{Pd}().]{0,3}\d){9,}`)
+
+// Text returns the trust's English text, else the system's, if it has a phone number. Every member can read it.
+func Text(v marketplace.View, org string) (string, error) {
+	source, ok := marketplace.HelpIndexOf(v).(safetyrows.Index)
+	if !ok {
+		return "", nil
+	}
+	all, err := source.Statements(marketplace.WordsSet{}.Kind())
+	words := marketplace.WordsOf(v.System(), all, org, marketplace.DateOf(v.Now()))
+	for _, owner := range []string{org, ""} {
+		if text := words.Current(owner, Topic, marketplace.English).Text; Dialable.MatchString(text) {
+			return text, err
+		}
+	}
+	return "", err
+}

@@ -1,0 +1,52 @@
+package notice_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
+	n := newNode(t)
+	_, a := n.host("Sam")
+	first := edited(a, stage(notice.Confirmed))
+	second := edited(first, func(a *notice.Agreement) { a.ID = m.ID{8} })
+	body := func(all ...notice.Agreement) string { return n.emails(asked, all)[0].Body }
+	expect.Contains(t, body(first), "To contact Maya Okafor, reply to this email.")
+	expect.Lacks(t, body(first), "urgent")
+
+	n.w.Founder.Do(m.SetContact{Email: new("maya@example.org"), Phone: new("07700 900900")})
+	n.w.Founder.Do(m.SetWords{Org: a.GuestOrg, Topic: "out_of_hours", Text: "Bleep 4411"})
+	expect.Lacks(t, body(first), "4411")
+	n.w.Founder.Do(m.SetWords{Topic: "out_of_hours", Text: "The site manager,\n01632 960150"})
+	expect.Equal(t, strings.Count(body(first, second), "outside working hours, call:\nThe site manager, 01632 960150"), 1)
+	expect.Lacks(t, body(first), "maya@")
+	expect.Lacks(t, body(first), "900900")
+	expect.Lacks(t, body(a), "960150")
+}
+
+func TestABuddyIsToldWhenButOnlyTheLeadReadsWho(t *testing.T) {
+	n := newNode(t)
+	_, a := n.host("Bo")
+	a = edited(a, help(m.OfferBuddy), stage(notice.Confirmed))
+	a.Guest, a.Arrives = "Adaeze Nwosu", m.NewDate(2027, 7, 9)
+	body := n.emails(asked, []notice.Agreement{a})[0].Body
+	expect.Contains(t, body, "Starts: 9 July 2027")
+	expect.Lacks(t, body, "Adaeze")
+	expect.Contains(t, notice.Of([]notice.Agreement{a}, asked)[0].ToPassOn(), "meeting Adaeze Nwosu")
+	a.UsesSettle = true
+	expect.Equal(t, notice.Of([]notice.Agreement{a}, asked)[0].ToPassOn(), "")
+}
+
+func TestARequestGivesOneWayToAnswer(t *testing.T) {
+	n := newNode(t)
+	_, a := n.host("Sam")
+	email := n.emails(asked, []notice.Agreement{a})[0]
+	text, page := email.WithLinks("team@example.org")
+	expect.Contains(t, email.Body, "Reply with")
+	expect.Lacks(t, text+page, "Reply with")
+	expect.Equal(t, strings.Count(text, "Accept or Decline"), 1)
+}

@@ -1,0 +1,57 @@
+package notice
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/outofhours"
+)
+
+// leadAt is a lead, and the trust of the guest who they are responsible for.
+type leadAt struct {
+	person marketplace.ID
+	org    string
+}
+
+// leadContacts says who to contact about the confirmed arrangements in an email, without repeating itself. It never
+// gives a lead's own details: they are encrypted, and a lead who also hosts may have entered their personal number.
+func (r *Recipient) leadContacts(v marketplace.View) (all []string, _ error) {
+	var leads []leadAt
+	workPhones := map[marketplace.ID]string{}
+	for _, n := range r.Notices {
+		if n.Stage == Confirmed && n.Key.Kind != kindLead { // that notice names the contact itself
+			leads, workPhones[n.Lead] = append(leads, leadAt{n.Lead, n.GuestOrg}), cmp.Or(workPhones[n.Lead], n.LeadPhone)
+		}
+	}
+	for _, p := range r.Prompts {
+		leads = append(leads, p.lead)
+	}
+	for _, lead := range leads {
+		if lead.org == "" {
+			continue
+		}
+		text, err := lead.howToReach(v, workPhones[lead.person])
+		if err != nil {
+			return nil, err
+		}
+		if !slices.Contains(all, text) {
+			all = append(all, text)
+		}
+	}
+	return all, nil
+}
+
+func (l leadAt) howToReach(v marketplace.View, workPhone string) (string, error) {
+	names := nameReader{View: v}
+	name := typed(cmp.Or(names.ofPerson(l.person), "the recruitment lead"))
+	text := "To contact " + name + ", reply to this email."
+	if workPhone != "" {
+		text = "You can phone " + name + " on " + typed(workPhone) + "."
+	}
+	urgent, err := outofhours.Text(v, l.org)
+	if urgent != "" {
+		text += " If it is urgent, or outside working hours, call:\n" + typed(urgent)
+	}
+	return text, cmp.Or(err, names.err)
+}

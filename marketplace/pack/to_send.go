@@ -1,0 +1,25 @@
+package pack
+
+import (
+	"context"
+	"time"
+
+	"settle.example/settle/marketplace"
+)
+
+// AnyToSend reports whether any of the people has not been sent a pack, or has one that is out of date. It leaves out
+// those whose packs the user cannot read.
+func AnyToSend(ctx context.Context, from Source, arrivals []marketplace.ID, now time.Time) (bool, error) {
+	for _, id := range arrivals {
+		p, err := Read(ctx, from, id, now)
+		if code := marketplace.CodeOf(err); err != nil && (code == marketplace.NotAllowed || code == marketplace.NotFound) {
+			continue
+		} else if err != nil {
+			return false, err
+		}
+		if on, changed := p.Sent(); on.IsZero() || changed != "" {
+			return true, nil
+		}
+	}
+	return false, nil
+}

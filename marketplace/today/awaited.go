@@ -1,0 +1,23 @@
+package today
+
+import (
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// awaitedRequests returns the requests that someone else has been asked to answer, and still has time to. A lead has
+// nothing to do about them today, except for any phone call, which is a task of its own.
+func (r *reader) awaitedRequests() map[marketplace.ID]bool {
+	all := map[marketplace.ID]bool{}
+	for _, n := range r.rows.CallSheet {
+		inHand := n.Call != "" || n.State == notice.Mailed || n.State == notice.Waiting || n.State == notice.Telephoned
+		if inHand && n.NeedsAnswer() && !n.OfTrust && n.Person != r.me.Person && n.Due >= r.now {
+			all[n.ID] = true
+		}
+	}
+	return all
+}
+
+func (t *task) asksForAnswer() bool {
+	return t.kind == marketplace.TaskAnswerRequest || t.kind == marketplace.TaskAnswerPairing
+}

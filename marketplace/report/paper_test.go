@@ -112,13 +112,16 @@ func TestPDFIsTheSameForTheSameReport(t *testing.T) {
 
 func TestPDFShowsAQuestionMarkForLettersThatItsFontLacks(t *testing.T) {
 	_, drawn := pages(t, single("Zoë Łukasz Иван", "東京 😀", "{nb}"))
-	for _, want := range []string{"Zoë Łukasz Иван", "?? ?"} {
+	for _, want := range []string{"Zoë Łukasz Иван", "?? ?", "Question marks replace letters"} {
 		if !bytes.Contains(drawn[0], drawnText(want)) {
 			t.Errorf("the page lacks %q", want)
 		}
 	}
 	if !bytes.Contains(drawn[0], drawnText("nb")) {
 		t.Error("a text that looks like the sign for the number of pages is lost")
+	}
+	if _, drawn = pages(t, single("Zoë?")); bytes.Contains(drawn[0], drawnText("Question marks")) {
+		t.Error("the note is printed although nothing was replaced")
 	}
 }
 

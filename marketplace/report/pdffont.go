@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -76,9 +77,9 @@ func (f *fonts) has(buf *sfnt.Buffer, c rune) bool {
 }
 
 // fit returns the report with each letter that the fonts lack as a question
-// mark. The report must be ready, so that nothing else of it is changed.
+// mark, and a note that says so. The report must be ready, so that nothing else of it is changed.
 func (f *fonts) fit(r Report) Report {
-	buf := &sfnt.Buffer{}
+	buf, replaced := &sfnt.Buffer{}, false
 	text := func(s string) string {
 		// The sign for the number of pages is not for texts to use.
 		s = strings.ReplaceAll(s, allPages, "(nb)")
@@ -86,10 +87,15 @@ func (f *fonts) fit(r Report) Report {
 			if f.has(buf, c) {
 				return c
 			}
+			replaced = true
 			return '?'
 		}, s)
 	}
-	return r.withTexts(text)
+	if r = r.withTexts(text); replaced && r.Handout == 0 { // whoever saves a handout is warned instead
+		r.Notes = append(slices.Clip(r.Notes), "Question marks replace letters that a PDF cannot show. "+
+			"To see them, save this report as a spreadsheet or web page.")
+	}
+	return r
 }
 
 // font chooses style ("" or "B"), size in points and colour (RRGGBB).

@@ -186,7 +186,7 @@ func TestRentAndFeatures(t *testing.T) {
 func TestForAnArrival(t *testing.T) {
 	m := market()
 	d, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
-	uitest.Wants(t, page, "Ngozi Adeyemi (nurse) arrives on 7 December 2026, 06:05 and will work at Royal Surrey County Hospital.",
+	uitest.Wants(t, page, "Ngozi Adeyemi (nurse) arrives on 7 December 2026, 06:05.",
 		"Needs: halal kitchen and quiet by day.", "Leaving date (28 nights)", "Halal kitchen")
 	last := m.searches[0]
 	expect.Equal(t, last.Features, marketplace.HalalKitchen)

@@ -109,17 +109,13 @@ func (s *screen) headline() (title, subtitle string) {
 	return "Find a room", "Enter the dates first. The results update as you type."
 }
 
-// describe says who an arrival is, when they land, where they will work and what they need.
+// describe says who an arrival is, when they land and what they need. The search starts from their workplace.
 func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 	s := a.Name
 	if g, ok := desk.Reference().StaffGroup(a.Group); ok {
 		s += " (" + listing.Lower(g.Label) + ")"
 	}
-	s += " arrives on " + marketplace.LandingInFull(a.At)
-	if site, ok := desk.Reference().Workplace(a.Site); ok {
-		s += " and will work at " + site.Name
-	}
-	s += "."
+	s += " arrives on " + marketplace.LandingInFull(a.At) + "."
 	if needs := a.Needs.Labels(); len(needs) > 0 {
 		for i := range needs {
 			needs[i] = listing.Lower(needs[i])

@@ -141,12 +141,17 @@ func (r *Reference) AreasLocalFirst(names []string) (areas []string, local int) 
 }
 
 // nearestFirst returns a stably sorted copy of a list, and how many items are within a distance.
-func nearestFirst[T comparable](list []T, within float64, distance func(T) float64) (sorted []T, near int) {
-	distances := make(map[T]float64, len(list))
-	for _, item := range list {
-		if distances[item] = distance(item); distances[item] <= within {
+func nearestFirst[T any](list []T, within float64, distance func(T) float64) (sorted []T, near int) {
+	distances, order := make([]float64, len(list)), make([]int, len(list))
+	for i, item := range list {
+		if distances[i], order[i] = distance(item), i; distances[i] <= within {
 			near++
 		}
 	}
-	return slices.SortedStableFunc(slices.Values(list), func(a, b T) int { return cmp.Compare(distances[a], distances[b]) }), near
+	slices.SortFunc(order, func(a, b int) int { return cmp.Or(cmp.Compare(distances[a], distances[b]), a-b) })
+	sorted = slices.Grow(sorted, len(list))
+	for _, i := range order {
+		sorted = append(sorted, list[i])
+	}
+	return sorted, near
 }

@@ -71,7 +71,7 @@ func invite(t testing.TB, s *sqlite.Store, c *clock, dir, name, org string, role
 	if err != nil {
 		t.Fatal(err)
 	}
-	joined, err := sqlite.Join(context.Background(), dir, i, sqlite.Options{Now: c.Now})
+	joined, err := sqlite.Join(context.Background(), withTables(t, dir), i, sqlite.Options{Now: c.Now})
 	if err != nil {
 		t.Fatal(err)
 	}

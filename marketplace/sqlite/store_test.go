@@ -3,6 +3,8 @@ package sqlite_test
 import (
 	"context"
 	"io"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -21,7 +23,20 @@ func (c *clock) Now() time.Time { return c.now }
 func found(t testing.TB, change ...func(*sqlite.Founding)) (*sqlite.Store, *clock) {
 	t.Helper()
 	c := &clock{markettest.Start}
-	return foundIn(t, t.TempDir(), c, change...), c
+	return foundIn(t, withTables(t, t.TempDir()), c, change...), c
+}
+
+// withTables gives a new folder an empty data file, because running the migrations for every store took a fifth of
+// these tests' time. Tests of founding and joining themselves start from an empty folder.
+func withTables(t testing.TB, dir string) string {
+	t.Helper()
+	file, err := sqlite.EmptyFile()
+	expect.NoError(t, err)
+	if !sqlite.Exists(dir) {
+		expect.NoError(t, os.MkdirAll(dir, 0o700))
+		expect.NoError(t, os.WriteFile(filepath.Join(dir, "settle.db"), file, 0o600))
+	}
+	return dir
 }
 
 func foundIn(t testing.TB, dir string, c *clock, change ...func(*sqlite.Founding)) *sqlite.Store {

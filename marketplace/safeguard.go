@@ -114,9 +114,9 @@ func (o *Offer) refuseBarred(v View) error {
 // Older versions wrote "a safety concern" as a plain reason. The functions below hide it from people who could not read
 // the incident that it opens today.
 
-// MayKnowConcerns reports whether the actor may know of a safety concern about a guest of org, who was placed with a
+// mayKnowConcerns reports whether the actor may know of a safety concern about a guest of org, who was placed with a
 // host or volunteer.
-func (s *System) MayKnowConcerns(a Actor, org string, placedWith ID, on Date) bool {
+func (s *System) mayKnowConcerns(a Actor, org string, placedWith ID, on Date) bool {
 	return !a.Person.IsZero() && a.Person != placedWith && s.actsFor(a, org, on)
 }
 
@@ -136,12 +136,12 @@ var becauseUnsafe = because(ReasonSafety)
 // HideConcerns removes the safety reasons and private reasons that the actor may not know of from a freshly folded room.
 func (r *Room) HideConcerns(sys *System, a Actor, on Date) {
 	r.hidePrivateReasons(sys, a, on)
-	if r.Reason == ReasonSafety && !sys.MayKnowConcerns(a, r.Facts.HostOrg, r.HostPerson(), on) {
+	if r.Reason == ReasonSafety && !sys.mayKnowConcerns(a, r.Facts.HostOrg, r.HostPerson(), on) {
 		r.Reason = ReasonOther
 	}
 	for _, b := range r.Bookings {
 		if _, given := b.SafetyStep(); !given && b.Reason != ReasonSafety ||
-			sys.MayKnowConcerns(a, b.Facts.GuestOrg, r.HostPerson(), on) {
+			sys.mayKnowConcerns(a, b.Facts.GuestOrg, r.HostPerson(), on) {
 			continue
 		}
 		if b.Reason == ReasonSafety {
@@ -157,7 +157,7 @@ func (r *Room) HideConcerns(sys *System, a Actor, on Date) {
 func (o *Offer) HideConcerns(sys *System, a Actor, on Date) {
 	o.hidePrivateReasons(sys, a, on)
 	for _, p := range o.Pairings {
-		if p.Reason == ReasonSafety && !sys.MayKnowConcerns(a, p.Facts.GuestOrg, o.Facts.Volunteer, on) {
+		if p.Reason == ReasonSafety && !sys.mayKnowConcerns(a, p.Facts.GuestOrg, o.Facts.Volunteer, on) {
 			p.Reason = ReasonOther
 		}
 	}
@@ -168,7 +168,7 @@ func HostsOf(v View, arrival ID) ([]ID, error) { return hostsOf(v, arrival) }
 
 // HideConcerns is [Room.HideConcerns] for an arrival.
 func (a *Arrival) HideConcerns(sys *System, reader Actor, on Date) {
-	if !sys.MayKnowConcerns(reader, a.Facts.Org, ID{}, on) {
+	if !sys.mayKnowConcerns(reader, a.Facts.Org, ID{}, on) {
 		a.Reason = a.Reason.Plain()
 	}
 }

@@ -16,7 +16,6 @@ const (
 	nhsText     = 0x212B32
 	nhsGrey1    = 0x4C6272
 	nhsGrey2    = 0x768692
-	nhsGrey3    = 0xAEB7BD
 	nhsGrey4    = 0xD8DDE0
 	nhsGrey5    = 0xF0F4F5
 	nhsWhite    = 0xFFFFFF

@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// DefaultMaxLinks is how many computers an always-on computer serves at once.
-const DefaultMaxLinks = 1500
+// defaultMaxLinks is how many computers an always-on computer serves at once.
+const defaultMaxLinks = 1500
 
 // reservedEach is how many announced nodes of another organisation always have a place. Any member can announce one,
 // so there must be a bound.

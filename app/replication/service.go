@@ -26,7 +26,7 @@ type Options struct {
 	Pool      string // machines that can all dial each other; usually the trust's code
 	Peers     []gossip.Address
 	AlwaysOn  bool
-	MaxLinks  int  // computers served at once; 0 means DefaultMaxLinks if AlwaysOn, and otherwise a desktop's few
+	MaxLinks  int  // computers served at once; 0 means defaultMaxLinks if AlwaysOn, and otherwise a desktop's few
 	Discover  bool // look for others on the local network, and be found there
 	// Outbound falls back to dialling only if another program has the port of Listen.
 	Outbound bool
@@ -139,7 +139,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	config.AlwaysOn, config.Discover, config.Logger, config.Book = o.AlwaysOn, o.Discover, o.Logger, book{s.store}
 	config.Twin, config.Notice, config.Removed, config.Clock = s.twin, s.notice, s.removed, s.now
 	if o.MaxLinks > 0 || o.AlwaysOn {
-		config.SetMaxLinks(cmp.Or(o.MaxLinks, DefaultMaxLinks))
+		config.SetMaxLinks(cmp.Or(o.MaxLinks, defaultMaxLinks))
 	}
 	s.reserve(ctx)
 	config.Reserved = s.reserved

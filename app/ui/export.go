@@ -8,21 +8,21 @@ import (
 	"settle.example/settle/marketplace/accesslog"
 )
 
-// Exporter is a [Desk] that can add to the access log. The shell is one.
-type Exporter interface {
+// exporter is a [Desk] that can add to the access log. The shell is one.
+type exporter interface {
 	RecordExport(ctx context.Context, x accesslog.Export) error
 }
 
-var _ Exporter = (*Shell)(nil)
+var _ exporter = (*Shell)(nil)
 
-// RecordExport implements [Exporter].
+// RecordExport adds an export to the access log.
 func (s *Shell) RecordExport(ctx context.Context, x accesslog.Export) error {
 	return x.Record(ctx, s.o.Store)
 }
 
 // RecordExport adds to the access log that personal details are being saved. Do not call it on the UI goroutine.
 func RecordExport(ctx context.Context, desk Desk, x accesslog.Export) error {
-	to, ok := desk.(Exporter)
+	to, ok := desk.(exporter)
 	if !ok {
 		return marketplace.Errorf(marketplace.Unavailable, "Settle could not add this file to the access log.")
 	}

@@ -146,8 +146,8 @@ func (p *Plan) Starts() marketplace.Instant {
 	return cmp.Or(first, marketplace.LandedBy(marketplace.LandingOn(p.Day())))
 }
 
-// IsAhead reports whether the plan is still to happen, or is happening now.
-func (p *Plan) IsAhead(now marketplace.Instant) bool {
+// isAhead reports whether the plan is still to happen, or is happening now.
+func (p *Plan) isAhead(now marketplace.Instant) bool {
 	if p.State != Accepted && p.State != Confirmed && p.State != Cancelled {
 		return false
 	}
@@ -162,7 +162,7 @@ func (p *Plan) IsUnderWay(now marketplace.Instant) bool {
 // IsClose reports whether a firm plan is for today or tomorrow.
 func (p *Plan) IsClose(now marketplace.Instant) bool {
 	begun := !p.IsStay() && now > p.Starts()
-	return p.State == Confirmed && p.IsAhead(now) && !begun && p.Day() <= now.Date()+1
+	return p.State == Confirmed && p.isAhead(now) && !begun && p.Day() <= now.Date()+1
 }
 
 // JustChanged reports whether someone else has changed the plan in the last few days.
@@ -176,7 +176,7 @@ func (p *Plan) JustChanged(now marketplace.Instant) bool {
 
 // Ahead returns the plans that are still to happen, the soonest first.
 func Ahead(all []Plan, now marketplace.Instant) []Plan {
-	all = slices.DeleteFunc(slices.Clone(all), func(p Plan) bool { return !p.IsAhead(now) })
+	all = slices.DeleteFunc(slices.Clone(all), func(p Plan) bool { return !p.isAhead(now) })
 	slices.SortFunc(all, func(x, y Plan) int {
 		return cmp.Or(cmp.Compare(x.Starts(), y.Starts()), slices.Compare(x.ID[:], y.ID[:]))
 	})

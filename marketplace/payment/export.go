@@ -39,7 +39,7 @@ type Adjustment struct {
 	Amounts
 	Booking           marketplace.ID
 	Host, Guest, Room string
-	Month, Exported   marketplace.Date
+	Month             marketplace.Date
 	Calculation       string
 }
 
@@ -48,7 +48,7 @@ func (m *Month) Adjustments() (all []Adjustment) {
 	for _, r := range m.tableRows() {
 		if r.Adjusts {
 			all = append(all, Adjustment{
-				r.amounts(), r.Booking, r.host.Name, r.guest, r.room, monthOf(r.From).From, r.Exported,
+				r.amounts(), r.Booking, r.host.Name, r.guest, r.room, monthOf(r.From).From,
 				marketplace.Calculation("", r.Nights, r.Week, r.Owed),
 			})
 		}

@@ -40,20 +40,20 @@ func (s Stay) ForGuest() []string { return s.sentences(toGuest) }
 // Sentences says who pays what, for staff and the agreement. It is empty if that is not recorded.
 func (s Stay) Sentences() []string { return s.sentences(aboutGuest) }
 
-// ForHost says who pays what, or that this is not known.
-func (s Stay) ForHost() []string {
+// forHost says who pays what, or that this is not known.
+func (s Stay) forHost() []string {
 	if !s.Recorded() {
 		return []string{"The trust has not yet recorded who pays the rent."}
 	}
 	return s.sentences(aboutGuest)
 }
 
-// ForReader is [Stay.ForHost], addressed to the reader if they are the host.
+// ForReader is forHost, addressed to the reader if they are the host.
 func (s Stay) ForReader(isHost bool) []string {
 	if isHost && s.Recorded() {
 		return s.sentences(toHost)
 	}
-	return s.ForHost()
+	return s.forHost()
 }
 
 // DepositForGuest returns "" unless the host has asked for a deposit.

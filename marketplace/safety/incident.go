@@ -136,7 +136,6 @@ type Incident struct {
 	Kind  Kind
 	Open  bool
 	Title string // "Safety incident about Hana Host"
-	Org   string // whose leads can read it
 
 	Person                 marketplace.ID // the member whom it is about, if any
 	Room, Booking, Pairing marketplace.ID
@@ -203,7 +202,7 @@ func IncidentByID(v marketplace.View, id marketplace.ID) (Incident, error) {
 func (d *desk) describeIncident(x *incident) Incident {
 	report := x.read[0]
 	described := Incident{
-		ID: x.id, Kind: x.kind, Open: !x.ended, Org: x.thread.org, Person: x.person, Room: x.room, Booking: x.booking,
+		ID: x.id, Kind: x.kind, Open: !x.ended, Person: x.person, Room: x.room, Booking: x.booking,
 		Pairing: x.pairing, Guests: x.guests, Text: report.fields[fieldText], ReportedBy: d.personName(x.reporter()),
 		Reported: x.opened(), KeptUntil: x.keptUntil(), ReporterOnly: x.reporterOnly,
 	}

@@ -106,7 +106,6 @@ type Stop struct {
 	Person, Room marketplace.ID // one of them
 	Name         string
 	Since        marketplace.Instant
-	By           marketplace.ID
 	ByName       string
 	MayResume    bool
 }
@@ -129,7 +128,7 @@ func Stops(v marketplace.View) ([]Stop, error) {
 
 func (d *desk) describeStop(s *stop) Stop {
 	described := Stop{
-		Person: s.person, Name: d.keptName(s.subject(), s.name), Since: s.since, By: s.by, ByName: d.personName(s.by),
+		Person: s.person, Name: d.keptName(s.subject(), s.name), Since: s.since, ByName: d.personName(s.by),
 		MayResume: d.isCoordinator(),
 	}
 	if s.person.IsZero() {

@@ -28,7 +28,6 @@ const (
 
 // invitation is the fields that say how an invitation can be used.
 type invitation struct {
-	s            *screen
 	until        *xwidget.DateField
 	addresses    *xwidget.TextField
 	untilF       *xwidget.Field
@@ -37,7 +36,7 @@ type invitation struct {
 }
 
 func (s *screen) newInvitation() *invitation {
-	v := &invitation{s: s, until: xwidget.NewDateField(nil), addresses: xwidget.NewTextArea(3, 0)}
+	v := &invitation{until: xwidget.NewDateField(nil), addresses: xwidget.NewTextArea(3, 0)}
 	v.until.Now = s.desk.Now
 	v.until.Min = s.today().Time()
 	v.until.SetValue((s.today() + defaultValidDays).Time())

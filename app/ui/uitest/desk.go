@@ -46,7 +46,7 @@ type Desk struct {
 	reference *assets.Reference
 }
 
-// RecordExport implements [ui.Exporter].
+// RecordExport stands in for [ui.Shell.RecordExport].
 func (d *Desk) RecordExport(_ context.Context, x accesslog.Export) error {
 	d.Exports = append(d.Exports, x)
 	return nil

@@ -29,8 +29,7 @@ type demoRoom struct {
 
 // demoHost is a host of the demo system with a computer of their own.
 type demoHost struct {
-	name, org, outcode string
-	address            string
+	name, org, address string
 	adults, children   int
 	languages          []string
 	rules, door        string
@@ -56,24 +55,24 @@ const residences = "RESGU"
 
 func demoHosts() []demoHost {
 	return []demoHost{
-		{founderName, "RA2", "GU1", "14 Larkspur Rise, Guildford", 2, 0, []string{"en", "cy"}, "Please take your shoes off " +
+		{founderName, "RA2", "14 Larkspur Rise, Guildford", 2, 0, []string{"en", "cy"}, "Please take your shoes off " +
 			"before going upstairs. Visitors are welcome until 10pm.", "Go through the side gate to the blue door. " +
 			"The doorbell is stiff, so press it hard.", 2, true},
-		{"Joan Whitfield", "RA2", "GU2", "3 Tannery Walk, Guildford", 1, 0, []string{"en", "fr"}, "No smoking, please. Keep the noise down after 11pm.", "The key safe is by the back door. I’ll text you the code.", 2, false},
-		{"Daniel Osei", "RA2", "GU1", "Flat 6, Orchard Place, Guildford", 2, 1, []string{"en", "ak"}, "We cook a lot and " +
+		{"Joan Whitfield", "RA2", "3 Tannery Walk, Guildford", 1, 0, []string{"en", "fr"}, "No smoking, please. Keep the noise down after 11pm.", "The key safe is by the back door. I’ll text you the code.", 2, false},
+		{"Daniel Osei", "RA2", "Flat 6, Orchard Place, Guildford", 2, 1, []string{"en", "ak"}, "We cook a lot and " +
 			"are happy to share. Please label your shelf.", "Ring the bell for " +
 			"flat 6, then take the lift to the second floor.", 1, false},
-		{"Ruth Hanley", "RTP", "RH1", "27 Colliers Lane, Redhill", 2, 2, []string{"en"}, "The children are in bed by 8pm. No pets, please.", "Come to the front " +
+		{"Ruth Hanley", "RTP", "27 Colliers Lane, Redhill", 2, 2, []string{"en"}, "The children are in bed by 8pm. No pets, please.", "Come to the front " +
 			"door. The porch light comes on automatically.", 2, false},
-		{"Imran Siddiqui", "RTK", "KT16", "9 Ferry Row, Chertsey", 2, 1, []string{"en", "ur", "pa"}, "We keep a halal " +
+		{"Imran Siddiqui", "RTK", "9 Ferry Row, Chertsey", 2, 1, []string{"en", "ur", "pa"}, "We keep a halal " +
 			"kitchen. Please do not bring alcohol into the house.", "Look for the white gate. You can park on the left.", 1, true},
-		{"Beth Carver", "RTK", "KT15", "41 Crouch Oak Lane, Addlestone", 1, 0, []string{"en", "de"}, "I have 2 cats. " +
+		{"Beth Carver", "RTK", "41 Crouch Oak Lane, Addlestone", 1, 0, []string{"en", "de"}, "I have 2 cats. " +
 			"Please be quiet during the day if anyone is sleeping after a night shift.", "It’s the blue door next to the bakery.", 2, false},
-		{"Lucy Amankwah", "RXX", "KT22", "18 Gravel Hill, Leatherhead", 2, 0, []string{"en", "ak", "ee"}, "You’re welcome to " +
+		{"Lucy Amankwah", "RXX", "18 Gravel Hill, Leatherhead", 2, 0, []string{"en", "ak", "ee"}, "You’re welcome to " +
 			"join us for Sunday lunch. Please finish in the bathroom by 7am.", "Ring the top bell, and mind the step.", 1, false},
-		{"Peter Lindqvist", "RTP", "RH2", "5 Heathfield Close, Reigate", 2, 0, []string{"en", "sv"}, "Please keep bikes in " +
+		{"Peter Lindqvist", "RTP", "5 Heathfield Close, Reigate", 2, 0, []string{"en", "sv"}, "Please keep bikes in " +
 			"the shed. The recycling goes out on Thursdays.", "Come through the garden to the back door.", 1, false},
-		{"Carol Deakin", "RA2", "GU7", "2 Weyside, Godalming", 1, 0, []string{"en"}, "This is a women-only home, and the kitchen is vegetarian.", "Number 2 is the cottage behind number 4.", 2, false},
+		{"Carol Deakin", "RA2", "2 Weyside, Godalming", 1, 0, []string{"en"}, "This is a women-only home, and the kitchen is vegetarian.", "Number 2 is the cottage behind number 4.", 2, false},
 	}
 }
 

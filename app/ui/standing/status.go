@@ -123,12 +123,3 @@ func NeedTag(want marketplace.Want, need marketplace.Provided) (look.Tone, strin
 	}
 	return look.Warning, need.Label
 }
-
-// GapTag returns the colour and words of a gap in an arrival's plan. A pickup that has still to be arranged is amber,
-// because they could take a taxi. A missing bed, or a plan that has broken, is red.
-func GapTag(g marketplace.Gap) (look.Tone, string) {
-	if g.Kind == marketplace.GapPickup && g.About.IsZero() {
-		return look.Warning, g.Words()
-	}
-	return look.Danger, g.Words()
-}

@@ -26,7 +26,7 @@ func found(t testing.TB, change ...func(*sqlite.Founding)) (*sqlite.Store, *cloc
 	return foundIn(t, withTables(t, t.TempDir()), c, change...), c
 }
 
-// withTables gives a new folder an empty data file, because running the migrations for every store took a fifth of
+// withTables gives a new folder an empty data file, because running the migrations for every store took a sixth of
 // these tests' time. Tests of founding and joining themselves start from an empty folder.
 func withTables(t testing.TB, dir string) string {
 	t.Helper()

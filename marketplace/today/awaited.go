@@ -5,15 +5,18 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
-// awaitedRequests returns the requests that someone else has been asked to answer, and still has time to. A lead has
-// nothing to do about them today, except for any phone call, which is a task of its own.
-func (r *reader) awaitedRequests() map[marketplace.ID]bool {
+// awaitedRequests returns the requests that someone else has to answer soon, if they would fill a lead's list for today.
+// The lead has nothing to do about them yet, except for any phone call, which is a task of its own.
+func (r *reader) awaitedRequests(soon marketplace.Span) map[marketplace.ID]bool {
 	all := map[marketplace.ID]bool{}
 	for _, n := range r.rows.CallSheet {
 		inHand := n.Call != "" || n.State == notice.Mailed || n.State == notice.Waiting || n.State == notice.Telephoned
-		if inHand && n.NeedsAnswer() && !n.OfTrust && n.Person != r.me.Person && n.Due >= r.now {
+		if inHand && n.NeedsAnswer() && !n.OfTrust && n.Person != r.me.Person && n.Due >= r.now && soon.Has(n.Due) {
 			all[n.ID] = true
 		}
+	}
+	if len(all) <= firstShown {
+		return nil
 	}
 	return all
 }

@@ -10,18 +10,21 @@ import (
 	"settle.example/settle/marketplace/today"
 )
 
-func TestAnEmailedRequestIsOnlyUrgentForThePersonWhoWasAsked(t *testing.T) {
+func TestManyEmailedRequestsAreOnlyUrgentForThePersonWhoWasAsked(t *testing.T) {
 	c := newColleagues(t)
 	now := c.Instant()
-	a := notice.Agreement{ID: m.ID{1}, Person: c.host, Help: m.OfferBuddy, Stage: notice.Asked, Since: now, AnswerBy: now + 3600}
-	a.Node.Active, a.Contact.EmailIn.Seq = true, 1
-	rows := taskrows.Rows{
-		Pairings:  []taskrows.Pairing{{ID: a.ID, Volunteer: c.host, Kind: a.Help, State: m.PairingAsked, Deadline: a.AnswerBy}},
-		CallSheet: notice.CallSheet(notice.Of([]notice.Agreement{a}, now)),
+	var rows taskrows.Rows
+	var asked []notice.Agreement
+	urgentFor := func(who string) int {
+		return today.AgendaOf(desk{view: c.all[who].View()}, &rows, today.Query{Summary: true}).Urgent
 	}
-	for who, urgent := range map[string]int{"host": 1, "host's lead": 0} {
-		agenda := today.AgendaOf(desk{view: c.all[who].View()}, &rows, today.Query{Summary: true})
-		expect.Equal(t, agenda.Urgent, urgent, who)
-		expect.Len(t, agenda.Lines, 1-urgent, who)
+	for i, forLead := range []int{1, 2, 3, 4, 0} {
+		a := notice.Agreement{ID: m.ID{byte(i + 1)}, Person: c.host, Help: m.OfferBuddy, Stage: notice.Asked, Since: now, AnswerBy: now + 3600}
+		a.Node.Active, a.Contact.EmailIn.Seq = true, 1
+		asked = append(asked, a)
+		rows.Pairings = append(rows.Pairings, taskrows.Pairing{ID: a.ID, Volunteer: c.host, Kind: a.Help, State: m.PairingAsked, Deadline: a.AnswerBy})
+		rows.CallSheet = notice.CallSheet(notice.Of(asked, now))
+		expect.Equal(t, urgentFor("host"), i+1)
+		expect.Equal(t, urgentFor("host's lead"), forLead)
 	}
 }

@@ -63,7 +63,7 @@ func (r *reader) rankTasks(tasks []task) {
 		next++
 	}
 	soon := marketplace.Span{From: startOf(marketplace.NightOf(r.now)), Until: startOf(next) + 12*hour + 1}
-	landing, awaited := map[marketplace.ID]bool{}, r.awaitedRequests()
+	landing, awaited := map[marketplace.ID]bool{}, r.awaitedRequests(soon)
 	for _, l := range r.rows.Landings {
 		landing[l.Arrival] = true
 	}

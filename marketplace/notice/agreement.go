@@ -157,10 +157,23 @@ func (a *Agreement) Who() string {
 
 // Number returns the phone number, or says who has it.
 func (a *Agreement) Number() string {
-	if a.Phone == "" && !a.OfTrust && (!a.MayAnswer || !a.Contact.PhoneIn.IsZero()) {
+	if a.OthersPhone() {
 		return "Ask the leads at " + a.OrgName + " to phone them"
 	}
 	return cmp.Or(a.Phone, "No phone number recorded")
+}
+
+// OthersPhone reports whether only the leads at the person's own trust can read their number.
+func (a *Agreement) OthersPhone() bool {
+	return a.Phone == "" && !a.OfTrust && (!a.MayAnswer || !a.Contact.PhoneIn.IsZero())
+}
+
+// ContactedLabel names the button that records a call. It ends the task for every lead, so passing on a message is not enough.
+func (a *Agreement) ContactedLabel() string {
+	if a.OthersPhone() {
+		return "I have spoken to them myself"
+	}
+	return "Mark as contacted"
 }
 
 // nameReader keeps its first error.

@@ -42,7 +42,7 @@ func (r *reader) phoneText(n notice.Notice) text {
 		return t
 	}
 	t.title, t.detail = "Please phone "+n.Who(), sentences(n.Summary(), n.Explanation(r.now))
-	if n.Phone != "" {
+	if t.ways[0].Label = n.ContactedLabel(); n.Phone != "" {
 		t.title += " on " + n.Phone
 	} else {
 		t.detail = sentences(t.detail, n.Number()+".")

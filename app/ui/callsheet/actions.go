@@ -46,7 +46,9 @@ func (s *screen) rowActions(r *row) (all actions) {
 		all.add(xwidget.Secondary, "Accept all", 'a', func() { s.accept(open) })
 		all.add(xwidget.Secondary, "Decline all", 'd', func() { s.decline(open) })
 	}
-	if len(calls) > 0 {
+	if len(calls) > 0 && calls[0].notice.OthersPhone() { // no key, because a slip would end the other trust's task
+		all.add(xwidget.Quiet, calls[0].notice.ContactedLabel(), 0, func() { s.contacted(calls) })
+	} else if len(calls) > 0 {
 		all.add(xwidget.Secondary, "No answer", 'n', func() { s.noAnswer(calls) })
 		all.add(xwidget.Quiet, "Mark as contacted", 'm', func() { s.contacted(calls) })
 	}

@@ -19,6 +19,7 @@ import (
 type contact struct {
 	key                 contactKey
 	name, number, email string
+	viaLeads            bool // number only says who can phone them
 }
 
 type contactKey struct {
@@ -27,7 +28,7 @@ type contactKey struct {
 }
 
 func contactOf(a *notice.Agreement) contact {
-	c := contact{contactKey{id: cmp.Or(a.Person, a.Room, a.ID)}, a.Who(), a.Number(), a.Email}
+	c := contact{contactKey{id: cmp.Or(a.Person, a.Room, a.ID)}, a.Who(), a.Number(), a.Email, a.OthersPhone()}
 	if a.OfTrust {
 		c.key, c.number = contactKey{org: a.Org}, a.Phone
 	} else if a.Name == "" {
@@ -80,12 +81,13 @@ func (it *item) canConfirm() bool {
 // lister turns records into items, one for each booking or pairing.
 type lister struct {
 	now   time.Time
+	me    marketplace.ID
 	items []*item
 	byID  map[marketplace.ID]*item
 }
 
-func itemsOf(r records, now time.Time) []*item {
-	l := lister{now: now, byID: map[marketplace.ID]*item{}}
+func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
+	l := lister{now: now, me: me, byID: map[marketplace.ID]*item{}}
 	sheet := notice.CallSheet(r.notices)
 	for i := range sheet {
 		l.addNotice(&sheet[i])
@@ -130,9 +132,12 @@ func itemOf(n *notice.Notice, status standing.Request) *item {
 func (l *lister) addNotice(n *notice.Notice) {
 	it, now := l.add(itemOf(n, standing.RequestWaiting)), marketplace.InstantOf(l.now)
 	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now)}
-	if n.Call != "" {
+	switch {
+	case n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me:
+		it.status, it.lines[1] = standing.RequestToAnswer, "This request is for you. Please answer by "+n.Due.String()+"."
+	case n.Call != "":
 		it.status = standing.RequestToPhone
-	} else if n.OfTrust && n.MayAnswer {
+	case n.OfTrust && n.MayAnswer:
 		it.status = standing.RequestToAnswer
 	}
 }

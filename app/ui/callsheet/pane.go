@@ -110,7 +110,7 @@ func (s *screen) showPane() {
 
 func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 	who := xwidget.VBox(2, xwidget.NewText(xwidget.Heading, r.name))
-	if r.number != "" {
+	if r.number != "" && (!r.viaLeads || slices.ContainsFunc(r.items, (*item).needsCall)) {
 		who.Add(xwidget.NewText(xwidget.Body, r.number))
 	}
 	parts := []fyne.CanvasObject{who, s.buttons(s.rowActions(r))}

@@ -30,7 +30,7 @@ type records struct {
 	declined []*item
 }
 
-// bed is a search for a room, or an accepted booking that was requested singly.
+// bed is a search for a room, or a booking that was requested singly and needs confirming or an address.
 type bed struct {
 	marketplace.CallRow
 	host      *notice.Agreement // nil until a host has accepted
@@ -46,7 +46,7 @@ func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r
 	if r.notices, err = source.Notices(ctx, marketplace.ID{}); err != nil || !ok {
 		return r, err
 	}
-	if r.beds, err = readBeds(ctx, data); err != nil {
+	if r.beds, err = readBeds(ctx, data, now.Date()); err != nil {
 		return r, err
 	}
 	if r.searches, err = match.Read(ctx, data, match.Searches, nil); err != nil {
@@ -59,7 +59,7 @@ func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r
 	return r, err
 }
 
-func readBeds(ctx context.Context, data Data) (beds []bed, _ error) {
+func readBeds(ctx context.Context, data Data, today marketplace.Date) (beds []bed, _ error) {
 	calls, err := data.Calls(ctx)
 	if err != nil {
 		return nil, err
@@ -68,14 +68,22 @@ func readBeds(ctx context.Context, data Data) (beds []bed, _ error) {
 	if err != nil {
 		return nil, err
 	}
+	unaddressed, err := withoutAddress(ctx, data, today)
+	if err != nil {
+		return nil, err
+	}
 	for _, c := range calls {
 		beds = append(beds, bed{CallRow: c})
 	}
-	for _, b := range accepted {
+	for _, b := range slices.Concat(accepted, unaddressed) {
+		state := marketplace.CallAccepted
+		if b.State == marketplace.StateConfirmed {
+			state = marketplace.CallBooked
+		}
 		isListed := func(c marketplace.CallRow) bool { return c.Booking == b.Booking && c.State != marketplace.CallAsking }
 		if b.Side == marketplace.SideGuest && !slices.ContainsFunc(calls, isListed) {
 			beds = append(beds, bed{CallRow: marketplace.CallRow{
-				Arrival: b.Arrival, Name: b.Guest, Nights: b.Dates, State: marketplace.CallAccepted, Booking: b.Booking, Room: b.Room, RoomTitle: b.RoomTitle,
+				Arrival: b.Arrival, Name: b.Guest, Nights: b.Dates, State: state, Booking: b.Booking, Room: b.Room, RoomTitle: b.RoomTitle,
 			}})
 		}
 	}
@@ -87,6 +95,25 @@ func readBeds(ctx context.Context, data Data) (beds []bed, _ error) {
 		}
 		return nil
 	})
+}
+
+// withoutAddress returns the confirmed bookings whose host must still be asked for the address.
+func withoutAddress(ctx context.Context, data Data, today marketplace.Date) (all []marketplace.BookingRow, _ error) {
+	confirmed, err := data.Bookings(ctx, marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateConfirmed}, From: today})
+	if err != nil {
+		return nil, err
+	}
+	err = data.WithView(ctx, func(v marketplace.View) error {
+		for _, b := range confirmed {
+			if room, err := v.Room(b.Room); err == nil && room.Facts.Lacks().Address {
+				all = append(all, b)
+			} else if err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
+				return err
+			}
+		}
+		return nil
+	})
+	return all, err
 }
 
 // readRoom adds the host of an accepted or confirmed booking, and what the room lacks.

@@ -102,7 +102,9 @@ func rowsOf(items []*item, f filter) (rows []*row) {
 			r = &row{contact: it.contact}
 			byKey[it.key], rows = r, append(rows, r)
 		}
-		r.number = cmp.Or(r.number, it.number)
+		if r.number == "" {
+			r.number, r.viaLeads = it.number, it.viaLeads
+		}
 		isOther := f.who == hosts && !it.isRoom || f.who == volunteers && it.isRoom
 		if !isOther && f.hasStatus(it) && !slices.ContainsFunc(typed, func(word string) bool { return !strings.Contains(it.words, word) }) {
 			r.found = append(r.found, it)
@@ -144,8 +146,17 @@ func columns() []xwidget.Column[*row] {
 			}
 			return ""
 		}},
-		{Title: "Status", Width: 150, Cell: func(r *row) xwidget.Cell { return xwidget.TagCell(r.first().tag()) }},
+		{Title: "Status", Width: 150, Cell: (*row).statusCell},
 	}
+}
+
+// statusCell also shows a call about one of the person's other requests, so that the rows agree with the count of calls.
+func (r *row) statusCell() xwidget.Cell {
+	cell := xwidget.TagCell(r.first().tag())
+	if !r.first().needsCall() && slices.ContainsFunc(r.items, (*item).needsCall) {
+		cell.Secondary = "Also needs a call"
+	}
+	return cell
 }
 
 func (r *row) summary() string {

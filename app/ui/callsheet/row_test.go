@@ -74,3 +74,48 @@ func TestAWaitingAnswerIsNamedAndItsUndoIsClearOfMessages(t *testing.T) {
 		expect.Equal(t, undo.Size().Width > 0 && right < laptop(1024).Width/3, true, "messages appear at the right")
 	}
 }
+
+func TestARowShowsACallAboutItsOtherRequests(t *testing.T) {
+	o := newOffice(t)
+	emailed := o.request(1, "Ann Lee", 24)
+	emailed.Node.Active, emailed.Contact.EmailIn.Seq = true, 1
+	o.show(page)
+	expect.Equal(t, o.grid().Cells(0)[3].Secondary, "")
+	o.request(1, "Ann Lee", 72)
+	o.reload()
+	expect.Equal(t, o.rows(), []string{"Ann Lee: Requested"})
+	expect.Equal(t, o.grid().Cells(0)[3].Secondary, "Also needs a call")
+}
+
+func TestALeadWithoutTheNumberCannotEndTheCallByASlip(t *testing.T) {
+	o := newOffice(t)
+	a := o.request(1, "Rita Royal", 24)
+	a.Phone, a.MayAnswer, a.OrgName = "", false, "Royal Surrey"
+	o.show(page)
+	o.wants("Ask the leads at Royal Surrey to phone them", "I have spoken to them myself")
+	o.keys("mn")
+	expect.Equal(t, o.rows(), []string{"Rita Royal: Please phone"})
+	o.press("I have spoken to them myself")
+	expect.Contains(t, uitest.Said(o.Page()), "Rita Royal has been contacted.")
+}
+
+func TestALeadIsToldThatARequestIsForThem(t *testing.T) {
+	o := newOffice(t)
+	o.Desk.Person.Person = o.request(1, "Tom Price", 24).Person
+	o.show(page)
+	expect.Equal(t, o.rows(), []string{"Tom Price: Needs an answer"})
+	o.wants("This request is for you.")
+}
+
+func TestAConfirmedBookingStaysListedUntilItHasAnAddress(t *testing.T) {
+	o := newOffice(t)
+	for title, importKey := range map[string][16]byte{"Attic": {1}, "Annexe": {}} { // only an import can lack one
+		host := o.world.Join("Host of "+title, "RA2", m.RoleHost|m.RoleLead)
+		room, dates := host.Room(func(c *m.ListRoom) { c.Words.Title, c.Facts.Import = title, importKey }), o.world.Stay(35, 28)
+		booking := o.Booked(host, room, o.Arrival(), dates)
+		o.confirmed = append(o.confirmed, m.BookingRow{Booking: booking, Room: room, Dates: dates, State: m.StateConfirmed, Side: m.SideGuest})
+	}
+	o.show(page)
+	expect.Equal(t, o.rows(), []string{"The host of “Attic”: Follow up"})
+	o.wants("This room has no address", "Enter address")
+}

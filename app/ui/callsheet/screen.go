@@ -194,10 +194,10 @@ func (s *screen) focusList() {
 }
 
 func (s *screen) load() {
-	now := s.desk.Now()
+	me, now := s.desk.Me().Person, s.desk.Now()
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) ([]*item, error) {
 		r, err := read(ctx, s.data, marketplace.InstantOf(now))
-		return itemsOf(r, now), err
+		return itemsOf(r, me, now), err
 	}, func(items []*item, err error) {
 		switch isFirst := !s.loaded; {
 		case s.closed:

@@ -29,6 +29,7 @@ type store struct {
 	open          []notice.Agreement
 	calls         []m.CallRow
 	accepted      []m.BookingRow
+	confirmed     []m.BookingRow
 	pairings      []m.PairingRow
 	declinedRooms []m.BookingRow
 	declinedHelp  []m.PairingRow
@@ -40,10 +41,9 @@ func (s *store) Notices(context.Context, m.ID) ([]notice.Notice, error) {
 }
 func (s *store) Calls(context.Context) ([]m.CallRow, error) { return s.calls, nil }
 func (s *store) Bookings(_ context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
-	if f.States[0] == m.StateDeclined {
-		return s.declinedRooms, nil
-	}
-	return s.accepted, nil
+	return map[m.BookingState][]m.BookingRow{
+		m.StateAccepted: s.accepted, m.StateConfirmed: s.confirmed, m.StateDeclined: s.declinedRooms,
+	}[f.States[0]], nil
 }
 
 func (s *store) Pairings(_ context.Context, f m.PairingFilter) ([]m.PairingRow, error) {

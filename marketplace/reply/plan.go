@@ -203,11 +203,17 @@ func (it *Item) refusedBy(err error) bool {
 // Save saves the replies that were ready in this preview and still are. Each is saved separately, because one answer
 // can take the nights or the place that another needs. It returns the result, even after an error.
 func (p *Plan) Save(ctx context.Context, store Store) (*Plan, error) {
+	return p.SaveWithProgress(ctx, store, func(int, int) {})
+}
+
+// SaveWithProgress is like [Plan.Save], and reports how many of the emails it has been through.
+func (p *Plan) SaveWithProgress(ctx context.Context, store Store, progress func(done, total int)) (*Plan, error) {
 	fresh, err := Preview(ctx, store, p.mail)
 	if err != nil {
 		return p, err
 	}
 	for i := range fresh.Items {
+		progress(i, len(fresh.Items))
 		it := &fresh.Items[i]
 		if it.Outcome != Ready || !slices.ContainsFunc(p.Items, func(seen Item) bool { return seen.Outcome == Ready && seen.command == it.command }) {
 			continue

@@ -27,6 +27,7 @@ type Panel struct {
 	mail   reply.Mail // everything given since the panel opened, so that contradictions between files are found
 	plan   *reply.Plan
 	busy   bool
+	saving bool // a preview read now would mix saved and unsaved replies
 	queued []func(*reply.Mail)
 	closes int // so that reading which ends later does not open the panel again
 	limit  int
@@ -91,7 +92,7 @@ func (p *Panel) add(read func(*reply.Mail)) {
 }
 
 func (p *Panel) next() {
-	if p.busy || len(p.queued) == 0 {
+	if p.busy || p.saving || len(p.queued) == 0 {
 		return
 	}
 	reads, closes := p.queued, p.closes
@@ -118,10 +119,13 @@ func (p *Panel) next() {
 
 func (p *Panel) save() {
 	shown, result, read := p.plan, p.plan, len(p.mail.Messages)
-	p.desk.Long("Saving replies", func(ctx context.Context, _ func(done, total int)) (err error) {
-		result, err = shown.Save(ctx, p.store)
+	p.saving = true
+	p.show()
+	p.desk.Long("Saving replies", func(ctx context.Context, progress func(done, total int)) (err error) {
+		result, err = shown.SaveWithProgress(ctx, p.store, progress)
 		return err
 	}, func(err error) {
+		p.saving = false
 		for i := range result.Items {
 			if it := &result.Items[i]; it.Outcome == reply.Saved {
 				status := it.Status()
@@ -139,6 +143,9 @@ func (p *Panel) save() {
 		}
 		if err == nil && len(p.mail.Messages) == read && result.Count(reply.Ready)+result.Count(reply.ToDecide)+len(result.Problems()) == 0 {
 			p.close() // nothing is left to read, and the requests are underneath
+		} else {
+			p.plan = result
+			p.show()
 		}
 		p.Reload(marketplace.Change{})
 	})
@@ -155,7 +162,9 @@ func (p *Panel) show() {
 	actions := []fyne.CanvasObject{paste, choose, folder, xwidget.NewButton(xwidget.Quiet, "Close replies", p.close)}
 	parts := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "Select the replies in your inbox, copy them and paste them here. "+
 		"You can also drag saved emails (.eml) or a CSV export onto this page. You can check them before you save.")}
-	if p.plan != nil {
+	if p.saving {
+		actions, parts = nil, []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "Saving the replies…")}
+	} else if p.plan != nil {
 		parts = p.preview()
 		if n := p.plan.Count(reply.Ready); n > 0 {
 			save := xwidget.NewButton(xwidget.Primary, "Save "+plural.Count(n, "reply", "replies"), p.save)

@@ -21,6 +21,7 @@ type store struct {
 	*markettest.Device
 	request notice.Notice
 	saved   []m.Command
+	onDo    func()
 }
 
 func (s *store) Notices(context.Context, m.ID) ([]notice.Notice, error) {
@@ -30,7 +31,9 @@ func (s *store) Notices(context.Context, m.ID) ([]notice.Notice, error) {
 func (s *store) Referenced(context.Context, string) ([]m.ID, error) { return []m.ID{s.request.ID}, nil }
 
 func (s *store) Do(_ context.Context, c m.Command) (m.Receipt, error) {
-	s.saved = append(s.saved, c)
+	if s.saved = append(s.saved, c); s.onDo != nil {
+		defer s.onDo()
+	}
 	return s.Try(c)
 }
 
@@ -84,4 +87,17 @@ func TestThePanelClosesWhenNothingIsLeftToRead(t *testing.T) {
 	uitest.Press(t, desk, "Save 1 reply")
 	expect.Equal(t, desk.Toasts, []string{"You have saved 1 reply."})
 	expect.Equal(t, panel.Content().Visible(), false)
+}
+
+func TestNoHalfSavedPreviewIsShown(t *testing.T) {
+	desk, s, panel := open(t)
+	panel.Pasted(s.row("Nora Field"))
+	during := ""
+	s.onDo = func() {
+		panel.Reload(m.Change{})
+		during = uitest.Said(desk.Page())
+	}
+	uitest.Press(t, desk, "Save 1 reply")
+	expect.Contains(t, during, "Saving the replies")
+	expect.Lacks(t, during, "Nora Field")
 }

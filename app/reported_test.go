@@ -16,15 +16,20 @@ func TestAReportedFlightChangeShowsUntilItIsFollowedUp(t *testing.T) {
 	first.Open()
 	d.untilItSays("Leave the demo")
 	desk := tour{uitest.New(t), d.screens()}
-	desk.Person, desk.Time = d.shell.Me(), d.o.Now
+	desk.Person, desk.Time, desk.SayYes = d.shell.Me(), d.o.Now, false
 
 	meera := firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: "Meera"}))
 	_, err := d.store.Do(t.Context(), marketplace.RecordMessage{Arrival: meera.Arrival, Topic: marketplace.MessageFlight, Words: "Now ZZ 417"})
 	expect.NoError(t, err)
 	expect.Equal(t, whoIsReady(t, desk)[meera.Name], false)
 	uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "Flight change", "New flight")
-	uitest.Wants(t, desk.open(ui.ToID(ui.PageArrival, meera.Arrival)), "Flight change reported", "Now ZZ 417")
+	uitest.Wants(t, desk.open(ui.To(ui.PageArrivals).Set("show", "all")), "New flight")
+	uitest.Wants(t, desk.open(ui.ToID(ui.PageArrival, meera.Arrival)), "Flight change reported", "Now ZZ 417", "Update flight")
 
+	uitest.Press(t, desk.Desk, "Mark as followed up")
+	expect.Equal(t, desk.Asked[0].Title, "Is their flight up to date in Settle?")
+	expect.Len(t, desk.Done, 0)
+	desk.SayYes = true
 	uitest.Press(t, desk.Desk, "Mark as followed up")
 	_, err = d.store.Do(t.Context(), desk.Done[0])
 	expect.NoError(t, err)

@@ -174,6 +174,12 @@ type FollowUpMessage struct {
 	Reopen  bool
 }
 
+// Topic returns what the message is about.
+func (c FollowUpMessage) Topic() MessageTopic {
+	m, _ := parseMessageKey(c.Key)
+	return m.Topic
+}
+
 // Decide implements [Command].
 func (c FollowUpMessage) Decide(v View) ([]Draft, error) {
 	a, err := lookedAfter(v, c.Arrival)

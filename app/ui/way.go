@@ -114,6 +114,11 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body = "The booking will continue for the other guests, and the host will be told."
 	case marketplace.KeepRoom:
 		q.Body, q.Destructive = "Check with the host first. They will see the guest’s current needs.", false
+	case marketplace.FollowUpMessage:
+		q.Title, q.Destructive = "Is their flight up to date in Settle?", false
+		q.Body = "Marking this email as followed up does not change their flight. If you have not entered the new details, " +
+			"go back and do that first. Otherwise their driver and host will expect them at the old time."
+		return q, c.Topic() == marketplace.MessageFlight && !c.Reopen
 	case marketplace.StopHelping:
 		q.Body = "This volunteer will no longer help this person. Settle will look for another volunteer."
 	case marketplace.WithdrawBooking:

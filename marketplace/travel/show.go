@@ -37,6 +37,9 @@ func (c Check) Correct(p today.Person) today.Person {
 
 // Need is [Check.Correct] for one need.
 func (c Check) Need(want marketplace.Want, need marketplace.Provided) marketplace.Provided {
+	if slices.Contains(c.Missing, newFlight) && need.State == marketplace.ProvisionDone { // the bed may be needed sooner too
+		return marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: "New flight"}
+	}
 	c.Missing = slices.DeleteFunc(slices.Clone(c.Missing), func(m Missing) bool { return m.Want != want })
 	return c.Correct(today.Person{Ready: marketplace.Readiness{want: need}}).Ready[want]
 }

@@ -2,11 +2,13 @@ package arrival
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -49,13 +51,14 @@ func (s *screen) reported(m marketplace.ArrivalMessage) fyne.CanvasObject {
 	if m.Words != "" {
 		words += "They wrote: “" + m.Words + "”. "
 	}
+	buttons := ui.WayButtons(s.desk, []marketplace.Way{
+		{Label: "Mark as followed up", Do: marketplace.FollowUpMessage{Arrival: s.detail.Arrival, Key: m.Key}},
+	})
 	if m.Topic == marketplace.MessageFlight {
 		words += "Check the new details and update their flight before you mark this as followed up."
+		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(compact(xwidget.Secondary, "Update flight", func() { s.edit(s.detail) })))
 	} else {
 		words += "Their host has not been told. Speak to the guest in private."
 	}
-	return xwidget.NewBanner(xwidget.BannerWarning, name(s.detail)+" has "+m.Topic.Label(), words,
-		compact(xwidget.Secondary, "Mark as followed up", func() {
-			s.desk.Act(marketplace.FollowUpMessage{Arrival: s.detail.Arrival, Key: m.Key}, "The email is marked as followed up.", nil)
-		}))
+	return xwidget.NewBanner(xwidget.BannerWarning, name(s.detail)+" has "+m.Topic.Label(), words, buttons...)
 }

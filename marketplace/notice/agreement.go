@@ -67,6 +67,9 @@ type Agreement struct {
 	Airport string
 	Moved   marketplace.Instant // when the landing last changed, if that was after Since
 
+	WasLanding marketplace.Instant // when the driver was asked; zero unless the flight has been edited since
+	WasAirport string
+
 	Reach
 	BeforeNode bool // it reached its stage before the trust named a node
 	Given      []Given
@@ -103,6 +106,7 @@ type Details struct {
 	Name, RoomTitle, LeadName, LeadOrgName, OrgName string
 	Tenancy                                         string // [marketplace.Room.TenancyWarning]
 	Pays                                            string // who pays the rent; the store adds it
+	Going                                           string // the town and first part of the postcode that a driver goes to; the store adds it
 
 	// These are sealed. They are never put in an email.
 	Phone, Email, Reference, Guest string

@@ -36,7 +36,8 @@ func TestABuddyIsToldWhenButOnlyTheLeadReadsWho(t *testing.T) {
 	body := n.emails(asked, []notice.Agreement{a})[0].Body
 	expect.Contains(t, body, "Starts: 9 July 2027")
 	expect.Lacks(t, body, "Adaeze")
-	expect.Contains(t, notice.Of([]notice.Agreement{a}, asked)[0].ToPassOn(), "meeting Adaeze Nwosu")
+	expect.Contains(t, notice.Of([]notice.Agreement{a}, asked)[0].ToPassOn(), "When they do, say that they will be meeting Adaeze Nwosu")
+	expect.Contains(t, newest(edited(a, noAddress)).ToPassOn(), "When you speak to them, say that")
 	a.UsesSettle = true
 	expect.Equal(t, notice.Of([]notice.Agreement{a}, asked)[0].ToPassOn(), "")
 }
@@ -49,4 +50,38 @@ func TestARequestGivesOneWayToAnswer(t *testing.T) {
 	expect.Contains(t, email.Body, "Reply with")
 	expect.Lacks(t, text+page, "Reply with")
 	expect.Equal(t, strings.Count(text, "Accept or Decline"), 1)
+}
+
+func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
+	confirmed, pickup, buddy := stage(notice.Confirmed), help(m.OfferPickup), help(m.OfferBuddy)
+	for name, c := range map[string]struct {
+		edits []edit
+		want  string
+	}{
+		"a host":             {[]edit{confirmed}, "reply and ask the recruitment lead to phone you"},
+		"a host with Settle": {[]edit{confirmed, usesSettle}, "Open Settle to see who your guest is"},
+		"asking a buddy":     {[]edit{buddy}, "once a week for 12 weeks"},
+		"a buddy":            {[]edit{buddy, confirmed}, "once a week for 12 weeks"},
+		"no room yet":        {[]edit{landsIn(200), pickup}, "Going to: Ask the recruitment lead"},
+		"a room":             {[]edit{landsIn(200), pickup, func(a *notice.Agreement) { a.Going = "Guildford GU2" }}, "Going to: Guildford GU2"},
+		"a driver":           {[]edit{landsIn(200), pickup, confirmed}, "agree the meeting point"},
+	} {
+		_, text := lastEmail(t, edited(request(), c.edits...))
+		expect.Contains(t, text, c.want, name)
+	}
+}
+
+func TestTheSubjectOfSeveralNoticesSaysWhatToDo(t *testing.T) {
+	n := newNode(t)
+	_, a := n.host("Sam")
+	b, confirmed := edited(a, func(a *notice.Agreement) { a.ID = m.ID{8} }), stage(notice.Confirmed)
+	for want, all := range map[string][]notice.Agreement{
+		"Can you help? Please answer 2 requests":    {a, b},
+		"Please answer 1 request and read 1 update": {a, edited(b, confirmed)},
+		"You have 2 updates about new colleagues":   {edited(a, confirmed), edited(b, confirmed)},
+	} {
+		email := n.emails(asked, all)[0]
+		expect.Equal(t, email.Subject, want)
+		expect.Contains(t, email.Body, "This email is from Settle, which")
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -51,7 +52,8 @@ type Recipient struct {
 	Prompts []Prompt // likewise
 }
 
-const closing = "If you need to tell us anything, reply to this email. You can also ask us to stop sending these emails.\n"
+const closing = "This email is from Settle, which NHS recruitment leads use to arrange rooms and help for colleagues from overseas.\n" +
+	"If you need to tell us anything, reply to this email. You can also ask us to stop sending these emails.\n"
 
 // digestHour is when the day's digests start.
 const digestHour = 8
@@ -113,11 +115,8 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		return e, err
 	}
 	paragraphs = append(r.addPrompts(&e, paragraphs), contacts...)
-	if updates := len(r.Notices) + len(r.Prompts); updates > 1 {
-		e.Subject = fmt.Sprintf("You have %d updates from Settle", updates)
-		if slices.ContainsFunc(r.Notices, func(n Notice) bool { return n.NeedsAnswer() }) {
-			e.Subject += " (please answer)"
-		}
+	if len(r.Notices)+len(r.Prompts) > 1 {
+		e.Subject = r.subjectOfSeveral()
 	}
 	for _, c := range r.Chores {
 		if paragraphs = append(paragraphs, c.paragraph()); c.Count == 0 {
@@ -130,4 +129,26 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	e.Body = strings.Join(append(paragraphs, closing), "\n\n")
 	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(nil, e.keys, e.address)))
 	return e, names.err
+}
+
+// subjectOfSeveral has no reference, so that a reply is never taken as the answer to only one of the requests.
+func (r *Recipient) subjectOfSeveral() string {
+	requests, flight := 0, false
+	for _, n := range r.Notices {
+		if flight = flight || n.Key.Kind == kindMoved; n.NeedsAnswer() {
+			requests++
+		}
+	}
+	updates := len(r.Notices) + len(r.Prompts) - requests
+	subject := fmt.Sprintf("You have %d updates about new colleagues", updates)
+	switch {
+	case updates == 0:
+		subject = fmt.Sprintf("Can you help? Please answer %d requests", requests)
+	case requests > 0:
+		subject = "Please answer " + plural.Of(requests, "request") + " and read " + plural.Of(updates, "update")
+	}
+	if flight {
+		subject += ", including a flight change"
+	}
+	return subject
 }

@@ -28,5 +28,9 @@ func (n *Notice) ToPassOn() string {
 	if !n.Room.IsZero() {
 		who = "they will be hosting"
 	}
-	return "Emails do not name the guest, so phone to say that " + who + " " + strings.TrimSuffix(n.Guest, ".") + "."
+	who += " " + strings.TrimSuffix(n.Guest, ".") + "."
+	if n.Call == "" && (n.State == Mailed || n.State == Waiting) {
+		return "The email tells them to ask for the guest’s name. When they do, say that " + who
+	}
+	return "When you speak to them, say that " + who
 }

@@ -44,13 +44,13 @@ func (n *Notice) sharedWording(w wording) wording {
 	switch {
 	case still == "" && n.Replaced:
 		return wording{"We still need your help, but the plans have changed", "A new request replaces these arrangements, " +
-			"because the plans have changed. Please check the new request for the time."}
+			"because the plans have changed. Please check the new request for the time and place."}
 	case still == "":
 		return w
 	case n.Key.Kind == kindGuests:
 		w = wording{"The number of guests has changed", "The number of guests in this booking has changed."}
 	case n.Key.Kind == kindMoved && n.People > 1:
-		w.opening = "The landing time has changed for one of your guests. We will ask you before changing the booked dates."
+		w.opening = "The landing time or airport has changed for one of your guests. We will ask you before changing the booked dates."
 	case n.Key.Kind == kindCancelled:
 		w = wording{"We still need your help, for fewer people", "One person no longer needs your help at this time."}
 	case n.Key.Kind == kindWithdrawn:

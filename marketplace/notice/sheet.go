@@ -162,7 +162,7 @@ func (n *Notice) whenTold(now marketplace.Instant) string {
 
 var labels = map[marketplace.TaskKind]string{
 	marketplace.TaskAnswerRequest: "Request", marketplace.TaskAnswerPairing: "Request", marketplace.TaskAnswerChange: "Proposed change",
-	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "New landing time",
+	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "Flight change",
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
 }
 
@@ -189,13 +189,15 @@ func (n *Notice) Summary() string {
 			cmp.Or(n.change.Week, n.Week).Week()
 	case n.Meeting.IsZero():
 		what = n.undatedHelp()
+	case n.flightChanged():
+		what += ". The guest now lands on " + n.newFlight() + ". The pickup was requested for " + n.oldPickup()
 	case n.Meeting == n.Lands:
 		what += ", " + n.landing()
 	default:
 		what += ", " + n.Help.When(n.Meeting)
 	}
 	switch {
-	case n.Lands.IsZero() || n.Stage == Cancelled || n.Stage == Withdrawn:
+	case n.Lands.IsZero() || n.Stage == Cancelled || n.Stage == Withdrawn || n.flightChanged():
 	case !n.Moved.IsZero() && n.People > 1:
 		what += ". One guest now lands on " + n.landing()
 	case !n.Moved.IsZero():

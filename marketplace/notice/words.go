@@ -35,26 +35,26 @@ var forHosts = map[marketplace.TaskKind]wording{
 	kindConfirmed: {"Your booking is confirmed", "This booking is confirmed. Thank you for hosting."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
 	kindWithdrawn: {"We no longer need your room", "We have withdrawn this request. You do not need to answer."},
-	kindMoved: {"Your guest's landing time has changed", "Your guest's landing time has changed. " +
+	kindMoved: {"Your guest's flight has changed", "Your guest's landing time or airport has changed. " +
 		"We will ask you before changing the booked dates."},
 }
 
 var forVolunteers = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerPairing: {"Can you help a colleague?", "Can you help a colleague?"},
 
-	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed. " +
-		"We do not put names in emails, so ask the recruitment lead who you will be meeting."},
+	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed."},
 	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
 		"Thank you for offering to help."},
 	kindWithdrawn: {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
-	kindMoved: {"The flight time for your airport pickup has changed", "The person you are picking up is now landing at a " +
-		"different time. Please tell us if you can still meet them."},
 }
 
 func (n *Notice) wording() wording {
 	w := forHosts[n.Key.Kind]
 	if n.Room.IsZero() {
 		w = forVolunteers[n.Key.Kind]
+	}
+	if w.opening += n.duties(); n.Room.IsZero() && n.Key.Kind == kindMoved {
+		w = n.flightWording()
 	}
 	if w = n.sharedWording(w); n.Key.Kind == kindLead {
 		w = n.leadWording()
@@ -110,19 +110,37 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	if cmp.Or(n.change.Week, n.Week) != n.Week {
 		add("New rent", n.change.Week.Week())
 	}
-	lands := marketplace.LandedBy(n.Lands) > now && n.Stage != Cancelled && n.Stage != Withdrawn || n.Key.Kind == kindMoved
-	if !n.Meeting.IsZero() && (n.Meeting != n.Lands || !lands) {
-		add("Date and time", n.Help.When(n.Meeting))
-	}
-	if lands {
-		add("Flight lands", n.landing())
-	}
+	n.addTimes(add, now)
 	if start := n.start(now); start != "" {
 		add("Starts", start)
 	}
 	add("Recruitment lead", strings.TrimPrefix(typed(n.LeadName)+", "+typed(n.LeadOrgName), ", "))
 	add("Reference", reference(n.ID))
 	return strings.Join(lines, "\n")
+}
+
+// addTimes never gives a time that a flight change has replaced without saying so.
+func (n *Notice) addTimes(add func(label, value string), now marketplace.Instant) {
+	lands := marketplace.LandedBy(n.Lands) > now && n.Stage != Cancelled && n.Stage != Withdrawn || n.Key.Kind == kindMoved
+	switch {
+	case n.flightChanged():
+		add("Flight now lands", n.newFlight())
+		add("Old details for this person (do not use)", n.oldPickup())
+		lands = false
+	case n.Meeting.IsZero() || n.Meeting == n.Lands && lands:
+	case n.Replaced:
+		add("Old date and time (now replaced)", n.Help.When(n.Meeting))
+	default:
+		add("Date and time", n.Help.When(n.Meeting))
+	}
+	if lands && n.isOpenPickup() {
+		add("Flight lands", n.newFlight())
+	} else if lands {
+		add("Flight lands", n.landing())
+	}
+	if n.isOpenPickup() {
+		add("Going to", cmp.Or(typed(n.Going), "Ask the recruitment lead"))
+	}
 }
 
 // start says when ongoing help begins. It is empty for other help, and for help that is not going ahead.

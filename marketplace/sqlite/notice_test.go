@@ -102,8 +102,12 @@ var mailings = map[string]func(*mailing){
 		for range 2 {
 			p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
 			even(p.t, p.lead, p.node)
-			p.sends("guest's landing time has changed", "01632 960150", "you are picking up is now landing at a different time", p.page(p.lead).At.String())
+			p.sends("guest's landing time or airport has changed", "01632 960150", "you are picking up is now landing later.", p.page(p.lead).At.String())
 		}
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.Airport = "MAN" })
+		even(p.t, p.lead, p.node)
+		p.sends("including a flight change", "later, and at a different airport", "(MAN)\nOld details for this person (do not use): "+
+			m.LandingInFull(p.lift().At)+" at ", "(LHR)\nGoing to: Guildford GU")
 		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
 		p.sends("New dates", "35 nights")
 		p.do(p.founder, notice.CallSheet(sure(p.founder.Notices(p.t.Context(), m.ID{})))[0].Answer(true))

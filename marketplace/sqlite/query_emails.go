@@ -74,7 +74,7 @@ func (a *asking) recipients(ctx context.Context, orgs []string) (all []notice.Re
 	people := map[marketplace.ID]notice.Recipient{}
 	for _, n := range notices {
 		if n.State == notice.Waiting {
-			if err := a.fillWhoPays(ctx, n.Agreement); err != nil {
+			if err := a.fillEmailTerms(ctx, n.Agreement); err != nil {
 				return nil, err
 			}
 			people[n.Person] = notice.Recipient{Notices: append(people[n.Person].Notices, n)}

@@ -29,7 +29,7 @@ func (s *Store) Notices(ctx context.Context, about marketplace.ID) (all []notice
 		for i, n := range all {
 			if i == 0 || n.Agreement != all[i-1].Agreement {
 				src.keep(n.Describe(src.View()))
-				src.keep(a.fillWhoPays(ctx, n.Agreement))
+				src.keep(a.fillEmailTerms(ctx, n.Agreement))
 				n.Guest, n.Needs = src.GuestName(n.ID, n.Arrival), src.BookingRow(n.ID).Needs
 			}
 		}
@@ -240,6 +240,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		upset := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Stage == notice.Confirmed && g.Moved >= g.Since
 		if err == nil && upset && !g.Meeting.IsZero() {
 			err = a.fillSameTrip(ctx, &g)
+		}
+		if err == nil && !g.Lands.IsZero() && g.Moved >= asked {
+			err = a.fillFlightAsked(ctx, &g)
 		}
 		all = append(all, g)
 		return err

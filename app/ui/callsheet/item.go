@@ -172,6 +172,9 @@ func (l *lister) addNews(n *notice.Notice) {
 	if it == nil {
 		it = l.add(itemOf(n, standing.RequestNews))
 	}
+	if c := contactOf(n.Agreement); it.number == "" { // a pairing does not come with the volunteer's details
+		it.number, it.email, it.viaLeads = c.number, c.email, c.viaLeads
+	}
 	it.isNews, it.lines = true, append(it.lines, n.Summary(), noticeWords(n, marketplace.InstantOf(l.now)))
 }
 
@@ -262,7 +265,7 @@ func (l *lister) addPairing(p *marketplace.PairingRow) {
 	}
 	it.warnings, it.isAgreed = append(followUps, p.Clearance.Warning()), p.State == marketplace.PairingAccepted
 	if it.status = min(it.status, status); !standing.HelpIsPast(p, l.now) { // or it would hide a deadline that is still to come
-		it.due = cmp.Or(it.due, p.At)
+		it.due = cmp.Or(it.due, min(p.At, cmp.Or(p.Lands, p.At)))
 	}
 }
 
@@ -271,6 +274,8 @@ func isEmailed(n *notice.Notice) bool { return n.State == notice.Mailed || n.Sta
 
 func (l *lister) timing(p *marketplace.PairingRow) string {
 	switch {
+	case !p.Lands.IsZero(): // the warning has the new time
+		return ""
 	case p.Kind.OneOff():
 		return p.Kind.When(p.At) + "."
 	case p.Begins.IsZero():
@@ -289,7 +294,11 @@ func (l *lister) followUps(p *marketplace.PairingRow) (all []string) {
 		all = append(all, "No contact with this buddy has been recorded for a week or more.")
 	}
 	if !p.Lands.IsZero() {
-		all = append(all, "The flight now lands on "+marketplace.LandingInFull(p.Lands)+". You need to rearrange this pickup.")
+		lands := marketplace.LandingInFull(p.Lands)
+		if p.Airport != "" {
+			lands += " at " + p.Airport
+		}
+		all = append(all, "The flight now lands on "+lands+". You need to rearrange this pickup.")
 	}
 	if !p.WantsToMove.IsZero() {
 		all = append(all, cmp.Or(p.Guest, "The guest")+" wants to move to another room.")

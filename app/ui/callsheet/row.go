@@ -193,6 +193,7 @@ func counts(items []*item) string {
 	add(unanswered, "not answered", "")
 	add(n[standing.RequestReady], "ready to confirm", "")
 	add(n[standing.RequestToCheck], "to check first", "")
+	add(n[standing.RequestToFollowUp], "to follow up", "")
 	add(n[standing.RequestNeedsRoom], "needs a room", "need a room")
 	add(n[standing.RequestNeedsVolunteer], "needs a volunteer", "need a volunteer")
 	return cmp.Or(strings.Join(parts, " · "), "You have no calls to make or bookings to confirm.")

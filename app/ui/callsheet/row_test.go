@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 )
 
 // laptop is the page's part of a window of this width.
@@ -118,4 +119,20 @@ func TestAConfirmedBookingStaysListedUntilItHasAnAddress(t *testing.T) {
 	o.show(page)
 	expect.Equal(t, o.rows(), []string{"The host of “Attic”: Follow up"})
 	o.wants("This room has no address", "Enter address")
+}
+
+func TestAMovedPickupIsDueAtTheEarlierTimeAndHasTheDriversNumber(t *testing.T) {
+	for _, days := range []m.Instant{-2, 2} {
+		o := newOffice(t)
+		a := o.request(1, "Joel Joyce", 24)
+		a.Room, a.Help, a.Stage, a.Node.Active, a.Contact.EmailIn.Seq = m.ID{}, m.OfferPickup, notice.Confirmed, true, 1
+		a.Meeting, a.WasAirport, a.Airport, a.Moved = o.now+30*86400, "LHR", "LGW", o.now
+		a.WasLanding, a.Lands = a.Meeting, a.Meeting+days*86400
+		o.pairings = []m.PairingRow{{
+			Pairing: a.ID, VolunteerID: a.Person, Kind: a.Help, State: m.PairingAccepted, At: a.Meeting, Lands: a.Lands, Airport: a.Airport,
+		}}
+		o.show(page)
+		expect.Equal(t, o.grid().Cells(0)[2].Text, min(a.Meeting, a.Lands).Date().Time().Format("2 Jan"))
+		o.wants("07700 900123", "1 to follow up", "The flight now lands on "+m.LandingInFull(a.Lands)+" at LGW")
+	}
 }

@@ -1,0 +1,64 @@
+package notice
+
+import (
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+)
+
+// flightChanged reports whether an open pickup was requested for another landing than the current one.
+func (a *Agreement) flightChanged() bool {
+	return a.isOpenPickup() && !a.WasLanding.IsZero() && (a.WasLanding != a.Lands || a.WasAirport != a.Airport)
+}
+
+func (a *Agreement) isOpenPickup() bool {
+	return a.Help == marketplace.OfferPickup && (a.Stage == Asked || a.Stage == Confirmed) && !a.Lands.IsZero()
+}
+
+// flightWording says what has changed since the driver was asked. That may be nothing, if the flight changed back.
+func (a *Agreement) flightWording() wording {
+	when := ""
+	switch {
+	case !a.flightChanged() || a.WasLanding == a.Lands:
+	case a.WasLanding.Date() != a.Lands.Date() && a.Lands < a.WasLanding:
+		when = "on an earlier day"
+	case a.WasLanding.Date() != a.Lands.Date():
+		when = "on a later day"
+	case marketplace.MayLackTime(a.WasLanding) || marketplace.MayLackTime(a.Lands):
+		when = "at the time shown below"
+	case a.Lands < a.WasLanding:
+		when = "earlier"
+	default:
+		when = "later"
+	}
+	const (
+		who = "The person you are picking up is now landing "
+		ask = " Please use the new details, and reply to tell us whether you can still meet them."
+	)
+	elsewhere := a.flightChanged() && a.WasAirport != a.Airport && a.WasAirport != "" && a.Airport != ""
+	switch {
+	case elsewhere && when != "":
+		return wording{"The time and airport for your pickup have changed", who + when + ", and at a different airport." + ask}
+	case elsewhere:
+		return wording{"The airport for your pickup has changed", who + "at a different airport, at the same time." + ask}
+	case when != "":
+		return wording{"The flight time for your airport pickup has changed", who + when + "." + ask}
+	}
+	return wording{"The flight for your airport pickup has changed", "The flight details have changed. Check the time and the airport." + ask}
+}
+
+// newFlight and oldPickup name the airport in full, because a driver could misread its code.
+func (a *Agreement) newFlight() string { return atAirport(a.Lands, a.Airport) }
+func (a *Agreement) oldPickup() string { return atAirport(a.Meeting, a.WasAirport) }
+
+func atAirport(at marketplace.Instant, code string) string {
+	when := marketplace.LandingInFull(at)
+	if code == "" {
+		return when
+	}
+	if ref, err := assets.Builtin(); err == nil {
+		if airport, known := ref.Airport(code); known {
+			return when + " at " + airport.Name + " (" + typed(code) + ")"
+		}
+	}
+	return when + " at " + typed(code)
+}

@@ -1,0 +1,64 @@
+package notice_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// movedPickup was agreed for 17 June 2027, 10:02 at Heathrow.
+func movedPickup(hours m.Instant, airport string) notice.Agreement {
+	a := edited(request(), help(m.OfferPickup), stage(notice.Confirmed), moved)
+	a.Meeting, a.WasLanding, a.WasAirport = asked+240*hour, asked+240*hour, "LHR"
+	a.Lands, a.Airport = a.Meeting+hours*hour, airport
+	return a
+}
+
+func TestADriverIsToldWhatIsNewAndWhatWasAgreed(t *testing.T) {
+	for _, c := range []struct {
+		hours                     m.Instant
+		airport, subject, opening string
+	}{
+		{-48, "LGW", "The time and airport", "landing on an earlier day, and at a different airport."},
+		{48, "LHR", "The flight time", "landing on a later day."},
+		{-3, "LHR", "The flight time", "landing earlier."},
+		{3, "LHR", "The flight time", "landing later."},
+		{0, "LGW", "The airport", "landing at a different airport, at the same time."},
+	} {
+		a := movedPickup(c.hours, c.airport)
+		subject, text := lastEmail(t, a)
+		expect.Contains(t, subject, c.subject)
+		expect.Contains(t, text, c.opening+" Please use the new details, and reply")
+		expect.Contains(t, text, "Flight now lands: "+a.Lands.String()+" at ")
+		expect.Contains(t, text, "("+c.airport+")\nOld details for this person (do not use): 17 June 2027, 10:02 at ")
+		expect.Contains(t, text, "Heathrow")
+		expect.Lacks(t, text, "Date and time")
+		expect.Contains(t, newest(a).Summary(), "Flight change: Airport pickup. The guest now lands on "+a.Lands.String())
+		expect.Contains(t, newest(a).Summary(), "was requested for 17 June 2027, 10:02")
+	}
+}
+
+func TestAFlightThatChangesBackHasNoOldDetails(t *testing.T) {
+	_, text := lastEmail(t, movedPickup(0, "LHR"))
+	expect.Contains(t, text, "Flight lands: 17 June 2027, 10:02 at ")
+	expect.Lacks(t, text, "do not use")
+}
+
+func TestAConfirmationGivesAFlightThatChangedBeforeTheDriverAccepted(t *testing.T) {
+	a := movedPickup(-48, "LGW")
+	a.Moved = 0
+	subject, text := lastEmail(t, a)
+	expect.Contains(t, subject, "confirmed")
+	expect.Contains(t, text, "Flight now lands: 15 June 2027, 10:02")
+	expect.Lacks(t, text, "Date and time")
+}
+
+func TestAReplacedPickupCallsItsTimeOld(t *testing.T) {
+	a := edited(movedPickup(-48, "LGW"), stage(notice.Cancelled))
+	a.Replaced = true
+	_, text := lastEmail(t, a)
+	expect.Contains(t, text, "Old date and time (now replaced): 17 June 2027, 10:02")
+	expect.Lacks(t, text, "Date and time")
+}

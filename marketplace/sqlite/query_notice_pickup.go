@@ -1,0 +1,35 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// fillFlightAsked folds the arrival as it was when the driver was asked.
+func (a *asking) fillFlightAsked(ctx context.Context, g *notice.Agreement) error {
+	var asked marketplace.Clock
+	if found, err := one(ctx, a, "SELECT clock FROM entry WHERE id = ("+requestEntry+")", []any{g.ID}, &asked); !found {
+		return err
+	}
+	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", g.Arrival)
+	entries = slices.DeleteFunc(entries, func(e storedEntry) bool { return e.entry.Clock > asked })
+	if err != nil || len(entries) == 0 {
+		return err
+	}
+	if was, _ := marketplace.FoldArrival(a.sys, foldable(entries)); was != nil {
+		g.WasLanding, g.WasAirport = was.Facts.At, was.Facts.Airport
+	}
+	return nil
+}
+
+// fillEmailTerms adds the terms that take time to read: who pays a host, and where a driver is going.
+func (a *asking) fillEmailTerms(ctx context.Context, g *notice.Agreement) (err error) {
+	if g.Help != marketplace.OfferPickup || g.Lands.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed {
+		return a.fillWhoPays(ctx, g)
+	}
+	g.Going, err = a.destination(ctx, g.Arrival, marketplace.NightOf(g.Lands))
+	return err
+}

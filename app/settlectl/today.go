@@ -143,7 +143,13 @@ func agendaOut(a *today.Agenda) todayOut {
 		Plans: comingsOut(a.Coming),
 	}
 	for _, l := range a.Lines {
-		out.Kinds = append(out.Kinds, kindOut{l.Kind, l.Count, l.Title})
+		// A lead's own requests have separate lines, but scripts get each kind once.
+		if i := slices.IndexFunc(out.Kinds, func(k kindOut) bool { return k.Kind == l.Kind }); i >= 0 {
+			n := out.Kinds[i].Count + l.Count
+			out.Kinds[i] = kindOut{l.Kind, n, today.KindOf(l.Kind).Headline(n)}
+		} else {
+			out.Kinds = append(out.Kinds, kindOut{l.Kind, l.Count, l.Title})
+		}
 	}
 	for i, t := range a.FirstSteps {
 		out.FirstSteps[i].Ways = []wayOut{{today.KindOf(t.Kind).Button, firstStepLines[t.Kind]}}
@@ -195,7 +201,11 @@ func showSummary(p *paper, a *today.Agenda) {
 
 // showKind prints a line of the summary, or the tasks behind it if there are few.
 func showKind(p *paper, a *today.Agenda, l today.Line) {
-	tasks := slices.DeleteFunc(slices.Clone(a.Tasks), func(t marketplace.Task) bool { return t.Kind != l.Kind })
+	tasks := slices.DeleteFunc(slices.Clone(a.Tasks), func(t marketplace.Task) bool {
+		return t.Kind != l.Kind || slices.ContainsFunc(a.Lines, func(other today.Line) bool {
+			return other.Only != nil && other.Kind == t.Kind && other.Only.About == t.About
+		})
+	})
 	switch {
 	case l.Only != nil:
 		showAgendaTasks(p, a.Sites, []marketplace.Task{*l.Only})

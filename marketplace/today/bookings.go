@@ -59,7 +59,8 @@ const fewAcceptances = 3
 type bookingText func(marketplace.BookingRow) text
 
 func (r *reader) addForBooking(b booking, kind marketplace.TaskKind, due marketplace.Instant, words bookingText) {
-	r.add(task{kind: kind, about: b.ID, arrival: b.Arrival, due: due}, func() text {
+	own := kind == marketplace.TaskAnswerRequest && b.Host == r.me.Person
+	r.add(task{kind: kind, about: b.ID, arrival: b.Arrival, due: due, own: own}, func() text {
 		row := r.BookingRow(b.ID)
 		row.RoomTitle = quoted(row.RoomTitle)
 		return words(row)

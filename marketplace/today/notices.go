@@ -31,7 +31,9 @@ func (r *reader) countContacts(kind marketplace.TaskKind) int {
 		return notice.CountPeople(r.rows.CallSheet, (*notice.Notice).NeedsCall)
 	case marketplace.TaskAnswerRequest, marketplace.TaskAnswerPairing:
 		ofHelp := kind == marketplace.TaskAnswerPairing
-		return notice.CountPeople(r.rows.CallSheet, func(n *notice.Notice) bool { return n.NeedsAnswer() && n.Room.IsZero() == ofHelp })
+		return notice.CountPeople(r.rows.CallSheet, func(n *notice.Notice) bool {
+			return n.NeedsAnswer() && n.Room.IsZero() == ofHelp && (n.OfTrust || n.Person != r.me.Person)
+		})
 	}
 	return 0
 }

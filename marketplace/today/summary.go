@@ -14,7 +14,7 @@ import (
 type Summary struct {
 	First  []marketplace.Task // the first few tasks for today, each person once
 	Urgent int                // the number of tasks for today, including First
-	Lines  []Line             // one for each kind that has tasks outside First
+	Lines  []Line             // one for each kind that has tasks outside First, and for each request to a lead in person
 
 	Arriving, ArrivingShown int  // the people who land today or tonight, and how many of them are in First
 	OlderNews               bool // some bookings are only searched for news when every task is listed
@@ -155,8 +155,17 @@ func (r *reader) summarise() Summary {
 		}
 		named[t.arrival] = !t.arrival.IsZero()
 	}
+	// A lead's other requests are counted as "3 hosts have not answered yet", which would hide their own.
+	leads := r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	needsOwnLine := func(t task) bool {
+		return leads && t.own && !slices.ContainsFunc(first, func(f task) bool { return f.own && f.about == t.about })
+	}
 	var leading []task // the first of each kind
 	for _, t := range r.tasks {
+		if needsOwnLine(t) {
+			leading = append(leading, t)
+			continue
+		}
 		if total[t.kind] == 0 {
 			leading = append(leading, t)
 		}
@@ -164,6 +173,10 @@ func (r *reader) summarise() Summary {
 	}
 	for i, t := range leading {
 		n, k := total[t.kind], kinds[t.kind]
+		if needsOwnLine(t) {
+			s.Lines = append(s.Lines, Line{Kind: t.kind, Count: 1, Title: k.Headline(1), Only: &r.wordTasks(leading[i : i+1])[0]})
+			continue
+		}
 		if n == shown[t.kind] || isComing(t.kind) {
 			continue
 		}

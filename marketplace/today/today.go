@@ -169,6 +169,7 @@ type task struct {
 	landing bool // its person lands today or tonight
 	anyTime bool // it is due at a landing whose time is not known, so it may be needed early that day
 	allDay  bool // it can still be done in time on the day that it is due
+	own     bool // a request for the reader's own room or help
 	rank    int
 	words   func() text
 }

@@ -21,7 +21,8 @@ func (r *reader) findPairingTasks() {
 	for _, p := range r.rows.Pairings {
 		// The title is a format: 1 is the volunteer and 2 is what they do.
 		add := func(kind marketplace.TaskKind, due marketplace.Instant, title, detail string) {
-			r.add(task{kind: kind, about: p.ID, arrival: p.Arrival, due: due}, func() text {
+			own := kind == marketplace.TaskAnswerPairing && p.Volunteer == r.me.Person
+			r.add(task{kind: kind, about: p.ID, arrival: p.Arrival, due: due, own: own}, func() text {
 				help := helpPhrase(p.Kind, r.GuestName(p.ID, p.Arrival))
 				if !p.At.IsZero() {
 					help += " on " + p.Kind.When(p.At)

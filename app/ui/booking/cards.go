@@ -52,6 +52,10 @@ func (s *screen) addressCard() fyne.CanvasObject {
 		}
 	}
 	told := len(parts.Objects) > 0
+	if !told && s.isOnlooker() {
+		return xwidget.NewTitledCard("Address and contact details", xwidget.NewText(xwidget.Muted,
+			"You cannot see these details, because you do not manage this booking."))
+	}
 	confirmed := !s.b.Fold.ConfirmedAt.IsZero()
 	switch {
 	case s.b.AwaitsAddress:

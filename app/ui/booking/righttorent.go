@@ -20,7 +20,11 @@ func (s *screen) rightToRent() (fyne.CanvasObject, bool) {
 	if s.b.room.ID.IsZero() || !agreed && (!check.Seen || b.ArrivedOn.IsZero()) {
 		return nil, false
 	}
-	parts := xwidget.VBox(12, paragraph(s.b.room.RightToRentNote(b, s.now())))
+	words := s.b.room.RightToRentNote(b, s.now())
+	if check.Due && !check.Seen && s.isOnlooker() {
+		words = "The host is responsible for this check, which is needed before the first night (" + check.By.Long() + ")."
+	}
+	parts := xwidget.VBox(12, paragraph(words))
 	if check.Needed {
 		for _, note := range b.AdultNotes(s.b.Names, s.today()) {
 			parts.Add(xwidget.NewText(xwidget.Strong, note))
@@ -33,7 +37,7 @@ func (s *screen) rightToRent() (fyne.CanvasObject, bool) {
 		}
 		parts.Add(xwidget.Flow(look.Space8, compact(label, s.recordCheck), compact("Add other adults", s.adults)))
 	}
-	if st == marketplace.StateAccepted && check.Needed {
+	if st == marketplace.StateAccepted && check.Needed && !s.isOnlooker() {
 		parts.Add(paragraph("You can record the check here once the booking is confirmed."))
 	}
 	if check.Needed && !check.Seen {

@@ -297,6 +297,12 @@ func (s *screen) sides() (host, guest bool) {
 	return s.isHost() || me.Speaks(s.b.HostOrg) || s.b.Side == marketplace.SideHost, me.Speaks(s.b.GuestOrg) || s.b.Side == marketplace.SideGuest
 }
 
+// isOnlooker reports whether the user can view the booking but has no part in it, like a lead at a third trust.
+func (s *screen) isOnlooker() bool {
+	host, guest := s.sides()
+	return !host && !guest && !s.isListedForMe()
+}
+
 // groupName returns a staff group's label.
 func (s *screen) groupName(code string) string {
 	if g, ok := s.desk.Reference().StaffGroup(code); ok {

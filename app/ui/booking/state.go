@@ -67,10 +67,13 @@ func (s *screen) recorder() string {
 	return s.who(s.b.RecordedBy)
 }
 
-// speaksFor names the trust where its leads answer for a room that is nobody's home.
+// speaksFor names the trust where its leads answer for a room that is nobody's home, or the host if a lead answered.
 func (s *screen) speaksFor() string {
 	if !s.hasHost() {
 		return " on behalf of " + s.orgs.Name(s.b.HostOrg)
+	}
+	if s.b.RecordedBy != "" && s.b.HostName != "" && s.b.RecordedBy != s.b.HostName {
+		return " on behalf of " + s.b.HostName
 	}
 	return ""
 }

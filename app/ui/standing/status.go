@@ -114,7 +114,8 @@ func NeedTag(want marketplace.Want, need marketplace.Provided) (look.Tone, strin
 		}
 	}
 	switch {
-	case need.State == marketplace.ProvisionMissing && want == marketplace.WantBed, need.Label == marketplace.DidTheyArrive:
+	case need.State == marketplace.ProvisionMissing && (want == marketplace.WantBed || want == marketplace.WantPickup),
+		need.Label == marketplace.DidTheyArrive:
 		return look.Danger, need.Label
 	case need.State == marketplace.ProvisionDone:
 		return look.Success, need.Label

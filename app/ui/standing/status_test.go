@@ -71,7 +71,8 @@ func TestANeedHasTheColourOfItsWord(t *testing.T) {
 		{marketplace.WantBed, marketplace.ProvisionAsked, "Requested", Tone(marketplace.StateRequested)},
 		{marketplace.WantBed, marketplace.ProvisionToCheck, "To confirm", Tone(marketplace.StateAccepted)},
 		{marketplace.WantBed, marketplace.ProvisionDone, "Staying", Tone(marketplace.StateArrived)},
-		{marketplace.WantPickup, marketplace.ProvisionMissing, "No pickup", look.Warning},
+		{marketplace.WantPickup, marketplace.ProvisionMissing, "No pickup", look.Danger},
+		{marketplace.WantBuddy, marketplace.ProvisionMissing, "No buddy", look.Warning},
 		{marketplace.WantPack, marketplace.ProvisionDone, "Sent", look.Success},
 		{marketplace.WantBuddy, marketplace.ProvisionNotNeeded, "Not needed", look.Neutral},
 	} {

@@ -37,6 +37,7 @@ type importNote struct {
 
 func (c *importFlags) answerFor(t *intake.Table, p *intake.Plan, r intake.Result) importAnswer {
 	a := importAnswer{Accepted: r.Accepted, Rejected: r.Rejected, Unchanged: r.Unchanged, DryRun: c.DryRun, Table: understood(t, p.Reading)}
+	a.Table.answerIDs = p.AnswerIDs
 	for _, l := range p.LeftOut {
 		a.LeftOut = append(a.LeftOut, leftOutLine(l))
 	}
@@ -72,6 +73,8 @@ type understoodTable struct {
 	Sheet      string             `json:"sheet"`
 	HeaderLine int                `json:"header_line"`
 	Columns    []understoodColumn `json:"columns"`
+
+	answerIDs bool // see [intake.Plan.AnswerIDs]
 }
 
 type understoodColumn struct {
@@ -98,6 +101,8 @@ func (u *understoodTable) print(out *paper) {
 		switch {
 		case c.Field == nil:
 			out.f("%s: not used\n", line(c.Heading))
+		case u.answerIDs && *c.Field == "ref":
+			out.f("%s: the form’s ID for each answer, not saved as a reference\n", line(c.Heading))
 		case c.Sure:
 			out.f("%s: %s\n", line(c.Heading), *c.Field)
 		default:

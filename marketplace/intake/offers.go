@@ -81,6 +81,7 @@ func Offers(ctx context.Context, store Doer, t *Table, o OfferOptions) (*Plan, e
 		}
 	}
 	p, latest := newPlan(t, read, OfferColumns), latestTicks{}
+	p.AnswerIDs = o.fromForm && read.numbersRows(t)
 	err = p.gather(ctx, store, "offer", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := &offerReader{newReader(t, read, OfferColumns, source), o}
 		c := r.offer()

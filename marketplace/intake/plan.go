@@ -30,6 +30,8 @@ type Plan struct {
 	Reading   *Reading // how the columns were interpreted
 	// CheckBuilding means that the matched rooms may be those of another building with the same room numbers.
 	CheckBuilding bool
+	// AnswerIDs means that the reference column only holds a form's IDs for its answers, and no room or offer keeps one.
+	AnswerIDs bool
 
 	table   *Table
 	mapping Mapping

@@ -69,7 +69,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	} else if err != nil {
 		return nil, err
 	}
-	alike, postcodes, byHost := map[string]int{}, map[string]bool{}, false
+	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
 	err = p.gather(ctx, store, "room", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := newReader(t, read, RoomColumns, source)
 		c := r.room(o)
@@ -81,8 +81,9 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		known := hosts != nil && hosts.link(&r, &c, o.Source, offered)
 		hasReference := c.Reference != ""
 		if hosts != nil && hosts.isAnswerID(&r, &c) && (known || !c.Owner.IsZero()) {
-			c.Reference = ""
+			c.Reference, p.AnswerIDs = "", true
 		}
+		keptReference = keptReference || c.Reference != "" && r.leftOut == "" && r.reason == ""
 		if known {
 			byHost = true
 			return &r, c, [16]byte{}
@@ -100,6 +101,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		}
 		return &r, c, c.Facts.Import
 	})
+	p.AnswerIDs = p.AnswerIDs && !keptReference
 	if hosts != nil {
 		err, p.Remarks = cmp.Or(err, hosts.err), append(p.Remarks, hosts.doubts()...)
 	}

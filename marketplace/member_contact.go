@@ -3,6 +3,7 @@ package marketplace
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -27,6 +28,28 @@ type ContactDetails struct {
 	SharesAddress    bool    // they said yes themselves, so their home address is sealed to their leads too
 	OwnChoice        bool    // they gave the answer themselves, so nobody else can change it
 	Waiting          bool    // they are the user's own, and Email or Phone has not reached this computer
+	PhoneBeforeLead  bool    // they became a lead later, and have not saved the number since
+}
+
+// AsLead returns the details that may be passed on as a lead's. A number given as a host or volunteer may be private.
+func (d ContactDetails) AsLead() ContactDetails {
+	if d.PhoneBeforeLead {
+		d.Phone, d.PhoneIn, d.PhoneSince = "", Ref{}, 0
+	}
+	return d
+}
+
+// leadRoles are those whose phone number goes to arrivals, their hosts and their drivers.
+const leadRoles = RoleLead | RoleCoordinator
+
+// gavePhoneBeforeLeading reports whether a lead's number may date from a time when they were not one. Terms only
+// place a person's own entries, so a number that a colleague entered for a former host does not count either.
+func (p *Person) gavePhoneBeforeLeading(in Ref, own bool) bool {
+	if !p.Roles.Has(leadRoles) || !slices.ContainsFunc(p.Terms, func(t Term) bool { return !t.Roles.Has(leadRoles) }) {
+		return false
+	}
+	_, then := p.at(in)
+	return !own || !then.Has(leadRoles)
 }
 
 // Mail reports whether the member has an email address and accepts emails.
@@ -70,6 +93,7 @@ func replayContact(v View, person ID, wanted func(*Entry) (bool, error)) (Contac
 			d.apply(e, f, writer.Person == person)
 		}
 	}
+	d.PhoneBeforeLead = !d.PhoneIn.IsZero() && p.gavePhoneBeforeLeading(d.PhoneIn, sys.Devices[d.PhoneIn.Device].Person == person)
 	return d, err
 }
 
@@ -158,6 +182,9 @@ func (c SetContact) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(NotAllowed, "This person has chosen who answers their requests, and only they can change that. "+
 			"Ask them to change it in their contact details. While they have no computer, you can still record their answers.").
 			On("leads_answer")
+	}
+	if own && was.PhoneBeforeLead {
+		was.Phone = "" // so that the same number is saved again, as a lead's
 	}
 	drafts, err := c.drafts(p.Org, was)
 	if err != nil || !own || c.LeadsAnswer == SwitchKept {

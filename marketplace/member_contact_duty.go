@@ -27,7 +27,7 @@ func ContactDuties(v View, person ID, rooms []ID) ([]Draft, error) {
 // contactFromListings gives a member the details in their newest listing that has any. A detail that has ever been
 // entered or removed is left alone. Only the device on which it was typed does this, so two devices never disagree.
 func contactFromListings(v View, p *Person, history []*Entry, ids []ID) ([]Draft, error) {
-	var hasEmail, hasPhone bool
+	hasEmail, hasPhone := false, p.Roles.Has(leadRoles) // a lead's number goes to more people than a host's
 	for _, e := range history {
 		if f, ok := e.Fact.(*MemberContact); ok {
 			hasEmail, hasPhone = hasEmail || f.Email != SwitchKept, hasPhone || f.Phone != SwitchKept

@@ -23,7 +23,8 @@ func (c ImportPerson) Decide(v View) ([]Draft, error) {
 	if c.Email != "" {
 		contact.Email = &c.Email
 	}
-	if c.Phone != "" {
+	// The list is of hosts and volunteers, so its number must not become a lead's.
+	if p := v.System().Persons[c.Person]; c.Phone != "" && (p == nil || !p.Roles.Has(leadRoles)) {
 		contact.Phone = &c.Phone
 	}
 	if c.Roles&^ImportedRoles != 0 {

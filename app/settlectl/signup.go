@@ -86,7 +86,7 @@ func (e *env) printEstimate(estimate signup.Estimate, today marketplace.Date) er
 // contactFlags are a new member's own contact details.
 type contactFlags struct {
 	Email string `placeholder:"ADDRESS" help:"Your email address, for emails about requests and changes. Your trust's leads and the coordinators can see it."`
-	Phone string `placeholder:"TEXT" help:"Your phone number. The same people can see it. When you accept a guest or a pickup, the guest and their leads also get it."`
+	Phone string `placeholder:"TEXT" help:"Your phone number. The same people can see it. When you accept a guest or a pickup, the guest and their leads also get it. If you are a lead, so do your arrivals and their hosts and drivers."`
 }
 
 // check finds a wrong detail before anything is created.

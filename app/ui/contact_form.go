@@ -53,10 +53,12 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 		choices.SetValues("mail")
 	}
 	emailField := xwidget.NewField("Email (optional)", unreadableHint(was.Email, was.EmailIn, was.Waiting), email)
-	f.Fields = []*xwidget.Field{
-		emailField, xwidget.NewField("Phone (optional)", unreadableHint(was.Phone, was.PhoneIn, was.Waiting), phone),
-		xwidget.NewField("Preferences", "", choices),
+	phoneField := xwidget.NewField("Phone (optional)", unreadableHint(was.Phone, was.PhoneIn, was.Waiting), phone)
+	confirmsPhone := own && was.PhoneBeforeLead && was.Phone != ""
+	if confirmsPhone {
+		phoneField.Hint = "This is not your number as a lead yet. It will be once you save, so change it if it is private."
 	}
+	f.Fields = []*xwidget.Field{emailField, phoneField, xwidget.NewField("Preferences", "", choices)}
 	whoAnswers := whoAnswersChoice(was)
 	if own {
 		f.Fields = append(f.Fields, xwidget.NewField("Can your recruitment leads answer requests for you?",
@@ -71,7 +73,7 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 		if email.Text() != was.Email { // a value that this computer cannot read must stay
 			c.Email = new(email.Text())
 		}
-		if phone.Text() != was.Phone {
+		if phone.Text() != was.Phone || confirmsPhone {
 			c.Phone = new(phone.Text())
 		}
 		if own && whoAnswers.Value() != "" {

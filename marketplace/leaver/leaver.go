@@ -105,7 +105,7 @@ func (d *desk) phoneForPacks(x departure) string {
 	if phone := d.phoneIn(x); phone != "" || !d.actor(x.Successor).Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		return phone
 	}
-	return keep[marketplace.ContactDetails](d)(marketplace.ContactOf(d.View, x.Successor)).Phone
+	return keep[marketplace.ContactDetails](d)(marketplace.ContactOf(d.View, x.Successor)).AsLead().Phone
 }
 
 func (d *desk) actor(person marketplace.ID) marketplace.Actor {

@@ -211,7 +211,7 @@ func TestAVolunteerWithoutSettleIsOnTheCallSheet(t *testing.T) {
 	}
 	sheet := notice.CallSheet(all)
 	expect.Len(t, sheet, 1)
-	contains(t, sheet[0].Who()+" "+sheet[0].Summary(), "Vic Osei New contact", "Their contact is now Sue Marsh on 01632 960001")
+	contains(t, sheet[0].Who()+" "+sheet[0].Summary(), "Vic Osei", "Their contact is now Sue Marsh on 01632 960001")
 	w.do(w.sue, sheet[0].Told(m.InstantOf(w.now)))
 	expect.Len(t, notice.CallSheet(sure(w.sue.Notices(t.Context(), m.ID{}))), 0)
 }

@@ -133,7 +133,7 @@ func (p *planner) addHandover() {
 	p.step(true, "%s will be told on their Home page.", to)
 	p.warn(led+supported+pledges > 0 && !p.me.Roles.Has(marketplace.RoleCoordinator) && !p.canLead(p.me.Person, p.person.Org),
 		"Arrivals and pledges will move after a lead at their trust, or %s, has opened Settle.", to)
-	recorded := keep[marketplace.ContactDetails](p.desk)(marketplace.ContactChoicesOf(p.View, p.Successor)).PhoneIn
+	recorded := keep[marketplace.ContactDetails](p.desk)(marketplace.ContactChoicesOf(p.View, p.Successor)).AsLead().PhoneIn
 	p.warn(led+requested > 0 && p.Phone == "" && recorded.IsZero(), "Settle has no phone number for %s, so hosts and new packs "+
 		"will only get a name.", to)
 	p.warn(led < len(p.led) || supported < len(p.supported), "%s cannot take over the arrivals at other trusts. "+

@@ -318,8 +318,17 @@ func (p *Pack) readLeadPhone(ctx context.Context, from Source) error {
 	if code := marketplace.CodeOf(err); code == marketplace.NotAllowed || code == marketplace.NotFound {
 		return nil
 	}
+	contact = contact.AsLead()
 	p.leadPhone, p.leadPhoneSince = contact.Phone, contact.PhoneSince
 	return err
+}
+
+// SavedPhone returns the number from the user's contact details that the pack gives while Phone is empty, if any.
+func (p *Pack) SavedPhone() string {
+	if p.Journey.Team[marketplace.TeamLead].Person != p.me.Person {
+		return ""
+	}
+	return p.leadPhone
 }
 
 func (p *Pack) hasNumber() bool { return p.numbers() != nil || p.written("phone") != nil }

@@ -57,6 +57,9 @@ func (o Offer) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	if o.Phone != nil && v.Actor().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		listing.Contact.Phone, o.Phone = *o.Phone, nil // a lead's own number goes to more people than a host's
+	}
 	room := marketplace.SubjectOf(v.Next(0))
 	all := []marketplace.Command{listing, Send{Room: room}}
 	if o.Home.IsZero() {

@@ -72,3 +72,17 @@ func TestTheChecklistAllowsPublishingOnlyWhenTheGuardsDo(t *testing.T) {
 		expect.Equal(t, left[len(left)-1].Waiting, guards != m.AllGuards)
 	}
 }
+
+func TestALeadsNumberStaysInTheirListing(t *testing.T) {
+	w := markettest.NewWorld(t)
+	for roles, want := range map[m.Roles]string{m.RoleHost: "07700 900101", m.RoleHost | m.RoleLead: ""} {
+		host := w.Join("Siân Rees", "RA2", roles)
+		room := w.Room(host.Do(offer()).Began[0])
+		adopted, err := m.ContactDuties(host.View(), host.Person, []m.ID{room.ID})
+		expect.NoError(t, err)
+		expect.Len(t, adopted, 0)
+		saved, err := m.ContactOf(host.View(), host.Person)
+		expect.NoError(t, err)
+		expect.Equal(t, saved.Phone, want)
+	}
+}

@@ -28,6 +28,25 @@ var contactDetailsOnce = map[string]func(*plan){
 		p.listContact(m.ContactChange{Email: new("other@example.org"), Phone: new("01632 960111")})
 		p.equal(p.reaches(p.founder, host), "|07700 900321")
 	},
+	"a lead's number does not come from their listing or an import": func(p *plan) {
+		host, me := p.person(p.host), sure(p.host.Me(p.t.Context()))
+		p.do(p.founder, m.ChangeRoles{Person: host, Org: me.Org, Roles: me.Roles | m.RoleLead})
+		was := sure(p.host.Contact(p.t.Context(), host)).Phone
+		p.listContact(m.ContactChange{Phone: new("01632 960111")})
+		p.do(p.founder, m.ImportPerson{Person: host, Email: "sian@example.org", Phone: "01632 960112"})
+		p.equal(p.reaches(p.founder, host), "sian@example.org|"+was)
+	},
+	"a number given as a host is not passed on as a lead's": func(p *plan) {
+		host := p.person(p.host)
+		asLead := func() string { return sure(p.host.Contact(p.t.Context(), host)).AsLead().Phone }
+		p.do(p.host, m.SetContact{Phone: new("07700 900321")})
+		me := sure(p.host.Me(p.t.Context()))
+		p.do(p.founder, m.ChangeRoles{Person: host, Org: me.Org, Roles: me.Roles | m.RoleLead})
+		p.equal(asLead(), "")
+		p.equal(p.reaches(p.host, host), "|07700 900321")
+		p.do(p.host, m.SetContact{Phone: new("07700 900321")})
+		p.equal(asLead(), "07700 900321")
+	},
 	"a booking has the host's current number": func(p *plan) {
 		for _, listed := range []string{"", "07700 900321"} {
 			p.do(p.host, m.SetContact{Phone: new("07700 900321")})

@@ -213,6 +213,7 @@ func TestAPackFallsBackOnTheLeadsOwnNumber(t *testing.T) {
 	p := sure(arrivalpack.Read(t.Context(), w.lead, w.guest, w.c.now))
 	expect.Equal(t, slices.ContainsFunc(p.Missing(), func(x arrivalpack.Missing) bool { return x.Code == "phone" }), false)
 	expect.Contains(t, fmt.Sprint(p.Document()), "Tom Price: 07700 900111")
+	expect.Equal(t, p.SavedPhone(), "07700 900111")
 	p.Phone = "01632 960001"
 	expect.Equal(t, strings.Contains(fmt.Sprint(p.Document()), "07700 900111"), false)
 }

@@ -58,7 +58,7 @@ func (a *asking) leadOf(ctx context.Context, arrival, named, asked marketplace.I
 // phoneIn returns the entry with the lead's number: the one given for this guest, or else their own.
 func (l planLead) phoneIn(v marketplace.View) (marketplace.Ref, error) {
 	contact, err := marketplace.ContactChoicesOf(v, l.person)
-	return cmp.Or(l.contact, contact.PhoneIn), err
+	return cmp.Or(l.contact, contact.AsLead().PhoneIn), err
 }
 
 // Plan implements [coming.Source]. It is empty for someone who is on neither side of the booking, or is not the volunteer.

@@ -102,8 +102,7 @@ func (c changeInHome) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 
 // changes returns the commands that update an existing room. Order matters: the rent is set before a move to an area
 // with a lower cap, and after a move to one with a higher.
-func (a *answers) changes(ref *assets.Reference, d *marketplace.RoomDetail, was *answers, homes []marketplace.HomeRow, live bool) []marketplace.Command {
-	all := a.contactChange(was)
+func (a *answers) changes(ref *assets.Reference, d *marketplace.RoomDetail, was *answers, homes []marketplace.HomeRow, live bool) (all []marketplace.Command) {
 	// A home that leads still manage has an address and a limit that its host cannot see.
 	edited := a.Home != was.Home || a.Address != was.Address || a.Lodgers != was.Lodgers || a.Allowance != was.Allowance
 	if h, ok := homeIn(homes, a.Home); ok && edited && (h.Address != a.Address || h.Facts.LodgerLimit != a.lodgerLimit() || h.Facts.Allowance != a.Allowance) {

@@ -95,10 +95,10 @@ func (s *screen) afterSaving(live bool) ui.Route {
 }
 
 // contactChange returns the command that saves the phone number and email address of the full form as the host's own.
-// It is nil if they are unchanged.
-func (a *answers) contactChange(was *answers) []marketplace.Command {
+// It is nil if they are unchanged. A lead's number stays in the listing, because their own goes to more people.
+func (a *answers) contactChange(was *answers, me marketplace.Me) []marketplace.Command {
 	var c marketplace.SetContact
-	if a.Phone != was.Phone {
+	if a.Phone != was.Phone && !me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		c.Phone = &a.Phone
 	}
 	if a.Email != was.Email {

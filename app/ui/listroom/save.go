@@ -62,14 +62,14 @@ func (s *screen) save(live bool) {
 			s.list(a, live)
 			return
 		}
-		s.change(a.changes(s.desk.Reference(), s.room, &s.was, s.homes, live), a, live)
+		s.change(append(a.contactChange(&s.was, s.desk.Me()), a.changes(s.desk.Reference(), s.room, &s.was, s.homes, live)...), a, live)
 	})
 }
 
 // list lists the new room.
 func (s *screen) list(a answers, live bool) {
 	c := a.newListing(s.desk.Reference(), live)
-	c.contact = a.contactChange(&s.was)
+	c.contact = a.contactChange(&s.was, s.desk.Me())
 	toast := "“" + a.Title + "” has been saved as a draft. It does not appear in searches yet."
 	if live {
 		toast = "The listing for “" + a.Title + "” is live. Recruitment leads can now request the room."

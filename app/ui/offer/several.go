@@ -91,6 +91,9 @@ func (f *form) loadContact() {
 	}
 	ui.Load(s.desk.Work(), new(ui.Latest), read, func(saved marketplace.ContactDetails, err error) {
 		f.contactLoaded = err == nil && !saved.Person.IsZero()
+		if me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+			f.contact.Phone.Hint = "A number that you enter here is also your number as a lead. Your arrivals and their hosts and drivers will see it."
+		}
 		f.contact.Fill(saved)
 		f.refresh()
 	})

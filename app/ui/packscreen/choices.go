@@ -14,6 +14,8 @@ import (
 	"settle.example/settle/marketplace/pack"
 )
 
+const phoneHint = "Start with +44"
+
 // choices is the fields that the pages for one pack and for many have in common.
 type choices struct {
 	desk     ui.Desk
@@ -23,7 +25,7 @@ type choices struct {
 }
 
 func newChoices(desk ui.Desk, changed func()) *choices {
-	c := &choices{desk: desk, phone: xwidget.NewTextField("")}
+	c := &choices{desk: desk, phone: xwidget.NewTextField(phoneHint)}
 	c.language = xwidget.NewSelect("English", nil, func(xwidget.Option) { changed() })
 	c.large = xwidget.NewCheckBox("Large print (18 point)", func(bool) { changed() })
 	c.phone.MaxLength = 40
@@ -46,11 +48,20 @@ func (c *choices) card(more ...fyne.CanvasObject) fyne.CanvasObject {
 
 // bar shows the fields on one line, with more options after them.
 func (c *choices) bar(more ...fyne.CanvasObject) fyne.CanvasObject {
-	c.phone.Placeholder = "Start with +44"
 	fields := []fyne.CanvasObject{xwidget.Prefixed(280, "Your phone", c.phone), xwidget.Sized(150, c.language), c.large}
 	bar := xwidget.NewFilterBar(append(fields, more...)...)
 	bar.Noun = "options"
 	return bar
+}
+
+// showSavedPhone shows in the empty box the user's number that a pack gives instead, and reports whether there is one.
+func (c *choices) showSavedPhone(p *pack.Pack) bool {
+	saved := p.SavedPhone()
+	if c.phone.Placeholder = phoneHint; saved != "" {
+		c.phone.Placeholder = "Using " + saved
+	}
+	c.phone.Refresh()
+	return saved != ""
 }
 
 // keepPhone stores the number, and reports whether it has changed.

@@ -103,6 +103,11 @@ func (s *cohortScreen) load() {
 		if s.leaveOutSent(); len(c.Members) > 0 {
 			s.choices.offer(c.Members[0].Facts.Words)
 		}
+		for _, m := range c.Members {
+			if s.choices.showSavedPhone(m.Pack) {
+				break
+			}
+		}
 		s.show()
 	})
 }

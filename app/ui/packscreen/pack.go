@@ -72,6 +72,7 @@ func (s *screen) load() {
 		s.pack = p
 		s.askAddresses()
 		s.choices.offer(p.Facts.Words)
+		s.choices.showSavedPhone(p)
 		s.show()
 	})
 }

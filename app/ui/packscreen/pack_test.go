@@ -101,3 +101,28 @@ func TestOnlyAPacksCalendarIsReplaced(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, string(got), "my shifts")
 }
+
+// ownLead is an arrival whose lead is the user, who has a number in their contact details.
+type ownLead struct{ fake }
+
+func (ownLead) Me(context.Context) (me m.Me, _ error) {
+	me.Person, me.Name = m.ID{1}, "Ada Price"
+	return me, nil
+}
+
+func (f ownLead) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
+	j, err := f.fake.Journey(ctx, id)
+	j.Team[m.TeamLead] = m.TeamMember{Person: m.ID{1}, Name: "Ada Price"}
+	return j, err
+}
+
+func (ownLead) Contact(context.Context, m.ID) (m.ContactDetails, error) {
+	return m.ContactDetails{Phone: "07700 900111"}, nil
+}
+
+func TestAnEmptyPhoneBoxShowsTheNumberThatThePackGives(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(packscreen.New(d, ownLead{}, ui.To(ui.PagePack)))
+	uitest.Wants(t, d.Page(), "Ada Price: 07700 900111")
+	expect.Equal(t, uitest.All[*xwidget.TextField](d.Page())[0].Placeholder, "Using 07700 900111")
+}

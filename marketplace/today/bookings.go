@@ -150,6 +150,9 @@ func (r *reader) findChanges(b booking) {
 			if c.Week != row.Week {
 				proposed = append(proposed, c.Week.Week())
 			}
+			if awaited, ok := r.awaitedChangeText(b, c, row, strings.Join(proposed, " at ")); ok {
+				return awaited
+			}
 			return text{
 				title: fmt.Sprintf("Can the booking for %s be changed to %s?", row.Guest, strings.Join(proposed, " at ")),
 				detail: fmt.Sprintf("%s is currently booked from %s at %s. Accept or decline the change by %s.",

@@ -36,7 +36,7 @@ type Line struct {
 	Count  int
 	Title  string            // "22 people need a bed"
 	Button string            // opens the list
-	Only   *marketplace.Task // the task itself, if there is only one and its person is not shown already
+	Only   *marketplace.Task // the task itself, if there is only one and it is about someone new or their driver
 	People int               // for calls and requests: the hosts or volunteers whom the Requests page lists
 }
 
@@ -184,7 +184,7 @@ func (r *reader) summarise() Summary {
 		if t.kind == marketplace.TaskPlaceArrival && r.placing().Before.IsZero() {
 			line.Title, line.Button = line.Title+" (hosts have been asked)", "View list"
 		}
-		if n == 1 && !named[t.arrival] {
+		if n == 1 && (!named[t.arrival] || r.warnsOfDriver(t)) {
 			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()
 		}
 		s.Lines = append(s.Lines, line)

@@ -1,0 +1,43 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/notice"
+)
+
+// awaitedChangeText words a lead's proposal for a lead who only records the host's answer. It reports false if the
+// reader has to decide.
+func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace.BookingRow, proposed string) (text, bool) {
+	i := slices.IndexFunc(r.rows.CallSheet, func(n notice.Notice) bool {
+		return n.ID == b.ID && n.Key.Kind == marketplace.TaskAnswerChange
+	})
+	if c.By != marketplace.SideGuest || b.Host == r.me.Person || i < 0 || r.rows.CallSheet[i].OfTrust {
+		return text{}, false
+	}
+	asked := "needs to be asked"
+	switch n := r.rows.CallSheet[i]; {
+	case n.State == notice.Mailed || n.State == notice.Telephoned:
+		asked = "has been asked"
+	case n.State == notice.Waiting && n.Call == "":
+		asked = "is being asked by email"
+	}
+	return text{
+		title: fmt.Sprintf("%s %s to change the booking for %s", cmp.Or(row.HostName, "The host"), asked, row.Guest),
+		detail: fmt.Sprintf("The proposal is for %s. %s is currently booked from %s at %s. Record the host’s answer by %s.",
+			proposed, row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline),
+	}, true
+}
+
+// warnsOfDriver reports whether a task says that an agreed pickup has gone wrong. No other task about the same person
+// says so, so none may take its place.
+func (r *reader) warnsOfDriver(t task) bool {
+	return (t.kind == marketplace.TaskPlaceArrival || t.kind == marketplace.TaskMeetArrival) &&
+		slices.ContainsFunc(r.rows.Gaps, func(g taskrows.Gap) bool {
+			return g.Arrival == t.arrival && g.Kind == marketplace.GapPickup && g.Cause != marketplace.CauseNone
+		})
+}

@@ -170,7 +170,9 @@ func (c Merge) missingContact(v marketplace.View) ([]marketplace.Command, error)
 	if own.EmailIn.IsZero() && other.Email != "" {
 		set.Email = &other.Email
 	}
-	if own.PhoneIn.IsZero() && other.Phone != "" {
+	// A duplicate is only ever a host or volunteer, and a lead's number goes to more people than theirs.
+	isLead := v.System().Persons[c.Keep].Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	if own.PhoneIn.IsZero() && other.Phone != "" && !isLead {
 		set.Phone = &other.Phone
 	}
 	if other.MailOff {

@@ -88,6 +88,15 @@ func TestAMergeGivesNoEmailAddressToSomeoneWithAComputer(t *testing.T) {
 	expect.Equal(t, w.contact(w.keep).Email, "")
 }
 
+func TestAMergeDoesNotMakeAHostsNumberALeads(t *testing.T) {
+	w := newWorld(t)
+	w.lead, w.keep = w.Founder, w.member("RA2", m.RoleLead|m.RoleHost)
+	w.do(m.SetContact{Person: w.duplicate, Email: new("sam@example.org"), Phone: new("07700 900321")})
+	w.do(w.merge())
+	c := w.contact(w.keep)
+	expect.Equal(t, []string{c.Email, c.Phone}, []string{"sam@example.org", ""})
+}
+
 func TestARoomListedForADuplicateAfterTheMergeIsHandedOver(t *testing.T) {
 	w := newWorld(t)
 	w.do(w.merge())

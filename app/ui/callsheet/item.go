@@ -51,6 +51,7 @@ type item struct {
 	words       string // what a search looks in
 
 	notice   *notice.Notice // if it needs a call or an answer
+	isOwn    bool           // the user is the host or volunteer who has to answer
 	isNews   bool           // it has been confirmed or changed recently
 	isAgreed bool           // the host or volunteer has accepted
 	bed      *bed
@@ -132,8 +133,9 @@ func itemOf(n *notice.Notice, status standing.Request) *item {
 func (l *lister) addNotice(n *notice.Notice) {
 	it, now := l.add(itemOf(n, standing.RequestWaiting)), marketplace.InstantOf(l.now)
 	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now)}
+	it.isOwn = n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me
 	switch {
-	case n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me:
+	case it.isOwn:
 		it.status, it.lines[1] = standing.RequestToAnswer, "This request is for you. Please answer by "+n.Due.String()+"."
 	case n.Call != "":
 		it.status = standing.RequestToPhone

@@ -74,7 +74,7 @@ func (f filter) hasStatus(it *item) bool {
 	case "phone":
 		return it.needsCall()
 	case "waiting":
-		return it.isUnanswered()
+		return it.isUnanswered() && !it.isOwn // as the Home page counts them
 	case "answer":
 		return it.canAnswer()
 	case "confirm":
@@ -174,12 +174,14 @@ func (r *row) summary() string {
 // counts is the line under the page's title. It counts the same items as the button that confirms.
 func counts(items []*item) string {
 	toPhone, n := map[contactKey]bool{}, map[standing.Request]int{}
-	unanswered := 0
+	own, unanswered := 0, 0
 	for _, it := range items {
 		if n[it.status]++; it.needsCall() {
 			toPhone[it.key] = true
 		}
-		if it.isUnanswered() {
+		if it.isOwn {
+			own++
+		} else if it.isUnanswered() {
 			unanswered++
 		}
 	}
@@ -190,6 +192,7 @@ func counts(items []*item) string {
 		}
 	}
 	add(len(toPhone), "person to phone", "people to phone")
+	add(own, "for you to answer", "")
 	add(unanswered, "not answered", "")
 	add(n[standing.RequestReady], "ready to confirm", "")
 	add(n[standing.RequestToCheck], "to check first", "")

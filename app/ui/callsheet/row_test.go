@@ -105,7 +105,11 @@ func TestALeadIsToldThatARequestIsForThem(t *testing.T) {
 	o.Desk.Person.Person = o.request(1, "Tom Price", 24).Person
 	o.show(page)
 	expect.Equal(t, o.rows(), []string{"Tom Price: Needs an answer"})
-	o.wants("This request is for you.")
+	o.wants("This request is for you.", "1 for you to answer")
+	o.request(2, "Ann Lee", 72)
+	o.show(page.Set("status", "waiting"))
+	expect.Equal(t, o.rows(), []string{"Ann Lee: Please phone"})
+	o.wants("1 for you to answer · 1 not answered")
 }
 
 func TestAConfirmedBookingStaysListedUntilItHasAnAddress(t *testing.T) {

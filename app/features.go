@@ -23,6 +23,7 @@ import (
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/travel"
 )
 
 // Screens and features look for these interfaces in their data at run time, and leave a part out if one is missing.
@@ -59,6 +60,7 @@ var (
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}
 	_ safety.Source             = data{}
+	_ travel.Source             = data{}
 
 	_ held.MemberSource = (*sqlite.Store)(nil) // for the page This computer
 	_ held.MemberSource = peopleData{}

@@ -93,7 +93,7 @@ func (e *env) members(s *sqlite.Store, text string) error {
 	}
 	invited := map[marketplace.ID][]invitedOut{}
 	for _, i := range invitations {
-		out := invitedOut{Invitation: i.ID().String(), State: strings.ReplaceAll(i.State.String(), " ", "_"), By: i.ByName, Until: instant(i.Until), Devices: []string{}, Again: []triedOut{}}
+		out := invitedOut{Invitation: i.ID().String(), State: invitationStates[i.State], By: i.ByName, Until: instant(i.Until), Devices: []string{}, Again: []triedOut{}}
 		for _, id := range i.Uses {
 			out.Devices = append(out.Devices, id.String())
 		}
@@ -300,4 +300,10 @@ func (c *revokeCmd) command(e *env, s *sqlite.Store, id marketplace.DeviceID) (r
 	last, err := s.WrittenBefore(e.ctx, id, revoke.Since)
 	revoke.LastGood = &last
 	return revoke, err
+}
+
+// invitationStates are the states in JSON, which stay the same if the words for people change.
+var invitationStates = map[marketplace.InvitationState]string{
+	marketplace.InvitationOpen: "open", marketplace.InvitationUsed: "used", marketplace.InvitationUsedTwice: "used_twice",
+	marketplace.InvitationRunOut: "run_out", marketplace.InvitationWithdrawn: "withdrawn",
 }

@@ -119,7 +119,7 @@ var rules = []rule{
 		why: "an email leaves the system, so nothing that writes or sends one may reach a concern",
 	},
 	{
-		from: []string{"~/assets/..."}, only: []string{"std", "~/assets/...", written, measure},
+		from: []string{"~/assets/..."}, only: []string{"std", "~/assets/...", written, plural, measure},
 		why: "reference data is for everyone, so it depends on no one",
 	},
 }

@@ -3,10 +3,11 @@ package assets
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
+
+	"settle.example/settle/internal/plural"
 )
 
 var ruleColumns = []string{"key", "about", "value", "unit", "applies_from", "confidence", "source", "checked"}
@@ -91,11 +92,7 @@ func (u Rule) String() string {
 	case "percent":
 		return u.Value + " %"
 	case "pence":
-		pounds := strconv.FormatInt(u.Number/100, 10)
-		for i := len(pounds) - 3; i > 0; i -= 3 {
-			pounds = pounds[:i] + "," + pounds[i:]
-		}
-		return strings.TrimSuffix("£"+pounds+"."+strconv.FormatInt(100+u.Number%100, 10)[1:], ".00")
+		return strings.TrimSuffix(plural.Pounds(u.Number), ".00")
 	}
 	if u.Number == 1 {
 		return "1 " + strings.TrimSuffix(u.Unit, "s")

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 )
 
 // Label returns the phase as a heading.
@@ -17,12 +18,7 @@ func (p Phase) Label() string {
 	case "to six months":
 		return "Up to 6 months"
 	}
-	return capitalised(string(p))
-}
-
-func capitalised(s string) string {
-	n := min(len(s), 1)
-	return strings.ToUpper(s[:n]) + s[n:]
+	return plural.Capital(string(p))
 }
 
 // The words that a [JourneyStep] may use.
@@ -164,11 +160,11 @@ func (s *PlannedStep) Note(today Date) string {
 	case s.Changed != "":
 		return "Send an update: " + s.Changed
 	case s.Due.IsZero():
-		return capitalised(s.Waits)
+		return plural.Capital(s.Waits)
 	case s.Due < today && s.Chased.IsZero():
 		return "Was due " + about + s.Due.Long()
 	case s.Status == StatusLate:
-		return capitalised(about + count(int(today-max(s.Due, s.Chased)), "day") + " late")
+		return plural.Capital(about + count(int(today-max(s.Due, s.Chased)), "day") + " late")
 	case s.Due < today: // the arrival was entered today
 		return "Due now"
 	case s.Planned:

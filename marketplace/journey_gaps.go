@@ -87,7 +87,7 @@ type Lack struct {
 }
 
 // Title returns the label as a heading.
-func (l Lack) Title() string { return capitalised(l.Label) }
+func (l Lack) Title() string { return plural.Capital(l.Label) }
 
 // GapFilter chooses whose gaps are listed.
 type GapFilter struct {
@@ -124,7 +124,7 @@ func (r *GapRow) Summary() string {
 	for i, l := range r.Lacks {
 		labels[i] = l.Label
 	}
-	return capitalised(strings.Join(labels, " · "))
+	return plural.Capital(strings.Join(labels, " · "))
 }
 
 // When says how near the landing is: "Tomorrow", "In 3 days", "Landed".
@@ -194,7 +194,7 @@ func (g *GapList) tally(words func(Want, int) string) string {
 			all = append(all, words(want, n))
 		}
 	}
-	return capitalised(strings.Join(all, " · "))
+	return plural.Capital(strings.Join(all, " · "))
 }
 
 // Lacks returns all that the newcomer lacks now. gaps is [GapsOf] the arrival; within is that of [GapFilter].

@@ -191,7 +191,7 @@ func degrees(hundredths int32) string {
 	return strconv.FormatFloat(float64(hundredths)/100, 'f', 2, 64)
 }
 
-func pounds(p marketplace.Pence) string { return strconv.FormatFloat(float64(p)/100, 'f', 2, 64) }
+func pounds(p marketplace.Pence) string { return plural.PlainPounds(int64(p)) }
 
 func orNothing(n int) string {
 	if n == 0 {

@@ -34,6 +34,12 @@ func And(words []string) string {
 	return strings.Join(words, "")
 }
 
+// Capital starts our own words with a capital letter. Their first letter must be ASCII.
+func Capital(words string) string {
+	n := min(len(words), 1)
+	return strings.ToUpper(words[:n]) + words[n:]
+}
+
 // Ordinal returns "1st", "12th" or "23rd".
 func Ordinal(n int) string {
 	suffix := "th"
@@ -50,4 +56,9 @@ func Pounds(pence int64) string {
 		sign, pounds, rest = "-", -pounds, -rest
 	}
 	return sign + "£" + Number(int(pounds)) + "." + strconv.FormatInt(100+rest, 10)[1:]
+}
+
+// PlainPounds writes pence for a spreadsheet or script, as "1200.00" or "-3.50".
+func PlainPounds(pence int64) string {
+	return strings.ReplaceAll(strings.Replace(Pounds(pence), "£", "", 1), ",", "")
 }

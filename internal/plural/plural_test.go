@@ -20,4 +20,6 @@ func TestOrdinalsAndPounds(t *testing.T) {
 	for pence, want := range map[int64]string{0: "£0.00", 5: "£0.05", -50: "-£0.50", 120000: "£1,200.00", -1 << 63: "-£92,233,720,368,547,758.08"} {
 		expect.Equal(t, plural.Pounds(pence), want)
 	}
+	expect.Equal(t, []string{plural.PlainPounds(120000), plural.PlainPounds(-50)}, []string{"1200.00", "-0.50"})
+	expect.Equal(t, []string{plural.Capital("no bed"), plural.Capital("")}, []string{"No bed", ""})
 }

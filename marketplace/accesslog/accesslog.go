@@ -10,6 +10,7 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -38,7 +39,7 @@ func Kinds() []Kind {
 }
 
 // Label names the kind.
-func (k Kind) Label() string { return capitalised(string(k)) }
+func (k Kind) Label() string { return plural.Capital(string(k)) }
 
 // Event is one line of the log.
 type Event struct {

@@ -7,14 +7,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// capitalised is for our own words, which start with an ASCII letter.
-func capitalised(s string) string {
-	if s == "" {
-		return ""
-	}
-	return strings.ToUpper(s[:1]) + s[1:]
-}
-
 // listOf joins words as "a, b and c".
 func listOf(words []string) string {
 	if len(words) < 2 {

@@ -2,7 +2,6 @@ package report
 
 import (
 	"strconv"
-	"strings"
 	"time"
 
 	"settle.example/settle/internal/plural"
@@ -116,7 +115,7 @@ func (c Cell) plain() string {
 	case KindInt:
 		return strconv.FormatInt(c.n, 10)
 	case KindPence:
-		return strings.ReplaceAll(strings.Replace(plural.Pounds(c.n), "£", "", 1), ",", "")
+		return plural.PlainPounds(c.n)
 	case KindDate:
 		return c.day.Format(time.DateOnly)
 	default:

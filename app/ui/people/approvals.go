@@ -3,7 +3,6 @@ package people
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -109,11 +108,7 @@ func approvedAs(a safety.Approval) string {
 			as = append(as, []string{"host", "volunteer", "driver"}[i])
 		}
 	}
-	if len(as) == 0 {
-		return ""
-	}
-	words := plural.And(as)
-	return strings.ToUpper(words[:1]) + words[1:]
+	return plural.Capital(plural.And(as))
 }
 
 func (t *approvals) subtitle() string {

@@ -225,7 +225,7 @@ END
     "$(milliseconds Scroll/ours)" "$(milliseconds Scroll/fyne)"
   printf '| a machine that has just joined catches up over loopback: %s entries, admitted, verified, folded, on disk | 0.5 s | %s |\n' \
     "$(number Share/catch-up entries)" "$(seconds Share/catch-up)"
-  printf '| the same on one log, in turn: this version · the 0.1.0 preview (%s) | 1.1 times | %s · %s: %s times (processor time: %s times) |\n' \
+  printf '| the same on one log, in turn: this version · the [preview](upgrading.md#find-your-version) (%s) | 1.1 times | %s · %s: %s times (processor time: %s times) |\n' \
     "$first_release" "$(seconds SameLog)" "$(seconds FirstSameLog)" "$(against_first ns/op)" "$(against_first cpu-s)"
   printf '| of others, 20,000: NATS mirror · flushing always · rqlite, with the start of its process | – | %s · %s · %s (start: %s s) |\n' \
     "$(seconds NATS/catch-up/flush=false)" "$(seconds NATS/catch-up/flush=true)" "$(seconds Rqlite/catch-up)" "$(figure Rqlite/catch-up start-s)"
@@ -260,7 +260,7 @@ Compare two trees within minutes: a virtual machine's speed changes by half from
 `make bench` does not repeat these. Profile a catch-up with `go test ./app/replication -run '^$' -bench SameLog -cpuprofile FILE`.
 
 A catch-up spends about 45 % of its processor time in the receiver's single writer, mostly inserting rows. Folding, verifying
-and compressing take about 9 % each. A NATS mirror only stores the bytes. Working out each arrival's gaps, which the 0.1.0
+and compressing take about 9 % each. A NATS mirror only stores the bytes. Working out each arrival's gaps, which the
 preview did not do, takes about 5 %. Without the fast decoder of facts (sync/oplog/exact.go), a catch-up takes 14 % more.
 
 `settlectl gaps` spends half its time or more decrypting the names that it prints. Each needs one X25519 multiplication, and

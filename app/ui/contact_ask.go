@@ -28,8 +28,7 @@ func AskContact(desk Desk) {
 func phoneShared(me marketplace.Me) string {
 	const shared = "When you accept a guest or an airport pickup, the guest and their leads also get your phone number."
 	if me.Roles.Has(leads) {
-		return shared + " The arrivals you are responsible for will see your number in their packs and room pages. " +
-			"Their hosts and drivers will also see it."
+		return shared + " Your arrivals see it in their packs and room pages, and their hosts and drivers get it too."
 	}
 	return shared
 }

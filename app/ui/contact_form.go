@@ -45,7 +45,7 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 	own := was.Person == me.Person
 	if own {
 		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see these "+
-			"details. If your trust sends emails from Settle, the computer that sends them can also read your email address. "+phoneShared(me)
+			"details. Any computer that sends your trust’s emails from Settle can read your email address. "+phoneShared(me)
 		options[0].Label = "Email me about requests and changes"
 	}
 	choices := xwidget.NewCheckGroup(options, false, nil)
@@ -56,7 +56,7 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 	phoneField := xwidget.NewField("Phone (optional)", unreadableHint(was.Phone, was.PhoneIn, was.Waiting), phone)
 	confirmsPhone := own && was.PhoneBeforeLead && was.Phone != ""
 	if confirmsPhone {
-		phoneField.Hint = "This is not your number as a lead yet. It will be once you save, so change it if it is private."
+		phoneField.Hint = "Saving makes this your number as a lead. Change it if it is private."
 	}
 	f.Fields = []*xwidget.Field{emailField, phoneField, xwidget.NewField("Preferences", "", choices)}
 	whoAnswers := whoAnswersChoice(was)

@@ -31,13 +31,12 @@ func (p *Pack) mailbox() string {
 	return ""
 }
 
-// LinksWarning says why the web page has no links for asking for things. It is empty if it has them.
+// LinksWarning says why the web page has no buttons that email the team. It is empty if it has them.
 func (p *Pack) LinksWarning() string {
 	if p.Arrival.Closed || p.mailbox() != "" {
 		return ""
 	}
-	return "The web page has no links for asking for things, because there is no address to send them to. " +
-		"Add your team’s mailbox to the pack text."
+	return "Arrivals cannot email you from the web page yet. Add your team’s mailbox to the pack text."
 }
 
 // guide returns the document with a part for asking for things, which only works on a screen.

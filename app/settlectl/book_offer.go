@@ -31,6 +31,7 @@ func (c *bookOfferCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		e.warn(pack.PhoneWarning(phone))
 		page, err := pack.RoomPage(e.ctx, s, id, phone, e.time())
 		if err != nil {
 			return err

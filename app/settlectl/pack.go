@@ -58,6 +58,7 @@ func (c *packCmd) Run(e *env) error {
 		if p.Phone, err = s.Setting(e.ctx, pack.SettingPhone); err != nil {
 			return err
 		}
+		e.warn(pack.PhoneWarning(p.Phone))
 		if what := p.NoPDF(); what != "" && format == "pdf" {
 			return marketplace.Errorf(marketplace.Invalid, "Settle cannot display %s in a PDF. "+
 				"To save the pack as a web page instead, use --out with a file name that ends in .html.", line(what))

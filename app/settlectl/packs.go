@@ -78,6 +78,7 @@ func (c *packsCmd) Run(e *env) error {
 		if choices.Phone, err = s.Setting(e.ctx, pack.SettingPhone); err != nil {
 			return err
 		}
+		e.warn(pack.PhoneWarning(choices.Phone))
 		cohort, err := pack.ReadCohort(e.ctx, s, arrivals, choices, e.time())
 		if err != nil {
 			return err

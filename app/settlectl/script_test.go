@@ -24,7 +24,7 @@ type scriptCommand = func(ts *testscript.TestScript, neg bool, args []string)
 
 // scriptCommands are what the scripts use beside settlectl.
 func scriptCommands() map[string]scriptCommand {
-	return map[string]scriptCommand{"ends": ends, "says": says, "json": jsonIs, "keep": keep, "latin": latin, "spoil": spoil, "cut": cutFile, "ahead": ahead, "starts": starts, "snake": snake, "joins": joins, "meet": meet, "copies": copies, "await": await, "repeat": repeat, "fill": fill}
+	return map[string]scriptCommand{"ends": ends, "says": says, "json": jsonIs, "keep": keep, "latin": latin, "spoil": spoil, "cut": cutFile, "ahead": ahead, "starts": starts, "snake": snake, "joins": joins, "meet": meet, "copies": copies, "await": await, "repeat": repeat, "fill": fill, "remember": remember}
 }
 
 // ends CODE COMMAND … runs a command that must end with an exit code.
@@ -254,4 +254,11 @@ func snake(ts *testscript.TestScript, _ bool, _ []string) {
 		}
 	}
 	walk("", v)
+}
+
+// remember DIR KEY VALUE stores a setting, as the window does.
+func remember(ts *testscript.TestScript, _ bool, args []string) {
+	store, err := setup.Open(context.Background(), ts.MkAbs(args[0]), sqlite.Options{})
+	ts.Check(err)
+	ts.Check(errors.Join(store.SetSetting(context.Background(), args[1], args[2]), store.Close()))
 }

@@ -146,6 +146,9 @@ func (d *document) people() {
 	for i, m := range d.Journey.Team {
 		role := marketplace.TeamRole(i)
 		d.heading = role.Label()
+		if role == marketplace.TeamLead {
+			m.Contact = d.leadContact()
+		}
 		switch {
 		case m.Name != "" && d.canContact(m):
 			d.stress(m.Label())

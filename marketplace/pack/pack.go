@@ -35,7 +35,7 @@ type Source interface {
 type Pack struct {
 	Language string // of the trust's paragraphs; empty is English
 	Large    bool   // 18 point
-	Phone    string // of the person who makes it
+	Phone    string // of the person who makes it; left out if [CheckPhone] refuses it
 	// Noon says that a landing without a time is at 12:00. Older versions stored both in the same way.
 	Noon bool
 	// Addresses holds what the lead typed for [Pack.WithoutAddress], by booking.
@@ -216,7 +216,7 @@ func (p *Pack) unprintableName() string {
 	return p.greetedAs()
 }
 
-// WriteHTML writes the document as a guide for a phone. It needs no network, and has links for asking for things.
+// WriteHTML writes the document as a guide for a phone. It needs no network, and has buttons that email the team.
 func (p *Pack) WriteHTML(w io.Writer) error { return report.WriteHTML(w, p.guide()) }
 
 func (p *Pack) language() string { return cmp.Or(p.Language, marketplace.English) }
@@ -325,7 +325,7 @@ func (p *Pack) readLeadPhone(ctx context.Context, from Source) error {
 
 // SavedPhone returns the number from the user's contact details that the pack gives while Phone is empty, if any.
 func (p *Pack) SavedPhone() string {
-	if p.Journey.Team[marketplace.TeamLead].Person != p.me.Person {
+	if !p.userIsLead() {
 		return ""
 	}
 	return p.leadPhone
@@ -336,7 +336,7 @@ func (p *Pack) hasNumber() bool { return p.numbers() != nil || p.written("phone"
 // numbers returns who to call, a line each.
 func (p *Pack) numbers() (all []string) {
 	for role, m := range p.Journey.Team[:marketplace.TeamManager] {
-		typedOwn := m.Person == p.me.Person && strings.TrimSpace(p.Phone) != ""
+		typedOwn := m.Person == p.me.Person && p.typedPhone() != ""
 		if marketplace.TeamRole(role) == marketplace.TeamLead && !typedOwn {
 			m.Contact = cmp.Or(m.Contact, p.leadPhone)
 		}
@@ -344,7 +344,7 @@ func (p *Pack) numbers() (all []string) {
 			all = append(all, m.Name+": "+m.Contact+" ("+strings.ToLower(marketplace.TeamRole(role).Label())+")")
 		}
 	}
-	if phone := strings.TrimSpace(p.Phone); phone != "" && !strings.Contains(strings.Join(all, "\n"), phone) {
+	if phone := p.typedPhone(); phone != "" && !strings.Contains(strings.Join(all, "\n"), phone) {
 		all = append(all, p.me.Name+": "+phone)
 	}
 	return all

@@ -2,6 +2,7 @@ package packscreen
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -14,7 +15,11 @@ import (
 	"settle.example/settle/marketplace/pack"
 )
 
-const phoneHint = "Start with +44"
+const (
+	phoneHint  = "Start with +44"
+	phoneOrder = "Packs show your number as well as any lead’s contact details entered for the arrival. " +
+		"If there are neither, packs show the lead’s saved number."
+)
 
 // choices is the fields that the pages for one pack and for many have in common.
 type choices struct {
@@ -22,6 +27,9 @@ type choices struct {
 	language *xwidget.Select
 	large    *xwidget.CheckBox
 	phone    *xwidget.TextField
+
+	phoneField *xwidget.Field // nil in a bar
+	phoneError string
 }
 
 func newChoices(desk ui.Desk, changed func()) *choices {
@@ -30,8 +38,11 @@ func newChoices(desk ui.Desk, changed func()) *choices {
 	c.large = xwidget.NewCheckBox("Large print (18 point)", func(bool) { changed() })
 	c.phone.MaxLength = 40
 	c.phone.SetText(desk.Setting(ui.SettingPhone))
+	last := c.phone.Text()
 	c.phone.OnBlur = func() {
-		if c.keepPhone() {
+		if c.phone.Text() != last {
+			last = c.phone.Text()
+			c.keepPhone()
 			changed()
 		}
 	}
@@ -40,9 +51,11 @@ func newChoices(desk ui.Desk, changed func()) *choices {
 
 // card shows the fields, with more options under the last.
 func (c *choices) card(more ...fyne.CanvasObject) fyne.CanvasObject {
+	c.phoneField = xwidget.NewField("Your phone number", "Include the country code (+44). "+phoneOrder, c.phone)
+	c.checkPhone()
 	return xwidget.NewCard(xwidget.Columns(3, 220, look.PageGap,
 		xwidget.NewField("Language", "This only applies to your trust’s own text. The rest is in English.", c.language),
-		xwidget.NewField("Your phone number", "Include the country code (+44). If this is empty, packs use the lead’s contact details.", c.phone),
+		c.phoneField,
 		xwidget.VBox(look.Space4, append([]fyne.CanvasObject{c.large}, more...)...)))
 }
 
@@ -51,26 +64,40 @@ func (c *choices) bar(more ...fyne.CanvasObject) fyne.CanvasObject {
 	fields := []fyne.CanvasObject{xwidget.Prefixed(280, "Your phone", c.phone), xwidget.Sized(150, c.language), c.large}
 	bar := xwidget.NewFilterBar(append(fields, more...)...)
 	bar.Noun = "options"
+	c.checkPhone()
 	return bar
 }
 
-// showSavedPhone shows in the empty box the user's number that a pack gives instead, and reports whether there is one.
-func (c *choices) showSavedPhone(p *pack.Pack) bool {
-	saved := p.SavedPhone()
-	if c.phone.Placeholder = phoneHint; saved != "" {
-		c.phone.Placeholder = "Using " + saved
+// showSavedPhone shows in the empty box the user's saved number, but only if every one of the packs gives it.
+func (c *choices) showSavedPhone(packs ...*pack.Pack) {
+	c.phone.Placeholder = phoneHint
+	if len(packs) > 0 && !slices.ContainsFunc(packs, func(p *pack.Pack) bool { return p.SavedPhone() == "" }) {
+		c.phone.Placeholder = "Using " + packs[0].SavedPhone()
 	}
 	c.phone.Refresh()
-	return saved != ""
 }
 
-// keepPhone stores the number, and reports whether it has changed.
+// checkPhone shows or clears the error, and reports whether there is none. Unlike SetError, it lets the focus leave.
+func (c *choices) checkPhone() bool {
+	c.phoneError = ""
+	if err := pack.CheckPhone(c.phone.Text()); err != nil {
+		c.phoneError = marketplace.Sentence(err)
+	}
+	c.phone.SetInvalid(c.phoneError != "")
+	if c.phoneField != nil {
+		c.phoneField.Error = c.phoneError
+		c.phoneField.Refresh()
+	}
+	return c.phoneError == ""
+}
+
+// keepPhone stores the number unless it is refused, and reports whether packs can be saved.
 func (c *choices) keepPhone() bool {
-	changed := c.desk.Setting(ui.SettingPhone) != c.phone.Text()
-	if changed {
+	ok := c.checkPhone()
+	if ok && c.desk.Setting(ui.SettingPhone) != c.phone.Text() {
 		c.desk.SetSetting(ui.SettingPhone, c.phone.Text())
 	}
-	return changed
+	return ok
 }
 
 // offer lists the languages in which there is some pack text.

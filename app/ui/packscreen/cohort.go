@@ -103,11 +103,11 @@ func (s *cohortScreen) load() {
 		if s.leaveOutSent(); len(c.Members) > 0 {
 			s.choices.offer(c.Members[0].Facts.Words)
 		}
+		var packs []*pack.Pack
 		for _, m := range c.Members {
-			if s.choices.showSavedPhone(m.Pack) {
-				break
-			}
+			packs = append(packs, m.Pack)
 		}
+		s.choices.showSavedPhone(packs...)
 		s.show()
 	})
 }
@@ -164,6 +164,11 @@ func (s *cohortScreen) show() {
 }
 
 func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
+	if s.choices.phoneError != "" { // first, so that it is under the box
+		text := xwidget.NewText(xwidget.Strong, "Error: "+s.choices.phoneError)
+		text.Color = look.ColorError
+		all = append(all, text)
+	}
 	if s.saved != nil {
 		all = append(all, s.savedBanner())
 	}
@@ -177,6 +182,7 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, plural.Of(len(refused), "pack")+" cannot be created", strings.Join(reasons, "\n")))
 	}
 	all = append(all, s.sharedFixes()...)
+	all = append(all, s.leadPhoneFixes()...)
 	shared := s.cohort.Shared
 	if members := s.cohort.Members; len(members) > 0 && members[0].LinksWarning() != "" {
 		shared = append(slices.Clone(shared), pack.Missing{Text: members[0].LinksWarning()})
@@ -241,7 +247,11 @@ var memberColumns = []xwidget.Column[pack.Member]{
 
 // save reads the packs again first, to include a phone number that is still being typed.
 func (s *cohortScreen) save() {
-	s.choices.keepPhone()
+	if !s.choices.keepPhone() {
+		s.show()
+		s.desk.Window().Canvas().Focus(s.choices.phone.FocusTarget())
+		return
+	}
 	var arrivals []marketplace.ID
 	for _, m := range s.toSave() {
 		arrivals = append(arrivals, m.Arrival.Arrival)
@@ -276,7 +286,7 @@ func (s *cohortScreen) Help() []ui.HelpSection {
 		{Heading: "Missing details", Body: "If a detail is missing, the pack says that it has not been arranged yet. " +
 			"Select a person to view their pack and find out how to add the detail."},
 		{Heading: "Language and phone number", Body: "The language only applies to your trust’s own text. The rest is in English. " +
-			"Include the country code (+44) in your phone number. If you leave it empty, packs use the lead’s contact details."},
+			"Include the country code (+44) in your phone number. " + phoneOrder},
 		{Heading: "The folder", Body: "The folder has a pack and a calendar file for each person. " +
 			"Each file’s name includes the person’s name. There is also a list of their email addresses. " +
 			"Do not send this list."},

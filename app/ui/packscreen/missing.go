@@ -13,17 +13,59 @@ import (
 	"settle.example/settle/marketplace/pack"
 )
 
-// missingCard lists what the pack cannot say yet, each with a link to where it is added.
-func (s *screen) missingCard(all []pack.Missing) fyne.CanvasObject {
+// missingCard lists what the pack cannot say yet, each with a link to where it is added. It may return nil.
+func (s *screen) missingCard() fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space4)
-	for _, m := range all {
+	for _, m := range s.pack.Missing() {
 		row := warningLine(m.Text)
 		if label, to := s.whereToAdd(m); label != "" {
 			row.Add(xwidget.NewLink(label, func() { s.desk.Go(to) }))
 		}
 		rows.Add(row)
 	}
+	if lacks, own := s.pack.LacksLeadPhone(); own {
+		rows.Add(ownPhoneLine(s.desk, s.data, "This pack does"))
+	} else if lacks {
+		row := warningLine("This pack has no phone number for the recruitment lead. " + addLeadPhone)
+		row.Add(xwidget.NewLink("View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, s.pack.Arrival.Arrival)) }))
+		rows.Add(row)
+	}
+	if len(rows.Objects) == 0 {
+		return nil
+	}
 	return xwidget.NewTitledCard("Check before you save", rows)
+}
+
+const addLeadPhone = "Add it to the lead’s contact details on the arrival’s page."
+
+// ownPhoneLine asks a lead to save their number. One that they gave as a host is not used until they do.
+func ownPhoneLine(desk ui.Desk, data pack.Source, packsDo string) fyne.CanvasObject {
+	line := warningLine(packsDo + " not have your phone number. To add it, check and save your contact details.")
+	if source, ok := data.(ui.ContactSource); ok {
+		line.Add(xwidget.NewLink("Your contact details", func() { ui.EditContact(desk, source, desk.Me().Person, "") }))
+	}
+	return line
+}
+
+// leadPhoneFixes says which packs have no number for their lead, and how to add it.
+func (s *cohortScreen) leadPhoneFixes() (lines []fyne.CanvasObject) {
+	var mine int
+	var others []marketplace.ArrivalRow
+	for _, m := range s.cohort.Members {
+		if lacks, own := m.LacksLeadPhone(); own {
+			mine++
+		} else if lacks {
+			others = append(others, m.Arrival.ArrivalRow)
+		}
+	}
+	if mine > 0 {
+		lines = append(lines, ownPhoneLine(s.desk, s.data, plural.Count(mine, "pack does", "packs do")))
+	}
+	if len(others) > 0 {
+		lines = append(lines, s.notice(plural.Count(len(others), "pack has", "packs have")+" no phone number for the recruitment lead. "+
+			addLeadPhone, "View "+others[0].Name, ui.ToID(ui.PageArrival, others[0].Arrival)))
+	}
+	return lines
 }
 
 func warningLine(text string) *fyne.Container {

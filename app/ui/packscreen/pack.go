@@ -129,8 +129,8 @@ func (s *screen) show() {
 	} else if !p.Arrival.Closed {
 		s.notices.Objects = append(s.notices.Objects, s.sentBanner())
 	}
-	if missing := p.Missing(); missing != nil {
-		s.notices.Objects = append(s.notices.Objects, s.missingCard(missing))
+	if card := s.missingCard(); card != nil {
+		s.notices.Objects = append(s.notices.Objects, card)
 	}
 	if warning := p.LinksWarning(); warning != "" {
 		s.notices.Objects = append(s.notices.Objects, xwidget.NewBanner(xwidget.BannerInfo, "", warning))
@@ -197,8 +197,12 @@ func pages(p *pack.Pack) (cards []fyne.CanvasObject) {
 
 // save writes the document, and the calendar under the same name.
 func (s *screen) save(extension string) {
-	s.choices.keepPhone()
+	ok := s.choices.keepPhone()
 	s.show() // takes an address that is still being typed
+	if !ok {
+		s.choices.phoneField.Focus()
+		return
+	}
 	p := *s.pack
 	write := p.WriteHTML
 	if extension == ".pdf" {

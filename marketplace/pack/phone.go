@@ -1,0 +1,55 @@
+package pack
+
+import (
+	"cmp"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// CheckPhone refuses a [Pack.Phone] that an arrival could not dial. An empty one is allowed.
+func CheckPhone(text string) error {
+	if strings.TrimSpace(text) == "" || phoneNumber.MatchString(text) {
+		return nil
+	}
+	return marketplace.Errorf(marketplace.Invalid, "Enter a full phone number, like +44 7700 900123, or leave the box empty.")
+}
+
+// PhoneWarning says that the text kept under [SettingPhone] is not used. It is empty if [CheckPhone] allows the text.
+func PhoneWarning(text string) string {
+	if CheckPhone(text) == nil {
+		return ""
+	}
+	return "Settle has left out “" + text + "”, because it is not a full phone number. " +
+		"To correct it, open an arrival pack in the Settle app and change “Your phone number”."
+}
+
+// typedPhone returns Phone if it can be dialled. Older versions remembered any text.
+func (p *Pack) typedPhone() string {
+	if CheckPhone(p.Phone) != nil {
+		return ""
+	}
+	return strings.TrimSpace(p.Phone)
+}
+
+func (p *Pack) userIsLead() bool { return p.Journey.Team[marketplace.TeamLead].Person == p.me.Person }
+
+// leadContact returns the contact entered for this arrival, else the number that the lead typed, else their saved one.
+func (p *Pack) leadContact() string {
+	entered := p.Journey.Team[marketplace.TeamLead].Contact
+	if p.userIsLead() {
+		return cmp.Or(entered, p.typedPhone(), p.leadPhone)
+	}
+	return cmp.Or(entered, p.leadPhone)
+}
+
+// LacksLeadPhone reports whether the pack names a recruitment lead without a number to call them on. This alone does not
+// make it incomplete. own is true if the user can add the number by saving their contact details.
+func (p *Pack) LacksLeadPhone() (lacks, own bool) {
+	lead := p.Journey.Team[marketplace.TeamLead]
+	if p.Arrival.Closed || lead.Name == "" || !p.canContact(lead) || phoneNumber.MatchString(p.leadContact()) ||
+		p.userIsLead() && p.typedPhone() != "" {
+		return false, false
+	}
+	return true, p.userIsLead() && lead.Contact == ""
+}

@@ -1,0 +1,45 @@
+package pack_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+)
+
+func TestOnlyAFullPhoneNumberIsUsed(t *testing.T) {
+	for phone, ok := range map[string]bool{
+		"": true, "07700 900123": true, "+44 1483 571122 ext 4321": true, "+44 (0)1483 571122": true, "(01483) 571-122": true,
+		"abcabc": false, "ext 4321": false, "07700": false,
+	} {
+		expect.Equal(t, pack.CheckPhone(phone) == nil, ok, phone)
+		expect.Equal(t, pack.PhoneWarning(phone) == "", ok, phone)
+	}
+}
+
+func TestTheOrderOfALeadsNumbers(t *testing.T) {
+	w := newWorld(t, landing(1, 11, 9))
+	me, err := w.store.Me(t.Context())
+	expect.NoError(t, err)
+	w.do(m.NameTeam{Arrival: w.arrival, Role: m.TeamLead, Person: me.Person})
+	lacks, own := w.pack().LacksLeadPhone()
+	expect.Equal(t, lacks && own, true)
+	typing := func(phone string) string {
+		p := w.pack()
+		p.Phone = phone
+		return text(p)
+	}
+
+	w.do(m.SetContact{Phone: new("07700 900111")})
+	expect.Contains(t, typing("abcabc"), "Ada Price: 07700 900111")
+	expect.Contains(t, typing("abcabc"), "Ada Price, 07700 900111")
+	expect.Lacks(t, typing("abcabc"), "abcabc")
+	expect.Contains(t, typing("07700 900222"), "Ada Price, 07700 900222")
+	expect.Lacks(t, typing("07700 900222"), "900111")
+
+	w.do(m.NameTeam{Arrival: w.arrival, Role: m.TeamLead, Person: me.Person, Contact: "07700 900800"})
+	expect.Lacks(t, typing(""), "900111")
+	expect.Contains(t, typing("07700 900222"), "Ada Price, 07700 900800")
+	expect.Contains(t, typing("07700 900222"), "Ada Price: 07700 900222")
+}

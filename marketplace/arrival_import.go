@@ -59,6 +59,9 @@ func (c ImportArrival) record(v View, id ID) ([]Draft, error) {
 	if facts.Org != a.Facts.Org && c.Facts.Site == "" {
 		facts.Site = "" // it was the old organisation's
 	}
+	if a.Facts.Airport != "" && facts.Airport != a.Facts.Airport {
+		personal.Terminal = c.Personal.Terminal // the recorded one was at the old airport
+	}
 	change := ChangeArrival{Arrival: id, Facts: facts, Personal: &personal}
 	again := a.reopenedByImport(facts.At)
 	if again || facts.At != a.Facts.At || facts.Airport != a.Facts.Airport || PlainGroup(facts.Group) != PlainGroup(a.Facts.Group) {

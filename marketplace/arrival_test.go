@@ -160,3 +160,17 @@ func TestArrivalFoldChecksAuthority(t *testing.T) {
 	}
 	w.CheckRefold(1, 5)
 }
+
+func TestAnImportedChangeOfAirportClearsTheOldTerminal(t *testing.T) {
+	w := markettest.NewWorld(t)
+	lead := w.Join("Tom Price", "RXX", marketplace.RoleLead)
+	for _, row := range []struct{ airport, terminal, want string }{{"LHR", "4", "4"}, {"LHR", "", "4"}, {"", "", "4"}, {"LGW", "", ""}, {"LHR", "3", "3"}} {
+		lead.Do(marketplace.ImportArrival{
+			Facts:    marketplace.ArrivalFacts{Org: "RXX", Group: "msw", At: w.Instant() + 86400, Airport: row.airport, Import: [16]byte{1}},
+			Personal: marketplace.Personal{Given: "Jesús", Terminal: row.terminal},
+		})
+		opened, err := w.Arrival(w.ArrivalIDs()[0]).Opened(lead.View().Opened)
+		expect.NoError(t, err)
+		expect.Equal(t, marketplace.PersonalOf(opened).Terminal, row.want, row)
+	}
+}

@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 )
@@ -34,4 +35,22 @@ func TestAReportedFlightChangeShowsUntilItIsFollowedUp(t *testing.T) {
 	_, err = d.store.Do(t.Context(), desk.Done[0])
 	expect.NoError(t, err)
 	expect.Equal(t, whoIsReady(t, desk)[meera.Name], true)
+
+	// Saving the form deals with the email only if the flight is new.
+	_, err = d.store.Do(t.Context(), marketplace.RecordMessage{Arrival: meera.Arrival, Topic: marketplace.MessageFlight, Words: "Now ZZ 418"})
+	expect.NoError(t, err)
+	for _, flight := range []string{"", "ZZ 418"} {
+		desk.open(ui.ToID(ui.PageArrival, meera.Arrival))
+		uitest.Press(t, desk.Desk, "Update flight")
+		uitest.Wants(t, desk.Page(), "They wrote: “Now ZZ 418”")
+		if flight != "" {
+			uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == "Flight number" }).Control.(*xwidget.TextField).SetText(flight)
+		}
+		uitest.Press(t, desk.Desk, "Save changes")
+		_, err = d.store.Do(t.Context(), desk.Done[len(desk.Done)-1])
+		expect.NoError(t, err)
+	}
+	page := desk.open(ui.ToID(ui.PageArrival, meera.Arrival))
+	uitest.Wants(t, page, "ZZ 418")
+	uitest.Lacks(t, page, "reported a changed flight")
 }

@@ -19,7 +19,7 @@ var helpAskedFor = map[marketplace.MessageTopic]marketplace.OfferKind{
 
 var messageAdvice = map[marketplace.MessageTopic]string{
 	marketplace.MessageMove:   "Their host has not been told. Speak to the guest in private before you do anything else.",
-	marketplace.MessageFlight: "Their record has not changed. Check the new details, then update their flight.",
+	marketplace.MessageFlight: "Settle does not change their flight for you. Check that their record has the new details.",
 	marketplace.MessageTalk:   "Phone them to find out how you can help.",
 	marketplace.MessageCall:   "Their phone number is on their page, if you have one.",
 }

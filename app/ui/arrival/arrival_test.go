@@ -245,3 +245,18 @@ func TestTheFormTellsNoTimeFromMidday(t *testing.T) {
 		expect.Equal(t, got.Personal.TaxiPhone, "01632 960555")
 	}
 }
+
+func TestAnotherAirportClearsTheRecordedTerminal(t *testing.T) {
+	for typed, want := range map[string]string{"4": "", "South": "South"} {
+		desk, person := uitest.New(t), someone()
+		person.d.Terminal = "4"
+		desk.Put(arrival.New(desk, person, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+		uitest.Press(t, desk, "Edit details")
+		field(t, desk, "Terminal").Control.(*xwidget.TextField).SetText(typed)
+		airport := field(t, desk, "Airport").Control.(*xwidget.Select)
+		airport.SetValue("LGW")
+		airport.OnChanged(airport.Options[airport.Selected])
+		uitest.Press(t, desk, "Save changes")
+		expect.Equal(t, desk.Done[0].(marketplace.ChangeArrival).Personal.Terminal, want)
+	}
+}

@@ -27,6 +27,7 @@ type form struct {
 	personal marketplace.Personal
 	spoken   []string
 	touched  bool
+	reported *marketplace.ArrivalMessage // the email about a changed flight that the user is entering
 
 	readers []func() // copy the controls' values into facts and personal
 	checks  []func() // set or clear the fields' errors
@@ -36,13 +37,16 @@ type form struct {
 }
 
 // edit shows the form.
-func (s *screen) edit(d marketplace.ArrivalDetail) {
+func (s *screen) edit(d marketplace.ArrivalDetail) { s.editWith(d, nil) }
+
+// editWith shows the form, with any email that reported a changed flight.
+func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.ArrivalMessage) {
 	title, verb := "Edit details for "+name(d), "Save changes"
 	if d.Arrival.IsZero() {
 		title, verb = "Add an arrival", "Add arrival"
 		d.Route, d.Nights = marketplace.RouteInternational, 28
 	}
-	f := &form{s: s, id: d.Arrival, was: d.Seen()}
+	f := &form{s: s, id: d.Arrival, was: d.Seen(), reported: reported}
 	f.facts, f.personal, f.spoken = f.was.Facts, f.was.Personal, f.was.Facts.Languages
 	cards := f.cards()
 	f.summary, f.touched = xwidget.NewErrorSummary(f.checked...), false
@@ -77,11 +81,7 @@ func (f *form) cards() fyne.CanvasObject {
 	for _, site := range workplaces {
 		sites = append(sites, xwidget.Option{Value: site.Code, Label: site.Name, Note: site.Postcode})
 	}
-	airports := []xwidget.Option{{Label: "Not flying, or not known yet"}}
-	nearestFirst, _ := ref.AirportsLocalFirst()
-	for _, a := range nearestFirst {
-		airports = append(airports, xwidget.Option{Value: a.Code, Label: a.Name, Note: a.Code})
-	}
+	airport, terminal := f.airport()
 	pair := func(fields ...fyne.CanvasObject) fyne.CanvasObject {
 		return xwidget.Columns(2, 280, look.Space16, fields...)
 	}
@@ -89,19 +89,24 @@ func (f *form) cards() fyne.CanvasObject {
 		return xwidget.NewTitledCard(title, xwidget.VBox(look.Space24, rows...))
 	}
 	f.first = f.require(f.text("Given name", "", 80, &p.Given), "Enter a name", func() bool { return p.Given+p.Family != "" })
-	return xwidget.VBox(look.PageGap,
-		card("Personal details",
-			pair(f.first, f.text("Family name", "", 80, &p.Family)),
-			pair(f.require(f.choice("Staff group", "", "Select a staff group", groups, &facts.Group),
-				"Select a staff group", func() bool { return facts.Group != "" }), f.route())),
-		card("Travel and workplace",
-			pair(f.landing()),
-			pair(f.choice("Airport", "", "Select an airport", airports, &facts.Airport), f.text("Flight number", "Leave this blank if you do not know it", 20, &p.Flight)),
-			pair(f.text("Terminal", "This helps the person who is meeting them at the airport", 20, &p.Terminal),
-				f.require(f.choice("Workplace", "If the workplace is not listed, ask your coordinator to add it", "Select a workplace", sites, &facts.Site),
-					"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() })),
-			pair(f.text("Taxi firm", "This is shown in their arrival pack", 80, &p.Taxi),
-				f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone))),
+	personal := card("Personal details",
+		pair(f.first, f.text("Family name", "", 80, &p.Family)),
+		pair(f.require(f.choice("Staff group", "", "Select a staff group", groups, &facts.Group),
+			"Select a staff group", func() bool { return facts.Group != "" }), f.route()))
+	day, clock := f.landing()
+	travel := card("Travel and workplace",
+		pair(day, clock),
+		pair(airport, f.text("Flight number", "Leave this blank if you do not know it", 20, &p.Flight)),
+		pair(terminal,
+			f.require(f.choice("Workplace", "If the workplace is not listed, ask your coordinator to add it", "Select a workplace", sites, &facts.Site),
+				"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() })),
+		pair(f.text("Taxi firm", "This is shown in their arrival pack", 80, &p.Taxi),
+			f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone)))
+	top := xwidget.VBox(look.PageGap, personal, travel)
+	if f.reported != nil {
+		f.first, top = day, xwidget.VBox(look.PageGap, reportedFlight(*f.reported), travel, personal)
+	}
+	return xwidget.VBox(look.PageGap, top,
 		card("Accommodation", pair(f.nights(), f.budget()), f.needs(), pair(f.family())),
 		card("Contact details",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
@@ -139,15 +144,19 @@ func (f *form) bind(input *xwidget.TextField, value *string) *xwidget.TextField 
 	return input
 }
 
-// choice binds a select. A stored code that this computer's reference data lack becomes an option.
 func (f *form) choice(label, hint, placeholder string, options []xwidget.Option, value *string) *xwidget.Field {
+	return xwidget.NewField(label, hint, f.selection(placeholder, options, value))
+}
+
+// selection binds a select. A stored code that this computer's reference data lack becomes an option.
+func (f *form) selection(placeholder string, options []xwidget.Option, value *string) *xwidget.Select {
 	if *value != "" && !slices.ContainsFunc(options, func(o xwidget.Option) bool { return o.Value == *value }) {
 		options = append(options, xwidget.Option{Value: *value, Label: *value})
 	}
 	input := xwidget.NewSelect(placeholder, options, func(xwidget.Option) { f.touched = true })
 	input.SetValue(*value)
 	f.readers = append(f.readers, func() { *value = input.Value() })
-	return xwidget.NewField(label, hint, input)
+	return input
 }
 
 func (f *form) route() *xwidget.Field {
@@ -298,7 +307,8 @@ func (f *form) save() {
 		}, failed)
 		return
 	}
-	s.desk.Try(marketplace.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was}, "Your changes have been saved.", func(marketplace.Receipt) {
+	change, saved := f.withFollowUp(marketplace.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was})
+	s.desk.Try(change, saved, func(marketplace.Receipt) {
 		s.form = nil
 		s.load()
 	}, failed)

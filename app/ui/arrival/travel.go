@@ -55,8 +55,8 @@ func (s *screen) reported(m marketplace.ArrivalMessage) fyne.CanvasObject {
 		{Label: "Mark as followed up", Do: marketplace.FollowUpMessage{Arrival: s.detail.Arrival, Key: m.Key}},
 	})
 	if m.Topic == marketplace.MessageFlight {
-		words += "Check the new details and update their flight before you mark this as followed up."
-		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(compact(xwidget.Secondary, "Update flight", func() { s.edit(s.detail) })))
+		words += "Settle does not change their flight for you. Check that their record has the new details."
+		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(compact(xwidget.Secondary, "Update flight", func() { s.editWith(s.detail, &m) })))
 	} else {
 		words += "Their host has not been told. Speak to the guest in private."
 	}

@@ -1,0 +1,48 @@
+package arrival
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// airport clears the recorded terminal when another airport is chosen, so that a driver is not sent to the wrong one.
+func (f *form) airport() (airport, terminal *xwidget.Field) {
+	options := []xwidget.Option{{Label: "Not flying, or not known yet"}}
+	nearestFirst, _ := f.s.desk.Reference().AirportsLocalFirst()
+	for _, a := range nearestFirst {
+		options = append(options, xwidget.Option{Value: a.Code, Label: a.Name, Note: a.Code})
+	}
+	input := xwidget.NewTextField("")
+	input.MaxLength = 20
+	terminal = xwidget.NewField("Terminal", "This helps the person who is meeting them at the airport", f.bind(input, &f.personal.Terminal))
+	choice := f.selection("Select an airport", options, &f.facts.Airport)
+	choice.OnChanged = func(o xwidget.Option) {
+		f.touched = true
+		if was := f.was.Facts.Airport; was != "" && o.Value != was && input.Text() == f.was.Personal.Terminal {
+			input.SetText("")
+		}
+	}
+	return xwidget.NewField("Airport", "", choice), terminal
+}
+
+// reportedFlight keeps the person's own words in view while the user enters them.
+func reportedFlight(m marketplace.ArrivalMessage) fyne.CanvasObject {
+	words := "Read the email in your mailbox for the new flight."
+	if m.Words != "" {
+		words = "They wrote: “" + m.Words + "”."
+	}
+	return xwidget.NewBanner(xwidget.BannerInfo, "", words+" When you save a new flight, their email will be marked as followed up.")
+}
+
+// withFollowUp returns what to save, and what to say afterwards. Entering a reported flight deals with its email.
+func (f *form) withFollowUp(c marketplace.ChangeArrival) (marketplace.Command, string) {
+	isSame := c.Facts.At == f.was.Facts.At && c.Facts.Airport == f.was.Facts.Airport &&
+		c.Personal.Flight == f.was.Personal.Flight && c.Personal.Terminal == f.was.Personal.Terminal
+	if f.reported == nil || isSame {
+		return c, "Your changes have been saved."
+	}
+	both := []marketplace.Command{c, marketplace.FollowUpMessage{Arrival: f.id, Key: f.reported.Key}}
+	return marketplace.Batch{Commands: both}, "The new flight has been saved, and their email is marked as followed up."
+}

@@ -70,7 +70,13 @@ func (it *Item) Status() string {
 const maxExcerpt = 400
 
 // Excerpt returns the start of the sender's own words.
-func (it *Item) Excerpt() string { return oneLine(strings.Join(it.ownLines(), " "), maxExcerpt) }
+func (it *Item) Excerpt() string {
+	between := " "
+	if it.IsArrival { // the links in a pack ask for one detail on each line
+		between = " / "
+	}
+	return oneLine(strings.Join(it.ownLines(), between), maxExcerpt)
+}
 
 // Plan is what importing some emails would do, or has done.
 type Plan struct {
@@ -99,6 +105,7 @@ func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	mail = mail.withoutRepeats()
 	plan := &Plan{mail: mail}
 	for _, m := range mail.Messages {
 		items, err := p.itemsOf(m)

@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -169,4 +170,21 @@ func asUTF8(data []byte) string {
 		data, _ = charmap.Windows1252.NewDecoder().Bytes(data) // every byte has a character
 	}
 	return strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(string(data))
+}
+
+// withoutRepeats lists a file or a pasted row once, however often it was added.
+func (m Mail) withoutRepeats() (once Mail) {
+	seen := map[Message]bool{}
+	for _, message := range m.Messages {
+		key := message
+		if key.sent = key.sent.UTC(); !seen[key] {
+			seen[key], once.Messages = true, append(once.Messages, message)
+		}
+	}
+	for _, problem := range m.Problems {
+		if !slices.Contains(once.Problems, problem) {
+			once.Problems = append(once.Problems, problem)
+		}
+	}
+	return once
 }

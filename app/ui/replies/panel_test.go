@@ -61,8 +61,10 @@ func open(t *testing.T) (*uitest.Desk, *store, *replies.Panel) {
 
 func TestRepliesArePreviewedThenSaved(t *testing.T) {
 	desk, s, panel := open(t)
-	panel.Pasted("\xd0\xcf\x11\xe0")
-	panel.Pasted(s.row("Nora Field"))
+	for range 2 { // the second time adds nothing
+		panel.Pasted("\xd0\xcf\x11\xe0")
+		panel.Pasted(s.row("Nora Field"))
+	}
 	uitest.Wants(t, desk.Page(), "1 reply ready to save.", "Accepts", "Outlook .msg file")
 	expect.Len(t, s.saved, 0)
 	uitest.Press(t, desk, "Save 1 reply")

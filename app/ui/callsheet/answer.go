@@ -72,12 +72,17 @@ func (s *screen) contacted(items []*item) {
 	s.hold(items, " has been contacted", standing.RequestContacted, func(n *notice.Notice) marketplace.Command { return n.Told(now) })
 }
 
+var ownAnswers = map[standing.Request]string{standing.RequestSaved: "You have accepted.", standing.RequestDeclined: "You have declined."}
+
 // hold keeps an answer for undoTime. It is saved sooner if the user leaves the page or closes Settle.
 func (s *screen) hold(items []*item, did string, outcome standing.Request, command func(*notice.Notice) marketplace.Command) {
 	if items = slices.DeleteFunc(slices.Clone(items), s.isHeld); len(items) == 0 {
 		return
 	}
 	a := &answer{words: items[0].name + did + ".", outcome: outcome, items: items, forget: func() {}}
+	if own := ownAnswers[outcome]; items[0].isOwn && own != "" {
+		a.words = own
+	}
 	for _, it := range items {
 		a.commands = append(a.commands, command(it.notice))
 	}

@@ -115,7 +115,11 @@ func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 	}
 	parts := []fyne.CanvasObject{who, s.buttons(s.rowActions(r))}
 	if i := slices.IndexFunc(r.items, asksDriver); i >= 0 && r.items[i].notice.Phone != "" {
-		parts = append(parts, xwidget.NewText(xwidget.Muted, "Check that the driver is happy for this number to be printed in the arrival pack."))
+		words := "Check that the driver is happy for this number to be printed in the arrival pack."
+		if r.items[i].isOwn {
+			words = "If you accept, this number will be printed in the arrival pack."
+		}
+		parts = append(parts, xwidget.NewText(xwidget.Muted, words))
 	}
 	shown := r.items[:min(len(r.items), s.pane.limit)]
 	for _, it := range shown {

@@ -110,6 +110,9 @@ func TestALeadIsToldThatARequestIsForThem(t *testing.T) {
 	o.show(page.Set("status", "waiting"))
 	expect.Equal(t, o.rows(), []string{"Ann Lee: Please phone"})
 	o.wants("1 for you to answer · 1 not answered")
+	o.show(page)
+	o.press("Accept")
+	expect.Contains(t, uitest.Said(o.Page()), "You have accepted.")
 }
 
 func TestAConfirmedBookingStaysListedUntilItHasAnAddress(t *testing.T) {

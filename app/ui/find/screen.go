@@ -200,12 +200,11 @@ func (s *screen) place() (assets.Place, bool) { return listing.Place(s.desk.Refe
 
 // showHeader says for whom the room is and what can be done.
 func (s *screen) showHeader() {
-	title, subtitle := s.headline()
 	var actions []fyne.CanvasObject
 	if len(s.forWhom.Options) > 1 {
 		actions = append(actions, container.NewGridWrap(fyne.NewSize(220, look.InputHeight), s.forWhom))
 	}
-	s.header.Title, s.header.Subtitle = title, subtitle
+	s.header.Title, s.header.Subtitle = "Find a room", s.subtitle()
 	s.header.SetActions(actions...)
 	s.root.Refresh()
 }

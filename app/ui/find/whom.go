@@ -86,10 +86,10 @@ func (s *screen) chooseWhom(value string) {
 	s.loadArrival(id, ui.To(ui.PageFind))
 }
 
-// headline returns the page's title and subtitle.
-func (s *screen) headline() (title, subtitle string) {
+// subtitle says who needs a room.
+func (s *screen) subtitle() string {
 	if a := s.arrival; a != nil {
-		return "Find a room", describe(s.desk, *a) // a longer title would push these words onto a line of their own
+		return describe(s.desk, *a)
 	}
 	soon := marketplace.DateOf(s.desk.Now()) + soonDays
 	n := 0
@@ -100,13 +100,13 @@ func (s *screen) headline() (title, subtitle string) {
 	}
 	switch {
 	case n == 1:
-		return "Find a room", "1 colleague arriving in the next 21 days does not have a bed yet."
+		return "1 colleague arriving in the next 21 days does not have a bed yet."
 	case n > 1:
-		return "Find a room", xwidget.FormatCount(n) + " colleagues arriving in the next 21 days do not have a bed yet."
+		return xwidget.FormatCount(n) + " colleagues arriving in the next 21 days do not have a bed yet."
 	case len(s.waiting) > 0:
-		return "Find a room", "Everyone arriving in the next 21 days has a bed."
+		return "Everyone arriving in the next 21 days has a bed."
 	}
-	return "Find a room", "Enter the dates first. The results update as you type."
+	return "Enter the dates first. The results update as you type."
 }
 
 // describe says who an arrival is, when they land and what they need. The search starts from their workplace.

@@ -444,7 +444,15 @@ func (p *plan) elsewhere(h *PlannedPickup) bool {
 	case h.Asked <= since:
 		return max(after, -after) > landingTolerance
 	}
-	return after < -landingTolerance || after > pickupWindow // the lead may not have known of the change
+	return MissesLanding(h.At, p.arrival.Facts.At) // the lead may not have known of the change
+}
+
+// MissesLanding reports whether a pickup at this time is too early or too late for the landing.
+func MissesLanding(pickup, lands Instant) bool {
+	if MayLackTime(lands) {
+		return pickup.Date() != lands.Date()
+	}
+	return pickup-lands < -landingTolerance || pickup-lands > pickupWindow
 }
 
 // Ways returns the commands with which the user can close a gap, the best first. It omits those that would be refused.
@@ -565,7 +573,7 @@ func (g Gap) names() (label, words string) {
 	case g.Kind == GapCountedTwice:
 		return "Counted twice", "Stays overlap"
 	case g.Kind == GapTwoDrivers:
-		return "Two drivers", "Driver not needed"
+		return "Two drivers", "Extra driver not cancelled"
 	case g.Kind == GapPickup && g.Cause == CauseMoved:
 		return "Pickup: other time", "Flight changed"
 	case g.Kind == GapPickup:

@@ -250,12 +250,13 @@ func TestChecksOfAnOlderVersionRunOut(t *testing.T) {
 func TestRewordingAGapKeepsItsLabel(t *testing.T) {
 	nights := marketplace.Range{From: marketplace.NewDate(2027, 3, 1), To: marketplace.NewDate(2027, 3, 4)}
 	for want, gap := range map[[2]string]marketplace.Gap{
-		{"", ""}:                                 {},
-		{"No bed", "No bed"}:                     {Kind: marketplace.GapBed, All: true},
-		{"No bed 1 Mar", "No bed from 1 Mar"}:    {Kind: marketplace.GapBed, Nights: nights},
-		{"Still expected", "Needs cancelling"}:   {Kind: marketplace.GapClosed},
-		{"Pickup: other time", "Flight changed"}: {Kind: marketplace.GapPickup, Cause: marketplace.CauseMoved},
-		{"Other dates", "Dates do not match"}:    {Kind: marketplace.GapBed, Cause: marketplace.CauseMoved},
+		{"", ""}:                                      {},
+		{"No bed", "No bed"}:                          {Kind: marketplace.GapBed, All: true},
+		{"No bed 1 Mar", "No bed from 1 Mar"}:         {Kind: marketplace.GapBed, Nights: nights},
+		{"Still expected", "Needs cancelling"}:        {Kind: marketplace.GapClosed},
+		{"Pickup: other time", "Flight changed"}:      {Kind: marketplace.GapPickup, Cause: marketplace.CauseMoved},
+		{"Two drivers", "Extra driver not cancelled"}: {Kind: marketplace.GapTwoDrivers},
+		{"Other dates", "Dates do not match"}:         {Kind: marketplace.GapBed, Cause: marketplace.CauseMoved},
 	} {
 		expect.Equal(t, [2]string{gap.Label(), gap.Words()}, want)
 	}

@@ -67,7 +67,7 @@ type Agreement struct {
 	Airport string
 	Moved   marketplace.Instant // when the landing last changed, if that was after Since
 
-	WasLanding marketplace.Instant // when the driver was asked; zero unless the flight has been edited since
+	WasLanding marketplace.Instant // when the driver was asked; zero if not known, or if no edit to the flight can affect them
 	WasAirport string
 
 	Reach

@@ -107,7 +107,7 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		if err := n.Describe(v); err != nil {
 			return e, err
 		}
-		e.Subject, e.keys, paragraphs = n.subject(), append(e.keys, n.Key), append(paragraphs, n.paragraph(now))
+		e.Subject, e.keys, paragraphs = n.subject(), append(e.keys, n.Key), n.addTo(paragraphs, now)
 		e.ask(&n, now)
 	}
 	contacts, err := r.leadContacts(v)
@@ -129,6 +129,18 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	e.Body = strings.Join(append(paragraphs, closing), "\n\n")
 	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(nil, e.keys, e.address)))
 	return e, names.err
+}
+
+// addTo adds the notice to an email. News that has the same terms as earlier news only adds its opening, above them.
+func (n *Notice) addTo(paragraphs []string, now marketplace.Instant) []string {
+	if n.NeedsAnswer() {
+		return append(paragraphs, n.paragraph(now))
+	}
+	opening, terms := n.wording().opening, n.terms(now)
+	if i := slices.Index(paragraphs, terms); i >= 0 {
+		return slices.Insert(paragraphs, i, opening)
+	}
+	return append(paragraphs, opening, terms)
 }
 
 // subjectOfSeveral has no reference, so that a reply is never taken as the answer to only one of the requests.

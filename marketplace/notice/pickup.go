@@ -7,7 +7,18 @@ import (
 
 // flightChanged reports whether an open pickup was requested for another landing than the current one.
 func (a *Agreement) flightChanged() bool {
-	return a.isOpenPickup() && !a.WasLanding.IsZero() && (a.WasLanding != a.Lands || a.WasAirport != a.Airport)
+	switch {
+	case !a.isOpenPickup():
+		return false
+	case a.WasLanding.IsZero():
+		return !a.Moved.IsZero() && a.Meeting != a.Lands
+	}
+	return a.knowsOldFlight() || marketplace.MissesLanding(a.Meeting, a.Lands) // the lead may not have known of the change
+}
+
+// knowsOldFlight reports whether the log shows another landing at the time of the request.
+func (a *Agreement) knowsOldFlight() bool {
+	return !a.WasLanding.IsZero() && (a.WasLanding != a.Lands || a.WasAirport != a.Airport)
 }
 
 func (a *Agreement) isOpenPickup() bool {
@@ -18,7 +29,7 @@ func (a *Agreement) isOpenPickup() bool {
 func (a *Agreement) flightWording() wording {
 	when := ""
 	switch {
-	case !a.flightChanged() || a.WasLanding == a.Lands:
+	case !a.flightChanged() || !a.knowsOldFlight() || a.WasLanding == a.Lands:
 	case a.WasLanding.Date() != a.Lands.Date() && a.Lands < a.WasLanding:
 		when = "on an earlier day"
 	case a.WasLanding.Date() != a.Lands.Date():
@@ -48,7 +59,13 @@ func (a *Agreement) flightWording() wording {
 
 // newFlight and oldPickup name the airport in full, because a driver could misread its code.
 func (a *Agreement) newFlight() string { return atAirport(a.Lands, a.Airport) }
-func (a *Agreement) oldPickup() string { return atAirport(a.Meeting, a.WasAirport) }
+
+func (a *Agreement) oldPickup() string {
+	if !a.knowsOldFlight() {
+		return atAirport(a.Meeting, "")
+	}
+	return atAirport(a.Meeting, a.WasAirport)
+}
 
 func atAirport(at marketplace.Instant, code string) string {
 	when := marketplace.LandingInFull(at)

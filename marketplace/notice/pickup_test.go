@@ -1,6 +1,7 @@
 package notice_test
 
 import (
+	"strings"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -61,4 +62,37 @@ func TestAReplacedPickupCallsItsTimeOld(t *testing.T) {
 	_, text := lastEmail(t, a)
 	expect.Contains(t, text, "Old date and time (now replaced): 17 June 2027, 10:02")
 	expect.Lacks(t, text, "Date and time")
+}
+
+func TestAnOldTimeIsMarkedEvenIfTheOldFlightIsNotKnown(t *testing.T) {
+	for name, forget := range map[string]edit{
+		"not in the log":         func(a *notice.Agreement) { a.WasLanding, a.WasAirport = 0, "" },
+		"asked without the news": func(a *notice.Agreement) { a.WasLanding, a.WasAirport = a.Lands, a.Airport },
+	} {
+		_, text := lastEmail(t, edited(movedPickup(48, "LGW"), forget))
+		expect.Contains(t, text, "The flight details have changed.", name)
+		expect.Contains(t, text, "Flight now lands: 19 June 2027, 10:02 at ", name)
+		expect.Contains(t, text, "Old details for this person (do not use): 17 June 2027, 10:02\n", name)
+		expect.Lacks(t, text, "Date and time")
+	}
+}
+
+func TestATimeChosenForTheCurrentFlightIsNotOld(t *testing.T) {
+	a := movedPickup(0, "LHR")
+	a.Meeting += hour
+	_, text := lastEmail(t, a)
+	expect.Contains(t, text, "Date and time: 17 June 2027, 11:02")
+	expect.Lacks(t, text, "do not use")
+}
+
+func TestAConfirmationAndAFlightChangeShareTheirDetails(t *testing.T) {
+	n := newNode(t)
+	_, host := n.host("Sam")
+	a := movedPickup(3, "LHR")
+	a.Person, a.Reach = host.Person, host.Reach
+	email := n.emails(asked, []notice.Agreement{a})[0]
+	expect.Contains(t, email.Body, "agree the meeting point.\n\nThe person you are picking up is now landing later.")
+	expect.Contains(t, email.Body, "still meet them.\n\nType of help")
+	expect.Equal(t, strings.Count(email.Body, "Type of help"), 1)
+	expect.Len(t, email.Record(m.NoticeMailed), 2)
 }

@@ -78,7 +78,7 @@ func (n *Notice) paragraph(now marketplace.Instant) string {
 
 // paragraphWith gives one way to answer, if the notice is a question.
 func (n *Notice) paragraphWith(how string, now marketplace.Instant) string {
-	text := n.terms(now)
+	text := n.wording().opening + "\n\n" + n.terms(now)
 	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Tenancy != "" {
 		text += "\n\n" + n.Tenancy
 	}
@@ -89,7 +89,7 @@ func (n *Notice) paragraphWith(how string, now marketplace.Instant) string {
 }
 
 func (n *Notice) terms(now marketplace.Instant) string {
-	lines := []string{n.wording().opening, ""}
+	var lines []string
 	add := func(label, value string) { lines = append(lines, label+": "+value) }
 	if n.Room.IsZero() {
 		add("Type of help", n.Help.Label())

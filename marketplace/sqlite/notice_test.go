@@ -121,6 +121,23 @@ var mailings = map[string]func(*mailing){
 		p.sends("booking has been cancelled", "Thank you for offering")
 		p.equal(p.tasksOf(p.lead, "telephone"), 2)
 	},
+	"a driver who is sent a new flight number is still told what changed": func(p *mailing) {
+		was := p.lift().At
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At, a.Personal.Flight = a.Facts.At+3600, "ZZ 999" })
+		even(p.t, p.lead, p.node)
+		p.sends("is now landing later.", "Old details for this person (do not use): "+m.LandingInFull(was)+" at ")
+	},
+	"a driver who is asked without news of a flight change is told that the time is old": func(p *mailing) {
+		lift, laptop := *p.lift(), invite(p.t, p.founder, p.c, p.t.TempDir(), "Ann", "RXX", m.RoleLead)
+		evenAll(p.t, laptop, p.founder, p.lead)
+		d := p.page(laptop)
+		d.At += 24 * 3600
+		do(p.t, laptop, m.ChangeArrival{Arrival: p.guest, Facts: d.Seen().Facts})
+		p.wait(1)
+		p.do(p.lead, m.AskVolunteer{Arrival: p.guest, Instead: lift.Pairing})
+		even(p.t, laptop, p.node)
+		p.sends("Flight now lands: "+m.LandingInFull(lift.At+24*3600), "Old details for this person (do not use): "+m.LandingInFull(lift.At)+"\n")
+	},
 	"a refused or unwanted address means a call, and an erased one gets no email": func(p *mailing) {
 		id, host := p.request(), p.person(p.host)
 		p.do(p.node, p.due()[0].Record(m.NoticeRefused))

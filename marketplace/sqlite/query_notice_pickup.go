@@ -8,10 +8,28 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
+// askedClock returns the clock of a pairing's request. The projection's asked_entry will not do, because it moves on
+// whenever the volunteer is sent new details, such as another flight number.
+func (a *asking) askedClock(ctx context.Context, pairing marketplace.ID) (asked marketplace.Clock, err error) {
+	o, err := trialView{ctx, a}.OfferOfPairing(pairing)
+	if err != nil {
+		return 0, err
+	}
+	i := slices.IndexFunc(o.Pairings, func(p *marketplace.Pairing) bool { return p.ID == pairing })
+	if i < 0 {
+		return 0, nil
+	}
+	row, err := entryRow(ctx, a.querier, o.Pairings[i].Asked)
+	if err == nil {
+		_, err = one(ctx, a, "SELECT clock FROM entry WHERE id = ?", []any{row}, &asked)
+	}
+	return asked, err
+}
+
 // fillFlightAsked folds the arrival as it was when the driver was asked.
 func (a *asking) fillFlightAsked(ctx context.Context, g *notice.Agreement) error {
-	var asked marketplace.Clock
-	if found, err := one(ctx, a, "SELECT clock FROM entry WHERE id = ("+requestEntry+")", []any{g.ID}, &asked); !found {
+	asked, err := a.askedClock(ctx, g.ID)
+	if err != nil {
 		return err
 	}
 	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", g.Arrival)

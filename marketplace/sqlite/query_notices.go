@@ -241,7 +241,8 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		if err == nil && upset && !g.Meeting.IsZero() {
 			err = a.fillSameTrip(ctx, &g)
 		}
-		if err == nil && !g.Lands.IsZero() && g.Moved >= asked {
+		unseen := !g.Moved.IsZero() && g.Meeting != g.Lands // the lead may have asked before hearing of the change
+		if err == nil && !g.Lands.IsZero() && (g.Moved >= asked || unseen) {
 			err = a.fillFlightAsked(ctx, &g)
 		}
 		all = append(all, g)

@@ -84,6 +84,8 @@ type MailRequest struct {
 	LeadOrg  string
 	HostOnly bool   // the host answers in person, so the lead cannot offer to record the answer
 	Pays     string // who pays, in sentences; may be empty
+
+	OthersRecord bool // the lead cannot record the answer, but those at the host's trust can
 }
 
 // MailToHost returns the message that asks the host to answer this request. While a cohort's host has their turn, it asks
@@ -94,6 +96,7 @@ func (d *BookingDetail) MailToHost(from Me, ref *assets.Reference, now Instant) 
 		Deadline: cmp.Or(d.AnswerBy(now), d.Fold.Facts.Deadline), Lead: from.Name, LeadOrg: from.OrgName,
 		HostOnly: d.Turn.HostOnly,
 	}
+	m.OthersRecord = !slices.Contains(d.Actions, ActAccept) && !from.Speaks(d.HostOrg)
 	if g, ok := ref.StaffGroup(d.Group); ok && GroupInMail(g.Code) {
 		m.Group = withArticle(g.Label)
 	}
@@ -135,7 +138,11 @@ func (m MailRequest) lines() []string {
 		guest += " and " + count(m.People-1, "other guest")
 	}
 	how := "Open Settle and select Accept or Decline."
-	if !m.HostOnly {
+	switch {
+	case m.HostOnly:
+	case m.OthersRecord:
+		how += " You can also ask a recruitment lead at your trust to record your answer."
+	default:
 		how += " You can also reply to this message or phone me, and I will record your answer."
 	}
 	return []string{

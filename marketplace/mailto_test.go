@@ -55,3 +55,29 @@ func TestAHostIsAskedToAnswerByTheEndOfTheirTurn(t *testing.T) {
 	expect.Equal(t, d.MailToHost(marketplace.Me{}, ref, 100).Deadline, 200)
 	expect.Equal(t, d.MailToHost(marketplace.Me{}, ref, 300).Deadline, 900)
 }
+
+func TestOnlyALeadWhoCanRecordTheAnswerOffersTo(t *testing.T) {
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	const (
+		mine   = " You can also reply to this message or phone me, and I will record your answer."
+		theirs = " You can also ask a recruitment lead at your trust to record your answer."
+	)
+	for name, c := range map[string]struct {
+		from     marketplace.Actor
+		can      []marketplace.BookingAction
+		inPerson bool
+		want     string
+	}{
+		"the host's lead":      {from: marketplace.Actor{Org: "RA2", Roles: marketplace.RoleLead}, want: mine},
+		"a coordinator":        {from: marketplace.Actor{Org: "RXX", Roles: marketplace.RoleCoordinator}, want: mine},
+		"another trust's lead": {from: marketplace.Actor{Org: "RXX", Roles: marketplace.RoleLead}, want: theirs},
+		"a merged trust's lead": {
+			from: marketplace.Actor{Org: "RXX", Roles: marketplace.RoleLead}, can: []marketplace.BookingAction{marketplace.ActAccept}, want: mine,
+		},
+		"the host answers in person": {from: marketplace.Actor{Org: "RXX", Roles: marketplace.RoleLead}, inPerson: true},
+	} {
+		d := marketplace.BookingDetail{BookingRow: marketplace.BookingRow{HostOrg: "RA2"}, Actions: c.can, Turn: marketplace.Turn{HostOnly: c.inPerson}}
+		expect.Contains(t, d.MailToHost(marketplace.Me{Actor: c.from}, ref, 100).Text(), "Accept or Decline."+c.want+"\n", name)
+	}
+}

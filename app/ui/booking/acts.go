@@ -83,7 +83,7 @@ func (s *screen) withLinks(all []fyne.CanvasObject) []fyne.CanvasObject {
 	if _, guest := s.sides(); guest && !s.isOwnRoom() && !s.b.Fold.MovedTo.IsZero() { // a host is not shown where a guest went
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "View new booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.MovedTo)) }))
 	}
-	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.b.Clearance.Stopped {
+	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.isOnlooker() && !s.b.Clearance.Stopped {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Email the host", s.mail))
 	}
 	if _, guest := s.sides(); !guest && s.mayRehouse() && s.b.State.In(agreed...) { // the guest has moved to the user's trust

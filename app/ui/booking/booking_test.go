@@ -186,6 +186,16 @@ func TestTheTextForTheHostNamesNobody(t *testing.T) {
 	}
 }
 
+func TestALeadAtAThirdTrustCannotEmailTheHost(t *testing.T) {
+	f := requested(marketplace.SideNone)
+	f.detail.GuestOrg, f.detail.HostOrg, f.detail.Actions = "RXX", "RXX", nil
+	d := uitest.New(t)
+	d.Person.Roles = marketplace.RoleLead
+	d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+	uitest.Wants(t, d.Page(), "Quiet double room")
+	uitest.Lacks(t, d.Page(), "Email the host")
+}
+
 func TestAConfirmedBookingLeadsToThePackAndTheAgreement(t *testing.T) {
 	f := confirmed(marketplace.SideGuest, december.From)
 	d, _ := open(t, f)

@@ -15,7 +15,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"You can withdraw the request at any time."},
 		{Heading: "If the host rarely uses Settle", Body: "After you send the request, select “Email the host”. " +
 			"A draft message opens in your email program. It does not include any personal details about your colleague. " +
-			"If the host phones you, you can record their answer for them."},
+			"If the host is at your trust and phones you, you can record their answer for them."},
 		{Heading: "The rent", Body: "The bar shows the rent, the current rent cap and the estimated average rent for the " +
 			"area. If the cap changes, agreed bookings are not affected."},
 		{Heading: "The address", Body: "The address, phone number and instructions for getting in are encrypted. " +

@@ -43,7 +43,8 @@ func (a *Agreement) flightWording() wording {
 	}
 	const (
 		who = "The person you are picking up is now landing "
-		ask = " Please use the new details, and reply to tell us whether you can still meet them."
+		ask = " Please use the new details, and reply to tell us whether you can still meet them. " +
+			"Check the flight number with the recruitment lead, because it may be different too."
 	)
 	elsewhere := a.flightChanged() && a.WasAirport != a.Airport && a.WasAirport != "" && a.Airport != ""
 	switch {

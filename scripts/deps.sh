@@ -43,7 +43,9 @@ packages() {
     netns) echo iproute2 nftables procps tcpdump tshark ;;
     keyring) echo dbus-daemon gnome-keyring libsecret-tools ;;
     mail) echo postfix openssl iproute2 ;;
-    browser) echo chromium nodejs npm iproute2 ;;
+    browser) # Debian's npm conflicts with other builds of Node.js, which include their own
+      if command -v npm >/dev/null; then echo chromium iproute2; else echo chromium nodejs npm iproute2; fi
+      ;;
     data) echo jq python3 ;;
     *)
       say "There is no group called \"$1\". Use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, mail, browser or data."

@@ -50,6 +50,7 @@ func TestTextKeepsLineBreaksAndBreaksLongWords(t *testing.T) {
 		{"an empty line between", "one\n\ntwo", 500, 3},
 		{"nothing", "", 500, 1},
 		{"spaces", "   ", 500, 1},
+		{"a no-break space", "aaaa aaaa\u00a0aaaa aaaa", 95, 3},
 		{"no width yet", long, 0, 1},
 	}
 	for _, tc := range tests {

@@ -3,6 +3,7 @@ package xwidget
 import (
 	"math"
 	"strings"
+	"unicode"
 
 	"fyne.io/fyne/v2"
 
@@ -125,7 +126,7 @@ func (p font) wrapParagraph(s string, width float32) []string {
 	var lines []string
 	space := p.advance(" ")
 	line, used := "", float32(0)
-	for word := range strings.FieldsSeq(s) {
+	for word := range strings.FieldsFuncSeq(s, endsWord) {
 		w := p.advance(word)
 		if line != "" && used+space+w <= width {
 			line, used = line+" "+word, used+space+w
@@ -147,6 +148,9 @@ func (p font) wrapParagraph(s string, width float32) []string {
 	}
 	return append(lines, line)
 }
+
+// endsWord is false for a no-break space, which keeps a mark with its word.
+func endsWord(r rune) bool { return unicode.IsSpace(r) && r != '\u00a0' }
 
 // fitting returns as much of the start of word as fits, at least one rune.
 func (p font) fitting(word string, width float32) string {

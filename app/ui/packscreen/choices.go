@@ -15,11 +15,7 @@ import (
 	"settle.example/settle/marketplace/pack"
 )
 
-const (
-	phoneHint  = "Start with +44"
-	phoneOrder = "Packs show your number as well as any lead’s contact details entered for the arrival. " +
-		"If there are neither, packs show the lead’s saved number."
-)
+const phoneHint = "Start with +44"
 
 // choices is the fields that the pages for one pack and for many have in common.
 type choices struct {
@@ -51,7 +47,7 @@ func newChoices(desk ui.Desk, changed func()) *choices {
 
 // card shows the fields, with more options under the last.
 func (c *choices) card(more ...fyne.CanvasObject) fyne.CanvasObject {
-	c.phoneField = xwidget.NewField("Your phone number", "Include the country code (+44). "+phoneOrder, c.phone)
+	c.phoneField = xwidget.NewField("Your phone number", "Include the country code (+44). The pack lists it under “Who to call”.", c.phone)
 	c.checkPhone()
 	return xwidget.NewCard(xwidget.Columns(3, 220, look.PageGap,
 		xwidget.NewField("Language", "This only applies to your trust’s own text. The rest is in English.", c.language),

@@ -286,7 +286,8 @@ func (s *cohortScreen) Help() []ui.HelpSection {
 		{Heading: "Missing details", Body: "If a detail is missing, the pack says that it has not been arranged yet. " +
 			"Select a person to view their pack and find out how to add the detail."},
 		{Heading: "Language and phone number", Body: "The language only applies to your trust’s own text. The rest is in English. " +
-			"Include the country code (+44) in your phone number. " + phoneOrder},
+			"Include the country code (+44) in your phone number. Packs show it, and any contact details entered for the " +
+			"arrival’s lead. Without either, they show the lead’s saved number."},
 		{Heading: "The folder", Body: "The folder has a pack and a calendar file for each person. " +
 			"Each file’s name includes the person’s name. There is also a list of their email addresses. " +
 			"Do not send this list."},

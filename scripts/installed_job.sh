@@ -21,7 +21,7 @@ own_network() {
 
 # check WHAT COMMAND… says WHAT if COMMAND succeeds, and fails if not.
 check() {
-  "${@:2}" || fail "not true: $1"
+  "${@:2}" || fail "not true: $1 (exit code $?)"
   say "  $1"
 }
 

@@ -173,6 +173,7 @@ log_off() {
   wineserver --wait
   rm -rf "$profile" "$WINEPREFIX/user.reg"
   HOME=$work/home DISPLAY='' wineboot --update >>"$work/wineboot.log" 2>&1
+  wineserver --wait # or the next window could join a desktop that has no display
 }
 office_opens() { office status >>"$work/office.log" 2>&1; }
 msi /i "$BUILT/Settle.msi"

@@ -141,6 +141,11 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	if o.MaxLinks > 0 || o.AlwaysOn {
 		config.SetMaxLinks(cmp.Or(o.MaxLinks, defaultMaxLinks))
 	}
+	me, err := s.store.Me(ctx)
+	if err != nil {
+		return err
+	}
+	config.WatchesNodes = me.Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) // they are told if one stops
 	s.reserve(ctx)
 	config.Reserved = s.reserved
 	if s.status, err = Now(ctx, s.store); err != nil {

@@ -112,7 +112,7 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 	}
 	// A desktop leaves the places of further always-on machines to others, unless it was given their address.
 	modest := func(at *endpoint, d *deviceState) bool {
-		return p.alwaysOn || !d.alwaysOn || at.fixed || always < spare
+		return p.alwaysOn || p.watchesNodes || !d.alwaysOn || at.fixed || always < spare
 	}
 	take(1-abroad, func(_ *endpoint, d *deviceState) bool { return d.alwaysOn && d.pooled == "" }) // another trust's node
 	take(spare-always, func(_ *endpoint, d *deviceState) bool { return d.alwaysOn })

@@ -31,6 +31,8 @@ type Config struct {
 	// AlwaysOn says that this machine is up day and night: others prefer it, and
 	// it fetches photos in advance.
 	AlwaysOn bool
+	// WatchesNodes makes a desktop dial up to Degree always-on machines instead of 2, so that it notices one that stops.
+	WatchesNodes bool
 	// GivesWay, Shared and Clock are the engine's: see replica.Config.
 	GivesWay bool
 	Shared   uint64

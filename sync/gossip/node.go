@@ -65,7 +65,7 @@ func Start(ctx context.Context, config Config) (*Node, error) {
 		peers: newPeers(self, config.Pace), instance: newInstance(),
 		held: map[oplog.DeviceID]int{},
 	}
-	n.peers.alwaysOn = config.AlwaysOn
+	n.peers.alwaysOn, n.peers.watchesNodes = config.AlwaysOn, config.WatchesNodes
 	n.digested.Store(&replica.Digest{})
 	n.dialler = &dialler{network: config.Network, cert: cert, timeout: config.Pace.Dial, counters: n.counters}
 	n.peers.add(true, config.Peers...)

@@ -19,6 +19,8 @@ type peers struct {
 	pace     Pace
 	alwaysOn bool // this machine
 
+	watchesNodes bool
+
 	mu        sync.Mutex
 	devices   map[oplog.DeviceID]*deviceState
 	endpoints map[string]*endpoint

@@ -154,6 +154,23 @@ func TestADesktopKeepsTwoNodes(t *testing.T) {
 	})
 }
 
+func TestADesktopThatWatchesNodesNoticesWhicheverHasStopped(t *testing.T) {
+	for stopped := range 4 {
+		inTrust(t, 5, func(t *testing.T, w *trust) {
+			for i := range 4 {
+				if i != stopped {
+					w.open(w.node(i, 10))
+				}
+			}
+			c := w.desktop(4, upTo(4)...)
+			c.WatchesNodes = true
+			desktop := w.open(c)
+			<-time.After(time.Minute)
+			expect.Equal(t, desktop.node.Status(t.Context()).Silent, []string{addressOf(stopped)})
+		})
+	}
+}
+
 func TestAMachineThatJoinsAFullNodeWaitsItsTurn(t *testing.T) {
 	inTrust(t, 2, func(t *testing.T, w *trust) {
 		node := w.open(w.node(0, 1))

@@ -175,7 +175,7 @@ act() {
 Written by `make bench`; do not edit. Figures are medians of several runs, except that the rebuild is a mean, and the long
 catch-up, the fifty machines and rqlite run once. p50, p95 and p99 are taken within a run.
 The aims were set on two cores of an AMD EPYC. A slower processor misses some times and rates, so compare the ratios.
-[Large systems](scale.md#aims-that-are-not-met) explains the other misses.
+[Large systems](scale.md#aims-that-are-not-met) explains the misses that have been profiled.
 
 END
   printf 'Measured on %s, %s cores, %s, %s, on %s. Load average at the start and the end: %s and %s.\n\n' \

@@ -13,8 +13,41 @@ import (
 // maxDutyRounds limits how often duties can trigger more duties. In practice one or two rounds are enough.
 const maxDutyRounds = 12
 
+// maxOwedRounds is the limit after a long wait. A keeper answers only one of a room's bookings in each round.
+const maxOwedRounds = 200
+
+// settingAllDuties is set while duties may be due for records that no transaction has touched.
+const settingAllDuties = "duties.owed"
+
+// oweAllDuties records that all of this computer's duties must be checked. The next transaction that can write does so.
+func (t *tx) oweAllDuties(ctx context.Context) error { return t.set(ctx, settingAllDuties, "due") }
+
+// scheduleOwed schedules every duty if they are owed. It folds each record as if it had just arrived, so that no kind of
+// duty can be left out.
+func (w *logWriter) scheduleOwed(ctx context.Context) error {
+	t := w.t
+	owed, err := one(ctx, t, `SELECT 1 FROM setting WHERE key = ?`, []any{settingAllDuties}, nil)
+	if err != nil || !owed || w.actor.Person.IsZero() {
+		return err
+	}
+	err = t.touchWhere(ctx, `SELECT id FROM aggregate WHERE kind NOT IN (?, ?)`,
+		marketplace.AggregateSystem, marketplace.AggregateErasure)
+	if err != nil {
+		return err
+	}
+	t.membersChanged, t.allDuties = true, true
+	t.dutySources[marketplace.ID{}] = twinSearch{ctx, t}
+	if err := t.fold(ctx); err != nil {
+		return err
+	}
+	return t.exec(ctx, `DELETE FROM setting WHERE key = ?`, settingAllDuties)
+}
+
 // close performs the duties that are due and signs the log.
 func (w *logWriter) close(ctx context.Context) error {
+	if err := w.scheduleOwed(ctx); err != nil {
+		return err
+	}
 	if err := w.performAll(ctx); err != nil {
 		return err
 	}
@@ -26,7 +59,11 @@ func (w *logWriter) performAll(ctx context.Context) error {
 	if err := w.t.checkAwaited(ctx); err != nil {
 		return err
 	}
-	for range maxDutyRounds {
+	rounds := maxDutyRounds
+	if w.t.allDuties {
+		rounds = maxOwedRounds
+	}
+	for range rounds {
 		due, err := w.duties(ctx)
 		if err == nil && len(due) == 0 {
 			due, err = w.safetyDuties(ctx)

@@ -130,7 +130,6 @@ func (s *Store) start(ctx context.Context, o Options) error {
 		}
 	}
 	err = s.write(ctx, func(t *tx) error {
-		t.membersChanged = m.rules != rules // duties that the older version did not know may be due
 		// Merely opening a rehearsal without its set time must end no host's turn.
 		t.holdCalls = m.rehearsal && !s.timeSet
 		if err := t.advanceTime(ctx); err != nil {

@@ -38,7 +38,7 @@ func (s *Store) Rebuild(ctx context.Context) error {
 		}
 		t.meta.rules = rules
 		t.nextRevision()
-		return nil
+		return t.oweAllDuties(ctx) // entries that an older version could not read may be waiting for an answer
 	})
 }
 

@@ -46,6 +46,7 @@ type tx struct {
 	anyErased      *bool                         // whether anything was ever erased by request; nil while unknown
 	truncate       bool                          // something was erased, so the WAL must be truncated
 	membersChanged bool                          // the system was folded: grants may be due
+	allDuties      bool                          // see scheduleOwed
 	joiners        []marketplace.Actor           // devices that joined without that; only their grants may be due
 	plans          map[marketplace.ID]bool       // arrivals whose gaps must be recomputed
 	newArrivals    map[marketplace.ID]newArrival // those of plans that have no stored gaps yet

@@ -171,6 +171,9 @@ func (i *importer) run() error {
 			if err := recordHolder(i.ctx, i.store, &i.done.Contents); err != nil {
 				return err
 			}
+			if err := i.noteCaughtUp(); err != nil {
+				return err
+			}
 			return i.store.Flush(i.ctx) // the file may be removed after this
 		default:
 			err = errTorn
@@ -179,6 +182,19 @@ func (i *importer) run() error {
 			return errors.Join(err, i.flush())
 		}
 	}
+}
+
+// noteCaughtUp tells the store if it now holds all that the exporter did.
+func (i *importer) noteCaughtUp() error {
+	for _, theirs := range i.done.Held {
+		if _, cut := i.cuts[theirs.Device]; !cut && i.held[theirs.Device].Seq < theirs.Seq {
+			return nil
+		}
+	}
+	if i.done.From == oplog.DeviceID(i.store.Device()) {
+		return nil
+	}
+	return i.store.CaughtUp(i.ctx)
 }
 
 // torn turns a read error into one for a person.

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"regexp"
+	"slices"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -131,6 +132,9 @@ func Join(ctx context.Context, dir string, i Invitation, o sqlite.Options) (*sql
 // is still a member, and advice if the folder holds another system.
 func joinAgain(ctx context.Context, dir string, i Invitation, o sqlite.Options, refused error) (*sqlite.Store, error) {
 	store, err := sqlite.Open(ctx, dir, o)
+	if errors.Is(err, marketplace.ErrLocked) {
+		return nil, err
+	}
 	if err != nil {
 		return nil, refused
 	}
@@ -194,8 +198,12 @@ func needsInvitation(ctx context.Context, store *sqlite.Store, i Invitation) (bo
 		return false, err
 	}
 	used, err := store.Used(ctx, i.Invitation)
+	if err != nil || used {
+		return false, err
+	}
+	wentWrong, err := store.NeedsInvitation(ctx)
 	refused := now.Trouble == TroubleRevoked || now.Trouble == TroubleStranger || now.Trouble == TroubleUsed
-	return !used && (refused || admission == sqlite.AdmissionRevoked || admission == sqlite.AdmissionUnknown && now.Own > 1), err
+	return wentWrong || refused || admission == sqlite.AdmissionRevoked || admission == sqlite.AdmissionUnknown && now.Own > 1, err
 }
 
 func orWord(name, otherwise string) string {
@@ -310,4 +318,12 @@ func Joined(ctx context.Context, store *sqlite.Store) error {
 		return err
 	}
 	return store.SetSetting(ctx, joiningSetting, string(text))
+}
+
+// pollCaughtUp lets a computer that joined again take back its calendars, once no connected computer has more to send.
+// After a failure the next poll tries again.
+func (s *Service) pollCaughtUp(ctx context.Context, now *Status) {
+	if s.CaughtUp() && !slices.ContainsFunc(now.Peers, func(p Peer) bool { return p.Lacks > 0 }) {
+		_ = s.store.CaughtUp(ctx)
+	}
 }

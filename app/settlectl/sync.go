@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/setup"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -183,6 +184,9 @@ func (c *joinCmd) Run(e *env) error {
 	}); err != nil {
 		return err
 	}
+	if s.Kept() != "" {
+		e.say("%s", setup.KeptAside(line(s.Kept())))
+	}
 	return errors.Join(c.finish(e, s), s.Close())
 }
 
@@ -215,7 +219,7 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 	if waits {
 		sentence := notInStep(status)
 		if status.Trouble == replication.TroubleUsed {
-			e.say("%s When you get a new invitation, use it with a different data folder. You can delete the contents of %s.", sentence, line(s.Dir()))
+			e.say("%s When you get a new invitation, run settlectl join again.", sentence)
 			return errReported
 		}
 		e.say("%s Your invitation has been saved. To try again, run settlectl sync --once. "+

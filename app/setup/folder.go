@@ -44,3 +44,9 @@ func folder(system string, env func(string) string) (string, error) {
 	return "", marketplace.Errorf(marketplace.Unavailable, "Settle cannot find a folder to store its data on this "+
 		"computer. Use --data to choose a folder.")
 }
+
+// KeptAside says what to do with a data file that was replaced.
+func KeptAside(path string) string {
+	return "The previous data has been kept as " + path + ". " +
+		"Delete it when you have checked your work, because erasing personal details does not affect that file."
+}

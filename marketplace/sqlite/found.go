@@ -42,26 +42,22 @@ func Found(ctx context.Context, dir string, f Founding, o Options) (*Store, erro
 }
 
 func foundIn(ctx context.Context, dir string, f Founding, o Options) (*Store, error) {
-	if err := db.RefuseNetwork(dir); err != nil {
-		return nil, err
-	}
-	if err := refuseSynced(dir, o); err != nil {
-		return nil, err
-	}
 	facts := marketplace.Founding{
 		System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: f.Rehearsal, Orgs: f.Orgs, Cap: f.Cap,
 	}
 	if err := facts.Check(); err != nil {
 		return nil, err
 	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, err
-	}
-	release, err := lockFolder(dir)
+	release, err := claimFolder(dir, o)
 	if err != nil {
 		return nil, err
 	}
 	defer release()
+	if !Exists(dir) {
+		if _, err := clearLostFile(ctx, dir, &identity.Invitation{}, o); err != nil {
+			return nil, err
+		}
+	}
 	s, err := openFile(dir, o)
 	if err != nil {
 		return nil, err
@@ -76,7 +72,7 @@ func (s *Store) found(ctx context.Context, facts marketplace.Founding, f Foundin
 	if s.revision() != unseen {
 		return hasSystem(s.dir)
 	}
-	self, err := s.ensureKey()
+	self, err := s.newKey()
 	if err != nil {
 		return err
 	}
@@ -101,16 +97,6 @@ func (s *Store) found(ctx context.Context, facts marketplace.Founding, f Foundin
 		err = errors.Join(err, os.Remove(path)) // its system was never committed
 	}
 	return err
-}
-
-// ensureKey creates this device's key, or opens the one that an interrupted attempt left.
-func (s *Store) ensureKey() (*identity.Device, error) {
-	dir := filepath.Join(s.dir, keysName)
-	d, err := s.locks.create(dir)
-	if errors.Is(err, identity.ErrDeviceExists) {
-		return s.locks.open(dir)
-	}
-	return d, err
 }
 
 func recoveryError(err error, path string) error {

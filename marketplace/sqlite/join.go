@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"os"
 	"slices"
 	"time"
 
@@ -247,6 +246,7 @@ func admissionOf(sys *marketplace.System, id marketplace.DeviceID) Admission {
 
 // Join creates a store for an existing system and writes the entry that uses the invitation. Until Append brings the
 // system's entries, that entry waits and commands are refused. It fails with Refused if dir already holds a system.
+// A damaged data file is kept under another name: see Kept. The device always gets a new key.
 func Join(ctx context.Context, dir string, i identity.Invitation, o Options) (*Store, error) {
 	s, err := join(ctx, dir, i, o)
 	return s, db.Explain(err)
@@ -256,14 +256,25 @@ func join(ctx context.Context, dir string, i identity.Invitation, o Options) (*S
 	if !i.Rehearsal && o.RefuseReal != nil {
 		return nil, o.RefuseReal
 	}
+	release, err := claimFolder(dir, o)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	kept, err := clearLostFile(ctx, dir, &i, o)
+	if err != nil {
+		return nil, err
+	}
 	s, err := follow(ctx, dir, i.System, i.Rehearsal, o)
 	if err != nil {
 		return nil, err
 	}
-	self, err := s.ensureKey()
+	s.kept = kept
+	self, err := s.newKey()
 	if err == nil {
-		if err = s.switchIdentity(ctx, self, &proof{invitation: &i}); err == nil {
+		if err = s.switchIdentity(ctx, self, &proof{invitation: &i, replaced: len(formerKeyDirs(dir)) > 0}); err == nil {
 			s.self.Store(self)
+			err = markUsed(dir, &i)
 		}
 	}
 	if err != nil {
@@ -274,15 +285,6 @@ func join(ctx context.Context, dir string, i identity.Invitation, o Options) (*S
 
 // follow creates a store for an existing system of which this device is not yet a member.
 func follow(ctx context.Context, dir string, system oplog.Hash, rehearsal bool, o Options) (*Store, error) {
-	if err := db.RefuseNetwork(dir); err != nil {
-		return nil, err
-	}
-	if err := refuseSynced(dir, o); err != nil {
-		return nil, err
-	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, err
-	}
 	s, err := openFile(dir, o)
 	if err != nil {
 		return nil, err
@@ -313,8 +315,21 @@ func hasSystem(dir string) error {
 // marks the old key as trusted, this device states how far that log went. Work that was never shared then takes effect
 // without being written twice.
 func (s *Store) JoinAgain(ctx context.Context, i identity.Invitation) error {
-	_, err := s.renew(ctx, &proof{invitation: &i, removed: s.device()})
-	return err
+	if err := refuseUsed(s.dir, &i); err != nil {
+		return err
+	}
+	p := &proof{invitation: &i, removed: s.device()}
+	err := s.readers.look(ctx, func(q querier) (err error) {
+		p.replaced, err = cutFromStart(ctx, q, s.Device())
+		return err
+	})
+	if err == nil {
+		_, err = s.renew(ctx, p)
+	}
+	if err != nil {
+		return err
+	}
+	return db.Explain(markUsed(s.dir, &i))
 }
 
 // rememberRemoved notes how far this folder wrote the log of a device that was removed.
@@ -331,7 +346,12 @@ func (t *tx) rememberRemoved(ctx context.Context, p *proof) error {
 		was.Person = d.Person
 	}
 	if was.Person == [16]byte{} && log.tip.Seq < 2 {
-		return nil // it was never a member: keep the note about the previous key
+		// It was never a member, so keep the note about the previous key. Its request to join must not be shared later,
+		// because a second use of an invitation suspends the first.
+		if err := t.truncateLocalLog(ctx, log, Cut{Device: p.removed.ID()}, p.removed); err != nil {
+			return err
+		}
+		return t.exec(ctx, `DELETE FROM tail WHERE device = ?`, log.number)
 	}
 	if err := t.writeNote(ctx, settingReturned, was); err != nil {
 		return err

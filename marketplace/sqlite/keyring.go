@@ -92,6 +92,13 @@ func (s *Store) fillKeyring(ctx context.Context, q querier, sys *marketplace.Sys
 	if err != nil {
 		return err
 	}
+	own, err := ownKeys(ctx, q, sys, self)
+	if err != nil {
+		return err
+	}
+	for _, lost := range own[1:] {
+		s.keyring.keys[identity.RingIDOf(lost.Recipient())] = lost
+	}
 	for i := range rings {
 		r := &rings[i]
 		id := ringID(r)
@@ -105,7 +112,7 @@ func (s *Store) fillKeyring(ctx context.Context, q querier, sys *marketplace.Sys
 			s.keyring.keys[id] = key
 			continue
 		}
-		key, ok, err := s.openRing(ctx, q, r, self.Key())
+		key, ok, err := s.openRing(ctx, q, r, own...)
 		if err != nil {
 			return err
 		}
@@ -118,14 +125,18 @@ func (s *Store) fillKeyring(ctx context.Context, q querier, sys *marketplace.Sys
 }
 
 // keyToGrant is like openRing, but does not decrypt a key again. A new lead needs every ring that their trust has had.
-func (s *Store) keyToGrant(ctx context.Context, q querier, r *marketplace.Ring, self *identity.Device) (identity.Key, bool, error) {
+func (s *Store) keyToGrant(ctx context.Context, t *tx, r *marketplace.Ring, self *identity.Device) (identity.Key, bool, error) {
 	s.keyring.mu.Lock()
 	key, open := s.keyring.keys[ringID(r)]
 	s.keyring.mu.Unlock()
 	if open {
 		return key, true, nil
 	}
-	return s.openRing(ctx, q, r, self.Key())
+	own, err := ownKeys(ctx, t, t.sys, self)
+	if err != nil {
+		return identity.Key{}, false, err
+	}
+	return s.openRing(ctx, t, r, own...)
 }
 
 // openRing looks for a grant of the ring's key that one of the keys opens.

@@ -164,6 +164,20 @@ func lockFolder(dir string) (release func(), err error) {
 	return release, err
 }
 
+// claimFolder creates and locks a folder that is about to get a data file, if it is in a suitable place.
+func claimFolder(dir string, o Options) (release func(), err error) {
+	if err := db.RefuseNetwork(dir); err != nil {
+		return nil, err
+	}
+	if err := refuseSynced(dir, o); err != nil {
+		return nil, err
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return nil, err
+	}
+	return lockFolder(dir)
+}
+
 const formerKeys = "former-keys"
 
 // formerKeyDir returns the folder for the key of a predecessor of this device.
@@ -210,18 +224,21 @@ func swap(dir string, self marketplace.DeviceID) error {
 		if marketplace.DeviceID(old.Device) == self {
 			return nil
 		}
-		to := formerKeyDir(dir, old.Device)
-		if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
-			return err
-		}
-		if err := identity.Belong(filepath.Dir(to)); err != nil {
-			return err
-		}
-		if err := rename.Retry(filepath.Join(dir, keysName), to); err != nil {
+		if err := moveKey(filepath.Join(dir, keysName), formerKeyDir(dir, old.Device)); err != nil {
 			return err
 		}
 	}
 	return rename.Retry(filepath.Join(dir, nextKeys), filepath.Join(dir, keysName))
+}
+
+func moveKey(from, to string) error {
+	if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
+		return err
+	}
+	if err := identity.Belong(filepath.Dir(to)); err != nil {
+		return err
+	}
+	return rename.Retry(from, to)
 }
 
 // Protection returns how this device's key is protected on disk, or WayPlain if there is no key.

@@ -23,10 +23,10 @@ func Move(from, to string) error {
 		return db.Explain(err)
 	}
 	defer release()
-	if !Exists(from) {
+	if !Exists(from) && !onDisk(filepath.Join(from, keysName)) {
 		return noSystem(from)
 	}
-	if inUse(filepath.Join(from, fileName)) { // this also merges the WAL into the database
+	if Exists(from) && inUse(filepath.Join(from, fileName)) { // this also merges the WAL into the database
 		return marketplace.Errorf(marketplace.Unavailable,
 			"Another Settle window or command is using %s. Close it and try again.", from)
 	}

@@ -49,8 +49,7 @@ func Exists(dir string) bool {
 // noSystem says why a folder without a data file cannot be opened.
 func noSystem(dir string) error {
 	if _, err := os.Stat(filepath.Join(dir, keysName)); err == nil {
-		return marketplace.Errorf(marketplace.Damaged, "The data file in %s is missing or empty. "+
-			"Restore your latest backup, in Settle or with settlectl restore.", dir)
+		return marketplace.Errorf(marketplace.Damaged, "The data file in %s is missing or empty. %s", dir, db.WaysBack)
 	}
 	return marketplace.Errorf(marketplace.NotAMember, "There is no Settle system in %s yet. "+
 		"Set up a new system, join one with an invitation or restore a backup.", dir)

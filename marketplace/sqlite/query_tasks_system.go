@@ -28,6 +28,9 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 		return err
 	}
 	c.Connected, c.Reissue, c.ReissuedAt = compared.At > 0, again.What, again.at()
+	if c.Rejoined, err = a.rejoined(ctx); err != nil {
+		return err
+	}
 	if c.SetAside, err = a.setAside(ctx); err != nil {
 		return err
 	}

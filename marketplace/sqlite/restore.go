@@ -52,16 +52,7 @@ func Restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 }
 
 func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restored, error) {
-	if err := db.RefuseNetwork(dir); err != nil {
-		return nil, Restored{}, err
-	}
-	if err := refuseSynced(dir, r.Options); err != nil {
-		return nil, Restored{}, err
-	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, Restored{}, err
-	}
-	release, err := lockFolder(dir)
+	release, err := claimFolder(dir, r.Options)
 	if err != nil {
 		return nil, Restored{}, err
 	}
@@ -77,6 +68,9 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 	why, err := takeIdentity(ctx, coming, dir, r)
 	if err != nil {
 		return nil, Restored{}, errors.Join(err, removeDatabase(coming))
+	}
+	if running(dir) || Exists(dir) && inUse(filepath.Join(dir, fileName)) {
+		return nil, Restored{}, errors.Join(errFolderInUse(dir), removeDatabase(coming))
 	}
 	kept, err := setAside(dir, r.Options.time())
 	if err != nil {
@@ -120,28 +114,6 @@ func (o Options) time() time.Time {
 		return o.Now()
 	}
 	return time.Now()
-}
-
-// setAside renames the folder's database to a name with a timestamp. It fails if a process has it open.
-func setAside(dir string, now time.Time) (kept string, err error) {
-	path := filepath.Join(dir, fileName)
-	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
-		return "", nil
-	}
-	if inUse(path) {
-		return "", marketplace.Errorf(marketplace.Unavailable, "Settle is using %s. Close Settle, and stop settlectl node "+
-			"if it is running. Then restore again.", dir)
-	}
-	kept = fmt.Sprintf("%s.before-%s", path, now.UTC().Format("2006-01-02T150405Z"))
-	if _, err := os.Lstat(kept); err == nil {
-		return "", marketplace.Errorf(marketplace.Refused, "There is already a file at %s. Move that file and restore again.", kept)
-	}
-	for _, tail := range databaseSuffixes {
-		if err := rename.Retry(path+tail, kept+tail); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return "", err
-		}
-	}
-	return kept, nil
 }
 
 // databaseSuffixes are the suffixes of a database and its side files, which must move together.
@@ -209,7 +181,7 @@ func fetch(ctx context.Context, file, to string, progress Progress) (missing str
 		if err != nil || live {
 			return fmt.Sprintf(msgNoWAL, filepath.Base(file), filepath.Base(log)), err
 		}
-	case withLog && isBadBackup(err):
+	case withLog && isDamage(err):
 		if err := fetchPages(ctx, file, to, false, progress); err != nil {
 			return "", err
 		}
@@ -336,16 +308,14 @@ func copyFile(ctx context.Context, from, to string, progress Progress) (err erro
 
 // badBackup rewords a Damaged error, so that it refers to the backup.
 func badBackup(err error) error {
-	if errors.Is(db.Explain(err), marketplace.ErrDamaged) {
+	if isDamage(err) {
 		e := marketplace.Errorf(marketplace.Damaged, "This file is not a complete Settle backup. Nothing was changed. "+
-			"Use another backup, or ask other members to share all the data with you again.")
+			"Use another backup, or join again with a new invitation.")
 		e.Err = err
 		return e
 	}
 	return err
 }
-
-func isBadBackup(err error) bool { return errors.Is(err, marketplace.ErrDamaged) }
 
 // inWALMode reports whether a database is in WAL mode. A live database is; a file from Backup is not.
 func inWALMode(file string) (bool, error) {

@@ -47,6 +47,8 @@ type Options struct {
 // Store holds one system in one folder and implements marketplace.Store. It is safe for concurrent use. Call Close when
 // done.
 type Store struct {
+	kept string // see Kept
+
 	dir             string
 	now             func() time.Time
 	timeSet         bool       // now is not the system clock

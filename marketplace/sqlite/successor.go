@@ -56,6 +56,7 @@ func takeIdentity(ctx context.Context, path, dir string, r Restoring) (why strin
 	if err != nil {
 		return "", err
 	}
+	p.replaced = true
 	return "", s.switchIdentity(ctx, next, p)
 }
 
@@ -68,6 +69,8 @@ type proof struct {
 
 	invitation *identity.Invitation // ProofInvitation
 	removed    *identity.Device     // the removed device that used this folder, if any
+
+	replaced bool // the data file is not the one that the folder's other keys wrote to
 
 	theirs []*oplog.Run // for GiveWay: the peers' history of old's log
 	shared uint64       // entries up to here must not be replaced
@@ -201,6 +204,9 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 			}
 		}
 		if err := t.rememberRemoved(ctx, p); err != nil {
+			return err
+		}
+		if err := t.rememberLost(ctx, next, p.replaced); err != nil {
 			return err
 		}
 		was := t.meta.self

@@ -8,8 +8,16 @@ type Computer struct {
 	Connected  bool // at least once
 	Reissue    Reissue
 	ReissuedAt marketplace.Instant
+	Rejoined   Rejoined
 	SetAside   []SetAside
 	Silent     []Silence
+}
+
+// Rejoined is what is left to do after a computer's data file was replaced.
+type Rejoined struct {
+	At       marketplace.Instant
+	Stranger marketplace.DeviceID // the folder's earlier key, if the invitation was not for that key's owner
+	WasNode  bool                 // an earlier key is still the organisation's named node
 }
 
 // Reissue is the result of writing a computer's entries again. It is stored as JSON.

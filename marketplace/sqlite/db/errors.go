@@ -27,6 +27,10 @@ func Explain(err error) error {
 	return err
 }
 
+// WaysBack tells someone who has lost their data file how to get their work back.
+const WaysBack = "Restore your latest backup, in Settle or with settlectl restore. " +
+	"If you have none, ask your Settle registrar (who manages access) for an invitation and join again."
+
 // Messages for disk and database failures.
 const (
 	msgFull     = "The disk is full, so nothing was saved. Free up some space and try again. Everything you saved earlier is safe."
@@ -35,7 +39,7 @@ const (
 	msgLocked = "Nothing was saved, because another Settle window or a settlectl command is using the data. " +
 		"Wait for it to finish or close it, then try again."
 	msgDamaged = "The data file is damaged, so Settle cannot save to it. " +
-		"Restore your latest backup, in Settle or with settlectl restore. The damaged file will be kept."
+		WaysBack + " The damaged file will be kept."
 	msgDisk = "Settle could not read or write to the disk, so nothing was saved. " +
 		"Check the disk, make a backup somewhere else and try again."
 )

@@ -1,0 +1,168 @@
+package replication_test
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/sqlite/db"
+	"settle.example/settle/sync/gossip"
+)
+
+// lostWorld is a host who has shared a room with an always-on computer.
+type lostWorld struct {
+	t            *testing.T
+	node, host   *sqlite.Store
+	address      gossip.Address
+	first        replication.Invitation
+	person, room m.ID
+	dir, file    string
+}
+
+func sure[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func newLostWorld(t *testing.T) *lostWorld {
+	w := &lostWorld{t: t, node: found(t), dir: t.TempDir()}
+	service := start(t, w.node)
+	t.Cleanup(func() { stop(t, service) })
+	w.address, w.file = at(w.node, service), filepath.Join(w.dir, "settle.db")
+	w.first = invited(t, w.node, host, w.address)
+	w.join(w.first)
+	w.person = sure(w.host.Me(t.Context())).Person
+	home := do(t, w.host, m.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}).Began[0]
+	w.room = do(t, w.host, aRoom(home)).Began[0]
+	once(t, w.host)
+	return w
+}
+
+func (w *lostWorld) invitation() replication.Invitation {
+	return invited(w.t, w.node, m.InvitePerson{Person: w.person}, w.address)
+}
+
+func (w *lostWorld) use(i replication.Invitation) {
+	w.host = sure(replication.Join(w.t.Context(), w.dir, i, options))
+	w.t.Cleanup(closing(w.t, w.host))
+}
+
+func (w *lostWorld) join(i replication.Invitation) {
+	w.use(i)
+	once(w.t, w.host)
+}
+
+func (w *lostWorld) lose() {
+	expect.NoError(w.t, w.host.Close())
+	expect.NoError(w.t, os.Truncate(w.file, 20_000))
+}
+
+func (w *lostWorld) aside() []string { return sure(filepath.Glob(w.file + ".before-*")) }
+
+// carriesOn checks that the host reads her address, and that everyone knows her computer as the room's keeper.
+func (w *lostWorld) carriesOn() {
+	w.t.Helper()
+	ctx := w.t.Context()
+	expect.Equal(w.t, sure(w.host.Homes(ctx))[0].Address, "1 Mill Lane")
+	expect.NoError(w.t, w.node.WithView(ctx, func(v m.View) error {
+		r := sure(v.Room(w.room))
+		expect.Equal(w.t, r.Keeper, w.host.Device())
+		expect.Equal(w.t, r.Kept.Begun, true)
+		return nil
+	}))
+	expect.Len(w.t, sure(w.node.Cuts(ctx)), 0)
+}
+
+func TestJoiningAgainAfterEachKindOfLoss(t *testing.T) {
+	w := newLostWorld(t)
+	for _, damage := range []func() error{
+		func() error { return os.Remove(w.file) },
+		func() error { return os.Truncate(w.file, 0) },
+		func() error { return os.Truncate(w.file, 20_000) },
+		func() error { return os.WriteFile(w.file, []byte("This is not a database."), 0o600) },
+	} {
+		old := w.host.Device()
+		expect.NoError(t, w.host.Close())
+		expect.NoError(t, damage())
+		expect.NoError(t, os.WriteFile(w.file+"-wal", []byte(old.String()), 0o600))
+		w.join(w.invitation())
+		expect.Equal(t, w.host.Device() == old, false)
+		expect.Equal(t, string(sure(os.ReadFile(strings.TrimSuffix(w.host.Kept(), "-wal")+"-wal"))), old.String())
+		w.carriesOn()
+	}
+}
+
+func TestJoiningAgainByTransferFile(t *testing.T) {
+	w := newLostWorld(t)
+	w.lose()
+	w.use(w.invitation())
+	carry(t, w.host, w.node, w.host, w.node)
+	w.carriesOn()
+}
+
+func TestJoiningAgainSetsNothingAsideWithoutNeed(t *testing.T) {
+	w := newLostWorld(t)
+	refused := func(i replication.Invitation, o sqlite.Options, code m.Code) {
+		t.Helper()
+		_, err := replication.Join(t.Context(), w.dir, i, o)
+		expect.Equal(t, m.CodeOf(err), code, err)
+		expect.Len(t, w.aside(), 0)
+	}
+	unlocked := sqlite.Options{Now: now, Passphrase: "four words to remember"}
+	refused(w.invitation(), options, m.Refused) // healthy
+	expect.NoError(t, w.host.SetPassphrase(t.Context(), unlocked.Passphrase))
+	release, _, err := w.host.Lock("window")
+	expect.NoError(t, err)
+	defer release()
+	expect.NoError(t, w.host.Close())
+	refused(w.invitation(), options, m.Locked)
+	c := sure(db.Connect(w.file, ""))
+	expect.NoError(t, errors.Join(c.Script("INSERT INTO migration VALUES (9999, 'newer')"), c.Close()))
+	refused(w.invitation(), options, m.Unavailable)
+	w.lose()
+	refused(w.first, options, m.Invalid)
+	refused(w.invitation(), options, m.Locked)
+	refused(w.invitation(), unlocked, m.Unavailable) // the window is open
+}
+
+// Earlier versions did not note which invitation a key had used.
+func TestARefusedInvitationIsNeverSharedLater(t *testing.T) {
+	w := newLostWorld(t)
+	w.lose()
+	expect.NoError(t, os.Remove(sure(filepath.Glob(filepath.Join(w.dir, "keys", "invitation-*")))[0]))
+	w.use(w.first)
+	status, _, err := replication.Once(t.Context(), w.host, loopback(), time.Minute)
+	expect.NoError(t, errors.Join(err, w.host.Close()))
+	expect.Equal(t, status.Trouble, replication.TroubleUsed)
+	w.join(w.invitation())
+	w.carriesOn()
+}
+
+func TestJoiningAgainAsSomeoneElseCanBeCorrected(t *testing.T) {
+	w := newLostWorld(t)
+	w.lose()
+	w.join(invited(t, w.node, host, w.address))
+	expect.Len(t, sure(w.host.Homes(t.Context())), 0)
+	expect.NoError(t, w.host.Close())
+	w.join(w.invitation())
+	w.carriesOn()
+	expect.Equal(t, sure(w.host.NeedsInvitation(t.Context())), false)
+}
+
+func TestSettingUpNeverReusesAKey(t *testing.T) {
+	old := found(t)
+	expect.NoError(t, errors.Join(old.Close(), os.Remove(filepath.Join(old.Dir(), "settle.db")),
+		os.Remove(filepath.Join(old.Dir(), sqlite.RecoveryName))))
+	next := foundIn(t, old.Dir())
+	expect.Equal(t, next.Device() == old.Device(), false)
+	expect.Len(t, next.FormerKeys(), 1)
+}

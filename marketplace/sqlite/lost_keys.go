@@ -1,0 +1,151 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/sync/identity"
+)
+
+// settingLost lists the keys that were in the folder when its data file was replaced, by joining again or by a restore.
+// They never write again. If they were the same person's, this device reads what they could and takes their calendars.
+const settingLost = "identity.lost"
+
+type lostKey struct {
+	Device [32]byte
+	Sealed []byte // its decryption key, sealed to the current device, because unlocking a key file is slow
+}
+
+// rememberLost passes the lost keys to the next device. If replaced is set, every other key in the folder is now one.
+func (t *tx) rememberLost(ctx context.Context, next *identity.Device, replaced bool) error {
+	before, err := readNote[[]lostKey](ctx, t, settingLost)
+	if err != nil || !replaced && len(before.What) == 0 {
+		return err
+	}
+	var lost []lostKey
+	keys, _ := t.s.keysHere()
+	for _, old := range keys {
+		listed := slices.ContainsFunc(before.What, func(k lostKey) bool { return k.Device == old.ID() })
+		if old.ID() == next.ID() || !replaced && !listed {
+			continue
+		}
+		sealed, err := identity.SealRingKey(old.Key(), []identity.Recipient{next.Recipient()})
+		if err != nil {
+			return err
+		}
+		lost = append(lost, lostKey{old.ID(), sealed})
+	}
+	return t.writeNote(ctx, settingLost, lost)
+}
+
+// ownLostKeys returns the lost keys that belonged to the owner of self.
+func ownLostKeys(ctx context.Context, q querier, sys *marketplace.System, self marketplace.DeviceID) ([]lostKey, error) {
+	note, err := readNote[[]lostKey](ctx, q, settingLost)
+	me, member := sys.ActorOf(self)
+	return slices.DeleteFunc(note.What, func(k lostKey) bool {
+		d := sys.Devices[k.Device]
+		return !member || d == nil || d.Person != me.Person
+	}), err
+}
+
+// ownKeys returns the decryption keys of this device and then of its owner's lost ones.
+func ownKeys(ctx context.Context, q querier, sys *marketplace.System, self *identity.Device) ([]identity.Key, error) {
+	keys := []identity.Key{self.Key()}
+	lost, err := ownLostKeys(ctx, q, sys, marketplace.DeviceID(self.ID()))
+	for _, k := range lost {
+		of := identity.Ring{Public: identity.Recipient(sys.Devices[k.Device].Recipient)}
+		if key, err := identity.OpenRingKey(k.Sealed, of, self.Key()); err == nil {
+			keys = append(keys, key)
+		}
+	}
+	return keys, err
+}
+
+// CaughtUp tells the store that it holds all that another computer does. It then takes over the calendars and offers that
+// this folder managed before its data file was replaced. Any earlier, it could miss nights that are booked or blocked.
+func (s *Store) CaughtUp(ctx context.Context) error {
+	var stranded []marketplace.DeviceID
+	err := s.askEvenIfRemoved(ctx, func(a *asking) (err error) {
+		stranded, err = a.lostKeepers(ctx)
+		return err
+	})
+	if err != nil || len(stranded) == 0 {
+		return err
+	}
+	return s.write(ctx, func(t *tx) error {
+		self, err := t.writer(ctx)
+		if err != nil {
+			return err
+		}
+		w, err := t.openLog(ctx, self)
+		if err != nil {
+			return err
+		}
+		for _, was := range stranded {
+			if _, err := w.takeCalendars(ctx, was, &Reissued{}); err != nil {
+				return err
+			}
+		}
+		return w.close(ctx)
+	})
+}
+
+// lostKeepers returns the owner's lost keys that still keep a calendar or an offer.
+func (a *asking) lostKeepers(ctx context.Context) (keepers []marketplace.DeviceID, _ error) {
+	lost, err := ownLostKeys(ctx, a, a.sys, a.self)
+	for _, k := range lost {
+		id := marketplace.DeviceID(k.Device)
+		if a.sys.WasNamed(a.self) && a.sys.NodeOf(a.me.Org, a.today).Device == id {
+			continue // this device would hand them straight back
+		}
+		keeps, err := one(ctx, a, `SELECT 1 FROM room WHERE keeper = ?1 UNION ALL SELECT 1 FROM offer WHERE keeper = ?1 LIMIT 1`,
+			[]any{id}, nil)
+		if err != nil {
+			return nil, err
+		}
+		if keeps {
+			keepers = append(keepers, id)
+		}
+	}
+	return keepers, err
+}
+
+// rejoined returns what somebody still has to do after this folder's data file was replaced.
+func (a *asking) rejoined(ctx context.Context) (r taskrows.Rejoined, _ error) {
+	note, err := readNote[[]lostKey](ctx, a, settingLost)
+	if err != nil || a.me.Person.IsZero() {
+		return r, err
+	}
+	same := false
+	for _, k := range note.What {
+		d := a.sys.Devices[k.Device]
+		if d == nil {
+			continue
+		}
+		r.WasNode = r.WasNode || a.sys.NodeOf(a.me.Org, a.today).Device == d.ID
+		r.Stranger, same = d.ID, same || d.Person == a.me.Person
+	}
+	if r.At = note.at(); same {
+		r.Stranger = marketplace.DeviceID{}
+	}
+	return r, nil
+}
+
+// NeedsInvitation reports whether joining again went wrong in a way that another invitation puts right. Either the last
+// one was for a different person, or an older version used this device's key a second time.
+func (s *Store) NeedsInvitation(ctx context.Context) (needs bool, err error) {
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		r, err := a.rejoined(ctx)
+		if needs = !r.Stranger.IsZero(); err == nil && !needs {
+			needs, err = cutFromStart(ctx, a, a.self)
+		}
+		return err
+	})
+	return needs, err
+}
+
+func cutFromStart(ctx context.Context, q querier, id marketplace.DeviceID) (bool, error) {
+	return one(ctx, q, `SELECT 1 FROM fork JOIN device ON device.id = fork.device WHERE key = ? AND at = 0`, []any{id}, nil)
+}

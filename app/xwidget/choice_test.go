@@ -189,3 +189,58 @@ func TestLongChoicesWrap(t *testing.T) {
 		expect.Equal(t, strings.Join(drawn, " "), label+" "+hint)
 	}
 }
+
+func TestTabTakesTheHighlightedOptionAndMovesOn(t *testing.T) {
+	lookup := func() xwidget.Input {
+		l := xwidget.NewLookup("A place", func(typed string) []xwidget.Option {
+			if typed == "" {
+				return towns[:2]
+			}
+			return townsFor(typed)
+		}, nil)
+		l.SetChosen(towns[3])
+		return l
+	}
+	for _, c := range []struct {
+		input       xwidget.Input
+		typed, want string
+	}{
+		{trusts(), "Frim", "Frimley Health"},
+		{trusts(), "Nrus", "Choose a trust"},
+		{xwidget.NewSelect("", xwidget.Options("Double", "Single"), nil), "s", "Single"},
+		{lookup(), "gu2", "GU2"},
+		{lookup(), "Nrus", "Heathrow"},
+		{lookup(), "", "Heathrow"},
+	} {
+		next := xwidget.NewTextField("")
+		w := show(t, xwidget.VBox(0, c.input, next), 400, 600)
+		w.Canvas().FocusNext()
+		press(w, fyne.KeySpace)
+		typed(w, c.typed)
+		expect.Equal(t, focused(w).(fyne.Tabbable).AcceptsTab(), true)
+		press(w, fyne.KeyTab)
+		typed(w, "1")
+		expect.Equal(t, c.input.(fyne.Accessible).AccessibilityLabel(), c.want)
+		expect.Equal(t, next.Text(), "1")
+	}
+}
+
+func TestAnEmptyListIgnoresKeys(t *testing.T) {
+	s := trusts()
+	w := show(t, xwidget.VBox(0, s), 400, 600)
+	s.Tapped(nil)
+	typed(w, "Nrus")
+	w.Canvas().FocusNext()
+	typed(w, "1")
+	press(w, fyne.KeyDown, fyne.KeyEnd, fyne.KeyReturn)
+	expect.Equal(t, s.Value(), "")
+}
+
+func TestSelectTakesTheOptionShownIfOptionsChangeMeanwhile(t *testing.T) {
+	s := xwidget.NewSelect("", xwidget.Options("Single", "Twin"), nil)
+	w := show(t, xwidget.VBox(0, s), 400, 600)
+	s.Tapped(nil)
+	s.SetOptions(xwidget.Options("Double", "Single", "Twin"))
+	press(w, fyne.KeyReturn)
+	expect.Equal(t, s.Value(), "Single")
+}

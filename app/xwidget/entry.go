@@ -16,6 +16,8 @@ type entry struct {
 	onCommit func()
 	// onKey reports whether it handled the key.
 	onKey func(*fyne.KeyEvent) bool
+	// takesTab sends Tab to onKey.
+	takesTab bool
 }
 
 func newEntry(lines int) *entry {
@@ -36,8 +38,8 @@ func (e *entry) AccessibilityLabel() string { return e.label() }
 // AccessibilityRole says that this is text. Fyne has no role for a field.
 func (e *entry) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleText }
 
-// AcceptsTab returns false: Tab goes to the next field.
-func (e *entry) AcceptsTab() bool { return false }
+// AcceptsTab reports whether the owner handles Tab. Otherwise it goes to the next field.
+func (e *entry) AcceptsTab() bool { return e.takesTab }
 
 // FocusGained notifies the owner.
 func (e *entry) FocusGained() {

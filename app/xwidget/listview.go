@@ -36,6 +36,8 @@ type listView struct {
 	space func(i int) bool
 	// sideways, if set, is called with -1 for Left and 1 for Right.
 	sideways func(by int)
+	// tab, if set, is called on Tab, which then does not move the focus.
+	tab func()
 	// moved is called when the current row changes.
 	moved   func(i int)
 	current int
@@ -186,6 +188,9 @@ func (l *listView) FocusLost() {
 	}
 }
 
+// AcceptsTab reports whether the owner handles Tab.
+func (l *listView) AcceptsTab() bool { return l.tab != nil }
+
 // TypedRune hands typed text to the owner.
 func (l *listView) TypedRune(r rune) {
 	if l.typed != nil && r != ' ' {
@@ -214,6 +219,11 @@ func (l *listView) move(ev *fyne.KeyEvent) bool {
 			return false
 		}
 		l.sideways(map[fyne.KeyName]int{fyne.KeyLeft: -1, fyne.KeyRight: 1}[ev.Name])
+	case fyne.KeyTab:
+		if l.tab != nil {
+			l.tab()
+		}
+		return l.tab != nil
 	case fyne.KeyPageDown:
 		l.setCurrent(l.current + l.page())
 	case fyne.KeyPageUp:

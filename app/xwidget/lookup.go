@@ -1,6 +1,7 @@
 package xwidget
 
 import (
+	"slices"
 	"unicode"
 
 	"fyne.io/fyne/v2"
@@ -119,15 +120,14 @@ func (l *Lookup) show(typed string) {
 	l.noticeRow = Pad(look.Space8, l.notice)
 	search := NewSearchField(l.Placeholder)
 	search.MaxLength = 100
-	search.entry.onKey = func(ev *fyne.KeyEvent) bool {
-		return ev.Name != fyne.KeySpace && ev.Name != fyne.KeyHome && ev.Name != fyne.KeyEnd && l.list.list.move(ev)
-	}
+	l.list.takeKeysFrom(search)
 	search.OnChanged = l.suggest
 	panel := Frame(Edges{Top: Pad(look.Space8, search)}, Pad(look.Space4, VBox(0, l.list.root, l.noticeRow)))
 	l.open = newPopover(l, panel, max(l.Size().Width, 320)+2*look.Space8, func() {
 		l.open = nil
 		focusOn(l)
 	})
+	l.list.leaveOnTab(l.open)
 	l.open.over = look.Space8
 	l.suggest(typed)
 	focusOn(search.entry)
@@ -142,11 +142,7 @@ func (l *Lookup) suggest(typed string) {
 	options := l.Suggest(typed)
 	o := l.list
 	o.options, o.shown = options, matching(options, "")
-	for i, option := range options {
-		if option.Value == l.Chosen.Value {
-			o.chosen = i
-		}
-	}
+	o.chosen = slices.IndexFunc(options, func(option Option) bool { return option.Value == l.Chosen.Value })
 	o.root.Hidden = len(options) == 0
 	l.notice.Content = l.None
 	if typed == "" {
@@ -158,6 +154,9 @@ func (l *Lookup) suggest(typed string) {
 		l.noticeRow.Show()
 	}
 	o.list.current = min(0, len(options)-1)
+	if typed == "" && l.Chosen.Value != "" { // Tab must not replace a choice that was only looked at
+		o.list.current = o.chosen
+	}
 	o.list.ScrollToTop()
 	l.open.Refresh()
 	o.list.Refresh()

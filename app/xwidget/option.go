@@ -77,6 +77,30 @@ func newOptionList(options []Option, chosen int, choose func(i int)) *optionList
 	return o
 }
 
+// takeKeysFrom lets a search field move through the list and choose from it.
+func (o *optionList) takeKeysFrom(search *TextField) {
+	search.entry.takesTab = true
+	search.entry.onKey = func(ev *fyne.KeyEvent) bool {
+		return ev.Name != fyne.KeySpace && ev.Name != fyne.KeyHome && ev.Name != fyne.KeyEnd && o.list.move(ev)
+	}
+}
+
+// leaveOnTab makes Tab choose the highlighted option, if there is one, close p and go to the next field.
+func (o *optionList) leaveOnTab(p *popover) {
+	o.list.tab = func() {
+		c := p.canvas
+		o.list.move(&fyne.KeyEvent{Name: fyne.KeyReturn})
+		p.close()
+		switch {
+		case c == nil || any(c.Focused()) != any(p.anchor): // the choice has opened something else
+		case shiftHeld():
+			c.FocusPrevious()
+		default:
+			c.FocusNext()
+		}
+	}
+}
+
 // filter shows the options that match and makes the first one current.
 func (o *optionList) filter(query string) {
 	o.shown = matching(o.options, query)

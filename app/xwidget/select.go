@@ -52,8 +52,12 @@ func (s *Select) Value() string {
 
 // SetValue chooses the option with a value, or none, without calling OnChanged.
 func (s *Select) SetValue(value string) {
-	s.Selected = slices.IndexFunc(s.Options, func(o Option) bool { return o.Value == value })
+	s.Selected = s.indexOf(value)
 	s.Refresh()
+}
+
+func (s *Select) indexOf(value string) int {
+	return slices.IndexFunc(s.Options, func(o Option) bool { return o.Value == value })
 }
 
 // SetOptions replaces the options and keeps the choice if it is still there.
@@ -119,7 +123,8 @@ func (s *Select) show(query string) {
 	if s.disabled || s.open != nil || len(s.Options) == 0 {
 		return
 	}
-	list := newOptionList(s.Options, s.Selected, s.choose)
+	options := s.Options // another computer's change may replace them while the list is open
+	list := newOptionList(options, s.Selected, func(i int) { s.choose(s.indexOf(options[i].Value)) })
 	list.list.focused = true
 	word := query
 	list.list.typed = func(r rune) {
@@ -132,9 +137,7 @@ func (s *Select) show(query string) {
 	var search *TextField
 	if s.searches() {
 		search = NewSearchField("Type to search")
-		search.entry.onKey = func(ev *fyne.KeyEvent) bool {
-			return ev.Name != fyne.KeySpace && ev.Name != fyne.KeyHome && ev.Name != fyne.KeyEnd && list.list.move(ev)
-		}
+		list.takeKeysFrom(search)
 		search.OnChanged = list.filter
 		panel = Frame(Edges{Top: Pad(look.Space8, search)}, Pad(look.Space4, list.root))
 	}
@@ -142,6 +145,7 @@ func (s *Select) show(query string) {
 		s.open = nil
 		focusOn(s)
 	})
+	list.leaveOnTab(s.open)
 	list.showChosen()
 	if search == nil {
 		focusOn(list.list)
@@ -170,6 +174,9 @@ func (s *Select) listWidth() float32 {
 
 // jump selects the next option with a prefix. The current one stays while it matches a growing prefix.
 func jump(o *optionList, word string) bool {
+	if len(o.shown) == 0 {
+		return false
+	}
 	for step := max(0, 2-len([]rune(word))); step <= len(o.shown); step++ {
 		at := (max(0, o.list.current) + step) % len(o.shown)
 		label := strings.ToLower(o.options[o.shown[at]].Label)

@@ -17,6 +17,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/internal/handover"
 	"settle.example/settle/app/internal/tray"
 	"settle.example/settle/app/look"
@@ -49,7 +50,9 @@ type Options struct {
 	Asks    io.Reader
 	Answers io.Writer
 
-	inbox *handover.Inbox // set by Launch; nil if another window has it
+	inbox     *handover.Inbox // set by Launch; nil if another window has it
+	logFolder string          // set by Launch
+	crashed   bool            // the last time that Settle ran; set by Launch
 }
 
 // App is one running desktop: a window over one data folder.
@@ -73,6 +76,7 @@ type App struct {
 	files     []handover.File // opened with Settle, and waiting for a page that can use them
 
 	background background
+	apology    *xwidget.Dialog // the latest
 
 	passphrase string // of the folder, where it is locked with one
 
@@ -97,6 +101,7 @@ func New(f fyne.App, o Options) *App {
 
 // Run shows the window until it is closed or the process is signalled, then shuts down in order.
 func (a *App) Run() {
+	defer fault.Handle(a.panicked)()
 	if a.o.File != "" {
 		a.files = append(a.files, handover.Identify(a.o.File))
 	}
@@ -128,7 +133,7 @@ func (a *App) Run() {
 	a.fyne.Lifecycle().SetOnStarted(func() {
 		keepOnScreen(a.window)
 		a.startBackground(running)
-		a.open()
+		a.start()
 		if a.o.Asks != nil {
 			go a.echoWhenIdle(a.o.Asks, a.o.Answers)
 		}

@@ -32,11 +32,13 @@ func Launch(o *Options) bool {
 			return false
 		}
 	}
+	o.logFolder = dir
 	logfile.Start(dir, os.Stderr)
 	if !o.claimOrHandOver(dir) {
 		return false
 	}
 	if o.inbox != nil { // only one process can record its crash
+		o.crashed = logfile.Crashed(dir)
 		ui.LogFailure(logfile.CatchCrashes, logfile.CatchCrashes(dir))
 	}
 	slog.Info("Settle started", slog.String("version", setup.Version), slog.String("system", runtime.GOOS))

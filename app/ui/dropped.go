@@ -5,12 +5,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/marketplace"
 )
 
 // dropped passes dropped files to the page. The shell handles an invitation itself, because no page of a member uses
 // one.
 func (s *Shell) dropped(files []fyne.URI) {
+	defer fault.Recover()
 	if len(files) != 1 || files[0].Scheme() != "file" || s.o.Invitation == nil {
 		s.forwardFiles(files)
 		return

@@ -19,7 +19,7 @@ func (s *Shell) Long(title string, run func(ctx context.Context, progress func(d
 	s.over.toasts.Pin(panel)
 	s.o.Work.start(ctx, func(ctx context.Context) {
 		defer cancel()
-		err := run(ctx, s.reporter(panel))
+		err := attempt(func() error { return run(ctx, s.reporter(panel)) })
 		LogFailure(run, err)
 		s.o.Work.Deliver(func() {
 			panel.Finish()

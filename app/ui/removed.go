@@ -13,7 +13,7 @@ func opensWhenRemoved(p Page) bool { return p == PageSettings || p == PageSharin
 // forgetPages drops what the window has already read, because the user may no longer see it. A page with unsaved work
 // stays, unless the computer has been removed.
 func (s *Shell) forgetPages() {
-	if leaver, ok := s.screen.(Leaver); !ok || leaver.Leave() == "" || s.o.Me.Removed {
+	if s.unsaved() == "" || s.o.Me.Removed {
 		s.open(s.current)
 	}
 	s.history, s.over.recent = nil, nil

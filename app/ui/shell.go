@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
@@ -149,10 +150,7 @@ func (s *Shell) LeaveDemo() {
 
 // Quit runs end, but asks first if a dialog or the page has unsaved work. It reports whether it is asking.
 func (s *Shell) Quit(end func()) (asks bool) {
-	unsaved := ""
-	if leaver, ok := s.screen.(Leaver); ok {
-		unsaved = leaver.Leave()
-	}
+	unsaved := s.unsaved()
 	if unsaved == "" && xwidget.HasTyping(s.over.canvas()) {
 		unsaved = "What you have typed has not been saved."
 	}
@@ -164,6 +162,15 @@ func (s *Shell) Quit(end func()) (asks bool) {
 	return true
 }
 
+// unsaved returns the page's warning about unsaved work, or "". A page that panics can still be left.
+func (s *Shell) unsaved() (warning string) {
+	defer fault.Recover()
+	if leaver, ok := s.screen.(Leaver); ok {
+		return leaver.Leave()
+	}
+	return ""
+}
+
 func (s *Shell) leave(then func()) {
 	if c := s.over.canvas(); xwidget.HasUnsentTyping(c) {
 		xwidget.AskToDiscard(c, func() { s.leavePage(then) })
@@ -173,12 +180,12 @@ func (s *Shell) leave(then func()) {
 }
 
 func (s *Shell) leavePage(then func()) {
-	leaver, ok := s.screen.(Leaver)
-	if !ok || leaver.Leave() == "" {
+	unsaved := s.unsaved()
+	if unsaved == "" {
 		then()
 		return
 	}
-	s.Ask(Question{Title: "Leave this page?", Body: leaver.Leave(), Verb: "Leave page", Keep: "Stay on page", Destructive: true}, then)
+	s.Ask(Question{Title: "Leave this page?", Body: unsaved, Verb: "Leave page", Keep: "Stay on page", Destructive: true}, then)
 }
 
 func (s *Shell) open(r Route) {
@@ -190,6 +197,14 @@ func (s *Shell) open(r Route) {
 	if s.o.Me.Removed && !opensWhenRemoved(r.Page) {
 		maker = func(d Desk, _ Route) Screen { return removedPage{d} }
 	}
+	if fault.Catch(func() { s.build(r, maker) }) != nil {
+		s.screen = nil
+		s.build(r, func(Desk, Route) Screen { return brokenPage{func() { s.open(r) }} })
+	}
+}
+
+// build replaces the page.
+func (s *Shell) build(r Route, maker Maker) {
 	if closer, ok := s.screen.(Closer); ok {
 		closer.Closed()
 	}
@@ -207,9 +222,7 @@ func (s *Shell) open(r Route) {
 
 // changed reloads the screen and recounts the tasks after the store changed.
 func (s *Shell) changed(c marketplace.Change) {
-	if r, ok := s.screen.(Reloader); ok {
-		r.Reload(c)
-	}
+	s.reloadPage(c)
 	s.count()
 	if c.Members() {
 		s.reloadUser()
@@ -223,6 +236,14 @@ func (s *Shell) changed(c marketplace.Change) {
 	}
 	if slices.Contains(c.Kinds, marketplace.AggregateOffer) {
 		s.reloadOffers()
+	}
+}
+
+// reloadPage recovers, so that a page's panic cannot keep the shell from noticing a lost role.
+func (s *Shell) reloadPage(c marketplace.Change) {
+	defer fault.Recover()
+	if r, ok := s.screen.(Reloader); ok {
+		r.Reload(c)
 	}
 }
 
@@ -265,9 +286,7 @@ func (s *Shell) reloadReference() {
 			return // the page reports a store that cannot be read
 		}
 		s.o.Reference = ref
-		if r, ok := s.screen.(Reloader); ok {
-			r.Reload(marketplace.Change{})
-		}
+		s.reloadPage(marketplace.Change{})
 	})
 }
 
@@ -291,9 +310,7 @@ func (s *Shell) reloadUser() {
 		case me.Org != was.Org:
 			s.Toast("Your organisation has been changed to "+me.OrgName+".", nil)
 		}
-		if r, ok := s.screen.(Reloader); ok {
-			r.Reload(marketplace.Change{})
-		}
+		s.reloadPage(marketplace.Change{})
 		s.count()
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/xwidget"
 )
 
@@ -39,7 +40,10 @@ func (s *Shell) shortcuts() {
 
 func (s *Shell) addShortcut(key fyne.Shortcut, do func(fyne.Shortcut)) {
 	s.keys = append(s.keys, key)
-	s.o.Window.Canvas().AddShortcut(key, do)
+	s.o.Window.Canvas().AddShortcut(key, func(key fyne.Shortcut) {
+		defer fault.Recover()
+		do(key)
+	})
 }
 
 // releaseInput stops keys and dropped files from reaching the shell.
@@ -83,6 +87,7 @@ func (s *Shell) search() {
 
 // typed handles keys that no widget handled.
 func (s *Shell) typed(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	if xwidget.KeyToOverlay(s.o.Window.Canvas(), ev) {
 		return
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync"
 	"sync/atomic"
+
+	"settle.example/settle/app/internal/fault"
 )
 
 // Work runs queries, commands and imports in the background. It owns its goroutines; Close ends them.
@@ -80,6 +82,7 @@ func (w *Work) start(ctx context.Context, f func(ctx context.Context)) {
 	}
 	w.wg.Go(func() {
 		defer w.pending.Add(-1)
+		defer fault.Recover()
 		f(ctx)
 	})
 }
@@ -115,7 +118,11 @@ func Load[T any](w *Work, l *Latest, get func(context.Context) (T, error), show 
 	l.mu.Unlock()
 	w.start(ctx, func(ctx context.Context) {
 		defer cancel()
-		got, err := get(ctx)
+		var got T
+		err := attempt(func() (err error) {
+			got, err = get(ctx)
+			return err
+		})
 		if ctx.Err() == nil {
 			LogFailure(get, err)
 		}

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -129,7 +130,10 @@ func (m *AreaMap) choose(pin int) {
 }
 
 // Tapped chooses the pin under the pointer.
-func (m *AreaMap) Tapped(ev *fyne.PointEvent) { m.choose(m.pinAt(ev.Position)) }
+func (m *AreaMap) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
+	m.choose(m.pinAt(ev.Position))
+}
 
 // MouseMoved labels the pin under the pointer.
 func (m *AreaMap) MouseMoved(ev *desktop.MouseEvent) {
@@ -155,6 +159,7 @@ func (m *AreaMap) Cursor() desktop.Cursor {
 
 // TypedKey steps through the pins and chooses one.
 func (m *AreaMap) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch last := len(m.pins) - 1; {
 	case ev.Name == fyne.KeyRight, ev.Name == fyne.KeyDown:
 		m.Select(min(m.current+1, last))
@@ -169,6 +174,7 @@ func (m *AreaMap) TypedKey(ev *fyne.KeyEvent) {
 
 // TypedRune zooms with + and -.
 func (m *AreaMap) TypedRune(r rune) {
+	defer fault.Recover()
 	switch r {
 	case '+', '=':
 		m.Zoom(1)

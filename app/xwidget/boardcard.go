@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -60,7 +61,10 @@ func newBoardCard(b *Board, card BoardCard) *boardCard {
 func (c *boardCard) Disabled() bool { return c.board.at != c.card.Key }
 
 // Tapped opens the card.
-func (c *boardCard) Tapped(*fyne.PointEvent) { c.OnTapped() }
+func (c *boardCard) Tapped(*fyne.PointEvent) {
+	defer fault.Recover()
+	c.OnTapped()
+}
 
 // Cursor returns a hand: every card opens.
 func (c *boardCard) Cursor() desktop.Cursor { return desktop.PointerCursor }
@@ -70,6 +74,7 @@ func (c *boardCard) HeightFor(width float32) float32 { return HeightFor(c.root, 
 
 // TypedKey goes to other cards and opens this one.
 func (c *boardCard) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch ev.Name {
 	case fyne.KeyUp:
 		c.board.step(c, 0, -1)

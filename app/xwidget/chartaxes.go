@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -126,6 +127,7 @@ func (p *plot) FocusLost() {
 
 // TypedKey moves the highlight.
 func (p *plot) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch {
 	case ev.Name == fyne.KeyLeft:
 		p.highlight(max(0, p.at-1))
@@ -157,6 +159,7 @@ func (p *plot) MouseOut() {
 
 // Tapped calls OnTapped with the category under the pointer.
 func (p *plot) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if i := p.categoryAt(ev.Position); i >= 0 && p.OnTapped != nil {
 		commitFocused(canvasOf(p.self))
 		p.OnTapped(i)

@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -52,6 +53,7 @@ func (c *CheckBox) SetInvalid(v bool) {
 
 // Tapped toggles the box.
 func (c *CheckBox) Tapped(*fyne.PointEvent) {
+	defer fault.Recover()
 	if c.disabled {
 		return
 	}
@@ -69,6 +71,7 @@ func (c *CheckBox) toggle() {
 
 // TypedKey toggles the box on Space.
 func (c *CheckBox) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	if ev.Name == fyne.KeySpace && !c.disabled {
 		c.toggle()
 		return

@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -44,6 +45,7 @@ func (c *Chip) SetOn(v bool) {
 
 // Tapped toggles the chip.
 func (c *Chip) Tapped(*fyne.PointEvent) {
+	defer fault.Recover()
 	if c.disabled {
 		return
 	}
@@ -57,6 +59,7 @@ func (c *Chip) Tapped(*fyne.PointEvent) {
 
 // TypedKey toggles the chip on Space and Enter.
 func (c *Chip) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	if activates(ev) {
 		c.Tapped(nil)
 		return

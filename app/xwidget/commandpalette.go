@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -128,6 +129,7 @@ func (p *CommandPalette) run(i int) {
 
 // Tapped closes the palette when the click was outside it.
 func (p *CommandPalette) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	at, size := p.background.Position(), p.background.Size()
 	if ev.Position.X < at.X || ev.Position.Y < at.Y || ev.Position.X > at.X+size.Width || ev.Position.Y > at.Y+size.Height {
 		p.Close()

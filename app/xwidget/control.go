@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/widget"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -40,7 +41,10 @@ func (c *control) FocusLost() {
 func (c *control) TypedRune(rune) {}
 
 // TypedKey forwards every key. Widgets that handle keys override it.
-func (c *control) TypedKey(ev *fyne.KeyEvent) { forwardKey(c.self, ev) }
+func (c *control) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
+	forwardKey(c.self, ev)
+}
 
 // MouseIn shows that the pointer is over the widget.
 func (c *control) MouseIn(*desktop.MouseEvent) {
@@ -87,6 +91,7 @@ type pressable struct {
 
 // Tapped runs the action.
 func (p *pressable) Tapped(*fyne.PointEvent) {
+	defer fault.Recover()
 	if p.self.(fyne.Disableable).Disabled() || p.OnTapped == nil {
 		return
 	}
@@ -96,6 +101,7 @@ func (p *pressable) Tapped(*fyne.PointEvent) {
 
 // TypedKey runs the action on Space and Enter.
 func (p *pressable) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	if !activates(ev) {
 		forwardKey(p.self, ev)
 	} else if !p.hasGone() {

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 	"settle.example/settle/internal/measure"
 )
@@ -77,6 +78,7 @@ func (p *DayPicker) choose(d time.Time) {
 
 // TypedKey moves and chooses.
 func (p *DayPicker) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch day, moves := dayAfterKey(p.cursor, ev.Name); {
 	case moves:
 		p.moveTo(day)
@@ -107,6 +109,7 @@ func (p *DayPicker) cellAt(pos fyne.Position) int {
 
 // Tapped chooses a day, or turns the page at the arrows.
 func (p *DayPicker) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if p.disabled {
 		return
 	}

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -135,6 +136,7 @@ func (d *Donut) FocusLost() {
 
 // TypedKey goes through the parts.
 func (d *Donut) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch ev.Name {
 	case fyne.KeyDown, fyne.KeyRight:
 		d.highlight(d.at + 1)

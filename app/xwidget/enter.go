@@ -4,6 +4,8 @@ import (
 	"sync"
 
 	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/fault"
 )
 
 // uiGate guards calls onto the UI goroutine. A process has only one.
@@ -24,7 +26,10 @@ func Enter(f func()) {
 	uiGate.within.Add(1)
 	uiGate.mu.Unlock()
 	defer uiGate.within.Done()
-	fyne.Do(f)
+	fyne.Do(func() {
+		defer fault.Recover()
+		f()
+	})
 }
 
 // Shut disables Enter and waits for calls of it to return. Call it before Fyne's loop ends.

@@ -4,6 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/widget"
+
+	"settle.example/settle/app/internal/fault"
 )
 
 // entry extends Fyne's entry. It reports focus and unhandled keys to its owner, and forwards the shell's shortcuts.
@@ -52,14 +54,22 @@ func (e *entry) FocusGained() {
 
 // FocusLost notifies the owner.
 func (e *entry) FocusLost() {
+	defer fault.Recover()
 	e.Entry.FocusLost()
 	if e.onFocus != nil {
 		e.onFocus(false)
 	}
 }
 
+// TypedRune edits the text, which notifies the owner.
+func (e *entry) TypedRune(r rune) {
+	defer fault.Recover()
+	e.Entry.TypedRune(r)
+}
+
 // TypedKey offers the key to the owner, then edits, then forwards it if unhandled.
 func (e *entry) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	if e.onKey != nil && e.onKey(ev) {
 		return
 	}
@@ -77,6 +87,7 @@ func (e *entry) TypedKey(ev *fyne.KeyEvent) {
 
 // TypedShortcut handles editing shortcuts and forwards others, such as Ctrl+K, to the canvas.
 func (e *entry) TypedShortcut(s fyne.Shortcut) {
+	defer fault.Recover()
 	if custom, ok := s.(*desktop.CustomShortcut); ok && !edits(custom.KeyName) {
 		if c, ok := canvasOf(e).(fyne.Shortcutable); ok {
 			c.TypedShortcut(s)

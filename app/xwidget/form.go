@@ -3,6 +3,8 @@ package xwidget
 import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
+
+	"settle.example/settle/app/internal/fault"
 )
 
 var _ fyne.Widget = (*Form)(nil)
@@ -49,6 +51,7 @@ var SaveKey = &desktop.CustomShortcut{KeyName: fyne.KeyS, Modifier: fyne.KeyModi
 
 // Save triggers the open dialog's Primary verb, or saves the focused form.
 func Save(c fyne.Canvas) {
+	defer fault.Recover()
 	commitFocused(c)
 	if top := c.Overlays().Top(); top != nil {
 		if d, ok := top.(*Dialog); ok {

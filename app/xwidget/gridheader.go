@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -54,6 +55,7 @@ func (h *gridHeader) step(by int) {
 
 // TypedKey moves and sorts.
 func (h *gridHeader) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch {
 	case ev.Name == fyne.KeyLeft:
 		h.step(-1)
@@ -79,6 +81,7 @@ func (h *gridHeader) at(x float32) int {
 
 // Tapped sorts by the column under the pointer.
 func (h *gridHeader) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if i := h.at(ev.Position.X); i >= 0 && h.g.columns[i].sort != "" {
 		commitFocused(canvasOf(h))
 		h.cursor = i

@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -79,6 +80,7 @@ func (r *gridRow) drawTick() {
 
 // Tapped ticks the row if the click was on its box, and otherwise opens it.
 func (r *gridRow) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if r.tick == nil || ev == nil || ev.Position.X >= gridSide+tickWidth {
 		r.rowBase.Tapped(ev)
 		return

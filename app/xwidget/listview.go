@@ -8,6 +8,8 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
+
+	"settle.example/settle/app/internal/fault"
 )
 
 // listRow is a row of a listView. Scrolling refills it often, so it should update only what changed.
@@ -193,6 +195,7 @@ func (l *listView) AcceptsTab() bool { return l.tab != nil }
 
 // TypedRune hands typed text to the owner.
 func (l *listView) TypedRune(r rune) {
+	defer fault.Recover()
 	if l.typed != nil && r != ' ' {
 		l.typed(r)
 	}
@@ -201,6 +204,7 @@ func (l *listView) TypedRune(r rune) {
 // TypedKey moves with the arrows, Page Up and Down, Home and End, and
 // activates with Enter and Space. Escape hides the row's full text.
 func (l *listView) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	l.full.hide()
 	if !l.move(ev) {
 		forwardKey(l, ev)
@@ -256,7 +260,10 @@ type rowBase struct {
 }
 
 // Tapped makes the row current and activates it.
-func (r *rowBase) Tapped(*fyne.PointEvent) { r.list.tapped(r.index) }
+func (r *rowBase) Tapped(*fyne.PointEvent) {
+	defer fault.Recover()
+	r.list.tapped(r.index)
+}
 
 // Disabled keeps Tab on the list as a whole.
 func (r *rowBase) Disabled() bool { return true }

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -75,6 +76,7 @@ func (l *Lookup) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessibl
 
 // Tapped opens the field for typing, or at the cross empties it.
 func (l *Lookup) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if l.disabled {
 		return
 	}
@@ -88,6 +90,7 @@ func (l *Lookup) Tapped(ev *fyne.PointEvent) {
 
 // TypedKey opens the field, or empties it with Delete.
 func (l *Lookup) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch ev.Name {
 	case fyne.KeySpace, fyne.KeyReturn, fyne.KeyEnter, fyne.KeyDown, fyne.KeyUp:
 		l.show("")
@@ -100,6 +103,7 @@ func (l *Lookup) TypedKey(ev *fyne.KeyEvent) {
 
 // TypedRune opens the field with what is typed.
 func (l *Lookup) TypedRune(r rune) {
+	defer fault.Recover()
 	if unicode.IsLetter(r) || unicode.IsDigit(r) {
 		l.show(string(r))
 	}

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/internal/measure"
 )
 
@@ -31,6 +32,7 @@ func (c *OccupancyCalendar) FocusLost() {
 
 // TypedKey moves, extends, sets and clears.
 func (c *OccupancyCalendar) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	if day, ok := dayAfterKey(c.cursor, ev.Name); ok {
 		c.move(day)
 		return
@@ -104,6 +106,7 @@ func (c *OccupancyCalendar) MouseUp(*desktop.MouseEvent) {}
 
 // Dragged extends the range from where the drag began.
 func (c *OccupancyCalendar) Dragged(ev *fyne.DragEvent) {
+	defer fault.Recover()
 	if c.ReadOnly || c.disabled {
 		return
 	}
@@ -123,6 +126,7 @@ func (c *OccupancyCalendar) Dragged(ev *fyne.DragEvent) {
 
 // DragEnd sets the range.
 func (c *OccupancyCalendar) DragEnd() {
+	defer fault.Recover()
 	if !c.dragging {
 		return
 	}
@@ -135,6 +139,7 @@ func (c *OccupancyCalendar) DragEnd() {
 // Tapped turns the months at the arrows; on a night it begins a range, or ends
 // the one that a click began.
 func (c *OccupancyCalendar) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if c.disabled {
 		return
 	}

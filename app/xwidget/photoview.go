@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -75,6 +76,7 @@ func (v *photoView) handleKey(ev *fyne.KeyEvent) {
 
 // Tapped closes the view when the click was outside the photo.
 func (v *photoView) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if at, size := v.background.Position(), v.background.Size(); ev.Position.X < at.X || ev.Position.Y < at.Y || ev.Position.X > at.X+size.Width || ev.Position.Y > at.Y+size.Height {
 		v.Close()
 	}

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/widget"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -52,10 +53,16 @@ func (p *popover) close() {
 }
 
 // Tapped closes: the click was outside the panel.
-func (p *popover) Tapped(*fyne.PointEvent) { p.close() }
+func (p *popover) Tapped(*fyne.PointEvent) {
+	defer fault.Recover()
+	p.close()
+}
 
 // TappedSecondary closes likewise.
-func (p *popover) TappedSecondary(*fyne.PointEvent) { p.close() }
+func (p *popover) TappedSecondary(*fyne.PointEvent) {
+	defer fault.Recover()
+	p.close()
+}
 
 func (p *popover) handleKey(ev *fyne.KeyEvent) {
 	if ev.Name == fyne.KeyEscape {

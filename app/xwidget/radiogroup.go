@@ -6,6 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
+
+	"settle.example/settle/app/internal/fault"
 )
 
 var (
@@ -60,6 +62,7 @@ func (g *RadioGroup) SetInvalid(v bool) {
 
 // Tapped chooses what is under the pointer.
 func (g *RadioGroup) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if g.disabled {
 		return
 	}
@@ -91,6 +94,7 @@ func (g *RadioGroup) Cursor() desktop.Cursor {
 
 // TypedKey moves the choice with the arrow keys; Space chooses the first.
 func (g *RadioGroup) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch {
 	case g.disabled || len(g.Options) == 0:
 		forwardKey(g, ev)

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -147,6 +148,7 @@ func (r *itemRow) drawBox(words color.Color) {
 
 // Tapped ticks the row's box where the click was there, else opens the row.
 func (r *itemRow) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if r.of.OnTick != nil && ev != nil && ev.Position.X < 1.5*gridSide+choiceMark {
 		focusOn(r.list)
 		r.list.setCurrent(r.index)

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -93,6 +94,7 @@ func (s *Select) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessibl
 
 // Tapped opens the list.
 func (s *Select) Tapped(*fyne.PointEvent) {
+	defer fault.Recover()
 	if s.disabled {
 		return
 	}
@@ -102,6 +104,7 @@ func (s *Select) Tapped(*fyne.PointEvent) {
 
 // TypedKey opens the list.
 func (s *Select) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	switch ev.Name {
 	case fyne.KeySpace, fyne.KeyReturn, fyne.KeyEnter, fyne.KeyDown, fyne.KeyUp:
 		s.show("")
@@ -112,6 +115,7 @@ func (s *Select) TypedKey(ev *fyne.KeyEvent) {
 
 // TypedRune opens the list and searches it.
 func (s *Select) TypedRune(r rune) {
+	defer fault.Recover()
 	if unicode.IsLetter(r) || unicode.IsDigit(r) {
 		s.show(string(r))
 	}

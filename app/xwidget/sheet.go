@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -67,6 +68,7 @@ func (s *Sheet) ShowIn(c fyne.Canvas) {
 
 // Tapped closes the sheet when the click was outside it.
 func (s *Sheet) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	if ev.Position.X < s.background.Position().X {
 		s.cancel()
 	}

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -55,7 +56,10 @@ func (t *Tabs) FocusGained() {
 }
 
 // Tapped opens the view under the pointer.
-func (t *Tabs) Tapped(ev *fyne.PointEvent) { t.choose(t.at(ev.Position)) }
+func (t *Tabs) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
+	t.choose(t.at(ev.Position))
+}
 
 // MouseMoved shows which tab is under the pointer.
 func (t *Tabs) MouseMoved(ev *desktop.MouseEvent) {
@@ -81,6 +85,7 @@ func (t *Tabs) Cursor() desktop.Cursor {
 
 // TypedKey moves along the tabs, or opens the one with the focus.
 func (t *Tabs) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
 	n := max(1, len(t.Options))
 	switch ev.Name {
 	case fyne.KeyRight:

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/widget"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -50,6 +51,7 @@ func (r *timelineRow) barAt(x float32) int {
 
 // Tapped makes the row current, and opens the bar under the pointer.
 func (r *timelineRow) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	row, bar := r.index, r.barAt(ev.Position.X)
 	focusOn(r.list)
 	r.list.setCurrent(row)

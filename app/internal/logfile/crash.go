@@ -15,6 +15,12 @@ const (
 	maxCrash  = 16 << 10 // the goroutine that crashed comes first
 )
 
+// Crashed reports whether there is a crash that CatchCrashes has not moved into the log yet.
+func Crashed(dir string) bool {
+	info, err := os.Stat(filepath.Join(dir, crashName))
+	return err == nil && info.Size() > 0
+}
+
 // CatchCrashes moves the last crash into the log, and has the runtime record the next one. A crashing program cannot
 // leave out personal details itself, so that is done at the next start.
 func CatchCrashes(dir string) error {

@@ -16,6 +16,7 @@ import (
 	"sync"
 	"time"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/internal/rename"
 )
 
@@ -34,6 +35,9 @@ func Start(dir string, console io.Writer) {
 	slog.SetLogLoggerLevel(libraryLevel)
 	slog.SetDefault(slog.New(&handler{file: &file{dir: dir}, console: console}))
 }
+
+// Path returns the file with the latest entries.
+func Path(dir string) string { return filepath.Join(dir, name) }
 
 // Export writes the whole log, oldest first.
 func Export(dir string, w io.Writer) error {
@@ -64,7 +68,7 @@ func (f *file) add(at time.Time, entry string) error {
 		return nil
 	}
 	f.last = entry
-	path := filepath.Join(f.dir, name)
+	path := Path(f.dir)
 	line := at.UTC().Format(time.RFC3339) + " " + entry + "\n"
 	if info, err := os.Stat(path); err == nil && info.Size()+int64(len(line)) > maxSize {
 		if err := rename.Retry(path, filepath.Join(f.dir, olderName)); err != nil {
@@ -99,10 +103,16 @@ func (h *handler) Handle(_ context.Context, r slog.Record) error {
 	if r.Level == libraryLevel {
 		safe = "LIBRARY " + scrub(r.Message)
 	}
+	stack := ""
 	r = r.Clone()
 	r.AddAttrs(h.attrs...)
 	r.Attrs(func(a slog.Attr) bool {
 		value := a.Value.Resolve()
+		if p, ok := value.Any().(*fault.Panic); ok {
+			report := p.Error() + "\n" + p.Stack[:min(len(p.Stack), maxCrash)]
+			full, stack = full+"\n"+report, "\n"+scrubCrash(report)
+			return true
+		}
 		text := value.String()
 		full += " " + a.Key + "=" + text
 		if err, ok := value.Any().(error); ok {
@@ -114,5 +124,5 @@ func (h *handler) Handle(_ context.Context, r slog.Record) error {
 	if r.Level >= slog.LevelError {
 		_, _ = fmt.Fprintln(h.console, full) // a Windows program has no console
 	}
-	return h.file.add(r.Time, strings.ToValidUTF8(safe[:min(len(safe), maxLine)], ""))
+	return h.file.add(r.Time, strings.ToValidUTF8(safe[:min(len(safe), maxLine)], "")+stack)
 }

@@ -9,10 +9,12 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"runtime/debug"
 	"strings"
 	"syscall"
 	"testing"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 )
@@ -59,6 +61,16 @@ func TestTheLogIsBoundedAndKeepsTheNewest(t *testing.T) {
 	expect.Contains(t, console.String(), "no room for Ada")
 }
 
+func TestARecoveredPanicIsLoggedWithItsStackAndWithoutPeople(t *testing.T) {
+	dir := t.TempDir()
+	var console strings.Builder
+	log := slog.New(&handler{file: &file{dir: dir}, console: &console})
+	log.Error("recovered", slog.Any("error", &fault.Panic{Value: "no bed for nwosu", Stack: string(debug.Stack())}))
+	expect.Contains(t, exported(t, dir), "logfile."+t.Name()+"\n    logfile_test.go:")
+	expect.Lacks(t, exported(t, dir), "nwosu")
+	expect.Contains(t, console.String(), "\npanic: ") // scripts/xvfb.sh fails on this
+}
+
 func TestACrashIsInTheLogAfterTheNextStart(t *testing.T) {
 	const variable = "SETTLE_TEST_CRASH_IN"
 	if dir := os.Getenv(variable); dir != "" {
@@ -74,6 +86,7 @@ func TestACrashIsInTheLogAfterTheNextStart(t *testing.T) {
 		program := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
 		program.Env = append(os.Environ(), variable+"="+dir)
 		expect.Equal(t, program.Run() != nil, start == 0)
+		expect.Equal(t, Crashed(dir), start == 0)
 	}
 	got := exported(t, dir)
 	expect.Equal(t, strings.Count(got, "CRASH"), 1)

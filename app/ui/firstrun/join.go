@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -70,6 +71,7 @@ func (p *page) read(path string) {
 
 // dropped reads an invitation that was dropped on the window.
 func (p *page) dropped(_ fyne.Position, files []fyne.URI) {
+	defer fault.Recover()
 	switch {
 	case !p.joinable:
 	case len(files) == 1 && files[0].Scheme() == "file":

@@ -34,6 +34,7 @@ func foldMembers(entries []*Entry, v Verifier) (f *systemFold, late []*Entry) {
 		}
 		f.fold()
 	}
+	f.followNodes()
 	return f, late
 }
 
@@ -377,54 +378,4 @@ func founds(v Verifier, e *Entry) bool {
 
 func holds(v Verifier, e *Entry, j *MemberJoined, key [32]byte) bool {
 	return v == nil || v.ProofHolds(e, j, key)
-}
-
-// NodeNamed names an organisation's one always-on computer, which keeps its calendars and offers and sends its emails.
-// It is attached to the system. The newest counts.
-type NodeNamed struct {
-	System ID       `cbor:"1,keyasint"`
-	Org    string   `cbor:"2,keyasint"`
-	Device DeviceID `cbor:"3,keyasint,omitzero"` // zero: none
-}
-
-// NodeReady is a named node's reply. It shows that the node runs a version that answers volunteers' consents.
-type NodeReady struct {
-	System ID `cbor:"1,keyasint"`
-}
-
-// Record implements [Attached].
-func (f *NodeNamed) Record() ID { return f.System }
-
-// Record implements [Attached].
-func (f *NodeReady) Record() ID { return f.System }
-
-// Kind implements [Fact].
-func (NodeNamed) Kind() string { return "node.named" }
-
-// Kind implements [Fact].
-func (NodeReady) Kind() string { return "node.ready" }
-
-// Version implements [Fact].
-func (NodeNamed) Version() uint { return 1 }
-
-// Version implements [Fact].
-func (NodeReady) Version() uint { return 1 }
-
-// NamedNode is the node that an organisation has named.
-type NamedNode struct {
-	Org    string
-	Device DeviceID // zero if there is none
-	Since  Clock    // from when the organisation has had one without a break
-	Active bool     // it is still a computer of the organisation
-}
-
-func (s *System) nameNode(e *Entry, actor Actor, f *NodeNamed) (Outcome, string) {
-	switch {
-	case !actor.Roles.Has(RoleRegistrar):
-		return Void, "not_allowed"
-	case !validOrgCode(f.Org):
-		return Void, "invalid"
-	}
-	s.named = append(s.named, NamedNode{Org: f.Org, Device: f.Device, Since: e.Clock})
-	return Applied, ""
 }

@@ -35,6 +35,14 @@ func (s *System) WasNamed(device DeviceID) bool {
 	return slices.ContainsFunc(s.named, func(n NamedNode) bool { return n.Device == device })
 }
 
+// EarlierKeys returns the keys that a computer had before this one, the latest first.
+func (s *System) EarlierKeys(device DeviceID) (all []DeviceID) {
+	for d := s.Devices[device]; d != nil && !d.Of.IsZero() && !slices.Contains(all, d.Of); d = s.Devices[d.Of] {
+		all = append(all, d.Of)
+	}
+	return all
+}
+
 // Duties returns the reply that a named node owes.
 func (s *System) Duties(v View) ([]Draft, error) {
 	if self := v.Actor().Device; !self.IsZero() && s.WasNamed(self) && !slices.Contains(s.ready, self) {
@@ -64,6 +72,7 @@ func (c NameNode) Decide(v View) ([]Draft, error) {
 			"Only a registrar can do this.")
 	case !member:
 		return nil, Errorf(NotFound, "That computer has not joined, or has been removed. Choose one from the list of members.")
+	case named && !c.Stop && !sys.Devices[c.Device].Of.IsZero(): // earlier versions do not follow a node to its new key
 	case named != c.Stop:
 		return nil, nil
 	case c.Stop:
@@ -82,7 +91,7 @@ func (e *Epoch) nodeToHandTo(v View, org string, again bool) (DeviceID, bool) {
 	}
 	replaced := sys.WasNamed(e.Keeper)
 	if me.Device != e.Keeper { // a restored node takes over from its predecessor, which cannot hand anything on
-		return node.Device, replaced && me.Device == node.Device && sys.Devices[me.Device].Of == e.Keeper
+		return node.Device, replaced && me.Device == node.Device && slices.Contains(sys.EarlierKeys(me.Device), e.Keeper)
 	}
 	keptBefore := slices.ContainsFunc(e.After, func(last Ref) bool { return last.Device == node.Device })
 	return node.Device, e.Begun && (again || replaced || !keptBefore)

@@ -38,6 +38,7 @@ type Sender struct {
 	Store    Store
 	Send     func(context.Context, notice.Email) error // usually [Relay.Send]; nil if there is no relay
 	CaughtUp func() bool                               // with another computer, since the node started
+	Health   func(context.Context) error               // may be nil; nothing is sent while it fails, as under a wrong date
 	Log      *slog.Logger
 
 	Sent, Failures atomic.Uint64
@@ -96,16 +97,21 @@ func (s *Sender) Run(ctx context.Context) {
 // check sends what is due and returns when to look again if nothing changes.
 func (s *Sender) check(ctx context.Context) time.Time {
 	status, next := Status{}, time.Now().Add(recheckEvery)
+	var now int64
 	err := s.Store.WithView(ctx, func(v marketplace.View) error {
-		if status.State = s.stateIn(v); s.status.Began == 0 {
-			s.status.Began = v.Now().Unix()
+		if status.State, now = s.stateIn(v), v.Now().Unix(); s.status.Began == 0 {
+			s.status.Began = now
 		}
 		return nil
 	})
 	if status.State == catchingUp {
 		next = time.Now()
 	}
+	if err == nil && status.State == sending && s.Health != nil {
+		err = s.Health(ctx)
+	}
 	if err == nil && status.State == sending {
+		s.status.Began = min(s.status.Began, now) // it may have first started in a later year
 		status, next, err = s.sendDue(ctx)
 	}
 	if err != nil && ctx.Err() == nil {

@@ -48,19 +48,7 @@ func TestACopiedDiskIsNoticedAndBothGoOn(t *testing.T) {
 		defer sessions[i].Close()
 		sessions[i].AddPeers(at(founder, a))
 	}
-	for i, s := range copies {
-		eventually(t, "the copy knows that it must go on as another device", func() bool {
-			due, err := s.RenewalDue(t.Context())
-			return err == nil && due == sqlite.RenewalForked
-		})
-		eventually(t, "and says so", func() bool { return sessions[i].Status().Trouble == replication.TroubleCopied })
-	}
-	for _, s := range copies {
-		if _, err := s.Reissue(t.Context()); err != nil {
-			t.Fatal(err)
-		}
-	}
-	eventually(t, "what both did is everywhere", func() bool {
+	eventually(t, "what both did is everywhere, without anyone renewing a key", func() bool {
 		return arrivals(t, founder) == 3 && arrivals(t, copies[0]) == 3 && arrivals(t, copies[1]) == 3
 	})
 	equal(t, founder, copies[0])

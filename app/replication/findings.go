@@ -15,6 +15,7 @@ import (
 // is retried at the next poll.
 type findings struct {
 	clock    *marketplace.ClockOff
+	clockAt  time.Time
 	silent   []oplog.DeviceID
 	silentAt time.Time
 	callers  map[oplog.DeviceID]time.Time
@@ -31,6 +32,8 @@ type reading struct {
 const (
 	findingFor = time.Hour   // how long a finding stays valid
 	clockJump  = time.Minute // a larger difference between wall and elapsed time means that the clock was set
+
+	clockNotedFor = 24 * time.Hour // the store needs a recent comparison to trust its date after a long sleep
 )
 
 // pollClock compares this computer's clock with those of recent peers. If the clock was set, the service becomes
@@ -55,8 +58,10 @@ func (s *Service) pollClock(ctx context.Context, peers []Peer) (marketplace.Cloc
 		ahead = append(ahead, r.ahead)
 	}
 	s.mu.Unlock()
-	if off := marketplace.JudgeClock(ahead); len(ahead) > 0 && (f.clock == nil || *f.clock != off) && s.store.NoteClock(ctx, off) == nil {
-		f.clock = &off
+	off := marketplace.JudgeClock(ahead)
+	news := f.clock == nil || *f.clock != off || now.Sub(f.clockAt) > clockNotedFor
+	if len(ahead) > 0 && news && !s.clockSet.Load() && s.store.NoteClock(ctx, off) == nil {
+		f.clock, f.clockAt = &off, now
 	}
 	return s.store.ClockOff(ctx)
 }

@@ -45,6 +45,7 @@ type Service struct {
 	store     *sqlite.Store
 	admission *admission
 	node      *gossip.Node
+	log       *slog.Logger
 	release   func()
 	cancel    func() // of the subscription
 	changed   chan struct{}
@@ -68,6 +69,7 @@ type Service struct {
 	polling sync.Mutex // held during a poll; it guards what follows
 	probed  []sqlite.OwnPhoto
 	found   findings
+	repairs repairs
 
 	otherNodes atomic.Pointer[map[oplog.DeviceID]bool] // that always have a place
 
@@ -109,6 +111,11 @@ func (s *Service) start(ctx context.Context, o Options) error {
 		return err
 	}
 	s.self, s.readings, s.found.callers = marketplace.DeviceID(self.ID()), map[oplog.DeviceID]reading{}, map[oplog.DeviceID]time.Time{}
+	s.log, s.repairs.tried = cmp.Or(o.Logger, slog.New(slog.DiscardHandler)), time.Now()
+	// If the clock was set back, details may be owed again, and the node asks for those when it starts.
+	if err := s.store.Ripen(ctx); err != nil {
+		s.log.Error("could not finish automatic work", slog.Any("err", err))
+	}
 	if s.now = o.Clock; s.now == nil {
 		s.now = time.Now
 	}

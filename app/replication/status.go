@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
@@ -252,6 +253,12 @@ func (s *Service) poll(ctx context.Context) {
 		return
 	}
 	if now.Clock, err = s.pollClock(ctx, now.Peers); err != nil {
+		return
+	}
+	if s.repair(ctx, now) {
+		due = sqlite.RenewalNotDue // nobody needs to do anything yet
+	}
+	if s.store.Device() != s.self {
 		return
 	}
 	s.pollNodes(ctx, n.Peers)

@@ -56,7 +56,7 @@ func (c *nodeCmd) Run(e *env) error {
 		if warning := n.capacity.filesWarning(); warning != "" {
 			n.log.Warn("too few open files are allowed", slog.String("advice", warning))
 		}
-		n.mail = &mail.Sender{Store: s, Log: o.Logger, CaughtUp: n.caughtUp}
+		n.mail = &mail.Sender{Store: s, Log: o.Logger, CaughtUp: n.caughtUp, Health: s.Health}
 		if c.Metrics != "" {
 			stop, err := n.serve(c.Metrics)
 			if err != nil {
@@ -172,13 +172,16 @@ func (n *node) health(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "unhealthy: check the log for details", http.StatusServiceUnavailable)
 		return
 	}
-	if err := n.store.Refused(); err != nil {
-		http.Error(w, line(err.Error()), http.StatusServiceUnavailable)
+	if err := service.Health(ctx); err != nil {
+		http.Error(w, line(marketplace.Sentence(err)), http.StatusServiceUnavailable)
 		return
 	}
 	said := "ok\n"
 	if free, err := n.store.FreeSpace(); err == nil {
 		said += spaceWarning(free)
+	}
+	if why, err := n.store.FailedDuty(ctx); err == nil && why != "" {
+		said += "warning: " + line(why) + "\n"
 	}
 	said += n.capacity.warnings(service.Metrics())
 	_, _ = w.Write([]byte(said)) // whoever asked has gone

@@ -353,12 +353,10 @@ func (t *tx) advanceTime(ctx context.Context) error {
 	if err := t.releaseFuture(ctx, oplog.ClockAt(t.now.Add(oplog.FutureLimit))); err != nil {
 		return err
 	}
-	if err := t.dropTaken(ctx, `until < ?`, int64(oplog.DayOf(t.now))); err != nil {
+	if err := t.holdCallsInDoubt(ctx); err != nil {
 		return err
 	}
-	erased, err := t.eraseExpired(ctx)
-	t.truncate = t.truncate || erased
-	if err != nil {
+	if err := t.expire(ctx); err != nil {
 		return err
 	}
 	return t.fold(ctx)

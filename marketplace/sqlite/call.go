@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -55,7 +56,8 @@ func (w *logWriter) callDuties(ctx context.Context) ([]sealedDraft, error) {
 	if err := w.t.projectGaps(ctx); err != nil { // wakes the calls
 		return nil, err
 	}
-	batch := marketplace.Batch{Each: func(int, []marketplace.Draft, error) {}}
+	var refusal error
+	batch := marketplace.Batch{Each: func(_ int, _ []marketplace.Draft, err error) { refusal = cmp.Or(refusal, err) }}
 	again := map[int64]*marketplace.Instant{}
 	err := w.t.each(ctx, "SELECT c.arrival, a.id, c.wake = 0 FROM call c CROSS JOIN arrival a ON a.arrival = c.arrival WHERE c.wake <= ? ORDER BY a.at, a.id",
 		[]any{marketplace.InstantOf(w.t.now)}, func(scan scanner) error {
@@ -73,6 +75,11 @@ func (w *logWriter) callDuties(ctx context.Context) ([]sealedDraft, error) {
 	drafts, err := batch.Decide(v)
 	if err = errors.Join(err, v.err); err != nil {
 		return nil, err
+	}
+	if refusal != nil {
+		if err := w.noteFailedDuty(ctx, "The next host could not be asked. "+marketplace.Sentence(refusal)); err != nil {
+			return nil, err
+		}
 	}
 	for row, at := range again {
 		if err := w.t.exec(ctx, "UPDATE call SET wake = nullif(?, 0) WHERE arrival = ?", *at, row); err != nil {

@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/sync/identity"
-	"settle.example/settle/sync/oplog"
 )
 
 // Do decides a command, appends its entries to the local log, folds and projects them, and commits, all in one
@@ -70,29 +69,19 @@ func (s *Store) do(ctx context.Context, c marketplace.Command, last func(*tx, ma
 
 // writer returns this device's key, or an error if the device may not write.
 func (t *tx) writer(ctx context.Context) (*identity.Device, error) {
-	self := t.s.device()
-	if self == nil || marketplace.DeviceID(self.ID()) != t.meta.self {
-		// Another process may have switched to a new key.
-		if err := t.s.openKeys(t.meta.self); err != nil {
-			return nil, err
-		}
-		if self = t.s.device(); self == nil || marketplace.DeviceID(self.ID()) != t.meta.self {
-			return nil, errReadOnlyCopy
-		}
+	self, refusal, err := t.writerOrRefusal(ctx)
+	return self, cmp.Or(err, refusal)
+}
+
+func (t *tx) writerOrRefusal(ctx context.Context) (self *identity.Device, refusal, err error) {
+	if t.s.Device() != t.meta.self { // another process may have switched to a new key
+		refusal = t.s.openKeys(t.meta.self)
 	}
-	if t.s.moved.Load() {
-		return nil, errMoved
+	if self = t.s.device(); self == nil || marketplace.DeviceID(self.ID()) != t.meta.self {
+		return nil, cmp.Or[error](refusal, errReadOnlyCopy), nil
 	}
-	if err := t.refuseForked(ctx); err != nil {
-		return nil, err
-	}
-	if behind := t.meta.clock.Time().Sub(t.now); behind > oplog.FutureLimit && !t.meta.rehearsal {
-		return nil, marketplace.Errorf(marketplace.Unavailable,
-			"Nothing was saved, because this computer's date (%s) is earlier than the date of the latest change (%s). "+
-				"Correct the date on this computer and try again.",
-			marketplace.DateOf(t.now).Long(), marketplace.DateOf(t.meta.clock.Time()).Long())
-	}
-	return self, nil
+	refusal, err = t.s.refusalToWrite(ctx, t, t.meta, t.now)
+	return self, refusal, err
 }
 
 var errReadOnlyCopy = marketplace.Errorf(marketplace.NotAMember,

@@ -4,17 +4,16 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace"
 )
 
-// maxDutyRounds limits how often duties can trigger more duties. In practice one or two rounds are enough.
-const maxDutyRounds = 12
-
-// maxOwedRounds is the limit after a long wait. A keeper answers only one of a room's bookings in each round.
-const maxOwedRounds = 200
+// maxDutyRounds limits how often duties can trigger more duties. One or two rounds are usually enough, but a keeper
+// answers only one of a room's bookings in each.
+const maxDutyRounds = 200
 
 // settingAllDuties is set while duties may be due for records that no transaction has touched.
 const settingAllDuties = "duties.owed"
@@ -35,7 +34,7 @@ func (w *logWriter) scheduleOwed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	t.membersChanged, t.allDuties = true, true
+	t.membersChanged = true
 	t.dutySources[marketplace.ID{}] = twinSearch{ctx, t}
 	if err := t.fold(ctx); err != nil {
 		return err
@@ -59,11 +58,7 @@ func (w *logWriter) performAll(ctx context.Context) error {
 	if err := w.t.checkAwaited(ctx); err != nil {
 		return err
 	}
-	rounds := maxDutyRounds
-	if w.t.allDuties {
-		rounds = maxOwedRounds
-	}
-	for range rounds {
+	for range maxDutyRounds {
 		due, err := w.duties(ctx)
 		if err == nil && len(due) == 0 {
 			due, err = w.safetyDuties(ctx)
@@ -78,17 +73,17 @@ func (w *logWriter) performAll(ctx context.Context) error {
 			return err
 		}
 		if len(due) == 0 {
-			break
+			return nil
 		}
 		done, err := w.perform(ctx, due)
 		if err != nil {
 			return err
 		}
 		if !done { // a duty without effect would stay due for ever
-			break
+			return nil
 		}
 	}
-	return nil
+	return w.noteFailedDuty(ctx, "There were too many automatic changes to make at once.")
 }
 
 // perform writes duties and reports whether all of them are in effect.
@@ -109,7 +104,7 @@ func (w *logWriter) perform(ctx context.Context, due []sealedDraft) (done bool, 
 	}
 	err = w.inEffect(ctx, refs)
 	if marketplace.CodeOf(err) == marketplace.Changed {
-		return false, nil
+		return false, w.noteFailedDuty(ctx, fmt.Sprintf("An automatic change had no effect (%s).", errors.Unwrap(err)))
 	}
 	return err == nil, err
 }

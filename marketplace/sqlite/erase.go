@@ -59,7 +59,7 @@ func (t *tx) erasePart(ctx context.Context, row int64) error {
 		return err
 	}
 	kept, err := one(ctx, t, `SELECT entry.aggregate FROM part JOIN entry ON entry.id = part.entry
-		WHERE part.entry = ? AND part.state IN (?, ?)`, []any{row, oplog.Owed, oplog.Present}, &aggregate)
+		WHERE part.entry = ? AND (part.state = {part: owed} OR part.bytes IS NOT NULL)`, []any{row}, &aggregate)
 	if err != nil || !kept {
 		return err
 	}

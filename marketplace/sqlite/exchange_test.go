@@ -302,7 +302,7 @@ func TestRenew(t *testing.T) {
 	}
 	do(t, s, pair())
 	homes, err := s.Homes(context.Background())
-	if err != nil || len(homes) != 4 || s.Device() == old {
+	if err != nil || len(homes) != 6 || s.Device() == old {
 		t.Errorf("there are %d homes (%v), and the device is new: %v", len(homes), err, s.Device() != old)
 	}
 	if err := s.Close(); err != nil {

@@ -226,7 +226,7 @@ func minuteOf(at time.Time) int64 { return at.Unix() / 60 }
 
 // recordReceived records how far other devices' logs have been received by now, and thins out old records.
 func (t *tx) recordReceived(ctx context.Context) error {
-	now := minuteOf(t.now)
+	now, certain := minuteOf(t.now), minuteOf(t.certainNow())
 	for _, device := range slices.Sorted(maps.Keys(t.received)) {
 		var last int64
 		if _, err := one(ctx, t, `SELECT coalesce(max(at), 0) FROM came WHERE device = ?`, []any{device}, &last); err != nil {
@@ -244,8 +244,8 @@ func (t *tx) recordReceived(ctx context.Context) error {
 			where string
 			until int64
 		}{
-			{`EXISTS (SELECT 1 FROM came later WHERE later.device = came.device AND later.at > came.at AND later.at / 60 = came.at / 60)`, now - receivedByMinute},
-			{`at < (SELECT max(at) FROM came WHERE device = ?1 AND at < ?2)`, now - receivedByHour},
+			{`EXISTS (SELECT 1 FROM came later WHERE later.device = came.device AND later.at > came.at AND later.at / 60 = came.at / 60)`, certain - receivedByMinute},
+			{`at < (SELECT max(at) FROM came WHERE device = ?1 AND at < ?2)`, certain - receivedByHour},
 		} {
 			if err := t.exec(ctx, `DELETE FROM came WHERE device = ?1 AND at < ?2 AND `+thin.where, device, thin.until); err != nil {
 				return err

@@ -21,49 +21,60 @@ type Cut = oplog.Cut
 // once. Fork returns the cut and the remaining log. It fails with oplog's errors if the runs prove no fork.
 func (s *Store) Fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err error) {
 	err = s.write(ctx, func(t *tx) error {
-		at, hash, err := oplog.VerifyFork(t.meta.system, a, b)
-		if err != nil {
-			return err
-		}
-		cut = Cut{Device: a.Device, At: at, Hash: hash}
-		log, err := t.log(ctx, marketplace.DeviceID(a.Device))
-		if err != nil {
-			return err
-		}
-		left = Held{Device: a.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}
-		switch old, ok, err := t.cutOf(ctx, log.number); {
-		case err != nil:
-			return err
-		case ok && old.At <= cut.At:
-			cut.At, cut.Hash = old.At, old.Hash
-			return nil
-		}
-		var here oplog.Hash
-		if _, err := one(ctx, t, `SELECT hash FROM entry WHERE id = ?`, []any{rowID(log.number, cut.At)}, &here); err != nil {
-			return err
-		}
-		if err := t.keepProof(ctx, log.number, cut, a, b); err != nil {
-			return err
-		}
-		end := cut
-		if log.tip.Seq >= cut.At && here != cut.Hash {
-			end = Cut{Device: a.Device}
-		}
-		if log.tip.Seq > end.At {
-			if err := t.truncateLog(ctx, log, end); err != nil {
-				return err
-			}
-			left.Seq, left.Hash = end.At, end.Hash
-		}
-		if err := t.fold(ctx); err != nil {
-			return err
-		}
-		if err := t.dropEmpty(ctx); err != nil {
+		if cut, left, err = t.fork(ctx, a, b); err != nil {
 			return err
 		}
 		return t.closeWithDuties(ctx)
 	})
 	return cut, left, err
+}
+
+func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err error) {
+	at, hash, err := oplog.VerifyFork(t.meta.system, a, b)
+	if err != nil {
+		return cut, left, err
+	}
+	cut = Cut{Device: a.Device, At: at, Hash: hash}
+	log, err := t.log(ctx, marketplace.DeviceID(a.Device))
+	if err != nil {
+		return cut, left, err
+	}
+	left = Held{Device: a.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}
+	switch old, ok, err := t.cutOf(ctx, log.number); {
+	case err != nil:
+		return cut, left, err
+	case ok && old.At <= cut.At:
+		cut.At, cut.Hash = old.At, old.Hash
+		return cut, left, nil
+	}
+	var here oplog.Hash
+	if _, err := one(ctx, t, `SELECT hash FROM entry WHERE id = ?`, []any{rowID(log.number, cut.At)}, &here); err != nil {
+		return cut, left, err
+	}
+	before, err := t.currentBookings(ctx)
+	if err != nil {
+		return cut, left, err
+	}
+	if err := t.keepProof(ctx, log.number, cut, a, b); err != nil {
+		return cut, left, err
+	}
+	end := cut
+	if log.tip.Seq >= cut.At && here != cut.Hash {
+		end = Cut{Device: a.Device}
+	}
+	if log.tip.Seq > end.At {
+		if err := t.truncateLog(ctx, log, end); err != nil {
+			return cut, left, err
+		}
+		left.Seq, left.Hash = end.At, end.Hash
+	}
+	if err := t.fold(ctx); err != nil {
+		return cut, left, err
+	}
+	if err := t.dropEmpty(ctx); err != nil {
+		return cut, left, err
+	}
+	return cut, left, t.noteUndone(ctx, before)
 }
 
 func (t *tx) keepProof(ctx context.Context, device int64, cut Cut, a, b *oplog.Run) error {
@@ -270,15 +281,6 @@ func upToCut(v oplog.Verified, cut Cut) (oplog.Verified, error) {
 var errCopied = marketplace.Errorf(marketplace.Unavailable,
 	"You cannot make changes, because another computer has been using a copy of this computer's security key. "+
 		"Open Settle, go to “This computer” and create a new key. Your work will be kept.")
-
-// refuseForked returns errCopied if the local log has a proven fork.
-func (t *tx) refuseForked(ctx context.Context) error {
-	forked, err := one(ctx, t, `SELECT 1 FROM fork JOIN device ON device.id = fork.device WHERE device.key = ?`, []any{t.meta.self}, nil)
-	if forked {
-		return errCopied
-	}
-	return err
-}
 
 // GiveWay recovers a folder that was rolled back or copied, without causing a fork. In one transaction it adopts the
 // history of the local log that peers hold, and reissues the local entries that no peer holds. It never replaces

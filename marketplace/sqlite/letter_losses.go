@@ -36,7 +36,7 @@ func (t *tx) noteLosses(ctx context.Context, from, to int64, cause letterrows.Ca
 		return err
 	}
 	secrets, today := t.s.GuardianSecrets(), marketplace.DateOf(t.now)
-	all, err := readLosses(ctx, t, secrets, today)
+	all, err := readLosses(ctx, t, secrets, marketplace.DateOf(t.certainNow()))
 	if err != nil || len(secrets) == 0 {
 		return err
 	}

@@ -77,6 +77,7 @@ func (t *tx) appendRuns(ctx context.Context, runs []*oplog.Run) (Appended, error
 			return done, err
 		}
 	}
+	done.Owed = t.owedParts
 	if err := t.flushRows(); err != nil {
 		return done, err
 	}
@@ -106,11 +107,6 @@ func (a *Appended) add(v *oplog.Verified, err error) error {
 	}
 	a.Entries += len(v.Links)
 	a.Refused += v.Refused
-	for i := range v.Links {
-		if v.Links[i].State == oplog.Owed {
-			a.Owed++
-		}
-	}
 	return nil
 }
 
@@ -189,9 +185,15 @@ func (t *tx) rejectLocalRun(ctx context.Context, run *oplog.Run) error {
 
 // closeWithDuties performs the duties that are due, if this device may write.
 func (t *tx) closeWithDuties(ctx context.Context) error {
-	self, err := t.writer(ctx)
+	self, refusal, err := t.writerOrRefusal(ctx)
 	if err != nil {
-		return nil // read-only, or the clock is wrong: the duties stay due
+		return err
+	}
+	if refusal != nil { // received entries are still stored; Health and Home report the refusal
+		if len(t.changed) == 0 {
+			return nil
+		}
+		return t.oweAllDuties(ctx)
 	}
 	w, err := t.openLog(ctx, self)
 	if err != nil {
@@ -295,7 +297,9 @@ func readRun(ctx context.Context, q querier, device oplog.DeviceID, from uint64)
 			return nil
 		}
 		r := &run.Records[row-first]
-		r.State, r.Private = state, part
+		if r.State, r.Private = state, part; len(part) > 0 {
+			r.State = oplog.Present // also if it is hidden here: see Part
+		}
 		return nil
 	})
 	if past != nil {

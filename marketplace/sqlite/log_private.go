@@ -244,36 +244,6 @@ func (s *Store) private(ctx context.Context, q querier, row int64) (p oplog.Priv
 	return p, true, nil
 }
 
-// eraseExpired erases expired private parts and their text.
-func (t *tx) eraseExpired(ctx context.Context) (erased bool, err error) {
-	today := int64(oplog.DayOf(t.now))
-	if err := t.unpackExpired(ctx, today); err != nil {
-		return false, err
-	}
-	const due = `delete_after < ? AND delete_after IS NOT NULL AND bytes IS NOT NULL`
-	if erased, err = one(ctx, t, `SELECT 1 FROM part WHERE `+due+` LIMIT 1`, []any{today}, nil); err != nil || !erased {
-		return false, err
-	}
-	err = t.each(ctx, `SELECT entry.aggregate FROM part JOIN entry ON entry.id = part.entry WHERE `+due, []any{today}, func(scan scanner) error {
-		var id int64
-		if err := scan(&id); err != nil {
-			return err
-		}
-		a, err := t.aggregateRow(ctx, id)
-		if err == nil {
-			t.touch(a)
-		}
-		return err
-	})
-	if err != nil {
-		return false, err
-	}
-	if err := t.exec(ctx, `DELETE FROM text WHERE entry IN (SELECT entry FROM part WHERE `+due+`)`, today); err != nil {
-		return false, err
-	}
-	return true, t.exec(ctx, `UPDATE part SET state = ?, bytes = NULL WHERE `+due, oplog.PastDate, today)
-}
-
 // Place is an entry's position in its log.
 type Place = oplog.Place
 
@@ -309,7 +279,8 @@ func (s *Store) Owed(ctx context.Context, limit int) ([]Place, error) {
 	return refs, err
 }
 
-// Part returns an entry's private part, or false if it is missing or erased.
+// Part returns an entry's private part, or false if it is missing or erased. A hidden part is returned, because the
+// receiver goes by its own date.
 func (s *Store) Part(ctx context.Context, at Place) (part []byte, ok bool, err error) {
 	err = s.readers.look(ctx, func(q querier) error {
 		row, err := entryRow(ctx, q, marketplace.Ref{Device: marketplace.DeviceID(at.Device), Seq: at.Seq})
@@ -318,7 +289,7 @@ func (s *Store) Part(ctx context.Context, at Place) (part []byte, ok bool, err e
 		}
 		var state oplog.PrivateState
 		part, state, err = partAt(ctx, q, row)
-		ok = state == oplog.Present
+		ok = state == oplog.Present || len(part) > 0
 		return err
 	})
 	return part, ok, err
@@ -332,10 +303,12 @@ func (s *Store) PutPart(ctx context.Context, at Place, part []byte) error {
 		if err != nil || row == 0 {
 			return err
 		}
+		if err := t.advanceTime(ctx); err != nil { // an expired part is no longer owed
+			return err
+		}
 		var body []byte
-		var aggregate int64
-		owed, err := one(ctx, t, `SELECT entry.body, entry.aggregate FROM part JOIN entry ON entry.id = part.entry
-			WHERE part.entry = ? AND part.state = ?`, []any{row, oplog.Owed}, &body, &aggregate)
+		owed, err := one(ctx, t, `SELECT entry.body FROM part JOIN entry ON entry.id = part.entry
+			WHERE part.entry = ? AND part.state = ?`, []any{row, oplog.Owed}, &body)
 		if err != nil || !owed {
 			return err
 		}
@@ -347,23 +320,9 @@ func (s *Store) PutPart(ctx context.Context, at Place, part []byte) error {
 			return marketplace.Errorf(marketplace.Invalid, "Another computer sent an address, message or other private "+
 				"detail that has been damaged or altered. Settle did not save it.")
 		}
-		if e.DeleteAfter.Past(t.now) {
-			return t.exec(ctx, `UPDATE part SET state = ? WHERE entry = ?`, oplog.PastDate, row)
-		}
-		if err := t.exec(ctx, `UPDATE part SET state = ?, bytes = ? WHERE entry = ?`, oplog.Present, part, row); err != nil {
+		if err := t.showPart(ctx, row, part); err != nil {
 			return err
 		}
-		if err := t.addText(row, oplog.TextOf(part)); err != nil {
-			return err
-		}
-		if err := t.flushRows(); err != nil {
-			return err
-		}
-		a, err := t.aggregateRow(ctx, aggregate)
-		if err != nil {
-			return err
-		}
-		t.touch(a) // notifies the screens, and makes a ring key in this part usable
 		if err := t.fold(ctx); err != nil {
 			return err
 		}

@@ -212,21 +212,20 @@ func (t *tx) addPrivate(ctx context.Context, row int64, l *oplog.Link, text map[
 	if l.State == oplog.NoPrivate {
 		return nil
 	}
-	state := l.State
-	if state == oplog.Present && l.DeleteAfter.Past(t.now) {
-		state = oplog.PastDate
-	}
-	if state == oplog.Present || state == oplog.Owed {
-		erased, err := t.wasErased(ctx, row, l.Kind)
-		if err != nil {
-			return err
+	state, part := t.stateOnArrival(l.State, l.Private, l.DeleteAfter)
+	erased, err := t.wasErased(ctx, row, l.Kind)
+	switch deleteAfter := orNull(int64(l.DeleteAfter)); {
+	case err != nil:
+		return err
+	case erased:
+		return t.queue(partInsert, row, int64(oplog.Erased), deleteAfter, nil)
+	case state == oplog.PastDate && len(part) > 0:
+		return t.queue(partInsert, row, int64(state), deleteAfter, part)
+	case state != oplog.Present:
+		if state == oplog.Owed {
+			t.owedParts++
 		}
-		if erased {
-			state = oplog.Erased
-		}
-	}
-	if state != oplog.Present {
-		return t.queue(partInsert, row, int64(state), orNull(int64(l.DeleteAfter)), nil)
+		return t.queue(partInsert, row, int64(state), deleteAfter, nil)
 	}
 	if err := t.pack(row, l.Private, l.DeleteAfter); err != nil {
 		return err

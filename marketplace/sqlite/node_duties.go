@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/sync/oplog"
 )
 
 // The outcomes in the table of notices that tell nobody anything. Their address is the id of the unanswered call.
@@ -76,7 +75,8 @@ func (t *tx) wakeNodeDuties(ctx context.Context) error {
 	a := &asking{querier: t}
 	kept, err := a.ids(ctx, `SELECT id FROM (SELECT id, keeper, host_org AS org FROM room WHERE state <> {room: retired}
 			UNION ALL SELECT id, keeper, org FROM offer WHERE state <> {offer: closed})
-		WHERE keeper = ? AND org IN (SELECT value FROM json_each(?)) OR keeper = ?`, self.ID, list(elsewhere), self.Of[:])
+		WHERE keeper = ? AND org IN (SELECT value FROM json_each(?)) OR keeper IN (SELECT unhex(value) FROM json_each(?))`,
+		self.ID, list(elsewhere), list(t.sys.EarlierKeys(self.ID)))
 	for i := 0; i < len(kept) && err == nil; i++ {
 		if t.dutySources[kept[i]] == nil {
 			err = t.scheduleDuties(ctx, kept[i])
@@ -166,6 +166,5 @@ func isErased(ctx context.Context, q querier, ref marketplace.Ref) (bool, error)
 	if err != nil {
 		return false, err
 	}
-	state, err := partState(ctx, q, row)
-	return state != oplog.Owed && state != oplog.Present, err
+	return isDeleted(ctx, q, row)
 }

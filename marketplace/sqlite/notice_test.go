@@ -185,12 +185,28 @@ var mailings = map[string]func(*mailing){
 		p.do(p.node, m.HandKeeper{Room: p.room, To: p.host.Device()})
 		p.equal(detail(p.t, p.lead, p.room).Keeper, p.host.Device())
 	},
-	"a restored node is silent until it is named": func(p *mailing) {
+	"only one copy of a node sends, and a registrar can choose which": func(p *mailing) {
+		first := p.node.Device()
+		named := func() (device m.DeviceID) {
+			expect.NoError(p.t, sqlite.InView(p.founder, func(v m.View) { device = v.System().NodeOf("RA2", m.DateOf(v.Now())).Device }))
+			return device
+		}
+		for range 2 {
+			sure(p.node.Reissue(p.t.Context()))
+			even(p.t, p.node, p.founder)
+			p.wait(1)
+			p.equal(named(), p.node.Device())
+		}
+		p.request()
+		expect.Len(p.t, p.due(), 1)
+		p.do(p.founder, m.NameNode{Device: first})
+		p.equal(named(), first)
+		expect.Len(p.t, p.due(), 0)
+	},
+	"a restored node carries on under its new key": func(p *mailing) {
 		id := p.request()
 		p.node = (&speakUpTrust{t: p.t, clock: p.c, coordinator: p.founder}).restore(p.node, p.node.Dir(), "")
 		even(p.t, p.node, p.founder)
-		expect.Len(p.t, p.due(), 0)
-		p.do(p.founder, p.reads(p.founder, "Choose the always-on computer")[0].Do)
 		p.sends(id.String()[:10])
 		p.equal(detail(p.t, p.lead, p.room).Keeper, p.node.Device())
 		p.equal(p.tasksOf(p.founder, "name_node"), 0)

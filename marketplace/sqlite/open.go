@@ -139,7 +139,10 @@ func (s *Store) start(ctx context.Context, o Options) error {
 	if db.IsFull(err) { // the data can still be read
 		return nil
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return s.repairClockAlone(ctx)
 }
 
 // openKeys loads this device's key. If the key is missing or belongs to another device, the store is read-only.

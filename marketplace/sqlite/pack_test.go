@@ -59,12 +59,7 @@ func TestPartsThatCameTogether(t *testing.T) {
 	same(s, together)
 	same(together, follow(together, t.TempDir()))
 	for _, days := range []int{31, 60} {
-		c.now = markettest.Start.AddDate(0, 0, days)
-		for _, at := range []*sqlite.Store{s, together} {
-			if err := at.Ripen(ctx); err != nil {
-				t.Fatal(err)
-			}
-		}
+		c.runOn(t, days-int(marketplace.DateOf(c.now)-marketplace.DateOf(markettest.Start)), s, together)
 		same(s, together)
 		for title, last := range titles {
 			if here := remains(t, dir, []byte(title)) != ""; here != (last == 0 || int(last) >= days) {

@@ -188,10 +188,7 @@ func TestPastItsDate(t *testing.T) {
 	if shown() != title {
 		t.Fatalf("the title is %q", shown())
 	}
-	c.now = c.now.AddDate(0, 0, 30)
-	if err := s.Ripen(context.Background()); err != nil {
-		t.Fatal(err)
-	}
+	c.runOn(t, 30, s)
 	if shown() != title {
 		t.Errorf("on its last day the title is %q", shown())
 	}

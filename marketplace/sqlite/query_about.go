@@ -5,7 +5,6 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
-	"settle.example/settle/sync/oplog"
 )
 
 // Parts implements marketplace.View.
@@ -102,11 +101,11 @@ func (a *asking) parts(ctx context.Context, about marketplace.ID) ([]*marketplac
 	}
 	var all []*marketplace.Entry
 	for _, row := range rows {
-		state, err := partState(ctx, a.querier, row)
+		deleted, err := isDeleted(ctx, a.querier, row)
 		if err != nil {
 			return nil, err
 		}
-		if state != oplog.Owed && state != oplog.Present {
+		if deleted {
 			continue
 		}
 		e, _, err := entryAt(ctx, a.querier, row)

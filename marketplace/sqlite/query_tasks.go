@@ -71,7 +71,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		a.readMembers, a.readSetup, a.readAreas, a.readPledges, a.readMoves, a.readPlans, a.readMessages,
 	}
 	if a.me.Device == a.self { // these depend on this device's keys and notes
-		readers = append(readers, a.readHomes, a.readComputer, a.readAccess, a.readHandovers, a.readSafety)
+		readers = append(readers, a.readHomes, a.readComputer, a.readUndone, a.readHeldUp, a.readAccess, a.readHandovers, a.readSafety)
 	}
 	for _, read := range readers {
 		if err := read(ctx, rows); err != nil {

@@ -31,6 +31,9 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 	if c.Rejoined, err = a.rejoined(ctx); err != nil {
 		return err
 	}
+	if c.Stalled, err = a.stalled(ctx); err != nil {
+		return err
+	}
 	if c.SetAside, err = a.setAside(ctx); err != nil {
 		return err
 	}

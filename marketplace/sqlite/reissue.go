@@ -53,10 +53,11 @@ type Reissued struct {
 }
 
 // Reissue switches this device to a new key, which the old key names as its successor. It is needed after a fork, a
-// move to another machine or a wrong clock (see Renew). Entries after the fork point are written again with their
-// original times; records that they created get new ids. The new device takes over the calendars and offers.
+// move to another machine or a wrong clock. Entries after the fork point are written again with their original times,
+// and future-dated ones with the present time. Records that they created get new ids.
+// The new device takes over the calendars and offers.
 func (s *Store) Reissue(ctx context.Context) (Reissued, error) {
-	return s.renew(ctx, &proof{old: s.device()})
+	return s.renew(ctx, &proof{old: s.device(), mayRedate: true})
 }
 
 // renew creates a key and switches to it.
@@ -69,6 +70,9 @@ func (s *Store) renew(ctx context.Context, p *proof) (Reissued, error) {
 		return Reissued{}, db.Explain(err)
 	}
 	defer release()
+	if current, err := s.followKey(ctx); err != nil || p.old != nil && current != marketplace.DeviceID(p.old.ID()) {
+		return Reissued{Device: current}, err // another process has just done it
+	}
 	if err := os.RemoveAll(filepath.Join(s.dir, nextKeys)); err != nil {
 		return Reissued{}, db.Explain(err)
 	}
@@ -84,26 +88,43 @@ func (s *Store) renew(ctx context.Context, p *proof) (Reissued, error) {
 	return p.reissued, db.Explain(s.openKeys(marketplace.DeviceID(next.ID())))
 }
 
+// followKey loads the key that the file names, in case another process has switched to it.
+func (s *Store) followKey(ctx context.Context) (current marketplace.DeviceID, err error) {
+	err = s.readers.look(ctx, func(q querier) error {
+		m, err := readMeta(ctx, q)
+		current = m.self
+		return err
+	})
+	if err != nil || current == s.Device() {
+		return current, err
+	}
+	s.moved.Store(false)
+	return current, db.Explain(s.openKeys(current))
+}
+
 // errNothingShared is for a device that was copied before it had joined.
 var errNothingShared = marketplace.Errorf(marketplace.NotAMember,
 	"This computer's security key was copied before it was first used, so it cannot be replaced. "+
 		"Ask your Settle registrar (who manages access) to invite you again.")
 
 // continueFrom sets the writer's clock back to the end of the old log, so that reissued entries keep their order among
-// other devices' entries. It does nothing unless that log forked or gave way.
-func (w *logWriter) continueFrom(ctx context.Context, was marketplace.DeviceID, gaveWay bool) error {
+// other devices' entries. It does nothing unless that log forked or gave way, or the date is unlikely: nobody would admit
+// a key from a later year.
+func (w *logWriter) continueFrom(ctx context.Context, was marketplace.DeviceID, p *proof) error {
 	log, err := w.t.log(ctx, was)
 	if err != nil {
 		return err
 	}
 	cut, ok, err := w.t.cutOf(ctx, log.number)
 	switch {
-	case err != nil || !ok && !gaveWay:
+	case err != nil || !ok && p.theirs == nil && !w.t.dateUnlikely():
 		return err
 	case ok && cut.At == 0:
 		return errNothingShared
 	}
-	w.at = log.tip.Clock.Time()
+	if w.at = log.tip.Clock.Time(); p.startsNow {
+		w.at = w.t.now
+	}
 	w.w, err = oplog.NewWriter(w.self, w.t.meta.system, w.log.tip, log.tip.Clock)
 	return err
 }
@@ -134,8 +155,7 @@ func (w *logWriter) succeed(ctx context.Context, was marketplace.DeviceID, p *pr
 		return err
 	}
 	p.reissued.Cut, p.reissued.Entries, p.reissued.Left = r.cut, r.done.Again, r.done.Left
-	if p.theirs != nil {
-		r.done.SetBack = true
+	if r.done.SetBack, r.done.Redated = p.theirs != nil, w.t.redating; r.done.SetBack || r.cut > 0 {
 		if err := w.t.writeNote(ctx, settingAgain, r.done); err != nil {
 			return err
 		}
@@ -227,41 +247,10 @@ func (w *logWriter) takeCalendars(ctx context.Context, was marketplace.DeviceID,
 	return openings, w.t.fold(ctx)
 }
 
-// Renew calls Reissue to start a new log after a clock that was far ahead has been corrected. The old log stays valid,
-// and its future-dated entries wait on every replica until they are due.
+// Renew is Reissue without its result.
 func (s *Store) Renew(ctx context.Context) error {
 	_, err := s.Reissue(ctx)
 	return err
-}
-
-// deferFuture marks entries that are too far ahead as future-dated again, and resets this device's clock to the latest of
-// the others.
-func (t *tx) deferFuture(ctx context.Context) error {
-	limit := oplog.ClockAt(t.now.Add(oplog.FutureLimit))
-	if t.meta.rehearsal || t.meta.clock <= limit {
-		return nil
-	}
-	if _, err := one(ctx, t, `SELECT coalesce(max(clock), 0) FROM entry WHERE clock <= ?`, []any{limit}, &t.meta.clock); err != nil {
-		return err
-	}
-	if err := t.each(ctx, `SELECT DISTINCT aggregate FROM entry WHERE clock > ?`, []any{limit}, func(scan scanner) error {
-		var id int64
-		if err := scan(&id); err != nil {
-			return err
-		}
-		a, err := t.aggregateRow(ctx, id)
-		if err == nil {
-			a.loaded, a.entries = false, nil
-			t.touch(a)
-		}
-		return err
-	}); err != nil {
-		return err
-	}
-	if err := t.exec(ctx, `UPDATE entry SET outcome = ?, why = ? WHERE clock > ?`, marketplace.Waiting, whyAhead, limit); err != nil {
-		return err
-	}
-	return t.fold(ctx)
 }
 
 // takenFor is how many days the entries that a fork removed from another device's log are kept.

@@ -162,8 +162,9 @@ func (r *reissue) entry(ctx context.Context, e *storedEntry, part []byte) (bool,
 	if err != nil || !ok {
 		return false, err
 	}
-	r.at = later(r.at, e.entry.Clock.Time())
-	r.w.Follow(oplog.Clock(e.entry.Clock))
+	if err := r.setTime(ctx, e.entry, &d); err != nil {
+		return false, err
+	}
 	l, err := r.append(ctx, sealedDraft{d, private})
 	if err != nil {
 		return false, err
@@ -175,7 +176,9 @@ func (r *reissue) entry(ctx context.Context, e *storedEntry, part []byte) (bool,
 	if err := r.t.fold(ctx); err != nil {
 		return false, err
 	}
-	return one(ctx, r.t, `SELECT 1 FROM entry WHERE id = ? AND outcome <> ?`, []any{rowID(r.log.number, l.Seq), marketplace.Void}, nil)
+	// The new keeper may already have given the same answer as a duty.
+	return one(ctx, r.t, `SELECT 1 FROM entry WHERE id = ? AND (outcome <> ? OR why IN ('answered', 'not_held'))`,
+		[]any{rowID(r.log.number, l.Seq), marketplace.Void}, nil)
 }
 
 func later(a, b time.Time) time.Time {

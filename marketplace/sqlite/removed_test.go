@@ -149,10 +149,7 @@ func TestWhatAForkCutIsOfferedUntilItIsWrittenAgain(t *testing.T) {
 			do(t, founder, task.Ways()[0].Do)
 			even(t, founder, one)
 		case "nobody":
-			c.now = c.now.AddDate(0, 0, 61)
-			if err := founder.Ripen(t.Context()); err != nil {
-				t.Fatal(err)
-			}
+			c.runOn(t, 61, founder)
 			readsToday(t, founder, marketplace.TaskWriteAgain, 0)
 			continue
 		}

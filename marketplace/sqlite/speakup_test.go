@@ -223,7 +223,7 @@ func TestAConcernIsHandedOverOnlyByItsWriterAndExpires(t *testing.T) {
 	expect.Len(t, c.Proposed, 0)
 	expect.Equal(t, w.lettersOpened(w.guardian), 2, "nothing after losing the role")
 
-	w.clock.now = w.clock.now.AddDate(0, 0, 356)
+	w.clock.runOn(t, 356, w.ward)
 	w.onlyConcern(writer)
 	w.clock.now = w.clock.now.AddDate(0, 0, 1)
 	_, err = speakup.ForGuardian(successor).Concern(ctx, id)

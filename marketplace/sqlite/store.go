@@ -78,7 +78,8 @@ type Store struct {
 	safety      atomic.Pointer[safetyCache]
 	letters     letterCache
 	localView   atomic.Pointer[localView]
-	owedAfter   atomic.Int64 // the cursor of Owed
+	owedAfter   atomic.Int64          // the cursor of Owed
+	stalled     atomic.Pointer[error] // see stalledBy
 	watch       watch
 	disk        disk
 }

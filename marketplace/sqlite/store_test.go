@@ -19,6 +19,19 @@ type clock struct{ now time.Time }
 
 func (c *clock) Now() time.Time { return c.now }
 
+// runOn lets days pass while the stores are in use, so that they do not take it for a jump of the clock.
+func (c *clock) runOn(t testing.TB, days int, stores ...*sqlite.Store) {
+	t.Helper()
+	for ; days > 0; days -= 7 {
+		c.now = c.now.AddDate(0, 0, min(days, 7))
+		for _, s := range stores {
+			if err := s.Ripen(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+}
+
 // found founds a rehearsal system in a folder of its own and closes it with the test.
 func found(t testing.TB, change ...func(*sqlite.Founding)) (*sqlite.Store, *clock) {
 	t.Helper()

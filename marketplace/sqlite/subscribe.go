@@ -139,8 +139,7 @@ func (w *watch) run() {
 		case <-w.s.closed:
 			return
 		case <-ripe.C:
-			// The next command meets the same error and reports it.
-			_ = w.s.Ripen(ctx)
+			_ = w.s.Ripen(ctx) // Health and Home report the error
 		case <-poll.C:
 			if now, err := dataVersion(c); err == nil && now != version {
 				version, changed = now, time.Now()
@@ -213,10 +212,22 @@ func changeOf(changed []changedAggregate) marketplace.Change {
 // Ripen applies the passage of time: it folds future-dated entries that are due, erases expired private parts and
 // performs duties. The same happens with each command, and every minute once there is a subscriber.
 func (s *Store) Ripen(ctx context.Context) error {
-	return s.write(ctx, func(t *tx) error {
+	err := s.write(ctx, func(t *tx) error {
 		if err := t.advanceTime(ctx); err != nil {
 			return err
 		}
 		return t.closeWithDuties(ctx)
 	})
+	if ctx.Err() == nil && !db.IsBusy(err) {
+		s.stalled.Store(&err)
+	}
+	return err
+}
+
+// stalledBy returns the error of the latest Ripen.
+func (s *Store) stalledBy() error {
+	if err := s.stalled.Load(); err != nil {
+		return *err
+	}
+	return nil
 }

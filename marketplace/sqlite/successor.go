@@ -76,6 +76,9 @@ type proof struct {
 	shared uint64       // entries up to here must not be replaced
 	wrote  uint64       // the last entry that both histories have
 
+	mayRedate bool // the clock is taken to be right: see withdrawFuture
+	startsNow bool // only future-dated entries are reissued, so the new log need not start at the old one's time
+
 	reissued Reissued // the result
 }
 
@@ -188,6 +191,14 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 				return err
 			}
 		}
+		if p.mayRedate {
+			if err := t.withdrawFuture(ctx, p); err != nil {
+				return err
+			}
+		}
+		if err := t.advanceTime(ctx); err != nil {
+			return err
+		}
 		if err := t.inheritRings(ctx, next, p); err != nil {
 			return err
 		}
@@ -219,7 +230,7 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 			return err
 		}
 		if p.old != nil && marketplace.DeviceID(p.old.ID()) == was {
-			if err := w.continueFrom(ctx, was, p.theirs != nil); err != nil {
+			if err := w.continueFrom(ctx, was, p); err != nil {
 				return err
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/clockjump"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
@@ -27,6 +28,11 @@ type tx struct {
 	sys    *marketplace.System // as folded within the transaction; never nil
 	system *foldedSystem       // of sys
 
+	dates       clockjump.Dates // as of now
+	datesBefore clockjump.Dates // by which the private parts have been expired
+	redating    bool            // future-dated entries are reissued with the present time
+	owedParts   int             // of the entries added
+
 	meta           meta
 	metaBefore     meta    // at the start of the transaction
 	pending        pending // aggregates to fold
@@ -46,7 +52,6 @@ type tx struct {
 	anyErased      *bool                         // whether anything was ever erased by request; nil while unknown
 	truncate       bool                          // something was erased, so the WAL must be truncated
 	membersChanged bool                          // the system was folded: grants may be due
-	allDuties      bool                          // see scheduleOwed
 	joiners        []marketplace.Actor           // devices that joined without that; only their grants may be due
 	plans          map[marketplace.ID]bool       // arrivals whose gaps must be recomputed
 	newArrivals    map[marketplace.ID]newArrival // those of plans that have no stored gaps yet
@@ -172,6 +177,9 @@ func (t *tx) begin(ctx context.Context) error {
 		return err
 	}
 	t.metaBefore = t.meta
+	if t.datesBefore, t.dates, err = readDates(ctx, t, t.meta, t.now); err != nil {
+		return err
+	}
 	if t.system, err = t.s.foldedAt(ctx, t); err != nil {
 		return err
 	}
@@ -193,6 +201,9 @@ func (t *tx) commit(ctx context.Context) error {
 		return err
 	}
 	if err := t.dropReissued(ctx); err != nil {
+		return err
+	}
+	if err := t.forgetPutRight(ctx); err != nil {
 		return err
 	}
 	if err := t.deleteUnusedPhotos(ctx); err != nil {

@@ -41,7 +41,7 @@ var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append Blob C
 	FormerKeys FreeSpace GiveWay GuardianSecrets HashAt Heads HeldBlobs Identity Invite InviteMany JoinAgain KeepTry Length Lock Misplaced
 	MissingBlobs MovedSince NoteCall NoteClock NoteHolders NoteRemoved NoteSilent Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
-	SetSetting Setting Standings Subscribe Used Vector Verify WrittenAgain
+	SetSetting Setting Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
 	Decrypted DoUnguarded Dump Project`)
 
 // aboutTheComputer are the queries that a removed computer still answers.

@@ -3,7 +3,6 @@ package today
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -22,8 +21,7 @@ func (r *reader) findBookingTasks() {
 	accepted := 0
 	for i := range r.rows.Bookings {
 		b := booking{Booking: &r.rows.Bookings[i]}
-		b.forHost = slices.Contains(r.affairs.People, b.Host) || b.Host.IsZero() && r.responsibleFor(b.HostOrg)
-		b.forGuest = r.responsibleFor(b.GuestOrg)
+		b.forHost, b.forGuest = r.sidesOf(b.Host, b.HostOrg, b.GuestOrg)
 		r.findWaitingConsent(b)
 		if !b.forHost && !b.forGuest {
 			continue

@@ -10,6 +10,8 @@ import (
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
+const taskStalled marketplace.TaskKind = "automatic_work_failed"
+
 // findComputerTasks finds problems that this computer has noticed.
 func (r *reader) findComputerTasks() {
 	c := &r.rows.Computer
@@ -20,8 +22,18 @@ func (r *reader) findComputerTasks() {
 				"It will check the clock again when this computer next connects to another one.", r.now),
 		})
 	}
-	if r.isNews(c.ReissuedAt) && (c.Reissue.SetBack || c.Reissue.Left > 0) {
+	if c.Stalled != "" {
+		r.addWorded(task{kind: taskStalled}, text{
+			title:  "Settle could not finish its automatic work on this computer",
+			detail: sentences(c.Stalled, "Check any requests that you are waiting for. If this continues, tell your IT team."),
+		})
+	}
+	redated := c.Reissue.Redated && c.Reissue.Again > 0
+	if r.isNews(c.ReissuedAt) && (c.Reissue.SetBack || c.Reissue.Left > 0 || redated) {
 		title := "Some changes could not be restored"
+		if redated {
+			title = "Check the changes you made while this computer’s date was wrong"
+		}
 		if c.Reissue.SetBack {
 			title = "This computer’s data seems to have come from a backup or copy"
 		}
@@ -49,6 +61,9 @@ func DescribeReissue(done taskrows.Reissue) string {
 		said = append(said, "Some changes were missing from this computer, and Settle has recovered them from other "+
 			"computers. This computer now has a new security key.")
 	}
+	if done.Redated {
+		said = append(said, "Settle has saved your work again with the correct date. Check any dates that it filled in for you.")
+	}
 	if done.Again > 0 {
 		said = append(said, plural.Count(done.Again, "change was", "changes were")+" restored.")
 	}
@@ -68,7 +83,8 @@ const nodeSilence = 2 * day
 
 func (r *reader) findSilentNodes() {
 	for _, s := range r.rows.Computer.Silent {
-		if _, member := r.sys.ActorOf(s.Device); !member || s.Tried < s.Heard+nodeSilence {
+		renewed := len(r.sys.SuccessorsOf(s.Device)) > 0
+		if _, member := r.sys.ActorOf(s.Device); !member || renewed || s.Tried < s.Heard+nodeSilence {
 			continue
 		}
 		r.addWorded(task{kind: marketplace.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{

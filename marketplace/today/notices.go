@@ -110,16 +110,16 @@ func (r *reader) findUnnamedNodes() {
 		return
 	}
 	for _, named := range r.sys.NamedNodes(r.today) {
-		spare := r.sys.SuccessorsOf(named.Device)
-		if named.Active && len(spare) == 0 {
+		if named.Active {
 			continue
 		}
+		spare := r.sys.SuccessorsOf(named.Device)
 		for _, node := range r.sys.Nodes() {
 			spare = append(spare, node.Device)
 		}
 		t := text{
 			title: "Choose the always-on computer for " + r.OrgName(named.Org),
-			detail: "The computer that sent this trust’s emails has been removed or restored from a backup. " +
+			detail: "The computer that sent this trust’s emails has been removed. " +
 				"Choose which computer should send the emails from now on. None will be sent until you do.",
 		}
 		for _, device := range spare {
@@ -127,8 +127,6 @@ func (r *reader) findUnnamedNodes() {
 				t.ways = []marketplace.Way{{Label: "Use computer " + device.String()[:8], Do: marketplace.NameNode{Device: device}}}
 			}
 		}
-		if !named.Active || t.ways != nil {
-			r.addWorded(task{kind: taskNameNode}, t)
-		}
+		r.addWorded(task{kind: taskNameNode}, t)
 	}
 }

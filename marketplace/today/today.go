@@ -89,6 +89,7 @@ var finders = []func(*reader){
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges,
+	(*reader).findUndoneBookings, (*reader).findHeldUpBookings,
 }
 
 // AgendaOf works out the tasks of the person whom src views.

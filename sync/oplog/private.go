@@ -47,7 +47,7 @@ const (
 )
 
 // PrivateState says what a replica holds of an entry's private part. Once it is
-// Erased or PastDate it is never taken back.
+// Erased it is never taken back. PastDate holds only while the date has passed.
 type PrivateState uint8
 
 // The states. Their numbers are on the wire.

@@ -37,9 +37,8 @@ func (s *screen) key() fyne.CanvasObject {
 	return xwidget.NewTitledCard("This computer's key", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Muted, "This key is a secret code that Settle uses to show which changes are yours. "+
 			"The key also unlocks the encrypted details that you are allowed to see."), s.keyText, s.keyActs,
-		xwidget.NewText(xwidget.Muted, "If this computer's clock was set to a date far in the future, Settle may have "+
-			"stopped saving changes. If this has happened, create a new key so that you can continue working straight "+
-			"away. You will keep all your work."),
+		xwidget.NewText(xwidget.Muted, "Settle usually creates a new key automatically when it needs one. "+
+			"If you have corrected this computer's date and still cannot save, create one now."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Create a new key", s.renew))))
 }
 
@@ -129,7 +128,7 @@ func (s *screen) renew() {
 	s.desk.Ask(ui.Question{
 		Title: "Create a new key?", Verb: "Create new key", Keep: "Keep current key",
 		Body: "The new key will be linked to the old one, so your membership will not change. " +
-			"Any changes saved with a future date will not take effect until that date.",
+			"Check this computer's date first. Settle will try to save any work that has a later date again, with today's date.",
 	}, func() {
 		s.desk.Long("Creating a new key", func(ctx context.Context, _ func(int, int)) error { return s.machine.Renew(ctx) }, func(err error) {
 			if err != nil {

@@ -1,6 +1,9 @@
 package taskrows
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/undone"
+)
 
 // Computer is what this computer has observed. It is empty for anyone but its owner.
 type Computer struct {
@@ -11,6 +14,16 @@ type Computer struct {
 	Rejoined   Rejoined
 	SetAside   []SetAside
 	Silent     []Silence
+	Undone     []undone.Loss
+	HeldUp     []HeldUp
+	Stalled    string // why its duties are not being done
+}
+
+// HeldUp is a booking that is waiting for a computer to be repaired.
+type HeldUp struct {
+	undone.Booking
+	Device marketplace.DeviceID
+	Forked bool // otherwise its date is ahead
 }
 
 // Rejoined is what is left to do after a computer's data file was replaced.
@@ -25,6 +38,7 @@ type Reissue struct {
 	Again, Left int
 	About       []string // the topics of the entries counted in Left
 	SetBack     bool     // the local log gave way
+	Redated     bool     // they had been written under a fast clock
 }
 
 // SetAside is the entries that a fork removed and nobody has written again.

@@ -22,7 +22,7 @@ var sets = map[string]map[string]int{
 	"change":    {"open": int(marketplace.ChangeOpen)},
 	"aggregate": {"system": int(marketplace.AggregateSystem), "letter": int(marketplace.AggregateLetter)},
 	"outcome":   {"applied": int(marketplace.Applied), "waiting": int(marketplace.Waiting)},
-	"part":      {"owed": int(oplog.Owed)},
+	"part":      {"owed": int(oplog.Owed), "expired": int(oplog.PastDate), "present": int(oplog.Present)},
 	"gap":       {"bed": int(marketplace.GapBed), "pickup": int(marketplace.GapPickup)},
 	"notice":    {"mailed": int(marketplace.NoticeMailed), "refused": int(marketplace.NoticeRefused)},
 	"reason": {

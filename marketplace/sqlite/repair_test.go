@@ -1,0 +1,262 @@
+package sqlite_test
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/oplog"
+)
+
+const fourYears = 1461
+
+// mishap is a real system whose always-on computer manages a host's calendar. Each computer has its own clock.
+type mishap struct {
+	*plan
+	node   *sqlite.Store
+	clocks map[*sqlite.Store]*clock
+}
+
+func newMishap(t *testing.T) *mishap {
+	p := &mishap{plan: &plan{t: t}}
+	p.founder, p.c = found(t, func(f *sqlite.Founding) { f.Rehearsal = false })
+	p.clocks = map[*sqlite.Store]*clock{p.founder: p.c}
+	member := func(name, org string, role m.Roles) *sqlite.Store {
+		c := &clock{now: p.c.now}
+		s := invite(t, p.founder, c, t.TempDir(), name, org, role)
+		p.clocks[s] = c
+		return s
+	}
+	p.lead, p.host = member("Tom Price", "RXX", m.RoleLead), member("Siân Rees", "RA2", m.RoleHost)
+	p.node = member("IT", "RA2", m.RoleVolunteer)
+	p.share()
+	p.room, p.guest = live(t, p.host, p.c, 0), arrival(t, p.lead, p.c, "RXX")
+	p.do(p.founder, m.NameNode{Device: p.node.Device()})
+	p.dates = m.Range{From: m.DateOf(p.c.now) + 35, To: m.DateOf(p.c.now) + 63}
+	p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+	return p
+}
+
+// share passes on forks, entries and missing private parts through the node. Digests differ while a clock is wrong.
+func (p *mishap) share() {
+	for range 3 {
+		for _, s := range []*sqlite.Store{p.founder, p.host, p.lead} {
+			p.send(s, p.node)
+			p.send(p.node, s)
+		}
+	}
+	p.pass(time.Minute)
+}
+
+func (p *mishap) send(from, to *sqlite.Store) {
+	ctx := p.t.Context()
+	for _, cut := range sure(from.Cuts(ctx)) {
+		a, b, err := from.ForkProof(ctx, cut.Device)
+		expect.NoError(p.t, err)
+		_, _, err = to.Fork(ctx, a, b)
+		expect.NoError(p.t, err)
+	}
+	carry(p.t, from, to)
+	for _, at := range sure(to.Owed(ctx, 100)) {
+		part, ok, err := from.Part(ctx, at)
+		if expect.NoError(p.t, err); ok {
+			expect.NoError(p.t, to.PutPart(ctx, at, part))
+		}
+	}
+}
+
+func (p *mishap) pass(d time.Duration) {
+	for _, c := range p.clocks {
+		c.now = c.now.Add(d)
+	}
+}
+
+func (p *mishap) do(s *sqlite.Store, c m.Command) m.ID {
+	p.t.Helper()
+	defer p.share()
+	return do(p.t, s, c).Began[0]
+}
+
+// setClock makes a computer's clock so many days fast.
+func (p *mishap) setClock(s *sqlite.Store, days int) {
+	p.clocks[s].now = p.c.now.AddDate(0, 0, days)
+	expect.NoError(p.t, s.Ripen(p.t.Context()))
+}
+
+// reopen closes a computer's store, and opens the folder dir in its place.
+func (p *mishap) reopen(s *sqlite.Store, dir string) *sqlite.Store {
+	expect.NoError(p.t, s.Close())
+	again := sure(sqlite.Open(p.t.Context(), dir, sqlite.Options{Now: p.clocks[s].Now}))
+	p.t.Cleanup(closing(p.t, again))
+	p.clocks[again] = p.clocks[s]
+	delete(p.clocks, s)
+	return again
+}
+
+func (p *mishap) repair(s *sqlite.Store, dateAgreed bool) (newKey bool) {
+	was := s.Device()
+	expect.NoError(p.t, s.Repair(p.t.Context(), dateAgreed))
+	return s.Device() != was
+}
+
+func (p *mishap) readsName() bool { return p.page(p.lead).Personal.Given != "" }
+
+// holdsName reports whether the guest's encrypted details are on a computer's disk.
+func (p *mishap) holdsName(s *sqlite.Store) bool {
+	var ref m.Ref
+	expect.NoError(p.t, sqlite.InView(s, func(v m.View) { ref = sure(v.Arrival(p.guest)).Last }))
+	_, held, err := s.Part(p.t.Context(), oplog.Place{Device: oplog.DeviceID(ref.Device), Seq: ref.Seq})
+	expect.NoError(p.t, err)
+	return held
+}
+
+// rollBackNode confirms the booking, returns the node to before that, lets it write again and proves the fork.
+func (p *mishap) rollBackNode() {
+	ctx, snapshot, id := p.t.Context(), p.t.TempDir(), oplog.DeviceID(p.node.Device())
+	next := sure(p.node.Length(ctx)) + 1
+	expect.NoError(p.t, p.node.Close())
+	expect.NoError(p.t, os.CopyFS(snapshot, os.DirFS(p.node.Dir())))
+	p.node = p.reopen(p.node, p.node.Dir())
+	p.do(p.host, m.AcceptBooking{Booking: p.booking})
+	p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+	p.node = p.reopen(p.node, snapshot)
+	do(p.t, p.node, m.PlaceNode{Addresses: []string{"node.example.org:7946"}})
+	_, _, err := p.node.Fork(ctx, sure(runFrom(ctx, p.node, id, next)), sure(runFrom(ctx, p.lead, id, next)))
+	expect.NoError(p.t, err)
+}
+
+var mishaps = map[string]func(*mishap){
+	"the only copy of a name survives a wrong year": func(p *mishap) {
+		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		p.setClock(p.lead, fourYears)
+		p.equal(p.readsName(), false)
+		p.setClock(p.lead, 0)
+		p.equal(p.readsName(), true)
+	},
+	"a node in the wrong year still passes on details": func(p *mishap) {
+		p.setClock(p.node, fourYears)
+		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		p.share()
+		p.equal(p.holdsName(p.founder), true)
+	},
+	"details that were deleted early come back, also to those who were told so": func(p *mishap) {
+		p.setClock(p.node, fourYears)
+		p.setClock(p.node, fourYears+7)
+		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		p.share()
+		p.equal(p.holdsName(p.node) || p.holdsName(p.founder), false)
+		p.setClock(p.node, 0)
+		p.share()
+		p.equal(p.holdsName(p.node) && p.holdsName(p.founder), true)
+	},
+	"an erasure reaches details that are hidden or were deleted early": func(p *mishap) {
+		p.do(p.lead, m.WithdrawBooking{Booking: p.booking})
+		p.setClock(p.node, fourYears)
+		p.setClock(p.host, fourYears)
+		p.setClock(p.host, fourYears+7)
+		do(p.t, p.lead, m.EraseSubject{Subject: p.guest})
+		for _, s := range []*sqlite.Store{p.node, p.host} {
+			p.send(p.lead, s)
+			p.setClock(s, 0)
+			p.send(p.founder, s) // which has not heard of the erasure
+			p.equal(p.holdsName(s), false)
+		}
+	},
+	"details expire on a computer that was off for years": func(p *mishap) {
+		p.pass(fourYears * 24 * time.Hour)
+		p.lead = p.reopen(p.lead, p.lead.Dir())
+		p.equal(p.readsName(), false)
+		p.pass(7 * 24 * time.Hour)
+		p.lead = p.reopen(p.lead, p.lead.Dir())
+		p.equal(p.holdsName(p.lead), false)
+	},
+	"a node that accepted in the wrong year repairs itself, and the lead hears meanwhile": func(p *mishap) {
+		p.setClock(p.node, fourYears)
+		expect.Contains(p.t, p.node.Health(p.t.Context()).Error(), "jumped forward")
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.reads(p.lead, "A computer problem is delaying the booking")
+		p.setClock(p.node, 0)
+		expect.Contains(p.t, p.node.Health(p.t.Context()).Error(), "Nothing can be saved")
+		p.node = p.reopen(p.node, p.node.Dir())
+		expect.NoError(p.t, p.node.Health(p.t.Context()))
+		p.share()
+		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		p.equal(p.tasksOf(p.lead, "booking_held_up"), 0)
+		evenAll(p.t, p.node, p.founder, p.lead, p.host)
+	},
+	"work saved a few days ahead counts once, as soon as another computer confirms the date": func(p *mishap) {
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		p.setClock(p.lead, 5)
+		arrival(p.t, p.lead, p.c, "RXX")
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonPlansChanged})
+		p.reads(p.host, "A computer problem is delaying the booking")
+		p.setClock(p.lead, 0)
+		p.equal(p.repair(p.lead, false), false)
+		p.reads(p.lead, "Nothing can be saved")
+		p.equal(p.repair(p.lead, true), true)
+		p.reads(p.lead, "while this computer’s date was wrong")
+		for range 2 {
+			p.share()
+			p.equal(p.stay(p.host).State, m.StateCancelled)
+			expect.Len(p.t, sure(p.founder.Arrivals(p.t.Context(), m.ArrivalFilter{})), 2)
+			p.pass(6 * 24 * time.Hour)
+		}
+	},
+	"a slow clock is not repaired, even if another agrees, and its duties are done later": func(p *mishap) {
+		for _, days := range []int{-3, -fourYears} {
+			p.setClock(p.node, days)
+			p.equal(p.repair(p.node, true), false)
+		}
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.setClock(p.node, 0)
+		p.equal(p.stay(p.lead).State, m.StateRequested)
+		p.share()
+		p.equal(p.stay(p.lead).State, m.StateAccepted)
+	},
+	"a key made in the wrong year is admitted": func(p *mishap) {
+		p.setClock(p.node, fourYears)
+		sure(p.node.Reissue(p.t.Context()))
+		p.setClock(p.node, 0)
+		p.repair(p.node, false)
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.equal(p.stay(p.lead).State, m.StateAccepted)
+	},
+	"a rolled-back node restores a confirmed booking, and both sides hear meanwhile": func(p *mishap) {
+		p.rollBackNode()
+		p.share()
+		expect.Contains(p.t, p.node.Health(p.t.Context()).Error(), "copy of this computer's security key")
+		p.reads(p.lead, "is no longer confirmed")
+		p.reads(p.host, "may still be relying on the room")
+		p.equal(p.tasksOf(p.node, "booking_undone"), 0)
+		p.equal(p.repair(p.node, false), true)
+		p.share()
+		p.equal(p.stay(p.lead).State, m.StateConfirmed)
+		p.equal(p.tasksOf(p.lead, "booking_undone")+p.tasksOf(p.host, "booking_undone"), 0)
+	},
+	"a lead confirms again if the host's answer reaches the node after its repair": func(p *mishap) {
+		p.rollBackNode()
+		p.repair(p.node, false)
+		p.share()
+		p.reads(p.lead, "Confirm the booking again")
+		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		p.equal(p.tasksOf(p.lead, "booking_undone"), 0)
+	},
+}
+
+func TestWrongClocksAndRollbacks(t *testing.T) {
+	for name, story := range mishaps {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := newMishap(t)
+			story(p)
+			for s := range p.clocks {
+				expect.Len(t, sure(s.Verify(t.Context(), nil)).Problems, 0)
+				p.equal(sure(s.FailedDuty(t.Context())), "")
+			}
+		})
+	}
+}

@@ -45,7 +45,7 @@ func (i *importer) storeFork(a, b *oplog.Run) (bool, error) {
 		return false, err
 	}
 	i.held[a.Device] = left
-	if at, ok := i.cuts[cut.Device]; !ok || at != cut.At {
+	if at, ok := i.cuts[cut.Device]; !cut.Device.IsZero() && (!ok || at != cut.At) {
 		i.cuts[cut.Device] = cut.At
 		i.done.Forks++
 	}

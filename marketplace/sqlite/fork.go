@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/letterrows"
@@ -19,6 +20,7 @@ type Cut = oplog.Cut
 // third history, it is removed entirely, and peers send it again. Removed entries that this machine wrote are kept. If
 // they are under the current key, the device cannot write until Reissue; if under a former key, they are reissued at
 // once. Fork returns the cut and the remaining log. It fails with oplog's errors if the runs prove no fork.
+// The cut is zero if one history is a false start: see fork_start.go.
 func (s *Store) Fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err error) {
 	err = s.write(ctx, func(t *tx) error {
 		if cut, left, err = t.fork(ctx, a, b); err != nil {
@@ -38,6 +40,15 @@ func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err
 	log, err := t.log(ctx, marketplace.DeviceID(a.Device))
 	if err != nil {
 		return cut, left, err
+	}
+	if at == 0 {
+		if a, b, err = t.forkAtStart(ctx, log, a, b); err != nil {
+			return cut, left, err
+		}
+		if a == nil {
+			log, err = t.log(ctx, marketplace.DeviceID(cut.Device))
+			return Cut{}, Held{Device: cut.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}, err
+		}
 	}
 	left = Held{Device: a.Device, Seq: log.tip.Seq, Hash: log.tip.Hash}
 	switch old, ok, err := t.cutOf(ctx, log.number); {
@@ -215,10 +226,16 @@ func (t *tx) dropEmpty(ctx context.Context) error {
 func (s *Store) Cuts(ctx context.Context) ([]Cut, error) {
 	var all []Cut
 	err := s.readers.look(ctx, func(q querier) error {
+		mistaken, err := mistakenCuts(ctx, q)
+		if err != nil {
+			return err
+		}
 		return q.each(ctx, `SELECT device.key, fork.at, fork.hash FROM fork JOIN device ON device.id = fork.device ORDER BY device.key`, nil, func(scan scanner) error {
 			var c Cut
 			err := scan(&c.Device, &c.At, &c.Hash)
-			all = append(all, c)
+			if !slices.Contains(mistaken, c.Device) {
+				all = append(all, c)
+			}
 			return err
 		})
 	})

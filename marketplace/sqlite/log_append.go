@@ -123,7 +123,7 @@ func (t *tx) appendRun(ctx context.Context, run *oplog.Run, ahead *verifiedRun) 
 	if err != nil {
 		return oplog.Verified{}, err
 	}
-	cut, forked, err := t.cutOf(ctx, log.number)
+	cut, forked, err := t.cutBefore(ctx, log.number, run)
 	cut.Device = run.Device
 	if err != nil {
 		return oplog.Verified{}, err

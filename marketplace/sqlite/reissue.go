@@ -337,7 +337,8 @@ func takenOf(ctx context.Context, q querier, sys *marketplace.System, device mar
 			return nil, err
 		}
 	}
-	all, err := readCut(ctx, q, oplog.DeviceID(device), `SELECT seq, body, private FROM taken WHERE device = ? AND seq <= ? ORDER BY seq`, number, last)
+	all, err := readCut(ctx, q, oplog.DeviceID(device), `SELECT seq, body, private FROM taken WHERE device = ? AND seq <= ?
+		AND body IS NOT (SELECT body FROM entry WHERE id = taken.device << 40 | taken.seq) ORDER BY seq`, number, last)
 	if err != nil {
 		return nil, err
 	}

@@ -63,6 +63,13 @@ func movedAfter(ctx context.Context, q querier, revision int64) (moved []Moved, 
 		moved = append(moved, m)
 		return err
 	})
+	if err != nil || !slices.ContainsFunc(moved, func(m Moved) bool { return m.Forked }) {
+		return moved, err
+	}
+	mistaken, err := mistakenCuts(ctx, q)
+	for i, m := range moved {
+		moved[i].Forked = m.Forked && !slices.Contains(mistaken, m.Device)
+	}
 	return moved, err
 }
 

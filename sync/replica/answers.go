@@ -56,10 +56,7 @@ func (e *Engine) answerProof(l *link) {
 		if done.Err != nil || done.A == nil || done.B == nil {
 			return
 		}
-		first, errA := forkFrame(0, done.A)
-		second, errB := forkFrame(1, done.B)
-		if errA == nil && errB == nil {
-			e.send(l, first, second)
+		if e.sendProof(l, done.A, done.B) {
 			l.view.cuts[d] = e.logs.cuts[d].At
 			e.postponeCheck(l)
 		}

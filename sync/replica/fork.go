@@ -134,7 +134,7 @@ func (e *Engine) compare(l *link, c *forkSearch) Reason {
 			a, b := suffix(c.ours, ours, i), suffix(c.theirs, theirs, i)
 			e.endSearch(l)
 			if c.device != e.c.Self || !e.yield(l, oplog.Tip{Seq: b.First - 1, Hash: b.Prev}) {
-				e.fork(l, a, b)
+				e.fork(l, a, b, true)
 			}
 			return NoReason
 		}
@@ -200,8 +200,9 @@ func suffix(run *oplog.Run, hashes []oplog.Hash, i int) *oplog.Run {
 	return r
 }
 
-// fork asks the log to verify and store a fork proof. An invalid proof closes the link.
-func (e *Engine) fork(l *link, a, b *oplog.Run) {
+// fork asks the log to verify and store a fork proof. An invalid proof closes the link. found is false if the peer
+// sent the proof.
+func (e *Engine) fork(l *link, a, b *oplog.Run, found bool) {
 	if e.forks >= maxForks {
 		return
 	}
@@ -209,6 +210,10 @@ func (e *Engine) fork(l *link, a, b *oplog.Run) {
 	task(e, func(id TaskID) Task { return Fork{ID: id, A: a, B: b} }, func(done ForkDone) {
 		e.forks--
 		switch {
+		case done.Err == nil && done.Cut.Device.IsZero():
+			if e.dropFalseStart(done.Held); found && done.Held.Seq > 0 && !l.closed {
+				e.sendProof(l, a, b) // the peer holds the false start
+			}
 		case done.Err == nil:
 			e.applyCut(done.Cut, done.Held)
 		case isFault(done.Err):
@@ -218,6 +223,28 @@ func (e *Engine) fork(l *link, a, b *oplog.Run) {
 			e.emit(Notice{Kind: DiskFailed, Err: done.Err})
 		}
 	})
+}
+
+// dropFalseStart forgets a history that the log has dropped without a cut. It closes every link, so that the peers list
+// the other history again.
+func (e *Engine) dropFalseStart(left Held) {
+	if left.Seq > 0 || !e.logs.drop(left.Device) {
+		return
+	}
+	for _, l := range slices.Clone(e.links) {
+		e.close(l, Stalled)
+	}
+}
+
+// sendProof sends both sides of a fork proof, and reports whether it could.
+func (e *Engine) sendProof(l *link, a, b *oplog.Run) bool {
+	first, errA := forkFrame(0, a)
+	second, errB := forkFrame(1, b)
+	if errA != nil || errB != nil {
+		return false
+	}
+	e.send(l, first, second)
+	return true
 }
 
 // applyCut ends a log at its fork point and queues the proof for all peers. held is what remains of the log.
@@ -303,7 +330,7 @@ func (e *Engine) onFork(l *link, b []byte) Reason {
 	l.view.cuts[run.Device] = run.First - 1
 	e.postponeCheck(l)
 	if c, known := e.logs.cuts[run.Device]; !known || c.At > run.First-1 {
-		e.fork(l, a, run)
+		e.fork(l, a, run, false)
 	}
 	return NoReason
 }

@@ -27,7 +27,7 @@ type Log interface {
 
 	// Fork verifies and stores a fork proof (see oplog.VerifyFork), truncates the log at the fork point, and returns
 	// the cut and the remaining head. An earlier cut wins. A third history, which leads to neither run, is dropped
-	// whole. An invalid proof fails with an oplog error.
+	// whole. An invalid proof fails with an oplog error. The cut is zero if the log takes one history for a false start.
 	Fork(ctx context.Context, a, b *oplog.Run) (Cut, Held, error)
 
 	// Proof returns the two runs that Fork kept for the device's cut; nil for none.

@@ -71,6 +71,16 @@ func (s *vector) applyCut(c Cut, held Held) bool {
 	return true
 }
 
+// drop forgets a log, and reports whether it was held.
+func (s *vector) drop(d oplog.DeviceID) bool {
+	at, here := slices.BinarySearchFunc(s.order, d, oplog.DeviceID.Compare)
+	if here {
+		s.order, s.stale = slices.Delete(s.order, at, at+1), true
+		delete(s.held, d)
+	}
+	return here
+}
+
 // limit clamps seq to the log's cut.
 func (s *vector) limit(d oplog.DeviceID, seq uint64) uint64 {
 	if c, forked := s.cuts[d]; forked {

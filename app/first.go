@@ -18,10 +18,12 @@ import (
 type firstRun struct {
 	a       *App
 	invited *replication.Invitation // the one that was read last
+	kept    string                  // the damaged file that joining replaced
 }
 
 var (
 	_ firstrun.Backend   = (*firstRun)(nil)
+	_ firstrun.Rejoiner  = (*firstRun)(nil)
 	_ firstrun.Adviser   = (*firstRun)(nil)
 	_ firstrun.Restarter = (*firstRun)(nil)
 )
@@ -64,6 +66,9 @@ func (f *firstRun) Restore(ctx context.Context, file, recovery, passphrase strin
 	if err != nil {
 		return "", err
 	}
+	if restored.Kept != "" {
+		restored.Sentence += " " + setup.KeptAside(restored.Kept)
+	}
 	return restored.Sentence, s.Close()
 }
 
@@ -86,8 +91,10 @@ func (f *firstRun) EarlierCopy(err error) (path string, made time.Time) {
 	return path, made
 }
 
-// KeyLost reports whether err means that the password store no longer has this folder's secret.
-func (f *firstRun) KeyLost(err error) bool { return errors.Is(err, identity.ErrNoSecret) }
+// KeyLost reports whether err means that this folder's key is damaged, or that the password store has lost its secret.
+func (f *firstRun) KeyLost(err error) bool {
+	return errors.Is(err, identity.ErrNoSecret) || errors.Is(err, identity.ErrDamaged)
+}
 
 // SetAside moves the data into a folder of its own, and returns that.
 func (f *firstRun) SetAside() (string, error) {

@@ -2,12 +2,14 @@ package app
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"sync/atomic"
 	"time"
 
 	"settle.example/settle/app/internal/handover"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/marketplace"
@@ -48,10 +50,22 @@ func (f *firstRun) Join(ctx context.Context) error {
 		return err
 	}
 	s, err := replication.Join(ctx, f.a.dir, *f.invited, f.options())
+	if errors.Is(err, marketplace.ErrLocked) {
+		f.a.passphrase = "" // a wrong guess must not lock the next key
+	}
 	if err != nil {
 		return err
 	}
+	f.kept = s.Kept()
 	return s.Close()
+}
+
+// KeptAside says where Join put a damaged data file, if there was one.
+func (f *firstRun) KeptAside() string {
+	if f.kept == "" {
+		return ""
+	}
+	return setup.KeptAside(f.kept)
 }
 
 // wait shows the progress of joining, and opens the shell once this device is admitted.
@@ -102,6 +116,8 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	switch {
 	case j.Problem == "" && st.Clock.Ahead != 0:
 		j.Problem = st.Clock.Sentence() + " When the time is correct, Settle will continue automatically."
+	case st.Trouble == replication.TroubleCopied:
+		j.Problem = replication.KeyUsedTwice
 	case j.Problem != "" || st.Linked() > 0:
 	case st.Trouble == replication.TroubleStranger:
 		j.Problem = "The other computer does not recognise your invitation yet. " +

@@ -102,6 +102,9 @@ func (a *App) offerRejoin(path string) {
 		if err != nil || refused || admission == sqlite.AdmissionRevoked {
 			return struct{}{}, err
 		}
+		if needs, err := a.store.NeedsInvitation(ctx); err != nil || needs {
+			return struct{}{}, err
+		}
 		return struct{}{}, invitation(path, system)
 	}, func(_ struct{}, err error) {
 		if err != nil {

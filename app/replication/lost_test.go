@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/gossip"
+	"settle.example/settle/sync/oplog"
 )
 
 // lostWorld is a host who has shared a room with an always-on computer.
@@ -165,4 +166,95 @@ func TestSettingUpNeverReusesAKey(t *testing.T) {
 	next := foundIn(t, old.Dir())
 	expect.Equal(t, next.Device() == old.Device(), false)
 	expect.Len(t, next.FormerKeys(), 1)
+}
+
+func (w *lostWorld) backUp() string {
+	file := filepath.Join(w.t.TempDir(), "backup")
+	expect.NoError(w.t, w.host.Backup(w.t.Context(), file, nil))
+	return file
+}
+
+func (w *lostWorld) restore(file string) {
+	expect.NoError(w.t, w.host.Close())
+	s, _, err := sqlite.Restore(w.t.Context(), file, w.dir, sqlite.Restoring{Options: options})
+	expect.NoError(w.t, err)
+	w.t.Cleanup(closing(w.t, s))
+	w.host = s
+	once(w.t, s)
+}
+
+func TestABackupFoundAfterJoiningAgain(t *testing.T) {
+	for _, rightPerson := range []bool{true, false} {
+		w := newLostWorld(t)
+		backup := w.backUp()
+		w.lose()
+		if rightPerson {
+			do(t, w.node, m.RevokeDevice{Device: w.host.Device(), Reason: m.ReasonReplaced})
+			w.join(w.invitation())
+		} else {
+			w.join(invited(t, w.node, host, w.address))
+		}
+		w.restore(backup)
+		w.carriesOn()
+	}
+}
+
+// secondStart signs another first entry with the host's key, as joining again did up to 0.3.0.
+func (w *lostWorld) secondStart(after time.Duration) (first, second *oplog.Run) {
+	ctx := w.t.Context()
+	system, key, err := w.host.Identity(ctx)
+	expect.NoError(w.t, err)
+	first = sure(w.host.Proof(ctx, 1))[0]
+	joined := sure(oplog.DecodeBody(oplog.Position{Device: key.ID(), Seq: 1}, first.Records[0].Body))
+	log := sure(oplog.NewWriter(key, system, oplog.Tip{}, 0))
+	l := sure(log.Append(now().Add(after),
+		oplog.Draft{Kind: joined.Kind, Version: joined.Version, Subject: joined.Subject, Facts: joined.Facts}))
+	return first, &oplog.Run{
+		Device: key.ID(), First: 1, Prev: system, Records: []oplog.Record{{Body: l.Body}},
+		Hash: l.Hash, Signature: sure(log.Heads())[0].Signature,
+	}
+}
+
+func TestAFalseStartGivesWayToTheAdmittedLog(t *testing.T) {
+	w := newLostWorld(t)
+	_, second := w.secondStart(time.Hour)
+	misled := join(t, invited(t, w.node, lead, w.address))
+	expect.Equal(t, sure(misled.Append(t.Context(), second)).Entries, 1)
+	once(t, misled)
+	equal(t, misled, w.node)
+	w.carriesOn()
+}
+
+func TestABackdatedStartReplacesNoWork(t *testing.T) {
+	w := newLostWorld(t)
+	_, second := w.secondStart(-time.Hour)
+	misled := join(t, invited(t, w.node, lead, w.address))
+	sure(misled.Append(t.Context(), second))
+	once(t, misled)
+	equal(t, misled, w.node)
+	expect.Len(t, sure(misled.Cuts(t.Context())), 1)
+}
+
+func TestABackupBringsBackALogThatAnOlderVersionCut(t *testing.T) {
+	w := newLostWorld(t)
+	backup := w.backUp()
+	first, second := w.secondStart(time.Hour)
+	_, backdated := w.secondStart(-time.Hour)
+	// Cut the log, then leave the proof that 0.3.0 would have kept.
+	struck := join(t, invited(t, w.node, lead, w.address))
+	once(t, struck)
+	_, left, err := struck.Fork(t.Context(), first, backdated)
+	expect.NoError(t, err)
+	expect.Equal(t, left.Seq, 0)
+	c := sure(db.Connect(filepath.Join(struck.Dir(), "settle.db"), ""))
+	proof := []any{sure(first.MarshalBinary()), sure(second.MarshalBinary())}
+	expect.NoError(t, errors.Join(c.Exec("UPDATE fork SET a = ?, b = ?", proof), c.Close()))
+
+	old := w.host.Device()
+	w.restore(backup)
+	once(t, struck)
+	equal(t, struck, w.node)
+	w.carriesOn()
+	_, err = struck.Do(t.Context(), m.WriteAgain{Device: old})
+	expect.Equal(t, m.CodeOf(err), m.NotFound, "the work would be there twice")
 }

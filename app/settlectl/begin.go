@@ -183,7 +183,7 @@ func (c *restoreCmd) Run(e *env) error {
 			p.f("%s is a Settle registrar (who manages access). Restoring with the recovery file always gives this role.\n", line(me.Name))
 		}
 		if done.Kept != "" {
-			p.f("The previous data has been kept as %s.\n", done.Kept)
+			p.f("%s\n", setup.KeptAside(done.Kept))
 		}
 	})
 }

@@ -99,6 +99,9 @@ func trouble(s replication.Status) string {
 			"Ask your Settle registrar (who manages access) for the address of a computer in your system. " +
 			"Then enter it with --join."
 	case replication.TroubleCopied:
+		if s.Own == 0 {
+			return replication.KeyUsedTwice
+		}
 		return "Settle has found another computer with the same key as this one. " +
 			"This can happen when a data folder is copied. To fix this, run settlectl renew on both computers."
 	case replication.TroubleDisk:

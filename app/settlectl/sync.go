@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 // syncCmd syncs with peers once.
@@ -242,6 +243,11 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
+	if !waits {
+		if err := e.sayStepsLeft(s); err != nil {
+			return err
+		}
+	}
 	if err := e.answer(struct {
 		Device string `json:"device"`
 		Member bool   `json:"member"`
@@ -256,4 +262,18 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 		return err
 	}
 	return errReported
+}
+
+// sayStepsLeft prints what somebody still has to do for a computer that has joined again.
+func (e *env) sayStepsLeft(s *sqlite.Store) error {
+	if len(s.FormerKeys()) == 0 {
+		return nil
+	}
+	home, err := s.Today(e.ctx)
+	for _, task := range home.Tasks {
+		if task.Kind == today.TaskRejoined {
+			e.say("%s. %s", task.Title, line(task.Detail))
+		}
+	}
+	return err
 }

@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"path/filepath"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -25,17 +26,19 @@ func (t *tx) rememberLost(ctx context.Context, next *identity.Device, replaced b
 		return err
 	}
 	var lost []lostKey
-	keys, _ := t.s.keysHere()
-	for _, old := range keys {
-		listed := slices.ContainsFunc(before.What, func(k lostKey) bool { return k.Device == old.ID() })
-		if old.ID() == next.ID() || !replaced && !listed {
+	for _, path := range append(formerKeyDirs(t.s.dir), filepath.Join(t.s.dir, keysName)) {
+		file, err := identity.Inspect(path)
+		listed := slices.ContainsFunc(before.What, func(k lostKey) bool { return k.Device == file.Device })
+		if err != nil || file.Device == next.ID() || !replaced && !listed {
 			continue
 		}
-		sealed, err := identity.SealRingKey(old.Key(), []identity.Recipient{next.Recipient()})
-		if err != nil {
-			return err
+		k := lostKey{Device: file.Device}
+		if old, err := t.s.locks.open(path); err == nil { // otherwise only its calendars are taken
+			if k.Sealed, err = identity.SealRingKey(old.Key(), []identity.Recipient{next.Recipient()}); err != nil {
+				return err
+			}
 		}
-		lost = append(lost, lostKey{old.ID(), sealed})
+		lost = append(lost, k)
 	}
 	return t.writeNote(ctx, settingLost, lost)
 }

@@ -1,89 +1,53 @@
 package sqlite_test
 
 import (
-	"context"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"settle.example/settle/internal/expect"
-	"settle.example/settle/marketplace"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// TestRequestIsCutWithACopiedLog has a keeper accept a request that a fork then removes. The host opens its nights, or
-// accepts the reissued request.
-func TestRequestIsCutWithACopiedLog(t *testing.T) {
-	ctx := context.Background()
-	for _, again := range []bool{false, true} {
-		founder, one, _, c, proof := copiedAs(t, marketplace.RoleHost|marketplace.RoleLead)
-		room := live(t, founder, c, 0)
-		carry(t, founder, one)
-		today := marketplace.DateOf(c.now)
-		dates := marketplace.Range{From: today + 40, To: today + 50}
-		lost := do(t, one, marketplace.RequestBooking{Room: room, Arrivals: []marketplace.ID{arrival(t, one, c, "RA2")}, Dates: dates}).Began[0]
-		even(t, founder, one)
-		do(t, founder, marketplace.AcceptBooking{Booking: lost})
-		if _, _, err := founder.Fork(ctx, proof[0], proof[1]); err != nil {
-			t.Fatal(err)
-		}
-		blocked := func() int {
-			t.Helper()
-			d, err := founder.RoomDetail(ctx, room)
-			if err != nil {
-				t.Fatal(err)
-			}
-			return len(d.Blocks)
-		}
-		if _, err := founder.BookingDetail(ctx, lost); marketplace.CodeOf(err) != marketplace.NotFound || blocked() != 1 {
-			t.Fatalf("the request is there (%v), or its nights are free", err)
-		}
-		if !again {
-			do(t, founder, marketplace.OpenDates{Room: room, Ranges: []marketplace.Range{dates}})
-			if n := blocked(); n != 0 {
-				t.Errorf("opened, %d ranges of nights are blocked", n)
-			}
-			continue
-		}
-		if _, _, err := one.Fork(ctx, proof[0], proof[1]); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := one.Reissue(ctx); err != nil {
-			t.Fatal(err)
-		}
-		even(t, founder, one)
-		asked, err := founder.Bookings(ctx, marketplace.BookingFilter{})
-		expect.NoError(t, err)
-		expect.Len(t, asked, 1)
-		expect.Equal(t, asked[0].State, marketplace.StateRequested)
-		do(t, founder, marketplace.AcceptBooking{Booking: asked[0].Booking})
-		even(t, founder, one)
-		do(t, one, marketplace.ConfirmBooking{Booking: asked[0].Booking})
-		even(t, founder, one)
-		if b, err := founder.BookingDetail(ctx, asked[0].Booking); err != nil || b.State != marketplace.StateConfirmed || blocked() != 0 {
-			t.Errorf("accepted again it is %v, and %d other ranges are blocked (%v)", b.State, blocked(), err)
-		}
-	}
+// joinAfterLoss deletes a computer's data file, and joins again in its folder.
+func joinAfterLoss(t *testing.T, old, registrar *sqlite.Store, c *clock) *sqlite.Store {
+	i := sure(registrar.Invite(t.Context(), m.InvitePerson{Person: personAt(t, old)}))
+	expect.NoError(t, old.Close())
+	expect.NoError(t, os.Remove(filepath.Join(old.Dir(), "settle.db")))
+	s := sure(sqlite.Join(t.Context(), old.Dir(), i, sqlite.Options{Now: c.Now}))
+	t.Cleanup(closing(t, s))
+	even(t, registrar, s)
+	expect.NoError(t, s.CaughtUp(t.Context()))
+	even(t, registrar, s)
+	return s
 }
 
-// TestLostIsFoundOutOnce: the 65,536 refs after a fork point are hashed once, not for each command.
-func TestLostIsFoundOutOnce(t *testing.T) {
-	ctx := context.Background()
-	founder, one, _, _, proof := copied(t)
-	cut, _, err := founder.Fork(ctx, proof[0], proof[1])
-	if err != nil {
-		t.Fatal(err)
-	}
-	gone := marketplace.SubjectOf(marketplace.Ref{Device: one.Device(), Seq: cut.At + 1})
-	late := marketplace.SubjectOf(marketplace.Ref{Device: founder.Device(), Seq: 1})
-	ask := func() {
-		if err := sqlite.InView(founder, func(v marketplace.View) {
-			if lost := v.Lost([]marketplace.ID{late, gone}); len(lost) != 1 || lost[0] != gone {
-				t.Errorf("lost are %v", lost)
-			}
-		}); err != nil {
-			t.Error(err)
-		}
-	}
-	if n := testing.AllocsPerRun(3, ask); n > 1000 { // after one that is not counted
-		t.Errorf("asked again it allocates %.0f times", n)
-	}
+// The registrar holds none of their keys.
+func TestAHostAndTheOnlyLeadCarryOnAfterLosingTheirFiles(t *testing.T) {
+	w, ctx := newLaterWorld(t), t.Context()
+	w.next = w.first
+	before, guest := w.shown(), sure(w.lead.BookingDetail(ctx, w.booking)).Guest
+	w.next = joinAfterLoss(t, w.first, w.registrar, w.c)
+	expect.Equal(t, w.shown(), before)
+	w.lead = joinAfterLoss(t, w.lead, w.registrar, w.c)
+	expect.Equal(t, sure(w.lead.BookingDetail(ctx, w.booking)).Guest, guest)
+	expect.Len(t, sure(w.lead.Thread(ctx, w.booking)), 2)
+	offer := sure(w.next.Pairings(ctx, m.PairingFilter{}))[0].Offer
+	expect.NoError(t, w.lead.WithView(ctx, func(v m.View) error {
+		room := sure(v.Room(w.room))
+		expect.Equal(t, room.Keeper, w.next.Device())
+		expect.Equal(t, room.Free(room.Bookings[0].Facts.Dates), false)
+		expect.Equal(t, sure(v.Offer(offer)).Keeper, w.next.Device())
+		return nil
+	}))
+}
+
+func TestAGuardianReadsConcernsAfterLosingTheirFile(t *testing.T) {
+	w := newSpeakUpTrust(t)
+	w.raise()
+	w.guardian = joinAfterLoss(t, w.guardian, w.coordinator, w.clock)
+	inbox := speakup.ForGuardian(w.guardian)
+	expect.NoError(t, inbox.Reply(t.Context(), w.onlyConcern(inbox).ID, replyText))
 }

@@ -40,6 +40,7 @@ func (r *reader) findComputerTasks() {
 		detail := fmt.Sprintf("Settle found this problem on %s. %s", c.ReissuedAt, DescribeReissue(c.Reissue))
 		r.addWorded(task{kind: marketplace.TaskWrittenAgain}, text{title: title, detail: detail})
 	}
+	r.findRejoinTasks()
 	for _, s := range c.SetAside {
 		if !r.sys.AnswersFor(r.me, s.Device) {
 			continue

@@ -162,6 +162,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"computer has the wrong time", "computers have the wrong time"),
 	marketplace.TaskWrittenAgain: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has had its changes restored", "computers have had their changes restored"),
+	TaskRejoined: kind(warning, TopicSharing, "Go to Sharing",
+		"computer needs your registrar’s help", "computers need your registrar’s help"),
 	marketplace.TaskWriteAgain: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has missing changes", "computers have missing changes"),
 	marketplace.TaskNodeSilent: kind(warning, TopicSharing, "Go to Sharing",

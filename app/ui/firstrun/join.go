@@ -123,7 +123,14 @@ func (p *page) invited(i Invitation) {
 			"system is not real. The system is always labelled “Practice”."))
 	}
 	join := xwidget.NewButton(xwidget.Primary, "Join", func() {
-		p.run("Joining "+i.name(), nil, func(ctx context.Context, _ func(int, int)) (string, error) { return "", p.backend.Join(ctx) })
+		kept := func(sentence string) { p.showNotice("Your damaged data file has been kept", sentence) }
+		p.run("Joining "+i.name(), kept, func(ctx context.Context, _ func(int, int)) (string, error) {
+			err := p.backend.Join(ctx)
+			if r, ok := p.backend.(Rejoiner); ok && err == nil {
+				return r.KeptAside(), nil
+			}
+			return "", err
+		})
 	})
 	parts = append(parts, xwidget.Row(look.Space16, join, xwidget.NewButton(xwidget.Secondary, "Back", p.join)))
 	p.put(look.ReadableWidth, parts...)

@@ -46,7 +46,7 @@ func (p *page) offerWay() fyne.CanvasObject {
 // offerInstead is for someone who has started to join without an invitation.
 func (p *page) offerInstead() fyne.CanvasObject {
 	outside, ok := p.backend.(Offering)
-	if !ok {
+	if !ok || p.reference == nil { // a member who is joining again has no use for it
 		return xwidget.VBox(0)
 	}
 	o := &offer{p: p, outside: outside, scheme: outside.Scheme()}

@@ -2,6 +2,7 @@ package firstrun
 
 import (
 	"context"
+	"errors"
 
 	"fyne.io/fyne/v2"
 
@@ -55,13 +56,19 @@ func Trouble(window fyne.Window, work *ui.Work, err error, b Backend) fyne.Canva
 
 func (p *page) trouble(err error) {
 	restarter, ok := p.backend.(Restarter)
+	keyLost := ok && restarter.KeyLost(err)
+	acts := p.withStartAgain(keyLost,
+		xwidget.NewButton(xwidget.Primary, "Try again", p.backend.Open),
+		xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore))
+	if p.joinable = !keyLost && errors.Is(err, marketplace.ErrDamaged); p.joinable {
+		p.window.SetOnDropped(p.dropped)
+		acts = append(acts, xwidget.NewButton(xwidget.Secondary, newInvitationLabel, p.joinAgain))
+	}
 	parts := []fyne.CanvasObject{
 		xwidget.NewText(xwidget.Title, "Settle cannot open your data"),
 		xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)),
 		xwidget.NewText(xwidget.Body, "Nothing has been changed. Your data is in "+p.backend.Folder()+"."),
-		xwidget.Row(look.Space16, p.withStartAgain(ok && restarter.KeyLost(err),
-			xwidget.NewButton(xwidget.Primary, "Try again", p.backend.Open),
-			xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore))...),
+		xwidget.Flow(look.Space16, acts...),
 	}
 	if back := p.goBack(err); back != nil {
 		parts = append(parts, back)

@@ -17,13 +17,36 @@ type Restarter interface {
 	SetAside() (string, error)
 }
 
+// Rejoiner is a [Backend] whose Join can replace a damaged data file.
+type Rejoiner interface {
+	// KeptAside says where that file is now, or returns "".
+	KeptAside() string
+}
+
+const newInvitationLabel = "Use a new invitation"
+
+// joinAgain explains which invitation to ask for when the data file is lost. Nothing is moved until it is used.
+func (p *page) joinAgain() {
+	next := xwidget.NewButton(xwidget.Primary, "I have my invitation", p.join)
+	p.put(look.ReadableWidth,
+		xwidget.NewText(xwidget.Title, "Join again with a new invitation"),
+		xwidget.NewText(xwidget.Body, "Ask your Settle registrar (who manages access) or coordinator to select your name in People, "+
+			"then “Add a computer”. They must not add you as a new person."),
+		xwidget.NewText(xwidget.Body, "The work that you have shared will come back from other computers. "+
+			"You will need to enter any other work again. Nothing will be deleted."),
+		xwidget.NewText(xwidget.Muted, "If nobody else can invite you, ask your IT team to run settlectl recover on a colleague’s "+
+			"computer. They will need the recovery file."),
+		xwidget.Row(look.Space16, next, xwidget.NewButton(xwidget.Secondary, "Back", p.start)))
+	p.window.Canvas().Focus(next)
+}
+
 // withStartAgain adds the way out for someone who is locked out to their other buttons.
 func (p *page) withStartAgain(lockedOut bool, buttons ...fyne.CanvasObject) []fyne.CanvasObject {
 	r, ok := p.backend.(Restarter)
 	if !ok || !lockedOut {
 		return buttons
 	}
-	return append(buttons, xwidget.NewButton(xwidget.Secondary, "Use a new invitation", func() { p.startAgain(r) }))
+	return append(buttons, xwidget.NewButton(xwidget.Secondary, newInvitationLabel, func() { p.startAgain(r) }))
 }
 
 func (p *page) startAgain(r Restarter) {

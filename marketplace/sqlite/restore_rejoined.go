@@ -1,0 +1,79 @@
+package sqlite
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/sync/identity"
+)
+
+// keepRejoined adds the folder's present entries to the backup s, if the folder has joined again since the backup was
+// made. It then stays a member even if the backup's key has been removed. It returns the backup's system afterwards.
+func (s *Store) keepRejoined(ctx context.Context, sys *marketplace.System, was marketplace.DeviceID, o Options) (
+	_ *marketplace.System, err error,
+) {
+	key, err := identity.Inspect(filepath.Join(s.dir, keysName))
+	self := marketplace.DeviceID(key.Device)
+	if err != nil || sys.Devices[self] != nil || !Exists(s.dir) || damaged(ctx, s.dir, o) {
+		return sys, nil
+	}
+	present, err := openFile(s.dir, o)
+	if err != nil {
+		return sys, nil // for example a newer version's file, which the restore is meant to replace
+	}
+	defer func() { err = errors.Join(err, present.Close()) }()
+	if now, err := present.foldedSystem(ctx); err != nil || !joinedSince(sys, now, was, self) {
+		return sys, nil
+	}
+	if err := s.forgetSelf(ctx); err != nil { // so that the rest of the backup's own log is accepted
+		return nil, err
+	}
+	if err := s.copyEntries(ctx, present); err != nil {
+		return nil, err
+	}
+	return s.foldedSystem(ctx)
+}
+
+func (s *Store) foldedSystem(ctx context.Context) (sys *marketplace.System, err error) {
+	err = s.readers.look(ctx, func(q querier) error {
+		sys, err = s.systemAt(ctx, q)
+		return err
+	})
+	return sys, err
+}
+
+// joinedSince reports whether a device now belongs to the owner of was, and neither it nor a predecessor was known before.
+func joinedSince(before, now *marketplace.System, was, id marketplace.DeviceID) bool {
+	for d, steps := now.Devices[id], 0; d != nil && steps < len(now.Devices); d, steps = now.Devices[d.Of], steps+1 {
+		if before.Devices[d.ID] != nil {
+			return false
+		}
+	}
+	owner, _ := before.ActorOf(was)
+	me, member := now.ActorOf(id)
+	return member && me.Person == owner.Person
+}
+
+// copyEntries appends the entries that only the other store has.
+func (s *Store) copyEntries(ctx context.Context, from *Store) error {
+	const atOnce = 4 << 20
+	theirs, err := from.Vector(ctx)
+	if err != nil {
+		return err
+	}
+	for {
+		ours, err := s.Vector(ctx)
+		if err != nil {
+			return err
+		}
+		runs, err := from.ReadRuns(ctx, ours.Missing(theirs), atOnce)
+		if err != nil {
+			return err
+		}
+		if done, err := s.Append(ctx, runs...); err != nil || done.Entries == 0 {
+			return err
+		}
+	}
+}

@@ -116,7 +116,7 @@ func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {
 	switch {
 	case j.Problem == "" && st.Clock.Ahead != 0:
 		j.Problem = st.Clock.Sentence() + " When the time is correct, Settle will continue automatically."
-	case st.Trouble == replication.TroubleCopied:
+	case st.KeyReused():
 		j.Problem = replication.KeyUsedTwice
 	case j.Problem != "" || st.Linked() > 0:
 	case st.Trouble == replication.TroubleStranger:

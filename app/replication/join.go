@@ -202,7 +202,8 @@ func needsInvitation(ctx context.Context, store *sqlite.Store, i Invitation) (bo
 		return false, err
 	}
 	wentWrong, err := store.NeedsInvitation(ctx)
-	refused := now.Trouble == TroubleRevoked || now.Trouble == TroubleStranger || now.Trouble == TroubleUsed
+	refused := now.Trouble == TroubleRevoked || now.Trouble == TroubleStranger || now.Trouble == TroubleUsed ||
+		now.KeyReused()
 	return wentWrong || refused || admission == sqlite.AdmissionRevoked || admission == sqlite.AdmissionUnknown && now.Own > 1, err
 }
 

@@ -99,7 +99,7 @@ func trouble(s replication.Status) string {
 			"Ask your Settle registrar (who manages access) for the address of a computer in your system. " +
 			"Then enter it with --join."
 	case replication.TroubleCopied:
-		if s.Own == 0 {
+		if s.KeyReused() {
 			return replication.KeyUsedTwice
 		}
 		return "Settle has found another computer with the same key as this one. " +

@@ -318,13 +318,9 @@ func (s *Store) JoinAgain(ctx context.Context, i identity.Invitation) error {
 	if err := refuseUsed(s.dir, &i); err != nil {
 		return err
 	}
-	p := &proof{invitation: &i, removed: s.device()}
-	err := s.readers.look(ctx, func(q querier) (err error) {
-		p.replaced, err = cutFromStart(ctx, q, s.Device())
-		return err
-	})
-	if err == nil {
-		_, err = s.renew(ctx, p)
+	length, err := s.Length(ctx)
+	if err == nil { // an older version may have begun this log with a key whose real log is in a lost file
+		_, err = s.renew(ctx, &proof{invitation: &i, removed: s.device(), replaced: length <= 1})
 	}
 	if err != nil {
 		return err

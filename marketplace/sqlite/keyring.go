@@ -96,8 +96,8 @@ func (s *Store) fillKeyring(ctx context.Context, q querier, sys *marketplace.Sys
 	if err != nil {
 		return err
 	}
-	for _, lost := range own[1:] {
-		s.keyring.keys[identity.RingIDOf(lost.Recipient())] = lost
+	for _, former := range own[1:] {
+		s.keyring.keys[identity.RingIDOf(former.Recipient())] = former
 	}
 	for i := range rings {
 		r := &rings[i]

@@ -47,7 +47,20 @@ func TestAHostAndTheOnlyLeadCarryOnAfterLosingTheirFiles(t *testing.T) {
 func TestAGuardianReadsConcernsAfterLosingTheirFile(t *testing.T) {
 	w := newSpeakUpTrust(t)
 	w.raise()
+	w.share(w.ward, w.guardian)
 	w.guardian = joinAfterLoss(t, w.guardian, w.coordinator, w.clock)
 	inbox := speakup.ForGuardian(w.guardian)
 	expect.NoError(t, inbox.Reply(t.Context(), w.onlyConcern(inbox).ID, replyText))
+}
+
+// A lead seals directly to a host's computer that lacks the host's ring.
+func TestANewKeyOpensWhatWasSealedToTheFormerOne(t *testing.T) {
+	w, ctx := newLaterWorld(t), t.Context()
+	even(t, w.lead, w.next)
+	booking := w.request(arrival(t, w.lead, w.c, "RA2"), 70)
+	even(t, w.lead, w.next)
+	before := sure(w.next.BookingDetail(ctx, booking))
+	expect.Equal(t, before.AwaitsGuest, false)
+	expect.NoError(t, w.next.Renew(ctx))
+	expect.Equal(t, sure(w.next.BookingDetail(ctx, booking)).Guest, before.Guest)
 }

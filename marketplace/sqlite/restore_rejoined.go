@@ -47,7 +47,7 @@ func (s *Store) foldedSystem(ctx context.Context) (sys *marketplace.System, err 
 // joinedSince reports whether a device now belongs to the owner of was, and neither it nor a predecessor was known before.
 func joinedSince(before, now *marketplace.System, was, id marketplace.DeviceID) bool {
 	for d, steps := now.Devices[id], 0; d != nil && steps < len(now.Devices); d, steps = now.Devices[d.Of], steps+1 {
-		if before.Devices[d.ID] != nil {
+		if d.Root || before.Devices[d.ID] != nil { // it was only restored
 			return false
 		}
 	}

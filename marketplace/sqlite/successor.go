@@ -220,7 +220,7 @@ func (s *Store) switchIdentity(ctx context.Context, next *identity.Device, p *pr
 		if err := t.rememberRemoved(ctx, p); err != nil {
 			return err
 		}
-		if err := t.rememberLost(ctx, next, p.replaced); err != nil {
+		if err := t.rememberFormer(ctx, next, p.replaced); err != nil {
 			return err
 		}
 		was := t.meta.self

@@ -123,6 +123,13 @@ func (e *Engine) compare(l *link, c *forkSearch) Reason {
 	if err != nil {
 		return Faulty
 	}
+	if c.ours.Prev != c.theirs.Prev && c.at == 1 { // the founder's key has asked to join: no proof can show that
+		if c.device == e.c.Self && c.ours.Prev == e.c.System {
+			e.emit(Notice{Kind: OwnLogAhead, Link: l.id, Peer: l.peer, Device: c.device, Seq: c.theirs.Last()})
+		}
+		e.endSearch(l)
+		return NoReason
+	}
 	if c.ours.Prev != c.theirs.Prev {
 		c.high = c.at - 1
 		e.narrow(l, c)

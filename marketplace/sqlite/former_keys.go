@@ -10,54 +10,55 @@ import (
 	"settle.example/settle/sync/identity"
 )
 
-// settingLost lists the keys that were in the folder when its data file was replaced, by joining again or by a restore.
-// They never write again. If they were the same person's, this device reads what they could and takes their calendars.
-const settingLost = "identity.lost"
+// settingFormer lists the folder's former keys. This device reads whatever those of the same person could.
+const settingFormer = "identity.former"
 
-type lostKey struct {
+type formerKey struct {
 	Device [32]byte
 	Sealed []byte // its decryption key, sealed to the current device, because unlocking a key file is slow
+	// Lost is set if a join or a restore replaced the key's data file. Any other key may still be in use in a copied folder.
+	Lost bool
 }
 
-// rememberLost passes the lost keys to the next device. If replaced is set, every other key in the folder is now one.
-func (t *tx) rememberLost(ctx context.Context, next *identity.Device, replaced bool) error {
-	before, err := readNote[[]lostKey](ctx, t, settingLost)
-	if err != nil || !replaced && len(before.What) == 0 {
+// rememberFormer passes the folder's keys to the next device. If replaced is set, they are all lost.
+func (t *tx) rememberFormer(ctx context.Context, next *identity.Device, replaced bool) error {
+	before, err := readNote[[]formerKey](ctx, t, settingFormer)
+	if err != nil {
 		return err
 	}
-	var lost []lostKey
+	var former []formerKey
 	for _, path := range append(formerKeyDirs(t.s.dir), filepath.Join(t.s.dir, keysName)) {
 		file, err := identity.Inspect(path)
-		listed := slices.ContainsFunc(before.What, func(k lostKey) bool { return k.Device == file.Device })
-		if err != nil || file.Device == next.ID() || !replaced && !listed {
+		if err != nil || file.Device == next.ID() {
 			continue
 		}
-		k := lostKey{Device: file.Device}
+		wasLost := slices.ContainsFunc(before.What, func(k formerKey) bool { return k.Lost && k.Device == file.Device })
+		k := formerKey{Device: file.Device, Lost: replaced || wasLost}
 		if old, err := t.s.locks.open(path); err == nil { // otherwise only its calendars are taken
 			if k.Sealed, err = identity.SealRingKey(old.Key(), []identity.Recipient{next.Recipient()}); err != nil {
 				return err
 			}
 		}
-		lost = append(lost, k)
+		former = append(former, k)
 	}
-	return t.writeNote(ctx, settingLost, lost)
+	return t.writeNote(ctx, settingFormer, former)
 }
 
-// ownLostKeys returns the lost keys that belonged to the owner of self.
-func ownLostKeys(ctx context.Context, q querier, sys *marketplace.System, self marketplace.DeviceID) ([]lostKey, error) {
-	note, err := readNote[[]lostKey](ctx, q, settingLost)
+// ownFormerKeys returns the former keys that belonged to the owner of self.
+func ownFormerKeys(ctx context.Context, q querier, sys *marketplace.System, self marketplace.DeviceID) ([]formerKey, error) {
+	note, err := readNote[[]formerKey](ctx, q, settingFormer)
 	me, member := sys.ActorOf(self)
-	return slices.DeleteFunc(note.What, func(k lostKey) bool {
+	return slices.DeleteFunc(note.What, func(k formerKey) bool {
 		d := sys.Devices[k.Device]
 		return !member || d == nil || d.Person != me.Person
 	}), err
 }
 
-// ownKeys returns the decryption keys of this device and then of its owner's lost ones.
+// ownKeys returns the decryption keys of this device and then of its owner's former ones.
 func ownKeys(ctx context.Context, q querier, sys *marketplace.System, self *identity.Device) ([]identity.Key, error) {
 	keys := []identity.Key{self.Key()}
-	lost, err := ownLostKeys(ctx, q, sys, marketplace.DeviceID(self.ID()))
-	for _, k := range lost {
+	former, err := ownFormerKeys(ctx, q, sys, marketplace.DeviceID(self.ID()))
+	for _, k := range former {
 		of := identity.Ring{Public: identity.Recipient(sys.Devices[k.Device].Recipient)}
 		if key, err := identity.OpenRingKey(k.Sealed, of, self.Key()); err == nil {
 			keys = append(keys, key)
@@ -97,8 +98,11 @@ func (s *Store) CaughtUp(ctx context.Context) error {
 
 // lostKeepers returns the owner's lost keys that still keep a calendar or an offer.
 func (a *asking) lostKeepers(ctx context.Context) (keepers []marketplace.DeviceID, _ error) {
-	lost, err := ownLostKeys(ctx, a, a.sys, a.self)
-	for _, k := range lost {
+	former, err := ownFormerKeys(ctx, a, a.sys, a.self)
+	for _, k := range former {
+		if !k.Lost {
+			continue
+		}
 		id := marketplace.DeviceID(k.Device)
 		if a.sys.WasNamed(a.self) && a.sys.NodeOf(a.me.Org, a.today).Device == id {
 			continue // this device would hand them straight back
@@ -117,14 +121,14 @@ func (a *asking) lostKeepers(ctx context.Context) (keepers []marketplace.DeviceI
 
 // rejoined returns what somebody still has to do after this folder's data file was replaced.
 func (a *asking) rejoined(ctx context.Context) (r taskrows.Rejoined, _ error) {
-	note, err := readNote[[]lostKey](ctx, a, settingLost)
+	note, err := readNote[[]formerKey](ctx, a, settingFormer)
 	if err != nil || a.me.Person.IsZero() {
 		return r, err
 	}
 	same := false
 	for _, k := range note.What {
 		d := a.sys.Devices[k.Device]
-		if d == nil {
+		if d == nil || !k.Lost {
 			continue
 		}
 		r.WasNode = r.WasNode || a.sys.NodeOf(a.me.Org, a.today).Device == d.ID
@@ -136,19 +140,12 @@ func (a *asking) rejoined(ctx context.Context) (r taskrows.Rejoined, _ error) {
 	return r, nil
 }
 
-// NeedsInvitation reports whether joining again went wrong in a way that another invitation puts right. Either the last
-// one was for a different person, or an older version used this device's key a second time.
+// NeedsInvitation reports whether this computer joined again as a different person, which another invitation puts right.
 func (s *Store) NeedsInvitation(ctx context.Context) (needs bool, err error) {
 	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
 		r, err := a.rejoined(ctx)
-		if needs = !r.Stranger.IsZero(); err == nil && !needs {
-			needs, err = cutFromStart(ctx, a, a.self)
-		}
+		needs = !r.Stranger.IsZero()
 		return err
 	})
 	return needs, err
-}
-
-func cutFromStart(ctx context.Context, q querier, id marketplace.DeviceID) (bool, error) {
-	return one(ctx, q, `SELECT 1 FROM fork JOIN device ON device.id = fork.device WHERE key = ? AND at = 0`, []any{id}, nil)
 }

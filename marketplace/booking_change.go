@@ -75,7 +75,8 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		return Errorf(Refused, "You can only increase the rent to an amount that has been shown on the room’s listing. "+
 			"The host needs to change the rent on the listing to %s first.", c.Week.Week()).On("rent")
 	}
-	if err := cmp.Or(r.refuseMoreNights(v, b, c.Dates), r.checkFree(c.Dates, b.ID, now.Date())); err != nil {
+	if err := cmp.Or(r.refuseMoreNights(v, b, c.Dates), r.checkFree(c.Dates, b.ID, now.Date()),
+		r.CheckReopening(c.Dates, b.Guests(), now)); err != nil {
 		return err
 	}
 	return r.checkHomeHasRoom(v, c.Dates, len(b.Guests()), b.ID)
@@ -114,7 +115,8 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 	}
 	if c.Agree {
 		dates := change.Facts.Dates
-		if err := cmp.Or(r.refuseMoreNights(v, b, dates), r.checkFree(dates, b.ID, now.Date())); err != nil {
+		if err := cmp.Or(r.refuseMoreNights(v, b, dates), r.checkFree(dates, b.ID, now.Date()),
+			r.CheckReopening(dates, b.Guests(), now)); err != nil {
 			return nil, err
 		}
 		if err := r.checkHomeHasRoom(v, dates, len(b.Guests()), b.ID); err != nil {

@@ -161,6 +161,9 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "This room’s details were changed using a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
 	}
+	if err := r.CheckReopening(b.Facts.Dates, b.Guests(), now); err != nil {
+		return nil, err
+	}
 	lost, err := r.checkFreed(v, b.Facts.Dates, b.ID)
 	if err != nil {
 		return nil, err
@@ -204,6 +207,9 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "This room is not available because it has been suspended or its host has left.").Instead(v, findRoom("Find another room", b.Guests(), b.Dates))
 	}
 	if err := r.refuseBarred(v); err != nil {
+		return nil, err
+	}
+	if err := r.CheckReopening(b.Dates, b.Guests(), now); err != nil {
 		return nil, err
 	}
 	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}

@@ -242,6 +242,9 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	if err := p.withoutLapsed(r, now).checkFree(c.Dates, c.Booking, now.Date()); err != nil {
 		return err
 	}
+	if err := r.CheckReopening(c.Dates, p.facts.People, now); err != nil {
+		return err
+	}
 	except := c.Booking
 	for _, b := range p.lapsed(r, now) {
 		except = b.ID

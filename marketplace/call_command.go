@@ -326,7 +326,8 @@ func (s *CallStatus) judgeRequests(v View) error {
 		case twice:
 			x.drop = TurnSpare
 		default:
-			err := cmp.Or(r.checkOffered(v.System(), now), r.checkFree(b.Dates, b.ID, now.Date()), r.checkHomeHasRoom(v, b.Dates, len(b.Facts.People), b.ID))
+			err := cmp.Or(r.checkOffered(v.System(), now), r.checkFree(b.Dates, b.ID, now.Date()),
+				r.CheckReopening(b.Dates, b.Guests(), now), r.checkHomeHasRoom(v, b.Dates, len(b.Facts.People), b.ID))
 			switch {
 			case err == nil:
 				s.TurnEnds = max(s.TurnEnds, s.TurnEnd(b.RequestedAt))
@@ -391,7 +392,7 @@ func (s *CallStatus) standbyEnds(v View, a *Arrival) Instant {
 func (s *CallStatus) check(v View, r *Room) error {
 	now, people := InstantOf(v.Now()), s.People()
 	if err := cmp.Or(r.refuseBarred(v), r.checkOffered(v.System(), now), r.checkTerms(s.Nights, len(people), now.Date()), r.checkFree(s.Nights, ID{}, now.Date()),
-		r.checkHomeHasRoom(v, s.Nights, len(people), ID{})); err != nil {
+		r.CheckReopening(s.Nights, people, now), r.checkHomeHasRoom(v, s.Nights, len(people), ID{})); err != nil {
 		return err
 	}
 	if s.needs.Heads(len(people)) > max(r.Facts.Guests, 1) {

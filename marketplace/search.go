@@ -271,7 +271,7 @@ func (b *Booking) awaitsAnswer(now Instant) bool {
 
 // Claimed returns the nights that the booking holds or is likely to get.
 func (b *Booking) Claimed(now Instant) Range {
-	if b.awaitsAnswer(now) {
+	if b.awaitsAnswer(now) || b.undoWaits(now) {
 		return b.Dates
 	}
 	return b.Held

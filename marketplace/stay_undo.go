@@ -1,6 +1,9 @@
 package marketplace
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // undoPatience is how long an undoing waits for the keeper. By then the guest's lead has made other plans.
 const undoPatience = Instant(14 * 24 * 60 * 60)
@@ -123,6 +126,30 @@ func (b *Booking) undoWaits(now Instant) bool {
 	return !b.undo.ask.IsZero() && now <= b.undo.step.At+undoPatience
 }
 
+// Reopening returns the released nights that an undoing has asked the keeper to hold again, and when it stops waiting.
+// Both are zero if there is no such undoing.
+func (b *Booking) Reopening() (nights Range, until Instant) {
+	nights = Range{cmp.Or(b.LeftOn, b.Dates.From), b.Dates.To}
+	if b.undo.ask.IsZero() || nights.Nights() <= 0 {
+		return Range{}, 0
+	}
+	return nights, b.undo.step.At + undoPatience
+}
+
+// CheckReopening refuses nights that another guest's undoing is waiting for. The calendar shows them as free, but that
+// guest is probably still in the room. The same guests may book them, which even an older keeper can accept.
+func (r *Room) CheckReopening(dates Range, guests []ID, now Instant) error {
+	for _, b := range r.Bookings {
+		nights, until := b.Reopening()
+		if now > until || !r.withGap(nights).Overlaps(dates) || slices.Equal(b.Guests(), guests) {
+			continue
+		}
+		return Errorf(NotFree, "Another guest may still need this room from %s. Their booking was ended by mistake and is "+
+			"waiting to reopen. Choose other dates or another room, or check with that guest’s lead.", nights).On("dates")
+	}
+	return nil
+}
+
 // undoDue returns the keeper's answer to an undoing that waits. A booking without any nights cannot be changed, so it
 // is accepted again.
 func (r *Room) undoDue(b *Booking, now Instant) (Draft, bool) {
@@ -158,7 +185,8 @@ func (b *Booking) NotReopened(now Instant) string {
 			"If the guest still needs a bed, they need another room."
 	case b.undoWaits(now):
 		return "The booking will reopen when the computer that manages this room’s calendar connects. That computer " +
-			"needs the latest version of Settle. Until then, the nights are not held."
+			"needs the latest version of Settle. Until then, the nights are not held, and someone with an older " +
+			"version could book them."
 	case !b.undo.ask.IsZero():
 		return "The booking was not reopened because the computer that manages this room’s calendar did not answer " +
 			"within 14 days. Try again, or request the room again."

@@ -39,3 +39,6 @@ func Membership(ctx context.Context, s *Store) (refs []marketplace.Ref, direct i
 	})
 	return refs, direct, err
 }
+
+// SkipDuties makes the store take in entries without answering them, as an older version does.
+func SkipDuties(s *Store) { s.moved.Store(true) }

@@ -122,7 +122,7 @@ func dropRoom(ctx context.Context, t *tx, room int64, was storedRoom) error {
 		return err
 	}
 	return t.execEach(ctx, room, "DELETE FROM block WHERE room = ?", "DELETE FROM busy WHERE room = ?", "DELETE FROM stay WHERE room = ?",
-		"DELETE FROM room WHERE room = ?")
+		"DELETE FROM reopening WHERE room = ?", "DELETE FROM room WHERE room = ?")
 }
 
 func roomRow(r *marketplace.Room) row {
@@ -183,12 +183,18 @@ var busyInsert = db.NewInsert("busy", "room", "starts", "ends")
 // projectRanges replaces a room's blocked and busy nights. exists means that the room already has a row.
 func projectRanges(ctx context.Context, t *tx, room int64, exists bool, r *marketplace.Room, busy []marketplace.Range) error {
 	if exists {
-		if err := t.execEach(ctx, room, "DELETE FROM block WHERE room = ?", "DELETE FROM busy WHERE room = ?"); err != nil {
+		if err := t.execEach(ctx, room, "DELETE FROM block WHERE room = ?", "DELETE FROM busy WHERE room = ?",
+			"DELETE FROM reopening WHERE room = ?"); err != nil {
 			return err
 		}
 	}
 	for _, b := range r.Blocks {
 		if err := t.exec(ctx, "INSERT OR REPLACE INTO block (room, starts, ends) VALUES (?, ?, ?)", room, b.From, b.To); err != nil {
+			return err
+		}
+	}
+	for _, u := range reopeningRows(r) {
+		if err := t.exec(ctx, "INSERT OR IGNORE INTO reopening (starts, ends, until, room) VALUES (?, ?, ?, ?)", append(u, room)...); err != nil {
 			return err
 		}
 	}
@@ -207,7 +213,17 @@ func rangesOf(r *marketplace.Room, busy []marketplace.Range) row {
 	for _, b := range r.Blocks {
 		all = append(all, b.From, b.To)
 	}
-	return all.ranges(busy)
+	return append(all.ranges(busy), slices.Concat(reopeningRows(r)...)...)
+}
+
+func reopeningRows(r *marketplace.Room) (rows []row) {
+	gap := marketplace.Date(r.Facts.GapDays)
+	for _, b := range r.Bookings {
+		if nights, until := b.Reopening(); !until.IsZero() {
+			rows = append(rows, row{nights.From - gap, nights.To + gap, until.Date()})
+		}
+	}
+	return rows
 }
 
 // busyRanges returns the nights closed to new stays, as sorted ranges that neither overlap nor touch. They are the

@@ -81,7 +81,8 @@ const spotMatches = `s.features & ?2 = ?2 AND s.lapses > ?3 AND s.guests >= ?4 A
 	AND (?7 = '' OR s.host_org = ?7) AND s.min_nights <= ?8 AND s.max_nights >= ?9 AND s.notice_days <= ?10 AND s.week <= ?11
 	AND (s.week <= ifnull((SELECT c.most FROM cap_area c WHERE c.cap = ?12 AND c.area = s.area AND c.included = 0), s.week)
 		OR s.week <= (SELECT c.most FROM room r CROSS JOIN cap_area c ON c.cap = ?12 AND c.area = r.area AND c.included = r.included WHERE r.room = s.room))
-	AND ifnull((SELECT b.ends FROM busy b WHERE b.room = s.room AND b.starts < ?13 ORDER BY b.starts DESC LIMIT 1), 0) <= ?14`
+	AND ifnull((SELECT b.ends FROM busy b WHERE b.room = s.room AND b.starts < ?13 ORDER BY b.starts DESC LIMIT 1), 0) <= ?14
+	AND NOT EXISTS (SELECT 1 FROM reopening u WHERE u.room = s.room AND u.starts < ?13 AND u.ends > ?14 AND u.until >= ?3)`
 
 // cellMatches selects the cells that can contain a matching room.
 const cellMatches = "least <= ?1 AND pairs0 & ?2 = ?2 AND pairs1 & ?3 = ?3 AND pairs2 & ?4 = ?4 AND pairs3 & ?5 = ?5"

@@ -131,6 +131,15 @@ CREATE TABLE busy (
     PRIMARY KEY (room, starts)
 ) STRICT, WITHOUT ROWID;
 
+-- Nights that an undone departure is waiting for, with the room's gap. They are not in busy, because the wait expires.
+CREATE TABLE reopening (
+    room   INTEGER NOT NULL,
+    starts INTEGER NOT NULL,
+    ends   INTEGER NOT NULL,
+    until  INTEGER NOT NULL, -- the last day of the wait
+    PRIMARY KEY (room, starts, ends, until)
+) STRICT, WITHOUT ROWID;
+
 -- The search index: live rooms by position, with every filter column. tie is the start of the room's id, which orders
 -- equal rents the same way on every device.
 CREATE TABLE spot (

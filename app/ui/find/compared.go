@@ -103,7 +103,8 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 			if d.CalendarHidden {
 				return textValue("Not shown")
 			}
-			if d.Free(stay.Dates) && !d.Clearance.Stopped {
+			reopening := d.CheckReopening(stay.Dates, nil, marketplace.InstantOf(desk.Now()))
+			if d.Free(stay.Dates) && reopening == nil && !d.Clearance.Stopped {
 				return value{text: "Available", tone: look.Success}
 			}
 			return value{text: "Not available", tone: look.Danger}

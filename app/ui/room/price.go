@@ -34,7 +34,8 @@ func newPrice() *price {
 }
 
 // show writes the figures for a room and the chosen nights.
-func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, today marketplace.Date, offered bool) {
+func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now marketplace.Instant, offered bool) {
+	today := now.Date()
 	p.week.Content, p.night.Content = d.Week.Week(), "or "+d.Week.Night().String()+" a night"
 	if d.Week == 0 {
 		p.week.Content, p.night.Content = "Rent not set", "The host has not entered the rent."
@@ -47,7 +48,7 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, today ma
 	} else if dates.Valid() {
 		p.dates.Content = dates.String()
 		p.total.Content = marketplace.Rent(d.Week, dates.Nights()).String() + " for " + xwidget.CountOf(dates.Nights(), "night", "nights")
-		p.showFree(&d, dates, today)
+		p.showFree(&d, dates, now)
 		if !offered {
 			p.free.Set(look.Neutral, "Not currently offered")
 			p.trouble.Hidden = true
@@ -59,8 +60,8 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, today ma
 }
 
 // showFree shows whether the nights can be requested, or which of the host's terms prevents it.
-func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, today marketplace.Date) {
-	f, nights := &d.Facts, dates.Nights()
+func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now marketplace.Instant) {
+	f, nights, today := &d.Facts, dates.Nights(), now.Date()
 	trouble := ""
 	switch {
 	case dates.From < today:
@@ -78,7 +79,10 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, tod
 		trouble = "You must request this room at least " + xwidget.CountOf(f.NoticeDays, "day", "days") + " in advance. " +
 			"The earliest arrival date is " + (today + marketplace.Date(f.NoticeDays)).Long() + "."
 	}
-	switch {
+	switch reopening := d.CheckReopening(dates, nil, now); {
+	case trouble == "" && reopening != nil:
+		p.free.Set(look.Warning, "A booking is waiting to reopen")
+		trouble = marketplace.Sentence(reopening)
 	case trouble == "" && dates.From < d.HostAwayUntil():
 		p.free.Set(look.Warning, "Host may be unavailable")
 		trouble = "The host recently said that they are not available. Check with them before you send a request."

@@ -167,7 +167,7 @@ func (s *screen) showPrice() {
 	expected, known := s.desk.Reference().MappedArea(s.d.Facts.Outcode)
 	s.price.area.Hidden = !known || expected.Area == s.d.Facts.Area
 	s.price.area.Content = region.Mismatch{Outcode: s.d.Facts.Outcode, Area: s.d.Facts.Area, Expected: expected}.Reason()
-	s.price.show(s.d, s.stay.Dates, s.today(), s.closed() == "")
+	s.price.show(s.d, s.stay.Dates, marketplace.InstantOf(s.desk.Now()), s.closed() == "")
 }
 
 func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }

@@ -183,6 +183,7 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 	apart := c.how.Apart
 	c.mu.Unlock()
 	now := ui.Sharing{Alone: apart || others == 0, Linked: st.Linked(), Waits: whole(st.Changes()), Photos: st.Photos, Clock: st.Clock, With: st.SharedBy, At: st.SharedAt}
+	now.ForNode = st.PhotosForNode
 	for _, p := range st.Peers {
 		if p.Linked {
 			now.Coming = max(now.Coming, whole(p.Lacks))

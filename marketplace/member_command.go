@@ -385,3 +385,8 @@ func OnlyHere(changes, photos int) string {
 	}
 	return strings.Join(what, " and ") + " are only on this computer"
 }
+
+// PhotosOnTheirWay says that the always-on computer has not confirmed some photos.
+func PhotosOnTheirWay(photos int) string {
+	return "The always-on computer is still waiting for " + count(photos, "photo")
+}

@@ -26,26 +26,79 @@ func (s *Status) countPhotos(unshared []sqlite.OwnPhoto) {
 	}
 }
 
-// pollPhotos saves confirmations of photos, has the node probe for the rest, and returns the rest.
-func (s *Service) pollPhotos(ctx context.Context, counts func(oplog.DeviceID) bool) ([]sqlite.OwnPhoto, error) {
+// pollPhotos saves confirmations of photos, has the node probe for the rest, and returns the unshared ones. No peer is in
+// step while it has a photo to confirm.
+func (s *Service) pollPhotos(ctx context.Context, now *Status, counts func(oplog.DeviceID) bool) ([]sqlite.OwnPhoto, error) {
+	nodes, err := s.photoNodes(ctx, counts)
+	if err != nil {
+		return nil, err
+	}
+	s.saveConfirmed(ctx, nodes)
+	alone, err := unshared(ctx, s.store, counts)
+	if err != nil {
+		return nil, err
+	}
+	probes := probesOf(alone, oplog.DeviceID{})
+	linked := slices.IndexFunc(now.Peers, func(p Peer) bool { return p.Linked && slices.Contains(nodes, p.Device) })
+	if linked >= 0 || len(nodes) > 0 && s.Status().PhotosForNode > 0 {
+		rest, err := s.store.PhotosNotAt(ctx, nodes)
+		if err != nil {
+			return nil, err
+		}
+		if now.PhotosForNode = len(rest); linked >= 0 && len(rest) > 0 {
+			now.Peers[linked].InStep = false
+			if len(alone) == 0 { // those with no copy go first
+				probes = probesOf(rest, now.Peers[linked].Device)
+			}
+		}
+	}
+	for i := range now.Peers {
+		p := &now.Peers[i]
+		if p.InStep = p.InStep && len(alone) == 0; p.InStep {
+			now.InStep++
+		}
+	}
+	if !slices.Equal(probes, s.probed) {
+		s.probed = probes
+		s.node.Unshared(slices.Clone(probes))
+	}
+	return alone, nil
+}
+
+func probesOf(photos []sqlite.OwnPhoto, to oplog.DeviceID) []replica.Photo {
+	probes := make([]replica.Photo, len(photos))
+	for i, p := range photos {
+		probes[i] = replica.Photo{ID: replica.BlobID(p.ID), Size: p.Size, To: to}
+	}
+	return probes
+}
+
+// photoNodes returns the always-on computers, one of which should hold every photo that is here. A copy on a desktop is
+// not enough, because that may stay off. Always-on computers fetch from each other without being asked.
+func (s *Service) photoNodes(ctx context.Context, counts func(oplog.DeviceID) bool) (nodes []oplog.DeviceID, _ error) {
+	if s.alwaysOn {
+		return nil, nil
+	}
+	published, err := s.store.Nodes(ctx)
+	for _, n := range published {
+		if counts(n.Device) {
+			nodes = append(nodes, n.Device)
+		}
+	}
+	return nodes, err
+}
+
+// saveConfirmed saves the confirmations since the last poll. After an error the next poll tries again.
+func (s *Service) saveConfirmed(ctx context.Context, nodes []oplog.DeviceID) {
 	s.mu.Lock()
 	held := s.held
 	s.mu.Unlock()
-	if s.store.NoteHolders(ctx, held) == nil { // else the next poll tries again
+	byNodes := slices.DeleteFunc(slices.Clone(held), func(p sqlite.OwnPhoto) bool { return !slices.Contains(nodes, p.Holder) })
+	if s.store.NoteHolders(ctx, held) == nil && s.store.NoteNodeHolders(ctx, byNodes) == nil {
 		s.mu.Lock()
 		s.held = s.held[len(held):]
 		s.mu.Unlock()
 	}
-	waiting, err := unshared(ctx, s.store, counts)
-	if err == nil && !slices.Equal(waiting, s.probed) {
-		s.probed = waiting
-		photos := make([]replica.Photo, len(waiting))
-		for i, p := range waiting {
-			photos[i] = replica.Photo{ID: replica.BlobID(p.ID), Size: p.Size}
-		}
-		s.node.Unshared(photos)
-	}
-	return waiting, err
 }
 
 // recordPhotos records which local photos a bundle's exporter holds.

@@ -60,3 +60,22 @@ func TestAHolderIsReplacedOnceAnotherAnswersInItsPlace(t *testing.T) {
 		}
 	}
 }
+
+func TestUpToDateMeansThatTheNodeHasEveryPhoto(t *testing.T) {
+	for _, sender := range []string{"owner", "carrier"} {
+		owner := found(t)
+		carrier, node := join(t, invited(t, owner, lead)), join(t, invited(t, owner, host))
+		carry(t, carrier, owner)
+		carry(t, node, owner, node)
+		do(t, node, marketplace.PlaceNode{Addresses: []string{"127.0.0.1:1"}})
+		photo := room(t, owner)
+		carry(t, node, owner, carrier, owner) // the owner knows of a copy
+		// Without AlwaysOn it fetches nothing unasked, like a node that is too busy to have begun.
+		service := start(t, node)
+		once(t, map[string]*sqlite.Store{"owner": owner, "carrier": carrier}[sender], at(node, service))
+		if _, here, err := node.Blob(t.Context(), photo); err != nil || !here {
+			t.Errorf("the %s was up to date before the node had the photo (%v)", sender, err)
+		}
+		stop(t, service)
+	}
+}

@@ -67,7 +67,7 @@ type Service struct {
 	greetings []greeting       // since the last poll, in order
 
 	polling sync.Mutex // held during a poll; it guards what follows
-	probed  []sqlite.OwnPhoto
+	probed  []replica.Photo
 	found   findings
 	repairs repairs
 

@@ -54,6 +54,9 @@ type Status struct {
 	PhotosAlone int                  `json:"photos_alone,omitzero"` // those of them whose entries are shared
 	Clock       marketplace.ClockOff `json:"clock,omitzero"`
 
+	// PhotosForNode counts the photos here that an always-on computer was offered and has not confirmed.
+	PhotosForNode int `json:"photos_for_node,omitzero"`
+
 	// Elsewhere is true where another process on the folder is connected; Problem is the sentence on why none is.
 	Elsewhere bool   `json:"-"`
 	Problem   string `json:"-"`
@@ -230,7 +233,6 @@ func (s *Service) poll(ctx context.Context) {
 			peer.Linked, peer.InStep, peer.Lacks, peer.Owes = true, l.InStep && !l.Fetching, l.Lacks, l.Owes
 			peer.In, peer.Out, peer.InSpeed, peer.OutSpeed = l.In, l.Out, l.InSpeed, l.OutSpeed
 			if peer.InStep {
-				now.InStep++
 				s.caughtUp.Store(true)
 			}
 			confirmed = append(confirmed, Holder{p.Device, l.Own})
@@ -248,7 +250,7 @@ func (s *Service) poll(ctx context.Context) {
 		return
 	}
 	counts := func(id oplog.DeviceID) bool { return s.admission.Standing(id) == replica.Member && !gone[id] }
-	photos, err := s.pollPhotos(ctx, counts)
+	photos, err := s.pollPhotos(ctx, &now, counts)
 	if err != nil {
 		return
 	}
@@ -295,6 +297,7 @@ func (s *Service) poll(ctx context.Context) {
 // same reports whether two statuses are equal, ignoring times and traffic.
 func (s Status) same(o Status) bool {
 	return s.Connected == o.Connected && s.Device == o.Device && s.Listens == o.Listens && s.PortTaken == o.PortTaken && s.Elsewhere == o.Elsewhere && s.Problem == o.Problem && s.Entries == o.Entries && s.Pool == o.Pool && s.InStep == o.InStep && s.Own == o.Own &&
+		s.PhotosForNode == o.PhotosForNode &&
 		s.Proxy == o.Proxy && s.Photos == o.Photos && s.Clock == o.Clock && s.Shared == o.Shared && s.Trouble == o.Trouble && s.TroubleAt == o.TroubleAt && s.Ahead == o.Ahead && slices.EqualFunc(s.Peers, o.Peers, func(a, b Peer) bool {
 		a.Seen, a.In, a.Out, a.InSpeed, a.OutSpeed = b.Seen, b.In, b.Out, b.InSpeed, b.OutSpeed
 		return a == b

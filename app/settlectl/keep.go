@@ -194,6 +194,7 @@ func (c *statusCmd) Run(e *env) error {
 			TroubleAt  string   `json:"trouble_at,omitempty"`
 			Proxy      string   `json:"proxy_problem,omitempty"`
 			Photos     int      `json:"photos_to_be_shared"`
+			ForNode    int      `json:"photos_for_node,omitempty"`
 			Clock      int64    `json:"clock_ahead_seconds,omitempty"`
 
 			Mail mail.Status `json:"mail,omitzero"`
@@ -201,7 +202,7 @@ func (c *statusCmd) Run(e *env) error {
 			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, list(me.Roles.Names()), me.Device.String(), s.Dir(), size, len(vector),
 			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], lost == nil,
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
-			shared.Proxy, shared.Photos, int64(shared.Clock.Ahead.Seconds()), emails,
+			shared.Proxy, shared.Photos, shared.PhotosForNode, int64(shared.Clock.Ahead.Seconds()), emails,
 		}
 		return e.answer(out, func(p *paper) {
 			lines(p, "System", out.System, "You", fmt.Sprintf("%s, %s (%s)", me.Name, me.OrgName, strings.Join(out.Roles, ", ")), "Data folder", out.Folder,
@@ -231,6 +232,8 @@ func sharedWords(s replication.Status) string {
 	switch {
 	case s.Waits() > 0:
 		return marketplace.OnlyHere(int(s.Changes()), s.Photos) + "."
+	case s.PhotosForNode > 0:
+		return marketplace.PhotosOnTheirWay(s.PhotosForNode) + "."
 	case s.SharedAt.IsZero():
 		return "All changes have been shared."
 	}

@@ -61,6 +61,8 @@ func (c *peersCmd) Run(e *env) error {
 			switch {
 			case p.InStep:
 				state = "up to date"
+			case p.Linked && p.Lacks+p.Owes == 0:
+				state = "checking changes and photos"
 			case p.Linked:
 				state = fmt.Sprintf("changes: %d to receive, %d to send", p.Lacks, p.Owes)
 				if idle, told := p.TakesNothing(time.Now()); told {

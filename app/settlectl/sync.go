@@ -66,7 +66,7 @@ func (e *env) catchUp(s *sqlite.Store, o replication.Options, timeout time.Durat
 	}
 	out := syncOut{done, status.InStep, after.Entries(), after.Entries() - min(before.Entries(), after.Entries()), status.Waits(), status.Photos}
 	if err := e.answer(out, func(p *paper) {
-		if out.Peers == 0 {
+		if !done {
 			p.f("This computer has %s in total (%d new).\n", plural.Count(int(out.Entries), "change", "changes"), out.New)
 			return
 		}
@@ -106,13 +106,16 @@ func notInStep(s replication.Status) string {
 			lacks, owes = max(lacks, p.Lacks), max(owes, p.Owes)
 		}
 	}
+	onlyPhotos := s.Linked() > 0 && lacks+owes+s.Changes() == 0
 	switch sentence := trouble(s); {
 	case s.Trouble == replication.TroubleCopied, s.Trouble == replication.TroubleDisk,
 		s.Trouble == replication.TroubleRevoked, s.Trouble == replication.TroubleUsed: // the refused link may not have closed yet
 		return sentence
-	case s.InStep > 0 && s.Changes() == 0 && s.Photos > 0:
+	case onlyPhotos && s.Photos > 0:
 		return marketplace.OnlyHere(0, s.Photos) + ". All other changes have been shared. " +
 			"Sharing will continue when you connect again."
+	case onlyPhotos && s.PhotosForNode > 0:
+		return marketplace.PhotosOnTheirWay(s.PhotosForNode) + ". Sharing will continue when you connect again."
 	case s.Linked() > 0 && lacks > 0:
 		return fmt.Sprintf("This computer has received %d of %d changes so far. Sharing will continue when you connect again.", s.Entries, s.Entries+lacks)
 	case s.Linked() > 0 && owes > 0:

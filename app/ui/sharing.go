@@ -18,6 +18,7 @@ type Sharing struct {
 	Linked  int  // computers that are connected now
 	Waits   int  // changes made here that no other computer is known to hold
 	Photos  int  // and photos
+	ForNode int  // photos that the always-on computer has not confirmed
 	Coming  int  // remote changes not yet received
 	With    int  // computers that were up to date at the last full sync
 	At      time.Time
@@ -40,6 +41,8 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 		return look.IconRefresh, "Your work is saved. The other computer is busy, so Settle is waiting to share.", false
 	case s.Linked == 0 && s.Waits+s.Photos > 0:
 		return look.IconOffline, "Working offline. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
+	case s.Linked == 0 && s.ForNode > 0:
+		return look.IconOffline, "Working offline. " + marketplace.PhotosOnTheirWay(s.ForNode) + ".", false
 	case s.Linked == 0 && s.At.IsZero():
 		return look.IconOffline, "Working offline. Saved on this computer.", false
 	case s.Linked == 0:
@@ -48,6 +51,8 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 		return look.IconRefresh, "Your work is saved. Receiving " + xwidget.CountOf(s.Coming, "change", "changes") + ".", false
 	case s.Waits+s.Photos > 0:
 		return look.IconRefresh, "Sharing now. " + marketplace.OnlyHere(s.Waits, s.Photos) + ".", false
+	case s.ForNode > 0:
+		return look.IconRefresh, "Sharing now. " + marketplace.PhotosOnTheirWay(s.ForNode) + ".", false
 	case s.With == 0:
 		return look.IconRefresh, "Your work is saved. Checking " + xwidget.CountOf(s.Linked, "computer", "computers") + " for changes.", false
 	}

@@ -125,12 +125,37 @@ func (s *Store) OwnPhotos(ctx context.Context) (all []OwnPhoto, err error) {
 
 // NoteHolders records which peers hold the photos that were added here.
 func (s *Store) NoteHolders(ctx context.Context, photos []OwnPhoto) error {
+	return s.noteHolders(ctx, `UPDATE own_photo SET holder = ? WHERE blob = ?`, photos)
+}
+
+// NoteNodeHolders records which always-on computers hold photos, wherever they were added.
+func (s *Store) NoteNodeHolders(ctx context.Context, photos []OwnPhoto) error {
+	return s.noteHolders(ctx, `INSERT OR REPLACE INTO node_photo (holder, blob) VALUES (?, ?)`, photos)
+}
+
+// PhotosNotAt returns the id and size of each stored photo that a room shows and none of the nodes has confirmed.
+func (s *Store) PhotosNotAt(ctx context.Context, nodes []oplog.DeviceID) (all []OwnPhoto, err error) {
+	var keys []byte
+	for _, node := range nodes {
+		keys = append(keys, node[:]...)
+	}
+	err = s.readers.look(ctx, func(q querier) error {
+		all, err = collect(ctx, q, `SELECT b.id, length(b.bytes) FROM blob b
+			WHERE NOT EXISTS (SELECT 1 FROM node_photo n WHERE n.blob = b.id AND instr(?, n.holder))
+			AND EXISTS (SELECT 1 FROM photo WHERE photo.blob = b.id) ORDER BY b.id`,
+			[]any{keys}, func(p *OwnPhoto) []any { return []any{&p.ID, &p.Size} })
+		return err
+	})
+	return all, err
+}
+
+func (s *Store) noteHolders(ctx context.Context, statement string, photos []OwnPhoto) error {
 	if len(photos) == 0 {
 		return nil
 	}
 	return s.writeLazy(ctx, func(t *tx) error {
 		for _, p := range photos {
-			if err := t.exec(ctx, `UPDATE own_photo SET holder = ? WHERE blob = ?`, p.Holder, p.ID); err != nil {
+			if err := t.exec(ctx, statement, p.Holder, p.ID); err != nil {
 				return err
 			}
 		}

@@ -103,7 +103,9 @@ func (t *tx) deleteUnusedPhoto(ctx context.Context, p unusedPhoto) error {
 			return t.releasePhoto(ctx, p.id, photoDoubt, member || !p.own)
 		}
 	}
-	for _, statement := range []string{`DELETE FROM blob WHERE id = ?`, `DELETE FROM own_photo WHERE blob = ?`, forget} {
+	for _, statement := range []string{
+		`DELETE FROM blob WHERE id = ?`, `DELETE FROM own_photo WHERE blob = ?`, `DELETE FROM node_photo WHERE blob = ?`, forget,
+	} {
 		if err := t.exec(ctx, statement, p.id); err != nil {
 			return err
 		}

@@ -210,6 +210,9 @@ func (e *Engine) onBlob(l *link, b []byte) Reason {
 		return NoReason
 	}
 	e.blobs.drop(f)
+	if !e.c.AlwaysOn { // so that it is not offered back
+		e.emit(Notice{Kind: PhotoHeld, Link: l.id, Peer: l.peer, Blob: f.id})
+	}
 	task(e, func(id TaskID) Task { return StoreBlob{ID: id, Blob: f.bytes} }, func(done BlobStored) {
 		if done.Err != nil {
 			e.emit(Notice{Kind: DiskFailed, Err: done.Err})

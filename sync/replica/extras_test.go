@@ -239,3 +239,30 @@ func TestManyWantedPhotosAreBounded(t *testing.T) {
 		t.Errorf("%d photos were asked for", asked)
 	}
 }
+
+func TestALinkIsFetchingUntilThePeerHasAnsweredForMissingParts(t *testing.T) {
+	for _, peerHasIt := range []bool{true, false} {
+		theirs, draft := replicatest.New(nil), replicatest.WithText(replicatest.Draft(1, 50), "by the park")
+		if _, err := theirs.Write(replicatest.Key("host"), replicatest.Noon, draft); err != nil {
+			t.Fatal(err)
+		}
+		ours := theirs.Copy()
+		ours.Lose(replica.Place{Device: replicatest.ID("host"), Seq: 1})
+		if !peerHasIt {
+			theirs = ours.Copy()
+		}
+		w := slow(2)
+		a, ca := add(w, "left", ours)
+		b, _ := add(w, "right", theirs)
+		w.Dial(a, b)
+		done := false
+		for step := 0; step < 10_000 && !done; step++ {
+			w.Run(time.Millisecond)
+			peers := ca.Engine.Peers()
+			done = len(peers) == 1 && peers[0].InStep && !peers[0].Fetching
+		}
+		if owed, _ := ca.Disk.Owed(t.Context(), 9); !done || (len(owed) == 0) != peerHasIt {
+			t.Errorf("the peer has the part: %v; done: %v; owed: %d", peerHasIt, done, len(owed))
+		}
+	}
+}

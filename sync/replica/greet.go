@@ -103,7 +103,7 @@ func (e *Engine) finishHandshake(l *link) {
 		clear(l.view.differ)
 		e.list(l, 0)
 	}
-	e.parts.due, e.parts.after = true, e.now
+	e.parts.due, e.parts.inVain, e.parts.after = true, false, e.now
 	e.retryBlobs(l)
 	e.compareClocks(l, l.hello.at)
 }

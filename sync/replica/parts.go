@@ -21,12 +21,20 @@ type partFetcher struct {
 	asked   []Place         // what has not been answered yet
 	since   time.Time
 	storing bool
+	inVain  bool // nobody had the last batch, and no peer or entry has come since
 
 	suppliers suppliers
 }
 
 // partsBytes is the read size for a frame of parts. It leaves room for one more part of the largest size.
 const partsBytes = 48 << 10
+
+// exchangesParts reports whether missing parts may still travel over a link. A node has too many links to hold them all
+// up for that, and stays connected anyway.
+func (e *Engine) exchangesParts(l *link) bool {
+	w := &e.parts
+	return len(l.answers.parts) > 0 || w.due && !w.inVain && (!e.c.AlwaysOn || w.link == l)
+}
 
 // fetchParts requests the current batch or reads the next.
 func (e *Engine) fetchParts() {
@@ -49,7 +57,7 @@ func (e *Engine) fetchParts() {
 		return
 	}
 	if len(w.batch) > 0 && !w.found { // nobody has these now
-		w.batch, w.after = nil, e.now.Add(e.c.Limits.Retry)
+		w.batch, w.after, w.inVain = nil, e.now.Add(e.c.Limits.Retry), true
 		w.suppliers.nextRound(len(e.links))
 		return
 	}
@@ -90,7 +98,7 @@ func (e *Engine) onParts(l *link, b []byte) Reason {
 	if len(got) == 0 {
 		return NoReason
 	}
-	w.found = true
+	w.found, w.inVain = true, false
 	w.suppliers.note(l)
 	w.batch = slices.DeleteFunc(w.batch, func(at Place) bool {
 		return slices.ContainsFunc(got, func(p Part) bool { return p.Place == at })

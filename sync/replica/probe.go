@@ -3,15 +3,20 @@ package replica
 import (
 	"slices"
 	"time"
+
+	"settle.example/settle/sync/oplog"
 )
 
 // Photo is a photo with its size in bytes.
 type Photo struct {
 	ID   BlobID
 	Size int
+	To   oplog.DeviceID // the only peer that is to hold it; zero for any
 }
 
-// Unshared lists the local photos that no peer is known to hold. It replaces the previous list. [PhotoHeld] reports
+func (l *link) shouldHold(p Photo) bool { return p.To == oplog.DeviceID{} || p.To == l.peer }
+
+// Unshared lists the local photos that a peer has yet to confirm. It replaces the previous list. [PhotoHeld] reports
 // each one that a peer confirms.
 type Unshared struct{ Photos []Photo }
 
@@ -41,15 +46,16 @@ func (e *Engine) probeSoon(l *link) {
 // probe asks for the next photo, once the peer has the entries that name it.
 func (e *Engine) probe(l *link) {
 	p := &l.probing
-	if len(e.unshared) == 0 || !l.member() || l.blobAsked != nil || l.view.confirmed < e.logs.held[e.c.Self].Seq {
+	if !slices.ContainsFunc(e.unshared, l.shouldHold) || !l.member() || l.blobAsked != nil || l.view.confirmed < e.logs.held[e.c.Self].Seq {
 		return
 	}
 	if len(p.todo) == 0 {
 		if e.now.Before(p.next) {
 			return
 		}
+		p.todo = slices.DeleteFunc(slices.Clone(e.unshared), func(p Photo) bool { return !l.shouldHold(p) })
 		// An older peer caches its last answer. Asking for a photo that does not exist evicts it.
-		p.todo = append(slices.Clone(e.unshared), Photo{Size: 1})
+		p.todo = append(p.todo, Photo{Size: 1})
 	}
 	p.asked, p.todo = &p.todo[0], p.todo[1:]
 	l.blobAsked = &p.asked.ID

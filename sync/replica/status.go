@@ -16,7 +16,7 @@ type PeerState struct {
 	Own      uint64    // local entries that the peer has confirmed
 	Lacks    uint64    // entries that the peer has and this replica does not
 	Owes     uint64    // entries that this replica has and the peer does not
-	Fetching bool      // a photo is on its way from the peer
+	Fetching bool      // a photo is on its way from the peer, or private parts are still being exchanged
 	Since    time.Time // when the link opened
 	Last     time.Time // when the last frame came; zero: none yet
 	In, Out  uint64    // bytes of frames received and sent
@@ -37,7 +37,7 @@ func (e *Engine) Peers() []PeerState {
 			Link: l.id, Peer: l.peer, Dialled: l.dialled, Standing: l.standing, InStep: l.confirmed(), Own: l.view.confirmed,
 			Since: l.since, Last: l.last, In: l.in, Out: l.out, InSpeed: l.inRate.speed, OutSpeed: l.outRate.speed,
 		}
-		s.Fetching = l.blobAsked != nil && l.probing.asked == nil
+		s.Fetching = l.blobAsked != nil && l.probing.asked == nil || e.exchangesParts(l)
 		for d, m := range l.view.differ {
 			theirs, ours := e.logs.limit(d, m.seq), e.logs.held[d].Seq
 			if theirs > ours {

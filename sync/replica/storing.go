@@ -67,7 +67,7 @@ func (e *Engine) stored(runs []*oplog.Run, done StoreDone) {
 		}
 	}
 	if done.Stored.Owed > 0 {
-		e.parts.due, e.parts.after = true, e.now.Add(e.c.Limits.Quiet)
+		e.parts.due, e.parts.inVain, e.parts.after = true, false, e.now.Add(e.c.Limits.Quiet)
 	}
 	if len(done.Stored.Held) > 0 && e.c.AlwaysOn && !e.blobs.due {
 		e.blobs.due, e.blobs.after = true, e.now.Add(e.c.Limits.Quiet)

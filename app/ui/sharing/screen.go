@@ -122,6 +122,8 @@ func (s State) waits() string {
 	case s.Waits > 0:
 		return xwidget.FormatCount(s.Waits) + " changes will be shared when Settle connects to another computer. " +
 			"They are saved here and will not be lost if you close Settle."
+	case s.ForNode > 0:
+		return marketplace.PhotosOnTheirWay(s.ForNode) + ". Keep Settle open and connected, so that other people can see every photo."
 	case s.Coming > 0:
 		return "Settle is receiving " + xwidget.CountOf(s.Coming, "change", "changes") + " from other computers."
 	}

@@ -46,3 +46,24 @@ const (
 	// WaitingForContact is about the user's own email address or phone number.
 	WaitingForContact = "Saved, but waiting for a recruitment lead’s computer or your other computer to connect"
 )
+
+// AccessAdvice is like the function of that name, for a change of roles. A coordinator's computer gives access at once.
+func (c ChangeRoles) AccessAdvice(by Roles, was Person) string {
+	if by.Has(RoleCoordinator) || c.Org == was.Org && !(c.Roles&^was.Roles).Has(RoleLead|RoleCoordinator) {
+		return ""
+	}
+	return AccessAdvice(by, c.Roles)
+}
+
+// AccessAdvice tells someone who invites a person with these roles who must open Settle afterwards. It is empty if
+// nobody must.
+func AccessAdvice(inviter, invited Roles) string {
+	const why = " Until then, they can start work but cannot read earlier names, addresses or messages."
+	switch {
+	case !invited.Has(RoleLead | RoleCoordinator):
+		return ""
+	case inviter.Has(RoleCoordinator):
+		return "After this person has joined, open Settle on this computer and let it connect." + why
+	}
+	return "Once this person is using Settle in this role, ask a coordinator to open Settle and let it connect." + why
+}

@@ -203,6 +203,8 @@ type BookingDetail struct {
 
 	// On a host's later computer: see [WaitingForGuest] and [WaitingForHome].
 	AwaitsGuest, AwaitsAddress bool
+	// These say what was sent but cannot be shown here, and what to do. They are usually empty.
+	UnreadableMessages, UnreadableAddress string
 }
 
 // BookingAction is something that can be done with a booking now.

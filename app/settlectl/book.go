@@ -74,7 +74,7 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 
 func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 	e.warn(d.Cautions...)
-	e.warn(d.Clearance.Warning(), d.Tenancy, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
+	e.warn(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
 	return e.answer(struct {
 		Booking  string   `json:"booking"`
 		State    string   `json:"state"`

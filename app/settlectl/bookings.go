@@ -230,7 +230,11 @@ func showHistory(p *paper, d *marketplace.BookingDetail, letters []marketplace.L
 	}
 }
 
-// awaitedIn says what a host's later computer has not received yet.
+// awaitedIn says what this computer has not received, or cannot read.
 func awaitedIn(d *marketplace.BookingDetail) string {
-	return strings.TrimSpace(known(d.AwaitsGuest, marketplace.WaitingForGuest) + " " + known(d.AwaitsAddress, marketplace.WaitingForHome))
+	said := []string{
+		known(d.AwaitsGuest, marketplace.WaitingForGuest), known(d.AwaitsAddress, marketplace.WaitingForHome),
+		d.UnreadableMessages, d.UnreadableAddress,
+	}
+	return strings.Join(strings.Fields(strings.Join(said, " ")), " ")
 }

@@ -45,7 +45,7 @@ func (c *inviteCmd) Run(e *env) error {
 	if err := c.check(); err != nil {
 		return err
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		command := marketplace.InvitePerson{Name: c.Person, Org: string(c.Org), Roles: c.Roles, Found: c.Found}
 		if c.Days > 0 {
 			command.Until = marketplace.InstantOf(e.time().AddDate(0, 0, c.Days))
@@ -77,7 +77,7 @@ func (c *inviteCmd) Run(e *env) error {
 				return err
 			}
 		}
-		if err := e.warnOfAccess(s, command, person); err != nil {
+		if err := e.warnOfAccess(s, me, command, person); err != nil {
 			return err
 		}
 		out := invitationOut{marketplace.SubjectOf(ref).String(), person.String(), i.Person, c.Out, code, instant(command.Until), []string{}}

@@ -96,9 +96,12 @@ func (e *env) adviseOnLeaver(r *marketplace.MemberRow) {
 }
 
 // warnOfAccess says whose access an invitation gives, or that a new member has the name of an existing one.
-func (e *env) warnOfAccess(s *sqlite.Store, c marketplace.InvitePerson, invited marketplace.ID) error {
+func (e *env) warnOfAccess(s *sqlite.Store, me marketplace.Me, c marketplace.InvitePerson, invited marketplace.ID) error {
 	rows, err := s.Members(e.ctx)
 	for _, r := range rows {
+		if advice := marketplace.AccessAdvice(me.Roles, r.Person.Roles); r.Person.ID == invited && advice != "" {
+			e.say("%s", advice)
+		}
 		switch {
 		case r.Person.ID == c.Person && !r.This:
 			e.say("This invitation gives access as %s (%s; %s). Before you send it, check that it was really them who asked. "+

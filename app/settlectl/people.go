@@ -55,7 +55,7 @@ type memberRolesCmd struct {
 
 // Run changes it.
 func (c *memberRolesCmd) Run(e *env) error {
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		rows, err := s.Members(e.ctx)
 		if err != nil {
 			return err
@@ -65,14 +65,19 @@ func (c *memberRolesCmd) Run(e *env) error {
 			return err
 		}
 		change := marketplace.ChangeRoles{Person: id, Org: string(c.Org), Roles: c.Roles, AtOnce: c.AtOnce}
+		var was marketplace.Person
 		for _, r := range rows {
-			if r.Person.ID == id && change.Org == "" {
-				change.Org = r.Person.Org
+			if r.Person.ID == id {
+				was = r.Person
 			}
+		}
+		if change.Org == "" {
+			change.Org = was.Org
 		}
 		if _, err := e.do(s, change); err != nil {
 			return err
 		}
+		e.warn(change.AccessAdvice(me.Roles, was))
 		return e.members(s, "")
 	})
 }

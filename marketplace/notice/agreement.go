@@ -9,6 +9,7 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/unreadable"
 )
 
 // Source is the store.
@@ -112,6 +113,8 @@ type Details struct {
 	Phone, Email, Reference, Guest string
 	Needs                          marketplace.Needs
 
+	PhoneUnreadable bool // a number may be saved for the user, but this computer cannot read it
+
 	MayAnswer bool // the user is a lead who can record the answer, unless InPerson is set
 	InPerson  bool // they have chosen to answer requests themselves
 }
@@ -130,6 +133,9 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		return err
 	}
 	contact, err := marketplace.ContactOf(v, a.Person)
+	if err == nil && a.MayAnswer && contact.Phone == "" {
+		a.PhoneUnreadable, err = unreadable.Any(v, contact.PhoneIn)
+	}
 	if a.Phone, a.Email = contact.Phone, contact.Email; err != nil || names.err != nil || a.Room.IsZero() {
 		return cmp.Or(err, names.err)
 	}
@@ -145,6 +151,9 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	sealed, err := room.Opened(v.Opened)
 	a.RoomTitle, a.Reference = cmp.Or(words[marketplace.FieldTitle], "Room in "+room.Facts.Outcode), sealed[marketplace.FieldReference]
 	a.Phone, a.Email = cmp.Or(a.Phone, sealed[marketplace.FieldPhone]), cmp.Or(a.Email, sealed[marketplace.FieldEmail])
+	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {
+		a.PhoneUnreadable, err = unreadable.Any(v, room.Sealed...)
+	}
 	return err
 }
 
@@ -163,6 +172,9 @@ func (a *Agreement) Who() string {
 func (a *Agreement) Number() string {
 	if a.OthersPhone() {
 		return "Ask the leads at " + a.OrgName + " to phone them"
+	}
+	if a.PhoneUnreadable {
+		return cmp.Or(a.Phone, "This computer cannot read their phone number yet")
 	}
 	return cmp.Or(a.Phone, "No phone number recorded")
 }

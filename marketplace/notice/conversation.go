@@ -16,11 +16,12 @@ type ConversationSource interface {
 type Conversation struct {
 	Unread int // messages for the user that this computer can open
 
-	Reader        string // the host or the lead; empty if the room has no host or the lead has left
-	Phone         string // theirs, if the user may see it
-	WithoutSettle bool   // the reader is a host who cannot read messages
-	Unclaimed     bool   // that is only because they have not yet claimed the room
-	HostOrgName   string // set if only that trust's leads can see the host's number
+	Reader          string // the host or the lead; empty if the room has no host or the lead has left
+	Phone           string // theirs, if the user may see it
+	PhoneUnreadable bool   // see [Details]
+	WithoutSettle   bool   // the reader is a host who cannot read messages
+	Unclaimed       bool   // that is only because they have not yet claimed the room
+	HostOrgName     string // set if only that trust's leads can see the host's number
 }
 
 // Advice tells the writer who hears of a message. It only suggests phoning if it can give a number.
@@ -34,6 +35,8 @@ func (c Conversation) Advice() string {
 		return fmt.Sprintf("%s Phone them on %s instead.", cannotRead, c.Phone)
 	case c.WithoutSettle && c.HostOrgName != "":
 		return fmt.Sprintf("%s Ask the leads at %s to contact them.", cannotRead, c.HostOrgName)
+	case c.WithoutSettle && c.PhoneUnreadable:
+		return cannotRead + " This computer cannot read their phone number yet."
 	case c.WithoutSettle:
 		return cannotRead + " No phone number is recorded for them."
 	case c.Reader == "":

@@ -50,6 +50,8 @@ func decide(m Message, s subject, q *question, now marketplace.Instant) Item {
 	it.Outcome, it.command = Ready, n.Answer(it.says == saysYes)
 	switch {
 	case it.says != saysYes || !n.AsksDriver():
+	case n.Phone == "" && n.PhoneUnreadable:
+		it.Reason = "This computer cannot read this driver’s phone number yet, so the arrival pack will not have it."
 	case n.Phone == "":
 		it.Reason = "No phone number is recorded for this driver, so the arrival pack will not have one."
 	default:

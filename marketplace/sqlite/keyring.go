@@ -30,6 +30,14 @@ func (k *keyring) forget() {
 	k.filled, k.keys, k.later = false, nil, laterKeys{}
 }
 
+// has must follow a call of ringKeys.
+func (k *keyring) has(r *marketplace.Ring) bool {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	_, open := k.keys[ringID(r)]
+	return open
+}
+
 // ringKeys returns the keys that open sealed fields: the device's key first, then its ring keys.
 func (s *Store) ringKeys(ctx context.Context, q querier) ([]identity.Key, error) {
 	self := s.device()

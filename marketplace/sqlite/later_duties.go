@@ -18,30 +18,6 @@ import (
 // to that member about their own rooms, offers or contact details. So the member gets nothing that they could not read
 // before. Concerns are sealed to keys that no ring holds, and an erased box has no key.
 
-// withoutRing returns the keys of a member's computers that have not been granted their ring yet.
-func (s *sealer) withoutRing(ctx context.Context, a marketplace.Audience) ([]identity.Recipient, error) {
-	to, known := s.ungranted[a]
-	if known || a.Ring != marketplace.RingPerson {
-		return to, nil
-	}
-	if devices := s.t.ringDevices(a); len(devices) > 1 {
-		if r, ok := s.t.sys.RingFor(a); ok {
-			missing, err := s.t.ungranted(ctx, &r, devices)
-			if err != nil {
-				return nil, err
-			}
-			for _, d := range missing {
-				to = append(to, d.Recipient)
-			}
-		}
-	}
-	if s.ungranted == nil {
-		s.ungranted = map[marketplace.Audience][]identity.Recipient{}
-	}
-	s.ungranted[a] = to
-	return to, nil
-}
-
 // withReaders adds a message's readers to its sealed fields.
 func withReaders(fields map[marketplace.Field]string, to []identity.Recipient) map[marketplace.Field]string {
 	ids := make([]string, len(to))

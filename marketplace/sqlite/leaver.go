@@ -92,6 +92,9 @@ func (t *tx) watchLeaver(person marketplace.ID) {
 }
 
 func (a *asking) readHandovers(ctx context.Context, rows *taskrows.Rows) (err error) {
+	if rows.Granters, err = a.granters(ctx); err != nil {
+		return err
+	}
 	if rows.Awaited, err = a.countAwaited(ctx); err == nil {
 		rows.Leavers, err = leaver.NewsFor(trialView{ctx, a})
 	}

@@ -150,6 +150,7 @@ func (a *asking) fillHostAsReader(ctx context.Context, c *notice.Conversation, r
 		return err
 	}
 	c.Reader, c.Phone, c.WithoutSettle = cmp.Or(host.Name, "The host"), host.Phone, !a.sys.Reachable(r.Facts.Host)
+	c.PhoneUnreadable = host.PhoneUnreadable
 	c.Unclaimed = r.Facts.Host.IsZero() && a.sys.Reachable(r.Owner)
 	if !host.MayAnswer {
 		c.HostOrgName = host.OrgName

@@ -69,7 +69,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		if err := a.fillParties(ctx, &d, r); err != nil {
 			return err
 		}
-		return cmp.Or(a.fillMovedGuests(ctx, &d), a.fillSteps(ctx, &d), a.bookingWaiting(ctx, &d, r))
+		return cmp.Or(a.fillMovedGuests(ctx, &d), a.fillSteps(ctx, &d), a.bookingWaiting(ctx, &d, r), a.fillUnreadable(ctx, &d, r))
 	})
 	return d, err
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -144,10 +145,29 @@ func (a *asking) letter(ctx context.Context, entry int64) (l marketplace.Letter,
 	if err != nil {
 		return l, false, err
 	}
+	if left, err := a.hasLeftThread(ctx, fields); left || err != nil {
+		return l, false, err
+	}
 	_, author := a.sys.StandingOf(e.entry.Ref)
 	l = marketplace.Letter{
 		At: e.entry.Clock.Instant(), Mine: author.Person == a.me.Person && !author.Person.IsZero(), Text: fields[marketplace.FieldLetterText],
 	}
 	l.From, err = a.person(ctx, author.Person)
 	return l, true, err
+}
+
+// hasLeftThread reports whether a message was sealed to this computer's own key for a role that its user no longer has.
+// That key, unlike a ring's, stays in use.
+func (a *asking) hasLeftThread(ctx context.Context, fields map[marketplace.Field]string) (bool, error) {
+	me, self := a.sys.Persons[a.me.Person], a.sys.Devices[a.self]
+	if me == nil || self == nil || len(me.Terms) < 2 || !slices.Contains(readersIn(fields), identity.RingIDOf(self.Recipient)) {
+		return false, nil
+	}
+	about, _ := marketplace.ParseID(fields[marketplace.FieldLetterAbout])
+	var owner marketplace.ID
+	var guestOrg, hostOrg string
+	_, err := one(ctx, a.querier, `SELECT host, guest_org, iif(host IS NULL, host_org, guest_org) FROM booking WHERE id = ?1
+		UNION ALL SELECT o.volunteer, p.guest_org, p.guest_org FROM pairing p JOIN offer o USING (offer) WHERE p.id = ?1`,
+		[]any{about}, &owner, &guestOrg, &hostOrg)
+	return owner != me.ID && !a.actsFor(guestOrg) && !a.actsFor(hostOrg), err
 }

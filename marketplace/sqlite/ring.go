@@ -200,7 +200,7 @@ func (t *tx) ungranted(ctx context.Context, r *marketplace.Ring, devices []*mark
 	return devices, nil
 }
 
-// leadRings drafts the missing leads' ring of each organisation that has a lead with a device, if this device may
+// leadRings drafts the missing leads' ring of each organisation that has a lead, if this device may
 // create it. Without that ring, other organisations would seal their data to fallback readers instead.
 func (w *logWriter) leadRings(ctx context.Context) ([]sealedDraft, error) {
 	var orgs []string
@@ -208,6 +208,11 @@ func (w *logWriter) leadRings(ctx context.Context) ([]sealedDraft, error) {
 		actor, ok := w.t.sys.ActorOf(id)
 		if ok && !d.Revoked && actor.Roles.Has(marketplace.RoleLead) && !slices.Contains(orgs, actor.Org) {
 			orgs = append(orgs, actor.Org)
+		}
+	}
+	for _, p := range w.t.sys.Persons {
+		if makesRingAhead(w.actor, p.Roles) && !slices.Contains(orgs, p.Org) {
+			orgs = append(orgs, p.Org)
 		}
 	}
 	slices.Sort(orgs)
@@ -368,7 +373,7 @@ func (s *sealer) members(ctx context.Context, a marketplace.Audience) ([]identit
 		if compromised, err := s.t.compromised(ctx, &r); err != nil || !compromised {
 			return nil, err
 		}
-	} else if a.Ring != marketplace.RingPerson { // a group's missing ring is created by somebody who may
+	} else if a.Ring != marketplace.RingPerson && !s.t.hasLeadComputer(a) { // somebody who may will create the ring
 		return nil, nil
 	}
 	var to []identity.Recipient

@@ -18,7 +18,7 @@ type sealer struct {
 	actor marketplace.Actor
 	made  []madeRing
 
-	ungranted map[marketplace.Audience][]identity.Recipient // see withoutRing
+	ungranted cache[ringAt, []identity.Recipient] // see withoutRing
 }
 
 type madeRing struct {
@@ -105,7 +105,7 @@ func byNumber(fields map[marketplace.Field]string) map[uint]string {
 }
 
 // readers returns the recipients of a seal: the author's ring and the audiences' rings. For an audience without a ring,
-// such as a host without a device, it uses the leads who look after them. It adds a person's computers that lack their ring.
+// such as a host without a device, it uses the leads who look after them. It adds the computers that lack their ring.
 func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity.Recipient, error) {
 	if seal.Keys != nil {
 		to := make([]identity.Recipient, len(seal.Keys))
@@ -137,13 +137,6 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity
 		}
 		add(found)
 	}
-	for _, a := range append([]marketplace.Audience{own}, seal.To...) {
-		waiting, err := s.withoutRing(ctx, a)
-		if err != nil {
-			return nil, err
-		}
-		add(waiting)
-	}
 	for _, id := range seal.Devices {
 		if d := s.t.sys.Devices[id]; d != nil && !d.Revoked && !slices.Contains(to, d.Recipient) {
 			to = append(to, d.Recipient)
@@ -152,7 +145,14 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity
 	if len(to) > maxReaders {
 		return nil, marketplace.Errorf(marketplace.Refused, "You cannot send this to more than %d people. Choose fewer people.", maxReaders-1)
 	}
-	return to, nil
+	for _, a := range append([]marketplace.Audience{own}, seal.To...) {
+		waiting, err := s.withoutRing(ctx, a)
+		if err != nil {
+			return nil, err
+		}
+		add(waiting)
+	}
+	return to[:min(len(to), maxReaders)], nil // the rest can read it once they have their ring
 }
 
 // audience returns the key of an audience's ring, or fallback keys. The result may be empty.

@@ -70,6 +70,7 @@ type Store struct {
 	proofs      sync.Map // proofKey → proofResult
 	keyring     keyring
 	compromised compromisedRings
+	ungranted   cache[ringAt, []identity.Recipient]
 	fields      cache[openedKey, map[marketplace.Field]string]
 	people      fieldCache
 	births      cache[birthKey, bool] // results of bornPast

@@ -113,6 +113,8 @@ func (t *tx) concernsSelf(ctx context.Context, before *marketplace.System, entri
 		case *marketplace.MemberJoined:
 			joiner, _ := t.sys.ActorOf(e.Ref.Device)
 			return joiner.Person == me.Person || t.sys.WasNamed(joiner.Device) || t.lacksLeadsRing(joiner)
+		case *marketplace.MemberInvited:
+			return makesRingAhead(me, fact.Roles) && t.lacksLeadsRing(marketplace.Actor{Org: fact.Org, Roles: fact.Roles})
 		case *marketplace.RingMade:
 			return fact.For.Ring != marketplace.RingPerson || fact.For.Person == me.Person
 		case *marketplace.RingGranted:

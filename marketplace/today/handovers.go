@@ -4,10 +4,13 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/internal/unreadable"
 )
 
 const (
 	taskAwaitDetails  marketplace.TaskKind = "await_guest_details"
+	taskAwaitAccess   marketplace.TaskKind = "await_access"
 	taskColleagueLeft marketplace.TaskKind = "colleague_left"
 )
 
@@ -20,9 +23,35 @@ func (r *reader) findHandoverTasks() {
 				"or your other computer, has connected.",
 		})
 	}
+	if granters := r.rows.Granters; len(granters) > 0 {
+		r.addWorded(task{kind: taskAwaitAccess}, text{
+			title: granters.Ask() + ", so that you can read earlier records",
+			detail: "You can start work now. Some names, addresses, phone numbers and messages will be hidden until that " +
+				"computer connects. It only needs to connect once.",
+		})
+	}
 	for _, n := range r.rows.Leavers {
 		read := accesslog.MarkRead{Changes: []marketplace.Ref{n.Ref}}
 		r.addWorded(task{kind: taskColleagueLeft, about: read.ID()},
 			text{title: n.Title, detail: n.Detail, ways: []marketplace.Way{{Label: "Mark as read", Do: read}}})
 	}
+}
+
+// unreadableAddress explains an address that was sent but cannot be shown. Otherwise it is empty.
+func (r *reader) unreadableAddress(booking marketplace.ID) string {
+	if source, ok := r.Source.(taskrows.Unreadable); ok {
+		return r.rows.Granters.Address(source.WhyNoAddress(booking))
+	}
+	return ""
+}
+
+// unreadableMessages does the same for messages.
+func (r *reader) unreadableMessages(all []marketplace.UnreadMessage) string {
+	count := map[unreadable.Cause]int{}
+	if source, ok := r.Source.(taskrows.Unreadable); ok {
+		for _, m := range all {
+			count[source.WhyUnreadable(m.Letter)]++
+		}
+	}
+	return r.rows.Granters.Messages(count, false)
 }

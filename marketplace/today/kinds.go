@@ -106,6 +106,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"stop may not be seen on every lead’s computer", "stops may not be seen on every lead’s computer"),
 	taskAwaitStops: kind(warning, TopicSharing, "Go to Sharing",
 		"computer is waiting for information", "computers are waiting for information"),
+	taskAwaitAccess: kind(warning, TopicSharing, "Go to Sharing",
+		"computer is waiting for access to earlier records", "computers are waiting for access to earlier records"),
 	taskAwaitDetails: kind(followUp, TopicSharing, "Go to Sharing",
 		"computer is waiting for your guests’ details", "computers are waiting for your guests’ details"),
 	taskColleagueLeft: kind(followUp, TopicPeople, "View people",

@@ -34,8 +34,8 @@ func (r *reader) messageText(all []marketplace.UnreadMessage) text {
 		t.title = fmt.Sprintf("You have %d new messages about %s", len(all), row.Guest)
 		t.detail = fmt.Sprintf("%s sent the latest on %s, about the booking for %s.", author, last.At, quoted(row.RoomTitle))
 	}
-	if fields, err := r.View().Opened(all[0].Letter); err == nil && len(fields) == 0 {
-		t.detail += " This computer cannot open the message yet. If it does not appear, reply to ask for it again."
+	if why := r.unreadableMessages(all); why != "" {
+		t.detail += " " + why
 	}
 	return t
 }

@@ -31,8 +31,8 @@ func (r *reader) findStayTasks(b booking) {
 		r.addForBooking(b, marketplace.TaskAwaitAddress, startOf(from), func(row marketplace.BookingRow) text {
 			return text{
 				title: fmt.Sprintf("%s needs the address of %s by %s", row.Guest, row.RoomTitle, from.Long()),
-				detail: cmp.Or(row.HostName, "The host") + " has been asked for the address. Phone the host if you do not " +
-					"get it soon.",
+				detail: cmp.Or(r.unreadableAddress(b.ID),
+					cmp.Or(row.HostName, "The host")+" has been asked for the address. Phone the host if you do not get it soon."),
 			}
 		})
 	}

@@ -124,9 +124,12 @@ func (s *screen) thread() fyne.CanvasObject {
 		return xwidget.NewTitledCard("Messages", xwidget.NewText(xwidget.Muted, "Only the people who manage this booking "+
 			"can read and send messages."))
 	}
+	if s.b.UnreadableMessages != "" {
+		parts.Add(xwidget.NewInsetText(s.b.UnreadableMessages))
+	}
 	if s.b.AwaitsGuest {
 		parts.Add(xwidget.NewInsetText(marketplace.WaitingForGuest))
-	} else if len(s.b.letters) == 0 {
+	} else if len(s.b.letters) == 0 && s.b.UnreadableMessages == "" {
 		parts.Add(xwidget.NewText(xwidget.Muted, "There are no messages yet. Only the people who manage this booking can "+
 			"read its messages."))
 	}

@@ -106,6 +106,8 @@ func (s *screen) lacks() marketplace.RoomLacks {
 // missingAddress says why an open booking has no address, and what to do.
 func (s *screen) missingAddress(confirmed bool) []fyne.CanvasObject {
 	switch {
+	case s.b.UnreadableAddress != "":
+		return []fyne.CanvasObject{xwidget.NewInsetText(s.b.UnreadableAddress)}
 	case s.b.Address != "" || !s.b.State.Open():
 	case s.lacks().Address && s.b.room.Mine:
 		enter := ui.WayButtons(s.desk, []marketplace.Way{marketplace.AddressWay(s.b.Room)})

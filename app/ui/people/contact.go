@@ -46,11 +46,15 @@ func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyn
 	}
 	d := m.s.all.contacts[id]
 	email, phone := cmp.Or(d.Email, "No email address"), cmp.Or(d.Phone, "No phone number")
-	if d.Waiting && !d.EmailIn.IsZero() {
-		email = cmp.Or(d.Email, "Email address: "+marketplace.WaitingForContact)
+	hidden := "Not available on this computer"
+	if d.Waiting && r.This {
+		hidden = marketplace.WaitingForContact
 	}
-	if d.Waiting && !d.PhoneIn.IsZero() {
-		phone = cmp.Or(d.Phone, "Phone number: "+marketplace.WaitingForContact)
+	if !d.EmailIn.IsZero() {
+		email = cmp.Or(d.Email, "Email address: "+hidden)
+	}
+	if !d.PhoneIn.IsZero() {
+		phone = cmp.Or(d.Phone, "Phone number: "+hidden)
 	}
 	if d.MailOff {
 		email += " (emails are turned off)"

@@ -94,7 +94,7 @@ func (v *invitation) read() (until marketplace.Instant, at []string, ok bool) {
 }
 
 // send invites in the background and shows what to hand over.
-func (s *screen) send(c marketplace.InvitePerson, name string, at []string, done func(), failed func(error)) {
+func (s *screen) send(c marketplace.InvitePerson, name string, roles marketplace.Roles, at []string, done func(), failed func(error)) {
 	ui.Load(s.desk.Work(), &s.inviting, func(ctx context.Context) (Invitation, error) { return s.data.Invitation(ctx, c, at) },
 		func(i Invitation, err error) {
 			if err != nil {
@@ -102,7 +102,7 @@ func (s *screen) send(c marketplace.InvitePerson, name string, at []string, done
 				return
 			}
 			done()
-			s.showInvitation(i, name, c.Until)
+			s.showInvitation(i, name, c.Until, marketplace.AccessAdvice(s.desk.Me().Roles, roles))
 		})
 }
 
@@ -129,7 +129,8 @@ func (s *screen) invite(r *marketplace.MemberRow) {
 		do: func(done func(), failed func(error)) bool {
 			until, at, ok := v.read()
 			if ok {
-				s.send(marketplace.InvitePerson{Person: r.Person.ID, Until: until, Found: found.Checked}, nameOf(*r), at, done, failed)
+				s.send(marketplace.InvitePerson{Person: r.Person.ID, Until: until, Found: found.Checked}, nameOf(*r), r.Person.Roles,
+					at, done, failed)
 			}
 			return ok
 		},
@@ -191,7 +192,7 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 		until, where, ok := v.read()
 		if fine = fine && ok; fine {
 			c.Until = until
-			m.s.send(c, strings.TrimSpace(c.Name), where, done, failed)
+			m.s.send(c, strings.TrimSpace(c.Name), c.Roles, where, done, failed)
 		}
 		return fine
 	}
@@ -218,7 +219,7 @@ func (m *members) orgs(was string) *xwidget.Select {
 }
 
 // showInvitation shows an invitation to hand over: to save as a file, to show, and to read out.
-func (s *screen) showInvitation(i Invitation, name string, until marketplace.Instant) {
+func (s *screen) showInvitation(i Invitation, name string, until marketplace.Instant, advice string) {
 	once := "The invitation can only be used once."
 	if !until.IsZero() {
 		once = "The invitation can only be used once, and is valid until " + until.Date().Long() + "."
@@ -226,6 +227,9 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Only give this invitation to "+name+
 		", because anyone who has it can join in their name. "+once+" You will not be able to view it again after you "+
 		"close this window. If it is lost, create a new one."))
+	if advice != "" {
+		content.Add(xwidget.NewInsetText(advice))
+	}
 	if i.Reaches == 0 && !s.listens() {
 		content.Add(nobodyCanCall())
 	} else if i.Reaches == 0 {

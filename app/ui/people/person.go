@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -123,6 +124,7 @@ func (m *members) computer(r marketplace.MemberRow, c marketplace.ComputerRow, t
 func (m *members) change(r marketplace.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
 	atOnce := xwidget.NewCheckBox("Apply this change immediately", nil)
+	var change marketplace.ChangeRoles
 	m.s.ask(form{
 		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this "+
 			"person. Settle may reject any of their work that has not reached this computer yet.")},
@@ -130,7 +132,13 @@ func (m *members) change(r marketplace.MemberRow) {
 		intro:  "Changing their roles will not affect the work they have already done.",
 		fields: []field{{"org", xwidget.NewField("Organisation", "", org)}, {"roles", xwidget.NewField("Roles", "", held)}},
 		command: func() (marketplace.Command, bool) {
-			return marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}, true
+			change = marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}
+			return change, true
+		},
+		done: func() {
+			if advice := change.AccessAdvice(m.s.desk.Me().Roles, r.Person); advice != "" {
+				m.s.desk.Dialog("Access to earlier records", xwidget.NewText(xwidget.Body, advice), ui.Verb{Text: "Done", Kind: xwidget.Secondary})
+			}
 		},
 	})
 }

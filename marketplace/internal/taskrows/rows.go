@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
@@ -65,6 +66,8 @@ type Rows struct {
 
 	Awaited int // the person's bookings and pairings whose guests' details have not reached this computer
 	Leavers []leaver.News
+
+	Granters unreadable.Granters // who a new lead's computer is waiting for
 
 	Computer Computer
 	Members  Members
@@ -264,3 +267,9 @@ const NextShown = 5
 
 // MismatchesCounted is where Home stops counting rooms in an unexpected rental area.
 const MismatchesCounted = 500
+
+// Unreadable is a source of tasks that knows why details cannot be read.
+type Unreadable interface {
+	WhyNoAddress(booking marketplace.ID) unreadable.Cause
+	WhyUnreadable(entry marketplace.Ref) unreadable.Cause
+}

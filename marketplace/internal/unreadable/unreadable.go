@@ -1,0 +1,93 @@
+// Package unreadable explains why a computer cannot show something that was sent to its user, and what to do.
+package unreadable
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// Cause is why an entry's sealed details cannot be read. Zero means that they can, or that there are none.
+type Cause int
+
+// The causes.
+const (
+	NotArrived Cause = iota + 1 // the private part is on another computer
+	NoKey
+)
+
+// Granters are the names of the people whose computers can give this one a key that it lacks.
+type Granters []string
+
+// OwnComputer stands for the user among the granters.
+const OwnComputer = ""
+
+// ForOthers is for a lead who acts for a host, but is not among the readers.
+const ForOthers = "There are messages that only the host and the guest’s leads can read."
+
+// Ask says who must open Settle. It names at most 3 people.
+func (g Granters) Ask() string {
+	if slices.Contains(g, OwnComputer) {
+		return "Open Settle on your other computer"
+	}
+	return "Ask " + strings.Join(g[:min(len(g), 3)], " or ") + " to open Settle"
+}
+
+// remedy says what to do. otherwise is the advice for when waiting will not help.
+func (g Granters) remedy(why Cause, otherwise string) string {
+	switch {
+	case why == NotArrived:
+		return "Keep Settle open and connected. If it is urgent, " + otherwise + "."
+	case len(g) > 0:
+		return g.Ask() + ", so that this computer gets access. If it is urgent, " + otherwise + "."
+	}
+	return "If this continues, " + otherwise + "."
+}
+
+// Address explains an address that was sent.
+func (g Granters) Address(why Cause) string {
+	const sent, otherwise = "The latest address and phone number have been sent, but ", "ask the host or another lead for them"
+	switch why {
+	case NotArrived:
+		return sent + "have not reached this computer. " + g.remedy(why, otherwise)
+	case NoKey:
+		return sent + "this computer cannot read them. " + g.remedy(why, otherwise)
+	}
+	return ""
+}
+
+// Messages explains a booking's messages, counted by cause. perhaps means that there may be others without a key.
+func (g Granters) Messages(count map[Cause]int, perhaps bool) string {
+	const otherwise = "ask the sender to write again"
+	var said []string
+	if n := count[NoKey]; n > 0 {
+		said = append(said, "This computer cannot read "+plural.Count(n, "message", "messages")+".", g.remedy(NoKey, otherwise))
+	} else if perhaps && len(g) > 0 {
+		said = append(said, "There may be earlier messages that this computer cannot read.", g.remedy(NoKey, "ask another lead"))
+	}
+	if n := count[NotArrived]; n > 0 {
+		said = append(said, plural.Count(n, "message has", "messages have")+" not reached this computer yet.", g.remedy(NotArrived, otherwise))
+	}
+	return strings.Join(said, " ")
+}
+
+// Index is a store's index that knows why an entry cannot be read.
+type Index interface {
+	WhyUnreadable(entry marketplace.Ref) (Cause, error)
+}
+
+// Any reports whether any of the entries has sealed details, not erased, that cannot be read.
+func Any(v marketplace.View, entries ...marketplace.Ref) (bool, error) {
+	index, ok := marketplace.HelpIndexOf(v).(Index)
+	for _, ref := range entries {
+		if !ok || ref.IsZero() {
+			continue
+		}
+		if why, err := index.WhyUnreadable(ref); err != nil || why != 0 {
+			return true, err
+		}
+	}
+	return false, nil
+}

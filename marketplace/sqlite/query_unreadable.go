@@ -1,0 +1,185 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
+)
+
+// granters returns who can grant a leads' ring that this computer belongs to and lacks.
+func (a *asking) granters(ctx context.Context) (names unreadable.Granters, _ error) {
+	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		return nil, nil
+	}
+	if _, err := a.s.ringKeys(ctx, a.querier); err != nil {
+		return nil, err
+	}
+	for i := range a.sys.Rings {
+		r := &a.sys.Rings[i]
+		if r.For.Ring != marketplace.RingLeads || !belongs(a.me, r.For) || a.s.keyring.has(r) {
+			continue
+		}
+		holders, err := a.grantersOf(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, holders...)
+	}
+	slices.Sort(names)
+	return slices.Compact(names), nil
+}
+
+// grantersOf names the people who may grant a ring, and have a computer with its key.
+func (a *asking) grantersOf(ctx context.Context, r *marketplace.Ring) (names []string, _ error) {
+	granted := map[oplog.RingID]bool{}
+	for _, ref := range append([]marketplace.Ref{r.Made}, r.Grants...) {
+		row, err := entryRow(ctx, a.querier, ref)
+		if err != nil {
+			return nil, err
+		}
+		p, _, err := a.s.private(ctx, a.querier, row)
+		if err != nil {
+			return nil, err
+		}
+		for _, box := range p.Sealed {
+			for _, id := range box.Rings {
+				granted[id] = true
+			}
+		}
+	}
+	for id, d := range a.sys.Devices {
+		actor, member := a.sys.ActorOf(id)
+		if !member || id == a.self || !actor.MayMakeRing(r.For) || !granted[identity.RingIDOf(d.Recipient)] {
+			continue
+		}
+		if d.Person == a.me.Person {
+			names = append(names, unreadable.OwnComputer)
+			continue
+		}
+		name, err := a.person(ctx, d.Person)
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, cmp.Or(name, "your coordinator"))
+	}
+	return names, nil
+}
+
+func (a *asking) whyUnreadable(ctx context.Context, ref marketplace.Ref) (unreadable.Cause, error) {
+	row, err := entryRow(ctx, a.querier, ref)
+	if err != nil || row == 0 {
+		return 0, err
+	}
+	if fields, err := a.s.opened(ctx, a.querier, ref); err != nil || len(fields) > 0 {
+		return 0, err
+	}
+	if state, err := partState(ctx, a.querier, row); err != nil || state == oplog.Owed {
+		return unreadable.NotArrived, err
+	}
+	if p, _, err := a.s.private(ctx, a.querier, row); err != nil || len(p.Sealed) == 0 {
+		return 0, err
+	}
+	return unreadable.NoKey, nil
+}
+
+// whyNoAddress looks at the newest details that were sent, because an older address may be wrong by now.
+func (a *asking) whyNoAddress(ctx context.Context, b *marketplace.Booking) (unreadable.Cause, error) {
+	for _, ref := range []marketplace.Ref{b.WayIn, b.Accepted, b.Consent} {
+		if fields, err := a.s.opened(ctx, a.querier, ref); err != nil || len(fields) > 0 {
+			return 0, err
+		}
+		if why, err := a.whyUnreadable(ctx, ref); err != nil || why != 0 {
+			return why, err
+		}
+	}
+	return 0, nil
+}
+
+// fillUnreadable says what was sent about a booking and cannot be shown.
+func (a *asking) fillUnreadable(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) error {
+	b := &d.Fold
+	host, guest := r.Sides(a.sys, b, a.me, a.today)
+	if !host && !guest {
+		return nil
+	}
+	count, err := a.countUnreadable(ctx, b.ID, r.Facts.Host)
+	if err != nil {
+		return err
+	}
+	asLead := guest || r.Facts.Host.IsZero()
+	var granters unreadable.Granters
+	switch {
+	case asLead:
+		if granters, err = a.granters(ctx); err != nil {
+			return err
+		}
+	case r.Facts.Host != a.me.Person && count[unreadable.NoKey] > 0:
+		d.UnreadableMessages = unreadable.ForOthers
+		return nil
+	case d.AwaitsGuest: // that explains them
+		delete(count, unreadable.NoKey)
+	}
+	request, err := a.whyUnreadable(ctx, b.Began) // messages within one team are not announced
+	d.UnreadableMessages = granters.Messages(count, request == unreadable.NoKey)
+	ownRoom := r.Facts.Host == a.me.Person || host && r.Facts.Host.IsZero() && d.Address != ""
+	if err != nil || !guest || b.ConfirmedAt.IsZero() || ownRoom {
+		return err
+	}
+	why, err := a.whyNoAddress(ctx, b)
+	d.UnreadableAddress = granters.Address(why)
+	return err
+}
+
+func (a *asking) countUnreadable(ctx context.Context, booking, host marketplace.ID) (map[unreadable.Cause]int, error) {
+	letters, err := collect(ctx, a, "SELECT letter_entry FROM message WHERE booking = ?", []any{booking},
+		func(row *int64) []any { return []any{row} })
+	count := map[unreadable.Cause]int{}
+	for _, row := range letters {
+		ref, err := refOfRow(ctx, a.querier, row)
+		if err != nil {
+			return nil, err
+		}
+		why, err := a.whyUnreadable(ctx, ref)
+		if err != nil {
+			return nil, err
+		}
+		if a.mayHaveActedFor(ref.Device, host) {
+			count[why]++
+		}
+	}
+	return count, err
+}
+
+var (
+	_ taskrows.Unreadable = (*taskSource)(nil)
+	_ unreadable.Index    = helpIndex{}
+)
+
+// WhyUnreadable implements [unreadable.Index].
+func (x helpIndex) WhyUnreadable(entry marketplace.Ref) (unreadable.Cause, error) {
+	return x.a.whyUnreadable(x.ctx, entry)
+}
+
+// WhyNoAddress implements [taskrows.Unreadable].
+func (s *taskSource) WhyNoAddress(booking marketplace.ID) unreadable.Cause {
+	_, b := s.Booking(booking)
+	if b == nil {
+		return 0
+	}
+	why, err := s.a.whyNoAddress(s.ctx, b)
+	s.keep(err)
+	return why
+}
+
+// WhyUnreadable implements [taskrows.Unreadable].
+func (s *taskSource) WhyUnreadable(entry marketplace.Ref) unreadable.Cause {
+	why, err := s.a.whyUnreadable(s.ctx, entry)
+	s.keep(err)
+	return why
+}

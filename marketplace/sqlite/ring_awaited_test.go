@@ -1,0 +1,147 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/oplog"
+)
+
+// awayWorld is a host who is also a driver, and a registrar. The coordinator's computer is off.
+type awayWorld struct {
+	laterWorld
+	coordinator *sqlite.Store
+	offer       m.ID
+}
+
+func newAwayWorld(t *testing.T) *awayWorld {
+	founder, c := found(t, func(f *sqlite.Founding) { f.Roles = m.RoleCoordinator | m.RoleRegistrar })
+	w := &awayWorld{laterWorld: laterWorld{t: t, c: c}, coordinator: founder}
+	w.first = invite(t, founder, c, t.TempDir(), "Hana Holt", "RA2", m.RoleHost|m.RoleVolunteer)
+	w.registrar = invite(t, founder, c, t.TempDir(), "Reg Shaw", "RA2", m.RoleRegistrar)
+	evenAll(t, founder, w.first, w.registrar)
+	w.room = live(t, w.first, c, 0)
+	w.offer = w.do(w.first, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 2, Airports: []string{"LHR"}}})
+	return w
+}
+
+// joins invites someone, who then connects only to the host.
+func (w *awayWorld) joins(by *sqlite.Store, who m.InvitePerson) *sqlite.Store {
+	invitation := sure(by.Invite(w.t.Context(), who))
+	carry(w.t, by, w.first)
+	s := joinWith(w.t, w.c, invitation)
+	even(w.t, w.first, s)
+	return s
+}
+
+// book leaves the host's acceptance and messages on her own computer.
+func (w *awayWorld) book(org string) {
+	guest := arrival(w.t, w.lead, w.c, org)
+	w.booking, w.pickup = w.request(guest, 35), w.do(w.lead, m.AskVolunteer{Offer: w.offer, Arrival: guest})
+	even(w.t, w.first, w.lead)
+	w.do(w.first, m.AcceptBooking{Booking: w.booking})
+	w.do(w.first, m.WriteLetter{About: w.booking, Text: "Does she eat fish?"})
+	w.do(w.first, m.WriteLetter{About: w.pickup, Text: "Which terminal?"})
+}
+
+func (w *awayWorld) messages(s *sqlite.Store) int {
+	return len(sure(s.Thread(w.t.Context(), w.booking))) + len(sure(s.Thread(w.t.Context(), w.pickup)))
+}
+
+func (w *awayWorld) readsEverything(s *sqlite.Store) {
+	w.t.Helper()
+	d := sure(s.BookingDetail(w.t.Context(), w.booking))
+	expect.Equal(w.t, []any{w.messages(s), d.Address, d.UnreadableAddress + d.UnreadableMessages}, []any{2, "1 Mill Lane, Guildford", ""})
+}
+
+func newLeadAt(org, name string) m.InvitePerson {
+	return m.InvitePerson{Name: name, Org: org, Roles: m.RoleLead}
+}
+
+func TestANewLeadReadsTheHostWithoutTheCoordinator(t *testing.T) {
+	for name, become := range map[string]func(w *awayWorld, org string) *sqlite.Store{
+		"invited by the coordinator": func(w *awayWorld, org string) *sqlite.Store { return w.joins(w.coordinator, newLeadAt(org, "Lea")) },
+		"invited by a registrar":     func(w *awayWorld, org string) *sqlite.Store { return w.joins(w.registrar, newLeadAt(org, "Lea")) },
+		"on a new computer": func(w *awayWorld, org string) *sqlite.Store {
+			old := w.joins(w.coordinator, newLeadAt(org, "Lea"))
+			even(w.t, w.coordinator, old)
+			return w.joins(w.coordinator, m.InvitePerson{Person: personAt(w.t, old)})
+		},
+		"a second lead, given the role later": func(w *awayWorld, org string) *sqlite.Store {
+			even(w.t, w.coordinator, w.joins(w.coordinator, newLeadAt(org, "Tom")))
+			s := w.joins(w.coordinator, m.InvitePerson{Name: "Lea", Org: org, Roles: m.RoleHost})
+			even(w.t, w.registrar, s)
+			w.do(w.registrar, m.ChangeRoles{Person: personAt(w.t, s), Org: org, Roles: m.RoleLead})
+			even(w.t, w.registrar, s)
+			return s
+		},
+	} {
+		for org, other := range map[string]string{"RA2": "RXX", "RXX": "RA2"} {
+			t.Run(name+" at "+org, func(t *testing.T) {
+				w := newAwayWorld(t)
+				stranger := w.joins(w.coordinator, newLeadAt(other, "Nia"))
+				w.lead = become(w, org)
+				w.book(org)
+				even(t, w.first, w.lead)
+				w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
+				w.readsEverything(w.lead)
+
+				evenAll(t, w.coordinator, w.lead, w.registrar, stranger)
+				expect.Equal(t, w.messages(stranger)+w.messages(w.registrar), 0)
+				w.do(w.coordinator, m.ChangeRoles{Person: personAt(t, w.lead), Org: other, Roles: m.RoleLead})
+				even(t, w.coordinator, w.lead)
+				expect.Equal(t, w.messages(w.lead), 0)
+				expect.Equal(t, sure(w.lead.BookingDetail(t.Context(), w.booking)).Address, "")
+			})
+		}
+	}
+}
+
+func TestALeadIsToldWhoMustOpenSettleForEarlierDetails(t *testing.T) {
+	w := newAwayWorld(t)
+	w.lead = w.joins(w.coordinator, newLeadAt("RXX", "Tom"))
+	w.book("RXX")
+	even(t, w.first, w.lead)
+	w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
+	even(t, w.first, w.lead)
+	second := w.joins(w.registrar, newLeadAt("RXX", "Lea"))
+
+	const ask = "Ask Maya Okafor to open Settle"
+	d := sure(second.BookingDetail(t.Context(), w.booking))
+	expect.Contains(t, d.UnreadableMessages, "cannot read 1 message. "+ask)
+	expect.Contains(t, d.UnreadableAddress, ask)
+	w.next = second
+	expect.Equal(t, w.hasTask("await_access"), true)
+
+	even(t, w.coordinator, second)
+	w.readsEverything(second)
+	expect.Equal(t, w.hasTask("await_access"), false)
+}
+
+func TestDetailsThatHaveNotArrivedAreNotShownAsUnsent(t *testing.T) {
+	w, ctx := newAwayWorld(t), t.Context()
+	w.lead = w.joins(w.coordinator, newLeadAt("RA2", "Tom"))
+	w.book("RA2")
+	host := oplog.DeviceID(w.first.Device())
+	unsent := oplog.Range{Device: host, From: sure(w.lead.Vector(ctx))[host] + 1, To: sure(w.first.Vector(ctx))[host]}
+	expect.NoError(t, w.first.Runs(ctx, unsent, func(run *oplog.Run) error {
+		for i := range run.Records {
+			if r := &run.Records[i]; r.State == oplog.Present {
+				r.State, r.Private = oplog.Owed, nil
+			}
+		}
+		_, err := w.lead.Append(ctx, run)
+		return err
+	}))
+	w.do(w.lead, m.ConfirmBooking{Booking: w.booking})
+	d := sure(w.lead.BookingDetail(ctx, w.booking))
+	expect.Contains(t, d.UnreadableMessages, "1 message has not reached this computer")
+	expect.Contains(t, d.UnreadableAddress, "have not reached this computer")
+	w.c.set(d.Dates.From - 1)
+	home := fmt.Sprint(sure(w.lead.Today(ctx)).Tasks)
+	expect.Contains(t, home, d.UnreadableAddress)
+	expect.Contains(t, home, d.UnreadableMessages)
+}

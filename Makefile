@@ -15,7 +15,7 @@ help:
 		'make fmt        format the code' \
 		'make sim        run 10,000 simulations of the whole system with faults (SEEDS=N sets how many, SEED=N repeats one)' \
 		'make soak       simulate 1,000 years of use in memory and 50 on real databases (YEARS=N and STORES=N set how many, YEAR=N repeats one)' \
-		'make fuzz       run every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once)' \
+		'make fuzz       run every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
 		'make bench      run the benchmarks and write the medians to docs/bench.md' \
 		'make smoke      test the main tasks in the real window, using the mouse and keyboard' \
 		'make shots      save light and dark screenshots of every screen in docs/screens' \
@@ -79,7 +79,7 @@ test quick:
 # The race detector makes a trial about eight times slower, so all trials run without it, and a tenth again with it.
 # Without no_emoji Fyne copies a font of 4 MB for each text field. The root has no goroutines to check, but OpenGL to build.
 # Building the demo takes it a minute, so it sees that in two tests and skips these, which go through the demo again.
-DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo|ThePagesOfTheDemo|ListsGetMost)
+DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo|ThePagesOfTheDemo|ListsGetMost)|^TestRandomInput/(demo-[^h]|empty-[^f])
 race:
 	@scripts/deps.sh window
 	$(GO_TEST) $(WITH_TRIALS)
@@ -108,8 +108,9 @@ soak:
 	go test ./marketplace/sqlite -run TestYearsOnStores -v -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR),-years $(or $(STORES),50))
 
 fuzz:
-	@scripts/deps.sh cgo
+	@scripts/deps.sh window
 	scripts/fuzz.sh
+	$(GO_TEST) ./app -run TestRandomInput -v -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
 
 bench:
 	@scripts/deps.sh window screen data

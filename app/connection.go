@@ -28,6 +28,9 @@ const (
 	watchedUntil = 5 * time.Second // after its last poll, the sharing page counts as closed
 )
 
+// startSession is replaced by a test that must stay off the network, whatever it types.
+var startSession = replication.Connect
+
 // connection runs replication while the window is open and reports its status. It does not use Work, which would then
 // always be busy.
 type connection struct {
@@ -98,7 +101,7 @@ func (c *connection) begin() {
 	if c.how.Apart || c.session != nil {
 		return
 	}
-	c.session = replication.Connect(context.Background(), c.store, c.options(), func(replication.Status) { c.requestPoll() })
+	c.session = startSession(context.Background(), c.store, c.options(), func(replication.Status) { c.requestPoll() })
 }
 
 // requestPoll requests a status poll.

@@ -3,10 +3,13 @@ package app
 import (
 	"io/fs"
 	"os"
+	"testing"
+	"testing/cryptotest"
 	"testing/fstest"
 	"time"
 
 	"settle.example/settle/app/setup"
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
 )
 
@@ -16,19 +19,30 @@ var demoFiles fstest.MapFS
 // putDemo copies the demo into the desktop's folder, and sets the time to the demo's.
 func (d *desktop) putDemo() {
 	d.t.Helper()
-	d.o.Now = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
-	if demoFiles == nil {
-		dir := d.t.TempDir()
-		expect.NoError(d.t, setup.Demo(d.t.Context(), dir, d.reference, d.o.Now, nil))
-		built, files := os.DirFS(dir), fstest.MapFS{}
-		expect.NoError(d.t, fs.WalkDir(built, ".", func(path string, entry fs.DirEntry, err error) error {
-			if err == nil && !entry.IsDir() {
-				files[path] = &fstest.MapFile{}
-				files[path].Data, err = fs.ReadFile(built, path)
-			}
-			return err
-		}))
-		demoFiles = files
-	}
+	d.o.Now = demoTime
+	buildDemo(d.t)
 	expect.NoError(d.t, os.CopyFS(d.dir, demoFiles))
+}
+
+var demoTime = time.Date(2026, time.November, 24, 9, 0, 0, 0, time.UTC)
+
+func buildDemo(t *testing.T) {
+	t.Helper()
+	if demoFiles != nil {
+		return
+	}
+	cryptotest.SetGlobalRandom(t, 0) // the same IDs each time, so that random input can be repeated
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	dir := t.TempDir()
+	expect.NoError(t, setup.Demo(t.Context(), dir, ref, demoTime, nil))
+	built, files := os.DirFS(dir), fstest.MapFS{}
+	expect.NoError(t, fs.WalkDir(built, ".", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			files[path] = &fstest.MapFile{}
+			files[path].Data, err = fs.ReadFile(built, path)
+		}
+		return err
+	}))
+	demoFiles = files
 }

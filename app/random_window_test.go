@@ -1,0 +1,166 @@
+//go:build !windows
+
+package app
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"fyne.io/fyne/v2"
+	device "fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/driver/software"
+	"fyne.io/fyne/v2/test"
+
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+)
+
+// randomApp is Fyne's test app, which opens no links, with the parts of a desktop that it lacks.
+type randomApp struct {
+	fyne.App
+	driver *randomDriver
+}
+
+func (a randomApp) Driver() fyne.Driver { return a.driver }
+
+type randomDriver struct {
+	queuedDriver
+	device.Driver
+	canvas    *randomCanvas
+	modifiers fyne.KeyModifier
+}
+
+func (d *randomDriver) CanvasForObject(fyne.CanvasObject) fyne.Canvas { return d.canvas }
+func (d *randomDriver) CurrentKeyModifiers() fyne.KeyModifier         { return d.modifiers }
+
+type randomWindow struct {
+	fyne.Window
+	canvas  *randomCanvas
+	dropped func(fyne.Position, []fyne.URI)
+}
+
+func (w *randomWindow) Canvas() fyne.Canvas                            { return w.canvas }
+func (w *randomWindow) SetOnDropped(f func(fyne.Position, []fyne.URI)) { w.dropped = f }
+func (w *randomWindow) Close()                                         {}
+
+type randomCanvas struct {
+	fyne.Canvas
+	shortcuts fyne.ShortcutHandler
+	overlays  *watchedOverlays
+}
+
+func (c *randomCanvas) Overlays() fyne.OverlayStack    { return c.overlays }
+func (c *randomCanvas) TypedShortcut(s fyne.Shortcut)  { c.shortcuts.TypedShortcut(s) }
+func (c *randomCanvas) RemoveShortcut(s fyne.Shortcut) { c.shortcuts.RemoveShortcut(s) }
+
+func (c *randomCanvas) AddShortcut(s fyne.Shortcut, f func(fyne.Shortcut)) {
+	c.shortcuts.AddShortcut(s, f)
+}
+
+// watchedOverlays records which lines of the source have opened a dialog.
+type watchedOverlays struct {
+	fyne.OverlayStack
+	dialogs map[string]bool
+	opener  map[fyne.CanvasObject]string
+}
+
+func (w *watchedOverlays) Add(o fyne.CanvasObject) {
+	calls := make([]uintptr, 10)
+	frames := runtime.CallersFrames(calls[:runtime.Callers(2, calls)])
+	for frame, more := frames.Next(); more; frame, more = frames.Next() {
+		place := sourcePlace(frame.File, frame.Line)
+		if _, ok := w.dialogs[place]; ok {
+			w.dialogs[place] = true
+			w.opener[o] += place
+		}
+	}
+	w.OverlayStack.Add(o)
+}
+
+func (w *watchedOverlays) Remove(o fyne.CanvasObject) {
+	delete(w.opener, o)
+	w.OverlayStack.Remove(o)
+}
+
+func sourcePlace(file string, line int) string {
+	return fmt.Sprintf("%s/%s:%d", filepath.Base(filepath.Dir(file)), filepath.Base(file), line)
+}
+
+// dialogsInSource lists the lines that open a dialog, a question or a sheet.
+func dialogsInSource(t *testing.T) map[string]bool {
+	opens, places := regexp.MustCompile(`\.(Dialog|Sheet|ShowIn)\(|(desk|shell|\b[sd])\.Ask\(`), map[string]bool{}
+	expect.NoError(t, filepath.WalkDir("../app", func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+			return err
+		}
+		source, err := os.ReadFile(path)
+		for i, line := range strings.Split(string(source), "\n") {
+			if opens.MatchString(line) {
+				places[sourcePlace(path, i+1)] = false
+			}
+		}
+		return err
+	}))
+	return places
+}
+
+// event sends one key, click or resize. Its results are not delivered before settle, as with someone who types fast.
+func (u *randomUser) event(send func()) {
+	if !u.t.Failed() {
+		u.stayAtHome()
+		u.trail.count.Add(1)
+		send()
+	}
+}
+
+// stayAtHome closes the dialogs if one shows a folder outside the test's own, before anything can be saved there.
+func (u *randomUser) stayAtHome() {
+	dialog, ok := u.canvas.Overlays().Top().(*xwidget.Dialog)
+	if ok && uitest.Find(dialog.Content, func(t *xwidget.Text) bool {
+		return filepath.IsAbs(t.Content) && !strings.HasPrefix(t.Content, u.home)
+	}) != nil {
+		xwidget.CloseOverlays(u.canvas)
+	}
+}
+
+// settle lets a moment pass, and delivers results until the window is idle.
+func (u *randomUser) settle() {
+	time.Sleep(300 * time.Millisecond)
+	for turns := 0; !u.t.Failed(); turns++ {
+		synctest.Wait()
+		switch {
+		case turns == 5000:
+			u.t.Errorf("the window never becomes idle\n%s", &u.trail)
+		case len(u.queue) > 0:
+			for range len(u.queue) {
+				(<-u.queue)()
+			}
+		case u.work.Busy():
+			time.Sleep(100 * time.Millisecond)
+		default:
+			return
+		}
+	}
+}
+
+// expireCaches lets Fyne forget the widgets of earlier pages, as it does when it paints.
+func (u *randomUser) expireCaches() {
+	earlier := u.scrolls
+	u.scrolls = map[*xwidget.Scroll]bool{}
+	u.controls()
+	for scroll := range earlier {
+		if !u.scrolls[scroll] {
+			test.WidgetRenderer(scroll).Destroy() // at once, because each one slows every change of focus
+		}
+	}
+	software.NewTransparentCanvasWithPainter(nil).Capture()
+}

@@ -21,14 +21,16 @@ import (
 // computer is a data folder at an address.
 type computer struct {
 	name, dir, host string
+	machine         string // its hardware's ID; empty if Settle cannot tell
 	skew            time.Duration
 	full            atomic.Bool
 	open            *sqlite.Store        // nil while it is off
 	node            *replication.Service // nil unless it runs as one
+	session         *replication.Session // nil unless it stays connected through a change of key
 }
 
 func (c *computer) now() time.Time          { return time.Now().Add(c.skew) }
-func (c *computer) options() sqlite.Options { return sqlite.Options{Now: c.now} }
+func (c *computer) options() sqlite.Options { return sqlite.Options{Now: c.now, MachineID: c.machine} }
 func (c *computer) address() string         { return c.host + ":7946" }
 
 func (y *year) newHost() string {
@@ -53,13 +55,16 @@ func (y *year) store(c *computer) *sqlite.Store {
 }
 
 func (y *year) shut(c *computer) {
+	if c.session != nil {
+		c.session.Close()
+	}
 	if c.node != nil {
 		y.ok(c.node.CloseSoon())
 	}
 	if c.open != nil {
 		y.ok(c.open.Close())
 	}
-	c.node, c.open = nil, nil
+	c.session, c.node, c.open = nil, nil, nil
 }
 
 func (y *year) switchOff() {

@@ -1,0 +1,183 @@
+package simulation_test
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"settle.example/settle/app/replication"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/gossip"
+)
+
+func today() marketplace.Date { return marketplace.DateOf(time.Now()) }
+
+func (h *story) install(name string) *computer {
+	c := h.newComputer(name)
+	c.name, c.machine = name, c.host
+	return c
+}
+
+// setUp sets up a real system in which each person has one job.
+func (h *story) setUp() {
+	f, c := markettest.Founding(today()), h.install("Cora")
+	c.open = must(sqlite.Found(h.Context(), c.dir, sqlite.Founding{
+		System: "Surrey", Person: c.name, Org: f.Org, Orgs: f.Orgs, Cap: f.Cap,
+		Roles: marketplace.RoleCoordinator | marketplace.RoleRegistrar,
+	}, c.options()))(h)
+	h.coordinator, h.desks, h.recovery = c, []*computer{c}, filepath.Join(h.TempDir(), "safe")
+	h.ok(os.Rename(filepath.Join(c.dir, sqlite.RecoveryName), h.recovery))
+
+	h.node, h.named = h.install("Node"), h.oneIn(2)
+	h.note("the node manages calendars: %t", h.named)
+	h.admit(c, h.node, marketplace.InvitePerson{Name: "Node", Org: f.Org, Roles: marketplace.RoleVolunteer})
+	member := func(name string, role marketplace.Roles) *computer {
+		desk := h.install(name)
+		h.admit(c, desk, marketplace.InvitePerson{Name: name, Org: f.Org, Roles: role})
+		h.desks = append(h.desks, desk)
+		return desk
+	}
+	h.leads = []*computer{member("Lea", marketplace.RoleLead), member("Leo", marketplace.RoleLead)}
+	h.hosts = []*computer{member("Hana", marketplace.RoleHost), member("Hugo", marketplace.RoleHost)}
+}
+
+// admit invites a computer, which joins in its usual folder. The node has nobody to call, so it uses a transfer file.
+func (h *story) admit(registrar, c *computer, who marketplace.InvitePerson) {
+	made := must(h.store(registrar).Invite(h.Context(), who))(h)
+	i := replication.Invitation{Invitation: made}
+	h.note("%s joins", c.name)
+	h.join(c, i)
+	if c != h.node {
+		h.connect(registrar, c)
+		return
+	}
+	file := filepath.Join(h.TempDir(), "first.bundle")
+	must(replication.Export(h.Context(), h.store(registrar), file, replication.Exporting{For: &i}))(h)
+	must(replication.Import(h.Context(), c.open, file, replication.Importing{}))(h)
+	h.start(c)
+	h.connect(registrar)
+	if h.named {
+		h.do(registrar, marketplace.NameNode{Device: c.open.Device()})
+	}
+}
+
+func (h *story) network(c *computer) replication.Options {
+	return replication.Options{Clock: c.now, Tune: func(g *gossip.Config) {
+		g.Network, g.Limits = h.net.Machine(c.host), gossip.Loopback().Limits
+	}}
+}
+
+// start opens Settle, or starts the service.
+func (h *story) start(c *computer) {
+	if h.store(c); c == h.node {
+		h.listen(c)
+	}
+}
+
+func (h *story) listen(c *computer) {
+	o := h.network(c)
+	o.Listen, o.AlwaysOn = c.address(), c == h.node
+	c.session = replication.Connect(h.Context(), h.store(c), o, nil)
+	pass(3 * time.Second)
+}
+
+// copyOf copies a folder while Settle is closed.
+func (h *story) copyOf(c *computer) string {
+	h.note("%s's folder is copied", c.name)
+	defer h.start(c)
+	return h.image(c)
+}
+
+// wait skips time. All computers are off meanwhile, since their timers would cost CPU.
+func (h *story) wait(d time.Duration) {
+	h.switchOff()
+	pass(d)
+	h.start(h.node)
+}
+
+// call does what settlectl sync --once does. If Settle says that everything is shared, the model believes it.
+func (h *story) call(c, peer *computer) bool {
+	o := h.network(c)
+	o.Peers = []gossip.Address{at(peer)}
+	status, done, err := replication.Once(h.Context(), h.store(c), o, 5*time.Second)
+	h.ok(err)
+	if !done {
+		h.note("%s calls %s and is not up to date (trouble %q, %d waiting)", c.name, peer.name, status.Trouble, status.Waits())
+		return false
+	}
+	h.note("%s shares with %s", c.name, peer.name)
+	for _, f := range h.facts {
+		f.shared = f.shared || f.by == c
+	}
+	return true
+}
+
+// connect lets computers call the node, one after another.
+func (h *story) connect(all ...*computer) {
+	for _, c := range all {
+		if c != h.node {
+			h.call(c, h.node)
+		}
+	}
+}
+
+func (h *story) everyone() []*computer { return append(slices.Clone(h.desks), h.node) }
+
+// catchUp connects all computers until they have nothing more for each other.
+func (h *story) catchUp() {
+	h.Helper()
+	done := map[*computer]bool{}
+	order := shuffled(h, h.desks)
+	for range 8 {
+		quiet := true
+		for _, c := range order {
+			if !done[c] || h.digest(c) != h.digest(h.node) || h.missesParts(c) {
+				done[c], quiet = h.call(c, h.node), false
+			}
+		}
+		if quiet {
+			return
+		}
+		pass(3 * time.Second)
+	}
+	h.Error("the computers never become up to date")
+	h.compare()
+}
+
+// missesParts reports whether the node has details for which a computer is waiting.
+func (h *story) missesParts(c *computer) bool {
+	return slices.ContainsFunc(must(h.store(c).Owed(h.Context(), 1000))(h), func(at sqlite.Place) bool {
+		_, there, err := h.store(h.node).Part(h.Context(), at)
+		h.ok(err)
+		return there
+	})
+}
+
+func (h *story) tasks(c *computer) []marketplace.Task {
+	return must(h.store(c).Today(h.Context()))(h).Tasks
+}
+
+// followAdvice lets everyone connect and do what their Home page says about the mishap.
+func (h *story) followAdvice() {
+	h.catchUp()
+	for _, c := range h.desks {
+		for _, task := range h.tasks(c) {
+			switch task.Kind {
+			case marketplace.TaskKeeperGone, marketplace.TaskWriteAgain, marketplace.TaskTypeAddress:
+				h.note("%s follows: %s. %s", c.name, task.Title, task.Detail)
+				command := task.Ways()[0].Do
+				if give, ok := command.(marketplace.GiveAddress); ok {
+					give.Address = address
+					command = give
+				}
+				h.do(c, command)
+				h.catchUp()
+			case marketplace.TaskWrittenAgain:
+				h.note("%s reads: %s. %s", c.name, task.Title, task.Detail)
+			}
+		}
+	}
+}

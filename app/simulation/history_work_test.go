@@ -1,0 +1,241 @@
+package simulation_test
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+const address = "1 Mill Lane, Guildford GU1 3XX"
+
+// work lets people do a few things, and mostly connect before and after. A computer that is named twice does more.
+func (h *story) work(steps int, among ...*computer) {
+	among = slices.DeleteFunc(slices.Clone(among), func(c *computer) bool { return c == h.node })
+	for range steps {
+		c := oneOf(h, among)
+		if !h.oneIn(4) {
+			h.connect(c)
+		}
+		h.act(c)
+		if !h.oneIn(4) {
+			h.connect(c)
+		}
+	}
+}
+
+// act lets a person answer what is waiting on their own screen, and do one more thing.
+func (h *story) act(c *computer) {
+	if c == h.node {
+		return
+	}
+	pass(time.Second)
+	isHost := h.me(c).Roles.Has(marketplace.RoleHost)
+	var booked []*guest
+	for _, g := range h.guests {
+		b := h.bookingOf(c, g)
+		if b.Booking.IsZero() || g.erased != nil || time.Since(g.entered) > 30*day {
+			continue
+		}
+		booked = append(booked, g)
+		switch {
+		case b.State == marketplace.StateRequested && isHost:
+			h.accept(c, g)
+		case b.State == marketplace.StateAccepted && c.name == g.lead.name:
+			h.confirm(c, g)
+		}
+	}
+	choice := h.rand.IntN(10)
+	switch {
+	case isHost && (choice < 3 || len(booked) == 0):
+		h.listRoom(c)
+	case !isHost && (choice < 4 || len(booked) == 0):
+		if g := h.enterGuest(c); g != nil {
+			h.requestRoom(c, g, oneOf(h, h.rooms), 10+h.rand.IntN(20))
+		}
+	case choice < 6:
+		h.writeMessage(c, oneOf(h, booked))
+	case choice < 8:
+		h.reportIncident(c, oneOf(h, booked))
+	case choice < 9 || isHost:
+		h.cancel(c, oneOf(h, booked))
+	default:
+		h.erase(c, oneOf(h, booked))
+	}
+}
+
+// try runs a command. Settle may refuse it, because the person then knows that nothing was saved.
+func (h *story) try(c *computer, what string, command marketplace.Command) (began marketplace.ID, saved bool) {
+	h.Helper()
+	r, err := h.store(c).Do(h.Context(), command)
+	if err == nil {
+		h.note("%s saves %s", c.name, what)
+		return append(r.Began, marketplace.ID{})[0], true
+	}
+	h.note("%s cannot save %s: %v", c.name, what, err)
+	switch marketplace.CodeOf(err) {
+	case marketplace.Refused, marketplace.NotFree, marketplace.NotFound, marketplace.Invalid, marketplace.NotAllowed,
+		marketplace.Unavailable, marketplace.Changed:
+	default:
+		h.Fatal(err)
+	}
+	return began, false
+}
+
+// save runs a command and adds its result to the model. It returns nil after a refusal.
+func (h *story) save(c *computer, command marketplace.Command, f fact) *fact {
+	h.Helper()
+	if _, saved := h.try(c, f.text, command); !saved {
+		return nil
+	}
+	return h.remember(c, f)
+}
+
+func (h *story) remember(c *computer, f fact) *fact {
+	f.by, f.at = c, time.Now()
+	h.facts = append(h.facts, &f)
+	return &f
+}
+
+func (h *story) staff() []*computer { return append(slices.Clone(h.leads), h.coordinator) }
+
+func (h *story) bothSides(g *guest) []*computer { return append(slices.Clone(h.leads), g.room.host) }
+
+func (h *story) listRoom(c *computer) {
+	home, saved := h.try(c, "a home", marketplace.AddHome{LodgerLimit: 2, Address: address})
+	if !saved {
+		return
+	}
+	r, list := &room{title: fmt.Sprint("Room ", len(h.rooms)), host: c}, listing(home, today())
+	list.Words.Title = r.title
+	if h.save(c, list, fact{text: r.title, readers: append(h.staff(), c)}) != nil {
+		h.rooms = append(h.rooms, r)
+	}
+}
+
+func (h *story) enterGuest(c *computer) *guest {
+	g, record := &guest{lead: c, entered: time.Now()}, arrival(time.Now(), 10)
+	record.Personal.Family = fmt.Sprint("Guest", len(h.guests))
+	g.name = record.Personal.Given + " " + record.Personal.Family
+	if h.save(c, record, fact{text: g.name, readers: h.staff(), about: g, kept: marketplace.ArrivalKept}) == nil {
+		return nil
+	}
+	h.guests = append(h.guests, g)
+	return g
+}
+
+func (h *story) requestRoom(c *computer, g *guest, r *room, inDays int) bool {
+	from := today() + marketplace.Date(inDays)
+	dates := marketplace.Range{From: from, To: from + 7}
+	for slices.ContainsFunc(h.guests, func(other *guest) bool { return other.room == r && other.dates == dates }) {
+		dates.To++
+	}
+	request := marketplace.RequestBooking{Room: h.roomID(c, r), Arrivals: []marketplace.ID{h.arrivalID(c, g)}, Dates: dates}
+	if _, saved := h.try(c, bookingName(r.title, dates)+" for "+g.name, request); !saved {
+		return false
+	}
+	g.room, g.dates = r, dates
+	h.remember(c, fact{text: g.booking(), readers: h.bothSides(g)})
+	return true
+}
+
+func (h *story) accept(c *computer, g *guest) bool {
+	command := marketplace.AcceptBooking{Booking: h.bookingOf(c, g).Booking}
+	if c.name != g.room.host.name {
+		command.Via = marketplace.ViaPhone
+	}
+	return h.save(c, command, fact{text: g.booking() + isAccepted, readers: h.bothSides(g), bedOf: g, lapses: true}) != nil
+}
+
+func (h *story) confirm(c *computer, g *guest) bool {
+	command := marketplace.ConfirmBooking{Booking: h.bookingOf(c, g).Booking}
+	if h.save(c, command, fact{text: g.booking() + isConfirmed, readers: h.bothSides(g), bedOf: g}) == nil {
+		return false
+	}
+	const kept = marketplace.BookingKept
+	h.remember(c, fact{text: g.booking() + " is for " + g.name, readers: []*computer{g.room.host}, bedOf: g, about: g, kept: kept})
+	h.remember(c, fact{text: g.booking() + " is at " + address, readers: h.leads, bedOf: g, kept: kept})
+	return true
+}
+
+func (h *story) cancel(c *computer, g *guest) {
+	command := marketplace.CancelBooking{Booking: h.bookingOf(c, g).Booking}
+	if h.save(c, command, fact{text: g.booking() + hasEnded, readers: h.bothSides(g)}) != nil {
+		g.cancelled = true
+	}
+}
+
+func (h *story) writeMessage(c *computer, g *guest) bool {
+	letter := marketplace.WriteLetter{About: h.bookingOf(c, g).Booking, Text: fmt.Sprint("Message ", len(h.facts), " about ", g.name)}
+	return h.save(c, letter, fact{text: letter.Text, readers: h.bothSides(g), about: g, kept: marketplace.BookingKept}) != nil
+}
+
+func (h *story) reportIncident(c *computer, g *guest) {
+	report := safety.Report{Booking: h.bookingOf(c, g).Booking, Kind: safety.KindHome, Text: fmt.Sprint("Incident ", len(h.facts))}
+	h.save(c, report, fact{text: report.Text, readers: h.staff(), kept: marketplace.ArrivalKept})
+}
+
+func (h *story) erase(c *computer, g *guest) {
+	h.cancel(c, g)
+	g.erased = h.save(c, marketplace.EraseSubject{Subject: h.arrivalID(c, g)}, fact{text: "the erasure of " + g.name})
+}
+
+// book takes a new guest through to a confirmed bed and a message from the host. Nothing may be refused.
+func (h *story) book(lead *computer, r *room, inDays int) *guest {
+	h.Helper()
+	step := func(saved bool, next ...*computer) {
+		h.Helper()
+		if !saved {
+			h.Fatalf("work cannot continue: %s", h.diary[len(h.diary)-1])
+		}
+		h.connect(next...)
+	}
+	h.connect(lead)
+	g := h.enterGuest(lead)
+	step(g != nil && h.requestRoom(lead, g, r, inDays), lead, r.host)
+	step(h.accept(r.host, g) && h.writeMessage(r.host, g), r.host, lead)
+	if h.bookingOf(lead, g).State == marketplace.StateRequested { // a third computer may have taken over the calendar
+		h.catchUp()
+	}
+	step(h.confirm(lead, g), lead)
+	return g
+}
+
+// People find records by what they see, since work that is saved again gets new IDs.
+
+func find[T any](all []T, is func(T) bool) (found T) {
+	if at := slices.IndexFunc(all, is); at >= 0 {
+		return all[at]
+	}
+	return found
+}
+
+func (h *story) roomsOn(c *computer) []marketplace.RoomRow {
+	return must(h.store(c).Rooms(h.Context(), marketplace.RoomFilter{}))(h)
+}
+
+func (h *story) arrivalsOn(c *computer) []marketplace.ArrivalRow {
+	return must(h.store(c).Arrivals(h.Context(), marketplace.ArrivalFilter{Closed: true}))(h)
+}
+
+func (h *story) bookingsOn(c *computer) []marketplace.BookingRow {
+	return must(h.store(c).Bookings(h.Context(), marketplace.BookingFilter{}))(h)
+}
+
+func (h *story) roomID(c *computer, r *room) marketplace.ID {
+	return find(h.roomsOn(c), func(row marketplace.RoomRow) bool { return row.Title == r.title }).Room
+}
+
+func (h *story) roomDetail(r *room) marketplace.RoomDetail {
+	return must(h.store(r.host).RoomDetail(h.Context(), h.roomID(r.host, r)))(h)
+}
+
+func (h *story) arrivalID(c *computer, g *guest) marketplace.ID {
+	return find(h.arrivalsOn(c), func(row marketplace.ArrivalRow) bool { return row.Name == g.name }).Arrival
+}
+
+func (h *story) bookingOf(c *computer, g *guest) marketplace.BookingRow {
+	return find(h.bookingsOn(c), g.has)
+}

@@ -77,12 +77,16 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 			count(d)
 		}
 	}
-	var can []*endpoint
+	var can, vacated []*endpoint
 	for _, at := range p.endpoints {
 		if at.self || at.device == p.self || !at.dial.due(now) || busy[at.device] {
 			continue
 		}
-		if !at.device.IsZero() && (p.of(at).linked > 0 || !allowed(at.device)) {
+		if !at.device.IsZero() && p.of(at).linked > 0 {
+			continue
+		}
+		if !at.device.IsZero() && !allowed(at.device) {
+			vacated = append(vacated, at)
 			continue
 		}
 		if always > 0 && !p.alwaysOn && p.wasFull(at, staysAway, now) { // others need its places more
@@ -124,6 +128,9 @@ func (p *peers) toDial(degree int, now time.Time, allowed func(oplog.DeviceID) b
 	}
 	take(degree-dialled, func(at *endpoint, d *deviceState) bool { return d.alwaysOn && modest(at, d) })
 	take(degree-dialled, modest)
+	// A removed node's replacement often has its address, and may have no other way to make itself known.
+	can = vacated
+	take(1, func(at *endpoint, d *deviceState) bool { return at.fixed || d.alwaysOn && always == 0 })
 	return chosen
 }
 

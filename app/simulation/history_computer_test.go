@@ -101,7 +101,9 @@ func (h *story) wait(d time.Duration) {
 // call does what settlectl sync --once does. If Settle says that everything is shared, the model believes it.
 func (h *story) call(c, peer *computer) bool {
 	o := h.network(c)
-	o.Peers = []gossip.Address{at(peer)}
+	if peer != h.node || len(must(h.store(c).Addresses(h.Context()))(h)) == 0 { // Settle must remember the node
+		o.Peers = []gossip.Address{at(peer)}
+	}
 	status, done, err := replication.Once(h.Context(), h.store(c), o, 5*time.Second)
 	h.ok(err)
 	if !done {

@@ -382,7 +382,7 @@ func reissuedSilently(ctx context.Context, q querier, sys *marketplace.System, d
 }
 
 // anyoneMayReissue reports whether another device may reissue an entry. Only the author may reissue system entries, erasures,
-// letters and keeper entries.
+// letters and keeper entries. Others can only quote a message: see messageHeading.
 func anyoneMayReissue(e *marketplace.Entry) bool {
 	if e.Fact == nil {
 		return false

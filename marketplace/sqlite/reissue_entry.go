@@ -137,8 +137,11 @@ func (r *reissue) entry(ctx context.Context, e *storedEntry, part []byte) (bool,
 	if fact == nil {
 		return false, nil // written by a newer version: its ids cannot be rewritten
 	}
-	if r.another && !anyoneMayReissue(e.entry) {
+	if _, letter := fact.(*marketplace.LetterWritten); r.another && !letter && !anyoneMayReissue(e.entry) {
 		return false, nil
+	}
+	if sent, ok := fact.(*marketplace.MessageSent); ok && r.refs[sent.Letter].IsZero() {
+		return false, nil // its letter was not reissued
 	}
 	if i, ok := fact.(*marketplace.MemberInvited); ok && i.Key != [32]byte{} {
 		r.degraded++ // the person is created, but their invitation file names the old ref
@@ -299,7 +302,8 @@ func (r *reissue) ringKey(fact *marketplace.RingMade, p *oplog.Private) (identit
 
 // letter seals a letter again. Letters do not name their readers. A message goes to both sides of its subject. Any
 // other kind is sealed to this device only, so that it cannot reach the wrong person. One that this device cannot open,
-// such as a concern, is copied unchanged: its readers accept an earlier device of the same person.
+// such as a concern, is copied unchanged: its readers accept an earlier device of the same person. Of another
+// computer's letters, only messages are reissued.
 func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, error) {
 	keys, err := r.keys(ctx)
 	if err != nil {
@@ -316,6 +320,9 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 			fields[uint(marketplace.FieldLetterAbout)] = about.String()
 		}
 		if fields[uint(marketplace.FieldLetterKind)] != marketplace.LetterMessage {
+			if r.another {
+				break
+			}
 			r.degraded++
 			again, err := sealBox(r.self, box.Class, fields, []identity.Recipient{r.self.Recipient()})
 			if err != nil {
@@ -329,6 +336,12 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 		if err != nil {
 			return nil, false, v.err
 		}
+		heading, ok := r.messageHeading(v, about)
+		if !ok {
+			return nil, false, v.err
+		}
+		message := drafts[0].Private.Seal[0].Fields
+		message[marketplace.FieldLetterText] = heading + message[marketplace.FieldLetterText]
 		private, err := r.sealer.private(ctx, drafts...)
 		if err != nil {
 			return nil, false, err
@@ -336,7 +349,26 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 		return private[0], true, nil
 	}
 	unchanged, err := p.MarshalBinary()
-	return unchanged, err == nil, err
+	return unchanged, err == nil && !r.another, err
+}
+
+// messageHeading says whose words a message has, if someone else restores it. It holds no name, which would outlast that
+// member's erasure. ok is false if the author is on neither side.
+func (r *reissue) messageHeading(v marketplace.View, about marketplace.ID) (heading string, ok bool) {
+	device := r.t.sys.Devices[marketplace.DeviceID(r.old)]
+	if !r.another || device == nil || device.Person == r.actor.Person {
+		return "", !r.another || device != nil
+	}
+	const restored = "This message was restored after a computer problem. "
+	if room, err := v.RoomOfBooking(about); err == nil && room.Facts.Host == device.Person {
+		return restored + "The host wrote:\n", true
+	}
+	if offer, err := v.OfferOfPairing(about); err == nil && offer.Facts.Volunteer == device.Person {
+		return restored + "The volunteer wrote:\n", true
+	}
+	author := r.t.sys.Persons[device.Person]
+	return restored + "A recruitment lead or coordinator wrote:\n",
+		author != nil && author.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
 }
 
 // topics says what entries are about, by the first word of their kinds.

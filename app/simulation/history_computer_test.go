@@ -177,9 +177,24 @@ func (h *story) followAdvice() {
 				}
 				h.do(c, command)
 				h.catchUp()
+			case "booking_undone":
+				h.note("%s reads: %s. %s", c.name, task.Title, task.Detail)
+				h.agreeAgain(c, task.About)
 			case marketplace.TaskWrittenAgain:
 				h.note("%s reads: %s. %s", c.name, task.Title, task.Detail)
 			}
 		}
 	}
+}
+
+// agreeAgain asks the host to accept again, if the task is for the guest's own lead.
+func (h *story) agreeAgain(lead *computer, booking marketplace.ID) {
+	g := find(h.guests, func(g *guest) bool { return g.lead == lead && h.bookingOf(lead, g).Booking == booking })
+	if g == nil || g.cancelled {
+		return
+	}
+	h.accept(g.room.host, g)
+	h.catchUp()
+	h.confirm(lead, g)
+	h.catchUp()
 }

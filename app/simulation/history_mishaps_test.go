@@ -30,9 +30,12 @@ var accidents = []accident{
 	{"copied", (*story).copyFolder},
 	{"rolled-back", (*story).rollBack},
 	{"forked", (*story).fork},
-	{"days-ahead", func(h *story, c *computer) { h.wrongClock(c, time.Duration(2+h.rand.IntN(40))*day) }},
-	{"years-ahead", func(h *story, c *computer) { h.wrongClock(c, time.Duration(1+h.rand.IntN(10))*365*day) }},
-	{"behind", func(h *story, c *computer) { h.wrongClock(c, -oneOf(h, []time.Duration{2, 30, 365, 3650})*day) }},
+	{"diverged", (*story).diverge},
+	{"days-ahead", func(h *story, c *computer) { h.wrongClock(c, h.someDays()) }},
+	{"years-ahead", func(h *story, c *computer) { h.wrongClock(c, h.someYears()) }},
+	{"days-behind", func(h *story, c *computer) { h.wrongClock(c, -h.someDays()) }},
+	{"years-behind", func(h *story, c *computer) { h.wrongClock(c, -h.someYears()) }},
+	{"node-ahead", (*story).nodeAhead},
 	{"year-off", (*story).yearOff},
 	{"upgrade", (*story).upgrade},
 }
@@ -186,6 +189,41 @@ func (h *story) fork(*computer) {
 	h.followAdvice()
 	h.checkLeadsKnow(first, g)
 	h.wait(day + time.Hour) // some advice waits in case the other copy still exists
+}
+
+// diverge rolls a desktop back after the node has received its work. It then shares other work with a colleague.
+func (h *story) diverge(c *computer) {
+	if c == h.node {
+		c = oneOf(h, h.leads)
+	}
+	h.catchUp()
+	rollBack, colleague := h.snapshot(c), oneOf(h, h.others(c))
+	h.act(c)
+	h.act(c)
+	h.connect(c)
+	if !h.oneIn(3) {
+		h.connect(h.others(c, colleague)...)
+	}
+	rollBack()
+	h.shut(h.node)
+	h.act(c)
+	h.listen(colleague)
+	h.call(c, colleague)
+	h.wait(time.Minute)
+	h.followAdvice()
+	h.wait(day + time.Hour)
+}
+
+func (h *story) someDays() time.Duration  { return time.Duration(2+h.rand.IntN(40)) * day }
+func (h *story) someYears() time.Duration { return time.Duration(1+h.rand.IntN(10)) * 365 * day }
+
+// nodeAhead passes an incident and other work through a node for which they have long expired.
+func (h *story) nodeAhead(*computer) {
+	h.setClock(h.node, h.someYears()+marketplace.ArrivalKept*day)
+	h.reportIncident(h.leads[0], h.guests[0])
+	h.connect(h.leads...)
+	h.work(3, h.desks...)
+	h.setClock(h.node, 0)
 }
 
 func (h *story) setClock(c *computer, skew time.Duration) {

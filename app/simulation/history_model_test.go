@@ -3,6 +3,7 @@ package simulation_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -99,7 +100,7 @@ func (h *story) read(c *computer) map[string]int {
 			lines[name+hasEnded]++
 		}
 		for _, letter := range must(s.Thread(h.Context(), row.Booking))(h) {
-			lines[letter.Text]++
+			lines[letter.Text[strings.LastIndex(letter.Text, "\n")+1:]]++ // a restored message has a heading
 		}
 	}
 	return lines

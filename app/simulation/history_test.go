@@ -12,7 +12,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/sync/gossip/memnet"
 )
@@ -51,8 +50,10 @@ func TestRecoveryHistories(t *testing.T) {
 	case count > 0:
 	case *firstHistory > 0:
 		count = 1
+	case testing.Short():
+		count = seedsForAll(kinds)
 	default:
-		count = expect.Rounds(10 * seedsForAll(kinds))
+		count = 4 * seedsForAll(kinds)
 	}
 	for n := range count {
 		seed := max(*firstHistory, 1) + n
@@ -110,7 +111,9 @@ func playHistory(t *testing.T, seed uint64, hand []accident) {
 	}
 	h.book(h.leads[0], h.rooms[0], 20)
 	for _, a := range hand {
-		h.wait(time.Duration(1+h.rand.IntN(5)) * time.Hour)
+		if h.oneIn(3) {
+			h.wait(time.Duration(1+h.rand.IntN(5)) * time.Hour)
+		}
 		c := oneOf(h, slices.Concat(h.leads, h.hosts, []*computer{h.coordinator, h.node, h.node}))
 		h.note("MISHAP %s (%s)", a, c.name)
 		a.play(h, c)

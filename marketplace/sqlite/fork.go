@@ -69,6 +69,9 @@ func (t *tx) fork(ctx context.Context, a, b *oplog.Run) (cut Cut, left Held, err
 	if err := t.keepProof(ctx, log.number, cut, a, b); err != nil {
 		return cut, left, err
 	}
+	if err := t.noteOwnFork(ctx, cut); err != nil {
+		return cut, left, err
+	}
 	end := cut
 	if log.tip.Seq >= cut.At && here != cut.Hash {
 		end = Cut{Device: a.Device}

@@ -34,6 +34,9 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 	if c.Stalled, err = a.stalled(ctx); err != nil {
 		return err
 	}
+	if c.Missing, err = a.missingWork(ctx); err != nil {
+		return err
+	}
 	if c.SetAside, err = a.setAside(ctx); err != nil {
 		return err
 	}

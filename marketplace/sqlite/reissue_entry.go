@@ -101,6 +101,9 @@ func (r *reissue) all(ctx context.Context, all []cutEntry, first [32]byte, throu
 		if needsNoReissue(e.entry.Fact) || e.entry.Ref.Seq <= through && anyoneMayReissue(e.entry) {
 			continue
 		}
+		if read, ok := e.entry.Fact.(*marketplace.MessageRead); ok && r.another && read.Reader != r.actor.Person {
+			continue // the message only shows as unread again
+		}
 		degraded := r.degraded
 		switch written, err := r.entry(ctx, &e.storedEntry, e.part); {
 		case err != nil:
@@ -114,6 +117,11 @@ func (r *reissue) all(ctx context.Context, all []cutEntry, first [32]byte, throu
 	}
 	fact := &marketplace.LogRewritten{Device: marketplace.DeviceID(r.old), First: first, Through: all[len(all)-1].entry.Ref.Seq}
 	if _, err := r.append(ctx, sealedDraft{draft: marketplace.Draft{Fact: fact}}); err != nil {
+		return err
+	}
+	// An arrival may have been erased meanwhile. Its duty erases what has just been written about it.
+	if err := r.t.touchWhere(ctx, `SELECT DISTINCT a.id FROM erased x CROSS JOIN entry e ON e.id = x.entry
+		CROSS JOIN aggregate a ON a.id = e.aggregate WHERE a.kind = ?`, marketplace.AggregateArrival); err != nil {
 		return err
 	}
 	return r.t.fold(ctx)
@@ -161,6 +169,9 @@ func (r *reissue) entry(ctx context.Context, e *storedEntry, part []byte) (bool,
 		}
 	}
 	marketplace.Rewrite(fact, r.ids, r.refs)
+	if r.another {
+		askAs(fact, r.actor.Person)
+	}
 	private, ok, err := r.private(ctx, fact, part)
 	if err != nil || !ok {
 		return false, err
@@ -182,6 +193,20 @@ func (r *reissue) entry(ctx context.Context, e *storedEntry, part []byte) (bool,
 	// The new keeper may already have given the same answer as a duty.
 	return one(ctx, r.t, `SELECT 1 FROM entry WHERE id = ? AND (outcome <> ? OR why IN ('answered', 'not_held'))`,
 		[]any{rowID(r.log.number, l.Seq), marketplace.Void}, nil)
+}
+
+// askAs puts a request in the name of the person who restores it, since nobody may ask in another's name.
+func askAs(fact marketplace.Fact, lead marketplace.ID) {
+	switch f := fact.(type) {
+	case *marketplace.BookingDrafted:
+		f.Facts.Lead = lead
+	case *marketplace.BookingRequested:
+		f.Facts.Lead = lead
+	case *marketplace.StayNoted:
+		f.Facts.Lead = lead
+	case *marketplace.PairingAskedFor:
+		f.Lead = lead
+	}
 }
 
 func later(a, b time.Time) time.Time {

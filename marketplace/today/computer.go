@@ -10,7 +10,10 @@ import (
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
-const taskStalled marketplace.TaskKind = "automatic_work_failed"
+const (
+	taskStalled     marketplace.TaskKind = "automatic_work_failed"
+	taskWorkMissing marketplace.TaskKind = "work_missing"
+)
 
 // findComputerTasks finds problems that this computer has noticed.
 func (r *reader) findComputerTasks() {
@@ -41,6 +44,14 @@ func (r *reader) findComputerTasks() {
 		r.addWorded(task{kind: marketplace.TaskWrittenAgain}, text{title: title, detail: detail})
 	}
 	r.findRejoinTasks()
+	if r.isNews(c.Missing.Noticed) {
+		r.addWorded(task{kind: taskWorkMissing}, text{
+			title: fmt.Sprintf("Some changes you made since %s may be missing", c.Missing.Since),
+			detail: "This computer’s data was copied or restored to an earlier state. If you use the other copy, connect that " +
+				"computer. If not, ask the recruitment leads to check their Home page a day later, as they may be able to restore " +
+				"some changes. Then enter anything that is still missing, and erase again any details that you had erased.",
+		})
+	}
 	for _, s := range c.SetAside {
 		if !r.sys.AnswersFor(r.me, s.Device) {
 			continue

@@ -166,6 +166,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"computer has had its changes restored", "computers have had their changes restored"),
 	TaskRejoined: kind(warning, TopicSharing, "Go to Sharing",
 		"computer needs your registrar’s help", "computers need your registrar’s help"),
+	taskWorkMissing: kind(warning, TopicSharing, "Go to Sharing",
+		"computer may be missing some of your changes", "computers may be missing some of your changes"),
 	marketplace.TaskWriteAgain: kind(warning, TopicSharing, "Go to Sharing",
 		"computer has missing changes", "computers have missing changes"),
 	marketplace.TaskNodeSilent: kind(warning, TopicSharing, "Go to Sharing",

@@ -16,7 +16,13 @@ type Computer struct {
 	Silent     []Silence
 	Undone     []undone.Loss
 	HeldUp     []HeldUp
+	Missing    MissingWork
 	Stalled    string // why its duties are not being done
+}
+
+// MissingWork is what the user saved on another copy of this folder, and a fork has removed. It is zero if there is none.
+type MissingWork struct {
+	Since, Noticed marketplace.Instant
 }
 
 // HeldUp is a booking that is waiting for a computer to be repaired.

@@ -13,7 +13,7 @@ help:
 		'make future     run the tests with the clock set 3 years ahead' \
 		'make lint       check the code and the scripts' \
 		'make fmt        format the code' \
-		'make sim        run 10,000 simulations of the whole system with faults (SEEDS=N sets how many, SEED=N repeats one)' \
+		'make sim        run 10,000 simulations of the whole system with faults, and 500 recovery histories (SEEDS=N sets how many, SEED=N repeats one)' \
 		'make soak       simulate 1,000 years of use in memory and 50 on real databases (YEARS=N and STORES=N set how many, YEAR=N repeats one)' \
 		'make fuzz       run every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
 		'make bench      run the benchmarks and write the medians to docs/bench.md' \
@@ -102,6 +102,7 @@ fmt:
 sim:
 	go test ./app/simulation -run TestSimulation -v -count=1 -timeout 0 $(if $(SEED),-seed $(SEED),-seeds $(or $(SEEDS),10000))
 	$(if $(SEED),,go test ./app/simulation -run TestAYear -v -count=1 -timeout 0 -years 1)
+	$(if $(SEED),,go test ./app/simulation -run TestRecovery -count=1 -timeout 0 -histories $(or $(HISTORIES),500))
 
 soak:
 	go test ./marketplace/markettest -run TestYears -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR) -years 1,-years $(or $(YEARS),1000))

@@ -13,6 +13,8 @@
 //
 // A second test plays a year of mishaps with real stores and connections, on a
 // network and a clock in memory: laptops are lost, folders set back, nodes die.
+// A third plays short recovery histories on the same, and compares what each person
+// can read with a model: see docs/contributing/testing.md.
 //
 //	go test ./app/simulation -run AYear -years 1 -timeout 0  # with 100 desktops
 //	go test ./app/simulation -seeds 10000   # what make sim does

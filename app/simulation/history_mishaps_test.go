@@ -198,10 +198,12 @@ func (h *story) diverge(c *computer) {
 	}
 	h.catchUp()
 	rollBack, colleague := h.snapshot(c), oneOf(h, h.others(c))
+	copied := len(h.facts)
 	h.act(c)
 	h.act(c)
+	lost, passedOn := h.facts[copied:], !h.oneIn(3)
 	h.connect(c)
-	if !h.oneIn(3) {
+	if passedOn {
 		h.connect(h.others(c, colleague)...)
 	}
 	rollBack()
@@ -212,6 +214,24 @@ func (h *story) diverge(c *computer) {
 	h.wait(time.Minute)
 	h.followAdvice()
 	h.wait(day + time.Hour)
+	if !passedOn || slices.Contains(h.hosts, c) { // otherwise a colleague can restore all of it
+		h.followAdvice()
+		h.enterAgain(c, lost)
+	}
+}
+
+// enterAgain lets a person repeat the work that is missing, but only if Settle has told them to.
+func (h *story) enterAgain(c *computer, facts []*fact) {
+	if !slices.ContainsFunc(h.tasks(c), func(t marketplace.Task) bool { return t.Kind == "work_missing" }) {
+		return
+	}
+	h.note("%s is told that work is missing", c.name)
+	restored := h.read(h.leads[0])
+	for _, f := range facts {
+		if f.command != nil && restored[f.text] == 0 {
+			h.try(c, f.text, f.command())
+		}
+	}
 }
 
 func (h *story) someDays() time.Duration  { return time.Duration(2+h.rand.IntN(40)) * day }

@@ -15,6 +15,7 @@ import (
 type fact struct {
 	text    string
 	by      *computer
+	command func() marketplace.Command // made from what is on the screen; nil if it follows from another fact
 	at      time.Time
 	readers []*computer
 	about   *guest // whose erasure removes it

@@ -85,9 +85,10 @@ func (h *story) try(c *computer, what string, command marketplace.Command) (bega
 }
 
 // save runs a command and adds its result to the model. It returns nil after a refusal.
-func (h *story) save(c *computer, command marketplace.Command, f fact) *fact {
+func (h *story) save(c *computer, command func() marketplace.Command, f fact) *fact {
 	h.Helper()
-	if _, saved := h.try(c, f.text, command); !saved {
+	f.command = command
+	if _, saved := h.try(c, f.text, command()); !saved {
 		return nil
 	}
 	return h.remember(c, f)
@@ -104,12 +105,13 @@ func (h *story) staff() []*computer { return append(slices.Clone(h.leads), h.coo
 func (h *story) bothSides(g *guest) []*computer { return append(slices.Clone(h.leads), g.room.host) }
 
 func (h *story) listRoom(c *computer) {
-	home, saved := h.try(c, "a home", marketplace.AddHome{LodgerLimit: 2, Address: address})
-	if !saved {
-		return
+	r := &room{title: fmt.Sprint("Room ", len(h.rooms)), host: c}
+	list := func() marketplace.Command {
+		home, _ := h.try(c, "a home", marketplace.AddHome{LodgerLimit: 2, Address: address})
+		command := listing(home, today())
+		command.Words.Title = r.title
+		return command
 	}
-	r, list := &room{title: fmt.Sprint("Room ", len(h.rooms)), host: c}, listing(home, today())
-	list.Words.Title = r.title
 	if h.save(c, list, fact{text: r.title, readers: append(h.staff(), c)}) != nil {
 		h.rooms = append(h.rooms, r)
 	}
@@ -119,7 +121,8 @@ func (h *story) enterGuest(c *computer) *guest {
 	g, record := &guest{lead: c, entered: time.Now()}, arrival(time.Now(), 10)
 	record.Personal.Family = fmt.Sprint("Guest", len(h.guests))
 	g.name = record.Personal.Given + " " + record.Personal.Family
-	if h.save(c, record, fact{text: g.name, readers: h.staff(), about: g, kept: marketplace.ArrivalKept}) == nil {
+	command := func() marketplace.Command { return record }
+	if h.save(c, command, fact{text: g.name, readers: h.staff(), about: g, kept: marketplace.ArrivalKept}) == nil {
 		return nil
 	}
 	h.guests = append(h.guests, g)
@@ -128,29 +131,36 @@ func (h *story) enterGuest(c *computer) *guest {
 
 func (h *story) requestRoom(c *computer, g *guest, r *room, inDays int) bool {
 	from := today() + marketplace.Date(inDays)
+	if from < marketplace.DateOf(c.now()) {
+		return false // by this computer's date, that would be recording a past stay
+	}
 	dates := marketplace.Range{From: from, To: from + 7}
 	for slices.ContainsFunc(h.guests, func(other *guest) bool { return other.room == r && other.dates == dates }) {
 		dates.To++
 	}
-	request := marketplace.RequestBooking{Room: h.roomID(c, r), Arrivals: []marketplace.ID{h.arrivalID(c, g)}, Dates: dates}
-	if _, saved := h.try(c, bookingName(r.title, dates)+" for "+g.name, request); !saved {
+	request := func() marketplace.Command {
+		return marketplace.RequestBooking{Room: h.roomID(c, r), Arrivals: []marketplace.ID{h.arrivalID(c, g)}, Dates: dates}
+	}
+	if h.save(c, request, fact{text: bookingName(r.title, dates), readers: append(slices.Clone(h.leads), r.host)}) == nil {
 		return false
 	}
 	g.room, g.dates = r, dates
-	h.remember(c, fact{text: g.booking(), readers: h.bothSides(g)})
 	return true
 }
 
 func (h *story) accept(c *computer, g *guest) bool {
-	command := marketplace.AcceptBooking{Booking: h.bookingOf(c, g).Booking}
-	if c.name != g.room.host.name {
-		command.Via = marketplace.ViaPhone
+	command := func() marketplace.Command {
+		accept := marketplace.AcceptBooking{Booking: h.bookingOf(c, g).Booking}
+		if c.name != g.room.host.name {
+			accept.Via = marketplace.ViaPhone
+		}
+		return accept
 	}
 	return h.save(c, command, fact{text: g.booking() + isAccepted, readers: h.bothSides(g), bedOf: g, lapses: true}) != nil
 }
 
 func (h *story) confirm(c *computer, g *guest) bool {
-	command := marketplace.ConfirmBooking{Booking: h.bookingOf(c, g).Booking}
+	command := func() marketplace.Command { return marketplace.ConfirmBooking{Booking: h.bookingOf(c, g).Booking} }
 	if h.save(c, command, fact{text: g.booking() + isConfirmed, readers: h.bothSides(g), bedOf: g}) == nil {
 		return false
 	}
@@ -161,25 +171,38 @@ func (h *story) confirm(c *computer, g *guest) bool {
 }
 
 func (h *story) cancel(c *computer, g *guest) {
-	command := marketplace.CancelBooking{Booking: h.bookingOf(c, g).Booking}
+	command := func() marketplace.Command {
+		b := h.bookingOf(c, g)
+		if b.State == marketplace.StateRequested && b.Side != marketplace.SideHost {
+			return marketplace.WithdrawBooking{Booking: b.Booking}
+		}
+		return marketplace.CancelBooking{Booking: b.Booking}
+	}
 	if h.save(c, command, fact{text: g.booking() + hasEnded, readers: h.bothSides(g)}) != nil {
 		g.cancelled = true
 	}
 }
 
 func (h *story) writeMessage(c *computer, g *guest) bool {
-	letter := marketplace.WriteLetter{About: h.bookingOf(c, g).Booking, Text: fmt.Sprint("Message ", len(h.facts), " about ", g.name)}
-	return h.save(c, letter, fact{text: letter.Text, readers: h.bothSides(g), about: g, kept: marketplace.BookingKept}) != nil
+	text := fmt.Sprint("Message ", len(h.facts), " about ", g.name)
+	letter := func() marketplace.Command {
+		return marketplace.WriteLetter{About: h.bookingOf(c, g).Booking, Text: text}
+	}
+	return h.save(c, letter, fact{text: text, readers: h.bothSides(g), about: g, kept: marketplace.BookingKept}) != nil
 }
 
 func (h *story) reportIncident(c *computer, g *guest) {
-	report := safety.Report{Booking: h.bookingOf(c, g).Booking, Kind: safety.KindHome, Text: fmt.Sprint("Incident ", len(h.facts))}
-	h.save(c, report, fact{text: report.Text, readers: h.staff(), kept: marketplace.ArrivalKept})
+	text := fmt.Sprint("Incident ", len(h.facts))
+	report := func() marketplace.Command {
+		return safety.Report{Booking: h.bookingOf(c, g).Booking, Kind: safety.KindHome, Text: text}
+	}
+	h.save(c, report, fact{text: text, readers: h.staff(), kept: marketplace.ArrivalKept})
 }
 
 func (h *story) erase(c *computer, g *guest) {
 	h.cancel(c, g)
-	g.erased = h.save(c, marketplace.EraseSubject{Subject: h.arrivalID(c, g)}, fact{text: "the erasure of " + g.name})
+	command := func() marketplace.Command { return marketplace.EraseSubject{Subject: h.arrivalID(c, g)} }
+	g.erased = h.save(c, command, fact{text: "the erasure of " + g.name})
 }
 
 // book takes a new guest through to a confirmed bed and a message from the host. Nothing may be refused.

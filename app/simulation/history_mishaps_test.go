@@ -196,33 +196,44 @@ func (h *story) diverge(c *computer) {
 	if c == h.node {
 		c = oneOf(h, h.leads)
 	}
-	h.catchUp()
-	rollBack, colleague := h.snapshot(c), oneOf(h, h.others(c))
-	copied := len(h.facts)
-	h.act(c)
-	h.act(c)
-	lost, passedOn := h.facts[copied:], !h.oneIn(3)
-	h.connect(c)
-	if passedOn {
-		h.connect(h.others(c, colleague)...)
-	}
-	rollBack()
-	h.shut(h.node)
-	h.act(c)
-	h.listen(colleague)
-	h.call(c, colleague)
-	h.wait(time.Minute)
-	h.followAdvice()
-	h.wait(day + time.Hour)
+	colleague, copied, passedOn := oneOf(h, h.others(c)), len(h.facts), !h.oneIn(3)
+	var lost []*fact
+	h.writeTwoHistories(c, colleague, func() {
+		h.act(c)
+		h.act(c)
+		lost = h.facts[copied:]
+		if h.connect(c); passedOn {
+			h.connect(h.others(c, colleague)...)
+		}
+	}, func() { h.act(c) })
 	if !passedOn || slices.Contains(h.hosts, c) { // otherwise a colleague can restore all of it
 		h.followAdvice()
 		h.enterAgain(c, lost)
 	}
 }
 
+// writeTwoHistories rolls a desktop back between two spells of work. It ends when colleagues may restore the first.
+func (h *story) writeTwoHistories(c, colleague *computer, first, second func()) {
+	h.catchUp()
+	rollBack := h.snapshot(c)
+	first()
+	rollBack()
+	h.shut(h.node)
+	second()
+	h.listen(colleague)
+	h.call(c, colleague)
+	h.wait(time.Minute)
+	h.catchUp()
+	h.wait(day + time.Hour)
+}
+
+func (h *story) isToldOfMissingWork(c *computer) bool {
+	return slices.ContainsFunc(h.tasks(c), func(t marketplace.Task) bool { return t.Kind == "work_missing" })
+}
+
 // enterAgain lets a person repeat the work that is missing, but only if Settle has told them to.
 func (h *story) enterAgain(c *computer, facts []*fact) {
-	if !slices.ContainsFunc(h.tasks(c), func(t marketplace.Task) bool { return t.Kind == "work_missing" }) {
+	if !h.isToldOfMissingWork(c) {
 		return
 	}
 	h.note("%s is told that work is missing", c.name)

@@ -58,6 +58,7 @@ func TestRecoveryHistories(t *testing.T) {
 	for n := range count {
 		seed := max(*firstHistory, 1) + n
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			defer t.Logf("To repeat: go test ./app/simulation -run Recovery -history %d -mishaps=%s", seed, *onlyMishaps)
 			cryptotest.SetGlobalRandom(t, seed)
 			synctest.Test(t, func(t *testing.T) { playHistory(t, seed, deal(kinds, seed)) })
 		})
@@ -99,8 +100,7 @@ func playHistory(t *testing.T, seed uint64, hand []accident) {
 		h.switchOff()
 		pass(time.Minute) // memberlist ends its last probes
 		if t.Failed() || testing.Verbose() {
-			t.Logf("\n%s\nTo repeat: go test ./app/simulation -run Recovery -history %d -mishaps=%s",
-				strings.Join(h.diary, "\n"), seed, *onlyMishaps)
+			t.Log("\n" + strings.Join(h.diary, "\n"))
 		}
 	}()
 	pass(time.Until(markettest.Start))

@@ -72,7 +72,7 @@ type App struct {
 	connection *connection       // to the others; nil before the store is open
 	waiting    *firstrun.Waiting // in the window while this computer joins
 
-	startPage *firstrun.Start // in the window while the folder has no system
+	startPage *firstrun.Start // in the window while the folder has no system, or a damaged one
 	files     []handover.File // opened with Settle, and waiting for a page that can use them
 
 	background background
@@ -258,6 +258,10 @@ func (a *App) show(start opened, err error) {
 		}
 	case errors.Is(err, marketplace.ErrNotAMember), errors.Is(err, fs.ErrNotExist):
 		a.startPage = firstrun.NewStart(a.window, a.work, a.reference, &firstRun{a: a})
+		a.window.SetContent(a.startPage.Content())
+		a.painted()
+	case errors.Is(err, marketplace.ErrDamaged):
+		a.startPage = firstrun.NewTrouble(a.window, a.work, err, &firstRun{a: a})
 		a.window.SetContent(a.startPage.Content())
 		a.painted()
 	case errors.Is(err, marketplace.ErrLocked):

@@ -48,10 +48,15 @@ func (p *page) pick(into *xwidget.TextField) {
 
 // Trouble explains why the folder cannot be opened, and what to do.
 func Trouble(window fyne.Window, work *ui.Work, err error, b Backend) fyne.CanvasObject {
+	return NewTrouble(window, work, err, b).Content()
+}
+
+// NewTrouble is like [Trouble]. If the data file is damaged, the page can open an invitation.
+func NewTrouble(window fyne.Window, work *ui.Work, err error, b Backend) *Start {
 	p := &page{window: window, work: work, backend: b, column: xwidget.Stack()}
 	p.start, p.again = func() { p.trouble(err) }, b.Open
 	p.start()
-	return p.frame()
+	return &Start{p, p.frame()}
 }
 
 func (p *page) trouble(err error) {

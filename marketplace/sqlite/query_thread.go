@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -156,11 +155,15 @@ func (a *asking) letter(ctx context.Context, entry int64) (l marketplace.Letter,
 	return l, true, err
 }
 
-// hasLeftThread reports whether a message was sealed to this computer's own key for a role that its user no longer has.
+// hasLeftThread reports whether a message was sealed to a computer's key for a role that the user no longer has.
 // That key, unlike a ring's, stays in use.
 func (a *asking) hasLeftThread(ctx context.Context, fields map[marketplace.Field]string) (bool, error) {
-	me, self := a.sys.Persons[a.me.Person], a.sys.Devices[a.self]
-	if me == nil || self == nil || len(me.Terms) < 2 || !slices.Contains(readersIn(fields), identity.RingIDOf(self.Recipient)) {
+	me := a.sys.Persons[a.me.Person]
+	if me == nil || len(me.Terms) < 2 {
+		return false, nil
+	}
+	_, own := keysOf(a.sys, me.ID)
+	if !slices.ContainsFunc(readersIn(fields), func(id oplog.RingID) bool { return slices.Contains(own, id) }) {
 		return false, nil
 	}
 	about, _ := marketplace.ParseID(fields[marketplace.FieldLetterAbout])

@@ -8,6 +8,13 @@ var undoRefusals = refusals{
 		next := s.lead.Booked(s.host, s.room, s.other, s.Stay(5, 7))
 		s.no(s.lead, m.UndoDeparture{Booking: s.booking}).do(s.lead, m.CancelBooking{Booking: next}).again()
 	},
+	"Another guest may still need this room": func(s *refusal) {
+		s.stayFor(10).then(s.lead, m.MarkLeft{Booking: s.booking})
+		s.host.Offline()
+		s.then(s.lead, m.UndoDeparture{Booking: s.booking})
+		request := m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.other}, Dates: s.Stay(5, 7)}
+		s.no(s.lead, request).do(s.lead, m.MarkLeft{Booking: s.booking}).again()
+	},
 	"Only the guest’s lead can undo this": func(s *refusal) {
 		s.stayFor(10).then(s.lead, m.MarkLeft{Booking: s.booking})
 		s.no(s.host, m.UndoDeparture{Booking: s.booking}).by(s.lead)

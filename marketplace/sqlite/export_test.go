@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"math"
+	"os"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -14,7 +15,12 @@ import (
 const Rules = rules
 
 // Follow makes a store that writes nothing of its own.
-var Follow = follow
+func Follow(ctx context.Context, dir string, system oplog.Hash, rehearsal bool, o Options) (*Store, error) {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return nil, err
+	}
+	return follow(ctx, dir, system, rehearsal, o)
+}
 
 // Volatile lets a store that no test kills skip the disk's flush, which is most of what a commit takes.
 func Volatile(s *Store) error {

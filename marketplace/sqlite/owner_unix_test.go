@@ -30,7 +30,7 @@ func TestWhatRootMakesIsTheOwners(t *testing.T) {
 	if err != nil || !ok {
 		t.Fatalf("no lock: %v", err)
 	}
-	defer release()
+	release() // its file stays
 	backup := filepath.Join(dir, "backup")
 	if err := s.Backup(t.Context(), backup, nil); err != nil {
 		t.Fatal(err)

@@ -119,7 +119,9 @@ func (y *year) sync(c *computer, peers ...gossip.Address) (replication.Status, b
 func (y *year) share(c *computer, peers ...gossip.Address) replication.Status {
 	y.Helper()
 	status, done := y.sync(c, peers...)
-	expect.Equal(y, done, true)
+	if !done {
+		y.Fatalf("%s is not up to date: %+v", c.name, status)
+	}
 	expect.AtMost(y, status.Waits(), 0)
 	return status
 }

@@ -100,6 +100,7 @@ func TestAnInvitationMayBeTyped(t *testing.T) {
 		"the file":                   file,
 		"the file in small letters":  strings.ToLower(file),
 		"the file with empty lines":  strings.ReplaceAll(file, "\n", "\n\n"),
+		"the file on one line":       strings.ReplaceAll(file, "\n", " "),
 		"the file's last part alone": file[strings.Index(file, "settle invitation 1"):],
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/base32"
 	"fmt"
+	"regexp"
 	"strings"
 )
 
@@ -98,15 +99,22 @@ func ParseInvitation(text []byte) (Invitation, error) {
 	return invitationOf(b)
 }
 
+// fileOnOneLine matches a file that was pasted into a box which replaces line breaks with spaces.
+var fileOnOneLine = regexp.MustCompile(`(?i)^.*` + invitationBegin + `[ \r](.*) ` + invitationEnd + `$`)
+
 // codeIn returns the rows of a file or code, in capitals and without separators.
 func codeIn(text string) (string, error) {
-	lines := strings.Split(strings.ToUpper(strings.TrimPrefix(text, "\ufeff")), "\n")
+	text = strings.ToUpper(strings.TrimPrefix(text, "\ufeff"))
+	if found := fileOnOneLine.FindStringSubmatch(strings.TrimSpace(text)); found != nil {
+		return inOnePiece(found[1]), nil
+	}
+	lines := strings.Split(text, "\n")
 	for n, line := range lines {
 		words := strings.Join(strings.Fields(line), " ")
 		switch {
 		case words == strings.ToUpper(invitationBegin):
 			return untilEnd(lines[n+1:])
-		case strings.HasPrefix(words, strings.ToUpper(invitationAny)) && words != "SETTLE INVITATION FILE":
+		case strings.HasPrefix(words, strings.ToUpper(invitationAny)) && !strings.HasPrefix(words, "SETTLE INVITATION FILE"):
 			return "", ErrNewer
 		}
 	}

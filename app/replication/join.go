@@ -8,7 +8,6 @@ import (
 	"io"
 	"os"
 	"regexp"
-	"slices"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -319,12 +318,4 @@ func Joined(ctx context.Context, store *sqlite.Store) error {
 		return err
 	}
 	return store.SetSetting(ctx, joiningSetting, string(text))
-}
-
-// pollCaughtUp lets a computer that joined again take back its calendars, once no connected computer has more to send.
-// After a failure the next poll tries again.
-func (s *Service) pollCaughtUp(ctx context.Context, now *Status) {
-	if s.CaughtUp() && !slices.ContainsFunc(now.Peers, func(p Peer) bool { return p.Lacks > 0 }) {
-		_ = s.store.CaughtUp(ctx)
-	}
 }

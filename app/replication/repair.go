@@ -36,7 +36,13 @@ func (s *Service) repair(ctx context.Context, now Status) (waiting bool) {
 	dateAgreed := len(s.readings) > 0 && now.Clock.Ahead.Abs() < sameDate
 	s.mu.Unlock()
 	err := s.store.Repair(ctx, dateAgreed)
+	if err == nil && s.CaughtUp() && !catchingUp && s.store.Device() == s.self {
+		err = s.store.CaughtUp(ctx) // a computer that joined again takes back its calendars
+	}
 	r.tried, r.failed = time.Now(), err != nil
+	s.mu.Lock()
+	s.unrepaired = err
+	s.mu.Unlock()
 	switch {
 	case err != nil && ctx.Err() == nil:
 		s.log.Error("could not repair this computer", slog.Any("err", err))
@@ -48,7 +54,10 @@ func (s *Service) repair(ctx context.Context, now Status) (waiting bool) {
 
 // Health returns why other computers cannot rely on this one, or nil if they can.
 func (s *Service) Health(ctx context.Context) error {
-	if err := errors.Join(s.store.Refused(), s.store.Health(ctx)); err != nil {
+	s.mu.Lock()
+	unrepaired := s.unrepaired
+	s.mu.Unlock()
+	if err := errors.Join(s.store.Refused(), s.store.Health(ctx), unrepaired); err != nil {
 		return err
 	}
 	if why, ok := unhealthy[s.Status().Trouble]; ok {

@@ -66,6 +66,8 @@ type Service struct {
 	callers   []oplog.DeviceID // removed, and refused since the last poll
 	greetings []greeting       // since the last poll, in order
 
+	unrepaired error // why the last repair failed; mu guards it too
+
 	polling sync.Mutex // held during a poll; it guards what follows
 	probed  []replica.Photo
 	found   findings

@@ -240,7 +240,6 @@ func (s *Service) poll(ctx context.Context) {
 		}
 		now.Peers = append(now.Peers, peer)
 	}
-	s.pollCaughtUp(ctx, &now)
 	brought, err := bundleHolders(ctx, s.store, n.Self)
 	if err != nil {
 		return

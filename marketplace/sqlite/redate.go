@@ -62,15 +62,11 @@ func readClockState(ctx context.Context, q querier, m meta, now time.Time) (c cl
 // withdrawFuture sets this computer's future-dated entries aside to be reissued, unless its clock looks slow.
 func (t *tx) withdrawFuture(ctx context.Context, p *proof) error {
 	c, err := readClockState(ctx, t, t.meta, t.now)
-	if err != nil || !c.behindLog || c.looksSlow {
-		return err
-	}
-	t.redating, t.dates.Believed = true, t.dates.Certain()
-	if err := t.redateReceived(ctx); err != nil {
+	if err != nil || !c.behindLog {
 		return err
 	}
 	log, err := t.log(ctx, t.meta.self)
-	if err != nil || !oplog.Ahead(log.tip.Clock, t.now) {
+	if err != nil {
 		return err
 	}
 	var row int64
@@ -80,7 +76,13 @@ func (t *tx) withdrawFuture(ctx context.Context, p *proof) error {
 	if err != nil || !found {
 		return cmp.Or[error](err, errKeyFromFuture)
 	}
-	last.Seq = seqOfRow(row)
+	if c.looksSlow {
+		return nil
+	}
+	last.Seq, t.redating, t.dates.Believed = seqOfRow(row), true, t.dates.Certain()
+	if err := t.redateReceived(ctx); err != nil || last.Seq == log.tip.Seq {
+		return err
+	}
 	_, forked, err := t.cutOf(ctx, log.number)
 	if err != nil {
 		return err
@@ -90,7 +92,7 @@ func (t *tx) withdrawFuture(ctx context.Context, p *proof) error {
 }
 
 var errKeyFromFuture = marketplace.Errorf(marketplace.Unavailable, "This computer's key was created on a later date than "+
-	"its clock shows now. If the date is now correct, restore an earlier backup, or join again in a new data folder.")
+	"its clock shows now. Check the date. If it is correct, restore an earlier backup, or join or set up again in a new data folder.")
 
 // forkAfter ends the local log at last, by signing a second entry for the next position. That entry is dated at, and
 // never takes effect.

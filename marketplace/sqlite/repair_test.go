@@ -247,6 +247,12 @@ var mishaps = map[string]func(*mishap){
 	},
 }
 
+func TestASystemSetUpInTheWrongYearSaysWhatToDo(t *testing.T) {
+	s, c := found(t, func(f *sqlite.Founding) { f.Rehearsal = false })
+	c.now = c.now.AddDate(0, 0, -fourYears)
+	expect.Contains(t, s.Renew(t.Context()).Error(), "set up again")
+}
+
 func TestWrongClocksAndRollbacks(t *testing.T) {
 	for name, story := range mishaps {
 		t.Run(name, func(t *testing.T) {

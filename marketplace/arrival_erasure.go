@@ -60,11 +60,8 @@ type MessageView interface {
 }
 
 func messagesAbout(v View, arrival ID) ([]*Entry, error) {
-	switch within := v.(type) {
-	case *batchView:
-		return messagesAbout(within.View, arrival)
-	case MessageView:
-		return within.Messages(arrival)
+	if source, ok := ViewAs[MessageView](v); ok {
+		return source.Messages(arrival)
 	}
 	return nil, nil
 }

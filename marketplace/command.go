@@ -20,13 +20,7 @@ type PastView interface {
 
 // pastOf unwraps v and returns it as a PastView.
 func pastOf(v View) (PastView, error) {
-	switch within := v.(type) {
-	case *batchView:
-		return pastOf(within.View)
-	case dryRun:
-		return pastOf(within.View)
-	}
-	if past, ok := v.(PastView); ok {
+	if past, ok := ViewAs[PastView](v); ok {
 		return past, nil
 	}
 	return nil, Errorf(Unavailable, "Settle cannot look up earlier changes at the moment.")

@@ -55,6 +55,8 @@ type SafeguardIndex interface {
 	Safeguards() Safeguards
 }
 
+// safeguardsOf fails only for a view that another program has implemented. The store's views have safeguards, and every
+// wrapper keeps them.
 func safeguardsOf(v View) (Safeguards, bool) {
 	if index, ok := HelpIndexOf(v).(SafeguardIndex); ok {
 		return index.Safeguards(), true

@@ -32,7 +32,7 @@ func statementsFor(v View, f statementFact) ([]Statement, error) {
 	if !sys.actsFor(v.Actor(), f.owner(), DateOf(v.Now())) {
 		return nil, Errorf(NotAllowed, "Only %s can change this. Ask them to make the change.", who)
 	}
-	if sv, ok := v.(StatementView); ok {
+	if sv, ok := ViewAs[StatementView](v); ok {
 		return sv.Statements(f.Kind())
 	}
 	return nil, nil

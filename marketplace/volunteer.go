@@ -41,20 +41,6 @@ type HelpIndex interface {
 	Reference() (*assets.Reference, error)
 }
 
-// HelpIndexOf returns the index behind a view, or nil if it has none.
-func HelpIndexOf(v View) HelpIndex {
-	switch within := v.(type) {
-	case *batchView:
-		return HelpIndexOf(within.View)
-	case dryRun:
-		return HelpIndexOf(within.View)
-	case interface{ HelpIndex() HelpIndex }:
-		return within.HelpIndex()
-	}
-	index, _ := v.(HelpIndex)
-	return index
-}
-
 // Volunteer is a person with all their offers.
 type Volunteer struct {
 	VolunteerProfile

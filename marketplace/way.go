@@ -14,7 +14,7 @@ func (e *Error) Instead(v View, ways ...Way) *Error {
 
 // Offering is like [Error.Instead], but leaves the message unchanged.
 func (e *Error) Offering(v View, ways ...Way) *Error {
-	if _, within := v.(dryRun); within {
+	if _, within := ViewAs[dryRun](v); within {
 		return e // a dry run needs no advice
 	}
 	for _, w := range ways {

@@ -113,10 +113,10 @@ func requireLead(v marketplace.View, org, action string) error {
 }
 
 func statementsIn(v marketplace.View, kind string) ([]marketplace.Statement, error) {
-	if sv, ok := v.(marketplace.StatementView); ok {
+	if sv, ok := marketplace.ViewAs[marketplace.StatementView](v); ok {
 		return sv.Statements(kind)
 	}
-	return nil, errors.New("this view cannot read statements: run the command outside a batch")
+	return nil, errors.New("this view cannot read statements")
 }
 
 func invalid(field, format string, args ...any) error {

@@ -16,7 +16,7 @@ func (v version) withdrawn() bool { return v.Category == "" }
 
 // histories returns the versions of each organisation's items, oldest first.
 func histories(v marketplace.View) (all [][]version, _ error) {
-	source, ok := v.(marketplace.StatementView)
+	source, ok := marketplace.ViewAs[marketplace.StatementView](v)
 	if !ok {
 		return nil, marketplace.Errorf(marketplace.Unavailable, "Settle cannot look up earlier versions of the directory "+
 			"at the moment.")

@@ -46,7 +46,7 @@ func (x *erasedMembers) read(v marketplace.View) (err error) {
 
 // readAdded tells someone who has come back from a namesake who was there all along.
 func (x *erasedMembers) readAdded(v marketplace.View, members []marketplace.KnownMember) error {
-	past, ok := v.(marketplace.PastView)
+	past, ok := marketplace.ViewAs[marketplace.PastView](v)
 	if !ok || len(x.all) == 0 {
 		return nil
 	}

@@ -23,6 +23,9 @@ type desk struct {
 	err   error
 }
 
+// Unwrap is for [marketplace.ViewAs].
+func (d *desk) Unwrap() marketplace.View { return d.View }
+
 func newDesk(v marketplace.View) *desk {
 	return &desk{
 		View: v, index: marketplace.HelpIndexOf(v).(leaverrows.Index), sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),

@@ -17,7 +17,7 @@ type Colleague struct {
 // Colleagues lists, by name, the colleagues whose details the user can read. org may be empty.
 func Colleagues(v marketplace.View, org string) ([]Colleague, error) {
 	return withRoster(v, func(r *roster) (all []Colleague, _ error) {
-		for _, id := range r.listed(r.Colleagues()) {
+		for _, id := range r.listed(r.index.Colleagues()) {
 			a, err := r.Arrival(id)
 			if !r.succeeded(err) || !r.mayActFor(a.Facts.Org) || org != "" && org != a.Facts.Org {
 				continue

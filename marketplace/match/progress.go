@@ -37,7 +37,7 @@ func (s *Search) AcceptedTwice() bool { return s.State == marketplace.CallAccept
 func Searches(v marketplace.View, people []marketplace.ID) ([]Search, error) {
 	return withRoster(v, func(r *roster) (all []Search, _ error) {
 		if people == nil {
-			people = r.listed(r.Searching())
+			people = r.listed(r.index.Searching())
 		}
 		for _, id := range people {
 			if a, err := r.Arrival(id); r.succeeded(err) && !a.Closed && r.mayActFor(a.Facts.Org) {

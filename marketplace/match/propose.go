@@ -109,7 +109,7 @@ func Propose(v marketplace.View, c Choice) (*Proposal, error) {
 func (r *roster) cohortFor(c *Choice) (people []*applicant, _ error) {
 	ids, seen := c.Arrivals, map[marketplace.ID]bool{}
 	if len(ids) == 0 {
-		ids = r.listed(r.LandingSince(r.now - marketplace.BuddyDays*day))
+		ids = r.listed(r.index.LandingSince(r.now - marketplace.BuddyDays*day))
 	}
 	for _, id := range ids {
 		a, err := r.Arrival(id)

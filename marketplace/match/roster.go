@@ -37,7 +37,7 @@ const (
 // roster is a view that reads each record once. A failed lookup gives an empty value and sets err.
 type roster struct {
 	marketplace.View
-	marketplace.HelpIndex
+	index marketplace.HelpIndex
 	now   marketplace.Instant
 	today marketplace.Date
 	leads []string // the organisations whose arrivals are the user's daily work
@@ -50,16 +50,19 @@ type roster struct {
 	ref        *assets.Reference
 }
 
+// Unwrap is for [marketplace.ViewAs].
+func (r *roster) Unwrap() marketplace.View { return r.View }
+
 func withRoster[T any](v marketplace.View, f func(*roster) (T, error)) (none T, _ error) {
 	r := &roster{
-		View: v, HelpIndex: marketplace.HelpIndexOf(v), now: marketplace.InstantOf(v.Now()), today: marketplace.DateOf(v.Now()),
+		View: v, index: marketplace.HelpIndexOf(v), now: marketplace.InstantOf(v.Now()), today: marketplace.DateOf(v.Now()),
 		offers: map[marketplace.ID]*marketplace.Offer{}, arrivals: map[marketplace.ID]*marketplace.Arrival{},
 		volunteers: map[marketplace.ID]*volunteer{}, byKind: map[marketplace.OfferKind][]*offer{},
 	}
-	if r.HelpIndex == nil {
+	if r.index == nil {
 		return none, marketplace.Errorf(marketplace.Unavailable, "You cannot search for volunteers on this computer.")
 	}
-	if r.ref, r.err = r.Reference(); r.err != nil {
+	if r.ref, r.err = r.index.Reference(); r.err != nil {
 		return none, r.err
 	}
 	r.leads = v.System().StandsFor(v.Actor(), r.today).Orgs
@@ -160,7 +163,7 @@ func (r *roster) isConfidential(o *marketplace.Offer) bool {
 func (r *roster) offersOf(kind marketplace.OfferKind) []*offer {
 	all, known := r.byKind[kind]
 	if !known {
-		for _, id := range r.listed(r.OffersOfKind(kind)) {
+		for _, id := range r.listed(r.index.OffersOfKind(kind)) {
 			if o := r.offerByID(id); o != nil {
 				all = append(all, o)
 			}
@@ -177,7 +180,7 @@ type pairing struct {
 }
 
 func (r *roster) pairingsOf(arrival marketplace.ID) (all []pairing) {
-	for _, id := range r.listed(r.OffersAskedFor(arrival)) {
+	for _, id := range r.listed(r.index.OffersAskedFor(arrival)) {
 		if o, err := r.Offer(id); r.succeeded(err) {
 			for _, p := range o.Pairings {
 				if p.Facts.Arrival == arrival {

@@ -51,7 +51,7 @@ func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 
 // handedOver returns the kept record's rooms and homes that were the duplicate's until the merge or later.
 func (c Undo) handedOver(v marketplace.View, kept *marketplace.MemberRecords, since marketplace.Clock) (all []marketplace.ID, _ error) {
-	past, ok := v.(marketplace.PastView)
+	past, ok := marketplace.ViewAs[marketplace.PastView](v)
 	if !ok {
 		return nil, errors.New("this view cannot read earlier changes: run the command outside a batch")
 	}

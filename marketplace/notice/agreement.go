@@ -198,6 +198,9 @@ type nameReader struct {
 	err error
 }
 
+// Unwrap is for [marketplace.ViewAs].
+func (r *nameReader) Unwrap() marketplace.View { return r.View }
+
 func (r *nameReader) nameIn(ref marketplace.Ref) string {
 	text, err := r.Text(ref)
 	r.err = cmp.Or(r.err, err)

@@ -90,7 +90,7 @@ func check(t marketplace.PaymentTerms) error {
 // factsToChange returns the organisation's statements of one kind, if the actor may add to them.
 func factsToChange(v marketplace.View, org, kind string) (marketplace.PaymentFacts, error) {
 	var entries []*marketplace.Entry
-	if source, ok := v.(marketplace.StatementView); ok {
+	if source, ok := marketplace.ViewAs[marketplace.StatementView](v); ok {
 		statements, err := source.Statements(kind)
 		if err != nil {
 			return marketplace.PaymentFacts{}, err

@@ -53,6 +53,9 @@ type desk struct {
 	checked   map[marketplace.ID][]*marketplace.Entry // see readAllApprovals
 }
 
+// Unwrap is for [marketplace.ViewAs].
+func (d *desk) Unwrap() marketplace.View { return d.View }
+
 func withDesk[T any](v marketplace.View, f func(*desk) (T, error)) (none T, _ error) {
 	index, ok := marketplace.HelpIndexOf(v).(safetyrows.Index)
 	if !ok {

@@ -6,7 +6,15 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-var _ marketplace.StatementView = (*view)(nil)
+var (
+	_ marketplace.StatementView = (*view)(nil)
+	_ marketplace.StatementView = trialView{}
+)
+
+// Statements implements marketplace.StatementView.
+func (v trialView) Statements(kind string) ([]marketplace.Statement, error) {
+	return helpIndex(v).Statements(kind)
+}
 
 // projectStatement lists a statement that is in effect; nil removes it.
 func projectStatement(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {

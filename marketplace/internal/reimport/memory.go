@@ -75,7 +75,7 @@ type Memory struct {
 // Read returns the memory for a list.
 func Read(v marketplace.View, list List) (*Memory, error) {
 	m := &Memory{list: list, runs: map[marketplace.DeviceID][]run{}, answered: map[marketplace.ID]marketplace.Instant{}}
-	source, ok := v.(marketplace.StatementView)
+	source, ok := marketplace.ViewAs[marketplace.StatementView](v)
 	if !ok {
 		return m, nil
 	}
@@ -169,7 +169,7 @@ func (r *Row) wrote(entry marketplace.Ref) bool {
 }
 
 func (r *Row) history(id marketplace.ID) ([]*marketplace.Entry, error) {
-	past, ok := r.v.(marketplace.PastView)
+	past, ok := marketplace.ViewAs[marketplace.PastView](r.v)
 	if !ok {
 		return nil, nil
 	}

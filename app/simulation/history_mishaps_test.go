@@ -239,7 +239,8 @@ func (h *story) enterAgain(c *computer, facts []*fact) {
 	h.note("%s is told that work is missing", c.name)
 	restored := h.read(h.leads[0])
 	for _, f := range facts {
-		if f.command != nil && restored[f.text] == 0 {
+		erasedSince := f.about != nil && f.about.erased != nil && !slices.Contains(facts, f.about.erased)
+		if f.command != nil && !erasedSince && restored[f.text] == 0 {
 			h.try(c, f.text, f.command())
 		}
 	}

@@ -109,6 +109,15 @@ func (w *logWriter) perform(ctx context.Context, due []sealedDraft) (done bool, 
 	return err == nil, err
 }
 
+// isRefusal reports whether a rule caused err, rather than the computer.
+func isRefusal(err error) bool {
+	switch marketplace.CodeOf(err) {
+	case marketplace.Invalid, marketplace.NotFound, marketplace.Refused, marketplace.NotAllowed, marketplace.NotFree:
+		return true
+	}
+	return false
+}
+
 // dutySource is something that can have duties, such as a room or an offer.
 type dutySource interface {
 	Duties(v marketplace.View) ([]marketplace.Draft, error)
@@ -128,6 +137,9 @@ func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
 		delete(w.t.dutySources, id)
 		v := &view{ctx: ctx, t: w.t, w: w}
 		drafts, err := k.Duties(v)
+		if isRefusal(err) && !w.acted { // one record must not stop this computer from opening or sharing
+			drafts, err = nil, w.noteFailedDuty(ctx, marketplace.Sentence(err))
+		}
 		if err = errors.Join(err, v.err); err != nil {
 			return nil, err
 		}

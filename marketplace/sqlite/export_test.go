@@ -260,3 +260,15 @@ func (s *Store) DoUnguarded(ctx context.Context, c marketplace.Command) error {
 		return w.sign(ctx)
 	})
 }
+
+// AsDuty decides a command as if it were a duty that has become due.
+func AsDuty(ctx context.Context, s *Store, c marketplace.Command) error {
+	return s.write(ctx, func(t *tx) error {
+		t.dutySources[marketplace.ID{1}] = commandDuty{c}
+		return t.closeWithDuties(ctx)
+	})
+}
+
+type commandDuty struct{ marketplace.Command }
+
+func (c commandDuty) Duties(v marketplace.View) ([]marketplace.Draft, error) { return c.Decide(v) }

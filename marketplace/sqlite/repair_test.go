@@ -253,6 +253,20 @@ func TestASystemSetUpInTheWrongYearSaysWhatToDo(t *testing.T) {
 	expect.Contains(t, s.Renew(t.Context()).Error(), "set up again")
 }
 
+func TestAFailedDutyIsReportedForADayAndStopsNothing(t *testing.T) {
+	p := newPlan(t)
+	for words, duty := range map[string]m.Command{
+		"Only a registrar": m.NameNode{Device: p.host.Device()},
+		"had no effect":    unchecked{Subject: p.room, Fact: &m.BookingConfirmed{Booking: p.booking}},
+	} {
+		expect.NoError(t, sqlite.AsDuty(t.Context(), p.host, duty))
+		p.reads(p.host, words)
+		expect.Contains(t, sure(p.host.FailedDuty(t.Context())), words)
+		p.c.now = p.c.now.Add(25 * time.Hour)
+		p.equal(p.tasksOf(p.host, "automatic_work_failed"), 0)
+	}
+}
+
 func TestWrongClocksAndRollbacks(t *testing.T) {
 	for name, story := range mishaps {
 		t.Run(name, func(t *testing.T) {

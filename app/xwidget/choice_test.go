@@ -244,3 +244,16 @@ func TestSelectTakesTheOptionShownIfOptionsChangeMeanwhile(t *testing.T) {
 	press(w, fyne.KeyReturn)
 	expect.Equal(t, s.Value(), "Single")
 }
+
+func TestTheRestOfAMistypedWordChoosesNothingElse(t *testing.T) {
+	s := xwidget.NewSelect("Any", xwidget.Options("Any", "Nurse", "Refugee", "Student"), nil)
+	w := show(t, xwidget.VBox(0, s), 400, 600)
+	w.Canvas().FocusNext()
+	for _, letter := range "Nrus" {
+		typed(w, string(letter))
+	}
+	press(w, fyne.KeyReturn)
+	if s.Value() != "Nurse" {
+		t.Errorf("chose %q, want Nurse", s.Value())
+	}
+}

@@ -132,7 +132,9 @@ func (s *Select) show(query string) {
 	list.list.focused = true
 	word := query
 	list.list.typed = func(r rune) {
-		if word += string(r); !jump(list, word) { // extend the prefix, or else start a new one
+		// A repeated letter goes to the next option. After a slip, the rest of the word must not choose something else.
+		repeated := strings.EqualFold(word, string(r))
+		if word += string(r); !jump(list, word) && repeated {
 			word = string(r)
 			jump(list, word)
 		}

@@ -2,10 +2,12 @@ package sqlite
 
 import (
 	"context"
+	"path/filepath"
 	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/letterrows"
+	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -134,4 +136,28 @@ func (d journeyDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
 		return due, err
 	}
 	return d.arrival.CopiesDue(v)
+}
+
+// keepErased repeats in the backup s the erasures of the file that it will replace, as far as that can be read. Otherwise
+// the details would be back until it next connects.
+func (s *Store) keepErased(ctx context.Context) error {
+	if !Exists(s.dir) {
+		return nil
+	}
+	present, err := db.Connect(filepath.Join(s.dir, fileName), "mode=ro")
+	if err != nil {
+		return nil // it is damaged
+	}
+	refs, _ := collect(ctx, reader{Conn: present}, `SELECT key, entry - (device.id << 40) FROM erased JOIN device ON device.id = entry >> 40`,
+		nil, func(r *marketplace.Ref) []any { return []any{&r.Device, &r.Seq} })
+	if err := present.Close(); err != nil || len(refs) == 0 {
+		return err
+	}
+	return s.write(ctx, func(t *tx) error {
+		known := slices.DeleteFunc(refs, func(r marketplace.Ref) bool { return t.sys.Devices[r.Device] == nil })
+		if err := t.erase(ctx, &marketplace.Erasure{Refs: known}); err != nil {
+			return err
+		}
+		return t.fold(ctx)
+	})
 }

@@ -39,7 +39,7 @@ const restoringName = "settle.db.restoring"
 
 // sinceTheBackup explains that work done after the backup returns only if a peer holds it.
 const sinceTheBackup = "Your data has been restored from the backup. Any later changes that you shared will be restored " +
-	"from the other computers. If you made changes that were not shared, you will need to enter them again."
+	"from the other computers. Once you have connected, check your latest work. If any changes were not shared and are missing, enter them again."
 
 // Restore restores a backup into dir. The source is a file from Backup, a copied database with its WAL, or a data
 // folder. The store gets a new device identity for the same person, so that no sequence number of the old log is used

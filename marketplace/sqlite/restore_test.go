@@ -74,7 +74,7 @@ func TestRestore(t *testing.T) {
 			me, err := s.Me(context.Background())
 			expect.NoError(t, err)
 			expect.Equal(t, done.MayWrite, true)
-			expect.Contains(t, done.Sentence, "changes that were not shared, you will need to enter them again")
+			expect.Contains(t, done.Sentence, "were not shared and are missing, enter them again")
 			expect.Equal(t, me.Person, person)
 			expect.NotEqual(t, me.Device, old)
 			expect.Equal(t, me.Device, s.Device())

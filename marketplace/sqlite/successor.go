@@ -45,6 +45,9 @@ func takeIdentity(ctx context.Context, path, dir string, r Restoring) (why strin
 	if sys, err = s.keepRejoined(ctx, sys, m.self, r.Options); err != nil {
 		return "", err
 	}
+	if err := s.keepErased(ctx); err != nil {
+		return "", err
+	}
 	p, why, err := s.findProof(sys, m, r)
 	if err != nil {
 		return "", err

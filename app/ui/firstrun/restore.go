@@ -72,7 +72,7 @@ func (p *page) trouble(err error) {
 	parts := []fyne.CanvasObject{
 		xwidget.NewText(xwidget.Title, "Settle cannot open your data"),
 		xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)),
-		xwidget.NewText(xwidget.Body, "Nothing has been changed. Your data is in "+p.backend.Folder()+"."),
+		xwidget.NewText(xwidget.Body, "Nothing has been changed. Your data folder is "+p.backend.Folder()+"."),
 		xwidget.Flow(look.Space16, acts...),
 	}
 	if back := p.goBack(err); back != nil {

@@ -267,6 +267,7 @@ func (c PlaceNode) Decide(v View) ([]Draft, error) {
 const (
 	clockWarnAbove = 5 * time.Minute
 	clockAskAbove  = time.Hour
+	clockHeldAbove = 24 * time.Hour // other computers hold back entries that are further ahead
 )
 
 // ClockOff says how this computer's clock differs from those of others. The zero value is a clock that is right.
@@ -313,6 +314,18 @@ func (c ClockOff) Sentence() string {
 	return fmt.Sprintf("The time on this computer is %s %s the time on another computer. Check which one is correct.", roughly(c.Ahead.Abs()), relation)
 }
 
+// Consequence says why the difference matters, or "" if the clock is right.
+func (c ClockOff) Consequence() string {
+	switch {
+	case c.Ahead == 0:
+		return ""
+	case c.Ahead > clockHeldAbove:
+		return "Until the date is corrected, your changes may not count on other computers. This includes safety reports, " +
+			"so phone about anything urgent. Some details may also be hidden."
+	}
+	return "Settle uses this computer’s clock to work out deadlines."
+}
+
 // roughly returns a duration in the largest unit of which it has about two or more.
 func roughly(d time.Duration) string {
 	const day = 24 * time.Hour
@@ -329,7 +342,11 @@ func roughly(d time.Duration) string {
 }
 
 // Endangers reports whether the clock is far enough off to matter to a command: one that sets a deadline or has to meet one.
+// A clock that is over a day fast endangers every command.
 func (c ClockOff) Endangers(command Command) bool {
+	if c.Ahead > clockHeldAbove {
+		return true
+	}
 	switch command := command.(type) {
 	case RequestBooking, AcceptBooking, ConfirmBooking, ProposeChange, AnswerChange, AskVolunteer, AnswerPairing:
 		return c.Ahead.Abs() > clockAskAbove

@@ -210,7 +210,7 @@ func (c *statusCmd) Run(e *env) error {
 				"Size", fmt.Sprintf("%.1f MiB", float64(size)/(1<<20)), "Known computers", fmt.Sprint(out.Devices), "Changes", fmt.Sprint(out.Entries),
 				"Changes waiting for earlier changes", fmt.Sprint(out.Waiting), "Changes that need a Settle update", fmt.Sprint(out.Unreadable), "Changes not applied", fmt.Sprint(out.NoEffect),
 				"Connected", yes(out.Connected), "Other computers", fmt.Sprintf("%d connected, %d up to date", out.Linked, out.InStep), "Waiting to be shared", fmt.Sprint(out.Waits))
-			for _, sentence := range []string{sharedWords(shared), shared.Clock.Sentence(), trouble(shared), emails.Sentence()} {
+			for _, sentence := range []string{sharedWords(shared), shared.Clock.Sentence(), shared.Clock.Consequence(), trouble(shared), emails.Sentence()} {
 				if sentence != "" {
 					p.f("%s\n", sentence)
 				}

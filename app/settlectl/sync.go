@@ -86,7 +86,7 @@ func (e *env) once(s *sqlite.Store, o replication.Options, timeout time.Duration
 		err = e.printYield(s)
 	}
 	if sentence := status.Clock.Sentence(); sentence != "" {
-		e.say("%s", sentence)
+		e.say("%s %s", sentence, status.Clock.Consequence())
 	}
 	return status, done, err
 }

@@ -22,7 +22,7 @@ type wayOut struct {
 func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
 	r, err := e.doExplained(s, c)
 	if off, failed := s.ClockOff(e.ctx); failed == nil && off.Endangers(c) {
-		e.say("%s Settle uses this computer’s clock to work out deadlines.", off.Sentence())
+		e.say("%s %s", off.Sentence(), off.Consequence())
 	}
 	for _, b := range r.Broke {
 		e.say("%s", line(b.Sentence))

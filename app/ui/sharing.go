@@ -89,11 +89,10 @@ func (s *Shell) Share(state Sharing, now time.Time) {
 	}
 }
 
-// confirmClockSkew asks for confirmation of a command with a deadline when the clock is badly skewed.
+// confirmClockSkew asks for confirmation of a command that a wrong clock endangers.
 func (s *Shell) confirmClockSkew(yes func(), no func(error)) {
 	agreed := false
-	q := xwidget.NewQuestion("Continue without checking the clock?", s.sharing.Clock.Sentence()+" Settle will use this "+
-		"computer’s clock to work out the deadline.",
+	q := xwidget.NewQuestion("Continue without checking the clock?", s.sharing.Clock.Sentence()+" "+s.sharing.Clock.Consequence(),
 		xwidget.Primary, "Continue anyway", "Not now", func() {
 			agreed = true
 			yes()

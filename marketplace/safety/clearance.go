@@ -49,7 +49,7 @@ func (Guards) HelpClearance(v marketplace.View, o safetyrows.Offer) (marketplace
 // ConfirmCautions implements [marketplace.Safeguards].
 func (Guards) ConfirmCautions(v marketplace.View, r *marketplace.Room, b *marketplace.Booking) ([]string, error) {
 	return withDesk(v, func(d *desk) (all []string, _ error) {
-		if d.stops().awaited && b.ConfirmedAt.IsZero() {
+		if b.ConfirmedAt.IsZero() && (d.stops().awaited || d.stopsMayBeAhead()) {
 			all = append(all, StopsAwaited)
 		}
 		if d.feedback(r, b).Choice == marketplace.WishNo {
@@ -57,6 +57,15 @@ func (Guards) ConfirmCautions(v marketplace.View, r *marketplace.Room, b *market
 		}
 		return all, nil
 	})
+}
+
+func (d *desk) stopsMayBeAhead() bool {
+	index, ok := d.index.(safetyrows.Ahead)
+	if !ok || !isStaff(d.me) {
+		return false
+	}
+	may, err := index.StopsMayBeAhead()
+	return d.found(err) && may
 }
 
 // StopsAwaited warns a lead whose computer joined after a stop, until another lead's computer has passed it on.

@@ -85,26 +85,3 @@ func (a *asking) readUndone(ctx context.Context, rows *taskrows.Rows) (err error
 	rows.Computer.Undone, err = readUndone(ctx, a)
 	return err
 }
-
-// readHeldUp reads the open bookings that a future-dated entry is about, and the requests whose keeper's answer would
-// not count.
-func (a *asking) readHeldUp(ctx context.Context, rows *taskrows.Rows) error {
-	const ahead = `e.outcome = {outcome: waiting} AND e.outcome <> {outcome: applied} AND e.why = 'ahead'`
-	faulty, err := a.devices(ctx, `SELECT key FROM device WHERE id IN (SELECT device FROM fork UNION SELECT e.id >> 40 FROM entry e WHERE `+ahead+`)`)
-	for _, id := range faulty {
-		if _, member := a.sys.ActorOf(id); !member || len(a.sys.SuccessorsOf(id)) > 0 {
-			continue
-		}
-		held, err := collect(ctx, a, `SELECT `+undoneColumns+`, d.key, d.id IN (SELECT device FROM fork)
-			FROM device d CROSS JOIN booking b CROSS JOIN room r ON r.room = b.room
-			WHERE d.key = ?1 AND b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends >= ?2
-				AND (r.keeper = d.key AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?3)
-				OR EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = b.room AND e.id >> 40 = d.id AND `+ahead+` AND instr(e.body, b.id)))`,
-			[]any{id, a.now.Date(), a.now}, func(h *taskrows.HeldUp) []any { return append(undoneFields(&h.Booking), &h.Device, &h.Forked) })
-		if err != nil {
-			return err
-		}
-		rows.Computer.HeldUp = append(rows.Computer.HeldUp, held...)
-	}
-	return err
-}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/clockjump"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
@@ -31,6 +32,11 @@ func (a *asking) readComputer(ctx context.Context, rows *taskrows.Rows) (err err
 	if c.Rejoined, err = a.rejoined(ctx); err != nil {
 		return err
 	}
+	dates, err := readNote[clockjump.Dates](ctx, a, settingDates)
+	if err != nil {
+		return err
+	}
+	c.DateJumped = !a.sys.Rehearsal && unconfirmedJump(dates.What, compared) > longestAbsence
 	if c.Stalled, err = a.stalled(ctx); err != nil {
 		return err
 	}

@@ -79,8 +79,11 @@ func (a *asking) whyUnreadable(ctx context.Context, ref marketplace.Ref) (unread
 	if fields, err := a.s.opened(ctx, a.querier, ref); err != nil || len(fields) > 0 {
 		return 0, err
 	}
-	if state, err := partState(ctx, a.querier, row); err != nil || state == oplog.Owed {
+	switch state, err := partState(ctx, a.querier, row); {
+	case err != nil || state == oplog.Owed:
 		return unreadable.NotArrived, err
+	case state == oplog.PastDate:
+		return unreadable.Expired, nil
 	}
 	if p, _, err := a.s.private(ctx, a.querier, row); err != nil || len(p.Sealed) == 0 {
 		return 0, err

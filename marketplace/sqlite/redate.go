@@ -131,16 +131,25 @@ func (t *tx) forkAfter(ctx context.Context, self *identity.Device, last oplog.Ti
 func (r *reissue) setTime(ctx context.Context, e *marketplace.Entry, d *marketplace.Draft) (err error) {
 	at, after := e.Clock.Time(), oplog.Clock(e.Clock)
 	if (r.t.redating || r.another && !r.t.meta.rehearsal) && oplog.Ahead(after, r.t.now) {
-		wrong := marketplace.DateOf(at)
-		if _, letter := e.Fact.(*marketplace.LetterWritten); letter && d.DeleteAfter > wrong { // it counts from the day of writing
-			d.DeleteAfter -= wrong - marketplace.DateOf(r.t.now)
-		}
+		r.shortenRetention(d)
 		at = r.t.now
 		after, err = r.t.clockBefore(ctx, *d)
 	}
 	r.at = later(r.at, at)
 	r.w.Follow(after)
 	return err
+}
+
+// shortenRetention corrects the deletion dates that count from the day of writing.
+func (r *reissue) shortenRetention(d *marketplace.Draft) {
+	today := marketplace.DateOf(r.t.now)
+	switch f := d.Fact.(type) {
+	case *marketplace.LetterWritten:
+		d.DeleteAfter = min(d.DeleteAfter, marketplace.LetterKeptUntil(today))
+	case *marketplace.LeadsNoted:
+		f.Until = min(f.Until, today+marketplace.Date(r.t.sys.Retention(f.Org)))
+		d.DeleteAfter = f.Until
+	}
 }
 
 // deferFuture marks entries that are too far ahead as future-dated again, and resets this device's clock to the latest of

@@ -99,7 +99,7 @@ func (s *Store) refusalToWrite(ctx context.Context, q querier, m meta, now time.
 	case oplog.Ahead(latest, now) && !m.rehearsal:
 		refusal = marketplace.Errorf(marketplace.Unavailable,
 			"Nothing can be saved, because this computer's date (%s) is earlier than the date of the latest change (%s). "+
-				"Correct the date on this computer. If it is already right, connect to another computer or create a new key in “This computer”.",
+				"Correct the date on this computer. If it is already right, connect to another computer or create a new key in Settings.",
 			marketplace.DateOf(now).Long(), marketplace.DateOf(latest.Time()).Long())
 	}
 	return refusal, err

@@ -2,11 +2,13 @@ package sqlite_test
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
@@ -216,6 +218,45 @@ var mishaps = map[string]func(*mishap){
 		p.equal(p.stay(p.lead).State, m.StateRequested)
 		p.share()
 		p.equal(p.stay(p.lead).State, m.StateAccepted)
+	},
+	"both ends hear that a report from the wrong year does not count yet": func(p *mishap) {
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.setClock(p.founder, 365)
+		p.reads(p.founder, "Check that today is")
+		fast := m.ClockOff{Ahead: 365 * 24 * time.Hour}
+		expect.NoError(p.t, p.founder.NoteClock(p.t.Context(), fast))
+		p.reads(p.founder, "This includes safety reports")
+		report := safety.Report{Booking: p.booking, Kind: safety.KindSafety, Text: "Threats"}
+		p.equal(fast.Endangers(report), true)
+		p.do(p.founder, report)
+		p.reads(p.lead, "could include a safety report")
+		p.reads(p.lead, safety.StopsAwaited)
+		p.equal(p.tasksOf(p.host, "changes_ahead"), 0)
+		p.setClock(p.founder, -365) // the others' clocks are set from this one
+		p.repair(p.founder, true)
+		p.share()
+		p.equal(p.tasksOf(p.lead, "changes_ahead"), 0)
+		_, err := p.lead.Do(p.t.Context(), m.ConfirmBooking{Booking: p.booking})
+		expect.Contains(p.t, err.Error(), m.NotAvailable)
+		p.equal(sure(safety.ReadAll(p.t.Context(), p.lead, safety.Incidents))[0].KeptUntil, m.DateOf(p.c.now)+730)
+	},
+	"a message that the date hides is not shown as no message": func(p *mishap) {
+		p.do(p.host, m.WriteLetter{About: p.booking, Text: "Does she eat fish?"})
+		p.setClock(p.lead, fourYears)
+		expect.Contains(p.t, p.stay(p.lead).UnreadableMessages, "check this computer’s date")
+	},
+	"an earlier backup does not bring back an erased name": func(p *mishap) {
+		ctx, file, c := p.t.Context(), filepath.Join(p.t.TempDir(), "backup"), p.clocks[p.lead]
+		expect.NoError(p.t, p.lead.Backup(ctx, file, nil))
+		p.do(p.lead, m.WithdrawBooking{Booking: p.booking})
+		p.do(p.lead, m.EraseSubject{Subject: p.guest})
+		expect.NoError(p.t, p.lead.Close())
+		delete(p.clocks, p.lead)
+		restored, _, err := sqlite.Restore(ctx, file, p.lead.Dir(), sqlite.Restoring{Options: sqlite.Options{Now: c.Now}})
+		expect.NoError(p.t, err)
+		p.t.Cleanup(closing(p.t, restored))
+		p.clocks[restored] = c
+		p.equal(p.holdsName(restored), false)
 	},
 	"a key made in the wrong year is admitted": func(p *mishap) {
 		p.setClock(p.node, fourYears)

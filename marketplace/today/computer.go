@@ -21,8 +21,14 @@ func (r *reader) findComputerTasks() {
 	if c.Clock.Ahead != 0 {
 		r.addWorded(task{kind: marketplace.TaskClock}, text{
 			title: strings.TrimSuffix(c.Clock.Sentence(), "."),
-			detail: fmt.Sprintf("The clock shows %s. Settle needs the correct time to work out deadlines. "+
-				"It will check the clock again when this computer next connects to another one.", r.now),
+			detail: fmt.Sprintf("The clock shows %s. %s "+
+				"Settle will check the clock again when this computer next connects to another one.", r.now, c.Clock.Consequence()),
+		})
+	} else if c.DateJumped {
+		r.addWorded(task{kind: marketplace.TaskClock}, text{
+			title: "Check that today is " + r.today.Long(),
+			detail: "This computer’s date has moved forward by more than 3 months since Settle was last used. " +
+				"If it is wrong, correct it before you make any changes. Any details that are hidden will then return.",
 		})
 	}
 	if c.Stalled != "" {

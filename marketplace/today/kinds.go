@@ -158,6 +158,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking is missing after a computer problem", "bookings are missing after a computer problem"),
 	taskBookingHeldUp: kind(warning, TopicBooking, "View booking",
 		"booking is delayed by a computer problem", "bookings are delayed by a computer problem"),
+	taskChangesAhead: kind(warning, TopicPeople, "View people",
+		"computer has changes with a future date", "computers have changes with a future date"),
 	taskStalled: kind(warning, TopicComputer, "View this computer",
 		"computer could not finish its automatic work", "computers could not finish their automatic work"),
 	marketplace.TaskClock: kind(warning, TopicSharing, "Go to Sharing",

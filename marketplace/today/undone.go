@@ -12,6 +12,7 @@ const (
 	taskBookingUndone  marketplace.TaskKind = "booking_undone"
 	taskBookingMissing marketplace.TaskKind = "booking_missing"
 	taskBookingHeldUp  marketplace.TaskKind = "booking_held_up"
+	taskChangesAhead   marketplace.TaskKind = "changes_ahead"
 )
 
 // sidesOf returns the sides of a booking that the reader acts for.
@@ -85,6 +86,7 @@ func (r *reader) findHeldUpBookings() {
 	if c.Clock.Sure && c.Clock.Ahead < 0 { // every other computer seems to be ahead, and that has its own task
 		return
 	}
+	r.findChangesAhead()
 	for _, h := range c.HeldUp {
 		forHost, forGuest := r.sidesOf(h.Host, h.HostOrg, h.GuestOrg)
 		if !forHost && !forGuest || slices.ContainsFunc(c.Undone, func(l undone.Loss) bool { return l.Is.ID == h.ID }) {
@@ -101,6 +103,23 @@ func (r *reader) findHeldUpBookings() {
 				title:  fmt.Sprintf("A computer problem is delaying the booking for %s", r.BookingRow(h.ID).Guest),
 				detail: sentences(fmt.Sprintf(cause, quoted(r.ownerName(h.Device))), "Until then, check this booking by phone."),
 			}
+		})
+	}
+}
+
+// findChangesAhead warns leads and coordinators of changes that they cannot see. The words are the same whatever is waiting,
+// because a report may be about the reader.
+func (r *reader) findChangesAhead() {
+	const staff = marketplace.RoleLead | marketplace.RoleCoordinator
+	for _, id := range r.rows.Computer.Ahead {
+		owner, _ := r.sys.ActorOf(id)
+		if id == r.me.Device || !r.me.Roles.Has(staff) || !owner.Roles.Has(staff) && !r.mayActFor(owner.Org) {
+			continue
+		}
+		r.addWorded(task{kind: taskChangesAhead, about: owner.Person}, text{
+			title: fmt.Sprintf("Changes from the computer listed as %s have a future date", quoted(r.ownerName(id))),
+			detail: "They do not count yet, and could include a safety report or a stop on placements. " +
+				"If your own date is correct, phone that computer’s user today. Ask what they changed, and ask them to correct their date.",
 		})
 	}
 }

@@ -24,6 +24,12 @@ type Index interface {
 	Cache() (*sync.Map, error)
 }
 
+// Ahead is an [Index] that holds back future-dated entries.
+type Ahead interface {
+	// StopsMayBeAhead reports whether a lead's or coordinator's computer has such entries.
+	StopsMayBeAhead() (bool, error)
+}
+
 // List is a group of statements that are read together.
 type List uint8
 

@@ -15,6 +15,8 @@ type Computer struct {
 	SetAside   []SetAside
 	Silent     []Silence
 	Undone     []undone.Loss
+	Ahead      []marketplace.DeviceID // whose future-dated entries are waiting
+	DateJumped bool                   // a long way, and no other computer has agreed
 	HeldUp     []HeldUp
 	Missing    MissingWork
 	Stalled    string // why its duties are not being done

@@ -16,6 +16,7 @@ type Cause int
 const (
 	NotArrived Cause = iota + 1 // the private part is on another computer
 	NoKey
+	Expired // by this computer's date
 )
 
 // Granters are the names of the people whose computers can give this one a key that it lacks.
@@ -26,6 +27,8 @@ const OwnComputer = ""
 
 // ForOthers is for a lead who acts for a host, but is not among the readers.
 const ForOthers = "There are messages that only the host and the guest’s leads can read."
+
+const checkDate = "If you did not expect this, check this computer’s date."
 
 // Ask says who must open Settle. It names at most 3 people.
 func (g Granters) Ask() string {
@@ -52,6 +55,8 @@ func (g Granters) Address(why Cause) string {
 	switch why {
 	case NotArrived:
 		return sent + "have not reached this computer. " + g.remedy(why, otherwise)
+	case Expired:
+		return "The address and phone number have passed their deletion date. " + checkDate
 	case NoKey:
 		return sent + "this computer cannot read them. " + g.remedy(why, otherwise)
 	}
@@ -70,6 +75,9 @@ func (g Granters) Messages(count map[Cause]int, perhaps bool) string {
 	if n := count[NotArrived]; n > 0 {
 		said = append(said, plural.Count(n, "message has", "messages have")+" not reached this computer yet.", g.remedy(NotArrived, otherwise))
 	}
+	if n := count[Expired]; n > 0 {
+		said = append(said, plural.Count(n, "message has passed its", "messages have passed their")+" deletion date.", checkDate)
+	}
 	return strings.Join(said, " ")
 }
 
@@ -85,7 +93,7 @@ func Any(v marketplace.View, entries ...marketplace.Ref) (bool, error) {
 		if !ok || ref.IsZero() {
 			continue
 		}
-		if why, err := index.WhyUnreadable(ref); err != nil || why != 0 {
+		if why, err := index.WhyUnreadable(ref); err != nil || why != 0 && why != Expired {
 			return true, err
 		}
 	}

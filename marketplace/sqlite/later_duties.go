@@ -328,8 +328,8 @@ func (c *laterComputer) unreadMessages(ctx context.Context, a *asking, rows []in
 		}
 		readers := readersIn(fields)
 		lacks := c.lacks(readers)
-		if readers == nil {
-			if lacks, err = c.lacksOlderMessage(ctx, a, row, fields); err != nil {
+		if !namesAny(readers, c.members) {
+			if lacks, err = c.lacksUnaddressed(ctx, a, row, fields); err != nil {
 				return nil, err
 			}
 		}
@@ -340,15 +340,22 @@ func (c *laterComputer) unreadMessages(ctx context.Context, a *asking, rows []in
 	return unread, nil
 }
 
-// lacksOlderMessage decides for a message from a version that did not list its readers. Those from before the member had
-// a computer, or had claimed the room, were only for leads.
-func (c *laterComputer) lacksOlderMessage(ctx context.Context, a *asking, row int64, fields map[marketplace.Field]string) (bool, error) {
+// lacksUnaddressed decides for a message that names none of the member's keys: its version did not list readers, or their
+// only computer had been removed. Those from before they had a computer, or had claimed the room, were only for leads.
+func (c *laterComputer) lacksUnaddressed(ctx context.Context, a *asking, row int64, fields map[marketplace.Field]string) (bool, error) {
 	about, _ := marketplace.ParseID(fields[marketplace.FieldLetterAbout])
 	var written, claimed marketplace.Clock
 	_, err := one(ctx, a, `SELECT clock, (SELECT coalesce(max(clock), 0) FROM entry
 			WHERE aggregate = (SELECT room FROM booking WHERE id = ?2) AND instr(body, ?3)) FROM entry WHERE id = ?1`,
 		[]any{row, about, []byte(marketplace.RoomClaimed{}.Kind())}, &written, &claimed)
-	return written > max(c.memberSince, claimed) && (c.lacksRing || written < c.joined), err
+	lacks := c.lacksRing || written < c.joined
+	if readersIn(fields) != nil {
+		lacks = slices.ContainsFunc(a.sys.Removals(), func(r marketplace.Removal) bool {
+			removed := a.sys.Devices[r.Device]
+			return removed != nil && removed.Person == c.Person && r.At <= written.Instant()
+		})
+	}
+	return lacks && written > max(c.memberSince, claimed), err
 }
 
 // fileKeys returns the keys of the wanted boxes that open on this computer, and adds them to passed.

@@ -288,6 +288,20 @@ var mishaps = map[string]func(*mishap){
 	},
 }
 
+func TestAHostReadsWhatWasSentWhileSheHadNoComputer(t *testing.T) {
+	p := newPlan(t)
+	host := p.person(p.host)
+	do(t, p.founder, m.RevokeDevice{Device: p.host.Device(), Reason: m.ReasonReplaced})
+	even(t, p.founder, p.lead)
+	p.c.now = p.c.now.Add(time.Hour)
+	do(t, p.lead, m.WriteLetter{About: p.booking, Text: "She lands at 6"})
+	invitation := sure(p.founder.Invite(t.Context(), m.InvitePerson{Person: host}))
+	p.host = sure(sqlite.Join(t.Context(), t.TempDir(), invitation, sqlite.Options{Now: p.c.Now}))
+	t.Cleanup(closing(t, p.host))
+	p.meet()
+	expect.Len(t, sure(p.host.Thread(t.Context(), p.booking)), 1)
+}
+
 func TestASystemSetUpInTheWrongYearSaysWhatToDo(t *testing.T) {
 	s, c := found(t, func(f *sqlite.Founding) { f.Rehearsal = false })
 	c.now = c.now.AddDate(0, 0, -fourYears)

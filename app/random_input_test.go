@@ -277,7 +277,6 @@ func (u *randomUser) resize() {
 		u.window.Resize(size)
 		if u.IntN(20) == 0 { // painting costs as much as a hundred keys
 			u.canvas.Capture()
-			u.setTheme("light") // frees the fonts that Fyne loads for each field and list that it paints
 		}
 	})
 }

@@ -34,6 +34,11 @@ func newEntry(lines int) *entry {
 	return e
 }
 
+// CreateRenderer draws as Fyne's entry does.
+func (e *entry) CreateRenderer() fyne.WidgetRenderer {
+	return withUnthemedParts(e.Entry.CreateRenderer())
+}
+
 // AccessibilityLabel names the field. It never reads out the text, which may be a passphrase.
 func (e *entry) AccessibilityLabel() string { return e.label() }
 

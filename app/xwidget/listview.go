@@ -254,6 +254,7 @@ func (l *listView) move(ev *fyne.KeyEvent) bool {
 // rowBase is what the rows of a listView share: hover and click.
 type rowBase struct {
 	control
+	unthemed
 	list  *listView
 	index int
 	state rowState

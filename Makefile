@@ -77,7 +77,7 @@ test quick:
 	$(GO_TEST) -short -count=1 $(LONGEST) ./...
 
 # The race detector makes a trial about eight times slower, so all trials run without it, and a tenth again with it.
-# Without no_emoji Fyne copies a font of 4 MB for each text field. The root has no goroutines to check, but OpenGL to build.
+# Without no_emoji Fyne copies a font of 4 MB for each test window. The root has no goroutines to check, but OpenGL to build.
 # Building the demo takes it a minute, so it sees that in two tests and skips these, which go through the demo again.
 DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo|ThePagesOfTheDemo|ListsGetMost)|^TestRandomInput/(demo-[^h]|empty-[^f])
 race:
@@ -111,6 +111,7 @@ soak:
 fuzz:
 	@scripts/deps.sh window
 	scripts/fuzz.sh
+	$(GO_TEST) ./app -run TestRandomDialogs -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
 	$(GO_TEST) ./app -run TestRandomInput -v -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
 
 bench:

@@ -148,8 +148,12 @@ func (d *desktop) do(c marketplace.Command) marketplace.Receipt {
 func (d *desktop) list(title string) marketplace.ID {
 	d.t.Helper()
 	home := d.do(marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	return d.do(liveRoom(home, title)).Began[0]
+}
+
+func liveRoom(home marketplace.ID, title string) marketplace.ListRoom {
 	today := marketplace.DateOf(time.Now())
-	return d.do(marketplace.ListRoom{
+	return marketplace.ListRoom{
 		Facts: marketplace.RoomFacts{
 			Home: home, Outcode: "GU2", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1,
 			Bed: marketplace.BedDouble, Bathroom: marketplace.BathroomShared, Shared: marketplace.SharedYes,
@@ -158,7 +162,7 @@ func (d *desktop) list(title string) marketplace.ID {
 		Words:  marketplace.RoomWords{Title: title},
 		Safety: marketplace.RoomSafety{VouchedBy: "Ward manager", Gas: today - 60, SmokeAlarm: today - 5, COAlarm: today - 5, Electrical: today - 400},
 		Week:   9000, Live: true,
-	}).Began[0]
+	}
 }
 
 // expect records an arrival so many days from now.

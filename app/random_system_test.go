@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
@@ -41,7 +42,8 @@ type randomUser struct {
 	trail   trail
 	canvas  *randomCanvas
 	driver  *randomDriver
-	dialogs map[string]bool // whether each has been opened
+	dialogs map[string]string // see dialogsInSource
+	start   time.Duration     // after demoTime
 
 	home, folder  string // the user's files; the data
 	pages         string // scripts/screens.txt

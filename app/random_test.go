@@ -71,27 +71,30 @@ func TestRandomInput(t *testing.T) {
 	startCompression(t)
 	for i, seat := range seats {
 		t.Run(seat.name, func(t *testing.T) {
-			u := &randomUser{seat: seat, dialogs: dialogs, Rand: rand.New(rand.NewPCG(*randomSeed, uint64(i)))}
-			u.trail.command = fmt.Sprintf("go test ./app -timeout 0 -run '%s$' -short=%t -seed %d -events %d",
-				t.Name(), testing.Short(), *randomSeed, *randomEvents)
-			t.Log(u.trail.command)
-			u.prepare(t)
-			cryptotest.SetGlobalRandom(t, *randomSeed)
-			defer u.trail.watch()()
-			synctest.Test(t, func(t *testing.T) {
-				t.Cleanup(fault.Handle(func(p *fault.Panic) { t.Errorf("%v\n%s\n%s", p, p.Stack, &u.trail) }))
-				// Each seat starts later than the last, because Fyne's caches expire by the clock.
-				time.Sleep(time.Until(demoTime.Add(time.Duration(i+1) * 2 * time.Hour)))
-				u.sitDown(t)
-				defer fault.Recover()
-				u.visitPages(events * seat.share / 100)
-				t.Logf("%d events, %d changes from the other computer", u.trail.count.Load(), u.changes)
-			})
+			// Each seat starts later than the last, because Fyne's caches expire by the clock.
+			u := &randomUser{seat: seat, dialogs: dialogs, start: time.Duration(i+1) * 2 * time.Hour}
+			u.run(t, i, func() { u.visitPages(events * seat.share / 100) })
 		})
 	}
-	all := len(dialogs)
-	maps.DeleteFunc(dialogs, func(_ string, opened bool) bool { return opened })
-	t.Logf("opened %d of %d dialogs, but not: %v", all-len(dialogs), all, slices.Sorted(maps.Keys(dialogs)))
+}
+
+// run opens the window for the nth user of a test, and fails on a panic or a hang.
+func (u *randomUser) run(t *testing.T, nth int, use func()) {
+	u.Rand = rand.New(rand.NewPCG(*randomSeed, uint64(nth)))
+	u.trail.command = fmt.Sprintf("go test ./app -timeout 0 -run '%s$' -short=%t -seed %d -events %d",
+		t.Name(), testing.Short(), *randomSeed, *randomEvents)
+	t.Log(u.trail.command)
+	u.prepare(t)
+	cryptotest.SetGlobalRandom(t, *randomSeed)
+	defer u.trail.watch()()
+	synctest.Test(t, func(t *testing.T) {
+		t.Cleanup(fault.Handle(func(p *fault.Panic) { t.Errorf("%v\n%s\n%s", p, p.Stack, &u.trail) }))
+		time.Sleep(time.Until(demoTime.Add(u.start)))
+		u.sitDown(t)
+		defer fault.Recover()
+		use()
+		t.Logf("%d events, %d changes from the other computer", u.trail.count.Load(), u.changes)
+	})
 }
 
 // startCompression makes the channels that all transfer files share. One made in simulated time cannot outlive it.

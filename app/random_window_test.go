@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -66,10 +67,10 @@ func (c *randomCanvas) AddShortcut(s fyne.Shortcut, f func(fyne.Shortcut)) {
 	c.shortcuts.AddShortcut(s, f)
 }
 
-// watchedOverlays records which lines of the source have opened a dialog.
+// watchedOverlays records the names of the places in the source that opened each dialog.
 type watchedOverlays struct {
 	fyne.OverlayStack
-	dialogs map[string]bool
+	dialogs map[string]string
 	opener  map[fyne.CanvasObject]string
 }
 
@@ -77,10 +78,8 @@ func (w *watchedOverlays) Add(o fyne.CanvasObject) {
 	calls := make([]uintptr, 10)
 	frames := runtime.CallersFrames(calls[:runtime.Callers(2, calls)])
 	for frame, more := frames.Next(); more; frame, more = frames.Next() {
-		place := sourcePlace(frame.File, frame.Line)
-		if _, ok := w.dialogs[place]; ok {
-			w.dialogs[place] = true
-			w.opener[o] += place
+		if name, ok := w.dialogs[sourcePlace(frame.File, frame.Line)]; ok {
+			w.opener[o] += name + " "
 		}
 	}
 	w.OverlayStack.Add(o)
@@ -95,17 +94,37 @@ func sourcePlace(file string, line int) string {
 	return fmt.Sprintf("%s/%s:%d", filepath.Base(filepath.Dir(file)), filepath.Base(file), line)
 }
 
-// dialogsInSource lists the lines that open a dialog, a question or a sheet.
-func dialogsInSource(t *testing.T) map[string]bool {
-	opens, places := regexp.MustCompile(`\.(Dialog|Sheet|ShowIn)\(|(desk|shell|\b[sd])\.Ask\(`), map[string]bool{}
+// These match the lines that open a dialog, a sheet or a form, and those that ask a plain question.
+var (
+	opensDialog  = regexp.MustCompile(`\.(Dialog|Sheet|ShowIn)\(|\.([sS]how|[aA]sk)\((\w+\.)*desk\b|\bs\.ask\((q\)|f\)|question\{|form\{)`)
+	asksQuestion = regexp.MustCompile(`(desk|shell|\b[sd])\.Ask\(`)
+)
+
+const plainQuestion = "?"
+
+// dialogsInSource names each line that opens a dialog as package.file.function, with a number after the function's first.
+// The name of a plain question starts with plainQuestion.
+func dialogsInSource(t *testing.T) map[string]string {
+	declares, places := regexp.MustCompile(`^func (?:\(.*?\) )?(\w+)`), map[string]string{}
 	expect.NoError(t, filepath.WalkDir("../app", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
 		source, err := os.ReadFile(path)
+		file := filepath.Base(filepath.Dir(path)) + "." + strings.TrimSuffix(filepath.Base(path), "go")
+		function, count := "", map[string]int{}
 		for i, line := range strings.Split(string(source), "\n") {
-			if opens.MatchString(line) {
-				places[sourcePlace(path, i+1)] = false
+			if m := declares.FindStringSubmatch(line); m != nil {
+				function = file + m[1]
+			}
+			switch place := sourcePlace(path, i+1); {
+			case opensDialog.MatchString(line):
+				places[place] = function
+				if count[function]++; count[function] > 1 {
+					places[place] += strconv.Itoa(count[function])
+				}
+			case asksQuestion.MatchString(line):
+				places[place] = plainQuestion + place
 			}
 		}
 		return err

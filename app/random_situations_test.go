@@ -1,0 +1,176 @@
+//go:build !windows
+
+package app
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// situations prepare what a dialog needs and the demo lacks. Each returns the record that it is about, if any.
+var situations = map[string]func(*randomUser) m.ID{
+	"arrival": (*randomUser).addArrival,
+	"room":    func(u *randomUser) m.ID { return u.addRoom(m.ID{}) },
+	"couple":  func(u *randomUser) m.ID { return u.book(u.addArrival(), u.addArrival()) },
+	"one-left": func(u *randomUser) m.ID {
+		guest := u.addArrival()
+		booking := u.book(u.addArrival(), guest)
+		u.act(m.RemoveGuest{Booking: booking, Arrival: guest})
+		return booking
+	},
+	"two-rooms": func(u *randomUser) m.ID {
+		guest := u.addArrival()
+		first := u.book(guest)
+		u.act(m.ConfirmBooking{Booking: first})
+		second := u.act(m.RequestBooking{Room: u.addRoom(m.ID{}), Arrivals: []m.ID{guest}, Dates: u.stay(), Instead: first})
+		u.act(m.AcceptBooking{Booking: second})
+		return first
+	},
+	"wrong-area": func(u *randomUser) m.ID {
+		room := liveRoom(u.act(m.AddHome{LodgerLimit: 2, Address: "2 Mill Lane, Guildford"}), "Attic room")
+		room.Facts.Area = "Walton"
+		return u.act(room)
+	},
+	"accepted": func(u *randomUser) m.ID { return u.book(u.addArrival()) },
+	"colleague": func(u *randomUser) m.ID {
+		return u.act(m.RecordColleague{Org: "RA2", Group: "nurse", Personal: m.Personal{Given: "Mira", Family: "Das"}})
+	},
+	"driver-asked": func(u *randomUser) m.ID {
+		need := match.Need{Arrival: u.addArrival(), Kind: m.OfferPickup}
+		u.act(match.AskInTurn{Requests: []match.Request{{Need: need, Offers: []m.ID{u.addDriver()}}}})
+		return need.Arrival
+	},
+	"shared-car": func(u *randomUser) (pairing m.ID) {
+		offer := u.addDriver()
+		for range 2 {
+			pairing = u.act(m.AskVolunteer{Offer: offer, Arrival: u.addArrival()})
+			u.act(m.AnswerPairing{Pairing: pairing, Accept: true})
+		}
+		return pairing
+	},
+	"duplicate": func(u *randomUser) m.ID {
+		u.addMember(m.RoleHost)
+		return u.addMember(m.RoleHost)
+	},
+	"merged": func(u *randomUser) m.ID { return u.merge(u.addMember(m.RoleHost), u.addMember(m.RoleHost)) },
+	"same-bed": func(u *randomUser) m.ID {
+		keep, duplicate := u.addMember(m.RoleHost), u.addMember(m.RoleHost)
+		u.addRoom(keep)
+		u.addRoom(duplicate)
+		return u.merge(keep, duplicate)
+	},
+	"laptop": func(u *randomUser) m.ID {
+		u.addComputer()
+		return u.addRoom(m.ID{})
+	},
+	"lost-laptop": func(u *randomUser) m.ID {
+		u.act(m.RevokeDevice{Device: u.addComputer().Device, Reason: m.ReasonLost})
+		return u.shell.Me().Person
+	},
+	"removed": func(u *randomUser) m.ID {
+		u.doElsewhere(m.RevokeDevice{Device: u.shell.Me().Device, Reason: m.ReasonOther})
+		u.shell.Share(ui.Sharing{}, u.now())
+		return m.ID{}
+	},
+	"no-year": func(u *randomUser) m.ID {
+		expect.NoError(u.t, os.WriteFile("figures.csv", []byte("Group,Headcount,Leavers\nall,200,21\n"), 0o600))
+		return m.ID{}
+	},
+}
+
+// prompts call the window directly, for dialogs that follow an event and not a button on a page.
+var prompts = map[string]func(*randomUser){
+	"apology": func(u *randomUser) { u.apologise() },
+	"contact": func(u *randomUser) { ui.AskContact(u.shell) },
+	"palette": func(u *randomUser) { u.shell.OpenPalette() },
+	"error":   func(u *randomUser) { u.shell.Fail(m.Errorf(m.Refused, "%s", strings.Repeat("This failed. ", 40))) },
+	"reply": func(u *randomUser) {
+		for _, n := range must(u.store.Notices(u.t.Context(), m.ID{})) {
+			if n.AsksDriver() {
+				standing.RecordAccepted(u.shell, &n, nil)
+			}
+		}
+	},
+	"departure": func(u *randomUser) { u.suggest(m.MarkLeft{Booking: u.subject}) },
+	"new-dates": func(u *randomUser) {
+		u.suggest(m.ProposeChange{Booking: u.subject, Dates: m.Range{From: u.stay().From + 1, To: u.stay().To}})
+	},
+	"request": func(u *randomUser) {
+		u.suggest(m.RequestBooking{Room: u.subject, Arrivals: []m.ID{u.addArrival(), u.addArrival()}, Dates: u.stay()})
+	},
+}
+
+// suggest presses the button that a task has for a command.
+func (u *randomUser) suggest(c m.Command) {
+	ui.WayButtons(u.shell, []m.Way{{Label: "Continue", Do: c, Open: true}})[0].(*xwidget.Button).OnTapped()
+}
+
+// act runs a command on the user's computer, and returns the first record that it creates.
+func (u *randomUser) act(c m.Command) m.ID {
+	return cmp.Or(must(u.store.Do(u.t.Context(), c)).Began...)
+}
+
+func (u *randomUser) stay() m.Range {
+	from := m.DateOf(u.now()) + 10
+	return m.Range{From: from, To: from + 28}
+}
+
+func (u *randomUser) addArrival() m.ID {
+	lands := m.InstantOf(u.stay().From.Time().Add(14 * time.Hour))
+	return u.act(m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: lands, Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: "Adaeze", Family: fmt.Sprint("Obi ", u.Uint32())},
+	})
+}
+
+func (u *randomUser) addMember(roles m.Roles) m.ID {
+	return m.PersonOf(must(u.store.Do(u.t.Context(), m.InvitePerson{Name: "Sam Reed", Org: "RA2", Roles: roles})).Refs[0])
+}
+
+func (u *randomUser) merge(keep, duplicate m.ID) m.ID {
+	u.act(membermerge.Merge{Keep: keep, Duplicate: duplicate})
+	return keep
+}
+
+func (u *randomUser) addDriver() m.ID {
+	return u.act(m.MakeOffer{Facts: m.OfferFacts{
+		Kind: m.OfferPickup, Volunteer: u.addMember(m.RoleVolunteer), Org: "RA2", Airports: []string{"LHR"}, Capacity: 3,
+	}})
+}
+
+// addRoom lists a double room for a host, or else for the user.
+func (u *randomUser) addRoom(host m.ID) m.ID {
+	room := liveRoom(u.act(m.AddHome{For: host, LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}), "Garden room")
+	room.For, room.Facts.Guests = host, 2
+	return u.act(room)
+}
+
+func (u *randomUser) book(guests ...m.ID) m.ID {
+	booking := u.act(m.RequestBooking{Room: u.addRoom(m.ID{}), Arrivals: guests, Dates: u.stay()})
+	u.act(m.AcceptBooking{Booking: booking})
+	return booking
+}
+
+func (u *randomUser) addComputer() m.Me {
+	ctx := u.t.Context()
+	invitation := must(u.outside.Invite(ctx, m.InvitePerson{Person: u.shell.Me().Person}))
+	second := must(sqlite.Join(ctx, u.t.TempDir(), invitation, setup.Options(u.o.Now, "")))
+	defer func() { expect.NoError(u.t, second.Close()) }()
+	u.exchange(second)
+	u.exchange(second)
+	u.exchange(u.store)
+	return must(second.Me(ctx))
+}

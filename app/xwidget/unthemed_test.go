@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
-	"fyne.io/fyne/v2/test"
+	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 
 	"settle.example/settle/app/xwidget"
@@ -14,12 +14,11 @@ import (
 func TestFieldsAndListsShareTheAppsFonts(t *testing.T) {
 	for _, control := range []fyne.CanvasObject{xwidget.NewSearchField("Name"), xwidget.NewGrid(roomColumns, &rooms{n: 3})} {
 		show(t, control, 800, 440)
+		findAll[*container.ThemeOverride](control)[0].Refresh() // reaches the texts that rows have added since
 		texts, overridden := 0, 0
-		for _, o := range test.LaidOutObjects(control) {
-			if _, ok := o.(*canvas.Text); ok {
-				if texts++; theme.CurrentForWidget(o) != theme.Current() {
-					overridden++
-				}
+		for _, text := range findAll[*canvas.Text](control) {
+			if texts++; theme.CurrentForWidget(text) != theme.Current() {
+				overridden++
 			}
 		}
 		if texts == 0 || overridden > 0 {

@@ -119,8 +119,13 @@ func (u *randomUser) leaveDialog() {
 
 // likelyAnswers are words of a field's label, each with an answer that the field may accept.
 var likelyAnswers = [][2]string{
-	{"email", "ada@example.org"}, {"phone", "07700 900123"}, {"postcode", "GU2 7XX"}, {"flight", "BA74"},
-	{"passphrase", "three random words"}, {"address", "node.example:7946"}, {"", "Ada Obi"},
+	{"email", "ada@example.org"},
+	{"phone", "07700 900123"},
+	{"postcode", "GU2 7XX"},
+	{"flight", "BA74"},
+	{"passphrase", "three random words"},
+	{"address", "node.example:7946"},
+	{"", "Ada Obi"},
 }
 
 // fillIn gives likely answers, since random ones seldom get past a form.

@@ -77,7 +77,7 @@ func NewsFor(v marketplace.View) (all []News, _ error) {
 // read returns the changes that the user has marked as read, on any of their computers.
 func (d *desk) read() map[marketplace.Ref]bool {
 	read := map[marketplace.Ref]bool{}
-	index := marketplace.HelpIndexOf(d.View).(accessrows.Index)
+	index := marketplace.HelpIndexOf(d).(accessrows.Index)
 	for _, r := range keep[[]accessrows.Row](d)(index.Stated(marketplace.AccessRead{}.Kind(), marketplace.ID{})) {
 		if by := d.sys.Devices[r.Ref.Device]; by != nil && by.Person == d.me.Person {
 			for _, ref := range r.Fact.(*marketplace.AccessRead).Changes {

@@ -194,28 +194,25 @@ func (a *Agreement) ContactedLabel() string {
 
 // nameReader keeps its first error.
 type nameReader struct {
-	marketplace.View
-	err error
+	View marketplace.View
+	err  error
 }
 
-// Unwrap is for [marketplace.ViewAs].
-func (r *nameReader) Unwrap() marketplace.View { return r.View }
-
 func (r *nameReader) nameIn(ref marketplace.Ref) string {
-	text, err := r.Text(ref)
+	text, err := r.View.Text(ref)
 	r.err = cmp.Or(r.err, err)
 	return text[marketplace.FieldName]
 }
 
 func (r *nameReader) ofPerson(id marketplace.ID) string {
-	if p := r.System().Persons[id]; p != nil {
+	if p := r.View.System().Persons[id]; p != nil {
 		return r.nameIn(p.Name)
 	}
 	return ""
 }
 
 func (r *nameReader) ofOrg(code string) string {
-	if o := r.System().Orgs[code]; o != nil {
+	if o := r.View.System().Orgs[code]; o != nil {
 		return cmp.Or(r.nameIn(o.Name), code)
 	}
 	return code

@@ -21,6 +21,7 @@ func (d *desktop) putDemo() {
 	d.t.Helper()
 	d.o.Now = demoTime
 	buildDemo(d.t)
+	d.t.Cleanup(d.stopBackground) // before buildDemo's clean-up replaces the random source that its jobs read
 	expect.NoError(d.t, os.CopyFS(d.dir, demoFiles))
 }
 

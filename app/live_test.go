@@ -79,8 +79,7 @@ func newDesktop(t *testing.T) *desktop {
 	d.setTheme("light")
 	d.work = ui.NewWork(context.Background(), func(deliver func()) { d.queue <- deliver })
 	t.Cleanup(func() {
-		d.disconnect()
-		d.work.Close()
+		d.stopBackground()
 		d.close()
 		window.Close()
 		if err := outside.Close(); err != nil {
@@ -88,6 +87,12 @@ func newDesktop(t *testing.T) *desktop {
 		}
 	})
 	return d
+}
+
+// stopBackground ends the window's goroutines.
+func (d *desktop) stopBackground() {
+	d.disconnect()
+	d.work.Close()
 }
 
 // open shows a page at a size, and waits until it stands.

@@ -77,13 +77,15 @@ test quick:
 	$(GO_TEST) -short -count=1 $(LONGEST) ./...
 
 # The race detector makes a trial about eight times slower, so all trials run without it, and a tenth again with it.
-# Without no_emoji Fyne copies a font of 4 MB for each test window. The root has no goroutines to check, but OpenGL to build.
+# It checks the packages whose code or tests start a goroutine. Without no_emoji Fyne copies a font of 4 MB for each test window.
 # Building the demo takes it a minute, so it sees that in two tests and skips these, which go through the demo again.
 DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo|ThePagesOfTheDemo|ListsGetMost)|^TestRandomInput/(demo-[^h]|empty-[^f])
+STARTS_GOROUTINE := ^\s*go |\.Go\(func|AfterFunc\(
+CONCURRENT = $(sort $(dir $(shell grep -rlE --include='*.go' '$(STARTS_GOROUTINE)' ./*/)))
 race:
 	@scripts/deps.sh window
 	$(GO_TEST) $(WITH_TRIALS)
-	GORACE=atexit_sleep_ms=0 $(GO_TEST) -short -race -tags no_emoji -skip '$(DEMO_AGAIN)' $(LONGEST) $$(go list ./... | grep -vxF "$$(go list .)")
+	GORACE=atexit_sleep_ms=0 $(GO_TEST) -short -race -tags no_emoji -skip '$(DEMO_AGAIN)' $(LONGEST) $(CONCURRENT)
 
 future:
 	@scripts/deps.sh window

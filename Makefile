@@ -77,10 +77,10 @@ test quick:
 	$(GO_TEST) -short -count=1 $(LONGEST) ./...
 
 # The race detector makes a trial about eight times slower, so all trials run without it, and a tenth again with it.
-# It checks the packages whose code or tests start a goroutine. Without no_emoji Fyne copies a font of 4 MB for each test window.
+# It checks the packages that start a goroutine or use a lock. Without no_emoji Fyne copies a font of 4 MB for each test window.
 # Building the demo takes it a minute, so it sees that in two tests and skips these, which go through the demo again.
 DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo|ThePagesOfTheDemo|ListsGetMost)|^TestRandomInput/(demo-[^h]|empty-[^f])
-STARTS_GOROUTINE := ^\s*go |\.Go\(func|AfterFunc\(
+STARTS_GOROUTINE := ^\s*go |\.Go\(|AfterFunc\(|NewWork\(|Mutex
 CONCURRENT = $(sort $(dir $(shell grep -rlE --include='*.go' '$(STARTS_GOROUTINE)' ./*/)))
 race:
 	@scripts/deps.sh window

@@ -81,7 +81,8 @@ test quick:
 # Building the demo takes it a minute, so it sees that in two tests and skips these, which go through the demo again.
 DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo|ThePagesOfTheDemo|ListsGetMost)|^TestRandomInput/(demo-[^h]|empty-[^f])
 STARTS_GOROUTINE := ^\s*go |\.Go\(|AfterFunc\(|NewWork\(|Mutex
-CONCURRENT = $(sort $(dir $(shell grep -rlE --include='*.go' '$(STARTS_GOROUTINE)' ./*/)))
+PACKAGES = $(patsubst $(shell go list -m)/%,./%/,$(shell go list ./...))
+CONCURRENT = $(filter $(PACKAGES),$(sort $(dir $(shell grep -rlE --include='*.go' '$(STARTS_GOROUTINE)' ./*/))))
 race:
 	@scripts/deps.sh window
 	$(GO_TEST) $(WITH_TRIALS)

@@ -31,6 +31,7 @@ const (
 	written    = "~/marketplace/written" // knows no domain types
 	plural     = "~/internal/plural"
 	measure    = "~/internal/measure"
+	fit        = "~/internal/fit" // codes only
 	speakup    = "~/marketplace/speakup"
 	letterrows = "~/marketplace/internal/letterrows"
 )
@@ -46,11 +47,11 @@ var rules = []rule{
 		why:    "only main.go may bring OpenGL in, so that every test builds and runs without it",
 	},
 	{
-		from: []string{"~/marketplace"}, only: []string{"std", written, plural, measure, "~/assets"},
+		from: []string{"~/marketplace"}, only: []string{"std", written, plural, measure, fit, "~/assets"},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},
 	{
-		from: []string{written, plural, measure}, only: []string{"std", measure},
+		from: []string{written, plural, measure, fit}, only: []string{"std", measure},
 		why: "what people write is read alike in files, fields, flags and searches, so the package for it must be light enough for all of them",
 	},
 	{
@@ -59,7 +60,7 @@ var rules = []rule{
 		why:   "the market decides what is true; how that is stored, sent and shown is decided elsewhere",
 	},
 	{
-		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, "~/internal/rename", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
+		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, fit, "~/internal/rename", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",
 	},
 	{

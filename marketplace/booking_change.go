@@ -1,9 +1,10 @@
 package marketplace
 
 import (
-	"cmp"
 	"slices"
 	"strings"
+
+	"settle.example/settle/internal/fit"
 )
 
 // ProposeChange proposes other dates or another rent to the other side. The booking is unchanged until they agree.
@@ -75,11 +76,12 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 		return Errorf(Refused, "You can only increase the rent to an amount that has been shown on the room’s listing. "+
 			"The host needs to change the rent on the listing to %s first.", c.Week.Week()).On("rent")
 	}
-	if err := cmp.Or(r.refuseMoreNights(v, b, c.Dates), r.checkFree(c.Dates, b.ID, now.Date()),
-		r.CheckReopening(c.Dates, b.Guests(), now)); err != nil {
-		return err
-	}
-	return r.checkHomeHasRoom(v, c.Dates, len(b.Guests()), b.ID)
+	return r.checkNewDates(v, b, c.Dates)
+}
+
+// checkNewDates lets a stay in a stopped room be shortened, but not extended.
+func (r *Room) checkNewDates(v View, b *Booking, dates Range) error {
+	return r.placing(b, dates).refuse(v, fit.Calendar|fit.Lodgers|fit.Stopped.If(len(dates.Without(b.Dates)) > 0))
 }
 
 // AnswerChange agrees to or refuses a proposed change. The proposing side can withdraw it by refusing. The keeper then
@@ -114,12 +116,7 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 		}
 	}
 	if c.Agree {
-		dates := change.Facts.Dates
-		if err := cmp.Or(r.refuseMoreNights(v, b, dates), r.checkFree(dates, b.ID, now.Date()),
-			r.CheckReopening(dates, b.Guests(), now)); err != nil {
-			return nil, err
-		}
-		if err := r.checkHomeHasRoom(v, dates, len(b.Guests()), b.ID); err != nil {
+		if err := r.checkNewDates(v, b, change.Facts.Dates); err != nil {
 			return nil, err
 		}
 	}

@@ -1,6 +1,10 @@
 package marketplace
 
-import "slices"
+import (
+	"slices"
+
+	"settle.example/settle/internal/fit"
+)
 
 // bookingOf returns a booking with its room.
 func bookingOf(v View, id ID) (*Room, *Booking, error) {
@@ -161,14 +165,11 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "This room’s details were changed using a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
 	}
-	if err := r.CheckReopening(b.Facts.Dates, b.Guests(), now); err != nil {
-		return nil, err
-	}
-	lost, err := r.checkFreed(v, b.Facts.Dates, b.ID)
+	lost, err := r.checkFreed(v, b)
 	if err != nil {
 		return nil, err
 	}
-	if err := r.checkHomeHasRoom(v, b.Facts.Dates, len(b.Guests()), b.ID); err != nil {
+	if err := r.placing(b, b.Facts.Dates).refuse(v, fit.Reopening|fit.Lodgers); err != nil {
 		return nil, err
 	}
 	by := actor.Person
@@ -203,13 +204,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 	if b.StateAt(now) != StateAccepted {
 		return nil, b.refuse(v, r)
 	}
-	if r.BedOf(v.System(), b).Out != CauseNone {
-		return nil, Errorf(Refused, "This room is not available because it has been suspended or its host has left.").Instead(v, findRoom("Find another room", b.Guests(), b.Dates))
-	}
-	if err := r.refuseBarred(v); err != nil {
-		return nil, err
-	}
-	if err := r.CheckReopening(b.Dates, b.Guests(), now); err != nil {
+	if err := r.checkSendGuests(v, b); err != nil {
 		return nil, err
 	}
 	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}
@@ -235,6 +230,16 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		}
 	}
 	return drafts, nil
+}
+
+// checkSendGuests checks the room of a booking that is being confirmed, or that guests are moving to. A booking that is
+// already confirmed no longer needs an approved host.
+func (r *Room) checkSendGuests(v View, b *Booking) error {
+	if r.BedOf(v.System(), b).Out != CauseNone {
+		return Errorf(Refused, "This room is not available because it has been suspended or its host has left.").
+			Instead(v, findRoom("Find another room", b.Guests(), b.Dates))
+	}
+	return r.placing(b, b.Dates).refuse(v, fit.Stopped|(fit.Barred|fit.Reopening).If(b.State == StateAccepted))
 }
 
 // ReleaseBooking lets the host free the nights of an acceptance that was not confirmed in time. If a timely
@@ -339,7 +344,7 @@ func (c MoveBooking) Decide(v View) ([]Draft, error) {
 	switch to.StateAt(now) {
 	case StateArrived:
 	case StateAccepted, StateConfirmed:
-		if err := other.refuseStopped(v); err != nil {
+		if err := other.checkSendGuests(v, to); err != nil {
 			return nil, err
 		}
 	case StateRequested:

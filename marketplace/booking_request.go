@@ -5,6 +5,8 @@ import (
 	"math/bits"
 	"slices"
 	"strings"
+
+	"settle.example/settle/internal/fit"
 )
 
 // BookingKept is how long after the last night the names in a booking are kept, in days: a right to rent check is kept
@@ -81,8 +83,8 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		if p.needs != 0 { // not in a draft or a note: only a host who is asked needs to know
-			d.Private.Seal[0].Fields[FieldNeeds] = p.needs.field()
+		if p.Needs != 0 { // not in a draft or a note: only a host who is asked needs to know
+			d.Private.Seal[0].Fields[FieldNeeds] = p.Needs.field()
 		}
 		d.Fact = &BookingRequested{Booking: c.Booking, Facts: p.facts}
 		drafts = append([]Draft{d}, p.withdrawals(r, InstantOf(v.Now()), ahead)...)
@@ -127,9 +129,9 @@ func (c *RequestBooking) fill(v View) (*Room, error) {
 
 // party is the people of a request.
 type party struct {
+	Party
 	facts BookingFacts
 	names []string
-	needs Needs
 }
 
 // newParty loads the arrivals of a request. They must be distinct, open, and of one organisation that the actor acts for.
@@ -180,7 +182,8 @@ func gatherParty(v View, ids []ID, find func(ID) (*Arrival, error)) (*party, err
 		if err != nil {
 			return nil, err
 		}
-		p.names, p.needs = append(p.names, name), p.needs|a.Facts.Unsealed(opened).Needs
+		p.names = append(p.names, name)
+		p.add(id, a.Facts.Unsealed(opened).Needs)
 	}
 	return p, nil
 }
@@ -230,91 +233,14 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	if err := checkDates(c.Dates); err != nil {
 		return err
 	}
-	if c.Dates.From < now.Date() {
-		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
-	}
-	if err := cmp.Or(r.refuseStopped(v), r.checkOffered(v.System(), now)); err != nil {
-		return err
-	}
-	if err := r.checkTerms(c.Dates, len(p.facts.People), now.Date()); err != nil {
-		return err
-	}
-	if err := p.withoutLapsed(r, now).checkFree(c.Dates, c.Booking, now.Date()); err != nil {
-		return err
-	}
-	if err := r.CheckReopening(c.Dates, p.facts.People, now); err != nil {
-		return err
-	}
-	except := c.Booking
+	placement := Placement{Room: p.withoutLapsed(r, now), Party: p.Party, Nights: c.Dates, booking: c.Booking}
 	for _, b := range p.lapsed(r, now) {
-		except = b.ID
+		placement.booking = b.ID
 	}
-	if err := r.checkHomeHasRoom(v, c.Dates, len(p.facts.People), except); err != nil {
+	if err := placement.refuse(v, fit.Refuse); err != nil {
 		return err
 	}
 	return p.checkPeople(v, r, c, now)
-}
-
-// checkOffered says why the room is not offered now.
-func (r *Room) checkOffered(sys *System, now Instant) error {
-	switch r.StateAt(now) {
-	case RoomLive:
-	case RoomLapsed:
-		if r.ChecksOver(now.Date()) {
-			return Errorf(Refused, "This room’s gas check or electrician’s report expired on %s. "+
-				"Ask the host to renew it, or choose another room.", r.CheckedUntil.Long())
-		}
-		return Errorf(Refused, "The host has not confirmed in the last 6 months that this room is available. "+
-			"Ask them to confirm it, or choose another room.")
-	case RoomDraft:
-		return Errorf(Refused, "This room has not been published yet. Choose another room.")
-	case RoomPaused:
-		return Errorf(Refused, "The host has paused this listing. Choose another room.")
-	case RoomSuspended:
-		return Errorf(Refused, "A coordinator has suspended this listing. Choose another room.")
-	default:
-		return Errorf(Refused, "This room is no longer available. Choose another room.")
-	}
-	if sys.HasLeft(r.HostPerson(), RoleHost) {
-		return Errorf(Refused, "This room’s host no longer uses Settle. Choose another room.")
-	}
-	if r.Reprice(sys, now.Date()) {
-		return Errorf(OverCap, "The rent for this room (%s) is over the current rent cap. The host needs to lower it first.", r.Week.Week())
-	}
-	return nil
-}
-
-// checkTerms says which of the host's terms dates and party do not meet.
-func (r *Room) checkTerms(dates Range, people int, today Date) error {
-	f := &r.Facts
-	nights := dates.Nights()
-	switch {
-	case people > f.capacity():
-		return Errorf(Refused, "This room sleeps %s, but your request is for %s. Choose another room.", count(f.capacity(), "guest"), count(people, "guest")).On("arrivals")
-	case f.MinNights > 0 && nights < f.MinNights:
-		return Errorf(Refused, "The minimum stay in this room is %s, but your request is for %s. "+
-			"Add more nights or choose another room.",
-			count(f.MinNights, "night"), count(nights, "night")).On("dates")
-	case f.MaxNights > 0 && nights > f.MaxNights:
-		return Errorf(Refused, "The maximum stay in this room is %s, but your request is for %s. "+
-			"Request fewer nights or choose another room.",
-			count(f.MaxNights, "night"), count(nights, "night")).On("dates")
-	case f.NoticeDays > 0 && dates.From < today+Date(f.NoticeDays):
-		return Errorf(Refused, "The host needs to be told at least %s before a stay starts. The first night must be %s or later.", count(f.NoticeDays, "day"), (today + Date(f.NoticeDays)).Long()).On("dates")
-	}
-	return nil
-}
-
-// checkFree refuses nights that are taken. The error says when the room is next free.
-func (r *Room) checkFree(dates Range, except ID, today Date) error {
-	if r.freeBut(dates, except) {
-		return r.checkGap(dates, except)
-	}
-	if from, ok := r.spaced(except).FreeFrom(max(dates.From, today), dates.Nights()); ok {
-		return Errorf(NotFree, "The room is not available on some or all of the nights from %s. "+
-			"It is available for the same length of stay from %s.", dates, from.Long()).On("dates")
-	}
-	return Errorf(NotFree, "The room is not available on some or all of the nights from %s. Choose other dates or another room.", dates).On("dates")
 }
 
 // spaced returns a copy of the room without one booking, and with all others extended by the gap days.
@@ -329,53 +255,6 @@ func (r *Room) spaced(except ID) *Room {
 		}
 	}
 	return &wide
-}
-
-// checkGap enforces the days that the host wants between two guests.
-func (r *Room) checkGap(dates Range, except ID) error {
-	gap := Date(r.Facts.GapDays)
-	if gap == 0 {
-		return nil
-	}
-	wide := Range{dates.From - gap, dates.To + gap}
-	for _, b := range r.Bookings {
-		if b.ID != except && b.Held.Nights() > 0 && b.Held.Overlaps(wide) {
-			return Errorf(NotFree, "The host needs a gap of %s between guests, and another guest is booked from %s. "+
-				"Choose other dates.",
-				count(r.Facts.GapDays, "day"), b.Held).On("dates")
-		}
-	}
-	return nil
-}
-
-// checkHomeHasRoom enforces the home's lodger limit across all its rooms.
-func (r *Room) checkHomeHasRoom(v View, dates Range, people int, except ID) error {
-	if r.Facts.Home.IsZero() {
-		return nil
-	}
-	h, err := v.Home(r.Facts.Home)
-	if CodeOf(err) == NotFound {
-		return nil // not here yet: the host's own computer has it
-	}
-	if err != nil {
-		return err
-	}
-	if !h.Facts.Limited() {
-		return nil
-	}
-	if people > h.Facts.LodgerLimit {
-		return Errorf(Refused, "This home can only take %s at a time. Choose another room, or ask the host to raise the limit.", count(h.Facts.LodgerLimit, "lodger")).On("arrivals")
-	}
-	there, err := v.LodgersIn(h.ID, dates, except)
-	if err != nil {
-		return err
-	}
-	if there+people > h.Facts.LodgerLimit {
-		return Errorf(Refused, "This home can only take %s at a time, and %s already booked on some of these nights. "+
-			"Choose other dates or another room.",
-			count(h.Facts.LodgerLimit, "lodger"), are(there)).On("dates")
-	}
-	return nil
 }
 
 // checkPeople refuses people who have a room on those nights, or have asked for this one.
@@ -479,6 +358,7 @@ const (
 	metresAPound   = 200
 	metresAFeature = 2000
 	metresABath    = 3000
+	metresADoubt   = 10000 // as in a proposal
 )
 
 // AlternativeSearch asks for rooms that are free for what is left of the booking's nights, near its room; ok is false
@@ -490,7 +370,7 @@ func (r *Room) AlternativeSearch(b *Booking, today Date) (s RoomSearch, ok bool)
 	}
 	return RoomSearch{
 		Dates: dates, Near: true, Lat: float64(r.Facts.Cell.Lat) / 100, Lon: float64(r.Facts.Cell.Lon) / 100,
-		Guests: len(b.Guests()), Limit: 100,
+		Guests: len(b.Guests()), For: b.Guests(), Suggest: true, Limit: 100,
 	}, true
 }
 
@@ -498,7 +378,7 @@ func (r *Room) AlternativeSearch(b *Booking, today Date) (s RoomSearch, ok bool)
 // room.
 func (r *Room) RankAlternatives(b *Booking, found []RoomHit) []RoomHit {
 	loss := func(h *RoomHit) int {
-		metres := int(max(h.DistanceKM, 0) * 1000)
+		metres := int(max(h.DistanceKM, 0)*1000) + h.Findings.Doubt()*metresADoubt
 		metres += int(max(h.Week-b.Week, 0)) * metresAPound / 100
 		metres += bits.OnesCount32(uint32(r.Facts.Features&^h.Features)) * metresAFeature
 		if r.Facts.Bathroom == BathroomPrivate && h.Bathroom != BathroomPrivate {

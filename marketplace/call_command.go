@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"settle.example/settle/internal/fit"
 )
 
 const (
@@ -13,6 +15,9 @@ const (
 	callSoon            = 14            // days before the first night from which a turn is one working day, not two
 	callUrgent          = 2             // days before it from which all hosts are asked at once
 )
+
+// unsuggested is what keeps Settle from requesting a room.
+const unsuggested = fit.Refuse | fit.NeverSuggest
 
 // CallHosts requests the first available room of a list, and keeps the others in reserve. It writes nothing while a
 // call for these nights is open.
@@ -50,10 +55,11 @@ func (c CallHosts) Decide(v View) ([]Draft, error) {
 	if err != nil || slices.ContainsFunc(running, func(s CallStatus) bool { return s.State == CallAsking && s.Nights.Overlaps(c.Nights) }) {
 		return nil, err
 	}
-	s := CallStatus{Call: &call, Nights: c.Nights, needs: p.needs}
+	s := CallStatus{Call: &call, Nights: c.Nights, party: p.Party}
 	var first error
-	for _, room := range c.Rooms {
-		drafts, err := s.ask(v, room, []Draft{{Fact: &call.Facts}})
+	for i, room := range c.Rooms {
+		// The lead may have pinned the first room, knowing that its host is back.
+		drafts, err := s.ask(v, room, unsuggested&^fit.HostAway.If(i == 0), []Draft{{Fact: &call.Facts}})
 		if !isRefusal(err) {
 			return drafts, err
 		}
@@ -130,7 +136,7 @@ func (c AdvanceCalls) Decide(v View) (drafts []Draft, err error) {
 		case s.over:
 			drafts = append(append(drafts, s.turn(TurnEnded, ID{})), s.forTheRest()...)
 		case len(drafts) == 0 && s.Next != nil && now >= s.TurnEnds && (began || leads): // withdrawals are folded first
-			if drafts, err = s.ask(v, s.Next.ID, nil); err != nil {
+			if drafts, err = s.ask(v, s.Next.ID, unsuggested, nil); err != nil {
 				return nil, err
 			}
 		}
@@ -172,7 +178,7 @@ type CallStatus struct {
 	TurnEnds Instant // of the last host who may still answer; zero where there is none
 	Next     *Room   // the first available reserve
 
-	needs     Needs      // of all its people now, as far as they can be read
+	party     Party      // its people who are not closed, with their needs now
 	mateMoved Instant    // when the landing of somebody who shares the room last changed
 	coming    []*Arrival // its people who are not closed
 	over      bool
@@ -258,13 +264,14 @@ func (s *CallStatus) readPerson(v View, a *Arrival) error {
 		s.mateMoved = max(s.mateMoved, a.LandsSince)
 	}
 	opened, err := a.Opened(v.Opened)
-	s.coming, s.needs = append(s.coming, a), s.needs|a.Facts.Unsealed(opened).Needs
+	s.coming = append(s.coming, a)
+	s.party.add(a.ID, a.Facts.Unsealed(opened).Needs)
 	return err
 }
 
 // Doubt says what has changed about the people since a request was sent, so that its yes needs a second look.
 func (s *CallStatus) Doubt(x CallRequest, asked Needs) string {
-	switch news := (s.needs &^ asked).Unsaid(&x.Room.Facts) | s.needs&^asked&(NeedCouple|NeedChildren); {
+	switch news := (s.party.Needs &^ asked).Unsaid(&x.Room.Facts) | s.party.Needs&^asked&(NeedCouple|NeedChildren); {
 	case len(s.coming) < len(x.Booking.Facts.People):
 		return "The accepted request includes someone who is no longer coming. Check the booking before you confirm."
 	case s.mateMoved > x.Booking.RequestedAt:
@@ -326,9 +333,7 @@ func (s *CallStatus) judgeRequests(v View) error {
 		case twice:
 			x.drop = TurnSpare
 		default:
-			err := cmp.Or(r.checkOffered(v.System(), now), r.checkFree(b.Dates, b.ID, now.Date()),
-				r.CheckReopening(b.Dates, b.Guests(), now), r.checkHomeHasRoom(v, b.Dates, len(b.Facts.People), b.ID))
-			switch {
+			switch err := r.placing(b, b.Dates).refuse(v, fit.Listing|fit.Calendar|fit.Lodgers); {
 			case err == nil:
 				s.TurnEnds = max(s.TurnEnds, s.TurnEnd(b.RequestedAt))
 			case isRefusal(err):
@@ -361,11 +366,8 @@ func (s *CallStatus) findNext(v View) error {
 			continue
 		}
 		r, err := v.Room(id)
-		if err == nil && s.Nights.From < r.HostAwayUntil() {
-			continue
-		}
 		if err == nil {
-			err = s.check(v, r)
+			err = s.check(v, r, unsuggested)
 		}
 		if !isRefusal(err) {
 			s.Next = r
@@ -388,45 +390,34 @@ func (s *CallStatus) standbyEnds(v View, a *Arrival) Instant {
 	return EndOfStandby(v, s.Ref.Device, a.Facts.Org, since, s.Nights.From)
 }
 
-// check returns why the room is unavailable. A room that is requested for somebody else is left to them.
-func (s *CallStatus) check(v View, r *Room) error {
-	now, people := InstantOf(v.Now()), s.People()
-	if err := cmp.Or(r.refuseBarred(v), r.checkOffered(v.System(), now), r.checkTerms(s.Nights, len(people), now.Date()), r.checkFree(s.Nights, ID{}, now.Date()),
-		r.CheckReopening(s.Nights, people, now), r.checkHomeHasRoom(v, s.Nights, len(people), ID{})); err != nil {
-		return err
+// check returns why the call cannot request the room.
+func (s *CallStatus) check(v View, r *Room, asked fit.Findings) error {
+	p := Placement{Room: r, Party: s.party, Nights: s.Nights}
+	for _, x := range s.Asks {
+		p.sent = append(p.sent, x.Request)
 	}
-	if s.needs.Heads(len(people)) > max(r.Facts.Guests, 1) {
-		return Errorf(Changed, "This room is now too small for the number of people coming. Choose another room.")
+	if err := p.refuse(v, asked); err != nil {
+		return err
 	}
 	if s.Facts.MaxWeek > 0 && r.Week > s.Facts.MaxWeek {
 		return Errorf(Changed, "The rent for this room has changed to %s. Choose another room.", r.Week.Week())
 	}
-	asked := slices.ContainsFunc(r.Bookings, func(b *Booking) bool {
-		own := slices.ContainsFunc(s.Asks, func(x CallAsk) bool { return x.Request == b.ID })
-		byHand := b.StateAt(now) == StateRequested && slices.Contains(people, b.Facts.People[0])
-		return !own && (b.awaitsAnswer(now) || byHand) && r.withGap(b.Dates).Overlaps(s.Nights)
-	})
-	if batch, ok := v.(*batchView); ok && !asked {
-		asked = slices.ContainsFunc(batch.drafts, func(d Draft) bool {
-			f, ok := d.Fact.(*BookingRequested)
-			return ok && d.Subject == r.ID && r.withGap(f.Facts.Dates).Overlaps(s.Nights)
-		})
-	}
-	if asked {
-		return Errorf(Changed, "This room has already been requested. Choose another room.")
-	}
-	return nil
+	batch, inBatch := ViewAs[*batchView](v) // its requests have not been folded yet
+	return p.Refusal(fit.AskedByOthers.If(inBatch && slices.ContainsFunc(batch.drafts, func(d Draft) bool {
+		f, ok := d.Fact.(*BookingRequested)
+		return ok && d.Subject == r.ID && r.withGap(f.Facts.Dates).Overlaps(s.Nights)
+	})))
 }
 
 // ask appends a request for the room to the command's drafts. Its deadline is the last moment at which a yes helps, so
 // that a late yes counts. The note tells the host the end of the turn.
-func (s *CallStatus) ask(v View, room ID, drafts []Draft) ([]Draft, error) {
+func (s *CallStatus) ask(v View, room ID, asked fit.Findings, drafts []Draft) ([]Draft, error) {
 	r, err := v.Room(room)
 	if err != nil {
 		return nil, err
 	}
 	p, err := newParty(v, s.People())
-	if err = cmp.Or(err, s.check(v, r)); err != nil {
+	if err = cmp.Or(err, s.check(v, r, asked)); err != nil {
 		return nil, err
 	}
 	now := InstantOf(v.Now())
@@ -434,7 +425,7 @@ func (s *CallStatus) ask(v View, room ID, drafts []Draft) ([]Draft, error) {
 	if end := s.TurnEnd(now); end > now {
 		note = fmt.Sprintf("Please answer by %s. After that, another host may be asked too.", end)
 	}
-	if unsaid := p.needs.Unsaid(&r.Facts); unsaid != 0 {
+	if unsaid := p.Needs.Unsaid(&r.Facts); unsaid != 0 {
 		note += " Please only accept if your home meets these needs: " + strings.ToLower(strings.Join(unsaid.Labels(), ", ")) + "."
 	}
 	request, err := RequestBooking{Room: room, Arrivals: s.People(), Dates: s.Nights, Note: note}.Decide(dryRun{v})

@@ -18,21 +18,22 @@ type GapCause uint8
 
 // The causes.
 const (
-	CauseNone      GapCause = iota // never arranged
-	CauseCancelled                 // the host's side or the volunteer cancelled
-	CauseSuspended                 // the room is suspended
-	CauseGone                      // the host or volunteer has left
-	CauseMoved                     // the landing moved, and this did not
-	CauseLeft                      // the guest had to leave early
-	CauseNotCome                   // the guest did not come
-	CauseLapsed                    // accepted, and not confirmed in time
-	CauseConflict                  // the nights were given to somebody else
-	CauseStaying                   // the guest came although the booking had ended
-	CauseDeclined                  // the host or volunteer declined, and nobody else has been asked
-	CauseArranged                  // something else was arranged outside Settle
-	CauseTooSmall                  // more people are coming than the room or car takes
-	CauseNeeds                     // the listing does not meet a need
-	CauseAway                      // the volunteer is away that day
+	CauseNone        GapCause = iota // never arranged
+	CauseCancelled                   // the host's side or the volunteer cancelled
+	CauseSuspended                   // the room is suspended
+	CauseGone                        // the host or volunteer has left
+	CauseMoved                       // the landing moved, and this did not
+	CauseLeft                        // the guest had to leave early
+	CauseNotCome                     // the guest did not come
+	CauseLapsed                      // accepted, and not confirmed in time
+	CauseConflict                    // the nights were given to somebody else
+	CauseStaying                     // the guest came although the booking had ended
+	CauseDeclined                    // the host or volunteer declined, and nobody else has been asked
+	CauseArranged                    // something else was arranged outside Settle
+	CauseTooSmall                    // more people are coming than the room or car takes
+	CauseNeeds                       // the listing does not meet a need
+	CauseAway                        // the volunteer is away that day
+	CauseUnavailable                 // the room can no longer be used, for a reason that is not given
 )
 
 // Span is the half-open time interval [From, Until).
@@ -582,6 +583,8 @@ func (g Gap) names() (label, words string) {
 		return "Other dates", "Dates do not match"
 	case g.Cause == CauseSuspended:
 		return "Room suspended", ""
+	case g.Cause == CauseUnavailable:
+		return "Room not available", ""
 	case g.Cause == CauseGone:
 		return "Host has left", ""
 	case g.Cause == CauseCancelled:

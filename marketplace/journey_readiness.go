@@ -72,6 +72,8 @@ func (g Gap) Provided() Provided {
 		return Provided{ProvisionToCheck, "Check", g.Words()}
 	case g.Cause == CauseLeft || g.Cause == CauseLapsed || g.Cause == CauseConflict: // their words would repeat the tag
 		return Provided{ProvisionMissing, "No bed", g.Nights.From.Time().Format("From 2 Jan")}
+	case g.Cause == CauseUnavailable:
+		return Provided{ProvisionMissing, "No bed", "Not available"}
 	case g.Cause != CauseNone && g.Cause != CauseDeclined:
 		return Provided{ProvisionMissing, "No bed", g.Words()}
 	case g.All:

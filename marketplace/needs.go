@@ -1,13 +1,12 @@
 package marketplace
 
 import (
-	"fmt"
 	"math/bits"
 	"regexp"
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -115,45 +114,9 @@ func (p Personal) OtherNeeds() (all []string) {
 }
 
 // Cautions returns what a lead must check before these people are booked into a room, in sentences.
-func Cautions(f *RoomFacts, guests ...*ArrivalRow) []string { return cautionsFor(f, guests, false) }
-
-func cautionsFor(f *RoomFacts, guests []*ArrivalRow, confirmed bool) (all []string) {
-	var needs Needs
-	var other []string
-	for _, g := range guests {
-		needs, other = needs|g.Needs, append(other, g.Personal.OtherNeeds()...)
-	}
-	if people := needs.Heads(len(guests)); people > f.capacity() {
-		all = append(all, fmt.Sprintf("This room sleeps %d, but %s are coming.", f.capacity(), plural.Count(people, "person", "people")))
-	}
-	if f.Features.Has(WomenOnly) && slices.ContainsFunc(guests, func(g *ArrivalRow) bool { return g.Needs&NeedWomenOnly == 0 }) {
-		all = append(all, "This home is for women only. Check that everyone in the booking is a woman.")
-	}
-	for _, c := range needCautions {
-		switch {
-		case needs.Unsaid(f)&c.need == 0:
-		case confirmed:
-			all = append(all, c.doubt+" Check with the host, and find another room if this one is not suitable.")
-		case c.need == NeedStepFree:
-			all = append(all, StepFreeCaution)
-		default:
-			all = append(all, c.doubt+" Ask the host first.")
-		}
-	}
-	if other != nil {
-		all = append(all, "Check that the host can meet this need: “"+strings.Join(other, "; ")+"”.")
-	}
-	return all
-}
-
-var needCautions = []struct {
-	need  Needs
-	doubt string
-}{
-	{NeedStepFree, "The guest needs a step-free home, but this home may have steps."},
-	{NeedNoPets, "The guest needs a home without pets, but this home may have pets."},
-	{NeedNoSmoking, "The guest needs a smoke-free home, but someone in this home may smoke."},
-	{NeedWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
+func Cautions(f *RoomFacts, guests ...*ArrivalRow) []string {
+	p := Placement{Room: &Room{Facts: *f}, Party: PartyOf(guests...)}
+	return p.Cautions(p.Check(fit.Mismatch | fit.Questions))
 }
 
 // Question returns what to ask a host before confirming: the needs that the listing does not mention, apart from those in
@@ -176,19 +139,16 @@ func (h *RoomHit) Facts() *RoomFacts {
 
 // Cautions is [Cautions] for a booking, with its guests' needs as they are now.
 func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
-	var guests []*ArrivalRow
-	for _, id := range b.Guests() {
-		a, err := v.Arrival(id)
-		if err != nil {
-			return nil, unlessMissing(err)
-		}
-		opened, err := a.Opened(v.Opened)
-		if err != nil {
-			return nil, err
-		}
-		guests = append(guests, &ArrivalRow{Needs: a.Facts.Unsealed(opened).Needs, Personal: PersonalOf(opened)})
+	party, err := ReadParty(v, b.Guests())
+	if err != nil {
+		return nil, err
 	}
-	all := cautionsFor(&r.Facts, guests, b.State.In(StateConfirmed, StateArrived))
+	p, confirmed := Placement{Room: r, Party: party}, b.State.In(StateConfirmed, StateArrived)
+	asked := fit.FamilyTooLarge | fit.WomenOnly | fit.Questions | (fit.Avoided | fit.SharedBathroom).If(!confirmed)
+	if err := p.read(v, asked); err != nil {
+		return nil, err
+	}
+	all := p.cautions(p.Check(asked), confirmed)
 	if awaited, err := r.AwaitsOwnAnswer(v, b); err != nil {
 		return nil, err
 	} else if awaited {

@@ -193,6 +193,11 @@ type RoomDetail struct {
 	CalendarHidden bool
 	// Waiting says that some of the host's own details have not reached this computer. It is usually empty.
 	Waiting string
+
+	// Only leads and coordinators get these. See [Placement].
+	Avoided     []ID
+	AwayUntil   Date
+	LodgerStays []Range // of each guest in any room of the home
 }
 
 // Cautions returns what the host must know because of what the listing says.

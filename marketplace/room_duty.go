@@ -1,5 +1,7 @@
 package marketplace
 
+import "settle.example/settle/internal/fit"
+
 // Duties returns the entries that this device must write for the room now: as its keeper, under the host's rules, or
 // for its host. Folding them may make more duties due.
 func (r *Room) Duties(v View) ([]Draft, error) {
@@ -169,7 +171,7 @@ func (r *Room) claimDue(b *Booking) (Fact, bool) {
 // instantDue drafts acceptances for the requests that the current rules cover. The others wait for the host.
 func (r *Room) instantDue(v View) ([]Draft, error) {
 	now := InstantOf(v.Now())
-	if !r.Instant.On || r.NeedsNewer || r.checkOffered(v.System(), now) != nil {
+	if !r.Instant.On || r.NeedsNewer {
 		return nil, nil
 	}
 	by := r.Facts.Host
@@ -183,10 +185,12 @@ func (r *Room) instantDue(v View) ([]Draft, error) {
 		if !r.instant(v.System(), b, now) || overlapsAny(taken, r.Instant.around(b.Facts.Dates)) {
 			continue
 		}
-		if err := r.checkHomeHasRoom(v, b.Facts.Dates, people+len(b.Facts.People), b.ID); err != nil {
-			if CodeOf(err) != Refused {
-				return nil, err
-			}
+		placement := r.placing(b, b.Facts.Dates)
+		if err := placement.read(v, fit.Lodgers); err != nil {
+			return nil, err
+		}
+		// A stop is ignored, because the host would notice that their rules no longer work.
+		if placement.Lodgers += people; placement.Check(fit.Refuse&^fit.Stopped) != 0 {
 			continue
 		}
 		private, err := r.wayIn(v, b.Facts.GuestOrg)
@@ -216,8 +220,6 @@ func (r *Room) instant(sys *System, b *Booking, now Instant) bool {
 	case rules.For == InstantOwn && sys.OrgOn(b.Facts.GuestOrg, today) != sys.OrgOn(r.Facts.HostOrg, today):
 		return false
 	case b.Facts.Week != r.Week: // the rent has changed since it was asked for
-		return false
-	case r.checkTerms(b.Facts.Dates, len(b.Facts.People), today) != nil, r.checkFree(b.Facts.Dates, b.ID, today) != nil:
 		return false
 	}
 	return r.freeAround(b)

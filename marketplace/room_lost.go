@@ -1,6 +1,10 @@
 package marketplace
 
-import "slices"
+import (
+	"slices"
+
+	"settle.example/settle/internal/fit"
+)
 
 // cutReach is how many entries after a fork point BornPast tries. A person needs decades to write that many.
 const cutReach = 1 << 16
@@ -99,7 +103,7 @@ func (r *Room) lostDue(v View) []Draft {
 	}
 	for _, b := range r.Bookings {
 		if b.State == StateRequested && (!b.Claim.IsZero() || !b.Consent.IsZero() && b.AcceptedAt.IsZero()) && !b.waits {
-			if _, err := r.checkFreed(v, b.Facts.Dates, b.ID); err != nil {
+			if _, err := r.checkFreed(v, b); err != nil {
 				continue
 			}
 			nights = append(nights, b.Facts.Dates)
@@ -109,10 +113,11 @@ func (r *Room) lostDue(v View) []Draft {
 	return r.releaseLost(lost, nights)
 }
 
-// checkFreed is like checkFree, but treats nights held for lost requests as free. It returns those requests.
-func (r *Room) checkFreed(v View, dates Range, except ID) (lost []Unasked, err error) {
-	if r.freeBut(dates, except) || len(r.Unasked) == 0 {
-		return nil, r.checkFree(dates, except, 0)
+// checkFreed refuses a request whose nights are taken, unless they are held for lost requests. It returns those.
+func (r *Room) checkFreed(v View, request *Booking) (lost []Unasked, err error) {
+	dates := request.Facts.Dates
+	if r.freeBut(dates, request.ID) || len(r.Unasked) == 0 {
+		return nil, r.placing(request, dates).refuse(v, fit.Taken|fit.NoGap)
 	}
 	lost, late := r.lostIn(v, []Range{dates})
 	if late.Nights() > 0 {
@@ -127,7 +132,7 @@ func (r *Room) checkFreed(v View, dates Range, except ID) (lost []Unasked, err e
 	for _, b := range subtractRanges(r.blocked(), joinRanges(held)) {
 		without.Blocks = append(without.Blocks, Block{b})
 	}
-	return lost, without.checkFree(dates, except, 0)
+	return lost, without.placing(request, dates).refuse(v, fit.Taken|fit.NoGap)
 }
 
 func errLate(nights Range) error {

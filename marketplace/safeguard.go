@@ -80,31 +80,6 @@ func (o *Offer) Clearance(v View) (Clearance, error) {
 	return Clearance{}, nil
 }
 
-func (r *Room) refuseBarred(v View) error {
-	c, err := r.Clearance(v)
-	if err != nil {
-		return err
-	}
-	return c.refusal()
-}
-
-// refuseStopped ignores approval, which a request can wait for and an agreed stay does not need.
-func (r *Room) refuseStopped(v View) error {
-	c, err := r.Clearance(v)
-	if err != nil || !c.Stopped {
-		return err
-	}
-	return c.refusal()
-}
-
-// refuseMoreNights stops the guest's side from extending a stay in a stopped room.
-func (r *Room) refuseMoreNights(v View, b *Booking, dates Range) error {
-	if len(dates.Without(b.Dates)) == 0 {
-		return nil
-	}
-	return r.refuseStopped(v)
-}
-
 func (o *Offer) refuseBarred(v View) error {
 	c, err := o.Clearance(v)
 	if err != nil {

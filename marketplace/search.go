@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 )
 
@@ -21,6 +22,11 @@ type RoomSearch struct {
 	HostOrg  string
 	Guests   int
 	Limit    int // 50 when zero, at most 500
+
+	// For is the arrivals who need the room. Each result then has the findings for them.
+	For []ID
+	// Suggest leaves out the rooms that Settle never suggests, and puts those with the least doubt first.
+	Suggest bool
 }
 
 // RoomHit is a room that a search found.
@@ -48,6 +54,7 @@ type RoomHit struct {
 	Sleeps     int
 	HostAway   bool // see [Room.HostAwayUntil]
 	Clearance  Clearance
+	Findings   fit.Findings // see [Placement.Check]
 }
 
 // SearchWay is a modified search that finds rooms.
@@ -284,7 +291,7 @@ func (r *Room) withGap(nights Range) Range {
 // Vacancies returns the runs of nights within which the room can be requested and nobody else is asking. The length of
 // the stay, the number of guests and the home's limit remain to be checked.
 func (r *Room) Vacancies(sys *System, now Instant) []Range {
-	if r.checkOffered(sys, now) != nil {
+	if p := (Placement{Room: r, System: sys, Now: now}); p.Check(fit.Listing) != 0 {
 		return nil
 	}
 	var taken []Range
@@ -304,14 +311,8 @@ func (r *Room) Vacancies(sys *System, now Instant) []Range {
 // Tried reports whether the host has refused the arrival some of these nights or has yet to answer, or whether the guest
 // has given up this room because of the room itself.
 func (r *Room) Tried(arrival ID, nights Range, now Instant) bool {
-	return slices.ContainsFunc(r.Bookings, func(b *Booking) bool {
-		if !slices.Contains(b.Facts.People, arrival) {
-			return false
-		}
-		refused := b.State == StateDeclined || b.By == SideHost && b.State != StateExpired || b.State == StateEndedEarly
-		rejected := b.Reason == ReasonNotSuitable || b.Reason == ReasonSafety || b.Reason == ReasonTooFar || b.Reason == ReasonPrice
-		return rejected || b.Dates.Overlaps(nights) && (refused || b.Reason.isHosts() || b.StateAt(now) == StateRequested)
-	})
+	p := Placement{Room: r, Party: Party{Arrivals: []ID{arrival}}, Nights: nights, Now: now}
+	return p.Check(fit.TurnedDown|fit.AskedAlready) != 0
 }
 
 // isHosts reports whether a reason means that the host can take no guest at all.

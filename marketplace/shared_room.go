@@ -3,6 +3,8 @@ package marketplace
 import (
 	"cmp"
 	"slices"
+
+	"settle.example/settle/internal/fit"
 )
 
 // RemoveGuest takes one person off a shared booking. The room, dates and rent stay as they are for the others. It can be
@@ -87,7 +89,9 @@ func (c RestoreGuest) Decide(v View) ([]Draft, error) {
 		if other != nil {
 			return nil, Errorf(Refused, "This guest has another room on some of these nights. Cancel or shorten that booking first.")
 		}
-		if err := cmp.Or(err, r.refuseStopped(v), r.checkHomeHasRoom(v, ahead, len(b.Guests())+1, b.ID)); err != nil {
+		placement := r.placing(b, ahead)
+		placement.Party.People++
+		if err := cmp.Or(err, placement.refuse(v, fit.Stopped|fit.Lodgers)); err != nil {
 			return nil, err
 		}
 	}

@@ -2,7 +2,8 @@ package marketplace
 
 import (
 	"cmp"
-	"slices"
+
+	"settle.example/settle/internal/fit"
 )
 
 // undoPatience is how long an undoing waits for the keeper. By then the guest's lead has made other plans.
@@ -85,7 +86,7 @@ func (r *Room) checkGuestsReturn(v View, b *Booking, nights Range) error {
 	if ahead.Nights() <= 0 {
 		return nil
 	}
-	return cmp.Or(r.refuseStopped(v), r.checkHomeHasRoom(v, ahead, len(b.Guests()), b.ID))
+	return r.placing(b, ahead).refuse(v, fit.Stopped|fit.Lodgers)
 }
 
 // UndoArrival makes a booking confirmed again, after an arrival was recorded by mistake. Its nights stay held.
@@ -134,20 +135,6 @@ func (b *Booking) Reopening() (nights Range, until Instant) {
 		return Range{}, 0
 	}
 	return nights, b.undo.step.At + undoPatience
-}
-
-// CheckReopening refuses nights that another guest's undoing is waiting for. The calendar shows them as free, but that
-// guest is probably still in the room. The same guests may book them, which even an older keeper can accept.
-func (r *Room) CheckReopening(dates Range, guests []ID, now Instant) error {
-	for _, b := range r.Bookings {
-		nights, until := b.Reopening()
-		if now > until || !r.withGap(nights).Overlaps(dates) || slices.Equal(b.Guests(), guests) {
-			continue
-		}
-		return Errorf(NotFree, "Another guest may still need this room from %s. Their booking was ended by mistake and is "+
-			"waiting to reopen. Choose other dates or another room, or check with that guest’s lead.", nights).On("dates")
-	}
-	return nil
 }
 
 // undoDue returns the keeper's answer to an undoing that waits. A booking without any nights cannot be changed, so it

@@ -161,6 +161,13 @@ func exportRooms(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, erro
 		if !d.Mine || d.State == marketplace.RoomRetired {
 			continue
 		}
+		if d.State == marketplace.RoomLive {
+			after = append(after, marketplace.MoveRoom{Room: r.Room, To: marketplace.RoomPaused})
+		}
+		if d.Clearance.Stopped || d.State == marketplace.RoomSuspended { // the other system would offer it
+			e.say("“%s” has not been exported because it is not available. Ask a coordinator.", line(d.Title))
+			continue
+		}
 		ref, f := r.Room.String(), d.Facts
 		row := []string{
 			ref, d.Title, f.HostOrg, f.Outcode, degrees(f.Cell.Lat), degrees(f.Cell.Lon), f.Area, pounds(d.Week), f.Supply.String(), known(f.Bed != marketplace.BedUnknown, f.Bed.String()), known(f.Bathroom != marketplace.BathroomUnknown, f.Bathroom.String()),
@@ -179,9 +186,6 @@ func exportRooms(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, erro
 			if b.To > today {
 				taken.add(ref, b.From.String(), b.To.String())
 			}
-		}
-		if d.State == marketplace.RoomLive {
-			after = append(after, marketplace.MoveRoom{Room: r.Room, To: marketplace.RoomPaused})
 		}
 	}
 	return []*sheet{rooms, taken}, after, nil

@@ -15,18 +15,19 @@ import (
 
 // placeCmd proposes beds for many arrivals and asks their hosts.
 type placeCmd struct {
-	Arrivals []string          `placeholder:"all|ID" help:"The people to find beds for. Default: everyone who needs a bed and does not have an open request."`
-	From     marketplace.Date  `placeholder:"DATE" help:"Only include people who land on or after this date."`
-	To       marketplace.Date  `placeholder:"DATE" help:"Only include people who land before this date."`
-	Org      organisation      `placeholder:"TRUST" help:"Only include people at this organisation."`
-	Group    string            `help:"Only include people in this staff group, such as nurse."`
-	Within   float64           `default:"25" placeholder:"KM" help:"The maximum distance from work in kilometres. Use 0 for any distance. Default: 25."`
-	MaxRent  marketplace.Pence `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
-	Pin      []string          `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else."`
-	Together []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
-	Near     []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"Another place that a person needs to live near, in addition to their workplace. Settle does not save this place."`
-	Options  string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
-	DryRun   bool              `help:"Show the suggestions without sending any requests."`
+	Arrivals  []string          `placeholder:"all|ID" help:"The people to find beds for. Default: everyone who needs a bed and does not have an open request."`
+	From      marketplace.Date  `placeholder:"DATE" help:"Only include people who land on or after this date."`
+	To        marketplace.Date  `placeholder:"DATE" help:"Only include people who land before this date."`
+	Org       organisation      `placeholder:"TRUST" help:"Only include people at this organisation."`
+	Group     string            `help:"Only include people in this staff group, such as nurse."`
+	Within    float64           `default:"25" placeholder:"KM" help:"The maximum distance from work in kilometres. Use 0 for any distance. Default: 25."`
+	MaxRent   marketplace.Pence `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
+	ExtraRent marketplace.Pence `placeholder:"AMOUNT" help:"Allow this much more weekly rent than each person’s budget and --max-rent, such as £10."`
+	Pin       []string          `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else."`
+	Together  []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
+	Near      []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"Another place that a person needs to live near, in addition to their workplace. Settle does not save this place."`
+	Options   string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
+	DryRun    bool              `help:"Show the suggestions without sending any requests."`
 }
 
 type placeOut struct {
@@ -128,7 +129,7 @@ func (e *env) askHosts(s *sqlite.Store, p *cohort.Proposal) error {
 }
 
 func (c *placeCmd) choice(e *env, s *sqlite.Store, m *cohort.Market) (choice cohort.Choice, err error) {
-	choice = cohort.Choice{From: c.From, To: c.To, Org: string(c.Org), WithinKM: c.Within, MaxWeek: c.MaxRent, Near: map[marketplace.ID]assets.Place{}}
+	choice = cohort.Choice{From: c.From, To: c.To, Org: string(c.Org), WithinKM: c.Within, MaxWeek: c.MaxRent, ExtraRent: c.ExtraRent, Near: map[marketplace.ID]assets.Place{}}
 	if choice.Group, err = e.staffGroup(c.Group); err != nil {
 		return choice, err
 	}

@@ -6,6 +6,7 @@ import (
 	"math"
 	"strings"
 
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -294,7 +295,7 @@ func (c *searchRoomsCmd) Run(e *env) error {
 			return err
 		}
 		if guest != nil {
-			search.Guests = cmp.Or(c.Guests, guest.Needs.Heads(1))
+			search.Guests, search.For = cmp.Or(c.Guests, guest.Needs.Heads(1)), []marketplace.ID{guest.Arrival}
 		}
 		hits, err := s.FindRooms(e.ctx, search)
 		if err != nil {
@@ -340,14 +341,16 @@ func (c *searchRoomsCmd) guest(e *env, s *sqlite.Store) (*marketplace.ArrivalRow
 	return &d.ArrivalRow, err
 }
 
-func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) (all []string) {
-	if h.HostAway {
-		all = append(all, "The host recently said that they are not available.")
-	}
+func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) []string {
+	p := marketplace.Placement{Room: &marketplace.Room{Facts: *h.Facts()}}
 	if guest != nil {
-		return append(all, marketplace.Cautions(h.Facts(), guest)...)
+		p.Party = marketplace.PartyOf(guest)
 	}
-	if h.Features.Has(marketplace.WomenOnly) {
+	all := p.Cautions(h.Findings)
+	if h.Findings.Has(fit.AskOther) {
+		all = append(all, p.Party.Needs.Question(h.Facts()))
+	}
+	if guest == nil && h.Features.Has(marketplace.WomenOnly) {
 		all = append(all, "This home is for women only.")
 	}
 	return all

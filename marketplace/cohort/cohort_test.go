@@ -82,7 +82,13 @@ func TestPropose(t *testing.T) {
 			people{anu},
 			rooms{room("W", 1, m.RoomFacts{Features: m.WomenOnly})},
 			cohort.Choice{},
-			[]string{"Anu: No room has the type of kitchen, bathroom or household they need."},
+			[]string{"Anu: No room has the type of bathroom or household they need."},
+		},
+		"a kitchen is preferred, but no answer is not a no": {
+			people{person("Eve", 0, 28, m.NeedHalalKitchen)},
+			rooms{large, room("Kitchen", 1, m.RoomFacts{Features: m.Kitchen})},
+			cohort.Choice{},
+			[]string{"Eve in Kitchen/Large: Ask the host first about: halal kitchen. Nearest and cheapest of 2 available rooms."},
 		},
 		"step-free where a listing says so": {
 			people{person("Eve", 0, 28, m.NeedStepFree)},
@@ -181,6 +187,14 @@ func TestWhatWouldHelpDoes(t *testing.T) {
 		}
 	}
 	expect.Equal(t, tried, 2)
+}
+
+func TestGoingOverABudgetCanBeApplied(t *testing.T) {
+	market := cohort.Market{People: []cohort.Person{person("Anu", 0, 28, 0)}, Rooms: []cohort.Room{room("Attic", 1, m.RoomFacts{})}}
+	market.People[0].Budget = 9500
+	help := market.Propose(t.Context(), cohort.Choice{}, nil).WouldHelp(t.Context())
+	expect.Equal(t, lines(market.Propose(t.Context(), *help[0].Choice, nil)),
+		[]string{"Anu in Attic: The rent is over their budget. The only suitable room available."})
 }
 
 // Placing month by month must give nearly as many people a whole stay as placing everybody at once.

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 )
@@ -54,6 +55,7 @@ type Choice struct {
 	Org, Group string
 	WithinKM   float64
 	MaxWeek    marketplace.Pence
+	ExtraRent  marketplace.Pence // allowed on top of MaxWeek and of each budget
 
 	Pins     []Pin
 	Together [][]marketplace.ID              // who share a room
@@ -84,7 +86,7 @@ const (
 type party struct {
 	people []*Person
 	nights marketplace.Range
-	needs  marketplace.Needs
+	guests marketplace.Party
 	most   marketplace.Pence // rent; zero for any
 	within float64
 	near   assets.Place
@@ -94,7 +96,7 @@ type party struct {
 	beside marketplace.ID // the room that they have for the rest of their stay, if these are the few nights that it lacks
 }
 
-func (p *party) heads() int { return p.needs.Heads(len(p.people)) }
+func (p *party) heads() int { return p.guests.Needs.Heads(len(p.people)) }
 
 func (p *party) stay() assign.Stay {
 	return assign.Stay{From: int(p.nights.From), To: int(p.nights.To), People: len(p.people)}
@@ -121,31 +123,39 @@ type leeway struct {
 	rent        marketplace.Pence
 	heads       int
 	anyLength   bool
-	anyKitchen  bool
 	late, early marketplace.Date // nights spent elsewhere
 }
 
-const cooks = marketplace.NeedVegetarianKitchen | marketplace.NeedHalalKitchen
+// checked leaves out what chose the market's rooms and their vacancies, and the other lodgers, whom the plan counts.
+const checked = (fit.Refuse | fit.NeverSuggest) &^
+	(fit.Clearance | fit.Listing | fit.Past | fit.TooSoon | fit.Calendar | fit.AskedByOthers | fit.HomeFull)
 
+// obstacle ranks the findings among the lead's own limits, so that the rooms that came closest can be named.
 func (m *Market) obstacle(p *party, r *Room, km float64, l leeway) obstacle {
-	f, nights := &r.Facts, p.nights.Nights()
-	home, limited := m.Homes[f.Home]
-	switch {
-	case p.within > 0 && km > p.within+l.km:
+	if p.within > 0 && km > p.within+l.km {
 		return tooFar
-	case p.heads() > max(f.Guests, 1)+l.heads, limited && len(p.people) > home.Limit:
+	}
+	var placement marketplace.Placement // filled in place, because this is the innermost loop
+	placement.Room, placement.Party, placement.Nights, placement.Now = r.Room, p.guests, p.nights, m.Now
+	placement.Avoided, placement.AwayUntil = r.Avoided, r.AwayUntil
+	if len(p.people) > 1 { // every home takes one lodger
+		placement.LodgerLimit = m.Homes[r.Facts.Home].Limit
+	}
+	const size, length = fit.TooMany | fit.FamilyTooLarge, fit.TooShort | fit.TooLong
+	excused := fit.HostAway.If(p.pin == r.ID) | length.If(l.anyLength) |
+		size.If(l.heads > 0 && p.heads() <= max(r.Facts.Guests, 1)+l.heads)
+	switch found := placement.Check(checked &^ excused); {
+	case found.Has(size | fit.HomeTooSmall):
 		return tooSmall
-	case (p.needs&cooks).Unsaid(f) != 0 && !f.Features.Has(marketplace.Kitchen) && !l.anyKitchen,
-		p.needs&marketplace.NeedOwnBathroom != 0 && f.Bathroom == marketplace.BathroomShared,
-		f.Features.Has(marketplace.WomenOnly) && slices.ContainsFunc(p.people, func(x *Person) bool { return x.Needs&marketplace.NeedWomenOnly == 0 }):
+	case found.Has(fit.Mismatch):
 		return unsuitable
 	case p.most > 0 && r.Week > p.most+l.rent:
 		return tooDear
-	case p.nights.From < r.AwayUntil && p.pin != r.ID:
+	case found.Has(fit.HostAway):
 		return hostAway
-	case slices.ContainsFunc(p.people, func(x *Person) bool { return r.isRuledOutFor(x, p.nights, m.Now) }):
+	case found&^length != 0:
 		return refused
-	case !l.anyLength && (nights < f.MinNights || f.MaxNights > 0 && nights > f.MaxNights):
+	case found != 0:
 		return wrongLength
 	case p.beside == r.ID && !l.anyLength, // a second booking would get round its longest stay
 		!slices.ContainsFunc(r.Free, func(free marketplace.Range) bool { return free.From <= p.nights.From && p.nights.To <= free.To }):
@@ -154,15 +164,17 @@ func (m *Market) obstacle(p *party, r *Room, km float64, l leeway) obstacle {
 	return noObstacle
 }
 
-func (r *Room) isRuledOutFor(p *Person, nights marketplace.Range, now marketplace.Instant) bool {
-	return r.Tried(p.Arrival, nights, now) || slices.Contains(r.Avoided, p.Arrival)
-}
-
 // cost returns what counts against a room. A need of health weighs as much as four others, and more than being unready.
 func (p *party) cost(r *Room, km float64) (cost, unsaid int64) {
 	cost = int64(r.Week) + int64(math.Round(penceAKM*max(km, 0)+penceASecondKM*max(distance(p.near, r), 0)))
-	open := p.needs.Unsaid(&r.Facts)
-	needs := bits.OnesCount16(uint16(open)) + 3*bits.OnesCount16(uint16(open&marketplace.NeedsOfHealth))
+	needs := 0
+	if p.guests.Needs != 0 {
+		open := p.guests.Needs.Unsaid(&r.Facts)
+		needs = bits.OnesCount16(uint16(open)) + 3*bits.OnesCount16(uint16(open&marketplace.NeedsOfHealth))
+		if placement := (marketplace.Placement{Room: r.Room, Party: p.guests}); placement.Check(fit.AskKitchen) != 0 {
+			needs++
+		}
+	}
 	return cost, int64(penceUnsaid*needs + penceUnready*r.unready())
 }
 
@@ -230,13 +242,18 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	first := people[0]
 	p := party{people: people, within: c.WithinKM, near: c.Near[first.Arrival], chosen: slices.ContainsFunc(people, c.takes)}
 	missing := slices.Clone(first.Missing)
+	var rows []*marketplace.ArrivalRow
 	for _, x := range people {
-		p.needs, p.most = p.needs|x.Needs, p.most+x.Budget
+		rows, p.most = append(rows, &x.ArrivalRow), p.most+x.Budget
 		missing[0] = marketplace.Range{From: min(missing[0].From, x.Missing[0].From), To: max(missing[0].To, x.Missing[0].To)}
 	}
 	if slices.ContainsFunc(people, func(x *Person) bool { return x.Budget == 0 }) || c.MaxWeek > 0 && c.MaxWeek < p.most {
 		p.most = c.MaxWeek
 	}
+	if p.most > 0 {
+		p.most += c.ExtraRent
+	}
+	p.guests = marketplace.PartyOf(rows...)
 	switch {
 	case first.Moved && len(c.Arrivals) == 0:
 		p.held = "They already have a booking for different dates. Ask that host to change the dates first"

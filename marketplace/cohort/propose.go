@@ -238,7 +238,7 @@ func (l *layout) windows(p *party) (all []assign.Window) {
 
 func (l *layout) stay(i, room int) Stay {
 	p, r := &l.parties[i], &l.Rooms[room]
-	return Stay{Room: r, Nights: p.nights, DistanceKM: l.km[p.people[0].Work][room], AskFirst: p.needs.Unsaid(&r.Facts), Pinned: p.pin == r.ID}
+	return Stay{Room: r, Nights: p.nights, DistanceKM: l.km[p.people[0].Work][room], AskFirst: p.guests.Needs.Unsaid(&r.Facts), Pinned: p.pin == r.ID}
 }
 
 func (l *layout) lines() (all []Line) {

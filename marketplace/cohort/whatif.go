@@ -42,16 +42,16 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 	}
 	budgets := slices.ContainsFunc(p.Lines, func(l Line) bool { return l.People[0].Budget > 0 })
 	for _, rent := range []marketplace.Pence{1000, 2500, 5000, 10000} {
-		c := p.choice
+		c, extra := p.choice, p.choice
 		c.MaxWeek += rent
-		if budgets && try("Increase the maximum rent by "+rent.Week()+", even if this goes over someone’s budget", leeway{rent: rent}, nil) ||
+		extra.ExtraRent += rent
+		if budgets && try("Increase the maximum rent by "+rent.Week()+", even if this goes over someone’s budget", leeway{rent: rent}, &extra) ||
 			!budgets && (c.MaxWeek == rent || try("Allow a rent of up to "+c.MaxWeek.Week(), leeway{rent: rent}, &c)) {
 			break
 		}
 	}
 	try("Ask hosts to allow 1 more person in each room", leeway{heads: 1}, nil)
 	try("Ask hosts to accept longer or shorter stays", leeway{anyLength: true}, nil)
-	try("Include rooms without a kitchen", leeway{anyKitchen: true}, nil)
 	try("Arrange other accommodation for the first 2 nights", leeway{late: 2}, nil)
 	try("Arrange other accommodation for the last 2 nights", leeway{early: 2}, nil)
 	if h := p.layout.familyRooms(); h.More > 0 {
@@ -100,7 +100,7 @@ func (l *layout) relaxed(by leeway) *layout {
 func (l *layout) familyRooms() Help {
 	var families []party
 	for i, p := range l.parties {
-		if l.lacks(i) && p.held == "" && p.needs&marketplace.NeedChildren != 0 {
+		if l.lacks(i) && p.held == "" && p.guests.Needs&marketplace.NeedChildren != 0 {
 			families = append(families, p)
 		}
 	}

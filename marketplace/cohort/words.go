@@ -137,6 +137,9 @@ func (l *layout) why(line *Line) string {
 			says = append(says, "Check that the room meets this need: “"+strings.Join(other, "; ")+"”")
 		}
 	}
+	if line.isOverBudget() {
+		says = append(says, "The rent is over their budget")
+	}
 	if ask != 0 {
 		says = append(says, "Ask the host first about: "+strings.ToLower(strings.Join(ask.Labels(), ", ")))
 	}
@@ -153,6 +156,17 @@ func (l *layout) why(line *Line) string {
 		says = append(says, "You cannot see their needs on this computer")
 	}
 	return strings.Join(says, ". ") + "."
+}
+
+func (l *Line) isOverBudget() bool {
+	var budget marketplace.Pence
+	for _, x := range l.People {
+		if x.Budget == 0 {
+			return false
+		}
+		budget += x.Budget
+	}
+	return slices.ContainsFunc(l.Stays, func(s Stay) bool { return s.Room.Week > budget })
 }
 
 func (l *layout) whyThis(i int) string {
@@ -217,7 +231,7 @@ func (l *layout) whyNone(i int) string {
 	why := [...]string{
 		tooFar:      "No rooms were found",
 		tooSmall:    "No room is large enough",
-		unsuitable:  "No room has the type of kitchen, bathroom or household they need",
+		unsuitable:  "No room has the type of bathroom or household they need",
 		tooDear:     "No room costs " + p.most.Week() + " or less",
 		hostAway:    "The only suitable hosts are not available at the moment",
 		refused:     "All suitable hosts have already been asked",
@@ -228,9 +242,6 @@ func (l *layout) whyNone(i int) string {
 	var sought []string
 	if p.heads() > 1 {
 		sought = append(sought, fmt.Sprintf("for %d people", p.heads()))
-	}
-	if p.needs&cooks != 0 {
-		sought = append(sought, "with a kitchen")
 	}
 	if p.within > 0 {
 		sought = append(sought, fmt.Sprintf("within %g km", p.within))

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/fit"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -95,6 +96,6 @@ func TestNobodyElseGetsTheNightsThatAnUndoingWaitsFor(t *testing.T) {
 	refused(m.ConfirmBooking{Booking: second})
 
 	room := sure(w.lead.RoomDetail(ctx, w.room))
-	expect.Equal(t, m.CodeOf(room.CheckReopening(w.released, nil, m.InstantOf(w.c.now))), m.NotFree)
-	expect.NoError(t, room.CheckReopening(w.released, nil, m.InstantOf(w.c.now.Add(15*24*time.Hour))))
+	expect.Equal(t, room.Placement(w.released, m.InstantOf(w.c.now)).Check(fit.Reopening), fit.Reopening)
+	expect.Equal(t, room.Placement(w.released, m.InstantOf(w.c.now.Add(15*24*time.Hour))).Check(fit.Reopening), 0)
 }

@@ -32,7 +32,7 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	}
 	m := &cohort.Market{Now: a.now, Homes: map[marketplace.ID]assign.Home{}}
 	var w where
-	displaced, err := a.displacedNights(ctx)
+	_, displaced, err := a.displacedGuests(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +138,7 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 	if err != nil {
 		return err
 	}
-	away, err := a.hostsAway(ctx)
+	away, err := a.hostsAway(ctx, nil)
 	if err != nil {
 		return err
 	}
@@ -176,9 +176,15 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 }
 
 // hostsAway returns [marketplace.Room.HostAwayUntil] by room. It also covers the other rooms of the same home or private host.
-func (a *asking) hostsAway(ctx context.Context) (map[marketplace.ID]marketplace.Date, error) {
-	rooms, err := a.ids(ctx, `SELECT DISTINCT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
-		WHERE b.reason IN ({reason: host_unwell, home_repairs, host_unavailable}) AND b.ends > ?`, a.today-marketplace.HostRest)
+// If only is not nil, it reads no more than that room's answer needs.
+func (a *asking) hostsAway(ctx context.Context, only *marketplace.Room) (map[marketplace.ID]marketplace.Date, error) {
+	query, args := `SELECT DISTINCT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
+		WHERE b.reason IN ({reason: host_unwell, home_repairs, host_unavailable}) AND b.ends > ?`, []any{a.today - marketplace.HostRest}
+	if only != nil {
+		query += " AND (r.id = ? OR r.home = ? OR ifnull(r.host, r.owner) = ?)"
+		args = append(args, only.ID, orNull(only.Facts.Home), orNull(only.HostPerson()))
+	}
+	rooms, err := a.ids(ctx, query, args...)
 	if err != nil {
 		return nil, err
 	}

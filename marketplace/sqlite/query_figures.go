@@ -44,14 +44,19 @@ func (a *asking) tallyLists(ctx context.Context, agenda *today.Agenda) (err erro
 	if err != nil {
 		return err
 	}
+	f.countOnly = true
 	err = f.find(ctx)
-	agenda.RoomsToBook = min(len(f.found), f.limit)
+	agenda.RoomsToBook = f.found
 	return err
 }
 
-// freeTonight counts the live rooms with nothing on their calendar tonight, apart from stopped ones.
+// freeTonight counts the live rooms with nothing on their calendar tonight, apart from those stopped or over the cap.
 func (a *asking) freeTonight(ctx context.Context) (int, error) {
 	stopped, err := a.stoppedRooms(ctx)
+	if err != nil {
+		return 0, err
+	}
+	policy, err := a.capRow(ctx)
 	if err != nil {
 		return 0, err
 	}
@@ -61,8 +66,10 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 	}
 	_, err = one(ctx, a, `SELECT count(*) FROM (SELECT room FROM block WHERE ends > ?1 AND starts <= ?1
 		UNION SELECT room FROM booking WHERE held_to > 0 AND held_to > ?1 AND held_from <= ?1
+		UNION SELECT r.room FROM cap_area c CROSS JOIN room r ON r.area = c.area AND r.included = c.included AND r.week > c.most
+			WHERE c.cap = ?3 AND r.state = {room: live}
 		UNION SELECT value FROM json_each(?2)) x CROSS JOIN room r ON r.room = x.room
-		WHERE r.state = {room: live} AND r.lapses > ?1`, []any{a.today, list(slices.Collect(maps.Keys(stopped)))}, &taken)
+		WHERE r.state = {room: live} AND r.lapses > ?1`, []any{a.today, list(slices.Collect(maps.Keys(stopped))), policy}, &taken)
 	return live - taken, err
 }
 

@@ -6,8 +6,8 @@ import (
 	"math"
 	"slices"
 
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -15,6 +15,8 @@ import (
 const (
 	findLimit    = 50
 	maxFindLimit = 500
+	// Suggestions are the best of at least this many suitable rooms.
+	suggestFrom = 100
 	// A search reads cells in batches, nearest first. The first batch has about this many rooms, and each next one twice
 	// as many. A single cell of this size is read in order of rent, only as far as needed.
 	firstBatch = 256
@@ -52,28 +54,38 @@ func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) (
 	if err != nil {
 		return nil, err
 	}
+	if err := f.readBackground(ctx); err != nil {
+		return nil, err
+	}
+	wanted := f.limit
+	if search.Suggest {
+		f.limit = max(wanted, suggestFrom)
+	}
+	f.hits = make([]marketplace.RoomHit, 0, f.limit)
 	if err := f.find(ctx); err != nil {
 		return nil, err
 	}
-	hits, err := f.hits(ctx)
-	if err != nil || !a.seesAll(visibility.Stays) {
-		return hits, err
+	if search.Suggest {
+		slices.SortStableFunc(f.hits, func(x, y marketplace.RoomHit) int { return x.Findings.Doubt() - y.Findings.Doubt() })
 	}
-	away, err := a.hostsAway(ctx)
-	for i := range hits {
-		hits[i].HostAway = max(search.Dates.From, a.today) < away[hits[i].Room]
-	}
-	return hits, err
+	return f.hits[:min(len(f.hits), wanted)], nil
 }
 
 type finder struct {
 	*asking
+	background
 	search marketplace.RoomSearch
 	limit  int
 	args   []any // of spotMatches
 	cells  []any // of cellMatches
-	found  []candidate
+
+	countOnly bool // no hits are loaded
+	found     int
+	hits      []marketplace.RoomHit
 }
+
+// guestsArg is where a finder's args have the number of guests.
+const guestsArg = 2
 
 // spotMatches are the conditions on a row of spot, with the arguments ?2 to ?15 that newFinder gives. Those that need
 // another table come last.
@@ -97,6 +109,7 @@ func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*
 		return nil, marketplace.Errorf(marketplace.Invalid, "Settle cannot find that place on the map. Choose another place.").On("near")
 	}
 	f := &finder{asking: a, search: search, limit: search.Limit}
+	f.party.People = search.Guests
 	if f.limit <= 0 {
 		f.limit = findLimit
 	}
@@ -116,12 +129,9 @@ func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*
 	if most <= 0 {
 		most = math.MaxInt64
 	}
-	policy := int64(0)
-	if c, ok := a.sys.CapOn(a.today); ok {
-		var err error
-		if policy, err = entryRow(ctx, a.querier, c.Ref); err != nil {
-			return nil, err
-		}
+	policy, err := a.capRow(ctx)
+	if err != nil {
+		return nil, err
 	}
 	if !a.seesAll(visibility.Stays) { // or they could find someone's stays and blocked nights by trying dates
 		f.search.Dates = marketplace.Range{}
@@ -165,7 +175,7 @@ func (f *finder) near(ctx context.Context) error {
 		if err := f.takeCells(ctx, cells); err != nil {
 			return err
 		}
-		if len(f.found) >= f.limit || radius >= within {
+		if f.found >= f.limit || radius >= within {
 			return nil
 		}
 		from = radius
@@ -208,7 +218,7 @@ func (f *finder) eachCell(ctx context.Context, condition string, args []any, tak
 
 func (f *finder) takeCells(ctx context.Context, cells []cellDistance) error {
 	size := firstBatch
-	for len(cells) > 0 && len(f.found) < f.limit {
+	for len(cells) > 0 && f.found < f.limit {
 		if cells[0].rooms >= firstBatch {
 			if err := f.takeInOrder(ctx, findInCell, cells[0].cell, cells[0].distance); err != nil {
 				return err
@@ -287,8 +297,8 @@ func (f *finder) cheapest(ctx context.Context) error {
 // takeInOrder collects rooms in order of rent until it has enough or none are left.
 func (f *finder) takeInOrder(ctx context.Context, query string, cell int64, distance float64) error {
 	after := candidate{week: math.MinInt64}
-	for len(f.found) < f.limit {
-		want := f.limit - len(f.found)
+	for f.found < f.limit {
+		want := f.limit - f.found
 		args := append(append([]any{cell}, f.args...), after.week, after.tie, after.room, want)
 		var batch []candidate
 		err := f.each(ctx, query, args, func(scan scanner) error {
@@ -308,10 +318,10 @@ func (f *finder) takeInOrder(ctx context.Context, query string, cell int64, dist
 	return nil
 }
 
-// take appends candidates in order, up to the limit. It skips stopped rooms, and those whose home is full.
+// take appends candidates in order, up to the limit. Only those that will do count towards it.
 func (f *finder) take(ctx context.Context, batch []candidate) error {
-	for len(batch) > 0 && len(f.found) < f.limit {
-		n := min(len(batch), f.limit-len(f.found))
+	for len(batch) > 0 && f.found < f.limit {
+		n := min(len(batch), f.limit-f.found)
 		full, err := f.full(ctx, batch[:n])
 		if err != nil {
 			return err
@@ -320,10 +330,11 @@ func (f *finder) take(ctx context.Context, batch []candidate) error {
 		if err != nil {
 			return err
 		}
-		for _, c := range batch[:n] {
-			if !full[c.room] && !stopped[c.room] {
-				f.found = append(f.found, c)
-			}
+		open := slices.DeleteFunc(slices.Clone(batch[:n]), func(c candidate) bool { return full[c.room] || stopped[c.room] })
+		if f.countOnly {
+			f.found += len(open)
+		} else if err := f.addHits(ctx, open); err != nil {
+			return err
 		}
 		batch = batch[n:]
 	}
@@ -363,46 +374,18 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 		if err != nil {
 			return nil, err
 		}
-		full[c.room] = n+max(f.search.Guests, 1) > c.limit
+		p := marketplace.Placement{Room: &marketplace.Room{}, Party: f.party, LodgerLimit: c.limit, Lodgers: n}
+		full[c.room] = p.Check(fit.Lodgers) != 0
 	}
 	return full, nil
 }
 
-const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features, r.bathroom, r.bed, r.supply, r.host_org, ifnull(r.host, r.owner), r.pending, r.photo,
-	r.home, r.min_nights, r.max_nights, t.value, max(r.guests, 1),
-	(SELECT count(*) FROM booking b WHERE b.room = r.room AND b.starts < ?3 AND b.ends > ?4 AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?2) AND b.lead <> ?5)
-	FROM json_each(?1) j CROSS JOIN room r ON r.room = j.value LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
-	ORDER BY j.key`
-
-// hits loads the display values of the rooms found, in order.
-func (f *finder) hits(ctx context.Context) ([]marketplace.RoomHit, error) {
-	rooms := make([]int64, len(f.found))
-	for i, c := range f.found {
-		rooms[i] = c.room
+// capRow returns the row id of the current rent cap, or zero.
+func (a *asking) capRow(ctx context.Context) (int64, error) {
+	if c, ok := a.sys.CapOn(a.today); ok {
+		return entryRow(ctx, a.querier, c.Ref)
 	}
-	hits := make([]marketplace.RoomHit, 0, len(rooms))
-	places := make([]safetyrows.Room, 0, len(rooms))
-	err := f.each(ctx, findHits, []any{list(rooms), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
-		var h marketplace.RoomHit
-		var host, home marketplace.ID
-		var in marketplace.Included
-		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
-			&home, &h.MinNights, &h.MaxNights, &h.Title, &h.Sleeps, &h.Asked)
-		h.DistanceKM, h.Cell = f.found[len(hits)].distance, cellOfSpot(f.found[len(hits)].cell)
-		h.CapWeek, h.AvgWeek = f.capOf(h.Area, in)
-		hits = append(hits, h)
-		places = append(places, safetyrows.Room{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
-		return err
-	})
-	for i := range hits {
-		if err != nil {
-			break
-		}
-		if hits[i].HostName, err = f.person(ctx, places[i].Host); err == nil {
-			hits[i].Clearance, err = f.roomClearance(ctx, places[i])
-		}
-	}
-	return hits, err
+	return 0, nil
 }
 
 // capOf returns an area's maximum weekly rent under the current policy, and the estimated average that it is based on.

@@ -2,6 +2,8 @@ package sqlite
 
 import (
 	"context"
+	"maps"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/forecast"
@@ -15,18 +17,25 @@ func (s *Store) BedForecast(ctx context.Context) (beds forecast.Beds, err error)
 		if err != nil {
 			return err
 		}
-		args := append([]any{a.today}, anyRoom.args...)
-		if _, err := one(ctx, a, "SELECT count(*) FROM spot s WHERE "+spotMatches, args, &beds.Rooms); err != nil {
+		stopped, err := a.stoppedRooms(ctx)
+		if err != nil {
+			return err
+		}
+		stoppedRows := list(slices.AppendSeq([]int64{}, maps.Keys(stopped)))
+		const offered = spotMatches + " AND s.room NOT IN (SELECT value FROM json_each(?15))"
+		args := slices.Concat([]any{a.today}, anyRoom.args, []any{stoppedRows})
+		if _, err := one(ctx, a, "SELECT count(*) FROM spot s WHERE "+offered, args, &beds.Rooms); err != nil {
 			return err
 		}
 		run := func(r *forecast.Run) []any { return []any{&r.Nights.From, &r.Nights.To, &r.Count} }
 		if beds.Taken, err = collect(ctx, a, `SELECT x.starts, x.ends, count(*) FROM spot s CROSS JOIN busy x ON x.room = s.room
-			WHERE x.ends > ?1 AND `+spotMatches+" GROUP BY 1, 2", args, run); err != nil {
+			WHERE x.ends > ?1 AND `+offered+" GROUP BY 1, 2", args, run); err != nil {
 			return err
 		}
 		if beds.Booked, err = collect(ctx, a, `SELECT b.starts, b.ends, sum(b.people) FROM booking b
-			WHERE `+bookingStateAt+` IN ({booking: accepted, confirmed, arrived}) AND b.ends > ? GROUP BY 1, 2`,
-			[]any{a.now, a.today}, run); err != nil {
+			WHERE `+bookingStateAt+` IN ({booking: accepted, confirmed, arrived}) AND b.ends > ?
+			AND b.room NOT IN (SELECT value FROM json_each(?)) GROUP BY 1, 2`,
+			[]any{a.now, a.today, stoppedRows}, run); err != nil {
 			return err
 		}
 		// As in a cohort, somebody with no number of nights needs the usual stay.
@@ -34,6 +43,13 @@ func (s *Store) BedForecast(ctx context.Context) (beds forecast.Beds, err error)
 			FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
 			WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND a.closed = 0 GROUP BY 1, 2`,
 			[]any{a.now, marketplace.UsualNights}, run)
+		if err != nil {
+			return err
+		}
+		_, unhoused, err := a.displacedGuests(ctx)
+		for _, nights := range slices.Concat(slices.Collect(maps.Values(unhoused))...) {
+			beds.Needed = append(beds.Needed, forecast.Run{Nights: nights, Count: 1})
+		}
 		return err
 	})
 	return beds, err

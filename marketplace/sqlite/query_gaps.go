@@ -8,7 +8,6 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -41,7 +40,10 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow)
 			r.BedGap = g
 		}
 	}
-	return err
+	if err != nil || !a.actsFor(r.Org) {
+		return err
+	}
+	return a.markUnhoused(ctx, r)
 }
 
 // fillBookingGap adds to an agreed booking the gap that affects it, if any.
@@ -126,7 +128,7 @@ func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketpl
 		if err := a.readGaps(ctx, &rows); err != nil {
 			return err
 		}
-		if rows.Safety.Displaced, err = safety.DisplacedGuests(trialView{ctx, a}); err != nil {
+		if rows.Safety.Displaced, rows.Unhoused, err = a.displacedGuests(ctx); err != nil {
 			return err
 		}
 		if rows.Journeys, err = a.journeysUnderWay(ctx, journeyScope{GapFilter: f, withGaps: true}); err != nil {

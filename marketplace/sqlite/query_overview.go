@@ -6,7 +6,6 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -20,7 +19,7 @@ func (s *Store) Overview(ctx context.Context, f today.OverviewFilter) (all []tod
 		if err := a.readGaps(ctx, &rows); err != nil {
 			return err
 		}
-		if rows.Safety.Displaced, err = safety.DisplacedGuests(trialView{ctx, a}); err != nil {
+		if rows.Safety.Displaced, rows.Unhoused, err = a.displacedGuests(ctx); err != nil {
 			return err
 		}
 		if rows.Journeys, err = a.journeysUnderWay(ctx, journeyScope{GapFilter: f.GapFilter, withGaps: true}); err != nil {

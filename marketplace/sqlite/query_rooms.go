@@ -253,7 +253,9 @@ func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.
 		if d.KeptBy, err = a.keeper(ctx, f.room.Keeper, f.room.Facts.Host); err != nil {
 			return err
 		}
-		for _, fill := range []func(context.Context, *marketplace.RoomDetail) error{a.fillWords, a.fillCap, a.fillHost, a.fillSealed, a.roomWaiting, a.fillBusy} {
+		for _, fill := range []func(context.Context, *marketplace.RoomDetail) error{
+			a.fillWords, a.fillCap, a.fillHost, a.fillSealed, a.roomWaiting, a.fillBusy, a.fillBackground,
+		} {
 			if err := fill(ctx, &d); err != nil {
 				return err
 			}

@@ -140,20 +140,56 @@ func (a *asking) gapsToShow(ctx context.Context, row int64, arrival marketplace.
 	return gaps, err
 }
 
-// displacedNights returns, by arrival, the nights for which they only have a bed in a stopped room.
-func (a *asking) displacedNights(ctx context.Context) (map[marketplace.ID][]marketplace.Range, error) {
+// markUnhoused gives an arrival whose only bed is in a stopped room the same gap as Gaps shows.
+func (a *asking) markUnhoused(ctx context.Context, r *marketplace.ArrivalRow) error {
+	if r.Booking.IsZero() {
+		return nil
+	}
+	if moving, err := a.isBeingMoved(ctx, r.Arrival); !moving {
+		return err
+	}
+	_, nights, err := a.displacedGuests(ctx)
+	if gaps := taskrows.UnhousedGaps(nights[r.Arrival], a.now); len(gaps) > 0 {
+		r.BedGap = gaps[0]
+	}
+	return err
+}
+
+// displacedGuests returns the placements that stops affect, and their displacedNights.
+func (a *asking) displacedGuests(ctx context.Context) ([]safety.Displaced, map[marketplace.ID][]marketplace.Range, error) {
 	displaced, err := safety.DisplacedGuests(trialView{ctx, a})
+	if err != nil {
+		return nil, nil, err
+	}
+	nights, err := a.displacedNights(ctx, displaced)
+	return displaced, nights, err
+}
+
+// displacedNights returns, by arrival, the nights for which they only have a bed in a stopped room.
+func (a *asking) displacedNights(ctx context.Context, displaced []safety.Displaced) (map[marketplace.ID][]marketplace.Range, error) {
 	nights := map[marketplace.ID][]marketplace.Range{}
 	for _, x := range displaced {
 		if x.Booking == nil || x.Booking.State == marketplace.StateRequested { // a request leaves the gap open
 			continue
 		}
 		for _, guest := range x.Guests {
+			arrival, err := trialView{ctx, a}.Arrival(guest)
+			if marketplace.CodeOf(err) == marketplace.NotFound || err == nil && arrival.Closed {
+				continue
+			}
+			if err != nil {
+				return nil, err
+			}
 			beds, err := a.otherBeds(ctx, guest)
 			if err != nil {
 				return nil, err
 			}
 			var covered []marketplace.Range
+			for _, outside := range arrival.Arranged {
+				if outside.Gap == marketplace.GapBed {
+					covered = append(covered, outside.Days)
+				}
+			}
 			for _, b := range beds {
 				if b.State != marketplace.StateRequested {
 					covered = append(covered, b.Dates)
@@ -162,13 +198,14 @@ func (a *asking) displacedNights(ctx context.Context) (map[marketplace.ID][]mark
 			nights[guest] = append(nights[guest], x.Nights.Without(covered...)...)
 		}
 	}
-	return nights, err
+	return nights, nil
 }
 
 func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error) {
 	if rows.Safety, err = safety.AttentionOf(trialView{ctx, a}, a.affairs().Orgs); err != nil {
 		return err
 	}
+	rows.Unhoused, err = a.displacedNights(ctx, rows.Safety.Displaced)
 	rows.Rehousing = map[marketplace.ID]taskrows.Rehousing{}
 	for _, x := range rows.Safety.Displaced {
 		if x.Booking != nil && err == nil {
@@ -178,23 +215,39 @@ func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error
 	return err
 }
 
+// rehousing returns the next step for the guests of a booking. If sharers are moving separately, it is for those who
+// are furthest from having another bed.
 func (a *asking) rehousing(ctx context.Context, x *safety.Displaced) (r taskrows.Rehousing, _ error) {
-	beds, err := a.otherBeds(ctx, x.Guests[0])
-	for _, b := range beds {
-		switch {
-		case !b.Dates.Overlaps(x.Nights):
-		case b.State >= marketplace.StateConfirmed:
-			r.Confirmed = b.Booking
-		default:
-			r.Asked = b.Booking
+	var least marketplace.PlannedBed
+	for i, guest := range x.Guests {
+		beds, err := a.otherBeds(ctx, guest)
+		if err != nil {
+			return r, err
+		}
+		var best marketplace.PlannedBed
+		for _, b := range beds {
+			if b.Dates.Overlaps(x.Nights) && b.State >= best.State {
+				best = b
+			}
+		}
+		if i == 0 || best.State < least.State {
+			least, r.Guests = best, nil
+		}
+		if best.Booking == least.Booking {
+			r.Guests = append(r.Guests, guest)
 		}
 	}
-	search, _ := x.Room.AlternativeSearch(&marketplace.Booking{Dates: x.Nights, Facts: x.Booking.Facts}, a.today)
-	if err != nil || !r.Confirmed.IsZero() || !r.Asked.IsZero() {
+	switch {
+	case least.State >= marketplace.StateConfirmed:
+		r.Confirmed = least.Booking
+	case !least.Booking.IsZero():
+		r.Asked = least.Booking
+	default:
+		rest := &marketplace.Booking{Dates: x.Nights, Facts: marketplace.BookingFacts{People: r.Guests}}
+		search, _ := x.Room.AlternativeSearch(rest, a.today)
+		hits, err := a.findRooms(ctx, search)
+		r.Rooms = x.Room.RankAlternatives(x.Booking, hits)
 		return r, err
 	}
-	hits, err := a.findRooms(ctx, search)
-	hits = slices.DeleteFunc(hits, func(h marketplace.RoomHit) bool { return h.Clearance.Barred() || h.HostAway })
-	r.Rooms = x.Room.RankAlternatives(x.Booking, hits)
-	return r, err
+	return r, nil
 }

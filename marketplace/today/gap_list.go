@@ -36,6 +36,14 @@ func (r *reader) listGaps(f marketplace.GapFilter) (all marketplace.GapList) {
 	return all
 }
 
+// unhoused returns the gaps that a stopped room leaves, if the reader is one of the guest's leads.
+func (r *reader) unhoused(j *marketplace.Journey) []marketplace.Gap {
+	if !j.Leads {
+		return nil
+	}
+	return taskrows.UnhousedGaps(r.rows.Unhoused[j.Arrival], r.now)
+}
+
 // eachInCare calls list for every journey in the reader's care, and for everyone else who has a gap on Home.
 func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Journey, []marketplace.Gap)) {
 	listed := make(map[marketplace.ID]bool, len(r.rows.Journeys))
@@ -43,7 +51,7 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 	for _, j := range r.rows.Journeys {
 		if j.InCare && j.MayTick {
 			listed[j.Arrival] = true
-			list(j.Journey, slices.DeleteFunc(slices.Concat(j.Gaps, misfits[j.Arrival]), func(g marketplace.Gap) bool {
+			list(j.Journey, slices.DeleteFunc(slices.Concat(r.unhoused(j.Journey), j.Gaps, misfits[j.Arrival]), func(g marketplace.Gap) bool {
 				return r.isBeingMoved(&taskrows.Gap{Gap: g, Landing: taskrows.Landing{Arrival: j.Arrival}})
 			}))
 		}
@@ -55,7 +63,7 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 		if j := r.Journey(p.Arrival); j != nil && (f.Org == "" || j.Org == f.Org) {
 			gapsOnly := *j
 			gapsOnly.Stopped = true // other people are responsible for the steps
-			list(&gapsOnly, p.gaps)
+			list(&gapsOnly, append(r.unhoused(j), p.gaps...))
 		}
 	}
 }

@@ -81,7 +81,9 @@ func (r *reader) markDisplaced(j *marketplace.Journey, ready marketplace.Readine
 		if x.Booking == nil {
 			want = helpWants[x.Offer.Facts.Kind]
 		}
-		if j.Leads && slices.Contains(x.Guests, j.Arrival) && ready[want].State != marketplace.ProvisionMissing {
+		if want == marketplace.WantBed && len(r.unhoused(j)) > 0 { // its gap already says so
+			marked = true
+		} else if j.Leads && slices.Contains(x.Guests, j.Arrival) && ready[want].State != marketplace.ProvisionMissing {
 			ready[want], marked = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: "Not available"}, true
 		}
 	}

@@ -82,13 +82,21 @@ const roomsOffered = 2
 
 func (r *reader) moveGuestText(x *safety.Displaced) text {
 	b, plan := x.Booking, r.rows.Rehousing[x.Booking.ID]
-	guest, room := r.GuestName(b.ID, x.Guests[0]), quoted(r.RoomTitle(x.Room.ID))
-	t := text{title: fmt.Sprintf("%s needs another room from %s", guest, x.Nights.From.Long())}
+	var names []string
+	for _, id := range plan.Guests {
+		names = append(names, r.GuestName(b.ID, id))
+	}
+	guest, room, needs, is := plural.And(names), quoted(r.RoomTitle(x.Room.ID)), "needs", "is"
+	speakTo := "the guest"
+	if len(names) > 1 {
+		needs, is, speakTo = "need", "are", "each guest"
+	}
+	t := text{title: fmt.Sprintf("%s %s another room from %s", guest, needs, x.Nights.From.Long())}
 	end := marketplace.Way{Label: "Cancel booking", Do: marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideGuest}}
 	switch {
 	case !b.ArrivedOn.IsZero():
-		t.title = guest + " needs to move to another room"
-		t.detail = fmt.Sprintf("They are staying in %s, which is no longer available. Speak to the guest in private today.", room)
+		t.title = guest + " " + needs + " to move to another room"
+		t.detail = fmt.Sprintf("They are staying in %s, which is no longer available. Speak to %s in private today.", room, speakTo)
 		end = marketplace.Way{Label: "Record move", Do: marketplace.MoveBooking{Booking: b.ID, To: plan.Confirmed}, Open: true}
 	case b.State == marketplace.StateConfirmed:
 		t.detail = fmt.Sprintf("They are booked into %s, which is no longer available.", room)
@@ -99,7 +107,7 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	t.detail = sentences(t.detail, r.notToldWords("host", x))
 	switch other := r.BookingRow(cmp.Or(plan.Confirmed, plan.Asked)); {
 	case !plan.Confirmed.IsZero():
-		t.title = fmt.Sprintf("%s is moving from %s to %s", guest, room, quoted(other.RoomTitle))
+		t.title = fmt.Sprintf("%s %s moving from %s to %s", guest, is, room, quoted(other.RoomTitle))
 		t.detail = "End the first booking once they are safe. The host will see that it has ended, but not why."
 		if !b.ArrivedOn.IsZero() {
 			t.detail = "Record the move once they have left. The host will see that the guest has moved, but not why."
@@ -113,35 +121,15 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	case !plan.Asked.IsZero():
 		t.also = fmt.Sprintf("%s has been requested. Phone its host if they have not answered.", quoted(other.RoomTitle))
 	}
-	find := marketplace.RequestBooking{Arrivals: x.Guests, Dates: x.Nights}
+	find := marketplace.RequestBooking{Arrivals: plan.Guests, Dates: x.Nights}
 	t.ways = []marketplace.Way{{Label: "Find another room", Do: find, Open: true}}
-	for _, hit := range approvedFirst(plan.Rooms) {
+	for _, hit := range plan.Rooms {
 		request := find
-		if request.Room = hit.Room; len(t.ways) <= roomsOffered && r.suits(&hit, x.Guests) && r.wouldAccept(request) {
+		if request.Room = hit.Room; len(t.ways) <= roomsOffered && r.wouldAccept(request) {
 			t.ways = append(t.ways, marketplace.Way{Label: "Request " + quoted(hit.Title), Do: request, Open: true})
 		}
 	}
 	return t
-}
-
-func approvedFirst(hits []marketplace.RoomHit) []marketplace.RoomHit {
-	var approved, others []marketplace.RoomHit
-	for _, hit := range hits {
-		if hit.Clearance.Unapproved == "" {
-			approved = append(approved, hit)
-		} else {
-			others = append(others, hit)
-		}
-	}
-	return append(approved, others...)
-}
-
-func (r *reader) suits(hit *marketplace.RoomHit, guests []marketplace.ID) bool {
-	rows := make([]*marketplace.ArrivalRow, len(guests))
-	for i, id := range guests {
-		rows[i] = new(r.ArrivalRow(id))
-	}
-	return len(marketplace.Cautions(hit.Facts(), rows...)) == 0
 }
 
 func (r *reader) wouldAccept(c marketplace.Command) bool {

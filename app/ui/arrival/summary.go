@@ -70,7 +70,7 @@ func (s *screen) bedSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	b := d.Bookings[i]
 	box := fact("Bed", xwidget.NewLink(b.RoomTitle, func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) }), b.Dates.From.Short()+" to "+b.Dates.To.Short())
 	tags := xwidget.Flow(look.Space4, xwidget.NewTag(standing.NeedTag(marketplace.WantBed, need)))
-	if s.stay.stopped[b.Booking] {
+	if s.stay.stopped[b.Booking] && d.BedGap.Cause != marketplace.CauseUnavailable {
 		tags.Objects[0] = s.bedTag(b)
 	} else if b.State == marketplace.StateDraft {
 		need.Note = "The request is still a draft"

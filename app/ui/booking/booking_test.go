@@ -257,7 +257,7 @@ func TestAConflictIsShownToTheHostTooAndWhereNothingIsFree(t *testing.T) {
 	f = conflict()
 	f.others = nil
 	_, page := open(t, f)
-	uitest.Wants(t, page, "No other room is available from 7 December 2026", "Search for more rooms")
+	uitest.Wants(t, page, "No other suitable room is available from 7 December 2026", "Search for more rooms")
 	f.broken = marketplace.Errorf(marketplace.Damaged, "The database is damaged.")
 	d, page = open(t, f)
 	uitest.Wants(t, page, "The database is damaged.")

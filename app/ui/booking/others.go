@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/fittags"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -69,7 +70,7 @@ func (s *screen) conflictRooms(hits []marketplace.RoomHit, err error) fyne.Canva
 	case c.Left(s.today()).Nights() <= 0:
 		parts.Add(paragraph("These dates have passed, so you do not need to find another room."))
 	case len(hits) == 0:
-		parts.Add(paragraph(fmt.Sprintf("No other room is available from %s. Try searching for fewer nights.", withNights(c.Left(s.today())))))
+		parts.Add(paragraph(fmt.Sprintf("No other suitable room is available from %s. Try searching for fewer nights.", withNights(c.Left(s.today())))))
 	default:
 		parts.Add(xwidget.Ruled(c.Rooms(s.desk, len(hits))...))
 	}
@@ -79,11 +80,13 @@ func (s *screen) conflictRooms(hits []marketplace.RoomHit, err error) fyne.Canva
 	return parts
 }
 
-// seek asks for other rooms, nearest first.
+// seek asks for other rooms, the best first.
 func (s *screen) seek(show func([]marketplace.RoomHit, error)) {
 	stay := s.remainingStay()
-	search := marketplace.RoomSearch{Dates: stay.Dates, Guests: s.b.NeedsNow.Heads(s.b.People), WithinKM: otherWithin, Limit: otherRooms + 1}
-	search.Features, _ = (s.b.NeedsNow & marketplace.NeedsOfHealth).Wanted()
+	search := marketplace.RoomSearch{
+		Dates: stay.Dates, Guests: s.b.NeedsNow.Heads(s.b.People), For: s.b.Fold.Guests(), Suggest: true,
+		WithinKM: otherWithin, Limit: otherRooms + 1,
+	}
 	if place, ok := listing.Place(s.desk.Reference(), stay.Near); ok {
 		search.Near, search.Lat, search.Lon = true, place.Lat, place.Lon
 	}
@@ -101,10 +104,10 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 	case err != nil:
 		parts.Add(paragraph(marketplace.Sentence(err)))
 	case len(hits) == 0 && s.b.NeedsNow.Heads(s.b.People) > 1:
-		parts.Add(paragraph(fmt.Sprintf("No other room for %d people within %d km is available from %s.",
+		parts.Add(paragraph(fmt.Sprintf("No other suitable room for %d people within %d km is available from %s.",
 			s.b.NeedsNow.Heads(s.b.People), otherWithin, withNights(s.remainingStay().Dates))))
 	case len(hits) == 0:
-		parts.Add(paragraph(fmt.Sprintf("No other room within %d km is available from %s. Try searching for fewer nights.", otherWithin, withNights(s.remainingStay().Dates))))
+		parts.Add(paragraph(fmt.Sprintf("No other suitable room within %d km is available from %s. Try searching for fewer nights.", otherWithin, withNights(s.remainingStay().Dates))))
 	}
 	guest := s.mayRehouse()
 	for i, h := range hits {
@@ -131,8 +134,8 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 	total := marketplace.Rent(h.Week, s.remainingStay().Dates.Nights())
 	words := xwidget.VBox(2, xwidget.Row(0, xwidget.NewLink(h.Title, func() { s.desk.Go(s.remainingStay().On(ui.ToID(ui.PageRoom, h.Room))) })),
 		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in total"))
+	fittags.AddTo(words, h.Findings)
 	if h.Clearance.Unapproved != "" {
-		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, "Host not approved")))
 		words.Add(xwidget.NewText(xwidget.Muted, h.Clearance.Warning()))
 	}
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}

@@ -31,6 +31,9 @@ func choiceOf(r ui.Route) cohort.Choice {
 	if pence, err := strconv.ParseUint(r.Get("rent"), 10, 31); err == nil {
 		c.MaxWeek = marketplace.Pence(pence)
 	}
+	if pence, err := strconv.ParseUint(r.Get("extra"), 10, 31); err == nil {
+		c.ExtraRent = marketplace.Pence(pence)
+	}
 	for pin := range strings.FieldsSeq(r.Get("pins")) {
 		if f := strings.Split(pin, "."); len(f) == 4 {
 			c.Pins = append(c.Pins, cohort.Pin{Arrival: id(f[0]), Room: id(f[1]), Nights: marketplace.Range{From: date(f[2]), To: date(f[3])}})
@@ -52,8 +55,12 @@ func routeOf(c cohort.Choice) ui.Route {
 	for _, pair := range c.Together {
 		together = append(together, fmt.Sprintf("%s.%s", pair[0], pair[1]))
 	}
+	extra := ""
+	if c.ExtraRent > 0 {
+		extra = fmt.Sprint(int64(c.ExtraRent))
+	}
 	return ui.To(ui.PageCohort).Set("from", c.From.String()).Set("to", c.To.String()).Set("org", c.Org).Set("group", c.Group).
-		Set("within", fmt.Sprint(c.WithinKM)).Set("rent", fmt.Sprint(int64(c.MaxWeek))).
+		Set("within", fmt.Sprint(c.WithinKM)).Set("rent", fmt.Sprint(int64(c.MaxWeek))).Set("extra", extra).
 		Set("pins", strings.Join(pins, " ")).Set("together", strings.Join(together, " "))
 }
 
@@ -97,6 +104,9 @@ func (s *screen) read() {
 	pence, err := s.rent.Pence()
 	check("Maximum rent", s.rent, err)
 	if c := &s.choice; s.fault == "" {
+		if c.MaxWeek != marketplace.Pence(pence) {
+			c.ExtraRent = 0
+		}
 		c.From, c.To, c.WithinKM, c.MaxWeek = ui.DateOf(from), ui.DateOf(to), float64(km), marketplace.Pence(pence)
 	}
 	if s.fault != wasFault || routeOf(s.choice) != was {

@@ -150,6 +150,7 @@ func (s *screen) wouldHelp() {
 				row.Add(s.closing("Apply change", func() {
 					s.choice.WithinKM, s.choice.MaxWeek = h.Choice.WithinKM, h.Choice.MaxWeek
 					s.showLimits()
+					s.choice.ExtraRent = h.Choice.ExtraRent
 					s.place()
 				}))
 			}

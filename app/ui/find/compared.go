@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
@@ -87,7 +88,12 @@ func compared(desk ui.Desk, stay listing.Stay, rooms []marketplace.RoomDetail) (
 	add("Bathroom", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Bathroom.Label()) })
 	for _, f := range marketplace.AllFeatures() {
 		if features.Has(f) {
-			add(listing.FeatureLabel(f), func(d *marketplace.RoomDetail) value { return yes(d.Facts.Features.Has(f)) })
+			add(listing.FeatureLabel(f), func(d *marketplace.RoomDetail) value {
+				if !d.Facts.Features.Has(f) {
+					return textValue("Ask the host")
+				}
+				return yes(true)
+			})
 		}
 	}
 	addHome(add, desk, rooms)
@@ -103,8 +109,8 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 			if d.CalendarHidden {
 				return textValue("Not shown")
 			}
-			reopening := d.CheckReopening(stay.Dates, nil, marketplace.InstantOf(desk.Now()))
-			if d.Free(stay.Dates) && reopening == nil && !d.Clearance.Stopped {
+			p := d.Placement(stay.Dates, marketplace.InstantOf(desk.Now()))
+			if d.StateNow == marketplace.RoomLive && !d.Reprice && p.Check(fit.Refuse&^fit.Listing) == 0 {
 				return value{text: "Available", tone: look.Success}
 			}
 			return value{text: "Not available", tone: look.Danger}

@@ -98,14 +98,17 @@ func (c criteria) presetFrom(a marketplace.ArrivalRow, r ui.Route) criteria {
 		c.Near = need.Near
 	}
 	c.maxWeek = a.Budget
-	c.features, c.bathroom = a.Needs.Wanted()
-	c.features &^= marketplace.CouplesWelcome | marketplace.ChildrenWelcome // few listings say so; the size of the room decides
+	// Needs are not filters, because a listing that does not mention one may still meet it.
+	c.features, c.bathroom = 0, marketplace.BathroomUnknown
 	return c.sleeping(a.Needs.Heads(1))
 }
 
 // search builds the query. Without both dates it matches any offered room.
 func (c criteria) search(ref *assets.Reference, limit int) marketplace.RoomSearch {
 	s := marketplace.RoomSearch{MaxWeek: c.maxWeek, Features: c.features, Bathroom: c.bathroom, Guests: c.sleeps, Limit: limit}
+	if !c.Arrival.IsZero() {
+		s.For = []marketplace.ID{c.Arrival}
+	}
 	if c.Whole() {
 		s.Dates = c.Dates
 	}

@@ -16,7 +16,6 @@ import (
 
 // fake is a small marketplace of invented rooms that finds them as the store does.
 type fake struct {
-	before   []marketplace.BookingRow
 	rooms    []room
 	arrivals []marketplace.ArrivalRow
 	searches []marketplace.RoomSearch
@@ -58,7 +57,7 @@ func (f *fake) Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketpla
 func (f *fake) ArrivalDetail(_ context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error) {
 	for _, a := range f.arrivals {
 		if a.Arrival == id {
-			return marketplace.ArrivalDetail{ArrivalRow: a, Bookings: f.before}, nil
+			return marketplace.ArrivalDetail{ArrivalRow: a}, nil
 		}
 	}
 	return marketplace.ArrivalDetail{}, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this arrival. This computer may not be up to date. Check the list again.")

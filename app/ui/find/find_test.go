@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
@@ -187,14 +188,14 @@ func TestForAnArrival(t *testing.T) {
 	m := market()
 	d, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
 	uitest.Wants(t, page, "Ngozi Adeyemi (nurse) arrives on 7 December 2026, 06:05.",
-		"Needs: halal kitchen and quiet by day.", "Leaving date (28 nights)", "Halal kitchen")
+		"Needs: halal kitchen and quiet by day.", "Leaving date (28 nights)")
 	last := m.searches[0]
-	expect.Equal(t, last.Features, marketplace.HalalKitchen)
+	expect.Equal(t, last.Features, 0, "a listing that does not mention a need may still meet it")
+	expect.Equal(t, last.For, []marketplace.ID{id(101)})
 	expect.Equal(t, last.MaxWeek, 12000)
 	expect.Equal(t, last.Dates.Nights(), 28)
 	expect.Equal(t, last.Near, true)
 	uitest.Lacks(t, page, "You have already requested")
-	tap(t, page, "Halal kitchen, on")
 	r := d.Noted[len(d.Noted)-1]
 	d2, page2 := open(t, m, r)
 	uitest.Wants(t, page2, "Ngozi Adeyemi (nurse) arrives", "4 rooms available for 28 nights")
@@ -234,7 +235,7 @@ func TestAnArrivalIsChosenFromTheList(t *testing.T) {
 
 func TestNoRoomOffersWhatWouldHelp(t *testing.T) {
 	m := market()
-	_, page := open(t, m, ui.To(ui.PageFind).Set("arrival", id(101).String()))
+	_, page := open(t, m, stay.Set("within", "20").Set("rent", "12000").Set("with", "halal-kitchen"))
 	uitest.Wants(t, page, "No rooms available for 28 nights", "No rooms match your search", "within 20 km of Royal Surrey County Hospital, available for 28 nights, with “Halal kitchen”, costing up to",
 		"To find a room, try one of these changes:")
 	tap(t, page, "Leave on 3 January 2027: 1 room")
@@ -488,9 +489,7 @@ func TestHelpAndNames(t *testing.T) {
 func TestARoomThatSaidNoIsMarked(t *testing.T) {
 	m := market()
 	m.arrivals[0].Needs = 0
-	for n := range byte(8) {
-		m.before = append(m.before, marketplace.BookingRow{Room: id(n), State: marketplace.StateDeclined})
-	}
+	m.rooms[0].Findings = fit.TurnedDown
 	_, page := open(t, m, stay.Set("arrival", m.arrivals[0].Arrival.String()))
-	uitest.Wants(t, page, "Previously declined")
+	uitest.Wants(t, page, "Previously declined", "best match first")
 }

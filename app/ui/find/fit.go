@@ -1,10 +1,13 @@
 package find
 
 import (
+	"math/bits"
 	"strconv"
 
+	"settle.example/settle/app/internal/fittags"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
@@ -20,49 +23,23 @@ func newSleepsFilter(s *screen) *xwidget.Select {
 	})
 }
 
-// misfit says why a room is unlikely to suit, or returns "". Such rooms come last.
-func (s *screen) misfit(h *marketplace.RoomHit) string {
-	a := s.arrival
-	switch before := s.turnedDown(h.Room); {
-	case before != "":
-		return before
-	case h.HostAway:
-		return "Host may be unavailable"
-	case a == nil:
-		return ""
-	case a.Needs.Heads(1) > max(h.Sleeps, 1):
-		return "Too small for " + strconv.Itoa(a.Needs.Heads(1)) + " people"
-	case h.Features.Has(marketplace.WomenOnly) && a.Needs&marketplace.NeedWomenOnly == 0:
-		return "Women only"
-	}
-	return ""
-}
-
-var askTags = []struct {
-	need marketplace.Needs
-	text string
-}{
-	{marketplace.NeedNoPets, "May have pets"},
-	{marketplace.NeedNoSmoking, "Ask about smoking"},
-	{marketplace.NeedStepFree, "May have steps"},
-	{marketplace.NeedWomenOnly, "May not be women only"},
-}
-
 // fitTags returns the warnings about a room for the person that the search is for.
-func (s *screen) fitTags(h *marketplace.RoomHit) (tags []xwidget.ItemTag) {
-	if why := s.misfit(h); why != "" {
-		tags = append(tags, xwidget.ItemTag{Text: why, Tone: look.Danger})
-	}
-	if s.arrival == nil {
-		if h.Features.Has(marketplace.WomenOnly) {
-			tags = append(tags, xwidget.ItemTag{Text: "Women only", Tone: look.Info})
-		}
-		return tags
-	}
-	for _, t := range askTags {
-		if s.arrival.Needs.Unsaid(h.Facts())&t.need != 0 {
-			tags = append(tags, xwidget.ItemTag{Text: t.text, Tone: look.Warning})
-		}
+func (s *screen) fitTags(h *marketplace.RoomHit) []xwidget.ItemTag {
+	tags := fittags.Of(h.Findings &^ fit.Noted) // the heading quotes the note
+	if s.arrival == nil && h.Features.Has(marketplace.WomenOnly) {
+		tags = append(tags, xwidget.ItemTag{Text: "Women only", Tone: look.Info})
 	}
 	return tags
+}
+
+// compareFit puts the rooms that are most likely to suit the guest first.
+func (s *screen) compareFit(a, b marketplace.RoomHit) int {
+	doubt := func(h *marketplace.RoomHit) int {
+		n := (h.Findings &^ fit.Clearance).Doubt()
+		if s.arrival != nil {
+			n += bits.OnesCount16(uint16(s.arrival.Needs.Unsaid(h.Facts())))
+		}
+		return n
+	}
+	return doubt(&a) - doubt(&b)
 }

@@ -9,8 +9,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"One guest can leave and another can arrive on the same day. " +
 			"Enter a date such as 7 12 2026 or 7 Dec, or press the Down arrow key to open a calendar."},
 		{Heading: "Select who the room is for", Body: "The list at the top right shows your arrivals who do not have a " +
-			"bed. When you select a name, Settle fills in their dates, location, budget, number of people and needs. " +
-			"You can change any of these."},
+			"bed. When you select a name, Settle fills in their dates, location, budget and number of people. " +
+			"You can change any of these. The rooms that best match their needs come first."},
 		{Heading: "Distances and the map", Body: "Distances are measured in a straight line, and room locations are " +
 			"accurate to about 1 km. Select a dot on the map to go to that room in the list. " +
 			"If you use a keyboard, move with the arrow keys and press Enter. Press + or - to zoom."},

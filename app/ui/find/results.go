@@ -57,7 +57,8 @@ func (s *screen) showHits(hits []marketplace.RoomHit, limit int, fromTop bool) {
 	if s.loaded && top < len(s.hits) {
 		seen = s.hits[top].Room
 	}
-	slices.SortStableFunc(hits, func(a, b marketplace.RoomHit) int { return min(len(s.misfit(&a)), 1) - min(len(s.misfit(&b)), 1) })
+	s.byFit = !slices.IsSortedFunc(hits, s.compareFit)
+	slices.SortStableFunc(hits, s.compareFit)
 	s.hits, s.asked, s.loaded = hits, limit, true
 	s.showCount()
 	if len(hits) == 0 {
@@ -72,7 +73,7 @@ func (s *screen) showHits(hits []marketplace.RoomHit, limit int, fromTop bool) {
 		if h.Room == at {
 			current = i
 		}
-		if h.Room == seen {
+		if h.Room == seen && (top > 0 || !s.byFit) { // better matches must not arrive out of sight
 			above = i - top
 		}
 	}
@@ -119,9 +120,12 @@ func (s *screen) showCount() {
 	} else {
 		words += " listed"
 	}
-	if _, near := s.place(); n > 1 && near {
+	switch _, near := s.place(); {
+	case s.byFit:
+		words += ", best match first"
+	case n > 1 && near:
 		words += ", nearest first"
-	} else if n > 1 {
+	case n > 1:
 		words += ", cheapest first"
 	}
 	hint := ""
@@ -165,16 +169,6 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 		item.Ticked = item.Ticked || id == h.Room
 	}
 	return true
-}
-
-// turnedDown explains why an earlier request of this room for this arrival failed, or returns "".
-func (s *screen) turnedDown(room marketplace.ID) string {
-	for _, b := range s.before {
-		if b.Room == room && (b.State == marketplace.StateDeclined || b.State == marketplace.StateCancelled || b.State == marketplace.StateEndedEarly) {
-			return "Previously " + listing.Lower(b.State.Label())
-		}
-	}
-	return ""
 }
 
 // where says how far the room is.
@@ -223,9 +217,6 @@ func tagsOf(h *marketplace.RoomHit) []xwidget.ItemTag {
 	var all []xwidget.ItemTag
 	if h.Asked > 0 {
 		all = append(all, xwidget.ItemTag{Text: xwidget.CountOf(h.Asked, "request waiting", "requests waiting"), Tone: look.Warning})
-	}
-	if h.Clearance.Unapproved != "" {
-		all = append(all, xwidget.ItemTag{Text: "Host not approved", Tone: look.Warning})
 	}
 	if h.Bathroom == marketplace.BathroomPrivate {
 		all = append(all, xwidget.ItemTag{Text: "Own bathroom", Tone: look.Info})

@@ -39,10 +39,10 @@ type screen struct {
 	hits    []marketplace.RoomHit
 	asked   int // the limit that hits was asked with
 	loaded  bool
+	byFit   bool // compareFit changed the order of hits
 	picked  []marketplace.ID
 	orgs    marketplace.OrgNames
 	arrival *marketplace.ArrivalRow
-	before  []marketplace.BookingRow // of that arrival
 	waiting []marketplace.ArrivalRow // without a bed, soonest first
 
 	rooms, whom, one, names, ways ui.Latest

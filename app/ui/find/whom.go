@@ -67,7 +67,7 @@ func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
 			if sites := s.desk.Reference().SitesOf(a.Org); a.Site == "" && len(sites) > 0 {
 				a.Site = sites[0].Code // their import named only the trust
 			}
-			s.arrival, s.before = &a.ArrivalRow, a.Bookings
+			s.arrival = &a.ArrivalRow
 			s.showWhom()
 			s.apply(s.c.presetFrom(a.ArrivalRow, r))
 		})
@@ -77,9 +77,9 @@ func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
 func (s *screen) chooseWhom(value string) {
 	id, err := marketplace.ParseID(value)
 	if err != nil {
-		s.arrival, s.before = nil, nil
+		s.arrival = nil
 		s.c.Arrival = marketplace.ID{}
-		s.saveRoute()
+		s.changed(s.c)
 		s.showHeader()
 		return
 	}

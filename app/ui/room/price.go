@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
@@ -61,35 +62,21 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now mark
 
 // showFree shows whether the nights can be requested, or which of the host's terms prevents it.
 func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now marketplace.Instant) {
-	f, nights, today := &d.Facts, dates.Nights(), now.Date()
-	trouble := ""
-	switch {
-	case dates.From < today:
-		trouble = "The first night is in the past."
-	case !d.Free(dates):
-		trouble = "Select different nights in the calendar."
-		if from, ok := d.FreeFrom(max(dates.From, today), nights); ok {
-			trouble = "The room is next available for " + xwidget.CountOf(nights, "night", "nights") + " from " + from.Long() + "."
-		}
-	case f.MinNights > 0 && nights < f.MinNights:
-		trouble = "The minimum stay is " + xwidget.CountOf(f.MinNights, "night", "nights") + "."
-	case f.MaxNights > 0 && nights > f.MaxNights:
-		trouble = "The maximum stay is " + xwidget.CountOf(f.MaxNights, "night", "nights") + "."
-	case dates.From < today+marketplace.Date(f.NoticeDays):
-		trouble = "You must request this room at least " + xwidget.CountOf(f.NoticeDays, "day", "days") + " in advance. " +
-			"The earliest arrival date is " + (today + marketplace.Date(f.NoticeDays)).Long() + "."
+	placement := d.Placement(dates, now)
+	found, trouble := placement.Check(fit.Refuse&^fit.Listing|fit.HostAway), ""
+	if found.Has(fit.Refuse) {
+		trouble = marketplace.Sentence(placement.Refusal(found))
 	}
-	switch reopening := d.CheckReopening(dates, nil, now); {
-	case trouble == "" && reopening != nil:
-		p.free.Set(look.Warning, "A booking is waiting to reopen")
-		trouble = marketplace.Sentence(reopening)
-	case trouble == "" && dates.From < d.HostAwayUntil():
-		p.free.Set(look.Warning, "Host may be unavailable")
-		trouble = "The host recently said that they are not available. Check with them before you send a request."
-	case trouble == "":
+	switch found.First() {
+	case 0:
 		p.free.Set(look.Success, "Available on these nights")
 		trouble = asked(d, dates)
-	case !d.Free(dates):
+	case fit.HostAway:
+		p.free.Set(look.Warning, "Host may be unavailable")
+		trouble = "The host recently said that they are not available. Check with them before you send a request."
+	case fit.Reopening:
+		p.free.Set(look.Warning, "A booking is waiting to reopen")
+	case fit.Taken:
 		p.free.Set(look.Danger, "Some nights are not available")
 	default:
 		p.free.Set(look.Warning, "You cannot request these nights")

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
@@ -158,29 +159,34 @@ func (f *request) showCost() {
 		deadline := marketplace.RequestDeadline(now, max(ui.DateOf(from), now.Date()))
 		f.total.Content = "The host has until " + deadline.String() + " to answer. " + notHeld
 	}
+	nights := marketplace.Range{From: f.s.today(), To: f.s.today()}
+	if err == nil && !from.IsZero() {
+		nights = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
+	}
+	placement := f.s.d.Placement(nights, marketplace.InstantOf(f.s.desk.Now()), f.guests()...)
+	found := placement.Check(fit.All &^ fit.Listing)
 	switch {
 	case err != nil || from.IsZero():
-	case !f.s.d.Free(marketplace.Range{From: marketplace.NewDate(from.Date()), To: marketplace.NewDate(to.Date())}):
+	case found.Has(fit.Calendar | fit.HomeFull):
 		f.total.Content = "Some of these nights are not available. Select different dates."
 	default:
 		rent := marketplace.Rent(f.s.d.Week, xwidget.Nights(from, to))
 		f.total.Content = "The total rent is " + rent.String() + " (" + f.s.d.Week.Week() + "). " + f.total.Content
 	}
-	f.showCautions()
+	cautions := placement.Cautions(found)
+	f.caution.Set(xwidget.BannerWarning, "This room may not be suitable", strings.Join(cautions, " "))
+	f.caution.Hidden = len(cautions) == 0
 	f.refresh()
 }
 
-// showCautions warns where the room may not suit the chosen people.
-func (f *request) showCautions() {
-	var guests []*marketplace.ArrivalRow
+// guests returns the chosen people.
+func (f *request) guests() (guests []*marketplace.ArrivalRow) {
 	for _, a := range f.s.choices() {
 		if slices.ContainsFunc(f.people, func(p *xwidget.Select) bool { return p.Value() == a.Arrival.String() }) {
 			guests = append(guests, &a)
 		}
 	}
-	cautions := marketplace.Cautions(&f.s.d.Facts, guests...)
-	f.caution.Set(xwidget.BannerWarning, "This room may not be suitable", strings.Join(cautions, " "))
-	f.caution.Hidden = len(cautions) == 0
+	return guests
 }
 
 func (f *request) refresh() {

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/fittags"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -129,6 +130,7 @@ func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.Canv
 	words := xwidget.VBox(2, xwidget.Flow(look.Space8, title...),
 		xwidget.NewText(xwidget.Muted, listing.Away(h.DistanceKM, "the original room")+", "+h.Outcode),
 		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+marketplace.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
+	fittags.AddTo(words, h.Findings)
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
 	if c.Guest(desk.Me()) {
 		ask := xwidget.NewButton(xwidget.Secondary, "Request room", func() { c.Ask(desk, h) })

@@ -60,7 +60,8 @@ type Rows struct {
 	OutdatedHelp   []OutdatedHelp
 
 	Safety    safety.Attention
-	Rehousing map[marketplace.ID]Rehousing // by displaced booking
+	Rehousing map[marketplace.ID]Rehousing           // by displaced booking
+	Unhoused  map[marketplace.ID][]marketplace.Range // by arrival: nights with a bed only in a stopped room
 
 	Access []accesslog.Alert
 
@@ -93,8 +94,20 @@ type Booking struct {
 
 // Rehousing is how far the guests of a stopped room are from having another.
 type Rehousing struct {
+	Guests           []marketplace.ID      // those of the booking whom this is for
 	Confirmed, Asked marketplace.ID        // another booking that covers the first night that they need
 	Rooms            []marketplace.RoomHit // otherwise; the best first
+}
+
+// UnhousedGaps returns a gap for each run of nights with a bed only in a stopped room. It gives no reason.
+func UnhousedGaps(nights []marketplace.Range, now marketplace.Instant) (gaps []marketplace.Gap) {
+	span := marketplace.Span{From: now, Until: now + 1} // they are worked out for each query
+	for _, run := range nights {
+		gaps = append(gaps, marketplace.Gap{
+			Kind: marketplace.GapBed, Cause: marketplace.CauseUnavailable, Nights: run, Holds: span, Shows: span,
+		})
+	}
+	return gaps
 }
 
 // Change is a proposal of other dates or another rent.

@@ -1,0 +1,51 @@
+// Package fittags words what counts against a room as short tags, for every list of rooms in the window.
+package fittags
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/fit"
+)
+
+var labels = map[fit.Findings]string{
+	fit.Avoided:        "Ask a coordinator first",
+	fit.TurnedDown:     "Previously declined or ended",
+	fit.HostAway:       "Host may be unavailable",
+	fit.FamilyTooLarge: "Too small",
+	fit.WomenOnly:      "Women only",
+	fit.SharedBathroom: "Shared bathroom",
+	fit.AskSteps:       "May have steps",
+	fit.AskPets:        "May have pets",
+	fit.AskSmoking:     "Ask about smoking",
+	fit.AskWomenOnly:   "May not be women only",
+	fit.AskOther:       "Ask the host first",
+	fit.Noted:          "Check other needs",
+	fit.Unapproved:     "Host not approved",
+}
+
+// Of returns the tags, the most important first.
+func Of(found fit.Findings) (tags []xwidget.ItemTag) {
+	for code := range found.Each() {
+		tag := xwidget.ItemTag{Text: labels[code], Tone: look.Warning}
+		if code.Has(fit.NeverSuggest) {
+			tag.Tone = look.Danger
+		}
+		if tag.Text != "" {
+			tags = append(tags, tag)
+		}
+	}
+	return tags
+}
+
+// AddTo adds a row of the tags to a column, if there are any.
+func AddTo(column *fyne.Container, found fit.Findings) {
+	var tags []fyne.CanvasObject
+	for _, tag := range Of(found) {
+		tags = append(tags, xwidget.NewTag(tag.Tone, tag.Text))
+	}
+	if tags != nil {
+		column.Add(xwidget.Flow(look.Space8, tags...))
+	}
+}

@@ -1,0 +1,102 @@
+// Package fit names what can count against a room for some guests, and how much. Placement.Check in package marketplace
+// decides which findings apply. They are never stored, so their values can change.
+package fit
+
+import (
+	"iter"
+	"math/bits"
+)
+
+// Findings is a set of codes.
+type Findings uint64
+
+// The codes, in the order in which people are told of them.
+const (
+	Past         Findings = 1 << iota // the first night has gone
+	Stopped                           // see package safety
+	Barred                            // the host lacks an approval that is required
+	NotLive                           // a draft, or paused, suspended, lapsed or retired
+	HostLeft                          // and no longer uses Settle
+	OverCap                           // the rent is
+	TooMany                           // more people on the booking than the room sleeps
+	TooShort                          // for the host's terms
+	TooLong                           // likewise
+	TooSoon                           // likewise
+	Taken                             // blocked, or held for another booking
+	NoGap                             // too close to another guest's stay
+	Reopening                         // a booking that was ended by mistake is waiting for the nights
+	HomeTooSmall                      // the party alone is over the lodger limit
+	HomeFull                          // with the guests of its other rooms
+
+	Avoided        // a guest had a safety incident with this host
+	TurnedDown     // the host refused a guest these nights, or a guest gave the room up
+	HostAway       // ill, or having repairs
+	FamilyTooLarge // counting partners and children
+	WomenOnly      // and a guest did not ask for that; nobody's sex is recorded
+	SharedBathroom // and a guest needs their own
+	AskedAlready   // for one of these guests
+	AskedByOthers  // and likely to be accepted
+
+	AskSteps // this and the next five: the listing does not say that it meets a need
+	AskPets
+	AskSmoking
+	AskWomenOnly
+	AskKitchen // a guest has a diet, and the listing does not even mention a kitchen
+	AskOther
+	Noted      // a guest's note has a need that Settle does not understand
+	Unapproved // whether or not approval is required
+
+	All Findings = 1<<iota - 1
+)
+
+// Groups of codes that depend on the same facts.
+const (
+	Clearance = Stopped | Barred | Unapproved
+	Listing   = NotLive | HostLeft | OverCap
+	Terms     = TooMany | TooShort | TooLong | TooSoon
+	Calendar  = Taken | NoGap | Reopening
+	Lodgers   = HomeTooSmall | HomeFull
+	Requests  = AskedAlready | AskedByOthers
+	Health    = AskSteps | AskPets | AskSmoking
+	Questions = Health | AskWomenOnly | AskKitchen | AskOther | Noted
+	Mismatch  = FamilyTooLarge | WomenOnly | SharedBathroom
+)
+
+// The levels. Each code has exactly one.
+const (
+	// Refuse means that nobody can request the room.
+	Refuse = Past | Stopped | Listing | Terms | Calendar | Lodgers
+	// NeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
+	NeverSuggest = Barred | Avoided | TurnedDown | HostAway | Mismatch | Requests
+	// Warn means that the room can be suggested, with something to check.
+	Warn = Questions | Unapproved
+)
+
+// Has reports whether any of the codes was found.
+func (f Findings) Has(codes Findings) bool { return f&codes != 0 }
+
+// If returns the codes if the condition is true, and otherwise none.
+func (f Findings) If(condition bool) Findings {
+	if condition {
+		return f
+	}
+	return 0
+}
+
+// First returns the code to mention first, or zero.
+func (f Findings) First() Findings { return f & -f }
+
+// Each yields the codes in order.
+func (f Findings) Each() iter.Seq[Findings] {
+	return func(yield func(Findings) bool) {
+		for rest := f; rest != 0 && yield(rest.First()); {
+			rest &^= rest.First()
+		}
+	}
+}
+
+// Doubt orders rooms, the lowest first. A need of health outweighs all other warnings.
+func (f Findings) Doubt() int {
+	count := func(codes Findings) int { return bits.OnesCount64(uint64(f & codes)) }
+	return 100*count(Refuse|NeverSuggest) + 10*count(Health) + count(Unapproved) + count(Warn)
+}

@@ -1,0 +1,111 @@
+package marketplace
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/fit"
+)
+
+// ReadParty returns the party of some arrivals, with their needs as far as this computer can read them.
+func ReadParty(v View, arrivals []ID) (Party, error) {
+	guests := make([]*ArrivalRow, len(arrivals))
+	for i, id := range arrivals {
+		guests[i] = &ArrivalRow{Arrival: id}
+		a, err := v.Arrival(id)
+		if CodeOf(err) == NotFound {
+			continue
+		}
+		if err != nil {
+			return Party{}, err
+		}
+		opened, err := a.Opened(v.Opened)
+		if err != nil {
+			return Party{}, err
+		}
+		guests[i].Needs, guests[i].Personal = a.Facts.Unsealed(opened).Needs, PersonalOf(opened)
+	}
+	return PartyOf(guests...), nil
+}
+
+// placing asks whether the guests of one of the room's bookings can have some nights. It leaves out their needs.
+func (r *Room) placing(b *Booking, nights Range) *Placement {
+	guests := b.Guests()
+	return &Placement{Room: r, Party: Party{Arrivals: guests, People: len(guests)}, Nights: nights, booking: b.ID}
+}
+
+// refuse returns an error for the first of the asked findings that applies.
+func (p *Placement) refuse(v View, asked fit.Findings) error {
+	if err := p.read(v, asked); err != nil {
+		return err
+	}
+	return p.Refusal(p.Check(asked))
+}
+
+// read adds what the asked findings depend on, apart from the room, party and nights.
+func (p *Placement) read(v View, asked fit.Findings) (err error) {
+	p.Now, p.System = InstantOf(v.Now()), v.System()
+	if asked.Has(fit.Clearance) {
+		p.Clearance, err = p.Room.Clearance(v)
+	}
+	if err == nil && asked.Has(fit.Avoided) {
+		p.Avoided, err = p.Room.avoidedBy(v)
+	}
+	if err == nil && asked.Has(fit.HostAway) {
+		p.AwayUntil, err = p.Room.awayUntil(v)
+	}
+	if err == nil && asked.Has(fit.Lodgers) {
+		err = p.readLodgers(v)
+	}
+	return err
+}
+
+func (r *Room) avoidedBy(v View) ([]ID, error) {
+	guards, _ := safeguardsOf(v)
+	incidents, ok := guards.(interface {
+		Avoided(v View) (map[ID][]ID, error)
+	})
+	if !ok {
+		return nil, nil
+	}
+	avoided, err := incidents.Avoided(v)
+	return slices.Concat(avoided[r.HostPerson()], avoided[r.ID]), err
+}
+
+func (r *Room) awayUntil(v View) (Date, error) {
+	if index, ok := HelpIndexOf(v).(interface{ HostAwayUntil(r *Room) (Date, error) }); ok {
+		return index.HostAwayUntil(r)
+	}
+	return r.HostAwayUntil(), nil
+}
+
+func (p *Placement) readLodgers(v View) error {
+	if p.Room.Facts.Home.IsZero() {
+		return nil
+	}
+	h, err := v.Home(p.Room.Facts.Home)
+	if err != nil || !h.Facts.Limited() {
+		return unlessMissing(err) // the host's own computer has the home
+	}
+	p.LodgerLimit = h.Facts.LodgerLimit
+	p.Lodgers, err = v.LodgersIn(h.ID, p.Nights, p.booking)
+	return err
+}
+
+// Placement asks whether some guests can have the room. It has no System, because StateNow and Reprice already say
+// whether the room is offered.
+func (d *RoomDetail) Placement(nights Range, now Instant, guests ...*ArrivalRow) *Placement {
+	p := &Placement{
+		Room: &d.Room, Party: PartyOf(guests...), Nights: nights, Now: now, Clearance: d.Clearance, Avoided: d.Avoided,
+		AwayUntil: max(d.AwayUntil, d.HostAwayUntil()), LodgerLimit: d.LodgerLimit,
+	}
+	for _, stay := range d.LodgerStays { // the home is fullest on somebody's first night
+		first, there := max(stay.From, nights.From), 0
+		for _, other := range d.LodgerStays {
+			if other.From <= first && first < min(other.To, nights.To) {
+				there++
+			}
+		}
+		p.Lodgers = max(p.Lodgers, there)
+	}
+	return p
+}

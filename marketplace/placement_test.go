@@ -1,0 +1,103 @@
+package marketplace
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/fit"
+)
+
+func TestPlacementFindings(t *testing.T) {
+	today, ada, bea := NewDate(2027, 3, 1), ID{1}, ID{2}
+	now, nights := startOf(today), Range{today + 10, today + 38}
+	type edit = func(*Placement)
+	needs := func(n Needs, has Features, bathroom Bathroom) edit {
+		return func(p *Placement) {
+			p.Party, p.Room.Facts.Features, p.Room.Facts.Bathroom = PartyOf(&ArrivalRow{Arrival: ada, Needs: n}), has, bathroom
+		}
+	}
+	booked := func(guest ID, b Booking, more ...edit) edit {
+		return func(p *Placement) {
+			b.ID, b.Dates, b.Facts = ID{9}, nights, BookingFacts{People: []ID{guest}, Deadline: now + 1}
+			p.Room.Bookings = []*Booking{&b}
+			for _, change := range more {
+				change(p)
+			}
+		}
+	}
+	later := func(p *Placement) { p.Nights = Range{nights.To + 1, nights.To + 8} }
+	gap := func(days int) edit { return func(p *Placement) { p.Room.Facts.GapDays = days } }
+	held, requested := Booking{State: StateConfirmed, Held: nights}, Booking{State: StateRequested, RequestedAt: now}
+	var undone Booking
+	undone.undo.ask, undone.undo.step.At = ID{8}, now
+	unapproved := func(required bool) edit {
+		return func(p *Placement) { p.Clearance = Clearance{Unapproved: "Not approved.", Required: required} }
+	}
+
+	var seen fit.Findings
+	for _, c := range []struct {
+		name string
+		edit edit
+		want fit.Findings
+	}{
+		{"tonight", func(p *Placement) { p.Nights.From = today }, 0},
+		{"last night", func(p *Placement) { p.Nights.From = today - 1 }, fit.Past},
+		{"stopped", func(p *Placement) { p.Clearance.Stopped = true }, fit.Stopped},
+		{"approval is optional", unapproved(false), fit.Unapproved},
+		{"approval is required", unapproved(true), fit.Unapproved | fit.Barred},
+		{"paused", func(p *Placement) { p.Room.State = RoomPaused }, fit.NotLive},
+		{"lapsed", func(p *Placement) { p.Room.ConfirmedOn = today - 200 }, fit.NotLive},
+		{"just within the terms", func(p *Placement) { p.Room.Facts = RoomFacts{MinNights: 28, MaxNights: 28, NoticeDays: 10} }, 0},
+		{"too short", func(p *Placement) { p.Room.Facts.MinNights = 29 }, fit.TooShort},
+		{"too long", func(p *Placement) { p.Room.Facts.MaxNights = 27 }, fit.TooLong},
+		{"too soon", func(p *Placement) { p.Room.Facts.NoticeDays = 11 }, fit.TooSoon},
+		{"two in a single", func(p *Placement) { p.Party.add(bea, 0) }, fit.TooMany | fit.FamilyTooLarge},
+		{"taken", booked(bea, held), fit.Taken},
+		{"her own nights", booked(ada, held, func(p *Placement) { p.booking = ID{9} }), 0},
+		{"enough days between", booked(bea, held, later, gap(1)), 0},
+		{"too few days between", booked(bea, held, later, gap(2)), fit.NoGap},
+		{"another guest's undoing", booked(bea, undone), fit.Reopening},
+		{"her own undoing", booked(ada, undone), 0},
+		{"the last lodger", func(p *Placement) { p.LodgerLimit, p.Lodgers = 2, 1 }, 0},
+		{"a full home", func(p *Placement) { p.LodgerLimit, p.Lodgers = 2, 2 }, fit.HomeFull},
+		{"a small home", func(p *Placement) { p.LodgerLimit, p.Room.Facts.Guests, p.Party.People = 1, 2, 2 }, fit.HomeTooSmall},
+		{"her incident", func(p *Placement) { p.Avoided = []ID{ada} }, fit.Avoided},
+		{"another guest's incident", func(p *Placement) { p.Avoided = []ID{bea} }, 0},
+		{"declined", booked(ada, Booking{State: StateDeclined}), fit.TurnedDown},
+		{"declined for other nights", booked(ada, Booking{State: StateDeclined}, later), 0},
+		{"given up", booked(ada, Booking{State: StateCancelled, Reason: ReasonTooFar}, later), fit.TurnedDown},
+		{"host away", func(p *Placement) { p.AwayUntil = nights.From + 1 }, fit.HostAway},
+		{"host back", func(p *Placement) { p.AwayUntil = nights.From }, 0},
+		{"her request", booked(ada, requested), fit.AskedAlready},
+		{"her call's request", booked(ada, requested, func(p *Placement) { p.sent = []ID{{9}} }), 0},
+		{"another request", booked(bea, requested), fit.AskedByOthers},
+		{"a partner", needs(NeedCouple, CouplesWelcome, 0), fit.FamilyTooLarge},
+		{"women only", needs(0, WomenOnly, 0), fit.WomenOnly},
+		{"women only, as she asked", needs(NeedWomenOnly, WomenOnly, 0), 0},
+		{"a shared bathroom", needs(NeedOwnBathroom, 0, BathroomShared), fit.SharedBathroom | fit.AskOther},
+		{"no answer about the bathroom", needs(NeedOwnBathroom, 0, 0), fit.AskOther},
+		{"no answer about a kitchen", needs(NeedHalalKitchen, 0, 0), fit.AskKitchen | fit.AskOther},
+		{"some kitchen", needs(NeedHalalKitchen, Kitchen, 0), fit.AskOther},
+		{"a halal kitchen", needs(NeedHalalKitchen, HalalKitchen, 0), 0},
+		{"no answer about the household", needs(NeedsOfHealth|NeedWomenOnly, 0, 0), fit.Health | fit.AskWomenOnly},
+		{"a note", func(p *Placement) { p.Party = PartyOf(&ArrivalRow{Personal: Personal{Note: "Needs: a cot"}}) }, fit.Noted},
+	} {
+		p := &Placement{
+			Room: &Room{State: RoomLive, ConfirmedOn: today}, Party: PartyOf(&ArrivalRow{Arrival: ada}),
+			Nights: nights, Now: now, System: &System{},
+		}
+		c.edit(p)
+		expect.Equal(t, p.Check(fit.All), c.want, c.name)
+		for code := range fit.All.Each() {
+			expect.Equal(t, p.Refusal(p.Check(code)) != nil, c.want.Has(code), c.name)
+		}
+		expect.Equal(t, p.Room.Tried(ada, p.Nights, now), c.want.Has(fit.TurnedDown|fit.AskedAlready) || p.sent != nil, c.name)
+		seen |= c.want
+	}
+	expect.Equal(t, fit.All&^seen, fit.HostLeft|fit.OverCap, "only these need a system, and the commands' tests have them")
+}
+
+func TestCautionsForAListing(t *testing.T) {
+	expect.Equal(t, Cautions(&RoomFacts{}, &ArrivalRow{Needs: NeedCouple | NeedStepFree | NeedHalalKitchen}),
+		[]string{"This room sleeps 1, but 2 people are coming.", StepFreeCaution})
+}

@@ -1,0 +1,145 @@
+package marketplace
+
+import (
+	"fmt"
+	"strings"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/plural"
+)
+
+// Refusal words the first of the findings as an error. It is nil if there are none.
+func (p *Placement) Refusal(found fit.Findings) error {
+	switch code := found.First(); {
+	case code == 0:
+		return nil
+	case code.Has(fit.Stopped | fit.Barred):
+		return p.Clearance.refusal()
+	case code.Has(fit.Listing):
+		return p.refuseListing(code)
+	case code.Has(fit.Past | fit.Terms):
+		return p.refuseTerms(code)
+	case code.Has(fit.Calendar):
+		return p.refuseNights(code).On("dates")
+	case code == fit.HomeTooSmall:
+		return Errorf(Refused, "This home can only take %s at a time. Choose another room, or ask the host to raise the limit.",
+			count(p.LodgerLimit, "lodger")).On("arrivals")
+	case code == fit.HomeFull:
+		return Errorf(Refused, "This home can only take %s at a time, and %s already booked on some of these nights. "+
+			"Choose other dates or another room.", count(p.LodgerLimit, "lodger"), are(p.Lodgers)).On("dates")
+	case code == fit.FamilyTooLarge:
+		return Errorf(Changed, "This room is now too small for the number of people coming. Choose another room.")
+	case code.Has(fit.Requests):
+		return Errorf(Changed, "This room has already been requested. Choose another room.")
+	}
+	return Errorf(Changed, "This room may no longer be suitable. Search again, or choose another room.")
+}
+
+func (p *Placement) refuseListing(code fit.Findings) error {
+	r := p.Room
+	switch state := r.StateAt(p.Now); {
+	case code == fit.HostLeft:
+		return Errorf(Refused, "This room’s host no longer uses Settle. Choose another room.")
+	case code == fit.OverCap:
+		return Errorf(OverCap, "The rent for this room (%s) is over the current rent cap. The host needs to lower it first.", r.Week.Week())
+	case state == RoomLapsed && r.ChecksOver(p.Now.Date()):
+		return Errorf(Refused, "This room’s gas check or electrician’s report expired on %s. "+
+			"Ask the host to renew it, or choose another room.", r.CheckedUntil.Long())
+	case state == RoomLapsed:
+		return Errorf(Refused, "The host has not confirmed in the last 6 months that this room is available. "+
+			"Ask them to confirm it, or choose another room.")
+	case state == RoomDraft:
+		return Errorf(Refused, "This room has not been published yet. Choose another room.")
+	case state == RoomPaused:
+		return Errorf(Refused, "The host has paused this listing. Choose another room.")
+	case state == RoomSuspended:
+		return Errorf(Refused, "A coordinator has suspended this listing. Choose another room.")
+	}
+	return Errorf(Refused, "This room is no longer available. Choose another room.")
+}
+
+func (p *Placement) refuseTerms(code fit.Findings) error {
+	f, nights := &p.Room.Facts, count(p.Nights.Nights(), "night")
+	switch code {
+	case fit.Past:
+		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", p.Nights.From.Long()).On("dates")
+	case fit.TooMany:
+		return Errorf(Refused, "This room sleeps %s, but your request is for %s. Choose another room.",
+			count(f.capacity(), "guest"), count(p.Party.People, "guest")).On("arrivals")
+	case fit.TooShort:
+		return Errorf(Refused, "The minimum stay in this room is %s, but your request is for %s. "+
+			"Add more nights or choose another room.", count(f.MinNights, "night"), nights).On("dates")
+	case fit.TooLong:
+		return Errorf(Refused, "The maximum stay in this room is %s, but your request is for %s. "+
+			"Request fewer nights or choose another room.", count(f.MaxNights, "night"), nights).On("dates")
+	default:
+		return Errorf(Refused, "The host needs to be told at least %s before a stay starts. The first night must be %s or later.",
+			count(f.NoticeDays, "day"), (p.Now.Date() + Date(f.NoticeDays)).Long()).On("dates")
+	}
+}
+
+func (p *Placement) refuseNights(code fit.Findings) *Error {
+	switch code {
+	case fit.NoGap:
+		return Errorf(NotFree, "The host needs a gap of %s between guests, and another guest is booked from %s. "+
+			"Choose other dates.", count(p.Room.Facts.GapDays, "day"), p.tooClose().Held)
+	case fit.Reopening:
+		return Errorf(NotFree, "Another guest may still need this room from %s. Their booking was ended by mistake and is "+
+			"waiting to reopen. Choose other dates or another room, or check with that guest’s lead.", p.reopening())
+	default:
+		advice := "Choose other dates or another room."
+		if from, ok := p.Room.spaced(p.booking).FreeFrom(max(p.Nights.From, p.Now.Date()), p.Nights.Nights()); ok {
+			advice = "It is available for the same length of stay from " + from.Long() + "."
+		}
+		return Errorf(NotFree, "The room is not available on some or all of the nights from %s. %s", p.Nights, advice)
+	}
+}
+
+// Cautions words the findings that a lead must check before booking. [Clearance.Warning] and [Needs.Question] word the rest.
+func (p *Placement) Cautions(found fit.Findings) []string { return p.cautions(found, false) }
+
+func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) {
+	for code := range found.Each() {
+		if code == fit.FamilyTooLarge {
+			all = append(all, fmt.Sprintf("This room sleeps %d, but %s are coming.", p.Room.Facts.capacity(),
+				plural.Count(p.Party.Needs.Heads(p.Party.People), "person", "people")))
+		} else if words, ok := fixedCautions[code]; ok {
+			all = append(all, words)
+		}
+	}
+	for _, c := range needCautions {
+		switch {
+		case !found.Has(c.code):
+		case confirmed:
+			all = append(all, c.doubt+" Check with the host, and find another room if this one is not suitable.")
+		case c.code == fit.AskSteps:
+			all = append(all, StepFreeCaution)
+		default:
+			all = append(all, c.doubt+" Ask the host first.")
+		}
+	}
+	if found.Has(fit.Noted) {
+		all = append(all, "Check that the host can meet this need: “"+strings.Join(p.Party.otherNeeds, "; ")+"”.")
+	}
+	return all
+}
+
+// fixedCautions give no reasons, because other people can see a screen over a shoulder.
+var fixedCautions = map[fit.Findings]string{
+	fit.Avoided:        "Ask a coordinator before you place this guest with this host again.",
+	fit.TurnedDown:     "An earlier request or booking for this guest in this room was declined or ended.",
+	fit.HostAway:       "The host recently said that they are not available.",
+	fit.WomenOnly:      "This home is for women only. Check that everyone in the booking is a woman.",
+	fit.SharedBathroom: "The guest needs their own bathroom, but this room’s bathroom is shared.",
+}
+
+var needCautions = []struct {
+	need  Needs
+	code  fit.Findings
+	doubt string
+}{
+	{NeedStepFree, fit.AskSteps, "The guest needs a step-free home, but this home may have steps."},
+	{NeedNoPets, fit.AskPets, "The guest needs a home without pets, but this home may have pets."},
+	{NeedNoSmoking, fit.AskSmoking, "The guest needs a smoke-free home, but someone in this home may smoke."},
+	{NeedWomenOnly, fit.AskWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
+}

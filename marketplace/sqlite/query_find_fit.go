@@ -1,0 +1,148 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/visibility"
+)
+
+// Commands look for these at run time.
+var (
+	_ interface {
+		HostAwayUntil(r *marketplace.Room) (marketplace.Date, error)
+	} = helpIndex{}
+	_ interface {
+		Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error)
+	} = safety.Guards{}
+)
+
+// background is what a search needs, besides a room's row, to check a placement.
+type background struct {
+	party   marketplace.Party
+	away    map[marketplace.ID]marketplace.Date
+	avoided map[marketplace.ID][]marketplace.ID
+	history map[marketplace.ID]bool // the rooms whose bookings matter, which are folded
+}
+
+// readBackground reads nothing for someone who may not see stays, or the results would show where a guest has been.
+func (f *finder) readBackground(ctx context.Context) (err error) {
+	if !f.seesAll(visibility.Stays) {
+		return nil
+	}
+	if f.away, err = f.hostsAway(ctx, nil); err != nil {
+		return err
+	}
+	v := trialView{ctx, f.asking}
+	var rooms, requested []marketplace.ID
+	if len(f.search.For) > 0 {
+		if f.party, err = marketplace.ReadParty(v, f.search.For); err != nil {
+			return err
+		}
+		if f.avoided, err = (safety.Guards{}).Avoided(v); err != nil {
+			return err
+		}
+		rooms, err = f.ids(ctx, `SELECT r.id FROM json_each(?) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value)
+			CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room`, list(f.search.For))
+	}
+	if err == nil && f.search.Suggest {
+		f.args[guestsArg] = max(f.search.Guests, f.party.Needs.Heads(f.party.People), 1)
+		requested, err = f.ids(ctx, `SELECT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
+			WHERE b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?)`, f.now)
+	}
+	f.history = map[marketplace.ID]bool{}
+	for _, id := range slices.Concat(rooms, requested) {
+		f.history[id] = true
+	}
+	return err
+}
+
+const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features, r.bathroom, r.bed, r.supply, r.host_org, ifnull(r.host, r.owner), r.pending, r.photo,
+	r.home, r.min_nights, r.max_nights, t.value, max(r.guests, 1),
+	(SELECT count(*) FROM booking b WHERE b.room = r.room AND b.starts < ?3 AND b.ends > ?4 AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?2) AND b.lead <> ?5)
+	FROM json_each(?1) j CROSS JOIN room r ON r.room = j.value LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
+	ORDER BY j.key`
+
+// addHits loads and checks candidates, and keeps those that the search wants.
+func (f *finder) addHits(ctx context.Context, batch []candidate) error {
+	rooms := make([]int64, len(batch))
+	for i, c := range batch {
+		rooms[i] = c.room
+	}
+	hits := make([]marketplace.RoomHit, 0, len(rooms))
+	places := make([]safetyrows.Room, 0, len(rooms))
+	err := f.each(ctx, findHits, []any{list(rooms), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
+		var h marketplace.RoomHit
+		var host, home marketplace.ID
+		var in marketplace.Included
+		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
+			&home, &h.MinNights, &h.MaxNights, &h.Title, &h.Sleeps, &h.Asked)
+		h.DistanceKM, h.Cell = batch[len(hits)].distance, cellOfSpot(batch[len(hits)].cell)
+		h.CapWeek, h.AvgWeek = f.capOf(h.Area, in)
+		hits = append(hits, h)
+		places = append(places, safetyrows.Room{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
+		return err
+	})
+	for i := 0; i < len(hits) && err == nil; i++ {
+		h := &hits[i]
+		if err = f.check(ctx, h, places[i]); err != nil || f.search.Suggest && h.Findings.Has(fit.NeverSuggest) {
+			continue
+		}
+		h.HostName, err = f.person(ctx, places[i].Host)
+		f.hits, f.found = append(f.hits, *h), f.found+1
+	}
+	return err
+}
+
+// check adds the findings to a room that can be requested.
+func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyrows.Room) (err error) {
+	if h.Clearance, err = f.roomClearance(ctx, row); err != nil {
+		return err
+	}
+	p := marketplace.Placement{
+		Room: &marketplace.Room{Facts: *h.Facts()}, Party: f.party, Nights: f.search.Dates, Now: f.now,
+		Clearance: h.Clearance, AwayUntil: f.away[h.Room], Avoided: slices.Concat(f.avoided[row.Host], f.avoided[h.Room]),
+	}
+	p.Nights.From = max(p.Nights.From, f.today)
+	if f.history[h.Room] {
+		if p.Room, err = (trialView{ctx, f.asking}).Room(h.Room); err != nil {
+			return err
+		}
+	}
+	h.Findings = p.Check((fit.NeverSuggest | fit.Warn) &^ fit.Requests.If(!f.search.Suggest))
+	h.HostAway = h.Findings.Has(fit.HostAway)
+	return nil
+}
+
+// HostAwayUntil is [marketplace.Room.HostAwayUntil] for all the rooms of the same home or private host.
+func (x helpIndex) HostAwayUntil(r *marketplace.Room) (marketplace.Date, error) {
+	away, err := x.a.hostsAway(x.ctx, r)
+	return away[r.ID], err
+}
+
+// fillBackground adds what [marketplace.RoomDetail.Placement] needs from other records.
+func (a *asking) fillBackground(ctx context.Context, d *marketplace.RoomDetail) error {
+	if !a.seesAll(visibility.Stays) {
+		return nil
+	}
+	avoided, err := safety.Guards{}.Avoided(trialView{ctx, a})
+	if err != nil {
+		return err
+	}
+	d.Avoided = slices.Concat(avoided[d.HostPerson()], avoided[d.ID])
+	if d.AwayUntil, err = (helpIndex{ctx, a}).HostAwayUntil(&d.Room); err != nil || d.LodgerLimit == 0 {
+		return err
+	}
+	return a.each(ctx, `SELECT b.held_from, b.held_to, b.people FROM room r CROSS JOIN booking b ON b.room = r.room
+		WHERE r.home = ? AND b.held_to > ? ORDER BY 1, 2`, []any{d.Facts.Home, a.today}, func(scan scanner) error {
+		var held marketplace.Range
+		var people int
+		err := scan(&held.From, &held.To, &people)
+		d.LodgerStays = append(d.LodgerStays, slices.Repeat([]marketplace.Range{held}, people)...)
+		return err
+	})
+}

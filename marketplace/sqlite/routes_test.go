@@ -1,0 +1,163 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/fit"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// randomScheme is hosts with their own computers, and a coordinator's guests, some of whom have dealt with them.
+type randomScheme struct {
+	*rand.Rand
+	t             *testing.T
+	c             *clock
+	lead          *sqlite.Store
+	rooms, guests []m.ID
+}
+
+func newRandomScheme(t *testing.T, seed uint64) *randomScheme {
+	s := &randomScheme{Rand: rand.New(rand.NewPCG(seed, 1)), t: t}
+	s.lead, s.c = found(t)
+	for _, needs := range []m.Needs{0, m.NeedHalalKitchen, m.NeedCouple, m.NeedWomenOnly, m.NeedOwnBathroom, m.NeedStepFree} {
+		s.guests = append(s.guests, do(t, s.lead, m.RecordArrival{
+			Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(s.c.now.AddDate(0, 0, 5+s.IntN(30))), Nights: 7 + s.IntN(20), Needs: needs},
+			Personal: m.Personal{Given: "Ada", Family: fmt.Sprint("Guest", len(s.guests))},
+		}).Began[0])
+	}
+	for _, story := range []string{"booked", "requested", "declined", "ill", "stopped", "resumed"} {
+		s.addHost(story)
+	}
+	return s
+}
+
+func (s *randomScheme) sometimes(n int) int { return n * (s.IntN(4) / 3) }
+
+// addHost adds a home with three rooms. The story happens in the first, which has no terms.
+func (s *randomScheme) addHost(story string) {
+	t, guest, limit := s.t, s.guests[s.IntN(len(s.guests))], 1+s.IntN(2)
+	switch story {
+	case "booked":
+		guest, limit = arrival(t, s.lead, s.c, "RA2"), 1
+	case "requested": // a proposal also keeps a place in the home for a request
+		guest, limit = arrival(t, s.lead, s.c, "RA2"), 2
+	}
+	host := invite(t, s.lead, s.c, t.TempDir(), "Hana "+story, "RA2", m.RoleHost)
+	even(t, s.lead, host)
+	home, first := do(t, host, m.AddHome{LodgerLimit: limit, Address: "1 " + story + " Lane"}).Began[0], len(s.rooms)
+	for i := range 3 {
+		s.rooms = append(s.rooms, do(t, host, room(func(c *m.ListRoom) {
+			f := &c.Facts
+			if f.Home, f.Guests, f.GapDays = home, 1+s.IntN(2), s.IntN(8); i > 0 {
+				f.MinNights, f.MaxNights, f.NoticeDays = s.sometimes(14), s.sometimes(18), s.sometimes(14)
+				f.Features = []m.Features{0, m.Kitchen, m.WomenOnly, m.StepFree}[s.IntN(4)]
+				f.Bathroom = []m.Bathroom{m.BathroomShared, m.BathroomPrivate}[s.IntN(2)]
+			}
+		})).Began[0])
+	}
+	even(t, s.lead, host)
+	from := m.DateOf(s.c.now) + m.Date(5+s.IntN(20))
+	booking := do(t, s.lead, m.RequestBooking{Room: s.rooms[first], Arrivals: []m.ID{guest}, Dates: m.Range{From: from, To: from + 14}}).Began[0]
+	even(t, s.lead, host)
+	switch story {
+	case "declined":
+		do(t, host, m.DeclineBooking{Booking: booking})
+	case "ill":
+		do(t, host, m.DeclineBooking{Booking: booking, Reason: m.ReasonHostUnwell})
+	case "booked", "stopped", "resumed":
+		do(t, host, m.AcceptBooking{Booking: booking})
+	}
+	even(t, s.lead, host)
+	if story == "stopped" || story == "resumed" {
+		do(t, s.lead, m.CancelBooking{Booking: booking, Side: m.SideGuest, Reason: m.ReasonSafety})
+	}
+	if story == "resumed" {
+		do(t, s.lead, safety.ResumePlacements{Subject: s.rooms[first], Note: "Investigated."})
+	}
+}
+
+func (s *randomScheme) allows(c m.Command) bool {
+	return s.lead.WithView(s.t.Context(), func(v m.View) error {
+		_, err := c.Decide(v)
+		return err
+	}) == nil
+}
+
+func hasRoom(hits []m.RoomHit, room m.ID) bool {
+	return slices.ContainsFunc(hits, func(h m.RoomHit) bool { return h.Room == room })
+}
+
+// compareRoutes asks every route about every room for one guest, and returns all that was found.
+func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (seen fit.Findings) {
+	t, ctx, guests := s.t, s.t.Context(), []m.ID{p.Arrival}
+	search := m.RoomSearch{Dates: p.Stay, For: guests, Guests: 1}
+	listed := sure(s.lead.FindRooms(ctx, search))
+	search.Suggest = true
+	suggested := sure(s.lead.FindRooms(ctx, search))
+	search.Limit = 1
+	expect.Equal(t, sure(s.lead.FindRooms(ctx, search)), suggested[:min(1, len(suggested))], "the limit comes last")
+	for i, id := range s.rooms {
+		page := sure(s.lead.RoomDetail(ctx, id))
+		found := page.Placement(p.Stay, market.Now, &p.ArrivalRow).Check(fit.All &^ fit.Listing)
+		alone := *market
+		alone.People = []cohort.Person{p}
+		alone.Rooms = slices.DeleteFunc(slices.Clone(market.Rooms), func(r cohort.Room) bool { return r.ID != id })
+		whole, _, _ := alone.Propose(ctx, cohort.Choice{}, nil).Counts()
+		can, should := !found.Has(fit.Refuse), !found.Has(fit.Refuse|fit.NeverSuggest)
+		expect.Equal(t, map[string]bool{
+			"search": hasRoom(listed, id), "suggestion": hasRoom(suggested, id), "proposal": whole == 1,
+			"request": s.allows(m.RequestBooking{Room: id, Arrivals: guests, Dates: p.Stay}),
+			"reserve": s.allows(m.CallHosts{Arrivals: guests, Nights: p.Stay, Rooms: []m.ID{{1}, id}}),
+		}, map[string]bool{"search": can, "request": can, "suggestion": should, "proposal": should, "reserve": should},
+			fmt.Sprintf("%s in room %d, with findings %b", p.Name, i, found))
+		seen |= found
+	}
+	return seen
+}
+
+func TestEveryRouteAgreesWhichRoomsWillDo(t *testing.T) {
+	var seen fit.Findings
+	for seed := range uint64(3) {
+		s := newRandomScheme(t, seed)
+		market := sure(s.lead.Market(t.Context()))
+		for _, p := range market.People {
+			if slices.Contains(s.guests, p.Arrival) {
+				seen |= s.compareRoutes(market, p)
+			}
+		}
+	}
+	const drawn = fit.Stopped | fit.TooShort | fit.TooLong | fit.TooSoon | fit.Taken | fit.NoGap | fit.HomeFull | fit.Avoided |
+		fit.TurnedDown | fit.HostAway | fit.Mismatch | fit.AskedByOthers | fit.AskKitchen
+	expect.Equal(t, drawn&^seen, 0, "findings that never came up")
+}
+
+func TestOnlyReadersOfAnIncidentAreWarnedOfItsHost(t *testing.T) {
+	h := newPlacement(t, m.RoleHost|m.RoleLead)
+	h.feelsUnsafe()
+	do(t, h.coordinator, safety.ResumePlacements{Subject: h.room, Note: "Investigated."})
+	h.share()
+	for s, knows := range map[*sqlite.Store]bool{h.lead: true, h.other: false, h.host: false} {
+		hits := sure(s.FindRooms(t.Context(), m.RoomSearch{For: []m.ID{h.guest}}))
+		expect.Equal(t, hits[0].Findings.Has(fit.Avoided), knows)
+		expect.Equal(t, len(sure(s.RoomDetail(t.Context(), h.room)).Avoided) > 0, knows)
+	}
+}
+
+func TestABedInAStoppedRoomIsNotCounted(t *testing.T) {
+	h := newPlacement(t, m.RoleHost|m.RoleLead)
+	h.feelsUnsafe()
+	for s, knows := range map[*sqlite.Store]bool{h.lead: true, h.host: false} {
+		lacksBed := func(r m.GapRow) bool { return slices.Contains(r.Missing(), m.WantBed) }
+		expect.Equal(t, slices.ContainsFunc(sure(s.Gaps(t.Context(), m.GapFilter{})).Rows, lacksBed), knows)
+		expect.Equal(t, sure(s.ArrivalDetail(t.Context(), h.guest)).BedGap.Kind == m.GapBed, knows)
+		beds := sure(s.BedForecast(t.Context()))
+		expect.Equal(t, []bool{beds.Rooms == 0, len(beds.Booked) == 0, len(beds.Needed) == 1}, []bool{knows, knows, knows})
+	}
+}

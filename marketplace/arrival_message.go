@@ -219,6 +219,14 @@ func IsAnswerAboutRoom(fields map[Field]string) bool {
 	return m.Topic == MessageAgreed || m.Topic == MessageMove
 }
 
+// IsKeptFromHosts reports whether sealed fields record a guest's email that may be about how her stay is going. Good
+// news is kept from her hosts too, so that silence tells them nothing.
+func IsKeptFromHosts(fields map[Field]string) bool {
+	key, _, _ := strings.Cut(fields[fieldTick], " ")
+	m, _ := parseMessageKey(key)
+	return slices.Contains([]MessageTopic{MessageAgreed, MessageMove, MessageWell, MessageTalk, MessageCall}, m.Topic)
+}
+
 // describeMessage words the tick of a message for the person who sent it.
 func describeMessage(m ArrivalMessage, t *StepTicked) string {
 	what := map[StepState]string{StepPlanned: "saved", StepDone: "followed up", StepOpen: "marked as not followed up"}[t.State]

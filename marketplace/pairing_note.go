@@ -290,7 +290,7 @@ func hostsOf(v View, arrival ID) (hosts []ID, _ error) {
 			if err != nil {
 				return nil, err
 			}
-			hosts = append(hosts, room.Facts.Host)
+			hosts = append(hosts, room.HostPerson())
 		}
 	}
 	return hosts, nil

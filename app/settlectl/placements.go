@@ -14,6 +14,8 @@ type placementsCmd struct {
 	Resume  placementsResumeCmd  `cmd:"" help:"Resume placements. Only coordinators can do this. Type a note when asked, or send it to standard input."`
 	Stopped placementsStoppedCmd `cmd:"" help:"List the people and rooms whose placements are stopped."`
 	Resumed placementsResumedCmd `cmd:"" help:"List the stops that have ended, with their notes. Only coordinators can see these."`
+
+	ConfirmComputer placementsConfirmCmd `cmd:"" help:"Confirm that a lead really has the computer that a stopped or reported person added for them."`
 }
 
 // subjectArg is the person or room that a stop is about.
@@ -203,6 +205,28 @@ func (placementsResumedCmd) Run(e *env) error {
 			for _, r := range all {
 				p.f("%s  %s resumed placements with %s\n%s\n", r.At, line(r.ByName), line(r.Name), paragraph(r.Note, "  "))
 			}
+		})
+	})
+}
+
+type placementsConfirmCmd struct {
+	Person string `arg:"" help:"The ID of the lead or coordinator. You can enter just the first 6 characters."`
+}
+
+// Run confirms their computers.
+func (c *placementsConfirmCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.person(s, c.Person)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, safety.ConfirmComputers{Person: id}); err != nil {
+			return err
+		}
+		return e.answer(struct {
+			Person string `json:"person"`
+		}{id.String()}, func(p *paper) {
+			p.f("The computer has been confirmed. It will get the records when it next connects.\n")
 		})
 	})
 }

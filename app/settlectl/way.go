@@ -160,6 +160,8 @@ func commandLine(c marketplace.Command) string {
 		if c.To == marketplace.RoomSuspended {
 			return words("listing suspend", short(c.Room), "--reason "+c.Reason.String())
 		}
+	case safety.ConfirmComputers:
+		return words("placements confirm-computer", short(c.Person))
 	case safety.TakeIncident:
 		return words("incident take", short(c.Incident))
 	case marketplace.ChangeRoom:

@@ -130,6 +130,8 @@ func question(w marketplace.Way) (Question, bool) {
 		return q, c.To == marketplace.RoomSuspended
 	case marketplace.TakeBackPairing:
 		q.Body = "The volunteer will be told that they are no longer needed for this person."
+	case safety.ConfirmComputers:
+		q.Body = "The computer will be able to read incidents, stops and guests’ details. You cannot undo this."
 	case match.StopSearch:
 		q.Body = "Unanswered requests will be withdrawn and nobody else will be asked."
 	case marketplace.TakeOffer:
@@ -176,6 +178,8 @@ func doneToast(c marketplace.Command) string {
 			return "The unanswered call has been removed."
 		}
 		return "You have recorded that nobody answered."
+	case safety.ConfirmComputers:
+		return "The computer has been confirmed."
 	case accesslog.MarkRead:
 		return "The task has been marked as read."
 	case marketplace.WithdrawBooking:

@@ -109,7 +109,17 @@ func (f looking) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 func (d *Device) look(f looking) {
 	if d.store == nil {
 		f(d.View())
-	} else if _, err := d.store.Do(context.Background(), f); err != nil {
+		return
+	}
+	var broken any // a panic inside a command would leave the store locked, and the test hanging
+	_, err := d.store.Do(context.Background(), looking(func(v marketplace.View) {
+		defer func() { broken = recover() }()
+		f(v)
+	}))
+	if broken != nil {
+		panic(broken)
+	}
+	if err != nil {
 		d.world.tb.Fatalf("looking into a store: %v", err)
 	}
 }

@@ -2,6 +2,7 @@ package markettest
 
 import (
 	"reflect"
+	"regexp"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -89,11 +90,16 @@ func (y *year) checkDisplaced(c *colleague, affairs marketplace.Affairs, stopped
 	}
 }
 
-// checkHidden checks that a colleague can open no part of a stop, an incident or a guest's answers about themselves.
+var onlyIDs = regexp.MustCompile(`^(order|([0-9a-f]{16,}(:\d+)?\s?)*)$`)
+
+// checkHidden checks that a colleague can read no words of a stop, an incident or a guest's answers about themselves.
 func (y *year) checkHidden(c *colleague, w Written, opened []string) {
 	note, ok := w.Entry.Fact.(*marketplace.LeadsNoted)
 	if !ok || y.hidden[w.Entry.Subject] != c && y.hidden[note.Thread] != c {
 		return
+	}
+	if len(note.Readers) == 0 { // it tells their computer what not to show
+		opened = slices.DeleteFunc(opened, onlyIDs.MatchString)
 	}
 	forDevice := slices.ContainsFunc(w.Private.Seal, func(s marketplace.Seal) bool { return slices.Contains(s.Devices, c.d.ID) })
 	if len(opened) > 0 || forDevice || w.Entry.Ref.Device == c.d.ID {

@@ -114,6 +114,8 @@ type Attention struct {
 
 	OlderComputers []string // for a coordinator, while there are stops: the leads who have one, by name
 
+	Unconfirmed []marketplace.ID // see [ConfirmComputers]
+
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
 }
@@ -155,7 +157,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 		if !isStaff(d.me) {
 			return a, nil
 		}
-		a.Incidents, a.Awaited = d.incidentsDue(orgs), d.stops().awaited
+		a.Incidents, a.Awaited, a.Unconfirmed = d.incidentsDue(orgs), d.stops().awaited, d.unconfirmedOwners()
 		a.Displaced = slices.DeleteFunc(d.displaced(), func(x Displaced) bool {
 			return !slices.Contains(orgs, x.Org) && !(x.Unseen && d.isCoordinator())
 		})

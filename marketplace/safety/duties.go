@@ -24,7 +24,7 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 			d.stopOtherRecords()
 		}
 		if changes.Members || len(changed[safetyrows.Incidents]) > 0 {
-			d.keepIncidents()
+			d.eachUnsharedIncident(d.copyForNewReaders)
 		}
 		if changes.Members || changes.PlainConcern {
 			d.raiseOlderConcerns()
@@ -110,14 +110,14 @@ func (d *desk) hideIncidents(c *cover) {
 	}
 }
 
-// keepIncidents passes incidents on to new readers. It decrypts only those that someone lacks.
-func (d *desk) keepIncidents() {
+// eachUnsharedIncident visits the incidents that some reader lacks.
+func (d *desk) eachUnsharedIncident(visit func(t *thread, read []*event, hidden []marketplace.ID)) {
 	for _, t := range d.threads(marketplace.NoteIncident, marketplace.ID{}) {
 		if !d.actsFor(d.me, t.org) || !d.anyLacking(t) {
 			continue
 		}
 		if x := d.readIncident(t); x != nil && !x.reporterOnly {
-			d.copyForNewReaders(t, x.read, x.hidden)
+			visit(t, x.read, x.hidden)
 		}
 	}
 }

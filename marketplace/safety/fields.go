@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"encoding/hex"
 	"strconv"
 	"strings"
 
@@ -42,6 +43,10 @@ const (
 	fieldChecks marketplace.Field = 170 // a line each
 
 	fieldReason marketplace.Field = 175 // a private reason, beside its plain code in the same entry
+
+	fieldSeen      marketplace.Field = 176 // see keptaway.Seen
+	fieldSent      marketplace.Field = 177 // a receipt for each order
+	fieldComputers marketplace.Field = 178 // a line each
 )
 
 // The values of fieldAct.
@@ -54,6 +59,7 @@ const (
 	actHide   = "hide"
 
 	actCover  = "cover" // begins or widens a stop
+	actOrder  = "order"
 	actResume = "resume"
 
 	actAnswers = "answers"
@@ -76,6 +82,23 @@ func (f fields) ids(field marketplace.Field) (all []marketplace.ID) {
 		}
 	}
 	return all
+}
+
+func (f fields) devices(field marketplace.Field) (all []marketplace.DeviceID) {
+	for _, line := range f.lines(field) {
+		if key, err := hex.DecodeString(line); err == nil && len(key) == len(marketplace.DeviceID{}) {
+			all = append(all, marketplace.DeviceID(key))
+		}
+	}
+	return all
+}
+
+func deviceLines(all []marketplace.DeviceID) string {
+	var lines []string
+	for _, id := range all {
+		lines = append(lines, hex.EncodeToString(id[:]))
+	}
+	return strings.Join(lines, "\n")
 }
 
 func (f fields) number(field marketplace.Field) uint64 {

@@ -35,6 +35,7 @@ func (d *desk) addEvent(x *incident, content fields) {
 			d.copyEvent(x.thread, e, until, d.readersOf(x.thread), x.hidden)
 		}
 	}
+	content[fieldGuests] = idLines(x.guests...) // so that the store leaves out whoever is kept from them
 	d.add(x.thread, until, x.hidden, content)
 }
 

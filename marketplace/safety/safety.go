@@ -51,6 +51,8 @@ type desk struct {
 	merged    *marketplace.Merges                     // see merges
 	addresses map[marketplace.ID]string               // see addressOf
 	checked   map[marketplace.ID][]*marketplace.Entry // see readAllApprovals
+
+	confirming marketplace.ID // see ConfirmComputers
 }
 
 // Unwrap is for [marketplace.ViewAs].

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -16,6 +17,9 @@ type stop struct {
 	read     []*event
 	by       marketplace.ID
 	since    marketplace.Instant
+
+	guests map[marketplace.ID]keptaway.Seen // whom it protects
+	sent   []string                         // see sendOrder
 }
 
 // subject returns the person whom a stop is about or, for a room without a private host, the room.
@@ -82,7 +86,7 @@ func (l *stopList) add(s *stop) {
 }
 
 func (d *desk) readStop(t *thread) *stop {
-	s := &stop{thread: t}
+	s := &stop{thread: t, guests: map[marketplace.ID]keptaway.Seen{}}
 	for _, x := range t.events {
 		if factOf(x.entries[0]).Open != marketplace.SwitchKept || !d.openEvent(x) || x.fields[fieldAct] != actCover {
 			continue
@@ -92,6 +96,7 @@ func (d *desk) readStop(t *thread) *stop {
 		}
 		s.read = append(s.read, x)
 		s.merge(x.fields)
+		s.readGuests(x.fields)
 		if at := x.clock.Instant(); s.since.IsZero() || at < s.since {
 			s.by, s.since = x.by, at
 		}

@@ -176,7 +176,7 @@ func (d *desk) write(fact marketplace.LeadsNoted, readers []reader, hidden []mar
 	}
 	var seals []marketplace.Seal
 	size := 0
-	for _, r := range readers {
+	for _, r := range d.withoutAddedBy(hidden, readers) {
 		for devices := range slices.Chunk(r.devices, keysInASeal/2) {
 			keys := len(devices) + 2 // and their owner's ring or, failing that, a recovery key
 			full := len(seals) == 0 || keysIn(seals[len(seals)-1])+keys > keysInASeal
@@ -253,7 +253,7 @@ func (d *desk) anyLacking(t *thread) bool {
 // copyForNewReaders drafts the events for the computers that have joined since they were written.
 func (d *desk) copyForNewReaders(t *thread, events []*event, hidden []marketplace.ID) {
 	for _, x := range events {
-		if readers := d.lacking(t, x); len(readers) > 0 {
+		if readers := d.withoutAddedBy(hidden, d.lacking(t, x)); len(readers) > 0 {
 			d.copyEvent(t, x, x.until, readers, hidden)
 		}
 	}

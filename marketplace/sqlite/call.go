@@ -56,6 +56,9 @@ func (w *logWriter) callDuties(ctx context.Context) ([]sealedDraft, error) {
 	if err := w.t.projectGaps(ctx); err != nil { // wakes the calls
 		return nil, err
 	}
+	if err := w.leaveCallsToOthers(ctx); err != nil {
+		return nil, err
+	}
 	var refusal error
 	batch := marketplace.Batch{Each: func(_ int, _ []marketplace.Draft, err error) { refusal = cmp.Or(refusal, err) }}
 	again := map[int64]*marketplace.Instant{}
@@ -96,7 +99,11 @@ func (w *logWriter) sealDuties(ctx context.Context, drafts []marketplace.Draft) 
 	if w.t.Durability == db.Lazy {
 		return nil, errNeedsDurable // fail early, before the cost of sealing
 	}
-	private, err := w.sealer.private(ctx, drafts...)
+	drafts, limits, err := w.allowedDuties(ctx, drafts)
+	if err != nil {
+		return nil, err
+	}
+	private, err := w.sealer.private(ctx, drafts, limits)
 	if err != nil {
 		return nil, err
 	}

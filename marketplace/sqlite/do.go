@@ -40,6 +40,9 @@ func (s *Store) do(ctx context.Context, c marketplace.Command, last func(*tx, ma
 			return err
 		}
 		v := &view{ctx: ctx, t: t, w: w}
+		if v.mask, err = t.asking(w.actor).maskForUser(ctx); err != nil {
+			return err
+		}
 		drafts, err := safety.Guards{}.Guard(c).Decide(v)
 		if err = errors.Join(err, v.err); err != nil {
 			return err

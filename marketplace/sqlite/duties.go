@@ -59,16 +59,7 @@ func (w *logWriter) performAll(ctx context.Context) error {
 		return err
 	}
 	for range maxDutyRounds {
-		due, err := w.duties(ctx)
-		if err == nil && len(due) == 0 {
-			due, err = w.safetyDuties(ctx)
-		}
-		if err == nil && len(due) == 0 {
-			due, err = w.callDuties(ctx)
-		}
-		if err == nil && len(due) == 0 {
-			due, err = w.helpDuties(ctx)
-		}
+		due, err := w.nextDuties(ctx)
 		if err != nil {
 			return err
 		}
@@ -84,6 +75,17 @@ func (w *logWriter) performAll(ctx context.Context) error {
 		}
 	}
 	return w.noteFailedDuty(ctx, "There were too many automatic changes to make at once.")
+}
+
+// nextDuties returns the first kind of duty that has anything due.
+func (w *logWriter) nextDuties(ctx context.Context) ([]sealedDraft, error) {
+	kinds := []func(context.Context) ([]sealedDraft, error){w.keptAwayDuties, w.duties, w.safetyDuties, w.callDuties, w.helpDuties}
+	for _, kind := range kinds {
+		if due, err := kind(ctx); err != nil || len(due) > 0 {
+			return due, err
+		}
+	}
+	return nil, nil
 }
 
 // perform writes duties and reports whether all of them are in effect.

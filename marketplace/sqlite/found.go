@@ -118,7 +118,7 @@ func (s *Store) begin(ctx context.Context, f marketplace.Founding, keep func(sys
 	return s.writeFirst(ctx, f, func(t *tx, w *logWriter) error {
 		var founding oplog.Link
 		drafts := marketplace.FoundingDrafts(f)
-		private, err := w.sealer.private(ctx, drafts...)
+		private, err := w.sealCommand(ctx, drafts)
 		if err != nil {
 			return err
 		}

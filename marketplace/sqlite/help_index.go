@@ -28,9 +28,14 @@ type helpIndex trialView
 
 func (v trialView) HelpIndex() marketplace.HelpIndex { return helpIndex(v) }
 
-func (v *view) HelpIndex() marketplace.HelpIndex {
-	now := marketplace.InstantOf(v.t.now)
-	return helpIndex{v.ctx, &asking{querier: v.t, s: v.t.s, sys: v.t.sys, me: v.w.actor, self: v.t.meta.self, now: now, today: now.Date(), orgs: map[string]string{}}}
+func (v *view) HelpIndex() marketplace.HelpIndex { return v.index() }
+
+func (v *view) index() helpIndex { return helpIndex{v.ctx, v.t.asking(v.w.actor)} }
+
+// asking returns a query on the transaction.
+func (t *tx) asking(me marketplace.Actor) *asking {
+	now := marketplace.InstantOf(t.now)
+	return &asking{querier: t, s: t.s, sys: t.sys, me: me, self: t.meta.self, now: now, today: now.Date(), orgs: map[string]string{}}
 }
 
 func (x helpIndex) OffersBy(person marketplace.ID) ([]marketplace.ID, error) {

@@ -233,7 +233,14 @@ func (s *Store) unsealRow(ctx context.Context, q querier, row int64, author mark
 		return map[marketplace.Field]string{}, err
 	}
 	fields = unseal(p, author, keys)
-	later.open(p, author, fields)
+	if len(fields) == 0 && isLabelled(p) {
+		if later.passed, err = s.readPassedKeys(ctx, q); err != nil {
+			return nil, err
+		}
+	}
+	if later.open(p, author, fields); len(fields) == 0 && isLabelled(p) {
+		return fields, nil // not cached, because its key may still be passed
+	}
 	if t, writing := q.(*tx); !writing || t.unchanged() { // otherwise the entry may be rolled back
 		s.fields.put(at, fields)
 	}
@@ -290,8 +297,14 @@ func (s *Store) openable(ctx context.Context, q querier, row int64) (oplog.Priva
 	}
 	actor, _ := sys.ActorOf(s.Device())
 	former, present := leadsRings(sys, actor)
+	var meantFor []oplog.RingID
+	for _, a := range labelOf(p).For {
+		if r, ok := sys.RingFor(a); ok {
+			meantFor = append(meantFor, ringID(&r))
+		}
+	}
 	names := func(box oplog.SealedBox, rings []oplog.RingID) bool {
-		return slices.ContainsFunc(box.Rings, func(id oplog.RingID) bool { return slices.Contains(rings, id) })
+		return slices.ContainsFunc(rings, func(id oplog.RingID) bool { return slices.Contains(box.Rings, id) || slices.Contains(meantFor, id) })
 	}
 	left := func(box oplog.SealedBox) bool { return names(box, former) && !names(box, present) }
 	if org, _, _ := strings.Cut(p.Text[uint(marketplace.FieldConfidants)], " "); org != "" {

@@ -282,15 +282,9 @@ func (c *laterComputer) keysDue(ctx context.Context, a *asking, messages []int64
 	if err != nil {
 		return nil, err
 	}
-	earlier, err := keysPassedTo(ctx, a.querier, c.ID)
+	passed, err := sumsPassedTo(ctx, a.querier, c.ID)
 	if err != nil {
 		return nil, err
-	}
-	passed := map[boxSum]bool{}
-	for _, e := range earlier {
-		for _, sum := range e.entry.Fact.(*marketplace.KeysPassed).Sums {
-			passed[sum] = true
-		}
 	}
 	keys, err := fileKeys(ctx, a, rows, passed, func(box oplog.SealedBox) bool { return c.lacks(box.Rings) })
 	if err == nil && len(keys) > 0 { // only then, because finding messages means trying many letters
@@ -303,7 +297,18 @@ func (c *laterComputer) keysDue(ctx context.Context, a *asking, messages []int64
 		return nil, err
 	}
 	more, err := fileKeys(ctx, a, messages, passed, func(oplog.SealedBox) bool { return true })
-	return c.drafts(append(keys, more...)), err
+	return passKeys(c.Device, append(keys, more...)), err
+}
+
+func sumsPassedTo(ctx context.Context, q querier, device marketplace.DeviceID) (map[boxSum]bool, error) {
+	earlier, err := keysPassedTo(ctx, q, device)
+	passed := map[boxSum]bool{}
+	for _, e := range earlier {
+		for _, sum := range e.entry.Fact.(*marketplace.KeysPassed).Sums {
+			passed[sum] = true
+		}
+	}
+	return passed, err
 }
 
 func (c *laterComputer) conversations(ctx context.Context, a *asking) (rows []int64, _ error) {
@@ -381,7 +386,7 @@ func fileKeys(ctx context.Context, a *asking, rows []int64, passed map[boxSum]bo
 	return found, nil
 }
 
-func (c *laterComputer) drafts(keys []passedKey) (due []marketplace.Draft) {
+func passKeys(c *marketplace.Device, keys []passedKey) (due []marketplace.Draft) {
 	for some := range slices.Chunk(keys, marketplace.MaxKeysPassed) {
 		fact, lines := &marketplace.KeysPassed{Person: c.Person, Device: c.ID}, make([]string, len(some))
 		for i, k := range some {

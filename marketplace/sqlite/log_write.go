@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -54,7 +55,7 @@ func (t *tx) openLog(ctx context.Context, self *identity.Device) (*logWriter, er
 // the command misses causes a refusal, not an entry without effect.
 func (w *logWriter) writeDrafts(ctx context.Context, drafts []marketplace.Draft) (marketplace.Receipt, error) {
 	var r marketplace.Receipt
-	private, err := w.sealer.private(ctx, drafts...)
+	private, err := w.sealCommand(ctx, drafts)
 	if err != nil {
 		return r, err
 	}
@@ -236,6 +237,7 @@ func (t *tx) addPrivate(ctx context.Context, row int64, l *oplog.Link, text map[
 // addText stores the class A text of a private part.
 func (t *tx) addText(row int64, text map[uint]string) error {
 	for field, value := range text {
+		t.safety.Labelled = t.safety.Labelled || field == uint(keptaway.FieldLabel)
 		if err := t.queue(textInsert, row, int64(field), value); err != nil {
 			return err
 		}

@@ -78,11 +78,11 @@ func (r row) convert() error {
 }
 
 // resolveRefs replaces refs with row ids.
-func (r row) resolveRefs(ctx context.Context, t *tx) error {
+func (r row) resolveRefs(ctx context.Context, q querier) error {
 	for i, a := range r {
 		switch a := a.(type) {
 		case marketplace.Ref:
-			entry, err := entryRow(ctx, t, a)
+			entry, err := entryRow(ctx, q, a)
 			if err != nil {
 				return err
 			}
@@ -91,7 +91,7 @@ func (r row) resolveRefs(ctx context.Context, t *tx) error {
 			entries := make([]int64, len(a))
 			for k, ref := range a {
 				var err error
-				if entries[k], err = entryRow(ctx, t, ref); err != nil {
+				if entries[k], err = entryRow(ctx, q, ref); err != nil {
 					return err
 				}
 			}

@@ -10,8 +10,12 @@ import (
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
-var arrivals = newProjection("arrival", "arrival", "arrival", "id", "org", "site", "staff_group", "route", "at", "airport", "nights", "needs", "budget", "closed",
-	"last_entry", "import_key", "lands_since", "airport_since", "alias_entry", "arranged", "lead", "pastoral", "begun")
+var arrivalColumnNames = []string{
+	"arrival", "id", "org", "site", "staff_group", "route", "at", "airport", "nights", "needs", "budget", "closed",
+	"last_entry", "import_key", "lands_since", "airport_since", "alias_entry", "arranged", "lead", "pastoral", "begun",
+}
+
+var arrivals = newProjection("arrival", "arrival", arrivalColumnNames...)
 
 var apartInsert = db.NewInsert("apart", "last", "field", "entry")
 
@@ -57,15 +61,19 @@ func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketpla
 			return err
 		}
 	}
+	return arrivals.write(ctx, t, isNew, arrivalValues(a.id, arrival))
+}
+
+func arrivalValues(number int64, arrival *marketplace.Arrival) row {
 	var arranged strings.Builder
 	for _, x := range arrival.Arranged {
 		fmt.Fprintf(&arranged, "%d %d %d\n", x.Gap, x.Days.From, x.Days.To)
 	}
 	f := &arrival.Facts
-	return arrivals.write(ctx, t, isNew, row{
-		a.id, a.subject, f.Org, f.Site, f.Group, f.Route, f.At, f.Airport, f.Nights, f.Needs, f.Budget, arrival.Closed, arrival.Last, orNull(f.Import),
+	return row{
+		number, arrival.ID, f.Org, f.Site, f.Group, f.Route, f.At, f.Airport, f.Nights, f.Needs, f.Budget, arrival.Closed, arrival.Last, orNull(f.Import),
 		arrival.LandsSince, arrival.AirportSince, arrival.AliasIn(), arranged.String(), orNull(arrival.Lead()), orNull(arrival.Pastoral()), arrival.JourneyBegun(),
-	})
+	}
 }
 
 // replan marks these arrivals, so that their gaps are recomputed before the commit.

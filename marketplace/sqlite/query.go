@@ -63,6 +63,7 @@ type asking struct {
 	folded    map[marketplace.ID]*marketplace.Arrival // see foldArrivals
 	reasonsIn map[marketplace.ID]*marketplace.Offer   // see offerForReasons
 	safety    *safetyCache
+	mask      *mask
 }
 
 // ask runs f on one consistent snapshot of the store. It refuses on a computer that has been removed.
@@ -71,7 +72,11 @@ func (s *Store) ask(ctx context.Context, f func(a *asking) error) error {
 		if a.removed {
 			return visibility.ErrRemoved
 		}
-		return f(a)
+		m, err := a.maskForUser(ctx)
+		if err != nil {
+			return err
+		}
+		return f(a.behind(m))
 	})
 }
 
@@ -87,7 +92,7 @@ func (s *Store) askEvenIfRemoved(ctx context.Context, f func(a *asking) error) e
 			return err
 		}
 		if r, ok := q.(reader); ok {
-			q = reader{r.Conn, sys, m.members}
+			q = reader{Conn: r.Conn, sys: sys, members: m.members}
 		}
 		now := marketplace.InstantOf(s.now())
 		a := &asking{
@@ -247,6 +252,7 @@ type reader struct {
 	*db.Conn
 	sys     *marketplace.System // of the snapshot, once it has been read
 	members int64               // the revision of sys
+	mask    *mask
 }
 
 // readers is the pool of read-only connections.
@@ -266,7 +272,7 @@ func (r reader) each(ctx context.Context, query string, args []any, f func(scan 
 		return err
 	}
 	rows := 0
-	return r.Each(query, args, func(scan scanner) error {
+	return r.Each(r.mask.apply(query), args, func(scan scanner) error {
 		if rows++; rows%rowsBetween == 0 {
 			if err := ctx.Err(); err != nil {
 				return err
@@ -293,6 +299,7 @@ func (a *asking) fold(ctx context.Context, id marketplace.ID, kind marketplace.A
 	}
 	f := foldEntries(a.sys, kind, entries)
 	a.hideConcerns(&f)
+	a.mask.hideGuests(&f)
 	return f, nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
 )
 
 // DueEmails returns what this device must send now. That is nothing unless it is its trust's named node. began is when
@@ -17,15 +18,8 @@ func (s *Store) DueEmails(ctx context.Context, began marketplace.Instant) (all [
 		if !a.isNamedNode() {
 			return nil
 		}
-		people, err := a.recipients(ctx, a.orgCodes(a.me.Org))
-		if err == nil {
-			began, err = a.firstEmail(ctx, began)
-		}
-		if err == nil {
-			people, err = a.addPrompts(ctx, people, began)
-		}
-		if err == nil {
-			all, err = notice.Emails(trialView{ctx, a}, people, began)
+		if began, err = a.firstEmail(ctx, began); err == nil {
+			all, err = a.maskedEmails(ctx, began)
 		}
 		if err != nil {
 			return err
@@ -35,6 +29,46 @@ func (s *Store) DueEmails(ctx context.Context, began marketplace.Instant) (all [
 		return err
 	})
 	return all, err
+}
+
+// maskedEmails writes each person's emails from what their own pages would show.
+func (a *asking) maskedEmails(ctx context.Context, began marketplace.Instant) (all []notice.Email, _ error) {
+	emails, err := a.emails(ctx, began)
+	if err != nil || len(emails) == 0 {
+		return nil, err
+	}
+	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
+	if err != nil {
+		return nil, err
+	}
+	rewritten := map[marketplace.ID]bool{}
+	for _, e := range emails {
+		switch m, err := a.maskFor(ctx, rule, marketplace.Actor{Person: e.Person}); {
+		case err != nil:
+			return nil, err
+		case m == nil:
+			all = append(all, e)
+		case !rewritten[e.Person]:
+			theirs, err := a.behind(m).emails(ctx, began)
+			if err != nil {
+				return nil, err
+			}
+			rewritten[e.Person] = true
+			all = append(all, slices.DeleteFunc(theirs, func(x notice.Email) bool { return x.Person != e.Person })...)
+		}
+	}
+	return all, nil
+}
+
+func (a *asking) emails(ctx context.Context, began marketplace.Instant) ([]notice.Email, error) {
+	people, err := a.recipients(ctx, a.orgCodes(a.me.Org))
+	if err == nil {
+		people, err = a.addPrompts(ctx, people, began)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return notice.Emails(trialView{ctx, a}, people, began)
 }
 
 // contactEmails returns the emails about recent changes of contact details at the node's trust.

@@ -28,7 +28,7 @@ func (a *asking) foldArrivals(ctx context.Context, people []traveller) error {
 	var changed []foldKey
 	var rows []int64
 	for _, p := range people {
-		if kept, _ := a.s.keptFolds.get(p.id); kept.foldKey == p.foldKey {
+		if kept, _ := a.keptFolds().get(p.id); kept.foldKey == p.foldKey {
 			a.folded[p.id] = kept.arrival
 		} else {
 			changed, rows = append(changed, p.foldKey), append(rows, p.row)
@@ -48,7 +48,7 @@ func (a *asking) foldArrivals(ctx context.Context, people []traveller) error {
 	for i, key := range changed {
 		sortEntries(entries[i])
 		a.folded[key.id], _ = marketplace.FoldArrival(a.sys, foldable(entries[i]))
-		a.s.keptFolds.put(key.id, keptFold{foldKey: key, arrival: a.folded[key.id]})
+		a.keptFolds().put(key.id, keptFold{foldKey: key, arrival: a.folded[key.id]})
 	}
 	return nil
 }
@@ -61,14 +61,14 @@ func (a *asking) keptBooking(ctx context.Context, id marketplace.ID) (*marketpla
 	if !found || err != nil {
 		return nil, nil, err
 	}
-	kept, _ := a.s.keptFolds.get(key.id)
+	kept, _ := a.keptFolds().get(key.id)
 	if kept.foldKey != key || kept.reader != a.me {
 		f, err := a.fold(ctx, key.id, marketplace.AggregateRoom)
 		if err != nil || f.room == nil {
 			return nil, nil, err
 		}
 		kept = keptFold{foldKey: key, room: f.room, reader: a.me}
-		a.s.keptFolds.put(key.id, kept)
+		a.keptFolds().put(key.id, kept)
 	}
 	if b, ok := kept.room.BookingByID(id); ok {
 		return kept.room, b, nil

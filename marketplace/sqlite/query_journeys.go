@@ -33,7 +33,7 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 	}
 	all, rows := make([]taskrows.Journey, 0, len(people)), make([]int64, 0, len(people))
 	for _, p := range people {
-		if a.folded[p.id] == nil {
+		if a.folded[p.id] == nil || a.mask.hides(p.id) { // the user could not act on it
 			continue
 		}
 		j, err := a.foldedJourney(ctx, p, true)

@@ -43,7 +43,7 @@ func (a *asking) isNamedNode() bool {
 	return node.Active && node.Device == a.self
 }
 
-// noticesForUser asks nobody to phone themselves, or to chase someone who is stopped. Emails are not affected.
+// noticesForUser asks nobody to phone themselves, or to chase someone who is stopped.
 func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([]notice.Notice, error) {
 	for i := range rows {
 		var err error

@@ -115,7 +115,7 @@ func (a *asking) pairingDetails(ctx context.Context, pairing, arrival marketplac
 	if d, err = marketplace.ReadPairingDetails(a.open(ctx), refs); err != nil || d.WantsToMove.IsZero() {
 		return d, err
 	}
-	hosted, err := one(ctx, a, `SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ? AND b.host = ?
+	hosted, err := one(ctx, a, `SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ? AND ifnull(b.host, b.owner) = ?
 		AND (b.arrived_on > 0 OR b.state IN ({booking: accepted, confirmed}))`, []any{arrival, a.me.Person}, nil)
 	if hosted {
 		d.WantsToMove = 0

@@ -142,7 +142,13 @@ func (a *asking) openedAll(ctx context.Context, rows []int64) ([]map[marketplace
 				all[part[n]] = unseal(boxes[n], authors[n], ring)
 			}
 		})
-		if err := ctx.Err(); err != nil {
+		for n, i := range part {
+			if len(all[i]) == 0 && isLabelled(boxes[n]) && err == nil { // it needs a passed key, so it is not cached here
+				keys[i] = openedKey{}
+				all[i], err = a.opened(ctx, rows[i])
+			}
+		}
+		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}
 	}

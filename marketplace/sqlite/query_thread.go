@@ -14,7 +14,7 @@ import (
 type letterCache struct {
 	mu      sync.Mutex
 	members int64            // meta.members when it was filled: new rings may open more letters
-	passed  int              // and so may keys that were passed to this computer
+	passed  string           // and so may keys that were passed to this computer
 	about   map[int64]string // by the letter's entry; empty for one that is sealed for others
 }
 
@@ -93,18 +93,15 @@ func (a *asking) lettersAbout(ctx context.Context, about marketplace.ID) ([]int6
 	if err != nil {
 		return nil, err
 	}
-	if _, err := a.s.ringKeys(ctx, a.querier); err != nil {
-		return nil, err
-	}
-	later, err := a.s.laterKeys(ctx, a.querier)
-	if err != nil {
+	var passed string
+	if _, err := one(ctx, a, "SELECT value FROM setting WHERE key = ?", []any{settingKeysPassed}, &passed); err != nil {
 		return nil, err
 	}
 	cached := &a.s.letters
 	cached.mu.Lock()
 	defer cached.mu.Unlock()
-	if cached.about == nil || cached.members != m.members || cached.passed != len(later.passed) {
-		cached.about, cached.members, cached.passed = map[int64]string{}, m.members, len(later.passed)
+	if cached.about == nil || cached.members != m.members || cached.passed != passed {
+		cached.about, cached.members, cached.passed = map[int64]string{}, m.members, passed
 	}
 	var found []int64
 	for _, entry := range letters {

@@ -367,7 +367,11 @@ func (r *reissue) letter(ctx context.Context, p *oplog.Private) ([]byte, bool, e
 		}
 		message := drafts[0].Private.Seal[0].Fields
 		message[marketplace.FieldLetterText] = heading + message[marketplace.FieldLetterText]
-		private, err := r.sealer.private(ctx, drafts...)
+		limits, err := r.limits(ctx, drafts)
+		if err != nil {
+			return nil, false, err
+		}
+		private, err := r.sealer.private(ctx, drafts, limits)
 		if err != nil {
 			return nil, false, err
 		}

@@ -143,6 +143,9 @@ func (t *tx) ringDuties(
 			devices[r.For] = members
 		}
 		missing, err := t.ungranted(ctx, r, slices.Clone(members))
+		if err == nil && len(missing) > 0 && r.For.Ring == marketplace.RingPerson {
+			missing, err = t.confirmedOnly(ctx, actor, missing)
+		}
 		if err != nil {
 			return nil, err
 		}

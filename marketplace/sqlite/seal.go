@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )
@@ -31,16 +32,23 @@ type madeRing struct {
 // maxReaders limits the recipients of a box. Package identity pads a letter's recipients to a multiple of four.
 const maxReaders = 60
 
+// maxSingleReaders limits the computers that stand in for a ring. Any others are passed the key.
+const maxSingleReaders = 40
+
 var errUnsealable = marketplace.Errorf(marketplace.Invalid, "This is too long to save. Shorten it, or send it in 2 parts.")
 
 // private returns each draft's encoded private part, or nil if it has none. It finds the readers sequentially, because
 // that may create rings. Sealing takes most of a command's time, so it runs in parallel.
-func (s *sealer) private(ctx context.Context, drafts ...marketplace.Draft) ([][]byte, error) {
+func (s *sealer) private(ctx context.Context, drafts []marketplace.Draft, limits []keptaway.Limit) ([][]byte, error) {
 	plans := make([]sealPlan, len(drafts))
 	for i, d := range drafts {
-		plans[i].draft = d
+		plans[i] = sealPlan{draft: d, label: keptaway.Label{Stops: limits[i].Stops}}
 		for _, seal := range d.Private.Seal {
-			to, err := s.readers(ctx, seal)
+			seal, err := s.withStandIns(ctx, seal)
+			if err != nil {
+				return nil, err
+			}
+			to, err := s.readers(ctx, s.leaveOut(seal, limits[i].Without, &plans[i].label), limits[i].Without)
 			if err != nil {
 				return nil, err
 			}
@@ -56,16 +64,53 @@ func (s *sealer) private(ctx context.Context, drafts ...marketplace.Draft) ([][]
 type sealPlan struct {
 	draft   marketplace.Draft
 	readers [][]identity.Recipient
+	label   keptaway.Label
+}
+
+// leaveOut replaces each audience that includes one of some computers with its other computers. If that affects a lead,
+// it adds the audience to the label.
+func (s *sealer) leaveOut(seal marketplace.Seal, without []marketplace.DeviceID, label *keptaway.Label) marketplace.Seal {
+	if len(without) == 0 {
+		return seal
+	}
+	audiences, devices := seal.To, slices.Clone(seal.Devices)
+	seal.To = nil
+	for _, a := range audiences {
+		members := s.t.ringDevices(a)
+		i := slices.IndexFunc(members, func(d *marketplace.Device) bool { return slices.Contains(without, d.ID) })
+		if i < 0 {
+			seal.To = append(seal.To, a)
+			continue
+		}
+		if out, _ := s.t.sys.ActorOf(members[i].ID); out.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+			label.For = append(label.For, a)
+		}
+		if a.Ring == marketplace.RingLeads {
+			seal.To = append(seal.To, marketplace.Audience{Ring: marketplace.RingRecovery, Org: a.Org})
+		}
+		for _, d := range members {
+			if len(devices) < maxSingleReaders && !slices.Contains(devices, d.ID) {
+				devices = append(devices, d.ID)
+			}
+		}
+	}
+	seal.Devices = slices.DeleteFunc(devices, func(id marketplace.DeviceID) bool { return slices.Contains(without, id) })
+	return seal
 }
 
 func (p *sealPlan) seal(self *identity.Device) ([]byte, error) {
 	if p.draft.Private.Empty() {
 		return nil, nil
 	}
+	_, isNote := p.draft.Fact.(*marketplace.LeadsNoted) // package safety chooses its later readers
+	text := byNumber(p.draft.Private.Text)
+	if len(p.label.Stops) > 0 && len(p.label.For) > 0 && !isNote {
+		text[uint(keptaway.FieldLabel)] = p.label.String()
+	}
 	var boxes []oplog.SealedBox
 	for i, seal := range p.draft.Private.Seal {
 		class, fields := oplog.Class(seal.Class), seal.Fields
-		if p.draft.Fact.Kind() == (marketplace.LetterWritten{}).Kind() {
+		if p.draft.Fact.Kind() == (marketplace.LetterWritten{}).Kind() || isNote && seal.Keys != nil {
 			class = oplog.ClassLetter // hides the letter's readers and class
 			if seal.Keys == nil && fields[marketplace.FieldLetterKind] == marketplace.LetterMessage {
 				fields = withReaders(fields, p.readers[i])
@@ -77,7 +122,7 @@ func (p *sealPlan) seal(self *identity.Device) ([]byte, error) {
 		}
 		boxes = append(boxes, box)
 	}
-	bytes, err := oplog.NewPrivate(byNumber(p.draft.Private.Text), boxes...).MarshalBinary()
+	bytes, err := oplog.NewPrivate(text, boxes...).MarshalBinary()
 	if errors.Is(err, oplog.ErrTooLarge) {
 		return nil, errUnsealable
 	}
@@ -104,9 +149,9 @@ func byNumber(fields map[marketplace.Field]string) map[uint]string {
 	return numbered
 }
 
-// readers returns the recipients of a seal: the author's ring and the audiences' rings. For an audience without a ring,
-// such as a host without a device, it uses the leads who look after them. It adds the computers that lack their ring.
-func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity.Recipient, error) {
+// readers returns the recipients of a seal: the author's ring and the audiences' rings. It adds the computers that lack
+// their ring, unless they are to be left out.
+func (s *sealer) readers(ctx context.Context, seal marketplace.Seal, without []marketplace.DeviceID) ([]identity.Recipient, error) {
 	if seal.Keys != nil {
 		to := make([]identity.Recipient, len(seal.Keys))
 		for i, key := range seal.Keys {
@@ -125,13 +170,14 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity
 	to := []identity.Recipient{author}
 	add := func(found []identity.Recipient) {
 		for _, r := range found {
-			if !slices.Contains(to, r) {
+			leftOut := slices.ContainsFunc(without, func(id marketplace.DeviceID) bool { return s.t.sys.Devices[id].Recipient == r })
+			if !leftOut && !slices.Contains(to, r) {
 				to = append(to, r)
 			}
 		}
 	}
 	for _, a := range seal.To {
-		found, err := s.audience(ctx, a, seal.Class)
+		found, err := s.audience(ctx, a)
 		if err != nil {
 			return nil, err
 		}
@@ -156,7 +202,7 @@ func (s *sealer) readers(ctx context.Context, seal marketplace.Seal) ([]identity
 }
 
 // audience returns the key of an audience's ring, or fallback keys. The result may be empty.
-func (s *sealer) audience(ctx context.Context, a marketplace.Audience, class marketplace.Class) ([]identity.Recipient, error) {
+func (s *sealer) audience(ctx context.Context, a marketplace.Audience) ([]identity.Recipient, error) {
 	r, ok, err := s.ring(ctx, a)
 	if err != nil || ok {
 		return []identity.Recipient{r}, err
@@ -164,27 +210,44 @@ func (s *sealer) audience(ctx context.Context, a marketplace.Audience, class mar
 	if to, err := s.members(ctx, a); err != nil || len(to) > 0 {
 		return to, err
 	}
-	switch {
-	case a.Ring == marketplace.RingGuardian:
+	switch a.Ring {
+	case marketplace.RingGuardian:
 		return nil, marketplace.Errorf(marketplace.Refused, "%s has no guardian in Settle yet, so nobody would be able to "+
 			"read this. Ask your Settle registrar (who manages access) to add one, or use your trust's own Freedom to "+
 			"Speak Up service.", marketplace.OrgLabel(a.Org))
-	case a.Ring == marketplace.RingRecovery: // only another recovery key may substitute for a recovery key
+	case marketplace.RingRecovery: // only another recovery key may substitute for a recovery key
 		return s.t.recovery(marketplace.Audience{Ring: marketplace.RingLeads, Org: a.Org}), nil
-	case class != marketplace.ClassB:
-		return nil, nil
-	}
-	orgs := []string{s.actor.Org}
-	if p := s.t.sys.Persons[a.Person]; a.Ring == marketplace.RingPerson && p != nil {
-		orgs = []string{p.Org, s.actor.Org}
-	}
-	for _, org := range orgs {
-		r, ok, err := s.ring(ctx, marketplace.Audience{Ring: marketplace.RingLeads, Org: org})
-		if err != nil || ok {
-			return []identity.Recipient{r}, err
-		}
 	}
 	return nil, nil
+}
+
+// withStandIns replaces each audience that has no key, such as a host without a computer, with the leads who look after them.
+func (s *sealer) withStandIns(ctx context.Context, seal marketplace.Seal) (marketplace.Seal, error) {
+	if seal.Class != marketplace.ClassB || seal.Keys != nil {
+		return seal, nil
+	}
+	seal.To = slices.Clone(seal.To)
+	for i, a := range seal.To {
+		if keys, err := s.audience(ctx, a); err != nil {
+			return seal, err
+		} else if len(keys) > 0 || a.Ring == marketplace.RingRecovery {
+			continue
+		}
+		orgs := []string{s.actor.Org}
+		if p := s.t.sys.Persons[a.Person]; a.Ring == marketplace.RingPerson && p != nil {
+			orgs = []string{p.Org, s.actor.Org}
+		}
+		for _, org := range orgs {
+			leads := marketplace.Audience{Ring: marketplace.RingLeads, Org: org}
+			if _, ok, err := s.ring(ctx, leads); err != nil {
+				return seal, err
+			} else if ok {
+				seal.To[i] = leads
+				break
+			}
+		}
+	}
+	return seal, nil
 }
 
 // ring returns an audience's newest ring. If that is missing or compromised, it creates one if the user may.

@@ -157,13 +157,6 @@ func (d *shareDuties) guestsDetails(v marketplace.View, s sharing) ([]marketplac
 		if err != nil {
 			return nil, err
 		}
-		room, err := v.RoomOfBooking(s.about)
-		if err != nil {
-			return nil, err
-		}
-		if clearance, err := room.Clearance(v); err != nil || clearance.Stopped {
-			return nil, err
-		}
 		return arrival.Opened(v.Opened)
 	}, marketplace.FieldPhone, marketplace.FieldFlight, marketplace.FieldTerminal)
 }

@@ -77,6 +77,7 @@ type Store struct {
 	keptFolds   cache[marketplace.ID, keptFold]
 	rentChanges cache[rentChangesKey, keptRentChanges]
 	safety      atomic.Pointer[safetyCache]
+	mask        atomic.Pointer[ownMask]
 	letters     letterCache
 	localView   atomic.Pointer[localView]
 	owedAfter   atomic.Int64          // the cursor of Owed

@@ -16,6 +16,7 @@ type view struct {
 	t      *tx
 	w      *logWriter
 	folded map[marketplace.ID]folded
+	mask   *mask // of the user, in a command
 	err    error // of a method that cannot return one
 }
 
@@ -74,7 +75,7 @@ func (v *view) fold(id marketplace.ID, kind marketplace.AggregateKind) (folded, 
 }
 
 func (v *view) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, error) {
-	id, err := roomOfBooking(v.ctx, v.t, booking)
+	id, err := roomOfBooking(v.ctx, masked{v.t, v.mask}, booking)
 	if err == nil && id.IsZero() {
 		return found[marketplace.Room](nil, nil, "booking")
 	}
@@ -85,7 +86,7 @@ func (v *view) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, error) 
 }
 
 func (v *view) OfferOfPairing(pairing marketplace.ID) (*marketplace.Offer, error) {
-	id, err := offerOfPairing(v.ctx, v.t, pairing)
+	id, err := offerOfPairing(v.ctx, masked{v.t, v.mask}, pairing)
 	if err == nil && id.IsZero() {
 		return found[marketplace.Offer](nil, nil, "match")
 	}
@@ -100,7 +101,7 @@ func (v *view) LodgersIn(home marketplace.ID, dates marketplace.Range, except ma
 }
 
 func (v *view) BookedElsewhere(arrival marketplace.ID, dates marketplace.Range, except marketplace.ID) (marketplace.ID, error) {
-	return bookedElsewhere(v.ctx, v.t, marketplace.InstantOf(v.t.now), arrival, dates, except)
+	return bookedElsewhere(v.ctx, masked{v.t, v.mask}, marketplace.InstantOf(v.t.now), arrival, dates, except)
 }
 
 func (v *view) Imported(key [16]byte) (marketplace.ID, error) { return imported(v.ctx, v.t, key) }

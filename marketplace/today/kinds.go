@@ -104,6 +104,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"person needs another volunteer", "people need another volunteer"),
 	taskOlderComputers: kind(warning, TopicStops, "View stopped placements",
 		"stop may not be seen on every lead’s computer", "stops may not be seen on every lead’s computer"),
+	taskConfirmComputer: kind(warning, TopicAccess, "View access log",
+		"new computer needs to be confirmed", "new computers need to be confirmed"),
 	taskAwaitStops: kind(warning, TopicSharing, "Go to Sharing",
 		"computer is waiting for information", "computers are waiting for information"),
 	taskAwaitAccess: kind(warning, TopicSharing, "Go to Sharing",

@@ -17,6 +17,7 @@ const (
 	taskReplaceVolunteer marketplace.TaskKind = "replace_volunteer"
 	taskOlderComputers   marketplace.TaskKind = "older_computers"
 	taskAwaitStops       marketplace.TaskKind = "await_stops"
+	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
 	taskReviewStop       marketplace.TaskKind = "review_stop"
 	taskRenewApproval    marketplace.TaskKind = "renew_approval"
 	taskApprove          marketplace.TaskKind = "approve"
@@ -168,6 +169,9 @@ func (r *reader) findStopTasks() {
 			detail: safety.StopsAwaited + " Settle will get the list when another lead or a coordinator next connects.",
 		})
 	}
+	for _, person := range attention.Unconfirmed {
+		r.add(task{kind: taskConfirmComputer, about: person, urgent: true}, func() text { return r.confirmComputerText(person) })
+	}
 	for _, s := range attention.Stops {
 		if s.ToReview {
 			r.addWorded(task{kind: taskReviewStop, about: s.Subject()}, text{
@@ -180,6 +184,20 @@ func (r *reader) findStopTasks() {
 			r.add(task{kind: taskOlderComputers, about: s.Subject()}, func() text { return r.olderComputersText(&s) })
 		}
 	}
+}
+
+func (r *reader) confirmComputerText(person marketplace.ID) text {
+	t := text{
+		title: fmt.Sprintf("Check that %s really has a new computer", r.PersonName(person)),
+		detail: "It was added by someone who is involved in an incident or a stop, so it cannot see those records yet. " +
+			"Do not ask the person who added it.",
+		also: fmt.Sprintf("Phone %s. If they did not set it up, a coordinator must remove it.", r.PersonName(person)),
+		ways: []marketplace.Way{{Label: "Confirm computer", Do: safety.ConfirmComputers{Person: person}}},
+	}
+	if person == r.me.Person {
+		t.title, t.also = "Confirm that the new computer in your name is yours", "If you did not set it up, a coordinator must remove it."
+	}
+	return t
 }
 
 func (r *reader) olderComputersText(s *safety.StopNews) text {

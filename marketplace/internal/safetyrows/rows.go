@@ -100,6 +100,7 @@ type Changes struct {
 	Members      bool
 	Lists        []Key
 	Rooms, Homes []marketplace.ID
+	Labelled     bool // an entry has arrived that a stop kept from a lead
 	PlainConcern bool // a room has a booking whose plain reason is a safety concern
 }
 

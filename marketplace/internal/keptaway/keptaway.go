@@ -1,0 +1,111 @@
+// Package keptaway answers one question: who must be kept from this guest?
+//
+// Someone who is stopped is kept from each guest whom they have been tied to, and every host is kept from what their
+// guest says in confidence. Package safety builds the [Rule] from the stops. The store asks it whenever it seals an
+// entry or answers a query, so no feature needs a check of its own.
+package keptaway
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// Rule is what one computer knows of who is kept from whom.
+type Rule struct {
+	Orders map[marketplace.ID][]Order // by guest
+	Ended  map[marketplace.ID]bool    // the stops that have been resumed
+}
+
+// Order keeps the people whom one stop covers from one guest.
+type Order struct {
+	Stop      marketplace.ID
+	People    []marketplace.ID
+	Computers []marketplace.DeviceID // that they added in other names, and may be using themselves
+	Seen      Seen                   // what they may go on seeing
+}
+
+// Keeps reports whether the order applies to someone.
+func (o *Order) Keeps(who marketplace.Actor) bool {
+	return slices.Contains(o.People, who.Person) || slices.Contains(o.Computers, who.Device)
+}
+
+// Owns reports whether a tie is that of the people who are kept away. They still hear about their own agreement.
+func (o *Order) Owns(t Tie) bool { return slices.Contains(o.People, t.Person) }
+
+// Tie joins a member to a guest.
+type Tie struct {
+	Guest, Person marketplace.ID
+	Agreement     marketplace.ID  // a booking or pairing; zero for a named lead or pastoral contact
+	Room          safetyrows.Room // of a booking
+
+	Open    bool // it has not ended
+	Hosted  bool // it is a booking that was accepted
+	MovedIn bool
+}
+
+// Change is an entry about a guest.
+type Change struct {
+	*marketplace.Entry
+	Tie // zero for the guest's own record
+}
+
+// Index finds ties. A store's [marketplace.HelpIndex] implements it.
+type Index interface {
+	// Ties returns everyone who is tied to some guests.
+	Ties(guests []marketplace.ID) ([]Tie, error)
+	// TiedGuests returns the guests who may be tied to the filter's rooms, or to its hosts in any role.
+	TiedGuests(safetyrows.RoomFilter) ([]marketplace.ID, error)
+	// Changes returns the entries of a guest's record, bookings and pairings.
+	Changes(guest marketplace.ID) ([]Change, error)
+}
+
+// Hides reports whether a change is kept off the pages and emails of the people who are kept away.
+func (o *Order) Hides(sys *marketplace.System, c Change) bool {
+	if _, author := sys.StandingOf(c.Ref); o.Seen.Has(c.Ref) || o.Owns(c.Tie) || o.Keeps(author) {
+		return false
+	}
+	switch f := c.Fact.(type) { // they must hear that their part has ended
+	case *marketplace.ArrivalClosed, *marketplace.ArrivalErased:
+		return false
+	case *marketplace.TeamNamed:
+		return f.Role > marketplace.TeamPastoral
+	}
+	return true
+}
+
+// computersOf returns the computers of the members for whom wanted is true.
+func computersOf(sys *marketplace.System, wanted func(marketplace.Actor) bool) (all []marketplace.DeviceID) {
+	for id, d := range sys.Devices {
+		if actor, member := sys.ActorOf(id); member && !d.Revoked && wanted(actor) {
+			all = append(all, id)
+		}
+	}
+	slices.SortFunc(all, func(a, b marketplace.DeviceID) int { return slices.Compare(a[:], b[:]) })
+	return all
+}
+
+func isStaff(a marketplace.Actor) bool {
+	return a.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+}
+
+// NeededBy returns the computers that cannot read the stop but must apply the order. Each one is another place where the
+// stop could be found, so the people's own computers are left out until there is something to hide there.
+func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties []Tie, changed bool) []marketplace.DeviceID {
+	holdsLeadsKey := len(computersOf(sys, func(a marketplace.Actor) bool { return o.Keeps(a) && isStaff(a) })) > 0
+	getsNews := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && !t.MovedIn })
+	var nodes []marketplace.DeviceID
+	for _, id := range o.People {
+		if p := sys.Persons[id]; p != nil && getsNews {
+			nodes = append(nodes, sys.NodeOf(p.Org, today).Device)
+		}
+	}
+	return computersOf(sys, func(a marketplace.Actor) bool {
+		if o.Keeps(a) {
+			return changed && (getsNews || isStaff(a))
+		}
+		writesToLeads := slices.ContainsFunc(ties, func(t Tie) bool { return t.Person == a.Person && t.Open })
+		return !isStaff(a) && (slices.Contains(nodes, a.Device) || holdsLeadsKey && writesToLeads)
+	})
+}

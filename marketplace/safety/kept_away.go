@@ -1,0 +1,191 @@
+package safety
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// A stop lists the guests whom it protects, as a duty. A computer that cannot read stops, but has to apply one, is sent
+// an order: a note in the stop's thread that holds only IDs and does not show who can open it.
+
+// guestsInANote keeps a note within what the store accepts.
+const guestsInANote = 100
+
+// KeptAway returns who must be kept from which guests, as far as this computer knows.
+func (Guards) KeptAway(v marketplace.View) (*keptaway.Rule, error) {
+	return withDesk(v, func(d *desk) (*keptaway.Rule, error) {
+		type key struct{}
+		return cached(d, key{}, func() *keptaway.Rule {
+			rule := d.ordersReceived()
+			for _, s := range d.stops().all {
+				for guest := range s.guests {
+					rule.Orders[guest] = append(rule.Orders[guest], d.orderOf(s, guest))
+				}
+			}
+			return rule
+		}), nil
+	})
+}
+
+// OrdersReceived is the part of KeptAway that can apply to the actor. It is quicker, because it opens no stops.
+func (Guards) OrdersReceived(v marketplace.View) (*keptaway.Rule, error) {
+	return withDesk(v, func(d *desk) (*keptaway.Rule, error) {
+		type key struct{}
+		return cached(d, key{}, d.ordersReceived), nil
+	})
+}
+
+func (d *desk) orderOf(s *stop, guest marketplace.ID) keptaway.Order {
+	return keptaway.Order{Stop: s.id, People: s.hidden, Computers: d.addedBy(s.hidden), Seen: s.guests[guest]}
+}
+
+func (d *desk) ordersReceived() *keptaway.Rule {
+	rule := &keptaway.Rule{Orders: map[marketplace.ID][]keptaway.Order{}, Ended: map[marketplace.ID]bool{}}
+	for _, t := range d.threads(marketplace.NoteStop, marketplace.ID{}) {
+		rule.Ended[t.id] = d.ended(t, nil)
+		latest := map[marketplace.ID]keptaway.Order{}
+		for _, x := range t.events {
+			if len(factOf(x.entries[0]).Readers) == 0 && d.openEvent(x) && x.fields[fieldAct] == actOrder {
+				latest[x.fields.id(fieldGuests)] = keptaway.Order{
+					Stop: t.id, People: x.ids(fieldHidden), Computers: x.devices(fieldComputers), Seen: keptaway.ParseSeen(x.fields[fieldSeen]),
+				}
+			}
+		}
+		for guest, o := range latest {
+			readsStop := isStaff(d.me) && !slices.Contains(o.People, d.me.Person) && t.events[0].lists(d.me.Device)
+			if !readsStop && !d.ended(t, o.People) {
+				rule.Orders[guest] = append(rule.Orders[guest], o)
+			}
+		}
+	}
+	return rule
+}
+
+// readGuests adds an event's guests to a stop. The first mention of a guest says what had been seen of her.
+func (s *stop) readGuests(f fields) {
+	for _, guest := range f.ids(fieldGuests) {
+		if s.guests[guest] == nil {
+			s.guests[guest] = keptaway.ParseSeen(f[fieldSeen])
+		}
+	}
+	for word := range strings.FieldsSeq(f[fieldSent]) { // an order is lost if its computer's log is rewritten
+		receipt, entry, _ := strings.Cut(word, "@")
+		if id, err := marketplace.ParseID(entry); err == nil && slices.ContainsFunc(s.events, func(x *event) bool { return x.id == id }) {
+			s.sent = append(s.sent, receipt)
+		}
+	}
+}
+
+// KeptAwayDuties lists each stop's guests and sends its orders. changed holds the guests whose plans have changed.
+func (Guards) KeptAwayDuties(
+	v marketplace.View, index keptaway.Index, changes *safetyrows.Changes, changed map[marketplace.ID]bool,
+) ([]marketplace.Draft, error) {
+	everyone := changes.Members || slices.ContainsFunc(changes.Lists, func(k safetyrows.Key) bool {
+		return k.List == safetyrows.Stops || k.List == safetyrows.Merges
+	})
+	if !isStaff(v.Actor()) || !everyone && len(changed) == 0 {
+		return nil, nil
+	}
+	return decide(v, func(d *desk) (err error) {
+		if len(d.stops().all) == 0 {
+			return nil
+		}
+		guests := slices.Collect(maps.Keys(changed))
+		if everyone {
+			if guests, err = index.TiedGuests(d.stops().filter); err != nil {
+				return err
+			}
+		}
+		ties, err := index.Ties(guests)
+		for _, s := range d.stops().all {
+			d.listGuests(index, s, ties)
+			d.sendOrders(index, s, func(guest marketplace.ID) bool { return everyone || changed[guest] })
+		}
+		return err
+	})
+}
+
+func (d *desk) listGuests(index keptaway.Index, s *stop, ties []keptaway.Tie) {
+	var guests []marketplace.ID
+	for _, t := range ties {
+		if t.Room.Host = t.Person; s.covers(t.Room) && s.guests[t.Guest] == nil {
+			guests = with(guests, t.Guest)
+		}
+	}
+	for some := range slices.Chunk(guests, guestsInANote) {
+		seen := keptaway.Seen{}
+		for _, guest := range some {
+			changes, err := index.Changes(guest)
+			d.found(err)
+			for _, c := range changes {
+				seen.Add(c.Ref)
+			}
+		}
+		d.addToStop(s, fields{fieldGuests: idLines(some...), fieldSeen: seen.String()})
+	}
+}
+
+// addToStop repeats the cover, so that the previous version passes the event on to new leads too.
+func (d *desk) addToStop(s *stop, content fields) {
+	recorded := s.cover
+	recorded.person = s.recorded
+	maps.Copy(content, recorded.fields())
+	d.add(s.thread, 0, s.hidden, content)
+}
+
+func (d *desk) sendOrders(index keptaway.Index, s *stop, wanted func(guest marketplace.ID) bool) {
+	var sent []string
+	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
+		if wanted(guest) && len(sent) < guestsInANote { // the rest go in the next round
+			sent = append(sent, d.sendOrder(index, s, guest)...)
+		}
+	}
+	if len(sent) > 0 {
+		d.addToStop(s, fields{fieldSent: strings.Join(sent, " ")})
+	}
+}
+
+// sendOrder drafts an order for the computers that lack it, and returns a receipt for each.
+func (d *desk) sendOrder(index keptaway.Index, s *stop, guest marketplace.ID) (receipts []string) {
+	ties, err := index.Ties(ids(guest))
+	d.found(err)
+	o := d.orderOf(s, guest)
+	content := fields{
+		fieldAct: actOrder, fieldGuests: idLines(guest), fieldHidden: idLines(slices.SortedFunc(slices.Values(o.People), compareIDs)...),
+		fieldComputers: deviceLines(o.Computers), fieldSeen: o.Seen.String(),
+	}
+	receipt := func(device marketplace.DeviceID) string {
+		sum := sha256.Sum256(fmt.Append(device[:], guest, content[fieldHidden], content[fieldComputers]))
+		return hex.EncodeToString(sum[:8])
+	}
+	lacking := func(changed bool) []marketplace.DeviceID {
+		return slices.DeleteFunc(o.NeededBy(d.sys, d.today, ties, changed), func(id marketplace.DeviceID) bool {
+			return slices.Contains(s.sent, receipt(id))
+		})
+	}
+	if len(lacking(true)) == 0 { // so her history need not be read
+		return nil
+	}
+	changes, err := index.Changes(guest)
+	d.found(err)
+	changed := slices.ContainsFunc(changes, func(c keptaway.Change) bool { return o.Hides(d.sys, c) })
+	for devices := range slices.Chunk(lacking(changed), keysInASeal) {
+		seal := marketplace.Seal{Class: marketplace.ClassC, Fields: content}
+		entry := "@" + marketplace.SubjectOf(d.Next(len(d.drafts))).String()
+		for _, id := range devices {
+			seal.Keys, receipts = append(seal.Keys, d.sys.Devices[id].Recipient), append(receipts, receipt(id)+entry)
+		}
+		d.drafts = append(d.drafts, marketplace.Draft{
+			Fact: &marketplace.LeadsNoted{Topic: marketplace.NoteStop, Thread: s.id}, Private: marketplace.Private{Seal: []marketplace.Seal{seal}},
+		})
+	}
+	return receipts
+}

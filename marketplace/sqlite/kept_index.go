@@ -1,0 +1,66 @@
+package sqlite
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+var _ keptaway.Index = helpIndex{}
+
+// Ties implements keptaway.Index. A lead who only entered the arrival is not tied to her.
+func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
+	if len(guests) == 0 {
+		return nil, nil
+	}
+	const ofGuests = " FROM aggregate g CROSS JOIN arrival v ON v.arrival = g.id WHERE g.subject IN " + myPeople
+	ties, err := collect(x.ctx, x.a, `SELECT p.arrival, ifnull(b.host, b.owner), b.id, r.id, r.home,
+			b.state IN ({booking: requested, accepted, confirmed, arrived}), b.accepted_at > 0, b.arrived_on > 0
+		FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room
+		WHERE p.arrival IN `+myPeople+`
+		UNION ALL SELECT p.arrival, o.volunteer, p.id, NULL, NULL, p.state IN ({pairing: asked, accepted}), 0, 0
+		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival IN `+myPeople+`
+		UNION ALL SELECT v.id, v.pastoral, NULL, NULL, NULL, 1, 0, 0`+ofGuests+` AND v.pastoral IS NOT NULL
+		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0`+ofGuests+`
+			AND EXISTS (SELECT 1 FROM entry WHERE aggregate = v.arrival AND instr(body, ?2) AND instr(body, v.lead))
+		ORDER BY 1, 3`, []any{list(guests), []byte(marketplace.TeamNamed{}.Kind())}, func(t *keptaway.Tie) []any {
+		return []any{&t.Guest, &t.Person, &t.Agreement, &t.Room.ID, &t.Room.Home, &t.Open, &t.Hosted, &t.MovedIn}
+	})
+	for i := 0; i < len(ties) && err == nil; i++ {
+		ties[i].Person, err = x.a.kept(x.ctx, ties[i].Person)
+	}
+	return ties, err
+}
+
+// TiedGuests implements keptaway.Index.
+func (x helpIndex) TiedGuests(f safetyrows.RoomFilter) ([]marketplace.ID, error) {
+	return x.a.ids(x.ctx, `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+			WHERE b.room IN (`+roomsInFilter+`)
+		UNION SELECT p.arrival FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer IN `+myPeople+`
+		UNION SELECT id FROM arrival WHERE pastoral IN `+myPeople+` OR lead IN `+myPeople, filterArgs(&f)...)
+}
+
+// Changes implements keptaway.Index.
+func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error) {
+	ties, err := x.Ties([]marketplace.ID{guest})
+	if err != nil {
+		return nil, err
+	}
+	add := func(tie keptaway.Tie, where string, id marketplace.ID) error {
+		entries, err := entriesWhere(x.ctx, x.a.querier, where, id)
+		for _, e := range foldable(entries) {
+			all = append(all, keptaway.Change{Entry: e, Tie: tie})
+		}
+		return err
+	}
+	for _, tie := range slices.DeleteFunc(ties, func(t keptaway.Tie) bool { return t.Agreement.IsZero() }) {
+		if err := add(tie, `aggregate IN (SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT offer FROM pairing WHERE id = ?1)
+			AND (instr(body, ?1) OR id IN (`+requestEntry+`))`, tie.Agreement); err != nil {
+			return nil, err
+		}
+	}
+	err = add(keptaway.Tie{}, "aggregate = "+numberOf, guest)
+	return all, err
+}

@@ -1,0 +1,187 @@
+package sqlite
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
+)
+
+// How package keptaway's rule applies to what this computer writes. kept_pages.go applies it to what is shown.
+
+// settingHeldBack is set once a duty has been left undone because of a stop or an unconfirmed computer.
+const settingHeldBack = "duties.held_back"
+
+// limits returns who must be kept from each draft.
+func (w *logWriter) limits(ctx context.Context, drafts []marketplace.Draft) ([]keptaway.Limit, error) {
+	v := &view{ctx: ctx, t: w.t, w: w}
+	rule, err := safety.Guards{}.KeptAway(v)
+	if err != nil {
+		return nil, err
+	}
+	limits, err := rule.Limits(v, v.index(), drafts)
+	for i := 0; i < len(drafts) && err == nil; i++ {
+		if _, isNote := drafts[i].Fact.(*marketplace.LeadsNoted); !isNote {
+			continue
+		}
+		var unconfirmed map[marketplace.DeviceID]marketplace.ID
+		unconfirmed, err = safety.Guards{}.UnconfirmedComputers(v)
+		for id := range unconfirmed { // one in the author's name would be added as a reader
+			if !slices.ContainsFunc(drafts[i].Private.Seal, func(s marketplace.Seal) bool { return slices.Contains(s.Devices, id) }) {
+				limits[i].Without = append(limits[i].Without, id)
+			}
+		}
+	}
+	return limits, err
+}
+
+// sealCommand returns the private parts of a command's drafts.
+func (w *logWriter) sealCommand(ctx context.Context, drafts []marketplace.Draft) ([][]byte, error) {
+	limits, err := w.limits(ctx, drafts)
+	for i := 0; i < len(drafts) && err == nil; i++ {
+		err = limits[i].Refusal(drafts[i])
+	}
+	if err != nil {
+		return nil, err
+	}
+	return w.sealer.private(ctx, drafts, limits)
+}
+
+// allowedDuties drops the duties that must wait for a stop to end, and returns the limits of the rest.
+func (w *logWriter) allowedDuties(ctx context.Context, drafts []marketplace.Draft) (due []marketplace.Draft, limits []keptaway.Limit, _ error) {
+	all, err := w.limits(ctx, drafts)
+	for i, limit := range all {
+		if !limit.Skips(drafts[i]) {
+			due, limits = append(due, drafts[i]), append(limits, limit)
+		}
+	}
+	if err == nil && len(due) < len(drafts) {
+		err = w.t.set(ctx, settingHeldBack, "yes")
+	}
+	return due, limits, err
+}
+
+// retryHeldBack makes those duties due again.
+func (t *tx) retryHeldBack(ctx context.Context) error {
+	if held, err := one(ctx, t, "SELECT 1 FROM setting WHERE key = ?", []any{settingHeldBack}, nil); !held {
+		return err
+	}
+	return errors.Join(t.exec(ctx, "DELETE FROM setting WHERE key = ?", settingHeldBack), t.oweAllDuties(ctx))
+}
+
+// confirmedOnly drops the unconfirmed computers from those that are to get a lead's own key, which opens every incident.
+func (t *tx) confirmedOnly(ctx context.Context, me marketplace.Actor, devices []*marketplace.Device) ([]*marketplace.Device, error) {
+	unconfirmed, err := safety.Guards{}.UnconfirmedComputers(trialView{ctx, t.asking(me)})
+	if len(unconfirmed) == 0 {
+		return devices, err
+	}
+	devices = slices.DeleteFunc(devices, func(d *marketplace.Device) bool { return !unconfirmed[d.ID].IsZero() })
+	return devices, t.set(ctx, settingHeldBack, "yes")
+}
+
+// leaveCallsToOthers stops this computer from looking for rooms and volunteers for guests whom its user is kept from.
+func (w *logWriter) leaveCallsToOthers(ctx context.Context) error {
+	m, err := w.t.asking(w.actor).maskForUser(ctx)
+	if m == nil || err != nil {
+		return err
+	}
+	return errors.Join(w.t.set(ctx, settingHeldBack, "yes"),
+		w.t.exec(ctx, "UPDATE call SET wake = NULL WHERE arrival IN (SELECT id FROM aggregate WHERE subject IN "+myPeople+")", list(m.guests)),
+		w.t.exec(ctx, "UPDATE help_due SET wake = NULL WHERE arrival IN "+myPeople, list(m.guests)))
+}
+
+// keptAwayDuties comes before all other duties, so that they know which guests a stop protects.
+func (w *logWriter) keptAwayDuties(ctx context.Context) ([]sealedDraft, error) {
+	if !w.at.IsZero() { // reissued entries keep their original time
+		return nil, nil
+	}
+	v, changes := &view{ctx: ctx, t: w.t, w: w}, w.t.safety
+	changes.Members = changes.Members || w.t.membersChanged
+	drafts, err := safety.Guards{}.KeptAwayDuties(v, v.index(), &changes, w.t.plans)
+	stopsChanged := slices.ContainsFunc(changes.Lists, func(k safetyrows.Key) bool { return k.List == safetyrows.Stops })
+	if err == nil && len(drafts) == 0 && (changes.Members || changes.Labelled || stopsChanged) {
+		drafts, err = labelledKeysDue(v)
+	}
+	if err = errors.Join(err, v.err); err != nil {
+		return nil, err
+	}
+	return w.sealDuties(ctx, drafts)
+}
+
+// labelledKeysDue passes the keys of labelled entries to the leads who may now read them.
+func labelledKeysDue(v *view) (due []marketplace.Draft, _ error) {
+	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		return nil, nil
+	}
+	rule, err := safety.Guards{}.KeptAway(v)
+	if err != nil || len(rule.Ended) == 0 { // there has never been a stop
+		return nil, err
+	}
+	entries, err := entriesWhere(v.ctx, v.t, "id IN (SELECT entry FROM text WHERE field = ?) AND outcome = {outcome: applied}", keptaway.FieldLabel)
+	lacking := map[*marketplace.Device][]int64{}
+	var devices []*marketplace.Device
+	for _, e := range entries {
+		readers, err := missingReaders(v, rule, e)
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range readers {
+			if lacking[d] = append(lacking[d], e.row); len(lacking[d]) == 1 {
+				devices = append(devices, d)
+			}
+		}
+	}
+	for _, d := range devices {
+		passed, err := sumsPassedTo(v.ctx, v.t, d.ID)
+		if err != nil {
+			return nil, err
+		}
+		keys, err := fileKeys(v.ctx, v.index().a, lacking[d], passed, func(oplog.SealedBox) bool { return true })
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, passKeys(d, keys)...)
+	}
+	return due, err
+}
+
+// missingReaders returns the computers that a labelled entry is meant for, but was not sealed to.
+func missingReaders(v *view, rule *keptaway.Rule, e storedEntry) (missing []*marketplace.Device, _ error) {
+	fields, err := v.Opened(e.entry.Ref)
+	if err != nil || len(fields) == 0 {
+		return nil, err
+	}
+	p, _, err := v.t.s.private(v.ctx, v.t, e.row)
+	if err != nil {
+		return nil, err
+	}
+	draft := marketplace.Draft{Subject: e.entry.Subject, Fact: e.entry.Fact, Private: marketplace.Private{Seal: []marketplace.Seal{{Fields: fields}}}}
+	limits, err := rule.Limits(v, v.index(), []marketplace.Draft{draft})
+	label, named := labelOf(p), readersIn(fields)
+	if err != nil || !rule.Explains(label, limits[0]) {
+		return nil, err
+	}
+	for _, box := range p.Sealed {
+		named = append(named, box.Rings...)
+	}
+	for _, audience := range label.For {
+		for _, d := range v.t.ringDevices(audience) {
+			if d.ID != v.Actor().Device && !slices.Contains(limits[0].Without, d.ID) && !slices.Contains(named, identity.RingIDOf(d.Recipient)) {
+				missing = append(missing, d)
+			}
+		}
+	}
+	return missing, nil
+}
+
+func labelOf(p oplog.Private) keptaway.Label {
+	return keptaway.ParseLabel(p.Text[uint(keptaway.FieldLabel)])
+}
+
+func isLabelled(p oplog.Private) bool { return p.Text[uint(keptaway.FieldLabel)] != "" }

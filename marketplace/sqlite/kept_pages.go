@@ -1,0 +1,221 @@
+package sqlite
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/safety"
+)
+
+// A mask shows guests to someone who is kept from them as they were at the stop. It puts filtered tables in front of
+// every query, so that no page can forget it. What is stored stays the same on every computer. A nil mask hides nothing.
+type mask struct {
+	guests, agreements []marketplace.ID
+	tables             string // a WITH clause
+	folds              cache[marketplace.ID, keptFold]
+}
+
+// ownMask is the user's mask at one revision of the store.
+type ownMask struct {
+	revision int64
+	*mask
+}
+
+// maskForUser returns the mask of the person who uses this computer.
+func (a *asking) maskForUser(ctx context.Context) (*mask, error) {
+	_, writing := a.querier.(*tx)
+	if known := a.s.mask.Load(); !writing && known != nil && known.revision == a.revision {
+		return known.mask, nil
+	}
+	rule, err := safety.Guards{}.OrdersReceived(trialView{ctx, a})
+	if err != nil {
+		return nil, err
+	}
+	m, err := a.maskFor(ctx, rule, a.me)
+	if err == nil && !writing {
+		a.s.mask.Store(&ownMask{a.revision, m})
+	}
+	return m, err
+}
+
+func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketplace.Actor) (*mask, error) {
+	m, hidden, asTheyWere := &mask{}, []marketplace.Ref{}, []*marketplace.Arrival{}
+	for _, guest := range slices.SortedFunc(maps.Keys(rule.Orders), func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) }) {
+		orders := slices.DeleteFunc(slices.Clone(rule.Orders[guest]), func(o keptaway.Order) bool { return !o.Keeps(who) })
+		if len(orders) == 0 {
+			continue
+		}
+		changes, err := helpIndex{ctx, a}.Changes(guest)
+		if err != nil {
+			return nil, err
+		}
+		before := len(hidden) + len(m.agreements)
+		var shown []*marketplace.Entry
+		for _, c := range changes {
+			switch hides := slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.Hides(a.sys, c) }); {
+			case hides && c.Agreement.IsZero():
+				hidden = append(hidden, c.Ref)
+			case hides:
+				m.agreements = append(m.agreements, c.Agreement)
+			case c.Agreement.IsZero():
+				shown = append(shown, c.Entry)
+			}
+		}
+		if len(hidden)+len(m.agreements) == before {
+			continue
+		}
+		m.guests = append(m.guests, guest)
+		if was, _ := marketplace.FoldArrival(a.sys, shown); was != nil {
+			asTheyWere = append(asTheyWere, was)
+		}
+	}
+	if len(m.guests) == 0 {
+		return nil, nil
+	}
+	m.agreements = slices.Compact(m.agreements)
+	return m, m.writeTables(ctx, a.querier, hidden, asTheyWere)
+}
+
+func (m *mask) writeTables(ctx context.Context, q querier, hidden []marketplace.Ref, asTheyWere []*marketplace.Arrival) error {
+	entries := row{hidden}
+	if err := entries.resolveRefs(ctx, q); err != nil {
+		return err
+	}
+	arrival, err := m.arrivalTable(ctx, q, asTheyWere)
+	if err != nil {
+		return err
+	}
+	guests, agreements := blobs(m.guests), blobs(m.agreements)
+	guestRows := "SELECT id FROM aggregate WHERE subject IN (" + guests + ")"
+	m.tables = "WITH arrival AS NOT MATERIALIZED (" + arrival + ")"
+	for _, t := range []struct{ table, column, hidden string }{
+		{"entry", "id", strings.Trim(entries[0].(string), "[]")},
+		{"booking", "id", agreements},
+		{"booking_person", "booking", "SELECT booking FROM main.booking WHERE id IN (" + agreements + ")"},
+		{"message", "booking", agreements},
+		{"pairing", "id", agreements},
+		{"gap", "arrival", guestRows},
+		{"call", "arrival", guestRows},
+		{"arrival_move", "arrival", guestRows},
+		{"replaced", "record", guestRows},
+		{"help_call", "arrival", guests},
+	} {
+		m.tables += fmt.Sprintf(", %s AS NOT MATERIALIZED (SELECT * FROM main.%[1]s WHERE %s NOT IN (%s))", t.table, t.column, t.hidden)
+	}
+	return nil
+}
+
+// arrivalTable replaces values instead of rows, so that SQLite can still find an arrival by its key.
+func (m *mask) arrivalTable(ctx context.Context, q querier, asTheyWere []*marketplace.Arrival) (string, error) {
+	const keys = 2
+	cases, unknown := make([]string, len(arrivalColumnNames)), slices.Clone(m.guests)
+	for _, was := range asTheyWere {
+		values := arrivalValues(0, was)
+		if err := values.resolveRefs(ctx, q); err != nil {
+			return "", err
+		}
+		if err := values.convert(); err != nil {
+			return "", err
+		}
+		for i := keys; i < len(values); i++ {
+			cases[i] += " WHEN " + literal(was.ID[:]) + " THEN " + literal(values[i])
+		}
+		unknown = slices.DeleteFunc(unknown, func(id marketplace.ID) bool { return id == was.ID })
+	}
+	columns := slices.Clone(arrivalColumnNames)
+	for i, name := range columns {
+		if cases[i] != "" {
+			columns[i] = "CASE id" + cases[i] + " ELSE " + name + " END AS " + name
+		}
+	}
+	return "SELECT " + strings.Join(columns, ", ") + " FROM main.arrival WHERE id NOT IN (" + blobs(unknown) + ")", nil
+}
+
+// literal writes a driver's value as SQL. Text goes in hexadecimal, so it stays text.
+func literal(value any) string {
+	switch v := value.(type) {
+	case string:
+		return fmt.Sprintf("CAST(x'%x' AS TEXT)", v)
+	case []byte:
+		return fmt.Sprintf("x'%x'", v)
+	case int64, bool:
+		return fmt.Sprint(v)
+	}
+	return "NULL"
+}
+
+func blobs(ids []marketplace.ID) string {
+	all := make([]string, len(ids))
+	for i, id := range ids {
+		all[i] = literal(id[:])
+	}
+	return strings.Join(all, ", ")
+}
+
+// indexHint matches the hints that a filtered table does not accept.
+var indexHint = regexp.MustCompile(` INDEXED BY \w+`)
+
+func (m *mask) apply(query string) string {
+	if m == nil || !strings.HasPrefix(strings.TrimSpace(query), "SELECT") {
+		return query
+	}
+	return m.tables + " " + indexHint.ReplaceAllString(query, "")
+}
+
+func (m *mask) hides(guest marketplace.ID) bool { return m != nil && slices.Contains(m.guests, guest) }
+
+// hideGuests takes the guests off the hidden agreements of a fresh fold. The nights and places stay taken.
+func (m *mask) hideGuests(f *folded) {
+	switch {
+	case m == nil:
+	case f.room != nil:
+		for _, b := range f.room.Bookings {
+			if slices.Contains(m.agreements, b.ID) {
+				b.Facts.People = make([]marketplace.ID, len(b.Facts.People))
+			}
+		}
+	case f.offer != nil:
+		for _, p := range f.offer.Pairings {
+			if slices.Contains(m.agreements, p.ID) {
+				p.Facts.Arrival = marketplace.ID{}
+			}
+		}
+	}
+}
+
+// behind returns a new query on the same snapshot, which sees it through a mask.
+func (a *asking) behind(m *mask) *asking {
+	r, ok := a.querier.(reader)
+	if m == nil || !ok {
+		return a
+	}
+	r.mask = m
+	masked := *a
+	masked.querier, masked.mask = r, m
+	masked.bedCalls, masked.free, masked.folded = nil, nil, nil
+	return &masked
+}
+
+// keptFolds returns the folds that queries with the same mask share.
+func (a *asking) keptFolds() *cache[marketplace.ID, keptFold] {
+	if a.mask != nil {
+		return &a.mask.folds
+	}
+	return &a.s.keptFolds
+}
+
+// masked is a command's transaction behind the user's mask, so that a refusal cannot name a hidden booking.
+type masked struct {
+	t    *tx
+	mask *mask
+}
+
+func (q masked) each(ctx context.Context, query string, args []any, f func(scan scanner) error) error {
+	return q.t.each(ctx, q.mask.apply(query), args, f)
+}

@@ -81,6 +81,8 @@ type Draft struct {
 	Private Private
 	// DeleteAfter is the date after which the private part is deleted everywhere; zero keeps it.
 	DeleteAfter Date
+	// ForOlderVersions marks an entry that is meant to have no effect in this version.
+	ForOlderVersions bool
 }
 
 // Private is an entry's private part before it is encoded: class A text that any signed-in member of staff may read,

@@ -118,7 +118,7 @@ func (c UndoArrival) Decide(v View) ([]Draft, error) {
 func (b *Booking) endingWith(room ID, fact Fact) []Draft {
 	drafts := []Draft{{Subject: room, Fact: fact}}
 	if b.ArrivedOn.IsZero() && !b.undo.came.IsZero() {
-		drafts = append(drafts, Draft{Subject: room, Fact: &BookingLeftOn{Booking: b.ID, On: b.undo.came}})
+		drafts = append(drafts, Draft{Subject: room, Fact: &BookingLeftOn{Booking: b.ID, On: b.undo.came}, ForOlderVersions: true})
 	}
 	return drafts
 }

@@ -23,7 +23,7 @@ type placeCmd struct {
 	Within    float64           `default:"25" placeholder:"KM" help:"The maximum distance from work in kilometres. Use 0 for any distance. Default: 25."`
 	MaxRent   marketplace.Pence `placeholder:"AMOUNT" help:"The maximum weekly rent, such as £115 (or 11500 in pence)."`
 	ExtraRent marketplace.Pence `placeholder:"AMOUNT" help:"Allow this much more weekly rent than each person’s budget and --max-rent, such as £10."`
-	Pin       []string          `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else."`
+	Pin       []string          `placeholder:"ARRIVAL=ROOM" help:"Choose a particular room for a person. Settle then finds beds for everyone else. For only some nights, use ARRIVAL=ROOM:ARRIVE:LEAVE."`
 	Together  []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
 	Near      []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"Another place that a person needs to live near, in addition to their workplace. Settle does not save this place."`
 	Options   string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
@@ -53,8 +53,33 @@ type proposedOut struct {
 }
 
 type helpOut struct {
-	Change string `json:"change"`
-	More   int    `json:"more"`
+	Change string   `json:"change"`
+	More   int      `json:"more"`
+	Flags  string   `json:"flags,omitempty"` // that apply it, instead of any with the same names
+	Rooms  []string `json:"rooms,omitempty"` // whose hosts would have to agree
+}
+
+// helpOf returns a suggestion, and how to follow it.
+func helpOf(h cohort.Help) (out helpOut, how string) {
+	out = helpOut{Change: h.Change, More: h.More}
+	var rooms []string
+	for _, r := range h.Rooms {
+		out.Rooms, rooms = append(out.Rooms, r.ID.String()), append(rooms, short(r.ID))
+	}
+	c := h.Choice
+	switch {
+	case rooms != nil:
+		return out, "If the hosts agree, edit these rooms: " + strings.Join(rooms, ", ")
+	case c == nil:
+		return out, "List or import more rooms"
+	}
+	out.Flags = fmt.Sprintf("--within %g", c.WithinKM) + known(c.MaxWeek > 0, " --max-rent £"+pounds(c.MaxWeek)) +
+		known(c.ExtraRent > 0, " --extra-rent £"+pounds(c.ExtraRent))
+	for _, pin := range c.Pins {
+		out.Flags += " --pin " + short(pin.Arrival) + "=" + short(pin.Room) +
+			known(pin.Nights.Valid(), fmt.Sprintf(":%s:%s", pin.Nights.From, pin.Nights.To))
+	}
+	return out, "Use " + out.Flags
 }
 
 func proposed(s cohort.Stay) proposedOut {
@@ -146,16 +171,11 @@ func (c *placeCmd) choice(e *env, s *sqlite.Store, m *cohort.Market) (choice coh
 		choice.Together = append(choice.Together, ids)
 	}
 	for _, typed := range c.Pin {
-		who, which, _ := strings.Cut(typed, "=")
-		ids, err := e.toPlace(s, m, who)
+		pin, err := e.pin(s, m, typed)
 		if err != nil {
 			return choice, err
 		}
-		room, err := e.room(s, which)
-		if err != nil {
-			return choice, err
-		}
-		choice.Pins = append(choice.Pins, cohort.Pin{Arrival: ids[0], Room: room})
+		choice.Pins = append(choice.Pins, pin)
 	}
 	for _, typed := range c.Near {
 		who, where, _ := strings.Cut(typed, "=")
@@ -168,6 +188,32 @@ func (c *placeCmd) choice(e *env, s *sqlite.Store, m *cohort.Market) (choice coh
 		}
 	}
 	return choice, nil
+}
+
+// pin reads ARRIVAL=ROOM or ARRIVAL=ROOM:ARRIVE:LEAVE.
+func (e *env) pin(s *sqlite.Store, m *cohort.Market, typed string) (pin cohort.Pin, _ error) {
+	who, which, _ := strings.Cut(typed, "=")
+	which, nights, dated := strings.Cut(which, ":")
+	if dated {
+		arrive, leave, _ := strings.Cut(nights, ":")
+		from, fromErr := marketplace.ParseDate(arrive)
+		to, toErr := marketplace.ParseDate(leave)
+		if pin.Nights = (marketplace.Range{From: from, To: to}); fromErr != nil || toErr != nil || !pin.Nights.Valid() {
+			return pin, usageError{errors.New("--pin needs a first night and a later leaving date, such as ARRIVAL=ROOM:2027-03-03:2027-03-31")}
+		}
+	}
+	ids, err := e.toPlace(s, m, who)
+	if err != nil {
+		return pin, err
+	}
+	needed := func(run marketplace.Range) bool { return run.Clip(pin.Nights) == pin.Nights }
+	if pin.Arrival = ids[0]; dated && !slices.ContainsFunc(m.People, func(p cohort.Person) bool {
+		return p.Arrival == pin.Arrival && slices.ContainsFunc(p.Missing, needed)
+	}) {
+		return pin, marketplace.Errorf(marketplace.Invalid, "This person does not need a bed for every night from %s. Check the dates.", pin.Nights)
+	}
+	pin.Room, err = e.room(s, which)
+	return pin, err
 }
 
 // toPlace reads ids of arrivals, and says which of them need no placing.
@@ -230,7 +276,8 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 		}
 	}
 	for _, h := range p.WouldHelp(e.ctx) {
-		out.WouldHelp, helps = append(out.WouldHelp, helpOut{h.Change, h.More}), append(helps, []string{h.Change, fmt.Sprint(h.More)})
+		help, how := helpOf(h)
+		out.WouldHelp, helps = append(out.WouldHelp, help), append(helps, []string{h.Change, fmt.Sprint(h.More), how})
 	}
 	return e.answer(out, func(p *paper) {
 		section := func(headings string, rows [][]string) {
@@ -241,7 +288,7 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 		}
 		section("ARRIVAL|NAME|"+stayHeadings+"|WHY|CHECK", placed)
 		section("ARRIVAL|WITHOUT A BED|WHY", unplaced)
-		section("SUGGESTED CHANGE|EXTRA PEOPLE PLACED", helps)
+		section("SUGGESTED CHANGE|EXTRA PEOPLE PLACED|HOW", helps)
 	})
 }
 

@@ -248,3 +248,17 @@ func TestReadyRoomsAreSharedAsReservesBeforeOthersAreUsed(t *testing.T) {
 	expect.Equal(t, first, map[string]int{"Ready4": 2, "Ready5": 2})
 	expect.Equal(t, second, first)
 }
+
+func TestEverySuggestionCanBeFollowed(t *testing.T) {
+	late := room("Late", 1, m.RoomFacts{})
+	late.Free[0].From = march + 2
+	market := cohort.Market{
+		People: []cohort.Person{person("Anu", 0, 7, 0)}, Rooms: []cohort.Room{late, room("Long", 1, m.RoomFacts{MinNights: 28})},
+	}
+	help := market.Propose(t.Context(), cohort.Choice{}, nil).WouldHelp(t.Context())
+	expect.Len(t, help, 2)
+	expect.Equal(t, help[0].Rooms, []*cohort.Room{&market.Rooms[1]})
+	applied := market.Propose(t.Context(), *help[1].Choice, nil).Lines[0]
+	expect.Equal(t, applied.Stays[0].Nights, m.Range{From: march + 2, To: march + 7})
+	expect.Equal(t, applied.Without, []m.Range{{From: march, To: march + 2}})
+}

@@ -262,6 +262,7 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	}
 	for n, run := range missing {
 		var pinned []marketplace.Range
+		var room marketplace.ID
 		for _, pin := range c.Pins {
 			if pin.Nights == (marketplace.Range{}) && n == 0 {
 				pin.Nights = run
@@ -270,11 +271,15 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 			if p.chosen && theirs && pin.Nights.Nights() > 0 && run.Clip(pin.Nights) == pin.Nights && !slices.ContainsFunc(pinned, pin.Nights.Overlaps) {
 				leg := p
 				leg.nights, leg.pin, leg.held = pin.Nights, pin.Room, ""
-				all, pinned = append(all, leg), append(pinned, pin.Nights)
+				all, pinned, room = append(all, leg), append(pinned, pin.Nights), pin.Room
 			}
 		}
 		for _, p.nights = range run.Without(pinned...) {
-			all = append(all, p)
+			rest := p
+			if p.nights.Nights() <= fewNights {
+				rest.beside = room
+			}
+			all = append(all, rest)
 		}
 	}
 	return all

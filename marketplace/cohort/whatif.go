@@ -11,11 +11,12 @@ import (
 	"settle.example/settle/marketplace/assign"
 )
 
-// Help is a single change with which more people have a bed.
+// Help is a single change with which more people have a bed. One with no Choice and no Rooms needs new rooms.
 type Help struct {
 	Change string
 	More   int
 	Choice *Choice // with the change, where the lead alone can make it
+	Rooms  []*Room // whose hosts would have to change their listings
 }
 
 // WouldHelp places the cohort again with one rule relaxed at a time, and returns what helps, the most first.
@@ -24,25 +25,36 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 	if without == 0 {
 		return nil
 	}
+	now := p.choice
+	now.Pins = p.Pins() // the lead may have chosen rooms since
 	try := func(change string, by leeway, c *Choice) bool {
 		if ctx.Err() != nil {
 			return false
 		}
-		more := without - p.layout.relaxed(by).without()
-		if more > 0 {
-			all = append(all, Help{change, more, c})
+		relaxed := p.layout.relaxed(by)
+		h := Help{Change: change, More: without - relaxed.without(), Choice: c}
+		switch {
+		case h.More <= 0:
+			return false
+		case by.late+by.early > 0:
+			h.Choice = p.pinning(relaxed)
+		case c == nil:
+			if h.Rooms = relaxed.roomsToChange(); h.Rooms == nil {
+				return false
+			}
 		}
-		return more > 0
+		all = append(all, h)
+		return true
 	}
 	for _, km := range []float64{5, 10, 20, 50} {
-		c := p.choice
+		c := now
 		if c.WithinKM += km; c.WithinKM == km || try(fmt.Sprintf("Search within %g km", c.WithinKM), leeway{km: km}, &c) {
 			break
 		}
 	}
 	budgets := slices.ContainsFunc(p.Lines, func(l Line) bool { return l.People[0].Budget > 0 })
 	for _, rent := range []marketplace.Pence{1000, 2500, 5000, 10000} {
-		c, extra := p.choice, p.choice
+		c, extra := now, now
 		c.MaxWeek += rent
 		extra.ExtraRent += rent
 		if budgets && try("Increase the maximum rent by "+rent.Week()+", even if this goes over someone’s budget", leeway{rent: rent}, &extra) ||
@@ -59,6 +71,31 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 	}
 	slices.SortStableFunc(all, func(a, b Help) int { return b.More - a.More })
 	return all
+}
+
+// pinning returns the choice that gives the people without a bed their rooms in another layout.
+func (p *Proposal) pinning(other *layout) *Choice {
+	c := p.choice
+	c.Pins = p.Pins()
+	for i, x := range other.parties {
+		who, room := x.people[0].Arrival, other.plan.Room(i)
+		if room != assign.None && x.pin.IsZero() && len(p.LineOf(who).Without) > 0 {
+			c.Pins = append(c.Pins, Pin{Arrival: who, Room: other.Rooms[room].ID, Nights: x.nights})
+		}
+	}
+	return &c
+}
+
+// roomsToChange returns the rooms that the layout can only use because of its leeway.
+func (l *layout) roomsToChange() (rooms []*Room) {
+	for i, p := range l.parties {
+		if n := l.plan.Room(i); n != assign.None && p.pin.IsZero() {
+			if r := &l.Rooms[n]; l.obstacle(&p, r, 0, leeway{}) != noObstacle && !slices.Contains(rooms, r) {
+				rooms = append(rooms, r)
+			}
+		}
+	}
+	return rooms
 }
 
 // without counts the chosen people who lack a bed for some night.

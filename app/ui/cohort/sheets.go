@@ -144,17 +144,7 @@ func (s *screen) wouldHelp() {
 	ui.Load(s.desk.Work(), &s.aside, func(ctx context.Context) ([]cohort.Help, error) { return p.WouldHelp(ctx), nil }, func(all []cohort.Help, _ error) {
 		var rows []fyne.CanvasObject
 		for _, h := range all {
-			row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, h.Change),
-				xwidget.NewText(xwidget.Muted, xwidget.CountOf(h.More, "more person", "more people")+" would have a bed."))))
-			if h.Choice != nil {
-				row.Add(s.closing("Apply change", func() {
-					s.choice.WithinKM, s.choice.MaxWeek = h.Choice.WithinKM, h.Choice.MaxWeek
-					s.showLimits()
-					s.choice.ExtraRent = h.Choice.ExtraRent
-					s.place()
-				}))
-			}
-			rows = append(rows, row)
+			rows = append(rows, s.helpRow(h))
 		}
 		if len(rows) == 0 {
 			rows = append(rows, xwidget.NewText(xwidget.Body, "Settle has no suggestions for placing more people. "+
@@ -162,4 +152,32 @@ func (s *screen) wouldHelp() {
 		}
 		fill(content, xwidget.Ruled(rows...))
 	})
+}
+
+// helpRow is a suggestion with the way to follow it.
+func (s *screen) helpRow(h cohort.Help) fyne.CanvasObject {
+	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, h.Change),
+		xwidget.NewText(xwidget.Muted, xwidget.CountOf(h.More, "more person", "more people")+" would have a bed."))
+	row := xwidget.Row(look.Space8, xwidget.Grow(words))
+	switch {
+	case h.Choice != nil:
+		row.Add(s.closing("Apply change", func() {
+			s.choice.WithinKM, s.choice.MaxWeek = h.Choice.WithinKM, h.Choice.MaxWeek
+			s.showLimits()
+			s.choice.ExtraRent = h.Choice.ExtraRent
+			s.choice.Pins = append(s.pinsBut(func(id marketplace.ID) bool {
+				return slices.ContainsFunc(h.Choice.Pins, func(p cohort.Pin) bool { return p.Arrival == id })
+			}), h.Choice.Pins...)
+			s.place()
+		}))
+	case h.Rooms != nil:
+		words.Add(xwidget.NewText(xwidget.Muted, "If a host agrees, their listing needs to be edited. Then update the proposal."))
+		for _, r := range h.Rooms {
+			words.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Body, r.Title)),
+				s.closing("View room", func() { s.desk.Go(ui.ToID(ui.PageRoom, r.ID)) })))
+		}
+	default:
+		row.Add(s.closing("List a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) }))
+	}
+	return row
 }

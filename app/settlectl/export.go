@@ -124,17 +124,15 @@ func (s *sheet) write(folder string) (err error) {
 var exportedFeatures = []struct {
 	name    string
 	feature marketplace.Features
-	there   bool // the column says yes where the room has it
 }{
-	{"lock", marketplace.Lock, true},
-	{"wifi", marketplace.Wifi, true},
-	{"kitchen", marketplace.Kitchen, true},
-	{"desk", marketplace.Desk, true},
-	{"washer", marketplace.Washer, true},
-	{"parking", marketplace.Parking, true},
-	{"linen", marketplace.Linen, true},
-	{"step_free", marketplace.StepFree, true},
-	{"pets_in_home", marketplace.NoPets, false},
+	{"lock", marketplace.Lock},
+	{"wifi", marketplace.Wifi},
+	{"kitchen", marketplace.Kitchen},
+	{"desk", marketplace.Desk},
+	{"washer", marketplace.Washer},
+	{"parking", marketplace.Parking},
+	{"linen", marketplace.Linen},
+	{"step_free", marketplace.StepFree},
 }
 
 func exportRooms(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, error) {
@@ -149,7 +147,7 @@ func exportRooms(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, erro
 	for _, f := range exportedFeatures {
 		head = append(head, f.name)
 	}
-	rooms.add(append(head, "rent_includes", "address", "email", "phone", "smoking_in_home", "women_only")...)
+	rooms.add(append(head, "pets_in_home", "rent_includes", "address", "email", "phone", "smoking_in_home", "women_only")...)
 	taken.add("ref", "from", "to")
 	var after []marketplace.Command
 	today := marketplace.DateOf(e.time())
@@ -174,8 +172,9 @@ func exportRooms(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, erro
 			strconv.Itoa(max(f.Guests, 1)), orNothing(f.MinNights), orNothing(f.MaxNights), d.Description, d.Rules,
 		}
 		for _, feature := range exportedFeatures {
-			row = append(row, yesNo(f.Features.Has(feature.feature) == feature.there))
+			row = append(row, yesNo(f.Features.Has(feature.feature)))
 		}
+		row = append(row, known(f.Features.Has(marketplace.NoPets), "no")) // a listing cannot tell "yes" from no answer
 		rooms.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
 			cmp.Or(d.Email, d.OwnerDetails.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
 			known(f.Features.Has(marketplace.NoSmoking), "no"), yesNo(f.Features.Has(marketplace.WomenOnly)))...)

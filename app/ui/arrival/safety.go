@@ -50,6 +50,15 @@ func latestStay(bookings []marketplace.BookingRow, today marketplace.Date) marke
 	return latest.Booking
 }
 
+// safetyAction lets a pastoral contact report a problem, even before there is a booking.
+func (s *screen) safetyAction() []fyne.CanvasObject {
+	src, ok := s.data.(safety.Source)
+	if !ok || s.journey.Team[marketplace.TeamPastoral].Person != s.desk.Me().Person {
+		return nil
+	}
+	return []fyne.CanvasObject{safetyforms.ReportButton(s.desk, src, safety.Report{Person: s.detail.Arrival}, false)}
+}
+
 // stayQuestions offers the three questions once a stay has begun, with the guest's last answers.
 func (s *screen) stayQuestions() []fyne.CanvasObject {
 	src, ok := s.data.(safety.Source)

@@ -135,7 +135,7 @@ func (s *screen) show() {
 	s.header.SetTitle(name(d), s.job(d))
 	s.targets = map[string]fyne.Focusable{}
 	actions := s.actions(d)
-	if s.header.SetActions(actions...); len(actions) > 0 && !d.Closed {
+	if s.header.SetActions(actions...); d.Mine && !d.Closed {
 		s.targets[mainAction], _ = actions[len(actions)-1].(fyne.Focusable)
 	}
 	parts := append(s.stoppedBeds(d), s.wishesToMove(d)...)
@@ -179,7 +179,7 @@ func (s *screen) job(d marketplace.ArrivalDetail) string {
 // actions returns the header's buttons. The primary one is the next step.
 func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 	if !d.Mine {
-		return nil
+		return s.safetyAction()
 	}
 	if d.Closed {
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Reopen", func() {
@@ -192,7 +192,7 @@ func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 		xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, d.Arrival)) }),
 	}
 	switch {
-	case d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0):
+	case d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0), d.BedGap.Cause == marketplace.CauseUnavailable:
 		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconFind, "Find a room", s.findRoom))
 	case (!d.HasPickup || !d.HasBuddy && s.journey.Answers.Buddy != marketplace.WishNo) && !over(d.BedState):
 		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconWelcome, "Find a volunteer", s.findVolunteer))

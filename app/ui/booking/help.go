@@ -23,8 +23,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"Only the nights between these dates are counted in Settle’s figures. You can correct both dates later."},
 		{Heading: "Asking the guest first", Body: "Before confirming, a lead can select “Save page for guest” and send the " +
 			"page to the guest’s phone. Then select “Agreed” or “Would like another room”. This is optional."},
-		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Hosts can select “Report a " +
-			"problem”, and leads can select “Record an incident”. Nobody can see a report that is about them."},
+		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Otherwise, select “Report a " +
+			"problem” at the top of this page. For leads, it is “Record an incident”. Nobody can see a report that is about them."},
 		{Heading: "The 3 questions", Body: "Guests and hosts are asked whether they feel safe, how the stay is going and " +
 			"whether they would do it again. They never see each other’s answers. If someone says that they do not feel safe, " +
 			"Settle opens a safety incident."},

@@ -229,7 +229,7 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 	}
 	if s.b.Clearance.Stopped {
 		who = s.guest()
-		after, toast = "The host will see that the guest has moved, but not why.", " has moved."
+		after, toast = "The host will only see that the stay has ended.", " has moved."
 	}
 	body, fields := []fyne.CanvasObject{paragraph(after + " You cannot undo this."), to}, []field{{"to", to}}
 	last := min(s.today(), s.b.Dates.To)

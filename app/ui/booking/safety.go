@@ -36,11 +36,20 @@ func (s *screen) isOwnRoom() bool {
 	return s.isHost() || s.b.room.HostPerson() == s.desk.Me().Person
 }
 
+// safetyAction is for everyone who can open the booking: its host, leads and the guest's pastoral contact.
+func (s *screen) safetyAction() []fyne.CanvasObject {
+	src, ok := s.data.(safety.Source)
+	if !ok || s.b.State == marketplace.StateDraft {
+		return nil
+	}
+	return []fyne.CanvasObject{safetyforms.ReportButton(s.desk, src, safety.Report{Booking: s.id}, s.isOwnRoom())}
+}
+
 // safetyCard has the three questions and the incidents. A host's depends only on what they entered.
 func (s *screen) safetyCard() (fyne.CanvasObject, bool) {
 	src, ok := s.data.(safety.Source)
 	own, f := s.isOwnRoom(), s.b.feedback
-	if !ok || s.b.State == marketplace.StateDraft || !own && !s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if !ok || s.b.State == marketplace.StateDraft {
 		return nil, false
 	}
 	buttons := xwidget.Flow(look.Space8)
@@ -59,11 +68,13 @@ func (s *screen) safetyCard() (fyne.CanvasObject, bool) {
 	if stayed && f.ForHost && !own && s.hasHost() {
 		ask("Record host’s answers", marketplace.SideHost)
 	}
-	report, private := "Record an incident", "The host and the guest never see each other’s answers or reports."
-	if own {
-		report, private = "Report a problem", "Your guest never sees your answers or reports."
+	if len(buttons.Objects)+len(s.b.incidents)+len(f.Given) == 0 {
+		return nil, false
 	}
-	buttons.Add(xwidget.NewButton(xwidget.Secondary, report, func() { safetyforms.Report(s.desk, src, safety.Report{Booking: s.id}, nil) }))
+	private := "The host and the guest never see each other’s answers or reports."
+	if own {
+		private = "Your guest never sees your answers or reports."
+	}
 	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Muted, private))
 	for _, x := range s.b.incidents {
 		parts.Add(safetyforms.IncidentRow(s.desk, x))

@@ -124,3 +124,13 @@ func TestAHostIsNotLedToTheGuestsNewRoom(t *testing.T) {
 	uitest.Lacks(t, h.open(t, h.host, "").Page(), "View new booking")
 	uitest.Wants(t, h.open(t, h.lead, "").Page(), "View new booking")
 }
+
+func TestOneSafetyActionIsAtTheTop(t *testing.T) {
+	h := newHosted(t, staying(m.SideGuest))
+	for user, label := range map[*markettest.Device]string{h.host: "Report a problem", h.lead: "Record an incident"} {
+		d := h.open(t, user, "")
+		uitest.Wants(t, in[*xwidget.PageHeader](t, d.Page()), label)
+		uitest.Press(t, d, label)
+		uitest.Wants(t, dialog(t, d, label).Content, "call 999")
+	}
+}

@@ -152,7 +152,8 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	if b.BookingDetail, err = s.data.BookingDetail(ctx, s.id); err != nil {
 		return b, err
 	}
-	if b.room, err = s.data.RoomDetail(ctx, b.Room); err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
+	b.room, err = s.data.RoomDetail(ctx, b.Room) // a pastoral contact cannot see a paused listing, but still needs this page
+	if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotFound && code != marketplace.NotAllowed {
 		return b, err
 	}
 	if source, ok := s.data.(notice.Source); ok {
@@ -188,7 +189,7 @@ func (s *screen) put(cards ...fyne.CanvasObject) {
 // show rebuilds the cards. It reuses the message box, so typed text stays.
 func (s *screen) show() {
 	s.header.Title, s.header.Subtitle = s.guest(), strings.TrimSuffix(s.b.RoomTitle, ", "+s.b.Outcode)+", "+s.b.Outcode+" · "+listing.Dates(s.b.Dates)
-	s.header.SetActions(xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))
+	s.header.SetActions(append(s.safetyAction(), xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))...)
 	main := xwidget.VBox(look.PageGap)
 	if warning, ok := s.clearanceBanner(); ok {
 		main.Add(warning)
@@ -214,14 +215,14 @@ func (s *screen) show() {
 	if choice, ok := s.choiceCard(); ok {
 		main.Add(choice)
 	}
+	if card, ok := s.safetyCard(); ok {
+		main.Add(card)
+	}
 	if told, ok := s.noticesCard(); ok {
 		main.Add(told)
 	}
 	s.addPlan(main)
 	main.Add(s.stay())
-	if card, ok := s.safetyCard(); ok {
-		main.Add(card)
-	}
 	s.addPayment(main)
 	if !s.news {
 		main.Add(s.thread())

@@ -13,8 +13,22 @@ import (
 // briefings are those of a report about the host or volunteer, and of the same report about the guest.
 type briefings struct{ host, guest safety.Briefing }
 
-// own reports whether the user is the host or volunteer. Anyone else's report about them could stop placements.
-func (b briefings) own() bool { return b.host.Stops == "" }
+// own reports whether the user is the host or volunteer, whose reports are always about the guest.
+func (b briefings) own() bool { return b.host == b.guest }
+
+// records reports whether the user deals with incidents. Everyone else sends a report to those who do.
+func records(desk ui.Desk) bool {
+	return desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+}
+
+// ReportButton is the safety action at the top of a page. own is true for the host of the booking.
+func ReportButton(desk ui.Desk, src safety.Source, c safety.Report, own bool) fyne.CanvasObject {
+	label := "Report a problem"
+	if records(desk) && !own {
+		label = "Record an incident"
+	}
+	return xwidget.NewIconButton(xwidget.Secondary, look.IconWarning, label, func() { Report(desk, src, c, nil) })
+}
 
 func loadBriefings(desk ui.Desk, src safety.Source, c safety.Report, open func(briefings)) {
 	load(desk, src, func(v marketplace.View) (b briefings, err error) {
@@ -32,7 +46,7 @@ func loadBriefings(desk ui.Desk, src safety.Source, c safety.Report, open func(b
 // incident, and may be nil.
 func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident marketplace.ID)) {
 	loadBriefings(desk, src, c, func(b briefings) {
-		f := reportForm(c, b)
+		f := reportForm(c, b, records(desk))
 		f.done = func(r marketplace.Receipt) {
 			if done != nil && len(r.Began) > 0 {
 				done(r.Began[0])
@@ -42,7 +56,7 @@ func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident
 	})
 }
 
-func reportForm(c safety.Report, b briefings) form {
+func reportForm(c safety.Report, b briefings, isStaff bool) form {
 	var kinds []xwidget.Option
 	for _, k := range safety.Kinds() {
 		kinds = append(kinds, xwidget.Option{Value: string(k), Label: k.Label()})
@@ -71,13 +85,13 @@ func reportForm(c safety.Report, b briefings) form {
 		c.Kind, c.Text = safety.Kind(kind.Value()), text.Text()
 		return c, nil
 	}
-	switch {
-	case !c.Person.IsZero():
-		f.title += " about " + b.host.About
-	case b.own():
+	if !isStaff || c.Person.IsZero() && b.own() {
 		f.title, f.verb = "Report a problem", "Send report"
 		f.toast = "Your report has been saved. If it is urgent, phone a recruitment lead as well."
-	default:
+	}
+	if !c.Person.IsZero() {
+		f.title += " about " + b.host.About
+	} else if !b.own() {
 		f.body = append(f.body, aboutField(c, b, func(guest bool) {
 			c.AboutGuest = guest
 			brief()

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/sharing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // network is the backend of the sharing page.
@@ -75,7 +76,11 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 	}
 	names := marketplace.OrgNames{Recorded: orgs}
 	owners := map[marketplace.DeviceID]owner{}
+	var roles marketplace.Roles
 	for _, m := range members {
+		if m.This {
+			roles = m.Person.Roles
+		}
 		for _, d := range m.Devices {
 			owners[d.ID] = owner{m.Name, names.Lookup(m.Person.Org), m.This, d.Revoked}
 		}
@@ -90,10 +95,14 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 		if !known && !p.Linked && !p.Seen.IsZero() {
 			continue
 		}
+		hidden := !visibility.ShowsLastSeen(roles, o.mine, p.AlwaysOn)
+		if hidden {
+			p.Seen = time.Time{}
+		}
 		_, takesNothing := p.TakesNothing(time.Now())
 		all = append(all, sharing.Machine{
-			TakesNothing: takesNothing,
-			Person:       o.person, Org: o.org, Mine: o.mine, Removed: o.removed, AlwaysOn: p.AlwaysOn, Address: p.Address, Linked: p.Linked, InStep: p.InStep,
+			TakesNothing: takesNothing, SeenHidden: hidden,
+			Person: o.person, Org: o.org, Mine: o.mine, Removed: o.removed, AlwaysOn: p.AlwaysOn, Address: p.Address, Linked: p.Linked, InStep: p.InStep,
 			Lacks: whole(p.Lacks), Owes: whole(p.Owes), In: p.In, Out: p.Out, InRate: p.InSpeed, Rate: p.OutSpeed, Seen: p.Seen,
 		})
 	}

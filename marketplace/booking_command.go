@@ -49,7 +49,7 @@ func (b *Booking) refuse(v View, r *Room) *Error {
 		return e.Instead(v, Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})
 	case state == StateRequested:
 		return e.Instead(v, Way{Say: "The host needs to answer first.", Open: true})
-	case state.Open() || state == StateCompleted || state == StateMoved || ahead.Nights() <= 0:
+	case state.Open() || state == StateCompleted || state == StateMoved && guest || ahead.Nights() <= 0:
 		return e
 	case !guest:
 		return e.Instead(v, Way{Say: "The guest’s lead can request the room again.", Open: true})
@@ -85,8 +85,8 @@ func (b *Booking) stateError(now Instant) *Error {
 		return Errorf(Refused, "The booking was not confirmed by %s, so it has expired.", b.ConfirmBy)
 	case state == StateDraft:
 		return Errorf(Refused, "This request has not been sent yet.")
-	default:
-		return Errorf(Refused, "You cannot do this now because the booking’s status is “%s”.", state.Label())
+	default: // the host may be the one who reads it
+		return Errorf(Refused, "You cannot do this now because the booking’s status is “%s”.", state.ForHost(b.Dates, b.LeftOn).Label())
 	}
 }
 

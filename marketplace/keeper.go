@@ -90,6 +90,8 @@ type KeeperRow struct {
 	OrgName  string
 	Seen     Instant // when it was last seen; zero for never
 	Linked   bool    // connected with this computer now
+
+	SeenHidden bool // the user may not know when it was last seen
 }
 
 // Label names it within a sentence: "the host’s computer", "Royal Surrey’s always-on computer".
@@ -151,6 +153,8 @@ func (t Turn) Sentence(now Instant) string {
 		case t.Keeper.Revoked:
 			return "The computer that managed this room’s calendar has been removed. " +
 				"Ask your Settle registrar (who manages access) to choose another computer."
+		case t.Keeper.SeenHidden:
+			return "Waiting for " + t.Keeper.Label() + "."
 		case t.Keeper.Hosts && t.HostHere:
 			return "Waiting for your other computer" + seen(now, t.Keeper.Seen, t.Keeper.Linked) + ". " +
 				"It manages this room’s calendar. Your answer is saved, and will take effect when that computer connects."

@@ -195,6 +195,8 @@ type ComputerRow struct {
 	Joined   Instant // by its own clock
 	Seen     Instant // when it was last seen; zero for never
 	Linked   bool    // connected with this computer now
+
+	SeenHidden bool // the user may not know when it was last seen
 }
 
 // SeenAt describes when it was last seen: "Last connected 2 hours ago", "Connected now".
@@ -202,6 +204,8 @@ func (c ComputerRow) SeenAt(now Instant) string {
 	switch {
 	case c.Here:
 		return "This computer"
+	case c.SeenHidden:
+		return "Their computer"
 	case c.Linked:
 		return "Connected now"
 	case c.Seen.IsZero():

@@ -111,12 +111,16 @@ func (b *Booking) SafetyStep() (Step, bool) {
 var becauseUnsafe = because(ReasonSafety)
 
 // HideConcerns removes the safety reasons and private reasons that the actor may not know of from a freshly folded room.
+// It also hides moves from the host.
 func (r *Room) HideConcerns(sys *System, a Actor, on Date) {
 	r.hidePrivateReasons(sys, a, on)
 	if r.Reason == ReasonSafety && !sys.mayKnowConcerns(a, r.Facts.HostOrg, r.HostPerson(), on) {
 		r.Reason = ReasonOther
 	}
 	for _, b := range r.Bookings {
+		if !a.Person.IsZero() && a.Person == r.HostPerson() {
+			b.hideMove()
+		}
 		if _, given := b.SafetyStep(); !given && b.Reason != ReasonSafety ||
 			sys.mayKnowConcerns(a, b.Facts.GuestOrg, r.HostPerson(), on) {
 			continue

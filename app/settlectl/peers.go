@@ -44,6 +44,14 @@ func (c *peersCmd) Run(e *env) error {
 				whose[d.ID] = m
 			}
 		}
+		computers, err := s.Computers(e.ctx)
+		if err != nil {
+			return err
+		}
+		hidden := map[marketplace.DeviceID]bool{}
+		for _, computer := range computers {
+			hidden[computer.Device] = computer.SeenHidden
+		}
 		status := replication.Read(s.Dir())
 		out := []peerOut{}
 		rows := [][]string{}
@@ -54,7 +62,7 @@ func (c *peersCmd) Run(e *env) error {
 				Linked: p.Linked, InStep: p.InStep, Lacks: p.Lacks, Owes: p.Owes,
 			}
 			seen := ""
-			if at := marketplace.InstantOf(p.Seen); !p.Seen.IsZero() {
+			if at := marketplace.InstantOf(p.Seen); !p.Seen.IsZero() && !hidden[marketplace.DeviceID(p.Device)] {
 				o.Seen, seen = instant(at), at.String()
 			}
 			state := "not connected"

@@ -44,6 +44,10 @@ func (s *Store) CountBookings(ctx context.Context, f marketplace.BookingFilter) 
 	return n, err
 }
 
+// shownStateAt is bookingStateAt, with BookingState.ForHost for the person in its first argument.
+const shownStateAt = `iif(b.state = {booking: moved} AND ifnull(b.host, b.owner) = ?, CASE WHEN b.left_on = 0 THEN {booking: cancelled}
+	WHEN b.left_on < b.ends THEN {booking: ended_early} ELSE {booking: completed} END, ` + bookingStateAt + `)`
+
 func (a *asking) whereBookings(ctx context.Context, f marketplace.BookingFilter) (where, error) {
 	var w where
 	a.noDraftsOfOthers(&w)
@@ -53,7 +57,7 @@ func (a *asking) whereBookings(ctx context.Context, f marketplace.BookingFilter)
 		for i, s := range f.States {
 			states[i] = int(s)
 		}
-		w.and(bookingStateAt+" IN (SELECT value FROM json_each(?))", a.now, list(states))
+		w.and(shownStateAt+" IN (SELECT value FROM json_each(?))", orNull(a.me.Person), a.now, list(states))
 	}
 	if !f.Room.IsZero() {
 		w.and("b.room = "+numberOf, f.Room)
@@ -216,6 +220,9 @@ func (a *asking) bookingRow(ctx context.Context, scan scanner) (r marketplace.Bo
 		return r, 0, err
 	}
 	r.RoomTitle = titleOf(r.RoomTitle, r.Outcode)
+	if !a.me.Person.IsZero() && cmp.Or(host, owner) == a.me.Person {
+		r.State = r.State.ForHost(r.Dates, r.LeftOn)
+	}
 	r.HasChange = change > 0
 	if r.Deadline < a.now {
 		r.Deadline = 0

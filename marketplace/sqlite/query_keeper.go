@@ -28,6 +28,9 @@ func (a *asking) keeper(ctx context.Context, id marketplace.DeviceID, owner mark
 		}
 	}
 	k.Seen, k.AlwaysOn, err = a.seen(ctx, id)
+	if a.hidesLastSeen(d.Person, k.AlwaysOn) {
+		k.Seen, k.SeenHidden = 0, true
+	}
 	return k, err
 }
 
@@ -81,6 +84,9 @@ func (a *asking) turn(ctx context.Context, r *marketplace.Room, b *marketplace.B
 			continue
 		}
 		s.HostHere, s.HostDevices = s.HostHere || id == a.self, append(s.HostDevices, id)
+		if a.hidesLastSeen(d.Person, false) {
+			continue
+		}
 		at, _, err := a.seen(ctx, id)
 		if err != nil {
 			return s, err

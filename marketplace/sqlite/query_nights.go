@@ -15,6 +15,9 @@ import (
 func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.NightsRow, error) {
 	var rows []marketplace.NightsRow
 	err := s.ask(ctx, func(a *asking) error {
+		if (f.By&marketplace.ByArea != 0 || f.Area != "") && !a.seesAll(visibility.Areas) {
+			return visibility.Areas.Refusal()
+		}
 		report := marketplace.NewNightsReport(f, a.sys)
 		err := a.eachStay(ctx, "", nil, report.Add)
 		rows = pageOf(report.Rows(), f.Limit, f.Offset)

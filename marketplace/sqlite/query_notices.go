@@ -112,7 +112,8 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 // whether any organisation will do.
 const (
 	agreementBookings = `SELECT b.id, b.arrival, b.lead, ifnull(b.host, b.owner), b.host_org, b.guest_org, r.id, r.supply,
-		b.starts, b.ends, b.week, b.people, b.state, b.deadline, b.accepted_at > 0, b.ended_by = {side: host},
+		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
+		b.deadline, b.accepted_at > 0, b.ended_by = {side: host},
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
 		iif(EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking e ON e.booking = p.booking WHERE p.arrival = b.arrival
 			AND e.ends <= b.starts AND e.state IN ({booking: accepted, confirmed, arrived, completed})), 0, v.at),
@@ -123,7 +124,7 @@ const (
 	WHERE b.booking IN (SELECT booking FROM booking WHERE id = ?6
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: requested, accepted})
 			AND (deadline >= ?3 OR deadline = 0)
-		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn})
+		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn, moved})
 			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4 AND guests_at > ?4
 		UNION ALL SELECT booking FROM change WHERE ?6 IS NULL AND state = {change: open} AND deadline >= ?3)

@@ -132,12 +132,17 @@ func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error
 			rows = append(rows, marketplace.ComputerRow{Device: id, Revoked: true})
 		}
 		named := a.sys.NamedNodes(a.today)
+		// Whoever runs a trust's always-on computer has to see which computers reach it.
+		isNode := slices.ContainsFunc(named, func(n marketplace.NamedNode) bool { return n.Device == a.self })
 		activities, err := a.activities(ctx)
 		for n := range rows {
 			r, of := &rows[n], activities[rows[n].Device]
 			r.Here = r.Device == a.self && !a.self.IsZero()
 			r.Named = slices.ContainsFunc(named, func(n marketplace.NamedNode) bool { return n.Device == r.Device })
 			r.Joined, r.Seen, r.AlwaysOn = of.joined, of.last, of.alwaysOn
+			if !isNode && a.hidesLastSeen(r.Person, r.AlwaysOn || r.Named) {
+				r.Seen, r.SeenHidden = 0, true
+			}
 		}
 		return err
 	})

@@ -135,6 +135,11 @@ func (a *asking) seesCalendarOf(host marketplace.ID) bool {
 	return a.seesAll(visibility.Stays) || host == a.me.Person
 }
 
+// hidesLastSeen reports whether the user may not know when a person's computer last connected.
+func (a *asking) hidesLastSeen(person marketplace.ID, alwaysOn bool) bool {
+	return !a.self.IsZero() && !visibility.ShowsLastSeen(a.me.Roles, person == a.me.Person, alwaysOn)
+}
+
 // requireKeeper refuses to list what someone else's computer manages.
 func (a *asking) requireKeeper(device marketplace.DeviceID) error {
 	if d := a.sys.Devices[device]; a.seesAll(visibility.Access) || d != nil && d.Person == a.me.Person {

@@ -111,7 +111,7 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.title = fmt.Sprintf("%s %s moving from %s to %s", guest, is, room, quoted(other.RoomTitle))
 		t.detail = "End the first booking once they are safe. The host will see that it has ended, but not why."
 		if !b.ArrivedOn.IsZero() {
-			t.detail = "Record the move once they have left. The host will see that the guest has moved, but not why."
+			t.detail = "Record the move once they have left. The host will only see that the stay has ended."
 		}
 		t.ways = []marketplace.Way{end}
 		return t

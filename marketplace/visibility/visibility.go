@@ -19,6 +19,8 @@ const (
 	Planning              // who needs a bed, forecasts, and rooms in the wrong rental area
 	Figures               // totals that are small enough to identify someone
 	Access                // invitations, and who made a change that was not applied
+	Areas                 // nights by rental area, where a new row can show where a guest has moved to
+	LastSeen              // when computers last connected, which can show who a guest's new host is
 )
 
 const leads = marketplace.RoleLead | marketplace.RoleCoordinator
@@ -36,6 +38,8 @@ var rules = [...]struct {
 	Planning: {leads, "Only a recruitment lead or a coordinator can see this information."},
 	Figures:  {leads, "Only a recruitment lead or a coordinator can see figures that cover fewer than 8 people."},
 	Access:   {leads | marketplace.RoleRegistrar, "Only a Settle registrar (who manages access), a recruitment lead or a coordinator can see this."},
+	Areas:    {leads, "Only a recruitment lead or a coordinator can see nights by rental area. Group the figures in another way."},
+	LastSeen: {leads | marketplace.RoleRegistrar, "You can only see when your own computers and always-on computers last connected."},
 }
 
 // Roles returns the roles that see everyone's records of the topic.
@@ -47,6 +51,12 @@ func (t Topic) OpenTo(roles marketplace.Roles) bool { return roles.Has(rules[t].
 // Refusal returns the error for someone who asks for a record of the topic that is not theirs.
 func (t Topic) Refusal() error {
 	return marketplace.Errorf(marketplace.NotAllowed, "%s", rules[t].refusal)
+}
+
+// ShowsLastSeen reports whether someone with these roles may know when a computer last connected. An always-on computer
+// says nothing about a person.
+func ShowsLastSeen(roles marketplace.Roles, own, alwaysOn bool) bool {
+	return own || alwaysOn || LastSeen.OpenTo(roles)
 }
 
 // ErrRemoved is the answer to every query and command on a computer that knows it is no longer a member.

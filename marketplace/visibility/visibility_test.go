@@ -13,6 +13,7 @@ func TestWhoSeesEveryonesRecords(t *testing.T) {
 	for topic, want := range map[visibility.Topic]marketplace.Roles{
 		visibility.Listings: leads, visibility.Stays: leads, visibility.Arrivals: leads, visibility.Matches: leads,
 		visibility.Planning: leads, visibility.Figures: leads, visibility.Access: leads | marketplace.RoleRegistrar, visibility.Drafts: 0,
+		visibility.Areas: leads, visibility.LastSeen: leads | marketplace.RoleRegistrar,
 	} {
 		for _, role := range []marketplace.Roles{
 			0, marketplace.RoleHost, marketplace.RoleVolunteer, marketplace.RoleLead, marketplace.RoleCoordinator,

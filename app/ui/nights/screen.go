@@ -61,6 +61,9 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	if r.Get("by") == "" {
 		s.by = groupingNamed(desk.Setting(ui.SettingNightsBy)).by
 	}
+	if !s.mayGroup(s.by) {
+		s.by = marketplace.ByMonth
+	}
 	return s
 }
 

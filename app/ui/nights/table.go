@@ -26,6 +26,9 @@ func newTable(s *screen) *table {
 	t := &table{s: s, hold: container.NewStack()}
 	options := []xwidget.Option{}
 	for _, w := range groupings {
+		if !s.mayGroup(w.by) {
+			continue
+		}
 		if w.by == marketplace.ByHostOrg && s.showsHelp() {
 			w.label = "Volunteer’s organisation"
 		}

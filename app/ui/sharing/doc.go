@@ -70,6 +70,7 @@ type Machine struct {
 	In, Out      uint64
 	InRate, Rate float64 // bytes a second
 	Seen         time.Time
+	SeenHidden   bool // the user may not know when it was last seen
 	TakesNothing bool // connected for a while, but accepts no entries
 }
 

@@ -139,6 +139,8 @@ func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 		return "Up to date", "connected now", look.Success
 	case m.Linked:
 		return "Checking", "connected now", look.Info
+	case m.SeenHidden:
+		return "Not connected", "", look.Neutral
 	case m.Seen.IsZero():
 		return "Never connected", "", look.Neutral
 	}

@@ -47,8 +47,8 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 		}), true)
 	})
 	t.Run("Home and Gaps count the same beds and pickups", func(t *testing.T) {
-		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "4 need a bed", "3 need a pickup")
-		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "To arrange: 4 beds, 3 pickups")
+		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "3 need a bed · 1 is waiting for a host", "2 need a pickup")
+		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "To arrange: 3 beds, 2 pickups", "Requested: 1 bed, 1 pickup")
 	})
 }
 

@@ -66,7 +66,7 @@ const (
 )
 
 var (
-	wantOrder = []Want{WantBed, WantTidying, WantPickup, WantContact, WantLead, WantPastoral, WantBuddy, WantNextHome, WantSteps}
+	wantOrder = []Want{WantBed, wantHost, WantTidying, WantPickup, WantContact, WantLead, WantPastoral, WantBuddy, wantVolunteer, WantNextHome, WantSteps}
 	wantWords = map[Want]string{WantTidying: "to put right", WantPastoral: "pastoral support", WantNextHome: "next home", WantSteps: "late steps"}
 	wantNeeds = map[Want]string{
 		WantBed: "a bed", WantPickup: "a pickup", WantContact: "someone to get in touch", WantLead: "a lead",
@@ -84,6 +84,24 @@ type Lack struct {
 	By    Date   // the day on which it is needed
 
 	Reported bool // by the newcomer: see [Journey.Reported]
+
+	requested bool // a host or volunteer is being asked
+}
+
+// These are only used in [GapList.TallyWords].
+const wantHost, wantVolunteer Want = "host", "volunteer"
+
+// countedAs sorts a lack as the grid's columns do.
+func (l Lack) countedAs() Want {
+	switch {
+	case l.requested && l.Want == WantBed:
+		return wantHost
+	case l.requested:
+		return wantVolunteer
+	case l.Want == WantBed && l.Gap != nil && l.Gap.Provided().State == ProvisionToCheck:
+		return WantTidying
+	}
+	return l.Want
 }
 
 // Title returns the label as a heading.
@@ -168,12 +186,17 @@ func (g *GapList) Headline() string {
 
 // Tally counts the people by want: "Bed 3 · pickup 2". Scripts read it, so it cannot be reworded.
 func (g *GapList) Tally() string {
-	return g.tally(func(want Want, n int) string { return fmt.Sprintf("%s %d", cmp.Or(wantWords[want], string(want)), n) })
+	return g.tally(func(l Lack) Want { return l.Want }, func(want Want, n int) string {
+		return fmt.Sprintf("%s %d", cmp.Or(wantWords[want], string(want)), n)
+	})
 }
 
 // TallyWords is [GapList.Tally] as people read it: "3 need a bed · 1 needs a pickup".
 func (g *GapList) TallyWords() string {
-	return g.tally(func(want Want, n int) string {
+	return g.tally(Lack.countedAs, func(want Want, n int) string {
+		if want == wantHost || want == wantVolunteer {
+			return plural.Count(n, "is", "are") + " waiting for a " + string(want)
+		}
 		if words, ok := wantHas[want]; ok {
 			return plural.Count(n, "has", "have") + " " + words
 		}
@@ -181,12 +204,12 @@ func (g *GapList) TallyWords() string {
 	})
 }
 
-func (g *GapList) tally(words func(Want, int) string) string {
+func (g *GapList) tally(as func(Lack) Want, words func(Want, int) string) string {
 	var all []string
 	for _, want := range wantOrder {
 		n := 0
 		for i := range g.Rows {
-			if slices.ContainsFunc(g.Rows[i].Lacks, func(l Lack) bool { return l.Want == want }) {
+			if slices.ContainsFunc(g.Rows[i].Lacks, func(l Lack) bool { return as(l) == want }) {
 				n++
 			}
 		}
@@ -209,10 +232,12 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		if !g.Holds.Has(now) || now >= g.Shows.Until {
 			continue
 		}
-		l := Lack{Want: WantTidying, Label: lowerFirst(g.Words()), Gap: &g, By: max(cmp.Or(g.Nights.From, landing), j.Today)}
+		by := max(cmp.Or(g.Nights.From, landing), j.Today)
+		g, open := g.Unrequested(j.asked, j.Today)
+		l := Lack{Want: WantTidying, Label: lowerFirst(g.Words()), Gap: &g, By: by}
 		l.Want = cmp.Or(map[GapKind]Want{GapBed: WantBed, GapPickup: WantPickup}[g.Kind], l.Want)
-		if g.Kind == GapBed && overlapsAny(j.asked, g.Nights) {
-			l.Label, l.Gap = l.Label+", waiting for host", nil
+		if !open {
+			l.Label, l.Gap, l.requested = l.Label+", waiting for host", nil, true
 		}
 		if l.By <= horizon || g.Cause != CauseNone || l.Want == WantTidying {
 			row.Lacks = append(row.Lacks, l)
@@ -230,7 +255,7 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 	}
 	if near {
 		if h := j.paired("pickup", PairingAsked); h != nil && j.chases("pickup_arranged") {
-			row.Lacks = append(row.Lacks, Lack{Want: WantPickup, Label: "pickup " + h.waiting(now), By: landing})
+			row.Lacks = append(row.Lacks, Lack{Want: WantPickup, Label: "pickup " + h.waiting(now), By: landing, requested: true})
 		}
 		row.Lacks = slices.Concat(row.Lacks, j.peopleLacks(now), j.StayLacks())
 	}
@@ -286,7 +311,7 @@ func (j *Journey) peopleLacks(now Instant) (all []Lack) {
 		}
 		l := Lack{Want: stepWants[x[0]], Label: x[1], Way: j.WayTo(x[0]), By: by}
 		if h := j.paired("buddy", PairingAsked); h != nil && l.Want == WantBuddy {
-			l.Label, l.Way = "buddy "+h.waiting(now), Way{}
+			l.Label, l.Way, l.requested = "buddy "+h.waiting(now), Way{}, true
 		}
 		all = append(all, l)
 	}

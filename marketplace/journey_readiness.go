@@ -82,6 +82,31 @@ func (g Gap) Provided() Provided {
 	return Provided{ProvisionMissing, "Part booked", g.Label()} // the words are too long for the grid
 }
 
+// Unrequested narrows a bed gap to its first nights for which no host is being asked. If there are none, the person is
+// waiting for a host, and no page counts them as needing a bed.
+func (g Gap) Unrequested(requested []Range, today Date) (rest Gap, open bool) {
+	ahead := g.Ahead(today)
+	if g.Kind != GapBed || !slices.ContainsFunc(requested, ahead.Overlaps) {
+		return g, true
+	}
+	left := ahead.Without(requested...)
+	if len(left) > 0 {
+		g.Nights, g.All = left[0], false
+	}
+	return g, len(left) > 0
+}
+
+// WithRequests returns a copy in which hosts are being asked for these nights only. A journey alone cannot tell that a
+// request is for a stopped room, or that its search has run out of hosts.
+func (j *Journey) WithRequests(nights []Range) *Journey {
+	if slices.Equal(j.asked, nights) {
+		return j
+	}
+	other := *j
+	other.asked = nights
+	return &other
+}
+
 // DidTheyArrive labels a confirmed bed whose first night has passed with no arrival recorded.
 const DidTheyArrive = "Did they arrive?"
 
@@ -91,8 +116,8 @@ func (j *Journey) hasBedToConfirm() bool {
 
 func (j *Journey) bedProvided(gaps []Gap) Provided {
 	for _, g := range gaps {
-		if g.Kind == GapBed && !overlapsAny(j.asked, g.Nights) {
-			return g.Provided()
+		if rest, open := g.Unrequested(j.asked, j.Today); g.Kind == GapBed && open {
+			return rest.Provided()
 		}
 	}
 	other := slices.IndexFunc(gaps, func(g Gap) bool { return g.Kind != GapBed })

@@ -77,7 +77,9 @@ func (a *asking) whereArrivals(ctx context.Context, f marketplace.ArrivalFilter)
 		w.and("a.closed = 0")
 	}
 	if f.WithoutBed {
-		a.withoutBed(&w)
+		if err := a.withoutBed(ctx, &w); err != nil {
+			return w, err
+		}
 	}
 	if strings.TrimSpace(f.Text) != "" {
 		named, err := a.arrivalsNamed(ctx, f.Text)

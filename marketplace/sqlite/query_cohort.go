@@ -47,9 +47,13 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	if err != nil {
 		return nil, err
 	}
+	requested, err := a.requestedNights(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for i, row := range rows {
 		p := cohort.Person{ArrivalRow: row, Mine: a.actsFor(row.Org)}
-		if err := a.fillMissing(ctx, &p, found[i], displaced[row.Arrival]); err != nil {
+		if err := a.fillMissing(ctx, &p, found[i], displaced[row.Arrival], requested[row.Arrival]); err != nil {
 			return nil, err
 		}
 		if len(p.Missing) > 0 {
@@ -61,7 +65,7 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 }
 
 // fillMissing finds the nights of the person's bed gaps, and those in a stopped room, for which no host is being asked.
-func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, displaced []marketplace.Range) error {
+func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, displaced, asked []marketplace.Range) error {
 	v := trialView{ctx, a}
 	arrival, err := v.Arrival(p.Arrival)
 	if err != nil {
@@ -77,10 +81,6 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, d
 		return err
 	}
 	p.Work = cohort.WorkplaceIn(ref, p.Site, p.Org)
-	asked, err := a.askedNights(ctx, p.Arrival)
-	if err != nil {
-		return err
-	}
 	gaps, err := gapsOf(ctx, a, row)
 	for _, g := range gaps {
 		if g.Kind != marketplace.GapBed || !g.Holds.Has(a.now) || g.Cause == marketplace.CauseNotCome || g.Cause == marketplace.CauseStaying {
@@ -100,33 +100,40 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, d
 	return err
 }
 
-// askedNights returns the nights of an arrival's open calls and of its manual requests.
-func (a *asking) askedNights(ctx context.Context, arrival marketplace.ID) (asked []marketplace.Range, err error) {
+// requestedNights returns, by arrival, the nights for which a host is being asked, in a call or by hand.
+func (a *asking) requestedNights(ctx context.Context) (map[marketplace.ID][]marketplace.Range, error) {
 	calls, err := a.openCalls(ctx)
 	if err != nil {
 		return nil, err
 	}
-	called := map[marketplace.ID]bool{}
-	for _, s := range calls[arrival] {
-		if s.State == marketplace.CallAsking {
-			asked = append(asked, s.Nights)
-		}
-		for _, x := range s.Asks {
-			called[x.Request] = true
+	stopped, err := a.stoppedRooms(ctx)
+	if err != nil {
+		return nil, err
+	}
+	requested, called := map[marketplace.ID][]marketplace.Range{}, map[marketplace.ID]bool{}
+	for arrival, open := range calls {
+		for _, s := range open {
+			if s.State == marketplace.CallAsking {
+				requested[arrival] = append(requested[arrival], s.Nights)
+			}
+			for _, x := range s.Asks {
+				called[x.Request] = true
+			}
 		}
 	}
-	beds, err := plannedBeds(ctx, a, arrival)
-	for _, b := range beds {
-		if b.State != marketplace.StateRequested || called[b.Booking] || !b.Deadline.IsZero() && b.Deadline < a.now {
-			continue
-		}
-		if stopped, err := a.isStopped(ctx, b.Room); err != nil {
-			return nil, err
-		} else if !stopped {
-			asked = append(asked, b.Dates)
-		}
-	}
-	return asked, err
+	err = a.each(ctx, `SELECT p.arrival, b.id, b.room, b.starts, b.ends FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?) AND p.left_on IS NULL`,
+		[]any{a.now}, func(scan scanner) error {
+			var arrival, booking marketplace.ID
+			var room int64
+			var nights marketplace.Range
+			err := scan(&arrival, &booking, &room, &nights.From, &nights.To)
+			if !called[booking] && !stopped[room] {
+				requested[arrival] = append(requested[arrival], nights)
+			}
+			return err
+		})
+	return requested, err
 }
 
 func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {

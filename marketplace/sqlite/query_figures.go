@@ -50,7 +50,7 @@ func (a *asking) tallyLists(ctx context.Context, agenda *today.Agenda) (err erro
 	return err
 }
 
-// freeTonight counts the live rooms with nothing on their calendar tonight, apart from those stopped or over the cap.
+// freeTonight counts the rooms that a search can find and that have nothing on their calendar tonight.
 func (a *asking) freeTonight(ctx context.Context) (int, error) {
 	stopped, err := a.stoppedRooms(ctx)
 	if err != nil {
@@ -61,7 +61,7 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 		return 0, err
 	}
 	var live, taken int
-	if _, err := one(ctx, a, "SELECT count(*) FROM room WHERE state = {room: live} AND lapses > ?", []any{a.today}, &live); err != nil {
+	if _, err := one(ctx, a, "SELECT count(*) FROM spot WHERE lapses > ?", []any{a.today}, &live); err != nil {
 		return 0, err
 	}
 	_, err = one(ctx, a, `SELECT count(*) FROM (SELECT room FROM block WHERE ends > ?1 AND starts <= ?1
@@ -69,7 +69,8 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 		UNION SELECT r.room FROM cap_area c CROSS JOIN room r ON r.area = c.area AND r.included = c.included AND r.week > c.most
 			WHERE c.cap = ?3 AND r.state = {room: live}
 		UNION SELECT value FROM json_each(?2)) x CROSS JOIN room r ON r.room = x.room
-		WHERE r.state = {room: live} AND r.lapses > ?1`, []any{a.today, list(slices.Collect(maps.Keys(stopped))), policy}, &taken)
+		WHERE r.state = {room: live} AND r.host_left = 0 AND r.lapses > ?1`,
+		[]any{a.today, list(slices.Collect(maps.Keys(stopped))), policy}, &taken)
 	return live - taken, err
 }
 

@@ -16,7 +16,22 @@ import (
 const lacksBed = `EXISTS (SELECT 1 FROM gap g WHERE g.arrival = a.arrival AND g.kind = {gap: bed} AND g.holds <= ? AND g.held > ?
 	AND (g.every = 1 OR g.shows <= ? AND g.shown > ?))`
 
-func (a *asking) withoutBed(w *where) { w.and(lacksBed, a.now, a.now, a.now, a.now) }
+// withoutBed is lacksBed, with the guests whom markUnhoused marks.
+func (a *asking) withoutBed(ctx context.Context, w *where) error {
+	_, displaced, err := a.displacedGuests(ctx)
+	unhoused := []int64{}
+	for id, nights := range displaced {
+		arrival, row, err := plannedArrival(ctx, a, id)
+		if err != nil {
+			return err
+		}
+		if len(nights) > 0 && a.actsFor(arrival.Facts.Org) {
+			unhoused = append(unhoused, row)
+		}
+	}
+	w.and("("+lacksBed+" OR a.arrival IN (SELECT value FROM json_each(?)))", a.now, a.now, a.now, a.now, list(unhoused))
+	return err
+}
 
 // shownGaps returns the gaps of an arrival that show now, the worst first.
 func (a *asking) shownGaps(ctx context.Context, row int64) ([]marketplace.Gap, error) {
@@ -156,6 +171,9 @@ func (a *asking) readGaps(ctx context.Context, rows *taskrows.Rows) (err error) 
 		})
 	if err == nil {
 		err = a.addMisfits(ctx, rows)
+	}
+	if err == nil {
+		rows.Requested, err = a.requestedNights(ctx)
 	}
 	if err != nil {
 		return err

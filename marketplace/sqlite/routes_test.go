@@ -10,8 +10,10 @@ import (
 	"settle.example/settle/internal/fit"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 // randomScheme is hosts with their own computers, and a coordinator's guests, some of whom have dealt with them.
@@ -157,7 +159,46 @@ func TestABedInAStoppedRoomIsNotCounted(t *testing.T) {
 		lacksBed := func(r m.GapRow) bool { return slices.Contains(r.Missing(), m.WantBed) }
 		expect.Equal(t, slices.ContainsFunc(sure(s.Gaps(t.Context(), m.GapFilter{})).Rows, lacksBed), knows)
 		expect.Equal(t, sure(s.ArrivalDetail(t.Context(), h.guest)).BedGap.Kind == m.GapBed, knows)
+		expect.Equal(t, sure(s.CountArrivals(t.Context(), m.ArrivalFilter{WithoutBed: true})) == 1, knows)
 		beds := sure(s.BedForecast(t.Context()))
 		expect.Equal(t, []bool{beds.Rooms == 0, len(beds.Booked) == 0, len(beds.Needed) == 1}, []bool{knows, knows, knows})
 	}
+}
+
+func TestEveryPageAgreesWhoNeedsABed(t *testing.T) {
+	h, ctx := newPlacement(t, m.RoleHost), t.Context()
+	room, first := live(t, h.host, h.c, 1), m.DateOf(h.c.now)+14
+	h.share()
+	for i, requested := range []m.Date{0, 14, 28} {
+		guest := do(t, h.lead, m.RecordArrival{
+			Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(h.c.now.AddDate(0, 0, 14)), Nights: 28},
+			Personal: m.Personal{Given: "Bea", Family: fmt.Sprint("Guest", i)},
+		}).Began[0]
+		if requested > 0 {
+			do(t, h.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: m.Range{From: first, To: first + requested}})
+		}
+	}
+	check := func(need int, home string) {
+		t.Helper()
+		expect.Len(t, sure(h.lead.Market(ctx)).People, need)
+		gaps := sure(h.lead.Gaps(ctx, m.GapFilter{}))
+		expect.Contains(t, gaps.TallyWords(), fmt.Sprint(need, " need a bed"))
+		expect.Len(t, slices.DeleteFunc(sure(h.lead.Overview(ctx, today.OverviewFilter{})), func(p today.Person) bool {
+			return p.Ready[m.WantBed].State != m.ProvisionMissing
+		}), need)
+		expect.Equal(t, sure(h.lead.Agenda(ctx, today.Query{Kind: m.TaskPlaceArrival})).Placing.Title, home)
+	}
+	check(2, "2 people need a bed in the next 3 weeks and 1 person is waiting for a host")
+	h.feelsUnsafe()
+	check(4, "3 people need a bed in the next 3 weeks") // the guest in the house has a task to herself
+}
+
+func TestARoomWhoseHostHasLeftIsNotFreeTonight(t *testing.T) {
+	h := newPlacement(t, m.RoleHost)
+	live(t, h.host, h.c, 1)
+	h.share()
+	free := func() int { return sure(h.coordinator.Agenda(t.Context(), today.Query{Summary: true})).FreeTonight }
+	expect.Equal(t, free(), 1)
+	do(t, h.coordinator, leaver.Leave{Person: sure(h.host.Me(t.Context())).Person})
+	expect.Equal(t, free(), 0)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -249,21 +250,38 @@ func (r *reader) describeNextTurn(s *marketplace.CallStatus) (string, marketplac
 	return fmt.Sprintf("%s The next best room is %s.", noneLeft, best), call
 }
 
-// Placing is what can be done for all the people who need a bed.
+// Placing is what can be done for all the people who have no bed.
 type Placing struct {
 	Asked  bool             // some are in a cohort whose hosts have been asked
-	Before marketplace.Date // the others land before this day; zero if there are none
+	Before marketplace.Date // those who are not waiting for a host land before this day; zero if there are none
+	Title  string           // "7 people need a bed in the next 3 weeks and 11 people are waiting for a host"
 }
 
 func (r *reader) placing() (p Placing) {
+	people, period := map[marketplace.Provision]int{}, " in the next "+plural.Of(marketplace.BedAhead/7, "week")
 	for _, t := range r.tasks {
-		switch {
-		case t.kind != marketplace.TaskPlaceArrival:
-		case len(r.OpenCalls()[t.arrival]) > 0:
-			p.Asked = true
-		default:
-			p.Before = max(p.Before, t.due.Date()+1)
+		if t.kind != marketplace.TaskPlaceArrival {
+			continue
+		}
+		p.Asked = p.Asked || len(r.OpenCalls()[t.arrival]) > 0
+		if people[t.bed]++; t.bed == marketplace.ProvisionAsked {
+			continue
+		}
+		p.Before = max(p.Before, t.due.Date()+1)
+		if t.bed == marketplace.ProvisionMissing && marketplace.NightOf(t.due) > r.today+marketplace.BedAhead {
+			period = "" // a plan that has broken is shown at once
 		}
 	}
+	var parts []string
+	if n := people[marketplace.ProvisionMissing]; n > 0 || len(people) == 0 {
+		parts = append(parts, kinds[marketplace.TaskPlaceArrival].Headline(n)+period)
+	}
+	if n := people[marketplace.ProvisionAsked]; n > 0 {
+		parts = append(parts, plural.Count(n, "person is", "people are")+" waiting for a host")
+	}
+	if n := people[marketplace.ProvisionToCheck]; n > 0 {
+		parts = append(parts, plural.Count(n, "person has", "people have")+" dates to check")
+	}
+	p.Title = plural.And(parts)
 	return p
 }

@@ -44,6 +44,13 @@ func (r *reader) unhoused(j *marketplace.Journey) []marketplace.Gap {
 	return taskrows.UnhousedGaps(r.rows.Unhoused[j.Arrival], r.now)
 }
 
+func (r *reader) withRequests(j *marketplace.Journey) *marketplace.Journey {
+	if r.rows.Requested == nil {
+		return j
+	}
+	return j.WithRequests(r.rows.Requested[j.Arrival])
+}
+
 // eachInCare calls list for every journey in the reader's care, and for everyone else who has a gap on Home.
 func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Journey, []marketplace.Gap)) {
 	listed := make(map[marketplace.ID]bool, len(r.rows.Journeys))
@@ -51,7 +58,7 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 	for _, j := range r.rows.Journeys {
 		if j.InCare && j.MayTick {
 			listed[j.Arrival] = true
-			list(j.Journey, slices.DeleteFunc(slices.Concat(r.unhoused(j.Journey), j.Gaps, misfits[j.Arrival]), func(g marketplace.Gap) bool {
+			list(r.withRequests(j.Journey), slices.DeleteFunc(slices.Concat(r.unhoused(j.Journey), j.Gaps, misfits[j.Arrival]), func(g marketplace.Gap) bool {
 				return r.isBeingMoved(&taskrows.Gap{Gap: g, Landing: taskrows.Landing{Arrival: j.Arrival}})
 			}))
 		}
@@ -61,7 +68,7 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 			continue
 		}
 		if j := r.Journey(p.Arrival); j != nil && (f.Org == "" || j.Org == f.Org) {
-			gapsOnly := *j
+			gapsOnly := *r.withRequests(j)
 			gapsOnly.Stopped = true // other people are responsible for the steps
 			list(&gapsOnly, append(r.unhoused(j), p.gaps...))
 		}

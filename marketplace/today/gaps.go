@@ -90,6 +90,10 @@ func (r *reader) findGapTasks() {
 		// housed outside Settle, and must not hide tonight's arrivals.
 		t.urgent = isLost(&g) && g.Nights.From <= r.today
 		t.bedless = g.Kind == marketplace.GapBed && g.Nights.From <= max(r.today, p.At.Date())
+		t.bed = marketplace.ProvisionAsked
+		if rest, open := g.Unrequested(r.rows.Requested[p.Arrival], r.today); open {
+			t.bed = rest.Provided().State
+		}
 		r.add(t, func() text { return r.gapText(p.Arrival, p.gaps) })
 	}
 }

@@ -181,8 +181,14 @@ func (r *reader) summarise() Summary {
 			continue
 		}
 		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list"), People: r.countContacts(t.kind)}
-		if t.kind == marketplace.TaskPlaceArrival && r.placing().Before.IsZero() {
-			line.Title, line.Button = line.Title+" (hosts have been asked)", "View list"
+		if t.kind == marketplace.TaskPlaceArrival {
+			placing := r.placing()
+			if line.Title = placing.Title; placing.Before.IsZero() {
+				line.Button = "View list"
+			}
+			if shown[t.kind] > 0 {
+				line.Title += " (including " + plural.Number(shown[t.kind]) + " named above)"
+			}
 		}
 		if n == 1 && (!named[t.arrival] || r.warnsOfDriver(t)) {
 			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()

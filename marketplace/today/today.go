@@ -163,14 +163,15 @@ type task struct {
 	about   marketplace.ID
 	arrival marketplace.ID // the person it concerns, if any
 	due     marketplace.Instant
-	count   int  // how many tasks it represents, if more than one
-	urgent  bool // must be done today; rankTasks also sets this from the table of kinds
-	first   bool // goes before every other task
-	bedless bool // its person has no bed for tonight or for their first night
-	landing bool // its person lands today or tonight
-	anyTime bool // it is due at a landing whose time is not known, so it may be needed early that day
-	allDay  bool // it can still be done in time on the day that it is due
-	own     bool // a request for the reader's own room or help
+	count   int                   // how many tasks it represents, if more than one
+	urgent  bool                  // must be done today; rankTasks also sets this from the table of kinds
+	first   bool                  // goes before every other task
+	bedless bool                  // its person has no bed for tonight or for their first night
+	landing bool                  // its person lands today or tonight
+	anyTime bool                  // it is due at a landing whose time is not known, so it may be needed early that day
+	allDay  bool                  // it can still be done in time on the day that it is due
+	own     bool                  // a request for the reader's own room or help
+	bed     marketplace.Provision // for TaskPlaceArrival: as in the grid's Bed column
 	rank    int
 	words   func() text
 }

@@ -121,7 +121,7 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 		"Mo arrives on 18 January 2027 and has no bed",
 	})
 	expect.Equal(t, a.Lines, []today.Line{
-		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed", Button: "Find beds"},
+		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Button: "Find beds"},
 		{Kind: marketplace.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
 	})
 	expect.Equal(t, l.lookups, 4) // only what is shown is worded
@@ -195,7 +195,7 @@ func TestArrivalsStayAheadOfOtherDeadlines(t *testing.T) {
 	a := l.agenda(today.Query{Summary: true, Arriving: true})
 	expect.Equal(t, titles(a.First)[:2], []string{"Eve arrives today at 16:00", "Ada arrives today"})
 	expect.Equal(t, []int{a.Arriving, a.ArrivingShown, a.TotalTasks}, []int{5, 4, 5})
-	expect.Equal(t, l.agenda(today.Query{Kind: marketplace.TaskPlaceArrival}).Placing, today.Placing{Before: friday + 4})
+	expect.Equal(t, l.agenda(today.Query{Kind: marketplace.TaskPlaceArrival}).Placing.Before, friday+4)
 }
 
 func (l *lead) Booking(marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
@@ -239,9 +239,10 @@ func TestAskingHostsKeepsTheLandingInSight(t *testing.T) {
 		Call: &marketplace.Call{}, State: marketplace.CallAsking, Nights: l.rows.Gaps[0].Nights,
 		Requests: []marketplace.CallRequest{request, request, request},
 	}
+	l.rows.Requested = map[marketplace.ID][]marketplace.Range{ada.Arrival: {call.Nights}}
 	src := caller{l, map[marketplace.ID][]marketplace.CallStatus{ada.Arrival: {call}}}
 	a := today.AgendaOf(src, &l.rows, today.Query{Kind: marketplace.TaskPlaceArrival, Limit: 1})
 	expect.Equal(t, a.Tasks[0].Title, "Ada arrives today at 20:00 and still needs a bed")
 	expect.Equal(t, strings.Split(a.Tasks[0].Detail, ". ")[0], "3 hosts have not answered yet (“Loft”, “Loft”, “Loft”)")
-	expect.Equal(t, a.Placing, today.Placing{Asked: true})
+	expect.Equal(t, a.Placing, today.Placing{Asked: true, Title: "1 person is waiting for a host"})
 }

@@ -172,11 +172,16 @@ func (s *screen) findRoom() {
 }
 
 // canPlace reports whether the arrival still needs a bed.
-func canPlace(r marketplace.ArrivalRow) bool { return !r.Closed && r.Booking.IsZero() }
+func canPlace(r marketplace.ArrivalRow) bool {
+	return !r.Closed && (r.Booking.IsZero() || r.BedGap.Kind == marketplace.GapBed)
+}
 
 // placeRoute returns the search for an arrival's room: their remaining nights, near their work.
 func placeRoute(r marketplace.ArrivalRow, today marketplace.Date) ui.Route {
 	nights := marketplace.NightsToSearch(r.At, cmp.Or(r.Nights, marketplace.UsualNights))
+	if r.BedGap.Kind == marketplace.GapBed && !r.BedGap.All {
+		nights = r.BedGap.Nights
+	}
 	nights = (&marketplace.Gap{Nights: nights}).Ahead(today)
 	return ui.To(ui.PageFind).Set("arrival", r.Arrival.String()).Set("arrive", nights.From.String()).
 		Set("leave", nights.To.String()).Set("near", r.Site)

@@ -96,21 +96,23 @@ func having(people []today.Person, want marketplace.Want, states ...marketplace.
 	})
 }
 
-// headline counts the people, and what is not yet in place for them. As on Home, a bed or pickup that only has to be
-// checked is not counted as missing.
+// headline counts the people, and what is not yet in place for them. "To arrange" has the same numbers as the buttons.
 func headline(people []today.Person, ready int) string {
 	if len(people) == 0 {
 		return ""
 	}
-	var toArrange, toCheck []string
+	var toArrange, requested, toCheck []string
 	for _, n := range needs {
-		left := len(having(people, n.want, marketplace.ProvisionMissing, marketplace.ProvisionAsked))
+		left := len(having(people, n.want, marketplace.ProvisionMissing))
 		doubtful := len(having(people, n.want, marketplace.ProvisionToCheck))
 		if n.want == marketplace.WantPack {
 			left, doubtful = left+doubtful, 0
 		}
 		if left > 0 {
 			toArrange = append(toArrange, xwidget.CountOf(left, n.one, n.many))
+		}
+		if asked := len(having(people, n.want, marketplace.ProvisionAsked)); asked > 0 {
+			requested = append(requested, xwidget.CountOf(asked, n.one, n.many))
 		}
 		if doubtful > 0 {
 			toCheck = append(toCheck, xwidget.CountOf(doubtful, n.one, n.many))
@@ -122,6 +124,9 @@ func headline(people []today.Person, ready int) string {
 	}
 	if len(toArrange) > 0 {
 		line += ". To arrange: " + strings.Join(toArrange, ", ")
+	}
+	if len(requested) > 0 {
+		line += ". Requested: " + strings.Join(requested, ", ")
 	}
 	if len(toCheck) > 0 {
 		line += ". To check: " + strings.Join(toCheck, ", ")

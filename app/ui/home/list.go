@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -60,7 +61,7 @@ func (s *screen) placingButtons(p today.Placing) (all []fyne.CanvasObject) {
 // list shows one page of tasks.
 func (s *screen) list(d pageData) fyne.CanvasObject {
 	from, to := s.query.Offset, s.query.Offset+len(d.Tasks)
-	title, subtitle := today.KindOf(s.query.Kind).Headline(d.TotalTasks), s.date()
+	title, subtitle := cmp.Or(d.Placing.Title, today.KindOf(s.query.Kind).Headline(d.TotalTasks)), s.date()
 	if s.query.Urgent {
 		title += " for today"
 	} else if s.query.Arriving {

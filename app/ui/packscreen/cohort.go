@@ -32,6 +32,8 @@ type cohortScreen struct {
 	cohort *pack.Cohort
 	sent   map[marketplace.ID]bool // who is left out; nil until the first reading
 
+	leftOut []marketplace.ArrivalRow // those whom the Requests page did not pass on, because they have no bed
+
 	folder string // where saved is
 	saved  []pack.Saved
 
@@ -75,6 +77,7 @@ func (s *cohortScreen) Reload(marketplace.Change) { s.load() }
 
 func (s *cohortScreen) load() {
 	now, org, chosen := s.desk.Now(), s.desk.Me().Org, s.choices.chosen()
+	var leftOut []marketplace.ArrivalRow
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (*pack.Cohort, error) {
 		var arrivals []marketplace.ID
 		for text := range strings.SplitSeq(s.route.Get("arrivals"), ",") {
@@ -91,9 +94,16 @@ func (s *cohortScreen) load() {
 				arrivals = append(arrivals, row.Arrival)
 			}
 		}
+		if s.route.Get("unsent") == "yes" {
+			rows, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{Org: org, From: marketplace.DateOf(now), WithoutBed: true})
+			if err != nil {
+				return nil, err
+			}
+			leftOut = slices.DeleteFunc(rows, func(r marketplace.ArrivalRow) bool { return slices.Contains(arrivals, r.Arrival) })
+		}
 		return pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
 	}, func(c *pack.Cohort, err error) {
-		if s.cohort = c; err != nil {
+		if s.cohort, s.leftOut = c, leftOut; err != nil {
 			s.rows, s.grid.Empty = nil, nil
 			s.notices.Objects, s.notices.Hidden = []fyne.CanvasObject{ui.Failure(err, s.load)}, false
 			s.header.SetActions()

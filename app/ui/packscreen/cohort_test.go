@@ -63,7 +63,7 @@ func TestWithoutASelectionEveryoneDueIsListed(t *testing.T) {
 func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}})))
-	uitest.Wants(t, d.Page(), "2 people still need")
+	uitest.Wants(t, d.Page(), "2 packs have no first working day")
 	uitest.Find(d.Page(), func(l *xwidget.Link) bool { return l.Text == "View in Arrivals" }).Tapped(nil)
 	expect.Equal(t, d.Routes[0].People(), []m.ID{{1}, {2}})
 	expect.Equal(t, d.Routes[0].Get("month"), "2026-12-01")
@@ -75,4 +75,10 @@ func TestPacksThatHaveBeenSentAreLeftOutUnlessPlansHaveChanged(t *testing.T) {
 		d.Put(packscreen.NewCohort(d, cohort{fake{changed: changed}}, ui.PacksFor([]m.ID{{1}}).SetFlag("unsent", true)))
 		uitest.Wants(t, d.Page(), want)
 	}
+}
+
+func TestPacksFromRequestsSayWhoIsLeftOut(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{2}}).SetFlag("unsent", true)))
+	uitest.Wants(t, d.Page(), "1 person is not listed because they do not have a bed yet.")
 }

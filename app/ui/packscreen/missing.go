@@ -103,16 +103,33 @@ func (s *cohortScreen) sharedFixes() (lines []fyne.CanvasObject) {
 		add(plural.Count(len(without), "pack does", "packs do")+" not say who pays the rent, or when.", "Record who pays",
 			ui.To(ui.PagePayments).Set("show", "default").Set("org", without[0].Arrival.Org))
 	}
-	var arrivals []marketplace.ID
-	var landings []marketplace.Date
-	for _, m := range s.lacking("bed", "pickup", "start") {
-		arrivals, landings = append(arrivals, m.Arrival.Arrival), append(landings, m.Arrival.At.Date())
+	var counts []string
+	for _, x := range [][2]string{{"bed", "confirmed bed"}, {"pickup", "pickup"}, {"start", "first working day"}} {
+		if n := len(s.lacking(x[0])); n > 0 {
+			counts = append(counts, plural.Count(n, "pack has", "packs have")+" no "+x[1])
+		}
 	}
-	if len(arrivals) > 0 {
-		add(plural.Count(len(arrivals), "person still needs", "people still need")+" a bed, a pickup or a first working day.",
-			"View in Arrivals", ui.GapsOf(arrivals, landings))
+	var people []marketplace.ArrivalRow
+	for _, m := range s.lacking("bed", "pickup", "start") {
+		people = append(people, m.Arrival.ArrivalRow)
+	}
+	if len(people) > 0 {
+		add(plural.And(counts)+".", "View in Arrivals", gapsOf(people))
+	}
+	if n := len(s.leftOut); n > 0 {
+		add(plural.Count(n, "person is", "people are")+" not listed because they do not have a bed yet.", "View people without a bed",
+			gapsOf(s.leftOut))
 	}
 	return lines
+}
+
+func gapsOf(people []marketplace.ArrivalRow) ui.Route {
+	var arrivals []marketplace.ID
+	var landings []marketplace.Date
+	for _, p := range people {
+		arrivals, landings = append(arrivals, p.Arrival), append(landings, p.At.Date())
+	}
+	return ui.GapsOf(arrivals, landings)
 }
 
 // lacking returns the people whose packs have a gap with one of the codes.

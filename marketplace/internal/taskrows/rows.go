@@ -62,6 +62,7 @@ type Rows struct {
 	Safety    safety.Attention
 	Rehousing map[marketplace.ID]Rehousing           // by displaced booking
 	Unhoused  map[marketplace.ID][]marketplace.Range // by arrival: nights with a bed only in a stopped room
+	Requested map[marketplace.ID][]marketplace.Range // by arrival: nights that hosts are being asked for; nil if not a lead
 
 	Access []accesslog.Alert
 

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -19,9 +20,15 @@ func TestAHostIsOnlyToldThatTheStayHasEnded(t *testing.T) {
 		home := do(t, second, m.AddHome{LodgerLimit: 1, Address: "9 Other Road"}).Began[0]
 		loft, day := do(t, second, room(func(c *m.ListRoom) { c.Facts.Home = home })).Began[0], m.DateOf(h.c.now)
 		even(t, h.lead, second)
-		if h.feelsUnsafe(); shown == m.StateCancelled {
-			do(t, h.lead, m.UndoArrival{Booking: h.booking})
+		if shown == m.StateCancelled {
+			h.guest, day = arrival(t, h.lead, h.c, "RXX"), day+40
+			h.booking = do(t, h.lead, m.RequestBooking{Room: h.room, Arrivals: []m.ID{h.guest}, Dates: m.Range{From: day, To: day + 26}}).Began[0]
+			h.share()
+			do(t, h.host, m.AcceptBooking{Booking: h.booking})
+			h.share()
+			do(t, h.lead, m.ConfirmBooking{Booking: h.booking})
 		}
+		do(t, h.lead, safety.StopPlacements{Subject: h.room})
 		next := do(t, h.lead, m.RequestBooking{Room: loft, Arrivals: []m.ID{h.guest}, Dates: m.Range{From: day, To: day + 26}}).Began[0]
 		even(t, h.lead, second)
 		do(t, second, m.AcceptBooking{Booking: next})
@@ -58,4 +65,11 @@ func TestAHostGetsNoAreasOrLastSeenTimes(t *testing.T) {
 			expect.Equal(t, c.Here || c.Seen.IsZero() == c.SeenHidden, true)
 		}
 	}
+}
+
+func TestABookingCanEndAfterItsArrivalIsUndone(t *testing.T) {
+	h := newPlacement(t, m.RoleHost)
+	do(t, h.lead, m.UndoArrival{Booking: h.booking})
+	do(t, h.lead, m.CancelBooking{Booking: h.booking})
+	expect.Equal(t, sure(h.lead.BookingDetail(t.Context(), h.booking)).State, m.StateCancelled)
 }

@@ -80,5 +80,5 @@ func TestPacksThatHaveBeenSentAreLeftOutUnlessPlansHaveChanged(t *testing.T) {
 func TestPacksFromRequestsSayWhoIsLeftOut(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{2}}).SetFlag("unsent", true)))
-	uitest.Wants(t, d.Page(), "1 person is not listed because they do not have a bed yet.")
+	uitest.Wants(t, d.Page(), "1 future arrival is not listed because they do not have a bed yet.")
 }

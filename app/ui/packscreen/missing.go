@@ -117,8 +117,8 @@ func (s *cohortScreen) sharedFixes() (lines []fyne.CanvasObject) {
 		add(plural.And(counts)+".", "View in Arrivals", gapsOf(people))
 	}
 	if n := len(s.leftOut); n > 0 {
-		add(plural.Count(n, "person is", "people are")+" not listed because they do not have a bed yet.", "View people without a bed",
-			gapsOf(s.leftOut))
+		add(plural.Count(n, "future arrival is", "future arrivals are")+" not listed because they do not have a bed yet.",
+			"View people without a bed", gapsOf(s.leftOut))
 	}
 	return lines
 }

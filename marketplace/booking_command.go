@@ -27,6 +27,11 @@ func onSide(v View, id ID, side Side) (*Room, *Booking, error) {
 		return nil, nil, err
 	}
 	host, guest := r.Sides(v.System(), b, v.Actor(), DateOf(v.Now()))
+	if !guest && (side == SideGuest || side == SideNone && !host) {
+		if err := b.refuseNewTrust(v, r.ID); err != nil {
+			return nil, nil, err
+		}
+	}
 	switch {
 	case side == SideHost && !host:
 		return nil, nil, Errorf(NotAllowed, "Only the host, or a lead at %s acting for them, can do this.", OrgLabel(r.Facts.HostOrg))
@@ -165,16 +170,21 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "This room’s details were changed using a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
 	}
+	by := actor.Person
+	if !r.Facts.Host.IsZero() && r.Facts.Host != actor.Person {
+		c.Via, by = ViaPhone, r.Facts.Host
+	}
+	if old, err := r.takenOver(v, b); err != nil {
+		return nil, err
+	} else if old != nil && old.promised() {
+		return r.acceptTakeOver(v, old, b, c.Via)
+	}
 	lost, err := r.checkFreed(v, b)
 	if err != nil {
 		return nil, err
 	}
-	if err := r.placing(b, b.Facts.Dates).refuse(v, fit.Reopening|fit.Lodgers); err != nil {
+	if err := r.placing(b, b.Facts.Dates).refuse(v, fit.Reopening|fit.Lodgers|fit.SameBed); err != nil {
 		return nil, err
-	}
-	by := actor.Person
-	if !r.Facts.Host.IsZero() && r.Facts.Host != actor.Person {
-		c.Via, by = ViaPhone, r.Facts.Host
 	}
 	private, err := r.wayIn(v, b.Facts.GuestOrg)
 	if err != nil {
@@ -218,6 +228,10 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 				elsewhere.Dates).Offering(v, Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
 		}
 		if elsewhere != nil && elsewhere.State == StateConfirmed {
+			if old, _ := b.replaced(v); old != nil && old.ID == elsewhere.ID {
+				return nil, Errorf(Refused, "The booking that this one replaces is still confirmed from %s. End or shorten it first.",
+					old.Dates).Offering(v, old.waysToMove(b, now.Date())...)
+			}
 			return nil, Errorf(Refused, "This guest already has a confirmed booking for another room from %s. "+
 				"Cancel one of the bookings.", elsewhere.Dates)
 		}
@@ -239,7 +253,7 @@ func (r *Room) checkSendGuests(v View, b *Booking) error {
 		return Errorf(Refused, "This room is not available because it has been suspended or its host has left.").
 			Instead(v, findRoom("Find another room", b.Guests(), b.Dates))
 	}
-	return r.placing(b, b.Dates).refuse(v, fit.Stopped|(fit.Barred|fit.Reopening).If(b.State == StateAccepted))
+	return r.placing(b, b.Dates).refuse(v, fit.Stopped|(fit.Barred|fit.Reopening|fit.SameBed).If(b.State == StateAccepted))
 }
 
 // ReleaseBooking lets the host free the nights of an acceptance that was not confirmed in time. If a timely

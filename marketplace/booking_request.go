@@ -86,8 +86,16 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 		if p.Needs != 0 { // not in a draft or a note: only a host who is asked needs to know
 			d.Private.Seal[0].Fields[FieldNeeds] = p.Needs.field()
 		}
+		if old := p.takesOver(r, c, DateOf(v.Now())); old != nil {
+			sealed := d.Private.Seal[0].Fields
+			p.facts.Week, sealed[FieldNote] = old.Week, strings.TrimSpace(TakeOverWords+" "+sealed[FieldNote])
+		}
 		d.Fact = &BookingRequested{Booking: c.Booking, Facts: p.facts}
 		drafts = append([]Draft{d}, p.withdrawals(r, InstantOf(v.Now()), ahead)...)
+		if !c.Instead.IsZero() {
+			booking := cmp.Or(c.Booking, SubjectOf(v.Next(0)))
+			drafts = append(drafts, Draft{Fact: &MovePlanned{Org: p.facts.GuestOrg, Booking: booking, Instead: c.Instead}})
+		}
 	}
 	if over.Nights() > 0 {
 		d, err := p.note(v, r, over, c.Note)
@@ -237,7 +245,11 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	for _, b := range p.lapsed(r, now) {
 		placement.booking = b.ID
 	}
-	if err := placement.refuse(v, fit.Refuse); err != nil {
+	asked := fit.Refuse
+	if old := p.takesOver(r, c, DateOf(v.Now())); old != nil { // the host has already agreed to the terms
+		placement.booking, asked = old.ID, fit.Stopped|fit.Barred|fit.HostLeft
+	}
+	if err := placement.refuse(v, asked); err != nil {
 		return err
 	}
 	return p.checkPeople(v, r, c, now)

@@ -21,6 +21,7 @@ func (f *ArrivalMoveAsked) Record() ID { return f.Arrival }
 type FormerOrg struct {
 	Org  string
 	Last Ref // the last entry that was sealed to its leads
+	Move Ref // the entry that moved them away
 }
 
 // maxFormerOrgs bounds the moves that an arrival remembers.
@@ -36,6 +37,6 @@ func (a *Arrival) takeMoveRequest(fact *ArrivalMoveAsked) (Outcome, string) {
 
 // noteMove comes before the change of organisation is applied.
 func (a *Arrival) noteMove(e *Entry) {
-	a.Former = newest(append(a.Former, FormerOrg{a.Facts.Org, a.Last}), maxFormerOrgs)
+	a.Former = newest(append(a.Former, FormerOrg{a.Facts.Org, a.Last, e.Ref}), maxFormerOrgs)
 	a.orgSince, a.MovingTo, a.movingToSite = e.Clock.Instant(), "", ""
 }

@@ -395,6 +395,8 @@ var kinds = func() map[string]kind {
 	add(of[MemberContact](AggregateStatement, true))
 	add(of[MemberErased](AggregateStatement, true))
 	add(of[MemberMerged](AggregateStatement, true))
+	add(of[MovePlanned](AggregateStatement, true))
+	add(of[BedShared](AggregateStatement, true))
 	add(of[RoomOwner](AggregateUnknown, false))
 	add(of[PairingNoted](AggregateOffer, false))
 	add(of[OfferChanged](AggregateOffer, false))

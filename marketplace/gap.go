@@ -462,7 +462,7 @@ func (g *Gap) Ways(v View, arrival ID) []Way {
 	if err != nil {
 		return nil
 	}
-	return slices.DeleteFunc(append(g.moveWays(v, a), g.candidates(v, a)...), func(w Way) bool { return !w.passes(v) })
+	return slices.DeleteFunc(g.candidates(v, a), func(w Way) bool { return !w.passes(v) })
 }
 
 // Ahead returns the gap's remaining nights, or tonight if all have passed.
@@ -471,6 +471,9 @@ func (g *Gap) Ahead(today Date) Range {
 }
 
 func (g *Gap) candidates(v View, a *Arrival) []Way {
+	if from, to := g.PlannedMove(v, a.ID); to != nil {
+		return from.waysToMove(to, DateOf(v.Now()))
+	}
 	if ways := g.sharedWays(v, a); ways != nil {
 		return ways
 	}

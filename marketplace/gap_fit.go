@@ -168,14 +168,10 @@ func (o *Offer) MisfitOf(v View, p *Pairing) (Gap, error) {
 	if p.State != PairingAccepted || !o.Facts.Kind.OneOff() {
 		return Gap{}, nil
 	}
-	if index := HelpIndexOf(v); index != nil {
-		w := Volunteer{Person: o.Facts.Volunteer}
-		if err := w.readProfile(v, index); err != nil {
-			return Gap{}, err
-		}
-		if w.AwayOn(p.Facts.At.Date()) {
-			return misfit(CauseAway, p.ID, Range{}, until), nil
-		}
+	if w, err := profileOf(v, o.Facts.Volunteer); err != nil {
+		return Gap{}, err
+	} else if w.AwayOn(p.Facts.At.Date()) {
+		return misfit(CauseAway, p.ID, Range{}, until), nil
 	}
 	if o.Facts.Kind != OfferPickup {
 		return Gap{}, nil
@@ -209,31 +205,6 @@ func (o *Offer) otherPassengers(v View, p *Pairing) (n int, _ error) {
 		n += needs.Heads(1)
 	}
 	return n, nil
-}
-
-// moveWays offers to move a guest who has 2 rooms out of the one that they share or that no longer fits. The usual way
-// would cancel the room that was found instead.
-func (g *Gap) moveWays(v View, a *Arrival) []Way {
-	if g.Kind != GapDouble || g.Cause != CauseNone {
-		return nil
-	}
-	old, _, err := bedElsewhere(v, a.ID, g.Nights, g.About)
-	if err != nil || old == nil || g.Nights.From > max(old.Dates.From, DateOf(v.Now())) { // they need it until then
-		return nil
-	}
-	if !old.isSharedBy(a.ID) && !hasShortfall(v, old.ID) {
-		return nil
-	}
-	return []Way{{Label: "Record move", Do: MoveBooking{Booking: old.ID, To: g.About}}}
-}
-
-func hasShortfall(v View, booking ID) bool {
-	r, b, err := bookingOf(v, booking)
-	if err != nil {
-		return false
-	}
-	short, err := r.ShortfallOf(v, b)
-	return err == nil && short.Gap(b).Kind != 0
 }
 
 func (g *Gap) misfitWays(v View, a *Arrival) []Way {

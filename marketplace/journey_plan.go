@@ -544,7 +544,7 @@ func (t Told) changes(step string, now Told) string {
 	add(step == "pack_sent" && t.Start.IsZero() && !now.Start.IsZero(), "they now start work on "+now.Start.Long())
 	add(t.Bed.IsZero() && !now.Bed.IsZero(), "the bed is now confirmed")
 	add(!t.Bed.IsZero() && (t.Bed != now.Bed || t.Nights != now.Nights || t.LastBed != now.LastBed || t.InAll != now.InAll), "the bed has changed")
-	add(t.Bed == now.Bed && t.WayIn < now.WayIn, "the host has now sent the address")
+	add(t.Bed == now.Bed && t.WayIn < now.WayIn, "there is a new address, phone number or note from the host")
 	add(t.OwnBed != now.OwnBed, "the nights arranged outside Settle have changed")
 	add(t.Pickup != now.Pickup || t.OwnWay != now.OwnWay, "the pickup has changed")
 	add(t.Buddy != now.Buddy || t.Lead != now.Lead || t.Pastoral != now.Pastoral || !t.Manager.IsZero() && t.Manager != now.Manager,

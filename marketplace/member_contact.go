@@ -84,7 +84,7 @@ func replayContact(v View, person ID, wanted func(*Entry) (bool, error)) (Contac
 		f, ok := e.Fact.(*MemberContact)
 		writer := sys.Devices[e.Ref.Device]
 		// Skip what leads of another organisation wrote. The fold cannot, because people change organisation.
-		if !ok || writer == nil || writer.Person != person && !sys.statesFor(f.Org, p.Org, DateOf(v.Now())) {
+		if !ok || writer == nil || writer.Person != person && !sys.workedFor(p, f.Org, e, DateOf(v.Now())) {
 			continue
 		}
 		if yes, err := wanted(e); err != nil {
@@ -95,6 +95,24 @@ func replayContact(v View, person ID, wanted func(*Entry) (bool, error)) (Contac
 	}
 	d.PhoneBeforeLead = !d.PhoneIn.IsZero() && p.gavePhoneBeforeLeading(d.PhoneIn, sys.Devices[d.PhoneIn.Device].Person == person)
 	return d, err
+}
+
+// workedFor reports whether a member works for an organisation, or still did when an entry was written.
+func (s *System) workedFor(p *Person, org string, e *Entry, today Date) bool {
+	if s.statesFor(org, p.Org, today) {
+		return true
+	}
+	terms := p.Terms
+	for _, r := range s.removals { // each change of roles ends one term
+		if r.Person != p.ID || len(terms) == 0 {
+			continue
+		}
+		if e.Clock.Instant() <= r.At && s.statesFor(org, terms[0].Org, today) {
+			return true
+		}
+		terms = terms[1:]
+	}
+	return false
 }
 
 func (d *ContactDetails) apply(e *Entry, f *MemberContact, own bool) {

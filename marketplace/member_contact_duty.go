@@ -20,8 +20,42 @@ func ContactDuties(v View, person ID, rooms []ID) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	if moved, err := contactForNewTrust(v, p, history); err != nil || len(moved) > 0 {
+		return append(adopted, moved...), err
+	}
 	copies, err := copiesForMember(v, p, history)
 	return append(adopted, copies...), err
+}
+
+// contactForNewTrust states a member's details again for the trust that they have moved to. The previous trust can still
+// read them, because it may manage their rooms. A member with a computer looks after their own.
+func contactForNewTrust(v View, p *Person, history []*Entry) ([]Draft, error) {
+	previous := map[Ref]string{}
+	for _, e := range history {
+		if f, ok := e.Fact.(*MemberContact); ok && !v.System().statesFor(f.Org, p.Org, DateOf(v.Now())) {
+			previous[e.Ref] = f.Org
+		}
+	}
+	if len(previous) == 0 || p.present && p.ID != v.Actor().Person {
+		return nil, nil
+	}
+	d, err := ContactOf(v, p.ID)
+	again := SetContact{Mail: SwitchTo(!d.MailOff)}
+	if previous[d.EmailIn] != "" && d.Email != "" {
+		again.Email = &d.Email
+	}
+	if previous[d.PhoneIn] != "" && d.Phone != "" && !d.PhoneBeforeLead {
+		again.Phone = &d.Phone
+	}
+	if err != nil || again.Email == nil && again.Phone == nil {
+		return nil, err
+	}
+	drafts, err := again.drafts(p.Org, ContactDetails{Person: p.ID})
+	for _, draft := range drafts {
+		seal := &draft.Private.Seal[0]
+		seal.To = append(seal.To, Audience{Ring: RingLeads, Org: cmp.Or(previous[d.PhoneIn], previous[d.EmailIn])})
+	}
+	return drafts, err
 }
 
 // contactFromListings gives a member the details in their newest listing that has any. A detail that has ever been

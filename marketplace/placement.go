@@ -51,6 +51,8 @@ type Placement struct {
 
 	booking ID   // the party's own, whose nights do not count against it
 	sent    []ID // the requests of the call that is asking
+
+	twinNights []Range // taken in other listings of the same bed
 }
 
 // Check returns which of the asked findings apply. It is pure, and is the only place that decides whether a room will do.
@@ -65,7 +67,7 @@ func (p *Placement) Check(asked fit.Findings) fit.Findings {
 	}
 	if asked.Has(fit.Calendar) {
 		found |= fit.Taken.If(!p.Room.freeBut(p.Nights, p.booking)) | fit.NoGap.If(p.tooClose() != nil) |
-			fit.Reopening.If(p.reopening() != Range{})
+			fit.Reopening.If(p.reopening() != Range{}) | fit.SameBed.If(overlapsAny(p.twinNights, p.Nights))
 	}
 	if asked.Has(fit.TurnedDown | fit.Requests) {
 		found |= p.checkHistory(asked)

@@ -53,8 +53,22 @@ func (p *Placement) read(v View, asked fit.Findings) (err error) {
 	if err == nil && asked.Has(fit.HostAway) {
 		p.AwayUntil, err = p.Room.awayUntil(v)
 	}
+	if err == nil && asked.Has(fit.SameBed) {
+		err = p.readTwins(v)
+	}
 	if err == nil && asked.Has(fit.Lodgers) {
 		err = p.readLodgers(v)
+	}
+	return err
+}
+
+func (p *Placement) readTwins(v View) error {
+	twins, err := p.Room.twins(v)
+	for _, t := range twins {
+		p.twinNights = joinRanges(append(p.twinNights, t.booked...))
+	}
+	if own, ok := p.Room.BookingByID(p.booking); ok && len(twins) > 0 { // a stay can always be shortened
+		p.twinNights = subtractRanges(p.twinNights, joinRanges([]Range{own.Held}))
 	}
 	return err
 }

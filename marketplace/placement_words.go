@@ -80,6 +80,8 @@ func (p *Placement) refuseTerms(code fit.Findings) error {
 
 func (p *Placement) refuseNights(code fit.Findings) *Error {
 	switch code {
+	case fit.SameBed:
+		return Errorf(NotFree, "This bed has 2 listings, and the other one is booked or blocked on some of these nights. Choose other dates.")
 	case fit.NoGap:
 		return Errorf(NotFree, "The host needs a gap of %s between guests, and another guest is booked from %s. "+
 			"Choose other dates.", count(p.Room.Facts.GapDays, "day"), p.tooClose().Held)

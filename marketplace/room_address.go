@@ -198,7 +198,7 @@ func (r *Room) address(v View) (string, error) {
 }
 
 // wayInDue drafts the address and access details for the guest's side if the acceptance lacked them. It does so again
-// after the address changes or the guest moves to another trust.
+// after the address or number changes, or the guest moves to another trust.
 func (r *Room) wayInDue(v View) ([]Draft, error) {
 	var due []Draft
 	for _, b := range r.Bookings {
@@ -259,7 +259,9 @@ func (r *Room) addressDue(v View, b *Booking) (org string, due bool, err error) 
 	if min(since, now) > sentAt || changed && b.WayIn.IsZero() {
 		return org, true, nil
 	}
-	due, err = b.sentWithoutAddress(v)
+	if due, err = b.sentWithoutAddress(v); !due && err == nil {
+		due, err = r.hasNewNumber(v, b, sentAt)
+	}
 	return org, due, err
 }
 

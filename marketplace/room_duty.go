@@ -25,6 +25,9 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 			return due, err
 		}
 	}
+	if due, err := r.takeOverDue(v); err != nil || len(due) > 0 {
+		return due, err
+	}
 	if due, err := r.checksDue(v); err != nil || len(due) > 0 {
 		return due, err
 	}
@@ -186,7 +189,7 @@ func (r *Room) instantDue(v View) ([]Draft, error) {
 			continue
 		}
 		placement := r.placing(b, b.Facts.Dates)
-		if err := placement.read(v, fit.Lodgers); err != nil {
+		if err := placement.read(v, fit.Lodgers|fit.SameBed); err != nil {
 			return nil, err
 		}
 		// A stop is ignored, because the host would notice that their rules no longer work.

@@ -53,15 +53,11 @@ type Volunteer struct {
 
 // VolunteerOf reads a volunteer. It is empty if the view has no [HelpIndex].
 func VolunteerOf(v View, person ID) (*Volunteer, error) {
-	volunteer, index := &Volunteer{Person: person}, HelpIndexOf(v)
-	if index == nil {
-		return volunteer, nil
+	volunteer, err := profileOf(v, person)
+	index := HelpIndexOf(v)
+	if err != nil || index == nil {
+		return volunteer, err
 	}
-	merges, err := MergesOf(v)
-	if err != nil {
-		return nil, err
-	}
-	volunteer.Person = merges.Kept(person)
 	ids, err := index.OffersBy(volunteer.Person)
 	if err != nil {
 		return nil, err
@@ -74,6 +70,16 @@ func VolunteerOf(v View, person ID) (*Volunteer, error) {
 		if err != nil {
 			return nil, err
 		}
+	}
+	return volunteer, nil
+}
+
+// profileOf is [VolunteerOf] without the offers.
+func profileOf(v View, person ID) (*Volunteer, error) {
+	merges, err := MergesOf(v)
+	volunteer, index := &Volunteer{Person: merges.Kept(person)}, HelpIndexOf(v)
+	if err != nil || index == nil {
+		return volunteer, err
 	}
 	if err := volunteer.readProfile(v, index); err != nil {
 		return nil, err
@@ -119,7 +125,7 @@ func (w *Volunteer) readProfile(v View, index HelpIndex) error {
 	for _, e := range slices.Backward(all) {
 		f, ok := e.Fact.(*VolunteerDescribed)
 		person, writer := sys.Persons[w.Person], sys.Devices[e.Ref.Device]
-		if !ok || person == nil || writer == nil || writer.Person != w.Person && !sys.statesFor(f.Org, person.Org, DateOf(v.Now())) {
+		if !ok || person == nil || writer == nil || writer.Person != w.Person && !sys.workedFor(person, f.Org, e, DateOf(v.Now())) {
 			continue
 		}
 		text, err := v.Text(e.Ref)

@@ -15,7 +15,7 @@ import (
 
 // auditCmd shows the access log.
 type auditCmd struct {
-	Kind   accesslog.Kind   `enum:",invitation,computer,role,guardian,approval,erasure,export" default:"" placeholder:"TYPE" help:"Only show one type: invitation, computer, role, guardian, approval, erasure or export."`
+	Kind   accesslog.Kind   `enum:",invitation,computer,role,guardian,approval,erasure,export,move,merge" default:"" placeholder:"TYPE" help:"Only show one type: invitation, computer, role, guardian, approval, erasure, export, move or merge."`
 	Person string           `placeholder:"PERSON" help:"Only show what was done by or to this member. Enter their ID."`
 	Org    organisation     `placeholder:"TRUST" help:"Only show what involves this organisation."`
 	From   marketplace.Date `placeholder:"DATE" help:"The first day to show."`

@@ -35,7 +35,9 @@ func (c *bookRemoveCmd) Run(e *env) error {
 // guestIn accepts a name too, because a host cannot list arrivals.
 func guestIn(d *marketplace.BookingDetail, typed string) (marketplace.ID, error) {
 	people := d.Fold.Facts.People
-	named := func(name string) bool { return strings.EqualFold(name, strings.TrimSpace(typed)) }
+	named := func(name string) bool { // in full, or by whole words such as a first name
+		return strings.Contains(" "+strings.ToLower(name)+" ", " "+strings.ToLower(strings.TrimSpace(typed))+" ")
+	}
 	if i := slices.IndexFunc(d.Names, named); i >= 0 && len(d.Names) == len(people) && !slices.ContainsFunc(d.Names[i+1:], named) {
 		return people[i], nil
 	}

@@ -130,6 +130,10 @@ func question(w marketplace.Way) (Question, bool) {
 		return q, c.To == marketplace.RoomSuspended
 	case marketplace.TakeBackPairing:
 		q.Body = "The volunteer will be told that they are no longer needed for this person."
+	case marketplace.RequestBooking:
+		q.Body, q.Destructive = "The host will be asked to continue this booking with your trust, at the same rent. Once they agree, "+
+			"your trust will manage the remaining nights and its rules on who pays will apply.", false
+		return q, !c.Instead.IsZero()
 	case safety.ConfirmComputers:
 		q.Body = "The computer will be able to read incidents, stops and guests’ details. You cannot undo this."
 	case match.StopSearch:

@@ -23,6 +23,7 @@ const (
 	TooLong                           // likewise
 	TooSoon                           // likewise
 	Taken                             // blocked, or held for another booking
+	SameBed                           // likewise, in another listing of the bed
 	NoGap                             // too close to another guest's stay
 	Reopening                         // a booking that was ended by mistake is waiting for the nights
 	HomeTooSmall                      // the party alone is over the lodger limit
@@ -54,7 +55,7 @@ const (
 	Clearance = Stopped | Barred | Unapproved
 	Listing   = NotLive | HostLeft | OverCap
 	Terms     = TooMany | TooShort | TooLong | TooSoon
-	Calendar  = Taken | NoGap | Reopening
+	Calendar  = Taken | SameBed | NoGap | Reopening
 	Lodgers   = HomeTooSmall | HomeFull
 	Requests  = AskedAlready | AskedByOthers
 	Health    = AskSteps | AskPets | AskSmoking

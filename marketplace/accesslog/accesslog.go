@@ -31,11 +31,13 @@ const (
 	kindApproval   Kind = "approval"
 	kindErasure    Kind = "erasure"
 	kindExport     Kind = "export"
+	kindMove       Kind = "move"
+	kindMerge      Kind = "merge"
 )
 
 // Kinds returns the kinds in the order in which they are offered.
 func Kinds() []Kind {
-	return []Kind{kindInvitation, kindComputer, kindRole, kindGuardian, kindApproval, kindErasure, kindExport}
+	return []Kind{kindInvitation, kindComputer, kindRole, kindGuardian, kindApproval, kindErasure, kindExport, kindMove, kindMerge}
 }
 
 // Label names the kind.
@@ -100,6 +102,7 @@ func Read(ctx context.Context, src Source) (log Log, err error) {
 		w.addGuardians()
 		w.addApprovals()
 		w.addErasures(w.addArrivals())
+		w.addMerges()
 		w.addExports()
 		slices.Reverse(w.log)
 		slices.SortStableFunc(w.log, func(a, b Event) int { return cmp.Compare(b.clock, a.clock) })

@@ -165,15 +165,40 @@ func (w *logWriter) addArrivals() map[marketplace.ID]bool {
 		}
 		switch f := r.Fact.(type) {
 		case *marketplace.ArrivalErased:
-			e := w.add(r, kindErasure, marketplace.ID{}, "Erased an arrival’s personal details")
-			e.About, erased[f.Arrival] = "An arrival", true
-			w.involve(e, r.Org)
+			w.addArrival(r, kindErasure, "Erased an arrival’s personal details")
+			erased[f.Arrival] = true
+		case *marketplace.ArrivalJoined:
+			w.addArrival(r, kindMerge, "Merged 2 records of an arrival")
+		case *marketplace.ArrivalMoveAsked:
+			w.involve(w.addArrival(r, kindMove, "Asked to move an arrival to "+w.orgName(f.Org)), f.Org)
+		case *marketplace.ArrivalChanged:
+			w.involve(w.addArrival(r, kindMove, "Moved an arrival from "+w.orgName(r.Org)+" to "+w.orgName(f.Facts.Org)), f.Facts.Org)
 		case *marketplace.TeamNamed:
 			whom := cmp.Or(when(f.Person == w.owner(r.Ref.Device), "themselves"), "a member")
 			w.involve(w.add(r, kindRole, f.Person, "Named "+whom+" as "+teamWords(f.Role)+" for another trust’s arrival"), r.Org)
 		}
 	}
 	return erased
+}
+
+// addArrival names nobody, because a registrar can read the log.
+func (w *logWriter) addArrival(r accessrows.Row, kind Kind, what string) *Event {
+	e := w.add(r, kind, marketplace.ID{}, what)
+	e.About = "An arrival"
+	w.involve(e, r.Org)
+	return e
+}
+
+func (w *logWriter) addMerges() {
+	for _, r := range w.keep(w.index.Stated(marketplace.MemberMerged{}.Kind(), marketplace.ID{})) {
+		switch f := r.Fact.(*marketplace.MemberMerged); {
+		case !w.counts(r, marketplace.RoleLead|marketplace.RoleCoordinator):
+		case f.Into.IsZero():
+			w.add(r, kindMerge, f.Person, "Separated a member’s merged records")
+		default:
+			w.add(r, kindMerge, f.Into, "Merged a duplicate record ("+w.name(f.Person)+") into a member’s record")
+		}
+	}
 }
 
 // addErasures lists the members and records that were erased. It passes over every other target, and counts none, because

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -74,18 +75,12 @@ func (p Pair) rank() int {
 }
 
 // heldNights returns the nights of a room's bookings, from today on.
-func heldNights(v marketplace.View, r *marketplace.Room) (nights []marketplace.Range) {
-	for _, b := range r.Bookings {
-		held := b.Held.Clip(marketplace.Range{From: marketplace.DateOf(v.Now()), To: marketplace.MaxDate})
-		if held.Nights() > 0 && b.StateAt(marketplace.InstantOf(v.Now())).Open() {
-			nights = append(nights, held)
-		}
-	}
-	return nights
+func heldNights(v marketplace.View, r *marketplace.Room) []marketplace.Range {
+	return r.BookedFrom(marketplace.InstantOf(v.Now()))
 }
 
 // KeepListing leaves one of two listings for the same bed on offer. The other is retired or, while it has bookings,
-// paused. Its booked and blocked nights are blocked in the listing that stays.
+// paused. From then on they share one calendar, home and home visit.
 type KeepListing struct{ Keep, Other marketplace.ID }
 
 // Decide implements [marketplace.Command].
@@ -115,14 +110,19 @@ func (c KeepListing) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 				"blocked on some of those nights. Check with the host. Then move a guest or unblock the nights, and try again.", booked)
 		}
 	}
-	var commands []marketplace.Command
+	commands := []marketplace.Command{safety.CarryVisit{From: c.Other, To: c.Keep}}
+	if !keep.Facts.Home.IsZero() && keep.Facts.Home != other.Facts.Home && keep.Facts.Outcode == other.Facts.Outcode {
+		commands = append(commands, intoHome(c.Other, keep.Facts.Home))
+	}
 	if other.State != end.To {
 		commands = append(commands, end)
 	}
 	if len(nights) > 0 {
 		commands = append(commands, marketplace.BlockDates{Room: c.Keep, Ranges: nights})
 	}
-	return marketplace.Batch{Commands: commands}.Decide(v)
+	drafts, err := marketplace.Batch{Commands: commands}.Decide(v)
+	link := &marketplace.BedShared{Kept: c.Keep, Other: c.Other, Blocked: heldNights(v, other)}
+	return append(drafts, marketplace.Draft{Fact: link}), err
 }
 
 func blockedNights(v marketplace.View, r *marketplace.Room) (nights []marketplace.Range) {

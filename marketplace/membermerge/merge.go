@@ -37,9 +37,18 @@ func (c Merge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	more, err := marketplace.Batch{Commands: append(contact, safety.CarryChecks{From: c.Duplicate, To: c.Keep})}.Decide(v)
-	return append(drafts, more...), err
+	homes, err := oneHome(v, keep, duplicate)
+	if err != nil {
+		return nil, err
+	}
+	checks := safety.CarryChecks{From: c.Duplicate, To: c.Keep}
+	return marketplace.Batch{Commands: slices.Concat([]marketplace.Command{decided(drafts), checks}, contact, homes)}.Decide(v)
 }
+
+// decided puts ready drafts into a batch, so that the commands after them know where their own entries will be.
+type decided []marketplace.Draft
+
+func (d decided) Decide(marketplace.View) ([]marketplace.Draft, error) { return d, nil }
 
 func (c Merge) check(v marketplace.View) (keep, duplicate *marketplace.MemberRecords, err error) {
 	if c.Keep == c.Duplicate {

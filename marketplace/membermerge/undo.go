@@ -32,7 +32,11 @@ func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if kept.Erased != 0 {
 		return nil, refuse("You cannot separate these records, because their personal details have been erased.")
 	}
-	returned, err := c.handedOver(v, kept, since)
+	past, ok := marketplace.ViewAs[marketplace.PastView](v)
+	if !ok {
+		return nil, errors.New("this view cannot read earlier changes: run the command outside a batch")
+	}
+	returned, err := c.handedOver(past, kept, since)
 	if err != nil {
 		return nil, err
 	}
@@ -45,16 +49,15 @@ func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, err
 	}
 	checks := safety.ReturnChecks{From: c.Duplicate, To: kept.Person.ID, Merged: since, Rooms: returned}
-	more, err := marketplace.Batch{Commands: []marketplace.Command{contact, checks}}.Decide(v)
-	return append(drafts, more...), err
+	homes, err := homesBack(past, returned, since)
+	if err != nil {
+		return nil, err
+	}
+	return marketplace.Batch{Commands: append([]marketplace.Command{decided(drafts), contact, checks}, homes...)}.Decide(v)
 }
 
 // handedOver returns the kept record's rooms and homes that were the duplicate's until the merge or later.
-func (c Undo) handedOver(v marketplace.View, kept *marketplace.MemberRecords, since marketplace.Clock) (all []marketplace.ID, _ error) {
-	past, ok := marketplace.ViewAs[marketplace.PastView](v)
-	if !ok {
-		return nil, errors.New("this view cannot read earlier changes: run the command outside a batch")
-	}
+func (c Undo) handedOver(past marketplace.PastView, kept *marketplace.MemberRecords, since marketplace.Clock) (all []marketplace.ID, _ error) {
 	var places []marketplace.ID
 	for _, r := range kept.Rooms {
 		places = append(places, r.ID)

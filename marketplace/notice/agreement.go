@@ -55,6 +55,7 @@ type Agreement struct {
 	LeadPhone   string              // that was given then, for every member to read
 
 	GuestsAt marketplace.Instant // when someone left or rejoined a shared booking
+	PayerAt  marketplace.Instant // when it changed who pays, if that was recently and after they agreed
 
 	Help    marketplace.OfferKind
 	Meeting marketplace.Instant // of one-off help
@@ -113,6 +114,8 @@ type Details struct {
 	Phone, Email, Reference, Guest string
 	Needs                          marketplace.Needs
 
+	continues bool // see [marketplace.Room.Continues]
+
 	PhoneUnreadable bool // a number may be saved for the user, but this computer cannot read it
 
 	MayAnswer bool // the user is a lead who can record the answer, unless InPerson is set
@@ -143,7 +146,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if err != nil {
 		return err
 	}
-	a.Tenancy = room.TenancyWarning(today)
+	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
 	words, err := room.Words(v.Text)
 	if err != nil {
 		return err

@@ -15,6 +15,7 @@ const (
 	kindCancelled = "cancelled"
 	kindWithdrawn = "withdrawn"
 	kindMoved     = "landing_moved"
+	kindPayer     = "payer_changed"
 	kindDigest    = "digest"
 )
 
@@ -118,6 +119,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		}
 		add(kindGuests, fingerprint(int64(a.GuestsAt), a.People), n)
 	}
+	if !a.PayerAt.IsZero() && !a.OfTrust {
+		add(kindPayer, int64(a.PayerAt), Notice{arose: a.PayerAt})
+	}
 	for _, c := range a.Changes {
 		add(marketplace.TaskAnswerChange, fingerprint(c.ID), Notice{arose: c.Asked, Due: c.Deadline, change: c})
 	}
@@ -180,7 +184,7 @@ func (n *Notice) stateUntold() State {
 
 // isBacklog reports whether this is news from before the person could be emailed. An open question never is.
 func (n *Notice) isBacklog() bool {
-	if n.Key.Kind == kindMoved || n.Key.Kind == kindGuests || n.Key.Kind == kindLead {
+	if n.Key.Kind == kindMoved || n.Key.Kind == kindGuests || n.Key.Kind == kindLead || n.Key.Kind == kindPayer {
 		return n.arose < n.Node.Since.Instant()
 	}
 	return !n.NeedsAnswer() && n.BeforeNode
@@ -211,7 +215,8 @@ func (n Notice) reminder(now marketplace.Instant) []Notice {
 }
 
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
-	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem
+	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
+		n.Key.Kind == kindPayer
 	late := n.arose + (n.Due-n.arose)*2/3
 	switch {
 	case n.OfTrust:

@@ -35,6 +35,7 @@ var forHosts = map[marketplace.TaskKind]wording{
 	kindConfirmed: {"Your booking is confirmed", "This booking is confirmed. Thank you for hosting."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
 	kindWithdrawn: {"We no longer need your room", "We have withdrawn this request. You do not need to answer."},
+	kindPayer:     {"Who pays your rent has changed", "We have changed who pays the rent for this booking. If this is a problem, please tell us."},
 	kindMoved: {"Your guest's flight has changed", "Your guest's landing time or airport has changed. " +
 		"We will ask you before changing the booked dates."},
 }
@@ -52,6 +53,9 @@ func (n *Notice) wording() wording {
 	w := forHosts[n.Key.Kind]
 	if n.Room.IsZero() {
 		w = forVolunteers[n.Key.Kind]
+	}
+	if n.continues && n.Key.Kind == marketplace.TaskAnswerRequest {
+		w = wording{"Can your guest's booking continue?", marketplace.TakeOverWords + " Do you agree?"}
 	}
 	if w.opening += n.duties(); n.Room.IsZero() && n.Key.Kind == kindMoved {
 		w = n.flightWording()

@@ -107,6 +107,24 @@ func (s *Stay) resolve() {
 	}
 }
 
+// PayerChanged returns when it last changed who pays a booking's host, or zero. Naming the first payer is not a change.
+func PayerChanged(facts marketplace.PaymentFacts, b *marketplace.BookingRow) (at marketplace.Instant) {
+	s := newStay(facts, b)
+	s.entries = nil
+	for _, e := range facts.Entries {
+		if own, ok := e.Fact.(*marketplace.PaymentSet); ok && own.Booking != b.Booking {
+			continue
+		}
+		was := s.Terms
+		s.entries = append(s.entries, e)
+		s.resolve()
+		if was.When = s.Terms.When; was != s.Terms && was.Payer != marketplace.PayerUnset {
+			at = e.Clock.Instant()
+		}
+	}
+	return at
+}
+
 func ownTerms(entries []*marketplace.Entry, booking marketplace.ID) marketplace.PaymentSet {
 	for _, e := range slices.Backward(entries) {
 		if f, ok := e.Fact.(*marketplace.PaymentSet); ok && f.Booking == booking {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // What stops, incidents and approvals make of two records of one member. Stops and incidents keep the record that they
@@ -79,9 +80,48 @@ func (c CarryChecks) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 				made.place = home
 			}
 			list = list.carried(made.check, made.place, made.on)
+			for _, same := range d.homesAt(made.place, c.From, c.To) {
+				list = list.carried(made.check, same, made.on)
+			}
 		}
 		if list.String() != before {
 			d.writeChecks(d.sys.Persons[c.To], list)
+		}
+		return nil
+	})
+}
+
+// homesAt returns the homes of one record that have the address of another record's home.
+func (d *desk) homesAt(home place, of, other marketplace.ID) (same []place) {
+	for _, seen := range d.roomsOf(of) {
+		for _, r := range d.roomsOf(other) {
+			if placeOf(seen) == home && sameAddress(d.addressOf(seen), d.addressOf(r)) {
+				same = with(same, placeOf(r))
+			}
+		}
+	}
+	return same
+}
+
+// CarryVisit makes the home visit to one listing count for another listing of the same bed.
+type CarryVisit struct{ From, To marketplace.ID }
+
+// Decide implements [marketplace.Command].
+func (c CarryVisit) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		from, to := d.rooms(safetyrows.RoomFilter{IDs: ids(c.From)}), d.rooms(safetyrows.RoomFilter{IDs: ids(c.To)})
+		if len(from) == 0 || len(to) == 0 || from[0].Host != to[0].Host || from[0].Outcode != to[0].Outcode || !d.mayRecordFor(to[0].Host) {
+			return nil
+		}
+		list, complete := d.checksOf(to[0].Host)
+		before := list.String()
+		for _, made := range slices.Clone(list) {
+			if made.check == CheckHome && !made.on.IsZero() && d.isAt(from[0], made.place) {
+				list = list.carried(CheckHome, placeOf(to[0]), made.on)
+			}
+		}
+		if complete && list.String() != before {
+			d.writeChecks(d.sys.Persons[to[0].Host], list)
 		}
 		return nil
 	})

@@ -49,6 +49,11 @@ func (d *contactDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ e
 		if err != nil {
 			return nil, err
 		}
+		for id, p := range d.t.sys.Persons {
+			if slices.ContainsFunc(p.Terms, func(t marketplace.Term) bool { return t.Org != p.Org }) {
+				others = append(others, id)
+			}
+		}
 		for _, id := range others {
 			d.people[id] = true
 		}

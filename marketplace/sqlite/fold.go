@@ -258,6 +258,9 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	if f.room != nil {
 		t.dutySources[a.subject] = f.room
 		t.replanAskers(f.room)
+		if len(f.room.Bookings) > 0 {
+			t.watchLinks(ctx, f.room.ID)
+		}
 		t.watchListedContact(ctx, f.room)
 		t.safety.NoteRoom(f.room)
 	}
@@ -374,6 +377,9 @@ func (t *tx) project(ctx context.Context, a *aggregate, f folded, isNew bool) er
 			return err
 		}
 		if own, err := projectNotice(ctx, t, a, f.statement); own || err != nil {
+			return err
+		}
+		if own, err := projectLink(ctx, t, a, f.statement); own || err != nil {
 			return err
 		}
 		return projectStatement(ctx, t, a, f.statement)

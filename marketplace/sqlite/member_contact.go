@@ -18,6 +18,11 @@ func projectContact(ctx context.Context, t *tx, a *aggregate, e *marketplace.Ent
 		return nil
 	}
 	entry, err := entryRow(ctx, t, e.Ref)
+	if err == nil && f.Phone == marketplace.SwitchOn { // guests may need the new number
+		err = t.touchWhere(ctx, `SELECT b.room FROM booking b WHERE b.room IN (SELECT room FROM room WHERE `+hostedBy+`)
+				AND +b.state IN ({booking: accepted, confirmed, arrived})
+			UNION SELECT o.offer FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer = ?1 AND p.state = {pairing: accepted}`, f.Person)
+	}
 	if err != nil {
 		return err
 	}

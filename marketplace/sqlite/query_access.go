@@ -35,12 +35,14 @@ func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *mar
 			return err
 		}
 	}
-	for i := range a.entries {
-		e := &a.entries[i]
-		if arrival == nil || !accessrows.IsAboutArrival(t.sys, e.entry, arrival.Facts.Org) {
+	for i := 0; i < len(a.entries) && arrival != nil; i++ {
+		e, org := &a.entries[i], arrival.Facts.Org
+		if move := slices.IndexFunc(arrival.Former, func(f marketplace.FormerOrg) bool { return f.Move == e.entry.Ref }); move >= 0 {
+			org = arrival.Former[move].Org
+		} else if !accessrows.IsAboutArrival(t.sys, e.entry, org) {
 			continue
 		}
-		if err := t.exec(ctx, "INSERT INTO arrival_access (arrival, entry, org) VALUES (?, ?, ?)", a.id, e.row, arrival.Facts.Org); err != nil {
+		if err := t.exec(ctx, "INSERT INTO arrival_access (arrival, entry, org) VALUES (?, ?, ?)", a.id, e.row, org); err != nil {
 			return err
 		}
 	}
@@ -73,7 +75,7 @@ func (x helpIndex) Stated(kind string, about marketplace.ID) ([]accessrows.Row, 
 	switch kind {
 	case marketplace.MemberContact{}.Kind():
 		inEffect, args[1] = "SELECT entry FROM member_contact WHERE person = ?2", about
-	case marketplace.MemberChecked{}.Kind(), marketplace.ChecksSet{}.Kind():
+	case marketplace.MemberChecked{}.Kind(), marketplace.ChecksSet{}.Kind(), marketplace.MemberMerged{}.Kind():
 		inEffect, args = "SELECT s.entry FROM safety s CROSS JOIN entry e ON e.id = s.entry WHERE instr(e.body, ?1)", args[:1]
 	}
 	entries, err := entriesWhere(x.ctx, x.a.querier, `id IN (`+inEffect+`

@@ -195,7 +195,7 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 
 // fillWhoPays lets a host know who pays before they accept.
 func (a *asking) fillWhoPays(ctx context.Context, g *notice.Agreement) error {
-	if g.Room.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed {
+	if g.Room.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed && g.PayerAt.IsZero() {
 		return nil
 	}
 	pay, err := a.whoPays(ctx, g.ID)

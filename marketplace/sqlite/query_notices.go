@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -109,7 +110,7 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 }
 
 // The queries of agreements share their arguments: the user, organisations, now, the oldest news, today, one id, and
-// whether any organisation will do.
+// whether any organisation will do. Bookings also take the stays that have a new payer.
 const (
 	agreementBookings = `SELECT b.id, b.arrival, b.lead, ifnull(b.host, b.owner), b.host_org, b.guest_org, r.id, r.supply,
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
@@ -127,9 +128,11 @@ const (
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn, moved})
 			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4 AND guests_at > ?4
+		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
 		UNION ALL SELECT booking FROM change WHERE ?6 IS NULL AND state = {change: open} AND deadline >= ?3)
 	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner))) AND r.host_left = 0
 	AND (b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4 OR changing
+		OR b.id IN (SELECT unhex(value) FROM json_each(?8))
 		OR b.people > 1 OR b.guests_at > ?4 OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))))
 	ORDER BY b.asked_at, b.id`
 
@@ -147,14 +150,18 @@ const (
 )
 
 func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notice.Agreement, err error) {
-	err = a.each(ctx, agreementBookings, args, func(scan scanner) error {
+	payers, err := a.newPayers(ctx)
+	if err != nil {
+		return nil, err
+	}
+	err = a.each(ctx, agreementBookings, append(slices.Clip(args), list(slices.Collect(maps.Keys(payers)))), func(scan scanner) error {
 		var g notice.Agreement
 		var supply marketplace.Supply
 		var state marketplace.BookingState
 		var accepted, changing bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands, &changing, &g.GuestsAt)
-		g.OfTrust, g.AnswerBy = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline
+		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		switch {
 		case err != nil:
 			return err

@@ -533,3 +533,13 @@ CREATE TABLE statement (
     entry     INTEGER NOT NULL
 ) STRICT;
 CREATE INDEX statement_kind ON statement (kind, entry);
+
+-- The statements that link two bookings or two rooms, under each of the two.
+CREATE TABLE link (
+    record    BLOB NOT NULL,
+    statement INTEGER NOT NULL,
+    other     BLOB NOT NULL,
+    kind      TEXT NOT NULL,
+    entry     INTEGER NOT NULL,
+    PRIMARY KEY (record, statement)
+) STRICT, WITHOUT ROWID;

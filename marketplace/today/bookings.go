@@ -216,6 +216,9 @@ func (r *reader) findTwins() {
 			detail: "The same room was imported on 2 computers, so it is listed twice. " +
 				"Agree with the other lead which guest will move.",
 		}
+		if twin.SameBed {
+			same, t.detail = true, "This bed is also listed as "+quoted(other.RoomTitle)+". Agree with the other lead which guest will move."
+		}
 		if twin.SameGuest {
 			same, t = b.Guest == other.Guest, text{
 				title: fmt.Sprintf("%s has 2 arrival records and is booked into both %s and another room", b.Guest, quoted(b.RoomTitle)),

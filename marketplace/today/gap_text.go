@@ -61,7 +61,9 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	}
 	r.describeShared(&t, &a, g, &b)
 	r.sites[arrival] = a.Site
-	if len(t.ways) == 0 {
+	if from, to := g.PlannedMove(r.View(), arrival); to != nil {
+		t.title, t.detail = r.describeMove(&a, from, to)
+	} else if len(t.ways) == 0 {
 		t.detail += " You cannot do this yourself. The recruitment leads who made the arrangement have also been asked to " +
 			"deal with it."
 	}
@@ -69,6 +71,24 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 		r.mentionGap(&t, &a, other)
 	}
 	return t
+}
+
+func (r *reader) describeMove(a *marketplace.ArrivalRow, from, to *marketplace.Booking) (title, detail string) {
+	old, next := quoted(r.BookingRow(from.ID).RoomTitle), quoted(r.BookingRow(to.ID).RoomTitle)
+	title = fmt.Sprintf("%s is moving from %s to %s on %s", a.Name, old, next, to.Dates.From.Long())
+	switch held := fmt.Sprintf("%s is still booked until %s. ", old, from.Dates.To.Long()); {
+	case !r.mayActFor(from.Facts.GuestOrg):
+		return title, held + r.askToEnd(from)
+	case to.Dates.From <= max(from.Dates.From, r.today):
+		return title, held + "Record the move so that the room is no longer held for them."
+	default:
+		return title, held + "Agree the leaving date with its host, or record the move on the day."
+	}
+}
+
+// askToEnd is for the lead of a guest whose booking was made by her previous trust.
+func (r *reader) askToEnd(b *marketplace.Booking) string {
+	return fmt.Sprintf("%s made that booking, so ask a lead there or a coordinator to end it.", r.OrgName(b.Facts.GuestOrg))
 }
 
 func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Gap) {

@@ -47,6 +47,10 @@ func (r *reader) movedInText(a *marketplace.Arrival) text {
 	if !row.Booking.IsZero() || row.HasPickup || row.HasBuddy {
 		t.detail += " Their bookings and matches continue. To change one, ask the trust that arranged it or a coordinator."
 	}
+	if room, b := r.Booking(row.Booking); b != nil && r.wouldAccept(b.TakeOverWay(room.ID, r.today).Do) {
+		t.detail += " If your trust is responsible for the rest of their stay, take over the booking."
+		t.ways = append(t.ways, b.TakeOverWay(room.ID, r.today))
+	}
 	if a.AwaitsSharing() {
 		t.detail += " A lead at " + from + " can share their earlier answers and private steps, if they agree."
 	}

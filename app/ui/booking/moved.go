@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -57,7 +58,12 @@ func (s *screen) movedBanners() (all []fyne.CanvasObject) {
 		if len(s.b.Fold.Facts.People) > 1 {
 			who = s.b.Fold.AdultName(slices.Index(s.b.Fold.Facts.People, g.Arrival)+1, s.b.Names)
 		}
-		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, who+" has moved to "+s.orgs.Name(g.Org), s.whoDoesWhat()))
+		var ways []marketplace.Way
+		if g.Mine && len(s.guestOrgs()) == 1 && !s.b.Clearance.Stopped && s.b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
+			ways = append(ways, s.b.Fold.TakeOverWay(s.b.Room, s.today()))
+		}
+		title := who + " has moved to " + s.orgs.Name(g.Org)
+		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, title, s.whoDoesWhat(), ui.WayButtons(s.desk, ways)...))
 	}
 	return all
 }

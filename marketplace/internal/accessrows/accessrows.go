@@ -11,7 +11,7 @@ type Index interface {
 	Membership() ([]Row, error)
 	// Stated returns the statements of one kind. For contact details, about selects the member.
 	Stated(kind string, about marketplace.ID) ([]Row, error)
-	// AboutArrivals returns the entries that [IsAboutArrival] selects, for some organisations or, with nil, for all.
+	// AboutArrivals returns the entries that [IsAboutArrival] selects and the moves, for some organisations or, with nil, for all.
 	AboutArrivals(orgs []string) ([]Row, error)
 	// ErasedParts returns the erasures, with their Targets.
 	ErasedParts() ([]Row, error)
@@ -27,7 +27,7 @@ type Index interface {
 type Row struct {
 	*marketplace.Entry
 	Void    bool
-	Org     string               // of the arrival that it is about
+	Org     string               // of the arrival that it is about; before the move, if it is one
 	Targets []*marketplace.Entry // that it erased
 }
 
@@ -42,12 +42,16 @@ func IsMembership(e *marketplace.Entry) bool {
 	return false
 }
 
-// IsAboutArrival reports whether an entry erases an arrival of org, or is an outsider's choice of a member as their lead or
-// pastoral contact. The trust's own leads make such choices every day, and can read everything already.
+// IsAboutArrival reports whether an entry erases or merges an arrival of org, asks to move them, or is an outsider's choice
+// of a member as their lead or pastoral contact. The trust's own leads make such choices every day.
 func IsAboutArrival(sys *marketplace.System, e *marketplace.Entry, org string) bool {
 	switch f := e.Fact.(type) {
 	case *marketplace.ArrivalErased:
 		return len(f.Lifts) == 0
+	case *marketplace.ArrivalJoined:
+		return f.Kept
+	case *marketplace.ArrivalMoveAsked:
+		return f.Org != ""
 	case *marketplace.TeamNamed:
 		if f.Person.IsZero() || f.Role > marketplace.TeamPastoral {
 			return false

@@ -123,6 +123,7 @@ type Change struct {
 type Twin struct {
 	Booking, Other marketplace.ID
 	SameGuest      bool
+	SameBed        bool // a lead has said that the two listings are one bed
 }
 
 // Pairing is a request to a volunteer whom the person is, or acts for.

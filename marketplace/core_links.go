@@ -1,0 +1,49 @@
+package marketplace
+
+// Statements that link two records. No fold reads them, so every version agrees on who has a bed.
+
+// MovePlanned says that a booking was requested to replace another.
+type MovePlanned struct {
+	Org     string `cbor:"1,keyasint"`
+	Booking ID     `cbor:"2,keyasint"`
+	Instead ID     `cbor:"3,keyasint"`
+}
+
+// Kind implements [Fact].
+func (MovePlanned) Kind() string { return "booking.linked" }
+
+// Version implements [Fact].
+func (MovePlanned) Version() uint { return 1 }
+
+func (f *MovePlanned) owner() string { return f.Org }
+
+func (f *MovePlanned) valid(Date) bool {
+	return f.Org != "" && !f.Booking.IsZero() && !f.Instead.IsZero()
+}
+
+// BedShared says that two listings are for one bed. The newest one about a pair counts.
+type BedShared struct {
+	Kept    ID      `cbor:"1,keyasint"`
+	Other   ID      `cbor:"2,keyasint"`
+	Blocked []Range `cbor:"3,keyasint,omitempty"` // in Kept, because a guest has them in Other
+}
+
+// Kind implements [Fact].
+func (BedShared) Kind() string { return "room.same_bed" }
+
+// Version implements [Fact].
+func (BedShared) Version() uint { return 1 }
+
+func (*BedShared) owner() string { return "" }
+
+func (f *BedShared) valid(Date) bool {
+	for _, nights := range f.Blocked {
+		if !nights.Valid() {
+			return false
+		}
+	}
+	return f.Kept != f.Other && len(f.Blocked) <= maxRanges
+}
+
+// allows lets any member write it, because a keeper needs no role. Readers check the author against the room.
+func (*BedShared) allows(*System, Actor, Date) bool { return true }

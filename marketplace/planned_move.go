@@ -1,0 +1,158 @@
+package marketplace
+
+import "slices"
+
+// A request can replace a booking. In another room, that is a planned move. In the same room, it is how a guest's new
+// trust takes over her stay: the first booking stands until the host agrees, and keeps the nights that are past.
+
+// replaced returns the booking that this one was requested instead of, while that is still going ahead. It may be nil.
+func (b *Booking) replaced(v View) (*Booking, error) {
+	old, err := b.requestedInsteadOf(v)
+	if old == nil || !old.promised() {
+		return nil, err
+	}
+	return old, nil
+}
+
+func (b *Booking) requestedInsteadOf(v View) (*Booking, error) {
+	links, err := linksTo(v, MovePlanned{}.Kind(), b.ID)
+	for _, e := range links {
+		if f := e.Fact.(*MovePlanned); f.Booking == b.ID && f.Org == b.Facts.GuestOrg {
+			_, old, err := bookingOf(v, f.Instead)
+			return old, unlessMissing(err)
+		}
+	}
+	return nil, err
+}
+
+// PlannedMove returns the bookings that a guest is moving between, if that is why she has 2 rooms. Otherwise both are nil.
+func (g *Gap) PlannedMove(v View, arrival ID) (from, to *Booking) {
+	if g.Kind != GapDouble || g.Cause != CauseNone {
+		return nil, nil
+	}
+	_, spare, err := bookingOf(v, g.About)
+	other, _, _ := bedElsewhere(v, arrival, g.Nights, g.About)
+	if err != nil || other == nil {
+		return nil, nil
+	}
+	for _, pair := range [][2]*Booking{{other, spare}, {spare, other}} {
+		if old, _ := pair[1].replaced(v); old != nil && old.ID == pair[0].ID {
+			return pair[0], pair[1]
+		}
+	}
+	return nil, nil
+}
+
+// waysToMove never ends a booking while the guest still needs its nights.
+func (b *Booking) waysToMove(to *Booking, today Date) []Way {
+	confirm := Way{Label: "Confirm new booking", Do: ConfirmBooking{Booking: to.ID}}
+	switch {
+	case to.Dates.From <= max(b.Dates.From, today):
+		return []Way{{Label: "Record move", Do: MoveBooking{Booking: b.ID, To: to.ID}}}
+	case len(b.Guests()) > len(to.Guests()): // the others are staying
+		return []Way{confirm}
+	}
+	shorten := ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{b.Dates.From, to.Dates.From}}
+	return []Way{confirm, {Label: "Propose the leaving date", Do: shorten, Replaces: b.Dates}}
+}
+
+// TakeOverWay returns how the trust that a booking's guests have moved to can take it over.
+func (b *Booking) TakeOverWay(room ID, today Date) Way {
+	return Way{
+		Label: "Take over booking", Say: "You can also ask the host to continue the booking with your trust.",
+		Do: RequestBooking{Room: room, Arrivals: b.Guests(), Dates: Range{max(b.Dates.From, today), b.Dates.To}, Instead: b.ID},
+	}
+}
+
+// isTakenOverBy reports whether a request in the same room continues the booking under another trust.
+func (b *Booking) isTakenOverBy(request *BookingFacts) bool {
+	return b.Facts.GuestOrg != request.GuestOrg && slices.Equal(b.Guests(), request.People) && b.Dates.Overlaps(request.Dates)
+}
+
+// takesOver returns the booking whose remaining nights the party is asking for under its new trust, or nil.
+func (p *party) takesOver(r *Room, c RequestBooking, today Date) *Booking {
+	request := BookingFacts{GuestOrg: p.facts.GuestOrg, People: p.facts.People, Dates: c.Dates}
+	old, ok := r.BookingByID(c.Instead)
+	if !ok || !old.canBeTakenOver(c.Dates.From) || !old.isTakenOverBy(&request) || c.Dates != (Range{max(old.Dates.From, today), old.Dates.To}) {
+		return nil
+	}
+	return old
+}
+
+// canBeTakenOver is false while an arrival has not been recorded, because the nights so far would be lost.
+func (b *Booking) canBeTakenOver(from Date) bool {
+	return b.State == StateArrived || b.State == StateConfirmed && b.Dates.From >= from
+}
+
+// acceptTakeOver ends the first booking and accepts the second together. The keeper then passes the nights from one to
+// the other in a single step.
+func (r *Room) acceptTakeOver(v View, old, request *Booking, via Via) ([]Draft, error) {
+	dates := request.Facts.Dates
+	if !old.canBeTakenOver(dates.From) || old.Dates.To != dates.To || old.Dates.From > dates.From || old.ArrivedOn > dates.From {
+		return nil, Errorf(Refused, "The guest’s booking has changed since their new trust asked to take it over. "+
+			"Decline this request, and their lead can send it again.")
+	}
+	private, err := r.wayIn(v, request.Facts.GuestOrg)
+	return append(old.endingWith(r.ID, &BookingMovedTo{Booking: old.ID, To: request.ID, On: dates.From}), Draft{
+		Subject: r.ID, Fact: &BookingConsented{Booking: request.ID, Via: via}, Private: private, DeleteAfter: min(dates.To+BookingKept, MaxDate),
+	}), err
+}
+
+// Continues reports whether a booking is another trust's request to take over one of the room's stays.
+func (r *Room) Continues(booking ID) bool {
+	request, ok := r.BookingByID(booking)
+	return ok && slices.ContainsFunc(r.Bookings, func(b *Booking) bool { return b.promised() && b.isTakenOverBy(&request.Facts) })
+}
+
+// TakeOverWords explains such a request to its host.
+const TakeOverWords = "Your guest now works for another trust, which would like to take over the rest of their booking. " +
+	"The dates and rent stay the same."
+
+// takenOver returns the booking of this room that a request takes over, or nil.
+func (r *Room) takenOver(v View, request *Booking) (*Booking, error) {
+	if !slices.ContainsFunc(r.Bookings, func(b *Booking) bool { return b.isTakenOverBy(&request.Facts) }) {
+		return nil, nil
+	}
+	old, err := request.requestedInsteadOf(v)
+	if old == nil || !old.isTakenOverBy(&request.Facts) {
+		return nil, err
+	}
+	old, _ = r.BookingByID(old.ID)
+	return old, nil
+}
+
+// takeOverDue gives a stay that has been taken over the confirmation and arrival that it had before.
+func (r *Room) takeOverDue(v View) ([]Draft, error) {
+	now := InstantOf(v.Now())
+	for _, b := range r.Bookings {
+		if b.StateAt(now) != StateAccepted || b.Facts.Lead != v.Actor().Person {
+			continue
+		}
+		old, err := r.takenOver(v, b)
+		if err != nil {
+			return nil, err
+		}
+		if old == nil || old.MovedTo != b.ID {
+			continue
+		}
+		due, err := ConfirmBooking{Booking: b.ID}.Decide(dryRun{v})
+		if isRefusal(err) { // the lead's task says why
+			continue
+		}
+		if !old.ArrivedOn.IsZero() && b.Dates.From <= now.Date() {
+			due = append(due, Draft{Subject: r.ID, Fact: &BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
+		}
+		return due, err
+	}
+	return nil, nil
+}
+
+// refuseNewTrust explains to the lead of a guest who has changed trust why they cannot change her booking. It is nil for
+// anyone else.
+func (b *Booking) refuseNewTrust(v View, room ID) error {
+	if !slices.ContainsFunc(b.Guests(), func(id ID) bool { _, err := arrivalToChange(v, id); return err == nil }) {
+		return nil
+	}
+	return Errorf(NotAllowed, "%s made this booking. Ask a lead there or a coordinator to do this.", OrgLabel(b.Facts.GuestOrg)).
+		Instead(v, b.TakeOverWay(room, DateOf(v.Now())))
+}

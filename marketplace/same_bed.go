@@ -1,0 +1,84 @@
+package marketplace
+
+import "slices"
+
+// Two listings of one bed keep their own bookings, because a booking cannot change rooms. They act as one calendar: each
+// refuses the other's nights, and the keeper of the listing on offer blocks them, which searches and older versions see.
+
+// linksTo returns the statements of a kind that name a record, oldest first.
+func linksTo(v View, kind string, record ID) ([]*Entry, error) {
+	if index, ok := HelpIndexOf(v).(interface {
+		Links(kind string, record ID) ([]*Entry, error)
+	}); ok {
+		return index.Links(kind, record)
+	}
+	return nil, nil
+}
+
+// otherListing is another listing of a room's bed.
+type otherListing struct {
+	*BedShared
+	booked []Range // empty once they turn out to be two beds
+}
+
+func (r *Room) twins(v View) (all []otherListing, _ error) {
+	links, err := linksTo(v, BedShared{}.Kind(), r.ID)
+	for _, e := range slices.Backward(links) {
+		f := e.Fact.(*BedShared)
+		kept, other := r, r
+		if f.Kept == r.ID {
+			other, err = v.Room(f.Other)
+		} else {
+			kept, err = v.Room(f.Kept)
+		}
+		if unlessMissing(err) != nil {
+			return nil, err
+		}
+		superseded := slices.ContainsFunc(all, func(t otherListing) bool { return t.Kept == f.Kept && t.Other == f.Other })
+		_, author := v.System().StandingOf(e.Ref)
+		if err != nil || superseded || e.Ref.Device != kept.Keeper && !kept.mayAnswer(v.System(), author, e.date()) {
+			continue
+		}
+		t := otherListing{BedShared: f}
+		switch {
+		case other.State == RoomLive || kept.HostPerson() != other.HostPerson():
+		case r == kept:
+			t.booked = other.BookedFrom(InstantOf(v.Now()))
+		default:
+			t.booked = append(kept.BookedFrom(InstantOf(v.Now())), subtractRanges(kept.blocked(), joinRanges(f.Blocked))...)
+		}
+		all = append(all, t)
+	}
+	return all, unlessMissing(err)
+}
+
+// BookedFrom returns the nights that each of the room's bookings holds, from a day on.
+func (r *Room) BookedFrom(now Instant) (nights []Range) {
+	for _, b := range r.Bookings {
+		if held := b.Held.Clip(Range{now.Date(), MaxDate}); held.Nights() > 0 && b.StateAt(now).Open() {
+			nights = append(nights, held)
+		}
+	}
+	return nights
+}
+
+// SameBedDuties is the keeper's duty to make the room's blocked nights follow the bookings of its other listings.
+func (r *Room) SameBedDuties(v View) ([]Draft, error) {
+	if !r.keptBy(v.Actor().Device) || r.NeedsNewer || len(r.KeeperDuties(r.Keeper, InstantOf(v.Now()))) > 0 {
+		return nil, nil // the calendar is about to change
+	}
+	twins, err := r.twins(v)
+	past := []Range{{MinDate, DateOf(v.Now())}}
+	for _, t := range twins {
+		was, is := subtractRanges(joinRanges(t.Blocked), past), joinRanges(t.booked)
+		for _, b := range r.Bookings { // both guests' leads have a task about that
+			is = subtractRanges(is, joinRanges([]Range{b.Held}))
+		}
+		if t.Kept != r.ID || slices.Equal(was, is) {
+			continue
+		}
+		return slices.Concat(r.calendarDrafts(v, subtractRanges(was, is), true), r.calendarDrafts(v, subtractRanges(is, r.blocked()), false),
+			[]Draft{{Fact: &BedShared{Kept: r.ID, Other: t.Other, Blocked: is}}}), nil
+	}
+	return nil, err
+}

@@ -195,6 +195,8 @@ type ArrivalRow struct {
 
 	BedGap, PickupGap           Gap  // the worst that shows now; Kind is zero where none does
 	BedArranged, PickupArranged bool // outside Settle, for some of the nights or for the landing
+
+	Traceable bool // see [TraceWarning]
 }
 
 // ArrivalDetail is an arrival's page.
@@ -215,6 +217,8 @@ type ArrivalDetail struct {
 
 	MovingTo  string // the organisation of a move that is waiting for a coordinator's computer
 	MovedAway bool   // from the user's organisation
+
+	Addresses map[Ref]string // of the beds in Arranged, where they were entered and can be read
 }
 
 // KnownArrival holds the readable values by which an import recognises an existing arrival.

@@ -35,6 +35,8 @@ type Arrange struct {
 	Arrival ID
 	Gap     GapKind // GapBed, GapPickup or GapAstray
 	Nights  Range   // for a bed; a zero end defaults to that of the nights wanted
+
+	Address string // of a bed, with any phone number. It is sealed to the arrival's leads; empty keeps the present one
 }
 
 // Decide implements [Command].
@@ -53,10 +55,39 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 	if err := checkDates(days); err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(a.Arranged, func(x Arrangement) bool { return x.Gap == c.Gap && x.Days == days }) {
-		return nil, nil
+	fields, err := tidyAll(fieldText{"address", c.Address, MaxProse, FieldAddress})
+	same := slices.IndexFunc(a.Arranged, func(x Arrangement) bool { return x.Gap == c.Gap && x.Days == days })
+	if err != nil || same >= 0 && len(fields) == 0 {
+		return nil, err
 	}
-	return []Draft{{Fact: &ArrivalStep{Arrival: a.ID, Step: step, State: StepNotNeeded, Days: days}}}, nil
+	drafts, err := a.sealAnew(v, &ArrivalStep{Arrival: a.ID, Step: step, State: StepNotNeeded, Days: days}, fields)
+	if err == nil && same >= 0 {
+		drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: a.Arranged[same].Said}})
+	}
+	return drafts, err
+}
+
+// ArrangedWords is [Arrangement.Label] with the address, if there is one.
+func (d *ArrivalDetail) ArrangedWords(a Arrangement) string {
+	if address := d.Addresses[a.Said]; address != "" {
+		return a.Label() + " (" + address + ")"
+	}
+	return a.Label()
+}
+
+// ArrangedAddresses returns the addresses of the beds that were arranged outside Settle, by [Arrangement.Said].
+func (a *Arrival) ArrangedAddresses(open func(Ref) (map[Field]string, error)) (all map[Ref]string, _ error) {
+	for _, x := range a.Arranged {
+		fields, err := open(x.Said)
+		if err != nil {
+			return nil, err
+		}
+		if all == nil {
+			all = map[Ref]string{}
+		}
+		all[x.Said] = fields[FieldAddress]
+	}
+	return all, nil
 }
 
 // Undo implements [Undoable].

@@ -126,7 +126,7 @@ func guestsIn(v View, e *Entry) []ID {
 	case *StayNoted:
 		return fact.Facts.People
 	case *LeadsNoted: // answers about a booking
-		return party(fact.Thread)
+		return answeredBy(v, e, party(fact.Thread))
 	case *RightToRentChecked:
 		return []ID{fact.Arrival}
 	case *PartyBriefed:
@@ -139,6 +139,24 @@ func guestsIn(v View, e *Entry) []ID {
 		return []ID{fact.Arrival, current(SubjectOf(e.Ref))}
 	}
 	return []ID{e.Subject}
+}
+
+// fieldGuests is where package safety names the guest whose answers a note holds.
+const fieldGuests Field = 153
+
+// answeredBy tells one sharer's answers from another's. A computer that cannot read them leaves them to one that can.
+func answeredBy(v View, note *Entry, party []ID) []ID {
+	if len(party) < 2 {
+		return party
+	}
+	fields, err := v.Opened(note.Ref)
+	if err != nil || len(fields) == 0 {
+		return nil
+	}
+	if guest, err := ParseID(fields[fieldGuests]); err == nil {
+		return []ID{guest}
+	}
+	return party
 }
 
 // eraseRecords erases what the actor may of a person, and marks their records so that other computers erase the rest.

@@ -92,6 +92,9 @@ func (c NameTeam) Decide(v View) ([]Draft, error) {
 	if was, err := a.journey.readMember(v.Opened, c.Role); err != nil || was == next && !unsaid {
 		return nil, err
 	}
+	if err := RefuseStopped(v, c.Person, c.Role.String()); err != nil {
+		return nil, err
+	}
 	return a.sealAnew(v, &TeamNamed{Arrival: a.ID, Role: c.Role, Person: c.Person, Sealed: len(fields) > 0}, fields)
 }
 

@@ -243,7 +243,7 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 			row.Lacks = append(row.Lacks, l)
 		}
 	}
-	if near && !j.Stopped && len(j.beds) > 0 && j.told.Bed.IsZero() {
+	if near && !j.Stopped && slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return !b.Stopped }) && j.told.Bed.IsZero() {
 		row.Lacks = append(row.Lacks, Lack{Want: WantTidying, Label: "bed to confirm", Way: j.WayTo("bed_confirmed"), By: max(landing, j.Today)})
 	}
 	if b := j.awaitsAddress(); near && !j.Stopped && b != nil {

@@ -21,6 +21,8 @@ type JourneyBed struct {
 	RightToRent bool // seen
 	NoAddress   bool
 	WayInAt     Instant // see [Booking]
+
+	Stopped bool // so a pack leaves it out
 }
 
 // JourneyPairing is a pairing of any kind as a journey reads it.
@@ -33,6 +35,8 @@ type JourneyPairing struct {
 	Heard     Date    // the last contact
 	Tried     int     // missed contacts since then
 	Logged    Date    // the last contact, missed or not
+
+	Stopped bool // so a pack leaves the volunteer out
 }
 
 // JourneyInput is all that a plan is worked out from.
@@ -183,7 +187,7 @@ func (p *planner) readBeds() {
 	slices.SortStableFunc(p.beds, func(x, y JourneyBed) int { return cmp.Compare(x.Dates.From, y.Dates.From) })
 	for _, b := range p.beds {
 		p.StayEnds = max(p.StayEnds, b.nights().To)
-		if b.State == StateAccepted {
+		if b.State == StateAccepted || b.Stopped {
 			continue
 		}
 		p.told.LastBed, p.told.InAll = b.Booking, p.told.InAll+b.Dates.Nights()
@@ -214,10 +218,10 @@ func (p *planner) readPairings() {
 			continue
 		}
 		p.pairings = append(p.pairings, h)
-		if h.Kind == OfferPickup && h.State != PairingAsked {
+		if h.Kind == OfferPickup && h.State != PairingAsked && !h.Stopped {
 			p.told.Pickup = h.Pairing
 		}
-		if h.Kind == OfferBuddy && h.State == PairingAccepted && (p.told.Buddy.IsZero() || h.Heard > p.Contact.Since) {
+		if h.Kind == OfferBuddy && h.State == PairingAccepted && !h.Stopped && (p.told.Buddy.IsZero() || h.Heard > p.Contact.Since) {
 			p.told.Buddy = h.Pairing
 			p.Contact = h.ContactAfter(p.landing)
 		}

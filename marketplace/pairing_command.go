@@ -3,8 +3,9 @@ package marketplace
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
+
+	"settle.example/settle/marketplace/internal/helpfit"
 )
 
 // AnswerWithin is how long a volunteer, like a host, has to answer.
@@ -103,71 +104,54 @@ func (c AskVolunteer) deadline(a *Arrival, kind OfferKind, now time.Time) Instan
 	return deadline
 }
 
-// fits checks that the request is within what the volunteer offers.
+// fits checks that the volunteer can be asked.
 func (c AskVolunteer) fits(v View, o *Offer, a *Arrival) error {
-	now := v.Now()
-	if v.System().HasLeft(o.Facts.Volunteer, 0) {
-		return Errorf(Refused, "This volunteer no longer uses Settle. Ask someone else.")
-	}
-	if err := o.refuseBarred(v); err != nil {
+	h, err := c.helping(v, o.without(c.Instead), a)
+	if err != nil {
 		return err
 	}
-	o = o.without(c.Instead)
-	f := &o.Facts
-	switch state := o.StateAt(InstantOf(now)); state {
-	case OfferOpen, OfferFull:
-	case OfferLapsed:
-		return Errorf(Refused, "The volunteer has not confirmed in the last %d days that they can still help. "+
-			"Ask them to confirm their offer, or choose someone else.", OfferLasts)
-	default:
-		return Errorf(Refused, "This offer is %s. Ask another volunteer.", strings.ToLower(state.Label()))
-	}
+	found := h.Check(helpfit.Refuse)
+	unavailable := found & (helpfit.Clearance | helpfit.Left | helpfit.NotOffered | helpfit.Unconfirmed)
+	return cmp.Or(h.refusal(unavailable.First(), c.At), c.checkRequest(v, h.Offer), h.refusal(found.First(), c.At))
+}
+
+func (c AskVolunteer) checkRequest(v View, o *Offer) error {
+	now, kind := InstantOf(v.Now()), o.Facts.Kind
 	for _, p := range o.Pairings {
-		if s := p.StateAt(InstantOf(now)); p.Facts.Arrival == a.ID && (s == PairingAsked || s == PairingAccepted) {
+		if s := p.StateAt(now); p.Facts.Arrival == c.Arrival && (s == PairingAsked || s == PairingAccepted) {
 			return Errorf(Refused, "This volunteer has already been asked to help this person. Wait for their answer or withdraw the request.").
 				Offering(v, p.takingBack(ReasonPlansChanged))
 		}
 	}
-	at := c.At
-	if f.Kind.OneOff() {
-		switch {
-		case !at.Valid():
-			return Errorf(Invalid, "Enter the date and time.").On("at")
-		case f.Kind.Latest(at) <= InstantOf(now):
-			return Errorf(Refused, "%s is in the past. Choose a time in the future.", f.Kind.When(at)).On("at")
-		}
-	} else if at.IsZero() {
-		at = max(a.Facts.At, InstantOf(now))
+	switch {
+	case kind.OneOff() && !c.At.Valid():
+		return Errorf(Invalid, "Enter the date and time.").On("at")
+	case kind.OneOff() && kind.Latest(c.At) <= now:
+		return Errorf(Refused, "%s is in the past. Choose a time in the future.", kind.When(c.At)).On("at")
 	}
-	return cmp.Or(c.checkVolunteerFree(v, o, a), f.takes(at.Date(), a, f.Kind.OneOff()))
+	return nil
 }
 
-// checkVolunteerFree checks the request against the volunteer's profile and all that they have accepted.
-func (c AskVolunteer) checkVolunteerFree(v View, o *Offer, a *Arrival) error {
+// helping reads the volunteer's profile and all that they have accepted.
+func (c AskVolunteer) helping(v View, o *Offer, a *Arrival) (*Helping, error) {
+	now := InstantOf(v.Now())
 	w, err := o.volunteer(v)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	next := a.CommitmentFor(o.Facts.Kind, c.At, InstantOf(v.Now()))
-	if next.Kind == OfferPickup {
-		opened, err := a.Opened(v.Opened)
+	wanted := a.CommitmentFor(o.Facts.Kind, c.At, now)
+	if wanted.Kind == OfferPickup {
+		needs, err := needsNow(v, a.ID)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		next.Seats = a.Facts.Unsealed(opened).Needs.Heads(1)
+		wanted.Seats = needs.Heads(1)
 	}
-	switch clash, day := w.ClashWith(o, &next, w.Accepted(c.Instead)), next.Span.From.Date(); {
-	case w.AwayOn(day):
-		return Errorf(Refused, "This volunteer is away on %s. Ask someone else.", day.Long())
-	case clash == NoClash:
-		return nil
-	case clash != ClashLimit && next.Kind == OfferPickup && MayLackTime(c.At):
-		return Errorf(Refused, "This volunteer is already helping someone on that day, and the landing time is not known. "+
-			"Enter the landing time, or choose another volunteer.").On("at")
-	case clash != ClashLimit && next.Kind.OneOff():
-		return Errorf(Refused, "This volunteer is already helping someone at about that time. Choose another volunteer or time.").On("at")
-	}
-	return Errorf(Refused, "This volunteer is already supporting as many people as they can. Ask someone else.")
+	clearance, err := o.Clearance(v)
+	return &Helping{
+		Offer: o, State: o.StateAt(now), Volunteer: w, HasLeft: v.System().HasLeft(o.Facts.Volunteer, 0), Clearance: clearance,
+		Wanted: &wanted, Day: cmp.Or(c.At, max(a.Facts.At, now)).Date(), Held: w.Accepted(c.Instead),
+	}, err
 }
 
 // without returns the offer as if a pairing were over.
@@ -178,23 +162,6 @@ func (o *Offer) without(pairing ID) *Offer {
 	rest := *o
 	rest.Pairings = slices.DeleteFunc(slices.Clone(o.Pairings), func(p *Pairing) bool { return p.ID == pairing })
 	return &rest
-}
-
-// takes reports whether the offer covers a date and the arrival's airport.
-func (f *OfferFacts) takes(on Date, a *Arrival, day bool) error {
-	switch {
-	case !f.From.IsZero() && on < f.From:
-		return Errorf(Refused, "This volunteer is not available until %s, so they cannot help on %s. "+
-			"Choose a later date or another volunteer.", f.From.Long(), on.Long()).On("at")
-	case !f.Until.IsZero() && on > f.Until:
-		return Errorf(Refused, "This volunteer is only available until %s, so they cannot help on %s. "+
-			"Choose an earlier date or another volunteer.", f.Until.Long(), on.Long()).On("at")
-	case day && f.Days != 0 && f.Days&dayOf(on) == 0:
-		return Errorf(Refused, "This volunteer is not available on %ss. Choose another day or another volunteer.", on.Time().Weekday()).On("at")
-	case f.Kind == OfferPickup && len(f.Airports) > 0 && a.Facts.Airport != "" && !slices.Contains(f.Airports, a.Facts.Airport):
-		return Errorf(Refused, "This volunteer only offers pickups from %s, but the flight lands at %s. Ask someone else.", strings.Join(f.Airports, ", "), a.Facts.Airport)
-	}
-	return nil
 }
 
 // dayOf returns the date's day of the week as a set of one.

@@ -13,6 +13,7 @@ type Party struct {
 	Needs    Needs
 
 	mayHaveMen bool // someone did not ask for a women-only home
+	traceable  bool
 	otherNeeds []string
 }
 
@@ -20,6 +21,7 @@ type Party struct {
 func PartyOf(guests ...*ArrivalRow) (p Party) {
 	for _, g := range guests {
 		p.add(g.Arrival, g.Needs)
+		p.traceable = p.traceable || g.Traceable
 		p.otherNeeds = append(p.otherNeeds, g.Personal.OtherNeeds()...)
 	}
 	return p
@@ -83,6 +85,7 @@ func (p *Placement) checkHost() fit.Findings {
 	return fit.Stopped.If(p.Clearance.Stopped) |
 		fit.Barred.If(unapproved && p.Clearance.Required) |
 		fit.Unapproved.If(unapproved) |
+		fit.Traceable.If(p.Party.traceable) |
 		fit.Avoided.If(p.Party.includesAny(p.Avoided)) |
 		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
 		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.Has(WomenOnly)) |

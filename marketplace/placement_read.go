@@ -23,6 +23,11 @@ func ReadParty(v View, arrivals []ID) (Party, error) {
 			return Party{}, err
 		}
 		guests[i].Needs, guests[i].Personal = a.Facts.Unsealed(opened).Needs, PersonalOf(opened)
+		if history, ok := historyOf(v); ok {
+			if guests[i].Traceable, err = history.Traceable(v, id); err != nil {
+				return Party{}, err
+			}
+		}
 	}
 	return PartyOf(guests...), nil
 }
@@ -73,11 +78,20 @@ func (p *Placement) readTwins(v View) error {
 	return err
 }
 
-func (r *Room) avoidedBy(v View) ([]ID, error) {
+// safetyHistory is [Safeguards] that know what has happened to guests.
+type safetyHistory interface {
+	Avoided(v View) (map[ID][]ID, error)
+	Traceable(v View, guest ID) (bool, error)
+}
+
+func historyOf(v View) (safetyHistory, bool) {
 	guards, _ := safeguardsOf(v)
-	incidents, ok := guards.(interface {
-		Avoided(v View) (map[ID][]ID, error)
-	})
+	history, ok := guards.(safetyHistory)
+	return history, ok
+}
+
+func (r *Room) avoidedBy(v View) ([]ID, error) {
+	incidents, ok := historyOf(v)
 	if !ok {
 		return nil, nil
 	}

@@ -126,8 +126,14 @@ func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) 
 	return all
 }
 
+// TraceWarning is for a lead who is about to book a room for a guest whom a stop protects.
+const TraceWarning = "Someone who must be kept away from this guest has Settle on their computer. Settle will not show them a new " +
+	"booking, but they could find the room in its data file. To keep it private, arrange the bed by phone and record it as " +
+	"arranged elsewhere."
+
 // fixedCautions give no reasons, because other people can see a screen over a shoulder.
 var fixedCautions = map[fit.Findings]string{
+	fit.Traceable:      TraceWarning,
 	fit.Avoided:        "Ask a coordinator before you place this guest with this host again.",
 	fit.TurnedDown:     "An earlier request or booking for this guest in this room was declined or ended.",
 	fit.HostAway:       "The host recently said that they are not available.",

@@ -88,6 +88,15 @@ func (o *Offer) refuseBarred(v View) error {
 	return c.refusal()
 }
 
+// RefuseStopped returns an error if placements with a member are stopped, so that they cannot be given a guest to look after.
+func RefuseStopped(v View, person ID, field string) error {
+	c, err := (&Offer{Facts: OfferFacts{Volunteer: person}}).Clearance(v)
+	if c.Stopped {
+		return Errorf(Refused, "This person is not available. Choose someone else, or ask a coordinator.").On(field)
+	}
+	return err
+}
+
 // Older versions wrote "a safety concern" as a plain reason. The functions below hide it from people who could not read
 // the incident that it opens today.
 

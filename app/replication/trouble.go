@@ -178,7 +178,8 @@ func Now(ctx context.Context, store *sqlite.Store) (Status, error) {
 
 // KeyUsedTwice is what to say about [Status.KeyReused].
 const KeyUsedTwice = "This computer cannot join, because its security key has been used before. " +
-	"Ask your Settle registrar (who manages access) to add a computer for you. Then use the new invitation on this computer."
+	"Ask your Settle registrar (who manages access) to add a computer for you. Then use the new invitation on this computer. " +
+	"If any of your work has disappeared, restoring an earlier backup can bring it back."
 
 // KeyReused reports whether this computer asked to join with a key that already had a log, as older versions could.
 func (s Status) KeyReused() bool { return s.Trouble == TroubleCopied && s.Own <= 1 }

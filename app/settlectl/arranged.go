@@ -13,6 +13,7 @@ type arrangedCmd struct {
 	What      string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
 	From      marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
 	To        marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
+	Address   string           `placeholder:"TEXT" help:"For a bed, its address and any phone number. This is encrypted, and is shown in the arrival pack."`
 	Taxi      *string          `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
 	TaxiPhone *string          `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
 	Undo      bool             `help:"Remove the record of this arrangement, including any taxi details."`
@@ -32,12 +33,15 @@ func (c *arrangedCmd) Run(e *env) error {
 	if taxi && (gap != marketplace.GapPickup || c.Undo) {
 		return usageError{errors.New("use --taxi and --taxi-phone only when you record a pickup")}
 	}
+	if c.Address != "" && (gap != marketplace.GapBed || c.Undo) {
+		return usageError{errors.New("use --address only when you record a bed")}
+	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		id, err := e.arrival(s, c.Arrival)
 		if err != nil {
 			return err
 		}
-		var command marketplace.Command = marketplace.Arrange{Arrival: id, Gap: gap, Nights: marketplace.Range{From: c.From, To: c.To}}
+		var command marketplace.Command = marketplace.Arrange{Arrival: id, Gap: gap, Nights: marketplace.Range{From: c.From, To: c.To}, Address: c.Address}
 		if c.Undo {
 			command = marketplace.Unarrange{Arrival: id, Gap: gap}
 		}

@@ -202,7 +202,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	}
 	out.Ready, out.ToTravel = isReady(check), check.Codes()
 	for _, a := range d.Arranged {
-		out.Arranged = append(out.Arranged, a.Label())
+		out.Arranged = append(out.Arranged, d.ArrangedWords(a))
 	}
 	for i := range d.Bookings {
 		out.Bookings = append(out.Bookings, bookingRow(&d.Bookings[i]))

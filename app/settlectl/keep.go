@@ -122,8 +122,8 @@ func (c *backupCmd) Run(e *env) error {
 			File  string `json:"file"`
 			Bytes int64  `json:"bytes"`
 		}{c.File, info.Size()}, func(p *paper) {
-			p.f("The backup has been saved as %s. It does not include this computer's key, so you will need the recovery "+
-				"file to restore it on another computer. Store the 2 files separately.\n", c.File)
+			p.f("The backup has been saved as %s. It does not include this computer's key, so restoring it on another "+
+				"computer needs the recovery file from when the system was set up. Store the 2 files separately.\n", c.File)
 		})
 	})
 }

@@ -108,7 +108,7 @@ func (c *placementsStopCmd) stop(e *env, s *sqlite.Store, subject marketplace.ID
 }
 
 const afterStopping = "Settle will not tell the host or volunteer, and this does not cancel any bookings or matches. " +
-	"To see which of your guests are affected, run settlectl today."
+	"To see which of your guests are affected, run settlectl today. Do this before you book another room for them."
 
 func (e *env) sayStopped(name string) {
 	e.say("Placements with %s have been stopped. %s", line(name), afterStopping)

@@ -368,12 +368,16 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 		}
 		return
 	}
+	if hits[0].Findings.Has(fit.Traceable) {
+		p.f("%s\n\n", marketplace.TraceWarning)
+	}
 	var cells [][]string
 	for _, h := range hits {
 		far := ""
 		if near {
 			far = fmt.Sprintf("%.1f", h.DistanceKM)
 		}
+		h.Findings &^= fit.Traceable // said once, above
 		check := strings.TrimSpace(h.Clearance.Warning() + " " + strings.Join(hitCautions(&h, guest), " "))
 		cells = append(cells, []string{
 			short(h.Room), h.Outcode, far, h.Week.String(), h.CapWeek.String(), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), check,

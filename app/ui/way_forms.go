@@ -80,8 +80,10 @@ func formFor(desk Desk, c marketplace.Command) (ActForm, bool) {
 
 func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
+	address := xwidget.NewTextField("")
+	where := xwidget.NewField("Address and phone number (optional)", "This is encrypted, and is shown in their arrival pack.", address)
 	return ActForm{
-		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field},
+		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field, where},
 		Body: "Use this form if the person is staying somewhere else, such as in a hotel or with family. " +
 			"Settle will not count these nights or remind you about them. " +
 			"You will still be reminded about any other nights without a bed.",
@@ -90,6 +92,7 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 			if c.Nights, ok = read(); !ok {
 				return nil
 			}
+			c.Address = address.Text()
 			return c
 		},
 	}

@@ -29,6 +29,8 @@ const (
 	HomeTooSmall                      // the party alone is over the lodger limit
 	HomeFull                          // with the guests of its other rooms
 
+	Traceable // someone who is kept from a guest could find any booking of hers on their own computer
+
 	Avoided        // a guest had a safety incident with this host
 	TurnedDown     // the host refused a guest these nights, or a guest gave the room up
 	HostAway       // ill, or having repairs
@@ -70,7 +72,7 @@ const (
 	// NeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
 	NeverSuggest = Barred | Avoided | TurnedDown | HostAway | Mismatch | Requests
 	// Warn means that the room can be suggested, with something to check.
-	Warn = Questions | Unapproved
+	Warn = Traceable | Questions | Unapproved
 )
 
 // Has reports whether any of the codes was found.

@@ -32,7 +32,7 @@ func (c Leave) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if c.Phone = strings.TrimSpace(c.Phone); c.Successor.IsZero() && !w.handedTo.IsZero() {
 		c.Successor = w.handedTo
 	}
-	if err := cmp.Or(d.refuseRemoval(w), d.checkSuccessor(w, c), d.err); err != nil {
+	if err := cmp.Or(d.refuseRemoval(w), d.checkSuccessor(w, c), marketplace.RefuseStopped(v, c.Successor, "successor"), d.err); err != nil {
 		return nil, err
 	}
 	var all marketplace.Batch

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/helpfit"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -87,7 +88,7 @@ func (w *writer) begin(request Request, replaces ...marketplace.ID) (none market
 	if err != nil {
 		return none, err
 	}
-	first := slices.IndexFunc(offers, func(o *offer) bool { return s.obstacleTo(o) == noObstacle })
+	first := slices.IndexFunc(offers, func(o *offer) bool { return s.obstacleTo(o) == helpfit.None })
 	switch {
 	case len(offers) == 0:
 		why, _ := w.explainShortage(s)

@@ -8,83 +8,53 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
-)
-
-// obstacle is the first rule that keeps a volunteer from being asked. The later it is, the nearer the miss.
-type obstacle int
-
-const (
-	notOffered obstacle = iota
-	wrongAirport
-	tooFar
-	wrongDay
-	outsideDates
-	tooFewSeats
-	unconfirmed
-	unapproved
-	ownTeam
-	alreadyTried
-	away
-	busy
-	askedEnough
-	noObstacle
+	"settle.example/settle/marketplace/internal/helpfit"
 )
 
 // reachKM is how far from the postcodes they named a volunteer is asked to go.
 const reachKM = 25
 
-func (s *seeker) obstacleTo(o *offer) obstacle {
-	// A stop is not among the terms, because withdrawing a request that has been sent could alert the volunteer.
-	switch found := s.obstacleInTerms(o); {
-	case o.clearance.Stopped:
-		return notOffered
-	case found != noObstacle:
+func (s *seeker) helping(o *offer, held []marketplace.Commitment) *marketplace.Helping {
+	return &marketplace.Helping{
+		Offer: o.Offer, State: o.state, Volunteer: o.by.Volunteer, Clearance: o.clearance, Wanted: &s.wanted, Day: s.begins, Held: held,
+	}
+}
+
+// obstacleTo returns the first finding that keeps a volunteer from being suggested.
+func (s *seeker) obstacleTo(o *offer) helpfit.Findings {
+	switch found := (s.helping(o, nil).Check(helpfit.Clearance) | s.obstacleInTerms(o)).First(); {
+	case found != helpfit.None:
 		return found
-	case o.clearance.Barred():
-		return unapproved
 	case s.hasTried(o):
-		return alreadyTried
+		return helpfit.Tried
 	case o.by.AwayOn(s.today): // they could not answer
-		return away
+		return helpfit.Away
 	}
 	return s.obstacleInLoad(o)
 }
 
-// obstacleInTerms checks what does not depend on other requests.
-func (s *seeker) obstacleInTerms(o *offer) obstacle {
-	f, dated := &o.Facts, !s.begins.IsZero()
-	switch {
-	case f.Kind != s.kind, o.state == marketplace.OfferPaused, o.state == marketplace.OfferClosed:
-		return notOffered
-	case s.wanted.Airport != "" && len(f.Airports) > 0 && !slices.Contains(f.Airports, s.wanted.Airport):
-		return wrongAirport
-	case s.isTooFar(o):
-		return tooFar
-	case dated && s.kind.OneOff() && f.Days != 0 && f.Days&(1<<((s.begins.Time().Weekday()+6)%7)) == 0:
-		return wrongDay
-	case dated && (s.begins < f.From || !f.Until.IsZero() && s.begins > f.Until):
-		return outsideDates
-	case s.wanted.Seats > o.Means:
-		return tooFewSeats
-	case o.state == marketplace.OfferLapsed:
-		return unconfirmed
-	case s.answersTo(o.by):
-		return ownTeam
-	case o.by.AwayOn(s.begins):
-		return away
+// obstacleInTerms checks what does not depend on other requests. It leaves out a stop, because withdrawing a request that
+// has been sent could alert the volunteer.
+func (s *seeker) obstacleInTerms(o *offer) helpfit.Findings {
+	switch found := s.helping(o, nil).Check(helpfit.Terms).First(); {
+	case found > helpfit.TooFar && s.isTooFar(o):
+		return helpfit.TooFar
+	case found > helpfit.OwnTeam && s.answersTo(o.by):
+		return helpfit.OwnTeam
+	default:
+		return found
 	}
-	return noObstacle
 }
 
 // obstacleInLoad counts unanswered requests too, so that a volunteer can accept all that they are asked.
-func (s *seeker) obstacleInLoad(o *offer) obstacle {
+func (s *seeker) obstacleInLoad(o *offer) helpfit.Findings {
 	switch {
 	case !s.fitsBeside(o, o.by.Commitments):
-		return busy
+		return helpfit.Busy
 	case !allowsAnother(o.by.asks, s.askOf(o)):
-		return askedEnough
+		return helpfit.AskedEnough
 	}
-	return noObstacle
+	return helpfit.None
 }
 
 func (s *seeker) fitsBeside(o *offer, held []marketplace.Commitment) bool {
@@ -94,7 +64,7 @@ func (s *seeker) fitsBeside(o *offer, held []marketplace.Commitment) bool {
 			return false
 		}
 	}
-	return o.by.ClashWith(o.Offer, &s.wanted, held) == marketplace.NoClash
+	return s.helping(o, held).Check(helpfit.Busy) == 0
 }
 
 // travelsWith reports whether a commitment is for the same flight, or for the same outing.
@@ -164,7 +134,8 @@ func (s *seeker) hasTried(o *offer) bool {
 }
 
 // nearestMiss returns the obstacle of the offer that came closest.
-func (r *roster) nearestMiss(s *seeker) (nearest obstacle) {
+func (r *roster) nearestMiss(s *seeker) (nearest helpfit.Findings) {
+	nearest = helpfit.NotOffered
 	for _, o := range r.offersOf(s.kind) {
 		nearest = max(nearest, s.obstacleTo(o))
 	}
@@ -200,37 +171,37 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 		nobody, recruit = "Nobody is offering pickups from "+r.airportName(s), "Drivers for "+r.airportName(s)
 	}
 	switch r.nearestMiss(s) {
-	case notOffered, wrongAirport:
+	case helpfit.NotOffered, helpfit.WrongAirport:
 		return nobody, recruit
-	case tooFar:
+	case helpfit.TooFar:
 		return nobody + " near " + place, recruit
-	case wrongDay:
+	case helpfit.WrongDay:
 		days := " on " + s.begins.Time().Weekday().String() + "s"
 		return nobody + days, recruit + days
-	case outsideDates:
+	case helpfit.OutsideDates:
 		return nobody + " on " + s.begins.Long(), recruit + " in " + s.begins.Time().Format("January 2006")
-	case tooFewSeats:
+	case helpfit.TooFewSeats:
 		seats := fmt.Sprintf(" with %d or more seats", s.wanted.Seats)
 		return nobody + " on that day" + seats, recruit + seats
-	case unconfirmed:
+	case helpfit.Unconfirmed:
 		return "The volunteers who could help need to confirm that their offers are still available", recruit
-	case unapproved:
+	case helpfit.Barred:
 		return "The volunteers who could help have not been approved yet", recruit
-	case ownTeam:
+	case helpfit.OwnTeam:
 		return "The only volunteer who could help is this person’s own manager, supervisor or lead", recruit
-	case alreadyTried:
+	case helpfit.Tried:
 		if len(s.pairings) == 0 { // they were asked for someone else
 			return "The volunteers who could help have already said they are not free at that time", recruit
 		}
 		return "Everyone who could help has already been asked", recruit
-	case away:
+	case helpfit.Away:
 		return "The volunteers who could help are away", recruit
-	case busy:
+	case helpfit.Busy:
 		if s.timeAssumed {
 			return "The landing time is not known, and the volunteers who could help are not free all day", recruit
 		}
 		return "The volunteers who could help are fully booked at that time", recruit
-	case askedEnough:
+	case helpfit.AskedEnough:
 		return "All suitable volunteers have reached their limit of 3 requests in 14 days", recruit
 	}
 	return "", ""
@@ -241,13 +212,13 @@ func (r *roster) explainObstacle(s *seeker, o *offer) string {
 	if o.clearance.Stopped {
 		return o.by.name + " is not available. Ask a coordinator"
 	}
-	return o.by.name + " " + map[obstacle]string{
-		unapproved: "has not been approved yet",
-		notOffered: "is not offering this help at the moment", wrongAirport: "does not offer pickups from " + r.airportName(s),
-		tooFar: "does not cover that area", wrongDay: "is not available on " + s.begins.Time().Weekday().String() + "s",
-		outsideDates: "is not available on " + s.begins.Long(), tooFewSeats: "does not have enough seats",
-		unconfirmed: "needs to confirm that their offer is still available", ownTeam: "is this person’s manager, supervisor or lead",
-		alreadyTried: "has already been asked", away: "is away", busy: "is fully booked at that time",
-		askedEnough: "has already had the maximum of 3 requests in 14 days",
+	return o.by.name + " " + map[helpfit.Findings]string{
+		helpfit.Barred:     "has not been approved yet",
+		helpfit.NotOffered: "is not offering this help at the moment", helpfit.WrongAirport: "does not offer pickups from " + r.airportName(s),
+		helpfit.TooFar: "does not cover that area", helpfit.WrongDay: "is not available on " + s.begins.Time().Weekday().String() + "s",
+		helpfit.OutsideDates: "is not available on " + s.begins.Long(), helpfit.TooFewSeats: "does not have enough seats",
+		helpfit.Unconfirmed: "needs to confirm that their offer is still available", helpfit.OwnTeam: "is this person’s manager, supervisor or lead",
+		helpfit.Tried: "has already been asked", helpfit.Away: "is away", helpfit.Busy: "is fully booked at that time",
+		helpfit.AskedEnough: "has already had the maximum of 3 requests in 14 days",
 	}[s.obstacleTo(o)]
 }

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/helpfit"
 )
 
 // maxCohort is the most people in one proposal.
@@ -196,7 +197,7 @@ func (p *proposer) pin(a *applicant) {
 	switch first := p.offerByID(p.order[a.ID][0]); {
 	case first == nil:
 		p.held[a] = "The offer you chose has not reached this computer yet"
-	case a.obstacleTo(first) != noObstacle:
+	case a.obstacleTo(first) != helpfit.None:
 		p.held[a] = p.explainObstacle(a.seeker, first)
 	default:
 		if len(chosen) > 1 || a.wish != "" {
@@ -220,8 +221,8 @@ func (p *proposer) listFor(a *applicant) []option {
 	var idle, free, taken []option
 	for _, o := range leader.options {
 		switch found := a.obstacleTo(o.offer); {
-		case found < busy:
-		case found != noObstacle || o.Means < seats:
+		case found < helpfit.Busy:
+		case found != helpfit.None || o.Means < seats:
 			taken = append(taken, o)
 		case len(p.load[o.by]) > 0:
 			free = append(free, o)

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/helpfit"
 )
 
 // What counts for and against a volunteer.
@@ -75,7 +76,7 @@ func (r *roster) rankOptions(s *seeker) []option {
 	offers := r.offersOf(s.kind)
 	all := make([]option, 0, len(offers))
 	for _, o := range offers {
-		if s.obstacleTo(o) == noObstacle {
+		if s.obstacleTo(o) == helpfit.None {
 			lot := (binary.BigEndian.Uint64(s.ID[:]) | 1) * binary.BigEndian.Uint64(o.ID[:])
 			all = append(all, option{o, s.meritsOf(o).points(), lot})
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/helpfit"
 )
 
 // When time is short, rushAsks volunteers are asked at once and have rushTurn to answer.
@@ -132,8 +133,8 @@ func (r *roster) whyDrop(s *search, i int) marketplace.TurnEvent {
 	}
 	o := r.offerByID(x.offer.ID)
 	found := s.obstacleInTerms(o)
-	full := o.by.ClashWith(o.Offer, &s.wanted, o.by.Accepted(x.ID)) != marketplace.NoClash
-	if found != noObstacle && found != unconfirmed || full || slices.Contains(o.by.excess, x.ID) {
+	full := s.helping(o, o.by.Accepted(x.ID)).Check(helpfit.Busy) != 0
+	if found != helpfit.None && found != helpfit.Unconfirmed || full || slices.Contains(o.by.excess, x.ID) {
 		return marketplace.TurnTaken
 	}
 	return 0
@@ -160,7 +161,7 @@ func (r *roster) findNext(s *search) {
 		dropped := slices.ContainsFunc(s.requests, func(x request) bool {
 			return x.offer.ID == id && x.event == marketplace.TurnTaken && x.AskedAt > r.now-askWindow
 		})
-		if o := r.offerByID(id); o != nil && !dropped && s.obstacleTo(o) == noObstacle {
+		if o := r.offerByID(id); o != nil && !dropped && s.obstacleTo(o) == helpfit.None {
 			s.next = o
 			break
 		}

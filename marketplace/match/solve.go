@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace/assign"
+
+	"settle.example/settle/marketplace/internal/helpfit"
 )
 
 // Effort is counted in steps, so the same cohort gets the same proposal on a slow computer.
@@ -27,7 +29,7 @@ type plan struct {
 	load   map[*volunteer][]*applicant
 }
 
-func (a *applicant) fits(o *option) bool { return a.obstacleInLoad(o.offer) == noObstacle }
+func (a *applicant) fits(o *option) bool { return a.obstacleInLoad(o.offer) == helpfit.None }
 
 // move gives a person an option, or none.
 func (p *plan) move(a *applicant, to *option) {
@@ -141,7 +143,7 @@ func (p *plan) fullestCar(group []*applicant) (best *option) {
 
 func (p *plan) board(group []*applicant, car *option) (people int) {
 	for _, a := range group {
-		if a.obstacleTo(car.offer) != noObstacle {
+		if a.obstacleTo(car.offer) != helpfit.None {
 			continue
 		}
 		// It is not their option if the driver can only be asked again about somebody else in the group.

@@ -104,8 +104,9 @@ func (d *document) whereYouStay() {
 		beds = append(beds, bed{s.Dates, false, address, join("\n",
 			s.RoomTitle, join(" · ", s.host(), labelled("Phone: ", s.Phone)), d.household(&s), labelled("When you get there: ", s.DoorNotes))})
 	}
-	for _, nights := range d.elsewhere() {
-		beds = append(beds, bed{nights, false, "", "You will stay in the accommodation you agreed with your recruitment " +
+	for _, a := range d.elsewhere() {
+		address := join(", ", strings.Split(d.Arrival.Addresses[a.Said], "\n")...)
+		beds = append(beds, bed{a.Days, false, address, "You will stay in the accommodation you agreed with your recruitment " +
 			"lead. Keep the address with you when you travel."})
 	}
 	for _, nights := range d.bedless() {

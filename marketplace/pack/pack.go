@@ -279,7 +279,10 @@ func (p *Pack) acceptedPickup() *marketplace.PairingRow {
 // bedless returns the wanted nights to come that have neither a confirmed bed nor another arrangement.
 func (p *Pack) bedless() (all []marketplace.Range) {
 	wanted := (&marketplace.ArrivalFacts{At: p.Arrival.At, Nights: p.Arrival.Nights}).Wanted()
-	beds := p.elsewhere()
+	var beds []marketplace.Range
+	for _, a := range p.elsewhere() {
+		beds = append(beds, a.Days)
+	}
 	for _, s := range p.stays {
 		beds = append(beds, s.Dates)
 	}
@@ -295,11 +298,11 @@ func (p *Pack) bedless() (all []marketplace.Range) {
 	return all
 }
 
-// elsewhere returns the nights for which a bed is arranged outside Settle.
-func (p *Pack) elsewhere() (all []marketplace.Range) {
+// elsewhere returns the beds that are arranged outside Settle.
+func (p *Pack) elsewhere() (all []marketplace.Arrangement) {
 	for _, a := range p.Arrival.Arranged {
 		if a.Gap == marketplace.GapBed && a.Days.To > marketplace.NightOf(p.Arrival.At) {
-			all = append(all, a.Days)
+			all = append(all, a)
 		}
 	}
 	return all

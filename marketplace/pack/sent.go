@@ -31,6 +31,9 @@ func (p *Pack) otherChanges() string {
 		}
 	}
 	add(slices.ContainsFunc(p.stays, func(s stay) bool { return s.pay.ChangedSince(sent) }), "who pays has changed")
+	add(step.Changed == "" && slices.ContainsFunc(p.Facts.History, func(e *marketplace.Entry) bool {
+		return e.Clock > sent && p.Arrival.Addresses[e.Ref] != ""
+	}), "the address has changed")
 	if p.Journey.Today <= p.Arrival.At.Date() {
 		then := p.asOf(sent)
 		add(slices.ContainsFunc(p.stays, func(s stay) bool { return p.householdChanged(&s, sent) }), "who lives in the home has changed")

@@ -114,7 +114,8 @@ type Attention struct {
 
 	OlderComputers []string // for a coordinator, while there are stops: the leads who have one, by name
 
-	Unconfirmed []marketplace.ID // see [ConfirmComputers]
+	Vacancies   []marketplace.NameTeam // the roles for guests that stopped people still hold
+	Unconfirmed []marketplace.ID       // see [ConfirmComputers]
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
@@ -159,12 +160,14 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 		}
 		a.Incidents, a.Awaited, a.Unconfirmed = d.incidentsDue(orgs), d.stops().awaited, d.unconfirmedOwners()
 		a.Displaced = slices.DeleteFunc(d.displaced(), func(x Displaced) bool {
-			return !slices.Contains(orgs, x.Org) && !(x.Unseen && d.isCoordinator())
+			booked := x.Booking != nil && slices.Contains(orgs, x.Booking.Facts.GuestOrg) // only they can end it
+			return !booked && !slices.Contains(orgs, x.Org) && !(x.Unseen && d.isCoordinator())
 		})
 		if d.isCoordinator() && len(d.stops().all) > 0 {
 			a.OlderComputers = d.leadsWithOlderComputers()
 			a.Stops = d.stopNews(len(a.OlderComputers) > 0)
 		}
+		a.Vacancies = d.vacancies(orgs)
 		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
 		return a, nil
 	})
@@ -230,7 +233,7 @@ func (d *desk) stopNews(olderComputers bool) (all []StopNews) {
 
 func (d *desk) needsReview(s *stop) bool {
 	var latest marketplace.Instant
-	if s.by != d.me.Person {
+	if s.by != d.me.Person || s.namesake {
 		latest = s.since
 	}
 	for _, x := range d.incidents() {

@@ -46,6 +46,11 @@ func (Guards) HelpClearance(v marketplace.View, o safetyrows.Offer) (marketplace
 	})
 }
 
+// IsStopped is the part of a member's clearance that needs no approvals to be read.
+func (Guards) IsStopped(v marketplace.View, person marketplace.ID) (bool, error) {
+	return withDesk(v, func(d *desk) (bool, error) { return d.stops().people[person], nil })
+}
+
 // ConfirmCautions implements [marketplace.Safeguards].
 func (Guards) ConfirmCautions(v marketplace.View, r *marketplace.Room, b *marketplace.Booking) ([]string, error) {
 	return withDesk(v, func(d *desk) (all []string, _ error) {

@@ -23,6 +23,9 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 		if len(changed[safetyrows.Merges])+len(changed[safetyrows.Stops]) > 0 {
 			d.stopOtherRecords()
 		}
+		if changes.Members || len(changed[safetyrows.Stops]) > 0 {
+			d.stopNamesakes()
+		}
 		if changes.Members || len(changed[safetyrows.Incidents]) > 0 {
 			d.eachUnsharedIncident(d.copyForNewReaders)
 		}

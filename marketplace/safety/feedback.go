@@ -97,6 +97,9 @@ func (d *desk) mayAnswer(r *marketplace.Room, b *marketplace.Booking, from marke
 	case isHost:
 		return marketplace.Errorf(marketplace.NotAllowed, "You cannot record what your own guest says. "+
 			"Ask another lead or a coordinator to speak to them.")
+	case !d.actsFor(d.me, org) && d.supports(b.Facts.People...):
+		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can record these answers. "+
+			"If you are worried about this stay, report a problem instead (in settlectl, use incident add).")
 	case !d.actsFor(d.me, org):
 		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can record this.", marketplace.OrgLabel(org))
 	}

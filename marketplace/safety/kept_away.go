@@ -69,6 +69,38 @@ func (d *desk) ordersReceived() *keptaway.Rule {
 	return rule
 }
 
+// Traceable reports whether someone who is kept from a guest has a computer, and so a copy of every booking's plain facts.
+func (Guards) Traceable(v marketplace.View, guest marketplace.ID) (bool, error) {
+	return withDesk(v, func(d *desk) (bool, error) {
+		return slices.ContainsFunc(d.stops().all, func(s *stop) bool {
+			if s.guests[guest] == nil {
+				return false
+			}
+			o := d.orderOf(s, guest)
+			return o.HasComputer(d.sys)
+		}), nil
+	})
+}
+
+// vacancies returns the guests of some trusts whose lead or pastoral contact is kept from them. A coordinator gets all.
+func (d *desk) vacancies(orgs []string) (all []marketplace.NameTeam) {
+	for _, s := range d.stops().all {
+		for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
+			a, err := d.Arrival(guest)
+			if !d.found(err) || a.Closed || d.today > a.Facts.At.Date()+marketplace.JourneyLasts ||
+				!d.isCoordinator() && !slices.Contains(orgs, a.Facts.Org) {
+				continue
+			}
+			for role, holder := range [...]marketplace.ID{marketplace.TeamLead: a.Lead(), marketplace.TeamPastoral: a.Pastoral()} {
+				if slices.Contains(s.hidden, holder) {
+					all = with(all, marketplace.NameTeam{Arrival: guest, Role: marketplace.TeamRole(role)})
+				}
+			}
+		}
+	}
+	return all
+}
+
 // readGuests adds an event's guests to a stop. The first mention of a guest says what had been seen of her.
 func (s *stop) readGuests(f fields) {
 	for _, guest := range f.ids(fieldGuests) {

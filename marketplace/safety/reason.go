@@ -16,6 +16,9 @@ type guarded struct{ marketplace.Command }
 
 func (c guarded) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	drafts, err := c.Command.Decide(v)
+	if err == nil {
+		err = refuseUnsafe(v, drafts)
+	}
 	left, _ := c.Command.(marketplace.MarkLeft)
 	if err == nil && left.Reason == marketplace.ReasonOther && !left.DropReason && !left.Booking.IsZero() {
 		err = keepPrivateReason(v, left.Booking, drafts)

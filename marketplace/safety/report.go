@@ -177,7 +177,7 @@ func (c Report) matter(d *desk) (matter, error) {
 		if err != nil {
 			return matter{}, err
 		}
-		if r.HostPerson() == d.me.Person && b.State != marketplace.StateDraft || isStaff(d.me) {
+		if r.HostPerson() == d.me.Person && b.State != marketplace.StateDraft || isStaff(d.me) || d.supports(b.Facts.People...) {
 			return d.matterOfBooking(r, b, about), nil
 		}
 	case !c.Pairing.IsZero():
@@ -185,14 +185,22 @@ func (c Report) matter(d *desk) (matter, error) {
 		if err != nil {
 			return matter{}, err
 		}
-		if o.Facts.Volunteer == d.me.Person || isStaff(d.me) {
+		if o.Facts.Volunteer == d.me.Person || isStaff(d.me) || d.supports(p.Facts.Arrival) {
 			return d.matterOfPairing(o, p, about), nil
 		}
-	case isStaff(d.me):
+	case isStaff(d.me), d.supports(c.Person):
 		return d.matterOfPerson(c.Person)
 	}
-	return matter{}, marketplace.Errorf(marketplace.NotAllowed, "You can only report a problem with your own booking or match. "+
-		"For anything else, speak to a recruitment lead or a coordinator.")
+	return matter{}, marketplace.Errorf(marketplace.NotAllowed, "You can only report a problem with your own booking or match, "+
+		"or about someone you give pastoral support to. For anything else, speak to a recruitment lead or a coordinator.")
+}
+
+// supports reports whether the actor is the pastoral contact of one of some guests.
+func (d *desk) supports(guests ...marketplace.ID) bool {
+	return d.me.Roles != 0 && slices.ContainsFunc(guests, func(id marketplace.ID) bool {
+		a, err := d.Arrival(id)
+		return d.found(err) && a.Pastoral() == d.me.Person
+	})
 }
 
 func (d *desk) matterOfPerson(id marketplace.ID) (matter, error) {

@@ -158,7 +158,7 @@ func (d *desk) guestNames(guests []marketplace.ID) string {
 		if !d.found(err) {
 			continue
 		}
-		opened, err := a.Opened(d.Opened)
+		opened, err := a.OpenedBy(d.me, d.Opened)
 		d.found(err)
 		name := strings.TrimSpace(opened[marketplace.FieldGivenName] + " " + opened[marketplace.FieldFamilyName])
 		names = append(names, cmp.Or(name, d.text(a.AliasIn(), marketplace.FieldAlias), "A guest"))

@@ -17,6 +17,7 @@ type stop struct {
 	read     []*event
 	by       marketplace.ID
 	since    marketplace.Instant
+	namesake bool // see stopNamesakes
 
 	guests map[marketplace.ID]keptaway.Seen // whom it protects
 	sent   []string                         // see sendOrder
@@ -97,6 +98,7 @@ func (d *desk) readStop(t *thread) *stop {
 		s.read = append(s.read, x)
 		s.merge(x.fields)
 		s.readGuests(x.fields)
+		s.namesake = s.namesake || x.fields[fieldOrigin] == originNamesake
 		if at := x.clock.Instant(); s.since.IsZero() || at < s.since {
 			s.by, s.since = x.by, at
 		}
@@ -113,6 +115,7 @@ type Stop struct {
 	Since        marketplace.Instant
 	ByName       string
 	MayResume    bool
+	Namesake     bool // Settle stopped them, because they signed up with the name of someone who is stopped
 }
 
 // Subject returns the person or the room.
@@ -134,7 +137,10 @@ func Stops(v marketplace.View) ([]Stop, error) {
 func (d *desk) describeStop(s *stop) Stop {
 	described := Stop{
 		Person: s.person, Name: d.keptName(s.subject(), s.name), Since: s.since, ByName: d.personName(s.by),
-		MayResume: d.isCoordinator(),
+		MayResume: d.isCoordinator(), Namesake: s.namesake,
+	}
+	if s.namesake {
+		described.ByName = "Settle (same name as someone who is stopped)"
 	}
 	if s.person.IsZero() {
 		described.Room = s.subject()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/letterrows"
@@ -13,10 +14,7 @@ import (
 
 // erase removes the private parts that an erasure names from the database, its WAL and its free pages. It also records
 // them, so that parts which arrive later are dropped.
-func (t *tx) erase(ctx context.Context, e *marketplace.Erasure) error {
-	if e == nil {
-		return nil // the erasure is not in effect; erased data does not come back
-	}
+func (t *tx) erase(ctx context.Context, e *marketplace.Erasure, at time.Time) error {
 	if err := t.flush(); err != nil {
 		return err
 	}
@@ -39,7 +37,7 @@ func (t *tx) erase(ctx context.Context, e *marketplace.Erasure) error {
 			return err
 		}
 		t.anyErased = nil
-		t.s.discardUpdateCopy()
+		t.s.discardCopies(at)
 		if err := t.erasePart(ctx, row); err != nil {
 			return err
 		}
@@ -155,7 +153,7 @@ func (s *Store) keepErased(ctx context.Context) error {
 	}
 	return s.write(ctx, func(t *tx) error {
 		known := slices.DeleteFunc(refs, func(r marketplace.Ref) bool { return t.sys.Devices[r.Device] == nil })
-		if err := t.erase(ctx, &marketplace.Erasure{Refs: known}); err != nil {
+		if err := t.erase(ctx, &marketplace.Erasure{Refs: known}, time.Time{}); err != nil {
 			return err
 		}
 		return t.fold(ctx)

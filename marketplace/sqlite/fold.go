@@ -362,7 +362,10 @@ func (t *tx) project(ctx context.Context, a *aggregate, f folded, isNew bool) er
 	case marketplace.AggregateLetter:
 		return projectLetter(ctx, t, a, f.letter)
 	case marketplace.AggregateErasure:
-		return t.erase(ctx, f.erasure)
+		if f.erasure == nil {
+			return nil // it is not in effect; erased data does not come back
+		}
+		return t.erase(ctx, f.erasure, a.entries[0].entry.Clock.Instant().Time())
 	case marketplace.AggregateStatement:
 		if err := projectContact(ctx, t, a, f.statement); err != nil {
 			return err

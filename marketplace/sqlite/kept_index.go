@@ -17,16 +17,18 @@ func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
 	}
 	const ofGuests = " FROM aggregate g CROSS JOIN arrival v ON v.arrival = g.id WHERE g.subject IN " + myPeople
 	ties, err := collect(x.ctx, x.a, `SELECT p.arrival, ifnull(b.host, b.owner), b.id, r.id, r.home,
-			b.state IN ({booking: requested, accepted, confirmed, arrived}), b.accepted_at > 0, b.arrived_on > 0
+			b.state IN ({booking: requested, accepted, confirmed, arrived}), b.accepted_at > 0, b.arrived_on > 0,
+			b.state IN ({booking: ended_early, no_show}) AND b.ends > ?3 OR EXISTS (SELECT 1 FROM change c
+				WHERE c.booking = b.booking AND c.state = {change: open} AND (c.starts < b.starts OR c.ends > b.ends))
 		FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room
 		WHERE p.arrival IN `+myPeople+`
-		UNION ALL SELECT p.arrival, o.volunteer, p.id, NULL, NULL, p.state IN ({pairing: asked, accepted}), 0, 0
+		UNION ALL SELECT p.arrival, o.volunteer, p.id, NULL, NULL, p.state IN ({pairing: asked, accepted}), 0, 0, 0
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival IN `+myPeople+`
-		UNION ALL SELECT v.id, v.pastoral, NULL, NULL, NULL, 1, 0, 0`+ofGuests+` AND v.pastoral IS NOT NULL
-		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0`+ofGuests+`
+		UNION ALL SELECT v.id, v.pastoral, NULL, NULL, NULL, 1, 0, 0, 0`+ofGuests+` AND v.pastoral IS NOT NULL
+		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0, 0`+ofGuests+`
 			AND EXISTS (SELECT 1 FROM entry WHERE aggregate = v.arrival AND instr(body, ?2) AND instr(body, v.lead))
-		ORDER BY 1, 3`, []any{list(guests), []byte(marketplace.TeamNamed{}.Kind())}, func(t *keptaway.Tie) []any {
-		return []any{&t.Guest, &t.Person, &t.Agreement, &t.Room.ID, &t.Room.Home, &t.Open, &t.Hosted, &t.MovedIn}
+		ORDER BY 1, 3`, []any{list(guests), []byte(marketplace.TeamNamed{}.Kind()), x.a.today}, func(t *keptaway.Tie) []any {
+		return []any{&t.Guest, &t.Person, &t.Agreement, &t.Room.ID, &t.Room.Home, &t.Open, &t.Hosted, &t.MovedIn, &t.MayGrow}
 	})
 	for i := 0; i < len(ties) && err == nil; i++ {
 		ties[i].Person, err = x.a.kept(x.ctx, ties[i].Person)

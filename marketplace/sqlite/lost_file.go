@@ -87,6 +87,7 @@ func setAside(dir string, now time.Time) (kept string, err error) {
 		case err != nil && !errors.Is(err, fs.ErrNotExist):
 			return "", err
 		}
+		_ = os.Chtimes(to+tail, time.Now(), time.Now()) // its 30 days start now; it may not exist
 	}
 	return kept, nil
 }
@@ -113,7 +114,7 @@ func running(dir string) bool {
 
 // asideName returns an unused name under which to keep path.
 func asideName(path string, now time.Time) string {
-	dated := path + ".before-" + now.UTC().Format("2006-01-02T150405Z")
+	dated := path + asideMark + now.UTC().Format(asideLayout)
 	name := dated
 	for n := 2; onDisk(name) || onDisk(name+"-wal"); n++ {
 		name = fmt.Sprint(dated, "-", n)

@@ -90,7 +90,7 @@ func openAt(path, dir string, o Options) (*Store, error) {
 		}
 	}
 	s.watch.init(s)
-	s.watchUpdateCopy()
+	s.watchCopies()
 	return s, nil
 }
 

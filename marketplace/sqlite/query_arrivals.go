@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Arrivals implements marketplace.Queries.
@@ -236,6 +237,9 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 			r.BedTitle = titleOf(r.BedTitle, outcode)
 		}
 	}
+	if r.Traceable, err = (safety.Guards{}).Traceable(trialView{ctx, a}, r.Arrival); err != nil {
+		return err
+	}
 	if err := a.fillArrivalGaps(ctx, r); err != nil {
 		return err
 	}
@@ -306,6 +310,9 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Terminal, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Terminal, p.Note
 	d.Arranged, d.Erased = f.arrival.Arranged, f.arrival.Erased
 	a.fillMove(d, f.arrival)
+	if d.Addresses, err = f.arrival.ArrangedAddresses(a.open(ctx)); err != nil {
+		return err
+	}
 	var with where
 	with.and("b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?)", d.Arrival)
 	a.onlyOwnBeds(&with)

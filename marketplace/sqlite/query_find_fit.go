@@ -18,6 +18,7 @@ var (
 	} = helpIndex{}
 	_ interface {
 		Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error)
+		Traceable(v marketplace.View, guest marketplace.ID) (bool, error)
 	} = safety.Guards{}
 )
 

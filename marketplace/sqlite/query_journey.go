@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Journey returns an arrival's steps, team, answers and next home.
@@ -76,13 +77,18 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 // journeyBeds returns the bookings of each arrival, ordered by id.
 func (a *asking) journeyBeds(ctx context.Context, arrivals ...marketplace.ID) (map[marketplace.ID][]marketplace.JourneyBed, error) {
 	all := make(map[marketplace.ID][]marketplace.JourneyBed, len(arrivals))
+	stopped, err := a.stoppedRooms(ctx)
+	if err != nil {
+		return nil, err
+	}
 	var bed marketplace.JourneyBed
-	err := eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL
+	var room int64
+	err = eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room
 		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
 		[]any{list(arrivals), marketplace.SupplyHome}, func(i int, planned marketplace.PlannedBed) {
-			bed.PlannedBed = planned
+			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.State == marketplace.StateConfirmed
 			all[arrivals[i]] = append(all[arrivals[i]], bed)
-		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress)
+		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room)
 	return all, err
 }
 
@@ -97,6 +103,11 @@ func (a *asking) journeyPairings(ctx context.Context, id marketplace.ID) (all []
 		all = append(all, p)
 		return err
 	})
+	for i := 0; i < len(all) && err == nil; i++ {
+		if p := &all[i]; p.State == marketplace.PairingAccepted {
+			p.Stopped, err = safety.Guards{}.IsStopped(trialView{ctx, a}, p.Volunteer)
+		}
+	}
 	return all, err
 }
 

@@ -114,7 +114,7 @@ func (s *Store) Close() error {
 
 // committed updates the caches and notifies subscribers after a commit.
 func (s *Store) committed(t *tx) {
-	s.expireUpdateCopy()
+	s.expireCopies()
 	if t.meta.members != t.metaBefore.members {
 		s.cache.put(t.system)
 	}

@@ -13,12 +13,8 @@ import (
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
-// An older Settle refuses migrated data, so the data is copied first. The copy is kept for 30 days, or until somebody's
-// details are erased.
-const (
-	updateCopyName = "before-update.db"
-	updateCopyKept = 30 * 24 * time.Hour
-)
+// An older Settle refuses migrated data, so the data is copied first. copies.go says for how long.
+const updateCopyName = "before-update.db"
 
 // ErrNewer is the cause of the error with which data from a newer Settle is refused.
 var ErrNewer = errors.New("the data is from a newer version")
@@ -109,32 +105,4 @@ func copyBeforeUpdate(c *db.Conn, dir string) error {
 		err = rename.Retry(part, path)
 	}
 	return errors.Join(err, removeDatabase(part))
-}
-
-// watchUpdateCopy notes when the copy expires, if there is one. No other process can make one while this store is open.
-func (s *Store) watchUpdateCopy() {
-	if _, made, ok := CopyBeforeUpdate(s.dir); ok {
-		s.copyExpires.Store(made.Add(updateCopyKept).Unix())
-		s.expireUpdateCopy()
-	}
-}
-
-// expireUpdateCopy goes by the real clock, as the file's date does. After a failure the next commit tries again.
-func (s *Store) expireUpdateCopy() {
-	if at := s.copyExpires.Load(); at != 0 && time.Now().Unix() >= at {
-		if removeDatabase(filepath.Join(s.dir, updateCopyName)) == nil {
-			s.copyExpires.Store(0)
-		}
-	}
-}
-
-// discardUpdateCopy deletes the copy, which contains details that are being erased.
-func (s *Store) discardUpdateCopy() {
-	if s.copyExpires.Load() == 0 {
-		return
-	}
-	expired := time.Now().Add(-updateCopyKept)
-	_ = os.Chtimes(filepath.Join(s.dir, updateCopyName), expired, expired) // for the next start, if the file is held
-	s.copyExpires.Store(expired.Unix())
-	s.expireUpdateCopy()
 }

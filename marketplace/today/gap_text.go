@@ -61,6 +61,9 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	}
 	r.describeShared(&t, &a, g, &b)
 	r.sites[arrival] = a.Site
+	if a.Traceable && g.Kind == marketplace.GapBed {
+		t.detail = sentences(t.detail, marketplace.TraceWarning)
+	}
 	if from, to := g.PlannedMove(r.View(), arrival); to != nil {
 		t.title, t.detail = r.describeMove(&a, from, to)
 	} else if len(t.ways) == 0 {

@@ -102,6 +102,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"guest needs another room", "guests need another room"),
 	taskReplaceVolunteer: kind(emergency, TopicArrival, "View arrival",
 		"person needs another volunteer", "people need another volunteer"),
+	taskReplaceContact: kind(emergency, TopicArrival, "View arrival",
+		"person needs another contact", "people need another contact"),
 	taskOlderComputers: kind(warning, TopicStops, "View stopped placements",
 		"stop may not be seen on every lead’s computer", "stops may not be seen on every lead’s computer"),
 	taskConfirmComputer: kind(warning, TopicAccess, "View access log",

@@ -18,6 +18,7 @@ const (
 	taskOlderComputers   marketplace.TaskKind = "older_computers"
 	taskAwaitStops       marketplace.TaskKind = "await_stops"
 	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
+	taskReplaceContact   marketplace.TaskKind = "replace_contact"
 	taskReviewStop       marketplace.TaskKind = "review_stop"
 	taskRenewApproval    marketplace.TaskKind = "renew_approval"
 	taskApprove          marketplace.TaskKind = "approve"
@@ -73,9 +74,22 @@ func (r *reader) findDisplacedGuests() {
 			r.add(t, func() text { return r.replaceVolunteerText(&x) })
 			continue
 		}
+		if !r.mayActFor(x.Org) && !r.hasAnotherBed(&x) { // her new trust finds it
+			continue
+		}
 		t := task{kind: taskMoveGuest, about: x.Booking.ID, arrival: x.Guests[0], due: startOf(x.Nights.From)}
 		r.add(t, func() text { return r.moveGuestText(&x) })
 	}
+}
+
+// hasAnotherBed reports whether all that is left is to end the booking.
+func (r *reader) hasAnotherBed(x *safety.Displaced) bool {
+	plan := r.rows.Rehousing[x.Booking.ID]
+	isUnhoused := func(guest marketplace.ID) bool {
+		nights, known := r.rows.Unhoused[guest]
+		return !known || len(nights) > 0
+	}
+	return !plan.Confirmed.IsZero() || plan.Asked.IsZero() && !slices.ContainsFunc(x.Guests, isUnhoused)
 }
 
 // roomsOffered is how many other rooms a task requests directly.
@@ -113,8 +127,15 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		if !b.ArrivedOn.IsZero() {
 			t.detail = "Record the move once they have left. The host will only see that the stay has ended."
 		}
-		t.ways = []marketplace.Way{end}
-		return t
+		return r.endingText(t, b, end)
+	case r.hasAnotherBed(x):
+		t.title = fmt.Sprintf("%s %s still booked into %s, which is no longer available", guest, is, room)
+		t.detail = "They do not need another room from Settle. End this booking once they are safe. " +
+			"The host will see that it has ended, but not why."
+		if !b.ArrivedOn.IsZero() {
+			end = marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: b.ID}, Open: true}
+		}
+		return r.endingText(t, b, end)
 	case other.State == marketplace.StateAccepted && !plan.Asked.IsZero():
 		t.also = fmt.Sprintf("The host of %s has accepted.", quoted(other.RoomTitle))
 		t.ways = []marketplace.Way{{Label: "Confirm new booking", Do: marketplace.ConfirmBooking{Booking: other.Booking}}}
@@ -129,6 +150,20 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		if request.Room = hit.Room; len(t.ways) <= roomsOffered && r.wouldAccept(request) {
 			t.ways = append(t.ways, marketplace.Way{Label: "Request " + quoted(hit.Title), Do: request, Open: true})
 		}
+	}
+	if r.ArrivalRow(plan.Guests[0]).Traceable {
+		elsewhere := marketplace.Arrange{Arrival: plan.Guests[0], Gap: marketplace.GapBed, Nights: x.Nights}
+		t.also, t.ways = sentences(t.also, marketplace.TraceWarning), append(t.ways, marketplace.Way{Label: "Record a bed elsewhere", Do: elsewhere})
+	}
+	return t
+}
+
+// endingText offers the way to end a booking only to someone who may.
+func (r *reader) endingText(t text, b *marketplace.Booking, end marketplace.Way) text {
+	if r.mayActFor(b.Facts.GuestOrg) {
+		t.ways = []marketplace.Way{end}
+	} else {
+		t.detail = r.askToEnd(b) + " They have this task too."
 	}
 	return t
 }
@@ -169,11 +204,25 @@ func (r *reader) findStopTasks() {
 			detail: safety.StopsAwaited + " Settle will get the list when another lead or a coordinator next connects.",
 		})
 	}
+	for _, vacancy := range attention.Vacancies {
+		r.addWorded(task{kind: taskReplaceContact, about: vacancy.Arrival}, text{
+			title: fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(vacancy.Arrival), vacancy.Role.Label()),
+			detail: "Their contact is no longer available, and will not see changes to their plans. " +
+				"Settle has not told the contact this.",
+			ways: []marketplace.Way{{Label: "Choose someone", Do: vacancy, Open: true}},
+		})
+	}
 	for _, person := range attention.Unconfirmed {
 		r.add(task{kind: taskConfirmComputer, about: person, urgent: true}, func() text { return r.confirmComputerText(person) })
 	}
 	for _, s := range attention.Stops {
-		if s.ToReview {
+		if s.ToReview && s.Namesake {
+			r.addWorded(task{kind: taskReviewStop, about: s.Subject(), urgent: true}, text{
+				title: fmt.Sprintf("%s has signed up with the same name as someone who is stopped", s.Name),
+				detail: "Settle has stopped placements with them too, and has not told them. " +
+					"If they are a different person, resume their placements.",
+			})
+		} else if s.ToReview {
 			r.addWorded(task{kind: taskReviewStop, about: s.Subject()}, text{
 				title: fmt.Sprintf("Placements with %s are stopped", s.Name),
 				detail: fmt.Sprintf("%s stopped them on %s. They stay stopped until a coordinator resumes them.",

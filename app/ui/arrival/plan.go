@@ -34,7 +34,7 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 	}
 	cards = append(append(cards, s.stayQuestions()...), s.steps())
 	for _, a := range d.Arranged {
-		row := []fyne.CanvasObject{xwidget.Grow(xwidget.NewText(xwidget.Body, a.Label()))}
+		row := []fyne.CanvasObject{xwidget.Grow(xwidget.NewText(xwidget.Body, d.ArrangedWords(a)))}
 		if d.Mine {
 			back := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
 			if a.Gap == marketplace.GapPickup {

@@ -31,6 +31,9 @@ func (o *Order) Keeps(who marketplace.Actor) bool {
 	return slices.Contains(o.People, who.Person) || slices.Contains(o.Computers, who.Device)
 }
 
+// HasComputer reports whether any of the people still receives the system's records.
+func (o *Order) HasComputer(sys *marketplace.System) bool { return len(computersOf(sys, o.Keeps)) > 0 }
+
 // Owns reports whether a tie is that of the people who are kept away. They still hear about their own agreement.
 func (o *Order) Owns(t Tie) bool { return slices.Contains(o.People, t.Person) }
 
@@ -43,6 +46,7 @@ type Tie struct {
 	Open    bool // it has not ended
 	Hosted  bool // it is a booking that was accepted
 	MovedIn bool
+	MayGrow bool // the host could add nights, by agreeing to a proposal or undoing a departure
 }
 
 // Change is an entry about a guest.
@@ -91,10 +95,11 @@ func isStaff(a marketplace.Actor) bool {
 }
 
 // NeededBy returns the computers that cannot read the stop but must apply the order. Each one is another place where the
-// stop could be found, so the people's own computers are left out until there is something to hide there.
+// stop could be found, so the people's own computers are left out until there is something to hide or refuse there.
 func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties []Tie, changed bool) []marketplace.DeviceID {
 	holdsLeadsKey := len(computersOf(sys, func(a marketplace.Actor) bool { return o.Keeps(a) && isStaff(a) })) > 0
 	getsNews := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && !t.MovedIn })
+	mayGrow := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.MayGrow })
 	var nodes []marketplace.DeviceID
 	for _, id := range o.People {
 		if p := sys.Persons[id]; p != nil && getsNews {
@@ -103,7 +108,7 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 	}
 	return computersOf(sys, func(a marketplace.Actor) bool {
 		if o.Keeps(a) {
-			return changed && (getsNews || isStaff(a))
+			return mayGrow || changed && (getsNews || isStaff(a))
 		}
 		writesToLeads := slices.ContainsFunc(ties, func(t Tie) bool { return t.Person == a.Person && t.Open })
 		return !isStaff(a) && (slices.Contains(nodes, a.Device) || holdsLeadsKey && writesToLeads)

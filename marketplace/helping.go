@@ -1,0 +1,84 @@
+package marketplace
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace/internal/helpfit"
+)
+
+// Helping is the question "can this volunteer give this help?", with all that the answer depends on.
+type Helping struct {
+	Offer     *Offer
+	State     OfferState // of the offer, now
+	Volunteer *Volunteer
+	HasLeft   bool
+	Clearance Clearance
+
+	Wanted *Commitment
+	Day    Date         // on which the help begins; zero if that is not known yet
+	Held   []Commitment // that it must fit beside
+}
+
+// Check returns which of the asked findings apply. It is pure, and is the only place that decides whether a volunteer can
+// be asked. Package match adds its reasons for not suggesting one.
+func (h *Helping) Check(asked helpfit.Findings) helpfit.Findings {
+	found := helpfit.Stopped.If(h.Clearance.Stopped) | helpfit.Barred.If(h.Clearance.Barred() && !h.Clearance.Stopped)
+	if asked&helpfit.Terms != 0 {
+		found |= h.checkTerms()
+	}
+	if asked&helpfit.Busy != 0 {
+		found |= helpfit.Busy.If(h.clash() != NoClash)
+	}
+	return found & asked
+}
+
+func (h *Helping) checkTerms() helpfit.Findings {
+	f, airport, dated := &h.Offer.Facts, h.Wanted.Airport, !h.Day.IsZero()
+	return helpfit.Left.If(h.HasLeft) |
+		helpfit.NotOffered.If(f.Kind != h.Wanted.Kind || h.State == OfferPaused || h.State == OfferClosed) |
+		helpfit.WrongAirport.If(airport != "" && len(f.Airports) > 0 && !slices.Contains(f.Airports, airport)) |
+		helpfit.WrongDay.If(dated && f.Kind.OneOff() && f.Days != 0 && f.Days&dayOf(h.Day) == 0) |
+		helpfit.OutsideDates.If(dated && (h.Day < f.From || !f.Until.IsZero() && h.Day > f.Until)) |
+		helpfit.TooFewSeats.If(h.Wanted.Seats > h.Offer.Means) |
+		helpfit.Unconfirmed.If(h.State == OfferLapsed) |
+		helpfit.Away.If(h.Volunteer.AwayOn(h.Day))
+}
+
+func (h *Helping) clash() Clash { return h.Volunteer.ClashWith(h.Offer, h.Wanted, h.Held) }
+
+// refusal words a code for a lead who chose the volunteer, and the time at.
+func (h *Helping) refusal(code helpfit.Findings, at Instant) error {
+	switch f := &h.Offer.Facts; {
+	case code == helpfit.None:
+		return nil
+	case code&helpfit.Clearance != 0:
+		return h.Clearance.refusal()
+	case code == helpfit.Left:
+		return Errorf(Refused, "This volunteer no longer uses Settle. Ask someone else.")
+	case code == helpfit.NotOffered:
+		return Errorf(Refused, "This offer is %s. Ask another volunteer.", strings.ToLower(h.State.Label()))
+	case code == helpfit.WrongAirport:
+		return Errorf(Refused, "This volunteer only offers pickups from %s, but the flight lands at %s. Ask someone else.",
+			strings.Join(f.Airports, ", "), h.Wanted.Airport)
+	case code == helpfit.WrongDay:
+		return Errorf(Refused, "This volunteer is not available on %ss. Choose another day or another volunteer.", h.Day.Time().Weekday()).On("at")
+	case code == helpfit.OutsideDates && h.Day < f.From:
+		return Errorf(Refused, "This volunteer is not available until %s, so they cannot help on %s. "+
+			"Choose a later date or another volunteer.", f.From.Long(), h.Day.Long()).On("at")
+	case code == helpfit.OutsideDates:
+		return Errorf(Refused, "This volunteer is only available until %s, so they cannot help on %s. "+
+			"Choose an earlier date or another volunteer.", f.Until.Long(), h.Day.Long()).On("at")
+	case code == helpfit.Unconfirmed:
+		return Errorf(Refused, "The volunteer has not confirmed in the last %d days that they can still help. "+
+			"Ask them to confirm their offer, or choose someone else.", OfferLasts)
+	case code == helpfit.Away:
+		return Errorf(Refused, "This volunteer is away on %s. Ask someone else.", h.Day.Long())
+	case h.clash() == ClashLimit || !f.Kind.OneOff():
+		return Errorf(Refused, "This volunteer is already supporting as many people as they can. Ask someone else.")
+	case f.Kind == OfferPickup && MayLackTime(at):
+		return Errorf(Refused, "This volunteer is already helping someone on that day, and the landing time is not known. "+
+			"Enter the landing time, or choose another volunteer.").On("at")
+	}
+	return Errorf(Refused, "This volunteer is already helping someone at about that time. Choose another volunteer or time.").On("at")
+}

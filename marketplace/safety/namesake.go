@@ -1,0 +1,70 @@
+package safety
+
+import (
+	"crypto/sha256"
+	"maps"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// originNamesake marks a stop that Settle began because of a name.
+const originNamesake = "namesake"
+
+// stopNamesakes stops a host or volunteer who was added after someone of the same name was stopped, by whatever route.
+// A coordinator resumes it if they are someone else, and it then does not return.
+func (d *desk) stopNamesakes() {
+	stops := map[string]*stop{}
+	for _, s := range slices.Backward(d.stops().all) { // the oldest counts
+		if d.sys.Persons[s.person] != nil && !s.namesake {
+			stops[firstAndLast(d.keptName(s.person, s.name))] = s
+		}
+	}
+	if delete(stops, ""); len(stops) == 0 {
+		return
+	}
+	for _, person := range slices.SortedFunc(maps.Keys(d.sys.Persons), compareIDs) {
+		p := d.sys.Persons[person]
+		if !p.Roles.Has(marketplace.ImportedRoles) || person == d.me.Person || d.stops().people[person] {
+			continue
+		}
+		s := stops[firstAndLast(d.text(p.Name, marketplace.FieldName))]
+		if s == nil || !d.addedSince(p, s) {
+			continue
+		}
+		sum := sha256.Sum256(slices.Concat([]byte("settle/stop/namesake"), s.id[:], person[:]))
+		if id := marketplace.ID(sum[:16]); len(d.threads(marketplace.NoteStop, id)) == 0 {
+			target := d.coverOfPerson(person)
+			target.hidden = with(target.hidden, s.hidden...) // it would give the first stop away
+			content := d.keepName(target.fields(), person)
+			content[fieldOrigin] = originNamesake
+			d.add(&thread{id: id, topic: marketplace.NoteStop}, 0, target.hidden, content)
+		}
+	}
+}
+
+func (d *desk) addedSince(p *marketplace.Person, s *stop) bool {
+	past, ok := marketplace.ViewAs[marketplace.PastView](d.View)
+	if !ok {
+		return true
+	}
+	since := s.since
+	if d.text(d.sys.Persons[s.person].Name, marketplace.FieldName) == "" {
+		since -= day // nothing else would show an erased person's second record, so allow for a slow clock
+	}
+	added, err := past.Written(p.Name.Device, p.Name.Seq, p.Name.Seq)
+	return d.found(err) && len(added) > 0 && added[0].Clock.Instant() > since
+}
+
+// firstAndLast ignores case, accents, titles, middle names and which name comes first.
+func firstAndLast(name string) string {
+	words := strings.Fields(strings.NewReplacer(",", " ", ".", " ").Replace(written.Fold(name)))
+	words = slices.DeleteFunc(words, func(w string) bool { return slices.Contains([]string{"dr", "mr", "mrs", "ms", "miss"}, w) })
+	if len(words) == 0 {
+		return ""
+	}
+	first, last := words[0], words[len(words)-1]
+	return min(first, last) + " " + max(first, last)
+}

@@ -1,0 +1,170 @@
+package sqlite_test
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/fit"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func (k *keeping) refuses(s *sqlite.Store, c m.Command, words string) {
+	k.t.Helper()
+	_, err := s.Do(k.t.Context(), c)
+	if err == nil {
+		k.t.Fatalf("%T is not refused", c)
+	}
+	k.wantAll("the refusal", err.Error(), words)
+}
+
+func (k *keeping) movesIn() {
+	k.c.set(k.dates.From + 3)
+	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+}
+
+func TestNobodyWhoIsStoppedIsGivenAGuest(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.isNamed(m.TeamPastoral)
+	k.stop()
+	k.wantAll("the lead's tasks", k.pages(k.lead), "Ada Guest needs another contact")
+	k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamPastoral})
+	k.wantNone("the lead's tasks", k.pages(k.lead), "needs another contact")
+	for _, role := range []m.TeamRole{m.TeamLead, m.TeamPastoral, m.TeamManager} {
+		k.refuses(k.lead, m.NameTeam{Arrival: k.guest, Role: role, Person: k.person(k.hana)}, "not available")
+	}
+	k.refuses(k.coordinator, leaver.Leave{Person: k.person(k.lead), Successor: k.person(k.hana)}, "not available")
+}
+
+func TestAStoppedHostCannotLengthenAStay(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	k.hosts()
+	k.movesIn()
+	k.do(k.lead, m.ProposeChange{Booking: k.own, Dates: m.Range{From: k.dates.From, To: k.dates.To + 7}})
+	before := k.pages(k.hana)
+	k.stop()
+	expect.Equal(t, k.pages(k.hana), before)
+	k.refuses(k.hana, m.AnswerChange{Booking: k.own, Agree: true}, "lead needs to make this change")
+	k.do(k.hana, m.MarkLeft{Booking: k.own})
+	k.refuses(k.hana, m.UndoDeparture{Booking: k.own}, "lead needs to make this change")
+}
+
+func TestAPackIsDueAgainAfterAStop(t *testing.T) {
+	for _, tie := range []func(*keeping){(*keeping).hosts, func(k *keeping) { k.helps(m.OfferPickup) }} {
+		k := newKeeping(t, m.RoleHost|m.RoleVolunteer)
+		tie(k)
+		journey := func() *m.Journey { return new(sure(k.lead.Journey(t.Context(), k.guest))) }
+		k.do(k.lead, journey().Tick(m.StepPack, m.StepDone, 0))
+		k.stop()
+		expect.Equal(t, journey().Step(m.StepPack).Status, m.StatusOpen)
+		k.do(k.lead, journey().Tick(m.StepPack, m.StepDone, 0))
+		expect.Equal(t, journey().Step(m.StepPack).Status, m.StatusDone)
+	}
+}
+
+func TestALeadCanKeepTheNextBedOffAStoppedHostsDisk(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.hosts()
+	k.movesIn()
+	warned := func(s *sqlite.Store) bool {
+		hits := sure(s.FindRooms(t.Context(), m.RoomSearch{For: []m.ID{k.guest}}))
+		return slices.ContainsFunc(hits, func(h m.RoomHit) bool { return h.Findings.Has(fit.Traceable) })
+	}
+	expect.Equal(t, warned(k.lead), false)
+	k.stop()
+	expect.Equal(t, warned(k.lead), true)
+	expect.Equal(t, warned(k.hana), false)
+	k.wantAll("the lead's tasks", k.pages(k.lead), m.TraceWarning)
+
+	const hotel = "Wey Lodge, 7 Sample Street"
+	k.do(k.lead, m.Arrange{Arrival: k.guest, Gap: m.GapBed, Nights: m.Range{From: m.DateOf(k.c.now), To: k.dates.To}, Address: hotel})
+	k.wantAll("the lead's pages", k.pages(k.lead), hotel, "They do not need another room")
+	k.wantNone("her keys", k.keys(k.hana), hotel)
+
+	k.do(k.coordinator, m.RevokeDevice{Device: k.hana.Device(), Reason: m.ReasonOther})
+	expect.Equal(t, warned(k.lead), false, "once she has no computer")
+	k.do(k.lead, m.MarkLeft{Booking: k.own})
+	k.do(k.lead, m.EraseSubject{Subject: k.guest})
+	k.wantNone("after an erasure", k.keys(k.lead), hotel)
+}
+
+func TestAPastoralContactReportsAndTheGuestIsNotErasedMeanwhile(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.hosts()
+	pat := k.join("Pat Pastoral", m.RoleVolunteer)
+	report := safety.Report{Booking: k.own, Kind: safety.KindSafety, Text: "She is afraid of her host."}
+	k.refuses(pat, report, "You can only report")
+	k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamPastoral, Person: k.person(pat)})
+	incidents := []m.ID{k.do(pat, report), k.do(pat, safety.Report{Person: k.guest, Kind: report.Kind, Text: report.Text})}
+	expect.Len(t, sure(safety.ReadAll(t.Context(), k.coordinator, safety.Incidents)), 2)
+	k.wantNone("the host's keys", k.keys(k.hana), report.Text)
+
+	for _, id := range incidents {
+		k.refuses(k.coordinator, m.EraseSubject{Subject: k.guest}, "open safety incident")
+		k.do(k.coordinator, safety.CloseIncident{Incident: id, Outcome: "She has moved."})
+	}
+	k.do(k.coordinator, m.EraseSubject{Subject: k.guest})
+}
+
+func TestErasingOneSharerKeepsTheOthersAnswers(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	k.do(k.newHost, m.ChangeRoom{Room: k.newRoom, Facts: m.RoomFacts{Guests: 2}, Was: &m.RoomDetail{}})
+	bea := arrival(t, k.lead, k.c, "RXX")
+	booking := k.do(k.lead, m.RequestBooking{Room: k.newRoom, Arrivals: []m.ID{k.guest, bea}, Dates: k.dates})
+	k.do(k.newHost, m.AcceptBooking{Booking: booking})
+	k.do(k.lead, m.ConfirmBooking{Booking: booking})
+	for _, guest := range []m.ID{k.guest, bea} {
+		k.do(k.lead, safety.Answers{Booking: booking, From: m.SideGuest, Guest: guest, Safe: m.WishYes})
+	}
+	k.do(k.lead, m.EraseSubject{Subject: k.guest})
+	given := sure(safety.Read(t.Context(), k.coordinator, safety.FeedbackOn, booking)).Given
+	expect.Len(t, given, 1)
+	expect.Equal(t, given[0].Guest, bea)
+}
+
+func TestSomeoneWhoSignsUpAgainIsStillStopped(t *testing.T) {
+	for _, erased := range []bool{false, true} {
+		p := &twice{plan: newPlan(t)}
+		isStopped := func(person m.ID) bool {
+			return slices.ContainsFunc(sure(safety.ReadAll(t.Context(), p.lead, safety.Stops)), func(s safety.Stop) bool { return s.Person == person })
+		}
+		dev, earlier := p.add("Dev Driver", "RA2", m.RoleVolunteer), p.add("Dev Driver", "RXX", m.RoleVolunteer)
+		p.day(-20)
+		p.do(p.lead, safety.StopPlacements{Subject: dev})
+		if erased {
+			p.do(p.founder, m.ErasePerson{Person: dev})
+		}
+		again := p.add("DRIVER, Dév", "RTP", m.RoleVolunteer)
+		expect.Equal(t, isStopped(again), true)
+		expect.Equal(t, isStopped(earlier), false)
+		p.reads(p.founder, "has signed up with the same name")
+
+		p.do(p.founder, safety.ResumePlacements{Subject: again, Note: "He is someone else."})
+		expect.Equal(t, isStopped(p.add("Devi Driver", "RA2", m.RoleVolunteer)), false)
+		expect.Equal(t, isStopped(again), false)
+	}
+}
+
+func TestAReplacedDataFileIsDeletedAfterAnErasureOr30Days(t *testing.T) {
+	c, dir := &clock{time.Date(2030, time.May, 1, 9, 0, 0, 0, time.UTC)}, t.TempDir()
+	aside := func(day string) string {
+		path := filepath.Join(dir, "settle.db.before-"+day+"T090000Z")
+		expect.NoError(t, os.WriteFile(path, []byte("Ada Guest"), 0o600))
+		return path
+	}
+	left := func() []string { return sure(filepath.Glob(filepath.Join(dir, "settle.db.before-*"))) }
+	expect.NoError(t, foundIn(t, dir, c).Close())
+	old, recent, afterErasure := aside("2020-01-01"), aside("2030-04-30"), aside("2030-05-02")
+	expect.NoError(t, os.Chtimes(old, time.Unix(1e9, 0), time.Unix(1e9, 0)))
+	s := sure(sqlite.Open(t.Context(), dir, sqlite.Options{Now: c.Now}))
+	t.Cleanup(closing(t, s))
+	expect.Equal(t, left(), []string{recent, afterErasure})
+	do(t, s, m.EraseSubject{Subject: arrival(t, s, c, "RA2")})
+	expect.Equal(t, left(), []string{afterErasure})
+}

@@ -1,0 +1,176 @@
+package sqlite_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func (p *plan) logged(kind accesslog.Kind) accesslog.Log {
+	return sure(accesslog.Read(p.t.Context(), p.founder)).Where(accesslog.Filter{Kind: kind})
+}
+
+// oneBed books the guest into the duplicate's listing, and then declares the two listings to be one bed.
+func oneBed(t *testing.T) (p *twice, booking m.ID) {
+	p = newTwice(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+	booking = p.book(p.founder, p.sameRoom)
+	p.merge()
+	p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
+	return p, booking
+}
+
+func TestTwoListingsOfOneBedShareACalendar(t *testing.T) {
+	p, booking := oneBed(t)
+	expect.Equal(t, p.listing(p.sameRoom).Facts.Home, p.listing(p.ownRoom).Facts.Home)
+	expect.Len(t, p.logged("merge"), 1)
+	longer := m.Range{From: p.dates.From, To: p.dates.To + 14}
+	p.do(p.lead, m.ProposeChange{Booking: booking, Dates: longer})
+	p.do(p.founder, m.AnswerChange{Booking: booking, Agree: true})
+	expect.Equal(t, p.listing(p.ownRoom).Blocks, []m.Block{{Range: longer}})
+
+	next := m.RequestBooking{Room: p.ownRoom, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: m.Range{From: longer.To, To: longer.To + 28}}
+	p.do(p.founder, m.AcceptBooking{Booking: p.do(p.lead, next)})
+	p.refuses(p.lead, m.ProposeChange{Booking: booking, Dates: m.Range{From: longer.From, To: longer.To + 1}}, "This bed has 2 listings")
+
+	p.do(p.lead, m.CancelBooking{Booking: booking, Reason: m.ReasonOther})
+	expect.Len(t, p.listing(p.ownRoom).Blocks, 0)
+}
+
+func TestLeadsHearOfTwoGuestsInAMergedBed(t *testing.T) {
+	p, booking := oneBed(t)
+	local, extra := p.localLead(), m.Range{From: p.dates.To, To: p.dates.To + 14}
+	p.do(p.lead, m.ProposeChange{Booking: booking, Dates: m.Range{From: p.dates.From, To: extra.To}})
+	even(t, p.founder, local)
+	do(t, local, m.AnswerChange{Booking: booking, Agree: true}) // while offline
+	second := p.do(p.lead, m.RequestBooking{Room: p.ownRoom, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: extra})
+	p.do(p.founder, m.AcceptBooking{Booking: second})
+	evenAll(t, p.founder, local, p.lead)
+	p.reads(p.lead, "This bed is also listed as")
+	p.refuses(p.lead, m.ConfirmBooking{Booking: second}, "This bed has 2 listings")
+}
+
+func TestAMergeLeavesOneHomeAtAnAddress(t *testing.T) {
+	p := &twice{plan: newPlan(t)}
+	p.signUp(firstSignUp)
+	own := p.roomAt("4 Invented")
+	p.signUp(strings.Replace(secondSignUp, "Rose Cottage", "4 INVENTED ROAD", 1))
+	other := p.roomAt("4 INVENTED")
+	p.nora, p.again = own.Owner, other.Owner
+	p.do(p.founder, safety.Approve{People: []m.ID{p.again}, Checks: safety.CheckIdentity | safety.CheckHome | safety.CheckHousehold | safety.CheckReference})
+	p.merge()
+	expect.Equal(t, p.listing(other.ID).Facts.Home, own.Facts.Home)
+	expect.Equal(t, p.clearance(own.ID).Unapproved+p.clearance(other.ID).Unapproved, "")
+	p.undo()
+	expect.Equal(t, p.listing(other.ID).Facts.Home, other.Facts.Home)
+	expect.Equal(t, p.clearance(other.ID).Unapproved, "")
+	expect.Equal(t, p.clearance(own.ID).Unapproved != "", true)
+}
+
+func TestContactDetailsAndDaysAwayFollowAMember(t *testing.T) {
+	p := newTwice(t)
+	local, away := p.localLead(), []m.Range{p.dates}
+	p.do(p.founder, m.DescribeVolunteer{Person: p.again, Profile: m.VolunteerProfile{Away: away}})
+	p.do(p.founder, m.ChangeRoles{Person: p.again, Org: "RXX", Roles: m.RoleHost | m.RoleVolunteer})
+	even(t, p.founder, local)
+	for _, s := range []*sqlite.Store{p.founder, p.lead, local} {
+		expect.NoError(t, s.WithView(t.Context(), func(v m.View) error {
+			expect.Equal(t, sure(m.ContactOf(v, p.again)).Phone, "07700 900102")
+			expect.Equal(t, sure(m.VolunteerOf(v, p.again)).Away, away)
+			return nil
+		}))
+	}
+}
+
+func TestANewTrustTakesOverTheRestOfAStay(t *testing.T) {
+	for _, slept := range []int{0, 10} {
+		p := newPlan(t)
+		ned := invite(t, p.founder, p.c, t.TempDir(), "Ned Lead", "RTP", m.RoleLead)
+		state := m.StateConfirmed
+		if slept > 0 {
+			p.day(slept)
+			p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+			state = m.StateArrived
+		}
+		even(t, p.founder, ned)
+		p.do(p.founder, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+		expect.Len(t, p.logged("move"), 1)
+		even(t, p.founder, ned)
+		p.refuses(ned, m.ProposeChange{Booking: p.booking, Week: 9000}, "continue the booking with your trust")
+		ways := p.reads(ned, "take over the booking")
+		next := do(t, ned, ways[len(ways)-1].Do).Began[0]
+		evenAll(t, p.founder, ned, p.host)
+		expect.Equal(t, p.stay(p.host).State, state, "until the host agrees")
+		expect.Equal(t, sure(p.host.BookingDetail(t.Context(), next)).Note, m.TakeOverWords)
+
+		p.do(p.host, m.AcceptBooking{Booking: next})
+		evenAll(t, p.founder, ned, p.host, p.lead)
+		now := sure(ned.BookingDetail(t.Context(), next))
+		expect.Equal(t, now.State, state)
+		expect.Equal(t, now.Dates, m.Range{From: p.dates.From + m.Date(slept), To: p.dates.To})
+		expect.Equal(t, p.page(ned).BedGap, m.Gap{})
+		nights, _ := new(p.stay(p.lead).Fold).SleptBy(p.dates.To)
+		expect.Equal(t, nights, slept, "the first trust's nights")
+	}
+}
+
+func TestAPlannedMoveIsNeverCalledAMistake(t *testing.T) {
+	p := newPlan(t)
+	p.day(5)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	room, rest := live(t, p.founder, p.c, 1), m.Range{From: p.dates.From + 9, To: p.dates.To}
+	p.meet()
+	next := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: rest, Instead: p.booking})
+	p.do(p.founder, m.AcceptBooking{Booking: next})
+	p.do(p.lead, m.ConfirmBooking{Booking: next})
+	shorter := m.ProposeChange{Booking: p.booking, Side: m.SideGuest, Dates: m.Range{From: p.dates.From, To: rest.From}}
+	p.equal(p.reads(p.lead, "is moving from")[0].Do, shorter)
+	p.day(9)
+	p.equal(p.reads(p.lead, "is moving from")[0].Do, m.MoveBooking{Booking: p.booking, To: next})
+}
+
+func TestANewNumberReachesAnotherTrustsLead(t *testing.T) {
+	p := newPlan(t) // the host is the driver too
+	p.do(p.host, m.SetContact{Phone: new("07700 900101")})
+	pickup := p.lift().Pairing
+	p.do(p.host, m.GivePhone{Pairing: pickup, Phone: "07700 900101"})
+	p.do(p.lead, p.journey(p.lead).Tick(m.StepPack, m.StepDone, 0))
+	p.do(p.host, m.SetContact{Phone: new("07700 900999")})
+	expect.Equal(t, p.stay(p.lead).Phone, "07700 900999")
+	expect.Equal(t, p.lift().VolunteerPhone, "07700 900999")
+	expect.Equal(t, p.journey(p.lead).Step(m.StepPack).Status, m.StatusOpen)
+
+	p.do(p.host, m.GivePhone{Pairing: pickup, Phone: "07700 900555"})
+	p.do(p.host, m.SetContact{Phone: new("07700 900777")})
+	expect.Equal(t, p.lift().VolunteerPhone, "07700 900555", "a number for this pickup only")
+}
+
+func TestAHostHearsOfANewPayer(t *testing.T) {
+	p := newPlan(t)
+	calls := func() []notice.Notice {
+		return slices.DeleteFunc(sure(p.lead.Notices(t.Context(), m.ID{})), func(n notice.Notice) bool {
+			return n.Key.Kind != "payer_changed" || n.Call == ""
+		})
+	}
+	p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	expect.Len(t, calls(), 0)
+	p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 14}})
+	expect.Len(t, calls(), 1)
+	p.do(p.lead, m.RecordNotices{{Key: calls()[0].Key, Outcome: m.NoticePhoned}})
+	expect.Len(t, calls(), 0)
+
+	p.day(3)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	p.do(p.lead, payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	expect.Len(t, calls(), 1)
+	expect.Equal(t, strings.Contains(calls()[0].Pays, "guest"), true, calls()[0].Pays)
+}

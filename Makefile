@@ -14,7 +14,7 @@ help:
 		'make lint       check the code and the scripts' \
 		'make fmt        format the code' \
 		'make sim        run 10,000 simulations of the whole system with faults, and 500 recovery histories (SEEDS=N sets how many, SEED=N repeats one)' \
-		'make soak       simulate 1,000 years of use in memory and 50 on real databases (YEARS=N and STORES=N set how many, YEAR=N repeats one)' \
+		'make soak       simulate 1,000 years of use in memory and 50 on real databases, and 200 busy weeks (YEARS=N, STORES=N and HISTORIES=N set how many, YEAR=N repeats one year)' \
 		'make fuzz       run every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
 		'make bench      run the benchmarks and write the medians to docs/bench.md' \
 		'make smoke      test the main tasks in the real window, using the mouse and keyboard' \
@@ -108,6 +108,7 @@ sim:
 	$(if $(SEED),,go test ./app/simulation -run TestRecovery -count=1 -timeout 0 -histories $(or $(HISTORIES),500))
 
 soak:
+	$(if $(YEAR),,go test ./marketplace/sqlite -run TestBusyWeeks -count=1 -timeout 0 -histories $(or $(HISTORIES),200))
 	go test ./marketplace/markettest -run TestYears -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR) -years 1,-years $(or $(YEARS),1000))
 	go test ./marketplace/sqlite -run TestYearsOnStores -v -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR),-years $(or $(STORES),50))
 

@@ -1,0 +1,204 @@
+package sqlite_test
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/match"
+	packs "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/today"
+)
+
+// The fourth promise: Home, Gaps, search, proposals and packs agree on who has a bed and which rooms will do.
+
+// leadDesk is a lead's pages at one moment.
+type leadDesk struct {
+	lead      *colleague
+	tasks     []m.Task
+	gaps      m.GapList
+	market    *cohort.Market
+	packsSent []m.Command
+}
+
+func (w *week) tasks(c *colleague) []m.Task {
+	return sure(c.store.Agenda(w.t.Context(), today.Query{Every: true, Limit: 500})).Tasks
+}
+
+// readDesk also checks the rooms and volunteers that the pages suggest.
+func (w *week) readDesk(lead *colleague) *leadDesk {
+	ctx := w.t.Context()
+	desk := &leadDesk{lead: lead, tasks: w.tasks(lead), gaps: sure(lead.store.Gaps(ctx, m.GapFilter{})), market: sure(lead.store.Market(ctx))}
+	ways := valuesIn[m.Way](desk.gaps)
+	for _, task := range desk.tasks {
+		if task.Kind != "request_expired" { // it repeats the lead's own choice
+			ways = append(ways, task.Ways()...)
+		}
+	}
+	for _, c := range valuesIn[m.RequestBooking](ways) {
+		if stays := w.stay(c.Instead).room; stays == nil || stays.ID != c.Room { // else a new trust is taking over her booking
+			w.checkSuggested("Home or Gaps", c.Arrivals, c.Dates, c.Room)
+		}
+	}
+	for _, c := range valuesIn[m.CallHosts]([]any{ways, desk.market.Propose(ctx, cohort.Choice{}, nil).Calls()}) {
+		w.checkSuggested("a proposal", c.Arrivals, c.Nights, c.Rooms...)
+	}
+	proposal := sure(match.Read(ctx, lead.store, match.Propose, match.Choice{Kind: anyOf(w, m.OfferPickup, m.OfferBuddy)}))
+	for _, candidate := range valuesIn[match.Candidate](proposal) {
+		if c := w.person(candidate.Person); c.stopped || c.left || w.required && !c.approved {
+			w.breaks("agree", "%s is proposed", w.nameOf(candidate.Offer))
+		}
+	}
+	return desk
+}
+
+func (w *weekModel) staysOf(g *weekGuest) []weekStay {
+	return where(w.stays(), func(b weekStay) bool { return slices.Contains(b.Guests(), g.ID) })
+}
+
+// isUsable reports whether a booking gives its guests a bed.
+func (w *week) isUsable(b weekStay) bool {
+	host := w.hostOf(b.room)
+	return w.isPromised(b) && b.Dates.To > w.today() && !host.stopped && !host.left && b.room.State != m.RoomSuspended
+}
+
+// mayLackAddress reports whether a host has claimed a room that was not listed for them.
+func mayLackAddress(r *m.Room) bool { return !r.ClaimedOn.IsZero() && r.Owner.IsZero() }
+
+// objection says why a room will not do, if the model knows of a reason.
+func (w *week) objection(r *m.Room, g *weekGuest, nights m.Range) string {
+	takes := func(b weekStay) bool {
+		return w.bedOf(b.room) == w.bedOf(r) && w.isPromised(b) && b.Dates.Overlaps(nights)
+	}
+	switch host := w.hostOf(r); {
+	case host.stopped:
+		return "its host is stopped"
+	case host.left:
+		return "its host has left"
+	case w.required && !host.approved:
+		return "its host is not approved"
+	case slices.ContainsFunc(g.reported, func(id m.ID) bool { return w.person(id) == host }):
+		return "she was not safe with its host"
+	case r.State != m.RoomLive:
+		return "it is not live"
+	case slices.ContainsFunc(w.stays(), takes), slices.ContainsFunc(r.Blocks, func(b m.Block) bool { return b.Overlaps(nights) }):
+		return "it is taken"
+	}
+	return ""
+}
+
+// isClear reports whether nothing at all could count against a room. An unanswered question about a kitchen does not.
+func (w *week) isClear(r *m.Room, g *weekGuest, nights m.Range) bool {
+	return w.objection(r, g, nights) == "" && !w.required && w.sameBed[r.ID].IsZero() && !slices.ContainsFunc(w.stays(), func(b weekStay) bool {
+		return w.hostOf(b.room) == w.hostOf(r) && (slices.Contains(b.Facts.People, g.ID) || b.Dates.Overlaps(nights))
+	})
+}
+
+func (w *week) checkSuggested(page string, guests []m.ID, nights m.Range, rooms ...m.ID) {
+	for _, room := range where(rooms, func(id m.ID) bool { return !id.IsZero() }) {
+		for _, guest := range guests {
+			if why := w.objection(w.rooms[room], w.guest(guest), nights); why != "" {
+				w.breaks("agree", "%s suggests a room although %s: %s for %s", page, why, w.nameOf(room), w.nameOf(guest))
+			}
+		}
+	}
+}
+
+// bedless returns the nights on which a guest has no bed.
+func (w *week) bedless(g *weekGuest) []m.Range {
+	var beds []m.Range
+	for _, b := range where(w.staysOf(g), w.isUsable) {
+		beds = append(beds, b.Dates)
+	}
+	for _, a := range g.Arranged {
+		if a.Gap == m.GapBed {
+			beds = append(beds, a.Days)
+		}
+	}
+	return w.nightsOf(g).Without(beds...)
+}
+
+func (w *week) checkAgreement(desk *leadDesk, g *weekGuest) {
+	if w.nightsOf(g).Nights() <= 0 {
+		return
+	}
+	w.checkWhoHasABed(desk, g)
+	if missing := w.bedless(g); len(missing) > 0 {
+		w.checkSearch(desk, g, missing[0])
+	}
+	p, err := packs.Read(w.t.Context(), desk.lead.store, g.ID, w.clock.now)
+	expect.NoError(w.t, err)
+	text := textIn(p.Document())
+	for _, b := range where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && b.Dates.To > w.today() }) {
+		address := sure(desk.lead.store.BookingDetail(w.t.Context(), b.ID)).Address
+		if address == "" && mayLackAddress(b.room) {
+			continue
+		}
+		if shown := address != "" && strings.Contains(text, address); shown != w.isUsable(b) {
+			w.breaks("agree", "the pack has the address: %t, for %s at %q", shown, w.nameOf(b.ID), address)
+		}
+	}
+	if w.isToLand(g) {
+		w.checkPack(desk, g, p, text)
+	}
+}
+
+func (w *week) checkWhoHasABed(desk *leadDesk, g *weekGuest) {
+	stays, wanted, missing := w.staysOf(g), w.nightsOf(g), w.bedless(g)
+	row := firstWhere(desk.gaps.Rows, func(r m.GapRow) bool { return r.Arrival == g.ID })
+	pages := map[string]bool{
+		"Gaps": slices.ContainsFunc(row.Lacks, func(l m.Lack) bool {
+			return l.Want == m.WantBed && (len(missing) > 0 || l.Gap != nil && l.Gap.Nights.Overlaps(wanted))
+		}),
+		"Place a cohort": slices.ContainsFunc(desk.market.People, func(p cohort.Person) bool {
+			return p.Arrival == g.ID && slices.ContainsFunc(p.Missing, wanted.Overlaps)
+		}),
+		"Home": slices.ContainsFunc(desk.tasks, func(t m.Task) bool {
+			hers := t.About == g.ID || slices.ContainsFunc(stays, func(b weekStay) bool { return b.ID == t.About })
+			return hers && (t.Kind == m.TaskPlaceArrival || t.Kind == "move_guest" || strings.Contains(t.Also, "bed"))
+		}),
+	}
+	if len(missing) == 0 { // Home may still ask the lead to end or correct another booking
+		delete(pages, "Home")
+	}
+	// While a host is being asked, or nobody knows where she is, only Gaps has to list her.
+	undecided := slices.ContainsFunc(stays, func(b weekStay) bool { return b.State.In(m.StateRequested, m.StateNoShow) })
+	if len(missing) > 0 && (len(g.Calls) > 0 || undecided) {
+		pages = map[string]bool{"Gaps": pages["Gaps"]}
+	}
+	for page, needsBed := range pages {
+		if needsBed != (len(missing) > 0) {
+			w.breaks("agree", "%s says that a bed is needed: %t, but %s lacks %v. Her tasks: %q", page, needsBed, w.nameOf(g.ID), missing,
+				textIn(where(desk.tasks, func(t m.Task) bool { return strings.Contains(t.Title, g.personal.Given) })))
+		}
+	}
+}
+
+func (w *week) checkSearch(desk *leadDesk, g *weekGuest, nights m.Range) {
+	ctx, guests := w.t.Context(), []m.ID{g.ID}
+	var found []m.ID
+	for _, hit := range sure(desk.lead.store.FindRooms(ctx, m.RoomSearch{Dates: nights, For: guests, Suggest: true})) {
+		found = append(found, hit.Room)
+	}
+	w.checkSuggested("a search", guests, nights, found...)
+	clearRooms := where(inOrder(w.rooms), func(r *m.Room) bool { return w.isClear(r, g, nights) })
+	for _, r := range clearRooms {
+		if !slices.Contains(found, r.ID) {
+			w.breaks("agree", "a search misses %s for %s, from %s", w.nameOf(r.ID), w.nameOf(g.ID), nights)
+		}
+	}
+	line := desk.market.Propose(ctx, cohort.Choice{Arrivals: guests, WithinKM: 100}, nil).LineOf(g.ID)
+	if line == nil {
+		return
+	}
+	if len(clearRooms) >= len(desk.market.People) && slices.Contains(line.Without, nights) {
+		w.breaks("agree", "no room is proposed for %s, although %s will do: %s", w.nameOf(g.ID), w.nameOf(clearRooms[0].ID), line.Why)
+	}
+	for _, stay := range line.Stays {
+		if stay.Nights == nights && !slices.Contains(found, stay.Room.ID) {
+			w.breaks("agree", "a search misses the proposed %s for %s", w.nameOf(stay.Room.ID), w.nameOf(g.ID))
+		}
+	}
+}

@@ -1,0 +1,376 @@
+package sqlite_test
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"testing/cryptotest"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+var (
+	histories   = flag.Uint64("histories", 0, "how many busy weeks to play; the default is 10, or 2 with -short")
+	historySeed = flag.Uint64("history", 0, "the first of them")
+)
+
+// TestBusyWeeks packs a year's events into a few days, so that features meet. Each history draws from every command, in a
+// random order, and compares the stores with the model in year_model_test.go.
+func TestBusyWeeks(t *testing.T) {
+	count := *histories
+	if count == 0 {
+		if count = 10; testing.Short() {
+			count = 2
+		}
+	}
+	saved := map[string]int{}
+	for seed := *historySeed; seed < *historySeed+count; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			cryptotest.SetGlobalRandom(t, seed) // the same IDs each time
+			w := &week{t: t, Rand: rand.New(rand.NewPCG(seed, 0)), saved: saved}
+			defer func() {
+				if t.Failed() {
+					t.Logf("%s\nRepeat with: go test ./marketplace/sqlite -run TestBusyWeeks -timeout 5m -histories 1 -history %d",
+						strings.Join(w.diary, "\n"), seed)
+				}
+			}()
+			w.begin()
+			w.play()
+			w.checkSealedKinds()
+		})
+	}
+	t.Log(saved)
+	if count >= 200 { // enough for the rarest
+		for _, d := range everyDraw() {
+			if !slices.Contains(seldomPossible, d.name) {
+				expect.AtLeast(t, saved[d.name], 1, d.name, "was always refused")
+			}
+		}
+	}
+}
+
+// week is one history. Computers share through the coordinator's, and are off unless they are needed.
+type week struct {
+	*rand.Rand
+	weekModel
+	t             *testing.T
+	clock         *clock
+	diary, broken []string
+	saved         map[string]int // by command
+
+	coordinator, node *colleague
+	serial            int // for values that are used only once
+	heads             map[m.DeviceID]uint64
+	exchanges         int // that brought the coordinator something new
+}
+
+func (w *week) now() m.Instant { return m.InstantOf(w.clock.now) }
+func (w *week) today() m.Date  { return m.DateOf(w.clock.now) }
+
+func (w *week) chance(percent int) bool { return w.IntN(100) < percent }
+
+func (w *week) unique(format string) string {
+	w.serial++
+	return fmt.Sprintf(format, w.serial)
+}
+
+func (w *week) phone() string   { return w.unique("07700 900%03d") }
+func (w *week) words() string   { return w.unique("Invented words %03d.") }
+func (w *week) address() string { return w.unique("1%03d Invented Road") }
+
+// landing returns a time in the evening that no other landing has. Everything else happens earlier in the day.
+func (w *week) landing(day m.Date) m.Instant {
+	w.landings++
+	return m.InstantOf(day.Time().Add(time.Duration(19+w.landings/55)*time.Hour + time.Duration(1+w.landings%55)*time.Minute))
+}
+
+// breaks reports each kind of fault once, and marks its place in the diary.
+func (w *week) breaks(promise, format string, args ...any) {
+	w.t.Helper()
+	if !slices.Contains(w.broken, format) {
+		fault := fmt.Sprintf("BROKEN (%s): %s", promise, fmt.Sprintf(format, args...))
+		w.broken, w.diary = append(w.broken, format), append(w.diary, fault)
+		w.t.Error(fault)
+	}
+}
+
+var weekTrusts = []string{"RXX", "RTP"}
+
+func (w *week) begin() {
+	w.weekModel, w.heads = newWeekModel(), map[m.DeviceID]uint64{}
+	store, clock := found(w.t)
+	w.clock, w.coordinator = clock, &colleague{name: "Maya", org: "RA2", roles: m.RoleCoordinator}
+	w.connect(w.coordinator, store)
+	const helps = m.RoleHost | m.RoleVolunteer
+	w.node = w.join("Always-on", "RXX", m.RoleVolunteer)
+	w.must(w.coordinator, m.NameNode{Device: w.node.store.Device()})
+	for i, org := range weekTrusts {
+		w.leads[org] = w.join([]string{"Lea", "Ned"}[i], org, m.RoleLead)
+		w.must(w.leads[org], payment.SetDefault{Org: org, From: w.today(), Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	}
+	w.hosts = []*colleague{
+		w.join("Hana", "RXX", helps|anyOf(w, m.RoleLead, m.RoleLead, m.RoleCoordinator, m.RoleRegistrar)),
+		w.join("Kofi", "RXX", helps), w.join("Ines", "RTP", helps),
+	}
+	for i, name := range []string{"Nora", "Omar", "Duplicate"} { // they have no computer
+		w.must(w.coordinator, m.ImportPerson{Name: name, Org: weekTrusts[i%2], Roles: helps})
+	}
+	for _, host := range w.hosts {
+		w.furnish(host)
+	}
+	w.must(w.leads["RXX"], w.importedRoom("RXX", m.ID{}))
+	w.shareAll()
+	for range 4 {
+		w.try(draw((*scene).recordArrival))
+	}
+	for range 3 {
+		w.placeGuest()
+		w.findHelp()
+	}
+	w.check()
+}
+
+// twoRoles is the host who is also a lead, coordinator or registrar.
+func (w *week) twoRoles() *colleague { return w.hosts[0] }
+
+// duplicate is the record that turns out to be another member's.
+func (w *week) duplicate() *colleague { return w.hosts[5] }
+
+func (w *week) join(name, org string, roles m.Roles) *colleague {
+	c := &colleague{name: name, org: org, roles: roles}
+	w.connect(c, invite(w.t, w.coordinator.store, w.clock, w.t.TempDir(), name, org, roles))
+	return c
+}
+
+func (w *week) connect(c *colleague, store *sqlite.Store) {
+	expect.NoError(w.t, sqlite.Volatile(store))
+	c.store, c.shared, w.people = store, -1, append(w.people, c)
+	w.share(c)
+	c.id = sure(store.Me(w.t.Context())).Person
+}
+
+// furnish gives a host a number, a room and an offer, and usually an approval.
+func (w *week) furnish(host *colleague) {
+	by, contact := host, m.SetContact{Person: host.id, Phone: new(w.phone())}
+	if w.chance(70) {
+		contact.Email = new(w.unique("member%d@example.org"))
+	}
+	if host.store == nil {
+		by = w.leads[host.org]
+		w.must(by, w.importedRoom(host.org, host.id))
+	} else {
+		w.must(by, w.listing(w.must(by, m.AddHome{LodgerLimit: 4, Address: w.address()})))
+	}
+	w.must(by, contact)
+	w.must(by, m.MakeOffer{Facts: w.offerOf(host)})
+	if w.chance(80) {
+		w.must(w.leads[host.org], safety.Approve{People: []m.ID{host.id}, Checks: safety.AllChecks})
+	}
+}
+
+// play shuffles the commands among the everyday work that gives them something to act on.
+func (w *week) play() {
+	deck := []func(){func() { anyOf(w, weekPlots...)(w) }}
+	for _, d := range everyDraw() {
+		for range d.times {
+			if w.chance(min(35*d.times, 70)) {
+				deck = append(deck, func() { w.try(d) })
+			}
+		}
+	}
+	for range 4 {
+		deck = append(deck, w.placeGuest, w.placeGuest, w.findHelp, w.followTask, w.passDay)
+	}
+	w.Shuffle(len(deck), func(i, j int) { deck[i], deck[j] = deck[j], deck[i] })
+	for round := range slices.Chunk(deck, 16) {
+		for _, act := range round {
+			act()
+		}
+		w.check()
+	}
+	w.shareAll()
+	for _, c := range w.computers() {
+		expect.Equal(w.t, digest(w.t, c.store), digest(w.t, w.coordinator.store), c.name)
+	}
+}
+
+// placeGuest sometimes leaves the booking half made.
+func (w *week) placeGuest() {
+	_ = w.try(draw((*scene).requestBooking)) && w.chance(90) && w.try(draw((*scene).acceptBooking)) &&
+		w.chance(85) && w.try(draw((*scene).confirmBooking))
+}
+
+func (w *week) findHelp() {
+	_ = w.try(draw((*scene).askVolunteer)) && w.chance(75) && w.try(draw((*scene).acceptPairing))
+}
+
+// followTask presses a button on a lead's Home page.
+func (w *week) followTask() {
+	lead := w.leads[anyOf(w, weekTrusts...)]
+	w.share(lead)
+	var buttons []m.Command
+	for _, task := range w.tasks(lead) {
+		for _, way := range task.Ways() {
+			if _, isCall := way.Do.(m.RecordNotices); way.Do != nil && !way.Open && !isCall { // checkTold makes the calls
+				buttons = append(buttons, way.Do)
+			}
+		}
+	}
+	if len(buttons) > 0 {
+		w.attempt(lead, anyOf(w, buttons...))
+	}
+}
+
+func (w *week) passDay() {
+	w.clock.set(w.today() + 1)
+	w.diary = append(w.diary, "It is "+w.today().Long())
+}
+
+// try draws people and records for a command until it is saved.
+func (w *week) try(d commandDraw) bool {
+	for range 6 {
+		s, serial := w.newScene(), w.serial
+		command := d.make(s)
+		if by := s.actor(); !s.impossible {
+			if r, _ := w.do(by, command); len(r.Refs) > 0 {
+				return true
+			}
+		}
+		w.serial = serial
+	}
+	return false
+}
+
+func (w *week) must(by *colleague, command m.Command) (began m.ID) {
+	w.t.Helper()
+	r, err := w.do(by, command)
+	expect.NoError(w.t, err, by.name, commandName(command))
+	if len(r.Began) > 0 {
+		began = r.Began[0]
+	}
+	return began
+}
+
+func (w *week) do(by *colleague, command m.Command) (m.Receipt, error) {
+	w.share(by)
+	w.clock.now = w.clock.now.Add(5 * time.Second)
+	r, err := by.store.Do(w.t.Context(), command)
+	if err != nil && m.CodeOf(err) == "internal" {
+		w.t.Fatalf("%s: %s: %v", by.name, w.describe(command), err)
+	}
+	if len(r.Refs) == 0 {
+		return r, err
+	}
+	w.saved[commandName(command)]++
+	w.diary = append(w.diary, by.name+": "+w.describe(command))
+	w.note(by, command, r)
+	by.shared = -1
+	w.share(by)
+	for _, c := range w.computers() {
+		room, offer := w.rooms[r.Subjects[0]], w.offers[r.Subjects[0]]
+		if keeps := room != nil && room.Keeper == c.store.Device() || offer != nil && offer.Keeper == c.store.Device(); keeps && w.chance(80) {
+			w.share(c)
+		}
+	}
+	return r, nil
+}
+
+// share brings one computer up to date, and judges whatever it or the coordinator's has written.
+func (w *week) share(c *colleague) {
+	if c.shared == w.exchanges {
+		return
+	}
+	for hub, n := w.coordinator.store, 0; c.store != hub && carry(w.t, c.store, hub).Entries+carry(w.t, hub, c.store).Entries > 0; n++ {
+		if n == 20 {
+			w.t.Fatalf("%s's computer never stops writing", c.name)
+		}
+	}
+	w.observe()
+	c.shared = w.exchanges
+}
+
+func (w *week) shareAll() {
+	for before, n := -1, 0; before != w.exchanges; n++ {
+		if before = w.exchanges; n == 20 {
+			w.t.Fatalf("the computers never stop writing")
+		}
+		for _, c := range w.computers() {
+			w.share(c)
+		}
+	}
+}
+
+// observe reads the new entries and their records. The model takes states and dates from them, but no judgement.
+func (w *week) observe() {
+	var fresh []*m.Entry
+	stays, matches := w.stays(), w.matches()
+	expect.NoError(w.t, sqlite.InView(w.coordinator.store, func(v m.View) {
+		for _, c := range w.people {
+			if c.store != nil && v.Head(c.store.Device()) > w.heads[c.store.Device()] {
+				device := c.store.Device()
+				fresh = append(fresh, sure(v.(m.PastView).Written(device, w.heads[device]+1, v.Head(device)))...)
+				w.heads[device] = v.Head(device)
+			}
+		}
+	}))
+	if len(fresh) == 0 {
+		return
+	}
+	w.exchanges++
+	expect.NoError(w.t, w.coordinator.store.WithView(w.t.Context(), func(v m.View) error {
+		for _, e := range fresh {
+			for _, id := range append(valuesIn[m.ID](e.Fact), e.Subject) {
+				w.reread(v, id)
+			}
+		}
+		return nil
+	}))
+	w.checkBeds()
+	w.checkNewTies(stays, matches, fresh)
+	w.noteEntries(fresh)
+}
+
+func (w *week) reread(v m.View, id m.ID) {
+	if g := w.guest(id); g != nil {
+		g.Arrival = sure(v.Arrival(id))
+	} else if r, err := v.Room(id); err == nil {
+		w.rooms[id] = r
+	} else if o, err := v.Offer(id); err == nil {
+		w.offers[id] = o
+	}
+}
+
+func (w *week) check() {
+	w.shareAll()
+	w.diary = append(w.diary, "All computers share")
+	emails := w.sendEmails()
+	w.checkKeptAway(emails)
+	desks := map[string]*leadDesk{}
+	for _, org := range weekTrusts {
+		desks[org] = w.readDesk(w.leads[org])
+	}
+	for _, g := range w.guests {
+		if !g.Closed && !g.Erased && !g.Resident {
+			w.checkAgreement(desks[g.Facts.Org], g)
+		}
+	}
+	w.checkTold(desks, emails)
+}
+
+func anyOf[T any](w *week, from ...T) T { return from[w.IntN(len(from))] }
+
+func inOrder[T any](all map[m.ID]T) (values []T) {
+	for _, id := range slices.SortedFunc(maps.Keys(all), func(a, b m.ID) int { return slices.Compare(a[:], b[:]) }) {
+		values = append(values, all[id])
+	}
+	return values
+}

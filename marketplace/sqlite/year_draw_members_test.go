@@ -1,0 +1,175 @@
+package sqlite_test
+
+import (
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/safety"
+)
+
+var roomDraws = []commandDraw{
+	draw(func(s *scene) m.AddHome {
+		s.by(s.memberWho(hasComputer))
+		return m.AddHome{LodgerLimit: 2, Address: s.address()}
+	}),
+	draw(func(s *scene) m.ChangeHome {
+		return m.ChangeHome{Home: s.aRoom().Facts.Home, LodgerLimit: 4, Address: s.address()}
+	}),
+	draw(func(s *scene) m.ShareHome {
+		return m.ShareHome{Home: s.aRoom().Facts.Home, Shared: true, Since: s.today()}
+	}),
+	draw(func(s *scene) m.GiveAddress {
+		r := s.aRoom()
+		return m.GiveAddress{Home: r.Facts.Home, Rooms: []m.ID{r.ID}, Address: s.address(), Phone: s.phone()}
+	}),
+	draw(func(s *scene) m.ListRoom {
+		return s.listing(s.roomThat(func(r *m.Room) bool { return !r.Facts.Host.IsZero() }).Facts.Home)
+	}),
+	draw(func(s *scene) m.ImportRoom {
+		host := s.aMember()
+		return s.importedRoom(host.org, host.id)
+	}),
+	draw(func(s *scene) m.ChangeRoom {
+		r := s.aRoom()
+		facts := r.Facts
+		facts.Features ^= m.Kitchen
+		return m.ChangeRoom{Room: r.ID, Facts: facts}
+	}),
+	draw(func(s *scene) m.PriceRoom { return m.PriceRoom{Room: s.aRoom().ID, Week: 10000} }),
+	draw(func(s *scene) m.DeclareRoom {
+		return m.DeclareRoom{Room: s.aRoom().ID, Declaration: m.Declaration{Premises: m.MainHome, Consents: true}}
+	}),
+	draw(func(s *scene) m.SetInstantRules {
+		return m.SetInstantRules{Room: s.aRoom().ID, RoomRules: m.RoomRules{On: true}}
+	}),
+	draw(func(s *scene) m.MoveRoom {
+		s.by(s.coordinator)
+		return m.MoveRoom{Room: s.aRoom().ID, To: anyOf(s.week, m.RoomLive, m.RoomLive, m.RoomPaused, m.RoomSuspended), Reason: m.ReasonOther}
+	}).repeated(2),
+	draw(func(s *scene) m.ReconfirmRoom { return m.ReconfirmRoom{Room: s.aRoom().ID} }),
+	draw(func(s *scene) m.BlockDates { return m.BlockDates{Room: s.aRoom().ID, Ranges: s.someNights()} }),
+	draw(func(s *scene) m.OpenDates {
+		r := s.roomThat(func(r *m.Room) bool { return len(r.Blocks) > 0 })
+		return m.OpenDates{Room: r.ID, Ranges: []m.Range{{From: s.today(), To: s.today() + 30}}}
+	}),
+	draw(func(s *scene) m.HandKeeper {
+		return m.HandKeeper{Room: s.aRoom().ID, To: anyOf(s.week, s.computers()...).store.Device()}
+	}),
+	draw(func(s *scene) m.TakeKeeper {
+		defer s.by(s.coordinator)
+		return m.TakeKeeper{Room: s.aRoom().ID, To: s.leads["RXX"].store.Device()}
+	}),
+	draw(func(s *scene) m.NameOwner {
+		return m.NameOwner{Room: s.roomThat(func(r *m.Room) bool { return s.hostOf(r).id.IsZero() }).ID, Person: s.aMember().id}
+	}),
+	draw(func(s *scene) m.ClaimRoom {
+		r, host := s.roomToClaim()
+		own := s.roomThat(func(r *m.Room) bool { return r.Facts.Host == host.id })
+		s.by(host)
+		return m.ClaimRoom{Room: r.ID, Home: own.Facts.Home}
+	}),
+	draw(func(s *scene) roomoffer.Claim {
+		r, _ := s.roomToClaim()
+		return roomoffer.Claim{Room: r.ID}
+	}),
+	draw(func(s *scene) roomoffer.Offer {
+		s.by(s.memberWho(hasComputer))
+		return roomoffer.Offer{Street: s.address(), Postcode: "GU2 7XX", Area: "Guildford", Week: 10000}
+	}),
+	draw(func(s *scene) roomoffer.Send { return roomoffer.Send{Room: s.aRoom().ID} }),
+}
+
+var memberDraws = []commandDraw{
+	draw(func(s *scene) m.InvitePerson {
+		return m.InvitePerson{Name: s.unique("Member%d"), Org: "RTP", Roles: m.RoleHost | m.RoleVolunteer}
+	}),
+	draw(func(s *scene) m.ImportPerson {
+		return m.ImportPerson{Name: s.unique("Member%d"), Org: "RXX", Roles: m.RoleHost | m.RoleVolunteer}
+	}),
+	draw(func(s *scene) m.SetContact {
+		return m.SetContact{Person: s.aMember().id, Phone: new(s.phone()), LeadsAnswer: anyOf(s.week, m.SwitchKept, m.SwitchOn)}
+	}).repeated(3),
+	draw(func(s *scene) m.ChangeRoles {
+		c := s.aMember()
+		s.by(s.coordinator, s.twoRoles())
+		if c.store != nil && s.chance(50) {
+			return m.ChangeRoles{Person: c.id, Org: c.org, Roles: c.roles ^ m.RoleLead}
+		}
+		return m.ChangeRoles{Person: c.id, Org: anyOf(s.week, weekTrusts...), Roles: c.roles}
+	}).repeated(2),
+	draw(func(s *scene) leaver.Leave {
+		defer s.by(s.coordinator)
+		return leaver.Leave{Person: s.aMember().id, Successor: anyOf(s.week, m.ID{}, s.leads["RXX"].id, s.twoRoles().id)}
+	}),
+	draw(func(s *scene) m.RevokeDevice {
+		defer s.by(s.coordinator)
+		return m.RevokeDevice{Device: s.memberWho(hasComputer).store.Device(), Reason: m.ReasonLeft}
+	}),
+	draw(func(s *scene) m.TakeKept {
+		defer s.by(s.coordinator)
+		gone := s.memberWho(func(c *colleague) bool { return c.left && c.store != nil })
+		return sure(s.coordinator.store.KeptBy(s.t.Context(), gone.store.Device()))
+	}),
+	draw(func(s *scene) m.ErasePerson {
+		defer s.by(s.coordinator)
+		return m.ErasePerson{Person: s.memberWho(func(c *colleague) bool { return c.left }).id}
+	}),
+	draw(func(s *scene) membermerge.Merge {
+		s.by(s.coordinator)
+		return membermerge.Merge{Keep: s.memberWho(isCurrent).id, Duplicate: s.duplicate().id}
+	}).repeated(2),
+	draw(func(s *scene) membermerge.Undo {
+		return membermerge.Undo{Duplicate: s.memberWho(func(c *colleague) bool { return c.mergedInto != nil && !c.mergedInto.stopped }).id}
+	}),
+	draw(func(s *scene) membermerge.KeepListing {
+		duplicate := s.duplicate()
+		a := s.roomThat(func(r *m.Room) bool { return r.FirstOwner == duplicate.id && len(s.sameBed) == 0 })
+		b := s.roomThat(func(r *m.Room) bool { return r.FirstOwner != duplicate.id && s.hostOf(r) == duplicate.mergedInto })
+		if s.chance(50) {
+			a, b = b, a
+		}
+		return membermerge.KeepListing{Keep: a.ID, Other: b.ID}
+	}).repeated(2),
+}
+
+var safetyDraws = []commandDraw{
+	draw(func(s *scene) safety.Policy {
+		policy := safety.UsualPolicy()
+		policy.Required = true
+		s.sometimes()
+		return policy
+	}).repeated(2),
+	draw(func(s *scene) safety.Approve {
+		return safety.Approve{People: []m.ID{s.aMember().id}, Checks: safety.AllChecks, Withdraw: s.chance(30)}
+	}).repeated(3),
+	draw(func(s *scene) safety.StopPlacements {
+		s.involveTrust("RXX")
+		return safety.StopPlacements{Subject: anyOf(s.week, s.aMember(), s.twoRoles()).id, Why: anyOf(s.week, "", s.words())}
+	}).repeated(2),
+	draw(func(s *scene) safety.ResumePlacements {
+		defer s.by(s.coordinator)
+		return safety.ResumePlacements{Subject: s.memberWho(func(c *colleague) bool { return c.stopped }).id, Note: s.words()}
+	}),
+	draw(func(s *scene) safety.Report {
+		return safety.Report{Booking: s.stayWithHost().ID, Kind: anyOf(s.week, safety.Kinds()[:2]...), Text: s.words()}
+	}).repeated(2),
+	draw(func(s *scene) safety.Answers {
+		b := s.stayWithHost()
+		return safety.Answers{Booking: b.ID, From: m.SideGuest, Guest: b.Guests()[0], Safe: anyOf(s.week, m.WishYes, m.WishNo)}
+	}),
+	draw(func(s *scene) safety.RecordChoice {
+		return safety.RecordChoice{Booking: s.stayIn(m.StateRequested, m.StateAccepted).ID, Agreed: true}
+	}),
+	draw(func(s *scene) safety.AddNote { return safety.AddNote{Incident: s.anIncident(), Text: s.words()} }),
+	draw(func(s *scene) safety.TakeIncident { return safety.TakeIncident{Incident: s.anIncident()} }),
+	draw(func(s *scene) safety.CloseIncident {
+		return safety.CloseIncident{Incident: s.anIncident(), Outcome: s.words()}
+	}).repeated(2),
+	draw(func(s *scene) safety.ReopenIncident {
+		return safety.ReopenIncident{Incident: s.anIncident(), Text: s.words()}
+	}).repeated(3),
+	draw(func(s *scene) safety.ShareIncident {
+		return safety.ShareIncident{Incident: s.anIncident(), With: s.twoRoles().id}
+	}),
+}

@@ -1,0 +1,91 @@
+package sqlite_test
+
+import (
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+)
+
+// commandDraw makes random commands of one type.
+type commandDraw struct {
+	name  string
+	times int // at most, in one history
+	make  func(*scene) m.Command
+}
+
+func draw[C m.Command](f func(*scene) C) commandDraw {
+	var zero C
+	return commandDraw{commandName(zero), 1, func(s *scene) m.Command { return f(s) }}
+}
+
+func (d commandDraw) repeated(times int) commandDraw {
+	d.times = times
+	return d
+}
+
+func everyDraw() []commandDraw {
+	return slices.Concat(guestDraws, stayDraws, helpDraws, roomDraws, memberDraws, safetyDraws)
+}
+
+// seldomPossible is the commands that may be refused in every history. They need a rare event before them.
+var seldomPossible = []string{"marketplace.ShareConfidences", "safety.ShareIncident", "marketplace.RestoreGuest", "marketplace.ReadMessages"}
+
+// notDrawn lists the other commands, by the reason.
+var notDrawn = map[string]string{
+	"every history runs it at a fixed point": "marketplace.NameNode marketplace.RecordNotices payment.SetDefault",
+	"the stores run it as a duty":            "marketplace.AdvanceCalls match.Advance leaver.nameSuccessor leaver.passPledge",
+	"it is part of a command that is drawn": `marketplace.Batch safety.guarded safety.CarryChecks safety.ReturnChecks
+		safety.CarryVisit membermerge.decided`,
+	"it writes what drawn commands write": `demo.changeDays listroom.newRoom listroom.changeInHome intake.noted intake.watched
+		reimport.Undo marketplace.TakeBack marketplace.undoDates reply.saveMessage region.moveToArea`,
+	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
+		markettest.deciding`,
+	"it only records that something was read": "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",
+	"no promise depends on a photo":           "marketplace.AddPhoto marketplace.RemovePhoto",
+	"only a guardian can read what it writes": "marketplace.SealLetter",
+	"it is about an organisation or a region": `marketplace.SetCap marketplace.SetRetention marketplace.NameGuardian speakup.Details
+		marketplace.RecordOrganisation marketplace.SetWords marketplace.SetJourney assess.SaveAnswers assess.SaveFigures
+		assess.MakePledge assess.ChangePledge directory.Save directory.TakeBack directory.EraseHistory region.SetArea
+		region.AddEmployer region.ConfirmAreas region.SaveWorkplace rents.Proposal rents.Shortfall`,
+	"it is about the network, or a second or forked computer, and nobody here has one": `marketplace.WithdrawInvitation
+		marketplace.ChooseInvitee marketplace.WriteAgain marketplace.PlaceNode sqlite.noteCall safety.ConfirmComputers`,
+}
+
+var decideMethod = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)(?:\[.*\])?\) Decide\(`)
+
+func TestBusyWeeksKnowEveryCommand(t *testing.T) {
+	listed := map[string]int{}
+	for _, d := range everyDraw() {
+		listed[d.name]++
+	}
+	for _, names := range notDrawn {
+		for name := range strings.FieldsSeq(names) {
+			listed[name]++
+		}
+	}
+	source := os.DirFS("../..")
+	expect.NoError(t, fs.WalkDir(source, ".", func(file string, _ fs.DirEntry, err error) error {
+		if err != nil || path.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {
+			return err
+		}
+		text, err := fs.ReadFile(source, file)
+		for _, method := range decideMethod.FindAllSubmatch(text, -1) {
+			name := path.Base(path.Dir(file)) + "." + string(method[1])
+			if listed[name] != 1 {
+				t.Errorf("%s needs either a draw or a reason in notDrawn", name)
+			}
+			delete(listed, name)
+		}
+		return err
+	}))
+	for name := range listed {
+		t.Errorf("%s is no longer a command", name)
+	}
+}

@@ -1,0 +1,321 @@
+package sqlite_test
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// weekModel is what someone would know who watched every command. It calls none of the rules that it checks.
+type weekModel struct {
+	people, hosts []*colleague
+	leads         map[string]*colleague // by trust; they are never stopped
+	guests        []*weekGuest
+	rooms         map[m.ID]*m.Room
+	offers        map[m.ID]*m.Offer
+
+	required  bool          // approval is
+	sameBed   map[m.ID]m.ID // the listing that was kept, by the other
+	payers    map[m.ID]m.Payer
+	numbers   map[m.ID]string // that a driver gave for a match, or a host for a room
+	told      map[m.ID]relied // what the host or driver of each agreement last heard
+	written   map[string]bool
+	incidents []m.ID
+	landings  int
+}
+
+func newWeekModel() weekModel {
+	return weekModel{
+		leads: map[string]*colleague{}, rooms: map[m.ID]*m.Room{}, offers: map[m.ID]*m.Offer{}, sameBed: map[m.ID]m.ID{},
+		payers: map[m.ID]m.Payer{}, numbers: map[m.ID]string{}, told: map[m.ID]relied{}, written: map[string]bool{},
+	}
+}
+
+// colleague is one record of a member.
+type colleague struct {
+	id               m.ID
+	name, org, phone string
+	roles            m.Roles
+	store            *sqlite.Store // nil if they have no computer
+	shared           int
+
+	mergedInto              *colleague
+	stopped, approved, left bool
+	secrets                 []secret   // new since the stop
+	closedTo                []*m.Entry // likewise
+}
+
+func (c *colleague) isStaff() bool { return c.roles.Has(m.RoleLead | m.RoleCoordinator) }
+
+type weekGuest struct {
+	*m.Arrival
+	personal m.Personal
+	team     map[m.TeamRole]m.ID
+	keptFrom map[*colleague]bool
+	reported []m.ID // the hosts of her safety incidents
+	packed   relied // what her last pack said
+}
+
+type weekStay struct {
+	*m.Booking
+	room *m.Room
+}
+
+type weekMatch struct {
+	*m.Pairing
+	offer *m.Offer
+}
+
+func (w *weekModel) stays() (all []weekStay) {
+	for _, r := range inOrder(w.rooms) {
+		for _, b := range r.Bookings {
+			all = append(all, weekStay{b, r})
+		}
+	}
+	return all
+}
+
+func (w *weekModel) matches() (all []weekMatch) {
+	for _, o := range inOrder(w.offers) {
+		for _, p := range o.Pairings {
+			all = append(all, weekMatch{p, o})
+		}
+	}
+	return all
+}
+
+func where[T any](all []T, wanted func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !wanted(x) })
+}
+
+func firstWhere[T any](all []T, wanted func(T) bool) (found T) {
+	if i := slices.IndexFunc(all, wanted); i >= 0 {
+		return all[i]
+	}
+	return found
+}
+
+func (w *weekModel) stay(id m.ID) weekStay {
+	return firstWhere(w.stays(), func(b weekStay) bool { return b.ID == id })
+}
+
+func (w *weekModel) guest(id m.ID) *weekGuest {
+	return firstWhere(w.guests, func(g *weekGuest) bool { return g.ID == id })
+}
+
+// noHost stands for the host of a room that has none.
+var noHost = &colleague{name: "nobody"}
+
+func (w *weekModel) record(id m.ID) *colleague {
+	return cmp.Or(firstWhere(w.people, func(c *colleague) bool { return c.id == id }), noHost)
+}
+
+// person follows merges.
+func (w *weekModel) person(id m.ID) *colleague {
+	c := w.record(id)
+	for c.mergedInto != nil {
+		c = c.mergedInto
+	}
+	return c
+}
+
+func (w *weekModel) hostOf(r *m.Room) *colleague { return w.person(cmp.Or(r.Facts.Host, r.Owner)) }
+
+func (w *weekModel) computers() []*colleague {
+	return where(w.people, func(c *colleague) bool { return c.store != nil && !c.left })
+}
+
+func (w *weekModel) authorOf(e *m.Entry) *colleague {
+	return firstWhere(w.people, func(c *colleague) bool { return c.store != nil && c.store.Device() == e.Ref.Device })
+}
+
+func (w *weekModel) bedOf(r *m.Room) m.ID { return cmp.Or(w.sameBed[r.ID], r.ID) }
+
+// note updates the model with a command that was saved.
+func (w *week) note(by *colleague, command m.Command, r m.Receipt) {
+	w.noteSecrets(by, command, r)
+	w.noteGuest(by, command, r)
+	w.noteMember(command, r)
+	w.noteSafety(by, command, r)
+}
+
+func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
+	add := func(p m.Personal) {
+		w.guests = append(w.guests, &weekGuest{
+			Arrival: &m.Arrival{ID: r.Began[0]}, personal: p, team: map[m.TeamRole]m.ID{}, keptFrom: map[*colleague]bool{},
+		})
+	}
+	switch c := command.(type) {
+	case m.RecordArrival:
+		add(c.Personal)
+	case m.RecordColleague:
+		add(c.Personal)
+	case m.ChangeArrival:
+		w.guest(c.Arrival).personal = *c.Personal
+	case m.ImportArrival:
+		w.guest(c.Arrival).personal = c.Personal
+	case m.SamePerson:
+		one, other := w.guest(c.Arrival), w.guest(c.Other)
+		maps.Copy(one.keptFrom, other.keptFrom)
+		for _, g := range []*weekGuest{one, other} {
+			g.packed = nil // either pack may be the one that she has
+			g.keptFrom, g.personal = one.keptFrom, sure(by.store.ArrivalDetail(w.t.Context(), g.ID)).Personal
+		}
+	case m.EditPersonal:
+		c.Edit(&w.guest(c.Arrival).personal)
+	case m.AnswerChange: // the host proposed it or agreed to it
+		delete(w.told[c.Booking], "dates")
+	case payment.Set:
+		w.payers[c.Booking] = c.Terms.Payer
+	case m.AcceptPairing:
+		w.numbers[c.Pairing] = c.Phone
+	case m.GivePhone:
+		w.numbers[c.Pairing] = c.Phone
+	case m.GiveAddress:
+		w.numbers[c.Rooms[0]] = cmp.Or(c.Phone, w.numbers[c.Rooms[0]])
+	}
+}
+
+func (w *week) noteMember(command m.Command, r m.Receipt) {
+	add := func(name, org string, roles m.Roles) {
+		c := &colleague{id: m.PersonOf(r.Refs[0]), name: name, org: org, roles: roles}
+		w.people, w.hosts = append(w.people, c), append(w.hosts, c)
+	}
+	switch c := command.(type) {
+	case m.ImportPerson:
+		add(c.Name, c.Org, c.Roles)
+	case m.InvitePerson:
+		add(c.Name, c.Org, c.Roles)
+	case m.SetContact:
+		w.record(c.Person).phone = *c.Phone
+	case m.ChangeRoles:
+		w.record(c.Person).org, w.record(c.Person).roles = c.Org, c.Roles
+	case leaver.Leave:
+		w.record(c.Person).left = true
+	case m.ErasePerson:
+		w.record(c.Person).left = true
+	case m.RevokeDevice:
+		w.authorOf(&m.Entry{Ref: m.Ref{Device: c.Device}}).left = true
+	case membermerge.Merge:
+		keep, other := w.record(c.Keep), w.record(c.Duplicate)
+		for _, p := range where(w.matches(), func(p weekMatch) bool { return p.offer.Facts.Volunteer == other.id }) {
+			// They were asked under their other name, before anyone knew that it was them.
+			keep.secrets = where(keep.secrets, func(s secret) bool { return s.text != timeOfDay(p.Facts.At) })
+		}
+		other.mergedInto, keep.phone = keep, "" // either number will do, until there is a new one
+		keep.stopped, keep.approved, other.stopped = keep.stopped || other.stopped, keep.approved || other.approved, false
+	case membermerge.Undo:
+		w.record(c.Duplicate).mergedInto, w.record(c.Duplicate).phone = nil, ""
+		clear(w.sameBed)
+	case m.MoveRoom:
+		if c.To == m.RoomLive { // that says that they are two beds after all
+			delete(w.sameBed, c.Room)
+		}
+	case membermerge.KeepListing:
+		w.sameBed[c.Other] = c.Keep
+	}
+}
+
+func (w *week) noteSafety(by *colleague, command m.Command, r m.Receipt) {
+	unsafe := func(booking m.ID, is bool) {
+		if b := w.stay(booking); is && by.isStaff() && by != w.hostOf(b.room) {
+			w.hostOf(b.room).stopped = true
+			if guests := b.Facts.People; len(guests) == 1 {
+				w.guest(guests[0]).reported = append(w.guest(guests[0]).reported, w.hostOf(b.room).id)
+			}
+		}
+	}
+	switch c := command.(type) {
+	case safety.Policy:
+		w.required = c.Required
+	case safety.Approve:
+		w.person(c.People[0]).approved = !c.Withdraw
+	case safety.StopPlacements:
+		w.person(c.Subject).stopped = true
+	case safety.Report:
+		w.incidents = append(w.incidents, r.Began[0])
+		unsafe(c.Booking, c.Kind == safety.KindSafety)
+	case safety.Answers:
+		unsafe(c.Booking, c.Safe == m.WishNo)
+	case safety.ResumePlacements:
+		p := w.person(c.Subject)
+		p.stopped, p.secrets, p.closedTo = false, nil, nil
+		for _, g := range w.guests {
+			delete(g.keptFrom, p)
+		}
+	}
+}
+
+// valuesIn returns every value of a type that can be reached through exported fields.
+func valuesIn[T any](root any) (all []T) {
+	wanted, visited := reflect.TypeFor[T](), map[any]bool{}
+	var walk func(reflect.Value)
+	walk = func(v reflect.Value) {
+		switch kind := v.Kind(); {
+		case !v.IsValid() || !v.CanInterface() || v.IsZero():
+		case v.Type() == wanted:
+			all = append(all, v.Interface().(T))
+		case kind == reflect.Interface:
+			walk(v.Elem())
+		case kind == reflect.Pointer && !visited[v.Interface()]:
+			visited[v.Interface()] = true
+			walk(v.Elem())
+		case kind == reflect.Struct:
+			for i := range v.NumField() {
+				walk(v.Field(i))
+			}
+		case (kind == reflect.Slice || kind == reflect.Array || kind == reflect.Map) && v.Type().Elem().Kind() != reflect.Uint8:
+			for _, element := range v.Seq2() {
+				walk(element)
+			}
+		}
+	}
+	walk(reflect.ValueOf(root))
+	return all
+}
+
+func textIn(root any) string { return strings.Join(valuesIn[string](root), "\n") }
+
+func commandName(c m.Command) string { return fmt.Sprintf("%T", c) }
+
+// describe writes a command for the diary, with names for its IDs.
+func (w *weekModel) describe(c m.Command) string {
+	text := fmt.Sprintf("%T%v", c, c)
+	for _, id := range valuesIn[m.ID](c) {
+		text = strings.ReplaceAll(text, id.String(), "<"+w.nameOf(id)+">")
+	}
+	return fmt.Sprintf("%.220s", strings.ReplaceAll(text, m.ID{}.String(), "-"))
+}
+
+func (w *weekModel) nameOf(id m.ID) string {
+	short := id.String()[:4]
+	if g := w.guest(id); g != nil {
+		return g.personal.Given
+	}
+	if r := w.rooms[id]; r != nil {
+		return w.hostOf(r).name + "'s room " + short
+	}
+	if o := w.offers[id]; o != nil {
+		return fmt.Sprintf("%s's %s %s", w.person(o.Facts.Volunteer).name, o.Facts.Kind, short)
+	}
+	if b := w.stay(id); b.Booking != nil {
+		return fmt.Sprintf("stay %s of %s in %s", short, w.nameOf(b.Facts.People[0]), w.nameOf(b.room.ID))
+	}
+	if p := firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == id }); p.Pairing != nil {
+		return fmt.Sprintf("match %s of %s with %s", short, w.nameOf(p.Facts.Arrival), w.nameOf(p.offer.ID))
+	}
+	if c := w.record(id); c != noHost {
+		return c.name
+	}
+	return short
+}

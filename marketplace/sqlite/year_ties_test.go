@@ -1,0 +1,69 @@
+package sqlite_test
+
+import (
+	"slices"
+
+	m "settle.example/settle/marketplace"
+)
+
+// The first promise: no bed has two guests, and nobody is newly tied to someone who is stopped or lacks a required approval.
+
+func (w *week) isPromised(b weekStay) bool {
+	return isFirm(b) || b.State == m.StateAccepted && w.now() <= b.ConfirmBy
+}
+
+func (w *week) checkBeds() {
+	stays := where(w.stays(), isFirm)
+	for i, a := range stays {
+		for _, b := range stays[:i] {
+			if both := a.Dates.Clip(b.Dates); w.bedOf(a.room) == w.bedOf(b.room) && both.Nights() > 0 && both.To > w.today() {
+				w.breaks("one bed", "%s and %s, from %s", w.nameOf(a.ID), w.nameOf(b.ID), both)
+			}
+		}
+	}
+}
+
+// checkNewTies compares the stays and matches with what they were before some entries.
+func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*m.Entry) {
+	judge := func(happened bool, what string, id m.ID, with *colleague, needsApproval bool) {
+		// A lead's own computer is not told of her stop. checkAgreement expects the other leads to see what she does.
+		unaware := with.isStaff() && slices.ContainsFunc(fresh, func(e *m.Entry) bool { return w.authorOf(e) == with })
+		if happened && with.stopped && !unaware {
+			w.breaks("no new tie", "%s: %s, although %s is stopped", what, w.nameOf(id), with.name)
+		}
+		if happened && needsApproval && w.required && !with.approved {
+			w.breaks("approval", "%s: %s, although %s is not approved", what, w.nameOf(id), with.name)
+		}
+	}
+	for _, b := range w.stays() {
+		was, host := firstWhere(stays, func(x weekStay) bool { return x.ID == b.ID }), w.hostOf(b.room)
+		if was.Booking == nil {
+			was.Booking = &m.Booking{}
+		}
+		if b.Dates.To <= w.today() { // it records what has already happened
+			continue
+		}
+		judge(was.State == m.StateDraft && b.State != m.StateDraft && b.State.Open(), "requested", b.ID, host, false)
+		judge(isFirm(b) && was.State < m.StateConfirmed, "confirmed", b.ID, host, true)
+		judge(isFirm(b) && isFirm(was) && len(b.Guests()) > len(was.Guests()), "guest added", b.ID, host, false)
+	}
+	for _, p := range w.matches() {
+		known := slices.ContainsFunc(matches, func(x weekMatch) bool { return x.ID == p.ID })
+		judge(!known, "asked", p.ID, w.person(p.offer.Facts.Volunteer), true)
+	}
+	for _, e := range fresh { // these are judged when they are agreed, since a keeper may apply them much later
+		switch f := e.Fact.(type) {
+		case *m.TeamNamed:
+			carried := slices.ContainsFunc(fresh, func(x *m.Entry) bool { return x.Kind == (m.ArrivalJoined{}).Kind() })
+			judge(!carried, "named", f.Arrival, w.person(f.Person), false)
+		case *m.StayUndone:
+			was := firstWhere(stays, func(b weekStay) bool { return b.ID == f.Booking })
+			judge(!isFirm(was) && was.Dates.To > w.today(), "reopened", was.ID, w.hostOf(was.room), false)
+		case *m.ChangeAnswered:
+			for _, was := range stays {
+				change := firstWhere(was.Changes, func(c m.BookingChange) bool { return c.ID == f.Change })
+				judge(f.Agree && change.Facts.Dates.To > was.Dates.To, "extended", was.ID, w.hostOf(was.room), false)
+			}
+		}
+	}
+}

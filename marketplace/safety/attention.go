@@ -66,7 +66,7 @@ func (d *desk) displacedFrom(s *stop, room marketplace.ID) (all []Displaced) {
 		return nil
 	}
 	for _, b := range r.Bookings {
-		if nights, ok := d.stillNeeds(b); ok {
+		if nights, ok := d.stillNeeds(b); ok && !b.Facts.People[0].IsZero() { // zero if the actor is kept from the guest
 			x := Displaced{Subject: s.subject(), Guests: b.Guests(), Room: r, Booking: b, Nights: nights}
 			all = append(all, d.withLeads(x, s, b.Facts.GuestOrg, b.Began))
 		}
@@ -83,6 +83,9 @@ func (d *desk) displacedBy(s *stop) (all []Displaced) {
 			continue
 		}
 		for _, p := range o.Pairings {
+			if p.Facts.Arrival.IsZero() { // the actor is kept from this guest
+				continue
+			}
 			over := o.Facts.Kind.OneOff() && p.Facts.At.Date() < d.today
 			if state := p.StateAt(d.now); !over && (state == marketplace.PairingAsked || state == marketplace.PairingAccepted) {
 				x := Displaced{Subject: s.person, Guests: ids(p.Facts.Arrival), Offer: o, Pairing: p}

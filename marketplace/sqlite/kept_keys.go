@@ -85,6 +85,22 @@ func (t *tx) confirmedOnly(ctx context.Context, me marketplace.Actor, devices []
 	return devices, t.set(ctx, settingHeldBack, "yes")
 }
 
+// notKeptAway drops the computers of stopped people from those that are to get the leads' key. It would open all that was
+// written between the stop and their appointment. New entries about other guests are still sealed to them.
+func (t *tx) notKeptAway(ctx context.Context, me marketplace.Actor, devices []*marketplace.Device) ([]*marketplace.Device, error) {
+	rule, err := safety.Guards{}.KeptAway(trialView{ctx, t.asking(me)})
+	if err != nil {
+		return nil, err
+	}
+	allowed := slices.DeleteFunc(slices.Clone(devices), func(d *marketplace.Device) bool {
+		return d.Person != me.Person && rule.KeepsFromAnyone(marketplace.Actor{Person: d.Person, Device: d.ID})
+	})
+	if len(allowed) < len(devices) {
+		err = t.set(ctx, settingHeldBack, "yes")
+	}
+	return allowed, err
+}
+
 // leaveCallsToOthers stops this computer from looking for rooms and volunteers for guests whom its user is kept from.
 func (w *logWriter) leaveCallsToOthers(ctx context.Context) error {
 	m, err := w.t.asking(w.actor).maskForUser(ctx)

@@ -145,6 +145,8 @@ func (t *tx) ringDuties(
 		missing, err := t.ungranted(ctx, r, slices.Clone(members))
 		if err == nil && len(missing) > 0 && r.For.Ring == marketplace.RingPerson {
 			missing, err = t.confirmedOnly(ctx, actor, missing)
+		} else if err == nil && len(missing) > 0 && r.For.Ring == marketplace.RingLeads {
+			missing, err = t.notKeptAway(ctx, actor, missing)
 		}
 		if err != nil {
 			return nil, err

@@ -34,6 +34,16 @@ func (o *Order) Keeps(who marketplace.Actor) bool {
 // HasComputer reports whether any of the people still receives the system's records.
 func (o *Order) HasComputer(sys *marketplace.System) bool { return len(computersOf(sys, o.Keeps)) > 0 }
 
+// KeepsFromAnyone reports whether any order applies to someone.
+func (r *Rule) KeepsFromAnyone(who marketplace.Actor) bool {
+	for _, orders := range r.Orders {
+		if slices.ContainsFunc(orders, func(o Order) bool { return o.Keeps(who) }) {
+			return true
+		}
+	}
+	return false
+}
+
 // Owns reports whether a tie is that of the people who are kept away. They still hear about their own agreement.
 func (o *Order) Owns(t Tie) bool { return slices.Contains(o.People, t.Person) }
 

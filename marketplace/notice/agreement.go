@@ -69,6 +69,8 @@ type Agreement struct {
 	Airport string
 	Moved   marketplace.Instant // when the landing last changed, if that was after Since
 
+	Briefed marketplace.Instant // when a driver was last sent new details of the guest
+
 	WasLanding marketplace.Instant // when the driver was asked; zero if not known, or if no edit to the flight can affect them
 	WasAirport string
 

@@ -15,6 +15,7 @@ const (
 	kindCancelled = "cancelled"
 	kindWithdrawn = "withdrawn"
 	kindMoved     = "landing_moved"
+	kindDetails   = "details_changed"
 	kindPayer     = "payer_changed"
 	kindDigest    = "digest"
 )
@@ -112,6 +113,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	if (a.Stage == Accepted || a.Stage == Confirmed) && !a.Lands.IsZero() && !a.Moved.IsZero() {
 		news(kindMoved, fingerprint(int64(a.Moved), int64(a.Lands), a.Airport), a.Moved)
 	}
+	if a.hasUnseenDetails() {
+		news(kindDetails, int64(a.Briefed), a.Briefed)
+	}
 	if a.hasGuestNews(now) {
 		n := Notice{arose: a.GuestsAt}
 		if a.Stage != Over { // else the stay has begun
@@ -184,7 +188,8 @@ func (n *Notice) stateUntold() State {
 
 // isBacklog reports whether this is news from before the person could be emailed. An open question never is.
 func (n *Notice) isBacklog() bool {
-	if n.Key.Kind == kindMoved || n.Key.Kind == kindGuests || n.Key.Kind == kindLead || n.Key.Kind == kindPayer {
+	switch n.Key.Kind {
+	case kindMoved, kindGuests, kindLead, kindPayer, kindDetails:
 		return n.arose < n.Node.Since.Instant()
 	}
 	return !n.NeedsAnswer() && n.BeforeNode
@@ -216,7 +221,7 @@ func (n Notice) reminder(now marketplace.Instant) []Notice {
 
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
-		n.Key.Kind == kindPayer
+		n.Key.Kind == kindPayer || n.Key.Kind == kindDetails
 	late := n.arose + (n.Due-n.arose)*2/3
 	switch {
 	case n.OfTrust:

@@ -25,6 +25,12 @@ func (a *Agreement) isOpenPickup() bool {
 	return a.Help == marketplace.OfferPickup && (a.Stage == Asked || a.Stage == Confirmed) && !a.Lands.IsZero()
 }
 
+// hasUnseenDetails reports whether a driver who cannot look in Settle may have an old flight number or phone number. News of
+// a moved landing already asks them to check.
+func (a *Agreement) hasUnseenDetails() bool {
+	return a.isOpenPickup() && a.Stage == Confirmed && !a.UsesSettle && a.Briefed > max(a.Since, a.Moved)
+}
+
 // flightWording says what has changed since the driver was asked. That may be nothing, if the flight changed back.
 func (a *Agreement) flightWording() wording {
 	when := ""

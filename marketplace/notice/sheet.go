@@ -164,7 +164,7 @@ var labels = map[marketplace.TaskKind]string{
 	marketplace.TaskAnswerRequest: "Request", marketplace.TaskAnswerPairing: "Request", marketplace.TaskAnswerChange: "Proposed change",
 	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "Flight change",
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
-	kindPayer: "Change of who pays",
+	kindPayer: "Change of who pays", kindDetails: "New flight or contact details",
 }
 
 // Label names the kind of notice.

@@ -46,6 +46,8 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed."},
 	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
 		"Thank you for offering to help."},
+	kindDetails: {"The details for your airport pickup have changed", "We have new details for the person you are picking up. " +
+		"Ask the recruitment lead for their flight number, terminal and phone number."},
 	kindWithdrawn: {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
 }
 

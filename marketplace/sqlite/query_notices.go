@@ -138,7 +138,8 @@ const (
 
 	agreementPairings = `SELECT p.id, p.arrival, p.lead, o.volunteer, o.org, p.guest_org, o.kind, p.at, p.state, p.deadline,
 		p.consent_at > 0, p.called_off > 0, p.ended_by = {side: guest}, max(p.asked_at, p.answered_at, p.called_off), p.asked_at,
-		v.at, v.airport, max(v.lands_since, v.airport_since), ` + turnHours + `
+		v.at, v.airport, max(v.lands_since, v.airport_since), ` + turnHours + `,
+		(SELECT (clock >> 16) / 1000 FROM entry WHERE id = p.asked_entry)
 	FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 	WHERE p.pairing IN (SELECT pairing FROM pairing WHERE id = ?6
@@ -220,7 +221,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		var asked marketplace.Instant
 		var hours int
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &state, &g.Deadline,
-			&consented, &calledOff, &byLead, &g.Since, &asked, &g.Lands, &g.Airport, &g.Moved, &hours)
+			&consented, &calledOff, &byLead, &g.Since, &asked, &g.Lands, &g.Airport, &g.Moved, &hours, &g.Briefed)
 		if err == nil {
 			g.Person, err = a.toBeTold(ctx, g.Person)
 		}

@@ -37,8 +37,9 @@ func (a *asking) fillLatestLanding(ctx context.Context, g *notice.Agreement) err
 	_, err := one(ctx, a, `SELECT v.id, v.at, v.airport, max(v.lands_since, v.airport_since) AS moved
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE b.id = ? AND p.left_on IS NULL AND moved > max(?, b.accepted_at - 1) ORDER BY moved DESC, p.place LIMIT 1`,
-		[]any{g.ID, g.Moved}, &g.Arrival, &g.Lands, &g.Airport, &g.Moved)
+		WHERE b.id = ? AND p.left_on IS NULL AND moved >= b.accepted_at
+		ORDER BY v.at >= ? AND moved >= ? DESC, moved DESC, p.place LIMIT 1`, // someone who has landed must not hide another's news
+		[]any{g.ID, a.now, g.Since}, &g.Arrival, &g.Lands, &g.Airport, &g.Moved)
 	return err
 }
 

@@ -137,7 +137,11 @@ func usualPhone(v View, pairing ID) (string, error) {
 	if given, err := ReadPairingDetails(v.Opened, p.DetailsIn()); err != nil || given.VolunteerPhone != "" {
 		return "", err
 	}
-	contact, err := ContactOf(v, o.Facts.Volunteer)
+	merges, err := MergesOf(v)
+	if err != nil {
+		return "", err
+	}
+	contact, err := ContactOf(v, merges.Kept(o.Facts.Volunteer))
 	if !fitsPack(contact.Phone) {
 		return "", err
 	}

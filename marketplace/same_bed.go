@@ -74,7 +74,7 @@ func (r *Room) SameBedDuties(v View) ([]Draft, error) {
 		for _, b := range r.Bookings { // both guests' leads have a task about that
 			is = subtractRanges(is, joinRanges([]Range{b.Held}))
 		}
-		if t.Kept != r.ID || slices.Equal(was, is) {
+		if t.Kept != r.ID || slices.Equal(was, is) && len(subtractRanges(is, r.blocked())) == 0 {
 			continue
 		}
 		return slices.Concat(r.calendarDrafts(v, subtractRanges(was, is), true), r.calendarDrafts(v, subtractRanges(is, r.blocked()), false),

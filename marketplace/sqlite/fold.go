@@ -258,7 +258,7 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	if f.room != nil {
 		t.dutySources[a.subject] = f.room
 		t.replanAskers(f.room)
-		if len(f.room.Bookings) > 0 {
+		if len(f.room.Bookings) > 0 || !isNew {
 			t.watchLinks(ctx, f.room.ID)
 		}
 		t.watchListedContact(ctx, f.room)

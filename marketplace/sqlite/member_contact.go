@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 var _ marketplace.PeopleIndex = helpIndex{}
@@ -21,7 +22,9 @@ func projectContact(ctx context.Context, t *tx, a *aggregate, e *marketplace.Ent
 	if err == nil && f.Phone == marketplace.SwitchOn { // guests may need the new number
 		err = t.touchWhere(ctx, `SELECT b.room FROM booking b WHERE b.room IN (SELECT room FROM room WHERE `+hostedBy+`)
 				AND +b.state IN ({booking: accepted, confirmed, arrived})
-			UNION SELECT o.offer FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer = ?1 AND p.state = {pairing: accepted}`, f.Person)
+			UNION SELECT o.offer FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer = ?1 AND p.state = {pairing: accepted}
+			UNION SELECT o.offer FROM safety s CROSS JOIN entry merged ON merged.id = s.entry CROSS JOIN offer o
+				WHERE s.list = ?2 AND instr(merged.body, ?1) AND instr(merged.body, o.volunteer)`, f.Person, int(safetyrows.Merges))
 	}
 	if err != nil {
 		return err

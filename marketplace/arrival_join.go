@@ -153,9 +153,18 @@ func (t twin) adoptPlan(v View, gone twin) ([]Draft, error) {
 		return nil, err
 	}
 	for _, x := range gone.Arranged {
-		if !t.ArrangedFor(x.Gap) {
-			drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: t.ID, Step: gapSteps[x.Gap], State: StepNotNeeded, Days: x.Days}})
+		if t.ArrangedFor(x.Gap) {
+			continue
 		}
+		address, err := v.Opened(x.Said)
+		if err != nil {
+			return nil, err
+		}
+		again, err := t.sealAnew(v, &ArrivalStep{Arrival: t.ID, Step: gapSteps[x.Gap], State: StepNotNeeded, Days: x.Days}, address)
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, again...)
 	}
 	for _, o := range gone.offers {
 		for _, p := range o.Pairings {

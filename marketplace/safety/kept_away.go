@@ -137,12 +137,26 @@ func (Guards) KeptAwayDuties(
 			}
 		}
 		ties, err := index.Ties(guests)
+		wanted := func(guest marketplace.ID) bool { return everyone || changed[guest] }
 		for _, s := range d.stops().all {
+			d.followJoins(s, wanted)
 			d.listGuests(index, s, ties)
-			d.sendOrders(index, s, func(guest marketplace.ID) bool { return everyone || changed[guest] })
+			d.sendOrders(index, s, wanted)
 		}
 		return err
 	})
+}
+
+// followJoins protects the record that a guest's record has been merged into.
+func (d *desk) followJoins(s *stop, wanted func(guest marketplace.ID) bool) {
+	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
+		if !wanted(guest) {
+			continue
+		}
+		if a, err := d.Arrival(guest); d.found(err) && !a.JoinedTo.IsZero() && s.guests[a.JoinedTo] == nil {
+			d.addToStop(s, fields{fieldGuests: idLines(a.JoinedTo), fieldSeen: s.guests[guest].String()})
+		}
+	}
 }
 
 func (d *desk) listGuests(index keptaway.Index, s *stop, ties []keptaway.Tie) {

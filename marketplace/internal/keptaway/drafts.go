@@ -36,6 +36,11 @@ func (r *Rule) Limits(v marketplace.View, index Index, drafts []marketplace.Draf
 		about[guest] = []Tie{{Guest: guest}}
 	}
 	delete(about, marketplace.ID{})
+	for _, d := range drafts {
+		if f, ok := d.Fact.(*marketplace.ArrivalJoined); ok && len(about[f.Other]) > 0 { // a merge copies her details
+			about[f.Arrival] = slices.Concat(about[f.Arrival], about[f.Other])
+		}
+	}
 	for i, d := range drafts {
 		mentioned, err := mentions(d, about)
 		if err != nil {

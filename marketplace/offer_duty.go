@@ -28,6 +28,9 @@ func (o *Offer) Duties(v View) ([]Draft, error) {
 	if due, err := o.newNumbersDue(v); err != nil || len(due) > 0 {
 		return due, err
 	}
+	if due, err := o.movedNumbersDue(v); err != nil || len(due) > 0 {
+		return due, err
+	}
 	return o.nodeDue(v)
 }
 

@@ -21,8 +21,35 @@ func (o *Offer) note(p *Pairing, event uint8) Draft {
 func (o *Offer) sealedNote(v View, p *Pairing, field Field, text string) Draft {
 	d := o.note(p, noteDetails)
 	d.Private = o.sealed(p.Facts.GuestOrg, map[Field]string{field: fmt.Sprintf("%-*s", noteWidth, text)})
+	if a, err := v.Arrival(p.Facts.Arrival); err == nil && a.Facts.Org != p.Facts.GuestOrg && field == fieldVolunteerPhone {
+		d.Private.Seal[0].To = append(d.Private.Seal[0].To, Audience{Ring: RingLeads, Org: a.Facts.Org}) // they make her pack now
+	}
 	d.DeleteAfter = DateOf(v.Now()) + PairingKept
 	return d
+}
+
+// movedNumbersDue passes a driver's number to the trust that the guest has moved to since it was given.
+func (o *Offer) movedNumbersDue(v View) (due []Draft, _ error) {
+	for _, p := range o.Pairings {
+		if o.Facts.Kind != OfferPickup || p.State != PairingAccepted || p.NotedAt.IsZero() || !leads(v, p.Facts.GuestOrg) {
+			continue
+		}
+		a, err := v.Arrival(p.Facts.Arrival)
+		if unlessMissing(err) != nil {
+			return nil, err
+		}
+		if err != nil || a.orgSince <= p.NotedAt || a.orgSince > InstantOf(v.Now()) {
+			continue
+		}
+		told, err := ReadPairingDetails(v.Opened, p.DetailsIn())
+		if err != nil {
+			return nil, err
+		}
+		if told.VolunteerPhone != "" {
+			due = append(due, o.sealedNote(v, p, fieldVolunteerPhone, told.VolunteerPhone))
+		}
+	}
+	return due, nil
 }
 
 // PairingDetails is what the two sides of a pairing have told each other, as far as it can be read here.

@@ -137,8 +137,11 @@ func (t *tx) projectGapsOf(ctx context.Context, id marketplace.ID, agreed agreem
 		return t.exec(ctx, "DELETE FROM gap WHERE arrival = "+numberOf, id)
 	}
 	gaps := marketplace.GapsOf(a, agreed.beds, agreed.pickups)
-	if slices.Equal(gaps, existing) {
+	if len(gaps)+len(existing) == 0 {
 		return nil
+	}
+	if slices.Equal(gaps, existing) { // she may have moved to another trust
+		return t.exec(ctx, "UPDATE gap SET org = ?1 WHERE arrival = ?2 AND org <> ?1", a.Facts.Org, row)
 	}
 	t.broken = append(t.broken, newlyBroken(id, existing, gaps)...)
 	if len(existing) > 0 {

@@ -1,0 +1,65 @@
+package sqlite_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Fixed examples of features that meet only in a few of TestBusyWeeks' histories.
+
+func TestSomeoneAppointedWhileStoppedCannotOpenWhatTheyMissed(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	k.hosts()
+	k.stop()
+	k.changeEverything()
+	k.do(k.coordinator, m.ChangeRoles{Person: k.person(k.hana), Org: "RXX", Roles: m.RoleHost | m.RoleLead})
+	k.wantNone("her keys", k.keys(k.hana), newPhone, newFlight, newAddress, newMessage)
+	k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana), Note: "It was a mistake."})
+	k.wantAll("her keys after the stop has ended", k.keys(k.hana), newPhone, newFlight)
+}
+
+func TestAStoppedLeadIsNotShownAnotherStoppedPersonsMatch(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.hosts()
+	k.stop()
+	buddy := k.join("Bo Buddy", m.RoleVolunteer)
+	offer := k.do(buddy, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
+	k.do(k.lead, m.AskVolunteer{Offer: offer, Arrival: k.guest})
+	k.do(k.lead, safety.StopPlacements{Subject: k.person(buddy)})
+	expect.Len(t, sure(safety.ReadAll(t.Context(), k.hana, safety.DisplacedGuests)), 0)
+}
+
+func TestAStopFollowsAGuestIntoAMergedRecord(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.hosts()
+	k.stop()
+	k.do(k.lead, m.CancelBooking{Booking: k.own, Side: m.SideGuest})
+	k.do(k.lead, m.EditPersonal{Arrival: k.guest, Edit: func(p *m.Personal) { p.Phone = newPhone }})
+	k.do(k.lead, m.Arrange{Arrival: k.guest, Gap: m.GapBed, Address: "9 Refuge Row"})
+	first := k.guest
+	k.guest = k.do(k.lead, m.RecordArrival{
+		Facts: m.ArrivalFacts{Group: "nurse", At: m.InstantOf(k.c.now), Nights: 28}, Personal: m.Personal{Given: "Ada", Family: "Twice"},
+	})
+	k.book(k.newHost, k.newRoom)
+	k.do(k.lead, m.SamePerson{Arrival: k.guest, Other: first})
+	k.do(k.lead, m.EditPersonal{Arrival: k.guest, Edit: func(p *m.Personal) { p.Flight = newFlight }})
+	k.wantNone("her keys", k.keys(k.hana), newPhone, newFlight, "Refuge")
+	k.wantAll("the kept record", textIn(sure(k.lead.ArrivalDetail(t.Context(), k.guest))), newPhone, newFlight, "Refuge")
+}
+
+func TestANewTrustGetsAGuestsGapsAndHerDriversNumber(t *testing.T) {
+	k := newKeeping(t, m.RoleVolunteer)
+	newLead := k.add(invite(t, k.coordinator, k.c, t.TempDir(), "Ned Lead", "RTP", m.RoleLead))
+	k.helps(m.OfferPickup)
+	k.do(k.hana, m.GivePhone{Pairing: k.own, Phone: newPhone})
+	k.c.now = k.c.now.Add(time.Minute)
+	k.do(k.coordinator, m.MoveArrival{Arrival: k.guest, Org: "RTP"})
+	needsBed := func(task m.Task) bool { return task.Kind == m.TaskPlaceArrival }
+	expect.Equal(t, slices.ContainsFunc(sure(newLead.Today(t.Context())).Tasks, needsBed), true)
+	expect.Equal(t, sure(newLead.ArrivalDetail(t.Context(), k.guest)).Pairings[0].VolunteerPhone, newPhone)
+}

@@ -260,7 +260,7 @@ func (r *Room) briefsDue(v View) (due []Draft, err error) {
 func (o *Offer) briefsDue(v View) (due []Draft, err error) {
 	now, replacement := InstantOf(v.Now()), v.System().Replacement(o.Facts.Volunteer)
 	for _, p := range o.Pairings {
-		if state := p.StateAt(now); state != PairingAsked && state != PairingAccepted || !leads(v, p.Facts.GuestOrg) {
+		if state := p.StateAt(now); state != PairingAsked && state != PairingAccepted || !p.briefedBy(v) {
 			continue
 		}
 		owed, err := p.brief.owedDevice(v, o.Facts.Volunteer, p.NamesIn(), replacement)
@@ -314,4 +314,14 @@ func (a *Arrival) forVolunteer(v View, note string) (fields map[Field]string, re
 // sealed seals fields to the volunteer and the guest's leads.
 func (o *Offer) sealed(guestOrg string, fields map[Field]string) Private {
 	return Private{Seal: []Seal{{Class: ClassB, To: []Audience{{Ring: RingPerson, Person: o.Facts.Volunteer}, {Ring: RingLeads, Org: guestOrg}}, Fields: fields}}}
+}
+
+// briefedBy reports whether the actor's computer sends the volunteer new details. Once the guest has moved to another
+// trust, only a coordinator can both read them and write to the pairing.
+func (p *Pairing) briefedBy(v View) bool {
+	if own := leads(v, p.Facts.GuestOrg); own || !v.Actor().Roles.Has(RoleCoordinator) {
+		return own
+	}
+	a, err := v.Arrival(p.Facts.Arrival)
+	return err == nil && a.Facts.Org != p.Facts.GuestOrg
 }

@@ -62,4 +62,7 @@ func TestANewTrustGetsAGuestsGapsAndHerDriversNumber(t *testing.T) {
 	needsBed := func(task m.Task) bool { return task.Kind == m.TaskPlaceArrival }
 	expect.Equal(t, slices.ContainsFunc(sure(newLead.Today(t.Context())).Tasks, needsBed), true)
 	expect.Equal(t, sure(newLead.ArrivalDetail(t.Context(), k.guest)).Pairings[0].VolunteerPhone, newPhone)
+
+	k.do(newLead, m.EditPersonal{Arrival: k.guest, Edit: func(p *m.Personal) { p.Flight = newFlight }})
+	k.wantAll("the driver's pages", k.pages(k.hana), newFlight)
 }

@@ -98,8 +98,18 @@ func (d *desk) displacedBy(s *stop) (all []Displaced) {
 
 func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketplace.Ref) Displaced {
 	x.Org = agreedBy
-	if a, err := d.Arrival(x.Guests[0]); d.found(err) {
-		x.Org = a.Facts.Org
+	var ours []marketplace.ID // sharers may now be at different trusts, and each finds a bed for its own
+	for i, guest := range x.Guests {
+		switch a, err := d.Arrival(guest); {
+		case !d.found(err):
+		case d.sys.IsLeadAt(d.me, a.Facts.Org, d.today):
+			x.Org, ours = a.Facts.Org, append(ours, guest)
+		case i == 0:
+			x.Org = a.Facts.Org
+		}
+	}
+	if len(ours) > 0 && !d.isCoordinator() {
+		x.Guests = ours
 	}
 	isTheirLead := func(r reader) bool { return d.sys.IsLeadAt(r.Actor, x.Org, d.today) }
 	_, asker := d.sys.StandingOf(request)

@@ -148,8 +148,9 @@ func (c AskVolunteer) helping(v View, o *Offer, a *Arrival) (*Helping, error) {
 		wanted.Seats = needs.Heads(1)
 	}
 	clearance, err := o.Clearance(v)
+	left := v.System().HasLeft(o.Facts.Volunteer, 0) || v.System().HasLeft(w.Person, 0) // they differ after a merge
 	return &Helping{
-		Offer: o, State: o.StateAt(now), Volunteer: w, HasLeft: v.System().HasLeft(o.Facts.Volunteer, 0), Clearance: clearance,
+		Offer: o, State: o.StateAt(now), Volunteer: w, HasLeft: left, Clearance: clearance,
 		Wanted: &wanted, Day: cmp.Or(c.At, max(a.Facts.At, now)).Date(), Held: w.Accepted(c.Instead),
 	}, err
 }

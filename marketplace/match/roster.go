@@ -138,7 +138,7 @@ func (r *roster) offerByID(id marketplace.ID) *offer {
 		return nil
 	}
 	o := &offer{Offer: folded, by: r.volunteer(folded.Facts.Volunteer), state: folded.StateAt(r.now)}
-	if r.System().HasLeft(o.Facts.Volunteer, 0) || r.isConfidential(folded) {
+	if sys := r.System(); sys.HasLeft(o.Facts.Volunteer, 0) || sys.HasLeft(o.by.Person, 0) || r.isConfidential(folded) {
 		o.state = marketplace.OfferClosed
 	}
 	o.clearance, err = folded.Clearance(r.View)

@@ -203,6 +203,11 @@ func (d *desk) sendOrders(index keptaway.Index, s *stop, wanted func(guest marke
 func (d *desk) sendOrder(index keptaway.Index, s *stop, guest marketplace.ID) (receipts []string) {
 	ties, err := index.Ties(ids(guest))
 	d.found(err)
+	if a, err := d.Arrival(guest); d.found(err) && max(a.LandsSince, a.AirportSince) >= s.since {
+		for i := range ties {
+			ties[i].MovedIn = false // a host's plan shows the landing even after the stay has begun
+		}
+	}
 	o := d.orderOf(s, guest)
 	content := fields{
 		fieldAct: actOrder, fieldGuests: idLines(guest), fieldHidden: idLines(slices.SortedFunc(slices.Values(o.People), compareIDs)...),

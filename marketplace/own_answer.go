@@ -73,11 +73,11 @@ func (r *Room) AwaitsOwnAnswer(v View, b *Booking) (bool, error) {
 
 // acceptInPerson records the host's own agreement to a booking that a lead accepted, and sends the address.
 func (r *Room) acceptInPerson(v View, b *Booking) ([]Draft, error) {
-	org, _, err := r.addressDue(v, b)
+	moved, _, err := r.addressDue(v, b)
 	if err != nil {
 		return nil, err
 	}
-	d, err := r.wayInDraft(v, b, org)
+	d, err := r.wayInDraft(v, b, moved)
 	return []Draft{d}, err
 }
 

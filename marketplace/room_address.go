@@ -202,7 +202,7 @@ func (r *Room) address(v View) (string, error) {
 func (r *Room) wayInDue(v View) ([]Draft, error) {
 	var due []Draft
 	for _, b := range r.Bookings {
-		org, resend, err := r.addressDue(v, b)
+		moved, resend, err := r.addressDue(v, b)
 		if err != nil {
 			return nil, err
 		}
@@ -214,7 +214,7 @@ func (r *Room) wayInDue(v View) ([]Draft, error) {
 		} else if withheld {
 			continue
 		}
-		d, err := r.wayInDraft(v, b, org)
+		d, err := r.wayInDraft(v, b, moved)
 		if err != nil {
 			return nil, err
 		}
@@ -226,43 +226,45 @@ func (r *Room) wayInDue(v View) ([]Draft, error) {
 	return due, nil
 }
 
-// wayInDraft seals the details that this device has to the leads who booked, and to those of org, where the guest now works.
-func (r *Room) wayInDraft(v View, b *Booking, org string) (Draft, error) {
+// wayInDraft seals the details that this device has to the leads who booked, and to the trusts that guests have moved to.
+func (r *Room) wayInDraft(v View, b *Booking, moved []string) (Draft, error) {
 	private, err := r.wayIn(v, b.Facts.GuestOrg)
-	if len(private.Seal) > 0 && org != b.Facts.GuestOrg {
-		private.Seal[0].To = append(private.Seal[0].To, Audience{Ring: RingLeads, Org: org})
+	for i := 0; i < len(moved) && len(private.Seal) > 0; i++ {
+		private.Seal[0].To = append(private.Seal[0].To, Audience{Ring: RingLeads, Org: moved[i]})
 	}
 	return Draft{
 		Subject: r.ID, Fact: &BookingWayIn{Booking: b.ID}, Private: private, DeleteAfter: min(b.Facts.Dates.To+BookingKept, MaxDate),
 	}, err
 }
 
-// addressDue reports whether this device has an address that the leads of org, where the guest now works, lack.
-func (r *Room) addressDue(v View, b *Booking) (org string, due bool, err error) {
-	org, now := b.Facts.GuestOrg, InstantOf(v.Now())
+// addressDue reports whether this device has an address that a guest's leads lack. moved is their new trusts.
+func (r *Room) addressDue(v View, b *Booking) (moved []string, due bool, err error) {
+	now := InstantOf(v.Now())
 	if r.Facts.Home.IsZero() || !b.promised() || b.Dates.To <= now.Date() || !r.MayChange(v.System(), v.Actor(), now.Date()) {
-		return org, false, nil
+		return moved, false, nil
 	}
 	address, err := r.address(v)
 	if address == "" {
-		return org, false, err
+		return moved, false, err
 	}
 	h, err := v.Home(r.Facts.Home)
 	if err != nil {
-		return org, false, err
+		return moved, false, err
 	}
 	since, sentAt := max(h.Said, r.HomeSince), max(b.AcceptedAt, b.ConsentAt, b.WayInAt)
 	changed := since == sentAt && (SubjectOf(h.Last) != h.ID || !r.HomeSince.IsZero()) // perhaps later in the same second
-	if a, err := v.Arrival(b.Guests()[0]); err == nil && a.Facts.Org != org {
-		org, since, changed = a.Facts.Org, max(since, a.orgSince), true
+	for _, guest := range b.Guests() {
+		if a, err := v.Arrival(guest); err == nil && a.Facts.Org != b.Facts.GuestOrg {
+			moved, since, changed = append(moved, a.Facts.Org), max(since, a.orgSince), true
+		}
 	}
 	if min(since, now) > sentAt || changed && b.WayIn.IsZero() {
-		return org, true, nil
+		return moved, true, nil
 	}
 	if due, err = b.sentWithoutAddress(v); !due && err == nil {
 		due, err = r.hasNewNumber(v, b, sentAt)
 	}
-	return org, due, err
+	return moved, due, err
 }
 
 // sentWithoutAddress notices an acceptance on a computer that did not have the address yet.

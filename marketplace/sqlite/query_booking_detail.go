@@ -110,11 +110,15 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 	if a.me.Person.IsZero() {
 		return nil
 	}
-	now, _, err := plannedArrival(ctx, a, d.Arrival) // the guest may have moved to another trust
-	if err != nil {
-		return err
+	leadsOne := guest
+	for _, id := range b.Guests() { // any of them may have moved to another trust
+		now, _, err := plannedArrival(ctx, a, id)
+		if err != nil {
+			return err
+		}
+		leadsOne = leadsOne || a.actsFor(now.Facts.Org)
 	}
-	if (guest || a.actsFor(now.Facts.Org)) && !b.ConfirmedAt.IsZero() {
+	if leadsOne && !b.ConfirmedAt.IsZero() {
 		shared, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted, b.WayIn})
 		if err != nil {
 			return err

@@ -66,3 +66,11 @@ func TestANewTrustGetsAGuestsGapsAndHerDriversNumber(t *testing.T) {
 	k.do(newLead, m.EditPersonal{Arrival: k.guest, Edit: func(p *m.Personal) { p.Flight = newFlight }})
 	k.wantAll("the driver's pages", k.pages(k.hana), newFlight)
 }
+
+func TestAFormerLeadStillSendsHerOwnNumberToGuests(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.do(k.hana, m.SetContact{Phone: new(newPhone)})
+	k.do(k.coordinator, m.ChangeRoles{Person: k.person(k.hana), Org: "RXX", Roles: m.RoleHost})
+	k.hosts()
+	expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), k.own)).Phone, newPhone)
+}

@@ -100,7 +100,7 @@ func (m *mask) writeTables(ctx context.Context, q querier, hidden []marketplace.
 		{"booking_person", "booking", "SELECT booking FROM main.booking WHERE id IN (" + agreements + ")"},
 		{"message", "booking", agreements},
 		{"pairing", "id", agreements},
-		{"gap", "arrival", guestRows},
+		{"gap", "ifnull(about, '') NOT IN (" + agreements + ") AND arrival", guestRows}, // a sharer's may name her booking
 		{"call", "arrival", guestRows},
 		{"arrival_move", "arrival", guestRows},
 		{"replaced", "record", guestRows},

@@ -104,6 +104,11 @@ func isStaff(a marketplace.Actor) bool {
 	return a.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 }
 
+// wasStaff matters because a former lead still sees the requests that they made.
+func wasStaff(p *marketplace.Person) bool {
+	return slices.ContainsFunc(p.Terms, func(t marketplace.Term) bool { return isStaff(marketplace.Actor{Roles: t.Roles}) })
+}
+
 // NeededBy returns the computers that cannot read the stop but must apply the order. Each one is another place where the
 // stop could be found, so the people's own computers are left out until there is something to hide or refuse there.
 func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties []Tie, changed bool) []marketplace.DeviceID {
@@ -118,7 +123,7 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 	}
 	return computersOf(sys, func(a marketplace.Actor) bool {
 		if o.Keeps(a) {
-			return mayGrow || changed && (getsNews || isStaff(a))
+			return mayGrow || changed && (getsNews || isStaff(a) || wasStaff(sys.Persons[a.Person]))
 		}
 		writesToLeads := slices.ContainsFunc(ties, func(t Tie) bool { return t.Person == a.Person && t.Open })
 		return !isStaff(a) && (slices.Contains(nodes, a.Device) || holdsLeadsKey && writesToLeads)

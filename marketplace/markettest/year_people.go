@@ -140,7 +140,7 @@ func (y *year) lead(c *colleague, affairs marketplace.Affairs) {
 	r, now := c.d.replica(), y.Instant()
 	for _, id := range sorted(r.arrivals) {
 		a := r.arrivals[id]
-		if a == nil || !slices.Contains(affairs.Orgs, a.Facts.Org) {
+		if a == nil || !slices.Contains(affairs.Orgs, a.Facts.Org) || y.isKeptFrom(c, id) {
 			continue
 		}
 		asked := false

@@ -69,6 +69,17 @@ func (y *year) checkStopsKnown() {
 	}
 }
 
+// isKeptFrom reports whether a lead leaves a guest to the others, because of a stop as her host or volunteer.
+func (y *year) isKeptFrom(c *colleague, guest marketplace.ID) bool {
+	for _, s := range y.stops {
+		if s.about == c && c.d.store != nil && !y.heldAny(y.nextOf(c), s.resumed...) {
+			return slices.ContainsFunc(sorted(y.shared.stays[guest]), func(id marketplace.ID) bool { return y.hostOf(id) == c }) ||
+				len(y.helpWhere(func(h help) bool { return h.by == c && h.Facts.Arrival == guest })) > 0
+		}
+	}
+	return false
+}
+
 // checkDisplaced checks that a lead is shown each of their guests who has a bed with someone who is stopped.
 func (y *year) checkDisplaced(c *colleague, affairs marketplace.Affairs, stopped []*colleague, shown []safety.Displaced) {
 	r := c.d.replica()
@@ -76,7 +87,7 @@ func (y *year) checkDisplaced(c *colleague, affairs marketplace.Affairs, stopped
 		for _, id := range sorted(r.stays[n.id]) {
 			b, host := r.stays[n.id][id], y.hosts[r.bookings[id]]
 			if !b.StateAt(y.Instant()).In(marketplace.StateConfirmed, marketplace.StateArrived) || b.Dates.To <= y.Today() ||
-				!slices.Contains(stopped, host) || !slices.Contains(affairs.Orgs, r.arrivals[n.id].Facts.Org) {
+				!slices.Contains(stopped, host) || !slices.Contains(affairs.Orgs, r.arrivals[n.id].Facts.Org) || y.isKeptFrom(c, n.id) {
 				continue
 			}
 			told := slices.ContainsFunc(shown, func(x safety.Displaced) bool { return x.Booking != nil && x.Booking.ID == id })

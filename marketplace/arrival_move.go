@@ -5,8 +5,8 @@ import "slices"
 // MoveArrival moves an arrival's record to another organisation, whose leads can then read it. A coordinator's move is
 // immediate. A lead's is a request that the next coordinator's computer carries out: see [ArrivalMoveAsked].
 //
-// Bookings and matches continue under the organisation that made them. Answers and private steps stay with its leads
-// until the person agrees: see [PassOnJourney].
+// Matches continue under the organisation that made them, and so do bookings until they are taken over: see
+// [Booking.TakeOverWay]. Answers and private steps stay with its leads until the person agrees: see [PassOnJourney].
 type MoveArrival struct {
 	Arrival ID
 	Org     string // the present one withdraws a request

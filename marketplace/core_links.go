@@ -21,6 +21,9 @@ func (f *MovePlanned) valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && !f.Instead.IsZero()
 }
 
+// maxRanges bounds the ranges of one entry, which holds at most 64 KiB.
+const maxRanges = 2000
+
 // BedShared says that two listings are for one bed. The newest one about a pair counts.
 type BedShared struct {
 	Kept    ID      `cbor:"1,keyasint"`

@@ -72,7 +72,7 @@ func (p *Placement) readTwins(v View) error {
 	for _, t := range twins {
 		p.twinNights = joinRanges(append(p.twinNights, t.booked...))
 	}
-	if own, ok := p.Room.BookingByID(p.booking); ok && len(twins) > 0 { // a stay can always be shortened
+	if own, ok := p.Room.BookingByID(p.booking); ok && own.Dates != p.Nights { // a stay can always be shortened
 		p.twinNights = subtractRanges(p.twinNights, joinRanges([]Range{own.Held}))
 	}
 	return err

@@ -1,8 +1,48 @@
 package marketplace_test
 
-import m "settle.example/settle/marketplace"
+import (
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/safety"
+)
+
+// changesTrust moves the guest, and returns her new lead.
+func (s *refusal) changesTrust() *markettest.Device {
+	lead := s.Join("Ned Lead", "RTP", m.RoleLead)
+	s.do(s.Founder, m.MoveArrival{Arrival: s.arrival, Org: "RTP"})
+	return lead
+}
 
 var moveRefusals = refusals{
+	"made this booking": func(s *refusal) {
+		s.no(s.changesTrust(), m.ProposeChange{Booking: s.booking, Week: 9000}).by(s.lead)
+	},
+	"since their new trust asked to take it over": func(s *refusal) {
+		lead := s.changesTrust()
+		ask := m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.arrival}, Dates: s.dates, Instead: s.booking}
+		request := lead.Do(ask).Began[0]
+		ask.Dates.To--
+		s.do(s.lead, m.ProposeChange{Booking: s.booking, Dates: ask.Dates}).do(s.host, m.AnswerChange{Booking: s.booking, Agree: true}).
+			no(s.host, m.AcceptBooking{Booking: request}).do(s.host, m.DeclineBooking{Booking: request, Reason: m.ReasonOther}).may(lead, ask)
+	},
+	"The booking that this one replaces": func(s *refusal) {
+		next := s.lead.Do(m.RequestBooking{Room: s.host.Room(), Arrivals: []m.ID{s.arrival}, Dates: s.dates, Instead: s.booking}).Began[0]
+		s.do(s.host, m.AcceptBooking{Booking: next}).no(s.lead, m.ConfirmBooking{Booking: next}).way()
+	},
+	"This bed has 2 listings": func(s *refusal) {
+		kept, longer := s.host.Room(), m.Range{From: s.dates.From, To: s.dates.To + 7}
+		s.do(s.host, membermerge.KeepListing{Keep: kept, Other: s.room})
+		s.lead.Booked(s.host, kept, s.other, m.Range{From: longer.To, To: longer.To + 28})
+		s.no(s.lead, m.ProposeChange{Booking: s.booking, Dates: m.Range{From: longer.From, To: longer.To + 1}}).
+			may(s.lead, m.ProposeChange{Booking: s.booking, Dates: longer})
+	},
+	"This person is not available": func(s *refusal) {
+		name := func(d *markettest.Device) m.Command {
+			return m.NameTeam{Arrival: s.other, Role: m.TeamPastoral, Person: d.Person}
+		}
+		s.do(s.lead, safety.StopPlacements{Subject: s.driver.Person}).no(s.lead, name(s.driver)).may(s.lead, name(s.lead))
+	},
 	"is already at": func(s *refusal) {
 		s.no(s.lead, m.MoveArrival{Arrival: s.other, Org: "RXX"}).may(s.lead, m.MoveArrival{Arrival: s.other, Org: "RTP"})
 	},

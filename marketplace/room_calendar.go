@@ -169,9 +169,6 @@ func (r *Room) blocked() []Range {
 	return blocked
 }
 
-// maxRanges bounds the ranges of one entry, which holds at most 64 KiB.
-const maxRanges = 2000
-
 func checkRanges(ranges []Range) error {
 	if len(ranges) == 0 {
 		return Errorf(Invalid, "Select the nights first.").On("dates")

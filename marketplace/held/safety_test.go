@@ -77,6 +77,9 @@ func TestErasingAGuestErasesTheAnswersEverywhereAndKeepsTheIncident(t *testing.T
 	w := newWorld(t)
 	w.guestFeelsUnsafe()
 	w.hostAnswers()
+	before, err := held.Read(t.Context(), w.coordinator, w.ref, w.guest)
+	expect.NoError(t, err)
+	w.do(w.lead, safety.CloseIncident{Incident: before.Incidents[0].ID, Outcome: "She has moved."})
 	w.do(w.lead, m.EraseSubject{Subject: w.guest})
 	for i, s := range w.all {
 		f, err := safety.Read(t.Context(), s, safety.FeedbackOn, w.booking)

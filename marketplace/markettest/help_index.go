@@ -111,6 +111,10 @@ func (x helpIndex) Addresses(host marketplace.ID) (all []marketplace.AddressEntr
 	return all, nil
 }
 
+func (x helpIndex) Links(kind string, record marketplace.ID) ([]*marketplace.Entry, error) {
+	return x.statementsAbout(record, kind)
+}
+
 func (x helpIndex) statementsAbout(person marketplace.ID, kind string) (all []*marketplace.Entry, _ error) {
 	for _, id := range x.r.described[person] {
 		if len(x.r.verdicts[id]) == 0 && x.r.entries[id][0].Kind == kind {

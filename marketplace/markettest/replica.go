@@ -169,11 +169,17 @@ func (r *replica) fold(id marketplace.ID) {
 	case marketplace.AggregateStatement:
 		_, r.verdicts[id] = marketplace.FoldStatement(r.sys, entries)
 		r.indexSafety(entries[0], len(r.verdicts[id]) == 0)
-		if f, ok := entries[0].Fact.(*marketplace.MemberContact); ok {
+		switch f := entries[0].Fact.(type) {
+		case *marketplace.MemberContact:
 			listUnder(r.described, f.Person, id)
-		}
-		if f, ok := entries[0].Fact.(*marketplace.VolunteerDescribed); ok {
+		case *marketplace.VolunteerDescribed:
 			listUnder(r.described, f.Person, id)
+		case *marketplace.MovePlanned:
+			listUnder(r.described, f.Booking, id)
+			listUnder(r.described, f.Instead, id)
+		case *marketplace.BedShared:
+			listUnder(r.described, f.Kept, id)
+			listUnder(r.described, f.Other, id)
 		}
 	case marketplace.AggregateOffer:
 		r.offers[id], r.verdicts[id] = marketplace.FoldOffer(r.sys, entries)

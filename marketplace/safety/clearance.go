@@ -1,8 +1,6 @@
 package safety
 
 import (
-	"slices"
-
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -76,19 +74,6 @@ func (d *desk) stopsMayBeAhead() bool {
 // StopsAwaited warns a lead whose computer joined after a stop, until another lead's computer has passed it on.
 const StopsAwaited = "This computer does not yet know which rooms and volunteers are unavailable. " +
 	"Check with a coordinator before you confirm a booking or ask a volunteer."
-
-// Avoided returns, by host or room, the guests who must not be proposed there again even after a stop has ended.
-func (Guards) Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error) {
-	return withDesk(v, func(d *desk) (map[marketplace.ID][]marketplace.ID, error) {
-		avoided := map[marketplace.ID][]marketplace.ID{}
-		for _, x := range d.incidents() {
-			if place := x.place(); x.kind == KindSafety && !x.reporterOnly && !place.IsZero() {
-				avoided[place] = slices.Concat(avoided[place], x.guests)
-			}
-		}
-		return avoided, nil
-	})
-}
 
 // StoppedRooms selects the rooms that are stopped. It is nil if there are no stops.
 func (Guards) StoppedRooms(v marketplace.View) (*safetyrows.RoomFilter, error) {

@@ -57,6 +57,7 @@ const (
 	actClose  = "close"
 	actReopen = "reopen"
 	actHide   = "hide"
+	actAvoid  = "avoid" // for a guest's new trust
 
 	actCover  = "cover" // begins or widens a stop
 	actOrder  = "order"

@@ -121,12 +121,14 @@ func (Guards) KeptAwayDuties(
 	v marketplace.View, index keptaway.Index, changes *safetyrows.Changes, changed map[marketplace.ID]bool,
 ) ([]marketplace.Draft, error) {
 	everyone := changes.Members || slices.ContainsFunc(changes.Lists, func(k safetyrows.Key) bool {
-		return k.List == safetyrows.Stops || k.List == safetyrows.Merges
+		return k.List == safetyrows.Stops || k.List == safetyrows.Merges || k.List == safetyrows.Incidents
 	})
 	if !isStaff(v.Actor()) || !everyone && len(changed) == 0 {
 		return nil, nil
 	}
 	return decide(v, func(d *desk) (err error) {
+		wanted := func(guest marketplace.ID) bool { return everyone || changed[guest] }
+		d.warnNewTrusts(wanted)
 		if len(d.stops().all) == 0 {
 			return nil
 		}
@@ -137,7 +139,6 @@ func (Guards) KeptAwayDuties(
 			}
 		}
 		ties, err := index.Ties(guests)
-		wanted := func(guest marketplace.ID) bool { return everyone || changed[guest] }
 		for _, s := range d.stops().all {
 			d.followJoins(s, wanted)
 			d.listGuests(index, s, ties)

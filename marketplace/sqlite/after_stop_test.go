@@ -168,3 +168,21 @@ func TestAReplacedDataFileIsDeletedAfterAnErasureOr30Days(t *testing.T) {
 	do(t, s, m.EraseSubject{Subject: arrival(t, s, c, "RA2")})
 	expect.Equal(t, left(), []string{afterErasure})
 }
+
+func TestANewTrustKnowsWhichHostToAvoid(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	k.hosts()
+	k.movesIn()
+	k.do(k.lead, safety.RecordChoice{Booking: k.own, Agreed: true})
+	k.do(k.lead, safety.Answers{Booking: k.own, From: m.SideGuest, Safe: m.WishNo, Going: safety.GoingBadly})
+	k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana)})
+	early := invite(t, k.coordinator, k.c, t.TempDir(), "Ned Lead", "RTK", m.RoleLead)
+	k.do(k.coordinator, m.MoveArrival{Arrival: k.guest, Org: "RTK"})
+	late := invite(t, k.coordinator, k.c, t.TempDir(), "Nia Lead", "RTK", m.RoleLead)
+	for _, lead := range []*sqlite.Store{early, late} {
+		even(t, k.coordinator, lead)
+		avoided := sure(safety.ReadAll(t.Context(), lead, safety.Guards{}.Avoided))
+		expect.Equal(t, avoided, map[m.ID][]m.ID{k.person(k.hana): {k.guest}})
+		k.wantNone("the new lead's pages", k.pages(lead), "Safety incident")
+	}
+}

@@ -105,7 +105,8 @@ func TestANewTrustTakesOverTheRestOfAStay(t *testing.T) {
 		p.do(p.founder, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
 		expect.Len(t, p.logged("move"), 1)
 		even(t, p.founder, ned)
-		p.refuses(ned, m.ProposeChange{Booking: p.booking, Week: 9000}, "continue the booking with your trust")
+		_, err := ned.Do(t.Context(), m.ProposeChange{Booking: p.booking, Week: 9000})
+		expect.Contains(t, err.Error(), "continue the booking with your trust")
 		ways := p.reads(ned, "take over the booking")
 		next := do(t, ned, ways[len(ways)-1].Do).Began[0]
 		evenAll(t, p.founder, ned, p.host)

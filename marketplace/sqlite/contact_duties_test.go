@@ -57,7 +57,8 @@ var contactDetailsOnce = map[string]func(*plan){
 			p.equal(p.stay(p.lead).Phone, "07700 900322")
 		}
 		p.listContact(m.ContactChange{Phone: new("01632 960111")})
-		p.equal(p.stay(p.host).Phone, "07700 900322") // the one that the lead has
+		p.equal(p.stay(p.host).Phone, "01632 960111")
+		p.equal(p.stay(p.lead).Phone, "01632 960111")
 	},
 	"a driver's number goes into the pack, unless they leave it out": func(p *plan) {
 		p.do(p.host, m.SetContact{Phone: new("07700 900321")})

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/sync/oplog"
 )
 
 var _ keptaway.Index = helpIndex{}
@@ -66,3 +67,5 @@ func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error
 	err = add(keptaway.Tie{}, "aggregate = "+numberOf, guest)
 	return all, err
 }
+
+func (helpIndex) Encode(f marketplace.Fact) ([]byte, error) { return oplog.Marshal(f) }

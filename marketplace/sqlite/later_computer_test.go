@@ -202,7 +202,7 @@ func TestAHostAndTheLeadSeeTheSameNumber(t *testing.T) {
 	carry(t, w.lead, w.first)
 	even(t, w.lead, w.next)
 	for _, s := range []*sqlite.Store{w.lead, w.first, w.next} {
-		expect.Equal(t, sure(s.BookingDetail(t.Context(), w.booking)).Phone, "07700 900456") // she replaced the one that was sent
+		expect.Equal(t, sure(s.BookingDetail(t.Context(), w.booking)).Phone, "01632 960777") // the room has its own number
 		expect.Equal(t, sure(s.BookingDetail(t.Context(), later)).Phone, "01632 960777")
 	}
 }

@@ -33,7 +33,7 @@ func TestAGuestWhoIsBeingMovedIsNotAskedToGiveUpEitherRoom(t *testing.T) {
 	l.rows.Gaps = []taskrows.Gap{{Gap: marketplace.Gap{Kind: marketplace.GapDouble}, Landing: ada, Org: "RXX"}}
 	twoBeds := today.Query{Kind: marketplace.TaskTwoBeds}
 	expect.Equal(t, l.agenda(twoBeds).TotalTasks, 1)
-	l.rows.Safety.Displaced = []safety.Displaced{{Guests: []marketplace.ID{ada.Arrival}, Booking: &marketplace.Booking{}}}
+	l.rows.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []marketplace.ID{ada.Arrival}, Booking: &marketplace.Booking{}}}
 	expect.Equal(t, l.agenda(twoBeds).TotalTasks, 0)
 	expect.Equal(t, l.agenda(today.Query{Urgent: true}).TotalTasks, 1)
 }
@@ -50,8 +50,8 @@ func TestAGuestWhoHasArrivedIsMovedToTheConfirmedRoom(t *testing.T) {
 	l := newLead()
 	ada := l.lands("Ada", at(-5, 12))
 	old, next := &marketplace.Booking{ID: marketplace.ID{8}}, marketplace.ID{9}
-	old.ArrivedOn = at(-5, 12).Date()
-	l.rows.Safety.Displaced = []safety.Displaced{{Guests: []marketplace.ID{ada.Arrival}, Booking: old, Room: &marketplace.Room{}}}
+	old.ArrivedOn, old.Facts.GuestOrg = at(-5, 12).Date(), "RXX"
+	l.rows.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []marketplace.ID{ada.Arrival}, Booking: old, Room: &marketplace.Room{}}}
 	l.rows.Rehousing = map[marketplace.ID]taskrows.Rehousing{old.ID: {Confirmed: next}}
 	expect.Equal(t, l.agenda(today.Query{Summary: true}).First[0].Ways(), []marketplace.Way{
 		{Label: "Record move", Do: marketplace.MoveBooking{Booking: old.ID, To: next}, Open: true},

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/sync/oplog"
 )
 
 // Limit is what the rule means for one draft. The zero value changes nothing.
@@ -42,7 +41,7 @@ func (r *Rule) Limits(v marketplace.View, index Index, drafts []marketplace.Draf
 		}
 	}
 	for i, d := range drafts {
-		mentioned, err := mentions(d, about)
+		mentioned, err := mentions(d, index, about)
 		if err != nil {
 			return nil, err
 		}
@@ -83,11 +82,11 @@ func (l *Limit) add(v marketplace.View, d marketplace.Draft, o Order) {
 }
 
 // mentions returns the ties whose IDs are in a draft's subject, fact or sealed fields.
-func mentions(d marketplace.Draft, about map[marketplace.ID][]Tie) (found []Tie, _ error) {
+func mentions(d marketplace.Draft, index Index, about map[marketplace.ID][]Tie) (found []Tie, _ error) {
 	if note, ok := d.Fact.(*marketplace.LeadsNoted); len(about) == 0 || ok && note.Topic == marketplace.NoteStop {
 		return nil, nil // a lead who missed a stop might place a guest with that person
 	}
-	body, err := oplog.Marshal(d.Fact)
+	body, err := index.Encode(d.Fact)
 	for body = append(body, d.Subject[:]...); len(body) >= len(marketplace.ID{}); body = body[1:] {
 		found = append(found, about[marketplace.ID(body)]...)
 	}

@@ -73,6 +73,8 @@ type Index interface {
 	TiedGuests(safetyrows.RoomFilter) ([]marketplace.ID, error)
 	// Changes returns the entries of a guest's record, bookings and pairings.
 	Changes(guest marketplace.ID) ([]Change, error)
+	// Encode returns a fact as it would be stored.
+	Encode(marketplace.Fact) ([]byte, error)
 }
 
 // Hides reports whether a change is kept off the pages and emails of the people who are kept away.

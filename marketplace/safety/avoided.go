@@ -1,0 +1,74 @@
+package safety
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// An incident stays with the trust that recorded it. If its guest changes trust, her new leads get a note under the same
+// ID that says only whom she must not be placed with. It has no report, so no version lists it as an incident.
+
+// Avoided returns, by host or room, the guests who must not be proposed there again even after a stop has ended.
+func (Guards) Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error) {
+	return withDesk(v, func(d *desk) (map[marketplace.ID][]marketplace.ID, error) {
+		type key struct{ day marketplace.Date } // notes expire
+		return cached(d, key{d.today}, d.avoided), nil
+	})
+}
+
+func (d *desk) avoided() map[marketplace.ID][]marketplace.ID {
+	avoided, read := map[marketplace.ID][]marketplace.ID{}, map[marketplace.ID]bool{}
+	for _, x := range d.incidents() {
+		if read[x.id] = !x.reporterOnly; x.rulesOutPlace() {
+			avoided[x.place()] = with(avoided[x.place()], x.guests...)
+		}
+	}
+	for _, t := range d.threads(marketplace.NoteIncident, marketplace.ID{}) {
+		if read[t.id] || !d.actsFor(d.me, t.org) {
+			continue
+		}
+		for _, note := range d.opened(t) {
+			if place := d.merges().Kept(note.fields.id(fieldPerson)); note.fields[fieldAct] == actAvoid && place != d.me.Person {
+				avoided[place] = with(avoided[place], note.ids(fieldGuests)...)
+			}
+		}
+	}
+	return avoided
+}
+
+func (x *incident) rulesOutPlace() bool {
+	return x.kind == KindSafety && !x.reporterOnly && !x.place().IsZero()
+}
+
+// warnNewTrusts is a coordinator's duty, because only they can write for another trust.
+func (d *desk) warnNewTrusts(wanted func(guest marketplace.ID) bool) {
+	if !d.isCoordinator() {
+		return
+	}
+	for _, x := range d.incidents() {
+		for _, guest := range x.guests {
+			if !x.rulesOutPlace() || !wanted(guest) {
+				continue
+			}
+			if a, err := d.Arrival(guest); d.found(err) && a.Facts.Org != x.thread.org {
+				d.warnTrust(x, guest, a.Facts.Org)
+			}
+		}
+	}
+}
+
+func (d *desk) warnTrust(x *incident, guest marketplace.ID, org string) {
+	for _, t := range d.threads(marketplace.NoteIncident, x.id) {
+		if t.org != org {
+			continue
+		}
+		notes := slices.DeleteFunc(d.opened(t), func(e *event) bool { return e.fields.id(fieldGuests) != guest })
+		if len(notes) > 0 {
+			d.copyForNewReaders(t, notes[:1], x.hidden)
+			return
+		}
+	}
+	d.add(&thread{id: x.id, topic: marketplace.NoteIncident, org: org}, x.keptUntil(), x.hidden,
+		fields{fieldAct: actAvoid, fieldPerson: idLines(x.place()), fieldGuests: idLines(guest)})
+}

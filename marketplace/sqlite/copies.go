@@ -1,10 +1,13 @@
 package sqlite
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
+
+	"settle.example/settle/marketplace"
 )
 
 // A copy from before an update, and a data file that a restore or a new join replaced, hold personal details. Each is
@@ -49,12 +52,24 @@ func (s *Store) expireCopies() {
 	}
 }
 
+// discardCopiesOf is called for each erased entry. Settle tidies statements away by itself, such as a stop that has
+// ended. That must not cost anyone a replaced file, which may be the only copy of some work.
+func (t *tx) discardCopiesOf(ctx context.Context, row int64, erased time.Time) error {
+	if t.s.copyExpires.Load() == 0 {
+		return nil
+	}
+	tidied, err := one(ctx, t, "SELECT 1 FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate WHERE e.id = ? AND g.kind = ?",
+		[]any{row, marketplace.AggregateStatement}, nil)
+	if tidied || err != nil {
+		erased = time.Time{}
+	}
+	t.s.discardCopies(erased)
+	return err
+}
+
 // discardCopies deletes the copies, which may contain details that were erased at a time. A replaced file outlasts earlier
 // erasures, because its successor receives them all again while it catches up.
 func (s *Store) discardCopies(erased time.Time) {
-	if s.copyExpires.Load() == 0 {
-		return
-	}
 	expired := time.Now().Add(-copyKept)
 	for path := range s.copies() {
 		_, stamp, _ := strings.Cut(filepath.Base(path), asideMark)

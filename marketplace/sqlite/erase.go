@@ -37,7 +37,9 @@ func (t *tx) erase(ctx context.Context, e *marketplace.Erasure, at time.Time) er
 			return err
 		}
 		t.anyErased = nil
-		t.s.discardCopies(at)
+		if err := t.discardCopiesOf(ctx, row, at); err != nil {
+			return err
+		}
 		if err := t.erasePart(ctx, row); err != nil {
 			return err
 		}

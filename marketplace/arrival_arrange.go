@@ -90,6 +90,21 @@ func (a *Arrival) ArrangedAddresses(open func(Ref) (map[Field]string, error)) (a
 	return all, nil
 }
 
+// addressesFor seals those addresses again, for the trust that the arrival is moving to.
+func (a *Arrival) addressesFor(v View, org string) (drafts []Draft, _ error) {
+	addresses, err := a.ArrangedAddresses(v.Opened)
+	moved, today := *a, DateOf(v.Now())
+	moved.Facts.Org = org
+	for _, x := range a.Arranged {
+		if address := addresses[x.Said]; address != "" && x.Days.To >= today {
+			again := &ArrivalStep{Arrival: a.ID, Step: gapSteps[x.Gap], State: StepNotNeeded, Days: x.Days}
+			drafts = append(drafts, moved.journeyDraft(v.System(), today, again, map[Field]string{FieldAddress: address}),
+				Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
+		}
+	}
+	return drafts, err
+}
+
 // Undo implements [Undoable].
 func (c Arrange) Undo(r Receipt) (Command, bool) {
 	return Unarrange{Arrival: c.Arrival, Gap: c.Gap, Said: r.Refs[0]}, true

@@ -72,7 +72,11 @@ func (c ImportArrival) record(v View, id ID) ([]Draft, error) {
 		return nil, err
 	}
 	if facts.Org != a.Facts.Org {
-		drafts = append(drafts, a.releaseTeam(v.System(), facts.Org, DateOf(v.Now()), c.Journey)...)
+		addresses, err := a.addressesFor(v, facts.Org)
+		if err != nil {
+			return nil, err
+		}
+		drafts = slices.Concat(drafts, a.releaseTeam(v.System(), facts.Org, DateOf(v.Now()), c.Journey), addresses)
 	}
 	if again {
 		return append([]Draft{{Subject: id, Fact: &ArrivalReopened{}}}, drafts...), nil

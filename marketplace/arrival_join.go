@@ -153,12 +153,12 @@ func (t twin) adoptPlan(v View, gone twin) ([]Draft, error) {
 		return nil, err
 	}
 	for _, x := range gone.Arranged {
-		if t.ArrangedFor(x.Gap) {
-			continue
-		}
 		address, err := v.Opened(x.Said)
 		if err != nil {
 			return nil, err
+		}
+		if len(address) == 0 && t.ArrangedFor(x.Gap) {
+			continue
 		}
 		again, err := t.sealAnew(v, &ArrivalStep{Arrival: t.ID, Step: gapSteps[x.Gap], State: StepNotNeeded, Days: x.Days}, address)
 		if err != nil {

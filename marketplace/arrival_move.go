@@ -41,7 +41,11 @@ func (c MoveArrival) Decide(v View) ([]Draft, error) {
 	facts := a.Facts.clone()
 	facts.Org, facts.Site = c.Org, c.Site
 	drafts, err := ChangeArrival{Arrival: a.ID, Facts: facts}.Decide(v)
-	return append(drafts, a.releaseTeam(sys, c.Org, today, nil)...), err
+	if err != nil {
+		return nil, err
+	}
+	addresses, err := a.addressesFor(v, c.Org)
+	return slices.Concat(drafts, a.releaseTeam(sys, c.Org, today, nil), addresses), err
 }
 
 func (c MoveArrival) request(sys *System, a *Arrival) ([]Draft, error) {

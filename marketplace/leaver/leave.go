@@ -42,7 +42,9 @@ func (c Leave) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	for _, id := range w.computers {
 		all.Commands = append(all.Commands, marketplace.RevokeDevice{Device: id, Reason: marketplace.ReasonLeft})
 	}
-	all.Commands = append(all.Commands, marketplace.ChangeRoles{Person: c.Person, Org: w.person.Org})
+	for _, id := range w.records {
+		all.Commands = append(all.Commands, marketplace.ChangeRoles{Person: id, Org: d.sys.Persons[id].Org})
+	}
 	drafts, err := all.Decide(v)
 	if err != nil || w.recorded && c.Successor == w.handedTo {
 		return drafts, err
@@ -69,6 +71,7 @@ type work struct {
 	recorded bool           // they have been recorded as having left
 	handedTo marketplace.ID // who has their work since then
 
+	records     []marketplace.ID       // their own, and any merged into it, which still hold their offers
 	computers   []marketplace.DeviceID // that have not been removed
 	invitations []marketplace.Ref      // for them, that could still be used
 
@@ -107,11 +110,19 @@ func (d *desk) workOf(person marketplace.ID) (*work, error) {
 			w.supported = append(w.supported, a)
 		}
 	}
-	for _, g := range keep[[]leaverrows.Agreement](d)(d.index.AgreementsOf(person)) {
+	var agreements []leaverrows.Agreement
+	merges := keep[marketplace.Merges](d)(marketplace.MergesOf(d.View))
+	for _, id := range merges.Records(person) {
+		if id == person || merges.Kept(id) == person && d.sys.Persons[id] != nil {
+			w.records = append(w.records, id)
+			agreements = append(agreements, keep[[]leaverrows.Agreement](d)(d.index.AgreementsOf(id))...)
+		}
+	}
+	for _, g := range agreements {
 		if g.Lead == person {
 			w.requested = append(w.requested, g)
 		}
-		if g.Person == person {
+		if slices.Contains(w.records, g.Person) {
 			w.agreed = append(w.agreed, g)
 		}
 	}

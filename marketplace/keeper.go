@@ -133,7 +133,8 @@ type Turn struct {
 	HostDevices []DeviceID // the host's computers
 	HostLinked  bool       // one of them is connected with this computer now
 
-	HostOnly bool // the host answers in person: see [AnswersInPerson]
+	HostOnly  bool // the host answers in person: see [AnswersInPerson]
+	Overtaken bool // the nights are confirmed for someone else
 }
 
 // Linked notes which of the computers are connected with this one now.
@@ -161,6 +162,9 @@ func (t Turn) Sentence(now Instant) string {
 		}
 		return "Waiting for " + t.Keeper.Label() + seen(now, t.Keeper.Seen, t.Keeper.Linked) + "."
 	case WaitsForHost:
+		if t.Overtaken {
+			return "This request cannot be accepted, because someone else has booked the room for some or all of these nights."
+		}
 		host := t.HostName
 		if host == "" {
 			host = "the host"

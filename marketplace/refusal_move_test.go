@@ -9,8 +9,9 @@ import (
 
 // changesTrust moves the guest, and returns her new lead.
 func (s *refusal) changesTrust() *markettest.Device {
-	lead := s.Join("Ned Lead", "RTP", m.RoleLead)
-	s.do(s.Founder, m.MoveArrival{Arrival: s.arrival, Org: "RTP"})
+	lead := s.Join("Ned Lead", "RA2", m.RoleLead)
+	s.do(s.Founder, m.ChangeRoles{Person: s.lead.Person, Org: "RXX", Roles: m.RoleLead | m.RoleCoordinator})
+	s.do(s.lead, m.MoveArrival{Arrival: s.arrival, Org: "RA2"})
 	return lead
 }
 

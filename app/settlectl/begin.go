@@ -55,6 +55,10 @@ func (c *foundCmd) Run(e *env) error {
 	}); err != nil {
 		return err
 	}
+	if len(s.FormerKeys()) > 0 {
+		e.warn("This folder belonged to another system, whose data file is missing. The new system has none of its records. " +
+			"To get them back, restore a backup or join that system again, using a different data folder.")
+	}
 	me, err := s.Me(e.ctx)
 	if err = errors.Join(err, c.save(e, s), s.Close()); err != nil {
 		return err

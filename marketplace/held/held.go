@@ -281,7 +281,7 @@ func (r *Record) Advice() string {
 	advice := "Read the file before you send it, because notes and messages can mention other people. The file is not encrypted."
 	if r.Unreadable > 0 {
 		advice = fmt.Sprintf("The file is incomplete because you do not have access to %s in this person’s record. "+
-			"Ask a lead at their trust to create the file. %s",
+			"Ask a lead at their trust to create the file. If you are one, the items may have reached their deletion date. %s",
 			plural.Of(r.Unreadable, "item"), advice)
 	}
 	if r.byHost { // whether or not anything is left out

@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
@@ -174,4 +176,61 @@ func TestAHostHearsOfANewPayer(t *testing.T) {
 	p.do(p.lead, payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
 	expect.Len(t, calls(), 1)
 	expect.Equal(t, strings.Contains(calls()[0].Pays, "guest"), true, calls()[0].Pays)
+}
+
+func TestAMergedVolunteerLeavesWithAllTheirRecords(t *testing.T) {
+	p := newTwice(t)
+	p.merge()
+	p.do(p.founder, leaver.Leave{Person: p.nora})
+	expect.NoError(t, p.lead.WithView(t.Context(), func(v m.View) error {
+		expect.Equal(t, v.System().HasLeft(p.again, 0), true)
+		return nil
+	}))
+}
+
+func TestNobodyWaitsForNightsThatSomeoneElseHas(t *testing.T) {
+	p := newPlan(t)
+	ask := func() m.ID {
+		nights := m.Range{From: p.dates.To + 7, To: p.dates.To + 35}
+		return p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: nights})
+	}
+	first, second := ask(), ask()
+	p.do(p.host, m.AcceptBooking{Booking: first})
+	p.do(p.lead, m.ConfirmBooking{Booking: first})
+	expect.Equal(t, p.reads(p.lead, "cannot be accepted")[0].Label, "Find another room")
+	expect.Equal(t, p.reads(p.host, "cannot be accepted")[0].Label, "Decline")
+	expect.Contains(t, sure(p.lead.BookingDetail(t.Context(), second)).Turn.Sentence(0), "someone else has booked")
+	asksHost := func() bool {
+		return slices.ContainsFunc(sure(p.lead.Notices(t.Context(), m.ID{})), func(n notice.Notice) bool { return n.ID == second })
+	}
+	expect.Equal(t, asksHost(), false)
+
+	p.do(p.lead, m.CancelBooking{Booking: first, Reason: m.ReasonOther})
+	p.reads(p.host, "would like to stay")
+	expect.Equal(t, asksHost(), true)
+}
+
+func TestARegistrarIsAskedAboutANodeThatJoinsAgain(t *testing.T) {
+	w := newLaterWorld(t)
+	for _, s := range []*sqlite.Store{w.first, w.next} {
+		w.do(s, m.PlaceNode{Addresses: []string{"node.example:7946"}})
+		even(t, w.registrar, s)
+	}
+	w.do(w.registrar, m.NameNode{Device: sure(w.first.Me(t.Context())).Device})
+	tasks := func() []m.Task {
+		return slices.DeleteFunc(sure(w.registrar.Today(t.Context())).Tasks, func(t m.Task) bool { return t.Kind != "name_node" })
+	}
+	expect.Len(t, tasks(), 1)
+	w.do(w.registrar, tasks()[0].Ways()[0].Do)
+	expect.Len(t, tasks(), 0)
+}
+
+func TestAPrivateAddressFollowsAGuestToANewTrust(t *testing.T) {
+	p := newPlan(t)
+	ned := invite(t, p.founder, p.c, t.TempDir(), "Ned Lead", "RTP", m.RoleLead)
+	even(t, p.founder, ned)
+	p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Address: "3 Quiet Close"})
+	p.do(p.founder, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+	even(t, p.founder, ned)
+	expect.Equal(t, slices.Collect(maps.Values(p.page(ned).Addresses)), []string{"3 Quiet Close"})
 }

@@ -137,7 +137,9 @@ func (k *keeping) pages(s *sqlite.Store) string {
 
 var pointers = regexp.MustCompile(`0x[0-9a-f]+`)
 
-func (k *keeping) keys(s *sqlite.Store) string { return sure(sqlite.EverythingOpened(k.t.Context(), s)) }
+func (k *keeping) keys(s *sqlite.Store) string {
+	return sure(sqlite.EverythingOpened(k.t.Context(), s))
+}
 
 func (k *keeping) wantNone(where, text string, values ...string) {
 	k.t.Helper()

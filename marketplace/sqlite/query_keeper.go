@@ -68,6 +68,11 @@ func (a *asking) turn(ctx context.Context, r *marketplace.Room, b *marketplace.B
 	if s.Keeper, err = a.keeper(ctx, r.Keeper, r.Facts.Host); err != nil {
 		return s, err
 	}
+	if s.For == marketplace.WaitsForHost {
+		if _, err := one(ctx, a, "SELECT "+overtaken+" FROM booking b WHERE b.id = ?", []any{b.ID}, &s.Overtaken); err != nil {
+			return s, err
+		}
+	}
 	if r.Facts.Host.IsZero() {
 		return s, nil
 	}

@@ -134,7 +134,7 @@ const (
 	AND (b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4 OR changing
 		OR b.id IN (SELECT unhex(value) FROM json_each(?8))
 		OR b.people > 1 OR b.guests_at > ?4 OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))))
-	ORDER BY b.asked_at, b.id`
+	AND (?6 IS NOT NULL OR NOT ` + overtaken + `) ORDER BY b.asked_at, b.id`
 
 	agreementPairings = `SELECT p.id, p.arrival, p.lead, o.volunteer, o.org, p.guest_org, o.kind, p.at, p.state, p.deadline,
 		p.consent_at > 0, p.called_off > 0, p.ended_by = {side: guest}, max(p.asked_at, p.answered_at, p.called_off), p.asked_at,

@@ -209,7 +209,7 @@ func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error
 	rows.Rehousing = map[marketplace.ID]taskrows.Rehousing{}
 	for _, x := range rows.Safety.Displaced {
 		if x.Booking != nil && err == nil {
-			rows.Rehousing[x.Booking.ID], err = a.rehousing(ctx, &x)
+			rows.Rehousing[x.Booking.ID], err = a.rehousing(ctx, &x, rows.Unhoused)
 		}
 	}
 	return err
@@ -217,9 +217,15 @@ func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error
 
 // rehousing returns the next step for the guests of a booking. If sharers are moving separately, it is for those who
 // are furthest from having another bed.
-func (a *asking) rehousing(ctx context.Context, x *safety.Displaced) (r taskrows.Rehousing, _ error) {
+func (a *asking) rehousing(
+	ctx context.Context, x *safety.Displaced, unhoused map[marketplace.ID][]marketplace.Range,
+) (r taskrows.Rehousing, _ error) {
 	var least marketplace.PlannedBed
-	for i, guest := range x.Guests {
+	guests := slices.DeleteFunc(slices.Clone(x.Guests), func(id marketplace.ID) bool { return len(unhoused[id]) == 0 })
+	if len(guests) == 0 {
+		guests = x.Guests
+	}
+	for i, guest := range guests {
 		beds, err := a.otherBeds(ctx, guest)
 		if err != nil {
 			return r, err

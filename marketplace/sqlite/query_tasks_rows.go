@@ -17,12 +17,18 @@ func (a *asking) withAffairs(more ...any) []any {
 	return append([]any{list(a.affairs().People), list(a.affairs().Orgs)}, more...)
 }
 
+// overtaken is true if booking b is a request for nights that are confirmed for someone else. It stays open, in case they
+// cancel, but nobody should rely on it.
+const overtaken = `iif(b.state = {booking: requested}, EXISTS (SELECT 1 FROM booking z INDEXED BY booking_room WHERE z.room = b.room
+	AND z.starts < b.ends AND z.held_to > b.starts AND z.state IN ({booking: confirmed, arrived}) AND NOT EXISTS (
+		SELECT 1 FROM booking_person zp WHERE zp.booking = z.booking AND zp.arrival = b.arrival)), 0)`
+
 func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err error) {
 	soon := a.today + max(marketplace.RightToRentWindow(a.today), marketplace.BedAhead)
 	rows.Bookings, err = collect(ctx, a, `SELECT b.id, b.arrival, b.host, b.host_org, b.guest_org, b.state, b.starts, b.ends,
 			b.arrived_on, b.left_on, b.deadline, b.consent_at, b.news_at, b.held_to > 0, r.state = {room: suspended}, r.host_left,
 			r.home IS NOT NULL, b.rtr_on IS NOT NULL, b.rtr_on, iif(b.state = {booking: accepted},
-				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0)
+				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0), `+overtaken+`
 		FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.booking IN (
 			SELECT booking FROM booking WHERE state IN ({booking: requested, accepted})
 				AND (deadline >= ?3 OR held_to > 0 OR consent_at > 0 OR arrived_on > 0)
@@ -39,7 +45,7 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 			return []any{
 				&b.ID, &b.Arrival, &b.Host, &b.HostOrg, &b.GuestOrg, &b.State, &b.Dates.From, &b.Dates.To,
 				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.ConsentAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
-				&b.HasHome, &b.NeedsCheck, &b.OldestCheck, &b.InCall,
+				&b.HasHome, &b.NeedsCheck, &b.OldestCheck, &b.InCall, &b.Overtaken,
 			}
 		})
 	if err != nil {

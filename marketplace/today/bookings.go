@@ -68,6 +68,8 @@ func (r *reader) addForBooking(b booking, kind marketplace.TaskKind, due marketp
 // findNextAnswer finds the answer that a booking needs before it is agreed.
 func (r *reader) findNextAnswer(b booking) {
 	switch inTime := b.Deadline >= r.now; {
+	case b.Overtaken && inTime:
+		r.addOvertaken(b)
 	case b.State == marketplace.StateRequested && inTime && b.forHost:
 		r.addForBooking(b, marketplace.TaskAnswerRequest, b.Deadline, func(row marketplace.BookingRow) text {
 			return r.requestText(b, row)
@@ -92,6 +94,25 @@ func (r *reader) findNextAnswer(b booking) {
 			}
 		})
 	}
+}
+
+const taskOvertaken marketplace.TaskKind = "request_overtaken"
+
+func (r *reader) addOvertaken(b booking) {
+	r.addForBooking(b, taskOvertaken, b.Deadline, func(row marketplace.BookingRow) text {
+		t := text{
+			title:  fmt.Sprintf("The room request for %s cannot be accepted", row.Guest),
+			detail: fmt.Sprintf("Someone else has booked %s for some or all of the nights from %s.", row.RoomTitle, row.Dates),
+		}
+		if !b.forGuest {
+			decline := marketplace.DeclineBooking{Booking: b.ID, Reason: marketplace.ReasonDatesNoLongerFree}
+			t.ways = []marketplace.Way{{Label: "Decline", Do: decline}}
+			return t
+		}
+		_, _, find := r.expiredBooking(taskrows.Expired{ID: b.ID})
+		t.ways = []marketplace.Way{find, {Label: "Withdraw request", Do: marketplace.WithdrawBooking{Booking: b.ID}}}
+		return t
+	})
 }
 
 func (r *reader) requestText(b booking, row marketplace.BookingRow) text {

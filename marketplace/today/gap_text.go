@@ -3,10 +3,12 @@ package today
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // gapText describes the first gap and how to close it, and mentions the others.
@@ -169,6 +171,10 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 	nights, room := g.Ahead(r.today), b.RoomTitle
 	title = fmt.Sprintf("%s needs another bed from %s", a.Name, nights)
 	next := "Find a room."
+	if r.isReopening(b) {
+		return fmt.Sprintf("%s’s nights from %s are not held yet", a.Name, nights),
+			fmt.Sprintf("Their booking for %s is waiting to reopen. Check with the host before you look for another room.", room)
+	}
 	switch g.Cause {
 	case marketplace.CauseCancelled:
 		detail = fmt.Sprintf("The host of %s has cancelled.", room)
@@ -213,10 +219,23 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 			next = fmt.Sprintf("Find a room for %s.", plural.Of(nights.Nights(), "night"))
 		}
 	}
-	if a.BedState == marketplace.StateRequested && !a.Booking.IsZero() {
+	overtaken := r.rows != nil && slices.ContainsFunc(r.rows.Bookings, func(x taskrows.Booking) bool { return x.ID == a.Booking && x.Overtaken })
+	if a.BedState == marketplace.StateRequested && !a.Booking.IsZero() && !overtaken {
 		next = fmt.Sprintf("The host of %s has not answered yet.", quoted(a.BedTitle))
 	}
 	return title, sentences(detail, next)
+}
+
+func (r *reader) isReopening(row *marketplace.BookingRow) bool {
+	if !row.State.In(marketplace.StateEndedEarly, marketplace.StateNoShow) {
+		return false
+	}
+	room, b := r.Booking(row.Booking)
+	if room == nil {
+		return false
+	}
+	_, until := b.Reopening()
+	return r.now <= until
 }
 
 func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketplace.Gap) (title, detail string) {

@@ -111,6 +111,7 @@ func (r *reader) findUnnamedNodes() {
 	}
 	for _, named := range r.sys.NamedNodes(r.today) {
 		if named.Active {
+			r.findRejoinedNode(named)
 			continue
 		}
 		spare := r.sys.SuccessorsOf(named.Device)
@@ -129,4 +130,24 @@ func (r *reader) findUnnamedNodes() {
 		}
 		r.addWorded(task{kind: taskNameNode}, t)
 	}
+}
+
+// findRejoinedNode finds a newer always-on computer of the same owner, while the named one has not announced itself since.
+func (r *reader) findRejoinedNode(named marketplace.NamedNode) {
+	var newest marketplace.Node
+	for _, node := range r.sys.Nodes() {
+		if r.ownerOf(node.Device) == r.ownerOf(named.Device) && node.At >= newest.At {
+			newest = node
+		}
+	}
+	if newest.Device.IsZero() || r.sys.WasNamed(newest.Device) || !r.isNews(newest.At) ||
+		!r.sys.Devices[newest.Device].Of.IsZero() {
+		return
+	}
+	r.addWorded(task{kind: taskNameNode}, text{
+		title: "Check the always-on computer for " + r.OrgName(named.Org),
+		detail: fmt.Sprintf("Computer %.8s has started as an always-on computer. If it replaces computer %.8s, choose it now. "+
+			"It will not send emails until you do.", newest.Device, named.Device),
+		ways: []marketplace.Way{{Label: fmt.Sprintf("Use computer %.8s", newest.Device), Do: marketplace.NameNode{Device: newest.Device}}},
+	})
 }

@@ -86,6 +86,7 @@ type Booking struct {
 	Deadline            marketplace.Instant
 	ConsentAt, NewsAt   marketplace.Instant
 	Held, InCall        bool
+	Overtaken           bool // it asks for nights that are confirmed for someone else
 	Suspended, HostLeft bool
 	HasHome             bool             // which has the address
 	NeedsCheck          bool             // of the right to rent

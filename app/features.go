@@ -1,6 +1,7 @@
 package app
 
 import (
+	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/callsheet"
@@ -45,6 +46,8 @@ var (
 	_ ui.OfferSource     = data{}
 
 	_ accesslog.Recorder        = data{}
+	_ asplanned.Source          = data{}
+	_ report.CaveatSource       = data{}
 	_ coming.Source             = data{}
 	_ directory.Source          = data{}
 	_ held.Source               = data{}

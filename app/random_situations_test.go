@@ -31,6 +31,22 @@ var situations = map[string]func(*randomUser) m.ID{
 		u.act(m.RemoveGuest{Booking: booking, Arrival: guest})
 		return booking
 	},
+	"free-bed": func(u *randomUser) m.ID {
+		booking := u.book(u.addArrival())
+		u.act(m.ConfirmBooking{Booking: booking})
+		u.addArrival()
+		return booking
+	},
+	"due-today": func(u *randomUser) m.ID {
+		now := m.InstantOf(u.now())
+		guest := u.act(m.RecordArrival{
+			Facts: m.ArrivalFacts{Org: "RA2", Group: "nurse", At: now, Nights: 28}, Personal: m.Personal{Given: "Mira", Family: "Das"},
+		})
+		booking := u.act(m.RequestBooking{Room: u.addRoom(m.ID{}), Arrivals: []m.ID{guest}, Dates: m.Range{From: now.Date(), To: now.Date() + 28}})
+		u.act(m.AcceptBooking{Booking: booking})
+		u.act(m.ConfirmBooking{Booking: booking})
+		return guest
+	},
 	"two-rooms": func(u *randomUser) m.ID {
 		guest := u.addArrival()
 		first := u.book(guest)

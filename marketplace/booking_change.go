@@ -104,6 +104,9 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Changed, "This proposed change is no longer waiting for an answer. "+
 			"Open the booking to see the latest details.")
 	}
+	if request := r.RequestBehind(change); request != nil && (c.Agree || request.State == StateRequested) {
+		return nil, Errorf(Refused, "This change is part of a request to add a guest. Answer or withdraw that request instead.")
+	}
 	host, guest := r.Sides(v.System(), b, v.Actor(), now.Date())
 	other := change.Facts.Side == SideHost && guest || change.Facts.Side == SideGuest && host
 	if c.Agree && !other {

@@ -108,7 +108,7 @@ func (c WithdrawBooking) Decide(v View) ([]Draft, error) {
 	}
 	now := InstantOf(v.Now())
 	if b.StateAt(now).In(StateDraft, StateRequested, StateAccepted) {
-		return []Draft{{Subject: r.ID, Fact: &BookingWithdrawn{Booking: b.ID}}}, nil
+		return append([]Draft{{Subject: r.ID, Fact: &BookingWithdrawn{Booking: b.ID}}}, r.answerWith(b, false, now)...), nil
 	}
 	return nil, b.refuseEnd(v, ReasonOther)
 }
@@ -131,7 +131,8 @@ func (c DeclineBooking) Decide(v View) ([]Draft, error) {
 	if err := refuseAnswerFor(v, r.Facts.Host); err != nil {
 		return nil, err
 	}
-	return []Draft{{Subject: r.ID, Fact: &BookingDeclined{Booking: b.ID, Reason: c.Reason}}}, nil
+	declined := Draft{Subject: r.ID, Fact: &BookingDeclined{Booking: b.ID, Reason: c.Reason}}
+	return append([]Draft{declined}, r.answerWith(b, false, InstantOf(v.Now()))...), nil
 }
 
 // AcceptBooking accepts a request for the host. On the keeper it holds the nights; on another device it writes a
@@ -176,7 +177,7 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 	}
 	if old, err := r.takenOver(v, b); err != nil {
 		return nil, err
-	} else if old != nil && old.promised() {
+	} else if old != nil && old.promised() && old.Dates.Overlaps(b.Dates) {
 		return r.acceptTakeOver(v, old, b, c.Via)
 	}
 	lost, err := r.checkFreed(v, b)
@@ -468,6 +469,10 @@ func (r *Room) ActionsFor(sys *System, b *Booking, a Actor, now Instant) []Booki
 				can = append(can, act)
 			}
 		}
+	}
+	if c, open := b.OpenChange(now); open && r.RequestBehind(c) != nil {
+		waits := r.RequestBehind(c).State == StateRequested
+		can = slices.DeleteFunc(can, func(act BookingAction) bool { return act == ActAgree || act == ActRefuse && waits })
 	}
 	return can
 }

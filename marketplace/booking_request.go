@@ -2,6 +2,7 @@ package marketplace
 
 import (
 	"cmp"
+	"errors"
 	"math/bits"
 	"slices"
 	"strings"
@@ -90,8 +91,18 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 			sealed := d.Private.Seal[0].Fields
 			p.facts.Week, sealed[FieldNote] = old.Week, strings.TrimSpace(TakeOverWords+" "+sealed[FieldNote])
 		}
+		if old := p.joins(r, c); old != nil {
+			sealed := d.Private.Seal[0].Fields
+			sealed[FieldNote] = strings.TrimSpace(JoinWords + " " + sealed[FieldNote])
+			if _, listed := r.capOf(old.Week); listed {
+				p.facts.Week = old.Week
+			}
+			if drafts, err = old.makeWay(v, r, &p.facts); err != nil {
+				return nil, err
+			}
+		}
 		d.Fact = &BookingRequested{Booking: c.Booking, Facts: p.facts}
-		drafts = append([]Draft{d}, p.withdrawals(r, InstantOf(v.Now()), ahead)...)
+		drafts = slices.Concat([]Draft{d}, drafts, p.withdrawals(r, InstantOf(v.Now()), ahead))
 		if !c.Instead.IsZero() {
 			booking := cmp.Or(c.Booking, SubjectOf(v.Next(0)))
 			drafts = append(drafts, Draft{Fact: &MovePlanned{Org: p.facts.GuestOrg, Booking: booking, Instead: c.Instead}})
@@ -249,7 +260,13 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	if old := p.takesOver(r, c, DateOf(v.Now())); old != nil { // the host has already agreed to the terms
 		placement.booking, asked = old.ID, fit.Stopped|fit.Barred|fit.HostLeft
 	}
+	if old := p.joins(r, c); old != nil {
+		placement.booking, asked = old.ID, joinFindings
+	}
 	if err := placement.refuse(v, asked); err != nil {
+		if refusal, ok := errors.AsType[*Error](err); ok && refusal.Code == NotFree {
+			return p.offerFreeBed(v, r, c.Dates, refusal)
+		}
 		return err
 	}
 	return p.checkPeople(v, r, c, now)

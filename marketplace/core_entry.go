@@ -407,6 +407,7 @@ var kinds = func() map[string]kind {
 	add(of[PairingAskedFor](AggregateOffer, false))
 	add(of[PairingAnswered](AggregateOffer, false))
 	add(of[PairingTakenBack](AggregateOffer, false))
+	add(of[PairingReopened](AggregateOffer, false))
 	add(of[PairingFinished](AggregateOffer, false))
 	add(of[ContactLogged](AggregateOffer, false))
 	add(of[LetterWritten](AggregateLetter, true))

@@ -322,3 +322,29 @@ func (f *offerFold) note(e *Entry, actor Actor, fact *PairingNoted) (Outcome, st
 	}
 	return Applied, ""
 }
+
+// PairingReopened undoes "done". It is attached to the offer and takes no slot, so older versions agree about those.
+type PairingReopened struct {
+	Offer   ID `cbor:"1,keyasint"`
+	Pairing ID `cbor:"2,keyasint"`
+}
+
+// Record implements [Attached].
+func (f *PairingReopened) Record() ID { return f.Offer }
+
+func (PairingReopened) Kind() string  { return "pairing.reopened" }
+func (PairingReopened) Version() uint { return 1 }
+
+func (f *offerFold) reopen(e *Entry, actor Actor, fact *PairingReopened) (Outcome, string) {
+	p := f.offer.pairing(fact.Pairing)
+	switch {
+	case p == nil:
+		return Waiting, "pairing"
+	case !f.offer.MayChange(f.sys, actor, e.date()) && !f.sys.actsFor(actor, p.Facts.GuestOrg, e.date()):
+		return Void, "not_allowed"
+	case p.State != PairingDone:
+		return Void, "same"
+	}
+	p.State, p.FinishedOn = PairingAccepted, 0
+	return Applied, ""
+}

@@ -97,3 +97,12 @@ func splitRanges(joined []Range) []Range {
 func overlapsAny(ranges []Range, r Range) bool {
 	return slices.ContainsFunc(ranges, r.Overlaps)
 }
+
+// FinancialYear returns the NHS financial year that the day is in. It starts on 1 April.
+func (d Date) FinancialYear() Range {
+	year, month, _ := d.Time().Date()
+	if month < time.April {
+		year--
+	}
+	return Range{NewDate(year, time.April, 1), NewDate(year+1, time.April, 1)}
+}

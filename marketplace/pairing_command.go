@@ -312,6 +312,20 @@ func (c FinishPairing) Decide(v View) ([]Draft, error) {
 	return []Draft{{Subject: o.ID, Fact: &PairingFinished{Pairing: p.ID, To: c.To, On: c.On}}}, nil
 }
 
+// ReopenPairing undoes recording one-off help as done. It does nothing to any other match.
+type ReopenPairing struct {
+	Pairing ID
+}
+
+// Decide implements [Command].
+func (c ReopenPairing) Decide(v View) ([]Draft, error) {
+	o, p, err := partyTo(v, c.Pairing)
+	if err != nil || p.State != PairingDone {
+		return nil, err
+	}
+	return []Draft{{Fact: &PairingReopened{Offer: o.ID, Pairing: p.ID}}}, nil
+}
+
 func labelsOf(states []PairingState) string {
 	all := "“" + states[0].Label() + "”"
 	for _, s := range states[1:] {

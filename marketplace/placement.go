@@ -114,7 +114,8 @@ func (p *Placement) tooClose() *Booking {
 		return nil
 	}
 	for _, b := range p.Room.Bookings {
-		if b.ID != p.booking && b.Held.Nights() > 0 && b.Held.Overlaps(p.Room.withGap(p.Nights)) {
+		staysOn := !p.booking.IsZero() && p.Party.includesAny(b.Facts.People)
+		if b.ID != p.booking && !staysOn && b.Held.Nights() > 0 && b.Held.Overlaps(p.Room.withGap(p.Nights)) {
 			return b
 		}
 	}

@@ -1,6 +1,10 @@
 package marketplace
 
-import "slices"
+import (
+	"slices"
+
+	"settle.example/settle/internal/fit"
+)
 
 // A request can replace a booking. In another room, that is a planned move. In the same room, it is how a guest's new
 // trust takes over her stay: the first booking stands until the host agrees, and keeps the nights that are past.
@@ -88,12 +92,22 @@ func (b *Booking) canBeTakenOver(from Date) bool {
 // the other in a single step.
 func (r *Room) acceptTakeOver(v View, old, request *Booking, via Via) ([]Draft, error) {
 	dates := request.Facts.Dates
-	if !old.canBeTakenOver(dates.From) || old.Dates.To != dates.To || old.Dates.From > dates.From || old.ArrivedOn > dates.From {
-		return nil, Errorf(Refused, "The guest’s booking has changed since their new trust asked to take it over. "+
-			"Decline this request, and their lead can send it again.")
+	ending := r.answerWith(request, true, InstantOf(v.Now()))
+	if ending == nil {
+		if !old.canBeTakenOver(dates.From) || old.Dates.To != dates.To || old.Dates.From > dates.From || old.ArrivedOn > dates.From ||
+			old.State == StateArrived && dates.From > DateOf(v.Now()) {
+			return nil, Errorf(Refused, "The guest’s booking has changed since this request was sent. "+
+				"Decline this request, and their lead can send it again.")
+		}
+		ending = old.endingWith(r.ID, &BookingMovedTo{Booking: old.ID, To: request.ID, On: dates.From})
+	}
+	placement := r.placing(request, dates)
+	placement.booking = old.ID
+	if err := placement.refuse(v, fit.Lodgers.If(old.isJoinedBy(&request.Facts))); err != nil {
+		return nil, err
 	}
 	private, err := r.wayIn(v, request.Facts.GuestOrg)
-	return append(old.endingWith(r.ID, &BookingMovedTo{Booking: old.ID, To: request.ID, On: dates.From}), Draft{
+	return append(ending, Draft{
 		Subject: r.ID, Fact: &BookingConsented{Booking: request.ID, Via: via}, Private: private, DeleteAfter: min(dates.To+BookingKept, MaxDate),
 	}), err
 }
@@ -108,13 +122,17 @@ func (r *Room) Continues(booking ID) bool {
 const TakeOverWords = "Your guest now works for another trust, which would like to take over the rest of their booking. " +
 	"The dates and rent stay the same."
 
-// takenOver returns the booking of this room that a request takes over, or nil.
+// takenOver returns the booking of this room that a request takes over or adds a guest to, or nil.
 func (r *Room) takenOver(v View, request *Booking) (*Booking, error) {
-	if !slices.ContainsFunc(r.Bookings, func(b *Booking) bool { return b.isTakenOverBy(&request.Facts) }) {
+	if i := slices.IndexFunc(r.Bookings, func(b *Booking) bool { return b.makesWayFor(request) }); i >= 0 {
+		return r.Bookings[i], nil
+	}
+	continued := func(b *Booking) bool { return b.isTakenOverBy(&request.Facts) || b.isJoinedBy(&request.Facts) }
+	if !slices.ContainsFunc(r.Bookings, continued) {
 		return nil, nil
 	}
 	old, err := request.requestedInsteadOf(v)
-	if old == nil || !old.isTakenOverBy(&request.Facts) {
+	if old == nil || !continued(old) {
 		return nil, err
 	}
 	old, _ = r.BookingByID(old.ID)
@@ -132,14 +150,14 @@ func (r *Room) takeOverDue(v View) ([]Draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		if old == nil || old.MovedTo != b.ID {
+		if old == nil || old.MovedTo != b.ID && !old.makesWayFor(b) {
 			continue
 		}
 		due, err := ConfirmBooking{Booking: b.ID}.Decide(dryRun{v})
 		if isRefusal(err) { // the lead's task says why
 			continue
 		}
-		if !old.ArrivedOn.IsZero() && b.Dates.From <= now.Date() {
+		if old.MovedTo == b.ID && !old.ArrivedOn.IsZero() && b.Dates.From <= now.Date() {
 			due = append(due, Draft{Subject: r.ID, Fact: &BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
 		}
 		return due, err

@@ -19,7 +19,7 @@ var moveRefusals = refusals{
 	"made this booking": func(s *refusal) {
 		s.no(s.changesTrust(), m.ProposeChange{Booking: s.booking, Week: 9000}).by(s.lead)
 	},
-	"since their new trust asked to take it over": func(s *refusal) {
+	"changed since this request was sent": func(s *refusal) {
 		lead := s.changesTrust()
 		ask := m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.arrival}, Dates: s.dates, Instead: s.booking}
 		request := lead.Do(ask).Began[0]

@@ -13,6 +13,12 @@ func (s *refusal) share() (stay m.ID, dates m.Range) {
 }
 
 var sharedRefusals = refusals{
+	"part of a request to add a guest": func(s *refusal) {
+		stay, dates := s.share()
+		s.do(s.lead, m.RemoveGuest{Booking: stay, Arrival: s.other})
+		request := s.lead.Do(m.AddGuest{Booking: stay, Arrival: s.lead.Arrival(), From: dates.From + 2}).Began[0]
+		s.no(s.host, m.AnswerChange{Booking: stay, Agree: true}).may(s.host, m.AcceptBooking{Booking: request})
+	},
 	"only guest on the booking": func(s *refusal) {
 		stay, _ := s.share()
 		s.do(s.lead, m.RemoveGuest{Booking: stay, Arrival: s.other})

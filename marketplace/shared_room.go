@@ -181,10 +181,20 @@ func (b *Booking) neverStayed(arrival ID) bool {
 	return left != nil && left.On.IsZero()
 }
 
+// OwnNights returns those of a booking's nights that one guest had, given who was taken off it.
+func OwnNights(nights Range, guest ID, left []GuestLeft) Range {
+	for i := range left {
+		if left[i].Arrival == guest {
+			nights.To = min(nights.To, left[i].On)
+		}
+	}
+	return some(nights)
+}
+
 // appendPresent adds the numbers of the stay's people, except those who had left before the nights.
 func (g *grouping) appendPresent(to []int32, s *Stay, nights Range) []int32 {
 	for i, person := range s.Persons {
-		if !slices.ContainsFunc(s.left, func(left GuestLeft) bool { return left.Arrival == person && left.On <= nights.From }) {
+		if OwnNights(nights, person, s.left).Nights() > 0 {
 			to = append(to, g.party[i])
 		}
 	}

@@ -63,7 +63,7 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 		}
 		drafts = append(drafts, Draft{Fact: note})
 	}
-	return append(drafts, b.markArrival(r.ID, c.On, today)...), nil
+	return slices.Concat(drafts, b.markArrival(r.ID, c.On, today), r.endJoined(b, today)), nil
 }
 
 // checkOver checks that a day is neither in the future nor more than two years ago.

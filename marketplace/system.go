@@ -348,7 +348,7 @@ func (c ClockOff) Endangers(command Command) bool {
 		return true
 	}
 	switch command := command.(type) {
-	case RequestBooking, AcceptBooking, ConfirmBooking, ProposeChange, AnswerChange, AskVolunteer, AnswerPairing:
+	case RequestBooking, AddGuest, AcceptBooking, ConfirmBooking, ProposeChange, AnswerChange, AskVolunteer, AnswerPairing:
 		return c.Ahead.Abs() > clockAskAbove
 	case Batch:
 		return slices.ContainsFunc(command.Commands, c.Endangers)

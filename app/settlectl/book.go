@@ -25,6 +25,7 @@ type bookCmd struct {
 	Left      bookLeftCmd      `cmd:"" help:"Record that the guest has left, either as planned or early."`
 	NoShow    bookNoShowCmd    `cmd:"" help:"Record that the guest did not arrive."`
 	Move      bookMoveCmd      `cmd:"" help:"Record that the guest is moving to another room that has been booked for them."`
+	Add       bookAddCmd       `cmd:"" help:"Ask the host to take another guest in a booked room that has a free bed. Check that the guests agree to share first."`
 	Remove    bookRemoveCmd    `cmd:"" help:"Take one guest off a shared booking, or put them back. The booking continues for the others."`
 	Keep      bookKeepCmd      `cmd:"" help:"Record that the room still suits the guest after their needs or the listing changed. The host sees the new needs."`
 	Change    bookChangeCmd    `cmd:"" help:"Propose new dates or a new rent, or accept or decline a proposed change."`

@@ -14,7 +14,8 @@ import (
 // bookOfferCmd saves the page that shows a guest the room.
 type bookOfferCmd struct {
 	bookingArg
-	Out string `required:"" placeholder:"FILE" type:"path" help:"The file to create. The name must end in .html."`
+	Out   string `required:"" placeholder:"FILE" type:"path" help:"The file to create. The name must end in .html."`
+	Guest string `placeholder:"GUEST" help:"For a shared room, the name or ID of the guest who the page is for. Default: the first guest."`
 }
 
 // Run saves it.
@@ -32,7 +33,11 @@ func (c *bookOfferCmd) Run(e *env) error {
 			return err
 		}
 		e.warn(pack.PhoneWarning(phone))
-		page, err := pack.RoomPage(e.ctx, s, id, phone, e.time())
+		guest, err := c.reader(e, s, id)
+		if err != nil {
+			return err
+		}
+		page, err := pack.RoomPageFor(e.ctx, s, id, guest, phone, e.time())
 		if err != nil {
 			return err
 		}
@@ -48,4 +53,15 @@ func (c *bookOfferCmd) Run(e *env) error {
 			p.f("To record their answer, run %s with --agreed or --another-room.\n", words("book choice", short(id)))
 		})
 	})
+}
+
+func (c *bookOfferCmd) reader(e *env, s *sqlite.Store, booking marketplace.ID) (marketplace.ID, error) {
+	d, err := s.BookingDetail(e.ctx, booking)
+	if err == nil && c.Guest != "" {
+		return guestIn(&d, c.Guest)
+	}
+	if d.People > 1 {
+		e.warn("This page is only for the first guest. Use --guest to save a page for each of the others.")
+	}
+	return d.Arrival, err
 }

@@ -8,6 +8,31 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
+// bookAddCmd fills a free bed.
+type bookAddCmd struct {
+	bookingArg
+	Arrival string           `required:"" placeholder:"ARRIVAL" help:"The ID of the new guest's arrival. You can enter just the first 6 characters."`
+	From    marketplace.Date `placeholder:"DATE" help:"Their first night. Default: the first remaining night of the booking that they need."`
+}
+
+// Run sends the request.
+func (c *bookAddCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
+		add := marketplace.AddGuest{From: c.From}
+		if add.Booking, err = e.booking(s, c.Booking); err != nil {
+			return err
+		}
+		if add.Arrival, err = e.arrival(s, c.Arrival); err != nil {
+			return err
+		}
+		receipt, err := e.do(s, add)
+		if err != nil {
+			return err
+		}
+		return e.printBookingState(s, receipt.Began[0], "")
+	})
+}
+
 // bookRemoveCmd changes who is on a shared booking.
 type bookRemoveCmd struct {
 	bookingArg

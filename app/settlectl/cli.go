@@ -42,6 +42,8 @@ type cli struct {
 	Search   searchCmd   `cmd:"" group:"work" help:"Find available rooms."`
 	Arrivals arrivalsCmd `cmd:"" group:"work" help:"List arrivals."`
 	Arrival  arrivalCmd  `cmd:"" group:"work" help:"Show an arrival."`
+	Arrived  arrivedCmd  `cmd:"" group:"work" help:"Record that people arrived and were met on their planned dates."`
+	Left     leftCmd     `cmd:"" group:"work" help:"Record that people left their rooms on their planned dates."`
 	Close    closeCmd    `cmd:"" group:"work" help:"Record that someone is no longer coming, and cancel their requests, bookings and volunteer support."`
 	Arranged arrangedCmd `cmd:"" group:"work" help:"Record a bed or pickup arranged outside Settle."`
 	Reopen   reopenCmd   `cmd:"" group:"work" help:"Reopen an arrival's record after it has been closed."`

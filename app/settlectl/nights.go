@@ -26,14 +26,23 @@ func (c *nightsCmd) Run(e *env) error {
 		if len(whole) > 0 {
 			l.Whole = whole[0]
 		}
+		if l.Caveats, err = s.Caveats(e.ctx, f); err != nil {
+			return err
+		}
 		if late := l.Late(); late != "" && c.Format == "csv" { // which holds the table alone
 			e.say("%s", late)
 		}
 		err = c.deliver(e, func(w io.Writer) error { return c.write(w, l, help) })
-		if err == nil && c.Out != "" && l.Withheld() {
-			e.say("%s", report.AllWithheld)
+		if err != nil || c.Format == "json" && c.Out == "" {
+			return err
 		}
-		return err
+		if l.Withheld() {
+			e.say("%s A coordinator can add --internal to see every figure.", report.AllWithheld)
+		}
+		if l.Caveats.Unrecorded.Nights > 0 {
+			e.say("To list and record the confirmed stays that are not counted, run %s.", words("arrived"))
+		}
+		return nil
 	})
 }
 
@@ -56,6 +65,7 @@ type nightsOut struct {
 	Suppressed int            `json:"suppressed"`
 	Internal   bool           `json:"internal"`
 	Later      *int           `json:"noted_later"`
+	Unrecorded *int64         `json:"unrecorded_nights"`
 	Help       helpGivenOut   `json:"help"`
 }
 
@@ -76,7 +86,7 @@ func writeNights(w io.Writer, l report.Ledger, help report.Help) error {
 	rows, total, suppressed := l.Published()
 	out := nightsOut{
 		Rows: []nightsRowOut{}, Total: number(total.Nights), Planned: number(total.Planned), Saving: number(total.Saving), Suppressed: suppressed,
-		Internal: l.Internal, Help: helpGivenOf(help),
+		Internal: l.Internal, Help: helpGivenOf(help), Unrecorded: number(l.Caveats.UnrecordedNights(l.Internal)),
 	}
 	if l.Internal || l.Whole.NotedLater == 0 {
 		out.Later = &l.Whole.NotedLater

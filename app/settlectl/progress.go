@@ -109,8 +109,9 @@ func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
 }
 
 type boardCmd struct {
-	Months int              `help:"The number of months to cover. Default: the shortest period (3, 6, 12 or 24 months) with enough data to show figures."`
-	To     marketplace.Date `placeholder:"DATE" help:"Include only complete months before this date. Default: today."`
+	Year   financialYear    `xor:"months,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year, up to the end of last month."`
+	Months int              `xor:"months" help:"The number of months to cover. Default: the shortest period (3, 6, 12 or 24 months) with enough data to show figures."`
+	To     marketplace.Date `xor:"to" placeholder:"DATE" help:"Include only complete months before this date. Default: today."`
 	documentFlags
 }
 
@@ -132,7 +133,7 @@ type boardSectionOut struct {
 // Run writes the board paper.
 func (c *boardCmd) Run(e *env) error {
 	return e.withProgress("", func(_ *sqlite.Store, p *assess.Progress, _ string) error {
-		r, err := p.BoardPaper(e.ctx, assess.PaperPeriod{Months: c.Months, Before: c.To})
+		r, err := p.BoardPaper(e.ctx, assess.PaperPeriod{Months: c.Months, Before: c.To, Year: c.Year.days.From})
 		if err != nil {
 			return err
 		}

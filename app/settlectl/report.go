@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -15,13 +16,27 @@ import (
 
 // reportFlags are the flags that the reports of nights and of help share.
 type reportFlags struct {
-	From     marketplace.Date     `placeholder:"DATE" help:"The start date for the report."`
-	To       marketplace.Date     `placeholder:"DATE" help:"The end date for the report. This date is not included."`
+	From     marketplace.Date     `xor:"from" placeholder:"DATE" help:"The start date for the report."`
+	To       marketplace.Date     `xor:"to" placeholder:"DATE" help:"The end date for the report. This date is not included."`
+	Year     financialYear        `xor:"from,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year."`
 	By       marketplace.NightsBy `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area or staff_group. Use commas to choose more than one."`
 	Follow   bool                 `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`
 	Format   string               `enum:"auto,table,csv,json,xlsx,pdf,html" default:"auto" help:"The format: table, csv, json, xlsx, pdf or html. Default: based on the --out file name, or table if there is no file."`
 	Out      string               `placeholder:"FILE" type:"path" help:"Save the report to this file. Required for xlsx and pdf."`
 	Internal bool                 `help:"Show the low figures that are normally hidden to protect privacy. Every page will include a warning. Only coordinators can do this."`
+}
+
+// financialYear is typed as the year in which it starts.
+type financialYear struct{ days marketplace.Range }
+
+// UnmarshalText reads "2026".
+func (y *financialYear) UnmarshalText(text []byte) error {
+	first, err := marketplace.ParseDate(string(text) + "-04-01")
+	if err != nil {
+		return errors.New("enter the year in which the financial year starts, like 2026")
+	}
+	y.days = first.FinancialYear()
+	return nil
 }
 
 func (c *reportFlags) filter() marketplace.NightsFilter {
@@ -33,6 +48,7 @@ func (c *reportFlags) withHelp(e *env, write func(*sqlite.Store, report.Help) er
 	if err := c.chooseFormat(e); err != nil {
 		return err
 	}
+	c.From, c.To = cmp.Or(c.From, c.Year.days.From), cmp.Or(c.To, c.Year.days.To)
 	if c.From != 0 && c.To != 0 && c.To <= c.From {
 		return marketplace.Errorf(marketplace.Invalid, "The end date must be after the start date. You entered %s to %s. "+
 			"Enter a later date for --to.", c.From.Long(), c.To.Long())

@@ -80,6 +80,8 @@ func commandLine(c marketplace.Command) string {
 		return words("book arrived", short(c.Booking), flag("on", c.On))
 	case marketplace.MarkLeft:
 		return words("book left", short(c.Booking), flag("on", c.On))
+	case marketplace.AddGuest:
+		return words("book add", short(c.Booking), "--arrival", short(c.Arrival), flag("from", c.From))
 	case marketplace.RemoveGuest:
 		return words("book remove", short(c.Booking), "--guest", short(c.Arrival), flag("left", c.On))
 	case marketplace.RestoreGuest:

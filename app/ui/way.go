@@ -110,6 +110,8 @@ func question(w marketplace.Way) (Question, bool) {
 	switch c := w.Do.(type) {
 	case marketplace.CancelBooking:
 		q.Body = "The booking will be cancelled and the host will be told."
+	case marketplace.AddGuest:
+		q.Body, q.Destructive = "Check that the guests agree to share a bedroom first. The host will then be asked.", false
 	case marketplace.RemoveGuest:
 		q.Body = "The booking will continue for the other guests, and the host will be told."
 	case marketplace.KeepRoom:
@@ -198,7 +200,7 @@ func doneToast(c marketplace.Command) string {
 		return "You have kept this room. The host can see the guest’s needs."
 	case marketplace.RemoveGuest:
 		return "The guest has been removed. The booking continues for the others."
-	case marketplace.CallHosts:
+	case marketplace.CallHosts, marketplace.AddGuest:
 		return "Your request has been saved and is waiting for the host’s reply."
 	case marketplace.Arrange:
 		if c.Gap == marketplace.GapPickup {

@@ -205,7 +205,7 @@ func (c *Cover) Report() report.Report {
 }
 
 func (c *Cover) supportSections() []report.Section {
-	const heading = "Support received"
+	const heading = "Support arranged"
 	orgs := slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool { return c.arrivals[org] == 0 })
 	if len(orgs) == 0 {
 		return proseSection(heading, "No arrivals have been recorded for the period "+periodWords(c.Landed)+".")
@@ -215,7 +215,7 @@ func (c *Cover) supportSections() []report.Section {
 		rows = append(rows, comparison{step.Label, func(org string) report.Cell { return c.Share(org, step.Key).Cell() }})
 	}
 	intro := proseSection(heading, append([]string{"These figures are for people who arrived in the period " +
-		periodWords(c.Landed) + "."}, c.widestGap()...)...)
+		periodWords(c.Landed) + ". A bed, pickup or buddy counts here once it is arranged, even if it was not received."}, c.widestGap()...)...)
 	return c.p.sideBySide(intro[0], "Support", orgs, rows)
 }
 

@@ -89,5 +89,6 @@ func TestTheWidestGapUsesOnlySharesThatAreShown(t *testing.T) {
 	expect.Len(t, gap(), 0, "B is within rounding, and C is a star")
 	s.add(10, "B", 1, 1, missed)
 	expect.Equal(t, gap(), []string{"The biggest difference between organisations is in the figures for “Airport pickup”. This support was recorded for 60% of arrivals at B, compared with 100% at A."})
-	expect.Contains(t, fmt.Sprint(sectionOf(s.paper(t, 3), "Support received").Paragraphs), "1 January 2026 to 31 December 2026. The biggest")
+	expect.Contains(t, fmt.Sprint(sectionOf(s.paper(t, 3), "Support arranged").Paragraphs), "1 October 2026 to 31 December 2026. "+
+		"A bed, pickup or buddy counts here once it is arranged, even if it was not received. The biggest")
 }

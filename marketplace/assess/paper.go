@@ -16,6 +16,9 @@ import (
 type PaperPeriod struct {
 	Months int              // zero chooses the shortest period that shows figures
 	Before marketplace.Date // a day in the first month that is left out; zero is today
+
+	// Year is a day in an NHS financial year. If set, the paper covers the months of that year that have ended.
+	Year marketplace.Date
 }
 
 // paper is what a board paper is made from.
@@ -23,6 +26,7 @@ type paper struct {
 	*Progress
 	periods periods
 	cover   *Cover
+	caveats report.Caveats
 	safety  *guestSafety // nil if the source has no safety records
 }
 
@@ -52,7 +56,11 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 	if b.periods, err = p.choosePeriods(ctx, wanted); err != nil {
 		return r, err
 	}
-	if b.cover, err = p.coverOf(ctx, monthsBefore(b.periods.now.To, max(b.periods.months, CoverMonths))); err != nil {
+	if b.cover, err = p.coverOf(ctx, b.periods.now.Range); err != nil {
+		return r, err
+	}
+	days := marketplace.NightsFilter{From: b.periods.now.From, To: b.periods.now.To}
+	if b.caveats, err = report.ReadCaveats(ctx, p.src, days); err != nil {
 		return r, err
 	}
 	if b.safety, err = p.readSafety(ctx, b.periods); err != nil {
@@ -62,8 +70,8 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 	if err != nil {
 		return r, err
 	}
-	topics := slices.Concat([]topic{b.nightsTopic(chart), b.periods.helpTopic()}, b.safetyTopics(),
-		[]topic{b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
+	topics := slices.Concat([]topic{b.nightsTopic(chart)}, b.safetyTopics(),
+		[]topic{b.periods.helpTopic(), b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
 	r = p.titled("Board paper: support for international staff", periodWords(b.periods.now.Range))
 	r.Sections = b.frontPage(topics)
 	r.Front = len(r.Sections)

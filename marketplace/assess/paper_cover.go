@@ -10,7 +10,7 @@ import (
 )
 
 func (b *paper) supportTopic() topic {
-	support := topic{name: "support received"}
+	support := topic{name: "support arranged"}
 	var arrivals []report.Cell
 	for _, org := range b.cover.Orgs {
 		arrivals = append(arrivals, b.cover.Arrivals(org))

@@ -22,9 +22,10 @@ const (
 // frontPage returns what a board needs in order to act. It uses only cells that the topics could show.
 func (b *paper) frontPage(topics []topic) []report.Section {
 	risks, steps := b.risks(), b.nextSteps()
+	nights := strings.TrimSpace(nightsSentence(b.periods.now.total) + " " + b.caveats.Uncounted(false))
 	all := slices.Concat(
 		proseSection("Summary", fmt.Sprintf("This paper reports on the accommodation and support given to colleagues from "+
-			"overseas. It covers %s. %s", plural.Of(b.periods.months, "month"), nightsSentence(b.periods.now.total))),
+			"overseas. It covers %s. %s", plural.Of(b.periods.months, "month"), nights)),
 		[]report.Section{requests(topics, risks, steps)}, b.keyFigures(), riskSections(topics, risks), b.stepSections(steps))
 	if left := leftOut(topics); len(left) > 0 {
 		all = append(all, proseSection("Not in this paper", strings.Join(left, " "))...)
@@ -70,16 +71,16 @@ func (b *paper) keyFigures() []report.Section {
 		row("Nights that guests stayed", now.total.Nights, previous.total.Nights)
 		row("Estimated savings for guests", now.total.Saving, previous.total.Saving)
 	}
-	for _, kind := range []helpcount.Kind{helpcount.Pickups, helpcount.Buddies} {
-		if _, shown := omissionOf(now.help[kind], previous.help[kind]); shown {
-			row(kind.Label()+" (to the nearest 5)", now.help[kind], previous.help[kind])
-		}
-	}
 	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {
 		row("Guests who felt safe"+b.safetyScope(), feltSafe(s.now), feltSafe(s.previous))
 	}
 	if s := b.safety; s != nil && s.now.Opened+s.previous.Opened > 0 {
 		row("Incidents opened"+b.safetyScope(), report.PublishPeople(s.now.Opened), report.PublishPeople(s.previous.Opened))
+	}
+	for _, kind := range []helpcount.Kind{helpcount.Pickups, helpcount.Buddies} {
+		if _, shown := omissionOf(now.help[kind], previous.help[kind]); shown {
+			row(kind.Label()+" (to the nearest 5)", now.help[kind], previous.help[kind])
+		}
 	}
 	if len(t.Rows) == 0 {
 		return nil
@@ -136,6 +137,9 @@ func (b *paper) nextSteps() []step {
 			owner += " (" + b.someNames(orgs) + ")"
 		}
 		suggested = append(suggested, step{action: "Suggested: " + action, owner: owner})
+	}
+	if b.caveats.Unrecorded.Nights > 0 {
+		suggest("Record who arrived, on the Nights page in Settle, so that their nights are counted.")
 	}
 	for _, list := range Lists {
 		for _, it := range list.Items {

@@ -39,7 +39,7 @@ func TestANewSystemsPaperIsOnlyAFrontPage(t *testing.T) {
 		"[Suggested: Enter the latest workforce figures in Settle. Not agreed Not agreed]",
 	})
 	expect.Equal(t, r.Sections[3].Paragraphs, []string{"Not yet recorded for these dates: nights, help given by volunteers, " +
-		"support received, offers of help, workforce figures, self-assessments, pledges."})
+		"support arranged, offers of help, workforce figures, self-assessments, pledges."})
 }
 
 func TestHiddenFiguresAreNotCalledUnrecorded(t *testing.T) {
@@ -47,7 +47,7 @@ func TestHiddenFiguresAreNotCalledUnrecorded(t *testing.T) {
 	s.add(3, "A", 1, 10, met)
 	r := s.paper(t, 3)
 	expect.Equal(t, r.Front, len(r.Sections))
-	expect.Contains(t, sectionOf(r, "Not in this paper").Paragraphs[0], "Too few people to show: nights, help given by volunteers, support received.")
+	expect.Contains(t, sectionOf(r, "Not in this paper").Paragraphs[0], "Too few people to show: nights, help given by volunteers, support arranged.")
 	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs[0], "Note that there are no figures to report yet.")
 }
 
@@ -67,10 +67,10 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 	s.pledge("B", "", "We will write a guide.", today).State = marketplace.PledgeDone
 	r := s.paper(t, 3)
 	expect.Equal(t, rowsOf(r, "Key figures"), []string{
-		"[Nights that guests stayed 400 0]", "[Estimated savings for guests £2,000.00 £0.00]", "[Airport pickups (to the nearest 5) 30 0]",
+		"[Nights that guests stayed 400 0]", "[Estimated savings for guests £2,000 £0]", "[Airport pickups (to the nearest 5) 30 0]",
 	})
 	expect.Equal(t, sectionOf(r, "Main risks").Paragraphs, []string{
-		"Support: “Airport pickup” was recorded for 50% of people who arrived at B from 1 January 2026 to 31 December 2026. " +
+		"Support: “Airport pickup” was recorded for 50% of people who arrived at B. " +
 			"Some support may have been given but not recorded.",
 		"Retention: Turnover of staff trained overseas at B was 20% in the year ending in 2026, compared with 15% the year " +
 			"before and 10% for staff trained in the UK.",

@@ -28,6 +28,14 @@ type periods struct {
 
 // choosePeriods returns the shortest periods without stars or, failing that, those that show the most figures.
 func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best periods, err error) {
+	if !wanted.Year.IsZero() {
+		year := wanted.Year.FinancialYear()
+		wanted.Before = min(year.To, p.Today)
+		from, to := year.From.Time(), wanted.Before.Time()
+		if wanted.Months = 12*(to.Year()-from.Year()) + int(to.Month()-from.Month()); wanted.Months < 1 {
+			return best, invalid("year", "No month of that financial year has ended yet. Choose an earlier year.")
+		}
+	}
 	lengths := []int{3, 6, 12, 24}
 	if wanted.Months != 0 {
 		lengths = []int{wanted.Months}
@@ -82,12 +90,19 @@ func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range) (out 
 		return out, err
 	}
 	rows, total, _ := ledger.Published()
-	out = period{Range: days, byOrg: map[string]report.Published{}, total: total}
+	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundSaving(total)}
 	for _, row := range rows {
-		out.byOrg[row.GuestOrg] = row.Published
+		out.byOrg[row.GuestOrg] = roundSaving(row.Published)
 	}
 	_, out.help, _ = report.Help{Counts: help}.Published()
 	return out, nil
+}
+
+func roundSaving(p report.Published) report.Published {
+	if pence, shown := p.Saving.Number(); shown {
+		p.Saving = report.Estimate(pence)
+	}
+	return p
 }
 
 func (p period) countCells() (shown, stars int) {
@@ -120,7 +135,8 @@ func nightsSentence(total report.Published) string {
 	saving, _ := total.Saving.Number()
 	switch {
 	case !shown:
-		return "The number of nights in this period is not shown, because there were too few guests or rooms."
+		return "The number of nights in this period is not shown, because there were too few guests or rooms. " +
+			"A coordinator can export an internal report of nights, which has every figure."
 	case nights == 0:
 		return "No nights were recorded in this period."
 	case saving > 0:
@@ -130,7 +146,7 @@ func nightsSentence(total report.Published) string {
 }
 
 const nightsNote = "“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the " +
-	"agreed rent from the average rent for a room in the area."
+	"agreed rent from the average rent for a room in the area. They are rounded to the nearest £10."
 
 const starNote = "In the figures for nights, savings and help from volunteers, a star (*) replaces a figure that covers " +
 	"fewer than 8 people, or only one room or volunteer. " +
@@ -157,12 +173,12 @@ func (b *paper) nightsTopic(chart *report.Chart) topic {
 	}
 	row := func(label string, now, previous report.Published) []report.Cell {
 		cells := append(textCells(label), withChange(now.Nights, previous.Nights, report.Int)...)
-		return append(cells, withChange(now.Saving, previous.Saving, report.Pence)...)
+		return append(cells, withChange(now.Saving, previous.Saving, report.Estimate)...)
 	}
 	t := tableOf(report.AlignRight, "Guest’s organisation", "Nights", "Nights in previous period", "Change in nights",
 		"Savings", "Savings in previous period", "Change in savings")
 	t.Shares = []float64{6, 2, 2.4, 2.2, 3, 3, 3}
-	orgs, none := maps.Clone(c.previous.byOrg), report.Exact(report.Count{})
+	orgs, none := maps.Clone(c.previous.byOrg), roundSaving(report.Exact(report.Count{}))
 	maps.Copy(orgs, c.now.byOrg)
 	for _, org := range orgsByName(b.Progress, orgs) {
 		t.Rows = append(t.Rows, row(b.Name(org), cmp.Or(c.now.byOrg[org], none), cmp.Or(c.previous.byOrg[org], none)))

@@ -1,6 +1,7 @@
 package assess
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,10 +22,34 @@ type risk struct {
 	org, subject string // or who it should ask for a report, by name, and on what
 }
 
-// risks returns at most one risk of each kind, with safety first.
+// risks returns at most one risk of each kind, with beds and safety first.
 func (b *paper) risks() []risk {
-	all := []risk{b.safetyRisk(), b.supportRisk(), b.turnoverRisk(), b.assessmentRisk(), b.planRisk()}
+	all := []risk{b.bedRisk(), b.safetyRisk(), b.supportRisk(), b.turnoverRisk(), b.assessmentRisk(), b.planRisk()}
 	return slices.DeleteFunc(all, func(r risk) bool { return r.text == "" })
+}
+
+// bedRisk names no organisation, and says nothing among so few arrivals that it would point to one of them.
+func (b *paper) bedRisk() risk {
+	arrivals, without := 0, 0
+	for _, org := range b.cover.Orgs {
+		beds := cmp.Or(b.cover.Share(org, "bed_booked"), b.cover.Share(org, "bed_confirmed")) // a trust can switch off the first
+		arrivals, without = arrivals+b.cover.arrivals[org], without+beds.due-beds.received
+	}
+	var facts, assured []string
+	if without > 0 && !isSmall(arrivals) {
+		who := "About " + report.PublishPeople(without).String() + " people"
+		if isSmall(without) {
+			who = "At least one person"
+		}
+		facts, assured = []string{who + " arrived with no bed recorded."}, []string{"everyone has somewhere to stay"}
+	}
+	if b.caveats.UncheckedRooms {
+		facts, assured = append(facts, "At least one booked room has no safety check dates."), append(assured, "every room is checked")
+	}
+	if len(facts) == 0 {
+		return risk{}
+	}
+	return risk{text: "Beds: " + strings.Join(facts, " "), ask: "Seek assurance that " + plural.And(assured) + "."}
 }
 
 // safetyRisk says nothing about feeling safe if that share is a star, because it would show what the star hides.
@@ -44,7 +69,7 @@ func (b *paper) safetyRisk() risk {
 		}
 		facts, assured = append(facts, opened), append(assured, "every incident has been followed up")
 	}
-	if f.Hosts > 0 && f.ApprovedHosts == 0 && b.periods.now.total.Nights != report.Int(0) {
+	if f.Hosts > 0 && f.ApprovedHosts == 0 && (b.periods.now.total.Nights != report.Int(0) || b.caveats.Unrecorded.Nights > 0) {
 		facts, assured = append(facts, "No host is recorded as approved."), append(assured, "hosts are checked before guests stay")
 	}
 	if len(facts) == 0 {
@@ -56,7 +81,7 @@ func (b *paper) safetyRisk() risk {
 	}
 }
 
-// supportRisk names the lowest share that is shown. It gives its own dates, which can differ from the paper's.
+// supportRisk names the lowest share that is shown.
 func (b *paper) supportRisk() (r risk) {
 	lowest := lowShare + 1
 	for _, step := range CoverSteps {
@@ -64,9 +89,9 @@ func (b *paper) supportRisk() (r risk) {
 			share := b.cover.Share(org, step.Key)
 			if percent, _, shown := share.Percent(); shown && percent < lowest {
 				lowest, r = percent, risk{
-					text: fmt.Sprintf("Support: “%s” was recorded for %s of people who arrived at %s from %s. "+
+					text: fmt.Sprintf("Support: “%s” was recorded for %s of people who arrived at %s. "+
 						"Some support may have been given but not recorded.",
-						step.Label, strings.ToLower(share.Cell().String()), b.Name(org), periodWords(b.cover.Landed)),
+						step.Label, strings.ToLower(share.Cell().String()), b.Name(org)),
 					org: b.Name(org), subject: "support for arrivals",
 				}
 			}

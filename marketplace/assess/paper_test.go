@@ -28,8 +28,8 @@ func TestPaperComparesWithThePreviousPeriod(t *testing.T) {
 	s.add(8, "A", 4, 10, met)
 	s.add(9, "B", 6, 5, met)
 	r := s.paper(t, 0)
-	expect.Equal(t, fmt.Sprint(sectionOf(r, "Nights and savings").Table.Rows), "[[A 140 80 60 £700.00 £400.00 £300.00] [B 0 45 -45 £0.00 £225.00 -£225.00]]")
-	expect.Equal(t, fmt.Sprint(sectionOf(r, "Nights and savings").Table.Total), "[Total 140 125 15 £700.00 £625.00 £75.00]")
+	expect.Equal(t, fmt.Sprint(sectionOf(r, "Nights and savings").Table.Rows), "[[A 140 80 60 £700 £400 £300] [B 0 45 -45 £0 £230 -£230]]")
+	expect.Equal(t, fmt.Sprint(sectionOf(r, "Nights and savings").Table.Total), "[Total 140 125 15 £700 £630 £70]")
 	expect.Equal(t, fmt.Sprint(sectionOf(r, "Help given by volunteers").Table.Rows), "[[Airport pickups 15 15 0]]")
 }
 

@@ -197,7 +197,7 @@ func (y *year) booksOf(c *colleague, org string) *payment.Books {
 		}
 		for _, b := range r.rooms[id].Bookings {
 			if b.Facts.GuestOrg == org {
-				books.Bookings = append(books.Bookings, payment.Booking{Everyone: b.Facts.People, BookingRow: marketplace.BookingRow{
+				books.Bookings = append(books.Bookings, payment.Booking{Everyone: b.Facts.People, Left: b.GuestsLeft, BookingRow: marketplace.BookingRow{
 					Booking: b.ID, GuestOrg: org, Arrival: b.Guests()[0], State: b.StateAt(y.Instant()), Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn,
 				}})
 			}

@@ -117,6 +117,7 @@ type Details struct {
 	Needs                          marketplace.Needs
 
 	continues bool // see [marketplace.Room.Continues]
+	addsGuest bool
 
 	PhoneUnreadable bool // a number may be saved for the user, but this computer cannot read it
 
@@ -149,6 +150,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		return err
 	}
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
+	a.addsGuest = room.AddsGuest(a.ID)
 	words, err := room.Words(v.Text)
 	if err != nil {
 		return err

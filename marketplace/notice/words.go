@@ -59,6 +59,9 @@ func (n *Notice) wording() wording {
 	if n.continues && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can your guest's booking continue?", marketplace.TakeOverWords + " Do you agree?"}
 	}
+	if n.addsGuest && n.Key.Kind == marketplace.TaskAnswerRequest {
+		w = wording{"Can another guest share the room?", marketplace.JoinWords + " Do you agree?"}
+	}
 	if w.opening += n.duties(); n.Room.IsZero() && n.Key.Kind == kindMoved {
 		w = n.flightWording()
 	}

@@ -102,7 +102,7 @@ func (d *document) whereYouStay() {
 	for _, s := range d.stays {
 		address := cmp.Or(join(", ", strings.Split(d.address(&s), "\n")...), "Ask your recruitment lead for the address before you travel.")
 		beds = append(beds, bed{s.Dates, false, address, join("\n",
-			s.RoomTitle, join(" · ", s.host(), labelled("Phone: ", s.Phone)), d.household(&s), labelled("When you get there: ", s.DoorNotes))})
+			s.RoomTitle, s.sharing(), join(" · ", s.host(), labelled("Phone: ", s.Phone)), d.household(&s), labelled("When you get there: ", s.DoorNotes))})
 	}
 	for _, a := range d.elsewhere() {
 		address := join(", ", strings.Split(d.Arrival.Addresses[a.Said], "\n")...)
@@ -122,6 +122,14 @@ func (d *document) whereYouStay() {
 		d.stress(b.stressed)
 		d.say(b.rest)
 	}
+}
+
+// sharing names nobody, because the other guests may not have agreed yet.
+func (s *stay) sharing() string {
+	if s.People < 2 {
+		return ""
+	}
+	return "You will share this bedroom with " + plural.Of(s.People-1, "other guest") + "."
 }
 
 func (s *stay) inHome() bool { return s.room.Facts.Supply == marketplace.SupplyHome }
@@ -177,7 +185,15 @@ func (d *document) whatYouPay() {
 		if len(d.stays) > 1 {
 			rent = "The rent for “" + s.RoomTitle + "” is "
 		}
-		d.say(join(" ", rent+s.Fold.Rents()+". The total for your stay is "+s.Total.String()+".", s.included()))
+		total := ". The total for your stay is " + s.Total.String() + "."
+		if s.pay.Shared() {
+			total = " for the whole room. Each night’s rent is divided equally between the guests who have the room. " +
+				"Your part is " + s.pay.Rent().String() + " in total."
+			if s.People > 1 {
+				total += " Your part may go up if another guest leaves."
+			}
+		}
+		d.say(join(" ", rent+s.Fold.Rents()+total, s.included()))
 		d.say(s.tenantMayOweMore(d.Journey.Today))
 		d.stress(s.pay.ForGuest()...)
 		d.say(join(" ", s.pay.DepositForGuest(), s.openPayment()))

@@ -130,7 +130,7 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		if !p.Journey.CountsOn(b.Booking) || b.State != marketplace.StateConfirmed && b.State != marketplace.StateArrived {
 			continue
 		}
-		s, err := readStay(ctx, from, b)
+		s, err := readStay(ctx, from, b, arrival)
 		if err != nil {
 			return nil, err
 		}
@@ -144,7 +144,7 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 	return p, cmp.Or(p.readStopped(ctx, from), p.readLeadPhone(ctx, from))
 }
 
-func readStay(ctx context.Context, from Source, b marketplace.BookingRow) (s stay, err error) {
+func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest marketplace.ID) (s stay, err error) {
 	if s.BookingDetail, err = from.BookingDetail(ctx, b.Booking); err != nil {
 		return s, err
 	}
@@ -157,6 +157,7 @@ func readStay(ctx context.Context, from Source, b marketplace.BookingRow) (s sta
 	}
 	if source, ok := from.(payment.Source); ok {
 		s.pay, err = payment.Read(ctx, source, &s.BookingDetail)
+		s.pay = s.pay.For(guest)
 	}
 	return s, err
 }

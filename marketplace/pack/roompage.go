@@ -29,14 +29,21 @@ type RoomPageSource interface {
 func RoomPage(
 	ctx context.Context, from RoomPageSource, booking marketplace.ID, phone string, now time.Time,
 ) (report.Report, error) {
-	p, err := readForRoomPage(ctx, from, booking, now)
+	return RoomPageFor(ctx, from, booking, marketplace.ID{}, phone, now)
+}
+
+// RoomPageFor is [RoomPage] for one guest of a shared booking. Zero means the first.
+func RoomPageFor(
+	ctx context.Context, from RoomPageSource, booking, guest marketplace.ID, phone string, now time.Time,
+) (report.Report, error) {
+	p, err := readForRoomPage(ctx, from, booking, guest, now)
 	if err != nil {
 		return report.Report{}, err
 	}
 	p.Phone = strings.TrimSpace(phone)
 	d, s := document{Pack: p}, &p.stays[0]
 	d.sections = []report.Section{{Heading: s.RoomTitle, Minor: true, Picture: s.picture}}
-	d.stress(s.Dates.String() + " (" + plural.Of(s.Dates.Nights(), "night") + ")")
+	d.stress(s.Dates.String()+" ("+plural.Of(s.Dates.Nights(), "night")+")", s.sharing())
 	d.say(s.certainty())
 	d.whereItIs(s)
 	d.aboutTheHome(s)
@@ -49,12 +56,15 @@ func RoomPage(
 }
 
 // readForRoomPage returns the guest's pack with this booking as its only stay.
-func readForRoomPage(ctx context.Context, from RoomPageSource, booking marketplace.ID, now time.Time) (*Pack, error) {
+func readForRoomPage(ctx context.Context, from RoomPageSource, booking, guest marketplace.ID, now time.Time) (*Pack, error) {
 	b, err := from.BookingDetail(ctx, booking)
 	if err != nil {
 		return nil, err
 	}
-	p, err := readWithoutPhotos(ctx, from, b.Arrival, now)
+	if guest = cmp.Or(guest, b.Arrival); guest != b.Arrival && !slices.Contains(b.Fold.Guests(), guest) {
+		return nil, marketplace.Errorf(marketplace.Invalid, "This person is not on the booking. Choose one of its guests.")
+	}
+	p, err := readWithoutPhotos(ctx, from, guest, now)
 	switch {
 	case err != nil && marketplace.CodeOf(err) == marketplace.NotAllowed:
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at the guest’s trust or a coordinator can "+
@@ -67,7 +77,7 @@ func readForRoomPage(ctx context.Context, from RoomPageSource, booking marketpla
 	case b.Clearance.Stopped:
 		return nil, marketplace.Errorf(marketplace.Refused, "%s", marketplace.NotAvailable)
 	}
-	s, err := readStay(ctx, from, b.BookingRow)
+	s, err := readStay(ctx, from, b.BookingRow, guest)
 	if err != nil {
 		return nil, err
 	}

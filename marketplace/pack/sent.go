@@ -31,6 +31,8 @@ func (p *Pack) otherChanges() string {
 		}
 	}
 	add(slices.ContainsFunc(p.stays, func(s stay) bool { return s.pay.ChangedSince(sent) }), "who pays has changed")
+	add(slices.ContainsFunc(p.stays, func(s stay) bool { return s.Fold.GuestsChanged.At > sent.Instant() }),
+		"who shares the room and its rent has changed")
 	add(step.Changed == "" && slices.ContainsFunc(p.Facts.History, func(e *marketplace.Entry) bool {
 		return e.Clock > sent && p.Arrival.Addresses[e.Ref] != ""
 	}), "the address has changed")
@@ -118,7 +120,7 @@ func (p *Pack) SamePlans(other *Pack) bool {
 	return p.MarkSent().Told == other.MarkSent().Told && p.leftOut() == other.leftOut() && p.details() == other.details() &&
 		slices.EqualFunc(p.stays, other.stays, func(a, b stay) bool {
 			x, y := a.room.Facts.Household, b.room.Facts.Household
-			return a.pay.Same(b.pay) && x.Adults == y.Adults && x.Children == y.Children
+			return a.pay.Same(b.pay) && a.People == b.People && x.Adults == y.Adults && x.Children == y.Children
 		})
 }
 

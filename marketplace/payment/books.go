@@ -31,6 +31,7 @@ type Books struct {
 type Booking struct {
 	marketplace.BookingRow
 	Everyone []marketplace.ID // whom it was requested for
+	Left     []marketplace.GuestLeft
 }
 
 // exported is a whole list.
@@ -124,9 +125,9 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows 
 
 // owed returns the rows of the wanted months, as the stays are now.
 func (b *Books) owed(wanted func(trustMonth) bool) map[account][]marketplace.RentRow {
-	byID, byPerson := map[marketplace.ID]*marketplace.BookingRow{}, map[marketplace.ID][]*marketplace.BookingRow{}
+	byID, byPerson := map[marketplace.ID]*Booking{}, map[marketplace.ID][]*Booking{}
 	for i := range b.Bookings {
-		row := &b.Bookings[i].BookingRow
+		row := &b.Bookings[i]
 		byID[row.Booking] = row
 		for _, person := range b.Bookings[i].Everyone {
 			byPerson[person] = append(byPerson[person], row)
@@ -138,13 +139,7 @@ func (b *Books) owed(wanted func(trustMonth) bool) map[account][]marketplace.Ren
 		if row == nil || row.State == marketplace.StateAccepted || s.Slept.Nights() <= 0 {
 			continue
 		}
-		stay := newStay(b.Facts, row)
-		for _, other := range byPerson[row.Arrival] {
-			if other.GuestOrg == row.GuestOrg {
-				stay.follow(other)
-			}
-		}
-		stay.resolve()
+		stay := newStay(b.Facts, row, func(person marketplace.ID) []*Booking { return byPerson[person] })
 		s.Began = s.Slept.From
 		for month := monthOf(s.Slept.From); month.From < s.Slept.To; month = monthOf(month.To) {
 			if wanted(trustMonth{month.From, row.GuestOrg}) {

@@ -213,16 +213,13 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 
 // rows returns those of some nights for which the host gets the money from the trust, by payer and by rent.
 func (s Stay) rows(priced marketplace.Stay, nights marketplace.Range) (all []marketplace.RentRow) {
-	trust, guest := s.divide(priced, nights)
-	add := func(p Part, fromGuest bool) {
-		for _, at := range priced.ByRent(p.Nights) {
+	priced.Began = cmp.Or(priced.Began, nights.From)
+	for _, by := range [...]route{byTrust, viaTrust} {
+		for _, at := range s.paid(by, priced, nights) {
 			all = append(all, marketplace.RentRow{
-				Booking: s.Booking, From: at.Nights.From, Nights: at.Nights.Nights(), Week: at.Week, Owed: at.Rent, FromGuest: fromGuest,
+				Booking: s.Booking, From: at.Nights.From, Nights: at.Nights.Nights(), Week: at.Week, Owed: at.Rent, FromGuest: by == viaTrust,
 			})
 		}
-	}
-	if add(trust, false); s.Terms.ViaTrust {
-		add(guest, true)
 	}
 	return all
 }

@@ -27,9 +27,8 @@ type Stay struct {
 	nights  marketplace.Range
 	priced  marketplace.Stay
 	entries []*marketplace.Entry
-	// A default counts a person's nights over all their rooms, so that moving does not start it again.
-	firstEver    marketplace.Date
-	nightsBefore int
+	guests  []sharer
+	only    marketplace.ID // see [Stay.For]
 }
 
 // HostSource is a [Source] that can answer for a host, who cannot list their guest's bookings in other rooms.
@@ -57,31 +56,47 @@ func readWith(ctx context.Context, from Source, facts marketplace.PaymentFacts, 
 	if err != nil {
 		return Stay{}, err
 	}
-	return Of(facts, b, others), nil
+	s := Of(facts, b, others)
+	if store, ok := from.(HostSource); ok && (s.Shared() || len(others) > 1) { // rows do not say who shared or left early
+		known, err := store.WhoPays(ctx, b.Booking)
+		if err != nil {
+			return Stay{}, err
+		}
+		s.guests = known.guests
+		s.resolve()
+	}
+	return s, nil
 }
 
 // Of returns who pays for a booking, given all the bookings of its first guest.
 func Of(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, others []marketplace.BookingRow) Stay {
-	s := newStay(facts, &b.BookingRow)
-	s.priced = marketplace.Stay{Week: b.Week, Earlier: b.Fold.Earlier, Began: s.nights.From}
+	all := make([]Booking, len(others))
 	for i := range others {
-		s.follow(&others[i])
+		all[i] = Booking{BookingRow: others[i], Everyone: []marketplace.ID{b.Arrival}}
 	}
-	s.resolve()
+	return OfGuests(facts, b, all)
+}
+
+// OfGuests returns who pays for a booking, given the bookings of all its guests.
+func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, others []Booking) Stay {
+	all := make([]*Booking, len(others))
+	for i := range others {
+		all[i] = &others[i]
+	}
+	own := &Booking{b.BookingRow, b.Fold.Facts.People, b.Fold.GuestsLeft}
+	s := newStay(facts, own, func(marketplace.ID) []*Booking { return all })
+	s.priced = marketplace.Stay{Week: b.Week, Earlier: b.Fold.Earlier, Began: s.nights.From}
 	return s
 }
 
-func newStay(facts marketplace.PaymentFacts, b *marketplace.BookingRow) Stay {
-	nights := nightsOf(b)
-	return Stay{Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange, entries: facts.Entries, nights: nights, firstEver: nights.From}
-}
-
-// follow counts the nights that the same person had before, in another booking.
-func (s *Stay) follow(other *marketplace.BookingRow) {
-	before := nightsOf(other).Clip(marketplace.Range{From: marketplace.MinDate, To: s.nights.From})
-	if other.Booking != s.Booking && goesAhead(other.State) && before.Nights() > 0 {
-		s.firstEver, s.nightsBefore = min(s.firstEver, before.From), s.nightsBefore+before.Nights()
+func newStay(facts marketplace.PaymentFacts, b *Booking, bookingsOf func(marketplace.ID) []*Booking) Stay {
+	s := Stay{
+		Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange,
+		entries: facts.Entries, nights: nightsOf(&b.BookingRow),
 	}
+	s.seat(b, bookingsOf)
+	s.resolve()
+	return s
 }
 
 // nightsOf returns the nights as they happened, or else as they are booked.
@@ -96,21 +111,21 @@ func goesAhead(state marketplace.BookingState) bool {
 func (s *Stay) resolve() {
 	own := ownTerms(s.entries, s.Booking)
 	s.Terms, s.Deposit, s.Own = own.Terms, own.Deposit, own.Terms.Payer != marketplace.PayerUnset
-	if s.Own {
-		return
-	}
-	s.Terms = defaultOn(s.entries, s.firstEver).Terms
-	if s.Terms.Nights > 0 {
-		if s.Terms.Nights = max(0, s.Terms.Nights-s.nightsBefore); s.Terms.Nights == 0 {
-			s.Terms.Payer = marketplace.PayerGuest
+	s.guests = slices.Clone(s.guests) // copies of a Stay share them
+	for i := range s.guests {
+		g := &s.guests[i]
+		if g.terms = own.Terms; !s.Own {
+			g.terms = g.usualTerms(s.entries)
+		}
+		if g.id == s.only || s.only.IsZero() && !s.Recorded() {
+			s.Terms = g.terms
 		}
 	}
 }
 
 // PayerChanged returns when it last changed who pays a booking's host, or zero. Naming the first payer is not a change.
 func PayerChanged(facts marketplace.PaymentFacts, b *marketplace.BookingRow) (at marketplace.Instant) {
-	s := newStay(facts, b)
-	s.entries = nil
+	s := Of(marketplace.PaymentFacts{}, &marketplace.BookingDetail{BookingRow: *b}, nil)
 	for _, e := range facts.Entries {
 		if own, ok := e.Fact.(*marketplace.PaymentSet); ok && own.Booking != b.Booking {
 			continue
@@ -200,35 +215,11 @@ func (s Stay) Parts() (trust, guest Part) {
 	if !s.Recorded() {
 		return trust, guest
 	}
-	return s.divide(s.priced, s.nights)
+	return s.part(byTrust), s.part(viaTrust | byGuest)
 }
 
 // WhenIsOpen reports whether the guest has rent to pay, and nobody has said when.
 func (s Stay) WhenIsOpen() bool {
 	_, guest := s.Parts()
 	return guest != Part{} && s.Terms.When == marketplace.FrequencyUnset
-}
-
-// divide prices nights as the reports do, so that months and payers add up to the penny.
-func (s Stay) divide(priced marketplace.Stay, nights marketplace.Range) (trust, guest Part) {
-	part := func(within marketplace.Range) Part {
-		if priced.Slept = nights.Clip(within); priced.Slept.Nights() <= 0 {
-			return Part{}
-		}
-		return Part{priced.Slept, priced.Rent()}
-	}
-	from := s.guestPaysFrom()
-	return part(marketplace.Range{From: marketplace.MinDate, To: from}), part(marketplace.Range{From: from, To: marketplace.MaxDate})
-}
-
-func (s Stay) guestPaysFrom() marketplace.Date {
-	switch t := s.Terms; {
-	case t.Payer != marketplace.PayerTrust:
-		return marketplace.MinDate
-	case t.Nights > 0:
-		return s.nights.From + marketplace.Date(t.Nights)
-	case !t.Until.IsZero():
-		return t.Until + 1
-	}
-	return marketplace.MaxDate
 }

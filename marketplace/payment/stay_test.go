@@ -72,3 +72,29 @@ func TestThePartsAddUpToThePenny(t *testing.T) {
 		expect.Equal(r, trust.Rent+guest.Rent, b.Fold.Total())
 	})
 }
+
+func TestSharersPartsAddUpToThePenny(t *testing.T) {
+	rapid.Check(t, func(r *rapid.T) {
+		number := func(most int) m.Date { return m.Date(rapid.IntRange(1, most).Draw(r, "number")) }
+		b := &m.BookingDetail{BookingRow: booking(1, m.StateArrived, first, number(90))}
+		b.Week = m.Pence(number(20000))
+		b.Fold = m.Booking{Dates: b.Dates, Week: b.Week, Earlier: []m.EarlierRent{{Until: first + number(60), Week: 9999}}}
+		b.Fold.Facts.People = []m.ID{{9}, {10}, {11}}
+		b.Fold.GuestsLeft = []m.GuestLeft{{Arrival: m.ID{10}, On: first + number(90)}}
+		used := number(40)
+		earlier := payment.Booking{
+			BookingRow: booking(2, m.StateCompleted, first-40, 40), Everyone: []m.ID{{8}, {11}},
+			Left: []m.GuestLeft{{Arrival: m.ID{11}, On: first - 40 + used}},
+		}
+		facts := m.PaymentFacts{Entries: []*m.Entry{{Fact: &m.PaymentDefaultSet{Terms: trustPays(28)}}}}
+		stay := payment.OfGuests(facts, b, []payment.Booking{earlier})
+		var byTrust, byGuests m.Pence
+		for _, id := range b.Fold.Facts.People {
+			trust, guest := stay.For(id).Parts()
+			byTrust, byGuests = byTrust+trust.Rent, byGuests+guest.Rent
+		}
+		trust, _ := stay.Parts()
+		expect.Equal(r, []m.Pence{byTrust, byTrust + byGuests}, []m.Pence{trust.Rent, b.Fold.Total()})
+		expect.Equal(r, stay.For(m.ID{11}).Terms.Nights, max(0, 28-int(used)), "only the nights that she had count")
+	})
+}

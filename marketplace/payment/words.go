@@ -82,11 +82,17 @@ func (s Stay) deposit(v voice) string {
 	if s.Deposit == 0 {
 		return ""
 	}
+	if s.Shared() {
+		return v.deposit + s.Deposit.String() + ". This is one deposit for everyone in the room."
+	}
 	return v.deposit + s.Deposit.String() + "."
 }
 
 func (s Stay) sentences(v voice) (all []string) {
 	trust, guest := s.Parts()
+	if s.Shared() && s.only.IsZero() && s.Recorded() {
+		all = append(all, "Guests who share the room divide each night’s rent equally. These amounts are for the whole room.")
+	}
 	if trust != (Part{}) {
 		all = append(all, fmt.Sprintf("%s pays %s %s for %s.", s.Trust, v.host, trust.Rent, describe(trust.Nights)))
 		if guest == (Part{}) {

@@ -1,7 +1,9 @@
 package report
 
 import (
+	"math"
 	"strconv"
+	"strings"
 	"time"
 
 	"settle.example/settle/internal/plural"
@@ -44,6 +46,8 @@ type Cell struct {
 	n    int64
 	day  time.Time
 	tone Tone
+
+	estimate bool
 }
 
 // Text returns a cell that holds words. Control characters are taken out when it is written.
@@ -54,6 +58,12 @@ func Int(n int64) Cell { return Cell{kind: KindInt, n: n} }
 
 // Pence returns a cell that holds an amount of money in pence.
 func Pence(n int64) Cell { return Cell{kind: KindPence, n: n} }
+
+// Estimate returns a cell that holds an amount of money to the nearest £10.
+func Estimate(pence int64) Cell {
+	const tenPounds = 1000
+	return Cell{kind: KindPence, n: int64(math.Round(float64(pence)/tenPounds)) * tenPounds, estimate: true}
+}
 
 // Percent returns a cell that holds a whole percentage.
 func Percent(n int) Cell { return Cell{kind: KindPercent, n: int64(n)} }
@@ -94,6 +104,9 @@ func (c Cell) String() string {
 	case KindInt:
 		return plural.Number(int(c.n))
 	case KindPence:
+		if c.estimate {
+			return strings.TrimSuffix(plural.Pounds(c.n), ".00")
+		}
 		return plural.Pounds(c.n)
 	case KindDate:
 		return longDate(c.day)

@@ -22,6 +22,7 @@ type Ledger struct {
 
 	HostOrg, GuestOrg string // the organisations that it is restricted to, by code
 	Rehearsal         bool
+	Caveats           Caveats
 }
 
 // NightsRow is a row of the ledger as it may leave the machine.
@@ -151,8 +152,10 @@ func Nights(l Ledger) Report {
 			"If the rent includes bills or meals, the rent cap’s extra amounts for these are added to the average.",
 	}
 	r.Sections = []Section{{Table: t}}
-	if late := l.Late(); late != "" {
-		r.Sections[0].Paragraphs = []string{late}
+	for _, words := range []string{l.Caveats.Uncounted(l.Internal), l.Late()} {
+		if words != "" {
+			r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, words)
+		}
 	}
 	if !l.Internal { // people are rounded also where nothing is withheld
 		r.Notes = append(r.Notes, SuppressionNote, CompareNote)

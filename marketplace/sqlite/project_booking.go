@@ -115,6 +115,9 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b),
 	}}
 	for _, c := range b.Changes {
+		if c.State != marketplace.ChangeAgreed && r.RequestBehind(&c) != nil {
+			continue // the request has the task and the email
+		}
 		rows.changes = append(rows.changes, row{c.ID, c.Facts.Side, c.Facts.Dates.From, c.Facts.Dates.To, c.Facts.Week, c.State, c.Facts.Deadline})
 	}
 	if err := rows.row.convert(); err != nil {

@@ -169,12 +169,11 @@ func (s *Store) WhoPays(ctx context.Context, booking marketplace.ID) (stay payme
 
 // whoPays also counts the guest's nights in rooms that the user may not see.
 func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.Stay, error) {
-	rows, err := collect(ctx, a, `SELECT e.id, e.guest_org, e.state, e.starts, e.ends, e.arrived_on, e.left_on, e.week
-		FROM booking b CROSS JOIN booking e ON e.booking IN (SELECT b.booking UNION SELECT booking FROM booking_person WHERE arrival = b.arrival)
-		WHERE b.id = ?1 AND e.guest_org = b.guest_org ORDER BY e.id <> ?1`, []any{booking}, func(r *marketplace.BookingRow) []any {
-		return []any{&r.Booking, &r.GuestOrg, &r.State, &r.Dates.From, &r.Dates.To, &r.ArrivedOn, &r.LeftOn, &r.Week}
-	})
-	if err != nil || len(rows) == 0 {
+	rows, err := a.paidBookings(ctx, ` WHERE b.booking IN (SELECT other.booking FROM booking this
+		CROSS JOIN booking_person guest ON guest.booking = this.booking
+		CROSS JOIN booking_person other ON other.arrival = guest.arrival WHERE this.id = ?)`, booking)
+	own := slices.IndexFunc(rows, func(b payment.Booking) bool { return b.Booking == booking })
+	if err != nil || own < 0 {
 		return payment.Stay{}, err
 	}
 	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?1, ?2)) AND (instr(body, ?3) OR instr(body, ?4))",
@@ -182,7 +181,8 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 	if err != nil {
 		return payment.Stay{}, err
 	}
-	src, d := a.taskSource(ctx), marketplace.BookingDetail{BookingRow: rows[0]}
+	src, d := a.taskSource(ctx), marketplace.BookingDetail{BookingRow: rows[own].BookingRow}
+	d.Fold.Facts.People, d.Fold.GuestsLeft = rows[own].Everyone, rows[own].Left
 	facts := marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), d.GuestOrg, a.today)
 	facts.OrgName = src.OrgName(facts.Org)
 	if len(entries) > 0 {
@@ -190,7 +190,7 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 			d.Fold = *b
 		}
 	}
-	return payment.Of(facts, &d, rows), src.err
+	return payment.OfGuests(facts, &d, rows), src.err
 }
 
 // fillWhoPays lets a host know who pays before they accept.

@@ -107,25 +107,34 @@ func (a *asking) books(ctx context.Context, exports marketplace.PaymentFacts) (b
 		return nil, err
 	}
 	const ofTrust = " WHERE b.guest_org IN (SELECT value FROM json_each(?))"
-	err = a.each(ctx, `SELECT b.id, b.guest_org, b.arrival, b.state, b.deadline, b.starts, b.ends, b.arrived_on, b.left_on, p.arrival
-		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+ofTrust+" ORDER BY b.booking", []any{list(b.Orgs)},
-		func(scan scanner) error {
-			var r payment.Booking
-			var person marketplace.ID
-			err := scan(&r.Booking, &r.GuestOrg, &r.Arrival, &r.State, &r.Deadline, &r.Dates.From, &r.Dates.To, &r.ArrivedOn, &r.LeftOn, &person)
-			if r.State == marketplace.StateAccepted && a.now > r.Deadline {
-				r.State = marketplace.StateExpired
-			}
-			if n := len(b.Bookings); n == 0 || b.Bookings[n-1].Booking != r.Booking {
-				b.Bookings = append(b.Bookings, r)
-			}
-			last := &b.Bookings[len(b.Bookings)-1]
-			last.Everyone = append(last.Everyone, person)
-			return err
-		})
-	if err != nil {
+	if b.Bookings, err = a.paidBookings(ctx, ofTrust, list(b.Orgs)); err != nil {
 		return nil, err
 	}
 	b.Stays, err = a.ledger(ctx, " WHERE y.room IN (SELECT b.room FROM booking b"+ofTrust+")", list(b.Orgs))
 	return b, err
+}
+
+// paidBookings returns the matching bookings b, with who is on each.
+func (a *asking) paidBookings(ctx context.Context, condition string, args ...any) (all []payment.Booking, _ error) {
+	err := a.each(ctx, `SELECT b.id, b.guest_org, b.arrival, b.state, b.deadline, b.starts, b.ends, b.arrived_on, b.left_on,
+			b.week, p.arrival, ifnull(p.left_on, -1)
+		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+condition+" ORDER BY b.booking, p.place", args,
+		func(scan scanner) error {
+			var r payment.Booking
+			var guest marketplace.GuestLeft
+			err := scan(&r.Booking, &r.GuestOrg, &r.Arrival, &r.State, &r.Deadline, &r.Dates.From, &r.Dates.To,
+				&r.ArrivedOn, &r.LeftOn, &r.Week, &guest.Arrival, &guest.On)
+			if r.State == marketplace.StateAccepted && a.now > r.Deadline {
+				r.State = marketplace.StateExpired
+			}
+			if n := len(all); n == 0 || all[n-1].Booking != r.Booking {
+				all = append(all, r)
+			}
+			last := &all[len(all)-1]
+			if last.Everyone = append(last.Everyone, guest.Arrival); guest.On >= 0 {
+				last.Left = append(last.Left, guest)
+			}
+			return err
+		})
+	return all, err
 }

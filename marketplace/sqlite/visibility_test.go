@@ -80,6 +80,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Journey":       {{w.arrival}},
 		"KeptBy":        {{hosts}},
 		"KeptRooms":     {{hosts}},
+		"Caveats":       {{marketplace.NightsFilter{}}},
 		"Nights":        {{marketplace.NightsFilter{}}},
 		"Notices":       {{marketplace.ID{}}, {w.booking}},
 		"OfferDetail":   {{w.offer}},

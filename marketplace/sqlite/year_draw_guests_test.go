@@ -151,6 +151,10 @@ var stayDraws = []commandDraw{
 		b := s.stayThat(func(b weekStay) bool { return len(b.GuestsLeft) > 0 })
 		return m.RestoreGuest{Booking: b.ID, Arrival: anyOf(s.week, b.Facts.People...)}
 	}),
+	draw(func(s *scene) m.AddGuest {
+		b := s.stayIn(m.StateConfirmed, m.StateArrived)
+		return m.AddGuest{Booking: b.ID, Arrival: s.guestWho(func(g *weekGuest) bool { return g.Facts.Org == b.Facts.GuestOrg }).ID}
+	}),
 	draw(func(s *scene) m.KeepRoom { return m.KeepRoom{Booking: s.aStay().ID} }),
 	draw(func(s *scene) m.WriteLetter {
 		return m.WriteLetter{About: anyOf(s.week, s.aMatch, func() m.ID { return s.aStay().ID })(), Text: s.words()}
@@ -201,6 +205,7 @@ var helpDraws = []commandDraw{
 	draw(func(s *scene) m.FinishPairing {
 		return m.FinishPairing{Pairing: s.aMatch(), To: anyOf(s.week, m.PairingDone, m.PairingEnded)}
 	}),
+	draw(func(s *scene) m.ReopenPairing { return m.ReopenPairing{Pairing: s.aMatch()} }),
 	draw(func(s *scene) m.LogContact { return m.LogContact{Pairing: s.aMatch()} }),
 	draw(func(s *scene) m.GivePhone { return m.GivePhone{Pairing: s.aMatch(), Phone: s.phone()} }),
 	draw(func(s *scene) m.StopHelping { return m.StopHelping{Pairing: s.aMatch()} }),

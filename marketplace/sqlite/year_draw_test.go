@@ -35,7 +35,10 @@ func everyDraw() []commandDraw {
 }
 
 // seldomPossible is the commands that may be refused in every history. They need a rare event before them.
-var seldomPossible = []string{"marketplace.ShareConfidences", "safety.ShareIncident", "marketplace.RestoreGuest", "marketplace.ReadMessages"}
+var seldomPossible = []string{
+	"marketplace.ShareConfidences", "safety.ShareIncident", "marketplace.RestoreGuest", "marketplace.ReadMessages",
+	"marketplace.AddGuest", "marketplace.ReopenPairing",
+}
 
 // notDrawn lists the other commands, by the reason.
 var notDrawn = map[string]string{

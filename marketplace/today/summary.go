@@ -79,6 +79,8 @@ func (r *reader) rankTasks(tasks []task) {
 			u = dueToday
 		case t.bedless && t.due >= r.now && t.due.Date() < r.today+escalationDays: // hosts need days to answer
 			u = dueToday
+		case t.bedless && t.due < r.now: // they have landed, so this comes before any paperwork
+			u = warning
 		}
 		t.rank, t.urgent, t.landing = int(u), u <= warning, landing[t.arrival]
 	}

@@ -7,6 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -85,6 +87,15 @@ func (s *gaps) buildBar() fyne.CanvasObject {
 	return b.root
 }
 
+func (s *gaps) recordPlanned(kind asplanned.Kind) bulkAction {
+	landed := func(people []today.Person) []today.Person {
+		day := marketplace.DateOf(s.desk.Now())
+		return slices.DeleteFunc(slices.Clone(people), func(p today.Person) bool { return p.Lands.Date() > day })
+	}
+	open := func(people []today.Person) { plannedform.Open(s.desk, s.data, kind, idsOf(people)...) }
+	return bulkAction{plannedform.Label(kind), landed, open}
+}
+
 func compact(kind xwidget.ButtonKind, label string, pressed func()) *xwidget.Button {
 	b := xwidget.NewButton(kind, label, pressed)
 	b.Compact = true
@@ -139,6 +150,8 @@ func (s *gaps) showMore() {
 		rows.Objects = append(rows.Objects, xwidget.NewText(xwidget.Body, p.Summary()), xwidget.Row(0, best), xwidget.NewRule())
 	}
 	for _, a := range []bulkAction{
+		s.recordPlanned(asplanned.Arrival),
+		s.recordPlanned(asplanned.Departure),
 		{"Set the first working day", nil, s.setFirstDay},
 		{"Mark packs as sent", without(marketplace.WantPack, marketplace.ProvisionToCheck), s.markPacksSent},
 		{"Record pickups arranged outside Settle", without(marketplace.WantPickup), s.arrangePickups},

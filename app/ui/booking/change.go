@@ -21,6 +21,11 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 	if !open {
 		return nil, false
 	}
+	if request := s.b.room.RequestBehind(c); request != nil && request.State == marketplace.StateRequested {
+		view := xwidget.NewButton(xwidget.Secondary, "View request", func() { s.desk.Go(ui.ToID(ui.PageBooking, request.ID)) })
+		words := "There is a request for another guest to share this room from " + request.Dates.From.Long() + "."
+		return xwidget.NewTitledCard("Another guest", xwidget.VBox(look.Space8, paragraph(words), xwidget.Row(0, view))), true
+	}
 	mine := c.Facts.Side == s.b.Side
 	line := func(label, is, would string) fyne.CanvasObject {
 		t := xwidget.NewText(xwidget.Strong, would)

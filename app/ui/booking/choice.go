@@ -28,7 +28,17 @@ func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
 		"booking. The host never sees the guest’s answer.")
 	buttons := xwidget.Flow(look.Space8)
 	if source, ok := s.data.(pack.RoomPageSource); ok && (len(s.b.MovedGuests) == 0 || s.ownGuest() == s.b.Arrival) {
-		buttons.Add(xwidget.NewButton(xwidget.Secondary, "Save page for guest", func() { s.offerPage(source) }))
+		offer := func(name string, guest marketplace.ID) {
+			buttons.Add(xwidget.NewButton(xwidget.Secondary, "Save page for "+name, func() { s.offerPage(source, guest) }))
+		}
+		if s.b.People < 2 {
+			offer("guest", s.b.Arrival)
+		}
+		for i, guest := range s.b.Fold.Facts.People {
+			if s.b.People > 1 && s.b.Fold.HasAdult(i+1) {
+				offer(s.b.Fold.AdultName(i+1, s.b.Names), guest)
+			}
+		}
 	}
 	record := func(label string, agreed bool) {
 		buttons.Add(xwidget.NewButton(xwidget.Secondary, label, func() {
@@ -51,23 +61,23 @@ func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
 	return xwidget.NewTitledCard("Ask the guest (optional)", xwidget.VBox(12, words, buttons)), true
 }
 
-func (s *screen) offerPage(source pack.RoomPageSource) {
+func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
 	s.desk.Ask(ui.Question{
 		Title: "Save a page for the guest?", Verb: "Choose where to save", Keep: "Cancel",
 		Body: "The page shows the photo, household, house rules, distance and cost, but not the address. " +
 			"Check the page and its photo before you send it, in case they show where the host lives.",
 	}, func() {
-		s.desk.Save("Save the page", "room-"+s.b.Dates.From.String()+".html", func(path string) { s.savePage(source, path) })
+		s.desk.Save("Save the page", "room-"+s.b.Dates.From.String()+".html", func(path string) { s.savePage(source, guest, path) })
 	})
 }
 
-func (s *screen) savePage(source pack.RoomPageSource, path string) {
+func (s *screen) savePage(source pack.RoomPageSource, guest marketplace.ID, path string) {
 	if !strings.EqualFold(filepath.Ext(path), ".html") {
 		path += ".html"
 	}
 	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
 	s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-		page, err := pack.RoomPage(ctx, source, s.id, phone, now)
+		page, err := pack.RoomPageFor(ctx, source, s.id, guest, phone, now)
 		if err != nil {
 			return err
 		}

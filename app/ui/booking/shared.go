@@ -1,9 +1,13 @@
 package booking
 
 import (
+	"context"
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -21,6 +25,10 @@ func (s *screen) sharedButtons() (all []fyne.CanvasObject) {
 	}
 	if len(b.Guests()) > 1 {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Remove one guest", s.removeGuest))
+	}
+	booked := s.b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && s.today() < b.Dates.To && !s.b.Clearance.Stopped
+	if source, ok := s.data.(marketplace.Queries); ok && guest && booked && len(b.Guests()) < s.b.room.Facts.Guests {
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "Add a guest", func() { s.findSharers(source) }))
 	}
 	if len(b.GuestsLeft) > 0 && guest {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Put a guest back", s.restoreGuest))
@@ -98,6 +106,46 @@ func (s *screen) restoreGuest() {
 		command: func() (marketplace.Command, bool) {
 			id, ok := chosen()
 			return marketplace.RestoreGuest{Booking: s.b.Booking, Arrival: id}, ok
+		},
+	})
+}
+
+func (s *screen) findSharers(source marketplace.Queries) {
+	f := marketplace.ArrivalFilter{Org: s.b.GuestOrg, To: s.b.Dates.To, WithoutBed: true, Desc: true}
+	read := func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return source.Arrivals(ctx, f) }
+	ui.Load(s.desk.Work(), new(ui.Latest), read, func(people []marketplace.ArrivalRow, err error) {
+		people = slices.DeleteFunc(people, func(a marketplace.ArrivalRow) bool { return slices.Contains(s.b.Fold.Guests(), a.Arrival) })
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		s.addGuest(people)
+	})
+}
+
+func (s *screen) addGuest(people []marketplace.ArrivalRow) {
+	first, last := max(s.b.Dates.From, s.today()), s.b.Dates.To-1
+	day, from := s.dayField("Their first night", "", first, last, first)
+	var options []xwidget.Option
+	for _, a := range people {
+		options = append(options, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: "arrival date " + a.At.Date().Long()})
+	}
+	choose := xwidget.NewSelect("Select a guest", options, nil)
+	choose.OnChanged = func(xwidget.Option) { day.SetValue(max(first, marketplace.NightOf(people[choose.Selected].At)).Time()) }
+	who := xwidget.NewField("Who will share the room?", "Only people at the same trust who need a bed are listed.", choose)
+	s.ask(question{
+		title: "Add a guest", verb: "Ask the host", kind: xwidget.Primary, keep: "Go back",
+		toast: "Your request has been saved and is waiting for the host’s reply.",
+		body: []fyne.CanvasObject{paragraph("Check that the guests agree to share a bedroom first. If the host accepts, " +
+			"they will share a new booking and its rent until " + s.b.Dates.To.Long() + ". The trust’s default for who pays will apply."), who, from},
+		fields: []field{{"arrivals", who}, {"from", from}},
+		command: func() (marketplace.Command, bool) {
+			id, err := marketplace.ParseID(choose.Value())
+			if err != nil {
+				who.SetError("Select a guest.")
+			}
+			night, ok := dayIn(day, from)
+			return marketplace.AddGuest{Booking: s.b.Booking, Arrival: id, From: night}, ok && err == nil
 		},
 	})
 }

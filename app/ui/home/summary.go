@@ -83,6 +83,8 @@ func (s *screen) kindRows(summary today.Summary) (rows []fyne.CanvasObject) {
 	for _, l := range summary.Lines {
 		if l.Only != nil {
 			rows = append(rows, s.task(*l.Only))
+		} else if record := s.recordButton(l.Kind); record != nil {
+			rows = append(rows, taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, record))
 		} else {
 			title, to := s.listOf(l)
 			rows = append(rows, taskRow(marketplace.Task{Kind: l.Kind, Title: title}, s.buttonTo(l.Button, to)))

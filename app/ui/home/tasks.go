@@ -6,6 +6,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -88,6 +90,9 @@ func (s *screen) taskRows(d pageData, tasks []marketplace.Task) (rows []fyne.Can
 func (s *screen) task(t marketplace.Task) fyne.CanvasObject { return taskRow(t, s.taskButtons(t)...) }
 
 func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
+	if record := s.recordButton(t.Kind, t.About); record != nil {
+		return []fyne.CanvasObject{record}
+	}
 	buttons := ui.WayButtons(s.desk, t.Ways())
 	switch kind := today.KindOf(t.Kind); {
 	case len(buttons) == 0 || kind.Topic == today.TopicCalls:
@@ -101,6 +106,19 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		return append(buttons, compactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}
 	return buttons
+}
+
+var plannedKinds = map[marketplace.TaskKind]asplanned.Kind{
+	marketplace.TaskMarkArrived: asplanned.Arrival, marketplace.TaskMarkLeft: asplanned.Departure,
+}
+
+// recordButton lets a lead record arrivals or departures without opening each booking. It is nil for other tasks.
+func (s *screen) recordButton(task marketplace.TaskKind, only ...marketplace.ID) fyne.CanvasObject {
+	kind, ok := plannedKinds[task]
+	if _, lists := s.data.(asplanned.Source); !ok || !lists || !s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		return nil
+	}
+	return compactButton(xwidget.Secondary, plannedform.Label(kind), func() { plannedform.Open(s.desk, s.data, kind, only...) })
 }
 
 func isIncident(t marketplace.Task) bool { return today.KindOf(t.Kind).Topic == today.TopicIncident }

@@ -93,15 +93,20 @@ func (s *screen) warn(f format, internal bool) {
 		s.save(f, internal)
 		return
 	}
-	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-		words += " To see all the figures, export an internal report instead."
-	}
-	s.desk.Dialog("All the figures will be hidden", xwidget.NewText(xwidget.Body, words),
-		ui.Verb{Text: "Back", Kind: xwidget.Primary, Do: func() bool { return true }},
-		ui.Verb{Text: "Save anyway", Kind: xwidget.Secondary, Do: func() bool {
+	save := func(label string, internal bool) ui.Verb {
+		return ui.Verb{Text: label, Kind: xwidget.Secondary, Do: func() bool {
 			s.save(f, internal)
 			return true
-		}})
+		}}
+	}
+	verbs := []ui.Verb{{Text: "Back", Kind: xwidget.Primary, Do: func() bool { return true }}, save("Save anyway", internal)}
+	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+		words += " An internal report has all the figures, but you must not share it."
+		verbs = append(verbs, save("Save internal report", true))
+	} else {
+		words += " A coordinator can export an internal report with all the figures."
+	}
+	s.desk.Dialog("All the figures will be hidden", xwidget.NewText(xwidget.Body, words), verbs...)
 }
 
 func (s *screen) save(f format, internal bool) {
@@ -127,7 +132,7 @@ func (s *screen) save(f format, internal bool) {
 				return err
 			}
 			progress(1, 2)
-			ledger.Rows, ledger.Whole = got.rows, got.total
+			ledger.Rows, ledger.Whole, ledger.Caveats = got.rows, got.total, got.caveats
 			r, help := report.Nights(ledger), report.Help{Scope: ledger, Counts: counts}
 			if onlyHelp {
 				r = help.Report()

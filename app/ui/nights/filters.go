@@ -87,7 +87,8 @@ func newFilters(s *screen) *filters {
 		xwidget.Columns(4, 200, look.Space16, xwidget.NewField("From", "", f.from), xwidget.NewField("Up to and including", "", f.to),
 			xwidget.NewField(hosts, "", f.host), xwidget.NewField("Guest’s organisation", "", f.guest)),
 		xwidget.Flow(look.Space16, f.follow, xwidget.NewButton(xwidget.Quiet, "Last quarter", func() { f.period(lastQuarter(s.today())) }),
-			xwidget.NewButton(xwidget.Quiet, "This tax year", func() { f.period(s.today().TaxYear()) }),
+			xwidget.NewButton(xwidget.Quiet, "This financial year", func() { f.period(s.today().FinancialYear()) }),
+			xwidget.NewButton(xwidget.Quiet, "Last financial year", func() { f.period((s.today().FinancialYear().From - 1).FinancialYear()) }),
 			xwidget.NewButton(xwidget.Quiet, "Last 12 months", func() { f.period(lastYear(s.today())) }),
 			xwidget.NewButton(xwidget.Quiet, all, f.clear))))
 	return f

@@ -138,12 +138,12 @@ func TestAFigureOpensToItsStaysAndAStayToItsBooking(t *testing.T) {
 func TestTheChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
 	d := &data{}
 	desk := put(t, d, ui.To(ui.PageNights))
-	uitest.Press(t, desk, "This tax year")
+	uitest.Press(t, desk, "This financial year")
 	last := d.asked[len(d.asked)-1]
-	if last.From.String() != "2026-04-06" || last.To.String() != "2027-04-06" {
+	if last.From.String() != "2026-04-01" || last.To.String() != "2027-04-01" {
 		t.Fatalf("asked from %s to %s", last.From, last.To)
 	}
-	if n := len(desk.Noted); n == 0 || desk.Noted[n-1].Get("from") != "2026-04-06" {
+	if n := len(desk.Noted); n == 0 || desk.Noted[n-1].Get("from") != "2026-04-01" {
 		t.Fatalf("the route does not keep the choice: %v", desk.Noted)
 	}
 }

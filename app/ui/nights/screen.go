@@ -6,6 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -49,9 +51,10 @@ var (
 
 // figures is everything that the page shows for one choice of filters.
 type figures struct {
-	total  marketplace.NightsRow
-	months []marketplace.NightsRow
-	rows   []marketplace.NightsRow
+	total   marketplace.NightsRow
+	months  []marketplace.NightsRow
+	rows    []marketplace.NightsRow
+	caveats report.Caveats
 }
 
 // New makes the page for a route. Its route parameters are from, to, by, host, guest, follow and show.
@@ -131,6 +134,9 @@ func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marke
 	if len(whole) > 0 {
 		got.total = whole[0]
 	}
+	if got.caveats, err = report.ReadCaveats(ctx, s.data, f); err != nil {
+		return got, err
+	}
 	f.By = marketplace.ByMonth
 	if got.months, err = s.data.Nights(ctx, f); err != nil {
 		return got, err
@@ -159,6 +165,14 @@ func (s *screen) show(got figures) {
 }
 
 func (s *screen) put(o fyne.CanvasObject) {
+	if words := s.got.caveats.Uncounted(s.exact()); words != "" && !s.showsHelp() {
+		var actions []fyne.CanvasObject
+		if s.exact() {
+			record := func() { plannedform.Open(s.desk, s.data, asplanned.Arrival) }
+			actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record arrivals", record))
+		}
+		o = xwidget.VBox(look.PageGap, xwidget.NewBanner(xwidget.BannerWarning, "", words, actions...), o)
+	}
 	s.body.Objects = []fyne.CanvasObject{o}
 	s.body.Refresh()
 }

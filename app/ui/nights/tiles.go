@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
 )
 
 // tiles show the four totals.
@@ -35,5 +36,5 @@ func (t *tiles) set(whole marketplace.NightsRow) {
 	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "for "+people(whole.People))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")
-	t.saving.Set(look.Success, whole.Saving.String(), "compared with average rent")
+	t.saving.Set(look.Success, report.Estimate(int64(whole.Saving)).String(), "estimated from average rent")
 }

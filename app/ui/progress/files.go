@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"path/filepath"
+	"slices"
 	"strconv"
 
 	"fyne.io/fyne/v2"
@@ -29,7 +30,11 @@ func (s *screen) askForPaper() {
 		{Value: "xlsx", Label: "Excel workbook", Note: "one sheet for each table"},
 	}, nil)
 	format.SetValue("pdf")
-	period := selectOf("Let Settle choose", monthChoices, "")
+	thisYear := marketplace.DateOf(s.desk.Now()).FinancialYear().From
+	years := map[string]marketplace.Date{"this": thisYear, "last": thisYear - 1}
+	period := selectOf("Let Settle choose", slices.Concat(monthChoices, []assess.Choice{
+		{Key: "this", Label: "This financial year so far"}, {Key: "last", Label: "Last financial year"},
+	}), "")
 	content := xwidget.VBox(look.Space16,
 		muted("The board paper covers every organisation in your system. "+
 			"Its safety figures only cover your own trust, unless you are a coordinator. "+
@@ -39,7 +44,7 @@ func (s *screen) askForPaper() {
 			"of last month.", period))
 	s.desk.Dialog("Create board paper", content, cancel, ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 		months, _ := strconv.Atoi(period.Value()) // zero lets the paper choose
-		s.savePaper(format.Value(), assess.PaperPeriod{Months: months})
+		s.savePaper(format.Value(), assess.PaperPeriod{Months: months, Year: years[period.Value()]})
 		return true
 	}})
 }

@@ -1,0 +1,178 @@
+// Package asplanned finds the arrivals, pickups and departures that were due, so that they can be recorded together.
+package asplanned
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// Source is what the package reads. The store is one.
+type Source interface {
+	Bookings(context.Context, marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+	BookingDetail(context.Context, marketplace.ID) (marketplace.BookingDetail, error)
+	ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error)
+	Pairings(context.Context, marketplace.PairingFilter) ([]marketplace.PairingRow, error)
+}
+
+// Kind is what was due. Its values are in settlectl's JSON.
+type Kind string
+
+// The kinds.
+const (
+	Arrival   Kind = "arrival"
+	Pickup    Kind = "pickup"
+	Departure Kind = "departure"
+)
+
+// Event is something that was planned and has not been recorded.
+type Event struct {
+	Kind   Kind
+	ID     marketplace.ID // of the booking or match
+	People []marketplace.ID
+	On     marketplace.Date
+	Words  string
+	Doubt  string // why it may not have happened; such an event is only recorded if somebody chooses it
+}
+
+// Involves reports whether any of the IDs is the event's, or one of its people's.
+func (e Event) Involves(ids []marketplace.ID) bool {
+	return slices.ContainsFunc(ids, func(id marketplace.ID) bool { return id == e.ID || slices.Contains(e.People, id) })
+}
+
+// Due returns the departures, or the arrivals and pickups, that the user can record. only limits them to some people or
+// bookings, unless it is empty.
+func Due(ctx context.Context, src Source, kind Kind, only []marketplace.ID, now marketplace.Instant) ([]Event, error) {
+	all, err := stays(ctx, src, kind, only, now)
+	if err == nil && kind == Arrival {
+		all, err = withPickups(ctx, src, all, only, now)
+	}
+	slices.SortStableFunc(all, func(a, b Event) int { return cmp.Compare(a.Words, b.Words) })
+	return all, err
+}
+
+func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, now marketplace.Instant) (all []Event, _ error) {
+	state, verb := marketplace.StateConfirmed, " arrived at “"
+	if kind == Departure {
+		state, verb = marketplace.StateArrived, " left “"
+	}
+	rows, err := src.Bookings(ctx, marketplace.BookingFilter{States: []marketplace.BookingState{state}, To: now.Date() + 1})
+	for _, row := range rows {
+		e := Event{Kind: kind, ID: row.Booking, On: row.Dates.From}
+		if kind == Departure {
+			e.On = row.Dates.To
+		}
+		if row.Side == marketplace.SideNone || e.On > now.Date() {
+			continue
+		}
+		b, err := src.BookingDetail(ctx, row.Booking)
+		if err != nil {
+			return nil, err
+		}
+		if e.People = b.Fold.Guests(); len(only) > 0 && !e.Involves(only) {
+			continue
+		}
+		e.Words = cmp.Or(plural.And(b.GuestNames()), b.Guest) + verb + b.RoomTitle + "” on " + e.On.Long()
+		if e.Doubt, err = doubtAbout(ctx, src, &b, now); err != nil {
+			return nil, err
+		}
+		all = append(all, e)
+	}
+	return all, err
+}
+
+func doubtAbout(ctx context.Context, src Source, b *marketplace.BookingDetail, now marketplace.Instant) (string, error) {
+	switch {
+	case b.Clearance.Stopped || b.Gap.Kind != 0:
+		return cmp.Or(b.Gap.Words(), "There is a problem with this booking") + ".", nil
+	case b.HasChange:
+		return "A change to this booking is waiting for an answer.", nil
+	case b.Side != marketplace.SideGuest:
+		return "Check this with the host or the guest’s lead.", nil
+	case b.State == marketplace.StateArrived:
+		return "", nil
+	}
+	a, err := src.ArrivalDetail(ctx, b.Arrival)
+	switch code := marketplace.CodeOf(err); {
+	case code == marketplace.NotFound || code == marketplace.NotAllowed:
+		return "Settle cannot check when they landed.", nil
+	case marketplace.LandsFrom(a.At) > now:
+		return "They are not due to have landed yet.", err
+	case a.At.Date() > b.Dates.From+1: // a room is often booked from the night before
+		return "They were not due to land until " + a.At.Date().Long() + ".", err
+	case slices.ContainsFunc(a.Arranged, func(x marketplace.Arrangement) bool {
+		return x.Gap == marketplace.GapBed && x.Days.From <= b.Dates.From && b.Dates.From < x.Days.To
+	}):
+		return "A bed was also arranged outside Settle.", err
+	}
+	return "", err
+}
+
+func withPickups(ctx context.Context, src Source, all []Event, only []marketplace.ID, now marketplace.Instant) ([]Event, error) {
+	for _, e := range all {
+		if slices.Contains(only, e.ID) {
+			only = slices.Concat(only, e.People)
+		}
+	}
+	rows, err := src.Pairings(ctx, marketplace.PairingFilter{Open: true})
+	for _, p := range rows {
+		e := Event{Kind: Pickup, ID: p.Pairing, People: []marketplace.ID{p.Arrival}, On: p.At.Date()}
+		if p.Kind != marketplace.OfferPickup || p.State != marketplace.PairingAccepted || p.Side == marketplace.SideNone ||
+			p.At.IsZero() || marketplace.LandsFrom(p.At) > now || len(only) > 0 && !e.Involves(only) {
+			continue
+		}
+		a, err := src.ArrivalDetail(ctx, p.Arrival)
+		if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotFound && code != marketplace.NotAllowed {
+			return nil, err
+		}
+		otherDriver := slices.ContainsFunc(a.Pairings, func(o marketplace.PairingRow) bool {
+			return o.Kind == p.Kind && o.Pairing != p.Pairing && (o.State == p.State || o.State == marketplace.PairingDone)
+		})
+		noShow := slices.ContainsFunc(a.Bookings, func(b marketplace.BookingRow) bool { return b.State == marketplace.StateNoShow })
+		if err != nil || otherDriver || noShow || a.Closed || a.PickupArranged || p.Clearance.Stopped || !p.Lands.IsZero() {
+			e.Doubt = "The plans may have changed after this pickup was agreed."
+		}
+		e.Words = p.Guest + " was met by " + cmp.Or(p.Volunteer, "a volunteer") + " on " + e.On.Long()
+		all = append(all, e)
+	}
+	return all, err
+}
+
+// Commands returns the command that records the events, and the one that undoes it. Each saves all or nothing.
+func Commands(events []Event) (record, undo marketplace.Batch) {
+	add := func(c, inverse marketplace.Command) {
+		record.Commands, undo.Commands = append(record.Commands, c), append(undo.Commands, inverse)
+	}
+	for _, e := range events {
+		switch e.Kind {
+		case Arrival:
+			add(marketplace.MarkArrived{Booking: e.ID, On: e.On}, marketplace.UndoArrival{Booking: e.ID})
+		case Departure:
+			add(marketplace.MarkLeft{Booking: e.ID, On: e.On}, marketplace.UndoDeparture{Booking: e.ID})
+		case Pickup:
+			add(marketplace.FinishPairing{Pairing: e.ID, To: marketplace.PairingDone, On: e.On}, marketplace.ReopenPairing{Pairing: e.ID})
+		}
+	}
+	return record, undo
+}
+
+// Count returns "2 arrivals and 1 pickup".
+func Count(events []Event) string {
+	counts := map[Kind]int{}
+	for _, e := range events {
+		counts[e.Kind]++
+	}
+	var parts []string
+	for _, kind := range []Kind{Arrival, Pickup, Departure} {
+		if counts[kind] > 0 {
+			parts = append(parts, plural.Of(counts[kind], string(kind)))
+		}
+	}
+	return cmp.Or(plural.And(parts), "nothing")
+}
+
+// NothingDue explains an empty list.
+const NothingDue = "Nothing is due for you to record. Another trust’s guests are recorded by their own lead or host."

@@ -1,0 +1,108 @@
+// Package plannedform is the dialog behind "They arrived" and "They left", which several pages open.
+package plannedform
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// Label names the action.
+func Label(kind asplanned.Kind) string {
+	if kind == asplanned.Departure {
+		return "They left"
+	}
+	return "They arrived"
+}
+
+// Open asks which of the events that are due happened. data is a page's data, and only is as in [asplanned.Due].
+func Open(desk ui.Desk, data any, kind asplanned.Kind, only ...marketplace.ID) {
+	src, ok := data.(asplanned.Source)
+	if !ok {
+		desk.Go(ui.To(ui.PageBookings))
+		return
+	}
+	now := marketplace.InstantOf(desk.Now())
+	read := func(ctx context.Context) ([]asplanned.Event, error) { return asplanned.Due(ctx, src, kind, only, now) }
+	ui.Load(desk.Work(), new(ui.Latest), read, func(events []asplanned.Event, err error) {
+		switch {
+		case err != nil:
+			desk.Fail(err)
+		case len(events) == 0:
+			desk.Toast(asplanned.NothingDue, nil)
+		default:
+			(&form{desk: desk, events: events}).show(Label(kind))
+		}
+	})
+}
+
+type form struct {
+	desk    ui.Desk
+	events  []asplanned.Event
+	boxes   []*xwidget.CheckBox // one for each event
+	wrong   *xwidget.ErrorSummary
+	dismiss func()
+	busy    bool
+}
+
+func (f *form) show(title string) {
+	f.wrong = xwidget.NewErrorSummary()
+	content := xwidget.VBox(look.Space8, f.wrong, xwidget.NewText(xwidget.Body,
+		"Untick anything that did not happen as planned. To record a different date or a no-show, view the booking."))
+	for _, e := range f.events {
+		content.Objects = append(content.Objects, f.row(e))
+	}
+	f.dismiss = f.desk.Dialog(title, xwidget.Inset(0, look.Space16, 0, 0, content), ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
+		ui.Verb{Text: "Record as planned", Kind: xwidget.Primary, Do: f.save})
+}
+
+func (f *form) row(e asplanned.Event) fyne.CanvasObject {
+	box := xwidget.NewCheckBox(e.Words, func(ticked bool) {
+		for i, other := range f.events { // somebody who did not come was probably not met
+			if e.Kind == asplanned.Arrival && other.Kind == asplanned.Pickup && other.Involves(e.People) {
+				f.boxes[i].SetChecked(ticked && other.Doubt == "")
+			}
+		}
+	})
+	box.Checked, f.boxes = e.Doubt == "", append(f.boxes, box)
+	words := xwidget.VBox(0, box)
+	if e.Doubt != "" {
+		words.Add(xwidget.Inset(0, 0, 0, look.Space40, xwidget.NewText(xwidget.Muted, e.Doubt)))
+	}
+	if e.Kind == asplanned.Pickup {
+		return words
+	}
+	return xwidget.Row(look.Space8, xwidget.Grow(words), xwidget.NewLink("View booking", func() {
+		f.dismiss()
+		f.desk.Go(ui.ToID(ui.PageBooking, e.ID))
+	}))
+}
+
+func (f *form) save() (closes bool) {
+	var chosen []asplanned.Event
+	for i, e := range f.events {
+		if f.boxes[i].Checked {
+			chosen = append(chosen, e)
+		}
+	}
+	if len(chosen) == 0 {
+		f.wrong.Update("Tick what happened, or select “Not now”.")
+	} else if !f.busy {
+		f.busy = true
+		record, undo := asplanned.Commands(chosen)
+		f.desk.Try(record, "", func(marketplace.Receipt) {
+			f.dismiss()
+			f.desk.Toast("You have recorded "+asplanned.Count(chosen)+".", func() { f.desk.Act(undo, "The change has been undone.", nil) })
+		}, func(err error) {
+			f.busy = false
+			f.wrong.Update(marketplace.Sentence(err))
+		})
+	}
+	return false
+}

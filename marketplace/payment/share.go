@@ -1,0 +1,165 @@
+package payment
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// Each night's rent is divided equally among the guests who have the room that night. Each guest's own terms then say
+// who pays their part. Packs, agreements and rent owed are all sums of these parts.
+
+// sharer is one guest of a stay.
+type sharer struct {
+	id     marketplace.ID
+	leaves marketplace.Date // MaxDate if they stay to the end
+	terms  marketplace.PaymentTerms
+
+	// A default counts a person's nights over all their rooms, so that moving does not start it again.
+	firstEver    marketplace.Date
+	nightsBefore int
+}
+
+var allNights = marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}
+
+// seat adds the booking's guests. bookingsOf returns at least the bookings that a person is on.
+func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking) {
+	for _, id := range b.people() {
+		g := sharer{id: id, leaves: marketplace.OwnNights(allNights, id, b.Left).To, firstEver: s.nights.From}
+		for _, other := range bookingsOf(id) {
+			if other.Booking == b.Booking || other.GuestOrg != b.GuestOrg || !slices.Contains(other.people(), id) {
+				continue
+			}
+			before := marketplace.OwnNights(nightsOf(&other.BookingRow), id, other.Left)
+			if before.To = min(before.To, s.nights.From); goesAhead(other.State) && before.Nights() > 0 {
+				g.firstEver, g.nightsBefore = min(g.firstEver, before.From), g.nightsBefore+before.Nights()
+			}
+		}
+		if g.leaves > s.nights.From {
+			s.guests = append(s.guests, g)
+		}
+	}
+}
+
+func (b *Booking) people() []marketplace.ID {
+	if len(b.Everyone) == 0 {
+		return []marketplace.ID{b.Arrival}
+	}
+	return b.Everyone
+}
+
+// usualTerms returns the trust's default, less the nights that the guest has already had.
+func (g *sharer) usualTerms(entries []*marketplace.Entry) marketplace.PaymentTerms {
+	t := defaultOn(entries, g.firstEver).Terms
+	if t.Nights > 0 {
+		if t.Nights = max(0, t.Nights-g.nightsBefore); t.Nights == 0 {
+			t.Payer = marketplace.PayerGuest
+		}
+	}
+	return t
+}
+
+func (g *sharer) paysFrom(firstNight marketplace.Date) marketplace.Date {
+	switch t := g.terms; {
+	case t.Payer != marketplace.PayerTrust:
+		return marketplace.MinDate
+	case t.Nights > 0:
+		return firstNight + marketplace.Date(t.Nights)
+	case !t.Until.IsZero():
+		return t.Until + 1
+	}
+	return marketplace.MaxDate
+}
+
+// For returns the stay as it is for one guest, with only their nights, rent and terms.
+func (s Stay) For(guest marketplace.ID) Stay {
+	if s.Shared() {
+		s.only = guest
+		s.resolve()
+	}
+	return s
+}
+
+// Shared reports whether several guests divide the rent of some nights.
+func (s Stay) Shared() bool { return len(s.guests) > 1 }
+
+// Rent returns the rent of the stay, whoever pays it.
+func (s Stay) Rent() marketplace.Pence { return s.part(byTrust | viaTrust | byGuest).Rent }
+
+// route is a set of ways in which rent reaches the host.
+type route uint8
+
+const (
+	byTrust  route = 1 << iota
+	viaTrust       // from the guest
+	byGuest
+)
+
+func (s Stay) routeOn(night marketplace.Date, g *sharer) route {
+	switch {
+	case !s.only.IsZero() && s.only != g.id:
+		return 0
+	case night < g.paysFrom(s.nights.From):
+		return byTrust
+	case g.terms.ViaTrust:
+		return viaTrust
+	}
+	return byGuest
+}
+
+func (s Stay) part(routes route) (p Part) {
+	for i, at := range s.paid(routes, s.priced, s.nights) {
+		if i == 0 {
+			p.Nights.From = at.Nights.From
+		}
+		p.Nights.To, p.Rent = at.Nights.To, p.Rent+at.Rent
+	}
+	return p
+}
+
+// paid returns what is paid by some routes for some nights, divided where the weekly amount changes. It shares out
+// running totals, so that guests, payers and months add up to the penny.
+func (s Stay) paid(routes route, priced marketplace.Stay, nights marketplace.Range) (all []marketplace.AtRent) {
+	rentBefore := func(night marketplace.Date) marketplace.Pence {
+		priced.Slept = marketplace.Range{From: priced.Began, To: night}
+		return priced.Rent()
+	}
+	for _, at := range priced.ByRent(nights) {
+		for rest := at.Nights; rest.Nights() > 0; {
+			run, present := s.unchanged(rest)
+			next, place := marketplace.AtRent{Nights: run}, present
+			for i := range s.guests {
+				g := &s.guests[i]
+				if g.leaves <= run.From {
+					continue
+				}
+				if place--; s.routeOn(run.From, g)&routes != 0 {
+					next.Week += (at.Week + place) / present
+					next.Rent += (rentBefore(run.To)+place)/present - (rentBefore(run.From)+place)/present
+				}
+			}
+			if last := len(all) - 1; last >= 0 && all[last].Nights.To == run.From && all[last].Week == next.Week {
+				all[last].Nights.To, all[last].Rent = run.To, all[last].Rent+next.Rent
+			} else if next.Week > 0 || next.Rent > 0 {
+				all = append(all, next)
+			}
+			rest.From = run.To
+		}
+	}
+	return all
+}
+
+// unchanged returns the first of the nights on which nobody leaves or starts to pay, and how many guests have them.
+func (s Stay) unchanged(nights marketplace.Range) (_ marketplace.Range, present marketplace.Pence) {
+	for i := range s.guests {
+		g := &s.guests[i]
+		if g.leaves <= nights.From {
+			continue
+		}
+		present, nights.To = present+1, min(nights.To, g.leaves)
+		if from := g.paysFrom(s.nights.From); from > nights.From {
+			nights.To = min(nights.To, from)
+		}
+	}
+	return nights, present
+}

@@ -1,0 +1,47 @@
+package report
+
+import (
+	"context"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// Caveats is what the nights of a period do not show.
+type Caveats struct {
+	Unrecorded     marketplace.NightsRow // past nights of confirmed bookings whose arrival nobody has recorded
+	UncheckedRooms bool                  // a room that was booked in the period, at any trust, has no safety check dates
+}
+
+// CaveatSource is a source of nights that knows their caveats. The store is one.
+type CaveatSource interface {
+	Caveats(ctx context.Context, f marketplace.NightsFilter) (Caveats, error)
+}
+
+// ReadCaveats returns none unless the source is a [CaveatSource].
+func ReadCaveats(ctx context.Context, source any, f marketplace.NightsFilter) (Caveats, error) {
+	if src, ok := source.(CaveatSource); ok {
+		return src.Caveats(ctx, f)
+	}
+	return Caveats{}, nil
+}
+
+// UnrecordedNights is a star if the nights could identify someone, unless the figure may be exact.
+func (c Caveats) UnrecordedNights(exact bool) Cell {
+	if !exact && c.Unrecorded.Nights > 0 && traceable(c.Unrecorded).People < smallest {
+		return Suppressed()
+	}
+	return Int(int64(c.Unrecorded.Nights))
+}
+
+// Uncounted says that confirmed nights are missing from the figures. It is empty if none are.
+func (c Caveats) Uncounted(exact bool) string {
+	const why = " not counted, because nobody has recorded that the guests arrived."
+	switch n, shown := c.UnrecordedNights(exact).Number(); {
+	case !shown:
+		return "Some confirmed stays are" + why
+	case n > 0:
+		return plural.Count(int(n), "night of a confirmed stay is", "nights of confirmed stays are") + why
+	}
+	return ""
+}

@@ -1,0 +1,62 @@
+package sqlite_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+)
+
+// askToShare requests the second bed of the plan's room from a night of its stay.
+func (p *plan) askToShare(night m.Date) (request m.ID) {
+	add := m.AddGuest{Booking: p.booking, Arrival: arrival(p.t, p.lead, p.c, "RXX"), From: p.dates.From + night}
+	p.refuses(p.lead, add, "This room sleeps 1 guest")
+	room := sure(p.host.RoomDetail(p.t.Context(), p.room))
+	room.Facts.Guests, room.Facts.GapDays = 2, 2
+	p.do(p.host, m.ChangeRoom{Room: p.room, Facts: room.Facts})
+	return p.do(p.lead, add)
+}
+
+func TestAFreeBedIsFilledWithOneAnswer(t *testing.T) {
+	for name, c := range map[string]struct{ asked, joins int }{
+		"from the start": {-9, 0}, "later, before the stay": {-9, 5}, "on the first night": {0, 0}, "tonight": {5, 5}, "later": {3, 8},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPlan(t)
+			if p.day(c.asked); c.asked >= 0 {
+				p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+			}
+			request := p.askToShare(m.Date(c.joins))
+			p.equal(p.stay(p.host).Dates, p.dates)
+			p.equal(p.tasksOf(p.host, m.TaskAnswerRequest)+p.tasksOf(p.host, m.TaskAnswerChange), 1)
+			p.do(p.host, m.AcceptBooking{Booking: request})
+			p.equal(p.page(p.lead).BedGap, m.Gap{})
+
+			p.day(10)
+			for _, id := range []m.ID{p.booking, request} {
+				if b := sure(p.lead.BookingDetail(t.Context(), id)); b.State == m.StateConfirmed {
+					p.do(p.lead, m.MarkArrived{Booking: id, On: b.Dates.From})
+				}
+			}
+			total := sure(p.lead.Nights(t.Context(), m.NightsFilter{}))[0]
+			expect.Equal(t, []int{total.Nights, total.Planned, total.People}, []int{10, 18, 2})
+			p.equal(p.tasksOf(p.lead, m.TaskMarkLeft), 0)
+			p.do(p.lead, m.ProposeChange{Booking: request, Dates: m.Range{From: p.dates.From + m.Date(c.joins), To: p.dates.To + 1}})
+		})
+	}
+}
+
+func TestAGuestKeepsHerBedIfNobodyJoinsHer(t *testing.T) {
+	for name, end := range map[string]func(*plan, m.ID){
+		"declined":  func(p *plan, id m.ID) { p.do(p.host, m.DeclineBooking{Booking: id}) },
+		"withdrawn": func(p *plan, id m.ID) { p.do(p.lead, m.WithdrawBooking{Booking: id}) },
+		"expired":   func(p *plan, _ m.ID) { p.day(-1) },
+	} {
+		p := newPlan(t)
+		end(p, p.askToShare(5))
+		_, err := p.host.Do(t.Context(), m.AnswerChange{Booking: p.booking, Agree: true})
+		expect.Equal(t, m.CodeOf(err), m.Changed, name)
+		expect.Equal(t, p.stay(p.lead).Dates, p.dates, name)
+		expect.Equal(t, p.page(p.lead).BedGap, m.Gap{}, name)
+	}
+}

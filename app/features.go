@@ -3,6 +3,7 @@ package app
 import (
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/internal/records"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/callsheet"
 	"settle.example/settle/app/ui/importer"
@@ -66,6 +67,7 @@ var (
 	_ travel.Source             = data{}
 
 	_ held.MemberSource = (*sqlite.Store)(nil) // for the page This computer
+	_ records.Store     = (*sqlite.Store)(nil)
 	_ held.MemberSource = peopleData{}
 	_ importer.Inviter  = peopleData{}
 	_ optional.Listener = peopleData{}

@@ -219,6 +219,9 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}
+	if r.continues(b) { // the guest is already there
+		drafts = append(drafts, Draft{Subject: r.ID, Fact: &BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
+	}
 	for i, person := range b.Guests() {
 		elsewhere, void, err := bedElsewhere(v, person, b.Dates, b.ID)
 		if err != nil {

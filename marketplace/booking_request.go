@@ -58,7 +58,9 @@ type RequestBooking struct {
 }
 
 // Decide implements [Command].
-func (c RequestBooking) Decide(v View) ([]Draft, error) {
+func (c RequestBooking) Decide(v View) ([]Draft, error) { return c.decide(v, false) }
+
+func (c RequestBooking) decide(v View, arranged bool) ([]Draft, error) {
 	r, err := c.fill(v)
 	if err != nil {
 		return nil, err
@@ -76,7 +78,7 @@ func (c RequestBooking) Decide(v View) ([]Draft, error) {
 	}
 	var drafts []Draft
 	if ahead.Nights() > 0 { // the request goes first, because callers use the first id
-		c.Dates = ahead
+		c.Dates, p.arranged = ahead, arranged || over.Nights() > 0
 		if err := p.checkRequest(v, r, c); err != nil {
 			return nil, err
 		}
@@ -151,6 +153,8 @@ type party struct {
 	Party
 	facts BookingFacts
 	names []string
+
+	arranged bool // outside Settle, so the host needs no notice, and the nights that are left may be few
 }
 
 // newParty loads the arrivals of a request. They must be distinct, open, and of one organisation that the actor acts for.
@@ -256,7 +260,7 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	for _, b := range p.lapsed(r, now) {
 		placement.booking = b.ID
 	}
-	asked := fit.Refuse
+	asked := fit.Refuse &^ (fit.TooSoon | fit.TooShort | fit.NoGap).If(p.arranged)
 	if old := p.takesOver(r, c, DateOf(v.Now())); old != nil { // the host has already agreed to the terms
 		placement.booking, asked = old.ID, fit.Stopped|fit.Barred|fit.HostLeft
 	}

@@ -168,7 +168,6 @@ func TestRequestIsRefused(t *testing.T) {
 	}{
 		{"nobody", m.lead, ask(m.room, free), marketplace.Invalid, "Choose who will stay"},
 		{"no dates", m.lead, ask(m.room, marketplace.Range{}, fresh), marketplace.Invalid, "Enter the first night"},
-		{"since some days ago", m.lead, ask(m.room, m.Stay(-3, 10), fresh), marketplace.Refused, "at least 14 days before"},
 		{"years ago", m.lead, ask(m.room, m.Stay(-900, 10), fresh), marketplace.Invalid, "is more than 2 years ago"},
 		{"too short", m.lead, ask(m.room, m.Stay(100, 6), fresh), marketplace.Refused, "minimum stay in this room is 7 nights, but your request is for 6 nights"},
 		{"too long", m.lead, ask(m.room, m.Stay(100, 61), fresh), marketplace.Refused, "maximum stay in this room is 60 nights"},

@@ -420,6 +420,7 @@ var kinds = func() map[string]kind {
 	add(of[JourneySet](AggregateStatement, true))
 	add(of[DirectorySet](AggregateStatement, true))
 	add(of[ListImported](AggregateStatement, true))
+	add(of[StayImported](AggregateStatement, true))
 	add(of[PaymentDefaultSet](AggregateStatement, true))
 	add(of[PaymentSet](AggregateStatement, true))
 	add(of[RentExported](AggregateStatement, true))

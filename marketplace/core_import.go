@@ -34,3 +34,39 @@ func (f *ListImported) valid(Date) bool {
 func (f *ListImported) allows(_ *System, a Actor, _ Date) bool {
 	return len(f.Answers) == 0 || a.Roles.Has(RoleLead|RoleCoordinator)
 }
+
+// StayImported is a statement of a finished stay that was arranged outside Settle. Only reports count it. The newest
+// one with the same Org and Stay applies. Its sealed FieldReference has short hashes by which a list finds it again.
+type StayImported struct {
+	Org      string   `cbor:"1,keyasint"` // the guests'
+	Stay     ID       `cbor:"2,keyasint"`
+	Nights   Range    `cbor:"3,keyasint,omitzero"`  // zero removes the stay
+	People   []ID     `cbor:"4,keyasint,omitempty"` // arrivals, or IDs that only tell people apart
+	Group    string   `cbor:"5,keyasint,omitempty"`
+	Room     ID       `cbor:"6,keyasint,omitzero"` // a listing, or an ID that only tells rooms apart
+	Host     ID       `cbor:"7,keyasint,omitzero"`
+	HostOrg  string   `cbor:"8,keyasint,omitempty"`
+	Outcode  string   `cbor:"9,keyasint,omitempty"`
+	Area     string   `cbor:"10,keyasint,omitempty"`
+	Week     Pence    `cbor:"11,keyasint,omitzero"`
+	Total    Pence    `cbor:"12,keyasint,omitzero"` // for the whole stay, instead of Week
+	Included Included `cbor:"13,keyasint,omitzero"`
+}
+
+// Kind implements [Fact].
+func (StayImported) Kind() string { return "stay.imported" }
+
+// Version implements [Fact].
+func (StayImported) Version() uint { return 1 }
+
+func (f *StayImported) owner() string { return f.Org }
+
+func (f *StayImported) valid(written Date) bool {
+	if f.Org == "" || f.Stay.IsZero() {
+		return false
+	}
+	return f.Nights == Range{} || f.Nights.Valid() && f.Nights.To <= written &&
+		len(f.People) > 0 && len(f.People) <= maxPeople && boundedCode(f.Group, maxShortCode) &&
+		validOrgCode(f.HostOrg) && len(f.Outcode) <= maxOutcode && len(f.Area) <= maxAreaName &&
+		f.Week >= 0 && f.Week <= maxWeek && f.Total >= 0 && f.Total <= maxWeek*Pence(f.Nights.Nights())/7
+}

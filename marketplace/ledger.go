@@ -77,6 +77,8 @@ type Stay struct {
 	Late    []LateNights
 	Began   Date // its first night, where a filter has clipped it
 
+	Imported *StayImported // set for a finished stay from a list, which has no Booking
+
 	left []GuestLeft // of Persons, those who did not stay to the end
 }
 

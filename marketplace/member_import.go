@@ -91,7 +91,7 @@ func KnownMembers(v View) ([]KnownMember, error) {
 }
 
 // people undoes what an import wrote about members. A new member loses their roles, and their details are erased.
-func (c TakeBack) people(v View, written []*Entry) (drafts []Draft, err error) {
+func (c TakeBack) people(v View, written []*Entry, needs *dependants) (drafts []Draft, err error) {
 	seen := map[ID]bool{}
 	for _, e := range written {
 		var person ID
@@ -107,7 +107,9 @@ func (c TakeBack) people(v View, written []*Entry) (drafts []Draft, err error) {
 		if p == nil || seen[person] {
 			continue
 		}
-		seen[person] = true
+		if seen[person] = true; c.skips(person) {
+			continue
+		}
 		b := newBatchView(v)
 		b.take(drafts)
 		undo := c.removeMember
@@ -115,6 +117,9 @@ func (c TakeBack) people(v View, written []*Entry) (drafts []Draft, err error) {
 			undo = c.restoreMember
 		}
 		taken, err := undo(b, p, e)
+		if err == nil && c.wrote(p.Name) && needs.inStays[person] {
+			err = errInUse
+		}
 		if err != nil && !isRefusal(err) {
 			return nil, err
 		}
@@ -128,13 +133,21 @@ func (c TakeBack) people(v View, written []*Entry) (drafts []Draft, err error) {
 	return drafts, nil
 }
 
-var errMemberInUse = Errorf(Changed, "Settle has not removed this person. Since the import, they have been invited, or a "+
+var errMemberInUse = Errorf(Changed, "Settle has not removed this person. Since the import, they have joined Settle, or a "+
 	"room or offer has been added for them.")
 
 func (c TakeBack) removeMember(v View, p *Person, _ *Entry) ([]Draft, error) {
 	sys := v.System()
-	if slices.ContainsFunc(sys.Invitations, func(i Invitation) bool { return i.Person == p.ID && !i.Withdrawn }) {
-		return nil, errMemberInUse
+	var uninvited []Draft
+	for _, i := range sys.Invitations {
+		if i.Person != p.ID || i.Withdrawn {
+			continue
+		}
+		withdrawn, err := WithdrawInvitation{Invitation: i.Ref}.Decide(v)
+		if err != nil || len(i.Uses) > 0 {
+			return nil, errMemberInUse
+		}
+		uninvited = append(uninvited, withdrawn...)
 	}
 	parts, err := v.Parts(p.ID)
 	if err != nil {
@@ -156,11 +169,11 @@ func (c TakeBack) removeMember(v View, p *Person, _ *Entry) ([]Draft, error) {
 			}
 		}
 	}
-	if len(p.Terms) > 1 {
+	if slices.ContainsFunc(p.Terms, func(t Term) bool { return t.Roles != p.Roles || t.Org != p.Org }) {
 		return nil, errTouched
 	}
 	erased, err := erase(v, p.ID, func(e *Entry) bool { return e.Subject != sys.ID || e.Ref == p.Name })
-	return append([]Draft{{Subject: sys.ID, Fact: &MemberRoles{Person: p.ID, Org: p.Org}}}, erased...), err
+	return slices.Concat(uninvited, []Draft{{Subject: sys.ID, Fact: &MemberRoles{Person: p.ID, Org: p.Org}}}, erased), err
 }
 
 // restoreMember gives a member their earlier roles and details back. first is the import's first entry about them.

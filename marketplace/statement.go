@@ -22,20 +22,28 @@ type StatementView interface {
 
 // statementsFor checks that the actor may make a statement, and returns those of its kind so far.
 func statementsFor(v View, f statementFact) ([]Statement, error) {
-	sys, who := v.System(), "a coordinator"
-	if org := f.owner(); org != "" {
-		if err := sys.knownOrg(org); err != nil {
-			return nil, err
-		}
-		who = "a lead at " + OrgLabel(org) + " or a coordinator"
-	}
-	if !sys.actsFor(v.Actor(), f.owner(), DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only %s can change this. Ask them to make the change.", who)
+	if err := v.System().mayState(v.Actor(), f.owner(), DateOf(v.Now())); err != nil {
+		return nil, err
 	}
 	if sv, ok := ViewAs[StatementView](v); ok {
 		return sv.Statements(f.Kind())
 	}
 	return nil, nil
+}
+
+// mayState refuses an actor who may not make statements for an organisation, or for the whole system if org is empty.
+func (s *System) mayState(a Actor, org string, on Date) error {
+	who := "a coordinator"
+	if org != "" {
+		if err := s.knownOrg(org); err != nil {
+			return err
+		}
+		who = "a lead at " + OrgLabel(org) + " or a coordinator"
+	}
+	if !s.actsFor(a, org, on) {
+		return Errorf(NotAllowed, "Only %s can change this. Ask them to make the change.", who)
+	}
+	return nil
 }
 
 // English is the code of the language that Settle is written in.

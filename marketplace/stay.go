@@ -250,7 +250,8 @@ func (p *party) note(v View, r *Room, nights Range, text string) (Draft, error) 
 	today := DateOf(v.Now())
 	switch {
 	case nights.From < today-maxNoteAge:
-		return Draft{}, checkOver(nights.From, today, "arrival")
+		return Draft{}, Errorf(Invalid, "%s is more than 2 years ago. To count older nights, import them as a finished stay. "+
+			"Use the Import page or settlectl import stays.", nights.From.Long()).On("on")
 	case r.Week == 0:
 		return Draft{}, Errorf(Refused, "You cannot record nights because this room has no rent yet. Ask the host to set the rent.")
 	}
@@ -259,7 +260,7 @@ func (p *party) note(v View, r *Room, nights Range, text string) (Draft, error) 
 			return Draft{}, Errorf(NotFree, "The nights from %s have already been recorded for this guest.", both).On("dates")
 		}
 	}
-	if err := r.checkNobodyElse(ID{}, nights); err != nil {
+	if err := cmp.Or(r.checkNobodyElse(ID{}, nights), p.refuseImported(v, nights)); err != nil {
 		return Draft{}, err
 	}
 	d, err := p.draft(v, r, nights, text)
@@ -269,4 +270,12 @@ func (p *party) note(v View, r *Room, nights Range, text string) (Draft, error) 
 	p.facts.Deadline = InstantOf(v.Now())
 	d.Subject, d.Fact = ID{}, &StayNoted{Room: r.ID, Came: nights.From, Left: nights.To, Facts: p.facts}
 	return d, nil
+}
+
+// continues reports whether a booking is the rest of a stay whose past nights were noted when it was requested.
+func (r *Room) continues(b *Booking) bool {
+	return slices.ContainsFunc(r.Bookings, func(past *Booking) bool {
+		return past.RequestedAt.IsZero() && past.LeftOn == b.Dates.From && past.Facts.Deadline.Date() == b.RequestedAt.Date() &&
+			slices.Equal(past.Facts.People, b.Facts.People)
+	})
 }

@@ -34,9 +34,12 @@ type cli struct {
 
 		People    importPeopleCmd    `cmd:"" help:"Import hosts and volunteers from the responses to a sign-up form. Do this before you import their rooms and offers. For offer emails, this imports the rooms and offers too."`
 		Directory importDirectoryCmd `cmd:"" help:"Import services, groups and events from CSV or XLSX."`
+		Stays     importStaysCmd     `cmd:"" help:"Import past, current and future stays from CSV or XLSX."`
 		Replies   importRepliesCmd   `cmd:"" help:"Import the answers that people sent by email, from saved emails, a CSV export or rows copied from your inbox."`
-		Undo      importUndoCmd      `cmd:"" help:"Undo the last import on this computer. Records that have changed since then are kept."`
-	} `cmd:"" group:"work" help:"Import people, rooms, arrivals, offers or the directory from CSV or XLSX, or replies to emails."`
+		Undo      importUndoCmd      `cmd:"" help:"Undo an import on this computer. Records that have changed since then, or are in use, are kept."`
+		List      importListCmd      `cmd:"" help:"List the imports that you can undo on this computer."`
+		Withdraw  importWithdrawCmd  `cmd:"" help:"Stop searching for beds and volunteers for the people that one import added, and withdraw the unanswered requests."`
+	} `cmd:"" group:"work" help:"Import people, rooms, arrivals, stays, offers or the directory from CSV or XLSX, or replies to emails."`
 	Rooms    roomsCmd    `cmd:"" group:"work" help:"List rooms."`
 	Room     roomCmd     `cmd:"" group:"work" help:"Show a room."`
 	Search   searchCmd   `cmd:"" group:"work" help:"Find available rooms."`
@@ -124,7 +127,7 @@ type cli struct {
 	Sync  syncCmd  `cmd:"" group:"connect" help:"Share changes with other computers until this one is up to date."`
 	Peers peersCmd `cmd:"" group:"connect" help:"List the other computers and whether each was up to date when it last connected."`
 
-	Export exportCmd `cmd:"" group:"connect" help:"Save rooms, arrivals and offers as files that another Settle system can import."`
+	Export exportCmd `cmd:"" group:"connect" help:"Save rooms, arrivals, offers and, with --all, stays and people as files that another Settle system can import."`
 
 	Bundle struct {
 		Export bundleExportCmd `cmd:"" help:"Save a transfer file with all the data, or only the changes another computer is missing."`

@@ -2,11 +2,9 @@ package main
 
 import (
 	"maps"
-	"slices"
 
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
@@ -47,25 +45,4 @@ func (c *directoryExportCmd) Run(e *env) error {
 			p.f("Saved %s to %s.\n", plural.Count(len(own), "entry", "entries"), line(c.File))
 		})
 	})
-}
-
-// exportDirectory returns every organisation's entries, if there are any.
-func exportDirectory(e *env, s *sqlite.Store) ([]*sheet, []marketplace.Command, error) {
-	orgs, err := s.Organisations(e.ctx)
-	if err != nil {
-		return nil, nil, err
-	}
-	var all []directory.Item
-	for _, org := range slices.Insert(orgs, 0, marketplace.OrgRow{}) {
-		d, err := s.Directory(e.ctx, org.Code)
-		if err != nil {
-			return nil, nil, err
-		}
-		// Merged organisations share their entries.
-		all = append(all, slices.DeleteFunc(d.Own(), func(it directory.Item) bool { return it.Org != org.Code })...)
-	}
-	if len(all) == 0 {
-		return nil, nil, nil
-	}
-	return []*sheet{{name: "directory.csv", rows: intake.DirectoryTable(all, true)}}, nil, nil
 }

@@ -2,24 +2,82 @@ package main
 
 import (
 	"fmt"
+	"path/filepath"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// importUndoCmd undoes this computer's last import.
-type importUndoCmd struct{}
+// importArg is the import that a command is about.
+type importArg struct {
+	Import string `arg:"" optional:"" help:"The import’s file name, or its number in settlectl import list. Default: the latest import."`
+}
+
+func (c *importArg) find(e *env, s *sqlite.Store) (*intake.Last, error) {
+	all, err := intake.Imports(e.ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range all {
+		if c.Import == "" || c.Import == fmt.Sprint(l.Number) || filepath.Base(c.Import) == filepath.Base(l.File) {
+			return &l, nil
+		}
+	}
+	if len(all) > 0 {
+		return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find the import %q. Check settlectl import list.", c.Import)
+	}
+	return nil, marketplace.Errorf(marketplace.Refused, "There is no import to undo on this computer.")
+}
+
+type importListCmd struct{}
+
+// Run lists the imports, newest first.
+func (c *importListCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		all, err := intake.Imports(e.ctx, s)
+		if err != nil {
+			return err
+		}
+		var out []map[string]any
+		var rows [][]string
+		for _, l := range all {
+			partly := len(l.Retry) > 0
+			out = append(out, map[string]any{"number": l.Number, "file": l.File, "what": l.What, "rows": l.Rows, "partly_undone": partly})
+			rows = append(rows, []string{fmt.Sprint(l.Number), l.File, l.What, fmt.Sprint(l.Rows), known(partly, "Partly undone")})
+		}
+		return e.answer(list(out), func(p *paper) { table(p, "NUMBER|FILE|TYPE|ROWS|STATUS", rows) })
+	})
+}
+
+type importWithdrawCmd struct{ importArg }
+
+// Run stops the searches of one cohort.
+func (c *importWithdrawCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		l, err := c.find(e, s)
+		if err != nil {
+			return err
+		}
+		n, err := l.StopSearches(e.ctx, s)
+		if err != nil {
+			return err
+		}
+		return e.answer(map[string]any{"file": l.File, "stopped": n}, func(p *paper) {
+			p.f("Searches stopped for the people in %s: %d.\n", line(l.File), n)
+		})
+	})
+}
+
+// importUndoCmd undoes one of this computer's imports.
+type importUndoCmd struct{ importArg }
 
 // Run takes it back.
 func (c *importUndoCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		last, ok, err := intake.LastImport(e.ctx, s)
+		last, err := c.find(e, s)
 		if err != nil {
 			return err
-		}
-		if !ok {
-			return marketplace.Errorf(marketplace.Refused, "There is no import to undo on this computer.")
 		}
 		u, err := last.Undo(e.ctx, s, nil)
 		if err != nil {

@@ -60,6 +60,14 @@ func (c *importOffersCmd) Run(e *env) error {
 	return c.run(e, imports.Offers)
 }
 
+// importStaysCmd imports stays.
+type importStaysCmd struct{ importFlags }
+
+// Run imports them.
+func (c *importStaysCmd) Run(e *env) error {
+	return c.run(e, imports.Stays)
+}
+
 // run reads the file, plans the import, applies it unless it is a dry run, and prints the result.
 func (c *importFlags) run(e *env, kind imports.Kind) error {
 	t, err := c.table(e, kind.Columns)

@@ -112,6 +112,7 @@ var acts = []act{
 	{"Volunteers to recruit", "shortage drivers buddies", look.IconWelcome, To(PageMatch).Set("show", "recruit"), leads},
 	{"Mentoring for colleagues", "mentor career coach", look.IconWelcome, To(PageMatch).Set("view", "colleagues"), leads},
 	{"Import rooms", "spreadsheet csv excel upload supply", look.IconUpload, To(PageImport).Set("what", "rooms"), leads},
+	{"Import stays", "spreadsheet csv excel upload past history", look.IconUpload, importOf("stays"), leads},
 	{"Import offers", "spreadsheet csv excel upload volunteers welcome", look.IconUpload, To(PageImport).Set("what", "offers"), leads},
 	{"Import directory entries", "spreadsheet csv excel upload services events", look.IconUpload, To(PageImport).Set("what", "directory"), leads},
 	{"View help given by volunteers", "report figures pickups buddies mentoring", look.IconReports, To(PageNights).Set("show", "help"), leads},

@@ -26,6 +26,7 @@ const (
 	RejectedRows   File = 10
 	RoomPage       File = 11
 	accessLog      File = 12
+	AllRecords     File = 13 // also stays, hosts and volunteers
 )
 
 var fileWords = map[File]string{
@@ -33,7 +34,7 @@ var fileWords = map[File]string{
 	Packs: "arrival packs", RentOwed: "a list of rent owed", internalReport: "an internal report with all figures",
 	Invitations: "invitations for a mail merge", Backup: "a backup of all data", agreement: "a lodger agreement",
 	Income: "a host’s income statement", RejectedRows: "the rejected rows of an import", RoomPage: "a page that shows a guest a room",
-	accessLog: "the access log",
+	accessLog: "the access log", AllRecords: "all records for another system, including stays, hosts and volunteers",
 }
 
 // Export is the command that records saving personal details to a file. The zero Export records nothing.

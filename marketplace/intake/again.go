@@ -1,11 +1,13 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/reimport"
 )
@@ -49,8 +51,8 @@ func (p *Plan) dropOldValues(ctx context.Context, store Doer, rows []row) (kept 
 					outdated = append(outdated, r.source)
 					continue
 				}
-				if err == nil && !id.IsZero() {
-					err = p.dropOld(p.memory.Row(v, r.about, r.answered), id, r)
+				if r.record = id; err == nil && !id.IsZero() {
+					err = cmp.Or(p.dropGuesses(v, r), p.dropOld(p.memory.Row(v, r.about, r.answered), id, r))
 				}
 				if err != nil {
 					return err
@@ -93,6 +95,41 @@ func (r *row) findRecord(v marketplace.View) (id marketplace.ID, err error) {
 		r.about = id
 	}
 	return id, err
+}
+
+// dropGuesses replaces what was assumed about a row with what its record already has. Defaults are for new records.
+func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
+	said := func(field string) string { return cmp.Or(p.Reading.all[field], p.mapping.cell(r.source, field)) }
+	switch c := r.command.(type) {
+	case marketplace.ImportArrival:
+		records, err := marketplace.RecordsOf(v, r.record)
+		if err != nil || records[0].Closed && records[0].Reason == marketplace.ReasonAddedByMistake {
+			return err
+		}
+		opened, err := records[0].Opened(v.Opened)
+		f, known, ref := &c.Facts, records[0].Facts.Unsealed(opened), p.Reading.reference
+		unread := f.Group == assets.OtherStaff && !strings.HasPrefix(strings.ToLower(said("profession")), assets.OtherStaff)
+		if (said("profession") == "" || unread) && known.Group != assets.OtherStaff {
+			f.Group = known.Group
+			c.Alias = alias(ref.StaffGroupLabel(marketplace.PlainGroup(f.Group)), f)
+		}
+		if said("route") == "" && f.Group == known.Group {
+			f.Route = known.Route
+		}
+		if said("trust_ods") == "" {
+			f.Org = known.Org
+		}
+		r.command = c
+		return err
+	case marketplace.ImportRoom:
+		room, err := v.Room(r.record)
+		if err == nil && said("lat") == "" && c.Facts.Outcode == room.Facts.Outcode {
+			c.Facts.Cell = room.Facts.Cell
+		}
+		r.command = c
+		return err
+	}
+	return nil
 }
 
 // dropOld leaves the row without a command if it must change nothing.

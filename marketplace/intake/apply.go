@@ -31,7 +31,7 @@ func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all in
 		if err := ctx.Err(); err != nil {
 			return p.result(), p.stoppedAfter(p.done, err)
 		}
-		n := min(all-p.done, batchRows)
+		n := nextBatch(p.Commands[p.done:])
 		outcomes, receipt, err := run(ctx, store, p.Commands[p.done:p.done+n], func(b marketplace.Batch) marketplace.Command {
 			return noted{b, p.list, p.answers[min(p.done, len(p.answers)):]}
 		})
@@ -44,9 +44,8 @@ func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all in
 		for i, o := range outcomes {
 			p.take(p.done+i, o)
 		}
-		first := p.done == 0
 		p.done += n
-		if err := p.remember(ctx, store, receipt, first); err != nil {
+		if err := p.remember(ctx, store, receipt); err != nil {
 			return p.result(), err
 		}
 		if progress != nil {

@@ -179,7 +179,8 @@ func (r *arrivalReader) group() (code, label string) {
 	}
 	code, label = r.o.StaffGroup(said)
 	if code == assets.OtherStaff && said != "" && !strings.EqualFold(said, label) && !strings.EqualFold(said, code) {
-		r.warn("The list gives the profession as “%s”. Settle has used “%s”.", short(said), label)
+		r.warn("The list gives the profession as “%s”. Settle has used “%s”. "+
+			"Anyone who already has a profession in Settle keeps it.", short(said), label)
 	}
 	if plain := marketplace.PlainGroup(code); plain != code {
 		_, label = r.o.StaffGroup(plain) // the label goes into the alias, which everybody reads

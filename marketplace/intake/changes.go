@@ -31,6 +31,10 @@ type watched struct {
 // Decide implements marketplace.Command.
 func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	drafts, err := w.Command.Decide(v)
+	if _, stay := w.Command.(marketplace.ImportStay); stay { // its change is already known
+		w.row.remark = bookingRemark(drafts)
+		return drafts, err
+	}
 	if c, room := w.Command.(marketplace.ImportRoom); room && err != nil {
 		policy, inForce := v.System().CapOn(marketplace.DateOf(v.Now()))
 		w.row.noCap = !inForce

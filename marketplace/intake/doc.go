@@ -1,4 +1,4 @@
-// Package intake imports CSV and XLSX files of rooms, their unavailable dates, arrivals, members and volunteers' offers.
+// Package intake imports CSV and XLSX files of rooms, their unavailable dates, arrivals, stays, members and volunteers' offers.
 //
 // [ReadList] finds the [Table] in a file, whatever its encoding, separator and position. [Understand] detects its
 // columns, and the user may correct them. [Rooms], [Arrivals] and [Offers] make a dry run and return a [Plan]. That
@@ -82,8 +82,8 @@
 //
 // [Plan.Apply] stops between transactions when its context ends, and continues when called again. [LastImport] reports
 // how many rows were stored, even after a restart. [Last.Undo] closes the new arrivals and erases their names, retires
-// rooms, closes offers and restores changed values. Records changed since are kept and listed. Importing the list again
-// restores those that have a reference.
+// rooms, closes offers and restores changed values. Records that have changed since or are in use are kept and listed.
+// [Imports] returns earlier imports too. Importing the list again restores those that have a reference.
 //
 // All input is untrusted. Files, rows, columns and cells have size limits, and one bad row never blocks the others.
 package intake

@@ -92,6 +92,9 @@ var (
 	notOfLanding = wordSet("booked booking departure departs depart dep outbound")
 )
 
+// ofGuest matches "Guest name" and "Name of lodger", but not "Phone number for guests".
+var ofGuest = regexp.MustCompile(`^(\w+ of (the )?)?(guest|lodger|tenant)`)
+
 // nameOfSubject matches "Name of the person who needs a room", but not "Name of the recruit's school".
 var nameOfSubject = regexp.MustCompile(`name of (the |your )?(new |international |overseas )?((recruit|candidate|starter|applicant)\b|\w+ (member )?(who |that )?(is )?(need|requir|arriv|you are))`)
 
@@ -112,6 +115,9 @@ func (v *vocabulary) aboutOther(key, heading string) bool {
 	words := foldedWords(heading)
 	ofLanding := fieldOf(key) == "arrival_local"
 	if key == "trust_ods" && v.has("arrival_local") && slices.Contains(words, "current") {
+		return true
+	}
+	if v.list == "people" && ofGuest.MatchString(written.Fold(heading)) || v.list == "stays" && key == "trust_ods" && slices.Contains(words, "host") {
 		return true
 	}
 	if len(v.senses[strings.Join(words, " ")]) > 0 && v.meanings(heading)[key].whole {
@@ -154,6 +160,8 @@ func (v *vocabulary) convincing(key, heading string, m meaning, s *sample) bool 
 	switch {
 	case key == notRead:
 		return true
+	case onlyByHeading[key]:
+		return m.whole
 	case key == "outcode" && s.filled && s.share(k) == 0 && !strings.Contains(strings.ToLower(heading), "code"):
 		return false // "Location" may only name the hall
 	case m.whole && strings.HasSuffix(key, "_name") && len(foldedWords(unbracketed(heading))) > 1 && !strings.Contains(strings.ToLower(heading), "name"):

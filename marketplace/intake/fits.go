@@ -60,7 +60,7 @@ var kindOfKey = map[string]kind{
 	"lock": isFlag, "wifi": isFlag, "kitchen": isFlag, "desk": isFlag, "washer": isFlag, "parking": isFlag, "linen": isFlag,
 	"step_free": isFlag, "pets_in_home": isFlag, "smoke_alarm": isFlag, "co_alarm": isFlag,
 	"from": isMoment, "to": isMoment, "to:last": isMoment, "to:nights": isNights, "until": isMoment, "days": isDays, "kind": isOffer,
-	"date": isMoment, "first_day": isMoment, "beds": isBed, "bathroom": isBathroom, "supply": isHome,
+	"rent_total": isMoney, "date": isMoment, "first_day": isMoment, "beds": isBed, "bathroom": isBathroom, "supply": isHome,
 }
 
 // anyText are the kinds of which a cell that is not understood is kept as text.

@@ -68,6 +68,7 @@ var vocabularies = sync.OnceValue(func() []*vocabulary {
 		{"steps", stepColumns},
 		{"directory", DirectoryColumns},
 		{"people", PeopleColumns},
+		{"stays", StayColumns},
 	} {
 		v := &vocabulary{list: l.name, columns: l.columns, senses: map[string][]sense{}, words: map[string]map[string]bool{}, apart: map[string]bool{}}
 		columns := slices.DeleteFunc(slices.Clone(l.columns), func(c Column) bool { return ofJourney(c) || isDetail(c) || foundLater(l.name, c) })
@@ -80,8 +81,13 @@ var vocabularies = sync.OnceValue(func() []*vocabulary {
 				v.learn(name, sense{key: c.Field})
 			}
 		}
-		for _, row := range rows[1:] {
-			borrowed := l.name == "people" && row[0] == "arrivals" && v.has(row[1])
+		rows := rows[1:]
+		if l.name == "stays" { // its own come first, because other lists ignore "Start date" and "Tenant"
+			rows = append(slices.DeleteFunc(slices.Clone(rows), func(row []string) bool { return row[0] != l.name }), rows...)
+		}
+		for _, row := range rows {
+			borrowed := v.has(row[1]) && (l.name == "people" && row[0] == "arrivals" ||
+				l.name == "stays" && (row[0] == "arrivals" || row[0] == "rooms"))
 			if row[0] != l.name && row[0] != "all" && !borrowed {
 				continue
 			}
@@ -190,6 +196,9 @@ func (v *vocabulary) meanings(heading string) map[string]meaning {
 	whole := written.Fold(heading)
 	v.exact(found, whole, 1)
 	if _, ignored := found[notRead]; ignored && len(found) == 1 {
+		return found
+	}
+	if v.list == "stays" && found["rent_total"].whole { // "Rent (total)"
 		return found
 	}
 	bare, _ := cutZone(written.Fold(unbracketed(heading)))
@@ -333,5 +342,5 @@ func listsOf(columns []Column) []*vocabulary {
 			return all[i : i+1]
 		}
 	}
-	return all
+	return all[:len(all)-1] // the headings of stays would hide those of other lists
 }

@@ -156,6 +156,10 @@ func (v *vocabulary) candidates(t *Table, column int, s *sample) []match {
 func (v *vocabulary) context(t *Table, column int, key string) (points float64) {
 	heading, upper := t.Header[column], t.upper[column]
 	switch secondary := slices.Contains(secondaryHeadings, written.Fold(unbracketed(heading))); {
+	case v.list == "stays" && key == "from": // beside "Moved in", an arrival is the landing
+		if hasWord(foldedWords(heading), namesLanding) {
+			points -= 0.04
+		}
 	case secondary && kindOfKey[key] == isPerson:
 		points -= 0.07
 	case secondary && critical[kindOfKey[key]]:

@@ -16,7 +16,7 @@ var required = map[string]struct{ what, heading, example string }{
 	"name":          {"people’s names", "Full name", ""},
 	"title":         {"the name of the service, group or event", "Name", "Welcome tea"},
 	"ref":           {"the room’s reference", "Reference", ""},
-	"from":          {"the first unavailable night", "From", ""},
+	"from":          {"the first night", "From", ""},
 	"to":            {"the day the room is available again", "To", ""},
 }
 
@@ -26,6 +26,7 @@ func (c Column) Example() string { return required[c.Field].example }
 // partsFor lists the keys that can replace a field.
 var partsFor = map[string][]string{
 	"volunteer": {"volunteer:given", "volunteer:family", "email"}, "to": {"to:last", "to:nights"}, "name": {"given_name", "family_name"},
+	"rent_week": {"rent_total"},
 }
 
 // Missing returns the required fields that have no column.

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -51,6 +52,8 @@ type Plan struct {
 	answers     []marketplace.FormAnswer    // of each command; At is zero without a timestamp
 	sameAnswers []marketplace.FormAnswer    // that are new, but change nothing
 	buildings   buildings
+	unchanged   shortIDs // see reliesOn
+	remembered  bool     // for an undo
 }
 
 // newPlan returns the plan of a table before its rows are read.
@@ -104,7 +107,9 @@ type row struct {
 	alike   *marketplace.KnownArrival
 	change  Change
 	noCap   bool
-	advice  string // added to the reason if the row is refused
+	advice  string         // added to the reason if the row is refused
+	remark  string         // from the dry run
+	record  marketplace.ID // that the row updates
 
 	same      string // see reader
 	recognise func(marketplace.Command) marketplace.Command
@@ -292,17 +297,22 @@ func (p *Plan) sort(r *row, result outcome) {
 	if r.moved != "" {
 		p.moved = append(p.moved, r.moved)
 	}
+	_, stay := r.command.(marketplace.ImportStay)
+	if r.remark != "" {
+		p.remark(r.source, r.remark)
+	}
 	switch {
 	case result.err != nil:
 		p.NoCap = p.NoCap || r.noCap
 		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err)+r.advice)
 		return
 	case result.drafts == 0:
+		p.reliesOn(cmp.Or(r.record, r.about))
 		if p.Unchanged++; !r.about.IsZero() && r.answered > p.memory.Answered(r.about) {
 			p.sameAnswers = append(p.sameAnswers, marketplace.FormAnswer{About: r.about, At: r.answered})
 		}
 		return
-	case result.birth && r.change.Subject.IsZero(): // a statement is a birth even if it replaces another
+	case (result.birth || stay) && r.change.Subject.IsZero(): // a statement is a birth even if it replaces another
 		p.New++
 		p.checkLandingYear(r)
 		if r.alike != nil {

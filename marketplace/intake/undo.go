@@ -5,6 +5,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"path/filepath"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
@@ -25,38 +27,61 @@ type UndoStore interface {
 
 const settingLast = "import.last"
 
-// Last describes this machine's last import. It holds the refs of its entries, but no data from the list.
+// Last describes one of this machine's imports. It holds the refs of its entries, but no data from the list.
 type Last struct {
-	What   string      `json:"what"` // arrival, room, offer, person or entry
+	What   string      `json:"what"` // arrival, room, offer, person, stay or entry
 	File   string      `json:"file"`
 	Rows   int         `json:"rows"`   // stored
 	All    int         `json:"all"`    // planned
 	Device []byte      `json:"device"` // whose entries they are
 	Runs   [][2]uint64 `json:"runs"`   // the first and last entry of each transaction that is not undone
+
+	Number    int         `json:"number,omitempty"`    // counts up on this machine
+	Unchanged shortIDs    `json:"unchanged,omitempty"` // the records that it lists and did not change
+	Retry     [][2]uint64 `json:"retry,omitempty"`     // the transactions of which an undo has kept records
+	Kept      shortIDs    `json:"kept,omitempty"`      // those records
 }
 
-// LastImport is this machine's last import; ok is false where there is none, or it was undone.
+func (l *Last) device() (id marketplace.DeviceID) {
+	copy(id[:], l.Device)
+	return id
+}
+
+// LastImport is this machine's last import; ok is false where there is none, or it was undone. See also [Imports].
 func LastImport(ctx context.Context, store Settings) (last Last, ok bool, err error) {
-	text, err := store.Setting(ctx, settingLast)
-	if err != nil || text == "" {
-		return last, false, err
-	}
-	if json.Unmarshal([]byte(text), &last) != nil { // written by a newer version
-		return Last{}, false, nil
-	}
-	return last, len(last.Runs) > 0, nil
+	last, err = readImport(ctx, store, settingLast)
+	return last, len(last.Runs) > 0, err
 }
 
-func (l *Last) save(ctx context.Context, store Settings) error {
+func readImport(ctx context.Context, store Settings, key string) (l Last, _ error) {
+	text, err := store.Setting(ctx, key)
+	if json.Unmarshal([]byte(text), &l) != nil { // there is none, or a newer version wrote it
+		return Last{}, err
+	}
+	return l, err
+}
+
+func (l *Last) saveAs(ctx context.Context, store Settings, key string) error {
 	text, err := json.Marshal(l)
 	if err != nil {
 		return err
 	}
-	return store.SetSetting(ctx, settingLast, string(text))
+	return store.SetSetting(ctx, key, string(text))
+}
+
+func (l *Last) save(ctx context.Context, store Settings) error {
+	last, _, err := LastImport(ctx, store)
+	switch {
+	case err != nil:
+		return err
+	case last.Number == l.Number:
+		return l.saveAs(ctx, store, settingLast)
+	}
+	return l.saveAs(ctx, store, earlierSetting(l.Number))
 }
 
 // remember records a transaction's range of entries, if the store has settings. The first starts a new import.
-func (p *Plan) remember(ctx context.Context, store Doer, r marketplace.Receipt, first bool) error {
+func (p *Plan) remember(ctx context.Context, store Doer, r marketplace.Receipt) error {
 	settings, ok := store.(Settings)
 	if !ok || len(r.Refs) == 0 {
 		return nil
@@ -66,12 +91,21 @@ func (p *Plan) remember(ctx context.Context, store Doer, r marketplace.Receipt, 
 		return err
 	}
 	from, to := r.Refs[0], r.Refs[len(r.Refs)-1]
-	if first && p.rowsBefore == 0 || !bytes.Equal(last.Device, from.Device[:]) {
-		last = Last{What: cmp.Or(p.partOf, p.one), File: p.table.Name, Device: from.Device[:]}
+	if !p.remembered && p.rowsBefore == 0 || !bytes.Equal(last.Device, from.Device[:]) {
+		if len(last.Runs)+len(last.Retry) > 0 {
+			if err := last.saveAs(ctx, settings, earlierSetting(last.Number)); err != nil {
+				return err
+			}
+		}
+		last = Last{Number: last.Number + 1, What: cmp.Or(p.partOf, p.one), File: p.table.Name, Device: from.Device[:]}
+	}
+	if !p.remembered {
+		both := slices.Concat(last.Unchanged, p.unchanged)
+		last.Unchanged, p.remembered = both[:min(len(both), shortID*maxShortIDs)], true
 	}
 	last.Rows, last.All = p.rowsBefore+p.applied.Accepted, p.rowsBefore+len(p.Commands)
 	last.Runs = append(last.Runs, [2]uint64{from.Seq, to.Seq})
-	return last.save(ctx, settings)
+	return last.saveAs(ctx, settings, settingLast)
 }
 
 // Undone is the result of an undo.
@@ -86,41 +120,73 @@ type Stays struct {
 	Why     string
 }
 
-// Undo reverts the last import, newest rows first, and calls progress, if set, after each transaction. Records changed
-// since are kept. If ctx ends it stops between transactions, and another Undo continues.
-func (l *Last) Undo(ctx context.Context, store UndoStore, progress func(done, all int)) (Undone, error) {
-	var u Undone
-	var device marketplace.DeviceID
-	copy(device[:], l.Device)
-	for all := len(l.Runs); len(l.Runs) > 0; {
+// Undo reverts the import, newest rows first, and calls progress, if set, after each transaction. It keeps records that
+// have changed since or are in use, and another Undo tries those again. If ctx ends it stops between transactions, and
+// another Undo continues.
+func (l *Last) Undo(ctx context.Context, store UndoStore, progress func(done, all int)) (u Undone, _ error) {
+	others, err := Imports(ctx, store)
+	if err != nil {
+		return u, err
+	}
+	runs, again := slices.Clone(l.Runs), len(l.Runs) == 0
+	if again {
+		runs = slices.Clone(l.Retry)
+	}
+	for n, run := range slices.Backward(runs) {
 		if err := ctx.Err(); err != nil {
 			return u, err
 		}
-		n := len(l.Runs) - 1
-		var taken int
-		var stays []Stays
-		back := marketplace.TakeBack{Device: device, From: l.Runs[n][0], To: l.Runs[n][1], Each: func(id marketplace.ID, err error) {
-			if err == nil {
-				taken++
-			} else {
-				stays = append(stays, Stays{id, marketplace.Sentence(err)})
-			}
-		}}
-		var undo marketplace.Command = back
-		if l.What == directoryEntry {
-			undo = directory.TakeBack(back)
-		}
-		if _, err := store.Do(ctx, reimport.Undo{Command: undo, Last: marketplace.Ref{Device: device, Seq: back.To}}); err != nil {
+		taken, kept, err := l.undoRun(ctx, store, run, others)
+		if err != nil {
 			return u, err
 		}
-		u.Taken, u.Stays = u.Taken+taken, append(u.Stays, stays...)
-		l.Runs = l.Runs[:n]
+		u.Taken, u.Stays = u.Taken+len(taken), append(u.Stays, kept...)
+		if again {
+			for _, id := range taken {
+				l.Kept = bytes.Replace(l.Kept, id[:shortID], make([]byte, shortID), 1)
+			}
+			if len(kept) == 0 {
+				l.Retry = slices.Concat(l.Retry[:n], l.Retry[n+1:])
+			}
+		} else if l.Runs = l.Runs[:n]; len(kept) > 0 && l.What != directoryEntry {
+			l.Retry = append([][2]uint64{run}, l.Retry...)
+			for _, record := range kept {
+				l.Kept = l.Kept.with(record.Subject)
+			}
+		}
 		if err := l.save(ctx, store); err != nil {
 			return u, err
 		}
 		if progress != nil {
-			progress(all-n, all)
+			progress(len(runs)-n, len(runs))
 		}
 	}
 	return u, nil
+}
+
+func (l *Last) undoRun(ctx context.Context, store Doer, run [2]uint64, others []Last) (taken []marketplace.ID, kept []Stays, _ error) {
+	back := marketplace.TakeBack{Device: l.device(), From: run[0], To: run[1]}
+	back.Each = func(id marketplace.ID, err error) {
+		if err == nil {
+			taken = append(taken, id)
+		} else {
+			kept = append(kept, Stays{id, marketplace.Sentence(err)})
+		}
+	}
+	back.Skip = func(id marketplace.ID) bool {
+		if len(l.Runs) == 0 && !l.Kept.mayHave(id) { // it has already been undone
+			return true
+		}
+		file := l.laterListWith(others, id)
+		if file != "" {
+			kept = append(kept, Stays{id, "Settle has kept this record because it is also in a later import (" + filepath.Base(file) + ")."})
+		}
+		return file != ""
+	}
+	var undo marketplace.Command = back
+	if l.What == directoryEntry {
+		undo = directory.TakeBack(back)
+	}
+	_, err := store.Do(ctx, reimport.Undo{Command: undo, Last: marketplace.Ref{Device: back.Device, Seq: back.To}})
+	return taken, kept, err
 }

@@ -165,7 +165,7 @@ func (m *Month) readBookings(ctx context.Context, from MonthSource) (all []marke
 			}
 			successors[s.GuestOrg] = facts.Org
 		}
-		if successors[s.GuestOrg] != m.Org {
+		if successors[s.GuestOrg] != m.Org || s.Imported != nil {
 			continue
 		}
 		if slept[s.Booking] == nil {

@@ -19,7 +19,11 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 			return visibility.Areas.Refusal()
 		}
 		report := marketplace.NewNightsReport(f, a.sys)
-		err := a.eachStay(ctx, "", nil, report.Add)
+		imported, err := a.importedStays(ctx, f.From)
+		for i := range imported {
+			report.Add(&imported[i])
+		}
+		err = cmp.Or(err, a.eachStay(ctx, "", nil, report.Add))
 		rows = pageOf(report.Rows(), f.Limit, f.Offset)
 		return err
 	})
@@ -36,6 +40,11 @@ func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]market
 			condition, args = staysHostedBy, append(args, a.me.Person)
 		}
 		all, err := a.ledger(ctx, condition, args...)
+		if err == nil && condition == "" {
+			var imported []marketplace.Stay
+			imported, err = a.importedStays(ctx, f.From)
+			all = append(all, imported...)
+		}
 		if err != nil {
 			return err
 		}
@@ -113,6 +122,12 @@ func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host
 func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
 	for i := range stays {
 		s := &stays[i]
+		if s.Imported != nil {
+			if err := a.describeImported(ctx, s); err != nil {
+				return err
+			}
+			continue
+		}
 		var title, outcode string
 		var began int64
 		var arrival marketplace.ID

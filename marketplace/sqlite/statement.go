@@ -37,6 +37,9 @@ func (s *Store) statements(ctx context.Context, q querier, kind string) ([]marke
 	sortEntries(entries)
 	all := make([]marketplace.Statement, len(entries))
 	for i, e := range entries {
+		if all[i].Entry = e.entry; kind == (marketplace.StayImported{}).Kind() { // there can be thousands, and none has a text
+			continue
+		}
 		text, err := s.text(ctx, q, e.entry.Ref)
 		if err != nil {
 			return nil, err

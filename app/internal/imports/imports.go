@@ -72,6 +72,12 @@ var (
 			return intake.People(ctx, s, l.Table, l.Mapping, l.Answers)
 		},
 	}
+	Stays = Kind{
+		Name: "stays", Record: "stay", Columns: intake.StayColumns, OrgField: "trust_ods",
+		Plan: func(ctx context.Context, s Store, l List) (*intake.Plan, error) {
+			return intake.PlanStays(ctx, s, l.Table, l.Mapping, l.Answers, l.Source)
+		},
+	}
 	Directory = Kind{
 		Name: "directory", Record: "entry", Columns: intake.DirectoryColumns, OrgField: "trust_ods",
 		Plan: func(ctx context.Context, s Store, l List) (*intake.Plan, error) {

@@ -252,3 +252,11 @@ func TestOnlyThoseWhoCanAddPeopleAreOfferedThatImport(t *testing.T) {
 	desk.Person.Roles |= marketplace.RoleRegistrar
 	uitest.Wants(t, s.Content(), "hosts and volunteers")
 }
+
+func TestStaysLeadToTheNightsAndCanBeUndone(t *testing.T) {
+	desk, _, s := put(t, "stays")
+	s.(ui.Paster).Pasted("Guest\tHost\tFrom\tTo\tTotal rent\nAda Osei\tKim Gone\t18/07/2022\t08/08/2022\t210")
+	uitest.Wants(t, desk.Page(), "1 stay: 1 new", "without keeping the guest’s name")
+	uitest.Press(t, desk, "Import 1 stay")
+	uitest.Wants(t, desk.Page(), "1 stay added.", "View nights", "Undo import")
+}

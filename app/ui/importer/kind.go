@@ -115,6 +115,7 @@ var kinds = []kind{
 		},
 	},
 	peopleKind,
+	staysKind,
 	directoryKind,
 }
 

@@ -49,6 +49,9 @@ func with(sentence, verb string, do func()) fyne.CanvasObject {
 
 // page returns where one thing of this kind is shown.
 func (k kind) page(id marketplace.ID) ui.Route {
+	if k.done == ui.PageNights { // a finished stay has no page
+		return ui.To(ui.PageNights)
+	}
 	if k.done == ui.PagePeople {
 		return ui.To(ui.PagePeople).Set("person", id.String())
 	}
@@ -106,7 +109,7 @@ func (s *screen) notes() fyne.CanvasObject {
 
 // ending shows the import's result, and what to do if it stopped.
 func (s *screen) ending() fyne.CanvasObject {
-	back := xwidget.NewButton(xwidget.Secondary, "Undo import", s.undo)
+	back := xwidget.NewButton(xwidget.Secondary, "Undo import", func() { s.undo(*s.last) })
 	back.Hidden = s.last == nil
 	if s.ended == nil {
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Imported", s.outcome(), back)

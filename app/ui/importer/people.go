@@ -173,7 +173,7 @@ func (s *screen) invite(inviter Inviter, path string) {
 
 // countUndone counts records if the import had several kinds.
 func (k kind) countUndone(n int) string {
-	if k.Name == imports.People.Name {
+	if k.Name == imports.People.Name || k.Name == imports.Stays.Name {
 		return xwidget.CountOf(n, "record", "records")
 	}
 	return k.count(n)

@@ -46,6 +46,7 @@ type screen struct {
 	changed   []marketplace.ID // the records that it added or changed
 	last      *intake.Last     // the import that can be undone, or nil
 
+	earlier []intake.Last  // of this kind
 	stays   []intake.Stays // what the undo kept
 	isPart  bool           // it describes the rooms or offers of a list of people
 	invited string         // what became of the invitations
@@ -78,7 +79,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	case s.route.Get("file") != "":
 		s.file(s.route.Get("file"))
 	default:
-		s.lastImport()
+		s.loadEarlier()
 	}
 	return s.root
 }
@@ -263,29 +264,29 @@ func (s *screen) do() {
 	})
 }
 
-// undo undoes this computer's last import, after confirmation.
-func (s *screen) undo() {
+// undo undoes one of this computer's imports, after confirmation.
+func (s *screen) undo(last intake.Last) {
 	s.desk.Ask(ui.Question{
-		Title: "Undo this import?", Body: "This will undo the import of " + filepath.Base(s.last.File) + " on every computer. " +
+		Title: "Undo this import?", Body: "This will undo the import of " + filepath.Base(last.File) + " on every computer. " +
 			"Records that someone has used or changed since the import will be kept.",
 		Verb: "Undo import", Keep: "Keep import", Destructive: true,
 	}, func() {
 		s.importing = true
 		s.wait("Undoing the import. You can use other pages while you wait.")
-		last, undone := *s.last, intake.Undone{}
+		var undone intake.Undone
 		s.desk.Long("Undoing the import", func(ctx context.Context, progress func(int, int)) (err error) {
 			undone, err = last.Undo(ctx, s.store, progress)
 			return err
 		}, func(err error) {
 			s.importing, s.result, s.planned, s.last = false, nil, planned{}, nil
-			s.stays = undone.Stays
+			s.stays, s.earlier = undone.Stays, nil
 			if err != nil {
 				s.desk.Fail(err)
-				s.last = &last
 			} else {
 				s.desk.Toast("The import of "+s.kind.countUndone(undone.Taken)+" has been undone.", nil)
 			}
 			s.choose()
+			s.loadEarlier()
 		})
 	})
 }
@@ -352,27 +353,11 @@ func (s *screen) choose() {
 	}); left != nil {
 		parts = append(parts, left)
 	}
-	if s.last != nil {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "Last import on this computer",
-			filepath.Base(s.last.File)+", "+xwidget.CountOf(s.last.Rows, "row", "rows"), xwidget.NewButton(xwidget.Secondary, "Undo import", s.undo)))
+	parts = append(parts, s.source())
+	if len(s.earlier) > 0 {
+		parts = append(parts, s.earlierCard())
 	}
-	s.put(append(parts, s.source())...)
-}
-
-// lastImport offers to take back what this computer imported last.
-func (s *screen) lastImport() {
-	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (*intake.Last, error) {
-		last, ok, err := intake.LastImport(ctx, s.store)
-		if !ok || last.What != s.kind.Record {
-			return nil, err
-		}
-		return &last, err
-	}, func(last *intake.Last, err error) {
-		if err == nil && last != nil && s.b.table == nil && !s.importing {
-			s.last = last
-			s.choose()
-		}
-	})
+	s.put(parts...)
 }
 
 // Help says how an import goes.
@@ -404,6 +389,9 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Buildings with the same room numbers", Body: "Settle recognises rooms by their room number or " +
 			"reference. Enter a list name, such as “Oak House”, to keep a second building separate. " +
 			"Use exactly the same name each time you import that building."},
-		{Heading: "Undoing an import", Body: "You can undo the last import on this computer. Records that someone has used or changed since then are kept."},
+		{Heading: "Undoing an import", Body: "You can undo recent imports on this computer, in any order. " +
+			"Records that have changed since then, or are still in use, are kept."},
+		{Heading: "Stays", Body: "A finished stay counts in reports at the rent that was paid. It causes no emails, tasks or rent owed. " +
+			"A current or future stay becomes a booking, so import its host and room first."},
 	}
 }

@@ -57,7 +57,9 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 			Top: xwidget.Inset(0, 0, look.Space16, 0, xwidget.NewText(xwidget.Body, sumOf(stays))),
 		}, grid)))
 		grid.OnActivated = func(i int) {
-			if i < len(stays) {
+			if i < len(stays) && stays[i].Imported != nil {
+				s.desk.Toast("This stay has no booking. To change it, correct your list of stays and import it again.", nil)
+			} else if i < len(stays) {
 				closeSheet()
 				s.desk.Go(ui.ToID(ui.PageBooking, stays[i].Booking))
 			}

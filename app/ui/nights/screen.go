@@ -72,7 +72,11 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Nights", "How many nights colleagues have stayed in rooms booked through Settle",
+	importStays := xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import stays", func() {
+		s.desk.Go(ui.To(ui.PageImport).Set("what", "stays"))
+	})
+	importStays.Hidden = s.showsHelp() || !s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+	s.header = xwidget.NewPageHeader("Nights", "How many nights colleagues have stayed in rooms booked through Settle", importStays,
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Export", s.export))
 	if s.showsHelp() {
 		s.header.SetTitle(helpTitle, "Pickups, buddies, mentoring and other help from volunteers")

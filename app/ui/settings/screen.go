@@ -87,6 +87,9 @@ func (s *screen) Content() fyne.CanvasObject {
 	if src, ok := s.data.(held.MemberSource); ok && !s.desk.Me().Removed {
 		content.Objects = slices.Insert(content.Objects, 2, s.personal(src))
 	}
+	if card := s.records(); card != nil {
+		content.Objects = slices.Insert(content.Objects, 2, card)
+	}
 	s.load()
 	return xwidget.NewPage(header, content)
 }

@@ -48,11 +48,37 @@ type Undo struct {
 
 // Decide implements [marketplace.Command].
 func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	memory, err := Read(v, List{})
+	if err != nil {
+		return nil, err
+	}
+	if past, ok := marketplace.ViewAs[marketplace.PastView](v); ok {
+		v = withoutUndone{past, memory, c.Last}
+	}
 	drafts, err := c.Command.Decide(v)
 	if err != nil || len(drafts) == 0 {
 		return nil, err
 	}
 	return append(drafts, marketplace.Draft{Fact: &marketplace.ListImported{Entries: len(drafts), What: "undo", Undoes: c.Last}}), nil
+}
+
+// withoutUndone hides the later imports that have been undone, so that they do not count as changes to a record.
+type withoutUndone struct {
+	marketplace.PastView
+	memory *Memory
+	after  marketplace.Ref
+}
+
+func (v withoutUndone) Unwrap() marketplace.View { return v.PastView }
+
+func (v withoutUndone) History(id marketplace.ID) ([]*marketplace.Entry, error) {
+	all, err := v.PastView.History(id)
+	for i, e := range slices.Backward(all) {
+		if e.Ref.Device == v.after.Device && e.Ref.Seq <= v.after.Seq {
+			return slices.Concat(all[:i], standing(v.memory, all[i:], refOf)), err
+		}
+	}
+	return all, err
 }
 
 // run is one transaction of an import or an undo.

@@ -1,0 +1,275 @@
+package records
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/marketplace/written"
+)
+
+// sheet is a table to be imported elsewhere.
+type sheet struct {
+	name string
+	rows [][]string
+
+	people []string // whose details it contains; may repeat
+}
+
+func (s *sheet) add(cells ...string) { s.rows = append(s.rows, cells) }
+
+// write saves the table as CSV that opens in a spreadsheet and imports again unchanged.
+func (s *sheet) write(folder string) (err error) {
+	f, err := os.OpenFile(filepath.Join(folder, s.name), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	out := written.NewCSV(f, written.CSVForm{Mark: true})
+	for _, row := range s.rows {
+		out.Text(row)
+	}
+	return errors.Join(out.Close(), f.Sync())
+}
+
+var exportedFeatures = []struct {
+	name    string
+	feature marketplace.Features
+}{
+	{"lock", marketplace.Lock},
+	{"wifi", marketplace.Wifi},
+	{"kitchen", marketplace.Kitchen},
+	{"desk", marketplace.Desk},
+	{"washer", marketplace.Washer},
+	{"parking", marketplace.Parking},
+	{"linen", marketplace.Linen},
+	{"step_free", marketplace.StepFree},
+}
+
+func (x *export) readRooms(ctx context.Context) error {
+	rows, err := pages(func(limit, offset int) ([]marketplace.RoomRow, error) {
+		return x.store.Rooms(ctx, marketplace.RoomFilter{Limit: limit, Offset: offset})
+	})
+	if err != nil {
+		return err
+	}
+	rooms, taken := &sheet{name: "rooms.csv"}, &sheet{name: "unavailable.csv"}
+	head := []string{"ref", "title", "host_org", "outcode", "lat", "lon", "rental_area", "rent_week", "supply", "beds", "bathroom", "max_guests", "min_nights", "max_nights", "description", "house_rules"}
+	for _, f := range exportedFeatures {
+		head = append(head, f.name)
+	}
+	rooms.add(append(head, "pets_in_home", "rent_includes", "address", "email", "phone", "smoking_in_home", "women_only")...)
+	taken.add("ref", "from", "to")
+	for _, r := range rows {
+		d, err := x.store.RoomDetail(ctx, r.Room)
+		if err != nil {
+			return err
+		}
+		if !d.Mine || d.State == marketplace.RoomRetired {
+			continue
+		}
+		if d.State == marketplace.RoomLive {
+			x.Closing = append(x.Closing, marketplace.MoveRoom{Room: r.Room, To: marketplace.RoomPaused})
+		}
+		if d.Clearance.Stopped || d.State == marketplace.RoomSuspended { // the other system would offer it
+			x.Notes = append(x.Notes, "“"+d.Title+"” has not been exported because it is not available. Ask a coordinator.")
+			continue
+		}
+		ref, f := r.Room.String(), d.Facts
+		row := []string{
+			ref, d.Title, f.HostOrg, f.Outcode, degrees(f.Cell.Lat), degrees(f.Cell.Lon), f.Area, pounds(d.Week), f.Supply.String(), known(f.Bed != marketplace.BedUnknown, f.Bed.String()), known(f.Bathroom != marketplace.BathroomUnknown, f.Bathroom.String()),
+			strconv.Itoa(max(f.Guests, 1)), orNothing(f.MinNights), orNothing(f.MaxNights), d.Description, d.Rules,
+		}
+		for _, feature := range exportedFeatures {
+			row = append(row, yesNo(f.Features.Has(feature.feature)))
+		}
+		row = append(row, known(f.Features.Has(marketplace.NoPets), "no")) // a listing cannot tell "yes" from no answer
+		rooms.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
+			cmp.Or(d.Email, d.OwnerDetails.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
+			known(f.Features.Has(marketplace.NoSmoking), "no"), yesNo(f.Features.Has(marketplace.WomenOnly)))...)
+		if f.Supply == marketplace.SupplyHome {
+			rooms.people = append(rooms.people, cmp.Or(f.Host, d.OwnerDetails.Person, f.Home, r.Room).String())
+		}
+		for _, b := range d.Busy {
+			if b.To > x.Today && !x.booked[b.Booking] {
+				taken.add(ref, b.From.String(), b.To.String())
+			}
+		}
+	}
+	x.sheets = append(x.sheets, rooms, taken)
+	return nil
+}
+
+func degrees(hundredths int32) string {
+	return strconv.FormatFloat(float64(hundredths)/100, 'f', 2, 64)
+}
+
+func pounds(p marketplace.Pence) string { return plural.PlainPounds(int64(p)) }
+
+func orNothing(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return strconv.Itoa(n)
+}
+
+func known(is bool, text string) string {
+	if is {
+		return text
+	}
+	return ""
+}
+
+func yesNo(is bool) string {
+	if is {
+		return "yes"
+	}
+	return "no"
+}
+
+// readArrivals only includes those who have a bed if their stays are exported too.
+func (x *export) readArrivals(ctx context.Context) error {
+	rows, err := pages(func(limit, offset int) ([]marketplace.ArrivalRow, error) {
+		return x.store.Arrivals(ctx, marketplace.ArrivalFilter{WithoutBed: true, From: x.Today, Limit: limit, Offset: offset})
+	})
+	if err != nil {
+		return err
+	}
+	waiting := map[marketplace.ID]bool{}
+	for _, r := range rows {
+		waiting[r.Arrival] = true
+	}
+	if x.All {
+		if rows, err = pages(func(limit, offset int) ([]marketplace.ArrivalRow, error) {
+			return x.store.Arrivals(ctx, marketplace.ArrivalFilter{Closed: true, Limit: limit, Offset: offset})
+		}); err != nil {
+			return err
+		}
+	}
+	groups := map[string]string{}
+	for _, g := range x.Reference.StaffGroups() {
+		groups[g.Code] = g.Label
+	}
+	table := &sheet{name: "arrivals.csv"}
+	table.add("ref", "given_name", "family_name", "profession", "trust_ods", "work_site", "arrival_airport", "arrival_local", "nights_wanted", "need", "budget_week", "email", "phone", "flight", "note", "terminal",
+		"lead", "lead_contact", "pastoral", "pastoral_contact", "manager", "manager_contact", "supervisor", "supervisor_contact", "first_day", "buddy",
+		"taxi", "taxi_phone", "volunteer_wish")
+	past := &sheet{name: "past-arrivals.csv", rows: slices.Clone(table.rows)}
+	if x.sheets = append(x.sheets, table); x.All {
+		x.sheets = append(x.sheets, past)
+	}
+	for _, r := range rows {
+		d, err := x.store.ArrivalDetail(ctx, r.Arrival)
+		if err != nil {
+			return err
+		}
+		if d.Given == "" && d.Family == "" {
+			continue // another trust's, whose names are sealed
+		}
+		budget := ""
+		if d.Budget > 0 {
+			budget = pounds(d.Budget)
+		}
+		j, err := x.store.Journey(ctx, r.Arrival)
+		if err != nil {
+			return err
+		}
+		lands := d.At.Date().String()
+		if !marketplace.MayLackTime(d.At) {
+			lands += d.At.Time().In(marketplace.London).Format("T15:04")
+		}
+		row := []string{
+			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport, lands,
+			orNothing(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note, d.Terminal,
+		}
+		for _, m := range j.Team {
+			row = append(row, known(j.Begun && !m.Gone, m.Name), known(!m.Gone, m.Contact))
+		}
+		table := table
+		if d.Closed || d.At.Date()+marketplace.Date(d.Nights) < x.Today && !x.booked[r.Arrival] {
+			table = past
+		}
+		table.add(append(row, dateText(j.Days[marketplace.DayStart]), known(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
+			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish)...)
+		table.people = append(table.people, r.Arrival.String())
+		if waiting[r.Arrival] {
+			x.Closing = append(x.Closing, marketplace.CloseArrival{Arrival: r.Arrival, Reason: marketplace.ReasonPlansChanged})
+		}
+	}
+	return nil
+}
+
+func (x *export) readOffers(ctx context.Context) error {
+	me, err := x.store.Me(ctx)
+	if err != nil {
+		return err
+	}
+	onlyOwn := !visibility.Listings.OpenTo(me.Roles)
+	rows, err := pages(func(limit, offset int) ([]marketplace.OfferRow, error) {
+		return x.store.Offers(ctx, marketplace.OfferFilter{Mine: onlyOwn, Limit: limit, Offset: offset})
+	})
+	if err != nil {
+		return err
+	}
+	table := &sheet{name: "offers.csv"}
+	table.add("ref", "volunteer", "trust_ods", "kind", "days", "from", "until", "capacity", "languages", "title", "note")
+	for _, r := range rows {
+		if r.State == marketplace.OfferClosed {
+			continue
+		}
+		var days []string
+		for day := range 7 {
+			if r.Facts.Days&(1<<day) != 0 {
+				days = append(days, time.Weekday((day+1)%7).String())
+			}
+		}
+		table.add(r.Offer.String(), r.Volunteer, r.Facts.Org, r.Facts.Kind.String(), strings.Join(days, ", "), dateText(r.Facts.From), dateText(r.Facts.Until),
+			strconv.Itoa(r.Facts.Capacity), strings.Join(r.Facts.Languages, ", "), r.Title, r.Note)
+		table.people = append(table.people, cmp.Or(r.Facts.Volunteer, r.Offer).String())
+		if r.Mine && r.State == marketplace.OfferOpen {
+			x.Closing = append(x.Closing, marketplace.MoveOffer{Offer: r.Offer, To: marketplace.OfferPaused})
+		}
+	}
+	x.sheets = append(x.sheets, table)
+	return nil
+}
+
+func dateText(d marketplace.Date) string {
+	if d.IsZero() {
+		return ""
+	}
+	return d.String()
+}
+
+// readDirectory adds every organisation's entries, if there are any.
+func (x *export) readDirectory(ctx context.Context) error {
+	orgs, err := x.store.Organisations(ctx)
+	if err != nil {
+		return err
+	}
+	var all []directory.Item
+	for _, org := range slices.Insert(orgs, 0, marketplace.OrgRow{}) {
+		d, err := x.store.Directory(ctx, org.Code)
+		if err != nil {
+			return err
+		}
+		// Merged organisations share their entries.
+		all = append(all, slices.DeleteFunc(d.Own(), func(it directory.Item) bool { return it.Org != org.Code })...)
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	x.sheets = append(x.sheets, &sheet{name: "directory.csv", rows: intake.DirectoryTable(all, true)})
+	return nil
+}

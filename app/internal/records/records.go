@@ -1,0 +1,94 @@
+// Package records saves a system's records as CSV files that another system can import.
+package records
+
+import (
+	"context"
+	"os"
+	"slices"
+	"strings"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/directory"
+)
+
+// Store is what an export reads. Its queries leave out what the user may not see.
+type Store interface {
+	marketplace.Store
+	accesslog.Recorder
+	directory.Source
+	Journey(ctx context.Context, arrival marketplace.ID) (marketplace.Journey, error)
+	KnownArrivals(ctx context.Context) ([]marketplace.KnownArrival, error)
+	WithView(ctx context.Context, read func(marketplace.View) error) error
+}
+
+// Options say what to save.
+type Options struct {
+	All       bool // also stays, hosts, volunteers and every arrival
+	Today     marketplace.Date
+	Reference *assets.Reference
+}
+
+// Saved describes an export.
+type Saved struct {
+	Rows    map[string]int        // by file name, without .csv
+	Notes   []string              // what was left out
+	Closing []marketplace.Command // would stop the exported records being booked here too
+}
+
+type export struct {
+	Options
+	Saved
+	store   Store
+	sheets  []*sheet
+	members map[marketplace.ID]marketplace.KnownMember
+	booked  map[marketplace.ID]bool // the bookings in stays.csv that have not finished, and their guests
+}
+
+// Save writes the files into a new or empty folder. It first records the export in the access log.
+func Save(ctx context.Context, store Store, folder string, o Options) (Saved, error) {
+	if entries, err := os.ReadDir(folder); len(entries) > 0 {
+		return Saved{}, marketplace.Errorf(marketplace.Refused, "%s already contains files. Choose a new folder.", folder)
+	} else if err != nil && os.Mkdir(folder, 0o700) != nil {
+		return Saved{}, marketplace.Errorf(marketplace.Invalid, "The folder %s cannot be created. "+
+			"Check that you have permission to save there, or choose another folder.", folder)
+	}
+	x := &export{Options: o, store: store, Saved: Saved{Rows: map[string]int{}}}
+	readers := []func(context.Context) error{x.readRooms, x.readArrivals, x.readOffers, x.readDirectory}
+	file := accesslog.Records
+	if o.All {
+		file, readers = accesslog.AllRecords, slices.Insert(readers, 0, x.readMembers, x.readStays)
+	}
+	for _, read := range readers {
+		if err := read(ctx); err != nil {
+			return Saved{}, err
+		}
+	}
+	var people []string
+	for _, table := range x.sheets {
+		people = append(people, table.people...)
+	}
+	slices.Sort(people)
+	if err := accesslog.Of(file, len(slices.Compact(people))).Record(ctx, store); err != nil {
+		return Saved{}, err
+	}
+	for _, table := range x.sheets {
+		x.Rows[strings.TrimSuffix(table.name, ".csv")] = len(table.rows) - 1
+		if table.write(folder) != nil {
+			return Saved{}, marketplace.Errorf(marketplace.Unavailable, "The file %s could not be saved. "+
+				"Free up some space, or choose another folder.", table.name)
+		}
+	}
+	return x.Saved, nil
+}
+
+func pages[T any](read func(limit, offset int) ([]T, error)) (all []T, _ error) {
+	const limit = 1000
+	for {
+		rows, err := read(limit, len(all))
+		if all = append(all, rows...); err != nil || len(rows) < limit {
+			return all, err
+		}
+	}
+}

@@ -1,0 +1,91 @@
+package records_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"settle.example/settle/app/internal/imports"
+	"settle.example/settle/app/internal/records"
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+)
+
+// randomSystem has imported stays, and bookings that are shared, repriced, cut short, current or still to come.
+func randomSystem(t *testing.T, random *rand.Rand) *system {
+	s, people := withRooms(t, march), 0
+	name := func() string {
+		people++
+		return fmt.Sprintf("Osei%c%c", 'a'+people/26, 'a'+people%26)
+	}
+	list := "Guest,Host,From,To,Weekly rent,Total rent\n"
+	for range 8 {
+		from, rent := m.DateOf(march)-m.Date(60+random.IntN(1200)), []string{"%.2f,", ",%.2f"}[random.IntN(2)]
+		list += fmt.Sprintf("Ada %s,%s,%s,%s,"+rent+"\n", name(), []string{"", "Kim Gone", "Nora Field"}[random.IntN(3)],
+			from, from+m.Date(1+random.IntN(50)), 100*random.Float64())
+	}
+	s.load(imports.Stays, "old.csv", list)
+	for range 25 {
+		today := m.DateOf(s.now)
+		from := today + m.Date(random.IntN(20)-5)
+		request := m.RequestBooking{Room: s.rooms()[random.IntN(3)].Room, Dates: m.Range{From: from, To: from + m.Date(8+random.IntN(30))}}
+		for range 1 + random.IntN(4)/3 {
+			facts := m.ArrivalFacts{Group: []string{"nurse", "doctor"}[random.IntN(2)], At: m.InstantOf(from.Time()), Nights: request.Dates.Nights()}
+			request.Arrivals = append(request.Arrivals, s.do(m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Zoë", Family: name()}}).Began[0])
+		}
+		if r, err := s.Do(t.Context(), request); err == nil { // the room may be taken
+			s.do(m.AcceptBooking{Booking: r.Began[0]})
+			s.do(m.ConfirmBooking{Booking: r.Began[0]})
+		}
+		s.now = s.now.AddDate(0, 0, 1+random.IntN(5))
+		for _, b := range s.bookings() {
+			switch today, event := m.DateOf(s.now), random.IntN(8); {
+			case b.State == m.StateConfirmed && b.Dates.From <= today:
+				s.do(m.MarkArrived{Booking: b.Booking, On: b.Dates.From})
+			case b.State != m.StateArrived:
+			case event == 0 || b.Dates.To <= today:
+				s.do(m.MarkLeft{Booking: b.Booking})
+			case event == 1:
+				s.do(m.ProposeChange{Booking: b.Booking, Side: m.SideGuest, Week: b.Week - 333})
+				s.do(m.AnswerChange{Booking: b.Booking, Agree: true})
+			}
+		}
+	}
+	return s
+}
+
+func (s *system) figures() (all []string) {
+	for _, r := range must(s.Nights(s.t.Context(), m.NightsFilter{By: m.ByMonth | m.ByArea | m.ByGroup | m.ByHostOrg | m.ByGuestOrg})) {
+		all = append(all, fmt.Sprintln(r.Month, r.Area, r.Group, r.HostOrg, r.GuestOrg, r.Nights, r.Planned, r.People, r.Rent))
+	}
+	return all
+}
+
+func TestAnExportGivesANewSystemTheSameNightsAndRent(t *testing.T) {
+	trials := uint64(30)
+	if testing.Short() {
+		trials = 3
+	}
+	for seed := range trials {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			old, folder := randomSystem(t, rand.New(rand.NewPCG(seed, 1))), t.TempDir()
+			must(records.Save(t.Context(), old.Store, folder, records.Options{All: true, Today: m.DateOf(old.now), Reference: must(assets.Builtin())}))
+			file := func(name string) string { return string(must(os.ReadFile(filepath.Join(folder, name)))) }
+			expect.Equal(t, file("unavailable.csv"), "\ufeffref,from,to\n")
+			fresh := found(t, old.now)
+			fresh.load(imports.People, "hosts.csv", file("hosts.csv"))
+			fresh.load(imports.Rooms, "rooms.csv", file("rooms.csv"))
+			fresh.load(imports.Arrivals, "arrivals.csv", file("arrivals.csv"))
+			fresh.load(imports.Stays, "stays.csv", file("stays.csv"))
+			expect.Equal(t, fmt.Sprint(fresh.figures()), fmt.Sprint(old.figures()))
+			for _, s := range []*system{old, fresh} {
+				expect.Equal(t, s.load(imports.Stays, "stays.csv", file("stays.csv")).Accepted(), 0)
+			}
+			expect.Len(t, fresh.undo("stays.csv").Stays, 0)
+			expect.Len(t, fresh.figures(), 0)
+		})
+	}
+}

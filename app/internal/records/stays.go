@@ -1,0 +1,129 @@
+package records
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// readMembers adds the hosts and volunteers whom the user is responsible for.
+func (x *export) readMembers(ctx context.Context) error {
+	hosts, volunteers := &sheet{name: "hosts.csv"}, &sheet{name: "volunteers.csv"}
+	hosts.add("name", "email", "phone", "trust_ods", "roles")
+	volunteers.add(hosts.rows[0]...)
+	x.sheets, x.members = append(x.sheets, hosts, volunteers), map[marketplace.ID]marketplace.KnownMember{}
+	return x.store.WithView(ctx, func(v marketplace.View) error {
+		all, err := marketplace.KnownMembers(v)
+		slices.SortStableFunc(all, func(a, b marketplace.KnownMember) int { return strings.Compare(a.Name, b.Name) })
+		for _, m := range all {
+			if me := v.Actor(); m.Name == "" || m.ID != me.Person && !me.Speaks(m.Org) {
+				continue
+			}
+			x.members[m.ID] = m
+			offer := marketplace.Offer{Facts: marketplace.OfferFacts{Volunteer: m.ID, Org: m.Org}}
+			if clearance, err := offer.Clearance(v); err != nil {
+				return err
+			} else if clearance.Stopped { // the other system would not know
+				x.Notes = append(x.Notes, m.Name+" has not been exported because they are not available. Ask a coordinator.")
+				continue
+			}
+			for role, table := range map[marketplace.Roles]*sheet{marketplace.RoleHost: hosts, marketplace.RoleVolunteer: volunteers} {
+				if m.Roles.Has(role) {
+					table.add(m.Name, m.Contact.Email, m.Contact.Phone, m.Org, strings.Join((m.Roles&marketplace.ImportedRoles).Names(), "; "))
+					table.people = append(table.people, m.ID.String())
+				}
+			}
+		}
+		return err
+	})
+}
+
+// readStays adds the nights that reports count, and confirmed nights to come. A stay has a row for each of its rents.
+func (x *export) readStays(ctx context.Context) error {
+	table := &sheet{name: "stays.csv"}
+	table.add("guest", "trust_ods", "profession", "host", "host_email", "host_trust", "room", "room_ref", "outcode", "rental_area",
+		"rent_includes", "first_night", "leaving_date", "nights", "rent_week", "rent_total")
+	x.sheets, x.booked = append(x.sheets, table), map[marketplace.ID]bool{}
+	stays, err := x.store.Stays(ctx, marketplace.NightsFilter{})
+	if err != nil {
+		return err
+	}
+	arrivals, err := x.store.KnownArrivals(ctx)
+	if err != nil {
+		return err
+	}
+	names := map[marketplace.ID]string{}
+	for _, a := range arrivals {
+		names[a.Arrival] = strings.TrimSpace(a.Personal.Given + " " + a.Personal.Family)
+	}
+	bookings, err := pages(func(limit, offset int) ([]marketplace.BookingRow, error) {
+		return x.store.Bookings(ctx, marketplace.BookingFilter{Limit: limit, Offset: offset})
+	})
+	shown, unrecorded := map[marketplace.ID]bool{}, 0
+	for _, b := range bookings {
+		if shown[b.Booking] = true; b.State == marketplace.StateConfirmed && b.Dates.From < x.Today {
+			unrecorded++
+		}
+	}
+	if unrecorded > 0 {
+		x.Notes = append(x.Notes, fmt.Sprintf("Bookings whose past nights are left out because no arrival is recorded: %d.", unrecorded))
+	}
+	return cmp.Or(err, x.store.WithView(ctx, func(v marketplace.View) error {
+		rooms := map[marketplace.ID]*marketplace.Room{}
+		for i := range stays {
+			s := &stays[i]
+			if s.Imported != nil && len(s.Persons) > 0 {
+				s.Title = ""
+				x.addStay(table, s, *s.Imported, names)
+			}
+			if !shown[s.Booking] {
+				continue
+			}
+			if rooms[s.Room] == nil {
+				if rooms[s.Room], err = v.Room(s.Room); err != nil {
+					return err
+				}
+			}
+			x.addBooking(table, s, rooms[s.Room], names)
+		}
+		return nil
+	}))
+}
+
+func (x *export) addBooking(table *sheet, s *marketplace.Stay, r *marketplace.Room, names map[marketplace.ID]string) {
+	b, ok := r.BookingByID(s.Booking)
+	if !ok {
+		return
+	}
+	nights := s.Slept
+	if s.HostID = r.HostPerson(); s.Planned.Nights() > 0 && b.State != marketplace.StateAccepted {
+		nights = marketplace.Range{From: cmp.Or(nights.From, s.Planned.From), To: s.Planned.To}
+		for _, id := range append([]marketplace.ID{b.ID}, b.Guests()...) {
+			x.booked[id] = true
+		}
+	}
+	for _, part := range s.ByRent(nights) {
+		f := marketplace.StayImported{
+			People: s.Persons, Nights: part.Nights, Week: part.Week, Outcode: r.Facts.Outcode, Area: s.Area, Included: b.Included,
+		}
+		if part.Nights.To > x.Today { // a sharer who has left must not get the bed back
+			f.People = b.Guests()
+		}
+		x.addStay(table, s, f, names)
+	}
+}
+
+func (x *export) addStay(table *sheet, s *marketplace.Stay, f marketplace.StayImported, names map[marketplace.ID]string) {
+	var guests []string
+	for _, id := range f.People {
+		guests, table.people = append(guests, cmp.Or(names[id], "Guest "+id.String())), append(table.people, id.String())
+	}
+	host := x.members[s.HostID]
+	table.add(strings.Join(guests, " & "), s.GuestOrg, x.Reference.StaffGroupLabel(s.Group), host.Name, host.Contact.Email, s.HostOrg,
+		s.Title, s.Room.String(), f.Outcode, f.Area, strings.Join(f.Included.Names(), "; "), f.Nights.From.String(), f.Nights.To.String(),
+		orNothing(f.Nights.Nights()), known(f.Total == 0, pounds(f.Week)), known(f.Total > 0, pounds(f.Total)))
+}

@@ -1,0 +1,150 @@
+package records_test
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"settle.example/settle/app/internal/imports"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake"
+)
+
+const stayHeadings = "Guest,Host,Postcode,Moved in,Moved out,Weekly rent\n"
+
+func TestOldStaysCountWithoutNamesOrSavings(t *testing.T) {
+	s, list := found(t, march), string(must(os.ReadFile("../../../docs/examples/stays.csv")))
+	s.load(imports.Stays, "pilot.csv", list)
+	want := m.NightsRow{Nights: 112, NotedLater: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
+	expect.Equal(t, s.total(), want)
+	expect.Len(t, must(s.KnownArrivals(t.Context())), 0)
+	expect.Len(t, s.rooms(), 0)
+	expect.Equal(t, s.load(imports.Stays, "copy.csv", list).Unchanged, 5)
+
+	expect.Equal(t, s.load(imports.Stays, "corrected.csv", strings.Replace(list, "08/08", "09/08", 1)).Updated, 1)
+	expect.Equal(t, s.total().Nights, 113)
+	expect.Len(t, s.undo("pilot.csv").Stays, 5)
+	s.undo("corrected.csv")
+	expect.Equal(t, s.total(), want)
+	s.undo("pilot.csv")
+	expect.Equal(t, s.total().Nights, 0)
+	s.load(imports.Stays, "pilot.csv", list)
+	expect.Equal(t, s.total(), want)
+}
+
+func TestAListThatTwoPeoplePlannedCountsOnce(t *testing.T) {
+	s, list := found(t, march), stayHeadings+"Ada Osei,Kim Gone,GU2,2030-01-01,2030-01-08,70"
+	other := s.plan(imports.Stays, "a.csv", list)
+	s.load(imports.Stays, "a.csv", list)
+	must(other.Apply(t.Context(), s.Store, nil))
+	expect.Equal(t, s.total().Nights, 7)
+	s.load(imports.Stays, "b.csv", strings.Replace(list, "Ada Osei,Kim", "Bea Moyo,Lee", 1))
+	expect.Equal(t, s.total().Nights, 14)
+}
+
+func TestARecentGuestCanBeErased(t *testing.T) {
+	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-04-01,2037-04-08,63\n"
+	s.now = march.AddDate(0, 2, 0)
+	s.load(imports.Stays, "a.csv", list)
+	stay := must(s.Stays(t.Context(), m.NightsFilter{}))[0]
+	expect.Equal(t, stay.Guest, "Ada Osei")
+	expect.Equal(t, stay.Rent(), 6300)
+	expect.Equal(t, stay.Saving() > 0, true)
+	expect.Len(t, s.arrivals(), 0)
+	_, err := s.Do(t.Context(), m.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: stay.Slept})
+	expect.Contains(t, m.Sentence(err), "already been imported")
+	s.do(m.EraseSubject{Subject: stay.Persons[0]})
+	s.load(imports.Stays, "a.csv", list+"Ada Osei,Omar Hale,GU1,2037-04-08,2037-04-15,63")
+	for _, stay := range must(s.Stays(t.Context(), m.NightsFilter{})) {
+		expect.Equal(t, stay.Guest, "")
+	}
+	expect.Equal(t, s.total().Nights, 14)
+}
+
+func TestACurrentStayIsOneBooking(t *testing.T) {
+	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,70"
+	s.load(imports.Stays, "a.csv", list)
+	expect.Len(t, s.bookings(), 1)
+	expect.Equal(t, s.bookings()[0].State, m.StateArrived)
+	s.load(imports.Stays, "cheaper.csv", stayHeadings+"Bea Moyo,Omar Hale,GU1,2037-03-10,2037-03-22,63")
+	s.now = march.AddDate(0, 0, 7)
+	expect.Equal(t, s.load(imports.Stays, "a.csv", list).Unchanged, 1)
+	expect.Equal(t, s.total().Rent, 12*1000+12*900)
+}
+
+func TestAListDoesNotBringBackACancelledBooking(t *testing.T) {
+	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-04-10,2037-04-22,70"
+	s.load(imports.Stays, "a.csv", list)
+	s.do(m.CancelBooking{Booking: s.bookings()[0].Booking})
+	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", list).Refusals()), "already has a booking")
+}
+
+func TestAStayWithAWarningWaitsForTheLead(t *testing.T) {
+	s := withRooms(t, march)
+	s.load(imports.Arrivals, "people.csv", "Name,Arrival date,Needs\nAda Osei,2037-03-10,family of 4")
+	p := s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-04-22,70")
+	expect.Contains(t, fmt.Sprint(p.Notes()), "becomes a request")
+	s.do(m.AcceptBooking{Booking: s.bookings()[0].Booking})
+	s.do(m.ConfirmBooking{Booking: s.bookings()[0].Booking})
+	s.now = march.AddDate(0, 0, 7)
+	expect.Equal(t, s.total().Nights, 17)
+}
+
+func TestDoubtsAboutStaysAreShown(t *testing.T) {
+	const ada = "Ada Osei,Kim Gone,GU2,2030-01-01,2030-01-08,70\n"
+	s := withRooms(t, march)
+	s.load(imports.Arrivals, "twins.csv", "Ref,Name,Arrival date\nA1,Cy Twin,2037-04-01\nB7,Cy Twin,2037-04-02")
+	for _, c := range []struct {
+		list, says string
+		rejected   int
+	}{
+		{stayHeadings + ada + ada, "already has some of these nights on line 2", 1},
+		{stayHeadings + ada + "Bea Moyo,Kim Gone,GU2,2030-01-07,2030-01-09,70", "counts them as 2 rooms", 0},
+		{stayHeadings + ada + "Ada Osei,Lee Gone,GU2,2030-01-07,2030-01-09,70", "stayed somewhere else", 0},
+		{stayHeadings + "Ada Osei,Kim Gone,GU2,18 July,8 August,70", "does not include a year", 1},
+		{stayHeadings + "Ada Osei,Kim Gone,GU2,2037-04-01,2037-04-09,70", "needs a listed room", 1},
+		{stayHeadings + "Ada Osei,Nora Field,GU2,2037-04-01,2037-04-09,500", "listed at £70.00", 1},
+		{stayHeadings + "Cy Twin,Nora Field,GU2,2037-04-01,2037-04-09,70", "more than one arrival", 1},
+		{"Guest,Room,From,To,Rent\nAda Osei,Loft,2037-04-01,2037-04-09,70", "2 rooms match", 1},
+		{"Guest,Room,From,To,Rent\nAda Osei,A1,2030-04-01,2030-04-09,70\nBea Moyo,A1,2030-04-01,2030-04-09,70", "Another guest has", 1},
+		{"Guest,From,To,Rent paid\nAda Osei,2030-04-01,2030-04-09,210", "for a week or for the whole stay", 1},
+		{"Guest,From,To,Nights,Rent\nAda Osei,2030-04-01,2030-04-09,9,70", "cover 8 nights", 1},
+	} {
+		p := s.plan(imports.Stays, "a.csv", c.list)
+		expect.Contains(t, fmt.Sprint(p.Refusals(), p.Notes()), c.says)
+		expect.Len(t, p.Rejected, c.rejected, c.says)
+	}
+}
+
+func TestHeadingsOfStays(t *testing.T) {
+	s := found(t, march)
+	for _, list := range []string{
+		"Host name,Guest name,Start date,End date,Rent (total)\nKim Gone,Ada Osei,1 Jan 2030,22 Jan 2030,210",
+		"First name,Surname,Landlord,Check-in,Nights,Rent per night\nAda,Osei,Kim Gone,2030-01-01,21,10",
+		"Tenant,Host,Host phone,First night,Last night,Total paid\nAda Osei,Kim Gone,07700900123,2030-01-01,2030-01-21,£210",
+		"Name,Host,Arrived,Planned departure,Actual departure,Rent,Deposit\nAda Osei,Kim Gone,2030-01-01,2030-02-01,2030-01-22,£70 pw,50",
+		"Host trust,Nurse,Host,Arrival date,Moved in,Left,Rent pw\nRXX,Ada Osei,Kim Gone,2029-12-28,2030-01-01,2030-01-22,70",
+	} {
+		c := s.load(imports.Stays, "a.csv", list).Commands[0].(m.ImportStay)
+		got := fmt.Sprintln(c.Guests[0].Family, c.Stay.Org, c.Place, s.total().Nights, s.total().Rent)
+		expect.Equal(t, got, "Osei RA2 Kim Gone 21 £210.00\n", list)
+		s.undo("a.csv")
+	}
+}
+
+func FuzzRowOfStays(f *testing.F) {
+	f.Add("Ada Osei & Bea Moyo", "2030-01-01", "21", "100.01")
+	f.Add(";", "1/1/30", "3 weeks", "free")
+	s := found(f, march)
+	f.Fuzz(func(t *testing.T, guest, from, nights, rent string) {
+		table := must(intake.ReadList("a.csv", []byte("Guest,From,Nights,Total rent\nAda Osei,2030-01-01,1,1"), "", intake.StayColumns))
+		mapping := intake.Map(table, intake.StayColumns)
+		table.Rows[0].Cells = []string{guest, from, nights, rent}
+		for _, c := range must(intake.PlanStays(t.Context(), s.Store, table, mapping, intake.Answers{Org: "RA2", Today: march}, "")).Commands {
+			stay := c.(m.ImportStay).Stay
+			expect.Equal(t, new(stay.Counted(&m.System{}, 0)).Rent(), stay.Total)
+		}
+	})
+}

@@ -1,0 +1,222 @@
+package intake
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// StayColumns are the columns of a list of stays. Their other headings are in headings.csv.
+var StayColumns = []Column{
+	{"name", "Guest", nil, true},
+	{"from", "First night", nil, true},
+	{"to", "Leaving date", nil, true},
+	{"rent_week", "Rent a week", nil, true},
+	{"rent_total", "Total rent", nil, false},
+	{"given_name", "Guest’s first name", nil, false},
+	{"family_name", "Guest’s last name", nil, false},
+	{"trust_ods", "Organisation", nil, false},
+	{"profession", "Profession", nil, false},
+	{"host_name", "Host", nil, false},
+	{"host_email", "Host’s email", nil, false},
+	{"host_trust", "Host’s organisation", nil, false},
+	{"room", "Room", nil, false},
+	{"room_ref", "Room reference", nil, false},
+	{"outcode", "Postcode", nil, false},
+	{"rental_area", "Rental area", nil, false},
+	{"rent_includes", "The rent includes", nil, false},
+}
+
+// onlyByHeading are the fields of a stay whose values prove nothing, so their whole heading must be known.
+var onlyByHeading = wordSet("rent_total host_name host_email host_trust room room_ref")
+
+// PlanStays plans an import of stays with a dry run, and changes nothing. m is nil to detect the columns. source is the
+// name of the list that the rooms were imported from, if it had one.
+func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, source string) (*Plan, error) {
+	read, err := readingFor(t, StayColumns, m, a)
+	if err != nil {
+		return nil, err
+	}
+	p := newPlan(t, read, StayColumns)
+	p.one = "stay"
+	l := &stayList{source: source, options: RoomsBy(read.reference)}
+	for _, source := range p.screen() {
+		r := &stayRow{reader: newReader(t, read, StayColumns, source)}
+		r.parse(a.Org, &l.options)
+		l.rows = append(l.rows, r)
+	}
+	if err := cmp.Or(p.recall(ctx, store), l.match(ctx, store)); err != nil {
+		return nil, err
+	}
+	var bookings, finished []row
+	for _, r := range l.rows {
+		next := row{source: r.row, command: r.ImportStay, change: r.change}
+		switch {
+		case r.reason != "":
+			p.reject(r.row, fieldOf(r.field), marketplace.Invalid, r.reason)
+			continue
+		case r.was != nil && r.change.What == nil:
+			p.Unchanged++
+			p.reliesOn(r.Stay.Stay)
+			continue
+		case r.Stay.Nights.To > l.today:
+			next.about = r.booking
+			bookings = append(bookings, next)
+		default:
+			finished = append(finished, next)
+		}
+		for _, text := range r.remarks {
+			p.remark(r.row, text)
+		}
+	}
+	// Bookings go first, so that a guest who also has a finished stay gets an open record.
+	return p, p.try(ctx, store, append(bookings, finished...))
+}
+
+// stayRow is one row of a list of stays.
+type stayRow struct {
+	reader
+	marketplace.ImportStay
+	names   []string // tell its guests from other people
+	where   string   // tells its room or host from others; empty if the row has neither
+	ofRoom  bool     // where is one room, and not a host who may have several
+	was     *knownStay
+	change  Change
+	booking marketplace.ID // that it may already have
+}
+
+var (
+	betweenGuests = regexp.MustCompile(` *[;&] *| and `)
+	// unnamedGuest matches what an export calls someone whose name is not kept.
+	unnamedGuest = regexp.MustCompile(`^Guest [0-9a-f]{32}$`)
+)
+
+func (r *stayRow) parse(org string, o *RoomOptions) {
+	f := &r.Stay
+	f.Org = r.org("trust_ods", org, o.Trust)
+	r.parseGuests()
+	r.parseNights()
+	r.parseRent()
+	if r.text("host_trust") != "" {
+		f.HostOrg = r.org("host_trust", "", o.Trust)
+	}
+	if said := r.answer("profession"); said != "" {
+		f.Group = r.read.reference.StaffGroupOf(said).Code
+	}
+	if r.answer("outcode") != "" {
+		f.Outcode = r.outcode()
+		f.Area = r.area(f.Outcode, o)
+	}
+	host, room, ref := cmp.Or(r.answer("host_name"), r.answer("host_email")), r.answer("room"), r.answer("room_ref")
+	_, notAnID := marketplace.ParseID(ref) // an export also gives an ID to a host whose rooms are not known
+	r.Place, r.ofRoom = strings.Trim(host+", "+cmp.Or(room, ref), ", "), room != "" || ref != "" && notAnID != nil
+	if r.Place != "" {
+		r.where = wordsOf(host) + "/" + written.Fold(cmp.Or(ref, room)) + "/" + f.Outcode
+	}
+}
+
+func (r *stayRow) parseGuests() {
+	all := betweenGuests.Split(r.text("name"), MaxColumns)
+	for _, name := range all {
+		var g marketplace.StayGuest
+		switch {
+		case unnamedGuest.MatchString(name):
+		case len(all) == 1:
+			g.Given, g.Family = r.reader.names()
+			name = g.Given + " " + g.Family
+		default:
+			g.Given, g.Family = written.Person(name)
+			name = g.Given + " " + g.Family
+			r.warn("Settle has read “%s” as guests who shared a room. Each night counts once.", short(r.text("name")))
+		}
+		if name = strings.TrimSpace(name); name == "" || isPlaceholder(name) {
+			if said := r.text("name"); said != "" {
+				r.fail("name", "Settle cannot read %q as a name. Enter only the guest’s name, without other symbols.", short(said))
+			}
+			r.fail("name", "The guest’s name is missing. Enter a name or a code that is different for each guest.")
+		}
+		r.Guests, r.names = append(r.Guests, g), append(r.names, r.Stay.Org+" "+cmp.Or(wordsOf(name), name))
+	}
+}
+
+func (r *stayRow) parseNights() {
+	for _, key := range []string{"from", "to", "to:last"} {
+		if r.text(key) == "" {
+			continue
+		}
+		if m, _ := r.moment(key, r.recently()); m.yearless { // a list of stays can cover many years
+			r.fail(key, "The date “%s” does not include a year. Enter a date like 18 July 2022.", short(r.text(key)))
+		}
+	}
+	r.Stay.Nights = r.nightsTaken()
+	counted := r.Stay.Nights.Nights()
+	if said := r.nights("to:nights", r.Stay.Nights.From.Time(), unlimitedNights); said != 0 && said != counted {
+		r.fail("to", "The dates cover %d nights, but the list says %d. The leaving date is the morning after the last night. "+
+			"Correct the dates or the number of nights.", counted, said)
+	}
+}
+
+func (r *stayRow) parseRent() {
+	field := "rent_week"
+	if r.answer("rent_total") != "" || !r.read.says(field) && r.m.has("rent_total") {
+		field = "rent_total"
+	}
+	r.Stay.Included, _ = r.included()
+	said := r.needed(field)
+	pence, unit, ok := written.Money(r.markup(field).AsAmount(said))
+	switch format := r.format(field); {
+	case strings.EqualFold(said, "free"), ok && pence == 0:
+	case field == "rent_week" && ok && unit == written.Unsaid && format.period == period{} && r.text(field+":unit") == "" &&
+		slices.Contains(foldedWords(r.heading(field)), "paid"):
+		r.fail(field, "It is not clear whether “%s” is for a week or for the whole stay. "+
+			"Change the column’s heading to “Weekly rent” or “Total rent”.", short(said))
+	case field == "rent_week":
+		r.Stay.Week, _ = r.money(field)
+	case !ok || unit != written.Unsaid || format.foreign || format.pence || format.period.unit != written.Unsaid:
+		r.fail(field, "In the “Total rent” column, “%s” is not an amount in pounds for the whole stay. Enter an amount like £420.", short(said))
+	default:
+		r.Stay.Total = marketplace.Pence(pence)
+	}
+}
+
+// bookingRemark says what the drafts of a current or future stay do. It is empty for any other drafts.
+func bookingRemark(drafts []marketplace.Draft) (text string) {
+	for _, d := range drafts {
+		switch d.Fact.(type) {
+		case *marketplace.BookingRequested:
+			text = "This stay has not finished, and Settle cannot confirm it for you. It becomes a request for the room. " +
+				"Check and confirm it on the Bookings page."
+		case *marketplace.BookingConfirmed:
+			return "This stay has not finished, so it becomes a confirmed booking. Only import it if the host has agreed. " +
+				"The usual emails, tasks and rent owed apply."
+		}
+	}
+	return text
+}
+
+// nextBatch returns how many commands can share a transaction. A booking must see earlier ones for the same home or guest.
+func nextBatch(commands []marketplace.Command) int {
+	booked := map[marketplace.ID]bool{}
+	for i, command := range commands[:min(len(commands), batchRows)] {
+		c, ok := command.(marketplace.ImportStay)
+		if !ok || !c.Stay.Stay.IsZero() {
+			continue
+		}
+		ids := []marketplace.ID{cmp.Or(c.Stay.Host, c.Stay.Room)}
+		for _, g := range c.Guests {
+			ids = append(ids, cmp.Or(g.Arrival, g.Key))
+		}
+		if slices.ContainsFunc(ids, func(id marketplace.ID) bool { return booked[id] }) {
+			return i
+		}
+		for _, id := range ids {
+			booked[id] = true
+		}
+	}
+	return min(len(commands), batchRows)
+}

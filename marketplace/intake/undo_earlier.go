@@ -1,0 +1,98 @@
+package intake
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	helpers "settle.example/settle/marketplace/match"
+)
+
+// earlierImports is how many imports a computer remembers before its last one.
+const earlierImports = 20
+
+func earlierSetting(number int) string { return fmt.Sprint("import.earlier.", number%earlierImports) }
+
+// Imports returns this computer's imports that can be undone, newest first. It includes those that are partly undone.
+func Imports(ctx context.Context, store Settings) (all []Last, _ error) {
+	for slot := range earlierImports + 1 {
+		key := settingLast
+		if slot < earlierImports {
+			key = earlierSetting(slot)
+		}
+		l, err := readImport(ctx, store, key)
+		if err != nil {
+			return nil, err
+		}
+		if len(l.Runs)+len(l.Retry) > 0 {
+			all = append(all, l)
+		}
+	}
+	slices.SortFunc(all, func(a, b Last) int { return b.Number - a.Number })
+	return all, nil
+}
+
+// shortIDs holds the first bytes of some IDs, so that thousands fit in a setting.
+type shortIDs []byte
+
+const shortID, maxShortIDs = 5, 4000
+
+func (s shortIDs) full() bool { return len(s) >= shortID*maxShortIDs }
+
+func (s shortIDs) with(id marketplace.ID) shortIDs {
+	if s.full() || id.IsZero() {
+		return s
+	}
+	return append(s, id[:shortID]...)
+}
+
+// mayHave is true of every ID once the set is full.
+func (s shortIDs) mayHave(id marketplace.ID) bool { return s.full() || bytes.Contains(s, id[:shortID]) }
+
+// reliesOn notes a record that the list has too, so that undoing an earlier import keeps it.
+func (p *Plan) reliesOn(id marketplace.ID) { p.unchanged = p.unchanged.with(id) }
+
+// laterListWith returns the name of a later import that lists a record without having changed it, or "".
+func (l *Last) laterListWith(all []Last, id marketplace.ID) string {
+	for i := range all {
+		if later := &all[i]; later.Number > l.Number && len(later.Runs) > 0 && later.Unchanged.mayHave(id) &&
+			(later.What == l.What || !later.Unchanged.full()) {
+			return later.File
+		}
+	}
+	return ""
+}
+
+// StopSearches ends the searches for beds and volunteers for the people whom the import added. That withdraws the
+// searches' unanswered requests. It returns the number of searches.
+func (l *Last) StopSearches(ctx context.Context, store Doer) (int, error) {
+	var stops []marketplace.Command
+	err := inspect(ctx, store, func(v marketplace.View) error {
+		for _, run := range slices.Concat(l.Runs, l.Retry) {
+			for seq := run[0]; seq <= run[1]; seq++ {
+				a, err := v.Arrival(marketplace.SubjectOf(marketplace.Ref{Device: l.device(), Seq: seq}))
+				if marketplace.CodeOf(err) == marketplace.NotFound {
+					continue
+				} else if err != nil {
+					return err
+				}
+				if slices.ContainsFunc(a.Calls, func(c marketplace.Call) bool { return !c.Ended }) {
+					stops = append(stops, marketplace.StopCalls{Arrival: a.ID})
+				}
+				for _, call := range a.HelpCalls {
+					if kind, err := marketplace.ParseOfferKind(call.Facts.Help); err == nil && !call.Ended {
+						stops = append(stops, helpers.StopSearch{Arrival: a.ID, Kind: kind})
+					}
+				}
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return 0, err
+	}
+	outcomes, _, err := run(ctx, store, stops, func(b marketplace.Batch) marketplace.Command { return b })
+	return len(slices.DeleteFunc(outcomes, func(o outcome) bool { return o.drafts == 0 })), err
+}

@@ -1,0 +1,189 @@
+package marketplace
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"settle.example/settle/internal/fit"
+)
+
+// ImportStay records a row of a list of stays. A finished stay becomes a [StayImported]. Any other becomes a booking of
+// Stay.Room, which is accepted and confirmed as far as the user could do that by hand. It writes nothing if the guests
+// already have a booking for the nights.
+type ImportStay struct {
+	Stay   StayImported // People is filled from Guests if it is empty
+	Guests []StayGuest
+	Traces string // see [StayImported]
+	Place  string // the host or room as the list has it, for a preview; it is not stored
+}
+
+// StayGuest is a guest of an [ImportStay]. A name is only ever stored in an arrival's record, where it can be erased.
+type StayGuest struct {
+	Arrival       ID // zero if Settle does not know them
+	Key           ID // the import key of a new record, or their ID in reports if they get none
+	Given, Family string
+	Nights        Range // for a new record
+}
+
+// Decide implements [Command].
+func (c ImportStay) Decide(v View) ([]Draft, error) {
+	f, sys, today := c.Stay, v.System(), DateOf(v.Now())
+	if err := cmp.Or(sys.mayState(v.Actor(), f.Org, today), sys.knownOrg(f.HostOrg), checkDates(f.Nights)); err != nil {
+		return nil, err
+	}
+	if booked, err := c.alreadyBooked(v); booked || err != nil {
+		return nil, err
+	}
+	b := newBatchView(v)
+	for _, g := range c.Guests[min(len(f.People), len(c.Guests)):] {
+		id, err := g.record(b, &f)
+		if err != nil {
+			return nil, err
+		}
+		f.People = append(slices.Clip(f.People), id)
+	}
+	if f.Nights.To > today {
+		return f.book(b)
+	}
+	r, err := v.Room(f.Room)
+	if err == nil {
+		err = r.checkNobodyElse(ID{}, f.Nights)
+	}
+	if unlessMissing(err) != nil {
+		return nil, err
+	}
+	if f.Group = PlainGroup(f.Group); !f.valid(today) {
+		return nil, Errorf(Invalid, "A stay can have 1 to %d guests, and a rent of up to %s.", maxPeople, maxWeek.Week())
+	}
+	return append(b.drafts, f.draft(c.Traces)), nil
+}
+
+func (f *StayImported) draft(traces string) Draft {
+	readers := []Audience{{Ring: RingLeads, Org: f.Org}, {Ring: RingRecovery, Org: f.Org}}
+	seal := Seal{Class: ClassB, To: readers, Fields: map[Field]string{FieldReference: traces}}
+	return Draft{Fact: f, Private: Private{Seal: []Seal{seal}}}
+}
+
+// record returns the guest's ID. The record of a former guest is closed, so that it has no journey and no tasks.
+func (g StayGuest) record(b *batchView, stay *StayImported) (ID, error) {
+	if id, err := importedAs(b, g.Arrival, g.Key); err != nil || !id.IsZero() {
+		return id, err
+	}
+	const noon = 12 * time.Hour // a landing without a time
+	facts := ArrivalFacts{Org: stay.Org, Group: stay.Group, At: londonTime(g.Nights.From, noon), Nights: g.Nights.Nights(), Import: g.Key}
+	id, today := SubjectOf(b.Next(0)), DateOf(b.Now())
+	finished := stay.Nights.To <= today
+	if finished && (g.Given+g.Family == "" || facts.keptUntil(b.System()) < today) {
+		return g.Key, nil
+	}
+	err := b.decide(RecordArrival{Facts: facts, Personal: Personal{Given: g.Given, Family: g.Family}})
+	if err == nil && finished {
+		err = b.decide(CloseArrival{Arrival: id})
+	}
+	return id, err
+}
+
+// alreadyBooked reports whether the guests' bookings cover the stay. A list never overrules a booking.
+func (c ImportStay) alreadyBooked(v View) (bool, error) {
+	var covered []Range
+	var differs *Booking
+	for _, g := range c.Guests {
+		bookings, _, err := agreementsOf(v, g.Arrival)
+		if err != nil {
+			return false, err
+		}
+		for _, b := range bookings {
+			nights := b.nightsInUse(InstantOf(v.Now()))
+			if left := b.Left(g.Arrival); left != nil {
+				nights.To = min(nights.To, left.On)
+			}
+			called := b.State.In(StateCancelled, StateDeclined, StateWithdrawn, StateNoShow) && b.Reason != ReasonAddedByMistake
+			if nights.Nights() > 0 && nights.Overlaps(c.Stay.Nights) {
+				covered, differs = append(covered, nights), b
+			} else if r, _ := v.RoomOfBooking(b.ID); called && r != nil && r.ID == c.Stay.Room && b.Dates.To == c.Stay.Nights.To {
+				differs = cmp.Or(differs, b)
+			}
+		}
+	}
+	if differs == nil || len(subtractRanges([]Range{c.Stay.Nights}, joinRanges(covered))) == 0 {
+		return differs != nil, nil
+	}
+	return false, Errorf(Invalid, "Settle already has a booking for this guest from %s, with the status “%s”. "+
+		"Correct the list, or make the change on the Bookings page.", differs.Dates, differs.State.Label())
+}
+
+// nightsInUse returns the nights that were slept, or are requested or agreed.
+func (b *Booking) nightsInUse(now Instant) Range {
+	if b.ArrivedOn.IsZero() && b.StateAt(now).In(StateRequested, StateAccepted, StateConfirmed, StateConflict) {
+		return b.Dates
+	}
+	return b.stay(nil)
+}
+
+// book drafts the booking of a current or future stay.
+func (f *StayImported) book(b *batchView) ([]Draft, error) {
+	r, err := b.Room(f.Room)
+	if err != nil {
+		return nil, err
+	}
+	if nights := Pence(f.Nights.Nights()); f.Total == Rent(r.Week, int(nights)) {
+		f.Week = r.Week
+	} else if f.Total > 0 {
+		f.Week = (f.Total*7 + nights/2) / nights
+	}
+	if f.Week <= 0 {
+		return nil, Errorf(Invalid, "This stay has not finished, so it needs a rent. Enter the weekly rent.").On("rent")
+	}
+	request, err := RequestBooking{Room: r.ID, Arrivals: f.People, Dates: f.Nights}.decide(b, true)
+	if err != nil {
+		return nil, err
+	}
+	agreed, err := f.agree(b, r, request)
+	switch {
+	case err != nil && !isRefusal(err):
+		return nil, err
+	case err == nil:
+		return append(b.drafts, agreed...), nil
+	case f.Week != r.Week:
+		return nil, Errorf(Invalid, "The list gives the rent as %s, but the room is listed at %s. Correct one of them.",
+			f.Week.Week(), r.Week.Week()).On("rent")
+	}
+	return append(b.drafts, request...), nil
+}
+
+// agree returns the request with the answers of both sides. It fails if someone has to look at the request first.
+func (f *StayImported) agree(v View, r *Room, request []Draft) ([]Draft, error) {
+	party, err := ReadParty(v, f.People)
+	if err != nil {
+		return nil, err
+	}
+	const warnings = fit.Avoided | fit.HostAway | fit.FamilyTooLarge | fit.SharedBathroom | fit.Traceable
+	b, placement := newBatchView(v), Placement{Room: r, Party: party, Nights: f.Nights}
+	if err := cmp.Or(placement.read(v, warnings), b.follow(r.ID)); err != nil {
+		return nil, err
+	}
+	if placement.Check(warnings) != 0 {
+		return nil, ErrRefused
+	}
+	id, begun := SubjectOf(b.Next(0)), f.Nights.From < DateOf(v.Now())
+	if note := len(request) - 1; begun && f.Week == r.Week { // the arrival will add the past nights to this booking
+		request = request[:note]
+	} else if begun { // a booking's new rent only applies from today
+		request[note].Fact.(*StayNoted).Facts.Week = f.Week
+	}
+	b.take(request)
+	steps := []Command{AcceptBooking{Booking: id, Via: ViaPhone}, ConfirmBooking{Booking: id}}
+	if f.Week != r.Week {
+		steps = append(steps, ProposeChange{Booking: id, Side: SideGuest, Week: f.Week}, AnswerChange{Booking: id, Agree: true})
+	}
+	if begun && f.Week == r.Week {
+		steps = append(steps, MarkArrived{Booking: id, On: f.Nights.From})
+	}
+	for _, step := range steps {
+		if err := b.decide(step); err != nil {
+			return nil, err
+		}
+	}
+	return b.drafts, nil
+}

@@ -1,0 +1,63 @@
+package marketplace
+
+import (
+	"cmp"
+	"slices"
+)
+
+// importedStayID includes the organisation, so that one cannot replace another's stays.
+type importedStayID struct {
+	org  string
+	stay ID
+}
+
+// ImportedStays returns the statements of kind stay.imported that apply. It takes and returns them oldest first.
+func ImportedStays(all []Statement) (current []Statement) {
+	seen := make(map[importedStayID]bool, len(all))
+	for _, s := range slices.Backward(all) {
+		if f, ok := s.Fact.(*StayImported); ok && !seen[importedStayID{f.Org, f.Stay}] {
+			if seen[importedStayID{f.Org, f.Stay}] = true; f.Nights.Nights() > 0 {
+				current = append(current, s)
+			}
+		}
+	}
+	slices.Reverse(current)
+	return current
+}
+
+func stayStatements(v View) ([]Statement, error) {
+	if source, ok := ViewAs[StatementView](v); ok {
+		return source.Statements(StayImported{}.Kind())
+	}
+	return nil, nil
+}
+
+// Counted returns the stay as reports count it. It has an average only if a rent cap applied on its first night.
+func (f *StayImported) Counted(sys *System, recorded Date) Stay {
+	s := Stay{
+		Room: f.Room, HostID: f.Host, HostOrg: f.HostOrg, GuestOrg: f.Org, Area: cmp.Or(f.Area, "Area not recorded"),
+		Group: f.Group, Slept: f.Nights, Week: f.Week, People: len(f.People), Persons: f.People,
+		NotedOn: recorded, Late: []LateNights{{f.Nights, recorded}}, Imported: f,
+	}
+	if policy, ok := sys.CapOn(f.Nights.From); ok {
+		s.AvgWeek = sys.AverageUnder(policy.Ref, f.Area, f.Included)
+	}
+	if nights := f.Nights.Nights(); f.Total > 0 { // the last night takes the odd pence
+		week := f.Total * 7 / Pence(nights)
+		s.Earlier = []EarlierRent{{Until: f.Nights.To - 1, Week: week, AvgWeek: s.AvgWeek}}
+		s.Week = 7 * (f.Total - Rent(week, nights-1))
+	}
+	return s
+}
+
+// refuseImported stops nights that came from a list from being recorded a second time.
+func (p *party) refuseImported(v View, nights Range) error {
+	all, err := stayStatements(v)
+	for _, s := range ImportedStays(all) {
+		if f := s.Fact.(*StayImported); f.Nights.Overlaps(nights) && p.includesAny(f.People) {
+			return Errorf(Invalid, "This guest’s stay from %s has already been imported. "+
+				"To change it, correct your list of stays and import it again.", f.Nights).On("dates")
+		}
+	}
+	return err
+}

@@ -271,8 +271,8 @@ func valuesIn[T any](root any) (all []T) {
 			visited[v.Interface()] = true
 			walk(v.Elem())
 		case kind == reflect.Struct:
-			for i := range v.NumField() {
-				walk(v.Field(i))
+			for _, field := range v.Fields() {
+				walk(field)
 			}
 		case (kind == reflect.Slice || kind == reflect.Array || kind == reflect.Map) && v.Type().Elem().Kind() != reflect.Uint8:
 			for _, element := range v.Seq2() {

@@ -25,6 +25,7 @@ type packsCmd struct {
 	Language string           `placeholder:"L" help:"The language to use for your trust’s own text in the packs. Enter its name or code. Default: English."`
 	Large    bool             `help:"Use large print (18 point)."`
 	Complete bool             `help:"Only save packs that have no missing details."`
+	Drafts   bool             `help:"Also save a draft email (.eml) to each person, with their pack and calendar file attached."`
 	DryRun   bool             `help:"List the missing details without saving any packs."`
 }
 
@@ -42,6 +43,7 @@ type packOfManyOut struct {
 	Arrives marketplace.Date `json:"arrives"`
 	File    string           `json:"file,omitempty"`
 	ICS     string           `json:"ics,omitempty"`
+	Draft   string           `json:"draft,omitempty"`
 	Lacks   []string         `json:"lacks"`
 	Missing []string         `json:"missing"`
 }
@@ -126,7 +128,7 @@ func (c *packsCmd) save(e *env, cohort *pack.Cohort) (map[marketplace.ID]pack.Sa
 	if err := accesslog.Of(accesslog.Packs, len(members)).Record(e.ctx, e.store); err != nil {
 		return nil, err
 	}
-	saved, err := pack.Folder{Path: c.Out, Web: c.Format == "html", Write: wholefile.Write}.Save(e.ctx, members)
+	saved, err := pack.Folder{Path: c.Out, Web: c.Format == "html", Drafts: c.Drafts, Write: wholefile.Write}.Save(e.ctx, members)
 	byArrival := map[marketplace.ID]pack.Saved{}
 	for _, s := range saved {
 		byArrival[s.Arrival.Arrival] = s
@@ -154,6 +156,7 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 		one.Lacks, one.Missing = missingOut(m.Gaps, c.Format)
 		if s, ok := saved[a.Arrival]; ok {
 			one.File, one.ICS = filepath.Join(c.Out, s.File), filepath.Join(c.Out, s.Calendar)
+			one.Draft = known(c.Drafts, filepath.Join(c.Out, s.Draft))
 		}
 		out.Packs = append(out.Packs, one)
 		rows = append(rows, []string{short(a.Arrival), a.Name, one.Arrives.Short(), cmp.Or(strings.Join(m.Labels(), ", "), "Nothing")})
@@ -178,6 +181,9 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 		p.f("%s. Packs with no missing details: %d of %d.\n", done, len(cohort.Complete()), len(rows))
 		if len(saved) > 0 {
 			p.f("To see who each pack is for, open %s. The packs are not encrypted, so make sure each person only gets their own.\n", line(out.Index))
+		}
+		if len(saved) > 0 && c.Drafts {
+			p.f("%s\n", pack.DraftAdvice)
 		}
 	})
 }

@@ -41,6 +41,9 @@ func (p *Pack) WriteCalendar(w io.Writer) error {
 		case e.suggested:
 			status, note = "TENTATIVE", "This is a suggested day, not an appointment. "+note
 		}
+		if p.me.Rehearsal {
+			note += " " + practiceWarning
+		}
 		lines = append(lines, "SUMMARY:"+escape(e.title), "DESCRIPTION:"+escape(note), "STATUS:"+status, "END:VEVENT")
 	}
 	var out strings.Builder

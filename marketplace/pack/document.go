@@ -13,6 +13,12 @@ import (
 
 const greeting = "Welcome"
 
+// The labels of a practice system's packs.
+const (
+	practiceTag     = "[Practice] "
+	practiceWarning = "Practice only. Do not use this to travel."
+)
+
 // Type sizes in points.
 const (
 	normalType = 12
@@ -36,7 +42,7 @@ func (p *Pack) Document() report.Report {
 		d.rights()
 		d.usefulContacts()
 	}
-	r := report.Report{Title: greeting, Subtitle: "Your arrival pack from " + p.Facts.OrgName, System: p.me.System, Made: p.made, Sections: d.sections, Handout: normalType}
+	r := report.Report{Title: greeting, Subtitle: p.subtitle("Your arrival pack from " + p.Facts.OrgName), System: p.me.System, Made: p.made, Sections: d.sections, Handout: normalType}
 	if name := p.greetedAs(); name != "" {
 		r.Title += ", " + name
 	}
@@ -47,6 +53,13 @@ func (p *Pack) Document() report.Report {
 		r.Handout = largeType
 	}
 	return r
+}
+
+func (p *Pack) subtitle(text string) string {
+	if p.me.Rehearsal {
+		return practiceWarning + " " + text
+	}
+	return text
 }
 
 type document struct {
@@ -228,7 +241,8 @@ func (d *document) rights() {
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
 		"If our time limit was different when we recorded your information, we use that earlier limit.", d.Facts.OrgName, d.Facts.KeptDays),
 		"Once your room is confirmed, your host can see your phone number and flight. "+
-			"We keep these and your name on a booking for 1 year after your stay. "+
+			"We may email your name and flight to your host, your driver and other volunteers who help you. "+
+			"We keep your name, phone number and flight on a booking for 1 year after your stay. "+
 			"Your host may record the date that your permission to stay in the UK ends. "+
 			"We also keep that date for 1 year after your stay. We keep messages for 1 year.",
 		"After that, we keep some information without your name. We keep your workplace, staff group, arrival details, "+

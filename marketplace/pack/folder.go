@@ -24,8 +24,9 @@ var indexHeadings = []string{"Pack", "Calendar", "Name", "Email", "Arrives", "Mi
 
 // Folder is where the packs of a cohort are saved.
 type Folder struct {
-	Path string
-	Web  bool // web pages instead of PDFs
+	Path   string
+	Web    bool // web pages instead of PDFs
+	Drafts bool // also a draft email for each person, with their files attached
 	// Write writes one file completely or not at all. what names it in errors.
 	Write    func(ctx context.Context, path, what string, write func(io.Writer) error) error
 	Progress func(done, total int) // optional
@@ -35,6 +36,7 @@ type Folder struct {
 type Saved struct {
 	Member
 	File, Calendar string
+	Draft          string // empty unless [Folder.Drafts] is set
 	WhyWeb         string // what a PDF could not show, if a web page was saved instead
 }
 
@@ -80,10 +82,16 @@ func (f Folder) saveOne(ctx context.Context, m Member, before []Saved) (Saved, e
 	if f.Web || s.WhyWeb != "" {
 		s.File, write = name+".html", whole.WriteHTML
 	}
-	if err := f.Write(ctx, filepath.Join(f.Path, s.File), "A pack", write); err != nil {
-		return s, withoutCause(err)
+	file, calendar := &attachment{name: s.File}, &attachment{name: s.Calendar}
+	err = f.Write(ctx, filepath.Join(f.Path, s.File), "A pack", file.keeping(write))
+	if err == nil {
+		err = f.Write(ctx, filepath.Join(f.Path, s.Calendar), "A calendar file", calendar.keeping(m.WriteCalendar))
 	}
-	return s, withoutCause(f.Write(ctx, filepath.Join(f.Path, s.Calendar), "A calendar file", m.WriteCalendar))
+	if err == nil && f.Drafts {
+		s.Draft = name + ".eml"
+		err = f.Write(ctx, filepath.Join(f.Path, s.Draft), "A draft email", func(w io.Writer) error { return m.writeDraft(w, file, calendar) })
+	}
+	return s, withoutCause(err)
 }
 
 // withoutCause keeps a file's name out of the log, because it has a person's name in it.
@@ -94,7 +102,7 @@ func withoutCause(err error) error {
 	return err
 }
 
-var packFile = regexp.MustCompile(`^arrival-pack-\d{4}-\d\d-\d\d-(?:.+-)?([0-9a-f]{6,32})\.(?:pdf|html|ics)$`)
+var packFile = regexp.MustCompile(`^arrival-pack-\d{4}-\d\d-\d\d-(?:.+-)?([0-9a-f]{6,32})\.(?:pdf|html|ics|eml)$`)
 
 func (f Folder) removeEarlier(saved []Saved) error {
 	files, err := os.ReadDir(f.Path)
@@ -102,7 +110,7 @@ func (f Folder) removeEarlier(saved []Saved) error {
 		name := file.Name()
 		id := packFile.FindStringSubmatch(name)
 		if id != nil && slices.ContainsFunc(saved, func(s Saved) bool { return strings.HasPrefix(s.Arrival.Arrival.String(), id[1]) }) &&
-			!slices.ContainsFunc(saved, func(s Saved) bool { return s.File == name || s.Calendar == name }) {
+			!slices.ContainsFunc(saved, func(s Saved) bool { return s.File == name || s.Calendar == name || s.Draft == name }) {
 			err = errors.Join(err, os.Remove(filepath.Join(f.Path, name)))
 		}
 	}

@@ -3,8 +3,11 @@ package pack_test
 import (
 	"bytes"
 	"context"
+	"encoding/base64"
 	"encoding/csv"
 	"io"
+	"mime/multipart"
+	"net/mail"
 	"os"
 	"path/filepath"
 	"strings"
@@ -64,4 +67,31 @@ func TestANameThatAPDFCannotShowGetsAWebPage(t *testing.T) {
 	other := w.do(m.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: m.Personal{Given: "അഞ്ജലി"}}).Began[0]
 	rows := w.save(pack.Folder{Path: t.TempDir(), Write: writeFile}, w.arrival, other)
 	expect.Equal(t, []bool{strings.HasSuffix(rows[0][0], ".pdf"), strings.HasSuffix(rows[1][0], ".html")}, []bool{true, true}, rows)
+}
+
+func TestADraftHasItsPersonsFilesAndNeverOutlivesThem(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 9))
+	bea := w.do(m.RecordArrival{Facts: nurse(landing(1, 14, 10)), Personal: m.Personal{Given: "Béa", Email: "bea@example.org"}}).Began[0]
+	folder := pack.Folder{Path: t.TempDir(), Web: true, Drafts: true, Write: writeFile}
+	row := w.save(folder, w.arrival, bea)[1]
+	read := func(name string) string {
+		content, _ := os.ReadFile(filepath.Join(folder.Path, name))
+		return string(content)
+	}
+	name := strings.TrimSuffix(row[0], "html") + "eml"
+	draft, err := mail.ReadMessage(strings.NewReader(read(name)))
+	expect.NoError(t, err)
+	expect.Equal(t, draft.Header.Get("To")+" "+draft.Header.Get("X-Unsent"), "bea@example.org 1")
+	parts := multipart.NewReader(draft.Body, "settle-pack")
+	for _, want := range []string{"Hello Béa,", read(row[0]), read(row[1])} {
+		part, err := parts.NextPart()
+		expect.NoError(t, err)
+		content, err := io.ReadAll(base64.NewDecoder(base64.StdEncoding, part))
+		expect.NoError(t, err)
+		expect.Contains(t, string(content), want)
+		expect.Contains(t, string(content), "Practice only")
+	}
+	folder.Drafts = false
+	w.save(folder, bea)
+	expect.Equal(t, read(name), "")
 }

@@ -50,7 +50,7 @@ func RoomPageFor(
 	d.whatYouPay()
 	d.youCanSayNo(s)
 	return report.Report{
-		Title: "A room for you", Subtitle: p.Facts.OrgName + " has found this room for you. You can say no.",
+		Title: "A room for you", Subtitle: p.subtitle(p.Facts.OrgName + " has found this room for you. You can say no."),
 		System: p.me.System, Made: p.made, Sections: d.sections, Handout: normalType,
 	}, nil
 }

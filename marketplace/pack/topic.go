@@ -50,7 +50,7 @@ var Topics = []Topic{
 	{
 		Key: "meeting", Page: pageTravel, Heading: "Where to meet", Hint: "Describe the meeting point. " +
 			"The pack only shows this if a volunteer is meeting the person at the airport.",
-		text: "Wait in the arrivals hall, just after customs.",
+		text: "Wait in the arrivals hall, just after customs. Show your driver the address in this pack.",
 	},
 	{
 		Key: "nobody_there", Page: pageTravel, Heading: "If you are delayed or nobody meets you", Hint: "Explain how long to " +

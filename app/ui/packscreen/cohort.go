@@ -39,6 +39,7 @@ type cohortScreen struct {
 
 	choices           *choices
 	web, onlyComplete *xwidget.CheckBox
+	drafts            *xwidget.CheckBox
 	header            *xwidget.PageHeader
 	notices           *fyne.Container
 	grid              *xwidget.Grid
@@ -61,13 +62,14 @@ func NewCohort(desk ui.Desk, data CohortData, r ui.Route) ui.Screen {
 func (s *cohortScreen) Content() fyne.CanvasObject {
 	s.choices = newChoices(s.desk, s.load)
 	s.web = xwidget.NewCheckBox("Save as web pages, not PDFs", nil)
+	s.drafts = xwidget.NewCheckBox("Also save draft emails", nil)
 	s.onlyComplete = xwidget.NewCheckBox("Only save complete packs", func(bool) { s.show() })
 	s.header = xwidget.NewPageHeader("Arrival packs", "")
 	s.notices = xwidget.VBox(2)
 	s.grid = xwidget.NewTwoLineGrid(memberColumns, xwidget.RowsOf(&s.rows))
 	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PagePack, s.rows[row].Arrival.Arrival)) }
 	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Checking the packs…")
-	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.choices.bar(s.onlyComplete, s.web), s.notices)
+	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.choices.bar(s.onlyComplete, s.web, s.drafts), s.notices)
 	s.load()
 	return s.page
 }
@@ -211,6 +213,9 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 	}
 	message := "The packs are in " + s.folder + ". " + index + " " +
 		"The files are not encrypted, so make sure that each person only gets their own files."
+	if len(s.saved) > 0 && s.saved[0].Draft != "" {
+		message += "\n" + pack.DraftAdvice
+	}
 	for _, saved := range s.saved {
 		i := slices.IndexFunc(s.cohort.Members, func(m pack.Member) bool { return m.Arrival.Arrival == saved.Arrival.Arrival })
 		if i >= 0 && !s.cohort.Members[i].SamePlans(saved.Pack) {
@@ -269,14 +274,14 @@ func (s *cohortScreen) save() {
 	name := "arrival-packs-" + s.desk.Now().In(marketplace.London).Format("2006-01-02-1504")
 	s.desk.Save("Save the packs in a new folder", name, func(path string) {
 		var saved []pack.Saved
-		now, chosen, web := s.desk.Now(), s.choices.chosen(), s.web.Checked
+		now, chosen, web, drafts := s.desk.Now(), s.choices.chosen(), s.web.Checked, s.drafts.Checked
 		s.desk.Long("Saving packs in "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
 			c, err := pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
 			if err == nil {
 				err = ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.Packs, len(c.Members)))
 			}
 			if err == nil {
-				saved, err = pack.Folder{Path: path, Web: web, Write: ui.WriteWhole, Progress: progress}.Save(ctx, c.Members)
+				saved, err = pack.Folder{Path: path, Web: web, Drafts: drafts, Write: ui.WriteWhole, Progress: progress}.Save(ctx, c.Members)
 			}
 			return err
 		}, func(err error) {
@@ -301,6 +306,7 @@ func (s *cohortScreen) Help() []ui.HelpSection {
 		{Heading: "The folder", Body: "The folder has a pack and a calendar file for each person. " +
 			"Each file’s name includes the person’s name. There is also a list of their email addresses. " +
 			"Do not send this list."},
+		{Heading: "Draft emails", Body: "Each draft is addressed to one person and has their files attached. " + pack.DraftAdvice},
 		{Heading: "After you send the packs", Body: "Select “Mark as sent”. If someone’s flight, room or pickup changes " +
 			"later, Settle will ask you to send them a new pack."},
 	}

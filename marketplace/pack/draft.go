@@ -1,0 +1,76 @@
+package pack
+
+import (
+	"bytes"
+	"encoding/base64"
+	"fmt"
+	"io"
+	"mime"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// DraftAdvice says how to send the draft emails in a folder.
+const DraftAdvice = "Open each .eml file, check it and send it. Classic Outlook for Windows should open it as a draft. " +
+	"In Thunderbird, select Edit As New Message. In Apple Mail, select Send Again. " +
+	"If you use NHSmail, add [secure] to the subject to encrypt the email."
+
+// attachment is a file in a draft.
+type attachment struct {
+	name    string
+	content bytes.Buffer
+}
+
+// keeping returns a writer of a file that also keeps its content.
+func (a *attachment) keeping(write func(io.Writer) error) func(io.Writer) error {
+	return func(w io.Writer) error { return write(io.MultiWriter(w, &a.content)) }
+}
+
+var mediaTypes = map[string]string{
+	".pdf": "application/pdf", ".html": "text/html; charset=utf-8",
+	".ics": "application/octet-stream", // mail programs turn text/calendar into a meeting request
+}
+
+// writeDraft writes an unsent email. It has no sender, date or ID, so that the lead's program adds its own.
+func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
+	const boundary, lineBytes = "settle-pack", 57 // base64 has no hyphen, and 57 bytes fill a line
+	var out strings.Builder
+	part := func(headers string, content []byte) {
+		fmt.Fprintf(&out, "\n--%s\nContent-Type: %s\nContent-Transfer-Encoding: base64\n\n", boundary, headers)
+		for line := range slices.Chunk(content, lineBytes) {
+			out.WriteString(base64.StdEncoding.EncodeToString(line) + "\n")
+		}
+	}
+	out.WriteString("X-Unsent: 1\n")
+	if to, _ := marketplace.CheckEmail(p.Arrival.Email); to != "" { // empty unless it is one address
+		out.WriteString("To: " + to + "\n")
+	}
+	subject, body := p.coveringNote()
+	fmt.Fprintf(&out, "Subject: %s\nMIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=%s\n", mime.QEncoding.Encode("utf-8", subject), boundary)
+	part("text/plain; charset=utf-8", []byte(strings.ReplaceAll(body, "\n", "\r\n")))
+	for _, f := range files {
+		ext := filepath.Ext(f.name)
+		part(mediaTypes[ext]+"\nContent-Disposition: attachment; filename="+p.FileName()+ext, f.content.Bytes())
+	}
+	_, err := io.WriteString(w, strings.ReplaceAll(out.String()+"\n--"+boundary+"--\n", "\n", "\r\n"))
+	return err
+}
+
+func (p *Pack) coveringNote() (subject, body string) {
+	subject = "Your arrival pack from " + p.Facts.OrgName
+	body = "Your arrival pack is attached. Please save it on your phone before you travel. " +
+		"The second file adds your key dates to your calendar."
+	if on, _ := p.Sent(); p.Arrival.Closed {
+		body = "Your plans with us no longer apply. Do not use any pack that we sent you before."
+	} else if !on.IsZero() {
+		body += " This pack replaces the one that we sent on " + on.Long() + "."
+	}
+	body = join(" ", "Hello", p.greetedAs()) + ",\n\n" + body + "\n\n" + join("\n", p.me.Name, p.Facts.OrgName) + "\n"
+	if p.me.Rehearsal {
+		return practiceTag + subject, practiceWarning + "\n\n" + body
+	}
+	return subject, body
+}

@@ -64,6 +64,7 @@ var (
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}
 	_ safety.Source             = data{}
+	_ travel.UntoldSource       = data{}
 	_ travel.Source             = data{}
 
 	_ held.MemberSource = (*sqlite.Store)(nil) // for the page This computer

@@ -49,6 +49,9 @@ func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
 		policy.Required = true
 		_, err = s.Do(context.WithoutCancel(ctx), policy) // the system exists by now
 	}
+	if err == nil && given.MailDomains != "" {
+		_, err = s.Do(context.WithoutCancel(ctx), marketplace.SetMailDomains{Domains: given.MailDomains})
+	}
 	return errors.Join(err, s.Close())
 }
 

@@ -47,6 +47,7 @@ func (f *MessageRead) allows(_ *System, a Actor, _ Date) bool {
 
 // ContactShared seals a lead's phone number, or a guest's number and flight, to the host or volunteer of a booking or
 // pairing. Leads' devices write it as a duty. Each holds one person's details, so that it is erased with that person.
+// It also releases a name, flight or number to the node that emails them. About is then the id of that release.
 type ContactShared struct {
 	About     ID     `cbor:"1,keyasint"`
 	Org       string `cbor:"2,keyasint"`          // the guest's

@@ -79,3 +79,18 @@ func (f *systemFold) followNodes() {
 	}
 	s.named = all
 }
+
+// MailDomainsSet is a statement of the email domains to which an organisation lets its guests' details be sent. They are its
+// text, with spaces between.
+type MailDomainsSet struct {
+	Org string `cbor:"1,keyasint"`
+}
+
+// Kind implements [Fact].
+func (MailDomainsSet) Kind() string { return "mail.domains" }
+
+// Version implements [Fact].
+func (MailDomainsSet) Version() uint { return 1 }
+
+func (f *MailDomainsSet) owner() string   { return f.Org }
+func (f *MailDomainsSet) valid(Date) bool { return f.Org != "" }

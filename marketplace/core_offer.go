@@ -194,6 +194,8 @@ func (f *offerFold) apply(e *Entry, actor Actor) (Outcome, string) {
 		return f.answer(e, actor, fact)
 	case *PairingTakenBack:
 		return f.takeBack(e, actor, fact)
+	case *PairingRetimed:
+		return f.retime(e, actor, fact)
 	case *PairingReopened:
 		return f.reopen(e, actor, fact)
 	case *PairingFinished:

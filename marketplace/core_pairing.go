@@ -25,6 +25,8 @@ type Pairing struct {
 	StoppedAt Instant // when the volunteer stopped, so that a replacement may be wanted
 	NotedAt   Instant // of the last sealed note
 
+	Retimed *PairingRetimed // the latest, if any
+
 	accepted     Clock
 	notes        []Ref
 	answersSeen  int
@@ -346,5 +348,40 @@ func (f *offerFold) reopen(e *Entry, actor Actor, fact *PairingReopened) (Outcom
 		return Void, "same"
 	}
 	p.State, p.FinishedOn = PairingAccepted, 0
+	return Applied, ""
+}
+
+// PairingRetimed moves an accepted pickup to a new landing, with the driver's agreement. It is attached to the offer and
+// keeps its slot. Older versions go on asking a lead to rearrange the pickup.
+type PairingRetimed struct {
+	Offer        ID      `cbor:"1,keyasint"`
+	Pairing      ID      `cbor:"2,keyasint"`
+	At           Instant `cbor:"3,keyasint"`
+	Airport      string  `cbor:"4,keyasint,omitempty"`
+	LandsSince   Instant `cbor:"5,keyasint,omitzero"` // the arrival's, so that it answers no later change
+	AirportSince Instant `cbor:"6,keyasint,omitzero"`
+}
+
+// Record implements [Attached].
+func (f *PairingRetimed) Record() ID { return f.Offer }
+
+func (PairingRetimed) Kind() string  { return "pairing.retimed" }
+func (PairingRetimed) Version() uint { return 1 }
+
+func (f *offerFold) retime(e *Entry, actor Actor, fact *PairingRetimed) (Outcome, string) {
+	p := f.offer.pairing(fact.Pairing)
+	switch {
+	case p == nil:
+		return Waiting, "pairing"
+	case !f.offer.MayChange(f.sys, actor, e.date()):
+		return Void, "not_allowed"
+	case f.offer.Facts.Kind != OfferPickup || !fact.At.Valid() || len(fact.Airport) > maxShortCode ||
+		max(fact.LandsSince, fact.AirportSince) > e.Clock.Instant():
+		return Void, "invalid"
+	case p.State != PairingAccepted:
+		return Void, "not_accepted"
+	}
+	// A request names no airport: it is for the one that applied at AskedAt.
+	p.Retimed, p.Facts.At, p.AskedAt = fact, fact.At, max(p.AskedAt, fact.AirportSince)
 	return Applied, ""
 }

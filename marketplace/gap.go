@@ -500,6 +500,7 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 		ways := []Way{{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: a.ID, Wanted: OfferPickup}, Open: true}, arranged}
 		if g.Cause == CauseMoved {
 			ways = slices.Insert(ways, 0, Way{Label: "Ask the driver again", Do: AskVolunteer{Arrival: a.ID, Instead: g.About}})
+			ways = append(ways, Way{Label: "Driver can still go", Do: StillGo{Pairing: g.About, Lands: a.Facts.At, Airport: a.Facts.Airport}})
 		}
 		return ways
 	}

@@ -285,7 +285,7 @@ func (o *Offer) briefsDue(v View) (due []Draft, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if readable && len(shared) > 0 && (!owed.IsZero() || !maps.Equal(shared, fields)) {
+		if readable && len(shared) > 0 && (!owed.IsZero() || o.isNews(v, shared, fields)) {
 			due = append(due, Draft{
 				Fact:    &PartyBriefed{Of: o.ID, About: p.ID, People: []ID{a.ID}, For: cmp.Or(owed, replacement), Changes: a.changes},
 				Private: o.sealed(p.Facts.GuestOrg, fields), DeleteAfter: p.AskedAt.Date() + PairingKept,
@@ -324,4 +324,17 @@ func (p *Pairing) briefedBy(v View) bool {
 	}
 	a, err := v.Arrival(p.Facts.Arrival)
 	return err == nil && a.Facts.Org != p.Facts.GuestOrg
+}
+
+// isNews reports whether a volunteer's copy of a guest's details is out of date. A driver without Settle is phoned about
+// each new copy, and is never given the email address.
+func (o *Offer) isNews(v View, shared, fields map[Field]string) bool {
+	if o.Facts.Kind == OfferPickup && !v.System().Reachable(o.Facts.Volunteer) {
+		shared, fields = maps.Clone(shared), maps.Clone(fields)
+		for _, f := range []Field{FieldEmail, FieldContactBy} {
+			delete(shared, f)
+			delete(fields, f)
+		}
+	}
+	return !maps.Equal(shared, fields)
 }

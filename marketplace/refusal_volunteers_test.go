@@ -39,6 +39,14 @@ var volunteerRefusals = refusals{
 		gatwick := s.lead.Ask(s.offer, s.lead.Arrival(func(c *m.RecordArrival) { c.Facts.Airport = "LGW" }))
 		s.do(s.driver, s.yes()).no(s.driver, m.AcceptPairing{Pairing: gatwick}).may(s.driver, m.AnswerPairing{Pairing: gatwick})
 	},
+	"The new time clashes": func(s *refusal) {
+		s.offers(func(f *m.OfferFacts) { f.Airports, f.Capacity = nil, 4 })
+		guest := s.lead.Arrival()
+		pickup, moved := s.lead.Ask(s.offer, guest), s.Arrival(guest).Facts
+		moved.Airport = "LGW"
+		s.do(s.driver, s.yes()).do(s.driver, m.AcceptPairing{Pairing: pickup}).do(s.lead, m.ChangeArrival{Arrival: guest, Facts: moved})
+		s.no(s.driver, m.StillGo{Pairing: pickup, Lands: moved.At, Airport: "LGW"}).may(s.driver, m.StopHelping{Pairing: pickup})
+	},
 	"someone you are supporting": func(s *refusal) {
 		s.asBuddy()
 		yes := s.yes()

@@ -67,13 +67,13 @@ default_transport = error
 smtpd_peername_lookup = no
 smtpd_tls_security_level = encrypt
 smtpd_tls_chain_files = $work/relay.key, $work/relay.pem
-virtual_mailbox_domains = example.org
+virtual_mailbox_domains = example.org, home.example
 virtual_mailbox_base = $work/inbox
 virtual_mailbox_maps = regexp:$work/postfix/mailboxes
 virtual_uid_maps = static:$(id -u nobody)
 virtual_gid_maps = static:$(id -g nobody)
 CONFIG
-printf '%s\n' '/^(host[0-9]+|it)@/ all/' '/^leads@/ leads/' >postfix/mailboxes
+printf '%s\n' '/^(host[0-9]+|driver[0-9]+|it)@/ all/' '/^leads@/ leads/' >postfix/mailboxes
 cat >postfix/master.cf <<'CONFIG'
 2525    inet       n - n -    - smtpd
 cleanup unix       n - n -    0 cleanup
@@ -102,12 +102,12 @@ act office member node "$(on node status | jq -r .device)"
 start_node node "${flags[@]}"
 people=25
 {
-  echo 'Your name,Work email,Mobile,Address,Postcode,Weekly rent'
-  for i in $(seq 100 299); do echo "Nora Field$((i % 150)),host$i@example.org,07700 900$i,$i Invented Lane,GU$((i % 4 + 1)),$((80 + i % 20))"; done
+  echo 'Your name,Work email,Mobile,Address,Postcode,Weekly rent,Adults in the home'
+  for i in $(seq 100 299); do echo "Nora Field$((i % 150)),host$i@example.org,07700 900$i,$i Invented Lane,GU$((i % 4 + 1)),$((80 + i % 20)),1"; done
 } >form.csv
 {
-  echo 'ref,given_name,family_name,arrival_local,nights_wanted,profession,trust_ods,arrival_airport,flight'
-  for i in $(seq "$people"); do echo "A$i,Zuri$i,Quillfeather,$(day 40) 09:15,28,Registered nurse,RA2,LHR,ZQ417"; done
+  echo 'ref,given_name,family_name,arrival_local,nights_wanted,profession,trust_ods,arrival_airport,flight,site,Start date'
+  for i in $(seq "$people"); do echo "A$i,Zuri$i,Quillfeather,$(day 40) 09:15,28,Registered nurse,RA2,LHR,ZQ417,GU2 7XX,$(day 50)"; done
 } >arrivals.csv
 same people "$(on office import people form.csv | jq .accepted)" 200
 same rooms "$(on office import rooms form.csv | jq .accepted)" 200
@@ -131,16 +131,16 @@ stop_node KILL
 start_node node "${flags[@]}"
 await 'until another computer is on' catching_up mail_status .state
 share lead
-await requests $((people - 1)) delivered '^Subject: Can you host'
+await requests $((people - 1)) delivered '^Subject: .Practice. Can you host'
 await waiting 0 mail_status .waiting
 share lead
 same 'to phone' "$(on lead notices --phone | jq -r '.[] | "\(.person) \(.state)"')" "$mistyped refused"
 act lead member contact "$mistyped" --email "$address"
 share lead
-await 'with the corrected address' "$people" delivered '^Subject: Can you host'
+await 'with the corrected address' "$people" delivered '^Subject: .Practice. Can you host'
 for person in $(on lead notices | jq -r '.[].person'); do
   to=$(on lead member contact "$person" | jq -r .email)
-  [ "$(grep -rl "^To: <$to>" inbox/all/new | xargs grep -l '^Subject: Can you host' | wc -l)" = 1 ] || fail "$person did not get one request"
+  [ "$(grep -rl "^To: <$to>" inbox/all/new | xargs grep -l '^Subject: .Practice. Can you host' | wc -l)" = 1 ] || fail "$person did not get one request"
 done
 
 echo 'The hosts answer by email. The lead imports their replies, and makes the packs'
@@ -160,7 +160,45 @@ for id in "${references[@]}"; do
   grep -q "$number Invented Lane" "$id.html" || fail "the pack for $id lacks its host's address"
 done
 echo "  packs with the right address: ${#references[@]}"
-await confirmations "$people" delivered '^Subject: Your booking is confirmed'
+await confirmations "$people" delivered '^Subject: .Practice. Your booking is confirmed'
 same 'emails in all' "$(delivered '^Message-ID')" $((2 * people + 2))
 same 'confidential words in emails' "$(cat inbox/all/new/* | python3 -m quopri -d | grep -cE 'Zuri|Quillfeather|ZQ ?417|Invented|07700 ')" 0
+
+echo 'Drivers accept and the packs are sent. Nobody is ready until their host and driver have been told'
+{
+  echo 'Your name,Work email,Mobile,How can you help?,Airports,Maximum people'
+  for i in 1 2 3 4; do echo "Dario Vale$i,driver$i@example.org,07700 90040$i,Airport pickup,Heathrow,5"; done
+  echo 'Dario Vale5,driver5@home.example,07700 900405,Airport pickup,Heathrow,5'
+} >drivers.csv
+for part in people offers; do act office import "$part" drivers.csv; done
+share office lead
+act lead member contact --phone '01632 960777'
+act lead words out_of_hours --set '+44 1632 960150'
+act lead pays --payer trust
+mapfile -t cars < <(on lead offers | jq -r '.[].offer')
+address_for() { on lead member contact "$(on lead notices "$1" | jq -r '.[0].person')" | jq -r .email; }
+for i in "${!references[@]}"; do
+  guest=$(on lead booking "${references[i]}" | jq -r .arrival)
+  pickup=$(on lead pair ask --offer "${cars[i % 5]}" --arrival "$guest" | jq -r .pairing)
+  act lead pair accept "$pickup"
+  for id in "${references[i]}" "$pickup"; do echo "$guest $(address_for "$id")"; done >>helpers.txt
+done
+pickups() { share lead && on lead pairings | jq 'map(select(.state == "accepted")) | length'; }
+await pickups "$people" pickups
+act lead packs --out packs --drafts
+for guest in $(on lead arrivals | jq -r '.[].arrival'); do act lead journey 'done' "$guest" pack_sent; done
+: >calls.txt
+ready() { share lead && on lead arrivals >guests.json && "$scripts/mail_told.py" inbox/all/new; }
+same 'ready to travel' "$(ready)" 0
+same 'all that they need' "$(jq -c 'map(.needed_to_travel) | unique' guests.json)" '[["host_not_told","driver_not_told"]]'
+act lead mail domains --set example.org
+unsent() { share lead && on lead notices | jq 'map(select(.state == "waiting")) | length'; }
+await 'details waiting to be emailed' 0 unsent
+await 'ready and told, by email to work addresses' $((people - 5)) ready
+on lead notices --phone | jq -r '.[] | "\(.about) \(.tell)"' | while read -r id words; do
+  echo "$(address_for "$id") $words" >>calls.txt
+  act lead told "$id"
+done
+same 'ready and told, after phoning the other driver' "$(ready)" "$people"
+same 'home addresses in emails' "$(cat inbox/all/new/* | python3 -m quopri -d | grep -cE 'Invented|07700 ')" 0
 same 'addresses in the log' "$(grep -c @ node.log)" 0

@@ -29,7 +29,7 @@ def main(maildir, certificate):
     messages = [email.message_from_bytes(f.read_bytes(), policy=email.policy.default) for f in files]
     with smtplib.SMTP("127.0.0.1", 2525, local_hostname="host.example.org") as relay:
         relay.starttls(context=ssl.create_default_context(cafile=certificate))
-        for i, request in enumerate(m for m in messages if m["Subject"].startswith("Can you host")):
+        for i, request in enumerate(m for m in messages if m["Subject"].startswith("[Practice] Can you host")):
             text = request.get_body(["plain"]).get_content()
             print(re.search(r"Reference: (\w+)", text)[1])
             if i % 5:

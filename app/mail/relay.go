@@ -88,6 +88,9 @@ func describeFailure(at step, err error) *sendError {
 
 // Send returns nil once the relay has taken the email. An error has the relay's own words.
 func (r *Relay) Send(ctx context.Context, e notice.Email) error {
+	if e.NamesGuest && r.Plain {
+		return &sendError{reason: "a guest's details can only be sent over a TLS connection", then: retryOne}
+	}
 	message, err := r.compose(e)
 	if err != nil {
 		return err

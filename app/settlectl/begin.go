@@ -25,12 +25,16 @@ type foundCmd struct {
 	Rehearsal      bool              `help:"Set up a practice system for training. It is clearly labelled, and you can change its date and time with --now."`
 	Recovery       string            `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: the data folder."`
 	PassphraseFile string            `placeholder:"FILE" type:"path" help:"Protect the recovery file with a passphrase. Enter the name of a file that has the passphrase on its first line."`
+	MailDomains    string            `placeholder:"DOMAINS" help:"Email guests’ names and flights to confirmed hosts and volunteers at these work domains, such as nhs.net. Default: emails do not name guests."`
 	contactFlags
 }
 
 // Run founds it.
 func (c *foundCmd) Run(e *env) error {
 	if err := c.check(); err != nil {
+		return err
+	}
+	if _, err := marketplace.ParseMailDomains(c.MailDomains); err != nil {
 		return err
 	}
 	if !e.now.IsZero() && !c.Rehearsal {
@@ -60,6 +64,9 @@ func (c *foundCmd) Run(e *env) error {
 			"To get them back, restore a backup or join that system again, using a different data folder.")
 	}
 	me, err := s.Me(e.ctx)
+	if err == nil && c.MailDomains != "" {
+		_, err = s.Do(e.ctx, marketplace.SetMailDomains{Domains: c.MailDomains})
+	}
 	if err = errors.Join(err, c.save(e, s), s.Close()); err != nil {
 		return err
 	}

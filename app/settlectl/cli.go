@@ -123,7 +123,7 @@ type cli struct {
 	Figures figuresCmd `cmd:"" group:"progress" help:"Show, enter or import yearly workforce figures."`
 
 	Node  nodeCmd  `cmd:"" group:"connect" help:"Keep this computer connected to the other computers until you stop the command."`
-	Mail  mailCmd  `cmd:"" group:"connect" help:"Send a test email through your trust’s mail server (relay)."`
+	Mail  mailCmd  `cmd:"" group:"connect" help:"Send a test email through your trust’s mail server (relay), or choose who is emailed guests’ details."`
 	Sync  syncCmd  `cmd:"" group:"connect" help:"Share changes with other computers until this one is up to date."`
 	Peers peersCmd `cmd:"" group:"connect" help:"List the other computers and whether each was up to date when it last connected."`
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"crypto/x509"
 	"errors"
 	"fmt"
@@ -21,7 +22,7 @@ type mailFlags struct {
 	SMTP             string `name:"smtp" placeholder:"HOST:PORT" help:"The mail server (SMTP relay) to send emails through. Default: no emails are sent."`
 	MailFrom         string `placeholder:"ADDR" help:"The email address to send from."`
 	MailReplyTo      string `placeholder:"ADDR" help:"The email address for replies. Use the mailbox of your trust’s recruitment leads."`
-	SMTPPlain        bool   `name:"smtp-plain" xor:"tls" help:"Do not use STARTTLS."`
+	SMTPPlain        bool   `name:"smtp-plain" xor:"tls" help:"Do not use STARTTLS. Emails will then never name a guest."`
 	SMTPCA           string `name:"smtp-ca" xor:"tls" type:"path" placeholder:"FILE" help:"A file of PEM certificates for verifying the mail server. Default: the operating system’s certificates."`
 	SMTPUser         string `name:"smtp-user" and:"login" placeholder:"NAME" help:"The username for logging in to the mail server. Microsoft 365 turns off these logins by default from the end of December 2026."`
 	SMTPPasswordFile string `name:"smtp-password-file" and:"login" type:"path" placeholder:"FILE" help:"The file that contains the password for the mail server."`
@@ -62,8 +63,49 @@ func readFlagFile(flag, path string) ([]byte, error) {
 	return content, errors.Join(err, file.Close())
 }
 
+// overTLS is the store of a node whose emails may name guests.
+type overTLS struct{ *sqlite.Store }
+
+// DueEmails implements [mail.Store].
+func (s overTLS) DueEmails(ctx context.Context, began marketplace.Instant) ([]notice.Email, error) {
+	return s.DueEmailsOverTLS(ctx, began)
+}
+
 type mailCmd struct {
-	Test mailTestCmd `cmd:"" help:"Send a test email. This command uses the same email options as settlectl node."`
+	Domains mailDomainsCmd `cmd:"" help:"Show or change the work email domains at which confirmed hosts and volunteers are sent their guest’s name and flight."`
+	Test    mailTestCmd    `cmd:"" help:"Send a test email. This command uses the same email options as settlectl node."`
+}
+
+type mailDomainsCmd struct {
+	Set string       `xor:"change" placeholder:"DOMAINS" help:"The domains, separated by commas, such as nhs.net. They replace the current list."`
+	Off bool         `xor:"change" help:"Stop emailing guests’ details. Leads will be asked to pass them on instead."`
+	Org organisation `placeholder:"TRUST" help:"The organisation. Default: your organisation."`
+}
+
+// Run shows or changes them.
+func (c *mailDomainsCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+		org := cmp.Or(string(c.Org), me.Org)
+		if c.Set != "" || c.Off {
+			if _, err := e.do(s, marketplace.SetMailDomains{Org: org, Domains: c.Set}); err != nil {
+				return err
+			}
+		}
+		var allowed marketplace.MailDomains
+		if err := s.WithView(e.ctx, func(v marketplace.View) (err error) {
+			allowed, err = marketplace.MailDomainsOf(v, org)
+			return err
+		}); err != nil {
+			return err
+		}
+		return e.answer(struct {
+			Org     string   `json:"org"`
+			Domains []string `json:"domains"`
+		}{org, list(allowed.Domains)}, func(p *paper) {
+			p.f("Work email domains: %s\n%s\n", line(cmp.Or(strings.Join(allowed.Domains, ", "), "none, so emails do not name guests")),
+				marketplace.MailDomainsAdvice)
+		})
+	})
 }
 
 type mailTestCmd struct {

@@ -70,7 +70,9 @@ func (c *nodeCmd) Run(e *env) error {
 		defer stopBackground()
 		background.Go(func() { speakup.WriteCover(ctx, s) })
 		if relay != nil {
-			n.mail.Send = relay.Send
+			if n.mail.Send = relay.Send; !relay.Plain {
+				n.mail.Store = overTLS{s}
+			}
 		}
 		background.Go(func() { n.mail.Run(ctx) })
 		return n.run(e, o)

@@ -22,6 +22,7 @@ type noticeOut struct {
 	State    notice.State         `json:"state"`
 	At       string               `json:"at"`
 	Check    string               `json:"check,omitempty"` // of a question's terms
+	Tell     string               `json:"tell,omitempty"`  // what to say about the guest
 	triesOut
 }
 
@@ -81,7 +82,7 @@ func (e *env) noticesAbout(s *sqlite.Store, typed string) ([]notice.Notice, erro
 func (e *env) showNotices(all []notice.Notice) error {
 	out, now := make([]noticeOut, len(all)), marketplace.InstantOf(e.time())
 	for i, n := range all {
-		out[i] = noticeOut{"", n.ID, n.Key.Kind, n.Key.Reminder, n.State, instant(n.At), checkOf(&n), triesOf(n.Tries)}
+		out[i] = noticeOut{"", n.ID, n.Key.Kind, n.Key.Reminder, n.State, instant(n.At), checkOf(&n), n.ToPassOn(), triesOf(n.Tries)}
 		if !n.Key.Person.IsZero() {
 			out[i].Person = n.Key.Person.String()
 		}
@@ -97,6 +98,12 @@ func (e *env) showNotices(all []notice.Notice) error {
 				continue
 			}
 			p.f("    %s\n", line(n.Number()))
+			if words := n.ToPassOn(); words != "" {
+				p.f("    %s\n", line(words))
+			}
+			if still := n.StillGo(); still != nil && n.MayRecordAnswer() {
+				showWays(p, []marketplace.Way{{Label: "Driver can still go", Do: still}})
+			}
 			if n.NeedsAnswer() && n.InPerson {
 				p.f("    They have chosen to answer requests themselves, so ask them to open Settle.\n")
 			} else if n.NeedsAnswer() && n.MayRecordAnswer() {

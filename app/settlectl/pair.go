@@ -97,6 +97,7 @@ type pairCmd struct {
 	Ask         pairAskCmd         `cmd:"" help:"Ask one volunteer, or ask several one after another."`
 	Accept      pairAcceptCmd      `cmd:"" help:"Accept a request."`
 	Decline     pairDeclineCmd     `cmd:"" help:"Decline a request."`
+	StillGo     pairStillGoCmd     `cmd:"" help:"Confirm that the driver can still go after a flight has changed."`
 	Stop        pairStopCmd        `cmd:"" help:"Stop helping someone. You do not need to give a reason. Settle will look for another volunteer."`
 	TakeBack    pairTakeBackCmd    `cmd:"" help:"Withdraw a request, or cancel one that was accepted."`
 	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help, such as an airport pickup, took place."`
@@ -161,6 +162,39 @@ type pairAcceptCmd struct {
 func (c *pairAcceptCmd) Run(e *env) error {
 	return c.act(e, func(id marketplace.ID) marketplace.Command {
 		return marketplace.AcceptPairing{Pairing: id, Phone: c.Phone, NoPhone: c.NoPhone}
+	})
+}
+
+// pairStillGoCmd moves a pickup to the new landing.
+type pairStillGoCmd struct{ pairingArg }
+
+// Run agrees to the landing that this computer shows.
+func (c *pairStillGoCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.pairing(s, c.Pairing)
+		if err != nil {
+			return err
+		}
+		still := marketplace.StillGo{Pairing: id}
+		if err := s.WithView(e.ctx, func(v marketplace.View) error {
+			o, err := v.OfferOfPairing(id)
+			if err != nil {
+				return err
+			}
+			p, _ := o.PairingByID(id) // the offer was found by it
+			a, err := v.Arrival(p.Facts.Arrival)
+			if err == nil {
+				still.Lands, still.Airport = a.Facts.At, a.Facts.Airport
+			}
+			return err
+		}); err != nil {
+			return err
+		}
+		if _, err := e.do(s, still); err != nil {
+			return err
+		}
+		e.say("The pickup is confirmed for the landing on %s.", line(strings.TrimSpace(marketplace.LandingInFull(still.Lands)+" "+still.Airport)))
+		return e.printPairingState(s, id, false)
 	})
 }
 

@@ -182,6 +182,8 @@ func commandLine(c marketplace.Command) string {
 			return words("pair accept", short(c.Pairing))
 		}
 		return words("pair decline", short(c.Pairing))
+	case marketplace.StillGo:
+		return words("pair still-go", short(c.Pairing))
 	case marketplace.AcceptPairing:
 		return words("pair accept", short(c.Pairing))
 	case marketplace.RecordNotices:

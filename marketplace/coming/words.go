@@ -196,8 +196,8 @@ func (p *Plan) changesOf(g Guest) (all []string) {
 
 // AdviceForDriver tells a driver what to do when the landing is no longer the one that they agreed to.
 func AdviceForDriver(agreed marketplace.Instant) string {
-	return "The landing has changed. You agreed to " + marketplace.LandingInFull(agreed) + ". If you can still go, phone the " +
-		"recruitment lead or wait for them to ask you again. If you cannot go, select “Stop helping” in My volunteering."
+	return "The landing has changed. You agreed to " + marketplace.LandingInFull(agreed) + ". If you can still go, select " +
+		"“I can still go”. If you cannot go, select “Stop helping” in My volunteering."
 }
 
 func (g Guest) newLanding() string {

@@ -55,7 +55,7 @@ func (g *gatherer) describeEntry(e *marketplace.Entry, fields map[marketplace.Fi
 	case *marketplace.BookingRequested, *marketplace.BookingDrafted, *marketplace.StayNoted:
 		return "Details recorded for a host to see", g.describe(withoutOtherGuests(fields))
 	case *marketplace.ContactShared:
-		return "Details shared with a host", pairs
+		return "Details shared with a host or volunteer", pairs
 	case *marketplace.PairingAskedFor:
 		return "Details recorded for a volunteer to see", pairs
 	case *marketplace.PartyBriefed:

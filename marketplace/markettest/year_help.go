@@ -194,6 +194,7 @@ func (y *year) listEvent(r *rand.Rand) {
 	org := oneOf(r, trusts)
 	tea := directory.Details{Category: directory.Event, Name: "Welcome tea", Date: y.Today() + 14, Address: "Education centre"}
 	y.leadOf(org).d.Do(directory.Of(y.System(), nil, org, y.Today()).Save(directory.Item{Details: tea}))
+	y.try(y.leadOf(org), marketplace.SetMailDomains{Domains: "example.org"})
 }
 
 // answerInOwnTime is a volunteer who may take days to answer, on whichever computer they have.
@@ -207,6 +208,8 @@ func (y *year) answerInOwnTime(c *colleague, o *marketplace.Offer, p *marketplac
 	case o.Facts.Kind.OneOff():
 		if p.Facts.At < y.Instant() {
 			y.try(c, marketplace.FinishPairing{Pairing: p.ID, To: marketplace.PairingDone})
+		} else if a := c.d.replica().arrivals[p.Facts.Arrival]; a != nil && o.Facts.Kind == marketplace.OfferPickup && a.Outdates(p) {
+			y.try(c, marketplace.StillGo{Pairing: p.ID, Lands: a.Facts.At, Airport: a.Facts.Airport})
 		}
 	case max(p.AnsweredAt, c.d.replica().arrivals[p.Facts.Arrival].Facts.At) < y.Instant()-(marketplace.BuddyDays-3)*oneDay:
 		y.try(c, marketplace.FinishPairing{Pairing: p.ID, To: marketplace.PairingEnded})

@@ -69,7 +69,7 @@ type Agreement struct {
 	Airport string
 	Moved   marketplace.Instant // when the landing last changed, if that was after Since
 
-	Briefed marketplace.Instant // when a driver was last sent new details of the guest
+	Introduction Introduction
 
 	WasLanding marketplace.Instant // when the driver was asked; zero if not known, or if no edit to the flight can affect them
 	WasAirport string
@@ -103,6 +103,7 @@ type Given struct {
 	Key     marketplace.NoticeKey
 	Outcome marketplace.NoticeOutcome
 	At      marketplace.Instant
+	Address marketplace.ID // of the entry that held the email address
 }
 
 // Details are the texts of an agreement. They take time to read, so [Agreement.Describe] adds them when needed.
@@ -112,12 +113,13 @@ type Details struct {
 	Pays                                            string // who pays the rent; the store adds it
 	Going                                           string // the town and first part of the postcode that a driver goes to; the store adds it
 
-	// These are sealed. They are never put in an email.
+	// These are sealed. An email only has those in an [Introduction].
 	Phone, Email, Reference, Guest string
 	Needs                          marketplace.Needs
 
 	continues bool // see [marketplace.Room.Continues]
 	addsGuest bool
+	practice  bool
 
 	PhoneUnreadable bool // a number may be saved for the user, but this computer cannot read it
 
@@ -132,6 +134,7 @@ func (d Details) MayRecordAnswer() bool { return d.MayAnswer && !d.InPerson }
 func (a *Agreement) Describe(v marketplace.View) (err error) {
 	sys, me, today := v.System(), v.Actor(), marketplace.DateOf(v.Now())
 	names := nameReader{View: v}
+	a.practice = sys.Rehearsal
 	a.Name, a.LeadName = names.ofPerson(a.Person), names.ofPerson(a.Lead)
 	a.OrgName, a.LeadOrgName = names.ofOrg(a.Org), names.ofOrg(a.GuestOrg)
 	a.MayAnswer = me.Speaks(a.Org) || me.Roles.Has(marketplace.RoleLead) && sys.OrgOn(me.Org, today) == sys.OrgOn(a.Org, today)

@@ -36,10 +36,8 @@ func TestABuddyIsToldWhenButOnlyTheLeadReadsWho(t *testing.T) {
 	body := n.emails(asked, []notice.Agreement{a})[0].Body
 	expect.Contains(t, body, "Starts: 9 July 2027")
 	expect.Lacks(t, body, "Adaeze")
-	expect.Contains(t, notice.Of([]notice.Agreement{a}, asked)[0].ToPassOn(), "When they do, say that they will be meeting Adaeze Nwosu")
-	expect.Contains(t, newest(edited(a, noAddress)).ToPassOn(), "When you speak to them, say that")
-	a.UsesSettle = true
-	expect.Equal(t, notice.Of([]notice.Agreement{a}, asked)[0].ToPassOn(), "")
+	a.Introduction = notice.Introduction{Version: "1", Guests: []notice.Guest{{Name: a.Guest, Flight: "ZQ417"}}}
+	expect.Equal(t, newest(a).ToPassOn(), "Tell them: “Guest’s name: Adaeze Nwosu.”")
 }
 
 func TestARequestGivesOneWayToAnswer(t *testing.T) {
@@ -58,7 +56,7 @@ func TestAnEmailSaysWhatIsExpectedAndHowToGetTheName(t *testing.T) {
 		edits []edit
 		want  string
 	}{
-		"a host":             {[]edit{confirmed}, "reply and ask the recruitment lead to phone you"},
+		"a host":             {[]edit{confirmed}, "we will give you their name separately"},
 		"a host with Settle": {[]edit{confirmed, usesSettle}, "Open Settle to see who your guest is"},
 		"asking a buddy":     {[]edit{buddy}, "once a week for 12 weeks"},
 		"a buddy":            {[]edit{buddy, confirmed}, "once a week for 12 weeks"},
@@ -81,7 +79,7 @@ func TestTheSubjectOfSeveralNoticesSaysWhatToDo(t *testing.T) {
 		"You have 2 updates about new colleagues":   {edited(a, confirmed), edited(b, confirmed)},
 	} {
 		email := n.emails(asked, all)[0]
-		expect.Equal(t, email.Subject, want)
+		expect.Equal(t, email.Subject, "[Practice] "+want)
 		expect.Contains(t, email.Body, "This email is from Settle, which")
 	}
 }

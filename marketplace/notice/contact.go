@@ -50,6 +50,7 @@ func ContactEmails(v marketplace.View, person marketplace.ID, began marketplace.
 		if email.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(nil, key))); names.err != nil {
 			return nil, names.err
 		}
+		email.Subject, email.Body = practice(sys.Rehearsal, email.Subject, email.Body)
 		all = append(all, email)
 	}
 	return slices.DeleteFunc(all, func(e Email) bool { return e.To == "" }), nil

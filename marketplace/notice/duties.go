@@ -6,28 +6,33 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// duties tells someone who may never open Settle what the help involves, and how to get what an email cannot contain.
+// duties tells someone who may never open Settle what the help involves, and how to get what this email does not contain.
 // It may be empty.
 func (n *Notice) duties() (text string) {
-	asks, confirms := n.Key.Kind == marketplace.TaskAnswerPairing, n.Key.Kind == kindConfirmed
+	asks, confirms := n.Key.Kind == marketplace.TaskAnswerPairing, n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction
 	switch {
 	case n.Help == marketplace.OfferBuddy && (asks || confirms):
 		text = fmt.Sprintf(" A buddy helps a new colleague settle in, by getting in touch once a week for %d weeks.", marketplace.BuddyDays/7)
 	case n.Help == marketplace.OfferPickup && asks:
 		text = " You would meet them at the airport and take them to where they are staying."
 	}
-	if !confirms {
+	switch named := len(n.Introduction.Guests) > 0; {
+	case !confirms:
 		return text
-	}
-	text += " We do not put names in emails."
-	switch {
-	case n.Help == marketplace.OfferPickup:
-		return text + " Before the day, ask the recruitment lead for your colleague’s name and flight number, " +
-			"and agree the meeting point."
-	case n.Room.IsZero():
-		return text + " Ask the recruitment lead who you will be helping, and how to contact them."
-	case n.UsesSettle:
+	case named && n.Help == marketplace.OfferPickup:
+		return text + " Greet the guest by name, because we tell them not to go with a driver who does not know it. " +
+			"Before the day, agree the meeting point with the recruitment lead."
+	case named && n.Room.IsZero():
+		return text + " Ask the recruitment lead to put you in touch."
+	case named:
+		return text
+	case n.UsesSettle && n.Introduction.Version == "":
 		return text + " Open Settle to see who your guest is."
+	case n.Help == marketplace.OfferPickup:
+		return text + " We will give you your colleague’s name and flight number separately. " +
+			"Before the day, agree the meeting point with the recruitment lead."
+	case n.Room.IsZero():
+		return text + " We will tell you separately who you will be helping."
 	}
-	return text + " To find out who your guest is, reply and ask the recruitment lead to phone you."
+	return text + " If you do not already know your guest, we will give you their name separately."
 }

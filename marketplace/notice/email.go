@@ -16,6 +16,7 @@ type Email struct {
 	To, Subject, Body string
 	ID                string // the same whenever the same notices are sent again
 	Person            marketplace.ID
+	NamesGuest        bool // so it must only be sent over TLS
 
 	keys      []marketplace.NoticeKey
 	address   marketplace.Ref
@@ -70,6 +71,9 @@ func Emails(v marketplace.View, people []Recipient, began marketplace.Instant) (
 	due := map[marketplace.ID]marketplace.Instant{}
 	for _, r := range people {
 		r.Notices = slices.DeleteFunc(slices.Clone(r.Notices), func(n Notice) bool {
+			if n.Key.Kind == kindIntroduction {
+				return n.State != Waiting || len(n.Introduction.Guests) == 0
+			}
 			return !n.Current || n.State != Waiting || !n.NeedsAnswer() && n.arose < began-patience
 		})
 		if r.state() != Waiting || r.Node.Device != v.Actor().Device || len(r.Notices)+len(r.Chores)+len(r.Prompts) == 0 {
@@ -103,12 +107,14 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	}
 	now, names := marketplace.InstantOf(v.Now()), nameReader{View: v}
 	paragraphs := []string{greeting(names.ofPerson(e.Person))}
+	repeats := r.mergeIntroductions(&e)
 	for _, n := range r.Notices {
 		if err := n.Describe(v); err != nil {
 			return e, err
 		}
 		e.Subject, e.keys, paragraphs = n.subject(), append(e.keys, n.Key), n.addTo(paragraphs, now)
 		e.ask(&n, now)
+		e.NamesGuest = e.NamesGuest || len(n.Introduction.Guests) > 0
 	}
 	contacts, err := r.leadContacts(v)
 	if err != nil {
@@ -126,9 +132,30 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	if key, _ := DigestKey(e.Person, now); len(r.Chores) > 0 {
 		e.keys = append(e.keys, key)
 	}
-	e.Body = strings.Join(append(paragraphs, closing), "\n\n")
-	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(nil, e.keys, e.address)))
+	if e.NamesGuest {
+		paragraphs = append(paragraphs, "Please keep your colleague’s details private, and delete this email when you no longer need it.")
+	}
+	e.Subject, e.Body = practice(v.System().Rehearsal, e.Subject, strings.Join(append(paragraphs, closing), "\n\n"))
+	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(repeats, e.keys, e.address)))
 	return e, names.err
+}
+
+// mergeIntroductions drops each introduction whose details are in another of the notices. The result goes into the email's
+// ID, so that a mail server does not discard details that have changed back as a duplicate.
+func (r *Recipient) mergeIntroductions(e *Email) (repeats []byte) {
+	all := r.Notices
+	r.Notices = nil
+	for _, n := range all {
+		if n.Key.Kind == kindIntroduction {
+			repeats = fmt.Append(repeats, n.introductions())
+			if slices.ContainsFunc(all, func(other Notice) bool { return other.ID == n.ID && other.Key != n.Key }) {
+				e.keys = append(e.keys, n.Key)
+				continue
+			}
+		}
+		r.Notices = append(r.Notices, n)
+	}
+	return repeats
 }
 
 // addTo adds the notice to an email. News that has the same terms as earlier news only adds its opening, above them.

@@ -14,8 +14,8 @@ type leadAt struct {
 	org    string
 }
 
-// leadContacts says who to contact about the confirmed arrangements in an email, without repeating itself. It never
-// gives a lead's own details: they are encrypted, and a lead who also hosts may have entered their personal number.
+// leadContacts says who to contact about the confirmed arrangements in an email, without repeating itself. A lead's
+// own number is encrypted, so only an [Introduction] gives it.
 func (r *Recipient) leadContacts(v marketplace.View) (all []string, _ error) {
 	var leads []leadAt
 	workPhones := map[marketplace.ID]string{}

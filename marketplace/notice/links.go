@@ -13,6 +13,9 @@ func (n *Notice) Check() string { return n.tag().Check }
 
 // tag uses only numbers and codes, so that every computer and version works out the same check.
 func (n *Notice) tag() replylink.Tag {
+	if n.StillGo() != nil {
+		return replylink.TagOf(n.ID, replylink.StillGo, int64(n.Lands), n.Airport)
+	}
 	switch n.Key.Kind {
 	case marketplace.TaskAnswerChange:
 		return replylink.OfChange(n.ID, n.change.ID)
@@ -37,14 +40,22 @@ type question struct {
 	paragraph string // as it is in the body
 	linked    string // what replaces it above the links
 	tag       replylink.Tag
+	actions   []string
 }
 
 // ask adds links after the notice's paragraph, if it is a question that a lead may record the answer to.
 func (e *Email) ask(n *Notice, now marketplace.Instant) {
-	if n.NeedsAnswer() && !n.InPerson {
-		e.questions = append(e.questions, question{n.paragraph(now), n.paragraphWith(linksAdvice, now), n.tag()})
+	switch {
+	case n.InPerson:
+	case n.NeedsAnswer():
+		answers := []string{replylink.Accept, replylink.Decline}
+		e.questions = append(e.questions, question{n.paragraph(now), n.paragraphWith(linksAdvice, now), n.tag(), answers})
+	case n.StillGo() != nil:
+		e.questions = append(e.questions, question{n.terms(now), n.terms(now) + "\n\n" + stillGoAdvice, n.tag(), []string{replylink.StillGo}})
 	}
 }
+
+const stillGoAdvice = "If you can still go, select the link below and send the email that opens. If you cannot, reply and tell us."
 
 const (
 	linksAdvice = "Select Accept or Decline below, then send the email that opens without changing it."
@@ -61,11 +72,14 @@ func (e *Email) WithLinks(replyTo string) (text, page string) {
 	for _, q := range e.questions {
 		before, after, _ := strings.Cut(rest, q.paragraph)
 		asked := before + q.linked
-		accept := replylink.Mailto(replyTo, q.tag.Subject(replylink.Accept), "")
-		decline := replylink.Mailto(replyTo, q.tag.Subject(replylink.Decline), "")
-		text += asked + "\n\nAccept: <" + accept + ">\nDecline: <" + decline + ">"
-		page += paragraphsInHTML(asked) + "<p>" + button(accept, "Accept", "#007f3b") + " &nbsp; " +
-			button(decline, "Decline", "#4c6272") + "</p>\n"
+		text += asked + "\n"
+		var buttons []string
+		for i, action := range q.actions {
+			link := replylink.Mailto(replyTo, q.tag.Subject(action), "")
+			text += "\n" + action + ": <" + link + ">"
+			buttons = append(buttons, button(link, action, []string{"#007f3b", "#4c6272"}[i]))
+		}
+		page += paragraphsInHTML(asked) + "<p>" + strings.Join(buttons, " &nbsp; ") + "</p>\n"
 		rest = after
 	}
 	return text + rest, `<!DOCTYPE html><html lang="en-GB"><body style="font-family:Arial,sans-serif">` + "\n" +

@@ -15,7 +15,6 @@ const (
 	kindCancelled = "cancelled"
 	kindWithdrawn = "withdrawn"
 	kindMoved     = "landing_moved"
-	kindDetails   = "details_changed"
 	kindPayer     = "payer_changed"
 	kindDigest    = "digest"
 )
@@ -110,11 +109,11 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	case a.Stage == Withdrawn && slices.ContainsFunc(a.Given, func(g Given) bool { return g.Outcome != marketplace.NoticeRefused }):
 		news(kindWithdrawn, 0, a.Since)
 	}
+	if a.needsIntroduction(now) {
+		add(kindIntroduction, fingerprint(a.Introduction.Version), Notice{arose: a.Introduction.Since, Due: a.starts()})
+	}
 	if (a.Stage == Accepted || a.Stage == Confirmed) && !a.Lands.IsZero() && !a.Moved.IsZero() {
 		news(kindMoved, fingerprint(int64(a.Moved), int64(a.Lands), a.Airport), a.Moved)
-	}
-	if a.hasUnseenDetails() {
-		news(kindDetails, int64(a.Briefed), a.Briefed)
 	}
 	if a.hasGuestNews(now) {
 		n := Notice{arose: a.GuestsAt}
@@ -180,7 +179,11 @@ func (r *Reach) state() State {
 }
 
 func (n *Notice) stateUntold() State {
-	if state := n.state(); state != Waiting || !n.isBacklog() {
+	emailable := !n.isBacklog()
+	if n.Key.Kind == kindIntroduction {
+		emailable = n.Introduction.Released
+	}
+	if state := n.state(); state != Waiting || emailable {
 		return state
 	}
 	return Off
@@ -189,7 +192,7 @@ func (n *Notice) stateUntold() State {
 // isBacklog reports whether this is news from before the person could be emailed. An open question never is.
 func (n *Notice) isBacklog() bool {
 	switch n.Key.Kind {
-	case kindMoved, kindGuests, kindLead, kindPayer, kindDetails:
+	case kindMoved, kindGuests, kindLead, kindPayer:
 		return n.arose < n.Node.Since.Instant()
 	}
 	return !n.NeedsAnswer() && n.BeforeNode
@@ -197,6 +200,10 @@ func (n *Notice) isBacklog() bool {
 
 // applyGiven takes the state from the log, where a call counts for more than an email.
 func (n *Notice) applyGiven() {
+	if n.Current && n.Key.Kind == kindIntroduction {
+		n.applyIntroductions()
+		return
+	}
 	for _, g := range n.Given {
 		switch {
 		case g.Key != n.Key:
@@ -219,19 +226,23 @@ func (n Notice) reminder(now marketplace.Instant) []Notice {
 	return []Notice{n}
 }
 
+const shortNotice = "The plans changed at short notice."
+
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
-		n.Key.Kind == kindPayer || n.Key.Kind == kindDetails
+		n.Key.Kind == kindPayer
 	late := n.arose + (n.Due-n.arose)*2/3
 	switch {
 	case n.OfTrust:
 		return ""
+	case n.Key.Kind == kindIntroduction:
+		return n.reasonToIntroduce(now)
 	case n.NeedsAnswer() && now >= late && (n.State == Mailed || n.State == Telephoned && n.At < late):
 		return "They have not answered yet."
 	case n.State == Telephoned:
 		return ""
 	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:
-		return "The plans changed at short notice."
+		return shortNotice
 	case !n.NeedsAnswer() && !upsets && (n.UsesSettle || n.ByThem && n.Key.Kind != kindLead || n.Person.IsZero() && len(n.Given) == 0):
 		return ""
 	case n.State == Waiting && now >= n.arose+patience:

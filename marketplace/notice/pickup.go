@@ -25,10 +25,12 @@ func (a *Agreement) isOpenPickup() bool {
 	return a.Help == marketplace.OfferPickup && (a.Stage == Asked || a.Stage == Confirmed) && !a.Lands.IsZero()
 }
 
-// hasUnseenDetails reports whether a driver who cannot look in Settle may have an old flight number or phone number. News of
-// a moved landing already asks them to check.
-func (a *Agreement) hasUnseenDetails() bool {
-	return a.isOpenPickup() && a.Stage == Confirmed && !a.UsesSettle && a.Briefed > max(a.Since, a.Moved)
+// StillGo returns the command that records that a driver can meet a changed landing. It is nil for other notices.
+func (n *Notice) StillGo() marketplace.Command {
+	if !n.Current || n.Key.Kind != kindMoved || !n.isOpenPickup() {
+		return nil
+	}
+	return marketplace.StillGo{Pairing: n.ID, Lands: n.Lands, Airport: n.Airport}
 }
 
 // flightWording says what has changed since the driver was asked. That may be nothing, if the flight changed back.
@@ -47,11 +49,11 @@ func (a *Agreement) flightWording() wording {
 	default:
 		when = "later"
 	}
-	const (
-		who = "The person you are picking up is now landing "
-		ask = " Please use the new details, and reply to tell us whether you can still meet them. " +
-			"Check the flight number with the recruitment lead, because it may be different too."
-	)
+	const who = "The person you are picking up is now landing "
+	ask := " Please use the new details, and reply to tell us whether you can still meet them."
+	if len(a.Introduction.Guests) == 0 {
+		ask += " Check the flight number with the recruitment lead, because it may be different too."
+	}
 	elsewhere := a.flightChanged() && a.WasAirport != a.Airport && a.WasAirport != "" && a.Airport != ""
 	switch {
 	case elsewhere && when != "":

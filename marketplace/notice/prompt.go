@@ -20,6 +20,7 @@ type Prompt struct {
 
 	subject, paragraph string
 	due                marketplace.Instant
+	namesGuest         bool
 	lead               leadAt // who to contact about it, if anyone
 }
 
@@ -38,7 +39,7 @@ func ReminderKey(p *coming.Plan, now marketplace.Instant) (marketplace.NoticeKey
 	return key, p.IsClose(now) && !p.InDoubt() && now <= p.Starts() && marketplace.IsCivilHour(now)
 }
 
-// Reminder words the reminder of a plan. Like every email, it names no guest or flight.
+// Reminder words the reminder of a plan. It names no guest or flight: see [Prompt.Introducing].
 func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	key, _ := ReminderKey(p, now)
 	when := p.When(now.Date())
@@ -66,9 +67,22 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	add("Reference", reference(p.ID))
 	return Prompt{
 		Key: key, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg}, subject: subject + " (" + reference(p.ID) + ")",
-		paragraph: opening + "\n\n" + strings.Join(lines, "\n") + "\n\nWe do not put names, flight numbers or phone numbers " +
-			"of guests in emails. Open Settle to see them, or reply to ask the recruitment lead to phone you.",
+		paragraph: opening + "\n\n" + strings.Join(lines, "\n") + withoutDetails,
 	}
+}
+
+const withoutDetails = "\n\nThis email does not include the guest’s name, flight number or phone number. " +
+	"Open Settle to see them, or reply to ask the recruitment lead to phone you."
+
+// Introducing returns a reminder with the agreement's [Introduction], if the store has added its details.
+func (p Prompt) Introducing(a *Agreement) Prompt {
+	if lines := a.guestLines(false); lines != nil {
+		if a.Going != "" {
+			lines = append(lines, "Going to: "+typed(a.Going)+". "+whereTheAddressIs)
+		}
+		p.namesGuest, p.paragraph = true, strings.TrimSuffix(p.paragraph, withoutDetails)+"\n\n"+strings.Join(lines, "\n")
+	}
+	return p
 }
 
 // MessagePrompts tells a person of their unread messages, which are oldest first. A booking causes one email a day,
@@ -100,6 +114,7 @@ func MessagePrompts(person marketplace.ID, unread []marketplace.UnreadMessage, b
 func (r *Recipient) addPrompts(e *Email, paragraphs []string) []string {
 	for _, p := range r.Prompts {
 		e.Subject, e.keys, paragraphs = p.subject, append(e.keys, p.Key), append(paragraphs, p.paragraph)
+		e.NamesGuest = e.NamesGuest || p.namesGuest
 	}
 	return paragraphs
 }

@@ -31,6 +31,9 @@ func CallSheet(all []Notice) (sheet []Notice) {
 			continue
 		}
 		if i, listed := rows[n.ID]; listed { // the later notice says more, and one call covers both
+			if n.Key.Kind == kindIntroduction { // any notice of the agreement has the details to pass on
+				continue
+			}
 			n.Call = cmp.Or(n.Call, sheet[i].Call)
 			sheet[i] = n
 		} else {
@@ -164,7 +167,7 @@ var labels = map[marketplace.TaskKind]string{
 	marketplace.TaskAnswerRequest: "Request", marketplace.TaskAnswerPairing: "Request", marketplace.TaskAnswerChange: "Proposed change",
 	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "Flight change",
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
-	kindPayer: "Change of who pays", kindDetails: "New flight or contact details",
+	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details",
 }
 
 // Label names the kind of notice.
@@ -235,8 +238,8 @@ const maxLink = 2000
 func (n *Notice) Mailto(now marketplace.Instant) (link, text string) {
 	escape := func(s string) string { return strings.ReplaceAll(url.QueryEscape(plainSigns.Replace(s)), "+", "%20") }
 	to, _ := marketplace.CheckEmail(n.Email) // empty if it is not one address
-	link = "mailto:" + strings.Replace(escape(to), "%40", "@", 1) + "?subject=" + escape(n.subject()) + "&body="
-	text = greeting(n.Name) + "\n\n" + n.paragraph(now)
+	subject, text := practice(n.practice, n.subject(), greeting(n.Name)+"\n\n"+n.paragraph(now))
+	link = "mailto:" + strings.Replace(escape(to), "%40", "@", 1) + "?subject=" + escape(subject) + "&body="
 	for line := range strings.SplitSeq(text, "\n") {
 		if next := escape(line + "\r\n"); len(link)+len(next) < maxLink {
 			link += next

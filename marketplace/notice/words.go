@@ -11,7 +11,8 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// An email is not sealed, so this file uses only what every member's computer can read. Subjects have no typed text.
+// An email is not sealed, so this file uses only what every member's computer can read, and an
+// [Introduction]. Subjects have no typed text.
 
 var webLink = regexp.MustCompile(`(?i)\S*(://|\bwww\.)\S*`)
 
@@ -28,9 +29,23 @@ func reference(id marketplace.ID) string { return id.String()[:10] }
 // wording is a subject and an opening sentence.
 type wording struct{ subject, opening string }
 
+const latestDetails = "Here are the latest details. They replace any that we gave you before."
+
+const practiceLine = "This email is from a practice system, which is used for training. The arrangements are not real."
+
+// practice labels an email from a practice system.
+func practice(isPractice bool, subject, body string) (labelledSubject, labelledBody string) {
+	if !isPractice {
+		return subject, body
+	}
+	return "[Practice] " + subject, practiceLine + "\n\n" + body
+}
+
 var forHosts = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerRequest: {"Can you host a guest?", "Can a new colleague stay in your room?"},
 	marketplace.TaskAnswerChange:  {"Can we change your booking?", "We would like to change a booking for your room. Do you agree?"},
+
+	kindIntroduction: {"Who is coming to stay", latestDetails},
 
 	kindConfirmed: {"Your booking is confirmed", "This booking is confirmed. Thank you for hosting."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
@@ -46,9 +61,8 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed."},
 	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
 		"Thank you for offering to help."},
-	kindDetails: {"The details for your airport pickup have changed", "We have new details for the person you are picking up. " +
-		"Ask the recruitment lead for their flight number, terminal and phone number."},
-	kindWithdrawn: {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
+	kindIntroduction: {"Who you will be helping", latestDetails},
+	kindWithdrawn:    {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
 }
 
 func (n *Notice) wording() wording {
@@ -98,7 +112,7 @@ func (n *Notice) paragraphWith(how string, now marketplace.Instant) string {
 }
 
 func (n *Notice) terms(now marketplace.Instant) string {
-	var lines []string
+	lines := n.guestLines(false)
 	add := func(label, value string) { lines = append(lines, label+": "+value) }
 	if n.Room.IsZero() {
 		add("Type of help", n.Help.Label())
@@ -149,6 +163,9 @@ func (n *Notice) addTimes(add func(label, value string), now marketplace.Instant
 	}
 	if n.isOpenPickup() {
 		add("Going to", cmp.Or(typed(n.Going), "Ask the recruitment lead"))
+	}
+	if n.isOpenPickup() && n.Stage == Confirmed {
+		add("Address", whereTheAddressIs)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -64,6 +65,9 @@ type asking struct {
 	reasonsIn map[marketplace.ID]*marketplace.Offer   // see offerForReasons
 	safety    *safetyCache
 	mask      *mask
+
+	mailDomains map[string]marketplace.MailDomains // see releaseFor
+	overTLS     *keptaway.Rule                     // set while writing emails that may name guests
 }
 
 // ask runs f on one consistent snapshot of the store. It refuses on a computer that has been removed.

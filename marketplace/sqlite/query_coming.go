@@ -296,12 +296,27 @@ func (a *asking) reminders(ctx context.Context, orgs []string) (all []notice.Pro
 		} else if sent {
 			continue
 		}
-		if err := a.describeOpenly(ctx, &p, true); err != nil {
+		reminder, err := a.reminder(ctx, &p)
+		if err != nil {
 			return nil, err
 		}
-		all = append(all, notice.Reminder(&p, a.now))
+		all = append(all, reminder)
 	}
 	return all, nil
+}
+
+func (a *asking) reminder(ctx context.Context, p *coming.Plan) (notice.Prompt, error) {
+	err := a.describeOpenly(ctx, p, true)
+	reminder := notice.Reminder(p, a.now)
+	if err != nil || a.overTLS == nil {
+		return reminder, err
+	}
+	found, err := a.agreements(ctx, []string{p.GuestOrg}, p.ID)
+	if err != nil || len(found) == 0 {
+		return reminder, err
+	}
+	err = cmp.Or(a.fillEmailTerms(ctx, &found[0]), a.introduceByEmail(ctx, &found[0]))
+	return reminder.Introducing(&found[0]), err
 }
 
 func (a *asking) wasMailed(ctx context.Context, key marketplace.NoticeKey) (bool, error) {

@@ -13,10 +13,26 @@ import (
 
 // DueEmails returns what this device must send now. That is nothing unless it is its trust's named node. began is when
 // it first had a relay.
-func (s *Store) DueEmails(ctx context.Context, began marketplace.Instant) (all []notice.Email, err error) {
+func (s *Store) DueEmails(ctx context.Context, began marketplace.Instant) ([]notice.Email, error) {
+	return s.dueEmails(ctx, began, false)
+}
+
+// DueEmailsOverTLS is [Store.DueEmails] for a relay that is reached over TLS. Only these emails can name a guest.
+func (s *Store) DueEmailsOverTLS(ctx context.Context, began marketplace.Instant) ([]notice.Email, error) {
+	return s.dueEmails(ctx, began, true)
+}
+
+func (s *Store) dueEmails(ctx context.Context, began marketplace.Instant, overTLS bool) (all []notice.Email, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		if !a.isNamedNode() {
 			return nil
+		}
+		allowed, err := marketplace.MailDomainsOf(trialView{ctx, a}, a.me.Org)
+		if err == nil && overTLS && len(allowed.Domains) > 0 {
+			a.overTLS, err = safety.Guards{}.KeptAway(trialView{ctx, a})
+		}
+		if err != nil {
+			return err
 		}
 		if began, err = a.firstEmail(ctx, began); err == nil {
 			all, err = a.maskedEmails(ctx, began)
@@ -108,7 +124,7 @@ func (a *asking) recipients(ctx context.Context, orgs []string) (all []notice.Re
 	people := map[marketplace.ID]notice.Recipient{}
 	for _, n := range notices {
 		if n.State == notice.Waiting {
-			if err := a.fillEmailTerms(ctx, n.Agreement); err != nil {
+			if err := errors.Join(a.fillEmailTerms(ctx, n.Agreement), a.introduceByEmail(ctx, n.Agreement)); err != nil {
 				return nil, err
 			}
 			people[n.Person] = notice.Recipient{Notices: append(people[n.Person].Notices, n)}

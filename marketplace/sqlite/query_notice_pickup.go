@@ -8,27 +8,28 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
-// askedClock returns the clock of a pairing's request. The projection's asked_entry will not do, because it moves on
-// whenever the volunteer is sent new details, such as another flight number.
-func (a *asking) askedClock(ctx context.Context, pairing marketplace.ID) (asked marketplace.Clock, err error) {
-	o, err := trialView{ctx, a}.OfferOfPairing(pairing)
+// fillFlightAsked adds the landing that the driver last agreed to, or was asked about.
+func (a *asking) fillFlightAsked(ctx context.Context, g *notice.Agreement) error {
+	o, err := trialView{ctx, a}.OfferOfPairing(g.ID)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	i := slices.IndexFunc(o.Pairings, func(p *marketplace.Pairing) bool { return p.ID == pairing })
-	if i < 0 {
-		return 0, nil
+	p, ok := o.PairingByID(g.ID)
+	if !ok {
+		return nil
 	}
-	row, err := entryRow(ctx, a.querier, o.Pairings[i].Asked)
+	if r := p.Retimed; r != nil {
+		if g.WasLanding, g.WasAirport = r.At, r.Airport; r.At == g.Lands && r.Airport == g.Airport && g.Moved <= max(r.LandsSince, r.AirportSince) {
+			g.Moved = 0
+		}
+		return nil
+	}
+	// The projection's asked_entry will not do, because it moves on whenever the volunteer is sent new details.
+	var asked marketplace.Clock
+	row, err := entryRow(ctx, a.querier, p.Asked)
 	if err == nil {
 		_, err = one(ctx, a, "SELECT clock FROM entry WHERE id = ?", []any{row}, &asked)
 	}
-	return asked, err
-}
-
-// fillFlightAsked folds the arrival as it was when the driver was asked.
-func (a *asking) fillFlightAsked(ctx context.Context, g *notice.Agreement) error {
-	asked, err := a.askedClock(ctx, g.ID)
 	if err != nil {
 		return err
 	}

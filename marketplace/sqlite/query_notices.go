@@ -1,9 +1,11 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
+	"strconv"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -32,6 +34,9 @@ func (s *Store) Notices(ctx context.Context, about marketplace.ID) (all []notice
 				src.keep(n.Describe(src.View()))
 				src.keep(a.fillEmailTerms(ctx, n.Agreement))
 				n.Guest, n.Needs = src.GuestName(n.ID, n.Arrival), src.BookingRow(n.ID).Needs
+			}
+			if n.Call != "" {
+				src.keep(a.introduceByLead(ctx, n.Agreement))
 			}
 		}
 		return src.err
@@ -98,7 +103,7 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 			}
 		}
 		g.Reach, ids[i] = reaches[g.Person], g.ID
-		if err := a.orderEvents(ctx, g); err != nil {
+		if err := cmp.Or(a.orderEvents(ctx, g), a.fillIntroduction(ctx, g)); err != nil {
 			return nil, err
 		}
 	}
@@ -110,16 +115,21 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 }
 
 // The queries of agreements share their arguments: the user, organisations, now, the oldest news, today, one id, and
-// whether any organisation will do. Bookings also take the stays that have a new payer.
+// whether any organisation will do. Bookings also take the stays that have a new payer, and the supply that has hosts.
 const (
+	hasOpenChange = "EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?3)"
+
 	agreementBookings = `SELECT b.id, b.arrival, b.lead, ifnull(b.host, b.owner), b.host_org, b.guest_org, r.id, r.supply,
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
 		b.deadline, b.accepted_at > 0, b.ended_by = {side: host},
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
 		iif(EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking e ON e.booking = p.booking WHERE p.arrival = b.arrival
 			AND e.ends <= b.starts AND e.state IN ({booking: accepted, confirmed, arrived, completed})), 0, v.at),
-		EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?3) AS changing,
-		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0)
+		` + hasOpenChange + `,
+		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL,
+		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
+			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR b.guests_at > ?4 OR ` + hasOpenChange + `
+			OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))), 0) AS news
 	FROM booking b CROSS JOIN room r ON r.room = b.room
 		LEFT JOIN aggregate g ON g.subject = b.arrival LEFT JOIN arrival v ON v.arrival = g.id
 	WHERE b.booking IN (SELECT booking FROM booking WHERE id = ?6
@@ -131,19 +141,19 @@ const (
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
 		UNION ALL SELECT booking FROM change WHERE ?6 IS NULL AND state = {change: open} AND deadline >= ?3)
 	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner))) AND r.host_left = 0
-	AND (b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4 OR changing
-		OR b.id IN (SELECT unhex(value) FROM json_each(?8))
-		OR b.people > 1 OR b.guests_at > ?4 OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))))
+	AND (news OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
 	AND (?6 IS NOT NULL OR NOT ` + overtaken + `) ORDER BY b.asked_at, b.id`
 
 	agreementPairings = `SELECT p.id, p.arrival, p.lead, o.volunteer, o.org, p.guest_org, o.kind, p.at, p.state, p.deadline,
 		p.consent_at > 0, p.called_off > 0, p.ended_by = {side: guest}, max(p.asked_at, p.answered_at, p.called_off), p.asked_at,
 		v.at, v.airport, max(v.lands_since, v.airport_since), ` + turnHours + `,
-		(SELECT (clock >> 16) / 1000 FROM entry WHERE id = p.asked_entry)
+		(SELECT clock FROM entry WHERE id = p.asked_entry)
 	FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 	WHERE p.pairing IN (SELECT pairing FROM pairing WHERE id = ?6
 		UNION ALL SELECT pairing FROM pairing WHERE ?6 IS NULL AND max(deadline, at, called_off) > ?4
+		UNION ALL SELECT q.pairing FROM arrival w CROSS JOIN pairing q ON q.arrival = w.id
+			WHERE ?6 IS NULL AND w.at > ?4 AND q.state = {pairing: accepted}
 		UNION ALL SELECT q.pairing FROM (` + recentLeavers + `) x CROSS JOIN pairing q
 			WHERE ?6 IS NULL AND q.state = {pairing: accepted} AND q.at = 0 AND (instr(x.body, q.lead) OR instr(x.body, q.arrival)))
 	AND (?7 OR p.guest_org IN ` + myTrusts + ` OR o.org IN ` + myTrusts + ` OR ?1 IN (p.lead, o.volunteer)) AND o.volunteer_left = 0
@@ -155,13 +165,14 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 	if err != nil {
 		return nil, err
 	}
-	err = a.each(ctx, agreementBookings, append(slices.Clip(args), list(slices.Collect(maps.Keys(payers)))), func(scan scanner) error {
+	err = a.each(ctx, agreementBookings, append(slices.Clip(args), list(slices.Collect(maps.Keys(payers))), marketplace.SupplyHome), func(scan scanner) error {
 		var g notice.Agreement
 		var supply marketplace.Supply
 		var state marketplace.BookingState
-		var accepted, changing bool
+		var accepted, changing, claimed, news bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
-			&g.Week, &g.People, &state, &g.Deadline, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands, &changing, &g.GuestsAt)
+			&g.Week, &g.People, &state, &g.Deadline, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands, &changing, &g.GuestsAt,
+			&claimed, &news)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		switch {
 		case err != nil:
@@ -176,6 +187,12 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 			g.Stage = notice.Cancelled
 		case state == marketplace.StateWithdrawn:
 			g.Stage = notice.Withdrawn
+		}
+		seesGuests := a.sys.Reachable(g.Person) && (claimed || a.sys.Persons[g.Person].Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator))
+		if g.Stage == notice.Confirmed && !g.OfTrust && !seesGuests {
+			g.Introduction.Version = "stay"
+		} else if !news {
+			return err
 		}
 		if changing && state.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) {
 			err = a.fillChanges(ctx, &g)
@@ -220,8 +237,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		var consented, calledOff, byLead bool
 		var asked marketplace.Instant
 		var hours int
+		var briefed marketplace.Clock
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &state, &g.Deadline,
-			&consented, &calledOff, &byLead, &g.Since, &asked, &g.Lands, &g.Airport, &g.Moved, &hours, &g.Briefed)
+			&consented, &calledOff, &byLead, &g.Since, &asked, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed)
 		if err == nil {
 			g.Person, err = a.toBeTold(ctx, g.Person)
 		}
@@ -245,6 +263,13 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 			var last marketplace.Clock
 			_, last, err = a.clocksOf(ctx, g.ID)
 			g.Stage, g.Since = notice.Withdrawn, last.Instant()
+		}
+		switch {
+		case g.Stage != notice.Confirmed || a.sys.Reachable(g.Person):
+		case g.Help == marketplace.OfferPickup: // a driver is briefed again for a new name, flight or number
+			g.Introduction = notice.Introduction{Version: strconv.FormatUint(uint64(briefed), 10), Since: briefed.Instant()}
+		default:
+			g.Introduction.Version = "help"
 		}
 		upset := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Stage == notice.Confirmed && g.Moved >= g.Since
 		if err == nil && upset && !g.Meeting.IsZero() {
@@ -328,6 +353,7 @@ func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
 		var author marketplace.DeviceID
 		var call marketplace.ID
 		err := scan(&g.Key.About, &g.Key.Person, &g.Key.Kind, &g.Key.Cause, &g.Key.Reminder, &g.Outcome, &g.At, &author, &call)
+		g.Address = call
 		switch id := g.Key.About; {
 		case g.Outcome == noticeUnanswered:
 			tries[id] = append(tries[id], notice.Try{ID: call, Key: g.Key, At: g.At})
@@ -335,7 +361,7 @@ func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
 			tries[id] = slices.DeleteFunc(tries[id], func(t notice.Try) bool { return t.ID == call })
 		case g.Outcome == marketplace.NoticePhoned:
 			all[id], tries[id] = append(all[id], g), nil
-		case a.sys.WasNamed(author):
+		case a.sys.WasNamed(author) || g.IsBounce():
 			all[id] = append(all[id], g)
 		}
 		return err

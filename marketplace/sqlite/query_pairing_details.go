@@ -125,12 +125,8 @@ func (a *asking) pairingDetails(ctx context.Context, pairing, arrival marketplac
 
 // destination names the town of a guest's room. Its address stays with the host, the guest and their leads.
 func (a *asking) destination(ctx context.Context, arrival marketplace.ID, night marketplace.Date) (string, error) {
-	booking, err := bookedElsewhere(ctx, a, a.now, arrival, marketplace.Range{From: night, To: night + 2}, marketplace.ID{})
-	if err != nil || booking.IsZero() {
-		return "", err
-	}
-	var outcode string
-	if _, err := one(ctx, a, "SELECT r.outcode FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.id = ?", []any{booking}, &outcode); err != nil {
+	outcode, _, err := a.destinationOutcode(ctx, arrival, night)
+	if err != nil || outcode == "" {
 		return "", err
 	}
 	ref, err := a.localReference(ctx)
@@ -139,6 +135,17 @@ func (a *asking) destination(ctx context.Context, arrival marketplace.ID, night 
 	}
 	town, _ := ref.OutcodeTown(outcode)
 	return strings.TrimSpace(town + " " + outcode), nil
+}
+
+// destinationOutcode also returns when the room was accepted. It prefers the room for that very night.
+func (a *asking) destinationOutcode(ctx context.Context, arrival marketplace.ID, night marketplace.Date) (
+	outcode string, since marketplace.Instant, err error,
+) {
+	_, err = one(ctx, a, `SELECT r.outcode, b.accepted_at FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+			CROSS JOIN room r ON r.room = b.room
+		WHERE p.arrival = ? AND p.left_on IS NULL AND b.starts < ? AND b.ends > ? AND `+bookingStateAt+` IN ({booking: accepted, confirmed, arrived})
+		ORDER BY b.starts, b.id LIMIT 1`, []any{arrival, night + 2, night, a.now}, &outcode, &since)
+	return outcode, since, err
 }
 
 // readSearches describes only the searches that may need a lead. Most are simply waiting for a volunteer's turn to end.

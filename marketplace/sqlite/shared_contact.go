@@ -17,7 +17,11 @@ func projectSharedContact(ctx context.Context, t *tx, a *aggregate, e *marketpla
 	case *marketplace.MemberContact:
 		if p := t.sys.Persons[f.Person]; p != nil && p.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 			t.watchShares(ctx).everyone = true
+		} else if f.Email == marketplace.SwitchOn || f.Mail == marketplace.SwitchOn {
+			t.watchShares(ctx).addresses = true
 		}
+	case *marketplace.MailDomainsSet:
+		t.watchShares(ctx).addresses = true
 	case *marketplace.ContactShared:
 		entry, err := entryRow(ctx, t, e.Ref)
 		if err != nil {
@@ -35,6 +39,7 @@ type shareDuties struct {
 	t        *tx
 	everyone bool // otherwise only the arrivals whose plans the transaction touched
 
+	addresses bool             // there is a change in who can be emailed a guest's details
 	joined    []marketplace.ID // members with a new computer, whose guests count as touched
 	computers map[marketplace.ID][]marketplace.DeviceID
 }
@@ -59,6 +64,9 @@ type sharing struct {
 	org                                  string
 	ends                                 marketplace.Date
 	details                              int64 // the arrival's last entry, if a host is to have their details
+
+	node   marketplace.DeviceID // for a release: the copy is for this computer to email
+	flight bool                 // for a release: the reader needs to know it
 }
 
 // Duties implements dutySource.
@@ -102,13 +110,14 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 		if err != nil {
 			return nil, err
 		}
-		guest, err := d.guestsDetails(v, s)
+		guest, err := d.guestsDetails(v, s, marketplace.FieldPhone, marketplace.FieldFlight, marketplace.FieldTerminal)
 		if err != nil {
 			return nil, err
 		}
 		due = append(append(due, lead...), guest...)
 	}
-	return due, nil
+	releases, err := d.releases(a, v, touched)
+	return append(due, releases...), err
 }
 
 // leavesToOthers reports whether a computer that is catching up passes over another lead's guest. Computers that were up to
@@ -144,7 +153,7 @@ func (d *shareDuties) leadsNumber(a *asking, v marketplace.View, s sharing) ([]m
 	return d.share(s, lead.person, source, func() (map[marketplace.Field]string, error) { return v.Opened(source) }, marketplace.FieldPhone)
 }
 
-func (d *shareDuties) guestsDetails(v marketplace.View, s sharing) ([]marketplace.Draft, error) {
+func (d *shareDuties) guestsDetails(v marketplace.View, s sharing, wanted ...marketplace.Field) ([]marketplace.Draft, error) {
 	if s.details == 0 {
 		return nil, nil
 	}
@@ -158,7 +167,7 @@ func (d *shareDuties) guestsDetails(v marketplace.View, s sharing) ([]marketplac
 			return nil, err
 		}
 		return arrival.Opened(v.Opened)
-	}, marketplace.FieldPhone, marketplace.FieldFlight, marketplace.FieldTerminal)
+	}, wanted...)
 }
 
 // share drafts a copy of some fields, unless the reader has one or there is nothing to copy. Readers only use the copy
@@ -166,7 +175,10 @@ func (d *shareDuties) guestsDetails(v marketplace.View, s sharing) ([]marketplac
 func (d *shareDuties) share(s sharing, of marketplace.ID, source marketplace.Ref,
 	open func() (map[marketplace.Field]string, error), wanted ...marketplace.Field,
 ) ([]marketplace.Draft, error) {
-	computers := d.computersOf(s.reader)
+	computers := []marketplace.DeviceID{s.node}
+	if s.node.IsZero() {
+		computers = d.computersOf(s.reader)
+	}
 	done, err := one(d.ctx, d.t, "SELECT 1 FROM shared_contact WHERE about = ? AND person = ? AND source = ? AND computers >= ?",
 		[]any{s.about, of, marketplace.SubjectOf(source), len(computers)}, nil)
 	if done || err != nil {

@@ -98,6 +98,10 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Stays":         {{marketplace.NightsFilter{}}},
 		"Steps":         {{"RA2"}},
 		"Thread":        {{w.booking}},
+		"Untold":        {{w.arrival}},
+
+		"DueEmailsOverTLS": {{marketplace.Instant(0)}},
+
 		"Turns":         {{[]marketplace.ID{w.booking}}},
 		"Words":         {{"RA2"}},
 		"WrittenBefore": {{hosts, marketplace.Instant(0)}},

@@ -212,6 +212,17 @@ var helpDraws = []commandDraw{
 		return m.FinishPairing{Pairing: s.aMatch(), To: anyOf(s.week, m.PairingDone, m.PairingEnded)}
 	}),
 	draw(func(s *scene) m.ReopenPairing { return m.ReopenPairing{Pairing: s.aMatch()} }),
+	draw(func(s *scene) m.StillGo {
+		p := s.matchIn(m.PairingAccepted)
+		c := m.StillGo{Pairing: p.ID}
+		if g := s.week.guest(p.Facts.Arrival); g != nil {
+			c.Lands, c.Airport = g.Facts.At, g.Facts.Airport
+		}
+		return c
+	}),
+	draw(func(s *scene) m.SetMailDomains {
+		return m.SetMailDomains{Domains: anyOf(s.week, "example.org", "example.org nhs.net", "")}
+	}).repeated(3),
 	draw(func(s *scene) m.LogContact { return m.LogContact{Pairing: s.aMatch()} }),
 	draw(func(s *scene) m.GivePhone { return m.GivePhone{Pairing: s.aMatch(), Phone: s.phone()} }),
 	draw(func(s *scene) m.StopHelping { return m.StopHelping{Pairing: s.aMatch()} }),

@@ -37,7 +37,7 @@ func everyDraw() []commandDraw {
 // seldomPossible is the commands that may be refused in every history. They need a rare event before them.
 var seldomPossible = []string{
 	"marketplace.ShareConfidences", "safety.ShareIncident", "marketplace.RestoreGuest", "marketplace.ReadMessages",
-	"marketplace.AddGuest", "marketplace.ReopenPairing",
+	"marketplace.AddGuest", "marketplace.ReopenPairing", "marketplace.StillGo",
 }
 
 // notDrawn lists the other commands, by the reason.

@@ -27,7 +27,7 @@ func (now relied) changedSince(was relied) []string {
 func (w *week) sendEmails() map[m.ID]string {
 	texts := map[m.ID]string{}
 	var sent m.RecordNotices
-	for _, e := range sure(w.node.store.DueEmails(w.t.Context(), 0)) {
+	for _, e := range sure(w.node.store.DueEmailsOverTLS(w.t.Context(), 0)) {
 		texts[e.Person] += e.Subject + e.Body
 		for _, given := range e.Record(m.NoticeMailed) {
 			if sent = append(sent, given); given.Key.Kind != m.TaskRightToRent {

@@ -63,7 +63,7 @@ func (r *reader) findComing() {
 		if t, counts := r.taskOfPlan(&r.rows.Plans[i]); counts && !r.rows.Plans[i].IsUnderWay(r.now) {
 			r.add(t, func() text {
 				c := r.wordPlan(r.rows.Plans[i], t)
-				return text{title: c.Title, detail: c.Detail}
+				return text{title: c.Title, detail: c.Detail, ways: c.Ways()}
 			})
 		}
 	}
@@ -145,6 +145,10 @@ func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 		c.Lines = slices.Insert(c.Lines, 0, coming.Line{Label: "Status", Value: "waiting for the lead to confirm the booking"})
 	default:
 		c.Title = fmt.Sprintf("%s %s coming to stay %s", names, verb, when)
+	}
+	if p.Help == marketplace.OfferPickup && p.State == coming.Confirmed && !p.InDoubt() && !p.Guests[0].Moved.IsZero() && p.Starts() > r.now {
+		g := p.Guests[0]
+		c.MendedBy([]marketplace.Way{{Label: "I can still go", Do: marketplace.StillGo{Pairing: p.ID, Lands: g.Lands, Airport: g.Airport}}})
 	}
 	c.Detail = sentences(strings.Join(c.Changes, " "), inSentences(c.Lines...))
 	return c

@@ -43,7 +43,10 @@ func (r *reader) phoneText(n notice.Notice) text {
 	if n.Describe(r.View()) != nil { // the call sheet reports the error
 		return t
 	}
-	t.title, t.detail = "Please phone "+n.Who(), sentences(n.Summary(), n.Explanation(r.now))
+	if src, ok := r.Source.(interface{ Introduce(*notice.Agreement) }); ok {
+		src.Introduce(n.Agreement)
+	}
+	t.title, t.detail = "Please phone "+n.Who(), sentences(n.Summary(), n.Explanation(r.now), n.ToPassOn())
 	if t.ways[0].Label = n.ContactedLabel(); n.Phone != "" {
 		t.title += " on " + n.Phone
 	} else {

@@ -108,6 +108,7 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 			}
 			w.sendPack()
 			c.after(w)
+			w.makeCalls()
 			_, changed := w.pack().Sent()
 			expect.Contains(t, changed, c.reason)
 			expect.Equal(t, w.check().Summary(), "Pack out of date")

@@ -23,6 +23,8 @@ func (c Check) Correct(p today.Person) today.Person {
 			need.Note = "No number"
 		case "landing_time":
 			need.Note = "No time"
+		case hostNotTold.Code, driverNotTold.Code:
+			need.Note = "Not told"
 		case noBed.Code:
 			need.Note = "Not confirmed"
 		case codeIncomplete:

@@ -1,9 +1,10 @@
 // Package travel decides whether an arrival is ready to travel. They are when they have a confirmed bed with an address,
 // a way to get there, and a complete pack that was sent after their plans last changed. A lead must also have
-// dealt with any changed flight or refused room that they have reported.
+// dealt with any changed flight or refused room that they have reported, and their host and driver must have been told.
 package travel
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -154,7 +155,7 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 		return Check{}, nil
 	}
 	c.addPack(p)
-	if err := c.addReported(ctx, from, p, now); err != nil {
+	if err := cmp.Or(c.addReported(ctx, from, p, now), c.addUntold(ctx, from, arrival)); err != nil {
 		return Check{}, err
 	}
 	if p.LacksSafetyDates() {
@@ -163,6 +164,30 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 	order := []marketplace.Want{marketplace.WantBed, marketplace.WantPickup, marketplace.WantPack}
 	slices.SortStableFunc(c.Missing, func(x, y Missing) int { return slices.Index(order, x.Want) - slices.Index(order, y.Want) })
 	return c, nil
+}
+
+// UntoldSource is a [Source] that knows whether hosts and drivers have been told. The store is one.
+type UntoldSource interface {
+	Untold(ctx context.Context, arrival marketplace.ID) ([]marketplace.Want, error)
+}
+
+var (
+	hostNotTold   = Missing{Want: marketplace.WantBed, Code: "host_not_told", Label: "Host not told"}
+	driverNotTold = Missing{Want: marketplace.WantPickup, Code: "driver_not_told", Label: "Driver not told"}
+)
+
+func (c *Check) addUntold(ctx context.Context, from Source, arrival marketplace.ID) error {
+	store, ok := from.(UntoldSource)
+	if !ok {
+		return nil
+	}
+	untold, err := store.Untold(ctx, arrival)
+	for _, m := range []Missing{hostNotTold, driverNotTold} {
+		if slices.Contains(untold, m.Want) {
+			c.add(m)
+		}
+	}
+	return err
 }
 
 func (c *Check) addPack(p pack.Member) {

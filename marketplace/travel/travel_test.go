@@ -109,3 +109,18 @@ func BenchmarkRead(b *testing.B) {
 		w.check()
 	}
 }
+
+func TestAfterANewFlightTheHostDriverAndGuestMustAllHear(t *testing.T) {
+	w := newWorld(t)
+	w.supply = m.SupplyHome
+	w.book(w.anju).giveAddress()
+	w.change(func(f *m.ArrivalFacts) { f.At += 5 * 3600 })
+	w.do(m.EditPersonal{Arrival: w.anju, Edit: func(p *m.Personal) { p.Flight = "AI 111" }})
+	w.sendPack()
+	w.do(m.StillGo{Pairing: w.pickup, Lands: w.facts.At, Airport: "LHR"})
+	expect.Equal(t, w.check().Summary(), "Host not told · Driver not told · Pack out of date")
+	w.sendPack()
+	expect.Equal(t, w.isAllGreen(), false)
+	w.makeCalls()
+	expect.Equal(t, w.check().Sentence(), "Ready to travel.")
+}

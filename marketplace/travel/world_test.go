@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
@@ -51,6 +52,7 @@ func newWorld(t testing.TB) *world {
 	w.do(m.SetWords{Org: "RA2", Topic: "out_of_hours", Text: "+44 1632 960150"})
 	w.do(payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust}})
 	expect.NoError(t, w.store.SetSetting(t.Context(), pack.SettingPhone, "+44 7700 900555"))
+	w.makeCalls()
 	return w
 }
 
@@ -72,7 +74,14 @@ func (w *world) book(guests ...m.ID) *world {
 	w.booking = w.do(m.RequestBooking{Room: w.room, Arrivals: guests, Dates: w.facts.Wanted()}).Began[0]
 	w.do(m.AcceptBooking{Booking: w.booking})
 	w.do(m.ConfirmBooking{Booking: w.booking})
+	w.makeCalls()
 	return w
+}
+
+func (w *world) makeCalls() {
+	for _, n := range notice.CallSheet(sure(w.store.Notices(w.t.Context(), m.ID{}))) {
+		w.do(n.Told(m.InstantOf(w.now)))
+	}
 }
 
 func (w *world) giveAddress() {

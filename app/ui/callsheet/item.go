@@ -50,10 +50,11 @@ type item struct {
 	unsaved     string // the answer that is waiting to be saved
 	words       string // what a search looks in
 
-	notice   *notice.Notice // if it needs a call or an answer
-	isOwn    bool           // the user is the host or volunteer who has to answer
-	isNews   bool           // it has been confirmed or changed recently
-	isAgreed bool           // the host or volunteer has accepted
+	notice   *notice.Notice      // if it needs a call or an answer
+	isOwn    bool                // the user is the host or volunteer who has to answer
+	isNews   bool                // it has been confirmed or changed recently
+	isAgreed bool                // the host or volunteer has accepted
+	stillGo  marketplace.Command // if the user can record that the driver agrees to a new landing
 	bed      *bed
 	search   *match.Search
 }
@@ -103,7 +104,10 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 		l.addSearch(&r.searches[i])
 	}
 	for i := range slices.Backward(r.notices) {
-		l.addNews(&r.notices[i])
+		n := &r.notices[i]
+		if l.addNews(n); n.StillGo() != nil && n.MayRecordAnswer() && !n.Stopped {
+			l.byID[n.ID].stillGo = n.StillGo()
+		}
 	}
 	l.addDeclined(r.declined)
 	for _, it := range l.items {
@@ -132,7 +136,7 @@ func itemOf(n *notice.Notice, status standing.Request) *item {
 
 func (l *lister) addNotice(n *notice.Notice) {
 	it, now := l.add(itemOf(n, standing.RequestWaiting)), marketplace.InstantOf(l.now)
-	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now)}
+	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now), n.ToPassOn()}
 	it.isOwn = n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me
 	switch {
 	case it.isOwn:
@@ -162,7 +166,7 @@ func noticeWords(n *notice.Notice, now marketplace.Instant) (text string) {
 	if n.Call == "" && !n.OfTrust {
 		text += n.Status(now) + ". "
 	}
-	return strings.TrimSpace(strings.TrimSpace(text+n.Explanation(now)) + " " + n.ToPassOn())
+	return strings.TrimSpace(text + n.Explanation(now))
 }
 
 // addNews adds whether someone has been told of a confirmation or change that needs no call.

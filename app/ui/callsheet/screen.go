@@ -37,6 +37,8 @@ type screen struct {
 	packsDue    bool // a guest with a confirmed bed needs to be sent a pack
 	latestPacks ui.Latest
 
+	latestDomains ui.Latest
+
 	header                 *xwidget.PageHeader
 	stopButton, nextButton *xwidget.Button
 	search                 *xwidget.TextField
@@ -123,7 +125,11 @@ func (s *screen) filters() fyne.CanvasObject {
 		})
 		chips[who].On = s.filter.who == who
 	}
-	return xwidget.Columns(3, 240, look.Space8, s.search, status, xwidget.Row(look.Space8, chips[hosts], chips[volunteers]))
+	last := xwidget.Flow(look.Space8, chips[hosts], chips[volunteers])
+	if data, ok := s.data.(Data); ok && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		last.Add(s.button(action{label: "Email settings", kind: xwidget.Quiet, do: func() { s.editDomains(data) }}))
+	}
+	return xwidget.Columns(3, 240, look.Space8, s.search, status, last)
 }
 
 // setFilter also stores the filter in the route, so that Back returns to it.
@@ -261,6 +267,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Confirming bookings", Body: "You have up to 3 working days to confirm after a host accepts. The green button confirms " +
 			"every booking that is ready. If a booking is marked “Check first”, read its warning and tick its box to include it. " +
 			"Then select “Create packs” to see who has not been sent a pack yet."},
+		{Heading: "Giving a guest’s details", Body: "A confirmed host or volunteer who does not use Settle stays here until they know who is coming. " +
+			"Phone them or select “Write email”, then select “Mark as contacted”. To send the details automatically, select “Email settings”."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
 		{Heading: "People at another trust", Body: "Only the leads at a person’s own trust can see their phone number. " +
 			"Those leads also have this person on their Requests page."},

@@ -367,3 +367,14 @@ func TestAVolunteerWhoseEmailIsAboutToGoNeedsNothing(t *testing.T) {
 	o.show(page)
 	expect.Equal(t, o.rows(), []string{"Nora Field: " + standing.RequestWaiting.Label()})
 }
+
+func TestALeadHasTheWordsForADriverAndRecordsThatTheyCanStillGo(t *testing.T) {
+	o := newOffice(t)
+	a := o.request(1, "Dario Vale", 0)
+	a.Room, a.Help, a.Stage, a.Meeting, a.Lands, a.Moved = m.ID{}, m.OfferPickup, notice.Confirmed, o.now+9*3600, o.now+14*3600, o.now
+	a.Introduction = notice.Introduction{Version: "1", Guests: []notice.Guest{{Name: "Zuri Quill", Flight: "ZQ417"}}}
+	o.show(ui.To(ui.PageCallSheet))
+	o.wants("Guest’s name: Zuri Quill. Flight number: ZQ417")
+	o.press("Driver can still go")
+	expect.Equal(t, o.Done, []m.Command{m.StillGo{Pairing: a.ID, Lands: a.Lands}})
+}

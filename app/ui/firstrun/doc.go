@@ -48,5 +48,6 @@ type Founding struct {
 	Board             string
 	OrgName, Postcode string // instead of Org, for an organisation that is not listed
 
-	RequireApproval bool // of hosts and volunteers
+	MailDomains     string // see [marketplace.SetMailDomains]
+	RequireApproval bool   // of hosts and volunteers
 }

@@ -19,9 +19,10 @@ type foundForm struct {
 	org                         *organisationPart
 	roles                       *xwidget.CheckGroup
 	kind                        *xwidget.RadioGroup
+	domains                     *xwidget.TextField
 	approval                    *xwidget.CheckBox
 
-	systemField, personField, passField, againField *xwidget.Field
+	systemField, personField, passField, againField, domainsField *xwidget.Field
 }
 
 // found shows the form.
@@ -50,7 +51,9 @@ func (p *page) found() {
 	f.passField = xwidget.NewField("Passphrase for the recovery file (optional)", "Use at least 12 characters, for example "+
 		"4 words that you will remember", f.pass)
 	f.againField = xwidget.NewField("Confirm the passphrase", "", f.again)
-	summary := xwidget.NewErrorSummary(f.systemField, f.personField, f.org.orgField, f.org.nameField, f.org.postcodeField, f.org.boardField, f.passField, f.againField)
+	f.domains = xwidget.NewTextField("")
+	f.domainsField = xwidget.NewField("Work email domains (optional)", "For example, nhs.net. You can change this later on the Requests page", f.domains)
+	summary := xwidget.NewErrorSummary(f.systemField, f.personField, f.org.orgField, f.org.nameField, f.org.postcodeField, f.org.boardField, f.domainsField, f.passField, f.againField)
 	submit := func() {
 		if given, ok := f.read(summary); ok {
 			p.run("Setting up "+given.System, p.founded, func(ctx context.Context, _ func(int, int)) (string, error) {
@@ -73,6 +76,8 @@ func (p *page) found() {
 			f.approval,
 			xwidget.NewText(xwidget.Muted, "Nobody can approve themselves. If you are also a host or volunteer, "+
 				"another lead will need to record your checks."))),
+		xwidget.NewTitledCard("Emailing guests’ details", xwidget.VBox(look.Space16,
+			xwidget.NewText(xwidget.Body, marketplace.MailDomainsAdvice), f.domainsField)),
 		xwidget.NewTitledCard("The recovery file", xwidget.VBox(look.Space16,
 			xwidget.NewText(xwidget.Body, "Settle creates a recovery file, which unlocks your data if this computer is "+
 				"lost. Move the file to a USB stick or print it, and keep it away from this computer."),
@@ -86,10 +91,15 @@ func (f *foundForm) read(summary *xwidget.ErrorSummary) (Founding, bool) {
 	given := Founding{
 		System: strings.TrimSpace(f.system.Text()), Person: strings.TrimSpace(f.person.Text()),
 		Rehearsal: f.kind.Value() == "rehearsal", Passphrase: f.pass.Text(), RequireApproval: f.approval.Checked,
+		MailDomains: f.domains.Text(),
 	}
 	f.systemField.SetError(needed(given.System, "Enter a name for the system"))
 	f.personField.SetError(needed(given.Person, "Enter your name"))
 	f.org.read(&given)
+	f.domainsField.SetError("")
+	if _, err := marketplace.ParseMailDomains(given.MailDomains); err != nil {
+		f.domainsField.SetError(marketplace.Sentence(err))
+	}
 	short, differ := "", ""
 	if n := len([]rune(given.Passphrase)); n > 0 && n < 12 {
 		short = "Enter a passphrase of at least 12 characters, or leave it blank"

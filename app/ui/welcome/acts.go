@@ -25,6 +25,21 @@ func (r *buttonRow) add(kind xwidget.ButtonKind, label string, pressed func()) {
 
 // volunteerButtons returns what a volunteer can do, or a lead on their behalf.
 func (s *screen) volunteerButtons(g group) (row buttonRow) {
+	for _, p := range g {
+		if p.State != marketplace.PairingAccepted || p.Lands.IsZero() || marketplace.LandedBy(p.Lands) <= marketplace.InstantOf(s.desk.Now()) {
+			continue
+		}
+		label := "I can still go"
+		if !isOwn(s.desk.Me(), p) {
+			label = "Driver can still go"
+		}
+		if len(g) > 1 {
+			label += " for " + p.Guest
+		}
+		row.add(xwidget.Secondary, label, func() {
+			s.act(marketplace.StillGo{Pairing: p.Pairing, Lands: p.Lands, Airport: p.Airport}, "The pickup has been moved to the new landing.")
+		})
+	}
 	switch p := g[0]; {
 	case !isOpen(p):
 		row.add(xwidget.Secondary, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, p.Offer)) })

@@ -91,6 +91,8 @@ func TestADriverKnowsWhatToDoAboutANewLanding(t *testing.T) {
 	desk.Put(welcome.New(desk, withPlan{&data{pairings: []m.PairingRow{p}}}, minePage))
 	uitest.Wants(t, desk.Page(), p.Lands.String()+" · Flight VS412", coming.AdviceForDriver(p.At), "lead is Megan Price, 01632 960111.")
 	uitest.Lacks(t, desk.Page(), "needs to rearrange", "Record what happened")
+	uitest.Press(t, desk, "I can still go")
+	expect.Equal(t, desk.Done, []m.Command{m.StillGo{Pairing: p.Pairing, Lands: p.Lands}})
 }
 
 func TestAVolunteersButtons(t *testing.T) {

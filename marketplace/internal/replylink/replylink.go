@@ -18,6 +18,7 @@ import (
 const (
 	Accept  = "Accept"
 	Decline = "Decline"
+	StillGo = "I can still go"
 )
 
 // Tag names what an email is about. Check is empty where there are no terms.

@@ -1,0 +1,28 @@
+package marketplace_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+)
+
+func TestOnlyWholeWorkDomainsCanBeListed(t *testing.T) {
+	for _, text := range []string{"nhs", "@", "*.nhs.uk", "ada@nhs.net", "nhs.net GMail.com", strings.Repeat("a.example ", 21)} {
+		_, err := m.ParseMailDomains(text)
+		expect.Equal(t, m.CodeOf(err), m.Invalid, text)
+	}
+}
+
+func FuzzMailDomains(f *testing.F) {
+	f.Add("NHS.net; @trust.example,nhs.net")
+	f.Fuzz(func(t *testing.T, text string) {
+		domains, _ := m.ParseMailDomains(text)
+		for _, domain := range domains {
+			only := m.MailDomains{Domains: strings.Fields(domain)}
+			expect.Equal(t, only.Allows("ada@"+domain), true)
+			expect.Equal(t, only.Allows("ada@not"+domain) || only.Allows("ada@"+domain+".example"), false)
+		}
+	})
+}

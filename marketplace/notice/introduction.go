@@ -1,0 +1,150 @@
+package notice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// kindIntroduction tells a confirmed host or volunteer who their guest is. Unlike news, it stays due until it is given.
+const kindIntroduction = "guest_details"
+
+// Introduction is what a confirmed host or volunteer has to know about their guests.
+type Introduction struct {
+	Version  string              // changes when they must be told again; empty if they can look in Settle, or know already
+	Since    marketplace.Instant // when Version or Released last changed
+	Allowed  bool                // the trusts let such details be emailed
+	Released bool                // a lead's computer has passed the present details to the node
+
+	// The store adds these for a lead who has to pass them on, and for a node that may email them to this person.
+	Guests []Guest
+	Lead   string // their name and phone number
+}
+
+// Guest is one person in an introduction.
+type Guest struct {
+	Name, Flight, Terminal string
+	Phone                  string // never emailed
+}
+
+func (a *Agreement) needsIntroduction(now marketplace.Instant) bool {
+	underWay := a.Room.IsZero() && a.Meeting.IsZero() && max(a.Arrives, a.Since.Date()) < now.Date()-NewsDays
+	return a.Introduction.Version != "" && a.Stage == Confirmed && !a.OfTrust && !a.Stopped && !a.isPast(now) && !underWay
+}
+
+// applyIntroductions counts only what they heard last, because plans can change back. An email does not count once it has
+// bounced, or their address has been corrected.
+func (n *Notice) applyIntroductions() {
+	untold := n.State
+	for _, g := range n.Given {
+		switch {
+		case g.Key.Kind != kindIntroduction:
+		case g.Key != n.Key:
+			n.State, n.At = untold, n.arose
+		case g.Outcome == marketplace.NoticePhoned:
+			n.State, n.At = Telephoned, g.At
+		case n.State == Telephoned || g.Address != marketplace.SubjectOf(n.Contact.EmailIn):
+		case g.Outcome == marketplace.NoticeMailed:
+			n.State, n.At = Mailed, g.At
+		default:
+			n.State, n.At = Refused, g.At
+		}
+	}
+}
+
+// introductions counts the earlier ones.
+func (a *Agreement) introductions() (count int) {
+	for _, g := range a.Given {
+		if g.Key.Kind == kindIntroduction {
+			count++
+		}
+	}
+	return count
+}
+
+func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
+	why := "They have not been given the guest’s details. "
+	changed := slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == kindIntroduction && g.Key != n.Key })
+	if changed {
+		why = "The guest’s details have changed. "
+	}
+	switch {
+	case n.State == Mailed && changed && !n.Due.IsZero() && n.At >= n.Due-nearLanding:
+		return shortNotice
+	case n.isTold() || n.State == Waiting && now < n.arose+patience:
+		return ""
+	case n.State == Waiting:
+		return why + "The email has still not been sent."
+	case n.State != Off || n.state() == Off:
+		return why + n.obstacle()
+	case n.Introduction.Allowed:
+		return why + "Settle cannot email these to their address."
+	}
+	return why + "Settle has not been set up to email these."
+}
+
+func (n *Notice) isTold() bool { return n.State == Mailed || n.State == Telephoned }
+
+// IsUntold reports whether the host or volunteer has yet to hear who is coming, or that the landing has changed.
+func (a *Agreement) IsUntold(now marketplace.Instant) bool {
+	return a.needsIntroduction(now) && slices.ContainsFunc(a.currentNotices(now), func(n Notice) bool {
+		return (n.Key.Kind == kindIntroduction || n.Key.Kind == kindMoved) && !n.isTold()
+	})
+}
+
+// Bounced returns the command that records that an email to a person came back at a time. Guests' details that were emailed to them in
+// the days before then count as not given. It is empty if there are none.
+func Bounced(all []Notice, person marketplace.ID, at marketplace.Instant) (c marketplace.RecordNotices) {
+	const retriesFor, clockSlack = 7 * day, 10 * 60
+	for _, n := range all {
+		inTime := at.IsZero() || n.At <= at+clockSlack && n.At > at-retriesFor
+		if n.Current && n.Key.Kind == kindIntroduction && n.Person == person && n.State == Mailed && inTime {
+			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticeRefused, Address: n.Contact.EmailIn})
+		}
+	}
+	return c
+}
+
+// IsBounce reports whether this could be a record from [Bounced]. It counts from any computer, as it only causes a call.
+func (g Given) IsBounce() bool {
+	return g.Key.Kind == kindIntroduction && g.Outcome == marketplace.NoticeRefused
+}
+
+// guestLines returns the details, a line each. It is empty unless the store has added them.
+func (a *Agreement) guestLines(byPhone bool) (all []string) {
+	add := func(label, value string) {
+		if value != "" {
+			all = append(all, label+": "+typed(value))
+		}
+	}
+	for _, g := range a.Introduction.Guests {
+		if add("Guest’s name", g.Name); a.isOpenPickup() {
+			g.Flight = cmp.Or(g.Flight, "not known yet")
+		}
+		if !a.Lands.IsZero() {
+			add("Flight number", g.Flight)
+			add("Terminal", g.Terminal)
+		}
+		if byPhone {
+			add("Guest’s phone", g.Phone)
+		}
+	}
+	add("Lead’s phone", a.Introduction.Lead)
+	return all
+}
+
+const whereTheAddressIs = "The guest will show you the full address, which is in their arrival pack."
+
+// ToPassOn tells a lead what to say to someone who cannot find their guest's details in Settle. It may be empty.
+func (n *Notice) ToPassOn() string {
+	if n.Call == "" || len(n.Introduction.Guests) == 0 {
+		return ""
+	}
+	lines, end := n.guestLines(true), "."
+	if n.isOpenPickup() {
+		lines, end = append(lines, "Going to: "+cmp.Or(n.Going, "not booked in Settle")), ". "+whereTheAddressIs
+	}
+	return "Tell them: “" + strings.Join(lines, ". ") + end + "”"
+}

@@ -1,0 +1,285 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/notice"
+)
+
+// expectedGuest is one guest of a booking or pairing.
+type expectedGuest struct {
+	arrival, named, asked marketplace.ID // see leadOf
+	org                   string
+	last                  int64 // the arrival's last entry; zero for a colleague who lives here already
+	known                 bool  // they have stayed in this room
+}
+
+// expectedGuests leaves out those who are no longer coming.
+func (a *asking) expectedGuests(ctx context.Context, agreement marketplace.ID) ([]expectedGuest, error) {
+	return collect(ctx, a, `SELECT b.arrival, `+namedLead+`, b.lead, ifnull(v.org, b.guest_org), v.last_entry, b.known FROM (
+			SELECT p.arrival, p.place, k.lead, k.guest_org, EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking
+				WHERE x.arrival = p.arrival AND e.room = k.room AND e.arrived_on > 0) AS known
+			FROM booking k CROSS JOIN booking_person p ON p.booking = k.booking WHERE k.id = ?1 AND p.left_on IS NULL
+			UNION ALL SELECT arrival, 0, lead, guest_org, 0 FROM pairing WHERE id = ?1
+		) b LEFT JOIN aggregate g ON g.subject = b.arrival LEFT JOIN arrival v ON v.arrival = g.id
+		WHERE v.closed = 0 OR b.arrival IN (SELECT id FROM colleague) ORDER BY b.place`, []any{agreement},
+		func(g *expectedGuest) []any { return []any{&g.arrival, &g.named, &g.asked, &g.org, &g.last, &g.known} })
+}
+
+// A release lets a node email one agreement's details to one address. It is a ContactShared whose About is the release's
+// id. So it stops counting when the node, the address or the trust's choice changes.
+type release struct {
+	id marketplace.ID // zero if the trusts do not allow one
+	marketplace.MailDomains
+}
+
+// releaseFor needs both trusts to have turned these emails on. The guest's trust chooses the domains.
+func (a *asking) releaseFor(v marketplace.View, agreement marketplace.ID, guestOrg string, to notice.Reach) (r release, err error) {
+	if !to.Node.Active || !to.Contact.Mail() {
+		return r, nil
+	}
+	if a.mailDomains == nil {
+		a.mailDomains = map[string]marketplace.MailDomains{}
+	}
+	for _, org := range []string{to.Node.Org, guestOrg} {
+		if _, known := a.mailDomains[org]; !known {
+			a.mailDomains[org], err = marketplace.MailDomainsOf(v, org)
+		}
+		if r.MailDomains = a.mailDomains[org]; err != nil || len(r.Domains) == 0 {
+			return release{}, err
+		}
+	}
+	address, choice := marketplace.SubjectOf(to.Contact.EmailIn), marketplace.SubjectOf(r.SetIn)
+	sum := sha256.Sum256(slices.Concat(agreement[:], to.Node.Device[:], address[:], choice[:]))
+	r.id = marketplace.ID(sum[:])
+	return r, nil
+}
+
+// releases drafts the copies that nodes need for the confirmed agreements of some guests, or of everyone.
+func (d *shareDuties) releases(a *asking, v marketplace.View, guests []marketplace.ID) (due []marketplace.Draft, _ error) {
+	if on, err := one(d.ctx, a, "SELECT 1 FROM statement WHERE kind = ? LIMIT 1", []any{marketplace.MailDomainsSet{}.Kind()}, nil); !on {
+		return nil, err
+	}
+	whose := "p.arrival IN " + myPeople
+	if d.everyone || d.addresses {
+		whose = "?1 IS NOT NULL"
+	}
+	rows, err := collect(d.ctx, a, `SELECT b.id, ifnull(b.host, b.owner), b.ends, 1 FROM booking_person p JOIN booking b ON b.booking = p.booking
+			WHERE `+whose+` AND b.state = {booking: confirmed} AND b.ends > ?2
+		UNION SELECT p.id, o.volunteer, ?2 + max(0, p.at - ?3, v.at - ?3) / ?4, o.kind = {help: pickup}
+			FROM pairing p CROSS JOIN offer o ON o.offer = p.offer CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
+			WHERE `+whose+` AND p.state = {pairing: accepted} AND max(p.at, p.answered_at, v.at) > ?3 - iif(p.at > 0, 1, ?5) * ?4`,
+		[]any{list(guests), a.today, a.now, day, notice.NewsDays},
+		func(s *sharing) []any { return []any{&s.about, &s.reader, &s.ends, &s.flight} })
+	for i := 0; i < len(rows) && err == nil; i++ {
+		var drafts []marketplace.Draft
+		drafts, err = d.release(a, v, rows[i])
+		due = append(due, drafts...)
+	}
+	return due, err
+}
+
+func (d *shareDuties) release(a *asking, v marketplace.View, s sharing) (due []marketplace.Draft, err error) {
+	agreement := s.about
+	if s.reader, err = a.toBeTold(d.ctx, s.reader); err != nil || a.sys.Persons[s.reader] == nil {
+		return nil, err
+	}
+	to := notice.Reach{Node: a.sys.NodeOf(a.sys.Persons[s.reader].Org, a.today)}
+	if to.Contact, err = marketplace.ContactOf(v, s.reader); err != nil {
+		return nil, err
+	}
+	wanted := []marketplace.Field{marketplace.FieldGivenName, marketplace.FieldFamilyName}
+	if s.flight {
+		wanted = append(wanted, marketplace.FieldFlight, marketplace.FieldTerminal)
+	}
+	guests, err := a.expectedGuests(d.ctx, agreement)
+	for i, g := range guests {
+		r, err := a.releaseFor(v, agreement, g.org, to)
+		if err != nil {
+			return nil, err
+		}
+		// Another trust's address cannot be read here. The node checks it, as it checks every address.
+		if r.id.IsZero() || !a.actsFor(g.org) || to.Contact.Email != "" && !r.Allows(to.Contact.Email) {
+			continue
+		}
+		s.about, s.node, s.arrival, s.named, s.asked, s.org, s.details = r.id, to.Node.Device, g.arrival, g.named, g.asked, g.org, g.last
+		var lead []marketplace.Draft
+		details, err := d.guestsDetails(v, s, wanted...)
+		if err == nil && i == 0 {
+			lead, err = d.leadsNumber(a, v, s)
+		}
+		if err != nil {
+			return nil, err
+		}
+		due = slices.Concat(due, lead, details) // in this order, so that no email goes without the number
+	}
+	return due, err
+}
+
+// fillIntroduction adds what every computer can tell about an introduction that is needed.
+func (a *asking) fillIntroduction(ctx context.Context, g *notice.Agreement) error {
+	in := &g.Introduction
+	if in.Version == "" {
+		return nil
+	}
+	guests, err := a.expectedGuests(ctx, g.ID)
+	if err != nil || !slices.ContainsFunc(guests, func(x expectedGuest) bool { return !x.known }) {
+		in.Version = ""
+		return err
+	}
+	in.Since, in.Allowed, in.Released = max(in.Since, g.Since, g.GuestsAt), true, true
+	for _, guest := range guests {
+		in.Version += " " + guest.arrival.String()
+		r, err := a.releaseFor(trialView{ctx, a}, g.ID, guest.org, g.Reach)
+		var at marketplace.Instant
+		if err == nil && !r.id.IsZero() && guest.last != 0 {
+			at, err = a.releasedAt(ctx, r, guest)
+		}
+		if err != nil {
+			return err
+		}
+		in.Since, in.Allowed, in.Released = max(in.Since, at), in.Allowed && !r.id.IsZero(), in.Released && !at.IsZero()
+	}
+	if g.Help == marketplace.OfferPickup && !g.Lands.IsZero() {
+		outcode, since, err := a.destinationOutcode(ctx, g.Arrival, marketplace.NightOf(g.Lands))
+		in.Version, in.Since = in.Version+" "+outcode, max(in.Since, since)
+		return err
+	}
+	return nil
+}
+
+func (a *asking) releasedAt(ctx context.Context, r release, g expectedGuest) (marketplace.Instant, error) {
+	var clock marketplace.Clock
+	source, err := refOfRow(ctx, a.querier, g.last)
+	if err == nil {
+		_, err = one(ctx, a, `SELECT min(e.clock) FROM shared_contact c CROSS JOIN entry e ON e.id = c.entry
+			WHERE c.person = ? AND c.about = ? AND c.source = ?`, []any{g.arrival, r.id, marketplace.SubjectOf(source)}, &clock)
+	}
+	return clock.Instant(), err
+}
+
+// introduceByLead adds the details that a lead has to pass on. Another trust's leads have those in the request.
+func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error {
+	if g.Introduction.Version == "" || g.Introduction.Guests != nil {
+		return nil
+	}
+	guests, err := a.expectedGuests(ctx, g.ID)
+	if err != nil || len(guests) == 0 {
+		return err
+	}
+	src := a.taskSource(ctx)
+	for _, guest := range guests {
+		var fields map[marketplace.Field]string
+		if guest.last != 0 {
+			fields, err = a.personal(ctx, guest.last)
+		}
+		if err == nil && len(fields) == 0 && g.Room.IsZero() {
+			var asked int64
+			src.lookUp(requestEntry, g.ID, &asked)
+			fields, err = a.opened(ctx, asked)
+		}
+		src.keep(err)
+		told := guestIn(fields)
+		if told.Name == "" {
+			told.Name = src.GuestName(g.ID, guest.arrival)
+		}
+		g.Introduction.Guests = append(g.Introduction.Guests, told)
+	}
+	return cmp.Or(src.err, a.introduceLead(ctx, g, guests[0], g.ID))
+}
+
+// introduceByEmail adds the details that this node may email. It only uses releases, even if it can read the originals.
+func (a *asking) introduceByEmail(ctx context.Context, g *notice.Agreement) error {
+	if a.overTLS == nil || g.Stage != notice.Confirmed || g.Introduction.Guests != nil {
+		return nil
+	}
+	v := trialView{ctx, a}
+	address, unread := g.Contact.EmailOnNode(v)
+	guests, err := a.expectedGuests(ctx, g.ID)
+	if err = cmp.Or(err, unread); err != nil || len(guests) == 0 {
+		return err
+	}
+	var told []notice.Guest
+	var first marketplace.ID
+	for _, guest := range guests {
+		keptAway := slices.ContainsFunc(a.overTLS.Orders[guest.arrival], func(o keptaway.Order) bool {
+			return o.Keeps(marketplace.Actor{Person: g.Person})
+		})
+		r, err := a.releaseFor(v, g.ID, guest.org, g.Reach)
+		if err != nil || keptAway || !r.Allows(address) || guest.last == 0 {
+			return err
+		}
+		source, err := refOfRow(ctx, a.querier, guest.last)
+		if err != nil {
+			return err
+		}
+		fields, _, err := a.sharedContact(ctx, r.id, guest.arrival, source)
+		if err != nil || len(namesIn(fields)) == 0 {
+			return err
+		}
+		told, first = append(told, guestIn(fields)), cmp.Or(first, r.id)
+	}
+	g.Introduction.Guests = told
+	return a.introduceLead(ctx, g, guests[0], first)
+}
+
+func guestIn(fields map[marketplace.Field]string) notice.Guest {
+	return notice.Guest{
+		Name: cmp.Or(namesIn(fields)...), Flight: fields[marketplace.FieldFlight], Terminal: fields[marketplace.FieldTerminal],
+		Phone: fields[marketplace.FieldPhone],
+	}
+}
+
+// introduceLead adds the number that a plan would show. about finds its copy.
+func (a *asking) introduceLead(ctx context.Context, g *notice.Agreement, guest expectedGuest, about marketplace.ID) error {
+	p := planRow{arrival: guest.arrival, named: guest.named, asked: guest.asked}
+	p.ID = about
+	err := cmp.Or(a.fillPlanLead(ctx, &p), a.describeLead(ctx, &p.Plan))
+	if p.LeadPhone.Text != "" {
+		g.Introduction.Lead = p.LeadPhone.Text + " (" + p.LeadName + ")"
+	}
+	return err
+}
+
+// Introduce adds what a lead has to pass on, for a task's text.
+func (s *taskSource) Introduce(g *notice.Agreement) {
+	if s.keep(s.a.introduceByLead(s.ctx, g)); g.Room.IsZero() {
+		s.keep(s.a.fillEmailTerms(s.ctx, g))
+	}
+}
+
+// Untold returns an arrival's needs whose host or driver has yet to be told who is coming and when.
+func (s *Store) Untold(ctx context.Context, arrival marketplace.ID) (all []marketplace.Want, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		if err := a.requireArrival(ctx, arrival); err != nil {
+			return err
+		}
+		rows, err := collect(ctx, a, `SELECT b.id, b.guest_org FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+				WHERE p.arrival = ?1 AND p.left_on IS NULL AND b.state = {booking: confirmed}
+			UNION ALL SELECT p.id, p.guest_org FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+				WHERE p.arrival = ?1 AND p.state = {pairing: accepted} AND o.kind = {help: pickup}`,
+			[]any{arrival}, func(r *sharing) []any { return []any{&r.about, &r.org} })
+		for _, row := range rows {
+			found, err := a.agreements(ctx, []string{row.org}, row.about)
+			if err == nil {
+				_, err = a.noticesForUser(ctx, found) // marks those who are stopped
+			}
+			switch {
+			case err != nil:
+				return err
+			case len(found) == 0 || !found[0].IsUntold(a.now):
+			case found[0].Room.IsZero():
+				all = append(all, marketplace.WantPickup)
+			default:
+				all = append(all, marketplace.WantBed)
+			}
+		}
+		return err
+	})
+	return all, err
+}

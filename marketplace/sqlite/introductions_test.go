@@ -1,0 +1,232 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
+)
+
+// introducing has Nora, who only gets emails, as the confirmed host and driver of the founder's guest.
+type introducing struct {
+	*mailing
+	nora, pickup m.ID
+}
+
+func newIntroducing(t *testing.T) *introducing {
+	p := &introducing{mailing: newMailing(t)}
+	p.signUp(signUpForm)
+	room := p.roomAt("4 Invented")
+	p.nora, p.room = room.Owner, room.ID
+	p.do(p.founder, m.SetContact{Phone: new("01632 960777")})
+	p.offer = p.do(p.founder, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Volunteer: p.nora, Capacity: 3}})
+	p.guest = p.newGuest("Zuri", "RA2")
+	p.booking, p.pickup = p.hosts(p.room, p.guest), p.drives(p.offer)
+	expect.Lacks(t, p.send(), "Zuri")
+	return p
+}
+
+func (p *introducing) newGuest(name, org string) m.ID {
+	return p.do(p.founder, nurse(p.dates.From, name, "Quill", func(a *m.RecordArrival) {
+		a.Facts.Org, a.Facts.Airport, a.Personal.Flight, a.Personal.Phone = org, "LHR", "ZQ417", "07700 900888"
+	}))
+}
+
+func (p *introducing) hosts(room m.ID, guests ...m.ID) m.ID {
+	id := p.do(p.founder, m.RequestBooking{Room: room, Arrivals: guests, Dates: p.dates})
+	p.do(p.founder, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
+	p.do(p.founder, m.ConfirmBooking{Booking: id})
+	return id
+}
+
+func (p *introducing) drives(offer m.ID) m.ID {
+	id := p.do(p.founder, m.AskVolunteer{Offer: offer, Arrival: p.guest})
+	p.do(p.founder, m.AcceptPairing{Pairing: id})
+	return id
+}
+
+func (p *introducing) allow(domains string) { p.do(p.founder, m.SetMailDomains{Domains: domains}) }
+
+// send records the emails that are due over TLS, and returns Nora's.
+func (p *introducing) send() (text string) {
+	evenAll(p.t, p.node, p.founder)
+	for _, e := range sure(p.node.DueEmailsOverTLS(p.t.Context(), 0)) {
+		if p.do(p.node, e.Record(m.NoticeMailed)); e.Person == p.nora {
+			body, _ := e.WithLinks("leads@example.org")
+			text += e.Subject + body
+		}
+	}
+	expect.Lacks(p.t, text, "900888")
+	expect.Lacks(p.t, text, "Invented Road")
+	return text
+}
+
+func (p *introducing) notices(about m.ID) []notice.Notice {
+	return sure(p.founder.Notices(p.t.Context(), about))
+}
+
+func (p *introducing) phone(about m.ID) {
+	p.do(p.founder, p.notices(about)[0].Told(m.InstantOf(p.c.now)))
+}
+
+func (p *introducing) wants(untold string, calls int) {
+	p.t.Helper()
+	p.equal(fmt.Sprint(sure(p.founder.Untold(p.t.Context(), p.guest))), untold)
+	p.equal(notice.CountCalls(notice.CallSheet(p.notices(m.ID{}))), calls)
+}
+
+var introductions = map[string]func(*introducing){
+	"the calls stay until they are made": func(p *introducing) {
+		p.wait(20 * 24)
+		p.wants("[bed pickup]", 2)
+		p.reads(p.founder, "Guest’s name: Zuri Quill")
+		call := notice.CallSheet(p.notices(p.pickup))[0]
+		link, _ := call.Mailto(m.InstantOf(p.c.now))
+		for _, detail := range []string{"Zuri", "417", "960777", "GU2"} {
+			expect.Contains(p.t, call.ToPassOn(), detail)
+			expect.Contains(p.t, link, detail)
+		}
+		p.phone(p.pickup)
+		p.phone(p.booking)
+		p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.Nights-- })
+		p.wants("[]", 0)
+		p.change(p.founder, func(a *m.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
+		p.wants("[pickup]", 1)
+		expect.Lacks(p.t, p.readable(p.node), "Zuri")
+	},
+	"details go once, only over TLS, and again the day before": func(p *introducing) {
+		p.allow("@Example.org, nhs.net")
+		p.wants("[bed pickup]", 0)
+		expect.Len(p.t, p.due(), 0)
+		p.wait(1)
+		p.wants("[bed pickup]", 2)
+		text := p.send()
+		for _, detail := range []string{"[Practice]", "Zuri Quill", "417", "960777", "Guildford GU2"} {
+			expect.Contains(p.t, text, detail)
+		}
+		p.wants("[]", 0)
+		p.equal(p.send(), "")
+		p.change(p.founder, func(a *m.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
+		expect.Contains(p.t, p.send(), "Flight number: ZQ555")
+		p.day(-1)
+		expect.Lacks(p.t, fmt.Sprint(p.due()), "Zuri")
+		expect.Contains(p.t, p.send(), "Flight number: ZQ555")
+	},
+	"nothing is released for another domain": func(p *introducing) {
+		p.allow("mail.example.org ample.org")
+		p.wants("[bed pickup]", 2)
+		expect.Lacks(p.t, p.readable(p.node), "Zuri")
+	},
+	"switching off stops what was released": func(p *introducing) {
+		p.allow("example.org")
+		p.allow("")
+		p.equal(p.send(), "")
+		p.wants("[bed pickup]", 2)
+	},
+	"a bounce or a corrected address undoes an email": func(p *introducing) {
+		p.allow("example.org")
+		p.send()
+		expect.Len(p.t, notice.Bounced(p.notices(m.ID{}), p.nora, m.InstantOf(p.c.now)-7200), 0)
+		p.do(p.founder, notice.Bounced(p.notices(m.ID{}), p.nora, m.InstantOf(p.c.now)))
+		p.wants("[bed pickup]", 2)
+		p.do(p.founder, m.SetContact{Person: p.nora, Email: new("field@example.org")})
+		expect.Contains(p.t, p.send(), "Zuri")
+		p.wants("[]", 0)
+		p.do(p.founder, m.SetContact{Person: p.nora, Email: new("nora@home.example")})
+		expect.Lacks(p.t, p.send(), "Zuri")
+		p.wants("[bed pickup]", 2)
+	},
+	"a stop holds back what was released, and later details": func(p *introducing) {
+		p.allow("example.org")
+		p.do(p.founder, safety.StopPlacements{Subject: p.nora})
+		expect.Lacks(p.t, p.send(), "Zuri")
+		p.change(p.founder, func(a *m.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
+		p.day(-1)
+		expect.Lacks(p.t, p.send(), "Zuri")
+		expect.Lacks(p.t, p.readable(p.node), "ZQ555")
+		p.wants("[]", 0)
+	},
+	"a new pickup starts again, and erasing reaches the node": func(p *introducing) {
+		p.allow("example.org")
+		p.send()
+		p.do(p.founder, m.TakeBackPairing{Pairing: p.pickup})
+		expect.Lacks(p.t, p.send(), "Zuri")
+		p.pickup = p.drives(p.offer)
+		p.wants("[pickup]", 0)
+		expect.Contains(p.t, p.send(), "Zuri")
+		p.do(p.founder, m.TakeBackPairing{Pairing: p.pickup})
+		p.do(p.founder, m.CancelBooking{Booking: p.booking})
+		p.do(p.founder, m.EraseSubject{Subject: p.guest})
+		expect.Lacks(p.t, p.readable(p.node), "Zuri")
+	},
+	"sharers are both named, and a driver hears of a destination that changes back": func(p *introducing) {
+		p.allow("example.org")
+		p.send()
+		p.do(p.founder, m.CancelBooking{Booking: p.booking})
+		expect.Contains(p.t, p.send(), "Going to: Ask")
+		facts := p.roomAt("4 Invented").Facts
+		facts.Guests, facts.Import = 2, [16]byte{7}
+		twin := p.do(p.founder, m.ListRoom{Facts: facts, Words: m.RoomWords{Title: "Twin"}, Week: 9000, Live: true, For: p.nora})
+		p.hosts(twin, p.newGuest("Yemi", "RA2"), p.guest)
+		p.wants("[bed pickup]", 0)
+		text := p.send()
+		expect.Contains(p.t, text, "Yemi Quill\nFlight number: ZQ417\nGuest’s name: Zuri Quill")
+		expect.Contains(p.t, text, "Going to: Guildford GU2")
+	},
+	"the guest's own trust decides": func(p *introducing) {
+		p.allow("example.org")
+		p.guest = p.newGuest("Yemi", "RXX")
+		p.drives(p.offer)
+		expect.Lacks(p.t, p.send(), "Yemi")
+		p.do(p.lead, m.SetMailDomains{Domains: "nhs.net"})
+		expect.Lacks(p.t, p.send(), "Yemi")
+		p.do(p.lead, m.SetMailDomains{Domains: "example.org"})
+		expect.Contains(p.t, p.send(), "Yemi")
+	},
+	"a driver can still go, for the landing that they were shown": func(p *introducing) {
+		answer := func() m.Command {
+			all := p.notices(p.pickup)
+			if i := slices.IndexFunc(all, func(n notice.Notice) bool { return n.StillGo() != nil }); i >= 0 {
+				return all[i].StillGo()
+			}
+			return nil
+		}
+		for _, airport := range []string{"LGW", "LHR"} {
+			p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.At += 3 * 3600 })
+			expect.Contains(p.t, p.send(), "I can still go: <mailto:leads@example.org?subject=I%20can%20still%20go")
+			old := answer()
+			p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.Airport = airport })
+			_, err := p.founder.Do(p.t.Context(), old)
+			p.equal(m.CodeOf(err), m.Changed)
+			p.equal(p.page(p.founder).PickupGap.Cause, m.CauseMoved)
+			p.do(p.founder, answer())
+			p.equal(p.page(p.founder).PickupGap.Kind, m.GapKind(0))
+			p.equal(answer(), nil)
+		}
+	},
+}
+
+func TestHostsAndDriversAreToldWhoIsComing(t *testing.T) {
+	for name, run := range introductions {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			run(newIntroducing(t))
+		})
+	}
+}
+
+func TestADriverAgreesToANewTimeOnHome(t *testing.T) {
+	p := newPlan(t)
+	p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 5 * 3600 })
+	still := p.reads(p.host, "I can still go")[0].Do
+	_, err := p.lead.Do(t.Context(), still)
+	p.equal(m.CodeOf(err), m.NotAllowed)
+	p.do(p.host, still)
+	p.equal(p.lift().At, p.page(p.lead).At)
+	p.equal(p.page(p.lead).PickupGap.Kind, m.GapKind(0))
+	expect.Lacks(t, fmt.Sprint(sure(p.host.Today(t.Context())).Tasks), "I can still go")
+}

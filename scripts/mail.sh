@@ -180,8 +180,8 @@ address_for() { on lead member contact "$(on lead notices "$1" | jq -r '.[0].per
 for i in "${!references[@]}"; do
   guest=$(on lead booking "${references[i]}" | jq -r .arrival)
   pickup=$(on lead pair ask --offer "${cars[i % 5]}" --arrival "$guest" | jq -r .pairing)
-  act lead pair accept "$pickup"
   for id in "${references[i]}" "$pickup"; do echo "$guest $(address_for "$id")"; done >>helpers.txt
+  act lead pair accept "$pickup"
 done
 pickups() { share lead && on lead pairings | jq 'map(select(.state == "accepted")) | length'; }
 await pickups "$people" pickups

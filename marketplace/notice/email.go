@@ -148,7 +148,7 @@ func (r *Recipient) mergeIntroductions(e *Email) (repeats []byte) {
 	for _, n := range all {
 		if n.Key.Kind == kindIntroduction {
 			repeats = fmt.Append(repeats, n.introductions())
-			if slices.ContainsFunc(all, func(other Notice) bool { return other.ID == n.ID && other.Key != n.Key }) {
+			if slices.ContainsFunc(all, func(other Notice) bool { return other.ID == n.ID && other.Key != n.Key && !other.NeedsAnswer() }) {
 				e.keys = append(e.keys, n.Key)
 				continue
 			}

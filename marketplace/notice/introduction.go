@@ -87,20 +87,24 @@ func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
 
 func (n *Notice) isTold() bool { return n.State == Mailed || n.State == Telephoned }
 
+func isNeededToTravel(k marketplace.NoticeKey) bool {
+	return k.Kind == kindIntroduction || k.Kind == kindMoved
+}
+
 // IsUntold reports whether the host or volunteer has yet to hear who is coming, or that the landing has changed.
 func (a *Agreement) IsUntold(now marketplace.Instant) bool {
 	return a.needsIntroduction(now) && slices.ContainsFunc(a.currentNotices(now), func(n Notice) bool {
-		return (n.Key.Kind == kindIntroduction || n.Key.Kind == kindMoved) && !n.isTold()
+		return isNeededToTravel(n.Key) && !n.isTold()
 	})
 }
 
-// Bounced returns the command that records that an email to a person came back at a time. Guests' details that were emailed to them in
-// the days before then count as not given. It is empty if there are none.
+// Bounced returns the command that records that an email to a person came back at a time. Guests' details and new
+// landings that were emailed in the days before then count as not given. It is empty if there are none.
 func Bounced(all []Notice, person marketplace.ID, at marketplace.Instant) (c marketplace.RecordNotices) {
 	const retriesFor, clockSlack = 7 * day, 10 * 60
 	for _, n := range all {
 		inTime := at.IsZero() || n.At <= at+clockSlack && n.At > at-retriesFor
-		if n.Current && n.Key.Kind == kindIntroduction && n.Person == person && n.State == Mailed && inTime {
+		if n.Current && isNeededToTravel(n.Key) && n.Person == person && n.State == Mailed && inTime {
 			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticeRefused, Address: n.Contact.EmailIn})
 		}
 	}
@@ -109,7 +113,7 @@ func Bounced(all []Notice, person marketplace.ID, at marketplace.Instant) (c mar
 
 // IsBounce reports whether this could be a record from [Bounced]. It counts from any computer, as it only causes a call.
 func (g Given) IsBounce() bool {
-	return g.Key.Kind == kindIntroduction && g.Outcome == marketplace.NoticeRefused
+	return isNeededToTravel(g.Key) && g.Outcome == marketplace.NoticeRefused
 }
 
 // guestLines returns the details, a line each. It is empty unless the store has added them.

@@ -90,7 +90,8 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		all = append(append(all, n), n.reminder(now)...)
 	}
 	news := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
-		if !a.OfTrust && at > now-NewsDays*day && !a.isPast(now) {
+		lasts := kind == kindMoved && a.needsIntroduction(now) // they have no other way to find out
+		if !a.OfTrust && (lasts || at > now-NewsDays*day) && !a.isPast(now) {
 			add(kind, cause, Notice{arose: at, Due: a.starts()})
 		}
 	}
@@ -211,6 +212,8 @@ func (n *Notice) applyGiven() {
 			n.State, n.At = Telephoned, g.At
 		case g.Outcome == marketplace.NoticeMailed && n.State != Telephoned:
 			n.State, n.At = Mailed, g.At
+		case g.IsBounce() && n.State == Mailed:
+			n.State, n.At = Refused, g.At
 		}
 	}
 }

@@ -112,7 +112,10 @@ func (n *Notice) paragraphWith(how string, now marketplace.Instant) string {
 }
 
 func (n *Notice) terms(now marketplace.Instant) string {
-	lines := n.guestLines(false)
+	var lines []string
+	if !n.NeedsAnswer() || n.Call != "" { // a lead's own email has to cover everything
+		lines = n.guestLines(false)
+	}
 	add := func(label, value string) { lines = append(lines, label+": "+value) }
 	if n.Room.IsZero() {
 		add("Type of help", n.Help.Label())

@@ -140,6 +140,16 @@ var introductions = map[string]func(*introducing){
 		expect.Lacks(p.t, p.send(), "Zuri")
 		p.wants("[bed pickup]", 2)
 	},
+	"a new landing that bounced stays as a call": func(p *introducing) {
+		p.phone(p.booking)
+		p.phone(p.pickup)
+		p.change(p.founder, func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
+		p.send()
+		p.wants("[]", 0)
+		p.do(p.founder, notice.Bounced(p.notices(m.ID{}), p.nora, m.InstantOf(p.c.now)))
+		p.wait(20 * 24)
+		p.wants("[bed pickup]", 2)
+	},
 	"a stop holds back what was released, and later details": func(p *introducing) {
 		p.allow("example.org")
 		p.do(p.founder, safety.StopPlacements{Subject: p.nora})

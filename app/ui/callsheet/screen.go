@@ -125,11 +125,11 @@ func (s *screen) filters() fyne.CanvasObject {
 		})
 		chips[who].On = s.filter.who == who
 	}
-	last := xwidget.Flow(look.Space8, chips[hosts], chips[volunteers])
+	bar := xwidget.Row(look.Space8, xwidget.Grow(xwidget.Columns(2, 200, look.Space8, s.search, status)), chips[hosts], chips[volunteers])
 	if data, ok := s.data.(Data); ok && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
-		last.Add(s.button(action{label: "Email settings", kind: xwidget.Quiet, do: func() { s.editDomains(data) }}))
+		bar.Add(s.button(action{label: "Email settings", kind: xwidget.Quiet, do: func() { s.editDomains(data) }}))
 	}
-	return xwidget.Columns(3, 240, look.Space8, s.search, status, last)
+	return bar
 }
 
 // setFilter also stores the filter in the route, so that Back returns to it.

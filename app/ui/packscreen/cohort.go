@@ -39,7 +39,6 @@ type cohortScreen struct {
 
 	choices           *choices
 	web, onlyComplete *xwidget.CheckBox
-	drafts            *xwidget.CheckBox
 	header            *xwidget.PageHeader
 	notices           *fyne.Container
 	grid              *xwidget.Grid
@@ -62,14 +61,13 @@ func NewCohort(desk ui.Desk, data CohortData, r ui.Route) ui.Screen {
 func (s *cohortScreen) Content() fyne.CanvasObject {
 	s.choices = newChoices(s.desk, s.load)
 	s.web = xwidget.NewCheckBox("Save as web pages, not PDFs", nil)
-	s.drafts = xwidget.NewCheckBox("Also save draft emails", nil)
 	s.onlyComplete = xwidget.NewCheckBox("Only save complete packs", func(bool) { s.show() })
 	s.header = xwidget.NewPageHeader("Arrival packs", "")
 	s.notices = xwidget.VBox(2)
 	s.grid = xwidget.NewTwoLineGrid(memberColumns, xwidget.RowsOf(&s.rows))
 	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PagePack, s.rows[row].Arrival.Arrival)) }
 	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Checking the packs…")
-	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.choices.bar(s.onlyComplete, s.web, s.drafts), s.notices)
+	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.choices.bar(s.onlyComplete, s.web), s.notices)
 	s.load()
 	return s.page
 }
@@ -156,11 +154,13 @@ func (s *cohortScreen) show() {
 		counts += fmt.Sprintf(" · %d with no email address", n)
 	}
 	s.header.SetTitle("Arrival packs", counts)
-	save := xwidget.NewButton(xwidget.Primary, "Save "+plural.Of(len(s.toSave()), "pack"), s.save)
+	save := xwidget.NewButton(xwidget.Primary, "Save "+plural.Of(len(s.toSave()), "pack"), func() { s.save(false) })
+	drafts := xwidget.NewButton(xwidget.Secondary, "Save as draft emails", func() { s.save(true) })
 	if len(s.toSave()) == 0 {
 		save.Disable()
+		drafts.Disable()
 	}
-	s.header.SetActions(xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back), save)
+	s.header.SetActions(xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back), drafts, save)
 	s.notices.Objects = s.banners()
 	s.notices.Hidden = len(s.notices.Objects) == 0
 	s.rows = slices.SortedStableFunc(slices.Values(c.Members), func(a, b pack.Member) int { // incomplete first
@@ -261,7 +261,7 @@ var memberColumns = []xwidget.Column[pack.Member]{
 }
 
 // save reads the packs again first, to include a phone number that is still being typed.
-func (s *cohortScreen) save() {
+func (s *cohortScreen) save(drafts bool) {
 	if !s.choices.keepPhone() {
 		s.show()
 		s.desk.Window().Canvas().Focus(s.choices.phone.FocusTarget())
@@ -274,7 +274,7 @@ func (s *cohortScreen) save() {
 	name := "arrival-packs-" + s.desk.Now().In(marketplace.London).Format("2006-01-02-1504")
 	s.desk.Save("Save the packs in a new folder", name, func(path string) {
 		var saved []pack.Saved
-		now, chosen, web, drafts := s.desk.Now(), s.choices.chosen(), s.web.Checked, s.drafts.Checked
+		now, chosen, web := s.desk.Now(), s.choices.chosen(), s.web.Checked
 		s.desk.Long("Saving packs in "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
 			c, err := pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
 			if err == nil {

@@ -34,6 +34,9 @@ func (s *screen) noticesCard() (fyne.CanvasObject, bool) {
 		}
 		if n.Call != "" {
 			row.Add(xwidget.NewText(xwidget.Strong, n.Number()))
+			if words := n.ToPassOn(); words != "" {
+				row.Add(xwidget.NewText(xwidget.Body, words))
+			}
 			row.Add(xwidget.Flow(look.Space8, standing.CallButtons(s.desk, &n, nil)...))
 		}
 		rows = append(rows, row)

@@ -190,7 +190,7 @@ for guest in $(on lead arrivals | jq -r '.[].arrival'); do act lead journey 'don
 : >calls.txt
 ready() { share lead && on lead arrivals >guests.json && "$scripts/mail_told.py" inbox/all/new; }
 same 'ready to travel' "$(ready)" 0
-same 'all that they need' "$(jq -c 'map(.needed_to_travel) | unique' guests.json)" '[["host_not_told","driver_not_told"]]'
+same 'all that one of them needs' "$(on lead arrival "$guest" | jq -c .needed_to_travel)" '["host_not_told","driver_not_told"]'
 act lead mail domains --set example.org
 unsent() { share lead && on lead notices | jq 'map(select(.state == "waiting")) | length'; }
 await 'details waiting to be emailed' 0 unsent

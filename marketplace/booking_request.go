@@ -91,14 +91,12 @@ func (c RequestBooking) decide(v View, arranged bool) ([]Draft, error) {
 		}
 		if old := p.takesOver(r, c, DateOf(v.Now())); old != nil {
 			sealed := d.Private.Seal[0].Fields
-			p.facts.Week, sealed[FieldNote] = old.Week, strings.TrimSpace(TakeOverWords+" "+sealed[FieldNote])
+			p.facts.Week, sealed[FieldNote] = r.rentToContinue(old), strings.TrimSpace(TakeOverWords+" "+sealed[FieldNote])
 		}
 		if old := p.joins(r, c); old != nil {
 			sealed := d.Private.Seal[0].Fields
 			sealed[FieldNote] = strings.TrimSpace(JoinWords + " " + sealed[FieldNote])
-			if _, listed := r.capOf(old.Week); listed {
-				p.facts.Week = old.Week
-			}
+			p.facts.Week = r.rentToContinue(old)
 			if drafts, err = old.makeWay(v, r, &p.facts); err != nil {
 				return nil, err
 			}

@@ -120,7 +120,16 @@ func (r *Room) Continues(booking ID) bool {
 
 // TakeOverWords explains such a request to its host.
 const TakeOverWords = "Your guest now works for another trust, which would like to take over the rest of their booking. " +
-	"The dates and rent stay the same."
+	"The dates stay the same."
+
+// rentToContinue returns the rent for a request that continues a booking. Only a rent that has been listed can be
+// requested, so any discount is proposed again once the host has accepted.
+func (r *Room) rentToContinue(old *Booking) Pence {
+	if _, listed := r.capOf(old.Week); listed {
+		return old.Week
+	}
+	return old.Facts.Week
+}
 
 // takenOver returns the booking of this room that a request takes over or adds a guest to, or nil.
 func (r *Room) takenOver(v View, request *Booking) (*Booking, error) {
@@ -159,6 +168,10 @@ func (r *Room) takeOverDue(v View) ([]Draft, error) {
 		}
 		if old.MovedTo == b.ID && !old.ArrivedOn.IsZero() && b.Dates.From <= now.Date() {
 			due = append(due, Draft{Subject: r.ID, Fact: &BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
+		}
+		if old.Week < b.Week {
+			discount, _ := ProposeChange{Booking: b.ID, Side: SideGuest, Week: old.Week}.Decide(dryRun{v}) // the bed matters more
+			due = append(due, discount...)
 		}
 		return due, err
 	}

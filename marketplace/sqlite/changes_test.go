@@ -234,3 +234,15 @@ func TestAPrivateAddressFollowsAGuestToANewTrust(t *testing.T) {
 	even(t, p.founder, ned)
 	expect.Equal(t, slices.Collect(maps.Values(p.page(ned).Addresses)), []string{"3 Quiet Close"})
 }
+
+func TestADiscountIsProposedAgainAfterATakeOver(t *testing.T) {
+	p := newPlan(t)
+	p.do(p.lead, m.ProposeChange{Booking: p.booking, Week: 5000})
+	p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})
+	p.do(p.founder, m.MoveArrival{Arrival: p.guest, Org: "RA2"})
+	next := p.do(p.founder, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates, Instead: p.booking})
+	p.do(p.host, m.AcceptBooking{Booking: next})
+	evenAll(t, p.founder, p.host)
+	p.do(p.host, m.AnswerChange{Booking: next, Agree: true})
+	expect.Equal(t, sure(p.founder.BookingDetail(t.Context(), next)).Week, 5000)
+}

@@ -127,8 +127,8 @@ func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) 
 }
 
 // TraceWarning is for a lead who is about to book a room for a guest whom a stop protects.
-const TraceWarning = "Someone who must be kept away from this guest has Settle on their computer. Settle will not show them a new " +
-	"booking, but they could find the room in its data file. To keep it private, arrange the bed by phone and record it as " +
+const TraceWarning = "Someone who must be kept away has Settle on their computer. A new booking will be hidden from that " +
+	"person, but they could still trace the room. To keep the address private, arrange a bed by phone and record it as " +
 	"arranged elsewhere."
 
 // fixedCautions give no reasons, because other people can see a screen over a shoulder.

@@ -103,11 +103,15 @@ func (c KeepListing) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if len(heldNights(v, other)) > 0 {
 		end.To = marketplace.RoomPaused
 	}
-	nights := append(heldNights(v, other), blockedNights(v, other)...)
+	var taken []marketplace.Range // if both listings have a guest on a night, their leads get a task instead
+	for _, held := range heldNights(v, other) {
+		taken = append(taken, held.Without(heldNights(v, keep)...)...)
+	}
+	nights := slices.Concat(taken, blockedNights(v, other))
 	for _, booked := range heldNights(v, keep) {
-		if slices.ContainsFunc(nights, func(n marketplace.Range) bool { return n.Clip(booked).Nights() > 0 }) {
-			return nil, marketplace.Errorf(marketplace.Refused, "A guest is booked from %s, but the other listing is booked or "+
-				"blocked on some of those nights. Check with the host. Then move a guest or unblock the nights, and try again.", booked)
+		if slices.ContainsFunc(nights, booked.Overlaps) {
+			return nil, marketplace.Errorf(marketplace.Refused, "A guest is booked from %s, but the other listing is "+
+				"blocked on some of those nights. Check with the host. Then move the guest or unblock the nights, and try again.", booked)
 		}
 	}
 	commands := []marketplace.Command{safety.CarryVisit{From: c.Other, To: c.Keep}}
@@ -121,7 +125,7 @@ func (c KeepListing) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		commands = append(commands, marketplace.BlockDates{Room: c.Keep, Ranges: nights})
 	}
 	drafts, err := marketplace.Batch{Commands: commands}.Decide(v)
-	link := &marketplace.BedShared{Kept: c.Keep, Other: c.Other, Blocked: heldNights(v, other)}
+	link := &marketplace.BedShared{Kept: c.Keep, Other: c.Other, Blocked: taken}
 	return append(drafts, marketplace.Draft{Fact: link}), err
 }
 

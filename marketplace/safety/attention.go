@@ -23,6 +23,8 @@ type Displaced struct {
 
 	// Unseen is set if it was requested on an older computer, or if no lead of the guest can see the stop.
 	Unseen bool
+	// Warning names the leads whose computers may still pass the guest's new details to the person who is stopped.
+	Warning string
 }
 
 // DisplacedGuests returns the placements that the stops affect, for all trusts.
@@ -115,6 +117,7 @@ func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketpl
 	_, asker := d.sys.StandingOf(request)
 	x.Unseen = !d.isUpdated(request.Device) || slices.Contains(s.hidden, asker.Person) ||
 		!slices.ContainsFunc(d.ableReaders(x.Org, s.hidden), isTheirLead)
+	x.Warning = d.leakWarning(x.Org, s.hidden)
 	return x
 }
 

@@ -3,6 +3,7 @@ package safety
 import (
 	"slices"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -39,11 +40,13 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 // announceUpdate waits until it matters or the user saves something, so that merely opening Settle or importing a
 // transfer file leaves nothing to share.
 func (d *desk) announceUpdate(changes *safetyrows.Changes) {
-	if !changes.Acted && !changes.Members && len(changes.Lists) == 0 || d.isUpdated(d.me.Device) {
+	if !changes.Acted && !changes.Members && len(changes.Lists) == 0 || d.keepsAway(d.me.Device) {
 		return
 	}
 	if changes.Acted || len(d.listed(safetyrows.Stops, marketplace.ID{}))+len(d.listed(safetyrows.Incidents, marketplace.ID{})) > 0 {
-		d.drafts = append(d.drafts, marketplace.Draft{Fact: &marketplace.DeviceUpdated{}})
+		d.drafts = append(d.drafts, marketplace.Draft{
+			Fact: &marketplace.DeviceUpdated{}, Private: marketplace.Private{Text: fields{marketplace.FieldTitle: keepsAwayMark}},
+		})
 	}
 }
 
@@ -57,6 +60,38 @@ func (d *desk) isUpdated(device marketplace.DeviceID) bool {
 		successor := d.sys.Devices[device]
 		return successor != nil && !successor.Of.IsZero() && d.isUpdated(successor.Of)
 	})
+}
+
+// keepsAwayMark is the text of an announcement from 0.4.0 or later. Version 0.3.0 announces itself once, with no text.
+const keepsAwayMark = "keeps away"
+
+// keepsAway is like isUpdated, for a version that passes nothing on to someone who is stopped.
+func (d *desk) keepsAway(device marketplace.DeviceID) bool {
+	type key marketplace.DeviceID
+	return cached(d, key(device), func() bool {
+		if said := d.listed(safetyrows.Updates, marketplace.ID(device[:])); len(said) > 0 {
+			text, err := d.Text(said[0].Ref)
+			return d.found(err) && len(text) > 0 || len(said) > 1
+		}
+		successor := d.sys.Devices[device]
+		return successor != nil && !successor.Of.IsZero() && d.keepsAway(successor.Of)
+	})
+}
+
+// leakWarning names the leads whose computers may still send a trust's guests' details to some people. It may be empty.
+func (d *desk) leakWarning(org string, people []marketplace.ID) string {
+	var names []string
+	for _, r := range d.readersFor(org, people) {
+		if slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return id != d.me.Device && !d.keepsAway(id) }) {
+			names = append(names, d.personName(r.Person))
+		}
+	}
+	if len(names) == 0 || !slices.ContainsFunc(people, d.sys.Reachable) {
+		return ""
+	}
+	slices.Sort(names)
+	return plural.And(names) + " may have an older version of Settle, which would pass on a new flight or phone number. " +
+		"Ask them to update it, or end this arrangement, before you change those details."
 }
 
 func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
 )
 
 // matter is what an incident is about.
@@ -74,19 +75,28 @@ func (d *desk) matterOfPairing(o *marketplace.Offer, p *marketplace.Pairing, abo
 		party: o.Facts.Volunteer, pairing: p.ID, guests: ids(p.Facts.Arrival),
 	}
 	if m.party == d.me.Person || about == marketplace.SideGuest {
-		m.about, m.cover = marketplace.SideGuest, cover{hidden: with(m.hidden, d.hostsOf(p.Facts.Arrival)...)}
+		m.about, m.cover = marketplace.SideGuest, cover{hidden: with(m.hidden, d.around(p.Facts.Arrival)...)}
 	}
 	return m
 }
 
 func (d *desk) matterOfGuest(a *marketplace.Arrival) matter {
-	return matter{cover: cover{hidden: d.hostsOf(a.ID)}, org: a.Facts.Org, about: marketplace.SideGuest, guests: ids(a.ID)}
+	return matter{cover: cover{hidden: d.around(a.ID)}, org: a.Facts.Org, about: marketplace.SideGuest, guests: ids(a.ID)}
 }
 
-func (d *desk) hostsOf(guest marketplace.ID) []marketplace.ID {
-	hosts, err := marketplace.HostsOf(d.View, guest)
-	d.found(err)
-	return ids(hosts...)
+// around returns everyone whom a report from a guest's side may be about: her hosts and volunteers, past and present.
+func (d *desk) around(guest marketplace.ID) []marketplace.ID {
+	people, err := marketplace.HostsOf(d.View, guest)
+	if index, ok := marketplace.HelpIndexOf(d.View).(keptaway.Index); d.found(err) && ok {
+		ties, err := index.Ties(ids(guest))
+		d.found(err)
+		for _, t := range ties {
+			if helped := !t.Agreement.IsZero() && t.Room.ID.IsZero(); (t.Hosted || helped) && t.Person != d.me.Person {
+				people = append(people, d.merges().Kept(t.Person))
+			}
+		}
+	}
+	return with(nil, ids(people...)...)
 }
 
 func (d *desk) pairing(id marketplace.ID) (*marketplace.Offer, *marketplace.Pairing, error) {

@@ -191,3 +191,36 @@ func TestANewTrustKnowsWhichHostToAvoid(t *testing.T) {
 		k.wantNone("the new lead's pages", k.pages(lead), "Safety incident")
 	}
 }
+
+func TestAReportIsHiddenFromAGuestsEarlierHostAndDriver(t *testing.T) {
+	for _, tie := range []func(*keeping){
+		func(k *keeping) { k.hosts(); k.movesIn(); k.do(k.lead, m.MarkLeft{Booking: k.own}) },
+		func(k *keeping) { k.helps(m.OfferPickup) },
+	} {
+		k := newKeeping(t, m.RoleHost|m.RoleVolunteer|m.RoleLead)
+		tie(k)
+		k.do(k.lead, safety.Report{Person: k.guest, Kind: safety.KindSafety, Text: "She was frightened."})
+		k.wantAll("the coordinator's pages", k.pages(k.coordinator), "Safety incident")
+		k.wantNone("their pages", k.pages(k.hana), "Safety incident")
+	}
+}
+
+func TestAStoppedLeadSeesNoNamelessBookingOnACalendar(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.hosts()
+	k.stop()
+	k.do(k.newHost, m.AcceptBooking{Booking: k.do(k.lead, m.RequestBooking{Room: k.newRoom, Arrivals: []m.ID{k.guest}, Dates: k.dates})})
+	expect.Len(t, sure(k.lead.RoomDetail(t.Context(), k.newRoom)).Busy, 1)
+	expect.Len(t, sure(k.hana.RoomDetail(t.Context(), k.newRoom)).Busy, 0)
+}
+
+func TestALeadIsWarnedOfComputersThatMayPassDetailsOn(t *testing.T) {
+	k := newKeeping(t, m.RoleVolunteer)
+	k.helps(m.OfferPickup)
+	idle := invite(t, k.coordinator, k.c, t.TempDir(), "Olga Old", "RXX", m.RoleLead)
+	even(t, k.coordinator, idle)
+	k.stop()
+	k.wantAll("the lead's tasks", k.pages(k.lead), "Olga Old may have an older version")
+	even(t, k.lead, idle)
+	k.wantNone("the lead's tasks", k.pages(k.lead), "may have an older version")
+}

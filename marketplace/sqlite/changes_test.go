@@ -246,3 +246,17 @@ func TestADiscountIsProposedAgainAfterATakeOver(t *testing.T) {
 	p.do(p.host, m.AnswerChange{Booking: next, Agree: true})
 	expect.Equal(t, sure(p.founder.BookingDetail(t.Context(), next)).Week, 5000)
 }
+
+func TestListingsThatAlreadyClashAreStillOneBed(t *testing.T) {
+	p := newTwice(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+	p.book(p.founder, p.sameRoom)
+	second := p.do(p.lead, m.RequestBooking{Room: p.ownRoom, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
+	p.do(p.founder, m.AcceptBooking{Booking: second})
+	p.merge()
+	p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
+	p.reads(p.lead, "This bed is also listed as")
+	p.refuses(p.lead, m.ConfirmBooking{Booking: second}, "This bed has 2 listings")
+	p.do(p.lead, m.WithdrawBooking{Booking: second})
+	expect.Equal(t, p.listing(p.ownRoom).Blocks, []m.Block{{Range: p.dates}})
+}

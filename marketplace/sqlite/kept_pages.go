@@ -189,6 +189,14 @@ func (m *mask) hideGuests(f *folded) {
 	}
 }
 
+// shown leaves the hidden bookings off a room's page, where one without a name would stand out.
+func (m *mask) shown(all []*marketplace.Booking) []*marketplace.Booking {
+	if m == nil {
+		return all
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(b *marketplace.Booking) bool { return slices.Contains(m.agreements, b.ID) })
+}
+
 // behind returns a new query on the same snapshot, which sees it through a mask.
 func (a *asking) behind(m *mask) *asking {
 	r, ok := a.querier.(reader)

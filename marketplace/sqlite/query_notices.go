@@ -56,6 +56,9 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		if rows[i].Stopped, err = a.isWithStopped(ctx, &rows[i]); err != nil {
 			return nil, err
 		}
+		if g := &rows[i]; g.Stopped { // they are not told of new plans, so no lead should read those out
+			g.Lands, g.Moved = 0, 0
+		}
 	}
 	all := notice.Of(rows, a.now)
 	for i := range all {

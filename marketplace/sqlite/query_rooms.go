@@ -244,6 +244,7 @@ func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.
 			f.room = listingOf(f.room)
 		}
 		d.Room = *f.room
+		d.Bookings = a.mask.shown(d.Bookings)
 		d.StateNow = d.Room.StateAt(a.now)
 		if d.Clearance, err = f.room.Clearance(trialView{ctx, a}); err != nil {
 			return err

@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -68,6 +69,7 @@ func (r *reader) addForBooking(b booking, kind marketplace.TaskKind, due marketp
 // findNextAnswer finds the answer that a booking needs before it is agreed.
 func (r *reader) findNextAnswer(b booking) {
 	switch inTime := b.Deadline >= r.now; {
+	case slices.ContainsFunc(r.rows.Twins, func(t taskrows.Twin) bool { return t.SameBed && t.Booking == b.ID }): // see findTwins
 	case b.Overtaken && inTime:
 		r.addOvertaken(b)
 	case b.State == marketplace.StateRequested && inTime && b.forHost:

@@ -119,7 +119,7 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.detail = fmt.Sprintf("%s was requested for them, but it is no longer available.", room)
 		end = marketplace.Way{Label: "Withdraw request", Do: marketplace.WithdrawBooking{Booking: b.ID}}
 	}
-	t.detail = sentences(t.detail, r.notToldWords("host", x))
+	t.detail = sentences(t.detail, r.notToldWords("host", x), x.Warning)
 	switch other := r.BookingRow(cmp.Or(plan.Confirmed, plan.Asked)); {
 	case !plan.Confirmed.IsZero():
 		t.title = fmt.Sprintf("%s %s moving from %s to %s", guest, is, room, quoted(other.RoomTitle))
@@ -152,8 +152,14 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		}
 	}
 	if r.ArrivalRow(plan.Guests[0]).Traceable {
-		elsewhere := marketplace.Arrange{Arrival: plan.Guests[0], Gap: marketplace.GapBed, Nights: x.Nights}
-		t.also, t.ways = sentences(t.also, marketplace.TraceWarning), append(t.ways, marketplace.Way{Label: "Record a bed elsewhere", Do: elsewhere})
+		t.also = sentences(t.also, marketplace.TraceWarning)
+		for i, id := range plan.Guests {
+			way := marketplace.Way{Label: "Record a bed elsewhere", Do: marketplace.Arrange{Arrival: id, Gap: marketplace.GapBed, Nights: x.Nights}}
+			if len(names) > 1 {
+				way.Label += " for " + names[i]
+			}
+			t.ways = append(t.ways, way)
+		}
 	}
 	return t
 }
@@ -188,7 +194,7 @@ func (r *reader) replaceVolunteerText(x *safety.Displaced) text {
 	p, kind := x.Pairing, x.Offer.Facts.Kind
 	return text{
 		title:  fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
-		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", r.notToldWords("volunteer", x)),
+		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", sentences(r.notToldWords("volunteer", x), x.Warning)),
 		ways: []marketplace.Way{
 			{Label: "Withdraw request", Do: marketplace.TakeBackPairing{Pairing: p.ID, Reason: marketplace.ReasonPlansChanged}},
 			{Label: "Find another volunteer", Do: marketplace.AskVolunteer{Arrival: x.Guests[0], Wanted: kind}, Open: true},

@@ -90,7 +90,7 @@ func reportForm(c safety.Report, b briefings, isStaff bool) form {
 		f.toast = "Your report has been saved. If it is urgent, phone a recruitment lead as well."
 	}
 	if !c.Person.IsZero() {
-		f.title += " about " + b.host.About
+		f.title += " involving " + b.host.About
 	} else if !b.own() {
 		f.body = append(f.body, aboutField(c, b, func(guest bool) {
 			c.AboutGuest = guest

@@ -158,8 +158,12 @@ func checkTasks(t *testing.T, w *markettest.World, s *sqlite.Store, me marketpla
 			host := r.Facts.Host == me.Person
 			guest := me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) && b.Facts.GuestOrg == me.Org
 			state := b.StateAt(w.Instant())
+			taken := slices.ContainsFunc(r.Bookings, func(other *marketplace.Booking) bool {
+				return other.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && other.Held.Overlaps(b.Dates)
+			})
 			for kind, due := range map[marketplace.TaskKind]bool{
-				marketplace.TaskAnswerRequest:  host && state == marketplace.StateRequested && b.Consent.IsZero(),
+				"request_overtaken":            (host || guest) && state == marketplace.StateRequested && taken,
+				marketplace.TaskAnswerRequest:  host && state == marketplace.StateRequested && b.Consent.IsZero() && !taken,
 				marketplace.TaskConfirmBooking: guest && state == marketplace.StateAccepted,
 				marketplace.TaskMarkArrived:    (host || guest) && state == marketplace.StateConfirmed && b.Dates.From < w.Today(),
 				marketplace.TaskMarkLeft:       (host || guest) && state == marketplace.StateArrived && b.Dates.To <= w.Today(),

@@ -36,10 +36,11 @@ func TestKeepingOneListingNeverLetsItsBedBeBookedTwice(t *testing.T) {
 		other                                 m.RoomState
 		blocked                               []m.Range
 	}{
-		"no bookings":             {other: m.RoomRetired},
-		"the other is blocked":    {otherBlocked: week, other: m.RoomRetired, blocked: []m.Range{week}},
-		"booked in other weeks":   {keepBooked: next, otherBooked: week, other: m.RoomPaused, blocked: []m.Range{week}},
-		"booked in the same week": {keepBooked: week, otherBooked: week, other: m.RoomLive},
+		"no bookings":              {other: m.RoomRetired},
+		"the other is blocked":     {otherBlocked: week, other: m.RoomRetired, blocked: []m.Range{week}},
+		"booked in other weeks":    {keepBooked: next, otherBooked: week, other: m.RoomPaused, blocked: []m.Range{week}},
+		"booked in the same week":  {keepBooked: week, otherBooked: week, other: m.RoomPaused},
+		"blocked in a booked week": {keepBooked: week, otherBlocked: week, other: m.RoomLive},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)

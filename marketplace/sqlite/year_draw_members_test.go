@@ -129,6 +129,11 @@ var memberDraws = []commandDraw{
 		if s.chance(50) {
 			a, b = b, a
 		}
+		for _, x := range a.Bookings { // only a lead can settle a clash that is already there
+			for _, y := range b.Bookings {
+				s.impossible = s.impossible || x.Held.Overlaps(y.Held)
+			}
+		}
 		return membermerge.KeepListing{Keep: a.ID, Other: b.ID}
 	}).repeated(2),
 }

@@ -27,7 +27,7 @@ var (
 	sealedAboutGuests = strings.Fields(`arrival.recorded arrival.changed arrival.team arrival.answers arrival.ticked arrival.home
 		arrival.copied arrival.step arrival.call colleague.recorded booking.drafted booking.requested booking.consented
 		booking.way_in keeper.accepted party.briefed message.sent contact.shared pairing.asked pairing.noted stay.noted
-		booking.right_to_rent_checked`)
+		booking.right_to_rent_checked stay.imported`)
 	// These are checked by their values alone.
 	sealedOtherwise = strings.Fields(`leads.noted letter.written keys.passed ring.made ring.granted home.added home.changed
 		room.listed room.changed room.rules member.contact member.checked volunteer.about node.address member.erased arrival.erased`)

@@ -49,7 +49,9 @@ func (d tour) counts(r ui.Route) map[string]ui.Route {
 			if r.Page != ui.PageHome {
 				line = o.Text
 			}
-			follow(line, o.OnTapped)
+			if !strings.HasPrefix(o.Text, "They ") { // “They arrived” and “They left” open a form
+				follow(line, o.OnTapped)
+			}
 			line = ""
 		}
 	})

@@ -266,6 +266,9 @@ func (s *CallStatus) readPerson(v View, a *Arrival) error {
 	opened, err := a.Opened(v.Opened)
 	s.coming = append(s.coming, a)
 	s.party.add(a.ID, a.Facts.Unsealed(opened).Needs)
+	if history, ok := historyOf(v); ok && err == nil && !s.party.traceable {
+		s.party.traceable, err = history.Traceable(v, a.ID)
+	}
 	return err
 }
 
@@ -367,7 +370,7 @@ func (s *CallStatus) findNext(v View) error {
 		}
 		r, err := v.Room(id)
 		if err == nil {
-			err = s.check(v, r, unsuggested)
+			err = s.check(v, r, unsuggested|fit.Traceable) // only a lead may take that risk
 		}
 		if !isRefusal(err) {
 			s.Next = r

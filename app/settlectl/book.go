@@ -3,6 +3,8 @@ package main
 import (
 	"cmp"
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -124,6 +126,9 @@ func (c *bookRequestCmd) Run(e *env) error {
 				return err
 			}
 		}
+		if err := e.confirmTraceable(s, request.Arrivals); err != nil {
+			return err
+		}
 		var command marketplace.Command = request
 		if c.Draft {
 			command = marketplace.DraftBooking{Room: room, Arrivals: request.Arrivals, Dates: request.Dates, Note: c.Note}
@@ -140,6 +145,23 @@ func (c *bookRequestCmd) Run(e *env) error {
 		}
 		return e.printBookingState(s, receipt.Began[0], mail)
 	})
+}
+
+// confirmTraceable asks first, because a request cannot be taken off other computers. A script only gets the warning.
+func (e *env) confirmTraceable(s *sqlite.Store, guests []marketplace.ID) error {
+	traceable := func(id marketplace.ID) bool {
+		d, err := s.ArrivalDetail(e.ctx, id)
+		return err == nil && d.Traceable
+	}
+	if !atTerminal() || !slices.ContainsFunc(guests, traceable) {
+		return nil
+	}
+	e.say("%s\nDo you still want to request this room? Type yes or no.", marketplace.TraceWarning)
+	var answer string
+	if _, err := fmt.Scanln(&answer); err != nil || !strings.EqualFold(answer, "yes") {
+		return marketplace.Errorf(marketplace.Refused, "The room has not been requested.")
+	}
+	return nil
 }
 
 // mailto returns a ready message that asks the host to answer a request.

@@ -81,7 +81,7 @@ func formFor(desk Desk, c marketplace.Command) (ActForm, bool) {
 func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
 	address := xwidget.NewTextField("")
-	where := xwidget.NewField("Address and phone number (optional)", "This is encrypted, and is shown in their arrival pack.", address)
+	where := xwidget.NewField("Address and phone number (optional)", "Hosts and volunteers cannot read this. It goes in the arrival pack.", address)
 	return ActForm{
 		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field, where},
 		Body: "Use this form if the person is staying somewhere else, such as in a hotel or with family. " +

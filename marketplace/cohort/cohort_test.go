@@ -262,3 +262,12 @@ func TestEverySuggestionCanBeFollowed(t *testing.T) {
 	expect.Equal(t, applied.Stays[0].Nights, m.Range{From: march + 2, To: march + 7})
 	expect.Equal(t, applied.Without, []m.Range{{From: march, To: march + 2}})
 }
+
+func TestAGuestWhoCouldBeTracedIsOnlyPlacedAlone(t *testing.T) {
+	ada := person("Ada", 0, 28, 0)
+	ada.Traceable = true
+	market := cohort.Market{People: []cohort.Person{ada}, Rooms: []cohort.Room{room("Attic", 1, m.RoomFacts{})}}
+	expect.Contains(t, lines(market.Propose(t.Context(), cohort.Choice{}, nil))[0], "Ada: A booking could be traced")
+	alone := cohort.Choice{Arrivals: []m.ID{ada.Arrival}}
+	expect.Contains(t, lines(market.Propose(t.Context(), alone, nil))[0], "Ada in Attic: "+m.TraceWarning)
+}

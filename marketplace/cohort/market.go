@@ -237,6 +237,8 @@ func (m *Market) parties(c *Choice) (all []party, unmet []string) {
 	return all, unmet
 }
 
+func isTraceable(p *Person) bool { return p.Traceable }
+
 // partiesOf returns one party for each pin of some people, and one for each run of nights that is left.
 func (c *Choice) partiesOf(people []*Person) (all []party) {
 	first := people[0]
@@ -255,6 +257,8 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	}
 	p.guests = marketplace.PartyOf(rows...)
 	switch {
+	case slices.ContainsFunc(people, isTraceable) && len(c.Arrivals) != len(people): // a request cannot be taken off a disk
+		p.held = "A booking could be traced by someone who must be kept away from them. See their task on the Home page"
 	case first.Moved && len(c.Arrivals) == 0:
 		p.held = "They already have a booking for different dates. Ask that host to change the dates first"
 	case first.Work.Code == "" && c.WithinKM > 0:

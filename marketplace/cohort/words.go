@@ -124,6 +124,9 @@ func (l *layout) why(line *Line) string {
 		}
 	}
 	usual := len(says) == 0
+	if len(line.Stays) > 0 && slices.ContainsFunc(line.People, isTraceable) {
+		says = slices.Insert(says, 0, strings.TrimSuffix(marketplace.TraceWarning, "."))
+	}
 	var ask marketplace.Needs
 	for _, s := range line.Stays {
 		ask |= s.AskFirst

@@ -91,7 +91,7 @@ func (d *desk) leakWarning(org string, people []marketplace.ID) string {
 	}
 	slices.Sort(names)
 	return plural.And(names) + " may have an older version of Settle, which would pass on a new flight or phone number. " +
-		"Ask them to update it, or end this arrangement, before you change those details."
+		"Ask them to update Settle before you change either."
 }
 
 func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {

@@ -260,3 +260,22 @@ func TestListingsThatAlreadyClashAreStillOneBed(t *testing.T) {
 	p.do(p.lead, m.WithdrawBooking{Booking: second})
 	expect.Equal(t, p.listing(p.ownRoom).Blocks, []m.Block{{Range: p.dates}})
 }
+
+func TestAMoveRaisesNoAlertAboutTheOldLead(t *testing.T) {
+	p := newTwice(t)
+	local := p.localLead()
+	even(t, p.founder, local)
+	p.do(p.lead, m.NameTeam{Arrival: p.guest, Role: m.TeamPastoral, Person: p.person(p.lead)})
+	p.do(p.founder, m.MoveArrival{Arrival: p.guest, Org: sure(local.Me(t.Context())).Org})
+	even(t, p.founder, local)
+	for _, task := range sure(local.Today(t.Context())).Tasks {
+		expect.Equal(t, strings.Contains(task.Title, "named themselves"), false, task.Title)
+	}
+}
+
+func TestADriverIsNotSentToARoomThatTheGuestNoLongerNeeds(t *testing.T) {
+	p := newPlan(t)
+	expect.NotEqual(t, p.lift().Destination, "")
+	p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Address: "3 Quiet Close"})
+	expect.Equal(t, p.lift().Destination, "")
+}

@@ -35,11 +35,22 @@ func projectArrivalAccess(ctx context.Context, t *tx, a *aggregate, arrival *mar
 			return err
 		}
 	}
-	for i := 0; i < len(a.entries) && arrival != nil; i++ {
-		e, org := &a.entries[i], arrival.Facts.Org
-		if move := slices.IndexFunc(arrival.Former, func(f marketplace.FormerOrg) bool { return f.Move == e.entry.Ref }); move >= 0 {
-			org = arrival.Former[move].Org
-		} else if !accessrows.IsAboutArrival(t.sys, e.entry, org) {
+	if arrival == nil {
+		return nil
+	}
+	movedAt := make([]marketplace.Clock, len(arrival.Former))
+	for i := range a.entries {
+		if move := slices.IndexFunc(arrival.Former, func(f marketplace.FormerOrg) bool { return f.Move == a.entries[i].entry.Ref }); move >= 0 {
+			movedAt[move] = a.entries[i].entry.Clock
+		}
+	}
+	for i := range a.entries {
+		e, org, isMove := &a.entries[i], arrival.Facts.Org, false
+		// An entry is judged by the trust that the arrival was at when it was written.
+		if next := slices.IndexFunc(movedAt, func(at marketplace.Clock) bool { return e.entry.Clock <= at }); next >= 0 {
+			org, isMove = arrival.Former[next].Org, arrival.Former[next].Move == e.entry.Ref
+		}
+		if !isMove && !accessrows.IsAboutArrival(t.sys, e.entry, org) {
 			continue
 		}
 		if err := t.exec(ctx, "INSERT INTO arrival_access (arrival, entry, org) VALUES (?, ?, ?)", a.id, e.row, org); err != nil {

@@ -144,6 +144,8 @@ func (a *asking) destinationOutcode(ctx context.Context, arrival marketplace.ID,
 	_, err = one(ctx, a, `SELECT r.outcode, b.accepted_at FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 			CROSS JOIN room r ON r.room = b.room
 		WHERE p.arrival = ? AND p.left_on IS NULL AND b.starts < ? AND b.ends > ? AND `+bookingStateAt+` IN ({booking: accepted, confirmed, arrived})
+			AND NOT EXISTS (SELECT 1 FROM aggregate g CROSS JOIN gap x ON x.arrival = g.id
+				WHERE g.subject = p.arrival AND x.about = b.id AND x.cause = {cause: arranged})
 		ORDER BY b.starts, b.id LIMIT 1`, []any{arrival, night + 2, night, a.now}, &outcode, &since)
 	return outcode, since, err
 }

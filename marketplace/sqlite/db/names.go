@@ -29,7 +29,7 @@ var sets = map[string]map[string]int{
 		"host_unwell": int(marketplace.ReasonHostUnwell), "home_repairs": int(marketplace.ReasonHomeRepairs),
 		"host_unavailable": int(marketplace.ReasonHostUnavailable), "safety": int(marketplace.ReasonSafety),
 	},
-	"cause": {"none": int(marketplace.CauseNone)},
+	"cause": {"none": int(marketplace.CauseNone), "arranged": int(marketplace.CauseArranged)},
 	"field": {
 		"title": int(marketplace.FieldTitle), "name": int(marketplace.FieldName),
 		"alias": int(marketplace.FieldAlias), "offers": int(marketplace.FieldOffers),

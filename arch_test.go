@@ -33,6 +33,7 @@ const (
 	measure    = "~/internal/measure"
 	fit        = "~/internal/fit" // codes only
 	helpfit    = "~/marketplace/internal/helpfit"
+	mailto     = "~/marketplace/internal/mailto"
 	speakup    = "~/marketplace/speakup"
 	letterrows = "~/marketplace/internal/letterrows"
 )
@@ -48,11 +49,11 @@ var rules = []rule{
 		why:    "only main.go may bring OpenGL in, so that every test builds and runs without it",
 	},
 	{
-		from: []string{"~/marketplace"}, only: []string{"std", written, plural, measure, fit, helpfit, "~/assets"},
+		from: []string{"~/marketplace"}, only: []string{"std", written, plural, measure, fit, helpfit, mailto, "~/assets"},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},
 	{
-		from: []string{written, plural, measure, fit, helpfit}, only: []string{"std", measure},
+		from: []string{written, plural, measure, fit, helpfit, mailto}, only: []string{"std", measure},
 		why: "what people write is read alike in files, fields, flags and searches, so the package for it must be light enough for all of them",
 	},
 	{

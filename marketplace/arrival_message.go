@@ -23,12 +23,17 @@ const (
 	MessageWell   MessageTopic = "well" // an answer to a check-in
 	MessageTalk   MessageTopic = "talk" // the other answer
 	MessageCall   MessageTopic = "call"
+	MessageOther  MessageTopic = "other" // an email that did not start from a link
 )
+
+// otherKey stores [MessageOther] as a kind of [MessageCall], so that older versions also keep it from her hosts.
+const otherKey = messageKey + "call_ffffff_"
 
 var messageLabels = map[MessageTopic]string{
 	MessageAgreed: "agreed to the room", MessageMove: "asked for another room", MessageFlight: "reported a changed flight",
 	MessageBuddy: "asked for a buddy", MessageMentor: "asked for a mentor", MessageCoach: "asked for a coach",
 	MessageWell: "said that things are going well", MessageTalk: "said that things are not going well", MessageCall: "asked for a phone call",
+	MessageOther: "sent a message",
 }
 
 // Label returns the words that follow a name: "asked for a buddy".
@@ -61,6 +66,9 @@ func parseMessageKey(key string) (m ArrivalMessage, ok bool) {
 	parts := strings.Split(rest, "_")
 	if !ok || len(parts) != 4 {
 		return m, false
+	}
+	if strings.HasPrefix(key, otherKey) {
+		parts[0] = string(MessageOther)
 	}
 	sent, err := strconv.ParseInt(parts[3], sentBase, 64)
 	return ArrivalMessage{Key: key, Topic: MessageTopic(parts[0]), room: parts[1], digest: parts[2], Sent: Instant(sent)}, err == nil
@@ -104,8 +112,11 @@ type RecordMessage struct {
 }
 
 func (c RecordMessage) key() string {
-	return fmt.Sprintf("%s%s_%.3x_%.4x_%s", messageKey, c.Topic, c.Booking[:], sha256.Sum256([]byte(c.Words)),
-		strconv.FormatInt(max(int64(c.Sent), 0), sentBase))
+	start := fmt.Sprintf("%s%s_%.3x_", messageKey, c.Topic, c.Booking[:])
+	if c.Topic == MessageOther {
+		start = otherKey
+	}
+	return fmt.Sprintf("%s%.4x_%s", start, sha256.Sum256([]byte(c.Words)), strconv.FormatInt(max(int64(c.Sent), 0), sentBase))
 }
 
 // Earlier returns the saved messages that may be this email. A row copied from an inbox has no time or words, so it
@@ -224,7 +235,7 @@ func IsAnswerAboutRoom(fields map[Field]string) bool {
 func IsKeptFromHosts(fields map[Field]string) bool {
 	key, _, _ := strings.Cut(fields[fieldTick], " ")
 	m, _ := parseMessageKey(key)
-	return slices.Contains([]MessageTopic{MessageAgreed, MessageMove, MessageWell, MessageTalk, MessageCall}, m.Topic)
+	return slices.Contains([]MessageTopic{MessageAgreed, MessageMove, MessageWell, MessageTalk, MessageCall, MessageOther}, m.Topic)
 }
 
 // describeMessage words the tick of a message for the person who sent it.

@@ -55,10 +55,10 @@ func (c Preview) Decide(v View) ([]Draft, error) {
 // batchView overlays the records that a batch has created on a view.
 type batchView struct {
 	View
-	drafts  []Draft
-	born    map[ID][]*Entry // entries of aggregates that the batch began
-	imports map[[16]byte]ID
-	room    ID // see follow
+	drafts   []Draft
+	born     map[ID][]*Entry // entries of aggregates that the batch began
+	imports  map[[16]byte]ID
+	followed ID // see follow
 
 	newHomes, storedHomes map[string][]ID // by addressKey
 }
@@ -141,21 +141,21 @@ func (b *batchView) Home(id ID) (*Home, error) { return begun(b, id, FoldHome, b
 // Room implements [View].
 func (b *batchView) Room(id ID) (*Room, error) { return begun(b, id, FoldRoom, b.View.Room) }
 
-// follow makes the batch see its own changes to a room that existed before it.
-func (b *batchView) follow(room ID) error {
+// follow makes the batch see its own changes to a room or offer that existed before it.
+func (b *batchView) follow(id ID) error {
 	past, err := pastOf(b.View)
 	if err != nil {
 		return err
 	}
-	history, err := past.History(room)
-	b.room, b.born[room] = room, slices.Clip(history)
+	history, err := past.History(id)
+	b.followed, b.born[id] = id, slices.Clip(history)
 	return err
 }
 
 // RoomOfBooking implements [View].
 func (b *batchView) RoomOfBooking(id ID) (*Room, error) {
-	if slices.ContainsFunc(b.born[b.room], func(e *Entry) bool { return SubjectOf(e.Ref) == id }) {
-		return b.Room(b.room)
+	if slices.ContainsFunc(b.born[b.followed], func(e *Entry) bool { return SubjectOf(e.Ref) == id }) {
+		return b.Room(b.followed)
 	}
 	return b.View.RoomOfBooking(id)
 }

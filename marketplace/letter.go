@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -117,12 +118,12 @@ func withArticle(label string) string {
 // MailtoRequest returns a mailto link (RFC 6068) with a ready message that asks the host to answer a request.
 func MailtoRequest(m MailRequest) string {
 	subject := fmt.Sprintf("Can you host a guest from %s?", m.Dates.From.Long())
-	return "mailto:" + mailEscape(m.To, "@") + "?subject=" + mailText(subject) + "&body=" + mailText(strings.Join(m.lines(), "\r\n"))
+	return mailto.Link(m.To, subject, m.Text())
 }
 
 // Text returns the body of the message, for copying.
 func (m MailRequest) Text() string {
-	return written.InOrder(plainSigns.Replace(strings.Join(m.lines(), "\n")))
+	return written.InOrder(mailto.Plain(strings.Join(m.lines(), "\n")))
 }
 
 func (m MailRequest) lines() []string {
@@ -153,27 +154,6 @@ func (m MailRequest) lines() []string {
 		"The guest will only get your address after you accept and we confirm the booking.", "",
 		"Thank you", m.Lead, m.LeadOrg,
 	}
-}
-
-// plainSigns replaces symbols with ASCII. Outlook may decode a link in the system code page and garble them.
-var plainSigns = strings.NewReplacer("“", `"`, "”", `"`, "„", `"`, "‘", "'", "’", "'", "–", "-", "—", "-", "−", "-", "·", "-", "…", "...",
-	"\u00a0", " ", "\u202f", " ", "£", "GBP ", "€", "EUR ")
-
-// mailText encodes a subject or body for a link. It keeps the non-ASCII letters of names.
-func mailText(s string) string { return mailEscape(written.InOrder(plainSigns.Replace(s)), "") }
-
-// mailEscape percent-encodes all but the unreserved characters of RFC 3986 and those in keep.
-func mailEscape(s, keep string) string {
-	const unreserved = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~"
-	var b strings.Builder
-	for i := range len(s) {
-		if c := s[i]; strings.IndexByte(unreserved, c) >= 0 || strings.IndexByte(keep, c) >= 0 {
-			b.WriteByte(c)
-		} else {
-			fmt.Fprintf(&b, "%%%02X", c)
-		}
-	}
-	return b.String()
 }
 
 // GroupInMail reports whether mail may name a staff group. It may name neither a sealed group nor its placeholder.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // Statement is a statement in effect, with its text. The text is empty while it has not arrived.
@@ -138,6 +140,12 @@ func (c SetWords) Decide(v View) ([]Draft, error) {
 	text, err := tidy("paragraph", strings.ReplaceAll(c.Text, "\r\n", "\n"), MaxProse)
 	if err != nil {
 		return nil, err
+	}
+	if c.Topic == "mailbox" { // the buttons in a pack write to it
+		text = mailto.Plain(text)
+		if _, err := CheckEmail(cmp.Or(mailto.Address(text), text)); err != nil {
+			return nil, err
+		}
 	}
 	words := WordsOf(v.System(), all, c.Org, today)
 	// Saving an unchanged translation confirms it against newer English.

@@ -50,6 +50,7 @@ compare_catch_up() {
 data=${DATA:-$work/large} now=${NOW:-2026-11-02T10:00:00Z}
 SETTLE_BENCH_FOLDER=$work/large measure marketplace/sqlite 'AtSize/^(search|nights)'
 measure marketplace/sqlite 'Benchmark(Act|Import|Match)$'
+measure marketplace/sqlite 'BenchmarkReplies$' -benchtime 1x
 measure marketplace/match 'BenchmarkSmallCohorts$' -count 1 -benchtime 400x
 measure marketplace/sqlite 'BenchmarkRebuild$' -count 1 -benchtime "${runs}x"
 measure marketplace/cohort 'BenchmarkPropose$'
@@ -188,6 +189,7 @@ END
   printf '| one act, command to appended, folded and committed, without the flush | 2 ms p50, 5 ms p99 | %s |\n' "$(act 'Act/.*flush=false')"
   printf '| one act with the flush | – | %s |\n' "$(act 'Act/.*flush=true')"
   printf '| import of 438 rooms with about 3,400 ranges | 1 s | %s |\n' "$(seconds Import)"
+  printf '| previewing and saving 600 replies, against 60 | 12 times | %s s: %s times |\n' "$(number Replies s-600)" "$(number Replies times)"
   printf '| processor time of status · today · gaps with 2,400 arrivals; gaps decrypts about 840 names | 5 times status | %s |\n' "$(commands new)"
   printf '| the same after ten finished years, with 24,000 more arrivals and 8,000 stays | 1.5 times the row above | %s |\n' "$(commands old)"
   printf '| the same with all 2,400 journeys started and 400 bookings | – | %s |\n' "$(commands begun)"

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -177,7 +178,9 @@ func (e *env) mailto(s *sqlite.Store, me marketplace.Me, booking marketplace.ID)
 	letter := d.MailToHost(me, ref, marketplace.InstantOf(e.time()))
 	pay, err := s.WhoPays(e.ctx, d.Booking)
 	letter.Pays = strings.Join(pay.ForReader(true), " ")
-	return marketplace.MailtoRequest(letter), err
+	notices, noticesErr := s.Notices(e.ctx, booking)
+	link, _ := notice.MailToHost(notices, letter, marketplace.InstantOf(e.time()))
+	return link, cmp.Or(err, noticesErr)
 }
 
 // bookSendCmd sends a draft.

@@ -3,22 +3,32 @@ package main
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/reply"
 	"settle.example/settle/marketplace/sqlite"
 )
 
-var _ reply.Store = (*sqlite.Store)(nil)
+var (
+	_ reply.Store   = (*sqlite.Store)(nil)
+	_ reply.Records = (*sqlite.Store)(nil)
+)
 
 // importRepliesCmd imports the answers that came by email.
 type importRepliesCmd struct {
-	Files   []string `arg:"" name:"file" help:"Saved emails (.eml), a folder of them, a CSV export or rows copied from your inbox. Use - to read standard input."`
+	Files   []string `arg:"" name:"file" help:"Saved emails (.eml or .msg), a folder of them, a CSV export or rows copied from your inbox. Use - to read standard input."`
 	Rejects string   `placeholder:"FILE" type:"path" help:"Save the replies that you need to decide to this CSV file, with the reasons."`
 	Save    []string `sep:"none" placeholder:"SOURCE" xor:"saving" help:"Also save a message from an arrival that was left for you to decide. Name it as the import does, such as reply.eml. Repeat this option for each message."`
 	DryRun  bool     `xor:"saving" help:"Show what would be imported without changing anything."`
+
+	Accept     []string `sep:"none" placeholder:"SOURCE" help:"Also accept a reply that was left for you to decide. Name it as the import does. Repeat this option for each reply."`
+	Signatures bool     `help:"Also save the answers where the only doubt is the signature. Read them with --dry-run first."`
+	Offers     bool     `help:"Import the offers of rooms or help among the emails, instead of the replies."`
 
 	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Choose which column to use for from, address, subject or body, such as subject=Title. Repeat this option for each field."`
 }
@@ -39,6 +49,10 @@ type replyOut struct {
 	Outcome reply.Outcome `json:"outcome"`
 	Reason  string        `json:"reason,omitempty"`
 	Ways    []wayOut      `json:"ways,omitempty"`
+
+	Text          string `json:"text,omitempty"`
+	Doubtful      string `json:"doubtful,omitempty"`
+	SignatureOnly bool   `json:"signature_only,omitempty"`
 }
 
 func (c *importRepliesCmd) read() (reply.Mail, error) {
@@ -67,9 +81,15 @@ func (c *importRepliesCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
+	if c.Offers {
+		return c.importOffers(e, mail)
+	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		plan, err := reply.Preview(e.ctx, s, mail)
 		if err != nil {
+			return err
+		}
+		if err := c.tick(plan); err != nil {
 			return err
 		}
 		if !c.DryRun {
@@ -91,6 +111,9 @@ func (c *importRepliesCmd) Run(e *env) error {
 		for _, problem := range plan.Problems() {
 			e.say("%s", problem)
 		}
+		if plan.Offers() != "" {
+			e.say("To add the offers, run this command again with --offers.")
+		}
 		if plan.HidesText() {
 			e.say("%s", reply.HiddenText)
 		}
@@ -102,14 +125,51 @@ func (c *importRepliesCmd) Run(e *env) error {
 	})
 }
 
+func (c *importRepliesCmd) tick(plan *reply.Plan) error {
+	for i := range plan.Items {
+		plan.Items[i].Ticked = c.Signatures && plan.Items[i].SignatureOnly()
+	}
+	for _, source := range c.Accept {
+		matches := func(it reply.Item) bool { return it.Source == source && it.Choice() == "accept" }
+		i := slices.IndexFunc(plan.Items, matches)
+		if i < 0 || slices.ContainsFunc(plan.Items[i+1:], matches) {
+			return marketplace.Errorf(marketplace.Invalid, "“%s” does not name one reply that you can accept. Use --dry-run to check.", line(source))
+		}
+		plan.Items[i].Ticked = true
+	}
+	return nil
+}
+
+func (c *importRepliesCmd) importOffers(e *env, mail reply.Mail) error {
+	var plan *reply.Plan
+	err := e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
+		plan, err = reply.Preview(e.ctx, s, mail)
+		return err
+	})
+	if err != nil {
+		return err
+	} else if plan.Offers() == "" {
+		return marketplace.Errorf(marketplace.Invalid, "Settle cannot read an offer in these emails. Leave out --offers to list them.")
+	}
+	t, err := intake.ReadList("The emails", []byte(plan.Offers()), "", imports.People.Columns)
+	if err != nil {
+		return err
+	}
+	people := importPeopleCmd{importFlags: importFlags{DryRun: c.DryRun, Rejects: c.Rejects}}
+	people.emails = people.importEmails
+	return people.importTable(e, imports.People, t)
+}
+
 func (c *importRepliesCmd) answerFor(plan *reply.Plan) repliesAnswer {
 	a := repliesAnswer{Ignored: plan.Count(reply.Ignored), Problems: plan.Problems(), importAnswer: importAnswer{
 		Accepted: plan.Count(reply.Saved) + plan.Count(reply.Ready), Rejected: plan.Count(reply.ToDecide) + len(plan.Problems()),
 		Unchanged: plan.Count(reply.Unchanged), DryRun: c.DryRun,
 	}}
 	for _, it := range plan.Items {
-		a.Replies = append(a.Replies,
-			replyOut{it.Source, it.Sender(), it.Subject, idText(it.About), it.Answer(), it.Outcome, it.Reason, waysOut(waysToDecide(&it))})
+		a.Replies = append(a.Replies, replyOut{
+			it.Source, it.Sender(), it.Subject, idText(it.About), it.Answer(), it.Outcome, it.Reason, waysOut(waysToDecide(&it)),
+			it.Text(), it.Doubtful(), it.SignatureOnly(),
+		})
 	}
 	return a
 }
@@ -125,8 +185,11 @@ func printReplies(p *paper, plan *reply.Plan) {
 	for _, it := range plan.Items {
 		p.f("%s: %s (%s)\n", it.Status(), it.Sender(), it.Source)
 		texts := []string{it.Summary, it.Reason}
-		if words := it.Excerpt(); it.Outcome == reply.ToDecide && words != "" {
+		if words := it.Excerpt(); words != "" {
 			texts = append(texts, "They wrote: "+words)
+		}
+		if words := it.Doubtful(); words != "" && words != it.Excerpt() {
+			texts = append(texts, "Check these words: "+words)
 		}
 		for _, text := range texts {
 			if text != "" {
@@ -135,6 +198,10 @@ func printReplies(p *paper, plan *reply.Plan) {
 		}
 		if showWays(p, waysToDecide(&it)); it.SaveAnyway() != nil {
 			p.f("    Save as a task: add --save %q\n", it.Source)
+		} else if it.SignatureOnly() {
+			p.f("    If that is only a signature: add --signatures\n")
+		} else if it.Choice() == "accept" {
+			p.f("    Accept with the other replies: add --accept %q\n", it.Source)
 		}
 	}
 	p.f("%s\n", plan)

@@ -74,6 +74,10 @@ func (c *importFlags) run(e *env, kind imports.Kind) error {
 	if err != nil {
 		return err
 	}
+	return c.importTable(e, kind, t)
+}
+
+func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) error {
 	if err := c.check(t, kind.Columns); err != nil {
 		return err
 	}

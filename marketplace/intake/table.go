@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake/internal/spreadsheet"
+	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
 )
@@ -83,8 +84,16 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 		return nil, tooLarge(name)
 	case len(bytes.TrimSpace(data)) == 0:
 		return nil, invalid("%s is empty. Choose a file with headings and at least one row.", name)
-	case strings.EqualFold(filepath.Ext(name), ".msg"):
-		return nil, invalid("Settle cannot read Outlook message files. Open %s, then copy its text and paste it instead.", name)
+	case strings.EqualFold(filepath.Ext(name), ".msg"), strings.EqualFold(filepath.Ext(name), ".eml"):
+		text, err := mailfile.Text(data)
+		if err == nil {
+			data = []byte(text + "\n")
+		} else if mailfile.IsOutlook(data) || !signup.IsEmail(string(data)) { // plain text can be saved under either name
+			return nil, invalid("%s %v", name, err)
+		}
+		if !signup.IsEmail(string(data)) {
+			return nil, invalid("Settle cannot find an offer in %s. If it is a reply, import it on the Requests page.", name)
+		}
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
 		return f.readWorkbook(data, sheet)
 	case bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0")):
@@ -114,9 +123,6 @@ func ReadList(name string, data []byte, sheet string, columns []Column) (*Table,
 	if markupLanguage.Match(text[:min(len(text), 1024)]) {
 		return nil, invalid("%s is not a spreadsheet. It may be a web page or an XML file. "+
 			"Open it in Excel, save it as .xlsx or CSV and try again.", name)
-	}
-	if strings.EqualFold(filepath.Ext(name), ".eml") {
-		return nil, invalid("Settle cannot find an offer in %s. Open the email, then copy its text and paste it instead.", name)
 	}
 	read, err := spreadsheet.ReadCSV(name, decoded, looksLikeData)
 	if err == nil {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/internal/replylink"
 )
 
@@ -75,7 +76,7 @@ func (e *Email) WithLinks(replyTo string) (text, page string) {
 		text += asked + "\n"
 		var buttons []string
 		for i, action := range q.actions {
-			link := replylink.Mailto(replyTo, q.tag.Subject(action), "")
+			link := mailto.Link(replyTo, q.tag.Subject(action), "")
 			text += "\n" + action + ": <" + link + ">"
 			buttons = append(buttons, button(link, action, []string{"#007f3b", "#4c6272"}[i]))
 		}

@@ -3,12 +3,12 @@ package notice
 import (
 	"cmp"
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/helpwords"
+	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // CallSheet returns one notice for each agreement that needs a call or an answer: calls first, starting with
@@ -236,17 +236,13 @@ const maxLink = 2000
 
 // Mailto returns a link that opens the notice in the lead's own email program, and the same text for copying.
 func (n *Notice) Mailto(now marketplace.Instant) (link, text string) {
-	escape := func(s string) string { return strings.ReplaceAll(url.QueryEscape(plainSigns.Replace(s)), "+", "%20") }
 	to, _ := marketplace.CheckEmail(n.Email) // empty if it is not one address
 	subject, text := practice(n.practice, n.subject(), greeting(n.Name)+"\n\n"+n.paragraph(now))
-	link = "mailto:" + strings.Replace(escape(to), "%40", "@", 1) + "?subject=" + escape(subject) + "&body="
-	for line := range strings.SplitSeq(text, "\n") {
-		if next := escape(line + "\r\n"); len(link)+len(next) < maxLink {
-			link += next
+	body := ""
+	for line := range strings.Lines(mailto.Plain(text) + "\n") {
+		if longer := mailto.Link(to, mailto.Plain(subject), body+line); len(longer) < maxLink {
+			link, body = longer, body+line
 		}
 	}
 	return link, text
 }
-
-// plainSigns replaces what Outlook garbles in a link.
-var plainSigns = strings.NewReplacer("£", "GBP ", "’", "'", "\u00a0", " ")

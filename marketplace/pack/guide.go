@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/report"
 )
@@ -17,16 +18,22 @@ const (
 
 var emailAddress = regexp.MustCompile(`(?i)[a-z0-9][a-z0-9._%+'-]*@(?:[a-z0-9-]+\.)+[a-z]{2,}`)
 
+// addressIn returns nothing for an invalid address, because part of it could be somebody else's.
+func addressIn(text string) string {
+	address, _ := marketplace.CheckEmail(mailto.Address(text))
+	return address
+}
+
 // mailbox returns the address that links write to: the trust's, else the recruitment lead's. It may be empty. The
 // system's text is not used, because one trust's arrivals must not write to another's leads.
 func (p *Pack) mailbox() string {
-	if address := emailAddress.FindString(p.Facts.Words.Current(p.Arrival.Org, topicMailbox, marketplace.English).Text); address != "" {
+	if address := addressIn(p.Facts.Words.Current(p.Arrival.Org, topicMailbox, marketplace.English).Text); address != "" {
 		return address
 	}
 	lead := p.Journey.Team[marketplace.TeamLead]
 	isHost := slices.ContainsFunc(p.stays, func(s stay) bool { return s.room.Facts.Host == lead.Person && !lead.Person.IsZero() })
 	if p.canContact(lead) && !isHost { // a host must not be sent "I would like another room"
-		return emailAddress.FindString(lead.Contact)
+		return addressIn(lead.Contact)
 	}
 	return ""
 }
@@ -62,6 +69,7 @@ func (d *document) askUs() {
 	d.heading = "Ask by email"
 	d.say("Each button below starts an email to your recruitment team. Send it without changing the subject.",
 		"Several people may read it, so do not include anything private. We may not read it the same day. If it is urgent, call us.")
+	d.say("If the buttons do not work, write to " + d.mailbox() + ".")
 	tag := replylink.TagOf(d.Arrival.Arrival)
 	for i := range d.stays {
 		if s := &d.stays[i]; s.Dates.From >= d.Journey.Today {
@@ -119,7 +127,7 @@ func (d *document) links(tag replylink.Tag, topics ...marketplace.MessageTopic) 
 	s := report.Section{Minor: true}
 	for _, link := range replylink.GuestLinks {
 		if slices.Contains(topics, link.Topic) {
-			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: replylink.Mailto(d.mailbox(), tag.Subject(link.Subject), link.Prompts)})
+			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: mailto.Link(d.mailbox(), tag.Subject(link.Subject), link.Prompts)})
 		}
 	}
 	d.sections = append(d.sections, s)

@@ -41,7 +41,7 @@ type guest struct {
 	name, email string
 }
 
-// guestEmail is an email from a link in a pack, with what it is about.
+// guestEmail is an email from an arrival, with what it is about.
 type guestEmail struct {
 	Item
 	subject subject
@@ -53,12 +53,16 @@ type guestEmail struct {
 
 func (p *planner) fromArrival(m Message, s subject, link replylink.GuestLink) (Item, error) {
 	ids, err := p.store.Referenced(p.ctx, s.tag.Reference)
-	g := guestEmail{Item: Item{Message: m, Outcome: ToDecide, Reason: unknownReference}, subject: s, link: link}
 	if err != nil || len(ids) != 1 {
-		return g.Item, err
+		return newItem(m, ToDecide, unknownReference), err
 	}
-	err = p.store.WithView(p.ctx, func(v marketplace.View) error {
-		if err := g.find(v, ids[0]); err != nil {
+	return p.aboutGuest(m, s, link, ids[0])
+}
+
+func (p *planner) aboutGuest(m Message, s subject, link replylink.GuestLink, id marketplace.ID) (Item, error) {
+	g := guestEmail{Item: newItem(m, ToDecide, ""), subject: s, link: link}
+	err := p.store.WithView(p.ctx, func(v marketplace.View) error {
+		if err := g.find(v, id); err != nil {
 			return err
 		}
 		return g.decide(v)
@@ -105,13 +109,13 @@ func (g *guestEmail) find(v marketplace.View, id marketplace.ID) error {
 
 // ownWords returns what she wrote, without prompts that she left empty. It is empty if she only signed her name.
 func (g *guestEmail) ownWords() string {
-	lines := slices.DeleteFunc(g.ownLines(), func(line string) bool {
+	lines := slices.DeleteFunc(typed(g.lines), func(line string) bool {
 		return slices.ContainsFunc(strings.Split(g.link.Prompts, "\n"), func(prompt string) bool { return strings.TrimSpace(prompt) == line })
 	})
-	if rest := (Message{Body: strings.Join(lines, "\n")}); rest.says(g.guest.name, g.Name) == saysNothing {
+	if g.link.Subject != "" && read(lines, g.guest.name, g.Name).says() == saysNothing {
 		lines = nil
 	}
-	if g.subject.edited || !g.subject.is(g.link.Subject) {
+	if g.link.Subject == "" || g.subject.edited || !g.subject.is(g.link.Subject) {
 		lines = slices.Insert(lines, 0, g.Subject)
 	}
 	return oneLine(strings.Join(lines, " / "), maxWords)
@@ -155,7 +159,7 @@ func isGoodNews(m marketplace.RecordMessage) bool {
 func (g *guestEmail) doubt(v marketplace.View, followedUp bool) (string, error) {
 	who := cmp.Or(g.guest.name, "this arrival")
 	switch {
-	case !g.subject.is(g.link.Subject) || g.subject.edited || g.bounced:
+	case g.attached, g.link.Subject != "" && (!g.subject.is(g.link.Subject) || g.subject.edited):
 		return "This email was forwarded, is a reply or has a changed subject. Read it before you save it.", nil
 	case g.Address != "" && g.guest.email == "" && g.guest.name != "":
 		return noAddress(who), nil

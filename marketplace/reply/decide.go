@@ -1,6 +1,8 @@
 package reply
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -16,59 +18,88 @@ func (m *Message) isFrom(name, address string) bool {
 	return sameName(m.Name, name)
 }
 
-// answer combines the subject of a link with the sender's own words.
-func (m *Message) answer(s subject, recordedName string) meaning {
-	text, link := m.says(recordedName, organisation.ReplaceAllString(m.Name, "")), saysNothing
-	if s.is(replylink.Accept) {
+// readAnswer combines the subject of a link with the sender's own words.
+func (it *Item) readAnswer(s subject, q *question) reading {
+	w, shownName, link := it.readWriting(q.sent), organisation.ReplaceAllString(it.Name, ""), saysNothing
+	if s.is(replylink.Accept) || q.newTime && s.is(replylink.StillGo) {
 		link = saysYes
 	} else if s.is(replylink.Decline) {
 		link = saysNo
 	}
-	switch {
-	case s.edited, m.partial, link != saysNothing && text != saysNothing && text != link:
-		return saysMore
-	case link != saysNothing:
-		return link
-	}
-	return text
+	r, inside := read(w.own, q.name, shownName), typed(w.inside)
+	below := read(w.below, q.name, shownName, q.lead) // either of them may have a signature there
+	r.message = r.message || below.message || below.answer != saysNothing || inside != nil || s.edited || it.partial ||
+		link != saysNothing && r.answer != saysNothing && r.answer != link
+	r.answer, r.doubtful = cmp.Or(link, r.answer), slices.Concat(inside, r.doubtful, below.doubtful)
+	it.lines, it.doubtful, it.says = slices.Concat(w.own, w.inside, w.below), r.doubtful, r.says()
+	return r
 }
 
 // decide judges one email about one question. It does not look at other emails.
 func decide(m Message, s subject, q *question, now marketplace.Instant) Item {
 	it := Item{Message: m, Outcome: ToDecide, About: q.about, IsBooking: q.booking, Summary: q.summary, question: q}
-	n := q.open
-	if it.says = m.answer(s, q.name); n == nil {
-		it.Outcome, it.Reason = decideClosed(&it, q)
+	n, r := q.open, it.readAnswer(s, q)
+	if n == nil {
+		it.Outcome, it.Reason = decideClosed(&it, s, q)
 		return it
 	}
-	if it.theirs = m.isFrom(n.Name, n.Email); n.MayRecordAnswer() && !n.Stopped {
+	mayRecord, standard := n.MayRecordAnswer() && !n.Stopped, !q.expired && !q.newTime
+	if it.theirs = m.isFrom(n.Name, n.Email); mayRecord && standard {
 		it.Request = n
 	}
-	if it.Reason = doubt(&it, s, n, now); it.Reason != "" {
+	it.Reason, it.declines = doubt(&it, s, n, now), r.answer == saysNo
+	switch {
+	case !mayRecord || m.bounced || s.tag.Check != n.Check():
+		return it
+	case it.declines && q.expired && it.Reason == "":
+		it.Outcome, it.Reason = Unchanged, "They have declined, and the request has already expired."
+		return it
+	case it.declines && !standard, q.expired && !n.Moved.IsZero():
+		it.Reason = cmp.Or(it.Reason, "The plans have changed. Phone them, and find someone else if they cannot help.")
 		return it
 	}
-	it.Outcome, it.command = Ready, n.Answer(it.says == saysYes)
-	switch {
-	case it.says != saysYes || !n.AsksDriver():
-	case n.Phone == "" && n.PhoneUnreadable:
-		it.Reason = "This computer cannot read this driver’s phone number yet, so the arrival pack will not have it."
-	case n.Phone == "":
-		it.Reason = "No phone number is recorded for this driver, so the arrival pack will not have one."
-	default:
-		it.command = marketplace.AcceptPairing{Pairing: n.ID, Phone: n.Phone}
-		it.Reason = "The arrival pack will include their phone number, " + n.Phone + "."
+	plain := it
+	plain.says = r.answer
+	it.signatureOnly = !r.message && doubt(&plain, s, n, now) == ""
+	if it.Reason == "" {
+		it.Outcome = Ready
 	}
+	var note string
+	it.command, note = q.answer(!it.declines)
+	it.Reason = strings.TrimSpace(it.Reason + " " + note)
 	return it
 }
 
-func decideClosed(it *Item, q *question) (Outcome, string) {
+// answer returns the command for an open question, and anything that the lead should know about it.
+func (q *question) answer(accept bool) (command marketplace.Command, note string) {
+	n := q.open
+	switch command = n.Answer(accept); {
+	case q.newTime:
+		return n.StillGo(), ""
+	case q.expired:
+		return marketplace.AcceptExpired{Request: n.ID}, "The request has expired, so this answer is saved on a new copy of it."
+	case !accept || !n.AsksDriver():
+		return command, ""
+	case n.Phone == "" && n.PhoneUnreadable:
+		return command, "This computer cannot read this driver’s phone number yet, so the arrival pack will not have it."
+	case n.Phone == "":
+		return command, "No phone number is recorded for this driver, so the arrival pack will not have one."
+	}
+	return marketplace.AcceptPairing{Pairing: n.ID, Phone: n.Phone}, "The arrival pack will include their phone number, " + n.Phone + "."
+}
+
+func decideClosed(it *Item, s subject, q *question) (Outcome, string) {
 	state := map[meaning]string{saysYes: "accepted", saysNo: "declined"}[q.recorded]
 	if q.recorded == saysNo && !q.change.IsZero() {
 		state = "declined or withdrawn"
 	}
 	switch {
-	case it.says == saysNothing && !it.unseen:
-		return Ignored, "This email does not contain an answer, and none is needed."
+	case it.bounced:
+		return ToDecide, undelivered("An email", cmp.Or(q.name, "the host"))
+	case q.newTime && s.tag.Check != q.check:
+		return ToDecide, closedMoved
+	case s.tag.Check == "":
+		return ToDecide, "This email does not answer an open request. Read it to check whether anything has changed."
 	case q.recorded == saysNothing:
 		return ToDecide, q.closed
 	case it.says == q.recorded:
@@ -83,15 +114,15 @@ func decideClosed(it *Item, q *question) (Outcome, string) {
 func doubt(it *Item, s subject, n *notice.Notice, now marketplace.Instant) string {
 	who := n.Who()
 	switch {
-	case it.bounced || s.bounced:
-		return "The request could not be delivered to " + who + ". Phone them, and check their email address."
+	case it.bounced:
+		return undelivered("The request", who)
 	case n.InPerson:
 		return "They have chosen to answer requests themselves, so ask them to open Settle."
 	case !n.MayAnswer:
 		return "Only a lead at " + n.OrgName + " or a coordinator can record this answer. Send the reply to them."
 	case n.Stopped:
 		return "Placements with this person have been stopped. View the details before you record an answer."
-	case s.forwarded:
+	case s.forwarded || it.attached:
 		return "This email was forwarded. Check that the answer came from " + who + "."
 	case it.Address != "" && n.Email == "":
 		return noAddress(who)
@@ -113,7 +144,9 @@ func doubt(it *Item, s subject, n *notice.Notice, now marketplace.Instant) strin
 		return "The row does not include the text of the email. Open the email in your mailbox."
 	case it.says == saysNothing:
 		return "Settle could not find a yes or no. Read the email before you record an answer."
-	case now > n.Due && (it.sent.IsZero() || marketplace.InstantOf(it.sent) > n.Due):
+	case it.question.expired && !it.IsBooking && it.says == saysYes:
+		return "Check whether another volunteer has been asked since."
+	case !it.question.newTime && now > n.Due && (it.sent.IsZero() || marketplace.InstantOf(it.sent) > n.Due):
 		return "An answer was needed by " + n.Due.String() + ". Check whether someone else has been asked."
 	}
 	return ""
@@ -134,7 +167,7 @@ func reconcile(items []Item) {
 	for _, all := range said {
 		var first *Item
 		for _, it := range all {
-			switch {
+			switch it.signatureOnly = it.signatureOnly && len(all) == 1; {
 			case it.Outcome != Ready:
 			case disagree(all, it.says):
 				it.Outcome, it.Reason = ToDecide, "They have sent more than one email about this request. Read them all before you record an answer."

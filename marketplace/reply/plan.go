@@ -2,6 +2,7 @@ package reply
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -32,16 +34,40 @@ type Item struct {
 
 	About     marketplace.ID // zero if it is not known
 	IsBooking bool
-	IsArrival bool // the email is from a link in a pack, and About is the arrival
+	IsArrival bool // the email is from or to an arrival, and About is the arrival
 	Summary   string
 	Request   *notice.Notice // set while the user can record an answer
+	Ticked    bool           // set it to have [Plan.Save] save the [Item.Choice] too
 
 	question *question
 	command  marketplace.Command
 	message  marketplace.RecordMessage
 	says     meaning
 	theirs   bool // it is from the person who was asked
+
+	lines, doubtful                  []string // that Settle did not write, and those of them that it cannot classify
+	declines, signatureOnly, isOffer bool
 }
+
+// newItem lists an email that is not an answer.
+func newItem(m Message, outcome Outcome, reason string) Item {
+	w := m.readWriting("")
+	return Item{Message: m, Outcome: outcome, Reason: reason, lines: slices.Concat(w.own, w.inside, w.below)}
+}
+
+// Choice returns "accept" or "decline" if the lead can tick a doubtful reply to save it as that answer.
+func (it *Item) Choice() string {
+	switch {
+	case it.Outcome != ToDecide || it.question == nil || it.command == nil:
+		return ""
+	case it.declines:
+		return "decline"
+	}
+	return "accept"
+}
+
+// SignatureOnly reports whether the only doubt about an answer is text that seems to belong to a signature.
+func (it *Item) SignatureOnly() bool { return it.signatureOnly && it.Choice() != "" }
 
 // Answer returns "accept" or "decline", or nothing if the email is not a plain answer.
 func (it *Item) Answer() string {
@@ -52,6 +78,9 @@ func (it *Item) Answer() string {
 func (it *Item) Status() string {
 	if status := map[Outcome]string{Ready: "New task", Saved: "Saved as a task"}[it.Outcome]; it.IsArrival && status != "" {
 		return status
+	}
+	if it.bounced && it.command != nil {
+		return "Not delivered"
 	}
 	switch it.Outcome {
 	case Ready:
@@ -67,15 +96,20 @@ func (it *Item) Status() string {
 }
 
 // maxExcerpt limits the text that a preview shows, in characters.
-const maxExcerpt = 400
+const maxExcerpt = 600
 
-// Excerpt returns the start of the sender's own words.
-func (it *Item) Excerpt() string {
-	between := " "
-	if it.IsArrival { // the links in a pack ask for one detail on each line
-		between = " / "
-	}
-	return oneLine(strings.Join(it.ownLines(), between), maxExcerpt)
+// Excerpt returns the start of the words that Settle did not write.
+func (it *Item) Excerpt() string { return excerpt(it.lines, maxExcerpt) }
+
+// Doubtful returns the lines that stop the email from being a plain answer.
+func (it *Item) Doubtful() string { return excerpt(it.doubtful, 4*maxExcerpt) }
+
+// Text returns all the words that Settle did not write.
+func (it *Item) Text() string { return excerpt(it.lines, 4*len(it.Body)) }
+
+func excerpt(lines []string, most int) string {
+	lines = slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return strings.Trim(line, "_-*= ") == "" })
+	return oneLine(strings.Join(lines, " / "), most)
 }
 
 // Plan is what importing some emails would do, or has done.
@@ -89,7 +123,7 @@ type planner struct {
 	store   Store
 	now     marketplace.Instant
 	known   map[string][]*question // by reference
-	waiting []notice.Notice        // nil until they are needed
+	senders map[string]sender      // by address and by name; nil until they are needed
 }
 
 // Preview decides each email, and saves nothing.
@@ -107,8 +141,17 @@ func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 	}
 	mail = mail.withoutRepeats()
 	plan := &Plan{mail: mail}
-	for _, m := range mail.Messages {
-		items, err := p.itemsOf(m)
+	references := make([][]string, len(mail.Messages))
+	for i := range mail.Messages {
+		if references[i], err = p.referencesOf(&mail.Messages[i]); err != nil {
+			return nil, err
+		}
+	}
+	if err := p.readQuestions(slices.Concat(references...)); err != nil {
+		return nil, err
+	}
+	for i, m := range mail.Messages {
+		items, err := p.itemsOf(m, references[i])
 		if err != nil {
 			return nil, err
 		}
@@ -119,68 +162,58 @@ func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 	return plan, store.WithView(ctx, plan.tryCommands)
 }
 
-func (p *planner) itemsOf(m Message) (items []Item, err error) {
+func (p *planner) itemsOf(m Message, references []string) (items []Item, err error) {
 	s := readSubject(m.Subject)
 	m.Source, m.Subject = oneLine(m.Source, maxShown), oneLine(m.Subject, maxShown)
 	m.Name, m.Address = oneLine(m.Name, maxShown), oneLine(m.Address, maxShown)
-	if (m.automatic || s.automatic) && !m.bounced && !s.bounced {
-		return []Item{{Message: m, Outcome: Ignored, Reason: "This is an automatic email, such as an out-of-office reply."}}, nil
+	if m.bounced = m.bounced || s.bounced; (m.automatic || s.automatic) && !m.bounced {
+		return []Item{newItem(m, Ignored, "This is an automatic email, such as an out-of-office reply.")}, nil
 	}
-	if link, ok := s.guestLink(); ok {
+	if link, ok := s.guestLink(); ok && !m.bounced {
 		it, err := p.fromArrival(m, s, link)
 		return []Item{it}, err
 	}
-	references := []string{s.tag.Reference}
-	if s.tag.Reference == "" {
-		if references, err = p.guessReferences(&m); err != nil {
-			return nil, err
-		}
-	}
 	for _, reference := range references {
-		all, err := p.questions(reference)
-		if err != nil {
-			return nil, err
-		}
-		if len(all) > 0 {
-			items = append(items, decide(m, s, choose(all, s.tag.Check), p.now))
+		if all := p.known[reference]; len(all) > 0 {
+			items = append(items, decide(m, s, choose(all, s), p.now))
 		}
 	}
 	switch {
+	case m.bounced:
+		return p.bounces(m, items)
+	case s.tag.Reference == "" && signup.IsEmail(m.Body):
+		return append(items, offer(m)), nil
 	case items != nil:
 		return items, nil
-	case len(references) == 0:
-		return []Item{{Message: m, Outcome: Ignored, Reason: "This email has no reference from Settle."}}, nil
 	}
-	return []Item{{Message: m, Outcome: ToDecide, Reason: unknownReference}}, nil
+	it, err := p.unasked(m, s, references != nil)
+	return []Item{it}, err
 }
 
 const unknownReference = "Settle cannot find a request with this reference. " +
 	"Check that this computer is up to date, then import the reply again."
 
-// guessReferences returns the references that an email quotes, or else those of the sender's open requests.
-func (p *planner) guessReferences(m *Message) (all []string, _ error) {
-	if all = quotedReferences(m.Body); all != nil {
+// referencesOf returns the reference in the subject, or those that the email quotes, or those of the sender's open requests.
+func (p *planner) referencesOf(m *Message) (all []string, _ error) {
+	if reference := readSubject(m.Subject).tag.Reference; reference != "" {
+		return []string{reference}, nil
+	} else if all = quotedReferences(m.Body); all != nil {
 		return all, nil
 	}
-	if p.waiting == nil {
-		notices, err := p.store.Notices(p.ctx, marketplace.ID{})
-		if err != nil {
-			return nil, err
-		}
-		p.waiting = append([]notice.Notice{}, notice.CallSheet(notices)...)
-	}
-	for _, n := range p.waiting {
-		if n.NeedsAnswer() && m.isFrom(n.Name, n.Email) {
+	err := p.readSenders()
+	who, _ := p.senderOf(m)
+	for _, n := range notice.CallSheet(who.notices) {
+		if n.NeedsAnswer() && m.isFrom(n.Name, n.Email) && len(all) < maxQuoted {
 			all = append(all, n.ID.String()[:10])
 		}
 	}
-	return all, nil
+	return all, err
 }
 
 // tryCommands finds the answers that Settle would refuse, so that the preview does not promise them.
 func (p *Plan) tryCommands(v marketplace.View) error {
 	for i := range p.Items {
-		if it := &p.Items[i]; it.Outcome == Ready {
+		if it := &p.Items[i]; it.Outcome == Ready || it.Choice() != "" {
 			if _, err := it.command.Decide(v); err != nil && !it.refusedBy(err) {
 				return err
 			}
@@ -200,6 +233,7 @@ func (it *Item) refusedBy(err error) bool {
 	}
 	it.Outcome, it.Reason = ToDecide, marketplace.Sentence(err)
 	if code == marketplace.Invalid && it.Request != nil && it.Request.AsksDriver() {
+		it.command = nil
 		it.Reason = "The phone number recorded for this driver is not valid. Record their answer with the right number."
 	} else {
 		it.Request, it.command = nil, nil // the same answer by hand would be refused too
@@ -207,7 +241,7 @@ func (it *Item) refusedBy(err error) bool {
 	return true
 }
 
-// Save saves the replies that were ready in this preview and still are. Each is saved separately, because one answer
+// Save saves the replies that were ready or ticked in this preview and still are. Each is saved separately, because one answer
 // can take the nights or the place that another needs. It returns the result, even after an error.
 func (p *Plan) Save(ctx context.Context, store Store) (*Plan, error) {
 	return p.SaveWithProgress(ctx, store, func(int, int) {})
@@ -219,13 +253,26 @@ func (p *Plan) SaveWithProgress(ctx context.Context, store Store, progress func(
 	if err != nil {
 		return p, err
 	}
+	// A command is only saved for the email, and with the doubts, that the lead was shown.
+	key := func(it *Item) string {
+		return fmt.Sprintf("%s %s %s %#v", it.Source, it.Outcome, it.Reason, it.command)
+	}
+	wanted := map[string]bool{}
+	for i := range p.Items {
+		if it := &p.Items[i]; it.Outcome == Ready || it.Ticked && it.Choice() != "" {
+			wanted[key(it)] = true
+		}
+	}
 	for i := range fresh.Items {
 		progress(i, len(fresh.Items))
 		it := &fresh.Items[i]
-		if it.Outcome != Ready || !slices.ContainsFunc(p.Items, func(seen Item) bool { return seen.Outcome == Ready && seen.command == it.command }) {
+		if !wanted[key(it)] {
 			continue
 		}
 		if _, err := store.Do(ctx, it.command); err == nil {
+			if it.Choice() != "" {
+				it.says, it.Reason = map[bool]meaning{false: saysYes, true: saysNo}[it.declines], ""
+			}
 			it.Outcome, it.Request = Saved, nil
 		} else if !it.refusedBy(err) {
 			return fresh, err
@@ -272,7 +319,8 @@ func (p *Plan) HidesText() bool {
 }
 
 // HiddenText is the warning to show if [Plan.HidesText] is true.
-const HiddenText = "Copied rows only show the subject of each email. Check your inbox for anyone who also wrote a message."
+const HiddenText = "Copied rows only show the subject of each email, so they can hide a condition such as “but not in May”. " +
+	"Check your inbox for anyone who also wrote a message, or import the saved emails instead."
 
 // String returns "12 replies ready to save, 2 for you to decide, 1 already recorded."
 func (p *Plan) String() string {

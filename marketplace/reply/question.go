@@ -23,54 +23,78 @@ type Store interface {
 
 // question is a request or proposed change, as it is now.
 type question struct {
-	about    marketplace.ID
-	change   marketplace.ID // zero for the request itself
-	booking  bool
-	summary  string
-	person   marketplace.ID // who was asked
-	name     string
-	open     *notice.Notice // nil unless it is waiting for an answer from someone whom the user deals with
-	recorded meaning        // the answer, if there is one
-	closed   string         // otherwise, why it cannot be answered
+	about      marketplace.ID
+	change     marketplace.ID // zero for the request itself
+	booking    bool
+	summary    string
+	person     marketplace.ID // who was asked
+	name       string
+	open       *notice.Notice // nil unless it is waiting for an answer from someone whom the user deals with
+	recorded   meaning        // the answer, if there is one
+	closed     string         // otherwise, why it cannot be answered
+	expired    bool           // unanswered, and not repeated since; open is then the request as it was
+	newTime    bool           // it asks whether a driver can still go
+	check      string         // of the new time
+	sent, lead string         // what Settle may have written, and who for
 }
 
 const (
 	closedExpired   = "This reply is too late, because the request has expired. If you still need their help, ask them again."
 	closedWithdrawn = "This request has been withdrawn, so the reply cannot be saved. Check that they know."
+	closedMoved     = "This pickup has changed since they were emailed. Phone them to check that they know."
 	closedElsewhere = "This request is for another trust. Send the reply to their recruitment leads."
 )
 
-// questions returns the request with a reference, then any changes that its host was asked about.
-func (p *planner) questions(reference string) ([]*question, error) {
-	if all, known := p.known[reference]; known {
-		return all, nil
-	}
-	ids, err := p.store.Referenced(p.ctx, reference)
-	if err != nil || len(ids) != 1 {
-		return nil, err
-	}
-	notices, err := p.store.Notices(p.ctx, ids[0])
-	if err != nil {
-		return nil, err
-	}
-	var all []*question
-	err = p.store.WithView(p.ctx, func(v marketplace.View) (err error) {
-		if all, err = questionsIn(v, ids[0]); len(all) == 0 || v.System().Persons[all[0].person] == nil {
+// readQuestions finds the questions of all the references.
+func (p *planner) readQuestions(references []string) (err error) {
+	var ids []marketplace.ID
+	for _, reference := range slices.Compact(slices.Sorted(slices.Values(references))) {
+		if found, err := p.store.Referenced(p.ctx, reference); err != nil {
 			return err
+		} else if len(found) == 1 {
+			ids = append(ids, found[0])
 		}
-		text, err := v.Text(v.System().Persons[all[0].person].Name)
-		for _, q := range all {
-			q.name = text[marketplace.FieldName]
+	}
+	notices := map[marketplace.ID][]notice.Notice{}
+	if records, ok := p.store.(Records); ok {
+		notices, err = records.Requests(p.ctx, ids)
+	} else {
+		for i := 0; i < len(ids) && err == nil; i++ {
+			notices[ids[i]], err = p.store.Notices(p.ctx, ids[i])
+		}
+	}
+	return cmp.Or(err, p.store.WithView(p.ctx, func(v marketplace.View) (err error) {
+		for i := 0; i < len(ids) && err == nil; i++ {
+			p.known[replylink.TagOf(ids[i]).Reference], err = questions(v, ids[i], notices[ids[i]])
 		}
 		return err
-	})
+	}))
+}
+
+// questions returns a request, then any changes that its host or driver was asked about.
+func questions(v marketplace.View, id marketplace.ID, notices []notice.Notice) ([]*question, error) {
+	all, err := questionsIn(v, id)
+	if len(all) == 0 {
+		return nil, err
+	}
+	var text map[marketplace.Field]string
+	if person := v.System().Persons[all[0].person]; person != nil {
+		text, err = v.Text(person.Name)
+	}
 	for _, q := range all {
-		i := slices.IndexFunc(notices, func(n notice.Notice) bool { return n.Current && n.NeedsAnswer() && q.isAskedBy(&n) })
-		if i >= 0 && q.recorded == saysNothing {
-			q.open, q.summary = &notices[i], notices[i].Summary()
+		q.name = text[marketplace.FieldName]
+		for i := range notices {
+			n := &notices[i]
+			q.sent, q.lead = q.sent+n.Wordings(), n.LeadName
+			asks := n.NeedsAnswer() && q.isAskedBy(n) && q.recorded == saysNothing && (n.Current || q.expired && !n.Due.IsZero())
+			if q.newTime {
+				asks, q.check = n.StillGo() != nil, replylink.TagOf(id, replylink.StillGo, int64(n.Lands), n.Airport).Check
+			}
+			if asks && q.open == nil {
+				q.open, q.summary = n, n.Summary()
+			}
 		}
 	}
-	p.known[reference] = all
 	return all, err
 }
 
@@ -86,7 +110,11 @@ func (q *question) isChange(check string) bool {
 }
 
 // choose returns the question that a check belongs to. For an unknown check it prefers one that is still open.
-func choose(all []*question, check string) *question {
+func choose(all []*question, s subject) *question {
+	check, last := s.tag.Check, all[len(all)-1]
+	if last.newTime && (s.is(replylink.StillGo) || check != "" && check == last.check) {
+		return last
+	}
 	if i := slices.IndexFunc(all, func(q *question) bool { return q.isChange(check) }); i >= 0 {
 		return all[i]
 	}
@@ -100,7 +128,17 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 	now := marketplace.InstantOf(v.Now())
 	if offer, err := v.OfferOfPairing(id); err == nil {
 		if pairing, ok := offer.PairingByID(id); ok {
-			return []*question{ofPairing(offer, pairing, now)}, nil
+			q := ofPairing(offer, pairing, now)
+			for _, later := range offer.Pairings {
+				if q.closed == closedExpired && later.AskedAt > pairing.AskedAt && later.Facts.Arrival == pairing.Facts.Arrival {
+					q.repeatedBy(ofPairing(offer, later, now))
+				}
+			}
+			moved := &question{about: id, person: q.person, summary: q.summary, newTime: true, closed: closedMoved}
+			if pairing.Retimed != nil && pairing.StateAt(now) == marketplace.PairingAccepted {
+				moved.recorded = saysYes
+			}
+			return []*question{q, moved}, nil
 		}
 	}
 	room, err := v.RoomOfBooking(id)
@@ -115,6 +153,12 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 	}
 	all := []*question{ofBooking(b, now)}
 	all[0].person = cmp.Or(room.Facts.Host, room.Owner)
+	for _, later := range room.Bookings {
+		if all[0].closed == closedExpired && later.RequestedAt > b.RequestedAt && slices.Equal(later.Facts.People, b.Facts.People) &&
+			later.Facts.Dates.Overlaps(b.Dates) {
+			all[0].repeatedBy(ofBooking(later, now))
+		}
+	}
 	for i := range b.Changes {
 		if b.Changes[i].Facts.Side == marketplace.SideGuest {
 			all = append(all, ofChange(b.ID, &b.Changes[i], now))
@@ -122,6 +166,9 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 	}
 	return all, nil
 }
+
+// repeatedBy gives an expired request the answer of the one that replaced it.
+func (q *question) repeatedBy(later *question) { q.expired, q.recorded = false, later.recorded }
 
 func ofBooking(b *marketplace.Booking, now marketplace.Instant) *question {
 	q := &question{about: b.ID, booking: true, summary: "Request: a room, " + b.Dates.String() + ".", closed: closedWithdrawn}
@@ -131,7 +178,7 @@ func ofBooking(b *marketplace.Booking, now marketplace.Instant) *question {
 	case !b.AcceptedAt.IsZero() || !b.Consent.IsZero():
 		q.recorded = saysYes
 	case state == marketplace.StateExpired:
-		q.closed = closedExpired
+		q.closed, q.expired = closedExpired, true
 	case state == marketplace.StateRequested:
 		q.closed = closedElsewhere
 	}
@@ -159,7 +206,7 @@ func ofPairing(o *marketplace.Offer, p *marketplace.Pairing, now marketplace.Ins
 	case state == marketplace.PairingDeclined:
 		q.recorded = saysNo
 	case state == marketplace.PairingExpired:
-		q.closed = closedExpired
+		q.closed, q.expired = closedExpired, true
 	case state == marketplace.PairingAsked && p.ConsentAt.IsZero() && p.Claim.IsZero():
 		q.closed = closedElsewhere
 	case state != marketplace.PairingWithdrawn || !p.CalledOff.IsZero():

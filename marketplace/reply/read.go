@@ -8,6 +8,7 @@ package reply
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -15,21 +16,16 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/mailfile"
+	"settle.example/settle/marketplace/signup"
 )
 
-// Bounds on what is read.
-const (
-	maxFileBytes = 25 << 20
-	maxTextBytes = 256 << 10 // of one message
-	maxMessages  = 2000
-)
+const maxMessages = 2000
 
 // Message is one email, or as much of it as a row shows.
 type Message struct {
@@ -40,8 +36,11 @@ type Message struct {
 	sent      time.Time // zero if it is not known
 	automatic bool
 	bounced   bool
-	partial   bool // some of its text could not be read
-	unseen    bool // the row does not include the text
+	failed    string // a bounce's recipients
+	attached  bool   // to another email
+	unsorted  bool   // it is pasted text that may be several emails
+	partial   bool   // some of its text could not be read
+	unseen    bool   // the row does not include the text
 }
 
 // Sender returns the name and address, as far as they are known.
@@ -79,7 +78,7 @@ func (m *Mail) AddFile(path string) {
 		}
 	}
 	if !found {
-		m.refuse(filepath.Base(path), "does not contain any saved emails. Save them as .eml files.")
+		m.refuse(filepath.Base(path), "does not contain any saved emails. Save them as .eml or .msg files.")
 	}
 }
 
@@ -97,7 +96,7 @@ func (m *Mail) addFile(path string) {
 
 // Add reads a saved message, a CSV export or copied rows. The content shows which it is.
 func (m *Mail) Add(name string, r io.Reader) {
-	data, err := io.ReadAll(io.LimitReader(r, maxFileBytes+1))
+	data, err := io.ReadAll(io.LimitReader(r, mailfile.MaxBytes+1))
 	if err != nil {
 		m.refuse(name, cannotOpen)
 		return
@@ -128,12 +127,11 @@ var (
 
 func (m *Mail) parse(name string, data []byte) (found []Message, problems []string, err error) {
 	switch {
-	case len(data) > maxFileBytes:
+	case len(data) > mailfile.MaxBytes:
 		return nil, nil, refusal("is larger than 25 MB. Export fewer emails, or copy the email’s row from your inbox instead.")
-	case bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0")):
-		return nil, nil, refusal("is an Outlook .msg file or another Office file, which Settle cannot read. " +
-			"In classic Outlook, select the emails in your inbox, copy them and paste them into Settle. " +
-			"In new Outlook or on the web, save each email as an .eml file.")
+	case mailfile.IsOutlook(data):
+		found, err = readSaved(name, data)
+		return found, nil, err
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
 		return nil, nil, refusal("is a workbook or zip file. Save the workbook as CSV, or extract the emails from the zip file.")
 	case mboxLine.Match(data):
@@ -145,12 +143,71 @@ func (m *Mail) parse(name string, data []byte) (found []Message, problems []stri
 	if data = bytes.TrimLeft(data, "\r\n"); len(bytes.TrimSpace(data)) == 0 {
 		return nil, nil, refusal("is empty. Save or copy the emails again.")
 	}
+	if bytes.HasPrefix(data, []byte("From:")) && len(data) < maxPasted {
+		text := mailfile.UTF8(data)
+		if at := copiedHeader.FindStringIndex(text); at != nil && at[0] == 0 {
+			return readPasted(name, text), nil, nil
+		}
+	}
 	first, _, _ := bytes.Cut(data, []byte("\n"))
 	if headerLine.Match(data) && !bytes.Contains(first, []byte(": (")) && fromHeader.Match(data) || strings.EqualFold(filepath.Ext(name), ".eml") {
-		message, err := readEmail(name, data)
-		return []Message{message}, nil, err
+		found, err = readSaved(name, data)
+		return found, nil, err
 	}
-	return readRows(name, asUTF8(data), m.Columns)
+	text := mailfile.UTF8(data)
+	if found, problems, err = readRows(name, text, m.Columns); err != nil && len(text) <= mailfile.MaxText && signup.IsEmail(text) {
+		return []Message{{Source: name, Body: text}}, nil, nil
+	}
+	return found, problems, err
+}
+
+// readSaved reads a saved email and those that are attached to it.
+func readSaved(name string, data []byte) (found []Message, _ error) {
+	emails, err := mailfile.Read(data)
+	if err != nil {
+		return nil, refusal(err.Error())
+	}
+	for i, e := range emails {
+		found = append(found, Message{
+			Source: name, Name: e.Name, Address: e.Address, Subject: e.Subject, Body: e.Body,
+			sent: e.Sent, automatic: e.Automatic, bounced: e.Bounced, failed: e.Failed, partial: e.Partial, attached: i > 0,
+		})
+		if i > 0 {
+			found[i].Source = fmt.Sprintf("%s, attachment %d", name, i)
+		}
+	}
+	return found, nil
+}
+
+const maxPasted = 4 << 20
+
+// copiedHeader is how Outlook starts an email that it copies, saves as text or quotes.
+var copiedHeader = regexp.MustCompile(`(?m)^From:(.*)\nSent:(.*)\n(?:\w+:.*\n){0,3}?Subject:(.*)`)
+
+// readPasted reads emails that follow each other. A reply keeps the emails that it quotes.
+func readPasted(name, text string) (found []Message) {
+	var starts [][]int
+	var last subject
+	for _, at := range copiedHeader.FindAllStringSubmatchIndex(text, -1) {
+		s := readSubject(text[at[6]:at[7]])
+		if quoted := last.replied && s.tag == last.tag && (s.tag.Reference != "" || !s.replied && s.words == last.words); !quoted {
+			starts, last = append(starts, at), s
+		}
+	}
+	for i, at := range starts {
+		m := Message{Source: name, Subject: strings.TrimSpace(text[at[6]:at[7]]), Body: text[at[1]:]}
+		if i+1 < len(starts) {
+			m.Body = text[at[1]:starts[i+1][0]]
+		}
+		if i > 0 {
+			m.Source = fmt.Sprintf("%s, email %d", name, i+1)
+		}
+		m.Name, m.Address = mailfile.SplitSender(text[at[2]:at[3]])
+		m.sent, _ = time.ParseInLocation("2 January 2006 15:04", strings.TrimSpace(text[at[4]:at[5]]), marketplace.London)
+		m.Body, m.partial = m.Body[:min(len(m.Body), mailfile.MaxText)], len(m.Body) > mailfile.MaxText
+		found = append(found, m)
+	}
+	return found
 }
 
 // withoutMark removes a byte-order mark, and converts from UTF-16.
@@ -162,14 +219,6 @@ func withoutMark(data []byte) (_ []byte, err error) {
 		err = errors.New("not text")
 	}
 	return bytes.TrimPrefix(data, []byte("\xef\xbb\xbf")), err
-}
-
-// asUTF8 treats text that is not UTF-8 as Windows-1252, and makes its line ends alike.
-func asUTF8(data []byte) string {
-	if !utf8.Valid(data) {
-		data, _ = charmap.Windows1252.NewDecoder().Bytes(data) // every byte has a character
-	}
-	return strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(string(data))
 }
 
 // withoutRepeats lists a file or a pasted row once, however often it was added.

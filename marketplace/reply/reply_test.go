@@ -15,7 +15,7 @@ const (
 	asked   = "RE: Can you host a guest? TAG"
 	accepts = "Accepts."
 	unclear = "For you to decide. This is not a plain yes or no."
-	quoted  = "Reply with “yes” or “no”.\nReference: REF"
+	quoted  = "Reply with “yes” or “no”, and a recruitment lead will record your answer.\nReference: REF"
 )
 
 func starts(t *testing.T, plan *reply.Plan, want string, about ...any) {
@@ -29,9 +29,9 @@ func TestOnlyAPlainAnswerCounts(t *testing.T) {
 	for want, bodies := range map[string][]string{
 		accepts: {
 			"yes", "YES!", "Yes please.", "Hi Bea,\n\nYes, I can.\n\nThanks,\nNora", "Dear Bea, yes",
-			"Yes\n\nSent from my iPhone\n\n> On 4 Jan 2027, at 09:00, Settle <s@example.org> wrote:\n>\n> no",
-			"Yes\n\nOn Mon, 4 Jan 2027 at 09:00, Settle <\ns@example.org> wrote:\n\n> " + "No",
-			"On 4 Jan 2027, at 09:00, Settle wrote:\n> Can you?\n\nYes",
+			"Yes\n\nSent from my iPhone\n\n> On 4 Jan 2027, at 09:00, Settle <s@example.org> wrote:\n>\n> Reference: REF",
+			"Yes\n\nOn Mon, 4 Jan 2027 at 09:00, Settle <\ns@example.org> wrote:\n\n> Reference: REF",
+			"On 4 Jan 2027, at 09:00, Settle wrote:\n> Reference: REF\n\nYes",
 			"Yes\n\nGet Outlook for iOS<https://aka.ms/o0ukef>\n________________\nFrom: Settle <s@example.org>\nSent: Monday\n\n" + quoted,
 			"Yes\n-----Original Message-----\nFrom: Settle\n" + quoted,
 			"This message originated from outside of NHSmail. Please do not click links or open\nattachments unless you know it is safe.\n\nYes",
@@ -45,8 +45,9 @@ func TestOnlyAPlainAnswerCounts(t *testing.T) {
 			"Yes\nNora\nFemale preferred", "Hi Sorry\nyes",
 			"Yes\n\nOn 4 Jan 2027, at 09:00, Settle wrote:\n> Dates\nI cannot do these dates", "Yes\nSent from my iPhone\nif I am back",
 			"I am out of the office until Monday. Yes, really.", "Yes from 3 March",
+			"> yes", "Thanks\n\nFrom: Settle\nSent: Monday\n\nyes", "On 4 Jan, Settle wrote:\nyes", "Yes\n> No",
 		},
-		"For you to decide. Settle could not find a yes or no.": {"", "> yes", "Thanks\n\nFrom: Settle\nSent: Monday\n\nyes", "On 4 Jan, Settle wrote:\nyes"},
+		"For you to decide. Settle could not find a yes or no.": {"", "Thanks"},
 	} {
 		for _, body := range bodies {
 			starts(t, o.preview(o.email(asked, body)), want, body)
@@ -86,7 +87,7 @@ func TestSubjectsSendersAndFormats(t *testing.T) {
 		},
 		"encoded": {o.email(asked, "WWVz", "Content-Type: text/plain; charset=windows-1252", "Content-Transfer-Encoding: base64"), accepts},
 		"only HTML": {
-			o.email(asked, "<style>p{}</style><p>Yes&nbsp;</p><blockquote><p>No</p></blockquote>", "Content-Type: text/html"), accepts,
+			o.email(asked, "<style>p{}</style><p>Yes&nbsp;</p><blockquote><p>Reference: REF</p></blockquote>", "Content-Type: text/html"), accepts,
 		},
 		"two parts":      {mixed("--b\r\n\r\nThanks\r\n--b\r\nContent-Type: text/html\r\n\r\n<p>Thanks</p>\r\n--b--\r\n"), accepts},
 		"cut short":      {mixed("--b\r\n\r\nThanks"), "file1 is damaged"},
@@ -102,7 +103,7 @@ func TestSubjectsSendersAndFormats(t *testing.T) {
 		"a damaged row": {
 			o.fill("From,Subject,Body\nAnn,Hello,\"open\nNora Field,Accept TAG,\n"), accepts + "\nfile1, line 2 is missing a closing",
 		},
-		"an Outlook file": {"\xd0\xcf\x11\xe0\x00", "file1 is an Outlook .msg file"},
+		"an Outlook file": {"\xd0\xcf\x11\xe0\x00", "file1 is a damaged"},
 		"too large":       {strings.Repeat("x", 25<<20+1), "file1 is larger than 25 MB"},
 		"empty":           {"\r\n", "file1 is empty"},
 	} {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/written"
 )
@@ -48,7 +49,7 @@ func readRows(name, text string, chosen map[string]string) ([]Message, []string,
 	found := readCopied(name, lines)
 	if len(found) == 0 {
 		return nil, nil, refusal("does not contain any replies that Settle can read. " +
-			"Use saved emails (.eml), or rows with “From” and “Subject” headings.")
+			"Use saved emails (.eml or .msg), or rows with “From” and “Subject” headings.")
 	}
 	return found, nil, nil
 }
@@ -130,25 +131,13 @@ func (t table) message(source string, cells []string) Message {
 		return ""
 	}
 	m := Message{Source: source, Subject: cell("subject"), Body: cell("body"), unseen: !t.has("body")}
-	m.Name, m.Address = splitSender(cell("from"))
-	_, address := splitSender(cell("address")) // Exchange gives colleagues a directory name here instead
+	m.Name, m.Address = mailfile.SplitSender(cell("from"))
+	_, address := mailfile.SplitSender(cell("address")) // Exchange gives colleagues a directory name here instead
 	m.Address = cmp.Or(address, m.Address)
 	tooShort := t.has("body") && len(cells) <= t.columns["body"]
-	m.partial = tooShort || len(m.Body) > maxTextBytes || strings.TrimSpace(strings.Join(cells[min(len(cells), t.width):], "")) != ""
-	m.Body = strings.ToValidUTF8(m.Body[:min(len(m.Body), maxTextBytes)], "")
+	m.partial = tooShort || len(m.Body) > mailfile.MaxText || strings.TrimSpace(strings.Join(cells[min(len(cells), t.width):], "")) != ""
+	m.Body = strings.ToValidUTF8(m.Body[:min(len(m.Body), mailfile.MaxText)], "")
 	return m
-}
-
-var anAddress = regexp.MustCompile(`(?:mailto:)?([^\s<>\[\]()",;:]+@[^\s<>\[\]()",;]+)`)
-
-// splitSender reads "Nora Field <nora@example.org>", or either part alone. The last address is the real one.
-func splitSender(text string) (name, address string) {
-	if all := anAddress.FindAllStringSubmatchIndex(text, -1); all != nil {
-		at := all[len(all)-1]
-		text, address = text[:at[0]], strings.Trim(text[at[2]:at[3]], "'")
-		text = strings.TrimRight(text, " <[(")
-	}
-	return strings.Trim(strings.TrimSpace(text), `"'`), address
 }
 
 // dateOrSize matches the cells that an inbox shows beside each email.
@@ -175,8 +164,11 @@ func readCopied(name string, lines []string) (found []Message) {
 			}
 			m := Message{Source: fmt.Sprintf("%s, line %d", name, i+1), Subject: strings.TrimSpace(cell)}
 			if last := len(since) - 1; last >= 0 {
-				m.Name, m.Address = splitSender(since[last])
+				m.Name, m.Address = mailfile.SplitSender(since[last])
 				since = since[:last]
+			}
+			if len(found) == 0 && len(since) > 0 { // rows without a reference, which cannot be told apart
+				found = append(found, Message{Source: name + ", line 1", unsorted: true})
 			}
 			if finish(since); len(found) > maxMessages {
 				return found

@@ -16,30 +16,32 @@ type subject struct {
 	action string // the folded words before the tag, unless the email is a reply or was forwarded
 
 	forwarded, automatic, bounced bool
+	replied                       bool // or forwarded
 	edited                        bool // there are words after the tag
 }
 
 var (
 	subjectPrefix = regexp.MustCompile(`(?i)^\s*(?:(re|aw|fwd?|ext|external)\s*:|[\[*]+\s*(?:ext|external)(?: email| sender)?\s*[\]*]+:?)`)
-	autoSubject   = regexp.MustCompile(`(?i)auto(matic|mated)?[ -]?(reply|response)|out of (the )?office|\booo\b|^\W*(auto|read|not read|delivered):`)
+	autoSubject   = regexp.MustCompile(`(?i)auto(matic|mated)?[ -]?(reply|response)|^\W*(out of (the )?office|ooo)\s*(:|re:|$)|` +
+		`^\W*(auto|read|not read|delivered):`)
 	bounceSubject = regexp.MustCompile(`(?i)^\W*(undeliver|delivery status notification|mail delivery fail)`)
 )
 
 func readSubject(line string) (s subject) {
-	replied := false
 	for {
 		prefix := subjectPrefix.FindStringSubmatch(line)
 		if prefix == nil {
 			break
 		}
 		kind := strings.ToLower(prefix[1])
-		replied, s.forwarded = replied || kind == "re" || kind == "aw", s.forwarded || strings.HasPrefix(kind, "fw")
+		s.forwarded = s.forwarded || strings.HasPrefix(kind, "fw")
+		s.replied = s.replied || s.forwarded || kind == "re" || kind == "aw"
 		line = line[len(prefix[0]):]
 	}
 	before, tag, after, _ := replylink.Cut(line)
-	s.tag, s.automatic, s.bounced = tag, autoSubject.MatchString(line), bounceSubject.MatchString(line)
+	s.tag, s.automatic, s.bounced = tag, !s.replied && autoSubject.MatchString(line), bounceSubject.MatchString(line)
 	s.edited = strings.TrimSpace(subjectPrefix.ReplaceAllString(after, "")) != ""
-	if s.words = written.Fold(before); !replied && !s.forwarded && !strings.Contains(before, "?") {
+	if s.words = written.Fold(before); !s.replied && !strings.Contains(before, "?") {
 		s.action = s.words
 	}
 	return s

@@ -27,10 +27,6 @@ func spaced(pattern string) *regexp.Regexp {
 }
 
 var (
-	// earlierEmail starts a quotation that has no marks and runs to the end, as in Outlook.
-	earlierEmail = spaced(`^[\t\x20]*(-+\s*(original|forwarded) message\s*-+|\*?from:.*\n\s*(.*\n\s*)?\*?(sent|date):)`)
-	// attribution introduces a quotation in Gmail and Apple Mail. Gmail may wrap it.
-	attribution = spaced(`^[\t\x20]*on\x20.*\d.*(\n.*)?\bwrote:[\t\x20]*$`)
 	// banner is what a mail system adds above an email from outside.
 	banner = spaced(`((caution|warning|external)\W{1,3})?this (message|e-?mail) (originated|came|was sent) from outside (of )?` +
 		`(nhsmail|nhs\.net( connect)?|[^.]{1,60})\.( (please )?do not (click|open)[^.]{1,150}\.)?|` +
@@ -40,34 +36,31 @@ var (
 	appFooter  = spaced(`^\s*(sent from my \w+( \w+)?( (smart)?phone)?|(get|sent from) (outlook|mail|yahoo mail|gmail) for \w+)\.?\s*(<\S+>)?\s*$`)
 )
 
-// ownLines returns the lines that the sender wrote, without quotations, signature or additions by mail systems.
-func (m *Message) ownLines() (lines []string) {
-	text := strings.ReplaceAll(m.Body, "\u00a0", " ")
-	if at := earlierEmail.FindStringIndex(text); at != nil {
-		text = text[:at[0]]
-	}
-	if at := attribution.FindStringIndex(text); at != nil {
-		quoted := text[at[1]:]
-		if text = text[:at[0]]; strings.HasPrefix(strings.TrimSpace(quoted), ">") { // they may have written below it
-			text += quoted
+var (
+	aboutEmail = regexp.MustCompile(`(?i)mail|message|recipient`)
+	aboutMe    = regexp.MustCompile(`\bI\b|(?i:\b(me|my)\b)`)
+)
+
+// typed returns the lines that a person may have typed, without those that mail systems add.
+func typed(lines []string) (kept []string) {
+	lines = strings.Split(banner.ReplaceAllString(strings.Join(lines, "\n"), ""), "\n")
+	legal := false
+	for i := 0; i < len(lines); i++ {
+		line := strings.TrimSpace(lines[i])
+		if strings.Trim(line, "_-*=") == "" || appFooter.MatchString(line) {
+			continue
 		}
-	}
-	var unquoted []string
-	for line := range strings.SplitSeq(text, "\n") {
-		if !strings.HasPrefix(strings.TrimSpace(line), ">") && !appFooter.MatchString(line) {
-			unquoted = append(unquoted, line)
+		if legal = legal || disclaimer.MatchString(line); legal {
+			for end := min(i+20, len(lines)-1); i < end && lines[i+1] != "" && !strings.HasSuffix(line, "."); i++ {
+				line += " " + lines[i+1]
+			}
+			if aboutEmail.MatchString(line) && !aboutMe.MatchString(line) && !postscript.MatchString(line) && !hasDate(line) {
+				continue
+			}
 		}
+		kept = append(kept, line)
 	}
-	text = banner.ReplaceAllString(strings.Join(unquoted, "\n"), "")
-	if at := disclaimer.FindStringIndex(text); at != nil {
-		text = text[:at[0]]
-	}
-	for line := range strings.SplitSeq(text, "\n") {
-		if line = strings.TrimSpace(line); strings.Trim(line, "_-*=\u200b\ufeff") != "" {
-			lines = append(lines, line)
-		}
-	}
-	return lines
+	return kept
 }
 
 // meaning is what the sender's own words amount to.
@@ -107,28 +100,66 @@ var hedges = strings.Fields(`yes no not but if unless only until till except how
 
 var (
 	greeting = regexp.MustCompile(`^(?i:hi|hello|dear|good (morning|afternoon|evening))( (\p{Lu}[\p{L}'’-]*|all|team|there)){1,2}([,.!]|$)`)
-	contact  = regexp.MustCompile(`\S+@\S+|\S*(https?:|www\.|\[cid:)\S+|(?i)\(?\b(she/her|he/him|they/them)\b\)?`)
 )
 
-// says classifies the sender's own words. names are those that they might sign with.
-func (m *Message) says(names ...string) (answer meaning) {
-	name, signed := strings.Fields(written.Fold(strings.Join(names, " "))), false
-	for i, line := range m.ownLines() {
+// reading is what some lines amount to.
+type reading struct {
+	answer   meaning  // of the lines that are clear
+	doubtful []string // the others
+	message  bool     // some of those do not look like part of a signature
+}
+
+func (r reading) says() meaning {
+	if len(r.doubtful) > 0 || r.message {
+		return saysMore
+	}
+	return r.answer
+}
+
+// read classifies lines. names are those that the writer might sign with.
+//
+// A signature starts with a name. Between a full name and a job title or contact detail, any caption is part of it.
+func read(lines []string, names ...string) (r reading) {
+	name := strings.Fields(written.Fold(strings.Join(names, " ")))
+	var signed, inFull, inSignature bool
+	var captions []string
+	doubt := func(lines ...string) {
+		for _, line := range lines {
+			r.doubtful = append(r.doubtful, line)
+			r.message = r.message || !inSignature || postscript.MatchString(line) || hasDate(line)
+		}
+	}
+	for i, whole := range typed(lines) {
+		line := whole
 		if hello := greeting.FindString(line); i == 0 && !hasHedge(hello) {
 			line = line[len(hello):]
 		}
-		found, named := readLine(line, name)
-		switch {
-		case signed && found != saysNothing && isSignature(line):
-		case found == saysMore, found != saysNothing && answer != saysNothing && found != answer:
-			return saysMore
-		case found != saysNothing:
-			answer = found
+		switch found, named := readLine(line, name); {
+		case isNameplate(line, name):
+			inSignature = false
+			doubt(captions...)
+			signed, inFull, inSignature, captions = true, true, isSignature(line), nil
+		case found == saysNothing:
+			signed = signed || named
+		case found != saysMore && (r.answer == saysNothing || found == r.answer):
+			r.answer, signed = found, signed || named
+		case found != saysMore:
+			r.doubtful, r.message = append(r.doubtful, whole), true
+		case signed && isSignature(line):
+			inSignature, captions = true, nil
+		case inFull && isCaption(line, 0):
+			captions = append(captions, whole)
+		default:
+			inSignature = inSignature || inFull && workDetail.MatchString(line) && line == titleCase.FindString(line)
+			doubt(whole)
 		}
-		signed = signed || named
 	}
-	return answer
+	doubt(captions...)
+	return r
 }
+
+// titleCase matches a job title such as "Night Sister", which has a word that a condition could have.
+var titleCase = regexp.MustCompile(`(\P{Ll}\S*( |$))+`)
 
 // readLine classifies one line, and reports whether it has part of the name.
 func readLine(line string, name []string) (answer meaning, named bool) {
@@ -165,37 +196,17 @@ func hasHedge(text string) bool {
 	return strings.Contains(text, "?") || slices.ContainsFunc(words, func(w string) bool { return slices.Contains(hedges, w) })
 }
 
-// workDetail matches a phone number, a postcode, or a word that job titles and workplaces have.
-var workDetail = regexp.MustCompile(`(?i)\d{3} ?\d{3}|\b[a-z]{1,2}\d[a-z\d]? \d[a-z]{2}\b|\b(nhs|trust|hospital|ward|unit|department|team|` +
-	`services?|centre|road|street|ext|extension|bleep|nurse|sister|matron|midwife|doctor|consultant|registrar|manager|lead|director|officer|` +
-	`assistant|administrator|secretary|coordinator|practitioner|porter|chaplain|\w+(ist|ician|grapher))\b`)
-
-// isSignature reports whether a line below the sender's name reads like a job title, an address or a phone number.
-func isSignature(line string) bool {
-	if !contact.MatchString(line) && !workDetail.MatchString(line) {
-		return false
-	}
-	line = contact.ReplaceAllString(line, "")
-	lower := 0
-	for word := range strings.FieldsSeq(line) {
-		if unicode.IsLower([]rune(word)[0]) && !slices.Contains([]string{"of", "and", "for", "the"}, word) {
-			lower++
-		}
-	}
-	return lower <= 1 && !hasHedge(line)
-}
-
 var organisation = regexp.MustCompile(`\([^()]*\)`)
 
 // sameName accepts "FIELD, Nora (ROYAL SURREY NHS FOUNDATION TRUST)" for Nora Field, but no initial or nickname.
 func sameName(shown, recorded string) bool {
-	words := func(name string) []string {
-		all := slices.DeleteFunc(strings.Fields(written.Fold(organisation.ReplaceAllString(name, " "))), func(w string) bool {
-			return slices.Contains([]string{"dr", "mr", "mrs", "ms", "miss", "prof"}, w)
-		})
-		slices.Sort(all)
-		return all
-	}
-	want := words(recorded)
-	return len(want) > 0 && slices.Equal(words(shown), want)
+	return nameKey(recorded) != "" && nameKey(shown) == nameKey(recorded)
+}
+
+var titles = []string{"dr", "mr", "mrs", "ms", "miss", "prof"}
+
+func nameKey(name string) string {
+	words := strings.Fields(written.Fold(organisation.ReplaceAllString(name, " ")))
+	slices.Sort(words)
+	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return slices.Contains(titles, w) }), " ")
 }

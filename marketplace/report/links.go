@@ -4,6 +4,8 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
+
+	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // run is a part of a paragraph, and where it leads if it is a link.
@@ -46,7 +48,7 @@ func linkTo(text string) string {
 	switch host, _, _ := strings.Cut(lower, "/"); {
 	case host == "http:" || host == "https:":
 	case strings.Contains(host, "@"):
-		return "mailto:" + strings.ReplaceAll(text, "%", "%25")
+		return mailto.Link(text, "", "")
 	case host == "gov.uk" || host == "nhs.uk":
 		text = "https://www." + host + text[len(host):]
 	default:

@@ -13,6 +13,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -153,11 +154,8 @@ func day(d marketplace.Date) string {
 
 // Link returns a mailto link (RFC 6068).
 func (e Email) Link() *url.URL {
-	escape := func(text string) string { return strings.ReplaceAll(url.QueryEscape(text), "+", "%20") }
-	return &url.URL{
-		Scheme: "mailto", Opaque: strings.Replace(escape(e.To), "%40", "@", 1),
-		RawQuery: "subject=" + escape(e.Subject) + "&body=" + escape(strings.ReplaceAll(e.Body, "\n", "\r\n")),
-	}
+	link, _ := url.Parse(mailto.Link(e.To, e.Subject, e.Body)) // every part is escaped
+	return link
 }
 
 // IsHelpQuestion reports whether a heading is the question whose answer says what someone offers.

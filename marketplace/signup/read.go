@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/mailfile"
 )
 
 // Limits on what is read.
@@ -60,15 +61,27 @@ func unquoted(text string) string {
 	return quoteMarks.ReplaceAllString(addedLink.ReplaceAllString(text, ""), "$1")
 }
 
+var mimeHeader = regexp.MustCompile(`(?i)^([\w.-]+:.*\n([ \t].*\n)*)*(mime-version|content-type):`)
+
+// messageText returns the text of a saved email. Any other text is returned as it is.
+func messageText(text string) string {
+	if mimeHeader.MatchString(text[:min(len(text), mailfile.MaxText)]) {
+		if body, err := mailfile.Text([]byte(text)); err == nil {
+			return body
+		}
+	}
+	return text
+}
+
 // IsEmail reports whether a text is one or more offer emails, or part of one, rather than a table.
 func IsEmail(text string) bool {
 	const lookAt = 256 << 10 // a large spreadsheet must not wait for this
+	text = messageText(text)
 	text = text[:min(len(text), lookAt)]
-	if lower := strings.ToLower(text); !strings.Contains(lower, "settle") && !strings.Contains(lower, "name:") &&
-		!strings.Contains(lower, "mime-version:") {
+	if lower := strings.ToLower(text); !strings.Contains(lower, "settle") && !strings.Contains(lower, "name:") {
 		return false
 	}
-	text = unquoted(messageText(text))
+	text = unquoted(text)
 	return marker.MatchString(text) || len(bareQuestion.FindAllString(text, 2)) == 2
 }
 
@@ -93,10 +106,11 @@ type Line struct {
 
 // Read finds the offers in pasted emails, or in a saved .eml file. An offer that appears twice counts once.
 func Read(text string) (a Answers, _ error) {
-	if len(text) > maxText {
+	if text = mailfile.UTF8([]byte(messageText(text))); len(text) > maxText {
 		return a, invalid("This text is too long to read as emails. Paste fewer emails at a time.")
 	}
-	text = unquoted(messageText(text))
+	lines := strings.Split(strings.ReplaceAll(text, "\u2028", "\n"), "\n")
+	text = unquoted(text)
 	markers, seen := marker.FindAllStringSubmatchIndex(text, -1), map[string]bool{}
 	line, counted := 1, 0
 	for i := 0; i < len(markers); i += 2 {
@@ -120,8 +134,31 @@ func Read(text string) (a Answers, _ error) {
 	if len(a.Rows) == 0 {
 		return a, invalid("Settle cannot find an offer in this text. Copy the whole email, including the lines “%s” and “%s”.", firstLine, lastLine)
 	}
+	err := a.dropCorrected(lines)
 	a.dropUnanswered()
-	return a, nil
+	return a, err
+}
+
+// dropCorrected deals with an offer that was edited by hand, and so has the time of the original. The original is the
+// one that is quoted more deeply.
+func (a *Answers) dropCorrected(lines []string) error {
+	depth := func(r Row) int { return strings.Count(quoteMarks.FindString(lines[r.Line-1]), ">") }
+	var kept []Row
+	index := map[[2]string]int{}
+	for _, r := range a.Rows {
+		key := [2]string{r.Cells[slices.Index(questions, askEmail)], r.Cells[slices.Index(questions, askSubmitted)]}
+		switch i, seen := index[key]; {
+		case !seen || key[0] == "":
+			index[key], kept = len(kept), append(kept, r)
+		case depth(r) < depth(kept[i]):
+			kept[i] = r
+		case depth(r) == depth(kept[i]):
+			return invalid("The offers on lines %d and %d have the same email address and time, but different answers. "+
+				"Copy only the correct offer and paste it.", kept[i].Line, r.Line)
+		}
+	}
+	a.Rows = kept
+	return nil
 }
 
 // readOffer reads the text between an offer's first and last lines.

@@ -188,3 +188,15 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestACorrectionBeatsTheOfferThatItQuotes(t *testing.T) {
+	corrected := strings.Replace(body, "95.50", "80.00", 1)
+	for _, text := range []string{corrected + quoted(body), quoted(body) + "\n" + corrected} {
+		got, err := signup.Read(text)
+		expect.NoError(t, err)
+		expect.Len(t, got.Rows, 1)
+		expect.Contains(t, fmt.Sprint(got.Rows), "80.00")
+	}
+	_, err := signup.Read(corrected + body)
+	expect.Contains(t, fmt.Sprint(err), "different answers")
+}

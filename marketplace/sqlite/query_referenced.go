@@ -1,11 +1,13 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -23,4 +25,25 @@ func (s *Store) Referenced(ctx context.Context, reference string) (all []marketp
 		return err
 	})
 	return all, err
+}
+
+// Requests returns the notices of each booking or pairing, followed by the request that began it. It reads what they
+// have in common only once.
+func (s *Store) Requests(ctx context.Context, ids []marketplace.ID) (map[marketplace.ID][]notice.Notice, error) {
+	all := map[marketplace.ID][]notice.Notice{}
+	return all, s.askAbout(ctx, visibility.Stays, func(a *asking) error {
+		src, orgs := a.taskSource(ctx), a.affairs().Orgs
+		for _, id := range ids {
+			rows, err := a.agreements(ctx, orgs, id)
+			if src.keep(err); err != nil || len(rows) != 1 {
+				continue
+			}
+			notices, err := a.noticesForUser(ctx, rows)
+			request := rows[0].Request()
+			src.keep(cmp.Or(err, request.Describe(src.View()), a.fillEmailTerms(ctx, request.Agreement)))
+			request.Guest, request.Needs = src.GuestName(id, request.Arrival), src.BookingRow(id).Needs
+			rows[0].Details, all[id] = request.Details, append(notices, request)
+		}
+		return src.err
+	})
 }

@@ -22,6 +22,7 @@ var messageAdvice = map[marketplace.MessageTopic]string{
 	marketplace.MessageFlight: "Settle does not change their flight for you. Check that their record has the new details.",
 	marketplace.MessageTalk:   "Phone them to find out how you can help.",
 	marketplace.MessageCall:   "Their phone number is on their page, if you have one.",
+	marketplace.MessageOther:  "Read the whole email in your mailbox.",
 }
 
 // findArrivalEmails finds what arrivals have sent from the links in their packs.

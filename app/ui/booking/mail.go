@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 )
 
 // mail shows a prepared request for the lead to send.
@@ -17,7 +17,8 @@ func (s *screen) mail() {
 	if !s.b.pay.Booking.IsZero() {
 		letter.Pays = strings.Join(s.b.pay.ForReader(true), " ")
 	}
-	standing.WriteEmail(s.desk, "Email the host", marketplace.MailtoRequest(letter), letter.Text())
+	link, text := notice.MailToHost(s.b.notices, letter, s.now())
+	standing.WriteEmail(s.desk, "Email the host", link, text)
 }
 
 // noticesCard shows leads what the host has been told.

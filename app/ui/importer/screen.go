@@ -64,7 +64,7 @@ var (
 	_ ui.Leaver  = (*screen)(nil)
 )
 
-// New makes the page for a route. Its route parameters are what (see kinds), org, from=clipboard, and file, a path.
+// New makes the page for a route. Its route parameters are what (see kinds), org, from=clipboard, text, and file, a path.
 func New(desk ui.Desk, store Store, r ui.Route) ui.Screen {
 	return &screen{desk: desk, store: store, route: r, kind: kindOf(r)}
 }
@@ -76,6 +76,8 @@ func (s *screen) Content() fyne.CanvasObject {
 	switch {
 	case s.route.Get("from") == "clipboard":
 		s.Pasted(fyne.CurrentApp().Clipboard().Content())
+	case s.route.Get("text") != "":
+		s.Pasted(s.route.Get("text"))
 	case s.route.Get("file") != "":
 		s.file(s.route.Get("file"))
 	default:
@@ -118,7 +120,7 @@ func (s *screen) file(path string) {
 }
 
 func (s *screen) pick() {
-	s.desk.Open("Choose a file", []string{"csv", "xlsx", "txt", "tsv", "eml"}, s.file)
+	s.desk.Open("Choose a file", []string{"csv", "xlsx", "txt", "tsv", "eml", "msg"}, s.file)
 }
 
 // read reads a table and plans its import.

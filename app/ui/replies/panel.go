@@ -32,11 +32,14 @@ type Panel struct {
 	closes int // so that reading which ends later does not open the panel again
 	limit  int
 	dealt  map[rowKey]dealt
+	ticked map[rowKey]bool
+	saver  *xwidget.Button
 }
 
 // New makes a panel. resized is called whenever its size may have changed.
 func New(desk ui.Desk, store reply.Store, resized func()) *Panel {
 	p := &Panel{desk: desk, store: store, resized: resized, box: xwidget.VBox(0), limit: pageRows, dealt: map[rowKey]dealt{}}
+	p.ticked = map[rowKey]bool{}
 	p.box.Hide()
 	return p
 }
@@ -53,6 +56,7 @@ func (p *Panel) Open() {
 func (p *Panel) close() {
 	p.mail, p.plan, p.limit, p.dealt = reply.Mail{}, nil, pageRows, map[rowKey]dealt{}
 	p.busy, p.queued, p.closes = false, nil, p.closes+1
+	clear(p.ticked)
 	p.box.Objects = nil
 	p.box.Hide()
 	p.resized()
@@ -129,7 +133,7 @@ func (p *Panel) save() {
 		for i := range result.Items {
 			if it := &result.Items[i]; it.Outcome == reply.Saved {
 				status := it.Status()
-				if !it.IsArrival { // the tag is about the reply, and a host's booking has still to be confirmed
+				if it.Answer() != "" { // the tag is about the reply, and a host's booking has still to be confirmed
 					status += " by email"
 				}
 				p.dealt[keyOf(it)] = dealt{*it, status}
@@ -141,7 +145,8 @@ func (p *Panel) save() {
 		if n := result.Count(reply.Saved); n > 0 {
 			p.desk.Toast("You have saved "+plural.Count(n, "reply", "replies")+".", nil)
 		}
-		if err == nil && len(p.mail.Messages) == read && result.Count(reply.Ready)+result.Count(reply.ToDecide)+len(result.Problems()) == 0 {
+		left := len(result.Items) - result.Count(reply.Saved) - result.Count(reply.Unchanged) + len(result.Problems())
+		if err == nil && len(p.mail.Messages) == read && left == 0 {
 			p.close() // nothing is left to read, and the requests are underneath
 		} else {
 			p.plan = result
@@ -151,25 +156,44 @@ func (p *Panel) save() {
 	})
 }
 
+// countToSave passes the ticks to the plan, and updates the Save button.
+func (p *Panel) countToSave() {
+	n := 0
+	for i := range p.plan.Items {
+		it := &p.plan.Items[i]
+		if it.Ticked = p.ticked[tickOf(it)] && it.Choice() != ""; it.Ticked || it.Outcome == reply.Ready {
+			n++
+		}
+	}
+	p.saver.SetText("Save " + plural.Count(n, "reply", "replies"))
+	p.saver.Hidden = n == 0
+	p.box.Refresh()
+}
+
 func (p *Panel) show() {
 	paste := xwidget.NewButton(xwidget.Secondary, "Paste replies", func() { p.Pasted(fyne.CurrentApp().Clipboard().Content()) })
 	choose := xwidget.NewButton(xwidget.Secondary, "Choose a file", func() {
-		p.desk.Open("Choose a saved email or CSV export", []string{".eml", ".csv", ".txt"}, p.addFile)
+		p.desk.Open("Choose a saved email or CSV export", []string{".eml", ".msg", ".csv", ".txt"}, p.addFile)
 	})
 	folder := xwidget.NewButton(xwidget.Secondary, "Choose a folder", func() {
 		ui.ChooseFolder(p.desk.Window(), p.desk.Work(), "Choose a folder of saved emails", p.addFile)
 	})
 	actions := []fyne.CanvasObject{paste, choose, folder, xwidget.NewButton(xwidget.Quiet, "Close replies", p.close)}
-	parts := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "Select the replies in your inbox, copy them and paste them here. "+
-		"You can also drag saved emails (.eml) or a CSV export onto this page. You can check them before you save.")}
+	parts := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "Select the replies and offers in your inbox, copy them and paste them here. "+
+		"You can also drag saved emails (.eml or .msg) or a CSV export onto this page. You can check them before you save.")}
 	if p.saving {
 		actions, parts = nil, []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "Saving the replies…")}
 	} else if p.plan != nil {
 		parts = p.preview()
-		if n := p.plan.Count(reply.Ready); n > 0 {
-			save := xwidget.NewButton(xwidget.Primary, "Save "+plural.Count(n, "reply", "replies"), p.save)
-			actions = slices.Insert(actions, 0, fyne.CanvasObject(save))
+		roles := p.desk.Me().Roles
+		if offers := p.plan.Offers(); offers != "" && roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar) {
+			actions = slices.Insert(actions, 0, fyne.CanvasObject(xwidget.NewButton(xwidget.Secondary, "Check offers", func() {
+				p.desk.Go(ui.To(ui.PageImport).Set("what", "people").Set("text", offers))
+			})))
 		}
+		p.saver = xwidget.NewButton(xwidget.Primary, "", p.save)
+		actions = slices.Insert(actions, 0, fyne.CanvasObject(p.saver))
+		p.countToSave()
 	}
 	body := xwidget.VBox(look.Space8, append([]fyne.CanvasObject{xwidget.Flow(look.Space8, actions...)}, parts...)...)
 	p.box.Objects = []fyne.CanvasObject{xwidget.NewTitledCard("Replies by email", body)}
@@ -182,9 +206,9 @@ func Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Replies to emails", Body: "Replies go to your team’s mailbox, which Settle does not read. " +
 			"Copy the replies from your inbox, then select “Import replies”. Settle only saves a clear answer from the " +
-			"person who was asked. It lists any other replies for you to decide. Emails that arrivals send from their packs " +
+			"person who was asked. It lists any other replies for you to decide. Emails that arrivals send " +
 			"become tasks on the Home page."},
-		{Heading: "Outlook .msg files", Body: "Settle cannot read .msg files. In classic Outlook, select the emails and copy " +
-			"them instead. In new Outlook, Outlook on the web or Gmail, save each email as an .eml file."},
+		{Heading: "Saved emails", Body: "Copied rows can hide a condition, so saved emails are safer. In classic Outlook, drag the " +
+			"emails into a folder, then choose that folder. In new Outlook or Gmail, save each email as an .eml file."},
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/reply"
 )
@@ -22,9 +23,15 @@ const pageRows = 20
 type rowKey struct {
 	source, subject string
 	about           marketplace.ID
+	body, reason    string
 }
 
-func keyOf(it *reply.Item) rowKey { return rowKey{it.Source, it.Subject, it.About} }
+func keyOf(it *reply.Item) rowKey { return rowKey{it.Source, it.Subject, it.About, it.Body, ""} }
+
+// tickOf includes the reason, so that a new doubt removes the tick.
+func tickOf(it *reply.Item) rowKey {
+	return rowKey{it.Source, it.Subject, it.About, it.Body, it.Reason}
+}
 
 // dealt is a reply that was saved or decided here. Its row stays as it was, so that a click never lands on somebody else.
 type dealt struct {
@@ -55,7 +62,18 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 		parts = append(parts, xwidget.NewText(xwidget.Body, fmt.Sprintf("Other files or rows that could not be read: %d.", more)))
 	}
 	if p.plan.HidesText() {
-		parts = append(parts, xwidget.NewText(xwidget.Muted, reply.HiddenText))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "", reply.HiddenText))
+	}
+	signed := slices.DeleteFunc(slices.Clone(counted.Items), func(it reply.Item) bool { return !it.SignatureOnly() })
+	if len(signed) > 0 {
+		label := "Tick " + plural.Count(len(signed), "reply", "replies") + " where only the signature is unclear"
+		parts = append(parts, xwidget.Row(0, button(xwidget.Secondary, label, func() {
+			for i := range signed {
+				p.ticked[tickOf(&signed[i])] = true
+			}
+			p.limit = max(p.limit, shown.Count(reply.ToDecide)) // nothing is ticked out of sight
+			p.show()
+		})))
 	}
 	var rows []fyne.CanvasObject
 	for i := range shown.Items[:min(len(shown.Items), p.limit)] {
@@ -70,7 +88,7 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 	return append(parts, xwidget.Ruled(rows...))
 }
 
-// maxProblems limits the banners, since a folder of .msg files has the same problem many times.
+// maxProblems limits the banners, since a folder can have the same problem many times.
 const maxProblems = 3
 
 func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
@@ -88,8 +106,11 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 	if it.Outcome == reply.ToDecide {
 		lines = append(lines, xwidget.NewText(xwidget.Muted, "Subject: "+it.Subject))
 	}
-	if words := it.Excerpt(); words != "" && (it.Outcome == reply.ToDecide || it.IsArrival) {
+	if words := it.Excerpt(); words != "" {
 		lines = append(lines, xwidget.NewText(xwidget.Body, "They wrote: “"+words+"”"))
+	}
+	if words := it.Doubtful(); words != "" && words != it.Excerpt() && it.Outcome == reply.ToDecide {
+		lines = append(lines, xwidget.NewText(xwidget.Strong, "Check these words: “"+words+"”"))
 	}
 	if it.Reason != "" {
 		lines = append(lines, xwidget.NewText(xwidget.Muted, it.Reason))
@@ -105,11 +126,20 @@ func (p *Panel) actions(it *reply.Item, decided bool) (all []fyne.CanvasObject) 
 		return func(marketplace.Receipt) {
 			for i := range p.plan.Items { // the answer settles their other emails about this request too
 				if other := &p.plan.Items[i]; other.About == it.About && other.Outcome == reply.ToDecide {
+					delete(p.ticked, tickOf(other))
 					p.dealt[keyOf(other)] = dealt{*other, status}
 				}
 			}
 			p.show()
 		}
+	}
+	if choice := it.Choice(); choice != "" {
+		tick := xwidget.NewCheckBox("Tick to "+choice, func(on bool) {
+			p.ticked[tickOf(it)] = on
+			p.countToSave()
+		})
+		tick.SetChecked(p.ticked[tickOf(it)])
+		all = append(all, tick)
 	}
 	if n := it.Request; n != nil {
 		all = append(all,

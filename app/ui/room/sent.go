@@ -13,13 +13,15 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 )
 
 // sentRequest is a booking, with who pays in words for the host.
 type sentRequest struct {
 	marketplace.BookingDetail
-	pays string
+	pays    string
+	notices []notice.Notice
 }
 
 func (s *screen) readSent(ctx context.Context, id marketplace.ID) (b sentRequest, err error) {
@@ -29,6 +31,9 @@ func (s *screen) readSent(ctx context.Context, id marketplace.ID) (b sentRequest
 	}
 	pay, err := payment.Read(ctx, source, &b.BookingDetail)
 	b.pays = strings.Join(pay.ForReader(true), " ")
+	if source, ok := s.data.(notice.Source); ok && err == nil {
+		b.notices, err = source.Notices(ctx, id)
+	}
 	return b, err
 }
 
@@ -70,9 +75,10 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	}
 	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
 	letter.Pays = b.pays
-	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Email the host", func() { s.write(letter) })
+	link, text := notice.MailToHost(b.notices, letter, marketplace.InstantOf(s.desk.Now()))
+	write := xwidget.NewIconButton(xwidget.Secondary, look.IconMail, "Email the host", func() { s.write(link, text) })
 	paste := xwidget.NewIconButton(xwidget.Quiet, look.IconCopy, "Copy message", func() {
-		s.copy(letter, "The message has been copied. Paste it into an email or text message and send it to the host.")
+		s.copy(text, "The message has been copied. Paste it into an email or text message and send it to the host.")
 	})
 	write.Compact, paste.Compact = true, true
 	next += " If the host rarely uses Settle, send them a message to get a quicker answer."
@@ -80,19 +86,19 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 }
 
 // write opens the letter in the mail program; where there is none, it is copied.
-func (s *screen) write(letter marketplace.MailRequest) {
-	u, err := url.Parse(marketplace.MailtoRequest(letter))
+func (s *screen) write(link, text string) {
+	u, err := url.Parse(link)
 	if err == nil {
 		err = fyne.CurrentApp().OpenURL(u)
 	}
 	if err != nil {
-		s.copy(letter, "Settle could not open your email program, so it has copied the message instead. "+
+		s.copy(text, "Settle could not open your email program, so it has copied the message instead. "+
 			"Paste it into an email or text message and send it to the host.")
 	}
 }
 
 // copy puts the text of the letter on the clipboard.
-func (s *screen) copy(letter marketplace.MailRequest, toast string) {
-	fyne.CurrentApp().Clipboard().SetContent(letter.Text())
+func (s *screen) copy(text, toast string) {
+	fyne.CurrentApp().Clipboard().SetContent(text)
 	s.desk.Toast(toast, nil)
 }

@@ -7,7 +7,6 @@ package replylink
 import (
 	"crypto/sha256"
 	"fmt"
-	"net/url"
 	"regexp"
 	"strings"
 
@@ -56,14 +55,4 @@ func Cut(text string) (before string, tag Tag, after string, found bool) {
 		tag.Check = strings.ToLower(text[at[4]:at[5]])
 	}
 	return text[:at[0]], tag, text[at[1]:], true
-}
-
-// Mailto returns a link that starts an email. body may be empty.
-func Mailto(address, subject, body string) string {
-	escape := func(s string) string { return strings.ReplaceAll(url.QueryEscape(s), "+", "%20") }
-	link := "mailto:" + strings.Replace(escape(address), "%40", "@", 1) + "?subject=" + escape(subject)
-	if body != "" {
-		link += "&body=" + escape(strings.ReplaceAll(body, "\n", "\r\n"))
-	}
-	return link
 }

@@ -1,0 +1,41 @@
+package notice
+
+import (
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// Request returns the question that began the agreement, whatever has become of it. It is never current.
+func (a Agreement) Request() Notice {
+	a.Stage, a.Introduction = Asked, Introduction{}
+	key := marketplace.NoticeKey{Person: a.Person, Kind: marketplace.TaskAnswerRequest, About: a.ID}
+	if a.Room.IsZero() {
+		key.Kind = marketplace.TaskAnswerPairing
+	}
+	return Notice{Agreement: &a, Key: key, Due: a.Deadline}
+}
+
+// Wordings returns every way in which an email may have put the notice, so that a quotation of it can be recognised.
+func (n Notice) Wordings() string {
+	n.Key.Reminder = true
+	return strings.Join([]string{
+		practiceLine, greeting(n.Name), n.paragraph(n.Since), n.paragraphWith(linksAdvice, n.Due+1), "Accept Decline",
+		stillGoAdvice, "I can still go", "To contact " + typed(n.LeadName) + ", reply to this email.", closing,
+	}, "\n")
+}
+
+// MailToHost returns the request among a booking's notices, for the lead's own email program. If the user cannot see
+// that notice, it returns the letter, which has no reference.
+func MailToHost(all []Notice, letter marketplace.MailRequest, now marketplace.Instant) (link, text string) {
+	for _, n := range all {
+		if n.Current && n.Key.Kind == marketplace.TaskAnswerRequest {
+			addressed := *n.Agreement
+			if n.Agreement = &addressed; n.Email == "" {
+				n.Email = letter.To
+			}
+			return n.Mailto(now)
+		}
+	}
+	return marketplace.MailtoRequest(letter), letter.Text()
+}

@@ -1,0 +1,120 @@
+package reply
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+
+	"settle.example/settle/marketplace/written"
+)
+
+var (
+	// earlierEmail starts a quotation that has no marks and runs to the end, as in Outlook.
+	earlierEmail = spaced(`\A(-+\s*(original|forwarded) message\s*-+$|\*?from:\*?\s*[^\d\s].*\n\s*(.*\n\s*)?\*?(sent|date):)`)
+	headerField  = regexp.MustCompile(`(?i)^\*?(from|sent|date|to|cc|reply-to|importance|subject):\*?(.*)`)
+	// attribution introduces a quotation in Gmail and Apple Mail. Gmail may wrap it.
+	attribution = regexp.MustCompile(`(?im)\Aon (\w+,? )?(\w+ )?\d(.*\d:\d\d.*\n[^:\n]*|.*)\bwrote:$`)
+	quoteMarks  = regexp.MustCompile(`^[>\s]*`)
+	// ownLink is an Accept or Decline link, which a mail program may have wrapped or repeated.
+	ownLink = regexp.MustCompile(`<[^ <>]*\?subject=[^ <>]*>|[^\s<>]*\?subject=[^\s<>]*`)
+	// answerBy matches the letters of the one sentence whose date cannot be worked out later.
+	answerBy    = regexp.MustCompile(`pleaseanswerby\d\d?[a-z]{3,9}\d{8}`)
+	sentenceEnd = strings.NewReplacer(". ", ".\n", "? ", "?\n")
+)
+
+// writing is an email's text, without what Settle wrote and the headers of quotations. Empty lines end paragraphs.
+type writing struct {
+	own    []string // outside the quotation
+	inside []string // above or between Settle's lines in the quotation
+	below  []string // the rest of the quotation
+}
+
+// readWriting sorts the lines of an email. sent has whatever Settle may have written to the sender.
+func (m *Message) readWriting(sent string) (w writing) {
+	lines := strings.Split(strings.NewReplacer("\u00a0", " ", "\u202f", " ", "\ufeff", "", "\u200b", "").Replace(m.Body), "\n")
+	marked := make([]bool, len(lines))
+	for i, line := range lines {
+		marks := quoteMarks.FindString(line)
+		lines[i], marked[i] = strings.TrimSpace(line[len(marks):]), strings.Contains(marks, ">")
+	}
+	var quoted []string
+	toEnd, inHeader, introduced := false, false, false
+	for i := 0; i < len(lines); i++ {
+		line := lines[i]
+		if line != "" {
+			ahead := strings.Join(lines[i:min(i+5, len(lines))], "\n")
+			if found := attribution.FindString(ahead); found != "" {
+				i, introduced = i+strings.Count(found, "\n"), true
+				continue
+			}
+			starts, field := earlierEmail.MatchString(ahead), headerField.FindStringSubmatch(line)
+			toEnd, introduced = toEnd || (starts || introduced) && !marked[i], false
+			if inHeader = starts || inHeader && field != nil; inHeader {
+				if field == nil || !strings.EqualFold(field[1], "subject") {
+					continue
+				}
+				if inHeader = false; strings.Contains(letters(m.Subject), letters(field[2])) {
+					continue
+				}
+			}
+		}
+		if toEnd || marked[i] {
+			quoted = append(quoted, line)
+		} else {
+			w.own = append(w.own, line)
+		}
+	}
+	if quoted != nil {
+		w.inside, w.below = notSent(strings.Split(ownLink.ReplaceAllString(strings.Join(quoted, "\n"), ""), "\n"), sent)
+	}
+	return w
+}
+
+// letters returns what is left of a line after any mail program. Question marks and emoji count: they can be an answer.
+func letters(line string) string {
+	var all strings.Builder
+	for part := range strings.SplitSeq(strings.Map(func(r rune) rune {
+		if unicode.Is(unicode.So, r) {
+			return '?'
+		}
+		return r
+	}, line), "?") {
+		all.WriteString("?" + strings.ReplaceAll(written.Fold(part), " ", ""))
+	}
+	return all.String()[1:]
+}
+
+// notSent returns the lines that are not made up of whole sentences that were sent, however they are wrapped.
+func notSent(lines []string, sent string) (inside, below []string) {
+	keys := make([]string, len(lines))
+	for i, line := range lines {
+		keys[i] = letters(line)
+	}
+	text := strings.Join(keys, "")
+	left := []byte(text)
+	for _, at := range answerBy.FindAllStringIndex(text, -1) {
+		clear(left[at[0]:at[1]])
+	}
+	for sentence := range strings.SplitSeq(sentenceEnd.Replace(sent), "\n") {
+		for key, from := letters(sentence), 0; key != ""; from += len(key) {
+			at := strings.Index(text[from:], key)
+			if at < 0 {
+				break
+			}
+			from += at
+			clear(left[from : from+len(key)])
+		}
+	}
+	for i, key := range keys {
+		rest := string(left[:len(key)])
+		if left = left[len(key):]; key == "" {
+			below = append(below, "")
+		} else if strings.Trim(rest, "\x00") != "" {
+			below = append(below, lines[i])
+		}
+		if rest != key {
+			inside, below = append(inside, below...), nil
+		}
+	}
+	return inside, below
+}

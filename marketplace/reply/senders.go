@@ -1,0 +1,170 @@
+package reply
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/replylink"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/signup"
+)
+
+// Records is the part of a [Store] that finds every known sender, and reads many requests at once.
+type Records interface {
+	Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error)
+	Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error)
+	// Requests returns the notices of each booking or pairing, followed by its [notice.Agreement.Request].
+	Requests(context.Context, []marketplace.ID) (map[marketplace.ID][]notice.Notice, error)
+}
+
+// sender is someone whose address or name the user can read.
+type sender struct {
+	name            string
+	person, arrival marketplace.ID
+	several         bool            // arrivals have this address or name
+	notices         []notice.Notice // the current ones
+}
+
+// readSenders lists everyone by address and by name. It is only needed for an email that no reference explains.
+func (p *planner) readSenders() error {
+	if p.senders != nil {
+		return nil
+	}
+	p.senders = map[string]sender{}
+	add := func(address string, who sender) {
+		for _, key := range []string{strings.ToLower(strings.TrimSpace(address)), nameKey(who.name)} {
+			if was := p.senders[key]; key != "" {
+				p.senders[key] = sender{
+					cmp.Or(was.name, who.name), cmp.Or(was.person, who.person), cmp.Or(was.arrival, who.arrival),
+					was.several || !was.arrival.IsZero() && !who.arrival.IsZero(), append(was.notices, who.notices...),
+				}
+			}
+		}
+	}
+	notices, err := p.store.Notices(p.ctx, marketplace.ID{})
+	for i, n := range notices {
+		add(n.Email, sender{name: n.Name, person: n.Person, notices: notices[i : i+1]})
+	}
+	if records, ok := p.store.(Records); ok && err == nil {
+		arrivals, arrivalsErr := records.Arrivals(p.ctx, marketplace.ArrivalFilter{Closed: true})
+		for _, a := range arrivals {
+			if !a.JoinedTo.IsZero() {
+				a.Arrival = marketplace.ID{}
+			}
+			add(a.Personal.Email, sender{name: a.Name, arrival: a.Arrival})
+		}
+		rooms, roomsErr := records.Rooms(p.ctx, marketplace.RoomFilter{})
+		for _, r := range rooms {
+			add(r.Email, sender{})
+		}
+		err = cmp.Or(arrivalsErr, roomsErr)
+	}
+	return cmp.Or(err, p.store.WithView(p.ctx, func(v marketplace.View) error {
+		for id, person := range v.System().Persons {
+			text, textErr := v.Text(person.Name)
+			contact, err := marketplace.ContactOf(v, id)
+			if err := cmp.Or(textErr, err); err != nil {
+				return err
+			}
+			add(contact.Email, sender{name: text[marketplace.FieldName], person: id})
+		}
+		return nil
+	}))
+}
+
+// senderOf also goes by name, because people write from addresses that are not recorded.
+func (p *planner) senderOf(m *Message) (sender, bool) {
+	who, known := p.senders[strings.ToLower(m.Address)]
+	if !known {
+		who, known = p.senders[nameKey(m.Name)]
+	}
+	return who, known
+}
+
+var anyAddress = regexp.MustCompile(`\w[\w.+'-]*@[\w.-]*\w`)
+
+// mentioned returns the known people whose addresses are in a text.
+func (p *planner) mentioned(text string) (all []sender) {
+	seen := map[string]bool{}
+	for _, address := range anyAddress.FindAllString(strings.ToLower(text), -1) {
+		if who, known := p.senders[address]; known && !seen[address] && len(all) < maxQuoted {
+			who.name = cmp.Or(who.name, address)
+			seen[address], all = true, append(all, who)
+		}
+	}
+	return all
+}
+
+// unasked deals with an email that answers no request.
+func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error) {
+	it, err := newItem(m, ToDecide, ""), p.readSenders()
+	switch who, known := p.senderOf(&m); {
+	case err != nil:
+	case !who.arrival.IsZero() && !who.several:
+		return p.aboutGuest(m, s, replylink.GuestLink{Topic: marketplace.MessageOther}, who.arrival)
+	case hasReference:
+		it.Reason = unknownReference
+	case known:
+		it.Reason = "This email seems to be from " + cmp.Or(who.name, "a host") + ", and does not answer a request. " +
+			"Read it and reply from your mailbox. Settle does not keep it."
+	case m.unsorted:
+		it.Reason = "Settle cannot tell who sent the first rows. Copy them again with the From and Subject headings."
+	case s.forwarded && p.mentioned(m.Body) != nil:
+		it.Reason = "This forwarded email mentions " + p.mentioned(m.Body)[0].name + ". Read it in your mailbox."
+	default:
+		it.Outcome, it.Reason = Ignored, "This email has no reference from Settle, and Settle does not know the sender."
+	}
+	return it, err
+}
+
+// bounces lists a delivery report for each known person who it names, unless it is already listed under a request.
+func (p *planner) bounces(m Message, items []Item) ([]Item, error) {
+	listed, err := items != nil, p.readSenders()
+	for _, who := range p.mentioned(cmp.Or(strings.TrimSpace(m.failed), m.Body)) {
+		if it := newItem(m, ToDecide, undelivered("An email", who.name)); !listed {
+			it.About, it.IsArrival = who.arrival, !who.arrival.IsZero()
+			items = append(items, it)
+		}
+		sent := p.now
+		if !m.sent.IsZero() {
+			sent = marketplace.InstantOf(m.sent)
+		}
+		if untold := notice.Bounced(who.notices, who.person, sent); len(untold) > 0 {
+			it := newItem(m, Ready, "Saving this puts them on the Requests page, so that someone phones them.")
+			it.Summary, it.command = who.name+" has not been given their guest’s details.", untold
+			items = append(items, it)
+		}
+	}
+	if items == nil { // a copied row does not name the address
+		items = []Item{newItem(m, ToDecide, "An email could not be delivered. Open this report to check who it was for.")}
+	}
+	return items, err
+}
+
+func undelivered(what, who string) string {
+	return what + " could not be delivered to " + who + ". Phone them, and check their email address."
+}
+
+// offer is never saved with the replies, because anyone can write one.
+func offer(m Message) Item {
+	it := newItem(m, ToDecide, "This is an offer of a room or help. A coordinator, or a lead who is also a Settle registrar, can add it.")
+	_, err := signup.Read(m.Body)
+	if it.isOffer = err == nil; err != nil {
+		it.Reason = marketplace.Sentence(err)
+	}
+	return it
+}
+
+// Offers returns the text of the emails that offer a room or help, for package intake. It is empty if there are none.
+func (p *Plan) Offers() string {
+	var texts []string
+	for i := range p.Items {
+		if p.Items[i].isOffer {
+			texts = append(texts, p.Items[i].Body)
+		}
+	}
+	return strings.Join(texts, "\n")
+}

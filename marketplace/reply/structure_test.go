@@ -1,0 +1,56 @@
+package reply_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+)
+
+const signature = "\n\nNora Field RN, BSc (she/her)\nSenior Sister | Cardiology\nGuildford\nTel: 01632 960123\nWorking days: Monday to Thursday\n"
+
+func TestSignatures(t *testing.T) {
+	o := newOffice(t)
+	for _, body := range []string{signature, "Thanks\n-- \n*Dr Nora Field* | Consultant\nEgerton Road\n[image: Our logo]"} {
+		starts(t, o.preview(o.email("Accept TAG", body)), accepts, body)
+	}
+	for body, signatureOnly := range map[string]bool{
+		signature + "Please consider the environment before printing": true,
+		signature + "I work flexibly, and you may reply later.":       true,
+		"Nora Field\nNight Sister\nTel: 01632 960123":                 true,
+		"Weekdays" + signature:                                        false,
+		"Nora Field\nWeekdays" + signature:                            false,
+		"Nora Field\nFrom March\nTel: 01632 960123":                   false,
+		"Nora Field NO PETS":                                          false,
+		signature + "P.S. The boiler is broken":                       false,
+		signature + "No":                                              false,
+		"This email is confidential.\nThe boiler is broken":           false,
+		"On 5 March I am away\nOn 4 Jan 2027, Settle wrote:\n>":       false,
+		"From: 25 March\nDate: only then":                             false,
+	} {
+		plan := o.preview(o.email("Accept TAG", body))
+		starts(t, plan, unclear, body)
+		expect.Equal(t, plan.Items[0].SignatureOnly(), signatureOnly, body)
+	}
+}
+
+func TestATickIsOnlyForWhatWasShown(t *testing.T) {
+	for people, want := range map[int]string{1: "Accepted.", 2: "For you to decide. The details have changed"} {
+		o := newOffice(t)
+		shown := o.preview(o.email(asked, "Delighted to"))
+		shown.Items[0].Ticked, o.asked[0].People = true, people
+		saved, err := shown.Save(t.Context(), o)
+		expect.NoError(t, err)
+		starts(t, saved, want)
+	}
+}
+
+func TestPastedEmailsAreReadSeparately(t *testing.T) {
+	o := newOffice(t)
+	pasted := func(from, subject, body string) string {
+		return o.fill(strings.Join([]string{"From:\t" + from, "Sent: 04 January 2021 09:00", "To: Leads", "Subject: " + subject, "", body, ""}, "\r\n"))
+	}
+	yes := pasted("Nora Field", asked, "Yes") + pasted("Leads", "Can you host a guest? TAG", quoted)
+	expect.Equal(t, o.preview(pasted("Canteen", "Pies", "")+yes).String(), "1 reply ready to save, 1 ignored.")
+	expect.Equal(t, o.preview(yes+pasted("Nora Field", "Decline TAG", "")).String(), "1 reply for you to decide.")
+}

@@ -131,6 +131,9 @@ func (g *gatherer) readRecords(v marketplace.View, id marketplace.ID) (err error
 			heading, g.Name = "Your details", strings.TrimSpace(p.Given+" "+p.Family)
 		}
 		g.add(heading, slices.Concat(g.describe(opened), g.describeFacts(a.Facts, a.Resident), describeStatus(sys, a))...)
+		if err := g.addImportedStays(v, a.ID); err != nil {
+			return err
+		}
 	}
 	return g.readIncidents(v)
 }

@@ -14,6 +14,11 @@ import (
 )
 
 func (g *memberGatherer) readHomes(v marketplace.View) error {
+	for _, p := range append([]*marketplace.Person{g.Person}, g.Duplicates...) {
+		if err := g.addImportedStays(v, p.ID); err != nil {
+			return err
+		}
+	}
 	for _, h := range g.Homes {
 		fields, err := g.opened(v, h.Last)
 		if err != nil {

@@ -7,8 +7,10 @@ import (
 	"testing"
 
 	"settle.example/settle/app/internal/imports"
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/intake"
 )
 
@@ -53,6 +55,9 @@ func TestARecentGuestCanBeErased(t *testing.T) {
 	expect.Equal(t, stay.Rent(), 6300)
 	expect.Equal(t, stay.Saving() > 0, true)
 	expect.Len(t, s.arrivals(), 0)
+	ref := must(assets.Builtin())
+	expect.Contains(t, fmt.Sprint(must(held.Read(t.Context(), s.Store, ref, stay.Persons[0])).Sections), "£63.00")
+	expect.Contains(t, fmt.Sprint(must(held.ReadMember(t.Context(), s.Store, ref, stay.HostID)).Sections), "£63.00")
 	_, err := s.Do(t.Context(), m.NoteStay{Room: stay.Room, Arrivals: stay.Persons, Nights: stay.Slept})
 	expect.Contains(t, m.Sentence(err), "already been imported")
 	s.do(m.EraseSubject{Subject: stay.Persons[0]})

@@ -216,7 +216,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights."},
 		{Heading: "How help is counted", Body: report.HelpCounted},
 		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, " +
-			"minus the agreed rent. It does not include planned nights. " +
+			"minus the agreed rent. It does not include planned nights, or imported stays for which Settle has no average. " +
 			"If the rent includes bills or meals, Settle increases the average by the amount that the rent cap allows for " +
 			"them. Averages are estimates. You can see where each one comes from on the Rent cap page."},
 		{Heading: "Viewing the stays that make up a total", Body: "Select a total or a row in the table to see the stays it " +

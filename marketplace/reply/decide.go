@@ -31,7 +31,7 @@ func (it *Item) readAnswer(s subject, q *question) reading {
 	r.message = r.message || below.message || below.answer != saysNothing || inside != nil || s.edited || it.partial ||
 		link != saysNothing && r.answer != saysNothing && r.answer != link
 	r.answer, r.doubtful = cmp.Or(link, r.answer), slices.Concat(inside, r.doubtful, below.doubtful)
-	it.lines, it.doubtful, it.says = slices.Concat(w.own, w.inside, w.below), r.doubtful, r.says()
+	it.lines, it.doubtful, it.says = w.all(), strings.Join(r.doubtful, "\n"), r.says()
 	return r
 }
 

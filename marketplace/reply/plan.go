@@ -45,14 +45,13 @@ type Item struct {
 	says     meaning
 	theirs   bool // it is from the person who was asked
 
-	lines, doubtful                  []string // that Settle did not write, and those of them that it cannot classify
+	lines, doubtful                  string // that Settle did not write, and those of them that it cannot classify
 	declines, signatureOnly, isOffer bool
 }
 
 // newItem lists an email that is not an answer.
 func newItem(m Message, outcome Outcome, reason string) Item {
-	w := m.readWriting("")
-	return Item{Message: m, Outcome: outcome, Reason: reason, lines: slices.Concat(w.own, w.inside, w.below)}
+	return Item{Message: m, Outcome: outcome, Reason: reason, lines: m.readWriting("").all()}
 }
 
 // Choice returns "accept" or "decline" if the lead can tick a doubtful reply to save it as that answer.
@@ -107,8 +106,8 @@ func (it *Item) Doubtful() string { return excerpt(it.doubtful, 4*maxExcerpt) }
 // Text returns all the words that Settle did not write.
 func (it *Item) Text() string { return excerpt(it.lines, 4*len(it.Body)) }
 
-func excerpt(lines []string, most int) string {
-	lines = slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return strings.Trim(line, "_-*= ") == "" })
+func excerpt(text string, most int) string {
+	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return strings.Trim(line, "_-*= ") == "" })
 	return oneLine(strings.Join(lines, " / "), most)
 }
 

@@ -2,6 +2,7 @@ package reply
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -28,6 +29,8 @@ type writing struct {
 	inside []string // above or between Settle's lines in the quotation
 	below  []string // the rest of the quotation
 }
+
+func (w writing) all() string { return strings.Join(slices.Concat(w.own, w.inside, w.below), "\n") }
 
 // readWriting sorts the lines of an email. sent has whatever Settle may have written to the sender.
 func (m *Message) readWriting(sent string) (w writing) {

@@ -93,6 +93,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"PaymentFacts":  {{"RA2"}},
 		"Photo":         {{marketplace.BlobID{}}},
 		"Referenced":    {{w.booking.String()[:10]}},
+		"Requests":      {{[]marketplace.ID{w.booking}}},
 		"RoomDetail":    {{w.room}, {w.draft}, {w.paused}},
 		"Rooms":         {{marketplace.RoomFilter{}}, {marketplace.RoomFilter{Text: "Attic"}}},
 		"Stays":         {{marketplace.NightsFilter{}}},

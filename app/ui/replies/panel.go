@@ -188,6 +188,10 @@ func (p *Panel) show() {
 		roles := p.desk.Me().Roles
 		if offers := p.plan.Offers(); offers != "" && roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar) {
 			actions = slices.Insert(actions, 0, fyne.CanvasObject(xwidget.NewButton(xwidget.Secondary, "Check offers", func() {
+				if p.saver.Visible() { // leaving the page would lose them
+					p.desk.Toast("Save the replies first, then select “Check offers”.", nil)
+					return
+				}
 				p.desk.Go(ui.To(ui.PageImport).Set("what", "people").Set("text", offers))
 			})))
 		}

@@ -52,6 +52,9 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 		}
 	}
 	slices.SortStableFunc(shown.Items, func(a, b reply.Item) int { // the few declines come before the many acceptances
+		if a.IsArrival != b.IsArrival { // a guest may need help now
+			return map[bool]int{true: -1, false: 1}[a.IsArrival]
+		}
 		return cmp.Or(slices.Index(order, a.Outcome)-slices.Index(order, b.Outcome), cmp.Compare(b.Answer(), a.Answer()))
 	})
 	parts = append(parts, xwidget.NewText(xwidget.Strong, counted.String()))

@@ -63,7 +63,7 @@ type helpOut struct {
 func helpOf(h cohort.Help) (out helpOut, how string) {
 	out = helpOut{Change: h.Change, More: h.More}
 	var rooms []string
-	for _, r := range h.Rooms {
+	for _, r := range h.Rooms() {
 		out.Rooms, rooms = append(out.Rooms, r.ID.String()), append(rooms, short(r.ID))
 	}
 	c := h.Choice

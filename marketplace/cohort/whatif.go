@@ -16,7 +16,16 @@ type Help struct {
 	Change string
 	More   int
 	Choice *Choice // with the change, where the lead alone can make it
-	Rooms  []*Room // whose hosts would have to change their listings
+
+	rooms *[]*Room // a pointer keeps Help comparable
+}
+
+// Rooms returns the rooms whose hosts would have to change their listings.
+func (h Help) Rooms() []*Room {
+	if h.rooms == nil {
+		return nil
+	}
+	return *h.rooms
 }
 
 // WouldHelp places the cohort again with one rule relaxed at a time, and returns what helps, the most first.
@@ -39,7 +48,7 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 		case by.late+by.early > 0:
 			h.Choice = p.pinning(relaxed)
 		case c == nil:
-			if h.Rooms = relaxed.roomsToChange(); h.Rooms == nil {
+			if h.rooms = new(relaxed.roomsToChange()); h.Rooms() == nil {
 				return false
 			}
 		}

@@ -170,9 +170,9 @@ func (s *screen) helpRow(h cohort.Help) fyne.CanvasObject {
 			}), h.Choice.Pins...)
 			s.place()
 		}))
-	case h.Rooms != nil:
+	case h.Rooms() != nil:
 		words.Add(xwidget.NewText(xwidget.Muted, "If a host agrees, their listing needs to be edited. Then update the proposal."))
-		for _, r := range h.Rooms {
+		for _, r := range h.Rooms() {
 			words.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Body, r.Title)),
 				s.closing("View room", func() { s.desk.Go(ui.ToID(ui.PageRoom, r.ID)) })))
 		}

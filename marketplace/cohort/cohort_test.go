@@ -257,7 +257,7 @@ func TestEverySuggestionCanBeFollowed(t *testing.T) {
 	}
 	help := market.Propose(t.Context(), cohort.Choice{}, nil).WouldHelp(t.Context())
 	expect.Len(t, help, 2)
-	expect.Equal(t, help[0].Rooms, []*cohort.Room{&market.Rooms[1]})
+	expect.Equal(t, help[0].Rooms(), []*cohort.Room{&market.Rooms[1]})
 	applied := market.Propose(t.Context(), *help[1].Choice, nil).Lines[0]
 	expect.Equal(t, applied.Stays[0].Nights, m.Range{From: march + 2, To: march + 7})
 	expect.Equal(t, applied.Without, []m.Range{{From: march, To: march + 2}})
@@ -270,4 +270,12 @@ func TestAGuestWhoCouldBeTracedIsOnlyPlacedAlone(t *testing.T) {
 	expect.Contains(t, lines(market.Propose(t.Context(), cohort.Choice{}, nil))[0], "Ada: A booking could be traced")
 	alone := cohort.Choice{Arrivals: []m.ID{ada.Arrival}}
 	expect.Contains(t, lines(market.Propose(t.Context(), alone, nil))[0], "Ada in Attic: "+m.TraceWarning)
+}
+
+func TestAProposalMentionsRoomsThatAwaitApproval(t *testing.T) {
+	market := cohort.Market{
+		People:     []cohort.Person{person("Ada", 0, 28, 0)},
+		Unapproved: []cohort.Room{room("Attic", 1, m.RoomFacts{}), room("Brief", 1, m.RoomFacts{MaxNights: 7})},
+	}
+	expect.Contains(t, lines(market.Propose(t.Context(), cohort.Choice{}, nil))[0], "would add 1 suitable room")
 }

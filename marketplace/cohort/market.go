@@ -16,10 +16,11 @@ import (
 
 // Market is who needs a bed and what is free, at one moment.
 type Market struct {
-	Now    marketplace.Instant
-	People []Person // in the order of their landings
-	Rooms  []Room
-	Homes  map[marketplace.ID]assign.Home // without their Rooms
+	Now        marketplace.Instant
+	People     []Person // in the order of their landings
+	Rooms      []Room
+	Unapproved []Room                         // left out of Rooms, because approval is required
+	Homes      map[marketplace.ID]assign.Home // without their Rooms
 }
 
 // Person is an arrival who lacks a bed.

@@ -241,7 +241,7 @@ func (l *layout) whyNone(i int) string {
 		wrongLength: "No host accepts a stay of " + plural.Of(p.nights.Nights(), "night"),
 		notFree:     "No room is available for their dates",
 		noObstacle:  neededByOthers(rooms[last], "available room"),
-	}[last]
+	}[last] + l.awaitingApproval(p)
 	var sought []string
 	if p.heads() > 1 {
 		sought = append(sought, fmt.Sprintf("for %d people", p.heads()))
@@ -256,6 +256,20 @@ func (l *layout) whyNone(i int) string {
 		return why
 	}
 	return why + ". Settle looked for a room " + strings.Join(sought, " ")
+}
+
+// awaitingApproval returns a sentence to append, if some rooms would do once their hosts are approved.
+func (l *layout) awaitingApproval(p *party) string {
+	rooms := 0
+	for i := range l.Unapproved {
+		if r := &l.Unapproved[i]; l.obstacle(p, r, distance(p.people[0].Work, r), leeway{}) == noObstacle {
+			rooms++
+		}
+	}
+	if rooms == 0 {
+		return ""
+	}
+	return ". Approving hosts on the People page would add " + plural.Of(rooms, "suitable room")
 }
 
 func neededByOthers(rooms int, noun string) string {

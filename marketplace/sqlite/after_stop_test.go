@@ -224,3 +224,19 @@ func TestALeadIsWarnedOfComputersThatMayPassDetailsOn(t *testing.T) {
 	even(t, k.lead, idle)
 	k.wantNone("the lead's tasks", k.pages(k.lead), "may have an older version")
 }
+
+func TestAHostCannotTellThatHerGuestHasArrivedElsewhere(t *testing.T) {
+	for _, roles := range []m.Roles{m.RoleHost, m.RoleHost | m.RoleLead} {
+		k := newKeeping(t, roles)
+		k.hosts()
+		k.movesIn()
+		k.stop()
+		next := k.do(k.lead, m.RequestBooking{Room: k.newRoom, Arrivals: []m.ID{k.guest}, Dates: m.Range{From: k.dates.From + 3, To: k.dates.To}})
+		k.do(k.newHost, m.AcceptBooking{Booking: next})
+		k.do(k.lead, m.ConfirmBooking{Booking: next})
+		k.do(k.lead, m.MarkArrived{Booking: next})
+		k.c.set(k.dates.From + 5)
+		expect.Equal(t, sure(k.lead.BookingDetail(t.Context(), k.own)).Gap.Kind, m.GapCountedTwice)
+		expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), k.own)).Gap, m.Gap{})
+	}
+}

@@ -277,5 +277,5 @@ func TestADriverIsNotSentToARoomThatTheGuestNoLongerNeeds(t *testing.T) {
 	p := newPlan(t)
 	expect.NotEqual(t, p.lift().Destination, "")
 	p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Address: "3 Quiet Close"})
-	expect.Equal(t, p.lift().Destination, "")
+	expect.Contains(t, p.lift().Destination, "ask the lead")
 }

@@ -166,6 +166,9 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 			Room: r, Free: r.Vacancies(a.sys, a.now), OverLocalCap: overCap[id], AwayUntil: away[id],
 			Unapproved: clearance.Unapproved, Avoided: slices.Concat(avoided[r.HostPerson()], avoided[id]),
 		}
+		if clearance.Barred() && !clearance.Stopped {
+			m.Unapproved = append(m.Unapproved, room)
+		}
 		if len(room.Free) == 0 || clearance.Barred() {
 			continue
 		}

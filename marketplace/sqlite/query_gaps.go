@@ -71,12 +71,12 @@ func (a *asking) fillBookingGap(ctx context.Context, r *marketplace.BookingRow) 
 		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN gap g ON g.arrival = x.id
 		WHERE b.id = ?1 AND p.left_on IS NULL AND g.about = ?1 AND g.shows <= ?2 AND g.shown > ?2 ORDER BY g.kind LIMIT 1`,
 		[]any{r.Booking, a.now}, append(gapFields(&r.Gap), &guest)...)
-	if err != nil || r.Gap.Kind != marketplace.GapDouble {
+	if err != nil || r.Gap.Kind != marketplace.GapDouble && r.Gap.Kind != marketplace.GapCountedTwice {
 		return err
 	}
 	// A host must not learn that a guest who is still in the house has another room.
 	moving, err := a.isBeingMoved(ctx, guest)
-	if moving || r.Side != marketplace.SideGuest {
+	if moving && r.Gap.Kind == marketplace.GapDouble || r.Side != marketplace.SideGuest {
 		r.Gap = marketplace.Gap{}
 	}
 	return err

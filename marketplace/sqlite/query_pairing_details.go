@@ -126,7 +126,14 @@ func (a *asking) pairingDetails(ctx context.Context, pairing, arrival marketplac
 // destination names the town of a guest's room. Its address stays with the host, the guest and their leads.
 func (a *asking) destination(ctx context.Context, arrival marketplace.ID, night marketplace.Date) (string, error) {
 	outcode, _, err := a.destinationOutcode(ctx, arrival, night)
-	if err != nil || outcode == "" {
+	if err != nil {
+		return "", err
+	}
+	if outcode == "" {
+		guest, _, err := plannedArrival(ctx, a, arrival)
+		if err == nil && guest.ArrangedFor(marketplace.GapBed) {
+			return "somewhere their lead has arranged (ask the lead where)", nil
+		}
 		return "", err
 	}
 	ref, err := a.localReference(ctx)

@@ -145,7 +145,7 @@ func (s *screen) next() string {
 		return "The host must be approved before you can confirm. The nights are being held until " + deadline(s.b.Fold.ConfirmBy) + "."
 	case s.b.Gap.Kind != 0 && !s.b.HasChange:
 		return "This booking needs attention (" + listing.Lower(s.b.Gap.Words()) + "). The guest’s lead has been given a " +
-			"task to sort it out."
+			"task to deal with it."
 	}
 	switch s.b.State {
 	case marketplace.StateDraft:

@@ -134,6 +134,7 @@ type BookingRow struct {
 	Dates     Range
 	Week      Pence
 	Guest     string // name where it may be opened, else the alias
+	Sharers   string // the names of everyone still on a shared booking, where they may be opened
 	People    int
 	Needs     Needs // of the party when the host was asked; sealed for both sides
 	Group     string
@@ -184,6 +185,7 @@ type BookingDetail struct {
 	Occupier   Shared // what kind of occupier: from the shared space
 	RTRFrom    Date   // the right to rent window: 28 days before the first night
 	RTRNeeded  bool
+	StaysOn    bool // see [Room.StaysOn]
 	Steps      []StepRow
 	Actions    []BookingAction // what this person may do now
 	HostEmail  string

@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -32,6 +33,9 @@ func (c ProposeChange) Decide(v View) ([]Draft, error) {
 	}
 	if c.Dates == (Range{}) {
 		c.Dates = b.Dates
+	}
+	if c.Dates.From == wholeStay(b.Dates, b.ArrivedOn).From { // the first night as it is shown
+		c.Dates.From = b.Dates.From
 	}
 	if c.Week == 0 {
 		c.Week = b.Week
@@ -126,11 +130,20 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 	return []Draft{{Subject: r.ID, Fact: &ChangeAnswered{Change: change.ID, Agree: c.Agree}}}, nil
 }
 
-// Total returns the rent of the nights agreed.
+// wholeStay adds the nights since an earlier arrival. A calendar cannot hold nights that were past when it was asked.
+func wholeStay(booked Range, arrived Date) Range {
+	return Range{min(booked.From, cmp.Or(arrived, booked.From)), booked.To}
+}
+
+// WholeStay returns the dates to show: those booked, and any nights that the guest stayed before them.
+func (b BookingRow) WholeStay() Range { return wholeStay(b.Dates, b.ArrivedOn) }
+
+// Total returns the rent of the nights agreed, and of any that the guest stayed before them.
 func (b *Booking) Total() Pence { return b.TotalIf(b.Dates, b.Week, 0) }
 
 // TotalIf returns what Total becomes if dates and week are agreed on a day. Nights before that day keep their rent.
 func (b *Booking) TotalIf(dates Range, week Pence, on Date) Pence {
+	dates = wholeStay(dates, b.ArrivedOn)
 	s := Stay{Week: week, Earlier: b.rentsBefore(week, on), Planned: dates}
 	rent, _ := s.cost(dates)
 	return rent

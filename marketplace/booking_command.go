@@ -247,7 +247,8 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 			}
 		}
 	}
-	return drafts, nil
+	checks, err := r.carryChecks(v, b)
+	return append(drafts, checks...), err
 }
 
 // checkSendGuests checks the room of a booking that is being confirmed, or that guests are moving to. A booking that is

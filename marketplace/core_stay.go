@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -345,6 +346,8 @@ type RentCheck struct {
 	By         ID // the host, or who recorded it for an agent or for a room without a host
 	Agent      bool
 	Permission string // see FieldPermission; empty in a fold, filled by OpenChecks
+
+	movedIn Date // if the check was made for an earlier booking that this one continues
 }
 
 // Adults returns how many adults move in.
@@ -370,6 +373,18 @@ func (f *roomFold) checkRightToRent(e *Entry, b *Booking, a Actor, fact *RightTo
 	check := RentCheck{Ref: e.Ref, Adult: fact.Adult, On: fact.On, By: f.room.Facts.Host, Agent: fact.Agent}
 	if check.Agent || check.By.IsZero() {
 		check.By = a.Person
+	}
+	for _, old := range f.room.Bookings {
+		continued := old.MovedTo == b.ID || old.LeftOn == b.Dates.From ||
+			(old.State == StateConfirmed || old.State == StateArrived) && old.Dates.To == b.Dates.From
+		if !continued || fact.Adult > len(b.Facts.People) {
+			continue
+		}
+		for _, was := range old.Checks {
+			if was.On == check.On && was.Adult == slices.Index(old.Facts.People, fact.Arrival)+1 {
+				check.movedIn = cmp.Or(was.movedIn, old.ArrivedOn, old.Dates.From)
+			}
+		}
 	}
 	b.Checks = append(b.Checks, check)
 	what := "recorded a right to rent check made by " + check.maker()

@@ -251,8 +251,8 @@ func (t Twins) arrivals(v View) ([]Draft, error) {
 		return nil, err
 	}
 	other, err := twinOf(v, t.Other)
-	if a, b := first.personal, other.personal; err != nil || first.Closed || other.Closed || a.Given != b.Given || a.Family != b.Family ||
-		a.Given+a.Family == "" && first.Facts.At != other.Facts.At {
+	if a, b := first.personal, other.personal; err != nil || first.Closed != other.Closed || a.Given != b.Given || a.Family != b.Family ||
+		(first.Closed || a.Given+a.Family == "") && first.Facts.At != other.Facts.At {
 		return nil, err
 	}
 	return SamePerson{Arrival: t.First, Other: t.Other}.Decide(v)

@@ -39,6 +39,28 @@ func agreementsOf(v View, arrival ID) (bookings []*Booking, pairings []*Pairing,
 	return bookings, pairings, err
 }
 
+// Withdrawals returns the commands that withdraw the unanswered requests that are only for these people.
+func Withdrawals(v View, people []ID) (all []Command, _ error) {
+	now, isOther := InstantOf(v.Now()), func(id ID) bool { return !slices.Contains(people, id) }
+	for _, id := range people {
+		bookings, pairings, err := agreementsOf(v, id)
+		if err != nil {
+			return nil, err
+		}
+		for _, b := range bookings {
+			if b.StateAt(now) == StateRequested && b.Consent.IsZero() && b.Guests()[0] == id && !slices.ContainsFunc(b.Guests(), isOther) {
+				all = append(all, WithdrawBooking{Booking: b.ID})
+			}
+		}
+		for _, p := range pairings {
+			if p.StateAt(now) == PairingAsked {
+				all = append(all, TakeBackPairing{Pairing: p.ID, Reason: ReasonPlansChanged})
+			}
+		}
+	}
+	return all, nil
+}
+
 // dependants tells an undo what still needs a record.
 type dependants struct {
 	now     Instant

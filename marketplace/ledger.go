@@ -49,6 +49,7 @@ type NightsRow struct {
 	Saving   Pence // Average − Rent
 
 	PlannedPeople int // different people behind the nights planned
+	NoAverage     int // imported nights that have no average to compare with
 	NotedLater    int // nights slept that were noted after the period; where it has no end, after their month
 }
 
@@ -296,6 +297,9 @@ func (g *grouping) count(key groupKey, s *Stay, slept, planned Range) {
 	row.Rent += rent
 	row.Average += average
 	row.Saving += average - rent
+	if s.SavingUnknown() {
+		row.NoAverage += slept.Nights()
+	}
 	group.people = g.appendPresent(group.people, s, slept)
 	group.rooms = append(group.rooms, g.room)
 }

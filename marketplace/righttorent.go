@@ -41,7 +41,7 @@ func (b *Booking) AdultChecks(today Date) []AdultCheck {
 	for i := range all {
 		c := AdultCheck{RentCheck: b.checkOf(i + 1)}
 		limited := c.Permission != permissionUnlimited
-		c.Counts = !c.On.IsZero() && (!limited || c.On >= first-window)
+		c.Counts = !c.On.IsZero() && (!limited || c.On >= cmp.Or(c.movedIn, first)-window)
 		if c.Counts && limited {
 			ends, _ := ParseDate(c.Permission) // zero where it was not said
 			c.FollowUp = max(ends, afterRule(c.On, "right_to_rent_follow_up"))

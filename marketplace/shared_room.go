@@ -206,6 +206,9 @@ func (b *Booking) HasAdult(adult int) bool {
 	return adult > len(b.Facts.People) || b.Left(b.Facts.People[adult-1]) == nil
 }
 
+// AllGuests names everyone who is on the booking, as far as the user may know.
+func (b BookingRow) AllGuests() string { return cmp.Or(b.Sharers, b.Guest) }
+
 // GuestNames returns the names of the people who are still on the booking.
 func (d *BookingDetail) GuestNames() (names []string) {
 	for i, name := range d.Names {

@@ -36,7 +36,12 @@ func (c AddGuest) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Choose a first night during this booking (%s). It cannot be in the past.", b.Dates).On("from")
 	}
 	everyone := append(slices.Clone(b.Guests()), c.Arrival)
-	return RequestBooking{Room: r.ID, Arrivals: everyone, Dates: nights, Instead: b.ID}.Decide(v)
+	drafts, err := RequestBooking{Room: r.ID, Arrivals: everyone, Dates: nights, Instead: b.ID}.Decide(v)
+	if err != nil {
+		return nil, err
+	}
+	terms, err := b.carryTerms(v, SubjectOf(v.Next(0)), nights.From)
+	return append(drafts, terms...), err
 }
 
 // Undo implements [Undoable].

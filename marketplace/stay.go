@@ -63,7 +63,8 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 		}
 		drafts = append(drafts, Draft{Fact: note})
 	}
-	return slices.Concat(drafts, b.markArrival(r.ID, c.On, today), r.endJoined(b, today)), nil
+	checks, err := r.carryChecks(v, b)
+	return slices.Concat(drafts, b.markArrival(r.ID, c.On, today), r.endJoined(b, today), checks), err
 }
 
 // checkOver checks that a day is neither in the future nor more than two years ago.

@@ -61,3 +61,9 @@ func (p *party) refuseImported(v View, nights Range) error {
 	}
 	return err
 }
+
+// SavingUnknown reports whether the stay was imported from a place or time that has no average rent.
+func (s *Stay) SavingUnknown() bool { return s.Imported != nil && s.AvgWeek <= 0 }
+
+// SavingUnknown reports whether none of the nights slept has an average to compare with.
+func (r NightsRow) SavingUnknown() bool { return r.Nights > 0 && r.NoAverage == r.Nights }

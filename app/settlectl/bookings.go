@@ -57,7 +57,7 @@ func bookingRow(r *marketplace.BookingRow) bookingOut {
 	}
 	return bookingOut{
 		Booking: r.Booking.String(), State: r.State.String(), Room: r.Room.String(), Title: r.RoomTitle, Outcode: r.Outcode, Arrival: idText(r.Arrival),
-		Guest: r.Guest, People: r.People, Needs: r.Needs.Names(), Arrive: r.Dates.From.String(), Leave: r.Dates.To.String(), Nights: r.Dates.Nights(), Week: r.Week,
+		Guest: r.Guest, People: r.People, Needs: r.Needs.Names(), Arrive: r.WholeStay().From.String(), Leave: r.Dates.To.String(), Nights: r.WholeStay().Nights(), Week: r.Week,
 		HostOrg: r.HostOrg, Host: r.HostName, GuestOrg: r.GuestOrg, Group: r.Group, Deadline: instant(r.Deadline), Arrived: r.ArrivedOn.String(),
 		Left: r.LeftOn.String(), Via: via, Problem: r.Gap.Label(),
 	}
@@ -96,7 +96,7 @@ func (c *bookingsCmd) Run(e *env) error {
 func showBookings(p *paper, rows []marketplace.BookingRow) {
 	var cells [][]string
 	for _, r := range rows {
-		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Words(), r.State.Label()), r.Dates.From.Short(), r.Dates.To.Short(), r.Guest, r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
+		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Words(), r.State.Label()), r.WholeStay().From.Short(), r.Dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
 	table(p, "BOOKING|STATUS|FIRST NIGHT|LEAVES|GUEST|GUEST ORG|HOST ORG|WEEKLY RENT|ROOM", cells)
 }
@@ -214,7 +214,7 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 		"Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", ref.OrganisationName(d.GuestOrg),
 		"Moved to", strings.Join(moved, ", "),
 		"Requested by", d.LeadName, "Host", d.HostName, "Host's organisation", ref.OrganisationName(d.HostOrg),
-		"Nights", fmt.Sprintf("%s (%d)", d.Dates, d.Dates.Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Nights and rent so far", slept,
+		"Nights", fmt.Sprintf("%s (%d)", d.WholeStay(), d.WholeStay().Nights()), "Rent", fmt.Sprintf("%s, %s in total", d.Fold.Rents(), d.Total), "Nights and rent so far", slept,
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"slices"
 	"strconv"
 
 	"settle.example/settle/app/internal/records"
@@ -44,14 +45,17 @@ func (c *exportCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			p.f("%s now contains the %s, %s and %s that you have access to.\n", line(c.Folder), plural.Count(out.Rows["rooms"], "room", "rooms"), plural.Count(out.Rows["arrivals"], "arrival", "arrivals"), plural.Count(out.Rows["offers"], "offer", "offers"))
-			p.f("In the other system, run settlectl import rooms rooms.csv --unavailable unavailable.csv. " +
-				"Then run settlectl import arrivals and settlectl import offers. " +
-				"You will need to invite people to the other system. Completed steps and encrypted answers have not been " +
-				"exported. The files contain names and addresses, so delete them when you have imported them.\n")
+			order := []string{"rooms rooms.csv --unavailable unavailable.csv", "offers offers.csv", "arrivals arrivals.csv"}
 			if c.All {
-				p.f("It also contains %s. Import hosts.csv and volunteers.csv first, with settlectl import people. "+
-					"Import stays.csv last, with settlectl import stays.\n", plural.Count(out.Rows["stays"], "stay", "stays"))
+				p.f("It also contains %s.\n", plural.Of(out.Rows["stays"], "stay"))
+				order = slices.Concat([]string{"people hosts.csv", "people volunteers.csv"}, order, []string{"stays stays.csv"})
 			}
+			p.f("In the other system, run these commands in order. Skip any file that has no rows.\n")
+			for _, step := range order {
+				p.f("  settlectl import %s\n", step)
+			}
+			p.f("You will need to invite people to the other system. Completed steps and encrypted answers have not been " +
+				"exported. The files contain names and addresses, so delete them when you have imported them.\n")
 			if out.Rows["directory"] > 0 {
 				p.f("To copy the directory, use settlectl import directory directory.csv.\n")
 			}

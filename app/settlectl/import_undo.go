@@ -64,7 +64,7 @@ func (c *importWithdrawCmd) Run(e *env) error {
 			return err
 		}
 		return e.answer(map[string]any{"file": l.File, "stopped": n}, func(p *paper) {
-			p.f("Searches stopped for the people in %s: %d.\n", line(l.File), n)
+			p.f("Searches and requests stopped for the people in %s: %d.\n", line(l.File), n)
 		})
 	})
 }
@@ -87,7 +87,7 @@ func (c *importUndoCmd) Run(e *env) error {
 		for i, left := range u.Stays {
 			stays = append(stays, map[string]string{last.What: left.Subject.String(), "why": left.Why})
 			if i < maxPrinted {
-				e.say("Record %s was not undone: %s", short(left.Subject), line(left.Why))
+				e.say("Record %s%s was not undone: %s", short(left.Subject), known(left.Name != "", " ("+line(left.Name)+")"), line(left.Why))
 			}
 		}
 		if more := len(u.Stays) - maxPrinted; more > 0 {

@@ -46,8 +46,19 @@ func (e *env) onlyPersonCalled(s *sqlite.Store, members []marketplace.MemberRow,
 	for i := range members {
 		consider(members[i].Person.ID, members[i].Name, "member at "+members[i].Person.Org)
 	}
-	for i := range arrivals {
-		consider(arrivals[i].Arrival, arrivals[i].Name, "arrival at "+arrivals[i].Org)
+	if err := s.WithView(e.ctx, func(v marketplace.View) error {
+		for i := range arrivals {
+			records, err := marketplace.RecordsOf(v, arrivals[i].Arrival)
+			if err != nil {
+				return err
+			}
+			if !slices.Contains(found, records[0].ID) { // merged records are one person
+				consider(records[0].ID, arrivals[i].Name, "arrival at "+arrivals[i].Org)
+			}
+		}
+		return nil
+	}); err != nil {
+		return marketplace.ID{}, err
 	}
 	switch len(found) {
 	case 0:

@@ -93,7 +93,7 @@ func findOwn(ctx context.Context, in Finder, text string) (all []searchResult, e
 		return nil, err
 	}
 	for _, b := range bookings {
-		all = append(all, searchResult{b.Guest, "Booking from " + b.Dates.From.Long(), text, look.IconBookings, ToID(PageBooking, b.Booking)})
+		all = append(all, searchResult{b.Guest, "Booking from " + b.WholeStay().From.Long(), text, look.IconBookings, ToID(PageBooking, b.Booking)})
 	}
 	pairings, err := guests.Pairings(ctx, marketplace.PairingFilter{Open: true})
 	for _, p := range pairings {

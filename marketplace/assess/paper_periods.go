@@ -125,6 +125,9 @@ func withChange(now, previous report.Cell, cell func(int64) report.Cell) []repor
 	a, shown := now.Number()
 	b, shownBefore := previous.Number()
 	if !shown || !shownBefore {
+		if now.Kind() != report.KindSuppressed && previous.Kind() != report.KindSuppressed {
+			return []report.Cell{now, previous, report.Text(report.NotKnown)}
+		}
 		return []report.Cell{now, previous, report.Suppressed()}
 	}
 	return []report.Cell{now, previous, cell(a - b)}

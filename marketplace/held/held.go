@@ -239,7 +239,7 @@ func (g *gatherer) addBooking(ctx context.Context, src Source, id marketplace.ID
 		return err
 	}
 	pairs := []string{
-		"Area", b.Outcode, "Host", b.HostName, "Nights", b.Dates.String(), "Rent", b.Week.Week(), "Status", b.State.Label(),
+		"Area", b.Outcode, "Host", b.HostName, "Nights", b.WholeStay().String(), "Rent", b.Week.Week(), "Status", b.State.Label(),
 		"Moved in", day(b.ArrivedOn), "Moved out", day(b.LeftOn),
 	}
 	if pay.Recorded() || pay.Deposit > 0 {

@@ -51,7 +51,7 @@ func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
 	if s == "" {
 		return m, false
 	}
-	order := r.format(field).order
+	order := r.orderInRow(field)
 	since = time.Date(since.Year(), since.Month(), since.Day(), 0, 0, 0, 0, time.UTC)
 	var err error
 	m.timeText = splitTime(s)
@@ -143,7 +143,7 @@ func whyNoDate(s string, today time.Time, err error) string {
 	case errors.Is(err, written.ErrTwoWays):
 		a, _, _ := written.Moment(s, written.DayFirst, today)
 		b, _, _ := written.Moment(s, written.MonthFirst, today)
-		return fmt.Sprintf("“%s” could be %s or %s, because this column mixes UK and US date formats. Enter the month as a word.",
+		return fmt.Sprintf("“%s” could be %s or %s, because this list mixes UK and US date formats. Enter the month as a word.",
 			short(s), a.Format("2 January"), b.Format("2 January"))
 	case errors.Is(err, written.ErrNoSuchDay):
 		return fmt.Sprintf("“%s” is not a real date. Check the day and the month.", short(s))

@@ -66,10 +66,11 @@ type Reading struct {
 	today        time.Time
 	all          map[string]string
 	samples      []*sample
-	formats      []columnFormat   // by column
-	alternatives map[string][]int // the columns of keys that have several
-	empty        map[string]bool  // the fields whose column is empty
-	rows         bool             // the references only number the rows
+	formats      []columnFormat    // by column
+	alternatives map[string][]int  // the columns of keys that have several
+	empty        map[string]bool   // the fields whose column is empty
+	mixed        map[string]string // the other end of each range whose rows differ in date order
+	rows         bool              // the references only number the rows
 
 	reference *assets.Reference
 }
@@ -95,7 +96,8 @@ func Understand(t *Table, columns []Column, a Answers) *Reading {
 	m.addHostColumns(v.list, t, samples, points)
 	r := describe(t, m, samples, a)
 	for i := range r.Columns {
-		r.Columns[i].Sure = points[i] >= sure || r.Columns[i].Field == "" && points[i] > enough
+		r.Columns[i].Sure = points[i] >= sure || isOwnHeading(t.Header, i, r.Columns[i].Field) ||
+			r.Columns[i].Field == "" && points[i] > enough
 	}
 	return r.chosen(t, samples, a)
 }
@@ -187,6 +189,7 @@ func describe(t *Table, m Mapping, samples []*sample, a Answers) *Reading {
 		}
 		r.rows = r.rows || key == "ref" && samples[i].counts()
 	}
+	r.alignRanges()
 	r.Swapped = swapped(samples, m)
 	return r
 }
@@ -236,4 +239,10 @@ func (t *Table) ColumnNamed(heading string) (int, error) {
 		}
 	}
 	return 0, invalid("%s has no column called “%s”. The columns are: %s.", t.Name, short(heading), found(t.Header))
+}
+
+// isOwnHeading reports whether a column is headed as in Settle's exports. Elsewhere, "title" could mean Mr or Mrs.
+func isOwnHeading(header []string, column int, field string) bool {
+	return field != "" && header[column] == strings.TrimSuffix(field, "_postcode") &&
+		(slices.Contains(header, "trust_ods") || slices.Contains(header, "host_org"))
 }

@@ -65,7 +65,7 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 			p.reliesOn(r.Stay.Stay)
 			continue
 		case r.Stay.Nights.To > l.today:
-			next.about = r.booking
+			next.about, next.advice = r.booking, " This row is for “"+short(r.Place)+"”."
 			bookings = append(bookings, next)
 		default:
 			finished = append(finished, next)
@@ -73,6 +73,10 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 		for _, text := range r.remarks {
 			p.remark(r.row, text)
 		}
+	}
+	if len(finished) > 0 {
+		p.Remarks = append(p.Remarks, Remark{Text: "Settle 0.3.0 and earlier do not count imported stays that have finished. " +
+			"Update every computer that is used for reports."})
 	}
 	// Bookings go first, so that a guest who also has a finished stay gets an open record.
 	return p, p.try(ctx, store, append(bookings, finished...))
@@ -92,6 +96,8 @@ type stayRow struct {
 
 var (
 	betweenGuests = regexp.MustCompile(` *[;&] *| and `)
+	forWholeStay  = regexp.MustCompile(`(?i)\b((in )?total|altogether|in all|(for (the )?|per )?(whole |entire )?stay)\b`)
+	noRent        = regexp.MustCompile(`(?i)^((rent[ -])?free( of charge)?|no (charge|rent)|nil|waived)$`)
 	// unnamedGuest matches what an export calls someone whose name is not kept.
 	unnamedGuest = regexp.MustCompile(`^Guest [0-9a-f]{32}$`)
 )
@@ -168,9 +174,15 @@ func (r *stayRow) parseRent() {
 	}
 	r.Stay.Included, _ = r.included()
 	said := r.needed(field)
-	pence, unit, ok := written.Money(r.markup(field).AsAmount(said))
+	pence, unit, ok := written.Money(forWholeStay.ReplaceAllString(r.markup(field).AsAmount(said), ""))
 	switch format := r.format(field); {
-	case strings.EqualFold(said, "free"), ok && pence == 0:
+	case noRent.MatchString(said), ok && pence == 0:
+	case field == "rent_week" && ok && unit == written.Unsaid && forWholeStay.MatchString(said):
+		if format.foreign || format.pence || r.text(field+":currency") != "" && !strings.Contains(said, "£") {
+			r.fail(field, "“%s” may not be in pounds. Enter the amount in pounds in a “Total rent” column.", short(said))
+		}
+		r.Stay.Total = marketplace.Pence(pence)
+		r.warn("Settle has read “%s” as the rent for the whole stay.", short(said))
 	case field == "rent_week" && ok && unit == written.Unsaid && format.period == period{} && r.text(field+":unit") == "" &&
 		slices.Contains(foldedWords(r.heading(field)), "paid"):
 		r.fail(field, "It is not clear whether “%s” is for a week or for the whole stay. "+

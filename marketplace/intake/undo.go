@@ -118,6 +118,7 @@ type Undone struct {
 type Stays struct {
 	Subject marketplace.ID
 	Why     string
+	Name    string // of the person or room, if the user can see it
 }
 
 // Undo reverts the import, newest rows first, and calls progress, if set, after each transaction. It keeps records that
@@ -170,7 +171,7 @@ func (l *Last) undoRun(ctx context.Context, store Doer, run [2]uint64, others []
 		if err == nil {
 			taken = append(taken, id)
 		} else {
-			kept = append(kept, Stays{id, marketplace.Sentence(err)})
+			kept = append(kept, Stays{Subject: id, Why: marketplace.Sentence(err)})
 		}
 	}
 	back.Skip = func(id marketplace.ID) bool {
@@ -179,7 +180,7 @@ func (l *Last) undoRun(ctx context.Context, store Doer, run [2]uint64, others []
 		}
 		file := l.laterListWith(others, id)
 		if file != "" {
-			kept = append(kept, Stays{id, "Settle has kept this record because it is also in a later import (" + filepath.Base(file) + ")."})
+			kept = append(kept, Stays{Subject: id, Why: "Settle has kept this record because it is also in a later import (" + filepath.Base(file) + ")."})
 		}
 		return file != ""
 	}
@@ -188,5 +189,30 @@ func (l *Last) undoRun(ctx context.Context, store Doer, run [2]uint64, others []
 		undo = directory.TakeBack(back)
 	}
 	_, err := store.Do(ctx, reimport.Undo{Command: undo, Last: marketplace.Ref{Device: back.Device, Seq: back.To}})
+	if q, ok := store.(marketplace.Queries); ok && len(kept) > 0 {
+		nameKept(ctx, q, kept)
+	}
 	return taken, kept, err
+}
+
+// nameKept names the first records, which are those that are shown. One that cannot be read stays without a name.
+func nameKept(ctx context.Context, q marketplace.Queries, kept []Stays) {
+	const shown = 50
+	names := map[marketplace.ID]string{}
+	members, _ := q.Members(ctx)
+	for i := range members {
+		names[members[i].Person.ID] = members[i].Name
+	}
+	for i := range kept[:min(len(kept), shown)] {
+		k := &kept[i]
+		if a, err := q.ArrivalDetail(ctx, k.Subject); err == nil {
+			k.Name = a.Name
+		} else if r, err := q.RoomDetail(ctx, k.Subject); err == nil {
+			k.Name = r.Title
+		} else if b, err := q.BookingDetail(ctx, k.Subject); err == nil {
+			k.Name = b.AllGuests() + ", " + b.RoomTitle
+		} else {
+			k.Name = names[k.Subject]
+		}
+	}
 }

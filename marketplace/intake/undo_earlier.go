@@ -65,10 +65,11 @@ func (l *Last) laterListWith(all []Last, id marketplace.ID) string {
 	return ""
 }
 
-// StopSearches ends the searches for beds and volunteers for the people whom the import added. That withdraws the
-// searches' unanswered requests. It returns the number of searches.
+// StopSearches ends the searches for beds and volunteers for the people whom the import added. It withdraws their
+// unanswered requests, unless one is shared with someone else. It returns the number of searches and separate requests.
 func (l *Last) StopSearches(ctx context.Context, store Doer) (int, error) {
 	var stops []marketplace.Command
+	var people []marketplace.ID
 	err := inspect(ctx, store, func(v marketplace.View) error {
 		for _, run := range slices.Concat(l.Runs, l.Retry) {
 			for seq := run[0]; seq <= run[1]; seq++ {
@@ -78,6 +79,7 @@ func (l *Last) StopSearches(ctx context.Context, store Doer) (int, error) {
 				} else if err != nil {
 					return err
 				}
+				people = append(people, a.ID)
 				if slices.ContainsFunc(a.Calls, func(c marketplace.Call) bool { return !c.Ended }) {
 					stops = append(stops, marketplace.StopCalls{Arrival: a.ID})
 				}
@@ -93,6 +95,22 @@ func (l *Last) StopSearches(ctx context.Context, store Doer) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	outcomes, _, err := run(ctx, store, stops, func(b marketplace.Batch) marketplace.Command { return b })
+	searches, err := countDone(ctx, store, stops)
+	if err != nil {
+		return searches, err
+	}
+	if err := inspect(ctx, store, func(v marketplace.View) (err error) {
+		stops, err = marketplace.Withdrawals(v, people)
+		return err
+	}); err != nil {
+		return searches, err
+	}
+	requests, err := countDone(ctx, store, stops)
+	return searches + requests, err
+}
+
+// countDone runs commands and returns how many changed something.
+func countDone(ctx context.Context, store Doer, commands []marketplace.Command) (int, error) {
+	outcomes, _, err := run(ctx, store, commands, func(b marketplace.Batch) marketplace.Command { return b })
 	return len(slices.DeleteFunc(outcomes, func(o outcome) bool { return o.drafts == 0 })), err
 }

@@ -117,6 +117,7 @@ type Details struct {
 	Phone, Email, Reference, Guest string
 	Needs                          marketplace.Needs
 
+	arrived   marketplace.Date
 	continues bool // see [marketplace.Room.Continues]
 	addsGuest bool
 	practice  bool
@@ -153,6 +154,9 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		return err
 	}
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
+	if b, ok := room.BookingByID(a.ID); ok {
+		a.arrived = b.ArrivedOn
+	}
 	a.addsGuest = room.AddsGuest(a.ID)
 	words, err := room.Words(v.Text)
 	if err != nil {

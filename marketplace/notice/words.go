@@ -121,7 +121,7 @@ func (n *Notice) terms(now marketplace.Instant) string {
 		add("Type of help", n.Help.Label())
 	} else {
 		add("Room", typed(n.RoomTitle))
-		add("Dates", withNights(n.Dates))
+		add("Dates", n.wholeStay(n.Dates))
 		add("Rent", n.Week.Week())
 		if n.Pays != "" && n.change == (Change{}) {
 			add("Who pays", typed(n.Pays))
@@ -131,7 +131,7 @@ func (n *Notice) terms(now marketplace.Instant) string {
 		add("Guests", fmt.Sprint(n.People))
 	}
 	if cmp.Or(n.change.Dates, n.Dates) != n.Dates {
-		add("New dates", withNights(n.change.Dates))
+		add("New dates", n.wholeStay(n.change.Dates))
 	}
 	if cmp.Or(n.change.Week, n.Week) != n.Week {
 		add("New rent", n.change.Week.Week())
@@ -229,4 +229,8 @@ func (c *Chore) paragraph() string {
 		return fmt.Sprintf("You have %s to make. Open the Requests page in Settle.", plural.Of(c.Count, "phone call"))
 	}
 	return fmt.Sprintf("You have %s to confirm in Settle.", plural.Of(c.Count, "booking"))
+}
+
+func (n *Notice) wholeStay(booked marketplace.Range) string {
+	return withNights(marketplace.BookingRow{Dates: booked, ArrivedOn: n.arrived}.WholeStay())
 }

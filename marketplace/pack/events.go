@@ -188,7 +188,11 @@ func (p *Pack) agenda() (all []event) {
 		all = append(all, event{title: "UK clocks go " + way + " by 1 hour today, in the early morning", day: marketplace.DateOf(change)})
 	}
 	for _, s := range p.stays {
-		if s.Dates.From > lands {
+		alreadyThere := slices.ContainsFunc(p.Arrival.Bookings, func(b marketplace.BookingRow) bool {
+			return b.Room == s.Room && b.Agreed() && b.State != marketplace.StateNoShow &&
+				b.Dates.From < s.Dates.From && cmp.Or(b.LeftOn, b.Dates.To) == s.Dates.From
+		})
+		if s.Dates.From > lands && !alreadyThere {
 			all = append(all, event{title: "You move to “" + s.RoomTitle + "”", day: s.Dates.From})
 		}
 	}

@@ -120,7 +120,7 @@ func (d *document) phoneInstead() {
 }
 
 func (d *document) roomLinks(s *stay) {
-	d.links(replylink.OfRoom(s.Booking, s.Dates, s.Week), marketplace.MessageAgreed, marketplace.MessageMove)
+	d.links(replylink.OfRoom(s.Booking, s.booked, s.Week), marketplace.MessageAgreed, marketplace.MessageMove)
 }
 
 func (d *document) links(tag replylink.Tag, topics ...marketplace.MessageTopic) {

@@ -64,6 +64,7 @@ type Pack struct {
 
 type stay struct {
 	marketplace.BookingDetail
+	booked  marketplace.Range // what a reply is checked against; Dates is the whole stay
 	room    marketplace.RoomDetail
 	pay     payment.Stay
 	picture *report.Picture
@@ -159,6 +160,7 @@ func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest 
 		s.pay, err = payment.Read(ctx, source, &s.BookingDetail)
 		s.pay = s.pay.For(guest)
 	}
+	s.booked, s.Dates = s.Dates, s.WholeStay()
 	return s, err
 }
 

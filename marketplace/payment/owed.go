@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -74,7 +75,15 @@ type names struct {
 
 func namesOf(b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
 	name := roomName(b.RoomTitle, room.Reference)
-	return names{hostOf(room, name), b.Guest, name}
+	var sharers []string
+	if people := b.Fold.Facts.People; len(people) > 1 && len(people) == len(b.Names) {
+		for i, id := range people { // rent is also owed for someone who has since left
+			if marketplace.OwnNights(nightsOf(&b.BookingRow), id, b.Fold.GuestsLeft).Nights() > 0 {
+				sharers = append(sharers, b.Names[i])
+			}
+		}
+	}
+	return names{hostOf(room, name), cmp.Or(plural.And(sharers), b.Guest), name}
 }
 
 // ReadMonth works out what an organisation owes for the month of a day. Only its leads and coordinators may ask.

@@ -58,7 +58,7 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 				fmt.Sprintf("%s (the host) agrees that %s (the guest) can live in a furnished room at %s.",
 					cmp.Or(b.HostName, longBlank), cmp.Or(strings.Join(b.GuestNames(), ", "), longBlank), cmp.Or(b.Address, longBlank)),
 				fmt.Sprintf("The stay starts on %s and ends on %s. It can only start after the host has checked each adult’s right to rent.",
-					b.Dates.From.Long(), b.Dates.To.Long()))...),
+					b.WholeStay().From.Long(), b.Dates.To.Long()))...),
 			section("Rent", rentClauses(b, pay)...),
 			section("Deposit", deposit+" The host will pay it back when the stay ends, minus any unpaid rent and the cost of any damage.",
 				r.MoneyNote(b.Week, today).Text),

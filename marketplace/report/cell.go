@@ -39,6 +39,9 @@ var tints = map[Tone]string{Red: "F7D4D1", Amber: "FFEDC6", Green: "CCE5D8"}
 // Star is what a suppressed figure prints as.
 const Star = "*"
 
+// NotKnown is shown instead of a figure that cannot be worked out.
+const NotKnown = "Not known"
+
 // Cell is one value of a table. The zero Cell is an empty text.
 type Cell struct {
 	kind Kind

@@ -58,6 +58,7 @@ func (l Ledger) Published() (rows []NightsRow, total Published, suppressed int) 
 func countOf(r marketplace.NightsRow) Count {
 	return Count{
 		People: r.People, Nights: r.Nights, SavingPence: int64(r.Saving), RentPence: int64(r.Rent), PlannedPeople: r.PlannedPeople, Planned: r.Planned,
+		savingUnknown: r.SavingUnknown(),
 	}
 }
 

@@ -21,6 +21,8 @@ type Count struct {
 
 	PlannedPeople int // behind Planned
 	Planned       int // nights to come
+
+	savingUnknown bool
 }
 
 // Published is a Count as it may leave the machine.
@@ -40,9 +42,13 @@ func (p Published) Suppressed() bool {
 
 // Exact returns the figures as they are, for a report marked internal.
 func Exact(c Count) Published {
+	saving := Pence(c.SavingPence)
+	if c.savingUnknown {
+		saving = Text(NotKnown)
+	}
 	return Published{
 		People: Int(int64(c.People)), Nights: Int(int64(c.Nights)), Planned: Int(int64(c.Planned)),
-		Saving: Pence(c.SavingPence), Rent: Pence(c.RentPence),
+		Saving: saving, Rent: Pence(c.RentPence),
 	}
 }
 

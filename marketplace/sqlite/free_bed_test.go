@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // askToShare requests the second bed of the plan's room from a night of its stay.
@@ -59,4 +60,24 @@ func TestAGuestKeepsHerBedIfNobodyJoinsHer(t *testing.T) {
 		expect.Equal(t, p.stay(p.lead).Dates, p.dates, name)
 		expect.Equal(t, p.page(p.lead).BedGap, m.Gap{}, name)
 	}
+}
+
+func TestAStayKeepsItsTermsAndCheckWhenSomeoneJoins(t *testing.T) {
+	p := newPlan(t)
+	p.day(0)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	p.do(p.host, m.RecordRightToRent{Booking: p.booking, On: p.dates.From - 27})
+	p.do(p.lead, payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 10}})
+	p.do(p.lead, m.ProposeChange{Booking: p.booking, Week: 5000})
+	p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})
+	room, first := sure(p.lead.RoomDetail(t.Context(), p.room)), p.stay(p.lead)
+	expect.Contains(t, room.SharingRentWarning(&first.Fold), "not the agreed £50.00")
+	request := p.askToShare(8)
+	p.do(p.host, m.AcceptBooking{Booking: request})
+	p.day(9)
+	b := sure(p.lead.BookingDetail(t.Context(), request))
+	checks := b.Fold.AdultChecks(p.dates.From + 9)
+	expect.Equal(t, []bool{checks[0].Counts, checks[1].Counts}, []bool{true, false})
+	p.equal(sure(payment.Read(t.Context(), p.lead, &b)).Terms.Nights, 2)
+	p.equal(p.tasksOf(p.lead, m.TaskMarkLeft)+p.tasksOf(p.host, m.TaskMarkLeft), 0)
 }

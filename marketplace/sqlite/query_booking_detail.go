@@ -32,7 +32,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 			return visibility.Stays.Refusal()
 		}
 		d.BookingRow, d.Fold = rows[0], *b
-		d.Total = b.Total()
+		d.Total, d.StaysOn = b.Total(), r.StaysOn(b)
 		d.AvgWeek = a.sys.AverageUnder(b.Cap, b.Area, b.Included)
 		d.Occupier = r.Facts.Shared
 		check := r.RightToRent(b, a.now)

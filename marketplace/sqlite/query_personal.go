@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 	"settle.example/settle/sync/identity"
@@ -272,6 +273,20 @@ func (a *asking) fillGuest(ctx context.Context, r *marketplace.BookingRow, began
 	} else {
 		r.Guest, err = a.guest(ctx, began, r.Arrival)
 	}
+	if err != nil || r.People < 2 {
+		return err
+	}
+	var sharers []string
+	err = a.each(ctx, `SELECT p.place FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE b.id = ? AND p.left_on IS NULL ORDER BY p.place`, []any{r.Booking}, func(scan scanner) error {
+		var place int
+		err := scan(&place)
+		if place < len(names) {
+			sharers = append(sharers, names[place])
+		}
+		return err
+	})
+	r.Sharers = plural.And(sharers)
 	return err
 }
 

@@ -36,7 +36,7 @@ func (s twinSearch) Duties(v marketplace.View) ([]marketplace.Draft, error) {
 		kind        marketplace.AggregateKind
 		table, open string
 	}{
-		{marketplace.AggregateArrival, "arrival", "o.closed + f.closed = 0"}, {marketplace.AggregateRoom, "room", "1"}, {marketplace.AggregateOffer, "offer", "1"},
+		{marketplace.AggregateArrival, "arrival", "o.closed = f.closed"}, {marketplace.AggregateRoom, "room", "1"}, {marketplace.AggregateOffer, "offer", "1"},
 	} {
 		// The search starts from this computer's own log, so that a first catch-up costs nothing.
 		err := s.t.each(s.ctx, fmt.Sprintf(`SELECT min(f.id), o.id, min(e.id) FROM entry e CROSS JOIN %[1]s o ON o.%[1]s = e.aggregate

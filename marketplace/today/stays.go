@@ -14,15 +14,15 @@ func (r *reader) findStayTasks(b booking) {
 	if confirmed && from < r.today && !r.stillToCome(b.ID) {
 		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
 			return text{
-				title:  fmt.Sprintf("Did %s arrive on %s?", row.Guest, from.Long()),
+				title:  fmt.Sprintf("Did %s arrive on %s?", row.AllGuests(), from.Long()),
 				detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
 			}
 		})
 	}
-	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.Dates.To <= r.today && b.State != marketplace.StateConflict {
+	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.Dates.To <= r.today && b.State != marketplace.StateConflict && !r.staysOn(b) {
 		r.addForBooking(b, marketplace.TaskMarkLeft, startOf(b.Dates.To), func(row marketplace.BookingRow) text {
 			return text{
-				title:  fmt.Sprintf("Did %s leave on %s?", row.Guest, row.Dates.To.Long()),
+				title:  fmt.Sprintf("Did %s leave on %s?", row.AllGuests(), row.Dates.To.Long()),
 				detail: fmt.Sprintf("Record when they left %s, so that their nights are counted correctly.", row.RoomTitle),
 			}
 		})
@@ -148,4 +148,15 @@ func (r *reader) findBookingNews(b booking) {
 			detail: fmt.Sprintf("If this is wrong, open the booking for %s.", row.RoomTitle),
 		}
 	})
+}
+
+// staysOn only folds the room if the guest has a booking that starts when this one ends.
+func (r *reader) staysOn(b booking) bool {
+	for i := range r.rows.Bookings {
+		if next := &r.rows.Bookings[i]; next.Dates.From == b.Dates.To && next.Arrival == b.Arrival {
+			room, whole := r.CheckedBooking(b.ID)
+			return room != nil && room.StaysOn(whole)
+		}
+	}
+	return false
 }

@@ -72,7 +72,7 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 		if err != nil {
 			return nil, err
 		}
-		if e.People = b.Fold.Guests(); len(only) > 0 && !e.Involves(only) {
+		if e.People = b.Fold.Guests(); len(only) > 0 && !e.Involves(only) || kind == Departure && b.StaysOn {
 			continue
 		}
 		e.Words = cmp.Or(plural.And(b.GuestNames()), b.Guest) + verb + b.RoomTitle + "” on " + e.On.Long()

@@ -29,6 +29,9 @@ type sheet struct {
 
 func (s *sheet) add(cells ...string) { s.rows = append(s.rows, cells) }
 
+// extend adds a cell to the last row.
+func (s *sheet) extend(cell string) { s.rows[len(s.rows)-1] = append(s.rows[len(s.rows)-1], cell) }
+
 // write saves the table as CSV that opens in a spreadsheet and imports again unchanged.
 func (s *sheet) write(folder string) (err error) {
 	f, err := os.OpenFile(filepath.Join(folder, s.name), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
@@ -70,21 +73,33 @@ func (x *export) readRooms(ctx context.Context) error {
 		head = append(head, f.name)
 	}
 	rooms.add(append(head, "pets_in_home", "rent_includes", "address", "email", "phone", "smoking_in_home", "women_only")...)
+	if x.All {
+		rooms.extend("host_name")
+	}
 	taken.add("ref", "from", "to")
+	selfListed := 0
 	for _, r := range rows {
 		d, err := x.store.RoomDetail(ctx, r.Room)
 		if err != nil {
 			return err
 		}
-		if !d.Mine || d.State == marketplace.RoomRetired {
+		host, responsible := x.members[d.HostPerson()]
+		if !d.Mine && !responsible || d.State == marketplace.RoomRetired {
+			if x.booked[r.Room] {
+				x.Notes = append(x.Notes, "“"+d.Title+"” has a stay that has not finished, but you cannot export the room. "+
+					"List it in the other system before you import the stays.")
+			}
 			continue
 		}
-		if d.State == marketplace.RoomLive {
+		if d.Mine && d.State == marketplace.RoomLive {
 			x.Closing = append(x.Closing, marketplace.MoveRoom{Room: r.Room, To: marketplace.RoomPaused})
 		}
 		if d.Clearance.Stopped || d.State == marketplace.RoomSuspended { // the other system would offer it
 			x.Notes = append(x.Notes, "“"+d.Title+"” has not been exported because it is not available. Ask a coordinator.")
 			continue
+		}
+		if !d.Mine {
+			selfListed++
 		}
 		ref, f := r.Room.String(), d.Facts
 		row := []string{
@@ -96,8 +111,11 @@ func (x *export) readRooms(ctx context.Context) error {
 		}
 		row = append(row, known(f.Features.Has(marketplace.NoPets), "no")) // a listing cannot tell "yes" from no answer
 		rooms.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
-			cmp.Or(d.Email, d.OwnerDetails.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
+			cmp.Or(d.Email, d.OwnerDetails.Email, host.Contact.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
 			known(f.Features.Has(marketplace.NoSmoking), "no"), yesNo(f.Features.Has(marketplace.WomenOnly)))...)
+		if x.All {
+			rooms.extend(host.Name)
+		}
 		if f.Supply == marketplace.SupplyHome {
 			rooms.people = append(rooms.people, cmp.Or(f.Host, d.OwnerDetails.Person, f.Home, r.Room).String())
 		}
@@ -106,6 +124,10 @@ func (x *export) readRooms(ctx context.Context) error {
 				taken.add(ref, b.From.String(), b.To.String())
 			}
 		}
+	}
+	if selfListed > 0 {
+		x.Notes = append(x.Notes, "The export includes "+plural.Of(selfListed, "room")+" that only the host can change. "+
+			"Ask each host for their address, and to pause their listing in this system.")
 	}
 	x.sheets = append(x.sheets, rooms, taken)
 	return nil

@@ -43,7 +43,7 @@ type export struct {
 	store   Store
 	sheets  []*sheet
 	members map[marketplace.ID]marketplace.KnownMember
-	booked  map[marketplace.ID]bool // the bookings in stays.csv that have not finished, and their guests
+	booked  map[marketplace.ID]bool // the bookings in stays.csv that have not finished, and their rooms and guests
 }
 
 // Save writes the files into a new or empty folder. It first records the export in the access log.

@@ -1,6 +1,7 @@
 package records_test
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -88,4 +89,21 @@ func TestAnExportGivesANewSystemTheSameNightsAndRent(t *testing.T) {
 			expect.Len(t, fresh.figures(), 0)
 		})
 	}
+}
+
+// hostsOwnRooms answers as if each host had listed their own room.
+type hostsOwnRooms struct{ records.Store }
+
+func (s hostsOwnRooms) RoomDetail(ctx context.Context, id m.ID) (m.RoomDetail, error) {
+	d, err := s.Store.RoomDetail(ctx, id)
+	d.Mine = false
+	return d, err
+}
+
+func TestRoomsThatHostsListedAreExportedButNotPaused(t *testing.T) {
+	o := records.Options{All: true, Today: m.DateOf(march), Reference: must(assets.Builtin())}
+	saved := must(records.Save(t.Context(), hostsOwnRooms{withRooms(t, march).Store}, t.TempDir(), o))
+	expect.Equal(t, saved.Rows["rooms"], 3)
+	expect.Len(t, saved.Closing, 0)
+	expect.Contains(t, fmt.Sprint(saved.Notes), "3 rooms that only the host can change")
 }

@@ -102,7 +102,7 @@ func (x *export) addBooking(table *sheet, s *marketplace.Stay, r *marketplace.Ro
 	nights := s.Slept
 	if s.HostID = r.HostPerson(); s.Planned.Nights() > 0 && b.State != marketplace.StateAccepted {
 		nights = marketplace.Range{From: cmp.Or(nights.From, s.Planned.From), To: s.Planned.To}
-		for _, id := range append([]marketplace.ID{b.ID}, b.Guests()...) {
+		for _, id := range append([]marketplace.ID{b.ID, r.ID}, b.Guests()...) {
 			x.booked[id] = true
 		}
 	}

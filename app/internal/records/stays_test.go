@@ -19,7 +19,7 @@ const stayHeadings = "Guest,Host,Postcode,Moved in,Moved out,Weekly rent\n"
 func TestOldStaysCountWithoutNamesOrSavings(t *testing.T) {
 	s, list := found(t, march), string(must(os.ReadFile("../../../docs/examples/stays.csv")))
 	s.load(imports.Stays, "pilot.csv", list)
-	want := m.NightsRow{Nights: 112, NotedLater: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
+	want := m.NightsRow{Nights: 112, NotedLater: 112, NoAverage: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
 	expect.Equal(t, s.total(), want)
 	expect.Len(t, must(s.KnownArrivals(t.Context())), 0)
 	expect.Len(t, s.rooms(), 0)
@@ -73,6 +73,9 @@ func TestACurrentStayIsOneBooking(t *testing.T) {
 	s.load(imports.Stays, "a.csv", list)
 	expect.Len(t, s.bookings(), 1)
 	expect.Equal(t, s.bookings()[0].State, m.StateArrived)
+	b := must(s.BookingDetail(t.Context(), s.bookings()[0].Booking))
+	expect.Equal(t, fmt.Sprint(b.WholeStay().Nights(), b.Total), "12 £120.00")
+	s.do(m.ProposeChange{Booking: b.Booking, Dates: m.Range{From: b.ArrivedOn, To: b.Dates.To + 1}})
 	s.load(imports.Stays, "cheaper.csv", stayHeadings+"Bea Moyo,Omar Hale,GU1,2037-03-10,2037-03-22,63")
 	s.now = march.AddDate(0, 0, 7)
 	expect.Equal(t, s.load(imports.Stays, "a.csv", list).Unchanged, 1)
@@ -152,4 +155,41 @@ func FuzzRowOfStays(f *testing.F) {
 			expect.Equal(t, new(stay.Counted(&m.System{}, 0)).Rent(), stay.Total)
 		}
 	})
+}
+
+func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
+	const fortnight = "01/03/2023,15/03/2023,"
+	s := found(t, march)
+	for rows, want := range map[string]string{
+		fortnight + "£200 total":             "14 £200.00 0",
+		fortnight + "200 for the whole stay": "14 £200.00 0",
+		fortnight + "£70 a week in total":    "14 £140.00 0",
+		fortnight + "£520 pcm":               "14 £240.00 0",
+		fortnight + "£520 per month":         "14 £240.00 0",
+		fortnight + "£15 a night":            "14 £210.00 0",
+		fortnight + "Free":                   "14 £0.00 0",
+		fortnight + "no charge":              "14 £0.00 0",
+
+		fortnight + "70\nBea Moyo,03/20/2023,03/25/2023,70": "19 £190.00 0",
+		fortnight + "70\nBea Moyo,03/01/2023,03/25/2023,70": "38 £380.00 0",
+		fortnight + "70\nBea Moyo,03/20/2023,04/05/2023,70": "0 £0.00 2",
+	} {
+		p := s.plan(imports.Stays, "a.csv", "Guest,Check in,Check out,Rent\nAda Osei,"+rows)
+		var sum m.NightsRow
+		for _, c := range p.Commands {
+			stay := new(c.(m.ImportStay).Stay).Counted(&m.System{}, 0)
+			sum.Nights, sum.Rent = sum.Nights+stay.Slept.Nights(), sum.Rent+stay.Rent()
+		}
+		expect.Equal(t, fmt.Sprint(sum.Nights, sum.Rent, len(p.Rejected)), want, rows)
+	}
+}
+
+func TestRequestsSentOneAtATimeAreWithdrawnWithTheirList(t *testing.T) {
+	s := withRooms(t, march)
+	s.load(imports.Arrivals, "wrong.csv", "Name,Arrival date\nAda Osei,2037-04-01")
+	a := s.arrivals()[0]
+	s.do(m.RequestBooking{Room: s.rooms()[0].Room, Arrivals: []m.ID{a.Arrival}, Dates: m.Range{From: a.At.Date(), To: a.At.Date() + 9}})
+	expect.Equal(t, s.undo("wrong.csv").Stays[0].Name, "Ada Osei")
+	expect.Equal(t, must(must(intake.Imports(t.Context(), s))[0].StopSearches(t.Context(), s.Store)), 1)
+	expect.Len(t, s.undo("wrong.csv").Stays, 0)
 }

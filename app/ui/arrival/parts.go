@@ -23,7 +23,7 @@ func (s *screen) beds(d marketplace.ArrivalDetail) fyne.CanvasObject {
 		open := xwidget.NewButton(xwidget.Secondary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		open.Compact = true
 		rows = append(rows, xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, b.RoomTitle),
-			xwidget.NewText(xwidget.Muted, b.Dates.From.Short()+" to "+b.Dates.To.Short()+" · "+b.Week.Week()))), s.bedTag(b), open))
+			xwidget.NewText(xwidget.Muted, b.WholeStay().From.Short()+" to "+b.Dates.To.Short()+" · "+b.Week.Week()))), s.bedTag(b), open))
 	}
 	return xwidget.NewTitledCard("Beds", xwidget.Ruled(rows...))
 }

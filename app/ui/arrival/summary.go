@@ -68,7 +68,7 @@ func (s *screen) bedSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 		return needFact("Bed", marketplace.WantBed, need)
 	}
 	b := d.Bookings[i]
-	box := fact("Bed", xwidget.NewLink(b.RoomTitle, func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) }), b.Dates.From.Short()+" to "+b.Dates.To.Short())
+	box := fact("Bed", xwidget.NewLink(b.RoomTitle, func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) }), b.WholeStay().From.Short()+" to "+b.Dates.To.Short())
 	tags := xwidget.Flow(look.Space4, xwidget.NewTag(standing.NeedTag(marketplace.WantBed, need)))
 	if s.stay.stopped[b.Booking] && d.BedGap.Cause != marketplace.CauseUnavailable {
 		tags.Objects[0] = s.bedTag(b)

@@ -44,7 +44,7 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 	}
 	parts := xwidget.VBox(look.Space8, xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Caption, ""), xwidget.NewText(xwidget.Caption, "Current booking"), xwidget.NewText(xwidget.Caption, who)),
 		xwidget.NewRule(),
-		line("Nights", listing.Dates(s.b.Dates), listing.Dates(c.Facts.Dates)), line("Rent", s.b.Week.Week(), c.Facts.Week.Week()), line("Total", s.b.Total.String(), rent.String()))
+		line("Nights", listing.Dates(s.b.WholeStay()), listing.Dates(s.stayIf(c.Facts.Dates))), line("Rent", s.b.Week.Week(), c.Facts.Week.Week()), line("Total", s.b.Total.String(), rent.String()))
 	text := fmt.Sprintf("The booking will stay the same until the change is accepted. "+
 		"The proposal will expire if there is no answer by %s.", standing.By(s.desk.Now(), c.Facts.Deadline)) + s.rentFrom(c.Facts.Week)
 	parts.Add(xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.NewText(xwidget.Muted, text)))
@@ -76,7 +76,7 @@ func (s *screen) agree(c *marketplace.BookingChange) {
 		title: "Accept this change?", verb: "Accept change", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted " +
 			"the change. The booking will be updated automatically when the computer that manages the room’s calendar " +
 			"receives your answer.",
-		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(c.Facts.Dates), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
+		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
 		command: always(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}),
 	})
 }
@@ -138,4 +138,9 @@ func (s *screen) proposed(dates *xwidget.DateRangeField, rent *xwidget.MoneyFiel
 	pence, wrong := rent.Pence()
 	r = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
 	return r, marketplace.Pence(pence), err == nil && wrong == nil && r.Valid()
+}
+
+// stayIf returns the whole stay if a change of dates is agreed.
+func (s *screen) stayIf(dates marketplace.Range) marketplace.Range {
+	return marketplace.BookingRow{Dates: dates, ArrivedOn: s.b.ArrivedOn}.WholeStay()
 }

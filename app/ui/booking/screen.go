@@ -188,7 +188,7 @@ func (s *screen) put(cards ...fyne.CanvasObject) {
 
 // show rebuilds the cards. It reuses the message box, so typed text stays.
 func (s *screen) show() {
-	s.header.Title, s.header.Subtitle = s.guest(), strings.TrimSuffix(s.b.RoomTitle, ", "+s.b.Outcode)+", "+s.b.Outcode+" · "+listing.Dates(s.b.Dates)
+	s.header.Title, s.header.Subtitle = s.guest(), strings.TrimSuffix(s.b.RoomTitle, ", "+s.b.Outcode)+", "+s.b.Outcode+" · "+listing.Dates(s.b.WholeStay())
 	s.header.SetActions(append(s.safetyAction(), xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))...)
 	main := xwidget.VBox(look.PageGap)
 	if warning, ok := s.clearanceBanner(); ok {

@@ -137,7 +137,8 @@ func (s *screen) addGuest(people []marketplace.ArrivalRow) {
 		title: "Add a guest", verb: "Ask the host", kind: xwidget.Primary, keep: "Go back",
 		toast: "Your request has been saved and is waiting for the host’s reply.",
 		body: []fyne.CanvasObject{paragraph("Check that the guests agree to share a bedroom first. If the host accepts, " +
-			"they will share a new booking and its rent until " + s.b.Dates.To.Long() + ". The trust’s default for who pays will apply."), who, from},
+			"they will share a new booking and its rent until " + s.b.Dates.To.Long() + ". Any special payment terms will apply to all the guests. " +
+			s.b.room.SharingRentWarning(&s.b.Fold)), who, from},
 		fields: []field{{"arrivals", who}, {"from", from}},
 		command: func() (marketplace.Command, bool) {
 			id, err := marketplace.ParseID(choose.Value())

@@ -276,7 +276,7 @@ func (s *screen) journey() []xwidget.JourneyStep {
 			at++
 		}
 	}
-	stay := xwidget.JourneyStep{Title: "Stay", Note: "from " + s.b.Dates.From.Short()}
+	stay := xwidget.JourneyStep{Title: "Stay", Note: "from " + s.b.WholeStay().From.Short()}
 	switch {
 	case !s.b.ArrivedOn.IsZero() && !s.b.LeftOn.IsZero():
 		stay.State, stay.Note = xwidget.StepDone, "until "+s.b.LeftOn.Short()

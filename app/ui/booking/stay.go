@@ -13,7 +13,7 @@ import (
 
 // stay builds the card of the nights and the rent, with who comes.
 func (s *screen) stay() fyne.CanvasObject {
-	d := s.b.Dates
+	d := s.b.WholeStay()
 	figure := func(label, value, note string) fyne.CanvasObject {
 		return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Heading, value), xwidget.NewText(xwidget.Caption, note))
 	}

@@ -140,7 +140,7 @@ func (l *list) columns() []xwidget.Column[row] {
 			return xwidget.Cell{Text: r.RoomTitle, Secondary: r.Outcode + ", " + cmp.Or(r.HostName, s.orgs.Name(r.HostOrg))}
 		}},
 		{Title: "Nights", Width: 164, Sort: defaultSort, Cell: func(r row) xwidget.Cell {
-			return xwidget.Cell{Text: nights(r.Dates, s.desk.Now()), Secondary: xwidget.CountOf(r.Dates.Nights(), "night", "nights")}
+			return xwidget.Cell{Text: nights(r.WholeStay(), s.desk.Now()), Secondary: xwidget.CountOf(r.WholeStay().Nights(), "night", "nights")}
 		}},
 		{Title: "Weekly rent", Width: 108, HideBelow: 860, Right: true, Sort: "rent", Text: func(r row) string { return r.Week.String() }},
 		{Title: "Status", Width: 132, Sort: "state", Cell: func(r row) xwidget.Cell {

@@ -44,7 +44,7 @@ func (s *screen) withdraw(l intake.Last) {
 	s.desk.Ask(ui.Question{
 		Title: "Withdraw the requests for this list?", Verb: "Withdraw requests", Keep: "Keep requests", Destructive: true,
 		Body: "Settle will stop searching for beds and volunteers for the people added from " + filepath.Base(l.File) +
-			". Accepted requests, and requests that you sent one at a time, are not affected.",
+			". It will withdraw their unanswered requests, except any shared with someone from another list.",
 	}, func() {
 		var stopped int
 		s.desk.Long("Withdrawing the requests", func(ctx context.Context, _ func(int, int)) (err error) {
@@ -55,7 +55,7 @@ func (s *screen) withdraw(l intake.Last) {
 				s.desk.Fail(err)
 				return
 			}
-			s.desk.Toast("Settle has stopped "+xwidget.CountOf(stopped, "search", "searches")+".", nil)
+			s.desk.Toast("Settle has stopped "+xwidget.CountOf(stopped, "search or request", "searches and requests")+".", nil)
 		})
 	})
 }

@@ -351,6 +351,9 @@ func (s *screen) choose() {
 	s.b.table = nil
 	parts := []fyne.CanvasObject{}
 	if left := messageCard("Records that were kept", s.stays, func(l intake.Stays) fyne.CanvasObject {
+		if l.Name != "" {
+			l.Why = l.Name + ": " + l.Why
+		}
 		return with(l.Why, "View "+s.kind.one, func() { s.desk.Go(s.kind.page(l.Subject)) })
 	}); left != nil {
 		parts = append(parts, left)

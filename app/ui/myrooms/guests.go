@@ -64,7 +64,7 @@ func (s *list) guestsCard(bookings []marketplace.BookingRow) fyne.CanvasObject {
 		view := xwidget.NewButton(xwidget.Quiet, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		view.Compact = true
 		words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, cmp.Or(b.Guest, "A colleague")),
-			xwidget.NewText(xwidget.Muted, listing.Dates(b.Dates)+" · "+b.Week.Week()+" · "+b.RoomTitle))
+			xwidget.NewText(xwidget.Muted, listing.Dates(b.WholeStay())+" · "+b.Week.Week()+" · "+b.RoomTitle))
 		rows.Add(xwidget.NewRule())
 		rows.Add(xwidget.Row(look.Space16, xwidget.Grow(words), xwidget.NewTag(standing.Tag(b.State)), view))
 	}

@@ -51,7 +51,7 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 			{Title: "Provided", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Slept.Nights()) }},
 			{Title: "Planned", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Planned.Nights()) }},
 			{Title: "Rent", Width: 110, Right: true, Text: func(r marketplace.Stay) string { return r.Rent().String() }},
-			{Title: "Saved", Width: 100, Right: true, Text: func(r marketplace.Stay) string { return r.Saving().String() }},
+			{Title: "Saved", Width: 100, Right: true, Text: func(r marketplace.Stay) string { return saved(r.Saving(), r.SavingUnknown()) }},
 		}, xwidget.RowsOf(&stays))
 		closeSheet := s.desk.Sheet(title, xwidget.Wide(xwidget.Frame(xwidget.Edges{
 			Top: xwidget.Inset(0, 0, look.Space16, 0, xwidget.NewText(xwidget.Body, sumOf(stays))),
@@ -74,9 +74,14 @@ func sumOf(stays []marketplace.Stay) string {
 		s := &stays[i]
 		sum.Nights, sum.Planned = sum.Nights+s.Slept.Nights(), sum.Planned+s.Planned.Nights()
 		sum.Rent, sum.Saving = sum.Rent+s.Rent(), sum.Saving+s.Saving()
+		if s.SavingUnknown() {
+			sum.NoAverage += s.Slept.Nights()
+		}
 	}
 	var parts []string
-	if sum.Nights > 0 {
+	if sum.SavingUnknown() {
+		parts = append(parts, fmt.Sprintf("%s provided (%s in rent, saving not known)", plural.Of(sum.Nights, "night"), sum.Rent))
+	} else if sum.Nights > 0 {
 		parts = append(parts, fmt.Sprintf("%s provided (%s in rent, %s saved compared with average rent)", plural.Of(sum.Nights, "night"), sum.Rent, sum.Saving))
 	}
 	if sum.Planned > 0 {

@@ -65,7 +65,7 @@ func (t *table) build() {
 		{Title: "Planned", Width: 100, Right: true, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.Planned) }},
 		{Title: "People", Width: 90, Right: true, HideBelow: 700, Text: func(r marketplace.NightsRow) string { return xwidget.FormatCount(r.People) }},
 		{Title: "Rent agreed", Width: 130, Right: true, HideBelow: 620, Text: func(r marketplace.NightsRow) string { return r.Rent.String() }},
-		{Title: "Saved", Width: 130, Right: true, Text: func(r marketplace.NightsRow) string { return r.Saving.String() }},
+		{Title: "Saved", Width: 130, Right: true, Text: func(r marketplace.NightsRow) string { return saved(r.Saving, r.SavingUnknown()) }},
 	}, xwidget.RowsOf(&t.s.got.rows))
 	t.grid.OnActivated = func(i int) {
 		if i < len(t.s.got.rows) {

@@ -36,5 +36,16 @@ func (t *tiles) set(whole marketplace.NightsRow) {
 	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "for "+people(whole.People))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")
+	if whole.SavingUnknown() {
+		t.saving.Set(look.Neutral, report.NotKnown, "no average rent to compare")
+		return
+	}
 	t.saving.Set(look.Success, report.Estimate(int64(whole.Saving)).String(), "estimated from average rent")
+}
+
+func saved(amount marketplace.Pence, unknown bool) string {
+	if unknown {
+		return report.NotKnown
+	}
+	return amount.String()
 }

@@ -52,7 +52,7 @@ func (s *screen) showConflicts(rows []marketplace.BookingRow) {
 		settle := xwidget.NewButton(xwidget.Secondary, "View double booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, r.Booking)) })
 		settle.Compact = true
 		s.conflicts.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, r.Guest),
-			xwidget.NewText(xwidget.Muted, r.RoomTitle+", "+r.Dates.From.Long()+" to "+r.Dates.To.Long()))), settle))
+			xwidget.NewText(xwidget.Muted, r.RoomTitle+", "+r.WholeStay().From.Long()+" to "+r.Dates.To.Long()))), settle))
 	}
 	s.conflicts.Hidden = len(rows) == 0
 	s.conflicts.Refresh()

@@ -98,9 +98,7 @@ var hedges = strings.Fields(`yes no not but if unless only until till except how
 	must after before away leave unavailable full room rent gbp guest guests dates date week weeks night nights accept decline
 	cancel subject depends pending tbc call prefer preferred`)
 
-var (
-	greeting = regexp.MustCompile(`^(?i:hi|hello|dear|good (morning|afternoon|evening))( (\p{Lu}[\p{L}'’-]*|all|team|there)){1,2}([,.!]|$)`)
-)
+var greeting = regexp.MustCompile(`^(?i:hi|hello|dear|good (morning|afternoon|evening))( (\p{Lu}[\p{L}'’-]*|all|team|there)){1,2}([,.!]|$)`)
 
 // reading is what some lines amount to.
 type reading struct {

@@ -74,6 +74,7 @@ func (s *system) total() m.NightsRow {
 }
 
 func (s *system) arrivals() []m.ArrivalRow { return must(s.Arrivals(s.t.Context(), m.ArrivalFilter{})) }
+
 func (s *system) bookings() []m.BookingRow { return must(s.Bookings(s.t.Context(), m.BookingFilter{})) }
 func (s *system) rooms() []m.RoomRow       { return must(s.Rooms(s.t.Context(), m.RoomFilter{})) }
 

@@ -84,7 +84,7 @@ func (c *importRepliesCmd) Run(e *env) error {
 	if c.Offers {
 		return c.importOffers(e, mail)
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		plan, err := reply.Preview(e.ctx, s, mail)
 		if err != nil {
 			return err
@@ -111,7 +111,7 @@ func (c *importRepliesCmd) Run(e *env) error {
 		for _, problem := range plan.Problems() {
 			e.say("%s", problem)
 		}
-		if plan.Offers() != "" {
+		if plan.Offers() != "" && me.Roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar) {
 			e.say("To add the offers, run this command again with --offers.")
 		}
 		if plan.HidesText() {

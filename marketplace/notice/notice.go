@@ -260,7 +260,7 @@ func (n *Notice) obstacle() string {
 	case n.State == NoAddress:
 		return "No email address is recorded for them."
 	case n.State == Refused:
-		return "The email server did not accept their email address."
+		return "The email was not delivered, or an automatic reply came back."
 	case n.State != Off:
 		return ""
 	case n.Contact.MailOff:

@@ -112,7 +112,7 @@ func (g *guestEmail) ownWords() string {
 	lines := slices.DeleteFunc(typed(strings.Split(g.lines, "\n")), func(line string) bool {
 		return slices.ContainsFunc(strings.Split(g.link.Prompts, "\n"), func(prompt string) bool { return strings.TrimSpace(prompt) == line })
 	})
-	if g.link.Subject != "" && read(lines, g.guest.name, g.Name).says() == saysNothing {
+	if g.link.Subject != "" && read(lines, "", g.guest.name, g.Name).says() == saysNothing {
 		lines = nil
 	}
 	if g.link.Subject == "" || g.subject.edited || !g.subject.is(g.link.Subject) {

@@ -26,8 +26,8 @@ func (it *Item) readAnswer(s subject, q *question) reading {
 	} else if s.is(replylink.Decline) {
 		link = saysNo
 	}
-	r, inside := read(w.own, q.name, shownName), typed(w.inside)
-	below := read(w.below, q.name, shownName, q.lead) // either of them may have a signature there
+	r, inside := read(w.own, q.lead, q.name, shownName), typed(w.inside)
+	below := read(w.below, "", q.name, shownName, q.lead) // either of them may have a signature there
 	r.message = r.message || below.message || below.answer != saysNothing || inside != nil || s.edited || it.partial ||
 		link != saysNothing && r.answer != saysNothing && r.answer != link
 	r.answer, r.doubtful = cmp.Or(link, r.answer), slices.Concat(inside, r.doubtful, below.doubtful)
@@ -40,7 +40,7 @@ func decide(m Message, s subject, q *question, now marketplace.Instant) Item {
 	it := Item{Message: m, Outcome: ToDecide, About: q.about, IsBooking: q.booking, Summary: q.summary, question: q}
 	n, r := q.open, it.readAnswer(s, q)
 	if n == nil {
-		it.Outcome, it.Reason = decideClosed(&it, s, q)
+		it.Outcome, it.Reason = decideClosed(&it, s, q, r)
 		return it
 	}
 	mayRecord, standard := n.MayRecordAnswer() && !n.Stopped, !q.expired && !q.newTime
@@ -88,7 +88,7 @@ func (q *question) answer(accept bool) (command marketplace.Command, note string
 	return marketplace.AcceptPairing{Pairing: n.ID, Phone: n.Phone}, "The arrival pack will include their phone number, " + n.Phone + "."
 }
 
-func decideClosed(it *Item, s subject, q *question) (Outcome, string) {
+func decideClosed(it *Item, s subject, q *question, r reading) (Outcome, string) {
 	state := map[meaning]string{saysYes: "accepted", saysNo: "declined"}[q.recorded]
 	if q.recorded == saysNo && !q.change.IsZero() {
 		state = "declined or withdrawn"
@@ -102,9 +102,9 @@ func decideClosed(it *Item, s subject, q *question) (Outcome, string) {
 		return ToDecide, "This email does not answer an open request. Read it to check whether anything has changed."
 	case q.recorded == saysNothing:
 		return ToDecide, q.closed
-	case it.says == q.recorded:
+	case r.answer == q.recorded && !r.message:
 		return Unchanged, "This request has already been " + state + "."
-	case it.says == saysYes || it.says == saysNo:
+	case r.answer != q.recorded && r.answer != saysNothing:
 		return ToDecide, "This request has already been " + state + ", but this reply says the opposite. Phone them to check."
 	}
 	return ToDecide, "This request has already been " + state + ". Read the email to check whether anything has changed."

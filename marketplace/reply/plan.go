@@ -81,6 +81,9 @@ func (it *Item) Status() string {
 	if it.bounced && it.command != nil {
 		return "Not delivered"
 	}
+	if it.automatic && it.command != nil {
+		return "May be away"
+	}
 	switch it.Outcome {
 	case Ready:
 		return map[meaning]string{saysYes: "Accepts", saysNo: "Declines"}[it.says]
@@ -166,7 +169,8 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 	m.Source, m.Subject = oneLine(m.Source, maxShown), oneLine(m.Subject, maxShown)
 	m.Name, m.Address = oneLine(m.Name, maxShown), oneLine(m.Address, maxShown)
 	if m.bounced = m.bounced || s.bounced; (m.automatic || s.automatic) && !m.bounced {
-		return []Item{newItem(m, Ignored, "This is an automatic email, such as an out-of-office reply.")}, nil
+		it, err := p.automatic(m, s)
+		return []Item{it}, err
 	}
 	if link, ok := s.guestLink(); ok && !m.bounced {
 		it, err := p.fromArrival(m, s, link)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"regexp"
+	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -110,6 +111,7 @@ func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error)
 	case known:
 		it.Reason = "This email seems to be from " + cmp.Or(who.name, "a host") + ", and does not answer a request. " +
 			"Read it and reply from your mailbox. Settle does not keep it."
+		it.nameAgreements(who)
 	case m.unsorted:
 		it.Reason = "Settle cannot tell who sent the first rows. Copy them again with the From and Subject headings."
 	case s.forwarded && p.mentioned(m.Body) != nil:
@@ -124,17 +126,13 @@ func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error)
 func (p *planner) bounces(m Message, items []Item) ([]Item, error) {
 	listed, err := items != nil, p.readSenders()
 	for _, who := range p.mentioned(cmp.Or(strings.TrimSpace(m.failed), m.Body)) {
-		if it := newItem(m, ToDecide, undelivered("An email", who.name)); !listed {
+		it := newItem(m, ToDecide, undelivered("An email", who.name))
+		if p.untell(&it, who) {
+			items = append(slices.DeleteFunc(items, func(other Item) bool {
+				return other.question != nil && other.question.person == who.person && other.Request == nil
+			}), it)
+		} else if !listed {
 			it.About, it.IsArrival = who.arrival, !who.arrival.IsZero()
-			items = append(items, it)
-		}
-		sent := p.now
-		if !m.sent.IsZero() {
-			sent = marketplace.InstantOf(m.sent)
-		}
-		if untold := notice.Bounced(who.notices, who.person, sent); len(untold) > 0 {
-			it := newItem(m, Ready, "Saving this puts them on the Requests page, so that someone phones them.")
-			it.Summary, it.command = who.name+" has not been given their guest’s details.", untold
 			items = append(items, it)
 		}
 	}
@@ -142,6 +140,46 @@ func (p *planner) bounces(m Message, items []Item) ([]Item, error) {
 		items = []Item{newItem(m, ToDecide, "An email could not be delivered. Open this report to check who it was for.")}
 	}
 	return items, err
+}
+
+// automatic ignores an automatic email, unless a guest is relying on its sender.
+func (p *planner) automatic(m Message, s subject) (Item, error) {
+	it, err := newItem(m, Ignored, "This is an automatic email, such as an out-of-office reply."), p.readSenders()
+	if who, _ := p.senderOf(&m); !s.receipt && it.nameAgreements(who) {
+		it.Outcome, it.automatic = ToDecide, true
+		it.Reason = "This is an automatic reply, so " + who.name + " may not have read your email. Phone them to check that they can still help."
+		if n := who.notices[0]; m.isFrom(n.Name, n.Email) {
+			p.untell(&it, who)
+		}
+	}
+	return it, err
+}
+
+// nameAgreements adds the sender's confirmed bookings and pairings, and reports whether there are any.
+func (it *Item) nameAgreements(who sender) bool {
+	seen := map[marketplace.ID]bool{}
+	for _, n := range who.notices {
+		if n.Stage == notice.Confirmed && n.Current && !seen[n.ID] {
+			seen[n.ID], it.Summary = true, strings.TrimSpace(it.Summary+" "+n.Summary())
+			it.About, it.IsBooking = n.ID, !n.Room.IsZero()
+		}
+	}
+	return len(seen) > 0
+}
+
+// untell makes saving the item record that a guest's details did not reach someone. It is false if none were emailed.
+func (p *planner) untell(it *Item, who sender) bool {
+	sent := p.now
+	if !it.sent.IsZero() {
+		sent = marketplace.InstantOf(it.sent)
+	}
+	untold := notice.Bounced(who.notices, who.person, sent)
+	if len(untold) > 0 {
+		it.Outcome, it.command = Ready, untold
+		it.Summary = cmp.Or(it.Summary, who.name+" has not been given their guest’s details.")
+		it.Reason += " Saving this puts them on the Requests page."
+	}
+	return len(untold) > 0
 }
 
 func undelivered(what, who string) string {

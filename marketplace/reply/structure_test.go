@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace/notice"
 )
 
-const signature = "\n\nNora Field RN, BSc (she/her)\nSenior Sister | Cardiology\nGuildford\nTel: 01632 960123\nWorking days: Monday to Thursday\n"
+const signature = "\n\nNora Field RN, BSc (she/her)\nSenior Sister | Cardiology\nExample Hospital\n" +
+	"Guildford\nTel: 01632 960123\nWorking days: Monday to Thursday\n"
 
 func TestSignatures(t *testing.T) {
 	o := newOffice(t)
@@ -18,20 +20,57 @@ func TestSignatures(t *testing.T) {
 		signature + "Please consider the environment before printing": true,
 		signature + "I work flexibly, and you may reply later.":       true,
 		"Nora Field\nNight Sister\nTel: 01632 960123":                 true,
-		"Weekdays" + signature:                                        false,
-		"Nora Field\nWeekdays" + signature:                            false,
-		"Nora Field\nFrom March\nTel: 01632 960123":                   false,
-		"Nora Field NO PETS":                                          false,
-		signature + "P.S. The boiler is broken":                       false,
-		signature + "No":                                              false,
-		"This email is confidential.\nThe boiler is broken":           false,
-		"On 5 March I am away\nOn 4 Jan 2027, Settle wrote:\n>":       false,
-		"From: 25 March\nDate: only then":                             false,
+		signature + "Please note I do not work Fridays":               true,
+		signature + "\nCaring | Safe | Kind":                          true,
+		"Many thanks\nNorrie\n\nNorrie Field\nMatron, Surgery":        true,
+		"Norrie x": true,
+		"Pharmacy Department\nLevel B, Egerton Road\n01632 960444": true,
+		"Nora Field\nClinical Educator\nTel: 01632 960123":         true,
+		"Nora Field\nNon Smokers\nTel: 01632 960123":               false,
+		"Nora Field\nVegetarian Household\nMatron\n01632 960123":   false,
+		"This email is confidential.\nCan she email first?":        false,
+		"Nope":                             false,
+		"Weekdays" + signature:             false,
+		"Nora Field\nWeekdays" + signature: false,
+		"Nora Field\nFrom March\nTel: 01632 960123":             false,
+		"Nora Field NO PETS":                                    false,
+		signature + "P.S. The boiler is broken":                 false,
+		signature + "No":                                        false,
+		"This email is confidential.\nThe boiler is broken":     false,
+		"On 5 March I am away\nOn 4 Jan 2027, Settle wrote:\n>": false,
+		"From: 25 March\nDate: only then":                       false,
 	} {
 		plan := o.preview(o.email("Accept TAG", body))
 		starts(t, plan, unclear, body)
 		expect.Equal(t, plan.Items[0].SignatureOnly(), signatureOnly, body)
 	}
+}
+
+func TestWordsBelowASignatureAreAMessage(t *testing.T) {
+	o := newOffice(t)
+	for _, words := range []string{
+		"Actually I am on nights, cannot do it", "Does she smoke?", "Women only", "Rent: £120", "Room Now Let", "Bills Extra",
+		"The boiler is broken", "In hospital", "I work that day", "Please ignore this email", "👎",
+	} {
+		for _, gap := range []string{"", "\n"} {
+			plan := o.preview(o.email("Accept TAG", signature+gap+words))
+			starts(t, plan, unclear, words)
+			expect.Equal(t, plan.Items[0].SignatureOnly(), false, gap+words)
+		}
+	}
+}
+
+func TestEmailsAfterAnAcceptance(t *testing.T) {
+	o := newOffice(t)
+	o.asked[0].LeadName = "Bea Moss"
+	starts(t, o.save(o.email("Accept TAG", "Thanks Bea")), "Accepted.")
+	starts(t, o.preview(o.email("Accept TAG", "Norrie x")), "Already recorded.")
+	starts(t, o.preview(o.email("Accept TAG", "Women only")), "For you to decide.")
+	expect.Contains(t, statuses(o.preview(o.email("Decline TAG", "Sorry, changed my mind"))), "says the opposite")
+	o.asked[0].Stage = notice.Confirmed
+	starts(t, o.preview(o.email("Automatic reply: Confirmed", "On leave")), "For you to decide. This is an automatic reply")
+	starts(t, o.preview(o.email("Read: Confirmed", "")), "Ignored.")
+	expect.Equal(t, o.preview(o.email("Boiler", "It is broken")).Items[0].About, o.asked[0].ID)
 }
 
 func TestATickIsOnlyForWhatWasShown(t *testing.T) {

@@ -17,6 +17,7 @@ type subject struct {
 
 	forwarded, automatic, bounced bool
 	replied                       bool // or forwarded
+	receipt                       bool // it only says that an email was delivered or read
 	edited                        bool // there are words after the tag
 }
 
@@ -24,7 +25,8 @@ var (
 	subjectPrefix = regexp.MustCompile(`(?i)^\s*(?:(re|aw|fwd?|ext|external)\s*:|[\[*]+\s*(?:ext|external)(?: email| sender)?\s*[\]*]+:?)`)
 	autoSubject   = regexp.MustCompile(`(?i)auto(matic|mated)?[ -]?(reply|response)|^\W*(out of (the )?office|ooo)\s*(:|re:|$)|` +
 		`^\W*(auto|read|not read|delivered):`)
-	bounceSubject = regexp.MustCompile(`(?i)^\W*(undeliver|delivery status notification|mail delivery fail)`)
+	receiptSubject = regexp.MustCompile(`(?i)^\W*(read|delivered):`)
+	bounceSubject  = regexp.MustCompile(`(?i)^\W*(undeliver|delivery status notification|mail delivery fail)`)
 )
 
 func readSubject(line string) (s subject) {
@@ -40,6 +42,7 @@ func readSubject(line string) (s subject) {
 	}
 	before, tag, after, _ := replylink.Cut(line)
 	s.tag, s.automatic, s.bounced = tag, !s.replied && autoSubject.MatchString(line), bounceSubject.MatchString(line)
+	s.receipt = receiptSubject.MatchString(line)
 	s.edited = strings.TrimSpace(subjectPrefix.ReplaceAllString(after, "")) != ""
 	if s.words = written.Fold(before); !s.replied && !strings.Contains(before, "?") {
 		s.action = s.words

@@ -1,6 +1,7 @@
 package reply
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -41,24 +42,47 @@ var (
 	aboutMe    = regexp.MustCompile(`\bI\b|(?i:\b(me|my)\b)`)
 )
 
+// typedLine is a line and its place in the email.
+type typedLine struct {
+	text  string
+	apart bool // it starts a paragraph
+	legal bool // its paragraph is a disclaimer
+}
+
 // typed returns the lines that a person may have typed, without those that mail systems add.
 func typed(lines []string) (kept []string) {
+	for _, line := range layOut(lines) {
+		kept = append(kept, line.text)
+	}
+	return kept
+}
+
+// wrapsAt is the shortest line that a mail program is taken to have wrapped.
+const wrapsAt = 60
+
+func layOut(lines []string) (kept []typedLine) {
 	lines = strings.Split(banner.ReplaceAllString(strings.Join(lines, "\n"), ""), "\n")
-	legal := false
+	legal, next := false, typedLine{apart: true}
 	for i := 0; i < len(lines); i++ {
 		line := strings.TrimSpace(lines[i])
 		if strings.Trim(line, "_-*=") == "" || appFooter.MatchString(line) {
+			next = typedLine{apart: true}
 			continue
 		}
-		if legal = legal || disclaimer.MatchString(line); legal {
-			for end := min(i+20, len(lines)-1); i < end && lines[i+1] != "" && !strings.HasSuffix(line, "."); i++ {
-				line += " " + lines[i+1]
+		legal = legal || disclaimer.MatchString(line)
+		for end := min(i+20, len(lines)-1); i < end && lines[i+1] != "" && !strings.HasSuffix(line, "."); i++ {
+			if !legal && (len(lines[i]) < wrapsAt || lowerWords(lines[i]) < 4 || lowerWords(lines[i+1]) == 0) {
+				break
 			}
-			if aboutEmail.MatchString(line) && !aboutMe.MatchString(line) && !postscript.MatchString(line) && !hasDate(line) {
-				continue
-			}
+			line += " " + lines[i+1]
 		}
-		kept = append(kept, line)
+		if legal && aboutEmail.MatchString(line) && !aboutMe.MatchString(line) && !isPointed(line) {
+			next = typedLine{apart: true, legal: true}
+			continue
+		}
+		next.text, next.legal = line, next.legal || thisEmail.MatchString(line)
+		kept = append(kept, next)
+		next.apart = false
 	}
 	return kept
 }
@@ -114,50 +138,49 @@ func (r reading) says() meaning {
 	return r.answer
 }
 
-// read classifies lines. names are those that the writer might sign with.
-//
-// A signature starts with a name. Between a full name and a job title or contact detail, any caption is part of it.
-func read(lines []string, names ...string) (r reading) {
+// read classifies lines that were written to a lead. names are those that the writer might sign with.
+func read(lines []string, lead string, names ...string) (r reading) {
 	name := strings.Fields(written.Fold(strings.Join(names, " ")))
-	var signed, inFull, inSignature bool
-	var captions []string
-	doubt := func(lines ...string) {
-		for _, line := range lines {
-			r.doubtful = append(r.doubtful, line)
-			r.message = r.message || !inSignature || postscript.MatchString(line) || hasDate(line)
-		}
-	}
-	for i, whole := range typed(lines) {
-		line := whole
+	either := append(slices.DeleteFunc(strings.Fields(written.Fold(lead)), hasDate), name...)
+	var b block
+	closing := false // the line before was a courtesy, such as "Kind regards"
+	for i, whole := range layOut(lines) {
+		line := whole.text
 		if hello := greeting.FindString(line); i == 0 && !hasHedge(hello) {
 			line = line[len(hello):]
 		}
-		switch found, named := readLine(line, name); {
-		case isNameplate(line, name):
-			inSignature = false
-			doubt(captions...)
-			signed, inFull, inSignature, captions = true, true, isSignature(line), nil
-		case found == saysNothing:
-			signed = signed || named
-		case found != saysMore && (r.answer == saysNothing || found == r.answer):
-			r.answer, signed = found, signed || named
-		case found != saysMore:
-			r.doubtful, r.message = append(r.doubtful, whole), true
-		case signed && isSignature(line):
-			inSignature, captions = true, nil
-		case inFull && isCaption(line, 0):
-			captions = append(captions, whole)
-		default:
-			inSignature = inSignature || inFull && workDetail.MatchString(line) && line == titleCase.FindString(line)
-			doubt(whole)
+		line = kisses.ReplaceAllString(line, "")
+		found, named := readLine(line, name)
+		if found == saysMore {
+			found, _ = readLine(line, either)
 		}
+		if found == saysMore && !b.inFull {
+			if short := shortName(line, name, closing || kisses.MatchString(whole.text)); short != "" {
+				name = append(name, short)
+				if found, named = readLine(line, name); found != saysMore || isNameplate(line, name) {
+					r.doubtful = append(r.doubtful, whole.text)
+				}
+			}
+		}
+		switch {
+		case isNameplate(line, name):
+			r.addMessage(b)
+			b = block{signed: true, inFull: true}
+		case found == saysMore:
+			b.lines = append(b.lines, whole)
+		case found != saysNothing && r.answer != saysNothing && found != r.answer:
+			r.doubtful, r.message = append(r.doubtful, whole.text), true
+		default:
+			if r.answer = cmp.Or(r.answer, found); !b.signed {
+				r.addMessage(b)
+				b = block{signed: named}
+			}
+		}
+		closing = found == saysNothing && !named && line != ""
 	}
-	doubt(captions...)
+	r.addSignature(b)
 	return r
 }
-
-// titleCase matches a job title such as "Night Sister", which has a word that a condition could have.
-var titleCase = regexp.MustCompile(`(\P{Ll}\S*( |$))+`)
 
 // readLine classifies one line, and reports whether it has part of the name.
 func readLine(line string, name []string) (answer meaning, named bool) {

@@ -34,6 +34,7 @@ type Panel struct {
 	dealt  map[rowKey]dealt
 	ticked map[rowKey]bool
 	saver  *xwidget.Button
+	totals *xwidget.Text
 }
 
 // New makes a panel. resized is called whenever its size may have changed.
@@ -156,15 +157,19 @@ func (p *Panel) save() {
 	})
 }
 
-// countToSave passes the ticks to the plan, and updates the Save button.
+// countToSave passes the ticks to the plan, and updates the totals and the Save button.
 func (p *Panel) countToSave() {
-	n := 0
+	counted := reply.Plan{Items: slices.Clone(p.plan.Items)}
 	for i := range p.plan.Items {
 		it := &p.plan.Items[i]
 		if it.Ticked = p.ticked[tickOf(it)] && it.Choice() != ""; it.Ticked || it.Outcome == reply.Ready {
-			n++
+			counted.Items[i].Outcome = reply.Ready
+		} else if _, ok := p.dealt[keyOf(it)]; ok {
+			counted.Items[i].Outcome = reply.Saved
 		}
 	}
+	n := counted.Count(reply.Ready)
+	p.totals.SetContent(counted.String())
 	p.saver.SetText("Save " + plural.Count(n, "reply", "replies"))
 	p.saver.Hidden = n == 0
 	p.box.Refresh()

@@ -57,7 +57,8 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 		}
 		return cmp.Or(slices.Index(order, a.Outcome)-slices.Index(order, b.Outcome), cmp.Compare(b.Answer(), a.Answer()))
 	})
-	parts = append(parts, xwidget.NewText(xwidget.Strong, counted.String()))
+	p.totals = xwidget.NewText(xwidget.Strong, counted.String())
+	parts = append(parts, p.totals)
 	for _, problem := range p.plan.Problems()[:min(len(p.plan.Problems()), maxProblems)] {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "", problem))
 	}
@@ -76,7 +77,10 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 			}
 			p.limit = max(p.limit, shown.Count(reply.ToDecide)) // nothing is ticked out of sight
 			p.show()
-		})))
+		})), xwidget.NewText(xwidget.Strong, "Read these lines first. The button treats them as signatures."))
+		for i := range signed {
+			parts = append(parts, xwidget.NewText(xwidget.Body, cmp.Or(signed[i].Name, signed[i].Address)+": “"+signed[i].Doubtful()+"”"))
+		}
 	}
 	var rows []fyne.CanvasObject
 	for i := range shown.Items[:min(len(shown.Items), p.limit)] {

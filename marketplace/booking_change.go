@@ -67,7 +67,7 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 	case c.Dates == b.Dates && c.Week == b.Week:
 		return Errorf(Invalid, "The booking already has these dates and this rent. Enter different dates or a different rent.").On("dates")
 	case state == StateArrived && c.Dates.From != b.Dates.From:
-		return Errorf(Refused, "The guest has arrived, so you cannot change the first night (%s). You can change the leaving date.", b.Dates.From.Long()).On("dates")
+		return Errorf(Refused, "The guest has arrived, so you cannot change the first night (%s). You can change the leaving date.", b.WholeStay().From.Long()).On("dates")
 	case state == StateArrived && c.Dates.To <= max(b.ArrivedOn, now.Date()-1):
 		return Errorf(Refused, "The leaving date is in the past. If the guest has already left, record their departure instead.").On("dates").
 			Offering(v, Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
@@ -137,6 +137,9 @@ func wholeStay(booked Range, arrived Date) Range {
 
 // WholeStay returns the dates to show: those booked, and any nights that the guest stayed before them.
 func (b BookingRow) WholeStay() Range { return wholeStay(b.Dates, b.ArrivedOn) }
+
+// WholeStay returns the booked nights, and any that the guest stayed before them.
+func (b *Booking) WholeStay() Range { return wholeStay(b.Dates, b.ArrivedOn) }
 
 // Total returns the rent of the nights agreed, and of any that the guest stayed before them.
 func (b *Booking) Total() Pence { return b.TotalIf(b.Dates, b.Week, 0) }

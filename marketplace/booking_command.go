@@ -229,7 +229,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		}
 		if elsewhere != nil && elsewhere.State == StateConfirmed && elsewhere.isSharedBy(person) {
 			return nil, Errorf(Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
-				elsewhere.Dates).Offering(v, Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
+				elsewhere.WholeStay()).Offering(v, Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
 		}
 		if elsewhere != nil && elsewhere.State == StateConfirmed {
 			if old, _ := b.replaced(v); old != nil && old.ID == elsewhere.ID {
@@ -237,7 +237,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 					old.Dates).Offering(v, old.waysToMove(b, now.Date())...)
 			}
 			return nil, Errorf(Refused, "This guest already has a confirmed booking for another room from %s. "+
-				"Cancel one of the bookings.", elsewhere.Dates)
+				"Cancel one of the bookings.", elsewhere.WholeStay())
 		}
 		// Cancel the guest's bookings in unavailable rooms, unless they have moved in.
 		for _, old := range void {

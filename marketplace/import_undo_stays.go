@@ -151,7 +151,7 @@ func restoreStay(v View, e *Entry, versions []*Entry) ([]Draft, error) {
 
 // endBooking ends an imported booking, unless someone has acted on it since.
 func (c TakeBack) endBooking(v View, id ID) ([]Draft, error) {
-	_, b, err := bookingOf(v, id)
+	r, b, err := bookingOf(v, id)
 	later := func(s Step) bool { // the keeper applies an imported rent just after the import's own entries
 		return !c.wrote(s.Ref) && (len(b.Changes) == 0 || s.Ref.Device != c.Device || s.At != b.RequestedAt)
 	}
@@ -160,6 +160,14 @@ func (c TakeBack) endBooking(v View, id ID) ([]Draft, error) {
 		return nil, err
 	case slices.ContainsFunc(b.Trail, later):
 		return nil, errTouched
+	case b.State == StateArrived:
+		batch := newBatchView(v)
+		err := cmp.Or(batch.follow(r.ID), batch.decide(UndoArrival{Booking: id}),
+			batch.decide(CancelBooking{Booking: id, Side: SideGuest, Reason: ReasonAddedByMistake}))
+		if err != nil {
+			return nil, err
+		}
+		return batch.drafts, nil
 	case !b.ArrivedOn.IsZero():
 		return MarkLeft{Booking: id, On: b.ArrivedOn, Reason: ReasonAddedByMistake}.Decide(v)
 	case b.State == StateConfirmed:

@@ -67,7 +67,7 @@ func (m *MemberRecords) refuseWhileReliedOn(now Instant) error {
 		for _, b := range r.Bookings {
 			if b.isReliedOn(now) {
 				return Errorf(Refused, "You cannot erase these details yet, because a guest with a booking from %s needs the address. "+
-					"Cancel the booking, or record that the guest has left. Then try again.", b.Dates)
+					"Cancel the booking, or record that the guest has left. Then try again.", b.WholeStay())
 			}
 		}
 	}

@@ -46,7 +46,7 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 	case RoomRetired:
 		for _, b := range r.Bookings {
 			if b.StateAt(now).In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
-				return nil, Errorf(Refused, "A guest has a booking from %s, so you cannot retire the room yet.", b.Dates).Instead(v,
+				return nil, Errorf(Refused, "A guest has a booking from %s, so you cannot retire the room yet.", b.WholeStay()).Instead(v,
 					Way{Label: "Pause listing", Say: "Pause the listing to stop new requests.", Do: MoveRoom{Room: r.ID, To: RoomPaused}},
 					Way{Label: "View booking", Say: "You can retire the room after the guest has left.", Open: true})
 			}

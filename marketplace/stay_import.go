@@ -88,6 +88,7 @@ func (g StayGuest) record(b *batchView, stay *StayImported) (ID, error) {
 func (c ImportStay) alreadyBooked(v View) (bool, error) {
 	var covered []Range
 	var differs *Booking
+	var leftOn Date
 	for _, g := range c.Guests {
 		bookings, _, err := agreementsOf(v, g.Arrival)
 		if err != nil {
@@ -100,7 +101,10 @@ func (c ImportStay) alreadyBooked(v View) (bool, error) {
 			}
 			called := b.State.In(StateCancelled, StateDeclined, StateWithdrawn, StateNoShow) && b.Reason != ReasonAddedByMistake
 			if nights.Nights() > 0 && nights.Overlaps(c.Stay.Nights) {
-				covered, differs = append(covered, nights), b
+				covered, differs, leftOn = append(covered, nights), b, 0
+				if !b.LeftOn.IsZero() || b.Left(g.Arrival) != nil {
+					leftOn = nights.To
+				}
 			} else if r, _ := v.RoomOfBooking(b.ID); called && r != nil && r.ID == c.Stay.Room && b.Dates.To == c.Stay.Nights.To {
 				differs = cmp.Or(differs, b)
 			}
@@ -109,8 +113,12 @@ func (c ImportStay) alreadyBooked(v View) (bool, error) {
 	if differs == nil || len(subtractRanges([]Range{c.Stay.Nights}, joinRanges(covered))) == 0 {
 		return differs != nil, nil
 	}
-	return false, Errorf(Invalid, "Settle already has a booking for this guest from %s, with the status “%s”. "+
-		"Correct the list, or make the change on the Bookings page.", differs.Dates, differs.State.Label())
+	status := "with the status “" + differs.State.Label() + "”"
+	if !leftOn.IsZero() {
+		status = "and they left on " + leftOn.Long()
+	}
+	return false, Errorf(Invalid, "Settle already has a booking for this guest from %s, %s. "+
+		"Correct the list, or make the change on the Bookings page.", differs.WholeStay(), status)
 }
 
 // nightsInUse returns the nights that were slept, or are requested or agreed.

@@ -53,7 +53,8 @@ type bookRemoveCmd struct {
 
 // Run takes the guest off or puts them back.
 func (c *bookRemoveCmd) Run(e *env) error {
-	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+	rises := false
+	err := c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
 		d, err := s.BookingDetail(e.ctx, id)
 		if err != nil {
 			return nil, err
@@ -62,8 +63,14 @@ func (c *bookRemoveCmd) Run(e *env) error {
 		if c.Undo {
 			return marketplace.RestoreGuest{Booking: id, Arrival: guest}, err
 		}
+		rises = d.Fold.Left(guest) == nil
 		return marketplace.RemoveGuest{Booking: id, Arrival: guest, On: c.Left, OwnHome: c.OwnHome}, err
 	})
+	if err == nil && rises {
+		e.warn("The rent for the room stays the same, so each remaining guest’s part goes up. " +
+			"Tell them, or propose a lower rent with settlectl book change.")
+	}
+	return err
 }
 
 // guestIn accepts a name too, because a host cannot list arrivals.

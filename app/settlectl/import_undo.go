@@ -98,7 +98,13 @@ func (c *importUndoCmd) Run(e *env) error {
 			Taken int                 `json:"taken_back"`
 			Stays []map[string]string `json:"stays"`
 		}{last.File, u.Taken, stays}, func(p *paper) {
-			p.f("%s\n", line(fmt.Sprintf("Settle has finished undoing the import of %s. Records undone: %d. Records not undone: %d.", last.File, u.Taken, len(u.Stays))))
+			outcome := "finished undoing"
+			if u.Taken == 0 {
+				outcome = "not undone anything from"
+			} else if len(u.Stays) > 0 {
+				outcome = "partly undone"
+			}
+			p.f("%s\n", line(fmt.Sprintf("Settle has %s the import of %s. Records undone: %d. Records not undone: %d.", outcome, last.File, u.Taken, len(u.Stays))))
 		}); err != nil {
 			return err
 		}

@@ -133,7 +133,7 @@ func (g *memberGatherer) addStay(title string, b *marketplace.Booking) error {
 		return nil
 	}
 	pairs := []string{
-		"Nights", b.Dates.String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
+		"Nights", b.WholeStay().String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
 		"Status", b.StateAt(g.now).ForHost(b.Dates, b.LeftOn).Label(),
 		"Requested by", g.nameOf(b.Facts.Lead) + ", " + g.ref.OrganisationName(b.Facts.GuestOrg),
 		"Moved in", day(b.ArrivedOn), "Moved out", day(b.LeftOn),

@@ -237,6 +237,7 @@ func lastOfEach(rows []row) (kept []row, repeated []*Row) {
 func (p *Plan) screen() []*Row {
 	rows := make([]*Row, 0, len(p.table.Rows))
 	s := newScreener(p.table, p.Reading)
+	s.ofStays = p.one == oneStay
 	var included, unknown []LeftOut
 	for i := range p.table.Rows {
 		r := &p.table.Rows[i]

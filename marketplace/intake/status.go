@@ -71,6 +71,7 @@ type screener struct {
 	read    *Reading
 	roles   []statusRole
 	names   []int // the columns that say who or what a row is
+	ofStays bool
 	section string
 	next    int // of t.LeftOut
 }
@@ -130,7 +131,11 @@ func (s *screener) markOf(r *Row) (mark string, certain bool) {
 		if role == noStatus || r.Cells[i] == "" || r.markup.StrikeOf(i) == spreadsheet.WhollyStruck {
 			continue
 		}
-		if marked, certain := s.status(role, r.Cells[i]); marked {
+		marked, certain := s.status(role, r.Cells[i])
+		if s.ofStays && saysNoStay(s.read.Columns[i].Heading, role, r.Cells[i]) {
+			marked, certain = true, true
+		}
+		if marked {
 			if mark = fmt.Sprintf("is marked “%s” in %s", short(r.Cells[i]), s.t.columnName(i)); certain {
 				return mark, true
 			}
@@ -162,6 +167,20 @@ func (s *screener) status(role statusRole, cell string) (marked, certain bool) {
 	// Dates of a room are in the list because it is let or closed.
 	marked = mentionsEnd(cell) || doubtful.MatchString(said) && said != "to let" && !s.read.Mapping.has("to") && !s.read.Mapping.has("to:last")
 	return marked, marked && ended.MatchString(said) && !strings.Contains(cell, "?") && !hasWord(strings.Fields(said), reversalWords)
+}
+
+var (
+	noStay = regexp.MustCompile(`(?i)^((the|stay|booking|guest|host|was|a) )*(cancell?ed|no[ -]?show(ed)?|dna|` +
+		`(did not|didn['’]?t|never) (arrived?|come|came|stay(ed)?|(show|turn)(ed)? up))( *($|[-–—,.;:(!])| (by|due|because|before)\b)`)
+	noteHeading = regexp.MustCompile(`(?i)\b(notes?|comments?|remarks?|(stay|guest) status)\b`)
+	stayedWords = wordSet("reinstated rebooked but then after early left nights")
+)
+
+// saysNoStay reports whether a note or status says that a whole stay did not happen, unlike "Cancelled her last week".
+func saysNoStay(heading string, role statusRole, cell string) bool {
+	said := noStay.FindString(cell)
+	return said != "" && (role == rowStatus || noteHeading.MatchString(heading)) &&
+		!strings.Contains(cell, "?") && !hasWord(foldedWords(cell[len(said):]), stayedWords)
 }
 
 // ordinaryStatusWords make up the statuses of rows that still apply.

@@ -32,6 +32,8 @@ var StayColumns = []Column{
 	{"rent_includes", "The rent includes", nil, false},
 }
 
+const oneStay = "stay"
+
 // onlyByHeading are the fields of a stay whose values prove nothing, so their whole heading must be known.
 var onlyByHeading = wordSet("rent_total host_name host_email host_trust room room_ref")
 
@@ -43,7 +45,7 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 		return nil, err
 	}
 	p := newPlan(t, read, StayColumns)
-	p.one = "stay"
+	p.one = oneStay
 	l := &stayList{source: source, options: RoomsBy(read.reference)}
 	for _, source := range p.screen() {
 		r := &stayRow{reader: newReader(t, read, StayColumns, source)}
@@ -74,12 +76,14 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 			p.remark(r.row, text)
 		}
 	}
-	if len(finished) > 0 {
+	// Bookings go first, so that a guest who also has a finished stay gets an open record.
+	err = p.try(ctx, store, append(bookings, finished...))
+	isFinished := func(c marketplace.Command) bool { return c.(marketplace.ImportStay).Stay.Nights.To <= l.today }
+	if l.computers > 1 && slices.ContainsFunc(p.Commands, isFinished) {
 		p.Remarks = append(p.Remarks, Remark{Text: "Settle 0.3.0 and earlier do not count imported stays that have finished. " +
 			"Update every computer that is used for reports."})
 	}
-	// Bookings go first, so that a guest who also has a finished stay gets an open record.
-	return p, p.try(ctx, store, append(bookings, finished...))
+	return p, err
 }
 
 // stayRow is one row of a list of stays.

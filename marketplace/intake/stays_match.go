@@ -22,6 +22,8 @@ type stayList struct {
 	today   marketplace.Date
 	options RoomOptions
 
+	computers int // in the system
+
 	view     marketplace.View // while matching
 	members  *memberIndex
 	hosts    map[string][]*marketplace.KnownMember // by wordsOf
@@ -72,7 +74,7 @@ func (l *stayList) match(ctx context.Context, store Doer) error {
 		return err
 	}
 	return inspect(ctx, store, func(v marketplace.View) error {
-		l.view, l.today = v, marketplace.DateOf(v.Now())
+		l.view, l.today, l.computers = v, marketplace.DateOf(v.Now()), len(v.System().Devices)
 		if err := l.readStays(); err != nil {
 			return err
 		}

@@ -164,6 +164,9 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	}
 	sealed, err := room.Opened(v.Opened)
 	a.RoomTitle, a.Reference = cmp.Or(words[marketplace.FieldTitle], "Room in "+room.Facts.Outcode), sealed[marketplace.FieldReference]
+	if _, err := marketplace.ParseID(a.Reference); err == nil { // from an export, and no help to a reader
+		a.Reference = ""
+	}
 	a.Phone, a.Email = cmp.Or(a.Phone, sealed[marketplace.FieldPhone]), cmp.Or(a.Email, sealed[marketplace.FieldEmail])
 	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {
 		a.PhoneUnreadable, err = unreadable.Any(v, room.Sealed...)

@@ -44,7 +44,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 		t.detail = fmt.Sprintf("Record when they left %s, or correct the dates of the other stay. "+
 			"Otherwise, the same nights will be counted twice.", b.RoomTitle)
 	case marketplace.GapClosed:
-		t.title = fmt.Sprintf("%s is not coming, but %s is still held for them from %s", a.Name, b.RoomTitle, b.Dates)
+		t.title = fmt.Sprintf("%s is not coming, but %s is still held for them from %s", a.Name, b.RoomTitle, b.WholeStay())
 		t.detail = "Cancel the booking so that someone else can have the room."
 		if b.Booking.IsZero() {
 			t.title, t.detail = a.Name+" is not coming, but a volunteer is still expecting them", "Tell the volunteer that they are no longer needed."
@@ -194,7 +194,7 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 		return fmt.Sprintf("%s did not arrive on %s", a.Name, b.Dates.From.Long()),
 			"Enter their new arrival date, or record that they are not coming."
 	case marketplace.CauseMoved:
-		title = fmt.Sprintf("%s, but their bed is booked from %s", r.sayWhen(t, a), b.Dates)
+		title = fmt.Sprintf("%s, but their bed is booked from %s", r.sayWhen(t, a), b.WholeStay())
 		switch {
 		case b.HasChange:
 			return title, fmt.Sprintf("New dates have been proposed for %s. If the new dates are declined, find another room.", room)
@@ -275,7 +275,7 @@ func (r *reader) landingText(arrival marketplace.ID) text {
 // BrokenPlan tells the person who has just caused a gap what it means and who will deal with it.
 func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketplace.BrokenPlan {
 	r := newReader(src, nil)
-	name, from, org := r.GuestName(g.About, arrival), r.BookingRow(g.About).Dates.From, r.ArrivalRow(arrival).Org
+	name, from, org := r.GuestName(g.About, arrival), r.BookingRow(g.About).WholeStay().From, r.ArrivalRow(arrival).Org
 	var what string
 	switch {
 	case g.Cause == marketplace.CauseArranged && g.OfPickup():
@@ -291,7 +291,7 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 	case g.Cause == marketplace.CauseMoved:
 		what = fmt.Sprintf("The booking for %s starts on %s, which does not match their arrival date.", name, from.Long())
 	default:
-		what = fmt.Sprintf("%s now needs another bed. Their booking was for %s.", name, r.BookingRow(g.About).Dates)
+		what = fmt.Sprintf("%s now needs another bed. Their booking was for %s.", name, r.BookingRow(g.About).WholeStay())
 	}
 	who := fmt.Sprintf("The recruitment leads at %s will see a reminder to deal with this.", r.OrgName(org))
 	if r.responsibleFor(org) {

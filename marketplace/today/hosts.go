@@ -37,9 +37,10 @@ func (r *reader) unreadyText(u taskrows.UnreadyRoom, missing string, way marketp
 	b := r.BookingRow(u.Booking)
 	t := text{
 		title:  fmt.Sprintf("%s has no %s recorded", quoted(b.RoomTitle), missing),
-		detail: fmt.Sprintf("%s is booked there from %s.", b.Guest, u.From.Long()),
+		detail: fmt.Sprintf("%s is booked there from %s.", b.Guest, b.WholeStay().From.Long()),
 	}
-	if u.Reference != "" { // many imported rooms have the same title
+	// Many imported rooms have the same title. An export's references are IDs, which help nobody.
+	if _, notAnID := marketplace.ParseID(u.Reference); u.Reference != "" && notAnID != nil {
 		t.title = u.Reference + " " + t.title
 	}
 	room := marketplace.Room{Facts: marketplace.RoomFacts{Host: u.Host, HostOrg: u.HostOrg}}

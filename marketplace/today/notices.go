@@ -90,7 +90,7 @@ func (r *reader) expiredBooking(e taskrows.Expired) (what string, again marketpl
 	if sent, err := r.View().Opened(b.NamesIn()); err == nil {
 		request.Note = sent[marketplace.FieldNote]
 	}
-	return fmt.Sprintf("for %s from %s", quoted(r.RoomTitle(room.ID)), b.Dates), request, other
+	return fmt.Sprintf("for %s from %s", quoted(r.RoomTitle(room.ID)), b.WholeStay()), request, other
 }
 
 func (r *reader) expiredPairing(e taskrows.Expired) (what string, again marketplace.Command, other marketplace.Way) {

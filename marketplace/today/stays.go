@@ -42,7 +42,7 @@ func (r *reader) findStayTasks(b booking) {
 			if room, _ := r.Booking(b.ID); room != nil {
 				detail = fmt.Sprintf("Reason: %s. %s", room.Reason.Label(), detail)
 			}
-			title := fmt.Sprintf("%s is suspended, but %s is booked there from %s", row.RoomTitle, row.Guest, row.Dates)
+			title := fmt.Sprintf("%s is suspended, but %s is booked there from %s", row.RoomTitle, row.Guest, row.WholeStay())
 			return text{title: title, detail: detail}
 		})
 	}

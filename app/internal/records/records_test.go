@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"settle.example/settle/app/internal/imports"
@@ -33,8 +34,9 @@ func randomSystem(t *testing.T, random *rand.Rand) *system {
 		today := m.DateOf(s.now)
 		from := today + m.Date(random.IntN(20)-5)
 		request := m.RequestBooking{Room: s.rooms()[random.IntN(3)].Room, Dates: m.Range{From: from, To: from + m.Date(8+random.IntN(30))}}
-		for range 1 + random.IntN(4)/3 {
-			facts := m.ArrivalFacts{Group: []string{"nurse", "doctor"}[random.IntN(2)], At: m.InstantOf(from.Time()), Nights: request.Dates.Nights()}
+		group := []string{"nurse", "doctor"}[random.IntN(2)]
+		for range 1 + random.IntN(2) {
+			facts := m.ArrivalFacts{Group: group, At: m.InstantOf(from.Time()), Nights: request.Dates.Nights()}
 			request.Arrivals = append(request.Arrivals, s.do(m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Zoë", Family: name()}}).Began[0])
 		}
 		if r, err := s.Do(t.Context(), request); err == nil { // the room may be taken
@@ -49,6 +51,10 @@ func randomSystem(t *testing.T, random *rand.Rand) *system {
 			case b.State != m.StateArrived:
 			case event == 0 || b.Dates.To <= today:
 				s.do(m.MarkLeft{Booking: b.Booking})
+			case event > 5:
+				if d := must(s.BookingDetail(t.Context(), b.Booking)); len(d.Fold.Guests()) > 1 {
+					s.do(m.RemoveGuest{Booking: b.Booking, Arrival: d.Fold.Guests()[event%2], On: today})
+				}
 			case event == 1:
 				s.do(m.ProposeChange{Booking: b.Booking, Side: m.SideGuest, Week: b.Week - 333})
 				s.do(m.AnswerChange{Booking: b.Booking, Agree: true})
@@ -60,9 +66,38 @@ func randomSystem(t *testing.T, random *rand.Rand) *system {
 
 func (s *system) figures() (all []string) {
 	for _, r := range must(s.Nights(s.t.Context(), m.NightsFilter{By: m.ByMonth | m.ByArea | m.ByGroup | m.ByHostOrg | m.ByGuestOrg})) {
-		all = append(all, fmt.Sprintln(r.Month, r.Area, r.Group, r.HostOrg, r.GuestOrg, r.Nights, r.Planned, r.People, r.Rent))
+		all = append(all, fmt.Sprintln(r.Month, r.Area, r.Group, r.HostOrg, r.GuestOrg, r.Nights, r.Planned, r.People))
 	}
 	return all
+}
+
+// byGuest returns each named guest's nights and seven times their rent, which needs no rounding. It also counts the
+// sharers who left.
+func (s *system) byGuest() (all map[string][2]float64, leavers int) {
+	all, names := map[string][2]float64{}, map[m.ID]string{}
+	for _, a := range must(s.KnownArrivals(s.t.Context())) {
+		names[a.Arrival] = a.Personal.Family
+	}
+	for _, stay := range must(s.Stays(s.t.Context(), m.NightsFilter{})) {
+		var left []m.GuestLeft
+		if stay.Imported == nil {
+			left = must(s.BookingDetail(s.t.Context(), stay.Booking)).Fold.GuestsLeft
+		}
+		leavers += len(left)
+		for _, part := range append(stay.ByRent(stay.Slept), stay.ByRent(stay.Planned)...) {
+			for night := part.Nights.From; night < part.Nights.To; night++ {
+				present := slices.DeleteFunc(slices.Clone(stay.Persons), func(id m.ID) bool {
+					return m.OwnNights(part.Nights, id, left).To <= night
+				})
+				for _, id := range present {
+					sum := all[names[id]]
+					all[names[id]] = [2]float64{sum[0] + 1, sum[1] + float64(part.Week)/float64(len(present))}
+				}
+			}
+		}
+	}
+	delete(all, "")
+	return all, leavers
 }
 
 func TestAnExportGivesANewSystemTheSameNightsAndRent(t *testing.T) {
@@ -82,6 +117,13 @@ func TestAnExportGivesANewSystemTheSameNightsAndRent(t *testing.T) {
 			fresh.load(imports.Arrivals, "arrivals.csv", file("arrivals.csv"))
 			fresh.load(imports.Stays, "stays.csv", file("stays.csv"))
 			expect.Equal(t, fmt.Sprint(fresh.figures()), fmt.Sprint(old.figures()))
+			want, leavers := old.byGuest()
+			got, _ := fresh.byGuest()
+			for name := range got { // names past the retention period do not move
+				expect.Equal(t, got[name], want[name], name)
+			}
+			off := int(fresh.total().Rent - old.total().Rent)
+			expect.Equal(t, max(off, -off) <= leavers, true, "each extra row rounds by a penny at most")
 			for _, s := range []*system{old, fresh} {
 				expect.Equal(t, s.load(imports.Stays, "stays.csv", file("stays.csv")).Accepted(), 0)
 			}

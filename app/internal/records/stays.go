@@ -42,7 +42,7 @@ func (x *export) readMembers(ctx context.Context) error {
 	})
 }
 
-// readStays adds the nights that reports count, and confirmed nights to come. A stay has a row for each of its rents.
+// readStays adds the nights that reports count, and confirmed nights to come. A change of rent or guests starts a new row.
 func (x *export) readStays(ctx context.Context) error {
 	table := &sheet{name: "stays.csv"}
 	table.add("guest", "trust_ods", "profession", "host", "host_email", "host_trust", "room", "room_ref", "outcode", "rental_area",
@@ -107,15 +107,23 @@ func (x *export) addBooking(table *sheet, s *marketplace.Stay, r *marketplace.Ro
 		}
 	}
 	for _, part := range s.ByRent(nights) {
-		f := marketplace.StayImported{
-			People: s.Persons, Nights: part.Nights, Week: part.Week, Outcode: r.Facts.Outcode, Area: s.Area, Included: b.Included,
+		for rest := part.Nights; rest.Nights() > 0; {
+			f := marketplace.StayImported{Nights: rest, Week: part.Week, Outcode: r.Facts.Outcode, Area: s.Area, Included: b.Included}
+			for _, id := range s.Persons {
+				if own := marketplace.OwnNights(rest, id, b.GuestsLeft); own.Nights() > 0 {
+					f.People, f.Nights.To = append(f.People, id), min(f.Nights.To, own.To)
+				}
+			}
+			x.addStay(table, s, f, names)
+			if rest.From = f.Nights.To; f.Nights.To <= x.Today && !slices.Contains(x.Notes, paymentsStay) {
+				x.Notes = append(x.Notes, paymentsStay)
+			}
 		}
-		if part.Nights.To > x.Today { // a sharer who has left must not get the bed back
-			f.People = b.Guests()
-		}
-		x.addStay(table, s, f, names)
 	}
 }
+
+const paymentsStay = "The other system will not show rent owed for finished stays, or count them towards the nights that your trust pays for. " +
+	"This includes the nights before a change of rent or guests. Save the rent owed from this system, and check who pays for each current stay."
 
 func (x *export) addStay(table *sheet, s *marketplace.Stay, f marketplace.StayImported, names map[marketplace.ID]string) {
 	var guests []string

@@ -19,7 +19,7 @@ const stayHeadings = "Guest,Host,Postcode,Moved in,Moved out,Weekly rent\n"
 func TestOldStaysCountWithoutNamesOrSavings(t *testing.T) {
 	s, list := found(t, march), string(must(os.ReadFile("../../../docs/examples/stays.csv")))
 	s.load(imports.Stays, "pilot.csv", list)
-	want := m.NightsRow{Nights: 112, NotedLater: 112, NoAverage: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
+	want := m.NightsRow{Nights: 112, NoAverage: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
 	expect.Equal(t, s.total(), want)
 	expect.Len(t, must(s.KnownArrivals(t.Context())), 0)
 	expect.Len(t, s.rooms(), 0)
@@ -192,4 +192,32 @@ func TestRequestsSentOneAtATimeAreWithdrawnWithTheirList(t *testing.T) {
 	expect.Equal(t, s.undo("wrong.csv").Stays[0].Name, "Ada Osei")
 	expect.Equal(t, must(must(intake.Imports(t.Context(), s))[0].StopSearches(t.Context(), s.Store)), 1)
 	expect.Len(t, s.undo("wrong.csv").Stays, 0)
+}
+
+func TestStaysThatDidNotHappenAreLeftOut(t *testing.T) {
+	s := found(t, march)
+	for column, leftOut := range map[[2]string]int{
+		{"Notes", "Cancelled - visa refused"}: 1, {"Comments", "no-show"}: 1, {"Status", "Cancelled"}: 1, {"Stay status", "No show"}: 1,
+		{"Notes", "Cancelled her last week"}: 0, {"Notes", "Flight cancelled"}: 0, {"Pickup", "Cancelled"}: 0,
+	} {
+		p := s.plan(imports.Stays, "a.csv", "Guest,From,To,Rent,"+column[0]+"\nAda Osei,2030-01-01,2030-01-08,70,"+column[1])
+		expect.Len(t, p.Commands, 1-leftOut, fmt.Sprint(column))
+		expect.Contains(t, fmt.Sprint(p.Notes()), column[1])
+	}
+}
+
+func TestACurrentStayThatIsUndoneOrEnds(t *testing.T) {
+	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-29,70"
+	s.load(imports.Stays, "a.csv", list)
+	expect.Len(t, s.undo("a.csv").Stays, 0)
+	expect.Equal(t, s.bookings()[0].State, m.StateCancelled)
+	expect.Equal(t, s.total().Nights, 0)
+	s.load(imports.Stays, "a.csv", list)
+	s.now = march.AddDate(0, 0, 2)
+	for _, b := range s.bookings() {
+		if b.State == m.StateArrived {
+			s.do(m.MarkLeft{Booking: b.Booking})
+		}
+	}
+	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", list).Refusals()), "10 March 2037 to 29 March 2037, and they left on 22 March")
 }

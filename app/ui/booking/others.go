@@ -217,7 +217,7 @@ func (s *screen) offerRooms() {
 func (s *screen) moveTo(rows []marketplace.BookingRow) {
 	options := make([]xwidget.Option, len(rows))
 	for i, r := range rows {
-		options[i] = xwidget.Option{Value: r.Booking.String(), Label: r.RoomTitle, Note: r.Dates.From.Short() + " to " + r.Dates.To.Short() + ", " + listing.Lower(standing.Word(r.State))}
+		options[i] = xwidget.Option{Value: r.Booking.String(), Label: r.RoomTitle, Note: r.WholeStay().From.Short() + " to " + r.Dates.To.Short() + ", " + listing.Lower(standing.Word(r.State))}
 	}
 	choose := xwidget.NewRadioGroup(options, nil)
 	choose.SetValue(options[0].Value)

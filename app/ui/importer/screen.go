@@ -284,6 +284,8 @@ func (s *screen) undo(last intake.Last) {
 			s.stays, s.earlier = undone.Stays, nil
 			if err != nil {
 				s.desk.Fail(err)
+			} else if undone.Taken == 0 {
+				s.desk.Toast("Nothing has been undone.", nil)
 			} else {
 				s.desk.Toast("The import of "+s.kind.countUndone(undone.Taken)+" has been undone.", nil)
 			}

@@ -91,7 +91,7 @@ func (s *screen) askAddresses() {
 				}
 			}
 		}
-		s.addresses.Add(xwidget.NewField("Address of “"+b.RoomTitle+"” (for the stay starting on "+b.Dates.From.Long()+")", "Settle only uses this "+
+		s.addresses.Add(xwidget.NewField("Address of “"+b.RoomTitle+"” (for the stay starting on "+b.WholeStay().From.Long()+")", "Settle only uses this "+
 			"address for this pack and does not store it.", input))
 	}
 	s.addresses.Hidden = len(s.addresses.Objects) == 0

@@ -65,7 +65,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	if b == nil {
 		return nil
 	}
-	title := "You have requested this room for " + b.Guest + " from " + listing.Dates(b.Dates)
+	title := "You have requested this room for " + b.Guest + " from " + listing.Dates(b.WholeStay())
 	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Requests page."
 	if b.State != marketplace.StateRequested {
 		next = "Booking status: " + listing.Lower(standing.Word(b.State)) + "."

@@ -72,6 +72,7 @@ type App struct {
 	connection *connection       // to the others; nil before the store is open
 	waiting    *firstrun.Waiting // in the window while this computer joins
 
+	opening   bool            // the folder is being opened
 	startPage *firstrun.Start // in the window while the folder has no system, or a damaged one
 	files     []handover.File // opened with Settle, and waiting for a page that can use them
 
@@ -152,7 +153,10 @@ func (a *App) Run() {
 
 // open opens the folder in the background and shows what it finds.
 func (a *App) open() {
-	a.startPage, a.waiting = nil, nil
+	if a.opening { // a button was pressed twice
+		return
+	}
+	a.opening, a.startPage, a.waiting = true, nil, nil
 	a.work.Start(func(ctx context.Context) {
 		err := a.openStore(ctx)
 		var start opened
@@ -160,7 +164,10 @@ func (a *App) open() {
 			start, err = a.begin(ctx)
 		}
 		ui.LogFailure(a.openStore, err)
-		a.work.Deliver(func() { a.show(start, err) })
+		a.work.Deliver(func() {
+			a.opening = false
+			a.show(start, err)
+		})
 	})
 }
 

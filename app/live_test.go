@@ -248,3 +248,13 @@ func TestWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
 		})
 	}
 }
+
+func TestPressingOpenTwiceOpensTheFolderOnce(t *testing.T) {
+	d := newDesktop(t)
+	first := d.emptyFolder()
+	d.putDemo()
+	first.Open()
+	first.Open()
+	d.untilItSays("Leave the demo")
+	expect.Equal(t, d.second, false)
+}

@@ -23,7 +23,7 @@ var guestFieldLabels = map[Field]string{
 func (f Field) Describe(value string) (label, text string) {
 	text = strings.TrimSpace(value)
 	switch f {
-	case fieldVolunteerPhone, FieldLetterKind, FieldLetterAbout, fieldMessageHost:
+	case fieldVolunteerPhone, FieldLetterKind, FieldLetterAbout, fieldMessageHost, fieldSentTo:
 		text = ""
 	case FieldNeeds:
 		text = strings.Join(NeedsOf(map[Field]string{f: value}).Labels(), ", ")

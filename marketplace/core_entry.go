@@ -197,6 +197,9 @@ const (
 	fieldVolunteerWish Field = 197
 )
 
+// fieldSentTo is a sealed field of a [BookingWayIn]: the guests' new trusts that can read it too.
+const fieldSentTo Field = 199
+
 // FieldLastDay is a plain text of a [DirectorySet]: the last day of an event that lasts several days, as YYYY-MM-DD.
 const FieldLastDay Field = 198
 

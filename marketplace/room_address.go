@@ -231,6 +231,7 @@ func (r *Room) wayInDraft(v View, b *Booking, moved []string) (Draft, error) {
 	private, err := r.wayIn(v, b.Facts.GuestOrg)
 	for i := 0; i < len(moved) && len(private.Seal) > 0; i++ {
 		private.Seal[0].To = append(private.Seal[0].To, Audience{Ring: RingLeads, Org: moved[i]})
+		private.Seal[0].Fields[fieldSentTo] = strings.Join(moved, " ")
 	}
 	return Draft{
 		Subject: r.ID, Fact: &BookingWayIn{Booking: b.ID}, Private: private, DeleteAfter: min(b.Facts.Dates.To+BookingKept, MaxDate),
@@ -260,6 +261,13 @@ func (r *Room) addressDue(v View, b *Booking) (moved []string, due bool, err err
 	}
 	if min(since, now) > sentAt || changed && b.WayIn.IsZero() {
 		return moved, true, nil
+	}
+	if len(moved) > 0 { // the last one may have been sent before this computer heard of the move
+		sent, err := v.Opened(b.WayIn)
+		missed := func(org string) bool { return !slices.Contains(strings.Fields(sent[fieldSentTo]), org) }
+		if err != nil || len(sent) > 0 && slices.ContainsFunc(moved, missed) {
+			return moved, true, err
+		}
 	}
 	if due, err = b.sentWithoutAddress(v); !due && err == nil {
 		due, err = r.hasNewNumber(v, b, sentAt)

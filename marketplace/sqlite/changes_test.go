@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
@@ -278,4 +279,15 @@ func TestADriverIsNotSentToARoomThatTheGuestNoLongerNeeds(t *testing.T) {
 	expect.NotEqual(t, p.lift().Destination, "")
 	p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Address: "3 Quiet Close"})
 	expect.Contains(t, p.lift().Destination, "ask the lead")
+}
+
+func TestAnAddressThatCrossesWithAMoveIsSentAgain(t *testing.T) {
+	p := newPlan(t)
+	ned := invite(t, p.founder, p.c, t.TempDir(), "Ned Lead", "RTP", m.RoleLead)
+	evenAll(t, p.founder, ned, p.host)
+	do(t, p.founder, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+	p.c.now = p.c.now.Add(time.Hour)
+	do(t, p.host, m.SetContact{Phone: new("07700 900444")})
+	evenAll(t, p.founder, p.host, ned)
+	expect.Equal(t, p.stay(ned).Phone, "07700 900444")
 }

@@ -141,7 +141,7 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 			return err
 		}
 	}
-	if r.Facts.Host == a.me.Person || guest && !r.Facts.Host.IsZero() && !b.ConfirmedAt.IsZero() {
+	if r.Facts.Host == a.me.Person || leadsOne && !r.Facts.Host.IsZero() && !b.ConfirmedAt.IsZero() {
 		return a.fillSentPhone(ctx, d, r)
 	}
 	return nil

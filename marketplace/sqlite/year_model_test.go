@@ -26,6 +26,7 @@ type weekModel struct {
 
 	required  bool          // approval is
 	sameBed   map[m.ID]m.ID // the listing that was kept, by the other
+	joined    map[m.ID]m.ID // the booking that a request adds a guest to
 	payers    map[m.ID]m.Payer
 	numbers   map[m.ID]string // that a driver gave for a match, or a host for a room
 	told      map[m.ID]relied // what the host or driver of each agreement last heard
@@ -37,6 +38,7 @@ type weekModel struct {
 func newWeekModel() weekModel {
 	return weekModel{
 		leads: map[string]*colleague{}, rooms: map[m.ID]*m.Room{}, offers: map[m.ID]*m.Offer{}, sameBed: map[m.ID]m.ID{},
+		joined: map[m.ID]m.ID{},
 		payers: map[m.ID]m.Payer{}, numbers: map[m.ID]string{}, told: map[m.ID]relied{}, written: map[string]bool{},
 	}
 }
@@ -171,6 +173,12 @@ func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
 			g.packed = nil // either pack may be the one that she has
 			g.keptFrom, g.personal = one.keptFrom, sure(by.store.ArrivalDetail(w.t.Context(), g.ID)).Personal
 		}
+	case m.ReopenArrival: // after a merge, that says that they are two people after all
+		w.guest(c.Arrival).keptFrom = maps.Clone(w.guest(c.Arrival).keptFrom)
+	case m.AddGuest: // the host is asked about the new dates in that request
+		w.joined[r.Began[0]] = c.Booking
+	case m.AcceptBooking:
+		delete(w.told[w.joined[c.Booking]], "dates")
 	case m.EditPersonal:
 		c.Edit(&w.guest(c.Arrival).personal)
 	case m.AnswerChange: // the host proposed it or agreed to it

@@ -28,7 +28,7 @@ func (c *helpReportCmd) Run(e *env) error {
 			return c.writeReport(w, h.Report())
 		})
 		if err == nil && c.Out != "" && h.Withheld() {
-			e.say("%s", report.AllHelpWithheld)
+			e.say("%s A coordinator can add --internal to see every figure.", report.AllHelpWithheld)
 		}
 		return err
 	})

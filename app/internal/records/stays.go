@@ -70,7 +70,8 @@ func (x *export) readStays(ctx context.Context) error {
 		}
 	}
 	if unrecorded > 0 {
-		x.Notes = append(x.Notes, fmt.Sprintf("Bookings whose past nights are left out because no arrival is recorded: %d.", unrecorded))
+		x.Notes = append(x.Notes, fmt.Sprintf("Bookings whose past nights are left out because no arrival is recorded: %d. "+
+			"Record those arrivals, then export again.", unrecorded))
 	}
 	return cmp.Or(err, x.store.WithView(ctx, func(v marketplace.View) error {
 		rooms := map[marketplace.ID]*marketplace.Room{}

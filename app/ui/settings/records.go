@@ -2,11 +2,11 @@ package settings
 
 import (
 	"context"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/records"
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -19,6 +19,7 @@ func (s *screen) records() fyne.CanvasObject {
 		return nil
 	}
 	const title = "Export all records"
+	notes := xwidget.VBox(look.Space8)
 	save := func(folder string) {
 		var saved records.Saved
 		o := records.Options{All: true, Today: marketplace.DateOf(s.desk.Now()), Reference: s.desk.Reference()}
@@ -30,11 +31,19 @@ func (s *screen) records() fyne.CanvasObject {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, strings.TrimSpace("The records have been saved in "+folder+". "+strings.Join(saved.Notes, " ")), folder)
+			notes.RemoveAll()
+			for _, note := range saved.Notes {
+				notes.Add(xwidget.NewInsetText(note))
+			}
+			message := "The records have been saved in " + folder + "."
+			if len(saved.Notes) > 0 {
+				message += " Read the notes on this page before you use them."
+			}
+			ui.Saved(s.desk, message, folder)
 		})
 	}
-	return xwidget.NewTitledCard("Your scheme’s records", xwidget.NewText(xwidget.Body,
+	return xwidget.NewTitledCard("Your scheme’s records", xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body,
 		"Save the stays, rooms, hosts, volunteers and arrivals that you can see as spreadsheets. "+
-			"The files contain names and addresses, and are not encrypted. The export is recorded in the access log."),
+			"The files contain names and addresses, and are not encrypted. The export is recorded in the access log."), notes),
 		xwidget.NewButton(xwidget.Secondary, title, func() { s.desk.Save(title, "Settle records", save) }))
 }

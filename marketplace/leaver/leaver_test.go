@@ -204,10 +204,12 @@ func TestAVolunteerWithoutSettleIsOnTheCallSheet(t *testing.T) {
 	w.now = w.now.AddDate(0, 0, 30) // so that the confirmations are no longer news
 	w.do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})
 	all := sure(w.sue.Notices(t.Context(), m.ID{}))
-	expect.Len(t, all, 3)
+	expect.Len(t, all, 4) // Vic has not been told who the guest is either
 	for _, n := range all {
 		_, email := n.Mailto(m.InstantOf(w.now))
-		contains(t, email, "please contact Sue Marsh on 01632 960001", "Recruitment lead: Sue Marsh")
+		if contains(t, email, "Recruitment lead: Sue Marsh"); n.Key.Kind == "lead_changed" {
+			contains(t, email, "please contact Sue Marsh on 01632 960001")
+		}
 	}
 	sheet := notice.CallSheet(all)
 	expect.Len(t, sheet, 1)

@@ -111,7 +111,7 @@ func (s *randomScheme) compareRoutes(market *cohort.Market, p cohort.Person) (se
 		alone := *market
 		alone.People = []cohort.Person{p}
 		alone.Rooms = slices.DeleteFunc(slices.Clone(market.Rooms), func(r cohort.Room) bool { return r.ID != id })
-		whole, _, _ := alone.Propose(ctx, cohort.Choice{}, nil).Counts()
+		whole, _, _ := alone.Propose(ctx, cohort.Choice{Arrivals: guests}, nil).Counts()
 		can, should := !found.Has(fit.Refuse), !found.Has(fit.Refuse|fit.NeverSuggest)
 		expect.Equal(t, map[string]bool{
 			"search": hasRoom(listed, id), "suggestion": hasRoom(suggested, id), "proposal": whole == 1,

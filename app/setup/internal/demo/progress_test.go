@@ -19,8 +19,11 @@ func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
 	paper, err := p.BoardPaper(t.Context(), assess.PaperPeriod{})
 	expect.NoError(t, err)
 	expect.Equal(t, paper.Subtitle, "1 May 2026 to 31 October 2026")
-	for _, section := range append(paper.Sections[paper.Front:], cover.Report().Sections...) {
-		if section.Heading != "Guest safety" { // which has only a few incidents
+	for _, section := range cover.Report().Sections {
+		expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
+	}
+	for _, section := range paper.Sections[paper.Front:] {
+		if section.Heading != "Guest safety" && section.Heading != "Support arranged" { // 6 months have too few people for these
 			expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
 		}
 	}

@@ -2,6 +2,7 @@ package demo_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -27,7 +28,8 @@ func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
 			expect.Lacks(t, fmt.Sprint(section.Table), report.Star, section.Heading)
 		}
 	}
-	guestSafety := paper.Sections[paper.Front+2]
+	tables := paper.Sections[paper.Front:]
+	guestSafety := tables[slices.IndexFunc(tables, func(s report.Section) bool { return s.Heading == "Guest safety" })]
 	expect.Contains(t, guestSafety.Paragraphs[0], "about 10 approved hosts")
 	expect.Equal(t, fmt.Sprint(guestSafety.Table.Rows[2]), "[Guests who felt safe 100% 100%]")
 }

@@ -260,3 +260,13 @@ func TestStaysLeadToTheNightsAndCanBeUndone(t *testing.T) {
 	uitest.Press(t, desk, "Import 1 stay")
 	uitest.Wants(t, desk.Page(), "1 stay added.", "View nights", "Undo import")
 }
+
+func TestAColumnChosenForAnEarlierFileChangesNothing(t *testing.T) {
+	desk, _, s := put(t, "arrivals")
+	s.(ui.Paster).Pasted("ref,job,trust,batch\nA1,Nurse,RA2,2027-02-08T06:30\n")
+	field := uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == "batch" })
+	s.(ui.Paster).Pasted("Name,Lands on\nAmara Osei,8 February 2027 06:30\n")
+	before := uitest.Said(desk.Page())
+	field.Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "arrival_local"})
+	expect.Equal(t, uitest.Said(desk.Page()), before)
+}

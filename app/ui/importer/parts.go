@@ -215,7 +215,7 @@ func (s *screen) listNameField() fyne.CanvasObject {
 func (s *screen) forAll() fyne.CanvasObject {
 	fields := []fyne.CanvasObject{}
 	ask := func(label, hint, field, chosen string, options []xwidget.Option) {
-		choose := xwidget.NewSelect("Select an option", options, func(o xwidget.Option) {
+		choose := s.newSelect("Select an option", options, func(o xwidget.Option) {
 			s.b.answers.All[field] = o.Value
 			s.makePlan()
 		})
@@ -308,7 +308,7 @@ func (s *screen) columns() fyne.CanvasObject {
 			choices = slices.Clone(options)
 			choices[slices.IndexFunc(options, func(o xwidget.Option) bool { return o.Value == field })].Label = label
 		}
-		choose := xwidget.NewSelect("Do not import", choices, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
+		choose := s.newSelect("Do not import", choices, func(o xwidget.Option) { s.mapColumn(i, o.Value) })
 		choose.SetValue(field)
 		hint := first(s.b.table, i)
 		if c.Field != "" && s.unsure[i] {
@@ -317,6 +317,16 @@ func (s *screen) columns() fyne.CanvasObject {
 		fields = append(fields, xwidget.NewField(s.columnLabel(i), hint, choose))
 	}
 	return xwidget.NewTitledCard("Columns", xwidget.Columns(4, 200, look.Space16, fields...))
+}
+
+// newSelect asks about the present file. Another file can replace it while the list is open, and must not get the answer.
+func (s *screen) newSelect(placeholder string, options []xwidget.Option, chosen func(xwidget.Option)) *xwidget.Select {
+	table := s.b.table
+	return xwidget.NewSelect(placeholder, options, func(o xwidget.Option) {
+		if s.b.table == table {
+			chosen(o)
+		}
+	})
 }
 
 func (s *screen) columnLabel(column int) string {

@@ -194,7 +194,7 @@ func (r *reader) replaceVolunteerText(x *safety.Displaced) text {
 	p, kind := x.Pairing, x.Offer.Facts.Kind
 	return text{
 		title:  fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
-		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", sentences(r.notToldWords("volunteer", x), x.Warning)),
+		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", r.notToldWords("volunteer", x), x.Warning),
 		ways: []marketplace.Way{
 			{Label: "Withdraw request", Do: marketplace.TakeBackPairing{Pairing: p.ID, Reason: marketplace.ReasonPlansChanged}},
 			{Label: "Find another volunteer", Do: marketplace.AskVolunteer{Arrival: x.Guests[0], Wanted: kind}, Open: true},

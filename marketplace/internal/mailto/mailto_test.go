@@ -1,0 +1,19 @@
+package mailto_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace/internal/mailto"
+)
+
+func TestTypedTextCannotAddAHeader(t *testing.T) {
+	expect.Equal(t, mailto.Link("a+b@example.org?cc=c", "Bed &bcc=d", "One\nTwo"),
+		"mailto:a%2Bb@example.org%3Fcc%3Dc?subject=Bed%20%26bcc%3Dd&body=One%0D%0ATwo")
+	expect.Equal(t, mailto.Link("a@example.org", "", ""), "mailto:a@example.org")
+}
+
+func TestAnAddressIsAWholeWord(t *testing.T) {
+	expect.Equal(t, mailto.Address("Write to Sam (sam.o’neill@example.org)."), "sam.o'neill@example.org")
+	expect.Equal(t, mailto.Address("Phone us"), "")
+}
